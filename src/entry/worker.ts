@@ -2,6 +2,7 @@
 // arrives. Any exception in a simulation is a bug, which is caught and reported. The pool's workers only get jobs.
 
 import { loadEngine } from '../base/runs/labEngine.ts'
+import { inputOfTrace } from '../base/runs/plan.ts'
 import { loadPart } from '../base/scenario/labs.ts'
 import '../labs/forWorker.ts'
 import { createJobHost } from '../analysis/workers/jobHost.ts'
@@ -80,7 +81,7 @@ async function runVariants({ plan }: WorkerRequest): Promise<{ outcome: Outcome;
   const outcome = await runSteps(runPlan(engine, plan))
   const variants: VariantOutput[] = []
   for (const [variant, trace] of outcome.traces.entries()) {
-    const { builder, ...rest } = engine.lanes(trace, plan.inputs[variant], 'main')
+    const { builder, ...rest } = engine.lanes(trace, inputOfTrace(plan, variant, trace), 'main')
     await runInSlices((rows) => builder.advance(rows))
     variants.push({ ...rest, group: builder.finish() })
   }

@@ -2,6 +2,7 @@
 
 import type { Reading } from '../../base/core/measure.ts'
 import { capitalize, formatList } from '../../base/core/text/grammar.ts'
+import { toSignificant } from '../../base/core/text/number.ts'
 import { costIfHigher, costIfLower } from '../../base/kafka/settings/costs.ts'
 import { effectiveValueOf } from '../../base/kafka/settings/validation.ts'
 import { compareVersions } from '../../base/kafka/versions.ts'
@@ -78,7 +79,8 @@ function withMargin(scenario: Scenario): Scenario {
   )
   return longer.reduce((after, { get, set }) => {
     const value = get(scenario, 0)
-    return typeof value === 'number' ? set(after, [0], Math.round(MARGIN * value)) : after
+    if (typeof value !== 'number') return after
+    return set(after, [0], Number.isInteger(value) ? Math.round(MARGIN * value) : toSignificant(MARGIN * value))
   }, scenario)
 }
 

@@ -1,5 +1,6 @@
 // The changes that an analysis tries on a variant.
 
+import { toSignificant } from '../../base/core/text/number.ts'
 import { sysctlNames } from '../../base/kafka/kernel/sysctls.ts'
 import { declaredSetting, settingKeys } from '../../base/kafka/settings/form.ts'
 import type { Value } from '../../base/kafka/settings/types.ts'
@@ -76,6 +77,9 @@ export function changesTo(scenario: Scenario, input: Input, values: readonly Val
 export function scaledValues(scenario: Scenario, input: Input, factors: readonly number[]): Value[] {
   const now = input.get(scenario, 0)
   if (typeof now !== 'number') return input.choices?.(scenario, 0).map(([value]) => value) ?? []
+  // A rate, or a time that is a fraction already, is not rounded.
+  if (input.bounds?.allowsFraction && now > 0 && (!Number.isInteger(now) || input.bounds.unit === '/s'))
+    return factors.map((factor) => toSignificant(factor * now))
   const least = Number(input.bounds?.unit === 'ms')
   return factors.map((factor) =>
     factor > 1 ? factor * now || Math.floor(factor / 2) : Math.max(Math.floor(factor * now), Math.min(now, least)),

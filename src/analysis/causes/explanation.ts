@@ -1,7 +1,7 @@
 // Puts a tested cause into words: what decides, and one sentence. It decides nothing itself.
 
-import { formatMillis } from '../../base/core/text/duration.ts'
 import { formatList, lowerFirst } from '../../base/core/text/grammar.ts'
+import { formatDecimal } from '../../base/core/text/number.ts'
 import { asSentence, countWords, joinWithAnd, toPlainText } from '../../base/core/text/richText.ts'
 import { fixesBetween } from '../../base/kafka/fixes.ts'
 import { describeFaults, nameFault } from '../../base/scenario/faultTexts.ts'
@@ -91,9 +91,13 @@ function deciderOf(scenario: Scenario, { id, input, kind }: Change): Decider {
   const value = input?.get(scenario, 0) ?? ''
   const label = input?.timeoutOf ? `timeout of ${input.timeoutOf}` : lowerFirst(input?.label ?? id)
   // These labels are no nouns for the value.
-  const names: { readonly [id: string]: string } = { nodes: `number of ${label}`, recordEvery: 'time between records' }
+  const names: { readonly [id: string]: string } = {
+    nodes: `number of ${label}`,
+    recordEvery: 'time between records',
+    rate: 'record rate',
+  }
   const isTime = input?.bounds?.unit === 'ms'
-  const text = isTime ? formatSetTime(scenario, Number(value)) : String(value)
+  const text = isTime ? formatSetTime(scenario, Number(value)) : `${value}${input?.bounds?.unit === '/s' ? '/s' : ''}`
   if (!input?.keyIn) return { text: `the ${names[id] ?? label} (${text})` }
   return { key: id, value, text: isTime ? text : '', isKernel: kind === 'input' }
 }
@@ -119,7 +123,7 @@ function nameFaults(scenario: Scenario, faults: readonly number[]): string {
 
 /** Without loss, in the unit of the lab's results. */
 const formatSetTime = (scenario: Scenario, ms: number): string =>
-  ms < 1000 || (isExactIn(scenario) && ms < 10_000) ? formatMillis(ms) : `${ms / 1000} s`
+  ms < 1000 || (isExactIn(scenario) && ms < 10_000) ? `${formatDecimal(ms)} ms` : `${ms / 1000} s`
 
 /** What the runs show not to help. */
 function conclusionOf(

@@ -9,6 +9,7 @@ import { differenceOf, isBad, isProblem, measureOf, measuresBySeverity, rankOf }
 import type { Run } from '../results/run.ts'
 import { isStopped } from '../results/run.ts'
 import { explainedIn } from '../results/table.ts'
+import { MAX_RUN_EVENTS } from '../trials/cases.ts'
 import { faultsOf, withoutFaults } from '../trials/faults.ts'
 import type { Length } from '../trials/tester.ts'
 import { trialOf, variantAlone } from '../trials/tester.ts'
@@ -33,26 +34,26 @@ export type CauseSubject = {
   readonly isCutOff: boolean
 }
 
-/** By the id of each measure that gets a cause. Undefined if the run reaches a limit or has more than `maxEvents` events. */
-export function* subjectsOf(
-  run: Run,
-  index: number,
-  maxEvents: number,
-): Experiment<Map<string, CauseSubject> | undefined> {
-  if (run.events[index] > maxEvents || isStopped(run, index)) return undefined
+/** By the id of each measure that gets a cause. Undefined if the run reaches a limit before its outcome is known. */
+export function* subjectsOf(run: Run, index: number): Experiment<Map<string, CauseSubject> | undefined> {
+  if (isStopped(run, index)) return undefined
   const alone = variantAlone(run.scenario, index)
   // A fault after the end of the run has no part in the problems that the run shows.
   const hasProblem = Object.values(run.readings[index]).some(isBad)
   const later = faultsOf(alone).filter((fault) => hasProblem && alone.world.faults[fault].at > run.until)
   const scenario = variantAlone(withoutFaults(alone, later), 0)
-  const length = later.length > 0 ? { until: run.until, extend: true } : lengthOf(run, index)
+  const length = later.length > 0 ? { until: shownLengthOf(run, index), extend: true } : lengthOf(run, index)
 
   const shown = { readings: run.readings[index], until: run.until, isSettled: 'settledAt' in run.progress[index] }
-  const withTrace = length.until > run.until || (length.extend && !shown.isSettled)
-  const [{ events, measured: base }]: readonly TrialResult[] = withTrace
-    ? yield [trialOf(run.model, { scenario, withTrace }, length, maxEvents)]
-    : [{ events: run.events[index], measured: shown }]
-  if (!base) return undefined
+  const isExtended = length.until > run.until || (length.extend && !shown.isSettled)
+  // Trials are reduced where that is possible, so they are compared with a reduced run.
+  const isShownExact = !run.traces[index].reduction && run.model.reductionOf?.(scenario) !== undefined
+  const withTrace = isExtended || isShownExact || length.until < run.until
+  const asShown = { events: run.events[index], measured: shown }
+  const [rerun = asShown]: readonly TrialResult[] = withTrace
+    ? yield [trialOf(run.model, { scenario, withTrace }, length, MAX_RUN_EVENTS)]
+    : []
+  const { events, measured: base = shown }: TrialResult = rerun.measured ? rerun : asShown
   const [worst] = measuresBySeverity({ scenario, readings: [base.readings] })
   const subjectFor = (id: string): CauseSubject => {
     // A pending record ends in another measure, and a single record's count says less than its time.
@@ -61,14 +62,14 @@ export function* subjectsOf(
       (isProblem(labOf(scenario).measures[id], shown.readings[id]) || isBad(base.readings[worst]))
     const measure = isElsewhere ? worst : id
     const isTime = labOf(scenario).measures[measure].unit === 'ms'
-    const laterCount = withTrace ? Infinity : (run.longer?.readings[index][measure]?.value ?? Infinity)
+    const laterCount = isExtended ? Infinity : (run.longer?.readings[index][measure]?.value ?? Infinity)
     const subject = {
       ...{ index, scenario, measure, isTime, base, length },
       trace: base.trace ?? run.traces[index],
       cost: events,
       repeats: !base.isSettled && !isTime && laterCount > (base.readings[measure]?.value ?? 0),
-      isLonger: base.isSettled && differenceOf(base.readings[measure], shown.readings[measure]) > 0,
-      isCutOff: run.longer !== undefined && !withTrace && !base.isSettled,
+      isLonger: isExtended && base.isSettled && differenceOf(base.readings[measure], shown.readings[measure]) > 0,
+      isCutOff: run.longer !== undefined && !isExtended && !base.isSettled,
     }
     // Later failures can have another cause than those in the table.
     const now = shown.readings[measure]
@@ -86,13 +87,22 @@ export function* subjectsOf(
   return new Map(explainedIn(run, index).map((id) => [id, subjectFor(id)]))
 }
 
+/** From this many events on, trials leave out the time after a run has settled. */
+const LARGE_RUN = 60_000
+
+/** The length in ms of a trial that shows what the run shows. */
+export function shownLengthOf({ until, progress, events }: Run, index: number): number {
+  const own = progress[index]
+  return 'settledAt' in own && events[index] > LARGE_RUN ? Math.min(until, Math.ceil(1.1 * own.settledAt)) : until
+}
+
 /** A longer run that never settles is used if it has at most this many events. */
 const SMALL_LONGER_RUN = 10_000
 
 /** Runs that never settle are compared over the same time, unless a change may need longer to end a wait. */
 function lengthOf(run: Run, index: number): Length {
   const { until, progress, longer, scenario, readings } = run
-  if ('settledAt' in progress[index]) return { until, extend: true }
+  if ('settledAt' in progress[index]) return { until: shownLengthOf(run, index), extend: true }
   if (longer && 'settledAt' in longer.progress[index]) return { until: longer.until, extend: true }
   const isDuringFault = worldOf(scenario, index).faults.some(({ on, at, until: last = at }) => on && last > until)
   if (longer && isDuringFault) return { until: longer.until, extend: false }

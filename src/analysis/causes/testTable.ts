@@ -7,7 +7,6 @@ import type { Analysis, VariantAnswer } from '../results/analysis.ts'
 import { headlineVariantsOf, topicsOf } from '../results/headline.ts'
 import type { Compared } from '../results/result.ts'
 import type { Run } from '../results/run.ts'
-import { isStopped } from '../results/run.ts'
 import { Tester } from '../trials/tester.ts'
 import { chanceNoteOf, chanceOf, describeChanceIn } from './chance.ts'
 import type { VariantGap } from './gap.ts'
@@ -18,6 +17,7 @@ import { VariantTest } from './variantTest.ts'
 
 /** The events for the search of the difference that explains a gap. */
 const GAP_BUDGET = 300_000
+const LEAST_GAP_RUNS = 8
 /** The compared variants share a budget, and each other variant gets this fraction of it. */
 const OTHER_SHARE = 0.25
 
@@ -39,12 +39,8 @@ export function* testTable(
 
   yield* together(tests.flatMap((test) => (test ? [test.addSeeds()] : [])))
   const sides = indexes.flatMap((index) => tests[index] ?? [])
-  const tester = new Tester(
-    model,
-    { until, extend: false },
-    Math.max(1, ...sides.map(({ subject }) => subject.cost)),
-    GAP_BUDGET,
-  )
+  const cost = Math.max(1, ...sides.map(({ subject }) => subject.cost))
+  const tester = new Tester(model, { until, extend: false }, cost, Math.max(GAP_BUDGET, LEAST_GAP_RUNS * cost))
   const contrasted = sides.length === 2 ? topicsOf(run, indexes)?.contrasted : undefined
   const gap = contrasted === undefined ? undefined : yield* gapOf(sides, contrasted, tester)
   const answers = tests.map((test, index) => answerOf(run, test, index, indexes, gap))
@@ -77,7 +73,7 @@ function answerOf(
     return {
       explanations: {},
       spreads: {},
-      notes: [[isStopped(run, index) ? 'no result to test' : 'too many events to test']],
+      notes: [['no result to test']],
     }
   const side = compared.indexOf(index)
   const own = side < 0 ? undefined : gap

@@ -14,10 +14,13 @@ import { fixedBehaviorOf } from './releases.ts'
 import type { Sample } from './samples.ts'
 import { addSamples, isWide } from './samples.ts'
 import type { CauseSubject } from './subject.ts'
-import { subjectsOf } from './subject.ts'
+import { shownLengthOf, subjectsOf } from './subject.ts'
 
 /** The events that each part may take, if the variant is the only one. */
 const BUDGET = { seeds: 600_000, cause: 1_000_000 }
+/** A large variant gets at least this many runs for each part instead. */
+const LEAST_RUNS = { seeds: 11, cause: 24 }
+
 /** The search for a cause chooses the seeds that confirm its results from this many. */
 const SEARCH_SEEDS = 12
 const CONFIRMING_SEEDS = 6
@@ -37,14 +40,14 @@ export class VariantTest {
   ) {
     const { length, cost, base, index } = this.subject
     // Other seeds get the length that the user would see with them.
-    const asShown = { until: run.until, extend: run.scenario.until === 'auto' && base.isSettled }
+    const asShown = { until: shownLengthOf(run, index), extend: run.scenario.until === 'auto' && base.isSettled }
     this.testers = {
-      seeds: new Tester(run.model, asShown, cost, share * BUDGET.seeds),
+      seeds: new Tester(run.model, asShown, cost, Math.max(share * BUDGET.seeds, LEAST_RUNS.seeds * cost)),
       cause: new Tester(
         run.model,
         length,
         cost,
-        share * BUDGET.cause,
+        Math.max(share * BUDGET.cause, LEAST_RUNS.cause * cost),
         [...subjects.values()].map(({ measure }) => measure),
       ),
     }
@@ -53,9 +56,9 @@ export class VariantTest {
     this.samples = [{ ...this.cases.first(1)[0], index: 0, arrange: (same) => same, readings: run.readings[index] }]
   }
 
-  /** Finds the causes, with this share of the budget. Undefined if the variant's run is too large or has no result. */
+  /** Finds the causes, with this share of the budget. Undefined if the variant's run has no result. */
   static *begin(run: Run, index: number, share: number): Experiment<VariantTest | undefined> {
-    const subjects = yield* subjectsOf(run, index, (share * BUDGET.cause) / 4)
+    const subjects = yield* subjectsOf(run, index)
     if (!subjects) return undefined
     const test = new VariantTest(run, subjects, share)
     yield* test.addSeeds(SEARCH_SEEDS)

@@ -127,6 +127,8 @@ const describedInputs = [
   'firstBroker',
   'partitions',
   'recordEvery',
+  'rate',
+  'producers',
   'timePerRecord',
   'backlog',
 ]

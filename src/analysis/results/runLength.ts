@@ -24,11 +24,17 @@ function describeOngoing({ scenario }: Run, { progress }: Measured): string | un
   return list.includes('(') ? `${first} in ${list}` : `${first} (${list})`
 }
 
+const REDUCED_TOLERANCE = 0.25
+
 /** Whether a longer run of a variant has a problem that this one does not show, or shows with another value. */
-function changesResult({ readings, longer }: Run, variant: number): boolean {
+function changesResult({ readings, longer, traces }: Run, variant: number): boolean {
+  // The values of an exact and a reduced run differ a little anyway.
+  const tolerance = longer?.isReduced && !traces[variant].reduction ? REDUCED_TOLERANCE : 0
   return Object.entries(longer?.readings[variant] ?? {}).some(([id, later]) => {
     const now = readings[variant][id]
-    return (isBad(later) || isBad(now)) && later?.value !== now?.value
+    return (
+      (isBad(later) || isBad(now)) && (later && now ? Math.abs(later.value - now.value) > tolerance * now.value : true)
+    )
   })
 }
 

@@ -1,9 +1,8 @@
 // An axis is an input that a sweep varies: `linger.ms=0..100`, `acks=1,all`, `kafka=3.7..4.4`. Its positions are whole
 // numbers: the values of a numeric input, or the indexes of a list.
 
-import { formatMillis } from '../../base/core/text/duration.ts'
 import { formatList } from '../../base/core/text/grammar.ts'
-import { formatNumber } from '../../base/core/text/number.ts'
+import { formatDecimal } from '../../base/core/text/number.ts'
 import { matchWord, similarWord } from '../../base/core/text/spelling.ts'
 import { parseTypedNumber } from '../../base/core/text/typedNumber.ts'
 import { settingKeys } from '../../base/kafka/settings/form.ts'
@@ -116,7 +115,7 @@ function parseList(input: Input, scenario: Scenario, values: string, path: strin
 const listAxisOf = (input: Input, list: readonly string[]): SweepAxis => ({ input, from: 0, to: list.length - 1, list })
 
 /** If a number has neither a value nor typical values, its range ends here. */
-const USUAL_END = { ms: 10_000, bytes: 1_000_000, '': 10 }
+const USUAL_END = { ms: 10_000, bytes: 1_000_000, '/s': 1000, '': 10 }
 
 /** All values of a list, or from a quarter of the scenario's value to 3 times that value. */
 export function usualAxisOf(input: Input, scenario: Scenario): SweepAxis {
@@ -129,7 +128,7 @@ export function usualAxisOf(input: Input, scenario: Scenario): SweepAxis {
     own.length > 0
       ? [roundDown(Math.min(...own) / 4), roundUp(3 * Math.max(...own))]
       : [Math.min(range?.[0] ?? 0, ...values), Math.min(range?.[1] ?? max, USUAL_END[bounds.unit])]
-  const first = Math.max(from, bounds.min)
+  const first = Math.ceil(Math.max(from, bounds.min))
   return { input, from: first, to: Math.min(Math.max(to, first + 1), max) }
 }
 
@@ -137,7 +136,8 @@ export const valueAt = ({ list }: SweepAxis, position: number): Value => list?.[
 
 /** `1381 ms`, `all`. */
 export const formatPosition = ({ input, list }: SweepAxis, position: number): string =>
-  list?.[position] ?? (input.bounds?.unit === 'ms' ? formatMillis(position) : formatNumber(position))
+  list?.[position] ??
+  (input.bounds?.unit === 'ms' ? `${formatDecimal(position)} ms` : formatInputValue(input, position))
 
 /** The values as `parseAxis` reads them back: `600 ms to 3 s`, `1, all`. */
 export const formatValues = ({ input, list, from, to }: SweepAxis): string =>

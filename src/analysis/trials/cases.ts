@@ -20,8 +20,8 @@ export type Case = {
   readonly seed: number
 }
 
-/** A run that takes more events is stopped, and shows nothing. */
-export const MAX_RUN_EVENTS = 300_000
+/** A run that takes more events is stopped, and shows nothing. The limits of the labs come first. */
+export const MAX_RUN_EVENTS = 5 * limits.rows
 /** A run goes on for at least this long after its last fault. */
 const AFTER_FAULTS_MS = 10_000
 /** Its multiples are spread evenly over a period, however many there are. */

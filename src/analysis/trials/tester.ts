@@ -81,7 +81,7 @@ export class Tester {
 }
 
 const compiled = memoize((scenario: Scenario, model: LabModel) => ({
-  plan: planOf(model, scenario, { extend: false }),
+  plan: planOf(model, scenario, { extend: false, triesExact: false }),
   text: JSON.stringify(scenario),
 }))
 

@@ -33,9 +33,9 @@ type Props = {
 const LONG_VALUE_LENGTH = 10
 
 /** The number in a text with any unit, or NaN. The field's owner checks whether the unit fits. */
-function typedNumber(text: string): number {
-  const readings = (['ms', 'bytes'] as const).map((unit) =>
-    parseTypedNumber(text, { unit, name: '', isInterval: true }),
+function typedNumber(text: string, isRate: boolean): number {
+  const readings = (isRate ? (['/s'] as const) : (['ms', 'bytes'] as const)).map((unit) =>
+    parseTypedNumber(text, { unit, name: '', isInterval: true, allowsFraction: true }),
   )
   return readings.find((reading) => 'value' in reading)?.value ?? Number.NaN
 }
@@ -57,14 +57,15 @@ export function Field(props: Props) {
   const [typing, setTyping] = useState<string>()
   const typed = useTypedText(onText)
   const id = useId()
+  const isRate = unit === '/s' || shown.endsWith('/s')
   const [isPointed, setPointed] = useState(false)
   const [isFocused, setFocused] = useState(false)
   // If the value changes elsewhere during typing, for example by undo, show the new value.
   useEffect(() => {
     setTyping((text) =>
-      text === undefined || error !== undefined || typedNumber(text) === Number(plain) ? text : undefined,
+      text === undefined || error !== undefined || typedNumber(text, isRate) === Number(plain) ? text : undefined,
     )
-  }, [plain, error])
+  }, [plain, error, isRate])
   // After `10 s`, a 5 probably means seconds. It still counts as ms, as it does in Kafka.
   const [seconds, setSeconds] = useState<string>()
   const isLongBefore = useRef(false)
@@ -85,7 +86,7 @@ export function Field(props: Props) {
   }
   const keyed = (event: KeyboardEvent<HTMLInputElement>) => {
     const direction = event.key === 'ArrowUp' ? 1 : event.key === 'ArrowDown' ? -1 : undefined
-    const value = typedNumber(typing ?? plain)
+    const value = typedNumber(typing ?? plain, isRate)
     if (event.key === 'Enter') {
       typed.flush()
       endGesture()
@@ -129,7 +130,9 @@ export function Field(props: Props) {
           onChange={(event) => type(event.target.value)}
           onKeyDown={keyed}
         />
-        {unit && !/[a-z]/i.test(typing ?? error ?? '') && <span className={`unit ${unit}`}>{unit}</span>}
+        {unit && !/[a-z]/i.test(typing ?? error ?? '') && (
+          <span className={isRate ? 'unit' : `unit ${unit}`}>{unit}</span>
+        )}
         {(isPointed || isFocused) && seconds !== plain && <SweepButton path={path} />}
       </span>
       {seconds === plain && plain !== '' && !problem && (

@@ -1,12 +1,12 @@
 // Formats field values and maps them to slider positions.
 
 import type { CSSProperties } from 'react'
-import { formatNumber } from '../../base/core/text/number.ts'
+import { formatDecimal, formatNumber } from '../../base/core/text/number.ts'
 import type { Value } from '../../base/kafka/settings/types.ts'
 
 /** Formats a value for a field that is not being edited, with thousands separators. */
 export const formatFieldValue = (value: Value): string =>
-  typeof value === 'number' ? formatNumber(value) : String(value)
+  typeof value === 'number' ? formatDecimal(value) : String(value)
 
 /** The slider's step size near a value: a round number that is a few percent of it, and at least 1. */
 function stepSizeAt(value: number): number {

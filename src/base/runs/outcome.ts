@@ -13,7 +13,7 @@ export type Attempt = Measured & { readonly traces: readonly Trace[] }
 
 export type Outcome = Attempt & {
   /** A longer run, if the plan has a fixed length that leaves the outcome open. */
-  readonly longer?: Measured
+  readonly longer?: Measured & { readonly isReduced?: boolean }
 }
 
 /** Work that pauses often, so that a caller can report progress or stop it. It yields the running simulation. */
@@ -30,8 +30,12 @@ const SHORTEST_RUN_MS = 1000
 const GROWTH = 5
 /** A lab's `tryUntil` can move with the end of the run. It is followed this often, or there would be hundreds of attempts. */
 const MAX_MOVED_LIMITS = 4
-/** No longer attempt follows one that has more events than this in all variants. */
-const MAX_EXTENDED_ROWS = 60_000
+/** An attempt with more events than this in all variants is large. It grows by less, since each attempt costs much. */
+const LARGE_ATTEMPT_ROWS = 60_000
+const LARGE_GROWTH = 1.4
+
+/** A longer attempt is chosen so that it is expected to stay below this many events in a variant, on any machine. */
+const MAX_EXTENDED_ROWS = 0.9 * limits.rows
 
 export function* runPlan(engine: LabEngine, plan: Plan): Steps<Outcome> {
   const outcome = yield* runWithLonger(engine, plan)
@@ -39,17 +43,26 @@ export function* runPlan(engine: LabEngine, plan: Plan): Steps<Outcome> {
 }
 
 function* runWithLonger(engine: LabEngine, plan: Plan): Steps<Outcome> {
-  const { until, inputs, openInputs } = plan
-  if (until === 'auto') return yield* runUntilSettled(new Runner(engine, plan, inputs), SHORTEST_RUN_MS)
-  const attempt = yield* new Runner(engine, plan, inputs).runFor(until)
+  const { until, inputs, exactInputs, openInputs } = plan
+  const exact = exactInputs && (yield* runExact(new Runner(engine, plan, exactInputs)))
+  if (until === 'auto') return exact ?? (yield* runUntilSettled(new Runner(engine, plan, inputs), SHORTEST_RUN_MS))
+  const attempt = exact ?? (yield* new Runner(engine, plan, inputs).runFor(until))
   if (!openInputs || !isWorthExtending(attempt)) return attempt
-  const { traces: _, ...longer } = yield* runUntilSettled(new Runner(engine, plan, openInputs), until + 1)
-  return { ...attempt, longer }
+  const { traces, ...longer } = yield* runUntilSettled(new Runner(engine, plan, openInputs), until + 1)
+  return { ...attempt, longer: { isReduced: isReduced({ traces }), ...longer } }
+}
+
+/** Undefined if the run reaches its row limit, or if an automatic one is large and its outcome is still open. */
+function* runExact(runner: Runner): Steps<Attempt | undefined> {
+  const { until } = runner.plan
+  const attempt = yield* until === 'auto' ? runUntilSettled(runner, SHORTEST_RUN_MS, isSmall) : runner.runFor(until)
+  const isCutShort = until === 'auto' && isWorthExtending(attempt) && attempt.until < limitOf(attempt)
+  return reachesLimit(attempt) || isCutShort ? undefined : attempt
 }
 
 /** Runs the same inputs for several lengths. A longer run continues the previous one if the lab allows it. */
 export class Runner {
-  /** By variant. A run that is too large to be extended is not kept, because of its memory. */
+  /** By variant. Very large runs are not kept, because of their memory. */
   private readonly runs: ({ readonly simulation: Simulation; entries: number } | undefined)[] = []
   private until = Infinity
 
@@ -76,7 +89,7 @@ export class Runner {
       for (; !simulation.advance(ENTRIES_PER_STEP); run.entries += ENTRIES_PER_STEP) yield step
       const { trace } = simulation.finish()
       traces.push(trace)
-      runs[variant] = trace.rows <= MAX_EXTENDED_ROWS ? run : undefined
+      runs[variant] = trace.rows * inputs.length <= MAX_EXTENDED_ROWS ? run : undefined
       // Budgets count a complete run, or a faster trial would only lead to more cases. The estimate is rounded down.
       const omitted = ENTRIES_PER_STEP * Math.floor((simulation.omittedEvents?.() ?? 0) / ENTRIES_PER_STEP)
       // A consumer group does much work that leaves no event, so the entries of the queue count too.
@@ -93,23 +106,26 @@ export class Runner {
 }
 
 /** Tries longer and longer runs. If they settle, it ends shortly after that, but not before `shortest`. */
-function* runUntilSettled(runner: Runner, shortest: number): Steps<Attempt> {
+function* runUntilSettled(runner: Runner, shortest: number, mayGrow?: (attempt: Attempt) => boolean): Steps<Attempt> {
   const lengthFor = (at: number): number => roundedUp(Math.max(shortest, 1.1 * Math.max(at, runner.plan.faultsEndAt)))
   const first = yield* runner.runFor(lengthFor(2 * shortest))
-  const attempt = yield* extend(runner, first)
+  const attempt = yield* extend(runner, first, mayGrow)
   if (!isSettled(attempt)) return attempt
   const enough = lengthFor(Math.max(...attempt.progress.map((each) => ('settledAt' in each ? each.settledAt : 0))))
-  if (enough >= attempt.until) return attempt
+  if (enough * (isReduced(attempt) ? LARGE_GROWTH : 1) >= attempt.until) return attempt
   const shorter = yield* runner.runFor(enough)
   return isSettled(shorter) ? shorter : attempt
 }
 
-/** Continues an attempt with a growing length, while it has not settled and has taken at most `maxEvents` events. */
-export function* extend(runner: Runner, first: Attempt, maxEvents: number = Number.POSITIVE_INFINITY): Steps<Attempt> {
+/** Continues an attempt with a growing length, while it has not settled and `mayGrow` allows it. */
+export function* extend(runner: Runner, first: Attempt, mayGrow = (_: Attempt): boolean => true): Steps<Attempt> {
   let attempt = first
   let limitsReached = 0
-  while (isWorthExtending(attempt) && Math.max(...attempt.events) <= maxEvents && attempt.until < limitOf(attempt)) {
-    const grown = GROWTH * attempt.until
+  while (isWorthExtending(attempt) && mayGrow(attempt) && attempt.until < limitOf(attempt)) {
+    const room = MAX_EXTENDED_ROWS / Math.max(...attempt.traces.map(({ rows }) => rows))
+    const isLarge = !isSmall(attempt) || isReduced(attempt)
+    const grown = attempt.until * Math.min(isLarge ? LARGE_GROWTH : GROWTH, room)
+    if (grown < 1.1 * attempt.until) break
     const isLimited = limitOf(attempt) < grown && limitsReached++ < MAX_MOVED_LIMITS
     const longer = yield* runner.runFor(roundedUp(isLimited ? limitOf(attempt) : grown))
     if (reachesLimit(longer)) break
@@ -117,6 +133,10 @@ export function* extend(runner: Runner, first: Attempt, maxEvents: number = Numb
   }
   return attempt
 }
+
+const isReduced = ({ traces }: Pick<Attempt, 'traces'>): boolean => traces.some(({ reduction }) => reduction)
+
+const isSmall = ({ traces }: Attempt): boolean => traces.reduce((sum, { rows }) => sum + rows, 0) <= LARGE_ATTEMPT_ROWS
 
 export const isSettled = ({ progress }: Measured): boolean => progress.every((each) => 'settledAt' in each)
 
@@ -128,10 +148,7 @@ export const reachesLimit = ({ traces }: Attempt): boolean =>
   traces.some(({ ended }) => ended !== 'until' && ended !== 'thrown')
 
 const isWorthExtending = (attempt: Attempt): boolean =>
-  !isSettled(attempt) &&
-  !reachesLimit(attempt) &&
-  attempt.until < limits.untilMs &&
-  attempt.traces.reduce((sum, { rows }) => sum + rows, 0) <= MAX_EXTENDED_ROWS
+  !isSettled(attempt) && !reachesLimit(attempt) && attempt.until < limits.untilMs
 
 /** The next round length in ms, within the limit of a run. */
 function roundedUp(ms: number): number {

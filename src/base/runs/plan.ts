@@ -1,5 +1,6 @@
 // Compiles a scenario into a plan for its lab's engine.
 
+import type { Trace } from '../core/trace/trace.ts'
 import { faultPartsOf } from '../scenario/faultFields.ts'
 import { labOf } from '../scenario/labs.ts'
 import type { Scenario } from '../scenario/scenario.ts'
@@ -12,6 +13,8 @@ export type Plan = {
   readonly until: number | 'auto'
   /** One per variant. */
   readonly inputs: readonly RunInput[]
+  /** If `inputs` are reduced: the exact ones. They are tried first, and used if they stay within their row limit. */
+  readonly exactInputs?: readonly RunInput[]
   /** The same variants without an end, for a fixed run that leaves the outcome open. Absent if it is not to be extended. */
   readonly openInputs?: readonly RunInput[]
   /** When the last fault starts or ends. */
@@ -21,6 +24,15 @@ export type Plan = {
 export type Compiler = {
   /** Compiles a variant into the input of the lab's engine. The scenario must have passed `parse`. */
   compile(scenario: Scenario, variant: number, rowLimit?: number): RunInput
+  /** Undefined if the scenario is to be run as it is. */
+  reductionOf?(scenario: Scenario): Reduction | undefined
+}
+
+/** A cheaper form of a large scenario. All trials use it. */
+export type Reduction = {
+  readonly scenario: Scenario
+  /** The run that is shown is exact if it takes at most this many events. With 0, that is not tried. */
+  readonly exactEvents: number
 }
 
 type Options = {
@@ -28,22 +40,36 @@ type Options = {
   readonly rowLimit?: number
   /** False for a caller that needs no longer run when a fixed length leaves the outcome open. */
   readonly extend?: boolean
+  /** False for a caller that is content with a reduced run. */
+  readonly triesExact?: boolean
 }
 
 /** The scenario must have passed `parse`, and `model` must be that of its lab. */
-export function planOf(model: Compiler, scenario: Scenario, { rowLimit, extend = true }: Options = {}): Plan {
+export function planOf(
+  model: Compiler,
+  scenario: Scenario,
+  { rowLimit, extend = true, triesExact = true }: Options = {},
+): Plan {
   const { lab, until, variants } = scenario
-  const inputsOf = (of: Scenario): RunInput[] => variants.map((_, variant) => model.compile(of, variant, rowLimit))
+  const inputsOf = (of: Scenario, most = rowLimit): RunInput[] =>
+    variants.map((_, variant) => model.compile(of, variant, most))
+  const { scenario: cheapest = scenario, exactEvents = 0 } = model.reductionOf?.(scenario) ?? {}
   return {
     lab,
     until,
-    inputs: inputsOf(scenario),
+    inputs: inputsOf(cheapest),
+    ...(triesExact &&
+      exactEvents > 0 && { exactInputs: inputsOf(scenario, Math.min(exactEvents, rowLimit ?? Infinity)) }),
     ...(extend &&
       until !== 'auto' &&
-      !labOf(scenario).steps && { openInputs: inputsOf({ ...scenario, until: 'auto' }) }),
+      !labOf(scenario).steps && { openInputs: inputsOf({ ...cheapest, until: 'auto' }) }),
     faultsEndAt: faultsEndOf(scenario),
   }
 }
+
+/** The input that gave a variant's trace. */
+export const inputOfTrace = ({ inputs, exactInputs = inputs }: Plan, variant: number, { reduction }: Trace): RunInput =>
+  (reduction ? inputs : exactInputs)[variant]
 
 /** When the last fault of any variant starts or ends, in ms. */
 export function faultsEndOf(scenario: Scenario): number {

@@ -56,7 +56,7 @@ function* attemptsOf(engine: LabEngine, trial: Trial): Steps<Attempt> {
   const { plan, endsEarly, withTrace } = trial
   const runner = new Runner(engine, plan, plan.inputs, endsEarly && !withTrace)
   const first = yield* runner.runFor(plan.until)
-  return trial.extend ? yield* extend(runner, first, trial.maxEvents / 2) : first
+  return trial.extend ? yield* extend(runner, first, ({ events: [events] }) => events <= trial.maxEvents / 2) : first
 }
 
 function resultOf({ withTrace }: Trial, attempt: Attempt): TrialResult {

@@ -3,6 +3,8 @@ export const MAX_EVENTS_PER_INSTANT = 10_000
 
 /** The size limits of a scenario. `parse` reports violations. A run that reaches a limit records a visible event. */
 export const limits = {
+  /** The brokers of a cluster, and the nodes of a quorum with its observers. */
+  brokers: 60,
   nodes: 20,
   /** Applies both to the voters and to the total number of nodes in a quorum. */
   voters: 9,
@@ -23,9 +25,11 @@ export const limits = {
   syns: 127,
   slowerMs: 60_000,
   nth: 1_000,
-  partitions: 50,
+  partitions: 1000,
+  consumers: 200,
+  recordsPerSecond: 1_000_000,
   /** The total number of records that a scenario sends. */
-  records: 10_000,
+  records: 100_000,
   recordsPerBatch: 10_000,
   /** In bytes. Slightly below Kafka's default max.request.size, so that no record is rejected as too large. */
   recordSize: 1_000_000,

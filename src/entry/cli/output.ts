@@ -14,6 +14,7 @@ import { transcriptLines } from '../../analysis/results/transcript.ts'
 import { withWaitLane } from '../../analysis/results/waitLane.ts'
 import { buildLanes } from '../../base/core/lanes/laneBuilder.ts'
 import { formatList } from '../../base/core/text/grammar.ts'
+import { asSimulated } from '../../base/scenario/detail.ts'
 import { labOf, partOf } from '../../base/scenario/labs.ts'
 import { limits } from '../../base/scenario/limits.ts'
 import { encode } from '../../base/scenario/link/link.ts'
@@ -117,7 +118,10 @@ function parseWidth(text: string | undefined): number {
 function takeSnapshot(run: Run, base: string | undefined): Snapshot {
   const { scenario, model, traces } = run
   const variants = traces.map((trace, variant) => {
-    const { builder, opens } = partOf(scenario.lab, 'engine').lanes(trace, model.compile(scenario, variant))
+    const { builder, opens } = partOf(scenario.lab, 'engine').lanes(
+      trace,
+      model.compile(asSimulated(scenario, trace), variant),
+    )
     return { group: withWaitLane(run, variant, buildLanes(builder)), opens }
   })
   const url = shareableUrlOf(checkedLink(run), base)

@@ -3,6 +3,7 @@
 import { matchWord } from '../../base/core/text/spelling.ts'
 import { configRejectionsOf } from '../../base/scenario/configRejections.ts'
 import { seedField, untilField } from '../../base/scenario/declared/world.ts'
+import { withDetail } from '../../base/scenario/detail.ts'
 import { setMeasure, setSeed, setUntil, setVariantWorld } from '../../base/scenario/edit/edit.ts'
 import { renameOutdatedVariants } from '../../base/scenario/edit/variantNames.ts'
 import { withSourcePreset } from '../../base/scenario/findPreset.ts'
@@ -26,6 +27,8 @@ export const scenarioOptions = {
     help: 'the end of the run, such as 30000, 30s or 2min. With auto, it lasts until the outcome is known.',
   },
   measure: { value: 'ID', help: 'the measure to compare (default: the most serious one that occurs)' },
+  exact: { help: 'simulates each record of a large failover, up to 750,000 records or 6 million events (about 1 GB)' },
+  reduced: { help: 'reduces a failover even if it is small' },
   set: {
     value: 'ID=VALUE',
     multiple: true,
@@ -45,7 +48,7 @@ export function applyOptions(opened: Opened, values: Values, terminal: Terminal)
 /** Returns the changed scenario or all problems. `warn` gets a message for each setting that has no effect. */
 export function withOptions(
   original: Scenario,
-  { kafka, kernel, seed, until, measure, set }: Values,
+  { kafka, kernel, seed, until, measure, exact, reduced, set }: Values,
   warn: Terminal['warn'] = () => undefined,
 ): ReturnType<typeof parse> {
   const reader = new Reader()
@@ -56,6 +59,8 @@ export function withOptions(
   if (until !== undefined) scenario = withUntil(scenario, until, reader)
   if (measure !== undefined) scenario = withMeasure(scenario, measure, reader)
   if (set) scenario = withInputs(scenario, set, reader, warn)
+  if (exact && reduced) reader.add('--exact', 'A run cannot be both exact and reduced.', 'Remove --exact or --reduced.')
+  else if (exact || reduced) scenario = withDetail(scenario, exact ? 'exact' : 'reduced')
   // Settings depend on each other, so only the end result is validated.
   if (kafka || set)
     for (const { what, hint } of configRejectionsOf(scenario)) reader.add(set ? '--set' : '--kafka', what, hint)

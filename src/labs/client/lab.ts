@@ -29,7 +29,7 @@ export const lab: Lab = {
   workloads: Object.fromEntries(connectionWorkloads.map((kind) => [kind, 'producer'])),
   world: 'all',
   host: 'broker',
-  nodes: brokerList(limits.nodes),
+  nodes: brokerList(limits.brokers),
   workload: connectionWorkload,
   withNodesMoved,
   releases: clientReleases,

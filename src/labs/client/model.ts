@@ -37,7 +37,7 @@ const events: LabEvents = {
 }
 
 const lastTimeOf = ({ at, count = 1, every = 0 }: { at: number; count?: number; every?: number }): number =>
-  at + (count - 1) * every
+  at + Math.floor((count - 1) * every)
 
 export const model: LabModel = {
   compile: compileConnections,

@@ -1,5 +1,6 @@
 // The cluster of a failover: the producer, the controller, and the brokers with their logs.
 
+import { cumsum, sum } from 'd3'
 import type { ArmedTimer } from '../../analysis/results/result.ts'
 import { countUpTo } from '../../base/core/binarySearch.ts'
 import { groupBy } from '../../base/core/groupBy.ts'
@@ -8,6 +9,7 @@ import { formatCount } from '../../base/core/text/grammar.ts'
 import { formatNumber } from '../../base/core/text/number.ts'
 import { indexLastRows, type LastRow } from '../../base/core/trace/lastRows.ts'
 import { fieldOf, hasRule, rowsOfKind, type Trace, timeOfRow, wordAt } from '../../base/core/trace/trace.ts'
+import { asSimulated } from '../../base/scenario/detail.ts'
 import { partOf } from '../../base/scenario/labs.ts'
 import type {
   ClusterBuilder,
@@ -30,7 +32,7 @@ import { sessionKeyOf } from './scenario/settingKeys.ts'
 import { hasConsumers } from './scenario/types.ts'
 import { isZoneFault, zoneOf } from './scenario/zones.ts'
 import { fromBits, HEARTBEAT, NO_LEADER, PARTITION, QUORUM, SESSION } from './trace/events.ts'
-import { brokerName } from './trace/rows.ts'
+import { brokerName, roundedCount } from './trace/rows.ts'
 import { CONTROLLER_ELECTED } from './trace/rules.ts'
 
 const PRODUCER = 'producer'
@@ -46,7 +48,7 @@ const offersOf = (node: number): Offer[] => [
 
 export const clusterOf: ClusterBuilder = (source) => {
   const { scenario, variant, trace } = source
-  const run = failoverRun(trace, compile(scenario, variant))
+  const run = failoverRun(trace, compile(asSimulated(scenario, trace), variant))
   const { brokers, latency } = run.input
   const lastRow = indexLastRows(trace, [STATE, HEARTBEAT])
   const logs = logViewer(run)
@@ -75,11 +77,13 @@ function indexPartitionRows({ trace, partition }: FailoverRun): (at: number) => 
 }
 
 function producerOf(run: FailoverRun): ClusterNode {
-  const { trace, records, outages, lost, lossRow } = run
-  const ends = records.flatMap(({ ended }) => (ended < 0 ? [] : timeOfRow(trace, ended))).sort((a, b) => a - b)
+  const { trace, records, outages, counts, lossRow } = run
+  const ended = records.filter((record) => record.ended >= 0).sort((a, b) => a.ended - b.ended)
+  const [sentSums, endedSums] = [records, ended].map((list) => [0, ...cumsum(list, ({ count }) => count)])
   const stateAt = (at: number): NodeState => {
     const sent = countUpTo(records, at, (record) => timeOfRow(trace, record.sent))
-    const facts = [`${formatCount(sent - countUpTo(ends, at, (end) => end), 'record')} open`]
+    const open = sentSums[sent] - endedSums[countUpTo(ended, at, (record) => timeOfRow(trace, record.ended))]
+    const facts = [`${formatCount(roundedCount(trace, open), 'record')} open`]
     const isBlocked = outages.some(({ from, to, next }) => from <= at && (at < to || !next))
     return {
       state: isBlocked ? 'blocked' : 'sending',
@@ -87,7 +91,7 @@ function producerOf(run: FailoverRun): ClusterNode {
       row: records[sent - 1]?.sent ?? -1,
       facts,
       items:
-        lossRow >= 0 && timeOfRow(trace, lossRow) <= at ? marked(lost.length, `${formatNumber(lost.length)} lost`) : [],
+        lossRow >= 0 && timeOfRow(trace, lossRow) <= at ? marked(counts.lost, `${formatNumber(counts.lost)} lost`) : [],
     }
   }
   return { name: PRODUCER, isHub: true, stateAt }
@@ -120,12 +124,13 @@ function logViewer({ trace, input, partition, records }: FailoverRun): LogViewer
   const logAt = indexLogs(trace, partition)
   const sizes = groupBy(records, ({ batch }) => batch)
   const countOf = (batches: Iterable<number>): number =>
-    [...batches].reduce((sum, batch) => sum + (sizes.get(batch)?.length ?? 0), 0)
+    [...batches].reduce((total, batch) => total + sum(sizes.get(batch) ?? [], ({ count }) => count), 0) /
+    input.scale.partitions[partition]
   const itemsOf = memoize((log: NonNullable<ReplicaLog>): NodeItem[] => {
     const batches = batchesOf(log)
-    const copies = countOf(batches) - countOf(new Set(batches))
+    const copies = roundedCount(trace, countOf(batches) - countOf(new Set(batches)))
     return [
-      { label: formatCount(countOf(batches), 'record'), tone: 'plain' },
+      { label: formatCount(roundedCount(trace, countOf(batches)), 'record'), tone: 'plain' },
       ...marked(copies, formatCount(copies, 'duplicate')),
     ]
   })

@@ -1,10 +1,11 @@
 // The faults of the consumers. They are those of Consumer groups, under another name where a broker's fault has theirs.
 
 import type { FaultKindRecord, FaultKinds, FaultWording } from '../../base/scenario/faultKind.ts'
+import type { Fault } from '../../base/scenario/faults.ts'
 import type { ValuesOf } from '../../base/scenario/fields/field.ts'
 import { count } from '../../base/scenario/fields/scalars.ts'
+import { limits } from '../../base/scenario/limits.ts'
 import { type GroupFaultKind, groupFaults } from '../../models/group/faults.ts'
-import { MAX_CONSUMERS } from './scenario/types.ts'
 
 const fields = {
   consumer: count({
@@ -12,7 +13,7 @@ const fields = {
     label: 'Consumer',
     help: 'The first consumer is 1.',
     min: 1,
-    max: MAX_CONSUMERS,
+    max: limits.consumers,
     usual: 1,
   }),
 }
@@ -60,3 +61,12 @@ function declare(kind: GroupFaultKind): FaultKindRecord {
 export const consumerFaults: FaultKinds = Object.fromEntries(
   [...groupKinds].map(([name, kind]) => [name, declare(kind)]),
 )
+
+/** The indexes of the consumers that have an enabled fault of their own. */
+export const namedConsumersOf = (faults: readonly Fault[]): number[] => [
+  ...new Set(
+    faults.flatMap(({ on, kind, consumer = 1 }) =>
+      on && isConsumerFault(kind) && kind !== 'restart consumers' ? consumer - 1 : [],
+    ),
+  ),
+]

@@ -1,10 +1,11 @@
 // Converts the scenario of a producer or a consumer group without a cluster into a failover.
 
+import { toSignificant } from '../../base/core/text/number.ts'
 import { consumerKey } from '../../base/kafka/settings/consumerKeys.ts'
 import type { Config } from '../../base/kafka/settings/types.ts'
+import { recordRateOf } from '../../base/scenario/declared/recordRate.ts'
 import { removeFault } from '../../base/scenario/edit/edit.ts'
 import type { Fault } from '../../base/scenario/faults.ts'
-import { limits } from '../../base/scenario/limits.ts'
 import { parse } from '../../base/scenario/parse/parse.ts'
 import type { Scenario, Variant, Workload, World } from '../../base/scenario/scenario.ts'
 import { isFaultEnabledIn } from '../../base/scenario/variantWorld.ts'
@@ -13,6 +14,9 @@ import { groupKinds } from './consumerFaults.ts'
 import { failoverFaults, isClusterFault } from './faults.ts'
 import { worldWith } from './presets.ts'
 import { defaultFailover, type Failover, failoverFields } from './scenario/types.ts'
+
+/** A fixed length with more records than this becomes an automatic one. */
+const MAX_RECORDS = 10_000
 
 const kindOf = ({ kind }: Fault): string => (kind === 'stop' ? 'kill' : kind)
 
@@ -30,7 +34,7 @@ export function convert(from: Scenario): Scenario | undefined {
   )
   const workload = workloadOf(produce, nodes.length)
   // This lab's producer sends until the run ends.
-  const isTooLong = until !== 'auto' && (until * workload.partitions) / workload.recordEvery > limits.records
+  const isTooLong = until !== 'auto' && (until * recordRateOf(workload)) / 1000 > MAX_RECORDS
   const parsed = parse({
     v,
     lab: 'failover',
@@ -67,7 +71,9 @@ function workloadOf({ partitions, recordSize = 0, calls }: ProduceWorkload, brok
     ...defaultFailover,
     partitions: Math.min(partitions, failoverFields.partitions.bounds.max),
     replicas: Math.min(defaultFailover.replicas, brokers),
-    recordEvery: Math.min(every || defaultFailover.recordEvery, failoverFields.recordEvery.bounds.max),
+    ...(Number.isInteger(every)
+      ? { recordEvery: Math.min(every || defaultFailover.recordEvery, failoverFields.recordEvery.bounds.max) }
+      : { rate: toSignificant((1000 * partitions) / every) }),
     recordSize,
   }
 }
@@ -77,7 +83,7 @@ const consumerKinds = new Map<string, string>([...groupKinds].map(([own, ofGroup
 /** The group gets 3 brokers. Its coordinator moves because that broker is killed. */
 function fromGroup(
   { v, title, seed, until, world, variants }: Scenario,
-  { partitions, recordEvery, timePerRecord, backlog }: Extract<Workload, { kind: 'group' }>,
+  { partitions, recordEvery, rate, timePerRecord, backlog }: Extract<Workload, { kind: 'group' }>,
 ): Scenario | undefined {
   if (backlog) return undefined
   const faults = world.faults.map((fault) => ({ ...fault, kind: consumerKinds.get(fault.kind) ?? 'kill' }))
@@ -91,7 +97,13 @@ function fromGroup(
     seed,
     until,
     world: {
-      ...worldWith(faults, { partitions, recordEvery, timePerRecord, consumers: world.nodes.length }),
+      ...worldWith(faults, {
+        partitions,
+        recordEvery,
+        ...(rate && { rate }),
+        timePerRecord,
+        consumers: world.nodes.length,
+      }),
       latency: world.latency,
     },
     variants: variants.map(({ config, parked, ...variant }) => ({

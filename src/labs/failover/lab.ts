@@ -4,6 +4,7 @@ import { clusterReleases } from '../../base/kafka/releases.ts'
 import { declaredSetting } from '../../base/kafka/settings/form.ts'
 import { brokerList } from '../../base/scenario/declared/nodes.ts'
 import type { Lab } from '../../base/scenario/lab.ts'
+import { limits } from '../../base/scenario/limits.ts'
 import { requestSwitches, switchValuesOf } from '../../models/client/behavior/switches.ts'
 import { modeOf, newestRelease, releaseBehavior } from './behavior/releases.ts'
 import { switches } from './behavior/switches.ts'
@@ -15,7 +16,7 @@ import { failoverPresets, worldWith } from './presets.ts'
 import { failoverInputs } from './scenario/inputs.ts'
 import { problems } from './scenario/problems.ts'
 import { keys, unusedKeys } from './scenario/settingKeys.ts'
-import { defaultFailover, failoverWorkload, hasConsumers, MAX_BROKERS } from './scenario/types.ts'
+import { defaultFailover, failoverWorkload, hasConsumers } from './scenario/types.ts'
 
 export const lab: Lab = {
   name: 'failover',
@@ -23,7 +24,7 @@ export const lab: Lab = {
   workloads: { failover: 'cluster' },
   world: 'all',
   host: 'broker',
-  nodes: brokerList(MAX_BROKERS),
+  nodes: brokerList(limits.brokers),
   workload: failoverWorkload,
   releases: clusterReleases,
   switches: { ...switches, ...requestSwitches },
@@ -32,7 +33,7 @@ export const lab: Lab = {
   measures: failoverMeasures,
   inputs: failoverInputs,
   mainInputs: [
-    'recordEvery',
+    'rate',
     keys.session,
     keys.zookeeperSession,
     'request.timeout.ms',

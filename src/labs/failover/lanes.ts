@@ -1,5 +1,6 @@
 // Builds the lanes of a failover: the writes, the leader, the records and the brokers.
 
+import { groupBy } from '../../base/core/groupBy.ts'
 import { finishTracks, Labels, TrackColumns } from '../../base/core/lanes/columns.ts'
 import type { Lane, LaneGroup } from '../../base/core/lanes/lane.ts'
 import type { Range } from '../../base/core/range.ts'
@@ -12,11 +13,12 @@ import { brokerStatesOf } from './results/brokerStates.ts'
 import { controllerStatesOf } from './results/controllerStates.ts'
 import type { FailoverRun } from './results/failoverRun.ts'
 import { expiredRequestsOf } from './results/failoverRun.ts'
+import type { Outage } from './results/outages.ts'
 import { formatLength, joinPeriods, lengthOf, longestOf } from './results/periods.ts'
 import { timerOf } from './results/producerWaits.ts'
 import { zoneOf } from './scenario/zones.ts'
 import { NO_LEADER } from './trace/events.ts'
-import { brokerName } from './trace/rows.ts'
+import { brokerName, roundedCount } from './trace/rows.ts'
 
 type Tracks = { readonly spans: TrackColumns; readonly timers: TrackColumns }
 
@@ -39,7 +41,7 @@ export function lane(
 export function failoverLanes(run: FailoverRun): LaneGroup {
   const { input, partition } = run
   const others = [...input.assignments.keys()].filter((each) => each !== partition)
-  const about = others.length > 0 ? `partition ${partition}` : ''
+  const about = others.length > 0 ? partitionName(run, partition) : ''
   return {
     // The lengths of outages are the result, and folds would shrink the longest ones.
     toScale: true,
@@ -50,15 +52,73 @@ export function failoverLanes(run: FailoverRun): LaneGroup {
         ? [statesLane(run, { id: 'controller', name: 'Controller' }, controllerStatesOf(run))]
         : []),
       recordsLane(run),
-      ...input.brokers.map((broker) => brokerLane(run, broker)),
+      ...brokerLanes(run),
       ...others.map((other) =>
-        writesLane(run, other, { id: `writes ${other}`, name: 'Writes', about: `partition ${other}`, role: 'detail' }),
+        writesLane(run, other, {
+          id: `writes ${other}`,
+          name: 'Writes',
+          about: partitionName(run, other),
+          role: 'detail',
+        }),
       ),
     ],
   }
 }
 
-const outagesIn = ({ outages }: FailoverRun, shown: number) => outages.filter(({ partition }) => partition === shown)
+/** `partition 3`, or `partition 3 and 9 alike` for one that stands for several. */
+export function partitionName({ input: { scale } }: FailoverRun, partition: number): string {
+  const others = scale.partitions[partition] - 1
+  return `partition ${partition}${others > 0 ? ` and ${others} alike` : ''}`
+}
+
+/** With more brokers or consumers than this, those of a zone that fail together, or not at all, share a lane. */
+const MAX_SINGLE_LANES = 12
+
+export type Member = {
+  readonly index: number
+  /** How many real ones it stands for. */
+  readonly weight: number
+  readonly hasFault: boolean
+  readonly states: readonly BrokerState[]
+}
+
+/** The lanes of the brokers or the consumers. A group's lane shows the member with the most changes. `noun` is `broker` or `consumer`. */
+export function memberLanes(
+  run: FailoverRun,
+  noun: string,
+  members: readonly Member[],
+  nameOf: (index: number) => string,
+): Lane[] {
+  const { zones } = run.input.workload
+  const total = members.reduce((sum, { weight }) => sum + weight, 0)
+  const keyOf = ({ index, hasFault, states }: Member): string | number =>
+    total <= MAX_SINGLE_LANES
+      ? index
+      : [
+          zoneOf(index, zones),
+          ...(hasFault ? states.flatMap(({ at, tone }) => (tone === 'fault' ? at : [])).slice(0, 1) : ['healthy']),
+        ].join()
+  return [...groupBy(members, keyOf).values()].map((group) => {
+    const [{ index, hasFault, states }] = group.toSorted((a, b) => b.states.length - a.states.length)
+    const count = Math.round(group.reduce((sum, { weight }) => sum + weight, 0))
+    const about = {
+      id: `${noun} ${index + 1}`,
+      name: count > 1 ? formatCount(count, noun) : capitalize(nameOf(index)),
+      about: [zones > 1 && `zone ${zoneOf(index, zones)}`, count > 1 && `such as ${nameOf(index)}`]
+        .filter(Boolean)
+        .join(', '),
+      role: hasFault ? 'minor' : 'detail',
+    } as const
+    return statesLane(run, about, states)
+  })
+}
+
+/** Of a partition that stands for several, those of the worst. */
+function outagesIn({ outages }: FailoverRun, shown: number): Outage[] {
+  const own = outages.filter(({ partition }) => partition === shown)
+  const worst = longestOf(own)
+  return own.filter(({ queue }) => queue === worst?.queue)
+}
 
 const writesLane = (run: FailoverRun, partition: number, about: Parameters<typeof lane>[1]): Lane =>
   lane(run, about, ({ spans }) => {
@@ -112,13 +172,14 @@ function recordsLane(run: FailoverRun): Lane {
         : copy >= 0 && 'duplicated'
     if (!what) continue
     const [at, last] = [timeOfRow(trace, record.sent), series.at(-1)]
-    const to = at + input.workload.recordEvery
-    if (last?.what === what && at <= last.to) Object.assign(last, { to, count: last.count + 1 })
+    const to = at + Math.ceil(input.workload.recordEvery)
+    if (last?.what === what && at <= last.to + (trace.reduction ? (input.steps?.longest ?? 0) : 0))
+      Object.assign(last, { to, count: last.count + record.count })
     else
       series.push({
         from: Math.max(at, last?.to ?? 0),
         to,
-        count: 1,
+        count: record.count,
         what,
         row: what === 'lost' ? lossRow : hasFailed ? record.ended : copy,
       })
@@ -133,23 +194,18 @@ function recordsLane(run: FailoverRun): Lane {
         from,
         to,
         what === 'duplicated' ? 'collateral' : 'failed',
-        `${formatCount(count, 'record')} ${what}`,
+        `${formatCount(roundedCount(trace, count), 'record')} ${what}`,
         row,
       )
   })
 }
 
-function brokerLane(run: FailoverRun, broker: number): Lane {
-  const states = brokerStatesOf(run, broker)
-  const { zones } = run.input.workload
-  const hasFault = states.some(({ tone }) => tone === 'fault' || tone === 'seeks')
-  const about = {
-    id: `broker ${broker + 1}`,
-    name: capitalize(brokerName(run.trace, broker)),
-    about: zones > 1 ? `zone ${zoneOf(broker, zones)}` : '',
-    role: hasFault ? 'minor' : 'detail',
-  } as const
-  return statesLane(run, about, states)
+function brokerLanes(run: FailoverRun): Lane[] {
+  const members = run.input.brokers.map((index): Member => {
+    const states = brokerStatesOf(run, index)
+    return { index, weight: 1, states, hasFault: states.some(({ tone }) => tone === 'fault' || tone === 'seeks') }
+  })
+  return memberLanes(run, 'broker', members, (broker) => brokerName(run.trace, broker))
 }
 
 export function statesLane(run: FailoverRun, about: Parameters<typeof lane>[1], states: readonly BrokerState[]): Lane {

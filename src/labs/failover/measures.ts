@@ -55,4 +55,10 @@ export const failoverMeasures = {
     unit: 'count',
     better: 'less',
   },
+  blocked: {
+    label: 'Longest time that send() blocks, or by which one thread falls behind',
+    column: 'send() blocks',
+    unit: 'ms',
+    better: 'less',
+  },
 } as const satisfies Measures

@@ -15,7 +15,7 @@ const firstQuestions: readonly Preset[] = [
     place: 1,
     title: 'A broker dies',
     question: 'How long do writes stop?',
-    inputs: ['recordEvery', 'replicas', 'acks', keys.session, 'request.timeout.ms', 'delivery.timeout.ms'],
+    inputs: ['rate', 'replicas', 'acks', keys.session, 'request.timeout.ms', 'delivery.timeout.ms'],
     world: worldWith([{ at: FAULT_AT, kind: 'kill', node: 0, on: true }]),
     config,
   }),
@@ -25,7 +25,7 @@ const firstQuestions: readonly Preset[] = [
     place: 2,
     title: 'I restart my brokers',
     question: 'Is a rolling restart free of errors?',
-    inputs: ['recordEvery', 'replicas', keys.minIsr, 'acks', 'retries', 'startupTime'],
+    inputs: ['rate', 'replicas', keys.minIsr, 'acks', 'retries', 'startupTime'],
     world: worldWith([{ at: FAULT_AT, kind: 'rolling restart', node: 0, on: true }]),
     config,
   }),
@@ -48,9 +48,9 @@ export const failoverQuestions: readonly Preset[] = withRevisions(firstQuestions
   'broker-dies': {
     world,
     question: 'How long do writes and reads stop?',
-    inputs: ['recordEvery', 'replicas', 'consumers', 'acks', keys.session, 'request.timeout.ms'],
+    inputs: ['rate', 'replicas', 'consumers', 'acks', keys.session, 'request.timeout.ms'],
   },
-  'broker-roll': { world, inputs: ['recordEvery', 'replicas', 'consumers', keys.minIsr, 'acks', 'startupTime'] },
+  'broker-roll': { world, inputs: ['rate', 'replicas', 'consumers', keys.minIsr, 'acks', 'startupTime'] },
 })
 
 export const failoverGroups: PresetGroups = {

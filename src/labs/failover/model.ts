@@ -4,6 +4,7 @@ import type { LabModel } from '../../analysis/results/labModel.ts'
 import { lasting } from '../../analysis/results/remedy.ts'
 import type { Trace } from '../../base/core/trace/trace.ts'
 import { groupSettingsIn } from '../../base/kafka/settings/form.ts'
+import { asSimulated } from '../../base/scenario/detail.ts'
 import { partOf } from '../../base/scenario/labs.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import { compileWithGroup } from './consumers/compile.ts'
@@ -18,11 +19,12 @@ import { resultOf } from './results/result.ts'
 import { statements } from './results/statements.ts'
 import { waitsOf } from './results/waits.ts'
 import { compile } from './scenario/compile.ts'
-import { describe, faultRemarks, groupRemarks, settingMarks } from './scenario/remarks.ts'
+import { reductionOf } from './scenario/reduction.ts'
+import { describe, faultRemarks, groupRemarks, scaleRemarks, settingMarks } from './scenario/remarks.ts'
 import { hasConsumers } from './scenario/types.ts'
 
 const runOf = (trace: Trace, scenario: Scenario, variant: number): FailoverRun =>
-  failoverRun(trace, compile(scenario, variant))
+  failoverRun(trace, compile(asSimulated(scenario, trace), variant))
 
 const ofProducer: TraceModel = {
   statements,
@@ -36,6 +38,7 @@ const modelOf = ({ subjects }: Trace): TraceModel => modelWith(subjects.some(({ 
 export const model: LabModel = {
   partFor: (scenario) => (hasConsumers(scenario) ? 'consumersModel' : undefined),
   compile: (scenario, ...rest) => (hasConsumers(scenario) ? compileWithGroup : compile)(scenario, ...rest),
+  reductionOf,
   describe,
   settingMarks,
   faultRemarks,
@@ -64,10 +67,12 @@ export const model: LabModel = {
       )
     )
       adjusted.push('ZooKeeper and its controller do not fail in this simulation.')
-    return [...new Set([...adjusted, ...groupRemarks(scenario)])].map((text) => [text])
+    return [...new Set([...scaleRemarks(scenario, traces), ...adjusted, ...groupRemarks(scenario)])].map((text) => [
+      text,
+    ])
   },
   verification(scenario) {
-    const { config, faults, workload } = compile(scenario, 0)
+    const { config, faults, workload } = compile(reductionOf(scenario)?.scenario ?? scenario, 0)
     const { heartbeatInterval, sessionCheckInterval, lagTime } = config
     const kill = { kind: 'kill', node: 0, at: 2 * heartbeatInterval, on: true }
     const hasLag = faults.some(({ kind }) => kind === 'cut replication') || lagTime < config.sessionTimeout
@@ -76,7 +81,7 @@ export const model: LabModel = {
         hasLag ? Math.floor(lagTime / 2) : 0,
         heartbeatInterval,
         sessionCheckInterval,
-        workload.recordEvery,
+        Math.ceil(workload.recordEvery),
       ),
       usualFaults: [
         { label: 'if the leader is killed', fault: kill, measure: 'outage' },

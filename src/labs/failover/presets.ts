@@ -63,7 +63,7 @@ export const failoverPreset = (about: Omit<Parameters<typeof preset>[0], 'lab' |
   preset({ seed: 1, ...about, lab: 'failover' })
 
 const REQUEST = 'request.timeout.ms'
-const usualInputs = ['recordEvery', keys.session, REQUEST, 'replicas', keys.minIsr]
+const usualInputs = ['rate', keys.session, REQUEST, 'replicas', keys.minIsr]
 
 const firstRevisions: readonly Preset[] = [
   failoverPreset({
@@ -71,7 +71,7 @@ const firstRevisions: readonly Preset[] = [
     link: 'frozen',
     title: 'A killed leader and a frozen one',
     question: 'Why does a freeze take longer?',
-    inputs: ['recordEvery', keys.session, REQUEST],
+    inputs: ['rate', keys.session, REQUEST],
     until: 38_000,
     world: worldWith([fault('kill', 0), fault('pause', 0, undefined, false)]),
     variants: oneFaultEach('a crash', 'a freeze'),
@@ -91,7 +91,7 @@ const firstRevisions: readonly Preset[] = [
     link: 'follower',
     title: 'A follower fails, and writes stop too',
     question: 'The leader works, and 2 replicas are enough. Why does the producer wait?',
-    inputs: ['recordEvery', keys.session, keys.lagTime, 'acks', keys.minIsr],
+    inputs: ['rate', keys.session, keys.lagTime, 'acks', keys.minIsr],
     until: 60_000,
     world: worldWith([fault('kill', 1), fault('cut replication', 1, 50_000, false)]),
     variants: oneFaultEach('a killed follower', 'a follower that cannot fetch'),

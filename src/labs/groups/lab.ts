@@ -1,8 +1,9 @@
 // The `groups` lab: who reads a partition when a consumer crashes, hangs or restarts.
 
 import { numberedNodes } from '../../base/scenario/declared/nodes.ts'
-import { workloadInputs } from '../../base/scenario/inputs/fieldInputs.ts'
+import { workloadInputsWithRate } from '../../base/scenario/inputs/recordRate.ts'
 import type { Lab } from '../../base/scenario/lab.ts'
+import { limits } from '../../base/scenario/limits.ts'
 import { withRevisions } from '../../base/scenario/preset.ts'
 import { behaviorOf, groupReleases, newestRelease } from '../../models/group/behavior/releases.ts'
 import { groupFaults } from '../../models/group/faults.ts'
@@ -11,7 +12,7 @@ import { groupMeasures } from './measures.ts'
 import { groupPresetGroups, groupQuestions } from './menu.ts'
 import { groupPresets, groupRevisions } from './presets.ts'
 import { worldWithGroup } from './scenario/presetParts.ts'
-import { defaultConsumerNode, groupWorkload, MAX_CONSUMERS } from './scenario/types.ts'
+import { defaultConsumerNode, groupWorkload } from './scenario/types.ts'
 
 export const lab: Lab = {
   name: 'groups',
@@ -19,18 +20,18 @@ export const lab: Lab = {
   workloads: { group: 'group' },
   world: 'nodes',
   host: 'consumer',
-  nodes: numberedNodes(defaultConsumerNode, { of: 'consumers', max: MAX_CONSUMERS }),
+  nodes: numberedNodes(defaultConsumerNode, { of: 'consumers', max: limits.consumers }),
   workload: groupWorkload,
   releases: groupReleases,
   switches,
   behaviorOf,
   faults: groupFaults,
   measures: groupMeasures,
-  inputs: (scenario) => workloadInputs(groupWorkload, scenario),
+  inputs: (scenario) => workloadInputsWithRate(groupWorkload, scenario),
   mainInputs: [
     'nodes',
     'partitions',
-    'recordEvery',
+    'rate',
     'timePerRecord',
     'max.poll.records',
     'max.poll.interval.ms',

@@ -20,7 +20,7 @@ export const groupQuestions: readonly Preset[] = [
     place: 9,
     title: 'My consumer is slow',
     question: 'Does it stay in the group?',
-    inputs: ['timePerRecord', keys.maxPollRecords, keys.maxPollInterval, 'recordEvery', 'nodes', 'partitions'],
+    inputs: ['timePerRecord', keys.maxPollRecords, keys.maxPollInterval, 'rate', 'nodes', 'partitions'],
     world: worldWithGroup(2, { partitions: 2, recordEvery: 5000, timePerRecord: 700, backlog: 2000 }),
   }),
   questionPreset({
@@ -29,7 +29,7 @@ export const groupQuestions: readonly Preset[] = [
     place: 10,
     title: 'My consumer crashes',
     question: 'When are its partitions read again?',
-    inputs: ['nodes', 'partitions', 'recordEvery', keys.sessionTimeout, keys.heartbeatInterval, keys.protocol],
+    inputs: ['nodes', 'partitions', 'rate', keys.sessionTimeout, keys.heartbeatInterval, keys.protocol],
     world: worldWithGroup(3, { partitions: 6 }, [{ at: 10_000, kind: 'crash', node: 1, on: true }]),
   }),
 ]

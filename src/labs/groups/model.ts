@@ -38,7 +38,7 @@ export const model: LabModel = {
     const { heartbeatInterval } = world.config
     const crash = { kind: 'crash', node: 0, at: 2 * heartbeatInterval, on: true }
     return {
-      period: Math.max(heartbeatInterval, world.recordEvery, batchPeriodOf(world)),
+      period: Math.ceil(Math.max(heartbeatInterval, world.recordEvery, batchPeriodOf(world))),
       cautionFor: (key) => describeMissingMargin(world, key),
       usualFaults: [
         { label: 'if a consumer crashes', fault: crash, measure: 'unread' },

@@ -52,7 +52,9 @@ export function layOutInputs(scenario: Scenario, previous?: InputLayout): InputL
   const kept = previous?.key === key ? previous.rows : []
   const main = preset?.inputs ?? labOf(scenario).mainInputs
   const isCovered = (id: string): boolean =>
-    id === 'until' || main.some((each) => counterparts[each] === id || id.startsWith(`${each}.`))
+    id === 'until' ||
+    (id === 'recordEvery' && main.includes('rate')) ||
+    main.some((each) => counterparts[each] === id || id.startsWith(`${each}.`))
   const changed = changedInputsOf(scenario).filter(
     (input) => !isCovered(input.id) && !(preset && hasValuesOf(preset.scenario, input, scenario)),
   )

@@ -1,4 +1,4 @@
-import { formatNumber } from './number.ts'
+import { formatDecimal, formatNumber, toSignificant } from './number.ts'
 
 const trimTrailingZeros = (text: string): string => (text.includes('.') ? text.replace(/\.?0+$/, '') : text)
 
@@ -40,3 +40,7 @@ export const formatResultDuration = (ms: number, isExact = false): string =>
   ms < (isExact ? 10_000 : 1000)
     ? formatMillis(ms)
     : `${trimTrailingZeros(formatNumber(ms / 1000, Number(ms < 10_000)))} s`
+
+/** Like `formatPreciseDuration`, for an input that can be a fraction of a ms: `0.2 ms`. */
+export const formatFractionalDuration = (ms: number): string =>
+  Number.isInteger(ms) || ms >= 1000 ? formatPreciseDuration(ms) : `${formatDecimal(toSignificant(ms, 3))} ms`

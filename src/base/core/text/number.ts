@@ -8,3 +8,10 @@ export function formatNumber(value: number, decimals = 0): string {
   const apart = whole.length > 4 ? whole.replace(THOUSANDS, ',') : whole
   return `${value < 0 ? '−' : ''}${apart}${fraction ? `.${fraction}` : ''}`
 }
+
+/** Rounds to significant digits. By default, it only removes the noise of a division. */
+export const toSignificant = (value: number, digits = 7): number => Number(value.toPrecision(digits))
+
+/** Formats a number with the decimals that it has: `50,000`, `0.25`. */
+export const formatDecimal = (value: number): string =>
+  Number.isInteger(value) ? formatNumber(value) : formatNumber(value, 6).replace(/\.?0+$/, '')

@@ -1,12 +1,20 @@
 // Reads numbers as people type them in forms, files and arguments: `30,000`, `30 000`, `0.5 s`, `2 min`, `16 KiB`.
 
 import type { Problem } from '../problem.ts'
+import { toSignificant } from './number.ts'
 
 /** What a number measures. A count has no unit. */
-export type Unit = 'ms' | 'bytes' | ''
+export type Unit = 'ms' | 'bytes' | '/s' | ''
 
-/** `name` starts a sentence about the value. An interval is in ms, and can also be typed as a rate. */
-export type Quantity = { readonly name: string; readonly unit: Unit; readonly isInterval?: true }
+export type Quantity = {
+  /** It starts a sentence about the value. */
+  readonly name: string
+  readonly unit: Unit
+  /** It is in ms, and can also be typed as a rate. */
+  readonly isInterval?: true
+  /** It need not be a whole number. */
+  readonly allowsFraction?: true
+}
 
 /** The maximum length of a typed value. */
 export const MAX_TYPED_LENGTH = 64
@@ -17,6 +25,7 @@ export const unitOfSetting = (key: string): Unit =>
 
 const factors: { readonly [unit in Unit]: readonly (readonly [name: RegExp, factor: number])[] } = {
   ms: [
+    [/^(us|micros|microseconds?)$/, 0.001],
     [/^(ms|msecs?|millis|milliseconds?)$/, 1],
     [/^(s|secs?|seconds?)$/, 1000],
     [/^(m|mins?|minutes?)$/, 60_000],
@@ -29,6 +38,7 @@ const factors: { readonly [unit in Unit]: readonly (readonly [name: RegExp, fact
     [/^mib?$/, 1_048_576],
     [/^gib?$/, 1_073_741_824],
   ],
+  '/s': [[/^k$/, 1000]],
   '': [],
 }
 
@@ -36,6 +46,7 @@ const hints = {
   ms: 'Use a whole number of milliseconds, or a number with ms, s, min or h.',
   interval: 'Use a whole number of milliseconds, a number with ms, s, min or h, or a rate such as 40/s.',
   bytes: 'Use a whole number of bytes, or a number with KiB or MiB.',
+  '/s': 'Use a number per second, such as 5000/s, or per minute, such as 30/min.',
   '': 'Use a whole number.',
 }
 
@@ -43,24 +54,29 @@ const hints = {
 type Reading = { readonly value: number; readonly text: string }
 
 /**
- * Parses a whole number of `unit`, which is also the unit of a text without one. Returns a problem about `name` if the
- * text is no number, leaves a fraction, or has two meanings (`1.500`, `5m`, `1 MB`). The caller checks the range.
+ * Parses a number of `unit`, which is also the unit of a text without one. Returns a problem about `name` if the text
+ * is no number, leaves a fraction that is not allowed, or has two meanings (`1.500`, `5m`, `1 MB`). The caller checks
+ * the range.
  */
 export function parseTypedNumber(
   text: string,
-  { unit, name, isInterval }: Quantity,
+  { unit, name, isInterval, allowsFraction }: Quantity,
   path = '',
 ): { readonly value: number } | { readonly problem: Problem } {
-  const refuse = (what: string, hint = hints[isInterval ? 'interval' : unit]) => ({
+  const usualHint = hints[isInterval ? 'interval' : unit].replace('whole ', allowsFraction ? '' : 'whole ')
+  const refuse = (what: string, hint = usualHint) => ({
     problem: { path, what: `${name} ${what}.`, hint },
   })
   if (text.length > MAX_TYPED_LENGTH) return refuse('has too many characters')
-  const typed = text.trim()
+  const typed = text.trim().replace(/[µμ]s$/, 'us')
   if (typed === '') return refuse('is empty')
-  const interval = isInterval && intervalOf(typed.toLowerCase())
+  const rate = isInterval || unit === '/s' ? rateOf(typed.toLowerCase()) : undefined
+  if (rate && unit === '/s') return { value: toSignificant((1000 * rate.events) / rate.ms) }
+  const interval = rate && rate.events > 0 && rate.ms / rate.events
   if (interval) {
     const value = Math.round(interval)
     if (Math.abs(value - interval) <= MAX_RATE_ERROR * interval) return { value }
+    if (allowsFraction) return { value: toSignificant(interval) }
     const near = [Math.ceil(interval), Math.floor(interval)].flatMap((ms) =>
       ms > 0 ? `${Math.round(1000 / ms)}/s` : [],
     )
@@ -69,24 +85,25 @@ export function parseTypedNumber(
   const sign = /^[-−]/.test(typed) ? '-' : ''
   const readings = readingsOf(typed.replace(/^[-−+]/, '').toLowerCase(), unit)
   if (readings.length === 0) return refuse('must be a number')
-  const whole = readings.filter(({ value }) => Number.isInteger(value))
+  const whole = readings.filter(({ value }) => allowsFraction || Number.isInteger(value))
   if (whole.length === 0) return refuse(`must be a whole number${unit === 'ms' ? ' of milliseconds' : ''}`)
   const either = (list: readonly Reading[]): string => list.map((each) => sign + each.text).join(' or ')
   if (readings.some(({ value }) => value !== whole[0].value))
     return refuse(`is ambiguous: "${typed}" can mean ${either(readings)}`, `Write ${either(whole)}.`)
-  return { value: sign ? 0 - whole[0].value : whole[0].value }
+  const value = Number.isInteger(whole[0].value) ? whole[0].value : toSignificant(whole[0].value)
+  return { value: sign ? 0 - value : value }
 }
 
 /** A rate becomes the nearest whole interval, unless that differs by more than this fraction. */
 const MAX_RATE_ERROR = 0.05
 
-/** The ms between 2 events at a rate such as `40/s` or `600 records per minute`. Undefined for other text, and for 0. */
-function intervalOf(text: string): number | undefined {
-  const [, digits = '', name = ''] =
-    /^([^a-z/]+)(?:(?:rec(?:ord)?|msg|message|call|event)s?)?\s*(?:\/|per\s)\s*([a-z]+)$/.exec(text) ?? []
-  const [rate, another] = decimalsOf(digits.trim(), true).map(Number)
-  const period = factorOf(name, 'ms')
-  return period && rate && another === undefined ? period / rate : undefined
+/** Reads a rate such as `40/s`, `50k/s` or `600 records per minute`. Undefined for other text. */
+function rateOf(text: string): { readonly events: number; readonly ms: number } | undefined {
+  const [, digits = '', thousands, name = ''] =
+    /^([^a-z/]+)(k\s*)?(?:(?:rec(?:ord)?|msg|message|call|event)s?)?\s*(?:\/|per\s)\s*([a-z]+)$/.exec(text) ?? []
+  const [events, another] = decimalsOf(digits.trim(), true).map(Number)
+  const ms = factorOf(name, 'ms')
+  return ms && events >= 0 && another === undefined ? { events: thousands ? 1000 * events : events, ms } : undefined
 }
 
 /** Reads one amount, or a sum with falling units such as `1 min 30 s`. */

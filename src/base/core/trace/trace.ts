@@ -72,6 +72,11 @@ export type Trace = {
   readonly totals?: { readonly [name: string]: number }
   /** Lists of numbers that are only drawn, and not part of the digest either. */
   readonly series?: { readonly [name: string]: readonly number[] }
+  /** Only a reduced run has it. */
+  readonly reduction?: {
+    /** The most records that a simulated one stands for. */
+    readonly records: number
+  }
   /** FNV-1a 32 over the columns in little-endian order, the pool and the words. It is computed on first use. */
   readonly digest: number
 }

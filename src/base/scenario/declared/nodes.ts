@@ -125,7 +125,7 @@ function checkBrokers(nodes: readonly Node[], place: Place): readonly Node[] {
 export const brokerIndex = index({
   name: 'The broker',
   help: 'The index of the broker. The first is 0.',
-  max: limits.nodes - 1,
+  max: limits.brokers - 1,
   check(node, place) {
     const { length } = place.nodes ?? []
     const hint = length === 0 ? 'There are no brokers.' : `Use an index from 0 to ${length - 1}.`

@@ -143,7 +143,8 @@ export function takeField(field: Field, key: string, take: TakeParam): unknown {
 export function schemaOf(field: Field): Schema {
   const { help, bounds, whenEmpty } = field
   const usual = field.default ?? field.omit ?? field.usual
-  const unit = bounds?.unit && `In ${bounds.unit}, or a string with a unit${bounds.isInterval ? ' or a rate' : ''}.`
+  const inUnit = bounds?.unit === '/s' ? 'Per second' : `In ${bounds?.unit}`
+  const unit = bounds?.unit && `${inUnit}, or a string with a unit${bounds.isInterval ? ' or a rate' : ''}.`
   const description = [help, whenEmpty && !field.isRequired && `Default: ${whenEmpty}.`, unit].filter(Boolean).join(' ')
   return { ...(description && { description }), default: usual, ...field.schema() }
 }

@@ -17,8 +17,8 @@ type NumberOptions<Default> = FieldOptions<number, Default> & {
 /** A number in a string, such as `30 s`. Only the parser checks its unit and range. */
 export const typedNumber: Schema = { type: ['integer', 'string'], pattern: '^[+-]?\\.?[0-9]' }
 
-const wholeNumber =
-  (units: Pick<Bounds, 'unit' | 'isInterval'>, inLink?: FieldOptions<number>) =>
+const numberField =
+  (units: Pick<Bounds, 'unit' | 'isInterval' | 'allowsFraction'>, inLink?: FieldOptions<number>) =>
   <Default extends number = never>({ name, min = 0, max = limits.untilMs, ...options }: NumberOptions<Default>) => {
     const bounds: Bounds = { name, min, max, ...units }
     const field = declareField<number, Default>(
@@ -26,7 +26,12 @@ const wholeNumber =
         help: `${name}.`,
         read: (input, { reader, path }) => readIfValid(reader, () => reader.integer(input, path, bounds, min)),
         fromText: numberOrText,
-        schema: () => ({ ...typedNumber, minimum: min, maximum: max }),
+        schema: () => ({
+          ...typedNumber,
+          ...(units.allowsFraction && { type: ['number', 'string'] }),
+          minimum: min,
+          maximum: max,
+        }),
         ...inLink,
       },
       options,
@@ -34,14 +39,21 @@ const wholeNumber =
     return Object.assign(field, { bounds })
   }
 
-export const count = wholeNumber({ unit: '' })
-export const bytes = wholeNumber({ unit: 'bytes' })
+export const count = numberField({ unit: '' })
+export const bytes = numberField({ unit: 'bytes' })
 /** In ms, and by default at most the longest run. */
-export const duration = wholeNumber({ unit: 'ms' })
+export const duration = numberField({ unit: 'ms' })
 /** The time between 2 events in ms. People can also type a rate: `40/s`. */
-export const interval = wholeNumber({ unit: 'ms', isInterval: true })
+export const interval = numberField({ unit: 'ms', isInterval: true })
+/** Like `duration` and `interval`, for what can be shorter than 1 ms. */
+export const fractionalDuration = numberField({ unit: 'ms', allowsFraction: true })
+export const fractionalInterval = numberField({ unit: 'ms', isInterval: true, allowsFraction: true })
+
+/** Per second. */
+export const rate = numberField({ unit: '/s', allowsFraction: true })
+
 /** It counts from 0 in a scenario, and from 1 in a link. */
-export const index = wholeNumber(
+export const index = numberField(
   { unit: '' },
   { toText: (n) => String(n + 1), fromText: (text) => toZeroBased(numberOrText(text)) },
 )

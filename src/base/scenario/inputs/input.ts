@@ -1,7 +1,6 @@
 // A named input of a scenario. The forms, `--set` and the exports all read and change a scenario through these.
 
-import { formatMillis } from '../../core/text/duration.ts'
-import { formatNumber } from '../../core/text/number.ts'
+import { formatDecimal, formatNumber } from '../../core/text/number.ts'
 import { matchWord } from '../../core/text/spelling.ts'
 import type { Value } from '../../kafka/settings/types.ts'
 import type { InputOptions } from '../fields/field.ts'
@@ -18,6 +17,8 @@ export type Input = InputOptions & {
   readonly label: string
   /** Variants cannot have values of their own. */
   readonly isShared?: true
+  /** The id of an input that can follow from this one. A form keeps the value that it shows for it. */
+  readonly keeps?: string
   choices?(scenario: Scenario, variant: number): readonly Choice[]
   /** Durations are in ms. Undefined if the variant does not have the input, or if it is empty. */
   get(scenario: Scenario, variant: number): Value | undefined
@@ -54,6 +55,7 @@ export function parseInput(
 /** A duration in ms without loss, as `parseTypedNumber` reads it back: `800 ms`, `25 s`. Other values are unchanged. */
 export function formatInputValue({ bounds }: Pick<Input, 'bounds'>, value: Value): string {
   if (typeof value !== 'number') return String(value)
+  if (bounds?.unit === '/s') return `${formatDecimal(value)}/s`
   if (bounds?.unit !== 'ms') return formatNumber(value)
-  return value >= 1000 && value % 1000 === 0 ? `${formatNumber(value / 1000)} s` : formatMillis(value)
+  return value >= 1000 && value % 1000 === 0 ? `${formatNumber(value / 1000)} s` : `${formatDecimal(value)} ms`
 }

@@ -8,21 +8,22 @@ export type Bounds = Quantity & { readonly min: number; readonly max: number }
 
 export type Parsed<T> = { readonly value: T } | { readonly problem: Problem }
 
-const formatWithUnit = (bounds: Bounds, n: number): string => (bounds.unit === '' ? String(n) : `${n} ${bounds.unit}`)
+const formatWithUnit = (bounds: Bounds, n: number): string =>
+  bounds.unit === '' || bounds.unit === '/s' ? `${n}${bounds.unit}` : `${n} ${bounds.unit}`
 
 /** `from 0 to 60000 ms`. */
 const rangeOf = (bounds: Bounds): string => `from ${bounds.min} to ${formatWithUnit(bounds, bounds.max)}`
 
 /** `Use a whole number from 0 to 60000 ms.` */
 export const boundsHint = (bounds: Bounds): string =>
-  `Use a whole number ${rangeOf(bounds)}${bounds.isInterval ? ', or a rate such as 40/s' : ''}.`
+  `Use a ${bounds.allowsFraction ? '' : 'whole '}number ${rangeOf(bounds)}${bounds.isInterval ? ', or a rate such as 40/s' : ''}.`
 
 /** The problem with a number in a field, or undefined if it is valid. */
 export function outOfBounds(bounds: Bounds, n: number, path: string): Problem | undefined {
   const hint = boundsHint(bounds)
   const { name, min, max } = bounds
   if (!Number.isFinite(n)) return { path, what: `${name} must be a number.`, hint }
-  if (!Number.isInteger(n))
+  if (!Number.isInteger(n) && !bounds.allowsFraction)
     return { path, what: `${name} must be a whole number${bounds.unit === 'ms' ? ' of milliseconds' : ''}.`, hint }
   if (n < 0 && min >= 0) return { path, what: `${name} cannot be negative.`, hint }
   if (n < min) return { path, what: `${name} must be at least ${formatWithUnit(bounds, min)}.`, hint }

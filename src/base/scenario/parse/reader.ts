@@ -145,12 +145,12 @@ export class Reader {
     return Array.from({ length: Math.min(input.length, most) }, (_, i): unknown => input[i])
   }
 
-  /** Reads an integer within bounds. */
+  /** Reads a number within bounds. It is an integer, unless they allow a fraction. */
   integer(input: unknown, path: string, bounds: Bounds, fallback: number): number {
     if (typeof input !== 'number') {
       const what =
         input === undefined ? `${bounds.name} is missing.` : `${bounds.name} must be a number, not ${kindOf(input)}.`
-      this.add(path, what, `Use a whole number from ${bounds.min} to ${bounds.max}.`)
+      this.add(path, what, `Use a ${bounds.allowsFraction ? '' : 'whole '}number from ${bounds.min} to ${bounds.max}.`)
       return fallback
     }
     const problem = outOfBounds(bounds, input, path)

@@ -49,7 +49,7 @@ export function Brokers() {
             </li>
           ))}
         </ul>
-        <button type="button" className="link" onClick={add} disabled={nodes.length >= limits.nodes}>
+        <button type="button" className="link" onClick={add} disabled={nodes.length >= limits.brokers}>
           Add a broker
         </button>
       </section>

@@ -2,6 +2,7 @@
 
 import { countUpTo } from '../../../base/core/binarySearch.ts'
 import { withoutPrefix } from '../../../base/kafka/settings/consumerKeys.ts'
+import { asSimulated } from '../../../base/scenario/detail.ts'
 import type {
   ClusterHistory,
   ClusterLink,
@@ -15,7 +16,8 @@ import { isConsumerFault } from '../consumerFaults.ts'
 import { brokerName } from '../trace/rows.ts'
 import { compileWithGroup } from './compile.ts'
 import { consumerName, isConsumerPart, type ReadPart, readPeriodsOf } from './results/parts.ts'
-import { type ReadRun, readRun } from './results/readRun.ts'
+import { consumerWeightOf } from './results/readings.ts'
+import { type ReadRun, readRun, usualGapOf } from './results/readRun.ts'
 import { consumerStatesOf, coordinatorStatesOf } from './results/states.ts'
 
 const NAME = 'consumers'
@@ -23,7 +25,7 @@ const NAME = 'consumers'
 /** The group is 1 node, with a link to each broker that it reads from or waits for. */
 export function withConsumers(cluster: ClusterHistory, source: ClusterSource): ClusterHistory {
   const { trace, scenario, variant } = source
-  const run = readRun(trace, compileWithGroup(scenario, variant))
+  const run = readRun(trace, compileWithGroup(asSimulated(scenario, trace), variant))
   const periodsAt = (at: number): ReadPart[] =>
     readPeriodsOf(run).flatMap((periods) => periods[countUpTo(periods, at, ({ from }) => from) - 1] ?? [])
   const linkTo = (broker: number): ClusterLink => ({
@@ -49,7 +51,7 @@ export function withConsumers(cluster: ClusterHistory, source: ClusterSource): C
       isConsumerPart(part) && part.timer
         ? {
             ...part.timer,
-            name: `${consumerName(part.consumer)}: ${withoutPrefix(part.timer.key)}`,
+            name: `${consumerName(trace, part.consumer)}: ${withoutPrefix(part.timer.key)}`,
             row: part.startRow,
           }
         : [],
@@ -80,10 +82,12 @@ function groupNode(source: ClusterSource, run: ReadRun): ClusterNode {
     const [group, ...members] = [coordinator, ...consumers].map(
       (states) => states[Math.max(0, countUpTo(states, at, (each) => each.at) - 1)],
     )
-    const stopped = run.gaps.filter(
-      ({ from, to, row }) => from + run.input.workload.recordEvery < at && (at < to || row < 0),
+    const stopped = run.gaps.filter(({ from, to, row }) => from + usualGapOf(run.input) < at && (at < to || row < 0))
+    const { scale } = run.input
+    const isOut = (_: number, n: number): boolean => members[n].tone === 'fault' || members[n].tone === 'failed'
+    const out = Math.round(
+      scale.consumers.filter(isOut).reduce((sum, index) => sum + consumerWeightOf(run.input, index), 0),
     )
-    const out = members.filter(({ tone }) => tone === 'fault' || tone === 'failed').length
     return {
       state: stopped.length > 0 ? 'no records' : 'reading',
       tone: stopped.length > 0 ? 'failed' : 'healthy',
@@ -91,9 +95,9 @@ function groupNode(source: ClusterSource, run: ReadRun): ClusterNode {
         readPeriodsOf(run)[stopped[0]?.partition ?? run.partition].findLast(({ from }) => from <= at)?.startRow ?? -1,
       facts: [
         `coordinator: ${group.label.replace(/ · .*/, '')}`,
-        ...members.map(({ label }, consumer) => `${consumerName(consumer)}: ${label}`),
+        ...members.map(({ label }, consumer) => `${consumerName(run.trace, consumer)}: ${label}`),
       ],
-      items: marked(out, `${out} of ${members.length} out`),
+      items: marked(out, `${out} of ${scale.realConsumers} out`),
     }
   }
   return { name: NAME, isHub: true, stateAt, actionsAt: faults.actionsAt }

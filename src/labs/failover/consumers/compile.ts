@@ -16,9 +16,8 @@ import type { ClientWorld } from '../../../models/client/compile/world.ts'
 import { groupFaults } from '../../../models/group/faults.ts'
 import { compileMembers, groupFaultOf } from '../../../models/group/scenario/compile.ts'
 import type { GroupFault } from '../../../models/group/scenario/world.ts'
-import { groupKinds } from '../consumerFaults.ts'
+import { groupKinds, namedConsumersOf } from '../consumerFaults.ts'
 import { compile } from '../scenario/compile.ts'
-import type { Failover } from '../scenario/types.ts'
 import type { FailoverInput, GroupInput } from '../scenario/world.ts'
 import { assignmentsOf, membersOf } from '../scenario/zones.ts'
 import { coordinatorNode } from './requests.ts'
@@ -35,14 +34,19 @@ export type GroupedInput = FailoverInput & { readonly group: GroupInput }
 
 export function compileWithGroup(scenario: Scenario, variant: number, rowLimit?: number): GroupedInput {
   const input = compile(scenario, variant, rowLimit)
-  const { workload, seed, latency, brokers } = input
+  const { workload, scale, seed, latency, brokers } = input
   const { partitions, recordEvery, timePerRecord, consumers, coordinator } = workload
   const spec = variantOf(scenario, variant)
-  const faults = groupFaultsOf(worldOf(scenario, variant).faults, workload)
+  const all = worldOf(scenario, variant).faults
+  const faults = groupFaultsOf(all, input)
   const ofGroup = groupSpecOf(spec)
   const { until } = input.world
   const setting = effectiveSettings(spec, 'cluster')
   const config = clientConfig(effectiveSettings(ofGroup, 'consumer'), 'consumer')
+  const members = compileMembers(ofGroup, consumers)
+  const speed = scale.consumerSpeed
+  const [{ service }] = input.world.hosts[0].conditions[0]
+  const usualHosts = hostsSeenWith(input, [])
   const group: GroupInput = {
     world: {
       seed,
@@ -51,29 +55,39 @@ export function compileWithGroup(scenario: Scenario, variant: number, rowLimit?:
       latency,
       partitions,
       recordEvery,
-      timePerRecord,
+      timePerRecord: timePerRecord / speed,
       backlog: 0,
       hasListener: true,
       faults,
-      ...compileMembers(ofGroup, consumers),
+      ...members,
+      config: { ...members.config, maxPollRecords: Math.round(members.config.maxPollRecords * speed) },
+      ...(scale.isReduced && {
+        reduction: {
+          pollsPerTurn: Math.max(1, Math.round(scale.partitions[0] / speed)),
+          commitTime: 2 * latency + Math.max(service, 2 * latency),
+        },
+      }),
     },
-    clients: arrayOf(consumers, (index) => ({
-      ...input.world,
-      config,
-      faults: [],
-      hosts: hostsSeenWith(
-        input,
-        faults.filter(({ consumer }) => consumer === index),
-      ),
-    })),
+    clients: arrayOf(consumers, (index) => {
+      const ofLink = faults.filter(({ consumer, kind }) => consumer === index && /link$/.test(kind))
+      return {
+        ...input.world,
+        skippedDraws: 'passed',
+        config,
+        faults: [],
+        hosts: ofLink.length > 0 ? hostsSeenWith(input, ofLink) : usualHosts,
+      }
+    }),
     offsetsReplicas: assignmentsOf(
       { ...workload, partitions: coordinator, replicas: OFFSETS_REPLICAS },
       brokers.length,
     )[coordinator - 1],
+    named: namedConsumersOf(all).filter((index) => index < scale.realConsumers),
+    isRolling: all.some(({ on, kind }) => on && kind === 'restart consumers'),
     fetchMaxWait: Number(setting('fetch.max.wait.ms')),
     writeTimeout: Number(setting('offsets.commit.timeout.ms')),
   }
-  const nodes = ['coordinator', ...arrayOf(consumers, (index) => `consumer ${index + 1}`)]
+  const nodes = ['coordinator', ...scale.consumers.map((index) => `consumer ${index + 1}`)]
   return { group, ...input, world: { ...input.world, cluster: { lab: scenario.lab, nodes } } }
 }
 
@@ -84,7 +98,9 @@ export const groupSpecOf = memoize(({ kafka, config }: Variant): Configured => {
   return { kafka, config: { group, consumer } }
 })
 
-function groupFaultsOf(faults: readonly Fault[], { consumers, zones }: Required<Failover>): GroupFault[] {
+/** Only those of the simulated consumers. */
+function groupFaultsOf(faults: readonly Fault[], { scale, workload: { zones } }: FailoverInput): GroupFault[] {
+  const { realConsumers: consumers } = scale
   const partsOf = ({ consumer = 1, ...fault }: Fault): readonly Fault[] => {
     const [ofZone, kind] = [zoneKinds.get(fault.kind), groupKinds.get(fault.kind)]
     if (ofZone) return membersOf(fault, consumers, zones).map((node) => ({ ...fault, kind: ofZone, node }))
@@ -93,12 +109,13 @@ function groupFaultsOf(faults: readonly Fault[], { consumers, zones }: Required<
   }
   return faults
     .flatMap((fault, index) => (fault.on ? partsOf(fault).map((part) => groupFaultOf(part, index)) : []))
+    .map((fault) => ({ ...fault, consumer: scale.consumers.indexOf(fault.consumer) }))
+    .filter(({ consumer }) => consumer >= 0)
     .sort((a, b) => a.at - b.at)
 }
 
 /** A consumer sees the faults of the cluster and those of its own link, but not those of the producer's links. */
-function hostsSeenWith({ world, faults, latency }: FailoverInput, own: readonly GroupFault[]): ClientWorld['hosts'] {
-  const ofLink = own.filter(({ kind }) => kind === 'cut link' || kind === 'slow link')
+function hostsSeenWith({ world, faults, latency }: FailoverInput, ofLink: readonly GroupFault[]): ClientWorld['hosts'] {
   return world.hosts.map(({ name, boot, broker, conditions }, host) => {
     const seen = [...faults.filter((fault) => fault.broker === host), ...ofLink].map(
       ({ kind, at, until, slower = 0 }): Fault => ({

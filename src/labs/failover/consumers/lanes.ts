@@ -5,16 +5,17 @@ import type { Lane, LaneGroup, Tone } from '../../../base/core/lanes/lane.ts'
 import { formatCount } from '../../../base/core/text/grammar.ts'
 import { fieldOf, rowsOfKind, timeOfRow } from '../../../base/core/trace/trace.ts'
 import { COMMIT_FAILED, REPEATED } from '../../../models/group/trace/events.ts'
-import { failoverLanes, lane, statesLane } from '../lanes.ts'
+import { failoverLanes, lane, type Member, memberLanes, partitionName, statesLane } from '../lanes.ts'
 import { formatLength } from '../results/periods.ts'
-import { zoneOf } from '../scenario/zones.ts'
+import { roundedCount } from '../trace/rows.ts'
 import { COORDINATOR_MOVED, READS } from './events.ts'
+import { consumerWeightOf, repeatedIn } from './results/readings.ts'
 import type { ReadRun } from './results/readRun.ts'
 import { consumerStatesOf, coordinatorStatesOf } from './results/states.ts'
 
 export function lanesWithGroup(run: ReadRun): LaneGroup {
   const {
-    input: { assignments, workload, group },
+    input: { assignments, scale, group },
     longestGap,
     gaps,
   } = run
@@ -25,25 +26,22 @@ export function lanesWithGroup(run: ReadRun): LaneGroup {
   } = failoverLanes(run)
   const others = [...assignments.keys()].filter((partition) => partition !== shown)
   const coordinator = coordinatorStatesOf(run)
-  const consumers = group.world.consumers.map((_, consumer) =>
-    statesLane(
-      run,
-      {
-        id: `consumer ${consumer + 1}`,
-        name: `Consumer ${consumer + 1}`,
-        about: workload.zones > 1 ? `zone ${zoneOf(consumer, workload.zones)}` : '',
-        role: group.world.faults.some((fault) => fault.consumer === consumer) ? 'minor' : 'detail',
-      },
-      consumerStatesOf(run, consumer),
-    ),
+  const members = scale.consumers.map(
+    (index, consumer): Member => ({
+      index,
+      weight: consumerWeightOf(run.input, index),
+      hasFault: group.world.faults.some((fault) => fault.consumer === consumer),
+      states: consumerStatesOf(run, consumer),
+    }),
   )
+  const consumers = memberLanes(run, 'consumer', members, (index) => `consumer ${index + 1}`)
   return {
     ...rest,
     lanes: [
       readsLane(run, shown, {
         id: 'reads',
         name: 'Reads',
-        about: others.length > 0 ? `partition ${shown}` : '',
+        about: others.length > 0 ? partitionName(run, shown) : '',
         role: 'summary',
         measures: ['readGap', 'unread'],
       }),
@@ -74,12 +72,17 @@ export function lanesWithGroup(run: ReadRun): LaneGroup {
         { id: 'repeats', name: 'Processed twice', measures: ['processedTwice'] },
         REPEATED,
         'collateral',
-        (row) => formatCount(fieldOf(run.trace, row, 'records'), 'record'),
+        (row) => formatCount(roundedCount(run.trace, repeatedIn(run.trace, run.input, row)), 'record'),
       ),
       ...consumers,
       ...ofCluster.filter(({ role }) => role),
       ...others.map((other) =>
-        readsLane(run, other, { id: `reads ${other}`, name: 'Reads', about: `partition ${other}`, role: 'detail' }),
+        readsLane(run, other, {
+          id: `reads ${other}`,
+          name: 'Reads',
+          about: partitionName(run, other),
+          role: 'detail',
+        }),
       ),
     ],
   }

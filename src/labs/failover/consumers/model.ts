@@ -1,5 +1,6 @@
 // The words for a run with consumers.
 
+import { asSimulated } from '../../../base/scenario/detail.ts'
 import type { LabParts } from '../../../base/scenario/labs.ts'
 import { waitsOf } from '../results/waits.ts'
 import { withConsumers } from './cluster.ts'
@@ -13,7 +14,7 @@ import { groupStatements } from './results/statements.ts'
 export const consumersModel: LabParts['consumersModel'] = {
   statements: groupStatements,
   waits(trace, scenario, variant) {
-    const run = readRun(trace, compileWithGroup(scenario, variant))
+    const run = readRun(trace, compileWithGroup(asSimulated(scenario, trace), variant))
     return [...readWaitsOf(run), ...waitsOf(run)]
   },
   remedies: groupRemedies,

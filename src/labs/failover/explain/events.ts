@@ -6,6 +6,7 @@ import { settingValue } from '../../../analysis/results/settingValue.ts'
 import { FAULT } from '../../../base/core/trace/eventKinds.ts'
 import type { Rule } from '../../../base/core/trace/rules.ts'
 import { causeOf, hasKind, hasRule, kindOf, ruleOf, type Trace, wordAt } from '../../../base/core/trace/trace.ts'
+import { asSimulated } from '../../../base/scenario/detail.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { causeChainOf } from '../../../models/client/explain/causes.ts'
 import { decidedForRecords } from '../../../models/client/explain/requests/decidingSetting.ts'
@@ -46,7 +47,7 @@ function outageEndedBy(
   scenario: Scenario,
   variant: number,
 ): [FailoverRun, Outage | undefined] {
-  const run = failoverRun(trace, compile(scenario, variant))
+  const run = failoverRun(trace, compile(asSimulated(scenario, trace), variant))
   return [run, run.outages.find(({ next }) => next?.ended === row)]
 }
 

@@ -3,13 +3,14 @@
 import { groupBy } from '../../../base/core/groupBy.ts'
 import { memoize } from '../../../base/core/memoize.ts'
 import type { Trace } from '../../../base/core/trace/trace.ts'
+import { timeOfRow } from '../../../base/core/trace/trace.ts'
 import type { FailoverInput } from '../scenario/world.ts'
 import { usualWaitOf } from '../scenario/world.ts'
 import { type Outage, type OutagePart, outagesOf, partsOf } from './outages.ts'
 import { leaderlessOf, lengthOf, longestOf, type Period, periodsOf } from './periods.ts'
 import type { ProducerWait } from './producerWaits.ts'
 import { type ProducerWaits, producerWaitsOf, timerOf } from './producerWaits.ts'
-import { type RecordOutcomes, recordOutcomesOf } from './records.ts'
+import { type ProducedRecord, type RecordOutcomes, recordOutcomesOf } from './records.ts'
 
 export type FailoverRun = RecordOutcomes & {
   readonly trace: Trace
@@ -23,6 +24,8 @@ export type FailoverRun = RecordOutcomes & {
   /** The longest wait for an acknowledgment, even if it is usual. */
   readonly longest: Outage | undefined
   readonly leaderless: Period | undefined
+  /** The longest time from when a record is due until its send() returns. Undefined if no send() waits. */
+  readonly blocked: { readonly from: number; readonly to: number; readonly record: ProducedRecord } | undefined
   /** The partition to show: the first that loses a record, or else that of the longest outage. */
   readonly partition: number
   producer(): ProducerWaits
@@ -37,7 +40,9 @@ function measure(trace: Trace, input: FailoverInput): FailoverRun {
   const byPartition = groupBy(outcomes.records, ({ partition }) => partition)
   const periods = periodsOf(trace, input.workload.partitions)
   const usualWait = usualWaitOf(input)
-  const waits = [...byPartition].flatMap(([partition, records]) => outagesOf(trace, partition, records))
+  const waits = [...groupBy(outcomes.records, ({ queue }) => queue).values()].flatMap((records) =>
+    outagesOf(trace, records),
+  )
   const outages = waits.filter((wait) => lengthOf(wait) > usualWait)
   const longest = longestOf(outages) ?? longestOf(waits.filter(({ next }) => next)) ?? waits.at(0)
   let producerWaits: ProducerWaits | undefined
@@ -53,6 +58,7 @@ function measure(trace: Trace, input: FailoverInput): FailoverRun {
     periods,
     outages,
     longest,
+    blocked: longestBlockOf(trace, outcomes.records),
     leaderless: longestOf(periods.flatMap(leaderlessOf)),
     partition: firstLost?.partition ?? (outages.length > 0 ? longest?.partition : undefined) ?? 0,
     producer,
@@ -65,6 +71,18 @@ function measure(trace: Trace, input: FailoverInput): FailoverRun {
       }),
     ...outcomes,
   }
+}
+
+function longestBlockOf(trace: Trace, records: readonly ProducedRecord[]): FailoverRun['blocked'] {
+  const delays = trace.series?.delays ?? []
+  let longest: FailoverRun['blocked']
+  records.forEach((record, n) => {
+    if (record.blocked < 0) return
+    const from = timeOfRow(trace, record.sent) - (delays[n] ?? 0)
+    const to = record.returned < 0 ? trace.until : timeOfRow(trace, record.returned)
+    if (!longest || to - from > lengthOf(longest)) longest = { from, to, record }
+  })
+  return longest
 }
 
 /** The waits for a response to records that last until the request timeout. */

@@ -8,6 +8,8 @@ import type { ProducedRecord } from './records.ts'
 
 export type Outage = {
   readonly partition: number
+  /** As in `ProducedRecord`. */
+  readonly queue: number
   /** From the previous acknowledgment, or from the next send() if no record waited then. */
   readonly from: number
   readonly to: number
@@ -30,8 +32,9 @@ export function byInfluence(parts: readonly OutagePart[]): OutagePart[] {
   return parts.toSorted((a, b) => influenceOf(b) - influenceOf(a))
 }
 
-/** All waits for an acknowledgment in a partition, in order. `records` are those of the partition. */
-export function outagesOf(trace: Trace, partition: number, records: readonly ProducedRecord[]): Outage[] {
+/** All waits for an acknowledgment in a partition, in order. `records` are those of one of its queues. */
+export function outagesOf(trace: Trace, records: readonly ProducedRecord[]): Outage[] {
+  const [{ partition, queue }] = records
   const acknowledged = records.filter(({ isAcknowledged }) => isAcknowledged).sort((a, b) => a.ended - b.ended)
   const outages: Outage[] = []
   let [previous, oldest] = [0, 0]
@@ -39,7 +42,7 @@ export function outagesOf(trace: Trace, partition: number, records: readonly Pro
     while (oldest < records.length && records[oldest].ended >= 0 && records[oldest].ended <= previous) oldest++
     if (oldest === records.length) break
     const from = timeOfRow(trace, Math.max(previous, records[oldest].sent))
-    outages.push({ partition, from, to: next ? timeOfRow(trace, next.ended) : trace.until, next })
+    outages.push({ partition, queue, from, to: next ? timeOfRow(trace, next.ended) : trace.until, next })
     previous = next?.ended ?? previous
   }
   return outages

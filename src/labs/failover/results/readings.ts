@@ -12,7 +12,7 @@ import { lengthOf } from './periods.ts'
 export const NOTABLE_MS = 1000
 
 export function readingsOf(run: FailoverRun): Readings<typeof failoverMeasures> {
-  const { lost, lossRow, failed, duplicates, failedButWritten, input } = run
+  const { lost, lossRow, failed, duplicates, failedButWritten, counts, input } = run
   const noun = 'record'
   return {
     lost: {
@@ -22,28 +22,39 @@ export function readingsOf(run: FailoverRun): Readings<typeof failoverMeasures> 
         noun: input.producer.config.acknowledged ? 'acknowledged record' : noun,
         figure: lost.length > 0 ? '# lost' : 'no record lost',
       }),
+      value: counts.lost,
       row: lossRow,
     },
     outage: outageReading(run),
-    failed: countReading(failed, 'failure', {
-      subject: 'the producer',
-      predicate: 'fails to send #',
-      noun,
-      figure: '# failed',
-    }),
-    duplicates: countReading(duplicates, 'problem', { subject: 'the log', predicate: 'has #', noun: 'duplicate' }),
-    failedButWritten: countReading(failedButWritten, 'problem', {
-      subject: 'the log',
-      predicate: 'holds # despite an error',
-      noun,
-      figure: '# failed but written',
-    }),
+    failed: {
+      ...countReading(failed, 'failure', {
+        subject: 'the producer',
+        predicate: 'fails to send #',
+        noun,
+        figure: '# failed',
+      }),
+      value: counts.failed,
+    },
+    duplicates: {
+      ...countReading(duplicates, 'problem', { subject: 'the log', predicate: 'has #', noun: 'duplicate' }),
+      value: counts.duplicates,
+    },
+    failedButWritten: {
+      ...countReading(failedButWritten, 'problem', {
+        subject: 'the log',
+        predicate: 'holds # despite an error',
+        noun,
+        figure: '# failed but written',
+      }),
+      value: counts.failedButWritten,
+    },
     leaderless: leaderlessReading(run),
     expired: countReading(expiredSessionsOf(run.trace), shouldKeepSessions(run) ? 'problem' : 'ordinary', {
       subject: 'the cluster',
       predicate: 'has #',
       noun: 'expired broker session',
     }),
+    blocked: blockedReading(run),
   }
 }
 
@@ -74,6 +85,22 @@ function outageReading({ longest, outages, usualWait }: FailoverRun): Reading {
   }
 }
 
+function blockedReading({ blocked, usualWait, input }: FailoverRun): Reading {
+  const subject = input.workload.oneThread ? 'the application' : 'send()'
+  const value = blocked ? lengthOf(blocked) : 0
+  if (!blocked || value <= usualWait)
+    return { value, row: -1, severity: 'none', subject, predicate: 'does not block', figure: 'send() does not block' }
+  return {
+    value,
+    row: blocked.record.returned < 0 ? blocked.record.blocked : blocked.record.returned,
+    atLeast: blocked.record.returned < 0,
+    severity: value < NOTABLE_MS ? 'ordinary' : 'problem',
+    subject,
+    predicate: input.workload.oneThread ? 'falls behind by #' : 'blocks for #',
+    figure: input.workload.oneThread ? '# behind' : 'send() blocks for #',
+  }
+}
+
 function leaderlessReading({ leaderless, input }: FailoverRun): Reading {
   const subject = input.workload.partitions > 1 ? 'a partition' : 'the partition'
   if (!leaderless)
@@ -101,13 +128,18 @@ export function progressOf({ trace, input, records, outages }: FailoverRun, faul
   let last = trace.rows - 1
   while (last > 0 && !changes.includes(kindOf(trace, last))) last--
   const changedAt = Math.max(faultsEndAt, timeOfRow(trace, last))
-  const recoveredAt = input.assignments.map((_, partition) => {
-    const first = records.find(
-      (each) => each.partition === partition && each.isAcknowledged && timeOfRow(trace, each.sent) > changedAt,
-    )
-    return first ? timeOfRow(trace, first.ended) : Infinity
+  const recoveredAt = input.assignments.map(() => Infinity)
+  // One thread that is still behind has not recovered.
+  const delays = trace.series?.delays ?? []
+  records.forEach(({ partition, isAcknowledged, sent, ended }, n) => {
+    if (isAcknowledged && recoveredAt[partition] === Infinity && timeOfRow(trace, sent) - (delays[n] ?? 0) > changedAt)
+      recoveredAt[partition] = timeOfRow(trace, ended)
   })
-  const settledAt = Math.max(...recoveredAt, ...outages.map(({ to }) => to)) + TAIL_MS
+  const settledAt =
+    Math.max(
+      ...recoveredAt,
+      outages.reduce((last, { to }) => Math.max(last, to), 0),
+    ) + TAIL_MS
   const isChanging = trace.totals?.isChanging === 1
   if (!isChanging && settledAt <= trace.until) return { settledAt }
 
@@ -120,6 +152,9 @@ export function progressOf({ trace, input, records, outages }: FailoverRun, faul
   return {
     ongoing: isBlocked ? 'writes are still blocked' : isChanging ? 'the cluster is still changing' : undefined,
     tryUntil:
-      faultsEndAt + Math.max(detection, recovery, producer.config.deliveryTimeout) + workload.recordEvery + 5 * TAIL_MS,
+      faultsEndAt +
+      Math.max(detection, recovery, producer.config.deliveryTimeout) +
+      Math.ceil(workload.recordEvery) +
+      5 * TAIL_MS,
   }
 }

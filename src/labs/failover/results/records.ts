@@ -12,23 +12,40 @@ import {
 } from '../../../base/core/trace/trace.ts'
 import { word } from '../../../base/core/trace/words.ts'
 import { activeCondition } from '../../../models/client/compile/hostConditions.ts'
-import { APPEND, APPENDED, ASKED, CALLBACK, THREW } from '../../../models/client/trace/producerEvents.ts'
+import {
+  APPEND,
+  APPENDED,
+  ASKED,
+  AWAITS,
+  AWAITS_MEMORY,
+  CALLBACK,
+  THREW,
+} from '../../../models/client/trace/producerEvents.ts'
 import type { FailoverInput } from '../scenario/world.ts'
 import { NO_LEADER, PARTITION, TRUNCATED } from '../trace/events.ts'
-import { finalLogOf, isElection } from '../trace/rows.ts'
+import { finalLogOf, isElection, roundedCount } from '../trace/rows.ts'
 import { CLEAN_ELECTION } from '../trace/rules.ts'
 
 export type ProducedRecord = {
   readonly partition: number
+  /** Its partition in the producer, which differs only in a reduced run (`Scale`). */
+  readonly queue: number
+  /** How many real records it stands for, of all producers. */
+  readonly count: number
+  /** How many offsets it takes in a log. A change of the cluster corrects `count` after the send(), but not this. */
+  readonly size: number
   /** The rows of its send() and of its outcome. That is -1 if it has none yet. */
   readonly sent: number
   ended: number
   isAcknowledged: boolean
   /** -1 if it is in none. */
   batch: number
+  /** The row at which its send() starts to wait, and the row at which it returns. They are -1 if it has none. */
+  blocked: number
+  returned: number
 }
 
-/** Each list has a row for each record. */
+/** Each list has a row for each simulated record. */
 export type RecordOutcomes = {
   readonly records: readonly ProducedRecord[]
   readonly failed: readonly number[]
@@ -37,6 +54,8 @@ export type RecordOutcomes = {
   readonly lost: readonly number[]
   /** The last append of its batch, for each extra copy. */
   readonly duplicates: readonly number[]
+  /** The real records behind each list. In a reduced run, they are rounded. */
+  readonly counts: { readonly [list in 'failed' | 'failedButWritten' | 'lost' | 'duplicates']: number }
   /** The election or truncation that removed the first lost record, or -1. */
   readonly lossRow: number
   /** The last append of a record that is in the log more than once, or -1. */
@@ -47,9 +66,9 @@ const OK = word('ok')
 
 export function recordOutcomesOf(
   trace: Trace,
-  { workload: { partitions }, world, assignments }: FailoverInput,
+  { workload: { partitions, producers }, world, assignments }: FailoverInput,
 ): RecordOutcomes {
-  const { records, appends } = readRecords(trace)
+  const { records, appends } = readRecords(trace, partitions, producers)
   const copies: number[] = []
   for (let partition = 0; partition < partitions; partition++)
     for (const batch of finalLogOf(trace, partition)) copies[batch] = (copies[batch] ?? 0) + 1
@@ -66,10 +85,22 @@ export function recordOutcomesOf(
     return appends[batch] === undefined && trace.until - sentAt <= latencyOut + service
   }
   const lost = records.filter((record) => record.isAcknowledged && !copies[record.batch] && !isInTransit(record))
+  const written = failed.filter(({ batch }) => copies[batch])
+  const sum = (list: readonly ProducedRecord[], times = (_: ProducedRecord): number => 1): number =>
+    roundedCount(
+      trace,
+      list.reduce((total, record) => total + record.count * times(record), 0),
+    )
   return {
     records,
+    counts: {
+      failed: sum(failed),
+      failedButWritten: sum(written),
+      lost: sum(lost),
+      duplicates: sum(records, ({ batch }) => Math.max(0, (copies[batch] ?? 0) - 1)),
+    },
     failed: failed.map(({ ended }) => ended),
-    failedButWritten: failed.filter(({ batch }) => copies[batch]).map(({ ended }) => ended),
+    failedButWritten: written.map(({ ended }) => ended),
     lost: lost.map(({ ended }) => ended),
     duplicates: records.flatMap(({ batch }) =>
       copies[batch] > 1 ? Array(copies[batch] - 1).fill(appends[batch]) : [],
@@ -80,24 +111,38 @@ export function recordOutcomesOf(
 }
 
 /** `appends` has the last APPENDED row of each batch. */
-function readRecords(trace: Trace): { records: ProducedRecord[]; appends: (number | undefined)[] } {
+function readRecords(
+  trace: Trace,
+  partitions: number,
+  producers: number,
+): { records: ProducedRecord[]; appends: (number | undefined)[] } {
   const records: ProducedRecord[] = []
   const appends: number[] = []
   for (let row = 0; row < trace.rows; row++) {
     const kind = kindOf(trace, row)
     if (kind === ASKED)
       records.push({
-        partition: fieldOf(trace, row, 'partition'),
+        partition: fieldOf(trace, row, 'partition') % partitions,
+        queue: fieldOf(trace, row, 'partition'),
+        count: (trace.series?.counts[records.length] ?? 1) * producers,
+        size: (trace.series?.sizes[records.length] ?? 1) * producers,
         sent: row,
         ended: -1,
         isAcknowledged: false,
         batch: -1,
+        blocked: -1,
+        returned: -1,
       })
-    else if (kind === APPEND) records[fieldOf(trace, row, 'record')].batch = fieldOf(trace, row, 'batch')
+    else if (kind === APPEND) {
+      const record = records[fieldOf(trace, row, 'record')]
+      record.batch = fieldOf(trace, row, 'batch')
+      record.returned = row
+    } else if (kind === AWAITS || kind === AWAITS_MEMORY) records[fieldOf(trace, row, 'record')].blocked = row
     else if (kind === APPENDED) appends[fieldOf(trace, row, 'batch')] = row
     else if (kind === CALLBACK || kind === THREW) {
       const record = records[fieldOf(trace, row, 'record')]
       record.ended = row
+      if (record.returned < 0) record.returned = row
       record.isAcknowledged = fieldOf(trace, row, 'outcome') === OK
     }
   }

@@ -2,16 +2,23 @@
 
 import type { VariantResult } from '../../../analysis/results/result.ts'
 import { formatCount } from '../../../base/core/text/grammar.ts'
+import { formatNumber } from '../../../base/core/text/number.ts'
+import { roundedCount } from '../trace/rows.ts'
 import type { FailoverRun } from './failoverRun.ts'
 import { readingsOf } from './readings.ts'
 
 export function resultOf(run: FailoverRun): VariantResult {
   const { value, row = -1, atLeast } = readingsOf(run).outage ?? {}
-  const acknowledged = run.records.filter(({ isAcknowledged }) => isAcknowledged).length
+  const sum = (records: FailoverRun['records']): number =>
+    roundedCount(
+      run.trace,
+      records.reduce((total, { count }) => total + count, 0),
+    )
+  const acknowledged = sum(run.records.filter(({ isAcknowledged }) => isAcknowledged))
   return {
     headline: value,
     of: `without an acknowledgment${atLeast ? ' when the run ends' : ''}`,
     row,
-    facts: [[`Acknowledged: ${acknowledged} of ${formatCount(run.records.length, 'record')}.`]],
+    facts: [[`Acknowledged: ${formatNumber(acknowledged)} of ${formatCount(sum(run.records), 'record')}.`]],
   }
 }

@@ -17,10 +17,12 @@ import {
   timeOfRow,
   wordAt,
 } from '../../../base/core/trace/trace.ts'
+import { asSimulated } from '../../../base/scenario/detail.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { worldOf } from '../../../base/scenario/variantWorld.ts'
 import { settingCode } from '../../../models/client/explain/settingValue.ts'
 import { CLOSE } from '../../../models/client/trace/events.ts'
+import { AWAITS_MEMORY } from '../../../models/client/trace/producerEvents.ts'
 import { compile } from '../scenario/compile.ts'
 import { keys, sessionKeyOf } from '../scenario/settingKeys.ts'
 import { PARTITION, QUORUM, TRUNCATED } from '../trace/events.ts'
@@ -52,7 +54,7 @@ export function describedOf(trace: Trace, scenario: Scenario): Described {
     const name = brokerName(trace, broker)
     return adjective ? `the ${adjective} ${name}` : name
   }
-  return { ...failoverRun(trace, compile(scenario, 0)), setting, nameOf }
+  return { ...failoverRun(trace, compile(asSimulated(scenario, trace), 0)), setting, nameOf }
 }
 
 /** The most important first. */
@@ -65,6 +67,7 @@ export function statements(trace: Trace, scenario: Scenario, measure: string): S
   const ofOutage = byInfluence(parts)
     .filter(({ kind }) => measure !== 'leaderless' || ['leader failed', 'no leader', 'no controller'].includes(kind))
     .flatMap((part) => partStatement(run, part, parts) ?? [])
+  if (measure === 'blocked') return [...blockStatements(run), ...ofOutage]
   if (measure === 'lost') return lossStatements(run)
   if (measure === 'duplicates') return [...duplicateStatements(run), ...ofOutage]
   if (measure === 'failed' || measure === 'failedButWritten') return failureStatements(run)
@@ -239,6 +242,14 @@ function duplicateStatements(run: Described): Statement[] {
   const fails = expiredRequestsOf(run).length > 0 ? ['exceeds ', setting('request.timeout.ms')] : ['fails']
   const text = ['with ', setting('enable.idempotence'), ', each retry adds a copy of a batch whose request ', ...fails]
   return [statement(text, 'request.timeout.ms', 'retries')]
+}
+
+function blockStatements({ trace, blocked, setting }: Described): Statement[] {
+  if (!blocked) return []
+  const waits = hasKind(trace, blocked.record.blocked, AWAITS_MEMORY)
+    ? ['the records that wait fill ', setting('buffer.memory'), ', so send() blocks']
+    : ['the producer has no metadata, so send() blocks']
+  return [statement([...waits, ' for up to ', setting('max.block.ms')], 'rate', 'recordEvery', 'recordSize')]
 }
 
 function failureStatements({ trace, failed: [first], setting }: Described): Statement[] {

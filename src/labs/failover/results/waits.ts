@@ -64,7 +64,7 @@ export function named(run: FailoverRun, part: OutagePart): WaitPart {
 
 /** The longest first. */
 export function waitsOf(run: FailoverRun): Wait[] {
-  const shown = run.outages.filter(({ partition }) => partition === run.longest?.partition)
+  const shown = run.outages.filter(({ queue }) => queue === run.longest?.queue)
   return shown
     .sort((a, b) => lengthOf(b) - lengthOf(a))
     .map((outage) => ({ measure: 'outage', parts: run.partsOf(outage).map((part) => named(run, part)) }))

@@ -1,6 +1,8 @@
 // Compiles a variant into the input of a run: the producer, the settings in force and the faults of the cluster.
 
+import { arrayOf } from '../../../base/core/arrays.ts'
 import { type EffectiveSettings, effectiveSettings } from '../../../base/kafka/settings/effective.ts'
+import { DEFAULT_IDLE_LIMIT } from '../../../base/scenario/faults.ts'
 import { limits } from '../../../base/scenario/limits.ts'
 import { endOf, type Scenario, withWorld } from '../../../base/scenario/scenario.ts'
 import { variantOf, worldOf } from '../../../base/scenario/variantWorld.ts'
@@ -12,10 +14,13 @@ import { isTrue } from '../../../models/client/scenario/settings.ts'
 import type { ProduceWorkload } from '../../../models/client/scenario/types.ts'
 import type { ClusterBehavior } from '../behavior/behavior.ts'
 import { releaseBehavior } from '../behavior/releases.ts'
+import { isConsumerFault, namedConsumersOf } from '../consumerFaults.ts'
 import { isClusterFault } from '../faults.ts'
+import { scaleOf, stepsOf } from './reduction.ts'
 import { keys } from './settingKeys.ts'
 import { failoverOf } from './types.ts'
 import type { ClusterConfig, FailoverInput } from './world.ts'
+import { requestTimeOf } from './world.ts'
 import { assignmentsOf, controllersOf, faultsByBroker } from './zones.ts'
 
 /** Of all variants together. With their records and logs, this many rows fit into 1 GB. */
@@ -23,21 +28,27 @@ const MAX_ROWS = 6_000_000
 
 /** The scenario must have passed `parse`. Throws if it belongs to another lab. */
 export function compile(scenario: Scenario, variant: number, rowLimit: number = limits.rows): FailoverInput {
-  const workload = failoverOf(scenario)
-  const { partitions, recordSize, zones, tickTime } = workload
-  const spec = variantOf(scenario, variant)
-  const setting = effectiveSettings(spec, 'cluster')
-  const produce: ProduceWorkload = {
-    kind: 'produce',
-    partitions,
-    topicKnown: true,
-    calls: [],
-    ...(recordSize && { recordSize }),
-  }
+  const real = failoverOf(scenario)
   const {
     faults,
     nodes: { length: brokers },
   } = worldOf(scenario, variant)
+  const ofConsumers = faults.filter(({ on, kind }) => on && isConsumerFault(kind))
+  const scale = scaleOf(real, brokers, namedConsumersOf(faults))
+  const partitions = scale.partitions.length
+  const recordEvery = scale.recordInterval * real.producers * (partitions / real.partitions)
+  const workload = { ...real, partitions, consumers: scale.consumers.length, recordEvery }
+  const { recordSize, zones, tickTime, oneThread } = workload
+  const spec = variantOf(scenario, variant)
+  const setting = effectiveSettings(spec, 'cluster')
+  const produce: ProduceWorkload = {
+    kind: 'produce',
+    partitions: partitions * scale.queues,
+    topicKnown: true,
+    calls: [],
+    ...(recordSize && { recordSize }),
+    ...(oneThread && { oneThread }),
+  }
   const ofClient = withWorld(scenario, {
     workload: produce,
     faults: faultsByBroker(faults, brokers, zones),
@@ -45,15 +56,39 @@ export function compile(scenario: Scenario, variant: number, rowLimit: number = 
   })
   const world = worldOf(ofClient, variant)
   const ownRows = Math.min(rowLimit, Math.floor(MAX_ROWS / scenario.variants.length))
-  const client = { cluster: { lab: scenario.lab }, ...compileClient(ofClient, variant, setting, ownRows) }
+  const client = {
+    cluster: { lab: scenario.lab },
+    skippedDraws: scale.isReduced ? ('certain' as const) : undefined,
+    ...compileClient(ofClient, variant, setting, ownRows),
+  }
   const behavior = { ...releaseBehavior(spec.kafka), ...spec.knobs }
   const config = configOf(setting, behavior, tickTime)
+  const producer = {
+    ...(partitions < real.partitions && {
+      foldedPartitions: arrayOf(produce.partitions, (n) => scale.partitions[n % partitions] / scale.queues),
+    }),
+    ...compileProducer(world, produce, producerBehaviorOf(spec), setting, endOf(scenario)),
+  }
+  const { latency, service } = world
+  const assignments = assignmentsOf(workload, brokers)
+  const idleLimits = faults.flatMap(({ on, kind, idleFor = DEFAULT_IDLE_LIMIT }) =>
+    on && /idle/.test(kind) ? idleFor : [],
+  )
+  const load = {
+    ...{ workload, producer, assignments },
+    faults: world.faults,
+    otherFaults: ofConsumers,
+    requestTime: requestTimeOf({ world: client, latency, config, assignments }, 2 * latency, service),
+    idleLimit: Math.min(client.config.maxIdle ?? Infinity, ...idleLimits),
+  }
   return {
-    producer: compileProducer(world, produce, producerBehaviorOf(spec), setting, endOf(scenario)),
+    producer,
     workload,
+    scale,
+    steps: scale.isReduced ? stepsOf(scale, load) : undefined,
     firstRecordAt: 0,
-    latency: world.latency,
-    assignments: assignmentsOf(workload, brokers),
+    latency,
+    assignments,
     controllers: behavior.mode === 'KRaft' ? controllersOf(workload, faults, brokers) : undefined,
     config,
     behavior,

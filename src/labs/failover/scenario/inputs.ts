@@ -1,7 +1,7 @@
 // The inputs of a failover's workload, and the cluster mode of each variant.
 
-import { workloadInputs } from '../../../base/scenario/inputs/fieldInputs.ts'
 import type { Input } from '../../../base/scenario/inputs/input.ts'
+import { workloadInputsWithRate } from '../../../base/scenario/inputs/recordRate.ts'
 import type { Scenario, Variant } from '../../../base/scenario/scenario.ts'
 import type { Mode } from '../behavior/behavior.ts'
 import { modeOf, modesOf } from '../behavior/releases.ts'
@@ -36,5 +36,5 @@ export function failoverInputs(scenario: Scenario): Input[] {
     ...(hasConsumers(scenario) ? [] : ['coordinator', 'timePerRecord', 'loadTime']),
     ...(canElect ? [] : ['activeController', 'electionTime', 'electionSpread']),
   ]
-  return [mode, ...workloadInputs(failoverWorkload, scenario).filter(({ id }) => !unused.includes(id))]
+  return [mode, ...workloadInputsWithRate(failoverWorkload, scenario).filter(({ id }) => !unused.includes(id))]
 }

@@ -2,9 +2,18 @@
 
 import type { SettingMark } from '../../../analysis/results/labModel.ts'
 import { settingValue } from '../../../analysis/results/settingValue.ts'
-import { formatMillis, formatPreciseDuration } from '../../../base/core/text/duration.ts'
+import {
+  formatFractionalDuration,
+  formatMillis,
+  formatPreciseDuration,
+  formatResultDuration,
+} from '../../../base/core/text/duration.ts'
 import { formatCount, formatList } from '../../../base/core/text/grammar.ts'
+import { formatNumber, toSignificant } from '../../../base/core/text/number.ts'
+import type { Trace } from '../../../base/core/trace/trace.ts'
 import { groupSettingsIn } from '../../../base/kafka/settings/form.ts'
+import { describeArrivals, recordIntervalOf } from '../../../base/scenario/declared/recordRate.ts'
+import { withDetail } from '../../../base/scenario/detail.ts'
 import { type FaultRemark, lateFaultRemark } from '../../../base/scenario/faultRemarks.ts'
 import type { Fault } from '../../../base/scenario/faults.ts'
 import { endOf, type Scenario } from '../../../base/scenario/scenario.ts'
@@ -19,10 +28,10 @@ import { assignmentsOf, controllersOf, isZoneFault, zoneOf } from './zones.ts'
 
 export function describe(scenario: Scenario): readonly string[] {
   const { nodes, latency } = scenario.world
-  const { partitions, replicas, recordEvery, startupTime, catchUpTime, metadataDelay, metadataSpread } =
-    failoverOf(scenario)
-  const [every, startup, catchUp, delay, longestDelay] = [
-    recordEvery,
+  const workload = failoverOf(scenario)
+  const { partitions, replicas, producers, oneThread, startupTime, catchUpTime, metadataDelay, metadataSpread } =
+    workload
+  const [startup, catchUp, delay, longestDelay] = [
     startupTime,
     catchUpTime,
     metadataDelay,
@@ -31,7 +40,9 @@ export function describe(scenario: Scenario): readonly string[] {
   return [
     `The cluster has ${formatCount(nodes.length, 'broker')}. The one-way latency is ${formatMillis(latency)}.`,
     ...describePlacement(scenario),
-    `The topic has ${formatCount(partitions, 'partition')} with ${formatCount(replicas, 'replica')}. Each gets a record every ${every}.`,
+    `The topic has ${formatCount(partitions, 'partition')} with ${formatCount(replicas, 'replica')}. Each ${describeArrivals(workload)}.`,
+    ...(producers > 1 ? [`${formatNumber(producers)} equal producers share the records.`] : []),
+    ...(oneThread ? ['One thread calls send(), so the application falls behind while that blocks.'] : []),
     ...describeGroup(scenario),
     `A broker starts in ${startup}, catches up in ${catchUp}, and applies metadata in ${metadataSpread > 0 ? `${delay} to ${longestDelay}` : delay}.`,
   ]
@@ -39,7 +50,7 @@ export function describe(scenario: Scenario): readonly string[] {
 
 function describeGroup(scenario: Scenario): string[] {
   const { consumers, coordinator, timePerRecord } = failoverOf(scenario)
-  const takes = timePerRecord > 0 ? ` A record takes ${formatPreciseDuration(timePerRecord)} to process.` : ''
+  const takes = timePerRecord > 0 ? ` A record takes ${formatFractionalDuration(timePerRecord)} to process.` : ''
   return consumers > 0
     ? [
         `A group of ${formatCount(consumers, 'consumer')} reads it, with ${scenario.world.nodes[coordinator - 1]?.name} as its coordinator.${takes}`,
@@ -48,14 +59,38 @@ function describeGroup(scenario: Scenario): string[] {
 }
 
 export function groupRemarks(scenario: Scenario): string[] {
-  const { consumers, partitions, timePerRecord, recordEvery } = failoverOf(scenario)
+  const { consumers, partitions, timePerRecord } = failoverOf(scenario)
   if (consumers === 0)
     return scenario.variants.some(({ config }) => Object.keys(groupSettingsIn(config)).length > 0)
       ? ['The scenario has no consumers, so their settings have no effect.']
       : []
-  return Math.ceil(partitions / consumers) * timePerRecord >= recordEvery
+  return Math.ceil(partitions / consumers) * timePerRecord >= recordIntervalOf(failoverOf(scenario))
     ? ['The consumers cannot keep up with the records. The Consumer groups lab measures their lag.']
     : []
+}
+
+const MAX_LISTED = 3
+
+const SPARSE_MS = 1000
+
+/** What the runs of these variants simulate in place of the whole system. */
+export function scaleRemarks(scenario: Scenario, traces: readonly Trace[]): string[] {
+  const workload = failoverOf(scenario)
+  const { producers, consumers } = workload
+  const records = Math.max(0, ...traces.map(({ reduction }) => reduction?.records ?? 0))
+  const { scale, workload: simulated, steps } = compile(records > 0 ? withDetail(scenario, 'reduced') : scenario, 0)
+  const isRolling = scenario.world.faults.some(({ on, kind }) => on && kind === 'restart consumers')
+  const perBroker = simulated.recordEvery / Math.ceil(simulated.partitions / scenario.world.nodes.length)
+  return [
+    steps &&
+      `Reduced run: 1 simulated record stands for up to ${formatNumber(toSignificant(records, 2))}, so counts are rounded.`,
+    isRolling &&
+      scale.consumers.length < consumers &&
+      `Only the restarts of ${scale.consumers.length} of the ${consumers} consumers are simulated. If their rebalances overlap, reads stop for longer.`,
+    producers > 1 &&
+      perBroker > SPARSE_MS &&
+      `Each producer writes to a broker only every ${formatResultDuration(perBroker)}. One is simulated, so its waits can be that much shorter than those of the others.`,
+  ].filter((remark) => typeof remark === 'string')
 }
 
 function describePlacement(scenario: Scenario): string[] {
@@ -67,8 +102,11 @@ function describePlacement(scenario: Scenario): string[] {
     faults.map((fault) => ({ ...fault, on: true })),
     nodes.length,
   )
-  const inZone = (zone: string): string =>
-    `Zone ${zone} has ${formatList(nodes.flatMap(({ name }, n) => (zoneOf(n, zones) === zone ? name : []))) || 'no broker'}.`
+  const inZone = (zone: string): string => {
+    const names = nodes.flatMap(({ name }, n) => (zoneOf(n, zones) === zone ? name : []))
+    const listed = names.length > MAX_LISTED ? `${names.length} brokers, from ${names[0]} on` : formatList(names)
+    return `Zone ${zone} has ${listed || 'no broker'}.`
+  }
   const [least, most] = [electionTime, electionTime + electionSpread].map(formatPreciseDuration)
   return [
     zones > 1 && zoneNames.slice(0, zones).map(inZone).join(' '),

@@ -1,11 +1,21 @@
 // The scenario types specific to a broker failover.
 
 import { assert } from '../../../base/core/assert.ts'
+import { rateField } from '../../../base/scenario/declared/recordRate.ts'
+import { details } from '../../../base/scenario/detail.ts'
 import type { ValueOf } from '../../../base/scenario/fields/field.ts'
 import { storedValues, withDefaults } from '../../../base/scenario/fields/fieldSet.ts'
 import type { RecordField } from '../../../base/scenario/fields/records.ts'
 import { workloads } from '../../../base/scenario/fields/records.ts'
-import { bytes, count, duration, flag, interval } from '../../../base/scenario/fields/scalars.ts'
+import {
+  bytes,
+  choice,
+  count,
+  duration,
+  flag,
+  fractionalDuration,
+  interval,
+} from '../../../base/scenario/fields/scalars.ts'
 import { limits } from '../../../base/scenario/limits.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import type { ClusterBehavior } from '../behavior/behavior.ts'
@@ -17,8 +27,7 @@ declare module '../../../base/scenario/scenario.ts' {
   interface Switches extends Partial<ClusterBehavior> {}
 }
 
-export const MAX_BROKERS = 9
-export const MAX_CONSUMERS = 12
+const MAX_PRODUCERS = 10_000
 const MAX_REPLICAS = 5
 export const CONTROLLERS = 3
 export const zoneNames = ['A', 'B', 'C'] as const
@@ -31,9 +40,9 @@ export const failoverFields = {
     name: 'The number of partitions',
     label: 'Partitions',
     help: 'The first broker leads partition 0, the second partition 1, and so on. The next brokers are the followers.',
-    range: [1, 12],
+    range: [1, 100],
     min: 1,
-    max: 12,
+    max: limits.partitions,
     ...orElse(1),
   }),
   replicas: count({
@@ -157,8 +166,8 @@ export const failoverFields = {
     name: 'The number of consumers',
     label: 'Consumers',
     help: 'The members of a group that reads the topic. They take turns in the zones. Consumer 1 starts with partition 0.',
-    range: [0, MAX_CONSUMERS],
-    max: MAX_CONSUMERS,
+    range: [0, 20],
+    max: limits.consumers,
     omit: 0,
   }),
   coordinator: count({
@@ -166,12 +175,12 @@ export const failoverFields = {
     label: 'Coordinator',
     note: 'broker',
     help: 'The broker that leads the offsets partition of the group at the start. The first is 1. The next 2 brokers are its followers.',
-    range: [1, MAX_BROKERS],
+    range: [1, 9],
     min: 1,
-    max: MAX_BROKERS,
+    max: limits.brokers,
     omit: 1,
   }),
-  timePerRecord: duration({
+  timePerRecord: fractionalDuration({
     name: 'The time per record',
     label: 'Time per record',
     help: 'How long a consumer processes 1 record. It polls again when it has processed the whole batch.',
@@ -188,6 +197,28 @@ export const failoverFields = {
     isFactor: true,
     max: HOUR,
     omit: 100,
+  }),
+  rate: { ...rateField, before: 'recordEvery' },
+  producers: count({
+    name: 'The number of producers',
+    label: 'Producers',
+    help: 'Equal producers that share the rate. Each has its own buffer and connections. One is simulated, and its counts are multiplied.',
+    range: [1, 100],
+    min: 1,
+    max: MAX_PRODUCERS,
+    omit: 1,
+    before: 'recordSize',
+  }),
+  oneThread: flag({
+    label: 'One thread calls send()',
+    help: 'While send() blocks, the application falls behind. Otherwise it has many threads, and each record is sent on time.',
+    omit: false,
+    before: 'startupTime',
+  }),
+  detail: choice(details, {
+    label: 'Simulated records',
+    help: 'An exact run simulates each record. In a reduced run, 1 record stands for many. By default, only a large run is reduced.',
+    whenEmpty: 'automatic',
   }),
 }
 
@@ -213,8 +244,10 @@ export const failoverWorkload: RecordField<Failover> = {
   },
 }
 
+export type CompleteFailover = Required<Omit<Failover, 'rate' | 'detail'>> & Pick<Failover, 'rate' | 'detail'>
+
 /** The workload with all defaults. Throws if the scenario belongs to another lab. */
-export function failoverOf({ world: { workload } }: Scenario): Required<Failover> {
+export function failoverOf({ world: { workload } }: Scenario): CompleteFailover {
   assert(workload.kind === 'failover', 'the scenario is not about a failover')
   return withDefaults(failoverFields, workload)
 }

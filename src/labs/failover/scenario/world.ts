@@ -5,7 +5,8 @@ import type { ClientInput, ClientWorld, ProducerWorld } from '../../../models/cl
 import type { GroupWorld } from '../../../models/group/scenario/world.ts'
 import type { ClusterBehavior } from '../behavior/behavior.ts'
 import type { ClusterFaultKind } from '../faults.ts'
-import type { Failover } from './types.ts'
+import type { Scale, Steps } from './reduction.ts'
+import type { CompleteFailover } from './types.ts'
 
 /** The values in force under the variant's release and mode. */
 export type ClusterConfig = {
@@ -71,15 +72,22 @@ export type GroupInput = {
   readonly clients: readonly ClientWorld[]
   /** The replicas of the group's offsets partition. The first one is the coordinator at the start. */
   readonly offsetsReplicas: readonly number[]
+  /** The real indexes of the consumers that have a fault of their own, and whether all of them restart in turn. */
+  readonly named: readonly number[]
+  readonly isRolling: boolean
   readonly fetchMaxWait: number
   /** offsets.commit.timeout.ms. */
   readonly writeTimeout: number
 }
 
 export type FailoverInput = ClientInput & {
-  /** Its calls are added when the length of the run is known. */
+  /** It has no calls. `Sends` makes them during the run. */
   readonly producer: ProducerWorld
-  readonly workload: Required<Failover>
+  /** With the simulated partitions and consumers. `recordEvery` is that of 1 producer, and can be a fraction. */
+  readonly workload: CompleteFailover
+  readonly scale: Scale
+  /** Undefined in an exact run. */
+  readonly steps: Steps | undefined
   readonly firstRecordAt: number
   /** One way, between brokers. */
   readonly latency: number
@@ -104,9 +112,27 @@ export type FailoverInput = ClientInput & {
  * The longest wait for an acknowledgment in a healthy cluster. A first record needs a connection, API_VERSIONS, its
  * PRODUCE and a fetch: 4 round trips and 2 responses.
  */
-export function usualWaitOf({ world, latency, producer }: FailoverInput): number {
+export function usualWaitOf(input: FailoverInput): number {
+  const { world, latency, producer, steps, scale, workload } = input
+  const [{ service }] = world.hosts[0].conditions[0]
   const slack = 10
-  return producer.config.linger + 8 * latency + 2 * world.hosts[0].conditions[0][0].service + slack
+  // In a reduced run, a request can wait for those that the previous one stands for.
+  const requests = (steps?.longest ?? 0) / (scale.recordInterval * workload.producers * producer.recordsPerBatch)
+  const queued = Math.floor(2 * requests * requestTimeOf(input, 2 * latency, service))
+  return producer.config.linger + 8 * latency + 2 * service + slack + queued
+}
+
+/**
+ * The time in ms between 2 responses on a connection that always has requests to send. A broker handles 1 request at
+ * a time, and the producer has a limit of requests in flight.
+ */
+export function requestTimeOf(
+  { world, latency, config, assignments }: Pick<FailoverInput, 'world' | 'latency' | 'config' | 'assignments'>,
+  roundTrip: number,
+  service: number,
+): number {
+  const handling = Math.max(service, config.waitsForIsr && assignments[0].length > 1 ? 2 * latency : 0)
+  return Math.max(handling, (roundTrip + handling) / world.config.maxInFlight)
 }
 
 /** The replicas of the topic's partitions, and then those of the offsets partition. */

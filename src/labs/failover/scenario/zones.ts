@@ -1,8 +1,9 @@
 // Places brokers, replicas and controllers in zones, and turns the fault of a zone into those of its members.
 
+import { arrayOf } from '../../../base/core/arrays.ts'
 import type { Fault } from '../../../base/scenario/faults.ts'
 import { isConsumerFault } from '../consumerFaults.ts'
-import { CONTROLLERS, type Failover, zoneNames } from './types.ts'
+import { CONTROLLERS, type CompleteFailover, zoneNames } from './types.ts'
 import type { Controllers } from './world.ts'
 
 /** What the fault of a zone does to each of its brokers. */
@@ -20,12 +21,15 @@ export const membersOf = ({ zone = 'A' }: Fault, count: number, zones: number): 
   [...Array(count).keys()].filter((index) => zoneOf(index, zones) === zone)
 
 /** The next brokers follow the leader. As in StripedReplicaPlacer, each zone gets a replica before one gets another. */
-export function assignmentsOf({ partitions, replicas, zones }: Required<Failover>, brokers: number): number[][] {
-  return Array.from({ length: partitions }, (_, partition) => {
-    const next = Array.from({ length: brokers }, (_, n) => (partition + n) % brokers)
-    const turnOf = (broker: number): number => next.filter((other) => other % zones === broker % zones).indexOf(broker)
-    return next.toSorted((a, b) => turnOf(a) - turnOf(b)).slice(0, replicas)
+export function assignmentsOf({ partitions, replicas, zones }: CompleteFailover, brokers: number): number[][] {
+  const byLeader = arrayOf(Math.min(partitions, brokers), (leader) => {
+    const next = arrayOf(brokers, (n) => (leader + n) % brokers)
+    const taken = arrayOf(zones, () => 0)
+    const turns: number[] = []
+    for (const broker of next) turns[broker] = taken[broker % zones]++
+    return next.sort((a, b) => turns[a] - turns[b]).slice(0, replicas)
   })
+  return arrayOf(partitions, (partition) => byLeader[partition % brokers])
 }
 
 /** Each fault keeps its index. The further brokers of a zone get faults at the end of the list. */
@@ -42,7 +46,7 @@ export function faultsByBroker(faults: readonly Fault[], brokers: number, zones:
 
 /** Undefined if no fault can reach a controller. */
 export function controllersOf(
-  workload: Required<Failover>,
+  workload: CompleteFailover,
   faults: readonly Fault[],
   brokers: number,
 ): Controllers | undefined {

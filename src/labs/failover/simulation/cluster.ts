@@ -2,13 +2,16 @@
 // Kafka       KafkaApis.handleTopicMetadataRequest; ReplicaManager.appendRecords; DelayedProduce.
 // Leaves out  quotas, and the threads of a broker.
 
-import { START } from '../../../base/core/time.ts'
+import { arrayOf } from '../../../base/core/arrays.ts'
+import { instant, START } from '../../../base/core/time.ts'
 import { NO_RULE } from '../../../base/core/trace/rules.ts'
 import { word } from '../../../base/core/trace/words.ts'
 import type { Leaders } from '../../../models/client/compile/world.ts'
+import { serviceTimeOf } from '../../../models/client/simulation/network/broker.ts'
 import { type Brokers, errorCodes, type Respond } from '../../../models/client/simulation/network/brokers.ts'
 import type { BrokerResponse } from '../../../models/client/simulation/network/channel.ts'
 import type { Selector } from '../../../models/client/simulation/network/selector.ts'
+import { requestTimeOf } from '../scenario/world.ts'
 import { NO_LEADER, WRITES } from '../trace/events.ts'
 import { type Context, nextTick } from './context.ts'
 import { type ClusterMetadata, Controller } from './controller.ts'
@@ -18,6 +21,7 @@ import { KRaftLifecycle } from './kraftLifecycle.ts'
 import { BrokerProcess } from './process.ts'
 import { ControllerQuorum } from './quorum.ts'
 import { Replica } from './replica.ts'
+import { Sends } from './sends.ts'
 import { type Writes, writesOf } from './writeState.ts'
 import { ZooKeeperLifecycle } from './zookeeperLifecycle.ts'
 
@@ -27,10 +31,15 @@ export class Cluster implements Brokers {
   readonly processes: readonly BrokerProcess[]
   /** By partition, in the order of the assignment. */
   readonly replicas: readonly (readonly Replica[])[]
+  readonly sends: Sends
+  /** What a running consumer knows at the start. */
+  readonly firstLeaders: Leaders
   private readonly fetchers: Fetchers
   private readonly faults: Faults
   private readonly quorum: ControllerQuorum | undefined
   private readonly writes: (Writes | undefined)[] = []
+  /** By partition, in a reduced run: when the requests that its latest one stands for would have been handled. */
+  private readonly handledAt: number[] = []
   /** The latest change that `writes` reflects. */
   private reviewedRow = 0
   /** Called after anything that can have changed what blocks writes. */
@@ -38,7 +47,7 @@ export class Cluster implements Brokers {
 
   constructor(
     readonly context: Context,
-    network: Selector,
+    private readonly network: Selector,
   ) {
     const { brokers, behavior, controllers } = context.input
     const Lifecycle = behavior.mode === 'KRaft' ? KRaftLifecycle : ZooKeeperLifecycle
@@ -52,6 +61,8 @@ export class Cluster implements Brokers {
     this.replicas = context.assignments.map((replicas, partition) =>
       replicas.map((id) => new Replica(partition, this.processes[id])),
     )
+    this.firstLeaders = this.leadersIn(this.controller.metadata, () => true)
+    this.sends = new Sends(context)
     this.fetchers = new Fetchers(context, this.replicas)
     this.faults = new Faults(context, this.processes, this.fetchers)
     this.quorum =
@@ -111,10 +122,11 @@ export class Cluster implements Brokers {
     )
   }
 
-  metadata(answer: BrokerResponse): void {
+  /** `queues` are those of the client, as in `Scale`. */
+  metadata(answer: BrokerResponse, queues = this.context.input.scale.queues): void {
     const { metadata } = this.processes[answer.channel.host]
     answer.brokers = metadata.unfenced.map(nodeId)
-    answer.leaders = this.leadersIn(metadata, () => true)
+    answer.leaders = this.leadersIn(metadata, () => true, queues)
   }
 
   produce(answer: BrokerResponse, respond: Respond): void {
@@ -122,6 +134,7 @@ export class Cluster implements Brokers {
     const process = this.processes[channel.host]
     if (!process.isListening || !request.produce) return
     const { batches, partitions, sizes, sequences } = request.produce
+    const { scale, workload } = this.context.input
     const codes: number[] = partitions.map(() => errorCodes.REQUEST_TIMED_OUT)
     let open = partitions.length
     const finish = (cause?: number): void => {
@@ -129,8 +142,10 @@ export class Cluster implements Brokers {
       const hasMoved = (partition: number, leader: number): boolean =>
         leader !== NO_LEADER && codes[partitions.indexOf(partition)] === errorCodes.NOT_LEADER_OR_FOLLOWER
       if (this.context.input.behavior.namesNewLeader && codes.includes(errorCodes.NOT_LEADER_OR_FOLLOWER))
-        answer.leaders = this.leadersIn(process.metadata, hasMoved)
-      respond(codes, cause)
+        answer.leaders = this.leadersIn(process.metadata, hasMoved, scale.queues)
+      const at = this.context.input.steps ? this.responseTimeOf(answer, codes) : 0
+      if (at > this.context.now) process.at(at, () => respond(codes, cause), true)
+      else respond(codes, cause)
     }
     partitions.forEach((partition, i) => {
       const complete = (code: number, cause?: number): void => {
@@ -138,18 +153,26 @@ export class Cluster implements Brokers {
         codes[i] = code
         if (--open === 0) finish(cause)
       }
-      const replica = this.replicaOf(partition, process.id)
+      const replica = this.replicaOf(partition % workload.partitions, process.id)
       const wasStuck = replica?.isStuck
-      if (replica) replica.produce(batches[i], sizes[i], sequences[i], row, complete)
+      if (replica)
+        replica.produce(
+          { batch: batches[i], queue: partition, sequence: sequences[i] },
+          sizes[i] * workload.producers,
+          row,
+          complete,
+        )
       else complete(errorCodes.NOT_LEADER_OR_FOLLOWER)
       if (wasStuck) this.review()
     })
-    if (open > 0) process.at(this.context.now + request.timeout, () => open > 0 && finish())
+    if (open > 0)
+      process.at(this.context.now + request.timeout, () => open > 0 && finish(), Boolean(this.context.input.steps))
   }
 
   /** Of the topic. A partition that is not included has the epoch -1. */
-  leadersIn(metadata: ClusterMetadata, includes: (partition: number, leader: number) => boolean): Leaders {
-    const partitions = metadata.partitions.slice(0, this.context.input.assignments.length)
+  leadersIn(metadata: ClusterMetadata, includes: (partition: number, leader: number) => boolean, queues = 1): Leaders {
+    const { length } = this.context.input.assignments
+    const partitions = arrayOf(length * queues, (partition) => metadata.partitions[partition % length])
     return {
       at: START,
       leaders: partitions.map(({ leader }) => (leader === NO_LEADER ? undefined : nodeId(leader))),
@@ -159,6 +182,26 @@ export class Cluster implements Brokers {
 
   replicaOf(partition: number, broker: number): Replica | undefined {
     return this.replicas[partition].find(({ process }) => process.id === broker)
+  }
+
+  /**
+   * A request of a reduced run can hold more records than fit into one. The time of the requests that it stands for
+   * delays the next response for its partitions. So a backlog takes as long to send as it really does.
+   */
+  private responseTimeOf({ channel, request }: BrokerResponse, codes: readonly number[]): number {
+    const { input, now } = this.context
+    const { partitions = [], sizes = [] } = request.produce ?? {}
+    const condition = this.network.hosts.conditionAt(channel, instant(now))
+    const each = requestTimeOf(input, condition.latencyOut + condition.latencyBack, serviceTimeOf(condition, request))
+    const simulated = partitions.map((partition) => partition % input.workload.partitions)
+    const at = simulated.reduce((latest, partition) => Math.max(latest, this.handledAt[partition] ?? 0), now)
+    const requests = new Map<number, number>()
+    simulated.forEach((partition, n) => {
+      const share = sizes[n] / (input.producer.recordsPerBatch * input.scale.partitions[partition])
+      if (codes[n] === errorCodes.NONE) requests.set(partition, (requests.get(partition) ?? 0) + share)
+    })
+    for (const [partition, count] of requests) if (count > 1) this.handledAt[partition] = at + Math.round(count * each)
+    return at
   }
 
   /** ReplicaManager's isr-expiration task. A check that is due during a pause is skipped. */
@@ -184,6 +227,7 @@ export class Cluster implements Brokers {
       const after = writesOf(state, this.replicas[partition], context.input.config.waitsForIsr)
       if (before?.state === after.state && before.leader === after.leader && before.broker === after.broker) return
       this.writes[partition] = after
+      this.sends.noteChange(partition)
       const ofPartition = [state.row, this.replicaOf(partition, state.leader)?.roleRow ?? 0]
       const cause = ofPartition.find((row) => row > this.reviewedRow) ?? context.lastChange
       const fields = [partition, word(after.state), after.leader, after.broker]

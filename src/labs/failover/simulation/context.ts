@@ -29,11 +29,11 @@ export class Context {
     this.timing = input.timing ?? timingOf(input)
     this.phases = input.phases ?? input.brokers.map((broker) => seededPhases(input, broker))
     this.controllerSubject = tracing.writer.subjects.length - 1
-    this.onTimer = engine.on((id) => {
+    this.onTimer = engine.on((id, isRoutine) => {
       const action = this.actions.get(id)
       this.actions.delete(id)
       action?.()
-      this.afterTimer()
+      if (!isRoutine) this.afterTimer()
     })
   }
 
@@ -41,11 +41,21 @@ export class Context {
     return this.engine.now
   }
 
-  /** Runs an action at an instant, or now if that has passed. Fetches and records are too frequent for this. */
-  at(at: number, action: () => void): void {
+  /**
+   * Runs an action at an instant, or now if that has passed. Fetches and records are too frequent for this. A routine
+   * action changes no role or session, so `afterTimer` is not called.
+   */
+  at(at: number, action: () => void, isRoutine = false): void {
     if (at === Infinity) return
     this.actions.set(this.timers, action)
-    this.engine.schedule(instant(Math.max(at, this.now)), RANK_WORLD, this.onTimer, this.timers++, 0, -1)
+    this.engine.schedule(
+      instant(Math.max(at, this.now)),
+      RANK_WORLD,
+      this.onTimer,
+      this.timers++,
+      Number(isRoutine),
+      -1,
+    )
   }
 
   record(subject: number, kind: number, rule: number, cause: number, fields: readonly number[], armedBy = -1): number {

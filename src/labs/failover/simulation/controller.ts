@@ -235,7 +235,10 @@ export class Controller {
   private change(partition: number, after: PartitionState, why: number, cause: number): void {
     const { leader, lastLeader, leaderEpoch, elr } = after
     const isr = toBits(after.isr)
-    const changed = isr ^ toBits(this.partitions[partition].isr)
+    const before = this.partitions[partition].isr
+    const changed = toBits(
+      [...before, ...after.isr].filter((each) => before.includes(each) !== after.isr.includes(each)),
+    )
     const fields = [partition, leader, leaderEpoch, isr, toBits(elr), changed]
     const row = this.context.recordChange(this.context.controllerSubject, PARTITION, why, cause, fields)
     this.partitions[partition] = { leader, lastLeader, leaderEpoch, isr: after.isr, elr, row }

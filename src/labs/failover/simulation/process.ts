@@ -70,14 +70,14 @@ export class BrokerProcess {
   }
 
   /** Runs an action at an instant, unless the process has ended. It waits while the broker is paused or cut off. */
-  at(at: number, action: () => void): void {
+  at(at: number, action: () => void, isRoutine = false): void {
     const { incarnation } = this
     const run = (): void => {
       if (incarnation !== this.incarnation) return
       if (this.faults.silent > 0) this.overdue.push(run)
       else action()
     }
-    this.context.at(at, run)
+    this.context.at(at, run, isRoutine)
   }
 
   /** Runs a request now, or else when there is an active controller. */

@@ -16,6 +16,8 @@ import type { BrokerProcess } from './process.ts'
 /** Replicas share their entries, so 2 logs agree up to the last entry that both have at the same offset. */
 export type LogEntry = {
   readonly batch: number
+  /** Its partition in the producer. In a reduced run, a log has the batches of several, with their own sequences. */
+  readonly queue: number
   readonly sequence: BatchSequence | undefined
   /** The number of records up to its end. */
   readonly end: number
@@ -94,14 +96,15 @@ export class Replica {
     this.waiting = []
   }
 
-  produce(batch: number, size: number, sequence: BatchSequence | undefined, cause: number, complete: Complete): void {
+  produce(entry: Omit<LogEntry, 'end'>, size: number, cause: number, complete: Complete): void {
+    const { sequence, queue } = entry
     const { waitsForIsr } = this.process.context.input.config
     if (!this.state || !this.isLeader) return complete(errorCodes.NOT_LEADER_OR_FOLLOWER, this.roleRow)
     if (waitsForIsr && this.state.isr.length < this.minIsr)
       return complete(errorCodes.NOT_ENOUGH_REPLICAS, this.state.row)
-    if (sequence && sequence.epoch < (this.log.at(-1)?.sequence?.epoch ?? 0))
-      return complete(errorCodes.INVALID_PRODUCER_EPOCH)
-    const offset = this.findCopy(batch, sequence, cause) ?? this.append(batch, size, sequence, cause)
+    const last = this.log.findLast((each) => each.queue === queue)
+    if (sequence && sequence.epoch < (last?.sequence?.epoch ?? 0)) return complete(errorCodes.INVALID_PRODUCER_EPOCH)
+    const offset = this.findCopy(entry, last, cause) ?? this.append(entry, size, last, cause)
     if (offset === undefined) complete(errorCodes.OUT_OF_ORDER_SEQUENCE_NUMBER)
     else if (!waitsForIsr || offset < this.highWatermark) complete(errorCodes.NONE)
     else this.waiting.push({ end: offset + 1, complete })
@@ -109,7 +112,7 @@ export class Replica {
 
   /** Appends a write of the broker itself. Its id is negative, unlike that of a producer's batch. */
   appendOwn(id: number): void {
-    this.log.push({ batch: id, sequence: undefined, end: this.log.length + 1 })
+    this.log.push({ batch: id, queue: this.partition, sequence: undefined, end: this.log.length + 1 })
     this.advanceHighWatermark(this.roleRow)
     this.onAppend()
   }
@@ -169,10 +172,16 @@ export class Replica {
   }
 
   /** The offset of the batch with the same sequence, if the broker remembers one. */
-  private findCopy(batch: number, sequence: BatchSequence | undefined, cause: number): number | undefined {
+  private findCopy(
+    { batch, queue, sequence }: Omit<LogEntry, 'end'>,
+    last: LogEntry | undefined,
+    cause: number,
+  ): number | undefined {
     const { log } = this
-    if (!sequence || log.at(-1)?.sequence?.epoch !== sequence.epoch) return undefined
-    for (let offset = log.length - 1; offset >= Math.max(log.length - REMEMBERED_BATCHES, 0); offset--) {
+    if (!sequence || last?.sequence?.epoch !== sequence.epoch) return undefined
+    for (let offset = log.length - 1, seen = 0; offset >= 0 && seen < REMEMBERED_BATCHES; offset--) {
+      if (log[offset].queue !== queue) continue
+      seen++
       const known = log[offset].sequence
       if (known?.epoch !== sequence.epoch || known.number !== sequence.number) continue
       this.process.context.record(this.subject, KNOWN_AGAIN, BATCH_DEDUPLICATED, cause, [batch, this.partition, offset])
@@ -182,10 +191,15 @@ export class Replica {
   }
 
   /** Returns the offset, or undefined if the batch is out of order. A log without entries accepts any sequence. */
-  private append(batch: number, size: number, sequence: BatchSequence | undefined, cause: number): number | undefined {
+  private append(
+    { batch, queue, sequence }: Omit<LogEntry, 'end'>,
+    size: number,
+    last: LogEntry | undefined,
+    cause: number,
+  ): number | undefined {
     const { log } = this
-    if (sequence && log.length > 0 && !followsSequence(log.at(-1)?.sequence, sequence)) return undefined
-    const offset = log.push({ batch, sequence, end: (log.at(-1)?.end ?? 0) + size }) - 1
+    if (sequence && last && !followsSequence(last.sequence, sequence)) return undefined
+    const offset = log.push({ batch, queue, sequence, end: (log.at(-1)?.end ?? 0) + size }) - 1
     const fields = [batch, this.partition, offset, this.copiesOf(batch)]
     this.advanceHighWatermark(this.process.context.record(this.subject, APPENDED, NO_RULE, cause, fields))
     this.onAppend()

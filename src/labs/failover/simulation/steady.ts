@@ -24,6 +24,8 @@ function canBeSteady(input: FailoverInput): boolean {
   const wait = usualWaitOf(input)
   return (
     producer.config.acknowledged &&
+    !input.steps &&
+    Number.isInteger(workload.recordEvery) &&
     faults.length === world.faults.length &&
     wait <
       Math.min(

@@ -1,5 +1,5 @@
 // The event kinds of brokers and their controller. The producer's are in models/client/trace. A broker is its index,
-// or NO_LEADER. A set of brokers has a bit for each.
+// or NO_LEADER. A set of brokers is written with `toBits`.
 
 import { defineKindsFrom } from '../../../base/core/trace/eventKinds.ts'
 
@@ -7,10 +7,25 @@ const kind = defineKindsFrom(320)
 
 export const NO_LEADER = -1
 
-export const toBits = (brokers: readonly number[]): number => brokers.reduce((bits, each) => bits | (1 << each), 0)
+/** The brokers below this have a bit in a set. */
+const BITS = 31
 
-export const fromBits = (bits: number): number[] =>
-  Array.from({ length: 32 - Math.clz32(bits) }, (_, broker) => broker).filter((broker) => bits & (1 << broker))
+/**
+ * A set of up to 8 brokers as one number, in which each has a bit. A set with a later broker is a negative number
+ * instead, whose digits in base 64 are the brokers plus 1. So {0, 2} is 5, and {0, 39} is -(1 * 64 + 40).
+ */
+export const toBits = (brokers: readonly number[]): number =>
+  brokers.every((broker) => broker < BITS)
+    ? brokers.reduce((bits, each) => bits | (1 << each), 0)
+    : -brokers.toSorted((a, b) => a - b).reduce((digits, each) => 64 * digits + each + 1, 0)
+
+/** In ascending order. */
+export function fromBits(bits: number): number[] {
+  if (bits >= 0) return [...Array(32 - Math.clz32(bits)).keys()].filter((broker) => bits & (1 << broker))
+  const brokers: number[] = []
+  for (let digits = -bits; digits > 0; digits = Math.floor(digits / 64)) brokers.unshift((digits % 64) - 1)
+  return brokers
+}
 
 // Subject: a broker.
 

@@ -1,5 +1,6 @@
 // Reads the rows of a failover's trace.
 
+import { toSignificant } from '../../../base/core/text/number.ts'
 import { fieldOf, hasRule, type Trace } from '../../../base/core/trace/trace.ts'
 import { CLEAN_ELECTION, ELR_ELECTION, LAST_LEADER_ELECTION, UNCLEAN_ELECTION } from './rules.ts'
 
@@ -18,3 +19,7 @@ export const finalLogOf = ({ series }: Trace, partition: number): readonly numbe
 /** For a QUORUM row. */
 export const lacksMajority = (trace: Trace, row: number): boolean =>
   2 * fieldOf(trace, row, 'running') <= fieldOf(trace, row, 'voters')
+
+/** A number of real records as results show it. That of a reduced run has 2 significant digits. */
+export const roundedCount = ({ reduction }: Trace, count: number): number =>
+  Math.round(reduction ? toSignificant(count, 2) : count)

@@ -1,6 +1,10 @@
 // The sentences that explain the formulas for slow batches.
 
-import { formatDuration, formatPreciseDuration as time } from '../../../base/core/text/duration.ts'
+import {
+  formatDuration,
+  formatFractionalDuration,
+  formatPreciseDuration as time,
+} from '../../../base/core/text/duration.ts'
 import { formatCount } from '../../../base/core/text/grammar.ts'
 import { code, type RichTextParts } from '../../../base/core/text/richText.ts'
 import { keyInForce, settingKeys as keys } from '../../../models/group/scenario/settingKeys.ts'
@@ -43,7 +47,7 @@ export function describeBatches(world: GroupWorld): RichTextParts {
   const fit = recordsThatFit(world)
   return [
     hasRecordLimit(world)
-      ? `A full batch takes ${formatCount(config.maxPollRecords, 'record')} × ${time(timePerRecord)} = ${time(fullBatch)}. `
+      ? `A full batch takes ${formatCount(config.maxPollRecords, 'record')} × ${formatFractionalDuration(timePerRecord)} = ${time(fullBatch)}. `
       : 'A poll returns all available records. ',
     slowBatch > 0 ? `A fault makes one batch take ${time(slowBatch)}. ` : '',
     code(limitKey),
@@ -95,5 +99,5 @@ export function describeOverload({
     most > 0
       ? `The group needs ${Math.ceil(partitions / most)} consumers.`
       : 'Process records faster, or spread them over more partitions and consumers.'
-  return `The lag grows with any timeout. A consumer with ${formatCount(share, 'partition')} gets ${time(share * timePerRecord)} of work every ${time(recordEvery)}. ${remedy}`
+  return `The lag grows with any timeout. A consumer with ${formatCount(share, 'partition')} gets ${formatFractionalDuration(share * timePerRecord)} of work every ${formatFractionalDuration(recordEvery)}. ${remedy}`
 }

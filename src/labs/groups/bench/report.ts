@@ -3,19 +3,20 @@
 import { runToEnd } from '../../../base/core/engine/simulation.ts'
 import { buildLanes } from '../../../base/core/lanes/laneBuilder.ts'
 import type { Fault } from '../../../base/scenario/faults.ts'
+import { limits } from '../../../base/scenario/limits.ts'
 import { settingKeys as keys } from '../../../models/group/scenario/settingKeys.ts'
 import { engine } from '../engine.ts'
 import { groupPresets } from '../presets.ts'
 import { groupWorldOf } from '../scenario/compile.ts'
 import { worldWithGroup } from '../scenario/presetParts.ts'
-import { groupFields, MAX_CONSUMERS } from '../scenario/types.ts'
+import { groupFields } from '../scenario/types.ts'
 
 const DAY = 86_400_000
 
 /** Consumers and partitions. */
 const sizes = [
   [20, 200],
-  [MAX_CONSUMERS, groupFields.partitions.bounds.max],
+  [limits.consumers, groupFields.partitions.bounds.max],
 ] as const
 
 const cases = [
@@ -39,7 +40,7 @@ export function report(print: (line: string) => void, median: (work: () => void,
     print(`\n${`a day of ${consumers} consumers and ${partitions} partitions`.padEnd(52)}rows   run, ms   lanes, ms`)
     for (const [name, count, group] of cases) {
       // The largest group would reach the limit of events.
-      if (count > 1 && consumers === MAX_CONSUMERS) continue
+      if (count > 1 && consumers === limits.consumers) continue
       const world = worldWithGroup(consumers, { partitions }, crashes(count, consumers))
       const variants = [{ name, kafka: '4.0', config: { group } }]
       const input = groupWorldOf({ ...groupPresets[0].scenario, until: DAY, world, variants }, 0)

@@ -48,7 +48,10 @@ export const usualLagOf = (world: GroupWorld): number => world.partitions * usua
 export function lagGrowthOf(run: GroupRun): number {
   const { world, lag } = run
   const { lagGained, gainedIn } = world.backlog > 0 ? lateGainOf(run) : run
-  const grows = (isOverloaded(world) || keepsRebalancing(run)) && lagGained > 0 && lag > 2 * world.partitions
+  const grows =
+    (isOverloaded(world) || keepsRebalancing(run)) &&
+    lagGained > 0 &&
+    lag > 2 * world.partitions * (world.recordsAtOnce ?? 1)
   return grows ? Math.max(1, Math.round((60_000 * lagGained) / Math.max(gainedIn, 1))) : 0
 }
 

@@ -88,7 +88,11 @@ function lagReason(run: VariantRun): Reason {
       ? `The group receives ${rate(arriving)} records per second and can process ${rate(capacity)}`
       : `A consumer with ${formatCount(Math.ceil(world.partitions / busy), 'partition')} cannot keep up with them`
 
-  return { row: usualTimeoutOf(run) ?? longBatches[0], text: cause, others: ['timePerRecord', 'recordEvery', 'nodes'] }
+  return {
+    row: usualTimeoutOf(run) ?? longBatches[0],
+    text: cause,
+    others: ['timePerRecord', 'recordEvery', 'rate', 'nodes'],
+  }
 }
 
 export const describeProgress = ({ received, lag }: VariantRun): string =>

@@ -1,5 +1,6 @@
 // Compiles a variant into the input of a run: the settings in force, the consumers and the enabled faults.
 
+import { recordIntervalOf } from '../../../base/scenario/declared/recordRate.ts'
 import { faultPartsOf } from '../../../base/scenario/faultFields.ts'
 import { withDefaults } from '../../../base/scenario/fields/fieldSet.ts'
 import { limits } from '../../../base/scenario/limits.ts'
@@ -9,9 +10,13 @@ import { compileMembers, groupFaultOf } from '../../../models/group/scenario/com
 import type { GroupFault, GroupWorld } from '../../../models/group/scenario/world.ts'
 import { groupFields, groupOf } from './types.ts'
 
+/** At a high rate, the records of this many ms reach a consumer together, as they do in the response to a fetch. */
+const ARRIVAL_MS = 10
+
 /** The scenario must have passed `parse`. Throws if it belongs to another lab. */
 export function groupWorldOf(scenario: Scenario, variant: number, rowLimit: number = limits.rows): GroupWorld {
-  const { kind: _, rebalanceListener, ...workload } = withDefaults(groupFields, groupOf(scenario))
+  const { partitions, timePerRecord, backlog, rebalanceListener } = withDefaults(groupFields, groupOf(scenario))
+  const recordEvery = recordIntervalOf(groupOf(scenario))
   const spec = variantOf(scenario, variant)
   const world = worldOf(scenario, variant)
   return {
@@ -22,7 +27,11 @@ export function groupWorldOf(scenario: Scenario, variant: number, rowLimit: numb
     hasListener: rebalanceListener,
     faults: faultsOf(scenario, world),
     ...compileMembers(spec, world.nodes.length),
-    ...workload,
+    partitions,
+    recordEvery,
+    recordsAtOnce: groupOf(scenario).rate === undefined ? 1 : Math.ceil(ARRIVAL_MS / recordEvery),
+    timePerRecord,
+    backlog,
   }
 }
 

@@ -3,10 +3,11 @@
 import { assert } from '../../../base/core/assert.ts'
 import type { Node } from '../../../base/scenario/declared/nodes.ts'
 import { namedNode } from '../../../base/scenario/declared/nodes.ts'
+import { rateField } from '../../../base/scenario/declared/recordRate.ts'
 import type { ValueOf } from '../../../base/scenario/fields/field.ts'
 import { storedValues } from '../../../base/scenario/fields/fieldSet.ts'
 import { workloads } from '../../../base/scenario/fields/records.ts'
-import { count, duration, flag, interval } from '../../../base/scenario/fields/scalars.ts'
+import { count, flag, fractionalDuration, interval } from '../../../base/scenario/fields/scalars.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import type { GroupBehavior } from '../../../models/group/behavior/behavior.ts'
 
@@ -40,7 +41,7 @@ export const groupFields = {
     max: HOUR,
     default: 100,
   }),
-  timePerRecord: duration({
+  timePerRecord: fractionalDuration({
     name: 'The time per record',
     label: 'Time per record',
     help: 'How long the application processes 1 record. It polls again when it has processed the whole batch.',
@@ -64,6 +65,7 @@ export const groupFields = {
     help: 'Whether the application subscribes with a ConsumerRebalanceListener, as Spring always does. With the consumer protocol, each callback takes a poll() of its own.',
     omit: true,
   }),
+  rate: { ...rateField, before: 'recordEvery' },
 }
 
 export const groupWorkload = workloads({
@@ -73,8 +75,6 @@ export const groupWorkload = workloads({
 export type Group = ValueOf<typeof groupWorkload>
 
 export const defaultGroup: Group = { kind: 'group', ...storedValues(groupFields, {}) }
-
-export const MAX_CONSUMERS = 200
 
 /** The n-th consumer (1-based). */
 export const defaultConsumerNode = (n: number): Node => namedNode(`consumer ${n}`)

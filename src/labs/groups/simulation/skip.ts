@@ -2,6 +2,7 @@
 // faults. The phases of the timers after a skip are as valid as those of another seed.
 
 import type { GroupWorld } from '../../../models/group/scenario/world.ts'
+import { arrivalIntervalOf } from '../../../models/group/simulation/consumer/records.ts'
 import type { Consumer, Coordinator, GroupContext } from '../../../models/group/simulation/context.ts'
 import { COORDINATOR_SUBJECT, SKIPPED } from '../../../models/group/trace/events.ts'
 import { STEADY } from '../../../models/group/trace/rules.ts'
@@ -46,7 +47,7 @@ export function skipSteadyTime(group: SkippableGroup, runRow: number): void {
   if (world.until <= LONGEST_FULL_RUN || dependsOnJitter) return
   const autoCommits = world.consumers.some(({ commitsSync }) => !commitsSync)
   const margin = 2 * Math.max(heartbeatInterval, autoCommits ? autoCommitInterval : 0)
-  const quietTime = sessionTimeout + longestRoundTripOf(world) + world.recordEvery + margin
+  const quietTime = sessionTimeout + longestRoundTripOf(world) + arrivalIntervalOf(world) + margin
   const check = clock.timer(() => {
     check.set(clock.now + margin)
     if (clock.now - group.changedAt < quietTime || !isSteady(group)) return

@@ -147,7 +147,7 @@ type CallCursor = { readonly call: ProduceCall; come: number }
 
 const repeatCount = (call: ProduceCall): number => (call.what === 'send' ? (call.count ?? 1) : 1)
 const nextAt = ({ call, come }: CallCursor): number =>
-  call.at + (call.what === 'send' ? come * Math.max(call.every ?? 0, 0) : 0)
+  call.at + (call.what === 'send' ? Math.floor(come * Math.max(call.every ?? 0, 0)) : 0)
 
 /**
  * Expands the scenario's calls into individual calls, sorted by time and then by list order. Records without a

@@ -204,7 +204,8 @@ export type ProduceError = {
 }
 
 export type ProducerCall =
-  | { readonly at: Instant; readonly what: 'send'; readonly partition: number }
+  // In a reduced run, a send() stands for `size` records.
+  | { readonly at: Instant; readonly what: 'send'; readonly partition: number; readonly size?: number }
   | { readonly at: Instant; readonly what: 'flush' }
   | { readonly at: Instant; readonly what: 'partitionsFor' }
   | { readonly at: Instant; readonly what: 'close'; readonly timeout: Ms }
@@ -221,6 +222,8 @@ export type ProducerWorld = {
    * always left.
    */
   readonly fullAt?: number
+  /** In a reduced run, for how many partitions each one stands. Its batch has room for as many batches. */
+  readonly foldedPartitions?: readonly number[]
   /** If absent, records have no size and memory is unlimited. */
   readonly memory?: MemoryConfig | undefined
   /** Sorted by `at`, starting at 0. */
@@ -291,6 +294,11 @@ export type ScriptedBroker = (writtenAt: Instant, service: Ms, previousAt: Insta
 export type ClientWorld = {
   /** The trace leaves out the time after a caller without a leader has its metadata and its producer ID. */
   readonly endsEarly?: boolean
+  /**
+   * Each poll draws some backoffs again, which takes much time. `passed` skips that once even the longest one has
+   * passed. `certain` also skips it until the shortest one has.
+   */
+  readonly skippedDraws?: 'passed' | 'certain' | undefined
   readonly until: Instant
   readonly behavior: ClientBehavior | LegacyBehavior
   readonly config: ClientConfig

@@ -3,7 +3,7 @@
 import type { FieldValues } from '../../../base/scenario/fields/field.ts'
 import { required } from '../../../base/scenario/fields/field.ts'
 import { record, tagged } from '../../../base/scenario/fields/records.ts'
-import { choice, count, duration, interval } from '../../../base/scenario/fields/scalars.ts'
+import { choice, count, duration, fractionalInterval, interval } from '../../../base/scenario/fields/scalars.ts'
 import { limits } from '../../../base/scenario/limits.ts'
 import type { ConsumerMethod } from './consumerMethods.ts'
 import { consumerMethods, isLocalMethod } from './consumerMethods.ts'
@@ -33,7 +33,7 @@ const sendFields = {
     max: limits.records,
     omit: 1,
   }),
-  every: interval({
+  every: fractionalInterval({
     name: 'The time between records',
     label: 'Time between records',
     help: 'With 0, all records are sent at once.',

@@ -64,7 +64,7 @@ const produceFields = {
     help: 'Leaders are assigned round-robin. The first broker leads partition 0, the second partition 1, and so on. A fault can move a partition.',
     min: 1,
     max: limits.partitions,
-    range: [1, limits.partitions],
+    range: [1, 100],
     default: 3,
   }),
   recordsPerBatch: count({

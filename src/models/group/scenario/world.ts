@@ -47,6 +47,9 @@ export type GroupWorld = {
   /** These 2 are per partition. */
   readonly recordEvery: number
   readonly backlog: number
+  /** How many records of a partition arrive together. By default, each arrives alone. */
+  readonly recordsAtOnce?: number
+  /** In ms. It can be a fraction, and so can `recordEvery`. */
   readonly timePerRecord: number
   readonly seed: number
   readonly until: number
@@ -61,6 +64,13 @@ export type GroupWorld = {
   /** The coordinator rejects every JoinGroup because of its session timeout. */
   readonly rejectsSession?: boolean
   readonly behavior: GroupBehavior
+  /** Only a reduced run of a cluster has it. */
+  readonly reduction?: {
+    /** A partition that stands for several of a consumer's partitions gets this many polls in a row. */
+    readonly pollsPerTurn: number
+    /** The time of a commitSync() in ms, for the polls that are taken as one. */
+    readonly commitTime: number
+  }
   /** How late a step is on a real machine. Only a replay has it. `draw` returns a seeded integer in [0, bound). */
   readonly delayOf?: (step: 'first SyncGroup' | 'handover', draw: (bound: number) => number) => number
 }

@@ -11,14 +11,14 @@ export type Timer = {
 
 /** Exclusive end offsets by partition. The coordinator writes `committed`, and consumers write the others. */
 export type Offsets = {
-  readonly committed: Int32Array
+  readonly committed: Float64Array
   /** When the coordinator accepted that commit, in ms without skipped time. */
-  readonly committedAt: Int32Array
+  readonly committedAt: Float64Array
   /** Returned by a poll at least once, and at least twice. */
-  readonly delivered: Int32Array
-  readonly repeated: Int32Array
+  readonly delivered: Float64Array
+  readonly repeated: Float64Array
   /** Finished by an application. */
-  readonly processed: Int32Array
+  readonly processed: Float64Array
 }
 
 export type GroupContext = {

@@ -8,7 +8,7 @@ import { ConsumerProtocolCoordinator } from './coordinator/consumerProtocol.ts'
 import { type FaultTargets, GroupFaults } from './faults.ts'
 
 export function emptyOffsets({ partitions }: GroupWorld): Offsets {
-  const byPartition = (): Int32Array => new Int32Array(partitions)
+  const byPartition = (): Float64Array => new Float64Array(partitions)
   return {
     committed: byPartition(),
     committedAt: byPartition(),

@@ -137,7 +137,7 @@ function feed(
       ({ isLeader, process }) =>
         isLeader && process.isWorking && process.id === controller.metadata.partitions[0].leader,
     )
-    if (leader) leader.produce(batch, 1, undefined, 0, () => {})
+    if (leader) leader.produce({ batch, queue: 0, sequence: undefined }, 1, 0, () => {})
     else context.at(context.now + LEADER_RETRY_MS, () => append(batch))
   }
   for (let at = firstAt; at < context.engine.until; at += context.input.workload.recordEvery) {

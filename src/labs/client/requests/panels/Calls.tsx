@@ -151,7 +151,7 @@ function nextCall(calls: readonly ProduceCall[]): CallFields {
 }
 
 const endOf = (call: ProduceCall): number =>
-  call.at + (call.what === 'send' ? (callRecordCount(call) - 1) * (call.every ?? 0) : 0)
+  call.at + (call.what === 'send' ? Math.floor((callRecordCount(call) - 1) * (call.every ?? 0)) : 0)
 
 /**
  * The call indexes in time order. The order is frozen while a call is expanded, so that it does not move while the user

@@ -1,6 +1,6 @@
 // Texts for the lists of calls.
 
-import { formatDuration, formatPreciseDuration } from '../../../../base/core/text/duration.ts'
+import { formatDuration, formatFractionalDuration, formatPreciseDuration } from '../../../../base/core/text/duration.ts'
 import { formatNumber } from '../../../../base/core/text/number.ts'
 import type { ConsumerCall, ProduceCall, ProduceWorkload } from '../../../../models/client/scenario/types.ts'
 import { callRecordCount } from '../scenario/editCalls.ts'
@@ -37,7 +37,9 @@ function partitionText(partition: number | undefined, count: number, partitions:
 
 function sendRateText(every: number | undefined, count: number): string {
   if (count === 1) return ''
-  return every === undefined || every === 0 ? ', all at once' : `, one every ${formatDuration(every)}`
+  return every === undefined || every === 0
+    ? ', all at once'
+    : `, one every ${every < 1000 ? formatFractionalDuration(every) : formatDuration(every)}`
 }
 
 /** The summary of the topic: `3 partitions · topic not known yet · records of 100 bytes`. */

@@ -6,6 +6,7 @@ import type { Sequence } from '../../../../analysis/results/sequence.ts'
 import { FAULT } from '../../../../base/core/trace/eventKinds.ts'
 import { hasKind, kindOf, ruleOf, subjectOf, type Trace, timeOfRow, wordAt } from '../../../../base/core/trace/trace.ts'
 import { consumerKey } from '../../../../base/kafka/settings/consumerKeys.ts'
+import { asSimulated } from '../../../../base/scenario/detail.ts'
 import { addRuleTexts, clientRuleText } from '../../../../models/client/trace/ruleTexts.ts'
 import { causesWith } from '../../../../models/group/explain/causes.ts'
 import { timeoutBehind } from '../../../../models/group/explain/membershipEnd.ts'
@@ -36,7 +37,7 @@ const MAX_LINKS = 12
 /** The end of a gap is explained by the events that end its parts. */
 const causes: LabEvents['causes'] = (trace, row, scenario, variant) => {
   if (!isGroupEvent(trace, row)) return events.causes(trace, row, scenario, variant)
-  const run = readRun(trace, compileWithGroup(scenario, variant))
+  const run = readRun(trace, compileWithGroup(asSimulated(scenario, trace), variant))
   const gap = run.gaps.find((each) => each.row === row)
   const chain = chainOf(trace, row)
   if (!gap) return chain

@@ -21,7 +21,7 @@ const lossReasons: { readonly [error: string]: string } = {
 
 const describeReads: EventDescriber = (trace, row) => {
   const [who, broker, state] = [
-    consumerName(fieldOf(trace, row, 'consumer')),
+    consumerName(trace, fieldOf(trace, row, 'consumer')),
     brokerAt(trace, row),
     wordAt(trace, row, 'state'),
   ]

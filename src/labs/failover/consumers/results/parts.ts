@@ -67,7 +67,9 @@ const states: { readonly [state in ConsumerState]: readonly [label: string, ...e
 const isConsumerState = (state: string): state is ConsumerState => state in states
 export const isConsumerPart = (part: ReadPart): part is ConsumerPart => isConsumerState(part.kind)
 
-export const consumerName = (consumer: number): string => `consumer ${consumer + 1}`
+/** By its index among the simulated ones. The coordinator is the first node of the trace. */
+export const consumerName = ({ subjects }: Trace, consumer: number): string =>
+  subjects.filter(({ kind }) => kind === 'node')[consumer + 1]?.name ?? `consumer ${consumer + 1}`
 
 /** The event of the same instant that explains a READS row, or else that row. */
 function eventBehind(trace: Trace, row: number, kinds: readonly number[], consumer: number): number {
@@ -77,7 +79,8 @@ function eventBehind(trace: Trace, row: number, kinds: readonly number[], consum
     if (hasFieldNamed(trace, each, 'partition'))
       return fieldOf(trace, each, 'partition') === fieldOf(trace, row, 'partition')
     return (
-      !name.startsWith('consumer ') || name === consumerName(consumer < 0 ? fieldOf(trace, row, 'consumer') : consumer)
+      !name.startsWith('consumer ') ||
+      name === consumerName(trace, consumer < 0 ? fieldOf(trace, row, 'consumer') : consumer)
     )
   }
   for (const kind of kinds)
@@ -154,7 +157,7 @@ function waitPartOf(run: ReadRun, part: ReadPart, gap: ReadGap): WaitPart {
   const { kind, from, to, timer, startRow, endRow } = part
   const label = (kind === 'committing' && !timer ? 'a commit' : states[kind][0])
     .replace('#', brokerName(run.trace, part.broker))
-    .replace('@', consumerName(part.consumer))
+    .replace('@', consumerName(run.trace, part.consumer))
   const rule: Rule =
     timer && (timer.to >= timer.deadline || endRow < 0)
       ? { id: kind, owner: 'setting', setting: timer.key }

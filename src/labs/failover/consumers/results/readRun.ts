@@ -1,5 +1,6 @@
 // A run with consumers: when they get records, and when they get none.
 
+import { countUpTo } from '../../../../base/core/binarySearch.ts'
 import { groupBy } from '../../../../base/core/groupBy.ts'
 import { memoize } from '../../../../base/core/memoize.ts'
 import type { Range } from '../../../../base/core/range.ts'
@@ -27,14 +28,22 @@ export type ReadRun = FailoverRun & {
   readonly stored: readonly (readonly StoredRecord[])[]
 }
 
-type StoredRecord = { readonly record: ProducedRecord; readonly row: number }
+/** It has the offsets from `offset` up to, but not including, `end`. */
+type StoredRecord = {
+  readonly record: ProducedRecord
+  readonly offset: number
+  readonly end: number
+  readonly row: number
+}
 
 /** Cached by trace. Unless a record is lost, its `partition` is that of the longest gap. */
 export const readRun = memoize((trace: Trace, input: GroupedInput): ReadRun => {
   const run = failoverRun(trace, input)
-  const { recordEvery, timePerRecord, partitions } = input.workload
+  const { timePerRecord, partitions } = input.workload
+  const recordEvery = usualGapOf(input)
   const byPartition = groupBy(rowsOfKind(trace, DELIVERED), (row) => fieldOf(trace, row, 'partition'))
   const batches = groupBy(run.records, ({ batch }) => batch)
+  const sent = groupBy(run.records, ({ partition }) => partition)
   const deliveries = input.assignments.map((_, partition) => byPartition.get(partition) ?? [])
   const stored = deliveries.map((rows, partition) =>
     storedOf(
@@ -43,14 +52,15 @@ export const readRun = memoize((trace: Trace, input: GroupedInput): ReadRun => {
       finalLogOf(trace, partition).flatMap((batch) => batches.get(batch) ?? []),
     ),
   )
-  const all = deliveries.flatMap((rows, partition) =>
-    [...rows, -1].map((row, n) => ({
+  const all = deliveries.flatMap((rows, partition) => {
+    const gaps = [...rows, -1].map((row, n) => ({
       partition,
       from: timeOfRow(trace, rows[n - 1] ?? 0),
       to: endOfGap(trace, row),
       row,
-    })),
-  )
+    }))
+    return trace.reduction ? withRealStarts(trace, gaps, stored[partition], sent.get(partition) ?? [], input) : gaps
+  })
   const usualDelay = 2 * run.usualWait + input.group.fetchMaxWait + Math.min(partitions * timePerRecord, recordEvery)
   const gaps = all.filter((gap) => lengthOf(gap) > recordEvery + usualDelay)
   const longestGap = longestOf(all) ?? all[0]
@@ -72,13 +82,45 @@ export const readRun = memoize((trace: Trace, input: GroupedInput): ReadRun => {
 
 const endOfGap = (trace: Trace, row: number): number => (row < 0 ? trace.until : timeOfRow(trace, row))
 
+/** The time in ms between 2 records of a partition, as far as the run can show it. */
+export const usualGapOf = ({ scale, workload }: GroupedInput): number =>
+  Math.ceil(Math.max(scale.recordInterval, workload.recordEvery))
+
 function storedOf(trace: Trace, deliveries: readonly number[], log: readonly ProducedRecord[]): StoredRecord[] {
-  const rows = new Int32Array(log.length).fill(-1)
-  for (const row of deliveries) rows.fill(row, fieldOf(trace, row, 'newFrom'), fieldOf(trace, row, 'to'))
+  let end = 0
+  const stored = log.map((record) => {
+    end += record.size
+    return { record, offset: end - record.size, end, row: -1 }
+  })
+  for (const row of deliveries) {
+    const [from, to] = [fieldOf(trace, row, 'newFrom'), fieldOf(trace, row, 'to')]
+    for (let n = countUpTo(stored, from - 1, ({ offset }) => offset); stored[n]?.offset < to; n++) stored[n].row = row
+  }
   // After a truncation, an offset can have been delivered with another record.
-  return log
-    .map((record, offset) => ({ record, row: rows[offset] > record.sent ? rows[offset] : -1 }))
-    .filter(({ record }) => record.isAcknowledged)
+  for (const each of stored) if (each.row <= each.record.sent) each.row = -1
+  return stored.filter(({ record }) => record.isAcknowledged)
+}
+
+/**
+ * A reduced run has long gaps that are only its steps. If a consumer has all records that were sent, the real gap
+ * starts 1 real interval before the next one is sent.
+ */
+function withRealStarts(
+  trace: Trace,
+  gaps: readonly ReadGap[],
+  stored: readonly StoredRecord[],
+  sent: readonly ProducedRecord[],
+  { scale }: GroupedInput,
+): ReadGap[] {
+  return gaps.map((gap, n) => {
+    const previous = gaps[n - 1]?.row
+    const end = previous === undefined ? 0 : fieldOf(trace, previous, 'to')
+    const last = stored[countUpTo(stored, end - 1, ({ offset }) => offset) - 1]
+    const next = sent[countUpTo(sent, last?.record.sent ?? -1, (record) => record.sent)]
+    const nextAt = next ? timeOfRow(trace, next.sent) : trace.until
+    if (nextAt <= gap.from || (last?.end ?? 0) > end) return gap
+    return { ...gap, from: Math.max(0, Math.min(nextAt, gap.to) - Math.ceil(scale.recordInterval)) }
+  })
 }
 
 /** Takes the time from acknowledgment to delivery of each record of a log. A wait counts only from the previous delivery. */

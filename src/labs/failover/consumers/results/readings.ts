@@ -1,7 +1,16 @@
 // Reads the measures of the consumers, and whether their outcome is known.
 
 import { countReading, type Progress, type Reading, type Readings } from '../../../../base/core/measure.ts'
-import { fieldOf, rowsOfKind, timeOfRow } from '../../../../base/core/trace/trace.ts'
+import {
+  fieldOf,
+  hasKind,
+  restFieldsOf,
+  rowsOfKind,
+  subjectAt,
+  subjectOf,
+  type Trace,
+  timeOfRow,
+} from '../../../../base/core/trace/trace.ts'
 import {
   ASSIGNED,
   COMMIT_FAILED,
@@ -13,8 +22,11 @@ import {
 import type { failoverMeasures } from '../../measures.ts'
 import { lengthOf } from '../../results/periods.ts'
 import { NOTABLE_MS, progressOf, TAIL_MS } from '../../results/readings.ts'
-import { COORDINATOR_FOUND } from '../events.ts'
+import { roundedCount } from '../../trace/rows.ts'
+import type { GroupedInput } from '../compile.ts'
+import { COORDINATOR_FOUND, DELIVERED } from '../events.ts'
 import type { ReadGap, ReadRun } from './readRun.ts'
+import { usualGapOf } from './readRun.ts'
 
 export function groupReadingsOf({
   trace,
@@ -24,7 +36,7 @@ export function groupReadingsOf({
   usualDelay,
 }: ReadRun): Readings<typeof failoverMeasures> {
   const subject = 'the group'
-  const usualGap = input.workload.recordEvery + usualDelay
+  const usualGap = usualGapOf(input) + usualDelay
   const unread = gapReading(longestUnread, usualDelay, 'are read at once', {
     subject: 'acknowledged records',
     predicate: 'stay unread for #',
@@ -33,6 +45,9 @@ export function groupReadingsOf({
   })
   const repeats = rowsOfKind(trace, REPEATED)
   const rebalances = rowsOfKind(trace, STATE, TARGET).filter((row) => startsRebalance(trace, row))
+  const commits = rowsOfKind(trace, COMMIT_FAILED)
+  const folded = input.scale.realConsumers / input.scale.consumers.length
+  const { isRolling } = input.group
   // Only an earlier fault of a consumer is a reason to rebalance.
   const isMeantToRebalance = input.group.world.faults.some(({ at }) =>
     rebalances.every((row) => at <= timeOfRow(trace, row)),
@@ -56,19 +71,62 @@ export function groupReadingsOf({
         noun: 'record',
         figure: '# processed twice',
       }),
-      value: repeats.reduce((sum, row) => sum + fieldOf(trace, row, 'records'), 0),
+      value: roundedCount(
+        trace,
+        repeats.reduce((sum, row) => sum + repeatedIn(trace, input, row), 0),
+      ),
     },
-    rebalances: countReading(rebalances, isMeantToRebalance ? 'ordinary' : 'problem', {
-      subject,
-      predicate: 'has #',
-      noun: 'rebalance',
-    }),
-    failedCommits: countReading(
-      rowsOfKind(trace, COMMIT_FAILED),
-      input.group.world.consumers[0].commitsSync ? 'problem' : 'ordinary',
-      { subject, predicate: 'has #', noun: 'failed commit' },
-    ),
+    rebalances: {
+      ...countReading(rebalances, isMeantToRebalance ? 'ordinary' : 'problem', {
+        subject,
+        predicate: 'has #',
+        noun: 'rebalance',
+      }),
+      value: roundedCount(trace, rebalances.length * (isRolling ? folded : 1)),
+    },
+    failedCommits: {
+      ...countReading(commits, input.group.world.consumers[0].commitsSync ? 'problem' : 'ordinary', {
+        subject,
+        predicate: 'has #',
+        noun: 'failed commit',
+      }),
+      value: roundedCount(
+        trace,
+        commits.reduce((sum, row) => sum + weightOf(input, trace, row), 0),
+      ),
+    },
   }
+}
+
+/** For how many real consumers one stands, by its real index. One that has a fault of its own stands for itself. */
+export function consumerWeightOf({ scale, group: { named } }: GroupedInput, index: number): number {
+  return named.includes(index) ? 1 : (scale.realConsumers - named.length) / (scale.consumers.length - named.length)
+}
+
+/** That of the subject of a row. */
+function weightOf(input: GroupedInput, trace: Trace, row: number): number {
+  const { name } = subjectAt(trace, row)
+  return consumerWeightOf(input, input.scale.consumers.find((index) => name === `consumer ${index + 1}`) ?? -1)
+}
+
+/** The real records of a REPEATED row. A consumer that stands only for itself had the records of several. */
+export function repeatedIn(trace: Trace, input: GroupedInput, row: number): number {
+  const records = fieldOf(trace, row, 'records')
+  const { partitions, consumers, realConsumers } = input.scale
+  if (consumers.length === realConsumers || input.group.named.length === 0) return records
+  const [partition] = restFieldsOf(trace, row)
+  const isFirstDelivery = (each: number): boolean =>
+    hasKind(trace, each, DELIVERED) &&
+    subjectOf(trace, each) !== subjectOf(trace, row) &&
+    fieldOf(trace, each, 'partition') === partition
+  let earlier = row
+  while (earlier > 0 && !isFirstDelivery(earlier)) earlier--
+  const share =
+    Math.min(
+      realConsumers,
+      partitions.reduce((sum, each) => sum + each),
+    ) / Math.min(consumers.length, partitions.length)
+  return weightOf(input, trace, earlier > 0 ? earlier : row) === 1 ? records / share : records
 }
 
 function gapReading(
@@ -125,6 +183,6 @@ export function groupProgressOf(run: ReadRun, brokerFaultsEndAt: number): Progre
       : undefined
   return {
     ongoing: ongoing ?? own,
-    tryUntil: Math.max(tryUntil, faultsEndAt + timers + input.workload.recordEvery + 5 * TAIL_MS),
+    tryUntil: Math.max(tryUntil, faultsEndAt + timers + usualGapOf(input) + 5 * TAIL_MS),
   }
 }

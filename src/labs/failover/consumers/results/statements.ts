@@ -12,6 +12,7 @@ import {
   wordAt,
 } from '../../../../base/core/trace/trace.ts'
 import { consumerKey } from '../../../../base/kafka/settings/consumerKeys.ts'
+import { asSimulated } from '../../../../base/scenario/detail.ts'
 import type { Scenario } from '../../../../base/scenario/scenario.ts'
 import { keyInForce, settingKeys as keys } from '../../../../models/group/scenario/settingKeys.ts'
 import { COMMIT_FAILED, POLL_TIMEOUT, REMOVED } from '../../../../models/group/trace/events.ts'
@@ -28,7 +29,7 @@ type Run = Described & ReadRun
 
 /** The most important first. The scenario has 1 variant. */
 export function groupStatements(trace: Trace, scenario: Scenario, measure: string): Statement[] {
-  const read = readRun(trace, compileWithGroup(scenario, 0))
+  const read = readRun(trace, compileWithGroup(asSimulated(scenario, trace), 0))
   const run = { ...describedOf(trace, scenario), ...read }
   if (['processedTwice', 'rebalances', 'failedCommits'].includes(measure)) return countStatements(run, measure)
   if (measure !== 'readGap' && measure !== 'unread') return statements(trace, scenario, measure)
@@ -47,7 +48,7 @@ export function groupStatements(trace: Trace, scenario: Scenario, measure: strin
 
 function consumerStatement({ trace, input, setting, nameOf }: Run, part: ConsumerPart): Statement | undefined {
   const { kind, timer, broker, endRow } = part
-  const who = consumerName(part.consumer)
+  const who = consumerName(trace, part.consumer)
   const time = linkedNumber(formatLength(part), endRow)
   if (timer) {
     const expires = timer.to >= timer.deadline
@@ -142,7 +143,7 @@ function countStatements(
   if (hasKind(trace, row, POLL_TIMEOUT))
     return [statement([`${name} does not poll within `, setting(keys.maxPollInterval)]), ...sinceCommit]
   const session = setting(keyInForce(keys.sessionTimeout, world))
-  if (world.faults.some(({ consumer, at }) => consumerName(consumer) === name && at <= timeOfRow(trace, row)))
+  if (world.faults.some(({ consumer, at }) => consumerName(trace, consumer) === name && at <= timeOfRow(trace, row)))
     return [...sinceCommit, statement([`${name} is removed after `, session], 'faults')]
   return [
     statement([`${name} works, but does not reach its coordinator within `, session, ' and is removed'], REQUEST_KEY),

@@ -15,6 +15,7 @@ import { ACTIVITY, ADDED, READING, REMOVED, STATE } from '../../../../models/gro
 import { type BrokerState, brokerStatesOf } from '../../results/brokerStates.ts'
 import { brokerName } from '../../trace/rows.ts'
 import { COORDINATOR_FOUND, COORDINATOR_LOST, COORDINATOR_MOVED } from '../events.ts'
+import { consumerName } from './parts.ts'
 import type { ReadRun } from './readRun.ts'
 
 /** Each state lasts until the next. */
@@ -53,7 +54,8 @@ const activities: { readonly [activity: string]: Pick<BrokerState, 'label' | 'to
 }
 
 export function consumerStatesOf({ trace }: ReadRun, consumer: number): BrokerState[] {
-  const subject = trace.subjects.findIndex(({ kind, name }) => kind === 'node' && name === `consumer ${consumer + 1}`)
+  const own = consumerName(trace, consumer)
+  const subject = trace.subjects.findIndex(({ kind, name }) => kind === 'node' && name === own)
   const facts = { activity: 'down', partitions: '', cuts: 0, isRemoved: false, hasCoordinator: true }
   const styleOf = (): Pick<BrokerState, 'label' | 'tone'> => {
     const activity = activities[facts.activity]

@@ -25,6 +25,8 @@ import { CoordinatorClient, POLL_TIMEOUT_MS } from './coordinatorClient.ts'
 import { Fetcher } from './fetcher.ts'
 import { ConsumerNetworkClient, ProcessAlarm } from './network.ts'
 
+const LONGEST_MERGED_POLL_MS = 250
+
 export class ConsumerClient implements ClusterClient, Caller {
   readonly network: ConsumerNetworkClient
   readonly coordinator: CoordinatorClient
@@ -69,6 +71,20 @@ export class ConsumerClient implements ClusterClient, Caller {
   delivered(partition: number, from: number, to: number): void {
     const newFrom = Math.min(to, Math.max(from, this.group.offsets.delivered[partition]))
     write(this.self, DELIVERED, FETCHED, this.self.assignedRow, [partition, from, newFrom, to])
+  }
+
+  /** As many full polls as fit into a step of the records. */
+  pollsAtOnce(): number {
+    const { world, cluster, now } = this.group
+    if (!world.reduction) return 1
+    const { maxPollRecords, maxPollInterval } = world.config
+    const each = maxPollRecords * world.timePerRecord + (this.self.commitsSync ? world.reduction.commitTime : 0)
+    const step = Math.min(
+      cluster.sends.stepAt(this.self.owned[0] ?? 0, now),
+      LONGEST_MERGED_POLL_MS,
+      maxPollInterval / 4,
+    )
+    return each > 0 ? Math.max(1, Math.floor(step / each)) : 1
   }
 
   retryBackoff(failures: number): number {

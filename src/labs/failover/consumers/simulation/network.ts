@@ -5,9 +5,8 @@
 import { assert } from '../../../../base/core/assert.ts'
 import { seededRandomSource } from '../../../../base/core/engine/randomSource.ts'
 import type { Ms } from '../../../../base/core/time.ts'
-import { ms } from '../../../../base/core/time.ts'
 import { NONE } from '../../../../base/core/trace/eventKinds.ts'
-import { type Word, word } from '../../../../base/core/trace/words.ts'
+import { word } from '../../../../base/core/trace/words.ts'
 import { INT_MAX } from '../../../../base/kafka/settings/settings.ts'
 import type { ClientWorld } from '../../../../models/client/compile/world.ts'
 import { type Backoff, createBackoff } from '../../../../models/client/simulation/client/backoff.ts'
@@ -91,11 +90,15 @@ export class ConsumerNetworkClient extends NetworkClient {
       alarm,
     )
     this.retry = createBackoff(config.retryBackoff, config.retryBackoffMax, behavior.backoff)
-    this.topic = new TopicMetadata(this, { ...input.producer, topicKnown: self.state === 'STABLE' })
+    this.topic = new TopicMetadata(this, {
+      ...input.producer,
+      leaders: [cluster.firstLeaders],
+      topicKnown: self.state === 'STABLE',
+    })
     this.topic.added = true
     this.network.exchange.brokers = {
       canWait: true,
-      metadata: (answer) => cluster.metadata(answer),
+      metadata: (answer) => cluster.metadata(answer, 1),
       serve: ({ channel, request: { request = -1 } }, respond) => {
         const call = this.unread[request]
         const broker = cluster.processes[channel.host]
@@ -117,12 +120,6 @@ export class ConsumerNetworkClient extends NetworkClient {
   /** In ms. A real loop takes some time, so it is at least 1. */
   retryBackoff(failures: number): number {
     return Math.max(1, this.drawBackoff('retry', NONE, failures, this.retry))
-  }
-
-  /** Each poll draws the backoff of the metadata again. Once the longest one has passed, the value does not matter. */
-  override drawBackoff(name: Word, node: number, failures: number, backoff: Backoff): Ms {
-    const hasPassed = name === 'metadata' && this.engine.now - this.updater.metadata.lastRefreshAt >= backoff.cap
-    return hasPassed ? ms(0) : super.drawBackoff(name, node, failures, backoff)
   }
 
   /** NetworkClientUtils.isUnavailable: the connection has failed, and its backoff is not over. */

@@ -3,6 +3,7 @@
 import { NO_RULE } from '../../../../base/core/trace/rules.ts'
 import { word } from '../../../../base/core/trace/words.ts'
 import { isInCommitSync, NOTABLE_MS } from '../../../../models/group/simulation/consumer/process.ts'
+import type { Coordinator } from '../../../../models/group/simulation/context.ts'
 import { COORDINATOR_SUBJECT } from '../../../../models/group/trace/events.ts'
 import { nodeId } from '../../simulation/cluster.ts'
 import { type Writes, writesOf } from '../../simulation/writeState.ts'
@@ -33,11 +34,13 @@ const NO_TIMER = { armedAt: 0, deadline: Infinity }
 
 export class ReadStates {
   private readonly latest: Reads[] = []
-  /** It follows from `latest`, but each turn of a consumer needs it. */
-  private isAllRead = true
+  /** The number of partitions that are not read. It follows from `latest`, but each turn of a consumer needs it. */
+  private unread = 0
   private lastChange = -1
   /** By partition, with the offsets partition last: what holds up the high watermark. */
   private writes: readonly Writes[] = []
+  /** During a review, once they are needed: the sessions of the members that have failed. */
+  private failed: ReturnType<Coordinator['sessions']> | undefined
   /** By partition: its last reader. */
   private readonly owners: (number | undefined)[] = []
 
@@ -64,15 +67,17 @@ export class ReadStates {
   }
 
   private get isHealthy(): boolean {
-    return this.isAllRead && this.writes.at(-1)?.state === 'writable'
+    return this.unread === 0 && this.writes.at(-1)?.state === 'writable'
   }
 
   /** Records each change. */
   review(): void {
     const { cluster, world, troubleRows } = this.group
+    const readers = this.readers()
+    this.failed = undefined
     for (let partition = 0; partition < world.partitions; partition++) {
       const before = this.latest.at(partition)
-      const after = this.readsOf(partition)
+      const after = this.readsOf(partition, readers[partition])
       const { state, consumer, broker, armedAt, deadline } = after
       if (
         before?.state === state &&
@@ -82,7 +87,8 @@ export class ReadStates {
       )
         continue
       this.latest[partition] = after
-      this.isAllRead = this.latest.every(({ state }) => state === 'reading')
+      this.unread += Number(state !== 'reading') - Number(before !== undefined && before.state !== 'reading')
+      if (before?.state === 'reading' && state !== 'processing') cluster.sends.noteChange(partition)
       const cause =
         state === 'reading'
           ? 0
@@ -100,12 +106,16 @@ export class ReadStates {
     }
   }
 
-  private readsOf(partition: number): Reads {
-    let newest: ConsumerClient | undefined
-    // A removed member reads on until it learns of that.
+  /** By partition. A removed member reads on until it learns of that, so the newest reader counts. */
+  private readers(): (ConsumerClient | undefined)[] {
+    const readers: (ConsumerClient | undefined)[] = Array(this.group.world.partitions)
     for (const client of this.clients.values())
-      if (client.self.reading.includes(partition) && client.self.assignedRow > (newest?.self.assignedRow ?? -1))
-        newest = client
+      for (const partition of client.self.reading)
+        if (client.self.assignedRow > (readers[partition]?.self.assignedRow ?? -1)) readers[partition] = client
+    return readers
+  }
+
+  private readsOf(partition: number, newest: ConsumerClient | undefined): Reads {
     if (!newest) return this.withoutReader(partition)
     this.owners[partition] = newest.self.host.index
     return this.stalledCommit(newest) ?? this.ofReader(newest, partition)
@@ -114,22 +124,12 @@ export class ReadStates {
   private withoutReader(partition: number): Reads {
     const { coordinator, isWorking, leader } = this.offsets
     const { sessionTimeout } = this.group.world.config
-    const processes = [...this.clients.values()].map(({ self }) => self)
     const owner = this.owners[partition]
-    if (
-      processes.some(
-        ({ host, activity, state }) => host.index === owner && activity === 'processing' && state === 'STABLE',
-      )
-    )
-      return reads('processing', owner)
+    const { activity, state } = this.clients.get(owner ?? -1)?.self ?? {}
+    if (activity === 'processing' && state === 'STABLE') return reads('processing', owner)
     // A rebalance waits for a failed member too.
-    const failed = coordinator
-      .sessions()
-      .filter(
-        ({ id }) =>
-          !processes.some(({ member, running, host }) => member === id && running && !host.paused && !host.cutOff),
-      )
-    const awaited = failed.find(({ consumer }) => consumer === owner) ?? failed.at(0)
+    this.failed ??= coordinator.sessions().filter(({ id }) => !this.isWorkingMember(id))
+    const awaited = this.failed.find(({ consumer }) => consumer === owner) ?? this.failed.at(0)
     if (!isWorking) return reads('no coordinator', owner, leader.process.id)
     if (awaited)
       return reads('session', awaited.consumer, NO_LEADER, {
@@ -143,6 +143,12 @@ export class ReadStates {
       working.map((client) => this.hangingCoordinator(client, 'no coordinator')).find(Boolean) ??
       reads(working.length > 0 ? 'rebalance' : 'no consumer')
     )
+  }
+
+  private isWorkingMember(id: number): boolean {
+    for (const { self } of this.clients.values())
+      if (self.member === id && self.running && !self.host.paused && !self.host.cutOff) return true
+    return false
   }
 
   private hangingCoordinator(

@@ -326,7 +326,8 @@ export class MetadataUpdater {
   private drawRetry(failures: number, b: Backoff, lastRefreshAt: Instant): Ms {
     if (b.exponentMax === 0) return ms(b.initial)
     const { client } = this
-    if (client.world.metadata.draws !== 'once') return client.drawBackoff('metadata', NONE, failures, b)
+    const waited = client.engine.now - this.metadata.lastRefreshAt
+    if (client.world.metadata.draws !== 'once') return client.drawBackoff('metadata', NONE, failures, b, waited)
     if (lastRefreshAt !== this.cachedSince) this.cachedDraws.clear()
     this.cachedSince = lastRefreshAt
     const kept = this.cachedDraws.get(failures)

@@ -354,6 +354,7 @@ export class NetworkClient extends PollingClient {
     }
     this.cancelInFlight(node, how.outcome, c.row, this.completions)
     this.updater.handleServerDisconnect(c.row, how.rejected)
+    this.onDisconnect(node)
   }
 
   /** cancelInFlightRequests, in the release's order. If `into` is undefined, callers are not notified. */

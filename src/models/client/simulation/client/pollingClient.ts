@@ -125,7 +125,9 @@ export abstract class PollingClient {
   /** The requests completed in this poll, in order. */
   readonly completions: Completion[] = []
   /** No request in flight expires before this, so most polls need not check them. */
-  protected earliestDeadline = Infinity
+  earliestDeadline = Infinity
+  /** Called when a connection has failed or timed out. */
+  onDisconnect: (node: number) => void = () => {}
   private caller: Caller | undefined
   private correlation = 0
   private wokenAt = -1
@@ -364,10 +366,19 @@ export abstract class PollingClient {
     return row
   }
 
-  /** Draws the length of a backoff after `failures` earlier failures. It has no jitter if it does not grow. */
-  drawBackoff(name: Word, node: number, failures: number, backoff: Backoff): Ms {
+  /**
+   * Draws the length of a backoff after `failures` earlier failures. It has no jitter if it does not grow. `waited` is
+   * how many ms of it have passed.
+   */
+  drawBackoff(name: Word, node: number, failures: number, backoff: Backoff, waited = -1): Ms {
+    const { skippedDraws } = this.world
+    if (skippedDraws && waited >= backoff.cap) return ms(0)
     if (backoff.exponentMax === 0) return ms(backoff.initial)
     const nominal = nominalBackoff(backoff, failures)
+    if (skippedDraws === 'certain' && waited >= 0) {
+      const shortest = jittered(0, nominal, backoff.cap)
+      if (waited < shortest || waited >= jittered(1, nominal, backoff.cap)) return ms(shortest)
+    }
     const key = node === NONE ? 0 : node
     const value = this.random.draw(this.engine.now, word(name), key, failures, nominal, jittered, backoff.cap)
     this.recordDraw(name, node, failures, Math.floor(nominal), value)

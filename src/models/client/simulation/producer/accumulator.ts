@@ -3,12 +3,13 @@
 //             reenqueue.
 // Leaves out  the partitioner, transactions.
 
-import { arrayOf, clear } from '../../../../base/core/arrays.ts'
+import { arrayOf } from '../../../../base/core/arrays.ts'
 import { happen } from '../../../../base/core/engine/stateMachine.ts'
+import { groupBy } from '../../../../base/core/groupBy.ts'
 import { FOREVER, type Instant, later, type Ms, ms, NEVER, plus } from '../../../../base/core/time.ts'
 import { NONE } from '../../../../base/core/trace/eventKinds.ts'
 import { word } from '../../../../base/core/trace/words.ts'
-import type { ClientWorld, ProducerWorld } from '../../compile/world.ts'
+import type { ClientWorld, Leaders, ProducerWorld } from '../../compile/world.ts'
 import { BATCH, HELD } from '../../trace/producerEvents.ts'
 import * as producing from '../../trace/producerRules.ts'
 import * as rule from '../../trace/rules.ts'
@@ -28,7 +29,8 @@ import {
   rules,
   waitedTimeMs,
 } from './batch.ts'
-import type { ProducerMemory } from './memory.ts'
+import type { PendingSend, ProducerMemory } from './memory.ts'
+import { PartitionSet } from './partitionSet.ts'
 import { RetryBackoff } from './retryBackoff.ts'
 import { Sequences } from './sequences.ts'
 import type { TopicMetadata } from './topicMetadata.ts'
@@ -65,14 +67,17 @@ export class Accumulator {
   flushes = 0
 
   private readonly queues: Batch[][]
-  private readonly order: readonly number[]
+  /** The partitions that have an incomplete batch, and how many each has. */
+  readonly busy = new PartitionSet()
+  private readonly batchCounts: number[]
+  private readonly ascending: readonly number[]
   private readonly brokers: readonly number[]
   private readonly expiryConfig: ExpiryConfig
   private readonly backoff: RetryBackoff
   private readonly drainFrom = new Map<number, number>()
-  /** The last reason that each batch was held back (rule and node), and the batches held back in this iteration. */
-  private readonly heldBy = new Map<Batch, { readonly why: number; readonly node: number }>()
-  private readonly held: Batch[] = []
+  private iteration = 0
+  /** The partitions of each leader in ascending order, for the leaders that they were found with. */
+  private led: { readonly leaders: Leaders | undefined; readonly byNode: Map<number | undefined, number[]> } | undefined
   /** Partitions that have ever had a batch. In a recording, all partitions have a queue from the start. */
   private readonly touched: boolean[] = []
   private created = 0
@@ -90,7 +95,8 @@ export class Accumulator {
     const { config } = world
     const ascending = arrayOf(partitions, (partition) => partition)
     this.queues = ascending.map(() => [])
-    this.order = behavior.partitions === 'lowest first' ? ascending : ascending.toReversed()
+    this.ascending = ascending
+    this.batchCounts = ascending.map(() => 0)
     this.brokers = world.hosts.flatMap(({ broker }) => broker ?? [])
     this.expiryConfig = { requestTimeout: config.requestTimeout, retryBackoff: config.retryBackoff, ...producer.config }
     this.backoff = new RetryBackoff(client, behavior)
@@ -113,12 +119,13 @@ export class Accumulator {
    * Appends a record. `wakes` is true if the Sender must wake up: the batch is new, full or not the only one in its
    * queue.
    */
-  append(record: number, partition: number, cause: number): { readonly batch: Batch; readonly wakes: boolean } {
+  append({ record, partition, size }: PendingSend, cause: number): { readonly batch: Batch; readonly wakes: boolean } {
     const queue = this.queueOf(partition)
     this.touched[partition] = true
     const known = this.appendableBatch(partition)
     const batch = known ?? this.open(partition, queue, cause)
     batch.records.push(record)
+    batch.size += size
     batch.lastAppendAt = later(batch.lastAppendAt, this.client.engine.now)
     return { batch, wakes: known === undefined || queue.length > 1 || this.isFull(batch) }
   }
@@ -143,9 +150,12 @@ export class Accumulator {
     const nodes: number[] = []
     let wait = NO_BATCH_WAITS
     let leaderUnknown = false
-    clear(this.held)
-    for (const partition of this.order) {
-      const batch = this.queueOf(partition).at(0)
+    this.iteration++
+    const partitions = this.producer.behavior.emptyPartitionsAsk ? this.ascending : this.busy.list
+    for (let n = 0; n < partitions.length; n++) {
+      const partition = this.inOrder(partitions, n)
+      const queue = this.queueOf(partition)
+      const batch = queue.length > 0 ? queue[0] : undefined
       if (!batch && !this.needsLeaderWhenEmpty(partition)) continue
       const leader = this.topic.leader(partition)
       if (leader === undefined) leaderUnknown = true
@@ -173,7 +183,7 @@ export class Accumulator {
     if (leader === undefined) this.hold(batch, producing.HELD_WITHOUT_LEADER, this.client.lastMetadataRow())
     else if (this.muted.has(batch.partition)) this.hold(batch, producing.HELD_BY_ORDER, batch.row)
     else if (!nodes.includes(leader)) {
-      const length = backingOff ? this.backoff.draw(batch.attempts) : linger
+      const length = backingOff ? this.backoff.draw(batch.attempts, waitedFor) : linger
       const goes = waitedFor >= length || this.isFull(batch) || this.skipsLinger
       if (goes && !backingOff) nodes.push(leader)
       else {
@@ -196,16 +206,14 @@ export class Accumulator {
    */
   drain(node: number): Batch[] {
     const drained: Batch[] = []
-    const led: number[] = []
-    for (let partition = this.queues.length - 1; partition >= 0; partition--)
-      if (this.topic.leader(partition) === node) led.push(partition)
+    const led = this.ledBy(node)
     const isShared = this.sequences && this.producer.behavior.drainIndex === 'shared'
     const key = isShared ? NONE : node
     const from = (this.drainFrom.get(key) ?? 0) % Math.max(led.length, 1)
     for (let i = 0; i < led.length; i++) {
       const index = (from + i) % led.length
       this.drainFrom.set(key, isShared ? (index + 1) % led.length : index)
-      const partition = led[index] as number
+      const partition = led[led.length - 1 - index]
       const queue = this.queueOf(partition)
       const batch = queue[0]
       if (batch === undefined || this.muted.has(partition)) continue
@@ -224,6 +232,11 @@ export class Accumulator {
     return drained
   }
 
+  /** For how many partitions one stands. */
+  private widthOf(partition: number): number {
+    return this.producer.foldedPartitions?.[partition] ?? 1
+  }
+
   /**
    * Removes and returns the expired queued batches. Each queue is scanned up to the first batch that has not expired.
    */
@@ -231,7 +244,8 @@ export class Accumulator {
     const { behavior } = this.producer
     const { now } = this.client.engine
     const taken: Batch[] = []
-    for (const partition of this.order) {
+    for (let n = 0; n < this.busy.list.length; n++) {
+      const partition = this.inOrder(this.busy.list, n)
       if (behavior.batchExpiry === 'from last append' && this.muted.has(partition)) continue
       const queue = this.queueOf(partition)
       for (let i = 0; i < queue.length; ) {
@@ -241,7 +255,7 @@ export class Accumulator {
           taken.push(batch)
           // The next batch was not checked in this iteration, so it inherits the reason that held back the first.
           const [next] = queue
-          const by = this.heldBy.get(batch)
+          const by = batch.heldBy
           if (next && by) this.hold(next, by.why, batch.row, by.node)
         } else if (behavior.batchExpiry === 'from last attempt' && batch.state === 'RETRYING') i++
         else break
@@ -263,7 +277,10 @@ export class Accumulator {
    */
   findNextExpiry(found: { at: Instant; row: number }): void {
     if (this.producer.behavior.batchExpiry !== 'delivery timeout') return
-    for (const queue of this.queues) if (queue.length > 0) this.maybeUpdateNextExpiry(queue[0], found)
+    for (const partition of this.busy.list) {
+      const queue = this.queues[partition]
+      if (queue.length > 0) this.maybeUpdateNextExpiry(queue[0], found)
+    }
   }
 
   /** maybeUpdateNextBatchExpiryTime. */
@@ -315,10 +332,9 @@ export class Accumulator {
    * @param node the node whose connection blocks the batch, or NONE
    */
   hold(batch: Batch, why: number, cause: number, node = NONE): void {
-    this.held.push(batch)
-    const before = this.heldBy.get(batch)
-    if (before?.why === why && before.node === node) return
-    this.heldBy.set(batch, { why, node })
+    batch.heldIn = this.iteration
+    if (batch.heldBy?.why === why && batch.heldBy.node === node) return
+    batch.heldBy = { why, node }
     const { writer } = this.client.tracing
     writer.row(this.client.engine.now, this.client.tracing.partition(batch.partition), HELD, why, cause, batch.row)
     writer.field(batch.number)
@@ -327,17 +343,25 @@ export class Accumulator {
   /** The first batch of each partition that the node leads, except batches that are already held back. */
   readyFor(node: number): Batch[] {
     const ready: Batch[] = []
-    for (const queue of this.queues)
-      if (queue.length > 0 && this.topic.leader(queue[0].partition) === node && !this.held.includes(queue[0]))
-        ready.push(queue[0])
+    for (const partition of this.ledBy(node)) {
+      const first = this.queues[partition].at(0)
+      if (first && first.heldIn !== this.iteration) ready.push(first)
+    }
     return ready
+  }
+
+  private ledBy(node: number): readonly number[] {
+    const leaders = this.topic.current
+    if (!this.led || this.led.leaders !== leaders)
+      this.led = { leaders, byNode: groupBy([...this.queues.keys()], (partition) => this.topic.leader(partition)) }
+    return this.led.byNode.get(node) ?? []
   }
 
   private open(partition: number, queue: Batch[], cause: number): Batch {
     const batch = newBatch(this.created++, partition, this.client.engine.now)
     queue.push(batch)
     this.incomplete.add(batch)
-    this.memory?.assignTo(batch)
+    if (++this.batchCounts[partition] === 1) this.busy.set(partition, true)
     this.reason = { rule: producing.BATCH_OPENED, cause, armedBy: -1 }
     this.onStateChange(batch, 'ABSENT')
     batch.openedRow = batch.row
@@ -349,7 +373,7 @@ export class Accumulator {
     const { rule: why, cause, armedBy } = this.reason
     const { linger } = this.producer.config
     const done = isDone(batch)
-    this.heldBy.delete(batch)
+    batch.heldBy = undefined
     batch.row = tracing.writer.row(engine.now, tracing.partition(batch.partition), BATCH, why, cause, armedBy)
     tracing.writer.field(batch.number)
     tracing.writer.field(stateWords[from])
@@ -363,31 +387,40 @@ export class Accumulator {
     )
     tracing.writer.field(batch.attempts)
     tracing.writer.field(done ? NEVER : expiresAt(batch, false, this.producer.behavior, this.expiryConfig))
-    if (done) this.incomplete.delete(batch)
+    if (done && this.incomplete.delete(batch) && --this.batchCounts[batch.partition] === 0)
+      this.busy.set(batch.partition, false)
+  }
+
+  /** The n-th of ascending partitions in the order in which this release visits them. */
+  private inOrder(partitions: readonly number[], n: number): number {
+    return partitions[this.producer.behavior.partitions === 'lowest first' ? n : partitions.length - 1 - n]
   }
 
   private queueOf(partition: number): Batch[] {
     return this.queues[partition] as Batch[]
   }
 
-  private get fullAt(): number {
-    return this.producer.fullAt ?? this.producer.recordsPerBatch
+  /** The size from which a batch is full. One that holds more than fits stands for several, so it is full too. */
+  private fullAt({ partition }: Batch): number {
+    const width = this.widthOf(partition)
+    const { fullAt, recordsPerBatch } = this.producer
+    return Math.min((fullAt ?? recordsPerBatch) * width, recordsPerBatch * width + 1)
   }
 
-  private hasRoom(batch: Batch): boolean {
-    return batch.records.length < this.producer.recordsPerBatch
+  private hasRoom({ size, partition }: Batch): boolean {
+    return size < this.producer.recordsPerBatch * this.widthOf(partition)
   }
 
   /** Whether the batch is full or another batch is queued behind it. */
   private isFull(batch: Batch): boolean {
-    return this.queueOf(batch.partition).length > 1 || isFull(batch, this.fullAt, this.producer.behavior)
+    return this.queueOf(batch.partition).length > 1 || isFull(batch, this.fullAt(batch), this.producer.behavior)
   }
 
   /** Whether the batch counts as full for expiry. In 0.9, batches queued behind it do not matter. */
   private countsAsFull(batch: Batch, queue: readonly Batch[]): boolean {
     const { behavior } = this.producer
     const behind = behavior.batchExpiry === 'from last append' && queue.at(-1) !== batch
-    return behind || isFull(batch, this.fullAt, behavior)
+    return behind || isFull(batch, this.fullAt(batch), behavior)
   }
 
   private needsLeaderWhenEmpty(partition: number): boolean {
@@ -399,7 +432,7 @@ export class Accumulator {
   }
 
   private shouldBackOff({ attempts }: Batch, leaderHasChanged: boolean, waitedFor: number): boolean {
-    const waits = attempts > 0 && waitedFor < this.backoff.draw(attempts)
+    const waits = attempts > 0 && waitedFor < this.backoff.draw(attempts, waitedFor)
     return waits && !leaderHasChanged
   }
 }

@@ -27,6 +27,12 @@ export type Batch = {
   readonly createdAt: Instant
   /** Record numbers, in append order. */
   readonly records: number[]
+  /** How many records they stand for. It differs from their number only in a reduced run. */
+  size: number
+  /** The last reason that it was held back: a rule, and a node or NONE. */
+  heldBy: { readonly why: number; readonly node: number } | undefined
+  /** The latest iteration of the Sender in which it was held back. */
+  heldIn: number
   state: BatchState
   attempts: number
   /** Assigned when an idempotent producer first drains the batch. */
@@ -52,6 +58,9 @@ export const newBatch = (number: number, partition: number, now: Instant): Batch
   partition,
   createdAt: now,
   records: [],
+  size: 0,
+  heldBy: undefined,
+  heldIn: -1,
   state: 'OPEN',
   attempts: 0,
   sequence: undefined,
@@ -102,7 +111,7 @@ export const waitedTimeMs = (b: Batch, now: Instant): number => Math.max(elapsed
  * a single record is an upper bound, so one record never fills a batch.
  */
 export const isFull = (b: Batch, most: number, behavior: ProducerBehavior): boolean =>
-  b.state !== 'OPEN' || (b.records.length >= most && (b.records.length > 1 || behavior.singleRecordFills))
+  b.state !== 'OPEN' || (b.size >= most && (b.size > 1 || behavior.singleRecordFills))
 
 /**
  * maybeUpdateLeaderEpoch, then hasLeaderChangedForTheOngoingRetry (3.6.1, KAFKA-15415). `epoch` is undefined if

@@ -28,7 +28,7 @@ import type { ChannelWrite } from '../network/selector.ts'
 import { CALLER_SUBJECT, type TraceContext } from '../subjects.ts'
 import { Accumulator } from './accumulator.ts'
 import type { Batch } from './batch.ts'
-import { type CallThreads, singleThread, threadPerCall } from './callThreads.ts'
+import { type CallSource, type CallThreads, listedCalls, singleThread, threadPerCall } from './callThreads.ts'
 import { type PendingSend, ProducerMemory } from './memory.ts'
 import { ProducerIdRequest } from './producerId.ts'
 import { Sender } from './sender.ts'
@@ -49,6 +49,8 @@ export type FinalProducerState = {
 type MetadataWaiter = { readonly send: PendingSend | undefined; readonly row: number }
 
 export class Producer implements Caller {
+  /** Called when a record is added to a batch. `wakes` says whether that wakes up the Sender. */
+  onAppend: (partition: number, wakes: boolean) => void = () => {}
   /** The time of the last call or metadata wait deadline. */
   private calledAt = 0 as Instant
 
@@ -81,11 +83,12 @@ export class Producer implements Caller {
     private readonly tracing: TraceContext,
     private readonly client: PollingClient,
     brokers: Brokers,
+    calls: CallSource = listedCalls(producer.calls),
   ) {
     client.network.exchange.brokers = brokers
     this.topic = new TopicMetadata(client, producer)
     client.topic = this.topic
-    this.memory = producer.memory && new ProducerMemory(producer.memory, producer.behavior, engine, tracing, this)
+    this.memory = producer.memory && new ProducerMemory(producer.memory, producer, engine, tracing, this)
     this.accumulator = new Accumulator(client, world, producer, this.topic, this.memory)
     this.sender = new Sender(client, world, producer, this.accumulator, this.topic, this)
     if (producer.config.idempotent && producer.isNew && client instanceof NetworkClient)
@@ -93,7 +96,7 @@ export class Producer implements Caller {
     this.onMaxBlock = engine.on((nth, _, cause) => this.handleMetadataTimeout(nth, cause))
     this.onForce = engine.on((_a, _b, cause) => this.forceClose(cause))
     const createThreads = producer.oneThread ? singleThread : threadPerCall
-    this.threads = createThreads(producer.calls, engine, (call, cause) => this.call(call, cause))
+    this.threads = createThreads(calls, engine, (call, cause) => this.call(call, cause))
   }
 
   begins(cause: number): void {
@@ -160,6 +163,11 @@ export class Producer implements Caller {
     return Math.max(selectAt, this.calledAt, this.stopped ? 0 : network.idleAt)
   }
 
+  /** The share of buffer.memory that is in use, from 0 to 1. */
+  get bufferUse(): number {
+    return this.memory?.use ?? 0
+  }
+
   /** The number of failed records. Undefined while a record is pending. */
   failuresIfIdle(): number | undefined {
     const isIdle = this.accumulator.incomplete.size + this.waiting.size === 0 && !this.memory?.hasWaiters
@@ -177,14 +185,14 @@ export class Producer implements Caller {
 
   private call(call: ProducerCall, cause: number): void {
     this.calledAt = this.engine.now
-    if (call.what === 'send') this.send(call.partition, cause)
+    if (call.what === 'send') this.send(call.partition, call.size ?? 1, cause)
     else if (call.what === 'flush') this.flush(cause)
     else if (call.what === 'partitionsFor') this.partitionsFor(cause)
     else this.close(call, cause)
   }
 
-  private send(partition: number, cause: number): void {
-    const send = { record: this.records++, partition, deadline: this.blockDeadline() }
+  private send(partition: number, size: number, cause: number): void {
+    const send = { record: this.records++, partition, size, deadline: this.blockDeadline() }
     const { record, deadline } = send
     const row = this.recordCall('send', record, partition, deadline, cause)
     if (this.accumulator.closed) this.failSend(THREW, producing.SEND_AFTER_CLOSE, row, record, 'IllegalStateException')
@@ -234,21 +242,25 @@ export class Producer implements Caller {
       this.failSend(THREW, producing.APPEND_TO_RETRIED_BUG, cause, record, 'IllegalStateException')
       return
     }
-    const opensBatch = this.accumulator.appendableBatch(partition) === undefined
-    if (!this.memory || this.memory.reserve(send, opensBatch, cause)) this.appendToBatch(send, cause)
+    if (!this.memory || this.memory.reserve(send, this.accumulator.appendableBatch(partition), cause))
+      this.appendToBatch(send, cause)
   }
 
   /** Resumes a send() that has received its memory. */
   granted(send: PendingSend, cause: number): void {
-    const isSpare = this.accumulator.closed || this.accumulator.appendableBatch(send.partition) !== undefined
+    const { memory, accumulator } = this
+    const needed = accumulator.closed ? 0 : memory?.bytesFor(send, accumulator.appendableBatch(send.partition))
+    const spare = (memory?.bytesFor(send) ?? 0) - (needed ?? 0)
     const { aborted } = this.producer.behavior
     if (this.accumulator.closed) this.failSend(THREW, producing.SEND_AFTER_CLOSE, cause, send.record, aborted)
     else this.appendToBatch(send, cause)
-    if (isSpare) this.memory?.releaseUnused(cause)
+    if (spare > 0) memory?.releaseUnused(spare, cause)
   }
 
-  private appendToBatch({ record, partition }: PendingSend, cause: number): void {
-    const { batch, wakes } = this.accumulator.append(record, partition, cause)
+  private appendToBatch(send: PendingSend, cause: number): void {
+    const { record, partition } = send
+    const { batch, wakes } = this.accumulator.append(send, cause)
+    this.memory?.assignTo(batch)
     const { writer } = this.tracing
     writer.row(this.engine.now, this.tracing.partition(partition), APPEND, rule.NO_RULE, cause, -1)
     writer.field(record)
@@ -256,6 +268,7 @@ export class Producer implements Caller {
     if (this.idRequest && this.accumulator.firstBatches.includes(batch))
       this.accumulator.hold(batch, producing.HELD_WITHOUT_PRODUCER_ID, this.idRequest.row)
     if (wakes) this.client.wakeup()
+    this.onAppend(partition, wakes)
     this.threads.callReturned()
   }
 
@@ -370,7 +383,7 @@ export class Producer implements Caller {
   /** Ends a send() whose record is in no batch. */
   failSend(kind: number, why: number, cause: number, record: number, outcome: Word): void {
     this.recordOutcome(kind, why, cause, record, outcome)
-    this.threads.callReturned()
+    this.threads.callReturned({ hasFailed: true })
   }
 
   private recordOutcome(kind: number, why: number, cause: number, record: number, outcome: Word): void {

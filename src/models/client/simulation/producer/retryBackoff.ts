@@ -31,12 +31,12 @@ export class RetryBackoff {
   }
 
   /** The backoff after a number of attempts. It is drawn again at every check (3.7). */
-  draw(attempts: number): Ms {
+  draw(attempts: number, waited: number): Ms {
     const { backoff: b, client } = this
     if (b.exponentMax === 0) return ms(b.initial)
     const failures = attempts - 1
     const kept = client.world.metadata.draws === 'once' ? this.cachedDraws.get(failures) : undefined
-    const value = kept ?? client.drawBackoff('retry', NONE, failures, b)
+    const value = kept ?? client.drawBackoff('retry', NONE, failures, b, waited)
     this.cachedDraws.set(failures, value)
     return value
   }

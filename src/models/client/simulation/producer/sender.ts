@@ -189,8 +189,9 @@ export class Sender {
     const { accumulator } = this
     const next = { at: NEVER, row: -1 }
     const inFlight: Batch[] = []
-    for (let partition = this.inFlightBatches.length - 1; partition >= 0; partition--) {
-      const batches = this.inFlightBatches[partition]
+    const busy = accumulator.busy.list
+    for (let n = busy.length - 1; n >= 0; n--) {
+      const batches = this.inFlightBatches[busy[n]]
       if (batches.length === 0) continue
       while (batches[0] && accumulator.hasReachedDeliveryTimeout(batches[0])) inFlight.push(batches.shift() as Batch)
       if (batches[0] && this.producer.behavior.batchExpiry === 'delivery timeout')
@@ -215,7 +216,7 @@ export class Sender {
     const produce = {
       batches: batches.map(({ number }) => number),
       partitions: batches.map(({ partition }) => partition),
-      sizes: batches.map(({ records }) => records.length),
+      sizes: batches.map(({ size }) => size),
       sequences: batches.map(({ sequence }) => sequence).filter((sequence) => sequence !== undefined),
       acknowledged: this.producer.config.acknowledged,
     }

@@ -22,6 +22,8 @@ const numberOf = (batch: Batch): number => (batch.sequence as BatchSequence).num
 
 export class Sequences {
   private epoch = 0
+  /** False saves each iteration a visit to all partitions. */
+  private mayBeUnresolved = false
   private readonly entries: PartitionEntry[]
   /** The partitions that have requested an epoch bump. */
   private readonly toRewrite = new Set<PartitionEntry>()
@@ -40,11 +42,12 @@ export class Sequences {
 
   /** The start of an iteration: maybeResolveSequences, then bumpIdempotentEpochAndResetIdIfNeeded. */
   resolve(): void {
-    for (const entry of this.entries) {
+    for (const entry of this.mayBeUnresolved ? this.entries : []) {
       if (entry.unresolved === undefined || entry.inFlight.length > 0) continue
       if (entry.next !== entry.lastAcknowledged + 1) this.toRewrite.add(entry)
       entry.unresolved = undefined
     }
+    this.mayBeUnresolved &&= this.entries.some(({ unresolved }) => unresolved !== undefined)
     if (this.toRewrite.size === 0) return
     this.epoch++
     for (const entry of this.toRewrite) this.startAtBeginning(entry)
@@ -86,7 +89,9 @@ export class Sequences {
   /** markSequenceUnresolved, which the Sender calls only for a batch that was retried. */
   expired(batch: Batch): void {
     const entry = this.remove(batch)
-    if (batch.attempts > 0) entry.unresolved = Math.max(entry.unresolved ?? 0, numberOf(batch) + 1)
+    if (batch.attempts === 0) return
+    entry.unresolved = Math.max(entry.unresolved ?? 0, numberOf(batch) + 1)
+    this.mayBeUnresolved = true
   }
 
   /** canRetry for OUT_OF_ORDER_SEQUENCE_NUMBER: requests an epoch bump if the gap is known to be permanent. */

@@ -1,11 +1,11 @@
 // Does the routine polls of a consumer in one step, up to the first instant at which anything else can affect it. A
-// routine poll returns 1 record per partition and writes no row, so the trace is the same as with single polls.
+// routine poll returns the records of 1 arrival and writes no row, so the trace is the same as with single polls.
 
 import type { SimpleNetwork } from '../context.ts'
 import { nextAutoCommitAt } from './commits.ts'
 import { nextHeartbeatAt } from './heartbeats.ts'
 import { isBlocked, isBusy, isSettled, NOTABLE_MS, type Process, roundTripOf } from './process.ts'
-import { arrivalOf, logEndAt, logEndOffset, nextRecordAt } from './records.ts'
+import { arrivalIntervalOf, arrivalOf, logEndAt, logEndOffset, nextRecordAt } from './records.ts'
 
 /** Whether it has read all records, and waits only for the next ones or for a routine response. */
 const isIdle = (self: Process): boolean =>
@@ -15,7 +15,7 @@ const isIdle = (self: Process): boolean =>
 function lastRoutineOffset(self: Process, cycle: number, until: number): number {
   const last = logEndAt(self.context.world, until - cycle - 1)
   // The last commit is really sent. It replaces the offsets and the session timer of all earlier ones.
-  return self.commitsSync ? last - 1 : last
+  return self.commitsSync ? last - (self.context.world.recordsAtOnce ?? 1) : last
 }
 
 /** Skips the routine polls of a consumer. Returns true if it then has no work before its next response arrives. */
@@ -36,12 +36,12 @@ export function fastForward(self: Process): boolean {
 /** Advances the offsets past the routine polls that end before `until`. */
 function skipPolls(self: Process, network: SimpleNetwork, until: number): void {
   const { context, owned, position } = self
-  const { config, recordEvery, timePerRecord } = context.world
-  if (owned.length === 0 || owned.length > Math.min(config.maxPollRecords, self.largestBacklog)) return
-  const takes = owned.length * timePerRecord
+  const { config, recordsAtOnce = 1, timePerRecord } = context.world
+  const records = owned.length * recordsAtOnce
+  if (records === 0 || records > Math.min(config.maxPollRecords, self.largestBacklog)) return
+  const takes = Math.ceil(records * timePerRecord)
   const cycle = takes + (self.commitsSync ? roundTripOf(self) : 0)
-  if (cycle >= Math.min(recordEvery, NOTABLE_MS)) return
-
+  if (cycle >= Math.min(Math.floor(arrivalIntervalOf(context.world)), NOTABLE_MS)) return
   const end = logEndOffset(self)
   if (lastRoutineOffset(self, cycle, until) <= end) return
   const last = lastRoutineOffset(self, cycle, Math.min(until, network.undisturbedUntil(self)))

@@ -103,7 +103,10 @@ function poll(self: Process): void {
   heartbeatIfDue(self)
   // Batches that take no time and wait for no commit all fall into this instant, so they are taken as one.
   const takesTime = world.timePerRecord > 0 || self.commitsSync || self.host.slowBatch
-  const records = takeRecords(self, takesTime ? world.config.maxPollRecords : Infinity)
+  const records = takeRecords(
+    self,
+    takesTime ? world.config.maxPollRecords * (self.cluster?.pollsAtOnce() ?? 1) : Infinity,
+  )
   self.cluster?.sendFetches()
   if (records > 0) startBatch(self, records)
   self.hasPollEvent = world.behavior.skipsPollEvent && !isClassic(self) && !skipsEvent && isBusy(self)
@@ -127,7 +130,7 @@ function updateMembership(self: Process, hasPollEvent: boolean): void {
 function startBatch(self: Process, records: number): void {
   const { context, host } = self
   const { slowBatch } = host
-  const takes = slowBatch?.takes ?? records * context.world.timePerRecord
+  const takes = slowBatch?.takes ?? processingTimeOf(self, records)
   host.slowBatch = undefined
   self.batchSize = records
   self.batchEndsAt = context.now + takes
@@ -145,6 +148,22 @@ function startBatch(self: Process, records: number): void {
       takes,
     )
   if (takes === 0) finishBatch(self)
+}
+
+/**
+ * The time for a batch in whole ms. It is rounded up. A batch that follows at once gets the difference back, so a
+ * consumer that needs 2.5 ms for each batch takes 3 ms and 2 ms in turn.
+ */
+function processingTimeOf(self: Process, records: number): number {
+  const { now, world } = self.context
+  const mergedCommits = self.commitsSync && world.reduction ? Math.ceil(records / world.config.maxPollRecords) - 1 : 0
+  const exact =
+    records * world.timePerRecord +
+    mergedCommits * (world.reduction?.commitTime ?? 0) -
+    (self.batchEndsAt === now ? self.spareTime : 0)
+  const takes = Math.max(0, Math.ceil(exact))
+  self.spareTime = takes - exact
+  return takes
 }
 
 function finishBatch(self: Process): void {

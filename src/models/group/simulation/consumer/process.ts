@@ -55,6 +55,8 @@ export type ClusterClient = {
   delivered(partition: number, from: number, to: number): void
   /** Called in each poll, after it has taken its records. */
   sendFetches(): void
+  /** For how many polls the next one stands. It is more than 1 only in a reduced run. */
+  pollsAtOnce(): number
   /** In ms, with jitter. */
   retryBackoff(failures: number): number
   resume(): void
@@ -126,6 +128,8 @@ export type Process = {
   batchSize: number
   /** The end of the current or latest batch. */
   batchEndsAt: number
+  /** The fraction of a ms by which the latest batch was rounded up. */
+  spareTime: number
   /** The LONG_BATCH row of the current batch, or -1. */
   longBatchRow: number
   /** The latest BATCH_DONE row, or -1. */
@@ -140,6 +144,8 @@ export type Process = {
   readonly fetchedTo: number[]
   /** The index in `owned` at which the next poll starts. */
   rotation: number
+  /** In a reduced run, how many polls in a row have stayed with that partition. */
+  pollsInTurn: number
   /** Since the latest assignment. */
   largestBacklog: number
   keepsUp: boolean
@@ -202,6 +208,7 @@ export function createProcess(context: GroupContext, host: ConsumerHost): Proces
     pollCheckDelay: 0,
     batchSize: 0,
     batchEndsAt: now,
+    spareTime: 0,
     longBatchRow: -1,
     batchDoneRow: -1,
     batchPartitions: NO_PARTITIONS,
@@ -210,6 +217,7 @@ export function createProcess(context: GroupContext, host: ConsumerHost): Proces
     position: Array(world.partitions).fill(0),
     fetchedTo: Array(world.partitions).fill(0),
     rotation: 0,
+    pollsInTurn: 0,
     largestBacklog: 0,
     keepsUp: true,
     readTo: -1,

@@ -9,12 +9,22 @@ import { write } from './output.ts'
 import type { Process } from './process.ts'
 import { readable } from './process.ts'
 
-export const logEndAt = ({ backlog, recordEvery }: GroupWorld, at: number): number =>
-  backlog + Math.floor(at / recordEvery)
+/** With a fractional interval, this keeps `logEndAt` and `arrivalOf` in agreement despite rounding errors. */
+const ROUNDING_MS = 1e-6
+
+/** The time between 2 arrivals of records in ms. It can be a fraction. */
+export const arrivalIntervalOf = ({ recordEvery, recordsAtOnce = 1 }: GroupWorld): number => recordsAtOnce * recordEvery
+
+export function logEndAt(world: GroupWorld, at: number): number {
+  const { backlog, recordsAtOnce = 1 } = world
+  return backlog + recordsAtOnce * Math.floor((at + ROUNDING_MS) / arrivalIntervalOf(world))
+}
 
 /** The instant in ms at which the partitions reach a log end offset. */
-export const arrivalOf = ({ backlog, recordEvery }: GroupWorld, offset: number): number =>
-  (offset - backlog) * recordEvery
+export function arrivalOf(world: GroupWorld, offset: number): number {
+  const { backlog, recordsAtOnce = 1 } = world
+  return Math.ceil(Math.ceil((offset - backlog) / recordsAtOnce) * arrivalIntervalOf(world) - ROUNDING_MS / 2) + 0
+}
 
 export const logEndOffset = ({ context }: Process): number => logEndAt(context.world, context.now)
 
@@ -43,6 +53,11 @@ export function takeRecords(self: Process, limit: number): number {
   const owned = readable(self)
   const end = logEndOffset(self)
   if (end === self.readTo && self.keepsUp && !doubt) return 0
+  const { reduction, config } = self.context.world
+  // Polls that are taken as one would each start with the next partition.
+  const share = reduction
+    ? Math.max(config.maxPollRecords * reduction.pollsPerTurn, Math.ceil(limit / owned.length))
+    : limit
   let taken = 0
   let backlog = 0
   for (let n = 0; n < owned.length; n++) {
@@ -50,7 +65,7 @@ export function takeRecords(self: Process, limit: number): number {
     const partition = owned[index] as number
     const from = position[partition] as number
     const available = (self.cluster ? self.fetchedTo[partition] : end) - from
-    const count = Math.min(available, limit - taken, doubt?.prefetched ? 1 : Infinity)
+    const count = Math.min(available, limit - taken, share, doubt?.prefetched ? 1 : Infinity)
     self.batchStart[partition] = from
     self.batchEnd[partition] = from + count
     position[partition] = from + count
@@ -58,13 +73,23 @@ export function takeRecords(self: Process, limit: number): number {
     taken += count
     backlog += available
   }
+  if (reduction && taken > 0) continueTurn(self, owned, taken, reduction.pollsPerTurn)
   self.batchPartitions = owned
   self.readTo = taken === backlog && owned === self.owned && !self.cluster ? end : -1
-  self.keepsUp = backlog - taken <= owned.length && backlog <= self.largestBacklog
+  self.keepsUp =
+    backlog - taken <= owned.length * (self.context.world.recordsAtOnce ?? 1) && backlog <= self.largestBacklog
   self.largestBacklog = Math.max(self.largestBacklog, backlog)
   if (doubt) doubt.prefetched = false
   if (taken > 0) markDelivered(self)
   return taken
+}
+
+/** Lets the next poll start with the partition that this one ended with, until its turn is over. */
+function continueTurn(self: Process, owned: readonly number[], taken: number, pollsPerTurn: number): void {
+  const partition = owned[self.rotation - 1]
+  self.pollsInTurn += taken / self.context.world.config.maxPollRecords
+  if (self.pollsInTurn < pollsPerTurn && self.position[partition] < self.fetchedTo[partition]) self.rotation--
+  else self.pollsInTurn = 0
 }
 
 function markDelivered(self: Process): void {
@@ -88,7 +113,7 @@ function markDelivered(self: Process): void {
   write(self, REPEATED, self.doubt ? PREFETCHED : rule, self.doubt?.row ?? self.assignedRow, [records, ...partitions])
 }
 
-function raise(offsets: Int32Array, partition: number, to: number): void {
+function raise(offsets: Float64Array, partition: number, to: number): void {
   if (to > (offsets[partition] as number)) offsets[partition] = to
 }
 
@@ -121,7 +146,7 @@ export function abandonBatch(self: Process): void {
 }
 
 /** The most records that a partition has waiting if its consumer keeps up. */
-export function usualBacklogOf({ recordEvery, latency, faults, consumers }: GroupWorld): number {
+export function usualBacklogOf({ recordEvery, recordsAtOnce = 1, latency, faults, consumers }: GroupWorld): number {
   const roundTrip = 2 * (latency + Math.max(0, ...faults.map(({ slower }) => slower)))
-  return 2 + (consumers[0].commitsSync ? 10 * Math.ceil(roundTrip / recordEvery) : 0)
+  return 2 * recordsAtOnce + (consumers[0].commitsSync ? 10 * Math.ceil(roundTrip / recordEvery) : 0)
 }
