@@ -212,6 +212,12 @@ export const corrections: readonly Correction[] = [
     labs: ['failover'],
     needs: [({ world }) => world?.faults !== undefined],
   },
+  {
+    id: 'automatic-length',
+    text: 'An automatic run with many events lasts until its outcome is known.',
+    labs: ['client', 'requests', 'failover', 'quorum', 'groups'],
+    needs: [(_, __, until) => until === 'auto'],
+  },
 ]
 
 /** The corrections after the first `revision` ones that can change the results of `variants`, by default of any variant. */

@@ -26,8 +26,10 @@ const spawn: Spawn = (onResponse, onError) => {
   return { post: (request) => worker.postMessage(request), terminate: () => worker.terminate() }
 }
 
-/** It leaves 1 core for the page and its edits. */
-export const pool = new Pool(spawn, Math.min(Math.max((navigator.hardwareConcurrency || 2) - 1, 1), MAX_WORKERS))
+const cores = navigator.hardwareConcurrency || 2
+
+/** It leaves 1 core for the page and its edits, unless the trials are large. */
+export const pool = new Pool(spawn, Math.min(Math.max(cores - 1, 1), MAX_WORKERS), Math.min(cores, MAX_WORKERS))
 
 /** Starts a worker that loads the engine of a lab. */
 export function preparePool(lab: string): void {

@@ -25,14 +25,20 @@ type TaskOptions<Progress> = {
 type Listener = (response: JobResponse) => void
 type Member = { readonly worker: PoolWorker; readonly tasks: Map<number, Listener> }
 
+/** A trial with more events takes about as long as the start of a worker. */
+export const LARGE_TRIAL_EVENTS = 40_000
+
 export class Pool {
   private members: Member[] = []
   private lastId = 0
+  private hasLargeTrials = false
 
   constructor(
     private readonly spawn: Spawn,
     /** The most workers. */
     readonly size: number,
+    /** The most workers once the trials prove to be large. Then one more is worth its start. */
+    private readonly largeSize = size,
   ) {}
 
   /** Starts the first worker ahead of its first job. */
@@ -48,7 +54,7 @@ export class Pool {
   ): PoolTask<Jobs[Name]['result']> {
     const id = ++this.lastId
     const [idlest] = this.members.toSorted((a, b) => a.tasks.size - b.tasks.size)
-    const isEnough = idlest && (idlest.tasks.size === 0 || this.members.length >= this.size)
+    const isEnough = idlest && (idlest.tasks.size === 0 || this.members.length >= this.workers)
     const { worker, tasks } = isEnough ? idlest : this.addMember()
     const result = new Promise<Jobs[Name]['result']>((resolve, reject) => {
       signal?.throwIfAborted()
@@ -73,11 +79,17 @@ export class Pool {
 
   /** Spreads trials over the workers. The results are in the order of the trials. */
   async runTrials(trials: readonly Trial[], signal?: AbortSignal): Promise<TrialResult[]> {
-    const share = Math.ceil(trials.length / this.size)
+    const share = Math.ceil(trials.length / this.workers)
     const parts = Array.from({ length: Math.ceil(trials.length / share) }, (_, n) =>
       trials.slice(n * share, (n + 1) * share),
     )
-    return (await Promise.all(parts.map((part) => this.start('trials', part, { signal }).result))).flat()
+    const results = (await Promise.all(parts.map((part) => this.start('trials', part, { signal }).result))).flat()
+    this.hasLargeTrials = results.some(({ events }) => events > LARGE_TRIAL_EVENTS)
+    return results
+  }
+
+  private get workers(): number {
+    return this.hasLargeTrials ? this.largeSize : this.size
   }
 
   /** Ends all workers. Their jobs never finish. */

@@ -4,14 +4,16 @@ import { availableParallelism } from 'node:os'
 import { parentPort, Worker } from 'node:worker_threads'
 import { runTrialsHere } from '../../analysis/results/runScenario.ts'
 import { createJobHost } from '../../analysis/workers/jobHost.ts'
-import { Pool } from '../../analysis/workers/pool.ts'
+import { LARGE_TRIAL_EVENTS, Pool } from '../../analysis/workers/pool.ts'
 import { errorMessage } from '../../base/core/errorMessage.ts'
 import type { Trial, TrialResult } from '../../base/runs/trial.ts'
 
-/** Threads start once the work has taken this many events. Most analyses are done before. */
+/**
+ * Threads start once the work has taken this many events. Most analyses are done before. With 2 cores, the compiler and
+ * the garbage collector already use the second one, so threads pay off only for large runs.
+ */
 const EVENTS_BEFORE_THREADS = 600_000
-/** With 2 cores, the compiler and the garbage collector already use the second one. */
-const MIN_CORES = 3
+
 const MAX_THREADS = 8
 
 /** The script that calls `serveJobs` in a thread. Undefined if the command does not run from a bundle. */
@@ -41,14 +43,15 @@ function createPool(script: URL): Pool {
 
 /** Runs trials in this thread at first, and then in the pool. The results are the same. */
 export function createTrialRunner(): { run(trials: readonly Trial[]): Promise<readonly TrialResult[]>; close(): void } {
-  let events = 0
+  let [events, runs] = [0, 0]
   let pool: Pool | undefined
   return {
     async run(trials) {
-      if (threadScript && events > EVENTS_BEFORE_THREADS && availableParallelism() >= MIN_CORES)
-        pool ??= createPool(threadScript)
+      const isWorthIt = availableParallelism() > (events > LARGE_TRIAL_EVENTS * runs ? 1 : 2)
+      if (threadScript && events > EVENTS_BEFORE_THREADS && isWorthIt) pool ??= createPool(threadScript)
       const results = pool ? await pool.runTrials(trials) : runTrialsHere(trials)
       events += results.reduce((sum, each) => sum + each.events, 0)
+      runs += results.length
       return results
     },
     close: () => pool?.close(),

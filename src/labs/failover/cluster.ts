@@ -1,6 +1,5 @@
 // The cluster of a failover: the producer, the controller, and the brokers with their logs.
 
-import { cumsum, sum } from 'd3'
 import type { ArmedTimer } from '../../analysis/results/result.ts'
 import { countUpTo } from '../../base/core/binarySearch.ts'
 import { groupBy } from '../../base/core/groupBy.ts'
@@ -27,6 +26,7 @@ import { controllerStatesOf } from './results/controllerStates.ts'
 import { type FailoverRun, failoverRun } from './results/failoverRun.ts'
 import { batchesOf, indexLogs, type ReplicaLog } from './results/logs.ts'
 import { timerOf } from './results/producerWaits.ts'
+import { totalCountOf } from './results/records.ts'
 import { compile } from './scenario/compile.ts'
 import { sessionKeyOf } from './scenario/settingKeys.ts'
 import { hasConsumers } from './scenario/types.ts'
@@ -79,7 +79,11 @@ function indexPartitionRows({ trace, partition }: FailoverRun): (at: number) => 
 function producerOf(run: FailoverRun): ClusterNode {
   const { trace, records, outages, counts, lossRow } = run
   const ended = records.filter((record) => record.ended >= 0).sort((a, b) => a.ended - b.ended)
-  const [sentSums, endedSums] = [records, ended].map((list) => [0, ...cumsum(list, ({ count }) => count)])
+  const [sentSums, endedSums] = [records, ended].map((list) => {
+    const sums = [0]
+    for (const { count } of list) sums.push(sums[sums.length - 1] + count)
+    return sums
+  })
   const stateAt = (at: number): NodeState => {
     const sent = countUpTo(records, at, (record) => timeOfRow(trace, record.sent))
     const open = sentSums[sent] - endedSums[countUpTo(ended, at, (record) => timeOfRow(trace, record.ended))]
@@ -124,7 +128,7 @@ function logViewer({ trace, input, partition, records }: FailoverRun): LogViewer
   const logAt = indexLogs(trace, partition)
   const sizes = groupBy(records, ({ batch }) => batch)
   const countOf = (batches: Iterable<number>): number =>
-    [...batches].reduce((total, batch) => total + sum(sizes.get(batch) ?? [], ({ count }) => count), 0) /
+    [...batches].reduce((total, batch) => total + totalCountOf(sizes.get(batch) ?? []), 0) /
     input.scale.partitions[partition]
   const itemsOf = memoize((log: NonNullable<ReplicaLog>): NodeItem[] => {
     const batches = batchesOf(log)

@@ -10,6 +10,9 @@ import { failoverMeasures } from '../../../src/labs/failover/measures.ts'
 /** The multiples of this many ms are spread over the periods of the heartbeats and the commits. */
 const FAULT_STEP_MS = 411
 
+/** Counts may differ by 1 simulated record. Near a fault, that stands for about this many. */
+const SMALL_COUNT = 5
+
 function runOf(file, detail, nth) {
   const delay = (nth * FAULT_STEP_MS) % 2000
   const faults = file.world.faults.map(({ at, until, ...fault }) => ({
@@ -18,8 +21,7 @@ function runOf(file, detail, nth) {
     ...(until && { until: until + delay }),
   }))
   const workload = { ...file.world.workload, detail }
-  const { slack: _, ...rest } = file
-  const scenario = parse({ ...rest, lab: 'failover', seed: nth + 1, world: { ...file.world, workload, faults } })
+  const scenario = parse({ ...file, lab: 'failover', seed: nth + 1, world: { ...file.world, workload, faults } })
   const run = runScenario(scenario, { extend: false, rowLimit: limits.rowsHeadless })
   const [{ ended, reduction, rows }] = run.traces
   const longestParts = waitsIn(run, 0)
@@ -53,8 +55,7 @@ export function compareWithExact(file, cases) {
     if (!exact[0].readings[id]) continue
     const [was, is] = [exact, reduced].map((runs) => runs.map(({ readings }) => readings[id].value))
     values[id] = { exact: was, reduced: is }
-    // A simulated record stands for 1 real one near a fault, so this is stricter than its largest weight.
-    const allowed = unit === 'ms' ? Math.max(1000, 0.1 * median(was)) : Math.max(0.25 * median(was), file.slack ?? 2)
+    const allowed = unit === 'ms' ? Math.max(1000, 0.1 * median(was)) : Math.max(0.25 * median(was), SMALL_COUNT)
     if (Math.abs(median(was) - median(is)) > allowed) differences.push(`${id}: ${median(is)} instead of ${median(was)}`)
     if (unit === 'count' && 2 * was.filter(Boolean).length >= cases && !is.some(Boolean))
       differences.push(`${id} is always 0`)

@@ -2,6 +2,7 @@
 
 import { groupBy } from '../../../base/core/groupBy.ts'
 import { groupSettingsIn } from '../../../base/kafka/settings/form.ts'
+import { withDetail } from '../../../base/scenario/detail.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { compileWithGroup } from '../../../labs/failover/consumers/compile.ts'
 import { unreadOf } from '../../../labs/failover/consumers/results/readRun.ts'
@@ -12,7 +13,7 @@ import { givenSettings, type RealPlan, type RealResult } from './plan.ts'
 import { longestGap, spansOfGaps } from './spans.ts'
 
 export function planWithConsumers(plan: RealPlan, scenario: Scenario, variant: number): RealPlan {
-  const { world, offsetsReplicas } = compileWithGroup(scenario, variant).group
+  const { world, offsetsReplicas } = compileWithGroup(withDetail(scenario, 'exact'), variant).group
   const group = groupPlanOf(
     world,
     groupSettingsIn({ cluster: givenSettings(scenario, variant, () => true) }),

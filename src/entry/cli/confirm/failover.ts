@@ -1,10 +1,12 @@
 // Broker failover on real Kafka. The measures are those of labs/failover/results.
 
 import { declaredSetting } from '../../../base/kafka/settings/form.ts'
+import { recordIntervalOf } from '../../../base/scenario/declared/recordRate.ts'
+import { withDetail } from '../../../base/scenario/detail.ts'
 import { groupKinds } from '../../../labs/failover/consumerFaults.ts'
 import { compile } from '../../../labs/failover/scenario/compile.ts'
 import { keys } from '../../../labs/failover/scenario/settingKeys.ts'
-import { hasConsumers } from '../../../labs/failover/scenario/types.ts'
+import { failoverOf, hasConsumers } from '../../../labs/failover/scenario/types.ts'
 import type { ClusterFault } from '../../../labs/failover/scenario/world.ts'
 import { planWithConsumers, resultWithConsumers } from './consumers.ts'
 import type { RealEvent } from './events.ts'
@@ -32,12 +34,12 @@ function stepsOf(given: readonly ClusterFault[], processOf: (index: number) => s
   })
 }
 
-/** The times in which a partition has records without an acknowledgment, and gets none. */
-function waitsOf(events: readonly RealEvent[], { workload: { partitions }, until }: RealPlan): RealGap[] {
-  const states = Array.from({ length: partitions }, () => ({ open: 0, since: Infinity }))
+/** The times in which a partition of a producer has records without an acknowledgment, and gets none. */
+function waitsOf(events: readonly RealEvent[], { workload: { partitions, producers }, until }: RealPlan): RealGap[] {
+  const states = Array.from({ length: partitions * producers }, () => ({ open: 0, since: Infinity }))
   const waits: RealGap[] = []
   for (const event of events.filter(({ kind }) => ['sent', 'acknowledged', 'failed'].includes(kind))) {
-    const state = states[numbersIn(event)[0] % partitions]
+    const state = states[numbersIn(event)[0] % states.length]
     state.open += event.kind === 'sent' ? 1 : -1
     state.since = Math.min(state.since, event.at)
     if (event.kind !== 'acknowledged') continue
@@ -69,10 +71,13 @@ export const realFailover: RealLab = {
   recordCounts: ['lost', 'failed', 'duplicates', 'failedButWritten', 'processedTwice'],
 
   planOf(scenario, variant, until) {
-    const { workload, brokers, assignments, config, faults, controllers } = compile(scenario, variant)
+    const { workload, brokers, assignments, config, faults, controllers } = compile(
+      withDetail(scenario, 'exact'),
+      variant,
+    )
     const { count = 1, active = 0, outages = [] } = controllers ?? {}
     const kills = outages.map((outage): ClusterFault => ({ ...outage, kind: 'kill', broker: outage.controller }))
-    const { partitions, recordEvery, recordSize, startupTime } = workload
+    const { partitions, recordSize, producers, oneThread, startupTime } = workload
     const plan: RealPlan = {
       until,
       controllers: { count, active, areCombined: workload.combinedNodes },
@@ -89,7 +94,9 @@ export const realFailover: RealLab = {
         brokers: brokers.length,
         assignments: assignments.join(' '),
         partitions,
-        recordEvery,
+        recordEvery: recordIntervalOf(failoverOf(scenario)),
+        producers,
+        oneThread: Number(oneThread),
         recordSize,
         backlog: 1,
         reportsRecords: 1,
@@ -104,7 +111,7 @@ export const realFailover: RealLab = {
   },
 
   resultOf(events, plan) {
-    const [acknowledged, failed, stored] = ['acknowledged', 'failed', 'stored'].map((kind) =>
+    const [acknowledged, failed, stored, blocked] = ['acknowledged', 'failed', 'stored', 'blocked'].map((kind) =>
       eventsOfKind(events, kind).flatMap(numbersIn),
     )
     const inLog = new Set(stored)
@@ -117,6 +124,7 @@ export const realFailover: RealLab = {
         duplicates: stored.length - inLog.size,
         failedButWritten: failed.filter((id) => inLog.has(id)).length,
         expired: eventsOfKind(events, 'expired').filter((event) => !followsShutdown(event, events)).length,
+        ...(plan.workload.recordSize > 0 && { blocked: blocked.reduce((most, each) => Math.max(most, each), 0) }),
       },
       lane: { measure: 'outage', spans: spansOfGaps(waits, plan.until, 'acknowledged', 'blocked') },
     }

@@ -153,6 +153,8 @@ export const realGroups: RealLab = {
         assignments: Array(partitions).fill(0).join(' '),
         partitions,
         recordEvery,
+        producers: 1,
+        oneThread: 1,
         recordSize: 0,
         backlog,
         reportsRecords: 0,

@@ -22,9 +22,11 @@ const MAX_LENGTH = 1_800_000
 export const isBeforeKRaft = (kafka: string): boolean => compareVersions(kafka, '3.3') < 0
 
 function sizeObstacles(plan: RealPlan): string[] {
-  const { partitions, recordEvery, recordSize, backlog } = plan.workload
+  const { brokers, producers, partitions, recordEvery, recordSize, backlog } = plan.workload
   const records = partitions * (backlog + plan.until / recordEvery)
   const sizes: readonly [string, number, number][] = [
+    ['brokers', brokers, 9],
+    ['producers', producers, 20],
     ['partitions', partitions, 100],
     ['records per second', (1000 * partitions) / recordEvery, 2000],
     ['records', records, 500_000],
@@ -41,6 +43,22 @@ function sizeObstacles(plan: RealPlan): string[] {
       ? `The run is too large: it has ${formatNumber(Math.ceil(size))} ${what}, and the limit is ${formatNumber(limit)}.`
       : [],
   )
+}
+
+/** Each send() that blocks takes a thread. */
+const MAX_BLOCKED_CALLS = 6000
+
+/** A sentence if an application with many threads would need too many. `blocked` is the longest send() in ms. */
+export function threadObstacles(
+  { workload: { partitions, recordEvery, oneThread } }: RealPlan,
+  blocked: number,
+): string[] {
+  const calls = oneThread ? 0 : Math.ceil((blocked * partitions) / recordEvery)
+  return calls > MAX_BLOCKED_CALLS
+    ? [
+        `About ${formatNumber(calls)} calls of send() would block at the same time, and the limit is ${formatNumber(MAX_BLOCKED_CALLS)}. Lower max.block.ms, or use --set oneThread=true.`,
+      ]
+    : []
 }
 
 /** A sentence for each reason not to run a variant with the jars of `release`. */

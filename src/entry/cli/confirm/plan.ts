@@ -31,7 +31,14 @@ export type RealPlan = {
   readonly consumer?: JavaProperties
   /** For Writer.java and Member.java. */
   readonly workload: JavaProperties & {
-    readonly [key in 'brokers' | 'partitions' | 'recordEvery' | 'recordSize' | 'backlog']: number
+    readonly [key in
+      | 'brokers'
+      | 'partitions'
+      | 'recordEvery'
+      | 'recordSize'
+      | 'backlog'
+      | 'producers'
+      | 'oneThread']: number
   }
   /** The run starts at a random point of this period, so that the timers have any phase. */
   readonly period: number

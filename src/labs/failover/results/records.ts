@@ -62,6 +62,9 @@ export type RecordOutcomes = {
   duplicateRowOf(record: ProducedRecord): number
 }
 
+export const totalCountOf = (records: readonly ProducedRecord[]): number =>
+  records.reduce((total, { count }) => total + count, 0)
+
 const OK = word('ok')
 
 export function recordOutcomesOf(

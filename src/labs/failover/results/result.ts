@@ -6,14 +6,11 @@ import { formatNumber } from '../../../base/core/text/number.ts'
 import { roundedCount } from '../trace/rows.ts'
 import type { FailoverRun } from './failoverRun.ts'
 import { readingsOf } from './readings.ts'
+import { totalCountOf } from './records.ts'
 
 export function resultOf(run: FailoverRun): VariantResult {
   const { value, row = -1, atLeast } = readingsOf(run).outage ?? {}
-  const sum = (records: FailoverRun['records']): number =>
-    roundedCount(
-      run.trace,
-      records.reduce((total, { count }) => total + count, 0),
-    )
+  const sum = (records: FailoverRun['records']): number => roundedCount(run.trace, totalCountOf(records))
   const acknowledged = sum(run.records.filter(({ isAcknowledged }) => isAcknowledged))
   return {
     headline: value,

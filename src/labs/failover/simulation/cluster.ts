@@ -227,7 +227,7 @@ export class Cluster implements Brokers {
       const after = writesOf(state, this.replicas[partition], context.input.config.waitsForIsr)
       if (before?.state === after.state && before.leader === after.leader && before.broker === after.broker) return
       this.writes[partition] = after
-      this.sends.noteChange(partition)
+      if (before?.state === 'writable') this.sends.noteChange(partition)
       const ofPartition = [state.row, this.replicaOf(partition, state.leader)?.roleRow ?? 0]
       const cause = ofPartition.find((row) => row > this.reviewedRow) ?? context.lastChange
       const fields = [partition, word(after.state), after.leader, after.broker]

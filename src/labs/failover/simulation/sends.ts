@@ -3,9 +3,10 @@
 // Leaves out  bursts, and a partitioner that avoids slow brokers.
 //
 // An exact run makes 1 call for each record. In a reduced run, a call stands for the records of a step, and is made in
-// the middle of that step. A step is a quarter of the time to the nearest change, within the limits of `Steps`. With
-// a record every 2 ms and a fault at 10 s, a call at 9 s stands for 125 records, and the calls from 9.99 s to 10.01 s
-// for 1 each. So the records that fail first are counted as precisely as those of a long outage, relative to their
+// the middle of that step. A step is a quarter of the time since the latest change, and at most half of the time
+// until the next fault, within the limits of `Steps`. With a record every 2 ms and a fault at 10 s, the calls from
+// 9.995 s to 10.015 s stand for 1 record each, and a call at 10.8 s for 100.
+// So the records that fail first are counted as precisely as those of a long outage, relative to their
 // number. The times of faults are known before the run. The cluster reports its other changes to `noteChange`.
 
 import { countUpTo } from '../../../base/core/binarySearch.ts'
@@ -105,13 +106,20 @@ export class Sends implements CallSource {
     this.next = this.earliest()
   }
 
-  /** Something starts or stops to hold up a partition, or its connection has closed. Its steps start again from 1 record. */
+  /** A partition is no longer writable, has a new leader, or has lost its connection. Its steps start again from 1 ms. */
   noteChange(partition: number): void {
+    const { now } = this.context
+    if (now === 0 || this.streams[partition].changedAt === now) return
+    this.streams[partition].changedAt = now
+    this.changedAt = now
+    this.sendNextRecord(partition)
+  }
+
+  /** Makes the next real record of a partition a call of its own, so that a wait which starts now is seen at once. */
+  sendNextRecord(partition: number): void {
     const { now, input } = this.context
     const stream = this.streams[partition]
-    if (!input.steps || now === 0 || stream.changedAt === now) return
-    stream.changedAt = now
-    this.changedAt = now
+    if (!input.steps) return
     const isBehind = stream.at < now
     if (isBehind || (stream.size === 1 && (this.counts[stream.latest] ?? 1) === 1)) return
     // The latest call now stands for exactly the records before the change.
@@ -119,7 +127,8 @@ export class Sends implements CallSource {
     const added = Math.max(due - stream.first, 1 - (this.counts[stream.latest] ?? 1))
     if (stream.latest >= 0) this.counts[stream.latest] += added
     stream.first += added
-    this.plan(stream)
+    stream.size = 1
+    stream.at = this.timeOf(stream, stream.first)
     this.next = this.earliest()
     this.onChange?.()
   }
@@ -136,7 +145,7 @@ export class Sends implements CallSource {
     const times = steps.faultTimes[partition]
     const passed = countUpTo(times, at, (time) => time)
     const since = at - Math.max(this.streams[partition].changedAt, times[passed - 1] ?? -Infinity)
-    const distance = Math.min(since, (times[passed] ?? Infinity) - at)
+    const distance = Math.min(since, 2 * ((times[passed] ?? Infinity) - at))
     const usual = steps.usual * Math.max(1, Math.min(distance, at - this.changedAt) / QUIET_MS)
     const most = Math.min(steps.longest, this.bufferUse() > FILLING_FROM ? steps.whileFilling : Infinity)
     return Math.max(1, Math.min(distance / STEPS_PER_DISTANCE, usual, most))

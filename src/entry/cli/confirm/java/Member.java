@@ -83,7 +83,7 @@ class Member implements ConsumerRebalanceListener {
       Main.print("batch " + partition.partition() + " " + records.get(0).offset() + " " + records.size());
     }
     boolean isSlow = slowBatchMs >= 0;
-    long takes = isSlow ? slowBatchMs : batch.count() * Long.parseLong(workload.getProperty("timePerRecord"));
+    long takes = isSlow ? slowBatchMs : Math.round(batch.count() * Double.parseDouble(workload.getProperty("timePerRecord")));
     if (isSlow) slowBatchMs = -1;
     // As in the simulation, partitions count as unread only during a long batch.
     if (isSlow || takes > Long.parseLong(workload.getProperty("maxPollInterval"))) report(List.of());

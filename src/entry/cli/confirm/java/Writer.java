@@ -1,7 +1,7 @@
 // Creates the topics, and sends the records of the workload.
 
 import java.util.*;
-import java.util.concurrent.ExecutionException;
+import java.util.concurrent.*;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.producer.*;
@@ -13,7 +13,10 @@ class Writer {
   static final int WARM_UP_ROUNDS = 30;
 
   static Properties workload;
-  static Producer<String, String> producer;
+  static final int MAX_THREADS = 8000;
+  static final long STACK_BYTES = 256 * 1024;
+  static final long BLOCKED_FROM_MS = 100;
+  static final List<Producer<String, String>> producers = new ArrayList<>();
 
   static int number(String key) {
     return Integer.parseInt(workload.getProperty(key));
@@ -48,11 +51,13 @@ class Writer {
       for (int n = 0; n < WARM_UP_ROUNDS * brokers; n++)
         warmUp.send(new ProducerRecord<>(Main.WARM_UP_TOPIC, n % brokers, null, "")).get();
     }
-    producer = producerOf("producer");
+    for (int n = 0; n < number("producers"); n++) producers.add(producerOf("producer"));
     for (int n = 0; n < number("backlog") * number("partitions"); n++)
-      producer.send(new ProducerRecord<>(Main.TOPIC, n % number("partitions"), null, ""));
-    producer.partitionsFor(Main.TOPIC);
-    producer.flush();
+      producers.get(0).send(new ProducerRecord<>(Main.TOPIC, n % number("partitions"), null, ""));
+    for (var producer : producers) {
+      producer.partitionsFor(Main.TOPIC);
+      producer.flush();
+    }
     Main.print("prepared");
   }
 
@@ -76,16 +81,33 @@ class Writer {
     }
   }
 
-  /** Both times are of the system clock, in ms. */
+  /** Both times are of the system clock, in ms. The partitions take turns, and so do the producers. */
   static void write(long from, long until) throws InterruptedException {
-    int id = 0;
-    for (long due = from; due < until; due += number("recordEvery")) {
+    int partitions = number("partitions");
+    double every = Double.parseDouble(workload.getProperty("recordEvery")) / partitions;
+    var threads = producers.stream().map(producer -> threadsOfApplication()).toList();
+    for (int n = 0; from + n * every < until; n++) {
+      int id = n;
+      int writer = id / partitions % producers.size();
+      long due = from + (long) (id * every);
       Thread.sleep(Math.max(0, due - System.currentTimeMillis()));
-      for (int partition = 0; partition < number("partitions"); partition++) send(id++, partition);
+      threads.get(writer).execute(() -> {
+        if (System.currentTimeMillis() < until) send(producers.get(writer), id, id % partitions, due);
+      });
     }
   }
 
-  static void send(int id, int partition) {
+  /** Only records with a size fill the buffer. Then each blocked send() takes a thread, unless there is only one. */
+  static Executor threadsOfApplication() {
+    if (number("recordSize") == 0 && number("producers") == 1) return Runnable::run;
+    ThreadFactory factory = task -> new Thread(null, task, "application", STACK_BYTES);
+    if (number("oneThread") == 1 || number("recordSize") == 0) return Executors.newSingleThreadExecutor(factory);
+    return new ThreadPoolExecutor(
+        0, MAX_THREADS, 10, TimeUnit.SECONDS, new SynchronousQueue<>(), factory,
+        new ThreadPoolExecutor.CallerRunsPolicy());
+  }
+
+  static void send(Producer<String, String> producer, int id, int partition, long due) {
     boolean isReported = number("reportsRecords") == 1;
     var name = "record " + id + ";";
     var value = name + " ".repeat(Math.max(0, number("recordSize") - name.length()));
@@ -93,10 +115,13 @@ class Writer {
       if (isReported) Main.print((error == null ? "acknowledged " : "failed ") + id);
     };
     if (isReported) Main.print("sent " + id + " " + partition);
+    long calledAt = System.currentTimeMillis();
     try {
       producer.send(new ProducerRecord<>(Main.TOPIC, partition, null, value), callback);
     } catch (KafkaException error) {
       callback.onCompletion(null, error);
     }
+    long now = System.currentTimeMillis();
+    if (isReported && now - calledAt >= BLOCKED_FROM_MS) Main.print("blocked " + (now - due));
   }
 }

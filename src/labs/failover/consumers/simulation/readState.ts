@@ -88,7 +88,7 @@ export class ReadStates {
         continue
       this.latest[partition] = after
       this.unread += Number(state !== 'reading') - Number(before !== undefined && before.state !== 'reading')
-      if (before?.state === 'reading' && state !== 'processing') cluster.sends.noteChange(partition)
+      if (before?.state === 'reading' && state !== 'processing') cluster.sends.sendNextRecord(partition)
       const cause =
         state === 'reading'
           ? 0
