@@ -28,10 +28,12 @@ test('a producer delivers its records after a broker outage of 25 s, in 4 steps'
   expect(note()).not.toHaveTextContent('run')
 })
 
-test('12 consumers cannot keep up with 48 partitions at 800 ms per record, in 5 steps', async () => {
+test('12 consumers cannot keep up with 48 partitions at 800 ms per record, in 6 steps', async () => {
   await startIn('Consumer groups')
   await type('Consumers', '12')
   await type('Partitions', '48')
+  expect(currentScenario().world.workload.rate).toBe(40)
+  await type('Records per second', '480')
   await type('Time per record', '800')
   expect(headline()).toHaveTextContent(/27,9\d\d records/)
   expect(shown().readings[0].removals.value).toBeGreaterThan(0)

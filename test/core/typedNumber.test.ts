@@ -31,7 +31,7 @@ test.each<[string, Unit, string]>([
   expect(read(text, unit)).toBe(`It is ambiguous: "${text}" can mean ${meanings}`)
 })
 
-test.each(['1 5', '1,2,3', '30k', '0x10', '1e3', '--1', '5-10 s', 's', '1 min 30', '1s 1s', '1 KiB', '.', '5 µs'])(
+test.each(['1 5', '1,2,3', '30k', '0x10', '1e3', '--1', '5-10 s', 's', '1 min 30', '1s 1s', '1 KiB', '.', '5 ns'])(
   '%s is not a duration',
   (text) => expect(read(text)).toMatch(/must be a number.*ms, s, min or h/),
 )

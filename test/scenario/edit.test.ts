@@ -84,7 +84,7 @@ describe('brokers', () => {
   test.each<[string, Scenario, Part, unknown]>([
     ['one is added, healthy and known', edit.setNodeCount(start, 4), (s) => s.world.nodes[3], { name: 'broker 4', bootstrap: true, addresses: 1 }],
     ['under a name that is free', edit.setNodeCount(renamed, 4), names, ['broker 4', 'broker 2', 'broker 3', 'broker 5']],
-    ['no more than twenty', edit.setNodeCount(start, 1e9), (s) => s.world.nodes.length, 20],
+    ['no more than sixty', edit.setNodeCount(start, 1e9), (s) => s.world.nodes.length, 60],
     ['never none', edit.setNodeCount(start, 0), (s) => s.world.nodes.length, 1],
     ['not a number of them', edit.setNodeCount(start, Number.NaN), (s) => s.world.nodes.length, 1],
     ['faults stay when their broker goes', edit.setNodeCount(start, 1), faults, start.world.faults],

@@ -50,7 +50,7 @@ describe('parsing a cluster or network field', () => {
     ['too many minutes', 'latency', '2 min', /at most 60000 ms/, /from 0 to 60000 ms/],
     ['an unknown unit', 'until', '5 constructor', /must be a number/, /Use a whole number/],
     ['an exponent', 'until', '3e4', /must be a number/, /Use a whole number/],
-    ['twenty-one brokers', 'nodes', '21', /at most 20/, /from 1 to 20/],
+    ['sixty-one brokers', 'nodes', '61', /at most 60/, /from 1 to 60/],
     ['no retransmission', 'synRetries', '0', /at least 1/, /from 1 to 127/],
   ])('%s', (_, field, text, what, hint) => {
     const parsed = parseField(fieldBounds[field], text, 'some.path')

@@ -38,14 +38,14 @@ describe('an error is reported with its path', () => {
     ['another lab', (s) => (s.lab = 'alchemy'), 'lab', /" is not known/],
     ['a string instead of a list', (s) => (s.world.faults = 'none'), 'world.faults', /list, not a string/],
     ['a world that is null', (s) => (s.world = null), 'world', /object, not null/],
-    ['too many brokers', (s) => (s.world.nodes = Array(21).fill(s.world.nodes[2])), 'world.nodes', /too many brokers \(21\)/],
+    ['too many brokers', (s) => (s.world.nodes = Array(61).fill(s.world.nodes[2])), 'world.nodes', /too many brokers \(61\)/],
     ['no broker', (s) => Object.assign(s.world, { nodes: [], faults: [] }), 'world.nodes', /too few \w+ \(0\)/],
     ['no bootstrap server', (s) => s.world.nodes.forEach((node: Any) => (node.bootstrap = false)), 'world.nodes', /bootstrap.servers/],
     ['a duplicate broker name', (s) => (s.world.nodes[1].name = 'broker 1'), 'world.nodes.1.name', /Another broker/],
     ['a long name', (s) => (s.world.nodes[0].name = 'x'.repeat(33)), 'world.nodes.0.name', /too long \(33 characters/],
     ['a name with a control character', (s) => (s.world.nodes[0].name = 'a\u0000b'), 'world.nodes.0.name', /cannot be shown/],
     ['a name with a bidirectional override', (s) => (s.variants[0].name = 'a\u202eb'), 'variants.0.name', /cannot be shown/],
-    ['a fault on a broker beyond the limit', (s) => (s.world.faults[1].node = 20), 'world.faults.1.node', /at most 19/],
+    ['a fault on a broker beyond the limit', (s) => (s.world.faults[1].node = 60), 'world.faults.1.node', /at most 59/],
     ['a fault that ends before it begins', (s) => Object.assign(s.world.faults[0], { at: 5, until: 5 }), 'world.faults.0.until', /must end after it starts/],
     ['an unknown fault kind', (s) => (s.world.faults[0].kind = 'earthquake'), 'world.faults.0.kind', /"earthquake" is not known/],
     ['a direction on a fault that has none', (s) => (s.world.faults[0].way = 'to broker'), 'world.faults.0.way', /cut link/],
@@ -68,7 +68,7 @@ describe('an error is reported with its path', () => {
     ['a busy broker that is no bootstrap server', (s) => Object.assign(s.world, { workload: { kind: 'busy', node: 1 }, nodes: s.world.nodes.map((n: Any, i: number) => ({ ...n, bootstrap: i !== 1 })) }), 'world.workload.node', /broker 2 .* not a bootstrap server/],
     ['a leader without a broker', (s) => (s.world.workload = { kind: 'leader' }), 'world.workload.node', /missing/],
     ['served requests on a stopped broker', (s) => Object.assign(s.world.faults[0], { kind: 'stop', answers: 'API versions' }), 'world.faults.0.answers', /only to faults of kind "mute"/],
-    ['a partition beyond any topic', (s) => Object.assign(s.world.faults[0], { kind: 'take over', partition: 50 }), 'world.faults.0.partition', /at most 49/],
+    ['a partition beyond any topic', (s) => Object.assign(s.world.faults[0], { kind: 'take over', partition: 1000 }), 'world.faults.0.partition', /at most 999/],
     ['an unknown produce error', (s) => Object.assign(s.world.faults[0], { kind: 'answer error', error: 'OOPS' }), 'world.faults.0.error', /" is not known/],
     ['an unknown membership', (s) => (s.world.nodes[0].membership = 'expelled'), 'world.nodes.0.membership', /" is not known/],
     ['an unknown kernel release', (s) => (s.world.kernel.release = '5.40'), 'world.kernel.release', /" is not known/],
@@ -120,7 +120,7 @@ describe('an error is reported with its path', () => {
     ['an overlay of a variant that is not there', (s) => (s.view = { overlay: [0, 2] }), 'view.overlay.1', /at most 1/],
     ['an open lane without a name', (s) => (s.view = { opened: ['', 0] }), 'view.opened.0', /no name/],
     ['an open lane whose name is too long', (s) => (s.view = { opened: ['x'.repeat(33), 0] }), 'view.opened.0', /33 characters/],
-    ['an open lane with an index above the limit', (s) => (s.view = { opened: ['partition 0', 10_000] }), 'view.opened.1', /at most 9999/],
+    ['an open lane with an index above the limit', (s) => (s.view = { opened: ['partition 0', 100_000] }), 'view.opened.1', /at most 99999/],
     ['an incomplete open lane', (s) => (s.view = { opened: ['partition 0'] }), 'view.opened', /too few .+ \(1\)/],
     ['an unknown event filter', (s) => (s.view = { only: 'likes' }), 'view.only', /" is not known/],
     ['a selected variant that is not there', (s) => (s.view = { selected: [2, 0] }), 'view.selected.0', /at most 1/],
@@ -158,7 +158,7 @@ describe('producer workloads', () => {
     ['an unknown call', (s) => (s.world.workload.calls[0].what = 'poll'), 'world.workload.calls.0.what', /" is not known/],
     ['a negative call time', (s) => (s.world.workload.calls[0].at = -1), 'world.workload.calls.0.at', /negative/],
     ['a flush() of a partition', (s) => (s.world.workload.calls[0] = { at: 0, what: 'flush', partition: 1 }), 'world.workload.calls.0.partition', /only to "send"/],
-    ['too many records', (s) => (s.world.workload.calls[0].count = 10_001), 'world.workload.calls.0.count', /at most 10000/],
+    ['too many records', (s) => (s.world.workload.calls[0].count = 100_001), 'world.workload.calls.0.count', /at most 100000/],
     ['a negative close() timeout', (s) => (s.world.workload.calls[0] = { at: 0, what: 'close', timeout: -5 }), 'world.workload.calls.0.timeout', /negative/],
     ['records in the Connections lab', (s) => (s.lab = 'client'), 'world.workload.kind', /"client" lab has no workload of kind "produce"/],
     ['a connection workload in the Requests lab', (s) => (s.world.workload = { kind: 'send' }), 'world.workload.kind', /"requests" lab has no workload of kind "send"/],
@@ -205,7 +205,7 @@ test('all errors are reported together, in scenario order', () => {
   const input = bent((s) => {
     s.seed = -1
     s.world.latency = 'fast'
-    s.world.faults[1].node = 20
+    s.world.faults[1].node = 60
     s.variants[1].config = { producer: { 'request.timeout.ms': -1, 'max.block.ms': -1 } }
   })
   expect(paths(input)).toEqual([

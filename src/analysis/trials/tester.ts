@@ -3,7 +3,9 @@
 import { memoize } from '../../base/core/memoize.ts'
 import { planOf } from '../../base/runs/plan.ts'
 import type { Experiment, Measurement, Trial } from '../../base/runs/trial.ts'
+import { insistsOnExact } from '../../base/scenario/detail.ts'
 import { labOf } from '../../base/scenario/labs.ts'
+import { limits } from '../../base/scenario/limits.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import { seedOf, worldOf } from '../../base/scenario/variantWorld.ts'
 import type { LabModel } from '../results/labModel.ts'
@@ -81,7 +83,11 @@ export class Tester {
 }
 
 const compiled = memoize((scenario: Scenario, model: LabModel) => ({
-  plan: planOf(model, scenario, { extend: false, triesExact: false }),
+  plan: planOf(model, scenario, {
+    extend: false,
+    triesExact: false,
+    ...(insistsOnExact(scenario) && { rowLimit: limits.rowsHeadless }),
+  }),
   text: JSON.stringify(scenario),
 }))
 
@@ -92,11 +98,10 @@ export function trialOf(
   maxEvents: number,
 ): Trial {
   const { plan, text } = compiled(scenario, model)
-  const { lab, faultsEndAt } = plan
   const inputs = seed === undefined ? plan.inputs : [{ ...plan.inputs[0], seed }]
   const all = labOf(scenario).measures
   return {
-    plan: { lab, inputs, faultsEndAt, until: length.until + delay },
+    plan: { ...plan, inputs, until: length.until + delay },
     source: `${seed ?? scenario.seed} ${text}`,
     endsEarly: (measures ?? Object.keys(all)).every((id) => !all[id].needsWholeRun),
     extend: length.extend,

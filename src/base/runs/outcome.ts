@@ -34,8 +34,8 @@ const MAX_MOVED_LIMITS = 4
 const LARGE_ATTEMPT_ROWS = 60_000
 const LARGE_GROWTH = 1.4
 
-/** A longer attempt is chosen so that it is expected to stay below this many events in a variant, on any machine. */
-const MAX_EXTENDED_ROWS = 0.9 * limits.rows
+/** A longer attempt is chosen so that it is expected to use at most this share of the limit of events. */
+const USABLE_SHARE = 0.9
 
 export function* runPlan(engine: LabEngine, plan: Plan): Steps<Outcome> {
   const outcome = yield* runWithLonger(engine, plan)
@@ -89,7 +89,7 @@ export class Runner {
       for (; !simulation.advance(ENTRIES_PER_STEP); run.entries += ENTRIES_PER_STEP) yield step
       const { trace } = simulation.finish()
       traces.push(trace)
-      runs[variant] = trace.rows * inputs.length <= MAX_EXTENDED_ROWS ? run : undefined
+      runs[variant] = trace.rows * inputs.length <= (this.plan.maxRows ?? limits.rows) ? run : undefined
       // Budgets count a complete run, or a faster trial would only lead to more cases. The estimate is rounded down.
       const omitted = ENTRIES_PER_STEP * Math.floor((simulation.omittedEvents?.() ?? 0) / ENTRIES_PER_STEP)
       // A consumer group does much work that leaves no event, so the entries of the queue count too.
@@ -122,7 +122,8 @@ export function* extend(runner: Runner, first: Attempt, mayGrow = (_: Attempt): 
   let attempt = first
   let limitsReached = 0
   while (isWorthExtending(attempt) && mayGrow(attempt) && attempt.until < limitOf(attempt)) {
-    const room = MAX_EXTENDED_ROWS / Math.max(...attempt.traces.map(({ rows }) => rows))
+    const room =
+      (USABLE_SHARE * (runner.plan.maxRows ?? limits.rows)) / Math.max(...attempt.traces.map(({ rows }) => rows))
     const isLarge = !isSmall(attempt) || isReduced(attempt)
     const grown = attempt.until * Math.min(isLarge ? LARGE_GROWTH : GROWTH, room)
     if (grown < 1.1 * attempt.until) break

@@ -1,6 +1,7 @@
 // Compiles a scenario into a plan for its lab's engine.
 
 import type { Trace } from '../core/trace/trace.ts'
+import { insistsOnExact } from '../scenario/detail.ts'
 import { faultPartsOf } from '../scenario/faultFields.ts'
 import { labOf } from '../scenario/labs.ts'
 import type { Scenario } from '../scenario/scenario.ts'
@@ -17,6 +18,8 @@ export type Plan = {
   readonly exactInputs?: readonly RunInput[]
   /** The same variants without an end, for a fixed run that leaves the outcome open. Absent if it is not to be extended. */
   readonly openInputs?: readonly RunInput[]
+  /** The events of a variant up to which a run is extended. By default, the limit of the page. */
+  readonly maxRows?: number
   /** When the last fault starts or ends. */
   readonly faultsEndAt: number
 }
@@ -63,6 +66,7 @@ export function planOf(
     ...(extend &&
       until !== 'auto' &&
       !labOf(scenario).steps && { openInputs: inputsOf({ ...cheapest, until: 'auto' }) }),
+    ...(rowLimit && insistsOnExact(scenario) && { maxRows: rowLimit }),
     faultsEndAt: faultsEndOf(scenario),
   }
 }

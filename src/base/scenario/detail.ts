@@ -15,6 +15,10 @@ export function withDetail(scenario: Scenario, detail: Detail): Scenario {
   return 'detail' in fields ? withWorld(scenario, { workload: Object.assign({ ...workload }, { detail }) }) : scenario
 }
 
+/** Whether the scenario asks for an exact run, however large that is. */
+export const insistsOnExact = ({ world: { workload } }: Scenario): boolean =>
+  'detail' in workload && workload.detail === 'exact'
+
 /** The scenario that compiles to the input of this trace. A run can have been reduced without being told so. */
 export const asSimulated = (scenario: Scenario, { reduction }: Trace): Scenario =>
   reduction ? withDetail(scenario, 'reduced') : scenario

@@ -64,6 +64,7 @@ export function withOptions(
   // Settings depend on each other, so only the end result is validated.
   if (kafka || set)
     for (const { what, hint } of configRejectionsOf(scenario)) reader.add(set ? '--set' : '--kafka', what, hint)
+  if (exact) reader.problems.push(...(labOf(scenario).problems?.(scenario) ?? []))
   if (reader.problems.length > 0) return { problems: reader.problems }
   const renamed = scenario === compared ? scenario : renameOutdatedVariants(compared, scenario)
   return { scenario: withSourcePreset(original, renamed) }

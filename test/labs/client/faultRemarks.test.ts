@@ -57,7 +57,7 @@ describe('remarks on calls', () => {
     ['one at the same instant, listed after it', [send(9), { at: 9, what: 'close' }, send(9)], ['3: send() throws, because close() was called at 9 ms.']],
     ['the last records', [send(0, { count: 10, every: 5 }), { at: 20, what: 'close' }], ['1: send() throws for 5 records after close() at 20 ms.']],
     ['a second close()', [{ at: 9, what: 'close' }, { at: 20, what: 'close', timeout: 5 }], ['2: close() was already called at 9 ms.']],
-    ['more records than the limit', [send(0, { count: 9000 }), send(0, { count: 1001 }), send(5)], ['2: Only the first 10,000 records of the scenario are sent.']],
+    ['more records than the limit', [send(0, { count: 99_000 }), send(0, { count: 1001 }), send(5)], ['2: Only the first 100,000 records of the scenario are sent.']],
   ])('%s', (_, calls, expected) => expect(saidOf(calls)).toEqual(expected))
 
   test('0.8.2 has neither flush() nor close(timeout)', () => {

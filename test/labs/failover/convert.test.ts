@@ -47,7 +47,7 @@ test.for<readonly [string, object, 'offered' | 'said' | 'nothing']>([
   ['a take over that is off', withFaults({ ...takeOver, on: false }, stop), 'offered'],
   ['all brokers are down', withFaults(...[0, 1, 2].map((node) => ({ ...stop, node }))), 'nothing'],
   ['1 broker', fileWith({ nodes: 1 }), 'nothing'],
-  ['10 brokers', fileWith({ nodes: 10 }), 'said'],
+  ['60 brokers', fileWith({ nodes: 60 }), 'offered'],
   ['a release before 2.5', fileWith({}, [{ kafka: '3.9' }, { kafka: '2.4' }]), 'said'],
   ['a consumer', fileWith({ workload: { kind: 'consumer' } }), 'nothing'],
 ])('%s', ([, file, expected]) => {

@@ -16,6 +16,12 @@ const group = { partitions: 4, rate: 400, consumers: 2, timePerRecord: 0.5 }
 const busyGroup = { ...group, timePerRecord: 4.5 }
 const zones = { partitions: 6, zones: 3 }
 
+const producerOnly = [
+  ...['unreachable', 'refuse', 'backlog full', 'mute', 'stall'].map((kind) => ({ kind })),
+  { kind: 'lose message', until: undefined, message: 'request' },
+  { kind: 'forget connections', until: undefined },
+]
+
 /** By name. Each kind of fault is in at least one. */
 export const refereeCases = {
   'kill, and records expire': scenario(18_000, {}, { kind: 'kill', node: 0 }, hurried),
@@ -56,6 +62,9 @@ export const refereeCases = {
     { recordSize: 4000 },
     { kind: 'slow link', node: 0, until: 8000, slower: 200 },
     smallBuffer,
+  ),
+  ...Object.fromEntries(
+    producerOnly.map((fault) => [fault.kind, scenario(18_000, {}, { node: 0, until: 10_000, ...fault }, hurried)]),
   ),
   'stop zone with consumers': scenario(
     25_000,

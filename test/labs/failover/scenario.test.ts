@@ -13,7 +13,11 @@ test.each([
   [{ knobs: { mode: 'ZooKeeper' } }, 'variants.0.knobs.mode', 'Kafka 4.4 cannot run with ZooKeeper.'],
   [{ kafka: '3.2', knobs: { mode: 'KRaft' } }, 'variants.0.knobs.mode', 'Kafka 3.2 has no KRaft mode for production.'],
   [{ kafka: '2.4' }, 'variants.0.kafka', 'Kafka 2.4 is too old for this lab.'],
-  [{ nodes: 10 }, 'world.nodes', '9'],
+  [{ nodes: 61 }, 'world.nodes', '60'],
+  [{ workload: { partitions: 1001 } }, 'world.workload.partitions', '1000'],
+  [{ workload: { consumers: 201 } }, 'world.workload.consumers', '200'],
+  [{ workload: { rate: 1_000_001 } }, 'world.workload.rate', '1000000/s'],
+  [{ workload: { rate: 20_000, detail: 'exact' } }, 'world.workload.detail', 'reduced'],
   [{ config: { 'broker.heartbeat.interval.ms': 0 } }, 'variants.0.config.broker.heartbeat.interval.ms', 'at least 1'],
   [{ config: { 'replica.lag.time.max.ms': 100 } }, 'variants.0.config.replica.lag.time.max.ms', '500'],
 ])('%j gets a sentence', (setup, path, text) => {

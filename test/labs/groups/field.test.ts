@@ -63,7 +63,11 @@ test('the headline says if a large group stops early', async () => {
   expect((await command('run - --quick', JSON.stringify(file))).stdout).toMatch(/^The run stops at/m)
 })
 
-test.each(['client', 'quorum', 'failover'])('a fault of the %s lab names one of 20 nodes', async (lab) => {
-  const file = { lab, world: { faults: [{ kind: 'cut link', node: 20 }] } }
-  expect((await command('run -', JSON.stringify(file))).stderr).toContain('must be at most 19')
+test.each([
+  ['client', 60],
+  ['quorum', 20],
+  ['failover', 60],
+])('a fault of the %s lab names one of %i nodes', async (lab, node) => {
+  const file = { lab, world: { faults: [{ kind: 'cut link', node }] } }
+  expect((await command('run -', JSON.stringify(file))).stderr).toContain(`must be at most ${node - 1}`)
 })

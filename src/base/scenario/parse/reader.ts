@@ -142,7 +142,9 @@ export class Reader {
       const what = `This list has too ${input.length < least ? 'few' : 'many'} ${of} (${input.length}).`
       this.add(path, what, least === most ? `Use exactly ${most}.` : `Use ${least} to ${most}.`)
     }
-    return Array.from({ length: Math.min(input.length, most) }, (_, i): unknown => input[i])
+    const items = Array.from({ length: Math.min(input.length, most) }, (_, i): unknown => input[i])
+    // The holes of a list that is too long anyway need no problems of their own.
+    return input.length > most ? items.filter((item) => item !== undefined) : items
   }
 
   /** Reads a number within bounds. It is an integer, unless they allow a fraction. */

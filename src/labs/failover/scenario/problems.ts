@@ -2,11 +2,13 @@
 
 import type { Problem } from '../../../base/core/problem.ts'
 import { formatCount } from '../../../base/core/text/grammar.ts'
+import { formatNumber } from '../../../base/core/text/number.ts'
 import { releaseName } from '../../../base/kafka/releases.ts'
+import { recordRateOf } from '../../../base/scenario/declared/recordRate.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { modeOf, modesOf } from '../behavior/releases.ts'
 import { isConsumerFault } from '../consumerFaults.ts'
-import { failoverOf } from './types.ts'
+import { failoverOf, MAX_EXACT_RECORDS } from './types.ts'
 
 function groupProblems(scenario: Scenario): Problem[] {
   const { consumers, coordinator } = failoverOf(scenario)
@@ -32,7 +34,21 @@ function groupProblems(scenario: Scenario): Problem[] {
     : []
 }
 
-/** More replicas than brokers, a mode that a release lacks, or a missing part of the group. */
+function sizeProblems(scenario: Scenario): Problem[] {
+  const workload = failoverOf(scenario)
+  const length = scenario.until === 'auto' ? Math.max(0, ...scenario.world.faults.map(({ at }) => at)) : scenario.until
+  const records = Math.floor((recordRateOf(workload) * length) / workload.producers / 1000)
+  if (workload.detail !== 'exact' || records <= MAX_EXACT_RECORDS) return []
+  return [
+    {
+      path: 'world.workload.detail',
+      what: `An exact run has at most ${formatNumber(MAX_EXACT_RECORDS)} records, and this one needs ${formatNumber(records)}.`,
+      hint: 'Use a reduced run, a shorter run or a lower rate.',
+    },
+  ]
+}
+
+/** More replicas than brokers, a mode that a release lacks, a missing part of the group, or too many records. */
 export function problems(scenario: Scenario): Problem[] {
   const { replicas } = failoverOf(scenario)
   const brokers = scenario.world.nodes.length
@@ -48,5 +64,5 @@ export function problems(scenario: Scenario): Problem[] {
     const hint = mode === 'KRaft' ? 'Use ZooKeeper, or Kafka 3.3 or later.' : 'Use KRaft, or Kafka 3.9 or earlier.'
     return { path: `variants.${index}.knobs.mode`, what: `${releaseName(variant.kafka)} ${what}.`, hint }
   })
-  return [...(replicas > brokers ? [tooMany] : []), ...modes, ...groupProblems(scenario)]
+  return [...(replicas > brokers ? [tooMany] : []), ...modes, ...groupProblems(scenario), ...sizeProblems(scenario)]
 }

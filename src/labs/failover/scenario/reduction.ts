@@ -187,7 +187,8 @@ export function reductionOf(scenario: Scenario): Reduction | undefined {
   const perSecond = recordRateOf(workload) / producers
   const length = scenario.until === 'auto' ? faultsEndOf(scenario) : scenario.until
   const isNarrow = partitions <= FORMER_LIMITS.partitions && consumers <= FORMER_LIMITS.consumers
-  if (detail || (isNarrow && perSecond <= SLOW_RECORDS_PER_SECOND && length <= SHORT_RUN_MS)) return undefined
+  if (detail !== 'automatic' || (isNarrow && perSecond <= SLOW_RECORDS_PER_SECOND && length <= SHORT_RUN_MS))
+    return undefined
   const usesNewFields = rate !== undefined || producers > 1 || oneThread || !Number.isInteger(timePerRecord)
   const isFormer = isNarrow && scenario.world.nodes.length <= FORMER_LIMITS.brokers && !usesNewFields
   const records = (perSecond * length) / 1000

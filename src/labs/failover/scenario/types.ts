@@ -27,6 +27,9 @@ declare module '../../../base/scenario/scenario.ts' {
   interface Switches extends Partial<ClusterBehavior> {}
 }
 
+/** A record takes far more memory than its events. A run with this many fits into 1 GB. */
+export const MAX_EXACT_RECORDS = 750_000
+
 const MAX_PRODUCERS = 10_000
 const MAX_REPLICAS = 5
 export const CONTROLLERS = 3
@@ -215,10 +218,10 @@ export const failoverFields = {
     omit: false,
     before: 'startupTime',
   }),
-  detail: choice(details, {
+  detail: choice(['automatic', ...details], {
     label: 'Simulated records',
     help: 'An exact run simulates each record. In a reduced run, 1 record stands for many. By default, only a large run is reduced.',
-    whenEmpty: 'automatic',
+    omit: 'automatic',
   }),
 }
 
@@ -244,7 +247,7 @@ export const failoverWorkload: RecordField<Failover> = {
   },
 }
 
-export type CompleteFailover = Required<Omit<Failover, 'rate' | 'detail'>> & Pick<Failover, 'rate' | 'detail'>
+export type CompleteFailover = Required<Omit<Failover, 'rate'>> & Pick<Failover, 'rate'>
 
 /** The workload with all defaults. Throws if the scenario belongs to another lab. */
 export function failoverOf({ world: { workload } }: Scenario): CompleteFailover {

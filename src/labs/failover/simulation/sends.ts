@@ -13,6 +13,7 @@ import { countUpTo } from '../../../base/core/binarySearch.ts'
 import { type Instant, instant } from '../../../base/core/time.ts'
 import type { ProducerCall } from '../../../models/client/compile/world.ts'
 import type { CallSource } from '../../../models/client/simulation/producer/callThreads.ts'
+import { MAX_EXACT_RECORDS } from '../scenario/types.ts'
 import type { Context } from './context.ts'
 
 const STEPS_PER_DISTANCE = 4
@@ -28,9 +29,6 @@ const QUIET_MS = 60_000
 
 /** With one thread, calls that fail after a shorter wait than this many ms are taken together. */
 const SHORTEST_FAILURE_MS = 50
-
-/** A record takes far more memory than its rows. So a run has also reached its row limit after this many calls. */
-const MAX_RECORDS = 750_000
 
 /** The records of a partition. They are numbered from 0. */
 type Stream = {
@@ -83,7 +81,7 @@ export class Sends implements CallSource {
     stream.latest = this.counts.push(size) - 1
     this.sizes.push(size)
     if (context.input.workload.oneThread) this.delays.push(context.now - at)
-    if (this.counts.length > MAX_RECORDS) context.tracing.writer.reachLimit()
+    if (this.counts.length > MAX_EXACT_RECORDS) context.tracing.writer.reachLimit()
     this.previous = { partition, size, at: context.now }
     stream.first += size
     this.plan(stream)

@@ -71,11 +71,11 @@ test('removing a call discards its invalid text', async () => {
   expect(screen.queryByRole('alert')).toBeNull()
 })
 
-test('all calls together send at most 10,000 records', async () => {
+test('all calls together send at most 100,000 records', async () => {
   const user = userEvent.setup()
   await user.click(screen.getByRole('button', { name: 'Add a call' }))
-  await user.type(screen.getByRole('textbox', { name: 'Records' }), '{Backspace}9991{Enter}')
-  expect(screen.getByRole('alert')).toHaveTextContent(/at most 10.?000 records.*Use at most 9990 in this call/)
+  await user.type(screen.getByRole('textbox', { name: 'Records' }), '{Backspace}99991{Enter}')
+  expect(screen.getByRole('alert')).toHaveTextContent(/at most 100.?000 records.*Use at most 99.?990 in this call/)
 })
 
 test('changing the method changes the fields', async () => {

@@ -15,7 +15,12 @@ import {
 } from '../../../../src/models/client/simulation/producer/batch.ts'
 
 /** A batch of one record, created at 0, with `change` applied. */
-const batch = (change: Partial<Batch> = {}): Batch => ({ ...newBatch(0, 0, instant(0)), records: [0], ...change })
+const batch = (change: Partial<Batch> = {}): Batch => ({
+  ...newBatch(0, 0, instant(0)),
+  records: [0],
+  size: 1,
+  ...change,
+})
 
 describe('what happens to a batch', () => {
   type Row = [name: string, from: BatchState, event: BatchEvent, to: BatchState]
@@ -82,7 +87,7 @@ describe('what lets a batch go at once', () => {
 
   test.each<Row>([
     ['one record of two leaves room', 'current', batch(), 2, false],
-    ['two of two fill it', 'current', batch({ records: [0, 1] }), 2, true],
+    ['two of two fill it', 'current', batch({ records: [0, 1], size: 2 }), 2, true],
     ['to 0.10 a single record can fill it', 'kip-19-shipped', batch(), 1, true],
     ['from 0.11 it cannot: its room is an upper bound', 'client-1.1.1', batch(), 1, false],
     ['a batch that was drained takes no more', 'current', batch({ state: 'RETRYING' }), 2, true],
