@@ -4,7 +4,7 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { normalizePath } from 'vite'
-import { labFolders, partFiles } from '../../src/labs/index.ts'
+import { type LabName, labFolders } from '../../src/labs/index.ts'
 import { WORKER_ENTRY } from './worker.ts'
 
 type Modules = { getModuleInfo(id: string): Record<'importedIds' | 'dynamicallyImportedIds', readonly string[]> | null }
@@ -16,7 +16,7 @@ const PAGE_ENTRY = source('entry/page.tsx')
 const RUN_ENTRIES = ['app/timeline/RunPictures.tsx', 'analysis/causes/testTable.ts'].map(source)
 const SWEEP_ENTRY = source('app/sweep/SweepView.tsx')
 
-const fileOf = (lab: string, file: string): string => source(`labs/${labFolders.get(lab)}/${file}`)
+const fileOf = (lab: LabName, file: string): string => source(`labs/${labFolders[lab]}/${file}`)
 
 /** The index of D3 imports all its packages. A first screen uses only d3-array. */
 const UNUSED_D3 = /node_modules\/d3-(?!array)/
@@ -52,21 +52,16 @@ function scriptNames(modules: Modules): Map<string, string> {
     (id) => modules.getModuleInfo(id)?.dynamicallyImportedIds ?? [],
   )
   const forWorkers = importsOf(modules, WORKER_ENTRY, ...jobs)
-  const screens = [...labFolders.keys()].map((lab) => {
+  const screens = (Object.keys(labFolders) as LabName[]).map((lab) => {
     const { sibling = lab } = JSON.parse(readFileSync(fileOf(lab, 'summary.json'), 'utf8'))
-    const own = [fileOf(lab, partFiles.page), fileOf(lab, partFiles.lab), fileOf(sibling, partFiles.lab)]
+    const own = [fileOf(lab, 'panels/page.tsx'), fileOf(lab, 'lab.ts'), fileOf(sibling, 'lab.ts')]
     return {
       lab,
       page: importsOf(modules, PAGE_ENTRY, ...RUN_ENTRIES, ...own),
       sweep: importsOf(modules, PAGE_ENTRY, SWEEP_ENTRY, ...own),
-      worker: importsOf(modules, WORKER_ENTRY, fileOf(lab, partFiles.engine)),
+      worker: importsOf(modules, WORKER_ENTRY, fileOf(lab, 'engine.ts')),
     }
   })
-  const ofConsumers = importsOf(
-    modules,
-    fileOf('failover', partFiles.consumersModel),
-    fileOf('failover', partFiles.consumersEngine),
-  )
   const shared = sharedModules(modules)
   const all = new Set(screens.flatMap(({ page, worker }) => [...page, ...worker]))
   // WebKit runs a worker's entry a second time if a later script imports from it. So the entries stay alone.
@@ -80,9 +75,7 @@ function scriptNames(modules: Modules): Map<string, string> {
     // A view or a dialog that needs this module in any lab must not load the labs whose first screens have it.
     if (users.length >= MOST_LABS || (shared.has(id) && users.length > 1)) return `${threads}-start`
     if (shared.has(id)) return `${threads}-views-${labs}`
-    // A failover with consumers shares some modules with another lab, and must not load the rest of it.
-    const isBorrowed = ofConsumers.has(id) && users.every(({ lab }) => lab !== 'failover')
-    return `${threads}-${labs}${isBorrowed ? '-consumers' : ''}`
+    return `${threads}-${labs}`
   }
   return new Map([...all].map((id) => [id, nameOf(id)]))
 }

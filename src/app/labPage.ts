@@ -56,6 +56,6 @@ export type Modeled = {
 declare module '../base/scenario/labs.ts' {
   interface LabParts {
     readonly page: LabPage
-    readonly modeled: Modeled | undefined
+    readonly modeled: Modeled
   }
 }

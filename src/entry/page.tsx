@@ -1,8 +1,5 @@
 // Reads the link and runs its scenario. Mounts the page after the first result, so that the first render is complete.
 
-import { loadModel } from '../app/state/loadPage.ts'
-import { appState } from '../app/state/state.ts'
-import '../labs/forPage.ts'
 import { type ReactNode, StrictMode, startTransition } from 'react'
 import { createRoot } from 'react-dom/client'
 import { createWorker, createWorkerClient } from '../analysis/workers/client.ts'
@@ -15,9 +12,12 @@ import { openInitialUrl, restoreEscapedHash, startUrlSync } from '../app/state/a
 import { analyzeRuns } from '../app/state/analysis.ts'
 import { initLetterShortcuts, initTheme } from '../app/state/preferences.ts'
 import { firstResult, runCurrentScenario, startWorker } from '../app/state/run.ts'
+import { appState } from '../app/state/state.ts'
 import { runPictures } from '../app/timeline/Timelines.tsx'
 import { errorMessage } from '../base/core/errorMessage.ts'
+import { provideLabsToPage } from '../labs/forPage.ts'
 
+provideLabsToPage()
 restoreEscapedHash()
 analyzeRuns()
 
@@ -40,7 +40,7 @@ async function firstScreen(): Promise<ReactNode> {
   initLetterShortcuts()
   const isEmbedded = new URLSearchParams(location.search).has('embed')
   const [embed] = await Promise.all([isEmbedded && import('../app/embed/Embed.tsx'), openInitialUrl(startWorkers)])
-  await Promise.all([nextTask(), loadModel(appState().draft.scenario)])
+  await nextTask()
   runCurrentScenario()
   if (!embed) {
     startUrlSync()

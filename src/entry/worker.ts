@@ -1,10 +1,6 @@
 // The script of all workers. The worker for edits runs in time slices and abandons a long request when a newer one
 // arrives. Any exception in a simulation is a bug, which is caught and reported. The pool's workers only get jobs.
 
-import { loadEngine } from '../base/runs/labEngine.ts'
-import { inputOfTrace } from '../base/runs/plan.ts'
-import { loadPart } from '../base/scenario/labs.ts'
-import '../labs/forWorker.ts'
 import { createJobHost } from '../analysis/workers/jobHost.ts'
 import type { JobRequest } from '../analysis/workers/jobs.ts'
 import type { VariantOutput, WorkerRequest, WorkerResponse } from '../analysis/workers/messages.ts'
@@ -15,6 +11,9 @@ import { laneBuffers } from '../base/core/lanes/lane.ts'
 import { buffersOf } from '../base/core/trace/trace.ts'
 import type { Outcome, Steps } from '../base/runs/outcome.ts'
 import { runPlan } from '../base/runs/outcome.ts'
+import { inputOfTrace } from '../base/runs/plan.ts'
+import { loadPart } from '../base/scenario/labs.ts'
+import { provideLabsToWorker } from '../labs/forWorker.ts'
 
 /** The number of queue entries or trace rows processed between checks of the clock. */
 const ENTRIES_PER_CHECK = 1024
@@ -34,6 +33,7 @@ let cancelableAt = 0
 /** The current simulation, kept to report the simulated time of a crash. */
 let running: Simulation | undefined
 
+provideLabsToWorker()
 // If this fails, the first request reports it.
 if (self.name) void Promise.allSettled([loadPart(self.name, 'engine')])
 
@@ -43,7 +43,7 @@ self.onmessage = async ({ data }: MessageEvent<WorkerRequest | JobRequest>): Pro
   if (!('plan' in data)) return handleJobRequest(data)
   latestRequestId = data.id
   // A slow download must not hold up a later request for another lab.
-  await Promise.allSettled([loadEngine(data.plan)])
+  await Promise.allSettled([loadPart(data.plan.lab, 'engine')])
   if (data.id !== latestRequestId) return
   waiting = data
   if (!isBusy) void handleWaitingRequests()
@@ -77,7 +77,7 @@ const post = (reply: WorkerResponse, buffers: ArrayBuffer[] = []): void =>
   self.postMessage(reply, { transfer: buffers })
 
 async function runVariants({ plan }: WorkerRequest): Promise<{ outcome: Outcome; variants: VariantOutput[] }> {
-  const engine = await loadEngine(plan)
+  const engine = await loadPart(plan.lab, 'engine')
   const outcome = await runSteps(runPlan(engine, plan))
   const variants: VariantOutput[] = []
   for (const [variant, trace] of outcome.traces.entries()) {

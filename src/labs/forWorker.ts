@@ -1,9 +1,30 @@
 // Provides the engines and jobs of the labs to a worker. It needs nothing else of them.
 
-import type { LabParts } from '../base/scenario/labs.ts'
 import { provideLabs } from '../base/scenario/labs.ts'
-import { labFileIn, partFiles } from './index.ts'
+import { type Loaders, loadFrom } from './index.ts'
 
-const files = import.meta.glob<LabParts>('./**/{engine,job}.ts')
+export const workerParts: Loaders<'engine', 'job'> = {
+  client: {
+    engine: () => import('./client/engine.ts'),
+  },
+  requests: {
+    engine: () => import('./client/requests/engine.ts'),
+  },
+  failover: {
+    engine: () => import('./failover/engine.ts'),
+  },
+  quorum: {
+    engine: () => import('./quorum/engine.ts'),
+  },
+  replication: {
+    engine: () => import('./replication/engine.ts'),
+    job: () => import('./replication/job.ts'),
+  },
+  groups: {
+    engine: () => import('./groups/engine.ts'),
+  },
+}
 
-provideLabs([], async (lab, part) => (await labFileIn(files, lab, partFiles[part])?.())?.[part])
+export function provideLabsToWorker(): void {
+  provideLabs([], (lab, part) => loadFrom(workerParts, lab, part))
+}

@@ -1,28 +1,105 @@
 // Provides all labs at once, for the command and the library.
 
-import type { LabParts } from '../base/scenario/labs.ts'
-import { labOf, labSummaryOf, provideLabs, providePart } from '../base/scenario/labs.ts'
-import { labFileIn, labFolders, partFiles } from './index.ts'
+import type { LabParts, PartName } from '../base/scenario/labs.ts'
+import { labSummaryOf, provideLabs, providePart } from '../base/scenario/labs.ts'
+import { clusterOf as clientCluster } from './client/cluster.ts'
+import { doctor as clientDoctor } from './client/doctor/doctor.ts'
+import { engine as clientEngine } from './client/engine.ts'
+import { lab as clientLab } from './client/lab.ts'
+import { model as clientModel } from './client/model.ts'
+import { releaseNotes as clientReleaseNotes } from './client/releaseNotes.ts'
+import { doctor as requestsDoctor } from './client/requests/doctor/doctor.ts'
+import { engine as requestsEngine } from './client/requests/engine.ts'
+import { lab as requestsLab } from './client/requests/lab.ts'
+import { model as requestsModel } from './client/requests/model.ts'
+import { clusterOf as failoverCluster } from './failover/cluster.ts'
+import { convert as failoverConvert } from './failover/convert.ts'
+import { doctor as failoverDoctor } from './failover/doctor/doctor.ts'
+import { engine as failoverEngine } from './failover/engine.ts'
+import { lab as failoverLab } from './failover/lab.ts'
+import { model as failoverModel } from './failover/model.ts'
+import { releaseNotes as failoverReleaseNotes } from './failover/releaseNotes.ts'
+import { clusterOf as groupsCluster } from './groups/cluster.ts'
+import { doctor as groupsDoctor } from './groups/doctor/doctor.ts'
+import { engine as groupsEngine } from './groups/engine.ts'
+import { lab as groupsLab } from './groups/lab.ts'
+import { model as groupsModel } from './groups/model.ts'
+import { releaseNotes as groupsReleaseNotes } from './groups/releaseNotes.ts'
+import type { LabName } from './index.ts'
+import { clusterOf as quorumCluster } from './quorum/cluster.ts'
+import { doctor as quorumDoctor } from './quorum/doctor/doctor.ts'
+import { engine as quorumEngine } from './quorum/engine.ts'
+import { lab as quorumLab } from './quorum/lab.ts'
+import { model as quorumModel } from './quorum/model.ts'
+import { releaseNotes as quorumReleaseNotes } from './quorum/releaseNotes.ts'
+import { clusterOf as replicationCluster } from './replication/cluster.ts'
+import { doctor as replicationDoctor } from './replication/doctor/doctor.ts'
+import { engine as replicationEngine } from './replication/engine.ts'
+import { lab as replicationLab } from './replication/lab.ts'
+import { model as replicationModel } from './replication/model.ts'
+import { releaseNotes as replicationReleaseNotes } from './replication/releaseNotes.ts'
 
-const parts = [
-  'lab',
-  'model',
-  'engine',
-  'clusterOf',
-  'doctor',
-  'releaseNotes',
-  'convert',
-  'consumersModel',
-  'consumersEngine',
-] as const
+type Parts = Pick<LabParts, 'lab' | 'model' | 'engine' | 'clusterOf' | 'doctor' | 'releaseNotes' | 'convert'>
 
-const files = import.meta.glob<LabParts>(
-  ['./**/{lab,model,engine,doctor,releaseNotes}.ts', './*/{cluster,convert}.ts'],
-  { eager: true },
-)
+export const headlessParts: { readonly [lab in LabName]: Parts } = {
+  client: {
+    lab: clientLab,
+    model: clientModel,
+    engine: clientEngine,
+    clusterOf: clientCluster,
+    doctor: clientDoctor,
+    releaseNotes: clientReleaseNotes,
+    convert: undefined,
+  },
+  requests: {
+    lab: requestsLab,
+    model: requestsModel,
+    engine: requestsEngine,
+    clusterOf: clientCluster,
+    doctor: requestsDoctor,
+    releaseNotes: clientReleaseNotes,
+    convert: undefined,
+  },
+  failover: {
+    lab: failoverLab,
+    model: failoverModel,
+    engine: failoverEngine,
+    clusterOf: failoverCluster,
+    doctor: failoverDoctor,
+    releaseNotes: failoverReleaseNotes,
+    convert: failoverConvert,
+  },
+  quorum: {
+    lab: quorumLab,
+    model: quorumModel,
+    engine: quorumEngine,
+    clusterOf: quorumCluster,
+    doctor: quorumDoctor,
+    releaseNotes: quorumReleaseNotes,
+    convert: undefined,
+  },
+  replication: {
+    lab: replicationLab,
+    model: replicationModel,
+    engine: replicationEngine,
+    clusterOf: replicationCluster,
+    doctor: replicationDoctor,
+    releaseNotes: replicationReleaseNotes,
+    convert: undefined,
+  },
+  groups: {
+    lab: groupsLab,
+    model: groupsModel,
+    engine: groupsEngine,
+    clusterOf: groupsCluster,
+    doctor: groupsDoctor,
+    releaseNotes: groupsReleaseNotes,
+    convert: undefined,
+  },
+}
 
 export function provideAllLabs(): void {
-  for (const lab of labFolders.keys())
-    for (const part of parts) providePart(lab, part, labFileIn(files, lab, partFiles[part])?.[part])
-  provideLabs([...labFolders.keys()].map((lab) => labSummaryOf(labOf({ lab }))))
+  for (const [lab, parts] of Object.entries(headlessParts))
+    for (const [part, value] of Object.entries(parts)) providePart(lab, part as PartName, value)
+  provideLabs(Object.values(headlessParts).map(({ lab }) => labSummaryOf(lab)))
 }

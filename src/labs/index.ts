@@ -1,33 +1,38 @@
 // The list of labs. Only the entry points import the files of this folder, and provide the labs to all other code.
+//
+// A lab is several modules, its parts, so that each thread loads only what it needs. Three files name them:
+//
+//   forPage.ts     loads `lab` and `page` for the first screen, and laterParts.ts for the rest
+//   forWorker.ts   loads `engine` and `job`
+//   headless.ts    imports all that the command and the library need
+//
+// Each module exports its part under the part's name, and the compiler checks that through `Loaders`.
 
-import type { PartName } from '../base/scenario/labs.ts'
+import type { LabParts, PartName } from '../base/scenario/labs.ts'
 
-/** In the order of the tabs. A lab has the name of its folder. */
-const folders = ['client', 'client/requests', 'failover', 'quorum', 'replication', 'groups']
+/** The folder of each lab, in the order of the tabs. */
+export const labFolders = {
+  client: 'client',
+  requests: 'client/requests',
+  failover: 'failover',
+  quorum: 'quorum',
+  replication: 'replication',
+  groups: 'groups',
+} as const
 
-/** Each file exports its part under this name. The globs in the other files of this folder must match these paths. */
-export const partFiles: { readonly [part in PartName]: string } = {
-  lab: 'lab.ts',
-  model: 'model.ts',
-  engine: 'engine.ts',
-  consumersModel: 'consumers/model.ts',
-  consumersEngine: 'consumers/engine.ts',
-  job: 'job.ts',
-  clusterOf: 'cluster.ts',
-  doctor: 'doctor/doctor.ts',
-  releaseNotes: 'releaseNotes.ts',
-  convert: 'convert.ts',
-  presetTexts: 'presetTexts.ts',
-  thingsToTry: 'thingsToTry.ts',
-  page: 'panels/page.tsx',
-  modeled: 'panels/Modeled.tsx',
+export type LabName = keyof typeof labFolders
+
+type Loader<Part extends PartName> = () => Promise<{ readonly [name in Part]: LabParts[Part] }>
+
+/** For each lab, the imports of the parts that it must have and of those that it may have. */
+export type Loaders<Needed extends PartName, Optional extends PartName = never> = {
+  readonly [lab in LabName]: { readonly [part in Needed]: Loader<part> } & {
+    readonly [part in Optional]?: Loader<part>
+  }
 }
 
-/** By the name of the lab. */
-export const labFolders = new Map(folders.map((folder) => [folder.replace(/.*\//, ''), folder]))
+type AnyLoaders = { readonly [lab: string]: { readonly [part in PartName]?: () => Promise<Partial<LabParts>> } }
 
-/** Finds a file in the result of `import.meta.glob`. A lab inside another one's folder inherits the files that it lacks. */
-export function labFileIn<File>(files: { readonly [path: string]: File }, lab: string, file: string): File | undefined {
-  const folder = labFolders.get(lab)
-  return files[`./${folder}/${file}`] ?? files[`./${folder?.split('/')[0]}/${file}`]
-}
+/** Resolves to undefined if the lab has no such part. */
+export const loadFrom = async (loaders: AnyLoaders, lab: string, part: PartName): Promise<unknown> =>
+  (await loaders[lab][part]?.())?.[part]

@@ -6,7 +6,7 @@ import {
   type WorkerResponse,
 } from '../../src/analysis/workers/client.ts'
 import { planOf } from '../../src/base/runs/plan.ts'
-import { defaultPreset } from '../../src/labs/client/presets/connections.ts'
+import { defaultPreset } from '../support/firstPreset.ts'
 import { modelOf } from '../support/run.ts'
 
 /** Fake workers that only record the messages they receive. */

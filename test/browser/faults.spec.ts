@@ -1,7 +1,7 @@
 import { expect, type Locator, type Page } from '@playwright/test'
 import { limits } from '../../src/base/scenario/limits.ts'
 import type { Scenario } from '../../src/base/scenario/scenario.ts'
-import { defaultPreset } from '../../src/labs/client/presets/connections.ts'
+import { defaultPreset } from '../support/firstPreset.ts'
 import { presetScenario } from '../support/run.ts'
 import { framesLater, headline, holdTrials, openLab, openViewMenu, pictured, settled, tested } from './lab.ts'
 import { linkTo } from './link.ts'

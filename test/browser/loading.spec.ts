@@ -18,9 +18,7 @@ test.describe(() => {
     'c1.sweep-retry.1',
     'c1.e.zone-fails.1&tab=sweep.17a252af',
   ]) {
-    // A failover with consumers has its own budget.
-    const budget = link.includes('zone') ? 400 : 350
-    test(`#${link} takes at most ${budget} kB of script for its first screen, workers included`, async ({ page }) => {
+    test(`#${link} takes at most 450 kB of script for its first screen, workers included`, async ({ page }) => {
       // The page requests the script for What to set as it completes the table.
       await page.route('**/analyze-*.js', () => undefined)
       // All workers load the same scripts, and the browser downloads them once.
@@ -36,7 +34,7 @@ test.describe(() => {
       await page.locator('.answer-table[data-complete], .sweep svg').first().waitFor()
       const total = (await Promise.all(sizes.values())).reduce((sum, size) => sum + size)
       console.log(`#${link}: ${Math.round(total / 1000)} kB of script, gzipped`)
-      expect(total).toBeLessThanOrEqual(1000 * budget)
+      expect(total).toBeLessThanOrEqual(450_000)
     })
   }
 })

@@ -8,7 +8,7 @@ import { fromValue } from '../../src/base/scenario/file.ts'
 import { limits } from '../../src/base/scenario/limits.ts'
 import { checkIn, formatCheck } from '../../src/base/scenario/link/check.ts'
 import { decode, encode } from '../../src/base/scenario/link/link.ts'
-import { defaultPreset } from '../../src/labs/client/presets/connections.ts'
+import { defaultPreset } from '../support/firstPreset.ts'
 import { labs } from '../support/labs.ts'
 import { runOf, tracesOf } from '../support/run.ts'
 

@@ -7,7 +7,7 @@ import { labs } from '../support/labs.ts'
 
 test.for(labs)('the summary of $name is current', (lab) =>
   expect(`${JSON.stringify(labSummaryOf(lab))}\n`).toMatchFileSnapshot(
-    `../../src/labs/${labFolders.get(lab.name)}/summary.json`,
+    `../../src/labs/${labFolders[lab.name]}/summary.json`,
   ),
 )
 

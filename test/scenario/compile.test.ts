@@ -5,9 +5,9 @@ import * as edit from '../../src/base/scenario/edit/edit.ts'
 import type { Fault } from '../../src/base/scenario/faults.ts'
 import type { Scenario } from '../../src/base/scenario/scenario.ts'
 import { seedOf } from '../../src/base/scenario/variantWorld.ts'
-import { defaultPreset } from '../../src/labs/client/presets/connections.ts'
 import { compile } from '../../src/labs/client/requests/compile.ts'
 import type { ClientConfig, ClientWorld, HostCondition } from '../../src/models/client/compile/world.ts'
+import { defaultPreset } from '../support/firstPreset.ts'
 
 const start = edit.setWorld(defaultPreset.scenario, { latency: 5, service: 3, faults: [] })
 

@@ -5,7 +5,7 @@ import type { Fault } from '../../src/base/scenario/faults.ts'
 import { allPresets } from '../../src/base/scenario/findPreset.ts'
 import { parse } from '../../src/base/scenario/parse/parse.ts'
 import type { Scenario } from '../../src/base/scenario/scenario.ts'
-import { defaultPreset } from '../../src/labs/client/presets/connections.ts'
+import { defaultPreset } from '../support/firstPreset.ts'
 
 const presets = allPresets()
 

@@ -2,8 +2,8 @@ import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { fromFile, toFile } from '../../src/base/scenario/file.ts'
 import { limits } from '../../src/base/scenario/limits.ts'
-import { defaultPreset } from '../../src/labs/client/presets/connections.ts'
 import { anyClientScenario } from '../support/client/anyScenario.ts'
+import { defaultPreset } from '../support/firstPreset.ts'
 
 test('a saved file loads as the same scenario', () => {
   fc.assert(

@@ -3,7 +3,7 @@ import type { Problem } from '../../src/base/core/problem.ts'
 import { limits } from '../../src/base/scenario/limits.ts'
 import { parse, salvage } from '../../src/base/scenario/parse/parse.ts'
 import { describeProblem } from '../../src/base/scenario/parse/reader.ts'
-import { defaultPreset } from '../../src/labs/client/presets/connections.ts'
+import { defaultPreset } from '../support/firstPreset.ts'
 
 // biome-ignore lint/suspicious/noExplicitAny: the input of parse is anything, and tests bend it in any way.
 type Any = any

@@ -3,8 +3,8 @@ import { expect, test } from 'vitest'
 import { setTitle } from '../../src/base/scenario/edit/edit.ts'
 import { decode, encode } from '../../src/base/scenario/link/link.ts'
 import { hasLink, linksIn, MAX_PASTED_LENGTH } from '../../src/base/scenario/link/pasted.ts'
-import { defaultPreset } from '../../src/labs/client/presets/connections.ts'
 import { corpus } from '../support/corpus.ts'
+import { defaultPreset } from '../support/firstPreset.ts'
 
 const PAGE = 'https://lab.example/#'
 const wrap = (text: string, gap: string): string => text.replace(/.{29}/g, `$&${gap}`)

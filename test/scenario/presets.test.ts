@@ -5,10 +5,10 @@ import * as edit from '../../src/base/scenario/edit/edit.ts'
 import { allPresets, presetOf, presetOfLink, presetTextOf } from '../../src/base/scenario/findPreset.ts'
 import { parse } from '../../src/base/scenario/parse/parse.ts'
 import type { Scenario } from '../../src/base/scenario/scenario.ts'
-import { defaultPreset } from '../../src/labs/client/presets/connections.ts'
 import { clientFaultRemarks } from '../../src/labs/client/scenario/faultRemarks.ts'
 import { quorumFaultRemarks } from '../../src/labs/quorum/scenario/faultRemarks.ts'
 import { CLOSE, CONNECT, KERNEL_TIMEOUT, METADATA } from '../../src/models/client/trace/events.ts'
+import { defaultPreset } from '../support/firstPreset.ts'
 import { presetScenario, run, runInputOf } from '../support/run.ts'
 
 const presets = allPresets()

@@ -1,19 +1,18 @@
-// Provides the labs to tests. Playwright has no import.meta.glob, so this finds their files itself.
+// Provides the labs to tests, with each part on demand.
 
-import { existsSync } from 'node:fs'
-import { join } from 'node:path'
 import { labSummaryOf, loadAll, provideLabs } from '../../src/base/scenario/labs.ts'
-import { labFolders, partFiles } from '../../src/labs/index.ts'
+import { firstParts } from '../../src/labs/forPage.ts'
+import { workerParts } from '../../src/labs/forWorker.ts'
+import { labFolders, loadFrom } from '../../src/labs/index.ts'
+import { laterParts } from '../../src/labs/laterParts.ts'
 
 async function load(lab, part) {
-  const folder = labFolders.get(lab)
-  const path = [folder, folder.split('/')[0]]
-    .map((each) => join(import.meta.dirname, '../../src/labs', each, partFiles[part]))
-    .find(existsSync)
-  return path && (await import(/* @vite-ignore */ path))[part]
+  if (part === 'model') return (await import('../../src/labs/headless.ts')).headlessParts[lab].model
+  const table = [firstParts, workerParts, laterParts].find((each) => part in each[lab])
+  return table && loadFrom(table, lab, part)
 }
 
-export const labs = await Promise.all([...labFolders.keys()].map((lab) => load(lab, 'lab')))
+export const labs = await Promise.all(Object.keys(labFolders).map((lab) => load(lab, 'lab')))
 
 provideLabs(labs.map(labSummaryOf), load)
 await loadAll('lab')

@@ -8,7 +8,7 @@ import { runCurrentScenario, startWorker } from '../../src/app/state/run.ts'
 import { appState, initialAppState, type Run, setAppState } from '../../src/app/state/state.ts'
 import { labNames } from '../../src/base/scenario/labs.ts'
 import type { Scenario } from '../../src/base/scenario/scenario.ts'
-import { defaultPreset } from '../../src/labs/client/presets/connections.ts'
+import { defaultPreset } from './firstPreset.ts'
 import { replyTo } from './worker.ts'
 
 /** The panels of all labs, by the name of the lab. */

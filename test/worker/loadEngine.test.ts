@@ -13,11 +13,10 @@ afterAll(() => void vi.resetModules())
 
 test.each(labs)('the engine of $name alone gives the same digests, and builds lanes', async ({ name, presets }) => {
   vi.resetModules()
-  await import('../../src/labs/forWorker.ts')
-  const { loadEngine } = await import('../../src/base/runs/labEngine.ts')
+  const { workerParts } = await import('../../src/labs/forWorker.ts')
+  const { engine } = await workerParts[name].engine()
   for (const { id, scenario } of presets)
     for (const input of runInputsOf(scenario, ROW_LIMIT)) {
-      const engine = await loadEngine({ lab: name, inputs: [input] })
       const [alone, usual] = [engine, engineFor(input)].map(
         (each) => runToEnd(each.begin(input, endOf(scenario))).trace,
       )

@@ -141,6 +141,6 @@ export type LabDoctor = {
 
 declare module '../../base/scenario/labs.ts' {
   interface LabParts {
-    readonly doctor: LabDoctor | undefined
+    readonly doctor: LabDoctor
   }
 }

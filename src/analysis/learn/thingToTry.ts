@@ -82,6 +82,6 @@ export const all =
 
 declare module '../../base/scenario/labs.ts' {
   interface LabParts {
-    readonly thingsToTry: ThingsToTry | undefined
+    readonly thingsToTry: ThingsToTry
   }
 }

@@ -8,7 +8,6 @@ import type { RunInput } from '../../base/runs/labEngine.ts'
 import type { Compiler } from '../../base/runs/plan.ts'
 import type { FaultRemark } from '../../base/scenario/faultRemarks.ts'
 import type { Fault } from '../../base/scenario/faults.ts'
-import type { PartName } from '../../base/scenario/labs.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import type { Statement } from './analysis.ts'
 import type { RealRuns } from './realRun.ts'
@@ -18,8 +17,6 @@ import type { Sequence } from './sequence.ts'
 import type { Wait } from './wait.ts'
 
 export type LabModel = Compiler & {
-  /** Another part of the lab that must be loaded before a run of this scenario is shown. */
-  partFor?(scenario: Scenario): PartName | undefined
   /** The cluster and the workload, in sentences. */
   describe(scenario: Scenario): readonly string[]
   /** Notes on a variant's settings, each with a short label and a sentence. */
@@ -134,6 +131,6 @@ declare module '../../base/scenario/labs.ts' {
   interface LabParts {
     readonly model: LabModel
     /** How each release differs from the previous one, by its id. */
-    readonly releaseNotes: { readonly [id: string]: string } | undefined
+    readonly releaseNotes: { readonly [id: string]: string }
   }
 }

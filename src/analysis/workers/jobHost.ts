@@ -1,7 +1,6 @@
 // The worker's side of the pool. Its jobs take turns in time slices, so a long job holds up no other.
 
 import { errorMessage } from '../../base/core/errorMessage.ts'
-import { loadEngine } from '../../base/runs/labEngine.ts'
 import { runPlan } from '../../base/runs/outcome.ts'
 import { runTrials } from '../../base/runs/trials.ts'
 import { loadPart } from '../../base/scenario/labs.ts'
@@ -14,9 +13,8 @@ const PROGRESS_INTERVAL_MS = 100
 type Work<Name extends JobName> = Generator<Jobs[Name]['progress'], Jobs[Name]['result']>
 
 const starters: { readonly [Name in JobName]?: (input: Jobs[Name]['input']) => Promise<Work<Name>> } = {
-  trials: async (trials) =>
-    runTrials(await loadEngine({ lab: trials[0].plan.lab, inputs: trials.flatMap(({ plan }) => plan.inputs) }), trials),
-  run: async (plan) => withoutProgress(runPlan(await loadEngine(plan), plan)),
+  trials: async (trials) => runTrials(await loadPart(trials[0].plan.lab, 'engine'), trials),
+  run: async (plan) => withoutProgress(runPlan(await loadPart(plan.lab, 'engine'), plan)),
   ...doctorJobs,
 }
 

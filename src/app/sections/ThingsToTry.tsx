@@ -14,7 +14,7 @@ export function ThingsToTry({ preset }: { readonly preset: Preset }) {
   return (
     <div className="things-to-try">
       <h3>Things to try</h3>
-      {partOf(preset.scenario.lab, 'thingsToTry')?.[preset.id].map((thing) => (
+      {partOf(preset.scenario.lab, 'thingsToTry')[preset.id].map((thing) => (
         <Thing key={thing.action} preset={preset} thing={thing} />
       ))}
     </div>

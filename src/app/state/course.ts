@@ -4,7 +4,7 @@ import type { WorkerClient, WorkerResponse } from '../../analysis/workers/client
 import { createWorkerClient } from '../../analysis/workers/client.ts'
 import { planOf } from '../../base/runs/plan.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
-import { loadModel } from './loadPage.ts'
+import { loadPage } from './loadPage.ts'
 import { readStored, writeStored } from './localStorage.ts'
 import type { Run } from './state.ts'
 
@@ -16,7 +16,7 @@ let lastId = 0
 let queue: Promise<unknown> = Promise.resolve()
 
 async function runInWorker(scenario: Scenario): Promise<Run> {
-  const model = await loadModel(scenario)
+  const { model } = await loadPage(scenario.lab)
   client ??= createWorkerClient((response) => receive(response))
   const response = await new Promise<WorkerResponse>((resolve) => {
     receive = resolve

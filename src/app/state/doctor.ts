@@ -15,7 +15,7 @@ import { planOf } from '../../base/runs/plan.ts'
 import type { Trial } from '../../base/runs/trial.ts'
 import { textOfFile } from '../../base/scenario/file.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
-import { loadModel } from './loadPage.ts'
+import { loadPage } from './loadPage.ts'
 
 const TYPING_PAUSE_MS = 150
 /** If the runs finish within this time, the report appears in one step. Otherwise it first appears without them. */
@@ -129,7 +129,7 @@ async function check(signal: AbortSignal): Promise<void> {
   }
 
   const runInPool = async (scenario: Scenario): ReturnType<CheckRunner> => {
-    const model = await loadModel(scenario)
+    const { model } = await loadPage(scenario.lab)
     return {
       ...(await pool.start('run', planOf(model, scenario, { extend: false }), { signal }).result),
       model,

@@ -1,9 +1,7 @@
 // Loads what the page needs to show a scenario of a lab.
 
-import type { LabModel } from '../../analysis/results/labModel.ts'
 import type { PartName } from '../../base/scenario/labs.ts'
 import { loadedLabs, loadPart, NotLoadedError, relatedLabNames } from '../../base/scenario/labs.ts'
-import type { Scenario } from '../../base/scenario/scenario.ts'
 import type { LabPage } from '../labPage.ts'
 
 /** The parts that views have asked for. */
@@ -38,12 +36,4 @@ export async function readWithLab<Result>(read: () => Result, onLab?: (lab: stri
     await loadPage(error.lab)
     return readWithLab(read)
   }
-}
-
-/** Loads all that a run of a scenario needs in the page. Rejects if a script cannot be fetched. */
-export async function loadModel(scenario: Scenario): Promise<LabModel> {
-  const { model } = await loadPage(scenario.lab)
-  const part = model.partFor?.(scenario)
-  if (part) await loadPart(scenario.lab, part)
-  return model
 }

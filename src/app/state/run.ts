@@ -9,10 +9,8 @@ import { planOf } from '../../base/runs/plan.ts'
 import { configRejectionsOf } from '../../base/scenario/configRejections.ts'
 import { setUntil } from '../../base/scenario/edit/edit.ts'
 import { differsFromPreset, sourcePresetOf } from '../../base/scenario/findPreset.ts'
-import { isLoaded, loadPart } from '../../base/scenario/labs.ts'
 import { encode } from '../../base/scenario/link/link.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
-import { reportLoadError } from './loadError.ts'
 import { comparedIn } from './results.ts'
 import type { Draft } from './state.ts'
 import { appState, type Run, setAppState } from './state.ts'
@@ -79,9 +77,6 @@ function send(isEdit: boolean): void {
     edits,
     run,
   } = appState()
-  const part = page.model.partFor?.(scenario)
-  if (part && !isLoaded(scenario.lab, part))
-    return void loadPart(scenario.lab, part).then(() => id === lastId && send(isEdit), reportLoadError)
   const continues = gesture !== undefined && gesture === pending[0]?.gesture && !isNewScenario
   pending = [...(continues ? pending : []), { id, scenario, page, edits, gesture, isEdit }]
   const held = isTimelineDrag(gesture) ? run?.until : undefined

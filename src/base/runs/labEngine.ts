@@ -5,7 +5,6 @@ import type { LaneBuilder } from '../core/lanes/laneBuilder.ts'
 import type { Progress, Readings } from '../core/measure.ts'
 import type { Range } from '../core/range.ts'
 import type { Trace } from '../core/trace/trace.ts'
-import { loadPart, type PartName } from '../scenario/labs.ts'
 
 /**
  * What `LabModel.compile` returns. Only the lab's own engine reads it. It is plain data for a worker.
@@ -13,8 +12,6 @@ import { loadPart, type PartName } from '../scenario/labs.ts'
 export type RunInput = object
 
 export type LabEngine = {
-  /** Another part of the lab that must be loaded before this input runs. */
-  partFor?(input: RunInput): PartName | undefined
   /**
    * Starts a run that ends at `until` ms, which is not after the end of the compiled scenario. With `endsEarly`, its
    * trace may leave out the time in which no measure can change, except one that `needsWholeRun`.
@@ -49,17 +46,4 @@ declare module '../scenario/labs.ts' {
   interface LabParts {
     readonly engine: LabEngine
   }
-}
-
-/** Loads all that these inputs need. Rejects if a script cannot be fetched. */
-export async function loadEngine({
-  lab,
-  inputs,
-}: {
-  readonly lab: string
-  readonly inputs: readonly RunInput[]
-}): Promise<LabEngine> {
-  const engine = await loadPart(lab, 'engine')
-  for (const part of new Set(inputs.flatMap((input) => engine.partFor?.(input) ?? []))) await loadPart(lab, part)
-  return engine
 }

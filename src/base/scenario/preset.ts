@@ -1,7 +1,8 @@
-// Built-in scenarios. A preset stores no results, which are always computed. Never edit a revision, because existing
-// links store their differences from it. Add a new revision and keep the old one.
+// Built-in scenarios. A preset stores no results, which are always computed. A link stores its differences from
+// one revision of a preset. So before you change a preset's scenario, keep it with `scripts/keepPreset.mjs`, and raise
+// its `revision`.
 
-import type { Scenario, Variant, World } from './scenario.ts'
+import type { Scenario, Variant } from './scenario.ts'
 
 export type Preset = {
   readonly id: string
@@ -71,68 +72,11 @@ export const QUESTIONS = 'Common questions'
 /** The menu heading of the presets that open with a sweep. */
 export const WHICH_VALUE = 'Which value should I use?'
 
-/** What the next revision of a preset changes. */
-type Revision = Partial<
-  Pick<Preset, 'title' | 'question' | 'inputs' | 'compare' | 'measure'> & Pick<Scenario, 'seed' | 'until'>
-> & {
-  /** A first broker is a condition of the result, so it also becomes an input of the scenario panel. */
-  readonly world?: Partial<World>
-  /** The settings that return to Kafka's default in all variants. */
-  readonly defaults?: readonly string[]
-  /** Variants that replace those with the same index. */
-  readonly variants?: { readonly [index: number]: Variant }
-  /** The number of variants that remain. */
-  readonly count?: number
-  /** A release that another one replaces, also in the names of the variants. */
-  readonly upgrade?: readonly [from: string, to: string]
-}
-
-/** By the id of the preset. */
-export type Revisions = { readonly [id: string]: Revision }
-
-/** Applies the revisions in their order. Each new one stands before the preset that it changes. */
-export const withRevisions = (presets: readonly Preset[], ...all: readonly Revisions[]): readonly Preset[] =>
-  presets.flatMap((first) =>
-    all.reduce((older, { [first.id]: next }) => (next ? [revised(older[0], next)].concat(older) : older), [first]),
-  )
-
-function revised(old: Preset, revision: Revision): Preset {
-  const { scenario } = old
-  const {
-    seed = scenario.seed,
-    until = scenario.until,
-    world,
-    defaults = [],
-    variants,
-    count,
-    upgrade,
-    ...about
-  } = revision
-  const upgraded = (variant: Variant): Variant =>
-    variant.kafka === upgrade?.[0] ? { ...variant, name: variant.name.replace(...upgrade), kafka: upgrade[1] } : variant
-  return {
-    ...old,
-    inputs: world?.firstBroker === undefined ? old.inputs : [...old.inputs, 'firstBroker'],
-    ...(count === 2 && { compare: [0, 1] }),
-    ...about,
-    revision: old.revision + 1,
-    scenario: {
-      ...scenario,
-      title: about.title ?? old.title,
-      seed,
-      until,
-      world: { ...scenario.world, ...world },
-      variants: scenario.variants
-        .slice(0, count)
-        .map((variant, index) => variants?.[index] ?? upgraded(withoutSettings(variant, defaults))),
-    },
-  }
-}
-
-function withoutSettings(variant: Variant, keys: readonly string[]): Variant {
-  const sections = Object.entries(variant.config).flatMap(([component, values]) => {
-    const kept = Object.entries(values).filter(([key]) => !keys.includes(key))
-    return kept.length > 0 ? [[component, Object.fromEntries(kept)]] : []
-  })
-  return { ...variant, config: Object.fromEntries(sections) }
+/**
+ * All revisions of a lab's presets, each preset's newest first. `former` is the lab's former.json, to which
+ * `scripts/keepPreset.mjs` appends. It is plain data, so that no change of a helper can alter what an old link opens.
+ */
+export function withFormer(current: readonly Preset[], former: readonly unknown[]): readonly Preset[] {
+  const newestFirst = (former as readonly Preset[]).toReversed()
+  return current.flatMap((now) => [now, ...newestFirst.filter(({ id }) => id === now.id)])
 }

@@ -5,7 +5,7 @@ import { brokerList } from '../../base/scenario/declared/nodes.ts'
 import { workloadInputs } from '../../base/scenario/inputs/fieldInputs.ts'
 import type { Lab } from '../../base/scenario/lab.ts'
 import { limits } from '../../base/scenario/limits.ts'
-import { withRevisions } from '../../base/scenario/preset.ts'
+import { withFormer } from '../../base/scenario/preset.ts'
 import { connectionSwitches, switchValuesOf } from '../../models/client/behavior/switches.ts'
 import { brokerFaults } from '../../models/client/faults.ts'
 import { brokerInputs } from '../../models/client/scenario/firstBroker.ts'
@@ -14,9 +14,9 @@ import { connectionWorkload } from '../../models/client/scenario/workloads.ts'
 import { connectionMeasures } from './measures.ts'
 import { connectionPresets } from './presets/connections.ts'
 import { failurePresets } from './presets/failures.ts'
+import former from './presets/former.json' with { type: 'json' }
 import { connectionGroups, connectionQuestion } from './presets/menu.ts'
 import { releasePresets } from './presets/releases.ts'
-import { connectionRevisions, currentConnectionRevisions } from './presets/revisions.ts'
 import { sweepPreset } from './presets/sweep.ts'
 import { world } from './presets/world.ts'
 import { withNodesMoved } from './scenario/movedNodes.ts'
@@ -39,10 +39,9 @@ export const lab: Lab = {
   measures: connectionMeasures,
   inputs: (scenario) => [...brokerInputs(scenario), ...workloadInputs(connectionWorkload, scenario)],
   mainInputs: ['nodes', 'latency', 'socket.connection.setup.timeout.ms', 'max.block.ms'],
-  presets: withRevisions(
+  presets: withFormer(
     [...connectionPresets, ...failurePresets, ...releasePresets, sweepPreset, connectionQuestion],
-    connectionRevisions,
-    currentConnectionRevisions,
+    former,
   ),
   presetGroups: connectionGroups,
   blank: {

@@ -9,7 +9,6 @@ import { formatNumber } from '../../base/core/text/number.ts'
 import { indexLastRows, type LastRow } from '../../base/core/trace/lastRows.ts'
 import { fieldOf, hasRule, rowsOfKind, type Trace, timeOfRow, wordAt } from '../../base/core/trace/trace.ts'
 import { asSimulated } from '../../base/scenario/detail.ts'
-import { partOf } from '../../base/scenario/labs.ts'
 import type {
   ClusterBuilder,
   ClusterLink,
@@ -21,6 +20,7 @@ import { marked, type NodeItem } from '../../drawing/cluster/cluster.ts'
 import { FaultTarget, isLinkFault, linkOffers, type Offer } from '../../drawing/cluster/faults.ts'
 import { STATE } from '../../models/client/trace/events.ts'
 import { isConsumerFault } from './consumerFaults.ts'
+import { withConsumers } from './consumers/cluster.ts'
 import { brokerStatesOf } from './results/brokerStates.ts'
 import { controllerStatesOf } from './results/controllerStates.ts'
 import { type FailoverRun, failoverRun } from './results/failoverRun.ts'
@@ -67,7 +67,7 @@ export const clusterOf: ClusterBuilder = (source) => {
     timersAt: (at) =>
       [...sessionTimers(run, lastRow, at), ...requestTimers(run, at)].sort((a, b) => a.deadline - b.deadline),
   }
-  return hasConsumers(scenario) ? partOf('failover', 'consumersModel').withConsumers(cluster, source) : cluster
+  return hasConsumers(scenario) ? withConsumers(cluster, source) : cluster
 }
 
 /** Returns a function that finds a partition's latest PARTITION row, or -1. */

@@ -1,7 +1,7 @@
 // The worker's entry point: simulates a failover, measures a run and builds its lanes.
 
 import type { LabEngine } from '../../base/runs/labEngine.ts'
-import { partOf } from '../../base/scenario/labs.ts'
+import { engineWithGroup } from './consumers/engine.ts'
 import { failoverLanes, initialViewOf } from './lanes.ts'
 import { failoverRun } from './results/failoverRun.ts'
 import { progressOf, readingsOf } from './results/readings.ts'
@@ -19,10 +19,9 @@ const ofProducer: LabEngine = {
   },
 }
 
-const engineOf = ({ group }: FailoverInput): LabEngine => (group ? partOf('failover', 'consumersEngine') : ofProducer)
+const engineOf = ({ group }: FailoverInput): LabEngine => (group ? engineWithGroup : ofProducer)
 
 export const engine: LabEngine = {
-  partFor: ({ group }: FailoverInput) => group && 'consumersEngine',
   begin: (input: FailoverInput, ...rest) => engineOf(input).begin(input, ...rest),
   measure: (trace, input: FailoverInput) => engineOf(input).measure(trace, input),
   progress: (trace, input: FailoverInput, ...rest) => engineOf(input).progress(trace, input, ...rest),

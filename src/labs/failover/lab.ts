@@ -5,11 +5,13 @@ import { declaredSetting } from '../../base/kafka/settings/form.ts'
 import { brokerList } from '../../base/scenario/declared/nodes.ts'
 import type { Lab } from '../../base/scenario/lab.ts'
 import { limits } from '../../base/scenario/limits.ts'
+import { withFormer } from '../../base/scenario/preset.ts'
 import { requestSwitches, switchValuesOf } from '../../models/client/behavior/switches.ts'
 import { modeOf, newestRelease, releaseBehavior } from './behavior/releases.ts'
 import { switches } from './behavior/switches.ts'
 import { consumerPresets } from './consumerPresets.ts'
 import { failoverFaults } from './faults.ts'
+import former from './former.json' with { type: 'json' }
 import { failoverMeasures } from './measures.ts'
 import { failoverGroups, failoverQuestions } from './menu.ts'
 import { failoverPresets, worldWith } from './presets.ts'
@@ -48,7 +50,7 @@ export const lab: Lab = {
       ? !hasConsumers(scenario)
       : unusedKeys[modeOf(scenario.variants[variant])].includes(key),
   problems,
-  presets: [...failoverPresets, ...consumerPresets, ...failoverQuestions],
+  presets: withFormer([...failoverPresets, ...consumerPresets, ...failoverQuestions], former),
   presetGroups: failoverGroups,
   blank: {
     v: 1,

@@ -1,6 +1,6 @@
 // The lab's questions, and the order of its presets.
 
-import { type Preset, type PresetGroups, questionPreset, withRevisions } from '../../base/scenario/preset.ts'
+import { type Preset, type PresetGroups, questionPreset } from '../../base/scenario/preset.ts'
 import { zonedWorld } from './consumerPresets.ts'
 import { FAULT_AT, worldWith } from './presets.ts'
 import { keys, REQUEST_KEY } from './scenario/settingKeys.ts'
@@ -8,25 +8,29 @@ import { defaultFailover } from './scenario/types.ts'
 
 const config = { cluster: { [keys.minIsr]: 2 } }
 
-const firstQuestions: readonly Preset[] = [
+const workload = { ...defaultFailover, consumers: 1 }
+
+export const failoverQuestions: readonly Preset[] = [
   questionPreset({
     lab: 'failover',
     id: 'broker-dies',
+    revision: 2,
     place: 1,
     title: 'A broker dies',
-    question: 'How long do writes stop?',
-    inputs: ['rate', 'replicas', 'acks', keys.session, 'request.timeout.ms', 'delivery.timeout.ms'],
-    world: worldWith([{ at: FAULT_AT, kind: 'kill', node: 0, on: true }]),
+    question: 'How long do writes and reads stop?',
+    inputs: ['rate', 'replicas', 'consumers', 'acks', keys.session, 'request.timeout.ms'],
+    world: { ...worldWith([{ at: FAULT_AT, kind: 'kill', node: 0, on: true }]), workload },
     config,
   }),
   questionPreset({
     lab: 'failover',
     id: 'broker-roll',
+    revision: 2,
     place: 2,
     title: 'I restart my brokers',
     question: 'Is a rolling restart free of errors?',
-    inputs: ['rate', 'replicas', keys.minIsr, 'acks', 'retries', 'startupTime'],
-    world: worldWith([{ at: FAULT_AT, kind: 'rolling restart', node: 0, on: true }]),
+    inputs: ['rate', 'replicas', 'consumers', keys.minIsr, 'acks', 'startupTime'],
+    world: { ...worldWith([{ at: FAULT_AT, kind: 'rolling restart', node: 0, on: true }]), workload },
     config,
   }),
   questionPreset({
@@ -41,17 +45,6 @@ const firstQuestions: readonly Preset[] = [
     config,
   }),
 ]
-
-const world = { workload: { ...defaultFailover, consumers: 1 } }
-
-export const failoverQuestions: readonly Preset[] = withRevisions(firstQuestions, {
-  'broker-dies': {
-    world,
-    question: 'How long do writes and reads stop?',
-    inputs: ['rate', 'replicas', 'consumers', 'acks', keys.session, 'request.timeout.ms'],
-  },
-  'broker-roll': { world, inputs: ['rate', 'replicas', 'consumers', keys.minIsr, 'acks', 'startupTime'] },
-})
 
 export const failoverGroups: PresetGroups = {
   common: [

@@ -5,10 +5,9 @@ import { lasting } from '../../analysis/results/remedy.ts'
 import type { Trace } from '../../base/core/trace/trace.ts'
 import { groupSettingsIn } from '../../base/kafka/settings/form.ts'
 import { asSimulated } from '../../base/scenario/detail.ts'
-import { partOf } from '../../base/scenario/labs.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import { compileWithGroup } from './consumers/compile.ts'
-import type { TraceModel } from './consumers/parts.ts'
+import { modelWithGroup, type TraceModel } from './consumers/model.ts'
 import { events } from './explain/events.ts'
 import { sequence } from './explain/sequence.ts'
 import { realRuns } from './realRuns.ts'
@@ -32,11 +31,10 @@ const ofProducer: TraceModel = {
   remedies,
   events: { ...events, sequence },
 }
-const modelWith = (consumers: boolean): TraceModel => (consumers ? partOf('failover', 'consumersModel') : ofProducer)
+const modelWith = (consumers: boolean): TraceModel => (consumers ? modelWithGroup : ofProducer)
 const modelOf = ({ subjects }: Trace): TraceModel => modelWith(subjects.some(({ kind }) => kind === 'node'))
 
 export const model: LabModel = {
-  partFor: (scenario) => (hasConsumers(scenario) ? 'consumersModel' : undefined),
   compile: (scenario, ...rest) => (hasConsumers(scenario) ? compileWithGroup : compile)(scenario, ...rest),
   reductionOf,
   describe,

@@ -3,7 +3,7 @@
 import type { Value } from '../../base/kafka/settings/types.ts'
 import { defaultBrokerNode } from '../../base/scenario/declared/nodes.ts'
 import type { Fault } from '../../base/scenario/faults.ts'
-import { type Preset, preset, withRevisions } from '../../base/scenario/preset.ts'
+import { type Preset, preset } from '../../base/scenario/preset.ts'
 import { noClientDefaults, type Variant, type World } from '../../base/scenario/scenario.ts'
 import type { ClusterFaultKind } from './faults.ts'
 import { keys } from './scenario/settingKeys.ts'
@@ -65,7 +65,7 @@ export const failoverPreset = (about: Omit<Parameters<typeof preset>[0], 'lab' |
 const REQUEST = 'request.timeout.ms'
 const usualInputs = ['rate', keys.session, REQUEST, 'replicas', keys.minIsr]
 
-const firstRevisions: readonly Preset[] = [
+export const failoverPresets: readonly Preset[] = [
   failoverPreset({
     id: 'killed-or-frozen',
     link: 'frozen',
@@ -144,10 +144,12 @@ const firstRevisions: readonly Preset[] = [
   failoverPreset({
     id: 'failover-duplicates',
     link: 'copies',
+    revision: 2,
     title: 'Without idempotence, a killed follower causes duplicates',
     question: 'Writes time out while the leader waits for a killed follower. What do the retries leave in the log?',
     measure: 'duplicates',
     inputs: ['enable.idempotence', REQUEST, keys.session, 'retries'],
+    seed: 3,
     until: 20_000,
     world: worldWith([fault('kill', 1)]),
     variants: [
@@ -202,5 +204,3 @@ const firstRevisions: readonly Preset[] = [
     variants: oneFaultEach('a killed zone', 'an unreachable zone'),
   }),
 ]
-
-export const failoverPresets = withRevisions(firstRevisions, { 'failover-duplicates': { seed: 3 } })

@@ -4,13 +4,14 @@ import { numberedNodes } from '../../base/scenario/declared/nodes.ts'
 import { workloadInputsWithRate } from '../../base/scenario/inputs/recordRate.ts'
 import type { Lab } from '../../base/scenario/lab.ts'
 import { limits } from '../../base/scenario/limits.ts'
-import { withRevisions } from '../../base/scenario/preset.ts'
+import { withFormer } from '../../base/scenario/preset.ts'
 import { behaviorOf, groupReleases, newestRelease } from '../../models/group/behavior/releases.ts'
 import { groupFaults } from '../../models/group/faults.ts'
 import { switches } from './behavior/switches.ts'
+import former from './former.json' with { type: 'json' }
 import { groupMeasures } from './measures.ts'
 import { groupPresetGroups, groupQuestions } from './menu.ts'
-import { groupPresets, groupRevisions } from './presets.ts'
+import { groupPresets } from './presets.ts'
 import { worldWithGroup } from './scenario/presetParts.ts'
 import { defaultConsumerNode, groupWorkload } from './scenario/types.ts'
 
@@ -37,7 +38,7 @@ export const lab: Lab = {
     'max.poll.interval.ms',
     'session.timeout.ms',
   ],
-  presets: [...withRevisions(groupPresets, groupRevisions), ...groupQuestions],
+  presets: withFormer([...groupPresets, ...groupQuestions], former),
   presetGroups: groupPresetGroups,
   widerLab: 'failover',
   blank: {

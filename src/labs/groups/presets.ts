@@ -2,7 +2,7 @@
 
 import type { Value } from '../../base/kafka/settings/types.ts'
 import type { Fault } from '../../base/scenario/faults.ts'
-import { type Preset, preset, type Revisions } from '../../base/scenario/preset.ts'
+import { type Preset, preset } from '../../base/scenario/preset.ts'
 import type { Variant } from '../../base/scenario/scenario.ts'
 import type { GroupFaultKind } from '../../models/group/faults.ts'
 import { settingKeys as keys } from '../../models/group/scenario/settingKeys.ts'
@@ -42,35 +42,25 @@ const fault = (kind: GroupFaultKind, node: number, at: number, lasts?: number): 
 })
 
 export const groupPresets: readonly Preset[] = [
-  // Revision 1 has the timeouts of the recordings, whose broker allows shorter sessions than a default one.
   groupPreset({
     id: 'slow-batch',
     link: 'slow-batch',
+    revision: 2,
     title: 'One batch takes longer than max.poll.interval.ms',
     question: 'A consumer calls poll() too late. What happens to its partitions and its batch?',
     inputs: ['nodes', 'partitions', 'rate', 'timePerRecord', keys.maxPollInterval, keys.sessionTimeout],
-    seed: 205,
-    until: 13_000,
-    world: worldWithGroup(3, { partitions: 4 }, [fault('slow batch', 1, 6000, 5000)]),
+    seed: 14,
+    until: 360_000,
+    world: worldWithGroup(3, { partitions: 4 }, [fault('slow batch', 1, 10_000, 330_000)]),
     variants: [
-      variant('Kafka 3.9, eager', '3.9', {
-        [keys.sessionTimeout]: 1500,
-        [keys.heartbeatInterval]: 500,
-        [keys.maxPollInterval]: 3000,
-        ...commitSync,
-      }),
-      variant('Kafka 4.4, consumer protocol', '4.4', {
-        [keys.maxPollInterval]: 3000,
-        ...consumerProtocol,
-        ...commitSync,
-        [keys.brokerSessionTimeout]: 1500,
-        [keys.brokerHeartbeatInterval]: 500,
-      }),
+      variant('eager rebalancing', '4.4', commitSync),
+      variant('consumer protocol', '4.4', { ...consumerProtocol, ...commitSync }),
     ],
   }),
   groupPreset({
     id: 'consumer-crash',
     link: 'crash',
+    revision: 2,
     title: 'A consumer crashes',
     question: 'A consumer crashes without leaving the group. How long does it take until others read its partitions?',
     inputs: ['nodes', 'partitions', keys.sessionTimeout, keys.heartbeatInterval],
@@ -79,8 +69,8 @@ export const groupPresets: readonly Preset[] = [
     until: 75_000,
     world: worldWithGroup(3, { partitions: 6 }, [fault('crash', 1, 10_000)]),
     variants: [
-      variant('Kafka 2.8', '2.8'),
-      variant('Kafka 3.0', '3.0'),
+      variant('10 s session timeout', '4.4', shortSession),
+      variant('45 s session timeout', '4.4'),
       variant('Kafka 4.4, consumer protocol', '4.4', consumerProtocol),
     ],
   }),
@@ -119,17 +109,14 @@ export const groupPresets: readonly Preset[] = [
   groupPreset({
     id: 'consumer-rolling-restart',
     link: 'restart',
-    title: 'A rolling restart of 6 consumers',
-    question: 'Each consumer closes and returns 10 s later. What does static membership save, and what does it cost?',
+    revision: 2,
+    title: 'A rolling restart with static members',
+    question: 'Each consumer closes and returns. What does static membership save, and what does it cost?',
     measure: 'rebalances',
-    inputs: ['nodes', 'partitions', keys.sessionTimeout, keys.heartbeatInterval],
+    inputs: ['nodes', 'partitions', 'fault.1.downtime', 'fault.1.gap', keys.sessionTimeout],
     seed: 1,
     until: 135_000,
-    world: worldWithGroup(
-      6,
-      { partitions: 6 },
-      Array.from({ length: 6 }, (_, node) => fault('close', node, 10_000 + node * 20_000, 10_000)),
-    ),
+    world: worldWithGroup(6, { partitions: 6 }, [fault('rolling restart', 0, 10_000)]),
     variants: [
       variant('dynamic members', '4.4'),
       variant('static members', '4.4', { [keys.instanceId]: 'per-consumer' }),
@@ -264,25 +251,3 @@ export const groupPresets: readonly Preset[] = [
     requirements: ['removals = 0'],
   }),
 ]
-
-/** Revision 2. */
-export const groupRevisions: Revisions = {
-  'consumer-crash': {
-    variants: [variant('10 s session timeout', '4.4', shortSession), variant('45 s session timeout', '4.4')],
-  },
-  'consumer-rolling-restart': {
-    title: 'A rolling restart with static members',
-    question: 'Each consumer closes and returns. What does static membership save, and what does it cost?',
-    inputs: ['nodes', 'partitions', 'fault.1.downtime', 'fault.1.gap', keys.sessionTimeout],
-    world: { faults: [fault('rolling restart', 0, 10_000)] },
-  },
-  'slow-batch': {
-    seed: 14,
-    until: 360_000,
-    world: { faults: [fault('slow batch', 1, 10_000, 330_000)] },
-    variants: [
-      variant('eager rebalancing', '4.4', commitSync),
-      variant('consumer protocol', '4.4', { ...consumerProtocol, ...commitSync }),
-    ],
-  },
-}

@@ -2,15 +2,15 @@
 
 import { controllerReleases, type Release } from '../../base/kafka/releases.ts'
 import type { Lab } from '../../base/scenario/lab.ts'
-import { withRevisions } from '../../base/scenario/preset.ts'
+import { withFormer } from '../../base/scenario/preset.ts'
 import { behaviorOf } from './behavior/releases.ts'
 import { switches } from './behavior/switches.ts'
 import { quorumFaults } from './faults.ts'
 import { quorumMeasures } from './measures.ts'
+import former from './presets/former.json' with { type: 'json' }
 import { quorumGroups, quorumQuestion } from './presets/menu.ts'
 import { worldWithQuorum } from './presets/parts.ts'
 import { quorumPresets } from './presets/quorum.ts'
-import { currentQuorumRevisions, quorumRevisions } from './presets/revisions.ts'
 import { sweepPresets } from './presets/sweep.ts'
 import { quorumInputs } from './scenario/inputs.ts'
 import { quorumNodes, quorumWorkload } from './scenario/types.ts'
@@ -39,7 +39,7 @@ export const lab: Lab = {
   measures: quorumMeasures,
   inputs: quorumInputs,
   mainInputs: ['nodes', 'latency', 'controller.quorum.fetch.timeout.ms', 'controller.quorum.request.timeout.ms'],
-  presets: [...withRevisions(quorumPresets, quorumRevisions, currentQuorumRevisions), ...sweepPresets, quorumQuestion],
+  presets: withFormer([...quorumPresets, ...sweepPresets, quorumQuestion], former),
   presetGroups: quorumGroups,
   blank: {
     v: 1,

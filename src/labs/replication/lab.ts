@@ -3,13 +3,14 @@
 import { partitionReleases, type Release } from '../../base/kafka/releases.ts'
 import { workloadInputs } from '../../base/scenario/inputs/fieldInputs.ts'
 import type { Lab } from '../../base/scenario/lab.ts'
-import { withRevisions } from '../../base/scenario/preset.ts'
+import { withFormer } from '../../base/scenario/preset.ts'
 import { noClientDefaults } from '../../base/scenario/scenario.ts'
 import { replicationBehaviorOf } from './behavior/ofRelease.ts'
 import { switches } from './behavior/switches.ts'
+import former from './former.json' with { type: 'json' }
 import { partitionMeasures } from './measures.ts'
 import { partitionGroups, partitionQuestion } from './menu.ts'
-import { currentPartitionRevisions, formerPartitionPresets, partitionPresets, partitionRevisions } from './presets.ts'
+import { partitionPresets } from './presets.ts'
 import { scheduleOf } from './scenario/edit.ts'
 import { endOfSchedule } from './scenario/scheduleField.ts'
 import { stepLabel } from './scenario/stepWords.ts'
@@ -47,11 +48,7 @@ export const lab: Lab = {
   measures: partitionMeasures,
   inputs: (scenario) => workloadInputs(replicationWorkload, scenario),
   mainInputs: ['order', 'acks', 'min.insync.replicas', 'unclean.leader.election.enable'],
-  presets: [
-    ...withRevisions(partitionPresets, partitionRevisions, currentPartitionRevisions),
-    ...formerPartitionPresets,
-    partitionQuestion,
-  ],
+  presets: withFormer([...partitionPresets, partitionQuestion], former),
   presetGroups: partitionGroups,
   blank: {
     v: 1,

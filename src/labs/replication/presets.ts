@@ -3,10 +3,9 @@
 // extra steps at the end to show more.
 
 import type { Config } from '../../base/kafka/settings/types.ts'
-import type { Preset, Revisions } from '../../base/scenario/preset.ts'
+import type { Preset } from '../../base/scenario/preset.ts'
 import { preset } from '../../base/scenario/preset.ts'
 import { noClientDefaults, type Scenario, type Variant } from '../../base/scenario/scenario.ts'
-import { setReplication } from './scenario/edit.ts'
 import { endOfSchedule } from './scenario/scheduleField.ts'
 import type { Replication } from './scenario/types.ts'
 import { replicas } from './scenario/types.ts'
@@ -36,10 +35,10 @@ export function withSchedule(schedule: string, order: Assignment = 'ABC'): Pick<
 const replicationPreset = ({ schedule, order, ...definition }: PresetDefinition): Preset =>
   preset({ ...definition, seed: 1, ...withSchedule(schedule, order) })
 
-const releaseVariant = (kafka: string, topic: Settings, detail?: string): Variant => ({
+const releaseVariant = (kafka: string, topic: Settings | undefined, detail?: string): Variant => ({
   name: detail ? `Kafka ${kafka}, ${detail}` : `Kafka ${kafka}`,
   kafka,
-  config: { topic },
+  config: topic ? { topic } : {},
 })
 
 const OLD_ACKS = 'request.required.acks'
@@ -164,14 +163,14 @@ export const partitionPresets: readonly Preset[] = [
     question:
       'Both followers are down. One restarts, and then the leader crashes. Are the records that the leader acknowledged safe?',
     link: 'k1555-r2',
-    revision: 2,
+    revision: 3,
     schedule: 'p; c B; c C; d B; d C; p; r B; c A; d A',
     inputs: [MIN_ISR, UNCLEAN],
     compare: [1, 2],
     variants: [
       releaseVariant('0.8.1', OLD_ACKS_ALL, 'acks=all'),
       releaseVariant('0.8.2', ACKS_ALL, 'min ISR 1'),
-      releaseVariant('0.8.2', recommended, 'min ISR 2'),
+      releaseVariant('0.8.2', { ...ACKS_ALL, [MIN_ISR]: 2 }, 'min ISR 2'),
       releaseVariant('4.1', recommendedSince3, 'min ISR 2'),
     ],
   }),
@@ -196,15 +195,12 @@ export const partitionPresets: readonly Preset[] = [
     question:
       'Only 1 replica is up when a record is sent. Does the leader accept a record that the next crash can lose?',
     link: 'min-isr',
+    revision: 3,
     schedule: 'c B; d B; c C; d C; p; r B; c A; d A',
     inputs: [MIN_ISR, 'acks', UNCLEAN],
-    compare: [1, 2],
-    variants: [
-      releaseVariant('0.8.1', OLD_ACKS_ALL, 'acks=all'),
-      releaseVariant('0.8.2', ACKS_ALL, 'min ISR 1'),
-      releaseVariant('0.8.2', recommended, 'min ISR 2'),
-      releaseVariant('3.7', recommendedSince3, 'min ISR 2'),
-    ],
+    compare: [0, 1],
+    measure: 'rejected',
+    variants: [1, 2].map((size) => releaseVariant('4.4', { [MIN_ISR]: size }, `min ISR ${size}`)),
   }),
   // W10.
   replicationPreset({
@@ -242,14 +238,13 @@ export const partitionPresets: readonly Preset[] = [
     title: 'The last in-sync replica crashes',
     question: 'Only A has the record when it crashes. Does Kafka elect another leader, or wait for A to restart?',
     link: 'unclean',
+    revision: 2,
     schedule: 'p; s B; s C; c A; d A; p; f C; f C; r A; f A',
     inputs: [UNCLEAN, MIN_ISR],
-    compare: [2, 3],
+    compare: [0, 1],
     variants: [
-      releaseVariant('0.8.2', ACKS_ALL, 'unclean election'),
-      releaseVariant('0.8.2', { ...ACKS_ALL, [UNCLEAN]: 'false' }, 'clean election'),
-      releaseVariant('2.1', { ...ACKS_ALL, [UNCLEAN]: 'true' }, 'unclean election'),
-      releaseVariant('2.1', ACKS_ALL, 'clean election'),
+      releaseVariant('4.4', { [UNCLEAN]: 'true' }, 'unclean election'),
+      releaseVariant('4.4', { [UNCLEAN]: 'false' }, 'clean election'),
     ],
   }),
   // W1.
@@ -343,6 +338,7 @@ export const partitionPresets: readonly Preset[] = [
     title: 'The last in-sync replica restarts without its log',
     question: 'B has the acknowledged record, but only A is in the ISR. Which replica is elected when A loses its log?',
     link: 'last-one',
+    revision: 2,
     schedule: 'p; f B; p; f B; s C; s B; c A[k=0]; d A; r A',
     inputs: [ELR, MIN_ISR, UNCLEAN],
     compare: [2, 3],
@@ -350,7 +346,7 @@ export const partitionPresets: readonly Preset[] = [
       releaseVariant('2.1', ACKS_ALL, 'min ISR 1'),
       releaseVariant('2.1', recommendedSince011, 'min ISR 2'),
       releaseVariant('4.0', recommendedSince3, 'no ELR'),
-      releaseVariant('4.1', recommendedSince3, 'ELR'),
+      releaseVariant('4.4', recommendedSince3, 'ELR'),
     ],
   }),
   // W7.
@@ -360,6 +356,7 @@ export const partitionPresets: readonly Preset[] = [
     question:
       'Both followers are slow and leave the ISR. Then the leader crashes. Can a follower be elected and accept writes?',
     link: 'elr',
+    revision: 2,
     schedule: 'p; s B; s C; c A; d A; f B; p; f B; f B',
     inputs: [ELR, MIN_ISR, UNCLEAN],
     compare: [2, 3],
@@ -367,7 +364,7 @@ export const partitionPresets: readonly Preset[] = [
       releaseVariant('0.8.2', recommended, 'min ISR 2'),
       releaseVariant('2.1', recommendedSince011, 'min ISR 2'),
       releaseVariant('3.9', recommendedSince3, 'no ELR'),
-      releaseVariant('4.1', recommendedSince3, 'ELR'),
+      releaseVariant('4.4', recommendedSince3, 'ELR'),
     ],
   }),
   // W8.
@@ -392,13 +389,14 @@ export const partitionPresets: readonly Preset[] = [
     title: '2 brokers lose their logs despite eligible leader replicas',
     question: 'A and B crash and lose their logs, one after the other. Which replica is the leader at the end?',
     link: 'elr-max',
+    revision: 2,
     schedule: 'p; f B; f B; s C; c A[k=0]; d A; r A; c B[k=0]; d B; r B',
     inputs: [MIN_ISR, 'acks'],
     compare: [1, 2],
     variants: [
       releaseVariant('2.1', recommendedSince011, 'min ISR 2'),
-      releaseVariant('4.1', recommendedSince3, 'ELR, min ISR 2'),
-      releaseVariant('4.1', { [MIN_ISR]: 3 }, 'ELR, min ISR 3'),
+      releaseVariant('4.4', recommendedSince3, 'ELR, min ISR 2'),
+      releaseVariant('4.4', { [MIN_ISR]: 3 }, 'ELR, min ISR 3'),
     ],
   }),
   // W11.
@@ -422,14 +420,15 @@ export const partitionPresets: readonly Preset[] = [
     question:
       'A is isolated and accepts one more record. The simulator models this as a crash after the write. Is the record safe?',
     link: 'zombie',
+    revision: 2,
     schedule: `${replicateOneRecord}; f B; f C; p; c A; d A; r A; f A; f A`,
     inputs: ['acks', MIN_ISR],
     compare: [1, 2],
     variants: [
       releaseVariant('0.8.1', { [OLD_ACKS]: 1 }, 'acks=1'),
       releaseVariant('2.1', { acks: '1' }, 'acks=1'),
-      releaseVariant('2.1', recommendedSince011, 'acks=all'),
-      releaseVariant('4.1', recommendedSince3, 'acks=all'),
+      releaseVariant('2.1', ACKS_ALL, 'acks=all'),
+      releaseVariant('4.1', undefined, 'acks=all'),
     ],
   }),
   replicationPreset({
@@ -444,42 +443,3 @@ export const partitionPresets: readonly Preset[] = [
     requirements: ['lost = 0', 'blocked = 0'],
   }),
 ]
-
-/** Revisions in which the compared variants differ in 1 setting. */
-export const partitionRevisions: Revisions = {
-  'kafka-1555-two-failures': { defaults: [UNCLEAN] },
-  'min-isr-rejects': { defaults: [UNCLEAN] },
-  'zombie-leader': { defaults: [MIN_ISR] },
-}
-
-/** The common cases on the current release. */
-export const currentPartitionRevisions: Revisions = {
-  'min-isr-rejects': {
-    count: 2,
-    measure: 'rejected',
-    variants: [1, 2].map((size) => releaseVariant('4.4', { [MIN_ISR]: size }, `min ISR ${size}`)),
-  },
-  'unclean-election': {
-    count: 2,
-    variants: [
-      releaseVariant('4.4', { [UNCLEAN]: 'true' }, 'unclean election'),
-      releaseVariant('4.4', { [UNCLEAN]: 'false' }, 'clean election'),
-    ],
-  },
-  'eligible-leader-replicas': { upgrade: ['4.1', '4.4'] },
-  'last-replica-standing': { upgrade: ['4.1', '4.4'] },
-  'elr-tolerance': { upgrade: ['4.1', '4.4'] },
-}
-
-/** The schedules of revision 1. A real 0.8.1.1 loses nothing with them. */
-const formerSchedules: { readonly [id: string]: string } = {
-  'kafka-1555-case-3-2': 'p; m B; m C; c A; d A',
-  'one-message-behind': 'p; p; m B; m C; c A; d A',
-  'kafka-1555-two-failures': 'p; c B; c C; d B; r B; d C; c A; d A',
-}
-
-/** Earlier revisions of the presets, kept for links that refer to them. */
-export const formerPartitionPresets: readonly Preset[] = partitionPresets.flatMap((now) => {
-  const schedule = formerSchedules[now.id]
-  return schedule === undefined ? [] : [{ ...now, revision: 1, scenario: setReplication(now.scenario, { schedule }) }]
-})

@@ -21,7 +21,7 @@ import {
   updateFault,
 } from '../../../src/base/scenario/edit/edit.ts'
 import { allPresets, basePresetOf, presetOfLink, shownTitle } from '../../../src/base/scenario/findPreset.ts'
-import { defaultPreset } from '../../../src/labs/client/presets/connections.ts'
+import { defaultPreset } from '../../support/firstPreset.ts'
 import { loadForms } from '../../support/form.tsx'
 import { labs } from '../../support/labs.ts'
 import { currentScenario, openLab, shown } from '../../support/page.ts'

@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest'
 import { snapTargetsOf } from '../../../src/app/timeline/tools/faultSnaps.ts'
 import type { Scenario } from '../../../src/base/scenario/scenario.ts'
-import { defaultPreset } from '../../../src/labs/client/presets/connections.ts'
+import { defaultPreset } from '../../support/firstPreset.ts'
 import { currentScenario, openLab, shown } from '../../support/page.ts'
 
 const { scenario } = defaultPreset

@@ -19,7 +19,7 @@ import { copyVariant, removeVariant } from '../../../src/base/scenario/edit/edit
 import { decode } from '../../../src/base/scenario/link/link.ts'
 import type { Scenario } from '../../../src/base/scenario/scenario.ts'
 import { markOfRow } from '../../../src/drawing/timeline/hitTest.ts'
-import { defaultPreset } from '../../../src/labs/client/presets/connections.ts'
+import { defaultPreset } from '../../support/firstPreset.ts'
 import { currentScenario, openLab, shown } from '../../support/page.ts'
 import { modelOf } from '../../support/run.ts'
 

@@ -2,11 +2,11 @@ import { describe, expect, test } from 'vitest'
 import * as edit from '../../../src/base/scenario/edit/edit.ts'
 import type { Fault } from '../../../src/base/scenario/faults.ts'
 import type { Scenario } from '../../../src/base/scenario/scenario.ts'
-import { defaultPreset } from '../../../src/labs/client/presets/connections.ts'
 import { callRemarksOn } from '../../../src/labs/client/requests/scenario/callRemarks.ts'
 import { clientFaultRemarks } from '../../../src/labs/client/scenario/faultRemarks.ts'
 import type { ClientFaultKind } from '../../../src/models/client/faults.ts'
 import type { ProduceCall, ProduceWorkload } from '../../../src/models/client/scenario/types.ts'
+import { defaultPreset } from '../../support/firstPreset.ts'
 
 /** A fault of broker 1. */
 const fault = (kind: ClientFaultKind, at: number, until?: number, more: Partial<Fault> = {}): Fault => ({

@@ -30,7 +30,7 @@ export function releaseNotesOf(setup: Setup, config: Configuration, to: string):
   const [first, last] = [config.kafka, to].map((kafka) => listedRelease(releases, kafka)?.id ?? kafka)
   return releases.flatMap(({ id, name }) => {
     if (!isNewer(id, first) || isNewer(id, last)) return []
-    const sentences = partOf(setup.lab, 'releaseNotes')?.[id].split(/(?<=\.) /) ?? []
+    const sentences = partOf(setup.lab, 'releaseNotes')[id].split(/(?<=\.) /)
     const changes = sentences.filter((sentence) => !NOT_A_CHANGE.test(sentence) && concerns(sentence, config))
     return changes.length > 0 ? `${name}: ${changes.join(' ')}` : []
   })

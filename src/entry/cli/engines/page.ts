@@ -1,13 +1,15 @@
 // Runs every preset in the app's worker, in the browser that opens this page, and posts the digests back to the server.
 
-import { loadAll } from '../../../base/scenario/labs.ts'
-import '../../../labs/forPage.ts'
 import { createWorkerClient, type WorkerResponse } from '../../../analysis/workers/client.ts'
 import { loadPage } from '../../../app/state/loadPage.ts'
 import { planOf } from '../../../base/runs/plan.ts'
 import { allPresets } from '../../../base/scenario/findPreset.ts'
+import { loadAll } from '../../../base/scenario/labs.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
+import { provideLabsToPage } from '../../../labs/forPage.ts'
 import { digestOf } from './digest.ts'
+
+provideLabsToPage()
 
 let resolveReply: (reply: WorkerResponse) => void
 const workerClient = createWorkerClient((reply) => resolveReply(reply))

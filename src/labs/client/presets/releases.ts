@@ -25,61 +25,49 @@ const withBlackHoles = (of: Variant): Variant => ({
   world: { faults: [...refuseFaults, ...blackHoleFaults].map(({ kind }, i) => [i, kind === 'black hole'] as const) },
 })
 
-export const otherTieBreak: Variant = {
-  name: 'KIP-601 draft, other tie-break',
-  kafka: 'kip-601-draft',
-  knobs: { nodeChoice: 'fewest failures, first visited' },
-  config: {},
-}
-
 export const releasePresets: readonly Preset[] = [
   preset({
     lab: 'client',
     id: 'draft-against-shipped',
     link: 'draft',
-    title: 'The KIP-601 draft and Kafka 2.7 choose servers differently',
-    question:
-      '4 of 5 bootstrap servers are unreachable. Does the draft find the healthy one sooner than the released client?',
-    inputs: ['retry.backoff.ms', 'connections.setup.timeout.ms', SETUP, 'seed'],
-    compare: [0, 2],
-    // The draft and 2.7 both try all four unreachable servers. With the other tie-break and the same seed, the draft
-    // tries none of them.
-    seed: 42,
+    revision: 3,
+    title: 'The KIP-601 draft never extends its setup timeout',
+    question: 'A connection needs 12 s to open. Does the client ever wait that long?',
+    inputs: ['fault.1.slower', 'connections.setup.timeout.ms', SETUP],
+    compare: [0, 1],
+    seed: 31,
     until: 60_000,
-    world: world(5, 4),
-    variants: [
-      { ...variant('KIP-601 draft', 'kip-601-draft'), world: { seed: 9 } },
-      { ...otherTieBreak, world: { seed: 9 } },
-      variant('Kafka 2.7', '2.7'),
-    ],
+    world: world(1, 0, { faults: [{ at: 0, kind: 'slow link', node: 0, slower: 6000, on: true }], firstBroker: 0 }),
+    variants: [variant('KIP-601 draft', 'kip-601-draft'), variant('Kafka 2.7', '2.7')],
   }),
   preset({
     lab: 'client',
     id: 'starved',
     link: 'starve',
+    revision: 2,
     title: 'An old client retries the same unreachable server forever',
     question: 'A producer first tries the only unreachable one of 5 bootstrap servers. Does it ever try a healthy one?',
-    inputs: ['seed', 'retry.backoff.ms', SETUP],
+    inputs: ['seed', 'retry.backoff.ms', SETUP, 'firstBroker'],
     compare: [0, 1],
     // With this seed, all three variants try the unreachable server first.
     seed: 5,
     until: 300_000,
-    world: world(5, 1, { kernel: kernelBefore65 }),
+    world: world(5, 1, { kernel: kernelBefore65, firstBroker: 0 }),
     variants: [variant('Kafka 0.8.2', '0.8.2'), variant('Kafka 0.9', '0.9'), variant('Kafka 2.7', '2.7')],
   }),
   preset({
     lab: 'client',
     id: 'fan-out',
     link: 'fan-out',
+    revision: 2,
     title: 'Kafka 0.9 connects to several servers at once',
     question:
       '4 of 5 bootstrap servers are unreachable. Can an older client find the healthy one sooner than a newer client?',
-    inputs: ['seed', 'tcp_syn_retries', SETUP],
+    inputs: ['seed', 'tcp_syn_retries', SETUP, 'firstBroker'],
     compare: [0, 1],
-    // With this seed, 2.6 tries one unreachable server before the healthy one, and 2.7 tries two.
-    seed: 6,
+    seed: 9,
     until: 140_000,
-    world: world(5, 4, { kernel: kernelBefore65 }),
+    world: world(5, 4, { kernel: kernelBefore65, firstBroker: 0 }),
     variants: [variant('Kafka 0.9', '0.9'), variant('Kafka 2.6', '2.6'), variant('Kafka 2.7', '2.7')],
   }),
   preset({

@@ -2,7 +2,7 @@
 
 import { storedValues } from '../../../base/scenario/fields/fieldSet.ts'
 import type { Lab } from '../../../base/scenario/lab.ts'
-import { withRevisions } from '../../../base/scenario/preset.ts'
+import { withFormer } from '../../../base/scenario/preset.ts'
 import { withWorld } from '../../../base/scenario/scenario.ts'
 import { requestSwitches } from '../../../models/client/behavior/switches.ts'
 import { brokerInputs } from '../../../models/client/scenario/firstBroker.ts'
@@ -11,11 +11,11 @@ import { requestForms, requestWorkload } from '../../../models/client/scenario/w
 import { lab as client } from '../lab.ts'
 import { requestMeasures } from '../measures.ts'
 import { callPresets } from './presets/calls.ts'
+import former from './presets/former.json' with { type: 'json' }
 import { idempotencePresets } from './presets/idempotence.ts'
 import { incidentPresets } from './presets/incidents.ts'
 import { requestGroups, requestQuestion } from './presets/menu.ts'
 import { requestPresets } from './presets/records.ts'
-import { currentRequestRevisions, requestRevisions } from './presets/revisions.ts'
 import { sweepPreset } from './presets/sweep.ts'
 import { requestInputs } from './scenario/inputs.ts'
 
@@ -38,10 +38,9 @@ export const lab: Lab = {
     'request.timeout.ms',
     'default.api.timeout.ms',
   ],
-  presets: withRevisions(
+  presets: withFormer(
     [...requestPresets, ...idempotencePresets, ...callPresets, ...incidentPresets, sweepPreset, requestQuestion],
-    requestRevisions,
-    currentRequestRevisions,
+    former,
   ),
   presetGroups: requestGroups,
   blank: { ...withWorld(client.blank, { workload }), lab: 'requests', title: 'My records' },

@@ -9,7 +9,7 @@ import { groupProgressOf, groupReadingsOf } from './results/readings.ts'
 import { readRun } from './results/readRun.ts'
 import { simulateWithGroup } from './simulation/group.ts'
 
-export const consumersEngine: LabEngine = {
+export const engineWithGroup: LabEngine = {
   begin: (input: GroupedInput, until) => simulateWithGroup(input, until),
   measure(trace, input: GroupedInput) {
     const run = readRun(trace, input)

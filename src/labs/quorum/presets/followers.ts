@@ -23,7 +23,8 @@ export const followerPresets: readonly Preset[] = [
   quorumPreset({
     id: 'update-raft-voter',
     link: 'update',
-    title: 'UpdateRaftVoter delays one Fetch',
+    revision: 2,
+    title: 'UpdateRaftVoter does not reduce the margin',
     question:
       'Since Kafka 4.1, a follower sends UpdateRaftVoter once to each leader. How does that affect its next Fetch?',
     measure: 'margin',
@@ -37,6 +38,7 @@ export const followerPresets: readonly Preset[] = [
   quorumPreset({
     id: 'spinning-follower',
     link: 'spin',
+    revision: 2,
     title: 'A Kafka 4.1 follower runs a busy loop',
     question:
       'UpdateRaftVoter is due while a Fetch is still in flight. What does the follower’s Raft thread do until the response arrives?',
@@ -46,6 +48,6 @@ export const followerPresets: readonly Preset[] = [
     seed: 1,
     until: 3000,
     world: worldWithQuorum(2, 10),
-    variants: [release('4.0', { [FETCH]: 600 }), release('4.1', { [FETCH]: 600 }), release('4.2', { [FETCH]: 600 })],
+    variants: [release('4.0'), release('4.1'), release('4.2')],
   }),
 ]

@@ -19,19 +19,15 @@ export const quorumPresets: readonly Preset[] = [
   quorumPreset({
     id: 'thousand-at-200',
     link: 'enough',
+    revision: 2,
     title: 'One lost response',
     question: 'Is a 1000 ms fetch timeout enough?',
     inputs: ['nodes', 'latency', FETCH, REQUEST],
-    compare: [1, 3],
+    compare: [0, 1],
     seed: 1,
     until: 6000,
-    world: worldWithQuorum(3, 200, { faults: [loseMessage('Fetch answer', 0, 1, false)] }),
-    variants: [
-      release('3.9.1', { [FETCH]: 1000 }, 'Kafka 3.9.1, nothing lost'),
-      withFaults(release('3.9.1', { [FETCH]: 1000 }, 'Kafka 3.9.1, 1 response lost'), [0], 1),
-      release('4.4', { [FETCH]: 1000 }, 'Kafka 4.4, nothing lost'),
-      withFaults(release('4.4', { [FETCH]: 1000 }, 'Kafka 4.4, 1 response lost'), [0], 1),
-    ],
+    world: worldWithQuorum(3, 200, { faults: [loseMessage('Fetch answer', 0, 1)] }),
+    variants: [release('3.9.1', { [FETCH]: 1000 }), release('4.4', { [FETCH]: 1000 })],
   }),
   // G01, G03, G07 and G08, plus the record that a new leader appends. It delays each Fetch response by 200 ms compared
   // with those cases.
@@ -131,6 +127,7 @@ export const quorumPresets: readonly Preset[] = [
   quorumPreset({
     id: 'return-of-a-node',
     link: 'return',
+    revision: 2,
     title: 'A returning voter replaces a healthy leader',
     question:
       'A voter is cut off for 8 s and then returns. Why does the leader step down, and what does pre-vote change?',
@@ -139,22 +136,23 @@ export const quorumPresets: readonly Preset[] = [
     seed: 1,
     until: 12_000,
     world: worldWithQuorum(3, 10, { faults: [cutLinks(2, 0, 8000)] }),
-    variants: [release('3.7'), release('3.9.1'), release('4.1')],
+    variants: [release('3.7'), release('3.9.1'), release('4.4')],
   }),
   // G13 and G14.
   quorumPreset({
     id: 'leader-cut-off',
     link: 'cutoff',
+    revision: 3,
     title: 'The leader is cut off from all voters',
     question:
       'All links of the leader are cut. How long is the quorum without a leader, and when does the old leader resign?',
     measure: 'leaderless',
     inputs: [FETCH, ELECTION, 'seed'],
-    compare: [1, 3],
-    seed: 1,
+    compare: [0, 1],
+    seed: 30,
     until: 8000,
     world: worldWithQuorum(3, 10, { faults: [cutLinks(0, 0)] }),
-    variants: [release('3.7'), release('3.9.1'), release('4.0'), release('4.4')],
+    variants: [release('4.4', undefined, '2 s fetch timeout'), release('4.4', { [FETCH]: 4000 }, '4 s fetch timeout')],
   }),
   // G10.
   quorumPreset({
@@ -213,6 +211,7 @@ export const quorumPresets: readonly Preset[] = [
   quorumPreset({
     id: 'leader-pause',
     link: 'pause',
+    revision: 2,
     title: 'A 1490 ms leader pause causes an election',
     question:
       'Garbage collection pauses the leader. How long can the pause last before the followers elect a new leader?',
@@ -227,8 +226,6 @@ export const quorumPresets: readonly Preset[] = [
       ],
     }),
     variants: [
-      withFaults(release('3.9.1', undefined, 'Kafka 3.9.1, 1489 ms pause'), [0], 2),
-      withFaults(release('3.9.1', undefined, 'Kafka 3.9.1, 1490 ms pause'), [1], 2),
       withFaults(release('4.4', undefined, 'Kafka 4.4, 1489 ms pause'), [0], 2),
       withFaults(release('4.4', undefined, 'Kafka 4.4, 1490 ms pause'), [1], 2),
     ],
@@ -270,6 +267,7 @@ export const quorumPresets: readonly Preset[] = [
   quorumPreset({
     id: 'five-voters',
     link: 'five',
+    revision: 3,
     title: 'A leader without a majority of 5 voters resigns',
     question: 'In a quorum of 5, either 2 or 3 voters are cut off. When does the leader resign?',
     inputs: ['nodes', FETCH],
@@ -278,9 +276,8 @@ export const quorumPresets: readonly Preset[] = [
     until: 6000,
     world: worldWithQuorum(5, 10, { faults: [cutLinks(2, 0, undefined, false), cutLinks(3, 0), cutLinks(4, 0)] }),
     variants: [
-      withFaults(release('3.9.1', { [FETCH]: 1000 }, 'Kafka 3.9.1, 3 voters cut off'), [0, 1, 2], 3),
-      release('3.9.1', { [FETCH]: 1000 }, 'Kafka 3.9.1, 2 voters cut off'),
-      withFaults(release('4.4', { [FETCH]: 1000 }, 'Kafka 4.4, 3 voters cut off'), [0, 1, 2], 3),
+      withFaults(release('4.4', undefined, 'Kafka 4.4, 3 voters cut off'), [0, 1, 2], 3),
+      release('4.4', undefined, 'Kafka 4.4, 2 voters cut off'),
     ],
   }),
   // G27.

@@ -3,7 +3,6 @@
 import { describe, expect, test } from 'vitest'
 import { limits } from '../../../../src/base/scenario/limits.ts'
 import type { Scenario } from '../../../../src/base/scenario/scenario.ts'
-import { defaultPreset } from '../../../../src/labs/client/presets/connections.ts'
 import {
   addCall,
   callIndicesByTime,
@@ -17,6 +16,7 @@ import {
 } from '../../../../src/labs/client/requests/scenario/editCalls.ts'
 import { convertToLab } from '../../../../src/labs/client/scenario/convert.ts'
 import type { ProduceCall } from '../../../../src/models/client/scenario/types.ts'
+import { defaultPreset } from '../../../support/firstPreset.ts'
 
 const three: readonly ProduceCall[] = [
   { at: 100, what: 'flush' },

@@ -10,31 +10,33 @@ const IDLE = 'connections.max.idle.ms'
 const API = 'default.api.timeout.ms'
 
 const always = (kind: string): Fault[] => [{ at: 0, kind, node: 0, on: true }]
-const defaults = variant('default settings', '3.9')
-const withoutFault = (name: string): Variant => ({ ...variant(name, '3.9'), world: { faults: [[0, false]] } })
+const defaults = variant('default settings', '4.4')
+const withoutFault = (of: Variant): Variant => ({ ...of, world: { faults: [[0, false]] } })
 const firstSend = produceWorkload([sendAt()], { topicKnown: false })
 
 export const incidentPresets: readonly Preset[] = [
   requestPreset({
     id: 'wrong-advertised-address',
     link: 'advertised',
+    revision: 2,
     title: 'The broker advertises a wrong address',
     question:
       'The bootstrap address works, but the advertised address refuses connections. What does the producer report?',
     inputs: ['call.1.at', DELIVERY, MAX_BLOCK],
     until: 130_000,
     world: produceWorld(1, firstSend, always('wrong address')),
-    variants: [variant('a wrong address', '3.9'), withoutFault('the right address')],
+    variants: [variant('a wrong address', '4.4'), withoutFault(variant('the right address', '4.4'))],
   }),
   requestPreset({
     id: 'idle-connection',
     link: 'idle',
+    revision: 2,
     title: 'A load balancer drops an idle connection',
     question: 'A load balancer silently drops connections after 4 idle minutes. How long does the next record take?',
     inputs: ['fault.1.idleFor', 'call.2.at', IDLE, REQUEST, 'metadata.max.age.ms'],
     until: 330_000,
     world: produceWorld(1, { ...firstSend, calls: [sendAt(), sendAt(260_000)] }, always('drop idle')),
-    variants: [defaults, variant('a short idle timeout', '3.9', { [IDLE]: 180_000 })],
+    variants: [defaults, variant('a short idle timeout', '4.4', { [IDLE]: 180_000 })],
   }),
   requestPreset({
     id: 'broker-closes-idle',
@@ -76,6 +78,7 @@ export const incidentPresets: readonly Preset[] = [
   requestPreset({
     id: 'missing-topic',
     link: 'no-topic',
+    revision: 2,
     title: 'The topic does not exist',
     question: 'One thread sends 3 records to a topic that does not exist. How long does each send() block?',
     measure: 'blocked',
@@ -86,7 +89,7 @@ export const incidentPresets: readonly Preset[] = [
       produceWorkload([{ at: 0, what: 'send', count: 3 }], { topicKnown: false, oneThread: true }),
       always('no topic'),
     ),
-    variants: [defaults, variant('a short timeout', '3.9', { [MAX_BLOCK]: 5000 })],
+    variants: [defaults, variant('a short timeout', '4.4', { [MAX_BLOCK]: 5000 })],
   }),
   requestPreset({
     id: 'tls-mismatch',
@@ -96,11 +99,12 @@ export const incidentPresets: readonly Preset[] = [
     inputs: [MAX_BLOCK],
     until: 70_000,
     world: produceWorld(1, firstSend, always('tls mismatch')),
-    variants: [variant('different protocols', '3.9'), withoutFault('the same protocol')],
+    variants: [variant('different protocols', '3.9'), withoutFault(variant('the same protocol', '3.9'))],
   }),
   requestPreset({
     id: 'fast-producer',
     link: 'too-fast',
+    revision: 2,
     title: 'The producer is faster than the broker',
     question: 'The producer sends 4 large records per second, and the broker needs 1 s per request. Do records expire?',
     inputs: ['call.1.every', 'service', 'batch.size', DELIVERY],
@@ -111,7 +115,7 @@ export const incidentPresets: readonly Preset[] = [
       [],
       { service: 1000 },
     ),
-    variants: [defaults, variant('larger batches', '3.9', { 'batch.size': 65_536 })],
+    variants: [defaults, variant('larger batches', '4.4', { 'batch.size': 65_536 })],
   }),
   requestPreset({
     id: 'no-coordinator',
@@ -129,6 +133,9 @@ export const incidentPresets: readonly Preset[] = [
         calls: (['assign', 'seek', 'poll', 'commitSync'] as const).map((what) => ({ at: 0, what })),
       },
     }),
-    variants: [defaults, { ...variant('a short timeout', '3.9'), config: { consumer: { [API]: 10_000 } } }],
+    variants: [
+      variant('default settings', '3.9'),
+      { ...variant('a short timeout', '3.9'), config: { consumer: { [API]: 10_000 } } },
+    ],
   }),
 ]

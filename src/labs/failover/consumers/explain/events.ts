@@ -18,7 +18,6 @@ import { sequence } from '../../explain/sequence.ts'
 import { ROLE } from '../../trace/events.ts'
 import { compileWithGroup } from '../compile.ts'
 import { COORDINATOR_MOVED, LEADER_FOUND, READS, WAIT_EXPIRED } from '../events.ts'
-import type { TraceModel } from '../parts.ts'
 import { type ReadPart, readPartsOf } from '../results/parts.ts'
 import { readRun } from '../results/readRun.ts'
 import { consumerRuleTexts } from './ruleTexts.ts'
@@ -95,9 +94,11 @@ function groupSequence(trace: Trace): Sequence {
   return { ...ofCluster, messages, notes }
 }
 
-export const groupEvents: TraceModel['events'] = {
+export const groupEvents: TraceEvents = {
   sentence: (trace, row) => textOfEvent(trace, row).filter(Boolean).join(' '),
   causes,
   decided,
   sequence: groupSequence,
 }
+
+export type TraceEvents = Required<Pick<LabEvents, 'sentence' | 'causes' | 'decided' | 'sequence'>>

@@ -1,0 +1,58 @@
+// The parts that the first screen of a lab does not need. The bundler adds a list of scripts to each import, so this
+// table is a script of its own.
+
+import type { Loaders } from './index.ts'
+
+type Needed = 'clusterOf' | 'doctor' | 'releaseNotes' | 'presetTexts' | 'thingsToTry' | 'modeled'
+
+export const laterParts: Loaders<Needed, 'convert'> = {
+  client: {
+    clusterOf: () => import('./client/cluster.ts'),
+    doctor: () => import('./client/doctor/doctor.ts'),
+    releaseNotes: () => import('./client/releaseNotes.ts'),
+    presetTexts: () => import('./client/presetTexts.ts'),
+    thingsToTry: () => import('./client/thingsToTry.ts'),
+    modeled: () => import('./client/panels/Modeled.tsx'),
+  },
+  requests: {
+    clusterOf: () => import('./client/cluster.ts'),
+    doctor: () => import('./client/requests/doctor/doctor.ts'),
+    releaseNotes: () => import('./client/releaseNotes.ts'),
+    presetTexts: () => import('./client/requests/presetTexts.ts'),
+    thingsToTry: () => import('./client/requests/thingsToTry.ts'),
+    modeled: () => import('./client/panels/Modeled.tsx'),
+  },
+  failover: {
+    clusterOf: () => import('./failover/cluster.ts'),
+    doctor: () => import('./failover/doctor/doctor.ts'),
+    releaseNotes: () => import('./failover/releaseNotes.ts'),
+    presetTexts: () => import('./failover/presetTexts.ts'),
+    thingsToTry: () => import('./failover/thingsToTry.ts'),
+    modeled: () => import('./failover/panels/Modeled.tsx'),
+    convert: () => import('./failover/convert.ts'),
+  },
+  quorum: {
+    clusterOf: () => import('./quorum/cluster.ts'),
+    doctor: () => import('./quorum/doctor/doctor.ts'),
+    releaseNotes: () => import('./quorum/releaseNotes.ts'),
+    presetTexts: () => import('./quorum/presetTexts.ts'),
+    thingsToTry: () => import('./quorum/thingsToTry.ts'),
+    modeled: () => import('./quorum/panels/Modeled.tsx'),
+  },
+  replication: {
+    clusterOf: () => import('./replication/cluster.ts'),
+    doctor: () => import('./replication/doctor/doctor.ts'),
+    releaseNotes: () => import('./replication/releaseNotes.ts'),
+    presetTexts: () => import('./replication/presetTexts.ts'),
+    thingsToTry: () => import('./replication/thingsToTry.ts'),
+    modeled: () => import('./replication/panels/Modeled.tsx'),
+  },
+  groups: {
+    clusterOf: () => import('./groups/cluster.ts'),
+    doctor: () => import('./groups/doctor/doctor.ts'),
+    releaseNotes: () => import('./groups/releaseNotes.ts'),
+    presetTexts: () => import('./groups/presetTexts.ts'),
+    thingsToTry: () => import('./groups/thingsToTry.ts'),
+    modeled: () => import('./groups/panels/Modeled.tsx'),
+  },
+}
