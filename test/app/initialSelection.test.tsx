@@ -5,16 +5,13 @@ import { seek, selectEvent, selectedEvent } from '../../src/app/state/view/view.
 import { letterOf } from '../../src/base/core/text/letter.ts'
 import { kinds } from '../../src/base/core/trace/eventKinds.ts'
 import { kindOf, timeOfRow } from '../../src/base/core/trace/trace.ts'
-import { requestPresets } from '../../src/labs/client/requests/presets/records.ts'
-import { partitionPresets } from '../../src/labs/replication/presets.ts'
 import { STEP_MS } from '../../src/labs/replication/scenario/world.ts'
 import { openLab, shown } from '../support/page.ts'
+import { presetScenario } from '../support/run.ts'
 
 /** The kind and time of the event that a preset selects initially. */
 function opensOn(id: string): [string | undefined, number] | undefined {
-  const preset = [...requestPresets, ...partitionPresets].find((each) => each.id === id)
-  if (preset === undefined) throw new Error(id)
-  openLab(preset.scenario)
+  openLab(presetScenario(id))
   const place = selectedEvent(appState())
   const trace = place && appState().run?.traces[place.variant]
   return place && trace && [kinds[kindOf(trace, place.row)]?.name, timeOfRow(trace, place.row)]

@@ -2,9 +2,9 @@
 
 import { expect, test } from 'vitest'
 import { runsAlike, scenarioToTry } from '../../src/analysis/learn/thingToTry.ts'
-import { eventOf, isTrue, withValues } from '../../src/analysis/learn/values.ts'
 import { endsTooEarly } from '../../src/analysis/results/runLength.ts'
 import { runScenario } from '../../src/analysis/results/runScenario.ts'
+import { eventOf, isTrue, withValues } from '../../src/analysis/results/values.ts'
 import { configRejectionsOf } from '../../src/base/scenario/configRejections.ts'
 import { allPresets, basePresetOf } from '../../src/base/scenario/findPreset.ts'
 import { parse } from '../../src/base/scenario/parse/parse.ts'

@@ -1,7 +1,6 @@
 // A trial that ends early or continues a shorter run has the result of a plain, complete run.
 
 import { describe, expect, test } from 'vitest'
-import { variantAlone } from '../../src/analysis/trials/tester.ts'
 import { uniform } from '../../src/base/core/random.ts'
 import { finish, Runner, reachesLimit } from '../../src/base/runs/outcome.ts'
 import { planOf } from '../../src/base/runs/plan.ts'
@@ -9,6 +8,7 @@ import { allPresets } from '../../src/base/scenario/findPreset.ts'
 import { inputsOf } from '../../src/base/scenario/inputs/inputs.ts'
 import { partOf } from '../../src/base/scenario/labs.ts'
 import { withWorld } from '../../src/base/scenario/scenario.ts'
+import { variantAlone } from '../../src/base/scenario/variantWorld.ts'
 import { parse, ScenarioError } from '../../src/entry/library/index.ts'
 import { labs } from '../support/labs.ts'
 

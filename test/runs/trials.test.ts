@@ -1,9 +1,10 @@
 // The results of recent trials are kept.
 
 import { expect, test, vi } from 'vitest'
-import { trialOf, variantAlone } from '../../src/analysis/trials/tester.ts'
+import { trialOf } from '../../src/analysis/trials/tester.ts'
 import { finish } from '../../src/base/runs/outcome.ts'
 import { runTrials } from '../../src/base/runs/trials.ts'
+import { variantAlone } from '../../src/base/scenario/variantWorld.ts'
 import { engineFor, modelOf, presetScenario } from '../support/run.ts'
 
 const scenario = variantAlone(presetScenario('two-dead-of-three'), 0)

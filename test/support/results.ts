@@ -11,11 +11,11 @@ import type { Compared } from '../../src/analysis/results/result.ts'
 import type { Run } from '../../src/analysis/results/run.ts'
 import { perform, runScenario } from '../../src/analysis/results/runScenario.ts'
 import { initialEvent } from '../../src/analysis/results/view.ts'
-import { variantAlone } from '../../src/analysis/trials/tester.ts'
 import { buildLanes } from '../../src/base/core/lanes/laneBuilder.ts'
 import { toPlainText } from '../../src/base/core/text/richText.ts'
 import type { Trace } from '../../src/base/core/trace/trace.ts'
 import type { Scenario } from '../../src/base/scenario/scenario.ts'
+import { variantAlone } from '../../src/base/scenario/variantWorld.ts'
 import { engineFor, modelOf, runOf } from './run.ts'
 
 export const variantResult = (trace: Trace, scenario: Scenario, variant: number) =>

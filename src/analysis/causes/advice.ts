@@ -15,6 +15,7 @@ import type { Scenario } from '../../base/scenario/scenario.ts'
 import type { Advice } from '../results/analysis.ts'
 import type { LabModel } from '../results/labModel.ts'
 import { amountOf, isProblem } from '../results/measures.ts'
+import { rejectedClientOf } from '../results/rejectedClient.ts'
 import { MARGIN, type Remedy, type RemedyValues } from '../results/remedy.ts'
 import { describeValue } from '../results/variantNames.ts'
 import type { Cases } from '../trials/cases.ts'
@@ -68,7 +69,8 @@ function optionOf({ model, scenario }: Cases, inputs: readonly Input[], values: 
     settings.reduce((after, { input, to }) => input.set(after, [variant], to), before)
   const changed = apply(scenario, 0)
   const warnings = (of: Scenario): number => model.settingMarks?.(of, 0).filter(({ isUnused }) => !isUnused).length ?? 0
-  const isAccepted = configRejectionsOf(changed).length === 0 && warnings(changed) <= warnings(scenario)
+  const starts = !rejectedClientOf(changed, 0) || rejectedClientOf(scenario, 0) !== undefined
+  const isAccepted = starts && configRejectionsOf(changed).length === 0 && warnings(changed) <= warnings(scenario)
   return isAccepted ? { scenario: changed, settings, apply } : undefined
 }
 

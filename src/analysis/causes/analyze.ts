@@ -2,10 +2,10 @@
 
 import type { Experiment } from '../../base/runs/trial.ts'
 import { together } from '../../base/runs/trial.ts'
+import { withOnlyVariant } from '../../base/scenario/variantWorld.ts'
 import type { Advice, Analysis } from '../results/analysis.ts'
 import type { Compared } from '../results/result.ts'
 import type { Run } from '../results/run.ts'
-import { withOnlyVariant } from '../trials/tester.ts'
 import { adviceFor } from './advice.ts'
 import type { TestedTable } from './testTable.ts'
 import { testTable } from './testTable.ts'

@@ -14,6 +14,7 @@ import { readingGain } from './gain.ts'
 import type { VariantGap } from './gap.ts'
 import type { Sample } from './samples.ts'
 import { badRunsOf, spreadOf, spreadsOf, worstOf } from './samples.ts'
+import { sometimesOf } from './sometimes.ts'
 import type { CauseSubject } from './subject.ts'
 
 type Sampled = { readonly subject: CauseSubject; readonly samples: readonly Sample[] }
@@ -47,7 +48,9 @@ function describeBadRuns(run: Run, samples: readonly Sample[]): string | undefin
 export function chanceNoteOf(run: Run, samples: readonly Sample[], isWorseByChance: boolean): RichTextParts[] {
   const { runs = [] } = badRunsOf(samples, measureOf(run)) ?? {}
   const isTypical = runs.includes(samples[0]) && runs.length >= TYPICAL * samples.length
-  const share = !isTypical && describeBadRuns(run, samples)
+  // Other runs can have a wait that is only a little longer, and already counts as long.
+  const matters = runs.includes(samples[0]) ? !isTypical : sometimesOf(run, samples) !== undefined
+  const share = matters && describeBadRuns(run, samples)
   return share ? [[`chance: ${share}`]] : isWorseByChance ? [['chance decides the difference']] : []
 }
 

@@ -2,16 +2,16 @@
 
 import { formatList, lowerFirst } from '../../base/core/text/grammar.ts'
 import { formatDecimal } from '../../base/core/text/number.ts'
-import { asSentence, countWords, joinWithAnd, toPlainText } from '../../base/core/text/richText.ts'
+import { asSentence, countWords, joinWithAnd, type RichTextParts, toPlainText } from '../../base/core/text/richText.ts'
 import { fixesBetween } from '../../base/kafka/fixes.ts'
 import { describeFaults, nameFault } from '../../base/scenario/faultTexts.ts'
 import { labOf } from '../../base/scenario/labs.ts'
 import type { Scenario, SwitchName } from '../../base/scenario/scenario.ts'
 import { switchNamed } from '../../base/scenario/switches.ts'
 import type { Decider, Explanation } from '../results/analysis.ts'
-import { nameOf } from '../results/analysis.ts'
+import { nameOf, type Statement } from '../results/analysis.ts'
 import type { LabModel } from '../results/labModel.ts'
-import { isBad, isExactIn } from '../results/measures.ts'
+import { amountOf, isBad, isExactIn } from '../results/measures.ts'
 import { faultsOf } from '../trials/faults.ts'
 import { formatScope } from '../trials/requirement.ts'
 import type { CauseFinding } from './cause.ts'
@@ -53,7 +53,7 @@ export function explanationOf(model: LabModel, subject: CauseSubject, finding: C
   const general =
     deciders.length > 0
       ? ['this is decided by ', ...joinWithAnd(deciders.map(nameOf))]
-      : ['this run has no such problem']
+      : withoutCause(subject, statements)
   const ofFaults =
     changes.length === 0 && faults.length > 0
       ? [
@@ -75,6 +75,15 @@ export function explanationOf(model: LabModel, subject: CauseSubject, finding: C
     sentence: asSentence(fitting ?? general),
     conclusion: isUnbounded ? undefined : conclusionOf(subject, finding),
   }
+}
+
+/** What to say if no input decides. A count that is above 0 is no problem by itself, but it still gets its reason. */
+function withoutCause({ base, measure, scenario }: CauseSubject, statements: readonly Statement[]): RichTextParts {
+  const reading = base.readings[measure]
+  const isAbsent = !reading || reading.value === 0 || reading.severity === 'none'
+  if (isAbsent && !Object.values(base.readings).some(isBad)) return ['this run has no such problem']
+  const amount = amountOf({ scenario, readings: [base.readings] }, measure, 0)
+  return (!isAbsent && statements.at(0)?.text) || [`${reading?.subject} ${reading?.predicate.replace('#', amount)}`]
 }
 
 /** Undefined if there is nothing to explain. */

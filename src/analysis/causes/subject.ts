@@ -4,7 +4,7 @@ import type { Trace } from '../../base/core/trace/trace.ts'
 import type { Experiment, Measurement, TrialResult } from '../../base/runs/trial.ts'
 import { labOf } from '../../base/scenario/labs.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
-import { worldOf } from '../../base/scenario/variantWorld.ts'
+import { variantAlone, worldOf } from '../../base/scenario/variantWorld.ts'
 import { differenceOf, isBad, isProblem, measureOf, measuresBySeverity, rankOf } from '../results/measures.ts'
 import type { Run } from '../results/run.ts'
 import { isStopped } from '../results/run.ts'
@@ -12,7 +12,7 @@ import { explainedIn } from '../results/table.ts'
 import { MAX_RUN_EVENTS } from '../trials/cases.ts'
 import { faultsOf, withoutFaults } from '../trials/faults.ts'
 import type { Length } from '../trials/tester.ts'
-import { trialOf, variantAlone } from '../trials/tester.ts'
+import { trialOf } from '../trials/tester.ts'
 
 export type CauseSubject = {
   readonly index: number
@@ -44,7 +44,12 @@ export function* subjectsOf(run: Run, index: number): Experiment<Map<string, Cau
   const scenario = variantAlone(withoutFaults(alone, later), 0)
   const length = later.length > 0 ? { until: shownLengthOf(run, index), extend: true } : lengthOf(run, index)
 
-  const shown = { readings: run.readings[index], until: run.until, isSettled: 'settledAt' in run.progress[index] }
+  const shown = {
+    readings: run.readings[index],
+    until: run.until,
+    isSettled: 'settledAt' in run.progress[index],
+    isCutShort: false,
+  }
   const isExtended = length.until > run.until || (length.extend && !shown.isSettled)
   // Trials are reduced where that is possible, so they are compared with a reduced run.
   const isShownExact = !run.traces[index].reduction && run.model.reductionOf?.(scenario) !== undefined

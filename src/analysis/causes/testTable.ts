@@ -13,6 +13,7 @@ import type { VariantGap } from './gap.ts'
 import { explainGap, judgeGap } from './gap.ts'
 import { releaseNoteOf } from './releases.ts'
 import { spreadsOf } from './samples.ts'
+import { sometimesOf } from './sometimes.ts'
 import { VariantTest } from './variantTest.ts'
 
 /** The events for the search of the difference that explains a gap. */
@@ -38,6 +39,7 @@ export function* testTable(
   onPart?.({ answers: tests.map((test) => ({ explanations: test?.explanations() ?? {}, spreads: {}, notes: [] })) })
 
   yield* together(tests.flatMap((test) => (test ? [test.addSeeds()] : [])))
+  yield* together(indexes.flatMap((index) => tests[index]?.findNearMisses() ?? []))
   const sides = indexes.flatMap((index) => tests[index] ?? [])
   const cost = Math.max(1, ...sides.map(({ subject }) => subject.cost))
   const tester = new Tester(model, { until, extend: false }, cost, Math.max(GAP_BUDGET, LEAST_GAP_RUNS * cost))
@@ -89,7 +91,8 @@ function answerOf(
     ...unnamed.map(({ id }) => [code(id), ' makes the difference']),
     ...chanceNoteOf(run, test.samples, own?.holds === 'chance' && side === own.worse),
   ]
-  return { explanations, spreads: spreadsOf(test.samples), notes }
+  const { samples, nearMisses } = test
+  return { explanations, spreads: spreadsOf(samples), notes, sometimes: sometimesOf(run, samples), nearMisses }
 }
 
 /** Empty if the budget allowed nearly all runs. */

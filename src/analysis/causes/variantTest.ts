@@ -1,10 +1,12 @@
 // The runs that test one variant, in the order in which their results are needed.
 
 import type { Experiment } from '../../base/runs/trial.ts'
-import type { VariantAnswer } from '../results/analysis.ts'
+import { labOf } from '../../base/scenario/labs.ts'
+import type { NearMiss, VariantAnswer } from '../results/analysis.ts'
 import { rankOf } from '../results/measures.ts'
 import type { Run } from '../results/run.ts'
 import { Cases, seedsFor } from '../trials/cases.ts'
+import { nearMissesOf } from '../trials/nearMiss.ts'
 import { Tester } from '../trials/tester.ts'
 import type { CauseFinding } from './cause.ts'
 import { CauseFinder, preferring } from './cause.ts'
@@ -12,7 +14,7 @@ import { explanationOf } from './explanation.ts'
 import type { VariantGap } from './gap.ts'
 import { fixedBehaviorOf } from './releases.ts'
 import type { Sample } from './samples.ts'
-import { addSamples, isWide } from './samples.ts'
+import { addSamples, isWide, worstOf } from './samples.ts'
 import type { CauseSubject } from './subject.ts'
 import { shownLengthOf, subjectsOf } from './subject.ts'
 
@@ -27,6 +29,7 @@ const CONFIRMING_SEEDS = 6
 
 export class VariantTest {
   samples: readonly Sample[]
+  nearMisses: readonly NearMiss[] = []
   readonly testers: { readonly seeds: Tester; readonly cause: Tester }
   /** By the id of the measure that was searched. */
   private readonly findings = new Map<string, CauseFinding>()
@@ -77,6 +80,18 @@ export class VariantTest {
 
   *addSeeds(count: number = seedsFor(this.subject.cost)): Experiment<void> {
     this.samples = yield* addSamples(this.cases, this.testers.seeds, this.samples, count)
+  }
+
+  /** Starts from the run with the longest wait, since that has the smallest margin. */
+  *findNearMisses(): Experiment<void> {
+    const { samples, cases, run, subject } = this
+    const worst = worstOf(samples, labOf(run.scenario).measures, subject.measure)
+    const tested = worst.index === 0 ? { ...worst, seed: subject.scenario.seed } : worst
+    this.nearMisses = yield* nearMissesOf(
+      cases,
+      tested,
+      samples.map(({ readings }) => readings),
+    )
   }
 
   /** `gap` is that to the other compared variant. */

@@ -10,12 +10,13 @@ import { configRejectionsOf } from '../../base/scenario/configRejections.ts'
 import { componentOf } from '../../base/scenario/labs.ts'
 import { parse } from '../../base/scenario/parse/parse.ts'
 import type { Scenario, Variant } from '../../base/scenario/scenario.ts'
+import { withOnlyVariant } from '../../base/scenario/variantWorld.ts'
 import type { Run } from '../results/run.ts'
 import { passes } from '../trials/check.ts'
 import { Baseline } from '../trials/compare.ts'
 import { type FixGoal, firstFix } from '../trials/fix.ts'
 import { absenceOf, holds } from '../trials/requirement.ts'
-import { trialOf, withOnlyVariant } from '../trials/tester.ts'
+import { trialOf } from '../trials/tester.ts'
 import type {
   CheckResult,
   CheckRunner,

@@ -218,6 +218,18 @@ export const corrections: readonly Correction[] = [
     labs: ['client', 'requests', 'failover', 'quorum', 'groups'],
     needs: [(_, __, until) => until === 'auto'],
   },
+  {
+    id: 'restart-of-stopped-broker',
+    text: 'A restart starts a broker that is down.',
+    labs: ['failover'],
+    needs: [hasFault('restart'), hasFault('kill', 'shut down', 'stop zone')],
+  },
+  {
+    id: 'shutdown-after-pause',
+    text: 'A paused node shuts down when it resumes.',
+    labs: ['quorum'],
+    needs: [hasFault('pause'), hasFault('shut down')],
+  },
 ]
 
 /** The corrections after the first `revision` ones that can change the results of `variants`, by default of any variant. */

@@ -25,7 +25,7 @@ export function* toCsv(run: Run, { events }: ReportOptions): Iterable<string> {
 }
 
 /** A measure has a column such as `leaderless_ms` or `elections_count`. */
-function resultTable({ scenario, variants, chanceDecides }: RunReport<Scenario>): Table {
+function resultTable({ scenario, variants, chanceDecides, caveats = [] }: RunReport<Scenario>): Table {
   const measures = Object.entries(labOf(scenario).measures)
   return {
     header: [
@@ -46,10 +46,15 @@ function resultTable({ scenario, variants, chanceDecides }: RunReport<Scenario>)
       'median',
       'max',
       'chance_decides',
+      'tested',
+      'caveats',
     ],
     rows: variants.map(({ name, kafka, result, digest, settled, cause, spread, ...variant }) => {
       const { value = '', unit, figure, outcome, details } = result
-      const values = measures.map(([id]) => variant.measures[id]?.value ?? '')
+      const values = measures.map(([id]) => {
+        const { value = '', atLeast } = variant.measures[id] ?? {}
+        return atLeast && value === 0 ? '' : value
+      })
       return [
         name,
         kafka,
@@ -64,6 +69,8 @@ function resultTable({ scenario, variants, chanceDecides }: RunReport<Scenario>)
         cause?.inputs.join(' ') ?? '',
         ...(['runs', 'min', 'median', 'max'] as const).map((key) => spread?.[key] ?? ''),
         String(chanceDecides ?? ''),
+        String(!variant.untested && !variant.rejection),
+        caveats.join(' '),
       ]
     }),
   }

@@ -13,6 +13,7 @@ export function toMarkdownCard(snapshot: Snapshot): string {
   const summary = summaryOf(snapshot)
   const blocks = [
     `### ${line([summary.headline])}`,
+    line([summary.answer]),
     table(summary.table),
     line(summary.caveats),
     summary.title.trim() && line([`Scenario: ${summary.title}`]),

@@ -10,6 +10,7 @@ import { headlineVariantsOf } from '../results/headline.ts'
 import type { Compared } from '../results/result.ts'
 import type { Run } from '../results/run.ts'
 import { decidersOf } from '../results/table.ts'
+import { isIdleIn } from '../results/untested.ts'
 
 const MAX_WORDS = 50
 
@@ -18,7 +19,11 @@ export function reasonOf(run: Run, compared: Compared): string {
   const { scenario, analysis } = run
   const variants = headlineVariantsOf(run, compared)
   const shared = scenario.world.faults.flatMap((fault, index) =>
-    variants.every((each) => isFaultEnabledIn(scenario.variants[each.index], index, fault)) ? index : [],
+    variants.every(
+      (each) => isFaultEnabledIn(scenario.variants[each.index], index, fault) && !isIdleIn(run, each.index, index),
+    )
+      ? index
+      : [],
   )
   const forms = (['conclusion', 'sentence', 'columns', 'names'] as const).map((form) => {
     const texts = variants.map(({ index }) => describeCauses(run, index, form))

@@ -1,21 +1,28 @@
 // The result of a run as plain data, for JSON, CSV and the library.
 
 import type { Readings } from '../../base/core/measure.ts'
+import { capitalize } from '../../base/core/text/grammar.ts'
 import type { RichTextParts } from '../../base/core/text/richText.ts'
 import { toPlainText } from '../../base/core/text/richText.ts'
 import { declarationOf, subjectAt, type Trace, timeOfRow } from '../../base/core/trace/trace.ts'
 import { labOf } from '../../base/scenario/labs.ts'
+import { encode } from '../../base/scenario/link/link.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import type { Analysis, Spread, VariantAnswer } from '../results/analysis.ts'
-import { caveatsOf } from '../results/caveats.ts'
+import { inCase } from '../results/analysis.ts'
+import { answerOf } from '../results/answer.ts'
+import { allCaveatsOf } from '../results/caveats.ts'
 import { detailsOf } from '../results/details.ts'
 import { headlineOf, headlineText } from '../results/headline.ts'
 import { comparedOf, isProblem, measureOf, shortResultsOf } from '../results/measures.ts'
 import { notableRows } from '../results/notableEvents.ts'
+import { rejectedClientOf } from '../results/rejectedClient.ts'
 import type { ShortResult, VariantResult } from '../results/result.ts'
 import type { Run } from '../results/run.ts'
-import { endsTooEarly, isOutcomeKnown, runLengthNote } from '../results/runLength.ts'
+import { endsTooEarly, isOutcomeKnown } from '../results/runLength.ts'
+import { runLengthNote } from '../results/runLengthNote.ts'
 import { formatFigure, normalizeSpaces } from '../results/transcript.ts'
+import { describeIdleFault, untestedIn, withOpenCounts } from '../results/untested.ts'
 import { variantName } from '../results/variantNames.ts'
 import { reasonOf } from './reason.ts'
 import { checkOf } from './resultCheck.ts'
@@ -27,8 +34,9 @@ export function reportOf(run: Run, { events }: ReportOptions = {}): RunReport<Sc
   const { scenario, traces, model, longer } = run
   const details = run.analysis?.tested
   const compared = comparedOf(run)
-  const caveats = caveatsOf(run, compared).map((text) => normalizeSpaces(toPlainText(text)))
+  const caveats = allCaveatsOf(run, compared).map(normalizeSpaces)
   const headline = headlineOf(run, compared)
+  const answer = answerOf(run, compared)
   const short = shortResultsOf(run)
   const note = runLengthNote(run, compared)
   return {
@@ -36,6 +44,7 @@ export function reportOf(run: Run, { events }: ReportOptions = {}): RunReport<Sc
     check: checkOf(run),
     scenario,
     headline: normalizeSpaces(headlineText(headline)),
+    ...(answer && { answer: normalizeSpaces(answer) }),
     reason: normalizeSpaces(reasonOf(run, compared)),
     ...(caveats.length > 0 && { caveats }),
     ...(details && { chance: normalizeSpaces(details.chance), chanceDecides: details.chanceDecides }),
@@ -46,7 +55,8 @@ export function reportOf(run: Run, { events }: ReportOptions = {}): RunReport<Sc
       name: variantName(scenario, index),
       kafka: scenario.variants[index].kafka,
       result: resultReportOf(model.resultOf(trace, scenario, index), short[index], detailsOf(run, index)),
-      measures: measureReportsOf(scenario, run.readings[index], run.analysis?.answers[index]),
+      measures: measureReportsOf(scenario, withOpenCounts(run, index), run.analysis?.answers[index]),
+      ...statusReportOf(run, index),
       ...(run.analysis && analysisReportOf(run.analysis, index, measureOf(run))),
       settled: isOutcomeKnown(run, index),
       ...(longer &&
@@ -58,6 +68,32 @@ export function reportOf(run: Run, { events }: ReportOptions = {}): RunReport<Sc
       digest: trace.digest,
       ...(events && { events: [...eventReportsOf(run, index)] }),
     })),
+  }
+}
+
+function statusReportOf(
+  run: Run,
+  variant: number,
+): Pick<VariantReport, 'rejection' | 'untested' | 'sometimes' | 'nearMisses'> {
+  const rejected = rejectedClientOf(run.scenario, variant)
+  const { faults, isUnfinished } = untestedIn(run, variant)
+  const untested = [
+    ...faults.map((each) => normalizeSpaces(describeIdleFault(run.scenario, each))),
+    ...(isUnfinished ? ['The run ends before its outcome is known.'] : []),
+  ]
+  const { sometimes, nearMisses = [] } = run.analysis?.answers[variant] ?? {}
+  return {
+    ...(rejected && { rejection: `${capitalize(rejected.verdict)}. ${rejected.reason}` }),
+    ...(untested.length > 0 && { untested }),
+    ...(sometimes && {
+      sometimes: {
+        measure: sometimes.id,
+        count: sometimes.count,
+        runs: sometimes.runs,
+        link: `#${encode(inCase(run.scenario, sometimes.example))}`,
+      },
+    }),
+    ...(nearMisses.length > 0 && { nearMisses: nearMisses.map(({ text: _, ...rest }) => rest) }),
   }
 }
 

@@ -5,11 +5,13 @@ import { code, joinRichText } from '../../base/core/text/richText.ts'
 import { describeFault } from '../../base/scenario/faultTexts.ts'
 import { shownTitle } from '../../base/scenario/findPreset.ts'
 import { isFaultEnabledIn } from '../../base/scenario/variantWorld.ts'
+import { answerOf } from '../results/answer.ts'
 import { caveatsOf, lengthWarningOf } from '../results/caveats.ts'
 import { headlineOf, headlineText } from '../results/headline.ts'
 import type { Run } from '../results/run.ts'
 import { tableTextOf } from '../results/tableText.ts'
 import { describeScenario } from '../results/transcript.ts'
+import { isIdleIn } from '../results/untested.ts'
 import { variantNamesOf } from '../results/variantNames.ts'
 import { differencesOf, type InputDifference, sharedValuesOf } from './differences.ts'
 import type { Snapshot } from './snapshot.ts'
@@ -18,6 +20,8 @@ import type { Snapshot } from './snapshot.ts'
 export type Summary = {
   readonly title: string
   readonly headline: string
+  /** It can be empty. */
+  readonly answer: string
   /** The header and a row for each variant. */
   readonly table: readonly (readonly RichTextParts[])[]
   readonly caveats: RichTextParts
@@ -33,6 +37,7 @@ export function summaryOf(snapshot: Snapshot): Summary {
   return {
     title: shownTitle(scenario),
     headline: headlineText(headlineOf(snapshot, compared)),
+    answer: answerOf(snapshot, compared) ?? '',
     table: tableTextOf(snapshot),
     caveats: joinRichText([...caveatsOf(snapshot, compared), ...(warning ? [[warning]] : [])], ' '),
     setup: setupOf(snapshot),
@@ -45,7 +50,9 @@ function setupOf(run: Run): string[] {
   const { scenario } = run
   const { variants, world, lab } = scenario
   const faults = world.faults
-    .filter((fault, index) => variants.every((variant) => isFaultEnabledIn(variant, index, fault)))
+    .filter((fault, index) =>
+      variants.every((variant, n) => isFaultEnabledIn(variant, index, fault) && !isIdleIn(run, n, index)),
+    )
     .map((fault) => describeFault(fault, world.nodes, lab))
   const values = sharedValuesOf(scenario)
   return [

@@ -8,6 +8,8 @@ export type RunReport<Scenario = unknown> = {
   readonly scenario: Scenario
   /** The answer in one sentence. */
   readonly headline: string
+  /** The answer to the question of a preset, if the run supports one. */
+  readonly answer?: string
   /** What decides each problem of the compared variants, in at most 50 words. Without an analysis, it only names the faults. */
   readonly reason: string
   /** Sentences that change the meaning of the result. Absent if there are none. */
@@ -45,6 +47,19 @@ export type VariantReport = {
     readonly set: { readonly [id: string]: string | number | boolean }
     readonly cost?: string
   }[]
+  /** Present if Kafka would not start a client of this variant, with the reason. The measures ignore that. */
+  readonly rejection?: string
+  /** Present if the run did not test the scenario: a fault has no effect, or the outcome is open. A sentence for each. */
+  readonly untested?: readonly string[]
+  /** With an analysis: a problem that `count` of `runs` runs have, if this one lacks it or it is rare. `link` opens one. */
+  readonly sometimes?: {
+    readonly measure: string
+    readonly count: number
+    readonly runs: number
+    readonly link: string
+  }
+  /** With an analysis: the settings that are within 20% of a value at which `measure` shows harm. */
+  readonly nearMisses?: readonly { readonly key: string; readonly margin: number; readonly measure: string }[]
   /** Whether the outcome was known when the run ended. */
   readonly settled: boolean
   /** Present if the scenario has a fixed length that ends too early for a variant. `until` is in ms. */

@@ -8,8 +8,8 @@ import { memoize } from '../../base/core/memoize.ts'
 import { fromValue } from '../../base/scenario/file.ts'
 import { describeProblem } from '../../base/scenario/parse/reader.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
-import type { Moments, ValueSource } from './values.ts'
-import { amountIn, isTrue, withValues } from './values.ts'
+import type { Moments, ValueSource } from '../results/values.ts'
+import { amountIn, isTrue, withValues } from '../results/values.ts'
 
 export type LessonScene = {
   /** As in a scenario file, with 1 or 2 variants. */

@@ -12,7 +12,7 @@ import { inputOf } from '../../base/scenario/inputs/inputs.ts'
 import type { Preset } from '../../base/scenario/preset.ts'
 import type { Patch, Scenario, SwitchName } from '../../base/scenario/scenario.ts'
 import { setSwitch } from '../../base/scenario/switches.ts'
-import type { Moments } from './values.ts'
+import type { Moments } from '../results/values.ts'
 
 export type ThingToTry = {
   /** What to do, as the label of its button: `Set the setup timeout to 3 s`. */

@@ -1,9 +1,12 @@
 // What many runs show about a scenario: the cause of each result, the role of chance, and what to set.
 
+import type { Reading } from '../../base/core/measure.ts'
 import type { RichTextParts } from '../../base/core/text/richText.ts'
 import { code } from '../../base/core/text/richText.ts'
 import type { Value } from '../../base/kafka/settings/types.ts'
 import { formatInputValue, type Input } from '../../base/scenario/inputs/input.ts'
+import { inputOf } from '../../base/scenario/inputs/inputs.ts'
+import { limits } from '../../base/scenario/limits.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 
 /**
@@ -69,10 +72,40 @@ export type VariantAnswer = {
   }
   /** Short phrases about the release and about chance. */
   readonly notes: readonly RichTextParts[]
+  readonly sometimes?: Sometimes | undefined
+  readonly nearMisses?: readonly NearMiss[]
+}
+
+/** A problem that only some seeds and fault times have: one that the shown run lacks, or a rare one that it has. */
+export type Sometimes = {
+  /** The id of the measure, and its reading in a typical run with the problem, which is `example`. */
+  readonly id: string
+  readonly reading: Reading
+  readonly example: ShownCase
+  /** It occurs in `count` of `runs` runs. */
+  readonly count: number
+  readonly runs: number
+  readonly isShown: boolean
+  readonly isRare: boolean
+}
+
+/** A setting that is close to a value with which harm occurs. `margin` is in the setting's unit. */
+export type NearMiss = {
+  readonly key: string
+  readonly margin: number
+  readonly measure: string
+  readonly text: string
 }
 
 /** Its faults start `delay` ms later, and its run is longer by as much. */
 export type ShownCase = { readonly seed: number; readonly delay: number; arrange(scenario: Scenario): Scenario }
+
+/** The scenario whose run is that case, in all variants. */
+export function inCase(before: Scenario, { seed, delay, arrange }: ShownCase): Scenario {
+  const { until, variants } = before
+  const scenario = { ...before, until: until === 'auto' ? until : Math.min(until + delay, limits.untilMs) }
+  return arrange(inputOf(scenario, 'seed')?.set(scenario, [...variants.keys()], seed) ?? scenario)
+}
 
 /** Its parts arrive in this order. Lists have one entry per variant. */
 export type Analysis = {

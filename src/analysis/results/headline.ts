@@ -3,16 +3,18 @@
 import type { Reading } from '../../base/core/measure.ts'
 import { severities } from '../../base/core/measure.ts'
 import { formatResultDuration } from '../../base/core/text/duration.ts'
-import { capitalize, formatCount } from '../../base/core/text/grammar.ts'
+import { capitalize, formatCount, lowerFirst } from '../../base/core/text/grammar.ts'
 import { formatNumber } from '../../base/core/text/number.ts'
 import { differsFromPreset, sourcePresetOf } from '../../base/scenario/findPreset.ts'
 import { labOf } from '../../base/scenario/labs.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
+import type { Sometimes } from './analysis.ts'
 import { formatStop } from './instants.ts'
 import type { Results } from './measures.ts'
 import {
   amountOf,
   differenceOf,
+  isBad,
   isChosenMeasure,
   isExactIn,
   measureOf,
@@ -20,9 +22,11 @@ import {
   rankOf,
   toneOf,
 } from './measures.ts'
+import { rejectedClientOf } from './rejectedClient.ts'
 import type { Compared, ComparedVariant, Headline } from './result.ts'
 import type { Run } from './run.ts'
 import { isStopped } from './run.ts'
+import { isTested, nameOfFault, untestedIn } from './untested.ts'
 import { variantNamesOf } from './variantNames.ts'
 
 const [NONE, ORDINARY, PROBLEM] = severities.keys()
@@ -32,10 +36,64 @@ type Sentence = Headline['sentence']
 /** The headline about the compared variants: one sentence without its period. */
 export function headlineOf(run: Run, shown: Compared): Headline {
   const compared = withWorstVariant(run, shown)
-  const stopped = nameCompared(run.scenario, compared).variants.find(({ index }) => isStopped(run, index))
-  if (!stopped) return { sentence: sentenceOf(run, compared) }
-  const text = `stops at ${formatStop(run.traces[stopped.index])}`
-  return { sentence: ['The run ', { text, tone: 'plain' }, ` ${withVariant(stopped.name)}, before there is a result`] }
+  const { variants } = nameCompared(run.scenario, compared)
+  const stopped = variants.find(({ index }) => isStopped(run, index))
+  const rejection = rejectionIn(run)
+  if (rejection) return { sentence: rejection }
+  if (stopped) {
+    const text = `stops at ${formatStop(run.traces[stopped.index])}`
+    return {
+      sentence: ['The run ', { text, tone: 'plain' }, ` ${withVariant(stopped.name)}, before there is a result`],
+    }
+  }
+  const chance = chanceIn(run, shown)
+  const isAllClear = variants.every(({ index }) => !Object.values(run.readings[index]).some(isBad))
+  if (isAllClear && chance.length > 0) return { sentence: chance }
+  const untested = variants.filter(({ index }) => !isTested(run, index))
+  if (isAllClear && untested.length > 0) return { sentence: describeUntested(run, untested, variants.length) }
+  return { sentence: [...sentenceOf(run, compared), ...(chance.length > 0 ? ['. ', ...chance] : [])] }
+}
+
+/** A client that does not start matters more than anything that its run shows. */
+function rejectionIn({ scenario }: Run): Sentence | undefined {
+  const all = variantNamesOf(scenario).flatMap((name, index) => {
+    const rejected = rejectedClientOf(scenario, index)
+    return rejected ? { name, verdict: rejected.verdict } : []
+  })
+  if (all.length === 0) return undefined
+  const [{ name, verdict }] = all
+  const isEverywhere = all.filter((each) => each.verdict === verdict).length === scenario.variants.length
+  return [{ text: capitalize(verdict), tone: 'bad' }, isEverywhere ? '' : ` ${withVariant(name)}`]
+}
+
+function describeUntested(run: Run, [first, ...others]: readonly ComparedVariant[], compared: number): Sentence {
+  const [idle] = untestedIn(run, first.index).faults
+  const why = idle
+    ? `${lowerFirst(nameOfFault(run.scenario, idle.fault))} ${idle.isStuck ? 'cannot finish' : 'has no effect'}`
+    : 'the run ends before its outcome is known'
+  const where = others.length + 1 < compared ? ` ${withVariant(first.name)}` : ''
+  return [{ text: 'Not tested', tone: 'plain' }, `: ${why}${where}`]
+}
+
+/** The problem of other seeds and fault times that the headline states, with the name of its variant. */
+export function sometimesIn(run: Run, compared: Compared): (Sometimes & { readonly name: string }) | undefined {
+  const found = headlineVariantsOf(run, compared).flatMap(({ index, name }) => {
+    const sometimes = run.analysis?.answers[index]?.sometimes
+    return sometimes ? { ...sometimes, name } : []
+  })
+  return found.sort((a, b) => Number(a.isShown) - Number(b.isShown) || b.count / b.runs - a.count / a.runs).at(0)
+}
+
+/** How often other runs differ from the one that is shown. Empty if they do not. */
+function chanceIn(run: Run, compared: Compared): Sentence {
+  const worst = sometimesIn(run, compared)
+  if (!worst) return []
+  const { id, reading, count, runs, isShown, isRare, name } = worst
+  const share = `${count} of ${runs} runs`
+  const where = compared.length > 1 ? ` ${withVariant(name)}` : ''
+  if (isShown) return [`This is rare${where}: it occurs in ${share}`]
+  const clause = clauseOf({ scenario: run.scenario, readings: [{ [id]: reading }] }, id, 0, {})
+  return [isRare ? `Rarely, in ${share}, ` : `In ${share}, `, ...clause, where]
 }
 
 /** In a user's scenario, 2 variants with the same result must not hide a third one that has a problem. */

@@ -1,6 +1,7 @@
 // The part of a lab that prepares runs and puts them into words. It is loaded with the lab's page, and each run carries it.
 
 import type { LaneGroup, Tone } from '../../base/core/lanes/lane.ts'
+import type { Readings } from '../../base/core/measure.ts'
 import type { RichTextParts } from '../../base/core/text/richText.ts'
 import type { RuleText } from '../../base/core/trace/rules.ts'
 import type { Trace } from '../../base/core/trace/trace.ts'
@@ -12,7 +13,7 @@ import type { Scenario } from '../../base/scenario/scenario.ts'
 import type { Statement } from './analysis.ts'
 import type { RealRuns } from './realRun.ts'
 import type { Present, Remedy, UsualFault } from './remedy.ts'
-import type { CauseLink, ComparedVariant, DecidingFactor, EventRef, VariantResult } from './result.ts'
+import type { CauseLink, ComparedVariant, DecidingFactor, EventRef, PresetAnswers, VariantResult } from './result.ts'
 import type { Sequence } from './sequence.ts'
 import type { Wait } from './wait.ts'
 
@@ -23,6 +24,8 @@ export type LabModel = Compiler & {
   settingMarks?(scenario: Scenario, variant: number): readonly SettingMark[]
   /** Remarks on things that are easy to miss in the fault list, such as a fault with no effect. */
   faultRemarks?(scenario: Scenario): readonly FaultRemark[]
+  /** Remarks on the faults that turn out to have no effect in a run. The scenario has only that run's variant. */
+  unmetFaults?(trace: Trace, scenario: Scenario, readings: Readings): readonly FaultRemark[]
   /** The result of a variant in full. */
   resultOf(trace: Trace, scenario: Scenario, variant: number): VariantResult
   /** The measured waits. Of several for a measure, the first is the one that it reports. Absent in a lab without time. */
@@ -46,6 +49,7 @@ export type LabModel = Compiler & {
   readonly legend: readonly (readonly [tone: Tone, meaning: string])[]
   /** Builds all lanes on the page, when a partial lane group is not enough. */
   allLanes?(trace: Trace, input: RunInput): LaneGroup
+  readonly answers?: PresetAnswers
   /** What real clusters did in the latest revisions of presets. */
   readonly realRuns?: RealRuns
 }

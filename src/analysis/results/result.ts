@@ -110,3 +110,18 @@ export type Compared = readonly [first: number, second?: number]
 
 /** Identifies an event by its variant and trace row. */
 export type EventRef = { readonly variant: number; readonly row: number }
+
+export type PresetAnswer = {
+  /** Comparisons that must all be true (values.ts): `v1.failed = 0`. */
+  readonly when: readonly string[]
+  /** Its numbers are {expressions}. */
+  readonly text: string
+  /** The events that they name. */
+  readonly moments?: { readonly [name: string]: string }
+}
+
+/**
+ * By the id of the preset. The first one that is true is shown. In the answers to a question, whose variants are the
+ * user's, `v1` stands for each variant in turn.
+ */
+export type PresetAnswers = { readonly [presetId: string]: readonly PresetAnswer[] }

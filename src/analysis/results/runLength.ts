@@ -1,28 +1,11 @@
-// Says when a run ends before its outcome is known, and what a longer run shows.
+// Finds out whether a run ends before its outcome is known.
 
 import type { Readings } from '../../base/core/measure.ts'
 import { formatDuration, formatPreciseDuration } from '../../base/core/text/duration.ts'
 import { formatNumber } from '../../base/core/text/number.ts'
-import type { Measured } from '../../base/runs/laterOutcome.ts'
-import { isSettled } from '../../base/runs/outcome.ts'
 import { faultsEndOf } from '../../base/runs/plan.ts'
-import { limits } from '../../base/scenario/limits.ts'
-import { headlineText, sentenceOf } from './headline.ts'
 import { isBad, rankOf } from './measures.ts'
-import type { Compared } from './result.ts'
 import type { Run } from './run.ts'
-import { isStopped } from './run.ts'
-import { variantNamesOf } from './variantNames.ts'
-
-/** What is still going on at the end, and in which variants. Undefined if nothing is. */
-function describeOngoing({ scenario }: Run, { progress }: Measured): string | undefined {
-  const clauses = progress.map((each) => ('ongoing' in each ? each.ongoing : undefined))
-  const first = clauses.find(Boolean)
-  const names = variantNamesOf(scenario).filter((_, variant) => clauses[variant] === first)
-  if (!first || names.length === clauses.length) return first
-  const list = names.join('; ')
-  return list.includes('(') ? `${first} in ${list}` : `${first} (${list})`
-}
 
 const REDUCED_TOLERANCE = 0.25
 
@@ -49,7 +32,7 @@ export const endsTooEarly = (run: Run): boolean =>
   run.longer !== undefined && run.traces.some((_, variant) => !isOutcomeKnown(run, variant))
 
 /** Whether a longer run has a more serious problem. */
-const worsensLater = ({ readings, longer }: Run): boolean =>
+export const worsensLater = ({ readings, longer }: Run): boolean =>
   readings.some((now, variant) =>
     Object.keys(now).some((id) => rankOf(longer?.readings[variant][id]) > Math.max(1, rankOf(now[id]))),
   )
@@ -71,30 +54,6 @@ export const endsInStream = (run: Run): boolean =>
   !worsensLater(run) &&
   faultsEndOf(run.scenario) <= run.until &&
   run.progress.every((each, variant) => isOutcomeKnown(run, variant) || ('isRoutine' in each && each.isRoutine))
-
-/** Sentences about an outcome that is open when the run ends. Undefined if it is known. */
-export function runLengthNote(run: Run, compared: Compared): string | undefined {
-  const { scenario, longer, until } = run
-  if (run.traces.some((_, variant) => isStopped(run, variant))) return undefined
-  const ongoing = describeOngoing(run, run)
-  const end = formatRunLength(until)
-  if (!longer) {
-    if (isSettled(run)) return undefined
-    const isOverdue = run.progress.every((each) => 'settledAt' in each || until >= each.tryUntil)
-    if (isOverdue || until >= limits.untilMs)
-      return `This does not settle within ${end}${ongoing ? `: ${ongoing}` : ''}.`
-    return `The outcome is still open after ${end}${ongoing ? `: ${ongoing}` : ''}. A longer run has too many events.`
-  }
-  if (!endsTooEarly(run)) return undefined
-  const isDuringFault = scenario.world.faults.some(({ on, at, until: last = at }) => on && last > until)
-  const start = `The run ends at ${end}, before ${isDuringFault ? 'the faults are over' : 'the outcome is known'}.`
-  const length = formatRunLength(longer.until)
-  const stillOngoing = describeOngoing(run, longer)
-  const later = headlineText({ sentence: sentenceOf({ scenario, readings: longer.readings }, compared) })
-  if (isEndless(run)) return `This does not settle within ${length}${stillOngoing ? `: ${stillOngoing}` : ''}.`
-  if (!stillOngoing) return `${start} A run of ${length} shows it. ${later}.`
-  return `${start} A run of ${length} does not settle either: ${stillOngoing}.${worsensLater(run) ? ` ${later}.` : ''}`
-}
 
 /** `45 s`, `15 min`, `2 h 10 min`. */
 export function formatRunLength(ms: number): string {

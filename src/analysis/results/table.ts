@@ -25,9 +25,11 @@ import {
   rankOf,
   toneOf,
 } from './measures.ts'
+import { rejectedClientOf } from './rejectedClient.ts'
 import type { ResultTone } from './result.ts'
 import type { Run } from './run.ts'
 import { isStopped } from './run.ts'
+import { isOpenCount, isTested } from './untested.ts'
 import { variantNamesOf } from './variantNames.ts'
 
 export type Cell = {
@@ -102,7 +104,9 @@ function cellOf(run: Run, variant: number, id: string): Cell {
   if (!reading || isStopped(run, variant)) return { id, value: '–', range: '', tone: 'plain' }
   const { unit, isFlag } = labOf(run.scenario).measures[id]
   const { value, fails, isEndless } = reading
-  const count = isFlag ? (value > 0 ? 'yes' : 'no') : `${formatNumber(value)}${isEndless ? ' so far' : ''}`
+  const isOpen = isOpenCount(run, variant, id)
+  if (isOpen && value === 0) return { id, value: 'open', range: '', tone: 'plain' }
+  const count = isFlag ? (value > 0 ? 'yes' : 'no') : `${formatNumber(value)}${isEndless || isOpen ? ' so far' : ''}`
   const time = isEndless
     ? 'never ends'
     : value === 0 && !fails
@@ -110,7 +114,9 @@ function cellOf(run: Run, variant: number, id: string): Cell {
       : `${fails ? 'fails after ' : ''}${amountOf(run, id, variant)}`
   const spread = run.analysis?.answers[variant].spreads[id]
   const range = spread?.isWide && !reading.atLeast ? formatRange({ unit, isExact: isInMillis(run, id) }, spread) : ''
-  return { id, value: unit === 'ms' ? time : count, range, tone: toneOf(run, id, variant) }
+  const tone = toneOf(run, id, variant)
+  const isTrusted = isTested(run, variant) && !rejectedClientOf(run.scenario, variant)
+  return { id, value: unit === 'ms' ? time : count, range, tone: tone === 'good' && !isTrusted ? 'plain' : tone }
 }
 
 /** `7.5 to 9.8 s`, `6 ms to over 150 s`, or a single value. */

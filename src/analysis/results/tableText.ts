@@ -5,7 +5,7 @@ import { joinRichText, toPlainText } from '../../base/core/text/richText.ts'
 import { lengthWarningOf } from './caveats.ts'
 import type { Compared } from './result.ts'
 import type { Run } from './run.ts'
-import { runLengthNote } from './runLength.ts'
+import { runLengthNote } from './runLengthNote.ts'
 import { tableOf } from './table.ts'
 
 /** The header and the rows, for an output that has only text. The last column needs an analysis. */

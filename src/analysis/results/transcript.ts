@@ -9,17 +9,20 @@ import { subjectAt, type Trace, timeOfRow } from '../../base/core/trace/trace.ts
 import { describeKernel } from '../../base/kafka/kernel/text.ts'
 import { releaseName } from '../../base/kafka/releases.ts'
 import type { Value } from '../../base/kafka/settings/types.ts'
+import { reachesLimit } from '../../base/runs/outcome.ts'
 import { faultKindOf, faultSubject, faultWordingOf } from '../../base/scenario/faultFields.ts'
 import { faultDetails } from '../../base/scenario/faultTexts.ts'
 import { shownTitle } from '../../base/scenario/findPreset.ts'
 import { labOf } from '../../base/scenario/labs.ts'
+import { encode } from '../../base/scenario/link/link.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import { worldOf } from '../../base/scenario/variantWorld.ts'
-import { describeStep } from './analysis.ts'
-import { caveatsOf, lengthWarningOf } from './caveats.ts'
+import { describeStep, inCase } from './analysis.ts'
+import { answerOf } from './answer.ts'
+import { allCaveatsOf } from './caveats.ts'
 import { describeDifference, detailsOf } from './details.ts'
-import { headlineOf, headlineText } from './headline.ts'
-import { formatInstantIn } from './instants.ts'
+import { headlineOf, headlineText, sometimesIn } from './headline.ts'
+import { formatInstantIn, formatStop } from './instants.ts'
 import type { LabEvents } from './labModel.ts'
 import { comparedOf, formatMeasured, measureOf, shortResultsOf } from './measures.ts'
 import { notableRows } from './notableEvents.ts'
@@ -28,6 +31,7 @@ import type { VariantResult } from './result.ts'
 import type { Run } from './run.ts'
 import { formatRunLength } from './runLength.ts'
 import { howTestedOf, tableTextOf } from './tableText.ts'
+import { withOpenCounts } from './untested.ts'
 import { variantName } from './variantNames.ts'
 
 /** Replaces non-breaking and thin spaces, so that the text aligns in a terminal and can be searched. */
@@ -67,12 +71,16 @@ function headerLines(run: Run, referral: string | undefined): string[] {
   const compared = comparedOf(run)
   const rows = tableTextOf(run).map((row) => row.map(toPlainText))
   const widths = rows[0].map((_, column) => Math.max(...rows.map((row) => row[column].length)))
-  const caveats = [...caveatsOf(run, compared).map(toPlainText), referral, lengthWarningOf(run, compared)].flatMap(
-    (text) => text ?? [],
-  )
+  const sometimes = sometimesIn(run, compared)
+  const example =
+    sometimes?.isShown === false
+      ? `The table has a run without that problem. A run with it: #${encode(inCase(scenario, sometimes.example))}`
+      : []
+  const caveats = [example, allCaveatsOf(run, compared), referral ?? []].flat()
   const tested = howTestedOf(run, compared)
   return [
     headlineText(headlineOf(run, compared)),
+    ...[answerOf(run, compared) ?? []].flat(),
     '',
     ...rows.map((row) =>
       row
@@ -90,10 +98,12 @@ function headerLines(run: Run, referral: string | undefined): string[] {
 }
 
 /** The cluster, the workload and the run, in sentences. */
-export function describeScenario({ scenario, model, until }: Run): string[] {
+export function describeScenario({ scenario, model, until, traces }: Run): string[] {
   const own = model.describe(scenario)
   if (labOf(scenario).steps) return [...own]
-  return [...own, `The run lasts ${formatRunLength(until)}. The random seed is ${scenario.seed}.`]
+  const stopped = traces.find((trace) => reachesLimit({ traces: [trace] }))
+  const length = stopped ? `stops at ${formatStop(stopped)}, before its end at` : 'lasts'
+  return [...own, `The run ${length} ${formatRunLength(until)}. The random seed is ${scenario.seed}.`]
 }
 
 function describeVariant(scenario: Scenario, index: number): string {
@@ -163,7 +173,7 @@ function resultLines(run: Run): string[] {
   const main = measureOf(run)
   const results = traces.flatMap((_, variant) => {
     const values = ids.flatMap((id) => {
-      const reading = run.readings[variant][id]
+      const reading = withOpenCounts(run, variant)[id]
       return reading ? `${id}=${reading.atLeast ? 'at least ' : ''}${formatMeasured(measures[id], reading.value)}` : []
     })
     return [

@@ -9,6 +9,7 @@ import type { Scenario } from '../../base/scenario/scenario.ts'
 import type { Headline } from '../results/result.ts'
 import { formatVariantNames } from '../results/variantNames.ts'
 import { formatCondition, formatRequirement, type Requirement } from '../trials/requirement.ts'
+import { statusOfTally } from '../trials/tally.ts'
 import type { SweepAxis } from './axis.ts'
 import { formatPosition, ownPositionOf } from './axis.ts'
 import type { Span } from './findRanges.ts'
@@ -16,9 +17,9 @@ import { ineffectiveOf } from './noEffect.ts'
 import type { PointFinding } from './points.ts'
 import { verdictOf } from './points.ts'
 import type { Question } from './question.ts'
-import { comparisonOf, describeFailure, describeReading, scenarioOfRun } from './runs.ts'
+import { allReasonsUntested, comparisonOf, describeFailure, describeReading, scenarioOfRun } from './runs.ts'
 import type { Sweep, VariantSweep } from './sweep.ts'
-import { overlapOf, rareFailuresOf, safeRangesOf } from './sweep.ts'
+import { isNothingTested, overlapOf, rareFailuresOf, safeRangesOf } from './sweep.ts'
 
 export type RunLink = { readonly label: string; readonly scenario: Scenario }
 
@@ -61,6 +62,8 @@ const nameGroup = (group: readonly VariantSweep[], all: number): string =>
 export function sweepHeadlineOf(sweep: Sweep): Headline {
   const { question, variants } = sweep
   const [axis] = question.axes
+  if (isNothingTested(sweep))
+    return { sentence: [{ text: 'Not tested', tone: 'plain' }, `: no value of ${axis.input.id} gives a result`] }
   const value = sweep.suggested === undefined ? '' : ` ${formatInputValue(axis.input, sweep.suggested)} has a margin`
   const start = `${axis.input.label}${value}: ${describeHolding(question)} `
   const result = (spans: readonly Span[]): Headline['sentence'][number] => ({
@@ -85,16 +88,20 @@ export function marginOf(axis: SweepAxis, { safe, ownPosition: at }: VariantSwee
 }
 
 /** `Your value, 2000 ms, has a margin of 619 ms.` */
-export function describeOwnValue({ axes: [axis] }: Question, variant: VariantSweep): string {
+export function describeOwnValue(question: Question, variant: VariantSweep): string {
+  const [axis] = question.axes
   const { own, ownPosition: at, safe, hasInput } = variant
   if (!own) return ''
   const holds = verdictOf(own) === 'holds'
-  if (!hasInput) return `It does not have ${axis.input.id}, and ${holds ? 'meets the requirements' : 'fails'}.`
+  const isUntested = verdictOf(own) === 'not tested'
+  if (!hasInput)
+    return `It does not have ${axis.input.id}, and ${holds ? 'meets the requirements' : isUntested ? 'was not tested' : 'fails'}.`
   const subject = at === undefined ? 'The scenario as it is' : `Your value, ${formatPosition(axis, at)},`
   const margin = marginOf(axis, variant)
   if (margin === 0) return `${subject} holds, but has no margin.`
   if (margin !== undefined) return `${subject} has a margin of ${formatPosition(axis, margin)}.`
   if (holds) return `${subject} holds.`
+  if (isUntested) return `${subject} was not tested. ${allReasonsUntested(question, own)[0]}`
   const [nearest] = safe
     .flatMap(({ from, to }) => [from, to])
     .sort((a, b) => Math.abs(a - (at ?? 0)) - Math.abs(b - (at ?? 0)))
@@ -144,8 +151,10 @@ export function conflictsOf({ safe, spans, hasInput }: VariantSweep): number[][]
 /** What fails at a point, with a link to each worst run. `at` is its position on the first axis. */
 function failuresAt(question: Question, finding: PointFinding, at: number | undefined, start: string): Remark[] {
   if (finding.rejection !== undefined) return [{ text: `${start}the value is rejected. ${finding.rejection}` }]
+  if (verdictOf(finding) === 'not tested')
+    return [{ text: `${start}the requirements were not tested. ${allReasonsUntested(question, finding).join(' ')}` }]
   return finding.tallies.flatMap((tally, n) => {
-    if (tally.failed === 0) return []
+    if (statusOfTally(tally) !== 'fails') return []
     const links = [{ label: 'Open the worst run', scenario: scenarioOfRun(question, n, tally.worst, [at]) }]
     return { text: start + describeFailure(question, n, tally), links }
   })
@@ -194,6 +203,7 @@ export function remarksOf(question: Question, variant: VariantSweep): Remark[] {
     })),
     ...chance,
     ...ofOwn,
+    ...untestedRemarksOf(question, variant),
     ...remainingFailureOf(question, variant, startAt),
     ...variant.caveats.map((text) => ({ text })),
   ]
@@ -209,6 +219,14 @@ function conflictRemarksOf({ axes: [axis], requirements }: Question, variant: Va
     )
     return { text: [...(conflict.length > 1 ? ['These requirements conflict.'] : []), ...needs].join(' ') }
   })
+}
+
+function untestedRemarksOf(question: Question, { values }: VariantSweep): Remark[] {
+  const untested = values.filter((value) => verdictOf(value) === 'not tested')
+  if (untested.length === 0) return []
+  const [from, to] = [0, -1].map((n) => formatPosition(question.axes[0], untested.at(n)?.at ?? 0))
+  const which = untested.length > 1 ? `${untested.length} values from ${from} to ${to} were` : `The value ${from} was`
+  return [{ text: `${which} not tested. ${allReasonsUntested(question, untested[0])[0]}` }]
 }
 
 /** A run can meet a limit on its time by failing early, so a safe value says what still fails. */

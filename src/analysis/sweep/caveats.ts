@@ -3,6 +3,9 @@
 import { toPlainText } from '../../base/core/text/richText.ts'
 import type { Experiment } from '../../base/runs/trial.ts'
 import { inputOf } from '../../base/scenario/inputs/inputs.ts'
+import { describeUnsimulated } from '../../base/scenario/unsimulated.ts'
+import type { NearMiss } from '../results/analysis.ts'
+import { nearMissesOf } from '../trials/nearMiss.ts'
 import { formatPosition } from './axis.ts'
 import type { SweepLine } from './findRanges.ts'
 import type { SweepPoint } from './points.ts'
@@ -10,7 +13,11 @@ import { checksOf } from './points.ts'
 import type { Question } from './question.ts'
 
 /** Sentences about the values that the answer recommends. Without a safe range, they are about the ends of the axis. */
-export function* caveatsOf({ model, axes: [axis], requirements }: Question, line: SweepLine): Experiment<string[]> {
+export function* caveatsOf(question: Question, line: SweepLine): Experiment<string[]> {
+  const {
+    model,
+    axes: [axis],
+  } = question
   const safe = line.spansOf()
   const ends = (safe.length > 0 ? safe : axis ? [axis] : []).flatMap(({ from, to }) => [from, to])
   const entries = line.entries.filter(([at, { rejection }]) => ends.includes(at) && rejection === undefined)
@@ -45,15 +52,16 @@ export function* caveatsOf({ model, axes: [axis], requirements }: Question, line
     remarks.push(...(parts ?? []).map(toPlainText))
   }
   const hasNoJitter = checks.some(({ scenario }) => inputOf(scenario, 'jitter')?.get(scenario, 0) === 'off')
-  const all = checksOf([line.own, ...line.entries.map(([, point]) => point)])
-  const missing = requirements.filter(
-    (_, n) =>
-      all.length > 0 &&
-      all.every(({ tallies: { [n]: tally } }) => tally.least > tally.most && !tally.worst.reachesLimit),
-  )
+  const { scenario } = question
+  const nearMisses: NearMiss[] = []
+  for (const { cases, tallies, own, idleFaults } of axis ? [] : checks)
+    if (own && !idleFaults?.length && tallies.every(({ failed }) => failed === 0))
+      nearMisses.push(...(yield* nearMissesOf(cases, tallies[0].worst, [own])))
   return [
     ...new Set([
-      ...missing.map(({ id }) => `The measure ${id} does not apply to this scenario. Choose another.`),
+      ...(scenario.note ? [scenario.note] : []),
+      ...describeUnsimulated(scenario),
+      ...nearMisses.map(({ text }) => text),
       ...ofOwn,
       ...ofEnds,
       ...cautions.slice(0, 1),

@@ -67,7 +67,7 @@ export class SweepLine {
     const [low, high] = [Math.min(span.to, other.to), Math.max(span.from, other.from)]
     const isRare = ({ rejection, checks }: SweepPoint): boolean =>
       rejection === undefined &&
-      requirements.every((n) => checks[n].every(({ tallies }) => tallies[n].failed < tallies[n].runs / 2))
+      requirements.every((n) => checks[n].every((check) => check.tallyOf(n).failed < check.runs / 2))
     const isNarrower = (span.to - span.from - (other.to - other.from) || other.from - span.from) < 0
     return isNarrower && [...this.tested].every(([at, point]) => at <= low || at >= high || isRare(point))
   }
@@ -185,4 +185,4 @@ export class SweepLine {
 
 /** The checks that lack a full test. One that has failed in every run needs none. */
 const undecidedChecksOf = ({ checks }: SweepPoint): CaseCheck[] =>
-  checks.flatMap((each, n) => each.filter(({ full, tallies }) => !full && tallies[n].failed < tallies[n].runs))
+  checks.flatMap((each, n) => each.filter((check) => !check.full && check.tallyOf(n).failed < check.runs))

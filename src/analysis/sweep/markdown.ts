@@ -24,6 +24,7 @@ const symbols: { readonly [verdict in PointVerdict]: string } = {
   sometimes: '?',
   fails: '✗',
   rejected: '–',
+  'not tested': '○',
 }
 
 /** Mermaid reads `<` as the start of a tag. */

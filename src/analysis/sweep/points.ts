@@ -1,19 +1,22 @@
 // The points of a sweep. A point is a variant at 1 position of each axis, with a check for each set of faults.
 
+import { capitalize } from '../../base/core/text/grammar.ts'
 import type { Experiment } from '../../base/runs/trial.ts'
 import type { Parsed } from '../../base/scenario/parse/bounds.ts'
 import { parse } from '../../base/scenario/parse/parse.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import { withWorld } from '../../base/scenario/scenario.ts'
+import { rejectedClientOf } from '../results/rejectedClient.ts'
+import { describeIdleFault, statusOf } from '../results/untested.ts'
 import type { Case } from '../trials/cases.ts'
 import { Cases } from '../trials/cases.ts'
 import { CaseCheck, runJobs } from '../trials/check.ts'
-import { faultsOf } from '../trials/faults.ts'
 import type { Requirement } from '../trials/requirement.ts'
 import type { Tally } from '../trials/tally.ts'
-import { merged } from '../trials/tally.ts'
+import { merged, statusOfTally } from '../trials/tally.ts'
 import { withPosition } from './axis.ts'
 import type { Question } from './question.ts'
+import type { Status } from './types.ts'
 
 export type SweepPoint = {
   /** Why the values cannot be run. The point then has no checks. */
@@ -27,10 +30,12 @@ export type PointFinding = {
   readonly rejection?: string
   /** One per requirement. Empty if the values are rejected. */
   readonly tallies: readonly Tally[]
+  /** Sentences about the faults that have no effect. */
+  readonly idleFaults?: readonly string[]
 }
 
 /** `sometimes`: a requirement fails in some runs. `fails`: one fails in all runs. */
-export type PointVerdict = 'holds' | 'sometimes' | 'fails' | 'rejected'
+export type PointVerdict = 'holds' | 'sometimes' | 'fails' | 'rejected' | 'not tested'
 
 /** Creates points. Those that have the same scenario share its runs. */
 export class Points {
@@ -55,6 +60,8 @@ export class Points {
     const placed = this.placed(variant, positions)
     const parsed = 'problem' in placed ? { problems: [placed.problem] } : parse(placed.value)
     if ('problems' in parsed) return { rejection: parsed.problems[0].what, checks: [] }
+    const rejected = rejectedClientOf(parsed.scenario, 0)
+    if (rejected) return { rejection: `${capitalize(rejected.verdict)}. ${rejected.reason}`, checks: [] }
     const checksOf = ({ faults }: Requirement): CaseCheck[] => [
       ...new Set((faults ? [faults] : this.allCases).map((each) => this.checkOf(parsed.scenario, each))),
     ]
@@ -63,9 +70,12 @@ export class Points {
 
   findingOf({ rejection, checks }: SweepPoint): PointFinding {
     const tallies = checks.map((each, n) =>
-      each.map((check) => check.tallies[n]).reduce((a, b) => merged(this.question.requirements[n], a, b)),
+      each.map((check) => check.tallyOf(n)).reduce((a, b) => merged(this.question.requirements[n], a, b)),
     )
-    return rejection === undefined ? { tallies } : { rejection, tallies }
+    const idleFaults = checks
+      .flat()
+      .flatMap(({ scenario, idleFaults = [] }) => idleFaults.map((each) => describeIdleFault(scenario, each)))
+    return rejection === undefined ? { tallies, idleFaults: [...new Set(idleFaults)] } : { rejection, tallies }
   }
 
   private placed(variant: Scenario, positions: readonly (number | undefined)[]): Parsed<Scenario> {
@@ -85,7 +95,7 @@ export class Points {
   private checkOf(scenario: Scenario, only: Requirement['faults']): CaseCheck {
     const faults = scenario.world.faults.map((fault, n) => ({ ...fault, on: only?.includes(n) ?? fault.on }))
     const chosen = withWorld(scenario, { faults })
-    const { seed, world, variants, until } = withWorld(chosen, { faults: faultsOf(chosen).map((n) => faults[n]) })
+    const { seed, world, variants, until } = withWorld(chosen, { faults: faults.filter(({ on }) => on) })
     const key = JSON.stringify([seed, until, world, variants])
     const { model, axes, requirements } = this.question
     const pinned = axes.map(({ input }) => input.id)
@@ -101,7 +111,7 @@ export const checksOf = (points: readonly SweepPoint[]): CaseCheck[] => [
 
 /** Whether a requirement has held in all runs so far. */
 export const holdsAt = ({ rejection, checks }: SweepPoint, requirement: number): boolean =>
-  rejection === undefined && checks[requirement].every(({ tallies }) => tallies[requirement].failed === 0)
+  rejection === undefined && checks[requirement].every((check) => check.tallyOf(requirement).failed === 0)
 
 /** A few cases in which a requirement fails. With a value nearby, they are the most likely to fail too. */
 export const witnessesOf = ({ checks }: SweepPoint, requirement: number): Case[] =>
@@ -113,8 +123,15 @@ export const witnessesOf = ({ checks }: SweepPoint, requirement: number): Case[]
 
 export function verdictOf({ rejection, tallies }: PointFinding): PointVerdict {
   if (rejection !== undefined) return 'rejected'
-  if (tallies.some(({ failed, runs }) => failed === runs)) return 'fails'
-  return tallies.some(({ failed }) => failed > 0) ? 'sometimes' : 'holds'
+  const failing = tallies.filter((tally) => statusOfTally(tally) === 'fails')
+  if (failing.length > 0) return failing.some(({ failed, runs }) => failed === runs) ? 'fails' : 'sometimes'
+  return tallies.some(({ untested }) => untested > 0) ? 'not tested' : 'holds'
+}
+
+/** Of several points together. */
+export function statusOfPoints(findings: readonly PointFinding[]): Status {
+  const verdicts = findings.map(verdictOf).filter((verdict) => verdict !== 'holds')
+  return statusOf({ fails: verdicts.some((verdict) => verdict !== 'not tested'), isTested: verdicts.length === 0 })
 }
 
 /** Runs each point as it is, and then up to `count` cases within `events`. */

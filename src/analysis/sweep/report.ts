@@ -6,13 +6,14 @@ import { formatRow } from '../export/csv.ts'
 import { version } from '../export/version.ts'
 import { headlineText } from '../results/headline.ts'
 import { formatRequirement } from '../trials/requirement.ts'
+import { statusOfTally } from '../trials/tally.ts'
 import { conflictsOf, marginOf, remarksOf, sweepHeadlineOf } from './answer.ts'
 import type { SweepAxis } from './axis.ts'
 import { formatAxis, valueAt } from './axis.ts'
 import type { Span } from './findRanges.ts'
-import { verdictOf } from './points.ts'
+import { statusOfPoints, verdictOf } from './points.ts'
 import type { Question } from './question.ts'
-import { scenarioOfRun } from './runs.ts'
+import { allReasonsUntested, scenarioOfRun } from './runs.ts'
 import { describeTests, runsOf } from './scope.ts'
 import type { Sweep, VariantSweep } from './sweep.ts'
 import { rareFailuresOf, safeRangesOf } from './sweep.ts'
@@ -28,14 +29,17 @@ function pointReportOf(question: Question, row: SweepRow): PointReport {
   const values = question.axes.flatMap((axis, n) =>
     positions[n] === undefined ? [] : [[axis.input.id, valueAt(axis, positions[n])]],
   )
+  const untested = allReasonsUntested(question, row)
   return {
     values: Object.fromEntries(values),
     verdict: verdictOf(row),
     ...(rejection !== undefined && { rejection }),
+    ...(untested.length > 0 && { untested }),
     requirements: tallies.map((tally, n) => ({
       requirement: formatRequirement(question.requirements[n]),
+      status: statusOfTally(tally),
       runs: tally.runs,
-      failed: tally.failed,
+      failed: tally.failed - tally.untested,
       ...spreadOfTally(tally),
       worst: `#${encode(scenarioOfRun(question, n, tally.worst, positions))}`,
     })),
@@ -86,11 +90,12 @@ export function sweepReportOf(sweep: Sweep): SweepReport {
 export function verifyReportOf(sweep: Sweep): VerifyReport {
   const variants = sweep.variants.map((variant) => ({
     name: variant.name,
+    status: statusOfPoints(variant.own ? [variant.own] : []),
     remarks: variant.caveats,
     ...ownReportOf(sweep.question, variant),
   }))
-  const holds = variants.every(({ verdict }) => verdict === 'holds')
-  return { version, holds, tested: describeTests(sweep).join(' '), variants }
+  const status = statusOfPoints(sweep.variants.flatMap(({ own }) => own ?? []))
+  return { version, holds: status === 'holds', status, tested: describeTests(sweep).join(' '), variants }
 }
 
 /** A row for each point and requirement. Only the first has the version and the link of the sweep. */

@@ -11,6 +11,7 @@ import type { Scenario } from '../../base/scenario/scenario.ts'
 import { MAX_RUN_EVENTS } from '../trials/cases.ts'
 import { formatRequirement } from '../trials/requirement.ts'
 import type { Tally, TestedRun } from '../trials/tally.ts'
+import { statusOfTally } from '../trials/tally.ts'
 import { formatPosition, withPosition } from './axis.ts'
 import type { PointFinding } from './points.ts'
 import type { Question } from './question.ts'
@@ -24,25 +25,43 @@ export function describeReading({ scenario }: Question, id: string, reading: Rea
 
 /** `elections = 0 fails at 2 of 580 start times. In the worst run, the quorum holds 1 election.` */
 export function describeFailure(question: Question, requirement: number, tally: Tally): string {
-  const { runs, failed, starts, failedStarts, worst } = tally
+  const { runs, starts, failedStarts, worst } = tally
+  const failed = tally.failed - tally.untested
   const { id } = question.requirements[requirement]
   const isAboutStarts = starts > 1 && failedStarts > 0 && failedStarts < starts && tally.hasOneArrangement
   const share = isAboutStarts
     ? ` at ${formatNumber(failedStarts)} of ${formatNumber(starts)} start times`
     : ` in ${failed === runs ? 'all' : `${formatNumber(failed)} of`} ${formatNumber(runs)} runs`
-  const outcome = worst.reading
-    ? describeReading(question, id, worst.reading)
-    : worst.reachesLimit
-      ? `the limit of ${formatNumber(MAX_RUN_EVENTS)} events is reached before the result is known`
-      : `${id} has no value`
+  const outcome = worst.reading ? describeReading(question, id, worst.reading) : `${id} has no value`
   const text = formatRequirement(question.requirements[requirement])
   if (runs === 1) return `${text} fails: ${outcome}.`
   return `${text} fails${share}. In the worst run${worst.condition ? `, ${worst.condition.label}` : ''}, ${outcome}.`
 }
 
+/** Why a requirement was not tested at a point, and what to change. Empty if it was. */
+export function reasonsUntested(
+  question: Question,
+  { tallies, idleFaults = [] }: PointFinding,
+  requirement: number,
+): readonly string[] {
+  const { worst } = tallies[requirement]
+  if (statusOfTally(tallies[requirement]) !== 'not tested') return []
+  if (idleFaults.length > 0) return idleFaults
+  if (!worst.reachesLimit && !worst.reading)
+    return [`The measure ${question.requirements[requirement].id} does not apply to this scenario. Choose another.`]
+  return [
+    `A run needs more than ${formatNumber(MAX_RUN_EVENTS)} events to reach its outcome. Use fewer records or nodes, or start the faults earlier.`,
+  ]
+}
+
+/** The reasons of all requirements. */
+export const allReasonsUntested = (question: Question, finding: PointFinding): string[] => [
+  ...new Set(finding.tallies.flatMap((_, n) => reasonsUntested(question, finding, n))),
+]
+
 /** The index of the requirement that fails most often, or else of the first. */
 export function worstRequirementOf({ tallies }: PointFinding): number {
-  const shares = tallies.map(({ failed, runs }) => failed / runs)
+  const shares = tallies.map(({ failed, untested, runs }) => (failed - untested) / runs)
   return shares.indexOf(Math.max(...shares))
 }
 

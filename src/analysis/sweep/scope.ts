@@ -73,6 +73,7 @@ export const runsOf = ({ checks }: Sweep): number => checks.reduce((sum, { runs 
 /** What was run, and what that does not show. */
 export function describeTests(sweep: Sweep): string[] {
   const { question, variants, checks } = sweep
+  if (checks.length === 0) return ['Nothing was run.']
   const runs = formatCount(runsOf(sweep), 'run')
   const values = variants.filter(({ hasInput }) => hasInput).map(({ values }) => values.length)
   const all = values.length > 0 ? `${runs} of ${formatBetween(values)} values.` : `${runs}.`

@@ -11,7 +11,7 @@ import { SweepLine } from './findRanges.ts'
 import { gridOf } from './grid.ts'
 import { MapSearch } from './mapSearch.ts'
 import type { PointFinding } from './points.ts'
-import { checksOf, Points } from './points.ts'
+import { checksOf, Points, verdictOf } from './points.ts'
 import type { Question, SweptVariant } from './question.ts'
 import { sweptVariantsOf } from './question.ts'
 
@@ -151,7 +151,8 @@ export function rareFailuresOf({ values, safe }: VariantSweep): (Span & { runs: 
   ])
   return sides.flatMap((side) => {
     const end = side.findIndex(
-      ({ rejection, tallies }) => rejection || tallies.some(({ failed, runs }) => failed > runs / 10),
+      ({ rejection, tallies }) =>
+        rejection || tallies.some(({ failed, untested, runs }) => untested > 0 || failed > runs / 10),
     )
     const rare = side.slice(0, end < 0 ? undefined : end).sort((a, b) => a.at - b.at)
     const total = (count: 'runs' | 'failed'): number =>
@@ -166,3 +167,10 @@ export const overlapOf = (a: readonly Span[], b: readonly Span[]): Span[] =>
   a
     .flatMap((x) => b.map((y) => ({ from: Math.max(x.from, y.from), to: Math.min(x.to, y.to) })))
     .filter(({ from, to }) => from <= to)
+
+/** Whether values were run, and none of them has a result. */
+export function isNothingTested({ variants }: Sweep): boolean {
+  const run = variants.flatMap(({ values, map }) => [...values, ...(map?.cells.flat() ?? [])])
+  const verdicts = run.flatMap((finding) => (finding && finding.rejection === undefined ? verdictOf(finding) : []))
+  return verdicts.length > 0 && verdicts.every((verdict) => verdict === 'not tested')
+}

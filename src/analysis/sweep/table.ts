@@ -4,6 +4,7 @@ import { median } from '../causes/gain.ts'
 import type { Requirement } from '../trials/requirement.ts'
 import { formatAmount } from '../trials/requirement.ts'
 import type { Tally } from '../trials/tally.ts'
+import { statusOfTally } from '../trials/tally.ts'
 import { ownPositionOf } from './axis.ts'
 import type { PointFinding, PointVerdict } from './points.ts'
 import type { Question } from './question.ts'
@@ -30,6 +31,7 @@ export const verdictTexts: { readonly [verdict in PointVerdict]: string } = {
   sometimes: 'sometimes fails',
   fails: 'always fails',
   rejected: 'rejected',
+  'not tested': 'not tested',
 }
 
 /** The median is that of the sample, because a search prefers bad runs. Undefined if no run has a value. */
@@ -49,5 +51,8 @@ export function formatTally({ measure }: Requirement, { least, most, worst }: Ta
 }
 
 /** `0 to 1 (2 of 629 fail)`. */
-export const formatCell = (requirement: Requirement, tally: Tally): string =>
-  `${formatTally(requirement, tally)}${tally.failed > 0 ? ` (${tally.failed} of ${tally.runs} fail)` : ''}`
+export function formatCell(requirement: Requirement, tally: Tally): string {
+  const status = statusOfTally(tally)
+  if (status === 'not tested') return status
+  return `${formatTally(requirement, tally)}${status === 'fails' ? ` (${tally.failed - tally.untested} of ${tally.runs} fail)` : ''}`
+}

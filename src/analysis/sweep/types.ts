@@ -6,8 +6,12 @@ export type SweepValue = number | string
 /** Both ends are part of it. For an input that is not a number, each safe value is a range of its own. */
 export type SafeRange = { readonly from: SweepValue; readonly to: SweepValue }
 
+/** `fails` comes first: a failure is real, also if something else was not tested. */
+export type Status = 'holds' | 'fails' | 'not tested'
+
 export type RequirementReport = {
   readonly requirement: string
+  readonly status: Status
   readonly runs: number
   readonly failed: number
   /** The values of the measure, if any run has one. */
@@ -21,8 +25,10 @@ export type RequirementReport = {
 export type PointReport = {
   /** By the id of the input. */
   readonly values: { readonly [id: string]: SweepValue }
-  readonly verdict: 'holds' | 'sometimes' | 'fails' | 'rejected'
+  readonly verdict: 'holds' | 'sometimes' | 'fails' | 'rejected' | 'not tested'
   readonly rejection?: string
+  /** Why a requirement was not tested, and what to change. */
+  readonly untested?: readonly string[]
   readonly requirements: readonly RequirementReport[]
 }
 
@@ -62,7 +68,13 @@ export type SweepReport = {
 
 export type VerifyReport = {
   readonly version: string
+  /** Whether `status` is `holds`. */
   readonly holds: boolean
+  readonly status: Status
   readonly tested: string
-  readonly variants: readonly (PointReport & { readonly name: string; readonly remarks: readonly string[] })[]
+  readonly variants: readonly (PointReport & {
+    readonly name: string
+    readonly status: Status
+    readonly remarks: readonly string[]
+  })[]
 }

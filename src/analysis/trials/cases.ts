@@ -108,9 +108,14 @@ export class Cases {
     return { ...this.arranged(each, scenario), seed: each.seed, until }
   }
 
+  /** The scenario of a case's trial. */
+  asRun(tested: Case, changed: Scenario = this.scenario): Scenario {
+    return this.arranged(tested, this.hasFixedLength ? changed : withoutEnd(changed))
+  }
+
   /** It runs until the outcome is known. `measures` are the ids of those that are needed, if not all are. */
   trialOf(tested: Case, changed: Scenario = this.scenario, measures?: readonly string[]): Trial {
-    const scenario = this.arranged(tested, this.hasFixedLength ? changed : withoutEnd(changed))
+    const scenario = this.asRun(tested, changed)
     const own = changed.until === 'auto' ? 0 : changed.until
     const enough = Math.min(ceilToSeconds(faultsEndOf(scenario) + AFTER_FAULTS_MS), limits.untilMs)
     const length = this.hasFixedLength ? { until: own, extend: false } : { until: Math.max(own, enough), extend: true }

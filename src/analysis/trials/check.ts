@@ -1,17 +1,30 @@
 // Checks requirements in the cases of a scenario with 1 variant. The work is bounded by a count of events.
+//
+// One run proves little, because its result depends on timing that nobody chooses. A broker that is killed just after
+// a heartbeat is detected 2 s later than one that is killed just before. A case is one such timing: a seed, a delay of
+// all faults, and an arrangement such as another leader. A check runs cases in 3 stages, and a caller can stop after any:
+//
+//   first       the scenario as it is. It shows what a run costs, and whether the faults have an effect.
+//   sample      a few cases, each with its own seed and delay. That is enough to see that a value fails.
+//   testFully   50 or 100 seeds, each delay within a period of the timers, and then a search around the worst run.
+//
+// For example, with a period of 2000 ms and runs of 3500 events, the budget allows 200 delays, which are 10 ms apart.
+// The worst of them is then narrowed down to 1 ms.
 
 import type { Readings } from '../../base/core/measure.ts'
 import { timeOfRow } from '../../base/core/trace/trace.ts'
 import type { Experiment, Trial, TrialResult } from '../../base/runs/trial.ts'
+import { together } from '../../base/runs/trial.ts'
 import { limits } from '../../base/scenario/limits.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import type { LabModel } from '../results/labModel.ts'
+import { type IdleFault, idleFaultsOf } from '../results/untested.ts'
 import type { Case } from './cases.ts'
 import { Cases, MAX_RUN_EVENTS, seedsFor } from './cases.ts'
 import { withoutFaults } from './faults.ts'
 import { holds, type Requirement } from './requirement.ts'
 import type { Tally, TestedRun } from './tally.ts'
-import { merged, tallyOf } from './tally.ts'
+import { asUntested, merged, tallyOf } from './tally.ts'
 import { trialOf } from './tester.ts'
 
 /** If the faults cannot move and the seed matters, their events go to more seeds. */
@@ -37,13 +50,18 @@ export class CaseCheck {
   skipsEvents = false
   /** The readings of the scenario as it is. */
   own: Readings | undefined
+  /** The faults that had no effect in any case that was tried. Undefined until `findIdleFaults`. */
+  idleFaults: readonly IdleFault[] | undefined
   /** What the full test covered, once it was made. `step` is the time between 2 start times in ms. */
   full: { readonly seeds: number; readonly step: number } | undefined
 
   constructor(
     readonly cases: Cases,
     private readonly requirements: readonly Requirement[],
+    /** False if the faults may have no effect, as after a fix. */
+    { needsEffect = true } = {},
   ) {
+    this.idleFaults = needsEffect ? undefined : []
     this.failing = requirements.map(() => [])
   }
 
@@ -132,6 +150,33 @@ export class CaseCheck {
     })
   }
 
+  /** Some faults have an effect only with some seeds, such as that of 1 of 12 bootstrap servers. */
+  *findIdleFaults(): Experiment<void> {
+    if (this.idleFaults) return
+    const { cases } = this
+    const { model } = cases
+    const faults = this.scenario.world.faults.filter(({ on }) => on).length
+    let idle = idleFaultsOf(model, cases.asRun(cases.first(1)[0]))
+    this.idleFaults = idle
+    if (!model.unmetFaults || faults === idle.length) return
+    const untried = cases.first(this.affordable(seedsFor(this.events / this.runs), SEED_EVENTS, MIN_CASES))
+    for (let size = 1; untried.length > 0; size *= 4) {
+      const batch = untried.splice(0, size)
+      const results = yield batch.map((each) => ({ ...cases.trialOf(each), withTrace: true }))
+      const found = results.map(({ measured }, n) => idleFaultsOf(model, cases.asRun(batch[n]), measured))
+      idle = (size === 1 ? found[0] : idle).filter(({ fault }) =>
+        found.every((all) => all.some((each) => each.fault === fault)),
+      )
+      if (!idle.some(({ dependsOnRun }) => dependsOnRun)) break
+    }
+    this.idleFaults = idle
+  }
+
+  /** What the runs show about a requirement, by its index. */
+  tallyOf(requirement: number): Tally {
+    return this.idleFaults?.length ? asUntested(this.tallies[requirement]) : this.tallies[requirement]
+  }
+
   /** Only the readings in `own` need all measures. */
   trialOf(tested: Case): Trial {
     return this.cases.trialOf(tested, this.scenario, this.runs > 0 ? this.requirements.map(({ id }) => id) : undefined)
@@ -151,6 +196,7 @@ export class CaseCheck {
         ...{ arrangement, delay, seed, scenario },
         reading: measured?.readings[requirement.id],
         reachesLimit: !measured,
+        isCutShort: measured?.isCutShort ?? false,
         condition: this.cases.arrangements[arrangement - 1],
       }
       const tally = tallyOf(requirement, run, isStart, isSample)
@@ -185,6 +231,7 @@ export function* runJobs(jobs: readonly Job[]): Experiment<void> {
     const results = yield batch.map((job) => job.check.trialOf(job.case))
     batch.forEach((job, n) => job.check.record(job, results[n]))
   }
+  yield* together([...new Set(jobs.map(({ check }) => check))].map((check) => check.findIdleFaults()))
 }
 
 /** Whether the requirements hold in all cases of `verify`, or in as many of its first ones as `effort` says. */
@@ -195,7 +242,7 @@ export function* passes(
   effort: number | 'full',
 ): Experiment<boolean> {
   if (requirements.length === 0) return true
-  const check = new CaseCheck(new Cases(model, scenario), requirements)
+  const check = new CaseCheck(new Cases(model, scenario), requirements, { needsEffect: false })
   yield* runJobs(check.first())
   yield* effort === 'full' ? check.testFully([]) : runJobs(check.sample(effort, SEED_EVENTS / 4))
   return check.tallies.every(({ failed }) => failed === 0)

@@ -3,6 +3,8 @@
 import type { Reading } from '../../base/core/measure.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import type { Arrangement } from '../results/labModel.ts'
+import type { Status } from '../results/untested.ts'
+import { statusOf } from '../results/untested.ts'
 import type { Case } from './cases.ts'
 import type { Requirement } from './requirement.ts'
 import { excessOf, holds } from './requirement.ts'
@@ -11,6 +13,8 @@ export type TestedRun = Case & {
   /** Undefined if the run reached a limit, or if the measure does not apply to it. */
   readonly reading: Reading | undefined
   readonly reachesLimit: boolean
+  /** It ended before its outcome was known, because a longer run takes too many events. */
+  readonly isCutShort: boolean
   readonly condition: Arrangement | undefined
   /** This run with its length, as a scenario with 1 variant. */
   scenario(): Scenario
@@ -18,8 +22,10 @@ export type TestedRun = Case & {
 
 export type Tally = {
   readonly runs: number
+  /** The runs in which the requirement does not hold, and of these, the ones that cannot tell. */
   readonly failed: number
-  /** Of these, the runs with the scenario's own seed. They differ in the start of the faults or in the arrangement. */
+  readonly untested: number
+  /** The runs with the scenario's own seed. They differ in the start of the faults or in the arrangement. */
   readonly starts: number
   readonly failedStarts: number
   /** Whether all runs have the cluster as it is, and no other arrangement. */
@@ -32,14 +38,31 @@ export type Tally = {
   readonly worst: TestedRun
 }
 
+/** A run that was cut short fails only if what it has shown so far already does. */
+function statusIn(requirement: Requirement, { reading, isCutShort }: TestedRun): Status {
+  if (!reading) return 'not tested'
+  if (!isCutShort) return holds(requirement, reading) ? 'holds' : 'fails'
+  const canReachLimit = requirement.operator.startsWith('>') && requirement.measure.unit === 'count'
+  return statusOf({ fails: !canReachLimit && !holds(requirement, { ...reading, atLeast: false }), isTested: false })
+}
+
+export const statusOfTally = ({ failed, untested }: Tally): Status =>
+  statusOf({ fails: failed > untested, isTested: untested === 0 })
+
+/** The same runs, of a scenario whose faults have no effect. Only a failure says something then. */
+export const asUntested = (tally: Tally): Tally =>
+  statusOfTally(tally) === 'fails' ? tally : { ...tally, failed: tally.runs, untested: tally.runs }
+
 export function tallyOf(requirement: Requirement, run: TestedRun, isStart: boolean, isSample: boolean): Tally {
   const value = run.reading?.value
-  const failed = Number(!holds(requirement, run.reading))
+  const status = statusIn(requirement, run)
+  const failed = Number(status !== 'holds')
   return {
     runs: 1,
     failed,
+    untested: Number(status === 'not tested'),
     starts: Number(isStart),
-    failedStarts: isStart ? failed : 0,
+    failedStarts: Number(isStart && status === 'fails'),
     hasOneArrangement: run.arrangement === 0,
     least: value ?? Infinity,
     most: value ?? -Infinity,
@@ -51,10 +74,12 @@ export function tallyOf(requirement: Requirement, run: TestedRun, isStart: boole
 /** Of equally bad runs, that of `a` stays the worst. */
 export function merged(requirement: Requirement, a: Tally, b: Tally): Tally {
   const excess = ({ worst: { reading } }: Tally): number => (reading ? excessOf(requirement, reading.value) : -Infinity)
-  const isWorse = a.failed > 0 === b.failed > 0 ? excess(b) > excess(a) : b.failed > 0
+  const [rankOfA, rankOfB] = [a, b].map((each) => ['holds', 'not tested', 'fails'].indexOf(statusOfTally(each)))
+  const isWorse = rankOfA === rankOfB ? excess(b) > excess(a) : rankOfB > rankOfA
   return {
     runs: a.runs + b.runs,
     failed: a.failed + b.failed,
+    untested: a.untested + b.untested,
     starts: a.starts + b.starts,
     failedStarts: a.failedStarts + b.failedStarts,
     hasOneArrangement: a.hasOneArrangement && b.hasOneArrangement,

@@ -7,7 +7,6 @@ import { insistsOnExact } from '../../base/scenario/detail.ts'
 import { labOf } from '../../base/scenario/labs.ts'
 import { limits } from '../../base/scenario/limits.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
-import { seedOf, worldOf } from '../../base/scenario/variantWorld.ts'
 import type { LabModel } from '../results/labModel.ts'
 
 /** `until` is in ms. With `extend`, a run goes on while its outcome is open. */
@@ -109,24 +108,3 @@ export function trialOf(
     withTrace,
   }
 }
-
-/** A variant as a scenario of its own, without an end. The faults keep their indexes. */
-export function variantAlone(scenario: Scenario, variant: number): Scenario {
-  const { v, lab, title, until } = scenario
-  const { world: _, ...own } = scenario.variants[variant]
-  return {
-    v,
-    lab,
-    title,
-    seed: seedOf(scenario, variant),
-    until: labOf(scenario).steps ? until : 'auto',
-    world: worldOf(scenario, variant),
-    variants: [own],
-  }
-}
-
-/** Like `variantAlone`, but with the end of the scenario. */
-export const withOnlyVariant = (scenario: Scenario, variant: number): Scenario => ({
-  ...variantAlone(scenario, variant),
-  until: scenario.until,
-})

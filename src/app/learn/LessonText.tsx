@@ -1,5 +1,5 @@
 import { partsOf } from '../../analysis/learn/lesson.ts'
-import type { ValueSource } from '../../analysis/learn/values.ts'
+import type { ValueSource } from '../../analysis/results/values.ts'
 import { colorsOf } from '../../drawing/cluster/shapes.ts'
 import { DottedName, withNonBreakingSpaces } from '../controls/RichTextView.tsx'
 import { palette } from '../controls/shapes.ts'

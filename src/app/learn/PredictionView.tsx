@@ -1,6 +1,6 @@
 import type { Prediction } from '../../analysis/learn/lesson.ts'
 import { rightChoiceOf } from '../../analysis/learn/lesson.ts'
-import type { ValueSource } from '../../analysis/learn/values.ts'
+import type { ValueSource } from '../../analysis/results/values.ts'
 import { LessonText } from './LessonText.tsx'
 
 /** The answer of a learner who wants to see the result without guessing. */

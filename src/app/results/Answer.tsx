@@ -1,13 +1,17 @@
 import type { ReactNode } from 'react'
 import { useMemo } from 'react'
+import { answerOf } from '../../analysis/results/answer.ts'
 import { caveatsOf, lengthWarningOf } from '../../analysis/results/caveats.ts'
+import { sometimesIn } from '../../analysis/results/headline.ts'
 import { joinRichText } from '../../base/core/text/richText.ts'
 import { setUntil } from '../../base/scenario/edit/edit.ts'
 import { RichTextView, withNonBreakingSpaces } from '../controls/RichTextView.tsx'
+import { useAnalysis } from '../state/analysis.ts'
 import { edit } from '../state/edits.ts'
 import { comparedIn } from '../state/results.ts'
 import type { Run } from '../state/state.ts'
 import { useAppState, useIsSweep } from '../state/state.ts'
+import { showCase } from '../state/suggestedEdits.ts'
 import { WithSweep } from '../sweep/WithSweep.tsx'
 import { AnswerTable } from './AnswerTable.tsx'
 import { HeadlineView } from './HeadlineView.tsx'
@@ -28,6 +32,7 @@ export function Answer({ top, hasTable = true }: { readonly top?: ReactNode; rea
       ) : (
         <>
           <HeadlineView sentence={headline?.sentence ?? ['No result']} />
+          {run && <AnswerSentence run={run} />}
           {run && hasTable && <AnswerTable key={run.scenario.lab} run={run} isEditable={top === undefined} />}
           {run && <Caveats run={run} isEditable={top === undefined} />}
         </>
@@ -36,14 +41,32 @@ export function Answer({ top, hasTable = true }: { readonly top?: ReactNode; rea
   )
 }
 
+function AnswerSentence({ run }: { readonly run: Run }) {
+  const compared = useAppState((state) => comparedIn(run, state.compared))
+  const analysis = useAnalysis((state) => state.analysis)
+  const answer = useMemo(() => answerOf({ ...run, analysis }, compared), [run, analysis, compared])
+  return answer && <p className="answer-sentence">{withNonBreakingSpaces(answer)}</p>
+}
+
 /** What changes the meaning of the result, such as an outcome that is open when the run ends. */
 function Caveats({ run, isEditable }: { readonly run: Run; readonly isEditable: boolean }) {
   const compared = useAppState((state) => comparedIn(run, state.compared))
-  const caveats = useMemo(() => caveatsOf(run, compared), [run, compared])
+  const analysis = useAnalysis((state) => state.analysis)
+  const caveats = useMemo(() => caveatsOf({ ...run, analysis }, compared), [run, analysis, compared])
+  const sometimes = isEditable ? sometimesIn({ ...run, analysis }, compared) : undefined
+  const example = sometimes?.isShown === false ? sometimes.example : undefined
   const note = lengthWarningOf(run, compared)
-  if (!note && caveats.length === 0) return null
+  if (!note && !example && caveats.length === 0) return null
   return (
     <p className="run-note">
+      {example && (
+        <>
+          The run below does not have that problem.{' '}
+          <button type="button" className="link" onClick={() => showCase(example)}>
+            Show a run that does
+          </button>{' '}
+        </>
+      )}
       <RichTextView richText={joinRichText(caveats, ' ')} />
       {isEditable && <Referral run={run} />} {note && withNonBreakingSpaces(note)}{' '}
       {note && isEditable && run.longer && (

@@ -1,6 +1,7 @@
 import { useMemo } from 'react'
 import { headlineOf } from '../../analysis/results/headline.ts'
 import type { Headline } from '../../analysis/results/result.ts'
+import { useAnalysis } from '../state/analysis.ts'
 import { comparedIn } from '../state/results.ts'
 import { useAppState } from '../state/state.ts'
 
@@ -8,5 +9,6 @@ import { useAppState } from '../state/state.ts'
 export function useHeadline(): Headline | undefined {
   const run = useAppState((state) => state.run)
   const compared = useAppState((state) => state.compared)
-  return useMemo(() => run && headlineOf(run, comparedIn(run, compared)), [run, compared])
+  const analysis = useAnalysis((state) => state.analysis)
+  return useMemo(() => run && headlineOf({ ...run, analysis }, comparedIn(run, compared)), [run, analysis, compared])
 }

@@ -1,6 +1,6 @@
 import { useEffect, useMemo, useRef, useState } from 'react'
 import { runsAlike, scenarioToTry, type ThingToTry } from '../../analysis/learn/thingToTry.ts'
-import { eventOf, withValues } from '../../analysis/learn/values.ts'
+import { eventOf, withValues } from '../../analysis/results/values.ts'
 import { partOf } from '../../base/scenario/labs.ts'
 import type { Preset } from '../../base/scenario/preset.ts'
 import { navigateToScenario } from '../state/addressBar.ts'

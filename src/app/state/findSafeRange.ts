@@ -1,5 +1,5 @@
 import type { Advice } from '../../analysis/results/analysis.ts'
-import { variantAlone } from '../../analysis/trials/tester.ts'
+import { variantAlone } from '../../base/scenario/variantWorld.ts'
 import { navigateToScenario } from './addressBar.ts'
 import type { Run } from './state.ts'
 

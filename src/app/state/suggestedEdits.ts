@@ -1,8 +1,8 @@
 // The edits that an analysis suggests.
 
 import type { Advice, ShownCase } from '../../analysis/results/analysis.ts'
+import { inCase } from '../../analysis/results/analysis.ts'
 import { copyVariant, removeVariant } from '../../base/scenario/edit/edit.ts'
-import { inputOf } from '../../base/scenario/inputs/inputs.ts'
 import { limits } from '../../base/scenario/limits.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import { edit } from './edits.ts'
@@ -10,13 +10,7 @@ import { comparedIn } from './results.ts'
 import { appState, type Run, setAppState } from './state.ts'
 
 /** Shows another case. It applies to all variants, so that they stay comparable. */
-export function showCase({ seed, delay, arrange }: ShownCase): void {
-  edit((before) => {
-    const { until, variants } = before
-    const scenario = { ...before, until: until === 'auto' ? until : Math.min(until + delay, limits.untilMs) }
-    return arrange(inputOf(scenario, 'seed')?.set(scenario, [...variants.keys()], seed) ?? scenario)
-  })
-}
+export const showCase = (shown: ShownCase): void => edit((before) => inCase(before, shown))
 
 /** The variant that makes room for a new one at the limit: the last that is neither compared nor the original. */
 const variantToReplace = ({ variants }: Scenario, kept: readonly (number | undefined)[]): number | undefined =>

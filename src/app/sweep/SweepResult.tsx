@@ -6,6 +6,7 @@ import { describeTests } from '../../analysis/sweep/scope.ts'
 import type { VariantSweep } from '../../analysis/sweep/sweep.ts'
 import { formatTally } from '../../analysis/sweep/table.ts'
 import { formatScope } from '../../analysis/trials/requirement.ts'
+import { statusOfTally } from '../../analysis/trials/tally.ts'
 import { withNonBreakingSpaces } from '../controls/RichTextView.tsx'
 import { Row } from '../controls/Row.tsx'
 import Share from '../frame/Share.tsx'
@@ -75,7 +76,9 @@ function VariantResult({ question, variant, isNamed }: Props) {
               title="Open the worst run"
               onClick={() => void navigateToScenario(scenarioOfRun(question, n, tally.worst, [ownPosition]))}
             >
-              {withNonBreakingSpaces(formatTally(requirement, tally))}
+              {withNonBreakingSpaces(
+                statusOfTally(tally) === 'not tested' ? 'not tested' : formatTally(requirement, tally),
+              )}
             </button>
           </Row>
         )

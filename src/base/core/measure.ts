@@ -14,6 +14,8 @@ export type Measure = {
   readonly isFlag?: true
   /** It is read at the last instant, so a run for it cannot end early. */
   readonly needsWholeRun?: true
+  /** A clause, if it is harm that this count is above 0, or that this wait fails: `records fail`. */
+  readonly harm?: string
   readonly unit: 'ms' | 'count'
   readonly better: 'less' | 'more'
 }

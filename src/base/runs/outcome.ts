@@ -56,8 +56,7 @@ function* runWithLonger(engine: LabEngine, plan: Plan): Steps<Outcome> {
 function* runExact(runner: Runner): Steps<Attempt | undefined> {
   const { until } = runner.plan
   const attempt = yield* until === 'auto' ? runUntilSettled(runner, SHORTEST_RUN_MS, isSmall) : runner.runFor(until)
-  const isCutShort = until === 'auto' && isWorthExtending(attempt) && attempt.until < limitOf(attempt)
-  return reachesLimit(attempt) || isCutShort ? undefined : attempt
+  return reachesLimit(attempt) || (until === 'auto' && isCutShort(attempt)) ? undefined : attempt
 }
 
 /** Runs the same inputs for several lengths. A longer run continues the previous one if the lab allows it. */
@@ -121,7 +120,7 @@ function* runUntilSettled(runner: Runner, shortest: number, mayGrow?: (attempt: 
 export function* extend(runner: Runner, first: Attempt, mayGrow = (_: Attempt): boolean => true): Steps<Attempt> {
   let attempt = first
   let limitsReached = 0
-  while (isWorthExtending(attempt) && mayGrow(attempt) && attempt.until < limitOf(attempt)) {
+  while (isCutShort(attempt) && mayGrow(attempt)) {
     const room =
       (USABLE_SHARE * (runner.plan.maxRows ?? limits.rows)) / Math.max(...attempt.traces.map(({ rows }) => rows))
     const isLarge = !isSmall(attempt) || isReduced(attempt)
@@ -141,11 +140,14 @@ const isSmall = ({ traces }: Attempt): boolean => traces.reduce((sum, { rows }) 
 
 export const isSettled = ({ progress }: Measured): boolean => progress.every((each) => 'settledAt' in each)
 
+/** Whether a longer run was still worth trying. A run ends like that if it would take too many events. */
+export const isCutShort = (attempt: Attempt): boolean => isWorthExtending(attempt) && attempt.until < limitOf(attempt)
+
 const limitOf = ({ progress }: Measured): number =>
   Math.max(...progress.map((each) => ('tryUntil' in each ? each.tryUntil : 0)))
 
 /** An exception in the client ends a run too, but it is an outcome. */
-export const reachesLimit = ({ traces }: Attempt): boolean =>
+export const reachesLimit = ({ traces }: Pick<Attempt, 'traces'>): boolean =>
   traces.some(({ ended }) => ended !== 'until' && ended !== 'thrown')
 
 const isWorthExtending = (attempt: Attempt): boolean =>

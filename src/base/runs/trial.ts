@@ -23,6 +23,8 @@ export type Measurement = {
   /** The length of the run in ms. */
   readonly until: number
   readonly isSettled: boolean
+  /** It was to run until its outcome is known, but that takes too many events. */
+  readonly isCutShort: boolean
   readonly trace?: Trace
 }
 

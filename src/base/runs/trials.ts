@@ -2,7 +2,7 @@
 
 import type { LabEngine } from './labEngine.ts'
 import type { Attempt, Steps } from './outcome.ts'
-import { ENTRIES_PER_STEP, extend, isSettled, Runner, reachesLimit } from './outcome.ts'
+import { ENTRIES_PER_STEP, extend, isCutShort, isSettled, Runner, reachesLimit } from './outcome.ts'
 import type { Trial, TrialResult } from './trial.ts'
 
 /** The total length of the keys, which take most of the memory. */
@@ -59,7 +59,7 @@ function* attemptsOf(engine: LabEngine, trial: Trial): Steps<Attempt> {
   return trial.extend ? yield* extend(runner, first, ({ events: [events] }) => events <= trial.maxEvents / 2) : first
 }
 
-function resultOf({ withTrace }: Trial, attempt: Attempt): TrialResult {
+function resultOf({ withTrace, extend }: Trial, attempt: Attempt): TrialResult {
   const {
     traces: [trace],
     readings: [readings],
@@ -68,5 +68,6 @@ function resultOf({ withTrace }: Trial, attempt: Attempt): TrialResult {
   } = attempt
 
   if (reachesLimit(attempt)) return { events }
-  return { events, measured: { readings, until, isSettled: isSettled(attempt), ...(withTrace && { trace }) } }
+  const ending = { isSettled: isSettled(attempt), isCutShort: extend && isCutShort(attempt) }
+  return { events, measured: { readings, until, ...ending, ...(withTrace && { trace }) } }
 }

@@ -2,18 +2,52 @@
 
 import { formatPreciseDuration } from '../core/text/duration.ts'
 
-export type FaultRemark = {
-  /** Index in world.faults. */
-  readonly fault: number
-  /** One sentence. */
+export type RemarkText = {
+  /** Whole sentences. They stand under the fault. */
   readonly text: string
+  /** Present if the fault does nothing. A result then says nothing about that fault (results/untested.ts). */
+  readonly noEffect?: NoEffect
 }
 
-/** The remark for a fault that starts at or after the end of the run. Otherwise undefined. */
-export function lateFaultRemark(at: number, until: number): string | undefined {
-  if (at > until)
-    return `This fault has no effect. It starts at ${formatPreciseDuration(at)}, but the run ends at ${formatPreciseDuration(until)}.`
-  return at === until
-    ? `This fault starts at ${formatPreciseDuration(at)}, in the last millisecond of the run.`
-    : undefined
+export type NoEffect = {
+  /** A clause. */
+  readonly because: string
+  /** A sentence that says what to do. */
+  readonly change: string
+  /** The fault begins, but its later steps never happen. */
+  readonly isStuck?: boolean
 }
+
+/** `fault` is an index in world.faults. */
+export type FaultRemark = RemarkText & { readonly fault: number }
+
+/** `subject` is `This fault` or `Fault 2`. */
+export const describeNoEffect = (subject: string, { because, change, isStuck }: NoEffect): string =>
+  `${subject} ${isStuck ? 'cannot finish' : 'has no effect'}, because ${because}. ${change}`
+
+export const noEffect = (because: string, change: string, { isStuck = false } = {}): RemarkText => ({
+  text: describeNoEffect('This fault', { because, change, isStuck }),
+  noEffect: { because, change, isStuck },
+})
+
+/** For a fault whose broker, node, consumer or partition is missing. `count` is how many there are: `3 brokers`. */
+export const noTarget = (name: string, count: string): RemarkText =>
+  noEffect(`${name} does not exist`, `The scenario has ${count}. Choose one of them, or add more.`)
+
+/** The remark for a fault that starts at or after the end of the run. Otherwise undefined. Times are in ms. */
+export function lateFaultRemark(at: number, until: number): RemarkText | undefined {
+  const [start, end] = [at, until].map(formatPreciseDuration)
+  if (at > until)
+    return noEffect(`it starts at ${start}, after the end of the run at ${end}`, 'Start it earlier, or run longer.')
+  return at === until ? { text: `This fault starts at ${start}, in the last millisecond of the run.` } : undefined
+}
+
+/** Collects the remarks on a list of faults. */
+export const remarksOn = <Each>(
+  faults: readonly Each[],
+  remarkOn: (fault: Each, index: number) => RemarkText | undefined,
+): FaultRemark[] =>
+  faults.flatMap((each, fault) => {
+    const remark = remarkOn(each, fault)
+    return remark ? { fault, ...remark } : []
+  })

@@ -5,6 +5,7 @@ import type { Problem } from '../core/problem.ts'
 import { formatCount } from '../core/text/grammar.ts'
 import { matchWord } from '../core/text/spelling.ts'
 import { KEEP_WORDING, withCurrentWording } from './currentWording.ts'
+import { MAX_UNSIMULATED } from './declared/optional.ts'
 import { withVariantFaults } from './file/brokerSettings.ts'
 import { asOneOf, ForgivingReader, writtenField } from './file/forgivingReader.ts'
 import { readJson, readStandardJson } from './file/json.ts'
@@ -82,10 +83,16 @@ function readData(value: unknown, standard: unknown): FileRead {
       ? parse(withVariantFaults(written.scenario, variantFaults))
       : written
   const strict = parse(standard)
-  const parsed = 'scenario' in strict ? strict : forgiving
+  const parsed = withUnsimulated('scenario' in strict ? strict : forgiving, reader.unsimulated())
   const warnings = [...reader.warnings(), ...('scenario' in strict ? reader.problems.map(asWarning) : [])]
   const read = 'scenario' in parsed && !keepsWording ? { scenario: withCurrentWording(parsed.scenario) } : parsed
   return warnings.length > 0 ? { ...read, warnings } : read
+}
+
+function withUnsimulated(parsed: ReturnType<typeof parse>, keys: readonly string[]): ReturnType<typeof parse> {
+  if (!('scenario' in parsed) || keys.length === 0) return parsed
+  const all = [...new Set([...(parsed.scenario.unsimulated ?? []), ...keys])]
+  return parse({ ...parsed.scenario, unsimulated: all.slice(0, MAX_UNSIMULATED) })
 }
 
 /** Undefined unless the data has faults that only its lab's `widerLab` has, and that lab can express the rest. */

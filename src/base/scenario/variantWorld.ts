@@ -3,6 +3,7 @@
 import { assert } from '../core/assert.ts'
 import type { Fault } from './faults.ts'
 import type { Lab } from './lab.ts'
+import { labOf } from './labs.ts'
 import type { Scenario, Variant, World } from './scenario.ts'
 
 /** The shared world with the variant's overrides applied. */
@@ -38,3 +39,24 @@ export function variantOf(scenario: Scenario, index: number): Variant {
 /** The fields that a variant can override in a lab, besides settings and behavior. */
 export const overridableFieldsOf = ({ world }: Pick<Lab, 'world'>): readonly (keyof NonNullable<Variant['world']>)[] =>
   world === 'none' ? [] : ['latency', 'seed', 'faults', ...(world === 'all' ? (['kernel', 'jitter'] as const) : [])]
+
+/** A variant as a scenario of its own, without an end. The faults keep their indexes. */
+export function variantAlone(scenario: Scenario, variant: number): Scenario {
+  const { v, lab, title, until } = scenario
+  const { world: _, ...own } = scenario.variants[variant]
+  return {
+    v,
+    lab,
+    title,
+    seed: seedOf(scenario, variant),
+    until: labOf(scenario).steps ? until : 'auto',
+    world: worldOf(scenario, variant),
+    variants: [own],
+  }
+}
+
+/** Like `variantAlone`, but with the end of the scenario. */
+export const withOnlyVariant = (scenario: Scenario, variant: number): Scenario => ({
+  ...variantAlone(scenario, variant),
+  until: scenario.until,
+})

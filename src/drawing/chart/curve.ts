@@ -6,6 +6,7 @@ import { describePositions, scenarioOfRun } from '../../analysis/sweep/runs.ts'
 import type { Sweep, TestedValue, VariantSweep } from '../../analysis/sweep/sweep.ts'
 import { safeRangesOf } from '../../analysis/sweep/sweep.ts'
 import { formatCell, spreadOfTally } from '../../analysis/sweep/table.ts'
+import { statusOfTally } from '../../analysis/trials/tally.ts'
 import type { Palette } from '../svg/palette.ts'
 import type { Rect, Shape } from '../svg/shapes.ts'
 import { path } from '../svg/shapes.ts'
@@ -170,7 +171,7 @@ function drawVariant(
   const marks = (hasFailed: boolean, draw: (x: number, y: number) => string): string => {
     let last = -Infinity
     const parts = values.flatMap(({ at, tallies: { [requirement]: tally } }) => {
-      if (!tally || tally.failed > 0 !== hasFailed || x(at) - last < MARK_DISTANCE) return []
+      if (!tally || statusOfTally(tally) !== (hasFailed ? 'fails' : 'holds') || x(at) - last < MARK_DISTANCE) return []
       last = x(at)
       return draw(last, y(tally.worst.reading?.value ?? Infinity))
     })

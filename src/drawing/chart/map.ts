@@ -39,6 +39,7 @@ const styles: { readonly [verdict in PointVerdict]: CellStyle } = {
   sometimes: { color: 'kernel', opacity: 0.7, sign: (x, y, size) => linePath(x - size, y + size, x + size, y - size) },
   fails: { color: 'fail', opacity: 0.42, sign: crossPath },
   rejected: { color: 'backoff', opacity: 0.8, sign: (x, y, size) => linePath(x - size, y, x + size, y) },
+  'not tested': { color: 'backoff', opacity: 0.3, sign: (x, y, size) => linePath(x, y - size, x, y + size) },
 }
 const verdicts = Object.keys(styles) as PointVerdict[]
 

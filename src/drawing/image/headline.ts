@@ -15,13 +15,18 @@ import { tableBlock } from './table.ts'
 const SIZE = 20
 const LINE_HEIGHT = 27
 
-export function headlineBlock(snapshot: Snapshot, { title, table, caveats }: Summary, sheet: Sheet): ImageBlock {
+export function headlineBlock(
+  snapshot: Snapshot,
+  { title, answer, table, caveats }: Summary,
+  sheet: Sheet,
+): ImageBlock {
   const style = { size: 13, color: sheet.palette.ink2 }
   const sentence = sentenceBlock(headlineOf(snapshot, snapshot.compared), sheet)
   return stack([
     paragraph(title, style, sheet),
     gap(4),
     sentence,
+    paragraph(answer, style, sheet),
     tableBlock(table, sheet),
     gap(4),
     paragraph(toPlainText(caveats), style, sheet),

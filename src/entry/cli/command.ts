@@ -2,6 +2,8 @@
 
 export const EXIT = { fine: 0, findings: 1, unusable: 2 } as const
 
+export const EXIT_BY_STATUS = { holds: EXIT.fine, fails: EXIT.findings, 'not tested': EXIT.unusable } as const
+
 export type Command = {
   readonly name: string
   /** What follows the name in the usage line. */

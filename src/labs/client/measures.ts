@@ -20,17 +20,18 @@ const count = (label: string, column: string, place?: number): Measure => ({
 export const connectionMeasures = {
   metadata: time('Time until metadata arrives', 'Metadata wait', 1),
   leader: time('Time until the connection to the leader opens or fails', 'Leader connection', 1),
-  blocked: time('Time that send() blocks', 'send() blocks', 2),
+  blocked: { ...time('Time that send() blocks', 'send() blocks', 2), harm: 'send() fails' },
   producerId: time('Time until the producer has its ID', 'Producer ID wait'),
   attempts: count('Failed connection attempts', 'Failed attempts', 3),
+  attempt: time('Longest connection attempt that fails', 'Longest attempt'),
 } as const satisfies Measures
 
 export const requestMeasures = {
-  failed: count('Failed records', 'Failed', 2),
+  failed: { ...count('Failed records', 'Failed', 2), harm: 'records fail' },
   unwritten: count('Records that succeed but are not in the log', 'Lost', 3),
   pending: count('Records that are pending at the end', 'Pending'),
   duplicated: count('Duplicated records', 'Duplicated', 4),
   slowest: time('Time of the slowest record', 'Slowest record', 1),
-  blocked: time('Longest time that the caller is blocked', 'Caller blocks', 5),
+  blocked: { ...time('Longest time that the caller is blocked', 'Caller blocks', 5), harm: 'the call fails' },
   attempts: count('Attempts of the call', 'Attempts', 6),
 } as const satisfies Measures

@@ -16,6 +16,7 @@ import { analyzeRun } from './results/analysis.ts'
 import { connectionResult } from './results/connections.ts'
 import { describe } from './results/describe.ts'
 import { statements } from './results/statements.ts'
+import { unmetFaults } from './results/unmetFaults.ts'
 import { clientFaultRemarks } from './scenario/faultRemarks.ts'
 
 const events: LabEvents = {
@@ -43,6 +44,12 @@ export const model: LabModel = {
   compile: compileConnections,
   describe,
   faultRemarks: clientFaultRemarks,
+  unmetFaults(trace, scenario, { metadata, producerId }) {
+    // A producer that keeps a connection to its leader is never done.
+    const isDone = metadata && !metadata.atLeast && !producerId?.atLeast
+    const endsAt = isDone ? Math.max(metadata.value, producerId?.value ?? 0) : Infinity
+    return unmetFaults(events, trace, scenario, { endsAt, longestBreak: metadata ? 0 : Infinity })
+  },
   remedies,
   resultOf: connectionResult,
   statements,

@@ -21,7 +21,7 @@ const clusterFaults = {
   },
   restart: {
     label: 'restarts',
-    help: 'A controlled shutdown. The process starts again as soon as it has ended.',
+    help: 'A controlled shutdown. The process starts again as soon as it has ended. A broker that is down just starts.',
     isMomentary: true,
   },
   pause: {

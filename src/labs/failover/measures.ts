@@ -3,7 +3,14 @@
 import type { Measures } from '../../base/core/measure.ts'
 
 export const failoverMeasures = {
-  lost: { label: 'Acknowledged records that are lost', column: 'Lost', place: 3, unit: 'count', better: 'less' },
+  lost: {
+    label: 'Acknowledged records that are lost',
+    column: 'Lost',
+    harm: 'records are lost',
+    place: 3,
+    unit: 'count',
+    better: 'less',
+  },
   readGap: {
     label: 'Longest time between 2 records of a partition at the consumers',
     column: 'Read gap',
@@ -18,7 +25,14 @@ export const failoverMeasures = {
     unit: 'ms',
     better: 'less',
   },
-  failed: { label: 'Records that fail', column: 'Failed', place: 2, unit: 'count', better: 'less' },
+  failed: {
+    label: 'Records that fail',
+    column: 'Failed',
+    harm: 'records fail',
+    place: 2,
+    unit: 'count',
+    better: 'less',
+  },
   duplicates: {
     label: 'Extra copies of records in the log',
     column: 'Duplicated',
@@ -48,7 +62,13 @@ export const failoverMeasures = {
     unit: 'count',
     better: 'less',
   },
-  rebalances: { label: 'Rebalances', column: 'Rebalances', unit: 'count', better: 'less' },
+  rebalances: {
+    label: 'Rebalances',
+    column: 'Rebalances',
+    harm: 'a consumer is removed from the group',
+    unit: 'count',
+    better: 'less',
+  },
   failedCommits: {
     label: 'Commits that fail and are not retried',
     column: 'Failed commits',

@@ -10,18 +10,46 @@ const config = { cluster: { [keys.minIsr]: 2 } }
 
 const workload = { ...defaultFailover, consumers: 1 }
 
+/** A question with both ways in which hosts fail. A killed process resets its connections. A host without power does not. */
+function withBothFailures(question: Preset): Preset {
+  const { scenario } = question
+  const [variant] = scenario.variants
+  const variants = [
+    { ...variant, name: 'reset connections' },
+    {
+      ...variant,
+      name: 'dropped packets',
+      world: {
+        faults: [
+          [0, false],
+          [1, true],
+        ] as const,
+      },
+    },
+  ]
+  return { ...question, scenario: { ...scenario, variants } }
+}
+
 export const failoverQuestions: readonly Preset[] = [
-  questionPreset({
-    lab: 'failover',
-    id: 'broker-dies',
-    revision: 2,
-    place: 1,
-    title: 'A broker dies',
-    question: 'How long do writes and reads stop?',
-    inputs: ['rate', 'replicas', 'consumers', 'acks', keys.session, 'request.timeout.ms'],
-    world: { ...worldWith([{ at: FAULT_AT, kind: 'kill', node: 0, on: true }]), workload },
-    config,
-  }),
+  withBothFailures(
+    questionPreset({
+      lab: 'failover',
+      id: 'broker-dies',
+      revision: 3,
+      place: 1,
+      title: 'A broker dies',
+      question: 'How long do writes and reads stop?',
+      inputs: ['rate', 'replicas', 'consumers', 'acks', keys.session, 'request.timeout.ms'],
+      world: {
+        ...worldWith([
+          { at: FAULT_AT, kind: 'kill', node: 0, on: true },
+          { at: FAULT_AT, kind: 'black hole', node: 0, on: false },
+        ]),
+        workload,
+      },
+      config,
+    }),
+  ),
   questionPreset({
     lab: 'failover',
     id: 'broker-roll',
@@ -33,17 +61,23 @@ export const failoverQuestions: readonly Preset[] = [
     world: { ...worldWith([{ at: FAULT_AT, kind: 'rolling restart', node: 0, on: true }]), workload },
     config,
   }),
-  questionPreset({
-    lab: 'failover',
-    id: 'zone-fails',
-    place: 3,
-    seed: 4,
-    title: 'A zone fails',
-    question: 'What do my producers and consumers see?',
-    inputs: ['zones', 'nodes', 'consumers', 'session.timeout.ms', 'request.timeout.ms', REQUEST_KEY],
-    world: zonedWorld([{ at: FAULT_AT, kind: 'stop zone', node: 0, on: true }]),
-    config,
-  }),
+  withBothFailures(
+    questionPreset({
+      lab: 'failover',
+      id: 'zone-fails',
+      revision: 2,
+      place: 3,
+      seed: 4,
+      title: 'A zone fails',
+      question: 'What do my producers and consumers see?',
+      inputs: ['zones', 'nodes', 'consumers', 'session.timeout.ms', 'request.timeout.ms', REQUEST_KEY],
+      world: zonedWorld([
+        { at: FAULT_AT, kind: 'stop zone', node: 0, on: true },
+        { at: FAULT_AT, kind: 'cut zone', node: 0, on: false },
+      ]),
+      config,
+    }),
+  ),
 ]
 
 export const failoverGroups: PresetGroups = {

@@ -6,6 +6,7 @@ import type { Trace } from '../../base/core/trace/trace.ts'
 import { groupSettingsIn } from '../../base/kafka/settings/form.ts'
 import { asSimulated } from '../../base/scenario/detail.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
+import { answers } from './answers.ts'
 import { compileWithGroup } from './consumers/compile.ts'
 import { modelWithGroup, type TraceModel } from './consumers/model.ts'
 import { events } from './explain/events.ts'
@@ -16,10 +17,12 @@ import { coverageRemarks } from './results/coverage.ts'
 import { type FailoverRun, failoverRun } from './results/failoverRun.ts'
 import { resultOf } from './results/result.ts'
 import { statements } from './results/statements.ts'
+import { unmetFaults } from './results/unmetFaults.ts'
 import { waitsOf } from './results/waits.ts'
 import { compile } from './scenario/compile.ts'
+import { faultRemarks } from './scenario/faultRemarks.ts'
 import { reductionOf } from './scenario/reduction.ts'
-import { describe, faultRemarks, groupRemarks, scaleRemarks, settingMarks } from './scenario/remarks.ts'
+import { describe, groupRemarks, scaleRemarks, settingMarks } from './scenario/remarks.ts'
 import { hasConsumers } from './scenario/types.ts'
 
 const runOf = (trace: Trace, scenario: Scenario, variant: number): FailoverRun =>
@@ -40,8 +43,10 @@ export const model: LabModel = {
   describe,
   settingMarks,
   faultRemarks,
+  unmetFaults,
   remedies: (scenario, now) => modelWith(hasConsumers(scenario)).remedies(scenario, now),
   realRuns,
+  answers,
   resultOf: (trace, scenario, variant) => resultOf(runOf(trace, scenario, variant)),
   statements: (trace, ...rest) => modelOf(trace).statements(trace, ...rest),
   remarks({ scenario, traces }, variants) {

@@ -45,5 +45,5 @@ export const failoverLimitations: readonly string[] = [
   'The metadata delay and its spread depend on the machines, and so does the number of records that a controlled shutdown loses with acks=1. Each broker keeps its delay for the whole run.',
   'A killed broker keeps its whole log. The Replication lab also covers a loss of unflushed records.',
   'One producer is simulated, and it has the same release as the brokers. With several, its counts are multiplied. Real producers differ by chance, and would shorten the outage of Kafka 2.7 to 3.0 after an ISR shrink.',
-  'A large run is reduced: it simulates fewer partitions and consumers, and 1 record stands for many. Its typical times are within 1 s or 10% of an exact run, and its counts within 25%.',
+  'A large run is reduced: it simulates fewer partitions and consumers, and 1 record counts as many. Its typical times are within 1 s or 10% of an exact run, and its counts within 25%.',
 ]

@@ -163,10 +163,10 @@ export const thingsToTry: ThingsToTry = {
   ],
   'broker-dies': [
     {
-      action: 'Freeze the broker instead',
-      apply: changeFault(1, { kind: 'pause' }),
-      outcome: 'The producer waits for its request timeout, and writes stop for {v1.outage}.',
-      expected: ['v1.outage > 30 s'],
+      action: 'Set request.timeout.ms=10000',
+      apply: set('request.timeout.ms', 10_000),
+      outcome: 'With dropped packets, the producer gives up its request sooner, and writes stop for {v2.outage}.',
+      expected: ['v2.outage < 25 s'],
     },
   ],
   'broker-roll': [

@@ -14,6 +14,7 @@ export const groupMeasures = {
   removals: {
     label: 'Removals of a consumer by a timeout',
     column: 'Timeouts',
+    harm: 'a consumer is removed from the group',
     place: 2,
     unit: 'count',
     better: 'less',

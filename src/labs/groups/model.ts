@@ -2,11 +2,14 @@
 
 import type { LabModel } from '../../analysis/results/labModel.ts'
 import { buildLanes } from '../../base/core/lanes/laneBuilder.ts'
+import { remarksOn } from '../../base/scenario/faultRemarks.ts'
+import { endOf } from '../../base/scenario/scenario.ts'
+import { remarkOnConsumerFault } from '../../models/group/scenario/faultRemarks.ts'
 import { groupSettingMarks } from '../../models/group/scenario/marks.ts'
 import type { GroupWorld } from '../../models/group/scenario/world.ts'
 import { describeMissingMargin } from './advice/batches.ts'
-import { faultRemarks } from './advice/faultRemarks.ts'
 import { remedies } from './advice/remedies.ts'
+import { answers } from './answers.ts'
 import { events } from './explain/events.ts'
 import { groupLanes } from './lanes/group.ts'
 import { realRuns } from './realRuns.ts'
@@ -27,11 +30,13 @@ export const model: LabModel = {
   describe,
   settingMarks: ({ variants }, variant) => groupSettingMarks(variants[variant]),
   referral: ({ scenario }) => (movesCoordinator(scenario) ? 'failover' : undefined),
-  faultRemarks,
+  faultRemarks: ({ world: { faults, nodes }, ...scenario }) =>
+    remarksOn(faults, (fault) => remarkOnConsumerFault(fault, faults, nodes.length, endOf(scenario))),
   remedies,
   realRuns,
   resultOf: (trace, scenario, variant) => fullResult(variantRun(trace, scenario, variant)),
   statements,
+  answers,
   remarks,
   verification(scenario) {
     const world = groupWorldOf(scenario, 0)

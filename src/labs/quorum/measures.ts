@@ -3,7 +3,14 @@
 import type { Measures } from '../../base/core/measure.ts'
 
 export const quorumMeasures = {
-  elections: { label: 'Elections', column: 'Elections', place: 2, unit: 'count', better: 'less' },
+  elections: {
+    label: 'Elections',
+    column: 'Elections',
+    harm: 'the quorum holds an election',
+    place: 2,
+    unit: 'count',
+    better: 'less',
+  },
   leaderless: {
     label: 'Time without a working leader',
     column: 'No leader',

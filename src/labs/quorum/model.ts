@@ -4,6 +4,7 @@ import type { LabEvents, LabModel } from '../../analysis/results/labModel.ts'
 import { notableRows } from '../../analysis/results/notableEvents.ts'
 import { FAULT } from '../../base/core/trace/eventKinds.ts'
 import { hasRule, kindOf, restFieldsOf, subjectAt, type Trace, timeOfRow } from '../../base/core/trace/trace.ts'
+import { answers } from './answers.ts'
 import { displayedRule } from './explain/decidingTimer.ts'
 import { faultHadEffect } from './explain/faultEffect.ts'
 import { fullText, sentence } from './explain/sentences.ts'
@@ -15,6 +16,7 @@ import { describe } from './results/describe.ts'
 import { openingViewOf } from './results/openingView.ts'
 import { quorumResult } from './results/result.ts'
 import { remarks, statements } from './results/statements.ts'
+import { unmetFaults } from './results/unmetFaults.ts'
 import { quorumWorldOf } from './results/variantWorlds.ts'
 import { waitsOf } from './results/waits.ts'
 import { proposedBoundMarks } from './scenario/advice.ts'
@@ -68,9 +70,11 @@ export const model: LabModel = {
   describe,
   settingMarks: proposedBoundMarks,
   faultRemarks: quorumFaultRemarks,
+  unmetFaults,
   remedies,
   resultOf: (trace, scenario, variant) => quorumResult(trace, quorumWorldOf(scenario, variant)),
   statements,
+  answers,
   remarks,
   verification,
   waits: (trace, scenario, variant) => waitsOf(trace, quorumWorldOf(scenario, variant)),

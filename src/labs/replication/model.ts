@@ -5,6 +5,7 @@ import { withSetting } from '../../analysis/results/result.ts'
 import { settingValue } from '../../analysis/results/settingValue.ts'
 import { RUN } from '../../base/core/trace/eventKinds.ts'
 import { kindOf, subjectAt, timeOfRow } from '../../base/core/trace/trace.ts'
+import { answers } from './answers.ts'
 import { remarks, statements } from './headline/statements.ts'
 import { remedies } from './remedies.ts'
 import { decidingRule, partitionCauses } from './results/causes.ts'
@@ -60,6 +61,7 @@ export const model: LabModel = {
   remedies,
   resultOf: (trace, scenario, variant) => partitionResult(scenario, variant, trace),
   statements,
+  answers,
   remarks,
   // Without a failure, it is the event that put the records at risk.
   keyRow: (trace, _, __, measure) =>

@@ -19,6 +19,8 @@ function typedTexts(options: ListOptions<string>): Field<readonly string[]> {
   }
 }
 
+export const MAX_UNSIMULATED = 12
+
 export const optionalFields = {
   /** Its link name. A later release can have presets that this one lacks, so any name is accepted. */
   preset: text(limits.nameLength, { help: 'The preset that the scenario was edited from.', omit: '' }),
@@ -34,6 +36,11 @@ export const optionalFields = {
     linkKey: 'require',
   }),
   note: text(limits.noteLength, { help: 'What a reader of the result must know, such as assumed values.', omit: '' }),
+  unsimulated: typedTexts({
+    of: 'settings',
+    help: 'The names of settings that the system has, but that are not simulated. The result mentions them.',
+    max: MAX_UNSIMULATED,
+  }),
   steps: stepsField,
   view: viewField,
 }

@@ -18,7 +18,7 @@ import { brokerSettingsOf } from './brokerSettings.ts'
 import { type Defaults, defaultsOf } from './defaults.ts'
 import { isIgnoredIn, keyInSection, misplacedSetting } from './placedSettings.ts'
 import { asSimulatedChoice, sectionsOf } from './settingSections.ts'
-import { type KeysRead, warningsOf } from './unknownKeys.ts'
+import { type KeysRead, unsimulatedIn, warningsOf } from './unknownKeys.ts'
 
 /** Enough for the complete configuration of a broker. */
 const MAX_ENTRIES = 1000
@@ -69,6 +69,11 @@ export class ForgivingReader extends Reader {
     const what = 'This field is given more than once. The last value is used.'
     const repeated = [...this.repeatedPaths].map((path) => ({ path, what, hint: 'Keep 1 value.' }))
     return [...repeated, ...this.ignored, ...warningsOf(this.objects)]
+  }
+
+  /** The names of the settings that were ignored, but could change the outcome. */
+  unsimulated(): readonly string[] {
+    return unsimulatedIn(this.objects)
   }
 
   override peek(input: unknown, path: string, key: string, words: readonly unknown[] = []): unknown {

@@ -5,7 +5,8 @@ import { formatCount, formatList } from '../../core/text/grammar.ts'
 import { matchWord, similarWord } from '../../core/text/spelling.ts'
 import { declaredSetting, settingKeys } from '../../kafka/settings/form.ts'
 import { labSummaries } from '../labs.ts'
-import { childPath, excerpt, formatChoices, sanitizeText } from '../parse/reader.ts'
+import { childPath, excerpt, formatChoices } from '../parse/reader.ts'
+import { couldChangeOutcome, hintForUnsimulated, isRealSetting } from '../unsimulated.ts'
 
 const MAX_WARNINGS = 100
 
@@ -29,8 +30,8 @@ export type KeysRead = { readonly path: string; readonly known: readonly string[
 export function warningsOf(objects: readonly KeysRead[]): readonly Problem[] {
   const all = objects.flatMap((object) => object.unknown.map((key) => ({ object, key })))
   const warnings = all.slice(0, MAX_WARNINGS).map(({ object, key }) => ({
-    path: childPath(object.path, sanitizeText(excerpt(key, 80))),
-    what: `This ${object.known === settingKeys ? `setting is not simulated${object.known.includes(key) ? ' in this lab' : ''}` : 'field is not known'} and is ignored.`,
+    path: childPath(object.path, excerpt(key, 80)),
+    what: `This ${isSetting(key, object) ? `setting is not simulated${settingKeys.includes(key) ? ' in this lab' : ''}` : `${object.known === settingKeys ? 'setting' : 'field'} is not known`} and is ignored.`,
     hint: hintFor(key, object, objects),
   }))
   if (all.length === warnings.length) return warnings
@@ -38,11 +39,38 @@ export function warningsOf(objects: readonly KeysRead[]): readonly Problem[] {
   return [...warnings, { path: '', what, hint: 'Remove all unknown fields.' }]
 }
 
-function hintFor(key: string, { path, known }: KeysRead, objects: readonly KeysRead[]): string {
-  if (known.includes(key)) return describeLabsWith(key)
+/** Whether a key in a variant's configuration is one of Kafka's or librdkafka's own. */
+const isSetting = (key: string, { path }: KeysRead): boolean =>
+  /\.config(\.|$)/.test(path) && (settingKeys.includes(key) || javaNames.has(key) || isRealSetting(key))
+
+/** The names of the ignored settings that could change the outcome. */
+export const unsimulatedIn = (objects: readonly KeysRead[]): string[] => [
+  ...new Set(
+    objects.flatMap((object) => object.unknown.filter((key) => isSetting(key, object) && couldChangeOutcome(key))),
+  ),
+]
+
+/** What people write for the fields of a scenario. */
+const synonyms = new Map([
+  ['duration', 'length'],
+  ['for', 'length'],
+  ['start', 'at'],
+  ['from', 'at'],
+  ['time', 'at'],
+  ['end', 'until'],
+  ['to', 'until'],
+  ['broker', 'node'],
+  ['brokers', 'nodes'],
+  ['type', 'kind'],
+  ['version', 'kafka'],
+])
+
+function hintFor(key: string, object: KeysRead, objects: readonly KeysRead[]): string {
+  const { path, known } = object
   const java = known === settingKeys ? javaNames.get(key) : undefined
   if (java) return `This is a setting of librdkafka. Only the Java clients are simulated, where it is "${java}".`
-  const similar = similarWord(key, known)
+  if (isSetting(key, object)) return settingKeys.includes(key) ? describeLabsWith(key) : hintForUnsimulated(key)
+  const similar = known.find((each) => each === synonyms.get(key.toLowerCase())) ?? similarWord(key, known)
   if (similar) return `Did you mean "${similar}"?`
   if (known === settingKeys) return 'Check its spelling, or remove it.'
   if (matchWord(key, settingKeys) && !path.includes('.config.')) return 'Move it into the "config" of a variant.'

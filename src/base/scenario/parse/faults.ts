@@ -54,6 +54,9 @@ function readFault(input: unknown, path: string, lab: Lab, reader: Reader): Faul
       `With this length, the fault ends at ${until} ms, not at ${fault.until} ms.`,
       'Use either "length" or "until".',
     )
+  // A complete scenario has a node in each fault. In a file that a person wrote, it would seem to choose the zone.
+  if (reader.ignoresCase && 'zone' in fields && Number(given.get('node')) > 0 && !given.has('zone'))
+    refuse(placeIn(place, 'node'), 'The fault of a zone has no node.', 'Use "zone", such as "B".')
   const numberedBy = kind && lab.faults[kind].wording?.numberedBy
   const node =
     numberedBy && given.has('node') && !given.has(numberedBy)

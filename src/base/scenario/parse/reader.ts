@@ -27,8 +27,9 @@ const kindOf = (value: unknown): string => {
   return Array.isArray(value) ? 'a list' : 'an object'
 }
 
-/** Truncates untrusted text for use in a message. */
-export const excerpt = (text: string, most = 40): string => (text.length > most ? `${text.slice(0, most)}…` : text)
+/** Truncates untrusted text for use in a message, and removes what a terminal would obey. */
+export const excerpt = (text: string, most = 40): string =>
+  sanitizeText(text.length > most ? `${text.slice(0, most)}…` : text)
 
 /** A value as it is written in a file. */
 const literal = (value: string | number | boolean): string => (typeof value === 'string' ? `"${value}"` : String(value))

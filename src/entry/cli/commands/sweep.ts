@@ -4,13 +4,13 @@ import { sweepToMarkdown } from '../../../analysis/sweep/markdown.ts'
 import { scenarioOfSweep, sweepReportOf, sweepToCsv } from '../../../analysis/sweep/report.ts'
 import { isIncomplete, withSuggestions } from '../../../analysis/sweep/suggest.ts'
 import type { Sweep } from '../../../analysis/sweep/sweep.ts'
-import { sweepOf } from '../../../analysis/sweep/sweep.ts'
+import { isNothingTested, sweepOf } from '../../../analysis/sweep/sweep.ts'
 import { formatList } from '../../../base/core/text/grammar.ts'
 import { limits } from '../../../base/scenario/limits.ts'
 import { sweepToSvg } from '../../../drawing/chart/cardImage.ts'
 import { describeOptions, parseArguments } from '../arguments.ts'
 import { htmlFileOf } from '../builtPage.ts'
-import { type Command, EXIT } from '../command.ts'
+import { type Command, EXIT, EXIT_BY_STATUS } from '../command.ts'
 import type { OutputOptions } from '../output.ts'
 import { outputOf, outputOptions } from '../output.ts'
 import { teamAddress } from '../pageAddress.ts'
@@ -72,9 +72,8 @@ ${SCENARIO_HELP}\n\n${describeOptions(options)}`,
     const { scenario } = applyOptions(await readOnlyScenario(positionals, terminal), values, terminal)
     const { scenario: given } = questionOf(withGiven(scenario, values), values)
     const complete = isIncomplete(given) ? withSuggestions(runScenario(given)) : given
-    terminal.write(
-      await format.write(await performWithProgress(sweepOf(questionOf(complete, values)), 'Sweep', terminal), settings),
-    )
-    return EXIT.fine
+    const swept = await performWithProgress(sweepOf(questionOf(complete, values)), 'Sweep', terminal)
+    terminal.write(await format.write(swept, settings))
+    return isNothingTested(swept) ? EXIT_BY_STATUS['not tested'] : EXIT.fine
   },
 }

@@ -1,12 +1,13 @@
 import { verifyReportOf } from '../../../analysis/sweep/report.ts'
-import { describeFailure, scenarioOfRun } from '../../../analysis/sweep/runs.ts'
+import { describeFailure, reasonsUntested, scenarioOfRun } from '../../../analysis/sweep/runs.ts'
 import { describeTests } from '../../../analysis/sweep/scope.ts'
 import type { Sweep } from '../../../analysis/sweep/sweep.ts'
 import { sweepOf } from '../../../analysis/sweep/sweep.ts'
 import { formatTally } from '../../../analysis/sweep/table.ts'
 import { formatRequirement } from '../../../analysis/trials/requirement.ts'
+import { statusOfTally } from '../../../analysis/trials/tally.ts'
 import { choiceOf, describeOptions, parseArguments } from '../arguments.ts'
-import { type Command, EXIT, InputError } from '../command.ts'
+import { type Command, EXIT_BY_STATUS, InputError } from '../command.ts'
 import { baseOption } from '../pageAddress.ts'
 import { cardOptionsOf, questionOf, requireOption, withGiven } from '../question.ts'
 import { readOnlyScenario, SCENARIO_HELP } from '../readScenario.ts'
@@ -32,6 +33,7 @@ export const verify: Command = {
   usage: 'SCENARIO [options]',
   summary: 'checks that a scenario meets its requirements',
   help: `Runs a scenario with many seeds and fault times. If a requirement fails, it prints a link to that run and exits with 1.
+If one was not tested, as when a fault has no effect, it says what to change and exits with 2.
 ${SCENARIO_HELP}\n\n${describeOptions(options)}`,
   async run(args, terminal) {
     const { values, positionals } = parseArguments(args, options)
@@ -44,7 +46,7 @@ ${SCENARIO_HELP}\n\n${describeOptions(options)}`,
       )
     const sweep = await performWithProgress(sweepOf(question), 'Verifying', terminal)
     terminal.write(write(sweep, values.base))
-    return verifyReportOf(sweep).holds ? EXIT.fine : EXIT.findings
+    return EXIT_BY_STATUS[verifyReportOf(sweep).status]
   },
 }
 
@@ -55,6 +57,11 @@ function toText(sweep: Sweep, base?: string): string {
     if (own?.rejection !== undefined) return `FAILED  ${name}: ${own.rejection}`
     return (own?.tallies ?? []).flatMap((tally, n) => {
       const requirement = question.requirements[n]
+      if (own && statusOfTally(tally) === 'not tested')
+        return [
+          `NOT TESTED  ${name}: ${formatRequirement(requirement)}`,
+          ...reasonsUntested(question, own, n).map((text) => `        ${text}`),
+        ]
       if (tally.failed === 0)
         return `passed  ${name}: ${formatRequirement(requirement)} (measured: ${formatTally(requirement, tally)})`
       const url = urlOf(scenarioOfRun(question, n, tally.worst, [])) ?? 'The run is too long for a link.'

@@ -1,7 +1,7 @@
 // Finds Kafka's jars and Java, and starts Java with them.
 
 import { spawnSync } from 'node:child_process'
-import { readdirSync, statSync, writeFileSync } from 'node:fs'
+import { existsSync, readdirSync, statSync, writeFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import { text } from 'node:stream/consumers'
 import { compareVersions } from '../../../base/kafka/versions.ts'
@@ -19,7 +19,7 @@ const ALLOWED = 'Use an unpacked Kafka 3.7 or later, or a folder with its jars.'
 /** Throws an InputError unless `home` or its `libs` has 1 release that can run. */
 export function findJars(home: string): Jars {
   const wrong = (why: string): InputError => new InputError(`--kafka-home '${home}' ${why}. ${ALLOWED}`)
-  const isFolder = (path: string): boolean => statSync(path, { throwIfNoEntry: false })?.isDirectory() ?? false
+  const isFolder = (path: string): boolean => existsSync(path) && statSync(path).isDirectory()
   if (!isFolder(home)) throw wrong('is no folder')
   const folder = resolve(home, isFolder(join(home, 'libs')) ? 'libs' : '')
   if (folder.includes(':')) throw wrong('has a colon in its path, which Java takes for a separator')

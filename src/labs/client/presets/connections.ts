@@ -51,7 +51,7 @@ export const connectionPresets: readonly Preset[] = [
     question: 'In which order does a client try the servers, and how long does each attempt take?',
     inputs: [SETUP, SETUP_MAX, 'tcp_syn_retries', 'seed', 'firstBroker'],
     compare: [0, 2],
-    measure: 'attempts',
+    measure: 'attempt',
     seed: 1,
     until: 300_000,
     world: world(3, 3, { firstBroker: 0 }),

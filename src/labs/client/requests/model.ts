@@ -9,21 +9,32 @@ import { requestRuleTexts } from '../../../models/client/explain/requests/ruleTe
 import { requestSentence } from '../../../models/client/explain/requests/sentences.ts'
 import { topics } from '../../../models/client/explain/topics.ts'
 import { transcript } from '../../../models/client/explain/transcript.ts'
+import { withCallTimes } from '../../../models/client/scenario/callTimes.ts'
 import { addRuleTexts } from '../../../models/client/trace/ruleTexts.ts'
 import { model as client } from '../model.ts'
+import { unmetFaults } from '../results/unmetFaults.ts'
+import { answers } from './answers.ts'
 import { clientInputOf } from './compile.ts'
+import { workOf } from './headline/readings.ts'
 import { remarks, statements } from './headline/statements.ts'
 import { incidentRemarks } from './results/incidents.ts'
 import { leaderRemarks } from './results/leaderDown.ts'
 import { resultOf } from './results/result.ts'
 import { keyRowIn, waitsOf } from './results/waits.ts'
+import { consumerCallsOf } from './scenario/editCalls.ts'
 
 export const model: LabModel = {
   ...client,
   compile: clientInputOf,
   settingMarks,
+  unmetFaults(trace, scenario, readings) {
+    const { endsAt, ongoing } = workOf(trace, clientInputOf(scenario, 0).world, readings)
+    const work = { endsAt: ongoing ? Infinity : endsAt, longestBreak: longestBreakOf(scenario) }
+    return unmetFaults(client.events, trace, scenario, work)
+  },
   resultOf,
   statements,
+  answers,
   remarks: (run, variants) => [
     ...remarks(run, variants),
     ...leaderRemarks(run, variants),
@@ -63,4 +74,28 @@ function settingMarks({ world: { workload } }: Scenario): SettingMark[] {
     text,
     isUnused: true,
   }))
+}
+
+/** In ms. A partition can be idle while the application sends to others, so its own calls count too. */
+function longestBreakOf(scenario: Scenario): number {
+  const { workload, faults } = scenario.world
+  const calls = workload.kind === 'produce' ? withCallTimes(workload.calls, faults) : consumerCallsOf(scenario)
+  const partitions = workload.kind === 'produce' ? workload.partitions : 1
+  const series = calls.map((call) => {
+    const { at, count, every, partition } = { count: 1, every: 0, partition: undefined, ...call }
+    const gap = count < 2 ? 0 : every * (partition === undefined ? Math.min(partitions, count - 1) : 1)
+    return { from: at, to: at + (count - 1) * every, gap, partition }
+  })
+  const breaks = [...new Set(series.map(({ partition }) => partition))].flatMap((own) => {
+    let last = Infinity
+    return series
+      .filter(({ partition }) => partition === own || partition === undefined || own === undefined)
+      .sort((a, b) => a.from - b.from)
+      .map(({ from, to, gap }) => {
+        const before = from - last
+        last = last === Infinity ? to : Math.max(last, to)
+        return Math.max(before, gap)
+      })
+  })
+  return Math.max(0, ...breaks)
 }

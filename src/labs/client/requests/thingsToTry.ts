@@ -167,11 +167,10 @@ export const thingsToTry: ThingsToTry = {
   ],
   'idle-connection': [
     {
-      action: 'Use Kafka 3.9',
-      apply: all(release('3.9', 1), release('3.9', 2)),
-      outcome:
-        'The record takes only {v1.slowest}. This release does not rebootstrap over a second dropped connection.',
-      expected: ['v1.slowest ~ 30 s', 'v2.slowest < 1 s'],
+      action: 'Lower the idle limit to 2 min',
+      apply: set('fault.1.idleFor', 120_000),
+      outcome: 'Now the short idle timeout is too long as well, and its record takes {v2.slowest}.',
+      expected: ['v2.slowest > 20 s'],
     },
   ],
   'missing-topic': [

@@ -31,6 +31,7 @@ export function readingsOf(trace: Trace, leader: string | undefined): Readings<t
   const decider = failed
     .map(({ endRow }) => ruleOf(trace, endRow).owner)
     .findLast((owner) => owner === 'kernel' || owner === 'setting')
+  const longest = failed.toSorted((a, b) => b.endAt - b.at - (a.endAt - a.at)).at(0)
   const { goal } = goalOf(trace, all, leader)
   const wait: Omit<Reading, 'predicate'> = {
     value: at ?? trace.until,
@@ -82,6 +83,15 @@ export function readingsOf(trace: Trace, leader: string | undefined): Readings<t
       'ordinary',
       { subject, predicate: 'has #', noun: 'failed attempt' },
     ),
+    attempt: longest && {
+      value: longest.endAt - longest.at,
+      row: longest.endRow,
+      severity: 'ordinary',
+      subject: 'a connection attempt',
+      predicate: 'lasts up to #',
+      figure: '# per attempt',
+      tone: decider ?? 'plain',
+    },
   }
 }
 

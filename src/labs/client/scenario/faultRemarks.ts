@@ -4,7 +4,13 @@
 import { formatPreciseDuration } from '../../../base/core/text/duration.ts'
 import { formatCount } from '../../../base/core/text/grammar.ts'
 import { faultHasDuration } from '../../../base/scenario/faultFields.ts'
-import { type FaultRemark, lateFaultRemark } from '../../../base/scenario/faultRemarks.ts'
+import {
+  type FaultRemark,
+  lateFaultRemark,
+  noEffect,
+  noTarget,
+  type RemarkText,
+} from '../../../base/scenario/faultRemarks.ts'
 import { type Fault, linkDirections } from '../../../base/scenario/faults.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { endOf } from '../../../base/scenario/scenario.ts'
@@ -28,8 +34,8 @@ export function clientFaultRemarks(scenario: Scenario): readonly FaultRemark[] {
   const faults = indexedFaults(scenario)
   return faults.flatMap((fault) => {
     const alone = inapplicableRemark(fault, scenario)
-    const text = alone === undefined ? interactionRemarks(fault, faults.filter(sharesTargetWith(fault))) : [alone]
-    return text.map((each) => ({ fault: fault.index, text: each }))
+    const remarks = alone ? [alone] : interactionRemarks(fault, faults.filter(sharesTargetWith(fault)))
+    return remarks.map((each) => ({ fault: fault.index, ...each }))
   })
 }
 
@@ -54,26 +60,21 @@ const sharesTargetWith =
     other.variants.some((variant) => fault.variants.includes(variant))
 
 /** Explains why a fault cannot occur, regardless of other faults. Undefined if it can. */
-function inapplicableRemark(
-  { node, address, at, kind, partition }: IndexedFault,
-  { world, lab, ...scenario }: Scenario,
-): string | undefined {
-  const until = endOf(scenario)
-  const broker = world.nodes[node]
-  if (!broker) return `Broker ${node + 1} does not exist. The fault applies once you add it.`
-  if (address !== undefined && address > broker.addresses) {
-    return `Address ${address} does not exist, because ${broker.name} has only ${formatCount(broker.addresses, 'address', 'addresses')}.`
-  }
-  const makesCalls = world.workload.kind === 'consumer' && world.workload.calls !== undefined
-  if (kind === 'no coordinator' && !makesCalls) return 'This fault affects only a consumer with a list of calls.'
+function inapplicableRemark(fault: IndexedFault, { world, lab, ...scenario }: Scenario): RemarkText | undefined {
+  const { node, address, at, kind, partition } = fault
+  const { nodes, workload } = world
+  const broker = nodes[node]
+  if (!broker) return noTarget(`broker ${node + 1}`, formatCount(nodes.length, 'broker'))
+  if (address !== undefined && address > broker.addresses)
+    return noTarget(`address ${address}`, `${formatCount(broker.addresses, 'address', 'addresses')} for ${broker.name}`)
+  if (kind === 'no coordinator' && !(workload.kind === 'consumer' && workload.calls))
+    return noEffect('only a consumer with a list of calls needs a coordinator', 'Use such a workload.')
   if (producerOnlyFaults.includes(kind) && lab === 'client')
-    return 'This fault affects only records, and this scenario sends none.'
-  if (partition !== undefined && world.workload.kind === 'produce' && partition >= world.workload.partitions)
-    return `Partition ${partition} does not exist. The topic has ${formatCount(world.workload.partitions, 'partition')}, numbered from 0.`
-  const late = lateFaultRemark(at, until)
-  if (late !== undefined) return late
-  if (kind === 'forget connections' && at === 0) return 'This fault has no effect, because no connection exists at 0 s.'
-  return undefined
+    return noEffect('it affects only records, and this scenario sends none', 'Use the Requests lab.')
+  if (partition !== undefined && workload.kind === 'produce' && partition >= workload.partitions)
+    return noTarget(`partition ${partition}`, `${formatCount(workload.partitions, 'partition')}, numbered from 0`)
+  if (kind === 'forget connections' && at === 0) return noEffect('no connection exists at 0 s', 'Start it later.')
+  return lateFaultRemark(at, endOf(scenario))
 }
 
 /** Topics, groups and leadership do not depend on the network path, so no other fault masks these. */
@@ -84,12 +85,12 @@ const formatFault = ({ index, kind }: IndexedFault): string =>
   `fault ${index + 1} (${brokerFaults[kind as ClientFaultKind].label})`
 
 /** Describes how a fault interacts with the others on the same address. */
-function interactionRemarks(fault: IndexedFault, others: readonly IndexedFault[]): readonly string[] {
+function interactionRemarks(fault: IndexedFault, others: readonly IndexedFault[]): readonly RemarkText[] {
   for (const other of others.filter((each) => covers(each, fault))) {
     const why = maskingReason(fault, other)
-    if (why) return [`This fault has no effect. It is covered by ${formatFault(other)}, which ${why}.`]
+    if (why) return [noEffect(`${formatFault(other)} ${why} the whole time`, 'Move or remove one of them.')]
   }
-  return [...sameStartRemarks(fault, others), ...overlapRemarks(fault, others)]
+  return [...sameStartRemarks(fault, others), ...overlapRemarks(fault, others)].map((text) => ({ text }))
 }
 
 function sameStartRemarks(fault: IndexedFault, others: readonly IndexedFault[]): string[] {

@@ -148,9 +148,14 @@ export function progressOf({ trace, input, records, outages }: FailoverRun, faul
   const restarts = config.sessionTimeout * 2 + workload.startupTime + workload.catchUpTime
   const isRolling = input.faults.some(({ kind }) => kind === 'rolling restart')
   const recovery = (isRolling ? world.hosts.length : 1) * restarts
+  const awaited = trace.totals?.awaitedBroker ?? -1
   const isBlocked = outages.some(({ next }) => !next)
   return {
-    ongoing: isBlocked ? 'writes are still blocked' : isChanging ? 'the cluster is still changing' : undefined,
+    ongoing:
+      (awaited >= 0 && `the rolling restart waits until broker ${awaited + 1} is back in all its ISRs`) ||
+      (isBlocked && 'writes are still blocked') ||
+      (isChanging && 'the cluster is still changing') ||
+      undefined,
     tryUntil:
       faultsEndAt +
       Math.max(detection, recovery, producer.config.deliveryTimeout) +

@@ -68,6 +68,8 @@ export function statements(trace: Trace, scenario: Scenario, measure: string): S
     .filter(({ kind }) => measure !== 'leaderless' || ['leader failed', 'no leader', 'no controller'].includes(kind))
     .flatMap((part) => partStatement(run, part, parts) ?? [])
   if (measure === 'blocked') return [...blockStatements(run), ...ofOutage]
+  if (measure === 'expired')
+    return [statement(['a broker sends no heartbeat for ', run.setting(sessionKeyOf(run.input.behavior))], 'faults')]
   if (measure === 'lost') return lossStatements(run)
   if (measure === 'duplicates') return [...duplicateStatements(run), ...ofOutage]
   if (measure === 'failed' || measure === 'failedButWritten') return failureStatements(run)

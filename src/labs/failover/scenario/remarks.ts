@@ -14,17 +14,14 @@ import type { Trace } from '../../../base/core/trace/trace.ts'
 import { groupSettingsIn } from '../../../base/kafka/settings/form.ts'
 import { describeArrivals, recordIntervalOf } from '../../../base/scenario/declared/recordRate.ts'
 import { withDetail } from '../../../base/scenario/detail.ts'
-import { type FaultRemark, lateFaultRemark } from '../../../base/scenario/faultRemarks.ts'
-import type { Fault } from '../../../base/scenario/faults.ts'
-import { endOf, type Scenario } from '../../../base/scenario/scenario.ts'
+import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { isTrue } from '../../../models/client/scenario/settings.ts'
 import { groupSettingMarks } from '../../../models/group/scenario/marks.ts'
-import { isConsumerFault } from '../consumerFaults.ts'
 import { groupSpecOf } from '../consumers/compile.ts'
 import { compile } from './compile.ts'
 import { keys, unusedKeys } from './settingKeys.ts'
 import { failoverOf, hasConsumers, zoneNames } from './types.ts'
-import { assignmentsOf, controllersOf, isZoneFault, zoneOf } from './zones.ts'
+import { controllersOf, zoneOf } from './zones.ts'
 
 export function describe(scenario: Scenario): readonly string[] {
   const { nodes, latency } = scenario.world
@@ -136,22 +133,4 @@ export function settingMarks(scenario: Scenario, variant: number): SettingMark[]
     marks.push({ key: keys.zookeeperSession, label: 'limited by ZooKeeper', text })
   }
   return hasConsumers(scenario) ? [...marks, ...groupSettingMarks(groupSpecOf(scenario.variants[variant]))] : marks
-}
-
-export function faultRemarks(scenario: Scenario): FaultRemark[] {
-  const workload = failoverOf(scenario)
-  const { nodes, faults } = scenario.world
-  const withReplica = assignmentsOf(workload, nodes.length).flat()
-  const remarkOn = ({ kind, node, zone = 'A', consumer = 1 }: Fault): string | undefined => {
-    if (isConsumerFault(kind))
-      return consumer > workload.consumers ? `The group has no consumer ${consumer}.` : undefined
-    if (!isZoneFault({ kind }))
-      return node >= nodes.length || withReplica.includes(node) ? undefined : 'This broker has no replica of the topic.'
-    if (zoneNames.indexOf(zone) >= workload.zones) return `The cluster has no zone ${zone}.`
-    return workload.zones === 1 ? 'The cluster has 1 zone, so all brokers fail.' : undefined
-  }
-  return faults.flatMap((each, fault) => {
-    const text = lateFaultRemark(each.at, endOf(scenario)) ?? remarkOn(each)
-    return text ? { fault, text } : []
-  })
 }

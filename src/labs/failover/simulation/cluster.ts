@@ -35,7 +35,7 @@ export class Cluster implements Brokers {
   /** What a running consumer knows at the start. */
   readonly firstLeaders: Leaders
   private readonly fetchers: Fetchers
-  private readonly faults: Faults
+  readonly faults: Faults
   private readonly quorum: ControllerQuorum | undefined
   private readonly writes: (Writes | undefined)[] = []
   /** By partition, in a reduced run: when the requests that its latest one stands for would have been handled. */

@@ -22,6 +22,8 @@ type RollingRestart = { readonly fault: number; broker: number; row: number }
 
 export class Faults {
   private rolling: RollingRestart[] = []
+  /** By broker, how often a restart has ended the faults that kept it down. */
+  private readonly restarts: number[] = []
 
   constructor(
     private readonly context: Context,
@@ -33,6 +35,11 @@ export class Faults {
 
   get isRolling(): boolean {
     return this.rolling.length > 0
+  }
+
+  /** The index of the broker that a rolling restart waits for, or -1. */
+  get awaitedBroker(): number {
+    return this.rolling[0]?.broker ?? -1
   }
 
   /** Restarts the next broker of a rolling restart once the current one is back in all its ISRs. */
@@ -70,9 +77,21 @@ export class Faults {
     this.context.lastChange = process.faultRow
     if (counts) {
       process.faults[counts]++
-      this.context.at(until, () => this.end(process, counts))
+      const restarts = this.restarts[broker]
+      this.context.at(
+        until,
+        () => (counts !== 'down' || restarts === this.restarts[broker]) && this.end(process, counts),
+      )
     }
-    if (ends) process[ends]()
+    if (kind === 'restart' && process.faults.down > 0) this.startAgain(process)
+    else if (ends) process[ends]()
+  }
+
+  /** A restart starts a broker that is down. One that is still shutting down starts when it has ended. */
+  private startAgain(process: BrokerProcess): void {
+    this.restarts[process.id] = (this.restarts[process.id] ?? 0) + 1
+    process.faults.down = 0
+    process.start(process.faultRow)
   }
 
   private end(process: BrokerProcess, counts: keyof BrokerProcess['faults']): void {

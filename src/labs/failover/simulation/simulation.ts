@@ -13,7 +13,7 @@ import { endWhenSteady } from './steady.ts'
 import { addWakeups } from './wakeups.ts'
 
 /**
- * The run ends at `until` ms. Its trace also has `totals.isChanging`, the final logs (`finalLogOf`), and the `sizes`,
+ * The run ends at `until` ms. Its trace also has `totals` (`isChanging`, `awaitedBroker`), the final logs (`finalLogOf`), and the `sizes`,
  * `counts` and `delays` of `Sends` as series.
  */
 export function simulateFailover(
@@ -53,7 +53,11 @@ export function simulateFailover(
       return simulation.continueTo?.(later) ?? false
     },
     finish() {
-      const totals = { isChanging: Number(cluster.isChanging), ...totalsOfConsumers?.() }
+      const totals = {
+        isChanging: Number(cluster.isChanging),
+        awaitedBroker: cluster.faults.awaitedBroker,
+        ...totalsOfConsumers?.(),
+      }
       const { sizes, counts, delays } = cluster.sends
       const series = { ...cluster.logs, sizes: [...sizes], counts: [...counts], delays: [...delays] }
       const records = counts.reduce((most, count) => Math.max(most, count), 1)

@@ -46,6 +46,10 @@ function dropsMessage(trace: Trace, cut: number, lost: number): boolean {
  */
 export function faultHadEffect(trace: Trace, began: number): boolean {
   if (wordAt(trace, began, 'what') === 'slow link') return true
+  // A message that 2 cuts would drop names only one of them.
+  const alsoDrops = (row: number): boolean =>
+    row > began && isLostOnCutLink(trace, row) && dropsMessage(trace, began, row)
+  if (wordAt(trace, began, 'what') === 'cut link' && rowsOfKind(trace, MISSED).some(alsoDrops)) return true
   for (let row = began + 1; row < trace.rows; row++)
     if (
       (causeOf(trace, row) === began ||

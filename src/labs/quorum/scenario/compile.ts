@@ -43,7 +43,9 @@ type ActiveFault = Fault & { readonly kind: QuorumFaultKind; readonly index: num
 export function quorumInputOf(scenario: Scenario, variant: number, rowLimit?: number): QuorumInput {
   const quorum = quorumOf(scenario)
   assert(quorum !== undefined, 'the scenario has no quorum')
-  return { quorum: compileQuorum(scenario, variant, quorum, rowLimit), seed: seedOf(scenario, variant) }
+  // The variants share one limit, which bounds the memory.
+  const ownRows = Math.min(rowLimit ?? limits.rows, Math.floor(limits.rowsHeadless / scenario.variants.length))
+  return { quorum: compileQuorum(scenario, variant, quorum, ownRows), seed: seedOf(scenario, variant) }
 }
 
 function compileQuorum(
@@ -177,7 +179,8 @@ function eventsOf(happenings: readonly ActiveFault[]): NodeEvent[] {
   const nodes = [...new Set(happenings.map(({ node }) => node))]
   const events = nodes.flatMap((node) => {
     const own = happenings.filter((fault) => fault.node === node)
-    return [...pausesOf(own), ...stopsOf(own), ...own.flatMap(instantEventsOf)]
+    const pauses = pausesOf(own)
+    return [...pauses, ...stopsOf(own), ...own.flatMap(instantEventsOf).flatMap((event) => afterPause(event, pauses))]
   })
   return events.sort((a, b) => a.at - b.at || a.fault - b.fault)
 }
@@ -213,6 +216,15 @@ const stopsOf = (faults: readonly ActiveFault[]): NodeEvent[] =>
     const stop = { at: instant(first.at), node, fault: first.index, what: 'stop' } as const
     return last.end === NEVER ? [stop] : [stop, { at: last.end, node, fault: last.index, what: 'start' }]
   })
+
+/** A paused process handles the signal to shut down when it resumes. */
+function afterPause(event: NodeEvent, pauses: readonly NodeEvent[]): NodeEvent[] {
+  const [end] = pauses.flatMap((pause) =>
+    pause.what === 'pause' && pause.at <= event.at && event.at <= pause.until ? pause.until : [],
+  )
+  if (event.what !== 'shutdown' || end === undefined) return [event]
+  return end === NEVER ? [] : [{ ...event, at: instant(end + 1) }]
+}
 
 const instantActions = { resign: 'resign', append: 'append', 'shut down': 'shutdown' } as const
 

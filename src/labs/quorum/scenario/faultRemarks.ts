@@ -1,40 +1,45 @@
 // Warnings about faults that cannot have an effect.
 
-import { type FaultRemark, lateFaultRemark } from '../../../base/scenario/faultRemarks.ts'
+import { formatCount } from '../../../base/core/text/grammar.ts'
+import {
+  type FaultRemark,
+  lateFaultRemark,
+  noEffect,
+  noTarget,
+  type RemarkText,
+  remarksOn,
+} from '../../../base/scenario/faultRemarks.ts'
 import type { Fault } from '../../../base/scenario/faults.ts'
 import { endOf, type Scenario } from '../../../base/scenario/scenario.ts'
 import { quorumBehaviorOf } from './compile.ts'
 
-export function quorumFaultRemarks(scenario: Scenario): readonly FaultRemark[] {
-  return scenario.world.faults.flatMap((fault, index) => {
-    const text = noEffectReason(fault, scenario)
-    return text === undefined ? [] : [{ fault: index, text }]
-  })
-}
+export const quorumFaultRemarks = (scenario: Scenario): readonly FaultRemark[] =>
+  remarksOn(scenario.world.faults, (fault) => remarkOn(fault, scenario))
 
 const leaderOnlyFaults: readonly Fault['kind'][] = ['resign', 'append']
 
 /** Undefined if the fault may have an effect. */
-function noEffectReason({ at, node, peer, kind, message }: Fault, scenario: Scenario): string | undefined {
-  const { nodes } = scenario.world
+function remarkOn({ at, node, peer, kind, message }: Fault, scenario: Scenario): RemarkText | undefined {
+  const { nodes, faults } = scenario.world
   const gone = [node, peer].find((each) => each !== undefined && !nodes[each])
-  if (gone !== undefined) return `There is no node n${gone + 1}. The fault applies when you add that node.`
-  if (leaderOnlyFaults.includes(kind) && nodes[node]?.observer)
-    return 'The fault has no effect, because an observer is never the leader.'
-  if (kind === 'lose message' && nodes.length === 1) return 'The fault has no effect, because there is no other node.'
+  if (gone !== undefined) return noTarget(`n${gone + 1}`, formatCount(nodes.length, 'node'))
+  if (leaderOnlyFaults.includes(kind) && nodes[node].observer)
+    return noEffect('an observer is never the leader', 'Choose a voter.')
+  if (kind === 'lose message' && nodes.length === 1) return noEffect('there is no other node', 'Add one.')
   const pausesIt = (other: Fault): boolean =>
     other.on && other.kind === 'pause' && other.node === node && other.at < at && at <= (other.until ?? Infinity)
-  if ([...leaderOnlyFaults, 'shut down'].includes(kind) && scenario.world.faults.some(pausesIt))
-    return 'The simulation ignores this fault while the node is paused. Move it after the pause.'
-  return lateFaultRemark(at, endOf(scenario)) ?? (message && neverSentReason(message, scenario))
+  if (leaderOnlyFaults.includes(kind) && faults.some(pausesIt))
+    return noEffect(`n${node + 1} is paused then`, 'Move it after the pause.')
+  return lateFaultRemark(at, endOf(scenario)) ?? (message ? neverSentRemark(message, scenario) : undefined)
 }
 
-/** Explains that no variant sends this kind of message. Undefined if one may. */
-function neverSentReason(message: NonNullable<Fault['message']>, { variants }: Scenario): string | undefined {
+/** Undefined if a variant may send this kind of message. */
+function neverSentRemark(message: NonNullable<Fault['message']>, { variants }: Scenario): RemarkText | undefined {
   const behaviors = variants.map(quorumBehaviorOf)
-  if (message.startsWith('PreVote') && behaviors.every(({ preVote }) => preVote === 'none'))
-    return 'No variant sends this message. Pre-vote was added in Kafka 4.0.'
+  const since = (release: string): RemarkText =>
+    noEffect('this release does not send that message', `Use Kafka ${release} or later.`)
+  if (message.startsWith('PreVote') && behaviors.every(({ preVote }) => preVote === 'none')) return since('4.0')
   if (message.startsWith('UpdateRaftVoter') && behaviors.every(({ updateVoter }) => !updateVoter.startsWith('sent')))
-    return 'No variant sends this message. Followers send UpdateRaftVoter since Kafka 4.1.'
+    return since('4.1')
   return undefined
 }

@@ -6,9 +6,10 @@
 // Faults that drop packets take precedence, then faults that refuse connections. The rest apply together.
 
 import { type Instant, instant, later, type Ms, ms, NEVER, plus, START } from '../../../base/core/time.ts'
-import { DEFAULT_EXTRA_LATENCY, DEFAULT_IDLE_LIMIT, type Fault } from '../../../base/scenario/faults.ts'
+import { DEFAULT_EXTRA_LATENCY, type Fault } from '../../../base/scenario/faults.ts'
 import type { ClientFault } from '../faults.ts'
-import { BROKER_IDLE_LIMIT, stillServedRequests } from '../faults.ts'
+import { stillServedRequests } from '../faults.ts'
+import { idleLimitIn } from '../scenario/callTimes.ts'
 import { losableMessages } from '../scenario/types.ts'
 import type { ConditionCauses, FaultRow, Host, HostCondition, IdleLimit, MessageLoss, Reset } from './world.ts'
 
@@ -242,12 +243,12 @@ function lossesOf(faults: readonly IndexedFault[]): MessageLoss[] {
     }))
 }
 
-const idleLimitOf = ({ at, end, index, address, kind, idleFor }: IndexedFault): IdleLimit => ({
+const idleLimitOf = ({ at, end, index, address, ...fault }: IndexedFault): IdleLimit => ({
   at: instant(at),
   until: end,
   fault: index,
   address: address === undefined ? undefined : address - 1,
-  idleFor: ms(idleFor ?? (kind === 'close idle' ? BROKER_IDLE_LIMIT : DEFAULT_IDLE_LIMIT)),
+  idleFor: ms(idleLimitIn(fault) ?? 0),
 })
 
 /** The limits after which any broker closes an idle connection. Their faults are stored with node 0. */

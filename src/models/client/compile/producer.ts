@@ -6,6 +6,7 @@ import type { Fault } from '../../../base/scenario/faults.ts'
 import { limits } from '../../../base/scenario/limits.ts'
 import type { World } from '../../../base/scenario/scenario.ts'
 import type { ProducerBehavior } from '../behavior/producer.ts'
+import { withCallTimes } from '../scenario/callTimes.ts'
 import { isIdempotent, isTrue } from '../scenario/settings.ts'
 import type { ProduceCall, ProduceWorkload } from '../scenario/types.ts'
 import { errorCodes } from '../simulation/network/brokers.ts'
@@ -15,11 +16,12 @@ import type { Leaders, MemoryConfig, ProduceError, ProducerCall, ProducerConfig,
 /** Compiles the producer's part of a client world. `value` looks up the effective settings. */
 export function compileProducer(
   world: World,
-  produce: ProduceWorkload,
+  workload: ProduceWorkload,
   behavior: ProducerBehavior,
   value: EffectiveSettings,
   until: number,
 ): ProducerWorld {
+  const produce = { ...workload, calls: withCallTimes(workload.calls, world.faults) }
   const { partitions, metadataLag = 0, topicKnown } = produce
   const memory = memoryOf(produce, behavior, value)
   return {

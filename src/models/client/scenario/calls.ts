@@ -3,7 +3,7 @@
 import type { FieldValues } from '../../../base/scenario/fields/field.ts'
 import { required } from '../../../base/scenario/fields/field.ts'
 import { record, tagged } from '../../../base/scenario/fields/records.ts'
-import { choice, count, duration, fractionalInterval, interval } from '../../../base/scenario/fields/scalars.ts'
+import { choice, count, duration, flag, fractionalInterval, interval } from '../../../base/scenario/fields/scalars.ts'
 import { limits } from '../../../base/scenario/limits.ts'
 import type { ConsumerMethod } from './consumerMethods.ts'
 import { consumerMethods, isLocalMethod } from './consumerMethods.ts'
@@ -38,6 +38,12 @@ const sendFields = {
     label: 'Time between records',
     help: 'With 0, all records are sent at once.',
     omit: 0,
+  }),
+  afterIdle: flag({
+    label: 'Start after the idle limit',
+    help: 'The start counts from the idle limit of the faults, so the connection stays idle for long enough if that changes.',
+    omit: false,
+    isImplied: true,
   }),
 }
 

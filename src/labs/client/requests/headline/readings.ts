@@ -198,10 +198,13 @@ function callReadings(trace: Trace): RequestReadings {
 /** About the time in ms in which a default kernel gives up retransmitting data (tcp_retries2). */
 const KERNEL_DATA_MS = 1_000_000
 
-/** The client has settled when the application has made all its calls, and all calls and records have ended. */
-export function progressOf(trace: Trace, world: ClientWorld, readings: RequestReadings, faultsEndAt: number): Progress {
+/** When the application's work ends, in ms, or else what is still going on. */
+export function workOf(
+  trace: Trace,
+  world: ClientWorld,
+  { pending, blocked }: Readings,
+): { endsAt: number; isBlocked: boolean; ongoing: string | undefined } {
   const { producer, apiCall } = world
-  const { pending, blocked, slowest: record } = readings
   const planned = apiCall?.consumer?.calls ?? []
   const made = apiCall ? apiCallsIn(trace) : []
   const calledAt = producer?.lastCallAt ?? planned.reduce((last, { at }) => Math.max(last, at), 0)
@@ -223,12 +226,21 @@ export function progressOf(trace: Trace, world: ClientWorld, readings: RequestRe
     (isBlocked && 'the caller is blocked') ||
     (calledAt > trace.until && 'the application has more calls to make') ||
     undefined
+  return { endsAt: Math.max(endedAt, calledAt), isBlocked, ongoing }
+}
+
+/** The client has settled when the application has made all its calls, and all calls and records have ended. */
+export function progressOf(trace: Trace, world: ClientWorld, readings: RequestReadings, faultsEndAt: number): Progress {
+  const { producer, apiCall } = world
+  const { pending, slowest: record } = readings
+  const planned = apiCall?.consumer?.calls ?? []
+  const { endsAt, isBlocked, ongoing } = workOf(trace, world, readings)
   // A broker can still write a request that has timed out, and with acks=0 a record succeeds before it arrives.
   const conditions = world.hosts.flatMap((host) => host.conditions.flat())
   const service = Math.max(...conditions.map((condition) => condition.service))
   const slowest = Math.max(...conditions.map(({ latencyOut }) => latencyOut)) + service
   const readAt = lastQueuedReadAt(trace, service)
-  const settledAt = Math.max(endedAt, calledAt, faultsEndAt, readAt) + slowest
+  const settledAt = Math.max(endsAt, faultsEndAt, readAt) + slowest
   if (!ongoing && (settledAt <= trace.until || trace.ended !== 'until')) return { settledAt }
   const timeouts = producer
     ? finiteTimeout(producer.config.deliveryTimeout) + finiteTimeout(producer.config.maxBlock)

@@ -30,12 +30,24 @@ export const incidentPresets: readonly Preset[] = [
   requestPreset({
     id: 'idle-connection',
     link: 'idle',
-    revision: 2,
+    revision: 3,
     title: 'A load balancer drops an idle connection',
-    question: 'A load balancer silently drops connections after 4 idle minutes. How long does the next record take?',
-    inputs: ['fault.1.idleFor', 'call.2.at', IDLE, REQUEST, 'metadata.max.age.ms'],
-    until: 330_000,
-    world: produceWorld(1, { ...firstSend, calls: [sendAt(), sendAt(260_000)] }, always('drop idle')),
+    question: 'A load balancer silently drops idle connections. How long does the next record take?',
+    inputs: ['fault.1.idleFor', IDLE, REQUEST, 'metadata.max.age.ms'],
+    seed: 52,
+    until: 'auto',
+    // A metadata update keeps only 1 of the 3 connections in use.
+    world: produceWorld(
+      3,
+      produceWorkload(
+        [
+          { at: 0, what: 'send', count: 3 },
+          { at: 20_000, what: 'send', count: 3, afterIdle: true },
+        ],
+        { partitions: 3, topicKnown: false },
+      ),
+      always('drop idle'),
+    ),
     variants: [defaults, variant('a short idle timeout', '4.4', { [IDLE]: 180_000 })],
   }),
   requestPreset({

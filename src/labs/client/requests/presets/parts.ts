@@ -32,8 +32,11 @@ export const produceWorld = (
   change: Partial<World> = {},
 ): World => world(nodes, 0, { faults, workload, ...change })
 
-export const requestPreset = (definition: Omit<Parameters<typeof preset>[0], 'lab' | 'seed'>): Preset =>
-  preset({ ...definition, lab: 'requests', seed: 1 })
+export const requestPreset = ({
+  seed = 1,
+  ...definition
+}: Omit<Parameters<typeof preset>[0], 'lab' | 'seed'> & { seed?: number }): Preset =>
+  preset({ ...definition, lab: 'requests', seed })
 
 export const REQUEST = 'request.timeout.ms'
 export const DELIVERY = 'delivery.timeout.ms'

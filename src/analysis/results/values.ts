@@ -1,4 +1,4 @@
-// The numbers in the texts of lessons and of things to try. They all come from a run.
+// The numbers in the texts of lessons, of things to try and of answers. They all come from a run.
 //
 //   v2.metadata             a measure of the second variant
 //   v1.request.timeout.ms   an input of the first variant
@@ -15,8 +15,8 @@ import { declarationOf, fieldAt, subjectOf, timeOfRow } from '../../base/core/tr
 import { words } from '../../base/core/trace/words.ts'
 import { inputOf } from '../../base/scenario/inputs/inputs.ts'
 import { labOf } from '../../base/scenario/labs.ts'
-import type { EventRef } from '../results/result.ts'
-import type { Run } from '../results/run.ts'
+import type { EventRef } from './result.ts'
+import type { Run } from './run.ts'
 
 /**
  * Events by name. A pattern such as `v2, STATE, broker 1, READY` lists the variant (by default the first), and any of
@@ -35,6 +35,9 @@ function termsOf(trace: Trace, row: number): string[] {
   return [name, trace.subjects[subjectOf(trace, row)]?.name ?? '', ...own]
 }
 
+/** The run lacks a value or an event that an expression names. */
+export class NoValueError extends Error {}
+
 /** Throws if the run has no such event. */
 export function eventOf(name: string, source: ValueSource): EventRef {
   const parts = source.moments?.[name]?.split(', ')
@@ -51,7 +54,7 @@ export function eventOf(name: string, source: ValueSource): EventRef {
     const terms = timeOfRow(trace, row) < from ? [] : termsOf(trace, row)
     if (parts.every((part) => terms.includes(part)) && ++matches === nth) return { variant, row }
   }
-  throw new Error(`the run has no event for the moment ${name}`)
+  throw new NoValueError(`the run has no event for the moment ${name}`)
 }
 
 /** In ms. */
@@ -84,7 +87,7 @@ export function amountIn(expression: string, source: ValueSource): Amount {
     }
   const input = inputOf(scenario, id)
   const value = input?.get(scenario, variant)
-  assert(typeof value === 'number', `the run has no value for ${expression}`)
+  if (typeof value !== 'number') throw new NoValueError(`the run has no value for ${expression}`)
   return { value, isTime: input?.bounds?.unit === 'ms' }
 }
 

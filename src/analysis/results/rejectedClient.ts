@@ -1,0 +1,87 @@
+// Finds the client of a variant that Kafka would not start. The simulation runs it all the same.
+
+import { releaseById, releaseName } from '../../base/kafka/releases.ts'
+import { declaredSetting, groupSettingsIn } from '../../base/kafka/settings/form.ts'
+import { keyUnderProtocol } from '../../base/kafka/settings/groupProtocol.ts'
+import { ASSIGNOR_KEY, INSTANCE_KEY } from '../../base/kafka/settings/settings.ts'
+import type { Value } from '../../base/kafka/settings/types.ts'
+import { effectiveValueOf } from '../../base/kafka/settings/validation.ts'
+import { verdictOf } from '../../base/kafka/verdicts/verdict.ts'
+import { componentOf } from '../../base/scenario/labs.ts'
+import type { Scenario } from '../../base/scenario/scenario.ts'
+
+export type RejectedClient = {
+  /** A clause: `the consumer does not start`. */
+  readonly verdict: string
+  /** Sentences with Kafka's reason. */
+  readonly reason: string
+}
+
+type Client = {
+  readonly component: 'producer' | 'consumer' | 'admin'
+  readonly given: { readonly [key: string]: Value }
+}
+
+const names = { producer: 'the producer', consumer: 'the consumer', admin: 'the admin client' }
+
+/** A scenario has its own short words for these. */
+const inKafkaWords: { readonly [key: string]: (value: string) => string | undefined } = {
+  [ASSIGNOR_KEY]: (name) => `org.apache.kafka.clients.consumer.${name}`,
+  [INSTANCE_KEY]: (word) => (word === 'none' ? undefined : 'consumer-1'),
+}
+
+/** The verdict is that of the configuration check. Undefined if all clients start. */
+export function rejectedClientOf(scenario: Scenario, variant: number): RejectedClient | undefined {
+  const { kafka } = scenario.variants[variant]
+  // A draft has no recorded definitions.
+  if (releaseById(kafka)?.draft) return undefined
+  for (const { component, given } of clientsOf(scenario, variant)) {
+    const texts = Object.entries(given).flatMap(([key, value]) => {
+      const text = key in inKafkaWords ? inKafkaWords[key](String(value)) : String(value)
+      return text === undefined ? [] : [[key, text]]
+    })
+    const [rejection] = verdictOf({ component, kafka, given: Object.fromEntries(texts) }).rejections
+    if (rejection)
+      return {
+        verdict: `${names[component]} does not start`,
+        reason: `${releaseName(kafka)} throws ${rejection.exception.at(-1)}: ${rejection.says}`,
+      }
+  }
+  return rejectedSessionOf(scenario, variant)
+}
+
+function clientsOf(scenario: Scenario, variant: number): Client[] {
+  const { config } = scenario.variants[variant]
+  const component = componentOf(scenario.world.workload)
+  const given = config[component] ?? {}
+  if (component === 'producer' || component === 'consumer' || component === 'admin') return [{ component, given }]
+  const group = groupOf(scenario, variant)
+  const ofProducer = Object.entries(given).filter(([key]) => !declaredSetting(key).isOfGroup)
+  return [
+    ...(component === 'cluster' ? [{ component: 'producer' as const, given: Object.fromEntries(ofProducer) }] : []),
+    ...(group ? [{ component: 'consumer' as const, given: group }] : []),
+  ]
+}
+
+/** The settings of a variant's consumers and their coordinator. Undefined if it has none. */
+function groupOf({ world: { workload }, variants }: Scenario, variant: number): Client['given'] | undefined {
+  const { config } = variants[variant]
+  if (componentOf(workload) === 'group') return config.group ?? {}
+  return 'consumers' in workload && workload.consumers ? groupSettingsIn(config) : undefined
+}
+
+/** GroupCoordinator.handleJoinGroup. The consumer starts, and its first poll() throws. */
+function rejectedSessionOf(scenario: Scenario, variant: number): RejectedClient | undefined {
+  const group = groupOf(scenario, variant)
+  const [key, min, max] = ['', 'group.min.', 'group.max.'].map((prefix) => `${prefix}session.timeout.ms`)
+  if (!group || keyUnderProtocol(key, group) !== key) return undefined
+  const numberOf = (each: string): number =>
+    Number(effectiveValueOf({ kafka: scenario.variants[variant].kafka, config: { group } }, each, 'group')?.value)
+  const limit = numberOf(key) < numberOf(min) ? min : numberOf(key) > numberOf(max) ? max : undefined
+  return limit === undefined
+    ? undefined
+    : {
+        verdict: 'the consumer cannot join its group',
+        reason: `A broker with ${limit}=${numberOf(limit)} rejects ${key}=${numberOf(key)} with INVALID_SESSION_TIMEOUT.`,
+      }
+}

@@ -1,0 +1,62 @@
+// Finds the faults that a client's run does not meet, so that it cannot show what they do.
+
+import { wasFaultEncountered } from '../../../analysis/results/faultEffect.ts'
+import type { LabEvents } from '../../../analysis/results/labModel.ts'
+import { formatPreciseDuration } from '../../../base/core/text/duration.ts'
+import type { Trace } from '../../../base/core/trace/trace.ts'
+import { type FaultRemark, noEffect, type RemarkText, remarksOn } from '../../../base/scenario/faultRemarks.ts'
+import type { Fault } from '../../../base/scenario/faults.ts'
+import type { Scenario } from '../../../base/scenario/scenario.ts'
+import { lacksNewConnection, noNewConnection } from '../../../models/client/results/unmetFaults.ts'
+import { idleLimitIn } from '../../../models/client/scenario/callTimes.ts'
+
+/** What the application does in a run. Times are in ms. */
+export type Work = {
+  /** When its last call or record ends. Infinity if that is after the run. */
+  readonly endsAt: number
+  /** The longest time between 2 of its calls. */
+  readonly longestBreak: number
+}
+
+const isIdleLimit = (fault: Fault): boolean => idleLimitIn(fault) !== undefined
+
+/** These change the answers of all brokers, or follow from an address, so the events of one broker say nothing. */
+const isAlwaysMet = ({ kind }: Fault): boolean =>
+  ['take over', 'no leader', 'no topic', 'no coordinator', 'wrong address', 'new address'].includes(kind)
+
+/**
+ * Of several faults, the client often needs only some brokers, which is a result. So a fault that the client does not
+ * meet is reported only if it meets none. An idle limit is judged by the application's calls, not by the connection:
+ * a client that closes the connection first avoids the fault, and has passed the test.
+ */
+export function unmetFaults(events: LabEvents, trace: Trace, { world }: Scenario, work: Work): FaultRemark[] {
+  const { faults, nodes, latency } = world
+  const applies = ({ on, node, at }: Fault): boolean => on && node < nodes.length && at <= trace.until
+  const isMet = (fault: Fault, index: number): boolean =>
+    isIdleLimit(fault) ||
+    isAlwaysMet(fault) ||
+    (wasFaultEncountered(events, trace, index) !== false && !lacksNewConnection(trace, fault, nodes))
+  const meetsAny = faults.some((fault, index) => applies(fault) && isMet(fault, index))
+  return remarksOn(faults, (fault) => {
+    if (!applies(fault)) return undefined
+    if (fault.at > work.endsAt + 2 * latency)
+      return noEffect(
+        `it starts at ${formatPreciseDuration(fault.at)}, and the client is already done at ${formatPreciseDuration(work.endsAt)}`,
+        'Start it earlier, or add a later call.',
+      )
+    const idleFor = idleLimitIn(fault)
+    if (idleFor !== undefined) return idleRemark(idleFor, work)
+    if (meetsAny) return undefined
+    const { name } = nodes[fault.node]
+    return wasFaultEncountered(events, trace, faults.indexOf(fault))
+      ? noNewConnection(nodes[fault.node])
+      : noEffect(`the client does not use ${name} while it lasts`, 'Change its time, its broker or the seed.')
+  })
+}
+
+function idleRemark(idleFor: number, { longestBreak }: Work): RemarkText | undefined {
+  const limit = formatPreciseDuration(idleFor)
+  return longestBreak < idleFor
+    ? noEffect(`the application is never idle for ${limit}`, `Make a call more than ${limit} after the one before.`)
+    : undefined
+}

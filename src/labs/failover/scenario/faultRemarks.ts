@@ -1,0 +1,76 @@
+// Remarks on the faults of a failover that have no effect, or not the one that their label suggests.
+
+import { formatPreciseDuration } from '../../../base/core/text/duration.ts'
+import { formatCount } from '../../../base/core/text/grammar.ts'
+import {
+  type FaultRemark,
+  lateFaultRemark,
+  noEffect,
+  noTarget,
+  type RemarkText,
+  remarksOn,
+} from '../../../base/scenario/faultRemarks.ts'
+import type { Fault } from '../../../base/scenario/faults.ts'
+import { endOf, type Scenario } from '../../../base/scenario/scenario.ts'
+import { remarkOnConsumerFault } from '../../../models/group/scenario/faultRemarks.ts'
+import { groupKinds, isConsumerFault } from '../consumerFaults.ts'
+import { failoverOf, zoneNames } from './types.ts'
+import { assignmentsOf, faultsByBroker, isZoneFault } from './zones.ts'
+
+export function faultRemarks(scenario: Scenario): FaultRemark[] {
+  const { faults } = scenario.world
+  const { consumers } = failoverOf(scenario)
+  const ofConsumers = faults.map((fault) => ({
+    ...fault,
+    kind: groupKinds.get(fault.kind) ?? '',
+    node: isConsumerFault(fault.kind) ? (fault.consumer ?? 1) - 1 : -1,
+  }))
+  return remarksOn(faults, (fault, index) => {
+    if (isConsumerFault(fault.kind))
+      return remarkOnConsumerFault(ofConsumers[index], ofConsumers, consumers, endOf(scenario))
+    const own = isZoneFault(fault) ? remarkOnZone(fault, scenario) : remarkOnBroker(fault, scenario)
+    return own?.noEffect ? own : (lateFaultRemark(fault.at, endOf(scenario)) ?? own)
+  })
+}
+
+function remarkOnZone({ zone = 'A' }: Fault, scenario: Scenario): RemarkText | undefined {
+  const { zones } = failoverOf(scenario)
+  if (zoneNames.indexOf(zone) >= zones) return noTarget(`zone ${zone}`, formatCount(zones, 'zone'))
+  return zones === 1 ? { text: 'The cluster has 1 zone, so all brokers fail.' } : undefined
+}
+
+function remarkOnBroker(fault: Fault, scenario: Scenario): RemarkText | undefined {
+  const { nodes } = scenario.world
+  const { kind, node } = fault
+  if (node >= nodes.length) return noTarget(`broker ${node + 1}`, formatCount(nodes.length, 'broker'))
+  if (kind === 'rolling restart') return undefined
+  const { name } = nodes[node]
+  if (staysDown(fault, scenario))
+    return noEffect(
+      `${name} is already down at ${formatPreciseDuration(fault.at)}`,
+      'Move or remove one of the faults.',
+    )
+  const workload = failoverOf(scenario)
+  if (assignmentsOf(workload, nodes.length).flat().includes(node)) return undefined
+  // It can still be a controller, or have the offsets of the group.
+  return workload.combinedNodes || workload.consumers > 0
+    ? { text: 'This broker has no replica of the topic.' }
+    : noEffect(`${name} has no replica of the topic`, 'Choose another broker, or add partitions.')
+}
+
+/** Whether an earlier fault keeps the broker down for as long as this one lasts. */
+function staysDown(fault: Fault, scenario: Scenario): boolean {
+  const { faults, nodes } = scenario.world
+  const { kind, node, at, until = Infinity } = fault
+  if (kind === 'restart') return false
+  const own = faultsByBroker(faults, nodes.length, failoverOf(scenario).zones).filter(
+    (other) => other.on && other.node === node,
+  )
+  // A kill also ends a broker that is still shutting down.
+  const ends = (other: Fault): boolean => other.kind === 'kill' || (other.kind === 'shut down' && kind === 'shut down')
+  const isRestarted = (since: number): boolean =>
+    own.some((other) => other.kind === 'restart' && other.at >= since && other.at <= until)
+  return own.some(
+    (other) => ends(other) && other.at < at && until <= (other.until ?? Infinity) && !isRestarted(other.at),
+  )
+}

@@ -1,0 +1,290 @@
+// A run that did not test the risk gives no all-clear, in any output.
+
+import { readFileSync } from 'node:fs'
+import { describe, expect, test } from 'vitest'
+import { reportOf } from '../../src/analysis/export/report.ts'
+import { runScenario } from '../../src/analysis/results/runScenario.ts'
+import { tableOf } from '../../src/analysis/results/table.ts'
+import { withSourcePreset } from '../../src/base/scenario/findPreset.ts'
+import { inputOf } from '../../src/base/scenario/inputs/inputs.ts'
+import { fromLink, parse, run, sweep, toLink, verify } from '../../src/entry/library/index.ts'
+import { command } from '../support/command.ts'
+import { withTable } from '../support/results.ts'
+import { latestScenario } from '../support/run.ts'
+
+const read = (input) => parse(input, { onWarning() {} })
+const file = (name) => read(readFileSync(new URL(`untested/${name}.json`, import.meta.url)))
+const tested = (scenario) => reportOf(withTable(runScenario(read(scenario))))
+const withFaults = (lab, faults, workload?, more = {}) => ({ lab, world: { faults, workload }, ...more })
+const edited = (id, values) =>
+  Object.entries(values).reduce(
+    (scenario, [key, value]) =>
+      withSourcePreset(scenario, inputOf(scenario, key).set(scenario, [...scenario.variants.keys()], value)),
+    latestScenario(id),
+  )
+
+const idle = [
+  ['zone B does not exist', 'lost = 0', withFaults('failover', [{ kind: 'stop zone', zone: 'B', at: 5000 }])],
+  [
+    'consumer 3 does not exist',
+    'lost = 0',
+    withFaults('failover', [{ kind: 'crash', consumer: 3, at: 5000 }], { consumers: 2 }),
+  ],
+  ['broker 4 does not exist', 'lost = 0', withFaults('failover', [{ kind: 'kill', node: 3, at: 5000 }])],
+  [
+    'broker 3 has no replica',
+    'lost = 0',
+    withFaults('failover', [{ kind: 'kill', node: 2, at: 5000 }], { replicas: 2 }),
+  ],
+  ['only new connections', 'failed = 0', withFaults('failover', [{ kind: 'backlog full', node: 0, at: 5000 }])],
+  ['n6 does not exist', 'elections = 0', withFaults('quorum', [{ kind: 'cut link', node: 0, peer: 5 }])],
+  ['n2 is not the leader at 1 s', 'elections = 0', withFaults('quorum', [{ kind: 'resign', node: 1, at: 1000 }])],
+  ['partition 7 does not exist', 'failed = 0', withFaults('requests', [{ kind: 'take over', node: 1, partition: 7 }])],
+  ['the client is already done', 'failed = 0', withFaults('requests', [{ kind: 'stop', node: 0, at: 5000 }])],
+  ['the client is already done', 'metadata < 1 s', withFaults('client', [{ kind: 'black hole', node: 0, at: 5000 }])],
+  ['never idle for 350 s', 'failed = 0', withFaults('requests', [{ kind: 'drop idle', node: 0, idleFor: 350_000 }])],
+  [
+    'consumer 1 is not running at 5 s',
+    'removals = 0',
+    withFaults('groups', [
+      { kind: 'crash', node: 0, at: 5000 },
+      { kind: 'start', node: 0, at: 60_000 },
+    ]),
+  ],
+]
+
+describe.each(idle)('%s (%s)', (reason, requirement, scenario) => {
+  test('is the answer of a run, which does not say that the fault happens', () => {
+    const report = run(scenario)
+    expect(report.headline).toMatch(/^Not tested: (the fault|fault 1) has no effect$/)
+    expect(report.caveats.join(' ')).toContain(reason)
+    expect(report.variants[0].untested.join(' ')).toContain(reason)
+    expect(report.reason).not.toMatch(/is killed|crashes|resigns|loses zone|stops from|drops all/)
+  })
+
+  test('does not pass', () => {
+    const report = verify(scenario, { requirements: [requirement] })
+    expect(report).toMatchObject({ holds: false, status: 'not tested' })
+    expect(report.variants[0].untested.join(' ')).toContain(reason)
+  })
+})
+
+describe('the outputs', () => {
+  const input = JSON.stringify(idle[0][2])
+
+  test.each(['text', 'json', 'csv', 'md', 'svg'])('%s has the caveat', async (format) => {
+    const { stdout } = await command(`run - --quick --format ${format}`, input)
+    expect(stdout).toContain('zone B does not exist')
+    if (format === 'md' || format === 'svg') expect(stdout).not.toContain('loses zone B')
+  })
+
+  test('verify exits with 2, unless a requirement fails', async () => {
+    const untested = await command('verify - --require outage<=1s', input)
+    expect(untested).toMatchObject({ code: 2, stdout: expect.stringMatching(/NOT TESTED.*The scenario has 1 zone/s) })
+    expect((await command('verify - --require outage<=1ms', input)).code).toBe(1)
+  })
+
+  test('a measure that the scenario does not have is not tested', () =>
+    expect(verify(withFaults('failover', []), { requirements: ['readGap < 1 s'] }).status).toBe('not tested'))
+
+  test('a sweep marks such values, and exits with 2 only if it has no other', async () => {
+    const late = withFaults('requests', [{ kind: 'pause', node: 0, at: 500, until: 1500 }], {
+      calls: [{ what: 'send', count: 4, every: 1000 }],
+      partitions: 1,
+    })
+    const { variants, safe } = sweep(late, { vary: ['fault.1.start=0..10s'], requirements: ['failed = 0'] })
+    expect(variants[0].points.at(-1)).toMatchObject({ verdict: 'not tested', requirements: [{ failed: 0 }] })
+    expect(safe.at(-1).to).toBeLessThan(3100)
+    expect((await command('sweep - --vary fault.1.start=0..10s --require failed=0', JSON.stringify(late))).code).toBe(0)
+    expect((await command('sweep - --vary fault.1.start=5s..10s --require failed=0', JSON.stringify(late))).code).toBe(
+      2,
+    )
+  })
+})
+
+test('a fault that only some seeds meet is tested', () => {
+  const scenario = { lab: 'client', world: { nodes: 12, faults: [{ kind: 'black hole', node: 7 }] } }
+  expect(verify(scenario, { requirements: ['metadata <= 40 s'] }).status).toBe('holds')
+})
+
+test('a client that avoids the idle limit has passed the test', () => {
+  const { variants } = verify(latestScenario('idle-connection'), { requirements: ['slowest < 1 s'] })
+  expect(variants.map(({ status }) => status)).toEqual(['fails', 'holds'])
+})
+
+describe('an unfinished run', () => {
+  const scenario = read(
+    withFaults('failover', [{ kind: 'black hole', node: 0, at: 5000 }], undefined, {
+      until: 8000,
+      variants: [{ config: { 'delivery.timeout.ms': 20_000, 'request.timeout.ms': 19_000 } }],
+    }),
+  )
+
+  test('shows a count that can still grow as open', () => {
+    const { rows } = tableOf(
+      runScenario({ ...scenario, variants: [{ ...scenario.variants[0], config: { cluster: { retries: 0 } } }] }),
+    )
+    const cells = Object.fromEntries(rows[0].cells.map(({ id, value }) => [id, value]))
+    expect(cells).toMatchObject({ failed: 'open', lost: '0' })
+  })
+
+  test('that reaches its limit says so in its caveats', () => {
+    const { caveats, variants } = reportOf(runScenario({ ...scenario, until: 3_600_000 }, { rowLimit: 500 }))
+    expect(caveats.join(' ')).toContain('The run stops early')
+    expect(variants[0].measures.failed).toMatchObject({ value: 0, atLeast: true })
+  })
+
+  test('names what a rolling restart waits for', () => {
+    const stuck = withFaults('failover', [
+      { kind: 'kill', node: 1, at: 1000 },
+      { kind: 'rolling restart', at: 15_000 },
+    ])
+    expect(run(stuck).caveats.join(' ')).toContain(
+      'Fault 2 cannot finish, because the rolling restart waits until broker 2',
+    )
+  })
+})
+
+describe('faults that Kafka does not ignore', () => {
+  test('a restart starts a broker that is down', () => {
+    const faults = [
+      { kind: 'kill', node: 0, at: 5000 },
+      { kind: 'restart', node: 0, at: 10_000 },
+    ]
+    const ended = [{ kind: 'kill', node: 0, at: 5000, until: 10_000 }]
+    const [restarted, returned] = [faults, ended].map(
+      (each) => run(withFaults('failover', each, { replicas: 1 })).variants[0],
+    )
+    expect(restarted.measures.outage).toEqual(returned.measures.outage)
+    expect(restarted.untested).toBeUndefined()
+  })
+
+  test('a paused node shuts down when it resumes', () => {
+    const faults = [
+      { kind: 'pause', node: 0, at: 1000, until: 1500 },
+      { kind: 'shut down', node: 0, at: 1200 },
+    ]
+    expect(run(withFaults('quorum', faults)).variants[0].measures.elections.value).toBe(1)
+  })
+})
+
+describe('a client that Kafka does not start', () => {
+  test('leads the answer, and fails', () => {
+    const scenario = file('rejected-consumer-config')
+    const report = run(scenario)
+    expect(report.headline).toBe('The consumer does not start')
+    expect(report.caveats[0]).toContain(
+      'ConfigException: session.timeout.ms must not be set with group.protocol=consumer',
+    )
+    expect(verify(scenario)).toMatchObject({ holds: false, status: 'fails' })
+  })
+
+  test.each([
+    [{ 'session.timeout.ms': 4000 }, 'The consumer cannot join its group'],
+    [
+      { 'group.protocol': 'consumer', 'partition.assignment.strategy': 'CooperativeStickyAssignor' },
+      'The consumer does not start',
+    ],
+    [{ 'partition.assignment.strategy': 'CooperativeStickyAssignor', 'group.instance.id': 'a' }, undefined],
+  ])('the consumers of a failover with %j', (consumer, verdict) => {
+    const { variants } = run(withFaults('failover', [], { consumers: 1 }, { variants: [{ config: { consumer } }] }))
+    expect(variants[0].rejection?.split('.')[0]).toBe(verdict)
+  })
+})
+
+describe('a setting that is not simulated', () => {
+  test('is no spelling mistake, and reaches the result through a link', () => {
+    const hints = []
+    const scenario = parse(readFileSync(new URL('untested/transaction-settings.json', import.meta.url)), {
+      onWarning: ({ hint }) => hints.push(hint),
+    })
+    expect(new Set(hints)).toEqual(new Set(['Transactions are not simulated, so a real run can differ.']))
+    expect(run(fromLink(toLink(scenario))).caveats.join(' ')).toMatch(
+      /Transactions are not simulated.*fewer than 3 brokers/,
+    )
+  })
+
+  test('is a caveat only if it could change the outcome', () => {
+    const config = { 'compression.type': 'lz4', 'client.id': 'a', 'ssl.keystore.password': 'secret' }
+    expect(run(read({ lab: 'requests', variants: [{ config }] })).caveats).toEqual([
+      'This setting is not simulated, and could change the outcome: compression.type.',
+    ])
+  })
+})
+
+describe('a lucky run', { timeout: 120_000 }, () => {
+  test.each([
+    ['dead-bootstrap-server', /^In 3\d of 100 runs, the client waits \d+ s for its producer ID$/, 'producerId'],
+    ['scale-out-in-backlog', /In \d of \d+ runs, nobody reads \d+ partitions for \d+ s$/, 'unread'],
+  ])('%s does not get the headline, and links to a run with the problem', (name, headline, measure) => {
+    const report = tested(file(name))
+    expect(report.headline).toMatch(headline)
+    expect(run(fromLink(report.variants[0].sometimes.link)).variants[0].measures[measure].value).toBeGreaterThan(5000)
+  })
+
+  test('a run that has the problem keeps it', () =>
+    expect(tested(file('typically-6-ms')).headline).toMatch(/send\(\) fails after 5 s$/))
+})
+
+describe('a near miss', { timeout: 120_000 }, () => {
+  const kill = (delivery) =>
+    withFaults('failover', [{ kind: 'kill', node: 0, at: 5000 }], undefined, {
+      variants: [{ config: { 'delivery.timeout.ms': delivery, 'request.timeout.ms': 5000 } }],
+    })
+
+  test('of a fault has its setting and its margin', () => {
+    const { variants, caveats } = tested(kill(12_000))
+    const [{ key, margin }] = variants[0].nearMisses
+    expect(key).toBe('delivery.timeout.ms')
+    expect(Math.abs(margin - (12_000 - variants[0].measures.outage.range.max))).toBeLessThan(500)
+    expect(caveats.join(' ')).toContain('Near miss: delivery.timeout.ms (12 s)')
+    expect(tested(kill(20_000)).variants[0].nearMisses).toBeUndefined()
+  })
+
+  test('of a batch is in the notes of verify', () => {
+    const slow = withFaults('groups', [{ kind: 'slow batch', node: 0, at: 5000, length: 280_000 }])
+    const { holds, variants } = verify(slow, { requirements: ['removals = 0'] })
+    expect(holds).toBe(true)
+    expect(variants[0].remarks.join(' ')).toMatch(/max.poll.interval.ms \(300 s\) has a margin of about 2\d s/)
+  })
+})
+
+describe('the questions', { timeout: 120_000 }, () => {
+  test.each([60_000, 240_000, 350_000, 500_000])('an idle limit of %i ms is tested', (limit) => {
+    const { variants, answer } = run(edited('idle-connection', { 'fault.1.idleFor': limit }))
+    expect(variants[0].measures.slowest.value).toBeGreaterThan(29_000)
+    expect(answer).toContain('connections.max.idle.ms (540 s) must be below the idle limit')
+  })
+
+  test.each(['broker-dies', 'zone-fails'])('%s has hosts that reset connections and hosts that drop packets', (id) => {
+    const [reset, dropped] = run(latestScenario(id)).variants.map(({ measures }) => measures.outage.value)
+    expect([reset < 15_000, dropped > 29_000]).toEqual([true, true])
+  })
+
+  test.each([
+    ['broker-roll', {}, 'Yes. No record fails or is lost.'],
+    ['broker-roll', { replicas: 2, retries: 0 }, 'No. Records fail in the producer.'],
+    ['two-fail', {}, 'Yes. These steps lose an acknowledged record.'],
+    ['two-fail', { 'min.insync.replicas': 2 }, 'Not with these steps, because no record is acknowledged.'],
+    ['slow-poll', {}, 'No. A timeout removes it from the group.'],
+    ['slow-poll', { 'max.poll.records': 100 }, 'Yes. It calls poll() in time.'],
+  ])('%s with %j: %s', (id, values, answer) => expect(run(edited(id, values)).answer).toBe(answer))
+
+  test('a count that is above 0 has a reason', async () => {
+    const input = JSON.stringify(file('expired-session-no-problem'))
+    expect((await command('run -', input)).stdout).toContain(
+      'Why: A broker sends no heartbeat for broker.session.timeout.ms=9000',
+    )
+  })
+})
+
+test.each([
+  [
+    withFaults('failover', [{ kind: 'stop zone', node: 1 }], { zones: 3 }),
+    'The fault of a zone has no node. Use "zone"',
+  ],
+  [withFaults('failover', [{ kind: 'kill', node: 0, duration: '5 s' }]), 'Did you mean "length"?'],
+  [{ lab: 'quorum', variants: [{ kafka: '\u001b[31m' }] }, '"[31m" is not known'],
+])('the mistake in %j is named', async (scenario, message) =>
+  expect((await command('run - --quick', JSON.stringify(scenario))).stderr).toContain(message),
+)
