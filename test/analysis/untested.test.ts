@@ -279,12 +279,11 @@ describe('the questions', { timeout: 120_000 }, () => {
 })
 
 test.each([
-  [
-    withFaults('failover', [{ kind: 'stop zone', node: 1 }], { zones: 3 }),
-    'The fault of a zone has no node. Use "zone"',
-  ],
   [withFaults('failover', [{ kind: 'kill', node: 0, duration: '5 s' }]), 'Did you mean "length"?'],
   [{ lab: 'quorum', variants: [{ kafka: '\u001b[31m' }] }, '"[31m" is not known'],
 ])('the mistake in %j is named', async (scenario, message) =>
   expect((await command('run - --quick', JSON.stringify(scenario))).stderr).toContain(message),
 )
+
+test('the fault of a zone with a node is that of the node’s zone', () =>
+  expect(read(withFaults('failover', [{ kind: 'stop zone', node: 1 }], { zones: 3 })).world.faults[0].zone).toBe('B'))

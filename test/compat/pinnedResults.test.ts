@@ -4,7 +4,16 @@ import { labNames } from '../../src/base/scenario/labs.ts'
 import { labs } from '../support/labs.ts'
 import { unexplainedChanges } from './pinnedResults.ts'
 
-const entries = labs.flatMap(({ name, presets }) => presets.map(({ scenario }) => ({ link: name, scenario })))
+// A rule can need faults that no preset has, so each lab also has a scenario with all its kinds.
+const withAllFaults = (scenario, kinds) => ({
+  ...scenario,
+  world: { ...scenario.world, faults: Object.keys(kinds).map((kind) => ({ kind, node: 0, at: 0, on: true })) },
+})
+const entries = labs.flatMap(({ name, presets, faults }) =>
+  presets.flatMap(({ scenario }) =>
+    [scenario, withAllFaults(scenario, faults)].map((each) => ({ link: name, scenario: each })),
+  ),
+)
 
 /** The labs in which a changed digest is accepted, if the digests were recorded after this many rules. */
 function excusedLabs(recordedAfter: number): string[] {

@@ -253,7 +253,7 @@ test.each([
     'group.min.session.timeout.ms=6000 rejects',
   ],
 ])('%j with %s says: %s', (scenario, requirement, caveat) =>
-  expect(verify(scenario, { requirements: [requirement] }).variants[0].remarks.join()).toContain(caveat),
+  expect(JSON.stringify(verify(scenario, { requirements: [requirement] }).variants[0])).toContain(caveat),
 )
 
 test('an input that matters only with other seeds is not said to have no effect', () => {

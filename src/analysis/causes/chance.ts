@@ -46,10 +46,11 @@ function describeBadRuns(run: Run, samples: readonly Sample[]): string | undefin
 
 /** A phrase for a variant's row, if the run that is shown could mislead. */
 export function chanceNoteOf(run: Run, samples: readonly Sample[], isWorseByChance: boolean): RichTextParts[] {
-  const { runs = [] } = badRunsOf(samples, measureOf(run)) ?? {}
+  const { runs = [], id = measureOf(run) } = badRunsOf(samples, measureOf(run)) ?? {}
+  const isCount = labOf(run.scenario).measures[id].unit === 'count'
   const isTypical = runs.includes(samples[0]) && runs.length >= TYPICAL * samples.length
   // Other runs can have a wait that is only a little longer, and already counts as long.
-  const matters = runs.includes(samples[0]) ? !isTypical : sometimesOf(run, samples) !== undefined
+  const matters = runs.includes(samples[0]) ? !isTypical : isCount || sometimesOf(run, samples) !== undefined
   const share = matters && describeBadRuns(run, samples)
   return share ? [[`chance: ${share}`]] : isWorseByChance ? [['chance decides the difference']] : []
 }

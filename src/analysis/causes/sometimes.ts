@@ -29,8 +29,10 @@ export function sometimesOf(run: Run, samples: readonly Sample[]): Sometimes | u
   )
   const lacked = ids.flatMap((id) => {
     const runs = samples.filter(({ readings }) => isWorse(measures[id], readings[id], own[id]))
-    const failures = runs.filter(({ readings }) => isFailure(readings[id]))
-    // Next to a problem of the shown run, only a failure or the headline's own measure is worth a sentence.
+    const failures = runs.filter(
+      ({ readings }) => isFailure(readings[id]) || (measures[id].unit === 'count' && measures[id].harm),
+    )
+    // Next to a problem of the shown run, only a failure, harm or the headline's own measure is worth a sentence.
     const found = failures.length > 0 || (hasProblem && id !== main) ? failures : runs
     return found.length > 0 ? { id, runs: found, isFailure: failures.length > 0 } : []
   })

@@ -2,6 +2,7 @@
 
 import { assert } from '../../base/core/assert.ts'
 import type { Problem } from '../../base/core/problem.ts'
+import { lowerFirst } from '../../base/core/text/grammar.ts'
 import type { Experiment } from '../../base/runs/trial.ts'
 import { configRejectionsOf } from '../../base/scenario/configRejections.ts'
 import { parseInput } from '../../base/scenario/inputs/input.ts'
@@ -46,6 +47,12 @@ export function* judge(model: LabModel, scenario: Scenario, { checks }: Task): E
   const question = readQuestion(model, { ...scenario, requirements: checks.map(([, requirement]) => requirement) })
   assert(!('problems' in question), 'a requirement of the task is not valid')
   const sweep = yield* sweepOf(question)
+  const rejection = sweep.variants[0].own?.rejection
+  if (rejection)
+    return {
+      runs: 0,
+      checks: checks.map(() => ({ holds: false, outcome: lowerFirst(rejection).slice(0, -1), worstRun: scenario })),
+    }
   return {
     runs: runsOf(sweep),
     checks: (sweep.variants[0].own?.tallies ?? []).map(({ failed, worst }, n) => ({

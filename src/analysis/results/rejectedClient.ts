@@ -7,6 +7,7 @@ import { ASSIGNOR_KEY, INSTANCE_KEY } from '../../base/kafka/settings/settings.t
 import type { Value } from '../../base/kafka/settings/types.ts'
 import { effectiveValueOf } from '../../base/kafka/settings/validation.ts'
 import { verdictOf } from '../../base/kafka/verdicts/verdict.ts'
+import { sourcePresetOf } from '../../base/scenario/findPreset.ts'
 import { componentOf } from '../../base/scenario/labs.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 
@@ -75,10 +76,14 @@ function rejectedSessionOf(scenario: Scenario, variant: number): RejectedClient 
   const group = groupOf(scenario, variant)
   const [key, min, max] = ['', 'group.min.', 'group.max.'].map((prefix) => `${prefix}session.timeout.ms`)
   if (!group || keyUnderProtocol(key, group) !== key) return undefined
+  // An early preset has the short session of a recording, whose broker allowed it.
+  const ofPreset = sourcePresetOf(scenario)?.scenario.variants.map(({ config }) => config.group?.[key])
+  if (key in group && ofPreset?.includes(group[key])) return undefined
   const numberOf = (each: string): number =>
     Number(effectiveValueOf({ kafka: scenario.variants[variant].kafka, config: { group } }, each, 'group')?.value)
   const limit = numberOf(key) < numberOf(min) ? min : numberOf(key) > numberOf(max) ? max : undefined
-  return limit === undefined
+  // The run itself shows the rejection if the scenario sets the limit.
+  return limit === undefined || limit in group
     ? undefined
     : {
         verdict: 'the consumer cannot join its group',

@@ -42,12 +42,15 @@ export function* nearMissesOf(cases: Cases, tested: Case, known: readonly Readin
   const { measures, steps } = labOf(scenario)
   const occurs = (id: string, { [id]: reading }: Readings): boolean =>
     measures[id].unit === 'ms' ? reading?.fails === true : (reading?.value ?? 0) > 0
-  const spared = Object.keys(measures).filter((id) => measures[id].harm && !known.some((each) => occurs(id, each)))
-  if (steps || spared.length === 0) return []
+  const sparedIn = (all: readonly Readings[]): string[] =>
+    Object.keys(measures).filter((id) => measures[id].harm && !all.some((each) => occurs(id, each)))
+  if (steps || sparedIn(known).length === 0) return []
+  // A trial runs until the outcome is known, so it can show more than a run of a fixed length.
+  const [{ measured: base }] = yield [cases.trialOf(tested)]
+  const spared = base ? sparedIn([...known, base.readings]) : []
+  if (!base || spared.length === 0) return []
   const longest = Math.max(
-    ...known.flatMap((each) =>
-      Object.keys(each).map((id) => (measures[id].unit === 'ms' ? (each[id]?.value ?? 0) : 0)),
-    ),
+    ...Object.entries(base.readings).map(([id, reading]) => (measures[id].unit === 'ms' ? (reading?.value ?? 0) : 0)),
   )
 
   /** The id of the measure that shows harm with this value of a setting. */

@@ -17,6 +17,8 @@ export type FaultKindRecord = {
   readonly fields?: FieldSet
   /** These fields in a few words. They follow the label. Those of a broker or consumer are put in parentheses. */
   details?(fault: Fault): string | undefined
+  /** The fields that a file means if it names a node for a kind that has none. */
+  fromNode?(node: number, workload: object): Partial<Fault>
   /** It has no end time. */
   readonly isMomentary?: true
   /** It has an effect only on these kinds of workload. */

@@ -59,6 +59,10 @@ const zoneFault = (does: string, help: string): FaultKindRecord => ({
   label: `cluster ${does} a zone`,
   help,
   fields: zoneFields,
+  fromNode(node, { zones = 1 }: { zones?: number }) {
+    const zone = zoneNames[node % zones]
+    return zone && zone !== 'A' ? { zone } : {}
+  },
   details: ({ zone = 'A' }) => `zone ${zone}`,
   wording: {
     target: 'cluster',

@@ -165,7 +165,7 @@ export const thingsToTry: ThingsToTry = {
     {
       action: 'Set request.timeout.ms=10000',
       apply: set('request.timeout.ms', 10_000),
-      outcome: 'With dropped packets, the producer gives up its request sooner, and writes stop for {v2.outage}.',
+      outcome: 'With dropped packets, the request times out sooner, and writes stop for {v2.outage}.',
       expected: ['v2.outage < 25 s'],
     },
   ],

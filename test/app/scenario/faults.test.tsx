@@ -193,7 +193,7 @@ test.each<readonly [name: string, of: Partial<Fault>, copy: Partial<Fault>]>([
 test('a fault of a missing broker is kept and can be moved', async () => {
   openWith(fault({ node: 9 }))
   const user = userEvent.setup()
-  expect(screen.getByText(/Broker 10 does not exist/)).toBeVisible()
+  expect(screen.getByText(/broker 10 does not exist/)).toBeVisible()
   await user.click(screen.getByRole('button', { expanded: false }))
   await choose('Broker', 'broker 2')(user)
   expect(faults()[0]?.node).toBe(1)

@@ -94,12 +94,12 @@ describe('remarks on faults that affect records', () => {
   test.each<[string, Scenario, string[]]>([
     ['none for a leader change to an unreachable broker', asking({}, [hole, takesOver]), []],
     ['none for 2 partitions that move at once', asking({}, [takesOver, { ...takesOver, partition: 1 }]), []],
-    ['a scenario without records', withFaults([takesOver]), ['1: This fault affects only records, and this scenario sends none.']],
-    ['a partition that does not exist', asking({}, [{ ...takesOver, partition: 7 }]), ['1: Partition 7 does not exist. The topic has 2 partitions, numbered from 0.']],
-    ['dropped packets hide an error', asking({}, [hole, fault('answer error', 5)]), ['2: This fault has no effect. It is covered by fault 1 (drops all packets), which blocks both directions.']],
-    ['a broker that does not respond returns no error', asking({}, [fault('mute', 0, undefined, { answers: 'all but PRODUCE' }), fault('answer error', 5)]), ['2: This fault has no effect. It is covered by fault 1 (stops responding), which prevents responses to PRODUCE.']],
-    ['the first of 2 errors applies', asking({}, [fault('answer error', 0), fault('answer error', 5, 9, { error: 'REQUEST_TIMED_OUT' })]), ['2: This fault has no effect. It is covered by fault 1 (returns an error), which takes precedence.']],
-    ['no responses at all covers no responses to some requests', asking({}, [fault('mute', 0), fault('mute', 5, 9, { answers: 'API versions' })]), ['2: This fault has no effect. It is covered by fault 1 (stops responding), which prevents all responses.']],
+    ['a scenario without records', withFaults([takesOver]), ['1: This fault has no effect, because it affects only records, and this scenario sends none. Use the Requests lab.']],
+    ['a partition that does not exist', asking({}, [{ ...takesOver, partition: 7 }]), ['1: This fault has no effect, because partition 7 does not exist. The scenario has 2 partitions, numbered from 0. Choose one of them, or add more.']],
+    ['dropped packets hide an error', asking({}, [hole, fault('answer error', 5)]), ['2: This fault has no effect, because it is covered by fault 1 (drops all packets), which blocks both directions. Move or remove one of them.']],
+    ['a broker that does not respond returns no error', asking({}, [fault('mute', 0, undefined, { answers: 'all but PRODUCE' }), fault('answer error', 5)]), ['2: This fault has no effect, because it is covered by fault 1 (stops responding), which prevents responses to PRODUCE. Move or remove one of them.']],
+    ['the first of 2 errors applies', asking({}, [fault('answer error', 0), fault('answer error', 5, 9, { error: 'REQUEST_TIMED_OUT' })]), ['2: This fault has no effect, because it is covered by fault 1 (returns an error), which takes precedence. Move or remove one of them.']],
+    ['no responses at all covers no responses to some requests', asking({}, [fault('mute', 0), fault('mute', 5, 9, { answers: 'API versions' })]), ['2: This fault has no effect, because it is covered by fault 1 (stops responding), which prevents all responses. Move or remove one of them.']],
     ['no responses to PRODUCE does not cover other requests', asking({}, [fault('mute', 0, undefined, { answers: 'all but PRODUCE' }), fault('mute', 5, 9)]), ['2: From 5 ms to 9 ms, fault 1 (stops responding) also applies.']],
   ])('%s', (_, scenario, expected) => expect(textOf(scenario)).toEqual(expected))
 })
@@ -133,28 +133,28 @@ describe('there is no remark in the case', () => {
 describe('a fault that cannot happen', () => {
   // biome-ignore format: a case is one line.
   test.each<[string, Fault, string]>([
-    ['its broker does not exist', { ...hole, node: 5 }, 'Broker 6 does not exist. The fault applies once you add it.'],
-    ['its address does not exist', { ...hole, address: 2 }, 'Address 2 does not exist, because broker 1 has only 1 address.'],
-    ['it starts after the run', fault('stop', 200_000), 'This fault has no effect. It starts at 200 s, but the run ends at 150 s.'],
+    ['its broker does not exist', { ...hole, node: 5 }, 'This fault has no effect, because broker 6 does not exist. The scenario has 3 brokers. Choose one of them, or add more.'],
+    ['its address does not exist', { ...hole, address: 2 }, 'This fault has no effect, because address 2 does not exist. The scenario has 1 address for broker 1. Choose one of them, or add more.'],
+    ['it starts after the run', fault('stop', 200_000), 'This fault has no effect, because it starts at 200 s, after the end of the run at 150 s. Start it earlier, or run longer.'],
     ['it starts when the run ends', fault('stop', 150_000), 'This fault starts at 150 s, in the last millisecond of the run.'],
-    ['nothing is connected yet', fault('forget connections', 0), 'This fault has no effect, because no connection exists at 0 s.'],
+    ['nothing is connected yet', fault('forget connections', 0), 'This fault has no effect, because no connection exists at 0 s. Start it later.'],
   ])('%s', (_, only, description) => {
-    expect(clientFaultRemarks(withFaults([only]))).toEqual([{ fault: 0, text: description }])
+    expect(clientFaultRemarks(withFaults([only]))).toMatchObject([{ fault: 0, text: description }])
   })
 })
 
 describe('a fault that another one covers', () => {
   // biome-ignore format: a case is one line.
   test.each<[string, readonly Fault[], string[]]>([
-    ['a lost SYN while all packets are dropped', [hole, lose('SYN')], ['2: This fault has no effect. It is covered by fault 1 (drops all packets), which blocks both directions.']],
-    ['a lost response on a cut link', [cutFrom(0), lose('answer')], ['2: This fault has no effect. It is covered by fault 1 (has a cut link), which blocks packets from the broker.']],
-    ['a SYN-ACK of a broker that refuses', [fault('refuse', 0), lose('SYN-ACK')], ['2: This fault has no effect. It is covered by fault 1 (refuses connections), which closes the port.']],
+    ['a lost SYN while all packets are dropped', [hole, lose('SYN')], ['2: This fault has no effect, because it is covered by fault 1 (drops all packets), which blocks both directions. Move or remove one of them.']],
+    ['a lost response on a cut link', [cutFrom(0), lose('answer')], ['2: This fault has no effect, because it is covered by fault 1 (has a cut link), which blocks packets from the broker. Move or remove one of them.']],
+    ['a SYN-ACK of a broker that refuses', [fault('refuse', 0), lose('SYN-ACK')], ['2: This fault has no effect, because it is covered by fault 1 (refuses connections), which closes the port. Move or remove one of them.']],
     ['a pause while the address changes', [fault('new address', 0, 20), fault('pause', 5, 9)], [expect.stringMatching(/^2: This fault has no effect.*closes the port/)]],
-    ['a pause of a stopped broker', [fault('stop', 0), fault('pause', 5, 9)], ['2: This fault has no effect. It is covered by fault 1 (stops), which closes the port.']],
-    ['a full backlog of an unreachable broker', [fault('backlog full', 5, 9), fault('unreachable', 0)], ['1: This fault has no effect. It is covered by fault 2 (is unreachable), which blocks packets to the broker.']],
-    ['a slow link while all packets are dropped', [hole, fault('slow link', 5)], ['2: This fault has no effect. It is covered by fault 1 (drops all packets), which blocks both directions.']],
-    ['the same fault twice', [fault('mute', 0), fault('mute', 5, 9)], ['2: This fault has no effect. It is covered by fault 1 (stops responding), which does the same.']],
-    ['a link that is cut twice', [cutTo(0), cutTo(5)], ['2: This fault has no effect. It is covered by fault 1 (has a cut link), which blocks packets to the broker.']],
+    ['a pause of a stopped broker', [fault('stop', 0), fault('pause', 5, 9)], ['2: This fault has no effect, because it is covered by fault 1 (stops), which closes the port. Move or remove one of them.']],
+    ['a full backlog of an unreachable broker', [fault('backlog full', 5, 9), fault('unreachable', 0)], ['1: This fault has no effect, because it is covered by fault 2 (is unreachable), which blocks packets to the broker. Move or remove one of them.']],
+    ['a slow link while all packets are dropped', [hole, fault('slow link', 5)], ['2: This fault has no effect, because it is covered by fault 1 (drops all packets), which blocks both directions. Move or remove one of them.']],
+    ['the same fault twice', [fault('mute', 0), fault('mute', 5, 9)], ['2: This fault has no effect, because it is covered by fault 1 (stops responding), which does the same. Move or remove one of them.']],
+    ['a link that is cut twice', [cutTo(0), cutTo(5)], ['2: This fault has no effect, because it is covered by fault 1 (has a cut link), which blocks packets to the broker. Move or remove one of them.']],
   ])('%s', (_, faults, description) => expect(textOf(withFaults(faults))).toEqual(description))
 
   test('has an effect in a variant in which the other is off', () => {

@@ -5,7 +5,6 @@ import { setWorld } from '../../../src/base/scenario/edit/edit.ts'
 import type { Fault } from '../../../src/base/scenario/faults.ts'
 import type { Scenario } from '../../../src/base/scenario/scenario.ts'
 import { batchesRepeated, checkBatches, fixesFor, unreadAfterCrash } from '../../../src/labs/groups/advice/batches.ts'
-import { faultRemarks } from '../../../src/labs/groups/advice/faultRemarks.ts'
 import { describeOverload } from '../../../src/labs/groups/advice/texts.ts'
 import { model } from '../../../src/labs/groups/model.ts'
 import { analyzeRun } from '../../../src/labs/groups/results/analysis.ts'
@@ -138,9 +137,9 @@ test('faults without an effect have a remark', () => {
     fault('crash', 500_000),
     { ...fault('pause', 0), node: 5 },
   ]
-  expect(faultRemarks(scenarioOf('4.4', {}, 1, faults))).toEqual([
-    { fault: 1, text: expect.stringContaining('Only the first start') },
+  expect(model.faultRemarks(scenarioOf('4.4', {}, 1, faults))).toMatchObject([
+    { fault: 1, text: expect.stringContaining('has already started') },
     { fault: 2, text: expect.stringContaining('no effect') },
-    { fault: 3, text: expect.stringContaining('no consumer 6') },
+    { fault: 3, text: expect.stringContaining('consumer 6 does not exist') },
   ])
 })

@@ -7,7 +7,7 @@ import type { Value } from '../../../src/base/kafka/settings/types.ts'
 import * as edit from '../../../src/base/scenario/edit/edit.ts'
 import { renameOutdatedVariants } from '../../../src/base/scenario/edit/variantNames.ts'
 import type { Fault } from '../../../src/base/scenario/faults.ts'
-import { basePresetOf } from '../../../src/base/scenario/findPreset.ts'
+import { basePresetOf, withSourcePreset } from '../../../src/base/scenario/findPreset.ts'
 import { setWorkload } from '../../../src/base/scenario/inputs/fieldInputs.ts'
 import type { Scenario } from '../../../src/base/scenario/scenario.ts'
 import { describeBatches } from '../../../src/labs/groups/advice/texts.ts'
@@ -82,7 +82,7 @@ const edits: readonly (readonly [id: string, what: string, change: Edit, expecte
 
 test.each(edits)('%s with %s', (id, _, change, expected) => {
   const before = presetScenario(id)
-  expect(firstScreen(renameOutdatedVariants(before, change(before)))).toMatch(expected)
+  expect(firstScreen(withSourcePreset(before, renameOutdatedVariants(before, change(before))))).toMatch(expected)
 })
 
 // biome-ignore format: a case is one line.

@@ -160,21 +160,21 @@ describe('timeout advice', () => {
 
   // biome-ignore format: a case is one line.
   test.each<[string, Fault, RegExp]>([
-    ['a message that nobody sends there', lossOf({ message: 'UpdateRaftVoter' }), /since Kafka 4.1/],
-    ['a fault beyond the run', { at: 6000, kind: 'stop', node: 0, on: true }, /no effect.*the run ends at 5 s/],
-    ['a link to a node that is not there', { at: 0, kind: 'cut link', node: 0, peer: 7, on: true }, /no node n8/],
+    ['a message that nobody sends there', lossOf({ message: 'UpdateRaftVoter' }), /Use Kafka 4.1 or later/],
+    ['a fault beyond the run', { at: 6000, kind: 'stop', node: 0, on: true }, /no effect.*the end of the run at 5 s/],
+    ['a link to a node that is not there', { at: 0, kind: 'cut link', node: 0, peer: 7, on: true }, /n8 does not exist/],
   ])('%s has no effect', (_, fault, says) => {
     const scenario = edit.removeVariant(edit.setWorld(start, { faults: [fault] }), 3)
     expect(quorumFaultRemarks(scenario).map((remark) => remark.text)).toEqual([expect.stringMatching(says)])
   })
 })
 
-test('a shutdown during a pause gets a remark, and a later one does not', () => {
+test('a resignation during a pause gets a remark, and a later one does not', () => {
   const faults = [
     { kind: 'pause', node: 0, at: 1000, until: 1200 },
-    ...[1100, 1201].map((at) => ({ kind: 'shut down', node: 0, at })),
+    ...[1100, 1201].map((at) => ({ kind: 'resign', node: 0, at })),
   ]
-  expect(quorumFaultRemarks(parse({ lab: 'quorum', world: { faults } }))).toEqual([
+  expect(quorumFaultRemarks(parse({ lab: 'quorum', world: { faults } }))).toMatchObject([
     { fault: 1, text: expect.stringContaining('paused') },
   ])
 })

@@ -9,6 +9,7 @@ import { readFields, withoutFields } from '../fields/fieldSet.ts'
 import type { Lab } from '../lab.ts'
 import { loadedLabs } from '../labs.ts'
 import { limits } from '../limits.ts'
+import type { Workload } from '../scenario.ts'
 import { childPath, formatChoices, type Reader, readIfValid } from './reader.ts'
 
 /** Maps a fault's index in the input to its index in the parsed list. Undefined if the fault was dropped. */
@@ -17,19 +18,19 @@ export type FaultIndexMap = readonly (number | undefined)[]
 export function readFaults(
   input: unknown,
   path: string,
-  lab: Lab,
+  { lab, workload }: { readonly lab: Lab; readonly workload: Workload },
   reader: Reader,
 ): { readonly faults: readonly Fault[]; readonly places: FaultIndexMap } {
   const faults: Fault[] = []
   const places = reader.list(input, path, 0, limits.faults, 'faults').map((each, i) => {
-    const fault = readIfValid(reader, () => readFault(each, childPath(path, i), lab, reader))
+    const fault = readIfValid(reader, () => readFault(each, childPath(path, i), lab, workload, reader))
     return fault && faults.push(fault) - 1
   })
   return { faults, places }
 }
 
 /** The fault's node does not have to exist. The fault applies once the node is added. */
-function readFault(input: unknown, path: string, lab: Lab, reader: Reader): Fault | undefined {
+function readFault(input: unknown, path: string, lab: Lab, workload: Workload, reader: Reader): Fault | undefined {
   const place = { reader, path }
   // A file must not lose another lab's field with only a warning.
   const names = [...new Set([lab, ...loadedLabs()].flatMap((each) => Object.keys(faultFieldsOf(each)))), 'length']
@@ -54,9 +55,6 @@ function readFault(input: unknown, path: string, lab: Lab, reader: Reader): Faul
       `With this length, the fault ends at ${until} ms, not at ${fault.until} ms.`,
       'Use either "length" or "until".',
     )
-  // A complete scenario has a node in each fault. In a file that a person wrote, it would seem to choose the zone.
-  if (reader.ignoresCase && 'zone' in fields && Number(given.get('node')) > 0 && !given.has('zone'))
-    refuse(placeIn(place, 'node'), 'The fault of a zone has no node.', 'Use "zone", such as "B".')
   const numberedBy = kind && lab.faults[kind].wording?.numberedBy
   const node =
     numberedBy && given.has('node') && !given.has(numberedBy)
@@ -67,7 +65,19 @@ function readFault(input: unknown, path: string, lab: Lab, reader: Reader): Faul
           0,
         )
       : 0
-  return storedFault(fields, { kind, ...fault, until, ...(numberedBy && node > 0 && { [numberedBy]: node + 1 }) })
+  // A complete scenario has a node in each fault. Only in a file that a person wrote can it stand for a zone.
+  const byNode =
+    reader.ignoresCase &&
+    kind &&
+    !given.has('zone') &&
+    lab.faults[kind].fromNode?.(Number(given.get('node')) || 0, workload)
+  return storedFault(fields, {
+    kind,
+    ...fault,
+    ...byNode,
+    until,
+    ...(numberedBy && node > 0 && { [numberedBy]: node + 1 }),
+  })
 }
 
 /** If only other labs have the kind, the problem names them. */

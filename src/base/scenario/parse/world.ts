@@ -27,8 +27,8 @@ export function readWorld(input: unknown, path: string, lab: Lab, reader: Reader
   const nodes = readField(lab.nodes, get('nodes'), placeIn({ reader, path }, 'nodes')) ?? []
   const place = { reader, path, nodes }
   const network = readFields(networkFields, { has: fields.has, get }, place)
-  const { faults, places } = readFaults(get('faults'), childPath(path, 'faults'), lab, reader)
   const workload = readField(lab.workload, get('workload'), placeIn(place, 'workload')) ?? lab.blank.world.workload
+  const { faults, places } = readFaults(get('faults'), childPath(path, 'faults'), { lab, workload }, reader)
   const first = hasClient && readFields({ firstBroker: firstBrokerField }, fields, place)
   return { world: { nodes, ...network, faults, workload, ...first }, places }
 }

@@ -88,7 +88,7 @@ const formatFault = ({ index, kind }: IndexedFault): string =>
 function interactionRemarks(fault: IndexedFault, others: readonly IndexedFault[]): readonly RemarkText[] {
   for (const other of others.filter((each) => covers(each, fault))) {
     const why = maskingReason(fault, other)
-    if (why) return [noEffect(`${formatFault(other)} ${why} the whole time`, 'Move or remove one of them.')]
+    if (why) return [noEffect(`it is covered by ${formatFault(other)}, which ${why}`, 'Move or remove one of them.')]
   }
   return [...sameStartRemarks(fault, others), ...overlapRemarks(fault, others)].map((text) => ({ text }))
 }

@@ -8,8 +8,7 @@ import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { isOfNewConnections, lacksNewConnection, noNewConnection } from '../../../models/client/results/unmetFaults.ts'
 import { isConsumerFault } from '../consumerFaults.ts'
 import { isClusterFault } from '../faults.ts'
-import { failoverOf } from '../scenario/types.ts'
-import { faultsByBroker } from '../scenario/zones.ts'
+import { faultsOfBroker } from '../scenario/zones.ts'
 import { PROCESS } from '../trace/events.ts'
 
 export function unmetFaults(trace: Trace, scenario: Scenario): FaultRemark[] {
@@ -47,10 +46,7 @@ const startsItAgain = ({ node, at }: Fault, faults: readonly Fault[]): boolean =
 
 /** Whether a fault without an end keeps a broker out of its ISRs. */
 function neverReturns(broker: number, scenario: Scenario): boolean {
-  const { faults, nodes } = scenario.world
-  const own = faultsByBroker(faults, nodes.length, failoverOf(scenario).zones).filter(
-    ({ on, kind, node }) => on && node === broker && isClusterFault(kind) && kind !== 'rolling restart',
-  )
+  const own = faultsOfBroker(scenario, broker).filter(({ kind }) => isClusterFault(kind) && kind !== 'rolling restart')
   const last = own.toSorted((a, b) => a.at - b.at).findLast(({ until }) => until === undefined)
   return last !== undefined && last.kind !== 'restart'
 }

@@ -15,7 +15,7 @@ import { endOf, type Scenario } from '../../../base/scenario/scenario.ts'
 import { remarkOnConsumerFault } from '../../../models/group/scenario/faultRemarks.ts'
 import { groupKinds, isConsumerFault } from '../consumerFaults.ts'
 import { failoverOf, zoneNames } from './types.ts'
-import { assignmentsOf, faultsByBroker, isZoneFault } from './zones.ts'
+import { assignmentsOf, faultsOfBroker, isZoneFault } from './zones.ts'
 
 export function faultRemarks(scenario: Scenario): FaultRemark[] {
   const { faults } = scenario.world
@@ -50,6 +50,8 @@ function remarkOnBroker(fault: Fault, scenario: Scenario): RemarkText | undefine
       `${name} is already down at ${formatPreciseDuration(fault.at)}`,
       'Move or remove one of the faults.',
     )
+  if ((kind === 'shut down' || kind === 'restart') && staysSilent(fault, scenario))
+    return noEffect(`${name} is already paused or cut off, and stays so`, 'Give the other fault an end.')
   const workload = failoverOf(scenario)
   if (assignmentsOf(workload, nodes.length).flat().includes(node)) return undefined
   // It can still be a controller, or have the offsets of the group.
@@ -60,12 +62,9 @@ function remarkOnBroker(fault: Fault, scenario: Scenario): RemarkText | undefine
 
 /** Whether an earlier fault keeps the broker down for as long as this one lasts. */
 function staysDown(fault: Fault, scenario: Scenario): boolean {
-  const { faults, nodes } = scenario.world
   const { kind, node, at, until = Infinity } = fault
   if (kind === 'restart') return false
-  const own = faultsByBroker(faults, nodes.length, failoverOf(scenario).zones).filter(
-    (other) => other.on && other.node === node,
-  )
+  const own = faultsOfBroker(scenario, node)
   // A kill also ends a broker that is still shutting down.
   const ends = (other: Fault): boolean => other.kind === 'kill' || (other.kind === 'shut down' && kind === 'shut down')
   const isRestarted = (since: number): boolean =>
@@ -74,3 +73,9 @@ function staysDown(fault: Fault, scenario: Scenario): boolean {
     (other) => ends(other) && other.at < at && until <= (other.until ?? Infinity) && !isRestarted(other.at),
   )
 }
+
+/** A controlled shutdown needs a process that runs and reaches its controller. */
+const staysSilent = ({ node, at }: Fault, scenario: Scenario): boolean =>
+  faultsOfBroker(scenario, node).some(
+    (other) => (other.kind === 'pause' || other.kind === 'black hole') && other.at <= at && other.until === undefined,
+  )

@@ -2,8 +2,9 @@
 
 import { arrayOf } from '../../../base/core/arrays.ts'
 import type { Fault } from '../../../base/scenario/faults.ts'
+import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { isConsumerFault } from '../consumerFaults.ts'
-import { CONTROLLERS, type CompleteFailover, zoneNames } from './types.ts'
+import { CONTROLLERS, type CompleteFailover, failoverOf, zoneNames } from './types.ts'
 import type { Controllers } from './world.ts'
 
 /** What the fault of a zone does to each of its brokers. */
@@ -61,3 +62,9 @@ export function controllersOf(
     ? { count, active: Math.min(activeController, count) - 1, outages }
     : undefined
 }
+
+/** The faults that are on for a broker, with those of its zone. */
+export const faultsOfBroker = (scenario: Scenario, broker: number): Fault[] =>
+  faultsByBroker(scenario.world.faults, scenario.world.nodes.length, failoverOf(scenario).zones).filter(
+    ({ on, node }) => on && node === broker,
+  )

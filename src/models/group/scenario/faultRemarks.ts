@@ -38,5 +38,8 @@ export function remarkOnConsumerFault(
     other.kind === 'crash' || (endsProcess(other.kind) && kind !== 'crash' && endsProcess(kind))
   if (others.some((other) => keepsDown(other) && isBefore(other) && until <= (other.until ?? Infinity)))
     return noEffect(`${name} is already down at ${time}`, 'Move or remove one of the faults.')
+  const neverResumes = others.some((other) => other.kind === 'pause' && other.at <= at && other.until === undefined)
+  if (neverResumes && kind.startsWith('close'))
+    return noEffect(`${name} is already paused at ${time}, and never resumes`, 'Give the pause an end.')
   return lateFaultRemark(at, end)
 }

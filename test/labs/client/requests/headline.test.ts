@@ -85,7 +85,7 @@ describe('other scenarios', () => {
     const scenario = producerScenario({ calls: [send(0, { count: 1000, every: 10 })] })
 
     expect(headlineLine(scenario, undefined, 500)).toBe(
-      'The run stops at 260 ms with Kafka 3.9, before there is a result | No result to test.',
+      'The run stops at 260 ms with Kafka 3.9, before there is a result | No result to test. The run stops early, so it covers only the time until 260 ms. Its outcome is not known.',
     )
     expect(bandsLine(runOf(scenario, 500))).toMatch(/^stopped at \d+ ms, event limit reached$/)
   })

@@ -42,7 +42,7 @@ test.each<[string, Scenario, Compared, string]>([
 
 test('a run that reaches its event limit has no result', () => {
   expect(headlineLine(stable, [0], 60)).toBe(
-    'The run stops at 1506 ms with Kafka 4.4, before there is a result | No result to test. Shorten the run or increase the timeouts.',
+    'The run stops at 1506 ms with Kafka 4.4, before there is a result | No result to test. The run stops early, so it covers only the time until 1506 ms. Its outcome is not known. Shorten the run or increase the timeouts.',
   )
 })
 

@@ -44,7 +44,7 @@ export const incidentPresets: readonly Preset[] = [
           { at: 0, what: 'send', count: 3 },
           { at: 20_000, what: 'send', count: 3, afterIdle: true },
         ],
-        { partitions: 3, topicKnown: false },
+        { partitions: 3 },
       ),
       always('drop idle'),
     ),
