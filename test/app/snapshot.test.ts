@@ -5,7 +5,6 @@ import type { Snapshot } from '../../src/analysis/export/snapshot.ts'
 import { snapshotOf } from '../../src/analysis/export/snapshotOf.ts'
 import { currentSnapshot } from '../../src/app/share/snapshot.ts'
 import { navigateToScenario } from '../../src/app/state/addressBar.ts'
-import { expectNewScenario, runCurrentScenario } from '../../src/app/state/run.ts'
 import type { View } from '../../src/base/scenario/declared/view.ts'
 import { labOf } from '../../src/base/scenario/labs.ts'
 import { labs } from '../support/labs.ts'
@@ -27,9 +26,6 @@ test.each(labs)('a snapshot of the $name lab has the view that the page opens wi
     const scenario = { ...labOf({ lab: name }).presets[0].scenario, seed: 7, ...(view && { view }) }
     openLab(labOf({ lab: 'client' }).blank)
     await navigateToScenario(scenario)
-    // The fake worker replies before the view is applied.
-    expectNewScenario()
-    runCurrentScenario()
     const inPage = currentSnapshot()
     const { url, date, groups } = inPage
     const variants = shown().variants.map((output, variant) => ({ ...output, group: groups[variant] }))

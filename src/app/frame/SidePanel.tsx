@@ -1,23 +1,16 @@
-import { Activity, lazy, useEffect, useState } from 'react'
+import { Activity, lazy, useState } from 'react'
 import { Lazy } from '../controls/Lazy.tsx'
 import { Tabs } from '../controls/Tabs.tsx'
 import { Why } from '../results/Why.tsx'
 import ScenarioPanel from '../scenario/ScenarioPanel.tsx'
 import type { SideTab } from '../state/panels.ts'
 import { usePanels } from '../state/panels.ts'
-import { useAppState, useIsSweep } from '../state/state.ts'
+import { useIsSweep } from '../state/state.ts'
 import { WithSweep } from '../sweep/WithSweep.tsx'
 
 const Events = lazy(() => import('../events/Events.tsx').then((module) => ({ default: module.Events })))
 
 const titles: { readonly [tab in SideTab]: string } = { scenario: 'Scenario', why: 'Why', events: 'Events' }
-
-/** Switches from the scenario to Why when the user selects an event. A new run also moves the selection, but does not count. */
-const followSelection = (): (() => void) =>
-  useAppState.subscribe(({ selected, run, gesture }, before) => {
-    const isChosen = selected && selected !== before.selected && run === before.run && gesture === undefined
-    if (isChosen && usePanels.getState().tab !== 'events') usePanels.setState({ tab: 'why' })
-  })
 
 /** The panel with tabs beside the timeline. */
 export function SidePanel({ tabs: offered }: { readonly tabs: readonly SideTab[] }) {
@@ -28,7 +21,6 @@ export function SidePanel({ tabs: offered }: { readonly tabs: readonly SideTab[]
   // Once opened, the event list keeps its search and filters while another tab is shown.
   const [hasEvents, setHasEvents] = useState(false)
   if (current === 'events' && !hasEvents) setHasEvents(true)
-  useEffect(followSelection, [])
 
   return (
     <div className="card side-card">

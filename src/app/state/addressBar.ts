@@ -12,7 +12,6 @@ import { handleDialogMove, historyBusy, pushEntry, startDialogHistory } from './
 import { reportLoadError } from './loadError.ts'
 import { loadPage, readWithLab } from './loadPage.ts'
 import { closeDialog, openDialog, usePanels } from './panels.ts'
-import { expectNewScenario } from './run.ts'
 import { savedScenario } from './savedPage.ts'
 import { appState, setAppState, useAppState } from './state.ts'
 import { replaceScenario } from './undo.ts'
@@ -116,7 +115,6 @@ const withCheck = (link: string, check = ''): string => (parseCheck(check) ? `${
 /** Opens another scenario and applies its view. */
 function openScenario(scenario: Scenario, page: LabPage, check: string | undefined, source: CheckSource): void {
   usePanels.setState({ learn: undefined, isPresenting: false })
-  expectNewScenario()
   replaceScenario(applyView(scenario), page)
   receiveCheck(check, source)
 }

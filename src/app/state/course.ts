@@ -23,7 +23,7 @@ async function runInWorker(scenario: Scenario): Promise<Run> {
     client?.send({ kind: 'run', id: ++lastId, plan: planOf(model, scenario, { extend: false }) })
   })
   if (response.kind === 'crashed') throw new Error(response.message)
-  return { ...response.outcome, variants: response.variants, model, scenario, edits: 0 }
+  return { ...response.outcome, variants: response.variants, model, scenario, edits: 0, openings: 0 }
 }
 
 /** Rejects if the lab cannot be loaded or the run fails. The next call then tries again. */

@@ -8,9 +8,10 @@ import { withSourcePreset } from '../../base/scenario/findPreset.ts'
 import { componentOf } from '../../base/scenario/labs.ts'
 import { fieldIn } from '../../base/scenario/parse/reader.ts'
 import type { Scenario, Variant, Workload } from '../../base/scenario/scenario.ts'
-import { isTimelineDrag, requestRun } from './run.ts'
+import { requestRun } from './run.ts'
 import { appState, type Draft, setAppState } from './state.ts'
 import { commitDraft } from './undo.ts'
+import { isTimelineDrag } from './view/view.ts'
 
 export type ScenarioEdit = (scenario: Scenario) => Scenario
 
@@ -116,7 +117,7 @@ export const endGesture = (): void => {
   const wasDrag = isTimelineDrag(appState().gesture)
   setAppState({ gesture: undefined })
   // The length of the run and the view were held during the drag.
-  if (wasDrag) requestRun({ isEdit: true })
+  if (wasDrag) requestRun('edited')
 }
 
 /** Reverts a gesture that is still in progress and removes its undo step. */
@@ -125,7 +126,7 @@ export function cancelGesture(gesture: string): void {
   const before = past.at(-1)
   if (last !== gesture || before === undefined) return
   setAppState({ draft: before, past: past.slice(0, -1), gesture: undefined })
-  if (before.scenario !== draft.scenario) requestRun()
+  if (before.scenario !== draft.scenario) requestRun('undone')
 }
 
 /** The invalid inputs without the one at `path`. */

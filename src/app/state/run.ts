@@ -2,7 +2,6 @@
 // attributes of the root element.
 
 import { endsTooEarly } from '../../analysis/results/runLength.ts'
-import { initialRange } from '../../analysis/results/view.ts'
 import { withWaitLane } from '../../analysis/results/waitLane.ts'
 import { createWorkerClient, type WorkerResponse } from '../../analysis/workers/client.ts'
 import { planOf } from '../../base/runs/plan.ts'
@@ -11,10 +10,10 @@ import { setUntil } from '../../base/scenario/edit/edit.ts'
 import { differsFromPreset, sourcePresetOf } from '../../base/scenario/findPreset.ts'
 import { encode } from '../../base/scenario/link/link.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
-import { comparedIn } from './results.ts'
 import type { Draft } from './state.ts'
 import { appState, type Run, setAppState } from './state.ts'
-import { selectionInNewRun } from './view/keepSelection.ts'
+import { isTimelineDrag } from './view/view.ts'
+import { type RunReason, viewAfterRun } from './view/viewAfterRun.ts'
 
 let workerClient: ReturnType<typeof createWorkerClient> | undefined
 let lastId = 0
@@ -23,8 +22,8 @@ type RunRequest = Pick<Draft, 'scenario' | 'page'> & {
   readonly id: number
   readonly edits: number
   readonly gesture: string | undefined
-  /** It follows an edit that left the run length alone, and not an undo or a link. */
-  readonly isEdit: boolean
+  readonly openings: number
+  readonly reason: RunReason
 }
 
 /** The requests whose result is still wanted: the latest one, and earlier ones of its drag, so that the picture follows. */
@@ -32,17 +31,6 @@ let pending: readonly RunRequest[] = []
 
 const setRootData = (name: 'ready' | 'asked' | 'drawn', value: number): void => {
   document.documentElement.dataset[name] = String(value)
-}
-
-/** Whether the scenario was just opened, with its own selection, and has not run yet. */
-let isNewScenario = false
-
-/**
- * Call before opening a link or preset. Its selection refers to its own run and must not be mapped from the previous
- * one.
- */
-export function expectNewScenario(): void {
-  isNewScenario = true
 }
 
 /** Starts the worker. Nothing runs until a run is requested. */
@@ -54,31 +42,29 @@ export function startWorker(open: typeof createWorkerClient = createWorkerClient
  * Counts the edit and sends the scenario to the worker. If it is invalid, reports the problems and keeps the last good
  * run.
  */
-export function requestRun({ isEdit = false } = {}): void {
+export function requestRun(reason: RunReason): void {
   const { draft, edits, notice } = appState()
   const problems = configRejectionsOf(draft.scenario)
   if (problems.length > 0) return setAppState({ notice: { kind: 'refused', problems } })
   setAppState({ edits: edits + 1, ...(notice?.kind === 'refused' && { notice: undefined }) })
   setRootData('asked', edits + 1)
-  send(isEdit)
+  send(reason)
 }
 
 /** Runs the current scenario without counting an edit: at the start, or again after a crash. */
-export const runCurrentScenario = (): void => send(false)
+export const runCurrentScenario = (): void => send('repeated')
 
-/** Whether a gesture moves a fault in the timeline (timeline/faults/layer.ts). The axis must not move under the pointer. */
-export const isTimelineDrag = (gesture: string | undefined): boolean => gesture?.startsWith('fault ') ?? false
-
-function send(isEdit: boolean): void {
+function send(reason: RunReason): void {
   const id = ++lastId
   const {
     draft: { scenario, page },
     gesture,
     edits,
+    openings,
     run,
   } = appState()
-  const continues = gesture !== undefined && gesture === pending[0]?.gesture && !isNewScenario
-  pending = [...(continues ? pending : []), { id, scenario, page, edits, gesture, isEdit }]
+  const continues = gesture !== undefined && gesture === pending[0]?.gesture && openings === pending[0].openings
+  pending = [...(continues ? pending : []), { id, scenario, page, edits, gesture, openings, reason }]
   const held = isTimelineDrag(gesture) ? run?.until : undefined
   const plan = planOf(page.model, scenario, { extend: held === undefined })
   workerClient?.send({ kind: 'run', id, plan: held === undefined ? plan : { ...plan, until: held } })
@@ -90,24 +76,26 @@ function receive(reply: WorkerResponse): void {
   const request = pending.find(({ id }) => id === reply.id)
   if (!request) return
   pending = pending.filter(({ id }) => id >= reply.id)
-  const { scenario, page, edits } = request
+  const { scenario, page, edits, openings } = request
   if (reply.kind === 'crashed') return reportCrash(reply.message, reply.at, scenario)
-  const result = { ...reply.outcome, model: page.model, scenario, edits }
+  const result = { ...reply.outcome, model: page.model, scenario, edits, openings }
   const variants = reply.variants.map((each, n) => ({ ...each, group: withWaitLane(result, n, each.group) }))
   const run: Run = { ...result, variants }
-  const { draft, selected, notice, run: last, opens, range } = appState()
-  if (request.isEdit && draft.scenario === scenario && hasPresetLength(scenario) && endsTooEarly(run)) {
+  const state = appState()
+  const { draft, notice, run: last } = state
+  // An edit can overtake the first run of a scenario. The view on the page is then still not the one of `last`.
+  const reason = last?.openings === openings ? request.reason : 'opened'
+  const keptLength = reason === 'edited' && last?.scenario.until === scenario.until
+  if (keptLength && draft.scenario === scenario && hasPresetLength(scenario) && endsTooEarly(run)) {
     setAppState({ draft: { ...draft, scenario: setUntil(scenario, 'auto') } })
-    return send(false)
+    return send('edited')
   }
-  const here = selectionInNewRun(isNewScenario ? undefined : last, run, selected)
-  const before = isNewScenario ? undefined : baselineRun(last, scenario)
-  // A view that the user did not choose follows the result.
-  const follows = opens === 'to come' ? range === undefined : range === opens && last !== undefined && !isNewScenario
-  isNewScenario = false
-  const initial = follows && !isTimelineDrag(request.gesture) && initialRange(run, comparedIn(run, appState().compared))
-  const view = initial === false ? opens === 'to come' && { opens: undefined } : { opens: initial, range: initial }
-  setAppState({ run, before, selected: here, ...view, ...(notice?.kind === 'crash' && { notice: undefined }) })
+  setAppState({
+    run,
+    before: reason === 'opened' ? undefined : baselineRun(last, scenario),
+    ...viewAfterRun({ ...state, gesture: request.gesture }, run, reason),
+    ...(notice?.kind === 'crash' && { notice: undefined }),
+  })
 }
 
 /** Whether an edited preset still has the length that was chosen for the original. */

@@ -32,6 +32,8 @@ export type Run = ResultRun & {
   readonly variants: readonly VariantOutput[]
   /** The number of accepted edits when the run was requested. */
   readonly edits: number
+  /** The number of scenarios that had been opened by then. */
+  readonly openings: number
 }
 
 /** The result check that came with a link or file. It applies only to this very scenario object. */
@@ -69,11 +71,10 @@ export type AppState = {
   readonly update: ServiceWorker | undefined
   /** The visible time range. Undefined means the whole run. */
   readonly range: Range | undefined
-  /**
-   * The automatic initial range, which is not stored in links. It is 'to come' until the run arrives, and undefined if
-   * the whole run or a link's view is shown.
-   */
-  readonly opens: Range | 'to come' | undefined
+  /** The range that was chosen for the result. Links do not store it. Undefined if that is the whole run. */
+  readonly opens: Range | undefined
+  /** Whether the first run of a scenario chooses the range. It does not if the scenario came with a view. */
+  readonly picksRange: boolean
   /** The zoom history: nested ranges, outermost first. */
   readonly trail: readonly Range[]
   /** The range marked on the time axis, if any. */
@@ -87,6 +88,8 @@ export type AppState = {
   readonly room: number | undefined
   /** The variants that the user chose to compare. Undefined means the run's default. */
   readonly compared: Compared | undefined
+  /** The one of them that the user chose last. */
+  readonly chosenLast: number | undefined
   /** Whether the timeline draws the detail lanes, and the messages outside the selected chain of causes. */
   readonly allLanes: boolean
   readonly allMessages: boolean
@@ -136,6 +139,7 @@ export const initialAppState: Omit<AppState, 'draft'> = {
   update: undefined,
   range: undefined,
   opens: undefined,
+  picksRange: false,
   trail: [],
   brush: undefined,
   playhead: undefined,
@@ -143,6 +147,7 @@ export const initialAppState: Omit<AppState, 'draft'> = {
   axis: 'linear',
   room: undefined,
   compared: undefined,
+  chosenLast: undefined,
   allLanes: false,
   allMessages: false,
   allVariants: false,

@@ -4,11 +4,12 @@ import type { Scenario } from '../../base/scenario/scenario.ts'
 import type { LabPage } from '../labPage.ts'
 import { requestRun } from './run.ts'
 import { appState, type Draft, setAppState } from './state.ts'
+import type { RunReason } from './view/viewAfterRun.ts'
 
 const MAX_UNDO_STEPS = 200
 
 /** Makes a draft the current one. The edits of one gesture, such as a drag or typing in a field, form one undo step. */
-export function commitDraft(draft: Draft, gesture: string | undefined, { isEdit = true } = {}): void {
+export function commitDraft(draft: Draft, gesture: string | undefined, reason: RunReason = 'edited'): void {
   const { draft: before, past, gesture: last, notice } = appState()
   const continues = gesture !== undefined && gesture === last
   const remembered = continues ? past : [...past, before].slice(-MAX_UNDO_STEPS)
@@ -19,8 +20,7 @@ export function commitDraft(draft: Draft, gesture: string | undefined, { isEdit 
     gesture,
     ...(notice?.kind === 'crash' && { notice: undefined }),
   })
-  if (draft.scenario !== before.scenario)
-    requestRun({ isEdit: isEdit && draft.scenario.until === before.scenario.until })
+  if (draft.scenario !== before.scenario) requestRun(reason)
 }
 
 export function undo(): void {
@@ -28,7 +28,7 @@ export function undo(): void {
   const before = past.at(-1)
   if (before === undefined) return
   setAppState({ draft: before, past: past.slice(0, -1), future: [draft, ...future], gesture: undefined })
-  if (before.scenario !== draft.scenario) requestRun()
+  if (before.scenario !== draft.scenario) requestRun('undone')
 }
 
 export function redo(): void {
@@ -36,11 +36,11 @@ export function redo(): void {
   const [after, ...rest] = future
   if (after === undefined) return
   setAppState({ draft: after, past: [...past, draft], future: rest, gesture: undefined })
-  if (after.scenario !== draft.scenario) requestRun()
+  if (after.scenario !== draft.scenario) requestRun('undone')
 }
 
 /** Replaces the scenario. The replacement can be undone. */
 export function replaceScenario(scenario: Scenario, page: LabPage): void {
   setAppState(({ openings }) => ({ notice: undefined, openings: openings + 1 }))
-  commitDraft({ scenario, page, invalidInputs: {} }, undefined, { isEdit: false })
+  commitDraft({ scenario, page, invalidInputs: {} }, undefined, 'opened')
 }

@@ -5,7 +5,6 @@ import { fontScaleOf, palette } from '../controls/shapes.ts'
 import { navigateToScenario } from '../state/addressBar.ts'
 import { reportDrawn } from '../state/run.ts'
 import type { Run } from '../state/state.ts'
-import { setAppState, useAppState } from '../state/state.ts'
 import { followScenario, useSweep } from '../state/sweep.ts'
 import { SweepChart } from './SweepChart.tsx'
 import { SweepTable } from './SweepTable.tsx'
@@ -21,14 +20,6 @@ const USUAL_WIDTH = 600
 
 const openRun = (scenario: Scenario): void => void navigateToScenario(scenario)
 
-/** Playback and the selection of an event need the timeline. */
-const leaveForTimeline = (): (() => void) =>
-  useAppState.subscribe(({ playing, selected, run, draft }, before) => {
-    const isSelected =
-      selected && selected !== before.selected && run === before.run && before.run?.scenario === draft.scenario
-    if ((playing && !before.playing) || isSelected) setAppState({ tab: undefined })
-  })
-
 /** The charts of the sweep, and their data as a table. */
 export function SweepView({ run, isEmbedded }: { readonly run: Run; readonly isEmbedded?: boolean | undefined }) {
   const { sweep, isOutdated, problems } = useSweep()
@@ -38,7 +29,6 @@ export function SweepView({ run, isEmbedded }: { readonly run: Run; readonly isE
   const width = room / scale
   const [showsTable, setShowsTable] = useState(false)
   useEffect(followScenario, [])
-  useEffect(leaveForTimeline, [])
   useLayoutEffect(() => {
     const measure = (): void => {
       setRoom(box.current?.clientWidth || USUAL_WIDTH)

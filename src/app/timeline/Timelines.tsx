@@ -1,7 +1,5 @@
-import { useEffect } from 'react'
 import { OnDemand, useOnDemand } from '../controls/useOnDemand.ts'
 import { type Run, useAppState } from '../state/state.ts'
-import { followVariants } from '../state/view/compared.ts'
 import { WithSweep } from '../sweep/WithSweep.tsx'
 import { Toolbar } from './Toolbar.tsx'
 import './timelines.css'
@@ -12,7 +10,6 @@ export const runPictures = new OnDemand(() => import('./RunPictures.tsx'))
 /** The Timeline card: a toolbar, a band and lanes for each variant, and a footer for the zoom. */
 export function Timelines() {
   const run = useAppState((state) => state.run)
-  useEffect(followVariants, [])
 
   return (
     <section className="card timelines" id="timeline" aria-label="Timeline">

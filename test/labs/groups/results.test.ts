@@ -82,7 +82,9 @@ const edits: readonly (readonly [id: string, what: string, change: Edit, expecte
 
 test.each(edits)('%s with %s', (id, _, change, expected) => {
   const before = presetScenario(id)
-  expect(firstScreen(withSourcePreset(before, renameOutdatedVariants(before, change(before))))).toMatch(expected)
+  const after = renameOutdatedVariants(before, change(before))
+  // Only this preset's broker allows its short session.
+  expect(firstScreen(id === 'slow-batch' ? withSourcePreset(before, after) : after)).toMatch(expected)
 })
 
 // biome-ignore format: a case is one line.

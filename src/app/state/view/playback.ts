@@ -7,7 +7,7 @@ import { reportLoadError } from '../loadError.ts'
 import { loadWithLabs } from '../loadPage.ts'
 import { type AppState, appState, type Range, type Run, setAppState } from '../state.ts'
 import type { Advance } from './automaticPace.ts'
-import { cursorTime, lastEvent, markedRange, seek } from './view.ts'
+import { cursorTime, lastEvent, markedRange, seek, withoutSweep } from './view.ts'
 
 /** The selectable paces, in real milliseconds per simulated second. */
 export const paces: readonly number[] = [1, 2, 5, 10, 20, 50, 100, 200, 500, 1000, 2000, 5000, 10_000]
@@ -24,7 +24,7 @@ export function playOrPause(): void {
   // Until the user has moved the cursor, it is at the result.
   const isUnmoved = appState().playhead === undefined && appState().selected === undefined
   if (isUnmoved || cursor < from || cursor >= to) seek(from)
-  setAppState({ playing: true, playedTo: cursorTime(appState()) })
+  setAppState((state) => ({ playing: true, playedTo: cursorTime(state), ...withoutSweep(state) }))
   const playback = ++lastPlayback
   requestAnimationFrame((now) => playFrame(playback, now, now))
 }

@@ -16,7 +16,7 @@ const roundedRange = ({ from, to }: Range, until: number): Range | undefined =>
  * out, the whole run is stored explicitly.
  */
 function rangeForLink(range: AppState['range'], opens: AppState['opens'], until: number): Range | undefined {
-  if (opens === undefined || opens === 'to come') return range && roundedRange(range, until)
+  if (opens === undefined) return range && roundedRange(range, until)
   return range === opens ? undefined : roundedRange(range ?? { from: 0, to: until }, until)
 }
 
@@ -74,8 +74,8 @@ export function applyView(scenario: Scenario): Scenario {
   const pair = view?.overlay ?? view?.compared
   setAppState({
     range,
-    // Without a stored view, the run determines the initial range.
-    opens: view === undefined || view.tab === 'sweep' ? 'to come' : undefined,
+    opens: undefined,
+    picksRange: view === undefined || view.tab === 'sweep',
     // A visible range that equals the marked range counts as a zoom into it.
     trail: range && sameRange(range, brush) ? [range] : [],
     brush,
@@ -83,6 +83,7 @@ export function applyView(scenario: Scenario): Scenario {
     selected: view?.selected && { variant: view.selected[0], row: view.selected[1] },
     axis: view?.axis ?? 'linear',
     compared: pair && [Math.min(...pair), Math.max(...pair)],
+    chosenLast: undefined,
     allLanes: view?.allLanes ?? false,
     allMessages: view?.allMessages ?? false,
     allVariants: view?.allVariants ?? false,

@@ -7,6 +7,7 @@ import { initialEvent } from '../../../analysis/results/view.ts'
 import { memoize } from '../../../base/core/memoize.ts'
 import { clipRange } from '../../../base/core/range.ts'
 import { type Trace, timeOfRow } from '../../../base/core/trace/trace.ts'
+import { usePanels } from '../panels.ts'
 import { comparedIn } from '../results.ts'
 import { type AppState, appState, type EventRef, type Overlay, type Range, type Run, setAppState } from '../state.ts'
 import { revealedFor } from './visibleLanes.ts'
@@ -54,11 +55,23 @@ export const markedRange = ({ run, brush }: Pick<AppState, 'run' | 'brush'>): Ra
 export const activeOverlay = ({ run, overlay }: Pick<AppState, 'run' | 'overlay'>): Overlay | undefined =>
   overlay && run && overlay[0] !== overlay[1] && Math.max(...overlay) < run.variants.length ? overlay : undefined
 
-/** Selects an event, shows its lane, moves the cursor to it and pauses playback. */
+/** The view with an event selected: its lane shows, the cursor is on it, and playback pauses. */
+export const withEventSelected = (state: AppState, selected: EventRef): Partial<AppState> => ({
+  selected,
+  revealed: revealedFor(state, selected),
+  playhead: undefined,
+  playing: false,
+})
+
+/** The user selects an event. That needs a picture of the run, and opens Why unless the event list is in use. */
 export function selectEvent(variant: number, row: number): void {
-  const selected = { variant, row }
-  setAppState({ selected, revealed: revealedFor(appState(), selected), playhead: undefined, playing: false })
+  setAppState((state) => ({ ...withEventSelected(state, { variant, row }), ...withoutSweep(state) }))
+  openWhy()
 }
+
+export const withoutSweep = ({ tab }: AppState): Partial<AppState> => (tab === 'sweep' ? { tab: undefined } : {})
+
+const openWhy = (): void => usePanels.setState(({ tab }) => (tab === 'events' ? {} : { tab: 'why' }))
 
 /**
  * Moves the cursor and selects the current variant's last event at or before it. In the replication lab, selects the
@@ -117,3 +130,6 @@ export const showsMinimap = ({ minimap, range, opens }: AppState): boolean =>
 export const addFaultAtCursor = (): void => setAppState({ tab: undefined, newFault: 'cursor' })
 
 export const toggleAxis = (): void => setAppState({ axis: appState().axis === 'elastic' ? 'linear' : 'elastic' })
+
+/** Whether a gesture drags something in the timeline. The axis must not move under the pointer. */
+export const isTimelineDrag = (gesture: string | undefined): boolean => gesture?.startsWith('fault ') ?? false

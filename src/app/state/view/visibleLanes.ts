@@ -38,7 +38,7 @@ function choiceOf(run: Run, state: AppState): LaneChoice {
   const open = room === 0 && !allLanes && !state.overlay ? [] : closed
   const choice = { open, closed, measures: statedMeasures(run, compared), allLanes, opened, revealed }
   if (room === undefined || room === 0) return choice
-  const height = typeof state.opens === 'object' ? room - ZOOM_HISTORY_HEIGHT : room
+  const height = state.opens ? room - ZOOM_HISTORY_HEIGHT : room
   // What the user has opened must not fold other lanes.
   const plain = { ...choice, open: compared, closed: [], allLanes: false, revealed: [], opened: undefined }
   return { ...choice, folded: foldedLaneIds(run, plain, height) }

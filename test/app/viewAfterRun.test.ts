@@ -1,0 +1,54 @@
+// What the page shows when a run arrives.
+
+import { expect, test } from 'vitest'
+import { appState } from '../../src/app/state/state.ts'
+import { viewAfterRun } from '../../src/app/state/view/viewAfterRun.ts'
+import { addVariant, removeVariant, setSetting, setWorld } from '../../src/base/scenario/edit/edit.ts'
+import { openLab, shown } from '../support/page.ts'
+import { latestScenario } from '../support/run.ts'
+
+const start = latestScenario('all-dead')
+function runOf(scenario) {
+  openLab(scenario)
+  return shown()
+}
+const zoom = { from: 1000, to: 2000 }
+const inFirst = { variant: 0, row: 3 }
+const shorter = setSetting(start, 2, 'socket.connection.setup.timeout.ms', 3000)
+const slower = setWorld(start, { latency: 9 })
+
+test.each([
+  ['an edit of one variant selects its result', shorter, 'edited', { selected: inFirst }, { selected: { variant: 2 } }],
+  ['so does its undo', shorter, 'undone', { selected: inFirst }, { selected: { variant: 2 } }],
+  ['an edit of the world keeps the selection', slower, 'edited', { selected: inFirst }, { selected: inFirst }],
+  [
+    'a scenario that is opened keeps its own selection',
+    shorter,
+    'opened',
+    { selected: inFirst },
+    { selected: inFirst },
+  ],
+  ['a zoom stays', slower, 'edited', { range: zoom }, { range: zoom }],
+  [
+    'a range that the user did not choose follows',
+    slower,
+    'edited',
+    { range: zoom, opens: zoom },
+    { range: expect.not.objectContaining(zoom) },
+  ],
+  ['but not during a drag', slower, 'edited', { range: zoom, opens: zoom, gesture: 'fault 0' }, { range: zoom }],
+  ['the same variants stay compared', removeVariant(start, 0), 'edited', { compared: [1, 2] }, { compared: [0, 1] }],
+  [
+    'an added variant is compared',
+    addVariant(start, '4.0'),
+    'edited',
+    { compared: [0, 1] },
+    { compared: [expect.anything(), 3] },
+  ],
+])('%s', (_, scenario, reason, view, expected) => {
+  const run = runOf(scenario)
+  openLab(start)
+  const state = { ...appState(), ...view }
+  const after = { ...state, ...viewAfterRun(state, run, reason) }
+  expect({ ...after, range: after.range ?? {} }).toMatchObject(expected)
+})
