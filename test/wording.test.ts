@@ -1,16 +1,16 @@
 // Texts that users see use Kafka's usual terms. These phrases were replaced and must not return.
 
 import { expect, test } from 'vitest'
+import { reasonOf } from '../src/analysis/export/reason.ts'
 import { headlineOf, headlineText } from '../src/analysis/results/headline.ts'
 import { chooseCompared, shortResultsOf } from '../src/analysis/results/measures.ts'
 import { runScenario } from '../src/analysis/results/runScenario.ts'
 import { transcript } from '../src/analysis/results/transcript.ts'
 import { allSwitchTexts } from '../src/app/modeled/labTexts.ts'
 import { buildLanes } from '../src/base/core/lanes/laneBuilder.ts'
-import { type RichTextParts, toPlainText } from '../src/base/core/text/richText.ts'
+import { type RichText, toPlainText } from '../src/base/core/text/richText.ts'
 import { kindOf, ruleOf, type Trace } from '../src/base/core/trace/trace.ts'
-import { declaredSetting, settingKeys } from '../src/base/kafka/settings/form.ts'
-import { settingText } from '../src/base/kafka/settings/texts.ts'
+import { settingTexts } from '../src/base/kafka/settings/texts.ts'
 import { presetTextOf } from '../src/base/scenario/findPreset.ts'
 import { inputsOf } from '../src/base/scenario/inputs/inputs.ts'
 import type { Lab } from '../src/base/scenario/lab.ts'
@@ -57,7 +57,7 @@ const replaced: { readonly [use: string]: string } = {
 
 const patterns = Object.entries(replaced).map(([use, avoid]) => [use, new RegExp(`\\b(?:${avoid})\\b`, 'i')] as const)
 
-type Text = string | RichTextParts | undefined
+type Text = string | RichText | undefined
 
 const withoutNumbers = (text: string): string => text.replace(/\d[\d,]*/g, '0')
 
@@ -97,7 +97,9 @@ function presetTexts({ id, question, scenario }: Preset): Text[] {
     problem,
     background,
     ...inputsOf(scenario).map(({ label }) => label),
-    ...headlines.flatMap((headline) => [headlineText(headline), headline.reason]),
+    ...headlines.map(headlineText),
+    reasonOf(run, chooseCompared(run)),
+    ...(run.model.answers?.[id] ?? []).map(({ text }) => text),
     ...shortResultsOf(run).flatMap(({ outcome, figure }) => [outcome, figure]),
 
     // It has the title, the variant names, the results and their differences.
@@ -160,13 +162,13 @@ test('the check finds whole words in any case', () =>
   expect(findReplacedPhrases(['Dead broker', 'A deadline'])).toEqual(['"Dead" (use: unreachable) in: Dead broker']))
 
 test('the texts of settings and limitations use no replaced phrase', () => {
-  const help = settingKeys
-    .flatMap((key) => [declaredSetting(key), settingText(key, 'topic')])
-    .flatMap((text) => [text?.help, text?.leavesOut])
+  const texts = Object.values(settingTexts).flatMap((text) => [text, ...Object.values(text.textsIn ?? {})])
+  const modeled = Object.values(settingTexts).map((text) => text.modeled)
+  expect(modeled.filter((text) => !text)).toEqual([])
   expect(
     findReplacedPhrases([
-      ...help,
-      ...settingKeys.map((key) => declaredSetting(key).modeled),
+      ...texts.flatMap(({ help, leavesOut }) => [help, leavesOut]),
+      ...modeled,
       ...allOf('modeled').flatMap(({ gaps }) => gaps),
     ]),
   ).toEqual([])

@@ -287,3 +287,52 @@ test.each([
 
 test('the fault of a zone with a node is that of the node’s zone', () =>
   expect(read(withFaults('failover', [{ kind: 'stop zone', node: 1 }], { zones: 3 })).world.faults[0].zone).toBe('B'))
+
+test.each([
+  [withFaults('failover', [{ kind: 'kill', node: 1, at: 5000 }]), 'lost = 0', 'Broker 2 leads no partition'],
+  [
+    withFaults('failover', [{ kind: 'kill', node: 0, at: 5000 }], undefined, { variants: [{ config: { acks: 1 } }] }),
+    'lost = 0',
+    'Without acks=all',
+  ],
+  [
+    withFaults('failover', [{ kind: 'stop zone', zone: 'B', at: 5000 }], { zones: 2 }),
+    'lost = 0',
+    'Zone A has 2 of the 3 controllers',
+  ],
+  [
+    withFaults('failover', [], undefined, { variants: [{ config: { 'buffer.memory': 100_000 } }] }),
+    'failed = 0',
+    'only if records have a size',
+  ],
+  [withFaults('quorum', [{ kind: 'pause', node: 1, at: 1000, until: 1200 }]), 'elections = 0', 'n2 is not the leader'],
+  [
+    { lab: 'quorum', variants: [{ config: { KAFKA_CONTROLLER_QUORUM_FETCH_TIMEOUT_MS: 500 } }] },
+    'elections = 0',
+    'could change the outcome: KAFKA_',
+  ],
+  [
+    withFaults(
+      'requests',
+      [{ kind: 'black hole', node: 0, at: 500 }],
+      { calls: [{ what: 'send', count: 9, every: 200 }] },
+      { variants: [{ config: { acks: 0 } }] },
+    ),
+    'failed = 0',
+    'No requirement is about unwritten',
+  ],
+])('a pass of %j with %s says: %s', { timeout: 120_000 }, (scenario, requirement, remark) => {
+  const { holds, variants } = verify(read(scenario), { requirements: [requirement] })
+  expect([holds, variants[0].remarks.join(' ')]).toEqual([true, expect.stringContaining(remark)])
+})
+
+test.each([
+  ['p; c A', 'no step replaces the crashed leader A'],
+  ['c A; d A', 'it has no record'],
+])('the schedule %s is not tested', (schedule, reason) => {
+  const { status, variants } = verify(
+    { lab: 'replication', world: { workload: { schedule } } },
+    { requirements: ['lost = 0'] },
+  )
+  expect([status, variants[0].untested[0]]).toEqual(['not tested', expect.stringContaining(reason)])
+})

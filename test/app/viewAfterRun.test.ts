@@ -14,7 +14,7 @@ function runOf(scenario) {
 }
 const zoom = { from: 1000, to: 2000 }
 const inFirst = { variant: 0, row: 3 }
-const shorter = setSetting(start, 2, 'socket.connection.setup.timeout.ms', 3000)
+const shorter = setSetting(start, 2, 'socket.connection.setup.timeout.max.ms', 20_000)
 const slower = setWorld(start, { latency: 9 })
 
 test.each([

@@ -1,7 +1,7 @@
 // Says how much a result depends on the seed and on the start of the faults.
 
 import { capitalize, lowerFirst } from '../../base/core/text/grammar.ts'
-import type { RichTextParts } from '../../base/core/text/richText.ts'
+import type { RichText } from '../../base/core/text/richText.ts'
 import { toPlainText } from '../../base/core/text/richText.ts'
 import { labOf } from '../../base/scenario/labs.ts'
 import type { Analysis } from '../results/analysis.ts'
@@ -45,7 +45,7 @@ function describeBadRuns(run: Run, samples: readonly Sample[]): string | undefin
 }
 
 /** A phrase for a variant's row, if the run that is shown could mislead. */
-export function chanceNoteOf(run: Run, samples: readonly Sample[], isWorseByChance: boolean): RichTextParts[] {
+export function chanceNoteOf(run: Run, samples: readonly Sample[], isWorseByChance: boolean): RichText[] {
   const { runs = [], id = measureOf(run) } = badRunsOf(samples, measureOf(run)) ?? {}
   const isCount = labOf(run.scenario).measures[id].unit === 'count'
   const isTypical = runs.includes(samples[0]) && runs.length >= TYPICAL * samples.length

@@ -2,7 +2,7 @@
 
 import { formatList, lowerFirst } from '../../base/core/text/grammar.ts'
 import { formatDecimal } from '../../base/core/text/number.ts'
-import { asSentence, countWords, joinWithAnd, type RichTextParts, toPlainText } from '../../base/core/text/richText.ts'
+import { asSentence, countWords, joinWithAnd, type RichText, toPlainText } from '../../base/core/text/richText.ts'
 import { fixesBetween } from '../../base/kafka/fixes.ts'
 import { describeFaults, nameFault } from '../../base/scenario/faultTexts.ts'
 import { labOf } from '../../base/scenario/labs.ts'
@@ -78,7 +78,7 @@ export function explanationOf(model: LabModel, subject: CauseSubject, finding: C
 }
 
 /** What to say if no input decides. A count that is above 0 is no problem by itself, but it still gets its reason. */
-function withoutCause({ base, measure, scenario }: CauseSubject, statements: readonly Statement[]): RichTextParts {
+function withoutCause({ base, measure, scenario }: CauseSubject, statements: readonly Statement[]): RichText {
   const reading = base.readings[measure]
   const isAbsent = !reading || reading.value === 0 || reading.severity === 'none'
   if (isAbsent && !Object.values(base.readings).some(isBad)) return ['this run has no such problem']

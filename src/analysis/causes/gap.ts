@@ -16,7 +16,7 @@ import type { Tester } from '../trials/tester.ts'
 import { defaultValues, factorsOf } from './changes.ts'
 import { median, readingGain } from './gain.ts'
 import type { Sample, WinCount } from './samples.ts'
-import { isWide, pairsOf, spreadOf, tallyOf, variationIn } from './samples.ts'
+import { isWide, pairsOf, spreadOf, variationIn, winsOf } from './samples.ts'
 
 /** A setting, a switch or a part of the world in which 2 variants differ. */
 export type GapDifference = {
@@ -58,7 +58,7 @@ export function judgeGap(sides: readonly Side[], id: string): Omit<VariantGap, '
   const [a, b] = sides
   const measure = labOf(a.scenario).measures[id]
   const worse = Number(readingGain(measure, a.samples[0].readings[id], b.samples[0].readings[id]) < 0)
-  const tally = tallyOf(a.samples, b.samples, measure, id)
+  const tally = winsOf(a.samples, b.samples, measure, id)
   const [against, inFavor] = [tally.wins[worse], tally.wins[1 - worse]]
 
   const isSteady = inFavor === 0 || inFavor >= MOST_SEEDS * tally.runs

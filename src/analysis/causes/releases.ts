@@ -1,6 +1,6 @@
 // Names what a newer release changes about a result.
 
-import type { RichTextParts } from '../../base/core/text/richText.ts'
+import type { RichText } from '../../base/core/text/richText.ts'
 import { code, countWords, toPlainText } from '../../base/core/text/richText.ts'
 import { fixesBetween } from '../../base/kafka/fixes.ts'
 import { releasesWith } from '../../base/kafka/settings/settings.ts'
@@ -31,7 +31,7 @@ export function releaseNoteOf(
   other: number,
   differences: readonly GapDifference[],
   keys: readonly string[],
-): RichTextParts[] {
+): RichText[] {
   const [older, newer] = [other, variant].map((each) => scenario.variants[each].kafka)
   // A draft has no place in the order.
   if (!(compareVersions(older, newer) < 0)) return []

@@ -100,7 +100,7 @@ export function worstOf(samples: readonly Sample[], measures: Measures, main: st
 /** In how many runs with the same seed each of 2 variants does better. */
 export type WinCount = { readonly runs: number; readonly wins: readonly [number, number] }
 
-export function tallyOf(a: readonly Sample[], b: readonly Sample[], measure: Measure, id: string): WinCount {
+export function winsOf(a: readonly Sample[], b: readonly Sample[], measure: Measure, id: string): WinCount {
   const gains = pairsOf(a, b).map(([x, y]) => readingGain(measure, x.readings[id], y.readings[id]))
   return {
     runs: gains.length,

@@ -45,7 +45,7 @@ export function* testTable(
   const tester = new Tester(model, { until, extend: false }, cost, Math.max(GAP_BUDGET, LEAST_GAP_RUNS * cost))
   const contrasted = sides.length === 2 ? topicsOf(run, indexes)?.contrasted : undefined
   const gap = contrasted === undefined ? undefined : yield* gapOf(sides, contrasted, tester)
-  const answers = tests.map((test, index) => answerOf(run, test, index, indexes, gap))
+  const answers = tests.map((test, index) => variantAnswerOf(run, test, index, indexes, gap))
   const { chance, ...rest } = chanceOf(run, variants, sides, gap)
   const scope = describeScope([tester, ...sides.flatMap(({ testers }) => Object.values(testers))])
   const table = {
@@ -64,7 +64,7 @@ function* gapOf(sides: readonly VariantTest[], measure: string, tester: Tester):
 }
 
 /** `compared` are the variants that have the gap. */
-function answerOf(
+function variantAnswerOf(
   run: Run,
   test: VariantTest | undefined,
   index: number,

@@ -69,7 +69,7 @@ export class VariantTest {
     return test
   }
 
-  /** That of the variant's main result. */
+  /** What is explained first: the measure that the variant's row leads with. */
   get subject(): CauseSubject {
     return [...this.subjects.values()][0]
   }

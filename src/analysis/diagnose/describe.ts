@@ -3,7 +3,7 @@
 import { formatPreciseDuration } from '../../base/core/text/duration.ts'
 import { formatCount, formatList } from '../../base/core/text/grammar.ts'
 import { formatNumber } from '../../base/core/text/number.ts'
-import type { RichTextParts } from '../../base/core/text/richText.ts'
+import type { RichText } from '../../base/core/text/richText.ts'
 import { code, joinRichText } from '../../base/core/text/richText.ts'
 import { BROKER_IDLE } from './clients/events.ts'
 import { clientOf } from './messages.ts'
@@ -32,7 +32,7 @@ export function describeAmbiguity(occurrences: readonly Occurrence[]): string | 
   return open && `The text fits ${formatList(namesOf(open))}. Choose your client, on the command line with --client.`
 }
 
-export function describeTimer({ message, alternatives }: Occurrence, values: Values): RichTextParts {
+export function describeTimer({ message, alternatives }: Occurrence, values: Values): RichText {
   const { settings } = message
   const all = [message, ...alternatives]
   if (alternatives.some((other) => other.settings.join() !== settings.join())) {
@@ -56,9 +56,9 @@ export function describeTimer({ message, alternatives }: Occurrence, values: Val
 function listTimers(
   { settings, client = '' }: Pick<MessageFacts, 'settings'> & { readonly client?: string },
   values: Values,
-): RichTextParts {
+): RichText {
   const { timers, olderDefaults } = clientOf(client)
-  const each = settings.map((key): RichTextParts => {
+  const each = settings.map((key): RichText => {
     const [usual] = timers[key] ?? []
     const older = olderDefaults?.[key] ? `, but ${olderDefaults[key]}` : ''
     if (!values[key]) return [code(key), usual ? ` (by default ${formatPreciseDuration(usual)}${older})` : '']

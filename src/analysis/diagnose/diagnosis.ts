@@ -1,7 +1,7 @@
 // What a log says: for each message its timer, its causes in the order of the evidence, and their runs.
 
 import { formatCount } from '../../base/core/text/grammar.ts'
-import { code, type RichTextParts } from '../../base/core/text/richText.ts'
+import { code, type RichText } from '../../base/core/text/richText.ts'
 import { type CauseId, causes, type UsualCause } from './causes.ts'
 import { BROKER_IDLE } from './clients/events.ts'
 import { describeAmbiguity, describeTimer, describeWriter } from './describe.ts'
@@ -15,7 +15,7 @@ import { exactly } from './values.ts'
 export type ListedCause = {
   readonly id: CauseId
   readonly text: string
-  readonly confirm: RichTextParts
+  readonly confirm: RichText
   /** What in the text speaks for it, as a sentence. */
   readonly evidence?: string | undefined
   /** Whether a longer timeout helps, as a sentence. Absent if no timer expired. */
@@ -30,7 +30,7 @@ export type Match = Occurrence & {
   /** The settings whose timer can have expired, whichever client of those that fit wrote it. */
   readonly timers: readonly string[]
   /** Which timer expired, and its value. */
-  readonly timer: RichTextParts
+  readonly timer: RichText
   readonly causes: readonly ListedCause[]
 }
 

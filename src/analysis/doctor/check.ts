@@ -1,7 +1,7 @@
 // The interface of a check, and of a lab's part in the configuration check. Times are in ms.
 
 import type { Reading } from '../../base/core/measure.ts'
-import type { RichTextParts } from '../../base/core/text/richText.ts'
+import type { RichText } from '../../base/core/text/richText.ts'
 import type { Trace } from '../../base/core/trace/trace.ts'
 import type { ConfigComponent, GivenConfig, Settings } from '../../base/kafka/verdicts/types.ts'
 import type { Trial, TrialResult } from '../../base/runs/trial.ts'
@@ -73,7 +73,7 @@ export type CheckResult = {
   readonly severity: FindingSeverity
   /** The settings concerned. The first that the file sets gives the line. */
   readonly keys: readonly string[]
-  readonly sentence: RichTextParts
+  readonly sentence: RichText
   readonly scenario?: Scenario | undefined
   /** Why no run shows it. */
   readonly noRun?: string
@@ -81,7 +81,7 @@ export type CheckResult = {
   /** Why no fix is offered. */
   readonly noFix?: string
   /** What happens with the fix. */
-  readonly withFix?: RichTextParts | undefined
+  readonly withFix?: RichText | undefined
 }
 
 export const NO_FIX_FOUND = 'None of the tried changes helps, so no fix is offered.'

@@ -1,6 +1,6 @@
 // The values of a configuration that come from a framework or an image, not from the file.
 
-import { code, joinWithAnd, type RichTextParts } from '../../base/core/text/richText.ts'
+import { code, joinWithAnd, type RichText } from '../../base/core/text/richText.ts'
 import type { Configuration } from './check.ts'
 import type { Default } from './input/types.ts'
 
@@ -20,7 +20,7 @@ export const isSetByFile = (config: Layers, key: string): boolean =>
   Object.hasOwn(config.given, key) && sourceOf(config, key) === undefined
 
 /** Sentences to append: ` Quarkus sets acks=1 by default.` Empty if no framework sets one of the keys. */
-export function describeSources(config: Layers, keys: readonly string[]): RichTextParts {
+export function describeSources(config: Layers, keys: readonly string[]): RichText {
   const shown = keys.filter((key) => !frameworkDefaultOf(config, key)?.hidden)
   return [...new Set(shown.flatMap((key) => sourceOf(config, key) ?? []))].flatMap((source) => [
     ` ${source} sets `,

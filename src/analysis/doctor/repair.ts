@@ -1,6 +1,6 @@
 // Turns Kafka's rejections into findings, and changes the configuration until Kafka accepts it.
 
-import { code, type RichTextParts } from '../../base/core/text/richText.ts'
+import { code, type RichText } from '../../base/core/text/richText.ts'
 import { PROTOCOL_KEY } from '../../base/kafka/settings/groupProtocol.ts'
 import { releasesOf } from '../../base/kafka/verdicts/definitions.ts'
 import type { Rejection } from '../../base/kafka/verdicts/types.ts'
@@ -77,7 +77,7 @@ function describeFirstRelease({ config, rejection }: Step): string {
     : ` Kafka ${last} still accepts this value.`
 }
 
-function describeRejection(step: Step): RichTextParts {
+function describeRejection(step: Step): RichText {
   const { config, rejection } = step
   const { involved } = rejection
   const key = involved.find((each) => isSetByFile(config, each)) ?? involved.find((each) => each in config.given)
@@ -120,7 +120,7 @@ function findingOf(step: Step, repaired: Configuration, isOnly: boolean): Findin
 }
 
 /** With the consumer protocol (KIP-848), a session timeout that a fix removes is replaced by that of the broker. */
-function describeBrokerSession(config: Configuration, changes: readonly SettingChange[]): RichTextParts {
+function describeBrokerSession(config: Configuration, changes: readonly SettingChange[]): RichText {
   const isRemoved = changes.some(({ key, value }) => key === 'session.timeout.ms' && value === undefined)
   if (!isRemoved || config.given[PROTOCOL_KEY]?.trim().toLowerCase() !== 'consumer') return []
   const broker = { ...config, ...brokerFor(config) }

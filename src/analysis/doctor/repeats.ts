@@ -3,7 +3,7 @@
 import { groupBy } from '../../base/core/groupBy.ts'
 import { isEqual } from '../../base/core/isEqual.ts'
 import { formatCount, formatList } from '../../base/core/text/grammar.ts'
-import type { RichTextParts } from '../../base/core/text/richText.ts'
+import type { RichText } from '../../base/core/text/richText.ts'
 import { joinRichText } from '../../base/core/text/richText.ts'
 import type { Report, ReportedFinding, SectionReport } from './report.ts'
 
@@ -72,7 +72,7 @@ export function joinedByFix(findings: readonly ReportedFinding[]): ReportedFindi
 }
 
 /** Findings end with the same sentences about a framework's default or a guess. */
-function withoutEndOf(sentence: RichTextParts, next: RichTextParts = []): RichTextParts {
+function withoutEndOf(sentence: RichText, next: RichText = []): RichText {
   const from = sentence.findIndex(
     (part, n) =>
       typeof part === 'string' && /^ [A-Z]/.test(part) && isEqual(sentence.slice(n), next.slice(n - sentence.length)),

@@ -1,6 +1,6 @@
 // The result of a configuration check: plain data for the page and the output formats.
 
-import type { RichTextParts } from '../../base/core/text/richText.ts'
+import type { RichText } from '../../base/core/text/richText.ts'
 import type { Verdict } from '../../base/kafka/verdicts/types.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import type { Assumptions, Finding, FindingSeverity } from './check.ts'
@@ -52,7 +52,7 @@ export type UpgradeChange = {
   /** The settings concerned. The first that the file sets gives the line. */
   readonly keys?: readonly string[]
   readonly severity: FindingSeverity
-  readonly sentence: RichTextParts
+  readonly sentence: RichText
   readonly line?: number
   readonly scenario?: Scenario
 }

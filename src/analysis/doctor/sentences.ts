@@ -1,14 +1,14 @@
 // The parts that the outcomes of many checks have in common.
 
 import { lowerFirst } from '../../base/core/text/grammar.ts'
-import { code, type RichTextPart } from '../../base/core/text/richText.ts'
+import { code, type TextPiece } from '../../base/core/text/richText.ts'
 import type { GivenConfig } from '../../base/kafka/verdicts/types.ts'
 import { valueIn } from '../../base/kafka/verdicts/verdict.ts'
 import type { CheckResult } from './check.ts'
 import type { FixResult } from './trial.ts'
 
 /** A setting with the value in force: `session.timeout.ms=45000`. */
-export const settingIn = (config: GivenConfig, key: string): RichTextPart => code(`${key}=${valueIn(config, key)}`)
+export const settingIn = (config: GivenConfig, key: string): TextPiece => code(`${key}=${valueIn(config, key)}`)
 
 /** The run and the fix of a trial, or `noRun` if the lab could not run it. */
 export function evidenceOf<Measure>(

@@ -1,7 +1,7 @@
 // Finds values that were written in another unit or notation than Kafka reads.
 
 import { formatList } from '../../base/core/text/grammar.ts'
-import { code, joinRichText, type RichTextParts } from '../../base/core/text/richText.ts'
+import { code, joinRichText, type RichText } from '../../base/core/text/richText.ts'
 import { parseTypedNumber, unitOfSetting } from '../../base/core/text/typedNumber.ts'
 import { definitionOf } from '../../base/kafka/verdicts/definitions.ts'
 import { configComponents } from '../../base/kafka/verdicts/types.ts'
@@ -60,7 +60,7 @@ export function unitFixesOf(config: Configuration): readonly (readonly SettingCh
   ].filter((changes) => suspects.length > 0 && verdictOf(withChanges(config, changes)).verdict !== 'rejected')
 }
 
-function describeSuspects({ given }: Configuration, keys: readonly string[]): RichTextParts {
+function describeSuspects({ given }: Configuration, keys: readonly string[]): RichText {
   const values = keys.map((key) => Number(given[key]))
   const settings = keys.map((key, i) => [code(`${key}=${values[i]}`)])
   const inUnit = (unit: string): string => formatList(values.map((value) => `${value} ${unit}`))

@@ -1,7 +1,7 @@
 // Explains keys that Kafka ignores: typos, and settings of another release, component or client.
 
 import { formatList } from '../../base/core/text/grammar.ts'
-import { code, type RichTextParts } from '../../base/core/text/richText.ts'
+import { code, type RichText } from '../../base/core/text/richText.ts'
 import { definitionOf, releasesOf } from '../../base/kafka/verdicts/definitions.ts'
 import { isOtherKafkaKey } from '../../base/kafka/verdicts/names.ts'
 import { verdictOf } from '../../base/kafka/verdicts/verdict.ts'
@@ -75,7 +75,7 @@ function findingsOf(config: Configuration, key: string): readonly Finding[] {
     meant &&
     !isSetByFile(config, meant) &&
     (config.given[meant] ?? definitionOf(config.component, config.kafka, meant)?.default)
-  const sentence: RichTextParts = [
+  const sentence: RichText = [
     `Kafka ${config.kafka} ignores `,
     code(key),
     whereValid ? ` here. ${whereValid}` : '.',

@@ -1,7 +1,7 @@
 // Writes the result of a run as a Markdown card, for a pull request or a document.
 
 import { markdownLine, markdownLink, markdownTable } from '../../base/core/text/markdown.ts'
-import { code, type RichTextParts, toPlainText } from '../../base/core/text/richText.ts'
+import { code, type RichText, toPlainText } from '../../base/core/text/richText.ts'
 import { howTestedOf } from '../results/tableText.ts'
 import type { Snapshot } from './snapshot.ts'
 import { differenceRowsOf, type Summary, summaryOf } from './summary.ts'
@@ -34,13 +34,13 @@ export function cardFooter(label: string, url: string | undefined, date: string)
 const table = (rows: Summary['table']): string => markdownTable(rows.map((row) => row.map(withoutAutolinks)))
 
 /** Text that is shown as it was typed. */
-export const line = (parts: RichTextParts): string => markdownLine(withoutAutolinks(parts)).trim()
+export const line = (parts: RichText): string => markdownLine(withoutAutolinks(parts)).trim()
 
 /** A word with an address, a mention, an issue number or an emoji code. It has no backslash, because `\|` in code can end a cell. */
 const AUTOLINK = /([^\s\\]*(?::\/\/|www\.|@\w|#\d|:[a-z_+]\w*:)[^\s\\]*)/i
 
 /** GitHub links these words even if they are escaped, but not in code. */
-const withoutAutolinks = (parts: RichTextParts): RichTextParts =>
+const withoutAutolinks = (parts: RichText): RichText =>
   parts.flatMap((part) => {
     const pieces = toPlainText([part]).split(AUTOLINK)
     return pieces.length === 1 ? [part] : pieces.map((piece, i) => (i % 2 === 1 ? code(piece) : piece))

@@ -2,7 +2,7 @@
 
 import type { Readings } from '../../base/core/measure.ts'
 import { capitalize } from '../../base/core/text/grammar.ts'
-import type { RichTextParts } from '../../base/core/text/richText.ts'
+import type { RichText } from '../../base/core/text/richText.ts'
 import { toPlainText } from '../../base/core/text/richText.ts'
 import { declarationOf, subjectAt, type Trace, timeOfRow } from '../../base/core/trace/trace.ts'
 import { labOf } from '../../base/scenario/labs.ts'
@@ -133,7 +133,7 @@ function analysisReportOf(
   }
 }
 
-function resultReportOf(result: VariantResult, short: ShortResult, details: readonly RichTextParts[]): ResultReport {
+function resultReportOf(result: VariantResult, short: ShortResult, details: readonly RichText[]): ResultReport {
   return {
     ...(result.headline !== undefined && { value: result.headline }),
     unit: result.unit === undefined ? 'ms' : 'count',

@@ -1,6 +1,6 @@
 // What the image and the Markdown card say about a run.
 
-import type { RichTextParts } from '../../base/core/text/richText.ts'
+import type { RichText } from '../../base/core/text/richText.ts'
 import { code, joinRichText } from '../../base/core/text/richText.ts'
 import { describeFault } from '../../base/scenario/faultTexts.ts'
 import { shownTitle } from '../../base/scenario/findPreset.ts'
@@ -23,8 +23,8 @@ export type Summary = {
   /** It can be empty. */
   readonly answer: string
   /** The header and a row for each variant. */
-  readonly table: readonly (readonly RichTextParts[])[]
-  readonly caveats: RichTextParts
+  readonly table: readonly (readonly RichText[])[]
+  readonly caveats: RichText
   /** The cluster, the workload, the faults and the changed values that all variants share. */
   readonly setup: readonly string[]
   readonly names: readonly string[]

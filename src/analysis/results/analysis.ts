@@ -1,7 +1,7 @@
 // What many runs show about a scenario: the cause of each result, the role of chance, and what to set.
 
 import type { Reading } from '../../base/core/measure.ts'
-import type { RichTextParts } from '../../base/core/text/richText.ts'
+import type { RichText } from '../../base/core/text/richText.ts'
 import { code } from '../../base/core/text/richText.ts'
 import type { Value } from '../../base/kafka/settings/types.ts'
 import { formatInputValue, type Input } from '../../base/scenario/inputs/input.ts'
@@ -50,14 +50,14 @@ export type Decider = {
 }
 
 /** `retries=0`, `the kernel (tcp_syn_retries=6)`, `the fault (75 s)`. */
-export const nameOf = ({ key, value, text, isKernel }: Decider): RichTextParts =>
+export const nameOf = ({ key, value, text, isKernel }: Decider): RichText =>
   key === undefined ? [text] : isKernel ? ['the kernel (', code(`${key}=${value}`), ')'] : [code(`${key}=${value}`)]
 
 /** The tested cause of one measure in one variant. */
 export type Explanation = {
   readonly cause: Cause
   readonly deciders: readonly Decider[]
-  readonly sentence: RichTextParts
+  readonly sentence: RichText
   /** A sentence about what does not help. */
   readonly conclusion: string | undefined
 }
@@ -71,7 +71,7 @@ export type VariantAnswer = {
     readonly [id: string]: (Spread & { readonly isWide: boolean; readonly isOpen: boolean }) | undefined
   }
   /** Short phrases about the release and about chance. */
-  readonly notes: readonly RichTextParts[]
+  readonly notes: readonly RichText[]
   readonly sometimes?: Sometimes | undefined
   readonly nearMisses?: readonly NearMiss[]
 }
@@ -131,11 +131,11 @@ export type Statement = {
    */
   readonly about: readonly string[]
   /** A clause without a period. */
-  readonly text: RichTextParts
+  readonly text: RichText
 }
 
 /** A statement about the settings that its text names as code, and about `others`. */
-export const statement = (text: RichTextParts, ...others: readonly string[]): Statement => ({
+export const statement = (text: RichText, ...others: readonly string[]): Statement => ({
   about: [
     ...text.flatMap((part) => (typeof part !== 'string' && part.as === 'code' ? part.text.split('=')[0] : [])),
     ...others,

@@ -2,7 +2,7 @@
 
 import { groupBy } from '../../base/core/groupBy.ts'
 import { capitalize, formatCount, formatList } from '../../base/core/text/grammar.ts'
-import type { RichTextParts } from '../../base/core/text/richText.ts'
+import type { RichText } from '../../base/core/text/richText.ts'
 import { toPlainText } from '../../base/core/text/richText.ts'
 import { reachesLimit } from '../../base/runs/outcome.ts'
 import { describeUnsimulated } from '../../base/scenario/unsimulated.ts'
@@ -17,15 +17,22 @@ import { describeIdleFault, untestedIn } from './untested.ts'
 import { variantNamesOf } from './variantNames.ts'
 
 /** All but `lengthWarningOf`, next to which the page has a button. */
-export const caveatsOf = (run: Run, compared: Compared): readonly RichTextParts[] => [
+export const caveatsOf = (run: Run, compared: Compared): readonly RichText[] => [
   ...statusCaveatsOf(run).map((text) => [text]),
   ...(run.scenario.note ? [[run.scenario.note]] : []),
   ...describeUnsimulated(run.scenario).map((text) => [text]),
-  ...(run.model.remarks?.(run, headlineVariantsOf(run, compared)) ?? []),
+  ...labRemarksOf(run, compared),
   ...byVariant(run, (variant) => run.analysis?.answers[variant].nearMisses?.map(({ text }) => text) ?? []).map(
     (text) => [text],
   ),
 ]
+
+/** The details of a run matter little if its client would not start. */
+function labRemarksOf(run: Run, compared: Compared): readonly RichText[] {
+  const variants = headlineVariantsOf(run, compared)
+  const isRejected = variants.every(({ index }) => rejectedClientOf(run.scenario, index))
+  return (!isRejected && run.model.remarks?.(run, variants)) || []
+}
 
 /** As plain sentences, for an output without buttons. */
 export const allCaveatsOf = (run: Run, compared: Compared): string[] =>

@@ -1,7 +1,7 @@
 // The result of a variant in sentences: its measures, the parts of its waits, and the lab's other facts.
 
 import { formatCount } from '../../base/core/text/grammar.ts'
-import type { RichTextParts } from '../../base/core/text/richText.ts'
+import type { RichText } from '../../base/core/text/richText.ts'
 import { asSentence, joinRichText, linkedNumber, toPlainText } from '../../base/core/text/richText.ts'
 import { labOf } from '../../base/scenario/labs.ts'
 import { formatStop } from './instants.ts'
@@ -12,7 +12,7 @@ import { columnIdsOf } from './table.ts'
 import { describeParts, partsOf } from './wait.ts'
 
 /** Each paragraph ends with a period. */
-export function detailsOf(run: Run, variant: number): RichTextParts[] {
+export function detailsOf(run: Run, variant: number): RichText[] {
   const { scenario, model, traces, readings } = run
   const measured = columnIdsOf(run).flatMap((id) => {
     const reading = readings[variant][id]

@@ -25,7 +25,7 @@ const eventsOf = (trace: Trace): Int32Array => notableRows(trace).filter((row) =
 export function sameEvents(a: Trace, b: Trace): boolean {
   if (a.digest === b.digest) return true
   const [ofA, ofB] = [eventsOf(a), eventsOf(b)]
-  return ofA.length === ofB.length && ofA.every((row, i) => isSame(a, row, b, ofB[i] as number))
+  return ofA.length === ofB.length && ofA.every((row, i) => isSame(a, row, b, ofB[i]))
 }
 
 function isSame(a: Trace, rowA: number, b: Trace, rowB: number): boolean {

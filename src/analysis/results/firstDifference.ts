@@ -7,7 +7,7 @@
 // user wants to compare.
 
 import { groupBy } from '../../base/core/groupBy.ts'
-import { linkedNumber, type RichTextPart, type RichTextParts, strong } from '../../base/core/text/richText.ts'
+import { linkedNumber, type RichText, strong, type TextPiece } from '../../base/core/text/richText.ts'
 import { type EventKind, FAULT, HEALED, kinds } from '../../base/core/trace/eventKinds.ts'
 import { fieldAt, kindOf, restFieldsOf, subjectOf, type Trace, timeOfRow } from '../../base/core/trace/trace.ts'
 import { formatInstantIn, formatStop } from './instants.ts'
@@ -100,7 +100,7 @@ class EventCursor {
   }
 
   subject(row: number): number {
-    return this.subjects[subjectOf(this.trace, row)] as number
+    return this.subjects[subjectOf(this.trace, row)]
   }
 
   /** Returns the remaining rows at an instant and advances past them. */
@@ -226,11 +226,11 @@ export function describeFirstDifference(
   { scenario, traces, model }: Pick<Run, 'scenario' | 'traces' | 'model'>,
   [first, second]: readonly [number, number],
   firstDifference: FirstDifference | undefined,
-): RichTextParts {
+): RichText {
   const nameOf = (variant: number) => strong(variantName(scenario, variant))
   if (!firstDifference) return [nameOf(first), ' and ', nameOf(second), ' have the same events at the same times.']
   const { at, rows } = firstDifference
-  const does = (variant: number, row: number | undefined): RichTextPart[] => [
+  const does = (variant: number, row: number | undefined): TextPiece[] => [
     ' ',
     nameOf(variant),
     describeActivity(model.events, traces[variant], row, at),
@@ -259,7 +259,7 @@ function describeInputDifference(
   first: Trace,
   second: Trace,
   { rows: [a, b], given: what }: FirstDifference,
-): RichTextPart[] {
+): TextPiece[] {
   if (what === undefined) return []
   const isAlone = [
     a !== undefined && inputKindAt(rules, first, a),

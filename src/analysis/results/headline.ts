@@ -5,6 +5,7 @@ import { severities } from '../../base/core/measure.ts'
 import { formatResultDuration } from '../../base/core/text/duration.ts'
 import { capitalize, formatCount, lowerFirst } from '../../base/core/text/grammar.ts'
 import { formatNumber } from '../../base/core/text/number.ts'
+import { NO_EFFECT } from '../../base/scenario/faultRemarks.ts'
 import { differsFromPreset, sourcePresetOf } from '../../base/scenario/findPreset.ts'
 import { labOf } from '../../base/scenario/labs.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
@@ -14,6 +15,7 @@ import type { Results } from './measures.ts'
 import {
   amountOf,
   differenceOf,
+  endAlike,
   isBad,
   isChosenMeasure,
   isExactIn,
@@ -69,7 +71,7 @@ function rejectionIn({ scenario }: Run): Sentence | undefined {
 function describeUntested(run: Run, [first, ...others]: readonly ComparedVariant[], compared: number): Sentence {
   const [idle] = untestedIn(run, first.index).faults
   const why = idle
-    ? `${lowerFirst(nameOfFault(run.scenario, idle.fault))} ${idle.isStuck ? 'cannot finish' : 'has no effect'}`
+    ? `${lowerFirst(nameOfFault(run.scenario, idle.fault))} ${idle.partly ?? NO_EFFECT}`
     : 'the run ends before its outcome is known'
   const where = others.length + 1 < compared ? ` ${withVariant(first.name)}` : ''
   return [{ text: 'Not tested', tone: 'plain' }, `: ${why}${where}`]
@@ -131,7 +133,7 @@ type Topics = {
   readonly others: readonly string[]
   /** The one in which it contrasts 2 variants. */
   readonly contrasted: string | undefined
-  /** One that it adds if there is no contrast. */
+  /** A second measure that the headline adds if the variants do not differ. */
   readonly detail: string | undefined
   /** Whether the variants have the same amount of `main`. */
   readonly isSame: boolean
@@ -157,9 +159,10 @@ export function topicsOf(results: Results, indexes: readonly number[]): Topics |
   )
   const same = (id: string): boolean =>
     new Set(indexes.map((index) => isNever(readings[index][id]) || amountOf(results, id, index))).size === 1
+  const endsAlike = (id: string): boolean =>
+    [ofA[id], ofB[id]].every((each) => each && endAlike(each, ofA[id] ?? each) && !each.atLeast === !ofA[id]?.atLeast)
   const differs = (id: string): boolean =>
-    isNever(ofA[id]) !== isNever(ofB[id]) ||
-    (differenceOf(ofA[id], ofB[id]) > 0 && !(same(id) && ofA[id]?.predicate === ofB[id]?.predicate))
+    isNever(ofA[id]) !== isNever(ofB[id]) || (differenceOf(ofA[id], ofB[id]) > 0 && !(same(id) && endsAlike(id)))
   const isSame = same(main)
   const different = others.filter(
     (id) =>

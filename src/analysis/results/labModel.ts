@@ -2,7 +2,7 @@
 
 import type { LaneGroup, Tone } from '../../base/core/lanes/lane.ts'
 import type { Readings } from '../../base/core/measure.ts'
-import type { RichTextParts } from '../../base/core/text/richText.ts'
+import type { RichText } from '../../base/core/text/richText.ts'
 import type { RuleText } from '../../base/core/trace/rules.ts'
 import type { Trace } from '../../base/core/trace/trace.ts'
 import type { RunInput } from '../../base/runs/labEngine.ts'
@@ -31,11 +31,11 @@ export type LabModel = Compiler & {
   /** The measured waits. Of several for a measure, the first is the one that it reports. Absent in a lab without time. */
   waits?(trace: Trace, scenario: Scenario, variant: number): readonly Wait[]
   /** Sentences about what these variants have that no recording of real Kafka has. */
-  coverage?(scenario: Scenario, variants: readonly number[]): readonly RichTextParts[]
+  coverage?(scenario: Scenario, variants: readonly number[]): readonly RichText[]
   /** The lab's words for what happens to a measure in the run of a scenario with 1 variant. The best come first. */
   statements(trace: Trace, scenario: Scenario, measure: string): readonly Statement[]
   /** Caveats about the compared variants that name no cause, such as a setting that has no effect. */
-  remarks?(run: RunTraces, variants: readonly ComparedVariant[]): readonly RichTextParts[]
+  remarks?(run: RunTraces, variants: readonly ComparedVariant[]): readonly RichText[]
   /** The name of a lab that simulates what a remark says that this one leaves out. Its `convert` leads there. */
   referral?(run: RunTraces, variants: readonly ComparedVariant[]): string | undefined
   /** What decides the test cases of a scenario with 1 variant. Absent in a lab without time and random numbers. */

@@ -44,7 +44,7 @@ export function measureOf(results: Results): string {
   if (preset?.measure === undefined || !ranked.includes(preset.measure)) return ranked[0]
   if (!differsFromPreset(preset.scenario, scenario)) return preset.measure
   const worst = (id: string): number => Math.max(...readings.map((each) => rankOf(each[id])))
-  const needed = worst(ranked[0]) === severities.indexOf('failure') ? worst(ranked[0]) : 1
+  const needed = !preset.expectsFailure && worst(ranked[0]) === severities.indexOf('failure') ? worst(ranked[0]) : 1
   return keepsPremise(preset, scenario) && worst(preset.measure) >= needed ? preset.measure : ranked[0]
 }
 

@@ -20,7 +20,7 @@ export function countBefore(trace: Trace, rows: Int32Array, at: number): number 
   let high = rows.length
   while (low < high) {
     const middle = (low + high) >>> 1
-    if (timeOfRow(trace, rows[middle] as number) < at) low = middle + 1
+    if (timeOfRow(trace, rows[middle]) < at) low = middle + 1
     else high = middle
   }
   return low

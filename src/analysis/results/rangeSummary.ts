@@ -18,7 +18,7 @@ export function summarizeRange({ notable = [], notableOf }: LabEvents, trace: Tr
 
   const counts = new Map<string, number>()
   for (let i = first; i < end; i++) {
-    const what = notableOf?.(trace, rows[i] as number)
+    const what = notableOf?.(trace, rows[i])
     if (what !== undefined) counts.set(what, (counts.get(what) ?? 0) + 1)
   }
   const parts = notable.flatMap(([one, many]) => {

@@ -43,7 +43,7 @@ export const longer = (
 ): RemedyValues[] =>
   ROUND_TIMES.filter((ms) => ms > now(id) && ms >= least && ms <= most).map((ms) => ({ [id]: ms, ...others?.(ms) }))
 
-/** Those of `values` that are clearly below the present one. */
+/** Remedies that lower a setting, to each of `values` that is clearly below its present value. */
 export const shorter = (now: Present, id: string, values: readonly number[], others?: RemedyValues): RemedyValues[] =>
   values.filter((value) => MARGIN * value < now(id)).map((value) => ({ [id]: value, ...others }))
 

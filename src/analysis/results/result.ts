@@ -1,6 +1,6 @@
 // Result types. They are plain data for panels, transcripts and tests.
 
-import type { RichTextParts } from '../../base/core/text/richText.ts'
+import type { RichText } from '../../base/core/text/richText.ts'
 import type { DecidedBy, Rule } from '../../base/core/trace/rules.ts'
 
 /**
@@ -22,7 +22,7 @@ export type VariantResult = {
   /** The row at which the headline was reached, or -1 if it never was. */
   readonly row: number
   /** Sentences about counts and mechanisms that no measure has. An empty one is left out. */
-  readonly facts: readonly RichTextParts[]
+  readonly facts: readonly RichText[]
 }
 
 /**
@@ -33,9 +33,9 @@ export type CauseLink = {
   readonly row: number
   readonly at: number
   /** One short sentence. */
-  readonly description: RichTextParts
+  readonly description: RichText
   /** Further facts, shown on demand. */
-  readonly details?: RichTextParts
+  readonly details?: RichText
   readonly source: string
   readonly owner: DecidedBy
   /**
@@ -72,7 +72,7 @@ export type DecidingFactor = {
   /** Replaces the default label for `owner`. */
   readonly lead?: string
   /** Further explanation: where the time went, what else contributed, or what would have ended the wait. */
-  readonly description?: RichTextParts
+  readonly description?: RichText
 }
 
 /** Adds the deciding setting, if any. `find` looks up its value in the variant. */

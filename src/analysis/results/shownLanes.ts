@@ -18,7 +18,7 @@ export type Revealed = { readonly variant: number; readonly lanes: readonly stri
 export type LaneChoice = {
   /** The indexes of the open variants. */
   readonly open: readonly (number | undefined)[]
-  /** Those that are drawn even if they are not open. */
+  /** The variants that get a summary row if they are not open. */
   readonly closed?: readonly number[]
   /** The ids of the headline's measures. */
   readonly measures: readonly string[]

@@ -5,7 +5,7 @@ import type { Measure } from '../../base/core/measure.ts'
 import { formatMillis, formatResultDuration } from '../../base/core/text/duration.ts'
 import { lowerFirst } from '../../base/core/text/grammar.ts'
 import { formatNumber } from '../../base/core/text/number.ts'
-import type { RichTextParts } from '../../base/core/text/richText.ts'
+import type { RichText } from '../../base/core/text/richText.ts'
 import { code } from '../../base/core/text/richText.ts'
 import { labOf } from '../../base/scenario/labs.ts'
 import type { Decider, Spread } from './analysis.ts'
@@ -44,7 +44,7 @@ export type TableRow = {
   readonly name: string
   readonly cells: readonly Cell[]
   /** Short phrases. Empty without an analysis. */
-  readonly decidedBy: readonly RichTextParts[]
+  readonly decidedBy: readonly RichText[]
 }
 
 export type Table = {
@@ -144,7 +144,7 @@ export function decidersOf(run: Run, variant: number): { decider: Decider; colum
   }))
 }
 
-function decidedByOf(run: Run, variant: number): RichTextParts[] {
+function decidedByOf(run: Run, variant: number): RichText[] {
   if (isStopped(run, variant)) return [[`the run stops at ${formatStop(run.traces[variant])}`]]
   const deciders = decidersOf(run, variant)
   const differ = new Set(deciders.map(({ columns }) => columns)).size > 1

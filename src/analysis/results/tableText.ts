@@ -1,6 +1,6 @@
 // The answer's table and its testing as text.
 
-import type { RichTextParts } from '../../base/core/text/richText.ts'
+import type { RichText } from '../../base/core/text/richText.ts'
 import { joinRichText, toPlainText } from '../../base/core/text/richText.ts'
 import { lengthWarningOf } from './caveats.ts'
 import type { Compared } from './result.ts'
@@ -9,7 +9,7 @@ import { runLengthNote } from './runLengthNote.ts'
 import { tableOf } from './table.ts'
 
 /** The header and the rows, for an output that has only text. The last column needs an analysis. */
-export function tableTextOf(run: Run): RichTextParts[][] {
+export function tableTextOf(run: Run): RichText[][] {
   const { columns, rows } = tableOf(run)
   const all = [
     ['Variant', ...columns.map(({ column }) => column), 'Decided by'].map((text) => [text]),

@@ -12,7 +12,7 @@
 import type { Readings } from '../../base/core/measure.ts'
 import { memoize } from '../../base/core/memoize.ts'
 import type { Trace } from '../../base/core/trace/trace.ts'
-import { describeNoEffect, type FaultRemark, type NoEffect } from '../../base/scenario/faultRemarks.ts'
+import { describeNoEffect, type FaultRemark, type NoEffect, SCHEDULE } from '../../base/scenario/faultRemarks.ts'
 import { labOf } from '../../base/scenario/labs.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import { withOnlyVariant } from '../../base/scenario/variantWorld.ts'
@@ -36,7 +36,7 @@ export function idleFaultsOf(
 ): IdleFault[] {
   const idle = (remarks: readonly FaultRemark[] | undefined, dependsOnRun: boolean): IdleFault[] =>
     (remarks ?? []).flatMap(({ fault, noEffect }) =>
-      noEffect && scenario.world.faults[fault].on ? { fault, dependsOnRun, ...noEffect } : [],
+      noEffect && (fault === SCHEDULE || scenario.world.faults[fault].on) ? { fault, dependsOnRun, ...noEffect } : [],
     )
   const certain = idle(model.faultRemarks?.(scenario), false)
   const found = idle(run?.trace && model.unmetFaults?.(run.trace, scenario, run.readings), true)
@@ -45,7 +45,7 @@ export function idleFaultsOf(
 
 /** `The fault`, or `Fault 2` if there are several. */
 export const nameOfFault = ({ world }: Scenario, fault: number): string =>
-  world.faults.length > 1 ? `Fault ${fault + 1}` : 'The fault'
+  fault === SCHEDULE ? 'The schedule' : world.faults.length > 1 ? `Fault ${fault + 1}` : 'The fault'
 
 export const describeIdleFault = (scenario: Scenario, idle: IdleFault): string =>
   describeNoEffect(nameOfFault(scenario, idle.fault), idle)
@@ -100,4 +100,4 @@ export const withOpenCounts = (run: Run, variant: number): Readings =>
 
 /** Whether a fault does not happen in a variant, so that no sentence may say that it does. */
 export const isIdleIn = (run: Run, variant: number, fault: number): boolean =>
-  untestedIn(run, variant).faults.some((each) => each.fault === fault && !each.isStuck)
+  untestedIn(run, variant).faults.some((each) => each.fault === fault && !each.partly)

@@ -3,7 +3,7 @@
 import { groupBy } from '../../base/core/groupBy.ts'
 import type { Tone } from '../../base/core/lanes/lane.ts'
 import { formatResultDuration } from '../../base/core/text/duration.ts'
-import { code, joinWithAnd, linkedNumber, type RichTextParts } from '../../base/core/text/richText.ts'
+import { code, joinWithAnd, linkedNumber, type RichText } from '../../base/core/text/richText.ts'
 import type { Rule } from '../../base/core/trace/rules.ts'
 
 /** A running timeout. Times are in ms. */
@@ -57,7 +57,7 @@ export const partsOf = (waits: readonly Wait[], id: string): readonly WaitPart[]
 const MAX_DESCRIBED = 4
 
 /** `The wait is 60 s for a response (request.timeout.ms, 2 times) and 100 ms for a backoff.` Empty without parts. */
-export function describeParts(parts: readonly WaitPart[], isExact = false): RichTextParts {
+export function describeParts(parts: readonly WaitPart[], isExact = false): RichText {
   const shares = sharesOf(parts, ({ label, rule }) => `${label} ${rule.setting}`)
   const named = shares
     .slice(0, MAX_DESCRIBED)

@@ -15,7 +15,7 @@ import { formatPosition, ownPositionOf } from './axis.ts'
 import type { Span } from './findRanges.ts'
 import { ineffectiveOf } from './noEffect.ts'
 import type { PointFinding } from './points.ts'
-import { verdictOf } from './points.ts'
+import { pointVerdictOf } from './points.ts'
 import type { Question } from './question.ts'
 import { allReasonsUntested, comparisonOf, describeFailure, describeReading, scenarioOfRun } from './runs.ts'
 import type { Sweep, VariantSweep } from './sweep.ts'
@@ -92,8 +92,8 @@ export function describeOwnValue(question: Question, variant: VariantSweep): str
   const [axis] = question.axes
   const { own, ownPosition: at, safe, hasInput } = variant
   if (!own) return ''
-  const holds = verdictOf(own) === 'holds'
-  const isUntested = verdictOf(own) === 'not tested'
+  const holds = pointVerdictOf(own) === 'holds'
+  const isUntested = pointVerdictOf(own) === 'not tested'
   if (!hasInput)
     return `It does not have ${axis.input.id}, and ${holds ? 'meets the requirements' : isUntested ? 'was not tested' : 'fails'}.`
   const subject = at === undefined ? 'The scenario as it is' : `Your value, ${formatPosition(axis, at)},`
@@ -151,7 +151,7 @@ export function conflictsOf({ safe, spans, hasInput }: VariantSweep): number[][]
 /** What fails at a point, with a link to each worst run. `at` is its position on the first axis. */
 function failuresAt(question: Question, finding: PointFinding, at: number | undefined, start: string): Remark[] {
   if (finding.rejection !== undefined) return [{ text: `${start}the value is rejected. ${finding.rejection}` }]
-  if (verdictOf(finding) === 'not tested')
+  if (pointVerdictOf(finding) === 'not tested')
     return [{ text: `${start}the requirements were not tested. ${allReasonsUntested(question, finding).join(' ')}` }]
   return finding.tallies.flatMap((tally, n) => {
     if (statusOfTally(tally) !== 'fails') return []
@@ -222,7 +222,7 @@ function conflictRemarksOf({ axes: [axis], requirements }: Question, variant: Va
 }
 
 function untestedRemarksOf(question: Question, { values }: VariantSweep): Remark[] {
-  const untested = values.filter((value) => verdictOf(value) === 'not tested')
+  const untested = values.filter((value) => pointVerdictOf(value) === 'not tested')
   if (untested.length === 0) return []
   const [from, to] = [0, -1].map((n) => formatPosition(question.axes[0], untested.at(n)?.at ?? 0))
   const which = untested.length > 1 ? `${untested.length} values from ${from} to ${to} were` : `The value ${from} was`
@@ -231,7 +231,7 @@ function untestedRemarksOf(question: Question, { values }: VariantSweep): Remark
 
 /** A run can meet a limit on its time by failing early, so a safe value says what still fails. */
 function remainingFailureOf(question: Question, variant: VariantSweep, startAt: (at: number) => string): Remark[] {
-  const holding = variant.hasInput ? variant.values.filter((value) => verdictOf(value) === 'holds') : []
+  const holding = variant.hasInput ? variant.values.filter((value) => pointVerdictOf(value) === 'holds') : []
   const value = holding.find(({ at }) => at === variant.ownPosition) ?? holding[holding.length >> 1]
   const [failure] = (value?.readings ?? []).flatMap((readings) =>
     Object.entries(readings).flatMap(([id, reading]) =>

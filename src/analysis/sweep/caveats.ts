@@ -1,5 +1,6 @@
 // What a safe range does not show: values that a broker rejects, steps that were skipped, and missing jitter.
 
+import type { Readings } from '../../base/core/measure.ts'
 import { toPlainText } from '../../base/core/text/richText.ts'
 import type { Experiment } from '../../base/runs/trial.ts'
 import { inputOf } from '../../base/scenario/inputs/inputs.ts'
@@ -11,9 +12,10 @@ import type { SweepLine } from './findRanges.ts'
 import type { SweepPoint } from './points.ts'
 import { checksOf } from './points.ts'
 import type { Question } from './question.ts'
+import { describeReading } from './runs.ts'
 
 /** Sentences about the values that the answer recommends. Without a safe range, they are about the ends of the axis. */
-export function* caveatsOf(question: Question, line: SweepLine): Experiment<string[]> {
+export function* sweepCaveatsOf(question: Question, line: SweepLine): Experiment<string[]> {
   const {
     model,
     axes: [axis],
@@ -61,6 +63,7 @@ export function* caveatsOf(question: Question, line: SweepLine): Experiment<stri
     ...new Set([
       ...(scenario.note ? [scenario.note] : []),
       ...describeUnsimulated(scenario),
+      ...(axis ? [] : checks.flatMap(({ own = {} }) => otherFailuresIn(question, own))),
       ...nearMisses.map(({ text }) => text),
       ...ofOwn,
       ...ofEnds,
@@ -74,3 +77,11 @@ export function* caveatsOf(question: Question, line: SweepLine): Experiment<stri
     ]),
   ]
 }
+
+/** A requirement on the wrong measure passes next to a failure. */
+const otherFailuresIn = (question: Question, readings: Readings): string[] =>
+  Object.entries(readings).flatMap(([id, reading]) =>
+    reading?.severity === 'failure' && question.requirements.every((each) => each.id !== id)
+      ? `No requirement is about ${id}, but ${describeReading(question, id, reading)}.`
+      : [],
+  )

@@ -10,7 +10,7 @@ import { cardOf } from './card.ts'
 import { LINE_VALUES } from './findRanges.ts'
 import { gridOf } from './grid.ts'
 import type { PointVerdict } from './points.ts'
-import { verdictOf } from './points.ts'
+import { pointVerdictOf } from './points.ts'
 import type { Question } from './question.ts'
 import { scenarioOfSweep } from './report.ts'
 import type { Sweep, SweptMap, VariantSweep } from './sweep.ts'
@@ -94,7 +94,7 @@ function mapTable({ axes: [x, y] }: Question, { columns, rows, cells }: SweptMap
     [y.input.label, ...shownColumns.map((column) => formatPosition(x, columns[column]))],
     ...shownRows.map((row) => [
       formatPosition(y, rows[row]),
-      ...shownColumns.map((column) => symbols[verdictOf(cells[row][column] ?? { tallies: [], rejection: '' })]),
+      ...shownColumns.map((column) => symbols[pointVerdictOf(cells[row][column] ?? { tallies: [], rejection: '' })]),
     ]),
   ]
   const legend = Object.entries(symbols).map(

@@ -1,7 +1,7 @@
 // Finds the axes of a sweep that change nothing.
 
 import type { PointFinding } from './points.ts'
-import { verdictOf } from './points.ts'
+import { pointVerdictOf } from './points.ts'
 import type { Sweep, TestedValue, VariantSweep } from './sweep.ts'
 
 /** Whether the values that were run have the same verdict, and the same results in the cases that they all have. */
@@ -10,7 +10,7 @@ function areAlike(findings: readonly (PointFinding | undefined)[]): boolean {
   const cases = Math.min(...run.flatMap(({ tallies }) => tallies.map(({ sample }) => sample.length)))
   const resultOf = (finding: PointFinding): string =>
     JSON.stringify([
-      verdictOf(finding),
+      pointVerdictOf(finding),
       finding.tallies.map(({ failed, sample }) => [failed > 0, sample.slice(0, cases)]),
     ])
   return new Set(run.map(resultOf)).size <= 1

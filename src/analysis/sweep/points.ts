@@ -121,7 +121,7 @@ export const witnessesOf = ({ checks }: SweepPoint, requirement: number): Case[]
     return failed > 0 ? [worst, ...[0, all.length >> 1, all.length - 1].flatMap((n) => all[n] ?? [])] : []
   }) ?? []
 
-export function verdictOf({ rejection, tallies }: PointFinding): PointVerdict {
+export function pointVerdictOf({ rejection, tallies }: PointFinding): PointVerdict {
   if (rejection !== undefined) return 'rejected'
   const failing = tallies.filter((tally) => statusOfTally(tally) === 'fails')
   if (failing.length > 0) return failing.some(({ failed, runs }) => failed === runs) ? 'fails' : 'sometimes'
@@ -130,7 +130,7 @@ export function verdictOf({ rejection, tallies }: PointFinding): PointVerdict {
 
 /** Of several points together. */
 export function statusOfPoints(findings: readonly PointFinding[]): Status {
-  const verdicts = findings.map(verdictOf).filter((verdict) => verdict !== 'holds')
+  const verdicts = findings.map(pointVerdictOf).filter((verdict) => verdict !== 'holds')
   return statusOf({ fails: verdicts.some((verdict) => verdict !== 'not tested'), isTested: verdicts.length === 0 })
 }
 

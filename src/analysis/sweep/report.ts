@@ -11,7 +11,7 @@ import { conflictsOf, marginOf, remarksOf, sweepHeadlineOf } from './answer.ts'
 import type { SweepAxis } from './axis.ts'
 import { formatAxis, valueAt } from './axis.ts'
 import type { Span } from './findRanges.ts'
-import { statusOfPoints, verdictOf } from './points.ts'
+import { pointVerdictOf, statusOfPoints } from './points.ts'
 import type { Question } from './question.ts'
 import { allReasonsUntested, scenarioOfRun } from './runs.ts'
 import { describeTests, runsOf } from './scope.ts'
@@ -32,7 +32,7 @@ function pointReportOf(question: Question, row: SweepRow): PointReport {
   const untested = allReasonsUntested(question, row)
   return {
     values: Object.fromEntries(values),
-    verdict: verdictOf(row),
+    verdict: pointVerdictOf(row),
     ...(rejection !== undefined && { rejection }),
     ...(untested.length > 0 && { untested }),
     requirements: tallies.map((tally, n) => ({

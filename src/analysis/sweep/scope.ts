@@ -78,7 +78,10 @@ export function describeTests(sweep: Sweep): string[] {
   const values = variants.filter(({ hasInput }) => hasInput).map(({ values }) => values.length)
   const all = values.length > 0 ? `${runs} of ${formatBetween(values)} values.` : `${runs}.`
   if (labOf(question.scenario).steps)
-    return [all, 'The steps have no random choices, so 1 run decides. Other steps were not tested.']
+    return [
+      all,
+      'The steps have no random choices, so 1 run decides. Other steps were not tested. The command check searches all orders of steps.',
+    ]
 
   const full = checks.flatMap(({ full, cases: { period, isDrifting } }) =>
     full ? { ...full, period, isDrifting } : [],

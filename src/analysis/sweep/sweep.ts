@@ -5,13 +5,13 @@ import type { Experiment } from '../../base/runs/trial.ts'
 import { MARGIN, ROUND_TIMES } from '../results/remedy.ts'
 import type { CaseCheck } from '../trials/check.ts'
 import { hasInput } from './axis.ts'
-import { caveatsOf } from './caveats.ts'
+import { sweepCaveatsOf } from './caveats.ts'
 import type { Span } from './findRanges.ts'
 import { SweepLine } from './findRanges.ts'
 import { gridOf } from './grid.ts'
 import { MapSearch } from './mapSearch.ts'
 import type { PointFinding } from './points.ts'
-import { checksOf, Points, verdictOf } from './points.ts'
+import { checksOf, Points, pointVerdictOf } from './points.ts'
 import type { Question, SweptVariant } from './question.ts'
 import { sweptVariantsOf } from './question.ts'
 
@@ -114,7 +114,7 @@ export function* sweepOf(question: Question, onProgress?: (sweep: Sweep) => void
     suggested = undefined
     yield* line.search(report)
   }
-  for (const line of lines) caveats.push(yield* caveatsOf(question, line))
+  for (const line of lines) caveats.push(yield* sweepCaveatsOf(question, line))
   return resultOf(true)
 }
 
@@ -171,6 +171,6 @@ export const overlapOf = (a: readonly Span[], b: readonly Span[]): Span[] =>
 /** Whether values were run, and none of them has a result. */
 export function isNothingTested({ variants }: Sweep): boolean {
   const run = variants.flatMap(({ values, map }) => [...values, ...(map?.cells.flat() ?? [])])
-  const verdicts = run.flatMap((finding) => (finding && finding.rejection === undefined ? verdictOf(finding) : []))
+  const verdicts = run.flatMap((finding) => (finding && finding.rejection === undefined ? pointVerdictOf(finding) : []))
   return verdicts.length > 0 && verdicts.every((verdict) => verdict === 'not tested')
 }

@@ -102,7 +102,7 @@ export class Cases {
     return delay > 0 ? withFaultsLater(arranged, this.movable, delay) : arranged
   }
 
-  /** The same with the case's seed, and longer by its delay. */
+  /** The scenario that shows a case to the user. It has the case's seed, and is longer by its delay. */
   shown(each: Case, scenario: Scenario = this.scenario): Scenario {
     const until = scenario.until === 'auto' ? 'auto' : Math.min(scenario.until + each.delay, limits.untilMs)
     return { ...this.arranged(each, scenario), seed: each.seed, until }

@@ -15,6 +15,7 @@ import type { Readings } from '../../base/core/measure.ts'
 import { timeOfRow } from '../../base/core/trace/trace.ts'
 import type { Experiment, Trial, TrialResult } from '../../base/runs/trial.ts'
 import { together } from '../../base/runs/trial.ts'
+import { labOf } from '../../base/scenario/labs.ts'
 import { limits } from '../../base/scenario/limits.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import type { LabModel } from '../results/labModel.ts'
@@ -158,7 +159,7 @@ export class CaseCheck {
     const faults = this.scenario.world.faults.filter(({ on }) => on).length
     let idle = idleFaultsOf(model, cases.asRun(cases.first(1)[0]))
     this.idleFaults = idle
-    if (!model.unmetFaults || faults === idle.length) return
+    if (!model.unmetFaults || (faults === idle.length && !labOf(this.scenario).steps)) return
     const untried = cases.first(this.affordable(seedsFor(this.events / this.runs), SEED_EVENTS, MIN_CASES))
     for (let size = 1; untried.length > 0; size *= 4) {
       const batch = untried.splice(0, size)

@@ -35,7 +35,7 @@ export const endingOf = (reading: Reading | undefined): number =>
 export class Baseline {
   private constructor(
     readonly cases: Cases,
-    /** Those that stay within the limit of events. */
+    /** The runs that stay within the limit of events. */
     readonly runs: readonly (Measurement & { readonly where: Case })[],
   ) {}
 

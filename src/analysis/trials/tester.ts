@@ -39,7 +39,7 @@ export class Tester {
 
   constructor(
     readonly model: LabModel,
-    /** That of the next trials. */
+    /** The length of the next trials. A caller changes it between measures. */
     public length: Length,
     /** The events of the variant's own run. */
     readonly cost: number,

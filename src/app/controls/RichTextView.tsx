@@ -1,8 +1,8 @@
 import { Fragment, type KeyboardEvent } from 'react'
-import type { RichTextPart, RichTextParts } from '../../base/core/text/richText.ts'
+import type { RichText, TextPiece } from '../../base/core/text/richText.ts'
 
 type Props = {
-  readonly richText: RichTextParts
+  readonly richText: RichText
   /** Called when a link to an event is activated. Without it, links render as plain text. */
   readonly onRow?: (row: number) => void
 }
@@ -18,11 +18,11 @@ export function RichTextView({ richText, onRow }: Props) {
 export const withNonBreakingSpaces = (text: string): string =>
   text.replace(/(\d) (ms|s|min|h)\b/g, '$1\u00a0$2').replace(/ = (?=\S)/g, ' =\u00a0')
 
-const textOf = (part: RichTextPart | undefined): string => (typeof part === 'object' ? part.text : (part ?? ''))
-const endsInDigit = (part: RichTextPart | undefined): boolean => /\d$/.test(textOf(part))
+const textOf = (part: TextPiece | undefined): string => (typeof part === 'object' ? part.text : (part ?? ''))
+const endsInDigit = (part: TextPiece | undefined): boolean => /\d$/.test(textOf(part))
 
 /** Makes the space before a leading unit non-breaking, to keep it with the number in the previous part. */
-const withUnit = (part: RichTextPart): RichTextPart =>
+const withUnit = (part: TextPiece): TextPiece =>
   typeof part === 'string' ? part.replace(/^ (?=(ms|s|min|h)\b)/, '\u00a0') : part
 
 /** Renders a dotted name, such as a setting key or method, allowing a line break after each dot and equals sign. */
@@ -35,7 +35,7 @@ export function DottedName({ text }: { readonly text: string }) {
   ))
 }
 
-function PartView({ part, onRow }: { readonly part: RichTextPart; readonly onRow: Props['onRow'] }) {
+function PartView({ part, onRow }: { readonly part: TextPiece; readonly onRow: Props['onRow'] }) {
   if (typeof part === 'string') return withNonBreakingSpaces(part)
   const { row, text } = part
   if (row !== undefined && row >= 0 && onRow !== undefined) return <EventLink text={text} onRow={() => onRow(row)} />

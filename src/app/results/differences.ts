@@ -3,7 +3,7 @@
 import { useEffect, useMemo, useState } from 'react'
 import { describeFirstDifference } from '../../analysis/results/firstDifference.ts'
 import { isStepBased } from '../../analysis/results/instantText.ts'
-import { type RichTextParts, toPlainText } from '../../base/core/text/richText.ts'
+import { type RichText, toPlainText } from '../../base/core/text/richText.ts'
 import { comparisonOf, EVENTS_PER_SLICE, type PairComparison } from '../state/comparisons.ts'
 import { useFoundDifference } from '../state/panels.ts'
 import { comparedIn } from '../state/results.ts'
@@ -46,7 +46,7 @@ const masksOf = ({ run, pair, differs }: PairComparison): readonly Uint8Array[] 
 export const isFirstDifference = ({ firstDifference, pair }: PairComparison, { variant, row }: EventRef): boolean =>
   firstDifference?.rows[pair.indexOf(variant)] === row
 
-export const firstDifferenceText = ({ run, pair, firstDifference }: PairComparison): RichTextParts =>
+export const firstDifferenceText = ({ run, pair, firstDifference }: PairComparison): RichText =>
   describeFirstDifference(run, pair, firstDifference)
 
 /** Selects the first difference of the compared variants and centers it in the timeline. */

@@ -1,5 +1,5 @@
 import { formatPosition } from '../../analysis/sweep/axis.ts'
-import { verdictOf } from '../../analysis/sweep/points.ts'
+import { pointVerdictOf } from '../../analysis/sweep/points.ts'
 import type { Question } from '../../analysis/sweep/question.ts'
 import { scenarioOfRun } from '../../analysis/sweep/runs.ts'
 import type { Sweep } from '../../analysis/sweep/sweep.ts'
@@ -48,7 +48,7 @@ function TableRow({ question, row, onOpen }: Opener & { readonly question: Quest
           {at === undefined ? 'your value' : formatPosition(axes[n], at)}
         </th>
       ))}
-      <td>{verdictTexts[verdictOf(row)]}</td>
+      <td>{verdictTexts[pointVerdictOf(row)]}</td>
       {rejection !== undefined && <td colSpan={requirements.length}>{rejection}</td>}
       {tallies.map((tally, n) => (
         <td key={n}>

@@ -9,7 +9,7 @@ export function lowerBound(values: ArrayLike<number>, limit: number, from = 0, t
   let high = to
   while (low < high) {
     const middle = (low + high) >>> 1
-    if ((values[middle] as number) < limit) low = middle + 1
+    if (values[middle] < limit) low = middle + 1
     else high = middle
   }
   return low
@@ -24,7 +24,7 @@ export function upperBound(values: ArrayLike<number>, limit: number, from = 0, t
   let high = to
   while (low < high) {
     const middle = (low + high) >>> 1
-    if ((values[middle] as number) <= limit) low = middle + 1
+    if (values[middle] <= limit) low = middle + 1
     else high = middle
   }
   return low
@@ -36,7 +36,7 @@ export function countUpTo<Thing>(things: readonly Thing[], limit: number, number
   let high = things.length
   while (low < high) {
     const middle = (low + high) >>> 1
-    if (numberOf(things[middle] as Thing) <= limit) low = middle + 1
+    if (numberOf(things[middle]) <= limit) low = middle + 1
     else high = middle
   }
   return low

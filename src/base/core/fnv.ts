@@ -5,7 +5,7 @@ export const FNV_START = 0x811c9dc5
 /** Adds bytes to a hash and returns an unsigned 32-bit value. Start with FNV_START. */
 export function fnvBytes(hash: number, bytes: Uint8Array): number {
   let h = hash
-  for (let i = 0; i < bytes.length; i++) h = Math.imul(h ^ (bytes[i] as number), 0x01000193)
+  for (let i = 0; i < bytes.length; i++) h = Math.imul(h ^ bytes[i], 0x01000193)
   return h >>> 0
 }
 

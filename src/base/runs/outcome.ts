@@ -1,5 +1,17 @@
 // Runs the variants of a scenario, for a given time or until their outcome is known. The result depends on the plan
 // alone, never on the clock.
+//
+// Nobody knows in advance how long a run must be. So an automatic run is tried with a growing length, and after each
+// attempt the lab says whether it has settled, or until when a longer one is worth trying (`Progress`). For example, a
+// broker is killed at 5 s. The first attempt has 6 s, and writes are still blocked. The second has 30 s, and has settled
+// at 17 s. The run that is shown is then made for 19 s, so that it ends soon after its result. A longer attempt
+// continues the simulation of the shorter one where the lab allows it.
+//
+// A run with a fixed length keeps that length. If its outcome is open, an automatic run is made as well (`longer`),
+// which tells the user what the short one hides.
+//
+// A plan for a large failover has 2 forms of its input (labs/failover/scenario/reduction.ts). The exact one is tried
+// first, with a limit on its events. If it reaches that limit, the reduced one is run, in which 1 record counts as many.
 
 import type { Simulation } from '../core/engine/simulation.ts'
 import type { Progress } from '../core/measure.ts'

@@ -9,7 +9,11 @@ export type Trial = {
   readonly plan: Plan & { readonly until: number }
   /** The seed and the scenario as text. Trials with the same source have the same input. */
   readonly source: string
-  /** Whether it may end as soon as its measures are known. */
+  /**
+   * Whether it may end as soon as its measures are known. The labs decide that in their `simulation/steady.ts`, and
+   * Connections in `Application.maybeEndRun`. A new timer or fault must be considered there.
+   * test/runs/shortcuts.test.ts compares such runs with plain ones.
+   */
   readonly endsEarly: boolean
   /** Whether to run longer if the outcome is open. */
   readonly extend: boolean

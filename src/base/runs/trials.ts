@@ -1,4 +1,7 @@
 // Runs trials in slices, and keeps the results of recent ones.
+//
+// In code that runs for each trial, write new keys before a spread: `{ added, ...rest }`. With `{ ...rest, added }`,
+// Node 20 gives each object its own hidden class, which slows down all code that reads it.
 
 import type { LabEngine } from './labEngine.ts'
 import type { Attempt, Steps } from './outcome.ts'

@@ -14,20 +14,25 @@ export type NoEffect = {
   readonly because: string
   /** A sentence that says what to do. */
   readonly change: string
-  /** The fault begins, but its later steps never happen. */
-  readonly isStuck?: boolean
+  /** What to say in place of `has no effect`, if a part of it does happen: `cannot finish`. */
+  readonly partly?: string | undefined
 }
 
-/** `fault` is an index in world.faults. */
+/** Stands for the steps of a lab that has a schedule in place of faults. */
+export const SCHEDULE = -1
+
+/** `fault` is an index in world.faults, or `SCHEDULE`. */
 export type FaultRemark = RemarkText & { readonly fault: number }
 
-/** `subject` is `This fault` or `Fault 2`. */
-export const describeNoEffect = (subject: string, { because, change, isStuck }: NoEffect): string =>
-  `${subject} ${isStuck ? 'cannot finish' : 'has no effect'}, because ${because}. ${change}`
+export const NO_EFFECT = 'has no effect'
 
-export const noEffect = (because: string, change: string, { isStuck = false } = {}): RemarkText => ({
-  text: describeNoEffect('This fault', { because, change, isStuck }),
-  noEffect: { because, change, isStuck },
+/** `subject` is `This fault` or `Fault 2`. */
+export const describeNoEffect = (subject: string, { because, change, partly = NO_EFFECT }: NoEffect): string =>
+  `${subject} ${partly}, because ${because}. ${change}`
+
+export const noEffect = (because: string, change: string, partly?: string): RemarkText => ({
+  text: describeNoEffect('This fault', { because, change, partly }),
+  noEffect: { because, change, partly },
 })
 
 /** For a fault whose broker, node, consumer or partition is missing. `count` is how many there are: `3 brokers`. */

@@ -1,4 +1,15 @@
-// The labs as shared code sees them. It imports none: each entry point provides the list, and the parts or a way to load them.
+// The labs as shared code sees them.
+//
+// Shared code must not import a lab, or each link would load all six. So it asks for a part of a lab by name, and an
+// entry point says where the parts come from (labs/index.ts). The command and the library provide all parts at the
+// start. The page and its workers provide a function that loads one.
+//
+// For example, the page opens the link #c1.five.2. It knows from the summaries that the quorum has a preset with the
+// link name `five`, and awaits `loadPart('quorum', 'lab')` and `loadPart('quorum', 'page')`. From then on, any code can
+// call `labOf(scenario)` or `partOf('quorum', 'page')` without waiting. The worker loads only `engine`. When the user
+// opens the cluster view, the page loads `clusterOf`.
+//
+// `partOf` throws if a part is not loaded yet. Unit tests have all parts, so only a browser test shows that mistake.
 
 import type { Component } from '../kafka/settings/types.ts'
 import type { Lab } from './lab.ts'

@@ -14,6 +14,8 @@ export type Preset = {
   readonly question: string
   /** The id of the measure that answers the question, if that is not the most serious one. */
   readonly measure?: string
+  /** A failure is part of its premise, so that does not take the place of `measure` after an edit. */
+  readonly expectsFailure?: true
   /** The ids of the inputs for the scenario panel. */
   readonly inputs: readonly string[]
   /** With more than two variants: the two that answer the question, in ascending order. */

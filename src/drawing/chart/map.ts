@@ -2,7 +2,7 @@
 
 import { ownPositionOf } from '../../analysis/sweep/axis.ts'
 import type { PointFinding, PointVerdict } from '../../analysis/sweep/points.ts'
-import { verdictOf } from '../../analysis/sweep/points.ts'
+import { pointVerdictOf } from '../../analysis/sweep/points.ts'
 import type { Question } from '../../analysis/sweep/question.ts'
 import { describePositions, scenarioOfRun, worstRequirementOf } from '../../analysis/sweep/runs.ts'
 import type { SweptMap, VariantSweep } from '../../analysis/sweep/sweep.ts'
@@ -77,7 +77,9 @@ export function drawMap(question: Question, variant: VariantSweep, map: SweptMap
     path('own', circlePath(x, y, 6), { fill: palette.act, stroke: palette.card, 'stroke-width': 2 })
   const entries: LegendEntry[] = [
     ...verdicts
-      .filter((verdict) => verdict !== 'rejected' || findings.some(({ finding }) => verdictOf(finding) === verdict))
+      .filter(
+        (verdict) => verdict !== 'rejected' || findings.some(({ finding }) => pointVerdictOf(finding) === verdict),
+      )
       .map((verdict) => ({ label: verdictTexts[verdict], draw: (box: Rect) => drawCells(verdict, [box], palette) })),
     { label: 'your values', draw: ({ x, y }) => [ownMark(x + 14, y + 6)] },
     {
@@ -127,7 +129,7 @@ export function drawMap(question: Question, variant: VariantSweep, map: SweptMap
       ...verdicts.flatMap((verdict) =>
         drawCells(
           verdict,
-          cells.flatMap(({ finding, box }) => (verdictOf(finding) === verdict ? box : [])),
+          cells.flatMap(({ finding, box }) => (pointVerdictOf(finding) === verdict ? box : [])),
           palette,
         ),
       ),
@@ -149,7 +151,7 @@ function pointOf(question: Question, finding: PointFinding, positions: readonly 
   return {
     box,
     describe: () =>
-      [`${describePositions(question, positions)}: ${verdictTexts[verdictOf(finding)]}.`, rejection ?? details()]
+      [`${describePositions(question, positions)}: ${verdictTexts[pointVerdictOf(finding)]}.`, rejection ?? details()]
         .flat()
         .join(' '),
     worstRun: () => tallies[worst] && scenarioOfRun(question, worst, tallies[worst].worst, positions),

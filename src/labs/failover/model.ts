@@ -18,6 +18,7 @@ import { type FailoverRun, failoverRun } from './results/failoverRun.ts'
 import { resultOf } from './results/result.ts'
 import { statements } from './results/statements.ts'
 import { unmetFaults } from './results/unmetFaults.ts'
+import { untriedRisksOf } from './results/untriedRisks.ts'
 import { waitsOf } from './results/waits.ts'
 import { compile } from './scenario/compile.ts'
 import { faultRemarks } from './scenario/faultRemarks.ts'
@@ -51,9 +52,11 @@ export const model: LabModel = {
   statements: (trace, ...rest) => modelOf(trace).statements(trace, ...rest),
   remarks({ scenario, traces }, variants) {
     const indexes = variants.map(({ index }) => index)
+    const isGivenSize = (key: string, variant: number): boolean =>
+      ['batch.size', 'buffer.memory'].includes(key) && key in (scenario.variants[variant].config.cluster ?? {})
     const adjusted = indexes.flatMap((variant) =>
       settingMarks(scenario, variant).flatMap(({ key, text, isUnused }) =>
-        isUnused && !(key in groupSettingsIn(scenario.variants[variant].config))
+        isUnused && !(key in groupSettingsIn(scenario.variants[variant].config)) && !isGivenSize(key, variant)
           ? []
           : text.replace('this value', `this ${key}`).replace('This setting', key),
       ),
@@ -70,9 +73,10 @@ export const model: LabModel = {
       )
     )
       adjusted.push('ZooKeeper and its controller do not fail in this simulation.')
-    return [...new Set([...scaleRemarks(scenario, traces), ...adjusted, ...groupRemarks(scenario)])].map((text) => [
-      text,
-    ])
+    const untried = runs.flatMap((run, n) => untriedRisksOf(scenario, run, indexes[n]))
+    return [...new Set([...untried, ...scaleRemarks(scenario, traces), ...adjusted, ...groupRemarks(scenario)])].map(
+      (text) => [text],
+    )
   },
   verification(scenario) {
     const { config, faults, workload } = compile(reductionOf(scenario)?.scenario ?? scenario, 0)

@@ -15,6 +15,7 @@ import { partitionResult } from './results/result.ts'
 import { describeRow, fullText, INITIAL_STATE_TEXT, sentence } from './results/sentences.ts'
 import { sequence } from './results/sequence.ts'
 import { topicOf, topics } from './results/topics.ts'
+import { unmetFaults } from './results/unmetFaults.ts'
 import { partitionInputOf } from './scenario/compile.ts'
 import { replicationOf } from './scenario/edit.ts'
 import { scheduleInWords } from './scenario/scheduleText.ts'
@@ -58,6 +59,7 @@ export const model: LabModel = {
       `Schedule: ${scheduleInWords(schedule) || 'no steps'}.`,
     ]
   },
+  unmetFaults,
   remedies,
   resultOf: (trace, scenario, variant) => partitionResult(scenario, variant, trace),
   statements,

@@ -1,7 +1,7 @@
 // A report as a list of blocks. Text and Markdown differ only in how they write each kind of block.
 
 import { capitalize, formatCount } from '../../../base/core/text/grammar.ts'
-import { code, joinWithAnd, type RichTextParts, strong } from '../../../base/core/text/richText.ts'
+import { code, joinWithAnd, type RichText, strong } from '../../../base/core/text/richText.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { formatLimit } from '../bars/parts.ts'
 import type { FindingSeverity, Fix } from '../check.ts'
@@ -13,16 +13,16 @@ import { hasSeveralFixes } from '../report.ts'
 import type { CheckedFile, FormatOptions } from './format.ts'
 
 export type ReportItem = {
-  readonly text: RichTextParts
+  readonly text: RichText
   readonly depth?: number
   readonly scenario?: Scenario | undefined
 }
 
 export type ReportBlock =
   | { readonly kind: 'title' | 'heading' | 'diff'; readonly text: string }
-  | { readonly kind: 'paragraph'; readonly text: RichTextParts }
+  | { readonly kind: 'paragraph'; readonly text: RichText }
   | { readonly kind: 'list'; readonly items: readonly ReportItem[] }
-  | { readonly kind: 'table'; readonly rows: readonly (readonly RichTextParts[])[] }
+  | { readonly kind: 'table'; readonly rows: readonly (readonly RichText[])[] }
 
 const MAX_SHORT_NOTES = 5
 
@@ -31,7 +31,7 @@ const verification: { readonly [by in Fix['verifiedBy']]: string } = {
   verdict: 'Fix, verified against the validation rules:',
 }
 
-const paragraph = (...text: RichTextParts): ReportBlock => ({ kind: 'paragraph', text })
+const paragraph = (...text: RichText): ReportBlock => ({ kind: 'paragraph', text })
 const plainItem = (text: string): ReportItem => ({ text: [text] })
 const labelOf = (severity: FindingSeverity, line?: number): string =>
   `${capitalize(severity)}${line ? `, line ${line}` : ''}:`
@@ -82,7 +82,7 @@ function settingsTable(settings: readonly SettingLine[]): ReportBlock[] {
 }
 
 /** The fix with its result and its trade-offs. Without it, "All fixes" would have a change that nothing explains. */
-function shortFix({ fix, withFix }: ReportedFinding): RichTextParts {
+function shortFix({ fix, withFix }: ReportedFinding): RichText {
   if (!fix || fix.changes.length === 0) return []
   const removed = fix.changes.flatMap(({ key, value }) => (value === undefined ? [[code(key)]] : []))
   const set = fix.changes.flatMap(({ key, value }) => (value === undefined ? [] : [[code(`${key}=${value}`)]]))

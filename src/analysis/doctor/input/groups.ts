@@ -14,7 +14,7 @@ import type { Pair } from './pair.ts'
 import { plainGroups } from './plainGroups.ts'
 import { type FileReading, MAX_GROUPS, TOO_MANY } from './settings.ts'
 
-/** Those with a prefix of their own come first. */
+/** The frameworks whose keys have their own prefix come first, since they are the easiest to recognize. */
 const FRAMEWORKS: readonly Framework[] = [springBoot, quarkus, mirrorMaker, connect, streams]
 
 const APPLICATION_KEY = /^(spring|quarkus|micronaut|mp\.messaging)\./

@@ -1,4 +1,17 @@
 // Applies edits to the text of a file. It knows lines and commas, but no syntax, so the caller must check the result.
+//
+// A fix must be written in the file's own format, and there are too many formats to print each one. So the readers
+// record how each setting was written, as a template such as `props.put("%k", %v);`, and this file edits only the
+// text of that line. For example, to set linger.ms to 5 in
+//
+//   props.put("acks", "all");
+//   props.put("linger.ms", 0);
+//
+// it replaces the 0 after the key. To add a setting, it fills the template of a neighbor, and copies its indentation
+// and its comma. To remove one, it drops the line, and the comma before it if it was the last of a list.
+//
+// That can go wrong in a format that nobody thought of. So the changed text is read again, and the caller offers the
+// diff only if the settings that come out are the intended ones.
 
 import type { ReadOptions } from './context.ts'
 import type { Edit } from './diff.ts'

@@ -1,6 +1,6 @@
 // What is wrong with a configuration in one version of librdkafka, and the changes that may help.
 
-import { code, type RichTextParts } from '../../../base/core/text/richText.ts'
+import { code, type RichText } from '../../../base/core/text/richText.ts'
 import { similarWord } from '../../../base/core/text/spelling.ts'
 import { definitionOf, mainNameOf } from '../../../base/kafka/librdkafka/definitions.ts'
 import type {
@@ -20,7 +20,7 @@ export type NativeProblem = {
   readonly severity: FindingSeverity
   /** Main names, the one to change first. */
   readonly keys: readonly string[]
-  readonly sentence: RichTextParts
+  readonly sentence: RichText
   /** The fixes to try, the best first. */
   readonly candidates: readonly (readonly SettingChange[])[]
   /** The rejection that it reports. */
@@ -62,7 +62,7 @@ function meantValues(key: string, text: string): string[] {
   return key === 'partition.assignment.strategy' ? [assignors] : meant.flatMap((value) => value ?? [])
 }
 
-function hintFor(key: string, meant: string | undefined): RichTextParts {
+function hintFor(key: string, meant: string | undefined): RichText {
   if (meant) return [' Did you mean ', code(meant), '?']
   if (key === 'max.poll.records') return [' In later versions, only a share consumer uses it.']
   return isJavaClientKey(key) && !definitionOf(key) ? [' It is a setting of the Java clients.'] : []

@@ -1,7 +1,7 @@
 // The verdicts, defaults and ranges that an upgrade changes for a configuration.
 
 import { formatList } from '../../../base/core/text/grammar.ts'
-import { code, type RichTextParts } from '../../../base/core/text/richText.ts'
+import { code, type RichText } from '../../../base/core/text/richText.ts'
 import { keysOf } from '../../../base/kafka/verdicts/definitions.ts'
 import type { Definition, GivenConfig, Rejection } from '../../../base/kafka/verdicts/types.ts'
 import { rejectionsOf, valueIn, verdictOf } from '../../../base/kafka/verdicts/verdict.ts'
@@ -57,7 +57,7 @@ function changesOfKey(config: GivenConfig, to: string, key: string, isAccepted: 
     kind: UpgradeChange['kind'],
     severity: FindingSeverity,
     factIn: (kafka: string) => string | undefined,
-    sentenceOf: (now: string, formerly: string) => RichTextParts,
+    sentenceOf: (now: string, formerly: string) => RichText,
   ): void {
     const [formerly, now] = [config.kafka, to].map(factIn)
     if (now === formerly) return

@@ -52,8 +52,8 @@ export function seededRandomSource(seed: number, jitter: boolean): RandomSource 
       const order = [...keys]
       for (let left = order.length - 1; left > 0; left--) {
         const other = scaleToInt(roll(name, 0), left + 1)
-        const key = order[left] as number
-        order[left] = order[other] as number
+        const key = order[left]
+        order[left] = order[other]
         order[other] = key
       }
       return order

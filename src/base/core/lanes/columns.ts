@@ -147,7 +147,7 @@ export class TrackColumns {
   push(from: number, to: number, tone: Tone, label: string | number, row: number): number {
     const i = this.length
     if (i === this.columns.from.length) this.grow()
-    if (i > 0 && from < (this.columns.from[i - 1] as number)) this.sorted = false
+    if (i > 0 && from < this.columns.from[i - 1]) this.sorted = false
     this.columns.from[i] = from
     this.columns.to[i] = to
     this.columns.tone[i] = toneNumber(tone)
@@ -167,21 +167,21 @@ export class TrackColumns {
   }
 
   startOf(i: number): number {
-    return this.columns.from[i] as number
+    return this.columns.from[i]
   }
 
   endOf(i: number): number {
-    return this.columns.to[i] as number
+    return this.columns.to[i]
   }
 
   /** The trace row that an entry links to. */
   rowOf(i: number): number {
-    return this.columns.row[i] as number
+    return this.columns.row[i]
   }
 
   /** The label text of an entry. */
   textOf(i: number): string {
-    return this.labels.texts[this.columns.label[i] as number] as string
+    return this.labels.texts[this.columns.label[i] as number]
   }
 
   setEnd(i: number, to: number): void {
@@ -190,7 +190,7 @@ export class TrackColumns {
 
   /** Sets the end of an entry to `to` if that is earlier than its current end. */
   shortenTo(i: number, to: number): void {
-    if (to < (this.columns.to[i] as number)) this.columns.to[i] = to
+    if (to < this.columns.to[i]) this.columns.to[i] = to
   }
 
   setToneAndLabel(i: number, tone: Tone, label: string | number): void {
@@ -238,11 +238,11 @@ export class TrackColumns {
   finish(until: number): Track {
     if (!this.sorted) this.sort()
     let n = this.length
-    while (n > 0 && (this.columns.from[n - 1] as number) > until) n--
+    while (n > 0 && this.columns.from[n - 1] > until) n--
     const canBeLost = this.mark === 'message' || this.mark === 'arrow'
     const { from, to, row, label, tone, lost } = copyColumns(this.columns, n, n)
     // An arrow that is still in flight is not clipped, so that it keeps its slope.
-    if (this.mark !== 'arrow') for (let i = 0; i < n; i++) if ((to[i] as number) > until) to[i] = until
+    if (this.mark !== 'arrow') for (let i = 0; i < n; i++) if (to[i] > until) to[i] = until
     const track: Track = {
       mark: this.mark,
       from,
@@ -263,12 +263,10 @@ export class TrackColumns {
   private sort(): void {
     const { columns, length } = this
     const { from } = columns
-    const order = Uint32Array.from({ length }, (_, i) => i).sort(
-      (a, b) => (from[a] as number) - (from[b] as number) || a - b,
-    )
+    const order = Uint32Array.from({ length }, (_, i) => i).sort((a, b) => from[a] - from[b] || a - b)
     const arranged = <T extends Column>(column: T): T => {
       const old = column.slice(0, length)
-      for (let i = 0; i < length; i++) column[i] = old[order[i] as number] as number
+      for (let i = 0; i < length; i++) column[i] = old[order[i] as number]
       return column
     }
     for (const column of Object.values(columns)) arranged(column)

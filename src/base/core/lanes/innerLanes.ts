@@ -25,9 +25,9 @@ export function innerLanesOf(lane: Lane, wanted: number, count = MAX_INNER_LANES
   return Array.from({ length: end - first }, (_, i): Lane => {
     const at = first + i
     return {
-      id: names[at] as string,
-      name: capitalize(names[at] as string),
-      about: abouts[at] as string,
+      id: names[at],
+      name: capitalize(names[at]),
+      about: abouts[at],
       labels,
       tracks: tracks.flatMap((parts) => parts[i] ?? []),
     }
@@ -43,7 +43,7 @@ export function firstInnerLaneAt({ inside }: Lane, at: number): number {
   if (!inside || !spans) return 0
   let first = inside.names.length - 1
   for (let i = 0; i < spans.from.length; i++) {
-    if ((spans.to[i] as number) >= at) first = Math.min(first, spans.owner[i] as number)
+    if (spans.to[i] >= at) first = Math.min(first, spans.owner[i])
   }
   return Math.max(first, 0)
 }
@@ -63,12 +63,12 @@ function splitByLane(track: InnerTrack, first: number, end: number): (Track | un
           ...(apart && { apart }),
           ...(refers && { refers }),
           ...(detail && { detail }),
-          ...(deadline && { deadline: Float64Array.from(own, (i) => deadline[i] as number) }),
-          from: Float64Array.from(own, (i) => track.from[i] as number),
-          to: Float64Array.from(own, (i) => track.to[i] as number),
-          tone: Uint8Array.from(own, (i) => track.tone[i] as number),
-          label: Uint16Array.from(own, (i) => track.label[i] as number),
-          row: Int32Array.from(own, (i) => track.row[i] as number),
+          ...(deadline && { deadline: Float64Array.from(own, (i) => deadline[i]) }),
+          from: Float64Array.from(own, (i) => track.from[i]),
+          to: Float64Array.from(own, (i) => track.to[i]),
+          tone: Uint8Array.from(own, (i) => track.tone[i]),
+          label: Uint16Array.from(own, (i) => track.label[i]),
+          row: Int32Array.from(own, (i) => track.row[i]),
           lost: new Uint8Array(0),
         },
   )

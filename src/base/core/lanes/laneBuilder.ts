@@ -28,8 +28,7 @@ export function createLaneBuilder(pass: RowPass, { chunks }: Trace): LaneBuilder
         if (!columns) return true
         const { at, subject, kind, rule } = columns
         const last = Math.min(kind.length, slot + end - row)
-        for (; slot < last; slot++, row++)
-          pass.row(row, at[slot] as number, subject[slot] as number, kind[slot] as number, rule[slot] as number)
+        for (; slot < last; slot++, row++) pass.row(row, at[slot], subject[slot], kind[slot], rule[slot])
         if (slot < kind.length) return false
       }
       return chunk >= chunks.length

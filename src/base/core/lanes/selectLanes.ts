@@ -12,7 +12,7 @@ export function selectLanes(group: LaneGroup, ids: readonly string[], detailed: 
     lane.tracks.flatMap((track) => {
       if (track.detail && !detailed.includes(lane.id)) return []
       if (track.other === undefined) return [track]
-      const other = lanes.indexOf(group.lanes[track.other] as Lane)
+      const other = lanes.indexOf(group.lanes[track.other])
       if (other < 0) return []
       return [other === track.other ? track : { ...track, other }]
     })

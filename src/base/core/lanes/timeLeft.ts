@@ -24,7 +24,7 @@ export class TimeLeftColumns {
 
   /** The deadline of the current tooth, or NEVER if the timer is not running. */
   get deadline(): number {
-    return this.open < 0 ? NEVER : (this.deadlines[this.open] as number)
+    return this.open < 0 ? NEVER : this.deadlines[this.open]
   }
 
   /** Starts a tooth when the timer is set. */

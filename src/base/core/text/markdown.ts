@@ -1,6 +1,6 @@
 // Writes text as GitHub Flavored Markdown, so that it is shown as it is.
 
-import type { RichTextParts } from './richText.ts'
+import type { RichText } from './richText.ts'
 
 const oneLine = (text: string): string => text.replace(/[\r\n]+/g, ' ')
 
@@ -23,7 +23,7 @@ function codeSpan(text: string): string {
 }
 
 /** One line, with its code and bold text. */
-export const markdownLine = (parts: RichTextParts): string =>
+export const markdownLine = (parts: RichText): string =>
   parts
     .map((part) => {
       if (typeof part === 'string') return escapeMarkdown(part)
@@ -42,7 +42,7 @@ export const markdownLink = (text: string, url: string): string =>
   `[${escapeMarkdown(text)}](<${url.replace(/[<>\\\s]/g, encodeURIComponent).replace(/&(?=#?\w+;)/g, '\\&')}>)`
 
 /** The first row is the header. */
-export function markdownTable(rows: readonly (readonly RichTextParts[])[]): string {
+export function markdownTable(rows: readonly (readonly RichText[])[]): string {
   const [header, ...body] = rows.map((row) => row.map((cell) => markdownLine(cell).replaceAll('|', '\\|')))
   return [header, header.map(() => '---'), ...body].map((cells) => `| ${cells.join(' | ')} |`).join('\n')
 }

@@ -81,28 +81,26 @@ export type Trace = {
   readonly digest: number
 }
 
-const chunkOf = (trace: Trace, row: number): Chunk => trace.chunks[row >>> CHUNK_BITS] as Chunk
+const chunkOf = (trace: Trace, row: number): Chunk => trace.chunks[row >>> CHUNK_BITS]
 
-export const timeOfRow = (trace: Trace, row: number): number => chunkOf(trace, row).at[row & SLOT_MASK] as number
-export const subjectOf = (trace: Trace, row: number): number => chunkOf(trace, row).subject[row & SLOT_MASK] as number
-export const kindOf = (trace: Trace, row: number): number => chunkOf(trace, row).kind[row & SLOT_MASK] as number
-export const causeOf = (trace: Trace, row: number): number => chunkOf(trace, row).cause[row & SLOT_MASK] as number
-export const armedByOf = (trace: Trace, row: number): number => chunkOf(trace, row).armedBy[row & SLOT_MASK] as number
-export const ruleOf = (trace: Trace, row: number): Rule =>
-  rules[chunkOf(trace, row).rule[row & SLOT_MASK] as number] as Rule
+export const timeOfRow = (trace: Trace, row: number): number => chunkOf(trace, row).at[row & SLOT_MASK]
+export const subjectOf = (trace: Trace, row: number): number => chunkOf(trace, row).subject[row & SLOT_MASK]
+export const kindOf = (trace: Trace, row: number): number => chunkOf(trace, row).kind[row & SLOT_MASK]
+export const causeOf = (trace: Trace, row: number): number => chunkOf(trace, row).cause[row & SLOT_MASK]
+export const armedByOf = (trace: Trace, row: number): number => chunkOf(trace, row).armedBy[row & SLOT_MASK]
+export const ruleOf = (trace: Trace, row: number): Rule => rules[chunkOf(trace, row).rule[row & SLOT_MASK] as number]
 export const hasRule = (trace: Trace, row: number, rule: number): boolean => ruleOf(trace, row) === rules[rule]
 
-export const subjectAt = (trace: Trace, row: number): Subject => trace.subjects[subjectOf(trace, row)] as Subject
+export const subjectAt = (trace: Trace, row: number): Subject => trace.subjects[subjectOf(trace, row)]
 
 /** False for the row -1. */
 export const hasKind = (trace: Trace, row: number, kind: number): boolean => row >= 0 && kindOf(trace, row) === kind
 
-export const declarationOf = (trace: Trace, row: number): EventKind => kinds[kindOf(trace, row)] as EventKind
+export const declarationOf = (trace: Trace, row: number): EventKind => kinds[kindOf(trace, row)]
 
-const fieldsFromOf = (trace: Trace, row: number): number => chunkOf(trace, row).fieldsFrom[row & SLOT_MASK] as number
+const fieldsFromOf = (trace: Trace, row: number): number => chunkOf(trace, row).fieldsFrom[row & SLOT_MASK]
 
-const poolValue = (trace: Trace, index: number): number =>
-  (trace.pool[index >>> CHUNK_BITS] as Float64Array)[index & SLOT_MASK] as number
+const poolValue = (trace: Trace, index: number): number => trace.pool[index >>> CHUNK_BITS][index & SLOT_MASK]
 
 /** The n-th field of a row, for code that visits all fields. Use `fieldOf` to read a certain one. */
 export const fieldAt = (trace: Trace, row: number, n: number): number => poolValue(trace, fieldsFromOf(trace, row) + n)

@@ -39,14 +39,19 @@ export function warningsOf(objects: readonly KeysRead[]): readonly Problem[] {
   return [...warnings, { path: '', what, hint: 'Remove all unknown fields.' }]
 }
 
-/** Whether a key in a variant's configuration is one of Kafka's or librdkafka's own. */
-const isSetting = (key: string, { path }: KeysRead): boolean =>
-  /\.config(\.|$)/.test(path) && (settingKeys.includes(key) || javaNames.has(key) || isRealSetting(key))
+const isInConfig = (path: string): boolean => /\.config(\.|$)/.test(path)
 
-/** The names of the ignored settings that could change the outcome. */
+/** Whether a key in a variant's configuration is one of Kafka's, librdkafka's or the JVM's own. */
+const isSetting = (key: string, { path }: KeysRead): boolean =>
+  isInConfig(path) &&
+  (settingKeys.includes(key) || javaNames.has(key) || key.startsWith('networkaddress.') || isRealSetting(key))
+
+/** The names of the ignored settings that could change the outcome. A misspelled one was meant to. */
 export const unsimulatedIn = (objects: readonly KeysRead[]): string[] => [
   ...new Set(
-    objects.flatMap((object) => object.unknown.filter((key) => isSetting(key, object) && couldChangeOutcome(key))),
+    objects.flatMap((object) =>
+      object.unknown.filter((key) => isInConfig(object.path) && /^[\w.-]{1,80}$/.test(key) && couldChangeOutcome(key)),
+    ),
   ),
 ]
 
@@ -70,7 +75,9 @@ function hintFor(key: string, object: KeysRead, objects: readonly KeysRead[]): s
   const java = known === settingKeys ? javaNames.get(key) : undefined
   if (java) return `This is a setting of librdkafka. Only the Java clients are simulated, where it is "${java}".`
   if (isSetting(key, object)) return settingKeys.includes(key) ? describeLabsWith(key) : hintForUnsimulated(key)
-  const similar = known.find((each) => each === synonyms.get(key.toLowerCase())) ?? similarWord(key, known)
+  const similar =
+    known.find((each) => each === synonyms.get(key.toLowerCase())) ??
+    similarWord(key.replace(/^KAFKA_(CFG_)?/, '').replaceAll('_', key.startsWith('KAFKA_') ? '.' : '_'), known)
   if (similar) return `Did you mean "${similar}"?`
   if (known === settingKeys) return 'Check its spelling, or remove it.'
   if (matchWord(key, settingKeys) && !path.includes('.config.')) return 'Move it into the "config" of a variant.'

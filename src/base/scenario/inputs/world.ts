@@ -22,7 +22,7 @@ import { kernelOf, kernelOptions, optionOf, sysctlPaths } from './kernelOptions.
 
 type Overridable = Pick<World, 'kernel' | 'latency' | 'jitter'> & { readonly seed: number }
 
-/** Those that the scenario's lab uses. */
+/** The inputs for the network and the nodes, as far as the scenario's lab uses them. */
 export function worldInputs(scenario: Scenario): Input[] {
   const { world, host, nodes } = labOf(scenario)
   if (world === 'none') return []

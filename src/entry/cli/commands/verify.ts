@@ -6,6 +6,8 @@ import { sweepOf } from '../../../analysis/sweep/sweep.ts'
 import { formatTally } from '../../../analysis/sweep/table.ts'
 import { formatRequirement } from '../../../analysis/trials/requirement.ts'
 import { statusOfTally } from '../../../analysis/trials/tally.ts'
+import { describeFault } from '../../../base/scenario/faultTexts.ts'
+import { labOf } from '../../../base/scenario/labs.ts'
 import { choiceOf, describeOptions, parseArguments } from '../arguments.ts'
 import { type Command, EXIT_BY_STATUS, InputError } from '../command.ts'
 import { baseOption } from '../pageAddress.ts'
@@ -69,5 +71,10 @@ function toText(sweep: Sweep, base?: string): string {
     })
   })
   const notes = [...new Set(variants.flatMap(({ caveats }) => caveats))].map((text) => `note    ${text}`)
-  return `${[...lines, ...notes].join('\n')}\n\n${describeTests(sweep).join(' ')}\n`
+  const { world, lab } = question.scenario
+  const faults = world.faults.map(
+    (fault, n) => `Fault ${n + 1}: ${describeFault(fault, world.nodes, lab)}${fault.on ? '' : ' (off by default)'}.`,
+  )
+  const setup = labOf({ lab }).steps ? [] : faults.length > 0 ? faults : ['The scenario has no faults.']
+  return `${[...lines, ...notes, '', ...setup].join('\n')}\n${describeTests(sweep).join(' ')}\n`
 }

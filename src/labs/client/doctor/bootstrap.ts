@@ -5,7 +5,7 @@ import type { Check, Configuration, SettingChange, Setup } from '../../../analys
 import { settingIn } from '../../../analysis/doctor/sentences.ts'
 import { changeTo, runTrial } from '../../../analysis/doctor/trial.ts'
 import { formatDuration } from '../../../base/core/text/duration.ts'
-import { code, type RichTextParts } from '../../../base/core/text/richText.ts'
+import { code, type RichText } from '../../../base/core/text/richText.ts'
 import { numberIn } from '../../../base/kafka/verdicts/verdict.ts'
 import { endOf } from '../../../base/scenario/scenario.ts'
 import { SETUP, world } from '../presets/world.ts'
@@ -68,7 +68,7 @@ export const bootstrapCheck: Check = {
     if (before.at === undefined && before.attempts.some(({ host }) => host !== before.attempts[0].host))
       return undefined
     const { state } = trial.before.send
-    const sentence: RichTextParts = [
+    const sentence: RichText = [
       'If the first bootstrap server that the producer tries drops all packets, ',
       ...(before.at === undefined
         ? [`no metadata arrives within ${formatDuration(endOf(scenario))}. `]

@@ -5,7 +5,7 @@ import type { Check, CheckResult, CheckRunner, Configuration } from '../../../an
 import { settingIn } from '../../../analysis/doctor/sentences.ts'
 import { changeTo, type FixResult, runTrial } from '../../../analysis/doctor/trial.ts'
 import { formatCount } from '../../../base/core/text/grammar.ts'
-import type { RichTextParts } from '../../../base/core/text/richText.ts'
+import type { RichText } from '../../../base/core/text/richText.ts'
 import type { Trace } from '../../../base/core/trace/trace.ts'
 import { numberIn } from '../../../base/kafka/verdicts/verdict.ts'
 import type { Fault } from '../../../base/scenario/faults.ts'
@@ -34,7 +34,7 @@ const toLeader = { kind: 'leader', node: 0 } as const
 
 const valuesOf = (config: Configuration, pair: Pair): number[] => pair.map((key) => numberIn(config, key))
 
-const describePair = (config: Configuration, [base, max]: Pair): RichTextParts => [
+const describePair = (config: Configuration, [base, max]: Pair): RichText => [
   settingIn(config, base),
   numberIn(config, base) > numberIn(config, max) ? ' is above ' : ' equals ',
   settingIn(config, max),
@@ -58,7 +58,7 @@ const rangeOf = (waits: readonly number[]): string => `from ${formatLimit(waits[
 const runLengthFor = (ms: number): number => Math.min(3_600_000, Math.max(5000, ms))
 
 type Wording = {
-  readonly cause: RichTextParts
+  readonly cause: RichText
   before(waits: readonly number[]): string
   after(waits: readonly number[]): string
 }
@@ -73,7 +73,7 @@ function notable(keys: Pair, trial: FixResult<readonly number[]> | undefined, wo
   return { severity: 'notable', keys, sentence, scenario, fix, withFix: after && [words.after(after)] }
 }
 
-async function constantReconnect(config: Configuration, run: CheckRunner, cause: RichTextParts): Promise<CheckResult> {
+async function constantReconnect(config: Configuration, run: CheckRunner, cause: RichText): Promise<CheckResult> {
   const [base, max] = valuesOf(config, reconnect)
   const removals = reconnect.filter((key) => key in config.given).map((key) => ({ key }))
   const until = runLengthFor(Math.min(12 * base, MAX_ATTEMPTS * (max + 2 * LATENCY)))

@@ -1,13 +1,13 @@
 // What the checks of connection settings share.
 
 import type { CheckResult, Setup } from '../../../analysis/doctor/check.ts'
-import type { RichTextPart } from '../../../base/core/text/richText.ts'
+import type { TextPiece } from '../../../base/core/text/richText.ts'
 
 export const clients = ['producer', 'consumer', 'admin'] as const
 
 export const wholeSecondsAbove = (ms: number): number => (Math.floor(ms / 1000) + 1) * 1000
 
-export const fine = (keys: readonly string[], ...sentence: RichTextPart[]): CheckResult => ({
+export const fine = (keys: readonly string[], ...sentence: TextPiece[]): CheckResult => ({
   severity: 'fine',
   keys,
   sentence,

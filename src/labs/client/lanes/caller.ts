@@ -29,7 +29,7 @@ function kernelTimeIn(brokers: readonly Lane[], start: number, end: number): num
   let total = 0
   for (const { mark, from, to, tone } of brokers.flatMap(({ tracks }) => tracks))
     for (let i = 0; mark === 'span' && (from[i] ?? end) < end; i++)
-      if (tone[i] === KERNEL) total += Math.max(Math.min(to[i] as number, end) - Math.max(from[i] as number, start), 0)
+      if (tone[i] === KERNEL) total += Math.max(Math.min(to[i], end) - Math.max(from[i], start), 0)
   return total
 }
 

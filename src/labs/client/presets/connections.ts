@@ -52,6 +52,7 @@ export const connectionPresets: readonly Preset[] = [
     inputs: [SETUP, SETUP_MAX, 'tcp_syn_retries', 'seed', 'firstBroker'],
     compare: [0, 2],
     measure: 'attempt',
+    expectsFailure: true,
     seed: 1,
     until: 300_000,
     world: world(3, 3, { firstBroker: 0 }),

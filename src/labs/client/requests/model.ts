@@ -1,6 +1,7 @@
 // Prepares the runs of the `requests` lab and puts them into words.
 
 import type { LabModel, SettingMark } from '../../../analysis/results/labModel.ts'
+import type { RichText } from '../../../base/core/text/richText.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { causeChainOf } from '../../../models/client/explain/causes.ts'
 import { decidedForRecords } from '../../../models/client/explain/requests/decidingSetting.ts'
@@ -37,6 +38,7 @@ export const model: LabModel = {
   answers,
   remarks: (run, variants) => [
     ...remarks(run, variants),
+    ...unusedSizeRemarks(run.scenario),
     ...leaderRemarks(run, variants),
     ...incidentRemarks(run, variants),
   ],
@@ -63,6 +65,11 @@ export const model: LabModel = {
 }
 
 addRuleTexts(requestRuleTexts)
+
+const unusedSizeRemarks = (scenario: Scenario): RichText[] =>
+  settingMarks(scenario)
+    .filter(({ key }) => scenario.variants.some(({ config }) => key in (config.producer ?? {})))
+    .map(({ key }) => [`${key} has no effect, because the records have no size. Set recordSize to test it.`])
 
 /** Memory settings have no effect unless records have a size. */
 function settingMarks({ world: { workload } }: Scenario): SettingMark[] {

@@ -6,7 +6,7 @@ import type { LabModel } from '../../../analysis/results/labModel.ts'
 import type { Share } from '../../../analysis/results/wait.ts'
 import { sharesOf } from '../../../analysis/results/wait.ts'
 import { formatDuration } from '../../../base/core/text/duration.ts'
-import type { RichTextPart } from '../../../base/core/text/richText.ts'
+import type { TextPiece } from '../../../base/core/text/richText.ts'
 import { joinWithAnd } from '../../../base/core/text/richText.ts'
 import { rules } from '../../../base/core/trace/rules.ts'
 import type { Trace } from '../../../base/core/trace/trace.ts'
@@ -29,7 +29,7 @@ export const statements: LabModel['statements'] = (trace, scenario, measure) => 
   const isUnbounded = shares[0]?.rule === rules[UNBOUNDED_WAIT] || shares[0]?.rule.owner === 'client'
   const { send, attempts, onlyTarget, rebootstrapRow } = run
   const found = aboutSlowCluster(scenario)
-  const value = (key = ''): RichTextPart => settingCode(scenario, 0, key)
+  const value = (key = ''): TextPiece => settingCode(scenario, 0, key)
   if (measure === 'blocked' && send?.state === 'failed')
     found.push(statement([value(ruleOf(trace, send.row).setting), ' ends the wait of send()']))
   if (measure === 'producerId' && run.producerId?.at === undefined)

@@ -13,7 +13,7 @@ import { certainBrokers, hasOneVoter, mayHaveRole } from '../../../analysis/doct
 import { evidenceOf, settingIn } from '../../../analysis/doctor/sentences.ts'
 import { changeTo, runTrial } from '../../../analysis/doctor/trial.ts'
 import { formatDuration } from '../../../base/core/text/duration.ts'
-import type { RichTextParts } from '../../../base/core/text/richText.ts'
+import type { RichText } from '../../../base/core/text/richText.ts'
 import { FETCH_WAIT_MAX } from '../../../base/kafka/settings/settings.ts'
 import { numberIn } from '../../../base/kafka/verdicts/verdict.ts'
 import { keys, sessionKeyOf } from '../scenario/settingKeys.ts'
@@ -136,7 +136,7 @@ export const sessionCheck: Check = {
   },
 }
 
-const describeIgnored = (config: Configuration, key: string): RichTextParts => [
+const describeIgnored = (config: Configuration, key: string): RichText => [
   settingIn(config, key),
   key === keys.session
     ? ' has no effect on fencing here, because this server has only the broker role. Only the controller’s value counts.'

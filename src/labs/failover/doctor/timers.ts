@@ -5,7 +5,7 @@ import type { Configuration } from '../../../analysis/doctor/check.ts'
 import { mayHaveRole, showsKRaft, usesZooKeeper } from '../../../analysis/doctor/cluster.ts'
 import { repair } from '../../../analysis/doctor/repair.ts'
 import { settingIn } from '../../../analysis/doctor/sentences.ts'
-import type { RichTextParts } from '../../../base/core/text/richText.ts'
+import type { RichText } from '../../../base/core/text/richText.ts'
 import { definitionOf } from '../../../base/kafka/verdicts/definitions.ts'
 import type { GivenConfig, Settings } from '../../../base/kafka/verdicts/types.ts'
 import { numberIn } from '../../../base/kafka/verdicts/verdict.ts'
@@ -48,7 +48,7 @@ export function timersInForce(config: Configuration): Settings {
 export const inForce = (config: Configuration): Configuration => ({ ...config, given: timersInForce(config) })
 
 /** A sentence to append for the value that comes from the other role. Empty if the server has both. */
-export function describeOtherRole(config: Configuration): RichTextParts {
+export function describeOtherRole(config: Configuration): RichText {
   const key = timerKeys(config).find((each) => !reads(config, each))
   if (!key) return []
   const [role, setting] = [roleThatReads(key), settingIn(inForce(config), key)]

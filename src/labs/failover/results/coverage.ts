@@ -1,7 +1,7 @@
 // Says what a scenario has that no recording of a real cluster has.
 
 import { formatList } from '../../../base/core/text/grammar.ts'
-import type { RichTextParts } from '../../../base/core/text/richText.ts'
+import type { RichText } from '../../../base/core/text/richText.ts'
 import { releaseName } from '../../../base/kafka/releases.ts'
 import { minorOf } from '../../../base/kafka/versions.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
@@ -48,7 +48,7 @@ function unrecorded(scenario: Scenario, variant: number): string[] {
 }
 
 /** One sentence, or none if the recordings cover these variants. */
-export function coverageRemarks(scenario: Scenario, variants: readonly number[]): RichTextParts[] {
+export function coverageRemarks(scenario: Scenario, variants: readonly number[]): RichText[] {
   const facts = [...new Set(variants.flatMap((variant) => unrecorded(scenario, variant)))]
   return facts.length > 0 ? [[`No recording of a real failover covers ${formatList(facts, 'or')}.`]] : []
 }

@@ -19,7 +19,7 @@ export type FailoverRun = RecordOutcomes & {
   readonly usualWait: number
   /** By partition. */
   readonly periods: readonly (readonly Period[])[]
-  /** Those that are longer than usual. */
+  /** The times without an acknowledgment that are longer than in a healthy cluster. */
   readonly outages: readonly Outage[]
   /** The longest wait for an acknowledgment, even if it is usual. */
   readonly longest: Outage | undefined

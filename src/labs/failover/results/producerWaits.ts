@@ -20,7 +20,7 @@ export type ProducerWait = {
   readonly startRow: number
   /** The response, or what closed the connection. -1 if the run ends first. */
   readonly endRow: number
-  /** Those of all requests in flight. */
+  /** The batches of all requests in flight. */
   readonly batches: readonly number[]
 }
 

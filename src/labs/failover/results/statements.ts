@@ -3,7 +3,7 @@
 import { type Statement, statement } from '../../../analysis/results/analysis.ts'
 import { formatResultDuration } from '../../../base/core/text/duration.ts'
 import { formatCount } from '../../../base/core/text/grammar.ts'
-import type { RichTextPart, RichTextParts } from '../../../base/core/text/richText.ts'
+import type { RichText, TextPiece } from '../../../base/core/text/richText.ts'
 import { code, linkedNumber } from '../../../base/core/text/richText.ts'
 import {
   armedByOf,
@@ -34,7 +34,7 @@ import { formatLength, longestOf } from './periods.ts'
 import { type ProducerWait, timerOf } from './producerWaits.ts'
 
 export type Described = FailoverRun & {
-  setting(key: string): RichTextPart
+  setting(key: string): TextPiece
   /** A broker's name. It includes the broker's fault if the run has no other. */
   nameOf(broker: number): string
 }
@@ -47,7 +47,7 @@ const faultAdjectives: { readonly [kind: string]: string | undefined } = {
 
 /** The scenario has 1 variant. */
 export function describedOf(trace: Trace, scenario: Scenario): Described {
-  const setting = (key: string): RichTextPart => settingCode(scenario, 0, key)
+  const setting = (key: string): TextPiece => settingCode(scenario, 0, key)
   const [fault, other] = worldOf(scenario, 0).faults.filter(({ on }) => on)
   const nameOf = (broker: number): string => {
     const adjective = !other && fault?.node === broker && faultAdjectives[fault.kind]
@@ -76,7 +76,7 @@ export function statements(trace: Trace, scenario: Scenario, measure: string): S
   return ofOutage
 }
 
-const timeOf = (part: OutagePart): RichTextPart => linkedNumber(formatLength(part), part.endRow)
+const timeOf = (part: OutagePart): TextPiece => linkedNumber(formatLength(part), part.endRow)
 
 function lacksMajorityIn(trace: Trace, { from, to }: OutagePart): boolean {
   const rows = rowsOfKind(trace, QUORUM).filter((row) => timeOfRow(trace, row) < to)
@@ -188,7 +188,7 @@ function waitStatement(
     (each, n, all) => each.from <= part.from && each.leader !== all[n - 1]?.leader,
   )
   const isReplaced = period !== undefined && period.leader !== part.broker && period.from > from
-  const start: RichTextParts = isReplaced
+  const start: RichText = isReplaced
     ? ['the leader moves after ', linkedNumber(formatLength({ from, to: period.from }), period.startRow), ', but ']
     : []
   const waits = [...start, `the producer waits for ${broker}`]

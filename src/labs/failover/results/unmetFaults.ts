@@ -29,7 +29,7 @@ export function unmetFaults(trace: Trace, scenario: Scenario): FaultRemark[] {
       return noEffect(
         `the rolling restart waits until ${nodes[awaited].name} is back in all its ISRs`,
         'Give the other fault an end.',
-        { isStuck: true },
+        'cannot finish',
       )
     if (kind === 'restart' && stateAt(node, at) === 'stopping' && !startsItAgain(fault, faults))
       return noEffect(`${nodes[node].name} is already shutting down at ${formatPreciseDuration(at)}`, 'Start it later.')

@@ -130,7 +130,7 @@ type Load = {
   readonly assignments: readonly (readonly number[])[]
   /** By broker, as `faultsByBroker` returns them. */
   readonly faults: readonly Fault[]
-  /** Those that affect all partitions, such as a consumer's. */
+  /** The faults that affect all partitions, such as a consumer's. */
   readonly otherFaults: readonly Fault[]
   /** The time in ms that a connection needs for each request, and after which it is closed if it has none. */
   readonly requestTime: number

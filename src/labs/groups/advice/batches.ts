@@ -103,7 +103,7 @@ function timeThatFits(world: GroupWorld): number {
   )
 }
 
-/** The same in records. Less than 1 if no batch fits. */
+/** The largest batch that is processed in time, in records. Less than 1 if no batch fits. */
 export const recordsThatFit = (world: GroupWorld): number => Math.floor(timeThatFits(world) / world.timePerRecord)
 
 /** Smaller batches and longer timeouts, of which each is enough by itself. Empty if none is needed or possible. */

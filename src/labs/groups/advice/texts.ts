@@ -6,7 +6,7 @@ import {
   formatPreciseDuration as time,
 } from '../../../base/core/text/duration.ts'
 import { formatCount } from '../../../base/core/text/grammar.ts'
-import { code, type RichTextParts } from '../../../base/core/text/richText.ts'
+import { code, type RichText } from '../../../base/core/text/richText.ts'
 import { keyInForce, settingKeys as keys } from '../../../models/group/scenario/settingKeys.ts'
 import type { GroupWorld } from '../../../models/group/scenario/world.ts'
 import {
@@ -41,7 +41,7 @@ export function describePolls(world: GroupWorld): string {
 }
 
 /** How long a batch takes, and how long it may take. */
-export function describeBatches(world: GroupWorld): RichTextParts {
+export function describeBatches(world: GroupWorld): RichText {
   const { config, timePerRecord } = world
   const { fullBatch, slowBatch, limitKey, batches } = checkBatches(world)
   const fit = recordsThatFit(world)
@@ -80,7 +80,7 @@ export function describeCosts(world: GroupWorld): string {
 }
 
 /** What the time after a crash consists of. */
-export const describeCrash = (world: GroupWorld): RichTextParts => [
+export const describeCrash = (world: GroupWorld): RichText => [
   code(keyInForce(keys.sessionTimeout, world)),
   ` detects a crash after ${time(world.config.sessionTimeout)}. The others take over after a heartbeat and up to ${formatCount(batchesAfterCrash(world), 'batch', 'batches')}.`,
 ]

@@ -2,7 +2,7 @@
 
 import { type DecidingFactor, withSetting } from '../../../analysis/results/result.ts'
 import { settingValue } from '../../../analysis/results/settingValue.ts'
-import { linkedText, type RichTextParts } from '../../../base/core/text/richText.ts'
+import { linkedText, type RichText } from '../../../base/core/text/richText.ts'
 import { causeOf, hasKind, hasRule, ruleOf, type Trace } from '../../../base/core/trace/trace.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { timeoutBehind } from '../../../models/group/explain/membershipEnd.ts'
@@ -30,7 +30,7 @@ export function decided(trace: Trace, row: number, scenario: Scenario, variant: 
 
 const linkTo = (trace: Trace, row: number) => linkedText(sentence(trace, row), row)
 
-function noteOn(trace: Trace, row: number, world: GroupWorld): RichTextParts | undefined {
+function noteOn(trace: Trace, row: number, world: GroupWorld): RichText | undefined {
   if (!hasKind(trace, row, kind.REMOVED) || !hasRule(trace, row, SESSION_TIMEOUT)) return undefined
   if (!world.behavior.heartbeatThread && hasKind(trace, causeOf(trace, row), kind.LONG_BATCH))
     return ['Without a heartbeat thread (KIP-62), a consumer sends no heartbeats while it processes a batch.']

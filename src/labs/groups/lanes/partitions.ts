@@ -37,7 +37,7 @@ export class PartitionLanes {
     const partitions = restFieldsOf(this.trace, row)
     // A partition that the consumer keeps is toggled twice.
     for (const partition of [...(this.reading[consumer] ?? []), ...partitions]) {
-      const { changes } = this.histories[partition] as History
+      const { changes } = this.histories[partition]
       const before = changes.at(-1)?.readers ?? []
       const readers = before.includes(consumer) ? without(before, [consumer]) : union(before, [consumer])
       if (changes.at(-1)?.at === at) changes.pop()

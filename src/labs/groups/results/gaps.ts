@@ -36,12 +36,12 @@ export class GapFinder {
   read(at: number, row: number, consumer: number, partitions: readonly number[], tookBatch: boolean): void {
     this.begin(at, row)
     for (const index of partitions) {
-      const partition = this.partitions[index] as Partition
+      const partition = this.partitions[index]
       if (partition.readers++ === 0) endLastGap(partition, at, row)
     }
     const start = { from: at, consumer, startRow: row }
     for (const index of this.reading[consumer] ?? []) {
-      const partition = this.partitions[index] as Partition
+      const partition = this.partitions[index]
       if (--partition.readers > 0) continue
       if (!tookBatch && partition.gaps.at(-1)?.to === at) endLastGap(partition, this.until, -1)
       else partition.gaps.push({ start, to: this.until, endRow: -1 })

@@ -4,7 +4,7 @@ import { withVariant } from '../../../analysis/results/headline.ts'
 import type { LabModel } from '../../../analysis/results/labModel.ts'
 import type { ComparedVariant } from '../../../analysis/results/result.ts'
 import { formatDuration } from '../../../base/core/text/duration.ts'
-import { code, type RichTextParts } from '../../../base/core/text/richText.ts'
+import { code, type RichText } from '../../../base/core/text/richText.ts'
 import { restFieldsOf, rowsOfKind, subjectOf, timeOfRow } from '../../../base/core/trace/trace.ts'
 import { sourcePresetOf } from '../../../base/scenario/findPreset.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
@@ -30,7 +30,7 @@ function hitsIdleConsumer({ trace, gaps }: VariantRun, { consumer, at }: GroupFa
 }
 
 /** With more consumers than partitions, a fault can hit a consumer that reads nothing. */
-function describeIdleConsumer(runs: readonly VariantRun[]): RichTextParts {
+function describeIdleConsumer(runs: readonly VariantRun[]): RichText {
   const { consumers, partitions, faults } = runs[0].world
   if (consumers.length <= partitions) return []
   const fault = faults.find(
@@ -46,7 +46,7 @@ function describeIdleConsumer(runs: readonly VariantRun[]): RichTextParts {
 }
 
 /** A backlog fills the batches, so they can exceed a limit that they keep in this run. */
-function describeLongBatches(runs: readonly VariantRun[], variants: readonly ComparedVariant[]): RichTextParts {
+function describeLongBatches(runs: readonly VariantRun[], variants: readonly ComparedVariant[]): RichText {
   const isHidden = ({ world, pollTimeouts }: VariantRun): boolean =>
     pollTimeouts.length === 0 && checkBatches(world).fullBatch > world.config.maxPollInterval
   const first = runs.findIndex(isHidden)
@@ -60,7 +60,7 @@ function describeLongBatches(runs: readonly VariantRun[], variants: readonly Com
 }
 
 /** Monitoring shows the lag of the committed offsets. */
-function describeFailingCommits(runs: readonly VariantRun[], variants: readonly ComparedVariant[]): RichTextParts {
+function describeFailingCommits(runs: readonly VariantRun[], variants: readonly ComparedVariant[]): RichText {
   const isStuck = (run: VariantRun): boolean =>
     lagGrowthOf(run) > 0 && keepsRebalancing(run) && run.failedCommits.length > 1
   const first = runs.findIndex(isStuck)
@@ -70,7 +70,7 @@ function describeFailingCommits(runs: readonly VariantRun[], variants: readonly 
 }
 
 /** The first value of the user's own that has no effect, or that the run uses although a broker would reject it. */
-function describeDoubtfulSetting(runs: readonly VariantRun[]): RichTextParts {
+function describeDoubtfulSetting(runs: readonly VariantRun[]): RichText {
   const [remark = []] = runs.flatMap(({ scenario, variant, world }) => {
     const presetVariants = sourcePresetOf(scenario)?.scenario.variants ?? []
     return groupSettingMarks(scenario.variants[variant]).flatMap(({ key, text }) => {

@@ -172,15 +172,15 @@ class Group implements GroupContext, SimpleNetwork {
   }
 
   isBlocked(consumer: number): boolean {
-    return (this.connections[consumer] as GroupConnection).requests.isBlocked
+    return this.connections[consumer].requests.isBlocked
   }
 
   roundTrip(consumer: number): number {
-    return 2 * (this.connections[consumer] as GroupConnection).requests.latency
+    return 2 * this.connections[consumer].requests.latency
   }
 
   nextResponseAt(consumer: number): number {
-    const { requests, responses } = this.connections[consumer] as GroupConnection
+    const { requests, responses } = this.connections[consumer]
     return responses.nextArrivalAt < Infinity ? responses.nextArrivalAt : requests.nextArrivalAt + responses.latency
   }
 

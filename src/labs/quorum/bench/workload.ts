@@ -100,7 +100,7 @@ function lossesOf({ F, W, Q, until, loss, seed, up, down }: BenchWorkload): Raft
     lost.push({
       from: isUp ? idOf(who) : LEADER,
       to: isUp ? LEADER : idOf(who),
-      message: sentAs[kind] as MessageKind,
+      message: sentAs[kind],
       nth,
       since: instant(0),
       until: NEVER,

@@ -3,7 +3,7 @@
 import type { CauseLink } from '../../../analysis/results/result.ts'
 import { formatMillis } from '../../../base/core/text/duration.ts'
 import { formatCount } from '../../../base/core/text/grammar.ts'
-import type { RichTextParts } from '../../../base/core/text/richText.ts'
+import type { RichText } from '../../../base/core/text/richText.ts'
 import {
   armedByOf,
   fieldOf,
@@ -173,7 +173,7 @@ function slotReason(trace: Trace, row: number, { config, behavior }: QuorumWorld
 }
 
 /** Explains whether an election was necessary. Applies to the row of its trigger and the row of its start. */
-export function describeNecessity(trace: Trace, row: number, world: QuorumWorld): RichTextParts {
+export function describeNecessity(trace: Trace, row: number, world: QuorumWorld): RichText {
   const election = electionsOf(trace, world).find((each) => each.row === row || each.trigger.row === row)
   if (!election?.old || row === election.old.endRow) return []
   return [describeElectionReason(trace, election)]

@@ -3,7 +3,7 @@
 import type { DecidingFactor } from '../../../analysis/results/result.ts'
 import { formatMillis } from '../../../base/core/text/duration.ts'
 import { formatList } from '../../../base/core/text/grammar.ts'
-import { linkedNumber, type RichTextParts } from '../../../base/core/text/richText.ts'
+import { linkedNumber, type RichText } from '../../../base/core/text/richText.ts'
 import { FAULT } from '../../../base/core/trace/eventKinds.ts'
 import { type Rule, ruleByNumber } from '../../../base/core/trace/rules.ts'
 import {
@@ -177,7 +177,7 @@ function successorBackoff(place: number, count: number, { config }: QuorumWorld)
 }
 
 /** Describes the expired timer that indirectly caused an event. */
-function describeExpiry(trace: Trace, row: number): RichTextParts {
+function describeExpiry(trace: Trace, row: number): RichText {
   return [
     `${subjectAt(trace, row).name}’s ${expiryText(trace, row)} at `,
     linkedNumber(formatMillis(timeOfRow(trace, row)), row),

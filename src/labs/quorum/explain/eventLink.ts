@@ -3,7 +3,7 @@
 import type { CauseLink } from '../../../analysis/results/result.ts'
 import { formatMillis } from '../../../base/core/text/duration.ts'
 import { lowerFirst } from '../../../base/core/text/grammar.ts'
-import { joinRichText, linkedNumber, type RichTextParts } from '../../../base/core/text/richText.ts'
+import { joinRichText, linkedNumber, type RichText } from '../../../base/core/text/richText.ts'
 import { FAULT, NONE } from '../../../base/core/trace/eventKinds.ts'
 import { armedByOf, fieldOf, kindOf, ruleOf, type Trace, timeOfRow } from '../../../base/core/trace/trace.ts'
 import * as kind from '../trace/events.ts'
@@ -13,7 +13,7 @@ import { eventText } from './sentences.ts'
 const timers = new Set([kind.FETCH_TIMER, kind.ELECTION_TIMER, kind.BACKOFF, kind.QUORUM_TIMER])
 
 /** Links to the event that started the timer, if a timer expired. */
-export function describeTimerStart(trace: Trace, row: number): RichTextParts {
+export function describeTimerStart(trace: Trace, row: number): RichText {
   const timer = armedByOf(trace, row)
   if (timer < 0 || !timers.has(kindOf(trace, timer))) return []
   return ['The timer started at ', linkedNumber(formatMillis(timeOfRow(trace, timer)), timer), '.']
@@ -36,7 +36,7 @@ export function eventLink(trace: Trace, row: number): CauseLink {
 const isInjected = (trace: Trace, row: number): boolean =>
   kindOf(trace, row) === FAULT || (kindOf(trace, row) === kind.HAPPENED && fieldOf(trace, row, 'fault') !== NONE)
 
-export const joinSentences = (sentences: readonly RichTextParts[]): RichTextParts =>
+export const joinSentences = (sentences: readonly RichText[]): RichText =>
   joinRichText(
     sentences.filter((parts) => parts.length > 0),
     ' ',

@@ -76,7 +76,7 @@ class TimerIndex {
     const armed: Timer[] = []
     for (const timers of this.timers.values()) {
       for (let i = countUpTo(timers, at, ({ armedAt }) => armedAt) - 1; i >= 0; i--) {
-        const timer = timers[i] as Timer
+        const timer = timers[i]
         if (timer.until < at) break
         if (at < timer.until || timer.deadline <= at) armed.push(timer)
       }

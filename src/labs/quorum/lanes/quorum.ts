@@ -85,7 +85,7 @@ class QuorumLanePass implements RowPass {
   row(row: number, at: number, subject: number, what: number, why: number): void {
     const lane = this.bySubject[subject]
     if (!lane) return
-    const number = this.numbers[subject] as number
+    const number = this.numbers[subject]
     switch (what) {
       case quorumKind.SENT:
         this.sent(lane, number, row, at)
@@ -330,7 +330,7 @@ function peersOf(world: QuorumWorld, lanes: ReadonlyMap<number, NodeLane>): Map<
   for (const { index, node } of world.faults) {
     const links = [...world.cuts, ...world.losses].filter(({ fault }) => fault === index)
     const others = new Set(links.flatMap(({ from, to }) => [from, to]).filter((each) => each !== node))
-    const lane = others.size === 1 ? lanes.get([...others][0] as number) : undefined
+    const lane = others.size === 1 ? lanes.get([...others][0]) : undefined
     if (lane) peers.set(index, lane)
   }
   return peers

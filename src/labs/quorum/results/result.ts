@@ -7,8 +7,8 @@ import {
   joinRichText,
   linkedNumber,
   linkedText,
-  type RichTextPart,
-  type RichTextParts,
+  type RichText,
+  type TextPiece,
 } from '../../../base/core/text/richText.ts'
 import type { Trace } from '../../../base/core/trace/trace.ts'
 import type { QuorumWorld } from '../scenario/world.ts'
@@ -65,7 +65,7 @@ export function firstTrigger(trace: Trace, world: QuorumWorld): Trigger | undefi
 }
 
 /** Summarizes the elections, failed pre-votes, skipped epochs and concurrent leaders. */
-function describeElections(trace: Trace, world: QuorumWorld): RichTextParts {
+function describeElections(trace: Trace, world: QuorumWorld): RichText {
   const elections = electionsOf(trace, world)
   const several = concurrentLeaders(trace, world)
   const skipped = skippedEpochCount(trace)
@@ -90,7 +90,7 @@ function describeElections(trace: Trace, world: QuorumWorld): RichTextParts {
 }
 
 /** Empty if no pre-vote round failed. */
-function describePreVoteCount(trace: Trace): RichTextPart[] {
+function describePreVoteCount(trace: Trace): TextPiece[] {
   const failed = failedPreVotes(trace)
   return failed[0]
     ? [linkedText(formatCount(failed.length, 'pre-vote round fails', 'pre-vote rounds fail'), failed[0].row)]
@@ -98,7 +98,7 @@ function describePreVoteCount(trace: Trace): RichTextPart[] {
 }
 
 /** Describes how long each unavailable leader stayed in the Leader state while another node was leader. */
-function describeStaleLeaders(trace: Trace, world: QuorumWorld): RichTextPart[][] {
+function describeStaleLeaders(trace: Trace, world: QuorumWorld): TextPiece[][] {
   const leaderships = leadershipsOf(quorumHistory(trace))
   const byNode = new Map<number, { readonly why: string; length: number; readonly row: number }>()
   for (const { node, from, to, row, why } of unavailableLeaders(trace, world)) {
@@ -119,7 +119,7 @@ function describeStaleLeaders(trace: Trace, world: QuorumWorld): RichTextPart[][
 }
 
 /** Counts all elections, the unnecessary ones, and those needed to recover from them. */
-function describeElectionCount(elections: readonly Election[]): RichTextPart[] {
+function describeElectionCount(elections: readonly Election[]): TextPiece[] {
   if (!elections[0]) return ['There is no election']
   const unnecessary = elections.filter(({ need }) => need === 'unnecessary')
   const [first] = unnecessary
@@ -129,7 +129,7 @@ function describeElectionCount(elections: readonly Election[]): RichTextPart[] {
     `There ${elections.length > 1 ? 'are' : 'is'} `,
     linkedText(formatCount(elections.length, noun), elections[0].row),
   ]
-  const count = (some: readonly Election[], one: string, many: string): RichTextPart[] =>
+  const count = (some: readonly Election[], one: string, many: string): TextPiece[] =>
     some[0] ? ['. ', linkedText(formatCount(some.length, `election ${one}`, `elections ${many}`), some[0].row)] : []
   // These are necessary even if the leader was healthy.
   const afterCheck = elections.filter(({ need }) => need === 'check-quorum')
@@ -146,7 +146,7 @@ function describeElectionCount(elections: readonly Election[]): RichTextPart[] {
 }
 
 /** Names the last election winner. Empty if there was no election. */
-function describeLastWinner(trace: Trace, elections: readonly Election[]): RichTextPart[] {
+function describeLastWinner(trace: Trace, elections: readonly Election[]): TextPiece[] {
   const won = elections.findLast((election) => election.won)?.won
   if (elections.length === 0) return []
   if (!won) return ['No candidate wins']

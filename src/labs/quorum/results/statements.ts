@@ -5,10 +5,12 @@ import { statement } from '../../../analysis/results/analysis.ts'
 import type { LabModel } from '../../../analysis/results/labModel.ts'
 import { sharesOf } from '../../../analysis/results/wait.ts'
 import { formatMillis, formatResultDuration } from '../../../base/core/text/duration.ts'
-import type { RichTextPart } from '../../../base/core/text/richText.ts'
-import { joinWithAnd } from '../../../base/core/text/richText.ts'
+import type { TextPiece } from '../../../base/core/text/richText.ts'
+import { joinWithAnd, type RichText } from '../../../base/core/text/richText.ts'
 import type { Trace } from '../../../base/core/trace/trace.ts'
 import { timeOfRow } from '../../../base/core/trace/trace.ts'
+import { sourcePresetOf } from '../../../base/scenario/findPreset.ts'
+import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { heldSlot } from '../explain/heldRequestSlot.ts'
 import { resetBlockerOf } from '../explain/missingReset.ts'
 import type { SettingName } from '../scenario/settingKeys.ts'
@@ -27,7 +29,7 @@ import { leaderlessTime } from './workingLeader.ts'
 
 export const statements: LabModel['statements'] = (trace, scenario, measure) => {
   const world = quorumWorldOf(scenario, 0)
-  const value = (name: SettingName): RichTextPart => settingCode(world.config, name)
+  const value = (name: SettingName): TextPiece => settingCode(world.config, name)
   const ofMeasure: { readonly [measure: string]: readonly Statement[] | undefined } = {
     observer: [
       statement([
@@ -71,7 +73,7 @@ function aboutMajority(trace: Trace, world: QuorumWorld): Statement[] {
 
 function aboutTimeouts(trace: Trace, world: QuorumWorld): Statement[] {
   const { config, voters } = world
-  const value = (name: SettingName): RichTextPart => settingCode(config, name)
+  const value = (name: SettingName): TextPiece => settingCode(config, name)
   const roundTrip = (a: number, b: number): number => maxLatency(world, a, b) + maxLatency(world, b, a)
   const found: Statement[] = []
   const resigned = unreplacedResignation(trace, world)
@@ -168,10 +170,23 @@ export const remarks: Required<LabModel>['remarks'] = ({ scenario, traces }, var
     const total = turns.reduce((sum, at, n) => sum + (lacks(at) ? (turns[n + 1] ?? at) - at : 0), 0)
     return total > leaderlessTime(trace, world) ? total : []
   })
-  if (hidden.length === 0) return []
+  if (hidden.length === 0) return followerRemarks(scenario)
   return [
     [
       `No majority of the voters runs for ${formatResultDuration(Math.max(...hidden), true)}. Nothing is committed in that time, even while there is a leader.`,
     ],
   ]
+}
+
+/** People count nodes from 1, and then fail a follower in place of the leader. */
+function followerRemarks(scenario: Scenario): RichText[] {
+  const faults = scenario.world.faults.filter(({ on }) => on)
+  const [{ node } = { node: 0 }] = faults
+  const isOfProcess = faults.every(
+    (fault) => fault.node === node && ['pause', 'stop', 'shut down'].includes(fault.kind),
+  )
+  const leader = scenario.world.nodes.findIndex(({ observer }) => !observer)
+  return faults.length > 0 && isOfProcess && node !== leader && sourcePresetOf(scenario) === undefined
+    ? [[`n${node + 1} is not the leader. That is n${leader + 1}, and a file has it as node ${leader}.`]]
+    : []
 }

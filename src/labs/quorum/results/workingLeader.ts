@@ -169,7 +169,7 @@ function rowAt(trace: Trace, at: number): number {
 function clipToLeadership(leadership: StateInterval, periods: readonly AvailabilityInterval[]): AvailabilityInterval[] {
   const parts: AvailabilityInterval[] = []
   for (let i = countUpTo(periods, leadership.at, ({ to }) => to); i < periods.length; i++) {
-    const period = periods[i] as AvailabilityInterval
+    const period = periods[i]
     if (period.at >= leadership.to) break
     const [first, last] = [
       period.at > leadership.at ? period : leadership,

@@ -1,6 +1,6 @@
 // The keys of the quorum's settings.
 
-import { code, type RichTextPart } from '../../../base/core/text/richText.ts'
+import { code, type TextPiece } from '../../../base/core/text/richText.ts'
 import type { QuorumConfig } from './world.ts'
 
 export const FETCH = 'controller.quorum.fetch.timeout.ms'
@@ -19,5 +19,5 @@ export const settingKeys: { readonly [name in SettingName]: string } = {
 }
 
 /** A setting as in a properties file: `controller.quorum.fetch.timeout.ms=2000`. */
-export const settingCode = (config: QuorumConfig, name: SettingName): RichTextPart =>
+export const settingCode = (config: QuorumConfig, name: SettingName): TextPiece =>
   code(`${settingKeys[name]}=${config[name]}`)

@@ -112,10 +112,10 @@ export class Clock {
     let i = this.size++
     while (i > 0) {
       const parent = (i - 1) >> 1
-      const other = keys[parent] as number
+      const other = keys[parent]
       if (other < key) break
       keys[i] = other
-      messages[i] = messages[parent] as Message
+      messages[i] = messages[parent]
       i = parent
     }
     keys[i] = key
@@ -127,16 +127,16 @@ export class Clock {
     const { handlers, events } = this
     for (let left = budget; left > 0; left--) {
       if (this.stopped) return 'done'
-      const arrival = this.size > 0 ? Math.floor((this.keys[0] as number) * KEY_TO_TIME) : NEVER
+      const arrival = this.size > 0 ? Math.floor(this.keys[0] * KEY_TO_TIME) : NEVER
       const wake = this.earliestWake
-      const park = this.fetchCount > 0 ? (this.fetchDeadlines[this.fetchHead] as number) : NEVER
+      const park = this.fetchCount > 0 ? this.fetchDeadlines[this.fetchHead] : NEVER
       const happening = events.next()
       const at = Math.min(arrival, wake, park, happening)
       if (at > this.until || at === NEVER) return 'done'
       if (happening === at) {
         if (!this.moveTo(at)) return 'jammed'
         events.take()
-        ;(this.eventHandlers[events.kind] as Handler)(events.a, events.b, -1)
+        this.eventHandlers[events.kind](events.a, events.b, -1)
       } else if (park === at) {
         if (!this.moveTo(at)) return 'jammed'
         this.expireFirstFetch()
@@ -162,7 +162,7 @@ export class Clock {
     const slot = this.fetchHead
     this.fetchHead = (slot + 1) & (this.fetchDeadlines.length - 1)
     this.fetchCount--
-    this.handlers.endPark(this.fetchNodes[slot] as number, this.fetchMessages[slot] as Message)
+    this.handlers.endPark(this.fetchNodes[slot], this.fetchMessages[slot])
   }
 
   /** Moves the clock to `at`. Returns false if there are too many entries at that instant. */
@@ -190,19 +190,19 @@ export class Clock {
 
   private takeArrival(): Message {
     const { keys, messages } = this
-    const taken = messages[0] as Message
+    const taken = messages[0]
     const size = --this.size
-    const key = keys[size] as number
-    const message = messages[size] as Message
+    const key = keys[size]
+    const message = messages[size]
     let i = 0
     for (;;) {
       let child = 2 * i + 1
       if (child >= size) break
-      let least = keys[child] as number
-      if (child + 1 < size && (keys[child + 1] as number) < least) least = keys[++child] as number
+      let least = keys[child]
+      if (child + 1 < size && keys[child + 1] < least) least = keys[++child]
       if (key < least) break
       keys[i] = least
-      messages[i] = messages[child] as Message
+      messages[i] = messages[child]
       i = child
     }
     keys[i] = key
@@ -225,9 +225,9 @@ export class Clock {
     this.fetchMessages = []
     for (let n = 0; n < length; n++) {
       const from = (fetchHead + n) & (length - 1)
-      this.fetchDeadlines[n] = fetchDeadlines[from] as number
-      this.fetchNodes[n] = fetchNodes[from] as number
-      this.fetchMessages[n] = fetchMessages[from] as Message
+      this.fetchDeadlines[n] = fetchDeadlines[from]
+      this.fetchNodes[n] = fetchNodes[from]
+      this.fetchMessages[n] = fetchMessages[from]
     }
     this.fetchHead = 0
   }

@@ -58,7 +58,7 @@ export class Losses {
 function countMessage(watch: LossCounter): RaftMessageLoss | undefined {
   const { losses } = watch
   const nth = ++watch.seen
-  while (watch.next < losses.length && (losses[watch.next] as RaftMessageLoss).nth < nth) watch.next++
+  while (watch.next < losses.length && losses[watch.next].nth < nth) watch.next++
   const loss = losses[watch.next]
   return loss?.nth === nth ? loss : undefined
 }

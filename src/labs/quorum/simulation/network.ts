@@ -52,7 +52,7 @@ export class Network {
   }
 
   private linkAt(place: number): DirectedLink {
-    return this.links[place] as DirectedLink
+    return this.links[place]
   }
 
   private scheduleLatencies({ latencies }: QuorumWorld): void {
@@ -100,7 +100,7 @@ export class Network {
     const { clock } = this
     const { kind, from, to } = message
     const way = this.linkAt(from * this.ids.length + to)
-    const nth = (way.sent[kind] as number) + 1
+    const nth = way.sent[kind] + 1
     way.sent[kind] = nth
     message.nth = nth
     const loss = way.losses?.take(kind, clock.now)
@@ -117,7 +117,7 @@ export class Network {
   /** Counts messages that were sent before the run. */
   sentBefore(from: number, to: number, kind: number, nth: number): void {
     const way = this.linkAt(from * this.ids.length + to)
-    const sent = Math.max(way.sent[kind] as number, nth)
+    const sent = Math.max(way.sent[kind], nth)
     way.sent[kind] = sent
     way.losses?.sentBefore(kind, sent)
   }
@@ -143,8 +143,8 @@ export class Network {
   traceLost(message: Message, why: number, fault: number): void {
     const { writer } = this
     writer.row(this.clock.now, message.from + 1, MISSED, why, message.row, fault === UNSET ? -1 : this.faultRow(fault))
-    writer.field(messageWords[message.kind] as number)
-    writer.field(this.ids[message.to] as number)
+    writer.field(messageWords[message.kind])
+    writer.field(this.ids[message.to])
     writer.field(message.nth)
   }
 
@@ -159,11 +159,11 @@ export class Network {
       why,
       cause,
       -1,
-      messageWords[kind] as number,
-      this.ids[message.to] as number,
+      messageWords[kind],
+      this.ids[message.to],
       message.nth,
     )
-    const error = errorWords[message.error] as number
+    const error = errorWords[message.error]
     writer.threeFields(epoch === UNSET ? NONE : epoch, error, arrivesAt)
     this.tracePayload(message, kind)
   }
@@ -207,6 +207,6 @@ export class Network {
 
   /** The id of a node by its index. */
   private idOf(index: number): number {
-    return index === UNSET ? NONE : (this.ids[index] as number)
+    return index === UNSET ? NONE : this.ids[index]
   }
 }

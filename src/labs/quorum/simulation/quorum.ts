@@ -116,7 +116,7 @@ class Quorum {
   // Clock handlers.
 
   private wake(index: number): void {
-    const node = this.nodes[index] as RaftNode
+    const node = this.nodes[index]
     if (node.isStarting) this.finishStart(node)
     wake(node, node.waitArmedBy())
   }
@@ -128,19 +128,19 @@ class Quorum {
   }
 
   private expireFetch(index: number, message: Message): void {
-    const node = this.nodes[index] as RaftNode
+    const node = this.nodes[index]
     if (node.pausedUntil === UNSET && message.until === this.clock.now) expireWaitingFetch(node, message)
   }
 
   private arrive(message: Message): void {
     const { messages, nodes, context } = this
     if (message.isReturned) {
-      const asker = nodes[message.from] as RaftNode
+      const asker = nodes[message.from]
       if (asker.role !== ABSENT && asker.incarnation === message.incarnation) failRequest(asker, message)
       else messages.release(message)
       return
     }
-    const node = nodes[message.to] as RaftNode
+    const node = nodes[message.to]
     const isGone = message.kind >= RESPONSE && node.incarnation !== message.incarnation
     if (node.role !== ABSENT && !isGone) return receiveMessage(node, message)
     context.network.traceLost(message, node.role === ABSENT ? LOST_NOT_RUNNING : LOST_REQUESTER_RESTARTED, UNSET)
@@ -317,7 +317,7 @@ class Quorum {
         role === ABSENT
           ? undefined
           : {
-              role: roles[role] as string,
+              role: roles[role],
               epoch,
               leader: leader === UNSET ? undefined : this.ids[leader],
               logEnd: log.end,

@@ -49,7 +49,7 @@ export function countStringStates(spec: PartitionSpec): number {
       const count = possibleSteps(partition, s, possible)
       for (let i = 0; i < count; i++) {
         const after = s.clone()
-        partition.apply(after, possible[i] as number)
+        partition.apply(after, possible[i])
         const key = stateKey(after, false)
         if (known.has(key)) continue
         known.add(key)

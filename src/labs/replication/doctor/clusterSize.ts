@@ -13,7 +13,7 @@ import { isSetByFile } from '../../../analysis/doctor/frameworkDefaults.ts'
 import { settingIn } from '../../../analysis/doctor/sentences.ts'
 import { changeTo } from '../../../analysis/doctor/trial.ts'
 import { formatCount } from '../../../base/core/text/grammar.ts'
-import type { RichTextParts } from '../../../base/core/text/richText.ts'
+import type { RichText } from '../../../base/core/text/richText.ts'
 import { numberIn } from '../../../base/kafka/verdicts/verdict.ts'
 import { compareVersions } from '../../../base/kafka/versions.ts'
 import { factorOf, limitsMinIsr, storesPartitions } from './setup.ts'
@@ -22,7 +22,7 @@ const TRANSACTION_MIN_ISR = 'transaction.state.log.min.isr'
 const noRun = 'No lab simulates how a topic is created.'
 const NO_INTERNAL_TOPICS = 'No lab simulates the internal topics.'
 
-const describeSetting = (config: Configuration, key: string): RichTextParts => [
+const describeSetting = (config: Configuration, key: string): RichText => [
   ...(key in config.given ? [] : ['The default ']),
   settingIn(config, key),
 ]

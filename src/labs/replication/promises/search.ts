@@ -161,7 +161,7 @@ export class PartitionCheck {
     table.read(state, base)
     const count = possibleSteps(partition, base, possible)
     for (let i = 0; i < count && !this.isOver; i++) {
-      let step: Step = possible[i] as number
+      let step: Step = possible[i]
       const kind = kindOf(step)
       for (let choice = 0; ; ) {
         work.copy(base)
@@ -171,7 +171,7 @@ export class PartitionCheck {
         work.pack(packed, 0)
         if ((kind !== FETCH && kind !== FETCH_LOST) || !table.matches(state, packed)) {
           this.transitions++
-          ;(this.actions[kind] as number)++
+          this.actions[kind]++
           if (table.add(packed, state, step)) this.recordViolations(work)
         }
         if (++choice >= candidates) break

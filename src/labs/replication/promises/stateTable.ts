@@ -57,12 +57,12 @@ export class StateTable {
 
   /** The state from which `state` was first reached, or -1 for the initial state. */
   parentOf(state: number): number {
-    return this.chunkOf(state)[offsetInChunk(state) + PARENT] as number
+    return this.chunkOf(state)[offsetInChunk(state) + PARENT]
   }
 
   /** The step that first reached a state. */
   stepTo(state: number): number {
-    return this.chunkOf(state)[offsetInChunk(state) + STEP] as number
+    return this.chunkOf(state)[offsetInChunk(state) + STEP]
   }
 
   /** Whether a stored state equals the packed state in `words`. */
@@ -82,24 +82,24 @@ export class StateTable {
   add(words: Int32Array, before: number, step: number): boolean {
     const key = hashAt(words, 0)
     const number = key >>> (32 - SHARD_BITS)
-    const shard = this.shards[number] as Int32Array
+    const shard = this.shards[number]
     const mask = shard.length - 1
     const tag = tagOf(key)
     let slot = key & mask
-    for (let held = shard[slot] as number; held !== 0; held = shard[slot] as number) {
+    for (let held = shard[slot]; held !== 0; held = shard[slot]) {
       if ((held & ~NUMBER_MASK) === tag && this.matches((held & NUMBER_MASK) - 1, words)) return false
       slot = (slot + 1) & mask
     }
     this.append(words, before, step)
     shard[slot] = tag | this.size
-    if (--(this.remainingCapacity[number] as number) === 0) this.growShard(number, shard)
+    if (--this.remainingCapacity[number] === 0) this.growShard(number, shard)
     return true
   }
 
   private append(words: Int32Array, before: number, step: number): void {
     const chunk = this.chunkOf(this.size)
     const at = offsetInChunk(this.size)
-    for (let i = 0; i < STATE_WORDS; i++) chunk[at + i] = words[i] as number
+    for (let i = 0; i < STATE_WORDS; i++) chunk[at + i] = words[i]
     chunk[at + PARENT] = before
     chunk[at + STEP] = step
     this.size++
@@ -107,14 +107,14 @@ export class StateTable {
   }
 
   private chunkOf(state: number): Int32Array {
-    return this.chunks[state >> CHUNK_BITS] as Int32Array
+    return this.chunks[state >> CHUNK_BITS]
   }
 
   private growShard(number: number, old: Int32Array): void {
     const shard = new Int32Array(old.length * 2)
     const mask = shard.length - 1
     for (let i = 0; i < old.length; i++) {
-      const held = old[i] as number
+      const held = old[i]
       if (held === 0) continue
       const state = (held & NUMBER_MASK) - 1
       let slot = hashAt(this.chunkOf(state), offsetInChunk(state)) & mask
@@ -130,10 +130,10 @@ const offsetInChunk = (state: number): number => (state & (CHUNK - 1)) * WIDTH
 
 /** A multiply-xorshift hash, so that every input bit affects both the low and the high bits. */
 function hashAt(words: Int32Array, at: number): number {
-  let h = Math.imul(words[at] as number, 0x9e3779b1)
-  h = Math.imul(h ^ (h >>> 15) ^ (words[at + 1] as number), 0x85ebca77)
-  h = Math.imul(h ^ (h >>> 13) ^ (words[at + 2] as number), 0xc2b2ae3d)
-  h = Math.imul(h ^ (h >>> 16) ^ (words[at + 3] as number), 0x27d4eb2f)
-  h = Math.imul(h ^ (h >>> 15) ^ (words[at + 4] as number), 0x165667b1)
+  let h = Math.imul(words[at], 0x9e3779b1)
+  h = Math.imul(h ^ (h >>> 15) ^ words[at + 1], 0x85ebca77)
+  h = Math.imul(h ^ (h >>> 13) ^ words[at + 2], 0xc2b2ae3d)
+  h = Math.imul(h ^ (h >>> 16) ^ words[at + 3], 0x27d4eb2f)
+  h = Math.imul(h ^ (h >>> 15) ^ words[at + 4], 0x165667b1)
   return h ^ (h >>> 16)
 }

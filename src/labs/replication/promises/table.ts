@@ -122,7 +122,7 @@ export const cellSpec = (
   extras: BoundOverrides,
 ): Omit<PartitionSpec, 'order'> => ({ variant, config, bounds: { ...bounds, ...extras } })
 
-const defaultHistoryClass = historyClasses[0] as HistoryClass
+const defaultHistoryClass = historyClasses[0]
 
 /**
  * Describes the bounds, such as `1 crash, 1 broker down at a time, no restarts, 2 records`. Every result is shown with its

@@ -1,6 +1,6 @@
 // Describes where real brokers ended differently from the model. The text is shown next to the result.
 
-import type { RichTextPart } from '../../../base/core/text/richText.ts'
+import type { TextPiece } from '../../../base/core/text/richText.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { coversSchedule, realRunsOfVariant, realStepCount } from './realBrokers.ts'
 import type { RealRun } from './realRun.ts'
@@ -9,7 +9,7 @@ import type { RealRun } from './realRun.ts'
  * Describes the real runs of a variant's full schedule that had a different outcome, and any that elected a different
  * leader.
  */
-export function describeRealDifferences(scenario: Scenario, variant: number): RichTextPart[][] {
+export function describeRealDifferences(scenario: Scenario, variant: number): TextPiece[][] {
   const { workload } = scenario.world
   if (workload.kind !== 'replication') return []
   return realRunsOfVariant(scenario, variant).flatMap((run) => {

@@ -2,7 +2,7 @@
 
 import { stepName } from '../../../analysis/results/names.ts'
 import { letterOf } from '../../../base/core/text/letter.ts'
-import { joinRichText, linkedNumber, type RichTextPart } from '../../../base/core/text/richText.ts'
+import { joinRichText, linkedNumber, type TextPiece } from '../../../base/core/text/richText.ts'
 import { causeOf, fieldOf, kindOf, restFieldsOf, type Trace } from '../../../base/core/trace/trace.ts'
 import * as kind from '../trace/events.ts'
 import { formatRecordIds, itOrThem, recordsAre } from '../trace/names.ts'
@@ -18,11 +18,11 @@ import {
 } from './recordOutcomes.ts'
 
 /** A whole sentence with its period. */
-export type Sentence = RichTextPart[]
+export type Sentence = TextPiece[]
 
-export const paragraphOf = (sentences: readonly Sentence[]): RichTextPart[] => joinRichText(sentences, ' ')
+export const paragraphOf = (sentences: readonly Sentence[]): TextPiece[] => joinRichText(sentences, ' ')
 
-const stepLink = (trace: Trace, row: number): RichTextPart => linkedNumber(stepName(stepAt(trace, row)), row)
+const stepLink = (trace: Trace, row: number): TextPiece => linkedNumber(stepName(stepAt(trace, row)), row)
 
 /** A sentence that ends with the step of an event. */
 const atStep = (text: string, trace: Trace, row: number): Sentence => [`${text} at `, stepLink(trace, row), '.']

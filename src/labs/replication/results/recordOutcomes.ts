@@ -58,7 +58,7 @@ function readOutcomes(trace: Trace, until = Number.POSITIVE_INFINITY): Partition
   for (let row = 0; row < trace.rows && timeOfRow(trace, row) <= until; row++) {
     const what = kindOf(trace, row)
     const mark = fieldByKind.get(what)
-    if (mark) for (const id of restFieldsOf(trace, row)) if (records[id]) (records[id] as MutableOutcome)[mark] ??= row
+    if (mark) for (const id of restFieldsOf(trace, row)) if (records[id]) records[id][mark] ??= row
     if (what === kind.SENT_TO_NOBODY || what === kind.RECORD_APPENDED) {
       const id = fieldOf(trace, row, 'record')
       records[id] = { id }

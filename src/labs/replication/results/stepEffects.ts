@@ -1,6 +1,6 @@
 // What a step changes in the partition, for the Partition section.
 
-import { linkedText, type RichTextParts } from '../../../base/core/text/richText.ts'
+import { linkedText, type RichText } from '../../../base/core/text/richText.ts'
 import { firstRowFrom, kindOf, type Trace } from '../../../base/core/trace/trace.ts'
 import { STEP_MS } from '../scenario/world.ts'
 import * as kind from '../trace/events.ts'
@@ -21,8 +21,8 @@ const outcomeKinds: readonly number[] = [
 export function describeStepEffects(
   trace: Trace,
   step: number,
-): { readonly said: RichTextParts; readonly isBad: boolean }[] {
-  const happened: { said: RichTextParts; isBad: boolean }[] = []
+): { readonly said: RichText; readonly isBad: boolean }[] {
+  const happened: { said: RichText; isBad: boolean }[] = []
   for (let row = firstRowFrom(trace, step * STEP_MS); row < trace.rows && stepAt(trace, row) === step; row++) {
     const what = kindOf(trace, row)
     if (what === kind.STEP || what === kind.SKIPPED || outcomeKinds.includes(what)) continue

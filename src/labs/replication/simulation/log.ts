@@ -38,4 +38,4 @@ const idsIn = Uint8Array.from({ length: 512 }, (_, slots) => {
 })
 
 /** The ids of a log's records, as a bit set. */
-export const recordIdSet = (log: number): number => (idsIn[log & 511] as number) | (idsIn[log >>> 9] as number)
+export const recordIdSet = (log: number): number => idsIn[log & 511] | idsIn[log >>> 9]

@@ -51,7 +51,7 @@ export class Partition extends PartitionRules {
         this.fetch(s, b)
         break
       case step.FETCH_LOST:
-        this.updateFollowerFetchState(s, b, logEndOffset(s.log[b] as number))
+        this.updateFollowerFetchState(s, b, logEndOffset(s.log[b]))
         break
       case step.DROP_SLOW:
         s.slowDrops++
@@ -92,15 +92,15 @@ export class Partition extends PartitionRules {
    * (Partition.getOutOfSyncReplicas).
    */
   isFarBehind(s: State, f: number): boolean {
-    const position = s.remoteEnd[f] as number
-    return position >= 0 && logEndOffset(s.log[s.leader] as number) - position > this.lagMax
+    const position = s.remoteEnd[f]
+    return position >= 0 && logEndOffset(s.log[s.leader]) - position > this.lagMax
   }
 
   /** The offset to which a follower must truncate its log before it can fetch, or -1. */
   truncationOffset(s: State, f: number): number {
-    const log = s.log[f] as number
+    const log = s.log[f]
     const end = logEndOffset(log)
-    const leading = s.log[s.leader] as number
+    const leading = s.log[s.leader]
     if (this.truncatesToCommonPrefix) {
       const common = commonPrefixLength(log, leading)
       return common < end ? common : UNKNOWN
@@ -118,19 +118,19 @@ export class Partition extends PartitionRules {
    * there, the follower's own high watermark.
    */
   private endOfEpoch(s: State, f: number, epoch: number): number {
-    const log = s.log[s.leader] as number
+    const log = s.log[s.leader]
     const end = logEndOffset(log)
-    if (end === 0) return s.hw[f] as number
+    if (end === 0) return s.hw[f]
     if (epochOfRecord(s, idAt(log, end - 1)) === epoch) return end
-    if (epoch < epochOfRecord(s, idAt(log, 0))) return s.hw[f] as number
+    if (epoch < epochOfRecord(s, idAt(log, 0))) return s.hw[f]
     for (let offset = 0; offset < end; offset++) if (epochOfRecord(s, idAt(log, offset)) > epoch) return offset
-    return s.hw[f] as number
+    return s.hw[f]
   }
 
   private produce(s: State): void {
     const id = s.nextRecordId++
     if (isLeaderUp(s)) {
-      const log = s.log[s.leader] as number
+      const log = s.log[s.leader]
       s.log[s.leader] = appended(log, logEndOffset(log), id)
       s.epochs |= s.epoch << (4 * id)
     }
@@ -147,16 +147,16 @@ export class Partition extends PartitionRules {
     const cut = this.truncationOffset(s, f)
     if (cut >= 0) {
       this.truncate(s, f, cut)
-      s.hw[f] = Math.min(s.hw[f] as number, cut)
+      s.hw[f] = Math.min(s.hw[f], cut)
       if (this.truncatesToEpochEnd) s.epochRequested |= 1 << f
       return
     }
-    const from = logEndOffset(s.log[f] as number)
+    const from = logEndOffset(s.log[f])
     const leader = s.leader
-    const read = s.hw[leader] as number
+    const read = s.hw[leader]
     this.updateFollowerFetchState(s, f, from)
-    const answered = this.positionFirst ? (s.hw[leader] as number) : read
-    const log = withSuffixFrom(s.log[f] as number, from, s.log[leader] as number)
+    const answered = this.positionFirst ? s.hw[leader] : read
+    const log = withSuffixFrom(s.log[f], from, s.log[leader])
     s.log[f] = log
     s.hw[f] = Math.min(logEndOffset(log), answered)
   }
@@ -168,7 +168,7 @@ export class Partition extends PartitionRules {
   private updateFollowerFetchState(s: State, f: number, from: number): void {
     if (this.truncatesToEpochEnd) s.epochRequested |= 1 << f
     s.remoteEnd[f] = from
-    const isIn = from >= (s.hw[s.leader] as number) && (!this.joinsAfterEpochStart || from >= s.epochStart)
+    const isIn = from >= s.hw[s.leader] && (!this.joinsAfterEpochStart || from >= s.epochStart)
     if (isIn && !has(s.isr, f)) {
       s.isr |= 1 << f
       if (this.electsInIsrOrder) s.isrOrder = appendToList(s.isrOrder, f)
@@ -234,7 +234,7 @@ export class Partition extends PartitionRules {
       this.retainInIsr(s, ~(1 << b))
     }
     const isOffline = s.leader === NO_BROKER
-    if (isOffline ? this.truncatesWithoutLeader : this.truncatesToWatermark) this.truncate(s, b, s.hw[b] as number)
+    if (isOffline ? this.truncatesWithoutLeader : this.truncatesToWatermark) this.truncate(s, b, s.hw[b])
     if (isOffline) this.elect(s)
   }
 
@@ -292,11 +292,11 @@ export class Partition extends PartitionRules {
     s.epoch++
     s.leader = leader
     s.remoteEnd.fill(UNKNOWN)
-    s.epochStart = logEndOffset(s.log[leader] as number)
+    s.epochStart = logEndOffset(s.log[leader])
     s.lastKnownLeader = NO_BROKER
     s.epochRequested = 0
     if (this.truncatesToWatermark) {
-      for (let b = 0; b < 3; b++) if (b !== leader && has(s.up, b)) this.truncate(s, b, s.hw[b] as number)
+      for (let b = 0; b < 3; b++) if (b !== leader && has(s.up, b)) this.truncate(s, b, s.hw[b])
     }
     this.raiseWatermark(s)
   }
@@ -306,10 +306,10 @@ export class Partition extends PartitionRules {
     if (!isLeaderUp(s)) return
     const leader = s.leader
     if (this.watermarkNeedsMinIsr && !this.hasMinIsr(s)) return
-    const log = s.log[leader] as number
+    const log = s.log[leader]
     let least = logEndOffset(log)
-    for (let b = 0; b < 3; b++) if (b !== leader && has(s.isr, b)) least = Math.min(least, s.remoteEnd[b] as number)
-    const from = s.hw[leader] as number
+    for (let b = 0; b < 3; b++) if (b !== leader && has(s.isr, b)) least = Math.min(least, s.remoteEnd[b])
+    const from = s.hw[leader]
     if (least <= from) return
     s.hw[leader] = least
     if (this.acks !== -1 || !this.hasMinIsr(s)) return
@@ -322,11 +322,11 @@ export class Partition extends PartitionRules {
    */
   private ackWaiting(s: State): void {
     if (this.acks < 2 || !isLeaderUp(s)) return
-    const log = s.log[s.leader] as number
+    const log = s.log[s.leader]
     const end = logEndOffset(log)
     for (let offset = 0; offset < end; offset++) {
       let holders = 1
-      for (let b = 0; b < 3; b++) if (b !== s.leader && has(s.isr, b) && (s.remoteEnd[b] as number) > offset) holders++
+      for (let b = 0; b < 3; b++) if (b !== s.leader && has(s.isr, b) && s.remoteEnd[b] > offset) holders++
       if (holders >= this.acks) this.ack(s, idAt(log, offset))
     }
   }
@@ -356,7 +356,7 @@ export class Partition extends PartitionRules {
   }
 
   private truncate(s: State, b: number, end: number): void {
-    const log = s.log[b] as number
+    const log = s.log[b]
     const kept = truncatedTo(log, end)
     if (kept === log) return
     s.log[b] = kept
@@ -373,7 +373,7 @@ export class Partition extends PartitionRules {
       s.epochStart = 0
       return
     }
-    if (this.tracksSeen) s.seen |= recordIdSet(truncatedTo(s.log[s.leader] as number, s.hw[s.leader] as number))
+    if (this.tracksSeen) s.seen |= recordIdSet(truncatedTo(s.log[s.leader], s.hw[s.leader]))
     if (s.repairing === 1 && isRepaired(s)) s.repairing = 0
   }
 }

@@ -38,7 +38,7 @@ function checkDrop(s: State, f: number): number {
 function checkDropBehind(p: Partition, s: State, f: number): number {
   const refusal = checkDrop(s, f)
   if (refusal !== POSSIBLE || p.isFarBehind(s, f)) return refusal
-  return (s.remoteEnd[f] as number) < 0 ? code['position unknown'] : code['not behind']
+  return s.remoteEnd[f] < 0 ? code['position unknown'] : code['not behind']
 }
 
 function checkDropSlow(p: Partition, s: State, f: number): number {
@@ -47,7 +47,7 @@ function checkDropSlow(p: Partition, s: State, f: number): number {
   if (s.slowDrops >= p.slowDrops) return code['no drops left']
   if (!has(s.up, f)) return code['not up']
   if (p.isFarBehind(s, f)) return code['falls under M']
-  const isCaughtUp = (s.remoteEnd[f] as number) >= logEndOffset(s.log[s.leader] as number)
+  const isCaughtUp = s.remoteEnd[f] >= logEndOffset(s.log[s.leader])
   return p.slowNeedsLag && isCaughtUp ? code['caught up'] : POSSIBLE
 }
 
@@ -70,8 +70,8 @@ function checkCrash(p: Partition, s: State, b: number): number {
 function checkCrashOptions(p: Partition, s: State, taken: Step): number {
   const b = step.brokerOf(taken)
   const end = logEndAfterCrash(taken, s)
-  const held = logEndOffset(s.log[b] as number)
-  if (end > held || watermarkAfterCrash(taken, s) > Math.min(s.hw[b] as number, end)) return code['keeps too much']
+  const held = logEndOffset(s.log[b])
+  if (end > held || watermarkAfterCrash(taken, s) > Math.min(s.hw[b], end)) return code['keeps too much']
   return end < held && !p.losesLog ? code['log is kept'] : POSSIBLE
 }
 
@@ -139,9 +139,9 @@ export function possibleSteps(p: Partition, s: State, out: Int32Array): number {
 
 function addCrashSteps(p: Partition, s: State, b: number, out: Int32Array, from: number): number {
   let n = from
-  const end = logEndOffset(s.log[b] as number)
+  const end = logEndOffset(s.log[b])
   for (let kept = p.losesLog ? 0 : end; kept <= end; kept++) {
-    for (let h = Math.min(s.hw[b] as number, kept); h >= 0; h--) out[n++] = step.crashOf(b, h, kept)
+    for (let h = Math.min(s.hw[b], kept); h >= 0; h--) out[n++] = step.crashOf(b, h, kept)
   }
   return n
 }
@@ -213,6 +213,6 @@ const facts: { readonly [refusal in Refusal]?: Facts } = {
   'cannot lead': (_, s, b) => [has(s.isr, b) ? 1 : 0],
   'no crashes left': (p) => [p.crashes],
   'too many down': (p) => [p.downAtOnce],
-  'keeps too much': (_, s, b) => [logEndOffset(s.log[b] as number), s.hw[b] as number],
+  'keeps too much': (_, s, b) => [logEndOffset(s.log[b]), s.hw[b]],
   'no epochs left': () => [partitionLimits.epochs],
 }

@@ -41,12 +41,11 @@ function unknownOutcomes(p: Partition, before: State, after: State): PartitionEv
 }
 
 /** The records below the leader's high watermark. */
-const committedRecords = (s: State): number =>
-  recordIdSet(truncatedTo(s.log[s.leader] as number, s.hw[s.leader] as number))
+const committedRecords = (s: State): number => recordIdSet(truncatedTo(s.log[s.leader], s.hw[s.leader]))
 
 /** The records that the leader appended in the current epoch. */
 function currentEpochRecords(s: State): number {
-  const log = s.log[s.leader] as number
+  const log = s.log[s.leader]
   let ids = 0
   for (let offset = 0; offset < logEndOffset(log); offset++) {
     const id = idAt(log, offset)

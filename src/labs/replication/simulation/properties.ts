@@ -10,12 +10,10 @@ import { isLeaderUp, STATE_WORDS, State } from './state.ts'
 export type SafetyProperty = 'ackedLoss' | 'visibleLoss' | 'blocked'
 
 /** Whether a running leader lacks an acknowledged record. */
-export const hasAckedLoss = (s: State): boolean =>
-  isLeaderUp(s) && (s.acked & ~recordIdSet(s.log[s.leader] as number)) !== 0
+export const hasAckedLoss = (s: State): boolean => isLeaderUp(s) && (s.acked & ~recordIdSet(s.log[s.leader])) !== 0
 
 /** Whether a running leader lacks a record that a consumer could have read. */
-export const hasVisibleLoss = (s: State): boolean =>
-  isLeaderUp(s) && (s.seen & ~recordIdSet(s.log[s.leader] as number)) !== 0
+export const hasVisibleLoss = (s: State): boolean => isLeaderUp(s) && (s.seen & ~recordIdSet(s.log[s.leader])) !== 0
 
 /** Larger than the maximum log length. */
 const MAX_FETCH_ROUNDS = 8

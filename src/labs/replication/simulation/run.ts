@@ -172,7 +172,7 @@ class PartitionSimulation implements Simulation {
   private emitLosses(): void {
     const { s } = this
     if (!isLeaderUp(s)) return
-    const held = recordIdSet(s.log[s.leader] as number)
+    const held = recordIdSet(s.log[s.leader])
     const [acked, visible] = [s.acked & ~held, s.seen & ~s.acked & ~held]
     const lost = (what: number, id: PartitionRuleId, ids: number) => {
       if (ids !== 0) this.emit({ kind: what, rule: id, facts: [s.leader, ...idsIn(ids)] })

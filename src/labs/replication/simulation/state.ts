@@ -78,9 +78,9 @@ export class State {
     this.epochRequested = from.epochRequested
     this.repairing = from.repairing
     for (let b = 0; b < 3; b++) {
-      this.log[b] = from.log[b] as number
-      this.hw[b] = from.hw[b] as number
-      this.remoteEnd[b] = from.remoteEnd[b] as number
+      this.log[b] = from.log[b]
+      this.hw[b] = from.hw[b]
+      this.remoteEnd[b] = from.remoteEnd[b]
     }
   }
 
@@ -104,11 +104,11 @@ export class State {
 
   /** Reads what pack wrote. */
   unpack(words: Int32Array, at: number): void {
-    const a = words[at] as number
-    const b = words[at + 1] as number
-    const c = words[at + 2] as number
-    const records = words[at + 3] as number
-    const sets = words[at + 4] as number
+    const a = words[at]
+    const b = words[at + 1]
+    const c = words[at + 2]
+    const records = words[at + 3]
+    const sets = words[at + 4]
     this.setReplica(0, a)
     this.setReplica(1, b)
     this.setReplica(2, c)
@@ -133,7 +133,7 @@ export class State {
   }
 
   private replica(b: number): number {
-    return (this.log[b] as number) | ((this.hw[b] as number) << 18) | (((this.remoteEnd[b] as number) + 1) << 21)
+    return this.log[b] | (this.hw[b] << 18) | ((this.remoteEnd[b] + 1) << 21)
   }
 
   private setReplica(b: number, word: number): void {
@@ -157,14 +157,14 @@ const epochMasks = Int32Array.from({ length: 64 }, (_, set) => {
 
 /** Clears the epochs of records that are no longer in any log, so that they do not make equivalent states differ. */
 export function clearUnusedEpochs(s: State): void {
-  const held = recordIdSet(s.log[0] as number) | recordIdSet(s.log[1] as number) | recordIdSet(s.log[2] as number)
-  s.epochs &= epochMasks[held] as number
+  const held = recordIdSet(s.log[0]) | recordIdSet(s.log[1]) | recordIdSet(s.log[2])
+  s.epochs &= epochMasks[held]
 }
 
 /** Whether all brokers are running and in sync, have the same log, and have fetched at its end offset. */
 export function isRepaired(s: State): boolean {
   if ((s.up & s.live & s.isr) !== ALL_BROKERS) return false
-  const log = s.log[s.leader] as number
+  const log = s.log[s.leader]
   const end = logEndOffset(log)
   for (let b = 0; b < 3; b++) {
     if (b !== s.leader && (s.log[b] !== log || s.remoteEnd[b] !== end)) return false

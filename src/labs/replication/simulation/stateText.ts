@@ -51,7 +51,7 @@ export function toPlainState(s: State): PlainState {
     lastKnown: nameOf(s.lastKnownLeader),
     live: lettersOf(s.live),
     up: lettersOf(s.up),
-    logs: BROKERS.map((b) => recordIds(s.log[b] as number).map((id) => ({ id, epoch: epochOfRecord(s, id) }))),
+    logs: BROKERS.map((b) => recordIds(s.log[b]).map((id) => ({ id, epoch: epochOfRecord(s, id) }))),
     highWatermarks: [...s.hw],
     remoteEnds: [...s.remoteEnd],
     epochStart: s.epochStart,
@@ -75,7 +75,7 @@ export function stateKey(s: State, tracksSeen: boolean): string {
 }
 
 function logLine(s: State, b: number): string {
-  const log = s.log[b] as number
+  const log = s.log[b]
   const end = logEndOffset(log)
   let line = ''
   for (let offset = 0; offset < end; offset++) {

@@ -67,9 +67,9 @@ function emitStep(p: Partition, before: State, taken: step.Step, after: State, e
     case step.FETCH:
       return emitFetch(p, before, b, after, emit)
     case step.FETCH_LOST:
-      return emit(kind.REPLICA_FETCH, 'fetch-lost', [logEndOffset(before.log[b] as number), 1], b)
+      return emit(kind.REPLICA_FETCH, 'fetch-lost', [logEndOffset(before.log[b]), 1], b)
     case step.DROP_BEHIND: {
-      const behind = logEndOffset(before.log[before.leader] as number) - (before.remoteEnd[b] as number)
+      const behind = logEndOffset(before.log[before.leader]) - before.remoteEnd[b]
       return emit(kind.TOO_FAR_BEHIND, 'too-far-behind', [behind, p.lagMax], b)
     }
     case step.DROP_SLOW:
@@ -79,7 +79,7 @@ function emitStep(p: Partition, before: State, taken: step.Step, after: State, e
     case step.DETECT:
       return emit(kind.DETECTED, 'detected', [b], b)
     case step.RESTART:
-      return emit(kind.RESTARTED, 'restart', recordIds(before.log[b] as number), b)
+      return emit(kind.RESTARTED, 'restart', recordIds(before.log[b]), b)
   }
 }
 
@@ -87,23 +87,23 @@ function emitProduce(before: State, emit: Emit): void {
   const id = before.nextRecordId
   if (!isLeaderUp(before)) return emit(kind.SENT_TO_NOBODY, 'sent-blindly', [id])
   const { leader } = before
-  const offset = logEndOffset(before.log[leader] as number)
+  const offset = logEndOffset(before.log[leader])
   emit(kind.RECORD_APPENDED, 'append', [id, offset, before.epoch], leader)
 }
 
 function emitFetch(p: Partition, before: State, f: number, after: State, emit: Emit): void {
-  const from = logEndOffset(before.log[f] as number)
+  const from = logEndOffset(before.log[f])
   if (p.truncationOffset(before, f) >= 0) return
-  const got = recordIdSet(after.log[f] as number) & ~recordIdSet(before.log[f] as number)
+  const got = recordIdSet(after.log[f]) & ~recordIdSet(before.log[f])
   emit(kind.REPLICA_FETCH, 'fetch', [from, 0, ...idsIn(got)], f)
   if (after.hw[f] !== before.hw[f]) {
-    emit(kind.FOLLOWER_MARK, 'follower-watermark', [before.hw[f] as number, after.hw[f] as number], f)
+    emit(kind.FOLLOWER_MARK, 'follower-watermark', [before.hw[f], after.hw[f]], f)
   }
 }
 
 function emitCrash(before: State, b: number, after: State, emit: Emit): void {
-  emit(kind.CRASHED, 'crash', [after.hw[b] as number, logEndOffset(after.log[b] as number)], b)
-  const lost = recordIdSet(before.log[b] as number) & ~recordIdSet(after.log[b] as number)
+  emit(kind.CRASHED, 'crash', [after.hw[b], logEndOffset(after.log[b])], b)
+  const lost = recordIdSet(before.log[b]) & ~recordIdSet(after.log[b])
   if (lost !== 0) emit(kind.LOG_LOST, 'log-lost', idsIn(lost), b)
 }
 
@@ -117,7 +117,7 @@ function emitLeaderChange(p: Partition, before: State, taken: step.Step, after: 
   emit(
     kind.ELECTED,
     electionRule(p, before, taken, after),
-    [after.epoch, isUp, ...recordIds(after.log[leader] as number)],
+    [after.epoch, isUp, ...recordIds(after.log[leader])],
     leader,
   )
 }
@@ -138,9 +138,9 @@ function electionRule(p: Partition, before: State, taken: step.Step, after: Stat
 function emitTruncations(p: Partition, before: State, taken: step.Step, after: State, emit: Emit): void {
   const isCrash = step.kindOf(taken) === step.CRASH
   for (let b = 0; b < 3; b++) {
-    const cut = recordIdSet(before.log[b] as number) & ~recordIdSet(after.log[b] as number)
+    const cut = recordIdSet(before.log[b]) & ~recordIdSet(after.log[b])
     if (cut === 0 || (isCrash && b === step.brokerOf(taken))) continue
-    emit(kind.LOG_CUT, truncationRule(p, before, taken, b), [logEndOffset(after.log[b] as number), ...idsIn(cut)], b)
+    emit(kind.LOG_CUT, truncationRule(p, before, taken, b), [logEndOffset(after.log[b]), ...idsIn(cut)], b)
   }
 }
 
@@ -181,8 +181,8 @@ function emitIsrChanges(p: Partition, before: State, taken: step.Step, after: St
  */
 function emitFailedJoin(p: Partition, before: State, f: number, emit: Emit): void {
   if (p.truncationOffset(before, f) >= 0) return
-  const from = logEndOffset(before.log[f] as number)
-  const mark = before.hw[before.leader] as number
+  const from = logEndOffset(before.log[f])
+  const mark = before.hw[before.leader]
   if (from < mark) return emit(kind.STAYS_OUT, 'stays-out', [from, mark], f)
   emit(kind.STAYS_OUT, 'stays-out-of-epoch', [from, before.epochStart], f)
 }
@@ -199,11 +199,11 @@ function isrShrinkRule(p: Partition, before: State, taken: step.Step, after: Sta
 function emitWatermark(p: Partition, before: State, after: State, emit: Emit): void {
   if (!isLeaderUp(after)) return
   const { leader } = after
-  const [from, to] = [before.hw[leader] as number, after.hw[leader] as number]
+  const [from, to] = [before.hw[leader], after.hw[leader]]
   if (to > from) emit(kind.LEADER_MARK, 'watermark-rises', [from, to, p.minIsr], leader)
   const isFrozen = p.behavior.watermarkNeedsMinIsr && !p.hasMinIsr(after)
   const shrank = sizeOf(after.isr) < sizeOf(before.isr)
-  if (isFrozen && shrank && to < logEndOffset(after.log[leader] as number)) {
+  if (isFrozen && shrank && to < logEndOffset(after.log[leader])) {
     emit(kind.LEADER_MARK, 'watermark-frozen', [to, to, p.minIsr], leader)
   }
 }

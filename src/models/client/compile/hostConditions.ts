@@ -168,13 +168,13 @@ function conditionsOf(faults: readonly IndexedFault[], until: number, well: Host
 
 /** The last condition that started at or before `at`. */
 export const activeCondition = (conditions: readonly HostCondition[], at: number): HostCondition =>
-  conditions[activeConditionIndex(conditions, at)] as HostCondition
+  conditions[activeConditionIndex(conditions, at)]
 
 function activeConditionIndex(conditions: readonly HostCondition[], at: number): number {
   let low = 0
   for (let high = conditions.length; high - low > 1; ) {
     const middle = (low + high) >>> 1
-    if ((conditions[middle] as HostCondition).at <= at) low = middle
+    if (conditions[middle].at <= at) low = middle
     else high = middle
   }
   return low
@@ -186,7 +186,7 @@ export function workDoneAt(conditions: readonly HostCondition[], from: Instant, 
   let left: number = work
   for (let i = activeConditionIndex(conditions, from); ; i++) {
     const end = conditions[i + 1]?.at ?? NEVER
-    const { pausedUntil } = conditions[i] as HostCondition
+    const { pausedUntil } = conditions[i]
     if (end === NEVER) return plus(later(pausedUntil, instant(at)), ms(left))
     // The end of a pause starts a new condition, so a condition is either paused throughout or not at all.
     if (pausedUntil <= at) {

@@ -4,7 +4,7 @@ import type { LabEvents } from '../../../analysis/results/labModel.ts'
 import type { CauseLink } from '../../../analysis/results/result.ts'
 import { formatMillis, formatSecondsOrMillis } from '../../../base/core/text/duration.ts'
 import { capitalize, formatCount } from '../../../base/core/text/grammar.ts'
-import { code, linkedNumber, type RichTextParts } from '../../../base/core/text/richText.ts'
+import { code, linkedNumber, type RichText } from '../../../base/core/text/richText.ts'
 import {
   armedByOf,
   causeOf,
@@ -35,7 +35,7 @@ export type CauseText = Pick<CauseLink, 'description' | 'details'>
 export const isMetadata = (trace: Trace, row: number, what: Word): boolean =>
   kindOf(trace, row) === kind.METADATA && wordAt(trace, row, 'what') === what
 
-const explained = (description: string, ...details: RichTextParts): CauseText => ({
+const explained = (description: string, ...details: RichText): CauseText => ({
   description: [description],
   ...(details.length > 0 && { details }),
 })
@@ -45,7 +45,7 @@ export function describeEvent(
   sentence: LabEvents['sentence'],
   trace: Trace,
   row: number,
-  ...more: RichTextParts
+  ...more: RichText
 ): CauseText {
   const [first = '', ...rest] = sentence(trace, row).split(/(?<=\.) (?=[A-Z])/)
   if (rest.length === 0) return explained(first, ...more)

@@ -2,7 +2,7 @@
 
 import type { DecidingFactor, SettingWithOrigin } from '../../../analysis/results/result.ts'
 import { withSetting } from '../../../analysis/results/result.ts'
-import type { RichTextParts } from '../../../base/core/text/richText.ts'
+import type { RichText } from '../../../base/core/text/richText.ts'
 import { type Rule, ruleByNumber, rules } from '../../../base/core/trace/rules.ts'
 import {
   armedByOf,
@@ -26,7 +26,7 @@ import { limitingKeyOf, settingInForce } from './settingValue.ts'
 import { explainUnfinishedAttempt } from './unfinishedAttempt.ts'
 
 /** What the requests lab adds: the rule that decided a batch's wait, and where a record's time went. */
-type RecordWaits = { ruleAt(row: number): Rule | undefined; readonly description: RichTextParts | undefined }
+type RecordWaits = { ruleAt(row: number): Rule | undefined; readonly description: RichText | undefined }
 
 /**
  * What decided the wait that an event ended. For a connection attempt still in progress at the end of the run, what

@@ -2,7 +2,7 @@
 // poll timeout.
 
 import { formatMillis, formatSecondsOrMillis } from '../../../base/core/text/duration.ts'
-import { code, linkedNumber, type RichTextParts } from '../../../base/core/text/richText.ts'
+import { code, linkedNumber, type RichText } from '../../../base/core/text/richText.ts'
 import { armedByOf, fieldOf, kindOf, ruleOf, type Trace, timeOfRow } from '../../../base/core/trace/trace.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { CLOSE, CONNECT, SEND } from '../trace/events.ts'
@@ -18,7 +18,7 @@ export function describeLateDetection(
   row: number,
   scenario: Scenario,
   variant: number,
-): RichTextParts | undefined {
+): RichText | undefined {
   const deadline = deadlineOf(trace, row)
   const late = deadline === undefined ? 0 : timeOfRow(trace, row) - deadline
   const poll = previousPoll(trace, row)

@@ -30,7 +30,7 @@ const hostsUsedTwice = memoize((trace: Trace): ReadonlySet<number | undefined> =
   const once = new Set<number | undefined>()
   const twice = new Set<number | undefined>()
   for (const subject of tried) {
-    const { host } = trace.subjects[subject] as Subject
+    const { host } = trace.subjects[subject]
     ;(once.has(host) ? twice : once).add(host)
   }
   return twice

@@ -2,7 +2,7 @@
 
 import type { SettingWithOrigin } from '../../../analysis/results/result.ts'
 import { settingValue } from '../../../analysis/results/settingValue.ts'
-import type { RichTextPart } from '../../../base/core/text/richText.ts'
+import type { TextPiece } from '../../../base/core/text/richText.ts'
 import { code } from '../../../base/core/text/richText.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { isSysctl, sysctlInForce } from './sysctlValue.ts'
@@ -29,7 +29,7 @@ export function limitingKeyOf(
 }
 
 /** `retries=0`, or only the key if the variant has no value for it. */
-export function settingCode(scenario: Scenario, variant: number, key: string): RichTextPart {
+export function settingCode(scenario: Scenario, variant: number, key: string): TextPiece {
   const setting = settingInForce(scenario, variant, key)
   return code(setting ? `${setting.key}=${setting.value}` : key)
 }

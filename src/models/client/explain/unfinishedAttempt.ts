@@ -1,7 +1,7 @@
 // Explains what would end a connection attempt that is still in progress at the end of the run, and when.
 
 import { formatMillis } from '../../../base/core/text/duration.ts'
-import type { RichTextParts } from '../../../base/core/text/richText.ts'
+import type { RichText } from '../../../base/core/text/richText.ts'
 import { NO_RULE, type Rule, ruleByNumber } from '../../../base/core/trace/rules.ts'
 import { fieldOf, kindOf, subjectOf, type Trace, wordAt } from '../../../base/core/trace/trace.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
@@ -20,7 +20,7 @@ export function explainUnfinishedAttempt(
   row: number,
   scenario: Scenario,
   variant: number,
-): { readonly rule: Rule; readonly description: RichTextParts } | undefined {
+): { readonly rule: Rule; readonly description: RichText } | undefined {
   if (!beginsWait(trace, row) || lastRow(trace, subjectOf(trace, row), STATE) !== row) return undefined
   const connect = lastRow(trace, subjectOf(trace, row), CONNECT)
   const attempt = connectionAttemptsIn(trace, trace.rows).find((each) => each.row === connect)

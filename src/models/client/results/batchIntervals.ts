@@ -114,7 +114,7 @@ export class IntervalBuilder {
     const { trace } = this
     const attempts = attemptsBySubject(trace).get(subject) ?? []
     for (let i = Math.max(lastStartedIndex(attempts, this.at), 0); i < attempts.length && this.at < to; i++) {
-      const attempt = attempts[i] as ConnectionAttempt
+      const attempt = attempts[i]
       if (attempt.at > this.at) this.addReconnectWait(attempts[i - 1], attempt, to, held)
       if (this.at < Math.min(attempt.readyAt ?? attempt.endAt, to)) this.addConnectionAttempt(attempt, to, held)
     }

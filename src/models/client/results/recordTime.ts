@@ -2,7 +2,7 @@
 
 import type { WaitPart } from '../../../analysis/results/wait.ts'
 import { describeParts } from '../../../analysis/results/wait.ts'
-import type { RichTextParts } from '../../../base/core/text/richText.ts'
+import type { RichText } from '../../../base/core/text/richText.ts'
 import type { Trace } from '../../../base/core/trace/trace.ts'
 import { fieldOf, kindOf } from '../../../base/core/trace/trace.ts'
 import { CALLBACK, THREW } from '../trace/producerEvents.ts'
@@ -41,7 +41,7 @@ export const asPart = (interval: WaitInterval): WaitInterval & WaitPart => ({
 })
 
 /** How a record spent its time, given the row that ends it. Undefined for other rows, or if it took no time. */
-export function describeRecordLifetime(trace: Trace, row: number): RichTextParts | undefined {
+export function describeRecordLifetime(trace: Trace, row: number): RichText | undefined {
   const isEnd = [CALLBACK, THREW].includes(kindOf(trace, row))
   const parts = isEnd ? recordIntervalsOf(trace, fieldOf(trace, row, 'record')).map(asPart) : []
   return parts.length > 0 ? describeParts(parts) : undefined

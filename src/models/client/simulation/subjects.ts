@@ -45,7 +45,7 @@ export function createTraceContext(world: ClientWorld, full: () => void): TraceC
   return {
     writer: new TraceWriter(lab, subjects, world.rowLimit, full),
     connection: (node) => connections.get(node) as number,
-    broker: (host) => brokers[host] as number,
+    broker: (host) => brokers[host],
     partition: (partition) => partitions + partition,
   }
 }

@@ -63,7 +63,7 @@ export class GroupFaults {
 
   private toggle(fault: GroupFault): void {
     const { coordinator, consumers } = this.group
-    const consumer = consumers[fault.consumer] as Consumer
+    const consumer = consumers[fault.consumer]
     const before = this.effectOn(fault.consumer)
     const faultRow = this.active.get(fault)
     const row = faultRow === undefined ? this.begin(fault, before) : this.end(fault, faultRow)

@@ -5,7 +5,7 @@ import type { AddNote, Pair } from '../pair.ts'
 
 const FORBIDDEN =
   /^(listeners|advertised\.|broker\.|listener\.|host\.name|port|inter\.broker\.listener\.name|sasl\.|ssl\.|security\.|password\.|log\.dir|zookeeper\.(connect|set\.acl|ssl|metadata\.migration)|authorizer\.|super\.user|node\.id|process\.roles|controller\.|metadata\.log\.dir)/
-/** Those of any version of Strimzi. */
+/** The settings that some version of Strimzi passes on, although their prefix is forbidden. */
 const EXCEPTIONS =
   /^(zookeeper\.connection\.timeout\.ms|sasl\.server\.max\.receive\.size|ssl\.(cipher\.suites|protocol|enabled\.protocols|secure\.random\.implementation)|controller\.(quorum\.(election\.backoff\.max|election\.timeout|fetch\.timeout)|socket\.timeout)\.ms)$/
 /** From Strimzi 0.48, which supports only Kafka 4. */

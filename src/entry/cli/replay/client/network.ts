@@ -219,7 +219,7 @@ export function recordedRandom(draws: readonly Draw[], offsets: readonly number[
   }
   const random: RandomSource = {
     draw(at, name, node, k, argument) {
-      const text = words[name] as string
+      const text = words[name]
       if (text === 'offset') {
         const scripted = offsets?.[Math.min(scans++, offsets.length - 1)]
         return scripted === undefined ? Number(next(at, text, argument) ?? 0) : scripted % argument
@@ -229,7 +229,7 @@ export function recordedRandom(draws: readonly Draw[], offsets: readonly number[
       return typeof value === 'number' ? value : nominal
     },
     order(at, name, keys) {
-      const value = next(at, words[name] as string, keys.length)
+      const value = next(at, words[name], keys.length)
       return Array.isArray(value) ? value.map(Number) : [...keys]
     },
   }

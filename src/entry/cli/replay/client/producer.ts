@@ -109,7 +109,7 @@ export const producerBehaviorIds: { readonly [variant: string]: BehaviorId } = {
 
 export const replayClientProducer: Replay = (recording) => {
   const input = recording.input as ProducerInput
-  const id = producerBehaviorIds[recording.variant] as BehaviorId
+  const id = producerBehaviorIds[recording.variant]
   const { random, difference } = splitRecordedRandom(recording.draws, input.offsets)
   const world = worldOf(input, id)
   const run = runClient(world, random)

@@ -8,7 +8,6 @@ import type { Properties } from '../../../../base/kafka/settings/crossValidation
 import { type ExplainedField, validateWithMessages } from '../../../../base/kafka/settings/messages.ts'
 import { settingOf } from '../../../../base/kafka/settings/settings.ts'
 import { runClient } from '../../../../labs/client/requests/run.ts'
-import type { BehaviorId } from '../../../../models/client/behavior/connections.ts'
 import type { MemoryConfig } from '../../../../models/client/compile/world.ts'
 import { CALLBACK, PARTITIONS, THREW } from '../../../../models/client/trace/producerEvents.ts'
 import { type Event, firstDifference, type NotBuilt, type Recording, type Replay } from '../recording.ts'
@@ -92,8 +91,8 @@ type CallerOptions = Pick<ProducerInput, 'calls'> &
 
 /** Runs a producer whose only broker accepts connections but never responds. */
 function traceOf({ variant }: Recording, { config }: Input, options: CallerOptions, memory?: MemoryConfig): Trace {
-  const id = producerBehaviorIds[variant] as BehaviorId
-  const release = recordedReleases[variant] as string
+  const id = producerBehaviorIds[variant]
+  const release = recordedReleases[variant]
   const { calls, recordsPerBatch = null, start = 'bootstrap' } = options
   const effective = { ...config, ...validateWithMessages(release, config).effective }
   const maxBlock = Number(effective['max.block.ms'] ?? effective['metadata.fetch.timeout.ms'] ?? 60_000)
@@ -152,7 +151,7 @@ const isThrown = (trace: Trace, row: number): boolean => kindOf(trace, row) === 
 
 /** new KafkaProducer: the exception, or the effective values of the settings that the recorder queried. */
 function replayConstructor({ variant, events }: Recording, { config }: Input): Event | NotBuilt {
-  const release = recordedReleases[variant] as string
+  const release = recordedReleases[variant]
   const unsupported = Object.keys(config).find((key) => !settingOf(release, key))
   if (unsupported) return { what: 'not built', reason: `${unsupported} is not a supported setting.` }
   const { verdict, effective, fields } = validateWithMessages(release, config)

@@ -13,7 +13,7 @@ import { evidenceOf, settingIn } from '../../../../analysis/doctor/sentences.ts'
 import { changeTo, runTrial } from '../../../../analysis/doctor/trial.ts'
 import { formatDuration } from '../../../../base/core/text/duration.ts'
 import { formatCount } from '../../../../base/core/text/grammar.ts'
-import type { RichTextParts } from '../../../../base/core/text/richText.ts'
+import type { RichText } from '../../../../base/core/text/richText.ts'
 import { joinWithAnd } from '../../../../base/core/text/richText.ts'
 import { settingOf } from '../../../../base/kafka/settings/settings.ts'
 import { numberIn, valueIn } from '../../../../base/kafka/verdicts/verdict.ts'
@@ -87,7 +87,7 @@ const conflictChanges = (config: Configuration): SettingChange[] =>
     ...(numberIn(config, IN_FLIGHT) > 5 ? [changeTo(IN_FLIGHT, 5)] : []),
   ].filter(({ key }) => key in config.given)
 
-function describeWhyOff(config: Configuration, isDefault: boolean, conflicts: readonly SettingChange[]): RichTextParts {
+function describeWhyOff(config: Configuration, isDefault: boolean, conflicts: readonly SettingChange[]): RichText {
   if (!isDefault) return [`by default in Kafka ${config.kafka}`]
   if (conflicts.length === 0) return [`because Kafka ${config.kafka} ignores its default (KAFKA-13598)`]
   return ['because of ', ...joinWithAnd(conflicts.map(({ key }) => [settingIn(config, key)]))]

@@ -7,7 +7,7 @@ import type { LabModel } from '../../../../analysis/results/labModel.ts'
 import { sharesOf } from '../../../../analysis/results/wait.ts'
 import { formatDuration, formatResultDuration } from '../../../../base/core/text/duration.ts'
 import { formatCount } from '../../../../base/core/text/grammar.ts'
-import type { RichTextPart } from '../../../../base/core/text/richText.ts'
+import type { TextPiece } from '../../../../base/core/text/richText.ts'
 import { code } from '../../../../base/core/text/richText.ts'
 import { rules } from '../../../../base/core/trace/rules.ts'
 import type { Trace } from '../../../../base/core/trace/trace.ts'
@@ -67,7 +67,7 @@ export const statements: LabModel['statements'] = (trace, scenario, measure) => 
   ]
 }
 
-const valueIn = ({ scenario }: Explained, key = ''): RichTextPart => settingCode(scenario, 0, key)
+const valueIn = ({ scenario }: Explained, key = ''): TextPiece => settingCode(scenario, 0, key)
 
 function aboutEnd(run: Explained): Statement[] {
   const { scenario, trace, record, records, apiCall, status } = run

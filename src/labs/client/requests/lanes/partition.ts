@@ -88,11 +88,9 @@ function innerTrack(
     }
   }
   const from = Float64Array.from(entries, (entry) => entry.from)
-  const order = Uint32Array.from(entries, (_, i) => i).sort(
-    (a, b) => (from[a] as number) - (from[b] as number) || a - b,
-  )
-  for (const i of order) pushEntry(columns, entries[i] as TimelineEntry)
-  return { ...columns.finish(until), owner: Int32Array.from(order, (i) => owners[i] as number) }
+  const order = Uint32Array.from(entries, (_, i) => i).sort((a, b) => from[a] - from[b] || a - b)
+  for (const i of order) pushEntry(columns, entries[i])
+  return { ...columns.finish(until), owner: Int32Array.from(order, (i) => owners[i]) }
 }
 
 const pushEntry = (columns: TrackColumns, { from, to, tone, label, row, deadline = to }: TimelineEntry): void =>
@@ -102,7 +100,7 @@ const pushEntry = (columns: TrackColumns, { from, to, tone, label, row, deadline
 function stackedTones(timelines: readonly BatchTimeline[], { owner }: InnerTrack): Uint8Array {
   const next = timelines.map(() => 0)
   return Uint8Array.from(owner, (index) => {
-    const nth = next[index] as number
+    const nth = next[index]
     next[index] = nth + 1
     return tones.indexOf(timelines[index]?.phases[nth]?.stacked as Tone)
   })
@@ -114,7 +112,7 @@ function peakOverlap({ from, to }: Pick<Track, 'from' | 'to'>): number {
   let most = 0
   let ended = 0
   for (let i = 0; i < from.length; i++) {
-    while (ended < ends.length && (ends[ended] as number) <= (from[i] as number)) ended++
+    while (ended < ends.length && ends[ended] <= from[i]) ended++
     most = Math.max(most, i + 1 - ended)
   }
   return most

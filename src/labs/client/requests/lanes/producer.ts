@@ -189,7 +189,7 @@ class ProducerLanePass implements ProducerLanes {
   /** Adds the waits of a record up to when it was appended to a batch or failed. */
   private addSendWaits(timeline: BatchTimeline, { waits }: SentRecord, at: number, row: number): void {
     for (let i = waits.length - 1; i >= 0; i--) {
-      const wait = waits[i] as StartedWait
+      const wait = waits[i]
       const next = waits[i + 1]
       const to = next?.from ?? at
       if (wait.from < to) timeline.prependSendWait({ ...wait, to, ended: next?.began ?? row })
@@ -375,7 +375,7 @@ function mainBatchesOf(order: readonly BatchTimeline[]): BatchTimeline[] {
   const outcomes = order.map(({ ends, attempts, collaterals }) =>
     [ends[0]?.label, attempts > 1, collaterals.length > 0].join(),
   )
-  const firsts = order.filter((_, i) => outcomes.indexOf(outcomes[i] as string) === i)
+  const firsts = order.filter((_, i) => outcomes.indexOf(outcomes[i]) === i)
   const lengthOf = ({ from, phases }: BatchTimeline): number => (phases.at(-1)?.to ?? from) - from
   const slowest = order.toSorted((a, b) => lengthOf(b) - lengthOf(a) || 0).slice(0, 1)
   return [...new Set([...firsts.filter(hasTrouble), ...slowest, ...firsts, ...order])].slice(0, MAX_MAIN_BATCHES)

@@ -4,7 +4,7 @@
 import type { VariantResult } from '../../../../analysis/results/result.ts'
 import { formatDuration } from '../../../../base/core/text/duration.ts'
 import { formatCount } from '../../../../base/core/text/grammar.ts'
-import { code, linkedNumber, type RichTextPart } from '../../../../base/core/text/richText.ts'
+import { code, linkedNumber, type TextPiece } from '../../../../base/core/text/richText.ts'
 import { fieldOf, hasRule, kindOf, ruleOf, type Trace, timeOfRow, wordAt } from '../../../../base/core/trace/trace.ts'
 import type { Scenario } from '../../../../base/scenario/scenario.ts'
 import { attemptsBefore, describeCallOutcome } from '../../../../models/client/explain/requests/callSentences.ts'
@@ -24,7 +24,7 @@ export function apiCallResult(trace: Trace): VariantResult {
 }
 
 /** `listTopics() throws a TimeoutException after 60 s`. Empty if the call still blocks. */
-function describeCallEnd(trace: Trace): RichTextPart[] {
+function describeCallEnd(trace: Trace): TextPiece[] {
   const row = callEndRow(trace)
   if (row < 0) return []
   const waited = linkedNumber(formatDuration(fieldOf(trace, row, 'waited')), row)
@@ -36,7 +36,7 @@ const isLimited = (trace: Trace, end: number): boolean =>
   ![API_RETURNS, NOT_ASSIGNED].some((why) => hasRule(trace, end, why))
 
 /** `The client makes 3 attempts. 2 attempts end with a disconnect. 1 attempt is never sent`. */
-function describeAttempts(trace: Trace, end: number): RichTextPart[] {
+function describeAttempts(trace: Trace, end: number): TextPiece[] {
   const attempts = attemptsBefore(trace, end)
   let unsent = 0
   let lost = 0
@@ -64,7 +64,7 @@ function describeAttempts(trace: Trace, end: number): RichTextPart[] {
 }
 
 /** What ends a call that gets no response, or would end it in a longer run. */
-export function describeCallLimit(scenario: Scenario, trace: Trace, variant: number): RichTextPart[] {
+export function describeCallLimit(scenario: Scenario, trace: Trace, variant: number): TextPiece[] {
   const end = callEndRow(trace)
   const start = callStartRow(trace)
   if (end >= 0 && !isLimited(trace, end))

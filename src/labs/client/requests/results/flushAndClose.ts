@@ -2,7 +2,7 @@
 
 import { formatDuration } from '../../../../base/core/text/duration.ts'
 import { formatCount, withArticle } from '../../../../base/core/text/grammar.ts'
-import { code, linkedNumber, type RichTextParts } from '../../../../base/core/text/richText.ts'
+import { code, linkedNumber, type RichText } from '../../../../base/core/text/richText.ts'
 import { type Trace, wordAt } from '../../../../base/core/trace/trace.ts'
 import type { BlockingCall } from './blockingCalls.ts'
 import { blockingCallsOf } from './blockingCalls.ts'
@@ -12,7 +12,7 @@ import { joinSentences } from './phrases.ts'
 const MAX_DESCRIBED_CALLS = 2
 
 /** Describes the outcome of each call. Empty if there are no such calls. */
-export function describeOtherCalls(trace: Trace): RichTextParts {
+export function describeOtherCalls(trace: Trace): RichText {
   const calls = blockingCallsOf(trace)
   const more = calls.length - MAX_DESCRIBED_CALLS
   return joinSentences([
@@ -21,7 +21,7 @@ export function describeOtherCalls(trace: Trace): RichTextParts {
   ])
 }
 
-function describeCall(trace: Trace, { name, outcome, end, ms, isForced }: BlockingCall): RichTextParts {
+function describeCall(trace: Trace, { name, outcome, end, ms, isForced }: BlockingCall): RichText {
   if (outcome === 'blocks') return [code(name), ' has not returned by the end of the run']
   const verb = outcome === 'throws' ? `throws ${withArticle(wordAt(trace, end, 'outcome'))}` : 'returns'
   return [

@@ -1,7 +1,7 @@
 // Says where to look if a fault that no timeout can fix has caused a bad result, and when a disconnect is harmless.
 
 import type { LabModel } from '../../../../analysis/results/labModel.ts'
-import type { RichTextParts } from '../../../../base/core/text/richText.ts'
+import type { RichText } from '../../../../base/core/text/richText.ts'
 import { code } from '../../../../base/core/text/richText.ts'
 import type { Trace } from '../../../../base/core/trace/trace.ts'
 import { hasRule, rowsOfKind } from '../../../../base/core/trace/trace.ts'
@@ -13,7 +13,7 @@ import { DROPPED, EXPIRED, LOST } from '../../../../models/client/trace/events.t
 import { BROKER_CLOSED_IDLE } from '../../../../models/client/trace/rules.ts'
 import { outcomeOf } from '../headline/outcome.ts'
 
-const hints: { readonly [kind: string]: RichTextParts } = {
+const hints: { readonly [kind: string]: RichText } = {
   'wrong address': [
     'After its first metadata response, a client uses the advertised address instead of ',
     code('bootstrap.servers'),

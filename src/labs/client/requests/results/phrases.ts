@@ -2,12 +2,7 @@
 
 import { formatCount } from '../../../../base/core/text/grammar.ts'
 import { formatNumber } from '../../../../base/core/text/number.ts'
-import {
-  capitalized,
-  joinRichText,
-  type RichTextPart,
-  type RichTextParts,
-} from '../../../../base/core/text/richText.ts'
+import { capitalized, joinRichText, type RichText, type TextPiece } from '../../../../base/core/text/richText.ts'
 
 /** `the record`, `both records`, `all 5 records`, `1 of 5 records`, `no records`. */
 export function formatRecords(count: number, total: number): string {
@@ -17,5 +12,5 @@ export function formatRecords(count: number, total: number): string {
 }
 
 /** Makes a sentence of each clause that is not empty. The last one has no period. */
-export const joinSentences = (clauses: readonly RichTextParts[]): RichTextPart[] =>
+export const joinSentences = (clauses: readonly RichText[]): TextPiece[] =>
   joinRichText(clauses.filter((clause) => clause.length > 0).map(capitalized), '. ')

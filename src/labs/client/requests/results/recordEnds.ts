@@ -1,7 +1,7 @@
 // Explains which setting ended a record, or would end it.
 
 import { formatDuration } from '../../../../base/core/text/duration.ts'
-import { code, linkedNumber, type RichTextPart } from '../../../../base/core/text/richText.ts'
+import { code, linkedNumber, type TextPiece } from '../../../../base/core/text/richText.ts'
 import { type Rule, rules } from '../../../../base/core/trace/rules.ts'
 import {
   armedByOf,
@@ -48,7 +48,7 @@ export function attemptCountOf(trace: Trace, record: number): number {
 }
 
 /** Describes the setting or other cause that failed a record. For an unfinished record, describes what would end it. */
-export function describeRecordEnd(scenario: Scenario, trace: Trace, variant: number, record: number): RichTextPart[] {
+export function describeRecordEnd(scenario: Scenario, trace: Trace, variant: number, record: number): TextPiece[] {
   const row = recordIndexOf(trace).ended[record] ?? -1
   if (row < 0) return describeExpectedEnd(scenario, trace, variant, record)
   const by = endRule(trace, row)
@@ -83,7 +83,7 @@ export function describeRecordEnd(scenario: Scenario, trace: Trace, variant: num
 }
 
 /** The age of a batch that is not full counts from the end of linger.ms. */
-function describeLingerOffset(scenario: Scenario, trace: Trace, variant: number, ended: number): RichTextPart[] {
+function describeLingerOffset(scenario: Scenario, trace: Trace, variant: number, ended: number): TextPiece[] {
   const opened = armedByOf(trace, causeOf(trace, ended))
   const linger = settingInForce(scenario, variant, 'linger.ms')?.value ?? '0'
   if (linger === '0' || opened < 0 || timeOfRow(trace, ended) <= fieldOf(trace, opened, 'expiresAt')) return []
@@ -98,7 +98,7 @@ export function endRule(trace: Trace, ended: number): Rule {
 }
 
 /** Describes what would end a record that is unfinished at the end of the run. */
-function describeExpectedEnd(scenario: Scenario, trace: Trace, variant: number, record: number): RichTextPart[] {
+function describeExpectedEnd(scenario: Scenario, trace: Trace, variant: number, record: number): TextPiece[] {
   const { awaits: metadata, memory, appended, batch, opened } = recordIndexOf(trace)
   const value = (key: string) => settingCode(scenario, variant, key)
   if ((appended[record] ?? -1) < 0) {

@@ -4,7 +4,7 @@ import type { VariantResult } from '../../../../analysis/results/result.ts'
 import { groupBy } from '../../../../base/core/groupBy.ts'
 import { formatDuration } from '../../../../base/core/text/duration.ts'
 import { formatCount } from '../../../../base/core/text/grammar.ts'
-import { joinWithAnd, linkedNumber, linkedText, type RichTextPart } from '../../../../base/core/text/richText.ts'
+import { joinWithAnd, linkedNumber, linkedText, type TextPiece } from '../../../../base/core/text/richText.ts'
 import { type Trace, timeOfRow, wordAt } from '../../../../base/core/trace/trace.ts'
 import { hasBatchFailed, recordIndexOf } from '../../../../models/client/results/recordIndex.ts'
 import { durationOf } from '../headline/records.ts'
@@ -35,10 +35,10 @@ export function sendHeadline(trace: Trace): Pick<VariantResult, 'headline' | 'ro
 }
 
 /** One clause per outcome: `2 of 5 records succeed`, `3 of 5 records fail (TimeoutException)`. */
-function describeManyRecords(trace: Trace): RichTextPart[][] {
+function describeManyRecords(trace: Trace): TextPiece[][] {
   const { count, ok, failed, open } = recordsByOutcome(trace)
   if (count === 0) return [['no record is sent']]
-  const clause = ({ length }: readonly number[], one: string, many: string, ...rest: RichTextPart[]): RichTextPart[] =>
+  const clause = ({ length }: readonly number[], one: string, many: string, ...rest: TextPiece[]): TextPiece[] =>
     length === 0 ? [] : [`${formatRecords(length, count)} ${length === 1 ? one : many}`, ...rest]
   return [
     clause(ok, 'succeeds', 'succeed'),
@@ -48,7 +48,7 @@ function describeManyRecords(trace: Trace): RichTextPart[][] {
 }
 
 /** How many records got each exception, the most frequent first. */
-function describeExceptionCounts(trace: Trace, failed: readonly number[]): RichTextPart[][] {
+function describeExceptionCounts(trace: Trace, failed: readonly number[]): TextPiece[][] {
   const { ended } = recordIndexOf(trace)
   const groups = groupBy(failed, (record) => wordAt(trace, ended[record], 'outcome'))
   return [...groups]
@@ -62,9 +62,9 @@ function describeExceptionCounts(trace: Trace, failed: readonly number[]): RichT
  * Describes batches that are in the log more than once, were deduplicated by idempotence, or are in the log although
  * they failed in the producer.
  */
-function describeLogCopies(trace: Trace): RichTextPart[][] {
+function describeLogCopies(trace: Trace): TextPiece[][] {
   const { copies, written, knownAgain } = recordIndexOf(trace)
-  const clause = (rows: readonly number[], one: string, many: string, rest: string): RichTextPart[] =>
+  const clause = (rows: readonly number[], one: string, many: string, rest: string): TextPiece[] =>
     rows.length === 0 ? [] : [linkedText(`${formatCount(rows.length, one, many)} ${rest}`, rows.at(-1) ?? -1)]
   const duplicated = written.filter((_, batch) => copies[batch] > 1)
   const deduplicated = knownAgain.filter((row) => row >= 0)

@@ -103,7 +103,7 @@ export function consumerWeightOf({ scale, group: { named } }: GroupedInput, inde
   return named.includes(index) ? 1 : (scale.realConsumers - named.length) / (scale.consumers.length - named.length)
 }
 
-/** That of the subject of a row. */
+/** How many real consumers the consumer of a row counts as, in a reduced run. */
 function weightOf(input: GroupedInput, trace: Trace, row: number): number {
   const { name } = subjectAt(trace, row)
   return consumerWeightOf(input, input.scale.consumers.find((index) => name === `consumer ${index + 1}`) ?? -1)

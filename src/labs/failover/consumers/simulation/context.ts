@@ -12,6 +12,6 @@ export type ClusterGroupContext = GroupContext & {
   readonly input: GroupInput
   /** A running broker handles a request, and calls `respond` when it has filled in the response. */
   serve(call: ConsumerRequest, broker: BrokerProcess, respond: () => void): void
-  /** A client has had its turn. */
+  /** Called after a consumer's network client has polled, which can change whether the consumer reads. */
   noteTurn(self: Process): void
 }

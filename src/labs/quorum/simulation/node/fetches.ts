@@ -109,7 +109,7 @@ function startFetchWait(node: RaftNode, message: Message): void {
   const { context, now, leaderState } = node
   const { config } = context
   const until = now + config.maxFetchWait
-  const from = context.ids[message.from] as number
+  const from = context.ids[message.from]
   const nth = message.nth
   const row = context.writer.rowWithThreeFields(
     now,
@@ -159,6 +159,6 @@ export function expireWaitingFetch(node: RaftNode, message: Message): void {
 function traceFetchCompleted(node: RaftNode, message: Message, why: number, cause: number): number {
   const { writer, ids } = node.context
   const row = writer.row(node.now, node.subject, UNPARKED, why, cause, message.row)
-  writer.twoFields(ids[message.from] as number, message.nth)
+  writer.twoFields(ids[message.from], message.nth)
   return row
 }

@@ -85,7 +85,7 @@ export class LeaderState {
   /** ReplicaState.updateFollowerState. */
   updateFollowerState(node: number, end: number, now: number): void {
     this.endOffsets[node] = end
-    this.lastFetch[node] = Math.max(this.lastFetch[node] as number, now)
+    this.lastFetch[node] = Math.max(this.lastFetch[node], now)
     this.acknowledged[node] = 1
   }
 
@@ -94,8 +94,8 @@ export class LeaderState {
    * Otherwise `mark`.
    */
   nextHighWatermark(mark: number): number {
-    const reached = this.descending(this.voters)[this.voters.length >> 1] as number
-    const end = this.endOffsets[reached] as number
+    const reached = this.descending(this.voters)[this.voters.length >> 1]
+    const end = this.endOffsets[reached]
     return end > this.epochStart && end > mark ? end : mark
   }
 
@@ -106,7 +106,7 @@ export class LeaderState {
 
   private descending(voters: readonly number[]): number[] {
     const { endOffsets } = this
-    return [...voters].sort((a, b) => (endOffsets[b] as number) - (endOffsets[a] as number) || a - b)
+    return [...voters].sort((a, b) => endOffsets[b] - endOffsets[a] || a - b)
   }
 
   addWaitingFetch(message: Message): void {
@@ -120,7 +120,7 @@ export class LeaderState {
     let at = 0
     while (at <= last && waitingFetches[at] !== message) at++
     if (at > last) return false
-    for (let i = at; i < last; i++) waitingFetches[i] = waitingFetches[i + 1] as Message
+    for (let i = at; i < last; i++) waitingFetches[i] = waitingFetches[i + 1]
     waitingFetches.pop()
     return true
   }

@@ -75,7 +75,7 @@ export abstract class NodeState {
     readonly index: number,
   ) {
     const { ids, voters, config, behavior } = context
-    this.id = ids[index] as number
+    this.id = ids[index]
     this.subject = index + 1
     this.isVoter = voters.includes(index)
     this.slots = new RequestSlots(ids.length, config.requestTimeout, config.retryBackoff)

@@ -251,7 +251,7 @@ function tick(node: RaftNode): void {
   leaderState.tickTargets.length = 0
   for (const voter of context.voters) {
     if (voter === node.index) continue
-    const last = leaderState.lastFetch[voter] as number
+    const last = leaderState.lastFetch[voter]
     if (staleOnly && last !== UNSET && now - last < half) continue
     leaderState.tickTargets.push(voter)
     if (isReady(node, voter)) sendBeginQuorumEpoch(node, voter, rule.BEGIN_TICK)

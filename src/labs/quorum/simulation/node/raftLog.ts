@@ -54,7 +54,7 @@ export class RaftLog {
     const next = upperBound(epochs, epoch)
     const isLast = next === epochs.length
     this.foundEpoch = isLast ? this.lastEpoch : (epochs[next - 1] ?? epoch)
-    this.foundEnd = isLast ? this.end : (startOffsets[next] as number)
+    this.foundEnd = isLast ? this.end : startOffsets[next]
   }
 
   /** validateOffsetAndEpoch. If it returns false, `foundEpoch` and `foundEnd` give the point of divergence. */
@@ -70,7 +70,7 @@ export class RaftLog {
     const { epochs, startOffsets, end } = this
     const found: { epoch: number; from: number }[] = []
     for (let i = Math.max(upperBound(startOffsets, offset) - 1, 0); i < epochs.length; i++) {
-      const [epoch, from, to] = [epochs[i] as number, startOffsets[i] as number, startOffsets[i + 1] ?? end]
+      const [epoch, from, to] = [epochs[i], startOffsets[i], startOffsets[i + 1] ?? end]
       if (to > offset && to > from) found.push({ epoch, from: Math.max(from, offset) })
     }
     return found

@@ -84,8 +84,8 @@ export class RaftNode extends NodeState {
       why,
       cause,
       -1,
-      messageWords[message.kind] as number,
-      ids[other] as number,
+      messageWords[message.kind],
+      ids[other],
       message.nth,
     )
   }
@@ -218,9 +218,9 @@ export class RaftNode extends NodeState {
       this.now,
       this.subject,
       what,
-      this.changeRule[change] as number,
-      this.changeCause[change] as number,
-      this.changeArmedBy[change] as number,
+      this.changeRule[change],
+      this.changeCause[change],
+      this.changeArmedBy[change],
     )
   }
 
@@ -246,8 +246,8 @@ export class RaftNode extends NodeState {
     this.changeRow(kind.VOTES, VOTES)
     this.context.writer.field(this.tally.granted)
     this.context.writer.field(this.tally.rejected)
-    for (const voter of this.tally.votersByResult(true)) this.context.writer.field(this.context.ids[voter] as number)
-    for (const voter of this.tally.votersByResult(false)) this.context.writer.field(this.context.ids[voter] as number)
+    for (const voter of this.tally.votersByResult(true)) this.context.writer.field(this.context.ids[voter])
+    for (const voter of this.tally.votersByResult(false)) this.context.writer.field(this.context.ids[voter])
   }
 
   private traceFetchTimer(): void {
@@ -283,7 +283,7 @@ export class RaftNode extends NodeState {
     if (this.role !== LEADER) return
     leaderState.tickRow = this.changeRow(kind.TICK, TICK)
     context.writer.field(leaderState.tickAt)
-    for (const target of leaderState.tickTargets) context.writer.field(context.ids[target] as number)
+    for (const target of leaderState.tickTargets) context.writer.field(context.ids[target])
   }
 
   // States.
@@ -300,10 +300,10 @@ export class RaftNode extends NodeState {
     this.tracedQuorumDeadline = NOT_TRACED
     const row = this.row(kind.ROLE, why)
     const { writer, ids } = this.context
-    writer.field(roleWords[from] as number)
-    writer.field(roleWords[role] as number)
+    writer.field(roleWords[from])
+    writer.field(roleWords[role])
     writer.field(epoch)
-    writer.field(leader === UNSET ? NONE : (ids[leader] as number))
+    writer.field(leader === UNSET ? NONE : ids[leader])
     this.cause = row
     this.armedBy = -1
     this.roleRow = row

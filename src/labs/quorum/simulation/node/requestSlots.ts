@@ -59,7 +59,7 @@ export class RequestSlots {
   }
 
   of(to: number): Slot {
-    return this.all[to] as Slot
+    return this.all[to]
   }
 
   /** onRequestSent. */

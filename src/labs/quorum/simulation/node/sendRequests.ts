@@ -18,8 +18,8 @@ function timeOut(node: RaftNode, slot: Slot): void {
   const { slots, context } = node
   const { writer } = context
   const row = node.row(REQUEST_TIMEOUT, rule.QUORUM_REQUEST_TIMED_OUT, slot.row, slot.row)
-  writer.field(messageWords[slot.kind] as number)
-  writer.field(context.ids[slot.to] as number)
+  writer.field(messageWords[slot.kind])
+  writer.field(context.ids[slot.to])
   writer.field(slot.nth)
   slots.reset(slot)
   node.cause = row
@@ -106,7 +106,7 @@ export function fetchFromBootstrap(node: RaftNode): void {
   if (!hasAnyInFlight(node)) {
     const start = node.drawBootstrap(voters.length)
     for (let i = 0; i < voters.length; i++) {
-      const to = voters[(start + i) % voters.length] as number
+      const to = voters[(start + i) % voters.length]
       if (!node.slots.of(to).ready(node.now)) continue
       isReady(node, to)
       return sendFetch(node, to, rule.FETCH_BOOTSTRAP)
@@ -142,7 +142,7 @@ export function fetchFromAnyVoter(node: RaftNode): void {
   const start = node.drawBootstrap(voters.length)
   let ready = UNSET
   for (let i = 0; i < voters.length; i++) {
-    const to = voters[(start + i) % voters.length] as number
+    const to = voters[(start + i) % voters.length]
     const slot = slots.of(to)
     if (slot.ready(now)) ready = to
     else if (slot.state === AWAITING) {

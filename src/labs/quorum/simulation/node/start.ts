@@ -76,7 +76,7 @@ export function beginRecorded(nodes: readonly RaftNode[], start: RecordedStart, 
   })
   const leader = entries.findIndex(({ role }) => role === 'Leader')
   nodes.forEach((node, index) => {
-    const entry = entries[index] as RecordedNode
+    const entry = entries[index]
     if (entry.role === null) waitToStart(node, entry, leader, entries[leader]?.epoch ?? 0)
     else load(node, entry, indexOf, leader)
   })
@@ -174,7 +174,7 @@ function putOnWire(
   recorded: readonly unknown[],
   indexOf: (id: number | null | undefined) => number,
 ): void {
-  const { context } = nodes[0] as RaftNode
+  const { context } = nodes[0]
   const { messages, network } = context
   const [arrivesAt, from, to, name, nth, epoch, ...rest] = recorded as readonly [
     number,
@@ -192,7 +192,7 @@ function putOnWire(
   message.incarnation = 0
   const numbers = rest.filter((_, n) => n > 0 || !isAnswer).map((value) => (typeof value === 'number' ? value : UNSET))
   // Recordings of 3.7 do not include slot states. A response in transit implies an in-flight request.
-  const { slots } = nodes[indexOf(to)] as RaftNode
+  const { slots } = nodes[indexOf(to)]
   if (isAnswer) {
     const slot = slots.of(indexOf(from))
     if (!slot.expects(UNSET)) slots.sent(slot, UNSET, 0)

@@ -63,7 +63,7 @@ export function leastLoadedNode(
   let candidateRank = Number.POSITIVE_INFINITY
   let connectionReady = false
   for (let i = 0; i < list.length; i++) {
-    const node = list[(offset + i) % list.length] as number
+    const node = list[(offset + i) % list.length]
     const c = client.connection(node)
     if (isReady(c, now) && client.network.isChannelReady(node)) connectionReady = true
     const inFlight = client.inFlightTo(node)

@@ -143,7 +143,7 @@ export class LegacyMetadataUpdater {
     let found: number | undefined
     let fewest = Number.POSITIVE_INFINITY
     for (let i = 0; i < order.length; i++) {
-      const node = order[(offset + i) % order.length] as number
+      const node = order[(offset + i) % order.length]
       const c = this.client.connection(node)
       const inFlight = this.client.inFlight.get(node)?.length ?? 0
       if (inFlight === 0 && c.state === 'CONNECTED') return node

@@ -176,8 +176,8 @@ export class Hosts {
 
   private scheduleFaults(): void {
     const { engine, world } = this
-    const onFault = engine.on((index) => this.recordFault(world.faults[index] as FaultRow))
-    const onHealed = engine.on((index) => this.recordHealed(world.faults[index] as FaultRow))
+    const onFault = engine.on((index) => this.recordFault(world.faults[index]))
+    const onHealed = engine.on((index) => this.recordHealed(world.faults[index]))
     world.faults.forEach((fault, index) => {
       engine.schedule(fault.at, RANK_WORLD, onFault, index, 0, -1)
       // An instantaneous fault has no HEALED event.

@@ -249,7 +249,7 @@ export class Selector {
   /** Registers a handler for channel events. Events for closed channels are ignored. */
   private registerChannelHandler(handle: (channel: Channel, b: number, cause: number) => void): number {
     return this.engine.on((id, b, cause) => {
-      const channel = this.channels[id] as Channel
+      const channel = this.channels[id]
       if (channel.open) handle(channel, b, cause)
       else this.handleIdleEvent()
     })

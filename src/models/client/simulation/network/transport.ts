@@ -147,7 +147,7 @@ export class Transport {
   }
 
   private channel(id: number): Channel {
-    return this.channels[id] as Channel
+    return this.channels[id]
   }
 
   /** Before a packet is sent: a load balancer may have dropped the connection since the last one. */

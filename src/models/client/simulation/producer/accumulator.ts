@@ -249,7 +249,7 @@ export class Accumulator {
       if (behavior.batchExpiry === 'from last append' && this.muted.has(partition)) continue
       const queue = this.queueOf(partition)
       for (let i = 0; i < queue.length; ) {
-        const batch = queue[i] as Batch
+        const batch = queue[i]
         if (isBatchExpired(batch, this.countsAsFull(batch, queue), now, behavior, this.expiryConfig)) {
           queue.splice(i, 1)
           taken.push(batch)

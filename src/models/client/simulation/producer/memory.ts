@@ -19,7 +19,7 @@ export type PendingSend = {
   readonly partition: number
   /** How many records it stands for. */
   readonly size: number
-  /** That of max.block.ms. */
+  /** When max.block.ms expires for the call that waits. */
   readonly deadline: Instant
 }
 

@@ -47,7 +47,7 @@ export class Partitions implements Brokers {
       if (isMissing) return errorCodes.UNKNOWN_TOPIC_OR_PARTITION
       if (error) return error.code
       if (leaders[partition] !== broker) return errorCodes.NOT_LEADER_OR_FOLLOWER
-      return this.append(channel.host, batches[i] as number, partition, request.produce?.sequences[i], row)
+      return this.append(channel.host, batches[i], partition, request.produce?.sequences[i], row)
     })
     respond(codes)
   }

@@ -120,6 +120,6 @@ export class Sequences {
   }
 
   private entryOf({ partition }: Batch): PartitionEntry {
-    return this.entries[partition] as PartitionEntry
+    return this.entries[partition]
   }
 }

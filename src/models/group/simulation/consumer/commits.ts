@@ -46,7 +46,7 @@ export function commitSync(self: Process): void {
 
 export function checkCommitTimeout(self: Process): void {
   if (!isInCommitSync(self) || self.context.now < self.commitDeadline) return
-  const cause = self.stalledBy?.row ?? (self.context.troubleRows[self.host.index] as number)
+  const cause = self.stalledBy?.row ?? self.context.troubleRows[self.host.index]
   const row = write(self, COMMIT_FAILED, COMMIT_TIMEOUT, cause, [word('TimeoutException'), 1])
   self.awaitedCommit = undefined
   self.stalledBy = undefined

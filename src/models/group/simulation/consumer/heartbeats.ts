@@ -26,7 +26,7 @@ export function restartHeartbeatInterval(self: Process): void {
 export function becomeStable(self: Process): void {
   self.state = 'STABLE'
   self.confirmedAt = self.context.now
-  self.doubt = undefined
+  self.unconfirmedExpiry = undefined
   // The classic heartbeat thread sleeps for retry.backoff.ms between its checks.
   if (isClassic(self)) self.pollCheckDelay = drawUpTo(self, 'poll check', self.context.world.config.retryBackoff)
   restartHeartbeatInterval(self)
@@ -44,7 +44,7 @@ export function heartbeatIfDue(self: Process): void {
   restartHeartbeatInterval(self)
   if (self.heartbeatsInFlight > 0 && isBlocked(self)) return
   const request = requestOf(self, isClassic(self) ? 'Heartbeat' : 'ConsumerGroupHeartbeat')
-  if (self.doubt) self.doubt.probe ??= request
+  if (self.unconfirmedExpiry) self.unconfirmedExpiry.probe ??= request
   self.heartbeatsInFlight++
   self.context.send(self.failedHeartbeats > 0 ? { isFull: true, ...request } : request)
 }
@@ -54,7 +54,12 @@ export function heartbeatIfDue(self: Process): void {
  * the requests that it cannot write at once. A failed heartbeat counts as sent. The loss of a commit is left out.
  */
 export function collideWithCommit(self: Process): void {
-  if (!self.context.world.behavior.missedRebalance || self.doubt || self.context.now < nextHeartbeatAt(self)) return
+  if (
+    !self.context.world.behavior.missedRebalance ||
+    self.unconfirmedExpiry ||
+    self.context.now < nextHeartbeatAt(self)
+  )
+    return
   if (drawUpTo(self, 'lost heartbeat', 1) === 1) restartHeartbeatInterval(self)
 }
 
@@ -84,7 +89,7 @@ export const longestPollCheckDelay = ({ protocol, heartbeatInterval, retryBackof
 export function checkPollTimer(self: Process): void {
   const { now, troubleRows, world } = self.context
   if (now < pollDeadline(self)) return
-  const cause = self.longBatchRow >= 0 ? self.longBatchRow : (troubleRows[self.host.index] as number)
+  const cause = self.longBatchRow >= 0 ? self.longBatchRow : troubleRows[self.host.index]
   const pollsInTime = self.pollTimerLead > 0 && self.batchEndsAt - self.polledAt <= world.config.maxPollInterval
   const since = now - self.polledAt + self.pollTimerLead
   const row = write(self, POLL_TIMEOUT, pollsInTime ? SKIPPED_POLL_EVENT : MAX_POLL_INTERVAL, cause, [since])
@@ -100,7 +105,7 @@ export function checkSession(self: Process, row: number, { prefetched }: { reado
   // A fetch takes 1 round trip, like a heartbeat. A new connection to the coordinator takes several.
   const reconnects = isClassic(self) && world.behavior.reconnectsToCoordinator
   const backlogAt = reconnects ? now + Math.max(1, roundTripOf(self)) : Infinity
-  self.doubt = { row, prefetched: prefetched || reconnects, backlogAt }
+  self.unconfirmedExpiry = { row, prefetched: prefetched || reconnects, backlogAt }
   self.heartbeatAt = now
   self.heartbeatDelay = 0
   // The heartbeat thread marks the coordinator unknown, and sleeps during the lookup unless a poll wakes it.
@@ -137,9 +142,9 @@ export function handleHeartbeatResponse(self: Process, response: GroupResponse):
   }
   self.failedHeartbeats = 0
   self.confirmedAt = self.context.now
-  if (self.doubt?.probe === request) {
-    const { row } = self.doubt
-    self.doubt = undefined
+  if (self.unconfirmedExpiry?.probe === request) {
+    const { row } = self.unconfirmedExpiry
+    self.unconfirmedExpiry = undefined
     reportActivity(self, LATENCY, row)
   }
   if (error === 'REBALANCE_IN_PROGRESS')

@@ -78,7 +78,7 @@ export function dropMembership(self: Process, error: GroupError, row: number): v
   self.standing = 'joining'
   self.lost = self.owned.length > 0
   self.unstableRow = row
-  self.doubt = undefined
+  self.unconfirmedExpiry = undefined
   self.sync = undefined
   self.assignment = undefined
   self.reconciliation = undefined

@@ -45,7 +45,7 @@ export function reportActivity(self: Process, rule: number, cause: number): void
   const activity = activityOf(self)
   if (activity !== self.activity) write(self, ACTIVITY, rule, cause, [word(activity)])
   self.activity = activity
-  const reading = activity === 'polling' && !self.doubt ? readable(self) : NO_PARTITIONS
+  const reading = activity === 'polling' && !self.unconfirmedExpiry ? readable(self) : NO_PARTITIONS
   if (reading.length !== self.reading.length || reading.some((partition, n) => partition !== self.reading[n]))
     write(self, READING, rule, cause, reading)
   self.reading = reading

@@ -40,7 +40,7 @@ export type Reconciliation = ConsumerTask & {
 }
 
 /** A session has expired by the consumer's own clock. The response to `probe` tells whether it is still a member. */
-type Doubt = {
+type UnconfirmedExpiry = {
   readonly row: number
   /** The response to its last fetch is waiting. It has 1 record per partition. */
   prefetched: boolean
@@ -111,7 +111,7 @@ export type Process = {
   confirmedAt: number
   /** When it last handled a response. */
   responseAt: number
-  doubt: Doubt | undefined
+  unconfirmedExpiry: UnconfirmedExpiry | undefined
   /** It looks up the coordinator until then. */
   lookupEndsAt: number
   /** poll() returns nothing, because the coordinator has not responded for a session timeout. */
@@ -199,7 +199,7 @@ export function createProcess(context: GroupContext, host: ConsumerHost): Proces
     failedHeartbeats: 0,
     confirmedAt: now,
     responseAt: now,
-    doubt: undefined,
+    unconfirmedExpiry: undefined,
     lookupEndsAt: now,
     lacksCoordinator: false,
     polledAt: now,
@@ -247,7 +247,12 @@ export const isBusy = (self: Process): boolean => self.batchSize > 0 || isInComm
 
 /** Whether it is a member with no change of its membership pending. */
 export const isSettled = (self: Process): boolean =>
-  self.state === 'STABLE' && !self.join && !self.assignment && !self.reconciliation && !self.close && !self.doubt
+  self.state === 'STABLE' &&
+  !self.join &&
+  !self.assignment &&
+  !self.reconciliation &&
+  !self.close &&
+  !self.unconfirmedExpiry
 
 /** A seeded integer from 0 to `most`, inclusive. */
 export const drawUpTo = ({ context, host }: Process, name: string, most: number): number =>

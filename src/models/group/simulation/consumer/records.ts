@@ -29,7 +29,8 @@ export function arrivalOf(world: GroupWorld, offset: number): number {
 export const logEndOffset = ({ context }: Process): number => logEndAt(context.world, context.now)
 
 const canFetch = (self: Process): boolean =>
-  readable(self).length > 0 && (!self.doubt || self.doubt.prefetched || self.context.now >= self.doubt.backlogAt)
+  readable(self).length > 0 &&
+  (!self.unconfirmedExpiry || self.unconfirmedExpiry.prefetched || self.context.now >= self.unconfirmedExpiry.backlogAt)
 
 /** Whether a poll would return records at once. */
 export const hasRecords = (self: Process): boolean =>
@@ -40,19 +41,19 @@ export const hasRecords = (self: Process): boolean =>
 
 /** When a consumer that has read everything gets its next record, or Infinity. */
 export function nextRecordAt(self: Process): number {
-  const { doubt, context } = self
+  const { unconfirmedExpiry, context } = self
   if (self.cluster) return hasRecords(self) ? context.now : Infinity
-  if (doubt && doubt.backlogAt > context.now) return doubt.backlogAt
+  if (unconfirmedExpiry && unconfirmedExpiry.backlogAt > context.now) return unconfirmedExpiry.backlogAt
   return canFetch(self) ? arrivalOf(context.world, Math.max(logEndOffset(self), self.readTo) + 1) : Infinity
 }
 
 /** Takes up to `limit` records, one partition after another, and returns their number. */
 export function takeRecords(self: Process, limit: number): number {
   if (!canFetch(self)) return 0
-  const { position, doubt, rotation } = self
+  const { position, unconfirmedExpiry, rotation } = self
   const owned = readable(self)
   const end = logEndOffset(self)
-  if (end === self.readTo && self.keepsUp && !doubt) return 0
+  if (end === self.readTo && self.keepsUp && !unconfirmedExpiry) return 0
   const { reduction, config } = self.context.world
   // Polls that are taken as one would each start with the next partition.
   const share = reduction
@@ -62,10 +63,10 @@ export function takeRecords(self: Process, limit: number): number {
   let backlog = 0
   for (let n = 0; n < owned.length; n++) {
     const index = (rotation + n) % owned.length
-    const partition = owned[index] as number
-    const from = position[partition] as number
+    const partition = owned[index]
+    const from = position[partition]
     const available = (self.cluster ? self.fetchedTo[partition] : end) - from
-    const count = Math.min(available, limit - taken, share, doubt?.prefetched ? 1 : Infinity)
+    const count = Math.min(available, limit - taken, share, unconfirmedExpiry?.prefetched ? 1 : Infinity)
     self.batchStart[partition] = from
     self.batchEnd[partition] = from + count
     position[partition] = from + count
@@ -79,7 +80,7 @@ export function takeRecords(self: Process, limit: number): number {
   self.keepsUp =
     backlog - taken <= owned.length * (self.context.world.recordsAtOnce ?? 1) && backlog <= self.largestBacklog
   self.largestBacklog = Math.max(self.largestBacklog, backlog)
-  if (doubt) doubt.prefetched = false
+  if (unconfirmedExpiry) unconfirmedExpiry.prefetched = false
   if (taken > 0) markDelivered(self)
   return taken
 }
@@ -97,9 +98,9 @@ function markDelivered(self: Process): void {
   let records = 0
   let partitions: number[] | undefined
   for (const partition of self.batchPartitions) {
-    const to = self.position[partition] as number
-    const seenTo = Math.min(to, delivered[partition] as number)
-    const count = seenTo - Math.max(self.batchStart[partition] as number, repeated[partition] as number)
+    const to = self.position[partition]
+    const seenTo = Math.min(to, delivered[partition])
+    const count = seenTo - Math.max(self.batchStart[partition], repeated[partition])
     if (to > self.batchStart[partition]) self.cluster?.delivered(partition, self.batchStart[partition], to)
     raise(delivered, partition, to)
     if (count <= 0) continue
@@ -110,15 +111,18 @@ function markDelivered(self: Process): void {
   }
   if (!partitions) return
   const rule = self.commitsSync ? SINCE_SYNC_COMMIT : SINCE_AUTO_COMMIT
-  write(self, REPEATED, self.doubt ? PREFETCHED : rule, self.doubt?.row ?? self.assignedRow, [records, ...partitions])
+  write(self, REPEATED, self.unconfirmedExpiry ? PREFETCHED : rule, self.unconfirmedExpiry?.row ?? self.assignedRow, [
+    records,
+    ...partitions,
+  ])
 }
 
 function raise(offsets: Float64Array, partition: number, to: number): void {
-  if (to > (offsets[partition] as number)) offsets[partition] = to
+  if (to > offsets[partition]) offsets[partition] = to
 }
 
 export function markProcessed({ context, batchPartitions, batchEnd }: Process): void {
-  for (const partition of batchPartitions) raise(context.offsets.processed, partition, batchEnd[partition] as number)
+  for (const partition of batchPartitions) raise(context.offsets.processed, partition, batchEnd[partition])
 }
 
 /** The offset that the application has reached in the unfinished batch. */

@@ -117,7 +117,7 @@ export class Members<M extends Member> {
   }
 
   private expire(member: M): void {
-    const cause = Math.max(this.context.troubleRows[member.consumer] as number, this.loadedRow)
+    const cause = Math.max(this.context.troubleRows[member.consumer], this.loadedRow)
     this.expired(member, this.remove(member, SESSION_TIMEOUT, cause))
   }
 

@@ -1,0 +1,43 @@
+// Points out the risks that a run leaves untried, although its scenario looks like a test of them.
+
+import { recordIntervalOf } from '../../../base/scenario/declared/recordRate.ts'
+import { sourcePresetOf } from '../../../base/scenario/findPreset.ts'
+import type { Scenario } from '../../../base/scenario/scenario.ts'
+import { worldOf } from '../../../base/scenario/variantWorld.ts'
+import { failoverOf } from '../scenario/types.ts'
+import { isZoneFault } from '../scenario/zones.ts'
+import type { FailoverRun } from './failoverRun.ts'
+
+/** From this many records per second on, a producer's buffer can fill during a failover. */
+const BUSY_RATE = 1000
+
+export function untriedRisksOf(scenario: Scenario, { input, counts, outages }: FailoverRun, variant: number): string[] {
+  const workload = failoverOf(scenario)
+  const faults = worldOf(scenario, variant).faults.filter(({ on }) => on)
+  const ofBrokers = input.faults.filter(({ kind }) => kind !== 'cut replication')
+  const leaders = input.assignments.map(([leader]) => leader)
+  const hitsLeader = ofBrokers.some(({ kind, broker }) => kind === 'rolling restart' || leaders.includes(broker))
+  const isAbrupt = ofBrokers.some(({ kind }) => ['kill', 'pause', 'black hole'].includes(kind))
+  const isOwn = sourcePresetOf(scenario) === undefined
+  const [follower] = ofBrokers
+  const hasMajorityInA = input.controllers && workload.zones === 2
+  return [
+    isOwn &&
+      follower &&
+      !hitsLeader &&
+      `Broker ${follower.broker + 1} leads no partition, so no leader fails. Broker 1 is a leader, and a file has it as node 0.`,
+    hitsLeader &&
+      isAbrupt &&
+      !input.config.waitsForIsr &&
+      counts.lost === 0 &&
+      'Without acks=all, a failed leader loses the records that no follower has fetched yet. This run has none, but a follower that lags makes it likely.',
+    hasMajorityInA &&
+      faults.some(isZoneFault) &&
+      faults.every((fault) => !isZoneFault(fault) || fault.zone === 'B') &&
+      'Zone A has 2 of the 3 controllers. If that zone fails, no leader can move.',
+    workload.recordSize === 0 &&
+      outages.length > 0 &&
+      (1000 * workload.partitions) / recordIntervalOf(workload) >= BUSY_RATE &&
+      'The records have no size, so the buffer of the producer never fills. Set recordSize to test that.',
+  ].flatMap((text) => text || [])
+}
