@@ -11,7 +11,7 @@ const crash = (at: string) => [{ kind: 'crash', node: 0, at }]
 // biome-ignore format: a case is one line.
 test.each<[string, object, RegExp]>([
   ['a session timeout that a broker rejects', { lab: 'groups', world: { faults: crash('10s') }, variants: [{ config: { 'session.timeout.ms': '5s' } }] }, /INVALID_SESSION_TIMEOUT/],
-  ['a setting without an effect', { lab: 'groups', variants: [{ config: { 'group.protocol': 'consumer', 'session.timeout.ms': '10s' } }] }, /applies only with group.protocol=classic/],
+  ['a setting without an effect', { lab: 'groups', variants: [{ config: { 'group.consumer.session.timeout.ms': '50s' } }] }, /applies only with group.protocol=consumer/],
   ['a fault of a consumer without partitions', { lab: 'groups', world: { workload: { partitions: 1 }, faults: crash('20s') } }, /consumer 1 leaves no partition unread/],
   ['the lag of skipped time', { lab: 'groups', until: '1h', measure: 'lag', world: { nodes: 1, faults: crash('20s') } }, /a lag of 143,2\d\d records/],
   ['records that are due after the end', { lab: 'requests', until: '10s', world: { faults: [{ kind: 'black hole', node: 0, at: '5s' }], workload: { calls: [{ what: 'send', count: 10, every: '30s' }] } } }, /before the outcome is known.* fails 3 records/],

@@ -172,7 +172,9 @@ test.each([
   ['variants: [{config: {consumer: {"request.timeout.ms": 5}}}]', /Use "producer"/],
 ])('%s is ignored with a warning', (field, warning) => {
   const { warnings, ...read } = fromFile(`{lab: "client", ${field}}`)
-  expect(read).toEqual(fromValue({ lab: 'client' }))
+  // The name of an ignored setting is kept for the result.
+  const { unsimulated: _, ...scenario } = read.scenario
+  expect({ scenario }).toEqual(fromValue({ lab: 'client' }))
   expect(warnings?.map(describeProblem)).toEqual([expect.stringMatching(warning)])
 })
 

@@ -26,11 +26,12 @@ export const groupQuestions: readonly Preset[] = [
   questionPreset({
     lab: 'groups',
     id: 'my-crash',
+    revision: 2,
     place: 10,
     title: 'My consumer crashes',
     question: 'When are its partitions read again?',
     inputs: ['nodes', 'partitions', 'rate', keys.sessionTimeout, keys.heartbeatInterval, keys.protocol],
-    world: worldWithGroup(3, { partitions: 6 }, [{ at: 10_000, kind: 'crash', node: 1, on: true }]),
+    world: worldWithGroup(3, { partitions: 6 }, [{ at: 10_000, kind: 'crash', node: 0, on: true }]),
   }),
 ]
 

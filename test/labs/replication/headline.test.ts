@@ -42,7 +42,7 @@ test('a smaller difference does not hide a loss in both variants', () => {
 
 test('no setting is blamed when all brokers are down', () => {
   expect(texts(setReplication(first, { schedule: 'c A; c B; c C' }), [1, 3])[1]).toBe(
-    'All 3 brokers are down at step 3.',
+    'All 3 brokers are down at step 3. The schedule can lose nothing, because it has no record. Add the step "produce a record".',
   )
 })
 

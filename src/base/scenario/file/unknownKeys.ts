@@ -50,7 +50,9 @@ const isSetting = (key: string, { path }: KeysRead): boolean =>
 export const unsimulatedIn = (objects: readonly KeysRead[]): string[] => [
   ...new Set(
     objects.flatMap((object) =>
-      object.unknown.filter((key) => isInConfig(object.path) && /^[\w.-]{1,80}$/.test(key) && couldChangeOutcome(key)),
+      object.unknown.filter(
+        (key) => isInConfig(object.path) && /^(?=.*[._])[\w.-]{1,80}$/.test(key) && couldChangeOutcome(key),
+      ),
     ),
   ),
 ]

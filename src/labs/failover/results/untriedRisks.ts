@@ -10,6 +10,7 @@ import type { FailoverRun } from './failoverRun.ts'
 
 /** From this many records per second on, a producer's buffer can fill during a failover. */
 const BUSY_RATE = 1000
+const LONG_OUTAGE_MS = 5000
 
 export function untriedRisksOf(scenario: Scenario, { input, counts, outages }: FailoverRun, variant: number): string[] {
   const workload = failoverOf(scenario)
@@ -36,7 +37,7 @@ export function untriedRisksOf(scenario: Scenario, { input, counts, outages }: F
       faults.every((fault) => !isZoneFault(fault) || fault.zone === 'B') &&
       'Zone A has 2 of the 3 controllers. If that zone fails, no leader can move.',
     workload.recordSize === 0 &&
-      outages.length > 0 &&
+      outages.some(({ from, to }) => to - from > LONG_OUTAGE_MS) &&
       (1000 * workload.partitions) / recordIntervalOf(workload) >= BUSY_RATE &&
       'The records have no size, so the buffer of the producer never fills. Set recordSize to test that.',
   ].flatMap((text) => text || [])

@@ -170,7 +170,8 @@ export const remarks: Required<LabModel>['remarks'] = ({ scenario, traces }, var
     const total = turns.reduce((sum, at, n) => sum + (lacks(at) ? (turns[n + 1] ?? at) - at : 0), 0)
     return total > leaderlessTime(trace, world) ? total : []
   })
-  if (hidden.length === 0) return followerRemarks(scenario)
+  const isStable = variants.every(({ index }) => leaderlessTime(traces[index], quorumWorldOf(scenario, index)) === 0)
+  if (hidden.length === 0) return isStable ? followerRemarks(scenario) : []
   return [
     [
       `No majority of the voters runs for ${formatResultDuration(Math.max(...hidden), true)}. Nothing is committed in that time, even while there is a leader.`,
