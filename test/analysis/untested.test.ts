@@ -24,6 +24,7 @@ const edited = (id, values) =>
   )
 
 const idle = [
+  ['ends with the first metadata', 'metadata < 1 s', withFaults('client', [{ kind: 'wrong address', node: 0 }])],
   ['zone B does not exist', 'lost = 0', withFaults('failover', [{ kind: 'stop zone', zone: 'B', at: 5000 }])],
   [
     'consumer 3 does not exist',
@@ -70,7 +71,7 @@ describe.each(idle)('%s (%s)', (reason, requirement, scenario) => {
 })
 
 describe('the outputs', () => {
-  const input = JSON.stringify(idle[0][2])
+  const input = JSON.stringify(idle[1][2])
 
   test.each(['text', 'json', 'csv', 'md', 'svg'])('%s has the caveat', async (format) => {
     const { stdout } = await command(`run - --quick --format ${format}`, input)
@@ -309,8 +310,15 @@ test.each([
   [
     { lab: 'quorum', variants: [{ config: { KAFKA_CONTROLLER_QUORUM_FETCH_TIMEOUT_MS: 500 } }] },
     'elections = 0',
-    'could change the outcome: KAFKA_',
+    'The run ignores KAFKA_',
   ],
+  [
+    { lab: 'failover', variants: [{ config: { producer: { 'min.insync.replicas': 3 } } }] },
+    'failed = 0',
+    'The run ignores min.insync.replicas',
+  ],
+  [withFaults('groups', [{ kind: 'pause', node: 0, at: 5000, length: 30 }]), 'removals = 0', 'lasts only 30 ms'],
+  [{ lab: 'groups', variants: [{ config: { 'group.instance.id': 'orders' } }] }, 'removals = 0', 'fence each other'],
   [
     withFaults(
       'requests',

@@ -5,7 +5,7 @@ import { capitalize, formatCount, formatList } from '../../base/core/text/gramma
 import type { RichText } from '../../base/core/text/richText.ts'
 import { toPlainText } from '../../base/core/text/richText.ts'
 import { reachesLimit } from '../../base/runs/outcome.ts'
-import { describeUnsimulated } from '../../base/scenario/unsimulated.ts'
+import { scenarioCaveatsOf } from './assumptions.ts'
 import { headlineVariantsOf } from './headline.ts'
 import { formatStop } from './instants.ts'
 import { rejectedClientOf } from './rejectedClient.ts'
@@ -19,8 +19,7 @@ import { variantNamesOf } from './variantNames.ts'
 /** All but `lengthWarningOf`, next to which the page has a button. */
 export const caveatsOf = (run: Run, compared: Compared): readonly RichText[] => [
   ...statusCaveatsOf(run).map((text) => [text]),
-  ...(run.scenario.note ? [[run.scenario.note]] : []),
-  ...describeUnsimulated(run.scenario).map((text) => [text]),
+  ...scenarioCaveatsOf(run.scenario).map((text) => [text]),
   ...labRemarksOf(run, compared),
   ...byVariant(run, (variant) => run.analysis?.answers[variant].nearMisses?.map(({ text }) => text) ?? []).map(
     (text) => [text],

@@ -4,8 +4,8 @@ import type { Readings } from '../../base/core/measure.ts'
 import { toPlainText } from '../../base/core/text/richText.ts'
 import type { Experiment } from '../../base/runs/trial.ts'
 import { inputOf } from '../../base/scenario/inputs/inputs.ts'
-import { describeUnsimulated } from '../../base/scenario/unsimulated.ts'
 import type { NearMiss } from '../results/analysis.ts'
+import { scenarioCaveatsOf } from '../results/assumptions.ts'
 import { nearMissesOf } from '../trials/nearMiss.ts'
 import { formatPosition } from './axis.ts'
 import type { SweepLine } from './findRanges.ts'
@@ -61,8 +61,7 @@ export function* sweepCaveatsOf(question: Question, line: SweepLine): Experiment
       nearMisses.push(...(yield* nearMissesOf(cases, tallies[0].worst, [own])))
   return [
     ...new Set([
-      ...(scenario.note ? [scenario.note] : []),
-      ...describeUnsimulated(scenario),
+      ...scenarioCaveatsOf(scenario),
       ...(axis ? [] : checks.flatMap(({ own = {} }) => otherFailuresIn(question, own))),
       ...nearMisses.map(({ text }) => text),
       ...ofOwn,

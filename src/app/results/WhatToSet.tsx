@@ -9,6 +9,7 @@ import { useAnalysis, useRunCount } from '../state/analysis.ts'
 import { reportLoadError } from '../state/loadError.ts'
 import type { Run } from '../state/state.ts'
 import { useAppState } from '../state/state.ts'
+import { addChange } from '../state/suggestedEdits.ts'
 
 type Props = { readonly run: Run; readonly variant: number }
 
@@ -69,12 +70,7 @@ function Entry({ run, variant, advice }: Props & { readonly advice: Advice }) {
           type="button"
           className="link"
           title={run.traces.length < limits.variants ? undefined : 'Replaces a variant that is not compared'}
-          onClick={() =>
-            import('../state/suggestedEdits.ts').then(
-              ({ addChange }) => addChange(run, variant, advice),
-              reportLoadError,
-            )
-          }
+          onClick={() => addChange(run, variant, advice)}
         >
           {advice.settings[0].input.isShared ? 'Apply' : 'Compare'}
         </button>

@@ -1,6 +1,7 @@
 // Kafka's settings that a file has, but that are not simulated. A scenario keeps the names of those that could matter.
 
 import { formatCount, formatList } from '../core/text/grammar.ts'
+import { settingKeys } from '../kafka/settings/form.ts'
 import { keysOf } from '../kafka/verdicts/definitions.ts'
 import { isOtherKafkaKey } from '../kafka/verdicts/names.ts'
 import { configComponents } from '../kafka/verdicts/types.ts'
@@ -15,8 +16,9 @@ const isTransactional = (key: string): boolean => /^transaction(al)?\.|^isolatio
 
 export const couldChangeOutcome = (key: string): boolean => isTransactional(key) || !harmless.test(key)
 
-/** Whether any release has this setting, for any component. */
+/** Whether the JVM or any release of Kafka has this setting. */
 export const isRealSetting = (key: string): boolean =>
+  key.startsWith('networkaddress.') ||
   configComponents.some((component) => keysOf(component).includes(key) || isOtherKafkaKey(component, key))
 
 /** What to say next to the warning that a setting is not simulated. */
@@ -31,9 +33,13 @@ const MAX_NAMED = 4
 
 /** Sentences for the result. */
 export function describeUnsimulated({ unsimulated = [], world }: Scenario): string[] {
-  const others = unsimulated.filter((key) => !isTransactional(key))
+  const isMistake = (key: string): boolean => settingKeys.includes(key) || !isRealSetting(key)
+  const mistakes = unsimulated.filter(isMistake)
+  const others = unsimulated.filter((key) => !isTransactional(key) && !isMistake(key))
   const more = others.length > MAX_NAMED ? [formatCount(others.length - MAX_NAMED, 'more setting')] : []
   return [
+    mistakes.length > 0 &&
+      `The run ignores ${formatList(mistakes.slice(0, MAX_NAMED))}, which could change the outcome. Check the name, the section and the lab.`,
     unsimulated.some(isTransactional) &&
       'Transactions are not simulated. Their timeouts and their coordinator can fail a producer that works here.',
     unsimulated.some(isTransactional) &&

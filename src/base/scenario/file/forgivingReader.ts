@@ -51,6 +51,7 @@ export class ForgivingReader extends Reader {
   readonly variantFaults: VariantFault[] = []
   private readonly objects: KeysRead[] = []
   private readonly ignored: Problem[] = []
+  private readonly misplaced: string[] = []
   private readonly repeatedPaths = new Set<string>()
   /** Where the file has each setting, by its path under the component. */
   private readonly writtenPaths = new Map<string, string>()
@@ -73,7 +74,7 @@ export class ForgivingReader extends Reader {
 
   /** The names of the settings that were ignored, but could change the outcome. */
   unsimulated(): readonly string[] {
-    return unsimulatedIn(this.objects)
+    return [...this.misplaced, ...unsimulatedIn(this.objects)]
   }
 
   override peek(input: unknown, path: string, key: string, words: readonly unknown[] = []): unknown {
@@ -171,6 +172,7 @@ export class ForgivingReader extends Reader {
         const misplaced = misplacedSetting(section.slice(path.length + 1), key, component)
         if (misplaced) {
           this.ignored.push({ path: at, ...misplaced })
+          this.misplaced.push(key)
           continue
         }
         this.writtenPaths.set(super.settingPath(path, component, key), at)

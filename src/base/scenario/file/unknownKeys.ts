@@ -43,8 +43,7 @@ const isInConfig = (path: string): boolean => /\.config(\.|$)/.test(path)
 
 /** Whether a key in a variant's configuration is one of Kafka's, librdkafka's or the JVM's own. */
 const isSetting = (key: string, { path }: KeysRead): boolean =>
-  isInConfig(path) &&
-  (settingKeys.includes(key) || javaNames.has(key) || key.startsWith('networkaddress.') || isRealSetting(key))
+  isInConfig(path) && (settingKeys.includes(key) || javaNames.has(key) || isRealSetting(key))
 
 /** The names of the ignored settings that could change the outcome. A misspelled one was meant to. */
 export const unsimulatedIn = (objects: readonly KeysRead[]): string[] => [

@@ -69,6 +69,11 @@ function inapplicableRemark(fault: IndexedFault, { world, lab, ...scenario }: Sc
     return noTarget(`address ${address}`, `${formatCount(broker.addresses, 'address', 'addresses')} for ${broker.name}`)
   if (kind === 'no coordinator' && !(workload.kind === 'consumer' && workload.calls))
     return noEffect('only a consumer with a list of calls needs a coordinator', 'Use such a workload.')
+  if (kind === 'wrong address' && workload.kind === 'send')
+    return noEffect(
+      'this run ends with the first metadata, before the client uses the address',
+      'Use the Requests lab.',
+    )
   if (producerOnlyFaults.includes(kind) && lab === 'client')
     return noEffect('it affects only records, and this scenario sends none', 'Use the Requests lab.')
   if (partition !== undefined && workload.kind === 'produce' && partition >= workload.partitions)

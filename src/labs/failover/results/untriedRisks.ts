@@ -26,7 +26,7 @@ export function untriedRisksOf(scenario: Scenario, { input, counts, outages }: F
     isOwn &&
       follower &&
       !hitsLeader &&
-      `Broker ${follower.broker + 1} leads no partition, so no leader fails. Broker 1 is a leader, and a file has it as node 0.`,
+      `Broker ${follower.broker + 1} leads no partition, so no leader fails. To hit a leader, choose broker 1, which is "node": 0 in a file.`,
     hitsLeader &&
       isAbrupt &&
       !input.config.waitsForIsr &&

@@ -188,6 +188,10 @@ function followerRemarks(scenario: Scenario): RichText[] {
   )
   const leader = scenario.world.nodes.findIndex(({ observer }) => !observer)
   return faults.length > 0 && isOfProcess && node !== leader && sourcePresetOf(scenario) === undefined
-    ? [[`n${node + 1} is not the leader. That is n${leader + 1}, and a file has it as node ${leader}.`]]
+    ? [
+        [
+          `n${node + 1} is not the leader. To hit the leader, choose n${leader + 1}, which is "node": ${leader} in a file.`,
+        ],
+      ]
     : []
 }

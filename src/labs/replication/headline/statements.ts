@@ -131,13 +131,12 @@ function* aboutBlockedWrites({ trace, config, about }: Explained, row: number): 
       'acks',
     )
   }
+  const allDown = `all ${REPLICAS} brokers are down at ${when}`
   if (brokersDownAt(trace, row) === REPLICAS) {
-    yield statement([`all ${REPLICAS} brokers are down at ${when}`])
-    yield about(
-      UNCLEAN,
-      `all ${REPLICAS} brokers are down at ${when}, and only an in-sync replica may be elected afterward`,
-    )
-  } else yield about(UNCLEAN, `all in-sync replicas are down at ${when}, and no other replica may be elected`)
+    yield statement([allDown])
+    if (!config[UNCLEAN]) yield about(UNCLEAN, `${allDown}, and only an in-sync replica may be elected afterward`)
+  } else if (config[UNCLEAN]) yield statement([`the partition has no leader at ${when}`])
+  else yield about(UNCLEAN, `all in-sync replicas are down at ${when}, and no other replica may be elected`)
   if (lastRowOfKind(trace, kind.TOO_FAR_BEHIND, row) >= 0)
     yield about(
       LAG_MAX,
