@@ -81,7 +81,7 @@ function benchQueues(): void {
 }
 
 const presets = allPresets()
-const [defaultPreset] = presets
+const [firstRevision] = presets
 
 function runAndBuildLanes(scenario: Scenario): number {
   const [model, engine] = [partOf(scenario.lab, 'model'), partOf(scenario.lab, 'engine')]
@@ -98,7 +98,7 @@ function benchRuns(): void {
   // Warm up first. The page reuses its worker, so it is also warm after the first few scenarios.
   for (const { scenario } of presets) for (let i = 0; i < 3; i++) runAndBuildLanes(scenario)
   // The default scenario, shortened to about 2,000 events.
-  const short: Scenario = { ...defaultPreset.scenario, until: 65_000 }
+  const short: Scenario = { ...firstRevision.scenario, until: 65_000 }
   for (const [name, scenario] of [
     ['about 2,000 events', short] as const,
     ...presets.map((p) => [p.id, p.scenario] as const),
@@ -122,9 +122,9 @@ function benchReplays(): void {
 
 function benchLinks(): void {
   const crowded: Scenario = {
-    ...defaultPreset.scenario,
+    ...firstRevision.scenario,
     world: {
-      ...defaultPreset.scenario.world,
+      ...firstRevision.scenario.world,
       faults: Array.from({ length: 100 }, (_, i) => ({
         at: i * 137,
         kind: 'pause',
@@ -136,7 +136,7 @@ function benchLinks(): void {
   }
   print('\nlink                                                characters   write, ms   read, ms')
   for (const [name, scenario] of [
-    ['default preset', defaultPreset.scenario] as const,
+    ['default preset', firstRevision.scenario] as const,
     ['with 100 faults', crowded] as const,
   ]) {
     const link = encode(scenario)

@@ -8,11 +8,11 @@ import { undo } from '../../src/app/state/undo.ts'
 import { toggleAxis } from '../../src/app/state/view/view.ts'
 import { setUntil } from '../../src/base/scenario/edit/edit.ts'
 import { encode } from '../../src/base/scenario/link/link.ts'
-import { defaultPreset } from '../support/firstPreset.ts'
+import { firstRevision } from '../support/firstPreset.ts'
 import { openLab } from '../support/page.ts'
 import { runOf } from '../support/run.ts'
 
-const { scenario } = defaultPreset
+const { scenario } = firstRevision
 const check = checkOf(runOf(scenario))
 const link = checkedLink(runOf(scenario))
 

@@ -12,7 +12,7 @@ import { undo } from '../../src/app/state/undo.ts'
 import { setSeed } from '../../src/base/scenario/edit/edit.ts'
 import { allPresets } from '../../src/base/scenario/findPreset.ts'
 import { parse } from '../../src/base/scenario/parse/parse.ts'
-import { defaultPreset } from '../support/firstPreset.ts'
+import { firstRevision } from '../support/firstPreset.ts'
 import { loadForms } from '../support/form.tsx'
 import { labs } from '../support/labs.ts'
 import { currentScenario, openLab, shown } from '../support/page.ts'
@@ -68,7 +68,7 @@ test('switching labs can be undone', async () => {
   await user.click(labOf(/^Requests/))
   await waitFor(() => expect(currentScenario().lab).toBe('requests'))
   act(() => undo())
-  expect(currentScenario()).toEqual(defaultPreset.scenario)
+  expect(currentScenario()).toEqual(firstRevision.scenario)
 })
 
 const titles = () => [...document.querySelectorAll('.presets li strong')].map((title) => title.textContent)
@@ -125,9 +125,9 @@ test('the presets can be searched, and the current one is marked', async () => {
   const user = userEvent.setup()
   await openAllPresets()
   const field = screen.getByLabelText('Search scenarios and sections')
-  expect(document.querySelector('.presets [aria-current]')).toHaveTextContent(defaultPreset.title)
+  expect(document.querySelector('.presets [aria-current]')).toHaveTextContent(firstRevision.title)
   await user.type(field, 'drop BOOTSTRAP')
-  expect(titles()).toContain(defaultPreset.title)
+  expect(titles()).toContain(firstRevision.title)
   expect(titles().length).toBeLessThan(presets.length / 3)
   await user.clear(field)
   await user.type(field, 'zebra')
@@ -172,12 +172,12 @@ test('a scenario moves to Requests with its faults and variants, and undo brings
   render(<CompleteForm />)
   await user.click(screen.getByRole('button', { name: 'Show this in Requests' }))
   await waitFor(() =>
-    expect(currentScenario()).toMatchObject({ lab: 'requests', variants: defaultPreset.scenario.variants }),
+    expect(currentScenario()).toMatchObject({ lab: 'requests', variants: firstRevision.scenario.variants }),
   )
-  expect(currentScenario().world.faults).toEqual(defaultPreset.scenario.world.faults)
+  expect(currentScenario().world.faults).toEqual(firstRevision.scenario.world.faults)
   expect(await screen.findByRole('heading', { name: /^Application/ }, { timeout: 10_000 })).toBeVisible()
   expect(screen.queryByRole('combobox', { name: 'Caller' })).toBeNull()
   act(() => undo())
-  expect(currentScenario()).toEqual(defaultPreset.scenario)
+  expect(currentScenario()).toEqual(firstRevision.scenario)
   expect(screen.queryByRole('heading', { name: /^Application/ })).toBeNull()
 })

@@ -6,7 +6,7 @@ import {
   type WorkerResponse,
 } from '../../src/analysis/workers/client.ts'
 import { planOf } from '../../src/base/runs/plan.ts'
-import { defaultPreset } from '../support/firstPreset.ts'
+import { firstRevision } from '../support/firstPreset.ts'
 import { modelOf } from '../support/run.ts'
 
 /** Fake workers that only record the messages they receive. */
@@ -35,7 +35,7 @@ function fakeWorkers() {
 const request = (id: number): WorkerRequest => ({
   kind: 'run',
   id,
-  plan: planOf(modelOf(defaultPreset.scenario), defaultPreset.scenario),
+  plan: planOf(modelOf(firstRevision.scenario), firstRevision.scenario),
 })
 
 test('a crashed worker is replaced, and the failed request is reported', () => {

@@ -1,7 +1,7 @@
 import { expect, type Locator, type Page } from '@playwright/test'
 import { limits } from '../../src/base/scenario/limits.ts'
 import type { Scenario } from '../../src/base/scenario/scenario.ts'
-import { defaultPreset } from '../support/firstPreset.ts'
+import { firstRevision } from '../support/firstPreset.ts'
 import { presetScenario } from '../support/run.ts'
 import { framesLater, headline, holdTrials, openLab, openViewMenu, pictured, settled, tested } from './lab.ts'
 import { linkTo } from './link.ts'
@@ -268,9 +268,9 @@ test('faults can be dragged in an overlay', async ({ page }) => {
 
 /** 200 faults, one after another on each broker in turn. */
 const crowd: Scenario = {
-  ...defaultPreset.scenario,
+  ...firstRevision.scenario,
   world: {
-    ...defaultPreset.scenario.world,
+    ...firstRevision.scenario.world,
     faults: Array.from({ length: limits.faults }, (_, i) => ({
       at: i * 700,
       until: i * 700 + 500,

@@ -8,11 +8,11 @@ import { fromValue } from '../../src/base/scenario/file.ts'
 import { limits } from '../../src/base/scenario/limits.ts'
 import { checkIn, formatCheck } from '../../src/base/scenario/link/check.ts'
 import { decode, encode } from '../../src/base/scenario/link/link.ts'
-import { defaultPreset } from '../support/firstPreset.ts'
+import { firstRevision } from '../support/firstPreset.ts'
 import { labs } from '../support/labs.ts'
 import { runOf, tracesOf } from '../support/run.ts'
 
-const { scenario } = defaultPreset
+const { scenario } = firstRevision
 const own = runOf(scenario)
 const { traces } = own
 const check = checkOf(own)

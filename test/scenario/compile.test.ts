@@ -7,9 +7,9 @@ import type { Scenario } from '../../src/base/scenario/scenario.ts'
 import { seedOf } from '../../src/base/scenario/variantWorld.ts'
 import { compile } from '../../src/labs/client/requests/compile.ts'
 import type { ClientConfig, ClientWorld, HostCondition } from '../../src/models/client/compile/world.ts'
-import { defaultPreset } from '../support/firstPreset.ts'
+import { firstRevision } from '../support/firstPreset.ts'
 
-const start = edit.setWorld(defaultPreset.scenario, { latency: 5, service: 3, faults: [] })
+const start = edit.setWorld(firstRevision.scenario, { latency: 5, service: 3, faults: [] })
 
 function hostWith(faults: readonly Partial<Fault>[]): ClientWorld['hosts'][number] | undefined {
   const whole = faults.map((fault): Fault => ({ at: 100, kind: 'black hole', node: 0, on: true, ...fault }))

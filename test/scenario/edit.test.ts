@@ -5,11 +5,11 @@ import type { Fault } from '../../src/base/scenario/faults.ts'
 import { allPresets } from '../../src/base/scenario/findPreset.ts'
 import { parse } from '../../src/base/scenario/parse/parse.ts'
 import type { Scenario } from '../../src/base/scenario/scenario.ts'
-import { defaultPreset } from '../support/firstPreset.ts'
+import { firstRevision } from '../support/firstPreset.ts'
 
 const presets = allPresets()
 
-const start = defaultPreset.scenario
+const start = firstRevision.scenario
 const SETUP = 'socket.connection.setup.timeout.ms'
 const cut: Fault = { at: 1000, until: 2000, kind: 'cut link', node: 2, way: 'to broker', on: true }
 const withLeader = (node: number): Scenario => edit.setWorld(start, { workload: { kind: 'leader', node } })

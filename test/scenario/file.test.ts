@@ -3,7 +3,7 @@ import { expect, test } from 'vitest'
 import { fromFile, toFile } from '../../src/base/scenario/file.ts'
 import { limits } from '../../src/base/scenario/limits.ts'
 import { anyClientScenario } from '../support/client/anyScenario.ts'
-import { defaultPreset } from '../support/firstPreset.ts'
+import { firstRevision } from '../support/firstPreset.ts'
 
 test('a saved file loads as the same scenario', () => {
   fc.assert(
@@ -13,7 +13,7 @@ test('a saved file loads as the same scenario', () => {
 })
 
 test('a byte order mark is ignored', () => {
-  expect(fromFile(`\ufeff${toFile(defaultPreset.scenario)}`)).toEqual({ scenario: defaultPreset.scenario })
+  expect(fromFile(`\ufeff${toFile(firstRevision.scenario)}`)).toEqual({ scenario: firstRevision.scenario })
 })
 
 test.each([

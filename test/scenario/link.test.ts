@@ -16,13 +16,13 @@ import type { Scenario } from '../../src/base/scenario/scenario.ts'
 import { addNode, removeQuorumNode, setLinkLatency, setObserver } from '../../src/labs/quorum/scenario/edit.ts'
 import { setReplication } from '../../src/labs/replication/scenario/edit.ts'
 import { anyClientScenario } from '../support/client/anyScenario.ts'
-import { defaultPreset } from '../support/firstPreset.ts'
+import { firstRevision } from '../support/firstPreset.ts'
 import { expectSameScenario } from '../support/oldScenario.ts'
 import { presetScenario } from '../support/run.ts'
 
 const presets = allPresets()
 
-const start = defaultPreset.scenario
+const start = firstRevision.scenario
 const SETUP = 'socket.connection.setup.timeout.ms'
 const sealed = (text: string): string => `${text}.${hex32(fnvText(FNV_START, text))}`
 const packed = (json: string): string =>

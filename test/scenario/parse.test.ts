@@ -3,14 +3,14 @@ import type { Problem } from '../../src/base/core/problem.ts'
 import { limits } from '../../src/base/scenario/limits.ts'
 import { parse, salvage } from '../../src/base/scenario/parse/parse.ts'
 import { describeProblem } from '../../src/base/scenario/parse/reader.ts'
-import { defaultPreset } from '../support/firstPreset.ts'
+import { firstRevision } from '../support/firstPreset.ts'
 
 // biome-ignore lint/suspicious/noExplicitAny: the input of parse is anything, and tests bend it in any way.
 type Any = any
 
 /** The default preset as plain data, modified by `bend`. */
 function bent(bend: (input: Any) => void): unknown {
-  const input: Any = structuredClone(defaultPreset.scenario)
+  const input: Any = structuredClone(firstRevision.scenario)
   bend(input)
   return input
 }
@@ -279,7 +279,7 @@ describe('valid input', () => {
         s.variants[0].parked = {}
       }),
     )
-    expect(parsed).toEqual({ scenario: defaultPreset.scenario })
+    expect(parsed).toEqual({ scenario: firstRevision.scenario })
   })
 })
 
@@ -318,7 +318,7 @@ describe('malicious input is rejected quickly', () => {
 
   // biome-ignore format: a case is one line.
   test.each(['__proto__', 'constructor', 'prototype', 'hasOwnProperty', 'toString'])('the key %s is an unknown field', (key) => {
-    const text = JSON.stringify(defaultPreset.scenario)
+    const text = JSON.stringify(firstRevision.scenario)
     const everywhere: unknown[] = [
       JSON.parse(text.replace('{"v":1', `{"${key}":{"polluted":1},"v":1`)),
       JSON.parse(text.replace('"config":{}', `"config":{"producer":{"${key}":1}}`)),
@@ -330,7 +330,7 @@ describe('malicious input is rejected quickly', () => {
   })
 
   test('inherited fields are ignored', () => {
-    expect(paths(Object.create(defaultPreset.scenario))).toContain('v')
+    expect(paths(Object.create(firstRevision.scenario))).toContain('v')
   })
 })
 
@@ -345,7 +345,7 @@ describe('the valid part of an invalid input is recovered', () => {
       }),
     )
     expect(kept?.seed).toBe(9)
-    expect(kept?.world.faults).toEqual([defaultPreset.scenario.world.faults[1]])
+    expect(kept?.world.faults).toEqual([firstRevision.scenario.world.faults[1]])
     expect(kept?.variants[1]?.config).toEqual({ producer: { 'max.block.ms': 5 } })
     expect(kept?.view).toEqual({ axis: 'linear' })
   })

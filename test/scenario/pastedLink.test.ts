@@ -4,7 +4,7 @@ import { setTitle } from '../../src/base/scenario/edit/edit.ts'
 import { decode, encode } from '../../src/base/scenario/link/link.ts'
 import { hasLink, linksIn, MAX_PASTED_LENGTH } from '../../src/base/scenario/link/pasted.ts'
 import { corpus } from '../support/corpus.ts'
-import { defaultPreset } from '../support/firstPreset.ts'
+import { firstRevision } from '../support/firstPreset.ts'
 
 const PAGE = 'https://lab.example/#'
 const wrap = (text: string, gap: string): string => text.replace(/.{29}/g, `$&${gap}`)
@@ -49,14 +49,14 @@ test('a link that is broken anywhere opens the same scenario ', () => {
 test('a repair does not change a title that looks like damage', () => {
   const unit = fc.constantFrom('&amp;', '%20', '+', '#', 'a > b', 'é', '\\', '=', '.0123abcd')
   const property = fc.property(fc.string({ unit, minLength: 1, maxLength: 4 }), anyDamage, (title, damage) => {
-    const scenario = setTitle(defaultPreset.scenario, title)
+    const scenario = setTitle(firstRevision.scenario, title)
     expect(decode(damage(PAGE + encode(scenario)))).toEqual({ scenario })
   })
   fc.assert(property, seeded)
 })
 
 test.each(['like #c1.tick.1', '.0123abcd'.repeat(8)])('the title "%s" is not a part of a link', (title) => {
-  const scenario = setTitle(defaultPreset.scenario, title)
+  const scenario = setTitle(firstRevision.scenario, title)
   expect(decode(PAGE + encode(scenario))).toEqual({ scenario })
 })
 

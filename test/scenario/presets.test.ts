@@ -8,7 +8,7 @@ import type { Scenario } from '../../src/base/scenario/scenario.ts'
 import { clientFaultRemarks } from '../../src/labs/client/scenario/faultRemarks.ts'
 import { quorumFaultRemarks } from '../../src/labs/quorum/scenario/faultRemarks.ts'
 import { CLOSE, CONNECT, KERNEL_TIMEOUT, METADATA } from '../../src/models/client/trace/events.ts'
-import { defaultPreset } from '../support/firstPreset.ts'
+import { firstRevision } from '../support/firstPreset.ts'
 import { presetScenario, run, runInputOf } from '../support/run.ts'
 
 const presets = allPresets()
@@ -61,9 +61,9 @@ test('a link to a former revision opens that revision', () => {
   expect({ ...former, until: 0, world: 0 }).toEqual({ ...now, until: 0, world: 0 })
 })
 
-test('the default preset compares 2.6 and 2.7 with 2 of 3 bootstrap servers unreachable', () => {
-  expect(defaultPreset.id).toBe('two-dead-of-three')
-  expect(defaultPreset.scenario.variants.map(({ kafka }) => kafka)).toEqual(['2.6', '2.7'])
+test('the first revision of the default preset compares 2.6 and 2.7 with 2 of 3 bootstrap servers unreachable', () => {
+  expect(firstRevision.id).toBe('two-dead-of-three')
+  expect(firstRevision.scenario.variants.map(({ kafka }) => kafka)).toEqual(['2.6', '2.7'])
 })
 
 function traceOf(scenario: Scenario, variant: number): Trace {

@@ -8,7 +8,7 @@ import { runCurrentScenario, startWorker } from '../../src/app/state/run.ts'
 import { appState, initialAppState, type Run, setAppState } from '../../src/app/state/state.ts'
 import { labNames } from '../../src/base/scenario/labs.ts'
 import type { Scenario } from '../../src/base/scenario/scenario.ts'
-import { defaultPreset } from './firstPreset.ts'
+import { firstRevision } from './firstPreset.ts'
 import { replyTo } from './worker.ts'
 
 /** The panels of all labs, by the name of the lab. */
@@ -18,7 +18,7 @@ export const pages = Object.fromEntries(await Promise.all(labNames().map(async (
 export type Bench = { readonly requests: WorkerRequest[]; crashes: string | undefined }
 
 /** Resets the app and opens a scenario. Its results are ready when this returns. */
-export function openLab(scenario: Scenario = defaultPreset.scenario): Bench {
+export function openLab(scenario: Scenario = firstRevision.scenario): Bench {
   const bench: Bench = { requests: [], crashes: undefined }
   document.documentElement.removeAttribute('data-asked')
   setAppState({ ...initialAppState, draft: { scenario, page: pages[scenario.lab], invalidInputs: {} } }, true)

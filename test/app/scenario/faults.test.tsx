@@ -7,7 +7,7 @@ import { edit } from '../../../src/app/state/edits.ts'
 import { undo } from '../../../src/app/state/undo.ts'
 import type { Fault } from '../../../src/base/scenario/faults.ts'
 import { convertToLab } from '../../../src/labs/client/scenario/convert.ts'
-import { defaultPreset } from '../../support/firstPreset.ts'
+import { firstRevision } from '../../support/firstPreset.ts'
 import { loadForms } from '../../support/form.tsx'
 import { currentScenario, openLab, shown } from '../../support/page.ts'
 
@@ -98,7 +98,7 @@ test('a new start keeps the length', async () => {
 /** Opens a scenario with these faults, 2 variants, and a broker that has 2 addresses. */
 function openWith(...faults: readonly Fault[]): void {
   cleanup()
-  const { scenario } = defaultPreset
+  const { scenario } = firstRevision
   const [first, ...nodes] = scenario.world.nodes
   if (first === undefined) throw new Error('the default preset has no broker')
   openLab({ ...scenario, world: { ...scenario.world, nodes: [{ ...first, addresses: 2 }, ...nodes], faults } })

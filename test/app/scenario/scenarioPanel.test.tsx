@@ -21,7 +21,7 @@ import {
   updateFault,
 } from '../../../src/base/scenario/edit/edit.ts'
 import { allPresets, basePresetOf, presetOfLink, shownTitle } from '../../../src/base/scenario/findPreset.ts'
-import { defaultPreset } from '../../support/firstPreset.ts'
+import { firstRevision } from '../../support/firstPreset.ts'
 import { loadForms } from '../../support/form.tsx'
 import { labs } from '../../support/labs.ts'
 import { currentScenario, openLab, shown } from '../../support/page.ts'
@@ -44,7 +44,7 @@ test('a renamed preset keeps its question', async () => {
   await userEvent.clear(title())
   await userEvent.type(title(), 'For the review on Monday')
   expect(currentScenario().title).toBe('For the review on Monday')
-  expect(screen.getByText(defaultPreset.question)).toBeVisible()
+  expect(screen.getByText(firstRevision.question)).toBeVisible()
 })
 
 test('the releases identify a renamed preset', () => {
@@ -60,19 +60,19 @@ test('the releases identify a renamed preset', () => {
 })
 
 test('a scenario with its own title and network has no question', () => {
-  openLab(setWorld({ ...defaultPreset.scenario, title: 'Mine' }, { latency: 7 }))
+  openLab(setWorld({ ...firstRevision.scenario, title: 'Mine' }, { latency: 7 }))
   render(<ScenarioPanel />)
-  expect(screen.queryByText(defaultPreset.question)).toBeNull()
+  expect(screen.queryByText(firstRevision.question)).toBeNull()
 })
 
 test.each([
-  ['its settings', setSetting(defaultPreset.scenario, 0, 'max.block.ms', 7_000)],
-  ['the network', setWorld(defaultPreset.scenario, { latency: 7 })],
+  ['its settings', setSetting(firstRevision.scenario, 0, 'max.block.ms', 7_000)],
+  ['the network', setWorld(firstRevision.scenario, { latency: 7 })],
   [
     'the network and its settings',
-    setSetting(setWorld(defaultPreset.scenario, { latency: 7 }), 0, 'max.block.ms', 7_000),
+    setSetting(setWorld(firstRevision.scenario, { latency: 7 }), 0, 'max.block.ms', 7_000),
   ],
-  ['its variants', setKafkaRelease(defaultPreset.scenario, 0, '3.9')],
+  ['its variants', setKafkaRelease(firstRevision.scenario, 0, '3.9')],
 ])('notes that %s changed', (_, scenario) => {
   openLab(scenario)
   render(<ScenarioPanel />)
@@ -80,7 +80,7 @@ test.each([
 })
 
 test('renaming a variant does not count as an edit', () => {
-  openLab(setVariantName(defaultPreset.scenario, 0, 'Ours'))
+  openLab(setVariantName(firstRevision.scenario, 0, 'Ours'))
   render(<ScenarioPanel />)
   expect(screen.queryByText('Preset was edited')).toBeNull()
 })
@@ -146,7 +146,7 @@ describe('a variant name from a preset', () => {
   test('stays if it does not describe a fault', () => {
     act(() => openLab())
     act(() => edit((scenario) => removeFault(scenario, 0)))
-    expect(names()).toEqual(defaultPreset.scenario.variants.map(({ name }) => name))
+    expect(names()).toEqual(firstRevision.scenario.variants.map(({ name }) => name))
   })
 
   test('stays as the user typed it', () => {
@@ -167,7 +167,7 @@ test('undo restores a removed variant and a typed name', async () => {
   await userEvent.type(screen.getByRole('textbox', { name: 'Name of variant 1' }), ' here')
   expect(currentScenario().variants[0]?.name).toBe('Kafka 2.6 here')
   await userEvent.keyboard('{Control>}z{/Control}')
-  expect(currentScenario().variants).toEqual(defaultPreset.scenario.variants)
+  expect(currentScenario().variants).toEqual(firstRevision.scenario.variants)
   end()
 })
 

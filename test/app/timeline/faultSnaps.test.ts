@@ -3,10 +3,10 @@
 import { expect, test } from 'vitest'
 import { snapTargetsOf } from '../../../src/app/timeline/tools/faultSnaps.ts'
 import type { Scenario } from '../../../src/base/scenario/scenario.ts'
-import { defaultPreset } from '../../support/firstPreset.ts'
+import { firstRevision } from '../../support/firstPreset.ts'
 import { currentScenario, openLab, shown } from '../../support/page.ts'
 
-const { scenario } = defaultPreset
+const { scenario } = firstRevision
 const question: Scenario = {
   ...scenario,
   world: {

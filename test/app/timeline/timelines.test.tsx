@@ -19,12 +19,12 @@ import { copyVariant, removeVariant } from '../../../src/base/scenario/edit/edit
 import { decode } from '../../../src/base/scenario/link/link.ts'
 import type { Scenario } from '../../../src/base/scenario/scenario.ts'
 import { markOfRow } from '../../../src/drawing/timeline/hitTest.ts'
-import { defaultPreset } from '../../support/firstPreset.ts'
+import { firstRevision } from '../../support/firstPreset.ts'
 import { currentScenario, openLab, shown } from '../../support/page.ts'
 import { modelOf } from '../../support/run.ts'
 
 const four: Scenario = {
-  ...defaultPreset.scenario,
+  ...firstRevision.scenario,
   variants: ['2.6', '2.7', '3.9', '2.6'].map((kafka) => ({ name: `Kafka ${kafka}`, kafka, config: {} })),
 }
 
@@ -119,7 +119,7 @@ test('a link stores the pair and the switches, and a new scenario resets them', 
   const view = { compared: [1, 3], allLanes: true, allMessages: true } as const
   act(() => setAppState(view))
   const link = linkOf(appState())
-  await act(() => navigateToScenario(defaultPreset.scenario))
+  await act(() => navigateToScenario(firstRevision.scenario))
   expect(appState()).toMatchObject({ compared: undefined, allLanes: false, allMessages: false })
   await openLink(link)
   expect(appState()).toMatchObject(view)

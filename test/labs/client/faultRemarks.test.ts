@@ -6,7 +6,7 @@ import { callRemarksOn } from '../../../src/labs/client/requests/scenario/callRe
 import { clientFaultRemarks } from '../../../src/labs/client/scenario/faultRemarks.ts'
 import type { ClientFaultKind } from '../../../src/models/client/faults.ts'
 import type { ProduceCall, ProduceWorkload } from '../../../src/models/client/scenario/types.ts'
-import { defaultPreset } from '../../support/firstPreset.ts'
+import { firstRevision } from '../../support/firstPreset.ts'
 
 /** A fault of broker 1. */
 const fault = (kind: ClientFaultKind, at: number, until?: number, more: Partial<Fault> = {}): Fault => ({
@@ -19,7 +19,7 @@ const fault = (kind: ClientFaultKind, at: number, until?: number, more: Partial<
 })
 
 /** Three brokers, a run of 150 s, two variants. */
-const withFaults = (faults: readonly Fault[]): Scenario => edit.setWorld(defaultPreset.scenario, { faults })
+const withFaults = (faults: readonly Fault[]): Scenario => edit.setWorld(firstRevision.scenario, { faults })
 
 /** The remarks as `1: ...`, with faults numbered from 1. */
 const textOf = (scenario: Scenario): string[] =>
@@ -85,7 +85,7 @@ describe('remarks on calls', () => {
     ])
   })
 
-  test('none in a scenario without records', () => expect(callRemarksOn(defaultPreset.scenario)).toEqual([]))
+  test('none in a scenario without records', () => expect(callRemarksOn(firstRevision.scenario)).toEqual([]))
 })
 
 describe('remarks on faults that affect records', () => {

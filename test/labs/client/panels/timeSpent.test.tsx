@@ -12,7 +12,7 @@ import TimeSpent from '../../../../src/labs/client/requests/panels/TimeSpent.tsx
 import { CLOSE, UNBLOCKED } from '../../../../src/models/client/trace/events.ts'
 import { CALLBACK } from '../../../../src/models/client/trace/producerEvents.ts'
 import { muteAt50, producerScenario, send } from '../../../support/client/producer.ts'
-import { defaultPreset } from '../../../support/firstPreset.ts'
+import { firstRevision } from '../../../support/firstPreset.ts'
 import { openLab, shown } from '../../../support/page.ts'
 import { presetScenario } from '../../../support/run.ts'
 
@@ -146,7 +146,7 @@ test('similar records are grouped', async () => {
 })
 
 test('the section is empty in the Connections lab', () => {
-  open(defaultPreset.scenario)
+  open(firstRevision.scenario)
   expect(screen.queryByRole('region')).toBeNull()
 })
 

@@ -16,7 +16,7 @@ import {
 } from '../../../../src/labs/client/requests/scenario/editCalls.ts'
 import { convertToLab } from '../../../../src/labs/client/scenario/convert.ts'
 import type { ProduceCall } from '../../../../src/models/client/scenario/types.ts'
-import { defaultPreset } from '../../../support/firstPreset.ts'
+import { firstRevision } from '../../../support/firstPreset.ts'
 
 const three: readonly ProduceCall[] = [
   { at: 100, what: 'flush' },
@@ -25,7 +25,7 @@ const three: readonly ProduceCall[] = [
 ]
 
 function asking(calls: readonly ProduceCall[]): Scenario {
-  const scenario = convertToLab(defaultPreset.scenario, 'requests')
+  const scenario = convertToLab(firstRevision.scenario, 'requests')
   const workload = { kind: 'produce', partitions: 3, topicKnown: true, calls } as const
   return { ...scenario, world: { ...scenario.world, workload } }
 }
@@ -77,7 +77,7 @@ test('the topic is set field by field; defaults are omitted', () => {
 })
 
 test('a scenario of the Connections lab has no calls to edit', () => {
-  const { scenario } = defaultPreset
+  const { scenario } = firstRevision
   expect([addCall(scenario, { at: 0, what: 'flush' }), setProduce(scenario, { partitions: 2 })]).toEqual([
     scenario,
     scenario,
@@ -85,7 +85,7 @@ test('a scenario of the Connections lab has no calls to edit', () => {
 })
 
 describe('a scenario converted to the other lab', () => {
-  const { scenario } = defaultPreset
+  const { scenario } = firstRevision
   const { nodes } = scenario.world
 
   test('has the same brokers, faults and variants', () => {
