@@ -18,7 +18,7 @@ export const htmlFileManifest = (): Plugin => ({
         loader: readFileSync(join(import.meta.dirname, 'loader.js'), 'utf8'),
         start: [entry.fileName, ...styles].map((path) => basename(path)),
         assets: Object.keys(bundle)
-          .filter((path) => path.startsWith('assets/'))
+          .filter((path) => /^assets\/.*\.(js|css)$/.test(path))
           .map((path) => basename(path)),
       }
       this.emitFile({ type: 'asset', fileName: MANIFEST_FILE, source: JSON.stringify(manifest) })

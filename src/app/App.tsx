@@ -6,16 +6,16 @@ import { Dialogs } from './frame/Dialogs.tsx'
 import { Header } from './frame/Header.tsx'
 import { PhoneBar, SkipLinks } from './frame/Navigation.tsx'
 import { Notices } from './frame/Notices.tsx'
-import { SidePanel } from './frame/SidePanel.tsx'
+import { SideColumn } from './frame/SideColumn.tsx'
 import { type ScreenSize, usePrinting, useScreenSize } from './frame/screenSize.ts'
 import { listenForShortcuts } from './frame/shortcuts.ts'
 import { startOffline } from './offline/register.ts'
 import { Answer } from './results/Answer.tsx'
-import { AnswerTable } from './results/AnswerTable.tsx'
+import { InputBar } from './scenario/inputs/InputBar.tsx'
 import { Sections } from './sections/Sections.tsx'
 import { listenForDroppedFiles } from './state/droppedFiles.ts'
 import { openDialog, usePanels } from './state/panels.ts'
-import { useAppState, useIsSweep } from './state/state.ts'
+import { useAppState } from './state/state.ts'
 import { Timelines } from './timeline/Timelines.tsx'
 import './styles/theme.css'
 import './styles/header.css'
@@ -24,7 +24,6 @@ import './styles/dialogs.css'
 import './styles/print.css'
 import { lazy, useEffect } from 'react'
 import Announcements from './frame/Announcements.tsx'
-import ScenarioPanel from './scenario/ScenarioPanel.tsx'
 
 const Learn = lazy(() => loadAll('lab', 'clusterOf').then(() => import('./learn/Learn.tsx')))
 const Present = lazy(() => import('./present/Present.tsx'))
@@ -47,10 +46,9 @@ export function App() {
   )
 }
 
-/** The answer, then scenario, timeline and Why. With less room, the scenario becomes a tab or a sheet. */
+/** The answer, the inputs, and the picture with the column that explains it. On a phone, the picture comes before the inputs. */
 function LabScreen({ size }: { readonly size: ScreenSize }) {
-  const isSweep = useIsSweep()
-  const run = useAppState((state) => (size === 'narrow' ? state.run : undefined))
+  const isFolded = usePanels((state) => state.isSideFolded && size !== 'narrow')
   // Until its run arrives, a scenario that was just opened stands above the result of another.
   const isStale = useAppState(
     ({ run: shown, draft }) =>
@@ -62,23 +60,12 @@ function LabScreen({ size }: { readonly size: ScreenSize }) {
     <>
       <main id="result" tabIndex={-1} className={isStale ? 'stale' : undefined}>
         <Notices />
-        <Answer hasTable={size !== 'narrow'} />
-        <div className="columns">
-          {(size === 'wide' || printing) && (
-            <div className="card scenario-card">
-              <ScenarioPanel />
-            </div>
-          )}
+        <Answer />
+        {size !== 'narrow' && <InputBar />}
+        <div className={isFolded ? 'columns folded' : 'columns'}>
           <Timelines />
-          {/* On a phone, the picture needs the first screen. */}
-          {size === 'narrow' && !isSweep && run && (
-            <div className="answer">
-              <AnswerTable key={run.scenario.lab} run={run} isEditable />
-            </div>
-          )}
-          <SidePanel
-            tabs={printing ? ['why'] : size === 'middle' ? ['scenario', 'why', 'events'] : ['why', 'events']}
-          />
+          {size === 'narrow' && <InputBar />}
+          {(!isFolded || printing) && <SideColumn isPrinting={printing} />}
           <Sections />
         </div>
       </main>

@@ -7,12 +7,12 @@ import { preparePool } from '../analysis/workers/pagePool.ts'
 import { App } from '../app/App.tsx'
 import { EffectsBeforePaint } from '../app/controls/EffectsBeforePaint.tsx'
 import { LoadError } from '../app/controls/ErrorBoundary.tsx'
-import { followRoom } from '../app/frame/screenSize.ts'
 import { openInitialUrl, restoreEscapedHash, startUrlSync } from '../app/state/addressBar.ts'
 import { analyzeRuns } from '../app/state/analysis.ts'
 import { initLetterShortcuts, initTheme } from '../app/state/preferences.ts'
 import { firstResult, runCurrentScenario, startWorker } from '../app/state/run.ts'
 import { appState } from '../app/state/state.ts'
+import { loadFont } from '../app/styles/font.ts'
 import { runPictures } from '../app/timeline/Timelines.tsx'
 import { errorMessage } from '../base/core/errorMessage.ts'
 import { provideLabsToPage } from '../labs/forPage.ts'
@@ -35,6 +35,7 @@ function startWorkers(lab: string): void {
 const nextTask = (): Promise<void> => new Promise((resolve) => setTimeout(resolve))
 
 async function firstScreen(): Promise<ReactNode> {
+  const font = loadFont()
   await nextTask()
   initTheme()
   initLetterShortcuts()
@@ -42,11 +43,8 @@ async function firstScreen(): Promise<ReactNode> {
   const [embed] = await Promise.all([isEmbedded && import('../app/embed/Embed.tsx'), openInitialUrl(startWorkers)])
   await nextTask()
   runCurrentScenario()
-  if (!embed) {
-    startUrlSync()
-    followRoom()
-  }
-  await Promise.all([firstResult, appState().tab !== 'sweep' && runPictures.load()])
+  if (!embed) startUrlSync()
+  await Promise.all([font, firstResult, appState().tab !== 'sweep' && runPictures.load()])
   return embed ? <embed.default /> : <App />
 }
 

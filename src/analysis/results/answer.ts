@@ -1,6 +1,8 @@
 // The sentence under the headline that answers a preset's question. It shows only while the run bears it out.
 
+import { isEqual } from '../../base/core/isEqual.ts'
 import { capitalize } from '../../base/core/text/grammar.ts'
+import type { RichText } from '../../base/core/text/richText.ts'
 import { keepsPremise, sourcePresetOf } from '../../base/scenario/findPreset.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import { withOnlyVariant } from '../../base/scenario/variantWorld.ts'
@@ -10,6 +12,7 @@ import type { Compared, PresetAnswer } from './result.ts'
 import type { Run } from './run.ts'
 import { isTested } from './untested.ts'
 import { isTrue, NoValueError, withValues } from './values.ts'
+import { initialEvent } from './view.ts'
 
 /** Undefined if the preset has no answer that this run supports, or if the run did not test the question. */
 export function answerOf(run: Run, compared: Compared): string | undefined {
@@ -51,4 +54,16 @@ function firstTrue(answers: readonly PresetAnswer[], run: Run): string | undefin
       if (!(error instanceof NoValueError)) throw error
     }
   return undefined
+}
+
+/** The tested cause of the headline's problem, for a scenario without an answer of its own. Undefined until it is tested. */
+export function causeSentenceOf(run: Run, compared: Compared): RichText | undefined {
+  const causes = headlineVariantsOf(run, compared).map(({ index, name }) => {
+    const [main] = Object.values(run.analysis?.answers[index]?.explanations ?? {})
+    return { index, name, sentence: main?.sentence }
+  })
+  const { variant } = initialEvent(run, compared)
+  const { name, sentence } = causes.find(({ index }) => index === variant) ?? causes[0]
+  const isShared = causes.every((each) => isEqual(each.sentence, sentence))
+  return sentence && (isShared ? sentence : [`${capitalize(withVariant(name))}: `, ...sentence])
 }

@@ -2,7 +2,7 @@
 
 import { memoize } from '../../base/core/memoize.ts'
 import { formatMillis } from '../../base/core/text/duration.ts'
-import { formatCount, formatList } from '../../base/core/text/grammar.ts'
+import { capitalize, formatCount, formatList } from '../../base/core/text/grammar.ts'
 import { releaseName } from '../../base/kafka/releases.ts'
 import { settingKeys } from '../../base/kafka/settings/form.ts'
 import { INT_MAX, settingOf } from '../../base/kafka/settings/settings.ts'
@@ -122,3 +122,6 @@ export function describeValue(input: Input, value: Value, all: readonly Value[])
       : formatInputValue(input, value)
   return `${label.replace(/^[A-Z](?=[a-z]+\b)/, (letter) => letter.toLowerCase())} ${amount}`
 }
+
+/** A name as a heading. One that starts with a key or with the name of a node keeps its case. */
+export const asHeading = (name: string): string => (/^(\S*[.=_]|acks|n\d)/.test(name) ? name : capitalize(name))

@@ -7,7 +7,7 @@ import { appState, setAppState, useAppState } from '../state/state.ts'
 import { exactCursor } from '../state/view/playback.ts'
 import { cursorTime, selectEvent } from '../state/view/view.ts'
 import { drawnVariantsIn } from '../state/view/visibleLanes.ts'
-import { VariantBand } from '../timeline/VariantBand.tsx'
+import { VariantHead } from '../timeline/VariantHead.tsx'
 import type { PictureSource } from './ClusterPicture.tsx'
 import { ClusterStage } from './ClusterStage.tsx'
 import type { Picked } from './Selection.tsx'
@@ -55,7 +55,7 @@ export default function ClusterView({ run, isEditable, children }: Props) {
     <>
       <ClusterStage
         {...{ run, variants, source }}
-        heading={(variant) => <VariantBand run={run} variant={variant} />}
+        heading={(variant) => <VariantHead {...{ run, variant, isEditable }} />}
         onPick={pick}
       />
       <div className="cluster-footer">

@@ -2,6 +2,7 @@ import { type KeyboardEvent, useEffect, useId, useRef, useState } from 'react'
 import { parseTypedNumber } from '../../base/core/text/typedNumber.ts'
 import { discardInvalidInput, endGesture } from '../state/edits.ts'
 import { useAppState } from '../state/state.ts'
+import { FieldError, useProblem } from './FieldError.tsx'
 import { focusField } from './focus.ts'
 import { SweepButton } from './SweepButton.tsx'
 import { useTypedText } from './useTypedText.ts'
@@ -38,15 +39,6 @@ function typedNumber(text: string, isRate: boolean): number {
     parseTypedNumber(text, { unit, name: '', isInterval: true, allowsFraction: true }),
   )
   return readings.find((reading) => 'value' in reading)?.value ?? Number.NaN
-}
-
-/** The validation problem at a path, or undefined if there is none. */
-export function useProblem(path: string) {
-  const error = useAppState((state) => state.draft.invalidInputs[path]?.problem)
-  const refused = useAppState((state) =>
-    state.notice?.kind === 'refused' ? state.notice.problems.find((problem) => problem.path === path) : undefined,
-  )
-  return error ?? refused
 }
 
 /** A number field. Its text applies on Enter, on leaving it, or after a pause. Invalid input stays as typed and shows an error, while the last valid value remains in effect. */
@@ -149,32 +141,5 @@ export function Field(props: Props) {
       )}
       {problem && showsProblem && <FieldError id={id} path={path} />}
     </>
-  )
-}
-
-/** The error at a path, with a button that restores the last valid value. */
-export function FieldError({ id, path }: { readonly id?: string; readonly path: string }) {
-  const problem = useProblem(path)
-  const isInvalid = useAppState((state) => state.draft.invalidInputs[path] !== undefined)
-  if (problem === undefined) return null
-  return (
-    <span className="complaint" id={id} role="alert">
-      {problem.kafka === 'refuses' && !problem.what.includes('Kafka rejects') && (
-        <strong>Kafka rejects this value. </strong>
-      )}
-      {problem.what} {problem.hint}{' '}
-      {isInvalid && (
-        <button
-          type="button"
-          className="link"
-          onClick={() => {
-            focusField(path)
-            discardInvalidInput(path)
-          }}
-        >
-          Restore the last valid value
-        </button>
-      )}
-    </span>
   )
 }

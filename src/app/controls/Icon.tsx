@@ -1,4 +1,4 @@
-// Inline SVG icons on a 16 by 16 grid, so that no font or image has to be fetched.
+// Inline SVG icons on a 16 by 16 grid, so that no icon font or image has to be fetched.
 
 const paths = {
   undo: 'M6 3 3 6l3 3M3 6h6a4 4 0 0 1 0 8H6',
@@ -16,6 +16,7 @@ const paths = {
   down: 'M4 6l4 4 4-4',
   search: 'M7 2.500a4.500 4.500 0 1 0 0 9 4.500 4.500 0 0 0 0-9M10.500 10.500 14 14',
   chart: 'M2 2v12h12M4.500 4c3 0 2.500 7 9 7',
+  column: 'M2 3h12v10H2zM10 3v10',
   reset: 'M3 3v4h4M3.500 7A5 5 0 1 1 3 9',
 } as const
 

@@ -15,6 +15,8 @@ type MenuProps = {
   readonly label: string
   readonly button: ReactNode
   readonly className?: string
+  /** The edge of the button at which the panel is aligned. */
+  readonly align?: 'start' | 'end'
   /** The contents are loaded on demand, and the menu opens when they arrive. Put such a menu inside `Lazy`. */
   readonly isLazy?: boolean
   /** Buttons and fields. They are mounted while the menu is open. */
@@ -25,7 +27,7 @@ type MenuProps = {
 const MARGIN = 8
 
 /** A button that opens a panel of controls. Escape, or a click or focus elsewhere, closes the panel. */
-export function Menu({ label, button, className, isLazy, children }: MenuProps) {
+export function Menu({ label, button, className, align = 'end', isLazy, children }: MenuProps) {
   const [open, setOpen] = useState(false)
   const root = useRef<HTMLDivElement>(null)
   const opener = useRef<HTMLButtonElement>(null)
@@ -36,17 +38,18 @@ export function Menu({ label, button, className, isLazy, children }: MenuProps) 
   }
   useLayoutEffect(() => {
     if (open) panel.current?.showPopover?.()
-    place(panel.current, opener.current)
-  }, [open])
+    place(panel.current, opener.current, align)
+  }, [open, align])
   useEffect(() => {
     if (!open) return undefined
     const listeners = new AbortController()
     const options = { signal: listeners.signal, capture: true }
     for (const type of ['pointerdown', 'focusin'])
       addEventListener(type, ({ target }) => root.current?.contains(target as Node) || setOpen(false), options)
-    for (const type of ['scroll', 'resize']) addEventListener(type, () => place(panel.current, opener.current), options)
+    for (const type of ['scroll', 'resize'])
+      addEventListener(type, () => place(panel.current, opener.current, align), options)
     return () => listeners.abort()
-  }, [open])
+  }, [open, align])
   const onKeyDown = (event: KeyboardEvent): void => {
     if (!open) return
     if (event.key === 'Escape') close()
@@ -86,13 +89,14 @@ export function Menu({ label, button, className, isLazy, children }: MenuProps) 
 }
 
 /** Places the panel below its button, or above it if there is more room. */
-function place(panel: HTMLElement | null, opener: HTMLElement | null): void {
+function place(panel: HTMLElement | null, opener: HTMLElement | null, align: MenuProps['align']): void {
   if (!panel || !opener) return
-  const { top, right, bottom } = opener.getBoundingClientRect()
+  const { top, left, right, bottom } = opener.getBoundingClientRect()
   const fitsBelow = bottom + panel.offsetHeight + MARGIN <= innerHeight
   const below = fitsBelow || innerHeight - bottom >= top
   panel.style.maxHeight = `${(below ? innerHeight - bottom : top) - MARGIN}px`
-  panel.style.left = `${Math.max(right - panel.offsetWidth, MARGIN)}px`
+  const wanted = align === 'start' ? left : right - panel.offsetWidth
+  panel.style.left = `${Math.max(Math.min(wanted, innerWidth - panel.offsetWidth - MARGIN), MARGIN)}px`
   panel.style.top = `${below ? bottom + 4 : top - 4 - panel.offsetHeight}px`
 }
 

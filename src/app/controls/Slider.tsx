@@ -1,4 +1,4 @@
-import type { KeyboardEvent } from 'react'
+import { type KeyboardEvent, useRef } from 'react'
 import { endGesture } from '../state/edits.ts'
 import {
   formatFieldValue,
@@ -15,8 +15,8 @@ type Props = {
   readonly unit: string
   readonly value: number
   readonly range: readonly [from: number, to: number]
-  /** Called at each step of a drag. The caller names the gesture for undo. */
-  readonly onValue: (value: number) => void
+  /** Called at each step of a drag, and for each key. The caller names the gesture for undo. */
+  readonly onValue: (value: number, isDragged: boolean) => void
 }
 
 /** A logarithmic slider. The arrow keys step through round values. */
@@ -28,7 +28,12 @@ export function Slider({ label, unit, value, range, onValue }: Props) {
     const next = event.ctrlKey || event.altKey || event.metaKey ? undefined : valueAfterKey(event.key, value, from, to)
     if (next === undefined) return
     event.preventDefault()
-    if (next !== value) onValue(next)
+    if (next !== value) onValue(next, false)
+  }
+  const isPressed = useRef(false)
+  const release = (): void => {
+    isPressed.current = false
+    endGesture()
   }
   return (
     <input
@@ -39,10 +44,14 @@ export function Slider({ label, unit, value, range, onValue }: Props) {
       max={SLIDER_STEPS}
       value={travel}
       style={trackFillStyle(travel / SLIDER_STEPS)}
-      onChange={(event) => onValue(valueAtPosition(Number(event.target.value), from, to))}
+      onChange={(event) => onValue(valueAtPosition(Number(event.target.value), from, to), isPressed.current)}
       onKeyDown={keyed}
-      onPointerUp={endGesture}
-      onBlur={endGesture}
+      onPointerDown={() => {
+        isPressed.current = true
+      }}
+      onPointerUp={release}
+      onPointerCancel={release}
+      onBlur={release}
     />
   )
 }

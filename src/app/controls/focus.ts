@@ -1,7 +1,8 @@
 // Focus management. When the focused element is removed, the focus moves to a neighbor.
 
 import { type RefObject, useEffect, useRef } from 'react'
-import { usePanels } from '../state/panels.ts'
+import { flushSync } from 'react-dom'
+import { openScenarioPanel, usePanels } from '../state/panels.ts'
 
 /**
  * Restores the focus after an item is removed from a list. The focus goes to the item now at that index, else to the
@@ -72,4 +73,12 @@ export function revealAndFocus(field: HTMLElement | undefined): void {
 export function focusRequestedField(): void {
   if (requestedPath !== undefined) focusField(requestedPath)
   requestedPath = undefined
+}
+
+/** Focuses the field of an input once it is rendered: in the input bar, or else in the scenario panel. */
+export function showField(path: string): void {
+  requestAnimationFrame(() => {
+    if (document.getElementsByName(path).length === 0) flushSync(openScenarioPanel)
+    focusField(path)
+  })
 }

@@ -21,7 +21,8 @@ export default function Embed() {
   return (
     <main className="embed card">
       <Notices />
-      <Answer top={top} />
+      {top}
+      <Answer isEditable={false} />
       {run && (
         <section className="timelines" aria-label="Timeline">
           <h2 className="unseen">Timeline</h2>

@@ -1,34 +1,57 @@
+import { shownTitle } from '../../base/scenario/findPreset.ts'
+import { Icon } from '../controls/Icon.tsx'
 import { Menu } from '../controls/Menu.tsx'
+import { withNonBreakingSpaces } from '../controls/RichTextView.tsx'
 import { menuDestinations } from '../sections/list.ts'
 import { navigateToCourse } from '../state/addressBar.ts'
-import { openDialog, usePanels } from '../state/panels.ts'
+import { openDialog, startPresenting, usePanels } from '../state/panels.ts'
 import { toggleTheme } from '../state/preferences.ts'
 import { useAppState } from '../state/state.ts'
-import { LabTabs } from './LabTabs.tsx'
+import { Destinations } from './Destinations.tsx'
 import Share from './Share.tsx'
 import { UndoButtons } from './UndoButtons.tsx'
 
-/** The page header: name, labs and actions. Undo and redo appear with the first edit. */
+/** The page header: name, main parts, the scenario's title, and actions. Undo and redo appear with the first edit. */
 export function Header() {
   const hasHistory = useAppState(({ past, future }) => past.length + future.length > 0)
   const isLab = usePanels(({ learn }) => learn === undefined)
   return (
     <header className="header">
-      <p className="product">
-        Timeout Lab<span> simulates Apache Kafka</span>
+      <p className="product" title="Timeout Lab for Apache Kafka">
+        Timeout Lab
       </p>
-      <LabTabs />
+      <Destinations />
+      {isLab && <Picker />}
       <div className="actions">
         {isLab && hasHistory && <UndoButtons />}
-        <button type="button" className="open-check" aria-haspopup="dialog" onClick={() => openDialog('doctor')}>
-          Check a config or error
-        </button>
+        {isLab && (
+          <button type="button" className="open-present" onClick={startPresenting}>
+            Present
+          </button>
+        )}
         {isLab && <Share />}
-        <Menu label="Menu" button="⋯">
+        <Menu label="Menu" button={<Icon name="more" />} className="icon bare">
           {(close) => <MainMenu close={close} isLab={isLab} />}
         </Menu>
       </div>
     </header>
+  )
+}
+
+/** The title of the scenario. It opens the questions, the presets and the search. */
+function Picker() {
+  const title = useAppState((state) => shownTitle(state.draft.scenario)) || 'Untitled scenario'
+  return (
+    <button
+      type="button"
+      className="picker"
+      aria-haspopup="dialog"
+      title={`${title}\nChoose another scenario (P)`}
+      onClick={() => openDialog('presets')}
+    >
+      <Icon name="search" />
+      <span>{withNonBreakingSpaces(title)}</span>
+    </button>
   )
 }
 
@@ -52,7 +75,8 @@ function MainMenu({ close, isLab }: { readonly close: () => void; readonly isLab
   return (
     <>
       {isHidden('.open-check') && item('Check a config or error', () => openDialog('doctor'))}
-      {isLab && isHidden('.tabs') && item('Lessons', () => navigateToCourse('learn'))}
+      {isHidden('.open-learn') && item('Lessons', () => navigateToCourse('learn'))}
+      {isLab && isHidden('.open-present') && item('Present', startPresenting)}
       {(isLab ? menuDestinations : []).map(({ title, open }) => item(title, open))}
       {item(theme === 'dark' ? 'Light theme' : 'Dark theme', toggleTheme)}
     </>

@@ -5,6 +5,7 @@ import { useIsSweep } from '../state/state.ts'
 
 const skipTargets: readonly (readonly [name: string, go: () => void])[] = [
   ['the result', () => goToElement('result')],
+  ['the inputs', () => goToElement('inputs', 'nearest')],
   ['the timeline', () => goToElement('timeline')],
   ['Why', () => showTab('why')],
   ['Events', () => showTab('events')],
@@ -35,7 +36,7 @@ export function PhoneBar() {
         {isSweep ? 'Safe range' : 'Why'}
       </button>
       <button type="button" onClick={openScenario}>
-        {isSweep ? 'Question and scenario' : 'Scenario'}
+        Scenario
       </button>
       {!isSweep && (
         <button type="button" onClick={() => showTab('events')}>

@@ -2,9 +2,8 @@ import { useEffect, useLayoutEffect, useRef, useState } from 'react'
 import { formatClockInstant } from '../../analysis/results/instantText.ts'
 import { shownTitle } from '../../base/scenario/findPreset.ts'
 import { withNonBreakingSpaces } from '../controls/RichTextView.tsx'
-import { fontScaleOf } from '../controls/shapes.ts'
-import { measureRoom } from '../frame/screenSize.ts'
 import { listenForShortcuts } from '../frame/shortcuts.ts'
+import { StateMachine } from '../machine/StateMachine.tsx'
 import { Answer } from '../results/Answer.tsx'
 import { openDialog } from '../state/panels.ts'
 import type { Run } from '../state/state.ts'
@@ -24,21 +23,6 @@ export default function Present() {
   return run ? <Steps run={run} /> : null
 }
 
-/** The text, the axis, the legend and the buttons take about this many pixels at the usual font size. */
-const AROUND_LANES = 190
-
-/** Fits the lanes to the screen, whose size and font change with the full screen. Returns a function that ends this. */
-function followScreen(): () => void {
-  const screen = new ResizeObserver(() =>
-    measureRoom(innerHeight / fontScaleOf(document.documentElement) - AROUND_LANES),
-  )
-  screen.observe(document.body)
-  return () => {
-    screen.disconnect()
-    measureRoom()
-  }
-}
-
 function Steps({ run }: { readonly run: Run }) {
   const own = useAppState((state) => state.draft.scenario.steps)
   const [steps] = useState(() => own ?? stepsOfCauses(run))
@@ -50,7 +34,6 @@ function Steps({ run }: { readonly run: Run }) {
   shown.current = run
   useLayoutEffect(() => showStep(steps[index], shown.current), [steps, index])
   useEffect(() => main.current?.focus(), [])
-  useLayoutEffect(followScreen, [])
   const next = (): void => setIndex((at) => Math.min(at + 1, steps.length - 1))
   const back = (): void => setIndex((at) => Math.max(at - 1, 0))
   useStepKeys({ next, back })
@@ -60,16 +43,17 @@ function Steps({ run }: { readonly run: Run }) {
         {own ? (
           <h1 className="unseen">{shownTitle(run.scenario) || 'Untitled scenario'}</h1>
         ) : (
-          <Answer top={null} hasTable={false} />
+          <Answer isEditable={false} />
         )}
         <p className={own ? 'present-text' : undefined} role="status">
           {withNonBreakingSpaces(steps[index].text)}
         </p>
       </div>
-      <section className="card timelines" aria-label="Timeline">
+      <section className="timelines" aria-label="Timeline">
         <h2 className="unseen">Timeline</h2>
         <RunView run={run} isEmbedded />
       </section>
+      {!isSweep && <StateMachine />}
       <div className="step-buttons">
         <button type="button" aria-disabled={index === 0} onClick={back}>
           Back

@@ -2,16 +2,14 @@ import { lazy, memo, useCallback, useEffect, useMemo, useRef, useState } from 'r
 import { formatVariants } from '../../analysis/results/variantNames.ts'
 import { capitalize } from '../../base/core/text/grammar.ts'
 import type { Node } from '../../base/scenario/declared/nodes.ts'
-import { addFault, copyFault, removeFault } from '../../base/scenario/edit/edit.ts'
-import { firstHealthyNode, placementOfCopy } from '../../base/scenario/edit/faultPlacement.ts'
+import { copyFault, removeFault } from '../../base/scenario/edit/edit.ts'
+import { placementOfCopy } from '../../base/scenario/edit/faultPlacement.ts'
 import { setFaultInAllVariants } from '../../base/scenario/edit/variantOverrides.ts'
-import { faultKindsIn, normalizeFault } from '../../base/scenario/faultFields.ts'
 import type { FaultRemark } from '../../base/scenario/faultRemarks.ts'
 import type { Fault } from '../../base/scenario/faults.ts'
 import { describeFault } from '../../base/scenario/faultTexts.ts'
-import { labOf } from '../../base/scenario/labs.ts'
 import { limits } from '../../base/scenario/limits.ts'
-import { endOf, type Scenario, type Variant } from '../../base/scenario/scenario.ts'
+import type { Scenario, Variant } from '../../base/scenario/scenario.ts'
 import { isFaultEnabledIn } from '../../base/scenario/variantWorld.ts'
 import { useFocusAfterRemoval } from '../controls/focus.ts'
 import { Icon } from '../controls/Icon.tsx'
@@ -20,7 +18,7 @@ import { useChanges } from '../results/useChanges.ts'
 import { edit } from '../state/edits.ts'
 import { appState, useAppState } from '../state/state.ts'
 import { invalidIndexUnder } from '../state/typing.ts'
-import { visibleRange } from '../state/view/view.ts'
+import { addUsualFault } from './addUsualFault.ts'
 import { registerFaultList } from './showFault.ts'
 
 const FaultFields = lazy(() => import('./form/FaultFields.tsx'))
@@ -64,17 +62,7 @@ export function Faults({ isComplete = false }: { readonly isComplete?: boolean }
     setSought(undefined)
   }, [sought])
   const add = () => {
-    edit((before) =>
-      addFault(
-        before,
-        firstFaultOf(before) ?? {
-          ...newFaultInterval(before),
-          kind: faultKindsIn(before)[0],
-          node: firstHealthyNode(before),
-          on: true,
-        },
-      ),
-    )
+    addUsualFault()
     show(appState().draft.scenario.world.faults.length - 1)
   }
   const changes = useChanges()
@@ -120,31 +108,6 @@ export function Faults({ isComplete = false }: { readonly isComplete?: boolean }
       </p>
     </section>
   )
-}
-
-/** The lab's usual failure, which has an effect, unless there is a fault already or the user has placed the playhead. */
-function firstFaultOf(scenario: Scenario): Fault | undefined {
-  const { draft, playhead } = appState()
-  if (scenario.world.faults.length > 0 || playhead !== undefined) return undefined
-  const fault = draft.page.model.verification?.(scenario).usualFaults[0].fault
-  return fault && normalizeFault(labOf(scenario), fault)
-}
-
-/**
- * The interval of a new fault. In the client labs it starts at 0, when the client bootstraps, and never ends. In other
- * labs it starts at the playhead, or at a round time in the first half of the view. It lasts a sixth of the view, so
- * the run shows the time before and after it.
- */
-function newFaultInterval(scenario: Scenario): Pick<Fault, 'at' | 'until'> {
-  if (labOf(scenario).world === 'all') return { at: 0 }
-  const { from, to } = visibleRange(appState())
-  const round = (ms: number): number => Math.max(Math.round(Number(ms.toPrecision(2))), 1)
-  const length = round((to - from) / 6)
-  const { playhead = -1 } = appState()
-  const wanted =
-    playhead >= from && playhead <= to ? playhead : Math.max(round(from + (to - from) / 3), Math.ceil(from))
-  const at = Math.max(Math.min(wanted, endOf(scenario) - length), 0)
-  return { at, until: at + length }
 }
 
 /** Callbacks from a line to the list. The object is stable while the list is mounted. */

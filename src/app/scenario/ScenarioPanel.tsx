@@ -1,13 +1,10 @@
 import type { ReactNode } from 'react'
-import { formatCount } from '../../base/core/text/grammar.ts'
 import { basePresetOf, differsFromPreset, keepsPremise, presetOf } from '../../base/scenario/findPreset.ts'
 import { labOf } from '../../base/scenario/labs.ts'
-import { focusField } from '../controls/focus.ts'
 import { Lazy } from '../controls/Lazy.tsx'
 import { navigateToScenario } from '../state/addressBar.ts'
 import { usePanels } from '../state/panels.ts'
-import { useAppState, useIsSweep } from '../state/state.ts'
-import { WithSweep } from '../sweep/WithSweep.tsx'
+import { useAppState } from '../state/state.ts'
 import { Faults } from './Faults.tsx'
 import { Inputs } from './inputs/Inputs.tsx'
 import { Variants } from './Variants.tsx'
@@ -19,7 +16,6 @@ export default function ScenarioPanel() {
   const Schedule = useAppState((state) => state.draft.page.Schedule)
   return (
     <section className="scenario" id="scenario" aria-label="Scenario">
-      {useIsSweep() && <WithSweep show={({ SweepForm }) => <SweepForm />} />}
       <div>
         <Question />
         <Inputs />
@@ -42,7 +38,6 @@ export default function ScenarioPanel() {
         >
           All settings
         </button>
-        <InvalidValues />
       </div>
     </section>
   )
@@ -88,16 +83,5 @@ function Question() {
         </p>
       )}
     </>
-  )
-}
-
-/** Leads to text that was not applied, which may be in a closed dialog. */
-function InvalidValues() {
-  const paths = Object.keys(useAppState((state) => state.draft.invalidInputs))
-  if (paths.length === 0) return null
-  return (
-    <button type="button" className="link" onClick={() => focusField(paths[0])}>
-      <span className="bad">{formatCount(paths.length, 'invalid value')}</span>
-    </button>
   )
 }

@@ -1,26 +1,24 @@
-import { lazy, useRef, useState } from 'react'
+import { lazy, useRef } from 'react'
 import { variantName } from '../../analysis/results/variantNames.ts'
 import { formatList } from '../../base/core/text/grammar.ts'
 import { listedRelease, releaseName } from '../../base/kafka/releases.ts'
 import { addComparedRelease } from '../../base/scenario/edit/compareRelease.ts'
-import { copyVariant, removeVariant } from '../../base/scenario/edit/edit.ts'
-import { labOf, loadAll } from '../../base/scenario/labs.ts'
+import { labOf } from '../../base/scenario/labs.ts'
 import { limits } from '../../base/scenario/limits.ts'
 import { changedSwitches } from '../../base/scenario/switches.ts'
-import { FieldError } from '../controls/Field.tsx'
+import { FieldError } from '../controls/FieldError.tsx'
 import { useFocusAfterRemoval } from '../controls/focus.ts'
 import { Icon } from '../controls/Icon.tsx'
 import { Lazy } from '../controls/Lazy.tsx'
 import { Menu } from '../controls/Menu.tsx'
+import { VariantNumber } from '../controls/VariantNumber.tsx'
 import { edit } from '../state/edits.ts'
 import { useAppState } from '../state/state.ts'
 import { DroppedSwitches } from './DroppedSwitches.tsx'
 import type { VariantProps } from './VariantFields.tsx'
+import { VariantMenu } from './VariantMenu.tsx'
 
-const Behavior = lazy(() => loadAll('modeled').then(() => import('./form/Behavior.tsx')))
-const VariantMenuFields = lazy(() => import('./VariantFields.tsx'))
 const ReleaseChoices = lazy(() => import('./ReleaseChoices.tsx'))
-const VariantWorldDialog = lazy(() => import('./form/VariantWorld.tsx'))
 
 /** The variants in the scenario panel, each with a menu. */
 export function Variants() {
@@ -32,13 +30,7 @@ export function Variants() {
       <h3>Variants</h3>
       <ul>
         {variants.map((variant, index) => (
-          <VariantLine
-            key={index}
-            variant={variant}
-            index={index}
-            count={variants.length}
-            onRemove={() => focusVariant(index)}
-          />
+          <VariantLine key={index} variant={variant} index={index} onRemove={() => focusVariant(index)} />
         ))}
       </ul>
       {variants.length < limits.variants && <ReleaseMenu onAdd={() => focusVariant(variants.length)} />}
@@ -64,69 +56,30 @@ function ReleaseMenu({ onAdd }: { readonly onAdd: () => void }) {
   )
 }
 
-type LineProps = VariantProps & { readonly count: number; readonly onRemove: () => void }
+type LineProps = VariantProps & { readonly onRemove: () => void }
 
-function VariantLine({ variant, index, count, onRemove }: LineProps) {
-  const { world, releases } = useAppState(({ draft }) => labOf(draft.scenario))
+function VariantLine({ variant, index, onRemove }: LineProps) {
+  const { releases } = useAppState(({ draft }) => labOf(draft.scenario))
   const name = useAppState(({ draft }) => variantName(draft.scenario, index))
   const listed = listedRelease(releases, variant.kafka)
   const followed = listed?.id === variant.kafka ? variant.kafka : (listed?.recorded ?? listed?.id)
-  const [dialog, setDialog] = useState<'behavior' | 'world'>()
-  const remove = (): void => {
-    onRemove()
-    edit((scenario) => removeVariant(scenario, index))
-  }
-  const actions: readonly (readonly [label: string, isOffered: boolean, act: () => void])[] = [
-    ['Behavior', true, () => setDialog('behavior')],
-    ['Different cluster or network', world !== 'none', () => setDialog('world')],
-    ['Duplicate', count < limits.variants, () => edit((scenario) => copyVariant(scenario, index))],
-    ['Remove', count > 1, remove],
-  ]
   return (
     <li>
       <div className="variant">
+        <VariantNumber variant={index} />
         <span className="variant-title">
           {name} {followed !== variant.kafka && <small>follows {followed} </small>}
           {name === variant.name && <OverrideHint variant={variant} />}
         </span>
-        <Lazy>
-          <Menu isLazy label={`Edit variant ${index + 1}`} button={<Icon name="more" />} className="icon bare">
-            {(close) => (
-              <>
-                <VariantMenuFields variant={variant} index={index} />
-                <hr />
-                {actions.map(
-                  ([label, isOffered, act]) =>
-                    isOffered && (
-                      <button
-                        key={label}
-                        type="button"
-                        onClick={() => {
-                          close()
-                          act()
-                        }}
-                      >
-                        {label}
-                      </button>
-                    ),
-                )}
-              </>
-            )}
-          </Menu>
-        </Lazy>
+        <VariantMenu
+          label={`Edit variant ${index + 1}`}
+          button={<Icon name="more" />}
+          className="icon bare"
+          {...{ index, onRemove }}
+        />
       </div>
       <FieldError path={`variants.${index}.kafka`} />
       <DroppedSwitches variant={variant} index={index} />
-      {dialog === 'behavior' && (
-        <Lazy>
-          <Behavior first={index} onClose={() => setDialog(undefined)} />
-        </Lazy>
-      )}
-      {dialog === 'world' && (
-        <Lazy>
-          <VariantWorldDialog variant={variant} index={index} onClose={() => setDialog(undefined)} />
-        </Lazy>
-      )}
     </li>
   )
 }

@@ -1,6 +1,6 @@
 // Opens a fault's form from the timeline. The fault list may be in an inactive tab or a closed dialog.
 
-import { usePanels } from '../state/panels.ts'
+import { openScenarioPanel } from '../state/panels.ts'
 
 let pendingFault: number | undefined
 let showInList: ((fault: number) => void) | undefined
@@ -9,7 +9,7 @@ let showInList: ((fault: number) => void) | undefined
 export function openFault(fault: number): void {
   if (showInList) return showInList(fault)
   pendingFault = fault
-  usePanels.setState(document.querySelector('.page.narrow') ? { dialog: 'scenario' } : { tab: 'scenario' })
+  openScenarioPanel()
 }
 
 /** Called when the fault list mounts. Shows the pending fault, if any. Returns a function to call on unmount. */

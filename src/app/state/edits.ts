@@ -11,7 +11,7 @@ import type { Scenario, Variant, Workload } from '../../base/scenario/scenario.t
 import { requestRun } from './run.ts'
 import { appState, type Draft, setAppState } from './state.ts'
 import { commitDraft } from './undo.ts'
-import { isTimelineDrag } from './view/view.ts'
+import { isDrag } from './view/view.ts'
 
 export type ScenarioEdit = (scenario: Scenario) => Scenario
 
@@ -114,7 +114,7 @@ function staleVariantPaths({ world: before = {} }: Variant, after: Variant | und
 
 /** Ends the current drag or typing, so that the next edit is a new undo step. */
 export const endGesture = (): void => {
-  const wasDrag = isTimelineDrag(appState().gesture)
+  const wasDrag = isDrag(appState().gesture)
   setAppState({ gesture: undefined })
   // The length of the run and the view were held during the drag.
   if (wasDrag) requestRun('edited')

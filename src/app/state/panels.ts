@@ -7,6 +7,8 @@ export type SideTab = 'scenario' | 'why' | 'events'
 export type OpenPanels = {
   /** Undefined means the first tab. */
   readonly tab: SideTab | undefined
+  /** The user has hidden the column beside the picture. */
+  readonly isSideFolded: boolean
   /** The ids of the open sections below the timeline. */
   readonly sections: readonly string[]
   readonly dialog: 'doctor' | 'help' | 'presets' | 'scenario' | undefined
@@ -22,6 +24,7 @@ export type OpenPanels = {
 
 export const usePanels = create<OpenPanels>()(() => ({
   tab: undefined,
+  isSideFolded: false,
   sections: [],
   dialog: undefined,
   allSettings: false,
@@ -58,9 +61,15 @@ export function showSection(id: string): void {
 }
 
 export function showTab(tab: SideTab): void {
-  usePanels.setState({ tab })
+  usePanels.setState({ tab, isSideFolded: false })
   goToElement('side-panel', 'nearest')
 }
+
+/** Opens the scenario panel: as a tab of the side column, or on a phone as a sheet. */
+export const openScenarioPanel = (): void =>
+  usePanels.setState(
+    document.querySelector('.page.narrow') ? { dialog: 'scenario' } : { tab: 'scenario', isSideFolded: false },
+  )
 
 /** Call it in a click, because only then may the page fill the screen. Without that, it fills the window. */
 export function startPresenting(): void {

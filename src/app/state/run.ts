@@ -12,7 +12,7 @@ import { encode } from '../../base/scenario/link/link.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import type { Draft } from './state.ts'
 import { appState, type Run, setAppState } from './state.ts'
-import { isTimelineDrag } from './view/view.ts'
+import { isDrag } from './view/view.ts'
 import { type RunReason, viewAfterRun } from './view/viewAfterRun.ts'
 
 let workerClient: ReturnType<typeof createWorkerClient> | undefined
@@ -65,7 +65,7 @@ function send(reason: RunReason): void {
   } = appState()
   const continues = gesture !== undefined && gesture === pending[0]?.gesture && openings === pending[0].openings
   pending = [...(continues ? pending : []), { id, scenario, page, edits, gesture, openings, reason }]
-  const held = isTimelineDrag(gesture) ? run?.until : undefined
+  const held = isDrag(gesture) ? run?.until : undefined
   const plan = planOf(page.model, scenario, { extend: held === undefined })
   workerClient?.send({ kind: 'run', id, plan: held === undefined ? plan : { ...plan, until: held } })
 }

@@ -84,8 +84,10 @@ export type AppState = {
   /** The event that the Why panel explains. Undefined means the run's default selection. */
   readonly selected: EventRef | undefined
   readonly axis: 'elastic' | 'linear'
-  /** The height in pixels that the lanes have on the first screen. On a phone it is 0, and variants are closed at first. */
+  /** The height that the lanes have on the first screen, in pixels at the usual font size. Undefined means no limit. */
   readonly room: number | undefined
+  /** Whether the lanes that do not fit into that room are drawn too. */
+  readonly isUnfolded: boolean
   /** The variants that the user chose to compare. Undefined means the run's default. */
   readonly compared: Compared | undefined
   /** The one of them that the user chose last. */
@@ -111,7 +113,7 @@ export type AppState = {
   readonly only: 'differences' | undefined
   /** What is shown instead of the timeline. */
   readonly tab: View['tab']
-  /** The name of the node that is selected in the cluster. */
+  /** The name of the node or lane that the user selected. The state machine is its own. */
   readonly node: string | undefined
   readonly hideRoutine: boolean
   readonly playing: boolean
@@ -146,6 +148,7 @@ export const initialAppState: Omit<AppState, 'draft'> = {
   selected: undefined,
   axis: 'linear',
   room: undefined,
+  isUnfolded: false,
   compared: undefined,
   chosenLast: undefined,
   allLanes: false,

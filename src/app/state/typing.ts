@@ -13,6 +13,7 @@ import { applyChange, type ScenarioEdit, withoutInvalidInput, withValidInputs } 
 import type { Draft } from './state.ts'
 import { appState } from './state.ts'
 import { commitDraft } from './undo.ts'
+import { isDrag } from './view/view.ts'
 
 /**
  * Applies a parsed value to the scenario, or stores the text as invalid input and restores the value from before the
@@ -24,9 +25,10 @@ export function applyInput<T>(
   text: string,
   read: Parsed<T> | ((scenario: Scenario) => Parsed<T>),
   change: (value: T) => ScenarioEdit,
+  gesture = path,
 ): void {
   const { draft } = appState()
-  const before = beforeTyping(path)
+  const before = beforeTyping(gesture)
   const parsed = typeof read === 'function' ? read(before.scenario) : read
   if ('value' in parsed) {
     const next = withValidInputs({
@@ -35,37 +37,46 @@ export function applyInput<T>(
       invalidInputs: withoutInvalidInput(before.invalidInputs, path),
     })
     const isSame = JSON.stringify(next.scenario) === JSON.stringify(draft.scenario)
-    if (!isSame || path in draft.invalidInputs) commitDraft(isSame ? { ...next, scenario: draft.scenario } : next, path)
+    if (!isSame || path in draft.invalidInputs)
+      commitDraft(isSame ? { ...next, scenario: draft.scenario } : next, gesture)
     return
   }
   const retry = (scenario: Scenario): ScenarioEdit | undefined => {
     const again = typeof read === 'function' ? read(scenario) : parsed
     return 'value' in again ? change(again.value) : undefined
   }
+  // A slider that is dragged too far stays at its last valid value.
+  const kept = isDrag(gesture) ? draft : before
   commitDraft(
-    { ...before, invalidInputs: { ...before.invalidInputs, [path]: { text, problem: parsed.problem, retry } } },
-    path,
+    { ...kept, invalidInputs: { ...kept.invalidInputs, [path]: { text, problem: parsed.problem, retry } } },
+    gesture,
   )
 }
 
 /** The draft before typing in this field began. Each text applies to it, so a value that was typed over leaves no trace. */
-function beforeTyping(path: string): Draft {
+function beforeTyping(own: string): Draft {
   const { draft, past, gesture } = appState()
-  return (gesture === path ? past.at(-1) : undefined) ?? draft
+  return (gesture === own ? past.at(-1) : undefined) ?? draft
 }
 
 /** Handles text typed into a named input. Each variant's release has its own bounds. */
-export function applyNamedInput(input: Input, variants: readonly number[], text: string): void {
+export function applyNamedInput(input: Input, variants: readonly number[], text: string, gesture?: string): void {
   const path = input.path(appState().draft.scenario, variants[0])
   const read = (scenario: Scenario): Parsed<Value | undefined> => {
     const results = variants.map((variant) => parseInput(input, scenario, variant, text, path))
     return results.find((result) => 'problem' in result) ?? results[0]
   }
-  applyInput(path, text, read, (value) => (scenario) => {
-    const changed = input.set(scenario, variants, value)
-    const kept = input.keeps ? inputOf(scenario, input.keeps) : undefined
-    return kept ? kept.set(changed, variants, kept.get(scenario, 0)) : changed
-  })
+  applyInput(
+    path,
+    text,
+    read,
+    (value) => (scenario) => {
+      const changed = input.set(scenario, variants, value)
+      const kept = input.keeps ? inputOf(scenario, input.keeps) : undefined
+      return kept ? kept.set(changed, variants, kept.get(scenario, 0)) : changed
+    },
+    gesture,
+  )
 }
 
 /** Handles text typed into a variant's setting. */

@@ -13,19 +13,21 @@ import { showTab } from '../state/panels.ts'
 import { comparedIn } from '../state/results.ts'
 import { reportDrawn } from '../state/run.ts'
 import { type Run, useAppState } from '../state/state.ts'
-import { activeOverlay, seek, selectEvent, setVisibleRange } from '../state/view/view.ts'
-import { roomForLanes, visibleLaneGroups } from '../state/view/visibleLanes.ts'
+import { activeOverlay, seek, selectEvent, selectLane, setVisibleRange } from '../state/view/view.ts'
+import { visibleLaneGroups } from '../state/view/visibleLanes.ts'
 import { Breadcrumbs } from './Breadcrumbs.tsx'
 import { describeCursor } from './cursor/cursorText.ts'
 import { followPlayhead } from './cursor/followPlayhead.ts'
-import { Footer } from './Footer.tsx'
 import LaneOpener from './LaneOpener.tsx'
+import { Legend } from './Legend.tsx'
 import { liveView } from './liveView.ts'
 import { rangeShortcuts } from './rangeShortcuts.ts'
 import { stripGroupsOf } from './stripGroups.ts'
-import { Legend } from './Toolbar.tsx'
+import { Tools } from './Tools.tsx'
+import { attachTimerGrips } from './tools/timerGrips.ts'
 import { tooltipOf } from './tooltip.ts'
-import { VariantBand } from './VariantBand.tsx'
+import { useRoom } from './useRoom.ts'
+import { VariantHead } from './VariantHead.tsx'
 import { registerTimeline } from './zoom.ts'
 
 const ClusterView = lazy(() => loadWithLabs('clusterOf').then(() => import('../cluster/ClusterView.tsx')))
@@ -45,19 +47,22 @@ export function AllLanes({ run, isEmbedded }: Props) {
   const narrow = useScreenSize() === 'narrow'
   const lanes = useAppState(visibleLaneGroups)
   const overlay = useAppState(activeOverlay)
-  const room = useAppState(roomForLanes)
+  const room = useAppState((state) => state.room)
+  const box = useRef<HTMLDivElement>(null)
+  useRoom(box, run)
+  useEffect(() => (timeline.current && !isEmbedded ? attachTimerGrips(timeline.current) : undefined), [isEmbedded])
   const groups = useMemo(
     () =>
       lanes.map((group, variant) => ({
         name: variantName(run.scenario, variant),
         group,
-        header: <VariantBand run={run} variant={variant} />,
+        header: <VariantHead {...{ run, variant }} isLine={group.lanes.length === 0} isEditable={!isEmbedded} />,
       })),
-    [run, lanes],
+    [run, lanes, isEmbedded],
   )
   return (
     <>
-      <div className="timelines-lanes">
+      <div className="timelines-lanes" ref={box}>
         <RunTimeline
           run={run}
           timeline={timeline}
@@ -67,13 +72,14 @@ export function AllLanes({ run, isEmbedded }: Props) {
           tool={openerOf}
           onWhy={narrow && !isEmbedded ? showWhy : undefined}
         />
-        <Legend run={run} />
       </div>
-      {isEmbedded ? (
-        <Breadcrumbs run={run} onLeave={() => timeline.current?.focus()} />
-      ) : (
-        <Footer run={run} timeline={timeline} />
-      )}
+      <div className="timelines-footer">
+        {!isEmbedded && <Tools run={run} timeline={timeline} />}
+        <div className="timelines-last-row">
+          <Legend run={run} />
+          <Breadcrumbs run={run} onLeave={() => timeline.current?.focus()} />
+        </div>
+      </div>
     </>
   )
 }
@@ -116,6 +122,7 @@ function RunTimeline({ run, timeline, ...rest }: RunTimelineProps) {
       onView={setVisibleRange}
       onCursor={seek}
       onSelect={selectEvent}
+      onLane={selectLane}
       onDrawn={() => reportDrawn(run)}
     />
   )

@@ -7,12 +7,12 @@ import './timelines.css'
 /** A link to a sweep does not need them. */
 export const runPictures = new OnDemand(() => import('./RunPictures.tsx'))
 
-/** The Timeline card: a toolbar, a band and lanes for each variant, and a footer for the zoom. */
+/** The picture: a toolbar, a band and lanes for each variant, and a footer for the zoom. */
 export function Timelines() {
   const run = useAppState((state) => state.run)
 
   return (
-    <section className="card timelines" id="timeline" aria-label="Timeline">
+    <section className="timelines" id="timeline" aria-label="Timeline">
       <h2 className="unseen">Timeline</h2>
       <div className="timelines-top">{run && <Toolbar run={run} />}</div>
       {run && <RunView run={run} />}

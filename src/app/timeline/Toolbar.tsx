@@ -1,15 +1,13 @@
 import { lazy } from 'react'
 import { formatClockInstant, isStepBased } from '../../analysis/results/instantText.ts'
-import { legendOf } from '../../analysis/results/legend.ts'
 import { formatPreciseDuration } from '../../base/core/text/duration.ts'
 import { Icon, type IconName } from '../controls/Icon.tsx'
 import { Lazy } from '../controls/Lazy.tsx'
 import { Menu } from '../controls/Menu.tsx'
 import { Tabs } from '../controls/Tabs.tsx'
-import { useFoundDifference } from '../state/panels.ts'
+import { useFoundDifference, usePanels } from '../state/panels.ts'
 import { type Run, setAppState, useAppState } from '../state/state.ts'
 import { playOrPause } from '../state/view/playback.ts'
-import { visibleLaneGroups } from '../state/view/visibleLanes.ts'
 import { useCursor } from './cursor/useCursor.ts'
 import { zoomIn, zoomOut } from './zoom.ts'
 
@@ -31,6 +29,7 @@ export function Toolbar({ run }: { readonly run: Run }) {
         onChange={showView}
       />
       {tab !== 'sweep' && <RunControls run={run} />}
+      <SideSwitch />
     </div>
   )
 }
@@ -53,7 +52,6 @@ function RunControls({ run }: { readonly run: Run }) {
       />
       <Clock run={run} />
       <RealRunSwitch run={run} />
-      {run.variants.length > 2 && <Switch name="allVariants" label="Show all variants" />}
       <span className="timelines-zoom">
         <IconButton icon="zoomOut" label="Zoom out" shortcut="-" onClick={zoomOut} />
         <IconButton icon="zoomIn" label="Zoom in" shortcut="+" onClick={zoomIn} />
@@ -80,30 +78,32 @@ function RunControls({ run }: { readonly run: Run }) {
 
 function RealRunSwitch({ run }: { readonly run: Run }) {
   const evidence = useAppState((state) => (state.tab ? undefined : state.draft.page.evidence))
-  return evidence?.hasRealRun(run) ? <Switch name="realRun" label="Real run" /> : null
-}
-
-function Switch({ name, label }: { readonly name: 'realRun' | 'allVariants'; readonly label: string }) {
-  const isOn = useAppState((state) => state[name])
+  const realRun = useAppState((state) => state.realRun)
+  if (!evidence?.hasRealRun(run)) return null
   return (
     <label className="timelines-switch">
-      <input type="checkbox" checked={isOn} onChange={() => setAppState({ [name]: !isOn })} />
-      {label}
+      <input type="checkbox" checked={realRun} onChange={() => setAppState({ realRun: !realRun })} />
+      Real run
     </label>
   )
 }
 
-export function Legend({ run }: { readonly run: Run }) {
-  const entries = legendOf(run.model, useAppState(visibleLaneGroups))
+/** Folds the side column away, and brings it back. */
+function SideSwitch() {
+  const isFolded = usePanels((state) => state.isSideFolded)
+  const toggle = (): void => usePanels.setState({ isSideFolded: !isFolded })
   return (
-    <ul className="timelines-legend" aria-label="Legend">
-      {entries.map(([tone, meaning]) => (
-        <li key={meaning}>
-          <i data-tone={tone} />
-          {meaning}
-        </li>
-      ))}
-    </ul>
+    <button
+      type="button"
+      className={isFolded ? 'bare side-switch' : 'icon bare side-switch'}
+      aria-expanded={!isFolded}
+      aria-label="State machine and Why"
+      title={isFolded ? undefined : 'Hide the side column'}
+      onClick={toggle}
+    >
+      {isFolded && 'State machine and Why'}
+      <Icon name="column" />
+    </button>
   )
 }
 

@@ -1,9 +1,13 @@
 import type { MouseEvent } from 'react'
 import { isStepBased } from '../../analysis/results/instantText.ts'
+import { measuresBySeverity } from '../../analysis/results/measures.ts'
 import { formatDuration } from '../../base/core/text/duration.ts'
+import { setMeasure } from '../../base/scenario/edit/edit.ts'
 import { faultKindsIn } from '../../base/scenario/faultFields.ts'
+import { labOf } from '../../base/scenario/labs.ts'
 import { limits } from '../../base/scenario/limits.ts'
 import { goToFirstDifference, useComparison } from '../results/differences.ts'
+import { edit } from '../state/edits.ts'
 import { type AppState, type Run, setAppState, useAppState } from '../state/state.ts'
 import { toggleOverlay } from '../state/view/compared.ts'
 import { markMiddle, setMarkedRange } from '../state/view/markedRange.ts'
@@ -52,6 +56,14 @@ export function ViewOptions({ run, close }: Props) {
           onChange={toggleAxis}
         />
       )}
+      {run.variants.length > 2 && (
+        <Switch
+          label="Show all variants"
+          isOn={(state) => state.allVariants}
+          onChange={(allVariants) => setAppState({ allVariants })}
+        />
+      )}
+      <HeadlineMeasure run={run} />
       <ComparisonOptions run={run} close={close} />
       <hr />
       {!document.querySelector('.timelines-zoom')?.clientWidth && (
@@ -113,6 +125,28 @@ function ComparisonOptions({ run, close }: Props) {
         disabled={equal}
       />
     </>
+  )
+}
+
+/** A measure that is chosen also gets a column. */
+function HeadlineMeasure({ run }: { readonly run: Run }) {
+  const chosen = useAppState((state) => state.draft.scenario.measure)
+  const { measures } = labOf(run.scenario)
+  return (
+    <label>
+      Headline
+      <select
+        value={chosen ?? ''}
+        onChange={({ target }) => edit((scenario) => setMeasure(scenario, target.value || undefined))}
+      >
+        <option value="">automatic</option>
+        {measuresBySeverity(run).map((id) => (
+          <option key={id} value={id}>
+            {measures[id].label}
+          </option>
+        ))}
+      </select>
+    </label>
   )
 }
 

@@ -3,6 +3,7 @@
 import { countedAt, extentOf } from '../../analysis/results/extent.ts'
 import { amountOf, isInMillis, toneOf } from '../../analysis/results/measures.ts'
 import { type Run, waitsIn } from '../../analysis/results/run.ts'
+import type { Cell } from '../../analysis/results/table.ts'
 import { partsOf } from '../../analysis/results/wait.ts'
 import { countUpTo } from '../../base/core/binarySearch.ts'
 import { formatResultDuration } from '../../base/core/text/duration.ts'
@@ -10,26 +11,26 @@ import { formatNumber } from '../../base/core/text/number.ts'
 import { labOf } from '../../base/scenario/labs.ts'
 import type { NodeItem } from './cluster.ts'
 
-/** `Writes stop: 25 s so far`. `at` is in ms. Undefined if the measure does not apply. */
-export function counterAt(run: Run, variant: number, id: string, at: number): NodeItem | undefined {
+/** The figure of a cell at an instant in ms: `25 s so far`. Undefined if the measure does not apply. */
+export function cellAt(run: Run, variant: number, id: string, at: number): Pick<Cell, 'value' | 'tone'> | undefined {
   const reading = run.readings[variant][id]
   if (!reading) return undefined
-  const { column, unit, isFlag } = labOf(run.scenario).measures[id]
+  const { unit, isFlag } = labOf(run.scenario).measures[id]
   const { value, atLeast, fails, severity } = reading
   const end = value === 0 ? 0 : run.until
   const { from, to } = extentOf(run, variant, id) ?? { from: end, to: end }
-  const tone = at >= from && (fails || toneOf(run, id, variant) === 'bad') ? 'failed' : 'plain'
-  const counter = (amount: string): NodeItem => ({ label: `${column}: ${amount}`, tone })
+  const tone = at >= from && (fails || toneOf(run, id, variant) === 'bad') ? 'bad' : 'plain'
+  const counter = (amount: string) => ({ value: amount, tone }) as const
   if (isFlag) return counter(value > 0 && at >= from ? 'yes' : 'no')
   if (unit === 'count') {
     const times = countedAt(run, variant, id)
     if (at >= to) return counter(formatNumber(value))
     // An event can stand for several records.
     const isKnown = times.length === value || (times.length > 0 && at < from)
-    return counter(isKnown ? `${formatNumber(countUpTo(times, at, (time) => time))} so far` : 'not known yet')
+    return counter(isKnown ? `${formatNumber(countUpTo(times, at, (time) => time))} so far` : 'not yet')
   }
   if (severity === 'none') return counter('none')
-  if (at < from) return counter('not known yet')
+  if (at < from) return counter('not yet')
   if (at >= to && !atLeast) return counter(`${fails ? 'failed after ' : ''}${amountOf(run, id, variant)}`)
   // Parts can overlap, and have gaps between them.
   const waited = partsOf(waitsIn(run, variant), id).reduce(
@@ -37,4 +38,11 @@ export function counterAt(run: Run, variant: number, id: string, at: number): No
     0,
   )
   return counter(`${formatResultDuration(Math.min(waited, at - from), isInMillis(run, id))} so far`)
+}
+
+/** `Writes stop: 25 s so far`, for a picture without the head of its variant. */
+export function counterAt(run: Run, variant: number, id: string, at: number): NodeItem | undefined {
+  const cell = cellAt(run, variant, id, at)
+  const { column } = labOf(run.scenario).measures[id]
+  return cell && { label: `${column}: ${cell.value}`, tone: cell.tone === 'bad' ? 'failed' : 'plain' }
 }

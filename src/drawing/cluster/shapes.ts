@@ -41,7 +41,7 @@ const toneColors: { readonly [tone in Tone]: Colors } = {
   pending: ['backoff', 'ink', 'edge'],
   backoff: ['line2', 'ink', 'edge'],
   kernel: ['kernel', 'kernel-ink', 'kernel'],
-  seeks: ['kernel', 'kernel-ink', 'kernel'],
+  changing: ['kernel', 'kernel-ink', 'kernel'],
   setting: ['config', 'config-ink', 'config'],
   healthy: ['ready', 'ready-ink', 'ready'],
   leads: ['leads', 'leads-ink', 'leads'],

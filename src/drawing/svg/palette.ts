@@ -1,6 +1,7 @@
 // The color tokens of theme.css, for images, which have no style sheet. A test keeps the two equal.
 
 const light = {
+  paper: '#f4f5f8',
   card: '#fff',
   ink: '#14171f',
   ink2: '#4d5566',
@@ -21,6 +22,7 @@ const light = {
   'leads-line': '#6a45e6',
   backoff: '#c6ccd8',
   fail: '#c2263f',
+  'on-fail': '#fff',
   'fail-soft': '#fbe6ea',
   good: '#0e7350',
   warn: '#8a5a00',
@@ -29,6 +31,7 @@ const light = {
 export type Palette = Readonly<typeof light>
 
 const dark: Palette = {
+  paper: '#1e232d',
   card: '#171b23',
   ink: '#eef1f6',
   ink2: '#b3bac8',
@@ -49,6 +52,7 @@ const dark: Palette = {
   'leads-line': '#a996ff',
   backoff: '#3a4252',
   fail: '#ff7d90',
+  'on-fail': '#2a0a10',
   'fail-soft': '#3a1d25',
   good: '#5fd0a5',
   warn: '#efbf6c',

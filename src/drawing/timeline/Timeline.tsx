@@ -62,6 +62,8 @@ export type TimelineProps = Pick<LayoutOptions, 'faults' | 'isCompact' | 'room'>
   readonly onView: (view: AxisView) => void
   readonly onCursor: (at: number) => void
   readonly onSelect: (group: number, row: number) => void
+  /** The user has clicked the name of a lane. */
+  readonly onLane?: ((group: number, lane: Lane) => void) | undefined
   readonly onDrawn: () => void
   /**
    * Goes to the explanation of the selected mark. Undefined if the explanation is already shown next to the timeline.

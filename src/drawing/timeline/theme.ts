@@ -133,7 +133,7 @@ function toneStyleOf(tone: Tone, token: Token, tile: Tile): ToneStyle {
     case 'leads':
       return plain('leads', 'leads-ink')
     case 'kernel':
-    case 'seeks':
+    case 'changing':
       return plain('kernel', 'kernel-ink')
     case 'collateral': {
       const fill = tile(HATCH, (canvas) => crossHatch(canvas, token('fail-soft'), token('fail')))

@@ -144,7 +144,7 @@ function leaderLane(run: FailoverRun): Lane {
       if (leader !== NO_LEADER) spans.push(from, to, 'leads', brokerName(run.trace, leader), startRow)
       else if (state === 'leader failed')
         spans.push(from, to, 'plain', `not fenced yet · ${brokerName(run.trace, broker)}`, row)
-      else spans.push(from, to, state === 'election' ? 'seeks' : 'failed', state, row)
+      else spans.push(from, to, state === 'election' ? 'changing' : 'failed', state, row)
     }
   })
 }
@@ -203,7 +203,7 @@ function recordsLane(run: FailoverRun): Lane {
 function brokerLanes(run: FailoverRun): Lane[] {
   const members = run.input.brokers.map((index): Member => {
     const states = brokerStatesOf(run, index)
-    return { index, weight: 1, states, hasFault: states.some(({ tone }) => tone === 'fault' || tone === 'seeks') }
+    return { index, weight: 1, states, hasFault: states.some(({ tone }) => tone === 'fault' || tone === 'changing') }
   })
   return memberLanes(run, 'broker', members, (broker) => brokerName(run.trace, broker))
 }

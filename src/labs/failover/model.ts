@@ -111,6 +111,6 @@ export const model: LabModel = {
     ['setting', 'setting decides'],
     ['backoff', 'backoff'],
     ['leads', 'leader'],
-    ['seeks', 'changing'],
+    ['changing', 'changing'],
   ],
 }

@@ -111,7 +111,7 @@ function coordinatorOf(source: ClusterSource, world: GroupWorld, lastRow: LastRo
     return {
       items: marked(unread.length, `${formatCount(unread.length, 'partition')} not read`),
       state: formatCount(members, 'member'),
-      tone: ['Stable', 'Empty'].includes(stateIn(row)) ? 'plain' : 'seeks',
+      tone: ['Stable', 'Empty'].includes(stateIn(row)) ? 'plain' : 'changing',
       row,
       facts,
     }

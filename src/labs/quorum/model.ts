@@ -86,7 +86,7 @@ export const model: LabModel = {
   legend: [
     ['leads', 'leader'],
     ['healthy', 'follower'],
-    ['seeks', 'candidate or pre-vote'],
+    ['changing', 'candidate or pre-vote'],
     ['setting', 'timer'],
     ['failed', 'failed'],
   ],

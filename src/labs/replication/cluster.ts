@@ -142,5 +142,5 @@ function roleOf({ up, leader, isr, elr }: StepSnapshot['state'], name: string): 
   if (!up.includes(name)) return ['fault', 'down']
   if (leader === name) return ['leads', 'leader']
   if (isr.includes(name)) return ['healthy', 'in sync']
-  return elr.includes(name) ? ['seeks', 'eligible'] : ['backoff', 'out of sync']
+  return elr.includes(name) ? ['changing', 'eligible'] : ['backoff', 'out of sync']
 }

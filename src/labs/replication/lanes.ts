@@ -332,7 +332,7 @@ class PartitionLanePass implements RowPass {
   private roleOf(broker: number): readonly [Tone, string] {
     if (this.leader === broker) return ['leads', 'leader']
     if (this.isr.includes(broker)) return ['healthy', 'in sync']
-    return this.elr.includes(broker) ? ['seeks', 'eligible'] : ['backoff', 'out of sync']
+    return this.elr.includes(broker) ? ['changing', 'eligible'] : ['backoff', 'out of sync']
   }
 }
 

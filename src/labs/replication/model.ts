@@ -74,7 +74,7 @@ export const model: LabModel = {
   legend: [
     ['leads', 'leader'],
     ['healthy', 'in sync'],
-    ['seeks', 'eligible'],
+    ['changing', 'eligible'],
     ['backoff', 'out of sync'],
     ['plain', 'down'],
     ['setting', 'unacknowledged'],

@@ -3,7 +3,7 @@ import { addVariant, copyVariant, removeVariant, setVariantName } from '../../..
 import { labOf, loadAll } from '../../../base/scenario/labs.ts'
 import { limits } from '../../../base/scenario/limits.ts'
 import { overridableFieldsOf } from '../../../base/scenario/variantWorld.ts'
-import { FieldError } from '../../controls/Field.tsx'
+import { FieldError } from '../../controls/FieldError.tsx'
 import { focusField, useFocusAfterRemoval } from '../../controls/focus.ts'
 import { Icon } from '../../controls/Icon.tsx'
 import { Lazy } from '../../controls/Lazy.tsx'

@@ -1,4 +1,5 @@
-// Chooses the rows and fields of the scenario panel.
+// Chooses the inputs that the page shows, and their fields. The scenario panel has all of them, and the input bar the
+// first few.
 
 import { settingKeys, settingKeysIn } from '../../../base/kafka/settings/form.ts'
 import { DRAFT_KEY, formerNames } from '../../../base/kafka/settings/settings.ts'
@@ -8,9 +9,6 @@ import { changedInputsOf, inputOf, inputsOf } from '../../../base/scenario/input
 import { settingInput } from '../../../base/scenario/inputs/settings.ts'
 import { componentOf, labOf } from '../../../base/scenario/labs.ts'
 import type { Scenario, Variant } from '../../../base/scenario/scenario.ts'
-
-/** Changed values get a row of their own until the panel has this many. */
-const MAX_ROWS = 8
 
 /** Lists of variants that share a field. */
 export type Groups = readonly (readonly number[])[]
@@ -62,7 +60,7 @@ export function layOutInputs(scenario: Scenario, previous?: InputLayout): InputL
     (id) => id !== 'until',
   )
   const inputs = panelInputsOf(scenario, wanted)
-  const ids = [...wanted.filter((id) => inputs.has(id)).slice(0, MAX_ROWS), 'until']
+  const ids = [...wanted.filter((id) => inputs.has(id)), 'until']
   const sameVariants = kept.every(({ groups }) => groups.flat().every((variant) => variant < scenario.variants.length))
   const rows = ids.flatMap((id) => {
     const input = inputs.get(id)
@@ -70,6 +68,15 @@ export function layOutInputs(scenario: Scenario, previous?: InputLayout): InputL
     return input ? [{ id, groups: groupVariants(input, scenario, earlier) }] : []
   })
   return { key, rows }
+}
+
+/** The inputs whose values are not those of the preset, or without a preset not the defaults. */
+export function editedInputsOf(scenario: Scenario, inputs: readonly Input[]): Input[] {
+  const preset = basePresetOf(scenario)
+  const changed = changedInputsOf(scenario).map(({ id }) => id)
+  return inputs.filter((input) =>
+    preset ? !hasValuesOf(preset.scenario, input, scenario) : changed.includes(input.id),
+  )
 }
 
 /** Whether each variant has a value that the preset has too, or the default. */

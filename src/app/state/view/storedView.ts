@@ -43,7 +43,8 @@ export function viewOf(state: AppState): View | undefined {
     ...(allLanes && { allLanes }),
     ...(allMessages && { allMessages }),
     ...(realRun && { realRun }),
-    ...(tab && { tab, ...(node && { node }), ...(hideRoutine && { hideRoutine }) }),
+    ...(tab && { tab, ...(hideRoutine && { hideRoutine }) }),
+    ...(node && { node }),
     ...(allVariants && variants.length > 2 && { allVariants }),
   }
   // Only a link without a view gets the automatic range, so any other link must store it.
@@ -92,6 +93,7 @@ export function applyView(scenario: Scenario): Scenario {
     node: view?.node,
     hideRoutine: view?.hideRoutine ?? false,
     revealed: [],
+    isUnfolded: false,
     minimap: undefined,
     newFault: undefined,
     overlay: view?.overlay,

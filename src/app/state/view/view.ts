@@ -1,9 +1,9 @@
 // The view state: visible range, cursor and selected event. None of it affects a run.
 
-import { momentOfDifference } from '../../../analysis/results/extent.ts'
 import { countBefore, notableRows } from '../../../analysis/results/notableEvents.ts'
 import type { Compared } from '../../../analysis/results/result.ts'
 import { initialEvent } from '../../../analysis/results/view.ts'
+import type { Lane } from '../../../base/core/lanes/lane.ts'
 import { memoize } from '../../../base/core/memoize.ts'
 import { clipRange } from '../../../base/core/range.ts'
 import { type Trace, timeOfRow } from '../../../base/core/trace/trace.ts'
@@ -26,16 +26,11 @@ type SelectionState = Pick<AppState, 'run' | 'selected'> & Partial<Pick<AppState
 export const selectedEvent = ({ run, selected, compared }: SelectionState): EventRef | undefined =>
   selected ?? (run && defaultSelection(run, comparedIn(run, compared)))
 
-const clusterMomentsOf = memoize((run: Run) => memoize((compared: Compared) => momentOfDifference(run, compared)))
-
-/** The time of the playhead, or else of the selected event. Without either, the cluster has its own first moment. */
-export function cursorTime(
-  state: SelectionState & Pick<AppState, 'playhead'> & Partial<Pick<AppState, 'tab'>>,
-): number {
+/** The time of the playhead, or else of the selected event. */
+export function cursorTime(state: SelectionState & Pick<AppState, 'playhead'>): number {
   const { run, playhead } = state
   if (run === undefined) return 0
   if (playhead !== undefined) return Math.min(playhead, run.until)
-  if (state.tab === 'cluster' && !state.selected) return clusterMomentsOf(run)(comparedIn(run, state.compared))
   const place = selectedEvent(state)
   const trace = place && run.traces[place.variant]
   return place !== undefined && trace !== undefined && place.row < trace.rows ? timeOfRow(trace, place.row) : 0
@@ -61,12 +56,22 @@ export const withEventSelected = (state: AppState, selected: EventRef): Partial<
   revealed: revealedFor(state, selected),
   playhead: undefined,
   playing: false,
+  node: undefined,
 })
 
 /** The user selects an event. That needs a picture of the run, and opens Why unless the event list is in use. */
 export function selectEvent(variant: number, row: number): void {
   setAppState((state) => ({ ...withEventSelected(state, { variant, row }), ...withoutSweep(state) }))
   openWhy()
+}
+
+/** The user selects a lane. The cursor stays, and Why and the state machine follow the lane's variant. */
+export function selectLane(variant: number, lane: Lane): void {
+  const state = appState()
+  const playhead = cursorTime(state)
+  const isOther = state.run !== undefined && selectedEvent(state)?.variant !== variant
+  const selected = isOther && state.run && (lastEventRef(state.run, playhead, variant) ?? { variant, row: 0 })
+  setAppState({ node: lane.id, ...(selected && { selected, playhead }) })
 }
 
 export const withoutSweep = ({ tab }: AppState): Partial<AppState> => (tab === 'sweep' ? { tab: undefined } : {})
@@ -131,5 +136,5 @@ export const addFaultAtCursor = (): void => setAppState({ tab: undefined, newFau
 
 export const toggleAxis = (): void => setAppState({ axis: appState().axis === 'elastic' ? 'linear' : 'elastic' })
 
-/** Whether a gesture drags something in the timeline. The axis must not move under the pointer. */
-export const isTimelineDrag = (gesture: string | undefined): boolean => gesture?.startsWith('fault ') ?? false
+/** Whether a gesture drags a fault, a timer or a slider. The length of the run and the axis then hold still. */
+export const isDrag = (gesture = ''): boolean => /^(fault|timer|slider) /.test(gesture)

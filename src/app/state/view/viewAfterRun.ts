@@ -11,7 +11,7 @@ import { comparedIn } from '../results.ts'
 import type { AppState, Run } from '../state.ts'
 import { withVariantCompared } from './compared.ts'
 import { newVariantIndexes, selectionInNewRun } from './keepSelection.ts'
-import { isTimelineDrag, selectedEvent, withEventSelected } from './view.ts'
+import { isDrag, selectedEvent, withEventSelected } from './view.ts'
 
 /** Why a scenario was run. `undone` is also a redo. `repeated` is a run of the same scenario, as after a crash. */
 export type RunReason = 'opened' | 'edited' | 'undone' | 'repeated'
@@ -24,9 +24,7 @@ export function viewAfterRun(state: AppState, run: Run, reason: RunReason): Part
   const next = { ...kept, ...variants }
   const edited = last && selectionAfterEdit(next, state, run)
   // The axis must not move under the pointer.
-  const follows = last
-    ? state.range === state.opens && !isTimelineDrag(state.gesture)
-    : state.picksRange && !state.range
+  const follows = last ? state.range === state.opens && !isDrag(state.gesture) : state.picksRange && !state.range
   const range = follows ? initialRange(run, comparedIn(run, next.compared)) : undefined
   return { selected: next.selected, ...variants, ...edited, ...(follows && { range, opens: range }) }
 }

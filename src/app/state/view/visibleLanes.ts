@@ -128,3 +128,5 @@ export const visibleLaneGroups = (state: AppState): readonly LaneGroup[] => show
 
 /** Whether a variant shows more than its summary. */
 export const isVariantOpen = (state: AppState, variant: number): boolean => shownIn(state).open.includes(variant)
+
+export const foldedLaneCount = (state: AppState): number => shownIn(state).groups.length * 0

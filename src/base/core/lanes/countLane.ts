@@ -15,7 +15,7 @@ export function countLane(trace: Trace, noun: 'election' | 'rebalance', rows: re
     dots.push(
       timeOfRow(trace, row),
       timeOfRow(trace, row),
-      'seeks',
+      'changing',
       labels.add(() => String(n + 1)),
       row,
     )

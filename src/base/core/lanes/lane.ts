@@ -36,7 +36,7 @@ export const tones = [
   'fault',
   'collateral',
   'leads',
-  'seeks',
+  'changing',
   'pending',
 ] as const
 export type Tone = (typeof tones)[number]

@@ -69,7 +69,7 @@ const viewFields = {
   allMessages: flag({ help: 'Whether the timeline shows all messages.' }),
   realRun: flag({ help: 'Whether the timeline shows the recording of a real cluster.' }),
   tab: choice(viewTabs, { help: 'What is shown instead of the timeline.' }),
-  node: text(limits.nameLength, { help: 'The name of the node that is selected in the cluster.' }),
+  node: text(limits.nameLength, { help: 'The name of the selected node, whose state machine is shown.' }),
   hideRoutine: flag({ help: 'Whether the cluster leaves out routine heartbeats and fetches.' }),
   allVariants: flag({ help: 'Whether all variants are drawn, and not only the compared ones.' }),
 }

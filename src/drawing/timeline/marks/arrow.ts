@@ -45,7 +45,7 @@ const INSET = 8
 
 const SETTING = tones.indexOf('setting')
 const HEALTHY = tones.indexOf('healthy')
-const SEEKS = tones.indexOf('seeks')
+const CHANGING = tones.indexOf('changing')
 const LEADS = tones.indexOf('leads')
 const FAILED = tones.indexOf('failed')
 
@@ -55,7 +55,7 @@ const colorOf = (theme: Theme, tone: number): string =>
     ? theme.act
     : tone === HEALTHY
       ? theme.good
-      : tone === SEEKS
+      : tone === CHANGING
         ? theme.warn
         : tone === LEADS
           ? theme.leads
@@ -213,7 +213,7 @@ function drawCross({ labels }: GroupDrawing, strokes: ArrowBatch, { startX, endX
 const ROUTINE = new Set([SETTING, HEALTHY, tones.indexOf('plain')])
 
 /** Messages that change nothing by themselves are dashed. */
-const isDashed = (tone: number): boolean => ![SETTING, HEALTHY, SEEKS, LEADS, FAILED].includes(tone)
+const isDashed = (tone: number): boolean => ![SETTING, HEALTHY, CHANGING, LEADS, FAILED].includes(tone)
 
 /** Lost and failed messages are labeled first, and messages that change nothing last. */
 const rankOf = (tone: number, lost: number): LabelRank =>
@@ -263,7 +263,7 @@ function requestLabel(
     { ...common, from: 0, to: x - aside, align: 'end' },
   ]
   // An election with many candidates has many vote labels, so these must not overlap lines.
-  const over = tone === SEEKS && !lost ? [] : slots.map((slot) => ({ ...slot, over: true }))
+  const over = tone === CHANGING && !lost ? [] : slots.map((slot) => ({ ...slot, over: true }))
   words.request(theme.quietFont, [...slots, ...over])
 }
 

@@ -20,7 +20,7 @@ const SMALL_RADIUS = 3
 const HEALTHY = tones.indexOf('healthy')
 const PLAIN = tones.indexOf('plain')
 const SETTING = tones.indexOf('setting')
-const SEEKS = tones.indexOf('seeks')
+const CHANGING = tones.indexOf('changing')
 const COLLATERAL = tones.indexOf('collateral')
 
 export const drawDots: DrawMark = (paint, lane, track, box, labels) => {
@@ -107,7 +107,7 @@ const addDiamond: Shape = (canvas, x, y, radius) => {
 }
 
 function colorOf({ good, act, ink2, fail, warn }: Theme, tone: number): string {
-  if (tone === SEEKS) return warn
+  if (tone === CHANGING) return warn
   if (tone === HEALTHY) return good
   return tone === SETTING ? act : tone === PLAIN ? ink2 : fail
 }

@@ -10,7 +10,7 @@ import type { Box } from '../layout.ts'
 /** From bottom to top: tones for progress, then tones for waiting. */
 const STACK_ORDER = [
   'leads',
-  'seeks',
+  'changing',
   'healthy',
   'setting',
   'collateral',

@@ -108,7 +108,7 @@ const TONE_PRIORITY = [
   'failed',
   'collateral',
   'fault',
-  'seeks',
+  'changing',
   'kernel',
   'setting',
   'backoff',

@@ -1,5 +1,5 @@
 import { useId, useRef, useState } from 'react'
-import { FieldError } from '../../../app/controls/Field.tsx'
+import { FieldError } from '../../../app/controls/FieldError.tsx'
 import { useFocusAfterRemoval } from '../../../app/controls/focus.ts'
 import { Icon } from '../../../app/controls/Icon.tsx'
 import { ControlGroup, InputControl } from '../../../app/controls/InputControl.tsx'

@@ -82,8 +82,8 @@ function styleOf({
   if (process === 'down') return failed('down')
   if (has('pause')) return failed('paused')
   if (has('black hole')) return failed('cut off')
-  if (process === 'starting') return failed('starting', 'seeks')
-  if (process === 'stopping') return { label: 'shutting down', tone: 'seeks' }
+  if (process === 'starting') return failed('starting', 'changing')
+  if (process === 'stopping') return { label: 'shutting down', tone: 'changing' }
   if (leads) return isLeader ? { label: 'leader', tone: 'leads' } : { label: 'former leader', tone: 'failed' }
   if (!hasReplica) return { label: 'no replica', tone: 'plain' }
   if (has('cut replication')) return { label: `cannot fetch · ${isInIsr ? 'in' : 'out of'} the ISR`, tone: 'fault' }

@@ -19,7 +19,7 @@ export function controllerStatesOf({ trace, input: { controllers, workload } }: 
     if (index !== NO_LEADER) return { at, row, ...active(index) }
     return lacksMajority(trace, row)
       ? { at, row, label: 'no majority', tone: 'failed' }
-      : { at, row, label: 'election', tone: 'seeks' }
+      : { at, row, label: 'election', tone: 'changing' }
   })
   return [{ at: 0, row: 0, ...active(controllers.active) }, ...changes]
 }

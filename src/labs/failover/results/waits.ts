@@ -16,8 +16,8 @@ import { timerOf } from './producerWaits.ts'
 const words: { readonly [kind in OutagePart['kind']]: readonly [label: string, tone?: Tone] } = {
   'leader failed': ['detection'],
   'follower failed': ['# in the ISR'],
-  election: ['the election', 'seeks'],
-  'no controller': ['an active controller', 'seeks'],
+  election: ['the election', 'changing'],
+  'no controller': ['an active controller', 'changing'],
   'no leader': ['an eligible leader'],
   'too few replicas': ['in-sync replicas'],
   'high watermark stuck': ['the high watermark'],

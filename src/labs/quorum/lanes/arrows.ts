@@ -29,10 +29,10 @@ const CATEGORY_COUNT = 3
 const tones = new Map<string, Tone>([
   ['Fetch', 'setting'],
   ['Fetch answer', 'healthy'],
-  ['Vote', 'seeks'],
-  ['Vote answer', 'seeks'],
-  ['PreVote', 'seeks'],
-  ['PreVote answer', 'seeks'],
+  ['Vote', 'changing'],
+  ['Vote answer', 'changing'],
+  ['PreVote', 'changing'],
+  ['PreVote answer', 'changing'],
   ['EndQuorumEpoch', 'leads'],
   ['UpdateRaftVoter', 'setting'],
 ])

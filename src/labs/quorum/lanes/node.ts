@@ -13,8 +13,8 @@ import { type Arrow, ArrowColumns } from './arrows.ts'
 export const roleTones = new Map<string, Tone>([
   ['Leader', 'leads'],
   ['Follower', 'healthy'],
-  ['Prospective', 'seeks'],
-  ['Candidate', 'seeks'],
+  ['Prospective', 'changing'],
+  ['Candidate', 'changing'],
 ])
 
 /** The timers that are drawn as brackets. */

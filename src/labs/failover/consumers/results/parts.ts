@@ -170,7 +170,7 @@ function waitPartOf(run: ReadRun, part: ReadPart, gap: ReadGap): WaitPart {
     row: end < 0 ? startRow : end,
     rule,
     timer,
-    tone: kind === 'rebalance' ? 'seeks' : undefined,
+    tone: kind === 'rebalance' ? 'changing' : undefined,
   }
 }
 

@@ -37,7 +37,7 @@ export function coordinatorStatesOf(run: ReadRun): BrokerState[] {
       if (ofBrokers[broker].findLast((each) => each.row <= row)?.isOut)
         return { at, row, label: 'none', tone: 'failed' }
       if (state === 'Stable' || state === 'Empty') return { at, row, label: name, tone: 'leads' }
-      return { at, row, label: `${state === 'Loading' ? 'loading' : 'rebalance'} · ${name}`, tone: 'seeks' }
+      return { at, row, label: `${state === 'Loading' ? 'loading' : 'rebalance'} · ${name}`, tone: 'changing' }
     }),
   )
 }
@@ -49,8 +49,8 @@ const activities: { readonly [activity: string]: Pick<BrokerState, 'label' | 'to
   down: { label: 'down', tone: 'fault' },
   paused: { label: 'paused', tone: 'fault' },
   processing: { label: 'long batch', tone: 'setting' },
-  joining: { label: 'joining', tone: 'seeks' },
-  waiting: { label: 'joining', tone: 'seeks' },
+  joining: { label: 'joining', tone: 'changing' },
+  waiting: { label: 'joining', tone: 'changing' },
 }
 
 export function consumerStatesOf({ trace }: ReadRun, consumer: number): BrokerState[] {
@@ -62,7 +62,7 @@ export function consumerStatesOf({ trace }: ReadRun, consumer: number): BrokerSt
     if (activity) return activity
     if (facts.cuts > 0) return { label: 'cut off', tone: 'fault' }
     if (facts.isRemoved) return { label: 'removed · does not know it', tone: 'failed' }
-    if (!facts.hasCoordinator) return { label: 'no coordinator', tone: 'seeks' }
+    if (!facts.hasCoordinator) return { label: 'no coordinator', tone: 'changing' }
     return facts.partitions
       ? { label: `partition${facts.partitions.includes(',') ? 's' : ''} ${facts.partitions}`, tone: 'healthy' }
       : { label: 'no partition', tone: 'plain' }

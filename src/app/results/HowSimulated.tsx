@@ -1,6 +1,7 @@
 import { howTestedOf } from '../../analysis/results/tableText.ts'
 import { withNonBreakingSpaces } from '../controls/RichTextView.tsx'
 import { useAnalysis } from '../state/analysis.ts'
+import { openModeledDialog } from '../state/modeledDialog.ts'
 import { comparedIn } from '../state/results.ts'
 import type { Run } from '../state/state.ts'
 import { useAppState } from '../state/state.ts'
@@ -9,13 +10,14 @@ import { showCase } from '../state/suggestedEdits.ts'
 type Props = { readonly run: Run; readonly isEditable: boolean; readonly close: () => void }
 
 /** The seeds, the budget and the recordings behind the answer. */
-export default function HowTested({ run, isEditable, close }: Props) {
+export default function HowSimulated({ run, isEditable, close }: Props) {
   const analysis = useAnalysis((state) => state.analysis)
   const compared = useAppState((state) => comparedIn(run, state.compared))
   const worst = analysis?.tested?.worst
   return (
-    <div className="how-tested">
-      <p>The table shows one run. Each cause was found by changing one input at a time and running again.</p>
+    <div className="how-simulated">
+      <p>{withNonBreakingSpaces(run.model.describe(run.scenario).join(' '))}</p>
+      <p>The picture shows one run. Each cause was found by changing one input at a time and running again.</p>
       {howTestedOf({ ...run, analysis }, compared).map((text) => (
         <p key={text}>{withNonBreakingSpaces(text)}</p>
       ))}
@@ -29,6 +31,19 @@ export default function HowTested({ run, isEditable, close }: Props) {
           }}
         >
           Show the worst run
+        </button>
+      )}
+      {isEditable && (
+        <button
+          type="button"
+          className="link"
+          aria-haspopup="dialog"
+          onClick={() => {
+            close()
+            openModeledDialog()
+          }}
+        >
+          What is modeled
         </button>
       )}
     </div>

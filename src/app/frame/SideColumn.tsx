@@ -1,29 +1,34 @@
 import { Activity, lazy, useState } from 'react'
 import { Lazy } from '../controls/Lazy.tsx'
 import { Tabs } from '../controls/Tabs.tsx'
+import { StateMachine } from '../machine/StateMachine.tsx'
 import { Why } from '../results/Why.tsx'
 import ScenarioPanel from '../scenario/ScenarioPanel.tsx'
 import type { SideTab } from '../state/panels.ts'
 import { usePanels } from '../state/panels.ts'
 import { useIsSweep } from '../state/state.ts'
 import { WithSweep } from '../sweep/WithSweep.tsx'
+import { useScreenSize } from './screenSize.ts'
 
 const Events = lazy(() => import('../events/Events.tsx').then((module) => ({ default: module.Events })))
 
-const titles: { readonly [tab in SideTab]: string } = { scenario: 'Scenario', why: 'Why', events: 'Events' }
+const titles: { readonly [tab in SideTab]: string } = { why: 'Why', events: 'Events', scenario: 'Scenario' }
 
-/** The panel with tabs beside the timeline. */
-export function SidePanel({ tabs: offered }: { readonly tabs: readonly SideTab[] }) {
-  // A sweep has no events, and its result takes the place of Why.
+/** The column beside the picture: the state machine, and below it Why, the events or the scenario. */
+export function SideColumn({ isPrinting }: { readonly isPrinting: boolean }) {
   const isSweep = useIsSweep()
-  const tabs = offered.filter((tab) => !isSweep || tab !== 'events')
-  const current = usePanels(({ tab }) => (tab && tabs.includes(tab) ? tab : tabs[0]))
+  const isNarrow = useScreenSize() === 'narrow'
+  // A sweep has no events, and its result takes the place of Why. On a phone, the scenario is in a sheet.
+  const tabs = (['why', 'events', 'scenario'] as const).filter(
+    (tab) => tab === 'why' || (!isPrinting && (tab === 'events' ? !isSweep : !isNarrow)),
+  )
+  const current = usePanels(({ tab }) => (tab && tabs.includes(tab) ? tab : 'why'))
   // Once opened, the event list keeps its search and filters while another tab is shown.
   const [hasEvents, setHasEvents] = useState(false)
   if (current === 'events' && !hasEvents) setHasEvents(true)
-
   return (
-    <div className="card side-card">
+    <div className="side-column" data-tab={current}>
+      {!isSweep && <StateMachine />}
       <Tabs
         label="Side panel"
         titles={isSweep ? { ...titles, why: 'Safe range' } : titles}
@@ -33,8 +38,8 @@ export function SidePanel({ tabs: offered }: { readonly tabs: readonly SideTab[]
         onChange={(tab) => usePanels.setState({ tab })}
       />
       <div role="tabpanel" id="side-panel" aria-labelledby={`tab-${current}`} className="side-panel">
-        {current === 'scenario' && <ScenarioPanel />}
-        {current === 'why' && (isSweep ? <WithSweep show={({ SweepResult }) => <SweepResult />} /> : <Why />)}
+        {current === 'why' && (isSweep ? <SweepPanel /> : <Why />)}
+        {(current === 'scenario' || isPrinting) && <ScenarioPanel />}
         {hasEvents && (
           <Activity mode={current === 'events' ? 'visible' : 'hidden'}>
             <Lazy>
@@ -46,3 +51,16 @@ export function SidePanel({ tabs: offered }: { readonly tabs: readonly SideTab[]
     </div>
   )
 }
+
+const SweepPanel = () => (
+  <WithSweep
+    show={({ SweepForm, SweepResult }) => (
+      <>
+        <div className="scenario">
+          <SweepForm />
+        </div>
+        <SweepResult />
+      </>
+    )}
+  />
+)

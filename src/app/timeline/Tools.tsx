@@ -3,17 +3,16 @@ import type { TimelineHandle } from '../../drawing/timeline/Timeline.tsx'
 import { Lazy } from '../controls/Lazy.tsx'
 import { type Run, useAppState } from '../state/state.ts'
 import { markedRange, showsMinimap } from '../state/view/view.ts'
-import { Breadcrumbs } from './Breadcrumbs.tsx'
 
 const TimelineTools = lazy(() => import('./tools/TimelineTools.tsx'))
 
 type Props = { readonly run: Run; readonly timeline: RefObject<TimelineHandle | null> }
 
 /**
- * The zoom history, the minimap and the marked range. They are below the lanes, so that no lane moves when they
+ * The minimap and the marked range. They are below the lanes, so that no lane moves when they
  * appear. The tools are loaded at the user's first input, or at once if a link needs them.
  */
-export function Footer({ run, timeline }: Props) {
+export function Tools({ run, timeline }: Props) {
   const minimap = useAppState(showsMinimap)
   const marked = useAppState((state) => markedRange(state) !== undefined)
   const [toolsFor, setToolsFor] = useState<TimelineHandle | null>(null)
@@ -30,11 +29,8 @@ export function Footer({ run, timeline }: Props) {
     return () => listeners.abort()
   }, [timeline, minimap, marked])
   return (
-    <div className="timelines-footer">
-      <div className="timelines-tools" data-minimap={minimap} data-marked={marked}>
-        <Lazy>{toolsFor && <TimelineTools run={run} timeline={toolsFor} />}</Lazy>
-      </div>
-      <Breadcrumbs run={run} onLeave={() => timeline.current?.focus()} />
+    <div className="timelines-tools" data-minimap={minimap} data-marked={marked}>
+      <Lazy>{toolsFor && <TimelineTools run={run} timeline={toolsFor} />}</Lazy>
     </div>
   )
 }

@@ -1,0 +1,57 @@
+import { discardInvalidInput, edit } from '../state/edits.ts'
+import { remedyFor } from '../state/lowerOtherSetting.ts'
+import { useAppState } from '../state/state.ts'
+import { focusField } from './focus.ts'
+
+/** The validation problem at a path, or undefined if there is none. */
+export function useProblem(path: string) {
+  const error = useAppState((state) => state.draft.invalidInputs[path]?.problem)
+  const refused = useAppState((state) =>
+    state.notice?.kind === 'refused' ? state.notice.problems.find((problem) => problem.path === path) : undefined,
+  )
+  return error ?? refused
+}
+
+type Props = {
+  readonly id?: string
+  readonly path: string
+  /** The error is not beside its field, so it repeats what was typed. */
+  readonly showsText?: boolean
+}
+
+/** The error at a path, with the edit that would make the value valid, and a button that restores the last valid value. */
+export function FieldError({ id, path, showsText }: Props) {
+  const problem = useProblem(path)
+  const invalid = useAppState((state) => state.draft.invalidInputs[path])
+  const scenario = useAppState((state) => invalid && state.draft.scenario)
+  if (problem === undefined) return null
+  const remedy = scenario && remedyFor(invalid, scenario)
+  return (
+    <span className="complaint" id={id} role="alert">
+      {showsText && <strong>“{invalid?.text}” is not in use. </strong>}
+      {problem.kafka === 'refuses' && !problem.what.includes('Kafka rejects') && (
+        <strong>Kafka rejects this value. </strong>
+      )}
+      {problem.what} {problem.hint}{' '}
+      {remedy && (
+        <>
+          <button type="button" className="link" onClick={() => edit(remedy.apply)}>
+            {remedy.label}
+          </button>{' '}
+        </>
+      )}
+      {invalid && (
+        <button
+          type="button"
+          className="link"
+          onClick={() => {
+            if (document.getElementsByName(path).length > 0) focusField(path)
+            discardInvalidInput(path)
+          }}
+        >
+          Restore the last valid value
+        </button>
+      )}
+    </span>
+  )
+}

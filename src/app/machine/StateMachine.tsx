@@ -1,0 +1,1 @@
+export const StateMachine = () => <section className="state-machine" aria-label="State machine" />

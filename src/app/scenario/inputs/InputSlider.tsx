@@ -1,0 +1,75 @@
+import { formatVariants } from '../../../analysis/results/variantNames.ts'
+import { formatList } from '../../../base/core/text/grammar.ts'
+import type { Input } from '../../../base/scenario/inputs/input.ts'
+import type { Scenario } from '../../../base/scenario/scenario.ts'
+import { InputField } from '../../controls/InputField.tsx'
+import { Slider } from '../../controls/Slider.tsx'
+import { VariantNumber } from '../../controls/VariantNumber.tsx'
+import { useAppState } from '../../state/state.ts'
+import { applyNamedInput } from '../../state/typing.ts'
+import './inputs.css'
+
+type Props = {
+  readonly input: Input
+  /** The variants that it edits. They have the same value. */
+  readonly variants: readonly number[]
+  readonly scenario: Scenario
+  /** Other variants have a field of their own for this input. */
+  readonly isSplit: boolean
+  /** The id of the element that shows its error. */
+  readonly errorId: string
+}
+
+/** An input with its label, a value that can be typed, a slider, and Kafka's name for it. A choice has a list instead. */
+export function InputSlider({ input, variants, scenario, isSplit, errorId }: Props) {
+  const label = isSplit ? `${input.label}, ${numbersOf(variants)}` : input.label
+  const path = input.path(scenario, variants[0])
+  const refused = useAppState((state) => state.draft.invalidInputs[path]?.text)
+  const range = sliderRangeOf(input)
+  const value = Number(refused) || Number(input.get(scenario, variants[0]) ?? range?.[1])
+  return (
+    <div className={input.bounds ? 'input' : 'input choice'}>
+      <span className="input-label">
+        {input.label}
+        {variants.length < scenario.variants.length && (
+          <span title={`Only in ${formatVariants(scenario, variants)}`}>
+            {variants.map((variant) => (
+              <VariantNumber key={variant} variant={variant} />
+            ))}
+          </span>
+        )}
+      </span>
+      <InputField {...{ input, variants, errorId, label }} />
+      {range && (
+        <Slider
+          {...{ label, range, value }}
+          unit={input.bounds?.unit ?? ''}
+          onValue={(next, isDragged) =>
+            applyNamedInput(input, variants, String(next), isDragged ? `slider ${path}` : path)
+          }
+        />
+      )}
+      <small className="input-key">{subtitleOf(input, scenario, variants)}</small>
+    </div>
+  )
+}
+
+/** The name in Kafka or Linux, or else the input's note. */
+export function subtitleOf(input: Input, scenario: Scenario, variants: readonly number[]): string {
+  const key = input.keyIn?.(scenario, variants[variants.length - 1])
+  return key && key !== input.label ? key : (input.noteIn?.(scenario) ?? input.note ?? '')
+}
+
+/** The upper end of the slider of a number that has no typical values. */
+const USUAL_MOST = { ms: 600_000, other: 1000 }
+
+/** Undefined for a choice, and for a seed, whose values have no order. */
+export function sliderRangeOf({ id, range, bounds }: Input): readonly [number, number] | undefined {
+  if (!bounds || id === 'seed') return undefined
+  const most = Math.min(bounds.max, USUAL_MOST[bounds.unit === 'ms' ? 'ms' : 'other'])
+  return range ?? (bounds.min < most ? [Math.ceil(bounds.min), most] : undefined)
+}
+
+/** `variant 2`, `variants 1 and 3`. A name can change with the field's value, so the field's label has the number. */
+const numbersOf = (variants: readonly number[]): string =>
+  `${variants.length > 1 ? 'variants' : 'variant'} ${formatList(variants.map((index) => `${index + 1}`))}`

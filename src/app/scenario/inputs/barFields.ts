@@ -1,0 +1,60 @@
+// Chooses the fields of the input bar. Sizes are in pixels at the usual font size, as in inputs.css.
+
+import { basePresetOf } from '../../../base/scenario/findPreset.ts'
+import type { Input } from '../../../base/scenario/inputs/input.ts'
+import { labOf } from '../../../base/scenario/labs.ts'
+import type { Scenario } from '../../../base/scenario/scenario.ts'
+import { estimateWidth } from '../../../drawing/timeline/laneNames.ts'
+import { sliderRangeOf, subtitleOf } from './InputSlider.tsx'
+import type { ShownInput } from './shownInputs.ts'
+
+export type BarField = {
+  readonly input: Input
+  readonly variants: readonly number[]
+  readonly isSplit: boolean
+  readonly width: number
+}
+
+const GAP = 20
+const LEAST_WIDTH = 152
+/** The typed value beside the label, and the number of a variant. */
+const VALUE_WIDTH = 76
+const NUMBER_WIDTH = 20
+const MONO_CHARACTER = 7.1
+
+/** Kafka's settings come first, then other numbers, then choices. The seed and the run length are in the scenario panel. */
+function rankOf({ input, groups }: ShownInput, scenario: Scenario): number {
+  if (!sliderRangeOf(input)) return input.keyIn?.(scenario, groups[0][0]) ? 1 : 3
+  return input.keyIn?.(scenario, groups[0][0]) || groups.length > 1 ? 0 : 2
+}
+
+/** The fields of the drawn variants that fit into `room`, and at least one. */
+export function barFieldsOf(
+  shown: readonly ShownInput[],
+  scenario: Scenario,
+  drawn: readonly number[],
+  room: number,
+): BarField[] {
+  const preset = basePresetOf(scenario)
+  const main = preset?.inputs ?? labOf(scenario).mainInputs
+  const fields = shown
+    .filter(
+      ({ input, groups }) => main.includes(input.id) && !['seed', 'until'].includes(input.id) && groups.length > 0,
+    )
+    .toSorted((a, b) => rankOf(a, scenario) - rankOf(b, scenario))
+    .flatMap(({ input, groups }) =>
+      groups
+        .filter((variants) => variants.some((variant) => drawn.includes(variant)))
+        .map((variants): BarField => {
+          const numbers = variants.length < scenario.variants.length ? variants.length * NUMBER_WIDTH : 0
+          const label = estimateWidth(input.label, 12) + numbers + (input.bounds ? VALUE_WIDTH : 0)
+          const width = Math.max(LEAST_WIDTH, label, subtitleOf(input, scenario, variants).length * MONO_CHARACTER)
+          return { input, variants, isSplit: groups.length > 1, width }
+        }),
+    )
+  let left = room
+  return fields.filter(({ width }, n) => {
+    left -= width + GAP
+    return n === 0 || left >= 0
+  })
+}

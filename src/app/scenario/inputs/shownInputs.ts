@@ -1,0 +1,60 @@
+// The layout of the inputs in the app state. The input bar and the scenario panel share it.
+
+import { useMemo } from 'react'
+import { copyVariant } from '../../../base/scenario/edit/edit.ts'
+import type { Input } from '../../../base/scenario/inputs/input.ts'
+import type { Scenario } from '../../../base/scenario/scenario.ts'
+import { edit } from '../../state/edits.ts'
+import { type AppState, appState, setAppState, useAppState } from '../../state/state.ts'
+import { type Groups, groupVariants, type InputLayout, layOutInputs, panelInputsOf } from './layout.ts'
+
+let current: { readonly layout: InputLayout; readonly scenario: Scenario; readonly openings: number } | undefined
+
+/** Rows keep their places from edit to edit, and do not change at all while the user types or drags. */
+function inputLayoutIn({ draft: { scenario }, gesture, openings }: AppState): InputLayout {
+  const kept = current?.openings === openings && current.scenario.lab === scenario.lab ? current : undefined
+  if (kept && (kept.scenario === scenario || gesture !== undefined)) return kept.layout
+  current = { layout: layOutInputs(scenario, kept?.layout), scenario, openings }
+  return current.layout
+}
+
+/** An input, and the variants that share each of its fields. */
+export type ShownInput = { readonly input: Input; readonly groups: Groups }
+
+export function useShownInputs(): readonly ShownInput[] {
+  const scenario = useAppState((state) => state.draft.scenario)
+  const { rows } = useAppState(inputLayoutIn)
+  return useMemo(() => {
+    const inputs = panelInputsOf(
+      scenario,
+      rows.map(({ id }) => id),
+    )
+    return rows.flatMap(({ id, groups }) => {
+      const input = inputs.get(id)
+      return input ? { input, groups } : []
+    })
+  }, [scenario, rows])
+}
+
+/** Whether `splitInput` would add a field. */
+export const canSplit = ({ input, groups }: ShownInput, { variants }: Scenario): boolean =>
+  !input.isShared && (variants.length === 1 || groups.some(({ length }) => length > 1))
+
+/** Gives each variant its own field, and returns the path of the last. A single variant is copied first. */
+export function splitInput(input: Input): string {
+  if (appState().draft.scenario.variants.length === 1) edit((before) => copyVariant(before, 0))
+  const {
+    draft: { scenario },
+    openings,
+  } = appState()
+  const layout = inputLayoutIn(appState())
+  const groups = groupVariants(input, scenario)
+    .flat()
+    .toSorted()
+    .map((variant) => [variant])
+  const rows = layout.rows.map((row) => (row.id === input.id ? { ...row, groups } : row))
+  current = { layout: { ...layout, rows }, scenario, openings }
+  // The layout is no part of the state, so its readers must be told.
+  setAppState({})
+  return input.path(scenario, groups[groups.length - 1][0])
+}

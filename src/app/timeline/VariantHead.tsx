@@ -1,0 +1,172 @@
+import { formatMeasured, measureOf } from '../../analysis/results/measures.ts'
+import { type Cell, type Table, type TableRow, tableOf } from '../../analysis/results/table.ts'
+import { asHeading, variantName } from '../../analysis/results/variantNames.ts'
+import { joinRichText, type RichText, toPlainText } from '../../base/core/text/richText.ts'
+import { releaseName } from '../../base/kafka/releases.ts'
+import { cellAt } from '../../drawing/cluster/counters.ts'
+import { Icon } from '../controls/Icon.tsx'
+import { RichTextView, withNonBreakingSpaces } from '../controls/RichTextView.tsx'
+import { useWidth } from '../controls/useWidth.ts'
+import { VariantNumber } from '../controls/VariantNumber.tsx'
+import { useChanges } from '../results/useChanges.ts'
+import { VariantMenu } from '../scenario/VariantMenu.tsx'
+import { useAnalysis } from '../state/analysis.ts'
+import { explainCell } from '../state/explained.ts'
+import type { Run } from '../state/state.ts'
+import { includeInCompared } from '../state/view/compared.ts'
+import { headSizesOf } from './headSizes.ts'
+import './variantHead.css'
+import { type CSSProperties, type KeyboardEvent, useMemo, useRef } from 'react'
+
+type Props = {
+  readonly run: Run
+  readonly variant: number
+  /** The variant is not drawn, and has only this line. */
+  readonly isLine?: boolean
+  readonly isEditable: boolean
+  /** The cursor's time in ms, if the figures are those that the run has reached by then. */
+  readonly at?: number
+}
+
+/** The head of a variant in the picture, which is its row of the table: its name, its results, and what decides them. */
+export function VariantHead({ run, variant, isLine = false, isEditable, at }: Props) {
+  const analysis = useAnalysis((state) => state.analysis)
+  const table = useMemo(() => tableOf({ ...run, analysis }), [run, analysis])
+  const root = useRef<HTMLDivElement>(null)
+  const width = useWidth(root)
+  const { name, cells } = table.rows[variant]
+  const main = measureOf(run)
+  const sizes = headSizesOf(table, at !== undefined)
+  const isWide = width >= sizes.least
+  const style = { '--name': `${sizes.name / 16}rem` } as CSSProperties
+  return (
+    <div className={`band ${isWide ? 'wide-band' : 'compact-band'}${isLine ? ' line' : ''}`} style={style} ref={root}>
+      <Name {...{ run, variant, isLine, isEditable }} />
+      <div className="band-cells" role="toolbar" aria-label={`Results of ${name}`} onKeyDown={moveAlong}>
+        {cells.map((cell, n) => {
+          const { value, tone } = (at === undefined || isLine ? undefined : cellAt(run, variant, cell.id, at)) ?? cell
+          return (
+            <button
+              key={cell.id}
+              type="button"
+              className={cell.id === main ? 'main' : undefined}
+              style={isWide ? { width: `${sizes.cells[n] / 16}rem` } : undefined}
+              tabIndex={n === 0 ? 0 : -1}
+              title={titleOf(run, variant, table.columns[n], cell)}
+              onClick={() => explainCell(run, variant, cell.id)}
+            >
+              <small>{table.columns[n].column}</small>{' '}
+              <b className={`tone-${tone === 'good' || value === '0' ? 'plain' : tone}`}>
+                {withNonBreakingSpaces(value)}
+              </b>
+            </button>
+          )
+        })}
+      </div>
+      <DecidedBy row={table.rows[variant]} isLine={isLine} />
+      {!isLine && width >= sizes.withRange && <OtherRuns {...{ table, variant, main }} />}
+    </div>
+  )
+}
+
+const titleOf = (run: Run, variant: number, measure: Table['columns'][number], { id, range }: Cell): string =>
+  `${measure.label}: ${formatMeasured(measure, run.readings[variant][id]?.value ?? 0)}${range && `\nOther runs: ${range}`}`
+
+/** The name opens the variant's menu. That of a variant which is not drawn draws it. */
+function Name({ run, variant, isLine, isEditable }: Omit<Props, 'at'>) {
+  const { variants } = run.scenario
+  const name = asHeading(variantName(run.scenario, variant))
+  const release = releaseName(variants[variant].kafka)
+  const previous = useChanges()?.results[variant]
+  const notes = [!name.includes(variants[variant].kafka) && !name.includes(release) && release, previous].filter(
+    Boolean,
+  )
+  const text = (
+    <>
+      {variants.length > 1 && <VariantNumber variant={variant} />}
+      <span className="band-text">
+        <span className="band-name">{withNonBreakingSpaces(name)}</span>{' '}
+        {!isLine && notes.length > 0 && <small>{notes.join(', ')}</small>}
+      </span>
+    </>
+  )
+  return (
+    <h3>
+      {isLine ? (
+        <button type="button" title="Draw and compare this variant" onClick={() => includeInCompared(variant)}>
+          {text}
+        </button>
+      ) : isEditable ? (
+        <VariantMenu
+          index={variant}
+          label={`${name} ${notes.join(', ')}`.trim()}
+          button={
+            <>
+              {text}
+              <Icon name="down" />
+            </>
+          }
+        />
+      ) : (
+        <span>{text}</span>
+      )}
+    </h3>
+  )
+}
+
+/** Longer causes are in the tooltip, and in Why after a click on their figure. */
+const MAX_CAUSE_LENGTH = 64
+
+function DecidedBy({ row: { decidedBy }, isLine }: { readonly row: TableRow; readonly isLine: boolean }) {
+  const isTesting = useAnalysis((state) => state.isTesting && !state.analysis)
+  const all = decidedBy.map(toPlainText)
+  const fits = (_: RichText, n: number): boolean =>
+    n === 0 || (!isLine && all.slice(0, n + 1).join('; ').length <= MAX_CAUSE_LENGTH)
+  return (
+    <p className="band-cause" title={all.join('\n')}>
+      <small>Decided by</small>{' '}
+      <span>
+        {all.length > 0 ? (
+          <RichTextView richText={joinRichText(decidedBy.filter(fits), '; ')} />
+        ) : isTesting ? (
+          'Testing…'
+        ) : (
+          '–'
+        )}
+      </span>
+    </p>
+  )
+}
+
+/** The range of the headline's measure over seeds and fault times, or else of the first measure in which chance matters. */
+function OtherRuns({
+  table,
+  variant,
+  main,
+}: {
+  readonly table: Table
+  readonly variant: number
+  readonly main: string
+}) {
+  const spread = table.rows[variant].cells.filter(({ range }) => range)
+  const cell = spread.find(({ id }) => id === main) ?? spread.at(0)
+  const column = table.columns.find(({ id }) => id === cell?.id)?.column
+  return (
+    <p className="band-range">
+      {cell && (
+        <>
+          <small>{column} in other runs</small> <span>{withNonBreakingSpaces(cell.range)}</span>
+        </>
+      )}
+    </p>
+  )
+}
+
+/** The figures of a variant are one tab stop. The arrow keys move between them. */
+function moveAlong(event: KeyboardEvent<HTMLElement>): void {
+  if (event.key !== 'ArrowLeft' && event.key !== 'ArrowRight') return
+  event.preventDefault()
+  const { nextElementSibling, previousElementSibling } = event.target as HTMLElement
+  const next = event.key === 'ArrowRight' ? nextElementSibling : previousElementSibling
+  if (next instanceof HTMLElement) next.focus()
+}
