@@ -66,9 +66,9 @@ function LabScreen({ size }: { readonly size: ScreenSize }) {
           <Timelines />
           {size === 'narrow' && <InputBar />}
           {(!isFolded || printing) && <SideColumn isPrinting={printing} />}
-          <Sections />
         </div>
       </main>
+      <Sections />
       {size === 'narrow' && <PhoneBar />}
       <Computing />
       <Announcements />

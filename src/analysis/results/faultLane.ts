@@ -21,7 +21,7 @@ type FaultEntry = Entry & { readonly host: string }
 const USUAL_ROWS = 3
 /** Entries that overlap get more rows. */
 const MAX_ROWS = 6
-const MAX_NAMED_HOSTS = 4
+const MAX_NAMED_HOSTS = 3
 
 type Timed = Pick<Run, 'scenario' | 'until'>
 
@@ -91,7 +91,7 @@ function faultEntries(scenario: Scenario, until: number, isShown: (fault: number
     const label = capitalize(nameFault(fault, world.nodes, lab))
     return [{ from: fault.at, to: endOf(fault), tone: 'fault', label, host: hostName(fault.node, world.nodes, lab) }]
   })
-  return (entries.length >= USUAL_ROWS ? merged(entries) : entries).sort((a, b) => a.from - b.from)
+  return merged(entries).sort((a, b) => a.from - b.from)
 }
 
 /** Joins equal faults of several hosts. */
@@ -101,7 +101,22 @@ function merged(entries: readonly FaultEntry[]): Entry[] {
   const keyOf = (entry: FaultEntry): string => `${entry.from} ${entry.to} ${rest(entry)}`
   return [...groupBy(entries, keyOf).values()].map(([first, ...others]) => {
     const hosts = [...new Set([first, ...others].map(({ host }) => host))]
-    const names = hosts.length > MAX_NAMED_HOSTS ? `${hosts[0]} and ${hosts.length - 1} others` : formatList(hosts)
-    return hosts.length > 1 ? { ...first, label: `Each of ${names}${rest(first)}` } : first
+    return hosts.length > 1 ? { ...first, label: labelOfSeveral(hosts, rest(first)) } : first
   })
+}
+
+/** `Brokers 1 to 4 drop all packets`, for the hosts and ` drops all packets`. A longer phrase stays in the singular. */
+function labelOfSeveral(hosts: readonly string[], phrase: string): string {
+  const numbers = hosts.map((host) => Number(/^broker (\d+)$/i.exec(host)?.[1]))
+  const isRun = numbers.length > 2 && numbers.every((number, n) => number === numbers[0] + n)
+  const list = (names: readonly string[]): string =>
+    names.length > MAX_NAMED_HOSTS ? `${names[0]} and ${names.length - 1} others` : formatList(names)
+  const names = numbers.some(Number.isNaN)
+    ? list(hosts)
+    : `brokers ${isRun ? `${numbers[0]} to ${numbers.at(-1)}` : list(numbers.map(String))}`
+  const plural = phrase
+    .replace(/^ is /, ' are ')
+    .replace(/^ has /, ' have ')
+    .replace(/^( \w+?(?:sh|ss|ch|o))es\b|^( \w+)s\b/, '$1$2')
+  return / and |\bits?\b|,/.test(phrase) ? `Each of ${names}${phrase}` : capitalize(names + plural)
 }

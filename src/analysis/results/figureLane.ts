@@ -21,6 +21,8 @@ export function withFigureLanes(run: Run, shown: readonly LaneGroup[], ids: read
   )
 }
 
+export const figureLaneId = (measure: string): string => `figure ${measure}`
+
 /** A span that takes this share of the run has room for a figure. */
 const LABELED_SHARE = 0.08
 
@@ -56,7 +58,7 @@ function figureLane(run: Run, variant: number, id: string): Lane {
       -1,
     )
   return {
-    id: `figure ${id}`,
+    id: figureLaneId(id),
     name: labOf(run.scenario).measures[id].column,
     about: '',
     measures: [id],

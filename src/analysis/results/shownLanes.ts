@@ -1,11 +1,11 @@
-// The lanes to draw. Open variants have the same lanes, a closed one has 1 lane, and the others have none. A selected
+// The lanes to draw. Open variants have the same lanes unless some are folded, and the others have none. A selected
 // event opens the variant and the lane that it is in.
 
 import { innerLanesOf } from '../../base/core/lanes/innerLanes.ts'
 import type { Lane, LaneGroup, Track } from '../../base/core/lanes/lane.ts'
 import { selectLanes } from '../../base/core/lanes/selectLanes.ts'
 import { withOwnFaults } from './faultLane.ts'
-import { withFigureLanes } from './figureLane.ts'
+import { figureLaneId, withFigureLanes } from './figureLane.ts'
 import type { Compared, EventRef } from './result.ts'
 import type { Run } from './run.ts'
 
@@ -15,15 +15,16 @@ export type ExpandedLane = { readonly lane: string; readonly first: number }
 /** A variant that was opened to show a selected event, and the ids of the detail lanes that this needed. */
 export type Revealed = { readonly variant: number; readonly lanes: readonly string[] }
 
+/** A lane of one variant, or of all if none is given. */
+export type FoldedLane = { readonly id: string; readonly variant?: number }
+
 export type LaneChoice = {
   /** The indexes of the open variants. */
   readonly open: readonly (number | undefined)[]
-  /** The variants that get a summary row if they are not open. */
-  readonly closed?: readonly number[]
   /** The ids of the headline's measures. */
   readonly measures: readonly string[]
-  /** The ids of the minor lanes that are left out. */
-  readonly folded?: readonly string[]
+  /** The lanes that are left out for lack of room. */
+  readonly folded?: readonly FoldedLane[]
   readonly allLanes: boolean
   readonly revealed: readonly Revealed[]
   readonly opened: ExpandedLane | undefined
@@ -33,24 +34,6 @@ const idsOf = (lanes: readonly Lane[]): string[] => lanes.map(({ id }) => id)
 
 export const drawsMeasure = ({ measures }: Lane, ids: readonly string[]): boolean =>
   ids.some((id) => measures?.includes(id))
-
-/** The lane that stands for a whole variant, without its timeouts. */
-function summaryLane(group: LaneGroup, measures: readonly string[]): LaneGroup {
-  const own = group.lanes.filter((each) => drawsMeasure(each, measures.slice(0, 1)))
-  const { lanes } = selectLanes(
-    group,
-    idsOf(own.length > 0 ? own : group.lanes.filter(({ role }) => role === 'summary')),
-  )
-  const brief = (lane: Lane): Lane => ({
-    ...lane,
-    isBrief: true,
-    tracks: briefTracks(lane.tracks),
-  })
-  return { ...group, lanes: lanes.map(brief) }
-}
-
-/** A row of spans is left out if its longest is shorter than this fraction of the lane's longest. */
-const MIN_ROW_FRACTION = 0.02
 
 const longestSpanOf = ({ mark, from, to }: Track): number =>
   mark === 'span' || mark === 'density' ? from.reduce((most, at, i) => Math.max(most, to[i] - at), 0) : 0
@@ -63,12 +46,6 @@ export function asOneRow(lane: Lane): Lane {
   return { ...lane, tracks: tracks.filter((track) => track === row || track.mark === 'dot') }
 }
 
-function briefTracks(tracks: readonly Track[]): Track[] {
-  const longest = tracks.map(longestSpanOf)
-  const least = MIN_ROW_FRACTION * Math.max(...longest)
-  return tracks.filter(({ mark }, n) => mark !== 'bracket' && (mark !== 'span' || longest[n] >= least))
-}
-
 function openLanes(groups: readonly LaneGroup[], { open, revealed }: LaneChoice): Lane[] {
   const variants = [...open, ...revealed.map(({ variant }) => variant)]
   return groups.flatMap((group, variant) => (variants.includes(variant) ? group.lanes : []))
@@ -79,42 +56,36 @@ export function mainLaneIds(groups: readonly LaneGroup[], choice: LaneChoice): s
   const lanes = openLanes(groups, choice).filter(
     (lane) => lane.role !== 'detail' || drawsMeasure(lane, choice.measures),
   )
-  return [...new Set(idsOf(lanes))].filter((id) => !choice.folded?.includes(id))
-}
-
-/** The ids of the lanes that no open variant needs, the least important first. A lane of the measure replaces the summary. */
-export function foldableLaneIds(groups: readonly LaneGroup[], choice: LaneChoice): string[] {
-  const lanes = openLanes(groups, choice)
-  const ofMeasure = lanes.filter((lane) => drawsMeasure(lane, choice.measures))
-  const others = lanes.filter(
-    ({ role }) =>
-      !role || (role === 'summary' && !lanes.some((lane) => drawsMeasure(lane, choice.measures.slice(0, 1)))),
-  )
-  const needed = idsOf([...ofMeasure, ...others])
-  return mainLaneIds(groups, choice)
-    .filter((id) => !needed.includes(id))
-    .reverse()
+  return [...new Set(idsOf(lanes))]
 }
 
 /** The visible lanes of each variant. `groups` has all lanes. */
 export function shownLanes(groups: readonly LaneGroup[], choice: LaneChoice): LaneGroup[] {
-  const { open, closed, measures, allLanes, revealed, opened } = choice
+  const { open, folded = [], measures, allLanes, revealed, opened } = choice
   const main = mainLaneIds(groups, choice)
   return withEqualScales(groups).map((group, variant) => {
     const own = revealed.filter((each) => each.variant === variant)
-    if (own.length === 0 && !open.includes(variant))
-      return closed?.includes(variant) ? summaryLane(group, measures) : { ...group, lanes: [] }
+    if (own.length === 0 && !open.includes(variant)) return { ...group, lanes: [] }
     const detailed = allLanes ? idsOf(group.lanes) : own.flatMap(({ lanes }) => lanes)
     const first = group.lanes.filter((lane) => drawsMeasure(lane, measures))
+    const isKept = (id: string): boolean =>
+      detailed.includes(id) || !folded.some((each) => each.id === id && (each.variant ?? variant) === variant)
     const rest = group.lanes.filter(({ id }) => main.includes(id) || detailed.includes(id))
-    const shown = selectLanes(group, idsOf([...first, ...rest]), detailed)
+    const shown = selectLanes(group, idsOf([...first, ...rest]).filter(isKept), detailed)
     return opened ? withInnerLanes(shown, opened) : shown
   })
 }
 
 /** Like `shownLanes`, with the faults of each variant and the figures of the headline. */
 export const drawnLanes = (run: Run, groups: readonly LaneGroup[], choice: LaneChoice): LaneGroup[] =>
-  withOwnFaults(run, withFigureLanes(run, shownLanes(groups, choice), choice.measures))
+  withOwnFaults(
+    run,
+    withFigureLanes(
+      run,
+      shownLanes(groups, choice),
+      choice.measures.filter((measure) => !choice.folded?.some(({ id }) => id === figureLaneId(measure))),
+    ),
+  )
 
 /** The compared variants and that of the selected event, or all of them. */
 export const drawnVariants = (count: number, compared: Compared, selected: number | undefined, all = false): number[] =>

@@ -19,7 +19,7 @@ export default function Embed() {
     </p>
   )
   return (
-    <main className="embed card">
+    <main className="embed">
       <Notices />
       {top}
       <Answer isEditable={false} />

@@ -8,7 +8,7 @@ import { openDialog, startPresenting, usePanels } from '../state/panels.ts'
 import { toggleTheme } from '../state/preferences.ts'
 import { useAppState } from '../state/state.ts'
 import { Destinations } from './Destinations.tsx'
-import Share from './Share.tsx'
+import Share, { ShareNote } from './Share.tsx'
 import { UndoButtons } from './UndoButtons.tsx'
 
 /** The page header: name, main parts, the scenario's title, and actions. Undo and redo appear with the first edit. */
@@ -34,6 +34,7 @@ export function Header() {
           {(close) => <MainMenu close={close} isLab={isLab} />}
         </Menu>
       </div>
+      <ShareNote />
     </header>
   )
 }

@@ -57,6 +57,9 @@ const panelKeys: readonly KeyGroup[] = [
   ],
   [
     'Scenario',
+    [['P'], 'Search the questions and presets'],
+    [['C'], 'Copy the link'],
+    [['←', '→'], 'Move a slider, or the grip at the end of a timer'],
     [['Ctrl', 'Z'], 'Undo'],
     [['Ctrl', 'Shift', 'Z'], 'Redo'],
     [['↑', '↓'], 'Increase or decrease a number'],
@@ -73,6 +76,7 @@ const touchGestures: readonly (readonly [gesture: string, does: string, needsFau
   ['Drag sideways', 'Pan while zoomed in'],
   ['Pinch', 'Zoom in or out'],
   ['Hold on a lane', 'Add a fault. Drag its handles to change it.', true],
+  ['Drag the end of a timer', 'Change its setting'],
   ['Drag the cursor', 'Move through the run'],
   ['Drag on the minimap', 'Show that part of the run'],
 ]
@@ -107,8 +111,8 @@ export default function Help({ onClose }: { readonly onClose: () => void }) {
       {(close) => (
         <>
           <p>
-            {help.subject}. Each variant is one run. Change a value under Scenario to run it again. Select anything in
-            the timeline to see why it happened. Nothing leaves your browser.{' '}
+            {help.subject}. Each variant is one run. Move a slider, or drag the end of a timer, to run it again. Select
+            anything in the timeline to see why it happened. Nothing leaves your browser.{' '}
             <button
               type="button"
               className="link"

@@ -27,26 +27,28 @@ export function SideColumn({ isPrinting }: { readonly isPrinting: boolean }) {
   const [hasEvents, setHasEvents] = useState(false)
   if (current === 'events' && !hasEvents) setHasEvents(true)
   return (
-    <div className="side-column" data-tab={current}>
-      {!isSweep && <StateMachine />}
-      <Tabs
-        label="Side panel"
-        titles={isSweep ? { ...titles, why: 'Safe range' } : titles}
-        tabs={tabs}
-        current={current}
-        panel="side-panel"
-        onChange={(tab) => usePanels.setState({ tab })}
-      />
-      <div role="tabpanel" id="side-panel" aria-labelledby={`tab-${current}`} className="side-panel">
-        {current === 'why' && (isSweep ? <SweepPanel /> : <Why />)}
-        {(current === 'scenario' || isPrinting) && <ScenarioPanel />}
-        {hasEvents && (
-          <Activity mode={current === 'events' ? 'visible' : 'hidden'}>
-            <Lazy>
-              <Events />
-            </Lazy>
-          </Activity>
-        )}
+    <div className="side">
+      <div className="side-column" data-tab={current}>
+        {!isSweep && <StateMachine />}
+        <Tabs
+          label="Side panel"
+          titles={isSweep ? { ...titles, why: 'Safe range' } : titles}
+          tabs={tabs}
+          current={current}
+          panel="side-panel"
+          onChange={(tab) => usePanels.setState({ tab })}
+        />
+        <div role="tabpanel" id="side-panel" aria-labelledby={`tab-${current}`} className="side-panel">
+          {current === 'why' && (isSweep ? <SweepPanel /> : <Why />)}
+          {(current === 'scenario' || isPrinting) && <ScenarioPanel />}
+          {hasEvents && (
+            <Activity mode={current === 'events' ? 'visible' : 'hidden'}>
+              <Lazy>
+                <Events />
+              </Lazy>
+            </Activity>
+          )}
+        </div>
       </div>
     </div>
   )

@@ -2,7 +2,7 @@
 
 import { focusSearch } from '../events/focusSearch.ts'
 import { reportLoadError } from '../state/loadError.ts'
-import { usePanels } from '../state/panels.ts'
+import { openDialog, usePanels } from '../state/panels.ts'
 import { appState } from '../state/state.ts'
 import { redo, undo } from '../state/undo.ts'
 import { playOrPause } from '../state/view/playback.ts'
@@ -49,6 +49,8 @@ const letterShortcuts: { readonly [key: string]: KeyAction } = {
   x: () =>
     import('../results/differences.ts').then(({ goToFirstDifference }) => goToFirstDifference(), reportLoadError),
   n: addFaultAtCursor,
+  c: () => import('../share/copies.ts').then(({ copyLinkAndReport }) => copyLinkAndReport(), reportLoadError),
+  p: () => openDialog('presets'),
 }
 
 /** Shortcuts that a component registers. Each overrides the default for its key while `when` returns true. */

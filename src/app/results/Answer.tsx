@@ -41,8 +41,10 @@ export function Answer({ isEditable = true }: { readonly isEditable?: boolean })
       ) : (
         <>
           <HeadlineView sentence={headline?.sentence ?? ['No result']} />
-          {run && <AnswerSentence {...{ run, isEditable }} />}
-          {run && <Caveats {...{ run, isEditable }} />}
+          <div className="answer-details">
+            {run && <AnswerSentence {...{ run, isEditable }} />}
+            {run && <Caveats {...{ run, isEditable }} />}
+          </div>
           {run && <AnswerTable run={run} />}
         </>
       )}

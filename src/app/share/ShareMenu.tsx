@@ -1,6 +1,7 @@
 import { type Ref, useId, useState } from 'react'
 import { errorMessage } from '../../base/core/errorMessage.ts'
 import { useAnalysis } from '../state/analysis.ts'
+import { type ShareStatus, setShareStatus } from '../state/shareStatus.ts'
 import { type AppState, appState, useAppState, useIsSweep } from '../state/state.ts'
 import { finishedSweep, useSweep } from '../state/sweep.ts'
 import { AddressForm } from './AddressForm.tsx'
@@ -12,18 +13,17 @@ import { fileName, saveFile } from './saveFile.ts'
 import { sweepCopies, sweepDownloads } from './sweepEntries.ts'
 import './share.css'
 
-export type ShareStatus = { readonly text: string; readonly isPending?: boolean }
-type Props = { readonly close: () => void; readonly onStatus: (status: ShareStatus) => void }
+type Props = { readonly close: () => void }
 
 /** The contents of the Share menu. If nothing could be copied, it shows another way instead. */
-export default function ShareMenu({ close, onStatus }: Props) {
+export default function ShareMenu({ close }: Props) {
   const [notCopied, setNotCopied] = useState<NotCopied>()
   const [asksAddress, setAsksAddress] = useState(false)
   const [showsMore, setShowsMore] = useState(false)
   const warning = useAppState(editWarning)
   const finish = (status: ShareStatus): void => {
     close()
-    onStatus(status)
+    setShareStatus(status)
   }
   const copy = async (entry: Copy): Promise<void> => {
     const outcome = await entry.copy()
@@ -34,7 +34,7 @@ export default function ShareMenu({ close, onStatus }: Props) {
     const name = fileName(appState()[source === 'run' ? source : 'draft']?.scenario.title ?? '', ending)
     finish({ text: `Preparing ${name}…`, isPending: true })
     saveFile(name, await contents())
-    onStatus({ text: `Download started: ${name}` })
+    setShareStatus({ text: `Download started: ${name}` })
   }
   const choose = (entry: Copy | Download): void =>
     void ('copy' in entry ? copy(entry) : download(entry)).catch((error: unknown) =>

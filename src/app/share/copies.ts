@@ -6,6 +6,7 @@ import { formatNumber } from '../../base/core/text/number.ts'
 import { limits } from '../../base/scenario/limits.ts'
 import type { SvgImage } from '../../drawing/image/svg.ts'
 import { copyToClipboard } from '../controls/clipboard.ts'
+import { setShareStatus } from '../state/shareStatus.ts'
 import { appState } from '../state/state.ts'
 import { fitsLink } from '../state/view/storedView.ts'
 import { currentImage, type Download, pngDownload, type ShareEntry, scenarioDownload } from './downloads.ts'
@@ -25,7 +26,7 @@ export const copies: readonly Copy[] = [
     place: 1,
     purpose: 'For others to open this view and change it',
     source: 'draft',
-    copy: () => withLink((link) => copyText(urlOf(link), ['Link copied.', lengthWarning(link), localWarning()])),
+    copy: copyLink,
   },
   {
     label: 'Copy image',
@@ -54,6 +55,16 @@ export const copies: readonly Copy[] = [
     copy: () => withLink((link) => copyText(embedCode(appState(), link), ['Embed code copied.', localWarning()])),
   },
 ]
+
+function copyLink(): Promise<CopyResult> {
+  return withLink((link) => copyText(urlOf(link), ['Link copied.', lengthWarning(link), localWarning()]))
+}
+
+/** For the key, which has no menu to offer another way in. */
+export async function copyLinkAndReport(): Promise<void> {
+  const outcome = await copyLink()
+  setShareStatus({ text: 'problem' in outcome ? 'The link was not copied. Use Share instead.' : outcome.confirmation })
+}
 
 export async function copyText(text: string, sentences: readonly (string | undefined)[]): Promise<CopyResult> {
   return (await copyToClipboard(text)) === 'copied'

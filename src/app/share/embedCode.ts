@@ -6,10 +6,10 @@ import { activeOverlay } from '../state/view/view.ts'
 import { visibleLaneGroups } from '../state/view/visibleLanes.ts'
 import { urlOf } from './link.ts'
 
-/** The room for title, headline, legend, axis and zoom history in a frame that is 800 px wide, in pixels. */
+/** The room for title, answer, axis and legend in a frame that is 800 px wide, in pixels. */
 const HEIGHT_AROUND_LANES = 230
-/** The room for a row of the answer's table. */
-const HEIGHT_OF_ROW = 56
+/** The room for the head of a variant, or for the line of one that is not drawn. */
+const HEIGHT_OF_HEAD = 52
 /** The bands above the cluster, and the lanes below it. */
 const HEIGHT_OF_STRIP = 150
 
@@ -18,13 +18,14 @@ export function embedCode(state: AppState, link: string): string {
   const src = escapeXml(urlOf(link, '?embed'))
   const title = escapeXml(`Timeout Lab: ${state.draft.scenario.title || 'Untitled scenario'}`)
   const options = {
+    header: 0,
     overlay: activeOverlay(state),
     faults: state.run && faultLaneOf(state.run, visibleLaneGroups(state)),
   }
   const picture = state.tab ? document.querySelector('.cluster-picture, .sweep')?.clientHeight : undefined
   const height =
     HEIGHT_AROUND_LANES +
-    HEIGHT_OF_ROW * state.draft.scenario.variants.length +
+    HEIGHT_OF_HEAD * state.draft.scenario.variants.length +
     (picture ? picture + HEIGHT_OF_STRIP : layoutOf(visibleLaneGroups({ ...state, room: undefined }), options).height)
   return `<iframe src="${src}" title="${title}" width="100%" height="${height}" style="border:0" loading="lazy"></iframe>`
 }

@@ -49,6 +49,9 @@ export type AppError =
 /** Two variants drawn in one lane group, the upper one first. */
 export type Overlay = readonly [first: number, second: number]
 
+/** `height` is in pixels at the usual font size, without the variants' heads. A narrow timeline has names above its lanes. */
+export type Room = { readonly height: number; readonly isNarrow: boolean }
+
 export type { EventRef, Range }
 
 export type AppState = {
@@ -84,8 +87,8 @@ export type AppState = {
   /** The event that the Why panel explains. Undefined means the run's default selection. */
   readonly selected: EventRef | undefined
   readonly axis: 'elastic' | 'linear'
-  /** The height that the lanes have on the first screen, in pixels at the usual font size. Undefined means no limit. */
-  readonly room: number | undefined
+  /** The space that the lanes have on the first screen. Undefined means no limit. */
+  readonly room: Room | undefined
   /** Whether the lanes that do not fit into that room are drawn too. */
   readonly isUnfolded: boolean
   /** The variants that the user chose to compare. Undefined means the run's default. */

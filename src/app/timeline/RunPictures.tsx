@@ -14,13 +14,14 @@ import { comparedIn } from '../state/results.ts'
 import { reportDrawn } from '../state/run.ts'
 import { type Run, useAppState } from '../state/state.ts'
 import { activeOverlay, seek, selectEvent, selectLane, setVisibleRange } from '../state/view/view.ts'
-import { visibleLaneGroups } from '../state/view/visibleLanes.ts'
+import { laneFitIn, visibleLaneGroups } from '../state/view/visibleLanes.ts'
 import { Breadcrumbs } from './Breadcrumbs.tsx'
 import { describeCursor } from './cursor/cursorText.ts'
 import { followPlayhead } from './cursor/followPlayhead.ts'
 import LaneOpener from './LaneOpener.tsx'
 import { Legend } from './Legend.tsx'
 import { liveView } from './liveView.ts'
+import { OtherVariants } from './OtherVariants.tsx'
 import { rangeShortcuts } from './rangeShortcuts.ts'
 import { stripGroupsOf } from './stripGroups.ts'
 import { Tools } from './Tools.tsx'
@@ -47,7 +48,8 @@ export function AllLanes({ run, isEmbedded }: Props) {
   const narrow = useScreenSize() === 'narrow'
   const lanes = useAppState(visibleLaneGroups)
   const overlay = useAppState(activeOverlay)
-  const room = useAppState((state) => state.room)
+  const room = useAppState((state) => state.room?.height)
+  const { spacing } = useAppState(laneFitIn)
   const box = useRef<HTMLDivElement>(null)
   useRoom(box, run)
   useEffect(() => (timeline.current && !isEmbedded ? attachTimerGrips(timeline.current) : undefined), [isEmbedded])
@@ -56,7 +58,7 @@ export function AllLanes({ run, isEmbedded }: Props) {
       lanes.map((group, variant) => ({
         name: variantName(run.scenario, variant),
         group,
-        header: <VariantHead {...{ run, variant }} isLine={group.lanes.length === 0} isEditable={!isEmbedded} />,
+        header: <VariantHead {...{ run, variant }} isEditable={!isEmbedded} />,
       })),
     [run, lanes, isEmbedded],
   )
@@ -69,9 +71,11 @@ export function AllLanes({ run, isEmbedded }: Props) {
           groups={groups}
           overlay={overlay}
           room={room}
+          spacing={spacing}
           tool={openerOf}
           onWhy={narrow && !isEmbedded ? showWhy : undefined}
         />
+        <OtherVariants run={run} />
       </div>
       <div className="timelines-footer">
         {!isEmbedded && <Tools run={run} timeline={timeline} />}
@@ -93,7 +97,10 @@ function Strip({ run }: Props) {
   return <RunTimeline run={run} timeline={timeline} groups={groups} isCompact />
 }
 
-type RunTimelineProps = Pick<TimelineProps, 'groups' | 'overlay' | 'room' | 'tool' | 'onWhy' | 'isCompact'> & {
+type RunTimelineProps = Pick<
+  TimelineProps,
+  'groups' | 'overlay' | 'room' | 'spacing' | 'tool' | 'onWhy' | 'isCompact'
+> & {
   readonly run: Run
   readonly timeline: RefObject<TimelineHandle | null>
 }

@@ -4,6 +4,7 @@ import { asHeading, variantName } from '../../analysis/results/variantNames.ts'
 import { joinRichText, type RichText, toPlainText } from '../../base/core/text/richText.ts'
 import { releaseName } from '../../base/kafka/releases.ts'
 import { cellAt } from '../../drawing/cluster/counters.ts'
+import { estimateWidth } from '../../drawing/timeline/laneNames.ts'
 import { Icon } from '../controls/Icon.tsx'
 import { RichTextView, withNonBreakingSpaces } from '../controls/RichTextView.tsx'
 import { useWidth } from '../controls/useWidth.ts'
@@ -14,7 +15,7 @@ import { useAnalysis } from '../state/analysis.ts'
 import { explainCell } from '../state/explained.ts'
 import type { Run } from '../state/state.ts'
 import { includeInCompared } from '../state/view/compared.ts'
-import { headSizesOf } from './headSizes.ts'
+import { causeWidthOf, headSizesOf } from './headSizes.ts'
 import './variantHead.css'
 import { type CSSProperties, type KeyboardEvent, useMemo, useRef } from 'react'
 
@@ -63,7 +64,7 @@ export function VariantHead({ run, variant, isLine = false, isEditable, at }: Pr
           )
         })}
       </div>
-      <DecidedBy row={table.rows[variant]} isLine={isLine} />
+      <DecidedBy row={table.rows[variant]} width={causeWidthOf(sizes, width)} />
       {!isLine && width >= sizes.withRange && <OtherRuns {...{ table, variant, main }} />}
     </div>
   )
@@ -93,12 +94,18 @@ function Name({ run, variant, isLine, isEditable }: Omit<Props, 'at'>) {
   return (
     <h3>
       {isLine ? (
-        <button type="button" title="Draw and compare this variant" onClick={() => includeInCompared(variant)}>
+        <button
+          type="button"
+          className="band-title"
+          title="Draw and compare this variant"
+          onClick={() => includeInCompared(variant)}
+        >
           {text}
         </button>
       ) : isEditable ? (
         <VariantMenu
           index={variant}
+          className="band-title"
           label={`${name} ${notes.join(', ')}`.trim()}
           button={
             <>
@@ -108,20 +115,20 @@ function Name({ run, variant, isLine, isEditable }: Omit<Props, 'at'>) {
           }
         />
       ) : (
-        <span>{text}</span>
+        <span className="band-title">{text}</span>
       )}
     </h3>
   )
 }
 
-/** Longer causes are in the tooltip, and in Why after a click on their figure. */
-const MAX_CAUSE_LENGTH = 64
+type CauseProps = { readonly row: TableRow; readonly width: number }
 
-function DecidedBy({ row: { decidedBy }, isLine }: { readonly row: TableRow; readonly isLine: boolean }) {
+/** The first cause, and as many others as fit into `width`. The rest are in the tooltip, and in Why after a click on their figure. */
+function DecidedBy({ row: { decidedBy }, width }: CauseProps) {
   const isTesting = useAnalysis((state) => state.isTesting && !state.analysis)
   const all = decidedBy.map(toPlainText)
   const fits = (_: RichText, n: number): boolean =>
-    n === 0 || (!isLine && all.slice(0, n + 1).join('; ').length <= MAX_CAUSE_LENGTH)
+    n === 0 || estimateWidth(all.slice(0, n + 1).join('; '), 12) <= width
   return (
     <p className="band-cause" title={all.join('\n')}>
       <small>Decided by</small>{' '}

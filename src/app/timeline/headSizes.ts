@@ -12,6 +12,8 @@ const AROUND_NAME = 64
 const NAME = { least: 152, most: 256 }
 const CAUSE = 232
 const RANGE = 200
+/** The range gets its column only if a cause such as `socket.connection.setup.timeout.ms 10 s` still fits. */
+const LONGER_CAUSE = 48
 /** The room for a figure such as `12 s so far`. */
 const COUNTER = 96
 
@@ -33,5 +35,9 @@ export function headSizesOf({ columns, rows }: Table, hasCounters: boolean): Hea
     return stepped(CELL_PADDING + Math.max(estimateWidth(column, 12), ...figures, hasCounters ? COUNTER : 0))
   })
   const least = cells.reduce((a, b) => a + b, name + CAUSE)
-  return { name, cells, least, withRange: least + RANGE }
+  return { name, cells, least, withRange: least + RANGE + LONGER_CAUSE }
 }
+
+/** The room for the causes in a head of some width. A narrower head shows only the first. */
+export const causeWidthOf = ({ least, withRange }: HeadSizes, width: number): number =>
+  width < least ? 0 : CAUSE + width - least - (width >= withRange ? RANGE : 0)

@@ -1,33 +1,54 @@
 import { type RefObject, useLayoutEffect } from 'react'
 import { fontScaleOf } from '../controls/shapes.ts'
-import { type Run, setAppState, useAppState } from '../state/state.ts'
+import { appState, type Run, setAppState, useAppState } from '../state/state.ts'
 import { isDrag } from '../state/view/view.ts'
 
-/** The axis above the lanes and the legend below them, in pixels at the usual font size. */
-const AROUND_LANES = 64
-/** A lower window scrolls. A phone also does, and gets more. */
-const LEAST_ROOM = { wide: 300, narrow: 640 }
+/** A lower window scrolls. A phone also does, and gets more. In pixels at the usual font size. */
+const LEAST_HEIGHT = { wide: 220, narrow: 560 }
+const ABOVE_LANES = '.notices, .answer, .input-bar, .timelines-top'
+/** What takes room beside the lanes themselves. The minimap comes and goes with the zoom, and must not fold lanes. */
+const AROUND_LANES = '.timeline-axis, .timeline-header > :last-child, .other-variants, .timelines-last-row'
 
 /**
- * Puts the height that is left for the lanes on the first screen into the state. It is measured for each run and after a
+ * Puts the space that is left for the lanes on the first screen into the state. It is measured for each run and after a
  * resize, but not during a drag, so that no lane comes or goes under the pointer. An embedded page has no limit.
  */
-export function useRoom(lanes: RefObject<HTMLElement | null>, run: Run): void {
+export function useRoom(picture: RefObject<HTMLElement | null>, run: Run): void {
   const isDragging = useAppState((state) => isDrag(state.gesture))
   // biome-ignore lint/correctness/useExhaustiveDependencies: the text above the lanes changes with the run.
   useLayoutEffect(() => {
-    const element = lanes.current
-    const page = element?.closest('.page')
-    if (!element || !page || isDragging) return undefined
+    const view = picture.current?.parentElement
+    const page = view?.closest('.page')
+    if (!view || !page || isDragging) return undefined
     const measure = (): void => {
-      if (matchMedia('print').matches || element.clientWidth === 0) return
-      const bottom = element.closest('.present .timelines')?.getBoundingClientRect().bottom ?? innerHeight - scrollY
-      const height =
-        (bottom - element.getBoundingClientRect().top) / fontScaleOf(document.documentElement) - AROUND_LANES
-      setAppState({ room: page.matches('.narrow') ? LEAST_ROOM.narrow : Math.max(Math.floor(height), LEAST_ROOM.wide) })
+      if (matchMedia('print').matches || view.clientWidth === 0) return
+      const bottom = view.closest('.present .timelines')?.getBoundingClientRect().bottom ?? innerHeight - scrollY
+      const taken = [...view.querySelectorAll<HTMLElement>(AROUND_LANES)].reduce(
+        (sum, part) => sum + part.offsetHeight,
+        0,
+      )
+      const left = (bottom - view.getBoundingClientRect().top - taken) / fontScaleOf(document.documentElement)
+      const height = page.matches('.narrow') ? LEAST_HEIGHT.narrow : Math.max(Math.floor(left) - 1, LEAST_HEIGHT.wide)
+      const isNarrow = view.querySelector('.timeline.narrow') !== null
+      const { room } = appState()
+      if (room?.height !== height || room.isNarrow !== isNarrow) setAppState({ room: { height, isNarrow } })
     }
     measure()
-    addEventListener('resize', measure)
-    return () => removeEventListener('resize', measure)
-  }, [lanes, run, isDragging])
+    // The heads choose their form a frame after their width has changed.
+    let frame = 0
+    const measureSoon = (): void => {
+      cancelAnimationFrame(frame)
+      frame = requestAnimationFrame(() => {
+        frame = requestAnimationFrame(measure)
+      })
+    }
+    const resized = new ResizeObserver(measureSoon)
+    for (const part of page.querySelectorAll(ABOVE_LANES)) resized.observe(part)
+    addEventListener('resize', measureSoon)
+    return () => {
+      cancelAnimationFrame(frame)
+      resized.disconnect()
+      removeEventListener('resize', measureSoon)
+    }
+  }, [picture, run, isDragging])
 }

@@ -1,9 +1,12 @@
 // The timeline: one group of lanes per variant, on a shared time axis. React mounts the elements and renders the names.
 // TimelineRenderer draws the rest.
 
+import { NAME_LINE_HEIGHT } from './laneNames.ts'
+import { SPACINGS } from './laneRows.ts'
 import type { LayoutOptions } from './layout.ts'
 import { OVERLAY_MARKERS } from './layout.ts'
 import { prefersReducedMotion } from './reducedMotion.ts'
+import { useHeaderHeight, useTimelineSize } from './useSizes.ts'
 import './timeline.css'
 import {
   type KeyboardEvent,
@@ -15,13 +18,12 @@ import {
   useLayoutEffect,
   useMemo,
   useRef,
-  useState,
 } from 'react'
 import { assert } from '../../base/core/assert.ts'
 import type { Lane, LaneGroup } from '../../base/core/lanes/lane.ts'
 import type { Axis, AxisView } from './axis/axis.ts'
 import { instantAfterKey } from './axis/sliderKeys.ts'
-import { type GroupBox, layoutOf } from './layout.ts'
+import { type GroupBox, type LaneBox, type Layout, layoutOf } from './layout.ts'
 import type { SelectedRow } from './overlay/highlight.ts'
 import type { LayerFactory } from './overlay/layer.ts'
 import type { TooltipContent } from './overlay/overlay.ts'
@@ -47,9 +49,10 @@ export type TimelineHandle = {
   readonly join: (make: LayerFactory) => () => void
 }
 
-export type TimelineProps = Pick<LayoutOptions, 'faults' | 'isCompact' | 'room'> & {
+export type TimelineProps = Pick<LayoutOptions, 'faults' | 'spacing' | 'room'> & {
   readonly groups: readonly TimelineGroup[]
-
+  /** The groups have no header band. */
+  readonly isCompact?: boolean | undefined
   /** The indexes of two groups that are overlaid. */
   readonly overlay?: readonly [first: number, second: number] | undefined
   /** Renders a control next to the name of a lane. */
@@ -62,7 +65,7 @@ export type TimelineProps = Pick<LayoutOptions, 'faults' | 'isCompact' | 'room'>
   readonly onView: (view: AxisView) => void
   readonly onCursor: (at: number) => void
   readonly onSelect: (group: number, row: number) => void
-  /** The user has clicked the name of a lane. */
+  /** The user has clicked a lane's name, or the lane beside its marks. */
   readonly onLane?: ((group: number, lane: Lane) => void) | undefined
   readonly onDrawn: () => void
   /**
@@ -76,15 +79,17 @@ export type TimelineProps = Pick<LayoutOptions, 'faults' | 'isCompact' | 'room'>
 const BOTTOM_BAR_HEIGHT = 112
 
 export function Timeline(props: TimelineProps) {
-  const { groups, live, overlay, faults, isCompact, room } = props
+  const { groups, live, overlay, faults, isCompact, spacing, room } = props
   const root = useRef<HTMLElement>(null)
   const stage = useRef<TimelineRenderer>(undefined)
   const axis = useRef<HTMLDivElement>(null)
   const { narrow, scale } = useTimelineSize(axis)
   const laneGroups = useMemo(() => groups.map(({ group }) => group), [groups])
+  const measured = useHeaderHeight(root, laneGroups)
+  const header = isCompact ? 0 : measured
   const layout = useMemo(
-    () => layoutOf(laneGroups, { narrow, scale, overlay, faults, isCompact, room }),
-    [laneGroups, narrow, scale, overlay, faults, isCompact, room],
+    () => layoutOf(laneGroups, { narrow, scale, overlay, faults, header, spacing, room }),
+    [laneGroups, narrow, scale, overlay, faults, header, spacing, room],
   )
   const content: TimelineContent = { ...props, groups: laneGroups, layout }
 
@@ -104,6 +109,7 @@ export function Timeline(props: TimelineProps) {
       <div className="timeline-axis" aria-hidden="true" ref={axis}>
         <div className="timeline-strip" style={{ left: layout.left }} />
       </div>
+      <div className="timeline-line" />
       <div className="timeline-body" style={{ height: layout.height }}>
         <div className="timeline-clip">
           <canvas
@@ -113,7 +119,10 @@ export function Timeline(props: TimelineProps) {
           />
         </div>
         {faults && (
-          <p className="timeline-name" style={{ top: 0, width: layout.left }}>
+          <p
+            className="timeline-name"
+            style={{ top: layout.faults && nameTop(layout.faults.box, scale), width: layout.left }}
+          >
             <span className={narrow ? 'unseen' : undefined}>{faults.name}</span>
             <span className="unseen">: {faults.labels.join(', ')}</span>
           </p>
@@ -125,7 +134,7 @@ export function Timeline(props: TimelineProps) {
                 key={i}
                 group={group}
                 box={layout.groups[i]}
-                left={layout.left}
+                layout={layout}
                 half={overlay?.[0] === i ? 'upper' : overlay?.[1] === i ? 'lower' : undefined}
                 hasHeader={!isCompact}
                 tool={props.tool}
@@ -156,28 +165,29 @@ export function Timeline(props: TimelineProps) {
 type LaneNamesProps = {
   readonly group: TimelineGroup
   readonly box: GroupBox
-  /** The left edge of the plot. */
-  readonly left: number
+  readonly layout: Layout
   /** The position of the group in an overlay. */
   readonly half: 'upper' | 'lower' | undefined
   readonly hasHeader: boolean
 } & Pick<TimelineProps, 'tool'>
 
 /** The header of a group and the names of its lanes, next to or above the lanes. */
-const LaneNames = memo(function Names({ group, box, left, half, hasHeader, tool }: LaneNamesProps) {
+const LaneNames = memo(function Names({ group, box, layout, half, hasHeader, tool }: LaneNamesProps) {
   const marker = half && <b className="timeline-marker">{OVERLAY_MARKERS[Number(half === 'lower')]}</b>
   return (
     <div className={half ? `timeline-group ${half}` : 'timeline-group'} style={{ top: box.top, height: box.height }}>
       {hasHeader && (
-        <div className="timeline-header">
+        <div className="timeline-header" style={{ height: layout.header, top: half === 'lower' ? layout.header : 0 }}>
           {marker}
           {group.header ?? <h3>{group.name}</h3>}
         </div>
       )}
       <ul>
         {group.group.lanes.map((lane, i) => {
-          const { top, states, isNameAbove } = box.lanes[i]
-          const style = isNameAbove ? { top: top - box.top } : { top: states.top - box.top, width: left }
+          const { top, isNameAbove } = box.lanes[i]
+          const style = isNameAbove
+            ? { top: top - box.top }
+            : { top: nameTop(box.lanes[i], layout.scale) - box.top, width: layout.left }
           return (
             <li
               key={lane.id}
@@ -198,39 +208,9 @@ const LaneNames = memo(function Names({ group, box, left, half, hasHeader, tool 
   )
 })
 
-/** Below this width in rem, names go above their lanes. */
-const NARROW_BELOW = 32
-const DEFAULT_FONT_SIZE = 16
-
-const rootFontSize = (): number => {
-  const { fontSize } = getComputedStyle(document.documentElement)
-  return fontSize.endsWith('px') ? Number.parseFloat(fontSize) : DEFAULT_FONT_SIZE
-}
-
-/**
- * Tracks the browser's font size and whether the timeline is narrow.
- * `ruler` must be as wide as the timeline and have a height in rem, so that it is resized when either value changes.
- * The first render goes by the width of the window, which needs no layout.
- */
-function useTimelineSize(ruler: RefObject<HTMLElement | null>): {
-  readonly narrow: boolean
-  readonly scale: number
-} {
-  const [narrow, setNarrow] = useState(() => window.matchMedia?.(`(width < ${NARROW_BELOW}rem)`).matches ?? false)
-  const [fontSize, setFontSize] = useState(rootFontSize)
-  useLayoutEffect(() => {
-    const element = ruler.current
-    if (!element) return undefined
-    const resized = new ResizeObserver(() => {
-      const size = rootFontSize()
-      setFontSize(size)
-      if (element.clientWidth > 0) setNarrow(element.clientWidth < NARROW_BELOW * size)
-    })
-    resized.observe(element)
-    return () => resized.disconnect()
-  }, [ruler])
-  return { narrow, scale: fontSize / DEFAULT_FONT_SIZE }
-}
+/** The top of a name whose first line is level with the first row of spans. */
+const nameTop = ({ states }: LaneBox, scale: number): number =>
+  states.top + (Math.min(states.height, SPACINGS[0].span * scale) - NAME_LINE_HEIGHT * scale) / 2
 
 function createHandle(
   root: RefObject<HTMLElement | null>,

@@ -2,6 +2,7 @@
 
 import type { DrawContext } from './marks/mark.ts'
 import { PixelColumns } from './marks/pixelColumns.ts'
+import type { Placement } from './overlay/overlay.ts'
 import { type Theme, themeOf } from './theme.ts'
 
 /** Browsers fail to render larger canvases. */
@@ -92,6 +93,16 @@ export class CanvasSurface {
     context.translate(left, 0)
     draw({ canvas: context, newPath: () => new Path2D(), theme, piles: this.piles, density })
     context.restore()
+  }
+
+  /** Makes the canvas opaque in some boxes, without covering what is drawn there. */
+  fillBehind(boxes: readonly Required<Placement>[]): void {
+    const { context, theme } = this
+    if (!context || !theme) return
+    context.globalCompositeOperation = 'destination-over'
+    context.fillStyle = theme.card
+    for (const { x, y, width, height } of boxes) context.fillRect(x, y, width, height)
+    context.globalCompositeOperation = 'source-over'
   }
 
   /** The width of a text in CSS pixels. */

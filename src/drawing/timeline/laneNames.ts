@@ -11,7 +11,7 @@ const MIN_COLUMN_WIDTH = 112
 const MAX_COLUMN_WIDTH = 152
 /** The width of a line above a lane, on a small phone and on the smallest wide timeline. */
 const LINE_WIDTH = { narrow: 296, wide: 520 } as const
-const LINE_HEIGHT = 16
+export const NAME_LINE_HEIGHT = 16
 /** The height of the buttons of an expandable lane. */
 const TOOL_HEIGHT = 28
 
@@ -45,6 +45,6 @@ export function nameHeightAbove(lane: Lane, narrow: boolean): number {
   const lines = Math.ceil(
     estimateWidth(`${lane.name}  ${lane.about}`, NAME_SIZE) / LINE_WIDTH[narrow ? 'narrow' : 'wide'],
   )
-  if (!lane.inside) return lines * LINE_HEIGHT
-  return narrow ? lines * LINE_HEIGHT + TOOL_HEIGHT : TOOL_HEIGHT
+  if (!lane.inside) return lines * NAME_LINE_HEIGHT
+  return narrow ? lines * NAME_LINE_HEIGHT + TOOL_HEIGHT : TOOL_HEIGHT
 }

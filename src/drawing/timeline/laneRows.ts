@@ -18,12 +18,31 @@ export type LaneRows = {
   readonly bottom: number
 }
 
-/** In pixels, at the default font size. */
-const HEIGHT = { span: 24, smallSpan: 18, density: 40, bracket: 18, baseline: 6, sawtooth: 12, words: 15 } as const
+/** The heights of the rows, and the space above and below a lane. In pixels, at the default font size. */
+export type Spacing = Readonly<Record<'span' | 'smallSpan' | 'density' | 'bracket' | 'words' | 'padding', number>>
+
+export const USUAL_SPACING: Spacing = { span: 24, smallSpan: 18, density: 40, bracket: 18, words: 15, padding: 6 }
+
+/** From roomy to tight. The page takes the first with which the lanes fit into the window. Text has one size in all. */
+export const SPACINGS: readonly Spacing[] = [
+  { span: 28, smallSpan: 22, density: 56, bracket: 18, words: 15, padding: 10 },
+  USUAL_SPACING,
+  { span: 22, smallSpan: 18, density: 34, bracket: 17, words: 14, padding: 4 },
+  { span: 18, smallSpan: 16, density: 28, bracket: 16, words: 13, padding: 2 },
+]
+
+const BASELINE_HEIGHT = 6
+const SAWTOOTH_HEIGHT = 12
 const ROW_GAP = 2
 
+type RowOptions = { readonly scale: number; readonly isLast: boolean; readonly spacing: Spacing }
+
 /** Stacks the rows of a lane from `top` down. `scale` is the browser's font size relative to the default. */
-export function laneRowsOf({ tracks, isBrief, note }: Lane, top: number, scale: number, isLast: boolean): LaneRows {
+export function laneRowsOf(
+  { tracks, isBrief, note }: Lane,
+  top: number,
+  { scale, isLast, spacing }: RowOptions,
+): LaneRows {
   let bottom = top - ROW_GAP
   const addRow = (height: number): Box => {
     const box = { top: bottom + ROW_GAP, height: Math.round(height * scale) }
@@ -32,18 +51,18 @@ export function laneRowsOf({ tracks, isBrief, note }: Lane, top: number, scale: 
   }
   const has = (...marks: Track['mark'][]): boolean => tracks.some(({ mark }) => marks.includes(mark))
   const addBracketRow = (apart?: true): Box | undefined =>
-    tracks.some((track) => track.mark === 'bracket' && track.apart === apart) ? addRow(HEIGHT.bracket) : undefined
+    tracks.some((track) => track.mark === 'bracket' && track.apart === apart) ? addRow(spacing.bracket) : undefined
 
   const [outer, inner] = [addBracketRow(true), addBracketRow()]
   const bars = tracks.filter(({ mark, chip }) => mark === 'span' && !chip)
-  const states = addRow(has('density', 'curve') ? HEIGHT.density : bars[0]?.within ? HEIGHT.smallSpan : HEIGHT.span)
+  const states = addRow(has('density', 'curve') ? spacing.density : bars[0]?.within ? spacing.smallSpan : spacing.span)
   // A sawtooth belongs to the state, so it comes directly below it.
-  const sawtooth = has('saw') ? addRow(HEIGHT.sawtooth) : undefined
+  const sawtooth = has('saw') ? addRow(SAWTOOTH_HEIGHT) : undefined
   const further = bars.slice(has('density') ? 0 : 1)
-  const spans = new Map(further.map((track) => [track, addRow(HEIGHT.smallSpan)]))
+  const spans = new Map(further.map((track) => [track, addRow(spacing.smallSpan)]))
   // Arrows are labeled between lanes, so they need no row below the last.
   const needsWords = has('message', 'saw') || (has('dot') && has('span', 'density')) || (has('arrow') && !isLast)
-  const words = note || (needsWords && !isBrief) ? addRow(HEIGHT.words) : undefined
+  const words = note || (needsWords && !isBrief) ? addRow(spacing.words) : undefined
   // With several rows of spans, a dot on the first would seem to belong to that row.
   const dots = further.length > 0 || has('density') ? (words ?? states) : states
 
@@ -57,4 +76,4 @@ export function laneRowsOf({ tracks, isBrief, note }: Lane, top: number, scale: 
 }
 
 /** The bottom of a sawtooth, where its timer expires. */
-const baselineOf = ({ top, height }: Box): Box => ({ top: top + height - HEIGHT.baseline, height: HEIGHT.baseline })
+const baselineOf = ({ top, height }: Box): Box => ({ top: top + height - BASELINE_HEIGHT, height: BASELINE_HEIGHT })

@@ -4,7 +4,7 @@
 
 import type { Lane, LaneGroup } from '../../base/core/lanes/lane.ts'
 import { nameColumnWidth, nameHeightAbove } from './laneNames.ts'
-import { type Box, laneRowsOf } from './laneRows.ts'
+import { type Box, laneRowsOf, type Spacing, USUAL_SPACING } from './laneRows.ts'
 
 export type { Box }
 
@@ -42,9 +42,10 @@ export type LayoutOptions = {
 
   /** A lane above the groups. */
   readonly faults?: Lane | undefined
-  /** The groups have no header band. */
-  readonly isCompact?: boolean | undefined
-  /** The height that is available. Arrows between lanes get what is left of it. */
+  /** The height of a group's header band in pixels, if it is not the usual one. */
+  readonly header?: number | undefined
+  readonly spacing?: Spacing | undefined
+  /** The height that is available without the header bands, at the default font size. Arrows between lanes get what is left. */
   readonly room?: number | undefined
 }
 
@@ -57,14 +58,10 @@ const NARROW_LEFT_MARGIN = 16
 const MARKER_WIDTH = 16
 /** The most space that is added between 2 lanes for arrows. */
 const MAX_ARROW_SPACE = 48
-/** Arrows leave this much of the room for the row below the lanes. */
-const BELOW_LANES = 32
-/** The space above and below the rows of a lane. */
-const LANE_PADDING = 6
 /** The space above the first lane of a group and below the last. Names above lanes need twice as much. */
 const GROUP_PADDING = 2
 /** A name and a subtitle need 2 lines. */
-const MIN_HEIGHT_WITH_SUBTITLE = 42
+const NAME_WITH_SUBTITLE = 32
 
 /** In an overlay, the markers of the upper and the lower variant. */
 export const OVERLAY_MARKERS = ['●', '○'] as const
@@ -74,16 +71,24 @@ const hasArrows = ({ tracks }: Lane): boolean => tracks.some(({ mark }) => mark 
 export function layoutOf(groups: readonly LaneGroup[], options: LayoutOptions = {}): Layout {
   const tight = layoutWith(groups, options, 0)
   const gaps = groups.flatMap(({ lanes }) => lanes.slice(0, -1).filter(hasArrows)).length
-  const space = Math.min(Math.floor(((options.room ?? 0) - BELOW_LANES - tight.height) / gaps), MAX_ARROW_SPACE)
+  const headers = tight.header * groups.filter(({ lanes }) => lanes.length > 0).length
+  const free = (options.room ?? 0) * tight.scale + headers - tight.height
+  const space = Math.min(Math.floor(free / gaps), MAX_ARROW_SPACE)
   return gaps > 0 && space > 0 ? layoutWith(groups, options, space) : tight
 }
 
 function layoutWith(groups: readonly LaneGroup[], options: LayoutOptions, arrowSpace: number): Layout {
-  const { narrow = false, scale = 1, overlay, faults: lane } = options
-  const header = options.isCompact ? 0 : HEADER_HEIGHT * scale
+  const {
+    narrow = false,
+    scale = 1,
+    overlay,
+    faults: lane,
+    header = HEADER_HEIGHT * scale,
+    spacing = USUAL_SPACING,
+  } = options
   const boxes: GroupBox[] = []
   // Its labels say what the lane is, so it needs no name above it.
-  const faults = lane && { lane, box: laneBox(lane, 0, { narrow: false, scale, isLast: true, arrowSpace }) }
+  const faults = lane && { lane, box: laneBox(lane, 0, { narrow: false, scale, isLast: true, arrowSpace, spacing }) }
   let bottom = faults?.box.height ?? 0
   for (const first of groups.keys()) {
     if (first === overlay?.[1]) continue
@@ -94,7 +99,7 @@ function layoutWith(groups: readonly LaneGroup[], options: LayoutOptions, arrowS
     const top = bottom
     if (entries.length > 0) bottom += Math.ceil(members.length * header) + padding
     for (const { member, index, lane } of entries) {
-      const box = laneBox(lane, bottom, { narrow, scale, arrowSpace, isLast: lane === entries.at(-1)?.lane })
+      const box = laneBox(lane, bottom, { narrow, scale, arrowSpace, spacing, isLast: lane === entries.at(-1)?.lane })
       lanes[member][index] = box
       bottom += box.height
     }
@@ -119,20 +124,22 @@ type LaneOptions = {
   readonly scale: number
   readonly isLast: boolean
   readonly arrowSpace: number
+  readonly spacing: Spacing
 }
 
-function laneBox(lane: Lane, top: number, { narrow, scale, isLast, arrowSpace }: LaneOptions): LaneBox {
+function laneBox(lane: Lane, top: number, options: LaneOptions): LaneBox {
+  const { narrow, scale, isLast, arrowSpace, spacing } = options
   const above = nameHeightAbove(lane, narrow)
   const { states, words, tracks, bottom } = laneRowsOf(
     lane,
-    top + Math.round((above + LANE_PADDING) * scale),
-    scale,
-    isLast,
+    top + Math.round((above + spacing.padding) * scale),
+    options,
   )
   // The label row is mostly empty, so it also separates two lanes unless it holds messages.
-  const padding = words && !isLast && lane.tracks.every(({ mark }) => mark !== 'message') ? 0 : LANE_PADDING * scale
+  const padding = words && !isLast && lane.tracks.every(({ mark }) => mark !== 'message') ? 0 : spacing.padding * scale
   const space = hasArrows(lane) && !isLast ? arrowSpace : 0
-  const height = Math.ceil(Math.max(bottom + padding + space - top, lane.about ? MIN_HEIGHT_WITH_SUBTITLE * scale : 0))
+  const nameBottom = lane.about && above === 0 ? states.top + (NAME_WITH_SUBTITLE + spacing.padding / 2) * scale : 0
+  const height = Math.ceil(Math.max(bottom + padding + space, nameBottom) - top)
   return {
     top,
     height,

@@ -1,7 +1,7 @@
 // Renders the moving parts of Timeline.tsx without React and handles their input. It draws at most once per animation
 // frame, when the view, the run, the theme or the size has changed.
 
-import type { LaneGroup } from '../../base/core/lanes/lane.ts'
+import type { Lane, LaneGroup } from '../../base/core/lanes/lane.ts'
 import { type Axis, type AxisLayout, type AxisView, axisLayoutOf, axisOf } from './axis/axis.ts'
 import { foldsOf } from './axis/folds.ts'
 import { axisLabelsOf } from './axis/ticks.ts'
@@ -10,14 +10,13 @@ import { clampView } from './axis/view.ts'
 import { CanvasSurface } from './canvas.ts'
 import { attachGestures, type DragHandler, type GestureTarget, type PlotPoint } from './gestures.ts'
 import { LINE_HEIGHT } from './labels.ts'
-import { RIGHT_MARGIN } from './layout.ts'
+import { type Layout, RIGHT_MARGIN } from './layout.ts'
 import { zoomRangeOf } from './marks/span.ts'
 import { MarkHighlighter, type SelectableContent, type SelectedRow } from './overlay/highlight.ts'
 import type { LayerFactory, LayerHost, TimelineLayer } from './overlay/layer.ts'
-import { findParts, renderAxis } from './overlay/overlay.ts'
+import { findParts, type Placement, renderAxis } from './overlay/overlay.ts'
 import { placePlayhead } from './overlay/playhead.ts'
-import type { ZoomLabel } from './scene.ts'
-import { drawScene } from './scene.ts'
+import { type DrawnLabel, drawScene } from './scene.ts'
 import { type MessageChoice, withShownMessages } from './shownMessages.ts'
 
 /** The state that changes without a React render. It is read in each frame. */
@@ -45,6 +44,7 @@ export type TimelineContent = SelectableContent & {
   readonly onView: (view: AxisView) => void
   readonly onCursor: (at: number) => void
   readonly onSelect: (group: number, row: number) => void
+  readonly onLane?: ((group: number, lane: Lane) => void) | undefined
   /** Called in the first frame that draws new groups. */
   readonly onDrawn: () => void
 }
@@ -54,6 +54,7 @@ const PART_NAMES = [
   'strip',
   'body',
   'marks',
+  'line',
   'cursor',
   'grip',
   'slider',
@@ -94,6 +95,12 @@ function firstDragHandler(
   return undefined
 }
 
+/** The playhead's line is behind the canvas, and is interrupted in this box around a label. */
+function boxOfLabel({ x, y, width }: DrawnLabel, { left, scale }: Layout): Required<Placement> {
+  const height = (LINE_HEIGHT + 4) * scale
+  return { x: left + x - 2, y: y - height / 2, width: width + 4, height }
+}
+
 export class TimelineRenderer {
   private readonly parts: Parts
   private readonly live: ViewStateSource
@@ -112,7 +119,7 @@ export class TimelineRenderer {
   private shownGroups: readonly LaneGroup[] = []
   /** The inputs of the last paint. Hovering and playing do not change them. */
   private painted: readonly unknown[] = []
-  private zoomLabels: readonly ZoomLabel[] = []
+  private labels: readonly DrawnLabel[] = []
   private hasNewRun = true
   /** True during a drag. The folds of the axis must not change until it ends. */
   private isDragging = false
@@ -232,7 +239,7 @@ export class TimelineRenderer {
       onView: (view) => this.content.onView(view),
       onClick: (point, event) => this.onClick(point, event),
       onHover: (point) => {
-        this.parts.root.classList.toggle('zooms', point !== undefined && this.zoomLabelAt(point) !== undefined)
+        this.parts.root.classList.toggle('zooms', point !== undefined && this.zoomRangeAt(point) !== undefined)
         this.highlighter.hover(point)
         this.schedule()
       },
@@ -297,18 +304,19 @@ export class TimelineRenderer {
     return Math.round(Math.min(Math.max(at, 0), this.content.until))
   }
 
-  private zoomLabelAt(point: PlotPoint): ZoomLabel | undefined {
+  /** The range that a click on the label at this point zooms to. */
+  private zoomRangeAt(point: PlotPoint): AxisView | undefined {
     const reach = (LINE_HEIGHT * this.content.layout.scale) / 2
-    return this.zoomLabels.find(
-      ({ x, y, width }) => point.x >= x && point.x <= x + width && Math.abs(point.y - y) <= reach,
-    )
+    return this.labels.find(
+      ({ x, y, width, zoom }) => zoom && point.x >= x && point.x <= x + width && Math.abs(point.y - y) <= reach,
+    )?.zoom
   }
 
   /** A click on a mark selects it, and zooms in if it is too short to see. A click on the background moves the playhead. */
   private onClick(point: PlotPoint, event: PointerEvent): void {
     if ((event.target as Element).closest('[role=slider]')) return
-    const label = this.zoomLabelAt(point)
-    if (label) return this.content.onView(label.zoom)
+    const labeled = this.zoomRangeAt(point)
+    if (labeled) return this.content.onView(labeled)
     const axis = this.axis()
     const content = this.selectableContent(axis)
     const spot = this.highlighter.click(content, axis, point)
@@ -317,7 +325,16 @@ export class TimelineRenderer {
     this.schedule()
     if (spot) this.content.onSelect(spot.group, spot.row)
     else if (point.x >= 0 && point.x <= axis.width) this.content.onCursor(this.wholeInstant(axis.at(point.x)))
+    if (!spot) this.selectLaneAt(point.y)
     for (const layer of this.layers) layer.clicked?.(point, spot)
+  }
+
+  private selectLaneAt(y: number): void {
+    const { groups, layout, onLane } = this.content
+    for (const [group, { lanes }] of layout.groups.entries()) {
+      const index = lanes.findIndex(({ top, height }) => y >= top && y < top + height)
+      if (index >= 0) onLane?.(group, groups[group].lanes[index])
+    }
   }
 
   private onKeyDown(event: KeyboardEvent): void {
@@ -382,8 +399,9 @@ export class TimelineRenderer {
       groups.some(({ step }) => step !== undefined),
     )
     surface.draw({ top, bottom, left: layout.left, clip: layout.left - RIGHT_MARGIN / 2 }, (paint) => {
-      this.zoomLabels = drawScene({ ...paint, axis }, { groups, layout, marking, top, bottom }, widthOf)
+      this.labels = drawScene({ ...paint, axis }, { groups, layout, marking, top, bottom }, widthOf)
     })
+    surface.fillBehind(this.labels.map((label) => boxOfLabel(label, layout)))
     renderAxis(this.parts.strip, marking)
   }
 }

@@ -1,7 +1,6 @@
 // Draws everything on the timeline canvas: gridlines, and lanes with their marks and labels.
 
 import type { Lane, LaneGroup, Mark } from '../../base/core/lanes/lane.ts'
-import type { Range } from '../../base/core/range.ts'
 import type { AxisLabels } from './axis/ticks.ts'
 import { LABEL_RANK, LabelPlacer, LINE_HEIGHT, type PlacedLabel, type WidthOf } from './labels.ts'
 import type { Box, GroupBox, LaneBox, Layout } from './layout.ts'
@@ -46,11 +45,11 @@ const HALO = 4
 const UNDER_ARROWS = ['band', 'saw', 'curve'] as const
 const OVER_ARROWS = ['density', 'span', 'bracket', 'message', 'dot'] as const
 
-/** A label that zooms to a range when it is clicked. `y` is its center. */
-export type ZoomLabel = { readonly x: number; readonly y: number; readonly width: number; readonly zoom: Range }
+/** `y` is the center of the label. A click on it zooms to `zoom`. */
+export type DrawnLabel = Pick<PlacedLabel, 'x' | 'y' | 'zoom'> & { readonly width: number }
 
 /** Draws the scene on a cleared canvas whose origin is at the left edge of the plot. */
-export function drawScene(paint: DrawContext, scene: TimelineScene, widthOf: WidthOf): ZoomLabel[] {
+export function drawScene(paint: DrawContext, scene: TimelineScene, widthOf: WidthOf): DrawnLabel[] {
   const { groups, faults, scale } = scene.layout
   drawGridlines(paint, scene)
   const shows = (box: Box) => box.top < scene.bottom && box.top + box.height > scene.top
@@ -59,7 +58,7 @@ export function drawScene(paint: DrawContext, scene: TimelineScene, widthOf: Wid
     ...(faults ? [drawingOf([faults.lane], { ...faults.box, lanes: [faults.box] }, scale, shows)] : []),
   ]
   drawGroups(paint, drawings)
-  const zoomLabels: ZoomLabel[] = []
+  const drawn: DrawnLabel[] = []
   for (const { lanes, labels: byLane } of drawings)
     for (const [l, lane] of lanes.entries()) {
       const labels = byLane[l]
@@ -70,10 +69,10 @@ export function drawScene(paint: DrawContext, scene: TimelineScene, widthOf: Wid
         const { x, y, zoom } = label
         const width = widthOf(label.text, label.font)
         drawLabel(paint, label, width, LINE_HEIGHT * scale)
-        if (zoom) zoomLabels.push({ x, y, width, zoom })
+        drawn.push({ x, y, width, zoom })
       }
     }
-  return zoomLabels
+  return drawn
 }
 
 function drawGridlines(paint: DrawContext, { marking, top, bottom }: TimelineScene): void {

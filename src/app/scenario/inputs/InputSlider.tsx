@@ -56,7 +56,8 @@ export function InputSlider({ input, variants, scenario, isSplit, errorId }: Pro
 
 /** The name in Kafka or Linux, or else the input's note. */
 export function subtitleOf(input: Input, scenario: Scenario, variants: readonly number[]): string {
-  const key = input.keyIn?.(scenario, variants[variants.length - 1])
+  // A scenario tells the consumers' key from the producer's by a prefix, which Kafka does not know.
+  const key = input.keyIn?.(scenario, variants[variants.length - 1])?.replace(/^consumer\./, '')
   return key && key !== input.label ? key : (input.noteIn?.(scenario) ?? input.note ?? '')
 }
 

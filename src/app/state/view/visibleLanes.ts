@@ -1,74 +1,61 @@
 // The lanes that the page draws, cached per run.
 
-import { faultLaneOf } from '../../../analysis/results/faultLane.ts'
 import { statedMeasures } from '../../../analysis/results/headline.ts'
 import type { LaneChoice } from '../../../analysis/results/shownLanes.ts'
 import {
   drawnLanes,
   drawnVariants,
-  drawsMeasure,
-  foldableLaneIds,
   mainLaneIds,
   type Revealed,
   withRevealed,
 } from '../../../analysis/results/shownLanes.ts'
 import type { LaneGroup } from '../../../base/core/lanes/lane.ts'
-import { layoutOf } from '../../../drawing/timeline/layout.ts'
+import { USUAL_SPACING } from '../../../drawing/timeline/laneRows.ts'
 import { allLanesOf, comparedIn } from '../results.ts'
 import type { AppState, EventRef, Run } from '../state.ts'
-
-/** Each variant after the second takes this many pixels in the table. */
-const TABLE_ROW_HEIGHT = 38
-/** A second line of the headline, and a note below the table. */
-const LONG_ANSWER_HEIGHT = 70
-const MIN_LANES = 2
-/** A first view that shows only part of the run has this row below it. */
-const ZOOM_HISTORY_HEIGHT = 32
-
-/** The height in pixels that the lanes have on the first screen. */
-export const roomForLanes = ({ room, run }: AppState): number | undefined =>
-  room && Math.max(room - TABLE_ROW_HEIGHT * Math.max((run?.variants.length ?? 0) - 2, 0), 1)
+import { fitLanes, type LaneFit } from './fitLanes.ts'
 
 export const drawnVariantsIn = (run: Run, { compared, selected, allVariants }: AppState): number[] =>
   drawnVariants(run.variants.length, comparedIn(run, compared), selected?.variant, allVariants)
 
 function choiceOf(run: Run, state: AppState): LaneChoice {
-  const { allLanes, opened, revealed } = state
-  const [room, compared, closed] = [roomForLanes(state), comparedIn(run, state.compared), drawnVariantsIn(run, state)]
-  const open = room === 0 && !allLanes && !state.overlay ? [] : closed
-  const choice = { open, closed, measures: statedMeasures(run, compared), allLanes, opened, revealed }
-  if (room === undefined || room === 0) return choice
-  const height = state.opens ? room - ZOOM_HISTORY_HEIGHT : room
-  // What the user has opened must not fold other lanes.
-  const plain = { ...choice, open: compared, closed: [], allLanes: false, revealed: [], opened: undefined }
-  return { ...choice, folded: foldedLaneIds(run, plain, height) }
+  const { allLanes, opened, revealed, isUnfolded } = state
+  const measures = statedMeasures(run, comparedIn(run, state.compared))
+  const folded = isUnfolded ? [] : laneFitIn(state).folded
+  return { open: drawnVariantsIn(run, state), measures, allLanes, opened, revealed, folded }
 }
 
-/** Minor lanes are folded until all lanes fit. Others are folded only until the figures of the last variant are in view. */
-function foldedLaneIds(run: Run, choice: LaneChoice, height: number): string[] {
-  const groups = lanesFor(run, choice)
-  const minor = foldableLaneIds(groups, choice)
-  const others = mainLaneIds(groups, choice).filter((id) => !minor.includes(id))
-  const ids = [
-    ...minor,
-    ...others
-      .slice(MIN_LANES)
-      .filter(
-        (id) =>
-          !groups.some(({ lanes }) => lanes.some((lane) => lane.id === id && drawsMeasure(lane, choice.measures))),
-      )
-      .reverse(),
-  ]
-  const count = ids.findIndex((_, n) => {
-    const shown = drawnLanes(run, groups, { ...choice, folded: ids.slice(0, n) })
-    const layout = layoutOf(shown, { faults: faultLaneOf(run, shown) })
-    if (n < minor.length) return layout.height <= height
-    const last = shown.findLastIndex(({ lanes }) => lanes.length > 0)
-    const figure = shown[last].lanes.findLastIndex((lane) => drawsMeasure(lane, choice.measures))
-    const { top, states } = layout.groups[last].lanes[Math.max(figure, 0)]
-    return choice.open.length < 2 || top + states.height + LONG_ANSWER_HEIGHT <= height
-  })
-  return count < 0 ? ids : ids.slice(0, count)
+const UNFOLDED: LaneFit = { folded: [], spacing: USUAL_SPACING }
+let lastFit: { readonly inputs: readonly unknown[]; readonly openings: number; readonly fit: LaneFit } | undefined
+
+/**
+ * The folded lanes and the spacing with which the compared variants fit into the room. What the user has opened folds no
+ * other lane, and nothing changes while the user drags or types.
+ */
+export function laneFitIn(state: AppState): LaneFit {
+  const { run, room, gesture } = state
+  if (run === undefined || room === undefined) return UNFOLDED
+  const compared = comparedIn(run, state.compared)
+  const inputs = [run, room, compared]
+  if (
+    lastFit &&
+    ((gesture !== undefined && lastFit.openings === run.openings) ||
+      lastFit.inputs.every((input, i) => input === inputs[i]))
+  )
+    return lastFit.fit
+  const choice = {
+    open: compared,
+    measures: statedMeasures(run, compared),
+    allLanes: false,
+    revealed: [],
+    opened: undefined,
+  }
+  lastFit = {
+    inputs,
+    openings: run.openings,
+    fit: fitLanes(run, lanesFor(run, choice), choice, room.height, room.isNarrow),
+  }
+  return lastFit.fit
 }
 
 /** The lanes from the worker, unless they lack one that is shown. */
@@ -86,47 +73,42 @@ export function revealedFor(state: AppState, event: EventRef): readonly Revealed
   return run?.variants[event.variant] ? withRevealed(allLanesOf(run), choiceOf(run, state), event) : revealed
 }
 
-type Shown = { readonly groups: readonly LaneGroup[]; readonly open: readonly (number | undefined)[] }
+type Shown = { readonly groups: readonly LaneGroup[]; readonly foldedCount: number }
 type CacheEntry = Shown & { readonly inputs: readonly unknown[]; readonly key: string }
 
 const cache = new WeakMap<Run, CacheEntry>()
-const nothing: Shown = { groups: [], open: [] }
+const nothing: Shown = { groups: [], foldedCount: 0 }
 
 function shownIn(state: AppState): Shown {
-  const { run, compared, allLanes, opened, room, overlay, realRun } = state
+  const { run, compared, allLanes, opened, isUnfolded, realRun } = state
   if (run === undefined) return nothing
   // A selection can also come from a link. One that only follows the cursor opens nothing.
-  const selected = state.playhead === undefined && room !== 0 ? state.selected : undefined
+  const selected = state.playhead === undefined ? state.selected : undefined
   const evidence = realRun ? state.draft.page.evidence : undefined
-  const inputs = [
-    compared,
-    allLanes,
-    opened,
-    state.revealed,
-    selected,
-    room,
-    overlay,
-    evidence,
-    drawnVariantsIn(run, state).join(),
-  ]
+  const drawn = drawnVariantsIn(run, state).join()
+  const inputs = [compared, allLanes, opened, state.revealed, selected, laneFitIn(state), isUnfolded, evidence, drawn]
   const found = cache.get(run)
   if (found?.inputs.every((input, i) => input === inputs[i])) return found
   const choice = { ...choiceOf(run, state), revealed: selected ? revealedFor(state, selected) : state.revealed }
   const key = JSON.stringify([choice, !evidence])
-  const build = (): readonly LaneGroup[] => {
-    const simulated = drawnLanes(run, lanesFor(run, choice), choice)
-    return evidence?.withRealRuns(simulated, run) ?? simulated
+  const build = (): Shown => {
+    const all = lanesFor(run, choice)
+    const simulated = drawnLanes(run, all, choice)
+    const unfolded = choice.folded?.length ? drawnLanes(run, all, { ...choice, folded: [] }) : simulated
+    return {
+      groups: evidence?.withRealRuns(simulated, run) ?? simulated,
+      foldedCount: laneCount(unfolded) - laneCount(simulated),
+    }
   }
-  const groups = found?.key === key ? found.groups : build()
-  const entry = { inputs, key, groups, open: [...choice.open, ...choice.revealed.map(({ variant }) => variant)] }
+  const entry = { ...(found?.key === key ? found : build()), inputs, key }
   cache.set(run, entry)
   return entry
 }
 
+const laneCount = (groups: readonly LaneGroup[]): number => groups.reduce((sum, { lanes }) => sum + lanes.length, 0)
+
 /** A lane group per variant. Returns the same object until the lanes change. */
 export const visibleLaneGroups = (state: AppState): readonly LaneGroup[] => shownIn(state).groups
 
-/** Whether a variant shows more than its summary. */
-export const isVariantOpen = (state: AppState, variant: number): boolean => shownIn(state).open.includes(variant)
-
-export const foldedLaneCount = (state: AppState): number => shownIn(state).groups.length * 0
+/** The number of lanes, in all drawn variants together, that are left out for lack of room. */
+export const foldedLaneCount = (state: AppState): number => shownIn(state).foldedCount

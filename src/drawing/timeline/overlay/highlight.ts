@@ -35,6 +35,7 @@ type CachedSelection = {
 const DOT_OUTLINE_RADIUS = 8
 /** The minimum width of the outline around a slanted message. */
 const MIN_MESSAGE_WIDTH = 9
+const BRACKET_OUTLINE_HEIGHT = 8
 
 export class MarkHighlighter {
   private readonly parts: Parts
@@ -125,7 +126,7 @@ export class MarkHighlighter {
     const { tip, body } = this.parts
     const { left, top } = body.getBoundingClientRect()
     renderTooltip(tip, tooltip(group, row), onWhy)
-    const tools = this.parts.root.querySelector('[role=toolbar]')?.getBoundingClientRect()
+    const tools = this.parts.root.querySelector('[role=toolbar]:not(.timeline-header *)')?.getBoundingClientRect()
     placeTooltip(tip, { x: left + x, top: top + y, bottom: top + y + height }, tools)
   }
 }
@@ -172,5 +173,13 @@ export function outlineOf(
   if (course && head) return pointBox(layout.left + axis.x(columns.to[index]), course.endY)
   // An outline around a whole arrow would cross the labels next to it.
   if (course) return pointBox(x, course.startY)
+  // A bracket's label is above its line, and can be longer.
+  if (columns.mark === 'bracket')
+    return {
+      x: x - 2,
+      y: Math.round(box.top + box.height) - BRACKET_OUTLINE_HEIGHT + 2,
+      width: width + 4,
+      height: BRACKET_OUTLINE_HEIGHT,
+    }
   return { x: x - 2, y: Math.round(box.top) - 2, width: width + 4, height: box.height + 4 }
 }

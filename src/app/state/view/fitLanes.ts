@@ -1,0 +1,96 @@
+// Fits the lanes of the compared variants into the first screen.
+//
+// Lanes are folded in the order of their worth, and only as many as needed. For example, with 5 brokers of which the
+// client tries 3: first go the 2 lanes that say "not tried", then the minor lanes. Then the spacing gets tighter, then the
+// lanes go that only repeat a figure of the variant's head, and only then a lane with events. The lanes of the headline's
+// measure always stay. If all that is not enough, the page scrolls. A phone scrolls anyway, and keeps all lanes with events.
+
+import { faultLaneOf } from '../../../analysis/results/faultLane.ts'
+import { figureLaneId } from '../../../analysis/results/figureLane.ts'
+import type { Run } from '../../../analysis/results/run.ts'
+import {
+  drawnLanes,
+  drawsMeasure,
+  type FoldedLane,
+  type LaneChoice,
+  shownLanes,
+} from '../../../analysis/results/shownLanes.ts'
+import { groupBy } from '../../../base/core/groupBy.ts'
+import type { Lane, LaneGroup, Mark } from '../../../base/core/lanes/lane.ts'
+import { SPACINGS, type Spacing } from '../../../drawing/timeline/laneRows.ts'
+import { layoutOf } from '../../../drawing/timeline/layout.ts'
+
+export type LaneFit = { readonly folded: readonly FoldedLane[]; readonly spacing: Spacing }
+
+/** A variant keeps at least this many lanes with events. */
+const MIN_LANES = 2
+
+/** `room` is the height for the lanes without the heads of the variants, in pixels at the usual font size. */
+export function fitLanes(
+  run: Run,
+  groups: readonly LaneGroup[],
+  choice: LaneChoice,
+  room: number,
+  narrow: boolean,
+): LaneFit {
+  const fits = ({ folded, spacing }: LaneFit): boolean => {
+    const shown = drawnLanes(run, groups, { ...choice, folded })
+    return layoutOf(shown, { faults: faultLaneOf(run, shown), header: 0, spacing, narrow }).height <= room
+  }
+  const all = shownLanes(groups, choice)
+  const empty = emptyLanes(all, choice)
+  const { minor, others } = foldableIds(all, choice)
+  const [roomy, usual, ...tighter] = SPACINGS
+  const tightest = tighter[tighter.length - 1]
+  const upTo = (ids: readonly string[], before: readonly FoldedLane[]): FoldedLane[][] =>
+    ids.map((_, n) => [...before, ...ids.slice(0, n + 1).map((id) => ({ id }))])
+  const withoutMinor = upTo(minor, empty).at(-1) ?? empty
+  const candidates: LaneFit[] = [
+    { folded: [], spacing: roomy },
+    ...[[], empty, ...upTo(minor, empty)].map((folded) => ({ folded, spacing: usual })),
+    ...tighter.map((spacing) => ({ folded: withoutMinor, spacing })),
+    ...upTo([...choice.measures.map(figureLaneId).reverse(), ...(narrow ? [] : others)], withoutMinor).flatMap(
+      (folded) => tighter.map((spacing) => ({ folded, spacing })),
+    ),
+  ]
+  return candidates.find(fits) ?? { folded: candidates[candidates.length - 1].folded, spacing: tightest }
+}
+
+const isEmpty = ({ tracks }: Lane): boolean => tracks.every(({ mark, from }) => mark === 'band' || from.length === 0)
+
+/** The lanes in which nothing happens, unless a variant has no others. */
+const emptyLanes = (groups: readonly LaneGroup[], { measures }: LaneChoice): FoldedLane[] =>
+  groups.flatMap(({ lanes }, variant) =>
+    lanes.every(isEmpty)
+      ? []
+      : lanes.filter((lane) => isEmpty(lane) && !drawsMeasure(lane, measures)).map(({ id }) => ({ id, variant })),
+  )
+
+/** The ids of the lanes that can be folded in all variants, the least important first. */
+function foldableIds(groups: readonly LaneGroup[], { measures }: LaneChoice): { minor: string[]; others: string[] } {
+  const lanes = groups.flatMap((group) => group.lanes)
+  const byId = [...groupBy(lanes, ({ id }) => id).values()].filter((same) => !same.every(isEmpty))
+  // A lane of the headline's measure does the job of the summary lane.
+  const hasMeasureLane = lanes.some((lane) => drawsMeasure(lane, measures.slice(0, 1)))
+  const isMinor = (same: readonly Lane[]): boolean =>
+    same.every(({ role }) => role !== undefined && (role !== 'summary' || hasMeasureLane))
+  const foldable = byId.filter((same) => !same.some((lane) => drawsMeasure(lane, measures))).reverse()
+  const minor = foldable.filter(isMinor)
+  const others = foldable
+    .filter((same) => !isMinor(same))
+    .toSorted((a, b) => worthOf(a, groups) - worthOf(b, groups))
+    .slice(0, Math.max(byId.length - minor.length - MIN_LANES, 0))
+  return { minor: minor.map(([{ id }]) => id), others: others.map(([{ id }]) => id) }
+}
+
+/** A lane tells most if it shows a state that no lane above it shows, such as the one broker that responds. A timeout or a fault adds to that. */
+function worthOf(same: readonly Lane[], groups: readonly LaneGroup[]): number {
+  const has = (mark: Mark): boolean =>
+    same.some(({ tracks }) => tracks.some((track) => track.mark === mark && track.from.length > 0))
+  const isNew = (lane: Lane): boolean => {
+    const lanes = groups.find((group) => group.lanes.includes(lane))?.lanes ?? []
+    const above = lanes.slice(0, lanes.indexOf(lane)).flatMap(({ labels }) => labels)
+    return lane.labels.some((label) => !above.includes(label))
+  }
+  return 3 * Number(same.some(isNew)) + Number(has('bracket') || has('saw')) + Number(has('band'))
+}
