@@ -15,8 +15,10 @@ import { Why } from '../../src/app/results/Why.tsx'
 import { currentSnapshot } from '../../src/app/share/snapshot.ts'
 import { analyzeRuns, useAnalysis } from '../../src/app/state/analysis.ts'
 import { edit } from '../../src/app/state/edits.ts'
+import { ViewOptions } from '../../src/app/timeline/ViewOptions.tsx'
 import { setSetting } from '../../src/base/scenario/edit/edit.ts'
 import { toSvg } from '../../src/drawing/image/svg.ts'
+import { Heads } from '../support/Heads.tsx'
 import { currentScenario, openLab, shown } from '../support/page.ts'
 import { latestScenario, presetScenario } from '../support/run.ts'
 import { stubWorker, waitForWorker } from '../support/workerStub.ts'
@@ -30,6 +32,7 @@ function open(id: string, scenario = latestScenario(id)): void {
   render(
     <>
       <Answer />
+      <Heads />
       <Why />
     </>,
   )
@@ -47,11 +50,13 @@ const tested = () => waitForWorker(() => expect(table()).toHaveAttribute('aria-b
 
 test('no cause is shown until it is tested, and an edit removes it', async () => {
   open('mute-broker')
-  expect(table()).toHaveTextContent(/Testing…$/)
+  expect(document.querySelector('.band-cause')).toHaveTextContent(/Testing…$/)
+  expect(table()).not.toHaveTextContent('delivery.timeout.ms')
   await tested()
   expect(table()).toHaveTextContent(/no timeout in this release.*delivery.timeout.ms 120 s/)
   act(() => edit((scenario) => setSetting(scenario, 2, 'delivery.timeout.ms', 60_000)))
-  expect(table()).toHaveTextContent(/Testing…$/)
+  expect(document.querySelector('.band-cause')).toHaveTextContent(/Testing…$/)
+  expect(table()).not.toHaveTextContent('delivery.timeout.ms')
   await tested()
   expect(table()).toHaveTextContent('delivery.timeout.ms 60 s')
 })
@@ -67,7 +72,7 @@ test('the worst run opens with a click', async () => {
   )
   const timeAfterFault = () => currentScenario().until - currentScenario().world.faults[0].at
   const before = timeAfterFault()
-  fireEvent.click(screen.getByText('How this was tested'))
+  fireEvent.click(screen.getByText('How this was simulated'))
   fireEvent.click(await screen.findByText('Show the worst run'))
   expect(timeAfterFault() - before).toBe(0)
   expect(shown().readings.map(({ leaderless }) => leaderless.value)).toContain(worst)
@@ -125,17 +130,23 @@ test('Why opens on the headline’s problem, and a cell opens its own cause', as
   await tested()
   const why = () => screen.getByRole('heading', { level: 2 })
   expect(why()).toHaveTextContent('tcp_syn_retries=6')
-  fireEvent.click(screen.getByText('fails after 60 s'))
+  fireEvent.click(screen.getByRole('button', { name: /fails after 60\ss/ }))
   expect(why()).toHaveTextContent('max.block.ms=60000')
   expect(document.querySelector('.why-when')).toHaveTextContent('Kafka 2.6 · 60 s')
 })
 
-test('the keyboard makes a column the measure of the headline, and another measure can be added', () => {
+test('the arrow keys move along the figures of a variant', () => {
   open('killed-or-frozen')
-  fireEvent.keyDown(screen.getByText('Writes stop'), { key: 'ArrowRight' })
-  fireEvent.keyDown(document.activeElement, { key: 'Enter' })
-  expect(currentScenario().measure).toBe('failed')
-  fireEvent.click(screen.getByLabelText('Add a column'))
-  fireEvent.click(screen.getByText('Broker sessions that expire'))
-  expect(screen.getByRole('columnheader', { name: 'Expired sessions' })).toBeVisible()
+  const [first, second] = within(screen.getAllByRole('toolbar')[0]).getAllByRole('button')
+  fireEvent.keyDown(first, { key: 'ArrowRight' })
+  expect(second).toHaveFocus()
+})
+
+test('a measure that is chosen for the headline gets a column', () => {
+  open('killed-or-frozen')
+  render(<ViewOptions run={shown()} close={() => undefined} />)
+  const { value } = screen.getByRole<HTMLOptionElement>('option', { name: 'Broker sessions that expire' })
+  fireEvent.change(screen.getByLabelText('Headline'), { target: { value } })
+  expect(currentScenario().measure).toBe(value)
+  expect(screen.getByRole('columnheader', { name: 'Expired sessions' })).toBeInTheDocument()
 })

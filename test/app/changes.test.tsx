@@ -4,7 +4,6 @@ import { act, render, screen, within } from '@testing-library/react'
 import { beforeEach, describe, expect, test, vi } from 'vitest'
 import Announcements from '../../src/app/frame/Announcements.tsx'
 import { describeEdit } from '../../src/app/frame/describeEdit.ts'
-import { Answer } from '../../src/app/results/Answer.tsx'
 import { changesOf } from '../../src/app/results/changes.ts'
 import { Faults } from '../../src/app/scenario/Faults.tsx'
 import { edit, endGesture, type ScenarioEdit } from '../../src/app/state/edits.ts'
@@ -22,6 +21,7 @@ import {
   updateFault,
 } from '../../src/base/scenario/edit/edit.ts'
 import { fault } from '../support/client/scenario.ts'
+import { Heads } from '../support/Heads.tsx'
 import { openLab, shown } from '../support/page.ts'
 import { presetScenario } from '../support/run.ts'
 
@@ -110,11 +110,11 @@ test('adding or removing a variant does not change the others', () => {
   expect(changes()?.results).toEqual(['no change', 'no change'])
 })
 
-test('the effect is shown in the table and at the fault, and is announced', async () => {
+test('the effect is shown in the variants’ heads and at the fault, and is announced', async () => {
   vi.useFakeTimers({ shouldAdvanceTime: true })
   render(
     <>
-      <Answer />
+      <Heads />
       <Faults />
       <Announcements />
     </>,

@@ -1,31 +1,26 @@
 import { act, fireEvent, render, screen } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
+import { listenForShortcuts } from '../../src/app/frame/shortcuts.ts'
 import * as links from '../../src/app/share/link.ts'
 import * as png from '../../src/app/share/png.ts'
 import ShareMenu from '../../src/app/share/ShareMenu.tsx'
 import { collectText, fileName } from '../../src/app/share/saveFile.ts'
 import { currentSnapshot } from '../../src/app/share/snapshot.ts'
+import { setShareStatus, useShareStatus } from '../../src/app/state/shareStatus.ts'
 import { setAppState } from '../../src/app/state/state.ts'
 import { encode } from '../../src/base/scenario/link/link.ts'
 import { currentScenario, openLab } from '../support/page.ts'
 
 const CHECKED_URL = /\/#c1\.two-dead\.1\.r\d[\w-]+$/
-let status = ''
+const status = () => useShareStatus.getState()?.text
 
 beforeEach(() => {
   openLab()
   // This installs a fake clipboard.
   userEvent.setup()
-  status = ''
-  render(
-    <ShareMenu
-      close={() => undefined}
-      onStatus={({ text }) => {
-        status = text
-      }}
-    />,
-  )
+  setShareStatus(undefined)
+  render(<ShareMenu close={() => undefined} />)
   fireEvent.click(screen.getByText('More formats'))
 })
 
@@ -52,7 +47,15 @@ test('the link has a result check and not the query of the address', async () =>
   expect(screen.getByText(/contains broker names and settings/)).toBeVisible()
   await choose('Copy link')
   expect(await navigator.clipboard.readText()).toMatch(CHECKED_URL)
-  expect(status).toMatch(/^Link copied.*works only on this computer/)
+  expect(status()).toMatch(/^Link copied.*works only on this computer/)
+})
+
+test('the key C copies the link', async () => {
+  const stop = listenForShortcuts(() => undefined)
+  fireEvent.keyDown(document.body, { key: 'c' })
+  stop()
+  await vi.waitFor(() => expect(status()).toMatch(/^Link copied/))
+  expect(await navigator.clipboard.readText()).toMatch(CHECKED_URL)
 })
 
 test('an edit that has not run is in the link, but not in the exported results', async () => {
@@ -89,13 +92,13 @@ test('an image that the browser cannot copy is offered as a file', async () => {
 test('a download that fails says why', async () => {
   vi.spyOn(png, 'toPng').mockRejectedValue(new Error('Out of memory'))
   await choose('Download PNG')
-  expect(status).toBe('Download PNG failed: Out of memory')
+  expect(status()).toBe('Download PNG failed: Out of memory')
 })
 
 test('a long link comes with a warning', async () => {
   vi.spyOn(links, 'sharedLink').mockReturnValue('x'.repeat(1501))
   await choose('Copy link')
-  expect(status).toContain('1501 characters, too many for some chat programs')
+  expect(status()).toContain('1501 characters, too many for some chat programs')
 })
 
 test.each(['Copy link', 'Copy embed code'])('%s offers a file if the scenario does not fit in a link', async (name) => {

@@ -165,6 +165,8 @@ describe('Replication', () => {
     await openPage('c1.elr.1')
     if (!part('#partition .section-body:not(:empty)')) await click('Partition')
     await waitFor(() => expect(part('.where')).toHaveTextContent('step 4 of 9'))
+    await click('Edit the steps')
+    await screen.findByRole('textbox', { name: 'Schedule' })
   }
 
   test('a step added by keyboard replaces the steps after the cursor', async () => {

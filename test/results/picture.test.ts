@@ -3,8 +3,9 @@
 import { expect, test } from 'vitest'
 import { faultLaneOf, withOwnFaults } from '../../src/analysis/results/faultLane.ts'
 import { chooseCompared, measureOf } from '../../src/analysis/results/measures.ts'
-import { foldableLaneIds, shownLanes } from '../../src/analysis/results/shownLanes.ts'
+import { shownLanes } from '../../src/analysis/results/shownLanes.ts'
 import { initialRange } from '../../src/analysis/results/view.ts'
+import { fitLanes } from '../../src/app/state/view/fitLanes.ts'
 import { buildLanes } from '../../src/base/core/lanes/laneBuilder.ts'
 import { allPresets } from '../../src/base/scenario/findPreset.ts'
 import { partOf } from '../../src/base/scenario/labs.ts'
@@ -21,16 +22,17 @@ function firstView(scenario) {
   const groups = variants.map(({ group }) => group)
   const choice = {
     open,
-    closed: [...groups.keys()],
     measures: [measureOf(run)],
     allLanes: false,
     revealed: [],
     opened: undefined,
   }
-  const tight = shownLanes(groups, { ...choice, folded: foldableLaneIds(groups, choice) })
+  const tight = shownLanes(groups, { ...choice, folded: fitLanes(run, groups, choice, 0, false).folded })
   return {
     run,
     open,
+    groups,
+    choice,
     tight,
     shown: shownLanes(groups, choice),
     range: initialRange(run, open) ?? { from: 0, to: run.until },
@@ -71,10 +73,14 @@ test.each(allPresets())(
 
     // A lane can be missing from a run, such as that of a batch that never exists.
     const exists = (id) => open.every((variant) => laneOf(run.variants[variant].group, id))
-    for (const groups of [shown, tight]) {
-      const [first, second = first] = open.map((variant) => groups[variant].lanes.map(({ id }) => id).filter(exists))
-      expect(first).not.toEqual([])
-      expect(second).toEqual(first)
+    const [first, second = first] = open.map((variant) => shown[variant].lanes.map(({ id }) => id).filter(exists))
+    expect(second).toEqual(first)
+    // However little room there is, the lanes of the measure stay.
+    for (const variant of open) {
+      const ofMeasure = ({ lanes }) =>
+        lanes.filter(({ measures }) => measures?.includes(measureOf(run))).map(({ id }) => id)
+      expect(tight[variant].lanes).not.toEqual([])
+      expect(ofMeasure(tight[variant])).toEqual(ofMeasure(shown[variant]))
     }
   },
 )
@@ -87,15 +93,24 @@ test('a timeout that is detected late has its limit and its end', () => {
   expect(onTime.to - onTime.deadline).toBeLessThan(10)
 })
 
-test('a closed variant shows the wait for metadata beyond the failure of send()', () => {
-  const { run, shown } = firstView(preset('old-kernel-new-kernel'))
-  for (const [variant, { lanes }] of shown.entries())
-    expect(marksOf(lanes[0], 'span').at(-1).to).toBe(run.readings[variant].metadata.value)
+test('the first lane shows the wait for metadata beyond the failure of send()', () => {
+  const { run, shown, open } = firstView(preset('old-kernel-new-kernel'))
+  for (const variant of open)
+    expect(marksOf(shown[variant].lanes[0], 'span').at(-1).to).toBe(run.readings[variant].metadata.value)
+})
+
+test('a lane without events is folded first, and the broker that responds is kept', () => {
+  const { run, open, groups, choice } = firstView(preset('claim-127-times-m'))
+  const idsWith = (room) =>
+    shownLanes(groups, { ...choice, ...fitLanes(run, groups, choice, room, false) })[open[0]].lanes.map(({ id }) => id)
+  expect(idsWith(2000)).toContain('broker 2')
+  for (const room of [700, 500, 400]) {
+    expect(idsWith(room)).not.toContain('broker 2')
+    expect(idsWith(room)).toContain('broker 5')
+  }
 })
 
 test('equal faults share a band', () => {
   const { run, shown } = firstView(preset('fan-out'))
-  expect(faultLaneOf(run, shown).labels).toEqual([
-    'Each of broker 1, broker 2, broker 3 and broker 4 drops all packets',
-  ])
+  expect(faultLaneOf(run, shown).labels).toEqual(['Brokers 1 to 4 drop all packets'])
 })

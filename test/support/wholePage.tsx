@@ -45,9 +45,11 @@ export async function click(name: string | RegExp, part = screen): Promise<void>
   await act(async () => fireEvent.click(button))
 }
 
-export const field = (name: string) => screen.getByRole('textbox', { name })
+/** The input bar and the Scenario tab can both have a field. This is the last one. */
+export const field = (name: string) => screen.getAllByRole('textbox', { name }).at(-1)
 
-export const type = async (name: string, text: string) => enter(await screen.findByRole('textbox', { name }), text)
+export const type = async (name: string, text: string) =>
+  enter((await screen.findAllByRole('textbox', { name })).at(-1), text)
 
 export const headline = () => document.querySelector('h1')
 
@@ -63,4 +65,16 @@ export async function openAllSettings() {
   const form = within(await screen.findByRole('dialog', { name: 'All settings' }))
   await form.findByText('Title')
   return form
+}
+
+export async function goToLab(title: string): Promise<void> {
+  await click(/^Labs/)
+  await click(title)
+  await screen.findByRole('button', { name: `Labs: ${title}` })
+}
+
+/** Opens the Scenario tab of the side column, and returns its queries. */
+export async function openScenarioTab() {
+  await act(async () => fireEvent.click(screen.getByRole('tab', { name: 'Scenario' })))
+  return within(screen.getByRole('region', { name: 'Scenario' }))
 }

@@ -1,11 +1,10 @@
-// The Timeline card: bands, the compared pair, hidden lanes and the tools that load on demand.
+// The picture: the variants' heads, the compared pair, hidden lanes and the tools that load on demand.
 
 import { act, fireEvent, render, screen, waitFor } from '@testing-library/react'
 import { StrictMode } from 'react'
 import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest'
 import { keyRowOf } from '../../../src/analysis/results/view.ts'
 import { listenForShortcuts } from '../../../src/app/frame/shortcuts.ts'
-import { AnswerTable } from '../../../src/app/results/AnswerTable.tsx'
 import { navigateToScenario } from '../../../src/app/state/addressBar.ts'
 import { edit } from '../../../src/app/state/edits.ts'
 import { appState, setAppState } from '../../../src/app/state/state.ts'
@@ -52,7 +51,7 @@ afterEach(() => {
   vi.unstubAllGlobals()
 })
 
-const band = (variant: number) => document.querySelectorAll<HTMLElement>('.band > button')[variant]
+const band = (variant: number) => document.querySelectorAll<HTMLElement>('.band:not(.line)')[variant]
 const openVariants = () => visibleLaneGroups(appState()).flatMap(({ lanes }, i) => (lanes.length > 1 ? [i] : []))
 
 async function openLink(link: string) {
@@ -61,27 +60,33 @@ async function openLink(link: string) {
   await act(() => navigateToScenario(decoded.scenario))
 }
 
-test('a band has only the name of its variant', () => expect(band(1)).toHaveTextContent(/^Kafka 2\.7$/))
+test('the head of a drawn variant is its row of the table, and the other variants have a line each', () => {
+  expect(band(1)).toHaveTextContent(/^Kafka 2\.7 Metadata wait 20 s.*Failed attempts 2Decided by/)
+  expect([...document.querySelectorAll('.band.line h3')].map(({ textContent }) => textContent.trim())).toEqual([
+    expect.stringContaining('3.9'),
+    expect.stringContaining('2.6'),
+  ])
+})
 
-test('an open band selects the event of its result, and its causes are the chain', () => {
-  fireEvent.click(band(0))
+test('a figure selects its event, and its causes are the chain', () => {
+  fireEvent.click(band(0).querySelector('.main'))
   const row = keyRowOf(shown(), 0, 'metadata')
   const causes = modelOf(four).events.causes(shown().traces[0], row, four, 0)
   expect(appState().selected).toEqual({ variant: 0, row })
   expect(liveView.get().chain).toEqual({ group: 0, rows: new Set([row, ...causes.map((cause) => cause.row)]) })
 })
 
-test('clicks on 2 other rows of the table compare and draw these variants', () => {
-  render(<AnswerTable run={shown()} isEditable />)
+test('clicks on the lines of 2 other variants compare and draw these variants', () => {
   expect(openVariants()).toEqual([0, 1])
-  for (const variant of [3, 2]) fireEvent.click(screen.getAllByRole('rowheader')[variant])
+  for (const number of [4, 3]) fireEvent.click(document.querySelector(`.line [data-number="${number}"]`))
   expect(appState().compared).toEqual([2, 3])
   expect(openVariants()).toEqual([2, 3])
   expect([2, 3]).toContain(selectedEvent(appState())?.variant)
 })
 
 test('a link keeps the choice to draw all variants', async () => {
-  fireEvent.click(screen.getByLabelText('Show all variants'))
+  fireEvent.click(screen.getByRole('button', { name: 'View' }))
+  fireEvent.click(await screen.findByLabelText('Show all variants'))
   const link = linkOf(appState())
   fireEvent.click(screen.getByLabelText('Show all variants'))
   expect(band(2)).toBeUndefined()

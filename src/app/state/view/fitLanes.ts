@@ -39,7 +39,7 @@ export function fitLanes(
   }
   const all = shownLanes(groups, choice)
   const empty = emptyLanes(all, choice)
-  const { minor, others } = foldableIds(all, choice)
+  const { minor, figures, others } = foldableIds(all, choice)
   const [roomy, usual, ...tighter] = SPACINGS
   const tightest = tighter[tighter.length - 1]
   const upTo = (ids: readonly string[], before: readonly FoldedLane[]): FoldedLane[][] =>
@@ -49,7 +49,7 @@ export function fitLanes(
     { folded: [], spacing: roomy },
     ...[[], empty, ...upTo(minor, empty)].map((folded) => ({ folded, spacing: usual })),
     ...tighter.map((spacing) => ({ folded: withoutMinor, spacing })),
-    ...upTo([...choice.measures.map(figureLaneId).reverse(), ...(narrow ? [] : others)], withoutMinor).flatMap(
+    ...upTo([...figures, ...(narrow ? [] : others)], withoutMinor).flatMap(
       (folded) => tighter.map((spacing) => ({ folded, spacing })),
     ),
   ]
@@ -67,7 +67,7 @@ const emptyLanes = (groups: readonly LaneGroup[], { measures }: LaneChoice): Fol
   )
 
 /** The ids of the lanes that can be folded in all variants, the least important first. */
-function foldableIds(groups: readonly LaneGroup[], { measures }: LaneChoice): { minor: string[]; others: string[] } {
+function foldableIds(groups: readonly LaneGroup[], { measures }: LaneChoice): Record<'minor' | 'figures' | 'others', string[]> {
   const lanes = groups.flatMap((group) => group.lanes)
   const byId = [...groupBy(lanes, ({ id }) => id).values()].filter((same) => !same.every(isEmpty))
   // A lane of the headline's measure does the job of the summary lane.
@@ -80,7 +80,8 @@ function foldableIds(groups: readonly LaneGroup[], { measures }: LaneChoice): { 
     .filter((same) => !isMinor(same))
     .toSorted((a, b) => worthOf(a, groups) - worthOf(b, groups))
     .slice(0, Math.max(byId.length - minor.length - MIN_LANES, 0))
-  return { minor: minor.map(([{ id }]) => id), others: others.map(([{ id }]) => id) }
+  const isDrawn = (measure: string): boolean => lanes.some((lane) => drawsMeasure(lane, [measure]))
+  return { minor: [...measures.filter(isDrawn).map(figureLaneId), ...minor.map(([{ id }]) => id)], figures: measures.filter((measure) => !isDrawn(measure)).map(figureLaneId).reverse(), others: others.map(([{ id }]) => id) }
 }
 
 /** A lane tells most if it shows a state that no lane above it shows, such as the one broker that responds. A timeout or a fault adds to that. */

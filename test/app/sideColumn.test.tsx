@@ -1,7 +1,7 @@
 import { act, render, screen, waitFor } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { beforeEach, expect, test } from 'vitest'
-import { SidePanel } from '../../src/app/frame/SidePanel.tsx'
+import { SideColumn } from '../../src/app/frame/SideColumn.tsx'
 import { listenForShortcuts } from '../../src/app/frame/shortcuts.ts'
 import { edit } from '../../src/app/state/edits.ts'
 import { selectEvent } from '../../src/app/state/view/view.ts'
@@ -10,7 +10,7 @@ import { openLab } from '../support/page.ts'
 
 beforeEach(() => {
   openLab()
-  render(<SidePanel tabs={['scenario', 'why', 'events']} />)
+  render(<SideColumn isPrinting={false} />)
   return listenForShortcuts(() => undefined)
 })
 
