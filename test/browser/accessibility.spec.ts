@@ -9,6 +9,8 @@ import {
   NEW,
   openAllSettings,
   openLab,
+  openPicker,
+  openScenarioTab,
   openSection,
   pictured,
 } from './lab.ts'
@@ -50,12 +52,14 @@ test('an error, an open fault, Events and the sections are accessible', async ({
   await openLab(page)
   await page.getByRole('textbox', { name: 'Setup timeout' }).fill('soon')
   await page.keyboard.press('Enter')
+  await openScenarioTab(page)
   await page.locator('.fault-name').first().click()
+  await inBothThemes(page, () => expectAccessible(page, '.side'))
   await page.getByRole('tab', { name: 'Events' }).click()
   for (const title of ['Explanation', 'Results in detail']) await openSection(page, title)
 
   await expect(page.getByText('The wait ').first()).toBeVisible()
-  await inBothThemes(page, () => expectAccessible(page, '.scenario-card', '.side-card', '.sections'))
+  await inBothThemes(page, () => expectAccessible(page, '.input-bar', '.side', '.sections'))
 })
 
 test('the main menu, the presets, the help and all settings are accessible', async ({ page }) => {
@@ -63,7 +67,8 @@ test('the main menu, the presets, the help and all settings are accessible', asy
   await openLab(page)
   await page.getByRole('button', { name: 'Menu' }).click()
   await expectAccessible(page, '.header')
-  await page.getByRole('button', { name: 'New scenario' }).click()
+  await page.keyboard.press('Escape')
+  await openPicker(page)
   await page.getByRole('searchbox').fill('bootstrap')
   await expectAccessible(page, 'dialog')
   await page.getByRole('button', { name: 'Close', exact: true }).click()

@@ -9,7 +9,7 @@ test('the start page names its cause, and its worst run opens with a click', asy
   await expect(await tested(page)).toContainText(
     /tcp_syn_retries=6.*max\.block\.ms.*setup\.timeout\.ms\s10\ss.*KIP-601/,
   )
-  await page.getByRole('button', { name: 'How this was tested' }).click()
+  await page.getByRole('button', { name: 'How this was simulated' }).click()
   await page.getByRole('button', { name: 'Show the worst run' }).click()
   await expect(headline(page)).toContainText(/(524|at least \d+)\ss/)
 })

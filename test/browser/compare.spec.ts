@@ -9,6 +9,7 @@ import {
   NEW,
   OLD,
   openLab,
+  openScenarioTab,
   openViewMenu,
   pictured,
   reopen,
@@ -24,16 +25,16 @@ test.use({ viewport: { width: 1280, height: 1100 } })
 const FOUR_VARIANTS = 'c1.leader.1'
 
 const clock = (page: Page): Locator => page.locator('.timelines .clock')
-/** The names of the variants that show more than their summary lane. */
-const openVariants = (page: Page): Locator => page.locator('.timeline-group:has(li + li) .band-name')
+/** The names of the variants that are drawn. */
+const openVariants = (page: Page): Locator => page.locator('.timeline-group .band-name')
 const overlaySwitch = async (page: Page): Promise<Locator> =>
   (await openViewMenu(page)).getByLabel('Overlay the compared variants')
 
 async function compare(page: Page, ...names: string[]): Promise<void> {
-  for (const name of names) await page.getByRole('rowheader', { name }).click()
+  for (const name of names) await band(page, name).locator('.main').click()
 }
 
-test('a click on another row of the table compares its variant, and a link restores the pair', async ({ page }) => {
+test('a click on the line of another variant compares it, and a link restores the pair', async ({ page }) => {
   await openLab(page, FOUR_VARIANTS)
   await expect(openVariants(page)).toHaveText(['Kafka 2.7', 'Kafka 3.9'])
   await compare(page, OLD, 'KIP-601 draft')
@@ -68,9 +69,9 @@ test('Enter goes to the first difference from the View menu, and to a result fro
   await openLab(page)
   await (await openViewMenu(page)).getByRole('button', { name: 'Go to the first difference' }).press('Enter')
   await expect(clock(page)).toHaveText('10.047 s')
-  await band(page, NEW).getByRole('button').press('Enter')
+  await band(page, NEW).locator('.main').press('Enter')
   await expect(clock(page)).toHaveText('10.047 s')
-  await band(page, OLD).getByRole('button').press('Enter')
+  await band(page, OLD).locator('.main').press('Enter')
   await expect(clock(page)).toHaveText('131 s')
 })
 
@@ -111,9 +112,9 @@ test('an edit of a variant below the window does not scroll the page', async ({ 
   await page.setViewportSize({ width: 1280, height: 720 })
   await page.emulateMedia({ reducedMotion: 'reduce' })
   await openLab(page, 'c1.k1555-1.1')
-  await page.getByRole('combobox', { name: /acks.*variant 4$/i }).selectOption('1')
+  await (await openScenarioTab(page)).getByRole('combobox', { name: /acks.*variant 4$/i }).selectOption('1')
   await pictured(page)
-  await expect(page.locator('.why-when')).toContainText('Kafka 0.8.1, acks=1 (4)')
+  await expect(openVariants(page).last()).toHaveText('Kafka 0.8.1, acks=1 (4)')
   await framesLater(page)
   expect(await page.evaluate(() => scrollY)).toBe(0)
 })

@@ -54,7 +54,7 @@ for (const { name, folder, surface } of packagedReleases) {
           )
       else {
         await expect(figure(page, OLD)).toHaveText('262 s')
-        await expect(page.locator('.scenario')).toHaveCount(0)
+        await expect(page.locator('.input-bar')).toHaveCount(0)
       }
     }
   })

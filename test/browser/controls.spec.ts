@@ -1,7 +1,7 @@
 // Each lab, opened from a link in a new tab, survives the controls of its first screen and the forms behind them.
 
 import { expect, type Locator, type Page } from '@playwright/test'
-import { holdTrials, openAllSettings, openLab, pictured, releaseTrials } from './lab.ts'
+import { holdTrials, openAllSettings, openLab, openViewMenu, pictured, releaseTrials } from './lab.ts'
 import { test } from './sharedTab.ts'
 
 /** Sections and forms load on demand, so an error can come later than the click. */
@@ -25,10 +25,11 @@ for (const link of ['c1.two-dead.2', 'c1.mute.2', 'c1.frozen.1', 'c1.enough.1', 
     await openLab(page, link)
 
     if (!link.includes('k1555')) {
-      await page.getByRole('button', { name: 'Add a fault' }).click()
+      await page.getByRole('button', { name: 'Add a fault' }).first().click()
       await chooseEach(page.getByRole('combobox', { name: 'Fault', exact: true }))
     }
-    await chooseEach(page.getByRole('combobox', { name: 'Measure' }))
+    await chooseEach((await openViewMenu(page)).getByRole('combobox', { name: 'Headline' }))
+    await page.keyboard.press('Escape')
 
     const dialog = await openAllSettings(page)
     await settle(page)
@@ -38,7 +39,9 @@ for (const link of ['c1.two-dead.2', 'c1.mute.2', 'c1.frozen.1', 'c1.enough.1', 
 
     await releaseTrials(page)
     // In reverse, so that the controls that open another scenario come last.
-    for (const button of (await page.locator(':is(main, .answer) button:visible:enabled').elementHandles()).reverse()) {
+    for (const button of (
+      await page.locator(':is(main, .sections) button:visible:enabled').elementHandles()
+    ).reverse()) {
       await button.evaluate((element: HTMLElement) => element.isConnected && element.click())
       await pictured(page)
       await page.keyboard.press('Escape')

@@ -91,7 +91,7 @@ test('the header has one row, and an upgrade check fits a phone in the dark them
     if (edited) await page.getByRole('textbox', { name: 'Latency' }).fill('2')
     for (const width of [820, 930, 1024, 1121, 1200]) {
       await page.setViewportSize({ width, height: 768 })
-      await expect.poll(async () => (await boxOf(page.locator('.header'))).height, `${width} px`).toBe(56)
+      await expect.poll(async () => (await boxOf(page.locator('.header'))).height, `${width} px`).toBe(48)
     }
   }
   await page.setViewportSize({ width: 360, height: 768 })

@@ -3,7 +3,17 @@ import { limits } from '../../src/base/scenario/limits.ts'
 import type { Scenario } from '../../src/base/scenario/scenario.ts'
 import { firstRevision } from '../support/firstPreset.ts'
 import { presetScenario } from '../support/run.ts'
-import { framesLater, headline, holdTrials, openLab, openViewMenu, pictured, settled, tested } from './lab.ts'
+import {
+  framesLater,
+  headline,
+  holdTrials,
+  openLab,
+  openScenarioTab,
+  openViewMenu,
+  pictured,
+  settled,
+  tested,
+} from './lab.ts'
 import { linkTo } from './link.ts'
 import { test } from './sharedTab.ts'
 
@@ -37,11 +47,12 @@ async function pull(page: Page, x: number, y: number, by: number): Promise<void>
 const BROKER_1 = 'broker 1 drops all packets from 0 s'
 const BROKER_2 = 'broker 2 drops all packets from 0 s'
 
-/** Opens a run of 150 s on about 460 pixels. */
+/** Opens a run of 150 s. */
 async function open(page: Page, link = 'c1.two-dead.1'): Promise<void> {
   await page.emulateMedia({ reducedMotion: 'reduce' })
   await openLab(page, link)
   await settled(page)
+  await openScenarioTab(page)
   // Input loads the editing tools.
   await page.mouse.move(1, 1)
   await expect(band(page, BROKER_1)).toBeVisible()
@@ -285,6 +296,7 @@ test('one of 200 faults can be dragged', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' })
   await openLab(page, linkTo(crowd))
   await settled(page)
+  await openScenarioTab(page)
   await expect(page.getByText(/^200 of at most 200/)).toBeVisible()
   await expect(await drawCommand(page)).toBeDisabled()
   await page.keyboard.press('Escape')
@@ -308,7 +320,7 @@ test('by touch, a long press adds a fault, its ends can be dragged, and a swipe 
   const page = await context.newPage()
   await openLab(page)
   await tested(page)
-  await page.locator('.band > button').first().tap()
+  await page.locator('.band .main').first().tap()
   await expect(page.locator('.timeline-fault').first()).toBeAttached()
   const touch = await context.newCDPSession(page)
   const at = (type: string, x?: number, y?: number) =>

@@ -4,7 +4,17 @@ import { execFileSync } from 'node:child_process'
 import { readFileSync, statSync, writeFileSync } from 'node:fs'
 import { pathToFileURL } from 'node:url'
 import { expect, test } from '@playwright/test'
-import { chooseFromShare, dropFile, expectAccessible, headline, openLab, openSection, pictured, tested } from './lab.ts'
+import {
+  chooseFromShare,
+  dropFile,
+  expectAccessible,
+  headline,
+  openLab,
+  openScenarioTab,
+  openSection,
+  pictured,
+  tested,
+} from './lab.ts'
 
 const command = (...args) =>
   execFileSync(process.execPath, ['scripts/cli.mjs', ...args], { encoding: 'utf8', maxBuffer: 3_000_000 })
@@ -40,7 +50,7 @@ async function digestOf(page): Promise<string> {
 }
 
 async function edit(page, label: RegExp, value: string): Promise<void> {
-  const field = page.locator('.scenario').getByRole('textbox', { name: label }).first()
+  const field = (await openScenarioTab(page)).getByRole('textbox', { name: label }).first()
   await field.fill(value)
   await field.blur()
   await pictured(page)

@@ -1,8 +1,10 @@
 import { expect } from '@playwright/test'
 import {
+  band,
   figure,
   holdTrials,
   NEW,
+  OLD,
   openAllSettings,
   openLab,
   openSection,
@@ -75,7 +77,7 @@ test('letter keys zoom, pan and switch the axis, except in a field', async ({ pa
   await page.keyboard.press('0')
   await expect.poll(ticks).toBe(whole)
 
-  await page.getByRole('button', { name: 'Edit variant 1' }).click()
+  await band(page, OLD).getByRole('button', { name: OLD }).click()
   await page.getByRole('textbox', { name: 'Name of variant 1' }).focus()
   await page.keyboard.type('walk')
   await expect((await openViewMenu(page)).getByLabel('Compress idle time')).toBeChecked()
@@ -107,7 +109,7 @@ test('the help lists every key and closes with Escape', async ({ page }) => {
   await page.keyboard.press('?')
   const help = page.getByRole('dialog', { name: 'Help and keys' })
   await expect(help).toBeVisible()
-  for (const key of ['+', 'W', 'S', 'A', 'D', '0', 'Home', 'L', 'F', '/', '?', 'Space', 'Enter']) {
+  for (const key of ['+', 'W', 'S', 'A', 'D', '0', 'Home', 'L', 'F', 'P', 'C', '/', '?', 'Space', 'Enter']) {
     await expect(help.locator('kbd', { hasText: new RegExp(`^${key.replace(/[+?]/, '\\$&')}$`) }).first()).toBeVisible()
   }
   await page.keyboard.press('Escape')
@@ -128,7 +130,7 @@ test('a key works as soon as the page or a presentation appears', async ({ page 
   })
   await openLab(page)
   await expect(page.locator('.timeline-cut').first()).toBeVisible()
-  await (await openSection(page, 'Steps and presenting')).getByRole('button', { name: 'Present', exact: true }).click()
+  await page.getByRole('button', { name: 'Present', exact: true }).click()
   await expect(page.locator('.step-buttons')).toContainText('Step 2 of')
 })
 
@@ -159,4 +161,17 @@ test('arrow keys move the slider of a setting from any value', async ({ page }) 
   await dialog.getByRole('button', { name: 'Undo' }).click()
   await expect(setting(page, SETUP, NEW)).toHaveValue('10000')
   await expect(dialog.getByRole('button', { name: 'Undo' })).toBeDisabled()
+})
+
+test('P opens the search of the presets, and the first slider is a few Tab stops after the skip link', async ({
+  page,
+}) => {
+  await openLab(page)
+  await page.keyboard.press('p')
+  await expect(page.getByRole('dialog').getByRole('searchbox')).toBeFocused()
+  await page.keyboard.press('Escape')
+  await page.getByRole('button', { name: 'Skip to the inputs' }).press('Enter')
+  await expect(page.locator('#inputs')).toBeFocused()
+  await page.keyboard.press('Tab')
+  await expect(page.getByRole('textbox', { name: 'Setup timeout' })).toBeFocused()
 })

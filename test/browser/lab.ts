@@ -51,7 +51,7 @@ export const releaseTrials = (page: Page) => page.evaluate(() => globalThis.rele
 export async function tested(page: Page): Promise<Locator> {
   await releaseTrials(page)
   const table = page.locator('.answer-table[aria-busy=false]')
-  await table.waitFor()
+  await table.waitFor({ state: 'attached' })
   return table
 }
 
@@ -67,15 +67,29 @@ export const framesLater = (page: Page) =>
 
 export const headline = (page: Page) => page.locator('h1')
 
-/** The band of the variant with exactly this name. */
+/** The head of the variant with exactly this name. */
 export const band = (page: Page, variant: string) =>
-  page.locator('.band', { has: page.getByText(variant, { exact: true }) })
+  page.locator('.band', { has: page.getByText(capitalize(variant), { exact: true }) })
 
 /** The value of the headline's measure in a variant. */
 export const figure = (page: Page, variant: string) =>
   page
     .locator('.answer-table tr', { has: page.getByText(capitalize(variant), { exact: true }) })
     .locator('.main > :first-child')
+
+export const openPicker = (page: Page) => page.locator('.picker').click()
+
+/** Chooses a lab in the header. */
+export async function chooseLab(page: Page, title: string): Promise<void> {
+  await page.getByRole('button', { name: /^Labs/ }).click()
+  await page.getByRole('group', { name: /^Labs/ }).getByRole('button', { name: title }).click()
+}
+
+/** Opens the Scenario tab of the side column, and returns its panel. */
+export async function openScenarioTab(page: Page): Promise<Locator> {
+  await page.getByRole('tab', { name: 'Scenario' }).click()
+  return page.locator('#scenario')
+}
 
 /** Clicks an entry of the main menu. */
 export async function chooseFromMenu(page: Page, name: string): Promise<void> {
@@ -107,7 +121,7 @@ export const copyFromShare = (page: Page, name: string) => copiedBy(page, () => 
 
 /** Opens the "All settings" dialog and returns it. Its "Done" button closes it. */
 export async function openAllSettings(page: Page): Promise<Locator> {
-  const link = page.getByRole('button', { name: 'All settings', exact: true })
+  const link = page.getByRole('button', { name: 'All settings', exact: true }).first()
   if (await link.isVisible()) await link.click()
   else await page.getByRole('button', { name: 'Skip to all settings' }).press('Enter')
   const dialog = page.getByRole('dialog', { name: 'All settings' })

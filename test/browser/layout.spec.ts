@@ -1,7 +1,18 @@
 import { expect, type Locator, type Page } from '@playwright/test'
 import { firstPresetOf } from '../../src/base/scenario/findPreset.ts'
 import { labs } from '../support/labs.ts'
-import { band, framesLater, headline, holdTrials, openLab, openSection, pictured, tested } from './lab.ts'
+import {
+  band,
+  framesLater,
+  headline,
+  holdTrials,
+  openLab,
+  openPicker,
+  openScenarioTab,
+  openSection,
+  pictured,
+  tested,
+} from './lab.ts'
 import { boxOf, densityOf, expectBandsFit, expectNoHorizontalScroll, layoutShiftOf } from './measure.ts'
 import { test } from './sharedTab.ts'
 
@@ -13,7 +24,7 @@ const button = (page: Page, name: string): Locator => page.getByRole('button', {
 const selectedMark = (page: Page): Locator => page.locator('.timeline-selected')
 
 async function editFetchTimeout(page: Page): Promise<void> {
-  await page.getByRole('textbox', { name: 'Fetch timeout' }).fill('900')
+  await page.getByRole('textbox', { name: 'Fetch timeout' }).last().fill('900')
   await page.keyboard.press('Enter')
   await pictured(page)
 }
@@ -46,7 +57,7 @@ test.describe('in a wide window', () => {
   test('the page scrolls to a selected cause, but not when the cursor moves', async ({ page }) => {
     await page.setViewportSize({ width: 1440, height: 600 })
     await openLab(page, FOUR)
-    await band(page, LAST).click()
+    await band(page, LAST).locator('.main').click()
     await expect(selectedMark(page)).toBeInViewport()
     await page.locator('.timeline-slider').focus()
     await page.evaluate(() => scrollTo(0, 0))
@@ -80,6 +91,7 @@ test.describe('in a wide window', () => {
   test('"Add a step" shows the next steps together with the partition', async ({ page }) => {
     await page.setViewportSize({ width: 1440, height: 640 })
     await openLab(page, 'c1.elr.1')
+    await openScenarioTab(page)
     await button(page, 'Add a step').click()
     await expect(page.getByRole('button', { name: 'Produce a record' })).toBeInViewport({ ratio: 1 })
     await expect(page.locator('.picture-logs').first()).toBeInViewport({ ratio: 0.9 })
@@ -102,10 +114,10 @@ for (const viewport of [
       }
     })
 
-    test('the table has the previous result after an edit', async ({ page }) => {
+    test('the head of a variant has the previous result after an edit', async ({ page }) => {
       await openLab(page, FOUR)
       await editFetchTimeout(page)
-      await expect(page.locator('.answer-table th small').first()).toContainText('before: no elections')
+      await expect(page.locator('.band h3 small').first()).toContainText('before: no elections')
       await expectBandsFit(page)
     })
 
@@ -114,6 +126,7 @@ for (const viewport of [
       await page.keyboard.press('Tab')
       for (const [name, target] of [
         ['the result', page.getByRole('main')],
+        ['the inputs', page.locator('#inputs')],
         ['the timeline', page.locator('#timeline')],
         ['Why', page.getByRole('tabpanel', { name: 'Why' })],
         ['Events', page.getByRole('tabpanel', { name: 'Events' })],
@@ -133,12 +146,12 @@ for (const width of [1440, 390]) {
   test(`the search brings a section into view at ${width} px`, async ({ page }) => {
     await page.setViewportSize({ width, height: 844 })
     await openLab(page)
-    await page.getByTitle('Choose a preset').click()
+    await openPicker(page)
     await page.getByRole('searchbox').fill('results in detail')
     await page.keyboard.press('Enter')
     await expect(page.locator('.measures')).toBeInViewport()
     await expect(page.locator('#results')).toBeFocused()
-    await page.getByTitle('Choose a preset').click()
+    await openPicker(page)
     await page.getByRole('searchbox').fill('running timers')
     await page.keyboard.press('Enter')
     await expect(page.getByRole('tab', { name: 'Cluster', selected: true })).toBeFocused()
@@ -183,21 +196,20 @@ test.describe('on a phone', () => {
     await openLab(page, FOUR)
     await tested(page)
     await expect(headline(page)).toBeInViewport({ ratio: 1 })
-    await expect(page.getByRole('combobox', { name: 'Lab' })).toBeInViewport({ ratio: 1 })
-    await expect(page.getByText('Timeout Lab simulates Apache Kafka')).toBeInViewport()
+    await expect(page.getByRole('button', { name: /^Labs/ })).toBeInViewport({ ratio: 1 })
+    await expect(page.getByText('Timeout Lab', { exact: true })).toBeInViewport()
     await expect(page.locator('p.timeline-name')).toContainText('A Fetch response from n1 to n2 is lost')
     await expect(band(page, LAST)).toBeInViewport()
     expect(await layoutShiftOf(page)).toBe(0)
     await expectNoHorizontalScroll(page)
-    await band(page, LAST).getByRole('button').tap()
     await page.evaluate(() => scrollTo(0, 600))
     expect((await boxOf(page.locator('.timeline-axis'))).top).toBe(0)
   })
 
-  test('a band leads to its event, and the bottom bar to Events and Why', async ({ page }) => {
+  test('a figure leads to its Why, and the bottom bar to Events and Why', async ({ page }) => {
     await openLab(page, FOUR)
-    await band(page, LAST).tap()
-    await expect(selectedMark(page)).toBeInViewport()
+    await band(page, LAST).locator('.main').tap()
+    await expect(page.locator('.why-when')).toContainText(LAST)
     const bar = page.getByRole('navigation', { name: 'Panels' })
     await bar.getByText('Events').tap()
     await expect(page.getByRole('listbox')).toBeInViewport({ ratio: 0.9 })

@@ -1,6 +1,6 @@
 import { gzipSync } from 'node:zlib'
 import { expect } from '@playwright/test'
-import { figure, framesLater, holdTrials, OLD, openAllSettings, openLab, releaseTrials } from './lab.ts'
+import { chooseLab, figure, framesLater, holdTrials, OLD, openAllSettings, openLab, releaseTrials } from './lab.ts'
 import { test } from './sharedTab.ts'
 
 test.describe(() => {
@@ -40,10 +40,10 @@ test.describe(() => {
 })
 
 for (const [link, ownPanel] of [
-  ['c1.two-dead.1', '.fault-name'],
+  ['c1.two-dead.1', 'p.timeline-name'],
   ['c1.mute.1', '#time-spent'],
   ['c1.five.1', '#margins'],
-  ['c1.kip101.1', '.schedule textarea'],
+  ['c1.kip101.1', '#partition'],
 ])
   test(`all panels of ${link} are filled in the first render`, async ({ page }) => {
     await holdTrials({ page })
@@ -55,7 +55,15 @@ for (const [link, ownPanel] of [
           document.documentElement.dataset.missing = panels.filter((panel) => !document.querySelector(panel)).join()
         }).observe(document, { childList: true, subtree: true })
       },
-      ['h1 em', '.answer-table .main', '.scenario input', '.chain li', '.timeline canvas', ownPanel],
+      [
+        'h1 em',
+        '.answer-table .main',
+        '.input-bar .input',
+        '.state-machine svg',
+        '.chain li',
+        '.timeline canvas',
+        ownPanel,
+      ],
     )
     await openLab(page, link)
     await expect(page.locator('html')).toHaveAttribute('data-missing', '')
@@ -69,7 +77,7 @@ test('a link loads only its lab, and an open view gets its part of the next lab'
   await expect(page.getByText('Things to try', { exact: true })).toBeVisible()
   const scripts = await page.evaluate(() => performance.getEntriesByType('resource').map(({ name }) => name))
   expect(scripts.filter((name) => /\/page-(?!start|run|[a-z-]*groups)/.test(name))).toEqual([])
-  await page.getByRole('button', { name: 'KRaft quorum' }).click()
+  await chooseLab(page, 'KRaft quorum')
   await expect(page.locator('h1')).toContainText('quorum')
   await expect(page.getByText('Things to try', { exact: true })).toBeVisible()
 })
@@ -85,7 +93,7 @@ test.describe('when the script of a lab cannot be fetched', () => {
 
   test('its tab gets a message, and the open lab stays', async ({ page }) => {
     await openLab(page)
-    await page.getByRole('button', { name: 'KRaft quorum' }).click()
+    await chooseLab(page, 'KRaft quorum')
     await expect(page.getByRole('alert')).toContainText('could not be loaded')
     await expect(figure(page, OLD)).toBeVisible()
   })

@@ -14,7 +14,7 @@ export async function expectBandsFit(page: Page): Promise<void> {
   const overflowing = await page.locator('.band').evaluateAll((bands) =>
     bands.flatMap((band) => {
       const { top, right, bottom } = band.getBoundingClientRect()
-      return [...band.querySelectorAll('span')].flatMap((part) => {
+      return [...band.querySelectorAll('.band-text, .band-cells > button, p')].flatMap((part) => {
         const box = part.getBoundingClientRect()
         const isOutside = box.top < top - 1 || box.right > right + 1 || box.bottom > bottom + 1
         return box.width > 0 && isOutside ? [part.textContent] : []
@@ -23,6 +23,47 @@ export async function expectBandsFit(page: Page): Promise<void> {
   )
   expect(overflowing).toEqual([])
 }
+
+/** The share of the window that the picture takes. */
+export const pictureShareOf = (page: Page): Promise<number> =>
+  page.locator('.timelines').evaluate((picture) => {
+    const { top, bottom, width } = picture.getBoundingClientRect()
+    return (width * (Math.min(bottom, innerHeight) - top)) / (innerWidth * innerHeight)
+  })
+
+/** The pairs of texts in the window that overlap. The unit tests of the timeline check the labels on the canvas. */
+export const overlappingTextsOf = (page: Page): Promise<string[]> =>
+  page.evaluate(() => {
+    const texts = [...document.querySelectorAll('#root *:not(.unseen, .unseen *, .skip, option, title)')].flatMap(
+      (element) => {
+        if (!element.checkVisibility({ visibilityProperty: true })) return []
+        const clips = []
+        for (let outer = element; outer; outer = outer.parentElement)
+          if (getComputedStyle(outer).overflowX !== 'visible') clips.push(outer.getBoundingClientRect())
+        return [...element.childNodes].flatMap((node) => {
+          if (!(node instanceof Text) || !node.data.trim()) return []
+          const range = new Range()
+          range.selectNodeContents(node)
+          return [...range.getClientRects()].map((line) => {
+            const boxes = [line, ...clips]
+            const side = (pick, name) => pick(...boxes.map((box) => box[name]))
+            return {
+              text: node.data,
+              left: side(Math.max, 'left'),
+              right: side(Math.min, 'right'),
+              top: side(Math.max, 'top'),
+              bottom: Math.min(side(Math.min, 'bottom'), innerHeight),
+            }
+          })
+        })
+      },
+    )
+    // The box of a line is higher than its letters.
+    const overlap = (a, b) =>
+      Math.min(a.right, b.right) - Math.max(a.left, b.left) > 1 &&
+      Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top) > 5
+    return texts.flatMap((a, n) => texts.slice(n + 1).flatMap((b) => (overlap(a, b) ? [`${a.text} | ${b.text}`] : [])))
+  })
 
 type Density = { readonly words: number; readonly controls: number; readonly smallestFont: number }
 

@@ -1,12 +1,21 @@
-// Scenarios built from "New scenario", as a new user would. A step is a click, a choice or a typed value.
+// Scenarios built from an empty one, as a new user would. A step is a click, a choice or a typed value.
 
 import { expect, type Page } from '@playwright/test'
-import { framesLater, headline, holdTrials, openAllSettings, openLab } from './lab.ts'
+import {
+  chooseLab,
+  framesLater,
+  headline,
+  holdTrials,
+  openAllSettings,
+  openLab,
+  openPicker,
+  openScenarioTab,
+} from './lab.ts'
 import { test } from './sharedTab.ts'
 
 test.beforeEach(holdTrials)
 
-const click = (page: Page, name: string) => page.getByRole('button', { name, exact: true }).click()
+const click = (page: Page, name: string) => page.getByRole('button', { name, exact: true }).last().click()
 
 const field = (page: Page, name: string) => page.getByRole('textbox', { name, exact: true })
 
@@ -17,9 +26,9 @@ async function type(page: Page, name: string, text: string): Promise<void> {
 
 async function startIn(page: Page, lab: string): Promise<void> {
   await openLab(page)
-  await click(page, lab)
-  await expect(page.getByRole('button', { name: lab, exact: true })).toHaveAttribute('aria-current', 'page')
-  await click(page, 'New scenario')
+  await chooseLab(page, lab)
+  await page.getByRole('button', { name: `Labs: ${lab}` }).waitFor()
+  await openPicker(page)
   await page.getByRole('searchbox').fill('empty')
   await page
     .getByRole('button', { name: /Start with 1 variant/ })
@@ -28,8 +37,9 @@ async function startIn(page: Page, lab: string): Promise<void> {
   await expect(page).toHaveURL(/title=My/)
 }
 
-test('controllers 40, 80 and 120 ms apart survive a leader pause of 800 ms, in 11 steps', async ({ page }) => {
+test('controllers 40, 80 and 120 ms apart survive a leader pause of 800 ms, in 12 steps', async ({ page }) => {
   await startIn(page, 'KRaft quorum')
+  await openScenarioTab(page)
   await click(page, 'Latency per link')
   await type(page, 'Latency between n1 and n2', '40')
   await type(page, 'Latency between n1 and n3', '80')
@@ -48,7 +58,7 @@ test('controllers 40, 80 and 120 ms apart survive a leader pause of 800 ms, in 1
 
 test('a question leads to the answer for one’s own numbers', async ({ page }) => {
   await openLab(page)
-  await click(page, 'New scenario')
+  await openPicker(page)
   await page.getByRole('button', { name: 'My consumer crashes' }).click()
   await type(page, 'Session timeout', '20 s')
   await expect(headline(page)).toHaveText(/Nobody reads 2 partitions for (19|2\d)\ss/)

@@ -48,7 +48,7 @@ test('a changed setting updates the timeline and the result, and can be undone a
   await expect(figure(page, NEW)).not.toHaveText('10 s')
 })
 
-test('an edit in the scenario panel changes the headline', async ({ page }) => {
+test('an edit in the input bar changes the headline', async ({ page }) => {
   await openLab(page)
   await expect(headline(page)).toHaveText(/262\ss.* 10\ss/)
   const field = page.getByRole('textbox', { name: 'Setup timeout' })
@@ -208,7 +208,7 @@ test('an edited scenario does not widen the page', async ({ page }) => {
   await page.keyboard.press('Tab')
   for (const width of [1440, 1280, 1024]) {
     await page.setViewportSize({ width, height: 720 })
-    if (width === 1024) await page.getByRole('tab', { name: 'Scenario' }).click()
+    await page.getByRole('tab', { name: 'Scenario' }).click()
     await framesLater(page)
     await expect(page.getByText('Preset was edited')).toBeVisible()
     expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(width)

@@ -5,6 +5,7 @@ import {
   holdTrials,
   inBothThemes,
   openLab,
+  openScenarioTab,
   openSection,
   openViewMenu,
   pictured,
@@ -85,6 +86,7 @@ test.describe('with the partition open', () => {
   test('"Add a step" moves the cursor to the last step and the focus to the partition', async ({ page }) => {
     await page.getByRole('button', { name: 'Partition', exact: true }).click()
     await expect(pictures(page)).toHaveCount(0)
+    await openScenarioTab(page)
     await page.getByRole('button', { name: 'Add a step' }).press('Enter')
     await expect(page.locator('#partition:focus-within')).toBeVisible()
     await expect(page.locator('.where')).toContainText('After step 9 of 9')
@@ -98,8 +100,7 @@ for (const viewport of [
   test(`at ${viewport.width} px the logs and records of both compared variants fit in the window`, async ({ page }) => {
     await page.setViewportSize(viewport)
     await open(page, 'c1.kip101.1')
-    await page.getByRole('checkbox', { name: 'Show all variants' }).check()
-    const closed = page.getByTitle('Open and compare this variant').last()
+    const closed = page.getByTitle('Draw and compare this variant').last()
     const name = String(await closed.locator('.band-name').textContent())
     await closed.click()
     await expect(pictures(page).getByText(name, { exact: true })).toBeVisible()
@@ -132,11 +133,11 @@ test.describe('on a phone', () => {
     for (const { link, revision, scenario } of partitionPresets) {
       // Only the fragment changes, so the page is not loaded again.
       await page.goto(`/#c1.${link}.${revision}`)
-      await expect(page.locator('.scenario-bar')).toContainText(scenario.title)
+      await expect(page.locator('.picker')).toContainText(scenario.title)
       await page.getByRole('tab', { name: 'Timeline' }).click()
       await pictured(page)
       await openSection(page, 'Partition')
-      const bands = page.locator('.band > button')
+      const bands = page.locator('.band')
       await expect(bands.first()).toBeVisible()
       const cut = await bands.evaluateAll((all) => all.filter((each) => each.scrollWidth > each.clientWidth).length)
       expect([link, cut]).toEqual([link, 0])

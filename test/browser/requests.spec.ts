@@ -2,6 +2,7 @@ import { expect, type Page } from '@playwright/test'
 import type { Scenario } from '../../src/base/scenario/scenario.ts'
 import { variant, world } from '../../src/labs/client/presets/world.ts'
 import {
+  chooseLab,
   expectAccessible,
   holdTrials,
   inBothThemes,
@@ -73,15 +74,15 @@ test('the table of time spent, the fields of a call and the switches are accessi
 
 test('the Back button and undo return to the previous lab', async ({ page }) => {
   await openLab(page)
-  const title = page.locator('.answer').getByRole('button').first()
+  const title = page.locator('.picker')
   const first = String(await title.textContent())
-  await page.getByRole('button', { name: /^Requests/ }).click()
+  await chooseLab(page, 'Requests')
   await expect(time(page)).toBeVisible()
   await expect(title).not.toHaveText(first)
   await page.goBack()
   await expect(title).toHaveText(first)
   await expect(time(page)).toBeHidden()
-  await page.getByRole('button', { name: /^Requests/ }).click()
+  await chooseLab(page, 'Requests')
   await expect(time(page)).toBeVisible()
   await page.getByRole('button', { name: 'Undo' }).click()
   await expect(title).toHaveText(first)

@@ -15,7 +15,7 @@ test('a checked link reports the same results, and nothing moves or is covered o
   await openLab(page, `${link}.${checks.at(-1)}`)
   const line = page.getByText('Same results as when the link was made.')
   const bottom = await line.evaluate((element) => element.getBoundingClientRect().bottom)
-  expect((await page.locator('.picker').boundingBox())?.y).toBeGreaterThanOrEqual(bottom)
+  expect((await headline(page).boundingBox())?.y).toBeGreaterThanOrEqual(bottom)
   const withLine = await headline(page).boundingBox()
   await page.goto(`/#${link}`)
   await expect(line).toBeHidden()

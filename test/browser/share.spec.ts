@@ -116,7 +116,7 @@ test('the embed code shows the run in another page, at 800 and 320 px', async ({
   const link = frame.getByRole('link', { name: 'Open in Timeout Lab' })
   await expect(frame.locator('h1')).toHaveText(answer)
   await expect(frame.getByText(title)).toBeVisible()
-  await expect(frame.getByRole('button')).toContainText([NAME, NEW])
+  await expect(frame.locator('.band-name')).toHaveText([NAME, NEW])
   for (const width of [320, 800]) {
     await page.setViewportSize({ width, height: 900 })
     // The frame has a border of 1 px.

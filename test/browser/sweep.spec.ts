@@ -34,6 +34,7 @@ test('the tab answers without set-up, a point opens its worst run, and Back retu
 
 test('the button beside a number sweeps it, and a link holds the edited question', async ({ page }) => {
   await openLab(page, 'c1.e.enough.1&latency=150&faults=0&variants=1&title=&v1.name=.8e21a7f6')
+  await tested(page)
   await page.getByRole('textbox', { name: 'Latency' }).hover()
   await page.getByRole('button', { name: 'Sweep this value' }).click()
   await finished(page)
@@ -77,14 +78,13 @@ test('a cell of the map says its result and opens its run, and the card download
   await expect(headline(page)).toContainText(/loses 1/)
 })
 
-test('on a phone, nothing scrolls sideways and the question is in the sheet', async ({ page }) => {
+test('on a phone, nothing scrolls sideways and the question can be edited', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 })
   await openLab(page, 'c1.sweep-acks.1')
   await finished(page)
   await page.getByRole('button', { name: 'Show as a table' }).click()
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(390)
   await expectAccessible(page)
-  await page.getByRole('button', { name: 'Question and scenario' }).click()
   await page.getByRole('button', { name: 'Remove requirement 2' }).click()
   await expect(headline(page)).toContainText('lost = 0 holds')
 })

@@ -173,7 +173,7 @@ test('the view follows playback, and a marked range plays in a loop', async ({ p
   await page.keyboard.press('Escape')
   await page.keyboard.press('Home')
   await drag(page, strip, 0.03, 0.1)
-  await page.getByRole('heading', { name: 'Scenario' }).click()
+  await page.locator('h1').click()
   await page.keyboard.press('Space')
   await expect.poll(async () => (await ends(page)).from).toBeGreaterThan(20)
   await page.keyboard.press('Space')

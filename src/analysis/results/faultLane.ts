@@ -17,6 +17,8 @@ type Entry = { readonly from: number; readonly to: number; readonly tone: Tone; 
 
 type FaultEntry = Entry & { readonly host: string }
 
+export const FAULT_LANE = 'faults'
+
 /** Entries take turns in the rows, so that the label of a short one has room next to it. */
 const USUAL_ROWS = 3
 /** Entries that overlap get more rows. */
@@ -67,7 +69,7 @@ function laneOf(
     const row = rows.find(({ length }) => length === 0) ?? rows.reduce((a, b) => (endOf(b) < endOf(a) ? b : a))
     row.push(from, to, tone, label, -1)
   }
-  return { id: 'faults', name, about: '', labels: labels.texts, tracks: finishTracks(rows, until) }
+  return { id: FAULT_LANE, name, about: '', labels: labels.texts, tracks: finishTracks(rows, until) }
 }
 
 function stepEntries(labels: readonly string[], until: number): Entry[] {

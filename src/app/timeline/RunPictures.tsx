@@ -1,7 +1,7 @@
 // The pictures of a run: its lanes, and its cluster above a strip of the timeline.
 
 import { lazy, type ReactNode, type RefObject, useEffect, useMemo, useRef } from 'react'
-import { faultLaneOf } from '../../analysis/results/faultLane.ts'
+import { FAULT_LANE, faultLaneOf } from '../../analysis/results/faultLane.ts'
 import { variantName } from '../../analysis/results/variantNames.ts'
 import type { Lane } from '../../base/core/lanes/lane.ts'
 import { Timeline, type TimelineHandle, type TimelineProps } from '../../drawing/timeline/Timeline.tsx'
@@ -9,7 +9,7 @@ import { Lazy } from '../controls/Lazy.tsx'
 import { useScreenSize } from '../frame/screenSize.ts'
 import { registerShortcuts } from '../frame/shortcuts.ts'
 import { loadWithLabs } from '../state/loadPage.ts'
-import { showTab } from '../state/panels.ts'
+import { openScenarioPanel, showTab } from '../state/panels.ts'
 import { comparedIn } from '../state/results.ts'
 import { reportDrawn } from '../state/run.ts'
 import { type Run, useAppState } from '../state/state.ts'
@@ -73,6 +73,7 @@ export function AllLanes({ run, isEmbedded }: Props) {
           room={room}
           spacing={spacing}
           tool={openerOf}
+          onLane={isEmbedded ? undefined : clickLane}
           onWhy={narrow && !isEmbedded ? showWhy : undefined}
         />
         <OtherVariants run={run} />
@@ -99,7 +100,7 @@ function Strip({ run }: Props) {
 
 type RunTimelineProps = Pick<
   TimelineProps,
-  'groups' | 'overlay' | 'room' | 'spacing' | 'tool' | 'onWhy' | 'isCompact'
+  'groups' | 'overlay' | 'room' | 'spacing' | 'tool' | 'onLane' | 'onWhy' | 'isCompact'
 > & {
   readonly run: Run
   readonly timeline: RefObject<TimelineHandle | null>
@@ -129,7 +130,6 @@ function RunTimeline({ run, timeline, ...rest }: RunTimelineProps) {
       onView={setVisibleRange}
       onCursor={seek}
       onSelect={selectEvent}
-      onLane={selectLane}
       onDrawn={() => reportDrawn(run)}
     />
   )
@@ -141,6 +141,12 @@ function connect(timeline: TimelineHandle): () => void {
   return () => {
     for (const stop of stops) stop()
   }
+}
+
+/** The lane of the faults or steps leads to their fields. */
+function clickLane(variant: number | undefined, lane: Lane): void {
+  if (variant === undefined || lane.id === FAULT_LANE) openScenarioPanel()
+  else selectLane(variant, lane)
 }
 
 /** The expand button next to a lane's name, if the lane has inner lanes. */

@@ -51,7 +51,7 @@ export function VariantHead({ run, variant, isLine = false, isEditable, at }: Pr
               key={cell.id}
               type="button"
               className={cell.id === main ? 'main' : undefined}
-              style={isWide ? { width: `${sizes.cells[n] / 16}rem` } : undefined}
+              style={isWide ? { minWidth: `${sizes.cells[n] / 16}rem` } : undefined}
               tabIndex={n === 0 ? 0 : -1}
               title={titleOf(run, variant, table.columns[n], cell)}
               onClick={() => explainCell(run, variant, cell.id)}

@@ -12,7 +12,7 @@ import { type AppState, type Run, setAppState, useAppState } from '../state/stat
 import { toggleOverlay } from '../state/view/compared.ts'
 import { markMiddle, setMarkedRange } from '../state/view/markedRange.ts'
 import { paces, setPace } from '../state/view/playback.ts'
-import { activeOverlay, markedRange, showsMinimap, toggleAxis } from '../state/view/view.ts'
+import { activeOverlay, markedRange, showsMinimap, startFault, toggleAxis } from '../state/view/view.ts'
 import { stepBy } from './cursor/stepping.ts'
 import { centerCursor, fitAll, zoomIn, zoomOut } from './zoom.ts'
 
@@ -88,7 +88,7 @@ export function ViewOptions({ run, close }: Props) {
         <Command
           label="Draw a fault"
           shortcut="N"
-          act={startFault}
+          act={drawFault}
           close={close}
           disabled={scenario.world.faults.length >= limits.faults}
         />
@@ -99,8 +99,7 @@ export function ViewOptions({ run, close }: Props) {
 }
 
 /** A keyboard click has no pointer to drag with, so it adds the fault at the cursor. */
-const startFault = ({ detail }: MouseEvent): void =>
-  setAppState({ tab: undefined, newFault: detail === 0 ? 'cursor' : 'drag' })
+const drawFault = ({ detail }: MouseEvent): void => startFault(detail === 0 ? 'cursor' : 'drag')
 
 /** The selection is reset too, because it would keep its lane open. */
 const hideRevealed = (): void => setAppState({ revealed: [], selected: undefined, playhead: undefined })

@@ -26,13 +26,16 @@ export type HeadSizes = {
   readonly withRange: number
 }
 
+/** The page's font is narrower than the one that the estimate is for. A wider font makes its cell wider. */
+const widthOf = (text: string, fontSize: number): number => 0.92 * estimateWidth(text, fontSize)
+
 export function headSizesOf({ columns, rows }: Table, hasCounters: boolean): HeadSizes {
   const stepped = (width: number): number => STEP * Math.ceil(width / STEP)
-  const longestName = Math.max(...rows.map(({ name }) => estimateWidth(name, 14.5)))
+  const longestName = Math.max(...rows.map(({ name }) => widthOf(name, 15)))
   const name = Math.min(Math.max(stepped(AROUND_NAME + longestName), NAME.least), NAME.most)
   const cells = columns.map(({ column }, n) => {
-    const figures = rows.map((row) => estimateWidth(row.cells[n].value, 15))
-    return stepped(CELL_PADDING + Math.max(estimateWidth(column, 12), ...figures, hasCounters ? COUNTER : 0))
+    const figures = rows.map((row) => widthOf(row.cells[n].value, 15))
+    return stepped(CELL_PADDING + Math.max(widthOf(column, 12), ...figures, hasCounters ? COUNTER : 0))
   })
   const least = cells.reduce((a, b) => a + b, name + CAUSE)
   return { name, cells, least, withRange: least + RANGE + LONGER_CAUSE }

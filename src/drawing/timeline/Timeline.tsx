@@ -65,8 +65,8 @@ export type TimelineProps = Pick<LayoutOptions, 'faults' | 'spacing' | 'room'> &
   readonly onView: (view: AxisView) => void
   readonly onCursor: (at: number) => void
   readonly onSelect: (group: number, row: number) => void
-  /** The user has clicked a lane's name, or the lane beside its marks. */
-  readonly onLane?: ((group: number, lane: Lane) => void) | undefined
+  /** The user has clicked a lane's name, or the lane beside its marks. The lane above the groups has no group. */
+  readonly onLane?: ((group: number | undefined, lane: Lane) => void) | undefined
   readonly onDrawn: () => void
   /**
    * Goes to the explanation of the selected mark. Undefined if the explanation is already shown next to the timeline.

@@ -44,7 +44,7 @@ export type TimelineContent = SelectableContent & {
   readonly onView: (view: AxisView) => void
   readonly onCursor: (at: number) => void
   readonly onSelect: (group: number, row: number) => void
-  readonly onLane?: ((group: number, lane: Lane) => void) | undefined
+  readonly onLane?: ((group: number | undefined, lane: Lane) => void) | undefined
   /** Called in the first frame that draws new groups. */
   readonly onDrawn: () => void
 }
@@ -331,6 +331,7 @@ export class TimelineRenderer {
 
   private selectLaneAt(y: number): void {
     const { groups, layout, onLane } = this.content
+    if (layout.faults && y >= 0 && y < layout.faults.box.height) onLane?.(undefined, layout.faults.lane)
     for (const [group, { lanes }] of layout.groups.entries()) {
       const index = lanes.findIndex(({ top, height }) => y >= top && y < top + height)
       if (index >= 0) onLane?.(group, groups[group].lanes[index])

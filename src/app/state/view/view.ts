@@ -131,8 +131,12 @@ export function setVisibleRange(range: Range | undefined): void {
 export const showsMinimap = ({ minimap, range, opens }: AppState): boolean =>
   minimap ?? (range !== undefined && range !== opens)
 
+/** The fault can be on any lane, so none stays folded. */
+export const startFault = (newFault: 'drag' | 'cursor'): void =>
+  setAppState({ tab: undefined, isUnfolded: true, newFault })
+
 /** Adds a fault at the cursor, as soon as the timeline's tools are loaded. */
-export const addFaultAtCursor = (): void => setAppState({ tab: undefined, newFault: 'cursor' })
+export const addFaultAtCursor = (): void => startFault('cursor')
 
 export const toggleAxis = (): void => setAppState({ axis: appState().axis === 'elastic' ? 'linear' : 'elastic' })
 

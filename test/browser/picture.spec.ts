@@ -1,0 +1,93 @@
+// The picture's share of the first screen, and the sliders above it.
+
+import { expect } from '@playwright/test'
+import { firstPresetOf } from '../../src/base/scenario/findPreset.ts'
+import { labs } from '../support/labs.ts'
+import { figure, framesLater, headline, holdTrials, NEW, openAllSettings, openLab, pictured } from './lab.ts'
+import { boxOf, expectBandsFit, overlappingTextsOf, pictureShareOf } from './measure.ts'
+import { test } from './sharedTab.ts'
+
+test.use({ reducedMotion: 'reduce' })
+test.beforeEach(holdTrials)
+
+const firstPresets = labs.map(({ name }) => firstPresetOf(name)).map(({ link, revision }) => `c1.${link}.${revision}`)
+
+for (const font of ['its own font', 'the system’s font'])
+  for (const [width, height] of [
+    [1440, 900],
+    [1280, 720],
+  ])
+    test(`at ${width}x${height} with ${font}, the picture has half of the screen, both variants fit, and no texts overlap`, async ({
+      page,
+    }) => {
+      if (font !== 'its own font') await page.route('**/*.woff2', (route) => route.fulfill({ status: 404 }))
+      await page.setViewportSize({ width, height })
+      for (const link of [...firstPresets, 'c1.kip1236.1', 'c1.oneway.1']) {
+        await openLab(page, link)
+        await framesLater(page)
+        expect.soft(await pictureShareOf(page), link).toBeGreaterThanOrEqual(0.5)
+        const legend = await boxOf(page.locator('.timelines-footer'))
+        expect.soft((await boxOf(page.locator('.timeline-body'))).bottom, link).toBeLessThanOrEqual(legend.top + 1)
+        expect.soft(await overlappingTextsOf(page), link).toEqual([])
+        await expect(page.locator('.state-machine')).toBeInViewport()
+        await expectBandsFit(page)
+      }
+    })
+
+test('the picture follows a slider, nothing moves under the pointer, and the drag is one step of Undo', async ({
+  page,
+}) => {
+  await openLab(page)
+  const slider = page.getByRole('slider', { name: 'Setup timeout', exact: true })
+  const before = await boxOf(slider)
+  const ticks = () => page.locator('.timeline-tick:visible').allTextContents()
+  const axis = await ticks()
+  const y = before.y + before.height / 2
+  await page.mouse.move(before.x + before.width * 0.64, y)
+  await page.mouse.down()
+  const seen = new Set<string>()
+  for (const share of [0.7, 0.76, 0.82]) {
+    await page.mouse.move(before.x + before.width * share, y)
+    await pictured(page)
+    seen.add(await figure(page, NEW).textContent())
+    expect(await boxOf(slider)).toEqual(before)
+    expect(await ticks()).toEqual(axis)
+  }
+  expect(seen.size).toBe(3)
+  await page.mouse.up()
+  await page.keyboard.press('Control+z')
+  await expect(figure(page, NEW)).toHaveText('10 s')
+  await expect(page.getByRole('button', { name: 'Undo' })).toBeDisabled()
+})
+
+test('folded lanes open with a click, and the side column can be folded away', async ({ page }) => {
+  await openLab(page)
+  const lanes = page.locator('li.timeline-name')
+  const more = page.getByRole('button', { name: /^\d+ more lanes?$/ })
+  const count = (await lanes.count()) + Number.parseInt(await more.textContent(), 10)
+  await more.click()
+  await expect(lanes).toHaveCount(count)
+  await page.getByRole('button', { name: 'State machine and Why' }).click()
+  await expect(page.locator('.state-machine')).toHaveCount(0)
+  expect((await boxOf(page.locator('.timelines'))).width).toBe(page.viewportSize().width)
+})
+
+test('a setting that was changed in the complete form is in view, and leads to its field', async ({ page }) => {
+  await openLab(page)
+  await (await openAllSettings(page)).getByRole('textbox', { name: `max.block.ms, ${NEW}` }).fill('5000')
+  await page.getByRole('button', { name: 'Done' }).click()
+  await expect(headline(page)).toBeInViewport()
+  await page
+    .locator('.edited-values')
+    .getByRole('button', { name: /max\.block\.ms.*5\ss/ })
+    .click()
+  await expect(page.locator('#scenario input:focus')).toBeVisible()
+})
+
+test('a click on a lane’s name shows its state machine, and one on the fault shows the faults', async ({ page }) => {
+  await openLab(page)
+  await page.locator('.timeline-group').last().getByText('Broker 1').click()
+  await expect(page.locator('.state-machine')).toContainText(`${NEW}, broker 1`)
+  await page.locator('p.timeline-name > span').first().click()
+  await expect(page.locator('.fault-name').first()).toBeVisible()
+})
