@@ -11,6 +11,7 @@ import { type ScreenSize, usePrinting, useScreenSize } from './frame/screenSize.
 import { listenForShortcuts } from './frame/shortcuts.ts'
 import { startOffline } from './offline/register.ts'
 import { Answer } from './results/Answer.tsx'
+import { LateCaveats } from './results/Caveats.tsx'
 import { InputBar } from './scenario/inputs/InputBar.tsx'
 import { Sections } from './sections/Sections.tsx'
 import { listenForDroppedFiles } from './state/droppedFiles.ts'
@@ -64,11 +65,12 @@ function LabScreen({ size }: { readonly size: ScreenSize }) {
         {size !== 'narrow' && <InputBar />}
         <div className={isFolded ? 'columns folded' : 'columns'}>
           <Timelines />
+          {size === 'narrow' && <LateCaveats />}
           {size === 'narrow' && <InputBar />}
           {(!isFolded || printing) && <SideColumn isPrinting={printing} />}
+          <Sections />
         </div>
       </main>
-      <Sections />
       {size === 'narrow' && <PhoneBar />}
       <Computing />
       <Announcements />

@@ -39,9 +39,7 @@ for (const link of ['c1.two-dead.2', 'c1.mute.2', 'c1.frozen.1', 'c1.enough.1', 
 
     await releaseTrials(page)
     // In reverse, so that the controls that open another scenario come last.
-    for (const button of (
-      await page.locator(':is(main, .sections) button:visible:enabled').elementHandles()
-    ).reverse()) {
+    for (const button of (await page.locator('main button:visible:enabled').elementHandles()).reverse()) {
       await button.evaluate((element: HTMLElement) => element.isConnected && element.click())
       await pictured(page)
       await page.keyboard.press('Escape')

@@ -167,6 +167,7 @@ test('a drag stays on its lane when the headline wraps', async ({ page }) => {
   const { x, y, width, height } = await boxOf(band(page, BROKER_2))
   await pull(page, x + width - 2, y + height - 5, -width / 4)
   await headline(page).evaluate(({ style }) => style.setProperty('max-width', '30rem'))
+  await page.locator('.answer').evaluate(({ style }) => style.removeProperty('height'))
   const dragged = page.locator('.timeline-fault-hold:focus')
   expect((await boxOf(dragged)).y).toBeGreaterThan(y + 20)
   await page.mouse.move(x + width / 2, y + 5, { steps: 2 })

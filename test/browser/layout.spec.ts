@@ -117,7 +117,7 @@ for (const viewport of [
     test('the head of a variant has the previous result after an edit', async ({ page }) => {
       await openLab(page, FOUR)
       await editFetchTimeout(page)
-      await expect(page.locator('.band h3 small').first()).toContainText('before: no elections')
+      await expect(page.locator('.band h3 small').first()).toContainText('before: 1 unnecessary election')
       await expectBandsFit(page)
     })
 

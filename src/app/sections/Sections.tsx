@@ -14,7 +14,7 @@ export function Sections() {
   const isSweep = useIsSweep()
   const opened = usePanels((state) => state.sections)
   return (
-    <aside className="sections" aria-label="More about this run">
+    <div className="sections">
       {(isSweep ? sweepSections : sectionsOf(own)).map(({ id, title, Contents }) => {
         const open = opened.includes(id)
         return (
@@ -41,7 +41,7 @@ export function Sections() {
           </button>
         </h2>
       </section>
-    </aside>
+    </div>
   )
 }
 

@@ -1,0 +1,59 @@
+import { useMemo } from 'react'
+import { caveatsOf, lengthWarningOf } from '../../analysis/results/caveats.ts'
+import { sometimesIn } from '../../analysis/results/headline.ts'
+import { joinRichText, toPlainText } from '../../base/core/text/richText.ts'
+import { setUntil } from '../../base/scenario/edit/edit.ts'
+import { RichTextView, withNonBreakingSpaces } from '../controls/RichTextView.tsx'
+import { useAnalysis } from '../state/analysis.ts'
+import { edit } from '../state/edits.ts'
+import { comparedIn } from '../state/results.ts'
+import type { Run } from '../state/state.ts'
+import { useAppState, useIsSweep } from '../state/state.ts'
+import { showCase } from '../state/suggestedEdits.ts'
+import { Referral } from './Referral.tsx'
+
+type Props = {
+  readonly run: Run
+  readonly isEditable: boolean
+  /** Only those that the run itself shows, or only those that need many runs and so arrive later. */
+  readonly only?: 'run' | 'trials' | undefined
+}
+
+/** What changes the meaning of the result, such as an outcome that is open when the run ends. */
+export function Caveats({ run, isEditable, only }: Props) {
+  const compared = useAppState((state) => comparedIn(run, state.compared))
+  const analysis = useAnalysis((state) => (only === 'run' ? undefined : state.analysis))
+  const caveats = useMemo(() => {
+    const known = only === 'trials' ? caveatsOf({ ...run, analysis: undefined }, compared).map(toPlainText) : []
+    return caveatsOf({ ...run, analysis }, compared).filter((caveat) => !known.includes(toPlainText(caveat)))
+  }, [run, analysis, compared, only])
+  const sometimes = isEditable ? sometimesIn({ ...run, analysis }, compared) : undefined
+  const example = sometimes?.isShown === false ? sometimes.example : undefined
+  const note = only === 'trials' ? undefined : lengthWarningOf(run, compared)
+  if (!note && !example && caveats.length === 0) return null
+  return (
+    <p className="run-note">
+      {example && (
+        <>
+          The run below does not have that problem.{' '}
+          <button type="button" className="link" onClick={() => showCase(example)}>
+            Show a run that does
+          </button>{' '}
+        </>
+      )}
+      <RichTextView richText={joinRichText(caveats, ' ')} />
+      {isEditable && only !== 'trials' && <Referral run={run} />} {note && withNonBreakingSpaces(note)}{' '}
+      {note && isEditable && run.longer && (
+        <button type="button" className="link" onClick={() => edit((scenario) => setUntil(scenario, 'auto'))}>
+          Show the longer run
+        </button>
+      )}
+    </p>
+  )
+}
+
+/** A phone has no spare room below the headline, so the caveats that arrive later are below the picture. */
+export function LateCaveats() {
+  const run = useAppState((state) => state.run)
+  return useIsSweep() ? null : run && <Caveats run={run} isEditable only="trials" />
+}
