@@ -1,4 +1,5 @@
 import { useEffect } from 'react'
+import { shownTitle } from '../../base/scenario/findPreset.ts'
 import { Notices } from '../frame/Notices.tsx'
 import { Answer } from '../results/Answer.tsx'
 import { useAppState } from '../state/state.ts'
@@ -8,7 +9,7 @@ import './embed.css'
 /** The page for an iframe (`?embed`): the headline and the timeline. Nothing in it edits the scenario or the URL. */
 export default function Embed() {
   const run = useAppState((state) => state.run)
-  const title = useAppState((state) => state.draft.scenario.title)
+  const title = useAppState((state) => shownTitle(state.draft.scenario))
   useEffect(followLink, [])
   const top = (
     <p className="embed-top">

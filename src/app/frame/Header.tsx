@@ -10,6 +10,7 @@ import { useAppState } from '../state/state.ts'
 import { Destinations } from './Destinations.tsx'
 import Share, { ShareNote } from './Share.tsx'
 import { UndoButtons } from './UndoButtons.tsx'
+import { useDocumentTitle } from './useDocumentTitle.ts'
 
 /** The page header: name, main parts, the scenario's title, and actions. Undo and redo appear with the first edit. */
 export function Header() {
@@ -42,6 +43,7 @@ export function Header() {
 /** The title of the scenario. It opens the questions, the presets and the search. */
 function Picker() {
   const title = useAppState((state) => shownTitle(state.draft.scenario)) || 'Untitled scenario'
+  useDocumentTitle(title)
   return (
     <button
       type="button"

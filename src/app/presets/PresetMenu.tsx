@@ -1,5 +1,6 @@
 import { useEffect } from 'react'
 import { formatList } from '../../base/core/text/grammar.ts'
+import { shownTitle } from '../../base/scenario/findPreset.ts'
 import { labNames } from '../../base/scenario/labs.ts'
 import { loadPage } from '../state/loadPage.ts'
 import type { Pages, SearchEntry } from './search.ts'
@@ -90,7 +91,7 @@ function Entries({
   className,
   onDone,
 }: Props & { readonly entries: readonly SearchEntry[]; readonly className?: string }) {
-  const current = useAppState((state) => state.draft.scenario.title)
+  const current = useAppState((state) => shownTitle(state.draft.scenario).replace(/ \(edited\)$/, ''))
   return (
     <ul className={className} onKeyDown={handleKey}>
       {entries.map(({ title, description, open }) => (

@@ -1,5 +1,6 @@
 import { type Ref, useId, useState } from 'react'
 import { errorMessage } from '../../base/core/errorMessage.ts'
+import { shownTitle } from '../../base/scenario/findPreset.ts'
 import { useAnalysis } from '../state/analysis.ts'
 import { type ShareStatus, setShareStatus } from '../state/shareStatus.ts'
 import { type AppState, appState, useAppState, useIsSweep } from '../state/state.ts'
@@ -31,7 +32,8 @@ export default function ShareMenu({ close }: Props) {
     else finish({ text: outcome.confirmation })
   }
   const download = async ({ source, ending, contents }: Download): Promise<void> => {
-    const name = fileName(appState()[source === 'run' ? source : 'draft']?.scenario.title ?? '', ending)
+    const { scenario } = appState()[source === 'run' ? source : 'draft'] ?? appState().draft
+    const name = fileName(shownTitle(scenario).replace(/ \(edited\)$/, ''), ending)
     finish({ text: `Preparing ${name}…`, isPending: true })
     saveFile(name, await contents())
     setShareStatus({ text: `Download started: ${name}` })

@@ -1,4 +1,5 @@
 import { faultLaneOf } from '../../analysis/results/faultLane.ts'
+import { shownTitle } from '../../base/scenario/findPreset.ts'
 import { escapeXml } from '../../drawing/svg/xml.ts'
 import { layoutOf } from '../../drawing/timeline/layout.ts'
 import type { AppState } from '../state/state.ts'
@@ -16,7 +17,7 @@ const HEIGHT_OF_STRIP = 150
 /** The HTML that shows a link in another page. */
 export function embedCode(state: AppState, link: string): string {
   const src = escapeXml(urlOf(link, '?embed'))
-  const title = escapeXml(`Timeout Lab: ${state.draft.scenario.title || 'Untitled scenario'}`)
+  const title = escapeXml(`Timeout Lab: ${shownTitle(state.draft.scenario) || 'Untitled scenario'}`)
   const options = {
     header: 0,
     overlay: activeOverlay(state),

@@ -1,7 +1,11 @@
 // Finds presets, and the preset that a scenario comes from.
 
+import { groupBy } from '../core/groupBy.ts'
 import { isEqual } from '../core/isEqual.ts'
 import { memoize } from '../core/memoize.ts'
+import { capitalize } from '../core/text/grammar.ts'
+import type { Fault } from './faults.ts'
+import { nameFault } from './faultTexts.ts'
 import type { Lab } from './lab.ts'
 import { allOf, labOf, labSummaries, loadedLabs, partOf, relatedLabNames } from './labs.ts'
 import type { Preset, PresetText, PresetTexts } from './preset.ts'
@@ -106,10 +110,11 @@ export function differsFromPreset(preset: Scenario, scenario: Scenario): boolean
 
 /**
  * Whether a scenario still is the situation that a preset describes: the same nodes, kind of workload and faults, at any
- * times. Without faults, the situation is the workload and the latency. A question is about any values.
+ * times. Without faults, the situation is the workload and the latency. A question is about any values,
+ * until another fault replaces its own.
  */
 export function keepsPremise({ scenario: original, place }: Preset, scenario: Scenario): boolean {
-  if (place) return true
+  if (place) return !replacesFaults(original, scenario)
   const premiseOf = ({ world: { nodes, workload, latency, faults }, variants }: Scenario): unknown => {
     const used = faults.filter((fault, index) => variants.some((variant) => isFaultEnabledIn(variant, index, fault)))
     const what = used.map(({ kind, node, until }) => [kind, node, until === undefined])
@@ -118,12 +123,45 @@ export function keepsPremise({ scenario: original, place }: Preset, scenario: Sc
   return isEqual(premiseOf(original), premiseOf(scenario))
 }
 
-/** The title to show. It says so if the title is a preset's, but the scenario is not. */
+/** One fault of each kind that is on in a variant. */
+function kindsOfFaults({ world, variants }: Scenario): Map<string, Fault> {
+  const used = world.faults.filter((fault, index) => variants.some((each) => isFaultEnabledIn(each, index, fault)))
+  return new Map([...groupBy(used, ({ kind }) => kind)].map(([kind, [first]]) => [kind, first]))
+}
+
+/** Whether a scenario has kinds of faults that the original lacks. */
+const addsFaults = (original: Scenario, scenario: Scenario): boolean =>
+  [...kindsOfFaults(scenario).keys()].some((kind) => !original.world.faults.some((fault) => fault.kind === kind))
+
+/** Whether a kind of fault of the original is gone, and another has come. */
+const replacesFaults = (original: Scenario, scenario: Scenario): boolean =>
+  addsFaults(original, scenario) &&
+  [...kindsOfFaults(original).keys()].some((kind) => !kindsOfFaults(scenario).has(kind))
+
+const MAX_TITLED_FAULTS = 2
+
+/** `Consumer 1 crashes`. */
+function titleOfFaults(scenario: Scenario): string {
+  const names = [...kindsOfFaults(scenario).values()].map((fault) =>
+    nameFault(fault, scenario.world.nodes, scenario.lab),
+  )
+  const more = names.length > MAX_TITLED_FAULTS ? ', and more' : ''
+  return capitalize(names.slice(0, MAX_TITLED_FAULTS).join(more ? ', ' : ', and ')) + more
+}
+
+/**
+ * The title to show. The user's own title stays. That of a preset gives way to the faults if they replace the preset's,
+ * and is marked after any other edit. A question is there to be edited, so only a change of its faults marks it.
+ */
 export function shownTitle(scenario: Scenario): string {
-  const titled = relatedPresets(scenario).filter(({ title, place }) => title === scenario.title && !place)
-  const isSame = ({ scenario: original }: Preset): boolean =>
-    !differsFromPreset(original, scenario) && original.seed === scenario.seed && original.until === scenario.until
-  return titled.length > 0 && !titled.some(isSame) ? `${scenario.title} (edited)` : scenario.title
+  const titled = relatedPresets(scenario).filter(({ title }) => title === scenario.title)
+  const isSame = ({ scenario: original, place }: Preset): boolean =>
+    place
+      ? !addsFaults(original, scenario) && kindsOfFaults(scenario).size > 0 === kindsOfFaults(original).size > 0
+      : !differsFromPreset(original, scenario) && original.seed === scenario.seed && original.until === scenario.until
+  if (titled.length === 0 || titled.some(isSame)) return scenario.title
+  const isReplaced = titled.every((preset) => replacesFaults(preset.scenario, scenario))
+  return isReplaced ? titleOfFaults(scenario) : `${scenario.title} (edited)`
 }
 
 /** The part `presetTexts` of its lab must be loaded. */

@@ -2,6 +2,7 @@
 
 import { SCENARIO_ID } from '../../analysis/export/htmlIds.ts'
 import { toStored } from '../../base/scenario/currentWording.ts'
+import { shownTitle } from '../../base/scenario/findPreset.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import type { SvgImage } from '../image/svg.ts'
 import { element, escapeXml } from '../svg/xml.ts'
@@ -40,7 +41,7 @@ export function toHtmlFile({ scenario, image, address, application }: HtmlFile):
 ${element('script', { type: 'application/json', id: SCENARIO_ID, 'data-address': address }, json)}
 <meta name="viewport" content="width=device-width, initial-scale=1">
 <meta name="color-scheme" content="light dark">
-<title>${escapeXml(scenario.title || 'Timeout Lab for Apache Kafka')}</title>
+<title>${escapeXml(shownTitle(scenario) || 'Timeout Lab for Apache Kafka')}</title>
 </head>
 <body>
 <div id="root">
