@@ -1,7 +1,6 @@
 // The `groups` lab: who reads a partition when a consumer crashes, hangs or restarts.
 
 import { numberedNodes } from '../../base/scenario/declared/nodes.ts'
-import { workloadInputsWithRate } from '../../base/scenario/inputs/recordRate.ts'
 import type { Lab } from '../../base/scenario/lab.ts'
 import { limits } from '../../base/scenario/limits.ts'
 import { withFormer } from '../../base/scenario/preset.ts'
@@ -12,6 +11,7 @@ import former from './former.json' with { type: 'json' }
 import { groupMeasures } from './measures.ts'
 import { groupPresetGroups, groupQuestions } from './menu.ts'
 import { groupPresets } from './presets.ts'
+import { groupInputs } from './scenario/inputs.ts'
 import { worldWithGroup } from './scenario/presetParts.ts'
 import { defaultConsumerNode, groupWorkload } from './scenario/types.ts'
 
@@ -28,12 +28,13 @@ export const lab: Lab = {
   behaviorOf,
   faults: groupFaults,
   measures: groupMeasures,
-  inputs: (scenario) => workloadInputsWithRate(groupWorkload, scenario),
+  inputs: groupInputs,
   mainInputs: [
     'nodes',
     'partitions',
     'rate',
     'timePerRecord',
+    'timePerBatch',
     'max.poll.records',
     'max.poll.interval.ms',
     'session.timeout.ms',

@@ -187,7 +187,7 @@ export const groupPresets: readonly Preset[] = [
     title: 'Endless rebalances after a backlog',
     question: 'A backlog fills every batch, and full batches take too long. What ends the rebalances?',
     measure: 'rebalances',
-    inputs: ['nodes', 'rate', 'timePerRecord', keys.maxPollRecords, keys.maxPollInterval],
+    inputs: ['nodes', 'rate', 'timePerRecord', 'timePerBatch', keys.maxPollRecords, keys.maxPollInterval],
     compare: [0, 1],
     seed: 1,
     until: 1_800_000,
