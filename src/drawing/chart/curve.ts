@@ -68,6 +68,7 @@ export function drawCurve(sweep: Sweep, index: number, look: Look, plotHeight: n
       variants.flatMap(({ ownPosition: at }) => (at !== undefined && at >= axis.from && at <= axis.to ? at : [])),
     ),
   ]
+  const suggested = sweep.suggested !== undefined && !owns.includes(sweep.suggested) ? x(sweep.suggested) : undefined
   const rejected = variants.flatMap(({ values }) => {
     const edges = edgesOf(
       values.map(({ at }) => at),
@@ -105,10 +106,31 @@ export function drawCurve(sweep: Sweep, index: number, look: Look, plotHeight: n
         { color: palette.ink2 },
         look,
       ),
+      ...(suggested === undefined ? [] : markSuggested(suggested, owns.map(x), plot, look)),
       ...series.flat(),
     ],
     points: variants.flatMap((variant) => pointsOf(sweep, variant, index, x, y, plot)),
   }
+}
+
+/** The least distance between the middles of the labels "your value" and "suggested", in pixels. */
+const LABEL_DISTANCE = 72
+
+/** A line at the suggested value. Its label moves into the plot if that of an own value is in the way. */
+function markSuggested(at: number, owns: readonly number[], plot: Rect, look: Look): Shape[] {
+  const color = look.palette.good
+  const isCrowded = owns.some((own) => Math.abs(own - at) < LABEL_DISTANCE)
+  const side = owns.some((own) => own > at) ? -1 : 1
+  return [
+    path('suggested', linePath(at, plot.y, at, plot.y + plot.height), { stroke: color, 'stroke-width': 2 }),
+    ...labelRow(
+      'suggested',
+      [[isCrowded ? at + (side * LABEL_DISTANCE) / 2 : at, 'suggested']],
+      plot.y + (isCrowded ? 14 : -9),
+      { color, isBold: true },
+      look,
+    ),
+  ]
 }
 
 const safeLook = ({ ready }: Palette) => ({ fill: ready, 'fill-opacity': 0.2 })
