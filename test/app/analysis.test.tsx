@@ -128,8 +128,8 @@ test('exports have the range over seeds', async () => {
 test('Why opens on the headline’s problem, and a cell opens its own cause', async () => {
   open('two-dead-of-three')
   await tested()
-  const why = () => screen.getByRole('heading', { level: 2 })
-  expect(why()).toHaveTextContent('tcp_syn_retries=6')
+  const why = () => document.querySelector('.why')
+  expect(why()).toHaveTextContent('The kernel stops retrying the SYN')
   fireEvent.click(screen.getByRole('button', { name: /fails after 60\ss/ }))
   expect(why()).toHaveTextContent('max.block.ms=60000')
   expect(document.querySelector('.why-when')).toHaveTextContent('Kafka 2.6 · 60 s')

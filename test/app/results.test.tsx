@@ -96,33 +96,24 @@ test('a band selects the event behind its result', async () => {
   expect(appState().selected?.variant).toBe(1)
 })
 
-test('Why shows the event, the deciding setting and the causes back to the fault', async () => {
+test('Why shows the event, the deciding setting and the causes back to the fault', () => {
   explainCell(shown(), 1, 'metadata')
   render(<Why />)
   expect(screen.getByRole('heading')).toHaveTextContent(/setup timeout/)
   expect(document.querySelector('.deciding')).toHaveTextContent(
     'socket.connection.setup.timeout.ms=10000 the default of Kafka 2.7',
   )
-  await user().click(screen.getByRole('button', { name: /more causes/ }))
-  expect(causes().at(-1)).toHaveTextContent(/Fault: broker \d drops all packets/)
+  expect(causes()[0]).toHaveTextContent(/Broker \d drops all packets/)
 })
 
-test('a long chain shows its first cause and its origin, and the details add the rest with sources', async () => {
-  render(
-    <>
-      <VariantBand run={shown()} variant={1} />
-      <Why />
-    </>,
-  )
-  await user().click(screen.getByTitle('Show the event behind this result'))
-  const sentences = () => causes().map((cause) => cause.firstChild?.textContent)
+test('Why shows fault, timer and effect without a click, and the details add the rest with sources', async () => {
+  render(<Why />)
+  const sentences = () => causes().map((cause) => cause.textContent)
   const short = sentences()
-  const more = screen.getByRole('button', { name: /more causes? and source/ })
-  const hidden = Number.parseInt(more.textContent, 10)
+  expect(causes().map(({ dataset }) => dataset.role)).toEqual(['fault', 'timer', 'effect'])
   expect(document.querySelector('.source')).toBeNull()
-  await user().click(more)
-  expect(sentences()).toHaveLength(2 + hidden)
-  expect(short).toEqual([sentences()[0], sentences().at(-1)])
+  await user().click(screen.getByRole('button', { name: /more causes?/ }))
+  expect(sentences().join()).toMatch(/^Fault: broker 1.*opens a connection.*SYNs to broker 1 are lost.*kernel stops/)
   expect(document.querySelector('.rule .source')).toHaveTextContent(/\w/)
   await user().click(screen.getByRole('button', { name: 'Hide details' }))
   expect(sentences()).toEqual(short)
@@ -130,8 +121,7 @@ test('a long chain shows its first cause and its origin, and the details add the
 
 test('the time of a cause selects its event', async () => {
   render(<Why />)
-  await user().click(screen.getByRole('button', { name: /more causes/ }))
-  await user().click(screen.getAllByRole('button', { name: /^Go to \d/ }).at(-1) as HTMLElement)
+  await user().click(screen.getAllByRole('button', { name: /^Go to \d/ })[0])
   expect(cursorTime(appState())).toBe(0)
 })
 

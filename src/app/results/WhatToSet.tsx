@@ -1,6 +1,5 @@
 import type { Advice } from '../../analysis/results/analysis.ts'
 import { describeStep } from '../../analysis/results/analysis.ts'
-import { variantName } from '../../analysis/results/variantNames.ts'
 import { asSentence } from '../../base/core/text/richText.ts'
 import { limits } from '../../base/scenario/limits.ts'
 import { DottedName, RichTextView, withNonBreakingSpaces } from '../controls/RichTextView.tsx'
@@ -24,7 +23,6 @@ export function WhatToSet({ run, variant }: Props) {
   return (
     <section className="what-to-set" aria-labelledby="what-to-set">
       <h3 id="what-to-set">What to set</h3>
-      {run.traces.length > 1 && <p className="quiet">{variantName(run.scenario, variant)}</p>}
       <ul>
         {changes.map((advice) => (
           <Entry key={advice.label} {...{ run, variant, advice }} />
@@ -39,9 +37,13 @@ function Entry({ run, variant, advice }: Props & { readonly advice: Advice }) {
     <li aria-label={advice.label}>
       {advice.settings.map((setting) => (
         <p key={setting.id}>
-          <code>
-            <DottedName text={setting.input.keyIn ? setting.id : setting.input.label} />
-          </code>{' '}
+          {setting.input.keyIn ? (
+            <code>
+              <DottedName text={setting.id} />
+            </code>
+          ) : (
+            setting.input.label
+          )}{' '}
           <b>{describeStep(setting)}</b>
         </p>
       ))}

@@ -1,10 +1,14 @@
+import { formatShortInstant } from '../../analysis/results/instantText.ts'
+import { type MainCause, mainCausesOf } from '../../analysis/results/mainCauses.ts'
 import { isExactIn } from '../../analysis/results/measures.ts'
+import type { EventRef } from '../../analysis/results/result.ts'
 import { waitsIn } from '../../analysis/results/run.ts'
 import { describeParts, partsOf } from '../../analysis/results/wait.ts'
 import { formatCount } from '../../base/core/text/grammar.ts'
 import { toPlainText } from '../../base/core/text/richText.ts'
 import { useAnalysis } from '../state/analysis.ts'
 import { measureAt, useClickedMeasure } from '../state/explained.ts'
+import type { Run } from '../state/state.ts'
 import { WhatToSet } from './WhatToSet.tsx'
 import './why.css'
 import { lazy, useDeferredValue, useState } from 'react'
@@ -21,10 +25,7 @@ const FirstDifferenceNote = lazy(() =>
   import('./FirstDifference.tsx').then((module) => ({ default: module.FirstDifferenceNote })),
 )
 
-/** Without details, a longer chain shows its first cause and its origin. */
-const MAX_CAUSES = 2
-
-/** The Why panel: the selected event, the setting that decided, and the chain of causes. */
+/** The Why panel: the fault, the timer and the effect of the selected event. Its whole chain of causes is one click away. */
 export function Why() {
   // Deferred so that the timeline renders first.
   const run = useDeferredValue(useAppState((state) => state.run))
@@ -32,76 +33,44 @@ export function Why() {
   const playing = useAppState((state) => state.playing)
   const isChosen = useAppState((state) => state.selected !== undefined)
   const clicked = useClickedMeasure(({ id }) => id)
-  const { analysis, isTesting } = useAnalysis()
+  const analysis = useAnalysis((state) => state.analysis)
   const [detailed, setDetailed] = useState(false)
   const trace = place && run?.traces[place.variant]
   if (!run || !place || !trace || place.row >= trace.rows)
     return <p className="why">Select an event in the timeline.</p>
+
   const { scenario } = run
   const { variant, row } = place
   const { events } = run.model
   const measure = measureAt(run, place, isChosen ? clicked : undefined)
   const explanation = measure === undefined ? undefined : analysis?.answers[variant]?.explanations[measure]
-  // The event of a result has the tested cause of the table, and any other event the timer that led to it.
-  const isResult = measure !== undefined && (explanation !== undefined || (isTesting && !analysis))
-  const parts = isResult ? describeParts(partsOf(waitsIn(run, variant), measure), isExactIn(scenario)) : []
   const factor = events.decided(trace, row, scenario, variant)
-  const rule = events.ruleText(trace, row)
-  const causes = events.causes(trace, row, scenario, variant).filter((cause) => isResult || cause.row !== row)
-  // The last cause of the first event is the fault, which the page shows anyway.
-  const shown = causes.filter((_, n) => detailed || n < MAX_CAUSES - 1 || (isChosen && n === causes.length - 1))
-  const hidden = causes.length - shown.length
-  const onRow = (target: number): void => selectEvent(variant, target)
-  // If the chain includes the poll that detected the event late, do not explain that twice.
-  const note = detailed && !causes.some(({ link }) => link === 'looked') && factor.description
+  const causes = events.causes(trace, row, scenario, variant)
+  const main = mainCausesOf(run, place, measure)
+  const hidden = causes.filter((cause) => main.every((each) => each.row !== cause.row)).length
+
   return (
     <div className="why" aria-live={playing ? 'off' : 'polite'}>
       <p className="why-when">
         {variantName(scenario, variant)} · {formatExactInstant(scenario, timeOfRow(trace, row))}
       </p>
-      {isResult ? (
-        <h2 className="tested">
-          {explanation ? (
-            <RichTextView richText={explanation.sentence} />
-          ) : (
-            <span className="quiet">Testing the cause…</span>
-          )}
-        </h2>
-      ) : (
-        <>
-          <h2>{withNonBreakingSpaces(events.sentence(trace, row))}</h2>
+      <h2 className="unseen">{events.sentence(trace, row)}</h2>
+      {detailed ? <AllCauses {...{ run, place, causes }} /> : <MainCauses {...{ run, place, main }} />}
+      {/* The event of a result has the tested cause of the table, and any other event the timer that led to it. */}
+      {(isChosen || detailed) &&
+        (explanation ? (
+          <p className="tested">
+            <RichTextView richText={explanation.sentence} /> {detailed && explanation.conclusion}
+          </p>
+        ) : (
           <DecidingSetting
             factor={factor}
             label={{ kernel: 'The kernel decides', setting: 'A setting decides', ...events.deciders }[factor.owner]}
           />
-        </>
-      )}
-      {detailed && isResult && (
-        <p>
-          <RichTextView richText={parts} onRow={onRow} /> {explanation?.conclusion}
-        </p>
-      )}
-      {note && toPlainText(note) !== toPlainText(parts) && (
-        <p>
-          <RichTextView richText={note} onRow={onRow} />
-        </p>
-      )}
-      <ol className={hidden > 0 ? 'chain shortened' : 'chain'} aria-label="Causes">
-        {shown.map((cause, index) => (
-          <Cause
-            key={index}
-            {...{ cause, detailed, onRow }}
-            time={(isChosen || detailed) && formatExactInstant(scenario, cause.at)}
-          />
         ))}
-      </ol>
-      {detailed && rule.description !== '' && (
-        <p className="rule">
-          {withNonBreakingSpaces(rule.description)} <Source text={rule.source} />
-        </p>
-      )}
+      {detailed && <Notes {...{ run, place, causes, factor, measure }} />}
       <button type="button" className="link" aria-expanded={detailed} onClick={() => setDetailed(!detailed)}>
-        {detailed ? 'Hide details' : `${hidden > 0 ? formatCount(hidden, 'more cause') : 'Details'} and source`}
+        {detailed ? 'Hide details' : hidden > 0 ? formatCount(hidden, 'more cause') : 'Details'}
       </button>
       <WhatToSet run={run} variant={variant} />
       {isChosen && (
@@ -110,6 +79,102 @@ export function Why() {
         </Lazy>
       )}
     </div>
+  )
+}
+
+type Props = { readonly run: Run; readonly place: EventRef }
+type ChainProps = Props & { readonly causes: readonly CauseLink[] }
+
+function MainCauses({ run, place, main }: Props & { readonly main: readonly MainCause[] }) {
+  return (
+    <ol className="chain" aria-label="Causes">
+      {main.map(({ role, tone, text, row }) => (
+        <li key={row ?? role} className={`dot-${tone}`} data-role={role} aria-current={row === place.row || undefined}>
+          {withNonBreakingSpaces(text)} {row !== undefined && <Time {...{ run, place, row }} isRounded />}
+        </li>
+      ))}
+    </ol>
+  )
+}
+
+const relations: { readonly [link in CauseLink['link']]: string } = {
+  happened: '',
+  looked: 'previous poll',
+  armed: 'timer started',
+}
+
+/** The oldest first, like the main causes. A consequence of the event is last. */
+function AllCauses({ run, place, causes }: ChainProps) {
+  const onRow = (row: number): void => selectEvent(place.variant, row)
+  const isLater = ({ row }: CauseLink): number => Number(row > place.row)
+  return (
+    <ol className="chain" aria-label="Causes">
+      {causes
+        .toReversed()
+        .sort((a, b) => isLater(a) - isLater(b))
+        .map(({ description, details, source, owner, link, row }, index) => (
+          <li
+            key={index}
+            className={`dot-${owner === 'world' ? 'failed' : owner}`}
+            aria-current={row === place.row || undefined}
+          >
+            <RichTextView richText={description} onRow={onRow} /> <Time {...{ run, place, row }} />{' '}
+            <small>{relations[link]}</small>
+            {details && (
+              <p className="quiet">
+                <RichTextView richText={details} onRow={onRow} />
+              </p>
+            )}
+            <Source text={source} />
+          </li>
+        ))}
+    </ol>
+  )
+}
+
+function Time({
+  run: { scenario, traces },
+  place: { variant },
+  row,
+  isRounded,
+}: Props & { readonly row: number; readonly isRounded?: boolean }) {
+  const at = timeOfRow(traces[variant], row)
+  const time = (isRounded ? formatShortInstant : formatExactInstant)(scenario, at).replace(/^0 ms$/, '0 s')
+  return (
+    <button type="button" className="link time" aria-label={`Go to ${time}`} onClick={() => selectEvent(variant, row)}>
+      {time}
+    </button>
+  )
+}
+
+/** The parts of a result's wait, the lab's note on the event, and Kafka's rule with its source. */
+function Notes({
+  run,
+  place: { variant, row },
+  causes,
+  factor,
+  measure,
+}: ChainProps & { readonly factor: DecidingFactor; readonly measure: string | undefined }) {
+  const parts = measure ? describeParts(partsOf(waitsIn(run, variant), measure), isExactIn(run.scenario)) : []
+  // If the chain includes the poll that detected the event late, do not explain that twice.
+  const note = (!causes.some(({ link }) => link === 'looked') && factor.description) || []
+  const rule = run.model.events.ruleText(run.traces[variant], row)
+  return (
+    <>
+      {[parts, toPlainText(note) === toPlainText(parts) ? [] : note].map(
+        (text, n) =>
+          text.length > 0 && (
+            <p key={n}>
+              <RichTextView richText={text} onRow={(target) => selectEvent(variant, target)} />
+            </p>
+          ),
+      )}
+      {rule.description !== '' && (
+        <p className="rule">
+          {withNonBreakingSpaces(rule.description)} <Source text={rule.source} />
+        </p>
+      )}
+    </>
   )
 }
 
@@ -127,43 +192,6 @@ function DecidingSetting({ factor, label }: { readonly factor: DecidingFactor; r
       )}{' '}
       {setting?.origin}
     </p>
-  )
-}
-
-const relations: { readonly [link in CauseLink['link']]: string } = {
-  happened: '',
-  looked: 'previous poll',
-  armed: 'timer started',
-}
-
-type CauseProps = {
-  readonly cause: CauseLink
-  readonly time: string | false
-  readonly detailed: boolean
-  readonly onRow: (row: number) => void
-}
-
-function Cause({ cause: { description, details, source, owner, link, row }, time, detailed, onRow }: CauseProps) {
-  return (
-    <li className={`by-${owner}`}>
-      <p>
-        <RichTextView richText={description} onRow={onRow} />
-      </p>
-      {detailed && details && (
-        <p className="quiet">
-          <RichTextView richText={details} onRow={onRow} />
-        </p>
-      )}
-      {time && (
-        <small>
-          <button type="button" className="link" aria-label={`Go to ${time}`} onClick={() => onRow(row)}>
-            {time}
-          </button>{' '}
-          {detailed && relations[link]}
-        </small>
-      )}
-      {detailed && <Source text={source} />}
-    </li>
   )
 }
 
