@@ -50,11 +50,14 @@ test('a link that ends too early says what a longer run shows, and opens it', as
   expect(headline()).toHaveTextContent('29 s')
 })
 
-test('an edit of a preset that leaves the outcome open switches to an automatic length', async () => {
+test('an edit of a preset that leaves the outcome open keeps the length, and offers a longer run', async () => {
   await openPage()
+  const { until } = currentScenario()
   await type('SYN retries', '7')
-  await waitFor(() => expect(field('Run length')).toHaveValue(''))
-  expect(headline()).toHaveTextContent(/50\d s/)
+  expect(currentScenario().until).toBe(until)
+  expect(note()).toHaveTextContent('before the outcome is known')
+  await click('Show the longer run')
+  expect(headline()).toHaveTextContent(/5\d\d s/)
 })
 
 test('neither a half-typed nor a rejected value is simulated', async () => {

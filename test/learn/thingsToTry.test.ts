@@ -35,7 +35,7 @@ test.each(cases)('%s: %s', (id, action, preset, thing) => {
   expect(configRejectionsOf(scenario)).toEqual([])
 
   const source = { run: runScenario(scenario, { extend: true }), moments }
-  expect(endsTooEarly(source.run), 'The page would change the length of the run. Add untilKnown.').toBe(false)
+  expect(endsTooEarly(source.run), 'The run ends before its outcome is known. Add untilKnown.').toBe(false)
   expect(expected).not.toEqual([])
   expect(expected.filter((comparison) => !isTrue(comparison, source))).toEqual([])
   if (at !== undefined) expect(() => eventOf(at, source)).not.toThrow()

@@ -1,13 +1,10 @@
 // Sends the scenario to the worker after each valid edit and stores the latest result. Reports progress in data
 // attributes of the root element.
 
-import { endsTooEarly } from '../../analysis/results/runLength.ts'
 import { withWaitLane } from '../../analysis/results/waitLane.ts'
 import { createWorkerClient, type WorkerResponse } from '../../analysis/workers/client.ts'
 import { planOf } from '../../base/runs/plan.ts'
 import { configRejectionsOf } from '../../base/scenario/configRejections.ts'
-import { setUntil } from '../../base/scenario/edit/edit.ts'
-import { differsFromPreset, sourcePresetOf } from '../../base/scenario/findPreset.ts'
 import { encode } from '../../base/scenario/link/link.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import type { Draft } from './state.ts'
@@ -82,28 +79,15 @@ function receive(reply: WorkerResponse): void {
   const variants = reply.variants.map((each, n) => ({ ...each, group: withWaitLane(result, n, each.group) }))
   const run: Run = { ...result, variants }
   const state = appState()
-  const { draft, notice, run: last } = state
+  const { notice, run: last } = state
   // An edit can overtake the first run of a scenario. The view on the page is then still not the one of `last`.
   const reason = last?.openings === openings ? request.reason : 'opened'
-  const keptLength = reason === 'edited' && last?.scenario.until === scenario.until
-  if (keptLength && draft.scenario === scenario && hasPresetLength(scenario) && endsTooEarly(run)) {
-    setAppState({ draft: { ...draft, scenario: setUntil(scenario, 'auto') } })
-    return send('edited')
-  }
   setAppState({
     run,
     before: reason === 'opened' ? undefined : baselineRun(last, scenario),
     ...viewAfterRun({ ...state, gesture: request.gesture }, run, reason),
     ...(notice?.kind === 'crash' && { notice: undefined }),
   })
-}
-
-/** Whether an edited preset still has the length that was chosen for the original. */
-function hasPresetLength(scenario: Scenario): boolean {
-  const original = sourcePresetOf(scenario)?.scenario
-  return (
-    original?.until === scenario.until && (differsFromPreset(original, scenario) || original.seed !== scenario.seed)
-  )
 }
 
 /**

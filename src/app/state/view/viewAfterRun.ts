@@ -20,7 +20,11 @@ export type RunReason = 'opened' | 'edited' | 'undone' | 'repeated'
 export function viewAfterRun(state: AppState, run: Run, reason: RunReason): Partial<AppState> {
   const last = reason === 'opened' ? undefined : state.run
   const kept = { ...state, run, selected: selectionInNewRun(last, run, state.selected) }
-  const variants = last && last.variants.length !== run.variants.length ? comparedAfter(kept, last, reason) : {}
+  const variants = !last
+    ? {}
+    : last.variants.length === run.variants.length
+      ? withEditedCompared(kept, last)
+      : comparedAfter(kept, last, reason)
   const next = { ...kept, ...variants }
   const edited = last && selectionAfterEdit(next, state, run)
   // The axis must not move under the pointer.
@@ -43,11 +47,21 @@ function comparedAfter(state: AppState & { run: Run }, last: Run, reason: RunRea
   }
 }
 
+/** An edit of some variants keeps the pair that was in view. If it has none of them, the first takes a place in it. */
+function withEditedCompared(state: AppState & { run: Run }, last: Run): Partial<AppState> {
+  const changed = changedVariants(last, state.run)
+  if (changed.length === 0 || changed.length === last.variants.length) return {}
+  const compared = comparedIn(last, state.compared)
+  if (!changed.some((variant) => compared.includes(variant)))
+    return withVariantCompared({ ...state, compared }, changed[0])
+  return isEqual(compared, comparedIn(state.run, state.compared)) ? {} : { compared }
+}
+
 /** After a change of one variant, its result is selected, unless the user has selected another of its events. */
 function selectionAfterEdit(state: AppState, before: AppState, run: Run): Partial<AppState> | undefined {
   const last = before.run
-  const variant = last && changedVariant(last, run)
-  if (!last || variant === undefined) return undefined
+  const [variant, another] = last ? changedVariants(last, run) : []
+  if (!last || variant === undefined || another !== undefined) return undefined
   const resultIn = (each: Run): number => each.readings[variant][measureOf(each)]?.row ?? -1
   // During a drag, the result can become another kind of event.
   const isOnResult = before.gesture !== undefined && before.selected?.row === resultIn(last)
@@ -55,11 +69,10 @@ function selectionAfterEdit(state: AppState, before: AppState, run: Run): Partia
   return withEventSelected(state, { variant, row: resultIn(run) })
 }
 
-/** The index of the only variant that changed. Undefined if none or several changed, or if the world changed. */
-function changedVariant({ scenario: before }: Run, { scenario: after }: Run): number | undefined {
-  if (before.variants.length !== after.variants.length || !isEqual(before.world, after.world)) return undefined
-  const changed = after.variants.flatMap((variant, index) =>
+/** The indexes of the variants that changed. Empty if the world changed, or the number of variants. */
+function changedVariants({ scenario: before }: Run, { scenario: after }: Run): number[] {
+  if (before.variants.length !== after.variants.length || !isEqual(before.world, after.world)) return []
+  return after.variants.flatMap((variant, index) =>
     isEqual(variant, { ...before.variants[index], name: variant.name }) ? [] : index,
   )
-  return changed.length === 1 ? changed[0] : undefined
 }
