@@ -1,12 +1,13 @@
 // The grammar of all headlines. A lab supplies the clause of each reading, and this joins the clauses of 1 or 2 variants.
 
+import { isEqual } from '../../base/core/isEqual.ts'
 import type { Reading } from '../../base/core/measure.ts'
 import { severities } from '../../base/core/measure.ts'
 import { formatResultDuration } from '../../base/core/text/duration.ts'
 import { capitalize, formatCount, lowerFirst } from '../../base/core/text/grammar.ts'
 import { formatNumber } from '../../base/core/text/number.ts'
 import { NO_EFFECT } from '../../base/scenario/faultRemarks.ts'
-import { differsFromPreset, sourcePresetOf } from '../../base/scenario/findPreset.ts'
+import { differsFromPreset, sameWorld, sourcePresetOf } from '../../base/scenario/findPreset.ts'
 import { labOf } from '../../base/scenario/labs.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import type { Sometimes } from './analysis.ts'
@@ -28,6 +29,7 @@ import { rejectedClientOf } from './rejectedClient.ts'
 import type { Compared, ComparedVariant, Headline } from './result.ts'
 import type { Run } from './run.ts'
 import { isStopped } from './run.ts'
+import { formatRunLength, growsWithRun } from './runLength.ts'
 import { isTested, nameOfFault, untestedIn } from './untested.ts'
 import { variantNamesOf } from './variantNames.ts'
 
@@ -53,7 +55,11 @@ export function headlineOf(run: Run, shown: Compared): Headline {
   if (isAllClear && chance.length > 0) return { sentence: chance }
   const untested = variants.filter(({ index }) => !isTested(run, index))
   if (isAllClear && untested.length > 0) return { sentence: describeUntested(run, untested, variants.length) }
-  return { sentence: [...sentenceOf(run, compared), ...(chance.length > 0 ? ['. ', ...chance] : [])] }
+  const grows = statedMeasures(run, compared).some((id) =>
+    variants.some(({ index }) => growsWithRun(run, index, id) && run.readings[index][id]?.predicate.includes('#')),
+  )
+  const length = grows ? [`${variants.length > 1 ? ',' : ''} in a run of ${formatRunLength(run.until)}`] : []
+  return { sentence: [...sentenceOf(run, compared), ...length, ...(chance.length > 0 ? ['. ', ...chance] : [])] }
 }
 
 /** A client that does not start matters more than anything that its run shows. */
@@ -108,7 +114,13 @@ function withWorstVariant(results: Results, compared: Compared): Compared {
   const ranks = readings.map((each) => rankOf(each[main]))
   const worst = ranks.indexOf(Math.max(...ranks))
   const isHidden = ranks[worst] >= PROBLEM && Math.max(ranks[first], ranks[second]) < PROBLEM
-  return isHidden ? [Math.min(first, worst), Math.max(first, worst)] : compared
+  // A preset that leaves a variant out of its pair does so on purpose, also after an edit of another variant.
+  const isUntouched =
+    preset?.compare &&
+    !preset.compare.includes(worst) &&
+    sameWorld(preset.scenario, scenario) &&
+    isEqual(preset.scenario.variants[worst], scenario.variants[worst])
+  return isHidden && !isUntouched ? [Math.min(first, worst), Math.max(first, worst)] : compared
 }
 
 /** The variants that the headline is about, under its names for them. */

@@ -3,7 +3,9 @@
 import type { Readings } from '../../base/core/measure.ts'
 import { formatDuration, formatPreciseDuration } from '../../base/core/text/duration.ts'
 import { formatNumber } from '../../base/core/text/number.ts'
+import { timeOfRow } from '../../base/core/trace/trace.ts'
 import { faultsEndOf } from '../../base/runs/plan.ts'
+import { labOf } from '../../base/scenario/labs.ts'
 import { isBad, rankOf } from './measures.ts'
 import type { Run } from './run.ts'
 
@@ -59,4 +61,18 @@ export const endsInStream = (run: Run): boolean =>
 export function formatRunLength(ms: number): string {
   if (ms >= 7_200_000 && ms % 60_000 === 0) return formatDuration(ms)
   return ms >= 300_000 && ms % 60_000 === 0 ? `${formatNumber(ms / 60_000)} min` : formatPreciseDuration(ms)
+}
+
+/** A count whose last event is after this share of a run that never settles is still growing. */
+const LATE_SHARE = 2 / 3
+
+/** Whether a count grows for as long as the run lasts, so that it means nothing without the length of the run. */
+export function growsWithRun(run: Run, variant: number, id: string): boolean {
+  const { scenario, readings, progress, traces, longer, until } = run
+  const { noun, value = 0, rows = [], isEndless = false } = readings[variant][id] ?? {}
+  if (noun === undefined || value === 0 || labOf(scenario).measures[id].needsWholeRun) return false
+  if (isEndless) return true
+  const own = progress[variant]
+  const neverSettles = !longer && 'tryUntil' in own && own.tryUntil > 0 && until >= own.tryUntil && !own.isRoutine
+  return neverSettles && rows.length > 1 && timeOfRow(traces[variant], rows[rows.length - 1]) > LATE_SHARE * until
 }

@@ -29,6 +29,7 @@ import { rejectedClientOf } from './rejectedClient.ts'
 import type { ResultTone } from './result.ts'
 import type { Run } from './run.ts'
 import { isStopped } from './run.ts'
+import { formatRunLength, growsWithRun } from './runLength.ts'
 import { isOpenCount, isTested } from './untested.ts'
 import { variantNamesOf } from './variantNames.ts'
 
@@ -106,7 +107,12 @@ function cellOf(run: Run, variant: number, id: string): Cell {
   const { value, fails, isEndless } = reading
   const isOpen = isOpenCount(run, variant, id)
   if (isOpen && value === 0) return { id, value: 'open', range: '', tone: 'plain' }
-  const count = isFlag ? (value > 0 ? 'yes' : 'no') : `${formatNumber(value)}${isEndless || isOpen ? ' so far' : ''}`
+  const scope = growsWithRun(run, variant, id)
+    ? ` in ${formatRunLength(run.until)}`
+    : isEndless || isOpen
+      ? ' so far'
+      : ''
+  const count = isFlag ? (value > 0 ? 'yes' : 'no') : formatNumber(value) + scope
   const time = isEndless
     ? 'never ends'
     : value === 0 && !fails
