@@ -1,3 +1,5 @@
+import { inputsOf } from '../../base/scenario/inputs/inputs.ts'
+import type { Scenario } from '../../base/scenario/scenario.ts'
 import { discardInvalidInput, edit } from '../state/edits.ts'
 import { remedyFor } from '../state/lowerOtherSetting.ts'
 import { useAppState } from '../state/state.ts'
@@ -28,7 +30,11 @@ export function FieldError({ id, path, showsText }: Props) {
   const remedy = scenario && remedyFor(invalid, scenario)
   return (
     <span className="complaint" id={id} role="alert">
-      {showsText && <strong>“{invalid?.text}” is not in use. </strong>}
+      {showsText && scenario && (
+        <strong>
+          “{invalid.text}” is not in use{forField(scenario, path)}.{' '}
+        </strong>
+      )}
       {problem.kafka === 'refuses' && !problem.what.includes('Kafka rejects') && (
         <strong>Kafka rejects this value. </strong>
       )}
@@ -54,4 +60,12 @@ export function FieldError({ id, path, showsText }: Props) {
       )}
     </span>
   )
+}
+
+/** ` for delivery.timeout.ms`. Empty if the path is not that of a named input. */
+function forField(scenario: Scenario, path: string): string {
+  for (const input of inputsOf(scenario))
+    for (const variant of scenario.variants.keys())
+      if (input.path(scenario, variant) === path) return ` for ${input.keyIn?.(scenario, variant) ?? input.label}`
+  return ''
 }
