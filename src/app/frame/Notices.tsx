@@ -10,6 +10,7 @@ import { runCurrentScenario } from '../state/run.ts'
 import { type AppError, type Run, setAppState, useAppState } from '../state/state.ts'
 
 const UpdateNotice = lazy(() => import('../offline/UpdateNotice.tsx'))
+const CarriedNotice = lazy(() => import('../presets/CarriedNotice.tsx'))
 const ResultCheck = lazy(() => import('./ResultCheck.tsx'))
 
 /** The messages that apply to the whole page. */
@@ -32,11 +33,20 @@ function ErrorsAndWarnings() {
   const notice = useAppState((state) => state.notice)
   const run = useAppState((state) => state.run)
   const hasUpdate = useAppState((state) => state.update !== undefined)
+  // Undo can go back to before the preset was opened.
+  const carried = useAppState(({ carried, future }) =>
+    future.some(({ scenario }) => scenario === carried?.opened) ? undefined : carried,
+  )
   const ends = run === undefined ? [] : earlyEndMessages(run)
-  if (notice === undefined && ends.length === 0 && !hasUpdate) return null
+  if (notice === undefined && ends.length === 0 && !hasUpdate && !carried) return null
   return (
     <div className="notices">
       {notice && <ErrorNotice notice={notice} />}
+      {carried && (
+        <Lazy>
+          <CarriedNotice carried={carried} />
+        </Lazy>
+      )}
       {hasUpdate && (
         <Lazy>
           <UpdateNotice />

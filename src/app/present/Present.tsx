@@ -12,7 +12,7 @@ import { playOrPause } from '../state/view/playback.ts'
 import { useCursor } from '../timeline/cursor/useCursor.ts'
 import { RunView } from '../timeline/Timelines.tsx'
 import { stopPresenting, usePresenting, useStepKeys } from './presenting.ts'
-import { showStep, stepsOfCauses } from './showStep.ts'
+import { endSteps, presentStep, stepsOfCauses } from './showStep.ts'
 
 /** The scenario on the whole screen, step by step. Without steps of its own, it follows the causes of the selected event. */
 export default function Present() {
@@ -30,9 +30,8 @@ function Steps({ run }: { readonly run: Run }) {
   const playing = useAppState((state) => state.playing)
   const isSweep = useIsSweep()
   const main = useRef<HTMLElement>(null)
-  const shown = useRef(run)
-  shown.current = run
-  useLayoutEffect(() => showStep(steps[index], shown.current), [steps, index])
+  useLayoutEffect(() => presentStep(steps[index]), [steps, index])
+  useEffect(() => endSteps, [])
   useEffect(() => main.current?.focus(), [])
   const next = (): void => setIndex((at) => Math.min(at + 1, steps.length - 1))
   const back = (): void => setIndex((at) => Math.max(at - 1, 0))

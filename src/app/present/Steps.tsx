@@ -6,24 +6,26 @@ import { Icon } from '../controls/Icon.tsx'
 import { edit } from '../state/edits.ts'
 import { startPresenting } from '../state/panels.ts'
 import { appState, useAppState } from '../state/state.ts'
-import { currentView, showStep } from './showStep.ts'
+import { currentView, openStep } from './showStep.ts'
+import { hasOtherValues, stepValuesOf } from './stepValues.ts'
 import './present.css'
 
 /** The user's own steps. They are part of the scenario, so they travel in its link and its file. */
 export default function Steps() {
-  const steps = useAppState((state) => state.draft.scenario.steps) ?? []
-  const run = useAppState((state) => state.run)
+  const scenario = useAppState((state) => state.draft.scenario)
+  const { steps = [] } = scenario
+  const values = stepValuesOf(scenario)
   const [text, setText] = useState('')
   const field = useRef<HTMLInputElement>(null)
   const isFull = steps.length >= limits.presentedSteps
   const add = (event: FormEvent): void => {
     event.preventDefault()
-    const step = { text: sanitizeText(text).trim(), view: currentView(appState()) }
-    edit((scenario) => setSteps(scenario, [...steps, step]))
+    const step = { text: sanitizeText(text).trim(), view: currentView(appState()), ...(values && { values }) }
+    edit((before) => setSteps(before, [...steps, step]))
     setText('')
   }
   const remove = (index: number): void => {
-    edit((scenario) => setSteps(scenario, steps.toSpliced(index, 1)))
+    edit((before) => setSteps(before, steps.toSpliced(index, 1)))
     field.current?.focus()
   }
   return (
@@ -31,15 +33,39 @@ export default function Steps() {
       <p>
         {isFull
           ? `A scenario can have ${limits.presentedSteps} steps. Delete one to add another.`
-          : 'Choose a moment and a view above, then add it with a sentence. Without steps, Present follows the causes of the selected event.'}
+          : 'Choose a moment and a view above, then add it with a sentence. Without steps, Present follows the causes of the selected event.'}{' '}
+        {values
+          ? 'A step keeps the values that it was made with.'
+          : 'This scenario is too large for a step to keep its values, so later edits change new steps.'}
       </p>
       <ol>
         {steps.map((step, n) => (
           <li key={n}>
             {n + 1}.
-            <button type="button" className="link" title="Show this step" onClick={() => run && showStep(step, run)}>
+            <button
+              type="button"
+              className="link"
+              title={
+                hasOtherValues(step, scenario)
+                  ? 'Show this step with its values. Undo returns to yours.'
+                  : 'Show this step'
+              }
+              onClick={() => openStep(step)}
+            >
               {step.text || 'A step without a sentence'}
             </button>
+            {values && hasOtherValues(step, scenario) && (
+              <small>
+                Has other values.{' '}
+                <button
+                  type="button"
+                  className="link"
+                  onClick={() => edit((before) => setSteps(before, steps.with(n, { ...step, values })))}
+                >
+                  Use the current ones
+                </button>
+              </small>
+            )}
             <button type="button" className="icon bare" aria-label={`Delete step ${n + 1}`} onClick={() => remove(n)}>
               <Icon name="remove" />
             </button>

@@ -2,10 +2,14 @@
 
 import { timeOfRow } from '../../base/core/trace/trace.ts'
 import type { PresentedStep, View } from '../../base/scenario/declared/view.ts'
+import { reportLoadError } from '../state/loadError.ts'
+import { requestRun } from '../state/run.ts'
 import type { AppState, Run } from '../state/state.ts'
-import { appState, setAppState } from '../state/state.ts'
+import { appState, type Draft, setAppState, useAppState } from '../state/state.ts'
+import { commitDraft } from '../state/undo.ts'
 import { applyView, viewOf } from '../state/view/storedView.ts'
 import { cursorTime, seek, selectedEvent, visibleRange } from '../state/view/view.ts'
+import { draftOfStep, hasOtherValues } from './stepValues.ts'
 
 /** The view with its range and its moment, also if the user has not chosen them. */
 export function currentView(state: AppState): View {
@@ -20,7 +24,55 @@ export function currentView(state: AppState): View {
   return state.tab === 'sweep' ? { tab: state.tab } : { ...viewOf(state), ...moment }
 }
 
-export function showStep({ view = {} }: PresentedStep, { scenario, traces }: Run): void {
+/** Ends the wait of the last step for its values and its run. */
+let cancelWait = (): void => undefined
+
+/** Shows a step with the values that it was made with. `open` makes a draft with these the current one. */
+function showStep(step: PresentedStep, open: (draft: Draft) => void): void {
+  cancelWait()
+  const { draft, setAside: own = draft } = appState()
+  if (!hasOtherValues(step, own.scenario)) return showWhenRun(step, own, open)
+  if (!hasOtherValues(step, draft.scenario)) return showWhenRun(step, draft, open)
+  let isWanted = true
+  cancelWait = () => {
+    isWanted = false
+  }
+  draftOfStep(step, own).then((wanted) => isWanted && showWhenRun(step, wanted, open), reportLoadError)
+}
+
+function showWhenRun(step: PresentedStep, wanted: Draft, open: (draft: Draft) => void): void {
+  if (wanted !== appState().draft) open(wanted)
+  const showIfRun = ({ run }: AppState): void => {
+    if (run?.scenario !== wanted.scenario) return
+    cancelWait()
+    showView(step, run)
+  }
+  cancelWait = useAppState.subscribe(showIfRun)
+  showIfRun(appState())
+}
+
+/** Shows a step in the lab. If it has other values, that is an edit which can be undone. */
+export const openStep = (step: PresentedStep): void =>
+  showStep(step, (draft) => commitDraft(draft, undefined, 'opened'))
+
+/** Shows a step while presenting. The user's own values return with `endSteps`. */
+export const presentStep = (step: PresentedStep): void =>
+  showStep(step, (wanted) => {
+    setAppState(({ draft, setAside = draft }) => ({ draft: wanted, setAside }))
+    requestRun('opened')
+  })
+
+export function endSteps(): void {
+  cancelWait()
+  const { draft, setAside } = appState()
+  if (!setAside) return
+  setAppState({ draft: setAside, setAside: undefined })
+  if (setAside === draft) return
+  applyView(setAside.scenario)
+  requestRun('opened')
+}
+
+function showView({ view = {} }: PresentedStep, { scenario, traces }: Run): void {
   const { selected, playhead, ...rest } = view
   applyView({ ...scenario, view: rest })
   const [variant = 0, row = Infinity] = selected ?? []

@@ -8,11 +8,10 @@ import type { Lab } from '../../base/scenario/lab.ts'
 import { allOf, labOf, loadAll } from '../../base/scenario/labs.ts'
 import type { Preset } from '../../base/scenario/preset.ts'
 import type { LabPage } from '../labPage.ts'
-import { clusterDestination, destinationsOf } from '../sections/list.ts'
-import { navigateToScenario } from '../state/addressBar.ts'
+import { destinationsOf, visibleDestinations } from '../sections/list.ts'
 import { reportLoadError } from '../state/loadError.ts'
 import { openDialog } from '../state/panels.ts'
-import { goToLab, openNewScenario } from '../state/switchLab.ts'
+import { goToLab, openNewScenario, openPreset } from '../state/switchLab.ts'
 import { rank, type Searchable } from './ranking.ts'
 
 export type SearchEntry = Searchable & {
@@ -67,7 +66,8 @@ export function searchGroups(query: string, currentLab: string, pages: Pages): r
   return [...groups.values()]
 }
 
-function presetEntry({ title, question, id, link, inputs, scenario }: Preset): SearchEntry {
+function presetEntry(preset: Preset): SearchEntry {
+  const { title, question, id, link, inputs, scenario } = preset
   const { problem, keywords, background } = presetTextOf({ id, scenario })
   return {
     heading: problem,
@@ -82,7 +82,7 @@ function presetEntry({ title, question, id, link, inputs, scenario }: Preset): S
       link,
       ...scenario.variants.flatMap(({ name, config }) => [name, ...Object.values(config).flatMap(Object.keys)]),
     ],
-    open: () => void navigateToScenario(scenario),
+    open: () => void openPreset(preset),
   }
 }
 
@@ -101,7 +101,7 @@ const blankEntry = ({ name, title: lab, blank }: Lab): SearchEntry => ({
 
 const sectionEntries = (ordered: readonly Lab[], pages: Pages, query: string): SearchEntry[] =>
   ordered.flatMap((lab) =>
-    [clusterDestination, ...destinationsOf(pages[lab.name]?.sections ?? [])].map(({ title, keywords, open }) => ({
+    [...visibleDestinations, ...destinationsOf(pages[lab.name]?.sections ?? [])].map(({ title, keywords, open }) => ({
       heading: 'Sections',
       lab: '',
       title,

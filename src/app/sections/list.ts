@@ -4,8 +4,9 @@ import { lazy } from 'react'
 import type { PageSection } from '../labPage.ts'
 import { loadWithLabs } from '../state/loadPage.ts'
 import { openModeledDialog } from '../state/modeledDialog.ts'
-import { openDialog, showSection, usePanels } from '../state/panels.ts'
+import { goToFirst, openDialog, showSection, usePanels } from '../state/panels.ts'
 import { setAppState } from '../state/state.ts'
+import { withoutSweep } from '../state/view/view.ts'
 
 const general: readonly PageSection[] = [
   {
@@ -58,15 +59,20 @@ export const destinationsOf = (own: readonly PageSection[]): readonly Destinatio
   ...menuDestinations,
 ]
 
-/** Only the search needs it, because its tab is always in view. */
-export const clusterDestination: Destination = {
-  title: 'Cluster',
-  keywords: 'running timers deadline node states state machine messages',
-  open: showCluster,
-}
+/** Only the search needs these, because they are in view. */
+export const visibleDestinations: readonly Destination[] = [
+  { title: 'Cluster', keywords: 'running timers deadline nodes messages', open: showCluster },
+  { title: 'State machine', keywords: 'states transitions diagram automaton', open: showStateMachine },
+]
 
 function showCluster(): void {
   setAppState({ tab: 'cluster' })
   // A dialog that closes gives the focus back first.
   setTimeout(() => document.getElementById('tab-cluster')?.focus())
+}
+
+function showStateMachine(): void {
+  setAppState(withoutSweep)
+  usePanels.setState({ isSideFolded: false })
+  setTimeout(() => goToFirst('.state-machine', 'nearest'))
 }

@@ -37,10 +37,10 @@ const reportLinkError = (problem: string): void => setAppState({ notice: { kind:
 const resolveLink = (link: string): Decoded => (link === '' ? { scenario: startScenario() } : decode(link))
 
 /** Calls `open` with a lab, at once if it is the current one. Reports it if the lab's scripts cannot be fetched. */
-export async function withLab(lab: string, open: (page: LabPage) => void): Promise<void> {
+export async function withLab(lab: string, open: (page: LabPage) => unknown): Promise<void> {
   const { draft } = appState()
   const page = draft.scenario.lab === lab ? draft.page : await loadPage(lab).catch(reportLoadError)
-  if (page) open(page)
+  if (page) await open(page)
 }
 
 const startScenario = (): Scenario => savedScenario() ?? firstPresetOf(labNames()[0]).scenario
@@ -168,7 +168,8 @@ function addEntry(link: string): void {
 function writeUrl(): void {
   clearTimeout(debounceTimer)
   if (fragment() === CHECK && usePanels.getState().dialog === 'doctor') return
-  const { received, draft } = appState()
+  const { received, draft, setAside } = appState()
+  if (setAside) return
   // The sender's check stays until the first edit, so that it survives a reload.
   const link =
     usePanels.getState().learn ??

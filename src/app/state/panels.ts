@@ -46,9 +46,12 @@ export const setSectionOpen = (id: string, open: boolean): void =>
   }))
 
 /** Scrolls to an element and focuses it, after the page has rendered pending changes. */
-export function goToElement(id: string, block: ScrollLogicalPosition = 'start'): void {
+export const goToElement = (id: string, block?: ScrollLogicalPosition): void => goToFirst(`[id="${id}"]`, block)
+
+/** The same for the first element that matches a selector. */
+export function goToFirst(selector: string, block: ScrollLogicalPosition = 'start'): void {
   requestAnimationFrame(() => {
-    const element = document.getElementById(id)
+    const element = document.querySelector<HTMLElement>(selector)
     if (element && element.tabIndex < 0) element.tabIndex = -1
     element?.scrollIntoView?.({ block })
     element?.focus({ preventScroll: true })

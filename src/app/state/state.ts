@@ -46,6 +46,18 @@ export type AppError =
   | { readonly kind: 'refused'; readonly problems: readonly Problem[] }
   | { readonly kind: 'crash'; readonly message: string; readonly at: number; readonly link: string }
 
+/** Why a preset cannot take a value: it lacks the input, it is about its own values of it, or it could not run with it. */
+export type Obstacle = 'lacks' | 'sets' | 'conflicts'
+
+/** What became of the user's values when a preset was opened. Each is a short text, such as `6 brokers`. */
+export type Carried = {
+  readonly kept: readonly string[]
+  readonly left: readonly { readonly text: string; readonly obstacle: Obstacle }[]
+  readonly opened: Scenario
+  /** The scenario of the preset, unless that is the one that was opened. */
+  readonly original: Scenario | undefined
+}
+
 /** Two variants drawn in one lane group, the upper one first. */
 export type Overlay = readonly [first: number, second: number]
 
@@ -56,6 +68,8 @@ export type { EventRef, Range }
 
 export type AppState = {
   readonly draft: Draft
+  /** The user's own draft, while a presented step with other values takes its place. */
+  readonly setAside: Draft | undefined
   readonly past: readonly Draft[]
   readonly future: readonly Draft[]
   /** The drag or typing in progress. The edits of one gesture form one undo step. */
@@ -69,6 +83,7 @@ export type AppState = {
   readonly before: Run | undefined
 
   readonly notice: AppError | undefined
+  readonly carried: Carried | undefined
   readonly received: ReceivedCheck | undefined
   /** A new version of the page that waits for the user's consent. */
   readonly update: ServiceWorker | undefined
@@ -131,6 +146,7 @@ export type AppState = {
 
 /** The state before a scenario is opened. Nothing reads the store until `openInitialUrl` has added the draft. */
 export const initialAppState: Omit<AppState, 'draft'> = {
+  setAside: undefined,
   past: [],
   future: [],
   gesture: undefined,
@@ -140,6 +156,7 @@ export const initialAppState: Omit<AppState, 'draft'> = {
   before: undefined,
 
   notice: undefined,
+  carried: undefined,
   received: undefined,
   update: undefined,
   range: undefined,

@@ -1,15 +1,16 @@
-// Switches between labs. Each lab keeps its last scenario.
+// Switches between labs and presets. A preset opens with the user's own values, and each lab keeps its last scenario.
 
 import { setUntil } from '../../base/scenario/edit/edit.ts'
 import { firstPresetOf } from '../../base/scenario/findPreset.ts'
 import { labOf } from '../../base/scenario/labs.ts'
+import type { Preset } from '../../base/scenario/preset.ts'
 import { type Scenario, withWorld } from '../../base/scenario/scenario.ts'
+import type { LabPage } from '../labPage.ts'
 import { navigateToScenario, withLab } from './addressBar.ts'
 import type { ScenarioEdit } from './edits.ts'
-import { reportLoadError } from './loadError.ts'
-import { loadPage } from './loadPage.ts'
+import { type CarriedValues, withOwnValues } from './ownValues.ts'
 import { usePanels } from './panels.ts'
-import { appState } from './state.ts'
+import { appState, setAppState } from './state.ts'
 import { commitDraft } from './undo.ts'
 import { scenarioWithView } from './view/storedView.ts'
 
@@ -17,11 +18,33 @@ const lastScenarioByLab = new Map<string, Scenario>()
 
 /** Opens a lab with its last scenario, or else its first preset. Both Back and undo return to the current lab. */
 export async function goToLab(name: string): Promise<void> {
-  const { scenario } = appState().draft
-  if (scenario.lab === name && usePanels.getState().learn === undefined) return
-  lastScenarioByLab.set(scenario.lab, scenarioWithView(appState()))
-  if (await loadPage(name).catch(reportLoadError))
-    await navigateToScenario(lastScenarioByLab.get(name) ?? firstPresetOf(name).scenario)
+  if (appState().draft.scenario.lab === name && usePanels.getState().learn === undefined) return
+  await leaveFor(name, async (page) => {
+    const last = lastScenarioByLab.get(name)
+    if (last) return navigateToScenario(last)
+    const preset = firstPresetOf(name)
+    const carried = withOwnValues(preset, appState().draft.scenario, page.model)
+    // The lab that is left still has the values, so there is nothing to report if none of them applies.
+    return carried.kept.length > 0 ? openCarried(preset, carried) : navigateToScenario(preset.scenario)
+  })
+}
+
+/** Opens a preset that the user has chosen, with the user's own values where it can take them. */
+export const openPreset = (preset: Preset): Promise<void> =>
+  leaveFor(preset.scenario.lab, (page) =>
+    openCarried(preset, withOwnValues(preset, appState().draft.scenario, page.model)),
+  )
+
+async function leaveFor(lab: string, open: (page: LabPage) => Promise<void>): Promise<void> {
+  lastScenarioByLab.set(appState().draft.scenario.lab, scenarioWithView(appState()))
+  await withLab(lab, open)
+}
+
+async function openCarried(preset: Preset, { scenario, kept, left }: CarriedValues): Promise<void> {
+  await navigateToScenario(scenario)
+  if (kept.length + left.length === 0) return
+  const original = scenario === preset.scenario ? undefined : preset.scenario
+  setAppState({ carried: { opened: appState().draft.scenario, original, kept, left } })
 }
 
 /** Opens a lab's scenario without faults. It runs until its outcome is known, and a client starts with the first broker. */

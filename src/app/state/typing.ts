@@ -4,7 +4,7 @@ import { settingPath } from '../../base/kafka/settings/settings.ts'
 import type { Value } from '../../base/kafka/settings/types.ts'
 import type { Input } from '../../base/scenario/inputs/input.ts'
 import { parseInput } from '../../base/scenario/inputs/input.ts'
-import { inputOf } from '../../base/scenario/inputs/inputs.ts'
+import { setInput } from '../../base/scenario/inputs/inputs.ts'
 import { componentOf } from '../../base/scenario/labs.ts'
 import type { Parsed } from '../../base/scenario/parse/bounds.ts'
 import { parseSetting } from '../../base/scenario/parse/settingValues.ts'
@@ -66,17 +66,7 @@ export function applyNamedInput(input: Input, variants: readonly number[], text:
     const results = variants.map((variant) => parseInput(input, scenario, variant, text, path))
     return results.find((result) => 'problem' in result) ?? results[0]
   }
-  applyInput(
-    path,
-    text,
-    read,
-    (value) => (scenario) => {
-      const changed = input.set(scenario, variants, value)
-      const kept = input.keeps ? inputOf(scenario, input.keeps) : undefined
-      return kept ? kept.set(changed, variants, kept.get(scenario, 0)) : changed
-    },
-    gesture,
-  )
+  applyInput(path, text, read, (value) => (scenario) => setInput(scenario, input, variants, value), gesture)
 }
 
 /** Handles text typed into a variant's setting. */

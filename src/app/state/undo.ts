@@ -24,23 +24,29 @@ export function commitDraft(draft: Draft, gesture: string | undefined, reason: R
 }
 
 export function undo(): void {
-  const { draft, past, future } = appState()
+  const { draft, past, future, setAside } = appState()
   const before = past.at(-1)
-  if (before === undefined) return
+  if (before === undefined || setAside) return
   setAppState({ draft: before, past: past.slice(0, -1), future: [draft, ...future], gesture: undefined })
   if (before.scenario !== draft.scenario) requestRun('undone')
 }
 
 export function redo(): void {
-  const { draft, past, future } = appState()
+  const { draft, past, future, setAside } = appState()
   const [after, ...rest] = future
-  if (after === undefined) return
+  if (after === undefined || setAside) return
   setAppState({ draft: after, past: [...past, draft], future: rest, gesture: undefined })
   if (after.scenario !== draft.scenario) requestRun('undone')
 }
 
 /** Replaces the scenario. The replacement can be undone. */
 export function replaceScenario(scenario: Scenario, page: LabPage): void {
-  setAppState(({ openings }) => ({ notice: undefined, openings: openings + 1 }))
+  setAppState(({ openings, draft, setAside }) => ({
+    draft: setAside ?? draft,
+    setAside: undefined,
+    notice: undefined,
+    carried: undefined,
+    openings: openings + 1,
+  }))
   commitDraft({ scenario, page, invalidInputs: {} }, undefined, 'opened')
 }

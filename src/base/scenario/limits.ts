@@ -44,6 +44,8 @@ export const limits = {
   /** The steps for presenting a scenario, and the characters of each. */
   presentedSteps: 30,
   stepLength: 240,
+  /** The characters of the link in which a step keeps its values. */
+  stepValuesLength: 1500,
   seed: 0xffff_ffff,
   linkLength: 8_000,
   fileBytes: 1_000_000,

@@ -96,7 +96,14 @@ const anyView: Field<View> = {
 }
 
 const step = record(
-  { text: text(limits.stepLength, { help: 'The sentence of the step.', default: '' }), view: anyView },
+  {
+    text: text(limits.stepLength, { help: 'The sentence of the step.', default: '' }),
+    view: anyView,
+    values: text(limits.stepValuesLength, {
+      help: 'The scenario that the step was made with, as its link without "c1.". Default: the current one.',
+      omit: '',
+    }),
+  },
   { help: 'A moment and a view.', head: ['text'] },
 )
 

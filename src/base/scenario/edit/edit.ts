@@ -92,7 +92,7 @@ function withVariantsMoved(scenario: Scenario, moved: (variant: number) => numbe
   }
   const movedView = (old: View): View =>
     withChange(old, { selected: undefined, overlay: movedPair(old.overlay), compared: movedPair(old.compared) })
-  const movedSteps = steps.map((step) => (step.view ? { ...step, view: movedView(step.view) } : step))
+  const movedSteps = steps.map((step) => (step.view && !step.values ? { ...step, view: movedView(step.view) } : step))
   return setView(setSteps(scenario, movedSteps), view && movedView(view))
 }
 

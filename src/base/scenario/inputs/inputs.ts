@@ -3,6 +3,7 @@
 import { changedSysctls } from '../../kafka/kernel/edit.ts'
 import { sysctlNames, sysctls } from '../../kafka/kernel/sysctls.ts'
 import { settingKeys, settingKeysIn } from '../../kafka/settings/form.ts'
+import type { Value } from '../../kafka/settings/types.ts'
 import { setKafkaRelease } from '../edit/edit.ts'
 import { componentOf, labOf } from '../labs.ts'
 import { parseKafkaVersion } from '../parse/versions.ts'
@@ -69,3 +70,15 @@ export const variableInputsOf = (scenario: Scenario): Input[] => [
   ),
   release,
 ]
+
+/** Sets an input as a form does: the input that it `keeps` has the same value afterward. */
+export function setInput(
+  scenario: Scenario,
+  input: Input,
+  variants: readonly number[],
+  value: Value | undefined,
+): Scenario {
+  const changed = input.set(scenario, variants, value)
+  const kept = input.keeps ? inputOf(scenario, input.keeps) : undefined
+  return kept ? kept.set(changed, variants, kept.get(scenario, 0)) : changed
+}

@@ -1,0 +1,44 @@
+import { groupBy } from '../../base/core/groupBy.ts'
+import { Icon } from '../controls/Icon.tsx'
+import { navigateToScenario } from '../state/addressBar.ts'
+import { type Carried, type Obstacle, setAppState } from '../state/state.ts'
+import './carriedNotice.css'
+
+const obstacles: { readonly [obstacle in Obstacle]: string } = {
+  lacks: 'Not part of this question',
+  sets: 'Set by this question',
+  conflicts: 'Not possible in this question',
+}
+
+/** Says which of the user's values a preset was opened with, and which it could not take. */
+export default function CarriedNotice({ carried: { kept, left, original } }: { readonly carried: Carried }) {
+  return (
+    <div className="notice carried" role="status">
+      <p>
+        {kept.length > 0 && <Values label="Your values are kept" texts={kept} />}
+        {[...groupBy(left, ({ obstacle }) => obstacle)].map(([obstacle, values]) => (
+          <Values key={obstacle} label={obstacles[obstacle]} texts={values.map(({ text }) => text)} />
+        ))}
+        {original && (
+          <button type="button" className="link" onClick={() => void navigateToScenario(original)}>
+            Use the preset’s values
+          </button>
+        )}
+      </p>
+      <button
+        type="button"
+        className="icon bare"
+        aria-label="Close this notice"
+        onClick={() => setAppState({ carried: undefined })}
+      >
+        <Icon name="remove" />
+      </button>
+    </div>
+  )
+}
+
+const Values = ({ label, texts }: { readonly label: string; readonly texts: readonly string[] }) => (
+  <>
+    <strong>{label}:</strong> {texts.join(', ')}.{' '}
+  </>
+)

@@ -1,0 +1,72 @@
+import { act, screen, waitFor } from '@testing-library/react'
+import { expect, test } from 'vitest'
+import { edit } from '../../src/app/state/edits.ts'
+import { showSection, startPresenting } from '../../src/app/state/panels.ts'
+import { appState } from '../../src/app/state/state.ts'
+import { setSteps } from '../../src/base/scenario/edit/edit.ts'
+import { fromFile, toFile } from '../../src/base/scenario/file.ts'
+import { inputOf } from '../../src/base/scenario/inputs/inputs.ts'
+import { decode, encode } from '../../src/base/scenario/link/link.ts'
+import { currentScenario, shown } from '../support/page.ts'
+import { click, openPage, type } from '../support/wholePage.tsx'
+
+const KEY = 'socket.connection.setup.timeout.ms'
+const shownTimeout = () => inputOf(shown().scenario, KEY).get(shown().scenario, 1)
+const setTimeoutTo = (ms: number) => act(() => edit((before) => inputOf(before, KEY).set(before, [1], ms)))
+
+async function addStep(text: string): Promise<void> {
+  await type('Sentence of the new step', text)
+  await click('Add step')
+}
+
+/** A step for 10 s, and one for 3 s. */
+async function addSteps(): Promise<void> {
+  await openPage()
+  act(() => showSection('presenting'))
+  await addStep('It takes 10 s')
+  setTimeoutTo(3000)
+  await addStep('Now it takes 3 s')
+}
+
+test('each step plays with its own values, and the user’s return afterward', async () => {
+  await addSteps()
+  setTimeoutTo(5000)
+  const [own, { past }] = [currentScenario(), appState()]
+  act(startPresenting)
+  await waitFor(() => expect(shownTimeout()).toBe(10_000))
+  await click('Next')
+  await waitFor(() => expect(shownTimeout()).toBe(3000))
+  await click('Exit')
+  expect(currentScenario()).toBe(own)
+  expect(shownTimeout()).toBe(5000)
+  expect(appState().past).toBe(past)
+})
+
+test('the values travel in a link and a file', async () => {
+  await addSteps()
+  setTimeoutTo(5000)
+  for (const text of 'abcdefg') await addStep(text)
+  const scenario = currentScenario()
+  for (const count of [1, 2, 9]) {
+    const some = setSteps(scenario, scenario.steps.slice(0, count))
+    expect(decode(`See https://example.org/#${encode(some)} for more`)).toEqual({ scenario: some })
+    expect(fromFile(toFile(some))).toEqual({ scenario: some })
+  }
+})
+
+test('a step with other values says so, and can take the current ones', async () => {
+  await addSteps()
+  expect(screen.getAllByText(/Has other values/)).toHaveLength(1)
+  await click('Use the current ones')
+  const [first, second] = currentScenario().steps
+  expect(first.values).toBe(second.values)
+})
+
+test.each([{}, { values: 'damaged' }])('the step %o plays with the current values', async (step) => {
+  await openPage()
+  act(() => edit((before) => setSteps(before, [{ text: 'Here', view: { playhead: 2000 }, ...step }])))
+  setTimeoutTo(3000)
+  act(startPresenting)
+  await waitFor(() => expect(appState().playhead).toBe(2000))
+  expect(shownTimeout()).toBe(3000)
+})
