@@ -1,9 +1,11 @@
+import { act, waitFor } from '@testing-library/react'
 import { expect, test, vi } from 'vitest'
 import { searchGroups } from '../../src/app/presets/search.ts'
 import { usePanels } from '../../src/app/state/panels.ts'
 import { settingKeys } from '../../src/base/kafka/settings/form.ts'
 import { allPresets } from '../../src/base/scenario/findPreset.ts'
 import { currentScenario, openLab, pages } from '../support/page.ts'
+import { openPage } from '../support/wholePage.tsx'
 
 const search = (query: string, lab = 'client') => searchGroups(query, lab, pages).flatMap(({ entries }) => entries)
 const firstLink = (query: string, lab?: string): string | undefined => {
@@ -38,6 +40,9 @@ test.each([
   ['elr', 'kip 966'],
   ['broker-gc', 'gc pause'],
   ['twice', 'duplicate records'],
+  ['idle', 'NAT'],
+  ['idle', 'NAT drops idle connections after 350 s'],
+  ['idle', 'idle connection dropped by NAT'],
   ['retries', 'why do my records time out?'],
   ['two-dead', 'org.apache.kafka.common.errors.TimeoutException: Topic orders not present in metadata after 5000 ms.'],
   ['retries', 'org.apache.kafka.common.errors.TimeoutException: Expiring 37 record(s) for payments-12:120001 ms has passed since batch creation'],
@@ -65,6 +70,7 @@ test.each([
   ['where the time went', 'Where the time went'],
   ['what each release promises', 'What each release promises'],
   ['running timers', 'Cluster'],
+  ['state machine', 'State machine'],
   ['random seeds', 'Results in detail'],
   ['the counterexample search', 'What each release promises'],
   ['what is modeled', 'What is modeled'],
@@ -104,7 +110,6 @@ test.each([
   ['outage', /unreachable|crash|down|drop/i],
   ['region', /far apart/],
   ['WAN', /WAN/],
-  ['state machine', /Cluster/],
 ])('"%s" finds the nearest scenarios or examples', (query, title) =>
   expect(
     search(query)
@@ -116,3 +121,22 @@ test.each([
 
 test('an error of Kafka leads to its diagnosis first', () =>
   expect(search('TimeoutException: Topic orders not present in metadata after 5000 ms.')[0].heading).toBe('Your error'))
+
+test.each([
+  'NAT drops idle connections after 350 s',
+  'rolling restart of six brokers with acks all',
+  'gc pause on the leader makes my producer fail',
+  'slow consumer in kubernetes gets removed',
+])('more words never remove the best hit: %s', (query) => {
+  const words = query.split(' ')
+  const [best] = search(words.slice(0, 2).join(' '))
+  for (let count = 3; count <= words.length; count++)
+    expect(search(words.slice(0, count).join(' ')).map(({ title }) => title)).toContain(best.title)
+})
+
+test('"state machine" unfolds the side column and focuses the state machine', async () => {
+  await openPage()
+  act(() => usePanels.setState({ isSideFolded: true }))
+  await act(async () => search('state machine')[0].open())
+  await waitFor(() => expect(document.querySelector('.state-machine')).toHaveFocus())
+})

@@ -1,5 +1,7 @@
 // Orders search entries by how well they match typed words or a pasted log line.
 
+import { memoize } from '../../base/core/memoize.ts'
+
 export type Searchable = {
   readonly title: string
   readonly heading: string
@@ -19,12 +21,48 @@ export type Searchable = {
 export function rank<Entry extends Searchable>(entries: readonly Entry[], query: string): readonly Entry[] {
   const terms = termsIn(query)
   const typed = best(entries, (entry) => typedScore(entry, terms) * queryFactor(entry, query.trim()))
+  if (typed.length > 0) return withHitsOfParts(entries, terms, typed)
   const pasted = new Set([...wordsIn(query), ...terms])
-  if (typed.length > 0) return typed
   const isMessage = !terms.every((term) => term.includes('.'))
   const messages = isMessage ? best(entries, (entry) => pastedScore(entry, pasted)) : []
-  return messages.length > 0 ? messages : nearest(entries, terms)
+  return withHitsOfParts(entries, terms, messages.length > 0 ? messages : nearest(entries, terms))
 }
+
+/** A word is rare if at most this many entries are good matches for it. */
+const MAX_RARE_HITS = 3
+
+/** A query with more words was pasted, not typed. */
+const MAX_TYPED_TERMS = 12
+
+/**
+ * More words must not remove the best hit. So the best hit for each start of the query stays among the matches, and so
+ * does that for a rare word. The latter comes first if the other matches lack the word: in "NAT drops idle connections
+ * after 350 s", the word NAT says the most.
+ */
+function withHitsOfParts<Entry extends Searchable>(
+  entries: readonly Entry[],
+  terms: readonly string[],
+  matches: readonly Entry[],
+): readonly Entry[] {
+  if (terms.length > MAX_TYPED_TERMS) return matches
+  const hitsOf = (part: readonly string[]): Entry[] => best(entries, (entry) => typedScore(entry, part))
+  const rare = (matches.length > 0 ? terms : terms.slice(0, 1))
+    .filter((term) => !VAGUE.test(term) && /^[a-z]{2}/.test(term))
+    .flatMap((term) => {
+      const hits = hitsOf([term])
+      return hits.length > 0 && hits.length <= MAX_RARE_HITS && isAbout(hits[0], term) ? { term, hit: hits[0] } : []
+    })
+  const hits = rare.map(({ hit }) => hit)
+  if (matches.length === 0) return hits
+  const found = (entry: Entry): number => terms.filter((term) => typedScore(entry, [term]) > 0).length
+  const first = rare.filter(({ term, hit }) => !isAbout(matches[0], term) && 2 * found(hit) > terms.length)
+  const ofStarts = terms.flatMap((_, n) => (n > 0 ? hitsOf(terms.slice(0, n)).slice(0, 1) : []))
+  return [...new Set([...first.map(({ hit }) => hit), ...matches, ...hits, ...ofStarts.reverse()])]
+}
+
+/** Whether the title, the heading or a keyword has the whole word. */
+const isAbout = (entry: Searchable, term: string): boolean =>
+  fieldsOf(entry).some(({ weight, text }) => weight >= 8 && fit(text, term) === 1)
 
 /** What people call the things that the scenarios are about. */
 const synonyms: readonly (readonly [typed: RegExp, meant: readonly string[]])[] = [
@@ -34,7 +72,6 @@ const synonyms: readonly (readonly [typed: RegExp, meant: readonly string[]])[] 
   [/^(lag|lagging|backlog|behind)$/, ['lag', 'batches']],
   [/^(storms?|loops?|constantly|forever|always|keeps?)$/, ['endless', 'again']],
   [/^(flapping|failover)$/, ['election', 'leader']],
-  [/^(state|states|machine)$/, ['connection', 'states']],
   [/^(firewall|blackhole)$/, ['drops']],
 ]
 
@@ -87,13 +124,12 @@ function termsIn(text: string): readonly string[] {
   return meaningful.length > 0 ? meaningful : terms
 }
 
-/** 0 unless the entry has every term. The terms count again if they occur as a phrase, and most as a whole title or keyword. */
-function typedScore(entry: Searchable, terms: readonly string[]): number {
+const fieldsOf = memoize((entry: Searchable) => {
   const field = (weight: number, texts: readonly string[]) => ({
     weight,
     text: ` ${texts.map((text) => termsIn(text).join(' ')).join(' | ')} `,
   })
-  const fields = [
+  return [
     field(10, [entry.title]),
     field(8, [entry.heading, ...entry.keywords]),
     field(8, entry.inputs.slice(0, 1)),
@@ -101,6 +137,11 @@ function typedScore(entry: Searchable, terms: readonly string[]): number {
     field(5, [entry.description]),
     field(3, entry.mentions),
   ]
+})
+
+/** 0 unless the entry has every term. The terms count again if they occur as a phrase, and most as a whole title or keyword. */
+function typedScore(entry: Searchable, terms: readonly string[]): number {
+  const fields = fieldsOf(entry)
   const scoreOf = (term: string): number => combine(fields.map(({ weight, text }) => weight * fit(text, term)))
   const scores = terms.map(scoreOf)
   if (terms.length === 0 || scores.includes(0)) return 0
