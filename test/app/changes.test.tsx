@@ -52,7 +52,7 @@ describe('in the quorum lab', () => {
 
   test('a previous result says what it measured', () => {
     edit((scenario) => setSetting(scenario, 0, FETCH, 800))
-    expect(changes()?.results).toEqual(['before: no elections', 'same result', 'same result', 'same result'])
+    expect(changes()?.results).toEqual(['before: no elections', 'no change', 'no change', 'no change'])
     edit((scenario) => setSetting(scenario, 0, FETCH, 1200))
     expect(changes()?.results[0]).toMatch(/^before: \d+ unnecessary elections$/)
   })

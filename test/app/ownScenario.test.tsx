@@ -4,6 +4,7 @@ import { act, fireEvent, screen, waitFor } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { expect, test } from 'vitest'
 import { variantNamesOf } from '../../src/analysis/results/variantNames.ts'
+import { openScenarioPanel } from '../../src/app/state/panels.ts'
 import { openNewScenario } from '../../src/app/state/switchLab.ts'
 import { currentScenario, shown } from '../support/page.ts'
 import { testedReason } from '../support/results.ts'
@@ -13,10 +14,12 @@ const note = () => document.querySelector('.run-note')
 
 async function startIn(lab: string): Promise<void> {
   await openPage()
+  await click(/^Labs/)
   await click(lab)
-  await screen.findByRole('button', { name: lab, current: 'page' })
+  await screen.findByRole('button', { name: `Labs: ${lab}` })
   await act(() => openNewScenario(currentScenario().lab))
   await waitFor(() => expect(currentScenario().until).toBe('auto'))
+  await act(async () => openScenarioPanel())
 }
 
 test('a producer delivers its records after a broker outage of 25 s, in 4 steps', async () => {
@@ -38,7 +41,7 @@ test('12 consumers cannot keep up with 48 partitions at 800 ms per record, in 6 
   expect(headline()).toHaveTextContent(/27,9\d\d records/)
   expect(shown().readings[0].removals.value).toBeGreaterThan(0)
   expect(testedReason(shown())).toMatch(/\b480\b.*\b15\b/)
-  expect(screen.getByRole('grid')).toHaveTextContent('so far')
+  expect(screen.getByRole('table')).toHaveTextContent(/\d in \d+ (s|min)/)
 })
 
 test('a link that ends too early says what a longer run shows, and opens it', async () => {

@@ -2,6 +2,7 @@ import { act, render, screen, within } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import { RichTextView } from '../../src/app/controls/RichTextView.tsx'
+import { Header } from '../../src/app/frame/Header.tsx'
 import { Notices } from '../../src/app/frame/Notices.tsx'
 import { Answer } from '../../src/app/results/Answer.tsx'
 import { Why } from '../../src/app/results/Why.tsx'
@@ -11,8 +12,8 @@ import { explainCell } from '../../src/app/state/explained.ts'
 import { appState } from '../../src/app/state/state.ts'
 import { compareVariants } from '../../src/app/state/view/compared.ts'
 import { cursorTime, seek } from '../../src/app/state/view/view.ts'
-import { VariantBand } from '../../src/app/timeline/VariantBand.tsx'
 import { addVariant, setUntil, setWorld } from '../../src/base/scenario/edit/edit.ts'
+import { Heads } from '../support/Heads.tsx'
 import { type Bench, openLab, shown } from '../support/page.ts'
 
 let bench: Bench
@@ -34,15 +35,20 @@ test('the headline highlights both results, and the table names no cause without
   render(<Answer />)
   expect(headline()).toHaveTextContent(/^The client waits 131 s .*Kafka 2\.6, and 20 s with Kafka 2\.7$/)
   expect([...headline().querySelectorAll('em')].map((em) => em.textContent)).toEqual(['131\u00a0s', '20\u00a0s'])
-  expect(headline().nextElementSibling).toHaveTextContent(/Kafka 2\.7 20 s 20 s 2 –$/)
+  expect(screen.getAllByRole('row').at(-1)).toHaveTextContent(/Kafka 2\.7\s*20 s\s*20 s\s*2\s*–?$/)
 })
 
 test('an edit updates the headline and marks the title', () => {
-  render(<Answer />)
-  expect(screen.getByTitle('Choose a preset')).not.toHaveTextContent('(edited)')
+  render(
+    <>
+      <Header />
+      <Answer />
+    </>,
+  )
+  expect(screen.getByTitle(/Choose another scenario/)).not.toHaveTextContent('(edited)')
   act(() => edit((scenario) => setUntil(scenario, 25_000)))
   expect(headline()).toHaveTextContent('at least 25 s')
-  expect(screen.getByTitle('Choose a preset')).toHaveTextContent('(edited)')
+  expect(screen.getByTitle(/Choose another scenario/)).toHaveTextContent('(edited)')
 })
 
 test('the detailed result of a variant has its time and what the caller saw', () => {
@@ -89,9 +95,9 @@ test('a number and its unit stay on one line', () => {
   expect(document.body.textContent).toContain('10,047\u00a0ms old, 60\u00a0s late; a =\u00a05')
 })
 
-test('a band selects the event behind its result', async () => {
-  render(<VariantBand run={shown()} variant={1} />)
-  await user().click(screen.getByRole('button'))
+test('a figure selects the event behind it', async () => {
+  render(<Heads />)
+  await user().click(screen.getAllByRole('button', { name: /20\ss/ })[0])
   expect(cursorTime(appState())).toBe(10_047)
   expect(appState().selected?.variant).toBe(1)
 })

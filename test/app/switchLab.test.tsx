@@ -1,9 +1,8 @@
-import { act, fireEvent, render, screen, waitFor, within } from '@testing-library/react'
+import { act, fireEvent, render, screen, waitFor } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { beforeAll, beforeEach, expect, test } from 'vitest'
 import { Dialogs } from '../../src/app/frame/Dialogs.tsx'
 import { Header } from '../../src/app/frame/Header.tsx'
-import { ScenarioBar } from '../../src/app/results/ScenarioBar.tsx'
 import { CompleteForm } from '../../src/app/scenario/form/AllSettings.tsx'
 import ScenarioPanel from '../../src/app/scenario/ScenarioPanel.tsx'
 import { edit } from '../../src/app/state/edits.ts'
@@ -27,45 +26,49 @@ beforeEach(() => {
 })
 
 const header = () => render(<Header />)
-const labOf = (name: RegExp) => within(screen.getByRole('navigation', { name: 'Labs' })).getByRole('button', { name })
+const labsButton = () => screen.getByRole('button', { name: /^Labs/ })
+
+async function goTo(name: string): Promise<void> {
+  await userEvent.click(labsButton())
+  await userEvent.click(await screen.findByRole('button', { name }))
+}
 
 async function openPresetMenu(): Promise<void> {
   render(
     <>
-      <ScenarioBar />
+      <Header />
       <Dialogs />
     </>,
   )
-  fireEvent.click(screen.getByTitle('Choose a preset'))
+  fireEvent.click(screen.getByTitle(/Choose another scenario/))
   await waitFor(() => expect(screen.getByLabelText('Search scenarios and sections')).toHaveFocus())
 }
 
-test('the header lists the labs and marks the current one', () => {
+test('the header lists the labs and marks the current one', async () => {
   header()
-  expect(labOf(/^Connections$/)).toHaveAttribute('aria-current', 'page')
-  expect(labOf(/^Requests$/)).not.toHaveAttribute('aria-current')
+  await userEvent.click(labsButton())
+  expect(await screen.findByRole('button', { name: 'Connections' })).toHaveAttribute('aria-current', 'page')
+  expect(screen.getByRole('button', { name: 'Requests' })).not.toHaveAttribute('aria-current')
 })
 
 test('each lab keeps its last scenario', async () => {
-  const user = userEvent.setup()
   header()
   act(() => edit((scenario) => setSeed(scenario, 77)))
-  await user.click(labOf(/^Requests/))
+  await goTo('Requests')
   await waitFor(() => expect(currentScenario().lab).toBe('requests'))
-  expect(labOf(/^Requests/)).toHaveAttribute('aria-current', 'page')
+  expect(labsButton()).toHaveTextContent('Requests')
   expect(shown().scenario).toBe(currentScenario())
   act(() => edit((scenario) => setSeed(scenario, 78)))
-  await user.click(labOf(/^Connections/))
+  await goTo('Connections')
   await waitFor(() => expect(currentScenario().lab).toBe('client'))
   expect(currentScenario().seed).toBe(77)
-  await user.click(labOf(/^Requests/))
+  await goTo('Requests')
   await waitFor(() => expect(currentScenario().seed).toBe(78))
 })
 
 test('switching labs can be undone', async () => {
-  const user = userEvent.setup()
   header()
-  await user.click(labOf(/^Requests/))
+  await goTo('Requests')
   await waitFor(() => expect(currentScenario().lab).toBe('requests'))
   act(() => undo())
   expect(currentScenario()).toEqual(firstRevision.scenario)

@@ -52,8 +52,9 @@ describe('Connections', () => {
 
   test('Why explains the selected event back to the fault', async () => {
     await openPage()
-    expect(part('.deciding.by-kernel')).toHaveTextContent('tcp_syn_retries=6')
+    expect(part('.chain [data-role=timer]')).toHaveTextContent('The kernel stops retrying')
     await click(/more causes/)
+    expect(part('.why')).toHaveTextContent('tcp_syn_retries=6')
     expect(screen.getByRole('list', { name: 'Causes' })).toHaveTextContent('Fault: broker 1')
     await click('Results in detail')
     await click(/^1\sfailed attempt/, within(await screen.findByRole('article', { name: 'Kafka 4.4' })))

@@ -9,6 +9,7 @@ import { assumptionsOf } from '../../src/analysis/sweep/scope.ts'
 import { withSuggestions } from '../../src/analysis/sweep/suggest.ts'
 import { presetOf } from '../../src/base/scenario/findPreset.ts'
 import { inputOf } from '../../src/base/scenario/inputs/inputs.ts'
+import { sweepToSvg } from '../../src/drawing/chart/cardImage.ts'
 import { fromLink, parse, run, sweep, verify } from '../../src/entry/library/index.ts'
 import { runOf } from '../support/run.ts'
 import { crash, FETCH, pause, quorum, swept } from './scenarios.ts'
@@ -23,6 +24,14 @@ describe('a leader pause of 800 ms at 40 ms latency', () => {
     expect(variants[0].margin).toBe(619)
     expect(variants[0].remarks[0]).toContain('At 1380 ms, elections = 0 fails at 2 of 580 start times.')
     expect(tested).toMatch(/100 seeds.*each start of the faults within 580 ms.*not a proof/)
+  })
+
+  test('marks a value that fails and the suggested one in its chart', () => {
+    const result = swept(quorum({ faults: [pause(1500)] }), [`${FETCH}=1000..4000`], ['elections=0'])
+    expect(summaryOfSweep(result)).toContain('Your value, 2000 ms, fails.')
+    expect(sweepToSvg(result, { date: '2026-01-01', urlOf: () => undefined }).text).toMatch(
+      />your value<.*>suggested</s,
+    )
   })
 
   test('has the same bound if it starts at 0 s', () =>
