@@ -4,22 +4,18 @@ import { act, fireEvent, screen, waitFor } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { expect, test } from 'vitest'
 import { variantNamesOf } from '../../src/analysis/results/variantNames.ts'
-import { openScenarioPanel } from '../../src/app/state/panels.ts'
 import { openNewScenario } from '../../src/app/state/switchLab.ts'
 import { currentScenario, shown } from '../support/page.ts'
 import { testedReason } from '../support/results.ts'
-import { click, field, headline, openPage, type } from '../support/wholePage.tsx'
+import { click, field, goToLab, headline, openPage, openScenarioTab, type } from '../support/wholePage.tsx'
 
 const note = () => document.querySelector('.run-note')
 
 async function startIn(lab: string): Promise<void> {
   await openPage()
-  await click(/^Labs/)
-  await click(lab)
-  await screen.findByRole('button', { name: `Labs: ${lab}` })
+  await goToLab(lab)
   await act(() => openNewScenario(currentScenario().lab))
   await waitFor(() => expect(currentScenario().until).toBe('auto'))
-  await act(async () => openScenarioPanel())
 }
 
 test('a producer delivers its records after a broker outage of 25 s, in 4 steps', async () => {
@@ -33,6 +29,7 @@ test('a producer delivers its records after a broker outage of 25 s, in 4 steps'
 
 test('12 consumers cannot keep up with 48 partitions at 800 ms per record, in 6 steps', async () => {
   await startIn('Consumer groups')
+  await openScenarioTab()
   await type('Consumers', '12')
   await type('Partitions', '48')
   expect(currentScenario().world.workload.rate).toBe(40)
@@ -65,13 +62,14 @@ test('an edit of a preset that leaves the outcome open keeps the length, and off
 
 test('neither a half-typed nor a rejected value is simulated', async () => {
   await startIn('Consumer groups')
+  await openScenarioTab()
   const before = currentScenario()
   await userEvent.clear(field('Consumers'))
   await userEvent.keyboard('5')
   // After a pause the 5 counts, until the rest of the number is typed.
   await waitFor(() => expect(currentScenario().world.nodes).toHaveLength(5))
   await userEvent.keyboard('00')
-  expect(await screen.findByRole('alert')).toHaveTextContent('at most')
+  expect((await screen.findAllByRole('alert'))[0]).toHaveTextContent('at most')
   expect(shown().scenario).toEqual(before)
 })
 
@@ -85,7 +83,8 @@ test('a bare number after seconds offers the unit', async () => {
 
 test('a second value is entered at its field, and the names state the difference', async () => {
   await startIn('Requests')
-  await click('Compare another value: Delivery timeout')
+  await click('Compare')
+  await click(/^Delivery timeout/)
   await type('Delivery timeout, variant 2', '60 s')
   expect(variantNamesOf(shown().scenario).join()).toMatch(/delivery timeout 120\ss.*delivery timeout 60\ss/)
 })

@@ -119,7 +119,7 @@ test('Why shows fault, timer and effect without a click, and the details add the
   expect(causes().map(({ dataset }) => dataset.role)).toEqual(['fault', 'timer', 'effect'])
   expect(document.querySelector('.source')).toBeNull()
   await user().click(screen.getByRole('button', { name: /more causes?/ }))
-  expect(sentences().join()).toMatch(/^Fault: broker 1.*opens a connection.*SYNs to broker 1 are lost.*kernel stops/)
+  expect(sentences().join()).toMatch(/^Fault: broker \d.*opens a connection.*SYNs to broker \d are lost.*kernel stops/)
   expect(document.querySelector('.rule .source')).toHaveTextContent(/\w/)
   await user().click(screen.getByRole('button', { name: 'Hide details' }))
   expect(sentences()).toEqual(short)

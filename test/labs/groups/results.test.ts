@@ -92,7 +92,7 @@ const ownScenarios: readonly (readonly [what: string, id: string, change: Edit, 
   ['a pause that one variant survives', 'consumer-gc-pause', changeFault({ on: false }), /12 s unread, 1 consumer removed \| 15 s unread, keeps up/],
   ['a crash shortly before the end', 'consumer-crash', changeFault({ at: 55_000 }), /^Nobody reads.*at least 20 s.*\n.*In a longer run, consumer 2 is removed .*=45000/],
   ['a static member that never returns', 'consumer-rolling-restart', changeFault({ until: undefined }), /read.* for .* with static members/],
-  ['batches that are always too long', 'endless-rebalances', (scenario) => changeFault({ at: 401_000 })({ ...scenario, variants: scenario.variants.slice(0, 1) }), /^The group rebalances again and again.* removes a consumer 8 times\n.*max.poll.interval.ms=300000/],
+  ['batches that are always too long', 'endless-rebalances', (scenario) => changeFault({ at: 401_000 })({ ...scenario, variants: scenario.variants.slice(0, 1) }), /^The group rebalances again and again.* removes a consumer 8 times in a run of .*\n.*max.poll.interval.ms=300000/],
   ['a consumer that hangs', 'consumer-crash', changeFault({ kind: 'slow batch' }), /In a longer run, consumer 2 never finishes its batch and leaves the group .max.poll.interval.ms=300000/],
   ['a rebalance during a slow batch', 'slow-member', changeFault({ at: 11_000 }), /^Nobody reads 4 partitions .* with eager rebalancing, and nobody reads 1 partition/],
 ]
