@@ -132,14 +132,16 @@ function toneStyleOf(tone: Tone, token: Token, tile: Tile): ToneStyle {
       return plain('ready', 'ready-ink')
     case 'leads':
       return plain('leads', 'leads-ink')
-    case 'kernel':
     case 'changing':
+      return plain('changing', 'ink', 'ink2', 'changing')
+    case 'kernel':
       return plain('kernel', 'kernel-ink')
     case 'collateral': {
       const fill = tile(HATCH, (canvas) => crossHatch(canvas, token('fail-soft'), token('fail')))
       return { ...plain('fail-soft', 'fail', 'fail'), fill, edge: token('fail') }
     }
     case 'failed':
+      return plain('fail', 'on-fail')
     case 'fault':
       return plain('fail-soft', 'fail', 'fail')
   }

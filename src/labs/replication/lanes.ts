@@ -79,11 +79,11 @@ type RecordStatus = 'waiting' | 'sent' | 'acknowledged' | 'failed' | 'unknown'
 type ProducerRecord = { readonly strip: SpanTrack; status: RecordStatus; taken: boolean; lost: boolean; row: number }
 
 const tones: { readonly [status in RecordStatus]: Tone } = {
-  sent: 'setting',
+  sent: 'pending',
   acknowledged: 'healthy',
   failed: 'failed',
-  unknown: 'setting',
-  waiting: 'setting',
+  unknown: 'pending',
+  waiting: 'pending',
 }
 
 class PartitionLanePass implements RowPass {
@@ -198,7 +198,7 @@ class PartitionLanePass implements RowPass {
         for (const id of restFieldsOf(trace, row)) this.change(id, { lost: false, row })
         break
       case kind.SKIPPED:
-        if (ruleOf(trace, row).id === 'no-leader-found') summary.mark(at, 'setting', 'no leader', row)
+        if (ruleOf(trace, row).id === 'no-leader-found') summary.mark(at, 'failed', 'no leader', row)
         break
       case kind.WRITE_REFUSED:
         summary.mark(at, 'failed', 'rejected', row)
@@ -325,14 +325,14 @@ class PartitionLanePass implements RowPass {
     const { broker, isUp, records, highWatermark, row, logRow, role, log } = replica
     const [tone, state] = this.roleOf(broker)
     if (isUp) role.update(at, tone, state, row)
-    else role.update(at, 'plain', 'down', row)
+    else role.update(at, 'fault', 'down', row)
     log.update(at, 'plain', `${recordLabel(records) || 'empty'} · LEO ${records.length} · HW ${highWatermark}`, logRow)
   }
 
   private roleOf(broker: number): readonly [Tone, string] {
     if (this.leader === broker) return ['leads', 'leader']
     if (this.isr.includes(broker)) return ['healthy', 'in sync']
-    return this.elr.includes(broker) ? ['changing', 'eligible'] : ['backoff', 'out of sync']
+    return this.elr.includes(broker) ? ['changing', 'eligible'] : ['pending', 'out of sync']
   }
 }
 

@@ -23,8 +23,8 @@ export type Mark =
   | 'density'
 
 /**
- * The color categories of marks. The color shows what decides a wait. The label always gives the same information as
- * text.
+ * The color categories of marks. A color has one meaning in all labs (results/legend.ts). The label always gives the
+ * same information as text.
  */
 export const tones = [
   'plain',

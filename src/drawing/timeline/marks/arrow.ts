@@ -43,7 +43,6 @@ const SELF_ARROW_HEIGHT = 7
 const HALF_LABEL_HEIGHT = 6
 const INSET = 8
 
-const SETTING = tones.indexOf('setting')
 const HEALTHY = tones.indexOf('healthy')
 const CHANGING = tones.indexOf('changing')
 const LEADS = tones.indexOf('leads')
@@ -51,12 +50,10 @@ const FAILED = tones.indexOf('failed')
 
 /** The color of a tone for thin lines and labels. */
 const colorOf = (theme: Theme, tone: number): string =>
-  tone === SETTING
-    ? theme.act
-    : tone === HEALTHY
+  tone === HEALTHY
       ? theme.good
       : tone === CHANGING
-        ? theme.warn
+        ? theme.ink2
         : tone === LEADS
           ? theme.leads
           : tone === FAILED
@@ -210,10 +207,10 @@ function drawCross({ labels }: GroupDrawing, strokes: ArrowBatch, { startX, endX
       lane.words.keepClear(lane.rows.words, x - CROSS, x + CROSS)
 }
 
-const ROUTINE = new Set([SETTING, HEALTHY, tones.indexOf('plain')])
+const ROUTINE = new Set([HEALTHY, tones.indexOf('plain')])
 
 /** Messages that change nothing by themselves are dashed. */
-const isDashed = (tone: number): boolean => ![SETTING, HEALTHY, CHANGING, LEADS, FAILED].includes(tone)
+const isDashed = (tone: number): boolean => ![HEALTHY, CHANGING, LEADS, FAILED].includes(tone)
 
 /** Lost and failed messages are labeled first, and messages that change nothing last. */
 const rankOf = (tone: number, lost: number): LabelRank =>

@@ -25,9 +25,9 @@ export const drawCurve: DrawMark = ({ canvas, axis, theme, newPath }, lane, trac
   canvas.beginPath()
   canvas.rect(0, box.top - 2, axis.width, box.height + 4)
   canvas.clip()
-  canvas.fillStyle = theme.actSoft
+  canvas.fillStyle = theme.line
   canvas.fill(area)
-  canvas.strokeStyle = theme.act
+  canvas.strokeStyle = theme.ink2
   canvas.lineWidth = 1.5
   canvas.stroke(line)
   canvas.restore()

@@ -106,10 +106,9 @@ const addDiamond: Shape = (canvas, x, y, radius) => {
   canvas.closePath()
 }
 
-function colorOf({ good, act, ink2, fail, warn }: Theme, tone: number): string {
-  if (tone === CHANGING) return warn
-  if (tone === HEALTHY) return good
-  return tone === SETTING ? act : tone === PLAIN ? ink2 : fail
+function colorOf({ good, act, ink2, fail }: Theme, tone: number): string {
+  if (tone === PLAIN || tone === CHANGING) return ink2
+  return tone === HEALTHY ? good : tone === SETTING ? act : fail
 }
 
 /** Whether the next dot is close and has another label. That label needs the right side, to keep both in time order. */

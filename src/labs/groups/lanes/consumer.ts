@@ -15,10 +15,10 @@ import { StateColumns } from './states.ts'
 
 export const activityStyles: { readonly [activity in kind.Activity]: readonly [Tone, string] } = {
   polling: ['healthy', 'polling'],
-  processing: ['setting', 'processing'],
-  committing: ['setting', 'commitSync()'],
-  joining: ['plain', 'joining'],
-  waiting: ['plain', 'waiting · rebalance'],
+  processing: ['healthy', 'processing'],
+  committing: ['pending', 'commitSync()'],
+  joining: ['changing', 'joining'],
+  waiting: ['changing', 'waiting · rebalance'],
   paused: ['failed', 'paused'],
   down: ['failed', 'down'],
 }
@@ -59,7 +59,7 @@ export class ConsumerLane {
         this.batches.push(
           at,
           at + this.field(row, 'takes'),
-          'setting',
+          'healthy',
           formatCount(this.field(row, 'records'), 'record'),
           row,
         )
@@ -132,7 +132,7 @@ export class ConsumerLane {
   private showBatch(at: number): void {
     const takes = this.field(this.batchRow, 'takes')
     const length = Number.isFinite(takes) ? `1 batch takes ${formatDuration(takes)}` : 'never ends'
-    this.states.enter(at, 'setting', `processing · ${length}`, this.batchRow)
+    this.states.enter(at, 'healthy', `processing · ${length}`, this.batchRow)
   }
 
   private removed(at: number, row: number, why: number): void {

@@ -8,7 +8,7 @@ import { fieldOf, type Trace, wordAt } from '../../../base/core/trace/trace.ts'
 import * as kind from '../../../models/group/trace/events.ts'
 import { StateColumns } from './states.ts'
 
-const tones: { readonly [state in kind.GroupState]?: Tone } = { Stable: 'healthy', Loading: 'failed' }
+const tones: { readonly [state in kind.GroupState]?: Tone } = { Stable: 'healthy', Empty: 'plain', Loading: 'failed' }
 
 export class CoordinatorLane {
   private readonly labels = new Labels()
@@ -23,7 +23,7 @@ export class CoordinatorLane {
     if (what === kind.STATE) {
       const state = wordAt(this.trace, row, 'state') as kind.GroupState
       const label = state === 'Stable' ? `Stable · ${formatCount(field('members'), 'member')}` : state
-      this.states.enter(at, tones[state] ?? 'plain', label, row)
+      this.states.enter(at, tones[state] ?? 'changing', label, row)
     } else if (what === kind.TARGET) this.targets.push(at, at, 'plain', `new assignment · epoch ${field('epoch')}`, row)
     else if (what === FAULT) this.bands.push(at, field('until'), 'fault', 'moves to another broker', row)
   }

@@ -27,14 +27,14 @@ const LOST = 2
 const CATEGORY_COUNT = 3
 
 const tones = new Map<string, Tone>([
-  ['Fetch', 'setting'],
+  ['Fetch', 'healthy'],
   ['Fetch answer', 'healthy'],
   ['Vote', 'changing'],
   ['Vote answer', 'changing'],
   ['PreVote', 'changing'],
   ['PreVote answer', 'changing'],
   ['EndQuorumEpoch', 'leads'],
-  ['UpdateRaftVoter', 'setting'],
+  ['UpdateRaftVoter', 'changing'],
 ])
 
 const isFetching = (message: string): boolean => message === 'Fetch' || message === 'Fetch answer'
