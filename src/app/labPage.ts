@@ -35,8 +35,6 @@ export type PageSection = {
 export type LabHelp = {
   /** What the lab simulates: a sentence without its period. */
   readonly subject: string
-  /** The legend: the name of a color in theme.css, and what it means. */
-  readonly colors: readonly (readonly [tint: string, meaning: string])[]
   /** The keys of its own panels. */
   readonly keys?: readonly KeyGroup[]
 }

@@ -28,7 +28,7 @@ for (const { name, presets } of labs) {
       table.flat().map(toPlainText),
       differences.flatMap(({ label, values }) => [label, ...values]),
       snapshot.shown.flatMap(({ lanes }) => lanes.map((lane) => lane.name)),
-      legendOf(snapshot.model, snapshot.shown).map(([, meaning]) => meaning),
+      legendOf(snapshot.shown).map(([, meaning]) => meaning),
     ].flat()
     for (const width of [600, 1000]) {
       const text = textOf(parsed(snapshot, { width }))

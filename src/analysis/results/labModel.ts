@@ -45,8 +45,6 @@ export type LabModel = Compiler & {
   /** The event that explains a measure, if it is neither that of its reading nor the end of its longest part. */
   keyRow?(trace: Trace, scenario: Scenario, variant: number, measure: string): number | undefined
   readonly events: LabEvents
-  /** The legend of the timeline: a tone, and its meaning in one or two words. */
-  readonly legend: readonly (readonly [tone: Tone, meaning: string])[]
   /** Builds all lanes on the page, when a partial lane group is not enough. */
   allLanes?(trace: Trace, input: RunInput): LaneGroup
   readonly answers?: PresetAnswers

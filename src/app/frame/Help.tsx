@@ -1,3 +1,4 @@
+import { legend } from '../../analysis/results/legend.ts'
 import { faultKindsIn } from '../../base/scenario/faultFields.ts'
 import { Dialog } from '../controls/Dialog.tsx'
 import type { KeyGroup } from '../labPage.ts'
@@ -125,7 +126,7 @@ export default function Help({ onClose }: { readonly onClose: () => void }) {
             </button>
           </p>
           <ul className="colors">
-            {help.colors.map(([tint, what]) => (
+            {legend.map(({ token: tint, help: what }) => (
               <li key={what}>
                 <span className="dot" style={{ background: `var(--${tint})` }} aria-hidden="true" /> {what}
               </li>

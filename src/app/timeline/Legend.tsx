@@ -4,8 +4,8 @@ import { type Run, setAppState, useAppState } from '../state/state.ts'
 import { foldedLaneCount, visibleLaneGroups } from '../state/view/visibleLanes.ts'
 
 /** The row below the lanes: the colors that they use, and the way to the lanes that have no room. */
-export function Legend({ run }: { readonly run: Run }) {
-  const entries = legendOf(run.model, useAppState(visibleLaneGroups))
+export function Legend() {
+  const entries = legendOf(useAppState(visibleLaneGroups))
   const folded = useAppState(foldedLaneCount)
   const isUnfolded = useAppState((state) => state.isUnfolded)
   return (

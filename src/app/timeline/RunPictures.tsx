@@ -81,7 +81,7 @@ export function AllLanes({ run, isEmbedded }: Props) {
       <div className="timelines-footer">
         {!isEmbedded && <Tools run={run} timeline={timeline} />}
         <div className="timelines-last-row">
-          <Legend run={run} />
+          <Legend />
           <Breadcrumbs run={run} onLeave={() => timeline.current?.focus()} />
         </div>
       </div>

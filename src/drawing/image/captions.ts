@@ -14,12 +14,12 @@ const LEGEND_ROW_HEIGHT = 22
 /** Nobody would type a longer link from a picture. */
 const MAX_PRINTED_URL_LENGTH = 300
 
-export function legendBlock({ model, shown }: Snapshot, { width, palette, theme }: Sheet): ImageBlock {
+export function legendBlock({ shown }: Snapshot, { width, palette, theme }: Sheet): ImageBlock {
   const style = { size: 12, color: palette.ink2 }
   const indent = SWATCH.width + 6
   const parts: string[] = []
   let [x, y] = [MARGIN, 0]
-  for (const [tone, meaning] of legendOf(model, shown)) {
+  for (const [tone, meaning] of legendOf(shown)) {
     const entryWidth = indent + textWidth(meaning, style)
     if (x + entryWidth > width - MARGIN) [x, y] = [MARGIN, y + LEGEND_ROW_HEIGHT]
     const { fill, edge } = theme.looks[tones.indexOf(tone)]

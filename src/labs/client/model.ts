@@ -70,11 +70,4 @@ export const model: LabModel = {
     return [{ measure: goal === 'metadata' ? goal : 'leader', parts }]
   },
   events,
-  legend: [
-    ['kernel', 'kernel decides'],
-    ['setting', 'setting decides'],
-    ['backoff', 'backoff'],
-    ['healthy', 'connected'],
-    ['failed', 'failed'],
-  ],
 }

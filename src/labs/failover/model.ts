@@ -105,12 +105,4 @@ export const model: LabModel = {
     decided: (trace, ...rest) => modelOf(trace).events.decided(trace, ...rest),
     sequence: (trace) => modelOf(trace).events.sequence(trace),
   },
-  legend: [
-    ['healthy', 'working'],
-    ['failed', 'blocked'],
-    ['setting', 'setting decides'],
-    ['backoff', 'backoff'],
-    ['leads', 'leader'],
-    ['changing', 'changing'],
-  ],
 }

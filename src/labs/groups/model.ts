@@ -55,10 +55,4 @@ export const model: LabModel = {
   keyRow,
   events,
   allLanes: (trace, world: GroupWorld) => buildLanes(groupLanes(trace, world).builder),
-  legend: [
-    ['healthy', 'reading'],
-    ['setting', 'processing'],
-    ['failed', 'not read'],
-    ['plain', 'joining'],
-  ],
 }

@@ -83,11 +83,4 @@ export const model: LabModel = {
       ? openingViewOf(trace, quorumWorldOf(scenario, variant)).row
       : undefined,
   events,
-  legend: [
-    ['leads', 'leader'],
-    ['healthy', 'follower'],
-    ['changing', 'candidate or pre-vote'],
-    ['setting', 'timer'],
-    ['failed', 'failed'],
-  ],
 }

@@ -71,13 +71,4 @@ export const model: LabModel = {
       ? [STAYS_OUT, ELECTED].map((kind) => lastRowOfKind(trace, kind)).find((row) => row >= 0)
       : undefined,
   events,
-  legend: [
-    ['leads', 'leader'],
-    ['healthy', 'in sync'],
-    ['changing', 'eligible'],
-    ['backoff', 'out of sync'],
-    ['plain', 'down'],
-    ['setting', 'unacknowledged'],
-    ['failed', 'lost, failed'],
-  ],
 }

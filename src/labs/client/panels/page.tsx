@@ -10,14 +10,5 @@ export const page: LabPage = {
   sections: [],
   help: {
     subject: 'This lab simulates how a Kafka client connects to brokers that have faults, millisecond by millisecond',
-    colors: [
-      ['kernel', 'Amber: the kernel decides how long the wait is'],
-      ['config', 'Blue: a Kafka setting decides how long the wait is'],
-      ['backoff', 'Hatched gray: backoff before the next attempt'],
-      ['backoff', 'Solid gray: a pending record, or a wait that no timeout limits'],
-      ['ready', 'Green: a connection is ready, or a request succeeded'],
-      ['fail', 'Red: a fault or a failure'],
-      ['fail', 'Cross-hatched red with a diamond: a request that failed because another request timed out'],
-    ],
   },
 }

@@ -53,15 +53,6 @@ export const model: LabModel = {
     decided: decidedForRecords,
     topics,
   },
-  legend: [
-    ['kernel', 'kernel decides'],
-    ['setting', 'setting decides'],
-    ['pending', 'pending'],
-    ['plain', 'queued'],
-    ['backoff', 'backoff'],
-    ['healthy', 'OK'],
-    ['failed', 'failed'],
-  ],
 }
 
 addRuleTexts(requestRuleTexts)

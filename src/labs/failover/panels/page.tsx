@@ -9,11 +9,5 @@ export const page: LabPage = {
   help: {
     subject:
       'This lab simulates a producer, a replicated topic and its consumers while brokers fail, millisecond by millisecond',
-    colors: [
-      ['ready', 'Green: writes are acknowledged, or a follower is in sync'],
-      ['config', 'Blue: a wait that a Kafka setting decides'],
-      ['backoff', 'Hatched gray: the producer backs off'],
-      ['fail', 'Red: a fault, blocked writes, or records that fail or are lost'],
-    ],
   },
 }

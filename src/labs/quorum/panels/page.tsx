@@ -21,13 +21,5 @@ export const page: LabPage = {
   ],
   help: {
     subject: 'This lab simulates a KRaft quorum whose nodes fail or lose messages, millisecond by millisecond',
-    colors: [
-      ['leads', 'Violet: the leader, or an EndQuorumEpoch request'],
-      ['ready', 'Green: a follower, or a Fetch response'],
-      ['kernel', 'Amber: a candidate, or a Vote or PreVote request and its response'],
-      ['config', 'Blue: a timer that a Kafka setting decides, or a Fetch or UpdateRaftVoter request'],
-      ['edge', 'Dashed gray: BeginQuorumEpoch and its response, which reset no timer'],
-      ['fail', 'Red: a fault, a failure or no leader. A cross marks a lost message'],
-    ],
   },
 }

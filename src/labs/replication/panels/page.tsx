@@ -28,23 +28,6 @@ export const page: LabPage = {
   ],
   help: {
     subject: 'This lab runs one replicated partition through a schedule of steps, with the behavior of each release',
-    colors: [
-      [
-        'leads',
-        'Violet: the leader, which has a crown in the Partition section. A violet dot marks a result seen on real brokers.',
-      ],
-      ['ready', 'Green: an in-sync replica or an acknowledged record. A green frame surrounds the ISR.'],
-      ['kernel', 'Amber: an eligible leader replica (ELR), which is not in the ISR.'],
-      ['backoff', 'Hatched gray: a replica that is out of sync. Plain gray: a broker that is down.'],
-      [
-        'config',
-        'Blue: an unacknowledged record. In the Partition section, blue records are below the high watermark. Consumers cannot read dashed ones yet.',
-      ],
-      [
-        'fail',
-        'Red: a lost record, or a write that is rejected or blocked. A record that is struck out was removed from the log.',
-      ],
-    ],
     keys: [
       [
         'Next step',
