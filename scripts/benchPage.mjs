@@ -1,6 +1,7 @@
 // npm run bench:page: the time from an edit (`data-asked`) to the frame that draws it (`data-drawn`), the
 // frames per second while the cluster view plays, and the times of an answer and of a sweep.
-// `-- answers` and `-- sweep` measure only those.
+// It also measures the time from a pointer move to its picture while a slider or a timer is dragged.
+// `-- answers`, `-- sweep` and `-- drags` measure only those.
 
 import { setTimeout as sleep } from 'node:timers/promises'
 import { withBuiltPage } from './builtPage.mjs'
@@ -31,14 +32,27 @@ async function frameTimes(length) {
   return times
 }
 
-/** Runs in the page. Collects the time in ms that each edit waits for a picture that includes it. */
-function recordWaits() {
+/**
+ * Runs in the page. Collects the time in ms that each edit waits for a picture that includes it. With `eventType`, the
+ * time counts from the last such event.
+ */
+function recordWaits(eventType) {
   const { dataset } = document.documentElement
   const askedAt = new Map()
+  let eventAt
+  if (eventType)
+    addEventListener(
+      eventType,
+      ({ timeStamp }) => {
+        eventAt = timeStamp
+      },
+      true,
+    )
   window.waits = []
   new MutationObserver((changes) => {
     const now = performance.now()
-    if (changes.some(({ attributeName }) => attributeName === 'data-asked')) askedAt.set(Number(dataset.asked), now)
+    if (changes.some(({ attributeName }) => attributeName === 'data-asked'))
+      askedAt.set(Number(dataset.asked), eventAt ?? now)
     for (const [edit, at] of askedAt)
       if (edit <= Number(dataset.drawn) && askedAt.delete(edit)) window.waits.push(now - at)
   }).observe(document.documentElement, { attributeFilter: ['data-asked', 'data-drawn'] })
@@ -138,7 +152,44 @@ async function benchAnswers(open) {
   console.table(rows)
 }
 
+/** The link of the first preset of each lab. */
+const firstPresets = ['two-dead.3', 'retries.3', 'frozen.1', 'enough.2', 'acks1.1', 'slow-batch.2'].map((each) => `c1.${each}`)
+const draggables = { slider: '.input-bar input[type=range]', timer: '.timeline-timer[role=slider]' }
+/** How far a drag goes to each side, in pixels. */
+const DRAG_REACH = 40
+
+/** Drags the first slider and the first timer of each lab's first preset. The aim is a p95 of 33 ms. */
+async function benchDrags(open) {
+  const rows = {}
+  for (const link of firstPresets)
+    for (const [name, selector] of Object.entries(draggables)) {
+      const page = await open(link)
+      await sleep(3000)
+      const handle = page.locator(selector).first()
+      // The Replication lab counts steps, and has no timers.
+      if ((await handle.count()) > 0) {
+        await handle.hover()
+        const { x, y, width, height } = await handle.boundingBox()
+        await page.mouse.down()
+        await page.evaluate(recordWaits, 'pointermove')
+        for (let n = 0; n < 2 * EDITS; n++)
+          await page.mouse.move(x + width / 2 + DRAG_REACH * Math.sin(n / 10), y + height / 2)
+        rows[`${link}, ${name}`] = await percentilesIn(page)
+      }
+      await page.close()
+    }
+  console.table(rows)
+}
+
+async function percentilesIn(page) {
+  await sleep(500)
+  const waits = (await page.evaluate(() => window.waits)).sort((a, b) => a - b)
+  const percentile = (share) => Math.round(waits[Math.ceil(waits.length * share) - 1])
+  return { edits: waits.length, 'p50, ms': percentile(0.5), 'p95, ms': percentile(0.95) }
+}
+
 await withBuiltPage(async (open) => {
+  if (process.argv.includes('drags')) return benchDrags(open)
   if (!process.argv.includes('sweep')) await benchAnswers(open)
   if (process.argv.includes('answers')) return
   await benchSweep(open)
@@ -166,11 +217,9 @@ await withBuiltPage(async (open) => {
       await sleep(3000)
       await page.evaluate(recordWaits)
       await perform(page, partitions)
-      await sleep(500)
-      const waits = (await page.evaluate(() => window.waits)).sort((a, b) => a - b)
-      const percentile = (share) => Math.round(waits[Math.ceil(waits.length * share) - 1])
-      rows[`${name}, ${gesture}`] = { edits: waits.length, 'p50, ms': percentile(0.5), 'p95, ms': percentile(0.95) }
+      rows[`${name}, ${gesture}`] = await percentilesIn(page)
       await page.close()
     }
   console.table(rows)
+  await benchDrags(open)
 })

@@ -1,6 +1,6 @@
 // The part of a lab that prepares runs and puts them into words. It is loaded with the lab's page, and each run carries it.
 
-import type { LaneGroup, Tone } from '../../base/core/lanes/lane.ts'
+import type { LaneGroup } from '../../base/core/lanes/lane.ts'
 import type { Readings } from '../../base/core/measure.ts'
 import type { RichText } from '../../base/core/text/richText.ts'
 import type { RuleText } from '../../base/core/trace/rules.ts'

@@ -25,7 +25,7 @@ export function withWaitLane(run: Run, variant: number, group: LaneGroup): LaneG
     if (!timer) continue
     const { key, armedAt, deadline } = timer
     timers.setEnd(
-      timers.push(armedAt, deadline, 'setting', `${key} ${formatDuration(deadline - armedAt)}`, row),
+      timers.pushTimer(armedAt, deadline, key, `${key} ${formatDuration(deadline - armedAt)}`, row),
       timer.to,
     )
   }

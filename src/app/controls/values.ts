@@ -16,7 +16,8 @@ function stepSizeAt(value: number): number {
   return Math.max(1, grain)
 }
 
-function rounded(value: number): number {
+/** The nearest value that a slider stops at. */
+export function roundedValue(value: number): number {
   const grain = stepSizeAt(value)
   return Math.round(value / grain) * grain
 }
@@ -35,7 +36,7 @@ export function valueAtPosition(travel: number, from: number, to: number): numbe
   if (travel >= SLIDER_STEPS) return to
   const low = logScale(from, from)
   const value = Math.exp(low + ((logScale(to, from) - low) * travel) / SLIDER_STEPS) - logOffset(from) + from
-  return Math.min(Math.max(rounded(value), from), to)
+  return Math.min(Math.max(roundedValue(value), from), to)
 }
 
 /** The next round value above or below `value`. */

@@ -388,7 +388,8 @@ export class TimelineRenderer {
     const { surface } = this
 
     const covered = [...this.layers].flatMap((layer) => layer.covers?.(axis, layout) ?? [])
-    const geometry = JSON.stringify([axis.pieces, covered, top, bottom])
+    const obstacles = [...this.layers].flatMap((layer) => layer.obstacles?.(axis, layout) ?? [])
+    const geometry = JSON.stringify([axis.pieces, covered, obstacles, top, bottom])
     const inputs = [groups, layout, surface.theme, geometry]
     if (areSame(inputs, this.painted)) return
     this.painted = inputs
@@ -400,7 +401,7 @@ export class TimelineRenderer {
       groups.some(({ step }) => step !== undefined),
     )
     surface.draw({ top, bottom, left: layout.left, clip: layout.left - RIGHT_MARGIN / 2 }, (paint) => {
-      this.labels = drawScene({ ...paint, axis }, { groups, layout, marking, top, bottom }, widthOf)
+      this.labels = drawScene({ ...paint, axis }, { groups, layout, marking, obstacles, top, bottom }, widthOf)
     })
     surface.fillBehind(this.labels.map((label) => boxOfLabel(label, layout)))
     renderAxis(this.parts.strip, marking)

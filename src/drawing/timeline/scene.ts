@@ -2,7 +2,7 @@
 
 import type { Lane, LaneGroup, Mark } from '../../base/core/lanes/lane.ts'
 import type { AxisLabels } from './axis/ticks.ts'
-import { LABEL_RANK, LabelPlacer, LINE_HEIGHT, type PlacedLabel, type WidthOf } from './labels.ts'
+import { LABEL_RANK, LabelPlacer, LINE_HEIGHT, type Obstacle, type PlacedLabel, type WidthOf } from './labels.ts'
 import type { Box, GroupBox, LaneBox, Layout } from './layout.ts'
 import type { GroupDrawing } from './marks/arrow.ts'
 import { drawArrows } from './marks/arrow.ts'
@@ -20,6 +20,8 @@ export type TimelineScene = {
   readonly groups: readonly LaneGroup[]
   readonly layout: Layout
   readonly marking: AxisLabels
+  /** What lies over the canvas, and would cover a label. */
+  readonly obstacles?: readonly Obstacle[]
   /** The vertical range to draw. */
   readonly top: number
   readonly bottom: number
@@ -63,6 +65,7 @@ export function drawScene(paint: DrawContext, scene: TimelineScene, widthOf: Wid
     for (const [l, lane] of lanes.entries()) {
       const labels = byLane[l]
       if (!labels) continue
+      for (const { y, from, to } of scene.obstacles ?? []) labels.words.keepClear(y, from, to)
       if (lane.placeholder) requestText(paint, labels, lane.placeholder, labels.rows.span)
       if (lane.note) requestText(paint, labels, lane.note, labels.rows.words as number)
       for (const label of labels.words.placeAll(widthOf)) {

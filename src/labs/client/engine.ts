@@ -8,6 +8,7 @@ import type { ClientInput, ClientWorld } from '../../models/client/compile/world
 import { simulate } from '../../models/client/simulation/simulation.ts'
 import type { LaneNetwork } from './lanes/client.ts'
 import { clientLanes } from './lanes/client.ts'
+import { setupKeyIn } from './lanes/setupKey.ts'
 import { progressOf, readingsOf } from './results/readings.ts'
 
 export const engine: LabEngine = {
@@ -19,7 +20,8 @@ export const engine: LabEngine = {
 }
 
 /** The latency is the same for every broker without a slow link. */
-export const networkOf = ({ hosts }: ClientWorld): LaneNetwork => ({
+export const networkOf = ({ hosts, config, behavior }: ClientWorld): LaneNetwork => ({
+  setupKeyOf: setupKeyIn({ config, behavior }),
   latency: Math.min(...hosts.map(({ conditions }) => conditions[0]?.[0]?.latencyOut ?? 0)),
   addresses: hosts.map(({ conditions }) => conditions.length),
 })

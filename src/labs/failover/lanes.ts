@@ -187,7 +187,7 @@ function recordsLane(run: FailoverRun): Lane {
   return lane(run, about, ({ spans, timers }) => {
     for (const wait of duplicates.length > 0 ? expiredRequestsOf(run) : []) {
       const { key, armedAt, deadline } = timerOf(trace, wait)
-      timers.push(armedAt, deadline, 'setting', `${key} ${formatDuration(deadline - armedAt)}`, wait.endRow)
+      timers.pushTimer(armedAt, deadline, key, `${key} ${formatDuration(deadline - armedAt)}`, wait.endRow)
     }
     for (const { from, to, count, what, row } of series)
       spans.push(

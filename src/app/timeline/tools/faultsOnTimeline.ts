@@ -23,10 +23,10 @@ import type { FaultInterval } from '../../../drawing/timeline/faults/interval.ts
 import { FaultLayer } from '../../../drawing/timeline/faults/layer.ts'
 import type { TimelineHandle } from '../../../drawing/timeline/Timeline.tsx'
 import { openFault } from '../../scenario/showFault.ts'
-import { cancelGesture, edit, endGesture, type ScenarioEdit } from '../../state/edits.ts'
-import { comparedIn } from '../../state/results.ts'
-import { appState, setAppState, useAppState } from '../../state/state.ts'
+import { cancelGesture, endGesture, type ScenarioEdit } from '../../state/edits.ts'
+import { appState, useAppState } from '../../state/state.ts'
 import { cursorTime, setVisibleRange } from '../../state/view/view.ts'
+import { editOnTimeline } from './editOnTimeline.ts'
 import { snapTargetsOf } from './faultSnaps.ts'
 
 /** The lane id of a broker or quorum node. Lanes are numbered from 1. */
@@ -63,17 +63,10 @@ function selectedHost(): number | undefined {
   return trace.subjects[subjectOf(trace, selected.row)]?.host
 }
 
-/** An edit can change the default pair. It is fixed first, so that the lane under the pointer stays open. */
-function editFaults(change: ScenarioEdit, gesture?: string): void {
-  const { run, compared } = appState()
-  if (run && run.variants.length > 2) setAppState({ compared: comparedIn(run, compared) })
-  edit(change, gesture)
-}
-
 /** Applies an edit and returns the index of the fault that it added, or undefined if it added none. */
 function applyAddition(change: ScenarioEdit, gesture: string): number | undefined {
   const before = appState().draft.scenario.world.faults.length
-  editFaults(change, gesture)
+  editOnTimeline(change, gesture)
   const after = appState().draft.scenario.world.faults.length
   return after > before ? after - 1 : undefined
 }
@@ -91,15 +84,16 @@ const faultActionsFor = (timeline: TimelineHandle, onDrawing: (drawing: boolean)
   labelOf: (kind) => (kinds().includes(kind) ? faultKindOf(appState().draft.scenario, kind).label : kind),
   host: () => labOf(appState().draft.scenario).host,
   setTimes: (fault, { at, until }, gesture) =>
-    editFaults((scenario) => updateFault(scenario, fault, { at, until }), gesture),
+    editOnTimeline((scenario) => updateFault(scenario, fault, { at, until }), gesture),
   endGesture,
   cancelGesture,
   add: (lane, { at, until }, gesture) =>
     applyAddition((scenario) => addFault(scenario, newFault(scenario, lane, at, until)), gesture),
   copy: (fault, shape, gesture) => applyAddition((scenario) => withFaultCopy(scenario, fault, shape), gesture),
-  remove: (fault) => editFaults((scenario) => removeFault(scenario, fault)),
-  setEnabled: (fault, on) => editFaults((scenario) => setFaultInAllVariants(scenario, fault, on)),
-  setKind: (fault, kind) => kinds().includes(kind) && editFaults((scenario) => updateFault(scenario, fault, { kind })),
+  remove: (fault) => editOnTimeline((scenario) => removeFault(scenario, fault)),
+  setEnabled: (fault, on) => editOnTimeline((scenario) => setFaultInAllVariants(scenario, fault, on)),
+  setKind: (fault, kind) =>
+    kinds().includes(kind) && editOnTimeline((scenario) => updateFault(scenario, fault, { kind })),
   open: openFault,
   panTo: (at) => setVisibleRange(panToCenter(timeline.axis(), at)),
   snaps: (fault) => {

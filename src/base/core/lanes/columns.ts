@@ -1,6 +1,6 @@
 // Growable columns for building tracks, one set per track. Adding an entry allocates no object.
 
-import { type Mark, type Tone, type Track, tones } from './lane.ts'
+import { type Mark, type TimerSource, type Tone, type Track, tones } from './lane.ts'
 
 const INITIAL_CAPACITY = 8
 const GROWN_CAPACITY = 128
@@ -122,6 +122,8 @@ export class TrackColumns {
   private arrival = NO_COLUMNS.row
   /** Used only for timers. It keeps the end that an entry was added with. */
   private deadline = NO_COLUMNS.to
+  private source = NO_COLUMNS.tone
+  private readonly sources: TimerSource[] = []
   private sorted = true
   private isDetail = false
 
@@ -159,9 +161,17 @@ export class TrackColumns {
     return this.length++
   }
 
-  /** Adds a bracket that lasts until `shortenTo` ends it, even beyond its deadline. */
-  startTimer(from: number, deadline: number, tone: Tone, label: string, row: number): number {
-    const i = this.push(from, deadline, tone, label, row)
+  /** Adds a timer that lasts until its deadline, unless it is ended earlier. It has the color of a setting. */
+  pushTimer(from: number, deadline: number, source: TimerSource, label: string | number, row: number): number {
+    const i = this.push(from, deadline, 'setting', label, row)
+    if (!this.sources.includes(source)) this.sources.push(source)
+    this.source[i] = this.sources.indexOf(source)
+    return i
+  }
+
+  /** Adds a timer that lasts until `shortenTo` ends it, even beyond its deadline. */
+  startTimer(from: number, deadline: number, source: TimerSource, label: string, row: number): number {
+    const i = this.pushTimer(from, deadline, source, label, row)
     this.setEnd(i, Number.POSITIVE_INFINITY)
     return i
   }
@@ -255,6 +265,7 @@ export class TrackColumns {
       ...this.traits,
       ...(this.isDetail && { detail: true }),
       ...(this.mark === 'bracket' && { deadline: this.deadline.slice(0, n) }),
+      ...(this.sources.length > 0 && { source: this.source.slice(0, n), sources: this.sources }),
       ...(this.mark === 'arrow' && { arrival: this.arrival.slice(0, n) }),
     }
     return this.mark !== 'bracket' || from.some((_, i) => isMostlyUsed(track, i)) ? track : { ...track, detail: true }
@@ -272,6 +283,7 @@ export class TrackColumns {
     for (const column of Object.values(columns)) arranged(column)
     if (this.mark === 'arrow') arranged(this.arrival)
     if (this.mark === 'bracket') arranged(this.deadline)
+    if (this.sources.length > 0) arranged(this.source)
     this.sorted = true
   }
 
@@ -281,6 +293,7 @@ export class TrackColumns {
     this.columns = length === 0 ? shortColumns(n) : copyColumns(this.columns, length, n)
     if (this.mark === 'arrow') this.arrival = copyInto(new Int32Array(n), this.arrival)
     if (this.mark === 'bracket') this.deadline = copyInto(new Float64Array(n), this.deadline)
+    if (this.mark === 'bracket' || this.mark === 'saw') this.source = copyInto(new Uint8Array(n), this.source)
   }
 }
 

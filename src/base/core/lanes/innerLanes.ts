@@ -54,7 +54,7 @@ function splitByLane(track: InnerTrack, first: number, end: number): (Track | un
   track.owner.forEach((owner, i) => {
     if (owner >= first && owner < end) indices[owner - first]?.push(i)
   })
-  const { mark, apart, refers, detail, deadline } = track
+  const { mark, apart, refers, detail, deadline, source, sources } = track
   return indices.map((own) =>
     own.length === 0
       ? undefined
@@ -64,6 +64,7 @@ function splitByLane(track: InnerTrack, first: number, end: number): (Track | un
           ...(refers && { refers }),
           ...(detail && { detail }),
           ...(deadline && { deadline: Float64Array.from(own, (i) => deadline[i]) }),
+          ...(source && sources && { source: Uint8Array.from(own, (i) => source[i]), sources }),
           from: Float64Array.from(own, (i) => track.from[i]),
           to: Float64Array.from(own, (i) => track.to[i]),
           tone: Uint8Array.from(own, (i) => track.tone[i]),

@@ -41,6 +41,9 @@ export const tones = [
 ] as const
 export type Tone = (typeof tones)[number]
 
+/** What decides the length of a timer: the key of a Kafka setting, or a sentence that says what does instead. */
+export type TimerSource = string | { readonly instead: string }
+
 /** Marks of one kind, as columns of equal length sorted by `from`. */
 export type Track = {
   readonly mark: Mark
@@ -79,11 +82,18 @@ export type Track = {
   readonly lost: Uint8Array
   /** bracket, saw: the deadline of each timer. */
   readonly deadline?: Float64Array
+  /** bracket, saw: the index of each timer in `sources`. */
+  readonly source?: Uint8Array
+  readonly sources?: readonly TimerSource[]
   /** curve: the value at the start of each mark. */
   readonly value?: Float64Array
   /** arrow: the trace row of the arrival or the loss, which a click on the arrowhead selects, or -1. */
   readonly arrival?: Int32Array
 }
+
+/** What decides the length of a mark. Undefined if the mark is not a timer. */
+export const timerSourceOf = ({ source, sources }: Track, i: number): TimerSource | undefined =>
+  source && sources?.[source[i]]
 
 export type Lane = {
   /** Stable across edits: `caller`, `poll loop`, `broker 1`, `node 1`. */

@@ -3,7 +3,7 @@
 
 import { NEVER } from '../time.ts'
 import { type Labels, TrackColumns } from './columns.ts'
-import type { Track } from './lane.ts'
+import type { TimerSource, Track } from './lane.ts'
 
 export class TimeLeftColumns {
   private readonly teeth: TrackColumns
@@ -28,8 +28,8 @@ export class TimeLeftColumns {
   }
 
   /** Starts a tooth when the timer is set. */
-  set(at: number, row: number, deadline: number): void {
-    this.open = this.teeth.push(at, NEVER, 'setting', this.label, row)
+  set(at: number, row: number, deadline: number, source: TimerSource): void {
+    this.open = this.teeth.pushTimer(at, NEVER, source, this.label, row)
     this.deadlines[this.open] = deadline
   }
 

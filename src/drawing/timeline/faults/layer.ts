@@ -327,7 +327,7 @@ export class FaultLayer implements TimelineLayer {
   private startLongPress(event: PointerEvent): void {
     this.cancelLongPress()
     this.addedInLane = undefined
-    if (event.pointerType !== 'touch' || this.drawingMode) return
+    if (event.pointerType !== 'touch' || this.drawingMode || isOnTimerGrip(event)) return
     const point = this.timeline.point(event)
     const place = this.hitTester.laneAt(point)
     if (!place || this.hitTester.markAt(point) || this.hitTester.dragTargetAt(point, place, true)) return
@@ -345,7 +345,7 @@ export class FaultLayer implements TimelineLayer {
   }
 
   private onDoubleClick(event: MouseEvent): void {
-    if (this.toolbar.contains(event.target)) return
+    if (this.toolbar.contains(event.target) || isOnTimerGrip(event)) return
     const point = this.timeline.point(event)
     const place = this.hitTester.laneAt(point)
     if (!place || point.x < 0 || !this.hitTester.isBackground(point)) return
@@ -363,3 +363,5 @@ export class FaultLayer implements TimelineLayer {
  */
 const takesFocusOnPress = (target: EventTarget | null): boolean =>
   target instanceof Element && target.closest('button, select, .timeline-tip') !== null
+
+const isOnTimerGrip = ({ target }: Event): boolean => target instanceof Element && target.matches('.timeline-timer')

@@ -8,18 +8,22 @@ import { isMostlyUsed } from '../../../base/core/lanes/columns.ts'
 import { tones } from '../../../base/core/lanes/lane.ts'
 import { formatDuration } from '../../../base/core/text/duration.ts'
 import { LABEL_RANK, LINE_HEIGHT, labelFormsOf } from '../labels.ts'
+import type { Box } from '../laneRows.ts'
 import { type DrawMark, labelOf } from './mark.ts'
 import { forEachVisibleMark } from './visibleMarks.ts'
 
 /** A shorter bracket or delay is not drawn. */
-const MIN_WIDTH = 4
+export const MIN_BRACKET_WIDTH = 4
 const TICK = 4
 const LABEL_INSET = 2
 /** At the right edge, a label can start this far before its bracket. */
 const MAX_OVERHANG = 160
 
+/** The y position of the line of the brackets in a row. */
+export const bracketLineOf = ({ top, height }: Box): number => top + height - TICK + 0.5
+
 export const drawBrackets: DrawMark = ({ canvas, axis, theme }, lane, track, box, { words }) => {
-  const y = box.top + box.height - TICK + 0.5
+  const y = bracketLineOf(box)
   const clipped = (x: number): number => Math.min(Math.max(x, 0), axis.width)
   const stroke = (from: number, to: number, ticks: readonly number[]): void => {
     canvas.beginPath()
@@ -44,13 +48,13 @@ export const drawBrackets: DrawMark = ({ canvas, axis, theme }, lane, track, box
     one: (i) => {
       const deadline = (track.deadline ?? track.to)[i]
       const [start, limit, end] = [track.from[i], deadline, track.to[i]].map(axis.x)
-      if (Math.min(limit, end) - start < MIN_WIDTH) return
+      if (Math.min(limit, end) - start < MIN_BRACKET_WIDTH) return
       const isUsed = isMostlyUsed(track, i)
       const ink = !isUsed ? theme.ink3 : tones[track.tone[i]] === 'kernel' ? theme.warn : theme.act
       canvas.strokeStyle = ink
       stroke(start, Math.min(limit, end), track.to[i] < deadline ? [start] : [start, limit])
       if ((isUsed || track.detail) && limit > 0) label(start, labelOf(lane, track, i), ink)
-      if (end - limit < MIN_WIDTH) return
+      if (end - limit < MIN_BRACKET_WIDTH) return
       canvas.strokeStyle = theme.fail
       canvas.setLineDash([3, 3])
       stroke(limit, end, [end])

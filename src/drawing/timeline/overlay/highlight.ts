@@ -2,6 +2,7 @@
 // shows the selected mark if it was clicked or the playhead has the focus, until the user presses Escape.
 
 import type { LaneGroup } from '../../../base/core/lanes/lane.ts'
+import { timerSourceOf } from '../../../base/core/lanes/lane.ts'
 import type { Axis } from '../axis/axis.ts'
 import type { PlotPoint } from '../gestures.ts'
 import { hitTest, markOfRow } from '../hitTest.ts'
@@ -118,14 +119,16 @@ export class MarkHighlighter {
   }
 
   private showTooltip(
-    { tooltip }: SelectableContent,
-    { group, row }: MarkRef,
+    { tooltip, groups }: SelectableContent,
+    { group, lane, track, index, row }: MarkRef,
     { x, y, height }: Box,
     onWhy?: () => void,
   ): void {
     const { tip, body } = this.parts
     const { left, top } = body.getBoundingClientRect()
-    renderTooltip(tip, tooltip(group, row), onWhy)
+    const { title, lines } = tooltip(group, row)
+    const source = timerSourceOf(groups[group].lanes[lane].tracks[track], index)
+    renderTooltip(tip, { title, lines: typeof source === 'object' ? [source.instead, ...lines] : lines }, onWhy)
     const tools = this.parts.root.querySelector('[role=toolbar]:not(.timeline-header *)')?.getBoundingClientRect()
     placeTooltip(tip, { x: left + x, top: top + y, bottom: top + y + height }, tools)
   }

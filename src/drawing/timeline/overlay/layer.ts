@@ -4,6 +4,7 @@ import type { LaneGroup } from '../../../base/core/lanes/lane.ts'
 import type { Axis } from '../axis/axis.ts'
 import type { CoveredRange } from '../axis/ticks.ts'
 import type { DragHandler, PlotPoint } from '../gestures.ts'
+import type { Obstacle } from '../labels.ts'
 import type { Layout } from '../layout.ts'
 import type { MarkRef } from '../marks/nearMarks.ts'
 
@@ -39,6 +40,8 @@ export type TimelineLayer = {
   readonly clicked?: (point: PlotPoint, spot: MarkRef | undefined) => void
   /** The ranges of the axis that the layer's elements cover, in plot pixels. No axis label is placed there. */
   readonly covers?: (axis: Axis, layout: Layout) => readonly CoveredRange[]
+  /** The places in the lanes that the layer's elements cover. No label is placed there. Called once per frame, before `place`. */
+  readonly obstacles?: (axis: Axis, layout: Layout) => readonly Obstacle[]
   /** While this returns true, the axis is linear and has no folds. */
   readonly straightens?: () => boolean
   /** Positions the layer's elements for the current axis. Called once per frame. */

@@ -8,6 +8,7 @@ import type { Word } from '../../../base/core/trace/words.ts'
 import type { ClientFaultKind } from '../../../models/client/faults.ts'
 import { brokerFaults } from '../../../models/client/faults.ts'
 import { ConnectionTrack } from './connection.ts'
+import { SETUP_TIMEOUT_KEY, type SetupKeyOf } from './setupKey.ts'
 
 /** A healthy bootstrap connection is a detail if the connection with the broker's own id follows within this time. */
 const BRIEF_BOOTSTRAP_MS = 1000
@@ -29,6 +30,7 @@ export class BrokerLane {
     readonly name: string,
     readonly latency: number,
     readonly namesAddress: boolean,
+    readonly setupKeyOf: SetupKeyOf = () => SETUP_TIMEOUT_KEY,
   ) {}
 
   /** Adds the track of the connection for one of the client's ids for this host. */

@@ -19,6 +19,8 @@ const outcomeLabels: { readonly [outcome in Word]?: string } = {
   metadata: 'reassigned',
 }
 
+const BY_ARGUMENT = { instead: 'No setting decides this timer. The application passes it to the call.' }
+
 const KERNEL = tones.indexOf('kernel')
 
 const waitLabelOf = (call: Word): string =>
@@ -54,13 +56,19 @@ export class CallerLane {
   private wanted = -1
   private wantedSpan = -1
 
-  onBlocked(at: number, row: number, what: Word, deadline: number, setting: string): void {
+  onBlocked(at: number, row: number, what: Word, deadline: number, setting: string | undefined): void {
     this.hasSeveralMethods ||= this.call !== undefined && this.call !== what
     this.call = what
     this.blockedSpan = this.spans.push(at, Number.POSITIVE_INFINITY, 'setting', waitLabelOf(what), row)
     this.blockedBracket = !Number.isFinite(deadline)
       ? -1
-      : this.brackets.startTimer(at, deadline, 'setting', `${setting} ${formatDuration(deadline - at)}`, row)
+      : this.brackets.startTimer(
+          at,
+          deadline,
+          setting ?? BY_ARGUMENT,
+          `${setting ?? 'timeout'} ${formatDuration(deadline - at)}`,
+          row,
+        )
   }
 
   onUnblocked(at: number, row: number, what: Word, outcome: Word): void {

@@ -18,6 +18,7 @@ import { CallerLane } from './caller.ts'
 import type { ConnectionTrack } from './connection.ts'
 import { PollLoopLane } from './pollLoop.ts'
 import { producerIdLanes } from './producerId.ts'
+import type { SetupKeyOf } from './setupKey.ts'
 
 /** The timeouts that the poll loop detects, by rule. They are drawn as dots on its lane. */
 const detectedTimeoutLabels = new Map<number, string>([
@@ -30,7 +31,11 @@ const detectedTimeoutLabels = new Map<number, string>([
 /** The lanes of further brokers are minor. */
 const MAX_MAIN_BROKERS = 2
 
-export type LaneNetwork = { readonly latency: number; readonly addresses: readonly number[] }
+export type LaneNetwork = {
+  readonly latency: number
+  readonly addresses: readonly number[]
+  readonly setupKeyOf?: SetupKeyOf
+}
 
 /** Builds the lanes that only a producer's run has. Receives every row except random draws. */
 export type ProducerLanes = {
@@ -74,10 +79,10 @@ class ClientLanePass implements RowPass {
     }
   }
 
-  private broker(host: number, name: string, { latency, addresses }: LaneNetwork): BrokerLane {
+  private broker(host: number, name: string, { latency, addresses, setupKeyOf }: LaneNetwork): BrokerLane {
     const known = this.brokers.find((lane) => lane.index === host)
     if (known) return known
-    const lane = new BrokerLane(host, name, latency, (addresses[host] ?? 1) > 1)
+    const lane = new BrokerLane(host, name, latency, (addresses[host] ?? 1) > 1, setupKeyOf)
     this.brokers.push(lane)
     return lane
   }
@@ -94,13 +99,7 @@ class ClientLanePass implements RowPass {
         this.loop.onSleep(at)
         break
       case kind.BLOCKED:
-        this.caller.onBlocked(
-          at,
-          row,
-          this.word(row, 'what'),
-          this.field(row, 'deadline'),
-          rules[why]?.setting ?? 'timeout',
-        )
+        this.caller.onBlocked(at, row, this.word(row, 'what'), this.field(row, 'deadline'), rules[why]?.setting)
         break
       case kind.UNBLOCKED:
         this.caller.onUnblocked(at, row, this.word(row, 'what'), this.word(row, 'outcome'))

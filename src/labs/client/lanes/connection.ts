@@ -16,6 +16,7 @@ import {
   SETUP_TIMED_OUT,
   SETUP_TIMED_OUT_LAZY,
 } from '../../../models/client/trace/rules.ts'
+import type { SetupKeyOf } from './setupKey.ts'
 
 /** The parts of the broker's lane that a connection draws on. */
 type ParentLane = {
@@ -23,6 +24,7 @@ type ParentLane = {
   readonly latency: number
   /** Whether the host has several addresses. */
   readonly namesAddress: boolean
+  readonly setupKeyOf: SetupKeyOf
 } & { readonly [track in 'setups' | 'requests' | 'out' | 'back' | 'dots']: TrackColumns }
 
 type SpanStyle = readonly [tone: Tone, label: string]
@@ -56,6 +58,8 @@ const stateLabels: { readonly [state in Word]?: string } = {
 }
 
 const stateLabel = (state: Word): string => (isReadyState(state) ? 'connected' : (stateLabels[state] ?? state))
+
+const BY_KERNEL = { instead: 'No Kafka setting decides this timer. The kernel does, with net.ipv4.tcp_syn_retries.' }
 
 const NO_TIMEOUT_IN_KAFKA = 'connecting · no timeout in Kafka'
 
@@ -124,9 +128,14 @@ export class ConnectionTrack {
     this.kernelGivesUpAfter = kernelGivesUpAt - at
     const { setups } = this.lane
     if (this.isEndless()) return
-    this.setupBracket = this.settingDecides()
-      ? setups.startTimer(at, at + setupTimeout, 'setting', this.setupPhrase.of(setupTimeout), row)
-      : setups.startTimer(at, kernelGivesUpAt, 'kernel', this.kernelPhrase.of(this.kernelGivesUpAfter), row)
+    if (this.settingDecides()) {
+      const key = this.lane.setupKeyOf(setupTimeout)
+      this.setupBracket = setups.startTimer(at, at + setupTimeout, key, this.setupPhrase.of(setupTimeout), row)
+      return
+    }
+    const label = this.kernelPhrase.of(this.kernelGivesUpAfter)
+    this.setupBracket = setups.startTimer(at, kernelGivesUpAt, BY_KERNEL, label, row)
+    setups.setToneAndLabel(this.setupBracket, 'kernel', label)
   }
 
   onSyn(at: number, row: number, nth: number, fate: Word): void {
@@ -191,7 +200,7 @@ export class ConnectionTrack {
     if (Number.isFinite(expiresAt))
       this.requestBrackets.set(
         correlation,
-        requests.startTimer(at, expiresAt, 'setting', this.requestPhrase.of(expiresAt - at), row),
+        requests.startTimer(at, expiresAt, 'request.timeout.ms', this.requestPhrase.of(expiresAt - at), row),
       )
     this.requestArrows.set(correlation, out.push(at, arrivesAt === NONE ? at : arrivesAt, 'plain', apiLabel(name), row))
   }

@@ -7,6 +7,7 @@ import { capitalize, formatCount } from '../../../base/core/text/grammar.ts'
 import { FAULT } from '../../../base/core/trace/eventKinds.ts'
 import { fieldOf, type Trace, wordAt } from '../../../base/core/trace/trace.ts'
 import type { GroupFaultKind } from '../../../models/group/faults.ts'
+import { keyInForce, settingKeys } from '../../../models/group/scenario/settingKeys.ts'
 import type { GroupWorld } from '../../../models/group/scenario/world.ts'
 import * as kind from '../../../models/group/trace/events.ts'
 import * as rule from '../../../models/group/trace/rules.ts'
@@ -43,7 +44,7 @@ export class ConsumerLane {
     private readonly world: GroupWorld,
     private readonly index: number,
   ) {
-    this.session = new SessionTrack(this.labels, world.config)
+    this.session = new SessionTrack(this.labels, world.config, keyInForce(settingKeys.sessionTimeout, world))
     this.states.enter(0, 'plain', 'not started', 0)
   }
 
@@ -120,10 +121,10 @@ export class ConsumerLane {
     this.batchRow = row
     this.showBatch(at)
     if (behavior.heartbeatThread)
-      this.pollTimers.push(
+      this.pollTimers.pushTimer(
         at,
         at + config.maxPollInterval,
-        'setting',
+        settingKeys.maxPollInterval,
         `max.poll.interval.ms ${formatDuration(config.maxPollInterval)}`,
         row,
       )

@@ -18,6 +18,7 @@ export class SessionTrack {
   constructor(
     labels: Labels,
     private readonly config: GroupConfig,
+    private readonly key: string,
   ) {
     this.teeth = new TimeLeftColumns(labels, config.sessionTimeout)
     this.margins = new NumberedLabel(labels, (ms) => `margin ${formatDuration(ms)}`)
@@ -28,7 +29,7 @@ export class SessionTrack {
     const left = this.teeth.deadline - at
     this.stop(at, left >= 0 && Number.isFinite(left + timeout) ? this.margins.of(left) : SESSION_TIMER)
     if (!Number.isFinite(timeout)) return
-    this.teeth.set(at, row, at + timeout)
+    this.teeth.set(at, row, at + timeout, this.key)
     this.changedAt = at
     this.startRow = row
   }
@@ -50,7 +51,7 @@ export class SessionTrack {
     if (this.teeth.deadline > at && Number.isFinite(this.teeth.deadline)) return
     const from = Math.max(at - sinceRestart, this.changedAt)
     this.stop(from)
-    this.teeth.set(from, row, at)
+    this.teeth.set(from, row, at, this.key)
     this.teeth.end(at, row, SESSION_TIMER)
     this.changedAt = at
   }

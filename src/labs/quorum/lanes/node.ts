@@ -1,13 +1,14 @@
 // The lane of one node: its roles, its timers, the Fetches waiting at it, and the messages it sends.
 
 import { finishTracks, Labels, NumberedLabel, TrackColumns } from '../../../base/core/lanes/columns.ts'
-import type { Lane, Tone, Track } from '../../../base/core/lanes/lane.ts'
+import type { Lane, TimerSource, Tone, Track } from '../../../base/core/lanes/lane.ts'
 import { TimeLeftColumns } from '../../../base/core/lanes/timeLeft.ts'
 import { formatNumber } from '../../../base/core/text/number.ts'
 import { FOREVER } from '../../../base/core/time.ts'
 import { NONE } from '../../../base/core/trace/eventKinds.ts'
 import type { QuorumFaultKind } from '../faults.ts'
 import { quorumFaults } from '../faults.ts'
+import { ELECTION, FETCH, settingKeys } from '../scenario/settingKeys.ts'
 import { type Arrow, ArrowColumns } from './arrows.ts'
 
 export const roleTones = new Map<string, Tone>([
@@ -28,12 +29,19 @@ const actionLabels: { readonly [what: string]: string } = {
   shutdown: 'asked to shut down',
 }
 
-type TimerStyle = { readonly label: (ms: number) => string; readonly tone: Tone }
+type TimerStyle = { readonly label: (ms: number) => string; readonly source: TimerSource }
+
+const RANDOM_BACKOFF = {
+  instead: `No setting decides this backoff. It is random, and ${settingKeys.electionBackoffMax} only limits it.`,
+}
+const SHORTENED = {
+  instead: 'No setting decides this timer. EndQuorumEpoch has shortened it, by the node’s place among the successors.',
+}
 
 const timers: { readonly [timer in BracketTimer]: TimerStyle } = {
-  election: { label: (ms) => `election timer ${formatNumber(ms)} ms`, tone: 'setting' },
-  backoff: { label: (ms) => `election backoff ${formatNumber(ms)} ms`, tone: 'backoff' },
-  'check-quorum': { label: (ms) => `check-quorum ${formatNumber(ms)} ms · a majority must fetch`, tone: 'setting' },
+  election: { label: (ms) => `election timer ${formatNumber(ms)} ms`, source: ELECTION },
+  backoff: { label: (ms) => `election backoff ${formatNumber(ms)} ms`, source: RANDOM_BACKOFF },
+  'check-quorum': { label: (ms) => `check-quorum ${formatNumber(ms)} ms · a majority must fetch`, source: FETCH },
 }
 
 const expiryLabels: { readonly [timer in ExpiredTimer]: string } = {
@@ -159,11 +167,11 @@ export class NodeLane {
    * Handles a FETCH_TIMER row. `left` is the time left on the previous timer, or -Infinity if none was running. A
    * `deadline` of Infinity stops the timer.
    */
-  fetchTimer(at: number, row: number, deadline: number, left: number): void {
+  fetchTimer(at: number, row: number, deadline: number, left: number, isShortened: boolean): void {
     const isReset = Number.isFinite(left)
     this.saw.end(at, row, isReset ? this.margins.of(left) : 'fetch timer')
     if (isReset && left < (this.tightest?.left ?? FOREVER)) this.tightest = { at, row, left }
-    if (Number.isFinite(deadline)) this.saw.set(at, row, deadline)
+    if (Number.isFinite(deadline)) this.saw.set(at, row, deadline, isShortened ? SHORTENED : FETCH)
   }
 
   /** Sets a timer. A `deadline` of Infinity stops it. */
@@ -171,7 +179,7 @@ export class NodeLane {
     this.stopTimer(at, timer)
     if (!Number.isFinite(deadline)) return
     const label = this.lengths[timer].of(deadline - at)
-    this.runningTimers.set(timer, this.brackets.push(at, deadline, timers[timer].tone, label, row))
+    this.runningTimers.set(timer, this.brackets.pushTimer(at, deadline, timers[timer].source, label, row))
   }
 
   /** Handles a SPIN row. Incoming messages do not end the loop. The next wait does. */

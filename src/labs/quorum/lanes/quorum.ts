@@ -107,7 +107,13 @@ class QuorumLanePass implements RowPass {
         this.role(lane, number, row, at)
         break
       case quorumKind.FETCH_TIMER:
-        lane.fetchTimer(at, row, this.field(row, 'deadline'), this.field(row, 'left'))
+        lane.fetchTimer(
+          at,
+          row,
+          this.field(row, 'deadline'),
+          this.field(row, 'left'),
+          why === rule.FETCH_TIMER_SHORTENED,
+        )
         break
       case quorumKind.PARKED:
         lane.startFetchWait(

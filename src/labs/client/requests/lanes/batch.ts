@@ -10,8 +10,15 @@ import * as rule from '../../../../models/client/trace/rules.ts'
 
 const FOREVER = Number.POSITIVE_INFINITY
 
-/** A mark on the timeline. It is a point if `to` equals `from`. Only timers have a `deadline`. */
-export type TimelineEntry = { from: number; to: number; tone: Tone; label: string; row: number; deadline?: number }
+/** A mark on the timeline. It is a point if `to` equals `from`. Only timers have a `timer`. */
+export type TimelineEntry = {
+  from: number
+  to: number
+  tone: Tone
+  label: string
+  row: number
+  timer?: { readonly deadline: number; readonly key: string }
+}
 
 /** `stacked` is the phase's tone when many batches are stacked: waiting, backing off, or in flight (by outcome). */
 export type Phase = TimelineEntry & { stacked: Tone }
@@ -59,7 +66,7 @@ const none: readonly TimelineEntry[] = []
 /** A wait inside send(). `began` is the row that started it, and `ended` is the row that its span links to. */
 export type SendWait = {
   readonly what: 'metadata' | 'memory'
-  readonly limitedBy: keyof typeof blockPhrases
+  readonly limitedBy: 'max.block.ms' | 'metadata.fetch.timeout.ms'
   readonly from: number
   readonly to: number
   readonly deadline: number
@@ -86,6 +93,8 @@ export class BatchTimeline {
   expiresAt = FOREVER
   endedBy = -1
   isOver = false
+  private queuedAt = 0
+  private linger: TimelineEntry | undefined
 
   /** @param number the batch number, or the number of the first record if there is no batch */
   constructor(
@@ -104,13 +113,14 @@ export class BatchTimeline {
     this.phases.unshift({ from, to, tone: 'setting', stacked: 'plain', label, row })
     if (Number.isFinite(deadline))
       this.brackets.unshift({
-        ...bracket(from, deadline, blockPhrases[limitedBy].of(deadline - from), began),
+        ...bracket(from, deadline, limitedBy, began),
         to,
       })
   }
 
   /** The batch enters the accumulator. */
   onQueued(at: number, row: number, isRetry: boolean): void {
+    this.queuedAt = at
     this.startPhase(at, 'plain', isRetry ? 'queued again' : 'queued', row)
   }
 
@@ -119,6 +129,13 @@ export class BatchTimeline {
     const [tone, label] = holdStyles.get(why) ?? ['plain', 'queued']
     this.endPhase(at)
     this.startPhase(at, tone, label, row)
+  }
+
+  /** Adds the bracket of `linger.ms`, which counts from the batch's creation. It ends with the current phase. */
+  addLingerBracket(row: number, length: number): void {
+    if (this.linger) return
+    this.linger = bracket(this.queuedAt, this.queuedAt + length, 'linger', row)
+    this.brackets.push(this.linger)
   }
 
   onDrained(at: number, row: number): void {
@@ -133,7 +150,7 @@ export class BatchTimeline {
   onSend(at: number, row: number, expiresAt: number): void {
     this.sentRow = row
     this.expiresAt = expiresAt
-    if (Number.isFinite(expiresAt)) this.brackets.push(bracket(at, expiresAt, requestPhrase.of(expiresAt - at), row))
+    if (Number.isFinite(expiresAt)) this.brackets.push(bracket(at, expiresAt, 'request', row))
   }
 
   /** Ends the current attempt and links its span to `row`. */
@@ -160,8 +177,8 @@ export class BatchTimeline {
   }
 
   /** Adds the bracket for the batch's expiry at `until`. */
-  addExpiryBracket(at: number, row: number, until: number, phrase: MemoizedLabel): void {
-    this.expiryBrackets.push(bracket(at, until, phrase.of(until - at), row))
+  addExpiryBracket(at: number, row: number, until: number, limit: 'delivery' | 'unsent'): void {
+    this.expiryBrackets.push(bracket(at, until, limit, row))
   }
 
   /** Ends the last expiry bracket, because its timer expired or no longer applies. */
@@ -203,6 +220,7 @@ export class BatchTimeline {
 
   /** Ends the current phase. A phase of zero length is dropped. */
   private endPhase(at: number): void {
+    if (this.linger?.to === FOREVER) this.linger.to = at
     const phase = this.phases.at(-1)
     if (!phase || phase.to !== FOREVER) return
     if (phase.from === at) this.phases.pop()
@@ -213,20 +231,24 @@ export class BatchTimeline {
 const formatTimeout = (ms: number): string => (Number.isFinite(ms) ? formatDuration(ms) : 'unlimited')
 
 const attemptPhrase = new MemoizedLabel((nth) => `attempt ${nth}`)
-const requestPhrase = new MemoizedLabel((ms) => `request.timeout.ms ${formatTimeout(ms)}`)
-const blockPhrases = {
-  'max.block.ms': new MemoizedLabel((ms) => `max.block.ms ${formatTimeout(ms)}`),
-  'metadata.fetch.timeout.ms': new MemoizedLabel((ms) => `metadata.fetch.timeout.ms ${formatTimeout(ms)}`),
-}
-/** Labels for the limit on a batch's total time (since 2.1) and on its time unsent (before 2.1). */
-export const deliveryPhrase = new MemoizedLabel((ms) => `delivery.timeout.ms ${formatTimeout(ms)}`)
-export const unsentPhrase = new MemoizedLabel((ms) => `must be sent within ${formatTimeout(ms)} · request.timeout.ms`)
 
-const bracket = (from: number, deadline: number, label: string, row: number): TimelineEntry => ({
-  from,
-  to: FOREVER,
-  deadline,
-  tone: 'setting',
-  label,
-  row,
+const timerOf = (key: string, write = (length: string) => `${key} ${length}`) => ({
+  key,
+  phrase: new MemoizedLabel((ms) => write(formatTimeout(ms))),
 })
+
+const timers = {
+  'max.block.ms': timerOf('max.block.ms'),
+  'metadata.fetch.timeout.ms': timerOf('metadata.fetch.timeout.ms'),
+  linger: timerOf('linger.ms'),
+  request: timerOf('request.timeout.ms'),
+  /** The limit on a batch's total time, since 2.1. */
+  delivery: timerOf('delivery.timeout.ms'),
+  /** The limit on a batch's time unsent, before 2.1. */
+  unsent: timerOf('request.timeout.ms', (length) => `must be sent within ${length} · request.timeout.ms`),
+}
+
+function bracket(from: number, deadline: number, timer: keyof typeof timers, row: number): TimelineEntry {
+  const { key, phrase } = timers[timer]
+  return { from, to: FOREVER, timer: { deadline, key }, tone: 'setting', label: phrase.of(deadline - from), row }
+}

@@ -93,8 +93,10 @@ function innerTrack(
   return { ...columns.finish(until), owner: Int32Array.from(order, (i) => owners[i]) }
 }
 
-const pushEntry = (columns: TrackColumns, { from, to, tone, label, row, deadline = to }: TimelineEntry): void =>
-  columns.setEnd(columns.push(from, deadline, tone, label, row), to)
+function pushEntry(columns: TrackColumns, { from, to, tone, label, row, timer }: TimelineEntry): void {
+  if (timer) columns.setEnd(columns.pushTimer(from, timer.deadline, timer.key, label, row), to)
+  else columns.push(from, to, tone, label, row)
+}
 
 /** The tone of each phase in the stacked view. */
 function stackedTones(timelines: readonly BatchTimeline[], { owner }: InnerTrack): Uint8Array {

@@ -21,12 +21,13 @@ import { type Word, words } from '../../../../base/core/trace/words.ts'
 import type { ProducerWorld } from '../../../../models/client/compile/world.ts'
 import * as kind from '../../../../models/client/trace/events.ts'
 import * as producerKind from '../../../../models/client/trace/producerEvents.ts'
+import * as producerRule from '../../../../models/client/trace/producerRules.ts'
 import * as rule from '../../../../models/client/trace/rules.ts'
 import type { ProducerLanes } from '../../lanes/client.ts'
 import { apiLabel } from '../../lanes/connection.ts'
 import { producerIdLanes } from '../../lanes/producerId.ts'
 import { ApplicationLane, type CallGroup } from './application.ts'
-import { type AttemptEndStyle, BatchTimeline, deliveryPhrase, type SendWait, unsentPhrase } from './batch.ts'
+import { type AttemptEndStyle, BatchTimeline, type SendWait } from './batch.ts'
 import { LogLane } from './log.ts'
 import { batchLaneId, partitionLane } from './partition.ts'
 
@@ -38,6 +39,9 @@ const MAX_NAMED_BATCHES = 3
 
 /** The lanes of further batches are details. */
 const MAX_MAIN_BATCHES = 4
+
+/** A linger time below this fraction of the run is too short to see, and gets no bracket. */
+const MIN_LINGER_FRACTION = 0.01
 
 type SentRecord = {
   readonly at: number
@@ -57,8 +61,11 @@ type StartedWait = Pick<SendWait, 'what' | 'limitedBy' | 'from' | 'deadline' | '
 const noWaits: readonly StartedWait[] = []
 
 /** The lanes of a producer's run, fed row by row. */
-export function producerLanes(trace: Trace, { behavior }: Pick<ProducerWorld, 'behavior'>): ProducerLanes {
-  return new ProducerLanePass(trace, behavior.batchExpiry)
+export function producerLanes(
+  trace: Trace,
+  { behavior, config }: Pick<ProducerWorld, 'behavior' | 'config'>,
+): ProducerLanes {
+  return new ProducerLanePass(trace, behavior.batchExpiry, config.linger)
 }
 
 class ProducerLanePass implements ProducerLanes {
@@ -76,6 +83,7 @@ class ProducerLanePass implements ProducerLanes {
   constructor(
     private readonly trace: Trace,
     private readonly expiry: ProducerWorld['behavior']['batchExpiry'],
+    private readonly linger: number,
   ) {}
 
   row(row: number, at: number, what: number, why: number): void {
@@ -96,7 +104,7 @@ class ProducerLanePass implements ProducerLanes {
         this.onBatchChange(at, row)
         break
       case producerKind.HELD:
-        this.batches[this.field(row, 'batch')]?.onHeld(at, row, why)
+        this.onHeld(at, row, why)
         break
       case kind.SEND:
         for (const batch of restFieldsOf(this.trace, row))
@@ -146,6 +154,13 @@ class ProducerLanePass implements ProducerLanes {
       .map(([partition, own]) => partitionLane(partition, own, until, partitions.size > 1))
     const all = order.length > MAX_INNER_LANES ? lanes : lanesPerBatch(lanes, order)
     return [this.application.finish(until), ...producerIdLanes(this.trace), ...all, this.log.finish(until)]
+  }
+
+  private onHeld(at: number, row: number, why: number): void {
+    const timeline = this.batches[this.field(row, 'batch')]
+    timeline?.onHeld(at, row, why)
+    if (why === producerRule.HELD_BY_LINGER && this.linger >= MIN_LINGER_FRACTION * this.trace.until)
+      timeline?.addLingerBracket(row, this.linger)
   }
 
   private onCall(at: number, row: number): void {
@@ -233,8 +248,8 @@ class ProducerLanePass implements ProducerLanes {
    */
   private startExpiryBracket(timeline: BatchTimeline, at: number, row: number, expiresAt: number): void {
     if (!Number.isFinite(expiresAt)) return
-    if (this.expiry !== 'delivery timeout') timeline.addExpiryBracket(at, row, expiresAt, unsentPhrase)
-    else if (timeline.expiryBrackets.length === 0) timeline.addExpiryBracket(at, row, expiresAt, deliveryPhrase)
+    if (this.expiry !== 'delivery timeout') timeline.addExpiryBracket(at, row, expiresAt, 'unsent')
+    else if (timeline.expiryBrackets.length === 0) timeline.addExpiryBracket(at, row, expiresAt, 'delivery')
   }
 
   private attemptEnd(timeline: BatchTimeline, at: number, row: number, to: Word): AttemptEndStyle {

@@ -1,0 +1,63 @@
+// The grip of one setting in one variant: a slider at the end of a timer.
+
+import type { Axis } from '../axis/axis.ts'
+import { createElementWithClass } from '../faults/band.ts'
+import type { Layout } from '../layout.ts'
+import type { TimerSetting } from './actions.ts'
+import type { TimerEnd } from './timerEnds.ts'
+
+export class TimerGrip {
+  readonly element = createElementWithClass('div', 'timeline-timer')
+  /** In plot pixels. */
+  x = 0
+  /** The setting's value in the run that `end` is from. */
+  private valueAtEnd: number
+
+  constructor(
+    public end: TimerEnd,
+    public setting: TimerSetting,
+  ) {
+    this.valueAtEnd = setting.drawnValue
+    this.element.setAttribute('role', 'slider')
+    this.element.tabIndex = 0
+  }
+
+  /** Moves the grip to a timer of the run that is drawn. */
+  attachTo(end: TimerEnd): void {
+    this.end = end
+    this.valueAtEnd = this.setting.drawnValue
+  }
+
+  /** Jitter and backoff make a timer longer or shorter than its setting. */
+  private get lengthPerValue(): number {
+    return (this.end.deadline - this.end.start) / this.valueAtEnd
+  }
+
+  /** The value with which the timer would end at an instant. */
+  valueEndingAt(at: number): number {
+    return (at - this.end.start) / this.lengthPerValue
+  }
+
+  /** Finds the place where the timer ends with the present value. */
+  locate(axis: Axis): void {
+    const x = axis.x(this.end.start + this.setting.value * this.lengthPerValue)
+    this.x = Math.min(Math.max(x, 0), axis.width)
+  }
+
+  /** `spoken` is the value with its unit. */
+  render(axis: Axis, { left }: Layout, spoken: string): void {
+    const { element, end, x } = this
+    const { name, value, range } = this.setting
+    const attributes = {
+      'aria-label': name,
+      'aria-valuenow': value,
+      'aria-valuemin': Math.min(range[0], value),
+      'aria-valuemax': Math.max(range[1], value),
+      'aria-valuetext': spoken,
+    }
+    for (const [key, text] of Object.entries(attributes))
+      if (element.getAttribute(key) !== String(text)) element.setAttribute(key, String(text))
+    element.style.transform = `translate(${Math.round(left + x)}px, ${Math.round(end.y)}px)`
+    element.style.setProperty('--time-left', `${Math.max(Math.round(x - Math.max(axis.x(end.stoppedAt), 0)), 0)}px`)
+  }
+}

@@ -1,0 +1,87 @@
+// Finds the ends of the timers that a setting decides, and chooses the one that gets the setting's grip.
+
+import { isMostlyUsed } from '../../../base/core/lanes/columns.ts'
+import { type LaneGroup, type Track, timerSourceOf } from '../../../base/core/lanes/lane.ts'
+import type { Axis } from '../axis/axis.ts'
+import type { PlotPoint } from '../gestures.ts'
+import type { Box } from '../laneRows.ts'
+import type { Layout } from '../layout.ts'
+import { bracketLineOf, MIN_BRACKET_WIDTH } from '../marks/bracket.ts'
+import { forEachVisibleMark } from '../marks/visibleMarks.ts'
+
+/** The size of a grip's target, in pixels. */
+export const GRIP_TARGET = 24
+/** The grip of a sawtooth is this far above it, so that the dot of its expiry stays visible. */
+const ABOVE_SAWTOOTH = 3
+
+/** Times are in ms. */
+export type TimerEnd = {
+  readonly group: number
+  /** The id of its lane. */
+  readonly lane: string
+  readonly setting: string
+  readonly start: number
+  readonly deadline: number
+  /** When it was stopped or reset, or when it expired. */
+  readonly stoppedAt: number
+  /** In pixels, from the top of the first group. */
+  readonly y: number
+}
+
+/** Identifies the grip of a setting in a variant. */
+export const gripKeyOf = ({ group, setting }: TimerEnd): string => `${group} ${setting}`
+
+/** The ends that are in view, from the top lane to the bottom one. */
+export function timerEndsOf(groups: readonly LaneGroup[], layout: Layout, axis: Axis): TimerEnd[] {
+  return groups.flatMap(({ lanes }, group) =>
+    lanes.flatMap((lane, l) =>
+      lane.isBrief
+        ? []
+        : lane.tracks.flatMap((track, t) =>
+            endsIn(track, layout.groups[group].lanes[l].tracks[t], axis, { group, lane: lane.id }),
+          ),
+    ),
+  )
+}
+
+function endsIn(track: Track, box: Box, axis: Axis, place: Pick<TimerEnd, 'group' | 'lane'>): TimerEnd[] {
+  const { deadline: deadlines, full } = track
+  if (!deadlines) return []
+  const y = full === undefined ? bracketLineOf(box) : box.top - ABOVE_SAWTOOTH
+  const ends: TimerEnd[] = []
+  forEachVisibleMark(track, axis, {
+    one: (i) => {
+      const [setting, deadline] = [timerSourceOf(track, i), deadlines[i]]
+      if (typeof setting !== 'string' || deadline < axis.view.from || deadline > axis.view.to) return
+      // A tooth can be drawn from a later time than its last reset.
+      const start = full === undefined ? track.from[i] : deadline - full
+      const isDrawn = axis.x(deadline) - axis.x(start) >= MIN_BRACKET_WIDTH
+      if (isDrawn && (full !== undefined || isMostlyUsed(track, i)))
+        ends.push({ ...place, setting, start, deadline, stoppedAt: track.to[i], y })
+    },
+  })
+  return ends
+}
+
+const timeLeftOn = ({ deadline, stoppedAt }: TimerEnd): number => Math.max(deadline - stoppedAt, 0)
+
+/**
+ * One end for each variant and setting: the first that expires, or else the one that comes closest to it. An end is
+ * passed over if its grip would overlap another.
+ */
+export function gripEndsOf(ends: readonly TimerEnd[], { x }: Axis): TimerEnd[] {
+  const chosen: TimerEnd[] = []
+  for (const end of ends.toSorted((a, b) => timeLeftOn(a) - timeLeftOn(b) || a.deadline - b.deadline)) {
+    const excludes = (other: TimerEnd): boolean =>
+      (other.group === end.group && other.setting === end.setting) ||
+      Math.hypot(x(other.deadline) - x(end.deadline), other.y - end.y) < GRIP_TARGET
+    if (!chosen.some(excludes)) chosen.push(end)
+  }
+  return chosen.sort((a, b) => a.y - b.y || a.deadline - b.deadline)
+}
+
+/** The end that is nearest to a point, if one is within `reach` pixels. */
+export function endNear(ends: readonly TimerEnd[], { x }: Axis, point: PlotPoint, reach: number): TimerEnd | undefined {
+  const distanceTo = (end: TimerEnd): number => Math.hypot(x(end.deadline) - point.x, end.y - point.y)
+  return ends.filter((end) => distanceTo(end) <= reach).sort((a, b) => distanceTo(a) - distanceTo(b))[0]
+}
