@@ -53,12 +53,14 @@ function endsOf(link: string) {
 }
 
 test('a setting has 1 grip in a variant, at its first timer that expires, and the kernel has none', () => {
-  const { ends, grips } = endsOf('two-dead')
+  const { grips } = endsOf('two-dead')
   expect(grips.map(({ group, setting, start }) => [group, setting, start])).toEqual([
     [0, 'max.block.ms', 0],
     [1, SETUP, 0],
   ])
-  expect(ends.filter(({ setting }) => setting === SETUP).length).toBeGreaterThan(1)
+  const repeated = endsOf('slow-poll')
+  expect(repeated.ends.length).toBeGreaterThan(10)
+  expect(repeated.grips.map(({ setting, start }) => [setting, start])).toContainEqual(['max.poll.interval.ms', 0])
 })
 
 test('a setup timeout that has reached its maximum belongs to that setting', () => {

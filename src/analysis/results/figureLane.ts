@@ -29,11 +29,14 @@ const LABELED_SHARE = 0.08
 const isTime = ({ scenario }: Run, id: string): boolean => labOf(scenario).measures[id].unit === 'ms'
 
 function showsFigure(run: Run, variant: number, id: string, lanes: readonly Lane[]): boolean {
-  const { value = 0, severity } = run.readings[variant][id] ?? {}
+  const { value = 0, severity, row = -1 } = run.readings[variant][id] ?? {}
   if (value === 0 || (severity === 'none' && isTime(run, id))) return true
-  if (isTime(run, id) && value < LABELED_SHARE * run.until) return false
   const amount = ` ${amountOf(run, id, variant)} `
   const isFigure = (label: string): boolean => label === String(value) || ` ${label} `.includes(amount)
+  const hasDot = ({ tracks, labels }: Lane): boolean =>
+    tracks.some((track) => track.mark === 'dot' && isFigure(labels[track.label[track.row.indexOf(row)]] ?? ''))
+  if (isTime(run, id) && lanes.some(hasDot)) return true
+  if (isTime(run, id) && value < LABELED_SHARE * run.until) return false
   return lanes.some(({ measures, labels }) => measures?.includes(id) && labels.some(isFigure))
 }
 

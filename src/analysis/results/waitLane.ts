@@ -34,7 +34,7 @@ export function withWaitLane(run: Run, variant: number, group: LaneGroup): LaneG
     name: 'Waits for',
     about: '',
     ...((id !== main || timers.length === 0) && { role: 'minor' }),
-    ...(!isBad(run.readings[variant][id]) && { role: 'detail' }),
+    ...((parts.length === 0 || !isBad(run.readings[variant][id])) && { role: 'detail' }),
     ...(parts.length === 0 && { placeholder: 'nothing' }),
     labels: labels.texts,
     tracks: finishTracks([timers, spans], run.until).map((track) => ({ ...track, refers: true })),

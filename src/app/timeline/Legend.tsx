@@ -1,6 +1,6 @@
 import { legendOf } from '../../analysis/results/legend.ts'
 import { formatCount } from '../../base/core/text/grammar.ts'
-import { type Run, setAppState, useAppState } from '../state/state.ts'
+import { setAppState, useAppState } from '../state/state.ts'
 import { foldedLaneCount, visibleLaneGroups } from '../state/view/visibleLanes.ts'
 
 /** The row below the lanes: the colors that they use, and the way to the lanes that have no room. */

@@ -167,7 +167,7 @@ function addObstacle(list: Obstacle[], y: number, from: number, to: number): voi
 
 /** A word that can stand for its label: `follower of n1`, `waits for metadata`, `m0 lost`, `consumer 2`. */
 const KEY_WORD =
-  /^follower(?= of )|(?<= to )address \d+|^nobody(?= reads)|^waits(?= for )|(?<=^m\d+ )lost$|(?<=^consumer )\d+$|^\d+(?=\. )/
+  /^follower(?= of )|(?<= to )address \d+|^nobody(?= reads)|(?<=^assigned to )consumer \d+|(?<=\(\) )blocks|^waits(?= for )|(?<=^m\d+ )lost$|(?<=^consumer )\d+$|^\d+(?=\. )/
 
 const formsCache = new Map<string, readonly string[]>()
 

@@ -39,7 +39,7 @@ type RowOptions = { readonly scale: number; readonly isLast: boolean; readonly s
 
 /** Stacks the rows of a lane from `top` down. `scale` is the browser's font size relative to the default. */
 export function laneRowsOf(
-  { tracks, isBrief, note }: Lane,
+  { tracks, isBrief, note, hasLabelRow }: Lane,
   top: number,
   { scale, isLast, spacing }: RowOptions,
 ): LaneRows {
@@ -62,7 +62,7 @@ export function laneRowsOf(
   const spans = new Map(further.map((track) => [track, addRow(spacing.smallSpan)]))
   // Arrows are labeled between lanes, so they need no row below the last.
   const needsWords = has('message', 'saw') || (has('dot') && has('span', 'density')) || (has('arrow') && !isLast)
-  const words = note || (needsWords && !isBrief) ? addRow(spacing.words) : undefined
+  const words = note || hasLabelRow || (needsWords && !isBrief) ? addRow(spacing.words) : undefined
   // With several rows of spans, a dot on the first would seem to belong to that row.
   const dots = further.length > 0 || has('density') ? (words ?? states) : states
 

@@ -95,7 +95,9 @@ const drawingOf = (
   lanes,
   box,
   labels: box.lanes.map((lane) =>
-    shows(lane) ? { words: new LabelPlacer(LINE_HEIGHT * scale), rows: lane.rows, states: lane.states } : undefined,
+    shows(lane)
+      ? { words: new LabelPlacer(LINE_HEIGHT * scale), rows: lane.rows, states: lane.states, merged: [] }
+      : undefined,
   ),
 })
 

@@ -21,6 +21,7 @@ export const engine: LabEngine = {
 
 /** The latency is the same for every broker without a slow link. */
 export const networkOf = ({ hosts, config, behavior }: ClientWorld): LaneNetwork => ({
+  idleLimits: hosts.map(({ idleLimits }) => idleLimits),
   setupKeyOf: setupKeyIn({ config, behavior }),
   latency: Math.min(...hosts.map(({ conditions }) => conditions[0]?.[0]?.latencyOut ?? 0)),
   addresses: hosts.map(({ conditions }) => conditions.length),

@@ -2,6 +2,8 @@
 
 import { groupBy } from '../../base/core/groupBy.ts'
 import { finishTracks, Labels, TrackColumns } from '../../base/core/lanes/columns.ts'
+import { recordsLabel } from '../../base/core/lanes/countLabel.ts'
+import { withLabelRow } from '../../base/core/lanes/labelRow.ts'
 import type { Lane, LaneGroup } from '../../base/core/lanes/lane.ts'
 import type { Range } from '../../base/core/range.ts'
 import { formatDuration } from '../../base/core/text/duration.ts'
@@ -39,7 +41,9 @@ export function lane(
 }
 
 export function failoverLanes(run: FailoverRun): LaneGroup {
-  const { input, partition } = run
+  const { input, outages, longest } = run
+  // The same partition as in the result.
+  const partition = outages.length > 0 && longest ? longest.partition : run.partition
   const others = [...input.assignments.keys()].filter((each) => each !== partition)
   const about = others.length > 0 ? partitionName(run, partition) : ''
   return {
@@ -47,7 +51,7 @@ export function failoverLanes(run: FailoverRun): LaneGroup {
     toScale: true,
     lanes: [
       writesLane(run, partition, { id: 'writes', name: 'Writes', about, role: 'summary', measures: ['outage'] }),
-      leaderLane(run),
+      withLabelRow(leaderLane(run), run.trace.until),
       ...(input.controllers
         ? [statesLane(run, { id: 'controller', name: 'Controller' }, controllerStatesOf(run))]
         : []),
@@ -137,16 +141,25 @@ function leaderLane(run: FailoverRun): Lane {
   const periods = joinPeriods(run.periods[run.partition], ({ leader, state, broker }) =>
     leader === NO_LEADER ? `${state} ${broker}` : leader,
   )
-  return lane(run, { id: 'leader', name: 'Leader', measures: ['leaderless'] }, ({ spans }) => {
-    for (const period of periods) {
-      const { from, to, leader, state, broker, startRow, endRow } = period
-      const row = endRow < 0 ? startRow : endRow
-      if (leader !== NO_LEADER) spans.push(from, to, 'leads', brokerName(run.trace, leader), startRow)
-      else if (state === 'leader failed')
-        spans.push(from, to, 'plain', `not fenced yet · ${brokerName(run.trace, broker)}`, row)
-      else spans.push(from, to, state === 'election' ? 'changing' : 'failed', state, row)
-    }
-  })
+  return lane(
+    run,
+    {
+      id: 'leader',
+      name: 'Leader',
+      about: run.input.assignments.length > 1 ? partitionName(run, run.partition) : '',
+      measures: ['leaderless'],
+    },
+    ({ spans }) => {
+      for (const period of periods) {
+        const { from, to, leader, state, broker, startRow, endRow } = period
+        const row = endRow < 0 ? startRow : endRow
+        if (leader !== NO_LEADER) spans.push(from, to, 'leads', brokerName(run.trace, leader), startRow)
+        else if (state === 'leader failed')
+          spans.push(from, to, 'plain', `not fenced yet · ${brokerName(run.trace, broker)}`, row)
+        else spans.push(from, to, state === 'election' ? 'changing' : 'failed', state, row)
+      }
+    },
+  )
 }
 
 /** One span for each series of records with the same problem, over the times of their send(). */
@@ -189,12 +202,15 @@ function recordsLane(run: FailoverRun): Lane {
       const { key, armedAt, deadline } = timerOf(trace, wait)
       timers.pushTimer(armedAt, deadline, key, `${key} ${formatDuration(deadline - armedAt)}`, wait.endRow)
     }
+    const resultOf = (what: string): string => what.split(' · ')[0]
+    const totals = new Map<string, number>()
+    for (const { what, count } of series) totals.set(resultOf(what), (totals.get(resultOf(what)) ?? 0) + count)
     for (const { from, to, count, what, row } of series)
       spans.push(
         from,
         to,
         what === 'duplicated' ? 'collateral' : 'failed',
-        `${formatCount(roundedCount(trace, count), 'record')} ${what}`,
+        `${recordsLabel(roundedCount(trace, count), roundedCount(trace, totals.get(resultOf(what)) ?? 0))} ${what}`,
         row,
       )
   })

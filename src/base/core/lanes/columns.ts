@@ -133,7 +133,7 @@ export class TrackColumns {
     readonly way?: 'out' | 'back',
     readonly traits: Pick<
       Track,
-      'apart' | 'refers' | 'toneLabels' | 'within' | 'other' | 'full' | 'detail' | 'chip' | 'idle'
+      'apart' | 'refers' | 'toneLabels' | 'within' | 'other' | 'full' | 'detail' | 'chip' | 'idle' | 'attempt'
     > = {},
   ) {}
 

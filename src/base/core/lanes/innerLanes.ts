@@ -54,7 +54,7 @@ function splitByLane(track: InnerTrack, first: number, end: number): (Track | un
   track.owner.forEach((owner, i) => {
     if (owner >= first && owner < end) indices[owner - first]?.push(i)
   })
-  const { mark, apart, refers, detail, deadline, source, sources } = track
+  const { mark, apart, refers, detail, attempt, deadline, source, sources } = track
   return indices.map((own) =>
     own.length === 0
       ? undefined
@@ -63,6 +63,7 @@ function splitByLane(track: InnerTrack, first: number, end: number): (Track | un
           ...(apart && { apart }),
           ...(refers && { refers }),
           ...(detail && { detail }),
+          ...(attempt && { attempt }),
           ...(deadline && { deadline: Float64Array.from(own, (i) => deadline[i]) }),
           ...(source && sources && { source: Uint8Array.from(own, (i) => source[i]), sources }),
           from: Float64Array.from(own, (i) => track.from[i]),

@@ -60,6 +60,8 @@ export type Track = {
   readonly chip?: true
   /** span: the label of a state in which nothing happens. Its spans are left blank. */
   readonly idle?: string
+  /** span: how the label of an attempt begins. Attempts that are too small to tell apart are counted. */
+  readonly attempt?: string
   /** arrow: the index of the destination lane in the group. */
   readonly other?: number
   /** saw, curve: the time left in ms, or the value, that corresponds to the full height. */
@@ -103,6 +105,8 @@ export type Lane = {
   readonly about: string
   /** Explains why the lane has no spans, such as `not tried`. */
   readonly placeholder?: string
+  /** It has a row for the labels of spans that are too short for them. */
+  readonly hasLabelRow?: true
   /** A line of text below the marks. */
   readonly note?: string
   /**

@@ -5,10 +5,11 @@
 //   ┌────────┬╌╌╌╌┐     it is detected late
 
 import { isMostlyUsed } from '../../../base/core/lanes/columns.ts'
-import { tones } from '../../../base/core/lanes/lane.ts'
+import { type Tone, tones } from '../../../base/core/lanes/lane.ts'
 import { formatDuration } from '../../../base/core/text/duration.ts'
 import { LABEL_RANK, LINE_HEIGHT, labelFormsOf } from '../labels.ts'
 import type { Box } from '../laneRows.ts'
+import type { Theme } from '../theme.ts'
 import { type DrawMark, labelOf } from './mark.ts'
 import { forEachVisibleMark } from './visibleMarks.ts'
 
@@ -21,6 +22,9 @@ const MAX_OVERHANG = 160
 
 /** The y position of the line of the brackets in a row. */
 export const bracketLineOf = ({ top, height }: Box): number => top + height - TICK + 0.5
+
+const inkOf = ({ warn, fail, act }: Theme, tone: Tone): string =>
+  tone === 'kernel' ? warn : tone === 'fault' ? fail : act
 
 export const drawBrackets: DrawMark = ({ canvas, axis, theme }, lane, track, box, { words }) => {
   const y = bracketLineOf(box)
@@ -50,7 +54,7 @@ export const drawBrackets: DrawMark = ({ canvas, axis, theme }, lane, track, box
       const [start, limit, end] = [track.from[i], deadline, track.to[i]].map(axis.x)
       if (Math.min(limit, end) - start < MIN_BRACKET_WIDTH) return
       const isUsed = isMostlyUsed(track, i)
-      const ink = !isUsed ? theme.ink3 : tones[track.tone[i]] === 'kernel' ? theme.warn : theme.act
+      const ink = isUsed ? inkOf(theme, tones[track.tone[i]]) : theme.ink3
       canvas.strokeStyle = ink
       stroke(start, Math.min(limit, end), track.to[i] < deadline ? [start] : [start, limit])
       if ((isUsed || track.detail) && limit > 0) label(start, labelOf(lane, track, i), ink)

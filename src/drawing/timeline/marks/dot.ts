@@ -39,7 +39,7 @@ function drawDense({ canvas, axis, theme, piles }: DrawContext, track: Track, bo
   piles.draw(canvas, { top: box.top + box.height - RADIUS, height: RADIUS })
 }
 
-const drawIndividually: DrawMark = (paint, lane, track, box, { words, rows }) => {
+const drawIndividually: DrawMark = (paint, lane, track, box, { words, rows, merged }) => {
   const y = centerY(box)
   const dots = new Map<number, number[]>()
   // The dots of the summary lane are results, so their labels stand out.
@@ -53,6 +53,8 @@ const drawIndividually: DrawMark = (paint, lane, track, box, { words, rows }) =>
     words.keepClear(y, x - RADIUS, x + RADIUS)
   }
   const addLabeled = (i: number) => {
+    const isRepeated = track.label[i + 1] === track.label[i]
+    if (isRepeated && merged.some(({ from, to }) => track.from[i] >= from && track.from[i + 1] <= to)) return
     const tone = track.tone[i]
     const [x] = edgesOf(paint, track, i)
     add(x, tone)

@@ -1,6 +1,7 @@
 // Types and helpers for drawing marks. A draw function only draws the visible part of one track and requests labels.
 
 import type { Lane, Track } from '../../../base/core/lanes/lane.ts'
+import type { Range } from '../../../base/core/range.ts'
 import type { Axis } from '../axis/axis.ts'
 import type { CanvasApi, Path } from '../canvasApi.ts'
 import type { LabelPlacer } from '../labels.ts'
@@ -23,7 +24,13 @@ export type DrawContext = {
 export type LabelRows = { readonly span: number; readonly words: number | undefined }
 
 /** The labels of a lane. They are placed after all its marks are drawn. */
-export type LaneLabels = { readonly words: LabelPlacer; readonly rows: LabelRows; readonly states: Box }
+export type LaneLabels = {
+  readonly words: LabelPlacer
+  readonly rows: LabelRows
+  readonly states: Box
+  /** The times in which many spans are drawn as one bar. The spans add them, and the dots leave them free. */
+  readonly merged: Range[]
+}
 
 export type DrawMark = (paint: DrawContext, lane: Lane, track: Track, box: Box, labels: LaneLabels) => void
 

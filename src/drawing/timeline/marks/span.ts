@@ -7,11 +7,12 @@ import { formatDuration } from '../../../base/core/text/duration.ts'
 import type { Axis } from '../axis/axis.ts'
 import { clampView } from '../axis/view.ts'
 import type { CanvasApi } from '../canvasApi.ts'
-import { LABEL_RANK, type LabelPlacer, labelFormsOf } from '../labels.ts'
+import { LABEL_RANK, type LabelPlacer, type LabelSlot, labelFormsOf } from '../labels.ts'
 import type { Box } from '../layout.ts'
 import type { ToneStyle } from '../theme.ts'
 import { centerY, type DrawContext, type DrawMark, edgesOf, fillAnchoredAt, labelOf, snapToPixel } from './mark.ts'
 import type { Piles } from './pixelColumns.ts'
+import { repeatsIn } from './repeats.ts'
 import { forEachVisibleMark, topPriorityTone } from './visibleMarks.ts'
 
 /** Keeps a span of 1 ms visible. */
@@ -26,6 +27,8 @@ const INSET = 8
 const END_INSET = 4
 /** A span gets no label if it has less space than this, both inside and after it. */
 const MIN_LABEL_WIDTH = 24
+/** A narrower span that has no room for its label is named below it, once in a track. */
+const MAX_WIDTH_NAMED_BELOW = 120
 
 export const drawSpans: DrawMark = (paint, lane, track, box, labels) =>
   (track.chip ? requestChips : drawBars)(paint, lane, track, box, labels)
@@ -42,16 +45,28 @@ const requestChips: DrawMark = (paint, lane, track, box, { words }) => {
   })
 }
 
-const drawBars: DrawMark = (paint, lane, track, box, { words, states, rows }) => {
+const drawBars: DrawMark = (paint, lane, track, box, { words, states, rows, merged }) => {
   const { canvas, axis, theme, piles } = paint
   const font = box === states && !track.within ? theme.strongFont : theme.smallFont
   let drawnTo = Number.NEGATIVE_INFINITY
+  const repeats = repeatsIn(lane, track, axis)
+  const isMerged = (i: number): boolean => repeats.some(({ first, end }) => i >= first && i < end)
+  for (const { first, end, tone, text } of repeats) {
+    const range = { from: track.from[first], to: track.to[end - 1] }
+    const [[left], [, right]] = [edgesOf(paint, track, first), edgesOf(paint, track, end - 1)]
+    const look = theme.looks[tone]
+    fillSpan(paint, range, look, { left, right, ...box })
+    words.addSpan(centerY(box), left, right)
+    requestLabel(paint, words, box, { left, right, text, font, room: right, ink: look.ink, isInFaultLane: false })
+    merged.push(range)
+  }
+  const namedBelow = new Set<string>()
   piles.begin(axis.columns.length - 1)
   forEachVisibleMark(track, axis, {
     one: (i) => {
       const [start, stop] = edgesOf(paint, track, i)
       const text = labelOf(lane, track, i)
-      if (text === track.idle) return
+      if (text === track.idle || isMerged(i)) return
       // If the previous span was widened to stay visible, start after it.
       const left = snapToPixel(
         paint,
@@ -61,7 +76,7 @@ const drawBars: DrawMark = (paint, lane, track, box, { words, states, rows }) =>
       const look = theme.looks[track.tone[i]]
       drawnTo = right
       if (right - left <= TINY_WIDTH) fillColumns(piles, left, right, look.pile)
-      else fillSpan(paint, track, i, look, { left, right, ...box })
+      else fillSpan(paint, { from: track.from[i], to: track.to[i] }, look, { left, right, ...box })
       words.addSpan(centerY(box), left, right)
       const below =
         track.refers || track.within || ROUTINE_TONES.includes(tones[track.tone[i]]) ? undefined : rows.words
@@ -77,9 +92,15 @@ const drawBars: DrawMark = (paint, lane, track, box, { words, states, rows }) =>
       const zoom = zoomRangeOf(track, i, axis)
       if (zoom && below !== undefined)
         requestZoomLabel(paint, words, { ...label, y: below, zoom, length: track.to[i] - track.from[i] })
-      else requestLabel(paint, words, box, label)
+      else {
+        const name = text.split(' · ')[0]
+        const mayGoBelow = below !== undefined && right - left < MAX_WIDTH_NAMED_BELOW && !namedBelow.has(name)
+        if (mayGoBelow) namedBelow.add(name)
+        requestLabel(paint, words, box, label, mayGoBelow ? slotsBelow(paint, name, (left + right) / 2, below) : [])
+      }
     },
     pile: (first, end, x) => {
+      if (isMerged(first)) return
       piles.add(x, theme.looks[topPriorityTone(track, first, end)].pile)
       words.addSpan(centerY(box), x, x + 1)
     },
@@ -113,6 +134,15 @@ function requestZoomLabel(
   ])
 }
 
+/** The places for a name with an arrow that points at `x`. */
+function slotsBelow({ axis, theme }: DrawContext, name: string, x: number, y: number): LabelSlot[] {
+  const style = { y, ink: theme.ink2, font: theme.quietFont, rank: LABEL_RANK.last }
+  return [
+    { ...style, from: Math.max(x - END_INSET, 0), to: axis.width, align: 'start', texts: [`↑ ${name}`] },
+    { ...style, from: 0, to: Math.min(x + END_INSET, axis.width), align: 'end', texts: [`${name} ↑`] },
+  ]
+}
+
 function fillColumns(piles: Piles, left: number, right: number, color: string): void {
   for (let x = Math.round(left); x < Math.max(Math.round(right), left + 1); x++) piles.add(x, color)
 }
@@ -120,14 +150,14 @@ function fillColumns(piles: Piles, left: number, right: number, color: string): 
 type Area = Box & { readonly left: number; readonly right: number }
 
 /** Corners are rounded where the span begins and ends, and square where the view clips it. */
-function fillSpan(paint: DrawContext, track: Track, i: number, look: ToneStyle, area: Area): void {
+function fillSpan(paint: DrawContext, { from, to }: Range, look: ToneStyle, area: Area): void {
   const { canvas } = paint
   const { left, right, top, height } = area
-  const start = track.from[i] < paint.axis.view.from ? 0 : RADIUS
-  const stop = track.to[i] > paint.axis.view.to ? 0 : RADIUS
+  const start = from < paint.axis.view.from ? 0 : RADIUS
+  const stop = to > paint.axis.view.to ? 0 : RADIUS
   const width = right - left - (stop ? 1 : 0)
   canvas.fillStyle = look.fill
-  fillAnchoredAt(paint, track.from[i], (shift) => {
+  fillAnchoredAt(paint, from, (shift) => {
     canvas.beginPath()
     canvas.roundRect(left - shift, top, width, height, [start, stop, stop, start])
     canvas.fill()
@@ -163,14 +193,15 @@ type SpanLabel = {
   isInFaultLane: boolean
 }
 
-/** Requests a label inside the span, shortened if necessary, or else next to it if that space is free. */
+/** Requests a label inside the span, shortened if necessary, or else next to it if that space is free, or else `below`. */
 function requestLabel(
   { axis, theme }: DrawContext,
   words: LabelPlacer,
   box: Box,
   { left, right, text, room, font, ink, isInFaultLane }: SpanLabel,
+  below: readonly LabelSlot[] = [],
 ): void {
-  if (!text || (Math.max(room - right, right - left) < MIN_LABEL_WIDTH && !isInFaultLane)) return
+  if (!text || (Math.max(room - right, right - left) < MIN_LABEL_WIDTH && !isInFaultLane && below.length === 0)) return
   // Equal faults each have their label.
   const key = isInFaultLane ? `${box.top} ${left}` : undefined
   const common = { y: centerY(box), align: 'start', texts: labelFormsOf(text), key } as const
@@ -194,5 +225,5 @@ function requestLabel(
   } as const
   // The label of the last fault or step must not be lost at the right edge.
   const sides = isInFaultLane && room === axis.width ? [{ ...beside, texts: before.texts }, before, beside] : [beside]
-  words.request(font, [inside, tight, ...sides.map((side) => ({ ...side, font: theme.quietFont }))])
+  words.request(font, [inside, tight, ...sides.map((side) => ({ ...side, font: theme.quietFont })), ...below])
 }

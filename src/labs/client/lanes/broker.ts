@@ -50,7 +50,7 @@ export class BrokerLane {
     )
   }
 
-  /** For a producer, the lane is a detail unless connecting is a problem. Its batches show the request timeouts. */
+  /** For a producer, the lane is a detail unless the connection is the problem. Its batches show the request timeouts. */
   finish(until: number, isOfProducer: boolean): Lane {
     const tried = this.connections.filter((connection) => connection.spans.length > 0)
     for (const connection of tried) connection.finish(until)
@@ -61,14 +61,14 @@ export class BrokerLane {
     if (isReplacedSoon && !bootstrap?.hasFailed) bootstrap?.spans.markAsDetail()
     const { bands, setups, requests, out, back, dots, labels } = this
     if (isOfProducer || !tried.some((connection) => connection.hasRequestTimedOut)) requests.markAsDetail()
-    const hasFailedAttempt = tried.some((connection) => connection.hasFailedAttempt)
+    const hasTrouble = tried.some((connection) => connection.hasFailedAttempt || connection.wasDropped)
     const spans = tried.map((connection) => connection.spans)
     return {
       id: `broker ${this.index + 1}`,
       // A host name keeps its spelling.
       name: this.name.includes(' ') ? capitalize(this.name) : this.name,
       about: '',
-      ...(!hasFailedAttempt &&
+      ...(!hasTrouble &&
         (isOfProducer || bands.length === 0 || tried.length === 0) && { role: isOfProducer ? 'detail' : 'minor' }),
       ...(tried.length === 0 && { placeholder: 'not tried' }),
       labels: labels.texts,

@@ -43,8 +43,8 @@ export class CallerLane {
   private readonly dots = new TrackColumns('dot', this.labels)
   /** The outcomes of requests that also have the span of an attempt. */
   private readonly attemptDots = new TrackColumns('dot', this.labels, undefined, { detail: true })
-  private readonly callAttempts = this.attemptsTrack()
-  private readonly metadataAttempts = this.attemptsTrack()
+  private readonly callAttempts = this.attemptsTrack('attempt')
+  private readonly metadataAttempts = this.attemptsTrack('metadata attempt')
   private readonly backoffs = new TrackColumns('span', this.labels, undefined, { within: true, detail: true })
   private blockedSpan = -1
   private blockedBracket = -1
@@ -118,8 +118,8 @@ export class CallerLane {
       this.backoffs.push(at, retryAt, 'backoff', 'backoff · retry.backoff.ms', row)
   }
 
-  private attemptsTrack(): AttemptTrack {
-    return { spans: new TrackColumns('span', this.labels), open: -1, text: '' }
+  private attemptsTrack(attempt: string): AttemptTrack {
+    return { spans: new TrackColumns('span', this.labels, undefined, { attempt }), open: -1, text: '' }
   }
 
   /** The client connects to a node because the caller asked for it. `node` is a subject index. */

@@ -5,8 +5,9 @@ import type { Lane, LaneGroup } from '../../../base/core/lanes/lane.ts'
 import { createLaneBuilder, type LaneBuilder, type RowPass } from '../../../base/core/lanes/laneBuilder.ts'
 import { capitalize } from '../../../base/core/text/grammar.ts'
 import { rules } from '../../../base/core/trace/rules.ts'
-import { fieldOf, type Trace, wordAt } from '../../../base/core/trace/trace.ts'
+import { causeOf, fieldOf, hasKind, type Trace, wordAt } from '../../../base/core/trace/trace.ts'
 import { isReadyState, type Word } from '../../../base/core/trace/words.ts'
+import type { IdleLimit } from '../../../models/client/compile/world.ts'
 import { faultTargetOf } from '../../../models/client/faults.ts'
 import { requestsProducerId } from '../../../models/client/results/producerId.ts'
 import * as callKind from '../../../models/client/trace/callEvents.ts'
@@ -35,6 +36,8 @@ export type LaneNetwork = {
   readonly latency: number
   readonly addresses: readonly number[]
   readonly setupKeyOf?: SetupKeyOf
+  /** The idle limits of load balancers, by host. */
+  readonly idleLimits?: readonly (readonly IdleLimit[] | undefined)[]
 }
 
 /** Builds the lanes that only a producer's run has. Receives every row except random draws. */
@@ -67,7 +70,7 @@ class ClientLanePass implements RowPass {
 
   constructor(
     private readonly trace: Trace,
-    network: LaneNetwork,
+    private readonly network: LaneNetwork,
     private readonly producer: ProducerLanes | undefined,
   ) {
     for (const { kind: what, name, node, host } of trace.subjects) {
@@ -129,7 +132,9 @@ class ClientLanePass implements RowPass {
         break
       default: {
         const connection = this.connections[subject]
-        if (connection) this.connectionRow(connection, row, at, what, why, subject)
+        if (!connection) break
+        if (what === kind.LOST || what === kind.DROPPED) this.findIdleDrop(connection, row, subject)
+        this.connectionRow(connection, row, at, what, why, subject)
       }
     }
   }
@@ -140,6 +145,17 @@ class ClientLanePass implements RowPass {
     const lane = this.targets.get(target) ?? new BrokerLane(-1, target, 0, false)
     this.targets.set(target, lane)
     lane.onFault(at, row, what, this.field(row, 'until'))
+  }
+
+  /** The trace has no row for the drop of an idle connection, because nobody notices it. Only a later loss shows it. */
+  private findIdleDrop(connection: ConnectionTrack, row: number, subject: number): void {
+    const { trace, network } = this
+    const fault = causeOf(trace, row)
+    if (!hasKind(trace, fault, kind.FAULT) || this.word(fault, 'what') !== 'drop idle') return
+    const limit = network.idleLimits?.[trace.subjects[subject].host ?? -1]?.find(
+      (each) => each.fault === this.field(fault, 'fault'),
+    )
+    if (limit) connection.onIdleDrop(fault, limit)
   }
 
   private connectionRow(c: ConnectionTrack, row: number, at: number, what: number, why: number, subject: number): void {
@@ -256,14 +272,12 @@ class ClientLanePass implements RowPass {
   finish(): LaneGroup {
     const { until } = this.trace
     const brokers = this.brokers.map((lane) => lane.finish(until, this.producer !== undefined))
-    const further = brokers.filter(({ role }) => !role).slice(MAX_MAIN_BROKERS)
-    const foldFurther = (lane: Lane): Lane => (further.includes(lane) ? { ...lane, role: 'minor' } : lane)
     const above = this.producer?.finish(until) ?? [this.caller.finish(until, brokers), ...producerIdLanes(this.trace)]
     const targets = [...this.targets].map(([id, lane]): Lane => {
       const { labels, tracks } = lane.finish(until, false)
       return { id, name: capitalize(id), about: '', labels, tracks }
     })
-    return { lanes: [...above, this.loop.finish(until), ...targets, ...brokers.map(foldFurther)] }
+    return { lanes: [...above, this.loop.finish(until), ...targets, ...withRoles(brokers)] }
   }
 
   private requestName(row: number): string {
@@ -277,4 +291,20 @@ class ClientLanePass implements RowPass {
   private word(row: number, name: string): Word {
     return wordAt(this.trace, row, name)
   }
+}
+
+/** The first brokers with trouble are main lanes, and so is the broker that the client uses instead of them. */
+function withRoles(brokers: readonly Lane[]): Lane[] {
+  const troubled = brokers.filter(({ role }) => !role)
+  const further = troubled.slice(MAX_MAIN_BROKERS)
+  const startOf = ({ tracks }: Lane): number =>
+    Math.min(...tracks.map(({ mark, from }) => (mark === 'span' ? from[0] : Infinity)))
+  const [used] = brokers
+    .filter(({ role, placeholder }) => role === 'minor' && !placeholder)
+    .sort((a, b) => startOf(a) - startOf(b))
+  return brokers.map((lane): Lane => {
+    const { role: _, ...main } = lane
+    if (lane === used && troubled.length > 0) return main
+    return further.includes(lane) ? { ...lane, role: 'minor' } : lane
+  })
 }

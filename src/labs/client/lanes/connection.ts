@@ -6,6 +6,7 @@ import type { Tone } from '../../../base/core/lanes/lane.ts'
 import { formatDuration } from '../../../base/core/text/duration.ts'
 import { NONE } from '../../../base/core/trace/eventKinds.ts'
 import { isReadyState, type Word } from '../../../base/core/trace/words.ts'
+import type { IdleLimit } from '../../../models/client/compile/world.ts'
 import { CLOSE, DROPPED, KERNEL_TIMEOUT, REFUSED, UNREACHABLE } from '../../../models/client/trace/events.ts'
 import {
   ARP_FAILED,
@@ -61,6 +62,9 @@ const stateLabel = (state: Word): string => (isReadyState(state) ? 'connected' :
 
 const BY_KERNEL = { instead: 'No Kafka setting decides this timer. The kernel does, with net.ipv4.tcp_syn_retries.' }
 
+const BY_LOAD_BALANCER = { instead: 'No Kafka setting decides this timer. The idle limit of the load balancer does.' }
+
+const DROPPED_LABEL = 'dropped · the client is not notified'
 const NO_TIMEOUT_IN_KAFKA = 'connecting · no timeout in Kafka'
 
 export class ConnectionTrack {
@@ -83,6 +87,12 @@ export class ConnectionTrack {
   /** Whether a SYN was ever lost or refused, or a handshake stalled. */
   hasFailedAttempt = false
   hasRequestTimedOut = false
+  /** Whether a load balancer ever dropped the connection. */
+  wasDropped = false
+  /** The current connection is dropped, and the client does not know it. */
+  private isDropped = false
+  /** When the last response arrived, or the state last changed. */
+  private heardAt = 0
   /** The kind, rule and row of the event that last ended the connection, or -1. */
   private lostKind = -1
   private lostRule = -1
@@ -104,12 +114,17 @@ export class ConnectionTrack {
     private readonly lane: ParentLane,
     readonly node: number,
   ) {
-    this.spans = new TrackColumns('span', lane.labels, undefined, { idle: stateLabel('DISCONNECTED') })
+    this.spans = new TrackColumns('span', lane.labels, undefined, {
+      idle: stateLabel('DISCONNECTED'),
+      attempt: stateLabel('CONNECTING'),
+    })
   }
 
   onStateChange(at: number, row: number, state: Word, until: number): void {
     this.endState(at, state, row)
     this.state = state
+    this.isDropped = false
+    this.heardAt = at
     this.lostKind = -1
     this.lostRule = -1
     this.lostRow = -1
@@ -246,7 +261,22 @@ export class ConnectionTrack {
     this.hasRequestTimedOut = true
   }
 
+  /** Draws the idle time, and the drop at its end. `row` is the FAULT row of the load balancer. */
+  onIdleDrop(row: number, { at: since, idleFor }: IdleLimit): void {
+    if (this.isDropped || !isReadyState(this.state)) return
+    const { lane, spans, heardAt } = this
+    const at = Math.max(heardAt + idleFor, since)
+    const label = `idle limit ${formatDuration(idleFor)}`
+    lane.setups.setToneAndLabel(lane.setups.pushTimer(at - idleFor, at, BY_LOAD_BALANCER, label, row), 'fault', label)
+    lane.dots.push(at, at, 'failed', 'the load balancer drops it', row)
+    this.endState(at, undefined, row)
+    this.span = spans.push(at, FOREVER, 'failed', DROPPED_LABEL, row)
+    this.isDropped = true
+    this.wasDropped = true
+  }
+
   onReceive(at: number, correlation: number): void {
+    this.heardAt = at
     const bracket = this.requestBrackets.get(correlation)
     if (bracket !== undefined) this.lane.requests.shortenTo(bracket, at)
     this.requestBrackets.delete(correlation)
@@ -339,6 +369,7 @@ export class ConnectionTrack {
 
   private styleOf(state: Word, next: Word | undefined): SpanStyle {
     if (state === 'CONNECTING') return this.connectingStyle(next)
+    if (this.isDropped) return ['failed', DROPPED_LABEL]
     if (isReadyState(state))
       return this.isStalled ? ['plain', `${stateLabel(state)} · handshake stalls`] : ['healthy', stateLabel(state)]
     if (this.lostRule === REQUEST_TIMED_OUT) return ['setting', `${stateLabel(state)} · request timeout`]

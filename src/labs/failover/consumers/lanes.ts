@@ -1,9 +1,10 @@
 // Adds the lanes of the consumers to those of the cluster.
 
 import { finishTracks, Labels, TrackColumns } from '../../../base/core/lanes/columns.ts'
+import { recordsLabel } from '../../../base/core/lanes/countLabel.ts'
 import type { Lane, LaneGroup, Tone } from '../../../base/core/lanes/lane.ts'
-import { formatCount } from '../../../base/core/text/grammar.ts'
-import { fieldOf, rowsOfKind, timeOfRow } from '../../../base/core/trace/trace.ts'
+import { formatList } from '../../../base/core/text/grammar.ts'
+import { fieldOf, restFieldsOf, rowsOfKind, timeOfRow } from '../../../base/core/trace/trace.ts'
 import { COMMIT_FAILED, REPEATED } from '../../../models/group/trace/events.ts'
 import { failoverLanes, lane, type Member, memberLanes, partitionName, statesLane } from '../lanes.ts'
 import { formatLength } from '../results/periods.ts'
@@ -72,7 +73,7 @@ export function lanesWithGroup(run: ReadRun): LaneGroup {
         { id: 'repeats', name: 'Processed twice', measures: ['processedTwice'] },
         REPEATED,
         'collateral',
-        (row) => formatCount(roundedCount(run.trace, repeatedIn(run.trace, run.input, row)), 'record'),
+        repeatLabeler(run),
       ),
       ...consumers,
       ...ofCluster.filter(({ role }) => role),
@@ -101,6 +102,20 @@ const readsLane = (run: ReadRun, shown: number, about: Parameters<typeof lane>[1
     }
     if (at < trace.until) spans.push(at, trace.until, 'healthy', 'read', row)
   })
+
+/** Labels a REPEATED row: `27 of 183 records · partition 3`. */
+function repeatLabeler({ trace, input }: ReadRun): (row: number) => string {
+  const total = roundedCount(
+    trace,
+    rowsOfKind(trace, REPEATED).reduce((sum, row) => sum + repeatedIn(trace, input, row), 0),
+  )
+  return (row) => {
+    const count = recordsLabel(roundedCount(trace, repeatedIn(trace, input, row)), total)
+    const partitions = restFieldsOf(trace, row)
+    if (input.assignments.length === 1) return count
+    return `${count} · ${partitions.length > 1 ? 'partitions' : 'partition'} ${formatList(partitions.map(String))}`
+  }
+}
 
 function dotsLane(
   { trace }: ReadRun,

@@ -1,6 +1,7 @@
 // The lanes that draw numbers of records: the lag, and the records that are processed twice.
 
 import { finishTracks, Labels, NumberedLabel, TrackColumns } from '../../../base/core/lanes/columns.ts'
+import { recordsLabel } from '../../../base/core/lanes/countLabel.ts'
 import type { Lane } from '../../../base/core/lanes/lane.ts'
 import { formatCount } from '../../../base/core/text/grammar.ts'
 import type { Trace } from '../../../base/core/trace/trace.ts'
@@ -57,8 +58,9 @@ export function repeatLane(trace: Trace, gaps: readonly Gap[]): Lane {
     }
     dots.push(at, at, 'failed', 'read again', row)
   }
+  const total = repeats.reduce((sum, { records }) => sum + records, 0)
   for (const { from, to, records, row } of repeats)
-    spans.push(from, to, 'collateral', formatCount(records, 'record'), row)
+    spans.push(from, to, 'collateral', recordsLabel(records, total), row)
   return {
     id: 'repeats',
     name: 'Read twice',

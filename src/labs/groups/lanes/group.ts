@@ -5,7 +5,7 @@ import type { LaneGroup } from '../../../base/core/lanes/lane.ts'
 import { createLaneBuilder, type LaneBuilder, type RowPass } from '../../../base/core/lanes/laneBuilder.ts'
 import { FAULT } from '../../../base/core/trace/eventKinds.ts'
 import type { Trace } from '../../../base/core/trace/trace.ts'
-import { hasRule, subjectOf } from '../../../base/core/trace/trace.ts'
+import { hasRule, restFieldsOf, subjectOf } from '../../../base/core/trace/trace.ts'
 import type { InitialView } from '../../../base/runs/labEngine.ts'
 import type { GroupWorld } from '../../../models/group/scenario/world.ts'
 import type { GroupSeries } from '../../../models/group/trace/events.ts'
@@ -98,6 +98,9 @@ class GroupLanePass implements RowPass {
 
   row(row: number, at: number, subject: number, what: number, why: number): void {
     const consumer = subject - kind.FIRST_CONSUMER_SUBJECT
+    if (what === kind.REMOVED) this.partitions.release(at, row, consumer)
+    else if (what === kind.REVOKED || what === kind.LOST)
+      this.partitions.release(at, row, consumer, restFieldsOf(this.trace, row))
     if (what === kind.READING) this.partitions.read(at, row, consumer)
     else if (consumer >= 0) this.consumers[consumer]?.row(row, at, what, why)
     else {

@@ -18,7 +18,9 @@ const MAX_LISTED = 3
 
 /** `readers` are the consumers that read the partition from `at` on, in ascending order. */
 type ReaderChange = { readonly at: number; readonly row: number; readonly readers: readonly number[] }
-type History = { readonly changes: ReaderChange[]; readonly gaps: Gap[] }
+/** A consumer keeps a partition that it has read until it gives it up or is removed, also while it does not read. */
+type Ownership = { readonly consumer: number; readonly from: number; to: number; endRow: number }
+type History = { readonly changes: ReaderChange[]; readonly gaps: Gap[]; readonly owners: Ownership[] }
 
 export class PartitionLanes {
   private readonly histories: readonly History[]
@@ -29,7 +31,7 @@ export class PartitionLanes {
     private readonly trace: Trace,
     private readonly world: GroupWorld,
   ) {
-    this.histories = Array.from({ length: world.partitions }, () => ({ changes: [], gaps: [] }))
+    this.histories = Array.from({ length: world.partitions }, () => ({ changes: [], gaps: [], owners: [] }))
   }
 
   /** Handles a READING row. */
@@ -45,10 +47,24 @@ export class PartitionLanes {
       if (readers.length !== latest.length || readers.some((each, n) => each !== latest[n]))
         changes.push({ at, row, readers })
     }
+    for (const partition of without(partitions, this.reading[consumer] ?? [])) {
+      const { owners } = this.histories[partition]
+      const last = owners.at(-1)
+      if (last && last.to > at) Object.assign(last, { to: at, endRow: row })
+      owners.push({ consumer, from: at, to: Number.POSITIVE_INFINITY, endRow: -1 })
+    }
     this.reading[consumer] = partitions
   }
 
-  /** The summary of all partitions, followed by their lanes. Those in `main` are minor, and the others are details. */
+  /** A consumer loses these partitions, or else all. */
+  release(at: number, row: number, consumer: number, partitions: Iterable<number> = this.histories.keys()): void {
+    for (const partition of partitions) {
+      const last = this.histories[partition].owners.at(-1)
+      if (last?.consumer === consumer && last.to > at) Object.assign(last, { to: at, endRow: row })
+    }
+  }
+
+  /** The summary of all partitions, followed by their lanes. Those in `main` are minor, and the others are details. `main[0]` has the longest gap. */
   finish(gaps: readonly Gap[], main: readonly number[], isPartial: boolean): Lane[] {
     const { trace, world, histories } = this
     for (const gap of gaps) for (const partition of gap.partitions) histories[partition]?.gaps.push(gap)
@@ -57,6 +73,11 @@ export class PartitionLanes {
     return [
       { id: 'group', name, about: '', role: 'summary', ...summaryOf(trace, gaps, from, world.until) },
       ...histories.flatMap((history, partition): Lane[] => {
+        // Variants can assign the partitions differently. One id lets each show its own.
+        if (partition === (main[0] ?? 0))
+          return [
+            { ...laneOf(trace, partition, history), id: 'longest gap', role: main.length > 0 ? 'minor' : 'detail' },
+          ]
         if (main.includes(partition)) return [{ ...laneOf(trace, partition, history), role: 'minor' }]
         const isBuilt = partition < (isPartial ? PARTIAL_LANES : MAX_LANES)
         return isBuilt ? [{ ...laneOf(trace, partition, history), role: 'detail' }] : []
@@ -65,13 +86,22 @@ export class PartitionLanes {
   }
 }
 
-function laneOf(trace: Trace, partition: number, { changes, gaps }: History): Lane {
+function laneOf(trace: Trace, partition: number, { changes, gaps, owners }: History): Lane {
   const { until } = trace
   const labels = new Labels()
   const spans = new TrackColumns('span', labels)
   for (const [i, { at, row, readers }] of changes.entries())
     if (readers.length > 0) spans.push(at, changes[i + 1]?.at ?? until, 'healthy', formatReaders(readers), row)
-  for (const { from, to, startRow } of gaps) spans.push(from, to, 'failed', 'nobody reads', startRow)
+  let next = 0
+  for (const { from, to, startRow } of gaps) {
+    while (next < owners.length && owners[next].from <= from) next++
+    const owner = owners[next - 1]
+    const ownedUntil = Math.min(Math.max(owner?.to ?? from, from), to)
+    const isOwned = ownedUntil > from
+    if (isOwned)
+      spans.push(from, ownedUntil, 'fault', `assigned to consumer ${owner.consumer + 1} · not read`, startRow)
+    if (ownedUntil < to) spans.push(ownedUntil, to, 'failed', 'nobody reads', isOwned ? owner.endRow : startRow)
+  }
   return {
     id: `partition ${partition}`,
     name: `Partition ${partition}`,

@@ -121,7 +121,7 @@ export class NodeLane {
   /** The successful fetch that came closest to the deadline. */
   private tightest: { readonly at: number; readonly row: number; readonly left: number } | undefined
   hasFetchTimerExpired = false
-  /** Whether it has a fault, or is the first leader. */
+  /** Whether it has a fault, or leads at any time. */
   private playsPart = false
   /** Whether another timer expired. */
   private showsBrackets = false
@@ -152,7 +152,7 @@ export class NodeLane {
   /** Handles a ROLE row. `by` is the timer that expired. */
   changeRole(at: number, row: number, role: string, epoch: number, leader: string, by: ExpiredTimer | undefined): void {
     if (by) this.markExpiry(at, row, by)
-    if (role === 'Leader' && at === 0) this.playsPart = true
+    if (role === 'Leader') this.playsPart = true
     this.stopTimers(at, row)
     this.enter(
       at,

@@ -2,6 +2,7 @@
 
 import { groupBy } from '../../../base/core/groupBy.ts'
 import { countLane } from '../../../base/core/lanes/countLane.ts'
+import { withLabelRow } from '../../../base/core/lanes/labelRow.ts'
 import type { LaneGroup } from '../../../base/core/lanes/lane.ts'
 import { createLaneBuilder, type LaneBuilder, type RowPass } from '../../../base/core/lanes/laneBuilder.ts'
 import { formatNumber } from '../../../base/core/text/number.ts'
@@ -141,7 +142,7 @@ class QuorumLanePass implements RowPass {
       expired.length > 0 ? expired : [...this.nodes].sort((a, b) => a.smallestMargin - b.smallestMargin).slice(0, 1)
     return {
       lanes: [
-        this.leader.finish(until, this.analysis, this.stop()),
+        withLabelRow(this.leader.finish(until, this.analysis, this.stop()), until),
         ...this.nodes.map((lane) => lane.finish(until, timed.includes(lane))),
         countLane(this.trace, 'election', this.analysis.elections),
       ],

@@ -38,9 +38,9 @@ export function partitionLane(
   const track = (
     mark: Mark,
     of: (timeline: BatchTimeline) => readonly TimelineEntry[],
-    traits: Pick<Track, 'apart' | 'refers'> = {},
+    traits: Pick<Track, 'apart' | 'refers' | 'attempt'> = {},
   ) => innerTrack(timelines, of, new TrackColumns(mark, labels, undefined, traits), until)
-  const spans = track('span', ({ phases }) => phases)
+  const spans = track('span', ({ phases }) => phases, { attempt: 'attempt' })
   const inside = [
     spans,
     track('bracket', ({ brackets }) => brackets),
