@@ -42,10 +42,7 @@ export const drawBrackets: DrawMark = ({ canvas, axis, theme }, lane, track, box
   const label = (x: number, text: string, ink: string): void => {
     const style = { y: y - LINE_HEIGHT / 2 - 2, ink, texts: labelFormsOf(text), rank: LABEL_RANK.moment, over: true }
     const after = { ...style, from: clipped(x) + LABEL_INSET, to: axis.width, align: 'start', slides: true } as const
-    words.request(theme.quietFont, [
-      after,
-      { ...after, from: Math.max(x - MAX_OVERHANG, 0), align: 'end', slides: false },
-    ])
+    words.request(theme.quietFont, [after, { ...after, from: Math.max(x - MAX_OVERHANG, 0), align: 'end' }])
   }
   canvas.lineWidth = 1.25
   forEachVisibleMark(track, axis, {

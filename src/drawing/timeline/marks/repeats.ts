@@ -29,7 +29,7 @@ export function repeatsIn(lane: Lane, track: Track, axis: Axis): Repeats[] {
   const add = (first: number, end: number, left: number, right: number): void => {
     if (right - left > MAX_SPAN_WIDTH) return
     const last = series.at(-1)
-    if (!last || first > last.end || left - last.right > MAX_SPAN_WIDTH) series.push({ first, end, left, right })
+    if (!last || left - last.right > MAX_SPAN_WIDTH) series.push({ first, end, left, right })
     else
       Object.assign(last, {
         first: Math.min(last.first, first),
@@ -39,11 +39,7 @@ export function repeatsIn(lane: Lane, track: Track, axis: Axis): Repeats[] {
   }
   const widthOf = (i: number): number => axis.x(track.to[i]) - axis.x(track.from[i])
   forEachVisibleMark(track, axis, {
-    one: (i) => {
-      // The longest span of a pile is also visited alone, before the pile.
-      const left = axis.x(track.from[i])
-      if (i === 0 || Math.floor(axis.x(track.from[i - 1])) < Math.floor(left)) add(i, i + 1, left, axis.x(track.to[i]))
-    },
+    one: (i) => add(i, i + 1, axis.x(track.from[i]), axis.x(track.to[i])),
     pile: (first, end, x) => {
       if (widthOf(end - 1) > MAX_SPAN_WIDTH) add(first, end - 1, x, x + 1)
       else add(first, end, x, axis.x(track.to[end - 1]))
@@ -80,6 +76,8 @@ function summaryOf(lane: Lane, track: Track, first: number, end: number): Repeat
   const [name, ...details] = textOf(usual).split(' · ')
   if (name === track.idle) return undefined
   const count = total(main, 'count')
-  const words = attempts.length > 0 ? [formatCount(count, 'attempt'), ...details] : [name, formatCount(count, 'time')]
+  // A lane that refers to others divides one attempt into several parts, so its count would mislead.
+  const times = track.refers ? [] : [formatCount(count, 'time')]
+  const words = attempts.length > 0 ? [formatCount(count, 'attempt'), ...details] : [name, ...times]
   return { first, end, tone: track.tone[usual.last], text: words.join(' · ') }
 }

@@ -78,8 +78,8 @@ const drawBars: DrawMark = (paint, lane, track, box, { words, states, rows, merg
       if (right - left <= TINY_WIDTH) fillColumns(piles, left, right, look.pile)
       else fillSpan(paint, { from: track.from[i], to: track.to[i] }, look, { left, right, ...box })
       words.addSpan(centerY(box), left, right)
-      const below =
-        track.refers || track.within || ROUTINE_TONES.includes(tones[track.tone[i]]) ? undefined : rows.words
+      const isRoutine = !lane.hasLabelRow && ROUTINE_TONES.includes(tones[track.tone[i]])
+      const below = track.refers || track.within || isRoutine ? undefined : rows.words
       const label = {
         left,
         right,

@@ -1,6 +1,7 @@
 // The lanes that show who reads each partition.
 
 import { finishTracks, Labels, TrackColumns } from '../../../base/core/lanes/columns.ts'
+import { withLabelRow } from '../../../base/core/lanes/labelRow.ts'
 import type { Lane } from '../../../base/core/lanes/lane.ts'
 import { formatCount, formatList } from '../../../base/core/text/grammar.ts'
 import { restFieldsOf, type Trace } from '../../../base/core/trace/trace.ts'
@@ -76,7 +77,11 @@ export class PartitionLanes {
         // Variants can assign the partitions differently. One id lets each show its own.
         if (partition === (main[0] ?? 0))
           return [
-            { ...laneOf(trace, partition, history), id: 'longest gap', role: main.length > 0 ? 'minor' : 'detail' },
+            {
+              ...withLabelRow(laneOf(trace, partition, history), trace.until),
+              id: 'longest gap',
+              role: main.length > 0 ? 'minor' : 'detail',
+            },
           ]
         if (main.includes(partition)) return [{ ...laneOf(trace, partition, history), role: 'minor' }]
         const isBuilt = partition < (isPartial ? PARTIAL_LANES : MAX_LANES)
