@@ -63,10 +63,10 @@ export function busyLaneGroup(lanes: number, count: number, length: number, name
   return laneGroupOf(...Array.from({ length: lanes }, (_, lane) => each(lane)))
 }
 
-/** The lanes of a variant that is open (`main`), shows all lanes, or is closed (`summary`). */
-export const lanesAt = (group: LaneGroup, level: 'summary' | 'main' | 'all', measure = ''): LaneGroup =>
+/** The lanes of a variant that is open (`main`) or shows all lanes. */
+export const lanesAt = (group: LaneGroup, level: 'main' | 'all', measure = ''): LaneGroup =>
   shownLanes([group], {
-    open: level === 'summary' ? [] : [0],
+    open: [0],
     closed: [0],
     measures: [measure],
     allLanes: level === 'all',

@@ -69,7 +69,7 @@ test.each(allPresets().map(({ id, scenario }) => [id, scenario] as const))(
     const all = runInputsOf(scenario).map((input, variant) => lanesOfRun(traceOf(scenario, variant), input))
     const steps = labOf(scenario).steps !== undefined
     const { until } = scenario
-    for (const group of all) expect(lanesAt(group, 'summary').lanes).toHaveLength(1)
+    for (const { lanes } of all) expect(lanes.filter(({ role }) => role === 'summary')).toHaveLength(1)
 
     for (const { width, narrow, scale } of screens)
       for (const { level, zoom } of views) {

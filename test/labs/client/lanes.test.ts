@@ -4,6 +4,7 @@ import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { type Lane, type LaneGroup, type Mark, type Track, tones } from '../../../src/base/core/lanes/lane.ts'
 import { declarationOf, timeOfRow } from '../../../src/base/core/trace/trace.ts'
+import { presetOfLink } from '../../../src/base/scenario/findPreset.ts'
 import type { Scenario } from '../../../src/base/scenario/scenario.ts'
 import { networkOf } from '../../../src/labs/client/engine.ts'
 import { anyClientScenario } from '../../support/client/anyScenario.ts'
@@ -190,8 +191,21 @@ test('lanes have short names, and the poll loop is a detail', () => {
     ['Poll loop', 'detail'],
     ['Broker 1', 'minor'],
     ['Broker 2', undefined],
-    ['Broker 3', 'minor'],
+    ['Broker 3', undefined],
   ])
+})
+
+test('a connection that a load balancer drops shows its idle time and the drop', () => {
+  const input = runInputOf(presetOfLink('idle', 3).scenario, 0)
+  const lane = laneOf(lanesOf(run(input).trace, networkOf(input.world)), 'broker 1')
+  expect(lane.tracks.flatMap((track) => linesOf(lane, track))).toEqual(
+    expect.arrayContaining([
+      '12-240012 fault idle limit 240 s',
+      '10-240012 healthy connected',
+      '240012-290009 failed dropped · the client is not notified',
+    ]),
+  )
+  expect(lane.role).toBeUndefined()
 })
 
 test('each attempt names its address if the host has several', () => {

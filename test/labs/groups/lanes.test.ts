@@ -84,13 +84,26 @@ describe('partition lanes', () => {
   test.each(groupPresets)('$id: spans follow each other, and show the longest gap to scale', ({ scenario }) => {
     const { group, metrics } = draw(groupWorldOf(scenario, 0))
     const main = lanesAt(group, 'all')
-    const lanes = main.lanes.filter(({ id }) => id.startsWith('partition')).map(({ id }) => marksOf(main, id, 'span'))
+    const lanes = main.lanes
+      .filter(({ name }) => name.startsWith('Partition'))
+      .map(({ id }) => marksOf(main, id, 'span'))
     for (const spans of lanes)
       expect(spans.map(({ to }) => to)).toEqual([...spans.slice(1).map(({ from }) => from), scenario.until])
-    const lengths = lanes.flat().map(({ from, to, label }) => (label.startsWith('nobody') ? to - from : 0))
     const { from = 0, to = 0 } = metrics.longestGap ?? {}
-    expect(Math.max(...lengths)).toBe(to - from)
+    const unread = marksOf(main, 'longest gap', 'span').filter(
+      (span) => span.from >= from && span.to <= to && /^nobody|not read$/.test(span.label),
+    )
+    expect(unread.reduce((sum, span) => sum + span.to - span.from, 0)).toBe(to - from)
     expect(foldsOf([main], scenario.until)).toEqual([])
+  })
+
+  test('a partition shows its owner until that consumer is removed', () => {
+    const { group } = draw(worldOf([fault('crash', 10_000)]))
+    const [removal] = marksOf(group, 'consumer 2', 'dot')
+    expect(marksOf(group, 'longest gap', 'span').slice(1, 3)).toMatchObject([
+      { from: 10_000, to: removal.from, label: 'assigned to consumer 2 · not read' },
+      { from: removal.from, label: 'nobody reads' },
+    ])
   })
 
   test('a day with 20 consumers and 200 partitions opens at the crash, with 5 lanes', () => {
@@ -170,7 +183,7 @@ test('a large group has lanes for the consumers that matter, and one for the oth
   expect(lanes.find(({ name }) => name === '199 others')?.labels).toEqual(
     expect.arrayContaining(['all polling', 'some waiting']),
   )
-  expect(lanes.find(({ id, role }) => id.startsWith('partition') && role === 'minor')?.labels).toContain('consumer 181')
+  expect(lanes.find(({ id }) => id === 'longest gap')?.labels).toContain('consumer 181')
 })
 
 test('the summary covers the time that a stopped simulation did not reach', () => {

@@ -84,7 +84,7 @@ describe('one lost response at the defaults of 3.9.0', () => {
   test('shows the roles of each node with their epochs', () => {
     expect(marks(group, 'node 2', 'span')).toEqual([
       '0-2000 healthy follower of n1 · epoch 1',
-      '2000-2020 seeks candidate · epoch 2',
+      '2000-2020 changing candidate · epoch 2',
       '2020-5000 leads leader · epoch 2',
     ])
   })
@@ -155,7 +155,7 @@ describe('a leader that cannot work', () => {
       '0-3393 failed no working leader · 3393 ms',
       '3393-8000 leads n2 · epoch 3',
     ])
-    expect(marks(cutOff.group, 'leader', 'span', true)[0]).toBe('0-3000 backoff n1 unavailable · cut off · epoch 1')
+    expect(marks(cutOff.group, 'leader', 'span', true)[0]).toBe('0-3000 fault n1 unavailable · cut off · epoch 1')
     expect(leaderlessTime(cutOff.trace, cutOff.world)).toBe(3393)
   })
 
@@ -165,7 +165,7 @@ describe('a leader that cannot work', () => {
       '500-1990 failed no working leader · 1490 ms',
       '1990-2010 leads n1 · epoch 1',
     ])
-    expect(marks(paused.group, 'leader', 'span', true)[0]).toBe('500-1990 backoff n1 unavailable · paused · epoch 1')
+    expect(marks(paused.group, 'leader', 'span', true)[0]).toBe('500-1990 fault n1 unavailable · paused · epoch 1')
   })
 })
 
@@ -196,7 +196,7 @@ test('a paused or stopped node says so in place of its role', () => {
   const { group } = drawn(asked('one-lost-answer', '3.9.0', { faults }, 1_500))
   expect(marks(group, 'node 2', 'span')).toEqual([
     '0-100 healthy follower of n1 · epoch 1',
-    '100-300 backoff paused · follower of n1 · epoch 1',
+    '100-300 fault paused · follower of n1 · epoch 1',
     '300-1500 healthy follower of n1 · epoch 1',
   ])
   expect(marks(group, 'node 3', 'span').slice(0, 2)).toEqual([
@@ -302,4 +302,11 @@ test('the engine builds lanes whose buffers can be transferred', async () => {
   expect(deadlines.length).toBeGreaterThan(0)
   for (const { from, row } of group.lanes.flatMap(({ tracks }) => tracks)) expect(row.buffer).toBe(from.buffer)
   expect(buffers).toEqual(expect.arrayContaining(deadlines))
+})
+
+test('a node that becomes the leader has a main lane', () => {
+  const { lanes } = drawn(presetScenario(quorumPresets.find(({ link }) => link === 'oneway').id)).group
+  const third = lanes.find(({ name }) => name === 'n3')
+  expect(third.labels).toContain('leader · epoch 5')
+  expect(third.role).toBeUndefined()
 })

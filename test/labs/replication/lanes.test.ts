@@ -40,12 +40,12 @@ describe('the loss of KIP-101 in 0.8.2', () => {
 
   test('what the producer knows of its record', () =>
     expect(marks(lane(group, 'producer'), 'span', true)).toEqual([
-      '1-5 m0 · waiting (setting)',
+      '1-5 m0 · waiting (pending)',
       '5-9 m0 · acknowledged (healthy)',
       '9-10 m0 lost (failed)',
       '7-10 writes blocked (failed)',
       // The record's own row, which is drawn on demand.
-      '1-5 m0 · waiting (setting)',
+      '1-5 m0 · waiting (pending)',
       '5-9 m0 · acknowledged (healthy)',
       '9-10 m0 lost (failed)',
     ]))

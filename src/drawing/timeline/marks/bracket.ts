@@ -23,8 +23,10 @@ const MAX_OVERHANG = 160
 /** The y position of the line of the brackets in a row. */
 export const bracketLineOf = ({ top, height }: Box): number => top + height - TICK + 0.5
 
-const inkOf = ({ warn, fail, act }: Theme, tone: Tone): string =>
-  tone === 'kernel' ? warn : tone === 'fault' ? fail : act
+function inkOf({ warn, fail, act, ink2 }: Theme, tone: Tone): string {
+  if (tone === 'backoff') return ink2
+  return tone === 'kernel' ? warn : tone === 'fault' ? fail : act
+}
 
 export const drawBrackets: DrawMark = ({ canvas, axis, theme }, lane, track, box, { words }) => {
   const y = bracketLineOf(box)

@@ -70,19 +70,18 @@ export class PartitionLanes {
     const { trace, world, histories } = this
     for (const gap of gaps) for (const partition of gap.partitions) histories[partition]?.gaps.push(gap)
     const from = Math.min(gaps[0]?.from ?? trace.until, histories[0]?.changes[0]?.at ?? trace.until)
+    const [worst = 0] = main
     const name = formatCount(world.partitions, 'partition')
     return [
       { id: 'group', name, about: '', role: 'summary', ...summaryOf(trace, gaps, from, world.until) },
+      // Variants can assign the partitions differently. With one id, each shows its own in the same place.
+      {
+        ...withLabelRow(laneOf(trace, worst, histories[worst]), trace.until),
+        id: 'longest gap',
+        role: main.length > 0 ? 'minor' : 'detail',
+      },
       ...histories.flatMap((history, partition): Lane[] => {
-        // Variants can assign the partitions differently. One id lets each show its own.
-        if (partition === (main[0] ?? 0))
-          return [
-            {
-              ...withLabelRow(laneOf(trace, partition, history), trace.until),
-              id: 'longest gap',
-              role: main.length > 0 ? 'minor' : 'detail',
-            },
-          ]
+        if (partition === worst) return []
         if (main.includes(partition)) return [{ ...laneOf(trace, partition, history), role: 'minor' }]
         const isBuilt = partition < (isPartial ? PARTIAL_LANES : MAX_LANES)
         return isBuilt ? [{ ...laneOf(trace, partition, history), role: 'detail' }] : []

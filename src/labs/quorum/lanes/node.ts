@@ -179,7 +179,9 @@ export class NodeLane {
     this.stopTimer(at, timer)
     if (!Number.isFinite(deadline)) return
     const label = this.lengths[timer].of(deadline - at)
-    this.runningTimers.set(timer, this.brackets.pushTimer(at, deadline, timers[timer].source, label, row))
+    const bracket = this.brackets.pushTimer(at, deadline, timers[timer].source, label, row)
+    if (timer === 'backoff') this.brackets.setToneAndLabel(bracket, 'backoff', label)
+    this.runningTimers.set(timer, bracket)
   }
 
   /** Handles a SPIN row. Incoming messages do not end the loop. The next wait does. */
