@@ -153,9 +153,11 @@ async function benchAnswers(open) {
 }
 
 /** The link of the first preset of each lab. */
-const firstPresets = ['two-dead.3', 'retries.3', 'frozen.1', 'enough.2', 'acks1.1', 'slow-batch.2'].map((each) => `c1.${each}`)
+const firstPresets = ['two-dead.3', 'retries.3', 'frozen.1', 'enough.2', 'acks1.1', 'slow-batch.2'].map(
+  (each) => `c1.${each}`,
+)
 const draggables = { slider: '.input-bar input[type=range]', timer: '.timeline-timer[role=slider]' }
-/** How far a drag goes to each side, in pixels. */
+/** How far a timer is dragged to each side, in pixels. A slider is dragged along most of its track. */
 const DRAG_REACH = 40
 
 /** Drags the first slider and the first timer of each lab's first preset. The aim is a p95 of 33 ms. */
@@ -173,7 +175,7 @@ async function benchDrags(open) {
         await page.mouse.down()
         await page.evaluate(recordWaits, 'pointermove')
         for (let n = 0; n < 2 * EDITS; n++)
-          await page.mouse.move(x + width / 2 + DRAG_REACH * Math.sin(n / 10), y + height / 2)
+          await page.mouse.move(x + width / 2 + Math.max(DRAG_REACH, 0.45 * width) * Math.sin(n / 10), y + height / 2)
         rows[`${link}, ${name}`] = await percentilesIn(page)
       }
       await page.close()

@@ -10,7 +10,7 @@ import { bracketLineOf, MIN_BRACKET_WIDTH } from '../marks/bracket.ts'
 import { forEachVisibleMark } from '../marks/visibleMarks.ts'
 
 /** The size of a grip's target, in pixels. */
-export const GRIP_TARGET = 24
+const GRIP_TARGET = 24
 /** The grip of a sawtooth is this far above it, so that the dot of its expiry stays visible. */
 const ABOVE_SAWTOOTH = 3
 
