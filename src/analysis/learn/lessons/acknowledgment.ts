@@ -107,7 +107,7 @@ export const acknowledgment: Lesson = {
       scene: both,
       at: 'alone',
       messages: ['Produce'],
-      text: 'KAFKA-1555 added `min.insync.replicas`, by default 1. With 2, m0 is not acknowledged. So C lacks no acknowledged record, and stays [eligible|seeks] to lead.',
+      text: 'KAFKA-1555 added `min.insync.replicas`, by default 1. With 2, m0 is not acknowledged. So C lacks no acknowledged record, and stays [eligible|changing] to lead.',
     },
     {
       scene: both,

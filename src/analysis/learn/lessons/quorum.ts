@@ -94,7 +94,7 @@ export const quorum: Lesson = {
       scene: crash,
       at: 'vote + 50 ms',
       messages: ['Vote'],
-      text: 'The timers expire. Both followers become [candidates|seeks] and ask for votes. That is an election.',
+      text: 'The timers expire. Both followers become [candidates|changing] and ask for votes. That is an election.',
       shows: ['Vote'],
     },
     {
