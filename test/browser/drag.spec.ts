@@ -64,8 +64,8 @@ test('a drag stops at the last value that Kafka accepts, and says why', async ({
   await openLab(page, 'c1.crash.1')
   const grip = page.getByRole('slider', { name: /^session.timeout.ms timer/ }).first()
   await pull(page, grip, -(await centerOf(grip)).x + 20)
-  await expect(page.locator('.timeline-timer-note')).toContainText(/heartbeat.interval.ms|group.min.session.timeout.ms/)
-  expect(await valueIn(grip)).toBeGreaterThan(3000)
+  await expect(page.locator('.timeline-timer-note')).toContainText('group.min.session.timeout.ms=6000')
+  expect(await valueIn(grip)).toBe(6000)
 })
 
 test('the arrow keys step through round values', async ({ page }) => {

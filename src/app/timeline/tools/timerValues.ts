@@ -1,15 +1,20 @@
 // The value that a dragged timer gives its setting.
 
+import { rejectedClientOf } from '../../../analysis/results/rejectedClient.ts'
 import { configRejectionsOf } from '../../../base/scenario/configRejections.ts'
 import type { Input } from '../../../base/scenario/inputs/input.ts'
 import { parseInput } from '../../../base/scenario/inputs/input.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
-import { roundedValue } from '../../controls/values.ts'
+import { formatFieldDuration, roundedValue } from '../../controls/values.ts'
 
-/** Why Kafka would not start with this value. Undefined if it would. */
+/** Why Kafka rejects this value. Undefined if it accepts it. */
 function refusalOf(scenario: Scenario, variant: number, input: Input, value: number): string | undefined {
   const parsed = parseInput(input, scenario, variant, String(value), input.path(scenario, variant))
-  return ('problem' in parsed ? parsed.problem : configRejectionsOf(input.set(scenario, [variant], value))[0])?.what
+  if ('problem' in parsed) return parsed.problem.what
+  const changed = input.set(scenario, [variant], value)
+  const [problem] = configRejectionsOf(changed)
+  // A client that is rejected already must not keep all its timers from moving.
+  return problem?.what ?? (rejectedClientOf(scenario, variant) ? undefined : rejectedClientOf(changed, variant)?.reason)
 }
 
 /**
@@ -28,7 +33,8 @@ export function acceptedValue(
   let value = Number(input.get(scenario, variant))
   for (;;) {
     const middle = roundedValue((value + rejected) / 2)
-    if ((middle - value) * (rejected - middle) <= 0) return { value, refusal }
+    if ((middle - value) * (rejected - middle) <= 0)
+      return { value, refusal: `${formatFieldDuration(rejected)} is not possible. ${refusal}` }
     const reason = refusalOf(scenario, variant, input, middle)
     if (reason === undefined) value = middle
     else [rejected, refusal] = [middle, reason]

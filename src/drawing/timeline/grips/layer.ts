@@ -10,7 +10,7 @@ import type { DragHandler, PlotPoint } from '../gestures.ts'
 import type { Obstacle } from '../labels.ts'
 import type { LayerHost, TimelineLayer } from '../overlay/layer.ts'
 import { TimerGrip } from './grip.ts'
-import { endNear, gripEndsOf, gripKeyOf, type TimerEnd, timerEndsOf } from './timerEnds.ts'
+import { endNear, gripEndsOf, gripKeyOf, movedWithLane, type TimerEnd, timerEndsOf } from './timerEnds.ts'
 import './grips.css'
 import type { Axis } from '../axis/axis.ts'
 import type { Layout } from '../layout.ts'
@@ -109,6 +109,7 @@ export class TimerGripLayer implements TimelineLayer {
       this.foundFor = inputs
       this.ends = timerEndsOf(this.timeline.groups(), layout, axis)
       this.chosen = gripEndsOf(this.ends, axis)
+      for (const grip of this.grips.values()) grip.end = movedWithLane(grip.end, this.timeline.groups(), layout)
     }
     const wanted = this.chosen.map(gripKeyOf)
     const focused = this.focused()

@@ -26,6 +26,8 @@ export type TimerEnd = {
   readonly stoppedAt: number
   /** In pixels, from the top of the first group. */
   readonly y: number
+  /** The top of its lane's row of states, measured like `y`. */
+  readonly statesTop: number
 }
 
 /** Identifies the grip of a setting in a variant. */
@@ -38,13 +40,17 @@ export function timerEndsOf(groups: readonly LaneGroup[], layout: Layout, axis: 
       lane.isBrief
         ? []
         : lane.tracks.flatMap((track, t) =>
-            endsIn(track, layout.groups[group].lanes[l].tracks[t], axis, { group, lane: lane.id }),
+            endsIn(track, layout.groups[group].lanes[l].tracks[t], axis, {
+              group,
+              lane: lane.id,
+              statesTop: layout.groups[group].lanes[l].states.top,
+            }),
           ),
     ),
   )
 }
 
-function endsIn(track: Track, box: Box, axis: Axis, place: Pick<TimerEnd, 'group' | 'lane'>): TimerEnd[] {
+function endsIn(track: Track, box: Box, axis: Axis, place: Pick<TimerEnd, 'group' | 'lane' | 'statesTop'>): TimerEnd[] {
   const { deadline: deadlines, full } = track
   if (!deadlines) return []
   const y = full === undefined ? bracketLineOf(box) : box.top - ABOVE_SAWTOOTH
@@ -61,6 +67,13 @@ function endsIn(track: Track, box: Box, axis: Axis, place: Pick<TimerEnd, 'group
     },
   })
   return ends
+}
+
+/** An end from an earlier run, moved to where its lane is now. It stays if the lane is gone. */
+export function movedWithLane(end: TimerEnd, groups: readonly LaneGroup[], layout: Layout): TimerEnd {
+  const lane = groups[end.group]?.lanes.findIndex(({ id }) => id === end.lane) ?? -1
+  const statesTop = layout.groups[end.group]?.lanes[lane]?.states.top ?? end.statesTop
+  return { ...end, statesTop, y: end.y + statesTop - end.statesTop }
 }
 
 const timeLeftOn = ({ deadline, stoppedAt }: TimerEnd): number => Math.max(deadline - stoppedAt, 0)
