@@ -67,7 +67,6 @@ export function busyLaneGroup(lanes: number, count: number, length: number, name
 export const lanesAt = (group: LaneGroup, level: 'main' | 'all', measure = ''): LaneGroup =>
   shownLanes([group], {
     open: [0],
-    closed: [0],
     measures: [measure],
     allLanes: level === 'all',
     revealed: [],
