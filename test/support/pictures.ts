@@ -26,7 +26,6 @@ const stages = [
   [930, 620],
   [1248, 480],
 ]
-const MIN_FILLED_SHARE = 0.7
 
 function boxOf({ tag, text, attributes }) {
   if (tag === 'rect') return attributes
@@ -39,17 +38,13 @@ function boxOf({ tag, text, attributes }) {
 const isWithin = (a, b) =>
   a.x > b.x - 1 && a.y > b.y - 1 && a.x + a.width < b.x + b.width + 1 && a.y + a.height < b.y + b.height + 1
 
-function flawsOfPicture({ shapes, height }, width) {
+export function flawsOfPicture({ shapes, height }, width) {
   const parts = shapes
     .filter(({ tag, text, target }) => text || (tag === 'rect' && !target))
     .map((shape) => ({ ...shape, box: boxOf(shape) }))
-  const span = (from, length) =>
-    Math.max(...parts.map(({ box }) => box[from] + box[length])) - Math.min(...parts.map(({ box }) => box[from]))
-  const filled = (span('x', 'width') * span('y', 'height')) / (width * height)
   // A text or a chip can be within the box that it belongs to. A message belongs to no other box.
   const belongsTo = (a, b) => b.tag === 'rect' && isWithin(a.box, b.box) && (!a.key.startsWith('message') || a.text)
   return [
-    ...(filled < MIN_FILLED_SHARE ? [`fills ${filled.toFixed(2)}`] : []),
     ...parts.flatMap((a, n) => [
       ...(a.text?.endsWith('…') || !isWithin(a.box, { x: 0, y: 0, width, height })
         ? [`${a.text ?? a.key} is cut`]

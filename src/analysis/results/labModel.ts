@@ -11,6 +11,7 @@ import type { FaultRemark } from '../../base/scenario/faultRemarks.ts'
 import type { Fault } from '../../base/scenario/faults.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import type { Statement } from './analysis.ts'
+import type { Machine } from './machine.ts'
 import type { RealRuns } from './realRun.ts'
 import type { Present, Remedy, UsualFault } from './remedy.ts'
 import type { CauseLink, ComparedVariant, DecidingFactor, EventRef, PresetAnswers, VariantResult } from './result.ts'
@@ -44,6 +45,8 @@ export type LabModel = Compiler & {
   remedies(scenario: Scenario, now: Present): readonly Remedy[]
   /** The event that explains a measure, if it is neither that of its reading nor the end of its longest part. */
   keyRow?(trace: Trace, scenario: Scenario, variant: number, measure: string): number | undefined
+  /** The state machines of a variant. There is at least 1. */
+  machines(trace: Trace, scenario: Scenario, variant: number): readonly Machine[]
   readonly events: LabEvents
   /** Builds all lanes on the page, when a partial lane group is not enough. */
   allLanes?(trace: Trace, input: RunInput): LaneGroup

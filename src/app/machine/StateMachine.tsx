@@ -1,1 +1,74 @@
-export const StateMachine = () => <section className="state-machine" aria-label="State machine" />
+import { useLayoutEffect, useMemo, useRef } from 'react'
+import type { Machine } from '../../analysis/results/machine.ts'
+import { chooseMachine, describeMachine, machinesIn, stepAt, titleAt } from '../../analysis/results/shownMachine.ts'
+import { variantName } from '../../analysis/results/variantNames.ts'
+import { drawMachine, machineHeight } from '../../drawing/machine/drawMachine.ts'
+import { joinShapes, palette } from '../controls/shapes.ts'
+import { useWidth } from '../controls/useWidth.ts'
+import { type AppState, type Run, useAppState } from '../state/state.ts'
+import { cursorTime, selectedEvent } from '../state/view/view.ts'
+import './machine.css'
+
+const NAME = 'State machine'
+
+/** The state machine of the selected node, lane or event, in its state at the cursor. */
+export function StateMachine() {
+  const run = useAppState((state) => state.run)
+  return (
+    <section className="state-machine" aria-label={NAME}>
+      {run && <Shown run={run} />}
+    </section>
+  )
+}
+
+const variantIn = (run: Run, state: AppState): number =>
+  Math.min(selectedEvent(state)?.variant ?? 0, run.traces.length - 1)
+
+function machineIn(run: Run, state: AppState): Machine {
+  // Playback selects each event in turn, so the machine would change its node with every message.
+  const row = state.playing ? undefined : selectedEvent(state)?.row
+  return chooseMachine(run, variantIn(run, state), cursorTime(state), { node: state.node, row })
+}
+
+const headingOf = (run: Run, variant: number, title: string): string =>
+  `${NAME} · ${variantName(run.scenario, variant)}, ${title}`
+
+/** The highest machine and the longest heading of a run. Their room is kept, so that nothing below them moves. */
+function roomFor(run: Run): { height: number; longest: string } {
+  const all = run.traces.flatMap((_, variant) => machinesIn(run, variant).map((machine) => ({ variant, machine })))
+  const headings = all.map(({ variant, machine }) => {
+    const outside = machine.steps.find((step) => !(step.state in machine.diagram) && stepAt(machine, step.at) === step)
+    return headingOf(run, variant, outside ? titleAt(machine, outside) : machine.title)
+  })
+  return {
+    height: Math.max(...all.map(({ machine }) => machineHeight(machine))),
+    longest: headings.reduce((a, b) => (b.length > a.length ? b : a)),
+  }
+}
+
+function Shown({ run }: { readonly run: Run }) {
+  const variant = useAppState((state) => variantIn(run, state))
+  const machine = useAppState((state) => machineIn(run, state))
+  const step = useAppState((state) => stepAt(machine, cursorTime(state)))
+  const { height, longest } = useMemo(() => roomFor(run), [run])
+  const heading = useRef<HTMLHeadingElement>(null)
+  const picture = useRef<SVGSVGElement>(null)
+  const width = useWidth(heading)
+  useLayoutEffect(() => {
+    if (picture.current) joinShapes(picture.current, drawMachine(machine, step, { x: 0, y: 0, width, height }, palette))
+  }, [machine, step, width, height])
+  return (
+    <>
+      <h2 ref={heading} data-longest={longest}>
+        <span>{headingOf(run, variant, titleAt(machine, step))}</span>
+      </h2>
+      <svg
+        ref={picture}
+        role="img"
+        aria-label={describeMachine(machine, step)}
+        viewBox={`0 0 ${width} ${height}`}
+        style={{ height: `${height / 16}rem` }}
+      />
+    </>
+  )
+}

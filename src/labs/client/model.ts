@@ -2,9 +2,11 @@
 
 import type { LabEvents, LabModel } from '../../analysis/results/labModel.ts'
 import { ruleOf } from '../../base/core/trace/trace.ts'
+import { switchValue } from '../../base/scenario/switches.ts'
 import { compileConnections } from '../../models/client/compile/compile.ts'
 import { causeChainOf } from '../../models/client/explain/causes.ts'
 import { decidingSettingOf } from '../../models/client/explain/decidingSetting.ts'
+import { connectionMachines } from '../../models/client/explain/machines.ts'
 import { notable, notableOf } from '../../models/client/explain/notable.ts'
 import { describeClientEvent } from '../../models/client/explain/sentences.ts'
 import { snapText } from '../../models/client/explain/snapText.ts'
@@ -69,5 +71,7 @@ export const model: LabModel = {
     const { goal, parts } = analyzeRun(trace, scenario, variant)
     return [{ measure: goal === 'metadata' ? goal : 'leader', parts }]
   },
+  machines: (trace, { variants }, variant) =>
+    connectionMachines(trace, switchValue(variants[variant], 'checkingFrom') === undefined),
   events,
 }

@@ -10,6 +10,7 @@ import { answers } from './answers.ts'
 import { compileWithGroup } from './consumers/compile.ts'
 import { modelWithGroup, type TraceModel } from './consumers/model.ts'
 import { events } from './explain/events.ts'
+import { failoverMachines } from './explain/machines.ts'
 import { sequence } from './explain/sequence.ts'
 import { realRuns } from './realRuns.ts'
 import { remedies } from './remedies.ts'
@@ -97,6 +98,15 @@ export const model: LabModel = {
     }
   },
   waits: (trace, ...rest) => modelOf(trace).waits(trace, ...rest),
+  machines(trace, scenario, variant) {
+    const simulated = asSimulated(scenario, trace)
+    const group = hasConsumers(scenario) ? compileWithGroup(simulated, variant).group : undefined
+    return failoverMachines(
+      trace,
+      compile(simulated, variant).behavior.mode !== 'ZooKeeper',
+      group?.world.config.protocol,
+    )
+  },
   coverage: coverageRemarks,
   events: {
     ...events,

@@ -4,9 +4,11 @@ import type { LabModel } from '../../analysis/results/labModel.ts'
 import { buildLanes } from '../../base/core/lanes/laneBuilder.ts'
 import { remarksOn } from '../../base/scenario/faultRemarks.ts'
 import { endOf } from '../../base/scenario/scenario.ts'
+import { groupMachines } from '../../models/group/explain/machines.ts'
 import { remarkOnConsumerFault } from '../../models/group/scenario/faultRemarks.ts'
 import { groupSettingMarks } from '../../models/group/scenario/marks.ts'
 import type { GroupWorld } from '../../models/group/scenario/world.ts'
+import { COORDINATOR_SUBJECT } from '../../models/group/trace/events.ts'
 import { describeMissingMargin } from './advice/batches.ts'
 import { remedies } from './advice/remedies.ts'
 import { answers } from './answers.ts'
@@ -53,6 +55,8 @@ export const model: LabModel = {
   },
   waits: (trace, scenario, variant) => waitsOf(variantRun(trace, scenario, variant)),
   keyRow,
+  machines: (trace, scenario, variant) =>
+    groupMachines(trace, groupWorldOf(scenario, variant).config.protocol, COORDINATOR_SUBJECT),
   events,
   allLanes: (trace, world: GroupWorld) => buildLanes(groupLanes(trace, world).builder),
 }

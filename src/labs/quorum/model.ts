@@ -7,6 +7,7 @@ import { hasRule, kindOf, restFieldsOf, subjectAt, type Trace, timeOfRow } from 
 import { answers } from './answers.ts'
 import { displayedRule } from './explain/decidingTimer.ts'
 import { faultHadEffect } from './explain/faultEffect.ts'
+import { quorumMachines } from './explain/machines.ts'
 import { fullText, sentence } from './explain/sentences.ts'
 import { snapText } from './explain/snapText.ts'
 import { topicOf, topics } from './explain/topics.ts'
@@ -77,6 +78,7 @@ export const model: LabModel = {
   answers,
   remarks,
   verification,
+  machines: (trace, scenario, variant) => quorumMachines(trace, quorumWorldOf(scenario, variant).behavior),
   waits: (trace, scenario, variant) => waitsOf(trace, quorumWorldOf(scenario, variant)),
   keyRow: (trace, scenario, variant, measure) =>
     measure === 'elections' || measure === 'leaderless'

@@ -10,6 +10,7 @@ import { remarks, statements } from './headline/statements.ts'
 import { remedies } from './remedies.ts'
 import { decidingRule, partitionCauses } from './results/causes.ts'
 import { effectiveRule, lastRowOfKind } from './results/history.ts'
+import { replicaMachines } from './results/machines.ts'
 import { mainEventOfStep } from './results/mainEvent.ts'
 import { partitionResult } from './results/result.ts'
 import { describeRow, fullText, INITIAL_STATE_TEXT, sentence } from './results/sentences.ts'
@@ -65,6 +66,7 @@ export const model: LabModel = {
   statements,
   answers,
   remarks,
+  machines: replicaMachines,
   // Without a failure, it is the event that put the records at risk.
   keyRow: (trace, _, __, measure) =>
     measure === 'acked'

@@ -1,0 +1,38 @@
+// What a lab provides for the picture of a state machine. Times are in ms.
+
+import type { Tone } from '../../base/core/lanes/lane.ts'
+
+/** The states from top to bottom. Each has those that can follow it, with the usual timer or message. The most important come first. */
+export type Diagram = { readonly [state: string]: { readonly [next: string]: string } }
+
+export type MachineStep = {
+  readonly at: number
+  readonly row: number
+  /** One that the diagram lacks, such as `stopped`, means that the machine does not run. */
+  readonly state: string
+  readonly tone: Tone
+  /** Absent if no transition of the diagram leads here, as at the start. */
+  readonly from?: string
+  /** The timer or message that caused the transition. */
+  readonly label?: string | undefined
+  /** A timeout or a fault caused it. */
+  readonly isFailure?: boolean
+}
+
+export type Machine = {
+  /** Whose it is: `broker 1`. */
+  readonly title: string
+  /** The nodes and the ids of the lanes that select it. `writes` also stands for `writes 2`. */
+  readonly names: readonly string[]
+  /** The subjects of the trace whose events select it. */
+  readonly subjects: readonly number[]
+  readonly diagram: Diagram
+  /** In order. The first is the initial state. */
+  readonly steps: readonly MachineStep[]
+}
+
+/** Appends a step. It is a transition if it has a label, and the diagram has its state and the previous one. */
+export function addStep(steps: MachineStep[], diagram: Diagram, step: Omit<MachineStep, 'from'>): void {
+  const from = steps[steps.length - 1].state
+  steps.push(step.label && from in diagram && step.state in diagram ? { ...step, from } : step)
+}

@@ -1,0 +1,49 @@
+// The state machines of a run, and which of them is shown. Times are in ms.
+
+import { countUpTo } from '../../base/core/binarySearch.ts'
+import { memoize } from '../../base/core/memoize.ts'
+import { causeOf, subjectOf, type Trace } from '../../base/core/trace/trace.ts'
+import type { Machine, MachineStep } from './machine.ts'
+import type { Run } from './run.ts'
+
+const machinesOfTrace = memoize((trace: Trace, { model, scenario }: Run, variant: number) =>
+  model.machines(trace, scenario, variant),
+)
+
+export const machinesIn = (run: Run, variant: number): readonly Machine[] =>
+  machinesOfTrace(run.traces[variant], run, variant)
+
+/** The step that is in force at an instant. */
+export const stepAt = ({ steps }: Machine, at: number): MachineStep =>
+  steps[Math.max(countUpTo(steps, at, (step) => step.at) - 1, 0)]
+
+/** `node` is the name of the selected node or the id of the selected lane. `row` is the selected event. */
+export type MachineChoice = { readonly node?: string | undefined; readonly row?: number | undefined }
+
+/** An event that belongs to no machine is followed back through this many causes. */
+const MAX_CAUSES = 8
+
+/** The machine of the selected node or lane, or else of the selected event, or else the one that changed last. */
+export function chooseMachine(run: Run, variant: number, at: number, { node, row = -1 }: MachineChoice): Machine {
+  const trace = run.traces[variant]
+  const all = machinesIn(run, variant)
+  const named = all.filter(({ names }) => names.some((name) => `${node} `.startsWith(`${name} `)))
+  const machines = named.length > 0 ? named : all
+  for (let n = 0, event = row; n <= MAX_CAUSES && event > 0 && event < trace.rows; n++, event = causeOf(trace, event)) {
+    const own = machines.find(
+      ({ subjects, steps }) => subjects.includes(subjectOf(trace, event)) || steps.some((step) => step.row === event),
+    )
+    if (own) return own
+  }
+  return machines.reduce((a, b) => (stepAt(b, at).row > stepAt(a, at).row ? b : a))
+}
+
+/** `broker 1`, or `n1 (stopped)` while it is in none of its states. */
+export const titleAt = ({ title, diagram }: Machine, { state }: MachineStep): string =>
+  state in diagram ? title : `${title} (${state})`
+
+/** The text alternative of the picture. */
+export function describeMachine({ title, diagram }: Machine, { state, from, label }: MachineStep): string {
+  const last = from === undefined ? '' : ` The last transition was from ${from}: ${label}.`
+  return `State of ${title}: ${state}.${last} The states are ${Object.keys(diagram).join(', ')}.`
+}

@@ -1,0 +1,111 @@
+// Draws a state machine. The current state is filled, and the last transition is bold. Sizes are in pixels.
+
+import type { Machine, MachineStep } from '../../analysis/results/machine.ts'
+import { memoize } from '../../base/core/memoize.ts'
+import type { Palette } from '../svg/palette.ts'
+import { path, type Rect, rect, type Shape, text } from '../svg/shapes.ts'
+import { textWidth, wrap } from '../svg/text.ts'
+import { colorsOf } from '../svg/tones.ts'
+import { type Arrow, layOutArrows } from './arrows.ts'
+
+const FONT = { size: 12 }
+const BOLD = { ...FONT, isBold: true }
+const LINE = 13
+/** The room above the first state and below the last, for the label of an arc. */
+const MARGIN = 8
+const MIN_BOX_WIDTH = 128
+/** The places of the arrows between the boxes, and of their labels. */
+const SPINE = { arrow: 16, label: 26 }
+const RAIL_GAP = 7
+/** Half the distance between the 2 lines of a state. */
+const PORT = 4
+const HEAD = 4
+
+const countOf = ({ diagram }: Machine): number => Object.keys(diagram).length
+const boxHeightOf = (machine: Machine): number => (countOf(machine) > 5 ? 20 : 26)
+
+/** The least height. */
+export function machineHeight(machine: Machine): number {
+  const count = countOf(machine)
+  return 2 * MARGIN + count * boxHeightOf(machine) + (count - 1) * (count > 5 ? 18 : 21)
+}
+
+/** It has room for each state and for each label that can be between the boxes. */
+const boxWidthOf = memoize(({ diagram, steps }: Machine): number => {
+  const states = Object.keys(diagram)
+  const labels = new Set([
+    ...states.map((state, n) => diagram[state][states[n + 1]]),
+    ...steps.map(({ from = '', state, label }) => (states[states.indexOf(state) - 1] === from ? label : '')),
+  ])
+  return Math.max(
+    MIN_BOX_WIDTH,
+    ...states.map((state) => textWidth(state, FONT) + 4),
+    ...[...labels].map((label = '') => SPINE.label + textWidth(label, BOLD) - 4),
+  )
+})
+
+/** The room between the boxes and the rails that any label would like. */
+const labelWidthOf = memoize(({ diagram, steps }: Machine): number => {
+  const labels = new Set([...Object.values(diagram).flatMap(Object.values), ...steps.map(({ label = '' }) => label)])
+  return Math.max(...[...labels].map((label) => textWidth(label, BOLD))) + 12
+})
+
+export function drawMachine(machine: Machine, step: MachineStep, area: Rect, palette: Palette): Shape[] {
+  const states = Object.keys(machine.diagram)
+  const { spine, arcs } = layOutArrows(machine, step)
+  const { x } = area
+  const [width, height] = [boxWidthOf(machine), boxHeightOf(machine)]
+  const pitch = (area.height - 2 * MARGIN - height) / (states.length - 1)
+  const topOf = (state: number): number => Math.round(area.y + MARGIN + state * pitch) + 0.5
+  const yOf = (port: number): number => topOf(Math.round(port)) + height / 2 + PORT * Math.sign(port - Math.round(port))
+  const marked = step.isFailure ? palette.fail : palette.ink
+  const line = ({ from, to, isLast }: Arrow, d: string): Shape =>
+    path(`arrow ${from} ${to}`, d, {
+      stroke: isLast ? marked : palette.edge,
+      'stroke-width': isLast ? 2 : 1,
+      'stroke-linejoin': 'round',
+    })
+  const label = ({ from, to, isLast }: Arrow, words: string, left: number, y: number, n = 0): Shape =>
+    text(
+      `label ${from} ${to} ${n}`,
+      words,
+      { x: left, y },
+      isLast ? { ...BOLD, color: marked } : { ...FONT, color: palette.ink2 },
+    )
+
+  const right = x + width
+  const rails = RAIL_GAP * Math.max(0, ...arcs.map(({ rail }) => rail))
+  const innerRail = Math.floor(Math.min(right + labelWidthOf(machine), x + area.width - 2 - rails)) + 0.5
+  return [
+    ...spine.flatMap((arrow) => {
+      const [top, bottom] = [topOf(arrow.from) + height, topOf(arrow.to) - 1]
+      return [
+        line(arrow, `M${x + SPINE.arrow + 0.5} ${top}V${bottom}m${-HEAD} ${-HEAD}l${HEAD} ${HEAD}l${HEAD} ${-HEAD}`),
+        label(arrow, arrow.label, x + SPINE.label, (top + bottom) / 2),
+      ]
+    }),
+    // The last transition is drawn over the rail that it shares.
+    ...arcs
+      .toSorted((a, b) => Number(a.isLast) - Number(b.isLast))
+      .flatMap((arc) => {
+        const [start, side] = [yOf(arc.start), Math.sign(arc.start - arc.from)]
+        const lines = wrap(arc.label, FONT, innerRail - right - 6)
+        // A label is on the free side of its line. With both sides free, its second line is below.
+        const first = side > 0 ? start + 8 : start - 8 - (side < 0 ? (lines.length - 1) * LINE : 0)
+        const head = `m${HEAD} ${-HEAD}l${-HEAD} ${HEAD}l${HEAD} ${HEAD}`
+        return [
+          line(arc, `M${right} ${start}H${innerRail + RAIL_GAP * arc.rail}V${yOf(arc.end)}H${right + 2}${head}`),
+          ...lines.map((words, n) => label(arc, words, right + 6, first + n * (side === 0 ? LINE + 4 : LINE), n)),
+        ]
+      }),
+    ...states.flatMap((state, n) => {
+      const isCurrent = state === step.state
+      const { fill, ink, stroke } = colorsOf(isCurrent ? step.tone : 'plain', palette)
+      const center = { x: x + width / 2, y: yOf(n) }
+      return [
+        rect(`state ${n}`, { x: x + 0.5, y: topOf(n), width: width - 0.5, height }, { rx: 5, fill, stroke }),
+        text(`state ${n} name`, state, center, { ...(isCurrent && textWidth(state, BOLD) <= width ? BOLD : FONT), color: ink, anchor: 'middle' }),
+      ]
+    }),
+  ]
+}
