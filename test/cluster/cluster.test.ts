@@ -1,8 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { buildLanes } from '../../src/base/core/lanes/laneBuilder.ts'
-import { kinds } from '../../src/base/core/trace/eventKinds.ts'
-import { kindOf, wordAt } from '../../src/base/core/trace/trace.ts'
 import { setNodeCount } from '../../src/base/scenario/edit/edit.ts'
 import { allPresets } from '../../src/base/scenario/findPreset.ts'
 import { labOf, partOf } from '../../src/base/scenario/labs.ts'
@@ -15,6 +13,7 @@ import { STILL } from '../../src/drawing/cluster/stillCursor.ts'
 import { palettes } from '../../src/drawing/svg/palette.ts'
 import { parse } from '../../src/entry/library/index.ts'
 import { setReplication } from '../../src/labs/replication/scenario/edit.ts'
+import { flawsOf } from '../support/pictures.ts'
 import { presetScenario, runOf } from '../support/run.ts'
 
 function clusterOf(scenario, variant = 0) {
@@ -39,21 +38,15 @@ function act(scenario, actions, label) {
 describe.each(allPresets())('$id', ({ scenario }) => {
   const variants = () => scenario.variants.map((_, variant) => clusterOf(scenario, variant))
 
-  test('every transition is an edge of its diagram, and the picture is well-formed', () => {
-    for (const { run, trace, cluster, stateAt } of variants()) {
-      const machines = cluster.nodes.flatMap(({ machineAt }) => machineAt ?? [])
-      const [diagram] = machines.map((machineAt) => machineAt(0).diagram)
-      const transitions = diagram ? transitionsOf(trace) : []
-      expect(transitions.length > 0).toBe(!['replication', 'failover'].includes(scenario.lab))
-      // The other states mean that there is no connection, no process or no loaded group.
-      for (const [from, to] of transitions.filter((ends) => !ends.some((end) => ['ABSENT', 'Loading'].includes(end))))
-        expect(diagram[from], `${from} to ${to}`).toContain(to)
-
+  test('the picture is well-formed', () => {
+    for (const { trace, cluster, stateAt } of variants()) {
       const names = cluster.nodes.map(({ name }) => name)
       expect(cluster.messages.filter(({ from, to }) => !names.includes(from) || !names.includes(to))).toEqual([])
       for (const share of [0, 0.1, 0.5, 1]) {
-        const sentence = (row) => run.model.events.sentence(trace, row)
-        const { shapes } = drawCluster(stateAt(share * trace.until), { width: 340, palette: palettes.light, sentence })
+        expect(
+          cluster.timersAt?.(Math.floor(share * trace.until)).filter(({ node }) => !names.includes(node)) ?? [],
+        ).toEqual([])
+        const { shapes } = drawCluster(stateAt(share * trace.until), { width: 340, palette: palettes.light })
         expect(
           JSON.stringify(
             shapes
@@ -67,28 +60,10 @@ describe.each(allPresets())('$id', ({ scenario }) => {
   })
 })
 
-/** The state changes of a trace, read without the cluster. */
-function transitionsOf(trace) {
-  const found = []
-  let group = 'ABSENT'
-
-  for (let row = 0; row < trace.rows; row++) {
-    const { name, positions } = kinds[kindOf(trace, row)]
-    if (name !== 'STATE' && name !== 'ROLE') continue
-    if (positions.has('to')) found.push([wordAt(trace, row, 'from'), wordAt(trace, row, 'to')])
-    else {
-      const state = wordAt(trace, row, 'state')
-      if (state !== group) found.push([group, state])
-      group = state
-    }
-  }
-  return found
-}
-
 describe('a client that tries a broker that drops all packets', () => {
   const { stateAt } = clusterOf(preset('two-dead-of-three'), 1)
 
-  test('shows its wait, the lost SYN and its timers, the deciding one first', () => {
+  test('shows its wait, the lost SYN, and only the timers that matter', () => {
     const state = stateAt(5000)
     expect(statesOf(state)).toMatchObject({
       client: 'send() blocks',
@@ -96,33 +71,63 @@ describe('a client that tries a broker that drops all packets', () => {
       'broker 3': 'not tried',
     })
     expect(state.links).toMatchObject([{ state: 'CONNECTING', messages: [{ message: { isLost: true } }] }])
-    const deadlines = state.timers.map(({ deadline }) => deadline)
-    expect(deadlines).toEqual([10_000, 131_000, 7000, 60_000])
-    expect(state.timers).toContainEqual(expect.objectContaining({ name: 'setup timeout, broker 1', deadline: 10_000 }))
+    expect(state.timers).toMatchObject([
+      { node: 'client', label: 'max.block.ms', deadline: 60_000 },
+      { node: 'broker 1', label: 'setup timeout', deadline: 10_000 },
+    ])
   })
 
-  test('shows the connection that changed last, or the selected one', () => {
-    expect(stateAt(15_000).machine).toMatchObject({ title: 'Bootstrap connection to broker 3', to: 'READY' })
-    expect(stateAt(15_000, { node: 'broker 1' }).machine).toMatchObject({ from: 'CONNECTING', to: 'DISCONNECTED' })
+  test('keeps the timer that has decided, as expired', () =>
+    expect(stateAt(131_000).timers).toContainEqual(
+      expect.objectContaining({ node: 'broker 1', label: 'setup timeout', deadline: 10_000, isPast: true }),
+    ))
+
+  test('has a state machine only on request', () => {
+    expect(stateAt(15_000).machine).toBeUndefined()
+    expect(stateAt(15_000, { machine: {} }).machine.title).toBe('broker 3')
+    expect(stateAt(15_000, { machine: { node: 'broker 1' } }).machine.title).toBe('broker 1')
   })
 })
 
+const textsOf = (state, width = 1000) =>
+  drawCluster(state, { width, palette: palettes.light }).shapes.flatMap(({ text }) => text || [])
+
 test('replicas show their logs and high watermarks', () => {
-  const { nodes } = clusterOf(presetScenario('unclean-election'), 2).stateAt(6000)
+  const state = clusterOf(presetScenario('unclean-election'), 2).stateAt(6000)
   expect(
-    nodes.slice(2).map(({ state, items, highWatermark }) => [state, items.map(({ label }) => label), highWatermark]),
+    state.nodes.slice(2).map(({ state, log }) => [state, log.cells.map(({ label }) => label), log.highWatermark]),
   ).toEqual([
     ['down', ['m0'], 1],
     ['leader', ['m1'], 1],
     ['out of sync', [], 0],
   ])
+  expect(textsOf(state)).toEqual(expect.arrayContaining(['high watermark 1', 'high watermark 0']))
+})
+
+describe('a zone that fails', () => {
+  const scenario = preset('zone-fails')
+  const at = scenario.world.faults[0].at + 4000
+
+  test('is a box with its brokers, and only their sessions have rings', () => {
+    const state = clusterOf(scenario).stateAt(at)
+    expect(textsOf(state).join()).toMatch(/Zone A .+,Zone B,Zone C,.*B1.*B4.*B2.*B5.*B3.*B6/)
+    const ringed = state.timers.filter(({ node }) => node.startsWith('broker'))
+    expect(ringed.map(({ node }) => node)).toEqual(['broker 1', 'broker 4'])
+  })
+
+  test('has the first of 60 brokers, and the number of the others', () => {
+    const state = clusterOf(setNodeCount(scenario, 60)).stateAt(at)
+    expect(textsOf(state).filter((text) => text === '16 more brokers')).toHaveLength(3)
+    expect(textsOf(state)).toContain('B1')
+    expect(flawsOf([state])).toEqual([])
+  })
 })
 
 test('a large group keeps the consumer with the fault, and summarizes others', () => {
   const scenario = setNodeCount(preset('consumer-crash'), 20)
   const [fault] = scenario.world.faults
   const moved = { ...scenario, world: { ...scenario.world, faults: [{ ...fault, node: 16 }] } }
-  expect(statesOf(clusterOf(moved).stateAt(12_000))).toMatchObject({ 'consumer 17': 'down', '16 others': '16 polling' })
+  expect(statesOf(clusterOf(moved).stateAt(12_000))).toMatchObject({ 'consumer 17': 'down', '16 more': 'polling' })
 })
 
 test('routine fetches can be hidden', () => {
@@ -175,13 +180,13 @@ describe('edits in the picture', () => {
     const scenario = { ...blank('client'), world: { ...blank('client').world, firstBroker: 0 } }
     const { cluster, stateAt } = clusterOf(scenario)
     const dark = clusterOf(act(scenario, cluster.nodes[1].actionsAt(2), 'Drop all packets'))
-    expect(dark.stateAt(100).machine.to).toBe(stateAt(2).machine.to)
+    expect(dark.stateAt(100).links[0].state).toBe(stateAt(2).links[0].state)
   })
 
   test('a lost request has the timer of its retransmission', () => {
     const scenario = blank('client')
     const request = clusterOf(scenario).cluster.messages.find(({ text }) => text === 'Metadata')
-    const { timers } = clusterOf(request.lose().apply(scenario)).stateAt(100)
+    const { timers } = clusterOf(request.lose().apply(scenario)).stateAt(100, { timers: ['retransmission'] })
     expect(timers).toContainEqual(
       expect.objectContaining({ name: expect.stringMatching(/^retransmission/), owner: 'kernel' }),
     )

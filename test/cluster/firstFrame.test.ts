@@ -2,16 +2,17 @@
 
 import { expect, test } from 'vitest'
 import { snapshotOf } from '../../src/analysis/export/snapshotOf.ts'
-import { momentOfDifference } from '../../src/analysis/results/extent.ts'
+import { extentOf } from '../../src/analysis/results/extent.ts'
 import { faultLaneOf } from '../../src/analysis/results/faultLane.ts'
-import { statedMeasures, topicsOf } from '../../src/analysis/results/headline.ts'
+import { statedMeasures } from '../../src/analysis/results/headline.ts'
 import { amountOf } from '../../src/analysis/results/measures.ts'
 import { runScenario } from '../../src/analysis/results/runScenario.ts'
 import { memoize } from '../../src/base/core/memoize.ts'
 import { formatNumber } from '../../src/base/core/text/number.ts'
 import { allPresets } from '../../src/base/scenario/findPreset.ts'
 import { buildCluster } from '../../src/drawing/cluster/build.ts'
-import { describeNode } from '../../src/drawing/cluster/describe.ts'
+import { fitStage } from '../../src/drawing/cluster/fit.ts'
+import { leastHeight } from '../../src/drawing/cluster/picture.ts'
 import { stateReader } from '../../src/drawing/cluster/state.ts'
 import { STILL } from '../../src/drawing/cluster/stillCursor.ts'
 import { sheetOf } from '../../src/drawing/image/sheet.ts'
@@ -24,30 +25,25 @@ const snapshotFor = memoize((scenario) => {
   return snapshotOf({ ...run, variants: variantsOf(run) }, { url: undefined, date: '' })
 })
 
-function firstFrameOf(scenario) {
+/** The states of the compared variants. By default, at the cursor of the first screen. */
+function framesOf(scenario, at = snapshotFor(scenario).cursor) {
   const run = snapshotFor(scenario)
-  const choice = { measures: statedMeasures(run, run.compared) }
-  const at = momentOfDifference(run, run.compared) + STILL
-  return run.compared.map((variant) => stateReader(buildCluster(run, variant, run.groups[variant]))(at, choice))
+  const variants = run.compared.filter((variant) => variant !== undefined)
+  return variants.map((variant) => stateReader(buildCluster(run, variant, run.groups[variant]))(at + STILL, {}))
 }
 
-test.each(allPresets())('the cluster of $id fills its stage, and nothing overlaps or is cut', ({ scenario }) => {
-  const { model, traces, compared } = snapshotFor(scenario)
-  expect(flawsOf(firstFrameOf(scenario), (n, row) => model.events.sentence(traces[compared[n]], row))).toEqual([])
+test.each(allPresets())('nothing in the cluster of $id overlaps or is cut', ({ scenario }) => {
+  const { cursor, until } = snapshotFor(scenario)
+  expect([cursor, Math.floor(cursor / 2), until].flatMap((at) => flawsOf(framesOf(scenario, at)))).toEqual([])
+})
+
+test.each(allPresets())('the compared variants of $id fit on the first screen at 1440x900', ({ scenario }) => {
+  const states = framesOf(scenario)
+  const { width, height } = fitStage({ width: 1110, height: 500 }, states, 80)
+  expect(Math.max(...states.map((state) => leastHeight(state, width)))).toBeLessThanOrEqual(height)
 })
 
 const compared = allPresets().filter(({ scenario }) => !scenario.vary)
-
-test.each(compared)(
-  'the cluster of $id opens where the variants differ, if its headline says that they do',
-  ({ scenario }) => {
-    const run = snapshotFor(scenario)
-    const looks = firstFrameOf(scenario).map(({ counters, nodes }) =>
-      [...counters.map(({ label }) => label), ...nodes.map(describeNode)].join(),
-    )
-    expect(new Set(looks).size).toBeGreaterThanOrEqual(topicsOf(run, run.compared).contrasted ? 2 : 1)
-  },
-)
 
 test.each(compared)('the timeline of $id has the figures of its headline', ({ scenario }) => {
   const run = snapshotFor(scenario)
@@ -68,27 +64,29 @@ test.each([
   ['three-addresses', 0, 'kernel timeout, broker 1'],
   ['slow-batch', 0, 'consumer 2: max.poll.interval.ms'],
   ['follower-fails', 1, 'replica.lag.time.max.ms'],
-])('%s lists its deciding timer first', (id, n, name) => {
-  const {
-    timers: [first],
-    at,
-  } = firstFrameOf(latestScenario(id))[n]
-  expect(first.name).toBe(name)
-  expect(first.deadline).toBeGreaterThan(at)
-})
+])('%s shows its deciding timer at first', (id, n, name) =>
+  expect(framesOf(latestScenario(id))[n].timers.map((timer) => timer.name)).toContain(name),
+)
 
 test.each([
   ['duplicates', 'batch 1 again'],
   ['failover-duplicates', '4 duplicates'],
   ['paused-leader-truncates', '82 lost'],
   ['leader-crash', 'm0 lost'],
-  ['slow-member', 'p2 not read'],
   ['processed-twice', '126 read twice'],
-])('%s marks "%s"', (id, label) =>
-  expect(firstFrameOf(latestScenario(id))[0].nodes.flatMap(({ items = [] }) => items)).toContainEqual(
-    expect.objectContaining({ label, tone: 'failed' }),
-  ),
+])('%s marks "%s" at the end', (id, label) =>
+  expect(
+    framesOf(latestScenario(id), snapshotFor(latestScenario(id)).until)[0].nodes.flatMap(({ items = [] }) => items),
+  ).toContainEqual(expect.objectContaining({ label, tone: 'failed' })),
 )
+
+test('a partition that nobody reads is marked', () => {
+  const { from, to } = extentOf(snapshotFor(latestScenario('slow-member')), 0, 'unread')
+  const items = framesOf(latestScenario('slow-member'), Math.floor((from + to) / 2))[0].nodes.flatMap(
+    ({ items = [] }) => items,
+  )
+  expect(items).toContainEqual({ label: 'p2 not read', tone: 'failed' })
+})
 
 test('the compared variants are drawn, with a selected one or with all', () => {
   const drawn = (view) =>

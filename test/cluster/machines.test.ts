@@ -8,8 +8,8 @@ import { palettes } from '../../src/drawing/svg/palette.ts'
 import { flawsOfPicture, variantsOf } from '../support/pictures.ts'
 import { latestScenario, runOf } from '../support/run.ts'
 
-/** In pixels: the side column, and a phone. */
-const WIDTHS = [288, 358]
+/** In pixels: beside a presentation, the side column, and a phone. */
+const WIDTHS = [272, 288, 358]
 
 /** The lines of an arrow, without its head. */
 function linesOf({ attributes: { d } }) {

@@ -33,14 +33,12 @@ const wordsOf = (step, source) =>
 const clustersOf = ({ run }) => variantsOf(run).map(({ group }, variant) => buildCluster(run, variant, group))
 
 const statesOf = (step, source, at = step.at) =>
-  clustersOf(source).map((cluster) =>
-    shownState(stateReader(cluster)(instantOf(at, source) + STILL, { node: step.machine }), step),
-  )
+  clustersOf(source).map((cluster) => shownState(stateReader(cluster), instantOf(at, source) + STILL, step))
 
 /** All texts and labels of the picture. */
 const pictureOf = (step, source) =>
   statesOf(step, source)
-    .flatMap((state) => drawCluster(state, { width: 600, palette: palettes.light, sentence: () => '' }).shapes)
+    .flatMap((state) => drawCluster(state, { width: 600, palette: palettes.light }).shapes)
     .flatMap(({ text, label }) => text ?? label ?? [])
     .join(' | ')
 

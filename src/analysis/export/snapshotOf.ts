@@ -1,6 +1,5 @@
 import { clipRange } from '../../base/core/range.ts'
 import { timeOfRow } from '../../base/core/trace/trace.ts'
-import { momentOfDifference } from '../results/extent.ts'
 import { statedMeasures } from '../results/headline.ts'
 import { comparedOf } from '../results/measures.ts'
 import { withRealRuns } from '../results/realRun.ts'
@@ -54,7 +53,7 @@ export function snapshotOf(run: ShownRun, stamp: Pick<Snapshot, 'url' | 'date'>)
     overlay: view.overlay,
     range: (range && clipRange(range, until)) ?? { from: 0, to: until },
     axis: view.axis ?? 'linear',
-    cursor: view.playhead ?? (view.tab === 'cluster' && !chosen ? momentOfDifference(run, compared) : selectedAt),
+    cursor: view.playhead ?? selectedAt,
     selected,
     allMessages: view.allMessages ?? false,
     ...stamp,

@@ -34,11 +34,6 @@ export function ClusterPicture({ run, variant, source, fit, onPick }: Props) {
     const svg = picture.current
     if (!svg) return undefined
     const stateAt = stateReaderIn(run, variant)
-    let last = { row: -1, sentence: '' }
-    const sentence = (row: number): string => {
-      if (row !== last.row) last = { row, sentence: run.model.events.sentence(run.traces[variant], row) }
-      return last.sentence
-    }
     let frame = 0
     const set = (name: string, value: string): void => {
       if (svg.getAttribute(name) !== value) svg.setAttribute(name, value)
@@ -46,7 +41,7 @@ export function ClusterPicture({ run, variant, source, fit, onPick }: Props) {
     const draw = (): void => {
       frame = 0
       const { state, node } = source.read(stateAt)
-      const { shapes, height } = drawCluster(state, { ...fit, palette, sentence, node })
+      const { shapes, height } = drawCluster(state, { ...fit, palette, node })
       set('height', `${(height * fit.scale) / 16}em`)
       set('viewBox', `0 0 ${fit.width} ${height}`)
       if (pick.current) return joinShapes(svg, shapes, (target) => pick.current?.(target))

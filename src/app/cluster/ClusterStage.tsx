@@ -1,7 +1,9 @@
-import { type ReactNode, useLayoutEffect, useRef, useState } from 'react'
+import { type ReactNode, useLayoutEffect, useMemo, useRef, useState } from 'react'
 import { variantName } from '../../analysis/results/variantNames.ts'
-import { type Fit, fitStage } from '../../drawing/cluster/fit.ts'
+import { isEqual } from '../../base/core/isEqual.ts'
+import { fitStage } from '../../drawing/cluster/fit.ts'
 import type { Target } from '../../drawing/cluster/shapes.ts'
+import type { Size } from '../../drawing/svg/shapes.ts'
 import { fontScaleOf } from '../controls/shapes.ts'
 import { stateReaderIn } from '../state/clusters.ts'
 import type { Run } from '../state/state.ts'
@@ -17,34 +19,46 @@ type Props = {
   onPick?(variant: number, target: Target): void
 }
 
+/** In pixels at the usual font size. `head` is the height of a heading. */
+type Room = Size & { readonly head: number }
+
 /** In pixels, where nothing can be measured. */
 const USUAL_WIDTH = 740
 
 /** The pictures of some variants, in the room that the window has for them. */
 export function ClusterStage({ run, variants, source, heading, onPick }: Props) {
   const root = useRef<HTMLDivElement>(null)
-  const [fit, setFit] = useState<Fit>()
+  const [room, setRoom] = useState<Room>()
+  const fit = useMemo(() => {
+    const readers = variants.map((variant) => stateReaderIn(run, variant))
+    const states = readers.map((stateAt) => source.final?.(stateAt) ?? source.read(stateAt).state)
+    return room && fitStage(room, states, room.head)
+  }, [run, variants, source, room])
+  const hasHeads = fit !== undefined
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the headings and what is above the stage change with these
   useLayoutEffect(() => {
     const stage = root.current
     if (!stage) return undefined
-    let width = 0
+    const heads = [...stage.querySelectorAll<HTMLElement>(':scope > section > :first-child')]
     const measure = (): void => {
-      width = stage.clientWidth
       const scale = fontScaleOf(stage)
-      const readers = variants.map((variant) => stateReaderIn(run, variant))
-      const states = readers.map((stateAt) => source.final?.(stateAt) ?? source.read(stateAt).state)
-      setFit(fitStage({ width: (width || USUAL_WIDTH) / scale, height: heightFor(stage) / scale }, states))
+      const [width, height] = [(stage.clientWidth || USUAL_WIDTH) / scale, heightFor(stage) / scale]
+      const head = Math.max(0, ...heads.map((each) => each.offsetHeight / scale))
+      // A heading is higher beside another one. Its greatest height counts, or 2 arrangements could take turns.
+      setRoom((old) => {
+        const next = { width, height, head: old?.width === width ? Math.max(old.head, head) : head }
+        return old && isEqual(old, next) ? old : next
+      })
     }
-    // The height of the stage follows from its pictures.
-    const resized = new ResizeObserver(() => stage.clientWidth !== width && measure())
-    resized.observe(stage)
+    const resized = new ResizeObserver(measure)
+    for (const each of [...(stage.parentElement?.children ?? []), ...heads]) resized.observe(each)
     addEventListener('resize', measure)
     measure()
     return () => {
       resized.disconnect()
       removeEventListener('resize', measure)
     }
-  }, [run, variants, source])
+  }, [run, variants, hasHeads])
   return (
     <div className="cluster" ref={root} style={{ gridTemplateColumns: `repeat(${fit?.columns ?? 1}, minmax(0, 1fr))` }}>
       {fit &&
@@ -65,9 +79,9 @@ export function ClusterStage({ run, variants, source, heading, onPick }: Props) 
 function heightFor(stage: HTMLElement): number {
   if (stage.closest('.page.narrow')) return 0
   const bottomOf = (selector: string): number | undefined => stage.closest(selector)?.getBoundingClientRect().bottom
-  const card = bottomOf('.card') ?? 0
-  // A lab's page goes on below its card. The others end with the window.
-  let below = stage.closest('.columns') ? 0 : (bottomOf('main') ?? card) - card
+  const picture = bottomOf('.timelines, .lesson-stage') ?? 0
+  // A lab's page goes on below its picture. The others end with the window.
+  let below = stage.closest('.columns') ? 0 : (bottomOf('main') ?? picture) - picture
   for (let next = stage.nextElementSibling; next; next = next.nextElementSibling)
     below += next.getBoundingClientRect().height + (Number.parseFloat(getComputedStyle(next).marginBottom) || 0)
   return Math.floor(innerHeight - stage.getBoundingClientRect().top - scrollY - below) - 2

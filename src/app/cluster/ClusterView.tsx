@@ -1,36 +1,31 @@
 import { type ReactNode, useMemo, useRef, useState } from 'react'
-import { statedMeasures } from '../../analysis/results/headline.ts'
 import type { Target } from '../../drawing/cluster/shapes.ts'
-import { comparedIn } from '../state/results.ts'
 import type { Run } from '../state/state.ts'
 import { appState, setAppState, useAppState } from '../state/state.ts'
 import { exactCursor } from '../state/view/playback.ts'
 import { cursorTime, selectEvent } from '../state/view/view.ts'
 import { drawnVariantsIn } from '../state/view/visibleLanes.ts'
-import { VariantHead } from '../timeline/VariantHead.tsx'
 import type { PictureSource } from './ClusterPicture.tsx'
 import { ClusterStage } from './ClusterStage.tsx'
+import { CountingHead } from './CountingHead.tsx'
 import type { Picked } from './Selection.tsx'
 import { Selection } from './Selection.tsx'
 
 /** `children` is the strip of the timeline. */
 type Props = { readonly run: Run; readonly isEditable: boolean; readonly children: ReactNode }
 
+const source: PictureSource = {
+  read(stateAt) {
+    const { node, hideRoutine } = appState()
+    return { state: stateAt(exactCursor(appState()), { hideRoutine }), node }
+  },
+  subscribe: useAppState.subscribe,
+}
+
 /** The drawn variants, in their state at the cursor. */
 export default function ClusterView({ run, isEditable, children }: Props) {
-  const compared = useAppState((state) => comparedIn(run, state.compared))
   const drawn = useAppState((state) => drawnVariantsIn(run, state).join())
   const variants = useMemo(() => drawn.split(',').map(Number), [drawn])
-  const source = useMemo((): PictureSource => {
-    const measures = statedMeasures(run, compared)
-    return {
-      read(stateAt) {
-        const { node, hideRoutine } = appState()
-        return { state: stateAt(exactCursor(appState()), { node, hideRoutine, measures }), node }
-      },
-      subscribe: useAppState.subscribe,
-    }
-  }, [run, compared])
   const [picked, setPicked] = useState<Picked & { readonly run: Run; readonly key: number }>()
   const opener = useRef<Element | null>(null)
   // The details are those of one instant.
@@ -55,7 +50,7 @@ export default function ClusterView({ run, isEditable, children }: Props) {
     <>
       <ClusterStage
         {...{ run, variants, source }}
-        heading={(variant) => <VariantHead {...{ run, variant, isEditable }} />}
+        heading={(variant) => <CountingHead {...{ run, variant, isEditable }} />}
         onPick={pick}
       />
       <div className="cluster-footer">

@@ -1,6 +1,6 @@
 import { partsOf } from '../../analysis/learn/lesson.ts'
 import type { ValueSource } from '../../analysis/results/values.ts'
-import { colorsOf } from '../../drawing/cluster/shapes.ts'
+import { colorsOf } from '../../drawing/svg/tones.ts'
 import { DottedName, withNonBreakingSpaces } from '../controls/RichTextView.tsx'
 import { palette } from '../controls/shapes.ts'
 

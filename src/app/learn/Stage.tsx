@@ -39,9 +39,9 @@ export function Stage({ run, step, from, to, replays, isAsking }: Props) {
   const source = useMemo(
     (): PictureSource => ({
       read: (stateAt) => ({
-        state: shownState(stateAt(clock.at + (clock.at === to ? STILL : 0), { node: step.machine }), step),
+        state: shownState(stateAt, clock.at + (clock.at === to ? STILL : 0), step),
       }),
-      final: (stateAt) => shownState(stateAt(to + STILL, { node: step.machine }), step),
+      final: (stateAt) => shownState(stateAt, to + STILL, step),
       subscribe: clock.subscribe,
     }),
     [clock, step, to],

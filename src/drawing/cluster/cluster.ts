@@ -1,7 +1,9 @@
 // What a lab provides for the cluster view of one variant. Times are in ms, and a row is -1 if there is none.
 
+import type { Machine } from '../../analysis/results/machine.ts'
 import type { ArmedTimer } from '../../analysis/results/result.ts'
 import type { SequenceMessage } from '../../analysis/results/sequence.ts'
+import type { MachineChoice } from '../../analysis/results/shownMachine.ts'
 import type { LaneGroup, Tone } from '../../base/core/lanes/lane.ts'
 import type { Trace } from '../../base/core/trace/trace.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
@@ -19,18 +21,40 @@ export type ClusterSource = {
 }
 
 export type ClusterHistory = {
-  /** The hubs are on the left and the others on the right. Without a hub, the nodes form a ring. */
+  /** The hubs are on one side and the others on the opposite side. Without a hub, each side has half of them. */
   readonly nodes: readonly ClusterNode[]
+  /** Absent if the nodes are not in zones. */
+  readonly zones?: readonly ClusterZone[]
   readonly links: readonly ClusterLink[]
   readonly messages: readonly ClusterMessage[]
   /** The most important first. Absent in a lab without time. */
   timersAt?(at: number): readonly ClusterTimer[]
   /** What the measures with these ids amount to so far. `buildCluster` adds it. */
   countersAt?(at: number, ids: readonly string[]): readonly NodeItem[]
+  /** `buildCluster` adds it. */
+  machineAt?(at: number, choice: MachineChoice): Machine
 }
 
-/** `key` is that of its setting, if its name lacks it. */
-export type ClusterTimer = ArmedTimer & { readonly isRoutine?: boolean; readonly key?: string | undefined }
+export type ClusterZone = {
+  readonly name: string
+  /** What its fault does, after its name: `drops all packets`. Undefined while it works. */
+  faultAt(at: number): string | undefined
+}
+
+export type ClusterTimer = ArmedTimer & {
+  /** The name of the node that has its ring. */
+  readonly node: string
+  /** Its name next to that node. */
+  readonly label: string
+  /** That of its setting, if its name lacks it. */
+  readonly key?: string | undefined
+  /** It is restarted in time. */
+  readonly isRoutine?: boolean
+  /** It matters only if its setting decides. */
+  readonly isMinor?: boolean
+  /** It has expired and no longer runs. */
+  readonly isPast?: true
+}
 
 /** An edit that the user can make in the picture. */
 export type Action = {
@@ -46,10 +70,11 @@ export type ClusterNode = {
   /** It identifies the node, also in links. */
   readonly name: string
   readonly isHub?: true
+  /** The name of its zone. */
+  readonly zone?: string | undefined
   /** It plays no part, so it can be summarized. */
   readonly isMinor?: boolean
   stateAt(at: number): NodeState
-  machineAt?(at: number): MachineState
   actionsAt?(at: number): readonly Action[]
 }
 
@@ -68,8 +93,16 @@ export type NodeState = {
   readonly facts?: readonly string[]
   /** Its records or partitions. */
   readonly items?: readonly NodeItem[]
-  /** The number of items that are below the high watermark. */
-  readonly highWatermark?: number
+  readonly log?: NodeLog | undefined
+}
+
+export type NodeLog = {
+  /** Oldest first. */
+  readonly cells: readonly NodeItem[]
+  /** The number of cells that are below the high watermark. */
+  readonly highWatermark?: number | undefined
+  /** The cells are only the end of the log, and have no labels. */
+  readonly isExcerpt?: true
 }
 
 export type ClusterLink = {
@@ -96,20 +129,6 @@ export type ClusterMessage = Pick<SequenceMessage, 'row' | 'text' | 'isResponse'
   readonly endsAt: number
   /** The edit that loses it. Absent if the lab has no such fault. */
   readonly lose?: (() => Action) | undefined
-}
-
-/** Each of Kafka's states with those that can follow it, in clockwise order. */
-export type Diagram = { readonly [state: string]: readonly string[] }
-
-export type MachineState = {
-  readonly title: string
-  readonly diagram: Diagram
-  /** The last transition. A state that the diagram lacks stands for a machine that does not exist then. */
-  readonly from: string
-  readonly to: string
-  readonly row: number
-  /** The event that made it happen. */
-  readonly triggerRow: number
 }
 
 declare module '../../base/scenario/labs.ts' {

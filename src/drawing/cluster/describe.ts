@@ -2,15 +2,28 @@
 
 import type { ArmedTimer } from '../../analysis/results/result.ts'
 import { formatDuration } from '../../base/core/text/duration.ts'
-import { capitalize } from '../../base/core/text/grammar.ts'
+import { capitalize, formatCount } from '../../base/core/text/grammar.ts'
 import type { Trace } from '../../base/core/trace/trace.ts'
 import { declarationOf, fieldOf, wordAt } from '../../base/core/trace/trace.ts'
-import type { ClusterMessage, MachineState } from './cluster.ts'
+import type { ClusterMessage, NodeLog } from './cluster.ts'
 import type { ShownLink, ShownNode } from './state.ts'
 
-export function describeNode({ node, state, facts = [], items = [] }: ShownNode): string {
+function describeLog({ cells, highWatermark, isExcerpt }: NodeLog): string[] {
+  if (isExcerpt)
+    return highWatermark === undefined
+      ? []
+      : [`${formatCount(cells.length - highWatermark, 'batch', 'batches')} above the high watermark`]
+  const records = cells.map(({ label }) => label).join(' ')
+  return [
+    records ? `log ${records}` : 'empty log',
+    ...(highWatermark === undefined ? [] : [`high watermark ${highWatermark}`]),
+  ]
+}
+
+export function describeNode({ node, state, facts = [], items = [], log }: ShownNode): string {
   const list = items.map(({ label }) => label).join(' ')
-  return `${capitalize(node.name)}: ${[state, ...facts, list].filter(Boolean).join(', ')}`
+  const parts = [state, node.zone && `zone ${node.zone}`, ...facts, ...(log ? describeLog(log) : []), list]
+  return `${capitalize(node.name)}: ${parts.filter(Boolean).join(', ')}`
 }
 
 export const describeLink = ({ link, state }: ShownLink): string => `Link between ${link.ends.join(' and ')}: ${state}`
@@ -18,12 +31,8 @@ export const describeLink = ({ link, state }: ShownLink): string => `Link betwee
 export const describeMessage = ({ text, from, to, isLost }: ClusterMessage): string =>
   `${text.replaceAll(' · ', ', ').replace(/ lost$/, '')} from ${from} to ${to}${isLost ? ', lost' : ''}`
 
-export function describeTimeLeft({ deadline }: ArmedTimer, at: number): string {
-  return `${formatDuration(Math.abs(deadline - at))} ${deadline < at ? 'overdue' : 'left'}`
-}
-
-export const describeMachine = ({ title, from, to, diagram }: MachineState): string =>
-  `${title}: ${to}${from in diagram && from !== to ? `, after ${from}` : ''}`
+export const describeTimeLeft = ({ deadline }: ArmedTimer, at: number): string =>
+  deadline <= at ? `expired at ${formatDuration(deadline)}` : `${formatDuration(deadline - at)} left`
 
 /** Fields that only number a message, or that its text and its ends already say. */
 const UNLISTED_FIELDS = ['message', 'api', 'to', 'nth', 'fate', 'half', 'request', 'lost']

@@ -3,9 +3,10 @@
 import type { Point, Rect } from '../svg/shapes.ts'
 import { path, rect, text } from '../svg/shapes.ts'
 import { textWidth } from '../svg/text.ts'
+import { colorsOf } from '../svg/tones.ts'
 import { describeLink, describeMessage } from './describe.ts'
 import type { ClusterShape, Frame } from './shapes.ts'
-import { borderPoint, centerOf, colorsOf, FONT, hitArea, overlap } from './shapes.ts'
+import { centerOf, type Disc, FONT, hitArea, overlap } from './shapes.ts'
 import type { ShownLink, ShownMessage } from './state.ts'
 
 /** A quadratic curve. */
@@ -19,12 +20,14 @@ const TRAVEL = { from: 0.12, to: 0.88 }
 const LOST_AT = 0.6
 const CROSS = 5
 
-/** Between 2 nodes of one column, a link bends to the left. */
-export function courseOf(a: Rect, b: Rect, isRing: boolean): Course {
-  const side = (box: Rect, other: Rect): Point => ({ x: box.x + (box.x < other.x ? box.width : 0), y: centerOf(box).y })
-  const [start, end] = isRing ? [borderPoint(a, centerOf(b)), borderPoint(b, centerOf(a))] : [side(a, b), side(b, a)]
-  const bend = !isRing && a.x === b.x ? Math.min(0.8 * Math.abs(end.y - start.y), a.width) : 0
-  return [start, { x: (start.x + end.x) / 2 - bend, y: (start.y + end.y) / 2 }, end]
+/** From the edge of one node to that of another. `bend` moves its control point. */
+export function courseOf(a: Disc, b: Disc, bend: Point): Course {
+  const control = { x: (a.x + b.x) / 2 + bend.x, y: (a.y + b.y) / 2 + bend.y }
+  const edgeOf = ({ x, y, radius }: Disc): Point => {
+    const share = radius / Math.hypot(control.x - x, control.y - y)
+    return { x: x + share * (control.x - x), y: y + share * (control.y - y) }
+  }
+  return [edgeOf(a), control, edgeOf(b)]
 }
 
 function pointOn([start, control, end]: Course, share: number): Point {
@@ -40,7 +43,7 @@ export function drawLink(shown: ShownLink, [start, control, end]: Course, { pale
   const stroke = isPlain ? palette.backoff : colorsOf(shown.tone, palette).stroke
   const area = path(`${key} area`, d, { stroke: 'transparent', 'stroke-width': HIT_WIDTH })
   return [
-    path(key, d, { stroke, 'stroke-width': isPlain ? 1 : 2.5, 'stroke-dasharray': shown.isDashed ? '6 4' : 'none' }),
+    path(key, d, { stroke, 'stroke-width': isPlain ? 1 : 2, 'stroke-dasharray': shown.isDashed ? '6 4' : 'none' }),
     { ...area, target: { link: shown, row: -1 }, label: describeLink(shown) },
   ]
 }

@@ -1,115 +1,70 @@
-// Places the nodes, and draws each with its state and its records or partitions.
+// Draws a node as a disc in the tone of its state, with its rings and its caption. Draws a zone as a box.
 
-import { capitalize } from '../../base/core/text/grammar.ts'
-import type { Point, Rect, Size } from '../svg/shapes.ts'
-import { rect } from '../svg/shapes.ts'
+import { formatCount } from '../../base/core/text/grammar.ts'
+import type { Palette } from '../svg/palette.ts'
+import { path, rect, text } from '../svg/shapes.ts'
 import { textWidth, wrap } from '../svg/text.ts'
+import { colorsOf } from '../svg/tones.ts'
+import { alignments } from './caption.ts'
 import { describeNode } from './describe.ts'
-import type { ItemLayout } from './drawItems.ts'
-import { drawItems, layOutItems } from './drawItems.ts'
-import type { ClusterShape, Frame } from './shapes.ts'
-import { BOLD, centerOf, colorsOf, FONT, hitArea, LINE_HEIGHT, ringOf, textLines } from './shapes.ts'
-import type { ShownNode } from './state.ts'
+import { drawRings } from './drawTimers.ts'
+import type { PlacedNode, PlacedZone } from './layout.ts'
+import { BOLD, boxAround, type ClusterShape, circlePath, FONT, hitArea, LINE_HEIGHT, textLines } from './shapes.ts'
 
-const GAP = 6
-const PADDING = 3
-/** The widths of the boxes on the left and on the right, as fractions of the whole. */
-const COLUMNS = { hubs: 0.32, others: 0.41 }
-const MAX_COLUMN_WIDTH = 200
-const RING_NODE_WIDTH = { few: 116, many: 88 }
-/** A ring needs this much height for each node. */
-const RING_HEIGHT_PER_NODE = 38
-const FEW_NODES = 5
-/** A box grows to this fraction of the height that it has for itself. */
-const STRETCH = 0.8
+const ZONE_PADDING = 6
 
-type Contents = {
-  readonly title: readonly string[]
-  readonly lines: readonly string[]
-  readonly items: ItemLayout
-  readonly height: number
-}
-
-/** The first fact follows the name if it fits there. Otherwise only a hub has a line for it. */
-function contentsOf(shown: ShownNode, width: number): Contents {
-  const { node, state, facts = [] } = shown
-  const room = width - 2 * PADDING
-  const name = /^n\d/.test(node.name) || node.name.includes('.') ? node.name : capitalize(node.name)
-  const withFact = [name, ...facts.slice(0, 1)].join(', ')
-  const fits = textWidth(withFact, BOLD) <= room
-  const title = wrap(fits ? withFact : name, BOLD, room)
-  const lines = [state, ...(fits || !node.isHub ? [] : facts.slice(0, 1))].flatMap((line) => wrap(line, FONT, room))
-  const items = layOutItems(shown, room)
-  return { title, lines, items, height: (title.length + lines.length) * LINE_HEIGHT + items.height + 2 * PADDING }
-}
-
-export const isRing = (nodes: readonly ShownNode[]): boolean => nodes.every(({ node }) => !node.isHub)
-
-function sizesOf(nodes: readonly ShownNode[], whole: number): Size[] {
-  const inRing = Math.min(RING_NODE_WIDTH[nodes.length > FEW_NODES ? 'many' : 'few'], whole / 3)
-  return nodes.map((shown) => {
-    const width = isRing(nodes)
-      ? inRing
-      : Math.min(whole * COLUMNS[shown.node.isHub ? 'hubs' : 'others'], MAX_COLUMN_WIDTH)
-    return { width, height: contentsOf(shown, width).height }
-  })
-}
-
-/** The indexes of the hubs, and of the others. */
-const columnsOf = (nodes: readonly ShownNode[]): number[][] =>
-  [true, false].map((is) => [...nodes.keys()].filter((n) => Boolean(nodes[n].node.isHub) === is))
-
-const sum = (values: readonly number[]): number => values.reduce((a, b) => a + b, 0)
-
-/** The least height in which the nodes fit. */
-export function nodesHeight(nodes: readonly ShownNode[], width: number): number {
-  if (isRing(nodes)) return RING_HEIGHT_PER_NODE * Math.max(nodes.length, 4)
-  const sizes = sizesOf(nodes, width)
-  return Math.max(...columnsOf(nodes).map((column) => sum(column.map((n) => sizes[n].height + GAP)) - GAP))
-}
-
-/** The box of each node. Together they span the area. */
-export function placeNodes(nodes: readonly ShownNode[], area: Rect): Rect[] {
-  const sizes = sizesOf(nodes, area.width)
-  if (isRing(nodes)) return ringOf(sizes, area)
-  const columns = columnsOf(nodes)
-  const most = Math.max(...columns.map(({ length }) => length))
-  const boxes: Rect[] = []
-  for (const column of columns) {
-    const { length } = column
-    const least = column.map((n) => sizes[n].height)
-    const spare = (area.height - sum(least) - GAP * (length - 1)) / length
-    const heights = least.map((height) => Math.max(height, Math.min(height + spare, (STRETCH * area.height) / most)))
-    const reachesEdges = length === most && length > 1
-    const space = (area.height - sum(heights)) / (reachesEdges ? length - 1 : length)
-    for (const [place, n] of column.entries()) {
-      const { width } = sizes[n]
-      const y = area.y + sum(heights.slice(0, place)) + (reachesEdges ? place : place + 0.5) * space
-      boxes[n] = { x: area.x + (nodes[n].node.isHub ? 0 : area.width - width), y, width, height: heights[place] }
-    }
-  }
-  return boxes
-}
-
-export function drawNode(shown: ShownNode, box: Rect, { palette }: Frame, isChosen: boolean): ClusterShape[] {
+export function drawNode(placed: PlacedNode, at: number, palette: Palette, isChosen: boolean): ClusterShape[] {
+  const { shown, lines, disc, timers, caption, box, side } = placed
   const { fill, ink, stroke } = colorsOf(shown.tone, palette)
-  const { title, lines, items, height } = contentsOf(shown, box.width)
   const key = `node ${shown.node.name}`
-  const style = { color: ink, anchor: 'middle' } as const
-  const line = (n: number): Point => ({
-    x: centerOf(box).x,
-    y: box.y + (box.height - height) / 2 + PADDING + n * LINE_HEIGHT,
-  })
+  const top = { x: disc.x, y: disc.y - (lines.length * LINE_HEIGHT) / 2 }
+  const area = hitArea(key, boxAround(disc), { node: shown, row: shown.row }, describeNode(shown))
+  let { y } = box
   return [
-    rect(key, box, { rx: 8, fill, stroke: isChosen ? palette.act : stroke, 'stroke-width': isChosen ? 2.5 : 1 }),
-    ...textLines(`${key} name`, title, line(0), { ...BOLD, ...style }),
-    ...textLines(`${key} state`, lines, line(title.length), { ...FONT, ...style }),
-    ...drawItems(
-      `items ${shown.node.name}`,
-      items,
-      { ...line(title.length + lines.length), x: box.x + PADDING },
-      palette,
-    ),
-    hitArea(key, box, { node: shown, row: shown.row }, describeNode(shown)),
+    path(key, circlePath(disc), { fill, stroke: isChosen ? palette.ink : stroke, 'stroke-width': isChosen ? 2.5 : 1 }),
+    ...drawRings(timers, at, disc, palette),
+    ...textLines(`${key} name`, lines, top, { ...BOLD, color: ink, anchor: 'middle' }),
+    { ...area, attributes: { ...area.attributes, rx: disc.radius } },
+    ...caption.flatMap(({ width, height, draw }) => {
+      y += height
+      return draw({ x: box.x + alignments[side] * (box.width - width), y: y - height }, palette)
+    }),
+  ]
+}
+
+const fillOf = ({ fault }: PlacedZone, palette: Palette): string => (fault ? palette['fail-soft'] : palette.paper)
+
+export const drawZoneBox = (zone: PlacedZone, palette: Palette): ClusterShape =>
+  rect(`zone ${zone.name}`, zone.box, {
+    rx: 8,
+    fill: fillOf(zone, palette),
+    stroke: zone.fault ? palette.fail : palette.line,
+    'stroke-dasharray': zone.fault ? '5 4' : 'none',
+  })
+
+/** Its name, which lies over the links, and the number of its nodes that are not drawn. */
+export function drawZoneTexts(zone: PlacedZone, palette: Palette): ClusterShape[] {
+  const { name, fault, box, hidden } = zone
+  const key = `zone ${name}`
+  const [x, room] = [box.x + ZONE_PADDING + 2, box.width - 2 * ZONE_PADDING - 2]
+  const title = `Zone ${name}${fault ? ` ${fault}` : ''}`
+  const lines = wrap(title, BOLD, room)
+  const back = {
+    x,
+    y: box.y + ZONE_PADDING,
+    width: Math.max(...lines.map((line) => textWidth(line, BOLD))),
+    height: lines.length * LINE_HEIGHT,
+  }
+  const failed = hidden.filter(({ tone }) => tone === 'failed' || tone === 'fault').length
+  const more = [
+    `${formatCount(hidden.length, 'more broker')}${failed > 0 && !fault ? `, ${failed} failed` : ''}`,
+    `${hidden.length} more`,
+  ]
+  const bottom = { x: box.x + box.width / 2, y: box.y + box.height - ZONE_PADDING - LINE_HEIGHT / 2 }
+  const words = hidden.length > 0 ? more.find((each) => textWidth(each, FONT) <= room) : undefined
+  return [
+    { ...rect(`${key} back`, back, { fill: fillOf(zone, palette) }), label: [title, words ?? []].flat().join(', ') },
+    ...textLines(`${key} name`, lines, back, { ...BOLD, color: fault ? palette.fail : palette.ink }),
+    ...(words ? [text(`${key} more`, words, bottom, { ...FONT, color: palette.ink2, anchor: 'middle' })] : []),
   ]
 }

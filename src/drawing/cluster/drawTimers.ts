@@ -1,49 +1,35 @@
-// Draws the running timers as bars that run down. The height is fixed, so that nothing below them moves.
+// Draws a timer as a ring around its node. The ring runs down clockwise, and is red once the timer has expired.
 
-import type { ArmedTimer } from '../../analysis/results/result.ts'
-import { formatCount } from '../../base/core/text/grammar.ts'
-import { rect } from '../svg/shapes.ts'
-import { textWidth, wrap } from '../svg/text.ts'
-import { describeTimeLeft } from './describe.ts'
-import type { Frame } from './shapes.ts'
-import { BOLD, type ClusterShape, FONT, hitArea, LINE_HEIGHT, textLines } from './shapes.ts'
+import type { Palette } from '../svg/palette.ts'
+import { path } from '../svg/shapes.ts'
+import type { ClusterTimer } from './cluster.ts'
+import { type ClusterShape, circlePath, type Disc } from './shapes.ts'
 
-const BAR_HEIGHT = 6
-const BELOW_NAME = BAR_HEIGHT + 4
+/** The room of a ring, in pixels. */
+export const RING = 6
+const THICKNESS = 4
 
-/** Room for some timers with short names, and for 1 more line. */
-export const timersHeight = (count: number): number => count * (LINE_HEIGHT + BELOW_NAME) + LINE_HEIGHT
+const hasExpired = ({ deadline }: ClusterTimer, at: number): boolean => deadline <= at
 
-/** Draws as many whole rows as fit. `at` is in ms. */
-export function drawTimers(timers: readonly ArmedTimer[], at: number, frame: Frame): ClusterShape[] {
-  const { x, width, palette } = frame
-  const shapes: ClusterShape[] = []
-  let [y, count] = [frame.y, 0]
-  const fits = (height: number): boolean => y + height <= frame.y + frame.height + 0.5
-  for (const timer of timers) {
-    const { name, armedAt, deadline, owner, row } = timer
-    const left = describeTimeLeft(timer, at)
-    const figure = { ...BOLD, color: deadline < at ? palette.fail : palette.ink, anchor: 'end' } as const
-    const lines = wrap(name, FONT, width - textWidth(left, figure) - 4)
-    const height = lines.length * LINE_HEIGHT + BELOW_NAME
-    if (!fits(height + (count === 0 || timer === timers.at(-1) ? 0 : LINE_HEIGHT))) break
-    const key = `timer ${count++}`
-    const bar = { x, y: y + height - BELOW_NAME, width, height: BAR_HEIGHT }
-    const share = Math.min(Math.max(deadline - at, 0) / Math.max(deadline - armedAt, 1), 1)
-    const fill = owner === 'kernel' ? palette.kernel : owner === 'setting' ? palette.config : palette.edge
-    shapes.push(
-      ...textLines(`${key} name`, lines, { x, y }, { ...FONT, color: palette.ink }),
-      ...textLines(`${key} left`, [left], { x: x + width, y: bar.y - LINE_HEIGHT }, figure),
-      rect(`${key} ground`, bar, { rx: 3, fill: palette.line2 }),
-      rect(key, { ...bar, width: share * width }, { rx: 3, fill }),
-      hitArea(key, { x, y, width, height }, { isEvent: true, row }, `${name}: ${left}`),
-    )
-    y += height
-  }
-  const more = timers.length - count
-  const note = timers.length === 0 ? 'No timer is running.' : more > 0 ? `and ${formatCount(more, 'other timer')}` : ''
-  return [
-    ...shapes,
-    ...textLines('timers', fits(LINE_HEIGHT) ? [note] : [], { x, y }, { ...FONT, color: palette.ink2 }),
-  ]
+/** The colors of a ring and of its label. */
+export function timerColors(timer: ClusterTimer, at: number): { ring: keyof Palette; ink: keyof Palette } {
+  if (hasExpired(timer, at)) return { ring: 'fail', ink: 'fail' }
+  if (timer.owner === 'kernel') return { ring: 'kernel', ink: 'warn' }
+  return timer.owner === 'setting' ? { ring: 'config', ink: 'act' } : { ring: 'edge', ink: 'ink2' }
+}
+
+/** The first timer has the innermost ring. */
+export function drawRings(timers: readonly ClusterTimer[], at: number, disc: Disc, palette: Palette): ClusterShape[] {
+  return timers.flatMap((timer, n) => {
+    const { node, armedAt, deadline, isPast } = timer
+    const radius = disc.radius + (n + 1) * RING - THICKNESS / 2
+    const ring = circlePath({ ...disc, radius })
+    const look = { stroke: palette[timerColors(timer, at).ring], 'stroke-width': isPast ? THICKNESS / 2 : THICKNESS }
+    const left = hasExpired(timer, at) ? 1 : Math.min((deadline - at) / (deadline - armedAt), 1)
+    const length = 2 * Math.PI * radius
+    return [
+      path(`ring ${node} ${n} ground`, ring, { ...look, stroke: palette.line }),
+      path(`ring ${node} ${n}`, ring, { ...look, 'stroke-dasharray': `0 ${(1 - left) * length} ${length} 0` }),
+    ]
+  })
 }

@@ -1,38 +1,36 @@
 // Divides a stage among the variants, so that their pictures are as large as they can be.
 
 import type { Size } from '../svg/shapes.ts'
-import { type Detail, details, leastHeight } from './picture.ts'
+import { leastHeight } from './picture.ts'
 import type { ClusterState } from './state.ts'
 
 /** The size is that of each picture before it is scaled. A picture that needs more height makes the page scroll. */
-export type Fit = Size & { readonly columns: number; readonly scale: number; readonly detail: Detail }
+export type Fit = Size & { readonly columns: number; readonly scale: number }
 
-/** In pixels at the usual font size, as in cluster.css: the name above a picture, and the margins on both sides together. */
-const HEADER = 30
-const MARGINS = { x: 24, y: 16 }
+/** In pixels at the usual font size, as in cluster.css: the margins on both sides together. */
+const MARGINS = { x: 32, y: 16 }
 /** A picture is enlarged only while it keeps the room for the labels of its messages. */
-const MIN_WIDTH = { plain: 296, enlarged: 390 }
-/** From 4 down to 1.2, and 1. Variants are easier to compare side by side, so a smaller gain does not stack them. */
-const SCALES = [...Array.from({ length: 57 }, (_, n) => 4 - n / 20), 1]
+const MIN_WIDTH = { plain: 296, enlarged: 480 }
+/** A picture is enlarged in such steps, until its stage seems this wide. */
+const SCALE_STEP = 0.05
+const SEEMING_WIDTH = 800
+/** An enlarged picture leaves this share of its height free, for captions that grow. */
+const RESERVE = 0.15
 
-/** `states` has one entry for each variant. A stage with a height of 0 has no limit. */
-export function fitStage(stage: Size, states: readonly ClusterState[]): Fit {
+/** `states` has one entry for each variant. `head` is the height of a heading. A stage with a height of 0 has no limit. */
+export function fitStage(stage: Size, states: readonly ClusterState[], head: number): Fit {
   const { length } = states
-  const fitOf = (columns: number, scale: number, detail: Detail): Fit => ({
+  const fitOf = (columns: number, scale: number): Fit => ({
     columns,
     scale,
-    detail,
     width: (stage.width / columns - MARGINS.x) / scale,
-    height: (stage.height / Math.ceil(length / columns) - HEADER - MARGINS.y) / scale,
+    height: (stage.height / Math.ceil(length / columns) - head - MARGINS.y) / scale,
   })
   const isWideEnough = ({ width, scale }: Fit): boolean => width >= MIN_WIDTH[scale > 1 ? 'enlarged' : 'plain']
-  const arrangements = (scale: number, detail: Detail): Fit[] =>
-    states.map((_, n) => fitOf(length - n, scale, detail)).filter(isWideEnough)
-  return (
-    details
-      .flatMap((detail) => SCALES.flatMap((scale) => arrangements(scale, detail)))
-      .find((fit) => states.every((state) => leastHeight(state, fit.width, fit.detail) <= fit.height)) ??
-    arrangements(1, 'brief').at(0) ??
-    fitOf(1, 1, 'brief')
-  )
+  const arrangements = (scale: number): Fit[] => states.map((_, n) => fitOf(length - n, scale)).filter(isWideEnough)
+  const steps = Math.max(Math.floor((stage.width / SEEMING_WIDTH - 1) / SCALE_STEP), 0)
+  const scales = Array.from({ length: steps + 1 }, (_, n) => 1 + (steps - n) * SCALE_STEP)
+  const fits = ({ width, height, scale }: Fit): boolean =>
+    states.every((state) => leastHeight(state, width) <= height * (scale > 1 ? 1 - RESERVE : 1))
+  return scales.flatMap(arrangements).find(fits) ?? arrangements(1).at(0) ?? fitOf(1, 1)
 }

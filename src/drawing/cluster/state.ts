@@ -1,21 +1,26 @@
 // The state of a cluster at an instant, as the picture and its description show it.
 
-import type { ArmedTimer } from '../../analysis/results/result.ts'
+import type { Machine } from '../../analysis/results/machine.ts'
+import type { MachineChoice } from '../../analysis/results/shownMachine.ts'
 import { countUpTo } from '../../base/core/binarySearch.ts'
+import { groupBy } from '../../base/core/groupBy.ts'
 import type {
   ClusterHistory,
   ClusterLink,
   ClusterMessage,
   ClusterNode,
+  ClusterTimer,
   LinkState,
-  MachineState,
   NodeItem,
   NodeState,
 } from './cluster.ts'
+import { timersThatMatter } from './timers.ts'
 
 export type ClusterChoice = {
-  /** The name of the node whose state machine is shown. By default, it is the one that changed last. */
-  readonly node?: string | undefined
+  /** Selects a state machine to draw. By default, there is none. */
+  readonly machine?: MachineChoice | undefined
+  /** Selects the timers, each by a part of its name. By default, those that matter are shown. */
+  readonly timers?: readonly string[]
   readonly hideRoutine?: boolean | undefined
   /** The ids of the measures that get a counter. */
   readonly measures?: readonly string[]
@@ -28,17 +33,16 @@ export type ShownMessage = { readonly message: ClusterMessage; readonly progress
 
 export type ShownLink = LinkState & { readonly link: ClusterLink; readonly messages: readonly ShownMessage[] }
 
+export type ShownZone = { readonly name: string; readonly fault: string | undefined }
+
 export type ClusterState = {
   readonly at: number
   readonly nodes: readonly ShownNode[]
   readonly links: readonly ShownLink[]
   readonly counters: readonly NodeItem[]
-  /** The diagram of a chosen one is drawn even if the picture must grow for it. */
-  readonly machine: (MachineState & { readonly isChosen?: true }) | undefined
-  /** Undefined in a lab without timers. */
-  readonly timers: readonly ArmedTimer[] | undefined
-  /** No room is kept for further timers. */
-  readonly hasChosenTimers?: true
+  readonly zones: readonly ShownZone[]
+  readonly machine: Machine | undefined
+  readonly timers: readonly ClusterTimer[]
 }
 
 /** With more nodes than this next to a hub, the minor ones are summarized. */
@@ -52,19 +56,16 @@ const keyOf = (ends: readonly string[]): string => ends.toSorted().join('\n')
 
 /** Prepares a cluster for queries at any instant in ms. A fraction of a ms only moves the messages. */
 export function stateReader(cluster: ClusterHistory): (at: number, choice: ClusterChoice) => ClusterState {
-  const nodes = summarized(cluster.nodes)
+  // How many nodes a zone has room for depends on the picture.
+  const nodes = cluster.zones ? cluster.nodes : summarized(cluster.nodes)
   const links = cluster.links.filter(({ ends }) => ends.every((end) => nodes.some(({ name }) => name === end)))
   const traffic = new Map(links.map(({ ends }) => [keyOf(ends), [] as ClusterMessage[]]))
   for (const message of cluster.messages.toSorted((a, b) => a.sentAt - b.sentAt))
     traffic.get(keyOf([message.from, message.to]))?.push(message)
 
-  return (exact, { node, hideRoutine = false, measures = [] }) => {
+  return (exact, { machine, timers, hideRoutine = false, measures = [] }) => {
     const at = Math.floor(exact)
-    const isShown = ({ isRoutine }: { readonly isRoutine?: boolean | undefined }): boolean =>
-      !(hideRoutine && isRoutine)
-    const chosen = nodes.find(({ name }) => name === node)?.machineAt?.(at)
-    const latest = (): MachineState | undefined =>
-      nodes.flatMap((each) => each.machineAt?.(at) ?? []).sort((a, b) => b.row - a.row)[0]
+    const all = (cluster.timersAt?.(at) ?? []).filter(isLatest)
     return {
       at,
       nodes: nodes.map((each) => ({ ...each.stateAt(at), node: each })),
@@ -74,19 +75,22 @@ export function stateReader(cluster: ClusterHistory): (at: number, choice: Clust
           traffic.get(keyOf(link.ends)) ?? [],
           exact,
           state?.isDashed && state.tone !== 'failed' ? Infinity : LOSS_SHOWN_MS,
-        ).filter(({ message }) => isShown(message))
+        ).filter(({ message }) => !(hideRoutine && message.isRoutine))
         return state ? { ...state, link, messages } : []
       }),
       counters: cluster.countersAt?.(at, measures) ?? [],
-      machine: chosen ? { ...chosen, isChosen: true } : latest(),
-      timers: cluster.timersAt?.(at).filter(isShown).filter(isLatest),
+      zones: (cluster.zones ?? []).map(({ name, faultAt }) => ({ name, fault: faultAt(at) })),
+      machine: machine && cluster.machineAt?.(at, machine),
+      timers: timers
+        ? all.filter(({ name, isPast }) => !isPast && timers.some((part) => name.includes(part)))
+        : timersThatMatter(all, nodes),
     }
   }
 }
 
 /** A timer that is restarted when it expires is listed twice at that instant. */
-const isLatest = ({ name, row }: ArmedTimer, _: number, all: readonly ArmedTimer[]): boolean =>
-  all.every((other) => other.name !== name || other.row <= row)
+const isLatest = ({ name, row }: ClusterTimer, _: number, all: readonly ClusterTimer[]): boolean =>
+  all.every((other) => other.name !== name || other.isPast || other.row <= row)
 
 function messagesAt(messages: readonly ClusterMessage[], at: number, lossShownFor: number): ShownMessage[] {
   const end = countUpTo(messages, at, ({ sentAt }) => sentAt)
@@ -98,15 +102,21 @@ function messagesAt(messages: readonly ClusterMessage[], at: number, lossShownFo
   })
 }
 
+/** The first `count` nodes that are not minor, or else the first minor ones, in their order. */
+export function mainNodes(nodes: readonly ClusterNode[], count: number): ClusterNode[] {
+  const main = nodes.toSorted((a, b) => Number(a.isMinor ?? false) - Number(b.isMinor ?? false)).slice(0, count)
+  return nodes.filter((node) => main.includes(node))
+}
+
 function summarized(nodes: readonly ClusterNode[]): readonly ClusterNode[] {
   const others = nodes.filter(({ isHub }) => !isHub)
   if (others.length === nodes.length || others.length <= MAX_NODES) return nodes
-  const rest = others.toSorted((a, b) => Number(a.isMinor ?? false) - Number(b.isMinor ?? false)).slice(MAX_NODES - 1)
+  const main = mainNodes(others, MAX_NODES - 1)
+  const rest = others.filter((node) => !main.includes(node))
   const stateAt = (at: number): NodeState => {
-    const counts = new Map<string, number>()
-    for (const { state } of rest.map((node) => node.stateAt(at))) counts.set(state, (counts.get(state) ?? 0) + 1)
-    const parts = [...counts].sort((a, b) => b[1] - a[1]).map(([state, count]) => `${count} ${state}`)
+    const groups = [...groupBy(rest, (node) => node.stateAt(at).state)].sort((a, b) => b[1].length - a[1].length)
+    const parts = groups.map(([state, { length }]) => (groups.length > 1 ? `${length} ${state}` : state))
     return { state: parts.join(', '), tone: 'plain', row: -1 }
   }
-  return [...nodes.filter((node) => !rest.includes(node)), { name: `${rest.length} others`, stateAt }]
+  return [...nodes.filter((node) => !rest.includes(node)), { name: `${rest.length} more`, stateAt }]
 }

@@ -19,22 +19,27 @@ const HEADER_HEIGHT = 36
 const COLUMNS = 2
 
 export function clusterBlock(snapshot: Snapshot, { names }: Summary, sheet: Sheet): ImageBlock {
-  const { scenario, model, traces, groups, cursor } = snapshot
+  const { scenario, groups, cursor, selected } = snapshot
   const { palette } = sheet
   const variants = snapshot.shown.flatMap(({ lanes }, variant) => (lanes.length > 0 ? variant : []))
   const column = sheet.width / Math.min(variants.length, COLUMNS)
   const width = column - 2 * MARGIN
   const style = { size: 15, isBold: true, color: palette.ink }
-  const choice = { ...scenario.view, measures: statedMeasures(snapshot, snapshot.compared) }
-  const states = variants.map((variant) =>
-    stateReader(buildCluster(snapshot, variant, groups[variant]))(cursor + STILL, choice),
-  )
-  const height = Math.max(...states.map((state) => leastHeight(state, width, 'full')))
+  const { node, hideRoutine } = scenario.view ?? {}
+  const measures = statedMeasures(snapshot, snapshot.compared)
+  const states = variants.map((variant) => {
+    const machine = { node, row: selected?.variant === variant ? selected.row : undefined }
+    return stateReader(buildCluster(snapshot, variant, groups[variant]))(cursor + STILL, {
+      machine,
+      hideRoutine,
+      measures,
+    })
+  })
+  const height = Math.max(...states.map((state) => leastHeight(state, width)))
   const rowHeight = HEADER_HEIGHT + 2 * MARGIN + height
   const band = element('rect', { x: -MARGIN, width: column, height: HEADER_HEIGHT, fill: palette.line2 })
   const parts = variants.map((variant, n) => {
-    const sentence = (row: number): string => model.events.sentence(traces[variant], row)
-    const { shapes } = drawCluster(states[n], { width, height, palette, sentence, node: choice.node })
+    const { shapes } = drawCluster(states[n], { width, height, palette, node })
     const [title] = wrapAtMost(names[variant], style, width, 1)
     const content =
       band + textElement(title, 0, HEADER_HEIGHT / 2, style) + moved(shapesToXml(shapes), 0, HEADER_HEIGHT + MARGIN)

@@ -89,7 +89,7 @@ export function drawMachine(machine: Machine, step: MachineStep, area: Rect, pal
       .toSorted((a, b) => Number(a.isLast) - Number(b.isLast))
       .flatMap((arc) => {
         const [start, side] = [yOf(arc.start), Math.sign(arc.start - arc.from)]
-        const lines = wrap(arc.label, FONT, innerRail - right - 6)
+        const lines = wrap(arc.label, arc.isLast ? BOLD : FONT, innerRail - right - 6)
         // A label is on the free side of its line. With both sides free, its second line is below.
         const first = side > 0 ? start + 8 : start - 8 - (side < 0 ? (lines.length - 1) * LINE : 0)
         const head = `m${HEAD} ${-HEAD}l${-HEAD} ${HEAD}l${HEAD} ${HEAD}`
@@ -104,7 +104,11 @@ export function drawMachine(machine: Machine, step: MachineStep, area: Rect, pal
       const center = { x: x + width / 2, y: yOf(n) }
       return [
         rect(`state ${n}`, { x: x + 0.5, y: topOf(n), width: width - 0.5, height }, { rx: 5, fill, stroke }),
-        text(`state ${n} name`, state, center, { ...(isCurrent && textWidth(state, BOLD) <= width ? BOLD : FONT), color: ink, anchor: 'middle' }),
+        text(`state ${n} name`, state, center, {
+          ...(isCurrent && textWidth(state, BOLD) <= width ? BOLD : FONT),
+          color: ink,
+          anchor: 'middle',
+        }),
       ]
     }),
   ]

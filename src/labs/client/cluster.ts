@@ -1,31 +1,29 @@
 // The cluster of a client: its application, its brokers, and its connection to each.
 
+import type { ArmedTimer } from '../../analysis/results/result.ts'
 import type { SequenceMessage } from '../../analysis/results/sequence.ts'
 import type { Lane, Mark, Tone } from '../../base/core/lanes/lane.ts'
 import { tones } from '../../base/core/lanes/lane.ts'
 import type { LastRow } from '../../base/core/trace/lastRows.ts'
 import { indexLastRows } from '../../base/core/trace/lastRows.ts'
 import {
-  causeOf,
   fieldOf,
   kindOf,
   restFieldsOf,
   rowsOfKind,
   subjectAt,
-  timeOfRow,
+  type Trace,
   wordAt,
 } from '../../base/core/trace/trace.ts'
 import { isReadyState } from '../../base/core/trace/words.ts'
 import { faultKindOf } from '../../base/scenario/faultFields.ts'
-import { switchValue } from '../../base/scenario/switches.ts'
 import type {
   ClusterBuilder,
   ClusterLink,
   ClusterMessage,
   ClusterNode,
   ClusterSource,
-  Diagram,
-  MachineState,
+  ClusterTimer,
   NodeState,
 } from '../../drawing/cluster/cluster.ts'
 import type { Offer } from '../../drawing/cluster/faults.ts'
@@ -38,19 +36,6 @@ import { logViewer, sequencesOf } from './clusterLog.ts'
 const CLIENT = 'client'
 /** In ms. A poll timeout is listed only if it is this long, and can delay the check of an earlier timer. */
 const SHORTEST_POLL = 1000
-
-/** Kafka: clients/ConnectionState and ClusterConnectionStates. */
-const diagram: Diagram = {
-  DISCONNECTED: ['CONNECTING'],
-  CONNECTING: ['CHECKING_API_VERSIONS', 'READY', 'DISCONNECTED'],
-  CHECKING_API_VERSIONS: ['READY', 'DISCONNECTED'],
-  READY: ['DISCONNECTED'],
-}
-const legacyDiagram: Diagram = {
-  CONNECTING: ['CONNECTED', 'DISCONNECTED'],
-  CONNECTED: ['DISCONNECTED'],
-  DISCONNECTED: ['CONNECTING'],
-}
 
 /** For faults whose label is too long for a node. */
 const shortStates: { readonly [kind: string]: string } = {
@@ -67,6 +52,17 @@ const timerKeys: { readonly [name: string]: string | undefined } = {
   'setup timeout': 'socket.connection.setup.timeout.ms',
   'kernel timeout': 'tcp_syn_retries',
   'request timeout': 'request.timeout.ms',
+}
+
+/** They run in a healthy client too, or are steps within a longer wait. */
+const MINOR_TIMER = /^(metadata\.max|next SYN|poll timeout|retransmission|linger|connections\.max)/
+
+/** The timers of a connection attempt are drawn on its broker, and the others on the client. */
+function placed(trace: Trace, timer: ArmedTimer): ClusterTimer {
+  const [label] = timer.name.split(',')
+  const { kind: what, name } = subjectAt(trace, timer.row)
+  const node = what === 'connection' && kindOf(trace, timer.row) !== kind.SEND ? name : CLIENT
+  return { ...timer, node, label, key: timerKeys[label], isMinor: MINOR_TIMER.test(label) }
 }
 
 const offersOf = (node: number): Offer[] => [
@@ -101,7 +97,7 @@ export const clusterOf: ClusterBuilder = (source) => {
           ({ row, armedAt, deadline }, n) =>
             kindOf(trace, row) !== kind.POLL || (n > 0 && deadline - armedAt >= SHORTEST_POLL),
         )
-        .map((timer) => ({ ...timer, key: timerKeys[timer.name.split(',')[0]] })),
+        .map((timer) => placed(trace, timer)),
   }
 }
 
@@ -140,7 +136,7 @@ function brokerOf(
   host: number,
   lastRow: LastRow,
 ): { node: ClusterNode; link: ClusterLink } {
-  const { scenario, variant, trace, group } = source
+  const { scenario, trace, group } = source
   const faults = new FaultTarget(
     source,
     ({ node, kind }) => node === host || faultTargetOf(kind) !== undefined,
@@ -155,15 +151,13 @@ function brokerOf(
   const connections = trace.subjects.flatMap((subject, n) =>
     subject.kind === 'connection' && subject.host === host ? n : [],
   )
-  const isLegacy = switchValue(scenario.variants[variant], 'checkingFrom') === undefined
   // The connection with the broker's own id takes the place of the bootstrap connection, until a rebootstrap.
   const stateRowAt = (at: number): number => {
     const rows = connections.map((each) => lastRow(kind.STATE, each, at))
     const own = rows.at(-1) ?? -1
-    return isOpen(stateIn(own, 'to')) ? own : Math.max(-1, ...rows)
+    return isOpen(stateIn(own)) ? own : Math.max(-1, ...rows)
   }
-  const stateIn = (row: number, field: 'from' | 'to'): string =>
-    row < 0 ? 'none' : wordAt(trace, row, field).replace('ABSENT', 'none')
+  const stateIn = (row: number): string => (row < 0 ? 'none' : wordAt(trace, row, 'to').replace('ABSENT', 'none'))
 
   const logAt = logViewer(source, host)
   const stateAt = (at: number): NodeState => {
@@ -179,24 +173,9 @@ function brokerOf(
     if (faults.hasEnded('new address', at)) return { state: 'has a new address', tone: 'plain', row }
     return { state: row < 0 ? 'not tried' : 'running', tone: 'plain', row }
   }
-  const machineAt = (at: number): MachineState => {
-    const row = stateRowAt(at)
-    const isBootstrap = row >= 0 && (subjectAt(trace, row).node ?? 0) < 0
-    return {
-      title: `${isBootstrap ? 'Bootstrap connection' : 'Connection'} to ${name}`,
-      diagram: isLegacy ? legacyDiagram : diagram,
-      from: stateIn(row, 'from'),
-      to: stateIn(row, 'to'),
-      row,
-      triggerRow:
-        row >= 0 && causeOf(trace, row) > 0 && timeOfRow(trace, causeOf(trace, row)) === timeOfRow(trace, row)
-          ? causeOf(trace, row)
-          : row,
-    }
-  }
   const linkStateAt: ClusterLink['stateAt'] = (at) => {
     const row = stateRowAt(at)
-    const state = stateIn(row, 'to')
+    const state = stateIn(row)
     const { tone = 'plain' } = marksOf(lane, ['span'], at, (end) => end > at).at(-1) ?? {}
     const own = isOpen(state) ? { state, tone, isDashed: !isReadyState(wordAt(trace, row, 'to')) } : undefined
     return linkFaults.linkStateAt(at) ?? own
@@ -206,7 +185,6 @@ function brokerOf(
       name,
       isMinor: faults.isFaultless && stateRowAt(trace.until) < 0,
       stateAt: (at) => ({ ...stateAt(at), ...logAt(at) }),
-      machineAt,
       actionsAt: faults.actionsAt,
     },
     link: { ends: [CLIENT, name], stateAt: linkStateAt, actionsAt: linkFaults.actionsAt },

@@ -1,13 +1,13 @@
 // The cluster of a failover: the producer, the controller, and the brokers with their logs.
 
-import type { ArmedTimer } from '../../analysis/results/result.ts'
+import { arrayOf } from '../../base/core/arrays.ts'
 import { countUpTo } from '../../base/core/binarySearch.ts'
 import { groupBy } from '../../base/core/groupBy.ts'
 import { memoize } from '../../base/core/memoize.ts'
 import { formatCount } from '../../base/core/text/grammar.ts'
 import { formatNumber } from '../../base/core/text/number.ts'
 import { indexLastRows, type LastRow } from '../../base/core/trace/lastRows.ts'
-import { fieldOf, hasRule, rowsOfKind, type Trace, timeOfRow, wordAt } from '../../base/core/trace/trace.ts'
+import { fieldOf, hasRule, rowsOfKind, subjectAt, type Trace, timeOfRow, wordAt } from '../../base/core/trace/trace.ts'
 import { asSimulated } from '../../base/scenario/detail.ts'
 import type {
   ClusterBuilder,
@@ -16,7 +16,7 @@ import type {
   ClusterSource,
   NodeState,
 } from '../../drawing/cluster/cluster.ts'
-import { marked, type NodeItem } from '../../drawing/cluster/cluster.ts'
+import { type ClusterTimer, type ClusterZone, marked, type NodeItem } from '../../drawing/cluster/cluster.ts'
 import { FaultTarget, isLinkFault, linkOffers, type Offer } from '../../drawing/cluster/faults.ts'
 import { STATE } from '../../models/client/trace/events.ts'
 import { isConsumerFault } from './consumerFaults.ts'
@@ -29,9 +29,9 @@ import { timerOf } from './results/producerWaits.ts'
 import { totalCountOf } from './results/records.ts'
 import { compile } from './scenario/compile.ts'
 import { sessionKeyOf } from './scenario/settingKeys.ts'
-import { hasConsumers } from './scenario/types.ts'
+import { hasConsumers, zoneNames } from './scenario/types.ts'
 import { isZoneFault, zoneOf } from './scenario/zones.ts'
-import { fromBits, HEARTBEAT, NO_LEADER, PARTITION, QUORUM, SESSION } from './trace/events.ts'
+import { fromBits, HEARTBEAT, HIGH_WATERMARK, NO_LEADER, PARTITION, QUORUM, SESSION } from './trace/events.ts'
 import { brokerName, roundedCount } from './trace/rows.ts'
 import { CONTROLLER_ELECTED } from './trace/rules.ts'
 
@@ -50,12 +50,14 @@ export const clusterOf: ClusterBuilder = (source) => {
   const { scenario, variant, trace } = source
   const run = failoverRun(trace, compile(asSimulated(scenario, trace), variant))
   const { brokers, latency } = run.input
+  const { zones } = run.input.workload
   const lastRow = indexLastRows(trace, [STATE, HEARTBEAT])
   const logs = logViewer(run)
   const nameOf = (subject: number): string =>
     trace.subjects[subject].kind === 'client' ? PRODUCER : trace.subjects[subject].name
   const cluster: ReturnType<ClusterBuilder> = {
     nodes: [producerOf(run), controllerOf(run), ...brokers.map((broker) => brokerOf(source, run, broker, logs))],
+    ...(zones > 1 && { zones: zoneNames.slice(0, zones).map((name) => zoneNamed(source, name)) }),
     links: brokers.flatMap((broker) => linksOf(source, run, broker, lastRow)),
     messages: source.messages.flatMap((message) => {
       const [from, to] = [message.from, message.to].map(nameOf)
@@ -68,6 +70,17 @@ export const clusterOf: ClusterBuilder = (source) => {
       [...sessionTimers(run, lastRow, at), ...requestTimers(run, at)].sort((a, b) => a.deadline - b.deadline),
   }
   return hasConsumers(scenario) ? withConsumers(cluster, source) : cluster
+}
+
+function zoneNamed(source: ClusterSource, name: string): ClusterZone {
+  const faults = new FaultTarget(source, (fault) => isZoneFault(fault) && (fault.zone ?? 'A') === name, [])
+  return {
+    name,
+    faultAt(at) {
+      const [fault] = faults.at(at)
+      return fault && (fault.kind === 'cut zone' ? 'drops all packets' : 'is down')
+    },
+  }
 }
 
 /** Returns a function that finds a partition's latest PARTITION row, or -1. */
@@ -121,27 +134,43 @@ function controllerOf(run: FailoverRun): ClusterNode {
   return { name: CONTROLLER, isHub: true, stateAt }
 }
 
-type LogViewer = (broker: number, at: number) => Pick<NodeState, 'items'>
+type LogViewer = (broker: number, at: number) => Pick<NodeState, 'facts' | 'items' | 'log'>
 
-/** The length of a broker's log, and the extra copies of records in it. */
+/** The picture has room for this many of the latest batches. */
+const SHOWN_BATCHES = 8
+
+/** The end of a broker's log, its length, and the extra copies of records in it. Only a leader has a high watermark. */
 function logViewer({ trace, input, partition, records }: FailoverRun): LogViewer {
   const logAt = indexLogs(trace, partition)
   const sizes = groupBy(records, ({ batch }) => batch)
+  const marks = rowsOfKind(trace, HIGH_WATERMARK).filter((row) => fieldOf(trace, row, 'partition') === partition)
   const countOf = (batches: Iterable<number>): number =>
     [...batches].reduce((total, batch) => total + totalCountOf(sizes.get(batch) ?? []), 0) /
     input.scale.partitions[partition]
-  const itemsOf = memoize((log: NonNullable<ReplicaLog>): NodeItem[] => {
+  const totalsOf = memoize((log: NonNullable<ReplicaLog>) => {
     const batches = batchesOf(log)
     const copies = roundedCount(trace, countOf(batches) - countOf(new Set(batches)))
-    return [
-      { label: formatCount(roundedCount(trace, countOf(batches)), 'record'), tone: 'plain' },
-      ...marked(copies, formatCount(copies, 'duplicate')),
-    ]
+    return {
+      facts: [formatCount(roundedCount(trace, countOf(batches)), 'record')],
+      items: marked(copies, formatCount(copies, 'duplicate')),
+    }
   })
   return (broker, at) => {
     if (!input.assignments[partition].includes(broker)) return {}
     const log = logAt(broker, at)
-    return { items: log ? itemsOf(log) : [] }
+    const length = log?.length ?? 0
+    const mark = marks[countUpTo(marks, at, (row) => timeOfRow(trace, row)) - 1]
+    const committed = mark === undefined ? 0 : Math.min(fieldOf(trace, mark, 'offset'), length)
+    const first = Math.max(Math.min(length - SHOWN_BATCHES, committed), 0)
+    const cells = arrayOf(
+      length - first,
+      (n): NodeItem => ({ label: '', tone: first + n < committed ? 'healthy' : 'pending' }),
+    )
+    const leader = mark === undefined ? input.assignments[partition][0] : subjectAt(trace, mark).host
+    return {
+      ...(log ? totalsOf(log) : { facts: ['0 records'] }),
+      log: { cells, highWatermark: leader === broker ? committed - first : undefined, isExcerpt: true },
+    }
   }
 }
 
@@ -153,17 +182,31 @@ function brokerOf(source: ClusterSource, run: FailoverRun, broker: number, logAt
   )
   const { zones } = run.input.workload
   const states = brokerStatesOf(run, broker)
+  const { assignments, scale } = run.input
+  const ledAt = (at: number): number =>
+    run.periods.reduce(
+      (sum, periods, partition) =>
+        sum + (periods.findLast(({ from }) => from <= at)?.leader === broker ? scale.partitions[partition] : 0),
+      0,
+    )
   const stateAt = (at: number): NodeState => {
-    const { label, tone, row } = states[Math.max(countUpTo(states, at, (state) => state.at) - 1, 0)]
-    return {
-      state: label.replace(' · fenced', ', fenced').split(' · ')[0],
-      tone,
-      row,
-      ...(zones > 1 && { facts: [`zone ${zoneOf(broker, zones)}`] }),
-      ...logAt(broker, at),
-    }
+    const { label, tone, row, isOut } = states[Math.max(countUpTo(states, at, (state) => state.at) - 1, 0)]
+    const state = label.replace(' · fenced', ', fenced').split(' · ')[0]
+    if (zones === 1 || assignments.length === 1) return { state, tone, row, ...logAt(broker, at) }
+    // Zones are about all partitions, so the role and the log in one of them say little.
+    if (isOut || !['leads', 'healthy', 'plain'].includes(tone)) return { state, tone, row }
+    const led = ledAt(at)
+    return led > 0
+      ? { state: `leads ${formatCount(led, 'partition')}`, tone: 'leads', row }
+      : { state: 'follower', tone: 'healthy', row }
   }
-  return { name: brokerName(run.trace, broker), stateAt, actionsAt: faults.actionsAt }
+  return {
+    name: brokerName(run.trace, broker),
+    zone: zones > 1 ? zoneOf(broker, zones) : undefined,
+    isMinor: faults.isFaultless && !assignments[run.partition].includes(broker),
+    stateAt,
+    actionsAt: faults.actionsAt,
+  }
 }
 
 const subjectWith = ({ subjects }: Trace, kind: string, broker: number): number =>
@@ -192,9 +235,9 @@ function linksOf(
     const row = lastRow(HEARTBEAT, subjectWith(trace, 'broker', broker), at)
     const silence = at - (row < 0 ? 0 : timeOfRow(trace, row))
     if (silence > input.config.sessionTimeout) return undefined
-    return silence > input.config.heartbeatInterval
-      ? { state: 'no heartbeat', tone: 'failed', isDashed: true }
-      : { state: 'session', tone: 'plain' }
+    if (silence > input.config.heartbeatInterval) return { state: 'no heartbeat', tone: 'failed', isDashed: true }
+    // With zones, the links of all working sessions would hide the others.
+    return input.workload.zones > 1 ? undefined : { state: 'session', tone: 'plain' }
   }
   return [
     {
@@ -206,36 +249,38 @@ function linksOf(
   ]
 }
 
-function sessionTimers(
-  { trace, input }: FailoverRun,
-  lastRow: LastRow,
-  at: number,
-): (ArmedTimer & { isRoutine: boolean })[] {
+const sessionRowsOf = memoize((trace: Trace) => rowsOfKind(trace, SESSION))
+
+function sessionTimers({ trace, input }: FailoverRun, lastRow: LastRow, at: number): ClusterTimer[] {
   const elected =
     rowsOfKind(trace, QUORUM).findLast(
       (row) => timeOfRow(trace, row) <= at && hasRule(trace, row, CONTROLLER_ELECTED),
     ) ?? -1
+  const fencings = (broker: number): number[] =>
+    sessionRowsOf(trace).filter(
+      (row) => fieldOf(trace, row, 'broker') === broker && wordAt(trace, row, 'state') === 'fenced',
+    )
   return input.brokers.flatMap((broker) => {
     const subject = subjectWith(trace, 'broker', broker)
     const heartbeat = lastRow(HEARTBEAT, subject, at)
     // A new controller starts the session again, unless the broker is fenced.
-    const isRenewed =
-      elected > heartbeat &&
-      !rowsOfKind(trace, SESSION).some(
-        (each) =>
-          heartbeat < each &&
-          each < elected &&
-          fieldOf(trace, each, 'broker') === broker &&
-          wordAt(trace, each, 'state') === 'fenced',
-      )
+    const isRenewed = elected > heartbeat && !fencings(broker).some((each) => heartbeat < each && each < elected)
     const row = isRenewed ? elected : heartbeat
     if (row < 0) return []
     const armedAt = timeOfRow(trace, row)
     const deadline = armedAt + input.config.sessionTimeout
-    if (deadline <= at) return []
-    const name = `${brokerName(trace, broker)}: ${sessionKeyOf(input.behavior)}`
+    // The controller notices an expired session at its next check.
+    if (
+      deadline <= at &&
+      (fencings(broker).some((each) => row < each && timeOfRow(trace, each) <= at) ||
+        at > deadline + input.config.sessionCheckInterval)
+    )
+      return []
+    const [node, label] = [brokerName(trace, broker), sessionKeyOf(input.behavior)]
     return {
-      name,
+      name: `${node}: ${label}`,
+      node,
+      label,
       row,
       armedAt,
       deadline,
@@ -245,11 +290,19 @@ function sessionTimers(
   })
 }
 
-function requestTimers({ trace, producer }: FailoverRun, at: number): ArmedTimer[] {
+function requestTimers({ trace, producer }: FailoverRun, at: number): ClusterTimer[] {
   return producer().waits.flatMap((wait) => {
     const { key, armedAt, deadline } = timerOf(trace, wait)
     return wait.from <= at && at < wait.to
-      ? { name: `${PRODUCER}: ${key}`, row: wait.startRow, armedAt, deadline, owner: 'setting' }
+      ? {
+          name: `${PRODUCER}: ${key}`,
+          node: PRODUCER,
+          label: key,
+          row: wait.startRow,
+          armedAt,
+          deadline,
+          owner: 'setting',
+        }
       : []
   })
 }

@@ -8,11 +8,11 @@ import type { LastRow } from '../../base/core/trace/lastRows.ts'
 import { indexLastRows } from '../../base/core/trace/lastRows.ts'
 import type { Trace } from '../../base/core/trace/trace.ts'
 import {
-  causeOf,
   fieldOf,
   kindOf,
   restFieldsOf,
   rowsOfKind,
+  subjectAt,
   subjectOf,
   timeOfRow,
   wordAt,
@@ -23,8 +23,6 @@ import type {
   ClusterMessage,
   ClusterNode,
   ClusterSource,
-  Diagram,
-  MachineState,
   NodeState,
 } from '../../drawing/cluster/cluster.ts'
 import { marked, type NodeItem } from '../../drawing/cluster/cluster.ts'
@@ -42,19 +40,6 @@ const COORDINATOR = 'coordinator'
 const MOVE = 'move coordinator'
 /** The picture of a large group has room for this many. Those with a timeout come first. */
 const MAX_MAIN_CONSUMERS = 4
-
-/** Kafka: ClassicGroupState, and ConsumerGroup.maybeUpdateGroupState, whose short state Assigning is not simulated. */
-const classicDiagram: Diagram = {
-  Empty: ['PreparingRebalance'],
-  PreparingRebalance: ['CompletingRebalance', 'Empty'],
-  CompletingRebalance: ['Stable', 'PreparingRebalance'],
-  Stable: ['PreparingRebalance'],
-}
-const consumerDiagram: Diagram = {
-  Empty: ['Reconciling', 'Stable'],
-  Reconciling: ['Stable', 'Empty'],
-  Stable: ['Reconciling', 'Empty'],
-}
 
 const offersOf = (node: number): Offer[] => [
   { label: 'Crash', kind: 'crash', node },
@@ -88,6 +73,9 @@ export const clusterOf: ClusterBuilder = (source) => {
     timersAt: (at) =>
       timersAt(trace, at, world).map((timer) => ({
         ...timer,
+        node: subjectAt(trace, timer.row).name,
+        label: timer.name.replace(/.*: /, ''),
+        isMinor: kindOf(trace, timer.row) === kind.BATCH,
         isRoutine: kindOf(trace, timer.row) === kind.SESSION && at - timer.armedAt <= world.config.heartbeatInterval,
       })),
   }
@@ -98,7 +86,6 @@ function coordinatorOf(source: ClusterSource, world: GroupWorld, lastRow: LastRo
   const faults = new FaultTarget(source, (fault) => fault.kind === MOVE, [
     { label: 'Move to another broker', kind: MOVE, node: 0 },
   ])
-  const rows = rowsOfKind(trace, kind.STATE)
   const stateIn = (row = -1): string => (row < 0 ? 'Empty' : wordAt(trace, row, 'state'))
   const stateAt = (at: number): NodeState => {
     const row = lastRow(kind.STATE, kind.COORDINATOR_SUBJECT, at)
@@ -116,19 +103,7 @@ function coordinatorOf(source: ClusterSource, world: GroupWorld, lastRow: LastRo
       facts,
     }
   }
-  const machineAt = (at: number): MachineState => {
-    const row = lastRow(kind.STATE, kind.COORDINATOR_SUBJECT, at)
-    const before = rows[rows.indexOf(row) - 1]
-    return {
-      title: 'State of the group',
-      diagram: world.config.protocol === 'consumer' ? consumerDiagram : classicDiagram,
-      from: before === undefined ? '' : stateIn(before),
-      to: stateIn(row),
-      row,
-      triggerRow: row >= 0 && causeOf(trace, row) > 0 ? causeOf(trace, row) : row,
-    }
-  }
-  return { name: COORDINATOR, isHub: true, stateAt, machineAt, actionsAt: faults.actionsAt }
+  return { name: COORDINATOR, isHub: true, stateAt, actionsAt: faults.actionsAt }
 }
 
 const namePartitions = (partitions: readonly number[]): string =>

@@ -1,10 +1,10 @@
-// The cluster of a quorum: its nodes in a ring, with a link between each 2 of them.
+// The cluster of a quorum: its nodes, with a link between each 2 of them.
 
 import type { SequenceMessage } from '../../analysis/results/sequence.ts'
 import { NONE } from '../../base/core/trace/eventKinds.ts'
 import type { LastRow } from '../../base/core/trace/lastRows.ts'
 import { indexLastRows } from '../../base/core/trace/lastRows.ts'
-import { fieldOf, kindOf, wordAt } from '../../base/core/trace/trace.ts'
+import { fieldOf, kindOf, subjectAt, wordAt } from '../../base/core/trace/trace.ts'
 import type { Fault } from '../../base/scenario/faults.ts'
 import type {
   ClusterBuilder,
@@ -12,13 +12,10 @@ import type {
   ClusterMessage,
   ClusterNode,
   ClusterSource,
-  Diagram,
-  MachineState,
   NodeState,
 } from '../../drawing/cluster/cluster.ts'
 import type { Offer } from '../../drawing/cluster/faults.ts'
 import { FaultTarget, isLinkFault, linkOffers, lossAction } from '../../drawing/cluster/faults.ts'
-import type { QuorumBehavior } from './behavior/behavior.ts'
 import { quorumTimersAt } from './explain/timers.ts'
 import { roleTones } from './lanes/node.ts'
 import { outageAt, quorumHistory } from './results/history.ts'
@@ -27,21 +24,15 @@ import type { QuorumWorld } from './scenario/world.ts'
 import * as kind from './trace/events.ts'
 import { isSent, raftNodeName } from './trace/rows.ts'
 
-/** Kafka: raft/QuorumState. Any node follows the leader of a higher epoch, or becomes Unattached in that epoch. */
-function diagramOf({ preVote, votedState }: QuorumBehavior): Diagram {
-  const seeking = preVote === 'asked' ? 'Prospective' : 'Candidate'
-  const usual = ['Unattached', 'Follower']
-  const voted = votedState === 'its own' ? ['Voted'] : []
-  return {
-    Unattached: [...usual, seeking, ...voted],
-    ...(voted.length > 0 && { Voted: [...usual, seeking] }),
-    ...(preVote === 'asked' && { Prospective: [...usual, 'Prospective', 'Candidate'] }),
-    Candidate: [...usual, seeking, 'Leader'],
-    Leader: [...usual, 'Resigned'],
-    Resigned: preVote === 'asked' ? usual : [...usual, 'Candidate'],
-    Follower: [...usual, seeking],
-  }
-}
+/** The label and the setting of a timer, by the kind of the row that starts it. */
+const timerNames = new Map<number, readonly [label: string, key?: string]>([
+  [kind.FETCH_TIMER, ['fetch timer', 'controller.quorum.fetch.timeout.ms']],
+  [kind.QUORUM_TIMER, ['check quorum', 'controller.quorum.fetch.timeout.ms']],
+  [kind.ELECTION_TIMER, ['election timer', 'controller.quorum.election.timeout.ms']],
+  [kind.BACKOFF, ['election backoff', 'controller.quorum.election.backoff.max.ms']],
+  [kind.TICK, ['BeginQuorumEpoch']],
+  [kind.PARKED, ['Fetch waiting']],
+])
 
 type Member = { readonly name: string; readonly node: number; readonly host: number; readonly subject: number }
 
@@ -58,11 +49,20 @@ export const clusterOf: ClusterBuilder = (source) => {
     links: members.flatMap((a, n) => members.slice(n + 1).map((b) => linkOf(source, a, b))),
     messages: messagesOf(source),
     timersAt: (at) =>
-      quorumTimersAt(trace, at, world.config.requestTimeout).map((timer) => ({
-        ...timer,
-        isRoutine: isFetch(timer.row) || timer.name.includes('BeginQuorumEpoch'),
-        key: kindOf(trace, timer.row) === kind.FETCH_TIMER ? 'controller.quorum.fetch.timeout.ms' : undefined,
-      })),
+      quorumTimersAt(trace, at, world.config.requestTimeout).map((timer) => {
+        const [label, key] = timerNames.get(kindOf(trace, timer.row)) ?? [
+          'request timeout',
+          'controller.quorum.request.timeout.ms',
+        ]
+        return {
+          ...timer,
+          node: subjectAt(trace, timer.row).name,
+          label,
+          key,
+          isRoutine: isFetch(timer.row) || timer.name.includes('BeginQuorumEpoch'),
+          isMinor: [kind.QUORUM_TIMER, kind.SENT].includes(kindOf(trace, timer.row)),
+        }
+      }),
   }
 }
 
@@ -88,7 +88,6 @@ function nodeOf(
     ...members.filter((other) => other !== member).map(cutTo),
   ])
   const history = quorumHistory(trace)
-  const diagram = diagramOf(world.behavior)
   const fact = (label: string, row: number, field: string): string[] =>
     row < 0 || fieldOf(trace, row, field) === NONE ? [] : [`${label} ${fieldOf(trace, row, field)}`]
   const isRunning = (at: number): boolean =>
@@ -112,12 +111,7 @@ function nodeOf(
       ? { state: 'paused', tone: 'fault', row, facts }
       : { state, tone: roleTones.get(role) ?? 'plain', row, facts }
   }
-  const machineAt = (at: number): MachineState => {
-    const row = lastRow(kind.ROLE, subject, at)
-    const [from, to] = isRunning(at) ? [wordAt(trace, row, 'from'), wordAt(trace, row, 'to')] : ['', 'stopped']
-    return { title: `State of ${name}`, diagram, from, to, row, triggerRow: isRunning(at) ? row : -1 }
-  }
-  return { name, stateAt, machineAt, actionsAt: faults.actionsAt }
+  return { name, stateAt, actionsAt: faults.actionsAt }
 }
 
 function linkOf(source: ClusterSource, a: Member, b: Member): ClusterLink {

@@ -1,6 +1,5 @@
 // The cluster of a partition: the producer, the controller, and 3 replicas with their logs.
 
-import type { Tone } from '../../base/core/lanes/lane.ts'
 import { limits } from '../../base/scenario/limits.ts'
 import type {
   Action,
@@ -10,7 +9,8 @@ import type {
   ClusterNode,
   NodeState,
 } from '../../drawing/cluster/cluster.ts'
-import { marked } from '../../drawing/cluster/cluster.ts'
+import { marked, type NodeItem } from '../../drawing/cluster/cluster.ts'
+import { roleOf } from './results/machines.ts'
 import { outcomesAt } from './results/recordOutcomes.ts'
 import { partitionInputOf } from './scenario/compile.ts'
 import { scheduleOf, setReplication } from './scenario/edit.ts'
@@ -133,14 +133,14 @@ export const clusterOf: ClusterBuilder = ({ scenario, variant, trace, messages }
 function replicaState({ state }: StepSnapshot, broker: number): NodeState {
   const name = BROKER_NAMES[broker]
   const highWatermark = state.highWatermarks[broker]
-  const [tone, role] = roleOf(state, name)
-  const items = state.logs[broker].map(({ id }) => ({ label: `m${id}`, tone: 'plain' as const }))
-  return { state: role, tone, row: -1, facts: [`HW ${highWatermark}`], items, highWatermark }
-}
-
-function roleOf({ up, leader, isr, elr }: StepSnapshot['state'], name: string): readonly [Tone, string] {
-  if (!up.includes(name)) return ['fault', 'down']
-  if (leader === name) return ['leads', 'leader']
-  if (isr.includes(name)) return ['healthy', 'in sync']
-  return elr.includes(name) ? ['changing', 'eligible'] : ['backoff', 'out of sync']
+  const [role, tone] = roleOf({
+    isUp: state.up.includes(name),
+    leads: state.leader === name,
+    isInIsr: state.isr.includes(name),
+    isInElr: state.elr.includes(name),
+  })
+  const cells = state.logs[broker].map(
+    ({ id }, offset): NodeItem => ({ label: `m${id}`, tone: offset < highWatermark ? 'healthy' : 'pending' }),
+  )
+  return { state: role, tone, row: -1, log: { cells, highWatermark } }
 }

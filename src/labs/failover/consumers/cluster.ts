@@ -52,6 +52,8 @@ export function withConsumers(cluster: ClusterHistory, source: ClusterSource): C
         ? {
             ...part.timer,
             name: `${consumerName(trace, part.consumer)}: ${withoutPrefix(part.timer.key)}`,
+            node: NAME,
+            label: withoutPrefix(part.timer.key),
             row: part.startRow,
           }
         : [],

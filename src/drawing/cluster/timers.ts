@@ -1,0 +1,96 @@
+// Chooses the timers that the cluster view shows. Times are in ms.
+//
+// A healthy system always has many timers running, and nearly all of them are restarted long before they expire. A
+// timer matters if it ends a measured wait, if the scenario's question is about its setting, or if its node has missed
+// what would restart it. A timer that has ended a wait stays on its node as expired. For example, a client that timed
+// out after 10 s is done when the other variant times out after 131 s, and its picture still says why.
+
+import { measureOf } from '../../analysis/results/measures.ts'
+import { type Run, waitsIn } from '../../analysis/results/run.ts'
+import type { WaitPart } from '../../analysis/results/wait.ts'
+import { memoize } from '../../base/core/memoize.ts'
+import { ruleOf, subjectAt, timeOfRow } from '../../base/core/trace/trace.ts'
+import { basePresetOf } from '../../base/scenario/findPreset.ts'
+import { labOf } from '../../base/scenario/labs.ts'
+import type { ClusterNode, ClusterTimer } from './cluster.ts'
+
+type TimersAt = (at: number) => readonly ClusterTimer[]
+
+/** The instant at which a timer of a setting can have decided a result. */
+type Decision = Pick<WaitPart, 'to' | 'timer'> & { readonly key: string | undefined }
+
+/** A part of a wait is decisive if it has this share of the length of the longest part. */
+const DECISIVE_SHARE = 0.25
+/** Expired timers are looked for in this many of the latest decisions. */
+const MAX_DECISIONS = 6
+
+const isOf = ({ name, key = name }: ClusterTimer, setting: string): boolean => key.includes(setting)
+
+/** In order. */
+function decisionsOf(run: Run, variant: number): Decision[] {
+  const trace = run.traces[variant]
+  const parts = waitsIn(run, variant).flatMap((wait) => wait.parts)
+  const longest = parts.reduce((most, { from, to }) => Math.max(most, to - from), 0)
+  const { row = -1 } = run.readings[variant][measureOf(run)] ?? {}
+  return [
+    ...parts
+      .filter(({ from, to }) => to - from >= DECISIVE_SHARE * longest)
+      .map(({ to, timer, rule }) => ({ to, timer, key: timer?.key ?? rule.setting })),
+    ...(row < 0 ? [] : [{ to: timeOfRow(trace, row), key: ruleOf(trace, row).setting }]),
+  ].sort((a, b) => a.to - b.to)
+}
+
+/** Returns the timers at an instant, the most important first. `ofLab` gives those that the lab lists. */
+export function rankedTimers(run: Run, variant: number, nodes: readonly ClusterNode[], ofLab: TimersAt): TimersAt {
+  const trace = run.traces[variant]
+  const { row: mainRow = -1 } = run.readings[variant][measureOf(run)] ?? {}
+  const asked = (basePresetOf(run.scenario)?.inputs ?? labOf(run.scenario).mainInputs).filter((id) => /[._]/.test(id))
+  const nodeOf = (row: number): string =>
+    (nodes.find(({ name }) => row >= 0 && name === subjectAt(trace, row).name) ?? nodes[0]).name
+
+  const runningAt: TimersAt = (at) => {
+    const timers = ofLab(at)
+    const parts = waitsIn(run, variant).flatMap((wait) => wait.parts.filter(({ from, to }) => from <= at && at < to))
+    const keys = [
+      mainRow < 0 ? undefined : ruleOf(trace, mainRow).setting,
+      ...parts.flatMap(({ timer, rule }) => [timer?.key, rule.setting]),
+      ...asked,
+    ].filter((key) => key !== undefined)
+    const unlisted = parts.flatMap(({ timer, row }): ClusterTimer[] =>
+      timer && !timers.some((each) => isOf(each, timer.key))
+        ? [{ ...timer, name: timer.key, label: timer.key, node: nodeOf(row), row, owner: 'setting' }]
+        : [],
+    )
+    const rankOf = (timer: ClusterTimer): number => [...keys, ''].findIndex((key) => isOf(timer, key))
+    return [...unlisted.slice(0, 1), ...timers]
+      .map((timer) => (timer.isMinor && rankOf(timer) < keys.length ? { ...timer, isMinor: false } : timer))
+      .sort((a, b) => rankOf(a) - rankOf(b))
+  }
+
+  const decisions = decisionsOf(run, variant)
+  const expiredIn = memoize(({ to, timer, key }: Decision): ClusterTimer[] =>
+    runningAt(Math.min(to, timer?.deadline ?? to) - 1)
+      .filter((each) => key !== undefined && isOf(each, key) && each.deadline <= to && !each.isRoutine)
+      .map((each) => ({ ...each, isMinor: false, isPast: true })),
+  )
+  return (at) => [
+    ...runningAt(at),
+    ...decisions
+      .filter(({ to }) => to <= at)
+      .slice(-MAX_DECISIONS)
+      .reverse()
+      .flatMap((decision) => expiredIn(decision)),
+  ]
+}
+
+/** The most that a node shows. Of several with the same label, it shows the first. */
+const MAX_PER_NODE = { hub: 2, other: 1 }
+
+export function timersThatMatter(timers: readonly ClusterTimer[], nodes: readonly ClusterNode[]): ClusterTimer[] {
+  return nodes.flatMap(({ name, isHub }) =>
+    timers
+      .filter(({ node, isRoutine, isMinor }) => node === name && !isRoutine && !isMinor)
+      .filter((timer, n, own) => own.findIndex(({ label }) => label === timer.label) === n)
+      .slice(0, MAX_PER_NODE[isHub ? 'hub' : 'other']),
+  )
+}
