@@ -39,7 +39,7 @@ test.each(allPresets())('nothing in the cluster of $id overlaps or is cut', ({ s
 
 test.each(allPresets())('the compared variants of $id fit on the first screen at 1440x900', ({ scenario }) => {
   const states = framesOf(scenario)
-  const { width, height } = fitStage({ width: 1110, height: 500 }, states, 80)
+  const { width, height } = fitStage({ width: 1110, height: 500, head: 64, maxScale: 1 }, states)
   expect(Math.max(...states.map((state) => leastHeight(state, width)))).toBeLessThanOrEqual(height)
 })
 

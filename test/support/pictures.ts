@@ -69,7 +69,7 @@ export function flawsOfPicture({ shapes, height }, width) {
 /** What overlaps or is cut, on stages of all sizes. `states` has one entry per variant. */
 export const flawsOf = (states) =>
   stages.flatMap(([width, height]) => {
-    const fit = fitStage({ width, height }, states, HEAD_HEIGHT)
+    const fit = fitStage({ width, height, head: HEAD_HEIGHT, maxScale: 2 }, states)
     return states
       .map((state) => drawCluster(state, { ...fit, palette: palettes.light }))
       .flatMap((drawing) => flawsOfPicture(drawing, fit.width).map((flaw) => `${width}: ${flaw}`))

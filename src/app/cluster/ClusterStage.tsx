@@ -1,9 +1,8 @@
 import { type ReactNode, useLayoutEffect, useMemo, useRef, useState } from 'react'
 import { variantName } from '../../analysis/results/variantNames.ts'
 import { isEqual } from '../../base/core/isEqual.ts'
-import { fitStage } from '../../drawing/cluster/fit.ts'
+import { fitStage, type Stage } from '../../drawing/cluster/fit.ts'
 import type { Target } from '../../drawing/cluster/shapes.ts'
-import type { Size } from '../../drawing/svg/shapes.ts'
 import { fontScaleOf } from '../controls/shapes.ts'
 import { stateReaderIn } from '../state/clusters.ts'
 import type { Run } from '../state/state.ts'
@@ -19,8 +18,8 @@ type Props = {
   onPick?(variant: number, target: Target): void
 }
 
-/** In pixels at the usual font size. `head` is the height of a heading. */
-type Room = Size & { readonly head: number }
+/** Within a lab's page, the text of a picture stays near the size of the text around it. */
+const MAX_SCALE = { inPage: 1.15, alone: 2 }
 
 /** In pixels, where nothing can be measured. */
 const USUAL_WIDTH = 740
@@ -28,11 +27,11 @@ const USUAL_WIDTH = 740
 /** The pictures of some variants, in the room that the window has for them. */
 export function ClusterStage({ run, variants, source, heading, onPick }: Props) {
   const root = useRef<HTMLDivElement>(null)
-  const [room, setRoom] = useState<Room>()
+  const [room, setRoom] = useState<Stage>()
   const fit = useMemo(() => {
     const readers = variants.map((variant) => stateReaderIn(run, variant))
     const states = readers.map((stateAt) => source.final?.(stateAt) ?? source.read(stateAt).state)
-    return room && fitStage(room, states, room.head)
+    return room && fitStage(room, states)
   }, [run, variants, source, room])
   const hasHeads = fit !== undefined
   // biome-ignore lint/correctness/useExhaustiveDependencies: the headings and what is above the stage change with these
@@ -44,9 +43,10 @@ export function ClusterStage({ run, variants, source, heading, onPick }: Props) 
       const scale = fontScaleOf(stage)
       const [width, height] = [(stage.clientWidth || USUAL_WIDTH) / scale, heightFor(stage) / scale]
       const head = Math.max(0, ...heads.map((each) => each.offsetHeight / scale))
+      const maxScale = MAX_SCALE[stage.closest('.columns') ? 'inPage' : 'alone']
       // A heading is higher beside another one. Its greatest height counts, or 2 arrangements could take turns.
       setRoom((old) => {
-        const next = { width, height, head: old?.width === width ? Math.max(old.head, head) : head }
+        const next = { width, height, maxScale, head: old?.width === width ? Math.max(old.head, head) : head }
         return old && isEqual(old, next) ? old : next
       })
     }

@@ -26,7 +26,8 @@ export function logBlock(key: string, { cells, highWatermark, isExcerpt }: NodeL
     .slice(skipped)
     .map((cell, n) => (n === 0 && skipped > 0 && !isExcerpt ? { ...cell, label: `+${skipped + 1}` } : cell))
   const offset = isExcerpt ? '' : ` ${highWatermark}`
-  const words = [`high watermark${offset}`, `HW${offset}`].find((each) => textWidth(each, FONT) <= room) ?? 'HW'
+  const words =
+    [`high watermark${offset}`, 'high watermark', `HW${offset}`].find((each) => textWidth(each, FONT) <= room) ?? 'HW'
   const wordsWidth = highWatermark === undefined ? 0 : textWidth(words, FONT)
   const width = Math.max(count * cellWidth, wordsWidth)
 

@@ -10,27 +10,28 @@ export type Fit = Size & { readonly columns: number; readonly scale: number }
 /** In pixels at the usual font size, as in cluster.css: the margins on both sides together. */
 const MARGINS = { x: 32, y: 16 }
 /** A picture is enlarged only while it keeps the room for the labels of its messages. */
-const MIN_WIDTH = { plain: 296, enlarged: 480 }
-/** A picture is enlarged in such steps, until its stage seems this wide. */
+const MIN_WIDTH = { plain: 296, enlarged: 440 }
 const SCALE_STEP = 0.05
-const SEEMING_WIDTH = 800
 /** An enlarged picture leaves this share of its height free, for captions that grow. */
 const RESERVE = 0.15
 
-/** `states` has one entry for each variant. `head` is the height of a heading. A stage with a height of 0 has no limit. */
-export function fitStage(stage: Size, states: readonly ClusterState[], head: number): Fit {
+/** `head` is the height of the heading above a picture. A stage with a height of 0 has no limit. */
+export type Stage = Size & { readonly head: number; readonly maxScale: number }
+
+/** `states` has one entry for each variant. Variants are easier to compare side by side, so that comes before size. */
+export function fitStage(stage: Stage, states: readonly ClusterState[]): Fit {
   const { length } = states
   const fitOf = (columns: number, scale: number): Fit => ({
     columns,
     scale,
     width: (stage.width / columns - MARGINS.x) / scale,
-    height: (stage.height / Math.ceil(length / columns) - head - MARGINS.y) / scale,
+    height: (stage.height / Math.ceil(length / columns) - stage.head - MARGINS.y) / scale,
   })
   const isWideEnough = ({ width, scale }: Fit): boolean => width >= MIN_WIDTH[scale > 1 ? 'enlarged' : 'plain']
-  const arrangements = (scale: number): Fit[] => states.map((_, n) => fitOf(length - n, scale)).filter(isWideEnough)
-  const steps = Math.max(Math.floor((stage.width / SEEMING_WIDTH - 1) / SCALE_STEP), 0)
+  const steps = Math.round((stage.maxScale - 1) / SCALE_STEP)
   const scales = Array.from({ length: steps + 1 }, (_, n) => 1 + (steps - n) * SCALE_STEP)
   const fits = ({ width, height, scale }: Fit): boolean =>
     states.every((state) => leastHeight(state, width) <= height * (scale > 1 ? 1 - RESERVE : 1))
-  return scales.flatMap(arrangements).find(fits) ?? arrangements(1).at(0) ?? fitOf(1, 1)
+  const all = states.flatMap((_, n) => scales.map((scale) => fitOf(length - n, scale))).filter(isWideEnough)
+  return all.find(fits) ?? all.find(({ scale }) => scale === 1) ?? fitOf(1, 1)
 }

@@ -19,12 +19,12 @@ const MAX_NAMED = 3
 /** A picture has columns from this width on. It uses at most the second width, and the links get a share of that. */
 const COLUMNS = { from: 420, to: 760, links: 0.2 }
 /** The least and the most height of the links between 2 rows. */
-const LINKS = { least: 52, most: 130 }
+const LINKS = { least: 52, most: 100 }
 /** The room that is kept for a caption in a row, so that the nodes rarely move. */
 const CAPTION_HEIGHT = 4 * LINE_HEIGHT
 /** In the upper row, a caption is beside its node if that leaves it the least width. */
 const BESIDE = { least: 104, usual: 132 }
-const ZONE = { gap: 10, padding: 6, cell: 76, most: 4 }
+const ZONE = { gap: 10, padding: 6, cell: 76, namedCell: 100, most: 4 }
 
 type Named = { readonly shown: ShownNode; readonly lines: readonly string[]; readonly radius: number }
 
@@ -137,7 +137,7 @@ function inRows(state: ClusterState, [upper, others]: readonly Named[][], area: 
     zones.length > 0
       ? named(
           zones.flatMap(({ drawn }) => drawn),
-          true,
+          zones.some(({ cells }) => cells.some(({ width }) => width < ZONE.namedCell)),
         )
       : others
   const cells = [
@@ -164,6 +164,7 @@ function inRows(state: ClusterState, [upper, others]: readonly Named[][], area: 
   const links = Math.min(Math.max(spare - LINE_HEIGHT, zones.length > 0 ? LINKS.least - head : LINKS.least), LINKS.most)
   const height = Math.max(area.height, topHeight + links + bottomHeight)
   const y = area.y + topHeight + links
+  const sunk = zones.length > 0 ? Math.max(spare - links, 0) / 2 : 0
   const inwardOf = (row: readonly Named[], sign: number): Point => ({ x: 0, y: row.length > 2 ? 0.45 * sign : 0 })
   return {
     height,
@@ -187,7 +188,7 @@ function inRows(state: ClusterState, [upper, others]: readonly Named[][], area: 
       }),
       ...bottom.map((node, n): PlacedNode => {
         const cell = cells[1][n]
-        const disc = { x: cell.x + cell.width / 2, y: y + head + reaches[1], radius: node.radius }
+        const disc = { x: cell.x + cell.width / 2, y: y + head + sunk + reaches[1], radius: node.radius }
         return {
           ...node,
           disc,

@@ -7,6 +7,7 @@ import type { Palette } from '../svg/palette.ts'
 import { type Rect, text } from '../svg/shapes.ts'
 import { courseOf, drawLink, drawMessage, placeMessage } from './drawLinks.ts'
 import { drawNode, drawZoneBox, drawZoneTexts } from './drawNodes.ts'
+import { RING } from './drawTimers.ts'
 import { type Layout, layOut } from './layout.ts'
 import { BOLD, boxAround, type ClusterShape, type Drawing, type Frame, LINE_HEIGHT } from './shapes.ts'
 import type { ClusterState } from './state.ts'
@@ -106,7 +107,10 @@ function drawNetwork(
   })
   const zoneTexts = zones.flatMap((zone) => drawZoneTexts(zone, palette))
   const taken = [
-    ...nodes.flatMap(({ disc, box }) => [boxAround(disc), box]),
+    ...nodes.flatMap(({ disc, box, timers }) => [
+      boxAround({ ...disc, radius: disc.radius + RING * timers.length }),
+      box,
+    ]),
     ...zoneTexts.flatMap(({ tag, attributes }) => (tag === 'rect' ? (attributes as Rect) : [])),
   ]
   // Routine messages get the room that the others leave.

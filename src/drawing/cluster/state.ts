@@ -89,8 +89,8 @@ export function stateReader(cluster: ClusterHistory): (at: number, choice: Clust
 }
 
 /** A timer that is restarted when it expires is listed twice at that instant. */
-const isLatest = ({ name, row }: ClusterTimer, _: number, all: readonly ClusterTimer[]): boolean =>
-  all.every((other) => other.name !== name || other.isPast || other.row <= row)
+const isLatest = ({ name, row, isPast }: ClusterTimer, _: number, all: readonly ClusterTimer[]): boolean =>
+  isPast || all.every((other) => other.name !== name || other.isPast || other.row <= row)
 
 function messagesAt(messages: readonly ClusterMessage[], at: number, lossShownFor: number): ShownMessage[] {
   const end = countUpTo(messages, at, ({ sentAt }) => sentAt)

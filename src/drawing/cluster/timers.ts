@@ -7,7 +7,9 @@
 
 import { measureOf } from '../../analysis/results/measures.ts'
 import { type Run, waitsIn } from '../../analysis/results/run.ts'
-import type { WaitPart } from '../../analysis/results/wait.ts'
+import { explainedIn } from '../../analysis/results/table.ts'
+import { keyRowOf } from '../../analysis/results/view.ts'
+import { partsOf, type WaitPart } from '../../analysis/results/wait.ts'
 import { memoize } from '../../base/core/memoize.ts'
 import { ruleOf, subjectAt, timeOfRow } from '../../base/core/trace/trace.ts'
 import { basePresetOf } from '../../base/scenario/findPreset.ts'
@@ -29,15 +31,22 @@ const isOf = ({ name, key = name }: ClusterTimer, setting: string): boolean => k
 /** In order. */
 function decisionsOf(run: Run, variant: number): Decision[] {
   const trace = run.traces[variant]
-  const parts = waitsIn(run, variant).flatMap((wait) => wait.parts)
-  const longest = parts.reduce((most, { from, to }) => Math.max(most, to - from), 0)
-  const { row = -1 } = run.readings[variant][measureOf(run)] ?? {}
+  const ids = [...new Set([measureOf(run), ...explainedIn(run, variant)])]
+  const decisive = (parts: readonly WaitPart[]): WaitPart[] => {
+    const longest = parts.reduce((most, { from, to }) => Math.max(most, to - from), 0)
+    return parts.filter(({ from, to }) => to - from >= DECISIVE_SHARE * longest)
+  }
+  const rows = ids.flatMap((id) => [run.readings[variant][id]?.row ?? -1, keyRowOf(run, variant, id)])
   return [
-    ...parts
-      .filter(({ from, to }) => to - from >= DECISIVE_SHARE * longest)
+    ...ids
+      .flatMap((id) => decisive(partsOf(waitsIn(run, variant), id)))
       .map(({ to, timer, rule }) => ({ to, timer, key: timer?.key ?? rule.setting })),
-    ...(row < 0 ? [] : [{ to: timeOfRow(trace, row), key: ruleOf(trace, row).setting }]),
-  ].sort((a, b) => a.to - b.to)
+    ...[...new Set(rows)].flatMap((row) =>
+      row < 0 ? [] : { to: timeOfRow(trace, row), key: ruleOf(trace, row).setting },
+    ),
+  ]
+    .filter(({ key }) => key !== undefined)
+    .sort((a, b) => a.to - b.to)
 }
 
 /** Returns the timers at an instant, the most important first. `ofLab` gives those that the lab lists. */

@@ -38,7 +38,10 @@ function arrowsOf(machine: Machine, last: MachineStep): Arrow[] {
       const steps = occurrencesOf(machine).get(`${state}>${next}`) ?? []
       const label = (steps.findLast(({ row }) => row <= last.row) ?? steps.at(0))?.label ?? diagram[state][next]
       const isLast = last.from === state && last.state === next
-      const rank = isLast ? 0 : state === next ? 3 : steps.length > 0 ? 1 : 2
+      const isSpine = states[from + 1] === next
+      // Such an arc is a rare form of the arrow to the next state.
+      const isRare = !isSpine && steps.length === 0 && label === diagram[state][states[from + 1]]
+      const rank = isLast ? 0 : state === next || isRare ? 3 : steps.length > 0 ? 1 : 2
       return label && rank < 3 ? { from, to: states.indexOf(next), label, isLast, rank } : []
     }),
   )

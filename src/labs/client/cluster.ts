@@ -55,7 +55,7 @@ const timerKeys: { readonly [name: string]: string | undefined } = {
 }
 
 /** They run in a healthy client too, or are steps within a longer wait. */
-const MINOR_TIMER = /^(metadata\.max|next SYN|poll timeout|retransmission|linger|connections\.max)/
+const MINOR_TIMER = /^(metadata\.max|next SYN|poll timeout|retransmission|retry backoff|linger|connections\.max)/
 
 /** The timers of a connection attempt are drawn on its broker, and the others on the client. */
 function placed(trace: Trace, timer: ArmedTimer): ClusterTimer {
