@@ -1,11 +1,12 @@
 import { act, fireEvent, render, screen, waitFor, within } from '@testing-library/react'
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
+import { StateMachine } from '../../src/app/machine/StateMachine.tsx'
 import { currentImage } from '../../src/app/share/downloads.ts'
 import { navigateToScenario } from '../../src/app/state/addressBar.ts'
 import { appState, setAppState } from '../../src/app/state/state.ts'
 import { undo } from '../../src/app/state/undo.ts'
 import { linkOf } from '../../src/app/state/view/storedView.ts'
-import { seek } from '../../src/app/state/view/view.ts'
+import { seek, selectLane } from '../../src/app/state/view/view.ts'
 import { Timelines } from '../../src/app/timeline/Timelines.tsx'
 import { fromLink } from '../../src/entry/library/index.ts'
 import { stubCanvas } from '../support/canvas.ts'
@@ -44,11 +45,37 @@ test('every part has its state as its name, and follows the cursor', async () =>
       .getAllByRole('button')
       .map((each) => each.getAttribute('aria-label'))
       .join('\n')
-  expect(labels()).toMatch(
-    /Link between client and broker 1: CONNECTING.*Broker 3: not tried.*broker 1, lost.*setup timeout, broker 1: 5 s left/s,
-  )
+  expect(labels()).toMatch(/Link between client and broker 1: CONNECTING.*Broker 3: not tried.*broker 1, lost/s)
+  expect(labels()).toContain('setup timeout, broker 1: 5 s left')
   act(() => seek(25_000))
-  await waitFor(() => expect(labels()).toMatch(/Client: has metadata.*broker 3: READY, after CHECKING_API_VERSIONS/s))
+  await waitFor(() => expect(labels()).toMatch(/Client: has metadata.*setup timeout, broker 1: expired at 10 s/s))
+})
+
+test('the head of a variant counts up with the cursor', () => {
+  const figure = () => variant('Kafka 2.6').getByRole('button', { name: /^Metadata wait/ })
+  expect(figure()).toHaveTextContent('5 s so far')
+  act(() => seek(100_000))
+  expect(figure()).toHaveTextContent('100 s so far')
+})
+
+test('the state machine follows the cursor, the variant and the selected lane, and keeps its height', () => {
+  render(<StateMachine />)
+  const machine = within(screen.getByRole('region', { name: 'State machine' }))
+  const { height } = machine.getByRole('img').style
+  expect(machine.getByRole('heading')).toHaveTextContent('State machine · Kafka 2.6, broker 2')
+  expect(machine.getByRole('img')).toHaveAccessibleName(/^State of broker 2: CONNECTING/)
+  act(() => seek(131_000))
+  expect(machine.getByRole('img')).toHaveAccessibleName(/DISCONNECTED.*from CONNECTING: kernel timeout/)
+  const { lanes } = appState().run.variants[1].group
+  act(() =>
+    selectLane(
+      1,
+      lanes.find(({ id }) => id === 'broker 3'),
+    ),
+  )
+  expect(machine.getByRole('heading')).toHaveTextContent('State machine · Kafka 2.7, broker 3')
+  expect(machine.getByRole('img')).toHaveAccessibleName(/^State of broker 3: READY/)
+  expect(machine.getByRole('img').style.height).toBe(height)
 })
 
 test('the keyboard adds a fault from the cursor on, and undo removes it', () => {
@@ -63,7 +90,7 @@ test('the keyboard adds a fault from the cursor on, and undo removes it', () => 
 
 test('the link and the image have the view', async () => {
   act(() => setAppState({ node: 'broker 2', hideRoutine: true }))
-  expect(currentImage().text).toMatch(/The state at 5.*Connection to broker 2: none/s)
+  expect(currentImage().text).toMatch(/The state at 5.*State machine · broker 2/s)
   const linked = fromLink(linkOf(appState()))
   act(() => setAppState({ tab: undefined, node: undefined, hideRoutine: false, playhead: 0 }))
   await act(() => navigateToScenario(linked))

@@ -71,6 +71,29 @@ test('a click on the label of a short wait zooms in', async ({ page }) => {
     .toBeLessThan(3000)
 })
 
+for (const [width, height] of [
+  [1440, 900],
+  [1280, 720],
+])
+  test(`at ${width}x${height}, both variants and the state machine are on the first screen, at one moment`, async ({
+    page,
+  }) => {
+    await page.setViewportSize({ width, height })
+    await openLab(page, 'c1.two-dead.3')
+    const moment = await page.locator('.clock').textContent()
+    await page.getByRole('tab', { name: 'Cluster' }).click()
+    await expect(cluster(page, 'Kafka 4.4').getByRole('button', { name: /^setup timeout.*expired/ })).toBeVisible()
+    await expect(page.locator('.clock')).toHaveText(moment)
+    const machine = page.getByRole('region', { name: 'State machine', exact: true })
+    for (const part of [cluster(page, 'Kafka 2.6'), cluster(page, 'Kafka 4.4'), machine])
+      await expect(part).toBeInViewport({ ratio: 0.99 })
+    await cluster(page, 'Kafka 4.4')
+      .getByRole('button', { name: /^Broker 3/ })
+      .click()
+    await expect(machine.getByRole('heading')).toHaveText('State machine · Kafka 4.4, broker 3')
+    await expectAccessible(page, '.state-machine')
+  })
+
 test('on a phone, nothing of the cluster is cut off', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 })
   await openLab(page, 'c1.e.return.1&nodes=9&tab=cluster.e5270e58')

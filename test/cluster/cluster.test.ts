@@ -106,11 +106,11 @@ test('replicas show their logs and high watermarks', () => {
 
 describe('a zone that fails', () => {
   const scenario = preset('zone-fails')
-  const at = scenario.world.faults[0].at + 4000
+  const at = scenario.world.faults[0].at + 9000
 
   test('is a box with its brokers, and only their sessions have rings', () => {
     const state = clusterOf(scenario).stateAt(at)
-    expect(textsOf(state).join()).toMatch(/Zone A .+,Zone B,Zone C,.*B1.*B4.*B2.*B5.*B3.*B6/)
+    expect(textsOf(state, 600).join()).toMatch(/Zone A .+,Zone B,Zone C,.*B1.*B4.*B2.*B5.*B3.*B6/)
     const ringed = state.timers.filter(({ node }) => node.startsWith('broker'))
     expect(ringed.map(({ node }) => node)).toEqual(['broker 1', 'broker 4'])
   })

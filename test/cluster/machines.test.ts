@@ -8,8 +8,8 @@ import { palettes } from '../../src/drawing/svg/palette.ts'
 import { flawsOfPicture, variantsOf } from '../support/pictures.ts'
 import { latestScenario, runOf } from '../support/run.ts'
 
-/** In pixels: beside a presentation, the side column, and a phone. */
-const WIDTHS = [272, 288, 358]
+/** In pixels: the side column in a small and in a usual window, and a phone. */
+const WIDTHS = [272, 298, 358]
 
 /** The lines of an arrow, without its head. */
 function linesOf({ attributes: { d } }) {
@@ -54,11 +54,13 @@ describe.each(allPresets())('$id', ({ scenario }) => {
         WIDTHS.flatMap((width) => {
           const height = machineHeight(machine)
           const shapes = drawMachine(machine, step, { x: 0, y: 0, width, height }, palettes.light)
-          const bold = shapes.filter(({ key, attributes }) => key.startsWith('label') && attributes['font-weight'])
+          const marked = shapes.filter(
+            ({ key, attributes }) => key.startsWith('label') && attributes.fill !== palettes.light.ink2,
+          )
           return [
             ...flawsOfPicture({ shapes, height }, width),
             ...crossingsIn(shapes).map(() => 'arrows cross'),
-            ...(bold.map(({ text }) => text).join(' ') === (step.from ? step.label : '') ? [] : ['not marked']),
+            ...(marked.map(({ text }) => text).join(' ') === (step.from ? step.label : '') ? [] : ['not marked']),
           ].map((flaw) => `${width}, ${name}: ${flaw}`)
         }),
       )

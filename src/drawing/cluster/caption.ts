@@ -28,12 +28,9 @@ function textBlock(key: string, lines: readonly string[], font: Font, color: key
   }
 }
 
-/** `session timeout` for `broker.session.timeout.ms`. Other keys stay as they are. */
-const shortened = (label: string): string => label.replace(/^(?:[\w]+\.)*(\w+)\.timeout\.ms$/, '$1 timeout')
-
 function timerBlock(key: string, timer: ClusterTimer, at: number, room: number, side: Side): Block {
-  const [label, left] = [shortened(timer.label), describeTimeLeft(timer, at)]
-  const lines = [label, left].flatMap((line) => wrap(line, FONT, room))
+  const left = describeTimeLeft(timer, at)
+  const lines = [timer.label, left].flatMap((line) => wrap(line, FONT, room))
   const block = textBlock(key, lines, FONT, timerColors(timer, at).ink, side)
   const { width, height } = block
   const target = { isEvent: true, row: timer.row } as const

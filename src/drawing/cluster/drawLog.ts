@@ -18,7 +18,7 @@ const MOST_CELLS = 8
 /** If there is no room for all cells, the latest stay. The first cell then has the number of the others. */
 export function logBlock(key: string, { cells, highWatermark, isExcerpt }: NodeLog, room: number): Block {
   const labels = isExcerpt ? [] : ['m0', ...cells.map(({ label }) => label)]
-  const cellWidth = Math.max(BLANK_WIDTH, ...labels.map((label) => textWidth(label, FONT) + 2 * PADDING))
+  const cellWidth = Math.max(BLANK_WIDTH, ...labels.map((label) => Math.ceil(textWidth(label, FONT)) + 2 * PADDING))
   const most = Math.min(Math.floor(room / cellWidth), MOST_CELLS)
   const skipped = Math.max(cells.length - most, 0)
   const count = isExcerpt ? most : Math.min(Math.max(cells.length, LEAST_CELLS), most)

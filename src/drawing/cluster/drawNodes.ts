@@ -3,15 +3,13 @@
 import { formatCount } from '../../base/core/text/grammar.ts'
 import type { Palette } from '../svg/palette.ts'
 import { path, rect, text } from '../svg/shapes.ts'
-import { textWidth, wrap } from '../svg/text.ts'
+import { textWidth } from '../svg/text.ts'
 import { colorsOf } from '../svg/tones.ts'
 import { alignments } from './caption.ts'
 import { describeNode } from './describe.ts'
 import { drawRings } from './drawTimers.ts'
-import type { PlacedNode, PlacedZone } from './layout.ts'
+import { type PlacedNode, type PlacedZone, ZONE, zoneTitle } from './layout.ts'
 import { BOLD, boxAround, type ClusterShape, circlePath, FONT, hitArea, LINE_HEIGHT, textLines } from './shapes.ts'
-
-const ZONE_PADDING = 6
 
 export function drawNode(placed: PlacedNode, at: number, palette: Palette, isChosen: boolean): ClusterShape[] {
   const { shown, lines, disc, timers, caption, box, side } = placed
@@ -46,12 +44,11 @@ export const drawZoneBox = (zone: PlacedZone, palette: Palette): ClusterShape =>
 export function drawZoneTexts(zone: PlacedZone, palette: Palette): ClusterShape[] {
   const { name, fault, box, hidden } = zone
   const key = `zone ${name}`
-  const [x, room] = [box.x + ZONE_PADDING + 2, box.width - 2 * ZONE_PADDING - 2]
-  const title = `Zone ${name}${fault ? ` ${fault}` : ''}`
-  const lines = wrap(title, BOLD, room)
+  const [x, room] = [box.x + ZONE.padding + 2, box.width - 2 * ZONE.padding - 2]
+  const lines = zoneTitle(zone, box.width)
   const back = {
     x,
-    y: box.y + ZONE_PADDING,
+    y: box.y + ZONE.padding,
     width: Math.max(...lines.map((line) => textWidth(line, BOLD))),
     height: lines.length * LINE_HEIGHT,
   }
@@ -60,10 +57,13 @@ export function drawZoneTexts(zone: PlacedZone, palette: Palette): ClusterShape[
     `${formatCount(hidden.length, 'more broker')}${failed > 0 && !fault ? `, ${failed} failed` : ''}`,
     `${hidden.length} more`,
   ]
-  const bottom = { x: box.x + box.width / 2, y: box.y + box.height - ZONE_PADDING - LINE_HEIGHT / 2 }
+  const bottom = { x: box.x + box.width / 2, y: box.y + box.height - ZONE.padding - LINE_HEIGHT / 2 }
   const words = hidden.length > 0 ? more.find((each) => textWidth(each, FONT) <= room) : undefined
   return [
-    { ...rect(`${key} back`, back, { fill: fillOf(zone, palette) }), label: [title, words ?? []].flat().join(', ') },
+    {
+      ...rect(`${key} back`, back, { fill: fillOf(zone, palette) }),
+      label: [lines.join(' '), words ?? []].flat().join(', '),
+    },
     ...textLines(`${key} name`, lines, back, { ...BOLD, color: fault ? palette.fail : palette.ink }),
     ...(words ? [text(`${key} more`, words, bottom, { ...FONT, color: palette.ink2, anchor: 'middle' })] : []),
   ]

@@ -24,7 +24,10 @@ export function drawRings(timers: readonly ClusterTimer[], at: number, disc: Dis
     const { node, armedAt, deadline, isPast } = timer
     const radius = disc.radius + (n + 1) * RING - THICKNESS / 2
     const ring = circlePath({ ...disc, radius })
-    const look = { stroke: palette[timerColors(timer, at).ring], 'stroke-width': isPast ? THICKNESS / 2 : THICKNESS }
+    const look = {
+      stroke: palette[timerColors(timer, at).ring],
+      'stroke-width': isPast && deadline < at ? THICKNESS / 2 : THICKNESS,
+    }
     const left = hasExpired(timer, at) ? 1 : Math.min((deadline - at) / (deadline - armedAt), 1)
     const length = 2 * Math.PI * radius
     return [

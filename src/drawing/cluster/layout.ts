@@ -3,7 +3,7 @@
 
 import { capitalize } from '../../base/core/text/grammar.ts'
 import type { Point, Rect } from '../svg/shapes.ts'
-import { textWidth } from '../svg/text.ts'
+import { textWidth, wrap } from '../svg/text.ts'
 import { captionOf, type Side } from './caption.ts'
 import type { ClusterTimer } from './cluster.ts'
 import { RING } from './drawTimers.ts'
@@ -24,7 +24,7 @@ const LINKS = { least: 52, most: 100 }
 const CAPTION_HEIGHT = 4 * LINE_HEIGHT
 /** In the upper row, a caption is beside its node if that leaves it the least width. */
 const BESIDE = { least: 104, usual: 132 }
-const ZONE = { gap: 10, padding: 6, cell: 76, namedCell: 100, most: 4 }
+export const ZONE = { gap: 10, padding: 6, cell: 76, namedCell: 100, most: 4 }
 
 type Named = { readonly shown: ShownNode; readonly lines: readonly string[]; readonly radius: number }
 
@@ -48,8 +48,9 @@ export type Layout = {
   readonly height: number
 }
 
-/** The room of the name of a zone, which has 2 lines in a narrow zone. */
-const zoneHeadHeight = (width: number): number => ZONE.padding + (width < 200 ? 2 : 1) * LINE_HEIGHT + 4
+/** The name of a zone with its fault, in lines. */
+export const zoneTitle = ({ name, fault }: ShownZone, width: number): string[] =>
+  wrap(`Zone ${name}${fault ? ` ${fault}` : ''}`, BOLD, width - 2 * ZONE.padding - 2)
 
 /** `B1` for `broker 1`. */
 const shortName = (name: string): string => `${name[0].toUpperCase()}${/\d+/.exec(name)?.[0] ?? ''}`
@@ -156,15 +157,17 @@ function inRows(state: ClusterState, [upper, others]: readonly Named[][], area: 
   const bottom = lower.map((node, n) => withCaption(node, state, cells[1][n].width - GAP, 'below'))
   const [above, below] = [top, bottom].map((row) => Math.max(CAPTION_HEIGHT, ...row.map(({ height }) => height)))
   const topHeight = isBeside ? Math.max(above, 2 * reaches[0]) : above + 2 * reaches[0]
-  const head = zones.length > 0 ? zoneHeadHeight(zones[0].width) : 0
+  const head = Math.max(0, ...zones.map((zone) => ZONE.padding + zoneTitle(zone, zone.width).length * LINE_HEIGHT + 4))
   const foot =
     zones.length > 0 ? ZONE.padding + (zones.some(({ hidden }) => hidden.length > 0) ? LINE_HEIGHT + 2 : 0) : 0
   const bottomHeight = head + 2 * reaches[1] + 2 + below + foot
   const spare = area.height - topHeight - bottomHeight
   const links = Math.min(Math.max(spare - LINE_HEIGHT, zones.length > 0 ? LINKS.least - head : LINKS.least), LINKS.most)
   const height = Math.max(area.height, topHeight + links + bottomHeight)
-  const y = area.y + topHeight + links
-  const sunk = zones.length > 0 ? Math.max(spare - links, 0) / 2 : 0
+  // Zones reach to the bottom, and have their nodes in the middle. Without zones, both rows are in the middle.
+  const half = Math.max(spare - links, 0) / 2
+  const [start, sunk] = zones.length > 0 ? [area.y, half] : [area.y + half, 0]
+  const y = start + topHeight + links
   const inwardOf = (row: readonly Named[], sign: number): Point => ({ x: 0, y: row.length > 2 ? 0.45 * sign : 0 })
   return {
     height,
@@ -178,12 +181,12 @@ function inRows(state: ClusterState, [upper, others]: readonly Named[][], area: 
       ...top.map((node, n): PlacedNode => {
         const cell = cells[0][n]
         const center = isBeside
-          ? { x: cell.x + indent, y: area.y + topHeight / 2 }
-          : { x: cell.x + cell.width / 2, y: area.y + above + reaches[0] }
+          ? { x: cell.x + indent, y: start + topHeight / 2 }
+          : { x: cell.x + cell.width / 2, y: start + above + reaches[0] }
         const disc = { ...center, radius: node.radius }
         const box = isBeside
           ? { x: disc.x + reaches[0] + GAP, y: disc.y - node.height / 2, width: beside, height: node.height }
-          : { ...cell, y: area.y + above - node.height, height: node.height }
+          : { ...cell, y: start + above - node.height, height: node.height }
         return { ...node, disc, box, inward: inwardOf(upper, 1) }
       }),
       ...bottom.map((node, n): PlacedNode => {

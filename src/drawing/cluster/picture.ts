@@ -17,7 +17,7 @@ const COUNTER = { size: 14, isBold: true }
 const COUNTER_HEIGHT = 20
 const MACHINE_WIDTH = 300
 /** From this width on, the state machine is beside the nodes. */
-const BESIDE_FROM = 620
+const BESIDE_FROM = 740
 /** A link within a side that is longer than this bends no further. */
 const MAX_BENT = 200
 

@@ -11,15 +11,15 @@ import { explainedIn } from '../../analysis/results/table.ts'
 import { keyRowOf } from '../../analysis/results/view.ts'
 import { partsOf, type WaitPart } from '../../analysis/results/wait.ts'
 import { memoize } from '../../base/core/memoize.ts'
-import { ruleOf, subjectAt, timeOfRow } from '../../base/core/trace/trace.ts'
+import { armedByOf, causeOf, ruleOf, subjectAt, timeOfRow } from '../../base/core/trace/trace.ts'
 import { basePresetOf } from '../../base/scenario/findPreset.ts'
 import { labOf } from '../../base/scenario/labs.ts'
 import type { ClusterNode, ClusterTimer } from './cluster.ts'
 
 type TimersAt = (at: number) => readonly ClusterTimer[]
 
-/** The instant at which a timer of a setting can have decided a result. */
-type Decision = Pick<WaitPart, 'to' | 'timer'> & { readonly key: string | undefined }
+/** At `to`, a timer of the setting `key` can have decided a result. It was still running at the instants `probes`. */
+type Decision = { readonly to: number; readonly key: string; readonly probes: readonly number[] }
 
 /** A part of a wait is decisive if it has this share of the length of the longest part. */
 const DECISIVE_SHARE = 0.25
@@ -27,6 +27,9 @@ const DECISIVE_SHARE = 0.25
 const MAX_DECISIONS = 6
 
 const isOf = ({ name, key = name }: ClusterTimer, setting: string): boolean => key.includes(setting)
+
+/** `session timeout` for `broker.session.timeout.ms`. Other keys stay as they are. */
+const shortened = (label: string): string => label.replace(/^(?:\w+\.)*(\w+)\.timeout\.ms$/, '$1 timeout')
 
 /** In order. */
 function decisionsOf(run: Run, variant: number): Decision[] {
@@ -37,15 +40,25 @@ function decisionsOf(run: Run, variant: number): Decision[] {
     return parts.filter(({ from, to }) => to - from >= DECISIVE_SHARE * longest)
   }
   const rows = ids.flatMap((id) => [run.readings[variant][id]?.row ?? -1, keyRowOf(run, variant, id)])
+  const ofPart = ({ to, timer, rule }: WaitPart) => ({
+    to,
+    key: timer?.key ?? rule.setting,
+    probes: [Math.min(to, timer?.deadline ?? to) - 1],
+  })
+  // A process can notice late that a timer has expired.
+  const ofRow = (row: number) => ({
+    to: timeOfRow(trace, row),
+    key: ruleOf(trace, row).setting,
+    probes: [
+      timeOfRow(trace, row) - 1,
+      ...[armedByOf(trace, row), causeOf(trace, row)].flatMap((start) => (start < 0 ? [] : timeOfRow(trace, start))),
+    ],
+  })
   return [
-    ...ids
-      .flatMap((id) => decisive(partsOf(waitsIn(run, variant), id)))
-      .map(({ to, timer, rule }) => ({ to, timer, key: timer?.key ?? rule.setting })),
-    ...[...new Set(rows)].flatMap((row) =>
-      row < 0 ? [] : { to: timeOfRow(trace, row), key: ruleOf(trace, row).setting },
-    ),
+    ...ids.flatMap((id) => decisive(partsOf(waitsIn(run, variant), id))).map(ofPart),
+    ...[...new Set(rows)].filter((row) => row >= 0).map(ofRow),
   ]
-    .filter(({ key }) => key !== undefined)
+    .flatMap(({ key, ...rest }) => (key === undefined ? [] : { key, ...rest }))
     .sort((a, b) => a.to - b.to)
 }
 
@@ -72,24 +85,29 @@ export function rankedTimers(run: Run, variant: number, nodes: readonly ClusterN
     )
     const rankOf = (timer: ClusterTimer): number => [...keys, ''].findIndex((key) => isOf(timer, key))
     return [...unlisted.slice(0, 1), ...timers]
-      .map((timer) => (timer.isMinor && rankOf(timer) < keys.length ? { ...timer, isMinor: false } : timer))
+      .map((timer) => ({
+        ...timer,
+        label: shortened(timer.label),
+        isMinor: !!timer.isMinor && rankOf(timer) === keys.length,
+      }))
       .sort((a, b) => rankOf(a) - rankOf(b))
   }
 
   const decisions = decisionsOf(run, variant)
-  const expiredIn = memoize(({ to, timer, key }: Decision): ClusterTimer[] =>
-    runningAt(Math.min(to, timer?.deadline ?? to) - 1)
-      .filter((each) => key !== undefined && isOf(each, key) && each.deadline <= to && !each.isRoutine)
-      .map((each) => ({ ...each, isMinor: false, isPast: true })),
-  )
-  return (at) => [
-    ...runningAt(at),
-    ...decisions
+  const expiredIn = memoize(({ to, key, probes }: Decision): ClusterTimer[] => {
+    const found = probes.map((at) =>
+      runningAt(at).filter((each) => isOf(each, key) && each.deadline <= to && !each.isRoutine),
+    )
+    return (found.find(({ length }) => length > 0) ?? []).map((each) => ({ ...each, isMinor: false, isPast: true }))
+  })
+  return (at) => {
+    const past = decisions
       .filter(({ to }) => to <= at)
       .slice(-MAX_DECISIONS)
       .reverse()
-      .flatMap((decision) => expiredIn(decision)),
-  ]
+    const [now, earlier] = [past.filter(({ to }) => to === at), past.filter(({ to }) => to < at)]
+    return [...now.flatMap((each) => expiredIn(each)), ...runningAt(at), ...earlier.flatMap((each) => expiredIn(each))]
+  }
 }
 
 /** The most that a node shows. Of several with the same label, it shows the first. */

@@ -3,8 +3,8 @@
 import type { Machine, MachineStep } from '../../analysis/results/machine.ts'
 import { memoize } from '../../base/core/memoize.ts'
 import type { Palette } from '../svg/palette.ts'
-import { path, type Rect, rect, type Shape, text } from '../svg/shapes.ts'
-import { textWidth, wrap } from '../svg/text.ts'
+import { type Point, path, type Rect, rect, type Shape, text } from '../svg/shapes.ts'
+import { type Font, textWidth } from '../svg/text.ts'
 import { colorsOf } from '../svg/tones.ts'
 import { type Arrow, layOutArrows } from './arrows.ts'
 
@@ -13,10 +13,10 @@ const BOLD = { ...FONT, isBold: true }
 const LINE = 13
 /** The room above the first state and below the last, for the label of an arc. */
 const MARGIN = 8
-const MIN_BOX_WIDTH = 128
+const MIN_BOX_WIDTH = 116
 /** The places of the arrows between the boxes, and of their labels. */
-const SPINE = { arrow: 16, label: 26 }
-const RAIL_GAP = 7
+const SPINE = { arrow: 12, label: 21 }
+const RAIL_GAP = 6
 /** Half the distance between the 2 lines of a state. */
 const PORT = 4
 const HEAD = 4
@@ -40,7 +40,7 @@ const boxWidthOf = memoize(({ diagram, steps }: Machine): number => {
   return Math.max(
     MIN_BOX_WIDTH,
     ...states.map((state) => textWidth(state, FONT) + 4),
-    ...[...labels].map((label = '') => SPINE.label + textWidth(label, BOLD) - 4),
+    ...[...labels].map((label = '') => SPINE.label + textWidth(label, FONT) - 2),
   )
 })
 
@@ -49,6 +49,14 @@ const labelWidthOf = memoize(({ diagram, steps }: Machine): number => {
   const labels = new Set([...Object.values(diagram).flatMap(Object.values), ...steps.map(({ label = '' }) => label)])
   return Math.max(...[...labels].map((label) => textWidth(label, BOLD))) + 12
 })
+
+/** A marked text is bold if it has the room for that. */
+const fontFor = (words: string, isMarked: boolean, room: number): Font =>
+  isMarked && textWidth(words, BOLD) <= room ? BOLD : FONT
+
+/** A name is never broken. */
+const linesOf = (label: string, room: number): string[] =>
+  textWidth(label, FONT) <= room ? [label] : label.split(/ (?=\S+$)/)
 
 export function drawMachine(machine: Machine, step: MachineStep, area: Rect, palette: Palette): Shape[] {
   const states = Object.keys(machine.diagram)
@@ -65,13 +73,11 @@ export function drawMachine(machine: Machine, step: MachineStep, area: Rect, pal
       'stroke-width': isLast ? 2 : 1,
       'stroke-linejoin': 'round',
     })
-  const label = ({ from, to, isLast }: Arrow, words: string, left: number, y: number, n = 0): Shape =>
-    text(
-      `label ${from} ${to} ${n}`,
-      words,
-      { x: left, y },
-      isLast ? { ...BOLD, color: marked } : { ...FONT, color: palette.ink2 },
-    )
+  const label = ({ from, to, isLast }: Arrow, words: string, start: Point, end: number, n = 0): Shape =>
+    text(`label ${from} ${to} ${n}`, words, start, {
+      ...fontFor(words, isLast, end - start.x),
+      color: isLast ? marked : palette.ink2,
+    })
 
   const right = x + width
   const rails = RAIL_GAP * Math.max(0, ...arcs.map(({ rail }) => rail))
@@ -81,7 +87,7 @@ export function drawMachine(machine: Machine, step: MachineStep, area: Rect, pal
       const [top, bottom] = [topOf(arrow.from) + height, topOf(arrow.to) - 1]
       return [
         line(arrow, `M${x + SPINE.arrow + 0.5} ${top}V${bottom}m${-HEAD} ${-HEAD}l${HEAD} ${HEAD}l${HEAD} ${-HEAD}`),
-        label(arrow, arrow.label, x + SPINE.label, (top + bottom) / 2),
+        label(arrow, arrow.label, { x: x + SPINE.label, y: (top + bottom) / 2 }, right + 6),
       ]
     }),
     // The last transition is drawn over the rail that it shares.
@@ -89,13 +95,15 @@ export function drawMachine(machine: Machine, step: MachineStep, area: Rect, pal
       .toSorted((a, b) => Number(a.isLast) - Number(b.isLast))
       .flatMap((arc) => {
         const [start, side] = [yOf(arc.start), Math.sign(arc.start - arc.from)]
-        const lines = wrap(arc.label, arc.isLast ? BOLD : FONT, innerRail - right - 6)
+        const lines = linesOf(arc.label, innerRail - right - 6)
         // A label is on the free side of its line. With both sides free, its second line is below.
         const first = side > 0 ? start + 8 : start - 8 - (side < 0 ? (lines.length - 1) * LINE : 0)
         const head = `m${HEAD} ${-HEAD}l${-HEAD} ${HEAD}l${HEAD} ${HEAD}`
         return [
           line(arc, `M${right} ${start}H${innerRail + RAIL_GAP * arc.rail}V${yOf(arc.end)}H${right + 2}${head}`),
-          ...lines.map((words, n) => label(arc, words, right + 6, first + n * (side === 0 ? LINE + 4 : LINE), n)),
+          ...lines.map((words, n) =>
+            label(arc, words, { x: right + 6, y: first + n * (side === 0 ? LINE + 4 : LINE) }, innerRail + 2, n),
+          ),
         ]
       }),
     ...states.flatMap((state, n) => {
@@ -105,7 +113,7 @@ export function drawMachine(machine: Machine, step: MachineStep, area: Rect, pal
       return [
         rect(`state ${n}`, { x: x + 0.5, y: topOf(n), width: width - 0.5, height }, { rx: 5, fill, stroke }),
         text(`state ${n} name`, state, center, {
-          ...(isCurrent && textWidth(state, BOLD) <= width ? BOLD : FONT),
+          ...fontFor(state, isCurrent, width),
           color: ink,
           anchor: 'middle',
         }),

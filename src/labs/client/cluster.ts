@@ -34,8 +34,6 @@ import * as kind from '../../models/client/trace/events.ts'
 import { logViewer, sequencesOf } from './clusterLog.ts'
 
 const CLIENT = 'client'
-/** In ms. A poll timeout is listed only if it is this long, and can delay the check of an earlier timer. */
-const SHORTEST_POLL = 1000
 
 /** For faults whose label is too long for a node. */
 const shortStates: { readonly [kind: string]: string } = {
@@ -55,7 +53,7 @@ const timerKeys: { readonly [name: string]: string | undefined } = {
 }
 
 /** They run in a healthy client too, or are steps within a longer wait. */
-const MINOR_TIMER = /^(metadata\.max|next SYN|poll timeout|retransmission|retry backoff|linger|connections\.max)/
+const MINOR_TIMER = /^(metadata\.max|next SYN|retransmission|retry backoff|linger|connections\.max)/
 
 /** The timers of a connection attempt are drawn on its broker, and the others on the client. */
 function placed(trace: Trace, timer: ArmedTimer): ClusterTimer {
@@ -93,10 +91,7 @@ export const clusterOf: ClusterBuilder = (source) => {
       armedTimersInVariant(trace, at, scenario, variant)
         // A client that no longer polls never notices that a timer has expired.
         .filter(({ deadline }) => deadline >= at || at <= pollsEndAt)
-        .filter(
-          ({ row, armedAt, deadline }, n) =>
-            kindOf(trace, row) !== kind.POLL || (n > 0 && deadline - armedAt >= SHORTEST_POLL),
-        )
+        .filter(({ row }) => kindOf(trace, row) !== kind.POLL)
         .map((timer) => placed(trace, timer)),
   }
 }

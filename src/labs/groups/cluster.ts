@@ -75,7 +75,8 @@ export const clusterOf: ClusterBuilder = (source) => {
         ...timer,
         node: subjectAt(trace, timer.row).name,
         label: timer.name.replace(/.*: /, ''),
-        isMinor: kindOf(trace, timer.row) === kind.BATCH,
+        key: kindOf(trace, timer.row) === kind.STATE ? 'max.poll.interval.ms' : undefined,
+        isMinor: [kind.BATCH, kind.STATE].includes(kindOf(trace, timer.row)),
         isRoutine: kindOf(trace, timer.row) === kind.SESSION && at - timer.armedAt <= world.config.heartbeatInterval,
       })),
   }

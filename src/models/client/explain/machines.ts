@@ -23,14 +23,14 @@ const CLOSED = 'DISCONNECTED'
 /** Kafka: clients/ConnectionState and ClusterConnectionStates. */
 const usualDiagram: Diagram = {
   DISCONNECTED: { CONNECTING: 'connect' },
-  CONNECTING: { CHECKING_API_VERSIONS: 'SYN-ACK', DISCONNECTED: 'timeout or RST', READY: 'SYN-ACK' },
-  CHECKING_API_VERSIONS: { READY: 'ApiVersions', DISCONNECTED: 'timeout or RST' },
-  READY: { DISCONNECTED: 'timeout or RST' },
+  CONNECTING: { CHECKING_API_VERSIONS: 'SYN-ACK', DISCONNECTED: 'timeout', READY: 'SYN-ACK' },
+  CHECKING_API_VERSIONS: { READY: 'ApiVersions', DISCONNECTED: 'timeout' },
+  READY: { DISCONNECTED: 'timeout' },
 }
 const legacyDiagram: Diagram = {
   DISCONNECTED: { CONNECTING: 'connect' },
-  CONNECTING: { CONNECTED: 'SYN-ACK', DISCONNECTED: 'timeout or RST' },
-  CONNECTED: { DISCONNECTED: 'timeout or RST' },
+  CONNECTING: { CONNECTED: 'SYN-ACK', DISCONNECTED: 'timeout' },
+  CONNECTED: { DISCONNECTED: 'timeout' },
 }
 
 /** By the rule of the event that ends a connection. */
