@@ -24,7 +24,7 @@ const LINKS = { least: 52, most: 100 }
 const CAPTION_HEIGHT = 4 * LINE_HEIGHT
 /** In the upper row, a caption is beside its node if that leaves it the least width. */
 const BESIDE = { least: 104, usual: 132 }
-export const ZONE = { gap: 10, padding: 6, cell: 76, namedCell: 100, most: 4 }
+export const ZONE = { gap: 10, padding: 6, cell: 68, namedCell: 100, most: 4 }
 
 type Named = { readonly shown: ShownNode; readonly lines: readonly string[]; readonly radius: number }
 

@@ -39,7 +39,7 @@ const boxWidthOf = memoize(({ diagram, steps }: Machine): number => {
   ])
   return Math.max(
     MIN_BOX_WIDTH,
-    ...states.map((state) => textWidth(state, FONT) + 4),
+    ...states.map((state) => textWidth(state, FONT)),
     ...[...labels].map((label = '') => SPINE.label + textWidth(label, FONT) - 2),
   )
 })
@@ -102,7 +102,7 @@ export function drawMachine(machine: Machine, step: MachineStep, area: Rect, pal
         return [
           line(arc, `M${right} ${start}H${innerRail + RAIL_GAP * arc.rail}V${yOf(arc.end)}H${right + 2}${head}`),
           ...lines.map((words, n) =>
-            label(arc, words, { x: right + 6, y: first + n * (side === 0 ? LINE + 4 : LINE) }, innerRail + 2, n),
+            label(arc, words, { x: right + 6, y: first + n * (side === 0 ? LINE + 4 : LINE) }, innerRail - 2, n),
           ),
         ]
       }),

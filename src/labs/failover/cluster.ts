@@ -174,6 +174,9 @@ function logViewer({ trace, input, partition, records }: FailoverRun): LogViewer
   }
 }
 
+/** By broker. */
+const statesOf = memoize((run: FailoverRun) => run.input.brokers.map((broker) => brokerStatesOf(run, broker)))
+
 function brokerOf(source: ClusterSource, run: FailoverRun, broker: number, logAt: LogViewer): ClusterNode {
   const faults = new FaultTarget(
     source,
@@ -181,7 +184,7 @@ function brokerOf(source: ClusterSource, run: FailoverRun, broker: number, logAt
     offersOf(broker),
   )
   const { zones } = run.input.workload
-  const states = brokerStatesOf(run, broker)
+  const states = statesOf(run)[broker]
   const { assignments, scale } = run.input
   const ledAt = (at: number): number =>
     run.periods.reduce(
@@ -197,7 +200,7 @@ function brokerOf(source: ClusterSource, run: FailoverRun, broker: number, logAt
     if (isOut || !['leads', 'healthy', 'plain'].includes(tone)) return { state, tone, row }
     const led = ledAt(at)
     return led > 0
-      ? { state: `leads ${formatCount(led, 'partition')}`, tone: 'leads', row }
+      ? { state: 'leader', tone: 'leads', row, facts: [formatCount(led, 'partition')] }
       : { state: 'follower', tone: 'healthy', row }
   }
   return {
@@ -212,12 +215,9 @@ function brokerOf(source: ClusterSource, run: FailoverRun, broker: number, logAt
 const subjectWith = ({ subjects }: Trace, kind: string, broker: number): number =>
   subjects.findLastIndex((subject) => subject.kind === kind && subject.host === broker)
 
-function linksOf(
-  source: ClusterSource,
-  { trace, input }: FailoverRun,
-  broker: number,
-  lastRow: LastRow,
-): ClusterLink[] {
+function linksOf(source: ClusterSource, run: FailoverRun, broker: number, lastRow: LastRow): ClusterLink[] {
+  const { trace, input } = run
+  const states = statesOf(run)[broker]
   const name = brokerName(trace, broker)
   const faults = new FaultTarget(
     source,
@@ -227,9 +227,10 @@ function linksOf(
   const connectionAt: ClusterLink['stateAt'] = (at) => {
     const row = lastRow(STATE, subjectWith(trace, 'connection', broker), at)
     const state = row < 0 ? 'DISCONNECTED' : wordAt(trace, row, 'to')
-    return state === 'DISCONNECTED'
-      ? undefined
-      : { state, tone: state === 'READY' ? 'healthy' : 'plain', isDashed: state !== 'READY' }
+    if (state === 'DISCONNECTED') return undefined
+    if (states.findLast((each) => each.at <= at)?.isOut)
+      return { state: `${state}, no response`, tone: 'failed', isDashed: true }
+    return { state, tone: state === 'READY' ? 'healthy' : 'plain', isDashed: state !== 'READY' }
   }
   const sessionAt: ClusterLink['stateAt'] = (at) => {
     const row = lastRow(HEARTBEAT, subjectWith(trace, 'broker', broker), at)
