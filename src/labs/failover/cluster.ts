@@ -200,7 +200,7 @@ function brokerOf(source: ClusterSource, run: FailoverRun, broker: number, logAt
     if (isOut || !['leads', 'healthy', 'plain'].includes(tone)) return { state, tone, row }
     const led = ledAt(at)
     return led > 0
-      ? { state: 'leader', tone: 'leads', row, facts: [formatCount(led, 'partition')] }
+      ? { state: 'leader', tone: 'leads', row, facts: [`${led} led`] }
       : { state: 'follower', tone: 'healthy', row }
   }
   return {
