@@ -1,5 +1,5 @@
 import { expect } from '@playwright/test'
-import { expectAccessible, figure, headline, holdTrials, openLab, pictured, settled } from './lab.ts'
+import { expectAccessible, headline, holdTrials, openLab, pictured, settled } from './lab.ts'
 import { test } from './sharedTab.ts'
 
 test.beforeEach(holdTrials)
@@ -10,8 +10,10 @@ test('a broker that is stopped in the picture is a fault in the link, and the em
   page,
 }) => {
   await openLab(page)
-  await figure(page, 'Kafka 4.4').click()
   await page.getByRole('tab', { name: 'Cluster' }).click()
+  await cluster(page, 'Kafka 4.4')
+    .getByRole('button', { name: /^Metadata wait/ })
+    .click()
   await cluster(page, 'Kafka 4.4').getByRole('button', { name: 'Broker 3: not tried' }).click()
   await expectAccessible(page, '.timelines')
   await page.getByRole('button', { name: 'Stop', exact: true }).click()

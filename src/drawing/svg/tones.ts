@@ -9,7 +9,7 @@ const toneColors: { readonly [tone in Tone]: Colors } = {
   plain: ['card', 'ink', 'edge'],
   pending: ['backoff', 'ink', 'edge'],
   backoff: ['backoff', 'ink', 'edge'],
-  changing: ['backoff', 'ink', 'edge'],
+  changing: ['changing', 'ink', 'changing'],
   kernel: ['kernel', 'kernel-ink', 'kernel'],
   setting: ['config', 'config-ink', 'config'],
   healthy: ['ready', 'ready-ink', 'ready'],
