@@ -40,7 +40,7 @@ export const allCaveatsOf = (run: Run, compared: Compared): string[] =>
 const MAX_IDLE_FAULTS = 3
 
 /** Why a variant's client would not run, and what its run leaves untested. */
-export function statusCaveatsIn(run: Run, variant: number): string[] {
+function statusCaveatsIn(run: Run, variant: number): string[] {
   const { scenario, traces } = run
   const rejected = rejectedClientOf(scenario, variant)
   const { faults: idle, isUnfinished } = untestedIn(run, variant)

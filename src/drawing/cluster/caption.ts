@@ -30,7 +30,8 @@ function textBlock(key: string, lines: readonly string[], font: Font, color: key
 
 function timerBlock(key: string, timer: ClusterTimer, at: number, room: number, side: Side): Block {
   const left = describeTimeLeft(timer, at)
-  const lines = [timer.label, left].flatMap((line) => wrap(line, FONT, room))
+  const isCut = timer.deadline <= at && textWidth(left, FONT) > room
+  const lines = [timer.label, isCut ? 'expired' : left].flatMap((line) => wrap(line, FONT, room))
   const block = textBlock(key, lines, FONT, timerColors(timer, at).ink, side)
   const { width, height } = block
   const target = { isEvent: true, row: timer.row } as const

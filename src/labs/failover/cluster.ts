@@ -199,9 +199,7 @@ function brokerOf(source: ClusterSource, run: FailoverRun, broker: number, logAt
     // Zones are about all partitions, so the role and the log in one of them say little.
     if (isOut || !['leads', 'healthy', 'plain'].includes(tone)) return { state, tone, row }
     const led = ledAt(at)
-    return led > 0
-      ? { state: 'leader', tone: 'leads', row, facts: [`${led} led`] }
-      : { state: 'follower', tone: 'healthy', row }
+    return led > 0 ? { state: `leads ${led}`, tone: 'leads', row } : { state: 'follower', tone: 'healthy', row }
   }
   return {
     name: brokerName(run.trace, broker),

@@ -17,6 +17,7 @@ import {
 } from '../../../analysis/results/shownLanes.ts'
 import { groupBy } from '../../../base/core/groupBy.ts'
 import type { Lane, LaneGroup, Mark } from '../../../base/core/lanes/lane.ts'
+import { labOf } from '../../../base/scenario/labs.ts'
 import { SPACINGS, type Spacing } from '../../../drawing/timeline/laneRows.ts'
 import { layoutOf } from '../../../drawing/timeline/layout.ts'
 
@@ -39,7 +40,7 @@ export function fitLanes(
   }
   const all = shownLanes(groups, choice)
   const empty = emptyLanes(all, choice)
-  const { minor, figures, others } = foldableIds(all, choice)
+  const { minor, figures, others } = foldableIds(run, all, choice)
   const [roomy, usual, ...tighter] = SPACINGS
   const tightest = tighter[tighter.length - 1]
   const upTo = (ids: readonly string[], before: readonly FoldedLane[]): FoldedLane[][] =>
@@ -49,8 +50,8 @@ export function fitLanes(
     { folded: [], spacing: roomy },
     ...[[], empty, ...upTo(minor, empty)].map((folded) => ({ folded, spacing: usual })),
     ...tighter.map((spacing) => ({ folded: withoutMinor, spacing })),
-    ...upTo([...figures, ...(narrow ? [] : others)], withoutMinor).flatMap(
-      (folded) => tighter.map((spacing) => ({ folded, spacing })),
+    ...upTo([...figures, ...(narrow ? [] : others)], withoutMinor).flatMap((folded) =>
+      tighter.map((spacing) => ({ folded, spacing })),
     ),
   ]
   return candidates.find(fits) ?? { folded: candidates[candidates.length - 1].folded, spacing: tightest }
@@ -67,7 +68,11 @@ const emptyLanes = (groups: readonly LaneGroup[], { measures }: LaneChoice): Fol
   )
 
 /** The ids of the lanes that can be folded in all variants, the least important first. */
-function foldableIds(groups: readonly LaneGroup[], { measures }: LaneChoice): Record<'minor' | 'figures' | 'others', string[]> {
+function foldableIds(
+  { scenario }: Run,
+  groups: readonly LaneGroup[],
+  { measures }: LaneChoice,
+): Record<'minor' | 'figures' | 'others', string[]> {
   const lanes = groups.flatMap((group) => group.lanes)
   const byId = [...groupBy(lanes, ({ id }) => id).values()].filter((same) => !same.every(isEmpty))
   // A lane of the headline's measure does the job of the summary lane.
@@ -80,8 +85,20 @@ function foldableIds(groups: readonly LaneGroup[], { measures }: LaneChoice): Re
     .filter((same) => !isMinor(same))
     .toSorted((a, b) => worthOf(a, groups) - worthOf(b, groups))
     .slice(0, Math.max(byId.length - minor.length - MIN_LANES, 0))
-  const isDrawn = (measure: string): boolean => lanes.some((lane) => drawsMeasure(lane, [measure]))
-  return { minor: [...measures.filter(isDrawn).map(figureLaneId), ...minor.map(([{ id }]) => id)], figures: measures.filter((measure) => !isDrawn(measure)).map(figureLaneId).reverse(), others: others.map(([{ id }]) => id) }
+  // The summary lane shows the wait for which a lab has no other lane.
+  const isDrawn = (measure: string): boolean =>
+    lanes.some(
+      (lane) =>
+        drawsMeasure(lane, [measure]) || (lane.role === 'summary' && labOf(scenario).measures[measure].unit === 'ms'),
+    )
+  return {
+    minor: [...measures.filter(isDrawn).map(figureLaneId), ...minor.map(([{ id }]) => id)],
+    figures: measures
+      .filter((measure) => !isDrawn(measure))
+      .map(figureLaneId)
+      .reverse(),
+    others: others.map(([{ id }]) => id),
+  }
 }
 
 /** A lane tells most if it shows a state that no lane above it shows, such as the one broker that responds. A timeout or a fault adds to that. */

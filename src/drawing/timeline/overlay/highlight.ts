@@ -176,6 +176,8 @@ export function outlineOf(
   if (course && head) return pointBox(layout.left + axis.x(columns.to[index]), course.endY)
   // An outline around a whole arrow would cross the labels next to it.
   if (course) return pointBox(x, course.startY)
+  // A fault's band has the height of its lane, and labels near its edges.
+  if (columns.mark === 'band') return { x, y: Math.round(box.top), width, height: box.height }
   // A bracket's label is above its line, and can be longer.
   if (columns.mark === 'bracket')
     return {
