@@ -4,16 +4,19 @@ import { test } from './sharedTab.ts'
 
 test.beforeEach(holdTrials)
 
-test('a real run is drawn on demand, has no events, and goes away with an edit', async ({ page }) => {
+test('a real run can be turned off, has no events, and goes away with an edit', async ({ page }) => {
   const errors: Error[] = []
   page.on('pageerror', (error) => errors.push(error))
   const control = page.getByRole('checkbox', { name: 'Real run' })
   const names = page.locator('.timeline-name', { hasText: 'Real run' })
   await openLab(page, 'c1.recorded.1')
+  await expect(names).toHaveCount(2)
+  await control.uncheck()
+  await expect(page).toHaveURL(/realRun=no/)
+  await page.reload()
+  await expect(control).not.toBeChecked()
   await expect(names).toHaveCount(0)
   await control.check()
-  await expect(page).toHaveURL(/realRun=yes/)
-  await page.reload()
   await expect(names).toHaveText([/Kafka 4\.4\.0/, /Kafka 4\.4\.0/])
   await settled(page)
   await expectAccessible(page, '.timelines')

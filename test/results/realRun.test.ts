@@ -84,11 +84,11 @@ test.each([
   expect(group.lanes[0].tracks[0].other).toBe(expected.indexOf('c'))
 })
 
-test('a link keeps the view key, and an image has the real run only with it', () => {
+test('a link keeps the view key, and an image follows it', () => {
   const scenario = { ...preset, view: { realRun: true } }
   expect(decode(encode(scenario))).toMatchObject({ scenario })
   expect(toSvg(snapshot(scenario)).text).toMatch(/real: 1229 ms, \d+ ms (more|less) than simulated/)
-  expect(toSvg(snapshot(preset)).text).not.toContain('real: ')
+  expect(toSvg(snapshot({ ...preset, view: { realRun: false } })).text).not.toContain('real: ')
 })
 
 test.each(labs)('the real runs of $name name its presets, variants and measures in ms', (lab) => {

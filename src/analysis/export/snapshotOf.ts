@@ -5,7 +5,7 @@ import { comparedOf } from '../results/measures.ts'
 import { withRealRuns } from '../results/realRun.ts'
 import { drawnLanes, drawnVariants, withRevealed } from '../results/shownLanes.ts'
 import type { ShownRun } from '../results/view.ts'
-import { initialEvent, initialRange } from '../results/view.ts'
+import { initialEvent, initialRange, showsRealRun } from '../results/view.ts'
 import type { Snapshot } from './snapshot.ts'
 
 /** A run as the page shows it after opening the scenario, which must have passed `parse`. */
@@ -48,7 +48,7 @@ export function snapshotOf(run: ShownRun, stamp: Pick<Snapshot, 'url' | 'date'>)
   return {
     ...run,
     groups,
-    shown: view.realRun ? withRealRuns(shown, run) : shown,
+    shown: showsRealRun(scenario) ? withRealRuns(shown, run) : shown,
     compared,
     overlay: view.overlay,
     range: (range && clipRange(range, until)) ?? { from: 0, to: until },

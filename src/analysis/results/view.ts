@@ -3,8 +3,11 @@
 import type { LaneGroup } from '../../base/core/lanes/lane.ts'
 import type { Range } from '../../base/core/range.ts'
 import { clipRange } from '../../base/core/range.ts'
+import { timeOfRow } from '../../base/core/trace/trace.ts'
 import type { InitialView } from '../../base/runs/labEngine.ts'
+import { sourcePresetOf } from '../../base/scenario/findPreset.ts'
 import { labOf } from '../../base/scenario/labs.ts'
+import type { Scenario } from '../../base/scenario/scenario.ts'
 import { isFaultEnabledIn } from '../../base/scenario/variantWorld.ts'
 import { topicsOf } from './headline.ts'
 import { differenceOf, isBad, measureOf, rankOf } from './measures.ts'
@@ -49,8 +52,8 @@ function topRankedVariants({ variants }: ShownRun, compared: Compared): RankedVa
 }
 
 /**
- * The initial visible range: the starts of the faults and all that the headline counts. If the event that a duration is
- * about would be too small in it, only that event. Undefined means the whole run.
+ * The initial visible range: the starts of the faults, the initial event and all that the headline counts. If the event
+ * that a duration is about would be too small in it, only that event. Undefined means the whole run.
  */
 export function initialRange(run: ShownRun, compared: Compared): Range | undefined {
   const { until, scenario, variants, progress } = run
@@ -68,10 +71,20 @@ export function initialRange(run: ShownRun, compared: Compared): Range | undefin
   })
   const all = spanning([...focus, ...parts, ...starts.map((at) => ({ from: at, to: at }))])
   const least = MIN_FOCUS_FRACTION * lengthOf(all)
-  const { from, to } = isCount || focus.length === 0 || lengthOf(spanning(focus)) >= least ? all : focus[0]
+  const wanted = isCount || focus.length === 0 || lengthOf(spanning(focus)) >= least ? all : focus[0]
+  const { from, to } = withInitialEvent(run, compared, wanted)
   const margin = Math.ceil(MARGIN * (to - from))
   const range = clipRange({ from: from - margin, to: Math.ceil(to) + margin }, until)
   return range && lengthOf(range) < MAX_INITIAL_FRACTION * until ? range : undefined
+}
+
+/** The playhead starts on the initial event. If that is outside the range, its variant's own view is added, or its time. */
+function withInitialEvent(run: ShownRun, compared: Compared, range: Range): Range {
+  const { variant, row } = initialEvent(run, compared)
+  const at = row < run.traces[variant].rows ? timeOfRow(run.traces[variant], row) : 0
+  const hasEvent = ({ from, to }: Range): boolean => from <= at && at <= to
+  const { opens } = run.variants[variant]
+  return hasEvent(range) ? range : spanning([range, opens && hasEvent(opens) ? opens : { from: at, to: at }])
 }
 
 /** Fractions of the range: its margins, the least for the event in focus, and the most of the run. */
@@ -87,6 +100,10 @@ const spanning = (ranges: readonly Range[]): Range => ({
   from: Math.min(...ranges.map(({ from }) => from)),
   to: Math.max(...ranges.map(({ to }) => to)),
 })
+
+/** Whether the timeline has the recording of a real cluster: as the link says, or else as its preset does. */
+export const showsRealRun = (scenario: Scenario): boolean =>
+  scenario.view?.realRun ?? sourcePresetOf(scenario)?.showsRealRun ?? false
 
 /** The rows of an event and its causes. The run must have the event. */
 export function chainOf(

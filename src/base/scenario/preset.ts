@@ -20,6 +20,8 @@ export type Preset = {
   readonly inputs: readonly string[]
   /** With more than two variants: the two that answer the question, in ascending order. */
   readonly compare?: readonly [first: number, second: number]
+  /** It opens with its recording of a real cluster. */
+  readonly showsRealRun?: true
   /** Its place among the questions of "What do you want to know?", from 1. Its values are there to be changed. */
   readonly place?: number
   readonly scenario: Scenario

@@ -79,6 +79,7 @@ export const groupPresets: readonly Preset[] = [
     link: 'recorded',
     title: 'A consumer crashes, compared with a real run',
     question: 'How close is the simulation to a recording of real consumers?',
+    showsRealRun: true,
     measure: 'unread',
     inputs: ['nodes', 'partitions', keys.sessionTimeout, keys.heartbeatInterval],
     seed: 1,

@@ -1,5 +1,6 @@
 // Converts between the view in the app state and the view that a link, a file or a presented step stores.
 
+import { showsRealRun } from '../../../analysis/results/view.ts'
 import { clipRange, sameRange } from '../../../base/core/range.ts'
 import type { View } from '../../../base/scenario/declared/view.ts'
 import { limits } from '../../../base/scenario/limits.ts'
@@ -42,7 +43,7 @@ export function viewOf(state: AppState): View | undefined {
     ...(hasPair && { compared: [first, second] as const }),
     ...(allLanes && { allLanes }),
     ...(allMessages && { allMessages }),
-    ...(realRun && { realRun }),
+    ...(realRun !== showsRealRun(draft.scenario) && { realRun }),
     ...(tab && { tab, ...(hideRoutine && { hideRoutine }) }),
     ...(node && { node }),
     ...(allVariants && variants.length > 2 && { allVariants }),
@@ -88,7 +89,7 @@ export function applyView(scenario: Scenario): Scenario {
     allLanes: view?.allLanes ?? false,
     allMessages: view?.allMessages ?? false,
     allVariants: view?.allVariants ?? false,
-    realRun: view?.realRun ?? false,
+    realRun: showsRealRun(scenario),
     tab: view?.tab,
     node: view?.node,
     hideRoutine: view?.hideRoutine ?? false,
