@@ -5,23 +5,17 @@ import { describe, expect, test } from 'vitest'
 import { reportOf } from '../../src/analysis/export/report.ts'
 import { runScenario } from '../../src/analysis/results/runScenario.ts'
 import { tableOf } from '../../src/analysis/results/table.ts'
-import { withSourcePreset } from '../../src/base/scenario/findPreset.ts'
-import { inputOf } from '../../src/base/scenario/inputs/inputs.ts'
 import { fromLink, parse, run, sweep, toLink, verify } from '../../src/entry/library/index.ts'
 import { command } from '../support/command.ts'
 import { withTable } from '../support/results.ts'
-import { latestScenario } from '../support/run.ts'
+import { editedPreset, latestScenario } from '../support/run.ts'
 
 const read = (input) => parse(input, { onWarning() {} })
 const file = (name) => read(readFileSync(new URL(`untested/${name}.json`, import.meta.url)))
 const tested = (scenario) => reportOf(withTable(runScenario(read(scenario))))
 const withFaults = (lab, faults, workload?, more = {}) => ({ lab, world: { faults, workload }, ...more })
-const edited = (id, values) =>
-  Object.entries(values).reduce(
-    (scenario, [key, value]) =>
-      withSourcePreset(scenario, inputOf(scenario, key).set(scenario, [...scenario.variants.keys()], value)),
-    latestScenario(id),
-  )
+
+const toFirstPartition = { partitions: 3, calls: [{ what: 'send', count: 20, every: 1000, partition: 0 }] }
 
 const idle = [
   ['ends with the first metadata', 'metadata < 1 s', withFaults('client', [{ kind: 'wrong address', node: 0 }])],
@@ -43,6 +37,11 @@ const idle = [
   ['partition 7 does not exist', 'failed = 0', withFaults('requests', [{ kind: 'take over', node: 1, partition: 7 }])],
   ['the client is already done', 'failed = 0', withFaults('requests', [{ kind: 'stop', node: 0, at: 5000 }])],
   ['the client is already done', 'metadata < 1 s', withFaults('client', [{ kind: 'black hole', node: 0, at: 5000 }])],
+  [
+    'broker 2 leads no partition that gets records',
+    'failed = 0',
+    withFaults('requests', [{ kind: 'stop', node: 1, at: 2000 }], toFirstPartition),
+  ],
   ['never idle for 350 s', 'failed = 0', withFaults('requests', [{ kind: 'drop idle', node: 0, idleFor: 350_000 }])],
   [
     'consumer 1 is not running at 5 s',
@@ -106,6 +105,29 @@ describe('the outputs', () => {
 test('a fault that only some seeds meet is tested', () => {
   const scenario = { lab: 'client', world: { nodes: 12, faults: [{ kind: 'black hole', node: 7 }] } }
   expect(verify(scenario, { requirements: ['metadata <= 40 s'] }).status).toBe('holds')
+})
+
+test('a broker without records is tested while the producer can still ask it for metadata', () => {
+  const scenario = withFaults('requests', [{ kind: 'stop', node: 1, at: 0 }], toFirstPartition)
+  expect(verify(scenario, { requirements: ['failed = 0'] }).status).toBe('holds')
+})
+
+test('a group whose batches will outgrow the poll interval does not pass', () => {
+  const slow = (maxPollRecords) => ({
+    lab: 'groups',
+    world: { nodes: 2, workload: { partitions: 2, timePerRecord: 1050, recordEvery: 1000 } },
+    variants: [{ config: { 'max.poll.records': maxPollRecords } }],
+  })
+  const [full, small] = [500, 100].map((size) => verify(slow(size), { requirements: ['removals = 0'] }))
+  expect([full.status, small.status]).toEqual(['not tested', 'holds'])
+  expect(full.variants[0].untested.join(' ')).toContain('A full batch takes longer than max.poll.interval.ms.')
+})
+
+test('a schedule without an acknowledgment says that nothing can be lost', () => {
+  const schedule = 'produce a record; crash A; mark A as failed'
+  expect(run({ lab: 'replication', world: { workload: { schedule } } }).caveats).toContain(
+    'No record is acknowledged, so none can be lost.',
+  )
 })
 
 test('a client that avoids the idle limit has passed the test', () => {
@@ -252,7 +274,7 @@ describe('a near miss', { timeout: 120_000 }, () => {
 
 describe('the questions', { timeout: 120_000 }, () => {
   test.each([60_000, 240_000, 350_000, 500_000])('an idle limit of %i ms is tested', (limit) => {
-    const { variants, answer } = run(edited('idle-connection', { 'fault.1.idleFor': limit }))
+    const { variants, answer } = run(editedPreset('idle-connection', { 'fault.1.idleFor': limit }))
     expect(variants[0].measures.slowest.value).toBeGreaterThan(29_000)
     expect(answer).toContain('connections.max.idle.ms (540 s) must be below the idle limit')
   })
@@ -269,7 +291,7 @@ describe('the questions', { timeout: 120_000 }, () => {
     ['two-fail', { 'min.insync.replicas': 2 }, 'Not with these steps, because no record is acknowledged.'],
     ['slow-poll', {}, 'No. A timeout removes it from the group.'],
     ['slow-poll', { 'max.poll.records': 100 }, 'Yes. It calls poll() in time.'],
-  ])('%s with %j: %s', (id, values, answer) => expect(run(edited(id, values)).answer).toBe(answer))
+  ])('%s with %j: %s', (id, values, answer) => expect(run(editedPreset(id, values)).answer).toBe(answer))
 
   test('a count that is above 0 has a reason', async () => {
     const input = JSON.stringify(file('expired-session-no-problem'))

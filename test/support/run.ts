@@ -5,7 +5,8 @@ import { runToEnd } from '../../src/base/core/engine/simulation.ts'
 import { memoize } from '../../src/base/core/memoize.ts'
 import { declarationOf, fieldAt, kindOf, subjectOf, type Trace, timeOfRow } from '../../src/base/core/trace/trace.ts'
 import { words } from '../../src/base/core/trace/words.ts'
-import { presetOf, presetOfLink } from '../../src/base/scenario/findPreset.ts'
+import { presetOf, presetOfLink, withSourcePreset } from '../../src/base/scenario/findPreset.ts'
+import { inputOf } from '../../src/base/scenario/inputs/inputs.ts'
 import { partOf } from '../../src/base/scenario/labs.ts'
 import type { Scenario } from '../../src/base/scenario/scenario.ts'
 import { engine as client } from '../../src/labs/client/requests/engine.ts'
@@ -78,3 +79,11 @@ export const runOf = (scenario: Scenario, rowLimit?: number) =>
   rowLimit === undefined && presetScenarios.has(scenario)
     ? runOfPreset(scenario)
     : runScenario(scenario, { rowLimit, extend: false })
+
+/** A preset with these inputs set in all variants, as the page edits it. */
+export const editedPreset = (id, values) =>
+  Object.entries(values).reduce(
+    (scenario, [key, value]) =>
+      withSourcePreset(scenario, inputOf(scenario, key).set(scenario, [...scenario.variants.keys()], value)),
+    latestScenario(id),
+  )

@@ -47,6 +47,7 @@ export function reasonsUntested(
   const { worst } = tallies[requirement]
   if (statusOfTally(tallies[requirement]) !== 'not tested') return []
   if (idleFaults.length > 0) return idleFaults
+  if (worst.outlook) return [worst.outlook]
   if (!worst.reachesLimit && !worst.reading)
     return [`The measure ${question.requirements[requirement].id} does not apply to this scenario. Choose another.`]
   return [

@@ -198,6 +198,7 @@ export class CaseCheck {
         reading: measured?.readings[requirement.id],
         reachesLimit: !measured,
         isCutShort: measured?.isCutShort ?? false,
+        outlook: measured?.outlook,
         condition: this.cases.arrangements[arrangement - 1],
       }
       const tally = tallyOf(requirement, run, isStart, isSample)

@@ -15,6 +15,8 @@ export type TestedRun = Case & {
   readonly reachesLimit: boolean
   /** It ended before its outcome was known, because a longer run takes too many events. */
   readonly isCutShort: boolean
+  /** It ended before this problem, for which it was heading. */
+  readonly outlook?: string | undefined
   readonly condition: Arrangement | undefined
   /** This run with its length, as a scenario with 1 variant. */
   scenario(): Scenario
@@ -39,9 +41,9 @@ export type Tally = {
 }
 
 /** A run that was cut short fails only if what it has shown so far already does. */
-function statusIn(requirement: Requirement, { reading, isCutShort }: TestedRun): Status {
+function statusIn(requirement: Requirement, { reading, isCutShort, outlook }: TestedRun): Status {
   if (!reading) return 'not tested'
-  if (!isCutShort) return holds(requirement, reading) ? 'holds' : 'fails'
+  if (!isCutShort && !outlook) return holds(requirement, reading) ? 'holds' : 'fails'
   const canReachLimit = requirement.operator.startsWith('>') && requirement.measure.unit === 'count'
   return statusOf({ fails: !canReachLimit && !holds(requirement, { ...reading, atLeast: false }), isTested: false })
 }

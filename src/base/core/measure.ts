@@ -75,6 +75,8 @@ export type Progress =
       readonly ongoing: string | undefined
       /** That is only the usual work, which any end of a run cuts off. */
       readonly isRoutine?: boolean
+      /** Sentences, if the run heads for a problem that can come after any length: what it is, and what to change. */
+      readonly outlook?: string
       /** If the run has not settled by then, a longer one is not worth trying. */
       readonly tryUntil: number
     }

@@ -29,6 +29,8 @@ export type Measurement = {
   readonly isSettled: boolean
   /** It was to run until its outcome is known, but that takes too many events. */
   readonly isCutShort: boolean
+  /** It was to run until its outcome is known, but ends before this problem (`Progress`). */
+  readonly outlook?: string | undefined
   readonly trace?: Trace
 }
 

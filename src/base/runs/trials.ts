@@ -67,10 +67,12 @@ function resultOf({ withTrace, extend }: Trial, attempt: Attempt): TrialResult {
     traces: [trace],
     readings: [readings],
     events: [events],
+    progress: [progress],
     until,
   } = attempt
 
   if (reachesLimit(attempt)) return { events }
-  const ending = { isSettled: isSettled(attempt), isCutShort: extend && isCutShort(attempt) }
+  const outlook = extend && 'outlook' in progress ? progress.outlook : undefined
+  const ending = { isSettled: isSettled(attempt), isCutShort: extend && isCutShort(attempt), outlook }
   return { events, measured: { readings, until, ...ending, ...(withTrace && { trace }) } }
 }

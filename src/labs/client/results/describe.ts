@@ -4,6 +4,7 @@ import { formatMillis } from '../../../base/core/text/duration.ts'
 import { formatCount, formatList } from '../../../base/core/text/grammar.ts'
 import { describeKernel } from '../../../base/kafka/kernel/text.ts'
 import type { Scenario, World } from '../../../base/scenario/scenario.ts'
+import { usedPartitionsOf } from '../../../models/client/compile/producer.ts'
 import { choosesFirstBroker, firstBrokerOf } from '../../../models/client/scenario/firstBroker.ts'
 import type { ProduceWorkload } from '../../../models/client/scenario/types.ts'
 
@@ -42,12 +43,15 @@ function describeWorkload({ nodes, workload }: World): string {
 }
 
 /** `A producer sends 24 records to 2 partitions of a topic with known metadata. It also calls flush()` */
-function describeProduceWorkload({ partitions, topicKnown, newProducer, oneThread, calls }: ProduceWorkload): string {
+function describeProduceWorkload(workload: ProduceWorkload): string {
+  const { partitions, topicKnown, newProducer, oneThread, calls } = workload
+  const used = usedPartitionsOf(workload).length
+  const where = `${used > 0 && used < partitions ? `${used} of the ` : ''}${formatCount(partitions, 'partition')}`
   const records = calls.reduce((sum, call) => sum + (call.what === 'send' ? (call.count ?? 1) : 0), 0)
   const others = (['partitionsFor', 'flush', 'close'] as const).filter((what) =>
     calls.some((call) => call.what === what),
   )
   const called = others.length > 0 ? `. It also calls ${formatList(others.map((what) => `${what}()`))}` : ''
   const topic = topicKnown ? 'with known metadata' : 'whose metadata it must fetch first'
-  return `A ${newProducer ? 'new ' : ''}producer sends ${formatCount(records, 'record')} to ${formatCount(partitions, 'partition')} of a topic ${topic}${called}${oneThread ? '. One thread makes all calls' : ''}`
+  return `A ${newProducer ? 'new ' : ''}producer sends ${formatCount(records, 'record')} to ${where} of a topic ${topic}${called}${oneThread ? '. One thread makes all calls' : ''}`
 }

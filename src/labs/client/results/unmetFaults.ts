@@ -4,11 +4,14 @@ import { wasFaultEncountered } from '../../../analysis/results/faultEffect.ts'
 import type { LabEvents } from '../../../analysis/results/labModel.ts'
 import { formatPreciseDuration } from '../../../base/core/text/duration.ts'
 import type { Trace } from '../../../base/core/trace/trace.ts'
+import { rowsOfKind, timeOfRow, wordAt } from '../../../base/core/trace/trace.ts'
 import { type FaultRemark, noEffect, type RemarkText, remarksOn } from '../../../base/scenario/faultRemarks.ts'
 import type { Fault } from '../../../base/scenario/faults.ts'
-import type { Scenario } from '../../../base/scenario/scenario.ts'
+import type { Scenario, World } from '../../../base/scenario/scenario.ts'
+import { leadersOf, usedPartitionsOf } from '../../../models/client/compile/producer.ts'
 import { lacksNewConnection, noNewConnection } from '../../../models/client/results/unmetFaults.ts'
 import { idleLimitIn } from '../../../models/client/scenario/callTimes.ts'
+import { BLOCKED, SEND, UNBLOCKED } from '../../../models/client/trace/events.ts'
 
 /** What the application does in a run. Times are in ms. */
 export type Work = {
@@ -34,8 +37,9 @@ export function unmetFaults(events: LabEvents, trace: Trace, { world }: Scenario
   const applies = ({ on, node, at }: Fault): boolean => on && node < nodes.length && at <= trace.until
   const isMet = (fault: Fault, index: number): boolean =>
     isIdleLimit(fault) ||
-    isAlwaysMet(fault) ||
-    (wasFaultEncountered(events, trace, index) !== false && !lacksNewConnection(trace, fault, nodes))
+    (!missesRecords(trace, world, fault) &&
+      (isAlwaysMet(fault) ||
+        (wasFaultEncountered(events, trace, index) !== false && !lacksNewConnection(trace, fault, nodes))))
   const meetsAny = faults.some((fault, index) => applies(fault) && isMet(fault, index))
   return remarksOn(faults, (fault) => {
     if (!applies(fault)) return undefined
@@ -48,10 +52,34 @@ export function unmetFaults(events: LabEvents, trace: Trace, { world }: Scenario
     if (idleFor !== undefined) return idleRemark(idleFor, work)
     if (meetsAny) return undefined
     const { name } = nodes[fault.node]
+    if (missesRecords(trace, world, fault))
+      return noEffect(
+        `${name} leads no partition that gets records`,
+        'Choose another broker, or send records to a partition that it leads.',
+      )
     return wasFaultEncountered(events, trace, faults.indexOf(fault))
       ? noNewConnection(nodes[fault.node])
       : noEffect(`the client does not use ${name} while it lasts`, 'Change its time, its broker or the seed.')
   })
+}
+
+/**
+ * Whether a fault is on a broker that no record needs. With some seeds, the producer has a connection to it from its
+ * bootstrap, which the fault ends. That tests nothing, unless the producer still waits for metadata or its ID.
+ */
+function missesRecords(trace: Trace, world: World, { kind, node, at }: Fault): boolean {
+  const { workload } = world
+  if (workload.kind !== 'produce' || kind === 'take over' || kind === 'no topic') return false
+  const used = usedPartitionsOf(workload)
+  const leads = leadersOf(world, workload.partitions, trace.until).some(({ leaders }) =>
+    used.some((partition) => leaders[partition] === node + 1),
+  )
+  const isBefore = (row: number): boolean => timeOfRow(trace, row) < at
+  return (
+    !leads &&
+    rowsOfKind(trace, SEND).some((row) => isBefore(row) && wordAt(trace, row, 'api') === 'PRODUCE') &&
+    rowsOfKind(trace, BLOCKED, UNBLOCKED).every(isBefore)
+  )
 }
 
 function idleRemark(idleFor: number, { longestBreak }: Work): RemarkText | undefined {

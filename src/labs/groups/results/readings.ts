@@ -5,6 +5,7 @@ import { countReading } from '../../../base/core/measure.ts'
 import { formatCount } from '../../../base/core/text/grammar.ts'
 import { timeOfRow } from '../../../base/core/trace/trace.ts'
 import { limits } from '../../../base/scenario/limits.ts'
+import { checkBatches } from '../advice/batches.ts'
 import type { groupMeasures } from '../measures.ts'
 import { lengthOf } from './gaps.ts'
 import type { GroupRun } from './groupRun.ts'
@@ -148,5 +149,16 @@ export function progressOf(run: GroupRun, faultsEndAt: number): Progress {
     lagGained < 0 && !isOverloaded(world) && !keepsRebalancing(run)
       ? trace.until + (1.2 * lag * gainedIn) / -lagGained
       : 0
-  return { ongoing, tryUntil: Math.max(faultsEndAt + span, doneAt <= limits.untilMs ? doneAt : 0) }
+  const tryUntil = Math.max(faultsEndAt + span, doneAt <= limits.untilMs ? doneAt : 0)
+  const outlook = outlookOf(run)
+  return outlook ? { ongoing, outlook, tryUntil } : { ongoing, tryUntil }
+}
+
+/** The batches of an overloaded group grow with its lag. If it is only 5% too slow, they need hours to become full. */
+function outlookOf({ world, pollTimeouts }: GroupRun): string | undefined {
+  if (!isOverloaded(world) || pollTimeouts.length > 0) return undefined
+  const { fullBatch, limitKey } = checkBatches(world)
+  return fullBatch > world.config.maxPollInterval
+    ? `The lag keeps growing, so batches become full after the run has ended. A full batch takes longer than ${limitKey}. Start with a backlog to test that, or lower max.poll.records.`
+    : undefined
 }

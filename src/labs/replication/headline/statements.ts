@@ -193,7 +193,13 @@ export const remarks: Required<LabModel>['remarks'] = ({ traces }, variants) => 
     ...(unknown > 0
       ? [[`The producer gets no response for ${formatCount(unknown, 'record')}, so it does not know the outcome.`]]
       : []),
+    ...(compared.every(acknowledgesNothing) ? [['No record is acknowledged, so none can be lost.']] : []),
   ]
+}
+
+function acknowledgesNothing(trace: Trace): boolean {
+  const { records } = partitionOutcomes(trace)
+  return records.length > 0 && records.every(({ acked }) => acked === undefined)
 }
 
 function describeAcks(acks: number): string {

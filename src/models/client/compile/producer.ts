@@ -177,6 +177,15 @@ function expandCalls({ calls, partitions }: ProduceWorkload, until: number): Pro
   return expanded
 }
 
+/** The partitions that get records. Calls that name none take the partitions in turn, from 0. */
+export function usedPartitionsOf({ calls, partitions }: ProduceWorkload): number[] {
+  const sends = calls.filter((call) => call.what === 'send')
+  const inTurn = sends.reduce((sum, call) => sum + (call.partition === undefined ? repeatCount(call) : 0), 0)
+  return Array.from({ length: partitions }, (_, partition) => partition).filter(
+    (partition) => partition < inTurn || sends.some((call) => call.partition === partition),
+  )
+}
+
 /** The next call, or undefined if none is left within the run. */
 function earliest(spread: readonly CallCursor[], until: number): CallCursor | undefined {
   let first: CallCursor | undefined

@@ -258,3 +258,8 @@ test('a transcript describes the calls of the application', () => {
     'A producer sends 12 records to 3 partitions of a topic whose metadata it must fetch first. It also calls flush() and close(). Jitter is off.',
   )
 })
+
+test('the description counts only the partitions that get records', () => {
+  const scenario = produce([{ at: 0, what: 'send', count: 5, every: 10, partition: 2 }], [['3.9']], { partitions: 3 })
+  expect(transcript(runOf(scenario))).toContain('sends 5 records to 1 of the 3 partitions of a topic')
+})
