@@ -1,15 +1,22 @@
 // The sentence under the headline that answers a preset's question. It shows only while the run bears it out.
+//
+// An answer names releases and choices in words, such as "with acks=all". So it applies only while the scenario differs
+// from its preset in numbers, which is what sliders change. Its conditions then decide. For example, "A shorter session
+// does not help" needs writes to stop equally long in both variants, and goes away when the user lowers
+// request.timeout.ms. A question such as "My consumer is slow" is about any values, so only its conditions count.
 
 import { isEqual } from '../../base/core/isEqual.ts'
+import { formatResultDuration } from '../../base/core/text/duration.ts'
 import { capitalize } from '../../base/core/text/grammar.ts'
 import type { RichText } from '../../base/core/text/richText.ts'
-import { keepsPremise, sourcePresetOf } from '../../base/scenario/findPreset.ts'
+import { differsFromPreset, keepsPremise, presetOf, sourcePresetOf } from '../../base/scenario/findPreset.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import { withOnlyVariant } from '../../base/scenario/variantWorld.ts'
 import { headlineVariantsOf, withVariant } from './headline.ts'
+import { isBad, isExactIn } from './measures.ts'
 import { rejectedClientOf } from './rejectedClient.ts'
 import type { Compared, PresetAnswer } from './result.ts'
-import type { Run } from './run.ts'
+import { isStopped, type Run } from './run.ts'
 import { isTested } from './untested.ts'
 import { isTrue, NoValueError, withValues } from './values.ts'
 import { initialEvent } from './view.ts'
@@ -17,21 +24,50 @@ import { initialEvent } from './view.ts'
 /** Undefined if the preset has no answer that this run supports, or if the run did not test the question. */
 export function answerOf(run: Run, compared: Compared): string | undefined {
   const { scenario, model } = run
-  const preset = sourcePresetOf(scenario)
-  const answers = preset && keepsPremise(preset, scenario) && model.answers?.[preset.id]
+  const source = sourcePresetOf(scenario)
+  const preset = source && presetOf(source.id)
+  const answers = preset && model.answers?.[preset.id]
   const variants = headlineVariantsOf(run, compared)
-  if (!answers || variants.some(({ index }) => !isTested(run, index) || rejectedClientOf(scenario, index)))
-    return undefined
-  if (!preset.place) return hasReleasesOf(preset.scenario, scenario) ? firstTrue(answers, run) : undefined
-  const texts = variants.map(({ index }) => firstTrue(answers, withWorstReadings(run, index)))
+  if (!answers || variants.some(({ index }) => rejectedClientOf(scenario, index))) return undefined
+  if (!preset.place) {
+    if (!keepsPremise(preset, scenario) || !hasChoicesOf(preset.scenario, scenario)) return undefined
+    const applies = ({ when, moments = {}, needsUnchanged }: PresetAnswer): boolean =>
+      !(needsUnchanged && differsFromPreset(preset.scenario, scenario)) &&
+      variantsNamedIn([...when, ...Object.values(moments)]).every((variant) => isEvidence(run, variant))
+    return firstTrue(answers.filter(applies), run)
+  }
+  const texts = variants.map(({ index }) =>
+    isTested(run, index) ? firstTrue(answers, withWorstReadings(run, index)) : undefined,
+  )
   if (texts.includes(undefined)) return undefined
   return new Set(texts).size === 1
     ? texts[0]
     : texts.map((text, n) => `${capitalize(withVariant(variants[n].name))}: ${text}`).join(' ')
 }
 
-const hasReleasesOf = (original: Scenario, { variants }: Scenario): boolean =>
-  original.variants.every(({ kafka }, n) => variants[n]?.kafka === kafka)
+/** Whether the world and the preset's variants differ from the preset only in numbers and names. */
+const hasChoicesOf = (original: Scenario, { world, variants }: Scenario): boolean =>
+  isEqual(
+    choicesIn([original.world, original.variants]).sort(),
+    choicesIn([world, variants.slice(0, original.variants.length)]).sort(),
+  )
+
+/** All texts and flags in plain data, each after its path. */
+function choicesIn(data: unknown, path = ''): string[] {
+  if (typeof data === 'string' || typeof data === 'boolean') return [`${path}=${data}`]
+  return Object.entries(data ?? {}).flatMap(([key, value]) =>
+    key === 'name' ? [] : choicesIn(value, `${path}.${key}`),
+  )
+}
+
+const variantsNamedIn = (texts: readonly string[]): number[] =>
+  [...texts.join(' ').matchAll(/\bv(\d)\b/g)].map(([, number]) => Number(number) - 1)
+
+/** A problem is real even in a run that ends early. A good result counts only if it was tested. */
+const isEvidence = (run: Run, variant: number): boolean =>
+  !rejectedClientOf(run.scenario, variant) &&
+  !isStopped(run, variant) &&
+  (isTested(run, variant) || Object.values(run.readings[variant]).some(isBad))
 
 /** One variant alone. A problem that only other seeds have counts, so that a lucky run gives no "yes". */
 function withWorstReadings(run: Run, variant: number): Run {
@@ -46,9 +82,11 @@ function withWorstReadings(run: Run, variant: number): Run {
 }
 
 function firstTrue(answers: readonly PresetAnswer[], run: Run): string | undefined {
+  const formatTime = (ms: number): string => formatResultDuration(ms, isExactIn(run.scenario))
   for (const { when, text, moments } of answers)
     try {
-      if (when.every((comparison) => isTrue(comparison, { run, moments }))) return withValues(text, { run, moments })
+      if (when.every((comparison) => isTrue(comparison, { run, moments })))
+        return withValues(text, { run, moments }, formatTime)
     } catch (error) {
       // The answer is about something that does not happen in this run.
       if (!(error instanceof NoValueError)) throw error

@@ -118,6 +118,8 @@ export type PresetAnswer = {
   readonly text: string
   /** The events that they name. */
   readonly moments?: { readonly [name: string]: string }
+  /** It is about something that no edit can follow, such as a recording. */
+  readonly needsUnchanged?: true
 }
 
 /**

@@ -5,13 +5,14 @@
 //   ready                   the time of a named moment
 //   30 s                    itself
 //   ready - fault           a difference, or with + a sum
+//   4 × v1.attempt          a product
 
 import { assert } from '../../base/core/assert.ts'
 import { formatDuration } from '../../base/core/text/duration.ts'
 import { formatNumber } from '../../base/core/text/number.ts'
 import { parseTypedNumber } from '../../base/core/text/typedNumber.ts'
 import type { Trace } from '../../base/core/trace/trace.ts'
-import { declarationOf, fieldAt, subjectOf, timeOfRow } from '../../base/core/trace/trace.ts'
+import { declarationOf, fieldAt, ruleOf, subjectOf, timeOfRow } from '../../base/core/trace/trace.ts'
 import { words } from '../../base/core/trace/words.ts'
 import { inputOf } from '../../base/scenario/inputs/inputs.ts'
 import { labOf } from '../../base/scenario/labs.ts'
@@ -20,8 +21,8 @@ import type { Run } from './run.ts'
 
 /**
  * Events by name. A pattern such as `v2, STATE, broker 1, READY` lists the variant (by default the first), and any of
- * the event's kind, its subject and the words in its fields. It means the first match, or the n-th with `#n`. With
- * `after NAME`, the search starts at the time of that moment.
+ * the event's kind, its rule, its subject and the words in its fields. It means the first match, or the n-th with `#n`.
+ * With `after NAME`, the search starts at the time of that moment.
  */
 export type Moments = { readonly [name: string]: string }
 
@@ -32,7 +33,7 @@ export type ValueSource = { readonly run: Run; readonly moments?: Moments | unde
 function termsOf(trace: Trace, row: number): string[] {
   const { name, fields } = declarationOf(trace, row)
   const own = fields.flatMap(([, type], n) => (type === 'word' ? words[fieldAt(trace, row, n)] : []))
-  return [name, trace.subjects[subjectOf(trace, row)]?.name ?? '', ...own]
+  return [name, ruleOf(trace, row).id, trace.subjects[subjectOf(trace, row)]?.name ?? '', ...own]
 }
 
 /** The run lacks a value or an event that an expression names. */
@@ -72,6 +73,11 @@ export function amountIn(expression: string, source: ValueSource): Amount {
     const [a, b] = [amountIn(left, source), amountIn(right, source)]
     return { ...a, value: operator === '+' ? a.value + b.value : a.value - b.value }
   }
+  const factors = expression.split(' × ')
+  if (factors.length > 1)
+    return factors
+      .map((factor) => amountIn(factor, source))
+      .reduce((a, b) => ({ value: a.value * b.value, isTime: a.isTime || b.isTime }))
   const typed = parseTypedNumber(expression, { unit: 'ms', name: '' })
   if ('value' in typed) return { value: typed.value, isTime: /[a-z]$/.test(expression) }
   const [, number, id] = /^v(\d)\.(.+)$/.exec(expression) ?? []
@@ -92,17 +98,18 @@ export function amountIn(expression: string, source: ValueSource): Amount {
 }
 
 /** Replaces each `{expression}`. A time of 10 s or more is rounded to whole seconds. */
-export const withValues = (text: string, source: ValueSource): string =>
+export const withValues = (text: string, source: ValueSource, formatTime = formatDuration): string =>
   text.replace(/\{([^}]+)\}/g, (_, expression: string) => {
     const { value, isTime, atLeast } = amountIn(expression, source)
     const time = value < 10_000 ? value : 1000 * (atLeast ? Math.floor : Math.round)(value / 1000)
-    return `${atLeast ? 'at least ' : ''}${isTime ? formatDuration(time) : formatNumber(value)}`
+    return `${atLeast ? 'at least ' : ''}${isTime ? formatTime(time) : formatNumber(value)}`
   })
 
 /** Whether a comparison of 2 expressions is true: `v1.metadata > v2.metadata`. `~` means equal within 5%. */
 export function isTrue(comparison: string, source: ValueSource): boolean {
-  const [left, operator, right] = comparison.split(/ ([=<>~]) /)
+  const [left, operator, right] = comparison.split(/ ([=≠<>~]) /)
   const [a, b] = [left, right].map((expression) => amountIn(expression, source).value)
   if (operator === '~') return Math.abs(a - b) <= 0.05 * Math.max(a, b)
+  if (operator === '≠') return a !== b
   return operator === '=' ? a === b : operator === '<' ? a < b : a > b
 }

@@ -13,6 +13,7 @@ import { snapText } from '../../models/client/explain/snapText.ts'
 import { topicOf, topics } from '../../models/client/explain/topics.ts'
 import { transcript } from '../../models/client/explain/transcript.ts'
 import { clientRuleText } from '../../models/client/trace/ruleTexts.ts'
+import { answers } from './answers.ts'
 import { remedies } from './remedies.ts'
 import { analyzeRun } from './results/analysis.ts'
 import { connectionResult } from './results/connections.ts'
@@ -55,6 +56,7 @@ export const model: LabModel = {
   remedies,
   resultOf: connectionResult,
   statements,
+  answers,
   verification: ({ world: { workload } }) => ({
     // The default of reconnect.backoff.max.ms.
     period: 1000,

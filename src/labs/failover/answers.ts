@@ -9,4 +9,74 @@ export const answers: PresetAnswers = {
     { when: ['v1.duplicates > 0'], text: 'No record fails or is lost, but some are written twice.' },
     { when: [], text: 'Yes. No record fails or is lost.' },
   ],
+  'zone-fails': [
+    { when: ['v1.lost > 0'], text: 'Acknowledged records are lost.' },
+    { when: ['v1.failed > 0'], text: 'Records fail in the producer.' },
+    { when: ['v1.duplicates > 0'], text: 'No record fails or is lost, but some are written twice.' },
+    { when: ['v1.processedTwice > 0'], text: 'No record fails or is lost, but consumers process some records twice.' },
+    { when: [], text: 'No record fails or is lost.' },
+  ],
+  'killed-or-frozen': [
+    {
+      when: [
+        'v2.expired > 0',
+        'v2.outage > v1.outage + 1 s',
+        'v2.outage > v2.request.timeout.ms',
+        'v2.request.timeout.ms > v2.leaderless',
+      ],
+      text: 'A freeze resets no connection. The leader moves after {v2.leaderless}, but the producer waits for request.timeout.ms.',
+    },
+  ],
+  'follower-fails': [
+    {
+      when: ['v1.outage > 1 s', 'v1.leaderless = 0', 'v2.outage > 1 s', 'v1.min.insync.replicas < v1.replicas'],
+      text: 'With acks=all, the leader waits for every replica in the ISR, even if fewer would meet min.insync.replicas.',
+    },
+  ],
+  'quick-restart': [
+    {
+      when: ['v2.outage ~ v1.outage', 'v2.expired > 0', 'v2.startupTime < v2.leaderless'],
+      text: 'Writes resume no sooner. The controller refuses the new process until the session of the old one has ended.',
+    },
+  ],
+  'broker-gc-pause': [
+    {
+      when: [
+        'v2.broker.session.timeout.ms < v1.broker.session.timeout.ms',
+        'v1.expired = 0',
+        'v2.expired > 0',
+        'v2.outage ~ v1.outage',
+      ],
+      text: 'A shorter session does not help. The leader moves after {v2.leaderless}, but the producer still waits for the paused broker.',
+    },
+    {
+      when: [
+        'v2.broker.session.timeout.ms < v1.broker.session.timeout.ms',
+        'v2.request.timeout.ms = v1.request.timeout.ms',
+        'v2.expired > 0',
+        'v2.outage + 500 ms < v1.outage',
+      ],
+      text: 'The shorter session helps here: writes resume {v1.outage - v2.outage} sooner.',
+    },
+    {
+      when: ['v1.expired = 0', 'v2.expired = 0', 'v2.outage ~ v1.outage'],
+      text: 'The session timeout changes nothing here, because the pause ends before either session expires.',
+    },
+  ],
+  'combined-node-killed': [
+    {
+      when: [
+        'v1.broker.session.timeout.ms = v2.broker.session.timeout.ms',
+        'v1.leaderless > v2.leaderless + 500 ms',
+        'v1.outage > v2.outage + 500 ms',
+      ],
+      text: 'Losing the active controller costs {v1.outage - v2.outage} more, because its successor starts the broker’s session again.',
+    },
+  ],
+  'zookeeper-or-kraft': [
+    {
+      when: ['v1.leaderless > v2.leaderless', 'v1.zookeeper.session.timeout.ms > v2.broker.session.timeout.ms'],
+      text: 'KRaft replaces the leader {v1.leaderless - v2.leaderless} sooner, because its session timeout is shorter.',
+    },
+  ],
 }

@@ -1,0 +1,76 @@
+// The sentence under the headline shows while the run bears it out, and no longer.
+
+import { expect, test } from 'vitest'
+import { answerOf } from '../../src/analysis/results/answer.ts'
+import { comparedOf } from '../../src/analysis/results/measures.ts'
+import { runScenario } from '../../src/analysis/results/runScenario.ts'
+import { isEqual } from '../../src/base/core/isEqual.ts'
+import { allPresets, firstPresetOf, presetOf } from '../../src/base/scenario/findPreset.ts'
+import { inputOf } from '../../src/base/scenario/inputs/inputs.ts'
+import { partOf } from '../../src/base/scenario/labs.ts'
+import { labs } from '../support/labs.ts'
+import { editedPreset } from '../support/run.ts'
+
+const answersOf = (lab) => partOf(lab, 'model').answers
+const answered = labs.flatMap(({ name }) => Object.keys(answersOf(name)))
+
+const compiled = (scenario) => scenario.variants.map((_, n) => partOf(scenario.lab, 'model').compile(scenario, n))
+
+function answerTo(scenario) {
+  const run = runScenario(scenario)
+  return answerOf(run, comparedOf(run))
+}
+
+test.each(labs)('the first preset of $name has an answer', ({ name }) =>
+  expect(answered).toContain(firstPresetOf(name).id),
+)
+
+test('each answer belongs to a preset', () =>
+  expect(allPresets().map(({ id }) => id)).toEqual(expect.arrayContaining(answered)))
+
+test.each(answered)('%s has a short answer, which stays when its sliders are moved back', (id) => {
+  const { scenario, inputs } = presetOf(id)
+  const answer = answerTo(scenario)
+  expect(answer).toMatch(/^[^{}]{20,125}\.$/)
+  const touched = inputs.reduce((before, key) => {
+    const input = inputOf(before, key)
+    const value = input?.get(before, 0)
+    if (!input?.bounds || typeof value !== 'number') return before
+    const variants = [...before.variants.keys()].filter((variant) => input.get(before, variant) === value)
+    const after = input.set(input.set(before, variants, value + 1), variants, value)
+    // Kafka derives some settings from whether another one is given, even with its default.
+    return isEqual(compiled(after), compiled(before)) ? after : before
+  }, scenario)
+  expect(answerTo({ ...touched, preset: presetOf(id).link })).toBe(answer)
+})
+
+test.each([
+  ['two-dead-of-three', { 'socket.connection.setup.timeout.ms': 3000 }, 'Now a setting does.'],
+  ['two-dead-of-three', { tcp_syn_retries: 1 }, 'The kernel ends the attempts in both releases'],
+  ['claim-127-times-m', {}, 'The wait is 381 s, not 4 × 127 s = 508 s.'],
+  ['claim-127-times-m', { tcp_syn_retries: 3 }, 'The wait is 45 s, not 4 × 15 s = 60 s.'],
+  ['broker-gc-pause', {}, 'A shorter session does not help.'],
+  ['broker-gc-pause', { 'request.timeout.ms': 1000 }, 'The shorter session helps here'],
+  ['broker-gc-pause', { 'fault.1.length': 1000 }, 'the pause ends before either session expires'],
+  ['thousand-at-200', { 'controller.quorum.fetch.timeout.ms': 5000 }, '5000 ms is enough here.'],
+  ['kafka-1555-case-3-1', {}, 'Case 3.1 of the ticket does not happen.'],
+  ['recorded-crash', {}, '1.4 s unread here, and 1.2 s with real consumers'],
+])('%s with %o says: %s', (id, values, text) => expect(answerTo(editedPreset(id, values))).toContain(text))
+
+test.each([
+  ['two-dead-of-three', { firstBroker: 3 }],
+  ['retries-add-up', { retries: 1 }],
+  ['duplicates', { 'request.timeout.ms': 60_000 }],
+  ['killed-or-frozen', { 'request.timeout.ms': 2000 }],
+  ['leader-crash', { acks: 'all' }],
+  ['leader-pause', { 'controller.quorum.fetch.timeout.ms': 3000 }],
+  ['slow-batch', { 'max.poll.interval.ms': 400_000 }],
+  ['recorded-crash', { 'session.timeout.ms': 1600 }],
+])('%s has no answer with %o', (id, values) => expect(answerTo(editedPreset(id, values))).toBeUndefined())
+
+test('an answer that names a choice goes away with another choice, even if the results stay', () => {
+  const { scenario, link } = presetOf('leader-crash')
+  const changed = inputOf(scenario, 'acks').set(scenario, [0], '0')
+  expect(runScenario(changed).readings.map(({ lost }) => lost.value)).toEqual([1, 0])
+  expect(answerTo({ ...changed, preset: link })).toBeUndefined()
+})
