@@ -7,8 +7,9 @@ import { perform, runScenario } from '../../src/analysis/results/runScenario.ts'
 import { transcript } from '../../src/analysis/results/transcript.ts'
 import { Baseline } from '../../src/analysis/trials/compare.ts'
 import { firstFix } from '../../src/analysis/trials/fix.ts'
-import { setSetting } from '../../src/base/scenario/edit/edit.ts'
+import { setKafkaRelease, setSetting } from '../../src/base/scenario/edit/edit.ts'
 import type { Scenario } from '../../src/base/scenario/scenario.ts'
+import { withOnlyVariant } from '../../src/base/scenario/variantWorld.ts'
 import { parse } from '../../src/entry/library/index.ts'
 import { timeoutAdviceFor } from '../../src/labs/quorum/scenario/advice.ts'
 import { analyzed } from '../support/results.ts'
@@ -53,6 +54,14 @@ test('the cost of a longer fetch timeout has the numbers of the run that it open
   const [{ text, scenario }] = fixWith(controllers([pause]), { [FETCH]: 4000 }).costs
   const [before, after] = runScenario(scenario).readings.map(({ leaderless }) => leaderless.value)
   expect(text).toBe(`If the leader stops, the quorum has no leader for ${after} ms instead of ${before} ms.`)
+})
+
+test('a cost that keeps growing states the length of its run', () => {
+  const scenario = withOnlyVariant(presetScenario('one-way-cuts'), 0)
+  const upgraded = { scenario: setKafkaRelease(scenario, 0, '4.0') }
+  const baseline = perform(Baseline.of(runScenario(scenario).model, scenario, 4))
+  const [counted] = perform(firstFix(baseline, [upgraded], {})).costs
+  expect(counted.text).toMatch(/fetch timeouts instead of \d+, in a run of \d+ s\.$/)
 })
 
 // biome-ignore format: a case is one line.

@@ -19,7 +19,7 @@ export function detailsOf(run: Run, variant: number): RichText[] {
     if (!reading || reading.severity === 'none' || !model.waits) return []
     const [before, after] = `${reading.subject} ${reading.predicate}`.split('#')
     const amount = after === undefined ? [] : [linkedNumber(amountOf(run, id, variant), reading.row), after]
-    const parts = describeParts(partsOf(waitsIn(run, variant), id), isExactIn(scenario))
+    const parts = describeParts(partsOf(waitsIn(run, variant), id), isExactIn(scenario), reading.isEndless)
     return [asSentence([before, ...amount]), ...(parts.length > 0 ? [parts] : [])]
   })
   const facts = model.resultOf(traces[variant], scenario, variant).facts.filter(({ length }) => length > 0)

@@ -200,9 +200,22 @@ function clausesOf(results: Results, variants: readonly ComparedVariant[]): Sent
   const after = results.readings[a.index][main]
   if (contrasted === main) return [...contrast(results, main, a, b), ...costOf(results, main, others, a, b)]
   const shared = clauseOf(results, main, a.index, { isRounded: !isSame })
-  if (contrasted) return [...shared, ' in both variants, but ', ...contrast(results, contrasted, a, b, after)]
+  const where = (ids: readonly string[]): string => whereAlike(results, a.index, ids, isSame)
+  if (contrasted) return [...shared, ` ${where([main])}, but `, ...contrast(results, contrasted, a, b, after)]
   const more = detail ? [', and ', ...clauseOf(results, detail, a.index, { after })] : []
-  return [b ? 'in both variants, ' : '', ...shared, ...more]
+  return [b ? `${where(detail ? [main, detail] : [main])}, ` : '', ...shared, ...more]
+}
+
+/** Names the variants in which these measures are as in `variant`: all, or else the 2 that are compared. */
+function whereAlike(results: Results, variant: number, ids: readonly string[], needsSameAmount: boolean): string {
+  const { readings } = results
+  if (readings.length === 2) return 'in both variants'
+  const isAlike = (id: string, other: number): boolean =>
+    readings[other][id]?.predicate === readings[variant][id]?.predicate &&
+    differenceOf(readings[other][id], readings[variant][id]) === 0 &&
+    (!needsSameAmount || amountOf(results, id, other) === amountOf(results, id, variant))
+  const isEverywhere = readings.every((_, other) => ids.every((id) => isAlike(id, other)))
+  return isEverywhere ? `in all ${readings.length} variants` : 'in both compared variants'
 }
 
 /** Whether a second clause would only repeat the first one's amount, or its verb. */

@@ -57,7 +57,7 @@ export const partsOf = (waits: readonly Wait[], id: string): readonly WaitPart[]
 const MAX_DESCRIBED = 4
 
 /** `The wait is 60 s for a response (request.timeout.ms, 2 times) and 100 ms for a backoff.` Empty without parts. */
-export function describeParts(parts: readonly WaitPart[], isExact = false): RichText {
+export function describeParts(parts: readonly WaitPart[], isExact = false, isEndless = false): RichText {
   const shares = sharesOf(parts, ({ label, rule }) => `${label} ${rule.setting}`)
   const named = shares
     .slice(0, MAX_DESCRIBED)
@@ -67,6 +67,10 @@ export function describeParts(parts: readonly WaitPart[], isExact = false): Rich
       ...(rule.setting ? [' (', code(rule.setting), count > 1 ? `, ${count} times)` : ')'] : []),
     ])
   return named.length > 0
-    ? [`The wait ${shares.length > MAX_DESCRIBED ? 'includes' : 'is'} `, ...joinWithAnd(named), '.']
+    ? [
+        `${isEndless ? 'Until the run ends, the' : 'The'} wait ${shares.length > MAX_DESCRIBED ? 'includes' : 'is'} `,
+        ...joinWithAnd(named),
+        '.',
+      ]
     : []
 }

@@ -15,6 +15,8 @@ export type Move = {
   readonly was: Reading
   readonly is: Reading
   readonly where: Case
+  /** In ms. The length of the run behind `is`, if that is a count of a run that does not settle. */
+  readonly countedUntil: number | undefined
   /** The readings of all cases, from the smallest to the largest. */
   readonly before: readonly Reading[]
   readonly after: readonly Reading[]
@@ -71,7 +73,8 @@ export class Baseline {
       // The totals of runs that do not end depend on their lengths.
       const isOpen = !isSettled && !changed[n].isSettled && (until !== changed[n].until || was.atLeast)
       const loss = isOpen && was.value > 0 && is.value > 0 ? 0 : sign * (is.value - was.value)
-      return { was, is, where, loss, failure: endingOf(is) - endingOf(was) }
+      const countedUntil = measure.unit === 'count' && !changed[n].isSettled ? changed[n].until : undefined
+      return { was, is, where, countedUntil, loss, failure: endingOf(is) - endingOf(was) }
     })
     const sum = (of: (pair: (typeof pairs)[number]) => number): number =>
       pairs.reduce((total, each) => total + of(each), 0)
@@ -83,10 +86,10 @@ export class Baseline {
       (each) => way * (failures ? each.failure : each.loss) >= Math.abs(failures || loss) / pairs.length / 2,
     )
     const shown = moved[0] === pairs[0] ? moved[0] : moved.sort((a, b) => a.loss - b.loss)[moved.length >> 1]
-    const { was, is, where } = shown
+    const { was, is, where, countedUntil } = shown
     const isSerious = isProblem(measure, was) || isProblem(measure, is) || Math.min(rankOf(was), rankOf(is)) === 0
     if (failures === 0 && (measure.unit === 'ms' ? Math.abs(shown.loss) < NOTABLE_MS : !isSerious)) return undefined
     const sorted = (side: 'was' | 'is'): Reading[] => pairs.map((each) => each[side]).sort((a, b) => a.value - b.value)
-    return { id, isWorse: way > 0, was, is, where, before: sorted('was'), after: sorted('is') }
+    return { id, isWorse: way > 0, was, is, where, countedUntil, before: sorted('was'), after: sorted('is') }
   }
 }

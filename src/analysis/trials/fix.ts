@@ -7,6 +7,7 @@ import { type Scenario, withWorld } from '../../base/scenario/scenario.ts'
 import type { Cost } from '../results/analysis.ts'
 import { amountOf, isBad } from '../results/measures.ts'
 import type { Remedy, UsualFault } from '../results/remedy.ts'
+import { formatRunLength } from '../results/runLength.ts'
 import { Baseline, endingOf, type Move } from './compare.ts'
 import { faultsOf } from './faults.ts'
 
@@ -103,9 +104,11 @@ function costOf(condition: string, { cases }: Baseline, changed: Scenario, moves
     title: 'The cost of a change',
     measure,
   }
+  const until = moves.find(({ countedUntil }) => countedUntil)?.countedUntil
+  const length = until && `in a run of ${formatRunLength(until)}`
   return [
     {
-      text: `${capitalize([condition, formatList(clauses)].filter(Boolean).join(', '))}.`,
+      text: `${capitalize([condition, formatList(clauses), length].filter(Boolean).join(', '))}.`,
       measures: moves.map(({ id }) => id),
       scenario,
     },

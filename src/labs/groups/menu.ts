@@ -20,6 +20,7 @@ export const groupQuestions: readonly Preset[] = [
     place: 9,
     title: 'My consumer is slow',
     question: 'Does it stay in the group?',
+    measure: 'removals',
     inputs: ['timePerRecord', 'timePerBatch', keys.maxPollRecords, keys.maxPollInterval, 'rate', 'nodes'],
     world: worldWithGroup(2, { partitions: 2, recordEvery: 5000, timePerRecord: 700, backlog: 2000 }),
   }),

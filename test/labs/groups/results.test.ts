@@ -62,7 +62,7 @@ const edits: readonly (readonly [id: string, what: string, change: Edit, expecte
   ['consumer-gc-pause', 'a sufficient session', set('session.timeout.ms', 19_000, 0), /^In both variants, nobody reads 1 partition for 15 s\n/],
   ['kip-62', 'a shorter poll interval', set('max.poll.interval.ms', 30_000, 1), /removes 1 consumer in both variants/],
   ['heartbeat-interval', 'frequent commits', set('auto.commit.interval.ms', 5000), /^In both variants, nobody reads 1 partition for 4 s/],
-  ['endless-rebalances', 'the largest batch that fits', set('max.poll.records', 428, 0), /^In both variants, the group has 1 rebalance/],
+  ['endless-rebalances', 'the largest batch that fits', set('max.poll.records', 428, 0), /^In all 3 variants, the group has 1 rebalance/],
   ['endless-rebalances', '1 record too many', set('max.poll.records', 429, 0), /never stops rebalancing with max.poll.records=429/],
   ['consumer-deployment', 'the consumer protocol', set('group.protocol', 'consumer', 0), /10 rebalances with the consumer protocol/],
   ['processed-twice', 'a clean close', changeFault({ kind: 'close' }), /^(?!.*processed twice).*keeps up with auto-commit/s],

@@ -29,14 +29,14 @@ test('a single variant is the only subject', () => {
 
 test('an empty schedule acknowledges nothing', () => {
   expect(texts(setReplication(first, { schedule: '' }))).toEqual([
-    'In both variants, the partition has no acknowledged records',
+    'In all 4 variants, the partition has no acknowledged records',
     'The schedule produces no record.',
   ])
 })
 
 test('a smaller difference does not hide a loss in both variants', () => {
   expect(texts(presetScenario('acks-three-two-crashes'), [0, 1])[0]).toMatch(
-    /loses 1 acknowledged record in both variants, but blocks writes with acks=3/,
+    /loses 1 acknowledged record in both compared variants, but blocks writes with acks=3/,
   )
 })
 

@@ -6,7 +6,7 @@ import { busyLoopOf } from '../explain/busyLoop.ts'
 import type { QuorumWorld } from '../scenario/world.ts'
 import * as kind from '../trace/events.ts'
 import { delayedFetchOf } from './delayedFetch.ts'
-import { electionsOf, fetchTimeouts, unreplacedResignation } from './elections.ts'
+import { type Election, electionsOf, fetchTimeouts, unreplacedResignation } from './elections.ts'
 import { observerRecovery, quorumHistory } from './history.ts'
 import { quorumMetric } from './metric.ts'
 import { withoutWorkingLeader } from './workingLeader.ts'
@@ -25,8 +25,8 @@ type Highlight = readonly [rank: number, row: number, from: number, to: number]
 
 /**
  * Prefers the first unnecessary election whose Vote reached another node. Its range runs from the triggering timer to
- * the new leader, or covers the time without a leader if no node won. The fallbacks, in order: an observer that finds a
- * new leader, a leader that is never replaced, the first interval without a leader, the first fetch timeout, a busy
+ * the new leader, or covers the time without a leader if no node won. If the next election fails, it shows that.
+ * The fallbacks, in order: an observer that finds a new leader, a leader that is never replaced, the first interval without a leader, the first fetch timeout, a busy
  * loop, a Fetch delayed by UpdateRaftVoter, the smallest margin.
  */
 function highlightOf(trace: Trace, world: QuorumWorld): Highlight {
@@ -34,6 +34,9 @@ function highlightOf(trace: Trace, world: QuorumWorld): Highlight {
   const unnecessary = electionsOf(trace, world).find(({ need, epoch }) => need === 'unnecessary' && voted.has(epoch))
   if (unnecessary) {
     const { trigger, won, at, old } = unnecessary
+    const retry = won && retryAfter(unnecessary, electionsOf(trace, world))
+    if (retry)
+      return [RANK_LEADER_LOST, retry.row, armedAt(trace, trigger.row), nextWorkingLeaderAt(trace, world, retry.at)]
     if (won) return [RANK_LEADER_LOST, trigger.row, armedAt(trace, trigger.row), won.at]
     // If the leader stepped down for an epoch that no node won, the time without a leader matters more than the
     // lead-up.
@@ -61,6 +64,12 @@ function highlightOf(trace: Trace, world: QuorumWorld): Highlight {
     armedAt(trace, timeout.row),
     nextWorkingLeaderAt(trace, world, timeout.to),
   ]
+}
+
+/** If the election after `first` fails, the one that follows it. Its causes show the failure. */
+function retryAfter(first: Election, elections: readonly Election[]): Election | undefined {
+  const [next, retry] = elections.slice(elections.indexOf(first) + 1)
+  return next?.isHeard && !next.won ? retry : undefined
 }
 
 const RANK_LEADER_LOST = 4

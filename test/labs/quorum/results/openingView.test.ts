@@ -40,12 +40,12 @@ test.each([
   ['asym', 'B 0-2907: n2 has no successful Fetch for 1000 ms and becomes a candidate in epoch 2.'],
   ['pause', 'B 0-2370: n2 has no successful Fetch for 2000 ms and becomes a candidate in epoch 2.'],
   ['resign', 'C 67-183: n2 wins a majority of votes and becomes the leader in epoch 2.'],
-  ['oneway', 'A 0-2370: n2 has no successful Fetch for 2000 ms and becomes a candidate in epoch 2.'],
+  ['oneway', 'A: n1 becomes a candidate in epoch 4 after a backoff of 100 ms.'],
   ['five', 'A: n1 resigns because no majority has fetched for 1500 ms (check-quorum).'],
   ['churn', 'A 0-1428: n2 has no successful Fetch for 700 ms and becomes a candidate in epoch 2.'],
   ['slow', 'A 0-1224: n2 has no successful Fetch for 700 ms and becomes a candidate in epoch 2.'],
   ['observer', 'C 0-5281: n4 becomes a follower of n2 in epoch 3'],
-  ['update', 'A 1084-1916: n2’s fetch timer is reset with 300 ms left'],
+  ['update', 'A 0-1938: n2’s fetch timer is reset with 300 ms left'],
   ['spin', 'B 428-1132: n2’s Raft thread runs a busy loop until 1040 ms'],
 ])('%s opens on its most important event', (link, says) => {
   expect(opened(link)).toBe(says)
