@@ -4,6 +4,8 @@ import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { shortResultsOf } from '../../../../src/analysis/results/measures.ts'
 import type { Compared } from '../../../../src/analysis/results/result.ts'
+import { runScenario } from '../../../../src/analysis/results/runScenario.ts'
+import { transcript } from '../../../../src/analysis/results/transcript.ts'
 import { setSetting, setWorld } from '../../../../src/base/scenario/edit/edit.ts'
 import { renameOutdatedVariants } from '../../../../src/base/scenario/edit/variantNames.ts'
 import type { Scenario } from '../../../../src/base/scenario/scenario.ts'
@@ -12,7 +14,7 @@ import { setVoters } from '../../../../src/labs/quorum/scenario/edit.ts'
 import { FETCH } from '../../../../src/labs/quorum/scenario/settingKeys.ts'
 import { anyQuorumScenario } from '../../../support/quorum/anyScenario.ts'
 import { runPreset } from '../../../support/quorum/run.ts'
-import { detailsText, expectCompleteTexts, headlineLine } from '../../../support/results.ts'
+import { expectCompleteTexts, headlineLine } from '../../../support/results.ts'
 import { presetScenario, runOf } from '../../../support/run.ts'
 
 test('each band has an outcome and a figure', () => {
@@ -54,6 +56,6 @@ test('every pair of any scenario has a complete headline and a first event', () 
 })
 
 test('a wait that never ends is counted until the end of the run', () =>
-  expect(detailsText(presetScenario('five-voters'))).toContain(
+  expect(transcript(runScenario(presetScenario('five-voters')))).toContain(
     'never has a leader again. Until the run ends, the wait',
   ))
