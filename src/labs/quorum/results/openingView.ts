@@ -1,10 +1,11 @@
 // Chooses the initial view of a run: the most important event and the time range that explains it.
 
-import { armedByOf, kindOf, subjectOf, type Trace, timeOfRow } from '../../../base/core/trace/trace.ts'
+import { armedByOf, hasRule, kindOf, subjectOf, type Trace, timeOfRow } from '../../../base/core/trace/trace.ts'
 import type { InitialView } from '../../../base/runs/labEngine.ts'
 import { busyLoopOf } from '../explain/busyLoop.ts'
 import type { QuorumWorld } from '../scenario/world.ts'
 import * as kind from '../trace/events.ts'
+import { BACKED_OFF } from '../trace/rules.ts'
 import { delayedFetchOf } from './delayedFetch.ts'
 import { type Election, electionsOf, fetchTimeouts, unreplacedResignation } from './elections.ts'
 import { observerRecovery, quorumHistory } from './history.ts'
@@ -35,8 +36,10 @@ function highlightOf(trace: Trace, world: QuorumWorld): Highlight {
   if (unnecessary) {
     const { trigger, won, at, old } = unnecessary
     const retry = won && retryAfter(unnecessary, electionsOf(trace, world))
-    if (retry)
-      return [RANK_LEADER_LOST, retry.row, armedAt(trace, trigger.row), nextWorkingLeaderAt(trace, world, retry.at)]
+    if (retry) {
+      const failed = hasRule(trace, retry.row, BACKED_OFF) ? armedByOf(trace, retry.row) : retry.row
+      return [RANK_LEADER_LOST, failed, armedAt(trace, trigger.row), nextWorkingLeaderAt(trace, world, retry.at)]
+    }
     if (won) return [RANK_LEADER_LOST, trigger.row, armedAt(trace, trigger.row), won.at]
     // If the leader stepped down for an epoch that no node won, the time without a leader matters more than the
     // lead-up.
@@ -66,7 +69,7 @@ function highlightOf(trace: Trace, world: QuorumWorld): Highlight {
   ]
 }
 
-/** If the election after `first` fails, the one that follows it. Its causes show the failure. */
+/** If the election after `first` fails, the one that follows it. Its backoff or its timeout shows the failure. */
 function retryAfter(first: Election, elections: readonly Election[]): Election | undefined {
   const [next, retry] = elections.slice(elections.indexOf(first) + 1)
   return next?.isHeard && !next.won ? retry : undefined

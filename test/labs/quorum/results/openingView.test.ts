@@ -40,7 +40,7 @@ test.each([
   ['asym', 'B 0-2907: n2 has no successful Fetch for 1000 ms and becomes a candidate in epoch 2.'],
   ['pause', 'B 0-2370: n2 has no successful Fetch for 2000 ms and becomes a candidate in epoch 2.'],
   ['resign', 'C 67-183: n2 wins a majority of votes and becomes the leader in epoch 2.'],
-  ['oneway', 'A: n1 becomes a candidate in epoch 4 after a backoff of 100 ms.'],
+  ['oneway', 'A: n1 loses the election and backs off until 5152 ms.'],
   ['five', 'A: n1 resigns because no majority has fetched for 1500 ms (check-quorum).'],
   ['churn', 'A 0-1428: n2 has no successful Fetch for 700 ms and becomes a candidate in epoch 2.'],
   ['slow', 'A 0-1224: n2 has no successful Fetch for 700 ms and becomes a candidate in epoch 2.'],
