@@ -72,7 +72,7 @@ export const answers: PresetAnswers = {
   'broker-closes-idle': [
     {
       when: ['v1.slowest < 1 s', 'v2.slowest > v2.request.timeout.ms'],
-      text: 'A close by the broker causes no wait, because the client is notified. After a silent drop, a request must time out.',
+      text: 'A close by the broker causes no wait, because the client is notified. After a drop, a request must time out.',
     },
   ],
   'tls-mismatch': [
