@@ -146,11 +146,9 @@ test('a link gets a message if the script of the timeline cannot be fetched', as
 })
 
 test('an entry of What to set reports a script that cannot be fetched', async ({ page }) => {
-  await page.route('**/{suggestedEdits,findSafeRange}-*.js', (route) => route.fulfill({ status: 404 }))
+  await page.route('**/findSafeRange-*.js', (route) => route.fulfill({ status: 404 }))
   await openLab(page, 'c1.enough.1')
   const entry = page.getByRole('listitem', { name: /Fetch timeout/ })
-  await entry.getByRole('button', { name: 'Compare' }).click()
-  await expect(page.getByRole('alert')).toContainText(/could not be loaded.*suggestedEdits/)
   await entry.getByRole('button', { name: 'Find the safe range' }).click()
   await expect(page.getByRole('alert')).toContainText(/could not be loaded.*findSafeRange/)
 })

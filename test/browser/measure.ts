@@ -14,7 +14,7 @@ export async function expectBandsFit(page: Page): Promise<void> {
   const overflowing = await page.locator('.band').evaluateAll((bands) =>
     bands.flatMap((band) => {
       const { top, right, bottom } = band.getBoundingClientRect()
-      return [...band.querySelectorAll('.band-text, .band-cells > button, p')].flatMap((part) => {
+      return [...band.querySelectorAll('.band-text, .band-cells > *, p')].flatMap((part) => {
         const box = part.getBoundingClientRect()
         const isOutside = box.top < top - 1 || box.right > right + 1 || box.bottom > bottom + 1
         return box.width > 0 && isOutside ? [part.textContent] : []
@@ -78,13 +78,14 @@ export const densityOf = (page: Page): Promise<Density> =>
     }
     const fontOfEachWord = [...document.body.querySelectorAll('*')].flatMap((element) => {
       const { visibility, opacity, fontSize } = getComputedStyle(element)
+      const scale = element instanceof SVGGraphicsElement ? Math.round(100 * (element.getScreenCTM()?.a ?? 1)) / 100 : 1
       if (visibility === 'hidden' || opacity === '0') return []
       return [...element.childNodes].flatMap((node) => {
         const range = new Range()
         range.selectNodeContents(node)
         const box = range.getBoundingClientRect()
         if (!(node instanceof Text) || !isInWindow(box) || isCovered(element, box)) return []
-        return node.data.match(/\S+/g)?.map(() => Number.parseFloat(fontSize)) ?? []
+        return node.data.match(/\S+/g)?.map(() => Number.parseFloat(fontSize) * scale) ?? []
       })
     })
     const controls = [...document.querySelectorAll('a, button, input, select, summary, textarea')]

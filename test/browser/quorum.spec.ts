@@ -45,7 +45,7 @@ test('hovering over a message shows its tooltip', async ({ page }) => {
   let x = canvas.x + canvas.width * 0.27
   await expect(async () => {
     x += 4
-    await page.mouse.move(x, y - 2)
+    await page.mouse.move(x, y - 14)
     await framesLater(page)
     expect(await tip.textContent()).toContain('Fetch')
   }).toPass({ intervals: [20] })

@@ -17,7 +17,7 @@ async function drag(page: Page, selector: string, from: number, to: number, shif
   await settled(page)
   const box = await page.locator(selector).boundingBox()
   if (box === null) throw new Error(`no ${selector}`)
-  const y = box.y + Math.min(box.height / 2, 200)
+  const y = box.y + Math.min(box.height / 2, 100)
   if (shift) await page.keyboard.down('Shift')
   await page.mouse.move(box.x + box.width * from, y)
   await page.mouse.down()

@@ -27,7 +27,10 @@ function firstView(scenario) {
     revealed: [],
     opened: undefined,
   }
-  const tight = shownLanes(groups, { ...choice, folded: fitLanes(run, groups, choice, 0, false).folded })
+  const tight = shownLanes(groups, {
+    ...choice,
+    folded: fitLanes(run, groups, choice, { height: 0, isNarrow: false }).folded,
+  })
   return {
     run,
     open,
@@ -102,7 +105,9 @@ test('the first lane shows the wait for metadata beyond the failure of send()', 
 test('a lane without events is folded first, and the broker that responds is kept', () => {
   const { run, open, groups, choice } = firstView(preset('claim-127-times-m'))
   const idsWith = (room) =>
-    shownLanes(groups, { ...choice, ...fitLanes(run, groups, choice, room, false) })[open[0]].lanes.map(({ id }) => id)
+    shownLanes(groups, { ...choice, ...fitLanes(run, groups, choice, { height: room, isNarrow: false }) })[
+      open[0]
+    ].lanes.map(({ id }) => id)
   expect(idsWith(2000)).toContain('broker 2')
   for (const room of [700, 500, 400]) {
     expect(idsWith(room)).not.toContain('broker 2')

@@ -6,7 +6,7 @@ const USUAL_WIDTH = 1100
 
 /** The width of an element, in pixels at the usual font size. It is known before the first paint. */
 export function useWidth(element: RefObject<HTMLElement | null>): number {
-  const [width, setWidth] = useState(USUAL_WIDTH)
+  const [width, setWidth] = useState(() => Math.min(USUAL_WIDTH, innerWidth))
   useLayoutEffect(() => {
     const measured = element.current
     if (!measured) return undefined

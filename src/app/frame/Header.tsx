@@ -1,3 +1,4 @@
+import { formatCount } from '../../base/core/text/grammar.ts'
 import { shownTitle } from '../../base/scenario/findPreset.ts'
 import { Icon } from '../controls/Icon.tsx'
 import { Menu } from '../controls/Menu.tsx'
@@ -15,6 +16,7 @@ import { useDocumentTitle } from './useDocumentTitle.ts'
 /** The page header: name, main parts, the scenario's title, and actions. Undo and redo appear with the first edit. */
 export function Header() {
   const hasHistory = useAppState(({ past, future }) => past.length + future.length > 0)
+  const steps = useAppState(({ draft }) => draft.scenario.steps?.length)
   const isLab = usePanels(({ learn }) => learn === undefined)
   return (
     <header className="header">
@@ -27,7 +29,7 @@ export function Header() {
         {isLab && hasHistory && <UndoButtons />}
         {isLab && (
           <button type="button" className="open-present" onClick={startPresenting}>
-            Present
+            Present{steps ? ` ${formatCount(steps, 'step')}` : ''}
           </button>
         )}
         {isLab && <Share />}

@@ -28,7 +28,7 @@ export function Answer({ isEditable = true }: { readonly isEditable?: boolean })
   const isDragging = useAppState((state) => isDrag(state.gesture))
   // A longer or shorter text must not move the slider or the timer under the pointer.
   useLayoutEffect(() => {
-    if (box.current) box.current.style.height = isDragging ? `${box.current.offsetHeight}px` : ''
+    if (box.current) box.current.style.height = isDragging ? `${box.current.getBoundingClientRect().height}px` : ''
   }, [isDragging])
   return (
     <div className={isDragging ? 'answer held' : 'answer'} ref={box}>

@@ -46,20 +46,31 @@ export function VariantHead({ run, variant, isLine = false, isEditable, at }: Pr
       <div className="band-cells" role="toolbar" aria-label={`Results of ${name}`} onKeyDown={moveAlong}>
         {cells.map((cell, n) => {
           const { value, tone } = (at === undefined || isLine ? undefined : cellAt(run, variant, cell.id, at)) ?? cell
-          return (
-            <button
-              key={cell.id}
-              type="button"
-              className={cell.id === main ? 'main' : undefined}
-              style={isWide ? { minWidth: `${sizes.cells[n] / 16}rem` } : undefined}
-              tabIndex={n === 0 ? 0 : -1}
-              title={titleOf(run, variant, table.columns[n], cell)}
-              onClick={() => explainCell(run, variant, cell.id)}
-            >
+          const style = isWide ? { minWidth: `${sizes.cells[n] / 16}rem` } : undefined
+          const figure = (
+            <>
               <small>{table.columns[n].column}</small>{' '}
               <b className={`tone-${tone === 'good' || value === '0' ? 'plain' : tone}`}>
                 {withNonBreakingSpaces(value)}
               </b>
+            </>
+          )
+          // The other figures of a variant can be clicked once it is drawn.
+          return isLine && cell.id !== main ? (
+            <span key={cell.id} style={style}>
+              {figure}
+            </span>
+          ) : (
+            <button
+              key={cell.id}
+              type="button"
+              className={cell.id === main ? 'main' : undefined}
+              style={style}
+              tabIndex={n === 0 || isLine ? 0 : -1}
+              title={titleOf(run, variant, table.columns[n], cell)}
+              onClick={() => explainCell(run, variant, cell.id)}
+            >
+              {figure}
             </button>
           )
         })}
@@ -145,7 +156,7 @@ function DecidedBy({ row: { decidedBy }, width }: CauseProps) {
   )
 }
 
-/** The range of the headline's measure over seeds and fault times, or else of the first measure in which chance matters. */
+/** The range of the headline's measure over seeds and fault times, if chance matters. */
 function OtherRuns({
   table,
   variant,
@@ -155,9 +166,8 @@ function OtherRuns({
   readonly variant: number
   readonly main: string
 }) {
-  const spread = table.rows[variant].cells.filter(({ range }) => range)
-  const cell = spread.find(({ id }) => id === main) ?? spread.at(0)
-  const column = table.columns.find(({ id }) => id === cell?.id)?.column
+  const cell = table.rows[variant].cells.find(({ id, range }) => id === main && range)
+  const column = table.columns.find(({ id }) => id === main)?.column
   return (
     <p className="band-range">
       {cell && (
@@ -175,5 +185,5 @@ function moveAlong(event: KeyboardEvent<HTMLElement>): void {
   event.preventDefault()
   const { nextElementSibling, previousElementSibling } = event.target as HTMLElement
   const next = event.key === 'ArrowRight' ? nextElementSibling : previousElementSibling
-  if (next instanceof HTMLElement) next.focus()
+  if (next instanceof HTMLButtonElement) next.focus()
 }

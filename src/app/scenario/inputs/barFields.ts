@@ -18,9 +18,14 @@ export type BarField = {
 const GAP = 20
 const LEAST_WIDTH = 152
 /** The typed value beside the label, and the number of a variant. */
-const VALUE_WIDTH = 76
+const VALUE_WIDTH = { usual: 76, long: 124 }
 const NUMBER_WIDTH = 20
 const MONO_CHARACTER = 7.1
+
+/** It does not depend on the value, which changes under the pointer. `retries` is 2,147,483,647 by default. */
+function valueWidthOf({ id, bounds }: Input): number {
+  return bounds ? VALUE_WIDTH[id === 'retries' ? 'long' : 'usual'] : 0
+}
 
 /** Kafka's settings come first, then other numbers, then choices. The seed and the run length are in the scenario panel. */
 function rankOf({ input, groups }: ShownInput, scenario: Scenario): number {
@@ -47,7 +52,7 @@ export function barFieldsOf(
         .filter((variants) => variants.some((variant) => drawn.includes(variant)))
         .map((variants): BarField => {
           const numbers = variants.length < scenario.variants.length ? variants.length * NUMBER_WIDTH : 0
-          const label = estimateWidth(input.label, 12) + numbers + (input.bounds ? VALUE_WIDTH : 0)
+          const label = estimateWidth(input.label, 12) + numbers + valueWidthOf(input)
           const width = Math.max(LEAST_WIDTH, label, subtitleOf(input, scenario, variants).length * MONO_CHARACTER)
           return { input, variants, isSplit: groups.length > 1, width }
         }),

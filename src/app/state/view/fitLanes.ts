@@ -20,23 +20,24 @@ import type { Lane, LaneGroup, Mark } from '../../../base/core/lanes/lane.ts'
 import { labOf } from '../../../base/scenario/labs.ts'
 import { SPACINGS, type Spacing } from '../../../drawing/timeline/laneRows.ts'
 import { layoutOf } from '../../../drawing/timeline/layout.ts'
+import type { Room } from '../state.ts'
 
 export type LaneFit = { readonly folded: readonly FoldedLane[]; readonly spacing: Spacing }
 
 /** A variant keeps at least this many lanes with events. */
 const MIN_LANES = 2
 
-/** `room` is the height for the lanes without the heads of the variants, in pixels at the usual font size. */
+/** `withMore` adds lanes that cannot be folded, such as those of a real run. */
 export function fitLanes(
   run: Run,
   groups: readonly LaneGroup[],
   choice: LaneChoice,
-  room: number,
-  narrow: boolean,
+  { height, isNarrow: narrow }: Room,
+  withMore = (shown: LaneGroup[]): readonly LaneGroup[] => shown,
 ): LaneFit {
   const fits = ({ folded, spacing }: LaneFit): boolean => {
-    const shown = drawnLanes(run, groups, { ...choice, folded })
-    return layoutOf(shown, { faults: faultLaneOf(run, shown), header: 0, spacing, narrow }).height <= room
+    const shown = withMore(drawnLanes(run, groups, { ...choice, folded }))
+    return layoutOf(shown, { faults: faultLaneOf(run, shown), header: 0, spacing, narrow }).height <= height
   }
   const all = shownLanes(groups, choice)
   const empty = emptyLanes(all, choice)

@@ -11,6 +11,7 @@ import {
 } from '../../../analysis/results/shownLanes.ts'
 import type { LaneGroup } from '../../../base/core/lanes/lane.ts'
 import { USUAL_SPACING } from '../../../drawing/timeline/laneRows.ts'
+import type { LabPage } from '../../labPage.ts'
 import { allLanesOf, comparedIn } from '../results.ts'
 import type { AppState, EventRef, Run } from '../state.ts'
 import { fitLanes, type LaneFit } from './fitLanes.ts'
@@ -25,6 +26,8 @@ function choiceOf(run: Run, state: AppState): LaneChoice {
   return { open: drawnVariantsIn(run, state), measures, allLanes, opened, revealed, folded }
 }
 
+const evidenceIn = ({ realRun, draft }: AppState): LabPage['evidence'] => (realRun ? draft.page.evidence : undefined)
+
 const UNFOLDED: LaneFit = { folded: [], spacing: USUAL_SPACING }
 let lastFit: { readonly inputs: readonly unknown[]; readonly openings: number; readonly fit: LaneFit } | undefined
 
@@ -36,7 +39,8 @@ export function laneFitIn(state: AppState): LaneFit {
   const { run, room, gesture } = state
   if (run === undefined || room === undefined) return UNFOLDED
   const compared = comparedIn(run, state.compared)
-  const inputs = [run, room, compared]
+  const evidence = evidenceIn(state)
+  const inputs = [run, room, compared, evidence]
   if (
     lastFit &&
     ((gesture !== undefined && lastFit.openings === run.openings) ||
@@ -53,7 +57,7 @@ export function laneFitIn(state: AppState): LaneFit {
   lastFit = {
     inputs,
     openings: run.openings,
-    fit: fitLanes(run, lanesFor(run, choice), choice, room.height, room.isNarrow),
+    fit: fitLanes(run, lanesFor(run, choice), choice, room, evidence && ((shown) => evidence.withRealRuns(shown, run))),
   }
   return lastFit.fit
 }
@@ -80,11 +84,11 @@ const cache = new WeakMap<Run, CacheEntry>()
 const nothing: Shown = { groups: [], foldedCount: 0 }
 
 function shownIn(state: AppState): Shown {
-  const { run, compared, allLanes, opened, isUnfolded, realRun } = state
+  const { run, compared, allLanes, opened, isUnfolded } = state
   if (run === undefined) return nothing
   // A selection can also come from a link. One that only follows the cursor opens nothing.
   const selected = state.playhead === undefined ? state.selected : undefined
-  const evidence = realRun ? state.draft.page.evidence : undefined
+  const evidence = evidenceIn(state)
   const drawn = drawnVariantsIn(run, state).join()
   const inputs = [compared, allLanes, opened, state.revealed, selected, laneFitIn(state), isUnfolded, evidence, drawn]
   const found = cache.get(run)

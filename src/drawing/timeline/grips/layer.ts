@@ -47,13 +47,14 @@ export class TimerGripLayer implements TimelineLayer {
     this.preview.hidden = true
     this.note.hidden = true
     this.note.setAttribute('aria-hidden', 'true')
-    timeline.body.append(this.container, this.preview, this.note, this.status)
+    this.container.append(this.status)
+    timeline.body.append(this.container, this.preview, this.note)
     this.listen()
   }
 
   leave(): void {
     this.abortController.abort()
-    for (const element of [this.container, this.preview, this.note, this.status]) element.remove()
+    for (const element of [this.container, this.preview, this.note]) element.remove()
   }
 
   obstacles(axis: Axis, layout: Layout): Obstacle[] {
