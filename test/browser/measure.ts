@@ -76,7 +76,7 @@ export const densityOf = (page: Page): Promise<Density> =>
       const front = document.elementFromPoint(x + width / 2, Math.min(y + height / 2, innerHeight - 1))
       return front !== null && !front.contains(element) && !element.contains(front)
     }
-    const fontOfEachWord = [...document.body.querySelectorAll('*')].flatMap((element) => {
+    const fontOfEachWord = [...document.body.querySelectorAll('*:not(.unseen, .unseen *)')].flatMap((element) => {
       const { visibility, opacity, fontSize } = getComputedStyle(element)
       const scale = element instanceof SVGGraphicsElement ? Math.round(100 * (element.getScreenCTM()?.a ?? 1)) / 100 : 1
       if (visibility === 'hidden' || opacity === '0') return []

@@ -45,11 +45,10 @@ test('hovering over a message shows its tooltip', async ({ page }) => {
   let x = canvas.x + canvas.width * 0.27
   await expect(async () => {
     x += 4
-    await page.mouse.move(x, y - 14)
+    await page.mouse.move(x, y - 8)
     await framesLater(page)
-    expect(await tip.textContent()).toContain('Fetch')
+    expect(await tip.textContent()).toMatch(/^n[123] (sends|responds).*Fetch/)
   }).toPass({ intervals: [20] })
-  await expect(tip.locator('strong')).toHaveText(/n[123] (sends|responds)/)
 })
 
 test('a fault between 2 nodes is shown and moves on both lanes', async ({ page }) => {

@@ -48,7 +48,13 @@ export function Menu({ label, button, className, align = 'end', isLazy, children
       addEventListener(type, ({ target }) => root.current?.contains(target as Node) || setOpen(false), options)
     for (const type of ['scroll', 'resize'])
       addEventListener(type, () => place(panel.current, opener.current, align), options)
-    return () => listeners.abort()
+    // A panel above its button must move up when it grows.
+    const resized = new ResizeObserver(() => requestAnimationFrame(() => place(panel.current, opener.current, align)))
+    if (panel.current) resized.observe(panel.current)
+    return () => {
+      listeners.abort()
+      resized.disconnect()
+    }
   }, [open, align])
   const onKeyDown = (event: KeyboardEvent): void => {
     if (!open) return

@@ -134,12 +134,13 @@ function AllCauses({ run, place, causes }: ChainProps) {
 
 function Time({
   run: { scenario, traces },
-  place: { variant },
+  place: { variant, row: selected },
   row,
   isRounded,
 }: Props & { readonly row: number; readonly isRounded?: boolean }) {
   const at = timeOfRow(traces[variant], row)
   const time = (isRounded ? formatShortInstant : formatExactInstant)(scenario, at).replace(/^0 ms$/, '0 s')
+  if (row === selected) return <span className="time">{time}</span>
   return (
     <button type="button" className="link time" aria-label={`Go to ${time}`} onClick={() => selectEvent(variant, row)}>
       {time}

@@ -15,6 +15,8 @@ export type BarField = {
   readonly width: number
 }
 
+/** More would compete with the picture. */
+const MAX_FIELDS = 4
 const GAP = 20
 const LEAST_WIDTH = 152
 /** The typed value beside the label, and the number of a variant. */
@@ -60,6 +62,6 @@ export function barFieldsOf(
   let left = room
   return fields.filter(({ width }, n) => {
     left -= width + GAP
-    return n === 0 || left >= 0
+    return n === 0 || (left >= 0 && n < MAX_FIELDS)
   })
 }
