@@ -1,5 +1,6 @@
 // Finds the client of a variant that Kafka would not start. The simulation runs it all the same.
 
+import { memoize } from '../../base/core/memoize.ts'
 import { releaseById, releaseName } from '../../base/kafka/releases.ts'
 import { declaredSetting, groupSettingsIn } from '../../base/kafka/settings/form.ts'
 import { keyUnderProtocol } from '../../base/kafka/settings/groupProtocol.ts'
@@ -32,7 +33,14 @@ const inKafkaWords: { readonly [key: string]: (value: string) => string | undefi
 }
 
 /** The verdict is that of the configuration check. Undefined if all clients start. */
-export function rejectedClientOf(scenario: Scenario, variant: number): RejectedClient | undefined {
+export const rejectedClientOf = (scenario: Scenario, variant: number): RejectedClient | undefined =>
+  rejectedClientsOf(scenario)[variant]
+
+const rejectedClientsOf = memoize((scenario: Scenario) =>
+  scenario.variants.map((_, variant) => findRejectedClient(scenario, variant)),
+)
+
+function findRejectedClient(scenario: Scenario, variant: number): RejectedClient | undefined {
   const { kafka } = scenario.variants[variant]
   // A draft has no recorded definitions.
   if (releaseById(kafka)?.draft) return undefined

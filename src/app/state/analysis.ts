@@ -10,8 +10,9 @@ import { performWith } from '../../base/runs/trial.ts'
 import { comparedIn } from './results.ts'
 import type { Run } from './state.ts'
 import { useAppState } from './state.ts'
+import { isDrag } from './view/view.ts'
 
-/** While the user types or drags, the next edit is likely to come within this time. */
+/** While the user types, the next edit is likely to come within this time. */
 const GESTURE_PAUSE_MS = 200
 
 type AnalysisState = {
@@ -35,7 +36,8 @@ export function analyzeRuns(): () => void {
     // A sweep needs the pool, and shows no causes.
     if (tab === 'sweep') return current.abort()
     if (edits !== before.edits) current.abort()
-    if (!run || (run === before.run && state.compared === before.compared && before.tab !== 'sweep')) {
+    const wasWaiting = before.tab === 'sweep' || (isDrag(before.gesture) && !isDrag(gesture))
+    if (!run || (run === before.run && state.compared === before.compared && !wasWaiting)) {
       // The run of the edit has failed, so the last one stays on the page.
       if (state.notice?.kind === 'crash' && current.signal.aborted) useAnalysis.setState({ isTesting: false })
       return
@@ -45,6 +47,8 @@ export function analyzeRuns(): () => void {
     const { signal } = current
     useAnalysis.setState({ analysis: undefined, isTesting: true, error: undefined })
     useRunCount.setState(0)
+    // Trials would take the processor from the runs of the drag.
+    if (isDrag(gesture)) return
     setTimeout(() => void analyze(run, comparedIn(run, state.compared), signal), gesture ? GESTURE_PAUSE_MS : 0)
   })
   return () => {

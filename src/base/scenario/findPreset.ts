@@ -66,7 +66,7 @@ export const relatedPresets = (scenario: Scenario): readonly Preset[] =>
   relatedLabNames(scenario.lab).flatMap((lab) => labOf({ lab }).presets)
 
 /** The preset that a scenario names, or else the one with its world and its releases. The title plays no part. */
-export function sourcePresetOf(scenario: Scenario): Preset | undefined {
+export const sourcePresetOf = memoize((scenario: Scenario): Preset | undefined => {
   const { presets } = labOf(scenario)
   const named = presets.filter(({ link }) => link === scenario.preset)
   if (named.length > 0) return likelyRevision(named, scenario)
@@ -78,7 +78,7 @@ export function sourcePresetOf(scenario: Scenario): Preset | undefined {
       scenario,
     )
   )
-}
+})
 
 /** An edited scenario does not store its revision. This is the first preset's latest one with the most in common. */
 function likelyRevision(presets: readonly Preset[], edited: Scenario): Preset | undefined {
