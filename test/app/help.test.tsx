@@ -21,11 +21,10 @@ test.each([
   expect(heading('Scenario')).toBeInTheDocument()
 })
 
-test('the replication help has its own colors and no keys for faults', () => {
+test('the replication help has the common colors and no keys for faults', () => {
   openLab(presetScenario('eligible-leader-replicas'))
   render(<Help onClose={() => undefined} />)
-  expect(screen.getByText(/eligible leader replica/)).toBeInTheDocument()
-  expect(screen.queryByText(/the connection is ready for requests/)).toBeNull()
+  expect(screen.getByText(/Violet: a leader/)).toBeInTheDocument()
   expect(heading('Faults on the timeline')).toBeNull()
   expect(screen.queryByText(/Add a fault/)).toBeNull()
   expect(heading('Next step')).toBeInTheDocument()

@@ -70,6 +70,8 @@ export type AppState = {
   readonly draft: Draft
   /** The user's own draft, while a presented step with other values takes its place. */
   readonly setAside: Draft | undefined
+  /** The scenario that each lab had when the user left it. */
+  readonly lastScenarios: { readonly [lab: string]: Scenario | undefined }
   readonly past: readonly Draft[]
   readonly future: readonly Draft[]
   /** The drag or typing in progress. The edits of one gesture form one undo step. */
@@ -147,6 +149,7 @@ export type AppState = {
 /** The state before a scenario is opened. Nothing reads the store until `openInitialUrl` has added the draft. */
 export const initialAppState: Omit<AppState, 'draft'> = {
   setAside: undefined,
+  lastScenarios: {},
   past: [],
   future: [],
   gesture: undefined,

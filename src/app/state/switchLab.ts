@@ -4,7 +4,7 @@ import { setUntil } from '../../base/scenario/edit/edit.ts'
 import { firstPresetOf } from '../../base/scenario/findPreset.ts'
 import { labOf } from '../../base/scenario/labs.ts'
 import type { Preset } from '../../base/scenario/preset.ts'
-import { type Scenario, withWorld } from '../../base/scenario/scenario.ts'
+import { withWorld } from '../../base/scenario/scenario.ts'
 import type { LabPage } from '../labPage.ts'
 import { navigateToScenario, withLab } from './addressBar.ts'
 import type { ScenarioEdit } from './edits.ts'
@@ -14,13 +14,11 @@ import { appState, setAppState } from './state.ts'
 import { commitDraft } from './undo.ts'
 import { scenarioWithView } from './view/storedView.ts'
 
-const lastScenarioByLab = new Map<string, Scenario>()
-
 /** Opens a lab with its last scenario, or else its first preset. Both Back and undo return to the current lab. */
 export async function goToLab(name: string): Promise<void> {
   if (appState().draft.scenario.lab === name && usePanels.getState().learn === undefined) return
   await leaveFor(name, async (page) => {
-    const last = lastScenarioByLab.get(name)
+    const last = appState().lastScenarios[name]
     if (last) return navigateToScenario(last)
     const preset = firstPresetOf(name)
     const carried = withOwnValues(preset, appState().draft.scenario, page.model)
@@ -36,7 +34,9 @@ export const openPreset = (preset: Preset): Promise<void> =>
   )
 
 async function leaveFor(lab: string, open: (page: LabPage) => Promise<void>): Promise<void> {
-  lastScenarioByLab.set(appState().draft.scenario.lab, scenarioWithView(appState()))
+  setAppState((state) => ({
+    lastScenarios: { ...state.lastScenarios, [state.draft.scenario.lab]: scenarioWithView(state) },
+  }))
   await withLab(lab, open)
 }
 

@@ -29,6 +29,8 @@ type Props = {
   readonly at?: number
 }
 
+const MAX_COMPACT_FIGURES = 4
+
 /** The head of a variant in the picture, which is its row of the table: its name, its results, and what decides them. */
 export function VariantHead({ run, variant, isLine = false, isEditable, at }: Props) {
   const analysis = useAnalysis((state) => state.analysis)
@@ -39,12 +41,19 @@ export function VariantHead({ run, variant, isLine = false, isEditable, at }: Pr
   const main = measureOf(run)
   const sizes = headSizesOf(table, at !== undefined)
   const isWide = width >= sizes.least
+  // A narrow head leaves out a count that is 0 in all variants, if it has many.
+  const isSpare = (n: number): boolean =>
+    cells.length > MAX_COMPACT_FIGURES &&
+    n > 0 &&
+    cells[n].id !== main &&
+    table.rows.every((row) => row.cells[n].value === '0')
   const style = { '--name': `${sizes.name / 16}rem` } as CSSProperties
   return (
     <div className={`band ${isWide ? 'wide-band' : 'compact-band'}${isLine ? ' line' : ''}`} style={style} ref={root}>
       <Name {...{ run, variant, isLine, isEditable }} />
       <div className="band-cells" role="toolbar" aria-label={`Results of ${name}`} onKeyDown={moveAlong}>
         {cells.map((cell, n) => {
+          if (!isWide && isSpare(n)) return null
           const { value, tone } = (at === undefined || isLine ? undefined : cellAt(run, variant, cell.id, at)) ?? cell
           const style = isWide ? { minWidth: `${sizes.cells[n] / 16}rem` } : undefined
           const figure = (

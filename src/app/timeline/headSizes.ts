@@ -10,10 +10,9 @@ const CELL_PADDING = 12
 /** The margin, the variant's number and the arrow of its menu. */
 const AROUND_NAME = 64
 const NAME = { least: 152, most: 256 }
-const CAUSE = 232
+/** The room for a cause such as `controller.quorum.fetch.timeout.ms 1000 ms`. */
+const CAUSE = 304
 const RANGE = 200
-/** The range gets its column only if a cause such as `socket.connection.setup.timeout.ms 10 s` still fits. */
-const LONGER_CAUSE = 48
 /** The room for a figure such as `12 s so far`. */
 const COUNTER = 96
 
@@ -38,7 +37,7 @@ export function headSizesOf({ columns, rows }: Table, hasCounters: boolean): Hea
     return stepped(CELL_PADDING + Math.max(widthOf(column, 12), ...figures, hasCounters ? COUNTER : 0))
   })
   const least = cells.reduce((a, b) => a + b, name + CAUSE)
-  return { name, cells, least, withRange: least + RANGE + LONGER_CAUSE }
+  return { name, cells, least, withRange: least + RANGE }
 }
 
 /** The room for the causes in a head of some width. A narrower head shows only the first. */

@@ -18,7 +18,7 @@ export const answers: PresetAnswers = {
         'v1.elections > 0',
         'v1.controller.quorum.fetch.timeout.ms = v2.controller.quorum.fetch.timeout.ms',
       ],
-      text: 'A fetch timeout of {v1.controller.quorum.fetch.timeout.ms} is not enough if a response is lost. Only pre-vote prevents an election.',
+      text: 'The fetch timeout is too short if a response is lost. Only pre-vote prevents an election.',
     },
     {
       when: ['v2.timeouts > 0', 'v2.elections > 0'],

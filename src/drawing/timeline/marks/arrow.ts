@@ -51,14 +51,14 @@ const FAILED = tones.indexOf('failed')
 /** The color of a tone for thin lines and labels. */
 const colorOf = (theme: Theme, tone: number): string =>
   tone === HEALTHY
-      ? theme.good
-      : tone === CHANGING
-        ? theme.ink2
-        : tone === LEADS
-          ? theme.leads
-          : tone === FAILED
-            ? theme.fail
-            : theme.ink3
+    ? theme.good
+    : tone === CHANGING
+      ? theme.ink2
+      : tone === LEADS
+        ? theme.leads
+        : tone === FAILED
+          ? theme.fail
+          : theme.ink3
 
 /** An arrow track with its path and the number of its arrows in view. */
 type ArrowTrack = {

@@ -8,6 +8,7 @@ import type { PlotPoint } from '../gestures.ts'
 import { hitTest, markOfRow } from '../hitTest.ts'
 import { type Layout, RIGHT_MARGIN } from '../layout.ts'
 import { arrowPathOf, lostFractionOf } from '../marks/arrowPath.ts'
+import { bracketLineOf } from '../marks/bracket.ts'
 import { CROSS, centerY } from '../marks/mark.ts'
 import type { MarkRef } from '../marks/nearMarks.ts'
 import { type Placement, placeElement, placeTooltip, renderTooltip, type TooltipContent } from './overlay.ts'
@@ -36,7 +37,7 @@ type CachedSelection = {
 const DOT_OUTLINE_RADIUS = 8
 /** The minimum width of the outline around a slanted message. */
 const MIN_MESSAGE_WIDTH = 9
-const BRACKET_OUTLINE_HEIGHT = 8
+const BRACKET_OUTLINE_HEIGHT = 3
 
 export class MarkHighlighter {
   private readonly parts: Parts
@@ -178,11 +179,11 @@ export function outlineOf(
   if (course) return pointBox(x, course.startY)
   // A fault's band has the height of its lane, and labels near its edges.
   if (columns.mark === 'band') return { x, y: Math.round(box.top), width, height: box.height }
-  // A bracket's label is above its line, and can be longer.
+  // A bracket's line is drawn bold, because an outline would cross its label.
   if (columns.mark === 'bracket')
     return {
       x: x - 2,
-      y: Math.round(box.top + box.height) - BRACKET_OUTLINE_HEIGHT + 2,
+      y: Math.floor(bracketLineOf(box)) - 1,
       width: width + 4,
       height: BRACKET_OUTLINE_HEIGHT,
     }

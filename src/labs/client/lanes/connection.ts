@@ -372,9 +372,10 @@ export class ConnectionTrack {
     if (this.isDropped) return ['failed', DROPPED_LABEL]
     if (isReadyState(state))
       return this.isStalled ? ['plain', `${stateLabel(state)} · handshake stalls`] : ['healthy', stateLabel(state)]
-    if (this.lostRule === REQUEST_TIMED_OUT) return ['setting', `${stateLabel(state)} · request timeout`]
-    if (next === 'DISCONNECTED') return ['failed', stateLabel(state)]
-    return ['plain', stateLabel(state)]
+    const label =
+      this.isStalled && state === 'CHECKING_API_VERSIONS' ? 'TLS or SASL handshake stalls' : stateLabel(state)
+    if (this.lostRule === REQUEST_TIMED_OUT) return ['setting', `${label} · request timeout`]
+    return [next === 'DISCONNECTED' ? 'failed' : 'plain', label]
   }
 
   private connectingStyle(next: Word | undefined): SpanStyle {

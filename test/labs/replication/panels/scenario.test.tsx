@@ -71,8 +71,8 @@ test('causes link to their steps', async () => {
   const lost = Array.from({ length: trace.rows }, (_, row) => row).find((row) => kindOf(trace, row) === ACKED_LOST) ?? 0
   selectEvent(1, lost)
   expect(await screen.findByRole('heading', { name: /acknowledged record m0 is lost/ })).toBeVisible()
-  expect(screen.getAllByRole('button', { name: 'Go to step 8' }).length).toBeGreaterThan(0)
-  await userEvent.click(screen.getByRole('button', { name: /source$/ }))
+  expect(document.querySelector('.chain [aria-current] .time')).toHaveTextContent('step 8')
+  await userEvent.click(screen.getByRole('button', { name: /more causes?$|^Details/ }))
   expect(screen.getAllByRole('button', { name: 'Go to step 6' }).length).toBeGreaterThan(0)
 })
 
