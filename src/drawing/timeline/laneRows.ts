@@ -28,6 +28,7 @@ export const SPACINGS: readonly Spacing[] = [
   { span: 28, smallSpan: 22, density: 56, bracket: 18, words: 15, padding: 10 },
   USUAL_SPACING,
   { span: 22, smallSpan: 18, density: 34, bracket: 17, words: 14, padding: 4 },
+  { span: 20, smallSpan: 17, density: 30, bracket: 16, words: 14, padding: 3 },
   { span: 18, smallSpan: 16, density: 28, bracket: 16, words: 13, padding: 2 },
 ]
 

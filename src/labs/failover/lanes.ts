@@ -111,7 +111,7 @@ export function memberLanes(
       about: [zones > 1 && `zone ${zoneOf(index, zones)}`, count > 1 && `such as ${nameOf(index)}`]
         .filter(Boolean)
         .join(', '),
-      role: hasFault ? 'minor' : 'detail',
+      role: hasFault || states.some(({ tone }) => tone === 'failed') ? 'minor' : 'detail',
     } as const
     return statesLane(run, about, states)
   })
