@@ -9,7 +9,7 @@ import { choice, count, flag, index, text } from '../fields/scalars.ts'
 import { limits } from '../limits.ts'
 import { numberOrText } from '../link/text.ts'
 
-const viewTabs = ['cluster', 'sweep'] as const
+const viewTabs = ['messages', 'cluster', 'sweep'] as const
 
 /** A time of the run in ms. It can have a fraction. */
 const instant = (help = ''): Field<number> =>

@@ -1,0 +1,32 @@
+// A KIP or a ticket, as a list of claims that runs confirm or refute.
+
+import type { PresetAnswer } from '../results/result.ts'
+
+export type Verdict = 'holds' | 'holds only if' | 'does not hold'
+
+/** It applies if its conditions are true for the run. Its text is the reason, with figures from the run. */
+export type Finding = PresetAnswer & { readonly verdict: Verdict }
+
+export type Claim = {
+  /** What the document says, in our own words. */
+  readonly text: string
+  /** The id of the preset that has the document's own numbers. Its run is the evidence, and the claim links to it. */
+  readonly preset: string
+  /** The first that applies is the verdict. If none does, the claim has none. */
+  readonly findings: readonly Finding[]
+  /** What Kafka shipped instead, if it differs from the document. */
+  readonly shipped?: string
+}
+
+export type KafkaDocument = {
+  /** `KIP-601`, `KAFKA-1555`. */
+  readonly number: string
+  readonly title: string
+  /** The id of the preset with the document's main example. */
+  readonly example: string
+  /** The id of the lesson that teaches its subject. */
+  readonly lesson: string
+  /** How we read the document, where it can be read in several ways. */
+  readonly reading?: string
+  readonly claims: readonly Claim[]
+}
