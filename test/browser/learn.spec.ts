@@ -64,8 +64,22 @@ test('a task is judged while the learner types, also on a phone', async ({ page 
   await expect(checks).toContainText(/Failed: With a round trip/)
   await field.fill('2 s')
   await expect(checks).toContainText('Solved.')
+  await page.getByRole('slider', { name: 'Setup timeout' }).press('End')
+  await expect(field).toHaveValue(/^120\ss$/)
+  await expect(checks).toContainText('Not yet')
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(390)
   await expectAccessible(page)
+})
+
+test('a comparison of whole runs gives the timeline the stage', async ({ page }) => {
+  await openLab(page, 'learn/connecting/11')
+  await expect(page.locator('.lesson-timeline h3')).toHaveText(['Kafka 2.6', 'Kafka 4.4'])
+  await expect(page.locator('.cluster')).toHaveCount(0)
+  const [lanes, stage] = await Promise.all(
+    ['.timeline-body', '.lesson-stage'].map((part) => page.locator(part).boundingBox()),
+  )
+  expect(lanes.height).toBeGreaterThan(stage.height / 2)
+  expect(lanes.y + lanes.height).toBeLessThan(stage.y + stage.height)
 })
 
 test('a lesson is presented by keys, with large text', async ({ page }) => {

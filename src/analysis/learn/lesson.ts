@@ -71,6 +71,11 @@ export type Lesson = {
   readonly steps: readonly LessonStep[]
 }
 
+/** A comparison, a task or a summary is about how long things take. At the end of its run, the cluster shows none of that. */
+export const isAboutWholeRun = ({ scene, at, machine, timers, shows, prediction }: LessonStep): boolean =>
+  [machine, timers, shows, prediction].every((part) => part === undefined) &&
+  (at === undefined || scenarioOfScene(scene).variants.length > 1)
+
 /** The same object for each call. Throws if the scene is not valid. */
 export const scenarioOfScene = memoize((scene: LessonScene): Scenario => {
   const read = fromValue(scene.scenario)

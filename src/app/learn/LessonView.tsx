@@ -1,3 +1,4 @@
+import { isAboutWholeRun } from '../../analysis/learn/lesson.ts'
 import { teamAddress } from '../share/pageAddress.ts'
 import './lesson.css'
 import { useEffect, useRef, useState } from 'react'
@@ -62,7 +63,7 @@ export function LessonView({ lesson, step: wanted }: Props) {
       void navigateToScenario({
         ...shownRun.scenario,
         title: lesson.title,
-        view: { tab: 'cluster', playhead: at ?? 0 },
+        view: isAboutWholeRun(step) ? {} : { tab: 'cluster', playhead: at ?? 0 },
       })
   }
   return (
@@ -126,7 +127,7 @@ export function LessonView({ lesson, step: wanted }: Props) {
           <Stage
             run={shownRun}
             step={step}
-            from={step.task ? 0 : instantOf(earlier, source)}
+            from={step.task ? at : instantOf(earlier, source)}
             to={at}
             replays={replays}
             isAsking={step.prediction !== undefined && !isAnswered}

@@ -1,6 +1,9 @@
 import { useLayoutEffect, useMemo, useRef, useState, useSyncExternalStore } from 'react'
 import type { LessonStep } from '../../analysis/learn/lesson.ts'
+import { isAboutWholeRun } from '../../analysis/learn/lesson.ts'
+import { headlineOf } from '../../analysis/results/headline.ts'
 import { formatClockInstant, isStepBased } from '../../analysis/results/instantText.ts'
+import { chooseCompared } from '../../analysis/results/measures.ts'
 import { variantName } from '../../analysis/results/variantNames.ts'
 import { STILL } from '../../drawing/cluster/stillCursor.ts'
 import type { PictureSource } from '../cluster/ClusterPicture.tsx'
@@ -8,7 +11,7 @@ import { ClusterStage } from '../cluster/ClusterStage.tsx'
 import { clusterIn } from '../state/clusters.ts'
 import type { Run } from '../state/state.ts'
 import { LessonClock } from './clock.ts'
-import { LessonStrip } from './LessonStrip.tsx'
+import { LessonTimeline } from './LessonTimeline.tsx'
 import { isAmong, shownState } from './stageView.ts'
 
 type Props = {
@@ -21,7 +24,7 @@ type Props = {
   readonly isAsking: boolean
 }
 
-/** The cluster of each variant, and their lanes up to the instant that is shown. */
+/** The cluster of each variant above a strip of the timeline, up to the instant that is shown. A whole run has only the timeline. */
 export function Stage({ run, step, from, to, replays, isAsking }: Props) {
   const [clock] = useState(() => new LessonClock(to))
   const played = useRef(replays)
@@ -46,6 +49,15 @@ export function Stage({ run, step, from, to, replays, isAsking }: Props) {
     }),
     [clock, step, to],
   )
+  if (isAboutWholeRun(step))
+    return (
+      <>
+        <p className="unseen">
+          {headlineOf(run, chooseCompared(run)).sentence.map((part) => (typeof part === 'string' ? part : part.text))}
+        </p>
+        <LessonTimeline run={run} clock={clock} cover="" isWhole />
+      </>
+    )
   return (
     <>
       <ClusterStage
@@ -53,7 +65,12 @@ export function Stage({ run, step, from, to, replays, isAsking }: Props) {
         heading={(variant) => <h2>{variantName(run.scenario, variant)}</h2>}
       />
       <Time run={run} clock={clock} to={to} />
-      <LessonStrip run={run} clock={clock} cover={isAsking ? 'The rest appears after your answer' : ''} />
+      <LessonTimeline
+        run={run}
+        clock={clock}
+        cover={isAsking ? 'The rest appears after your answer' : ''}
+        isWhole={false}
+      />
     </>
   )
 }

@@ -5,11 +5,13 @@ import { judge, withTyped } from '../../analysis/learn/task.ts'
 import { errorMessage } from '../../base/core/errorMessage.ts'
 import { capitalize, formatCount } from '../../base/core/text/grammar.ts'
 import type { Input } from '../../base/scenario/inputs/input.ts'
-import { formatInputValue } from '../../base/scenario/inputs/input.ts'
+import { formatInputValue, parseInput } from '../../base/scenario/inputs/input.ts'
 import { inputOf } from '../../base/scenario/inputs/inputs.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import { DottedName, withNonBreakingSpaces } from '../controls/RichTextView.tsx'
+import { Slider } from '../controls/Slider.tsx'
 import { useTypedText } from '../controls/useTypedText.ts'
+import { sliderRangeOf } from '../scenario/inputs/InputSlider.tsx'
 import { performInPool } from '../state/analysis.ts'
 import type { Run } from '../state/state.ts'
 
@@ -94,31 +96,52 @@ function TaskField({
   onText(text: string): void
 }) {
   const typed = useTypedText(onText)
-  const value = formatInputValue(input, input.get(scenario, 0) ?? '')
+  const initial = input.get(scenario, 0) ?? ''
+  const [text, setText] = useState(formatInputValue(input, initial))
+  const parsed = parseInput(input, scenario, 0, text, input.id)
+  const range = sliderRangeOf(input)
+  const slide = (value: number): void => {
+    setText(formatInputValue(input, value))
+    typed.type(String(value))
+  }
   return (
-    // biome-ignore lint/a11y/noLabelWithoutControl: it has one of 2 controls.
-    <label>
-      <code>
-        <DottedName text={input.id} />
-      </code>
-      {input.choices ? (
-        <select defaultValue={value} onChange={({ target }) => onText(target.value)}>
-          {input.choices(scenario, 0).map(([choice, label]) => (
-            <option key={choice} value={choice}>
-              {label}
-            </option>
-          ))}
-        </select>
-      ) : (
-        <input
-          type="text"
-          autoComplete="off"
-          defaultValue={value}
-          onChange={({ target }) => typed.type(target.value)}
-          onBlur={typed.flush}
-          onKeyDown={({ key }) => key === 'Enter' && typed.flush()}
+    <div>
+      {/* biome-ignore lint/a11y/noLabelWithoutControl: it has one of 2 controls. */}
+      <label>
+        <code>
+          <DottedName text={input.id} />
+        </code>
+        {input.choices ? (
+          <select defaultValue={text} onChange={({ target }) => onText(target.value)}>
+            {input.choices(scenario, 0).map(([choice, label]) => (
+              <option key={choice} value={choice}>
+                {label}
+              </option>
+            ))}
+          </select>
+        ) : (
+          <input
+            type="text"
+            autoComplete="off"
+            value={text}
+            onChange={({ target }) => {
+              setText(target.value)
+              typed.type(target.value)
+            }}
+            onBlur={typed.flush}
+            onKeyDown={({ key }) => key === 'Enter' && typed.flush()}
+          />
+        )}
+      </label>
+      {range && (
+        <Slider
+          label={input.label}
+          unit={input.bounds?.unit ?? ''}
+          range={range}
+          value={Number('value' in parsed ? parsed.value : initial)}
+          onValue={slide}
         />
       )}
-    </label>
+    </div>
   )
 }
