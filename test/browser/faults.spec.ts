@@ -200,6 +200,7 @@ test('N adds a fault at the cursor, and no tooltip covers its toolbar', async ({
   await open(page)
   await page.keyboard.press('n')
   await expect(said(page)).toHaveText(/^Fault added: broker 3 drops all packets from /)
+  await settled(page)
   const tools = await boxOf(page.locator('.timeline-fault-tools'))
   const tip = page.locator('.timeline-tip')
   for (const [x, y] of [
@@ -331,8 +332,7 @@ test('by touch, a long press adds a fault, its ends can be dragged, and a swipe 
     })
   // The result of an edit changes the elastic axis, which moves the faults.
   const settledBoxOf = async (of: Locator): Promise<Pixels> => {
-    await pictured(page)
-    await framesLater(page)
+    await settled(page)
     return boxOf(of)
   }
   const fault = page.locator('.timeline-fault').first()

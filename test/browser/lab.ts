@@ -55,10 +55,12 @@ export async function tested(page: Page): Promise<Locator> {
   return table
 }
 
-/** Waits until the lanes stay where they are. Many causes can take more lines, which moves them. */
+/** Waits until the lanes stay where they are. A long cause can take more lines, and the lanes are fitted again 2 frames later. */
 export async function settled(page: Page): Promise<void> {
   await pictured(page)
   if (!(await page.evaluate(() => Boolean(globalThis.releaseTrials)))) await tested(page)
+  await framesLater(page)
+  await framesLater(page)
 }
 
 /** Waits 2 frames. Use it before asserting that something did not happen. */
