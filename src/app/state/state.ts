@@ -4,7 +4,7 @@ import { create } from 'zustand'
 import type { CheckSource } from '../../analysis/export/compareCheck.ts'
 import type { Compared, EventRef } from '../../analysis/results/result.ts'
 import type { Run as ResultRun } from '../../analysis/results/run.ts'
-import type { ExpandedLane, Revealed } from '../../analysis/results/shownLanes.ts'
+import type { ExpandedLane, FoldedLane, Revealed } from '../../analysis/results/shownLanes.ts'
 import type { VariantOutput } from '../../analysis/workers/client.ts'
 import type { Problem } from '../../base/core/problem.ts'
 import type { Range } from '../../base/core/range.ts'
@@ -108,6 +108,8 @@ export type AppState = {
   readonly room: Room | undefined
   /** Whether the lanes that do not fit into that room are drawn too. */
   readonly isUnfolded: boolean
+  /** The lanes that were in view at the last edit on the timeline. They are not folded, so that the edit can go on. */
+  readonly keptLanes: readonly FoldedLane[]
   /** The variants that the user chose to compare. Undefined means the run's default. */
   readonly compared: Compared | undefined
   /** The one of them that the user chose last. */
@@ -172,6 +174,7 @@ export const initialAppState: Omit<AppState, 'draft'> = {
   axis: 'linear',
   room: undefined,
   isUnfolded: false,
+  keptLanes: [],
   compared: undefined,
   chosenLast: undefined,
   allLanes: false,

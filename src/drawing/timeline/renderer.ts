@@ -315,6 +315,7 @@ export class TimelineRenderer {
   /** A click on a mark selects it, and zooms in if it is too short to see. A click on the background moves the playhead. */
   private onClick(point: PlotPoint, event: PointerEvent): void {
     if ((event.target as Element).closest('[role=slider]')) return
+    if ([...this.layers].some((layer) => layer.takesRelease?.())) return
     const labeled = this.zoomRangeAt(point)
     if (labeled) return this.content.onView(labeled)
     const axis = this.axis()

@@ -95,6 +95,7 @@ export function applyView(scenario: Scenario): Scenario {
     hideRoutine: view?.hideRoutine ?? false,
     revealed: [],
     isUnfolded: false,
+    keptLanes: [],
     minimap: undefined,
     newFault: undefined,
     overlay: view?.overlay,

@@ -9,6 +9,7 @@ import {
   type Revealed,
   withRevealed,
 } from '../../../analysis/results/shownLanes.ts'
+import { isEqual } from '../../../base/core/isEqual.ts'
 import type { LaneGroup } from '../../../base/core/lanes/lane.ts'
 import { USUAL_SPACING } from '../../../drawing/timeline/laneRows.ts'
 import type { LabPage } from '../../labPage.ts'
@@ -20,9 +21,13 @@ export const drawnVariantsIn = (run: Run, { compared, selected, allVariants }: A
   drawnVariants(run.variants.length, comparedIn(run, compared), selected?.variant, allVariants)
 
 function choiceOf(run: Run, state: AppState): LaneChoice {
-  const { allLanes, opened, revealed, isUnfolded } = state
+  const { allLanes, opened, revealed, isUnfolded, keptLanes } = state
   const measures = statedMeasures(run, comparedIn(run, state.compared))
-  const folded = isUnfolded ? [] : laneFitIn(state).folded
+  const folded = (isUnfolded ? [] : laneFitIn(state).folded)
+    .flatMap(({ id, variant }) =>
+      variant === undefined ? run.variants.map((_, each) => ({ id, variant: each })) : { id, variant },
+    )
+    .filter((lane) => !keptLanes.some((kept) => isEqual(kept, lane)))
   return { open: drawnVariantsIn(run, state), measures, allLanes, opened, revealed, folded }
 }
 
@@ -90,7 +95,18 @@ function shownIn(state: AppState): Shown {
   const selected = state.playhead === undefined ? state.selected : undefined
   const evidence = evidenceIn(state)
   const drawn = drawnVariantsIn(run, state).join()
-  const inputs = [compared, allLanes, opened, state.revealed, selected, laneFitIn(state), isUnfolded, evidence, drawn]
+  const inputs = [
+    compared,
+    allLanes,
+    opened,
+    state.revealed,
+    selected,
+    laneFitIn(state),
+    isUnfolded,
+    state.keptLanes,
+    evidence,
+    drawn,
+  ]
   const found = cache.get(run)
   if (found?.inputs.every((input, i) => input === inputs[i])) return found
   const choice = { ...choiceOf(run, state), revealed: selected ? revealedFor(state, selected) : state.revealed }

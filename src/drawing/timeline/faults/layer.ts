@@ -145,16 +145,29 @@ export class FaultLayer implements TimelineLayer {
     return held && this.drag.startDrag(held, point, event.altKey)
   }
 
+  /** The fault of a long press can change the headline, which moves other marks and controls under the finger. */
+  takesRelease(): boolean {
+    const place = this.addedInLane
+    if (!place) return false
+    this.addedInLane = undefined
+    this.focusFault(this.faults.at(-1)?.fault ?? 0, place.group)
+    // The browser would follow the end of the touch with a click.
+    addEventListener('touchend', (event) => event.preventDefault(), {
+      once: true,
+      passive: false,
+      signal: this.abortController.signal,
+    })
+    return true
+  }
+
   clicked(point: PlotPoint, spot: MarkRef | undefined): void {
-    // The fault of a long press can change the headline, which moves the lanes under the finger.
-    const place = this.addedInLane ?? this.hitTester.laneAt(point)
+    const place = this.hitTester.laneAt(point)
     if (!place) return
     if (this.drawingMode) {
       this.addedInLane = place
       this.setDrawingMode(false)
       this.addFaultAt(place.name, this.timeline.axis().at(point.x))
-    } else if (this.addedInLane) this.focusFault(this.faults.at(-1)?.fault ?? 0, place.group)
-    else if (this.touched || !spot || this.hitTester.isBand(spot))
+    } else if (this.touched || !spot || this.hitTester.isBand(spot))
       (this.touched ?? this.hitTester.bandAt(point, place))?.focusTarget.focus({ preventScroll: true })
     this.addedInLane = undefined
   }

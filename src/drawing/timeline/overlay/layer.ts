@@ -36,6 +36,8 @@ export type TimelineLayer = {
    * drag ends.
    */
   readonly grab: (point: PlotPoint, event: PointerEvent) => DragHandler | undefined
+  /** Called when a pointer is released without a drag. True if that ends a gesture of the layer, and is no click. */
+  readonly takesRelease?: () => boolean
   /** Called after the timeline has handled a click. `spot` is the clicked mark, if any. */
   readonly clicked?: (point: PlotPoint, spot: MarkRef | undefined) => void
   /** The ranges of the axis that the layer's elements cover, in plot pixels. No axis label is placed there. */
