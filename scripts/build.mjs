@@ -22,6 +22,15 @@ export async function buildPage() {
   await build({})
 }
 
+/** Node prints the source line of an uncaught error, so a minified file must not be a single line. */
+const lineForEachFunction = {
+  name: 'line-for-each-function',
+  generateBundle(_, bundle) {
+    for (const file of Object.values(bundle))
+      if (file.type === 'chunk') file.code = file.code.replaceAll('}function ', '}\nfunction ')
+  },
+}
+
 /** Builds the command, the library and its types into lib/. */
 export async function buildLib() {
   const sources = ['test/golden/doubted.json', 'scripts/build.mjs', 'tsconfig.library.json']
@@ -30,6 +39,7 @@ export async function buildLib() {
   await build({
     configFile: false,
     publicDir: false,
+    plugins: [lineForEachFunction],
     ssr: { noExternal: true },
     build: {
       ssr: true,
@@ -47,11 +57,11 @@ export async function buildLib() {
           comments: false,
           // V8 folds a `const` into the code that uses it, but reads a `var` each time.
           topLevelVar: false,
-          // For the size limit of the package. Node prints the class and the source line of an uncaught error.
+          // For the size limit of the package. Node prints the class of an uncaught error.
           minify: {
             compress: true,
             mangle: { keepNames: { class: true, function: false } },
-            codegen: { removeWhitespace: false },
+            codegen: { removeWhitespace: true },
           },
         },
       },
