@@ -10,7 +10,7 @@ import { writeServiceWorker } from '../../scripts/offline/plugin.ts'
 import { WORKER_FILE } from '../../src/app/offline/workerFile.ts'
 import { addressAt, serve } from '../../src/entry/cli/server.ts'
 import { labs } from '../support/labs.ts'
-import { chooseFromShare, headline, openViewMenu } from './lab.ts'
+import { chooseFromShare, chooseLab, headline, openViewMenu } from './lab.ts'
 
 test.use({ serviceWorkers: 'allow' })
 
@@ -76,7 +76,7 @@ test('after one visit, all labs, exports and lessons work without a network', as
   await drawn(page)
   for (const { title } of labs.slice(1)) {
     const before = (await headline(page).textContent()) ?? ''
-    await page.getByRole('button', { name: title, exact: true }).click()
+    await chooseLab(page, title)
     await expect(headline(page)).not.toHaveText(before)
   }
   const download = page.waitForEvent('download')
