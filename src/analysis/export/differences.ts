@@ -125,6 +125,7 @@ const describedInputs = [
   'kernel',
   'service',
   'firstBroker',
+  'inOrder',
   'partitions',
   'recordEvery',
   'rate',

@@ -54,7 +54,7 @@ export function withOwnValues(preset: Preset, from: Scenario, model: LabModel): 
 }
 
 /** The inputs that belong to a question, and not to a system. The rate stands for the time between records. */
-const OF_QUESTION = /^(fault\.|call\.|(seed|until|firstBroker|start|order|recordEvery)$)/
+const OF_QUESTION = /^(fault\.|call\.|(seed|until|firstBroker|inOrder|start|order|recordEvery)$)/
 
 /** The release is first, because it decides which settings exist. */
 const systemInputsOf = (scenario: Scenario): Input[] =>

@@ -36,6 +36,8 @@ export type World = ValuesOf<typeof networkFields> & {
   readonly workload: Workload
   /** The outcome of the client's first random choice of a broker, as an index into `nodes`. If absent, the seed decides. */
   readonly firstBroker?: number
+  /** The random choices after that go through the other brokers once, in the order of `nodes`. */
+  readonly inOrder?: boolean
 }
 
 /** One configuration to run the scenario with. `kafka` is a version or draft that the lab's `releases` cover. */

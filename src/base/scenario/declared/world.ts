@@ -67,6 +67,15 @@ export const firstBrokerField = {
   help: 'Kafka chooses the first broker at random. This fixes that choice in all variants. It has no effect if the client connects to a leader first.',
 }
 
+export const inOrderField = flag({
+  label: 'Order of brokers',
+  help: 'Kafka chooses brokers at random. With “as listed”, its first choices go through the list once, in all variants.',
+  omit: false,
+})
+
+/** They fix random choices of a client. */
+export const brokerChoiceFields = { firstBroker: firstBrokerField, inOrder: inOrderField }
+
 export const faultOverrideField = pair(
   index({ name: 'The fault', max: limits.faults - 1 }),
   flag({ default: true }, onOff),

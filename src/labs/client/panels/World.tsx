@@ -38,7 +38,7 @@ export default function World() {
         <InputControls ids={['latency']} />
         <ConnectTimeoutControl place={place} />
 
-        <InputControls ids={['service', 'jitter', 'firstBroker', 'seed', 'until']} />
+        <InputControls ids={['service', 'jitter', 'firstBroker', 'inOrder', 'seed', 'until']} />
         {!isRequestWorkload(world.workload) && <WorkloadRow world={world} />}
         <InputControl input={networkInput('selectOvershootMs')} />
         <Brokers />

@@ -5,15 +5,16 @@ import { formatCount, formatList } from '../../../base/core/text/grammar.ts'
 import { describeKernel } from '../../../base/kafka/kernel/text.ts'
 import type { Scenario, World } from '../../../base/scenario/scenario.ts'
 import { usedPartitionsOf } from '../../../models/client/compile/producer.ts'
-import { choosesFirstBroker, firstBrokerOf } from '../../../models/client/scenario/firstBroker.ts'
+import { firstBrokersOf } from '../../../models/client/scenario/firstBroker.ts'
 import type { ProduceWorkload } from '../../../models/client/scenario/types.ts'
 
 export function describe({ world }: Scenario): readonly string[] {
   const { nodes, kernel, latency, service, jitter } = world
   const takes = service > 0 ? ` Each response takes ${formatMillis(service)}.` : ''
   const brokers = formatCount(nodes.length, 'broker')
-  const first = choosesFirstBroker(world.workload) ? firstBrokerOf(world) : undefined
-  const choice = first === undefined ? '' : ` The client’s first choice is ${nodes[first].name}.`
+  const first = firstBrokersOf(world).map((index) => nodes[index].name)
+  const choices = first.length > 1 ? 'choices are' : 'choice is'
+  const choice = first.length === 0 ? '' : ` The client’s first ${choices} ${formatList(first)}.`
   return [
     `The cluster has ${brokers} with a one-way latency of ${formatMillis(latency)}.${takes} Kernel: ${describeKernel(kernel)}.`,
     `${describeWorkload(world)}.${choice} Jitter is ${jitter ? 'on' : 'off'}.`,

@@ -13,7 +13,7 @@ import { variantOf, worldOf } from '../../../base/scenario/variantWorld.ts'
 import type { ClientBehavior, LegacyBehavior } from '../behavior/connections.ts'
 import { clientBehaviorOf } from '../behavior/resolveConnections.ts'
 import { producerBehaviorOf } from '../behavior/resolveProducer.ts'
-import { choosesFirstBroker, firstBrokerOf, knowsBrokers } from '../scenario/firstBroker.ts'
+import { firstBrokersOf, knowsBrokers } from '../scenario/firstBroker.ts'
 import { isIdempotent } from '../scenario/settings.ts'
 import { isRequestWorkload } from '../scenario/types.ts'
 import { brokerIdleLimitsOf, compileHostFaults, faultRowsOf, faultsOfNode, healthyCondition } from './hostConditions.ts'
@@ -52,7 +52,7 @@ export function compileClient(
       // A producer that needs its ID adds the topic itself.
       start: knowsTopic || ('known' in workload && workload.known) ? 'fresh' : sends && !needsId ? 'new topic' : 'due',
       order: undefined,
-      ...firstNodeOf(world, hosts),
+      ...firstNodesOf(world, hosts),
       answers: [{ at: START, brokers: brokerIdsExcept(world, 'left'), rebootstrapRequired: false }],
       draws: 'each',
     },
@@ -68,11 +68,11 @@ export function compileClient(
   }
 }
 
-/** The id under which the client first knows the scenario's first broker. */
-function firstNodeOf(world: World, hosts: readonly Host[]): Pick<ClientWorld['metadata'], 'firstNode'> {
-  const index = firstBrokerOf(world)
-  if (index === undefined || !choosesFirstBroker(world.workload)) return {}
-  return { firstNode: knowsBrokers(world.workload) ? hosts[index].broker : hosts[index].boot }
+/** The ids under which the client first knows the scenario's first brokers. */
+function firstNodesOf(world: World, hosts: readonly Host[]): Pick<ClientWorld['metadata'], 'firstNodes'> {
+  const id = knowsBrokers(world.workload) ? 'broker' : 'boot'
+  const firstNodes = firstBrokersOf(world).flatMap((index) => hosts[index][id] ?? [])
+  return firstNodes.length > 0 ? { firstNodes } : {}
 }
 
 /** Whether the workload is a single send() at time 0 that waits for its topic's metadata. */

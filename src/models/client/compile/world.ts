@@ -324,8 +324,8 @@ export type ClientWorld = {
     readonly age?: number
     /** The client's initial node list. If undefined, the client shuffles the nodes. */
     readonly order: readonly number[] | undefined
-    /** The node that the random scan finds before the first connection attempt. If absent, the seed decides. */
-    readonly firstNode?: number | undefined
+    /** The nodes that the random scan finds for the first connection attempts. After those, the seed decides. */
+    readonly firstNodes?: readonly number[]
     /** Sorted by `at`. If empty, every response lists all brokers. */
     readonly answers: readonly MetadataResponse[]
     /**

@@ -1,6 +1,6 @@
-// The broker that a scenario makes the client try first, and its input.
+// The brokers that a scenario makes the client try first, and their inputs.
 
-import { firstBrokerField } from '../../../base/scenario/declared/world.ts'
+import { firstBrokerField, inOrderField } from '../../../base/scenario/declared/world.ts'
 import type { Choice, Input } from '../../../base/scenario/inputs/input.ts'
 import type { Scenario, Workload, World } from '../../../base/scenario/scenario.ts'
 import { withWorld } from '../../../base/scenario/scenario.ts'
@@ -30,6 +30,14 @@ export const initialBrokers = ({ nodes, workload }: World): number[] =>
 export const firstBrokerOf = (world: World): number | undefined =>
   initialBrokers(world).find((index) => index === world.firstBroker)
 
+/** The brokers of the first connection attempts, as far as the scenario fixes them. */
+export function firstBrokersOf(world: World): number[] {
+  if (!choosesFirstBroker(world.workload)) return []
+  const first = firstBrokerOf(world)
+  const others = world.inOrder ? initialBrokers(world).filter((index) => index !== first) : []
+  return first === undefined ? others : [first, ...others]
+}
+
 /** Its values count from 1, like the default names of brokers. */
 export const firstBrokerInput: Input = {
   id: 'firstBroker',
@@ -51,6 +59,23 @@ export const firstBrokerInput: Input = {
   },
 }
 
+const inOrderInput: Input = {
+  id: 'inOrder',
+  label: inOrderField.label ?? '',
+  help: inOrderField.help ?? '',
+  isShared: true,
+  path: () => 'world.inOrder',
+  choices: () => [
+    ['yes', 'as listed'],
+    ['no', RANDOM],
+  ],
+  get: ({ world }) => (world.inOrder ? 'yes' : 'no'),
+  set(scenario, _, value) {
+    const { inOrder: __, ...world } = scenario.world
+    return { ...scenario, world: value === 'yes' ? { ...world, inOrder: true } : world }
+  },
+}
+
 const bootstrapServersInput = (brokers: number): Input => ({
   id: 'bootstrapServers',
   label: 'Bootstrap servers',
@@ -65,4 +90,4 @@ const bootstrapServersInput = (brokers: number): Input => ({
 })
 
 export const brokerInputs = ({ world: { nodes } }: Scenario): Input[] =>
-  nodes.length > 1 ? [firstBrokerInput, bootstrapServersInput(nodes.length)] : [firstBrokerInput]
+  nodes.length > 1 ? [firstBrokerInput, inOrderInput, bootstrapServersInput(nodes.length)] : [firstBrokerInput]

@@ -405,13 +405,13 @@ export abstract class PollingClient {
   }
 
   /**
-   * The offset of a node scan. Until the first connection attempt, it is the one with which the scan
-   * finds the world's first node. Kafka could have drawn that offset, so the scan itself needs no other rule.
+   * The offset of a node scan. If the world names the node of the next connection attempt, it is the one with
+   * which the scan finds that node. Kafka could have drawn that offset, so the scan itself needs no other rule.
    */
   scanOffset(drawn: number, nodes: number, scan: NodeScan): number {
-    const { firstNode } = this.world.metadata
-    if (firstNode === undefined || this.network.hasAttempts()) return drawn
-    for (let offset = 0; offset < nodes; offset++) if (scan.nodeFrom(offset) === firstNode) return offset
+    const wanted = this.world.metadata.firstNodes?.[this.network.attemptCount()]
+    if (wanted === undefined) return drawn
+    for (let offset = 0; offset < nodes; offset++) if (scan.nodeFrom(offset) === wanted) return offset
     return drawn
   }
 

@@ -100,9 +100,9 @@ export class Selector {
       for (const [nth, { at }] of resets.entries()) engine.schedule(at, RANK_WORLD, this.onReset, host, nth, -1)
   }
 
-  /** Whether any connection attempt has been made. */
-  hasAttempts(): boolean {
-    return this.channels.length > 0
+  /** The connection attempts made so far. */
+  attemptCount(): number {
+    return this.channels.length
   }
 
   /** Until when no connection ends on its own, and no broker reads a request of a closed one. */
