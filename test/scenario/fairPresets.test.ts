@@ -32,7 +32,8 @@ test('a client that can choose its first broker is told which one, and the scena
       !hasClient(scenario) ||
       !choosesFirstBroker(world.workload) ||
       initialBrokers(world).length < 2 ||
-      (firstBrokerOf(world) !== undefined && inputs.includes('firstBroker')),
+      (firstBrokerOf(world) !== undefined && inputs.includes('firstBroker')) ||
+      (world.inOrder === true && inputs.includes('inOrder')),
     { rebootstrap: 'Both brokers that the client knows have the same faults, and no result depends on the seed.' },
   ))
 

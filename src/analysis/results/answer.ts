@@ -9,7 +9,13 @@ import { isEqual } from '../../base/core/isEqual.ts'
 import { formatResultDuration } from '../../base/core/text/duration.ts'
 import { capitalize } from '../../base/core/text/grammar.ts'
 import type { RichText } from '../../base/core/text/richText.ts'
-import { differsFromPreset, keepsPremise, presetOf, sourcePresetOf } from '../../base/scenario/findPreset.ts'
+import {
+  differsFromPreset,
+  keepsPremise,
+  presetOf,
+  resizedPreset,
+  sourcePresetOf,
+} from '../../base/scenario/findPreset.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import { withOnlyVariant } from '../../base/scenario/variantWorld.ts'
 import { headlineVariantsOf, withVariant } from './headline.ts'
@@ -30,7 +36,7 @@ export function answerOf(run: Run, compared: Compared): string | undefined {
   const variants = headlineVariantsOf(run, compared)
   if (!answers || variants.some(({ index }) => rejectedClientOf(scenario, index))) return undefined
   if (!preset.place) {
-    if (!keepsPremise(preset, scenario) || !hasChoicesOf(preset.scenario, scenario)) return undefined
+    if (!keepsPremise(preset, scenario) || !hasChoicesOf(resizedPreset(preset, scenario), scenario)) return undefined
     const applies = ({ when, moments = {}, needsUnchanged }: PresetAnswer): boolean =>
       !(needsUnchanged && differsFromPreset(preset.scenario, scenario)) &&
       variantsNamedIn([...when, ...Object.values(moments)]).every((variant) => isEvidence(run, variant))

@@ -109,18 +109,28 @@ export function differsFromPreset(preset: Scenario, scenario: Scenario): boolean
 }
 
 /**
+ * The preset's scenario in the size of an edited one. A preset can have a slider that stands for several nodes and
+ * faults, such as the number of offline servers. It is then about any value of that slider.
+ */
+export const resizedPreset = ({ scenario: original, inputs }: Preset, scenario: Scenario): Scenario =>
+  labOf(scenario)
+    .inputs(scenario)
+    .filter(({ id, isSize }) => isSize && inputs.includes(id))
+    .reduce((resized, input) => input.set(resized, [0], input.get(scenario, 0)), original)
+
+/**
  * Whether a scenario still is the situation that a preset describes: the same nodes, kind of workload and faults, at any
  * times. Without faults, the situation is the workload and the latency. A question is about any values,
  * until another fault replaces its own.
  */
-export function keepsPremise({ scenario: original, place }: Preset, scenario: Scenario): boolean {
-  if (place) return !replacesFaults(original, scenario)
+export function keepsPremise(preset: Preset, scenario: Scenario): boolean {
+  if (preset.place) return !replacesFaults(preset.scenario, scenario)
   const premiseOf = ({ world: { nodes, workload, latency, faults }, variants }: Scenario): unknown => {
     const used = faults.filter((fault, index) => variants.some((variant) => isFaultEnabledIn(variant, index, fault)))
     const what = used.map(({ kind, node, until }) => [kind, node, until === undefined])
     return [nodes.length, what, used.length > 0 ? workload.kind : [workload, latency]]
   }
-  return isEqual(premiseOf(original), premiseOf(scenario))
+  return isEqual(premiseOf(resizedPreset(preset, scenario)), premiseOf(scenario))
 }
 
 /** One fault of each kind that is on in a variant. */

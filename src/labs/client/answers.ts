@@ -76,12 +76,8 @@ export const answers: PresetAnswers = {
   ],
   'claim-127-times-m': [
     {
-      when: ['v1.attempts ≠ 4', 'v1.metadata ~ v1.attempts × v1.attempt'],
-      text: 'The wait is {v1.metadata}, not 4 × {v1.attempt} = {4 × v1.attempt}. Kafka 2.6 picks servers at random, so it can skip or repeat one.',
-    },
-    {
-      when: ['v1.attempts = 4', 'v1.metadata ~ 4 × v1.attempt'],
-      text: 'The wait is 4 × {v1.attempt} only by chance. Kafka 2.6 picks servers at random, so it can skip or repeat one.',
+      when: ['v1.attempts = v1.offlineServers', 'v1.metadata ~ v1.attempts × v1.attempt'],
+      text: 'The wait is {v1.attempts} × {v1.attempt} if each server is tried once. Kafka 2.6 picks at random, so it can be shorter or longer.',
     },
   ],
   'all-dead': [

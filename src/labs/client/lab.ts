@@ -20,6 +20,7 @@ import { releasePresets } from './presets/releases.ts'
 import { sweepPreset } from './presets/sweep.ts'
 import { world } from './presets/world.ts'
 import { withNodesMoved } from './scenario/movedNodes.ts'
+import { offlineServerInputs } from './scenario/offlineServers.ts'
 
 const newest = clientReleases.findLast(({ draft }) => !draft) as Release
 
@@ -37,7 +38,11 @@ export const lab: Lab = {
   behaviorOf: switchValuesOf,
   faults: brokerFaults,
   measures: connectionMeasures,
-  inputs: (scenario) => [...brokerInputs(scenario), ...workloadInputs(connectionWorkload, scenario)],
+  inputs: (scenario) => [
+    ...brokerInputs(scenario),
+    ...offlineServerInputs(scenario),
+    ...workloadInputs(connectionWorkload, scenario),
+  ],
   mainInputs: ['nodes', 'latency', 'socket.connection.setup.timeout.ms', 'max.block.ms'],
   presets: withFormer(
     [...connectionPresets, ...failurePresets, ...releasePresets, sweepPreset, connectionQuestion],

@@ -38,7 +38,7 @@ export const presetTexts: PresetTexts = {
     problem: problems.bootstrap,
     keywords: [...kernelTimeoutMessages, 'KIP-601', 'leastLoadedNode'],
     background:
-      'Without a setup timeout, each attempt on an unreachable server lasts until the kernel stops retrying. Kafka 2.6 chooses the next server at random, so it can skip an unreachable one or try it again.',
+      'Without a setup timeout, each attempt on an offline server lasts until the kernel stops retrying. Kafka 2.6 chooses the next server at random, so it can skip an offline one or try it again. The KIP-601 draft and Kafka 2.7 prefer a server that they have not tried, so trying each once is their worst case.',
   },
   'all-dead': {
     problem: problems.bootstrap,

@@ -22,10 +22,16 @@ export const thingsToTry: ThingsToTry = {
   ],
   'claim-127-times-m': [
     {
-      action: 'Use random seed 8',
-      apply: seed(8),
+      action: 'Let the client choose at random',
+      apply: all(set('inOrder', 'no'), set('firstBroker', '1'), seed(8)),
       outcome: 'Kafka 2.6 chooses a failed server again. It waits {v1.metadata}, after {v1.attempts} failed attempts.',
       expected: ['v1.attempts > 4'],
+    },
+    {
+      action: 'Take 7 servers offline',
+      apply: set('offlineServers', 7),
+      outcome: 'With {v2.metadata}, even the draft needs longer than max.block.ms. Kafka 2.6 waits {v1.metadata}.',
+      expected: ['v2.metadata > v2.max.block.ms', 'v1.metadata ~ 7 × 127 s'],
     },
   ],
   'all-dead': [

@@ -17,6 +17,8 @@ export type Input = InputOptions & {
   readonly label: string
   /** Variants cannot have values of their own. */
   readonly isShared?: true
+  /** It adds and removes nodes together with their faults. */
+  readonly isSize?: true
   /** The id of an input that can follow from this one. A form keeps the value that it shows for it. */
   readonly keeps?: string
   choices?(scenario: Scenario, variant: number): readonly Choice[]

@@ -3,10 +3,7 @@
 
 import type { Preset } from '../../../base/scenario/preset.ts'
 import { preset } from '../../../base/scenario/preset.ts'
-import { SETUP, SETUP_MAX, variant, world } from './world.ts'
-
-/** 24.8 days, longer than any run. */
-const MAX_TIMEOUT_MS = 2_147_483_647
+import { kernelBefore65, SETUP, SETUP_MAX, variant, world } from './world.ts'
 
 export const connectionPresets: readonly Preset[] = [
   preset({
@@ -27,20 +24,15 @@ export const connectionPresets: readonly Preset[] = [
     lab: 'client',
     id: 'claim-127-times-m',
     link: 'claim',
-    revision: 2,
-    title: '4 of 5 bootstrap servers drop all packets',
-    question: 'An old client is often said to wait 127 s for each unreachable server. Does it wait 4 × 127 s?',
-    inputs: ['seed', 'tcp_syn_retries', SETUP, 'firstBroker'],
-    compare: [0, 3],
+    revision: 3,
+    title: 'The client tries each offline bootstrap server once',
+    question: 'KIP-601 says that M offline bootstrap servers can cost 127 × M s. Do they, and does its proposal help?',
+    inputs: ['offlineServers', 'tcp_syn_retries', 'connections.setup.timeout.ms', SETUP, 'inOrder'],
+    compare: [0, 1],
     seed: 34,
-    until: 700_000,
-    world: world(5, 4, { kernel: { release: '3.7', synRetries: 6, linearTimeouts: 0 }, firstBroker: 0 }),
-    variants: [
-      variant('Kafka 2.6', '2.6'),
-      { ...variant('Kafka 2.6, another seed', '2.6'), world: { seed: 18 } },
-      variant('Kafka 2.7, no setup timeout', '2.7', { [SETUP]: MAX_TIMEOUT_MS, [SETUP_MAX]: MAX_TIMEOUT_MS }),
-      variant('Kafka 2.7', '2.7'),
-    ],
+    until: 'auto',
+    world: world(5, 4, { kernel: kernelBefore65, inOrder: true }),
+    variants: [variant('Kafka 2.6', '2.6'), variant('KIP-601 draft', 'kip-601-draft'), variant('Kafka 2.7', '2.7')],
   }),
   preset({
     lab: 'client',

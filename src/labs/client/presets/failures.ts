@@ -7,7 +7,7 @@ import type { Fault } from '../../../base/scenario/faults.ts'
 import type { Preset } from '../../../base/scenario/preset.ts'
 import { preset } from '../../../base/scenario/preset.ts'
 import type { Variant } from '../../../base/scenario/scenario.ts'
-import { SETUP, SETUP_MAX, variant, withOnlyFault, world } from './world.ts'
+import { kernelBefore65, SETUP, SETUP_MAX, variant, withOnlyFault, world } from './world.ts'
 
 /** A variant with its own kernel. */
 const onKernel = (of: Variant, kernel: Kernel): Variant => ({ ...of, world: { kernel } })
@@ -161,6 +161,7 @@ export const failurePresets: readonly Preset[] = [
     lab: 'client',
     id: 'stale-connecting-node',
     link: 'stale',
+    revision: 2,
     title: 'A pending connection blocks the metadata request',
     question:
       'The client is already connecting to an unreachable bootstrap server. When does it request metadata from a healthy one?',
@@ -168,7 +169,7 @@ export const failurePresets: readonly Preset[] = [
     compare: [1, 3],
     seed: 1,
     until: 150_000,
-    world: world(3, 1, { workload: { kind: 'busy', node: 0 } }),
+    world: world(3, 1, { kernel: kernelBefore65, workload: { kind: 'busy', node: 0 } }),
     variants: [
       variant('Kafka 2.4.0', '2.4.0'),
       variant('Kafka 2.6', '2.6'),

@@ -25,8 +25,8 @@ export const connectionGroups: PresetGroups = {
   proposal: {
     name: 'KIP-601',
     ids: [
-      'two-dead-of-three',
       'claim-127-times-m',
+      'two-dead-of-three',
       'all-dead',
       'dead-leader',
       'stale-connecting-node',

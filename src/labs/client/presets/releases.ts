@@ -1,15 +1,11 @@
 // Presets about how node selection changed between releases.
 
-import { defaultKernelOf } from '../../../base/kafka/kernel/releases.ts'
 import { defaultBrokerNode } from '../../../base/scenario/declared/nodes.ts'
 import type { Fault } from '../../../base/scenario/faults.ts'
 import type { Preset } from '../../../base/scenario/preset.ts'
 import { preset } from '../../../base/scenario/preset.ts'
 import type { Variant } from '../../../base/scenario/scenario.ts'
-import { SETUP, variant, world } from './world.ts'
-
-/** Linux 3.7 to 6.4, which these older clients ran on. An attempt takes 127 s. */
-const kernelBefore65 = defaultKernelOf('3.7')
+import { kernelBefore65, SETUP, variant, world } from './world.ts'
 
 const refuseFaults: readonly Fault[] = [0, 1].map((node) => ({ at: 0, kind: 'refuse', node, on: true }))
 const blackHoleFaults: readonly Fault[] = [0, 1].map((node) => ({ at: 0, kind: 'black hole', node, on: false }))

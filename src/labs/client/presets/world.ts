@@ -1,5 +1,6 @@
 // Helpers that build the worlds and variants of client presets.
 
+import { defaultKernelOf } from '../../../base/kafka/kernel/releases.ts'
 import type { Config } from '../../../base/kafka/settings/types.ts'
 import type { Node } from '../../../base/scenario/declared/nodes.ts'
 import { defaultBrokerNode } from '../../../base/scenario/declared/nodes.ts'
@@ -8,6 +9,9 @@ import type { Variant, World } from '../../../base/scenario/scenario.ts'
 
 export const SETUP = 'socket.connection.setup.timeout.ms'
 export const SETUP_MAX = 'socket.connection.setup.timeout.max.ms'
+
+/** Linux 3.7 to 6.4, which older clients ran on. An attempt takes 127 s. */
+export const kernelBefore65 = defaultKernelOf('3.7')
 
 const brokers = (count: number): readonly Node[] => Array.from({ length: count }, (_, i) => defaultBrokerNode(i + 1))
 

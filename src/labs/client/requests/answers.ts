@@ -83,8 +83,28 @@ export const answers: PresetAnswers = {
   ],
   'mute-broker': [
     {
-      when: ['v1.pending > 0', 'v2.failed > 0', 'v2.slowest ~ v2.request.timeout.ms'],
-      text: 'Kafka 0.8.2 has no request timeout. KIP-19 added it, so the record fails after {v2.slowest} with Kafka 0.9.',
+      when: ['v1.pending > 0', 'v2.retries > 0', 'timeout > 0', 'failure > 0'],
+      moments: { timeout: 'v2, request-timed-out', failure: 'v2, CALLBACK, NetworkException' },
+      text: 'KIP-19 added the request timeout of {v2.request.timeout.ms}. Kafka 0.9 retries, and then fails the record with NetworkException.',
+    },
+    {
+      when: ['v1.pending > 0', 'v2.retries = 0', 'timeout > 0', 'failure > 0'],
+      moments: { timeout: 'v2, request-timed-out', failure: 'v2, CALLBACK, NetworkException' },
+      text: 'KIP-19 added the request timeout of {v2.request.timeout.ms}. Without a retry, Kafka 0.9 then fails the record with NetworkException.',
+    },
+  ],
+  'until-tcp-gives-up': [
+    {
+      when: ['closed ~ tcp', 'timeout > 0', 'v3.blocked < v1.blocked'],
+      moments: { tcp: 'v1, data-gave-up', closed: 'v1, CLOSED', timeout: 'v3, request-timed-out' },
+      text: 'Before KIP-19, only the kernel ended the wait for a response. In Kafka 0.9, request.timeout.ms does.',
+    },
+  ],
+  'unsent-batch': [
+    {
+      when: ['v1.pending > 0', 'expiry > 0'],
+      moments: { expiry: 'v2, batch-expired-unsent' },
+      text: 'The draft limits only requests that were sent. Kafka 0.9 also applies request.timeout.ms to an unsent batch.',
     },
   ],
   'batch-expiry': [

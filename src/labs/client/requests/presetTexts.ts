@@ -105,9 +105,21 @@ export const presetTexts: PresetTexts = {
   },
   'mute-broker': {
     problem: RECORDS_TIME_OUT,
-    keywords: [EXPIRING, DISCONNECTED, 'KIP-19', 'KIP-91'],
+    keywords: [DISCONNECTED, 'KIP-19'],
     background:
       'TCP does not notice a broker that reads requests but never responds. Kafka 0.8.2 has no client timeout for that. KIP-19 added request.timeout.ms, which closes the connection and fails its requests.',
+  },
+  'until-tcp-gives-up': {
+    problem: PRODUCER_BLOCKS,
+    keywords: ['KIP-19', 'KIP-8', 'tcp_retries2'],
+    background:
+      'The kernel retransmits unacknowledged data until tcp_retries2 ends the connection. flush() and close() wait for all requests, so without a request timeout they wait as long. Kafka 0.8.2 has no flush(), so one variant adds that call.',
+  },
+  'unsent-batch': {
+    problem: RECORDS_TIME_OUT,
+    keywords: ['TimeoutException: Batch Expired', 'KIP-19'],
+    background:
+      'A batch stays in the accumulator until there is a connection to its leader. The first draft of KIP-19 started its timeout only when a request was sent. Kafka 0.9 also expires batches in the accumulator.',
   },
   'exact-boundary': {
     problem: RECORDS_TIME_OUT,

@@ -8,10 +8,27 @@ import { setProduce } from './scenario/editCalls.ts'
 export const thingsToTry: ThingsToTry = {
   'mute-broker': [
     {
-      action: 'Set delivery.timeout.ms=60000',
-      apply: all(set(DELIVERY, 60_000), untilKnown),
-      outcome: 'Kafka 3.9 fails the record after {v3.slowest}. The older releases do not have this setting.',
-      expected: ['v3.slowest ~ 60 s', 'v2.slowest ~ 30 s', 'v1.pending = 1'],
+      action: 'Set request.timeout.ms=5000',
+      apply: set(REQUEST, 5000),
+      outcome:
+        'Kafka 0.9 fails the record after {v2.slowest}. Kafka 0.8.2 does not have this setting, and still waits.',
+      expected: ['v2.slowest ~ 10 s', 'v1.pending = 1'],
+    },
+  ],
+  'until-tcp-gives-up': [
+    {
+      action: 'Set tcp_retries2=8',
+      apply: set('tcp_retries2', 8),
+      outcome: 'The kernel gives up sooner, so close() returns after {v1.blocked} with Kafka 0.8.2.',
+      expected: ['v1.blocked ~ 102 s'],
+    },
+  ],
+  'unsent-batch': [
+    {
+      action: 'Let the leader recover at 60 s',
+      apply: set('fault.1.end', 60_000),
+      outcome: 'The draft delivers the record after {v1.slowest}. Kafka 0.9 has failed it by then.',
+      expected: ['v1.failed = 0', 'v1.pending = 0', 'v2.failed = 1'],
     },
   ],
   'exact-boundary': [

@@ -27,7 +27,10 @@ export const requestGroups: PresetGroups = {
     'missing-topic',
     'fast-producer',
   ],
-  proposal: { name: 'KIP-19', ids: ['mute-broker', 'dead-leader-record', 'batch-expiry', 'buffer-full'] },
+  proposal: {
+    name: 'KIP-19',
+    ids: ['mute-broker', 'until-tcp-gives-up', 'unsent-batch', 'dead-leader-record', 'batch-expiry', 'buffer-full'],
+  },
   old: [
     'broker-new-address',
     'exact-boundary',

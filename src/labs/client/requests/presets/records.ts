@@ -1,7 +1,8 @@
 // Presets about what happens to a record when its broker does not respond, and which setting ends the wait.
 
+import type { Fault } from '../../../../base/scenario/faults.ts'
 import type { Preset } from '../../../../base/scenario/preset.ts'
-import { variant, withOnlyFault } from '../../presets/world.ts'
+import { kernelBefore65, variant, withOnlyFault } from '../../presets/world.ts'
 import {
   DELIVERY,
   LINGER,
@@ -17,18 +18,61 @@ import {
 /** Room for 4 batches of at most 2 records each. */
 const MEMORY = { 'buffer.memory': 8400, 'batch.size': 2100 }
 
+/** Before Kafka 2.1, the default is 0. */
+const ONE_RETRY = { retries: 1 }
+
+const ignoresProduce: Fault = { at: 0, kind: 'mute', node: 0, answers: 'all but PRODUCE', on: true }
+
 export const requestPresets: readonly Preset[] = [
   requestPreset({
     id: 'mute-broker',
     link: 'mute',
-    revision: 2,
+    revision: 3,
     title: 'A broker does not respond to a record',
-    question: 'The broker accepts connections but does not respond. When does the record fail?',
-    inputs: [DELIVERY, REQUEST],
-    compare: [0, 2],
+    question: 'The broker accepts connections but does not respond. Does the request timeout of KIP-19 end the wait?',
+    inputs: [REQUEST, 'retries'],
+    compare: [0, 1],
     until: 150_000,
-    world: produceWorld(1, produceWorkload([sendAt()]), [unresponsiveBroker]),
-    variants: [variant('Kafka 0.8.2', '0.8.2'), variant('Kafka 0.9', '0.9'), variant('Kafka 3.9', '3.9')],
+    world: produceWorld(1, produceWorkload([sendAt()]), [ignoresProduce]),
+    variants: [
+      variant('Kafka 0.8.2', '0.8.2', ONE_RETRY),
+      variant('Kafka 0.9', '0.9', ONE_RETRY),
+      variant('KIP-19 draft', 'kip-19-draft', ONE_RETRY),
+    ],
+  }),
+  requestPreset({
+    id: 'until-tcp-gives-up',
+    link: 'tcp-gives-up',
+    title: 'flush() and close() wait until TCP gives up',
+    question: 'A broker starts to drop all packets. How long do a record, flush() and close() wait for it?',
+    measure: 'blocked',
+    inputs: ['tcp_retries2', REQUEST],
+    compare: [0, 2],
+    until: 'auto',
+    world: produceWorld(
+      1,
+      produceWorkload([sendAt(), sendAt(2000), { at: 3000, what: 'close' }, { at: 3000, what: 'flush' }]),
+      [{ at: 1000, kind: 'black hole', node: 0, on: true }],
+      { kernel: kernelBefore65 },
+    ),
+    variants: [
+      variant('Kafka 0.8.2', '0.8.2'),
+      // flush() was added after 0.8.2 (KIP-8), and before KIP-19 was written.
+      { ...variant('Kafka 0.8.2 with flush()', '0.8.2'), knobs: { 'producer.boundedClose': true } },
+      variant('Kafka 0.9', '0.9'),
+    ],
+  }),
+  requestPreset({
+    id: 'unsent-batch',
+    link: 'unsent',
+    title: 'The KIP-19 draft never expires an unsent batch',
+    question: 'The connection to the leader never opens, so a batch is never sent. Does the request timeout apply?',
+    inputs: [REQUEST, LINGER],
+    until: 150_000,
+    world: produceWorld(1, produceWorkload([sendAt()]), [{ at: 0, kind: 'black hole', node: 0, on: true }], {
+      kernel: kernelBefore65,
+    }),
+    variants: [variant('KIP-19 draft', 'kip-19-draft'), variant('Kafka 0.9', '0.9')],
   }),
   requestPreset({
     id: 'exact-boundary',
@@ -81,9 +125,7 @@ export const requestPresets: readonly Preset[] = [
     inputs: ['retries', REQUEST, DELIVERY, 'retry.backoff.ms'],
     compare: [0, 1],
     until: 130_000,
-    world: produceWorld(1, produceWorkload([sendAt()]), [
-      { at: 0, kind: 'mute', node: 0, answers: 'all but PRODUCE', on: true },
-    ]),
+    world: produceWorld(1, produceWorkload([sendAt()]), [ignoresProduce]),
     variants: [variant('Kafka 4.4, retries=0', '4.4', { retries: 0 }), variant('Kafka 4.4, unlimited retries', '4.4')],
   }),
   requestPreset({

@@ -1,0 +1,65 @@
+// The input for the number of bootstrap servers that are offline, which is M in KIP-601.
+
+import { addFault, removeFault, setNodeCount } from '../../../base/scenario/edit/edit.ts'
+import type { Fault } from '../../../base/scenario/faults.ts'
+import type { Input } from '../../../base/scenario/inputs/input.ts'
+import { limits } from '../../../base/scenario/limits.ts'
+import type { Scenario, World } from '../../../base/scenario/scenario.ts'
+
+const takesOffline = ({ kind, at, until, address, on }: Fault): boolean =>
+  kind === 'black hole' && on && at === 0 && until === undefined && address === undefined
+
+/** The indexes of the bootstrap servers that drop all packets for the whole run. */
+const offlineServersOf = ({ nodes, faults }: World): number[] =>
+  nodes.flatMap(({ bootstrap }, index) =>
+    bootstrap && faults.some((fault) => fault.node === index && takesOffline(fault)) ? index : [],
+  )
+
+/** Adds a broker at the end, and takes the first healthy server offline. So the healthy servers stay last. */
+function withOneMore(scenario: Scenario): Scenario {
+  const larger = setNodeCount(scenario, scenario.world.nodes.length + 1)
+  const offline = offlineServersOf(larger.world)
+  // A removed broker keeps its faults, so the new one can be offline already.
+  if (offline.length > offlineServersOf(scenario.world).length) return larger
+  const node = larger.world.nodes.findIndex(({ bootstrap }, index) => bootstrap && !offline.includes(index))
+  return addFault(larger, { at: 0, kind: 'black hole', node, on: true })
+}
+
+/** Makes the last offline server healthy, and removes the last broker. */
+function withOneLess(scenario: Scenario): Scenario {
+  const { nodes, faults } = scenario.world
+  const last = offlineServersOf(scenario.world).at(-1)
+  const healed = faults.reduceRight(
+    (edited, fault, index) => (fault.node === last && takesOffline(fault) ? removeFault(edited, index) : edited),
+    scenario,
+  )
+  return setNodeCount(healed, nodes.length - 1)
+}
+
+/** Empty if no bootstrap server is offline. */
+export function offlineServerInputs({ world }: Scenario): Input[] {
+  const offline = offlineServersOf(world).length
+  if (offline === 0) return []
+  const max = limits.brokers - (world.nodes.length - offline)
+  return [
+    {
+      id: 'offlineServers',
+      label: 'Offline servers',
+      note: 'M',
+      help: 'The bootstrap servers that drop all packets. Changing it adds or removes brokers, so as many stay healthy.',
+      isShared: true,
+      isImplied: true,
+      isSize: true,
+      bounds: { name: 'The number of offline servers', min: 1, max, unit: '' },
+      range: [1, Math.min(9, max)],
+      path: () => 'world.faults',
+      get: (scenario) => offlineServersOf(scenario.world).length,
+      set(scenario, _, count) {
+        const change = Number(count) - offlineServersOf(scenario.world).length
+        let edited = scenario
+        for (let step = 0; step < Math.abs(change); step++) edited = (change > 0 ? withOneMore : withOneLess)(edited)
+        return edited
+      },
+    },
+  ]
+}

@@ -1,0 +1,48 @@
+// The slider for M in the example of KIP-601, and the order of attempts that it relies on.
+
+import { expect, test } from 'vitest'
+import { answerOf } from '../../../src/analysis/results/answer.ts'
+import { comparedOf } from '../../../src/analysis/results/measures.ts'
+import { runScenario } from '../../../src/analysis/results/runScenario.ts'
+import { inputOf } from '../../../src/base/scenario/inputs/inputs.ts'
+import { decode, encode } from '../../../src/base/scenario/link/link.ts'
+import { CONNECT } from '../../../src/models/client/trace/events.ts'
+import { editedPreset, latestScenario, rowTexts } from '../../support/run.ts'
+
+const ID = 'claim-127-times-m'
+const slider = inputOf(latestScenario(ID), 'offlineServers')
+const [min, max] = slider.range
+
+const triedIn = (trace): string[] => rowTexts(trace, [CONNECT]).map((text) => text.replace(/^\d+ CONNECT /, ''))
+
+test.each(Array.from({ length: max - min + 1 }, (_, n) => min + n))(
+  'each variant tries each of %i offline servers once',
+  (count) => {
+    const scenario = editedPreset(ID, { offlineServers: count })
+    expect(decode(encode(scenario))).toEqual({ scenario })
+    const run = runScenario(scenario)
+    const names = scenario.world.nodes.map(({ name }) => name)
+    expect(names).toHaveLength(count + 1)
+    for (const trace of run.traces) expect(triedIn(trace).slice(0, count + 1)).toEqual(names)
+    const secondsEach = run.readings.map(({ metadata }) => Math.round(metadata.value / count / 1000))
+    expect(secondsEach).toEqual([127, 10, 10])
+    expect(answerOf(run, comparedOf(run))).toContain(`The wait is ${count} × 127 s`)
+  },
+)
+
+test.each([min, max])('moving the slider to %i and back restores the preset', (count) =>
+  expect(slider.set(slider.set(latestScenario(ID), [0], count), [0], 4)).toEqual(latestScenario(ID)),
+)
+
+test('the order starts with the first broker, if there is one', () => {
+  const [trace] = runScenario(editedPreset(ID, { firstBroker: '3' })).traces
+  expect(triedIn(trace).slice(0, 5)).toEqual([3, 1, 2, 4, 5].map((n) => `broker ${n}`))
+})
+
+test('with a random order, Kafka 2.6 tries fewer or more servers', () => {
+  const attempts = [1, 2, 3, 4, 5, 6, 7, 8].map(
+    (seed) => runScenario(editedPreset(ID, { inOrder: 'no', seed })).readings[0].attempts.value,
+  )
+  expect(Math.min(...attempts)).toBeLessThan(4)
+  expect(Math.max(...attempts)).toBeGreaterThan(4)
+})
