@@ -1,0 +1,120 @@
+// The claims of KIP-19, as its first draft states them.
+
+import type { KafkaDocument } from './document.ts'
+
+export const kip19: KafkaDocument = {
+  number: 'KIP-19',
+  title: 'Add a request timeout to NetworkClient',
+  example: 'mute-broker',
+  lesson: 'record',
+  reading:
+    'The proposal is the first draft of the KIP, which was never released. Kafka 0.8.2 is the client that it describes, and Kafka 0.9 is what shipped.',
+  claims: [
+    {
+      text: 'A request without a response waits until TCP gives up.',
+      preset: 'until-tcp-gives-up',
+      findings: [
+        {
+          verdict: 'holds',
+          when: ['failure ~ tcp', 'v1.failed > 0'],
+          moments: { tcp: 'v1, data-gave-up', failure: 'v1, CALLBACK, NetworkException' },
+          text: 'The broker drops all packets, and Kafka 0.8.2 fails the record only when the kernel gives up, after {v1.slowest}.',
+        },
+        {
+          verdict: 'does not hold',
+          when: ['timeout > 0'],
+          moments: { timeout: 'v1, request-timed-out' },
+          text: 'The client ends the request itself, at {timeout}.',
+        },
+      ],
+    },
+    {
+      text: 'flush() and close() wait just as long.',
+      preset: 'until-tcp-gives-up',
+      findings: [
+        {
+          verdict: 'holds',
+          when: ['closed ~ tcp', 'flushed ~ tcpWithFlush'],
+          moments: {
+            tcp: 'v1, data-gave-up',
+            close: 'v1, ASKED, close',
+            closed: 'v1, CLOSED',
+            tcpWithFlush: 'v2, data-gave-up',
+            flush: 'v2, ASKED, flush',
+            flushed: 'v2, FLUSHED',
+          },
+          text: 'close() returns after {closed - close}, when the kernel gives up. Kafka 0.8.2 has no flush() yet. With that call added, it waits {flushed - flush}.',
+        },
+        {
+          verdict: 'does not hold',
+          when: ['closed < tcp'],
+          moments: { tcp: 'v1, data-gave-up', close: 'v1, ASKED, close', closed: 'v1, CLOSED' },
+          text: 'close() returns after {closed - close}, before the kernel gives up.',
+        },
+      ],
+      shipped: 'In Kafka 0.9, both calls return when their requests time out. close() also takes a timeout of its own.',
+    },
+    {
+      text: 'With request.timeout.ms, the request times out and is retried.',
+      preset: 'mute-broker',
+      findings: [
+        {
+          verdict: 'holds',
+          when: ['timeout - first ~ v2.request.timeout.ms', 'retry > timeout'],
+          moments: { first: 'v2, produce-sent', timeout: 'v2, request-timed-out', retry: 'v2, produce-sent, #2' },
+          text: 'With retries={v2.retries}, Kafka 0.9 sends the record again after {retry - first}.',
+        },
+        {
+          verdict: 'holds only if',
+          when: ['v2.retries = 0', 'v2.failed > 0', 'v2.slowest ~ v2.request.timeout.ms'],
+          text: 'retries is above 0. Without a retry, Kafka 0.9 fails the record after {v2.slowest}.',
+        },
+      ],
+      shipped:
+        'Kafka 0.9 also closes the connection, which fails its other requests. The default of retries is 0 until 2.1.',
+    },
+    {
+      text: 'When no retry is left, the record fails with TimeoutException.',
+      preset: 'mute-broker',
+      findings: [
+        {
+          verdict: 'does not hold',
+          when: ['timeout > 0', 'shipped > 0', 'draft > 0'],
+          moments: {
+            timeout: 'v2, request-timed-out',
+            shipped: 'v2, CALLBACK, NetworkException',
+            draft: 'v3, CALLBACK, TimeoutException',
+          },
+          text: 'Kafka 0.9 fails the record with NetworkException, after {v2.slowest}. Only the proposal gives TimeoutException.',
+        },
+        {
+          verdict: 'holds',
+          when: ['timeout > 0', 'failure > 0'],
+          moments: { timeout: 'v2, request-timed-out', failure: 'v2, CALLBACK, TimeoutException' },
+          text: 'The record fails with TimeoutException after {v2.slowest}.',
+        },
+      ],
+      shipped: 'A request that times out gives NetworkException up to Kafka 3.4, and TimeoutException since 3.5.',
+    },
+    {
+      text: 'The timeout does not cover batches that were not sent yet.',
+      preset: 'unsent-batch',
+      findings: [
+        {
+          verdict: 'holds',
+          when: ['held > -1', 'v1.pending > 0', 'v1.slowest > 2 × v1.request.timeout.ms'],
+          moments: { held: 'v1, held-by-connection' },
+          text: 'With the proposal, a batch without a connection waits for {v1.slowest}, although the timeout is {v1.request.timeout.ms}.',
+        },
+        {
+          verdict: 'does not hold',
+          when: ['expiry > 0'],
+          moments: { expiry: 'v1, batch-expired-unsent' },
+          text: 'The unsent batch expires after {v1.slowest}.',
+        },
+      ],
+      shipped:
+        'Kafka 0.9 also expires an unsent batch after request.timeout.ms. Since 2.1, delivery.timeout.ms does that (KIP-91).',
+    },
+  ],
+}

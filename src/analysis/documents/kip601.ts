@@ -1,0 +1,144 @@
+// The claims of KIP-601, as its first draft states them.
+
+import type { KafkaDocument } from './document.ts'
+
+/** The kernel ends the first attempt in 2 variants of `old-kernel-new-kernel`: Linux 3.7 to 6.4, and 6.5 or later. */
+const kernelTimeouts = { old: 'v2, KERNEL_TIMEOUT', new: 'v3, KERNEL_TIMEOUT' }
+const withDefaultRetries = ['v2.tcp_syn_retries = 6', 'v3.tcp_syn_retries = 6', 'old > 0', 'new > 0']
+
+/** The events of Kafka 2.6 in `stale-connecting-node`. */
+const staleAttempt = { timeout: 'v2, KERNEL_TIMEOUT', next: 'v2, CONNECT, #2' }
+
+export const kip601: KafkaDocument = {
+  number: 'KIP-601',
+  title: 'Configurable socket connection timeout in NetworkClient',
+  example: 'claim-127-times-m',
+  lesson: 'connecting',
+  reading:
+    'The proposal is the first draft of the KIP, which was never released. Kafka 2.6 is the client that it describes, and Kafka 2.7 is what shipped.',
+  claims: [
+    {
+      text: 'The kernel gives up a connection attempt after 2^(tcp_syn_retries+1) − 1 s, which is 127 s.',
+      preset: 'old-kernel-new-kernel',
+      findings: [
+        {
+          verdict: 'holds only if',
+          when: [...withDefaultRetries, 'v2.attempt = 127 s', 'v3.attempt ≠ 127 s'],
+          moments: kernelTimeouts,
+          text: 'Linux is older than 6.5. With {v2.tcp_syn_retries} retries, an attempt takes {v2.attempt} on Linux 3.7 to 6.4, and {v3.attempt} since 6.5.',
+        },
+        {
+          verdict: 'holds',
+          when: [...withDefaultRetries, 'v2.attempt = 127 s', 'v3.attempt = 127 s'],
+          moments: kernelTimeouts,
+          text: 'With {v2.tcp_syn_retries} retries, an attempt takes {v2.attempt}, before and since Linux 6.5.',
+        },
+        {
+          verdict: 'does not hold',
+          when: [...withDefaultRetries, 'v2.attempt ≠ 127 s', 'v3.attempt ≠ 127 s'],
+          moments: kernelTimeouts,
+          text: 'An attempt takes {v2.attempt} on Linux 3.7 to 6.4, and {v3.attempt} since 6.5.',
+        },
+      ],
+    },
+    {
+      text: 'M offline bootstrap servers can cost 127 × M s.',
+      preset: 'claim-127-times-m',
+      findings: [
+        {
+          verdict: 'holds',
+          when: ['v1.attempts = v1.offlineServers', 'v1.metadata ~ v1.offlineServers × 127 s'],
+          text: 'Kafka 2.6 waits {v1.offlineServers} × {v1.attempt} = {v1.offlineServers × v1.attempt} if it tries each once. It picks servers at random, so the wait can also be shorter or longer.',
+        },
+        {
+          verdict: 'does not hold',
+          when: ['v1.attempts = v1.offlineServers', 'v1.metadata < v1.offlineServers × 127 s'],
+          moments: { arrival: 'v1, update-arrived' },
+          text: 'Kafka 2.6 has {v1.attempts} failed attempts, but has its metadata after {arrival}.',
+        },
+      ],
+    },
+    {
+      text: 'A node that is still connecting is chosen again and again.',
+      preset: 'stale-connecting-node',
+      findings: [
+        {
+          verdict: 'holds',
+          when: ['next > timeout', 'v2.metadata > timeout'],
+          moments: staleAttempt,
+          text: 'Kafka 2.6 needs metadata, but tries no other server until the kernel ends the open attempt after {timeout}.',
+        },
+        {
+          verdict: 'does not hold',
+          when: ['next < timeout'],
+          moments: staleAttempt,
+          text: 'Kafka 2.6 tries another server after {next}, while the first attempt is still open.',
+        },
+      ],
+      shipped: 'Kafka 2.7 still prefers a node that is connecting. Its setup timeout limits for how long.',
+    },
+    {
+      text: 'A setup timeout of 10 s, and choosing the node with the fewest failures, end these long waits.',
+      preset: 'claim-127-times-m',
+      findings: [
+        {
+          verdict: 'holds',
+          when: [
+            'timeout > 0',
+            'choice > 0',
+            'v2.attempt ~ v2.connections.setup.timeout.ms',
+            'v2.attempts < v2.offlineServers + 1',
+            'v2.metadata < v1.metadata',
+          ],
+          moments: { timeout: 'v2, setup-timed-out-lazily', choice: 'v2, chosen-fewest-failures, after timeout' },
+          text: 'The proposal leaves each offline server after {v2.attempt}, and has its metadata after {v2.metadata} instead of {v1.metadata}.',
+        },
+        {
+          verdict: 'does not hold',
+          when: ['v1.attempts > 0', 'v2.metadata ~ v1.metadata'],
+          text: 'The proposal waits {v2.metadata} for its metadata, and Kafka 2.6 waits {v1.metadata}.',
+        },
+      ],
+      shipped:
+        'Kafka 2.7 calls the setting socket.connection.setup.timeout.ms. It chooses the node whose last attempt is the oldest.',
+    },
+    {
+      text: 'It is enough to check the timeout when the client chooses a node.',
+      preset: 'dead-leader',
+      findings: [
+        {
+          verdict: 'does not hold',
+          when: ['kernel > v2.connections.setup.timeout.ms', 'v2.leader ~ kernel'],
+          moments: { kernel: 'v2, KERNEL_TIMEOUT' },
+          text: 'A producer with fresh metadata chooses no node. The proposal then waits {v2.leader} for its leader, until the kernel gives up.',
+        },
+        {
+          verdict: 'holds',
+          when: ['timeout ~ v2.connections.setup.timeout.ms'],
+          moments: { timeout: 'v2, setup-timed-out-lazily' },
+          text: 'The proposal ends the attempt to reach the leader after {timeout}.',
+        },
+      ],
+      shipped: 'Kafka 2.7 checks the timeout in every poll.',
+    },
+    {
+      text: 'One fixed value is enough for the setup timeout.',
+      preset: 'draft-against-shipped',
+      findings: [
+        {
+          verdict: 'holds only if',
+          when: ['again > 0', 'v1.attempt ~ v1.connections.setup.timeout.ms', 'v1.metadata > arrival'],
+          moments: { again: 'v1, setup-timed-out-lazily, #2', arrival: 'v2, update-arrived' },
+          text: 'A connection opens within {v1.connections.setup.timeout.ms}. Here it needs {2 × v1.fault.1.slower}, so the proposal ends attempt after attempt. Kafka 2.7 has its metadata after {arrival}.',
+        },
+        {
+          verdict: 'holds',
+          when: ['v1.attempts = 0', 'arrival > 0'],
+          moments: { arrival: 'v1, update-arrived' },
+          text: 'The first attempt succeeds, and the proposal has its metadata after {arrival}.',
+        },
+      ],
+      shipped: 'Kafka 2.7 doubles the timeout after each failure, up to socket.connection.setup.timeout.max.ms.',
+    },
+  ],
+}

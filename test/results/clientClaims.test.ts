@@ -1,0 +1,52 @@
+// Runs the claims of KIP-601 and KIP-19.
+
+import { expect, test } from 'vitest'
+import type { Claim } from '../../src/analysis/documents/document.ts'
+import { kip19 } from '../../src/analysis/documents/kip19.ts'
+import { kip601 } from '../../src/analysis/documents/kip601.ts'
+import { runScenario } from '../../src/analysis/results/runScenario.ts'
+import { isTrue, NoValueError, withValues } from '../../src/analysis/results/values.ts'
+import { editedPreset } from '../support/run.ts'
+
+/** The verdict and the reason in the claim's preset, with these inputs changed. */
+function findingOf({ preset, findings }: Claim, values = {}): string | undefined {
+  const run = runScenario(editedPreset(preset, values))
+  for (const { verdict, when, text, moments } of findings)
+    try {
+      if (when.every((each) => isTrue(each, { run, moments })))
+        return `${verdict}: ${withValues(text, { run, moments })}`
+    } catch (error) {
+      if (!(error instanceof NoValueError)) throw error
+    }
+  return undefined
+}
+
+test('the claims of KIP-601', () => expect(kip601.claims.map((claim) => findingOf(claim))).toMatchInlineSnapshot(`
+  [
+    "holds only if: Linux is older than 6.5. With 6 retries, an attempt takes 127 s on Linux 3.7 to 6.4, and 131 s since 6.5.",
+    "holds: Kafka 2.6 waits 4 × 127 s = 508 s if it tries each once. It picks servers at random, so the wait can also be shorter or longer.",
+    "holds: Kafka 2.6 needs metadata, but tries no other server until the kernel ends the open attempt after 127 s.",
+    "holds: The proposal leaves each offline server after 10 s, and has its metadata after 40 s instead of 508 s.",
+    "does not hold: A producer with fresh metadata chooses no node. The proposal then waits 131 s for its leader, until the kernel gives up.",
+    "holds only if: A connection opens within 10 s. Here it needs 12 s, so the proposal ends attempt after attempt. Kafka 2.7 has its metadata after 46 s.",
+  ]
+`))
+
+test('the claims of KIP-19', () => expect(kip19.claims.map((claim) => findingOf(claim))).toMatchInlineSnapshot(`
+  [
+    "holds: The broker drops all packets, and Kafka 0.8.2 fails the record only when the kernel gives up, after 927 s.",
+    "holds: close() returns after 926 s, when the kernel gives up. Kafka 0.8.2 has no flush() yet. With that call added, it waits 926 s.",
+    "holds: With retries=1, Kafka 0.9 sends the record again after 30 s.",
+    "does not hold: Kafka 0.9 fails the record with NetworkException, after 60 s. Only the proposal gives TimeoutException.",
+    "holds: With the proposal, a batch without a connection waits for at least 150 s, although the timeout is 30 s.",
+  ]
+`))
+
+test.each([
+  [kip601.claims[1], { tcp_syn_retries: 3 }, 'does not hold'],
+  [kip601.claims[3], { 'connections.setup.timeout.ms': 200_000 }, 'does not hold'],
+  [kip601.claims[5], { 'connections.setup.timeout.ms': 13_000 }, 'holds'],
+  [kip19.claims[2], { retries: 0 }, 'holds only if'],
+])('other values change the verdict: %#', (claim, values, verdict) =>
+  expect(findingOf(claim, values)?.split(':')[0]).toBe(verdict),
+)
