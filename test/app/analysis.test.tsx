@@ -49,7 +49,7 @@ const table = () => document.querySelector('.answer-table')
 const tested = () => waitForWorker(() => expect(table()).toHaveAttribute('aria-busy', 'false'))
 
 test('no cause is shown until it is tested, and an edit removes it', async () => {
-  open('mute-broker')
+  open('mute-broker', presetScenario('mute-broker', 2))
   expect(document.querySelector('.band-cause')).toHaveTextContent(/Testing…$/)
   expect(table()).not.toHaveTextContent('delivery.timeout.ms')
   await tested()

@@ -9,7 +9,7 @@ import { fitLanes } from '../../src/app/state/view/fitLanes.ts'
 import { buildLanes } from '../../src/base/core/lanes/laneBuilder.ts'
 import { allPresets } from '../../src/base/scenario/findPreset.ts'
 import { partOf } from '../../src/base/scenario/labs.ts'
-import { runOf } from '../support/run.ts'
+import { presetScenario, runOf } from '../support/run.ts'
 
 function firstView(scenario) {
   const plain = runOf(scenario)
@@ -103,7 +103,7 @@ test('the first lane shows the wait for metadata beyond the failure of send()', 
 })
 
 test('a lane without events is folded first, and the broker that responds is kept', () => {
-  const { run, open, groups, choice } = firstView(preset('claim-127-times-m'))
+  const { run, open, groups, choice } = firstView(presetScenario('claim-127-times-m', 2))
   const idsWith = (room) =>
     shownLanes(groups, { ...choice, ...fitLanes(run, groups, choice, { height: room, isNarrow: false }) })[
       open[0]

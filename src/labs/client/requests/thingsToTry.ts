@@ -9,7 +9,7 @@ export const thingsToTry: ThingsToTry = {
   'mute-broker': [
     {
       action: 'Set request.timeout.ms=5000',
-      apply: set(REQUEST, 5000),
+      apply: all(set(REQUEST, 5000), untilKnown),
       outcome:
         'Kafka 0.9 fails the record after {v2.slowest}. Kafka 0.8.2 does not have this setting, and still waits.',
       expected: ['v2.slowest ~ 10 s', 'v1.pending = 1'],

@@ -58,7 +58,7 @@ export const requestPresets: readonly Preset[] = [
     variants: [
       variant('Kafka 0.8.2', '0.8.2'),
       // flush() was added after 0.8.2 (KIP-8), and before KIP-19 was written.
-      { ...variant('Kafka 0.8.2 with flush()', '0.8.2'), knobs: { 'producer.boundedClose': true } },
+      { name: 'Kafka 0.8.2 with flush()', kafka: '0.8.2', knobs: { 'producer.boundedClose': true }, config: {} },
       variant('Kafka 0.9', '0.9'),
     ],
   }),
