@@ -29,8 +29,12 @@ function valueWidthOf({ id, bounds }: Input): number {
   return bounds ? VALUE_WIDTH[id === 'retries' ? 'long' : 'usual'] : 0
 }
 
-/** Kafka's settings come first, then other numbers, then choices. The seed and the run length are in the scenario panel. */
+/**
+ * The size of an example comes first, then Kafka's settings, other numbers, and choices. The seed and the run length are in
+ * the scenario panel.
+ */
 function rankOf({ input, groups }: ShownInput, scenario: Scenario): number {
+  if (input.isSize) return -1
   if (!sliderRangeOf(input)) return input.keyIn?.(scenario, groups[0][0]) ? 1 : 3
   return input.keyIn?.(scenario, groups[0][0]) || groups.length > 1 ? 0 : 2
 }
