@@ -47,8 +47,8 @@ test.each(answered)('%s has a short answer, which stays when its sliders are mov
 test.each([
   ['two-dead-of-three', { 'socket.connection.setup.timeout.ms': 3000 }, 'Now a setting does.'],
   ['two-dead-of-three', { tcp_syn_retries: 1 }, 'The kernel ends the attempts in both releases'],
-  ['claim-127-times-m', {}, 'The wait is 4 × 127 s if each server is tried once.'],
-  ['claim-127-times-m', { tcp_syn_retries: 3 }, 'The wait is 4 × 15 s if each server is tried once.'],
+  ['claim-127-times-m', {}, 'The wait is 2 × 127 s if each server is tried once.'],
+  ['claim-127-times-m', { tcp_syn_retries: 3 }, 'The wait is 2 × 15 s if each server is tried once.'],
   ['mute-broker', { 'request.timeout.ms': 5000 }, 'Kafka 0.9 retries, and then fails the record'],
   ['mute-broker', { retries: 0 }, 'Without a retry'],
   ['broker-gc-pause', {}, 'A shorter session does not help.'],

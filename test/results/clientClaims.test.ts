@@ -21,18 +21,20 @@ function findingOf({ preset, findings }: Claim, values = {}): string | undefined
   return undefined
 }
 
-test('the claims of KIP-601', () => expect(kip601.claims.map((claim) => findingOf(claim))).toMatchInlineSnapshot(`
+test('the claims of KIP-601', () =>
+  expect(kip601.claims.map((claim) => findingOf(claim))).toMatchInlineSnapshot(`
   [
     "holds only if: Linux is older than 6.5. With 6 retries, an attempt takes 127 s on Linux 3.7 to 6.4, and 131 s since 6.5.",
-    "holds: Kafka 2.6 waits 4 × 127 s = 508 s if it tries each once. It picks servers at random, so the wait can also be shorter or longer.",
+    "holds: Kafka 2.6 waits 2 × 127 s = 254 s if it tries each once. It picks servers at random, so the wait can also be shorter or longer.",
     "holds: Kafka 2.6 needs metadata, but tries no other server until the kernel ends the open attempt after 127 s.",
-    "holds: The proposal leaves each offline server after 10 s, and has its metadata after 40 s instead of 508 s.",
+    "holds: The proposal leaves each offline server after 10 s, and has its metadata after 20 s instead of 254 s.",
     "does not hold: A producer with fresh metadata chooses no node. The proposal then waits 131 s for its leader, until the kernel gives up.",
     "holds only if: A connection opens within 10 s. Here it needs 12 s, so the proposal ends attempt after attempt. Kafka 2.7 has its metadata after 46 s.",
   ]
 `))
 
-test('the claims of KIP-19', () => expect(kip19.claims.map((claim) => findingOf(claim))).toMatchInlineSnapshot(`
+test('the claims of KIP-19', () =>
+  expect(kip19.claims.map((claim) => findingOf(claim))).toMatchInlineSnapshot(`
   [
     "holds: The broker drops all packets, and Kafka 0.8.2 fails the record only when the kernel gives up, after 927 s.",
     "holds: close() returns after 926 s, when the kernel gives up. Kafka 0.8.2 has no flush() yet. With that call added, it waits 926 s.",

@@ -23,9 +23,9 @@ export const thingsToTry: ThingsToTry = {
   'claim-127-times-m': [
     {
       action: 'Let the client choose at random',
-      apply: all(set('inOrder', 'no'), set('firstBroker', '1'), seed(8)),
+      apply: all(set('inOrder', 'no'), set('firstBroker', '1'), seed(3)),
       outcome: 'Kafka 2.6 chooses a failed server again. It waits {v1.metadata}, after {v1.attempts} failed attempts.',
-      expected: ['v1.attempts > 4'],
+      expected: ['v1.attempts > 2'],
     },
     {
       action: 'Take 7 servers offline',

@@ -31,17 +31,17 @@ test.each(Array.from({ length: max - min + 1 }, (_, n) => min + n))(
 )
 
 test.each([min, max])('moving the slider to %i and back restores the preset', (count) =>
-  expect(slider.set(slider.set(latestScenario(ID), [0], count), [0], 4)).toEqual(latestScenario(ID)),
+  expect(slider.set(slider.set(latestScenario(ID), [0], count), [0], 2)).toEqual(latestScenario(ID)),
 )
 
 test('the order starts with the first broker, if there is one', () => {
-  const [trace] = runScenario(editedPreset(ID, { firstBroker: '3' })).traces
+  const [trace] = runScenario(editedPreset(ID, { offlineServers: 4, firstBroker: '3' })).traces
   expect(triedIn(trace).slice(0, 5)).toEqual([3, 1, 2, 4, 5].map((n) => `broker ${n}`))
 })
 
 test('with a random order, Kafka 2.6 tries fewer or more servers', () => {
   const attempts = [1, 2, 3, 4, 5, 6, 7, 8].map(
-    (seed) => runScenario(editedPreset(ID, { inOrder: 'no', seed })).readings[0].attempts.value,
+    (seed) => runScenario(editedPreset(ID, { offlineServers: 4, inOrder: 'no', seed })).readings[0].attempts.value,
   )
   expect(Math.min(...attempts)).toBeLessThan(4)
   expect(Math.max(...attempts)).toBeGreaterThan(4)

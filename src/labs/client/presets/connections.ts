@@ -31,7 +31,8 @@ export const connectionPresets: readonly Preset[] = [
     compare: [0, 1],
     seed: 34,
     until: 'auto',
-    world: world(5, 4, { kernel: kernelBefore65, inOrder: true }),
+    // With more servers, the first screen has no room for all attempts.
+    world: world(3, 2, { kernel: kernelBefore65, inOrder: true }),
     variants: [variant('Kafka 2.6', '2.6'), variant('KIP-601 draft', 'kip-601-draft'), variant('Kafka 2.7', '2.7')],
   }),
   preset({
