@@ -28,7 +28,7 @@ test('the claims of KIP-601', () =>
     "holds: Kafka 2.6 waits 2 × 127 s = 254 s if it tries each once. It picks servers at random, so the wait can also be shorter or longer.",
     "holds: Kafka 2.6 needs metadata, but tries no other server until the kernel ends the open attempt after 127 s.",
     "holds: The proposal leaves each offline server after 10 s, and has its metadata after 20 s instead of 254 s.",
-    "does not hold: A producer with fresh metadata chooses no node. The proposal then waits 131 s for its leader, until the kernel gives up.",
+    "does not hold: A producer with fresh metadata chooses no node. The proposal then waits 131 s for its leader, until the kernel stops retrying.",
     "holds only if: A connection opens within 10 s. Here it needs 12 s, so the proposal ends attempt after attempt. Kafka 2.7 has its metadata after 46 s.",
   ]
 `))
@@ -36,8 +36,8 @@ test('the claims of KIP-601', () =>
 test('the claims of KIP-19', () =>
   expect(kip19.claims.map((claim) => findingOf(claim))).toMatchInlineSnapshot(`
   [
-    "holds: The broker drops all packets, and Kafka 0.8.2 fails the record only when the kernel gives up, after 927 s.",
-    "holds: close() returns after 926 s, when the kernel gives up. Kafka 0.8.2 has no flush() yet. With that call added, it waits 926 s.",
+    "holds: The broker drops all packets, and Kafka 0.8.2 fails the record only when the kernel stops retrying, after 927 s.",
+    "holds: close() returns after 926 s, when the kernel stops retrying. Kafka 0.8.2 has no flush() yet. With that call added, it waits 926 s.",
     "holds: With retries=1, Kafka 0.9 sends the record again after 30 s.",
     "does not hold: Kafka 0.9 fails the record with NetworkException, after 60 s. Only the proposal gives TimeoutException.",
     "holds: With the proposal, a batch without a connection waits for at least 150 s, although the timeout is 30 s.",

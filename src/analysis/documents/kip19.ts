@@ -11,14 +11,14 @@ export const kip19: KafkaDocument = {
     'The proposal is the first draft of the KIP, which was never released. Kafka 0.8.2 is the client that it describes, and Kafka 0.9 is what shipped.',
   claims: [
     {
-      text: 'A request without a response waits until TCP gives up.',
+      text: 'A request without a response waits until TCP times out.',
       preset: 'until-tcp-gives-up',
       findings: [
         {
           verdict: 'holds',
           when: ['failure ~ tcp', 'v1.failed > 0'],
           moments: { tcp: 'v1, data-gave-up', failure: 'v1, CALLBACK, NetworkException' },
-          text: 'The broker drops all packets, and Kafka 0.8.2 fails the record only when the kernel gives up, after {v1.slowest}.',
+          text: 'The broker drops all packets, and Kafka 0.8.2 fails the record only when the kernel stops retrying, after {v1.slowest}.',
         },
         {
           verdict: 'does not hold',
@@ -43,13 +43,13 @@ export const kip19: KafkaDocument = {
             flush: 'v2, ASKED, flush',
             flushed: 'v2, FLUSHED',
           },
-          text: 'close() returns after {closed - close}, when the kernel gives up. Kafka 0.8.2 has no flush() yet. With that call added, it waits {flushed - flush}.',
+          text: 'close() returns after {closed - close}, when the kernel stops retrying. Kafka 0.8.2 has no flush() yet. With that call added, it waits {flushed - flush}.',
         },
         {
           verdict: 'does not hold',
           when: ['closed < tcp'],
           moments: { tcp: 'v1, data-gave-up', close: 'v1, ASKED, close', closed: 'v1, CLOSED' },
-          text: 'close() returns after {closed - close}, before the kernel gives up.',
+          text: 'close() returns after {closed - close}, before the kernel stops retrying.',
         },
       ],
       shipped: 'In Kafka 0.9, both calls return when their requests time out. close() also takes a timeout of its own.',

@@ -18,7 +18,7 @@ export const kip601: KafkaDocument = {
     'The proposal is the first draft of the KIP, which was never released. Kafka 2.6 is the client that it describes, and Kafka 2.7 is what shipped.',
   claims: [
     {
-      text: 'The kernel gives up a connection attempt after 2^(tcp_syn_retries+1) − 1 s, which is 127 s.',
+      text: 'The kernel ends a connection attempt after 2^(tcp_syn_retries+1) − 1 s, which is 127 s.',
       preset: 'old-kernel-new-kernel',
       findings: [
         {
@@ -72,7 +72,7 @@ export const kip601: KafkaDocument = {
           verdict: 'does not hold',
           when: ['next < timeout'],
           moments: staleAttempt,
-          text: 'Kafka 2.6 tries another server after {next}, while the first attempt is still open.',
+          text: 'Kafka 2.6 tries another server after {next}, while the first attempt is in progress.',
         },
       ],
       shipped: 'Kafka 2.7 still prefers a node that is connecting. Its setup timeout limits for how long.',
@@ -110,7 +110,7 @@ export const kip601: KafkaDocument = {
           verdict: 'does not hold',
           when: ['kernel > v2.connections.setup.timeout.ms', 'v2.leader ~ kernel'],
           moments: { kernel: 'v2, KERNEL_TIMEOUT' },
-          text: 'A producer with fresh metadata chooses no node. The proposal then waits {v2.leader} for its leader, until the kernel gives up.',
+          text: 'A producer with fresh metadata chooses no node. The proposal then waits {v2.leader} for its leader, until the kernel stops retrying.',
         },
         {
           verdict: 'holds',

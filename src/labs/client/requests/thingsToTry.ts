@@ -19,7 +19,7 @@ export const thingsToTry: ThingsToTry = {
     {
       action: 'Set tcp_retries2=8',
       apply: set('tcp_retries2', 8),
-      outcome: 'The kernel gives up sooner, so close() returns after {v1.blocked} with Kafka 0.8.2.',
+      outcome: 'The kernel stops retrying sooner, so close() returns after {v1.blocked} with Kafka 0.8.2.',
       expected: ['v1.blocked ~ 102 s'],
     },
   ],

@@ -42,8 +42,8 @@ export const requestPresets: readonly Preset[] = [
   }),
   requestPreset({
     id: 'until-tcp-gives-up',
-    link: 'tcp-gives-up',
-    title: 'flush() and close() wait until TCP gives up',
+    link: 'tcp',
+    title: 'flush() and close() wait until TCP times out',
     question: 'A broker starts to drop all packets. How long do a record, flush() and close() wait for it?',
     measure: 'blocked',
     inputs: ['tcp_retries2', REQUEST],
