@@ -37,18 +37,24 @@ export function answerOf(run: Run, compared: Compared): string | undefined {
   if (!answers || variants.some(({ index }) => rejectedClientOf(scenario, index))) return undefined
   if (!preset.place) {
     if (!keepsPremise(preset, scenario) || !hasChoicesOf(resizedPreset(preset, scenario), scenario)) return undefined
-    const applies = ({ when, moments = {}, needsUnchanged }: PresetAnswer): boolean =>
-      !(needsUnchanged && differsFromPreset(preset.scenario, scenario)) &&
-      variantsNamedIn([...when, ...Object.values(moments)]).every((variant) => isEvidence(run, variant))
-    return firstTrue(answers.filter(applies), run)
+    const applies = ({ needsUnchanged }: PresetAnswer): boolean =>
+      !(needsUnchanged && differsFromPreset(preset.scenario, scenario))
+    return firstSupported(answers.filter(applies), run)?.text
   }
   const texts = variants.map(({ index }) =>
-    isTested(run, index) ? firstTrue(answers, withWorstReadings(run, index)) : undefined,
+    isTested(run, index) ? firstTrue(answers, withWorstReadings(run, index))?.text : undefined,
   )
   if (texts.includes(undefined)) return undefined
   return new Set(texts).size === 1
     ? texts[0]
     : texts.map((text, n) => `${capitalize(withVariant(variants[n].name))}: ${text}`).join(' ')
+}
+
+/** The first answer whose conditions are true, in variants that tested them. Its text has the figures of the run. */
+export function firstSupported<Answer extends PresetAnswer>(answers: readonly Answer[], run: Run): Answer | undefined {
+  const hasEvidence = ({ when, moments = {} }: Answer): boolean =>
+    variantsNamedIn([...when, ...Object.values(moments)]).every((variant) => isEvidence(run, variant))
+  return firstTrue(answers.filter(hasEvidence), run)
 }
 
 /** Whether the world and the preset's variants differ from the preset only in numbers and names. */
@@ -87,12 +93,13 @@ function withWorstReadings(run: Run, variant: number): Run {
   }
 }
 
-function firstTrue(answers: readonly PresetAnswer[], run: Run): string | undefined {
+function firstTrue<Answer extends PresetAnswer>(answers: readonly Answer[], run: Run): Answer | undefined {
   const formatTime = (ms: number): string => formatResultDuration(ms, isExactIn(run.scenario))
-  for (const { when, text, moments } of answers)
+  for (const answer of answers)
     try {
+      const { when, text, moments } = answer
       if (when.every((comparison) => isTrue(comparison, { run, moments })))
-        return withValues(text, { run, moments }, formatTime)
+        return { ...answer, text: withValues(text, { run, moments }, formatTime) }
     } catch (error) {
       // The answer is about something that does not happen in this run.
       if (!(error instanceof NoValueError)) throw error
