@@ -140,3 +140,11 @@ test('"state machine" unfolds the side column and focuses the state machine', as
   await act(async () => search('state machine')[0].open())
   await waitFor(() => expect(document.querySelector('.state-machine')).toHaveFocus())
 })
+
+test.each([
+  ['KIP-1236', 'KIP-1236, claim by claim'],
+  ['kip 19', 'KIP-19, claim by claim'],
+  ['1555', 'KAFKA-1555, claim by claim'],
+  ['KAFKA-1555 case 2', 'KAFKA-1555 case 2:'],
+  ['case 3.1', 'KAFKA-1555 case 3.1:'],
+])('"%s" finds "%s" first', (query, title) => expect(search(query)[0].title).toContain(title))

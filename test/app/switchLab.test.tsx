@@ -83,20 +83,23 @@ async function openAllPresets() {
 
 test('the menu starts with 10 questions, and one opens a single variant of the newest release', async () => {
   await openPresetMenu()
-  expect(titles()).toHaveLength(10)
+  expect(document.querySelectorAll('.questions li')).toHaveLength(10)
   await userEvent.click(screen.getByText('I deploy my consumers'))
   await waitFor(() => expect(currentScenario()).toMatchObject({ lab: 'groups', variants: [{ kafka: '4.4' }] }))
 })
 
 test('the proposals are 1 click away', async () => {
   await openPresetMenu()
-  await userEvent.click(screen.getByText(/^KIP-601, /))
+  await userEvent.click(screen.getByText('Presets by KIP or ticket'))
   expect([...document.querySelectorAll('.presets h3')].map(({ firstChild }) => firstChild.textContent)).toEqual([
     'KIP-601',
     'KIP-19',
     'KIP-1236',
     'KAFKA-1555',
   ])
+  expect([...document.querySelectorAll('.presets li:first-child strong')].map((title) => title.textContent)).toEqual(
+    ['KIP-601', 'KIP-19', 'KIP-1236', 'KAFKA-1555'].map((number) => `${number}, claim by claim`),
+  )
 })
 
 test('all presets are listed in groups, those of the current lab first', async () => {

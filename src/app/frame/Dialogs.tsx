@@ -1,10 +1,11 @@
 import { lazy } from 'react'
+import { isDocumentAddress } from '../../analysis/documents/address.ts'
 import { loadAll } from '../../base/scenario/labs.ts'
 import { Dialog } from '../controls/Dialog.tsx'
 import { Lazy } from '../controls/Lazy.tsx'
 import { AllSettingsHost } from '../scenario/AllSettingsHost.tsx'
 import ScenarioPanel from '../scenario/ScenarioPanel.tsx'
-import { closeCheck } from '../state/addressBar.ts'
+import { closeAddressedDialog } from '../state/addressBar.ts'
 import { useModeledDialog } from '../state/modeledDialog.ts'
 import { closeDialog, usePanels } from '../state/panels.ts'
 import { useScreenSize } from './screenSize.ts'
@@ -14,6 +15,7 @@ const Help = lazy(() => import('./Help.tsx'))
 
 const PresetMenu = lazy(() => loadAll('lab', 'presetTexts').then(() => import('../presets/PresetMenu.tsx')))
 const Doctor = lazy(() => loadAll('lab', 'doctor', 'releaseNotes').then(() => import('../doctor/Doctor.tsx')))
+const DocumentEntry = lazy(() => loadAll('lab').then(() => import('../documents/DocumentEntry.tsx')))
 const ModeledDialog = lazy(() => loadAll('lab', 'modeled').then(() => import('../modeled/ModeledDialog.tsx')))
 
 /** Renders the dialogs that are open. */
@@ -39,11 +41,16 @@ export function Dialogs() {
         </Dialog>
       )}
       {dialog === 'doctor' && (
-        <Dialog title="Check a config or error" kind="doctor" onClose={closeCheck}>
+        <Dialog title="Check a config or error" kind="doctor" onClose={() => closeAddressedDialog('doctor')}>
           <Lazy fallback={<p className="quiet">Loading…</p>}>
             <Doctor />
           </Lazy>
         </Dialog>
+      )}
+      {isDocumentAddress(dialog) && (
+        <Lazy>
+          <DocumentEntry key={dialog} address={dialog} />
+        </Lazy>
       )}
       <AllSettingsHost />
       {modeledAt !== undefined && (

@@ -11,6 +11,7 @@ import { allPresets } from '../../base/scenario/findPreset.ts'
 import { componentOf } from '../../base/scenario/labs.ts'
 import { Menu } from '../controls/Menu.tsx'
 import { DottedName } from '../controls/RichTextView.tsx'
+import { DocumentLinks } from '../documents/DocumentLinks.tsx'
 import { stopPresenting } from '../present/presenting.ts'
 import { navigateToCourse, navigateToScenario } from '../state/addressBar.ts'
 import { progressIn } from '../state/course.ts'
@@ -21,7 +22,7 @@ const releases = allOf('lab')[0]
   .toReversed()
 const MAX_PRESETS = 5
 
-/** Each timeout where it applies, and the lessons. */
+/** Each timeout where it applies, the lessons, and the documents. */
 export function Overview({ isUnknown }: { readonly isUnknown: boolean }) {
   const [kafka, setKafka] = useState(releases[0].id)
   useEffect(() => {
@@ -64,6 +65,10 @@ export function Overview({ isUnknown }: { readonly isUnknown: boolean }) {
           <LessonLink key={lesson.id} lesson={lesson} number={n + 1} />
         ))}
       </ol>
+      <section className="overview-documents">
+        <h2>KIPs and tickets, claim by claim</h2>
+        <DocumentLinks />
+      </section>
     </main>
   )
 }

@@ -1,10 +1,9 @@
 import { useEffect } from 'react'
-import { formatList } from '../../base/core/text/grammar.ts'
 import { shownTitle } from '../../base/scenario/findPreset.ts'
 import { labNames } from '../../base/scenario/labs.ts'
 import { loadPage } from '../state/loadPage.ts'
 import type { Pages, SearchEntry } from './search.ts'
-import { allGroups, openCheck, proposalGroups, questionEntries, searchGroups } from './search.ts'
+import { allGroups, documentEntries, openCheck, proposalGroups, questionEntries, searchGroups } from './search.ts'
 import './presetMenu.css'
 import { type KeyboardEvent, useState } from 'react'
 import { focusUnlessTouch } from '../controls/focus.ts'
@@ -61,7 +60,12 @@ export default function PresetMenu({ onDone }: Props) {
         }}
       />
       <div className="preset-groups" key={shown + query}>
-        {shown === 'questions' && <Entries entries={questionEntries()} className="questions" onDone={onDone} />}
+        {shown === 'questions' && (
+          <>
+            <Entries entries={questionEntries()} className="questions" onDone={onDone} />
+            <Entries entries={documentEntries} className="documents" onDone={onDone} />
+          </>
+        )}
         {groups.map(({ heading, lab, entries }) => (
           <div key={`${lab} ${heading}`}>
             <h3>
@@ -78,7 +82,7 @@ export default function PresetMenu({ onDone }: Props) {
       </div>
       <div className="preset-lists">
         {shown !== 'questions' && listLink('questions', 'Questions')}
-        {listLink('proposals', formatList(proposalGroups().map(({ heading }) => heading)))}
+        {listLink('proposals', 'Presets by KIP or ticket')}
         {listLink('all', 'All presets')}
         <OpenFile onDone={onDone} />
       </div>

@@ -2,6 +2,9 @@
 
 import { readLog } from '../../analysis/diagnose/readLog.ts'
 import { examples } from '../../analysis/doctor/examples.ts'
+import { addressOfDocument } from '../../analysis/documents/address.ts'
+import type { KafkaDocument } from '../../analysis/documents/document.ts'
+import { documents } from '../../analysis/documents/documents.ts'
 import { settingKeysIn } from '../../base/kafka/settings/form.ts'
 import { allPresets, presetGroupsOf, presetTextOf } from '../../base/scenario/findPreset.ts'
 import type { Lab } from '../../base/scenario/lab.ts'
@@ -9,6 +12,7 @@ import { allOf, labOf, loadAll } from '../../base/scenario/labs.ts'
 import type { Preset } from '../../base/scenario/preset.ts'
 import type { LabPage } from '../labPage.ts'
 import { destinationsOf, visibleDestinations } from '../sections/list.ts'
+import { navigateToDocument } from '../state/addressBar.ts'
 import { reportLoadError } from '../state/loadError.ts'
 import { openDialog } from '../state/panels.ts'
 import { goToLab, openNewScenario, openPreset } from '../state/switchLab.ts'
@@ -38,9 +42,33 @@ export const questionEntries = (): SearchEntry[] =>
 const groupsOf = (lab: Lab): SearchGroup[] =>
   presetGroupsOf(lab).map(({ heading, presets }) => ({ heading, lab: lab.title, entries: presets.map(presetEntry) }))
 
-/** The groups of the KIPs and of KAFKA-1555. */
+/** The groups of the KIPs and of KAFKA-1555. Each starts with the entry of its document. */
 export const proposalGroups = (): SearchGroup[] =>
-  allOf('lab').flatMap((lab) => groupsOf(lab).filter(({ heading }) => heading === lab.presetGroups.proposal?.name))
+  allOf('lab')
+    .flatMap((lab) => groupsOf(lab).filter(({ heading }) => heading === lab.presetGroups.proposal?.name))
+    .map((group) => ({
+      ...group,
+      entries: [...documents.filter(({ number }) => number === group.heading).map(documentEntry), ...group.entries],
+    }))
+
+const documentEntry = ({ number, title }: KafkaDocument): SearchEntry => ({
+  heading: 'KIPs and tickets',
+  lab: '',
+  title: `${number}, claim by claim`,
+  description: title,
+  keywords: [],
+  inputs: [],
+  mentions: [],
+  open: () => void navigateToDocument(addressOfDocument(number)),
+})
+
+export const documentEntries = documents.map(documentEntry)
+
+/** The entries whose number is the whole query: `KIP-1236`, `kip 1236` or `1236`. */
+function numberedEntries(query: string): SearchEntry[] {
+  const [, kind = '', digits] = /^(kip|kafka)?\W*(\d+)$/i.exec(query.trim()) ?? []
+  return documents.filter(({ number }) => number.endsWith(`${kind.toUpperCase()}-${digits}`)).map(documentEntry)
+}
 
 export const allGroups = (currentLab: string): SearchGroup[] =>
   labsFrom(currentLab).flatMap((lab) => [
@@ -54,9 +82,18 @@ export const allGroups = (currentLab: string): SearchGroup[] =>
  */
 export function searchGroups(query: string, currentLab: string, pages: Pages): readonly SearchGroup[] {
   const presets = allGroups(currentLab).flatMap(({ entries }) => entries)
-  const ranked = rank([...sectionEntries(labsFrom(currentLab), pages, query), ...presets, ...exampleEntries], query)
+  const ranked = rank(
+    [...sectionEntries(labsFrom(currentLab), pages, query), ...presets, ...documentEntries, ...exampleEntries],
+    query,
+  )
   const groups = new Map<string, SearchGroup>()
-  for (const entry of [...errorEntries(query), ...ranked.slice(0, 1), ...settingEntries(query), ...ranked.slice(1)]) {
+  for (const entry of [
+    ...numberedEntries(query),
+    ...errorEntries(query),
+    ...ranked.slice(0, 1),
+    ...settingEntries(query),
+    ...ranked.slice(1),
+  ]) {
     const { heading, lab } = entry
     const group = groups.get(lab + heading) ?? { heading, lab, entries: [] }
     // A section that several labs have opens in the first one that matches.

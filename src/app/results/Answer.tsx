@@ -4,6 +4,7 @@ import { sourcePresetOf } from '../../base/scenario/findPreset.ts'
 import { Lazy } from '../controls/Lazy.tsx'
 import { Menu } from '../controls/Menu.tsx'
 import { RichTextView } from '../controls/RichTextView.tsx'
+import { DocumentLink } from '../documents/DocumentLink.tsx'
 import { useScreenSize } from '../frame/screenSize.ts'
 import { useAnalysis } from '../state/analysis.ts'
 import { comparedIn } from '../state/results.ts'
@@ -67,6 +68,7 @@ function AnswerSentence({ run, isEditable }: Props) {
           isTesting && 'Testing the cause…'
         )}
       </p>{' '}
+      {isEditable && <DocumentLink scenario={run.scenario} />}
       <Lazy>
         <Menu isLazy label="How this was simulated" button="How this was simulated" className="link">
           {(close) => <HowSimulated {...{ run, isEditable, close }} />}

@@ -1,5 +1,6 @@
 // Keeps the URL and the app state in sync in both directions. A link contains the scenario and the view.
 
+import { type DocumentAddress, isDocumentAddress } from '../../analysis/documents/address.ts'
 import type { CheckSource } from '../../analysis/export/compareCheck.ts'
 import { firstPresetOf } from '../../base/scenario/findPreset.ts'
 import { labNames } from '../../base/scenario/labs.ts'
@@ -31,6 +32,14 @@ let lastFragment: string | undefined
 
 const fragment = (): string => location.hash.slice(1)
 
+type AddressedDialog = 'doctor' | DocumentAddress
+
+/** The dialog that a fragment opens: the configuration check, or the entry of a document. */
+function dialogAt(link: string): AddressedDialog | undefined {
+  const address = link.toLowerCase()
+  return link === CHECK ? 'doctor' : isDocumentAddress(address) ? address : undefined
+}
+
 const reportLinkError = (problem: string): void => setAppState({ notice: { kind: 'link', what: problem } })
 
 /** An empty link gives the scenario of the HTML file, or the first preset. */
@@ -53,9 +62,10 @@ export function restoreEscapedHash(): void {
 /** Opens the scenario in the URL. This adds no undo step. `onLab` learns its lab before the lab's scripts are loaded. */
 export async function openInitialUrl(onLab?: (lab: string) => void): Promise<void> {
   lastFragment = fragment()
-  if (lastFragment === CHECK) openDialog('doctor')
+  const dialog = dialogAt(lastFragment)
+  if (dialog) openDialog(dialog)
   if (LEARN.test(lastFragment)) usePanels.setState({ learn: lastFragment })
-  const link = lastFragment === CHECK || LEARN.test(lastFragment) ? '' : lastFragment
+  const link = dialog || LEARN.test(lastFragment) ? '' : lastFragment
   const decoded = await readWithLab(() => resolveLink(link), onLab)
   const scenario =
     'scenario' in decoded ? decoded.scenario : (decoded.kept ?? (await readWithLab(startScenario, onLab)))
@@ -79,8 +89,9 @@ async function handleUrlChange(): Promise<void> {
   if (link === lastFragment) return
   clearTimeout(debounceTimer)
   lastFragment = link
-  if (link === CHECK) return openDialog('doctor')
-  closeDialog('doctor')
+  const [dialog, open] = [dialogAt(link), usePanels.getState().dialog]
+  if (dialog) return openDialog(dialog)
+  if (open === 'doctor' || isDocumentAddress(open)) closeDialog(open)
   if (LEARN.test(link)) return usePanels.setState({ learn: link })
   await openLink(link, (scenario, check) =>
     withLab(scenario.lab, (page) => {
@@ -152,10 +163,17 @@ export function navigateToCourse(address: string, { isSameLesson = false } = {})
   setAppState({ playing: false })
 }
 
-/** Closes the configuration check. The URL names the scenario again. */
-export function closeCheck(): void {
-  closeDialog('doctor')
-  if (fragment() === CHECK) writeUrl()
+/** Opens the entry of a document at its own address, so that Back returns to it from a run or a lesson. */
+export async function navigateToDocument(address: DocumentAddress): Promise<void> {
+  if (historyBusy()) await historyBusy()
+  addEntry(address)
+  openDialog(address)
+}
+
+/** Closes a dialog that has an address. The URL names the scenario or the course again. */
+export function closeAddressedDialog(dialog: AddressedDialog): void {
+  closeDialog(dialog)
+  if (dialogAt(fragment()) === dialog) writeUrl()
 }
 
 /** Brings the current history entry up to date, and adds one after it. */
@@ -167,7 +185,8 @@ function addEntry(link: string): void {
 
 function writeUrl(): void {
   clearTimeout(debounceTimer)
-  if (fragment() === CHECK && usePanels.getState().dialog === 'doctor') return
+  const dialog = dialogAt(fragment())
+  if (dialog && dialog === usePanels.getState().dialog) return
   const { received, draft, setAside } = appState()
   if (setAside) return
   // The sender's check stays until the first edit, so that it survives a reload.
@@ -194,7 +213,7 @@ export function startUrlSync(): () => void {
   })
   const stopDialogs = startDialogHistory(() => {
     writeUrl()
-    return fragment() !== CHECK
+    return dialogAt(fragment()) === undefined
   })
   const load = () => void handleUrlChange()
   const paste = (event: ClipboardEvent) => void handlePaste(event)

@@ -1,6 +1,7 @@
 // Which panels, sections and dialogs are open.
 
 import { create } from 'zustand'
+import type { DocumentAddress } from '../../analysis/documents/address.ts'
 
 export type SideTab = 'scenario' | 'why' | 'events'
 
@@ -11,7 +12,7 @@ export type OpenPanels = {
   readonly isSideFolded: boolean
   /** The ids of the open sections below the timeline. */
   readonly sections: readonly string[]
-  readonly dialog: 'doctor' | 'help' | 'presets' | 'scenario' | undefined
+  readonly dialog: 'doctor' | 'help' | 'presets' | 'scenario' | DocumentAddress | undefined
   /** A dropped file that waits for the configuration check to load. */
   readonly fileToCheck?: File | undefined
   /** Separate from `dialog`, because it opens on top of the scenario sheet. */

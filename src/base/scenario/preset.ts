@@ -40,16 +40,20 @@ export type PresetText = {
 export type PresetTexts = { readonly [id: string]: PresetText }
 
 type PresetDefinition = Omit<Preset, 'scenario' | 'revision'> &
-  Pick<Scenario, 'lab' | 'seed' | 'until' | 'world' | 'variants' | 'vary' | 'requirements'> & {
+  Pick<Scenario, 'lab' | 'seed' | 'until' | 'world' | 'variants' | 'vary' | 'requirements' | 'view'> & {
     /** Defaults to 1. */
     readonly revision?: number
   }
 
 /** A preset that varies inputs opens with its sweep. */
 export function preset(definition: PresetDefinition): Preset {
-  const { revision = 1, lab, seed, until, world, variants, vary, requirements, ...about } = definition
+  const { revision = 1, lab, seed, until, world, variants, vary, requirements, view, ...about } = definition
   const sweep = vary && requirements && { vary, requirements, view: { tab: 'sweep' as const } }
-  return { ...about, revision, scenario: { v: 1, lab, title: about.title, seed, until, world, variants, ...sweep } }
+  return {
+    ...about,
+    revision,
+    scenario: { v: 1, lab, title: about.title, seed, until, world, variants, ...sweep, ...(view && { view }) },
+  }
 }
 
 /** A preset for "What do you want to know?". It has the newest release, and runs until its outcome is known. */

@@ -122,13 +122,17 @@ export const answers: PresetAnswers = {
   ],
   'kip-1236-readings': [
     {
-      when: [
-        'v1.timeouts = 0',
-        'v2.timeouts > 0',
-        'v4.timeouts > 0',
-        'v4.controller.quorum.fetch.timeout.ms = v1.controller.quorum.fetch.timeout.ms',
-      ],
-      text: 'The follower times out with a fetch timeout of {v2.controller.quorum.fetch.timeout.ms}. With {v1.controller.quorum.fetch.timeout.ms}, it does so only if a Fetch is lost.',
+      when: ['v1.timeouts > 0', 'v1.elections = 0', 'v2.timeouts = 0'],
+      moments: { expires: 'v1, ROLE, n2, Prospective' },
+      text: 'The KIP’s problem is real: n2 becomes Prospective at {expires}, although its leader is healthy.',
+    },
+    {
+      when: ['v2.timeouts > 0'],
+      text: 'A fetch timeout of {v2.controller.quorum.fetch.timeout.ms} is not enough here. It must exceed a round trip plus the wait at the leader.',
+    },
+    {
+      when: ['v1.timeouts = 0', 'v2.timeouts = 0'],
+      text: 'No follower times out, because a round trip and the wait at the leader fit into both fetch timeouts.',
     },
   ],
   'kip-1236-pre-vote': [

@@ -47,9 +47,9 @@ export const presetTexts: PresetTexts = {
   },
   'kip-1236-readings': {
     problem: TIMEOUT_TOO_SHORT,
-    keywords: [CANDIDATE_LOG, 'KIP-1236'],
+    keywords: [PROSPECTIVE_LOG, 'KIP-1236'],
     background:
-      'KIP-1236 proposes a minimum of 1000 ms for the fetch timeout, which is twice the time that an idle Fetch waits at the leader. Its example can be read in several ways, and each variant is one of them. The one with 700 ms matches the times in the KIP.',
+      'KIP-1236 proposes a minimum of 1000 ms for the fetch timeout, which is twice the time that an idle Fetch waits at the leader. Its example names no fetch timeout, so this preset takes its 500 ms fetch timer literally. Kafka’s order differs from the KIP’s: only a response resets the timer, a follower has 1 Fetch in flight, and the leader repeats BeginQuorumEpoch after half the fetch timeout.',
   },
   'kip-1236-pre-vote': {
     problem: TIMEOUT_TOO_SHORT,

@@ -25,10 +25,16 @@ export const thingsToTry: ThingsToTry = {
   ],
   'kip-1236-readings': [
     {
-      action: 'Raise the 700 ms timeout to 701 ms',
-      apply: all(set(FETCH, 701, [2]), untilKnown),
-      outcome: 'The quorum is stable, with a margin of {v2.margin}.',
-      expected: ['v2.elections = 0', 'v2.timeouts = 0'],
+      action: 'Raise the 500 ms timeout to 701 ms',
+      apply: all(set(FETCH, 701, [1]), untilKnown),
+      outcome: 'The quorum is stable, with a margin of {v1.margin}.',
+      expected: ['v1.elections = 0', 'v1.timeouts = 0'],
+    },
+    {
+      action: 'Raise the latency to 250 ms',
+      apply: set('latency', 250),
+      outcome: 'The follower also times out with the proposed minimum of 1000 ms.',
+      expected: ['v2.timeouts > 0'],
     },
   ],
   'kip-1236-pre-vote': [

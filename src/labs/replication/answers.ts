@@ -52,17 +52,41 @@ export const answers: PresetAnswers = {
       text: 'A restarted replica must fetch from a leader to rejoin the ISR. None has done so when the last leader crashes.',
     },
   ],
+  'kafka-1555-requirements': [
+    {
+      when: ['v1.lost > 0', 'v2.lost > 0', 'v3.blocked = 1', 'v4.lost > 0'],
+      text: 'The ticket is right. With 1 broker down, acks=3 blocks writes, and each other value loses a record.',
+    },
+  ],
+  'kafka-1555-case-1': [
+    {
+      when: ['v1.lost > 0', 'v2.lost > 0', 'v3.blocked = 1', 'v4.lost = 0', 'v4.blocked = 0'],
+      text: 'Case 1 of the ticket happens. acks=0 and acks=1 do not wait for a follower, and acks=3 needs all 3 brokers.',
+    },
+  ],
   'kafka-1555-case-2': [
     {
       when: ['v1.lost > 0', 'elected > 0'],
       moments: { elected: 'v1, ELECTED, B' },
-      text: 'B becomes the leader without the record, because the controller does not compare the logs of the ISR.',
+      text: 'Case 2 of the ticket happens. B is elected without the record, because the controller does not compare logs.',
     },
   ],
   'kafka-1555-case-3-1': [
     {
       when: ['v1.lost = 0', 'v1.acked > 0', 'v2.lost = 0', 'v2.acked > 0'],
       text: 'Case 3.1 of the ticket does not happen. C joins the ISR only when it has reached the leader’s high watermark.',
+    },
+  ],
+  'kafka-1555-case-3-2': [
+    {
+      when: ['v1.lost > 0', 'v2.lost = 0', 'v2.blocked = 1'],
+      text: 'Case 3.2 of the ticket happens. Only A has the records, so an election loses them, and waiting for A blocks writes.',
+    },
+  ],
+  'kafka-1555-two-failures': [
+    {
+      when: ['v1.lost > 0', 'v4.lost = 0', 'v4.rejected > 0'],
+      text: 'acks=all waits only for the ISR, even if that is the leader alone. min.insync.replicas rejects such a write.',
     },
   ],
   'not-enough-after-append': [

@@ -24,11 +24,12 @@ export const partitionGroups: PresetGroups = {
   proposal: {
     name: 'KAFKA-1555',
     ids: [
-      'kafka-1555-two-failures',
+      'kafka-1555-requirements',
       'kafka-1555-case-1',
       'kafka-1555-case-2',
       'kafka-1555-case-3-1',
       'kafka-1555-case-3-2',
+      'kafka-1555-two-failures',
       'sweep-kafka-1555',
     ],
   },

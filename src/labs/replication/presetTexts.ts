@@ -15,6 +15,12 @@ export const presetTexts: PresetTexts = {
     background:
       'Both followers crash, and a record is sent. Then the leader crashes and loses its unflushed log. With acks=all, min.insync.replicas decides how many copies an acknowledged record has.',
   },
+  'kafka-1555-requirements': {
+    problem: LOST,
+    keywords: ['KAFKA-1555 requirements'],
+    background:
+      'KAFKA-1555 asks that 3 brokers lose nothing and accept writes while 1 is down, and lose nothing while 2 are down. Kafka 0.8.1 has no min.insync.replicas, and always allows an unclean election.',
+  },
   'kafka-1555-case-1': {
     problem: LOST,
     keywords: ['KAFKA-1555 case 1', 'data loss', 'NetworkException'],

@@ -59,15 +59,34 @@ const recommended: Settings = { acks: 'all', [MIN_ISR]: 2, [UNCLEAN]: 'false' }
 const recommendedSince011: Settings = { acks: 'all', [MIN_ISR]: 2 }
 const recommendedSince3: Settings = { [MIN_ISR]: 2 }
 
+/** The settings that are recommended today. */
+const today = releaseVariant('4.4', recommendedSince3, 'min ISR 2')
+
 const replicateOneRecord = 'p; f B; f B; f C; f C'
 
 export const partitionPresets: readonly Preset[] = [
+  // One schedule for the conclusion of the ticket. acks=0 promises less than acks=1, and case 1 has it.
+  replicationPreset({
+    id: 'kafka-1555-requirements',
+    title: 'KAFKA-1555: no acks value is safe in Kafka 0.8.1',
+    question:
+      'Both followers fall behind, and only the leader crashes. Does any acks value avoid both a loss and blocked writes?',
+    link: 'k1555',
+    schedule: 'p; f C; f C; s B; s C; p; c A; d A',
+    inputs: ['acks', 'order'],
+    compare: [2, 3],
+    variants: [
+      ...[1, 2, 3].map((acks) => releaseVariant('0.8.1', { [OLD_ACKS]: acks }, `acks=${acks}`)),
+      releaseVariant('0.8.1', OLD_ACKS_ALL, 'acks=all'),
+    ],
+  }),
   // G2 and G3. G1 loses a record with the same steps.
   replicationPreset({
     id: 'kafka-1555-case-1',
-    title: 'The leader crashes before followers copy a record',
+    title: 'KAFKA-1555 case 1: acks=0 and 1 lose, and acks=3 blocks',
     question: 'Which acks value tolerates a leader crash?',
     link: 'k1555-1',
+    revision: 2,
     schedule: 'p; c A; d A; p; f C; f C',
     inputs: ['acks', 'order'],
     compare: [1, 3],
@@ -75,7 +94,7 @@ export const partitionPresets: readonly Preset[] = [
       releaseVariant('0.8.1', { [OLD_ACKS]: 0 }, 'acks=0'),
       releaseVariant('0.8.1', { [OLD_ACKS]: 1 }, 'acks=1'),
       releaseVariant('0.8.1', { [OLD_ACKS]: 3 }, 'acks=3'),
-      releaseVariant('0.8.1', OLD_ACKS_ALL, 'acks=all'),
+      today,
     ],
   }),
   replicationPreset({
@@ -93,50 +112,47 @@ export const partitionPresets: readonly Preset[] = [
   // G4.
   replicationPreset({
     id: 'kafka-1555-case-2',
-    title: 'acks=2 loses a record that 2 replicas have',
+    title: 'KAFKA-1555 case 2: acks=2 loses a record that 2 replicas have',
     question: 'A and C have the record, and A crashes. Which replica becomes the leader?',
     link: 'k1555-2',
+    revision: 2,
     schedule: 'p; f C; f C; c A; d A; f C',
     inputs: ['acks', 'order'],
     compare: [0, 2],
     variants: [
       releaseVariant('0.8.1', { [OLD_ACKS]: 2 }, 'acks=2'),
-      releaseVariant('0.8.2', { acks: '2' }, 'acks=2'),
       releaseVariant('0.8.1', OLD_ACKS_ALL, 'acks=all'),
+      today,
     ],
   }),
   // G5, the only case in which Kafka's code contradicts the analysis in KAFKA-1555.
   replicationPreset({
     id: 'kafka-1555-case-3-1',
-    title: 'A lagging follower cannot rejoin the ISR',
+    title: 'KAFKA-1555 case 3.1: a lagging follower cannot rejoin the ISR',
     question:
       'C restarts and lags by no more than replica.lag.max.messages. Can it join the ISR without the missing records?',
     link: 'k1555-31',
+    revision: 2,
     schedule: 'c C; d C; p; p; f B; f B; r C; fl C; c A; d A',
     inputs: ['acks', MIN_ISR],
-    compare: [0, 2],
-    variants: [
-      releaseVariant('0.8.1', { ...OLD_ACKS_ALL, [LAG_MAX]: 2 }, 'max lag 2'),
-      releaseVariant('0.8.2', { ...ACKS_ALL, [LAG_MAX]: 2 }, 'max lag 2'),
-      releaseVariant('2.1', ACKS_ALL),
-    ],
+    variants: [releaseVariant('0.8.1', { ...OLD_ACKS_ALL, [LAG_MAX]: 2 }, 'max lag 2'), today],
   }),
   // G6 with one more record. Without it, 0.8.1.1 does not recheck the waiting record and acknowledges nothing.
   replicationPreset({
     id: 'kafka-1555-case-3-2',
-    title: 'Both followers leave the ISR, then the leader crashes',
+    title: 'KAFKA-1555 case 3.2: both followers leave the ISR',
     question:
       'Both followers leave the ISR because they lag by 1 record. The leader crashes. Are records lost, or are writes blocked?',
     link: 'k1555-32',
-    revision: 2,
+    revision: 3,
     schedule: 'p; m B; m C; p; c A; d A',
     inputs: [LAG_MAX, UNCLEAN, MIN_ISR],
-    compare: [1, 2],
+    compare: [0, 3],
     variants: [
       releaseVariant('0.8.1', { ...OLD_ACKS_ALL, [LAG_MAX]: 0 }, 'unclean election'),
-      releaseVariant('0.8.2', { ...ACKS_ALL, [LAG_MAX]: 0 }, 'unclean election'),
       releaseVariant('0.8.2', { ...ACKS_ALL, [UNCLEAN]: 'false', [LAG_MAX]: 0 }, 'clean election'),
       releaseVariant('0.8.2', { ...recommended, [LAG_MAX]: 0 }, 'min ISR 2'),
+      today,
     ],
   }),
   // G8 with one more record.
@@ -163,15 +179,15 @@ export const partitionPresets: readonly Preset[] = [
     question:
       'Both followers are down. One restarts, and then the leader crashes. Are the records that the leader acknowledged safe?',
     link: 'k1555-r2',
-    revision: 3,
+    revision: 4,
     schedule: 'p; c B; c C; d B; d C; p; r B; c A; d A',
     inputs: [MIN_ISR, UNCLEAN],
-    compare: [1, 2],
+    compare: [0, 3],
     variants: [
       releaseVariant('0.8.1', OLD_ACKS_ALL, 'acks=all'),
       releaseVariant('0.8.2', ACKS_ALL, 'min ISR 1'),
       releaseVariant('0.8.2', { ...ACKS_ALL, [MIN_ISR]: 2 }, 'min ISR 2'),
-      releaseVariant('4.1', recommendedSince3, 'min ISR 2'),
+      today,
     ],
   }),
   // G10.

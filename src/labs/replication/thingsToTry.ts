@@ -13,6 +13,14 @@ const steps =
     setReplication(scenario, { schedule })
 
 export const thingsToTry: ThingsToTry = {
+  'kafka-1555-requirements': [
+    {
+      action: 'Let both followers keep up',
+      apply: steps('p; f B; f B; f C; f C; c A; d A'),
+      outcome: 'With a full ISR, acks=all loses nothing and does not block.',
+      expected: ['v4.acked = 1', 'v4.lost = 0', 'v4.blocked = 0'],
+    },
+  ],
   'kafka-1555-case-1': [
     {
       action: 'Let B fetch twice before the crash',
@@ -26,7 +34,7 @@ export const thingsToTry: ThingsToTry = {
       action: 'Order the replicas A, C, B',
       apply: set('order', 'ACB'),
       outcome: 'C is elected. It has the record, so nothing is lost.',
-      expected: ['v1.acked = 1', 'v1.lost = 0', 'v2.lost = 0'],
+      expected: ['v1.acked = 1', 'v1.lost = 0'],
     },
   ],
   'kafka-1555-case-3-1': [

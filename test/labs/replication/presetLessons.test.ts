@@ -26,6 +26,7 @@ type Lesson = readonly [id: string, statement: string, outcomes: readonly string
 
 // biome-ignore format: a case is one line.
 const lessons: readonly Lesson[] = [
+  ['kafka-1555-requirements', 'acks=3 blocks, and the others lose', ['m0 lost at 8, m1 lost at 8', 'm0 lost at 8', 'nothing acknowledged, blocked from 7', 'm0 lost at 8, m1 lost at 8']],
   ['kafka-1555-case-1', 'G2, G3: acks=0 and 1 lose, acks=3 blocks', ['m0 lost at 3, m1 kept', 'm0 lost at 3, m1 kept', 'nothing acknowledged, blocked from 2', 'm1 kept']],
   ['leader-crash', 'only acks=1 acknowledges the first record', ['m0 lost at 3, m1 kept', 'm1 kept']],
   ['kafka-1555-case-2', 'G4: B leads, which never had it', ['m0 lost at 5', 'm0 lost at 5', 'nothing acknowledged']],

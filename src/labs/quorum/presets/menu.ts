@@ -18,7 +18,7 @@ export const quorumGroups: PresetGroups = {
   common: ['thousand-at-200', 'leader-cut-off', 'leader-pause', 'return-of-a-node', 'five-voters', 'one-slow-follower'],
   proposal: {
     name: 'KIP-1236',
-    ids: ['below-the-bound', 'kip-1236-readings', 'kip-1236-pre-vote', 'bound-249-250', 'sweep-kip-1236'],
+    ids: ['kip-1236-readings', 'bound-249-250', 'below-the-bound', 'kip-1236-pre-vote', 'sweep-kip-1236'],
   },
   old: ['begin-quorum-epoch-lost-first', 'update-raft-voter', 'spinning-follower'],
 }

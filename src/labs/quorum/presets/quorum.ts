@@ -29,25 +29,24 @@ export const quorumPresets: readonly Preset[] = [
     world: worldWithQuorum(3, 200, { faults: [loseMessage('Fetch answer', 0, 1)] }),
     variants: [release('3.9.1', { [FETCH]: 1000 }), release('4.4', { [FETCH]: 1000 })],
   }),
-  // G01, G03, G07 and G08, plus the record that a new leader appends. It delays each Fetch response by 200 ms compared
-  // with those cases.
+  // G08 and G01, plus the record that a new leader appends. Kafka 4.0 is the first release with Prospective. Kafka 4.4
+  // also responds at once to a Fetch with an old high watermark, which delays the timeout by another round trip.
   quorumPreset({
     id: 'kip-1236-readings',
     link: 'kip1236',
-    title: 'A follower times out in the KIP-1236 example',
+    revision: 2,
+    title: 'The example of KIP-1236',
     question:
-      'KIP-1236 describes a follower that times out 800 ms after an election. Which fetch timeout or lost message causes a timeout?',
-    inputs: ['latency', FETCH],
-    compare: [0, 1],
+      'Does the follower of a healthy leader time out at 800 ms, and does a 1000 ms fetch timeout prevent that?',
+    inputs: [FETCH, 'latency'],
     seed: 1,
     until: 4000,
-    world: worldWithQuorum(2, 100, { start: 'elected', faults: [loseMessage('Fetch', 1, 0, false)] }),
+    world: worldWithQuorum(2, 100, { start: 'elected' }),
     variants: [
-      release('3.9.0', { [FETCH]: 1000 }, '1000 ms fetch timeout'),
-      release('3.9.0', { [FETCH]: 700 }, '700 ms fetch timeout'),
-      release('3.9.0', { [FETCH]: 500 }, '500 ms fetch timeout'),
-      withFaults(release('3.9.0', { [FETCH]: 1000 }, '1 s timeout and 1 Fetch lost'), [0], 1),
+      release('4.0', { [FETCH]: 500 }, '500 ms fetch timeout'),
+      release('4.0', { [FETCH]: 1000 }, '1000 ms fetch timeout'),
     ],
+    view: { from: 0, to: 1100, tab: 'messages' },
   }),
   // G02, G03, G07 and G08. From 3.9.1, a voter fetches once before it knows the leader, so its first Fetch as a
   // follower is number 2.
@@ -56,7 +55,7 @@ export const quorumPresets: readonly Preset[] = [
     link: 'kip1236p',
     title: 'Pre-vote keeps the leader in the KIP-1236 example',
     question:
-      'In Kafka 4.4, a follower asks for pre-votes first. Do the 4 interpretations of the KIP-1236 example still cause elections?',
+      'In Kafka 4.4, a follower asks for pre-votes first. Does any of 4 interpretations of the KIP-1236 example cause an election?',
     inputs: ['latency', FETCH],
     compare: [0, 1],
     seed: 1,

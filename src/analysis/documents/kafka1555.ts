@@ -1,0 +1,91 @@
+// KAFKA-1555 argues case by case that no acks value makes Kafka 0.8.1 both safe and available.
+
+import type { KafkaDocument } from './document.ts'
+
+export const kafka1555: KafkaDocument = {
+  number: 'KAFKA-1555',
+  title: 'Strong consistency with reasonable availability',
+  example: 'kafka-1555-case-1',
+  lesson: 'acknowledgment',
+  reading:
+    'A partition has the replicas A, B and C, and A is the leader. Each case is one order of steps. In case 2, B and C swap roles, because Kafka 0.8.1 elects the first live replica in the ISR. Today’s settings are acks=all and min.insync.replicas=2 in Kafka 4.4.',
+  claims: [
+    {
+      text: '3 brokers should lose nothing and not block with 1 down, and lose nothing with 2 down. In Kafka 0.8.1, no value of acks achieves both.',
+      preset: 'kafka-1555-requirements',
+      findings: [
+        {
+          verdict: 'holds',
+          when: ['v1.lost > 0', 'v2.lost > 0', 'v3.blocked = 1', 'v4.lost > 0'],
+          text: 'If the followers fall behind, 1 crash is enough. acks=3 blocks writes. The number of lost records is {v1.lost} with acks=1, {v2.lost} with acks=2, and {v4.lost} with acks=all.',
+        },
+      ],
+      shipped: 'Kafka 0.8.2 added min.insync.replicas, and a setting that turns off unclean elections.',
+    },
+    {
+      text: 'Case 1: acks=0, acks=1 and acks=3 each fail when 1 broker is down.',
+      preset: 'kafka-1555-case-1',
+      findings: [
+        {
+          verdict: 'holds',
+          when: ['v1.lost > 0', 'v2.lost > 0', 'v3.blocked = 1', 'v4.lost = 0', 'v4.blocked = 0'],
+          text: 'acks=0 and acks=1 lose a record that only the leader had, and acks=3 blocks writes. Today’s settings do neither.',
+        },
+      ],
+      shipped: 'acks=all is the default since Kafka 3.0.',
+    },
+    {
+      text: 'Case 2: With acks=2, the follower that lacks an acknowledged record can become the leader.',
+      preset: 'kafka-1555-case-2',
+      findings: [
+        {
+          verdict: 'holds',
+          when: ['v1.lost > 0', 'elected > 0', 'v3.acked = 0'],
+          moments: { elected: 'v1, ELECTED, B' },
+          text: 'B is still in the ISR and is elected, so the record is lost. With today’s settings, it is not acknowledged before B has it.',
+        },
+        {
+          verdict: 'does not hold',
+          when: ['v1.acked > 0', 'v1.lost = 0'],
+          text: 'The new leader has each acknowledged record.',
+        },
+      ],
+      shipped: 'Kafka 0.9 removed the values of acks above 1 (KAFKA-1697).',
+    },
+    {
+      text: 'Case 3.1: With acks=all, a restarted follower joins the ISR while it lags by up to replica.lag.max.messages. If it is elected, records are lost.',
+      preset: 'kafka-1555-case-3-1',
+      findings: [
+        {
+          verdict: 'does not hold',
+          when: ['refused > 0', 'v1.acked > 0', 'v1.lost = 0', 'v2.lost = 0'],
+          moments: { refused: 'v1, STAYS_OUT' },
+          text: 'C stays out of the ISR, because it has not reached the leader’s high watermark. All {v1.acked} acknowledged records are kept, in Kafka 0.8.1 and today.',
+        },
+      ],
+    },
+    {
+      text: 'Case 3.2: With acks=all and replica.lag.max.messages=0, both followers leave the ISR. A crash of the leader then loses records or blocks writes.',
+      preset: 'kafka-1555-case-3-2',
+      findings: [
+        {
+          verdict: 'holds',
+          when: ['v1.lost > 0', 'v2.blocked = 1', 'v4.acked = 0', 'v4.blocked = 0'],
+          text: 'An unclean election loses {v1.lost} acknowledged records, and without one, writes are blocked. Today the followers stay in the ISR, so nothing is acknowledged too early.',
+        },
+      ],
+      shipped: 'Kafka 0.9 removed replica.lag.max.messages (KAFKA-1546). Unclean elections are off since Kafka 0.11.',
+    },
+    {
+      text: 'With 2 brokers down, acks=all acknowledges a record that only the leader has, and can lose it.',
+      preset: 'kafka-1555-two-failures',
+      findings: [
+        {
+          verdict: 'holds',
+          when: ['v1.lost > 0', 'v4.lost = 0', 'v4.rejected > 0'],
+          text: 'Kafka 0.8.1 loses {v1.lost} acknowledged records when the leader crashes too. Today’s settings reject the write instead.',
+        },
+      ],
+    },
+  ],
+}
