@@ -1,7 +1,7 @@
 import { act, fireEvent } from '@testing-library/react'
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import {
-  closeCheck,
+  closeAddressedDialog,
   navigateFromCheck,
   navigateToScenario,
   openInitialUrl,
@@ -172,12 +172,12 @@ test('opening a scenario adds a history entry', async () => {
 test('Back returns from a run in another lab to the check', async () => {
   openDialog('doctor')
   await navigateFromCheck(quorum)
-  closeCheck()
+  closeAddressedDialog('doctor')
   expect(location.hash).toBe(`#${encode(quorum)}`)
   history.back()
   await vi.waitFor(() => expect(usePanels.getState().dialog).toBe('doctor'))
   expect(location.hash).toBe('#check')
-  closeCheck()
+  closeAddressedDialog('doctor')
 })
 
 test('the URL names the scenario again if the lab of a run in the check cannot be loaded', async () => {
@@ -185,7 +185,7 @@ test('the URL names the scenario again if the lab of a run in the check cannot b
   openDialog('doctor')
   await navigateFromCheck(quorum)
   load.mockRestore()
-  closeCheck()
+  closeAddressedDialog('doctor')
   expect(location.hash).toBe(`#${encode(start)}`)
 })
 

@@ -113,7 +113,7 @@ test('an edited variant stays in view, in a run of the same length', async () =>
 })
 
 test('a variant that is edited outside the picture comes into it', () => {
-  openLab(preset('kip1236').scenario)
+  openLab(preset('kip1236p').scenario)
   const other = [0, 1, 2].find((n) => !comparedIn(shown()).includes(n))
   edit((before) => setSetting(before, other, FETCH_TIMEOUT, 1100))
   expect(comparedIn(shown(), appState().compared)).toContain(other)

@@ -1,7 +1,7 @@
 import { expect, type Page, test } from '@playwright/test'
 import { expectAccessible, headline, inBothThemes, openLab, openPicker } from './lab.ts'
 
-const entry = (page: Page, number: string) => page.getByRole('dialog', { name: new RegExp(`^${number}:`) })
+const entry = (page: Page, number: string) => page.getByRole('dialog', { name: `${number}, claim by claim` })
 const verdicts = (page: Page) => page.locator('.claim-verdict')
 
 test('the example of a KIP is 3 clicks from the first screen, and Back returns to its entry', async ({ page }) => {

@@ -6,3 +6,6 @@ export const isDocumentAddress = (text: string | undefined): text is DocumentAdd
   /^(kip|kafka)-\d+$/.test(text ?? '')
 
 export const addressOfDocument = (number: string): DocumentAddress => number.toLowerCase() as DocumentAddress
+
+/** Takes a number or an address. */
+export const entryTitleOf = (number: string): string => `${number.toUpperCase()}, claim by claim`

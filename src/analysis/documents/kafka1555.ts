@@ -70,7 +70,7 @@ export const kafka1555: KafkaDocument = {
       findings: [
         {
           verdict: 'holds',
-          when: ['v1.lost > 0', 'v2.blocked = 1', 'v4.acked = 0', 'v4.blocked = 0'],
+          when: ['v1.lost > 0', 'v2.blocked = 1', 'v3.acked = 0', 'v3.blocked = 0'],
           text: 'An unclean election loses {v1.lost} acknowledged records, and without one, writes are blocked. Today the followers stay in the ISR, so nothing is acknowledged too early.',
         },
       ],

@@ -11,7 +11,7 @@ export const kip1236: KafkaDocument = {
   example: EXAMPLE,
   lesson: 'quorum',
   reading:
-    'The example names no release and no fetch timeout. We take its “500 ms fetch timer” as the fetch timeout, with 2 voters, a new leader and no lost message. The release is Kafka 4.0, the first with the state Prospective.',
+    'The example can be read in several ways, because it names no release and no fetch timeout. We take its 500 ms fetch timer as the fetch timeout, with 2 voters, a new leader and no lost message. The release is Kafka 4.0, the first with the state Prospective.',
   claims: [
     {
       text: 'With 100 ms latency, the leader sends BeginQuorumEpoch at 0 ms, and the follower fetches at 100 ms.',
@@ -26,7 +26,7 @@ export const kip1236: KafkaDocument = {
             fetched: 'SENT, n2, Fetch, after follows',
             first: 'SENT, n2, Fetch',
           },
-          text: 'n2 becomes a follower at {follows}, fetches, and starts its fetch timer. Unlike in the KIP, it has sent another Fetch at {first} to find the leader.',
+          text: 'n2 becomes a follower at {follows}, fetches, and starts its fetch timer. Unlike in the KIP, it also sends a Fetch at {first} to find the leader.',
         },
       ],
     },

@@ -8,21 +8,20 @@ import { capitalize } from '../../base/core/text/grammar.ts'
 import { presetOf } from '../../base/scenario/findPreset.ts'
 import { encode } from '../../base/scenario/link/link.ts'
 import type { Preset } from '../../base/scenario/preset.ts'
-import { Dialog } from '../controls/Dialog.tsx'
 import { withNonBreakingSpaces } from '../controls/RichTextView.tsx'
 import { useRun } from '../learn/useRun.ts'
-import { closeAddressedDialog } from '../state/addressBar.ts'
 import { DocumentLinks } from './DocumentLinks.tsx'
 import './documentEntry.css'
 
 /** A KIP or a ticket, claim by claim. All labs must be loaded. */
 export default function DocumentEntry({ address }: { readonly address: DocumentAddress }) {
   const entry = documents.find(({ number }) => addressOfDocument(number) === address)
-  const title = entry ? `${entry.number}: ${entry.title}` : `${address.toUpperCase()} has no entry`
+  if (entry) return <Claims {...entry} />
   return (
-    <Dialog title={title} kind="document" onClose={() => closeAddressedDialog(address)}>
-      {entry ? <Claims {...entry} /> : <DocumentLinks />}
-    </Dialog>
+    <>
+      <p>This document has no entry. These have one:</p>
+      <DocumentLinks />
+    </>
   )
 }
 
@@ -35,9 +34,10 @@ function presetNamed(id: string): Preset {
 /** A link opens a preset as it is written, without the values that the user has set elsewhere. */
 const linkTo = ({ scenario }: Preset): string => `#${encode(scenario)}`
 
-function Claims({ example, lesson, reading, claims }: KafkaDocument) {
+function Claims({ title, example, lesson, reading, claims }: KafkaDocument) {
   return (
     <>
+      <p className="document-about">{title}. The claims are in our own words, and each verdict comes from a run.</p>
       <p className="document-actions">
         <a className="open-example" href={linkTo(presetNamed(example))}>
           Open the example
@@ -49,10 +49,11 @@ function Claims({ example, lesson, reading, claims }: KafkaDocument) {
           <ClaimRow key={claim.text} claim={claim} />
         ))}
       </ol>
-      <p className="document-reading">
-        The claims are in our own words. Each verdict comes from a run in your browser.{' '}
-        {reading && withNonBreakingSpaces(reading)}
-      </p>
+      {reading && (
+        <p className="document-reading">
+          <strong>How we read it:</strong> {withNonBreakingSpaces(reading)}
+        </p>
+      )}
     </>
   )
 }

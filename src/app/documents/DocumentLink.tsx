@@ -1,4 +1,4 @@
-import { addressOfDocument } from '../../analysis/documents/address.ts'
+import { addressOfDocument, entryTitleOf } from '../../analysis/documents/address.ts'
 import { firstPresetOf, sourcePresetOf } from '../../base/scenario/findPreset.ts'
 import { labOf } from '../../base/scenario/labs.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
@@ -10,7 +10,7 @@ export function DocumentLink({ scenario }: { readonly scenario: Scenario }) {
   if (id === undefined || id === firstPresetOf(scenario.lab).id || !proposal?.ids.includes(id)) return undefined
   return (
     <a className="document-link" href={`#${addressOfDocument(proposal.name)}`} aria-haspopup="dialog">
-      {proposal.name}, claim by claim
+      {entryTitleOf(proposal.name)}
     </a>
   )
 }

@@ -1,5 +1,5 @@
 import { lazy } from 'react'
-import { isDocumentAddress } from '../../analysis/documents/address.ts'
+import { entryTitleOf, isDocumentAddress } from '../../analysis/documents/address.ts'
 import { loadAll } from '../../base/scenario/labs.ts'
 import { Dialog } from '../controls/Dialog.tsx'
 import { Lazy } from '../controls/Lazy.tsx'
@@ -48,9 +48,11 @@ export function Dialogs() {
         </Dialog>
       )}
       {isDocumentAddress(dialog) && (
-        <Lazy>
-          <DocumentEntry key={dialog} address={dialog} />
-        </Lazy>
+        <Dialog key={dialog} title={entryTitleOf(dialog)} kind="document" onClose={() => closeAddressedDialog(dialog)}>
+          <Lazy fallback={<p className="quiet">Loading…</p>}>
+            <DocumentEntry address={dialog} />
+          </Lazy>
+        </Dialog>
       )}
       <AllSettingsHost />
       {modeledAt !== undefined && (

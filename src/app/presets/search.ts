@@ -2,7 +2,7 @@
 
 import { readLog } from '../../analysis/diagnose/readLog.ts'
 import { examples } from '../../analysis/doctor/examples.ts'
-import { addressOfDocument } from '../../analysis/documents/address.ts'
+import { addressOfDocument, entryTitleOf } from '../../analysis/documents/address.ts'
 import type { KafkaDocument } from '../../analysis/documents/document.ts'
 import { documents } from '../../analysis/documents/documents.ts'
 import { settingKeysIn } from '../../base/kafka/settings/form.ts'
@@ -54,7 +54,7 @@ export const proposalGroups = (): SearchGroup[] =>
 const documentEntry = ({ number, title }: KafkaDocument): SearchEntry => ({
   heading: 'KIPs and tickets',
   lab: '',
-  title: `${number}, claim by claim`,
+  title: entryTitleOf(number),
   description: title,
   keywords: [],
   inputs: [],

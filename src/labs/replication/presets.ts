@@ -147,11 +147,10 @@ export const partitionPresets: readonly Preset[] = [
     revision: 3,
     schedule: 'p; m B; m C; p; c A; d A',
     inputs: [LAG_MAX, UNCLEAN, MIN_ISR],
-    compare: [0, 3],
+    compare: [0, 2],
     variants: [
       releaseVariant('0.8.1', { ...OLD_ACKS_ALL, [LAG_MAX]: 0 }, 'unclean election'),
       releaseVariant('0.8.2', { ...ACKS_ALL, [UNCLEAN]: 'false', [LAG_MAX]: 0 }, 'clean election'),
-      releaseVariant('0.8.2', { ...recommended, [LAG_MAX]: 0 }, 'min ISR 2'),
       today,
     ],
   }),

@@ -52,7 +52,7 @@ export const thingsToTry: ThingsToTry = {
       action: 'Set replica.lag.max.messages=1',
       apply: set('replica.lag.max.messages', 1),
       outcome: 'The followers stay in the ISR, so no record is acknowledged too early.',
-      expected: ['v1.acked = 0', 'v2.acked = 0', 'v3.acked = 0', 'v4.acked = 0'],
+      expected: ['v1.acked = 0', 'v2.acked = 0', 'v3.acked = 0'],
     },
   ],
   'one-message-behind': [
