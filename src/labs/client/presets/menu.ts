@@ -31,6 +31,7 @@ export const connectionGroups: PresetGroups = {
       'dead-leader',
       'stale-connecting-node',
       'draft-against-shipped',
+      'old-kernel-new-kernel',
     ],
   },
   old: ['old-kernel-new-kernel', 'syn-retries', 'tick', 'starved', 'fan-out'],
