@@ -12,6 +12,8 @@ import { editedPreset, runOf } from '../support/run.ts'
 const FETCH = 'controller.quorum.fetch.timeout.ms'
 
 const verdicts = {
+  'KIP-601': ['holds only if', 'holds', 'holds', 'holds', 'does not hold', 'holds only if'],
+  'KIP-19': ['holds', 'holds', 'holds', 'does not hold', 'holds'],
   'KIP-1236': ['holds', 'does not hold', 'holds', 'holds only if'],
   'KAFKA-1555': ['holds', 'holds', 'holds', 'does not hold', 'holds', 'holds'],
 }
