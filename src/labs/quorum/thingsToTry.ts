@@ -32,7 +32,7 @@ export const thingsToTry: ThingsToTry = {
     },
     {
       action: 'Raise the latency to 250 ms',
-      apply: set('latency', 250),
+      apply: all(set('latency', 250), untilKnown),
       outcome: 'The follower also times out with the proposed minimum of 1000 ms.',
       expected: ['v2.timeouts > 0'],
     },

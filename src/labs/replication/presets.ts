@@ -65,21 +65,6 @@ const today = releaseVariant('4.4', recommendedSince3, 'min ISR 2')
 const replicateOneRecord = 'p; f B; f B; f C; f C'
 
 export const partitionPresets: readonly Preset[] = [
-  // One schedule for the conclusion of the ticket. acks=0 promises less than acks=1, and case 1 has it.
-  replicationPreset({
-    id: 'kafka-1555-requirements',
-    title: 'KAFKA-1555: no acks value is safe in Kafka 0.8.1',
-    question:
-      'Both followers fall behind, and only the leader crashes. Does any acks value avoid both a loss and blocked writes?',
-    link: 'k1555',
-    schedule: 'p; f C; f C; s B; s C; p; c A; d A',
-    inputs: ['acks', 'order'],
-    compare: [2, 3],
-    variants: [
-      ...[1, 2, 3].map((acks) => releaseVariant('0.8.1', { [OLD_ACKS]: acks }, `acks=${acks}`)),
-      releaseVariant('0.8.1', OLD_ACKS_ALL, 'acks=all'),
-    ],
-  }),
   // G2 and G3. G1 loses a record with the same steps.
   replicationPreset({
     id: 'kafka-1555-case-1',
@@ -152,6 +137,21 @@ export const partitionPresets: readonly Preset[] = [
       releaseVariant('0.8.1', { ...OLD_ACKS_ALL, [LAG_MAX]: 0 }, 'unclean election'),
       releaseVariant('0.8.2', { ...ACKS_ALL, [UNCLEAN]: 'false', [LAG_MAX]: 0 }, 'clean election'),
       today,
+    ],
+  }),
+  // One schedule for the conclusion of the ticket. acks=0 promises less than acks=1, and case 1 has it.
+  replicationPreset({
+    id: 'kafka-1555-requirements',
+    title: 'KAFKA-1555: no acks value is safe in Kafka 0.8.1',
+    question:
+      'Both followers fall behind, and only the leader crashes. Does any acks value avoid both a loss and blocked writes?',
+    link: 'k1555',
+    schedule: 'p; f C; f C; s B; s C; p; c A; d A',
+    inputs: ['acks', 'order'],
+    compare: [2, 3],
+    variants: [
+      ...[1, 2, 3].map((acks) => releaseVariant('0.8.1', { [OLD_ACKS]: acks }, `acks=${acks}`)),
+      releaseVariant('0.8.1', OLD_ACKS_ALL, 'acks=all'),
     ],
   }),
   // G8 with one more record.
