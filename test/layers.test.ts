@@ -9,7 +9,7 @@ const inLayer = (layer, folders) => folders.split(' ').map((folder) => `${layer}
 const order = [
   ...inLayer('base', 'core kafka scenario runs'),
   ...inLayer('analysis', 'results trials causes export sweep doctor diagnose learn workers'),
-  ...inLayer('drawing', 'timeline svg machine cluster image chart htmlFile'),
+  ...inLayer('drawing', 'timeline svg machine cluster messages image chart htmlFile'),
   ...['app', 'models', 'labs', 'entry'],
 ]
 

@@ -5,6 +5,7 @@ import type { Range } from '../../base/core/range.ts'
 import { clipRange } from '../../base/core/range.ts'
 import { timeOfRow } from '../../base/core/trace/trace.ts'
 import type { InitialView } from '../../base/runs/labEngine.ts'
+import type { View } from '../../base/scenario/declared/view.ts'
 import { sourcePresetOf } from '../../base/scenario/findPreset.ts'
 import { labOf } from '../../base/scenario/labs.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
@@ -77,6 +78,10 @@ export function initialRange(run: ShownRun, compared: Compared): Range | undefin
   const range = clipRange({ from: from - margin, to: Math.ceil(to) + margin }, until)
   return range && lengthOf(range) < MAX_INITIAL_FRACTION * until ? range : undefined
 }
+
+/** Whether a link gets the initial range: it has no view, or only names the Messages tab. */
+export const leavesRangeOpen = (view: View | undefined): boolean =>
+  view === undefined || (view.tab === 'messages' && Object.keys(view).length === 1)
 
 /** The playhead starts on the initial event. If that is outside the range, its variant's own view is added, or its time. */
 function withInitialEvent(run: ShownRun, compared: Compared, range: Range): Range {

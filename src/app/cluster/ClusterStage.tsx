@@ -3,6 +3,7 @@ import { variantName } from '../../analysis/results/variantNames.ts'
 import { isEqual } from '../../base/core/isEqual.ts'
 import { fitStage, type Stage } from '../../drawing/cluster/fit.ts'
 import type { Target } from '../../drawing/cluster/shapes.ts'
+import { heightFor } from '../controls/heightFor.ts'
 import { fontScaleOf } from '../controls/shapes.ts'
 import { stateReaderIn } from '../state/clusters.ts'
 import type { Run } from '../state/state.ts'
@@ -73,16 +74,4 @@ export function ClusterStage({ run, variants, source, heading, onPick }: Props) 
         ))}
     </div>
   )
-}
-
-/** The height in pixels from the top of the stage to the bottom of the window, without what must stay in view below it. */
-function heightFor(stage: HTMLElement): number {
-  if (stage.closest('.page.narrow')) return 0
-  const bottomOf = (selector: string): number | undefined => stage.closest(selector)?.getBoundingClientRect().bottom
-  const picture = bottomOf('.timelines, .lesson-stage') ?? 0
-  // A lab's page goes on below its picture. The others end with the window.
-  let below = stage.closest('.columns') ? 0 : (bottomOf('main') ?? picture) - picture
-  for (let next = stage.nextElementSibling; next; next = next.nextElementSibling)
-    below += next.getBoundingClientRect().height + (Number.parseFloat(getComputedStyle(next).marginBottom) || 0)
-  return Math.floor(innerHeight - stage.getBoundingClientRect().top - scrollY - below) - 2
 }

@@ -23,7 +23,9 @@ export function embedCode(state: AppState, link: string): string {
     overlay: activeOverlay(state),
     faults: state.run && faultLaneOf(state.run, visibleLaneGroups(state)),
   }
-  const picture = state.tab ? document.querySelector('.cluster-picture, .sweep')?.clientHeight : undefined
+  const picture = state.tab
+    ? document.querySelector('.messages-picture, .cluster-picture, .sweep')?.clientHeight
+    : undefined
   const height =
     HEIGHT_AROUND_LANES +
     HEIGHT_OF_HEAD * state.draft.scenario.variants.length +

@@ -1,4 +1,4 @@
-// The pictures of a run: its lanes, and its cluster above a strip of the timeline.
+// The pictures of a run: its lanes, its messages, and its cluster above a strip of the timeline.
 
 import { lazy, type ReactNode, type RefObject, useEffect, useMemo, useRef } from 'react'
 import { FAULT_LANE, faultLaneOf } from '../../analysis/results/faultLane.ts'
@@ -7,7 +7,6 @@ import type { Lane } from '../../base/core/lanes/lane.ts'
 import { Timeline, type TimelineHandle, type TimelineProps } from '../../drawing/timeline/Timeline.tsx'
 import { Lazy } from '../controls/Lazy.tsx'
 import { useScreenSize } from '../frame/screenSize.ts'
-import { registerShortcuts } from '../frame/shortcuts.ts'
 import { loadWithLabs } from '../state/loadPage.ts'
 import { openScenarioPanel, showTab } from '../state/panels.ts'
 import { comparedIn } from '../state/results.ts'
@@ -16,24 +15,29 @@ import { type Run, useAppState } from '../state/state.ts'
 import { activeOverlay, seek, selectEvent, selectLane, setVisibleRange } from '../state/view/view.ts'
 import { laneFitIn, visibleLaneGroups } from '../state/view/visibleLanes.ts'
 import { Breadcrumbs } from './Breadcrumbs.tsx'
+import { connect } from './connect.ts'
 import { describeCursor } from './cursor/cursorText.ts'
-import { followPlayhead } from './cursor/followPlayhead.ts'
 import LaneOpener from './LaneOpener.tsx'
 import { Legend } from './Legend.tsx'
 import { liveView } from './liveView.ts'
 import { OtherVariants } from './OtherVariants.tsx'
-import { rangeShortcuts } from './rangeShortcuts.ts'
 import { stripGroupsOf } from './stripGroups.ts'
 import { Tools } from './Tools.tsx'
 import { attachTimerGrips } from './tools/timerGrips.ts'
 import { tooltipOf } from './tooltip.ts'
 import { useRoom } from './useRoom.ts'
 import { VariantHead } from './VariantHead.tsx'
-import { registerTimeline } from './zoom.ts'
 
 const ClusterView = lazy(() => loadWithLabs('clusterOf').then(() => import('../cluster/ClusterView.tsx')))
+const MessagesView = lazy(() => loadWithLabs('clusterOf').then(() => import('../messages/MessagesView.tsx')))
 
 type Props = { readonly run: Run; readonly isEmbedded?: boolean | undefined }
+
+export const Messages = ({ run, isEmbedded }: Props) => (
+  <Lazy>
+    <MessagesView run={run} isEditable={!isEmbedded} />
+  </Lazy>
+)
 
 export const ClusterWithStrip = ({ run, isEmbedded }: Props) => (
   <Lazy>
@@ -133,14 +137,6 @@ function RunTimeline({ run, timeline, ...rest }: RunTimelineProps) {
       onDrawn={() => reportDrawn(run)}
     />
   )
-}
-
-/** Lets buttons, keys and playback control a timeline. Returns a function that disconnects them. */
-function connect(timeline: TimelineHandle): () => void {
-  const stops = [registerTimeline(timeline), followPlayhead(timeline), registerShortcuts(rangeShortcuts(timeline))]
-  return () => {
-    for (const stop of stops) stop()
-  }
 }
 
 /** The lane of the faults or steps leads to their fields. */

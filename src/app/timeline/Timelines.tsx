@@ -1,3 +1,4 @@
+import { type ShownTab, shownTab } from '../../analysis/results/shownTab.ts'
 import { OnDemand, useOnDemand } from '../controls/useOnDemand.ts'
 import { type Run, useAppState } from '../state/state.ts'
 import { WithSweep } from '../sweep/WithSweep.tsx'
@@ -22,22 +23,24 @@ export function Timelines() {
 
 type Props = { readonly run: Run; readonly isEmbedded?: boolean | undefined }
 
-/** The lanes, the cluster or the sweep. An embedded view has no Why panel and no tools that edit. */
+/** The lanes, the messages, the cluster or the sweep. An embedded view has no Why panel and no tools that edit. */
 export function RunView({ run, isEmbedded }: Props) {
-  const tab = useAppState((state) => state.tab ?? 'timeline')
+  const tab = useAppState((state) => shownTab(run.scenario, state.tab))
   const panel = isEmbedded ? {} : { role: 'tabpanel', 'aria-labelledby': `tab-${tab}` }
   return (
     <div className="timelines-view" id="picture" {...panel}>
       {tab === 'sweep' ? (
         <WithSweep show={({ SweepView }) => <SweepView run={run} isEmbedded={isEmbedded} />} />
       ) : (
-        <RunPicture run={run} isEmbedded={isEmbedded} isCluster={tab === 'cluster'} />
+        <RunPicture run={run} isEmbedded={isEmbedded} tab={tab} />
       )}
     </div>
   )
 }
 
-function RunPicture({ isCluster, ...props }: Props & { readonly isCluster: boolean }) {
+function RunPicture({ tab, ...props }: Props & { readonly tab: Exclude<ShownTab, 'sweep'> }) {
   const pictures = useOnDemand(runPictures)
-  return pictures && (isCluster ? <pictures.ClusterWithStrip {...props} /> : <pictures.AllLanes {...props} />)
+  if (!pictures) return null
+  const Picture = { timeline: pictures.AllLanes, messages: pictures.Messages, cluster: pictures.ClusterWithStrip }[tab]
+  return <Picture {...props} />
 }

@@ -1,5 +1,6 @@
 import { lazy } from 'react'
 import { formatClockInstant, isStepBased } from '../../analysis/results/instantText.ts'
+import { shownTab } from '../../analysis/results/shownTab.ts'
 import { formatPreciseDuration } from '../../base/core/text/duration.ts'
 import { Icon, type IconName } from '../controls/Icon.tsx'
 import { Lazy } from '../controls/Lazy.tsx'
@@ -13,18 +14,20 @@ import { zoomIn, zoomOut } from './zoom.ts'
 
 const ViewOptions = lazy(() => import('./ViewOptions.tsx').then((module) => ({ default: module.ViewOptions })))
 
-const titles = { timeline: 'Timeline', cluster: 'Cluster', sweep: 'Sweep' }
+const titles = { timeline: 'Timeline', messages: 'Messages', cluster: 'Cluster', sweep: 'Sweep' }
 
 /** The row above the axis: the tabs, playback, zoom and the View menu. */
 export function Toolbar({ run }: { readonly run: Run }) {
-  const tab = useAppState((state) => state.tab)
+  const tab = useAppState((state) => shownTab(run.scenario, state.tab))
   return (
     <div className="timelines-toolbar">
       <Tabs
         label="View of the run"
         titles={titles}
-        tabs={['timeline', 'cluster', 'sweep']}
-        current={tab ?? 'timeline'}
+        tabs={(['timeline', 'messages', 'cluster', 'sweep'] as const).filter(
+          (each) => each !== 'messages' || !isStepBased(run.scenario),
+        )}
+        current={tab}
         panel="picture"
         onChange={showView}
       />

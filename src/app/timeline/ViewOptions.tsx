@@ -1,6 +1,7 @@
 import type { MouseEvent } from 'react'
 import { isStepBased } from '../../analysis/results/instantText.ts'
 import { measuresBySeverity } from '../../analysis/results/measures.ts'
+import { shownTab } from '../../analysis/results/shownTab.ts'
 import { formatDuration } from '../../base/core/text/duration.ts'
 import { setMeasure } from '../../base/scenario/edit/edit.ts'
 import { faultKindsIn } from '../../base/scenario/faultFields.ts'
@@ -21,19 +22,20 @@ type Props = { readonly run: Run; readonly close: () => void }
 /** The contents of the View menu. It stays open for switches, and for commands that are usually repeated. */
 export function ViewOptions({ run, close }: Props) {
   const zoomed = useAppState((state) => state.range !== undefined)
-  const isCluster = useAppState((state) => state.tab === 'cluster')
+  const tab = useAppState((state) => shownTab(run.scenario, state.tab))
   const marked = useAppState((state) => markedRange(state) !== undefined)
   const revealed = useAppState((state) => state.revealed.length > 0)
   const scenario = useAppState((state) => state.draft.scenario)
   return (
     <>
-      {isCluster ? (
+      {tab === 'cluster' && (
         <Switch
           label="Routine heartbeats and fetches"
           isOn={(state) => !state.hideRoutine}
           onChange={(isOn) => setAppState({ hideRoutine: !isOn })}
         />
-      ) : (
+      )}
+      {tab === 'timeline' && (
         <>
           <Switch
             label="All lanes"
@@ -48,7 +50,7 @@ export function ViewOptions({ run, close }: Props) {
           <Switch label="Minimap" isOn={showsMinimap} onChange={(minimap) => setAppState({ minimap })} />
         </>
       )}
-      {!isStepBased(run.scenario) && (
+      {!isStepBased(run.scenario) && tab !== 'messages' && (
         <Switch
           label="Compress idle time"
           shortcut="L"

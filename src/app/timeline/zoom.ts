@@ -1,14 +1,14 @@
 // Zoom, pan, fit and center actions for buttons and shortcuts. They use the timeline's axis, so they respect its folds.
 
 import { pan, panToCenter, zoomAt } from '../../drawing/timeline/axis/view.ts'
-import type { TimelineHandle } from '../../drawing/timeline/Timeline.tsx'
+import type { PictureHandle } from '../../drawing/timeline/Timeline.tsx'
 import { appState } from '../state/state.ts'
 import { cursorTime, setVisibleRange } from '../state/view/view.ts'
 
-let activeTimeline: TimelineHandle | undefined
+let activeTimeline: PictureHandle | undefined
 
 /** Sets the timeline that these actions control. Returns a function that clears it. */
-export function registerTimeline(handle: TimelineHandle): () => void {
+export function registerTimeline(handle: PictureHandle): () => void {
   activeTimeline = handle
   return () => {
     activeTimeline = undefined

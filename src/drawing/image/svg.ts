@@ -2,11 +2,13 @@
 
 import type { Snapshot } from '../../analysis/export/snapshot.ts'
 import { differenceRowsOf, type Summary, summaryOf } from '../../analysis/export/summary.ts'
+import { shownTab } from '../../analysis/results/shownTab.ts'
 import { element, escapeXml } from '../svg/xml.ts'
 import { gap, type ImageBlock, MARGIN, paragraph, stack } from './block.ts'
 import { legendBlock, sourceBlock } from './captions.ts'
 import { clusterBlock } from './cluster.ts'
 import { headlineBlock } from './headline.ts'
+import { messagesBlock } from './messages.ts'
 import { type Sheet, sheetOf } from './sheet.ts'
 import { tableBlock } from './table.ts'
 import { timelineBlock } from './timeline.ts'
@@ -29,22 +31,27 @@ export const DEFAULT_WIDTH = 1000
 /** Named fonts, because `system-ui` is for browsers. */
 const FONT_FAMILY = "Arial, Helvetica, 'Liberation Sans', sans-serif"
 
-/** Draws the headline, the timeline or the cluster as it is shown, the differences between the variants, and the link. */
+/** Draws the headline, the picture that is shown, the differences between the variants, and the link. */
 export function toSvg(snapshot: Snapshot, { theme = 'light', width = DEFAULT_WIDTH }: SvgOptions = {}): SvgImage {
   const sheet = sheetOf(theme, width)
   const summary = summaryOf(snapshot)
   return svgOf(sheet, summary, [
     headlineBlock(snapshot, summary, sheet),
     gap(12),
-    ...(snapshot.scenario.view?.tab === 'cluster'
-      ? [clusterBlock(snapshot, summary, sheet)]
-      : [timelineBlock(snapshot, summary, sheet), gap(12), legendBlock(snapshot, sheet)]),
+    ...pictureBlocks(snapshot, summary, sheet),
     gap(8),
     paragraph(summary.setup.join(' '), { size: 12, color: sheet.palette.ink2 }, sheet),
     tableBlock(differenceRowsOf(summary), sheet),
     gap(12),
     sourceBlock(snapshot, sheet),
   ])
+}
+
+function pictureBlocks(snapshot: Snapshot, summary: Summary, sheet: Sheet): ImageBlock[] {
+  const tab = shownTab(snapshot.scenario, snapshot.scenario.view?.tab)
+  if (tab === 'cluster') return [clusterBlock(snapshot, summary, sheet)]
+  if (tab === 'messages') return [messagesBlock(snapshot, summary, sheet)]
+  return [timelineBlock(snapshot, summary, sheet), gap(12), legendBlock(snapshot, sheet)]
 }
 
 /** Puts blocks on a sheet, below each other. The title may be empty. */

@@ -38,13 +38,17 @@ export type TimelineGroup = {
   readonly header?: ReactNode
 }
 
-/** The imperative API of the timeline. */
-export type TimelineHandle = {
+/** What buttons, keys and playback need from a picture with a time axis. */
+export type PictureHandle = {
   /** The axis of the current view, as needed by `zoomAt`, `pan` and `panToCenter`. */
   readonly axis: () => Axis
   /** Scrolls the page to the mark of an event unless it is already visible. */
   readonly reveal: (chosen: SelectedRow) => void
   readonly focus: () => void
+}
+
+/** The imperative API of the timeline. */
+export type TimelineHandle = PictureHandle & {
   /** Adds an interactive layer over the timeline. Returns a function that removes it. */
   readonly join: (make: LayerFactory) => () => void
 }

@@ -1,6 +1,6 @@
 // Converts between the view in the app state and the view that a link, a file or a presented step stores.
 
-import { showsRealRun } from '../../../analysis/results/view.ts'
+import { leavesRangeOpen, showsRealRun } from '../../../analysis/results/view.ts'
 import { clipRange, sameRange } from '../../../base/core/range.ts'
 import type { View } from '../../../base/scenario/declared/view.ts'
 import { limits } from '../../../base/scenario/limits.ts'
@@ -77,7 +77,7 @@ export function applyView(scenario: Scenario): Scenario {
   setAppState({
     range,
     opens: undefined,
-    picksRange: view === undefined || view.tab === 'sweep',
+    picksRange: leavesRangeOpen(view) || view?.tab === 'sweep',
     // A visible range that equals the marked range counts as a zoom into it.
     trail: range && sameRange(range, brush) ? [range] : [],
     brush,

@@ -4,7 +4,7 @@
 import type { Axis } from '../../../drawing/timeline/axis/axis.ts'
 import { panToInstant } from '../../../drawing/timeline/axis/view.ts'
 import { prefersReducedMotion } from '../../../drawing/timeline/reducedMotion.ts'
-import type { TimelineHandle } from '../../../drawing/timeline/Timeline.tsx'
+import type { PictureHandle } from '../../../drawing/timeline/Timeline.tsx'
 import { type AppState, useAppState } from '../../state/state.ts'
 import { cursorTime, setVisibleRange } from '../../state/view/view.ts'
 
@@ -14,7 +14,7 @@ const FOLLOW_FRACTION = 0.75
 const START_FRACTION = 0.1
 
 /** Starts following. Returns a function that stops it. */
-export function followPlayhead(timeline: TimelineHandle): () => void {
+export function followPlayhead(timeline: PictureHandle): () => void {
   const ending = new AbortController()
   // Do not scroll to the selection during a drag.
   let held = false
@@ -61,12 +61,12 @@ const mayScroll = ({ run, draft, gesture, notice }: AppState): boolean =>
   gesture === undefined && (run?.scenario === draft.scenario || notice !== undefined)
 
 /** Centers a time if it is out of view, for example after a step, a search or a click on an event link. */
-function showInstant(timeline: TimelineHandle, at: number): void {
+function showInstant(timeline: PictureHandle, at: number): void {
   const axis = timeline.axis()
   if (at < axis.view.from || at > axis.view.to) setVisibleRange(panToInstant(axis, at, 0.5))
 }
 
-function panWithPlayhead(timeline: TimelineHandle, at: number, was: number | undefined): void {
+function panWithPlayhead(timeline: PictureHandle, at: number, was: number | undefined): void {
   if (at === was) return
   const axis = timeline.axis()
   const share = playheadFraction(axis, at, was)

@@ -30,7 +30,7 @@ function timerSettingOf(variant: number, key: string): TimerSetting | undefined 
   return { name: `${key} timer, ${variantName(scenario, variant)}`, value, drawnValue, range: input.range }
 }
 
-const actions: GripActions = {
+export const gripActions: GripActions = {
   settingOf: timerSettingOf,
   set(variant, key, wanted, gesture) {
     const { scenario } = appState().draft
@@ -48,4 +48,4 @@ const actions: GripActions = {
 
 /** Adds the grips to a timeline. Returns a function that removes them. */
 export const attachTimerGrips = (timeline: TimelineHandle): (() => void) =>
-  timeline.join((host) => new TimerGripLayer(host, actions))
+  timeline.join((host) => new TimerGripLayer(host, gripActions))

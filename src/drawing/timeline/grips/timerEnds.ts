@@ -76,16 +76,19 @@ export function movedWithLane(end: TimerEnd, groups: readonly LaneGroup[], layou
   return { ...end, statesTop, y: end.y + statesTop - end.statesTop }
 }
 
-const timeLeftOn = ({ deadline, stoppedAt }: TimerEnd): number => Math.max(deadline - stoppedAt, 0)
+/** In the Messages view, where time runs down, `y` is the distance from the left. */
+type Candidate = Pick<TimerEnd, 'group' | 'setting' | 'deadline' | 'stoppedAt' | 'y'>
+
+const timeLeftOn = ({ deadline, stoppedAt }: Candidate): number => Math.max(deadline - stoppedAt, 0)
 
 /**
  * One end for each variant and setting: the first that expires, or else the one that comes closest to it. An end is
  * passed over if its grip would overlap another.
  */
-export function gripEndsOf(ends: readonly TimerEnd[], { x }: Axis): TimerEnd[] {
-  const chosen: TimerEnd[] = []
+export function gripEndsOf<End extends Candidate>(ends: readonly End[], { x }: Pick<Axis, 'x'>): End[] {
+  const chosen: End[] = []
   for (const end of ends.toSorted((a, b) => timeLeftOn(a) - timeLeftOn(b) || a.deadline - b.deadline)) {
-    const excludes = (other: TimerEnd): boolean =>
+    const excludes = (other: End): boolean =>
       (other.group === end.group && other.setting === end.setting) ||
       Math.hypot(x(other.deadline) - x(end.deadline), other.y - end.y) < GRIP_TARGET
     if (!chosen.some(excludes)) chosen.push(end)

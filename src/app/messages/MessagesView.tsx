@@ -1,0 +1,78 @@
+import { useEffect, useMemo, useRef } from 'react'
+import { variantName } from '../../analysis/results/variantNames.ts'
+import { memoize } from '../../base/core/memoize.ts'
+import { drawDiagram } from '../../drawing/messages/diagram.ts'
+import { excerptsOf } from '../../drawing/messages/excerpt.ts'
+import { AXIS_WIDTH, arrange, plotHeightOf } from '../../drawing/messages/frame.ts'
+import { type History, historyOf } from '../../drawing/messages/history.ts'
+import { palette } from '../controls/shapes.ts'
+import { useWidth } from '../controls/useWidth.ts'
+import { allLanesOf } from '../state/results.ts'
+import { reportDrawn } from '../state/run.ts'
+import { type Run, useAppState } from '../state/state.ts'
+import { isDrag, visibleRange } from '../state/view/view.ts'
+import { drawnVariantsIn } from '../state/view/visibleLanes.ts'
+import { connect } from '../timeline/connect.ts'
+import { OtherVariants } from '../timeline/OtherVariants.tsx'
+import { VariantHead } from '../timeline/VariantHead.tsx'
+import { DiagramPicture } from './DiagramPicture.tsx'
+import { currentAxis } from './gestures.ts'
+import { useDiagramHeight } from './useDiagramHeight.ts'
+import './messages.css'
+
+type Props = { readonly run: Run; readonly isEditable: boolean }
+
+const built = memoize(() => new Map<number, History>())
+
+function historyIn(run: Run, variant: number): History {
+  const history = built(run).get(variant) ?? historyOf(run, variant, allLanesOf(run)[variant])
+  built(run).set(variant, history)
+  return history
+}
+
+/** The drawn variants as sequence diagrams of the visible range. */
+export default function MessagesView({ run, isEditable }: Props) {
+  const root = useRef<HTMLDivElement>(null)
+  const drawn = useAppState((state) => drawnVariantsIn(run, state).join())
+  const variants = useMemo(() => drawn.split(',').map(Number), [drawn])
+  const chosenRange = useAppState((state) => state.range)
+  const { columns, width, lifelines } = arrange(variants.length, useWidth(root))
+  const height = useDiagramHeight(root)
+  // No lifeline comes or goes during a drag.
+  const isDragging = useAppState((state) => isDrag(state.gesture))
+  const names = useRef<readonly string[]>(undefined)
+  const diagrams = useMemo(() => {
+    const range = visibleRange({ run, range: chosenRange })
+    const histories = variants.map((variant) => historyIn(run, variant))
+    return excerptsOf(histories, range, lifelines, isDragging ? names.current : undefined).map((excerpt, n) => {
+      const hasAxis = n % columns === 0
+      return drawDiagram(excerpt, { width: width + (hasAxis ? AXIS_WIDTH : 0), height, range, palette, hasAxis })
+    })
+  }, [run, variants, chosenRange, columns, width, height, lifelines, isDragging])
+  useEffect(() => {
+    names.current = diagrams.flatMap(({ excerpt }) => excerpt.nodes.map(({ name }) => name))
+    reportDrawn(run)
+  }, [run, diagrams])
+  useEffect(() => {
+    const find = (selector: string) => root.current?.querySelector<HTMLElement>(selector)
+    return connect({
+      axis: () => currentAxis(plotHeightOf(height)),
+      reveal: () => requestAnimationFrame(() => find('.selected')?.scrollIntoView({ block: 'nearest' })),
+      focus: () => find('.messages-axis')?.focus(),
+    })
+  }, [height])
+  const gridTemplateColumns = `${AXIS_WIDTH + width}fr ${`${width}fr `.repeat(columns - 1)}`
+  return (
+    <>
+      <div className="messages" ref={root} style={{ gridTemplateColumns }}>
+        {variants.map((variant, n) => (
+          <section key={variant} aria-label={variantName(run.scenario, variant)}>
+            <VariantHead {...{ run, variant, isEditable }} />
+            <DiagramPicture {...{ variant, isEditable }} diagram={diagrams[n]} />
+          </section>
+        ))}
+      </div>
+      <OtherVariants run={run} />
+    </>
+  )
+}

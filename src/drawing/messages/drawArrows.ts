@@ -1,0 +1,109 @@
+// Draws the messages as arrows from the time at which they are sent to the time at which they arrive.
+
+import { arrayOf } from '../../base/core/arrays.ts'
+import { formatPreciseDuration } from '../../base/core/text/duration.ts'
+import type { ClusterMessage } from '../cluster/cluster.ts'
+import { type Point, path, type Shape } from '../svg/shapes.ts'
+import { type Arrow, fullNameOf } from './fold.ts'
+import { type DiagramFrame, isInRange, targetOf } from './frame.ts'
+import type { Layer } from './labels.ts'
+
+/** In pixels: how far from its receiver a message ends. */
+const GAP = { arrived: 3, lost: 22 }
+const HEAD_LENGTH = 8
+const TICK_LENGTH = 9
+/** The ticks of repeats are at least this far apart. */
+const TICK_STEP = 3
+
+/** The part of a message's way that is in the range. */
+function lineOf({ from, to, sentAt, endsAt, isLost }: ClusterMessage, { x, y, range }: DiagramFrame): [Point, Point] {
+  const [start, end] = [x(from), x(to) - Math.sign(x(to) - x(from)) * GAP[isLost ? 'lost' : 'arrived']]
+  const pointAt = (at: number): Point => ({ x: start + ((at - sentAt) / (endsAt - sentAt)) * (end - start), y: y(at) })
+  return [pointAt(Math.max(sentAt, range.from)), pointAt(Math.min(endsAt, range.to))]
+}
+
+function headPath(tail: Point, tip: Point): string {
+  const length = Math.hypot(tip.x - tail.x, tip.y - tail.y) || 1
+  const [dx, dy] = [tip.x - tail.x, tip.y - tail.y].map((each) => (each / length) * HEAD_LENGTH)
+  return `M${tip.x} ${tip.y}l${-dx - dy / 2} ${-dy + dx / 2}l${dy} ${-dx}Z`
+}
+
+const crossPath = ({ x, y }: Point): string => `M${x - 4} ${y - 4}l8 8m0 -8l-8 8`
+const linePath = ([a, b]: readonly Point[]): string => `M${a.x} ${a.y}L${b.x} ${b.y}`
+
+/** The line of a message, with a head or a cross. That of a response is dashed. */
+export function arrowShapes(
+  key: string,
+  message: ClusterMessage,
+  frame: DiagramFrame,
+  color: string,
+  width: number,
+): Shape[] {
+  const line = lineOf(message, frame)
+  const end = message.isLost
+    ? path(`${key} cross`, crossPath(line[1]), { stroke: color, 'stroke-width': 2 })
+    : path(`${key} head`, headPath(...line), { fill: color })
+  const dashes = message.isResponse ? '5 3' : 'none'
+  return [
+    path(key, linePath(line), { stroke: color, 'stroke-width': width, 'stroke-dasharray': dashes }),
+    ...(isInRange(frame, message.endsAt) ? [end] : []),
+  ]
+}
+
+/** A short stroke at its sender for each message that has no arrow. */
+function ticksPath(repeats: readonly ClusterMessage[], { x, y }: DiagramFrame): string {
+  const ticks = repeats.map(
+    ({ from, to, sentAt }) =>
+      `M${x(from)} ${Math.round(y(sentAt) / TICK_STEP) * TICK_STEP}h${Math.sign(x(to) - x(from)) * TICK_LENGTH}`,
+  )
+  return [...new Set(ticks)].join('')
+}
+
+export function drawArrow({ message, labels, repeats, isTwoWay }: Arrow, frame: DiagramFrame): Layer {
+  const { palette, step } = frame
+  const { from, to, sentAt, row, isLost } = message
+  const key = `message ${row} ${from} ${to} ${sentAt} ${message.text}`
+  const color = isLost ? palette.fail : palette.ink2
+  const line = lineOf(message, frame)
+  const [a, b] = line
+  const yAt = (x: number): number => a.y + Math.min(Math.max((x - a.x) / (b.x - a.x || 1), 0), 1) * (b.y - a.y)
+  // The middle of each gap between lifelines that the arrow crosses, and then places to both sides of those.
+  const middles = arrayOf(Math.max(Math.round(Math.abs(b.x - a.x) / step), 1), (n) => n + 0.5)
+  const centers = [0, -0.2, 0.2].flatMap((shift) =>
+    middles.map((each) => a.x + ((each + shift) / middles.length) * (b.x - a.x)),
+  )
+  const words = labels[0] ?? fullNameOf(message)
+  const ways = isTwoWay ? `between ${from} and ${to}` : `from ${from} to ${to}`
+  return {
+    shapes: [
+      ...arrowShapes(key, message, frame, color, 1.25),
+      ...(isTwoWay && !isLost ? [path(`${key} back`, headPath(b, a), { fill: color })] : []),
+      ...(repeats.length > 0
+        ? [path(`${key} repeats`, ticksPath(repeats, frame), { stroke: color, opacity: 0.6 })]
+        : []),
+      ...targetOf(
+        path(`${key} area`, `M${a.x} ${a.y - 7}L${b.x} ${b.y - 7}v14L${a.x} ${a.y + 7}Z`, { fill: 'transparent' }),
+        { row, at: sentAt },
+        `${formatPreciseDuration(Math.max(sentAt, 0))}: ${words} ${ways}${isLost && !/lost|not delivered/.test(words) ? ', lost' : ''}`,
+      ),
+    ],
+    labels: [
+      {
+        key: `${key} label`,
+        texts: labels,
+        color,
+        rank: isLost || repeats.length > 0 ? 2 : message.isRoutine || message.isResponse ? 4 : 3,
+        widths: [260, step - 12],
+        places: ({ width, height }) =>
+          [true, false].flatMap((isAbove) =>
+            centers.map((center) => {
+              const ends = [yAt(center - width / 2), yAt(center + width / 2)]
+              const y = isAbove ? Math.min(...ends) - height - 1 : Math.max(...ends) + 2
+              return { x: center - width / 2, y, anchor: 'middle' as const }
+            }),
+          ),
+      },
+    ],
+    lines: [line],
+  }
+}

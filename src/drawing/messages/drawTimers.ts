@@ -1,0 +1,132 @@
+// Draws the timers as bars beside their lifelines, each with its expiry or its reset.
+
+import { arrayOf } from '../../base/core/arrays.ts'
+import { formatDuration, formatPreciseDuration } from '../../base/core/text/duration.ts'
+import { boxAround, circlePath } from '../cluster/shapes.ts'
+import { path, type Rect, rect } from '../svg/shapes.ts'
+import { colorsOf } from '../svg/tones.ts'
+import { sideOf } from './drawLifelines.ts'
+import type { Excerpt } from './excerpt.ts'
+import { type DiagramFrame, isInRange, targetOf } from './frame.ts'
+import type { Timer } from './history.ts'
+import type { Layer } from './labels.ts'
+import { beside, type Label } from './labels.ts'
+
+/** A timer with its place. `side` is 1 to the right of its lifeline, and -1 to the left. */
+export type Bar = { readonly timer: Timer; readonly x: number; readonly side: number; readonly box: Rect }
+
+/** In pixels. */
+const WIDTH = 10
+const FIRST_COLUMN = 16
+const COLUMN_STEP = 14
+const MIN_HEIGHT = 8
+const MAX_COLUMNS = 3
+
+/** Timers that run at the same time stand side by side. Those that expire get their places first. */
+export function barsOf(excerpt: Excerpt, { x, y }: DiagramFrame): Bar[] {
+  const visible = excerpt.timers.filter(({ from, to, deadline }) => y(Math.min(to, deadline)) - y(from) >= MIN_HEIGHT)
+  const bars: Bar[] = []
+  for (const timer of visible.sort((a, b) => Number(b.end === 'expires') - Number(a.end === 'expires'))) {
+    const side = sideOf(excerpt, timer.node)
+    const running = bars.filter((bar) => bar.timer.from < timer.to && timer.from < bar.timer.to)
+    // The same setting can time many requests at once.
+    if (running.some((bar) => bar.timer.node === timer.node && bar.timer.label === timer.label)) continue
+    const place = arrayOf(MAX_COLUMNS, (n) => x(timer.node) + side * (FIRST_COLUMN + n * COLUMN_STEP)).find((each) =>
+      running.every((bar) => bar.x !== each),
+    )
+    if (place === undefined) continue
+    const [top, bottom] = [y(timer.from), y(Math.min(timer.to, timer.deadline))]
+    bars.push({ timer, x: place, side, box: { x: place - WIDTH / 2, y: top, width: WIDTH, height: bottom - top } })
+  }
+  return bars
+}
+
+/** When a timer expires or is reset. Undefined if it does neither in the range. */
+function endOf({ end, to, deadline }: Timer, frame: DiagramFrame): number | undefined {
+  const at = Math.min(to, deadline)
+  return end !== 'open' && isInRange(frame, at) ? at : undefined
+}
+
+/** The room that the dot or the grip of an expiry takes. */
+export const expiryBoxesOf = (bars: readonly Bar[], frame: DiagramFrame): Rect[] =>
+  bars.flatMap(({ timer, x }) =>
+    timer.end === 'expires' && isInRange(frame, timer.deadline)
+      ? boxAround({ x, y: frame.y(timer.deadline), radius: 8 })
+      : [],
+  )
+
+function describeEnd({ end, to, deadline, tone }: Timer): string {
+  if (end === 'expires') return tone === 'backoff' ? 'ends' : 'expires'
+  return to <= deadline
+    ? `reset, ${formatDuration(deadline - to)} left`
+    : `reset, ${formatDuration(to - deadline)} late`
+}
+
+export function drawTimer(bar: Bar, frame: DiagramFrame): Layer {
+  const { timer, x, box } = bar
+  const { palette, y } = frame
+  const { node, from, to, deadline, row, end } = timer
+  const key = `${node} timer ${x} ${from}`
+  const name = timer.label.replaceAll(' · ', ', ')
+  const endsAt = endOf(timer, frame)
+  const color = end === 'reset' ? palette.good : timer.tone === 'backoff' ? palette.ink2 : palette.fail
+  const label = (
+    part: string,
+    texts: string[],
+    ys: number[],
+    rest: Pick<Label, 'color' | 'rank' | 'topic' | 'isBold'>,
+  ): Label => ({
+    key: `${key} ${part}`,
+    texts,
+    widths: [190, 120, 90, 64],
+    places: (size) =>
+      [12, 12 + COLUMN_STEP]
+        .flatMap((away) => beside(x + bar.side * away, bar.side, ys, size))
+        .concat(beside(frame.x(node) - bar.side * 8, -bar.side, ys, size)),
+    ...rest,
+  })
+  const outcome = end === 'open' ? '' : `, ${describeEnd(timer)} at ${formatPreciseDuration(Math.min(to, deadline))}`
+  const isLate = y(to) - y(deadline) >= MIN_HEIGHT
+  return {
+    shapes: [
+      rect(key, box, { rx: WIDTH / 2, fill: colorsOf(timer.tone, palette).fill }),
+      ...(isLate
+        ? [path(`${key} late`, `M${x} ${y(deadline)}V${y(to)}`, { stroke: color, 'stroke-dasharray': '2 3' })]
+        : []),
+      ...(endsAt === undefined
+        ? []
+        : [path(`${key} dot`, circlePath({ x, y: y(endsAt), radius: 5 }), { fill: color, stroke: palette.card })]),
+      ...targetOf(
+        rect(`${key} area`, { ...box, x: box.x - 2, width: WIDTH + 4 }, { rx: 6, fill: 'transparent' }),
+        { row, at: from },
+        `${formatPreciseDuration(from)}: ${node}, ${name}${outcome}`,
+      ),
+    ],
+    labels: [
+      label(
+        'name',
+        [timer.label.split(' · ')[0]],
+        [0.4, 0.6, 0.2, 0.8].map((share) => box.y + share * box.height),
+        {
+          color: timer.tone === 'setting' ? palette.act : palette.ink2,
+          rank: 2,
+          topic: `${node} ${name.replace(/\d/g, '')}`,
+        },
+      ),
+      ...(endsAt === undefined
+        ? []
+        : [
+            label('end', [describeEnd(timer)], [y(endsAt), y(endsAt) - 8], {
+              color,
+              isBold: true,
+              rank: end === 'expires' ? 0 : 3,
+              ...(end === 'reset' && { topic: `${node} reset` }),
+            }),
+          ]),
+    ],
+    lines: [box.x, box.x + WIDTH].map((edge) => [
+      { x: edge, y: box.y },
+      { x: edge, y: box.y + box.height },
+    ]),
+  }
+}

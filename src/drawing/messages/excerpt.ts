@@ -1,0 +1,96 @@
+// Chooses the participants, messages and timers that the diagrams of some variants show of a range.
+
+import type { Range } from '../../base/core/range.ts'
+import type { ClusterNode } from '../cluster/cluster.ts'
+import type { History, Period, Timer } from './history.ts'
+import { statesOf } from './states.ts'
+
+/** The part of a history that is drawn. Its nodes are in the order of their lifelines. */
+export type Excerpt = History & {
+  /** By lifeline. */
+  readonly states: readonly (readonly Period[])[]
+  /** The names of the participants that take part, but have no room. */
+  readonly omitted: readonly string[]
+}
+
+/** The states of more participants are not looked at. */
+const MAX_CANDIDATES = 8
+
+export const isFailure = ({ tone }: Period): boolean => tone === 'failed' || tone === 'fault'
+
+/** All variants get the same participants: those with the names `kept`, or else the `most` that matter most. */
+export function excerptsOf(
+  histories: readonly History[],
+  range: Range,
+  most: number,
+  kept?: readonly string[],
+): Excerpt[] {
+  const parts = withinRange(histories, range)
+  const ranked = rankedNames(parts, range)
+  const chosen = kept ?? ranked.slice(0, most)
+  const isShown = (name: string): boolean => chosen.includes(name)
+  return parts.map((part) => {
+    const nodes = inLifelineOrder(part.nodes.filter(({ name }) => isShown(name)))
+    return {
+      trace: part.trace,
+      nodes,
+      states: nodes.map((node) =>
+        statesOf(node, { from: range.from, to: Math.max(Math.min(range.to, part.trace.until), range.from) }),
+      ),
+      messages: part.messages.filter(({ from, to }) => isShown(from) && isShown(to)),
+      timers: part.timers.filter(({ node }) => isShown(node)),
+      holds: part.holds.filter(({ node }) => isShown(node)),
+      omitted: part.nodes.flatMap(({ name }) => (ranked.includes(name) && !isShown(name) ? name : [])),
+    }
+  })
+}
+
+/** A timer that matters in one variant is drawn in all, so that they can be compared. */
+function withinRange(histories: readonly History[], range: Range): History[] {
+  const isIn = ({ from, to }: Range): boolean => from < range.to && to >= range.from
+  const kindOfTimer = ({ node, setting }: Timer): string => `${node} ${setting}`
+  const main = new Set(
+    histories.flatMap(({ timers }) =>
+      timers.filter(({ isDetail, end }) => !isDetail || end === 'expires').map(kindOfTimer),
+    ),
+  )
+  return histories.map((history) => ({
+    ...history,
+    messages: history.messages.filter(({ sentAt, endsAt }) => sentAt < range.to && endsAt > range.from),
+    timers: history.timers.filter((timer) => isIn(timer) && main.has(kindOfTimer(timer))),
+    holds: history.holds.filter(isIn),
+  }))
+}
+
+/** What makes a participant matter. Each reason counts once, and outweighs all that follow it. */
+const WEIGHTS = { first: 64, expiry: 32, failure: 16, leader: 8, loss: 4, change: 2, message: 1 }
+
+/** The names of the participants that take part, the most important first. There are at least 2 if the lab has them. */
+function rankedNames(parts: readonly History[], range: Range): string[] {
+  const reasons = new Map(
+    parts.flatMap(({ nodes }) => nodes.map(({ name }) => [name, new Set<keyof typeof WEIGHTS>()])),
+  )
+  const add = (name: string, reason: keyof typeof WEIGHTS): unknown => reasons.get(name)?.add(reason)
+  const scoreOf = (name: string): number => [...(reasons.get(name) ?? [])].reduce((sum, each) => sum + WEIGHTS[each], 0)
+  const byScore = (a: string, b: string): number => scoreOf(b) - scoreOf(a)
+  for (const { nodes, messages, timers } of parts) {
+    if (nodes[0].isHub) add(nodes[0].name, 'first')
+    for (const { node, end } of timers) add(node, end === 'expires' ? 'expiry' : 'change')
+    for (const { from, to, isLost } of messages) for (const name of [from, to]) add(name, isLost ? 'loss' : 'message')
+    const candidates = nodes.toSorted((a, b) => Number(!!a.isMinor) - Number(!!b.isMinor) || byScore(a.name, b.name))
+    for (const node of candidates.slice(0, MAX_CANDIDATES)) {
+      const states = statesOf(node, range)
+      // A broker that is down does not matter if nothing is sent to it.
+      if (states.some(isFailure) && (states.length > 1 || scoreOf(node.name) > 0)) add(node.name, 'failure')
+      if (states.some(({ tone }) => tone === 'leads')) add(node.name, 'leader')
+      if (states.length > 1) add(node.name, 'change')
+    }
+  }
+  return [...reasons.keys()].sort(byScore).filter((name, n) => n < 2 || scoreOf(name) > 0)
+}
+
+/** The last of several hubs goes to the right, so that the brokers stand between the producer and the controller. */
+function inLifelineOrder(nodes: readonly ClusterNode[]): readonly ClusterNode[] {
+  const last = nodes.findLastIndex(({ isHub }) => isHub)
+  return last > 0 ? [...nodes.toSpliced(last, 1), nodes[last]] : nodes
+}

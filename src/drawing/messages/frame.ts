@@ -1,0 +1,70 @@
+// The geometry that the parts of a diagram share. Sizes are in pixels.
+
+import { type ScaleLinear, scaleLinear, scalePoint } from 'd3'
+import type { Range } from '../../base/core/range.ts'
+import type { Palette } from '../svg/palette.ts'
+import type { Rect, Shape, Size } from '../svg/shapes.ts'
+
+/** The event that a click selects. */
+export type Picked = { readonly row: number; readonly at: number }
+
+export type DiagramOptions = Size & {
+  readonly range: Range
+  readonly palette: Palette
+  /** The first diagram of a row has the times at its left. They are part of its width. */
+  readonly hasAxis: boolean
+}
+
+export type DiagramFrame = DiagramOptions & {
+  /** Where the lifelines and their labels can be. */
+  readonly plot: Rect
+  /** The distance between 2 lifelines. */
+  readonly step: number
+  readonly x: (node: string) => number
+  /** It does not leave the plot. */
+  readonly y: ScaleLinear<number, number>
+  /** Pixels per ms. */
+  readonly scale: number
+}
+
+export const AXIS_WIDTH = 64
+export const HEAD = { top: 10, height: 26 }
+const PLOT_TOP = 56
+const BELOW_PLOT = 28
+/** The most room beside the outer lifelines. */
+const MAX_SIDE = 140
+const MIN_DIAGRAM_WIDTH = 300
+const WIDTH_PER_LIFELINE = 112
+
+/** How `count` diagrams share a width. A diagram's width is without the axis. */
+export function arrange(count: number, width: number): { columns: number; width: number; lifelines: number } {
+  const fitting = Math.max(Math.floor((width - AXIS_WIDTH) / MIN_DIAGRAM_WIDTH), 1)
+  const columns = Math.ceil(count / Math.ceil(count / fitting))
+  const each = Math.floor((width - AXIS_WIDTH) / columns)
+  return { columns, width: each, lifelines: Math.min(Math.max(Math.floor(each / WIDTH_PER_LIFELINE), 3), 7) }
+}
+
+export const plotHeightOf = (height: number): number => height - PLOT_TOP - BELOW_PLOT
+
+export function frameOf(names: readonly string[], options: DiagramOptions): DiagramFrame {
+  const { width, height, range, hasAxis } = options
+  const left = hasAxis ? AXIS_WIDTH : 0
+  const plot = { x: left, y: PLOT_TOP, width: width - left, height: plotHeightOf(height) }
+  const side = Math.min(plot.width / (names.length + 1.8), MAX_SIDE)
+  const x = scalePoint(names, [left + side, width - side]).round(true)
+  const y = scaleLinear([range.from, range.to], [plot.y, plot.y + plot.height]).clamp(true)
+  return {
+    ...options,
+    plot,
+    step: x.step(),
+    x: (name) => x(name) ?? left,
+    y,
+    scale: plot.height / (range.to - range.from),
+  }
+}
+
+export const isInRange = ({ range }: DiagramFrame, at: number): boolean => range.from <= at && at <= range.to
+
+/** Makes a shape the invisible target of a click. One without an event is only left out. */
+export const targetOf = (shape: Shape, target: Picked, label: string): Shape<Picked>[] =>
+  target.row < 0 ? [] : [{ ...shape, target, label }]

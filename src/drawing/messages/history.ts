@@ -1,0 +1,135 @@
+// What the Messages view can draw of one variant. Times are in ms.
+//
+// The participants and the messages are those of the cluster view, which has them from the same sequence as the Mermaid
+// export. The timers are those of the timeline: the brackets and sawteeth of its lanes, and the timers of the measured waits.
+
+import { measureOf } from '../../analysis/results/measures.ts'
+import type { Run } from '../../analysis/results/run.ts'
+import { waitsIn } from '../../analysis/results/run.ts'
+import { explainedIn } from '../../analysis/results/table.ts'
+import { partsOf } from '../../analysis/results/wait.ts'
+import { groupBy } from '../../base/core/groupBy.ts'
+import { isMostlyUsed } from '../../base/core/lanes/columns.ts'
+import { type Lane, type LaneGroup, type Tone, type Track, timerSourceOf, tones } from '../../base/core/lanes/lane.ts'
+import type { Range } from '../../base/core/range.ts'
+import { formatDuration } from '../../base/core/text/duration.ts'
+import { subjectAt, type Trace } from '../../base/core/trace/trace.ts'
+import { buildCluster } from '../cluster/build.ts'
+import type { ClusterMessage, ClusterNode } from '../cluster/cluster.ts'
+
+/** A time at a participant, such as a state or a request that it holds. */
+export type Period = Range & {
+  readonly node: string
+  readonly label: string
+  readonly tone: Tone
+  readonly row: number
+}
+
+/** `to` is when it ended, which can be before or after its deadline. */
+export type Timer = Period & {
+  /** When it was set. A sawtooth can be drawn from a later time. */
+  readonly start: number
+  readonly deadline: number
+  /** Undefined if no setting decides its length. */
+  readonly setting: string | undefined
+  /** `open` means that it was stopped, or that the run ended first. */
+  readonly end: 'expires' | 'reset' | 'open'
+  /** The timeline draws it only on demand. */
+  readonly isDetail: boolean
+}
+
+export type History = {
+  readonly trace: Trace
+  readonly nodes: readonly ClusterNode[]
+  /** In the order in which they are sent. */
+  readonly messages: readonly ClusterMessage[]
+  /** In the order in which they start. */
+  readonly timers: readonly Timer[]
+  readonly holds: readonly Period[]
+}
+
+/** `group` has all lanes of the variant. */
+export function historyOf(run: Run, variant: number, group: LaneGroup): History {
+  const trace = run.traces[variant]
+  const { nodes, messages } = buildCluster(run, variant, group)
+  const ofLanes = group.lanes.flatMap((lane) => {
+    const { name } = nodeNamed(nodes, lane.name) ?? nodes[0]
+    return lane.tracks.flatMap((track) => timersIn(lane, track, name))
+  })
+  // A request's timer is in the lane of its batch, in that of its broker, and in a wait. The first of them counts.
+  const copies = groupBy(
+    [...ofLanes, ...timersOfWaits(run, variant, nodes)],
+    ({ setting, start, deadline }) => `${setting} ${start} ${deadline}`,
+  )
+  const isHub = (timer: Timer): boolean => nodes.some(({ name, isHub }) => isHub && name === timer.node)
+  const timers = [...copies.values()].flatMap(([first, ...others]) => [
+    first,
+    ...others.filter((other) => other.node !== first.node && !isHub(first) && !isHub(other)),
+  ])
+  return {
+    trace,
+    nodes,
+    messages: messages.toSorted((a, b) => a.sentAt - b.sentAt || a.row - b.row),
+    timers: timers.sort((a, b) => a.from - b.from),
+    holds: group.lanes.flatMap((lane) => holdsIn(lane, nodeNamed(nodes, lane.name))),
+  }
+}
+
+const nodeNamed = (nodes: readonly ClusterNode[], name: string): ClusterNode | undefined =>
+  nodes.find((node) => node.name.toLowerCase() === name.toLowerCase())
+
+/** The participant of an event. The parts of a client, such as its connections, belong to the first one. */
+export function nodeOfRow({ trace, nodes }: Pick<History, 'trace' | 'nodes'>, row: number): string {
+  const subject = row < 0 ? undefined : subjectAt(trace, row)
+  return ((subject && subject.kind !== 'connection' && nodeNamed(nodes, subject.name)) || nodes[0]).name
+}
+
+const periodOf = ({ labels }: Lane, track: Track, i: number, node: string): Period => ({
+  node,
+  from: track.from[i],
+  to: track.to[i],
+  label: labels[track.label[i]],
+  tone: tones[track.tone[i]],
+  row: track.row[i],
+})
+
+const holdsIn = (lane: Lane, node: ClusterNode | undefined): Period[] =>
+  lane.tracks.flatMap((track) =>
+    node && track.within ? Array.from(track.from, (_, i) => periodOf(lane, track, i, node.name)) : [],
+  )
+
+/** A bracket that has used less than half of its time is left out, as it is in the timeline. */
+function timersIn(lane: Lane, track: Track, node: string): Timer[] {
+  const { deadline: deadlines = [], full, detail = false } = track
+  return [...deadlines].flatMap((deadline, i): Timer[] => {
+    if (full === undefined && !isMostlyUsed(track, i)) return []
+    const period = periodOf(lane, track, i, node)
+    const source = timerSourceOf(track, i)
+    const setting = typeof source === 'string' ? source : undefined
+    const end = period.to >= deadline ? 'expires' : 'open'
+    const timer = { ...period, start: period.from, deadline, setting, end, isDetail: detail } as const
+    if (full === undefined) return [timer]
+    // The label of a tooth says how it ended, so its name comes from its setting.
+    const start = setting ? deadline - full : period.from
+    const name = setting?.replace(/^(?:\w+\.)*(\w+)\.timeout\.ms$/, '$1 timer') ?? 'timer'
+    const label = `${name} ${formatDuration(deadline - start)}`
+    return [{ ...timer, start, label, end: period.label.startsWith('margin') ? 'reset' : end }]
+  })
+}
+
+function timersOfWaits(run: Run, variant: number, nodes: readonly ClusterNode[]): Timer[] {
+  const ids = new Set([measureOf(run), ...explainedIn(run, variant)])
+  const parts = [...ids].flatMap((id) => partsOf(waitsIn(run, variant), id))
+  // Of several parts with the same timer, the last one has its end.
+  return parts
+    .sort((a, b) => b.to - a.to)
+    .flatMap(({ timer, to, row }): Timer[] => {
+      if (!timer || 2 * (to - timer.armedAt) < timer.deadline - timer.armedAt) return []
+      const { key, armedAt, deadline } = timer
+      const node = nodeOfRow({ trace: run.traces[variant], nodes }, row)
+      const label = `${key} ${formatDuration(deadline - armedAt)}`
+      const end = to >= deadline ? 'expires' : 'open'
+      const period = { node, from: armedAt, to, label, tone: 'setting', row } as const
+      return [{ ...period, start: armedAt, deadline, setting: key, end, isDetail: false }]
+    })
+}

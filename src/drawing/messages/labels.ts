@@ -1,0 +1,104 @@
+// Finds places for the labels of a diagram. No label overlaps another or leaves the diagram. One without room is left out.
+
+import { least } from 'd3'
+import { FONT, overlap } from '../cluster/shapes.ts'
+import { type Point, type Rect, rect, type Shape, type Size, text } from '../svg/shapes.ts'
+import { textWidth, wrap } from '../svg/text.ts'
+import type { DiagramFrame, Picked } from './frame.ts'
+
+export type Label = {
+  readonly key: string
+  /** The longest first. */
+  readonly texts: readonly string[]
+  readonly color: string
+  readonly isBold?: boolean
+  /** Labels with a lower rank choose their places first. */
+  readonly rank: number
+  /** Of the labels with the same topic, only the first that has room is drawn. */
+  readonly topic?: string
+  /** The widths at which the text can be wrapped, the best first. */
+  readonly widths: readonly number[]
+  /** The possible places of a text of this size, the best first. */
+  places(size: Size): readonly Place[]
+}
+
+/** A part of a diagram, before its labels have their places. */
+export type Layer = {
+  readonly shapes: readonly Shape<Picked>[]
+  readonly labels: readonly Label[]
+  /** What a label should not cover. */
+  readonly lines: readonly (readonly [Point, Point])[]
+}
+
+/** The top left of a label, and the side at which its lines are aligned. */
+type Place = Point & { readonly anchor?: 'middle' | 'end' }
+
+const LINE_HEIGHT = 15
+const MAX_LINES = 3
+/** A place is worse for each line that it covers, for each step to a shorter text, and for each further line of text. */
+const COSTS = { covered: 10, shortened: 6, line: 2, place: 0.5 }
+
+/** The places to the right (1) or the left (-1) of `x`, with their middles at each of `ys`. */
+export const beside = (x: number, side: number, ys: readonly number[], { width, height }: Size): Place[] =>
+  ys.map((y) => (side > 0 ? { x, y: y - height / 2 } : { x: x - width, y: y - height / 2, anchor: 'end' }))
+
+function crosses([a, b]: Layer['lines'][number], { x, y, width, height }: Rect): boolean {
+  const [left, right] = [Math.max(Math.min(a.x, b.x), x), Math.min(Math.max(a.x, b.x), x + width)]
+  if (left > right) return false
+  const ys = a.x === b.x ? [a.y, b.y] : [left, right].map((each) => a.y + ((each - a.x) / (b.x - a.x)) * (b.y - a.y))
+  return Math.min(...ys) < y + height && Math.max(...ys) > y
+}
+
+type Option = { readonly box: Rect & Place; readonly lines: readonly string[]; readonly cost: number }
+
+function optionsOf({ texts, widths, isBold = false, places }: Label): Option[] {
+  const font = { ...FONT, isBold }
+  return [...new Set(texts)].flatMap((words, shortened) =>
+    widths.flatMap((most) => {
+      const lines = wrap(words, font, most)
+      if (lines.length > MAX_LINES) return []
+      const size = {
+        width: Math.max(...lines.map((line) => textWidth(line, font))),
+        height: lines.length * LINE_HEIGHT,
+      }
+      // A break within a word counts as a further line.
+      const breaks = lines.length - (lines.join(' ') === words ? 1 : 0)
+      const cost = shortened * COSTS.shortened + breaks * COSTS.line
+      return places(size).map((place, n) => ({ box: { ...place, ...size }, lines, cost: cost + n * COSTS.place }))
+    }),
+  )
+}
+
+/** `reserved` has the marks that no label may cover. */
+export function placeLabels(layers: readonly Layer[], reserved: readonly Rect[], frame: DiagramFrame): Shape[] {
+  const { plot, palette } = frame
+  const drawn = layers.flatMap(({ lines }) => lines)
+  const taken = [...reserved]
+  const topics = new Set<string | undefined>()
+  const isFree = (box: Rect): boolean =>
+    box.x >= plot.x + 2 &&
+    box.x + box.width <= plot.x + plot.width - 2 &&
+    box.y >= plot.y - 19 &&
+    box.y + box.height <= plot.y + plot.height + 9 &&
+    !taken.some((other) => overlap(box, other))
+  const labels = layers.flatMap((layer) => layer.labels).sort((a, b) => a.rank - b.rank)
+  return labels.flatMap((label) => {
+    if (label.topic && topics.has(label.topic)) return []
+    const options = optionsOf(label)
+      .filter(({ box }) => isFree(box))
+      .map((option) => ({ ...option, covered: drawn.filter((line) => crosses(line, option.box)).length }))
+    const best = least(options, ({ cost, covered }) => cost + covered * COSTS.covered)
+    if (!best) return []
+    const { anchor, ...box } = best.box
+    taken.push({ ...box, x: box.x - 3, width: box.width + 6 })
+    topics.add(label.topic)
+    const x = box.x + box.width * (anchor === 'end' ? 1 : anchor ? 0.5 : 0)
+    const style = { ...FONT, color: label.color, isBold: !!label.isBold, ...(anchor && { anchor }) }
+    return [
+      ...(best.covered > 0 ? [rect(`${label.key} ground`, box, { rx: 3, fill: palette.card, opacity: 0.9 })] : []),
+      ...best.lines.map((line, n) =>
+        text(`${label.key} ${anchor} ${n}`, line, { x, y: box.y + (n + 0.5) * LINE_HEIGHT }, style),
+      ),
+    ]
+  })
+}
