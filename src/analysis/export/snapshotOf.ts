@@ -5,7 +5,7 @@ import { comparedOf } from '../results/measures.ts'
 import { withRealRuns } from '../results/realRun.ts'
 import { drawnLanes, drawnVariants, withRevealed } from '../results/shownLanes.ts'
 import type { ShownRun } from '../results/view.ts'
-import { initialEvent, initialRange, leavesRangeOpen, showsRealRun } from '../results/view.ts'
+import { initialEvent, initialRangeOf, leavesRangeOpen, showsRealRun } from '../results/view.ts'
 import type { Snapshot } from './snapshot.ts'
 
 /** A run as the page shows it after opening the scenario, which must have passed `parse`. */
@@ -44,7 +44,7 @@ export function snapshotOf(run: ShownRun, stamp: Pick<Snapshot, 'url' | 'date'>)
 
   const selectedAt = selected ? timeOfRow(traces[selected.variant], selected.row) : 0
   const stored = view.from === undefined || view.to === undefined ? undefined : { from: view.from, to: view.to }
-  const range = leavesRangeOpen(scenario.view) ? initialRange(run, compared) : stored
+  const range = leavesRangeOpen(scenario.view) ? initialRangeOf(view.tab, run, compared) : stored
   return {
     ...run,
     groups,

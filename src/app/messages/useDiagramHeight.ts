@@ -5,7 +5,7 @@ import { useAppState } from '../state/state.ts'
 import { isDrag } from '../state/view/view.ts'
 
 /** In pixels at the usual font size. A lower window scrolls. A phone also does, and gets more. */
-const LEAST_HEIGHT = { wide: 360, narrow: 480 }
+const LEAST_HEIGHT = { wide: 360, narrow: 560 }
 
 /** The height that the window has left for a diagram below its head. It stays the same during a drag. */
 export function useDiagramHeight(root: RefObject<HTMLElement | null>): number {

@@ -9,6 +9,7 @@ import { Tabs } from '../controls/Tabs.tsx'
 import { useFoundDifference, usePanels } from '../state/panels.ts'
 import { type Run, setAppState, useAppState } from '../state/state.ts'
 import { playOrPause } from '../state/view/playback.ts'
+import { showPicture } from '../state/view/view.ts'
 import { useCursor } from './cursor/useCursor.ts'
 import { zoomIn, zoomOut } from './zoom.ts'
 
@@ -29,16 +30,12 @@ export function Toolbar({ run }: { readonly run: Run }) {
         )}
         current={tab}
         panel="picture"
-        onChange={showView}
+        onChange={showPicture}
       />
       {tab !== 'sweep' && <RunControls run={run} />}
       <SideSwitch />
     </div>
   )
-}
-
-function showView(tab: keyof typeof titles): void {
-  setAppState({ tab: tab === 'timeline' ? undefined : tab, ...(tab === 'sweep' && { playing: false }) })
 }
 
 function RunControls({ run }: { readonly run: Run }) {

@@ -34,7 +34,7 @@ function markedRange({ from, to }: Range, { y, plot, palette }: DiagramFrame): S
 
 function playhead(at: number, frame: DiagramFrame): Shape[] {
   const { plot, palette, hasAxis } = frame
-  const start = hasAxis ? 'm0 -5l7 5l-7 5v-5' : ''
+  const start = hasAxis ? 'v-5l7 5l-7 5zm0 0' : ''
   const look = { class: 'playhead', stroke: palette.act, fill: palette.act, opacity: 0.55 }
   return isInRange(frame, at) ? [path('playhead', `M${plot.x} ${frame.y(at)}${start}h${plot.width}`, look)] : []
 }

@@ -7,7 +7,7 @@ import { FONT } from '../cluster/shapes.ts'
 import { path, type Shape, text } from '../svg/shapes.ts'
 import { drawArrow } from './drawArrows.ts'
 import { drawLifelines } from './drawLifelines.ts'
-import { type Bar, barsOf, drawTimer, expiryBoxesOf } from './drawTimers.ts'
+import { type Bar, barsOf, drawTimer } from './drawTimers.ts'
 import type { Excerpt } from './excerpt.ts'
 import { foldMessages } from './fold.ts'
 import { type DiagramFrame, type DiagramOptions, frameOf, type Picked } from './frame.ts'
@@ -28,15 +28,13 @@ export type Diagram = {
 const TICK_DISTANCE = 56
 
 export function drawDiagram(excerpt: Excerpt, options: DiagramOptions): Diagram {
-  const frame = frameOf(
-    excerpt.nodes.map(({ name }) => name),
-    options,
-  )
+  const frame = frameOf(excerpt, options)
   const bars = barsOf(excerpt, frame)
   const layers = [
     ...drawLifelines(excerpt, frame),
-    ...bars.map((bar) => drawTimer(bar, frame)),
-    ...foldMessages(excerpt.messages, frame.scale, frame.plot.height).map((arrow) => drawArrow(arrow, frame)),
+    // The dot at the end of a timer lies on top of the next one.
+    ...bars.toSorted((a, b) => b.timer.from - a.timer.from).map((bar) => drawTimer(bar, frame)),
+    ...foldMessages(excerpt.messages, frame).map((arrow) => drawArrow(arrow, frame)),
   ]
   const shapes = layers.flatMap((layer) => layer.shapes)
   return {
@@ -44,7 +42,7 @@ export function drawDiagram(excerpt: Excerpt, options: DiagramOptions): Diagram 
     frame,
     bars,
     marks: [...axis(frame), ...shapes.filter(({ target }) => !target)],
-    labels: [...placeLabels(layers, expiryBoxesOf(bars, frame), frame), ...remark(excerpt, frame)],
+    labels: [...placeLabels(layers, frame), ...remark(excerpt, frame)],
     targets: shapes.filter(({ target }) => target).sort((a, b) => (a.target?.at ?? 0) - (b.target?.at ?? 0)),
   }
 }

@@ -3,6 +3,7 @@
 import { arrayOf } from '../../base/core/arrays.ts'
 import { formatPreciseDuration } from '../../base/core/text/duration.ts'
 import type { ClusterMessage } from '../cluster/cluster.ts'
+import { boxAround } from '../cluster/shapes.ts'
 import { type Point, path, type Shape } from '../svg/shapes.ts'
 import { type Arrow, fullNameOf } from './fold.ts'
 import { type DiagramFrame, isInRange, targetOf } from './frame.ts'
@@ -92,18 +93,29 @@ export function drawArrow({ message, labels, repeats, isTwoWay }: Arrow, frame: 
         key: `${key} label`,
         texts: labels,
         color,
-        rank: isLost || repeats.length > 0 ? 2 : message.isRoutine || message.isResponse ? 4 : 3,
+        rank: isLost ? 1 : repeats.length > 0 ? 2.5 : message.isRoutine || message.isResponse ? 4 : 3,
         widths: [260, step - 12],
-        places: ({ width, height }) =>
-          [true, false].flatMap((isAbove) =>
-            centers.map((center) => {
-              const ends = [yAt(center - width / 2), yAt(center + width / 2)]
-              const y = isAbove ? Math.min(...ends) - height - 1 : Math.max(...ends) + 2
-              return { x: center - width / 2, y, anchor: 'middle' as const }
-            }),
-          ),
+        places: ({ width, height }) => {
+          const at = (center: number, y: number, maxArrows: number) => ({
+            x: center - width / 2,
+            y,
+            anchor: 'middle' as const,
+            // The color says which arrow the label of a lost message belongs to.
+            maxArrows: isLost ? Infinity : maxArrows,
+          })
+          const endsAt = (center: number): number[] => [yAt(center - width / 2), yAt(center + width / 2)]
+          // Above the arrow, below it, or else on it.
+          return [
+            ...centers.map((center) => at(center, Math.min(...endsAt(center)) - height - 1, 0)),
+            ...centers.map((center) => at(center, Math.max(...endsAt(center)) + 2, 0)),
+            ...(width < Math.abs(b.x - a.x) - 16
+              ? centers.map((center) => at(center, yAt(center) - height / 2, 2))
+              : []),
+          ]
+        },
       },
     ],
+    reserved: isLost ? [boxAround({ ...b, radius: 4 })] : [],
     lines: [line],
   }
 }

@@ -10,7 +10,7 @@ import { type Excerpt, isFailure } from './excerpt.ts'
 import { type DiagramFrame, HEAD, targetOf } from './frame.ts'
 import type { Period } from './history.ts'
 import type { Layer } from './labels.ts'
-import { beside, type Label } from './labels.ts'
+import { beside, far, type Label } from './labels.ts'
 
 /** In pixels. */
 const HOLD_WIDTH = 12
@@ -98,11 +98,13 @@ function stateLabel(state: Period, side: number, frame: DiagramFrame): Label {
     places: (size) =>
       [0, 12, 26]
         .filter((down) => down === 0 || top + down < bottom)
-        .flatMap((down) =>
-          [side * 8, side * 26, -side * 8].flatMap((away) =>
-            beside(x + away, away, [top + down + size.height / 2], size),
-          ),
-        ),
+        .flatMap((down) => {
+          const ys = [top + down + size.height / 2]
+          return [
+            ...[8, 26, 40].flatMap((away) => beside(x + side * away, side, ys, size)),
+            ...far(beside(x - side * 8, -side, ys, size)),
+          ]
+        }),
   }
 }
 
@@ -130,7 +132,10 @@ function hold({ node, from, to, label, tone, row }: Period, side: number, frame:
         rank: 4,
         topic: `${node} hold ${tone}`,
         widths: [120, 90, 70],
-        places: (size) => [side * 12, side * 28, -side * 12].flatMap((away) => beside(x + away, away, ys, size)),
+        places: (size) => [
+          ...[12, 28].flatMap((away) => beside(x + side * away, side, ys, size)),
+          ...far(beside(x - side * 12, -side, ys, size)),
+        ],
       },
     ],
     lines: [],

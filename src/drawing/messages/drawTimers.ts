@@ -10,7 +10,7 @@ import type { Excerpt } from './excerpt.ts'
 import { type DiagramFrame, isInRange, targetOf } from './frame.ts'
 import type { Timer } from './history.ts'
 import type { Layer } from './labels.ts'
-import { beside, type Label } from './labels.ts'
+import { beside, far, type Label } from './labels.ts'
 
 /** A timer with its place. `side` is 1 to the right of its lifeline, and -1 to the left. */
 export type Bar = { readonly timer: Timer; readonly x: number; readonly side: number; readonly box: Rect }
@@ -47,14 +47,6 @@ function endOf({ end, to, deadline }: Timer, frame: DiagramFrame): number | unde
   return end !== 'open' && isInRange(frame, at) ? at : undefined
 }
 
-/** The room that the dot or the grip of an expiry takes. */
-export const expiryBoxesOf = (bars: readonly Bar[], frame: DiagramFrame): Rect[] =>
-  bars.flatMap(({ timer, x }) =>
-    timer.end === 'expires' && isInRange(frame, timer.deadline)
-      ? boxAround({ x, y: frame.y(timer.deadline), radius: 8 })
-      : [],
-  )
-
 function describeEnd({ end, to, deadline, tone }: Timer): string {
   if (end === 'expires') return tone === 'backoff' ? 'ends' : 'expires'
   return to <= deadline
@@ -78,11 +70,11 @@ export function drawTimer(bar: Bar, frame: DiagramFrame): Layer {
   ): Label => ({
     key: `${key} ${part}`,
     texts,
-    widths: [190, 120, 90, 64],
+    widths: [190, 120, 104, 88, 72],
     places: (size) =>
       [12, 12 + COLUMN_STEP]
         .flatMap((away) => beside(x + bar.side * away, bar.side, ys, size))
-        .concat(beside(frame.x(node) - bar.side * 8, -bar.side, ys, size)),
+        .concat(far(beside(frame.x(node) - bar.side * 8, -bar.side, ys, size))),
     ...rest,
   })
   const outcome = end === 'open' ? '' : `, ${describeEnd(timer)} at ${formatPreciseDuration(Math.min(to, deadline))}`
@@ -109,7 +101,8 @@ export function drawTimer(bar: Bar, frame: DiagramFrame): Layer {
         [0.4, 0.6, 0.2, 0.8].map((share) => box.y + share * box.height),
         {
           color: timer.tone === 'setting' ? palette.act : palette.ink2,
-          rank: 2,
+          // The first of several equal timers is named.
+          rank: 2 + box.y / frame.height / 2,
           topic: `${node} ${name.replace(/\d/g, '')}`,
         },
       ),
@@ -119,11 +112,13 @@ export function drawTimer(bar: Bar, frame: DiagramFrame): Layer {
             label('end', [describeEnd(timer)], [y(endsAt), y(endsAt) - 8], {
               color,
               isBold: true,
-              rank: end === 'expires' ? 0 : 3,
+              // Of the resets, the one with the least time left is named.
+              rank: end === 'expires' ? 0 : 3 + (to - deadline) / (timer.start - deadline) / 2,
               ...(end === 'reset' && { topic: `${node} reset` }),
             }),
           ]),
     ],
+    reserved: end === 'expires' && endsAt !== undefined ? [boxAround({ x, y: y(endsAt), radius: 8 })] : [],
     lines: [box.x, box.x + WIDTH].map((edge) => [
       { x: edge, y: box.y },
       { x: edge, y: box.y + box.height },

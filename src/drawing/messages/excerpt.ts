@@ -11,6 +11,8 @@ export type Excerpt = History & {
   readonly states: readonly (readonly Period[])[]
   /** The names of the participants that take part, but have no room. */
   readonly omitted: readonly string[]
+  /** The names of the participants that have a timer in any variant, and need room for it. */
+  readonly timed: readonly string[]
 }
 
 /** The states of more participants are not looked at. */
@@ -29,10 +31,12 @@ export function excerptsOf(
   const ranked = rankedNames(parts, range)
   const chosen = kept ?? ranked.slice(0, most)
   const isShown = (name: string): boolean => chosen.includes(name)
+  const timed = [...new Set(parts.flatMap(({ timers }) => timers.map(({ node }) => node)))]
   return parts.map((part) => {
     const nodes = inLifelineOrder(part.nodes.filter(({ name }) => isShown(name)))
     return {
       trace: part.trace,
+      timed,
       nodes,
       states: nodes.map((node) =>
         statesOf(node, { from: range.from, to: Math.max(Math.min(range.to, part.trace.until), range.from) }),
@@ -45,15 +49,15 @@ export function excerptsOf(
   })
 }
 
-/** A timer that matters in one variant is drawn in all, so that they can be compared. */
+/** A timer that matters in one variant is drawn in all, so that they can be compared. A detail matters if it expires and no other timer has its setting. */
 function withinRange(histories: readonly History[], range: Range): History[] {
   const isIn = ({ from, to }: Range): boolean => from < range.to && to >= range.from
   const kindOfTimer = ({ node, setting }: Timer): string => `${node} ${setting}`
-  const main = new Set(
-    histories.flatMap(({ timers }) =>
-      timers.filter(({ isDetail, end }) => !isDetail || end === 'expires').map(kindOfTimer),
-    ),
-  )
+  const all = histories.flatMap(({ timers }) => timers)
+  const settings = new Set(all.filter(({ isDetail }) => !isDetail).map(({ setting }) => setting))
+  const matters = ({ isDetail, end, setting }: Timer): boolean =>
+    !isDetail || (end === 'expires' && !settings.has(setting))
+  const main = new Set(all.filter(matters).map(kindOfTimer))
   return histories.map((history) => ({
     ...history,
     messages: history.messages.filter(({ sentAt, endsAt }) => sentAt < range.to && endsAt > range.from),

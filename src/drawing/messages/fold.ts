@@ -8,11 +8,13 @@ import { groupBy } from '../../base/core/groupBy.ts'
 import { formatNumber } from '../../base/core/text/number.ts'
 import type { ClusterMessage } from '../cluster/cluster.ts'
 
+import type { DiagramFrame } from './frame.ts'
+
 export type Arrow = {
   readonly message: ClusterMessage
   /** The longest first. */
   readonly labels: readonly string[]
-  /** The later messages of the same kind that have no arrow. */
+  /** The other messages of the same kind that have no arrow. */
   readonly repeats: readonly ClusterMessage[]
   /** It also stands for messages in the other direction. */
   readonly isTwoWay?: boolean
@@ -21,6 +23,8 @@ export type Arrow = {
 /** Messages of a kind that are closer than this are repeats, in pixels. The next distance is tried if too many arrows remain. */
 const REPEAT_DISTANCES = [16, 40, 80, 160, Infinity]
 const MIN_REPEATS = 3
+/** A series of this many messages is steady traffic, of which the first is no more important than the others. */
+const STEADY_REPEATS = 12
 /** In pixels. */
 const HEIGHT_PER_ARROW = 22
 const BURST_HEIGHT = 8
@@ -32,23 +36,31 @@ const withApiName = (text: string): string =>
 export const fullNameOf = ({ text }: ClusterMessage): string => withApiName(text).replaceAll(' · ', ', ')
 const nameOf = ({ text }: ClusterMessage): string => withApiName(text).split(/ · |, /)[0]
 
+const pairOf = ({ from, to }: ClusterMessage): string => [from, to].sort().join()
+const exchangeOf = (message: ClusterMessage): string => `${pairOf(message)} ${message.text.split(' ')[0]}`
+
 /** Details with a number, such as `retry 2`, make no difference. */
 const kindOfMessage = ({ from, to, text, isLost }: ClusterMessage): string =>
   `${from} ${to} ${!!isLost} ${text.replace(/ · [^·]*\d[^·]*/g, '')}`
 
-/** `messages` are in the order in which they are sent. `height` is that of the range, and `scale` in pixels per ms. */
-export function foldMessages(messages: readonly ClusterMessage[], scale: number, height: number): Arrow[] {
+/** `messages` are in the order in which they are sent. */
+export function foldMessages(messages: readonly ClusterMessage[], frame: DiagramFrame): Arrow[] {
+  const { scale, plot } = frame
   const kinds = [...groupBy(messages, kindOfMessage).values()]
+  // Steady series have their arrows at different heights. A response stays with its request.
+  const exchanges = [...new Set(kinds.map(([first]) => exchangeOf(first)))]
+  const shareOf = ([first]: readonly ClusterMessage[]): number =>
+    0.2 + ((0.23 * exchanges.indexOf(exchangeOf(first))) % 0.6)
   let arrows: Arrow[] = []
   for (const distance of REPEAT_DISTANCES) {
     const series = kinds.flatMap((kind) =>
       splitWhere(kind, (next, part) => (next.sentAt - part[part.length - 1].sentAt) * scale >= distance),
     )
     arrows = withBursts(
-      series.flatMap((each) => arrowsOf(each, scale)),
+      series.flatMap((each) => arrowsOf(each, shareOf(each), frame)),
       scale,
     )
-    if (arrows.length <= height / HEIGHT_PER_ARROW) break
+    if (arrows.length <= plot.height / HEIGHT_PER_ARROW) break
   }
   return arrows
 }
@@ -66,25 +78,30 @@ function splitWhere<Item>(
   return parts
 }
 
-function arrowsOf(series: readonly ClusterMessage[], scale: number): Arrow[] {
+/** `share` says which message of a steady series has the arrow, from 0 to 1. */
+function arrowsOf(series: readonly ClusterMessage[], share: number, { scale, range }: DiagramFrame): Arrow[] {
   if (series.length < MIN_REPEATS)
     return series.map((message) => ({ message, labels: [fullNameOf(message), nameOf(message)], repeats: [] }))
   const [first, last] = [series[0], series[series.length - 1]]
   const labels = [first.text === last.text ? fullNameOf(first) : nameOf(first), nameOf(first)].map(
-    (name) => `${name}, ${formatNumber(series.length)} times`,
+    (name) => `${name}, ${formatNumber(series.length)}\u00a0times`,
   )
-  const folded = { message: first, labels, repeats: series.slice(1) }
-  const isLong = (last.sentAt - first.sentAt) * scale >= 2 * HEIGHT_PER_ARROW
-  return isLong ? [folded, { message: last, labels: [`last ${nameOf(last)}`], repeats: [] }] : [folded]
+  const length = last.sentAt - first.sentAt
+  const isLong = length * scale >= 2 * HEIGHT_PER_ARROW
+  const message =
+    isLong && series.length >= STEADY_REPEATS && !first.isLost ? series[Math.floor(share * series.length)] : first
+  const folded = { message, labels, repeats: series.filter((each) => each !== message) }
+  // A series that the range cuts off has not ended.
+  const hasEnded = last.sentAt + (2 * length) / (series.length - 1) < range.to
+  return isLong && hasEnded && !last.isResponse
+    ? [folded, { message: last, labels: [`last ${nameOf(last)}`], repeats: [] }]
+    : [folded]
 }
 
 const bySendTime = ({ message: a }: Arrow, { message: b }: Arrow): number => a.sentAt - b.sentAt || a.row - b.row
 
 function withBursts(arrows: readonly Arrow[], scale: number): Arrow[] {
-  const pairs = groupBy(
-    arrows.toSorted(bySendTime),
-    ({ message }) => `${[message.from, message.to].sort()} ${!!message.isLost}`,
-  )
+  const pairs = groupBy(arrows.toSorted(bySendTime), ({ message }) => `${pairOf(message)} ${!!message.isLost}`)
   const isApart = ({ message }: Arrow, [{ message: first }]: readonly Arrow[]): boolean =>
     (Math.max(message.endsAt, first.endsAt) - first.sentAt) * scale > BURST_HEIGHT
   return [...pairs.values()].flatMap((pair) => splitWhere(pair, isApart).map(burstOf)).sort(bySendTime)
@@ -96,7 +113,8 @@ function burstOf(arrows: readonly Arrow[]): Arrow {
   if (arrows.length === 1) return first
   const requests = arrows.filter(({ message }) => !message.isResponse)
   const names = [...new Set((requests.length > 0 ? requests : arrows).map(({ labels }) => labels[labels.length - 1]))]
-  const brief = names.length > 1 ? [`${names[names.length - 1]} and ${names.length - 1} more`] : []
+  const brief =
+    names.length > 1 ? [`${nameOf((requests.at(-1) ?? first).message)} and ${names.length - 1}\u00a0more`] : []
   return {
     message: first.message,
     labels: [

@@ -4,6 +4,7 @@ import { type ScaleLinear, scaleLinear, scalePoint } from 'd3'
 import type { Range } from '../../base/core/range.ts'
 import type { Palette } from '../svg/palette.ts'
 import type { Rect, Shape, Size } from '../svg/shapes.ts'
+import type { Excerpt } from './excerpt.ts'
 
 /** The event that a click selects. */
 export type Picked = { readonly row: number; readonly at: number }
@@ -31,8 +32,8 @@ export const AXIS_WIDTH = 64
 export const HEAD = { top: 10, height: 26 }
 const PLOT_TOP = 56
 const BELOW_PLOT = 28
-/** The most room beside the outer lifelines. */
-const MAX_SIDE = 140
+/** The room beside an outer lifeline, as a share of the distance between 2 lifelines, and at most. */
+const SIDES = { timed: { share: 1.15, most: 150 }, plain: { share: 0.7, most: 110 } }
 const MIN_DIAGRAM_WIDTH = 300
 const WIDTH_PER_LIFELINE = 112
 
@@ -46,12 +47,15 @@ export function arrange(count: number, width: number): { columns: number; width:
 
 export const plotHeightOf = (height: number): number => height - PLOT_TOP - BELOW_PLOT
 
-export function frameOf(names: readonly string[], options: DiagramOptions): DiagramFrame {
+export function frameOf({ nodes, timed }: Excerpt, options: DiagramOptions): DiagramFrame {
   const { width, height, range, hasAxis } = options
   const left = hasAxis ? AXIS_WIDTH : 0
   const plot = { x: left, y: PLOT_TOP, width: width - left, height: plotHeightOf(height) }
-  const side = Math.min(plot.width / (names.length + 1.8), MAX_SIDE)
-  const x = scalePoint(names, [left + side, width - side]).round(true)
+  const names = nodes.map(({ name }) => name)
+  const sides = [names[0], names[names.length - 1]].map((name) => SIDES[timed.includes(name) ? 'timed' : 'plain'])
+  const step = plot.width / (names.length - 1 + sides[0].share + sides[1].share)
+  const [before, after] = sides.map(({ share, most }) => Math.min(share * step, most))
+  const x = scalePoint(names, [left + before, width - after]).round(true)
   const y = scaleLinear([range.from, range.to], [plot.y, plot.y + plot.height]).clamp(true)
   return {
     ...options,

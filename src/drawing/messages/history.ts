@@ -15,7 +15,7 @@ import type { Range } from '../../base/core/range.ts'
 import { formatDuration } from '../../base/core/text/duration.ts'
 import { subjectAt, type Trace } from '../../base/core/trace/trace.ts'
 import { buildCluster } from '../cluster/build.ts'
-import type { ClusterMessage, ClusterNode } from '../cluster/cluster.ts'
+import type { ClusterHistory, ClusterMessage, ClusterNode } from '../cluster/cluster.ts'
 
 /** A time at a participant, such as a state or a request that it holds. */
 export type Period = Range & {
@@ -51,21 +51,19 @@ export type History = {
 /** `group` has all lanes of the variant. */
 export function historyOf(run: Run, variant: number, group: LaneGroup): History {
   const trace = run.traces[variant]
-  const { nodes, messages } = buildCluster(run, variant, group)
+  const cluster = buildCluster(run, variant, group)
+  const { nodes, messages } = cluster
   const ofLanes = group.lanes.flatMap((lane) => {
     const { name } = nodeNamed(nodes, lane.name) ?? nodes[0]
     return lane.tracks.flatMap((track) => timersIn(lane, track, name))
   })
-  // A request's timer is in the lane of its batch, in that of its broker, and in a wait. The first of them counts.
-  const copies = groupBy(
-    [...ofLanes, ...timersOfWaits(run, variant, nodes)],
-    ({ setting, start, deadline }) => `${setting} ${start} ${deadline}`,
-  )
-  const isHub = (timer: Timer): boolean => nodes.some(({ name, isHub }) => isHub && name === timer.node)
-  const timers = [...copies.values()].flatMap(([first, ...others]) => [
-    first,
-    ...others.filter((other) => other.node !== first.node && !isHub(first) && !isHub(other)),
-  ])
+  // The lanes of a batch and of its broker can have the same timer. Equal sawteeth of other nodes are different timers.
+  const copies = groupBy(ofLanes, identityOf)
+  const isAtHub = ({ node }: Timer): boolean => node === nodes[0].name && nodes[0].isHub === true
+  const timers = [
+    ...[...copies.values()].flatMap((same) => (same.some(isAtHub) ? same[0] : same)),
+    ...timersOfWaits(run, variant, cluster, (timer) => copies.has(identityOf(timer))),
+  ]
   return {
     trace,
     nodes,
@@ -74,6 +72,8 @@ export function historyOf(run: Run, variant: number, group: LaneGroup): History 
     holds: group.lanes.flatMap((lane) => holdsIn(lane, nodeNamed(nodes, lane.name))),
   }
 }
+
+const identityOf = ({ setting, start, deadline }: Timer): string => `${setting} ${start} ${deadline}`
 
 const nodeNamed = (nodes: readonly ClusterNode[], name: string): ClusterNode | undefined =>
   nodes.find((node) => node.name.toLowerCase() === name.toLowerCase())
@@ -117,19 +117,28 @@ function timersIn(lane: Lane, track: Track, node: string): Timer[] {
   })
 }
 
-function timersOfWaits(run: Run, variant: number, nodes: readonly ClusterNode[]): Timer[] {
+/** Each stands at the node that has it in the cluster view. `isKnown` accepts those that a lane has too. */
+function timersOfWaits(
+  run: Run,
+  variant: number,
+  { nodes, timersAt }: ClusterHistory,
+  isKnown: (timer: Timer) => boolean,
+): Timer[] {
   const ids = new Set([measureOf(run), ...explainedIn(run, variant)])
-  const parts = [...ids].flatMap((id) => partsOf(waitsIn(run, variant), id))
+  const parts = [...ids].flatMap((id) => partsOf(waitsIn(run, variant), id)).sort((a, b) => a.to - b.to)
+  const timers = parts.flatMap(({ timer, to, row }): Timer[] => {
+    if (!timer || 2 * (to - timer.armedAt) < timer.deadline - timer.armedAt) return []
+    const { key, armedAt, deadline } = timer
+    const label = `${key} ${formatDuration(deadline - armedAt)}`
+    const period = { node: nodes[0].name, from: armedAt, to, label, tone: 'setting', row } as const
+    return [
+      { ...period, start: armedAt, deadline, setting: key, end: to >= deadline ? 'expires' : 'open', isDetail: false },
+    ]
+  })
   // Of several parts with the same timer, the last one has its end.
-  return parts
-    .sort((a, b) => b.to - a.to)
-    .flatMap(({ timer, to, row }): Timer[] => {
-      if (!timer || 2 * (to - timer.armedAt) < timer.deadline - timer.armedAt) return []
-      const { key, armedAt, deadline } = timer
-      const node = nodeOfRow({ trace: run.traces[variant], nodes }, row)
-      const label = `${key} ${formatDuration(deadline - armedAt)}`
-      const end = to >= deadline ? 'expires' : 'open'
-      const period = { node, from: armedAt, to, label, tone: 'setting', row } as const
-      return [{ ...period, start: armedAt, deadline, setting: key, end, isDetail: false }]
-    })
+  const distinct = new Map(timers.filter((timer) => !isKnown(timer)).map((timer) => [identityOf(timer), timer]))
+  return [...distinct.values()].map((timer) => {
+    const running = timersAt?.(Math.min(timer.to, timer.deadline) - 1)
+    return { ...timer, node: running?.find(({ deadline }) => deadline === timer.deadline)?.node ?? timer.node }
+  })
 }

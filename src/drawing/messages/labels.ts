@@ -28,19 +28,29 @@ export type Layer = {
   readonly labels: readonly Label[]
   /** What a label should not cover. */
   readonly lines: readonly (readonly [Point, Point])[]
+  /** What no label may cover. */
+  readonly reserved?: readonly Rect[]
 }
 
 /** The top left of a label, and the side at which its lines are aligned. */
-type Place = Point & { readonly anchor?: 'middle' | 'end' }
+type Place = Point & {
+  readonly anchor?: 'middle' | 'end'
+  /** It is a last resort, such as the far side of a lifeline. */
+  readonly isFar?: boolean
+  /** The most arrows that the label may cover here. A label on another arrow would seem to belong to that one. */
+  readonly maxArrows?: number
+}
 
 const LINE_HEIGHT = 15
-const MAX_LINES = 3
+const MAX_LINES = 4
 /** A place is worse for each line that it covers, for each step to a shorter text, and for each further line of text. */
-const COSTS = { covered: 10, shortened: 6, line: 2, place: 0.5 }
+const COSTS = { covered: 10, shortened: 6, line: 2, place: 0.3, far: 9 }
 
 /** The places to the right (1) or the left (-1) of `x`, with their middles at each of `ys`. */
 export const beside = (x: number, side: number, ys: readonly number[], { width, height }: Size): Place[] =>
   ys.map((y) => (side > 0 ? { x, y: y - height / 2 } : { x: x - width, y: y - height / 2, anchor: 'end' }))
+
+export const far = (places: readonly Place[]): Place[] => places.map((place) => ({ ...place, isFar: true }))
 
 function crosses([a, b]: Layer['lines'][number], { x, y, width, height }: Rect): boolean {
   const [left, right] = [Math.max(Math.min(a.x, b.x), x), Math.min(Math.max(a.x, b.x), x + width)]
@@ -51,29 +61,38 @@ function crosses([a, b]: Layer['lines'][number], { x, y, width, height }: Rect):
 
 type Option = { readonly box: Rect & Place; readonly lines: readonly string[]; readonly cost: number }
 
+/** A name can be broken after a dot or before a capital, but not between 2 small letters. */
+const splitsWord = (lines: readonly string[], words: string): boolean =>
+  lines.some(
+    (line, n) => n > 0 && /[a-z]$/.test(lines[n - 1]) && /^[a-z]/.test(line) && words.includes(lines[n - 1] + line),
+  )
+
 function optionsOf({ texts, widths, isBold = false, places }: Label): Option[] {
   const font = { ...FONT, isBold }
   return [...new Set(texts)].flatMap((words, shortened) =>
     widths.flatMap((most) => {
       const lines = wrap(words, font, most)
-      if (lines.length > MAX_LINES) return []
+      if (lines.length > MAX_LINES || splitsWord(lines, words)) return []
       const size = {
         width: Math.max(...lines.map((line) => textWidth(line, font))),
         height: lines.length * LINE_HEIGHT,
       }
-      // A break within a word counts as a further line.
-      const breaks = lines.length - (lines.join(' ') === words ? 1 : 0)
+      // A break within a word counts as 2 further lines.
+      const breaks = lines.length + (lines.join(' ') === words ? -1 : 1)
       const cost = shortened * COSTS.shortened + breaks * COSTS.line
-      return places(size).map((place, n) => ({ box: { ...place, ...size }, lines, cost: cost + n * COSTS.place }))
+      return places(size).map((place, n) => ({
+        box: { ...place, ...size },
+        lines,
+        cost: cost + n * COSTS.place + (place.isFar ? COSTS.far : 0),
+      }))
     }),
   )
 }
 
-/** `reserved` has the marks that no label may cover. */
-export function placeLabels(layers: readonly Layer[], reserved: readonly Rect[], frame: DiagramFrame): Shape[] {
+export function placeLabels(layers: readonly Layer[], frame: DiagramFrame): Shape[] {
   const { plot, palette } = frame
   const drawn = layers.flatMap(({ lines }) => lines)
-  const taken = [...reserved]
+  const taken = layers.flatMap(({ reserved = [] }) => reserved)
   const topics = new Set<string | undefined>()
   const isFree = (box: Rect): boolean =>
     box.x >= plot.x + 2 &&
@@ -86,16 +105,19 @@ export function placeLabels(layers: readonly Layer[], reserved: readonly Rect[],
     if (label.topic && topics.has(label.topic)) return []
     const options = optionsOf(label)
       .filter(({ box }) => isFree(box))
-      .map((option) => ({ ...option, covered: drawn.filter((line) => crosses(line, option.box)).length }))
-    const best = least(options, ({ cost, covered }) => cost + covered * COSTS.covered)
+      .map((option) => ({ ...option, covered: drawn.filter((line) => crosses(line, option.box)) }))
+      .filter(({ box, covered }) => covered.filter(([a, b]) => a.x !== b.x).length <= (box.maxArrows ?? Infinity))
+    const best = least(options, ({ cost, covered }) => cost + covered.length * COSTS.covered)
     if (!best) return []
-    const { anchor, ...box } = best.box
+    const { anchor, isFar: _far, maxArrows: _most, ...box } = best.box
     taken.push({ ...box, x: box.x - 3, width: box.width + 6 })
     topics.add(label.topic)
     const x = box.x + box.width * (anchor === 'end' ? 1 : anchor ? 0.5 : 0)
     const style = { ...FONT, color: label.color, isBold: !!label.isBold, ...(anchor && { anchor }) }
     return [
-      ...(best.covered > 0 ? [rect(`${label.key} ground`, box, { rx: 3, fill: palette.card, opacity: 0.9 })] : []),
+      ...(best.covered.length > 0 || label.isBold
+        ? [rect(`${label.key} ground`, box, { rx: 3, fill: palette.card, opacity: 0.9 })]
+        : []),
       ...best.lines.map((line, n) =>
         text(`${label.key} ${anchor} ${n}`, line, { x, y: box.y + (n + 0.5) * LINE_HEIGHT }, style),
       ),

@@ -2,7 +2,8 @@
 
 import { countBefore, notableRows } from '../../../analysis/results/notableEvents.ts'
 import type { Compared } from '../../../analysis/results/result.ts'
-import { initialEvent } from '../../../analysis/results/view.ts'
+import type { ShownTab } from '../../../analysis/results/shownTab.ts'
+import { initialEvent, initialRangeOf } from '../../../analysis/results/view.ts'
 import type { Lane } from '../../../base/core/lanes/lane.ts'
 import { memoize } from '../../../base/core/memoize.ts'
 import { clipRange } from '../../../base/core/range.ts'
@@ -72,6 +73,15 @@ export function selectLane(variant: number, lane: Lane): void {
   const isOther = state.run !== undefined && selectedEvent(state)?.variant !== variant
   const selected = isOther && state.run && (lastEventRef(state.run, playhead, variant) ?? { variant, row: 0 })
   setAppState({ node: lane.id, ...(selected && { selected, playhead }) })
+}
+
+/** Opens a tab. The Messages tab has its own initial range, which it gets unless the user has chosen a range or a moment. */
+export function showPicture(shown: ShownTab): void {
+  const { run, range, opens, selected, playhead, compared, tab: before } = appState()
+  const tab = shown === 'timeline' ? undefined : shown
+  const follows = run && range === opens && !selected && playhead === undefined && [tab, before].includes('messages')
+  const initial = follows ? initialRangeOf(tab, run, comparedIn(run, compared)) : undefined
+  setAppState({ tab, ...(tab === 'sweep' && { playing: false }), ...(follows && { range: initial, opens: initial }) })
 }
 
 export const withoutSweep = ({ tab }: AppState): Partial<AppState> => (tab === 'sweep' ? { tab: undefined } : {})

@@ -5,7 +5,7 @@
 // what the edit was about. If the user has not zoomed, the range moves to the new result too.
 
 import { measureOf } from '../../../analysis/results/measures.ts'
-import { initialRange } from '../../../analysis/results/view.ts'
+import { initialRangeOf } from '../../../analysis/results/view.ts'
 import { isEqual } from '../../../base/core/isEqual.ts'
 import { comparedIn } from '../results.ts'
 import type { AppState, Run } from '../state.ts'
@@ -29,7 +29,7 @@ export function viewAfterRun(state: AppState, run: Run, reason: RunReason): Part
   const edited = last && selectionAfterEdit(next, state, run)
   // The axis must not move under the pointer.
   const follows = last ? state.range === state.opens && !isDrag(state.gesture) : state.picksRange && !state.range
-  const range = follows ? initialRange(run, comparedIn(run, next.compared)) : undefined
+  const range = follows ? initialRangeOf(state.tab, run, comparedIn(run, next.compared)) : undefined
   return { selected: next.selected, ...variants, ...edited, ...(follows && { range, opens: range }) }
 }
 

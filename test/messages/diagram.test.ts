@@ -1,0 +1,136 @@
+// The Messages view: what its diagrams show, and that they stay readable.
+
+import { describe, expect, test } from 'vitest'
+import { snapshotOf } from '../../src/analysis/export/snapshotOf.ts'
+import { isStepBased } from '../../src/analysis/results/instantText.ts'
+import { runScenario } from '../../src/analysis/results/runScenario.ts'
+import { allPresets } from '../../src/base/scenario/findPreset.ts'
+import { overlap } from '../../src/drawing/cluster/shapes.ts'
+import { toSvg } from '../../src/drawing/image/svg.ts'
+import { shapesWithCursor } from '../../src/drawing/messages/cursor.ts'
+import { drawDiagram } from '../../src/drawing/messages/diagram.ts'
+import { excerptsOf } from '../../src/drawing/messages/excerpt.ts'
+import { AXIS_WIDTH, arrange } from '../../src/drawing/messages/frame.ts'
+import { historyOf } from '../../src/drawing/messages/history.ts'
+import { palettes } from '../../src/drawing/svg/palette.ts'
+import { textWidth } from '../../src/drawing/svg/text.ts'
+import { variantsOf } from '../support/pictures.ts'
+import { presetScenario } from '../support/run.ts'
+
+function opened(scenario, range = {}) {
+  const run = runScenario({ ...scenario, view: { tab: 'messages', ...range } })
+  return snapshotOf({ ...run, variants: variantsOf(run) }, { url: undefined, date: '' })
+}
+
+const byLink = (link: string, range = {}) =>
+  opened(presetScenario(allPresets().find((each) => each.link === link).id, 1), range)
+
+/** The diagrams of the compared variants, for each width of the picture. */
+function diagramsOf(run, widths = [1110]) {
+  const variants = run.compared.filter((variant) => variant !== undefined)
+  const histories = variants.map((variant) => historyOf(run, variant, run.groups[variant]))
+  return widths.flatMap((room) => {
+    const { width, lifelines } = arrange(variants.length, room)
+    const options = { width: AXIS_WIDTH + width, height: 520, range: run.range, palette: palettes.light, hasAxis: true }
+    return excerptsOf(histories, run.range, lifelines).map((excerpt) => drawDiagram(excerpt, options))
+  })
+}
+
+const shapesOf = (diagram, row?: number) => shapesWithCursor(diagram, { at: 0, row, marked: undefined })
+const wordsOf = ({ labels }): string =>
+  labels
+    .flatMap(({ text }) => text ?? [])
+    .join(' ')
+    .replace(/\s/g, ' ')
+
+function flawsOf(diagram): string[] {
+  const shapes = shapesOf(diagram)
+  const boxes = shapes.flatMap(({ text, attributes }) => {
+    if (!text) return []
+    const width = textWidth(text, { size: attributes['font-size'], isBold: attributes['font-weight'] === 'bold' })
+    const x = attributes.x - width * ({ middle: 0.5, end: 1 }[attributes['text-anchor']] ?? 0)
+    return { text, x, y: attributes.y - 10, width, height: 12 }
+  })
+  const { width, height } = diagram.frame
+  return [
+    ...boxes.flatMap((a, n) => boxes.slice(0, n).flatMap((b) => (overlap(a, b) ? `${a.text} overlaps ${b.text}` : []))),
+    ...boxes.flatMap((box) =>
+      box.x < 0 || box.y < 0 || box.x + box.width > width || box.y + box.height > height ? `${box.text} is cut` : [],
+    ),
+    ...shapes.flatMap(({ key, attributes }) =>
+      /NaN|Infinity/.test(Object.values(attributes).join()) ? `${key} has no place` : [],
+    ),
+    ...(new Set(shapes.map(({ key }) => key)).size < shapes.length ? ['2 shapes have the same key'] : []),
+  ]
+}
+
+test.each(allPresets().filter(({ scenario }) => !isStepBased(scenario)))(
+  '$id has messages, and no label overlaps or is cut',
+  ({ scenario }) => {
+    const diagrams = diagramsOf(opened(scenario), [1110, 390])
+    expect(diagrams.some(({ targets }) => targets.some(({ key }) => key.startsWith('message')))).toBe(true)
+    expect(diagrams.flatMap(flawsOf)).toEqual([])
+  },
+)
+
+describe('the example of KIP-1236', () => {
+  const run = byLink('kip1236')
+  const [long, short] = diagramsOf(run)
+
+  test('opens on the first fetch timer that expires', () => expect(run.range).toEqual({ from: 0, to: 1315 }))
+
+  test('keeps a stored range', () =>
+    expect(byLink('kip1236', { from: 0, to: 900 }).range).toEqual({ from: 0, to: 900 }))
+
+  test('has its messages, the held Fetch, the timers and the change of state', () => {
+    for (const words of [
+      'BeginQuorumEpoch',
+      'Fetch response',
+      'waits up to 500 ms',
+      'fetch timer 700 ms',
+      'expires',
+      'Candidate',
+    ])
+      expect(wordsOf(short)).toContain(words)
+    expect(wordsOf(long)).toContain('reset, 300 ms left')
+    expect(wordsOf(long)).not.toContain('expires')
+  })
+
+  test('is to scale', () => {
+    const { box } = short.bars.find(({ timer }) => timer.end === 'expires')
+    expect(box.height / short.frame.plot.height).toBeCloseTo(700 / 1315)
+  })
+
+  test('marks the selected timer', () => {
+    const marked = shapesOf(short, run.selected.row).filter(({ attributes }) => attributes.class === 'selected')
+    expect(marked.map(({ key }) => key)).toEqual(['selected timer'])
+  })
+
+  test('is the picture of its image', () => expect(toSvg(run).text).toContain('>BeginQuorumEpoch, epoch 1<'))
+})
+
+test('repeats are folded, and a folded message is drawn when it is selected', () => {
+  const [crash] = diagramsOf(byLink('frozen'))
+  const requests = crash.excerpt.messages.filter(({ text, to }) => text === 'PRODUCE' && to === 'broker 2')
+  expect(wordsOf(crash)).toContain(`Produce, ${requests.length} times`)
+  expect(shapesOf(crash, requests[3].row).map(({ key }) => key)).toContain('selected message')
+})
+
+test('a failover has the old and the new leader, and the session timer at its broker', () => {
+  const [{ excerpt }] = diagramsOf(byLink('frozen'))
+  expect(excerpt.nodes.map(({ name }) => name)).toEqual(['producer', 'broker 1', 'broker 2', 'controller'])
+  expect(excerpt.omitted).toEqual(['broker 3'])
+  expect(excerpt.timers.find(({ setting }) => setting === 'broker.session.timeout.ms').node).toBe('broker 1')
+})
+
+test('a lost message ends in a cross', () => {
+  const [diagram] = diagramsOf(byLink('enough'))
+  expect(diagram.marks.filter(({ key }) => key.endsWith('cross'))).toHaveLength(1)
+  expect(wordsOf(diagram)).toContain('Fetch response lost')
+})
+
+test('the image of a lab that counts steps has its timeline', () => {
+  const run = byLink('elr')
+  const { view: _, ...scenario } = run.scenario
+  expect(toSvg(run).text).toBe(toSvg({ ...run, scenario }).text)
+})
