@@ -7,10 +7,9 @@ import { boxOf, expectNoHorizontalScroll } from './measure.ts'
 test.beforeEach(holdTrials)
 test.use({ viewport: { width: 1440, height: 900 } })
 
-const SHORT = '700 ms fetch timeout'
-
-const diagram = (page: Page) => page.getByRole('region', { name: SHORT })
-const gripOf = (page: Page) => page.getByRole('slider', { name: `controller.quorum.fetch.timeout.ms timer, ${SHORT}` })
+/** That of the fetch timeout of 700 ms. Its name changes with the value. */
+const diagram = (page: Page) => page.locator('.messages').getByRole('region').nth(1)
+const gripOf = (page: Page) => diagram(page).getByRole('slider', { name: 'controller.quorum.fetch.timeout.ms timer' })
 const axisOf = (page: Page) =>
   page
     .locator('.messages-picture')
@@ -33,7 +32,7 @@ async function openMessages(page: Page): Promise<void> {
 test('a click selects a message, and the link and the embed show the same view', async ({ page }) => {
   await openMessages(page)
   await diagram(page)
-    .getByRole('button', { name: /^900\sms: Fetch response from n1 to n2/ })
+    .getByRole('button', { name: /^900\sms: Fetch response, ignored from n1 to n2/ })
     .click()
   await expect(page.locator('.clock')).toHaveText(/^900\sms/)
   await expect(diagram(page).locator('path.selected')).toHaveCount(2)

@@ -106,7 +106,7 @@ describe('the example of KIP-1236', () => {
     expect(marked.map(({ key }) => key)).toEqual(['selected timer'])
   })
 
-  test('is the picture of its image', () => expect(toSvg(run).text).toContain('>BeginQuorumEpoch, epoch 1<'))
+  test('is the picture of its image', () => expect(toSvg(run).text).toContain('>expires<'))
 })
 
 test('repeats are folded, and a folded message is drawn when it is selected', () => {

@@ -1,7 +1,7 @@
 // What the Messages view can draw of one variant. Times are in ms.
 //
 // The participants and the messages are those of the cluster view, which has them from the same sequence as the Mermaid
-// export. The timers are those of the timeline: the brackets and sawteeth of its lanes, and the timers of the measured waits.
+// export. The timers are those of the timeline: the brackets and sawteeth of its lanes.
 
 import { measureOf } from '../../analysis/results/measures.ts'
 import type { Run } from '../../analysis/results/run.ts'
@@ -48,22 +48,28 @@ export type History = {
   readonly holds: readonly Period[]
 }
 
+const NO_NODE = ''
+
 /** `group` has all lanes of the variant. */
 export function historyOf(run: Run, variant: number, group: LaneGroup): History {
   const trace = run.traces[variant]
-  const cluster = buildCluster(run, variant, group)
-  const { nodes, messages } = cluster
+  const { nodes, messages, timersAt } = buildCluster(run, variant, group)
   const ofLanes = group.lanes.flatMap((lane) => {
-    const { name } = nodeNamed(nodes, lane.name) ?? nodes[0]
-    return lane.tracks.flatMap((track) => timersIn(lane, track, name))
+    const node = nodeNamed(nodes, lane.name)?.name ?? NO_NODE
+    return lane.tracks.flatMap((track) => timersIn(lane, track, node))
   })
-  // The lanes of a batch and of its broker can have the same timer. Equal sawteeth of other nodes are different timers.
-  const copies = groupBy(ofLanes, identityOf)
-  const isAtHub = ({ node }: Timer): boolean => node === nodes[0].name && nodes[0].isHub === true
-  const timers = [
-    ...[...copies.values()].flatMap((same) => (same.some(isAtHub) ? same[0] : same)),
-    ...timersOfWaits(run, variant, cluster, (timer) => copies.has(identityOf(timer))),
-  ]
+  // A timer of another lane, such as that of a batch or a wait, stands at the node that has it in the cluster view.
+  const placed = (timer: Timer): Timer => {
+    const running = timersAt?.(Math.min(timer.to, timer.deadline) - 1)
+    return { ...timer, node: running?.find(({ deadline }) => deadline === timer.deadline)?.node ?? nodes[0].name }
+  }
+  // Several lanes can have the same timer. Equal timers in the lanes of 2 nodes are different ones.
+  const timers = [...groupBy(ofLanes, identityOf).values()].flatMap((same) => {
+    const [first] = same
+    if (first.node === NO_NODE) return placed(first)
+    const isDetail = same.every((timer) => timer.isDetail || timer.node !== NO_NODE)
+    return same.flatMap((timer) => (timer.node === NO_NODE ? [] : { ...timer, isDetail: isDetail && timer.isDetail }))
+  })
   return {
     trace,
     nodes,
@@ -114,31 +120,5 @@ function timersIn(lane: Lane, track: Track, node: string): Timer[] {
     const name = setting?.replace(/^(?:\w+\.)*(\w+)\.timeout\.ms$/, '$1 timer') ?? 'timer'
     const label = `${name} ${formatDuration(deadline - start)}`
     return [{ ...timer, start, label, end: period.label.startsWith('margin') ? 'reset' : end }]
-  })
-}
-
-/** Each stands at the node that has it in the cluster view. `isKnown` accepts those that a lane has too. */
-function timersOfWaits(
-  run: Run,
-  variant: number,
-  { nodes, timersAt }: ClusterHistory,
-  isKnown: (timer: Timer) => boolean,
-): Timer[] {
-  const ids = new Set([measureOf(run), ...explainedIn(run, variant)])
-  const parts = [...ids].flatMap((id) => partsOf(waitsIn(run, variant), id)).sort((a, b) => a.to - b.to)
-  const timers = parts.flatMap(({ timer, to, row }): Timer[] => {
-    if (!timer || 2 * (to - timer.armedAt) < timer.deadline - timer.armedAt) return []
-    const { key, armedAt, deadline } = timer
-    const label = `${key} ${formatDuration(deadline - armedAt)}`
-    const period = { node: nodes[0].name, from: armedAt, to, label, tone: 'setting', row } as const
-    return [
-      { ...period, start: armedAt, deadline, setting: key, end: to >= deadline ? 'expires' : 'open', isDetail: false },
-    ]
-  })
-  // Of several parts with the same timer, the last one has its end.
-  const distinct = new Map(timers.filter((timer) => !isKnown(timer)).map((timer) => [identityOf(timer), timer]))
-  return [...distinct.values()].map((timer) => {
-    const running = timersAt?.(Math.min(timer.to, timer.deadline) - 1)
-    return { ...timer, node: running?.find(({ deadline }) => deadline === timer.deadline)?.node ?? timer.node }
   })
 }

@@ -70,7 +70,8 @@ const splitsWord = (lines: readonly string[], words: string): boolean =>
 function optionsOf({ texts, widths, isBold = false, places }: Label): Option[] {
   const font = { ...FONT, isBold }
   return [...new Set(texts)].flatMap((words, shortened) =>
-    widths.flatMap((most) => {
+    widths.flatMap((most, nth) => {
+ if (nth > 0 && textWidth(words, font) <= most) return []
       const lines = wrap(words, font, most)
       if (lines.length > MAX_LINES || splitsWord(lines, words)) return []
       const size = {
@@ -89,6 +90,20 @@ function optionsOf({ texts, widths, isBold = false, places }: Label): Option[] {
   )
 }
 
+/** The free option with the lowest cost, including that of the lines which it covers. */
+function bestOption(options: Option[], isFree: (box: Rect) => boolean, drawn: Layer['lines']): (Option & { covered: number }) | undefined {
+  let best: ReturnType<typeof bestOption>
+  for (const option of options.sort((a, b) => a.cost - b.cost)) {
+    if (best && option.cost >= best.cost) break
+    if (!isFree(option.box)) continue
+    const covered = drawn.filter((line) => crosses(line, option.box))
+    const cost = option.cost + covered.length * COSTS.covered
+    const isClear = covered.filter(([a, b]) => a.x !== b.x).length <= (option.box.maxArrows ?? Infinity)
+    if (isClear && cost < (best?.cost ?? Infinity)) best = { ...option, cost, covered: covered.length }
+  }
+  return best
+}
+
 export function placeLabels(layers: readonly Layer[], frame: DiagramFrame): Shape[] {
   const { plot, palette } = frame
   const drawn = layers.flatMap(({ lines }) => lines)
@@ -103,11 +118,7 @@ export function placeLabels(layers: readonly Layer[], frame: DiagramFrame): Shap
   const labels = layers.flatMap((layer) => layer.labels).sort((a, b) => a.rank - b.rank)
   return labels.flatMap((label) => {
     if (label.topic && topics.has(label.topic)) return []
-    const options = optionsOf(label)
-      .filter(({ box }) => isFree(box))
-      .map((option) => ({ ...option, covered: drawn.filter((line) => crosses(line, option.box)) }))
-      .filter(({ box, covered }) => covered.filter(([a, b]) => a.x !== b.x).length <= (box.maxArrows ?? Infinity))
-    const best = least(options, ({ cost, covered }) => cost + covered.length * COSTS.covered)
+    const best = bestOption(optionsOf(label), isFree, drawn)
     if (!best) return []
     const { anchor, isFar: _far, maxArrows: _most, ...box } = best.box
     taken.push({ ...box, x: box.x - 3, width: box.width + 6 })
@@ -115,7 +126,7 @@ export function placeLabels(layers: readonly Layer[], frame: DiagramFrame): Shap
     const x = box.x + box.width * (anchor === 'end' ? 1 : anchor ? 0.5 : 0)
     const style = { ...FONT, color: label.color, isBold: !!label.isBold, ...(anchor && { anchor }) }
     return [
-      ...(best.covered.length > 0 || label.isBold
+      ...(best.covered > 0 || label.isBold
         ? [rect(`${label.key} ground`, box, { rx: 3, fill: palette.card, opacity: 0.9 })]
         : []),
       ...best.lines.map((line, n) =>
