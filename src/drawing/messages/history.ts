@@ -3,11 +3,7 @@
 // The participants and the messages are those of the cluster view, which has them from the same sequence as the Mermaid
 // export. The timers are those of the timeline: the brackets and sawteeth of its lanes.
 
-import { measureOf } from '../../analysis/results/measures.ts'
 import type { Run } from '../../analysis/results/run.ts'
-import { waitsIn } from '../../analysis/results/run.ts'
-import { explainedIn } from '../../analysis/results/table.ts'
-import { partsOf } from '../../analysis/results/wait.ts'
 import { groupBy } from '../../base/core/groupBy.ts'
 import { isMostlyUsed } from '../../base/core/lanes/columns.ts'
 import { type Lane, type LaneGroup, type Tone, type Track, timerSourceOf, tones } from '../../base/core/lanes/lane.ts'
@@ -15,7 +11,7 @@ import type { Range } from '../../base/core/range.ts'
 import { formatDuration } from '../../base/core/text/duration.ts'
 import { subjectAt, type Trace } from '../../base/core/trace/trace.ts'
 import { buildCluster } from '../cluster/build.ts'
-import type { ClusterHistory, ClusterMessage, ClusterNode } from '../cluster/cluster.ts'
+import type { ClusterMessage, ClusterNode } from '../cluster/cluster.ts'
 
 /** A time at a participant, such as a state or a request that it holds. */
 export type Period = Range & {

@@ -1,6 +1,5 @@
 // Finds places for the labels of a diagram. No label overlaps another or leaves the diagram. One without room is left out.
 
-import { least } from 'd3'
 import { FONT, overlap } from '../cluster/shapes.ts'
 import { type Point, type Rect, rect, type Shape, type Size, text } from '../svg/shapes.ts'
 import { textWidth, wrap } from '../svg/text.ts'
@@ -71,7 +70,7 @@ function optionsOf({ texts, widths, isBold = false, places }: Label): Option[] {
   const font = { ...FONT, isBold }
   return [...new Set(texts)].flatMap((words, shortened) =>
     widths.flatMap((most, nth) => {
- if (nth > 0 && textWidth(words, font) <= most) return []
+      if (nth > 0 && textWidth(words, font) <= most) return []
       const lines = wrap(words, font, most)
       if (lines.length > MAX_LINES || splitsWord(lines, words)) return []
       const size = {
@@ -91,7 +90,11 @@ function optionsOf({ texts, widths, isBold = false, places }: Label): Option[] {
 }
 
 /** The free option with the lowest cost, including that of the lines which it covers. */
-function bestOption(options: Option[], isFree: (box: Rect) => boolean, drawn: Layer['lines']): (Option & { covered: number }) | undefined {
+function bestOption(
+  options: Option[],
+  isFree: (box: Rect) => boolean,
+  drawn: Layer['lines'],
+): (Option & { covered: number }) | undefined {
   let best: ReturnType<typeof bestOption>
   for (const option of options.sort((a, b) => a.cost - b.cost)) {
     if (best && option.cost >= best.cost) break
