@@ -131,7 +131,9 @@ async function timeAnswer(lab) {
   }
   document.querySelector('.destinations .current').click()
   await until('.destinations .dropdown-panel')
-  ;[...document.querySelectorAll('.destinations .dropdown-panel button')].find(({ textContent }) => textContent === lab).click()
+  ;[...document.querySelectorAll('.destinations .dropdown-panel button')]
+    .find(({ textContent }) => textContent === lab)
+    .click()
   const start = await until('.answer-table[aria-busy=true]')
   const table = await until('.answer-table[data-complete]')
   return [table - start, (await until('.answer-table[aria-busy=false]')) - start]

@@ -85,12 +85,12 @@ export const answers: PresetAnswers = {
     {
       when: ['v1.pending > 0', 'v2.retries > 0', 'timeout > 0', 'failure > 0'],
       moments: { timeout: 'v2, request-timed-out', failure: 'v2, CALLBACK, NetworkException' },
-      text: 'KIP-19 added the request timeout of {v2.request.timeout.ms}. Kafka 0.9 retries, and then fails the record with NetworkException.',
+      text: 'KIP-19 added the request timeout. Kafka 0.9 retries after {v2.request.timeout.ms}, and then fails the record with NetworkException.',
     },
     {
       when: ['v1.pending > 0', 'v2.retries = 0', 'timeout > 0', 'failure > 0'],
       moments: { timeout: 'v2, request-timed-out', failure: 'v2, CALLBACK, NetworkException' },
-      text: 'KIP-19 added the request timeout of {v2.request.timeout.ms}. Without a retry, Kafka 0.9 then fails the record with NetworkException.',
+      text: 'KIP-19 added the request timeout. Without a retry, Kafka 0.9 fails the record after {v2.request.timeout.ms} with NetworkException.',
     },
   ],
   'until-tcp-gives-up': [
