@@ -49,7 +49,7 @@ test.each([
   ['two-dead-of-three', { tcp_syn_retries: 1 }, 'The kernel ends the attempts in both releases'],
   ['claim-127-times-m', {}, 'The wait is 2 × 127 s if each server is tried once.'],
   ['claim-127-times-m', { tcp_syn_retries: 3 }, 'The wait is 2 × 15 s if each server is tried once.'],
-  ['mute-broker', { 'request.timeout.ms': 5000 }, 'Kafka 0.9 retries, and then fails the record'],
+  ['mute-broker', { 'request.timeout.ms': 5000 }, 'Kafka 0.9 retries after 5 s, and then fails the record'],
   ['mute-broker', { retries: 0 }, 'Without a retry'],
   ['broker-gc-pause', {}, 'A shorter session does not help.'],
   ['broker-gc-pause', { 'request.timeout.ms': 1000 }, 'The shorter session helps here'],

@@ -108,6 +108,6 @@ function resultOf(run: Run, variant: number, measure: string, event: number): Ma
   }
 }
 
-/** The first sentence, without a label that the place of its line makes needless. */
+/** The first sentence, without its label, because the place of its line says the same. */
 const briefOf = ({ description }: CauseLink): string =>
   capitalize(toPlainText(description).replace(/^(Fault|Later): /, '')).split(/(?<=\.) (?=[A-Z])/)[0]
