@@ -124,7 +124,7 @@ export const answers: PresetAnswers = {
     {
       when: ['v1.timeouts > 0', 'v1.elections = 0', 'v2.timeouts = 0', 'reset < expires'],
       moments: { expires: 'v1, ROLE, n2, Prospective', reset: 'v1, FETCH_TIMER, n2, #2' },
-      text: 'n2 times out at {expires} under a healthy leader. Unlike in the KIP, a response first resets its timer at {reset}.',
+      text: 'n2 becomes Prospective at {expires} under a healthy leader. Unlike in the KIP, a response first resets its timer at {reset}.',
     },
     {
       when: ['v1.timeouts > 0', 'v1.elections = 0', 'v2.timeouts = 0'],
