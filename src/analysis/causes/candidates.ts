@@ -43,7 +43,7 @@ export type Candidates = {
 
 export function candidatesOf(model: LabModel, { scenario, measure, base, trace }: CauseSubject): Candidates {
   const inForce = (keys: readonly string[]): string[] => [...new Set(keys)].map((key) => idInForce(scenario, key))
-  const stated = inForce(model.statements(trace, scenario, measure).flatMap(({ about }) => about))
+  const stated = inForce(model.statements(trace, scenario, measure).flatMap(({ suspects }) => suspects))
   const shares = sharesOf(partsOf(model.waits?.(trace, scenario, 0) ?? [], measure))
   const expired = inForce(shares.flatMap(({ rule }) => rule.setting ?? []))
   const keys = [...stated, ...expired, ...inForce(keysInTrace(trace, base.readings[measure]?.row ?? -1))]

@@ -96,7 +96,7 @@ export function chanceOf(
     sides.flatMap(({ subject: { trace, scenario: alone } }) =>
       model
         .statements(trace, alone, main)
-        .flatMap(({ about, text }) => (about.includes('seed') ? ` ${capitalize(toPlainText(text))}.` : [])),
+        .flatMap(({ about, text }) => (about?.includes('seed') ? ` ${capitalize(toPlainText(text))}.` : [])),
     ),
   )
   const limit = limits.size === 1 ? [...limits][0] : ''

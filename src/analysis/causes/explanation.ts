@@ -29,7 +29,7 @@ export function explanationOf(model: LabModel, subject: CauseSubject, finding: C
   const { cause, main, limit, faults, behavior } = finding
   const changes = [...(limit?.changes ?? []), ...((cause.kind !== 'fault' && main?.changes) || [])]
   const statements = model.statements(trace, scenario, measure)
-  const isUnbounded = base.readings[measure]?.atLeast && statements.some(({ about }) => about.includes('unbounded'))
+  const isUnbounded = base.readings[measure]?.atLeast && statements.some(({ about }) => about?.includes('unbounded'))
   const other = behavior
     ? nameBehavior(scenario, behavior)
     : cause.kind === 'fault'
@@ -47,9 +47,10 @@ export function explanationOf(model: LabModel, subject: CauseSubject, finding: C
       : cause.kind === 'fault'
         ? ['faults']
         : []
-  const own = statements.find(({ about }) =>
-    ids.length > 0 ? ids.every((id) => about.some((each) => idInForce(scenario, each) === id)) : about.length === 0,
-  )?.text
+  const own = statements.find(({ suspects, about = [] }) => {
+    const topics = [...suspects.map((each) => idInForce(scenario, each)), ...about]
+    return ids.length > 0 ? ids.every((id) => topics.includes(id)) : topics.length === 0
+  })?.text
   const general =
     deciders.length > 0
       ? ['this is decided by ', ...joinWithAnd(deciders.map(nameOf))]

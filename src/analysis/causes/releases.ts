@@ -48,7 +48,7 @@ export function releaseNoteOf(
         return ['new default ', code(`${id}=${values[Number(variant > other)]}`), references && ` (${references})`]
       const said = model
         .statements(subject.trace, subject.scenario, subject.measure)
-        .find(({ about }) => about.includes(id) && !about.includes('faults'))?.text
+        .find(({ suspects, about }) => suspects.includes(id) && !about?.includes('faults'))?.text
       if (said && countWords(said) <= MAX_WORDS)
         return [...said, references && !toPlainText(said).includes(references) ? ` (${references})` : '']
       return [references ? `changed by ${references}` : `changed: "${label}"`]
@@ -64,7 +64,7 @@ export function* fixedBehaviorOf(
   tester: Tester,
 ): Experiment<SwitchName | undefined> {
   if (!isBad(base.readings[measure])) return undefined
-  const named = tester.model.statements(trace, scenario, measure).at(0)?.about ?? []
+  const named = tester.model.statements(trace, scenario, measure).at(0)?.suspects ?? []
   const [variant] = scenario.variants
   for (const name of switchesOf(scenario, variant.kafka).filter((each) => named.includes(each))) {
     const latest = releaseSwitchValue(latestReleaseOf(scenario), name)

@@ -123,22 +123,25 @@ export type Analysis = {
   readonly advice?: readonly (readonly Advice[])[]
 }
 
-/** What a lab can say about a run, as its trace shows it. An explanation uses it only if runs confirm an input of `about`. */
+/** What a lab can say about a run, as its trace shows it. An explanation uses it only if trials confirm what it is about. */
 export type Statement = {
+  /** The ids of the inputs and the names of the switches whose effect it describes, in the order to test. */
+  readonly suspects: readonly string[]
   /**
-   * The ids of inputs and the names of switches whose effect it describes. `faults` stands for the faults, `unbounded` for
-   * a wait without a timeout, and `seed` for the range over seeds. If it is empty, it says what happens and names no cause.
+   * What else it describes: the faults, a wait without a timeout, or the range over seeds. Without suspects and without
+   * this, it says what happens and names no cause.
    */
-  readonly about: readonly string[]
+  readonly about?: readonly ('faults' | 'unbounded' | 'seed')[]
   /** A clause without a period. */
   readonly text: RichText
 }
 
 /** A statement about the settings that its text names as code, and about `others`. */
 export const statement = (text: RichText, ...others: readonly string[]): Statement => ({
-  about: [
+  suspects: [
     ...text.flatMap((part) => (typeof part !== 'string' && part.as === 'code' ? part.text.split('=')[0] : [])),
-    ...others,
+    ...others.filter((each) => !['faults', 'unbounded', 'seed'].includes(each)),
   ],
+  about: (['faults', 'unbounded', 'seed'] as const).filter((each) => others.includes(each)),
   text,
 })

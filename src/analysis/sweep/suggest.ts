@@ -44,8 +44,8 @@ export function withSuggestions(run: Run): Scenario {
   const settings = likelyInputsOf(scenario).filter(({ keyIn }) => keyIn)
   const named = run.model
     .statements(run.traces[worst], alone, main)
-    .flatMap(({ about }) =>
-      about.flatMap((key) => settings.filter((input) => input.id === key && input.get(alone, 0) !== undefined)),
+    .flatMap(({ suspects }) =>
+      suspects.flatMap((key) => settings.filter((input) => input.id === key && input.get(alone, 0) !== undefined)),
     )
   const vary = scenario.vary ?? [(named[0] ?? settings[0]).id]
   const question = readQuestion(run.model, setQuestion(scenario, { vary }))

@@ -170,9 +170,9 @@ function detectionStatement({ trace, input, setting }: Described, part: OutagePa
     const end = part.to - part.from < input.config.sessionTimeout ? ' has passed since its last contact' : ' expires'
     return statement([`${broker} leads for `, timeOf(part), ', until ', timeout, end])
   }
-  const { text, about } = statement([...state, ' until ', timeout, ' removes it from the ISR after ', timeOf(part)])
+  const { text, suspects } = statement([...state, ' until ', timeout, ' removes it from the ISR after ', timeOf(part)])
   // The timeout is tested before acks, which only avoids the wait by giving up a guarantee.
-  return { text, about: about.toReversed() }
+  return { text, suspects: suspects.toReversed() }
 }
 
 function waitStatement(

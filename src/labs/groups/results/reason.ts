@@ -333,7 +333,7 @@ export const statements: LabModel['statements'] = (trace, scenario, measure) => 
       const found = settingValue(scenario, 0, keyInForce(key, run.world))
       return found ? statement([`${clause} (`, code(`${found.key}=${found.value}`), ')']) : []
     })
-    return [...named, { about: others, text: [clause] }, { about: [], text: [clause] }]
+    return [...named, statement([clause], ...others), { suspects: [], text: [clause] }]
   })
 }
 

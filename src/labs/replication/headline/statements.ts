@@ -55,7 +55,7 @@ export const statements: LabModel['statements'] = (trace, scenario, measure) => 
   return [
     ...own,
     ...aboutProtections(run),
-    ...own.slice(0, 1).map(({ text }) => ({ about: [], text })),
+    ...own.slice(0, 1).map(({ text }) => ({ suspects: [], text })),
     ...aboutAcknowledgments(run),
   ]
 }
@@ -168,14 +168,14 @@ function* aboutProtections({ trace, behavior, about }: Explained): Generator<Sta
     )
   if (behavior.watermarkNeedsMinIsr)
     yield {
-      about: ['watermarkNeedsMinIsr'],
+      suspects: ['watermarkNeedsMinIsr'],
       text: ['a record is not committed while the ISR is below ', code(MIN_ISR), ' (KAFKA-15583)'],
     }
 }
 
 function* aboutAcknowledgments({ trace, config, about }: Explained): Generator<Statement> {
   if (partitionOutcomes(trace).records.length === 0) yield statement(['the schedule produces no record'])
-  yield { ...about('acks', describeAcks(config.acks)), about: [] }
+  yield { ...about('acks', describeAcks(config.acks)), suspects: [] }
 }
 
 export const remarks: Required<LabModel>['remarks'] = ({ traces }, variants) => {

@@ -117,7 +117,7 @@ function withBrokerQueue({ scenario, trace, record }: Explained, failure: Statem
   const queue = `the broker serves 1 request at a time (${formatDuration(service)} each), and `
   return {
     ...failure,
-    about: [...failure.about, 'service'],
+    suspects: [...failure.suspects, 'service'],
     text: [queue, ...failure.text],
   }
 }
@@ -206,6 +206,7 @@ function aboutWorstCase({ scenario, status }: Explained): Statement[] {
   if (!ends || alone || terms.length < 2 || status === 'ok') return []
   return [
     {
+      suspects: [],
       about: ['seed'],
       text: [
         `in the worst case, a record fails after ${formatDuration(total)} (${terms.map(({ key }) => key).join(' + ')})`,
