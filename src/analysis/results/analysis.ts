@@ -135,13 +135,3 @@ export type Statement = {
   /** A clause without a period. */
   readonly text: RichText
 }
-
-/** A statement about the settings that its text names as code, and about `others`. */
-export const statement = (text: RichText, ...others: readonly string[]): Statement => ({
-  suspects: [
-    ...text.flatMap((part) => (typeof part !== 'string' && part.as === 'code' ? part.text.split('=')[0] : [])),
-    ...others.filter((each) => !['faults', 'unbounded', 'seed'].includes(each)),
-  ],
-  about: (['faults', 'unbounded', 'seed'] as const).filter((each) => others.includes(each)),
-  text,
-})

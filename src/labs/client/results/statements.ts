@@ -1,7 +1,6 @@
 // The words for how a setting, the kernel or a behavior acts in a client's run.
 
 import type { Statement } from '../../../analysis/results/analysis.ts'
-import { statement } from '../../../analysis/results/analysis.ts'
 import type { LabModel } from '../../../analysis/results/labModel.ts'
 import type { Share } from '../../../analysis/results/wait.ts'
 import { sharesOf } from '../../../analysis/results/wait.ts'
@@ -29,61 +28,66 @@ export const statements: LabModel['statements'] = (trace, scenario, measure) => 
   const isUnbounded = shares[0]?.rule === rules[UNBOUNDED_WAIT] || shares[0]?.rule.owner === 'client'
   const { send, attempts, onlyTarget, rebootstrapRow } = run
   const found = aboutSlowCluster(scenario)
-  const value = (key = ''): TextPiece => settingCode(scenario, 0, key)
-  if (measure === 'blocked' && send?.state === 'failed')
-    found.push(statement([value(ruleOf(trace, send.row).setting), ' ends the wait of send()']))
+  const value = (key: string): TextPiece => settingCode(scenario, 0, key)
+  if (measure === 'blocked' && send?.state === 'failed') {
+    const sendKey = ruleOf(trace, send.row).setting ?? ''
+    found.push({ suspects: [sendKey], text: [value(sendKey), ' ends the wait of send()'] })
+  }
   if (measure === 'producerId' && run.producerId?.at === undefined)
-    found.push(
-      statement(['with ', value('enable.idempotence'), ', no timeout ends the wait for the producer ID'], 'faults'),
-    )
-  if (rebootstrapRow >= 0)
-    found.push(
-      statement(
-        [value(ruleOf(trace, rebootstrapRow).setting), ' makes the client return to its bootstrap servers'],
-        'rebootstrap',
-        RECOVERY,
-      ),
-    )
+    found.push({
+      suspects: ['enable.idempotence'],
+      about: ['faults'],
+      text: ['with ', value('enable.idempotence'), ', no timeout ends the wait for the producer ID'],
+    })
+  const triggerKey = rebootstrapRow < 0 ? undefined : ruleOf(trace, rebootstrapRow).setting
+  if (triggerKey)
+    found.push({
+      suspects: [triggerKey, 'rebootstrap', RECOVERY],
+      text: [value(triggerKey), ' makes the client return to its bootstrap servers'],
+    })
   else if (setting(RECOVERY)?.value === 'none' && scenario.world.nodes.some(({ membership }) => membership === 'left'))
-    found.push(statement([value(RECOVERY), ' keeps the client at the brokers that it knows']))
+    found.push({ suspects: [RECOVERY], text: [value(RECOVERY), ' keeps the client at the brokers that it knows'] })
   const hasOtherAddress = attempts.some(({ row }) => fieldOf(trace, row, 'address') > 0)
   if (scenario.world.nodes.some(({ addresses }) => addresses > 1))
-    found.push(
-      statement([
+    found.push({
+      suspects: ['client.dns.lookup'],
+      text: [
         value('client.dns.lookup'),
         hasOtherAddress ? ' makes the client try the next address' : ' keeps the client at the first address',
-      ]),
-    )
-  if (onlyTarget !== undefined) found.push(statement([`every attempt goes to ${onlyTarget}`], 'nodeChoice', 'faults'))
-  if (connectsInParallel(run)) found.push(statement(['the client tries several brokers at once'], 'nodeChoice'))
+      ],
+    })
+  if (onlyTarget !== undefined)
+    found.push({ suspects: ['nodeChoice'], about: ['faults'], text: [`every attempt goes to ${onlyTarget}`] })
+  if (connectsInParallel(run))
+    found.push({ suspects: ['nodeChoice'], text: ['the client tries several brokers at once'] })
   if (isUnbounded)
-    found.push(
-      statement(
-        [attempts.at(-1)?.stalled ? 'no setup timeout ends the stalled handshake' : 'no timeout ends the wait'],
-        'faults',
-        'unbounded',
-      ),
-    )
+    found.push({
+      suspects: [],
+      about: ['faults', 'unbounded'],
+      text: [attempts.at(-1)?.stalled ? 'no setup timeout ends the stalled handshake' : 'no timeout ends the wait'],
+    })
   if (isUnbounded && attempts.at(-1)?.stalled && setting(IDLE))
-    found.push(statement(['only ', value(IDLE), ' ends the stalled handshake']))
+    found.push({ suspects: [IDLE], text: ['only ', value(IDLE), ' ends the stalled handshake'] })
   found.push(...aboutFirstBroker(trace))
   for (const wait of shares) {
     const key = setting(wait.rule.setting ?? '')?.key ?? wait.rule.setting
     if (wait.rule.owner === 'kernel' && (key === undefined || key === 'tcp_syn_linear_timeouts'))
-      found.push(statement(['the kernel keeps retrying the SYN, with growing pauses (', value('tcp_syn_retries'), ')']))
+      found.push({
+        suspects: ['tcp_syn_retries'],
+        text: ['the kernel keeps retrying the SYN, with growing pauses (', value('tcp_syn_retries'), ')'],
+      })
     else if (key === undefined) continue
-    else if (wait.rule.owner === 'kernel') found.push(statement(['the kernel (', value(key), `) ${verbOf(wait)}`]))
+    else if (wait.rule.owner === 'kernel')
+      found.push({ suspects: [key], text: ['the kernel (', value(key), `) ${verbOf(wait)}`] })
     else
       for (const each of [key, maximumKeyOf(key)])
-        found.push(
-          statement(
-            [
-              value(each),
-              ` ${verbOf(wait)}${each === key && wait.state === 'ended' && wait.to - wait.from > 1.5 * Number(setting(key)?.value) ? ', and doubles after a failure' : ''}`,
-            ],
-            ...(wait.state === 'ended' && key.includes('setup') ? ['setupTimeout'] : []),
-          ),
-        )
+        found.push({
+          suspects: [each, ...(wait.state === 'ended' && key.includes('setup') ? ['setupTimeout'] : [])],
+          text: [
+            value(each),
+            ` ${verbOf(wait)}${each === key && wait.state === 'ended' && wait.to - wait.from > 1.5 * Number(setting(key)?.value) ? ', and doubles after a failure' : ''}`,
+          ],
+        })
   }
   return found
 }
@@ -95,7 +99,12 @@ export function aboutSlowCluster(scenario: Scenario): Statement[] {
     const short = keys.filter((key) => Number(settingInForce(scenario, 0, key)?.value) <= ms)
     const names = joinWithAnd(short.map((key) => [settingCode(scenario, 0, key)]))
     return short.length > 0
-      ? [statement([`${what} takes ${formatDuration(ms)}, too long for `, ...names], 'latency', 'service')]
+      ? [
+          {
+            suspects: [...short, 'latency', 'service'],
+            text: [`${what} takes ${formatDuration(ms)}, too long for `, ...names],
+          },
+        ]
       : []
   }
   const setup = 'socket.connection.setup.timeout.ms'
@@ -110,9 +119,10 @@ export const aboutFirstBroker = (trace: Trace): Statement[] =>
   connectionAttemptsIn(trace, trace.rows)
     .slice(0, 1)
     .filter(({ end, readyAt }) => end === 'open' && readyAt !== undefined)
-    .map(({ name }) =>
-      statement([`the client tries ${name} first, which responds, so only the latency counts`], 'latency'),
-    )
+    .map(({ name }) => ({
+      suspects: ['latency'],
+      text: [`the client tries ${name} first, which responds, so only the latency counts`],
+    }))
 
 /** Whether the client started an attempt while an earlier one, which never succeeded, was in progress. */
 const connectsInParallel = ({ attempts }: ConnectionAnalysis): boolean =>

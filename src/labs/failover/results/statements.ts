@@ -1,6 +1,6 @@
 // What a run shows about the cause of each measure, as clauses. The shared analysis tests which of them applies.
 
-import { type Statement, statement } from '../../../analysis/results/analysis.ts'
+import type { Statement } from '../../../analysis/results/analysis.ts'
 import { formatResultDuration } from '../../../base/core/text/duration.ts'
 import { formatCount } from '../../../base/core/text/grammar.ts'
 import type { RichText, TextPiece } from '../../../base/core/text/richText.ts'
@@ -69,7 +69,13 @@ export function statements(trace: Trace, scenario: Scenario, measure: string): S
     .flatMap((part) => partStatement(run, part, parts) ?? [])
   if (measure === 'blocked') return [...blockStatements(run), ...ofOutage]
   if (measure === 'expired')
-    return [statement(['a broker sends no heartbeat for ', run.setting(sessionKeyOf(run.input.behavior))], 'faults')]
+    return [
+      {
+        suspects: [sessionKeyOf(run.input.behavior)],
+        about: ['faults'],
+        text: ['a broker sends no heartbeat for ', run.setting(sessionKeyOf(run.input.behavior))],
+      },
+    ]
   if (measure === 'lost') return lossStatements(run)
   if (measure === 'duplicates') return [...duplicateStatements(run), ...ofOutage]
   if (measure === 'failed' || measure === 'failedButWritten') return failureStatements(run)
@@ -89,7 +95,7 @@ export function partStatement(run: Described, part: OutagePart, all: readonly Ou
   const total = all.reduce((sum, { kind, from, to }) => (kind === part.kind ? sum + to - from : sum), 0)
   const lasts =
     part.endRow < 0 ? ['until the end of the run'] : ['for ', linkedNumber(formatResultDuration(total), part.endRow)]
-  const restart = ['startupTime', 'catchUpTime', sessionKeyOf(run.input.behavior), 'faults']
+  const restart = ['startupTime', 'catchUpTime', sessionKeyOf(run.input.behavior)]
   switch (part.kind) {
     case 'leader failed':
     case 'follower failed':
@@ -97,82 +103,96 @@ export function partStatement(run: Described, part: OutagePart, all: readonly Ou
     case 'producer waits':
       return part.wait && waitStatement(run, part, part.wait, run.nameOf(part.broker))
     case 'too few replicas':
-      return statement(
-        [
+      return {
+        suspects: [keys.minIsr, 'replicas', ...restart],
+        about: ['faults'],
+        text: [
           `with ${formatCount(run.input.assignments[0].length, 'replica')}, the ISR is smaller than `,
           setting(keys.minIsr),
           ' ',
           ...lasts,
           ', so the leader accepts no writes',
         ],
-        'replicas',
-        ...restart,
-      )
+      }
     case 'no leader':
-      return statement(
-        ['no in-sync replica is available ', ...lasts, ', so the partition has no leader'],
-        'replicas',
-        keys.unclean,
-        ...restart,
-      )
+      return {
+        suspects: ['replicas', keys.unclean, ...restart],
+        about: ['faults'],
+        text: ['no in-sync replica is available ', ...lasts, ', so the partition has no leader'],
+      }
     case 'no controller':
       return lacksMajorityIn(run.trace, part)
-        ? statement(['the controllers have no majority ', ...lasts, ', so no broker is fenced'], 'zones', 'faults')
-        : statement(['the active controller fails too, and the election takes ', timeOf(part)], 'electionTime')
+        ? {
+            suspects: ['zones'],
+            about: ['faults'],
+            text: ['the controllers have no majority ', ...lasts, ', so no broker is fenced'],
+          }
+        : {
+            suspects: ['electionTime'],
+            text: ['the active controller fails too, and the election takes ', timeOf(part)],
+          }
     case 'high watermark stuck':
-      return statement(
-        [
+      return {
+        suspects: ['request.timeout.ms', 'shrinkReleasesWrites'],
+        text: [
           'this release acknowledges nothing after an ISR shrink until the next append, which waits for ',
           setting('request.timeout.ms'),
         ],
-        'shrinkReleasesWrites',
-      )
+      }
     case 'election':
-      return statement(['the brokers take ', timeOf(part), ' to apply the change'], 'metadataDelay', 'metadataSpread')
+      return {
+        suspects: ['metadataDelay', 'metadataSpread'],
+        text: ['the brokers take ', timeOf(part), ' to apply the change'],
+      }
     case 'follower backs off':
-      return statement(
-        [
+      return {
+        suspects: [keys.fetchBackoff, 'metadataSpread'],
+        text: [
           'a follower learns of the change before the leader, so its fetch fails and it waits for ',
           setting(keys.fetchBackoff),
         ],
-        'metadataSpread',
-      )
+      }
     case 'backoff':
-      return statement(
-        ['the producer backs off for ', timeOf(part), ' before it finds the leader'],
-        'retry.backoff.ms',
-        'retry.backoff.max.ms',
-        'reconnect.backoff.ms',
-        'reconnect.backoff.max.ms',
-      )
+      return {
+        suspects: ['retry.backoff.ms', 'retry.backoff.max.ms', 'reconnect.backoff.ms', 'reconnect.backoff.max.ms'],
+        text: ['the producer backs off for ', timeOf(part), ' before it finds the leader'],
+      }
     default:
       return undefined
   }
 }
 
 function detectionStatement({ trace, input, setting }: Described, part: OutagePart, broker: string): Statement {
-  const session = setting(sessionKeyOf(input.behavior))
+  const sessionKey = sessionKeyOf(input.behavior)
+  const session = setting(sessionKey)
   const isLeader = part.kind === 'leader failed'
   const state = isLeader ? [`${broker} stays the leader`] : [`the leader waits for ${broker} (`, setting('acks'), ')']
   if (!hasKind(trace, part.endRow, PARTITION)) {
     const timeouts = isLeader ? [session, ' has not'] : ['neither ', session, ' nor ', setting(keys.lagTime), ' has']
-    return statement(
-      [...state, part.endRow < 0 ? '' : ' until it is back', ', because ', ...timeouts, ' passed'],
-      'faults',
-    )
+    return {
+      suspects: [...(isLeader ? [sessionKey] : ['acks', sessionKey, keys.lagTime])],
+      about: ['faults'],
+      text: [...state, part.endRow < 0 ? '' : ' until it is back', ', because ', ...timeouts, ' passed'],
+    }
   }
-  const timeout = hasRule(trace, part.endRow, FOLLOWER_LAGS) ? setting(keys.lagTime) : session
+  const key = hasRule(trace, part.endRow, FOLLOWER_LAGS) ? keys.lagTime : sessionKey
+  const timeout = setting(key)
   const sessionStart = armedByOf(trace, causeOf(trace, part.endRow))
   if (sessionStart >= 0 && hasKind(trace, sessionStart, QUORUM))
-    return statement([`a new active controller starts the session of ${broker} again, and waits for all of `, session])
+    return {
+      suspects: [sessionKey],
+      text: [`a new active controller starts the session of ${broker} again, and waits for all of `, session],
+    }
   if (isLeader) {
     // A wait that is shorter than the timeout needs its reason.
     const end = part.to - part.from < input.config.sessionTimeout ? ' has passed since its last contact' : ' expires'
-    return statement([`${broker} leads for `, timeOf(part), ', until ', timeout, end])
+    return { suspects: [key], text: [`${broker} leads for `, timeOf(part), ', until ', timeout, end] }
   }
-  const { text, suspects } = statement([...state, ' until ', timeout, ' removes it from the ISR after ', timeOf(part)])
   // The timeout is tested before acks, which only avoids the wait by giving up a guarantee.
-  return { text, suspects: suspects.toReversed() }
+  return {
+    suspects: [key, 'acks'],
+    text: [...state, ' until ', timeout, ' removes it from the ISR after ', timeOf(part)],
+  }
 }
 
 function waitStatement(
@@ -192,8 +212,13 @@ function waitStatement(
     ? ['the leader moves after ', linkedNumber(formatLength({ from, to: period.from }), period.startRow), ', but ']
     : []
   const waits = [...start, `the producer waits for ${broker}`]
-  if (hasKind(trace, part.endRow, CLOSE)) return statement([...waits, ' until ', setting(key), ' expires'])
-  return statement([...waits, ' to respond, because ', setting(key), ' has not passed'], 'faults')
+  if (hasKind(trace, part.endRow, CLOSE))
+    return { suspects: [key], text: [...waits, ' until ', setting(key), ' expires'] }
+  return {
+    suspects: [key],
+    about: ['faults'],
+    text: [...waits, ' to respond, because ', setting(key), ' has not passed'],
+  }
 }
 
 function lossStatements({ trace, lost, lossRow, setting, input }: Described): Statement[] {
@@ -201,32 +226,35 @@ function lossStatements({ trace, lost, lossRow, setting, input }: Described): St
   const acks = [' (', setting('acks'), ')']
   if (hasKind(trace, lossRow, TRUNCATED))
     return [
-      statement(
-        ['a leader that was already replaced accepts the records on its own', ...acks, ', and then truncates its log'],
-        'metadataDelay',
-        'metadataSpread',
-      ),
+      {
+        suspects: ['acks', 'metadataDelay', 'metadataSpread'],
+        text: [
+          'a leader that was already replaced accepts the records on its own',
+          ...acks,
+          ', and then truncates its log',
+        ],
+      },
     ]
   if (!hasKind(trace, lossRow, PARTITION))
-    return [statement(['the producer does not notice that the records reach no leader', ...acks])]
+    return [{ suspects: ['acks'], text: ['the producer does not notice that the records reach no leader', ...acks] }]
   const leader = brokerName(trace, fieldOf(trace, lossRow, 'leader'))
   if (lossRow < lost[0] && !input.config.waitsForIsr)
     return [
-      statement(
-        [`the old leader still acknowledges records after ${leader} has replaced it`, ...acks],
-        'metadataSpread',
-      ),
+      {
+        suspects: ['acks', 'metadataSpread'],
+        text: [`the old leader still acknowledges records after ${leader} has replaced it`, ...acks],
+      },
     ]
   const { setting: allowedBy } = ruleOf(trace, lossRow)
-  const early = statement(
-    [`the records count as written before ${leader} has them`, ...acks, ', and it becomes the leader'],
-    keys.minIsr,
-  )
+  const early = {
+    suspects: ['acks', keys.minIsr],
+    text: [`the records count as written before ${leader} has them`, ...acks, ', and it becomes the leader'],
+  }
   if (!allowedBy) return [early]
-  const outOfSync = statement(
-    [setting(allowedBy), ` lets ${leader} become the leader, although it lacks the records`],
-    keys.minIsr,
-  )
+  const outOfSync = {
+    suspects: [allowedBy, keys.minIsr],
+    text: [setting(allowedBy), ` lets ${leader} become the leader, although it lacks the records`],
+  }
   return input.config.waitsForIsr ? [outOfSync] : [outOfSync, early]
 }
 
@@ -235,23 +263,32 @@ function duplicateStatements(run: Described): Statement[] {
   if (duplicates.length === 0) return []
   if (input.producer.config.idempotent)
     return [
-      statement([
-        'a batch fails after ',
-        setting('delivery.timeout.ms'),
-        ', so the others get new sequence numbers and are appended again',
-      ]),
+      {
+        suspects: ['delivery.timeout.ms'],
+        text: [
+          'a batch fails after ',
+          setting('delivery.timeout.ms'),
+          ', so the others get new sequence numbers and are appended again',
+        ],
+      },
     ]
   const fails = expiredRequestsOf(run).length > 0 ? ['exceeds ', setting('request.timeout.ms')] : ['fails']
   const text = ['with ', setting('enable.idempotence'), ', each retry adds a copy of a batch whose request ', ...fails]
-  return [statement(text, 'request.timeout.ms', 'retries')]
+  return [{ suspects: ['enable.idempotence', 'request.timeout.ms', 'retries'], text: text }]
 }
 
 function blockStatements({ trace, blocked, setting }: Described): Statement[] {
   if (!blocked) return []
-  const waits = hasKind(trace, blocked.record.blocked, AWAITS_MEMORY)
+  const isFull = hasKind(trace, blocked.record.blocked, AWAITS_MEMORY)
+  const waits = isFull
     ? ['the records that wait fill ', setting('buffer.memory'), ', so send() blocks']
     : ['the producer has no metadata, so send() blocks']
-  return [statement([...waits, ' for up to ', setting('max.block.ms')], 'rate', 'recordEvery', 'recordSize')]
+  return [
+    {
+      suspects: [...(isFull ? ['buffer.memory'] : []), 'max.block.ms', 'rate', 'recordEvery', 'recordSize'],
+      text: [...waits, ' for up to ', setting('max.block.ms')],
+    },
+  ]
 }
 
 function failureStatements({ trace, failed: [first], setting }: Described): Statement[] {
@@ -259,5 +296,7 @@ function failureStatements({ trace, failed: [first], setting }: Described): Stat
   const key = ruleOf(trace, first).setting ?? ruleOf(trace, causeOf(trace, first)).setting
   const at = linkedNumber(formatResultDuration(timeOfRow(trace, first)), first)
   const fails = ['records fail from ', at, ' with ', code(wordAt(trace, first, 'outcome'))]
-  return [statement(key ? [...fails, ', because ', setting(key), ' is used up'] : fails)]
+  return [
+    { suspects: [...(key ? [key] : [])], text: key ? [...fails, ', because ', setting(key), ' is used up'] : fails },
+  ]
 }

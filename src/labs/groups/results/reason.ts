@@ -1,7 +1,6 @@
 // The words for how a group comes to its result: one sentence, the event that shows it, and the inputs that take part.
 
 import type { Statement } from '../../../analysis/results/analysis.ts'
-import { statement } from '../../../analysis/results/analysis.ts'
 import type { LabModel } from '../../../analysis/results/labModel.ts'
 import { settingValue } from '../../../analysis/results/settingValue.ts'
 import { groupBy } from '../../../base/core/groupBy.ts'
@@ -44,6 +43,7 @@ type Reason = {
   readonly settings?: readonly string[]
   /** The other inputs and the switches that take part. */
   readonly others?: readonly string[]
+  readonly about?: Statement['about']
 }
 
 const sessionKeys = [keys.sessionTimeout, keys.heartbeatInterval]
@@ -112,7 +112,7 @@ function gapReason(run: VariantRun, gap: Gap): Reason {
   const first = batch
     ? `${nameAt(run.trace, gap.startRow)} ${batch}`
     : clauseOf(run.trace, start > 0 ? start : gap.startRow)
-  return { row, text: capitalize(`${first}, and then ${clauseOf(run.trace, row)}`), others: ['faults'] }
+  return { row, text: capitalize(`${first}, and then ${clauseOf(run.trace, row)}`), about: ['faults'] }
 }
 
 const silentFaults = ['crash', 'close without leaving', 'pause', 'cut link']
@@ -177,7 +177,7 @@ function waitReason(run: VariantRun, row: number): Reason {
   if (is(rule.SESSION_TIMEOUT) && hasRule(trace, causeOf(trace, row), rule.REMAIN_IN_GROUP))
     return {
       ...reason(`${who} closes without leaving, so the group waits for its session to time out`),
-      others: ['faults'],
+      about: ['faults'],
     }
   if (is(rule.SESSION_TIMEOUT))
     return batch && !run.world.behavior.heartbeatThread
@@ -187,22 +187,24 @@ function waitReason(run: VariantRun, row: number): Reason {
   if (is(rule.COMMIT_TIMEOUT))
     return {
       ...reason(`${who} waits in commitSync() until it throws a TimeoutException`, [keys.apiTimeout, keys.autoCommit]),
-      others: ['faults'],
+      about: ['faults'],
     }
   if (is(rule.NO_COORDINATOR))
     return {
       ...reason('Before 2.5, poll() returns nothing while the group has no coordinator'),
-      others: ['faults', 'nonBlockingPoll'],
+      about: ['faults'],
+      others: ['nonBlockingPoll'],
     }
   if (is(rule.PROCESSING) || is(rule.BATCH_SIZE))
     return {
       ...reason(`${who} ${batch ?? 'has to finish its batch first'}${othersWait}`),
-      others: ['faults', 'timePerRecord'],
+      about: ['faults'],
+      others: ['timePerRecord'],
     }
   if (is(rule.HEARTBEAT_INTERVAL)) return reason('Consumers learn of a rebalance only with their next heartbeat')
   if (is(rule.INITIAL_DELAY)) return reason('The first rebalance waits for more consumers')
   if (is(rule.ASSIGNMENT_INTERVAL)) return reason('The coordinator computes at most 1 assignment per second')
-  if (is(rule.SLOW_COMMIT)) return { ...reason(`${who} waits in commitSync() on a slow link`), others: ['faults'] }
+  if (is(rule.SLOW_COMMIT)) return { ...reason(`${who} waits in commitSync() on a slow link`), about: ['faults'] }
   if (is(LATENCY)) return reason('The rebalance waits for messages on the network')
   if (kindOf(trace, row) !== HEALED) return reason('The partitions wait for the rebalance')
   const fault = wordAt(trace, row, 'what')
@@ -210,7 +212,7 @@ function waitReason(run: VariantRun, row: number): Reason {
     fault === 'move coordinator'
       ? 'The group waits for its new coordinator'
       : `The partitions wait until ${who} ${faultEnds[fault] ?? 'has restarted'}`
-  return { ...reason(text), others: ['faults'] }
+  return { ...reason(text), about: ['faults'] }
 }
 
 function rebalanceTimeoutReason(run: VariantRun, row: number): Reason {
@@ -252,7 +254,8 @@ function stopReason(run: VariantRun): Reason {
     row,
     text: `${isEager ? 'Consumers revoke all partitions and wait' : 'Before 2.5, cooperative consumers also stop reading and wait'} for ${nameAt(run.trace, row)} to finish its batch`,
     settings: [keys.assignor, keys.protocol, keys.instanceId, keys.maxPollRecords],
-    others: ['faults', 'timePerRecord'],
+    about: ['faults'],
+    others: ['timePerRecord'],
   }
 }
 
@@ -291,7 +294,7 @@ function membershipReason({ trace, rebalances, removals }: VariantRun): Reason {
       row: rebalances[0],
       text: 'Leaving and joining each start a rebalance',
       settings: [keys.instanceId],
-      others: ['faults'],
+      about: ['faults'],
     }
   const [delayed] = rowsWithRule(trace, rule.INITIAL_DELAY).filter(
     (row) => kindOf(trace, row) === STATE && wordAt(trace, row, 'state') === 'CompletingRebalance',
@@ -327,13 +330,13 @@ export const statements: LabModel['statements'] = (trace, scenario, measure) => 
       text: 'A static member keeps its partitions until it returns or its session expires',
       settings: [keys.instanceId],
     })
-  return reasons.flatMap(({ text, settings = [], others = [] }): Statement[] => {
+  return reasons.flatMap(({ text, settings = [], others = [], about = [] }): Statement[] => {
     const clause = lowerFirst(text)
     const named = settings.flatMap((key) => {
       const found = settingValue(scenario, 0, keyInForce(key, run.world))
-      return found ? statement([`${clause} (`, code(`${found.key}=${found.value}`), ')']) : []
+      return found ? { suspects: [found.key], text: [`${clause} (`, code(`${found.key}=${found.value}`), ')'] } : []
     })
-    return [...named, statement([clause], ...others), { suspects: [], text: [clause] }]
+    return [...named, { suspects: others, about, text: [clause] }, { suspects: [], text: [clause] }]
   })
 }
 

@@ -1,7 +1,6 @@
 // The words for how a timeout, a fault or a behavior acts in a quorum's run.
 
 import type { Statement } from '../../../analysis/results/analysis.ts'
-import { statement } from '../../../analysis/results/analysis.ts'
 import type { LabModel } from '../../../analysis/results/labModel.ts'
 import { sharesOf } from '../../../analysis/results/wait.ts'
 import { formatMillis, formatResultDuration } from '../../../base/core/text/duration.ts'
@@ -32,23 +31,31 @@ export const statements: LabModel['statements'] = (trace, scenario, measure) => 
   const value = (name: SettingName): TextPiece => settingCode(world.config, name)
   const ofMeasure: { readonly [measure: string]: readonly Statement[] | undefined } = {
     observer: [
-      statement([
-        'an observer asks random voters for the leader, and each unreachable one costs ',
-        value('requestTimeout'),
-      ]),
+      {
+        suspects: [settingKeys.requestTimeout],
+        text: [
+          'an observer asks random voters for the leader, and each unreachable one costs ',
+          value('requestTimeout'),
+        ],
+      },
     ],
-    margin: [statement(['the margin is the time left before a follower reaches ', value('fetchTimeout')])],
+    margin: [
+      {
+        suspects: [settingKeys.fetchTimeout],
+        text: ['the margin is the time left before a follower reaches ', value('fetchTimeout')],
+      },
+    ],
     busyLoop:
       busyLoopDuration(trace) > 0 && world.observers.length === 0
         ? [
-            statement(
-              [
+            {
+              suspects: [settingKeys.fetchTimeout, 'updateVoter'],
+              text: [
                 'UpdateRaftVoter is due after ',
                 value('fetchTimeout'),
                 ', but a Fetch is in flight, so the thread polls without waiting',
               ],
-              'updateVoter',
-            ),
+            },
           ]
         : [],
   }
@@ -63,12 +70,18 @@ export const statements: LabModel['statements'] = (trace, scenario, measure) => 
 /** If the quorum mostly waits for a majority of the voters. */
 function aboutMajority(trace: Trace, world: QuorumWorld): Statement[] {
   const { voters } = world
-  if (voters.length === 1) return [statement(['the only voter needs no followers, so no timeout applies'])]
+  if (voters.length === 1) return [{ suspects: [], text: ['the only voter needs no followers, so no timeout applies'] }]
   const [longest] = sharesOf(waitsOf(trace, world)[0].parts)
   const { running, exists } = majorityAt(trace, world, longest?.from ?? 0)
   if (!longest || exists) return []
   const few = `${running === 0 ? 'none' : `only ${running}`} of ${voters.length} voters ${running > 1 ? 'run' : 'runs'}, and a leader needs a majority`
-  return [statement([2 * running <= voters.length ? few : 'no voter can reach a majority of the voters'], 'faults')]
+  return [
+    {
+      suspects: [],
+      about: ['faults'],
+      text: [2 * running <= voters.length ? few : 'no voter can reach a majority of the voters'],
+    },
+  ]
 }
 
 function aboutTimeouts(trace: Trace, world: QuorumWorld): Statement[] {
@@ -81,17 +94,13 @@ function aboutTimeouts(trace: Trace, world: QuorumWorld): Statement[] {
   const name = trigger ? raftNodeName(trace, trigger.node) : ''
   const unheard = electionsOf(trace, world).filter(({ isHeard }) => !isHeard)
   if (world.behavior.preVote === 'none' && 2 * unheard.length > electionsOf(trace, world).length)
-    found.push(
-      statement(
-        [
-          `${raftNodeName(trace, unheard[0].trigger.node)} is isolated and, without pre-vote, raises its epoch in one election after another`,
-        ],
-        'faults',
-        'preVote',
-        settingKeys.electionTimeout,
-        settingKeys.fetchTimeout,
-      ),
-    )
+    found.push({
+      suspects: ['preVote', settingKeys.electionTimeout, settingKeys.fetchTimeout],
+      about: ['faults'],
+      text: [
+        `${raftNodeName(trace, unheard[0].trigger.node)} is isolated and, without pre-vote, raises its epoch in one election after another`,
+      ],
+    })
   const idle = fetchTimeouts(trace).reduce((longest, { node, row }) => {
     const leader = stateBefore(quorumHistory(trace), node, row)?.leader ?? -1
     return leader < 0 ? longest : Math.max(longest, config.maxFetchWait + roundTrip(node, leader))
@@ -100,41 +109,55 @@ function aboutTimeouts(trace: Trace, world: QuorumWorld): Statement[] {
     (each) => idle > 0 && idle >= config[each] && (each === 'fetchTimeout' || world.behavior.requestSlots !== 'by id'),
   )
   if (short.length > 0)
-    found.push(
-      statement(
-        [
-          `a long-poll Fetch takes ${formatMillis(idle)}, too long for `,
-          ...joinWithAnd(short.map((each) => [value(each)])),
-        ],
-        'latency',
-      ),
-    )
+    found.push({
+      suspects: [...short.map((each) => settingKeys[each]), 'latency'],
+      text: [
+        `a long-poll Fetch takes ${formatMillis(idle)}, too long for `,
+        ...joinWithAnd(short.map((each) => [value(each)])),
+      ],
+    })
   if (trigger?.by === 'fetch timer') {
     const held = heldSlot(trace, config, trigger.row, resetBlockerOf(trace, trigger.row))
-    found.push(statement([`${name} completes no Fetch within `, value('fetchTimeout')]))
-    if (held) found.push(statement([`${name} retries its Fetch only after `, value('requestTimeout')]))
+    found.push({
+      suspects: [settingKeys.fetchTimeout],
+      text: [`${name} completes no Fetch within `, value('fetchTimeout')],
+    })
+    if (held)
+      found.push({
+        suspects: [settingKeys.requestTimeout],
+        text: [`${name} retries its Fetch only after `, value('requestTimeout')],
+      })
   }
   if (trigger?.by === 'check-quorum')
-    found.push(statement([`no majority fetches from ${name} within 1.5 × `, value('fetchTimeout')]))
+    found.push({
+      suspects: [settingKeys.fetchTimeout],
+      text: [`no majority fetches from ${name} within 1.5 × `, value('fetchTimeout')],
+    })
   if (trigger?.by === 'resignation')
-    found.push(
-      statement([`${name} resigns ${describeResignation(trace, trigger.row)}, which starts an election`], 'faults'),
-    )
+    found.push({
+      suspects: [],
+      about: ['faults'],
+      text: [`${name} resigns ${describeResignation(trace, trigger.row)}, which starts an election`],
+    })
   const elections = electionsOf(trace, world)
   const rounds = world.behavior.preVote === 'asked' ? 'a pre-vote or a vote' : 'a vote'
   const shortest = Math.min(...voters.flatMap((a) => voters.flatMap((b) => (a < b ? roundTrip(a, b) : []))))
   if (shortest >= config.electionTimeout && Number.isFinite(shortest))
-    found.push(
-      statement(
-        [`${rounds} takes a round trip of ${formatMillis(shortest)}, too long for `, value('electionTimeout')],
-        'latency',
-      ),
-    )
+    found.push({
+      suspects: [settingKeys.electionTimeout, 'latency'],
+      text: [`${rounds} takes a round trip of ${formatMillis(shortest)}, too long for `, value('electionTimeout')],
+    })
   if (trigger?.by === 'election timer')
-    found.push(statement([`${name} finds no leader within `, value('electionTimeout')]))
+    found.push({
+      suspects: [settingKeys.electionTimeout],
+      text: [`${name} finds no leader within `, value('electionTimeout')],
+    })
   if (elections.some(({ won }) => !won))
     for (const each of ['electionTimeout', 'electionBackoffMax'] as const)
-      found.push(statement(['an election fails, and ', value(each), ' delays the next one']))
+      found.push({
+        suspects: [settingKeys[each]],
+        text: ['an election fails, and ', value(each), ' delays the next one'],
+      })
   return found
 }
 
@@ -146,15 +169,15 @@ function aboutBehavior(trace: Trace, world: QuorumWorld): Statement[] {
   const hasFailedPreVote = failedPreVotes(trace).length > 0
   const withElection = hasFailedPreVote ? 'a pre-vote round fails' : 'a pre-vote round comes before each election'
   if (preVote === 'asked' && (hasFailedPreVote || hasElection))
-    found.push(statement([hasElection ? withElection : 'pre-vote prevents an election'], 'preVote'))
+    found.push({ suspects: ['preVote'], text: [hasElection ? withElection : 'pre-vote prevents an election'] })
   if (voterFetches === 'best node' && !hasElection)
-    found.push(statement(['a voter asks a bootstrap node for the leader'], 'voterFetches'))
+    found.push({ suspects: ['voterFetches'], text: ['a voter asks a bootstrap node for the leader'] })
   if (requestSlots === 'by node' && fetchTimeouts(trace).length === 0)
-    found.push(statement(['a follower retries its Fetch after the request timeout'], 'requestSlots'))
+    found.push({ suspects: ['requestSlots'], text: ['a follower retries its Fetch after the request timeout'] })
   const { update, next } = delayedFetchOf(trace, world)
   const delay = updateVoter.startsWith('sent') && next >= 0 ? timeOfRow(trace, next) - timeOfRow(trace, update) : 0
   if (delay > 0 && busyLoopDuration(trace) === 0)
-    found.push(statement([`UpdateRaftVoter delays a Fetch by ${formatMillis(delay)}`], 'updateVoter'))
+    found.push({ suspects: ['updateVoter'], text: [`UpdateRaftVoter delays a Fetch by ${formatMillis(delay)}`] })
   return found
 }
 

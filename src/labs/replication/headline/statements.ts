@@ -1,7 +1,6 @@
 // The words for how a setting or a behavior acts in a partition's run.
 
 import type { Statement } from '../../../analysis/results/analysis.ts'
-import { statement } from '../../../analysis/results/analysis.ts'
 import type { LabModel } from '../../../analysis/results/labModel.ts'
 import { stepName } from '../../../analysis/results/names.ts'
 import { settingValue } from '../../../analysis/results/settingValue.ts'
@@ -46,7 +45,10 @@ export const statements: LabModel['statements'] = (trace, scenario, measure) => 
   }
   const about: Explained['about'] = (key, text, ...switches) => {
     const found = supported[key] === false ? undefined : settingValue(scenario, 0, key)
-    return statement(found ? [`${text} (`, code(`${found.key}=${found.value}`), ')'] : [text], key, ...switches)
+    return {
+      suspects: [key, ...switches],
+      text: found ? [`${text} (`, code(`${found.key}=${found.value}`), ')'] : [text],
+    }
   }
   const run = { trace, config: spec.config, behavior, about }
   const [row] = rowsOf(trace)[measure as PartitionMeasure]
@@ -81,7 +83,10 @@ function* aboutProblem(measure: PartitionMeasure, run: Explained, row: number): 
     case 'failed':
       return yield about(MIN_ISR, 'a write fails if the ISR becomes too small after the append', 'acks')
     case 'leaderless':
-      return yield statement([`the producer sends a record at step ${stepAt(trace, row)}, when no leader is running`])
+      return yield {
+        suspects: [],
+        text: [`the producer sends a record at step ${stepAt(trace, row)}, when no leader is running`],
+      }
     case 'acked':
   }
 }
@@ -95,21 +100,24 @@ function* aboutLoss({ trace, config, about }: Explained): Generator<Statement> {
   const lacks = `the new leader ${leader} ${removal < 0 ? 'never received' : 'no longer has'} m${id}`
   const isUnclean = isUncleanElection(trace, causeOf(trace, lost))
   if (rule === 'log-lost')
-    yield statement(
-      [`${leader} loses m${id} in a crash before it is flushed to disk, and later becomes the leader`],
-      ELR,
-      'eligibleLeaders',
-    )
+    yield {
+      suspects: [ELR, 'eligibleLeaders'],
+      text: [`${leader} loses m${id} in a crash before it is flushed to disk, and later becomes the leader`],
+    }
   if (rule === 'cut-to-epoch-end')
-    yield statement(
-      [`${leader} truncates m${id} after a single epoch lookup, and then becomes the leader`],
-      'truncation',
-    )
+    yield {
+      suspects: ['truncation'],
+      text: [`${leader} truncates m${id} after a single epoch lookup, and then becomes the leader`],
+    }
   if (rule === 'cut-to-watermark')
-    yield statement([`${leader} truncates to its high watermark and is elected without m${id}`], 'truncation', 'fetch')
+    yield {
+      suspects: ['truncation', 'fetch'],
+      text: [`${leader} truncates to its high watermark and is elected without m${id}`],
+    }
   if (isUnclean) yield about(UNCLEAN, `${leader} becomes the leader although it is out of sync and lacks m${id}`)
   if (config.acks >= 0) yield about('acks', `${describeAcks(config.acks)}, and ${lacks}`)
-  if (!isUnclean && removal < 0) yield statement([`${leader} is in the ISR without m${id} and is elected`], 'join')
+  if (!isUnclean && removal < 0)
+    yield { suspects: ['join'], text: [`${leader} is in the ISR without m${id} and is elected`] }
   if (lastRowOfKind(trace, kind.TOO_FAR_BEHIND, acked) >= 0)
     yield about(LAG_MAX, `the ISR shrinks to ${size} before m${id} is acknowledged, and ${lacks}`, 'lagMaxMessages')
   if (isrSizeAt(trace, acked) < REPLICAS)
@@ -133,9 +141,9 @@ function* aboutBlockedWrites({ trace, config, about }: Explained, row: number): 
   }
   const allDown = `all ${REPLICAS} brokers are down at ${when}`
   if (brokersDownAt(trace, row) === REPLICAS) {
-    yield statement([allDown])
+    yield { suspects: [], text: [allDown] }
     if (!config[UNCLEAN]) yield about(UNCLEAN, `${allDown}, and only an in-sync replica may be elected afterward`)
-  } else if (config[UNCLEAN]) yield statement([`the partition has no leader at ${when}`])
+  } else if (config[UNCLEAN]) yield { suspects: [], text: [`the partition has no leader at ${when}`] }
   else yield about(UNCLEAN, `all in-sync replicas are down at ${when}, and no other replica may be elected`)
   if (lastRowOfKind(trace, kind.TOO_FAR_BEHIND, row) >= 0)
     yield about(
@@ -155,17 +163,17 @@ function* aboutProtections({ trace, behavior, about }: Explained): Generator<Sta
       'eligibleLeaders',
     )
   if (lastRowOfRule(trace, 'stays-out-of-epoch') >= 0)
-    yield statement(
-      ['a follower must reach the start of the leader epoch before it joins the ISR (KAFKA-7128)'],
-      'join',
-    )
+    yield {
+      suspects: ['join'],
+      text: ['a follower must reach the start of the leader epoch before it joins the ISR (KAFKA-7128)'],
+    }
   if (behavior.truncation !== 'high watermark')
-    yield statement(
-      [
+    yield {
+      suspects: ['truncation'],
+      text: [
         `followers truncate ${behavior.truncation === 'one epoch round' ? 'by leader epoch (KIP-101)' : 'only where the logs diverge (KIP-279)'}`,
       ],
-      'truncation',
-    )
+    }
   if (behavior.watermarkNeedsMinIsr)
     yield {
       suspects: ['watermarkNeedsMinIsr'],
@@ -174,7 +182,7 @@ function* aboutProtections({ trace, behavior, about }: Explained): Generator<Sta
 }
 
 function* aboutAcknowledgments({ trace, config, about }: Explained): Generator<Statement> {
-  if (partitionOutcomes(trace).records.length === 0) yield statement(['the schedule produces no record'])
+  if (partitionOutcomes(trace).records.length === 0) yield { suspects: [], text: ['the schedule produces no record'] }
   yield { ...about('acks', describeAcks(config.acks)), suspects: [] }
 }
 

@@ -1,7 +1,6 @@
 // The words for how a setting or a behavior acts on a record or a call.
 
 import type { Statement } from '../../../../analysis/results/analysis.ts'
-import { statement } from '../../../../analysis/results/analysis.ts'
 import { withVariant } from '../../../../analysis/results/headline.ts'
 import type { LabModel } from '../../../../analysis/results/labModel.ts'
 import { sharesOf } from '../../../../analysis/results/wait.ts'
@@ -63,7 +62,7 @@ export const statements: LabModel['statements'] = (trace, scenario, measure) => 
     ...aboutWaits(run, measure),
     ...aboutWorstCase(run),
     ...aboutFirstBroker(trace),
-    ...(isUnbounded ? [statement(['no timeout ends the wait'], 'unbounded')] : []),
+    ...(isUnbounded ? [{ suspects: [], about: ['unbounded'] as const, text: ['no timeout ends the wait'] }] : []),
   ]
 }
 
@@ -71,39 +70,53 @@ const valueIn = ({ scenario }: Explained, key = ''): TextPiece => settingCode(sc
 
 function aboutEnd(run: Explained): Statement[] {
   const { scenario, trace, record, records, apiCall, status } = run
-  if (apiCall)
+  if (apiCall) {
+    const limit = describeCallLimit(scenario, trace, 0)
     return status === 'ok'
       ? []
       : [
-          statement(
-            describeCallLimit(scenario, trace, 0),
-            'call.timeout',
-            ...consumerCallsOf(scenario).map((_, n) => `call.${n + 1}.timeout`),
-            'faults',
-          ),
+          {
+            suspects: [
+              ...limit.suspects,
+              'call.timeout',
+              ...consumerCallsOf(scenario).map((_, n) => `call.${n + 1}.timeout`),
+            ],
+            about: ['faults'],
+            text: limit.text,
+          },
         ]
+  }
   switch (records[record]) {
     case undefined:
       return [
-        statement([
-          `the application ${scenario.world.workload.kind === 'produce' ? 'sends no record' : 'makes no blocking call'} during the run`,
-        ]),
+        {
+          suspects: [],
+          text: [
+            `the application ${scenario.world.workload.kind === 'produce' ? 'sends no record' : 'makes no blocking call'} during the run`,
+          ],
+        },
       ]
     case 'ok': {
       const { knownAgain, batch } = recordIndexOf(trace)
       return knownAgain[batch[record]] >= 0
-        ? [statement([valueIn(run, 'enable.idempotence'), ' prevents a duplicate'])]
+        ? [{ suspects: ['enable.idempotence'], text: [valueIn(run, 'enable.idempotence'), ' prevents a duplicate'] }]
         : []
     }
     case 'duplicated': {
       const hasIdempotence = settingInForce(scenario, 0, 'enable.idempotence') !== undefined
       const [first] = recordIntervalsOf(trace, record).filter(({ what }) => what === 'in flight')
       const expiry = first?.rule.setting === REQUEST_TIMEOUT ? [valueIn(run, REQUEST_TIMEOUT), ' expires, and '] : []
-      const why = valueIn(run, hasIdempotence ? 'enable.idempotence' : 'retries')
-      return [statement([...expiry, 'a retry writes the record again (', why, ')'], 'retries', 'faults')]
+      const why = hasIdempotence ? 'enable.idempotence' : 'retries'
+      return [
+        {
+          suspects: [...(expiry.length > 0 ? [REQUEST_TIMEOUT] : []), why, 'retries'],
+          about: ['faults'],
+          text: [...expiry, 'a retry writes the record again (', valueIn(run, why), ')'],
+        },
+      ]
     }
     case 'unwritten':
-      return [statement([code('acks=0'), ' does not wait for a response'], 'faults')]
+      return [{ suspects: ['acks'], about: ['faults'], text: [code('acks=0'), ' does not wait for a response'] }]
     default:
       return [withBrokerQueue(run, aboutFailure(run))]
   }
@@ -126,34 +139,43 @@ function aboutFailure(run: Explained): Statement {
   const { scenario, trace, record } = run
   const { ended, batch, rowsOf, memory } = recordIndexOf(trace)
   const rule = ended[record] < 0 ? undefined : endRule(trace, ended[record])
-  const end = describeRecordEnd(scenario, trace, 0, record)
+  const { suspects, text: end } = describeRecordEnd(scenario, trace, 0, record)
   const errors = responseErrorsOf(trace, rowsOf(batch[record]))
   const error = errors.at(-1)
   if (error && rule?.setting === 'delivery.timeout.ms' && errors.length >= attemptCountOf(trace, record) - 1)
-    return statement(
-      [`the broker rejects every attempt with ${error} until `, valueIn(run, rule.setting), ' expires'],
-      'faults',
-    )
+    return {
+      suspects: [rule.setting],
+      about: ['faults'],
+      text: [`the broker rejects every attempt with ${error} until `, valueIn(run, rule.setting), ' expires'],
+    }
   if (rule !== rules[RETRIES_EXHAUSTED])
-    return statement(
-      end,
-      'faults',
-      'producer.batchExpiry',
-      ...(lacksProducerId(trace) ? ['enable.idempotence'] : []),
-      ...(memory[record] >= 0 ? ['buffer.memory'] : []),
-    )
+    return {
+      suspects: [
+        ...suspects,
+        'producer.batchExpiry',
+        ...(lacksProducerId(trace) ? ['enable.idempotence'] : []),
+        ...(memory[record] >= 0 ? ['buffer.memory'] : []),
+      ],
+      about: ['faults'],
+      text: end,
+    }
   // `retries` alone does not say why or when a record fails.
-  if (error) return statement([`the broker returns ${error}, and `, ...end], 'faults')
+  if (error) return { suspects: [...suspects], about: ['faults'], text: [`the broker returns ${error}, and `, ...end] }
   const last = recordIntervalsOf(trace, record).findLast(({ what }) => what === 'in flight')
   const setting = last?.rule.setting
-  if (setting === undefined) return statement(['the connection fails, and ', ...end], 'faults')
+  if (setting === undefined)
+    return { suspects: [...suspects], about: ['faults'], text: ['the connection fails, and ', ...end] }
   const verb =
     last?.collateralOf !== undefined
       ? 'cancels all requests on the connection'
       : setting.endsWith('.ms')
         ? 'expires'
         : 'ends the connection'
-  return statement([valueIn(run, setting), ` ${verb}, and `, ...end], 'faults')
+  return {
+    suspects: [setting, ...suspects],
+    about: ['faults'],
+    text: [valueIn(run, setting), ` ${verb}, and `, ...end],
+  }
 }
 
 /** The errors of the responses that made a batch retry or fail. `rows` are the events of the batch. */
@@ -169,14 +191,18 @@ function aboutWaits(run: Explained, measure: string): Statement[] {
   const wait = waits.find((each) => each.measure === measure) ?? waits.at(0)
   return sharesOf(wait?.parts ?? []).flatMap((share) => {
     if (share.rule === rules[HELD_BY_EARLIER_BATCH])
-      return statement([valueIn(run, 'enable.idempotence'), ' allows only 1 retry in flight'])
-    const setting = share.rule.setting ? [' (', valueIn(run, share.rule.setting), ')'] : []
+      return {
+        suspects: ['enable.idempotence'],
+        text: [valueIn(run, 'enable.idempotence'), ' allows only 1 retry in flight'],
+      }
+    const keys = share.rule.setting ? [share.rule.setting] : []
+    const setting = keys.flatMap((key) => [' (', valueIn(run, key), ')'])
     const text = [
       `the ${wait?.measure === 'blocked' ? 'call' : 'record'} waits ${formatResultDuration(share.total)} for ${share.label}`,
       ...setting,
     ]
-    if (share.rule === rules[ONE_REQUEST_AT_A_TIME]) return statement(text, 'service')
-    return share.rule.setting ? statement(text) : []
+    if (share.rule === rules[ONE_REQUEST_AT_A_TIME]) return { suspects: [...keys, 'service'], text: text }
+    return share.rule.setting ? { suspects: [...keys], text: text } : []
   })
 }
 
@@ -187,17 +213,25 @@ function aboutCall(run: Explained, call: BlockingCall): Statement[] {
       scenario.world.workload.kind === 'produce'
         ? scenario.world.workload.calls.map((_, n) => `call.${n + 1}.timeout`)
         : []
-    return [statement([`the timeout of ${call.name} ends the wait`], ...ids, 'producer.boundedClose', 'faults')]
+    return [
+      {
+        suspects: [...ids, 'producer.boundedClose'],
+        about: ['faults'],
+        text: [`the timeout of ${call.name} ends the wait`],
+      },
+    ]
   }
   if (call.name === 'partitionsFor()') {
     const setting = call.outcome === 'throws' ? ruleOf(trace, call.end).setting : undefined
-    return setting ? [statement([valueIn(run, setting), ' ends the wait'])] : []
+    return setting ? [{ suspects: [setting], text: [valueIn(run, setting), ' ends the wait'] }] : []
   }
   const { called, ended } = recordIndexOf(trace)
   const wasPending = called[record] < call.row && (ended[record] < 0 || ended[record] > call.row)
-  return wasPending && records[record] === (call.outcome === 'blocks' ? 'pending' : 'failed')
-    ? [statement([`${call.name} waits for a record, and `, ...describeRecordEnd(scenario, trace, 0, record)], 'faults')]
-    : []
+  if (!wasPending || records[record] !== (call.outcome === 'blocks' ? 'pending' : 'failed')) return []
+  const end = describeRecordEnd(scenario, trace, 0, record)
+  return [
+    { suspects: [...end.suspects], about: ['faults'], text: [`${call.name} waits for a record, and `, ...end.text] },
+  ]
 }
 
 /** Other timing can give a failure that takes longer than with any seed. */

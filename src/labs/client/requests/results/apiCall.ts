@@ -1,6 +1,7 @@
 // The result of a consumer or admin client call: when it returned or threw, what ended it, and how many attempts it
 // made.
 
+import type { Statement } from '../../../../analysis/results/analysis.ts'
 import type { VariantResult } from '../../../../analysis/results/result.ts'
 import { formatDuration } from '../../../../base/core/text/duration.ts'
 import { formatCount } from '../../../../base/core/text/grammar.ts'
@@ -64,20 +65,23 @@ function describeAttempts(trace: Trace, end: number): TextPiece[] {
 }
 
 /** What ends a call that gets no response, or would end it in a longer run. */
-export function describeCallLimit(scenario: Scenario, trace: Trace, variant: number): TextPiece[] {
+export function describeCallLimit(scenario: Scenario, trace: Trace, variant: number): Statement {
   const end = callEndRow(trace)
   const start = callStartRow(trace)
   if (end >= 0 && !isLimited(trace, end))
-    return [
-      hasRule(trace, end, NOT_ASSIGNED)
-        ? 'the consumer has no partition before poll() joins the group'
-        : 'the broker responds immediately',
-    ]
+    return {
+      suspects: [],
+      text: [
+        hasRule(trace, end, NOT_ASSIGNED)
+          ? 'the consumer has no partition before poll() joins the group'
+          : 'the broker responds immediately',
+      ],
+    }
   // Before KIP-266, poll() can outlast its timeout.
   const deadline = fieldOf(trace, start, 'deadline')
   if (end < 0 && (!Number.isFinite(deadline) || (wordAt(trace, start, 'what') === 'poll()' && deadline < trace.until)))
-    return ['no timeout ends the call']
+    return { suspects: [], text: ['no timeout ends the call'] }
   const { setting } = ruleOf(trace, end < 0 ? start : end)
   const limit = setting === undefined ? 'the timeout argument' : settingCode(scenario, variant, setting)
-  return [limit, end < 0 ? ' would end the call' : ' ends the call']
+  return { suspects: setting ? [setting] : [], text: [limit, end < 0 ? ' would end the call' : ' ends the call'] }
 }

@@ -1,7 +1,8 @@
 // Explains which setting ended a record, or would end it.
 
+import type { Statement } from '../../../../analysis/results/analysis.ts'
 import { formatDuration } from '../../../../base/core/text/duration.ts'
-import { code, linkedNumber, type TextPiece } from '../../../../base/core/text/richText.ts'
+import { code, linkedNumber } from '../../../../base/core/text/richText.ts'
 import { type Rule, rules } from '../../../../base/core/trace/rules.ts'
 import {
   armedByOf,
@@ -48,46 +49,54 @@ export function attemptCountOf(trace: Trace, record: number): number {
 }
 
 /** Describes the setting or other cause that failed a record. For an unfinished record, describes what would end it. */
-export function describeRecordEnd(scenario: Scenario, trace: Trace, variant: number, record: number): TextPiece[] {
+export function describeRecordEnd(scenario: Scenario, trace: Trace, variant: number, record: number): Statement {
   const row = recordIndexOf(trace).ended[record] ?? -1
   if (row < 0) return describeExpectedEnd(scenario, trace, variant, record)
   const by = endRule(trace, row)
-  const value = (key: string | undefined) => settingCode(scenario, variant, key ?? '')
+  const key = by.setting ?? ''
+  const value = (each: string) => settingCode(scenario, variant, each)
   const isExpired = by === rules[producerRule.BATCH_EXPIRED] || by === rules[producerRule.BATCH_EXPIRED_UNSENT]
   if (isExpired && isExpiryPostponed(trace, causeOf(trace, row)))
-    return [value(by.setting), ' ends the wait only when the producer has its ID']
+    return { suspects: [key], text: [value(key), ' ends the wait only when the producer has its ID'] }
   switch (by) {
     case rules[producerRule.RETRIES_EXHAUSTED]:
-      return [value('retries'), attemptCountOf(trace, record) > 1 ? ' allows no further retry' : ' allows no retry']
+      return {
+        suspects: ['retries'],
+        text: [value('retries'), attemptCountOf(trace, record) > 1 ? ' allows no further retry' : ' allows no retry'],
+      }
     case rules[producerRule.NOT_RETRIABLE]:
-      return ['the broker returns an error that is not retriable']
+      return { suspects: [], text: ['the broker returns an error that is not retriable'] }
     case rules[producerRule.MEMORY_CLOSED]:
     case rules[producerRule.CLOSE_FORCED]:
     case rules[producerRule.SEND_AFTER_CLOSE]:
-      return [code('close()'), ' fails the record']
+      return { suspects: [], text: [code('close()'), ' fails the record'] }
     case rules[producerRule.MEMORY_TIMED_OUT]:
-      return [value(by.setting), ' ends the wait for ', value('buffer.memory')]
+      return { suspects: [key, 'buffer.memory'], text: [value(key), ' ends the wait for ', value('buffer.memory')] }
     case rules[producerRule.MEMORY_EXHAUSTED]:
-      return [value(by.setting), ' makes send() throw']
+      return { suspects: [key], text: [value(key), ' makes send() throw'] }
     case rules[producerRule.BATCH_TOO_LARGE]:
-      return [value('batch.size'), ' is larger than ', value(by.setting)]
+      return { suspects: ['batch.size', key], text: [value('batch.size'), ' is larger than ', value(key)] }
     case rules[producerRule.RECORD_TOO_LARGE]:
-      return ['the record is larger than ', value(by.setting)]
+      return { suspects: [key], text: ['the record is larger than ', value(key)] }
     case rules[producerRule.APPEND_TO_RETRIED_BUG]:
-      return ['a producer bug (KAFKA-3594) fails the record']
+      return { suspects: [], text: ['a producer bug (KAFKA-3594) fails the record'] }
     case rules[producerRule.BATCH_EXPIRED_UNSENT]:
-      return [value(by.setting), ...describeLingerOffset(scenario, trace, variant, row), ' expires the queued batch']
+      return isCountedAfterLinger(scenario, trace, variant, row)
+        ? {
+            suspects: [key, 'linger.ms'],
+            text: [value(key), ', counted after ', value('linger.ms'), ', expires the queued batch'],
+          }
+        : { suspects: [key], text: [value(key), ' expires the queued batch'] }
     default:
-      return [value(by.setting), ' ends the wait']
+      return { suspects: [key], text: [value(key), ' ends the wait'] }
   }
 }
 
 /** The age of a batch that is not full counts from the end of linger.ms. */
-function describeLingerOffset(scenario: Scenario, trace: Trace, variant: number, ended: number): TextPiece[] {
+function isCountedAfterLinger(scenario: Scenario, trace: Trace, variant: number, ended: number): boolean {
   const opened = armedByOf(trace, causeOf(trace, ended))
   const linger = settingInForce(scenario, variant, 'linger.ms')?.value ?? '0'
-  if (linger === '0' || opened < 0 || timeOfRow(trace, ended) <= fieldOf(trace, opened, 'expiresAt')) return []
-  return [', counted after ', settingCode(scenario, variant, 'linger.ms'), ',']
+  return linger !== '0' && opened >= 0 && timeOfRow(trace, ended) > fieldOf(trace, opened, 'expiresAt')
 }
 
 /** The rule that ended a record: its own, or else that of its batch. */
@@ -98,33 +107,38 @@ export function endRule(trace: Trace, ended: number): Rule {
 }
 
 /** Describes what would end a record that is unfinished at the end of the run. */
-function describeExpectedEnd(scenario: Scenario, trace: Trace, variant: number, record: number): TextPiece[] {
+function describeExpectedEnd(scenario: Scenario, trace: Trace, variant: number, record: number): Statement {
   const { awaits: metadata, memory, appended, batch, opened } = recordIndexOf(trace)
   const value = (key: string) => settingCode(scenario, variant, key)
   if ((appended[record] ?? -1) < 0) {
     const awaits = Math.max(metadata[record] ?? -1, memory[record] ?? -1)
     if (awaits >= 0 && hasRule(trace, awaits, producerRule.MEMORY_BLOCKS_FOREVER))
-      return [value('block.on.buffer.full'), ' blocks without a timeout']
-    if (awaits >= 0 && !Number.isFinite(fieldOf(trace, awaits, 'deadline'))) return ['no setting limits the wait']
-    return awaits < 0
-      ? ['the run ends just after send()']
-      : [value(ruleOf(trace, awaits).setting ?? ''), ' would end the wait']
+      return { suspects: ['block.on.buffer.full'], text: [value('block.on.buffer.full'), ' blocks without a timeout'] }
+    if (awaits >= 0 && !Number.isFinite(fieldOf(trace, awaits, 'deadline')))
+      return { suspects: [], text: ['no setting limits the wait'] }
+    if (awaits < 0) return { suspects: [], text: ['the run ends just after send()'] }
+    const key = ruleOf(trace, awaits).setting ?? ''
+    return { suspects: [key], text: [value(key), ' would end the wait'] }
   }
   const expiry = batchExpirySetting(scenario, variant)
-  if (expiry && lacksProducerId(trace)) return [value(expiry), ' does not apply without a producer ID']
+  if (expiry && lacksProducerId(trace))
+    return { suspects: [expiry], text: [value(expiry), ' does not apply without a producer ID'] }
   const begun = opened[batch[record] ?? 0] ?? 0
   if (expiry === 'delivery.timeout.ms') {
     const at = linkedNumber(formatDuration(fieldOf(trace, begun, 'expiresAt')), begun)
-    return [value('delivery.timeout.ms'), ' would end the wait at ', at]
+    return { suspects: ['delivery.timeout.ms'], text: [value('delivery.timeout.ms'), ' would end the wait at ', at] }
   }
   const request = settingInForce(scenario, variant, 'request.timeout.ms')
-  if (!request) return ['no setting limits the wait']
+  if (!request) return { suspects: [], text: ['no setting limits the wait'] }
   const expiresAt = queueDeadlineOf(trace, batch[record] ?? 0)
   if (expiresAt !== undefined)
     return Number.isFinite(expiresAt)
-      ? [value('request.timeout.ms'), ' would expire the queued batch']
-      : ['no setting limits the wait in the accumulator']
-  return [value('request.timeout.ms'), ' limits each attempt and ', value('retries'), ' limits the retries']
+      ? { suspects: ['request.timeout.ms'], text: [value('request.timeout.ms'), ' would expire the queued batch'] }
+      : { suspects: [], text: ['no setting limits the wait in the accumulator'] }
+  return {
+    suspects: ['request.timeout.ms', 'retries'],
+    text: [value('request.timeout.ms'), ' limits each attempt and ', value('retries'), ' limits the retries'],
+  }
 }
 
 /** The deadline of a batch that is queued at the end of the run. Undefined if it is in flight. */

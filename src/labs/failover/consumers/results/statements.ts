@@ -1,6 +1,6 @@
 // What a run shows about the cause of each measure of the consumers.
 
-import { type Statement, statement } from '../../../../analysis/results/analysis.ts'
+import type { Statement } from '../../../../analysis/results/analysis.ts'
 import { linkedNumber } from '../../../../base/core/text/richText.ts'
 import {
   hasKind,
@@ -55,59 +55,54 @@ function consumerStatement({ trace, input, setting, nameOf }: Run, part: Consume
     const end = expires
       ? [' until ', setting(timer.key), ' expires']
       : [', because ', setting(timer.key), ' has not passed']
-    const others = expires ? [] : ['faults']
+    const about: Statement['about'] = expires ? [] : ['faults']
     const waits = kind === 'committing' ? 'waits in commitSync()' : 'waits'
-    if (kind !== 'session') return statement([`${who} ${waits} for ${nameOf(broker)}`, ...end], ...others)
+    if (kind !== 'session')
+      return { suspects: [timer.key], about, text: [`${who} ${waits} for ${nameOf(broker)}`, ...end] }
     const isRenewed = rowsOfKind(trace, COORDINATOR_MOVED).some(
       (row) => timeOfRow(trace, row) + input.workload.loadTime === timer.armedAt,
     )
-    return statement(
-      [
+    return {
+      suspects: [timer.key],
+      about,
+      text: [
         isRenewed
           ? `a new coordinator starts the session of the failed ${who} again, and waits`
           : `the group waits for the failed ${who}`,
         ...end,
       ],
-      ...others,
-    )
+    }
   }
   const session = sessionKeyOf(input.behavior)
   switch (kind) {
     case 'committing':
-      return statement(
-        [`${who} waits in commitSync() until it has a coordinator that can write the offsets`],
-        session,
-        REQUEST_KEY,
-        'loadTime',
-        keys.apiTimeout,
-      )
+      return {
+        suspects: [session, REQUEST_KEY, 'loadTime', keys.apiTimeout],
+        text: [`${who} waits in commitSync() until it has a coordinator that can write the offsets`],
+      }
     case 'no coordinator':
-      return statement(
-        ['the group cannot rebalance for ', time, ', because it has no working coordinator'],
-        session,
-        'loadTime',
-      )
+      return {
+        suspects: [session, 'loadTime'],
+        text: ['the group cannot rebalance for ', time, ', because it has no working coordinator'],
+      }
     case 'rebalance':
-      return statement(
-        ['the rebalance takes ', time],
-        keyInForce(keys.heartbeatInterval, input.group.world),
-        keys.initialRebalanceDelay,
-      )
+      return {
+        suspects: [keyInForce(keys.heartbeatInterval, input.group.world), keys.initialRebalanceDelay],
+        text: ['the rebalance takes ', time],
+      }
     case 'processing':
-      return statement(
-        [`${who} processes a batch for `, time],
-        keys.maxPollInterval,
-        keys.maxPollRecords,
-        'timePerRecord',
-        'faults',
-      )
+      return {
+        suspects: [keys.maxPollInterval, keys.maxPollRecords, 'timePerRecord'],
+        about: ['faults'],
+        text: [`${who} processes a batch for `, time],
+      }
     case 'no consumer':
-      return statement(['no consumer works for ', time], 'faults')
+      return { suspects: [], about: ['faults'], text: ['no consumer works for ', time] }
     case 'metadata':
-      return statement(
-        [`${who} backs off for `, time, ' before it finds the leader'],
-        consumerKey('retry.backoff.max.ms'),
-      )
+      return {
+        suspects: [consumerKey('retry.backoff.max.ms')],
+        text: [`${who} backs off for `, time, ' before it finds the leader'],
+      }
     default:
       return undefined
   }
@@ -125,28 +120,40 @@ function countStatements(
 ): Statement[] {
   const timedOut = rowsOfKind(trace, COMMIT_FAILED).some((row) => wordAt(trace, row, 'error') === 'TimeoutException')
   if (measure === 'failedCommits' && timedOut)
-    return [statement(['no coordinator accepts the commit within ', setting(keys.apiTimeout)], REQUEST_KEY)]
+    return [
+      {
+        suspects: [keys.apiTimeout, REQUEST_KEY],
+        text: ['no coordinator accepts the commit within ', setting(keys.apiTimeout)],
+      },
+    ]
   const row = rowsOfKind(trace, POLL_TIMEOUT, REMOVED).find(
     (each) => hasKind(trace, each, POLL_TIMEOUT) || hasRule(trace, each, SESSION_TIMEOUT),
   )
   const sinceCommit =
     measure === 'processedTwice' && !world.consumers[0].commitsSync
       ? [
-          statement([
-            'the next owner starts at the last commit, which is sent every ',
-            setting(keys.autoCommitInterval),
-          ]),
+          {
+            suspects: [keys.autoCommitInterval],
+            text: ['the next owner starts at the last commit, which is sent every ', setting(keys.autoCommitInterval)],
+          },
         ]
       : []
   if (row === undefined) return sinceCommit
   const { name } = subjectAt(trace, row)
   if (hasKind(trace, row, POLL_TIMEOUT))
-    return [statement([`${name} does not poll within `, setting(keys.maxPollInterval)]), ...sinceCommit]
-  const session = setting(keyInForce(keys.sessionTimeout, world))
+    return [
+      { suspects: [keys.maxPollInterval], text: [`${name} does not poll within `, setting(keys.maxPollInterval)] },
+      ...sinceCommit,
+    ]
+  const sessionKey = keyInForce(keys.sessionTimeout, world)
+  const session = setting(sessionKey)
   if (world.faults.some(({ consumer, at }) => consumerName(trace, consumer) === name && at <= timeOfRow(trace, row)))
-    return [...sinceCommit, statement([`${name} is removed after `, session], 'faults')]
+    return [...sinceCommit, { suspects: [sessionKey], about: ['faults'], text: [`${name} is removed after `, session] }]
   return [
-    statement([`${name} works, but does not reach its coordinator within `, session, ' and is removed'], REQUEST_KEY),
+    {
+      suspects: [sessionKey, REQUEST_KEY],
+      text: [`${name} works, but does not reach its coordinator within `, session, ' and is removed'],
+    },
     ...sinceCommit,
   ]
 }
