@@ -1,89 +1,79 @@
-// The inputs that may be the cause of a result. Those that its trace proposes come first.
+// What the run itself says about its cause: the timers of its wait, and the suspects of the lab's statements.
 
 import { INJECTED_FAULT, rules } from '../../base/core/trace/rules.ts'
 import type { Trace } from '../../base/core/trace/trace.ts'
-import { armedByOf, causeOf, ruleOf } from '../../base/core/trace/trace.ts'
-import type { Value } from '../../base/kafka/settings/types.ts'
+import { armedByOf, causeOf, ruleOf, timeOfRow } from '../../base/core/trace/trace.ts'
 import type { Input } from '../../base/scenario/inputs/input.ts'
 import type { LabModel } from '../results/labModel.ts'
-import { partsOf, sharesOf } from '../results/wait.ts'
-import type { Change } from './changes.ts'
-import {
-  changesTo,
-  defaultValues,
-  factorsOf,
-  idInForce,
-  isLimit,
-  removesFault,
-  scaledValues,
-  weakensGuarantee,
-} from './changes.ts'
+import { partsOf, sharesOf, type WaitPart } from '../results/wait.ts'
+import { factorsOf, idInForce, isDuration, isLimit } from './changes.ts'
 import type { CauseSubject } from './subject.ts'
 
 export type Candidates = {
-  /** The ids that the lab's statements and the rules of the trace name. */
-  readonly keys: readonly string[]
-  /** The settings that end a part of the wait, and whether the end of a fault ends most of it. */
-  readonly expired: readonly string[]
+  /** The settings that end a large part of the wait, the largest first, and then those within such a part. Empty for a count. */
+  readonly timers: readonly Input[]
+  /** Whether the end of a fault ends the largest part. */
   readonly waitsForFault: boolean
-  /** The settings of Kafka and of the kernel for which the lab has words, the best first. */
-  readonly described: readonly Input[]
-  /** All inputs of `keys`, in that order. */
-  readonly proposed: readonly Input[]
-  /** The other settings, and the other inputs. */
-  readonly settings: readonly Input[]
-  readonly inputs: readonly Input[]
-  /** Multiplies numbers by each factor, and gives other inputs each of their choices. */
-  scaled(inputs: readonly Input[], factors: readonly number[]): Change[]
-  /** Gives this value in ms to the inputs that have a much larger one. */
-  shortened(inputs: readonly Input[], ms: number): Change[]
-  /** Returns settings to Kafka's defaults. */
-  reset(inputs: readonly Input[]): Change[]
+  /** The settings that the lab's statements name, and any other input that they name before those. */
+  readonly suspects: readonly Input[]
+  /** The suspects that end any part of the wait, or that are among the causes of the measure's event. */
+  readonly acting: readonly Input[]
+  /** The inputs that are no settings, such as the latency: the rest of those that a statement names, and all others. */
+  readonly conditions: { readonly named: readonly Input[]; readonly unnamed: readonly Input[] }
+  /** All timeouts, intervals and backoffs of the variant. */
+  readonly durations: readonly Input[]
 }
 
+/** The fraction of a wait from which a part is large. */
+const LARGE_PART = 0.2
+
 export function candidatesOf(model: LabModel, { scenario, measure, base, trace }: CauseSubject): Candidates {
-  const inForce = (keys: readonly string[]): string[] => [...new Set(keys)].map((key) => idInForce(scenario, key))
-  const stated = inForce(model.statements(trace, scenario, measure).flatMap(({ suspects }) => suspects))
-  const shares = sharesOf(partsOf(model.waits?.(trace, scenario, 0) ?? [], measure))
-  const expired = inForce(shares.flatMap(({ rule }) => rule.setting ?? []))
-  const keys = [...stated, ...expired, ...inForce(keysInTrace(trace, base.readings[measure]?.row ?? -1))]
-  const placeOf = (input: Input): number => keys.indexOf(input.keyIn?.(scenario, 0) ?? input.id)
   const factors = factorsOf(scenario)
-  const proposed = factors.filter((input) => placeOf(input) >= 0).sort((a, b) => placeOf(a) - placeOf(b))
-  // A short idle timeout closes any connection that waits. That is a side effect, unless it expires in the run.
-  // More nodes only give the faulty one less work.
-  const others = factors.filter(
-    (input) => placeOf(input) < 0 && !['connections.max.idle.ms', 'nodes'].includes(input.id),
-  )
-  // With acks=0, for example, every record succeeds at once. That explains nothing, unless the lab can say how.
-  const isFair = (change: Change): boolean =>
-    (stated.includes(change.id) || !weakensGuarantee(scenario, change)) && !removesFault(scenario, change)
-  const changesOf = (inputs: readonly Input[], valuesOf: (input: Input) => Value[]): Change[] =>
-    inputs.flatMap((input) => changesTo(scenario, input, valuesOf(input))).filter(isFair)
+  const inputsNamed = (keys: readonly string[]): Input[] =>
+    [...new Set(keys.map((key) => idInForce(scenario, key)))].flatMap((key) =>
+      factors.filter((input) => (input.keyIn?.(scenario, 0) ?? input.id) === key),
+    )
+  const shares = sharesOf(partsOf(model.waits?.(trace, scenario, 0) ?? [], measure))
+  const large = LARGE_PART * shares.reduce((sum, { total }) => sum + total, 0)
+  const largeShares = shares.filter(({ total }) => total >= large)
+  const timersOf = (some: typeof shares): string[] => some.flatMap(({ rule }) => rule.setting ?? [])
+  const named = inputsNamed(model.statements(trace, scenario, measure).flatMap((each) => each.suspects))
+  const suspects = named.filter((input, n) => isLimit(input) || !named.slice(0, n).some(isLimit))
+  const acting = inputsNamed([...timersOf(shares), ...settingsBehind(trace, base.readings[measure]?.row ?? -1)])
   return {
-    keys,
-    expired,
+    timers: inputsNamed([...timersOf(largeShares), ...largeShares.flatMap((part) => timeoutsIn(trace, part, large))]),
     waitsForFault: shares[0]?.rule === rules[INJECTED_FAULT],
-    described: proposed.filter((input) => isLimit(input) && placeOf(input) < stated.length),
-    proposed,
-    settings: others.filter(({ isFactor }) => !isFactor),
-    inputs: others.filter(({ isFactor }) => isFactor),
-    scaled: (inputs, by) => changesOf(inputs, (input) => scaledValues(scenario, input, by)),
-    shortened: (inputs, ms) =>
-      changesOf(inputs, (input) => (Number(input.get(scenario, 0)) > 2 * ms ? [ms] : [])).map((change) => ({
-        ...change,
-        isUnrelated: ![...stated, ...expired].includes(change.id),
-      })),
-    reset: (inputs) => changesOf(inputs, (input) => defaultValues(scenario, input)),
+    suspects,
+    acting: suspects.filter((input) => acting.includes(input)),
+    conditions: {
+      named: named.filter((input) => !suspects.includes(input)),
+      // More nodes only give the faulty one less work.
+      unnamed: factors.filter((input) => !isLimit(input) && !named.includes(input) && input.id !== 'nodes'),
+    },
+    // A short idle timeout closes any connection that waits, which is a side effect.
+    durations: factors.filter((input) => isLimit(input) && isDuration(input) && input.id !== 'connections.max.idle.ms'),
   }
 }
 
-/** The keys that the rules of a trace name. Those that led to the event in `row` come first, then the latest. */
-function keysInTrace(trace: Trace, row: number): string[] {
+/**
+ * The keys of the timeouts that start and expire within a part, after at least `least` ms. For example, a record waits
+ * for metadata under max.block.ms, and the setup timeout of a connection takes most of that time.
+ */
+function timeoutsIn(trace: Trace, { from, to }: WaitPart, least: number): string[] {
+  const keys = new Set<string>()
+  for (let row = 0; row < trace.rows && timeOfRow(trace, row) <= to; row++) {
+    const { setting } = ruleOf(trace, row)
+    const armedBy = setting?.includes('timeout') ? armedByOf(trace, row) : -1
+    const armedAt = armedBy < 0 ? -1 : timeOfRow(trace, armedBy)
+    if (setting && armedAt >= from && timeOfRow(trace, row) - armedAt >= least) keys.add(setting)
+  }
+  return [...keys]
+}
+
+/** The keys that the rules name in the chain of causes of an event. */
+function settingsBehind(trace: Trace, row: number): string[] {
   const chain = new Set(row < 0 ? [] : [row])
   for (const each of chain)
     for (const earlier of [armedByOf(trace, each), causeOf(trace, each)]) if (earlier >= 0) chain.add(earlier)
-  const keys = new Set([...chain].map((each) => ruleOf(trace, each).setting))
-  for (let each = trace.rows - 1; each >= 0; each--) keys.add(ruleOf(trace, each).setting)
-  return [...keys].filter((key) => key !== undefined)
+  return [...chain].flatMap((each) => ruleOf(trace, each).setting ?? [])
 }

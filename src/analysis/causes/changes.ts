@@ -24,8 +24,6 @@ export type Change = {
   readonly input?: Input
   /** For faults, their indexes and the factor. */
   readonly value: Value
-  /** It shortens a timeout that has no part in the run. That can help, but does not make it the cause. */
-  readonly isUnrelated?: boolean
   apply(scenario: Scenario): Scenario
 }
 
@@ -33,6 +31,8 @@ const isSetting = ({ id }: Input): boolean => settingKeys.includes(id)
 
 /** Whether it is a setting of Kafka or of the kernel, or the timeout argument of a call. */
 export const isLimit = ({ keyIn, timeoutOf }: Input): boolean => keyIn !== undefined || timeoutOf !== undefined
+
+export const isDuration = ({ bounds }: Input): boolean => bounds?.unit === 'ms'
 
 /** The id under which an analysis knows an input or a key of a rule. */
 export const idInForce = (scenario: Scenario, id: string): string =>

@@ -5,6 +5,8 @@ import type { Experiment, Measurement, TrialResult } from '../../base/runs/trial
 import { labOf } from '../../base/scenario/labs.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import { variantAlone, worldOf } from '../../base/scenario/variantWorld.ts'
+import { inCase, type ShownCase } from '../results/analysis.ts'
+import type { LabModel } from '../results/labModel.ts'
 import { differenceOf, isBad, isProblem, measureOf, measuresBySeverity, rankOf } from '../results/measures.ts'
 import type { Run } from '../results/run.ts'
 import { isStopped } from '../results/run.ts'
@@ -90,6 +92,23 @@ export function* subjectsOf(run: Run, index: number): Experiment<Map<string, Cau
       : subject
   }
   return new Map(explainedIn(run, index).map((id) => [id, subjectFor(id)]))
+}
+
+/** A measure in another case of the same variant. Undefined if that run reaches a limit. */
+export function* subjectInCase(
+  model: LabModel,
+  shown: CauseSubject,
+  tested: ShownCase,
+  measure: string,
+): Experiment<CauseSubject | undefined> {
+  const scenario = inCase(shown.scenario, tested)
+  const length = { until: shown.length.until + tested.delay, extend: true }
+  const [{ events, measured: base }] = yield [trialOf(model, { scenario, withTrace: true }, length, MAX_RUN_EVENTS)]
+  if (!base?.trace || rankOf(base.readings[measure]) <= 0) return undefined
+  return {
+    ...{ index: shown.index, scenario, measure, base, length, trace: base.trace, cost: events },
+    ...{ isTime: labOf(scenario).measures[measure].unit === 'ms', isLonger: false, repeats: false, isCutOff: false },
+  }
 }
 
 /** From this many events on, trials leave out the time after a run has settled. */

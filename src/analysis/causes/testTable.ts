@@ -39,8 +39,13 @@ export function* testTable(
   onPart?.({ answers: tests.map((test) => ({ explanations: test?.explanations() ?? {}, spreads: {}, notes: [] })) })
 
   yield* together(tests.flatMap((test) => (test ? [test.addSeeds()] : [])))
-  yield* together(indexes.flatMap((index) => tests[index]?.findNearMisses() ?? []))
   const sides = indexes.flatMap((index) => tests[index] ?? [])
+  yield* together(
+    sides.flatMap((side) => {
+      const sometimes = sometimesOf(run, side.samples)
+      return [side.findNearMisses(), ...(sometimes && !sometimes.isShown ? [side.explainOtherRuns(sometimes)] : [])]
+    }),
+  )
   const cost = Math.max(1, ...sides.map(({ subject }) => subject.cost))
   const tester = new Tester(model, { until, extend: false }, cost, Math.max(GAP_BUDGET, LEAST_GAP_RUNS * cost))
   const contrasted = sides.length === 2 ? topicsOf(run, indexes)?.contrasted : undefined
@@ -79,7 +84,7 @@ function variantAnswerOf(
     }
   const side = compared.indexOf(index)
   const own = side < 0 ? undefined : gap
-  const explanations = test.explanations(own, side === own?.worse)
+  const explanations = test.explanations()
   const keys = Object.values(explanations).flatMap(({ deciders }) => deciders.flatMap(({ key }) => key ?? []))
   const other = compared[1 - side] ?? compared[0]
   const unnamed =

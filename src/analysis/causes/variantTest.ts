@@ -2,30 +2,29 @@
 
 import type { Experiment } from '../../base/runs/trial.ts'
 import { labOf } from '../../base/scenario/labs.ts'
-import type { NearMiss, VariantAnswer } from '../results/analysis.ts'
-import { rankOf } from '../results/measures.ts'
+import type { NearMiss, Sometimes, VariantAnswer } from '../results/analysis.ts'
+import { isBad, rankOf } from '../results/measures.ts'
 import type { Run } from '../results/run.ts'
 import { Cases, seedsFor } from '../trials/cases.ts'
 import { nearMissesOf } from '../trials/nearMiss.ts'
 import { Tester } from '../trials/tester.ts'
 import type { CauseFinding } from './cause.ts'
-import { CauseFinder, preferring } from './cause.ts'
+import { findCause } from './cause.ts'
 import { explanationOf } from './explanation.ts'
-import type { VariantGap } from './gap.ts'
 import { fixedBehaviorOf } from './releases.ts'
 import type { Sample } from './samples.ts'
 import { addSamples, isWide, worstOf } from './samples.ts'
 import type { CauseSubject } from './subject.ts'
-import { shownLengthOf, subjectsOf } from './subject.ts'
+import { shownLengthOf, subjectInCase, subjectsOf } from './subject.ts'
 
 /** The events that each part may take, if the variant is the only one. */
 const BUDGET = { seeds: 600_000, cause: 1_000_000 }
-/** A large variant gets at least this many runs for each part instead. */
+/** A large variant gets at least this many runs instead: for its ranges, and for each cause. */
 const LEAST_RUNS = { seeds: 11, cause: 24 }
 
 /** The search for a cause chooses the seeds that confirm its results from this many. */
 const SEARCH_SEEDS = 12
-const CONFIRMING_SEEDS = 6
+const CONFIRMING_CASES = { usual: 6, large: 2 }
 
 export class VariantTest {
   samples: readonly Sample[]
@@ -33,6 +32,7 @@ export class VariantTest {
   readonly testers: { readonly seeds: Tester; readonly cause: Tester }
   /** By the id of the measure that was searched. */
   private readonly findings = new Map<string, CauseFinding>()
+  private ofOtherRuns: VariantAnswer['explanations'] = {}
   private readonly cases: Cases
 
   /** `subjects` are by the id of the measure in the table. */
@@ -46,13 +46,7 @@ export class VariantTest {
     const asShown = { until: shownLengthOf(run, index), extend: run.scenario.until === 'auto' && base.isSettled }
     this.testers = {
       seeds: new Tester(run.model, asShown, cost, Math.max(share * BUDGET.seeds, LEAST_RUNS.seeds * cost)),
-      cause: new Tester(
-        run.model,
-        length,
-        cost,
-        Math.max(share * BUDGET.cause, LEAST_RUNS.cause * cost),
-        [...subjects.values()].map(({ measure }) => measure),
-      ),
+      cause: new Tester(run.model, length, cost, share * BUDGET.cause),
     }
     // A variant with a seed of its own gets the same other cases as the rest.
     this.cases = new Cases(run.model, { ...this.subject.scenario, seed: run.scenario.seed })
@@ -65,7 +59,7 @@ export class VariantTest {
     if (!subjects) return undefined
     const test = new VariantTest(run, subjects, share)
     yield* test.addSeeds(SEARCH_SEEDS)
-    yield* test.search()
+    yield* test.findCauses()
     return test
   }
 
@@ -94,37 +88,53 @@ export class VariantTest {
     )
   }
 
-  /** `gap` is that to the other compared variant. */
-  explanations(gap?: VariantGap, isWorse = false): VariantAnswer['explanations'] {
-    const ofGap = gap?.differences.map(({ id }) => id) ?? []
-    const ofMain = this.findings.get(this.subject.measure)?.cause.inputs.slice(0, 1) ?? []
-    const all = [...this.subjects].map(([id, subject]) => {
-      const found = this.findings.get(subject.measure) as CauseFinding
-      // The workload is not named for a problem that follows from the main one.
-      const ids = found.cause.kind === 'input' ? [...ofGap, ...ofMain] : ofGap
-      return [id, explanationOf(this.run.model, subject, preferring(found, ids, isWorse && gap?.measure === id))]
+  /** By the id of the measure. If the shown run has no problem and other runs do, theirs comes first. */
+  explanations(): VariantAnswer['explanations'] {
+    const { run, ofOtherRuns } = this
+    const own = [...this.subjects].map(([id, subject]) => {
+      const finding = this.findings.get(subject.measure) as CauseFinding
+      return [id, { ...explanationOf(run.model, subject, finding), rule: finding.rule }] as const
     })
-    return Object.fromEntries(all)
+    const hasProblem = Object.values(this.samples[0].readings).some(isBad)
+    return { ...(hasProblem ? {} : ofOtherRuns), ...Object.fromEntries(own), ...ofOtherRuns }
   }
 
-  /** The likely causes of all measures come first, because a large scenario may use up the budget. */
-  private *search(): Experiment<void> {
-    const tester = this.testers.cause
-    const distinct = new Map([...this.subjects.values()].map((subject) => [subject.measure, subject]))
-    const finders = [...distinct.values()].map((subject) => ({ subject, finder: new CauseFinder(subject, tester) }))
-    for (const { subject, finder } of finders) {
-      tester.length = subject.length
-      yield* finder.begin()
+  /** If other cases have a problem that the shown run lacks, a typical one of them gets a cause too. */
+  *explainOtherRuns({ id, example, count, runs, reading }: Sometimes): Experiment<void> {
+    const subject = yield* subjectInCase(this.run.model, this.subject, example, id)
+    if (!subject) return
+    const alike = this.samples.filter(
+      (each) => each !== example && (each.readings[id]?.value ?? 0) >= reading.value / 2,
+    )
+    const finding = yield* this.findCause(subject, alike)
+    const { sentence, ...rest } = explanationOf(this.run.model, subject, finding)
+    // Its numbers are those of another trace, so they link to no event.
+    const unlinked = sentence.map((piece) => (typeof piece === 'string' || piece.as === 'code' ? piece : piece.text))
+    this.ofOtherRuns = {
+      [id]: { ...rest, rule: finding.rule, sentence: [`In ${count} of ${runs} runs: `, ...unlinked] },
     }
+  }
+
+  private *findCauses(): Experiment<void> {
     const [own, ...others] = this.samples
-    for (const { subject, finder } of finders) {
-      const { measure, length } = subject
+    for (const subject of this.subjects.values()) {
+      const { measure } = subject
+      if (this.findings.has(measure)) continue
       const alike = others.filter(({ readings }) => rankOf(readings[measure]) >= rankOf(own.readings[measure]))
-      tester.length = length
-      const found = yield* finder.finish(
-        isWide(this.samples, measure) && tester.allows(CONFIRMING_SEEDS) ? alike.slice(0, CONFIRMING_SEEDS) : [],
-      )
-      this.findings.set(measure, { ...found, behavior: yield* fixedBehaviorOf(subject, tester) })
+      this.findings.set(measure, yield* this.findCause(subject, isWide(this.samples, measure) ? alike : []))
     }
+  }
+
+  /** `alike` are other cases with the same problem. A large variant has fewer of them. */
+  private *findCause(subject: CauseSubject, alike: readonly Sample[]): Experiment<CauseFinding> {
+    const tester = this.testers.cause
+    tester.length = subject.length
+    tester.allowAtLeast(LEAST_RUNS.cause)
+    const samples = alike.slice(
+      0,
+      tester.allows(2 * LEAST_RUNS.cause) ? CONFIRMING_CASES.usual : CONFIRMING_CASES.large,
+    )
+    const found = yield* findCause(subject, tester, { scenario: this.subject.scenario, samples })
+    return { ...found, behavior: yield* fixedBehaviorOf(subject, tester) }
   }
 }

@@ -56,6 +56,8 @@ export const nameOf = ({ key, value, text, isKernel }: Decider): RichText =>
 /** The tested cause of one measure in one variant. */
 export type Explanation = {
   readonly cause: Cause
+  /** The name of the rule in `causes/causeRules.ts` that chose it. */
+  readonly rule?: string | undefined
   readonly deciders: readonly Decider[]
   readonly sentence: RichText
   /** A sentence about what does not help. */

@@ -52,6 +52,11 @@ export class Tester {
     return trials * this.cost <= this.budget
   }
 
+  /** Raises the budget to this many more trials of the usual cost, if it is smaller. */
+  allowAtLeast(trials: number): void {
+    this.budget = Math.max(this.budget, trials * this.cost)
+  }
+
   /** A measurement is undefined if the budget is used up, or if its run reaches a limit. */
   *measure(cases: readonly TrialRequest[]): Experiment<(Measurement | undefined)[]> {
     const keys = cases.map((each) => JSON.stringify([each, this.length]))

@@ -1,0 +1,166 @@
+// The rules that choose a cause. The first one whose trials agree decides. README.md explains them and their order.
+
+import type { Experiment } from '../../base/runs/trial.ts'
+import type { Input } from '../../base/scenario/inputs/input.ts'
+import { isBad, rankOf } from '../results/measures.ts'
+import type { Candidates } from './candidates.ts'
+import {
+  changesTo,
+  defaultValues,
+  isDuration,
+  isLimit,
+  scaledFaults,
+  scaledValues,
+  weakensGuarantee,
+} from './changes.ts'
+import { MAX_SEPARATE_FAULTS } from './neededFaults.ts'
+import type { Effect, Search } from './search.ts'
+import { FULL_GAIN, LARGE_GAIN } from './search.ts'
+import type { CauseSubject } from './subject.ts'
+
+export type Evidence = Candidates & {
+  readonly subject: CauseSubject
+  readonly search: Search
+  /** The indexes of the faults without which the result is different. */
+  readonly faults: readonly number[]
+  /** The result is a time that does not end in an error. */
+  readonly isWait: boolean
+  /** The gain from which an input explains the result. */
+  readonly enough: number
+}
+
+/** The change whose input is the cause, or the needed faults as they are. Undefined if the rule does not apply. */
+export type Picked = Effect | 'faults' | undefined
+
+export const causeRules = [
+  { name: 'the wait ends with the fault', pick: waitEndsWithFault },
+  { name: 'a timer ends the wait', pick: timerEndsWait },
+  { name: 'a suspect changes the result', pick: suspectChangesResult },
+  { name: 'two timeouts act together', pick: timeoutsActTogether },
+  { name: 'a timeout expires', pick: timeoutExpires },
+  { name: 'the result follows the length of a fault', pick: followsFaultLength },
+  { name: 'the network or the workload decides', pick: conditionDecides },
+  { name: 'a longer time lengthens the wait', pick: longerTimeLengthensWait },
+  { name: 'only the fault causes it', pick: onlyFault },
+] as const satisfies readonly { name: string; pick(found: Evidence): Experiment<Picked> }[]
+
+export type CauseRuleName = (typeof causeRules)[number]['name']
+
+const NEAR = [0.5, 2]
+const FAR = [4, 0.1, 10]
+/** A much larger or smaller value says little about the present one, so it needs this gain. */
+const FAR_GAIN = 0.75
+
+function* waitEndsWithFault(found: Evidence): Experiment<Picked> {
+  if (!found.isWait || !found.waitsForFault || found.faults.length === 0) return undefined
+  return (yield* followsFaultLength(found)) ?? 'faults'
+}
+
+/** The trace and the trial agree, so the gain is no accident. */
+function* timerEndsWait({ subject, isWait, timers, search }: Evidence): Experiment<Picked> {
+  for (const timer of isWait ? timers.filter(({ bounds }) => bounds) : []) {
+    const [halved] = yield* search.scale([timer], [0.5])
+    if (halved && halved.gain >= LARGE_GAIN && !weakensGuarantee(subject.scenario, halved.changes[0])) return halved
+  }
+  return undefined
+}
+
+function* suspectChangesResult(found: Evidence): Experiment<Picked> {
+  const { subject, search, suspects, timers, enough } = found
+  const { scenario, base, measure } = subject
+  // With acks=0, no write waits for anything. That does not explain a wait that a timer ends.
+  const isFair = ({ changes }: Effect): boolean => !(timers.some(isDuration) && weakensGuarantee(scenario, changes[0]))
+  for (const suspect of suspects) {
+    const near = yield* search.scale([suspect], NEAR)
+    if (helpsByAccident(found, suspect, near)) continue
+    const clear = yield* search.firstReal(near.filter(isFair), enough)
+    if (clear) return clear
+    if (!isBad(base.readings[measure])) continue
+    const far = yield* search.set([suspect], (input) => [
+      ...defaultValues(scenario, input),
+      ...scaledValues(scenario, input, FAR),
+    ])
+    // A tenth of a timeout can cut a wait by 90%, and 10 times as much can make a repeating problem rare. It is still there.
+    const isProportional = !subject.isTime && !(subject.repeats && isLimit(suspect))
+    const most = yield* search.firstReal(
+      far.filter((effect) => isFair(effect) && (isProportional || removesProblem(subject, effect))),
+      FAR_GAIN,
+    )
+    if (most) return most
+  }
+  return undefined
+}
+
+/** A time that helps in both directions only shifts the timing. A timeout that does not expire ends no wait. */
+function helpsByAccident(found: Evidence, suspect: Input, [halved, doubled]: readonly Effect[]): boolean {
+  const { subject, isWait, acting } = found
+  // A wait that fails gets shorter with half of its limit, and may succeed with twice as much.
+  if (!isDuration(suspect) || !doubled || (subject.isTime && !isWait)) return false
+  const isUnreached = isWait && isLimit(suspect) && !acting.includes(suspect) && doubled.gain === 0
+  return isUnreached || [halved, doubled].every(({ gain }) => gain >= LARGE_GAIN && gain < FULL_GAIN)
+}
+
+const removesProblem = ({ base, measure }: CauseSubject, { after }: Effect): boolean =>
+  rankOf(after.readings[measure]) < rankOf(base.readings[measure])
+
+function* timeoutsActTogether({ subject, search, suspects }: Evidence): Experiment<Picked> {
+  const { scenario, base, measure } = subject
+  const both = suspects.filter((input) => isLimit(input) && isDuration(input)).slice(0, 2)
+  const longer = [2, 4].map((factor) =>
+    both.flatMap((input) => changesTo(scenario, input, scaledValues(scenario, input, [factor]))),
+  )
+  const pairs = isBad(base.readings[measure]) ? longer.filter((changes) => changes.length === 2) : []
+  return yield* search.firstReal(yield* search.try(pairs), FULL_GAIN)
+}
+
+/** No value avoids the failure or the event, but the trace shows that this timeout sets it off. */
+function* timeoutExpires({ subject, isWait, acting, search }: Evidence): Experiment<Picked> {
+  const limits = isWait ? [] : acting.filter((input) => isLimit(input) && (isDuration(input) || subject.isTime))
+  return (yield* search.scale(limits.slice(0, 1), NEAR)).at(-1)
+}
+
+function* followsFaultLength({ subject: { scenario }, faults, search, enough }: Evidence): Experiment<Picked> {
+  const ending = faults.filter((index) => scenario.world.faults[index].until !== undefined)
+  const each = ending.length <= MAX_SEPARATE_FAULTS ? ending.map((index) => [index]) : []
+  const groups = [...each, ...(ending.length > 1 ? [ending] : [])]
+  for (const factor of [0.5, 0.2]) {
+    const shorter = yield* search.try(groups.map((group) => [scaledFaults(scenario, group, factor)]))
+    const effect = shorter.find(({ gain }) => gain >= enough)
+    if (effect) return effect
+  }
+  return undefined
+}
+
+/** Any count after a fault depends on the workload. So an input that no statement names has to remove the problem. */
+function* conditionDecides({ subject, conditions, faults, search, enough }: Evidence): Experiment<Picked> {
+  for (const condition of [...conditions.named, ...conditions.unnamed]) {
+    // A count that grows with the run needs a larger gain, and so a larger change.
+    const effects = yield* search.scale([condition], subject.repeats ? FAR : NEAR)
+    const isPlausible = subject.isTime || faults.length === 0 || conditions.named.includes(condition)
+    const effect = yield* search.firstReal(
+      effects.filter((each) => isPlausible || removesProblem(subject, each)),
+      enough,
+    )
+    if (effect) return effect
+  }
+  return undefined
+}
+
+/** A latency of 1 ms cannot be halved, and with half of a timeout the next one may take over. Doubling shows both. */
+function* longerTimeLengthensWait(found: Evidence): Experiment<Picked> {
+  const { subject, search, timers, acting, suspects, conditions } = found
+  const isOrdinary = !isBad(subject.base.readings[subject.measure])
+  const others = suspects.filter((input) => isOrdinary || !isLimit(input))
+  const inputs = new Set([...acting, ...timers, ...others, ...conditions.named, ...conditions.unnamed])
+  for (const input of found.isWait ? [...inputs].filter(isDuration) : []) {
+    const [doubled] = yield* search.scale([input], [2])
+    if (doubled && doubled.gain <= -LARGE_GAIN) return doubled
+  }
+  return undefined
+}
+
+/** The faults are only blamed if the budget allowed the trials of all other rules. */
+// biome-ignore lint/correctness/useYield: the last rule needs no trial of its own.
+function* onlyFault({ faults, search }: Evidence): Experiment<Picked> {
+  return faults.length > 0 && search.isComplete ? 'faults' : undefined
+}
