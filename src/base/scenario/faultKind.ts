@@ -8,6 +8,8 @@ import type { FieldSet } from './fields/field.ts'
 export type FaultKindRecord = {
   /** What it does, as a verb phrase that follows its host: `drops all packets`. */
   readonly label: string
+  /** What the names of its inputs call it: `pause` in `Pause length`. Without one, they say `fault`. */
+  readonly noun?: string | undefined
   /** Its effect, for the form. */
   readonly help: string
   /** More about how it is simulated, and what is left out. */

@@ -11,21 +11,25 @@ import { zoneNames } from './scenario/types.ts'
 const clusterFaults = {
   kill: {
     label: 'is killed',
+    noun: 'crash',
     help: 'The process ends at once, and its host resets all connections. The controller notices nothing until the session ends. The log survives.',
     wording: restartWording('is killed'),
   },
   'shut down': {
     label: 'shuts down',
+    noun: 'shutdown',
     help: 'A controlled shutdown. The controller moves the broker’s leaders and removes it from the ISRs before the process ends.',
     wording: restartWording('shuts down'),
   },
   restart: {
     label: 'restarts',
+    noun: 'restart',
     help: 'A controlled shutdown. The process starts again as soon as it has ended. A broker that is down just starts.',
     isMomentary: true,
   },
   pause: {
     label: brokerFaults.pause.label,
+    noun: brokerFaults.pause.noun,
     help: 'The process freezes, as in a long garbage collection. It sends no heartbeats and no fetches. Its kernel keeps connections open and accepts new ones.',
   },
   'black hole': {
@@ -39,6 +43,7 @@ const clusterFaults = {
   },
   'rolling restart': {
     label: 'brokers restart one by one',
+    noun: 'rolling restart',
     help: 'Each broker in turn has a controlled shutdown and starts again. The next one waits until it is back in all its ISRs.',
     isMomentary: true,
     wording: {
@@ -57,6 +62,7 @@ declare module '../../base/scenario/faults.ts' {
 
 const zoneFault = (does: string, help: string): FaultKindRecord => ({
   label: `cluster ${does} a zone`,
+  noun: 'zone failure',
   help,
   fields: zoneFields,
   fromNode(node, { zones = 1 }: { zones?: number }) {

@@ -78,6 +78,7 @@ function lostMessage(fault: Fault): string {
 const kinds = {
   'cut link': {
     label: 'has a cut link',
+    noun: 'link cut',
     help: 'Messages on these links are lost in one or both directions. The sender gets no error.',
     fields: { peer, way },
     details: link,
@@ -85,6 +86,7 @@ const kinds = {
   },
   'slow link': {
     label: 'has a slow link',
+    noun: 'slow link',
     help: 'Messages on these links take longer in one or both directions.',
     fields: { peer, way, slower },
     details: (fault) => `${link(fault)} (${formatExtraLatency(fault)})`.trim(),
@@ -93,6 +95,7 @@ const kinds = {
   },
   'lose message': {
     label: 'loses a message',
+    noun: 'message loss',
     help: 'One message from this node is lost, counted from the start of the fault. The sender gets no error, or BROKER_NOT_AVAILABLE as after a connection reset. For a lost TCP packet, use a slow link, because TCP retransmits it.',
     fields: { peer: { ...peer, label: 'To' }, message, nth, toldAfter },
     details: lostMessage,
@@ -101,6 +104,7 @@ const kinds = {
   },
   pause: {
     label: 'pauses',
+    noun: 'pause',
     help: 'The process pauses, as in a long garbage collection. Incoming messages and waiting Fetch requests are handled after the pause.',
     fields: { resumes },
     details: ({ resumes }) => (resumes === 'inbox' ? '(resumes with queued messages)' : undefined),
@@ -109,6 +113,7 @@ const kinds = {
   },
   stop: {
     label: 'stops',
+    noun: 'stop',
     help: 'The process exits and loses its timers and its waiting and in-flight requests. After a restart, it still has its log and its vote.',
     modeled:
       'The node loses its waiting Fetch requests, timers, in-flight requests and high watermark. It restarts with its log and its vote when the fault ends. Responses to its earlier requests are lost.',
@@ -116,6 +121,7 @@ const kinds = {
   },
   'shut down': {
     label: 'shuts down',
+    noun: 'shutdown',
     help: 'The node shuts down gracefully and does not restart. A leader resigns first.',
     isMomentary: true,
     modeled:
@@ -123,6 +129,7 @@ const kinds = {
   },
   resign: {
     label: 'resigns',
+    noun: 'resignation',
     help: 'The leader resigns and sends EndQuorumEpoch. This has no effect if the node is not the leader.',
     isMomentary: true,
     modeled: 'The leader fails all waiting Fetch requests and sends its preferred successors to the other voters.',

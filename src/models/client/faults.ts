@@ -129,6 +129,7 @@ export const BROKER_IDLE_LIMIT = 600_000
 const kinds = {
   'black hole': {
     label: 'drops all packets',
+    noun: 'packet loss',
     help: 'All packets are lost without an error. SYNs are retransmitted until a timeout. Requests on open connections get no response.',
   },
   unreachable: {
@@ -147,10 +148,12 @@ const kinds = {
   },
   stop: {
     label: 'stops',
+    noun: 'stop',
     help: 'The process exits. Open connections are reset and their requests are lost. New connections are refused until it restarts.',
   },
   pause: {
     label: 'pauses',
+    noun: 'pause',
     help: 'The process pauses, as in a long garbage collection. The kernel still accepts connections and keeps them open. Requests wait until the pause ends.',
   },
   mute: {
@@ -162,22 +165,26 @@ const kinds = {
   },
   stall: {
     label: 'stalls the handshake',
+    noun: 'stall',
     help: 'TCP connects, but the TLS or SASL handshake never completes. Open connections still work.',
   },
   'cut link': {
     label: 'has a cut link',
+    noun: 'link cut',
     help: 'Packets are lost in one or both directions. Connections are not closed.',
     fields: { way },
     details: direction,
   },
   'slow link': {
     label: 'has a slow link',
+    noun: 'slow link',
     help: 'Packets take longer in one or both directions.',
     fields: { way, slower },
     details: (fault) => [formatExtraLatency(fault), direction(fault)].filter(Boolean).join(' '),
   },
   'lose message': {
     label: 'loses a message',
+    noun: 'message loss',
     help: 'One message is lost, counted from the start of the fault. TCP retransmits a SYN after 1 s and data after about 200 ms.',
     fields: { message: lostMessageField(losableMessages, 'request'), nth },
     details: ({ message = 'request', nth = 1 }) => `${messageLabel(message)}${nth > 1 ? ` ${nth}` : ''}`,
@@ -191,6 +198,7 @@ const kinds = {
   },
   'take over': {
     label: 'becomes the leader',
+    noun: 'leader change',
     help: 'The broker leads the partition until the fault ends. The previous leader responds with NOT_LEADER_OR_FOLLOWER.',
     workloads: withTopic,
     fields: { partition },

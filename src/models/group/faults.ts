@@ -36,16 +36,19 @@ declare module '../../base/scenario/faults.ts' {
 const kinds = {
   crash: {
     label: 'crashes',
+    noun: 'crash',
     help: 'The process ends without committing or leaving the group. It restarts when the fault ends.',
     wording: restartWording('crashes'),
   },
   close: {
     label: 'closes',
+    noun: 'shutdown',
     help: 'The consumer finishes its batch, commits and leaves the group. A static member keeps its partitions until its session expires. The consumer restarts when the fault ends.',
     wording: restartWording('closes'),
   },
   'close without leaving': {
     label: 'closes without leaving',
+    noun: 'shutdown',
     help: 'The consumer finishes its batch and commits, but does not leave the group, as in Kafka Streams. It keeps its partitions until its session expires. It restarts when the fault ends.',
     wording: restartWording('closes without leaving'),
   },
@@ -56,10 +59,12 @@ const kinds = {
   },
   pause: {
     label: 'pauses',
+    noun: 'pause',
     help: 'The whole process pauses, as in a long garbage collection. That includes the heartbeat thread.',
   },
   'slow batch': {
     label: 'has a slow batch',
+    noun: 'slow batch',
     help: 'The next batch takes as long as the fault lasts, regardless of its size. Without an end, the application hangs. To slow down every batch, raise the time per record.',
     wording: {
       end: 'Done at',
@@ -69,16 +74,19 @@ const kinds = {
   },
   'cut link': {
     label: 'has a cut link',
+    noun: 'link cut',
     help: 'The consumer reaches no broker. Its requests and their responses arrive when the fault ends.',
   },
   'slow link': {
     label: 'has a slow link',
+    noun: 'slow link',
     help: 'Messages to and from the coordinator have extra latency. Of overlapping faults, the slowest counts.',
     fields: { slower: linkFields.slower },
     details: formatExtraLatency,
   },
   'move coordinator': {
     label: 'coordinator moves',
+    noun: 'coordinator move',
     help: 'The group has no coordinator. From 2.5, it continues to read. Older consumers stop after their session timeout. When the fault ends, another broker has loaded the group, and all session timers restart.',
     wording: {
       target: 'coordinator',
@@ -89,6 +97,7 @@ const kinds = {
   },
   'rolling restart': {
     label: 'consumers restart one by one',
+    noun: 'consumer restart',
     help: 'Each consumer in turn closes, and starts again after the downtime. The next one closes after the gap.',
     isMomentary: true,
     fields: ownFields,
