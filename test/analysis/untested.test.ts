@@ -296,7 +296,7 @@ describe('the questions', { timeout: 120_000 }, () => {
   test('a count that is above 0 has a reason', async () => {
     const input = JSON.stringify(file('expired-session-no-problem'))
     expect((await command('run -', input)).stdout).toContain(
-      'Why: A broker sends no heartbeat for broker.session.timeout.ms=9000',
+      'Why: Broker 1 drops all packets from 10 s. A broker sends no heartbeat for broker.session.timeout.ms=9000',
     )
   })
 })

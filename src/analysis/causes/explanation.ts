@@ -1,9 +1,21 @@
-// Puts a tested cause into words: what decides, and one sentence. It decides nothing itself.
+// Puts a tested cause into words. It decides nothing itself.
+//
+// The first sentence is the lab's statement about the cause. Without one, it describes the faults or names the input.
+// Anything more is a fixed sentence of its own, so no clause has to fit to another. For example: "Consumer 1 processes a
+// batch for 20 s. The result depends on max.poll.records=500. A longer run shows this."
 
-import { formatList, lowerFirst } from '../../base/core/text/grammar.ts'
+import { capitalize, formatCount, formatList, lowerFirst } from '../../base/core/text/grammar.ts'
 import { formatDecimal } from '../../base/core/text/number.ts'
-import { asSentence, countWords, joinWithAnd, type RichText, toPlainText } from '../../base/core/text/richText.ts'
+import {
+  asSentence,
+  countWords,
+  joinRichText,
+  joinWithAnd,
+  type RichText,
+  toPlainText,
+} from '../../base/core/text/richText.ts'
 import { fixesBetween } from '../../base/kafka/fixes.ts'
+import { faultKindOf, faultSubject } from '../../base/scenario/faultFields.ts'
 import { describeFaults, nameFault } from '../../base/scenario/faultTexts.ts'
 import { labOf } from '../../base/scenario/labs.ts'
 import type { Scenario, SwitchName } from '../../base/scenario/scenario.ts'
@@ -13,7 +25,6 @@ import { nameOf, type Statement } from '../results/analysis.ts'
 import type { LabModel } from '../results/labModel.ts'
 import { amountOf, isBad, isExactIn } from '../results/measures.ts'
 import { faultsOf } from '../trials/faults.ts'
-import { formatScope } from '../trials/requirement.ts'
 import type { CauseFinding } from './cause.ts'
 import { delaysFailure } from './cause.ts'
 import type { Change } from './changes.ts'
@@ -24,77 +35,118 @@ import type { CauseSubject } from './subject.ts'
 
 const MAX_WORDS = 25
 
+type Sentences = readonly RichText[]
+
 export function explanationOf(model: LabModel, subject: CauseSubject, finding: CauseFinding): Explanation {
   const { scenario, trace, measure, base } = subject
   const { cause, main, limit, faults, behavior } = finding
   const changes = [...(limit?.changes ?? []), ...((cause.kind !== 'fault' && main?.changes) || [])]
   const statements = model.statements(trace, scenario, measure)
-  const isUnbounded = base.readings[measure]?.atLeast && statements.some(({ about }) => about?.includes('unbounded'))
-  const other = behavior
-    ? nameBehavior(scenario, behavior)
-    : cause.kind === 'fault'
-      ? isUnbounded
-        ? 'no timeout in this release'
-        : nameFaults(scenario, faults)
-      : cause.kind === 'none' && nameNoCause(subject, finding)
-  const deciders = changes.map((change) => deciderOf(scenario, change))
-  if (other) deciders.splice(behavior ? 0 : deciders.length, 0, { text: other })
+  if (cause.kind === 'none' && !behavior) return withoutCause(subject, finding, statements)
 
-  const ids = behavior
-    ? [behavior]
-    : changes.length > 0
-      ? (limit?.changes ?? changes).map(({ id }) => (id.startsWith('fault.') ? 'faults' : id))
-      : cause.kind === 'fault'
-        ? ['faults']
-        : []
-  const own = statements.find(({ suspects, about = [] }) => {
-    const topics = [...suspects.map((each) => idInForce(scenario, each)), ...about]
-    return ids.length > 0 ? ids.every((id) => topics.includes(id)) : topics.length === 0
-  })?.text
-  const general =
-    deciders.length > 0
-      ? ['this is decided by ', ...joinWithAnd(deciders.map(nameOf))]
-      : withoutCause(subject, statements)
-  const ofFaults =
-    changes.length === 0 && faults.length > 0
-      ? [
-          [describeFaults(scenario, faults), main ? ', and the result follows the length of the fault' : ''],
-          [describeFaults(scenario, faults)],
-          [formatList(faults.map((n) => nameFault(scenario.world.faults[n], scenario.world.nodes, scenario.lab)))],
-        ]
-      : []
-  const unnamed = deciders.flatMap((each) =>
-    each.key && !toPlainText(own ?? []).includes(each.key) ? [', with ', ...nameOf(each)] : [],
-  )
-  const start = subject.isLonger ? ['in a longer run, '] : []
-  const fitting = [...(own ? [[...own, ...unnamed]] : []), ...ofFaults, general]
-    .map((text) => [...start, ...text])
-    .find((text) => countWords(text) <= MAX_WORDS)
+  const isUnbounded = base.readings[measure]?.atLeast && statements.some(({ about }) => about?.includes('unbounded'))
+  const deciders = changes.map((change) => deciderOf(scenario, change))
+  if (behavior) deciders.unshift({ text: nameBehavior(scenario, behavior) })
+  else if (cause.kind === 'fault')
+    deciders.push(isUnbounded ? { text: 'no timeout in this release' } : { text: nameFaults(scenario, faults), faults })
+
+  const own = statementAbout(scenario, statements, behavior ? [behavior] : topicsOf(limit?.changes ?? changes))?.text
+  const isOfFaults = !own && changes.length === 0 && faults.length > 0
+  const unnamed = deciders.filter(({ key }) => key && !toPlainText(own ?? []).includes(key))
+  const decided = asSentence(['this is decided by ', ...listOf(deciders)])
+  const depends = unnamed.length > 0 ? [asSentence(['the result depends on ', ...listOf(unnamed)])] : []
+  const forms: Sentences[] = own
+    ? [[asSentence(own), ...depends], [decided]]
+    : isOfFaults
+      ? formsOfFaults(scenario, faults, main !== undefined)
+      : [[decided]]
   return {
     cause,
     deciders,
-    sentence: asSentence(fitting ?? general),
+    fault: isOfFaults || faults.length === 0 ? undefined : faultSentence(scenario, faults),
+    sentence: firstFitting(subject, forms),
     conclusion: isUnbounded ? undefined : conclusionOf(subject, finding),
   }
 }
 
-/** What to say if no input decides. A count that is above 0 is no problem by itself, but it still gets its reason. */
-function withoutCause({ base, measure, scenario }: CauseSubject, statements: readonly Statement[]): RichText {
-  const reading = base.readings[measure]
-  const isAbsent = !reading || reading.value === 0 || reading.severity === 'none'
-  if (isAbsent && !Object.values(base.readings).some(isBad)) return ['this run has no such problem']
-  const amount = amountOf({ scenario, readings: [base.readings] }, measure, 0)
-  return (!isAbsent && statements.at(0)?.text) || [`${reading?.subject} ${reading?.predicate.replace('#', amount)}`]
+const listOf = (deciders: readonly Decider[]): RichText => joinWithAnd(deciders.map(nameOf))
+
+/** Without a change of an input, the faults are the cause. */
+const topicsOf = (changes: readonly Change[]): string[] =>
+  changes.length > 0 ? changes.map(({ id }) => (id.startsWith('fault.') ? 'faults' : id)) : ['faults']
+
+/** The first that is about all these topics, or else about the first of them. */
+function statementAbout(
+  scenario: Scenario,
+  statements: readonly Statement[],
+  topics: readonly string[],
+): Statement | undefined {
+  const covers = ({ suspects, about = [] }: Statement, topic: string): boolean =>
+    [...suspects.map((each) => idInForce(scenario, each)), ...about].includes(topic)
+  return (
+    statements.find((each) => topics.every((topic) => covers(each, topic))) ??
+    statements.find((each) => covers(each, topics[0]))
+  )
 }
 
-/** Undefined if there is nothing to explain. */
-function nameNoCause(
-  { scenario, base, measure, isLonger }: CauseSubject,
-  { isComplete }: CauseFinding,
-): string | undefined {
-  if (!isBad(base.readings[measure])) return isLonger ? 'the end of the run' : undefined
-  if (labOf(scenario).steps) return 'the schedule, not a setting'
-  return isComplete ? 'no tested input' : 'no input that the budget allowed to test'
+const faultSentence = (scenario: Scenario, faults: readonly number[]): string =>
+  `${capitalize(describeFaults(scenario, faults))}.`
+
+/** The longest first. */
+function formsOfFaults(scenario: Scenario, faults: readonly number[], followsLength: boolean): Sentences[] {
+  const all = [faultSentence(scenario, faults)]
+  const length = [`The result depends on the length of the fault${faults.length > 1 ? 's' : ''}.`]
+  return [followsLength ? [all, length] : [all], [all], [[faultSentence(scenario, faults.slice(0, 1))]]]
+}
+
+/** The first form that is short enough, or else the last. The note on a longer run is added if it fits too. */
+function firstFitting({ isLonger }: CauseSubject, forms: readonly Sentences[]): RichText {
+  const fits = (text: RichText): boolean => countWords(text) <= MAX_WORDS
+  const texts = forms.map((sentences) => joinRichText(sentences, ' '))
+  const text = texts.find(fits) ?? texts[texts.length - 1]
+  const noted = [...text, ' A longer run shows this.']
+  return isLonger && fits(noted) ? noted : text
+}
+
+/** For a result that is no problem, or a problem that no tested change explains. */
+function withoutCause(
+  subject: CauseSubject,
+  { cause, isComplete }: CauseFinding,
+  statements: readonly Statement[],
+): Explanation {
+  const { scenario, base, measure, isLonger } = subject
+  const reading = base.readings[measure]
+  const explained = (sentences: Sentences, decider?: string, faults: readonly number[] = []): Explanation => ({
+    cause,
+    deciders: decider ? [{ text: decider }] : [],
+    fault: faults.length > 0 ? faultSentence(scenario, faults) : undefined,
+    sentence: firstFitting(subject, [sentences]),
+    conclusion: undefined,
+  })
+  // A lab with a schedule has no faults that could be the cause.
+  if (isBad(reading) && !labOf(scenario).steps)
+    return explained(
+      [
+        ['No tested change explains this.'],
+        ...(isComplete ? [] : [['The scenario is too large to test all changes.']]),
+      ],
+      'no tested change',
+    )
+  const decider = isBad(reading) ? 'the schedule, not a setting' : isLonger ? 'the end of the run' : undefined
+  // A count that is above 0 is no problem by itself, but it still gets its reason.
+  const occurs = reading && reading.value > 0 && reading.severity !== 'none'
+  const plain = statements.find(({ suspects, about = [] }) => suspects.length + about.length === 0)
+  const own = plain ?? (occurs ? statements.at(0) : undefined)
+  const faults = occurs && statements.at(0)?.about?.includes('faults') ? faultsOf(scenario) : []
+  return explained([asSentence(own?.text ?? describeResult(subject))], decider, faults)
+}
+
+function describeResult({ base: { readings }, measure, scenario }: CauseSubject): RichText {
+  const reading = readings[measure]
+  if (!reading || (reading.value === 0 && !Object.values(readings).some(isBad))) return ['this run has no such problem']
+  if (reading.value > 0 && reading.severity === 'none') return ['this value is in the normal range']
+  const amount = amountOf({ scenario, readings: [readings] }, measure, 0)
+  return [`${reading.subject} ${reading.predicate.replace('#', amount)}`]
 }
 
 function deciderOf(scenario: Scenario, { id, input, kind }: Change): Decider {
@@ -119,16 +171,22 @@ function nameBehavior(scenario: Scenario, name: SwitchName): string {
     : `the behavior "${switchNamed(name).label}"`
 }
 
-/** `the fault (75 s)`. The faults are named if the result needs only some of them. */
-function nameFaults(scenario: Scenario, faults: readonly number[]): string {
-  const { at, until } = scenario.world.faults[faults[0]]
-  const name =
-    faults.length < faultsOf(scenario).length
-      ? faults.length > 1
-        ? formatScope(faults)
-        : nameFault(scenario.world.faults[faults[0]], scenario.world.nodes, scenario.lab)
-      : `the fault${faults.length > 1 ? 's' : ''}`
-  return faults.length > 1 || until === undefined ? name : `${name} (${formatSetTime(scenario, until - at)})`
+const MAX_NAMED_HOSTS = 3
+
+/** `the pause of broker 2 (75 s)`, `the rolling restart`, `the stop of n1 and n2`, `the crash of broker 1 and 2 more faults`. */
+function nameFaults(scenario: Scenario, indexes: readonly number[]): string {
+  const { world, lab } = scenario
+  const faults = indexes.map((index) => world.faults[index])
+  const [first] = faults
+  const { noun, wording } = faultKindOf(scenario, first.kind)
+  const hasHost = !wording?.target || wording.numberedBy !== undefined
+  const named = noun && hasHost ? faults.filter(({ kind }) => kind === first.kind).slice(0, MAX_NAMED_HOSTS) : [first]
+  const hosts = formatList([...new Set(named.map((fault) => faultSubject(fault, world.nodes, lab)))])
+  const name = noun ? `the ${noun}${hasHost ? ` of ${hosts}` : ''}` : nameFault(first, world.nodes, lab)
+  if (named.length < faults.length) return `${name} and ${formatCount(faults.length - named.length, 'more fault')}`
+  return faults.length > 1 || first.until === undefined
+    ? name
+    : `${name} (${formatSetTime(scenario, first.until - first.at)})`
 }
 
 /** Without loss, in the unit of the lab's results. */

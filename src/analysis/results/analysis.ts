@@ -47,16 +47,21 @@ export type Decider = {
   readonly key?: string
   readonly value?: Value
   readonly isKernel?: boolean
+  /** The indexes of the faults, if they decide. */
+  readonly faults?: readonly number[]
 }
 
-/** `retries=0`, `the kernel (tcp_syn_retries=6)`, `the fault (75 s)`. */
+/** `retries=0`, `the kernel (tcp_syn_retries=6)`, `the pause of broker 2 (75 s)`. */
 export const nameOf = ({ key, value, text, isKernel }: Decider): RichText =>
   key === undefined ? [text] : isKernel ? ['the kernel (', code(`${key}=${value}`), ')'] : [code(`${key}=${value}`)]
 
 /** The tested cause of one measure in one variant. */
 export type Explanation = {
   readonly cause: Cause
+  /** The first is the cause. The others take part in it. */
   readonly deciders: readonly Decider[]
+  /** A sentence about the faults that the result needs, unless `sentence` is about them. */
+  readonly fault: string | undefined
   readonly sentence: RichText
   /** A sentence about what does not help. */
   readonly conclusion: string | undefined
@@ -125,7 +130,11 @@ export type Analysis = {
 
 /** What a lab can say about a run, as its trace shows it. An explanation uses it only if trials confirm what it is about. */
 export type Statement = {
-  /** The ids of the inputs and the names of the switches whose effect it describes, in the order to test. */
+  /**
+   * The ids of the inputs and the names of the switches that act in what it describes, in the order to test. The timer
+   * that ends the wait or causes the event is first. A setting that only limits another one, such as
+   * group.min.session.timeout.ms, is no suspect. Neither is one that would only help by accident.
+   */
   readonly suspects: readonly string[]
   /**
    * What else it describes: the faults, a wait without a timeout, or the range over seeds. Without suspects and without

@@ -7,8 +7,11 @@
 import { capitalize } from '../../base/core/text/grammar.ts'
 import { toPlainText } from '../../base/core/text/richText.ts'
 import { FAULT, RUN } from '../../base/core/trace/eventKinds.ts'
-import { fieldOf, hasKind, ruleOf, type Trace } from '../../base/core/trace/trace.ts'
+import { fieldOf, hasKind, ruleOf, type Trace, wordAt } from '../../base/core/trace/trace.ts'
+import { faultWordingOf, targetNameOf } from '../../base/scenario/faultFields.ts'
+import { describeFault } from '../../base/scenario/faultTexts.ts'
 import { labOf } from '../../base/scenario/labs.ts'
+import { worldOf } from '../../base/scenario/variantWorld.ts'
 import { amountOf, isBad } from './measures.ts'
 import type { CauseLink, EventRef } from './result.ts'
 import type { Run } from './run.ts'
@@ -46,7 +49,8 @@ export function mainCausesOf(run: Run, { variant, row }: EventRef, measure?: str
     if (!link || lines.has(link.row) || lines.size === MAX_LINES) return
     const isHarm = role === 'fault' || (role === 'effect' && link.row === reading?.row && isBad(reading))
     const tone = isHarm ? 'failed' : link.owner === 'kernel' || link.owner === 'setting' ? link.owner : 'plain'
-    lines.set(link.row, { role, text: briefOf(link), row: link.row, tone })
+    const whole = role === 'fault' ? describeWholeFault(run, variant, link.row) : undefined
+    lines.set(link.row, { role, text: whole ?? briefOf(link), row: link.row, tone })
   }
 
   // A result can be a wait for something that never comes, so no event links it to the fault.
@@ -79,6 +83,17 @@ function faultIn({ scenario }: Run, trace: Trace, chain: readonly CauseLink[]): 
   if (!labOf(scenario).steps) return chain.findLast(({ row }) => hasKind(trace, row, FAULT))
   const faults = chain.filter(({ owner, row }) => owner === 'world' && ruleOf(trace, row).id !== 'step')
   return faults.find(({ at }) => at < chain[0].at) ?? faults.at(-1)
+}
+
+/** The failure of a zone, for example, has an event for each of its brokers and consumers. Undefined for other events. */
+function describeWholeFault({ scenario, traces }: Run, variant: number, row: number): string | undefined {
+  const trace = traces[variant]
+  const { faults, nodes } = worldOf(scenario, variant)
+  const fault = hasKind(trace, row, FAULT) ? faults[fieldOf(trace, row, 'fault')] : undefined
+  const isPart = fault && targetNameOf(scenario, fault) !== undefined && wordAt(trace, row, 'what') !== fault.kind
+  return isPart && !faultWordingOf(scenario, fault.kind)?.numberedBy
+    ? `${capitalize(describeFault(fault, nodes, scenario.lab))}.`
+    : undefined
 }
 
 /** The row of the last fault before an event, unless the run shows that it has no effect. */

@@ -199,7 +199,7 @@ function analysisLines({ analysis }: Run, variant: number): string[] {
   const [main] = Object.values(analysis?.answers[variant].explanations ?? {})
   const changes = analysis?.advice?.[variant] ?? []
   return [
-    ...(main ? [`  Why: ${toPlainText(main.sentence)} ${main.conclusion ?? ''}`.trimEnd()] : []),
+    ...(main ? [`  Why: ${[main.fault, toPlainText(main.sentence), main.conclusion].filter(Boolean).join(' ')}`] : []),
     ...(main && main.cause.kind !== 'none' ? [`  Cause (${main.cause.kind}): ${main.cause.inputs.join(', ')}`] : []),
     ...(changes.length > 0 ? ['  What to set:'] : []),
     ...changes.flatMap(({ settings, result, verified, costs }) => [

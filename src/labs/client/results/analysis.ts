@@ -55,7 +55,7 @@ function measure(trace: Trace, scenario: Scenario, variant: number): ConnectionA
   }
 }
 
-function firstRebootstrapRow(trace: Trace, rows: number): number {
+export function firstRebootstrapRow(trace: Trace, rows: number): number {
   for (let row = 0; row < rows; row++)
     if (kindOf(trace, row) === METADATA && wordAt(trace, row, 'what') === 'rebootstrap') return row
   return -1

@@ -4,6 +4,7 @@ import type { Statement } from '../../../analysis/results/analysis.ts'
 import type { LabModel } from '../../../analysis/results/labModel.ts'
 import type { Share } from '../../../analysis/results/wait.ts'
 import { sharesOf } from '../../../analysis/results/wait.ts'
+import { groupBy } from '../../../base/core/groupBy.ts'
 import { formatDuration } from '../../../base/core/text/duration.ts'
 import type { TextPiece } from '../../../base/core/text/richText.ts'
 import { joinWithAnd } from '../../../base/core/text/richText.ts'
@@ -11,14 +12,20 @@ import { rules } from '../../../base/core/trace/rules.ts'
 import type { Trace } from '../../../base/core/trace/trace.ts'
 import { fieldOf, ruleOf } from '../../../base/core/trace/trace.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
-import { maximumKeyOf, settingCode, settingInForce } from '../../../models/client/explain/settingValue.ts'
-import { connectionAttemptsIn } from '../../../models/client/results/connectionAttempts.ts'
+import {
+  maximumKeyOf,
+  settingCode,
+  settingInForce,
+  withMaximumKey,
+} from '../../../models/client/explain/settingValue.ts'
+import { type ConnectionAttempt, connectionAttemptsIn } from '../../../models/client/results/connectionAttempts.ts'
 import type { ConnectionPart } from '../../../models/client/results/waits.ts'
 import { UNBOUNDED_WAIT } from '../../../models/client/trace/rules.ts'
 import type { ConnectionAnalysis } from './analysis.ts'
 import { analyzeRun } from './analysis.ts'
 
 const IDLE = 'connections.max.idle.ms'
+const BACKOFF = 'reconnect.backoff.ms'
 const RECOVERY = 'metadata.recovery.strategy'
 
 export const statements: LabModel['statements'] = (trace, scenario, measure) => {
@@ -39,23 +46,13 @@ export const statements: LabModel['statements'] = (trace, scenario, measure) => 
       about: ['faults'],
       text: ['with ', value('enable.idempotence'), ', no timeout ends the wait for the producer ID'],
     })
-  const triggerKey = rebootstrapRow < 0 ? undefined : ruleOf(trace, rebootstrapRow).setting
-  if (triggerKey)
+  if (measure === 'attempts')
     found.push({
-      suspects: [triggerKey, 'rebootstrap', RECOVERY],
-      text: [value(triggerKey), ' makes the client return to its bootstrap servers'],
+      suspects: withMaximumKey(BACKOFF),
+      about: ['faults'],
+      text: ['the client tries again after each failed attempt (', value(BACKOFF), ')'],
     })
-  else if (setting(RECOVERY)?.value === 'none' && scenario.world.nodes.some(({ membership }) => membership === 'left'))
-    found.push({ suspects: [RECOVERY], text: [value(RECOVERY), ' keeps the client at the brokers that it knows'] })
-  const hasOtherAddress = attempts.some(({ row }) => fieldOf(trace, row, 'address') > 0)
-  if (scenario.world.nodes.some(({ addresses }) => addresses > 1))
-    found.push({
-      suspects: ['client.dns.lookup'],
-      text: [
-        value('client.dns.lookup'),
-        hasOtherAddress ? ' makes the client try the next address' : ' keeps the client at the first address',
-      ],
-    })
+  found.push(...aboutAddresses(trace, scenario, attempts, rebootstrapRow))
   if (onlyTarget !== undefined)
     found.push({ suspects: ['nodeChoice'], about: ['faults'], text: [`every attempt goes to ${onlyTarget}`] })
   if (connectsInParallel(run))
@@ -80,7 +77,7 @@ export const statements: LabModel['statements'] = (trace, scenario, measure) => 
     else if (wait.rule.owner === 'kernel')
       found.push({ suspects: [key], text: ['the kernel (', value(key), `) ${verbOf(wait)}`] })
     else
-      for (const each of [key, maximumKeyOf(key)])
+      for (const each of withMaximumKey(key))
         found.push({
           suspects: [each, ...(wait.state === 'ended' && key.includes('setup') ? ['setupTimeout'] : [])],
           text: [
@@ -89,7 +86,55 @@ export const statements: LabModel['statements'] = (trace, scenario, measure) => 
           ],
         })
   }
+  return [...found, ...aboutEndedAttempts(trace, scenario)]
+}
+
+/** How the client gets to other addresses than those that fail. `rebootstrapRow` is -1 without a rebootstrap. */
+export function aboutAddresses(
+  trace: Trace,
+  scenario: Scenario,
+  attempts: readonly ConnectionAttempt[],
+  rebootstrapRow: number,
+): Statement[] {
+  const { nodes } = scenario.world
+  const value = (key: string): TextPiece => settingCode(scenario, 0, key)
+  const found: Statement[] = []
+  const triggerKey = rebootstrapRow < 0 ? undefined : ruleOf(trace, rebootstrapRow).setting
+  if (triggerKey)
+    found.push({
+      suspects: [triggerKey, 'rebootstrap', RECOVERY],
+      text: [value(triggerKey), ' makes the client return to its bootstrap servers'],
+    })
+  else if (
+    settingInForce(scenario, 0, RECOVERY)?.value === 'none' &&
+    nodes.some(({ membership }) => membership === 'left')
+  )
+    found.push({ suspects: [RECOVERY], text: [value(RECOVERY), ' keeps the client at the brokers that it knows'] })
+  const hasOtherAddress = attempts.some(({ row }) => fieldOf(trace, row, 'address') > 0)
+  if (nodes.some(({ addresses }) => addresses > 1))
+    found.push({
+      suspects: ['client.dns.lookup'],
+      text: [
+        value('client.dns.lookup'),
+        hasOtherAddress ? ' makes the client try the next address' : ' keeps the client at the first address',
+      ],
+    })
   return found
+}
+
+/** The timeouts that end a connection or an attempt. A wait for something else, such as metadata, can depend on them. */
+export function aboutEndedAttempts(trace: Trace, scenario: Scenario): Statement[] {
+  const ended = connectionAttemptsIn(trace, trace.rows).filter(
+    ({ end }) => end === 'kernel' || end === 'setup timeout' || end === 'request timeout',
+  )
+  const byKey = groupBy(ended, ({ endRow }) => ruleOf(trace, endRow).setting)
+  return [...byKey].flatMap(([key, [{ name, end, tcpUp }]]) => {
+    if (key === undefined) return []
+    const value = settingCode(scenario, 0, key)
+    const what = end === 'request timeout' ? 'a request' : tcpUp ? 'the connection' : 'a connection attempt'
+    const limit = end === 'kernel' ? [' in the kernel (', value, ')'] : [' after ', value]
+    return { suspects: withMaximumKey(key), text: [`${what} to ${name} times out`, ...limit] }
+  })
 }
 
 /** The timeouts that expire without any fault. */
@@ -129,7 +174,7 @@ const connectsInParallel = ({ attempts }: ConnectionAnalysis): boolean =>
   attempts.some(({ readyAt, endAt }, i) => readyAt === undefined && endAt > (attempts[i + 1]?.at ?? endAt))
 
 function verbOf({ state, count, rule: { setting } }: Share<ConnectionPart>): string {
-  if (state === 'late') return 'delays the timeout check'
+  if (state === 'late') return 'delays the check of the setup timeout'
   if (state === 'ended') return `ends ${count > 1 ? 'each' : 'the'} attempt`
   if (setting === 'retry.backoff.ms') return 'delays the request'
   if (setting === 'reconnect.backoff.ms') return 'delays the next attempt'

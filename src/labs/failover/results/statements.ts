@@ -20,7 +20,7 @@ import {
 import { asSimulated } from '../../../base/scenario/detail.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { worldOf } from '../../../base/scenario/variantWorld.ts'
-import { settingCode } from '../../../models/client/explain/settingValue.ts'
+import { settingCode, withMaximumKey } from '../../../models/client/explain/settingValue.ts'
 import { CLOSE } from '../../../models/client/trace/events.ts'
 import { AWAITS_MEMORY } from '../../../models/client/trace/producerEvents.ts'
 import { compile } from '../scenario/compile.ts'
@@ -78,7 +78,7 @@ export function statements(trace: Trace, scenario: Scenario, measure: string): S
     ]
   if (measure === 'lost') return lossStatements(run)
   if (measure === 'duplicates') return [...duplicateStatements(run), ...ofOutage]
-  if (measure === 'failed' || measure === 'failedButWritten') return failureStatements(run)
+  if (measure === 'failed' || measure === 'failedButWritten') return failureStatements(run, ofOutage)
   return ofOutage
 }
 
@@ -125,7 +125,7 @@ export function partStatement(run: Described, part: OutagePart, all: readonly Ou
         ? {
             suspects: ['zones'],
             about: ['faults'],
-            text: ['the controllers have no majority ', ...lasts, ', so no broker is fenced'],
+            text: ['the controllers have no majority ', ...lasts, ', so no broker is fenced and no leader moves'],
           }
         : {
             suspects: ['electionTime'],
@@ -201,7 +201,7 @@ function waitStatement(
   wait: ProducerWait,
   broker: string,
 ): Statement {
-  const { key } = timerOf(trace, wait)
+  const { key, deadline } = timerOf(trace, wait)
   const { partition = 0, from = 0 } = longest ?? {}
   // A new leader can still wait for its followers, so it can have several periods.
   const period = periods[partition].findLast(
@@ -212,13 +212,12 @@ function waitStatement(
     ? ['the leader moves after ', linkedNumber(formatLength({ from, to: period.from }), period.startRow), ', but ']
     : []
   const waits = [...start, `the producer waits for ${broker}`]
-  if (hasKind(trace, part.endRow, CLOSE))
-    return { suspects: [key], text: [...waits, ' until ', setting(key), ' expires'] }
-  return {
-    suspects: [key],
-    about: ['faults'],
-    text: [...waits, ' to respond, because ', setting(key), ' has not passed'],
-  }
+  const suspects = withMaximumKey(key)
+  if (hasKind(trace, part.endRow, CLOSE)) return { suspects, text: [...waits, ' until ', setting(key), ' expires'] }
+  // The Sender checks its requests only when its poll() returns.
+  if (wait.to > deadline)
+    return { suspects, text: [...waits, ' and notices too late that ', setting(key), ' has passed'] }
+  return { suspects, about: ['faults'], text: [...waits, ' to respond, because ', setting(key), ' has not passed'] }
 }
 
 function lossStatements({ trace, lost, lossRow, setting, input }: Described): Statement[] {
@@ -279,24 +278,68 @@ function duplicateStatements(run: Described): Statement[] {
 
 function blockStatements({ trace, blocked, setting }: Described): Statement[] {
   if (!blocked) return []
-  const isFull = hasKind(trace, blocked.record.blocked, AWAITS_MEMORY)
-  const waits = isFull
-    ? ['the records that wait fill ', setting('buffer.memory'), ', so send() blocks']
-    : ['the producer has no metadata, so send() blocks']
+  const blocks = [', so send() blocks for up to ', setting('max.block.ms')]
+  if (!hasKind(trace, blocked.record.blocked, AWAITS_MEMORY))
+    return [{ suspects: ['max.block.ms'], about: ['faults'], text: ['the producer has no metadata', ...blocks] }]
   return [
     {
-      suspects: [...(isFull ? ['buffer.memory'] : []), 'max.block.ms', 'rate', 'recordEvery', 'recordSize'],
-      text: [...waits, ' for up to ', setting('max.block.ms')],
+      suspects: ['buffer.memory', 'max.block.ms', 'rate', 'recordEvery', 'recordSize'],
+      text: ['the records that wait fill ', setting('buffer.memory'), ...blocks],
     },
   ]
 }
 
-function failureStatements({ trace, failed: [first], setting }: Described): Statement[] {
+/** The limit that fails the first record, and then what that record waited for. */
+function failureStatements(run: Described, ofLongestOutage: readonly Statement[]): Statement[] {
+  const {
+    trace,
+    failed: [first],
+    records,
+    outages,
+    setting,
+  } = run
   if (first === undefined) return []
+  const at = timeOfRow(trace, first)
+  const partition = records.find(({ ended }) => ended === first)?.partition
+  const outage = outages.find((each) => each.partition === partition && each.from < at && at <= each.to)
+  const parts = outage ? run.partsOf(outage) : []
+  const before = byInfluence(
+    parts.filter(({ from }) => from < at).map((part) => ({ ...part, to: Math.min(part.to, at) })),
+  )
+  const [obstacle] = before.flatMap((part) => describeObstacle(run, part) ?? [])
   const key = ruleOf(trace, first).setting ?? ruleOf(trace, causeOf(trace, first)).setting
-  const at = linkedNumber(formatResultDuration(timeOfRow(trace, first)), first)
-  const fails = ['records fail from ', at, ' with ', code(wordAt(trace, first, 'outcome'))]
+  const fail = ['records fail with ', code(wordAt(trace, first, 'outcome'))]
+  const because = obstacle ? `, because ${obstacle}` : ''
+  const text = !key
+    ? [...fail, because]
+    : key.endsWith('.ms')
+      ? [...fail, ' after ', setting(key), because]
+      : [...fail, ', because ', setting(key), key === 'retries' ? ' allows no further attempt' : ' is too small']
   return [
-    { suspects: [...(key ? [key] : [])], text: key ? [...fails, ', because ', setting(key), ' is used up'] : fails },
+    { suspects: key ? [key] : [], about: ['faults'], text },
+    ...(key === 'max.block.ms' ? blockStatements(run) : []),
+    ...(outage ? byInfluence(parts).flatMap((part) => partStatement(run, part, parts) ?? []) : ofLongestOutage),
   ]
+}
+
+/** A clause about what keeps records from being acknowledged. Undefined for the parts that are always short. */
+function describeObstacle({ trace, nameOf }: Described, part: OutagePart): string | undefined {
+  switch (part.kind) {
+    case 'leader failed':
+      return `${nameOf(part.broker)} is still their leader`
+    case 'follower failed':
+      return `the leader still waits for ${nameOf(part.broker)}`
+    case 'producer waits':
+      return `the producer still waits for ${nameOf(part.broker)}`
+    case 'too few replicas':
+      return 'too few replicas are in sync'
+    case 'no leader':
+      return 'their partition has no leader'
+    case 'no controller':
+      return lacksMajorityIn(trace, part)
+        ? 'the controllers have no majority, so no leader can move'
+        : 'no controller is active, so no leader can move'
+    default:
+      return undefined
+  }
 }

@@ -23,8 +23,9 @@ import {
 } from '../../../base/core/trace/trace.ts'
 import { nameAt } from '../../../models/group/explain/rows.ts'
 import { eventText } from '../../../models/group/explain/sentences.ts'
+import { restartsAsNewMember, sessionSuspectsOf, suspectsOf } from '../../../models/group/explain/suspects.ts'
 import { keyInForce, settingKeys as keys } from '../../../models/group/scenario/settingKeys.ts'
-import { POLL_TIMEOUT, REMOVED, STATE } from '../../../models/group/trace/events.ts'
+import { FIRST_CONSUMER_SUBJECT, POLL_TIMEOUT, REMOVED, STATE } from '../../../models/group/trace/events.ts'
 import * as rule from '../../../models/group/trace/rules.ts'
 import { checkBatches } from '../advice/batches.ts'
 import type { GroupMeasure } from '../measures.ts'
@@ -39,15 +40,10 @@ type Reason = {
   readonly row?: number | undefined
   /** A sentence without its period. */
   readonly text: string
-  /** The settings that take part. */
-  readonly settings?: readonly string[]
-  /** The other inputs and the switches that take part. */
-  readonly others?: readonly string[]
+  /** As in a statement. */
+  readonly suspects?: readonly string[]
   readonly about?: Statement['about']
 }
-
-const sessionKeys = [keys.sessionTimeout, keys.heartbeatInterval]
-const pollKeys = [keys.maxPollInterval, keys.maxPollRecords]
 
 /** The first of the most frequent kind. */
 const usualTimeoutOf = ({ trace, timeouts }: VariantRun): number =>
@@ -70,13 +66,12 @@ function lagReason(run: VariantRun): Reason {
 
   if (!isOverloaded(world)) {
     if (keepsRebalancing(run)) return waitReason(run, usualTimeoutOf(run))
-    if (lag > usualLagOf(world))
-      return run.longestGap ? gapReason(run, run.longestGap) : { text: describeProgress(run) }
+    if (lag > usualLagOf(world)) return remainingLagReason(run)
     const at = caughtUpAt(run)
     if (at === undefined) return { text: 'Each consumer processes its records faster than they arrive' }
     return {
       text: `The group works off its backlog within ${formatResultDuration(at)}`,
-      others: ['backlog', 'timePerRecord'],
+      suspects: ['backlog', 'timePerRecord'],
     }
   }
   const rate = (perMs: number): string =>
@@ -85,13 +80,26 @@ function lagReason(run: VariantRun): Reason {
   const [arriving, capacity] = [world.partitions / world.recordEvery, busy / Math.max(world.timePerRecord, 1e-9)]
   const cause =
     arriving > capacity
-      ? `The group receives ${rate(arriving)} records per second and can process ${rate(capacity)}`
+      ? `The group cannot keep up, because it receives ${rate(arriving)} records per second and ${formatCount(busy, 'consumer')} can process only ${rate(capacity)}`
       : `A consumer with ${formatCount(Math.ceil(world.partitions / busy), 'partition')} cannot keep up with them`
 
+  return { row: usualTimeoutOf(run) ?? longBatches[0], text: cause, suspects: loadSuspects(run), about: ['faults'] }
+}
+
+/** More consumers than partitions do not read faster. */
+const loadSuspects = ({ world }: VariantRun): string[] => [
+  ...(workingConsumers(world) < world.partitions ? ['nodes'] : []),
+  ...['timePerRecord', 'recordEvery', 'rate'],
+]
+
+/** The group can keep up, but the run ends with a lag. A gap explains it only if enough records arrive in that time. */
+function remainingLagReason(run: VariantRun): Reason {
+  const { world, lag, longestGap: gap } = run
+  const ofGap = gap ? ((gap.to - gap.from) * world.partitions) / world.recordEvery : 0
+  if (gap && (world.backlog === 0 || 2 * ofGap > lag)) return gapReason(run, gap)
   return {
-    row: usualTimeoutOf(run) ?? longBatches[0],
-    text: cause,
-    others: ['timePerRecord', 'recordEvery', 'rate', 'nodes'],
+    text: world.backlog > 0 ? 'The run ends before the group has worked off its backlog' : describeProgress(run),
+    suspects: ['backlog', ...loadSuspects(run)],
   }
 }
 
@@ -101,7 +109,7 @@ export const describeProgress = ({ received, lag }: VariantRun): string =>
 function gapReason(run: VariantRun, gap: Gap): Reason {
   const [rejected] = run.world.rejectsSession ? rowsWithRule(run.trace, rule.SESSION_LIMITS) : []
   if (rejected !== undefined)
-    return { row: rejected, text: 'Every join fails with INVALID_SESSION_TIMEOUT', settings: [keys.sessionTimeout] }
+    return { row: rejected, text: 'Every join fails with INVALID_SESSION_TIMEOUT', suspects: [keys.sessionTimeout] }
   if (hasRule(run.trace, gap.startRow, rule.NO_COORDINATOR)) return waitReason(run, gap.startRow)
   const row = decidingRowOf(run.trace, gap)
   if (gap.endRow < 0) return { row, ...openGapReason(run, gap) }
@@ -126,14 +134,16 @@ function openGapReason(run: VariantRun, { consumer, from, startRow }: Gap): Reas
   )
   if ([...run.removals, ...run.pollTimeouts].every((row) => row < startRow)) {
     if (faults.some(({ kind, until }) => silentFaults.includes(kind) && until >= trace.until))
-      return { text: `The run ends before the session of ${who} times out`, settings: [keys.sessionTimeout] }
+      return { text: `The run ends before the session of ${who} times out`, suspects: [keys.sessionTimeout] }
     if (describeBatchAt(run, startRow, trace.until) && faults.every(({ kind }) => kind !== 'crash'))
       return {
         text: `The run ends before ${who} finishes its batch or times out`,
-        settings: [world.behavior.heartbeatThread ? keys.maxPollInterval : keys.sessionTimeout],
+        suspects: [world.behavior.heartbeatThread ? keys.maxPollInterval : keys.sessionTimeout],
       }
   }
-  return { text: 'The run ends before a consumer reads the partitions again' }
+  return workingConsumers(world) === 0
+    ? { text: 'No consumer is left that could read the partitions', about: ['faults'] }
+    : { text: 'The run ends before a consumer reads the partitions again' }
 }
 
 const clauseOf = (trace: Trace, row: number): string => lowerFirst(eventText(trace, row)[0]).slice(0, -1)
@@ -146,14 +156,15 @@ const faultEnds: { readonly [kind: string]: string | undefined } = {
 
 /** Describes the wait that ends at `row`. */
 function waitReason(run: VariantRun, row: number): Reason {
-  const { trace } = run
+  const { trace, world } = run
   const who = nameAt(trace, row)
   const { setting } = ruleOf(trace, row)
-  const reason = (text: string, settings = setting ? [setting] : []): Reason => ({
+  const reason = (text: string, suspects = setting ? [setting] : []): Reason => ({
     row,
     text: capitalize(text),
-    settings,
+    suspects,
   })
+  const ofFault = (text: string, suspects?: string[]): Reason => ({ ...reason(text, suspects), about: ['faults'] })
   const is = (number: number): boolean => hasRule(trace, row, number)
   const batch = describeBatchAt(run, row)
   const isStatic = run.world.consumers.some(({ instance }) => instance !== undefined)
@@ -162,70 +173,64 @@ function waitReason(run: VariantRun, row: number): Reason {
       ? ', and a rebalance makes the other consumers wait for it'
       : ''
   if (is(rule.SKIPPED_POLL_EVENT))
-    return {
-      ...reason(
-        `${who} polls in time, but only every second poll restarts its poll timer, which may be a bug in Kafka`,
-        pollKeys,
-      ),
-      others: ['skipsPollEvent', 'timePerRecord'],
-    }
+    return reason(
+      `${who} polls in time, but only every second poll restarts its poll timer, which may be a bug in Kafka`,
+      [...suspectsOf('poll timeout', world), 'skipsPollEvent'],
+    )
   if (kindOf(trace, row) === POLL_TIMEOUT)
     return reason(
       `${who} ${batch ?? 'does not poll in time'} and ${isStatic ? 'stops its heartbeats' : 'leaves the group'}`,
-      pollKeys,
+      suspectsOf('poll timeout', world),
     )
-  if (is(rule.SESSION_TIMEOUT) && hasRule(trace, causeOf(trace, row), rule.REMAIN_IN_GROUP))
-    return {
-      ...reason(`${who} closes without leaving, so the group waits for its session to time out`),
-      about: ['faults'],
-    }
-  if (is(rule.SESSION_TIMEOUT))
-    return batch && !run.world.behavior.heartbeatThread
-      ? reason(`${who} sends no heartbeats during a batch`)
-      : reason(`${who} is removed for missing heartbeats`, sessionKeys)
+  if (is(rule.SESSION_TIMEOUT)) {
+    const session = sessionSuspectsOf(subjectOf(trace, row) - FIRST_CONSUMER_SUBJECT, world)
+    if (hasRule(trace, causeOf(trace, row), rule.REMAIN_IN_GROUP))
+      return ofFault(`${who} closes without leaving, so the group waits for its session to time out`, session)
+    if (batch && !world.behavior.heartbeatThread)
+      return reason(`${who} sends no heartbeats during a batch`, suspectsOf('poll timeout', world))
+    return reason(`${who} is removed for missing heartbeats`, session)
+  }
   if (is(rule.REBALANCE_TIMEOUT)) return rebalanceTimeoutReason(run, row)
   if (is(rule.COMMIT_TIMEOUT))
-    return {
-      ...reason(`${who} waits in commitSync() until it throws a TimeoutException`, [keys.apiTimeout, keys.autoCommit]),
-      about: ['faults'],
-    }
+    return ofFault(`${who} waits in commitSync() until it throws a TimeoutException`, [
+      keys.apiTimeout,
+      keys.autoCommit,
+    ])
   if (is(rule.NO_COORDINATOR))
-    return {
-      ...reason('Before 2.5, poll() returns nothing while the group has no coordinator'),
-      about: ['faults'],
-      others: ['nonBlockingPoll'],
-    }
+    return ofFault('Before 2.5, poll() returns nothing while the group has no coordinator', ['nonBlockingPoll'])
   if (is(rule.PROCESSING) || is(rule.BATCH_SIZE))
-    return {
-      ...reason(`${who} ${batch ?? 'has to finish its batch first'}${othersWait}`),
-      about: ['faults'],
-      others: ['timePerRecord'],
-    }
+    return ofFault(`${who} ${batch ?? 'has to finish its batch first'}${othersWait}`, suspectsOf('batch', world))
   if (is(rule.HEARTBEAT_INTERVAL)) return reason('Consumers learn of a rebalance only with their next heartbeat')
   if (is(rule.INITIAL_DELAY)) return reason('The first rebalance waits for more consumers')
   if (is(rule.ASSIGNMENT_INTERVAL)) return reason('The coordinator computes at most 1 assignment per second')
-  if (is(rule.SLOW_COMMIT)) return { ...reason(`${who} waits in commitSync() on a slow link`), about: ['faults'] }
-  if (is(LATENCY)) return reason('The rebalance waits for messages on the network')
+  if (is(rule.SLOW_COMMIT)) return ofFault(`${who} waits in commitSync() on a slow link`)
+  if (is(LATENCY)) return reason('The rebalance waits for messages on the network', ['latency'])
   if (kindOf(trace, row) !== HEALED) return reason('The partitions wait for the rebalance')
   const fault = wordAt(trace, row, 'what')
-  const text =
+  return ofFault(
     fault === 'move coordinator'
       ? 'The group waits for its new coordinator'
-      : `The partitions wait until ${who} ${faultEnds[fault] ?? 'has restarted'}`
-  return { ...reason(text), about: ['faults'] }
+      : `The partitions wait until ${who} ${faultEnds[fault] ?? 'has restarted'}`,
+  )
 }
 
 function rebalanceTimeoutReason(run: VariantRun, row: number): Reason {
   const { trace, world } = run
   const { batches, fullBatch, verdict } = checkBatches(world)
   if (batches === 1 || fullBatch === 0 || verdict === 'enough' || kindOf(trace, row) !== REMOVED)
-    return { row, text: 'A member does not respond to a rebalance in time', settings: [keys.maxPollInterval] }
+    return { row, text: 'A member does not respond to a rebalance in time', suspects: [keys.maxPollInterval] }
   const step = world.config.protocol === 'consumer' ? 'give up a partition' : 'commit and join again'
   return {
     row,
     text: `${capitalize(nameAt(trace, row))} needs up to ${batches} batches of ${formatDuration(fullBatch)} to ${step}, and misses the rebalance timeout`,
-    settings: [...pollKeys, keys.protocol, keys.assignor, keys.autoCommit],
-    others: ['timePerRecord', 'rebalanceListener', 'backlog'],
+    suspects: [
+      ...suspectsOf('poll timeout', world),
+      keys.protocol,
+      keys.assignor,
+      keys.autoCommit,
+      'rebalanceListener',
+      'backlog',
+    ],
   }
 }
 
@@ -245,7 +250,7 @@ function describeBatchAt(
 function stopReason(run: VariantRun): Reason {
   const isEager = run.world.config.protocol === 'eager'
   if (!isEager && !run.longestStop)
-    return { text: 'Consumers keep the partitions that do not move', settings: [keys.assignor, keys.protocol] }
+    return { text: 'Consumers keep the partitions that do not move', suspects: [keys.assignor, keys.protocol] }
   if (!run.longestStop) return { text: 'No consumer waits for a rebalance' }
   const reason = gapReason(run, run.longestStop)
   const row = decidingRowOf(run.trace, run.longestStop)
@@ -253,13 +258,12 @@ function stopReason(run: VariantRun): Reason {
   return {
     row,
     text: `${isEager ? 'Consumers revoke all partitions and wait' : 'Before 2.5, cooperative consumers also stop reading and wait'} for ${nameAt(run.trace, row)} to finish its batch`,
-    settings: [keys.assignor, keys.protocol, keys.instanceId, keys.maxPollRecords],
+    suspects: [keys.assignor, keys.protocol, keys.instanceId, ...suspectsOf('batch', run.world)],
     about: ['faults'],
-    others: ['timePerRecord'],
   }
 }
 
-function duplicateReason({ trace, repeats }: VariantRun): Reason {
+function duplicateReason({ trace, world, repeats }: VariantRun): Reason {
   if (repeats.length === 0) return { text: 'No consumer takes over records that were processed but not committed' }
   const row = repeats.reduce((most, each) =>
     fieldOf(trace, each, 'records') > fieldOf(trace, most, 'records') ? each : most,
@@ -268,16 +272,16 @@ function duplicateReason({ trace, repeats }: VariantRun): Reason {
     return {
       row,
       text: 'The next owner repeats all records since the last auto-commit',
-      settings: [keys.autoCommitInterval, keys.autoCommit],
+      suspects: suspectsOf('auto-commit', world),
     }
   return hasRule(trace, row, rule.SINCE_SYNC_COMMIT)
-    ? { row, text: 'Only the uncommitted batch is repeated', settings: [keys.autoCommit, keys.maxPollRecords] }
+    ? { row, text: 'Only the uncommitted batch is repeated', suspects: suspectsOf('sync commit', world) }
     : { row, text: 'A consumer processes records before it learns that it was removed' }
 }
 
 function noTimeoutReason({ longBatches, world }: VariantRun): Reason {
   return longBatches.length > 0 && world.behavior.heartbeatThread
-    ? { row: longBatches[0], text: 'A background thread keeps sending heartbeats', others: ['heartbeatThread'] }
+    ? { row: longBatches[0], text: 'A background thread keeps sending heartbeats', suspects: ['heartbeatThread'] }
     : { text: 'No session times out, and every poll is in time' }
 }
 
@@ -287,27 +291,28 @@ function membershipReason({ trace, rebalances, removals }: VariantRun): Reason {
     const [row] = rowsWithRule(trace, rule.STATIC_RETURN)
     return row === undefined
       ? { text: 'The members of the group do not change' }
-      : { row, text: 'The partitions of a static member wait for its return', settings: [keys.instanceId] }
+      : { row, text: 'The partitions of a static member wait for its return', suspects: [keys.instanceId] }
   }
   if (removals.length > 0)
     return {
       row: rebalances[0],
       text: 'Leaving and joining each start a rebalance',
-      settings: [keys.instanceId],
+      suspects: [keys.instanceId],
       about: ['faults'],
     }
   const [delayed] = rowsWithRule(trace, rule.INITIAL_DELAY).filter(
     (row) => kindOf(trace, row) === STATE && wordAt(trace, row, 'state') === 'CompletingRebalance',
   )
-  if (delayed === undefined) return { row: rebalances[0], text: 'The group rebalances when a consumer joins' }
+  if (delayed === undefined)
+    return { row: rebalances[0], text: 'The group rebalances when a consumer joins', about: ['faults'] }
   if (rebalances.length > 1)
-    return { row: rebalances[1], text: 'Late consumers start new rebalances', settings: [keys.initialRebalanceDelay] }
+    return { row: rebalances[1], text: 'Late consumers start new rebalances', suspects: [keys.initialRebalanceDelay] }
   const wait = formatResultDuration(timeOfRow(trace, delayed) - timeOfRow(trace, rebalances[0]))
   const members = formatCount(fieldOf(trace, delayed, 'members'), 'consumer')
   return {
     row: delayed,
     text: `Nobody reads for ${wait} while the group waits for ${members}`,
-    settings: [keys.initialRebalanceDelay],
+    suspects: [keys.initialRebalanceDelay],
   }
 }
 
@@ -318,25 +323,45 @@ function rowsWithRule(trace: Trace, number: number): readonly number[] {
 }
 
 /** The reason for the measure, then those for a timeout and a stop, each once per input that takes part. */
-export const statements: LabModel['statements'] = (trace, scenario, measure) => {
-  const run = variantRun(trace, scenario, 0)
-  const reasons: Reason[] = [
-    reasonOf(measure as GroupMeasure, run),
-    ...(run.timeouts.length > 0 ? [waitReason(run, usualTimeoutOf(run))] : []),
-    ...(run.longestStop ? [stopReason(run)] : []),
-  ]
-  if (run.world.consumers[0]?.instance !== undefined && measure === 'unread')
+/** What else can cause a measure than its main reason. */
+function otherReasons(measure: GroupMeasure, run: VariantRun): Reason[] {
+  const { world, timeouts, rebalances } = run
+  // A group that is too slow falls behind with any timeout.
+  if ((measure === 'lag' || measure === 'lagGrowth') && isOverloaded(world) && !keepsRebalancing(run)) return []
+  const isWait = measure === 'unread' || measure === 'stopped'
+  const reasons: Reason[] = timeouts.length > 0 ? [waitReason(run, usualTimeoutOf(run))] : []
+  if (restartsAsNewMember(world))
+    reasons.push({ text: 'A consumer that restarts joins as a new member', suspects: suspectsOf('restart', world) })
+  if (run.longestStop) reasons.push(stopReason(run))
+  if (isWait && rebalances.length > 0 && world.timePerRecord > 0)
+    reasons.push({
+      text: 'A rebalance waits until each consumer has finished its batch',
+      suspects: suspectsOf('batch', world),
+    })
+  if (measure === 'unread' && world.consumers[0]?.instance !== undefined)
     reasons.push({
       text: 'A static member keeps its partitions until it returns or its session expires',
-      settings: [keys.instanceId],
+      suspects: [keys.instanceId],
     })
-  return reasons.flatMap(({ text, settings = [], others = [], about = [] }): Statement[] => {
+  if (measure === 'rebalances' && world.config.protocol === 'cooperative')
+    reasons.push({ text: 'A cooperative group needs 2 rebalances to move a partition', suspects: [keys.assignor] })
+  if (measure === 'lag')
+    reasons.push({ text: 'The run ends before the group has caught up', suspects: loadSuspects(run) })
+  return reasons
+}
+
+/** A reason gives 1 statement for each of its suspects, which has the value of a setting, and 1 without a cause. */
+export const statements: LabModel['statements'] = (trace, scenario, id) => {
+  const [run, measure] = [variantRun(trace, scenario, 0), id as GroupMeasure]
+  return [reasonOf(measure, run), ...otherReasons(measure, run)].flatMap(({ text, suspects = [], about }) => {
     const clause = lowerFirst(text)
-    const named = settings.flatMap((key) => {
-      const found = settingValue(scenario, 0, keyInForce(key, run.world))
-      return found ? { suspects: [found.key], text: [`${clause} (`, code(`${found.key}=${found.value}`), ')'] } : []
+    const named = suspects.map((suspect): Statement => {
+      const found = settingValue(scenario, 0, keyInForce(suspect, run.world))
+      return found
+        ? { suspects: [found.key], text: [`${clause} (`, code(`${found.key}=${found.value}`), ')'] }
+        : { suspects: [suspect], text: [clause] }
     })
-    return [...named, { suspects: others, about, text: [clause] }, { suspects: [], text: [clause] }]
+    return [...named, ...(about ? [{ suspects: [], about, text: [clause] }] : []), { suspects: [], text: [clause] }]
   })
 }
 

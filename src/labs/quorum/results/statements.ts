@@ -101,18 +101,22 @@ function aboutTimeouts(trace: Trace, world: QuorumWorld): Statement[] {
         `${raftNodeName(trace, unheard[0].trigger.node)} is isolated and, without pre-vote, raises its epoch in one election after another`,
       ],
     })
-  const idle = fetchTimeouts(trace).reduce((longest, { node, row }) => {
+  const longestTrip = fetchTimeouts(trace).reduce((longest, { node, row }) => {
     const leader = stateBefore(quorumHistory(trace), node, row)?.leader ?? -1
-    return leader < 0 ? longest : Math.max(longest, config.maxFetchWait + roundTrip(node, leader))
-  }, 0)
-  const short = (['fetchTimeout', 'requestTimeout'] as const).filter(
-    (each) => idle > 0 && idle >= config[each] && (each === 'fetchTimeout' || world.behavior.requestSlots !== 'by id'),
+    return leader < 0 ? longest : Math.max(longest, roundTrip(node, leader))
+  }, -1)
+  const timeouts = (['fetchTimeout', 'requestTimeout'] as const).filter(
+    (each) => longestTrip >= 0 && (each === 'fetchTimeout' || world.behavior.requestSlots !== 'by id'),
   )
+  // The long poll has no part if even a Fetch with an immediate response is too slow.
+  const isTooFar = timeouts.some((each) => longestTrip >= config[each])
+  const takes = longestTrip + (isTooFar ? 0 : config.maxFetchWait)
+  const short = timeouts.filter((each) => takes >= config[each])
   if (short.length > 0)
     found.push({
       suspects: [...short.map((each) => settingKeys[each]), 'latency'],
       text: [
-        `a long-poll Fetch takes ${formatMillis(idle)}, too long for `,
+        `${isTooFar ? 'the round trip of a Fetch' : 'a long-poll Fetch'} takes ${formatMillis(takes)}, too long for `,
         ...joinWithAnd(short.map((each) => [value(each)])),
       ],
     })

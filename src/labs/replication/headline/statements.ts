@@ -6,7 +6,7 @@ import { stepName } from '../../../analysis/results/names.ts'
 import { settingValue } from '../../../analysis/results/settingValue.ts'
 import { formatCount } from '../../../base/core/text/grammar.ts'
 import { letterOf } from '../../../base/core/text/letter.ts'
-import { code } from '../../../base/core/text/richText.ts'
+import { code, type RichText } from '../../../base/core/text/richText.ts'
 import type { Trace } from '../../../base/core/trace/trace.ts'
 import { causeOf, fieldOf, kindOf, restFieldsOf, ruleOf, subjectAt } from '../../../base/core/trace/trace.ts'
 import type { ReplicationBehavior } from '../behavior/behavior.ts'
@@ -27,13 +27,16 @@ const UNCLEAN = 'unclean.leader.election.enable'
 const ELR = 'eligible.leader.replicas.version'
 const LAG_MAX = 'replica.lag.max.messages'
 
+/** `plain` is the text without its setting. */
+type AboutProblem = Statement & { readonly plain?: RichText }
+
 type Explained = {
   readonly trace: Trace
   /** The values that the simulation used. */
   readonly config: PartitionConfig
   readonly behavior: ReplicationBehavior
-  /** `with key=value, text`, or only the text if the release or a switch rules the setting out. */
-  about(key: string, text: string, ...switches: readonly string[]): Statement
+  /** `text (key=value)`, or only the text if the release or a switch rules the setting out. */
+  about(key: string, text: string, ...switches: readonly string[]): AboutProblem
 }
 
 export const statements: LabModel['statements'] = (trace, scenario, measure) => {
@@ -47,6 +50,7 @@ export const statements: LabModel['statements'] = (trace, scenario, measure) => 
     const found = supported[key] === false ? undefined : settingValue(scenario, 0, key)
     return {
       suspects: [key, ...switches],
+      plain: [text],
       text: found ? [`${text} (`, code(`${found.key}=${found.value}`), ')'] : [text],
     }
   }
@@ -57,12 +61,12 @@ export const statements: LabModel['statements'] = (trace, scenario, measure) => 
   return [
     ...own,
     ...aboutProtections(run),
-    ...own.slice(0, 1).map(({ text }) => ({ suspects: [], text })),
+    ...own.slice(0, 1).map(({ text, plain = text }) => ({ suspects: [], text: plain })),
     ...aboutAcknowledgments(run),
   ]
 }
 
-function* aboutProblem(measure: PartitionMeasure, run: Explained, row: number): Generator<Statement> {
+function* aboutProblem(measure: PartitionMeasure, run: Explained, row: number): Generator<AboutProblem> {
   const { trace, about } = run
   switch (measure) {
     case 'lost':
@@ -73,6 +77,9 @@ function* aboutProblem(measure: PartitionMeasure, run: Explained, row: number): 
     case 'visible':
       if (isUncleanElection(trace, causeOf(trace, row)))
         yield about(UNCLEAN, 'an out-of-sync replica is elected without a record that consumers could read')
+      else yield { suspects: [], text: ['the new leader lacks a record that consumers could read'] }
+      // Such a record is usually lost for the same reason as an acknowledged one.
+      if (lostRecords(trace).length > 0) yield* aboutLoss(run)
       return
     case 'rejected':
       return yield about(
@@ -83,12 +90,16 @@ function* aboutProblem(measure: PartitionMeasure, run: Explained, row: number): 
     case 'failed':
       return yield about(MIN_ISR, 'a write fails if the ISR becomes too small after the append', 'acks')
     case 'leaderless':
-      return yield {
-        suspects: [],
-        text: [`the producer sends a record at step ${stepAt(trace, row)}, when no leader is running`],
-      }
+      return yield* aboutMissingLeader(run, row)
     case 'acked':
   }
+}
+
+function* aboutMissingLeader({ trace, config, behavior, about }: Explained, row: number): Generator<AboutProblem> {
+  yield { suspects: [], text: [`the producer sends a record at step ${stepAt(trace, row)}, when no leader is running`] }
+  if (!config[UNCLEAN]) yield about(UNCLEAN, 'no leader is running, and an out-of-sync replica may not be elected')
+  if (behavior.eligibleLeaders)
+    yield about(MIN_ISR, 'no leader is running, and only a replica that left a too small ISR stays eligible', ELR)
 }
 
 function* aboutLoss({ trace, config, about }: Explained): Generator<Statement> {

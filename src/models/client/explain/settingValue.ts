@@ -14,6 +14,10 @@ export const settingInForce = (scenario: Scenario, variant: number, key: string)
 /** The setting that limits the growth of a backoff or timeout. Not every setting has one. */
 export const maximumKeyOf = (key: string): string => key.replace(/\.ms$/, '.max.ms')
 
+/** A setting, followed by its maximum if it grows with each failure. */
+export const withMaximumKey = (key: string): string[] =>
+  /(backoff|setup\.timeout)\.ms$/.test(key) ? [key, maximumKeyOf(key)] : [key]
+
 /** Jitter shortens a backoff to this share of its length at most. */
 const MIN_JITTER_FACTOR = 0.8
 

@@ -81,6 +81,9 @@ class BatchIntervalBuilder extends IntervalBuilder {
         const cause = causeOf(trace, why)
         const held: IntervalDetails = { ...details, what: 'connection', rule: ruleOf(trace, why), row: why }
         this.addConnectionWait(cause < 0 ? -1 : subjectOf(trace, cause), until, held)
+      } else if (followsRebootstrap(trace, why)) {
+        const timeout = firstRequestTimeoutIn(trace, why, until)
+        this.add(until, { ...details, what: 'metadata', rule: ruleOf(trace, timeout ?? causeOf(trace, why)), row: why })
       } else this.add(until, { ...details, what: 'queued', rule: holdingRule(trace, why), row: why })
     }
     this.add(to, { what: 'queued', rule: ruleByNumber(rule.WAIT_NOTHING), row, batch, attempt })
@@ -123,17 +126,29 @@ class BatchIntervalBuilder extends IntervalBuilder {
   }
 }
 
+/** A rebootstrap clears the known leaders, so the batch of this HELD row waits for metadata. */
+function followsRebootstrap(trace: Trace, row: number): boolean {
+  const cause = causeOf(trace, row)
+  return (
+    hasKind(trace, row, producerKind.HELD) &&
+    hasKind(trace, cause, kind.METADATA) &&
+    wordAt(trace, cause, 'what') === 'rebootstrap'
+  )
+}
+
+/** The first row after `start` and up to `until` ms in which a request times out. */
+function firstRequestTimeoutIn(trace: Trace, start: number, until: number): number | undefined {
+  for (let row = start; row < trace.rows && timeOfRow(trace, row) <= until; row++)
+    if (hasKind(trace, row, kind.CLOSE) && hasRule(trace, row, rule.REQUEST_TIMED_OUT)) return row
+  return undefined
+}
+
 /**
  * The rule that holds a batch back, given its HELD row. Before the Sender first checks the batch, its own linger or
  * backoff timer applies.
  */
 function holdingRule(trace: Trace, row: number): Rule {
-  const cause = causeOf(trace, row)
-  if (kindOf(trace, row) === producerKind.HELD) {
-    // A rebootstrap clears the known leaders.
-    const forgot = hasKind(trace, cause, kind.METADATA) && wordAt(trace, cause, 'what') === 'rebootstrap'
-    return ruleOf(trace, forgot ? cause : row)
-  }
+  if (kindOf(trace, row) === producerKind.HELD) return ruleOf(trace, row)
   if (fieldOf(trace, row, 'until') <= timeOfRow(trace, row)) return ruleByNumber(rule.WAIT_NOTHING)
   return ruleByNumber(
     wordAt(trace, row, 'to') === 'RETRYING' ? producerRule.HELD_BY_BACKOFF : producerRule.HELD_BY_LINGER,

@@ -8,19 +8,31 @@ import { formatDuration, formatResultDuration } from '../../../../base/core/text
 import { formatCount } from '../../../../base/core/text/grammar.ts'
 import type { TextPiece } from '../../../../base/core/text/richText.ts'
 import { code } from '../../../../base/core/text/richText.ts'
+import { FAULT } from '../../../../base/core/trace/eventKinds.ts'
 import { rules } from '../../../../base/core/trace/rules.ts'
 import type { Trace } from '../../../../base/core/trace/trace.ts'
-import { causeOf, hasKind, restFieldsOf, ruleOf, timeOfRow } from '../../../../base/core/trace/trace.ts'
+import {
+  causeOf,
+  hasKind,
+  restFieldsOf,
+  rowsOfKind,
+  ruleOf,
+  timeOfRow,
+  wordAt,
+} from '../../../../base/core/trace/trace.ts'
 import { words } from '../../../../base/core/trace/words.ts'
 import type { Scenario } from '../../../../base/scenario/scenario.ts'
-import { settingCode, settingInForce } from '../../../../models/client/explain/settingValue.ts'
+import { settingCode, settingInForce, withMaximumKey } from '../../../../models/client/explain/settingValue.ts'
+import { isSysctl } from '../../../../models/client/explain/sysctlValue.ts'
+import { connectionAttemptsIn } from '../../../../models/client/results/connectionAttempts.ts'
 import { lacksProducerId } from '../../../../models/client/results/producerId.ts'
 import { recordIndexOf } from '../../../../models/client/results/recordIndex.ts'
 import { recordIntervalsOf } from '../../../../models/client/results/recordIntervals.ts'
-import { COMPLETED } from '../../../../models/client/trace/events.ts'
+import { COMPLETED, LOST } from '../../../../models/client/trace/events.ts'
 import { HELD_BY_EARLIER_BATCH, RETRIES_EXHAUSTED } from '../../../../models/client/trace/producerRules.ts'
 import { ONE_REQUEST_AT_A_TIME, UNBOUNDED_WAIT } from '../../../../models/client/trace/rules.ts'
-import { aboutFirstBroker, aboutSlowCluster } from '../../results/statements.ts'
+import { firstRebootstrapRow } from '../../results/analysis.ts'
+import { aboutAddresses, aboutEndedAttempts, aboutFirstBroker, aboutSlowCluster } from '../../results/statements.ts'
 import { describeCallLimit } from '../results/apiCall.ts'
 import type { BlockingCall } from '../results/blockingCalls.ts'
 import { lastQueuedReadAt } from '../results/brokerQueue.ts'
@@ -35,6 +47,7 @@ import type { DeliveryStatus } from './records.ts'
 import { slowestRecordOf, statusOf } from './records.ts'
 
 const REQUEST_TIMEOUT = 'request.timeout.ms'
+const BLOCK_LIMITS = ['max.block.ms', 'metadata.fetch.timeout.ms']
 
 /** A run, and the record to explain, which is -1 if there is none. */
 type Explained = CallerOutcome & { readonly scenario: Scenario; readonly trace: Trace }
@@ -58,8 +71,11 @@ export const statements: LabModel['statements'] = (trace, scenario, measure) => 
   return [
     ...aboutSlowCluster(scenario),
     ...calls.flatMap((call) => aboutCall(run, call)),
-    ...aboutEnd(run),
+    ...aboutIdleDrop(run),
+    ...aboutEnd(run, measure),
     ...aboutWaits(run, measure),
+    ...aboutEndedAttempts(trace, scenario),
+    ...aboutAddresses(trace, scenario, connectionAttemptsIn(trace, trace.rows), firstRebootstrapRow(trace, trace.rows)),
     ...aboutWorstCase(run),
     ...aboutFirstBroker(trace),
     ...(isUnbounded ? [{ suspects: [], about: ['unbounded'] as const, text: ['no timeout ends the wait'] }] : []),
@@ -68,7 +84,30 @@ export const statements: LabModel['statements'] = (trace, scenario, measure) => 
 
 const valueIn = ({ scenario }: Explained, key = ''): TextPiece => settingCode(scenario, 0, key)
 
-function aboutEnd(run: Explained): Statement[] {
+/** A record that is sent into a connection that was dropped. The trace shows the drop only as the cause of a loss. */
+function aboutIdleDrop(run: Explained): Statement[] {
+  const { trace, record } = run
+  const losses = rowsOfKind(trace, LOST).filter((row) => {
+    const cause = causeOf(trace, row)
+    return hasKind(trace, cause, FAULT) && wordAt(trace, cause, 'what') === 'drop idle'
+  })
+  if (record < 0 || losses.length === 0) return []
+  const key = recordIntervalsOf(trace, record).find(
+    ({ from, to, rule }) =>
+      rule.setting && losses.some((row) => from <= timeOfRow(trace, row) && timeOfRow(trace, row) < to),
+  )?.rule.setting
+  if (!key) return []
+  const limit = isSysctl(key) ? ['the kernel gives up (', valueIn(run, key), ')'] : [valueIn(run, key), ' expires']
+  return [
+    {
+      suspects: [key],
+      about: ['faults'],
+      text: ['the load balancer has dropped the idle connection, so the producer waits until ', ...limit],
+    },
+  ]
+}
+
+function aboutEnd(run: Explained, measure: string): Statement[] {
   const { scenario, trace, record, records, apiCall, status } = run
   if (apiCall) {
     const limit = describeCallLimit(scenario, trace, 0)
@@ -110,7 +149,7 @@ function aboutEnd(run: Explained): Statement[] {
       return [
         {
           suspects: [...(expiry.length > 0 ? [REQUEST_TIMEOUT] : []), why, 'retries'],
-          about: ['faults'],
+          about: measure === 'duplicated' ? ['faults'] : [],
           text: [...expiry, 'a retry writes the record again (', valueIn(run, why), ')'],
         },
       ]
@@ -195,14 +234,13 @@ function aboutWaits(run: Explained, measure: string): Statement[] {
         suspects: ['enable.idempotence'],
         text: [valueIn(run, 'enable.idempotence'), ' allows only 1 retry in flight'],
       }
-    const keys = share.rule.setting ? [share.rule.setting] : []
-    const setting = keys.flatMap((key) => [' (', valueIn(run, key), ')'])
-    const text = [
-      `the ${wait?.measure === 'blocked' ? 'call' : 'record'} waits ${formatResultDuration(share.total)} for ${share.label}`,
-      ...setting,
-    ]
-    if (share.rule === rules[ONE_REQUEST_AT_A_TIME]) return { suspects: [...keys, 'service'], text: text }
-    return share.rule.setting ? { suspects: [...keys], text: text } : []
+    const waits = `the ${wait?.measure === 'blocked' ? 'call' : 'record'} waits ${formatResultDuration(share.total)} for ${share.label}`
+    if (share.rule === rules[ONE_REQUEST_AT_A_TIME]) return { suspects: ['service'], text: [waits] }
+    // The limit of a send() that returns in time ends nothing. If it expires, another statement says so.
+    const { setting } = share.rule
+    const key = share.label === 'buffer memory' ? 'buffer.memory' : setting
+    if (!key || BLOCK_LIMITS.includes(key)) return []
+    return { suspects: withMaximumKey(key), text: [`${waits} (`, valueIn(run, key), ')'] }
   })
 }
 

@@ -1,7 +1,7 @@
 // What a run shows about the cause of each measure of the consumers.
 
 import type { Statement } from '../../../../analysis/results/analysis.ts'
-import { linkedNumber } from '../../../../base/core/text/richText.ts'
+import { linkedNumber, type TextPiece } from '../../../../base/core/text/richText.ts'
 import {
   hasKind,
   hasRule,
@@ -14,9 +14,11 @@ import {
 import { consumerKey } from '../../../../base/kafka/settings/consumerKeys.ts'
 import { asSimulated } from '../../../../base/scenario/detail.ts'
 import type { Scenario } from '../../../../base/scenario/scenario.ts'
-import { keyInForce, settingKeys as keys } from '../../../../models/group/scenario/settingKeys.ts'
-import { COMMIT_FAILED, POLL_TIMEOUT, REMOVED } from '../../../../models/group/trace/events.ts'
-import { SESSION_TIMEOUT } from '../../../../models/group/trace/rules.ts'
+import { withMaximumKey } from '../../../../models/client/explain/settingValue.ts'
+import { restartsAsNewMember, sessionSuspectsOf, suspectsOf } from '../../../../models/group/explain/suspects.ts'
+import { settingKeys as keys } from '../../../../models/group/scenario/settingKeys.ts'
+import { COMMIT_FAILED, POLL_TIMEOUT, REMOVED, STATE } from '../../../../models/group/trace/events.ts'
+import { INITIAL_DELAY, REBALANCE_TIMEOUT, SESSION_TIMEOUT } from '../../../../models/group/trace/rules.ts'
 import { formatLength } from '../../results/periods.ts'
 import { type Described, describedOf, partStatement, statements } from '../../results/statements.ts'
 import { REQUEST_KEY, sessionKeyOf } from '../../scenario/settingKeys.ts'
@@ -39,14 +41,36 @@ export function groupStatements(trace: Trace, scenario: Scenario, measure: strin
   // A timer runs during the parts before it too.
   const influenceOf = (part: ReadPart): number =>
     part.to - ((isConsumerPart(part) ? part.timer?.armedAt : part.wait?.from) ?? part.from)
-  return parts
-    .toSorted((a, b) => influenceOf(b) - influenceOf(a))
-    .flatMap(
-      (part) => (isConsumerPart(part) ? consumerStatement(run, part) : partStatement(run, part, ofCluster)) ?? [],
-    )
+  const sorted = parts.toSorted((a, b) => influenceOf(b) - influenceOf(a))
+  const ofParts = sorted.flatMap(
+    (part) => (isConsumerPart(part) ? consumerStatement(run, part) : partStatement(run, part, ofCluster)) ?? [],
+  )
+  // A consumer that misses its poll causes the rebalances that follow.
+  const missed = rowsOfKind(trace, POLL_TIMEOUT).find(
+    (row) => gap && gap.from < timeOfRow(trace, row) && timeOfRow(trace, row) < gap.to,
+  )
+  const followsPoll = missed !== undefined && ['rebalance', 'processing'].includes(sorted[0]?.kind)
+  return [...(followsPoll ? [pollStatement(run, missed)] : []), ...ofParts, ...restartStatements(run)]
 }
 
-function consumerStatement({ trace, input, setting, nameOf }: Run, part: ConsumerPart): Statement | undefined {
+const pollStatement = ({ trace, input, setting }: Run, row: number): Statement => ({
+  suspects: suspectsOf('poll timeout', input.group.world),
+  text: [`${subjectAt(trace, row).name} does not poll within `, setting(keys.maxPollInterval)],
+})
+
+const restartStatements = ({ input: { group }, setting }: Run): Statement[] =>
+  restartsAsNewMember(group.world)
+    ? [
+        {
+          suspects: suspectsOf('restart', group.world),
+          text: ['a consumer that restarts joins as a new member (', setting(keys.instanceId), ')'],
+        },
+      ]
+    : []
+
+function consumerStatement(run: Run, part: ConsumerPart): Statement | undefined {
+  const { trace, input, setting, nameOf } = run
+  const { world } = input.group
   const { kind, timer, broker, endRow } = part
   const who = consumerName(trace, part.consumer)
   const time = linkedNumber(formatLength(part), endRow)
@@ -58,12 +82,12 @@ function consumerStatement({ trace, input, setting, nameOf }: Run, part: Consume
     const about: Statement['about'] = expires ? [] : ['faults']
     const waits = kind === 'committing' ? 'waits in commitSync()' : 'waits'
     if (kind !== 'session')
-      return { suspects: [timer.key], about, text: [`${who} ${waits} for ${nameOf(broker)}`, ...end] }
+      return { suspects: withMaximumKey(timer.key), about, text: [`${who} ${waits} for ${nameOf(broker)}`, ...end] }
     const isRenewed = rowsOfKind(trace, COORDINATOR_MOVED).some(
       (row) => timeOfRow(trace, row) + input.workload.loadTime === timer.armedAt,
     )
     return {
-      suspects: [timer.key],
+      suspects: sessionSuspectsOf(part.consumer, world),
       about,
       text: [
         isRenewed
@@ -86,13 +110,10 @@ function consumerStatement({ trace, input, setting, nameOf }: Run, part: Consume
         text: ['the group cannot rebalance for ', time, ', because it has no working coordinator'],
       }
     case 'rebalance':
-      return {
-        suspects: [keyInForce(keys.heartbeatInterval, input.group.world), keys.initialRebalanceDelay],
-        text: ['the rebalance takes ', time],
-      }
+      return rebalanceStatement(run, part, time)
     case 'processing':
       return {
-        suspects: [keys.maxPollInterval, keys.maxPollRecords, 'timePerRecord'],
+        suspects: suspectsOf(endRow < 0 || hasKind(trace, endRow, POLL_TIMEOUT) ? 'poll timeout' : 'batch', world),
         about: ['faults'],
         text: [`${who} processes a batch for `, time],
       }
@@ -108,52 +129,75 @@ function consumerStatement({ trace, input, setting, nameOf }: Run, part: Consume
   }
 }
 
-function countStatements(
-  {
-    trace,
-    input: {
-      group: { world },
-    },
-    setting,
-  }: Run,
-  measure: string,
-): Statement[] {
+function rebalanceStatement({ trace, input }: Run, { from, to }: ConsumerPart, time: TextPiece): Statement {
+  const { world } = input.group
+  const isDelayed = rowsOfKind(trace, STATE).some(
+    (row) => hasRule(trace, row, INITIAL_DELAY) && from <= timeOfRow(trace, row) && timeOfRow(trace, row) <= to,
+  )
+  const takes = ['the rebalance takes ', time]
+  if (isDelayed)
+    return { suspects: [keys.initialRebalanceDelay], text: [...takes, ', because it waits for more consumers'] }
+  // Each consumer learns of a rebalance within 1 interval. What takes much longer is a batch.
+  const [heartbeat, batch] = [suspectsOf('heartbeat', world), suspectsOf('batch', world)]
+  return {
+    suspects:
+      to - from > 2 * world.config.heartbeatInterval ? [...batch, keys.maxPollInterval] : [...heartbeat, ...batch],
+    text: [...takes, ', because it waits for each consumer to join again'],
+  }
+}
+
+function countStatements(run: Run, measure: string): Statement[] {
+  const { trace, input, setting } = run
+  const { world } = input.group
   const timedOut = rowsOfKind(trace, COMMIT_FAILED).some((row) => wordAt(trace, row, 'error') === 'TimeoutException')
   if (measure === 'failedCommits' && timedOut)
     return [
       {
-        suspects: [keys.apiTimeout, REQUEST_KEY],
+        suspects: [keys.apiTimeout, REQUEST_KEY, sessionKeyOf(input.behavior), 'loadTime'],
         text: ['no coordinator accepts the commit within ', setting(keys.apiTimeout)],
       },
     ]
+  const sinceCommit = measure === 'processedTwice' ? [repeatStatement(run)] : []
+  const restarts = restartStatements(run)
   const row = rowsOfKind(trace, POLL_TIMEOUT, REMOVED).find(
-    (each) => hasKind(trace, each, POLL_TIMEOUT) || hasRule(trace, each, SESSION_TIMEOUT),
+    (each) =>
+      hasKind(trace, each, POLL_TIMEOUT) ||
+      [SESSION_TIMEOUT, REBALANCE_TIMEOUT].some((why) => hasRule(trace, each, why)),
   )
-  const sinceCommit =
-    measure === 'processedTwice' && !world.consumers[0].commitsSync
-      ? [
-          {
-            suspects: [keys.autoCommitInterval],
-            text: ['the next owner starts at the last commit, which is sent every ', setting(keys.autoCommitInterval)],
-          },
-        ]
-      : []
-  if (row === undefined) return sinceCommit
+  if (row === undefined) return [...sinceCommit, ...restarts]
   const { name } = subjectAt(trace, row)
-  if (hasKind(trace, row, POLL_TIMEOUT))
+  if (hasKind(trace, row, POLL_TIMEOUT)) return [pollStatement(run, row), ...sinceCommit]
+  if (hasRule(trace, row, REBALANCE_TIMEOUT))
     return [
-      { suspects: [keys.maxPollInterval], text: [`${name} does not poll within `, setting(keys.maxPollInterval)] },
+      {
+        suspects: suspectsOf('poll timeout', world),
+        text: [`${name} does not respond to a rebalance within `, setting(keys.maxPollInterval)],
+      },
       ...sinceCommit,
     ]
-  const sessionKey = keyInForce(keys.sessionTimeout, world)
-  const session = setting(sessionKey)
-  if (world.faults.some(({ consumer, at }) => consumerName(trace, consumer) === name && at <= timeOfRow(trace, row)))
-    return [...sinceCommit, { suspects: [sessionKey], about: ['faults'], text: [`${name} is removed after `, session] }]
+  const consumer = world.consumers.findIndex((_, each) => consumerName(trace, each) === name)
+  const suspects = sessionSuspectsOf(consumer, world)
+  const session = setting(suspects[0])
+  if (world.faults.some((fault) => fault.consumer === consumer && fault.at <= timeOfRow(trace, row)))
+    return [...sinceCommit, { suspects, about: ['faults'], text: [`${name} is removed after `, session] }, ...restarts]
   return [
     {
-      suspects: [sessionKey, REQUEST_KEY],
+      suspects: [suspects[0], REQUEST_KEY],
       text: [`${name} works, but does not reach its coordinator within `, session, ' and is removed'],
     },
     ...sinceCommit,
   ]
 }
+
+const repeatStatement = ({
+  input: {
+    group: { world },
+  },
+  setting,
+}: Run): Statement =>
+  world.consumers[0].commitsSync
+    ? { suspects: suspectsOf('sync commit', world), text: ['the next owner repeats the batch that was not committed'] }
+    : {
+        suspects: suspectsOf('auto-commit', world),
+        text: ['the next owner starts at the last commit, which is sent every ', setting(keys.autoCommitInterval)],
+      }

@@ -1,0 +1,29 @@
+// The inputs that act in each event of a group, the deciding one first. All labs with consumers name these.
+
+import { endsProcess } from '../faults.ts'
+import { keyInForce, settingKeys as keys } from '../scenario/settingKeys.ts'
+import type { GroupWorld } from '../scenario/world.ts'
+
+const suspects = {
+  'poll timeout': [keys.maxPollInterval, keys.maxPollRecords, 'timePerRecord'],
+  batch: [keys.maxPollRecords, 'timePerRecord'],
+  heartbeat: [keys.heartbeatInterval],
+  'auto-commit': [keys.autoCommitInterval, keys.autoCommit],
+  'sync commit': [keys.maxPollRecords, keys.autoCommit, 'timePerRecord'],
+  restart: [keys.instanceId],
+} as const
+
+export const suspectsOf = (event: keyof typeof suspects, world: GroupWorld): string[] =>
+  suspects[event].map((key) => keyInForce(key, world))
+
+/** For a consumer whose session expires. A process that has ended sends no heartbeat at any interval. */
+export function sessionSuspectsOf(consumer: number, world: GroupWorld): string[] {
+  const hasEnded = world.faults.some((fault) => fault.consumer === consumer && endsProcess(fault.kind))
+  return [keyInForce(keys.sessionTimeout, world), ...(hasEnded ? [] : suspectsOf('heartbeat', world))]
+}
+
+/** Whether a consumer's process ends and starts again, without the id that would let it replace its old member. */
+export const restartsAsNewMember = ({ faults, consumers }: GroupWorld): boolean =>
+  faults.some(
+    ({ kind, consumer, until }) => endsProcess(kind) && until < Infinity && consumers[consumer].instance === undefined,
+  )

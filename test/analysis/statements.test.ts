@@ -1,0 +1,129 @@
+// What the labs say about a run, which inputs they suspect, and how an explanation uses that.
+
+import { readFileSync } from 'node:fs'
+import { describe, expect, test } from 'vitest'
+import { explanationOf } from '../../src/analysis/causes/explanation.ts'
+import { subjectsOf } from '../../src/analysis/causes/subject.ts'
+import { mainCausesOf } from '../../src/analysis/results/mainCauses.ts'
+import { perform, runScenario } from '../../src/analysis/results/runScenario.ts'
+import { keyRowOf } from '../../src/analysis/results/view.ts'
+import { toPlainText } from '../../src/base/core/text/richText.ts'
+import { variantAlone } from '../../src/base/scenario/variantWorld.ts'
+import { fromLink, parse } from '../../src/entry/library/index.ts'
+import { editedPreset, latestScenario } from '../support/run.ts'
+
+const file = (name: string, folder = 'cases') =>
+  parse(readFileSync(new URL(`${folder}/${name}.json`, import.meta.url)), { onWarning() {} })
+
+function statementsOf(scenario, measure: string) {
+  const { model, traces } = runScenario(scenario)
+  return model.statements(traces[0], variantAlone(scenario, 0), measure)
+}
+
+const suspectsOf = (scenario, measure: string) => [
+  ...new Set(statementsOf(scenario, measure).flatMap(({ suspects }) => suspects)),
+]
+
+describe('the first statement', () => {
+  test.each([
+    ['hang-blames-minimum-session', 'removals', 'max.poll.interval.ms', /never finishes its batch/],
+    ['idle-drop-blames-metadata-age', 'slowest', 'tcp_retries2', /dropped the idle connection.*kernel gives up/],
+    ['burst-after-stall', 'readGap', 'max.poll.interval.ms', /does not poll within/],
+    ['stalled-follower', 'outage', 'replica.lag.time.max.ms', /the leader waits for broker 3/],
+    ['stalled-follower', 'failed', 'delivery.timeout.ms', /because the leader still waits for broker 3$/],
+    ['frozen-broker-full-buffer', 'outage', 'request.timeout.ms', /notices too late/],
+    ['frozen-broker-full-buffer', 'blocked', 'buffer.memory', /fill buffer.memory/],
+    ['killed-during-patching', 'outage', 'min.insync.replicas', /the ISR is smaller/],
+    ['no-spare-consumer', 'lagGrowth', 'nodes', /cannot keep up.*7 consumers/],
+    ['two-data-centers', 'failed', 'delivery.timeout.ms', /because the controllers have no majority/],
+  ])('of %s about %s suspects %s', (name, measure, suspect, text) => {
+    const [first] = statementsOf(file(name), measure)
+    expect(first.suspects[0]).toBe(suspect)
+    expect(toPlainText(first.text)).toMatch(text)
+  })
+
+  test('is about a dropped connection, also if a rebootstrap follows', () => {
+    const scenario = fromLink('#c1.idle.2')
+    const [{ suspects, text }] = statementsOf(scenario, 'slowest')
+    expect([suspects, toPlainText(text)]).toEqual([['request.timeout.ms'], expect.stringContaining('has dropped')])
+    const { model, traces } = runScenario(scenario)
+    const long = model.waits(traces[0], scenario, 0)[0].parts.filter(({ from, to }) => to - from > 1000)
+    expect(long.map(({ label, rule }) => `${label}: ${rule.setting}`)).toEqual([
+      'a response: request.timeout.ms',
+      'metadata: request.timeout.ms',
+    ])
+  })
+
+  test.each([
+    [100, /^a long-poll Fetch takes 700 ms/],
+    [250, /^the round trip of a Fetch takes 500 ms/],
+  ])('with a latency of %i ms matches %s', (latency, text) =>
+    expect(toPlainText(statementsOf(editedPreset('kip-1236-readings', { latency }), 'timeouts')[0].text)).toMatch(text),
+  )
+})
+
+describe('the suspects', () => {
+  test.each([
+    ['hang-blames-minimum-session', 'rebalances', 'group.min.session.timeout.ms'],
+    ['idle-drop-blames-metadata-age', 'slowest', 'metadata.max.age.ms'],
+    ['burst-after-stall', 'readGap', 'group.initial.rebalance.delay.ms'],
+    ['no-spare-consumer', 'lagGrowth', 'session.timeout.ms'],
+  ])('of %s for %s lack %s', (name, measure, key) => expect(suspectsOf(file(name), measure)).not.toContain(key))
+
+  test('of a rebalance include the size of a batch', () =>
+    expect(suspectsOf(file('scale-out-in-backlog', 'untested'), 'unread')).toContain('max.poll.records'))
+
+  test.each([
+    ['crash', 'crash', ['session.timeout.ms']],
+    ['pause', 'pause consumer', ['session.timeout.ms', 'heartbeat.interval.ms']],
+    ['slow batch', 'slow batch', ['max.poll.interval.ms', 'max.poll.records', 'timePerRecord']],
+  ])('of the consumer fault "%s" are the same in both labs', (inGroup, inFailover, expected) => {
+    const common = { until: 90_000, variants: [{ kafka: '3.9', config: { 'max.poll.interval.ms': 50_000 } }] }
+    const scenarios = [
+      { lab: 'groups', world: { faults: [{ kind: inGroup, node: 0, at: 5000 }] } },
+      { lab: 'failover', world: { workload: { consumers: 2 }, faults: [{ kind: inFailover, consumer: 1, at: 5000 }] } },
+    ].map((each) => parse({ ...common, ...each }))
+    for (const scenario of scenarios)
+      for (const measure of ['unread', 'rebalances'])
+        expect(suspectsOf(scenario, measure).slice(0, expected.length)).toEqual(expected)
+  })
+})
+
+describe('an explanation', () => {
+  /** With a given result of the search. */
+  function explain(scenario, found, variant = 0) {
+    const run = runScenario(scenario)
+    const [subject] = perform(subjectsOf(run, variant)).values()
+    const finding = { cause: { kind: 'none', inputs: [] }, faults: [], effects: [], isComplete: true, ...found }
+    const { sentence, deciders, fault } = explanationOf(run.model, subject, finding)
+    return { fault, text: toPlainText(sentence), decider: deciders[0]?.text }
+  }
+  const ofFault = { cause: { kind: 'fault', inputs: [] }, faults: [0] }
+
+  test.each([
+    [true, 'No tested change explains this.'],
+    [false, 'No tested change explains this. The scenario is too large to test all changes.'],
+  ])('blames nothing if a search with isComplete=%s finds nothing', (isComplete, text) =>
+    expect(explain(latestScenario('killed-or-frozen'), { isComplete })).toEqual({ text, decider: 'no tested change' }),
+  )
+
+  test('does not deny a value that is above 0', () =>
+    expect(explain(latestScenario('killed-or-shut-down'), {}, 1).text).toBe('This value is in the normal range.'))
+
+  test('names the fault behind a count that is no problem', () =>
+    expect(explain(file('expired-session-no-problem', 'untested'), {})).toMatchObject({
+      fault: 'Broker 1 drops all packets from 10 s.',
+      text: 'A broker sends no heartbeat for broker.session.timeout.ms=9000.',
+    }))
+
+  test.each([
+    ['broker-gc-pause', 'the pause of broker 1 (6 s)'],
+    ['broker-rolling-restart', 'the rolling restart'],
+  ])('names the fault of %s as "%s"', (id, name) => expect(explain(latestScenario(id), ofFault).decider).toBe(name))
+})
+
+test('the main causes start with the failure of a zone, not with that of 1 broker', () => {
+  const run = runScenario(file('two-data-centers'))
+  const [first] = mainCausesOf(run, { variant: 0, row: keyRowOf(run, 0, 'failed') }, 'failed')
+  expect(first.text).toBe('The cluster cannot reach zone A from 10 s to 190 s.')
+})
