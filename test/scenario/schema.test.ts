@@ -15,7 +15,8 @@ import { headlineTextsOf } from '../support/results.ts'
 
 await loadAll('modeled')
 
-const schemaText = `${JSON.stringify(scenarioSchema(labs, allSwitchTexts()), null, 2)}\n`
+// Indentation would double the size of the file, which the package contains.
+const schemaText = `${JSON.stringify(scenarioSchema(labs, allSwitchTexts())).replaceAll('},"', '},\n"')}\n`
 const ajv = new Ajv({
   allErrors: true,
   strictTypes: true,

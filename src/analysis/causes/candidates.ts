@@ -27,21 +27,25 @@ export type Candidates = {
 /** The fraction of a wait from which a part is large. */
 const LARGE_PART = 0.2
 
-export function candidatesOf(model: LabModel, { scenario, measure, base, trace }: CauseSubject): Candidates {
+export function candidatesOf(model: LabModel, { scenario, measure, isTime, base, trace }: CauseSubject): Candidates {
   const factors = factorsOf(scenario)
   const inputsNamed = (keys: readonly string[]): Input[] =>
     [...new Set(keys.map((key) => idInForce(scenario, key)))].flatMap((key) =>
       factors.filter((input) => (input.keyIn?.(scenario, 0) ?? input.id) === key),
     )
   const shares = sharesOf(partsOf(model.waits?.(trace, scenario, 0) ?? [], measure))
-  const large = LARGE_PART * shares.reduce((sum, { total }) => sum + total, 0)
+  const { value = 0, row = -1 } = base.readings[measure] ?? {}
+  const large = LARGE_PART * value
   const largeShares = shares.filter(({ total }) => total >= large)
+  // A wait that the lab does not divide is one part, which ends with its event.
+  const end = isTime && row >= 0 ? timeOfRow(trace, row) : 0
+  const spans = shares.length > 0 ? largeShares : [{ from: end - value, to: end }]
   const timersOf = (some: typeof shares): string[] => some.flatMap(({ rule }) => rule.setting ?? [])
   const named = inputsNamed(model.statements(trace, scenario, measure).flatMap((each) => each.suspects))
   const suspects = named.filter((input, n) => isLimit(input) || !named.slice(0, n).some(isLimit))
-  const acting = inputsNamed([...timersOf(shares), ...settingsBehind(trace, base.readings[measure]?.row ?? -1)])
+  const acting = inputsNamed([...timersOf(shares), ...settingsBehind(trace, row)])
   return {
-    timers: inputsNamed([...timersOf(largeShares), ...largeShares.flatMap((part) => timeoutsIn(trace, part, large))]),
+    timers: inputsNamed([...timersOf(largeShares), ...spans.flatMap((part) => timeoutsIn(trace, part, large))]),
     waitsForFault: shares[0]?.rule === rules[INJECTED_FAULT],
     suspects,
     acting: suspects.filter((input) => acting.includes(input)),
@@ -59,7 +63,7 @@ export function candidatesOf(model: LabModel, { scenario, measure, base, trace }
  * The keys of the timeouts that start and expire within a part, after at least `least` ms. For example, a record waits
  * for metadata under max.block.ms, and the setup timeout of a connection takes most of that time.
  */
-function timeoutsIn(trace: Trace, { from, to }: WaitPart, least: number): string[] {
+function timeoutsIn(trace: Trace, { from, to }: Pick<WaitPart, 'from' | 'to'>, least: number): string[] {
   const keys = new Set<string>()
   for (let row = 0; row < trace.rows && timeOfRow(trace, row) <= to; row++) {
     const { setting } = ruleOf(trace, row)

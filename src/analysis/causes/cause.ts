@@ -55,7 +55,9 @@ export function* findCause(subject: CauseSubject, tester: Tester, others: OtherC
     if (!picked) continue
     const main = picked === 'faults' ? undefined : picked
     const cause = causeFrom(found, main)
+    // Two last stages add no cause. They let the explanation say what does not help.
     const isSure = cause.kind !== 'fault' || (yield* tryAllTimeouts(found, tester))
+    if (fails) yield* tryMuchLongerLimit(found, main)
     return { ...tested, cause, rule: name, main, isComplete: search.isComplete && isSure }
   }
   return { ...nothing, ...tested, isComplete: search.isComplete }
@@ -80,6 +82,11 @@ function* tryAllTimeouts({ subject, search, durations }: Evidence, tester: Teste
     ...(third >= 1 && Number(input.get(scenario, 0)) > 2 * third ? [third] : []),
   ])
   return true
+}
+
+/** Shows whether a longer timeout avoids a failure, or only delays it. */
+function* tryMuchLongerLimit({ search }: Evidence, main: Effect | undefined): Experiment<void> {
+  yield* search.scale(main?.changes.flatMap(({ kind, input }) => (kind === 'setting' && input) || []) ?? [], [10])
 }
 
 /** Whether a change of a setting only makes the same failure happen later. */

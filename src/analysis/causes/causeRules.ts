@@ -69,7 +69,8 @@ function* suspectChangesResult(found: Evidence): Experiment<Picked> {
   const { subject, search, suspects, timers, enough } = found
   const { scenario, base, measure } = subject
   // With acks=0, no write waits for anything. That does not explain a wait that a timer ends.
-  const isFair = ({ changes }: Effect): boolean => !(timers.some(isDuration) && weakensGuarantee(scenario, changes[0]))
+  const isEndedByTimer = timers.some(isDuration) && !base.readings[measure]?.atLeast
+  const isFair = ({ changes }: Effect): boolean => !(isEndedByTimer && weakensGuarantee(scenario, changes[0]))
   for (const suspect of suspects) {
     const near = yield* search.scale([suspect], NEAR)
     if (helpsByAccident(found, suspect, near)) continue
@@ -133,7 +134,8 @@ function* followsFaultLength({ subject: { scenario }, faults, search, enough }: 
 
 /** Any count after a fault depends on the workload. So an input that no statement names has to remove the problem. */
 function* conditionDecides({ subject, conditions, faults, search, enough }: Evidence): Experiment<Picked> {
-  for (const condition of [...conditions.named, ...conditions.unnamed]) {
+  const isEndless = subject.base.readings[subject.measure]?.atLeast && faults.length > 0
+  for (const condition of [...conditions.named, ...(isEndless ? [] : conditions.unnamed)]) {
     // A count that grows with the run needs a larger gain, and so a larger change.
     const effects = yield* search.scale([condition], subject.repeats ? FAR : NEAR)
     const isPlausible = subject.isTime || faults.length === 0 || conditions.named.includes(condition)
@@ -149,10 +151,10 @@ function* conditionDecides({ subject, conditions, faults, search, enough }: Evid
 /** A latency of 1 ms cannot be halved, and with half of a timeout the next one may take over. Doubling shows both. */
 function* longerTimeLengthensWait(found: Evidence): Experiment<Picked> {
   const { subject, search, timers, acting, suspects, conditions } = found
-  const isOrdinary = !isBad(subject.base.readings[subject.measure])
-  const others = suspects.filter((input) => isOrdinary || !isLimit(input))
+  const reading = subject.base.readings[subject.measure]
+  const others = suspects.filter((input) => !isBad(reading) || !isLimit(input))
   const inputs = new Set([...acting, ...timers, ...others, ...conditions.named, ...conditions.unnamed])
-  for (const input of found.isWait ? [...inputs].filter(isDuration) : []) {
+  for (const input of found.isWait && !reading?.atLeast ? [...inputs].filter(isDuration) : []) {
     const [doubled] = yield* search.scale([input], [2])
     if (doubled && doubled.gain <= -LARGE_GAIN) return doubled
   }

@@ -64,12 +64,6 @@ export class Search {
     const tried = results.flatMap((after, n) =>
       after ? { changes: all[n], after, gain: this.gain(this.subject.base, after) } : [],
     )
-    globalThis.LOG?.push(
-      ...tried.map(
-        (e) =>
-          `  ${this.subject.index} ${this.subject.measure} ${e.changes.map((c) => c.id + '=' + c.value)} -> ${e.after.readings[this.subject.measure]?.value} ${e.gain.toFixed(2)}`,
-      ),
-    )
     this.effects.push(...tried.filter(({ after }) => this.effects.every((known) => known.after !== after)))
     return tried
   }

@@ -46,6 +46,16 @@ export const statements: LabModel['statements'] = (trace, scenario, measure) => 
       about: ['faults'],
       text: ['with ', value('enable.idempotence'), ', no timeout ends the wait for the producer ID'],
     })
+  if (measure === 'producerId' && run.producerId?.isLate)
+    for (const key of ['request.timeout.ms', 'socket.connection.setup.timeout.ms'].filter(setting))
+      found.push({
+        suspects: [key],
+        text: [
+          'the producer needs a broker for its ID, and waits for one that is unreachable until ',
+          value(key),
+          ' expires',
+        ],
+      })
   if (measure === 'attempts')
     found.push({
       suspects: withMaximumKey(BACKOFF),
