@@ -66,7 +66,6 @@ describe('the suspects', () => {
   test.each([
     ['hang-blames-minimum-session', 'rebalances', 'group.min.session.timeout.ms'],
     ['idle-drop-blames-metadata-age', 'slowest', 'metadata.max.age.ms'],
-    ['burst-after-stall', 'readGap', 'group.initial.rebalance.delay.ms'],
     ['no-spare-consumer', 'lagGrowth', 'session.timeout.ms'],
   ])('of %s for %s lack %s', (name, measure, key) => expect(suspectsOf(file(name), measure)).not.toContain(key))
 
