@@ -33,7 +33,7 @@ test.each([
     'pending-record-wrong-timeout',
     0,
     'request.timeout.ms',
-    /longer run, request.timeout.ms=5000 expires, and retries=0/,
+    /request.timeout.ms=5000 expires, and retries=0.*A longer run shows this/,
   ],
   [
     'min-isr-above-replicas',

@@ -166,7 +166,7 @@ describe('the result for a leader is when the first attempt fails', () => {
         variants: clientScenario(2, 1, [['3.9'], ['3.9', { 'reconnect.backoff.max.ms': 5_000 }]]).variants,
       })
       expect(headlineTextsOf(both(5_000)).reason).toMatchInlineSnapshot(
-        `"Max reconnect backoff 1 s: Broker 1 stops from 1 s to 5 s, and the result follows the length of the fault. Max reconnect backoff 5 s: reconnect.backoff.max.ms=5000 delays the next attempt."`,
+        `"Max reconnect backoff 1 s: Broker 1 stops from 1 s to 5 s. The result depends on the length of the fault. Max reconnect backoff 5 s: reconnect.backoff.max.ms=5000 delays the next attempt."`,
       )
     })
   })
@@ -194,7 +194,7 @@ test.each<[string, Scenario, number, string]>([
   ['a kernel without sysctls', clientScenario(1, 6_000, [['2.6'], ['2.7']], { kernel: { giveUpAfter: 5_000 }, faults: [fault(1, 'black hole')] }), 0, 'open in both | Broker 1 drops all packets. No timeout shortens this wait. send() blocks: max.block.ms=60000.'],
   ['a handshake that stalls in 2.7', clientScenario(1, 15_000, [['2.7'], ['3.9']], { faults: [fault(1, 'stall')] }), 0, 'open in both | 2.7: Broker 1 stalls the handshake. No timeout shortens this wait. send() blocks: max.block.ms=60000. 3.9: Broker 1 stalls the handshake. send() blocks: max.block.ms=60000.'],
   ['a run that ends before any timeout', dark(5_000, ['2.6'], ['2.7']), 0, 'open in both | Broker 1 drops all packets. No timeout shortens this wait. send() blocks: max.block.ms=60000.'],
-  ['a run that ends while 2.7 polls past its timeout', leader(29_000, ['2.7'], ['2.6']), 0, 'open in both | Broker 1 drops all packets. 2.7: In a longer run, request.timeout.ms=30000 delays the timeout check. 2.6: In a longer run, the kernel (tcp_syn_retries=6) ends the attempt.'],
+  ['a run that ends while 2.7 polls past its timeout', leader(29_000, ['2.7'], ['2.6']), 0, 'open in both | Broker 1 drops all packets. 2.7: request.timeout.ms=30000 delays the check of the setup timeout. A longer run shows this. 2.6: The kernel (tcp_syn_retries=6) ends the attempt. A longer run shows this.'],
   ['a kernel without a timeout', clientScenario(1, 20_000, [['2.6'], ['2.7']], { kernel: { giveUpAfter: null }, faults: [fault(1, 'black hole')] }), 0, 'open in both | 2.6: No timeout ends the wait. send() blocks: max.block.ms=60000. 2.7: Broker 1 drops all packets. No timeout shortens this wait. send() blocks: max.block.ms=60000.'],
   ['a healthy cluster', clientScenario(1, 100, [['2.6'], ['3.9']]), 0, 'equal | The client tries broker 1 first, which responds, so only the latency counts.'],
 ])('the difference and what decides it: %s', (_, scenario, first, expected) => expect(gap(scenario, first)).toBe(expected))

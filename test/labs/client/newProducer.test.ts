@@ -88,7 +88,7 @@ test('the results say that the ID is late', () => {
   expect(texts(twoDead)).toMatchInlineSnapshot(`
     [
       "The client waits 6 ms for metadata with Kafka 3.9, and 10 s with Kafka 2.8",
-      "Kafka 3.9: This is decided by socket.connection.setup.timeout.ms=10000. Chance: a long wait in 40 of 100 runs. Kafka 2.8: socket.connection.setup.timeout.ms=10000 ends the attempt. Chance: a long wait in 72 of 100 runs. Chance decides the difference: better with Kafka 3.9 in 62 of 100 runs, with Kafka 2.8 in 10.",
+      "Broker 1 drops all packets, and so does broker 2. Kafka 3.9: Producer ID wait: socket.connection.setup.timeout.ms=10000. Kafka 2.8: Decided by socket.connection.setup.timeout.ms=10000. Chance decides the difference: better with Kafka 3.9 in 62 of 100 runs, with Kafka 2.8 in 10.",
       "producer ID after 10 s",
       "send() succeeded",
       "The client waits 6 ms for metadata. The wait is 4 ms for the network and 2 ms for a response. send() succeeds after 6 ms. The client waits 10 s for its producer ID. Connections to 2 brokers: 2 open. 1 SYN is lost.",

@@ -71,7 +71,7 @@ const edits: readonly (readonly [id: string, what: string, change: Edit, expecte
   ['slow-batch', 'a batch without an end', changeFault({ until: undefined }), /Consumer 2 never finishes its batch and leaves/],
   ['slow-batch', 'static members', set('group.instance.id', 'per-consumer'), /stops its heartbeats .max.poll.interval.ms=3000/],
   ['slow-batch', 'a cut link', changeFault({ kind: 'cut link' }), /\(session.timeout.ms=1500\).*\(group.consumer.session.timeout.ms=1500\)/],
-  ['consumer-crash', 'a short run', (scenario) => edit.setUntil(scenario, 30_000), /at least 20 s with Kafka 3.0\n.*In a longer run, consumer 2 is removed/],
+  ['consumer-crash', 'a short run', (scenario) => edit.setUntil(scenario, 30_000), /at least 20 s with Kafka 3.0\n.*Consumer 2 is removed.*A longer run shows this/],
   ['slow-member', 'a short run', (scenario) => edit.setUntil(scenario, 50_000), /stop for at least 29 s/],
   ['slow-batch', 'a crash during the gap', (scenario) => withFault(scenario, { kind: 'crash', node: 1, at: 8500, on: true }), /[Cc]onsumer 2 needs 5 s for one batch, and then consumer 2 crashes/],
   ['slow-batch', 'a very slow link', changeFault({ kind: 'slow link', slower: 600 }), /for 1.2 s\n.*[Cc]onsumer 2 waits in commitSync\(\) on a slow link/],
@@ -90,10 +90,10 @@ test.each(edits)('%s with %s', (id, _, change, expected) => {
 // biome-ignore format: a case is one line.
 const ownScenarios: readonly (readonly [what: string, id: string, change: Edit, expected: RegExp])[] = [
   ['a pause that one variant survives', 'consumer-gc-pause', changeFault({ on: false }), /12 s unread, 1 consumer removed \| 15 s unread, keeps up/],
-  ['a crash shortly before the end', 'consumer-crash', changeFault({ at: 55_000 }), /^Nobody reads.*at least 20 s.*\n.*In a longer run, consumer 2 is removed .*=45000/],
+  ['a crash shortly before the end', 'consumer-crash', changeFault({ at: 55_000 }), /^Nobody reads.*at least 20 s.*\n.*Consumer 2 is removed .*=45000.*A longer run shows this/],
   ['a static member that never returns', 'consumer-rolling-restart', changeFault({ until: undefined }), /read.* for .* with static members/],
   ['batches that are always too long', 'endless-rebalances', (scenario) => changeFault({ at: 401_000 })({ ...scenario, variants: scenario.variants.slice(0, 1) }), /^The group rebalances again and again.* removes a consumer 8 times in a run of .*\n.*max.poll.interval.ms=300000/],
-  ['a consumer that hangs', 'consumer-crash', changeFault({ kind: 'slow batch' }), /In a longer run, consumer 2 never finishes its batch and leaves the group .max.poll.interval.ms=300000/],
+  ['a consumer that hangs', 'consumer-crash', changeFault({ kind: 'slow batch' }), /Consumer 2 never finishes its batch and leaves the group .max.poll.interval.ms=300000/],
   ['a rebalance during a slow batch', 'slow-member', changeFault({ at: 11_000 }), /^Nobody reads 4 partitions .* with eager rebalancing, and nobody reads 1 partition/],
 ]
 

@@ -90,7 +90,7 @@ describe('a broker that does not respond to InitProducerId', () => {
 
   test('the record of a running producer expires', () => {
     expect(headlineLine(setProduce(scenario, { newProducer: undefined }))).toMatchInlineSnapshot(
-      `"In all 3 variants, the record fails after 120 s, and gets a TimeoutException | Broker 1 stops responding (except to API_VERSIONS and METADATA). delivery.timeout.ms=120000 ends the wait. A longer timeout only delays the failure. Failed: the fault."`,
+      `"In all 3 variants, the record fails after 120 s, and gets a TimeoutException | Broker 1 stops responding (except to API_VERSIONS and METADATA). delivery.timeout.ms=120000 ends the wait. A longer timeout only delays the failure. Failed: broker 1 stops responding (except to API_VERSIONS and METADATA)."`,
     )
   })
 
