@@ -6,6 +6,7 @@ import { NO_RULE, ruleByNumber } from '../../../base/core/trace/rules.ts'
 import type { Trace } from '../../../base/core/trace/trace.ts'
 import { causeOf, ruleOf, timeOfRow } from '../../../base/core/trace/trace.ts'
 import { keyInForce } from '../../../models/group/scenario/settingKeys.ts'
+import { SESSION_LIMITS } from '../../../models/group/trace/rules.ts'
 import type { GroupRun } from './groupRun.ts'
 import type { Gap } from './metrics.ts'
 
@@ -47,7 +48,10 @@ export const decidingRowOf = (trace: Trace, gap: Gap): number =>
 export function waitsOf({ trace, world, longestGap, longestStop }: GroupRun): Wait[] {
   const inForce = (part: WaitPart): WaitPart =>
     part.rule.setting ? { ...part, rule: { ...part.rule, setting: keyInForce(part.rule.setting, world) } } : part
+  // A consumer whose session timeout the broker rejects never joins, so that setting keeps a gap open.
+  const withRejection = (part: WaitPart): WaitPart =>
+    world.rejectsSession && part.rule === ruleByNumber(NO_RULE) ? { ...part, rule: ruleByNumber(SESSION_LIMITS) } : part
   return Object.entries({ unread: longestGap, stopped: longestStop }).flatMap(([measure, gap]) =>
-    gap ? { measure, parts: gapPartsOf(trace, gap).map(inForce) } : [],
+    gap ? { measure, parts: gapPartsOf(trace, gap).map(withRejection).map(inForce) } : [],
   )
 }
