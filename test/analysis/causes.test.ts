@@ -82,5 +82,8 @@ test.each([
     },
   }
   for (const [lab, world] of Object.entries(worlds))
-    expect(findingOf(runOf({ lab, until: 'auto', world }), 'unread').cause.inputs[0], lab).toBe(input)
+    expect(
+      findingOf(runOf({ lab, until: 'auto', world }), lab === 'groups' ? 'unread' : 'readGap').cause.inputs[0],
+      lab,
+    ).toBe(input)
 })

@@ -10,11 +10,14 @@ import { factorsOf, idInForce, isDuration, isLimit } from './changes.ts'
 import type { CauseSubject } from './subject.ts'
 
 export type Candidates = {
-  /** The settings that end a large part of the wait, the largest first, and then those within such a part. Empty for a count. */
+  /** The settings that end a large part of the wait, the largest first. Empty for a count. */
   readonly timers: readonly Input[]
   /** Whether the end of a fault ends the largest part. */
   readonly waitsForFault: boolean
-  /** The settings that the lab's statements name, and any other input that they name before those. */
+  /**
+   * The settings that the lab's statements name, and any other input that they name before those. Then come the timeouts
+   * that expire within a large part of the wait.
+   */
   readonly suspects: readonly Input[]
   /** The suspects that end any part of the wait, or that are among the causes of the measure's event. */
   readonly acting: readonly Input[]
@@ -42,10 +45,11 @@ export function candidatesOf(model: LabModel, { scenario, measure, isTime, base,
   const spans = shares.length > 0 ? largeShares : [{ from: end - value, to: end }]
   const timersOf = (some: typeof shares): string[] => some.flatMap(({ rule }) => rule.setting ?? [])
   const named = inputsNamed(model.statements(trace, scenario, measure).flatMap((each) => each.suspects))
-  const suspects = named.filter((input, n) => isLimit(input) || !named.slice(0, n).some(isLimit))
+  const leading = named.filter((input, n) => isLimit(input) || !named.slice(0, n).some(isLimit))
+  const suspects = [...new Set([...leading, ...inputsNamed(spans.flatMap((part) => timeoutsIn(trace, part, large)))])]
   const acting = inputsNamed([...timersOf(shares), ...settingsBehind(trace, row)])
   return {
-    timers: inputsNamed([...timersOf(largeShares), ...spans.flatMap((part) => timeoutsIn(trace, part, large))]),
+    timers: inputsNamed(timersOf(largeShares)),
     waitsForFault: shares[0]?.rule === rules[INJECTED_FAULT],
     suspects,
     acting: suspects.filter((input) => acting.includes(input)),

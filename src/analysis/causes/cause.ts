@@ -19,7 +19,6 @@ export type CauseFinding = {
   readonly rule: CauseRuleName | undefined
   /** The effect that the cause is named after. Absent if no shorter fault shows that the fault is the cause. */
   readonly main: Effect | undefined
-  readonly limit?: Effect
   /** The indexes of the faults that the result needs. */
   readonly faults: readonly number[]
   /** The switch whose value in the latest release avoids the problem. */

@@ -68,18 +68,20 @@ function* timerEndsWait({ subject, isWait, timers, search }: Evidence): Experime
 function* suspectChangesResult(found: Evidence): Experiment<Picked> {
   const { subject, search, suspects, timers, enough } = found
   const { scenario, base, measure } = subject
+  // A wait that never ends shows no gain until a change ends it, so it gets only the largest changes.
+  const neverEnds = subject.isTime && base.readings[measure]?.isEndless === true
   // With acks=0, no write waits for anything. That does not explain a wait that a timer ends.
   const isEndedByTimer = timers.some(isDuration) && !base.readings[measure]?.atLeast
   const isFair = ({ changes }: Effect): boolean => !(isEndedByTimer && weakensGuarantee(scenario, changes[0]))
   for (const suspect of suspects) {
-    const near = yield* search.scale([suspect], NEAR)
+    const near = neverEnds && isDuration(suspect) ? [] : yield* search.scale([suspect], NEAR)
     if (helpsByAccident(found, suspect, near)) continue
     const clear = yield* search.firstReal(near.filter(isFair), enough)
     if (clear) return clear
     if (!isBad(base.readings[measure])) continue
     const far = yield* search.set([suspect], (input) => [
       ...defaultValues(scenario, input),
-      ...scaledValues(scenario, input, FAR),
+      ...scaledValues(scenario, input, neverEnds ? FAR.slice(1) : FAR),
     ])
     // A tenth of a timeout can cut a wait by 90%, and 10 times as much can make a repeating problem rare. It is still there.
     const isProportional = !subject.isTime && !(subject.repeats && isLimit(suspect))

@@ -28,9 +28,9 @@ import { faultsOf } from '../trials/faults.ts'
 import type { CauseFinding } from './cause.ts'
 import { delaysFailure } from './cause.ts'
 import type { Change } from './changes.ts'
-import { idInForce, isLimit } from './changes.ts'
+import { idInForce, } from './changes.ts'
 import { latestReleaseOf } from './releases.ts'
-import { FULL_GAIN, LARGE_GAIN, SMALL_GAIN } from './search.ts'
+import { FULL_GAIN, } from './search.ts'
 import type { CauseSubject } from './subject.ts'
 
 const MAX_WORDS = 25
@@ -39,8 +39,8 @@ type Sentences = readonly RichText[]
 
 export function explanationOf(model: LabModel, subject: CauseSubject, finding: CauseFinding): Explanation {
   const { scenario, trace, measure, base } = subject
-  const { cause, main, limit, faults, behavior } = finding
-  const changes = [...(limit?.changes ?? []), ...((cause.kind !== 'fault' && main?.changes) || [])]
+  const { cause, main, faults, behavior } = finding
+  const changes = (cause.kind !== 'fault' && main?.changes) || []
   const statements = model.statements(trace, scenario, measure)
   if (cause.kind === 'none' && !behavior) return withoutCause(subject, finding, statements)
 
@@ -50,7 +50,7 @@ export function explanationOf(model: LabModel, subject: CauseSubject, finding: C
   else if (cause.kind === 'fault')
     deciders.push(isUnbounded ? { text: 'no timeout in this release' } : { text: nameFaults(scenario, faults), faults })
 
-  const own = statementAbout(scenario, statements, behavior ? [behavior] : topicsOf(limit?.changes ?? changes))?.text
+  const own = statementAbout(scenario, statements, behavior ? [behavior] : topicsOf(changes))?.text
   const isOfFaults = !own && changes.length === 0 && faults.length > 0
   const unnamed = deciders.filter(({ key }) => key && !toPlainText(own ?? []).includes(key))
   const decided = asSentence(['this is decided by ', ...listOf(deciders)])
@@ -206,9 +206,3 @@ function conclusionOf(
     effects.every(({ gain }) => gain < FULL_GAIN) &&
     effects.some((effect) => effect.changes[0].id === main?.changes[0].id && delaysFailure(subject, effect))
   if (isHopeless) return 'A longer timeout only delays the failure.'
-  const pair = (main?.gain ?? 0) < 0 && effects.find(({ changes, gain }) => changes.length > 1 && gain >= LARGE_GAIN)
-  if (pair) return `It takes a shorter ${pair.changes.map(({ id }) => id).join(' and a shorter ')} to change it much.`
-  const helps = effects.some(({ changes: [{ input }], gain }) => input && isLimit(input) && gain >= SMALL_GAIN)
-  const isSure = cause.kind === 'fault' && isComplete && !isCutOff && !helps
-  return isSure ? `No timeout ${isTime ? 'shortens this wait' : 'lowers this count'}.` : undefined
-}

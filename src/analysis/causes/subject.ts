@@ -30,7 +30,7 @@ export type CauseSubject = {
   readonly cost: number
   /** The shown run ends too early, so this is the result of a longer one. */
   readonly isLonger: boolean
-  /** The measure counts a problem that repeats without end. */
+  /** The measure counts events that repeat without end. */
   readonly repeats: boolean
   /** The outcome is open, and a longer run has too many events to repeat. */
   readonly isCutOff: boolean
@@ -74,7 +74,10 @@ export function* subjectsOf(run: Run, index: number): Experiment<Map<string, Cau
       ...{ index, scenario, measure, isTime, base, length },
       trace: base.trace ?? run.traces[index],
       cost: events,
-      repeats: !base.isSettled && !isTime && laterCount > (base.readings[measure]?.value ?? 0),
+      repeats:
+        !base.isSettled &&
+        base.readings[measure]?.rows !== undefined &&
+        laterCount > (base.readings[measure]?.value ?? 0),
       isLonger: isExtended && base.isSettled && differenceOf(base.readings[measure], shown.readings[measure]) > 0,
       isCutOff: run.longer !== undefined && !isExtended && !base.isSettled,
     }
