@@ -28,9 +28,9 @@ import { faultsOf } from '../trials/faults.ts'
 import type { CauseFinding } from './cause.ts'
 import { delaysFailure } from './cause.ts'
 import type { Change } from './changes.ts'
-import { idInForce, } from './changes.ts'
+import { idInForce, isLimit } from './changes.ts'
 import { latestReleaseOf } from './releases.ts'
-import { FULL_GAIN, } from './search.ts'
+import { FULL_GAIN, SMALL_GAIN } from './search.ts'
 import type { CauseSubject } from './subject.ts'
 
 const MAX_WORDS = 25
@@ -206,3 +206,7 @@ function conclusionOf(
     effects.every(({ gain }) => gain < FULL_GAIN) &&
     effects.some((effect) => effect.changes[0].id === main?.changes[0].id && delaysFailure(subject, effect))
   if (isHopeless) return 'A longer timeout only delays the failure.'
+  const helps = effects.some(({ changes: [{ input }], gain }) => input && isLimit(input) && gain >= SMALL_GAIN)
+  const isSure = cause.kind === 'fault' && isComplete && !isCutOff && !helps
+  return isSure ? `No timeout ${isTime ? 'shortens this wait' : 'lowers this count'}.` : undefined
+}
