@@ -5,7 +5,7 @@ import type { RichText } from '../../base/core/text/richText.ts'
 import { toPlainText } from '../../base/core/text/richText.ts'
 import { labOf } from '../../base/scenario/labs.ts'
 import type { Analysis } from '../results/analysis.ts'
-import { withVariant } from '../results/headline.ts'
+import { labelOf } from '../results/comparedNames.ts'
 import { measureOf } from '../results/measures.ts'
 import type { ComparedVariant } from '../results/result.ts'
 import type { Run } from '../results/run.ts'
@@ -63,9 +63,9 @@ export function describeChanceIn(
   if (differences.at(0)?.id === 'seed')
     return 'Chance decides the difference, because the variants have different seeds.'
   if (holds === 'always') return undefined
-  const [a, b] = variants.map(({ name }) => withVariant(name))
+  const tallies = variants.map((variant, n) => `${labelOf(variant)}Better in ${wins[n]} of ${runs} runs.`)
   return holds === 'chance'
-    ? `Chance decides the difference: better ${a} in ${wins[0]} of ${runs} runs, ${b} in ${wins[1]}.`
+    ? `Chance decides the difference. ${tallies.join(' ')}`
     : `The variants differ in ${wins[0] + wins[1]} of ${runs} runs.`
 }
 
@@ -111,17 +111,20 @@ export function chanceOf(
         : ''
     return { chance: chance + limit, chanceDecides, worst: undefined }
   }
-  const nameOf = ({ index }: CauseSubject): string =>
-    variants.length > 1 ? ` ${withVariant(variants.find((each) => each.index === index)?.name ?? '')}` : ''
   const isShared = varying.length > 1 && varying[0].range === varying[1].range
-  const ranges = isShared
-    ? [`${varying[0].range} in both variants`]
-    : varying.map(({ range, subject }) => range + nameOf(subject))
+  const listed = varying.map(({ range, subject }) => {
+    const name = variants.find(({ index }) => index === subject.index)?.name ?? ''
+    return ` ${labelOf({ name })}${range}.`
+  })
+  const ranges =
+    variants.length > 1 && !isShared
+      ? `.${listed.join('')}`
+      : `: ${varying[0].range}${isShared ? ' in both variants' : ''}.`
   const [{ worst }] = varying.toSorted((a, b) =>
     readingGain(measures[main], b.worst.readings[main], a.worst.readings[main]),
   )
   return {
-    chance: `${measures[main].column}, over ${varied}: ${ranges.join(', and ')}.${limit}`,
+    chance: `${measures[main].column}, over ${varied}${ranges}${limit}`,
     chanceDecides,
     worst: worst.index === 0 ? undefined : worst,
   }

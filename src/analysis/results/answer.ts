@@ -18,7 +18,8 @@ import {
 } from '../../base/scenario/findPreset.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import { withOnlyVariant } from '../../base/scenario/variantWorld.ts'
-import { headlineVariantsOf, withVariant } from './headline.ts'
+import { labelOf } from './comparedNames.ts'
+import { headlineVariantsOf } from './headline.ts'
 import { isBad, isExactIn } from './measures.ts'
 import { rejectedClientOf } from './rejectedClient.ts'
 import type { Compared, PresetAnswer } from './result.ts'
@@ -47,7 +48,7 @@ export function answerOf(run: Run, compared: Compared): string | undefined {
   if (texts.includes(undefined)) return undefined
   return new Set(texts).size === 1
     ? texts[0]
-    : texts.map((text, n) => `${capitalize(withVariant(variants[n].name))}: ${text}`).join(' ')
+    : texts.map((text, n) => labelOf(variants[n]) + text).join(' ')
 }
 
 /** The first answer whose conditions are true, in variants that tested them. Its text has the figures of the run. */
@@ -116,5 +117,5 @@ export function causeSentenceOf(run: Run, compared: Compared): RichText | undefi
   const { variant } = initialEvent(run, compared)
   const { name, sentence } = causes.find(({ index }) => index === variant) ?? causes[0]
   const isShared = causes.every((each) => isEqual(each.sentence, sentence))
-  return sentence && (isShared ? sentence : [`${capitalize(withVariant(name))}: `, ...sentence])
+  return sentence && (isShared ? sentence : [labelOf({ name }), ...sentence])
 }

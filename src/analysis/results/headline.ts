@@ -1,4 +1,12 @@
-// The grammar of all headlines. A lab supplies the clause of each reading, and this joins the clauses of 1 or 2 variants.
+// The headline of a run. A lab supplies the words of each reading, and each becomes a whole sentence.
+//
+// A headline states 1 or 2 measures of 1 or 2 variants. It has these forms, and no others:
+//
+//   alike    In both variants, writes stop for 10 s
+//   pair     The client waits 131 s for metadata with Kafka 2.6, and 20 s with Kafka 2.7
+//   list     Killed: Writes stop for 10 s. Shut down: Writes do not stop
+//
+// A pair needs 2 readings with the same words, and 2 names that are known to fit after "with" (comparedNames.ts).
 
 import { isEqual } from '../../base/core/isEqual.ts'
 import type { Reading } from '../../base/core/measure.ts'
@@ -11,6 +19,7 @@ import { differsFromPreset, sameWorld, sourcePresetOf } from '../../base/scenari
 import { labOf } from '../../base/scenario/labs.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import type { Sometimes } from './analysis.ts'
+import { labelOf, type NamedVariant, nameCompared } from './comparedNames.ts'
 import { formatStop } from './instants.ts'
 import type { Results } from './measures.ts'
 import {
@@ -35,9 +44,12 @@ import { variantNamesOf } from './variantNames.ts'
 
 const [NONE, ORDINARY, PROBLEM] = severities.keys()
 
+/** The second half of a pair repeats the one before its time: `stop for 10 s with A, and for 31 s with B`. */
+const PREPOSITIONS = ['for', 'after', 'at', 'by']
+
 type Sentence = Headline['sentence']
 
-/** The headline about the compared variants: one sentence without its period. */
+/** The headline about the compared variants, without its last period. */
 export function headlineOf(run: Run, shown: Compared): Headline {
   const compared = withWorstVariant(run, shown)
   const { variants } = nameCompared(run.scenario, compared)
@@ -46,9 +58,8 @@ export function headlineOf(run: Run, shown: Compared): Headline {
   if (rejection) return { sentence: rejection }
   if (stopped) {
     const text = `stops at ${formatStop(run.traces[stopped.index])}`
-    return {
-      sentence: ['The run ', { text, tone: 'plain' }, ` ${withVariant(stopped.name)}, before there is a result`],
-    }
+    const label = run.traces.length > 1 ? labelOf(stopped) : ''
+    return { sentence: [`${label}The run `, { text, tone: 'plain' }, ', before there is a result'] }
   }
   const chance = chanceIn(run, shown)
   const isAllClear = variants.every(({ index }) => !Object.values(run.readings[index]).some(isBad))
@@ -58,9 +69,23 @@ export function headlineOf(run: Run, shown: Compared): Headline {
   const grows = statedMeasures(run, compared).some((id) =>
     variants.some(({ index }) => growsWithRun(run, index, id) && run.readings[index][id]?.predicate.includes('#')),
   )
-  const length = grows ? [`${variants.length > 1 ? ',' : ''} in a run of ${formatRunLength(run.until)}`] : []
-  return { sentence: [...sentenceOf(run, compared), ...length, ...(chance.length > 0 ? ['. ', ...chance] : [])] }
+  const sentences = sentencesOf(run, compared)
+  if (!grows) return { sentence: joinSentences([...sentences, chance]) }
+  const length = formatRunLength(run.until)
+  const withLength =
+    sentences.length === 1
+      ? [[...sentences[0], `${variants.length > 1 ? ',' : ''} in a run of ${length}`]]
+      : [...sentences, [`The run lasts ${length}`]]
+  return { sentence: joinSentences([...withLength, chance]) }
 }
+
+const joinSentences = (sentences: readonly Sentence[]): Sentence =>
+  sentences.filter(({ length }) => length > 0).flatMap((sentence, n) => (n > 0 ? ['. ', ...sentence] : sentence))
+
+const capitalized = ([start, ...rest]: Sentence): Sentence => [
+  typeof start === 'string' ? capitalize(start) : start,
+  ...rest,
+]
 
 /** A client that does not start matters more than anything that its run shows. */
 function rejectionIn({ scenario }: Run): Sentence | undefined {
@@ -69,9 +94,9 @@ function rejectionIn({ scenario }: Run): Sentence | undefined {
     return rejected ? { name, verdict: rejected.verdict } : []
   })
   if (all.length === 0) return undefined
-  const [{ name, verdict }] = all
-  const isEverywhere = all.filter((each) => each.verdict === verdict).length === scenario.variants.length
-  return [{ text: capitalize(verdict), tone: 'bad' }, isEverywhere ? '' : ` ${withVariant(name)}`]
+  const [first] = all
+  const isEverywhere = all.filter(({ verdict }) => verdict === first.verdict).length === scenario.variants.length
+  return [isEverywhere ? '' : labelOf(first), { text: capitalize(first.verdict), tone: 'bad' }]
 }
 
 function describeUntested(run: Run, [first, ...others]: readonly ComparedVariant[], compared: number): Sentence {
@@ -79,8 +104,8 @@ function describeUntested(run: Run, [first, ...others]: readonly ComparedVariant
   const why = idle
     ? `${lowerFirst(nameOfFault(run.scenario, idle.fault))} ${idle.partly ?? NO_EFFECT}`
     : 'the run ends before its outcome is known'
-  const where = others.length + 1 < compared ? ` ${withVariant(first.name)}` : ''
-  return [{ text: 'Not tested', tone: 'plain' }, `: ${why}${where}`]
+  const verdict = { text: 'Not tested', tone: 'plain' } as const
+  return others.length + 1 < compared ? [labelOf(first), verdict, `, because ${why}`] : [verdict, `: ${why}`]
 }
 
 /** The problem of other seeds and fault times that the headline states, with the name of its variant. */
@@ -98,29 +123,48 @@ function chanceIn(run: Run, compared: Compared): Sentence {
   if (!worst) return []
   const { id, reading, count, runs, isShown, isRare, name } = worst
   const share = `${count} of ${runs} runs`
-  const where = compared.length > 1 ? ` ${withVariant(name)}` : ''
-  if (isShown) return [`This is rare${where}: it occurs in ${share}`]
-  const clause = clauseOf({ scenario: run.scenario, readings: [{ [id]: reading }] }, id, 0, {})
-  return [isRare ? `Rarely, in ${share}, ` : `In ${share}, `, ...clause, where]
+  const label = compared.length > 1 ? labelOf({ name }) : ''
+  if (isShown) return [`${label}This is rare. It occurs in ${share}`]
+  const clause = clauseOf({ scenario: run.scenario, readings: [{ [id]: reading }] }, id, 0)
+  return [`${label}${isRare ? 'Rarely, in' : 'In'} ${share}, `, ...clause]
 }
 
-/** In a user's scenario, 2 variants with the same result must not hide a third one that has a problem. */
+/** With 3 or 4 variants, the headline is about the worst one, and about the better one of those that are compared. */
 function withWorstVariant(results: Results, compared: Compared): Compared {
   const { scenario, readings } = results
   const preset = sourcePresetOf(scenario)
   const [first, second] = compared
   if (second === undefined || (preset && !differsFromPreset(preset.scenario, scenario))) return compared
+  const worst = [first, second, ...readings.keys()].reduce((a, b) => (isWorse(results, b, a) ? b : a))
+  if (compared.includes(worst) || (preset && isLeftOut(results, preset, worst, [first, second]))) return compared
+  const kept = isWorse(results, first, second) ? second : first
+  return [Math.min(kept, worst), Math.max(kept, worst)]
+}
+
+/** Whether variant `a` has clearly more of a problem than `b`, in the first measure in which one of them has. */
+function isWorse(results: Results, a: number, b: number): boolean {
+  const { scenario, readings } = results
+  const id = [measureOf(results), ...measuresBySeverity(results)].find(
+    (each) => [a, b].some((n) => isBad(readings[n][each])) && differenceOf(readings[a][each], readings[b][each]) > 0,
+  )
+  if (id === undefined) return false
+  const [ofA, ofB] = [readings[a][id], readings[b][id]]
+  const more = (ofA?.value ?? 0) - (ofB?.value ?? 0)
+  return (rankOf(ofA) - rankOf(ofB) || (labOf(scenario).measures[id].better === 'less' ? more : -more)) > 0
+}
+
+/** A preset compares 2 of its variants on purpose. Another one comes first only if an edit gives it a problem that they lack. */
+function isLeftOut(results: Results, preset: Preset, variant: number, pair: readonly number[]): boolean {
+  const { scenario, readings } = results
+  const { variants } = preset.scenario
   const main = measureOf(results)
-  const ranks = readings.map((each) => rankOf(each[main]))
-  const worst = ranks.indexOf(Math.max(...ranks))
-  const isHidden = ranks[worst] >= PROBLEM && Math.max(ranks[first], ranks[second]) < PROBLEM
-  // A preset that leaves a variant out of its pair does so on purpose, also after an edit of another variant.
-  const isUntouched =
-    preset?.compare &&
-    !preset.compare.includes(worst) &&
-    sameWorld(preset.scenario, scenario) &&
-    isEqual(preset.scenario.variants[worst], scenario.variants[worst])
-  return isHidden && !isUntouched ? [Math.min(first, worst), Math.max(first, worst)] : compared
+  if (isBad(readings[variant][main]) && !pair.some((each) => isBad(readings[each][main])))
+    return (
+      preset.compare?.includes(variant) === false &&
+      sameWorld(preset.scenario, scenario) &&
+      isEqual(variants[variant], scenario.variants[variant])
+    )
+  return variants.length > 1 && variant < variants.length
 }
 
 /** The variants that the headline is about, under its names for them. */
@@ -130,13 +174,9 @@ export const headlineVariantsOf = (results: Results, compared: Compared): Compar
 export const headlineText = ({ sentence }: Headline): string =>
   sentence.map((part) => (typeof part === 'string' ? part : part.text)).join('')
 
-/** One sentence without its period. */
-export function sentenceOf(results: Results, compared: Compared): Sentence {
-  const { context, variants } = nameCompared(results.scenario, compared)
-  const [start, ...rest] = clausesOf(results, variants).filter((part) => part !== '')
-  const first = typeof start === 'string' ? capitalize(start) : start
-  return [...(context ? [`${capitalize(context)}: `] : []), first, ...rest]
-}
+/** What the readings say, without the last period. */
+export const sentenceOf = (results: Results, compared: Compared): Sentence =>
+  joinSentences(sentencesOf(results, compared))
 
 /** The ids of the measures that a headline states. */
 type Topics = {
@@ -189,21 +229,30 @@ export function topicsOf(results: Results, indexes: readonly number[]): Topics |
   return { main, others, contrasted, detail, isSame }
 }
 
-function clausesOf(results: Results, variants: readonly ComparedVariant[]): Sentence {
+function sentencesOf(results: Results, compared: Compared): Sentence[] {
+  const { context, variants } = nameCompared(results.scenario, compared)
   const [a, b] = variants
-  const topics = topicsOf(
-    results,
-    variants.map(({ index }) => index),
-  )
-  if (!topics) return ['The variants have nothing to compare']
+  const indexes = variants.map(({ index }) => index)
+  const topics = topicsOf(results, indexes)
+  if (!topics) return [['The variants have nothing to compare']]
   const { main, others, contrasted, detail, isSame } = topics
-  const after = results.readings[a.index][main]
-  if (contrasted === main) return [...contrast(results, main, a, b), ...costOf(results, main, others, a, b)]
-  const shared = clauseOf(results, main, a.index, { isRounded: !isSame })
-  const where = (ids: readonly string[]): string => whereAlike(results, a.index, ids, isSame)
-  if (contrasted) return [...shared, ` ${where([main])}, but `, ...contrast(results, contrasted, a, b, after)]
-  const more = detail ? [', and ', ...clauseOf(results, detail, a.index, { after })] : []
-  return [b ? `${where(detail ? [main, detail] : [main])}, ` : '', ...shared, ...more]
+  const inContext = (sentence: Sentence): Sentence => [context && labelOf({ name: context }), ...sentence]
+  if (contrasted === main) {
+    const pair = pairOf(results, main, a, b)
+    const { cost, spared } = costIn(results, main, others, indexes) ?? {}
+    const [own] = variants.filter(({ index }) => index === spared)
+    const costs = cost ? [clauseOf(results, cost, own.index)] : []
+    // In a list, the spared variant comes last, so its cost needs no label.
+    return pair
+      ? [inContext(pair), ...costs.map((clause) => [`With ${own.afterWith}, `, ...clause])]
+      : [...listOf(results, main, a, b), ...costs.map(capitalized)]
+  }
+  const stated = detail && !contrasted ? [main, detail] : [main]
+  const where = b ? [`${whereAlike(results, a.index, stated, isSame)}, `] : []
+  const alike = inContext(capitalized([...where, ...clauseOf(results, main, a.index, !isSame)]))
+  if (!contrasted) return [alike, ...(detail ? [capitalized(clauseOf(results, detail, a.index))] : [])]
+  const pair = pairOf(results, contrasted, a, b)
+  return [alike, ...(pair ? [pair] : listOf(results, contrasted, a, b))]
 }
 
 /** Names the variants in which these measures are as in `variant`: all, or else the 2 that are compared. */
@@ -223,16 +272,32 @@ const repeats = (second: Reading | undefined, first: Reading | undefined): boole
   second?.value === first?.value ||
   (second?.subject === first?.subject && second?.predicate.split(' ')[0] === first?.predicate.split(' ')[0])
 
-/** `the client waits 131 s with Kafka 2.6, and 20 s with Kafka 2.7`. A variant in which nothing occurs comes last. */
-function contrast(results: Results, id: string, a: ComparedVariant, b: ComparedVariant, after?: Reading): Sentence {
-  const [first, second] = results.readings[a.index][id]?.severity === 'none' ? [b, a] : [a, b]
+/** A variant in which nothing occurs comes last. */
+const inOrder = (results: Results, id: string, a: NamedVariant, b: NamedVariant): NamedVariant[] =>
+  results.readings[a.index][id]?.severity === 'none' && results.readings[b.index][id]?.severity !== 'none'
+    ? [b, a]
+    : [a, b]
+
+/** `The client waits 131 s with Kafka 2.6, and 20 s with Kafka 2.7`. Undefined if the readings or names do not fit. */
+function pairOf(results: Results, id: string, a: NamedVariant, b: NamedVariant): Sentence | undefined {
+  const [first, second] = inOrder(results, id, a, b)
+  const [one, other] = [first, second].map(({ index }) => results.readings[index][id] as Reading)
+  const [verb, object] = other.predicate.split('#')
+  const hasSameWords =
+    one.subject === other.subject && one.predicate === other.predicate && (other.value === 0 || one.noun === other.noun)
+  if (!hasSameWords || object === undefined || !first.afterWith || !second.afterWith) return undefined
+  const count = other.value === 0 ? 'none' : formatNumber(other.value)
+  const lastWord = verb.trim().split(' ').at(-1) ?? ''
   return [
-    ...clauseOf(results, id, first.index, { after }),
-    ` ${withVariant(first.name)}, and `,
-    ...clauseOf(results, id, second.index, { after: results.readings[first.index][id] }),
-    ` ${withVariant(second.name)}`,
+    ...capitalized(clauseOf(results, id, first.index)),
+    ` with ${first.afterWith}, and ${!other.noun && PREPOSITIONS.includes(lastWord) ? `${lastWord} ` : ''}`,
+    { text: other.noun ? count : amountOf(results, id, second.index), tone: toneOf(results, id, second.index) },
+    ` with ${second.afterWith}`,
   ]
 }
+
+const listOf = (results: Results, id: string, a: NamedVariant, b: NamedVariant): Sentence[] =>
+  inOrder(results, id, a, b).map((each) => [labelOf(each), ...capitalized(clauseOf(results, id, each.index))])
 
 /** The ids of the measures whose figures the headline has. The first is the one in which the variants differ, if any. */
 export function statedMeasures(results: Results, compared: Compared): string[] {
@@ -253,79 +318,22 @@ function costIn(
 ): { cost: string; spared: number } | undefined {
   const [spared, hit] = pair.toSorted((x, y) => rankOf(results.readings[x][main]) - rankOf(results.readings[y][main]))
   const [own, other] = [results.readings[spared], results.readings[hit]]
-  const isWorse = (id: string): boolean =>
+  const isCostly = (id: string): boolean =>
     other[id]?.severity === 'none' ||
     (rankOf(own[id]) > PROBLEM && (own[id]?.value ?? 0) >= 2 * (other[id]?.value ?? 0))
-  const cost = others.find((id) => rankOf(own[id]) >= PROBLEM && isWorse(id))
+  const cost = others.find((id) => rankOf(own[id]) >= PROBLEM && isCostly(id))
   return own[main]?.severity !== 'none' || cost === undefined ? undefined : { cost, spared }
 }
 
-function costOf(
-  results: Results,
-  main: string,
-  others: readonly string[],
-  a: ComparedVariant,
-  b: ComparedVariant,
-): Sentence {
-  const found = costIn(results, main, others, [a.index, b.index])
-  if (!found) return []
-  const { cost, spared } = found
-  const own = results.readings[spared]
-  const isSameSubject = own[cost]?.subject === own[main]?.subject
-  return [isSameSubject ? ', where it ' : ', where ', ...clauseOf(results, cost, spared, { after: own[main] })]
-}
-
-type ClauseOptions = {
-  /** The reading of the clause before it. The words that they share are left out. */
-  readonly after?: Reading | undefined
-  readonly isRounded?: boolean
-}
-
-function clauseOf(results: Results, id: string, variant: number, { after, isRounded }: ClauseOptions): Sentence {
+/** A reading as a whole clause: `the client waits 20 s for metadata`. */
+function clauseOf(results: Results, id: string, variant: number, isRounded = false): Sentence {
   const { subject, predicate, value, noun } = results.readings[variant][id] as Reading
   const tone = toneOf(results, id, variant)
-  // "Nobody reads A, and reads B" would say the opposite.
-  const isSameSubject = subject === after?.subject && (subject !== 'nobody' || predicate === after.predicate)
-  const start = isSameSubject ? '' : `${subject} `
   const [verb, object] = predicate.split('#')
-  if (object === undefined) return [start, { text: predicate, tone }]
+  if (object === undefined) return [`${subject} `, { text: predicate, tone }]
   const rounded = Number(value.toPrecision(2))
   const text = isRounded
     ? `about ${noun ? formatCount(rounded, noun) : formatResultDuration(rounded, isExactIn(results.scenario))}`
     : amountOf(results, id, variant)
-  if (start !== '' || predicate !== after?.predicate || (value > 0 && noun !== after.noun))
-    return [start + verb, { text, tone }, object]
-  if (noun) return [{ text: value === 0 ? 'none' : formatNumber(value), tone }]
-  return [/\b(?:for|after|at|by) $/.exec(verb)?.[0] ?? '', { text, tone }]
-}
-
-/** `with Kafka 3.0`, `with a 10 s session timeout`, `when n1 stops at 2 s`. */
-export function withVariant(name: string): string {
-  if (/^\d[\d.,]* m?s [\w ]*(timeout|delay|interval|pause|path|backoff)\b/.test(name))
-    return `with ${/^(8|1[18]\b)/.test(name) ? 'an' : 'a'} ${name}`
-  if (/^(KIP-\d+ draft|consumer protocol)/.test(name)) return `with the ${name}`
-  return /^((broker |consumer |n)\d+|the coordinator) [a-z]+s\b|is lost/.test(name) ? `when ${name}` : `with ${name}`
-}
-
-/**
- * Shortens names such as `Kafka 3.9, acks=1` to the parts in which the two differ. `context` is what they share with
- * each other, but not with all variants.
- */
-export function nameCompared(
-  scenario: Scenario,
-  [first, second]: Compared,
-): { context: string; variants: ComparedVariant[] } {
-  const parts = variantNamesOf(scenario).map((name) => name.trim().split(/, | with /))
-  const indexes = second === undefined ? [first] : [first, second]
-  const common = parts[first].filter((part) => indexes.every((index) => parts[index].includes(part)))
-  const dropped = indexes.every((index) => parts[index].some((part) => !common.includes(part))) ? common : []
-  return {
-    context: dropped.filter((part) => !parts.every((name) => name.includes(part))).join(', '),
-    variants: indexes.map((index) => {
-      const [head, ...rest] = parts[index].filter((part) => !dropped.includes(part))
-      const details = rest.join(', ')
-      // Parentheses are not nested.
-      return { index, name: details.includes('(') ? `${head}, ${details}` : details ? `${head} (${details})` : head }
-    }),
-  }
+  return [`${subject} ${verb}`, { text, tone }, object]
 }

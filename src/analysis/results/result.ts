@@ -98,7 +98,7 @@ export type ShortResult = {
 }
 
 export type Headline = {
-  /** One sentence without its period. The objects are the highlighted results. */
+  /** Sentences without the last period. The objects are the highlighted results. */
   readonly sentence: readonly (string | { readonly text: string; readonly tone: ResultTone })[]
 }
 

@@ -22,13 +22,29 @@ const MAX_PARTS = 2
 /** A longer list of names is replaced by a count. */
 const MAX_LIST_LENGTH = 40
 
-const UNLIMITED_RETRIES = 'unlimited retries'
+export const UNLIMITED_RETRIES = 'unlimited retries'
+
+/** `afterWith` is the form in which it follows "with" in a sentence. Undefined if it is not known to fit there. */
+export type NamePart = { readonly text: string; readonly afterWith: string | undefined }
+
+/** A shown name: the stored one unless it says nothing, what sets the variant apart, and a number if that is needed. */
+type ComposedName = { readonly own: string | undefined; readonly added: readonly NamePart[]; readonly suffix: string }
+
+const fitting = (text: string): NamePart => ({ text, afterWith: text })
+const free = (text: string): NamePart => ({ text, afterWith: undefined })
 
 /**
  * A name of a variant's own is kept. If it has only that of its release, or the same one as another variant, the name
  * states what differs. Variants that differ in nothing get their numbers.
  */
-export const variantNamesOf = memoize(nameVariants)
+export const composedNamesOf = memoize(nameVariants)
+
+export const variantNamesOf = memoize((scenario: Scenario): string[] =>
+  composedNamesOf(scenario).map((name) => textOf(name) + name.suffix),
+)
+
+const textOf = ({ own, added }: Omit<ComposedName, 'suffix'>): string =>
+  [own ?? [], added.map(({ text }) => text)].flat().join(', ')
 
 export const variantName = (scenario: Scenario, index: number): string => variantNamesOf(scenario)[index] ?? ''
 
@@ -44,7 +60,7 @@ export const formatVariants = (scenario: Scenario, variants: readonly number[]):
     scenario.variants.length,
   )
 
-function nameVariants(scenario: Scenario): string[] {
+function nameVariants(scenario: Scenario): ComposedName[] {
   const { variants } = scenario
   const isDefault = ({ name, kafka }: Variant): boolean => name === releaseName(kafka)
   const sharesName = (variant: Variant): boolean => variants.filter(({ name }) => name === variant.name).length > 1
@@ -56,16 +72,17 @@ function nameVariants(scenario: Scenario): string[] {
     const parts = peers.length > 1 ? differencesOf(scenario, index, peers, sharesName(variant)) : []
     const shown =
       parts.length > MAX_PARTS
-        ? [...parts.slice(0, MAX_PARTS - 1), formatCount(parts.length - MAX_PARTS + 1, 'more difference')]
+        ? [...parts.slice(0, MAX_PARTS - 1), fitting(formatCount(parts.length - MAX_PARTS + 1, 'more difference'))]
         : parts
     const own = variant.name.trim() ? variant.name : `Variant ${index + 1}`
     if (isDefault(variant) && parts.length === 0 && isAloneUnlimited(scenario, index))
-      return `${own}, ${UNLIMITED_RETRIES}`
-    return [...(isDefault(variant) && hasOneRelease && parts.length > 0 ? [] : [own]), ...shown].join(', ')
+      return { own, added: [fitting(UNLIMITED_RETRIES)] }
+    return { own: isDefault(variant) && hasOneRelease && parts.length > 0 ? undefined : own, added: shown }
   })
-  return names.map((name, index) =>
-    names.filter((other) => other === name).length > 1 ? `${name} (${index + 1})` : name,
-  )
+  return names.map((name, index) => ({
+    ...name,
+    suffix: names.filter((other) => textOf(other) === textOf(name)).length > 1 ? ` (${index + 1})` : '',
+  }))
 }
 
 /** Whether the variant's retries are unlimited, and all other variants set a limit. */
@@ -80,7 +97,7 @@ function isAloneUnlimited({ variants, world }: Scenario, index: number): boolean
 }
 
 /** What sets a variant apart from its `peers`. Defaults that differ between releases are part of the release. */
-function differencesOf(scenario: Scenario, variant: number, peers: readonly number[], needsAll: boolean): string[] {
+function differencesOf(scenario: Scenario, variant: number, peers: readonly number[], needsAll: boolean): NamePart[] {
   const { variants, world } = scenario
   const differs = (valueIn: (index: number) => unknown): boolean => new Set(peers.map(valueIn)).size > 1
   const own = variants[variant]
@@ -106,7 +123,8 @@ function differencesOf(scenario: Scenario, variant: number, peers: readonly numb
   const enabled = faults.filter(({ isOn }) => isOn).map(({ text }) => text)
   const hasOthers = world.faults.some((fault, index) => isFaultEnabledIn(own, index, fault))
   const without = hasOthers ? 'no further fault' : 'no fault'
-  return [...inputs, ...switches, ...(faults.length > 0 && enabled.length === 0 ? [without] : enabled)]
+  const ofFaults = faults.length > 0 && enabled.length === 0 ? [without] : enabled
+  return [...inputs.map(fitting), ...[...switches, ...ofFaults].map(free)]
 }
 
 /** `fetch timeout 1300 ms`, `acks=1`, `Linux 6.5`. `all` values get the same unit. */

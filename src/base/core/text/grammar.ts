@@ -12,8 +12,8 @@ export function formatList(items: readonly string[], conjunction: 'and' | 'or' =
   return items.length < 2 ? last : `${items.slice(0, -1).join(', ')} ${conjunction} ${last}`
 }
 
-/** `a TimeoutException`, `an admin client`. It goes by the first letter, not by its sound. */
-export const withArticle = (name: string): string => `${/^[aeiou]/i.test(name) ? 'an' : 'a'} ${name}`
+/** `a TimeoutException`, `an admin client`, `an 18 s pause`. A word goes by its first letter, not by its sound. */
+export const withArticle = (name: string): string => `${/^([aeiou8]|1[18]\b)/i.test(name) ? 'an' : 'a'} ${name}`
 
 /** `1st`, `2nd`, `11th`, `23rd`. */
 export const formatOrdinal = (n: number): string =>

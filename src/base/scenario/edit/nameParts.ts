@@ -23,6 +23,9 @@ export const namePartsOf = (scenario: Scenario, index: number): NameParts => ({
   ...worldParts(scenario, index),
 })
 
+const CONSUMER_PROTOCOL = 'consumer protocol'
+const NON_BLOCKING = 'non-blocking'
+
 /** The phrases for durations. `#` is the value. */
 const durationPhrases: readonly (readonly [key: string, phrase: string])[] = [
   ['controller.quorum.fetch.timeout.ms', '# fetch timeout'],
@@ -46,6 +49,20 @@ const classicPhrases: typeof durationPhrases = [
   ['heartbeat.interval.ms', 'heartbeats every #'],
   ['group.initial.rebalance.delay.ms', '# initial delay'],
 ]
+
+/** The phrases that need an article in a sentence. The id of a part has its phrase. */
+const countablePhrases = [...durationPhrases, ...classicPhrases]
+  .map(([, phrase]) => phrase)
+  .filter((phrase) => phrase.startsWith('#'))
+  .concat('# return path', '# pause', 'growth')
+
+/** Each phrase about a variant, and the form in which it follows "with": `10 s timeout` and `a 10 s timeout`. */
+export const phrasesAfterWith = (scenario: Scenario, index: number): { text: string; afterWith: string }[] =>
+  Object.entries(namePartsOf(scenario, index)).flatMap(([id, text]) => {
+    if (!text || text === NON_BLOCKING) return []
+    if (text === CONSUMER_PROTOCOL) return { text, afterWith: `the ${text}` }
+    return { text, afterWith: countablePhrases.some((phrase) => id.includes(phrase)) ? withArticle(text) : text }
+  })
 
 /** A duration in both of its spellings: `1 s` and `1000 ms`. */
 const durationParts = (id: string, phrase: string, ms: Value | undefined): NameParts =>
@@ -82,7 +99,7 @@ function settingParts(scenario: Scenario, index: number): NameParts {
     recovery: value('metadata.recovery.strategy') === 'rebootstrap' ? 'rebootstrap' : 'no rebootstrap',
     growth:
       constant.reconnect === undefined && value('reconnect.backoff.max.ms') ? 'growing backoff' : 'constant backoff',
-    blocking: String(given['block.on.buffer.full']) === 'false' && 'non-blocking',
+    blocking: String(given['block.on.buffer.full']) === 'false' && NON_BLOCKING,
     setup: Math.min(...setupTimeouts) > endOf(scenario) && 'no setup timeout',
     ...(component === 'group' && groupParts(value)),
     ...(component === 'cluster' && {
@@ -93,7 +110,7 @@ function settingParts(scenario: Scenario, index: number): NameParts {
 }
 
 function groupParts(value: (key: string) => string | undefined): NameParts {
-  const consumer = value('group.protocol') === 'consumer' && 'consumer protocol'
+  const consumer = value('group.protocol') === 'consumer' && CONSUMER_PROTOCOL
   const classic = value('partition.assignment.strategy') === 'CooperativeStickyAssignor' ? 'cooperative' : 'eager'
   const interval = formatSecondsOrMillis(Number(value('auto.commit.interval.ms')))
   // The consumer protocol ignores the classic durations, so its name replaces them.

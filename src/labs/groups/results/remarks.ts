@@ -1,6 +1,6 @@
 // Caveats: batches that can take too long, an idle consumer, a doubtful setting, or a run that stops early.
 
-import { withVariant } from '../../../analysis/results/headline.ts'
+import { labelOf } from '../../../analysis/results/comparedNames.ts'
 import type { LabModel } from '../../../analysis/results/labModel.ts'
 import type { ComparedVariant } from '../../../analysis/results/result.ts'
 import { formatDuration } from '../../../base/core/text/duration.ts'
@@ -53,7 +53,7 @@ function describeLongBatches(runs: readonly VariantRun[], variants: readonly Com
   if (first < 0) return []
   const { fullBatch, limitKey } = checkBatches(runs[first].world)
   return [
-    `After a backlog, a full batch takes ${formatDuration(fullBatch)}${runs.every(isHidden) ? '' : ` ${withVariant(variants[first].name)}`}, but `,
+    `${runs.every(isHidden) ? '' : labelOf(variants[first])}After a backlog, a full batch takes ${formatDuration(fullBatch)}, but `,
     code(limitKey),
     ` allows only ${formatDuration(runs[first].world.config.maxPollInterval)}.`,
   ]
@@ -65,8 +65,8 @@ function describeFailingCommits(runs: readonly VariantRun[], variants: readonly 
     lagGrowthOf(run) > 0 && keepsRebalancing(run) && run.failedCommits.length > 1
   const first = runs.findIndex(isStuck)
   if (first < 0) return []
-  const where = runs.every(isStuck) ? '' : ` ${withVariant(variants[first].name)}`
-  return [`Commits keep failing${where}, so batches repeat. The lag counts only records that were never processed.`]
+  const label = runs.every(isStuck) ? '' : labelOf(variants[first])
+  return [`${label}Commits keep failing, so batches repeat. The lag counts only records that were never processed.`]
 }
 
 /** The first value of the user's own that has no effect, or that the run uses although a broker would reject it. */

@@ -1,7 +1,7 @@
 // The words for how a setting or a behavior acts on a record or a call.
 
 import type { Statement } from '../../../../analysis/results/analysis.ts'
-import { withVariant } from '../../../../analysis/results/headline.ts'
+import { labelOf } from '../../../../analysis/results/comparedNames.ts'
 import type { LabModel } from '../../../../analysis/results/labModel.ts'
 import { sharesOf } from '../../../../analysis/results/wait.ts'
 import { formatDuration, formatResultDuration } from '../../../../base/core/text/duration.ts'
@@ -295,6 +295,6 @@ export const remarks: Required<LabModel>['remarks'] = ({ traces }, variants) => 
   })
   const most = Math.max(...counts)
   if (most === 0) return []
-  const where = counts.every((count) => count === most) ? '' : ` ${withVariant(variants[counts.indexOf(most)].name)}`
-  return [[`${formatCount(most, 'failed record')} ${most === 1 ? 'is' : 'are'} in the log${where}.`]]
+  const label = counts.every((count) => count === most) ? '' : labelOf(variants[counts.indexOf(most)])
+  return [[`${label}${formatCount(most, 'failed record')} ${most === 1 ? 'is' : 'are'} in the log.`]]
 }
