@@ -1,27 +1,52 @@
-import { expect, test } from 'vitest'
+import { readFileSync } from 'node:fs'
+import { assert, expect, test } from 'vitest'
 import { detailsOf } from '../../src/analysis/results/details.ts'
-import { waitsIn } from '../../src/analysis/results/run.ts'
-import { partsOf } from '../../src/analysis/results/wait.ts'
+import { type Run, waitsIn } from '../../src/analysis/results/run.ts'
+import { describeParts, partsOf } from '../../src/analysis/results/wait.ts'
 import { toPlainText } from '../../src/base/core/text/richText.ts'
+import { fromFile } from '../../src/base/scenario/file.ts'
 import { allPresets } from '../../src/base/scenario/findPreset.ts'
 import { latestScenario, runOf } from '../support/run.ts'
 
+function expectPartsToAddUp(run: Run): void {
+  for (const [variant, readings] of run.readings.entries())
+    for (const id of new Set(waitsIn(run, variant).map(({ measure }) => measure))) {
+      const parts = partsOf(waitsIn(run, variant), id)
+      const sum = parts.reduce((total, { from, to }) => total + to - from, 0)
+      // This measure is an instant. Its wait starts when the connection is lost.
+      const start = id === 'leader' ? parts[0]?.from : 0
+      if (parts.length > 0 && readings[id]) expect.soft(start + sum, `${variant} ${id}`).toBe(readings[id].value)
+    }
+}
+
 test.each(allPresets().filter(({ scenario }) => scenario.lab !== 'replication'))(
-  'the parts of each wait of $id cover its measure',
-  ({ scenario }) => {
-    const run = runOf(scenario)
-    for (const [variant, readings] of run.readings.entries())
-      for (const id of ['metadata', 'slowest', 'blocked', 'outage', 'leaderless', 'unread']) {
-        const parts = partsOf(waitsIn(run, variant), id)
-        let [covered, end] = [0, 0]
-        for (const { from, to } of parts) {
-          covered += Math.max(0, to - Math.max(from, end))
-          end = Math.max(end, to)
-        }
-        if (parts.length > 0) expect(covered, `${variant} ${id}`).toBe(readings[id].value)
-      }
-  },
+  'the parts of each wait of $id add up to its measure',
+  ({ scenario }) => expectPartsToAddUp(runOf(scenario)),
 )
+
+test('connections that open at the same time count once, and a request in flight is no backoff', () => {
+  const read = fromFile(readFileSync(new URL('../analysis/cases/parts-exceed-the-wait.json', import.meta.url), 'utf8'))
+  assert('scenario' in read)
+  const run = runOf(read.scenario)
+  expectPartsToAddUp(run)
+  expect(toPlainText(detailsOf(run, 0)[0])).toContain(
+    'The client waits 420 ms for metadata. The wait is 280 ms for the network and 140 ms for a response.',
+  )
+})
+
+test('the sentence about a wait with many parts sums up the shortest', () => {
+  const [{ rule }] = partsOf(waitsIn(runOf(latestScenario('two-dead-of-three')), 0), 'metadata')
+  const parts = [50, 40, 30, 20, 10].map((to, n) => ({
+    label: `step ${n + 1}`,
+    from: 0,
+    to,
+    row: 0,
+    rule: { ...rule, setting: undefined },
+  }))
+  expect(toPlainText(describeParts(parts))).toBe(
+    'The wait is 50 ms for step 1, 40 ms for step 2, 30 ms for step 3 and 30 ms for 2 shorter parts.',
+  )
+})
 
 test('the details have the parts of a wait, the longest first', () =>
   expect(toPlainText(detailsOf(runOf(latestScenario('two-dead-of-three')), 0)[0])).toMatch(

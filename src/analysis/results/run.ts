@@ -8,6 +8,7 @@ import type { Analysis } from './analysis.ts'
 import type { LabModel } from './labModel.ts'
 import type { OwnRun } from './realRun.ts'
 import type { Wait } from './wait.ts'
+import { withoutOverlaps } from './wait.ts'
 
 export type Run = Outcome & {
   readonly model: LabModel
@@ -24,7 +25,8 @@ export const isStopped = ({ traces, progress }: Run, variant: number): boolean =
   traces[variant].ended !== 'until' && !('settledAt' in progress[variant])
 
 const waitsOfTrace = memoize(
-  (trace: Trace, { model, scenario }: Run, variant: number) => model.waits?.(trace, scenario, variant) ?? [],
+  (trace: Trace, { model, scenario }: Run, variant: number) =>
+    model.waits?.(trace, scenario, variant).map(withoutOverlaps) ?? [],
 )
 
 export const waitsIn = (run: Run, variant: number): readonly Wait[] => waitsOfTrace(run.traces[variant], run, variant)

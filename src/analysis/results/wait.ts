@@ -5,6 +5,7 @@ import type { Tone } from '../../base/core/lanes/lane.ts'
 import { formatResultDuration } from '../../base/core/text/duration.ts'
 import { code, joinWithAnd, linkedNumber, type RichText } from '../../base/core/text/richText.ts'
 import type { Rule } from '../../base/core/trace/rules.ts'
+import { withoutPrefix } from '../../base/kafka/settings/consumerKeys.ts'
 
 /** A running timeout. Times are in ms. */
 export type WaitTimer = {
@@ -50,6 +51,20 @@ export function sharesOf<Part extends WaitPart>(
   return shares.sort((a, b) => b.total - a.total)
 }
 
+/**
+ * A client can wait for several connections at once. That time counts once, for the part that began first, so that the
+ * parts add up to the wait.
+ */
+export function withoutOverlaps({ measure, parts }: Wait): Wait {
+  let end = 0
+  const kept = parts.flatMap((part) => {
+    const from = Math.max(part.from, end)
+    end = Math.max(end, part.to)
+    return from === part.from ? part : part.to > from ? { ...part, from } : []
+  })
+  return { measure, parts: kept }
+}
+
 /** The parts of the wait that a measure is about. Empty for a count. */
 export const partsOf = (waits: readonly Wait[], id: string): readonly WaitPart[] =>
   waits.find(({ measure }) => measure === id)?.parts ?? []
@@ -59,18 +74,18 @@ const MAX_DESCRIBED = 4
 /** `The wait is 60 s for a response (request.timeout.ms, 2 times) and 100 ms for a backoff.` Empty without parts. */
 export function describeParts(parts: readonly WaitPart[], isExact = false, isEndless = false): RichText {
   const shares = sharesOf(parts, ({ label, rule }) => `${label} ${rule.setting}`)
-  const named = shares
-    .slice(0, MAX_DESCRIBED)
+  const described = shares.length > MAX_DESCRIBED ? MAX_DESCRIBED - 1 : MAX_DESCRIBED
+  const named: RichText[] = shares
+    .slice(0, described)
     .map(({ total, count, row, label, rule }) => [
       linkedNumber(formatResultDuration(total, isExact), row),
       ` for ${label}`,
-      ...(rule.setting ? [' (', code(rule.setting), count > 1 ? `, ${count} times)` : ')'] : []),
+      ...(rule.setting ? [' (', code(withoutPrefix(rule.setting)), count > 1 ? `, ${count} times)` : ')'] : []),
     ])
+  const rest = shares.slice(described)
+  const restMs = rest.reduce((sum, { total }) => sum + total, 0)
+  if (rest.length > 0) named.push([`${formatResultDuration(restMs, isExact)} for ${rest.length} shorter parts`])
   return named.length > 0
-    ? [
-        `${isEndless ? 'Until the run ends, the' : 'The'} wait ${shares.length > MAX_DESCRIBED ? 'includes' : 'is'} `,
-        ...joinWithAnd(named),
-        '.',
-      ]
+    ? [`${isEndless ? 'Until the run ends, the' : 'The'} wait is `, ...joinWithAnd(named), '.']
     : []
 }

@@ -17,7 +17,7 @@ export function withWaitLane(run: Run, variant: number, group: LaneGroup): LaneG
   const [timers, spans] = [new TrackColumns('bracket', labels), new TrackColumns('span', labels)]
   let end = 0
   for (const { from, to, label, row, rule, timer, tone } of parts) {
-    // A client can wait for several connections at once.
+    // The waits of several partitions or records can overlap.
     if (to <= end) continue
     const byOwner = rule.owner === 'kernel' || rule.owner === 'setting' ? rule.owner : 'plain'
     spans.push(Math.max(from, end), to, tone ?? byOwner, label.replace(/^(an?|the) /, ''), row)

@@ -17,7 +17,7 @@ import type { GroupWorld } from '../../../models/group/scenario/world.ts'
 import * as kind from '../../../models/group/trace/events.ts'
 import { SLOW_COMMIT } from '../../../models/group/trace/rules.ts'
 import { GapFinder, lengthOf } from './gaps.ts'
-import type { Gap, GroupMetrics } from './metrics.ts'
+import type { Gap, GroupMetrics, Stop } from './metrics.ts'
 
 /** The measurements of a run, cached by trace. */
 export const analyzeRun = memoize(measure)
@@ -30,7 +30,7 @@ function measure(trace: Trace, world: GroupWorld): GroupMetrics {
     gaps,
     longestGap: gaps.reduce((best, gap) => (best && lengthOf(best) >= lengthOf(gap) ? best : gap), gaps[0]),
     processedTwice: repeats.reduce((sum, row) => sum + fieldOf(trace, row, 'records'), 0),
-    stoodStill: longestWaitOf(trace, world, rowsOf(kind.ACTIVITY)),
+    stoodStill: totalOf(stopsOf(trace, world)),
     rebalances: rowsOf(kind.STATE, kind.TARGET).filter((row) => kind.startsRebalance(trace, row)),
     faults: rowsOf(FAULT),
     removals: rowsOf(kind.REMOVED),
@@ -59,14 +59,20 @@ function gapsOf(trace: Trace, world: GroupWorld, rows: readonly number[]): Gap[]
   return finder.finish()
 }
 
-function longestWaitOf(trace: Trace, world: GroupWorld, activities: readonly number[]): number {
-  const waits = world.consumers.map(() => 0)
-  const endsAt: number[] = []
-  for (const row of activities.toReversed()) {
-    const at = timeOfRow(trace, row)
+/** The times in which one member waits without its partitions, of the member that waits longest in total. */
+export function stopsOf(trace: Trace, world: GroupWorld): Stop[] {
+  const stops = world.consumers.map((): Stop[] => [])
+  const nextRows: number[] = []
+  for (const row of rowsOfKind(trace, kind.ACTIVITY).toReversed()) {
     const consumer = subjectOf(trace, row) - kind.FIRST_CONSUMER_SUBJECT
-    if (wordAt(trace, row, 'activity') === 'waiting') waits[consumer] += (endsAt[consumer] ?? trace.until) - at
-    endsAt[consumer] = at
+    const endRow = nextRows[consumer] ?? -1
+    if (wordAt(trace, row, 'activity') === 'waiting') {
+      const to = endRow < 0 ? trace.until : timeOfRow(trace, endRow)
+      stops[consumer].push({ from: timeOfRow(trace, row), to, startRow: row, endRow })
+    }
+    nextRows[consumer] = row
   }
-  return Math.max(0, ...waits)
+  return stops.reduce((most, own) => (totalOf(own) > totalOf(most) ? own : most), []).toReversed()
 }
+
+const totalOf = (stops: readonly Stop[]): number => stops.reduce((sum, { from, to }) => sum + to - from, 0)

@@ -13,6 +13,9 @@ export type Gap = {
   readonly endRow: number
 }
 
+/** A time in which a member waits for its partitions. Its rows are ACTIVITY rows. */
+export type Stop = Pick<Gap, 'from' | 'to' | 'startRow' | 'endRow'>
+
 export type GroupMetrics = {
   /** Sorted by `from`. None has length 0. */
   readonly gaps: readonly Gap[]

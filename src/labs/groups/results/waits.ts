@@ -7,8 +7,9 @@ import type { Trace } from '../../../base/core/trace/trace.ts'
 import { causeOf, ruleOf, timeOfRow } from '../../../base/core/trace/trace.ts'
 import { keyInForce } from '../../../models/group/scenario/settingKeys.ts'
 import { SESSION_LIMITS } from '../../../models/group/trace/rules.ts'
+import { stopsOf } from './analysis.ts'
 import type { GroupRun } from './groupRun.ts'
-import type { Gap } from './metrics.ts'
+import type { Gap, Stop } from './metrics.ts'
 
 /** What the partitions wait for, by the rule that ends the wait. */
 const labels: { readonly [rule: string]: string | undefined } = {
@@ -30,7 +31,7 @@ const labels: { readonly [rule: string]: string | undefined } = {
 }
 
 /** Follows the chain of causes that ends a gap. A gap that does not end is 1 part. */
-function gapPartsOf(trace: Trace, gap: Gap): WaitPart[] {
+function gapPartsOf(trace: Trace, gap: Gap | Stop): WaitPart[] {
   if (gap.endRow < 0) return [{ ...gap, label: 'a consumer', row: gap.startRow, rule: ruleByNumber(NO_RULE) }]
   const parts: WaitPart[] = []
   for (let row = gap.endRow; row >= 0 && timeOfRow(trace, row) > gap.from; row = causeOf(trace, row)) {
@@ -51,7 +52,17 @@ export function waitsOf({ trace, world, longestGap, longestStop }: GroupRun): Wa
   // A consumer whose session timeout the broker rejects never joins, so that setting keeps a gap open.
   const withRejection = (part: WaitPart): WaitPart =>
     world.rejectsSession && part.rule === ruleByNumber(NO_RULE) ? { ...part, rule: ruleByNumber(SESSION_LIMITS) } : part
-  return Object.entries({ unread: longestGap, stopped: longestStop }).flatMap(([measure, gap]) =>
-    gap ? { measure, parts: gapPartsOf(trace, gap).map(withRejection).map(inForce) } : [],
+  // A member can stop in several rebalances, and the measure is their sum.
+  const periods = { unread: longestGap ? [longestGap] : [], stopped: longestStop ? stopsOf(trace, world) : [] }
+  return Object.entries<readonly Stop[]>(periods).flatMap(([measure, all]) =>
+    all.length > 0
+      ? {
+          measure,
+          parts: all
+            .flatMap((each) => gapPartsOf(trace, each))
+            .map(withRejection)
+            .map(inForce),
+        }
+      : [],
   )
 }

@@ -4,9 +4,9 @@
 import type { WaitPart } from '../../../analysis/results/wait.ts'
 import { LATENCY, NO_RULE, ruleByNumber } from '../../../base/core/trace/rules.ts'
 import type { Trace } from '../../../base/core/trace/trace.ts'
-import { fieldOf, kindOf, rowsOfKind, ruleOf, timeOfRow } from '../../../base/core/trace/trace.ts'
+import { causeOf, fieldOf, kindOf, rowsOfKind, ruleOf, timeOfRow } from '../../../base/core/trace/trace.ts'
 import { previousPoll } from '../explain/previousPoll.ts'
-import { POLL } from '../trace/events.ts'
+import { POLL, SEND } from '../trace/events.ts'
 import { SLEEP } from '../trace/producerEvents.ts'
 import { KERNEL_GAVE_UP, UNBOUNDED_WAIT, WAIT_RECONNECT } from '../trace/rules.ts'
 import type { ConnectionAttempt } from './connectionAttempts.ts'
@@ -87,11 +87,22 @@ export function expectedEndRule(attempt: ConnectionAttempt, setupRule: number | 
   return attempt.tcpUp || !Number.isFinite(attempt.kernelGivesUpAfter) ? NO_RULE : KERNEL_GAVE_UP
 }
 
-/** The polls and sleeps outside of the parts `busy`. A poll that ends early has waited for the network. */
+/** When the request was sent whose response caused a row. Infinity if there is none. */
+function requestTimeOf(trace: Trace, row: number): number {
+  for (let cause = row; cause >= 0; cause = causeOf(trace, cause))
+    if (kindOf(trace, cause) === SEND) return timeOfRow(trace, cause)
+  return Infinity
+}
+
+/**
+ * The polls and sleeps outside of the parts `busy`. A poll has waited for the network if it ends early, or if the
+ * request that ends the wait is in flight.
+ */
 function pollParts(trace: Trace, busy: readonly WaitPart[], { rows, end }: Extent): ConnectionPart[] {
   const polls = rowsOfKind(trace, POLL, SLEEP).filter((row) => row < rows)
   const sorted = busy.filter(({ from, to }) => to > from).sort((a, b) => a.from - b.from)
   const parts: ConnectionPart[] = []
+  const askedAt = rows < trace.rows ? requestTimeOf(trace, rows - 1) : Infinity
   let [from, next] = [0, 0]
   for (const [n, row] of polls.entries()) {
     for (from = Math.max(from, timeOfRow(trace, row)); sorted[next]?.from <= from; next++)
@@ -101,7 +112,7 @@ function pollParts(trace: Trace, busy: readonly WaitPart[], { rows, end }: Exten
     if (to <= from) continue
     const isOpen = isLast && rows === trace.rows
     const isEarly = !isOpen && kindOf(trace, row) === POLL && to < fieldOf(trace, row, 'wakesAt')
-    const rule = isEarly ? ruleByNumber(LATENCY) : ruleOf(trace, row)
+    const rule = isEarly || from >= askedAt ? ruleByNumber(LATENCY) : ruleOf(trace, row)
     const words = rule.setting?.includes('backoff') ? backoff : { label: 'a response' }
     const last = parts.at(-1)
     if (last?.rule === rule && last.to === from) parts[parts.length - 1] = { ...last, to }
