@@ -73,7 +73,7 @@ test.each([
   ['failover-duplicates', '4 duplicates'],
   ['paused-leader-truncates', '82 lost'],
   ['leader-crash', 'm0 lost'],
-  ['processed-twice', '126 read twice'],
+  ['processed-twice', '126 processed twice'],
 ])('%s marks "%s" at the end', (id, label) =>
   expect(
     framesOf(latestScenario(id), snapshotFor(latestScenario(id)).until)[0].nodes.flatMap(({ items = [] }) => items),

@@ -47,9 +47,9 @@ function formatSpans(axis: SweepAxis, spans: readonly Span[], { isClosed = false
   )
 }
 
-/** `elections = 0 holds`, `both requirements hold`. */
+/** `the requirement elections = 0 holds`, `both requirements hold`. */
 function describeHolding({ requirements }: Question): string {
-  if (requirements.length === 1) return `${formatRequirement(requirements[0])} holds`
+  if (requirements.length === 1) return `the requirement ${formatRequirement(requirements[0])} holds`
   return requirements.length === 2 ? 'both requirements hold' : `all ${requirements.length} requirements hold`
 }
 
@@ -245,8 +245,7 @@ function remainingFailureOf(question: Question, variant: VariantSweep, startAt: 
 
 /** `Both requirements hold from 1381 ms to 2930 ms.` Empty if the variant lacks the input. */
 export function describeRange(question: Question, { safe, hasInput }: VariantSweep): string {
-  const holding = describeHolding(question)
-  const start = question.requirements.length > 1 ? capitalize(holding) : holding
+  const start = capitalize(describeHolding(question))
   return hasInput ? `${start} ${formatSpans(question.axes[0], safe, { isClosed: true })}.` : ''
 }
 

@@ -1,3 +1,5 @@
+import { INT_MAX } from '../../base/kafka/settings/settings.ts'
+import type { Value } from '../../base/kafka/settings/types.ts'
 import type { Input } from '../../base/scenario/inputs/input.ts'
 import { formatInputValue } from '../../base/scenario/inputs/input.ts'
 import { edit } from '../state/edits.ts'
@@ -57,7 +59,9 @@ export function InputField({
       </select>
     )
   }
-  const shown = value === undefined ? '' : isPlain ? formatFieldValue(value) : formatInputValue(input, value)
+  // The largest int does not fit into the field, and Kafka uses it for a count without a limit.
+  const readable = (of: Value): string => (of === INT_MAX && !bounds.unit ? 'unlimited' : formatInputValue(input, of))
+  const shown = value === undefined ? '' : isPlain ? formatFieldValue(value) : readable(value)
   return (
     <Field
       label={label}

@@ -78,7 +78,7 @@ export function Evidence() {
       </li>
       <li>
         <strong>{groups} runs of real consumer groups</strong>, in real time. Tests compare each member’s events, within
-        150 ms, and the records that are read twice. With long batches, they compare who is removed and when a new
+        150 ms, and the records that are processed twice. With long batches, they compare who is removed and when a new
         member gets partitions. <ByRelease cases={groupCases} />
       </li>
       <li>

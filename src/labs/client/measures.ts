@@ -1,6 +1,7 @@
 // What can be measured in the runs of a client. results/readings.ts and requests/headline/readings.ts read it.
 
 import type { Measure, Measures } from '../../base/core/measure.ts'
+import { measureNames } from '../../base/kafka/measureNames.ts'
 
 const time = (label: string, column: string, place?: number): Measure => ({
   label,
@@ -27,10 +28,10 @@ export const connectionMeasures = {
 } as const satisfies Measures
 
 export const requestMeasures = {
-  failed: { ...count('Failed records', 'Failed', 2), harm: 'records fail' },
+  failed: { ...measureNames.failed, place: 2, unit: 'count', better: 'less', harm: 'records fail' },
   unwritten: count('Records that succeed but are not in the log', 'Lost', 3),
   pending: count('Records that are pending at the end', 'Pending'),
-  duplicated: count('Duplicated records', 'Duplicated', 4),
+  duplicated: { ...measureNames.duplicated, place: 4, unit: 'count', better: 'less' },
   slowest: time('Time of the slowest record', 'Slowest record', 1),
   blocked: { ...time('Longest time that the caller is blocked', 'Caller blocks', 5), harm: 'the call fails' },
   attempts: count('Attempts of the call', 'Attempts', 6),

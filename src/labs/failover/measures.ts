@@ -1,11 +1,11 @@
 // What can be measured in a failover. results/readings.ts reads it.
 
 import type { Measures } from '../../base/core/measure.ts'
+import { measureNames } from '../../base/kafka/measureNames.ts'
 
 export const failoverMeasures = {
   lost: {
-    label: 'Acknowledged records that are lost',
-    column: 'Lost',
+    ...measureNames.lost,
     harm: 'records are lost',
     place: 3,
     unit: 'count',
@@ -13,7 +13,7 @@ export const failoverMeasures = {
   },
   readGap: {
     label: 'Longest time between 2 records of a partition at the consumers',
-    column: 'Read gap',
+    column: 'Reads stop',
     place: 1,
     unit: 'ms',
     better: 'less',
@@ -26,16 +26,14 @@ export const failoverMeasures = {
     better: 'less',
   },
   failed: {
-    label: 'Records that fail',
-    column: 'Failed',
+    ...measureNames.failed,
     harm: 'records fail',
     place: 2,
     unit: 'count',
     better: 'less',
   },
   duplicates: {
-    label: 'Extra copies of records in the log',
-    column: 'Duplicated',
+    ...measureNames.duplicated,
     place: 4,
     yieldsTo: 'processedTwice',
     unit: 'count',
@@ -50,21 +48,18 @@ export const failoverMeasures = {
   leaderless: { label: 'Longest time without a working leader', column: 'No leader', unit: 'ms', better: 'less' },
   expired: { label: 'Broker sessions that expire', column: 'Expired sessions', unit: 'count', better: 'less' },
   unread: {
-    label: 'Longest time that no consumer gets the acknowledged records of a partition',
-    column: 'Unread',
+    ...measureNames.unread,
     unit: 'ms',
     better: 'less',
   },
   processedTwice: {
-    label: 'Records processed twice',
-    column: 'Processed twice',
+    ...measureNames.processedTwice,
     place: 5,
     unit: 'count',
     better: 'less',
   },
   rebalances: {
-    label: 'Rebalances',
-    column: 'Rebalances',
+    ...measureNames.rebalances,
     harm: 'a consumer is removed from the group',
     unit: 'count',
     better: 'less',

@@ -158,7 +158,7 @@ function consumerOf(
     const items: NodeItem[] = [
       ...(read.length > 0 ? [{ label: namePartitions(read), tone: 'plain' as const }] : []),
       ...marked(unread.length, `${namePartitions(unread)} not read`),
-      ...marked(repeated, `${formatNumber(repeated)} read twice`),
+      ...marked(repeated, `${formatNumber(repeated)} processed twice`),
     ]
     const [added, removed] = [kind.ADDED, kind.REMOVED].map((each) => lastRow(each, subject, at))
     if (removed > added) items.push({ label: 'not in the group', tone: 'failed' })

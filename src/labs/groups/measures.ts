@@ -1,12 +1,12 @@
 // What can be measured in a run of a consumer group. results/readings.ts reads it.
 
 import type { Measures } from '../../base/core/measure.ts'
+import { measureNames } from '../../base/kafka/measureNames.ts'
 
 export const groupMeasures = {
   lagGrowth: { label: 'Growth of the lag per minute', column: 'Lag per minute', unit: 'count', better: 'less' },
   unread: {
-    label: 'Longest time that a partition is not read',
-    column: 'Unread',
+    ...measureNames.unread,
     place: 1,
     unit: 'ms',
     better: 'less',
@@ -19,8 +19,8 @@ export const groupMeasures = {
     unit: 'count',
     better: 'less',
   },
-  duplicates: { label: 'Records processed twice', column: 'Duplicates', place: 3, unit: 'count', better: 'less' },
-  rebalances: { label: 'Rebalances', column: 'Rebalances', place: 4, unit: 'count', better: 'less' },
+  duplicates: { ...measureNames.processedTwice, place: 3, unit: 'count', better: 'less' },
+  rebalances: { ...measureNames.rebalances, place: 4, unit: 'count', better: 'less' },
   stopped: { label: 'Time that other consumers stop', column: 'Others stop', unit: 'ms', better: 'less' },
   lag: { label: 'Lag at the end', column: 'Lag', needsWholeRun: true, unit: 'count', better: 'less' },
 } as const satisfies Measures

@@ -1,6 +1,7 @@
 // What can be measured in a run of a partition. headline/readings.ts reads it.
 
 import type { Measure, Measures } from '../../base/core/measure.ts'
+import { measureNames } from '../../base/kafka/measureNames.ts'
 
 const count = (label: string, column: string, place?: number): Measure => ({
   label,
@@ -11,7 +12,7 @@ const count = (label: string, column: string, place?: number): Measure => ({
 })
 
 export const partitionMeasures = {
-  lost: count('Acknowledged records that are lost', 'Lost', 2),
+  lost: { ...measureNames.lost, place: 2, unit: 'count', better: 'less' },
   blocked: { ...count('Writes are blocked at the end (1) or not (0)', 'Stays blocked', 4), isFlag: true },
   visible: count('Readable records that are lost', 'Readable, lost'),
   rejected: count('Rejected writes', 'Rejected', 3),

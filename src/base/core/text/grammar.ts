@@ -19,6 +19,9 @@ export const withArticle = (name: string): string => `${/^([aeiou8]|1[18]\b)/i.t
 export const formatOrdinal = (n: number): string =>
   `${n}${(Math.floor(n / 10) % 10 !== 1 && ['', 'st', 'nd', 'rd'][n % 10]) || 'th'}`
 
+/** `first`, `second`, `third`, and then `4th`. */
+export const ordinalWord = (n: number): string => ['first', 'second', 'third'][n - 1] ?? formatOrdinal(n)
+
 /** Capitalizes a leading plain word. Names such as `n1`, `send()`, `linger.ms` and `acks=1` keep their spelling. */
 export const capitalize = (text: string): string =>
   text.replace(/^[a-z](?=[a-z'-]*(?:[\s,:]|\.?$))/, (letter) => letter.toUpperCase())

@@ -1,5 +1,6 @@
 // The inputs of faults: `fault.1.start`, `fault.1.length`, `fault.1.end` and the numbers of a kind, such as `fault.1.slower`.
 
+import { capitalize, lowerFirst, ordinalWord } from '../../core/text/grammar.ts'
 import { moveFault, updateFault } from '../edit/edit.ts'
 import { faultHasDuration, faultKindOf } from '../faultFields.ts'
 import type { Fault } from '../faults.ts'
@@ -16,11 +17,23 @@ export const faultInputs = (scenario: Scenario): Input[] =>
     // The other node is stored as a number, but is nothing to vary.
     const { peer: _, ...fields } = faultKindOf(scenario, fault.kind).fields ?? {}
     const numbers = ownFaultInputs(fields, scenario, index).filter(({ bounds }) => bounds)
-    return [...faultTimeInputs(scenario, index), ...numbers].map(({ note: _, label, ...input }) => ({
-      label: `${label} of fault ${index + 1}`,
+    const { name, isOnly } = nameInInputs(scenario, index)
+    const times = faultTimeInputs(scenario, index).map((input) => ({
       ...input,
+      label: capitalize(`${name} ${lowerFirst(input.label)}`),
     }))
+    const own = numbers.map((input) => ({ ...input, label: isOnly ? input.label : `${input.label} of the ${name}` }))
+    return [...times, ...own].map(({ note: _, ...input }) => input)
   })
+
+/** `pause`, or `second pause` if there are several. A kind without a noun is counted among all faults. */
+function nameInInputs(scenario: Scenario, index: number): { name: string; isOnly: boolean } {
+  const nouns = scenario.world.faults.map(({ kind }) => faultKindOf(scenario, kind).noun)
+  const noun = nouns[index]
+  const alike = [...nouns.keys()].filter((each) => noun === undefined || nouns[each] === noun)
+  const isOnly = alike.length === 1
+  return { name: `${isOnly ? '' : `${ordinalWord(alike.indexOf(index) + 1)} `}${noun ?? 'fault'}`, isOnly }
+}
 
 /** `index` is that of the fault in the world. Ids count from 1. */
 export const ownFaultInputs = (fields: FieldSet, scenario: Scenario, index: number): Input[] =>

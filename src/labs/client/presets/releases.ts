@@ -43,7 +43,7 @@ export const releasePresets: readonly Preset[] = [
     revision: 2,
     title: 'An old client retries the same unreachable server forever',
     question: 'A producer first tries the only unreachable one of 5 bootstrap servers. Does it ever try a healthy one?',
-    inputs: ['seed', 'retry.backoff.ms', SETUP, 'firstBroker'],
+    inputs: ['retry.backoff.ms', SETUP, 'seed', 'firstBroker'],
     compare: [0, 1],
     // With this seed, all three variants try the unreachable server first.
     seed: 5,
@@ -59,7 +59,7 @@ export const releasePresets: readonly Preset[] = [
     title: 'Kafka 0.9 connects to several servers at once',
     question:
       '4 of 5 bootstrap servers are unreachable. Can an older client find the healthy one sooner than a newer client?',
-    inputs: ['seed', 'tcp_syn_retries', SETUP, 'firstBroker'],
+    inputs: ['tcp_syn_retries', SETUP, 'seed', 'firstBroker'],
     compare: [0, 1],
     seed: 9,
     until: 140_000,

@@ -5,6 +5,7 @@ import { recordsLabel } from '../../../base/core/lanes/countLabel.ts'
 import type { Lane, LaneGroup, Tone } from '../../../base/core/lanes/lane.ts'
 import { formatList } from '../../../base/core/text/grammar.ts'
 import { fieldOf, restFieldsOf, rowsOfKind, timeOfRow } from '../../../base/core/trace/trace.ts'
+import { measureNames } from '../../../base/kafka/measureNames.ts'
 import { COMMIT_FAILED, REPEATED } from '../../../models/group/trace/events.ts'
 import { failoverLanes, lane, type Member, memberLanes, partitionName, statesLane } from '../lanes.ts'
 import { formatLength } from '../results/periods.ts'
@@ -70,7 +71,7 @@ export function lanesWithGroup(run: ReadRun): LaneGroup {
       ),
       dotsLane(
         run,
-        { id: 'repeats', name: 'Processed twice', measures: ['processedTwice'] },
+        { id: 'repeats', name: measureNames.processedTwice.column, measures: ['processedTwice'] },
         REPEATED,
         'collateral',
         repeatLabeler(run),

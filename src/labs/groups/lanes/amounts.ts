@@ -6,6 +6,7 @@ import type { Lane } from '../../../base/core/lanes/lane.ts'
 import { formatCount } from '../../../base/core/text/grammar.ts'
 import type { Trace } from '../../../base/core/trace/trace.ts'
 import { causeOf, fieldOf, restFieldsOf, timeOfRow } from '../../../base/core/trace/trace.ts'
+import { measureNames } from '../../../base/kafka/measureNames.ts'
 import type { GroupWorld } from '../../../models/group/scenario/world.ts'
 import type { GroupSeries } from '../../../models/group/trace/events.ts'
 import { usualLagOf } from '../results/lag.ts'
@@ -63,7 +64,7 @@ export function repeatLane(trace: Trace, gaps: readonly Gap[]): Lane {
     spans.push(from, to, 'collateral', recordsLabel(records, total), row)
   return {
     id: 'repeats',
-    name: 'Read twice',
+    name: measureNames.processedTwice.column,
     about: '',
     role: repeats.length > 0 ? 'minor' : 'detail',
     measures: ['duplicates'],

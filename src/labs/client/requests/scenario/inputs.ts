@@ -1,5 +1,6 @@
 // The inputs of a producer's topic and calls, and of a consumer's or admin client's call.
 
+import { capitalize, ordinalWord } from '../../../../base/core/text/grammar.ts'
 import type { RecordField } from '../../../../base/scenario/fields/records.ts'
 import { objectInputs, workloadInputs } from '../../../../base/scenario/inputs/fieldInputs.ts'
 import type { Input } from '../../../../base/scenario/inputs/input.ts'
@@ -24,10 +25,22 @@ export function callInputs(scenario: Scenario, index: number): Input[] {
   }).map((input) => (input.id.endsWith('.timeout') ? { timeoutOf: `${call.what}()`, ...input } : input))
 }
 
+/** `close()`, `second poll()`. If each send() has 1 record, it is `second record`. */
+function nameOfCall(calls: readonly (ProduceCall | ConsumerCall)[], index: number): string {
+  const alike = [...calls.keys()].filter((each) => calls[each].what === calls[index].what)
+  const isRecord = alike.every((each) => calls[each].what === 'send' && (calls[each].count ?? 1) === 1)
+  const name = isRecord ? 'record' : `${calls[index].what}()`
+  return alike.length > 1 ? `${ordinalWord(alike.indexOf(index) + 1)} ${name}` : name
+}
+
 export function requestInputs(scenario: Scenario): readonly Input[] {
   const produce = produceOf(scenario)
-  const labelOf = ({ label, timeoutOf }: Input, index: number): string =>
-    produce?.calls.length === 1 ? label : `${label} of ${(produce && timeoutOf) ?? `call ${index + 1}`}`
+  const labelOf = ({ id, label, timeoutOf }: Input, index: number): string => {
+    if (produce?.calls.length === 1) return label
+    const name = nameOfCall(callsOf(scenario), index)
+    if (id.endsWith('.at')) return `${capitalize(name)} at`
+    return `${label} of ${(produce && timeoutOf) ?? name.replace('record', 'send()')}`
+  }
   const ofCalls = callsOf(scenario).flatMap((_, index) =>
     callInputs(scenario, index).map((input) => ({ ...input, label: labelOf(input, index) })),
   )
