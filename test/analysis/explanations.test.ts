@@ -62,9 +62,9 @@ test.each([
 })
 
 test.each([
-  ['lucky-first-broker', /Kafka 2.6: .*latency.*better with Kafka 2.6 in \d+ of 100/],
+  ['lucky-first-broker', /Kafka 2.6: .*latency.*Kafka 2.6: Better in \d+ of 100/],
   ['one-dead-server', /Kafka 2.3: .*latency.*Kafka 2.7: .*setup.timeout.ms/],
-  ['pre-vote-blamed-for-chance', /with Kafka 4.4 in 48\.$/],
+  ['pre-vote-blamed-for-chance', /Kafka 4.4: Better in 48 of 100 runs\.$/],
 ])('chance decides: %s', (name, facts) => {
   const { reason, chanceDecides } = analyze(scenarioOf(name))
   expect(chanceDecides).toBe(true)
@@ -81,7 +81,7 @@ test('the spread is that of plain runs with the seeds 1 to 100', () => {
     (_, n) => run({ ...scenario, seed: n + 1 }).variants[1].measures.metadata.value,
   ).sort((a, b) => a - b)
   expect(variants[1].spread).toEqual({ runs: 100, min: values[0], median: values[49], max: values[99] })
-  expect(chance).toMatch(/6 ms to over 150 s \(a failure in \d+ of 100 runs\) with Kafka 2.6, and 6 ms to 20 s/)
+  expect(chance).toMatch(/Kafka 2.6: 6 ms to over 150 s \(a failure in \d+ of 100 runs\)\. Kafka 2.7: 6 ms to 20 s/)
 })
 
 test('with the same first broker, the release decides', () => {
@@ -136,7 +136,7 @@ test('a large scenario says how much was tested', () => {
 
 test('a plain run names no cause', () => {
   const report = run(scenarioOf('majority-down'))
-  expect(report.reason).toBe('n1 stops from 1 s to 31 s, and so does n2. The cause was not tested.')
+  expect(report.reason).toBe('n1 stops from 1 s to 31 s. The same happens to n2. The cause was not tested.')
   expect(report).not.toHaveProperty('chanceDecides')
   expect(report.variants[0]).not.toHaveProperty('cause')
 })

@@ -2,7 +2,7 @@
 
 import { assert, beforeAll, describe, expect, test } from 'vitest'
 import { reportOf } from '../../src/analysis/export/report.ts'
-import { headlineOf, headlineText, nameCompared } from '../../src/analysis/results/headline.ts'
+import { headlineOf, headlineText } from '../../src/analysis/results/headline.ts'
 import { formatStop } from '../../src/analysis/results/instants.ts'
 import { chooseCompared, shortResultsOf } from '../../src/analysis/results/measures.ts'
 import { transcript } from '../../src/analysis/results/transcript.ts'
@@ -92,21 +92,6 @@ test('a report has each measure with its unit', () =>
     elections: { value: 1, unit: 'count' },
     leaderless: { unit: 'ms' },
   }))
-
-test.each([
-  [['Kafka 3.9, acks=1', 'Kafka 3.9, acks=all'], ': acks=1 | acks=all'],
-  [['Kafka 3.9, acks=1', 'Kafka 3.9, acks=all', 'Kafka 2.7'], 'Kafka 3.9: acks=1 | acks=all'],
-  [['Kafka 2.7, acks=1', 'Kafka 3.9, acks=all'], ': Kafka 2.7 (acks=1) | Kafka 3.9 (acks=all)'],
-  [['Kafka 3.9', 'Kafka 3.9, tuned'], ': Kafka 3.9 | Kafka 3.9 (tuned)'],
-  [['Kafka 2.7, retries=1', 'Kafka 2.7', 'Kafka 2.7, retries=1'], ': Kafka 2.7, retries=1 (1) | Kafka 2.7'],
-  [[' ', 'Mine'], ': Variant 1 | Mine'],
-])('a headline names %j as "%s"', (names, expected) => {
-  const { context, variants } = nameCompared(
-    { ...pause, variants: names.map((name) => ({ ...pause.variants[0], name })) },
-    [0, 1],
-  )
-  expect(`${context}: ${variants.map(({ name }) => name).join(' | ')}`).toBe(expected)
-})
 
 test.each([
   [6, '6 ms', '6 ms'],

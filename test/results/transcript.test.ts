@@ -26,7 +26,7 @@ test('the headline and its table come before the details', () => {
     '',
     expect.stringMatching(/131 s.*2\.6.* 20 s.*2\.7/),
     '',
-    expect.stringMatching(/^Variant +Metadata wait .* Decided by$/),
+    expect.stringMatching(/^Variant +Metadata wait .* Decided by +Notes$/),
     expect.stringMatching(/^Kafka 2.6 +131 s .*tcp_syn_retries=6/),
     expect.stringMatching(/^Kafka 2.7 +20 s .*setup.timeout.ms 10 s/),
   ])

@@ -94,10 +94,17 @@ function variantAnswerOf(
   const notes = [
     ...releaseNoteOf(run, test.subject, other, own?.differences ?? [], keys),
     ...unnamed.map(({ id }) => [code(id), ' makes the difference']),
-    ...chanceNoteOf(run, test.samples, own?.holds === 'chance' && side === own.worse),
   ]
+  const chanceNotes = chanceNoteOf(run, test.samples, own?.holds === 'chance' && side === own.worse)
   const { samples, nearMisses } = test
-  return { explanations, spreads: spreadsOf(samples), notes, sometimes: sometimesOf(run, samples), nearMisses }
+  return {
+    explanations,
+    spreads: spreadsOf(samples),
+    notes,
+    chanceNotes,
+    sometimes: sometimesOf(run, samples),
+    nearMisses,
+  }
 }
 
 /** Empty if the budget allowed nearly all runs. */

@@ -1,15 +1,17 @@
 // The answer about the compared variants as a short text, for JSON and the library.
 
-import { capitalize } from '../../base/core/text/grammar.ts'
+import { groupBy } from '../../base/core/groupBy.ts'
+import { capitalize, lowerFirst } from '../../base/core/text/grammar.ts'
 import { countWords, toPlainText } from '../../base/core/text/richText.ts'
 import { describeFaults } from '../../base/scenario/faultTexts.ts'
 import { isFaultEnabledIn } from '../../base/scenario/variantWorld.ts'
 import { nameOf } from '../results/analysis.ts'
 import { caveatsOf } from '../results/caveats.ts'
+import { problemCausesOf } from '../results/decidedBy.ts'
 import { headlineVariantsOf } from '../results/headline.ts'
+import { measureOf } from '../results/measures.ts'
 import type { Compared } from '../results/result.ts'
 import type { Run } from '../results/run.ts'
-import { decidersOf } from '../results/table.ts'
 import { isIdleIn } from '../results/untested.ts'
 
 const MAX_WORDS = 50
@@ -45,22 +47,18 @@ export function reasonOf(run: Run, compared: Compared): string {
 }
 
 function describeCauses(run: Run, variant: number, form: 'conclusion' | 'sentence' | 'columns' | 'names'): string {
-  const { explanations = {}, notes = [] } = run.analysis?.answers[variant] ?? {}
+  const { explanations = {}, notes = [], chanceNotes = [] } = run.analysis?.answers[variant] ?? {}
   const [main] = Object.values(explanations)
   const sentence = main && (form === 'conclusion' || form === 'sentence') ? toPlainText(main.sentence) : ''
-  const others = decidersOf(run, variant)
-    .filter(
-      ({ decider }) =>
-        !(sentence && (decider.key ? sentence.includes(`${decider.key}=`) : main.deciders.includes(decider))),
-    )
-    .map(({ decider, columns }, n, all) => {
+  const all = problemCausesOf(run, variant)
+  // There is little room, so a cause is named only once: in the sentence, or for its first problem.
+  const others = [...groupBy(all, ({ cause }) => toPlainText(cause)).values()]
+    .filter(([{ id }]) => !(sentence && explanations[id] === main))
+    .map(([{ id, decider, problem }]) => {
       const name = toPlainText(nameOf(decider))
-      return form === 'names' || columns === all[n - 1]?.columns
-        ? name
-        : columns
-          ? `${columns}: ${name}`
-          : `decided by ${name}`
+      return form === 'names' ? name : id === measureOf(run) ? `decided by ${name}` : `${lowerFirst(problem)}: ${name}`
     })
-  const rest = [...others, ...(main && !sentence ? [] : notes.map(toPlainText))].join('; ')
+  const remarks = main && !sentence ? [] : [...notes, ...chanceNotes].map(toPlainText)
+  const rest = [...others, ...remarks].join('; ')
   return [sentence, form === 'conclusion' && main?.conclusion, rest && `${capitalize(rest)}.`].filter(Boolean).join(' ')
 }

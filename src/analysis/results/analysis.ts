@@ -77,8 +77,10 @@ export type VariantAnswer = {
   readonly spreads: {
     readonly [id: string]: (Spread & { readonly isWide: boolean; readonly isOpen: boolean }) | undefined
   }
-  /** Short phrases about the release and about chance. */
+  /** Short phrases about the release, and about the setting in which the compared variants differ. */
   readonly notes: readonly RichText[]
+  /** A short phrase, if the run that is shown could mislead. */
+  readonly chanceNotes?: readonly RichText[]
   readonly sometimes?: Sometimes | undefined
   readonly nearMisses?: readonly NearMiss[]
 }

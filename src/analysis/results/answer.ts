@@ -7,7 +7,6 @@
 
 import { isEqual } from '../../base/core/isEqual.ts'
 import { formatResultDuration } from '../../base/core/text/duration.ts'
-import { capitalize } from '../../base/core/text/grammar.ts'
 import type { RichText } from '../../base/core/text/richText.ts'
 import {
   differsFromPreset,
@@ -46,9 +45,7 @@ export function answerOf(run: Run, compared: Compared): string | undefined {
     isTested(run, index) ? firstTrue(answers, withWorstReadings(run, index))?.text : undefined,
   )
   if (texts.includes(undefined)) return undefined
-  return new Set(texts).size === 1
-    ? texts[0]
-    : texts.map((text, n) => labelOf(variants[n]) + text).join(' ')
+  return new Set(texts).size === 1 ? texts[0] : texts.map((text, n) => labelOf(variants[n]) + text).join(' ')
 }
 
 /** The first answer whose conditions are true, in variants that tested them. Its text has the figures of the run. */

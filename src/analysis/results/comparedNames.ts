@@ -6,11 +6,13 @@
 // part each that does not fit. Such a name is only used as a label: "Prod, EU: Writes stop for 9 s."
 
 import { memoize } from '../../base/core/memoize.ts'
+import { capitalize } from '../../base/core/text/grammar.ts'
 import { releaseById, releaseName } from '../../base/kafka/releases.ts'
 import { phrasesAfterWith } from '../../base/scenario/edit/nameParts.ts'
+import { changedInputsOf } from '../../base/scenario/inputs/inputs.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import type { Compared, ComparedVariant } from './result.ts'
-import { asHeading, composedNamesOf, type NamePart, UNLIMITED_RETRIES } from './variantNames.ts'
+import { asHeading, composedNamesOf, describeValue, type NamePart, UNLIMITED_RETRIES } from './variantNames.ts'
 
 export type NamedVariant = ComparedVariant & {
   /** What sets it apart from the other compared variant, in the form that follows "with". Undefined if there is none. */
@@ -67,16 +69,23 @@ function partsOfStoredName(scenario: Scenario, index: number, name: string): Nam
   const { kafka } = scenario.variants[index]
   const release = releaseName(kafka)
   const ofRelease = { text: release, afterWith: releaseById(kafka)?.draft ? `the ${release}` : release }
-  if (name === release) return [ofRelease]
-  const known = [
-    ofRelease,
-    { text: UNLIMITED_RETRIES, afterWith: UNLIMITED_RETRIES },
-    ...phrasesAfterWith(scenario, index),
-  ]
   const partsOf = (rest: string): NamePart[] => {
-    const first = known.find(({ text }) => rest === text || rest.startsWith(`${text}, `))
+    const isFirst = ({ text }: NamePart): boolean => rest === text || rest.startsWith(`${text}, `)
+    // Each list takes longer to make than the one before it.
+    const first =
+      [ofRelease, { text: UNLIMITED_RETRIES, afterWith: UNLIMITED_RETRIES }].find(isFirst) ??
+      phrasesAfterWith(scenario, index).find(isFirst) ??
+      valuePhrasesOf(scenario, index).find(isFirst)
     if (!first) return [{ text: rest, afterWith: undefined }]
     return rest === first.text ? [first] : [first, ...partsOf(rest.slice(`${first.text}, `.length))]
   }
   return partsOf(name)
 }
+
+/** `fetch timeout 5 s`, which is how What to set names the variant that it adds. */
+const valuePhrasesOf = (scenario: Scenario, index: number): NamePart[] =>
+  changedInputsOf(scenario).flatMap((input) => {
+    const value = input.get(scenario, index)
+    const afterWith = value === undefined ? undefined : describeValue(input, value, [value])
+    return afterWith ? [afterWith, capitalize(afterWith)].map((text) => ({ text, afterWith })) : []
+  })

@@ -17,7 +17,7 @@ import { formatNumber } from '../../base/core/text/number.ts'
 import { NO_EFFECT } from '../../base/scenario/faultRemarks.ts'
 import { differsFromPreset, sameWorld, sourcePresetOf } from '../../base/scenario/findPreset.ts'
 import { labOf } from '../../base/scenario/labs.ts'
-import type { Scenario } from '../../base/scenario/scenario.ts'
+import type { Preset } from '../../base/scenario/preset.ts'
 import type { Sometimes } from './analysis.ts'
 import { labelOf, type NamedVariant, nameCompared } from './comparedNames.ts'
 import { formatStop } from './instants.ts'
@@ -46,6 +46,8 @@ const [NONE, ORDINARY, PROBLEM] = severities.keys()
 
 /** The second half of a pair repeats the one before its time: `stop for 10 s with A, and for 31 s with B`. */
 const PREPOSITIONS = ['for', 'after', 'at', 'by']
+
+const IN_COMPARED = 'in both compared variants'
 
 type Sentence = Headline['sentence']
 
@@ -164,7 +166,7 @@ function isLeftOut(results: Results, preset: Preset, variant: number, pair: read
       sameWorld(preset.scenario, scenario) &&
       isEqual(variants[variant], scenario.variants[variant])
     )
-  return variants.length > 1 && variant < variants.length
+  return variants.length > 1 && variants[variant]?.name === scenario.variants[variant].name
 }
 
 /** The variants that the headline is about, under its names for them. */
@@ -248,10 +250,16 @@ function sentencesOf(results: Results, compared: Compared): Sentence[] {
       : [...listOf(results, main, a, b), ...costs.map(capitalized)]
   }
   const stated = detail && !contrasted ? [main, detail] : [main]
-  const where = b ? [`${whereAlike(results, a.index, stated, isSame)}, `] : []
-  const alike = inContext(capitalized([...where, ...clauseOf(results, main, a.index, !isSame)]))
+  const where = b ? whereAlike(results, a.index, stated, isSame) : ''
+  const pair = contrasted && pairOf(results, contrasted, a, b)
+  // Above 4 different rows, a list about 2 of them is hard to follow. But a failure that both have is not left out.
+  if (contrasted && !pair && where === IN_COMPARED && rankOf(results.readings[a.index][main]) <= PROBLEM) {
+    const worst = isWorse(results, b.index, a.index) ? b : a
+    const [first, second] = [main, contrasted].map((id) => capitalized(clauseOf(results, id, worst.index)))
+    return [[labelOf(worst), ...first], second]
+  }
+  const alike = inContext(capitalized([...(b ? [`${where}, `] : []), ...clauseOf(results, main, a.index, !isSame)]))
   if (!contrasted) return [alike, ...(detail ? [capitalized(clauseOf(results, detail, a.index))] : [])]
-  const pair = pairOf(results, contrasted, a, b)
   return [alike, ...(pair ? [pair] : listOf(results, contrasted, a, b))]
 }
 
@@ -264,7 +272,7 @@ function whereAlike(results: Results, variant: number, ids: readonly string[], n
     differenceOf(readings[other][id], readings[variant][id]) === 0 &&
     (!needsSameAmount || amountOf(results, id, other) === amountOf(results, id, variant))
   const isEverywhere = readings.every((_, other) => ids.every((id) => isAlike(id, other)))
-  return isEverywhere ? `in all ${readings.length} variants` : 'in both compared variants'
+  return isEverywhere ? `in all ${readings.length} variants` : IN_COMPARED
 }
 
 /** Whether a second clause would only repeat the first one's amount, or its verb. */

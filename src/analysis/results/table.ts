@@ -1,15 +1,12 @@
 // The answer as a table: a row for each variant, a column for each measure that matters, and what decides.
 
-import { groupBy } from '../../base/core/groupBy.ts'
 import type { Measure } from '../../base/core/measure.ts'
 import { formatMillis, formatResultDuration } from '../../base/core/text/duration.ts'
-import { lowerFirst } from '../../base/core/text/grammar.ts'
 import { formatNumber } from '../../base/core/text/number.ts'
 import type { RichText } from '../../base/core/text/richText.ts'
-import { code } from '../../base/core/text/richText.ts'
 import { labOf } from '../../base/scenario/labs.ts'
-import type { Decider, Spread } from './analysis.ts'
-import { nameOf } from './analysis.ts'
+import type { Spread } from './analysis.ts'
+import { type ProblemCause, problemCausesOf } from './decidedBy.ts'
 import { topicsOf } from './headline.ts'
 import { formatStop } from './instants.ts'
 import type { Results } from './measures.ts'
@@ -44,8 +41,10 @@ export type Cell = {
 export type TableRow = {
   readonly name: string
   readonly cells: readonly Cell[]
-  /** Short phrases. Empty without an analysis. */
-  readonly decidedBy: readonly RichText[]
+  /** Empty without an analysis. */
+  readonly decidedBy: readonly Pick<ProblemCause, 'problem' | 'cause'>[]
+  /** Short phrases about the difference to the other compared variant. */
+  readonly notes: readonly RichText[]
 }
 
 export type Table = {
@@ -95,7 +94,7 @@ export function tableOf(run: Run, added?: readonly string[]): Table {
     rows: variantNamesOf(run.scenario).map((name, variant) => ({
       name,
       cells: ids.map((id) => cellOf(run, variant, id)),
-      decidedBy: decidedByOf(run, variant),
+      ...causesAndNotesOf(run, variant),
     })),
   }
 }
@@ -136,27 +135,14 @@ export function formatRange(
   return least === most ? most : `${least} to ${isOpen ? 'over ' : ''}${most}`.replace(/( m?s)(?= to [\d.,]+\1$)/, '')
 }
 
-/** The deciders of a variant, each with the names of its columns. Those of the headline's measure come first, and need none. */
-export function decidersOf(run: Run, variant: number): { decider: Decider; columns: string }[] {
-  const { measures } = labOf(run.scenario)
-  const all = Object.entries(run.analysis?.answers[variant].explanations ?? {}).flatMap(([id, { deciders }]) =>
-    deciders.map((decider) => ({ decider, id })),
-  )
-  return [...groupBy(all, ({ decider }) => decider.key ?? decider.text).values()].map((group) => ({
-    decider: group[0].decider,
-    columns: group.some(({ id }) => id === measureOf(run))
-      ? ''
-      : group.map(({ id }) => lowerFirst(measures[id].column)).join(', '),
-  }))
-}
-
-function decidedByOf(run: Run, variant: number): RichText[] {
-  if (isStopped(run, variant)) return [[`the run stops at ${formatStop(run.traces[variant])}`]]
-  const deciders = decidersOf(run, variant)
-  const differ = new Set(deciders.map(({ columns }) => columns)).size > 1
-  const named = deciders.map(({ decider, columns }, n) => [
-    ...(differ && columns && columns !== deciders[n - 1]?.columns ? [`${columns}: `] : []),
-    ...(decider.key && decider.text && !decider.isKernel ? [code(decider.key), ` ${decider.text}`] : nameOf(decider)),
-  ])
-  return [...named, ...(run.analysis?.answers[variant].notes ?? [])]
+/** Without a problem, what decides is the first note, such as the fix that prevents it. */
+function causesAndNotesOf(run: Run, variant: number): Pick<TableRow, 'decidedBy' | 'notes'> {
+  const only = (cause: RichText): TableRow['decidedBy'] => [{ problem: '', cause }]
+  if (isStopped(run, variant))
+    return { decidedBy: only([`the run stops at ${formatStop(run.traces[variant])}`]), notes: [] }
+  const { notes = [] } = run.analysis?.answers[variant] ?? {}
+  const causes = problemCausesOf(run, variant)
+  return causes.length === 0 && notes.length > 0
+    ? { decidedBy: only(notes[0]), notes: notes.slice(1) }
+    : { decidedBy: causes, notes }
 }

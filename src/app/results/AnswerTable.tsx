@@ -1,4 +1,5 @@
 import { useMemo } from 'react'
+import { withProblem } from '../../analysis/results/decidedBy.ts'
 import { measureOf } from '../../analysis/results/measures.ts'
 import { tableOf } from '../../analysis/results/table.ts'
 import { asHeading } from '../../analysis/results/variantNames.ts'
@@ -26,7 +27,7 @@ export function AnswerTable({ run }: { readonly run: Run }) {
           </tr>
         </thead>
         <tbody>
-          {rows.map(({ name, cells, decidedBy }, variant) => (
+          {rows.map(({ name, cells, decidedBy, notes }, variant) => (
             <tr key={variant}>
               <th scope="row">{asHeading(name)}</th>
               {cells.map(({ id, value, range }) => (
@@ -35,7 +36,10 @@ export function AnswerTable({ run }: { readonly run: Run }) {
                   {range && <small> (other runs: {range})</small>}
                 </td>
               ))}
-              <td className="decided">{decidedBy.map(toPlainText).join('; ') || '–'}</td>
+              <td className="decided">
+                {decidedBy.map(withProblem).map(toPlainText).join('; ') || '–'}
+                {notes.length > 0 && <small>; {notes.map(toPlainText).join('; ')}</small>}
+              </td>
             </tr>
           ))}
         </tbody>

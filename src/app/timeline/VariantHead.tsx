@@ -1,7 +1,8 @@
+import { likelyCauseOf, withProblem } from '../../analysis/results/decidedBy.ts'
 import { formatMeasured, measureOf } from '../../analysis/results/measures.ts'
-import { type Cell, type Table, type TableRow, tableOf } from '../../analysis/results/table.ts'
+import { type Cell, explainedIn, type Table, tableOf } from '../../analysis/results/table.ts'
 import { asHeading, variantName } from '../../analysis/results/variantNames.ts'
-import { joinRichText, type RichText, toPlainText } from '../../base/core/text/richText.ts'
+import { joinRichText, toPlainText } from '../../base/core/text/richText.ts'
 import { releaseName } from '../../base/kafka/releases.ts'
 import { cellAt } from '../../drawing/cluster/counters.ts'
 import { estimateWidth } from '../../drawing/timeline/laneNames.ts'
@@ -84,7 +85,7 @@ export function VariantHead({ run, variant, isLine = false, isEditable, at }: Pr
           )
         })}
       </div>
-      <DecidedBy row={table.rows[variant]} width={causeWidthOf(sizes, width)} />
+      <DecidedBy {...{ run, variant, table }} width={causeWidthOf(sizes, width)} />
       {!isLine && width >= sizes.withRange && <OtherRuns {...{ table, variant, main }} />}
     </div>
   )
@@ -141,25 +142,30 @@ function Name({ run, variant, isLine, isEditable }: Omit<Props, 'at'>) {
   )
 }
 
-type CauseProps = { readonly row: TableRow; readonly width: number }
+type CauseProps = { readonly run: Run; readonly variant: number; readonly table: Table; readonly width: number }
 
-/** The first cause, and as many others as fit into `width`. The rest are in the tooltip, and in Why after a click on their figure. */
-function DecidedBy({ row: { decidedBy }, width }: CauseProps) {
+/**
+ * The first cause, and as many other causes and notes as fit into `width`. The rest are in the tooltip, and in Why after
+ * a click on their figure. Until the trials have found them, the timer of the wait stands in.
+ */
+function DecidedBy({ run, variant, table, width }: CauseProps) {
   const isTesting = useAnalysis((state) => state.isTesting && !state.analysis)
-  const all = decidedBy.map(toPlainText)
-  const fits = (_: RichText, n: number): boolean =>
-    n === 0 || estimateWidth(all.slice(0, n + 1).join('; '), 12) <= width
+  const { decidedBy, notes } = table.rows[variant]
+  const all = [...decidedBy.map(withProblem), ...notes].map(toPlainText)
+  const fits = (n: number): boolean => n === 0 || estimateWidth(all.slice(0, n + 1).join('; '), 12) <= width
+  const causes = decidedBy.filter((_, n) => fits(n))
+  const note = notes.find(() => fits(decidedBy.length))
+  const main = measureOf(run)
+  // The figure of the headline's measure stands out, so its cause needs no name if it is the only one shown.
+  const isOfMain = causes.length === 1 && causes[0].problem === table.columns.find(({ id }) => id === main)?.column
+  const likely = isTesting && all.length === 0 && likelyCauseOf(run, variant, explainedIn(run, variant)[0])
+  const shown = likely || (isOfMain ? causes[0].cause : joinRichText(causes.map(withProblem), '; '))
   return (
     <p className="band-cause" title={all.join('\n')}>
-      <small>Decided by</small>{' '}
+      <small>{likely ? 'Decided by (not yet confirmed)' : 'Decided by'}</small>{' '}
       <span>
-        {all.length > 0 ? (
-          <RichTextView richText={joinRichText(decidedBy.filter(fits), '; ')} />
-        ) : isTesting ? (
-          'Testing…'
-        ) : (
-          '–'
-        )}
+        {shown.length > 0 ? <RichTextView richText={shown} /> : isTesting ? 'Testing…' : '–'}
+        {note && <small>; {toPlainText(note)}</small>}
       </span>
     </p>
   )

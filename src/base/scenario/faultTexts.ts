@@ -2,7 +2,7 @@
 
 import { groupBy } from '../core/groupBy.ts'
 import { formatPreciseDuration } from '../core/text/duration.ts'
-import { formatCount, formatList, formatOrdinal, withArticle } from '../core/text/grammar.ts'
+import { capitalize, formatCount, formatList, formatOrdinal, withArticle } from '../core/text/grammar.ts'
 import type { Node } from './declared/nodes.ts'
 import { faultHasDuration, faultKindOf, faultSubject, faultWordingOf, hostName } from './faultFields.ts'
 import type { Fault } from './faults.ts'
@@ -73,20 +73,21 @@ export const accessibleFaultLabel = (fault: Fault, nodes: readonly Node[], lab: 
 
 const MAX_NAMED_FAULTS = 2
 
-/** A clause such as `broker 1 drops all packets, and so does broker 2`. Empty without faults. */
+/**
+ * For example, `broker 1 drops all packets. The same happens to broker 2`. It lacks the first capital and the last
+ * period. Empty without faults.
+ */
 export function describeFaults({ world, lab }: Scenario, indexes: readonly number[]): string {
   const groups = groupBy(
     indexes.map((index) => world.faults[index]),
     (fault) => JSON.stringify({ ...fault, on: true, node: fault.kind === 'lose message' ? fault.node : 0 }),
   )
-  const clauses = [...groups.values()].slice(0, MAX_NAMED_FAULTS).map(([first, ...others]) => {
+  const sentences = [...groups.values()].slice(0, MAX_NAMED_FAULTS).flatMap(([first, ...others]) => {
     const hosts = others.map(({ node }) => hostName(node, world.nodes, lab))
     const who = hosts.length > 3 ? `${hosts.length} others` : formatList(hosts)
-    return (
-      describeFault(first, world.nodes, lab) +
-      (others.length > 0 ? `, and so ${others.length > 1 ? 'do' : 'does'} ${who}` : '')
-    )
+    return [describeFault(first, world.nodes, lab), ...(others.length > 0 ? [`the same happens to ${who}`] : [])]
   })
   const more = [...groups.values()].slice(MAX_NAMED_FAULTS).flat().length
-  return clauses.join(', and ') + (more > 0 ? `, with ${formatCount(more, 'more fault')}` : '')
+  if (more > 0) sentences.push(`the run has ${formatCount(more, 'more fault')}`)
+  return sentences.map((text, n) => (n > 0 ? capitalize(text) : text)).join('. ')
 }

@@ -53,7 +53,7 @@ describe('the headline of send() is the first metadata', () => {
         faults: [fault(1, 'black hole', 0, 4_000), fault(2, 'black hole', 0, 4_000)],
       }),
       4_116,
-      'The client waits 4.1 s for metadata. The wait includes 3 s for a connection (metadata.recovery.rebootstrap.trigger.ms), 1 s for a SYN retry, 101 ms for a backoff (retry.backoff.ms) and 4 ms for the network. send() succeeds after 4.1 s. The client has 1 failed attempt. Connections to 2 brokers: 1 closed to rebootstrap and 1 open. 5 SYNs are lost.',
+      'The client waits 4.1 s for metadata. The wait is 3 s for a connection (metadata.recovery.rebootstrap.trigger.ms), 1 s for a SYN retry, 101 ms for a backoff (retry.backoff.ms) and 6 ms for 2 shorter parts. send() succeeds after 4.1 s. The client has 1 failed attempt. Connections to 2 brokers: 1 closed to rebootstrap and 1 open. 5 SYNs are lost.',
     ],
   ])('%s', (_, scenario, headline, sentence) => {
     const result = connectionResult(traceOf(scenario), scenario)
@@ -123,7 +123,7 @@ describe('the result for a leader is when the first attempt fails', () => {
       'no attempt succeeds',
       { ...fault(1, 'unreachable') },
       undefined,
-      'The client has no connection to its leader for at least 2 s. The wait includes 1.7 s for a backoff (retry.backoff.ms, 5 times), 247 ms for a backoff (reconnect.backoff.ms, 5 times), 12 ms for a connection and 8 ms for a response. The client has 6 failed attempts. Connections to 2 brokers: 6 unreachable and 1 open. 6 SYNs are lost.',
+      'The client has no connection to its leader for at least 2 s. The wait is 1.7 s for a backoff (retry.backoff.ms, 5 times), 247 ms for a backoff (reconnect.backoff.ms, 5 times), 12 ms for a connection and 12 ms for 2 shorter parts. The client has 6 failed attempts. Connections to 2 brokers: 6 unreachable and 1 open. 6 SYNs are lost.',
     ],
   ])('%s', (_, turnsAway, headline, sentence) => {
     const scenario = clientScenario(2, 2_000, [['3.9']], { faults: [turnsAway], workload: { kind: 'leader', node: 0 } })
@@ -187,9 +187,9 @@ function gap(scenario: Scenario, first = 0) {
 
 // biome-ignore format: a case is one line.
 test.each<[string, Scenario, number, string]>([
-  ['the kernel and a setting', presetScenario('two-dead-of-three'), 0, '110,805 ms less | Broker 1 drops all packets, and so does broker 2. Kafka 2.6: Decided by the kernel (tcp_syn_retries=6); send() blocks: max.block.ms=60000. Kafka 2.7: Decided by socket.connection.setup.timeout.ms=10000. Chance decides the difference: better with Kafka 2.6 in 14 of 50 runs, with Kafka 2.7 in 36.'],
+  ['the kernel and a setting', presetScenario('two-dead-of-three'), 0, '110,805 ms less | Broker 1 drops all packets. The same happens to broker 2. Kafka 2.6: Decided by the kernel (tcp_syn_retries=6); send() blocks: max.block.ms=60000. Kafka 2.7: Decided by socket.connection.setup.timeout.ms=10000. Chance decides the difference. Kafka 2.6: Better in 14 of 50 runs. Kafka 2.7: Better in 36 of 50 runs.'],
   ['the same timeout, more waits', dark(31_000, ['2.7'], ['2.7', { 'socket.connection.setup.timeout.ms': 3_000 }]), 0, 'open in both | Broker 1 drops all packets. No timeout shortens this wait. send() blocks: max.block.ms=60000.'],
-  ['the same timeout, another maximum', presetScenario('all-dead'), 1, 'open in both | Broker 1 drops all packets, and so do broker 2 and broker 3. send() blocks: max.block.ms=60000.'],
+  ['the same timeout, another maximum', presetScenario('all-dead'), 1, 'open in both | Broker 1 drops all packets. The same happens to broker 2 and broker 3. send() blocks: max.block.ms=60000.'],
   ['a timeout that is never checked', presetScenario('dead-leader'), 0, 'equal | Broker 1 drops all packets. The kernel (tcp_syn_retries=6) ends the attempt.'],
   ['a kernel without sysctls', clientScenario(1, 6_000, [['2.6'], ['2.7']], { kernel: { giveUpAfter: 5_000 }, faults: [fault(1, 'black hole')] }), 0, 'open in both | Broker 1 drops all packets. No timeout shortens this wait. send() blocks: max.block.ms=60000.'],
   ['a handshake that stalls in 2.7', clientScenario(1, 15_000, [['2.7'], ['3.9']], { faults: [fault(1, 'stall')] }), 0, 'open in both | 2.7: Broker 1 stalls the handshake. No timeout shortens this wait. send() blocks: max.block.ms=60000. 3.9: Broker 1 stalls the handshake. send() blocks: max.block.ms=60000.'],

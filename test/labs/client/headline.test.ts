@@ -38,7 +38,7 @@ test.each<[name: string, preset: string, compared: Compared, reason: string]>([
     'only the random seed differs',
     'claim-127-times-m',
     [0, 1],
-    'Broker 1 drops all packets, and so do broker 2, broker 3 and broker 4. The kernel (tcp_syn_retries=6) ends each attempt. send() blocks: max.block.ms=60000; chance: a failure in 32 of 43 runs. Chance decides the difference, because the variants have different seeds.',
+    'Broker 1 drops all packets. The same happens to broker 2, broker 3 and broker 4. The kernel (tcp_syn_retries=6) ends each attempt. send() blocks: max.block.ms=60000; chance: a failure in 32 of 43 runs. Chance decides the difference, because the variants have different seeds.',
   ],
   [
     'only 1 backoff reaches its maximum',
@@ -96,8 +96,8 @@ describe('edited scenarios', () => {
     [
       'only the outcome of send() differs',
       scenarioOf(drops(5500), ['2.6'], ['3.9', { 'max.block.ms': 1000 }]),
-      'The client waits 7 s for metadata in both variants, but send() succeeds after 7 s with Kafka 2.6, and fails after 1 s with Kafka 3.9 (max block time 1 s)',
-      'Broker 1 drops all packets from 0 s to 5.5 s. Kafka 2.6: Decided by the packet loss of broker 1 (5.5 s). Kafka 3.9 (max block time 1 s): Decided by the packet loss of broker 1 (5.5 s); send() blocks: max.block.ms=1000.',
+      'In both variants, the client waits 7 s for metadata. Kafka 2.6: send() succeeds after 7 s. Kafka 3.9 (max block time 1 s): send() fails after 1 s',
+      'Broker 1 drops all packets from 0 s to 5.5 s. Kafka 2.6: Decided by the fault (5.5 s). Kafka 3.9 (max block time 1 s): Decided by the fault (5.5 s); send() blocks: max.block.ms=1000.',
     ],
     [
       'a broker that does not respond',
@@ -112,8 +112,8 @@ describe('edited scenarios', () => {
     [
       'a failure that only 1 variant detects',
       scenarioOf({ ...drops(), ...leader }, ['2.6'], ['3.9']),
-      'The client has no connection to its leader for at least 20 s with Kafka 2.6, and detects the failed connection after 10 s with Kafka 3.9',
-      'Broker 1 drops all packets. Kafka 2.6: The kernel (tcp_syn_retries=6) ends the attempt. A longer run shows this. Kafka 3.9: socket.connection.setup.timeout.ms=10000 ends the attempt. Since KIP-601.',
+      'Kafka 2.6: The client has no connection to its leader for at least 20 s. Kafka 3.9: The client detects the failed connection after 10 s',
+      'Broker 1 drops all packets. Kafka 2.6: In a longer run, the kernel (tcp_syn_retries=6) ends the attempt. Kafka 3.9: socket.connection.setup.timeout.ms=10000 ends the attempt. Since KIP-601.',
     ],
     [
       'a leader that never returns',
@@ -124,7 +124,7 @@ describe('edited scenarios', () => {
     [
       'a run that reaches its event limit',
       scenarioOf({ latency: 0, faults: [fault(1, 'refuse')] }, ['2.6', noBackoff], ['2.7']),
-      'The run stops at 0 ms with Kafka 2.6 (reconnect backoff 0 ms, 2 more differences), before there is a result',
+      'Kafka 2.6 (reconnect backoff 0 ms, 2 more differences): The run stops at 0 ms, before there is a result',
       'Kafka 2.6 (reconnect backoff 0 ms, 2 more differences): No result to test. Kafka 2.7: Broker 1 refuses connections. No timeout shortens this wait. send() blocks: max.block.ms=60000.',
     ],
   ])('%s', (_, scenario, headline, reason) => {

@@ -88,7 +88,7 @@ test('the results say that the ID is late', () => {
   expect(texts(twoDead)).toMatchInlineSnapshot(`
     [
       "The client waits 6 ms for metadata with Kafka 3.9, and 10 s with Kafka 2.8",
-      "Broker 1 drops all packets, and so does broker 2. Kafka 3.9: Producer ID wait: socket.connection.setup.timeout.ms=10000. Kafka 2.8: Decided by socket.connection.setup.timeout.ms=10000. Chance decides the difference: better with Kafka 3.9 in 62 of 100 runs, with Kafka 2.8 in 10.",
+      "Broker 1 drops all packets. The same happens to broker 2. Kafka 3.9: Producer ID wait: socket.connection.setup.timeout.ms=10000. Kafka 2.8: Decided by socket.connection.setup.timeout.ms=10000. Chance decides the difference. Kafka 3.9: Better in 62 of 100 runs. Kafka 2.8: Better in 10 of 100 runs.",
       "producer ID after 10 s",
       "send() succeeded",
       "The client waits 6 ms for metadata. The wait is 4 ms for the network and 2 ms for a response. send() succeeds after 6 ms. The client waits 10 s for its producer ID. Connections to 2 brokers: 2 open. 1 SYN is lost.",
@@ -116,7 +116,7 @@ test('an ID that arrives with the metadata is not the reason', () => {
       "Kafka 3.9: The client tries broker 3 first, which responds, so only the latency counts. Kafka 2.8: The client tries broker 2 first, which responds, so only the latency counts.",
       "send() succeeded",
       "send() succeeded",
-      "The client waits 6 ms for metadata. The wait is 8 ms for the network and 2 ms for a response. send() succeeds after 6 ms. Connections to 2 brokers: 2 open.",
+      "The client waits 6 ms for metadata. The wait is 4 ms for the network and 2 ms for a response. send() succeeds after 6 ms. Connections to 2 brokers: 2 open.",
     ]
   `)
 })

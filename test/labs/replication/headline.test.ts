@@ -36,7 +36,7 @@ test('an empty schedule acknowledges nothing', () => {
 
 test('a smaller difference does not hide a loss in both variants', () => {
   expect(texts(presetScenario('acks-three-two-crashes'), [0, 1])[0]).toMatch(
-    /loses 1 acknowledged record in both compared variants, but blocks writes with acks=3/,
+    /In both compared variants, the partition loses 1 acknowledged record\. .*acks=3\): The partition blocks writes/,
   )
 })
 
@@ -57,7 +57,7 @@ test.each([
 })
 
 test('a run that stops at its event limit claims no result', () => {
-  expect(texts(first, [1, 3], 5)[0]).toBe('The run stops at step 2 with acks=1, before there is a result')
+  expect(texts(first, [1, 3], 5)[0]).toBe('acks=1: The run stops at step 2, before there is a result')
 })
 
 test('any two variants and any schedule have well-formed texts that report a loss', () => {

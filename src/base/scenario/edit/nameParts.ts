@@ -1,7 +1,7 @@
 // The phrases that variant names consist of, such as `acks=1` and `250 ms latency`, computed from a variant.
 
 import { formatMillis, formatSecondsOrMillis } from '../../core/text/duration.ts'
-import { formatCount } from '../../core/text/grammar.ts'
+import { formatCount, withArticle } from '../../core/text/grammar.ts'
 import { hasSysctl } from '../../kafka/kernel/edit.ts'
 import { kernelName, type LinuxKernel } from '../../kafka/kernel/releases.ts'
 import { sysctlNames, sysctls, sysctlsOf } from '../../kafka/kernel/sysctls.ts'

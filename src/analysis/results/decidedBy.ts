@@ -1,0 +1,52 @@
+// What "Decided by" says about a variant: 1 cause for each of its problems.
+
+import { code, type RichText, toPlainText } from '../../base/core/text/richText.ts'
+import { withoutPrefix } from '../../base/kafka/settings/consumerKeys.ts'
+import { labOf } from '../../base/scenario/labs.ts'
+import { type Decider, nameOf } from './analysis.ts'
+import { measureOf } from './measures.ts'
+import { type Run, waitsIn } from './run.ts'
+import { partsOf, sharesOf } from './wait.ts'
+
+export type ProblemCause = {
+  /** The id of the measure. */
+  readonly id: string
+  /** The name of the measure. Empty if it needs none, because the headline's measure and all problems have this cause. */
+  readonly problem: string
+  readonly decider: Decider
+  readonly cause: RichText
+}
+
+/** The main result comes first. Empty without an analysis. */
+export function problemCausesOf(run: Run, variant: number): ProblemCause[] {
+  const { measures } = labOf(run.scenario)
+  const all = Object.entries(run.analysis?.answers[variant].explanations ?? {}).flatMap(([id, { deciders }]) =>
+    deciders
+      .slice(0, 1)
+      .map(withKafkaKey)
+      .map((decider) => ({ id, problem: measures[id].column, decider, cause: describeDecider(decider) })),
+  )
+  const hasOneCause = new Set(all.map(({ cause }) => toPlainText(cause))).size === 1
+  return hasOneCause && all[0].id === measureOf(run) ? [{ ...all[0], problem: '' }] : all
+}
+
+/** `Writes stop: broker.session.timeout.ms 9 s`. */
+export const withProblem = ({ problem, cause }: Pick<ProblemCause, 'problem' | 'cause'>): RichText =>
+  problem ? [`${problem}: `, ...cause] : cause
+
+/** With the key that Kafka knows. A scenario tells the consumers' key from the producer's by a prefix. */
+const withKafkaKey = (decider: Decider): Decider =>
+  decider.key === undefined ? decider : { ...decider, key: withoutPrefix(decider.key) }
+
+/** `request.timeout.ms 30 s`, `acks=1`. */
+function describeDecider(decider: Decider): RichText {
+  const { key, text, isKernel } = decider
+  return key && text && !isKernel ? [code(key), ` ${text}`] : nameOf(decider)
+}
+
+/** The timer of the largest part of a wait. It needs no trials, and they can still find another cause. */
+export function likelyCauseOf(run: Run, variant: number, id: string): RichText | undefined {
+  const largest = sharesOf(partsOf(waitsIn(run, variant), id)).at(0)
+  const key = largest?.timer?.key ?? largest?.rule.setting
+  return key === undefined ? undefined : [code(withoutPrefix(key))]
+}

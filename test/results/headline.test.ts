@@ -1,0 +1,137 @@
+// The forms of a headline, and the words around it: causes, faults, measures and inputs.
+
+import { assert, describe, expect, test } from 'vitest'
+import { nameCompared } from '../../src/analysis/results/comparedNames.ts'
+import { likelyCauseOf } from '../../src/analysis/results/decidedBy.ts'
+import { comparedOf } from '../../src/analysis/results/measures.ts'
+import { tableTextOf } from '../../src/analysis/results/tableText.ts'
+import { groupBy } from '../../src/base/core/groupBy.ts'
+import { toPlainText } from '../../src/base/core/text/richText.ts'
+import { describeFaults } from '../../src/base/scenario/faultTexts.ts'
+import { fromFile } from '../../src/base/scenario/file.ts'
+import { allPresets } from '../../src/base/scenario/findPreset.ts'
+import { inputsOf } from '../../src/base/scenario/inputs/inputs.ts'
+import { labOf } from '../../src/base/scenario/labs.ts'
+import { decode } from '../../src/base/scenario/link/link.ts'
+import type { Scenario } from '../../src/base/scenario/scenario.ts'
+import { headlineTextsOf, withTable } from '../support/results.ts'
+import { latestScenario, runOf } from '../support/run.ts'
+
+function fromJson(input: object): Scenario {
+  const read = fromFile(JSON.stringify(input))
+  assert('scenario' in read, JSON.stringify(read))
+  return read.scenario
+}
+
+const withNames = (scenario: Scenario, ...names: string[]): Scenario => ({
+  ...scenario,
+  variants: scenario.variants.map((variant, n) => ({ ...variant, name: names[n] })),
+})
+
+describe('a headline', () => {
+  // biome-ignore format: a case is one line.
+  test.each([
+    [['Kafka 2.6', 'Kafka 4.4'], 'The client waits 262 s for metadata with Kafka 2.6, and 10 s with Kafka 4.4'],
+    [['Prod, EU', 'Prod, US'], 'Prod, EU: The client waits 262 s for metadata. Prod, US: The client waits 10 s for metadata'],
+    [['Kafka 2.6', 'we upgrade with care'], 'Kafka 2.6: The client waits 262 s for metadata. We upgrade with care: The client waits 10 s for metadata'],
+  ])('has the names %j', (names, expected) =>
+    expect(headlineTextsOf(withNames(latestScenario('two-dead-of-three'), ...names)).sentence).toBe(expected),
+  )
+
+  // biome-ignore format: a case is one line.
+  test.each([
+    [['Kafka 3.9, acks=1', 'Kafka 3.9, acks=all'], ['acks=1', 'acks=all']],
+    [['Kafka 3.9', 'Kafka 3.9, acks=all'], ['Kafka 3.9', 'Kafka 3.9 (acks=all)']],
+    [['8 s request timeout', '30 s request timeout'], ['an 8 s request timeout', 'a 30 s request timeout']],
+    [['acks=0', 'Kafka 3.9, tuned'], [undefined, undefined]],
+  ])('puts %j after "with" only as far as the values say the same', (names, expected) => {
+    const scenario = fromJson({
+      lab: 'requests',
+      variants: [{ kafka: '3.9', config: { acks: 1, 'request.timeout.ms': 8000 } }, { kafka: '3.9' }],
+    })
+    const { variants } = nameCompared(withNames(scenario, ...names), [0, 1])
+    expect(variants.map(({ afterWith }) => afterWith)).toEqual(expected)
+  })
+
+  test('is about the worst of 4 variants that are named after their faults', () => {
+    const { scenario } = decode(
+      'c1.e.zone-fails.1&faults=4&f2=rolling-restart,1,0&f3=pause,2,0-12000&f4=crash,1,0&variants=4&v1.faults=2-off,3-off,4-off&v2.kafka=4.4&v2.min.insync.replicas=2&v2.faults=1-off,3-off,4-off&v3.kafka=4.4&v3.min.insync.replicas=2&v3.faults=1-off,2-off,4-off&v4.kafka=4.4&v4.min.insync.replicas=2&v4.faults=1-off,2-off,3-off&preset=zone-fails&from=0&to=60788&compared=1,4.bf932da2',
+    )
+    expect(headlineTextsOf(scenario, comparedOf(runOf(scenario))).sentence).toBe(
+      'The cluster loses zone A at 5 s: Reads stop for 48 s. Writes stop for 13 s',
+    )
+    expect(headlineTextsOf(scenario, [1, 2]).sentence).toMatch(
+      /^The cluster loses zone A at 5 s: Reads stop for 48 s\. /,
+    )
+  })
+})
+
+describe('"Decided by"', () => {
+  const causesOf = (id: string): string[] => {
+    const [header, ...rows] = tableTextOf(withTable(runOf(latestScenario(id)))).map((row) => row.map(toPlainText))
+    return rows.map((row) => row[header.indexOf('Decided by')])
+  }
+
+  test('has 1 cause next to each problem, with the key that Kafka knows', () =>
+    expect(causesOf('consumers-frozen-leader')[0]).toBe(
+      'Reads stop: request.timeout.ms 30 s; Writes stop: request.timeout.ms 15 s; Unread: request.timeout.ms 30 s',
+    ))
+
+  test('has the timer of the wait before any trial', () =>
+    expect(toPlainText(likelyCauseOf(runOf(latestScenario('killed-or-frozen')), 0, 'outage') ?? [])).toBe(
+      'broker.session.timeout.ms',
+    ))
+})
+
+test('each of several faults has a sentence of its own', () => {
+  const kill = (node: number) => ({ kind: 'kill', node, at: '8s' })
+  const faults = [kill(1), kill(2), { kind: 'pause', node: 0, at: '9s' }, { kind: 'restart', node: 0, at: '1s' }]
+  expect(describeFaults(fromJson({ lab: 'failover', world: { faults } }), [0, 1, 2, 3])).toBe(
+    'broker 2 is killed at 8 s. The same happens to broker 3. Broker 1 pauses from 9 s. The run has 1 more fault',
+  )
+})
+
+describe('a measure', () => {
+  const labs = [...new Set(allPresets().map(({ scenario }) => scenario.lab))].map((lab) => labOf({ lab }))
+
+  test.each([
+    ['Duplicated', ['requests duplicated', 'failover duplicates']],
+    ['Processed twice', ['failover processedTwice', 'groups duplicates']],
+    ['Unread', ['failover unread', 'groups unread']],
+  ])('is called "%s" in each lab that has it', (name, expected) => {
+    const found = labs.flatMap((lab) =>
+      Object.entries(lab.measures).flatMap(([id, { column }]) => (column === name ? `${lab.name} ${id}` : [])),
+    )
+    expect(found.sort()).toEqual(expected.sort())
+  })
+
+  test('with the same definition has the same name', () => {
+    const all = labs.flatMap(({ measures }) => Object.values(measures))
+    for (const [label, same] of groupBy(all, ({ label }) => label))
+      expect(new Set(same.map(({ column }) => column)).size, label).toBe(1)
+  })
+})
+
+describe('the inputs of faults and calls', () => {
+  test.each([
+    ['broker-gc-pause', 'fault.1.length', 'Pause length'],
+    ['consumer-gc-pause', 'fault.2.start', 'Second pause start'],
+    ['idle-connection', 'fault.1.idleFor', 'Idle limit'],
+    ['idle-connection', 'call.2.at', 'Second send() at'],
+  ])('in %s, %s is "%s"', (preset, id, label) =>
+    expect(inputsOf(latestScenario(preset)).find((input) => input.id === id)?.label).toBe(label),
+  )
+
+  test('call a send() with 1 record a record', () => {
+    const calls = [0, 9000].map((at) => ({ what: 'send', at }))
+    const inputs = inputsOf(fromJson({ lab: 'requests', world: { workload: { calls } } }))
+    expect(inputs.find(({ id }) => id === 'call.2.at')?.label).toBe('Second record at')
+  })
+
+  test('have different names in each preset', () => {
+    for (const { id, scenario } of allPresets()) {
+      const labels = inputsOf(scenario).flatMap((input) => (/^(fault|call)\./.test(input.id) ? input.label : []))
+      expect(labels, id).toEqual([...new Set(labels)])
+    }
+  })
+})
