@@ -48,7 +48,7 @@ export function explanationOf(model: LabModel, subject: CauseSubject, finding: C
   const deciders = changes.map((change) => deciderOf(scenario, change))
   if (behavior) deciders.unshift({ text: nameBehavior(scenario, behavior) })
   else if (cause.kind === 'fault')
-    deciders.push(isUnbounded ? { text: 'no timeout in this release' } : { text: nameFaults(scenario, faults), faults })
+    deciders.push({ text: isUnbounded ? 'no timeout in this release' : nameFaults(scenario, faults) })
 
   const own = statementAbout(scenario, statements, behavior ? [behavior] : topicsOf(changes))?.text
   const isOfFaults = !own && changes.length === 0 && faults.length > 0

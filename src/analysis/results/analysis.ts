@@ -47,8 +47,6 @@ export type Decider = {
   readonly key?: string
   readonly value?: Value
   readonly isKernel?: boolean
-  /** The indexes of the faults, if they decide. */
-  readonly faults?: readonly number[]
 }
 
 /** `retries=0`, `the kernel (tcp_syn_retries=6)`, `the pause of broker 2 (75 s)`. */

@@ -165,7 +165,7 @@ function DecidedBy({ run, variant, table, width }: CauseProps) {
       <small>{likely ? 'Decided by (not yet confirmed)' : 'Decided by'}</small>{' '}
       <span>
         {shown.length > 0 ? <RichTextView richText={shown} /> : isTesting ? 'Testing…' : '–'}
-        {note && <small>; {toPlainText(note)}</small>}
+        {note && <small className="band-note"> {toPlainText(note)}</small>}
       </span>
     </p>
   )
