@@ -116,12 +116,12 @@ describe('docs/scenario.md', () => {
     const headlines = examples.map(open).map((scenario) => headlineTextsOf(scenario).sentence)
     expect(headlines).toMatchInlineSnapshot(`
       [
-        "The client waits 20 s for metadata with Defaults, and 2.3 s with Short timeout",
-        "The producer fails 4 records (TimeoutException) with Fail fast, and fails no records with Defaults",
-        "Reads stop for 12 s with Defaults, and for 6.3 s with Short timeouts",
-        "The quorum holds 2 elections with Defaults, and none with Long timeout",
+        "Defaults: The client waits 20 s for metadata. Short timeout: The client waits 2.3 s for metadata",
+        "Fail fast: The producer fails 4 records (TimeoutException). Defaults: The producer fails no records",
+        "Defaults: Reads stop for 12 s. Short timeouts: Reads stop for 6.3 s",
+        "Defaults: The quorum holds 2 elections. Long timeout: The quorum holds no elections",
         "The partition loses 1 acknowledged record with acks=1, and none with acks=all",
-        "Nobody reads 2 partitions for 47 s with Defaults, and for 11 s with Short session",
+        "Defaults: Nobody reads 2 partitions for 47 s. Short session: Nobody reads 2 partitions for 11 s",
       ]
     `)
   })

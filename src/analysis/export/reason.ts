@@ -53,7 +53,7 @@ function describeCauses(run: Run, variant: number, form: 'conclusion' | 'sentenc
   const all = problemCausesOf(run, variant)
   // There is little room, so a cause is named only once: in the sentence, or for its first problem.
   const others = [...groupBy(all, ({ cause }) => toPlainText(cause)).values()]
-    .filter(([{ id }]) => !(sentence && explanations[id] === main))
+    .filter(([{ id, decider }]) => !(sentence && (explanations[id] === main || sentence.includes(`${decider.key}=`))))
     .map(([{ id, decider, problem }]) => {
       const name = toPlainText(nameOf(decider))
       return form === 'names' ? name : id === measureOf(run) ? `decided by ${name}` : `${lowerFirst(problem)}: ${name}`

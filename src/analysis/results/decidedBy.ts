@@ -44,9 +44,14 @@ function describeDecider(decider: Decider): RichText {
   return key && text && !isKernel ? [code(key), ` ${text}`] : nameOf(decider)
 }
 
-/** The timer of the largest part of a wait. It needs no trials, and they can still find another cause. */
+/**
+ * The timer of the largest part of a wait, or of its last part if the wait fails. It needs no trials, and they can still
+ * find another cause.
+ */
 export function likelyCauseOf(run: Run, variant: number, id: string): RichText | undefined {
-  const largest = sharesOf(partsOf(waitsIn(run, variant), id)).at(0)
-  const key = largest?.timer?.key ?? largest?.rule.setting
+  const parts = partsOf(waitsIn(run, variant), id)
+  const largest = sharesOf(parts).at(0)
+  const ending = run.readings[variant][id]?.fails ? parts.at(-1)?.rule.setting : undefined
+  const key = ending ?? largest?.timer?.key ?? largest?.rule.setting
   return key === undefined ? undefined : [code(withoutPrefix(key))]
 }
