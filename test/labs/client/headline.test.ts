@@ -97,7 +97,7 @@ describe('edited scenarios', () => {
       'only the outcome of send() differs',
       scenarioOf(drops(5500), ['2.6'], ['3.9', { 'max.block.ms': 1000 }]),
       'In both variants, the client waits 7 s for metadata. Kafka 2.6: send() succeeds after 7 s. Kafka 3.9 (max block time 1 s): send() fails after 1 s',
-      'Broker 1 drops all packets from 0 s to 5.5 s. Kafka 2.6: Decided by the fault (5.5 s). Kafka 3.9 (max block time 1 s): Decided by the fault (5.5 s); send() blocks: max.block.ms=1000.',
+      'Broker 1 drops all packets from 0 s to 5.5 s. Kafka 2.6: Decided by the packet loss of broker 1 (5.5 s). Kafka 3.9 (max block time 1 s): Decided by the packet loss of broker 1 (5.5 s); send() blocks: max.block.ms=1000.',
     ],
     [
       'a broker that does not respond',
@@ -113,7 +113,7 @@ describe('edited scenarios', () => {
       'a failure that only 1 variant detects',
       scenarioOf({ ...drops(), ...leader }, ['2.6'], ['3.9']),
       'Kafka 2.6: The client has no connection to its leader for at least 20 s. Kafka 3.9: The client detects the failed connection after 10 s',
-      'Broker 1 drops all packets. Kafka 2.6: In a longer run, the kernel (tcp_syn_retries=6) ends the attempt. Kafka 3.9: socket.connection.setup.timeout.ms=10000 ends the attempt. Since KIP-601.',
+      'Broker 1 drops all packets. Kafka 2.6: The kernel (tcp_syn_retries=6) ends the attempt. A longer run shows this. Kafka 3.9: socket.connection.setup.timeout.ms=10000 ends the attempt. Since KIP-601.',
     ],
     [
       'a leader that never returns',
