@@ -156,10 +156,11 @@ function DecidedBy({ run, variant, table, width }: CauseProps) {
   const causes = decidedBy.filter((_, n) => fits(n))
   const note = notes.find(() => fits(decidedBy.length))
   const main = measureOf(run)
-  // The figure of the headline's measure stands out, so its cause needs no name if it is the only one shown.
-  const isOfMain = causes.length === 1 && causes[0].problem === table.columns.find(({ id }) => id === main)?.column
+  const mainName = table.columns.find(({ id }) => id === main)?.column
+  // The figures of the headline's measure and of a variant's only problem stand out, so a cause of theirs needs no name.
+  const isObvious = causes.length === 1 && (decidedBy.length === 1 || causes[0].problem === mainName)
   const likely = isTesting && all.length === 0 && likelyCauseOf(run, variant, explainedIn(run, variant)[0])
-  const shown = likely || (isOfMain ? causes[0].cause : joinRichText(causes.map(withProblem), '; '))
+  const shown = likely || (isObvious ? causes[0].cause : joinRichText(causes.map(withProblem), '; '))
   return (
     <p className="band-cause" title={all.join('\n')}>
       <small>{likely ? 'Decided by (not yet confirmed)' : 'Decided by'}</small>{' '}

@@ -93,7 +93,7 @@ const ownScenarios: readonly (readonly [what: string, id: string, change: Edit, 
   ['a crash shortly before the end', 'consumer-crash', changeFault({ at: 55_000 }), /^Nobody reads.*at least 20 s.*\n.*Consumer 2 is removed .*=45000.*A longer run shows this/],
   ['a static member that never returns', 'consumer-rolling-restart', changeFault({ until: undefined }), /read.* for .* with static members/],
   ['batches that are always too long', 'endless-rebalances', (scenario) => changeFault({ at: 401_000 })({ ...scenario, variants: scenario.variants.slice(0, 1) }), /^The group rebalances again and again.* removes a consumer 8 times. The run lasts .*\n.*max.poll.interval.ms=300000/],
-  ['a consumer that hangs', 'consumer-crash', changeFault({ kind: 'slow batch' }), /In a longer run, consumer 2 never finishes its batch and leaves the group .max.poll.interval.ms=300000/],
+  ['a consumer that hangs', 'consumer-crash', changeFault({ kind: 'slow batch' }), /Consumer 2 never finishes its batch and leaves the group .max.poll.interval.ms=300000.*A longer run shows this/],
   ['a rebalance during a slow batch', 'slow-member', changeFault({ at: 11_000 }), /^Eager rebalancing: Nobody reads 4 partitions .* Cooperative rebalancing: Nobody reads 1 partition/],
 ]
 
