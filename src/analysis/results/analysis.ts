@@ -47,8 +47,6 @@ export type Decider = {
   readonly key?: string
   readonly value?: Value
   readonly isKernel?: boolean
-  /** The indexes of the faults, if they decide. */
-  readonly faults?: readonly number[]
 }
 
 /** `retries=0`, `the kernel (tcp_syn_retries=6)`, `the pause of broker 2 (75 s)`. */
@@ -77,8 +75,10 @@ export type VariantAnswer = {
   readonly spreads: {
     readonly [id: string]: (Spread & { readonly isWide: boolean; readonly isOpen: boolean }) | undefined
   }
-  /** Short phrases about the release and about chance. */
+  /** Short phrases about the release, and about the setting in which the compared variants differ. */
   readonly notes: readonly RichText[]
+  /** A short phrase, if the run that is shown could mislead. */
+  readonly chanceNotes?: readonly RichText[]
   readonly sometimes?: Sometimes | undefined
   readonly nearMisses?: readonly NearMiss[]
 }

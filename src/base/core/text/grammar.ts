@@ -12,12 +12,15 @@ export function formatList(items: readonly string[], conjunction: 'and' | 'or' =
   return items.length < 2 ? last : `${items.slice(0, -1).join(', ')} ${conjunction} ${last}`
 }
 
-/** `a TimeoutException`, `an admin client`. It goes by the first letter, not by its sound. */
-export const withArticle = (name: string): string => `${/^[aeiou]/i.test(name) ? 'an' : 'a'} ${name}`
+/** `a TimeoutException`, `an admin client`, `an 18 s pause`. A word goes by its first letter, not by its sound. */
+export const withArticle = (name: string): string => `${/^([aeiou8]|1[18]\b)/i.test(name) ? 'an' : 'a'} ${name}`
 
 /** `1st`, `2nd`, `11th`, `23rd`. */
 export const formatOrdinal = (n: number): string =>
   `${n}${(Math.floor(n / 10) % 10 !== 1 && ['', 'st', 'nd', 'rd'][n % 10]) || 'th'}`
+
+/** `first`, `second`, `third`, and then `4th`. */
+export const ordinalWord = (n: number): string => ['first', 'second', 'third'][n - 1] ?? formatOrdinal(n)
 
 /** Capitalizes a leading plain word. Names such as `n1`, `send()`, `linger.ms` and `acks=1` keep their spelling. */
 export const capitalize = (text: string): string =>
