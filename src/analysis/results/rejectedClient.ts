@@ -4,13 +4,13 @@ import { memoize } from '../../base/core/memoize.ts'
 import { releaseById, releaseName } from '../../base/kafka/releases.ts'
 import { declaredSetting, groupSettingsIn } from '../../base/kafka/settings/form.ts'
 import { keyUnderProtocol } from '../../base/kafka/settings/groupProtocol.ts'
-import { ASSIGNOR_KEY, INSTANCE_KEY } from '../../base/kafka/settings/settings.ts'
 import type { Value } from '../../base/kafka/settings/types.ts'
 import { effectiveValueOf } from '../../base/kafka/settings/validation.ts'
 import { verdictOf } from '../../base/kafka/verdicts/verdict.ts'
 import { sourcePresetOf } from '../../base/scenario/findPreset.ts'
 import { componentOf } from '../../base/scenario/labs.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
+import { realValueOf } from './applied.ts'
 
 export type RejectedClient = {
   /** A clause: `the consumer does not start`. */
@@ -26,12 +26,6 @@ type Client = {
 
 const names = { producer: 'the producer', consumer: 'the consumer', admin: 'the admin client' }
 
-/** A scenario has its own short words for these. */
-const inKafkaWords: { readonly [key: string]: (value: string) => string | undefined } = {
-  [ASSIGNOR_KEY]: (name) => `org.apache.kafka.clients.consumer.${name}`,
-  [INSTANCE_KEY]: (word) => (word === 'none' ? undefined : 'consumer-1'),
-}
-
 /** The verdict is that of the configuration check. Undefined if all clients start. */
 export const rejectedClientOf = (scenario: Scenario, variant: number): RejectedClient | undefined =>
   rejectedClientsOf(scenario)[variant]
@@ -46,7 +40,7 @@ function findRejectedClient(scenario: Scenario, variant: number): RejectedClient
   if (releaseById(kafka)?.draft) return undefined
   for (const { component, given } of clientsOf(scenario, variant)) {
     const texts = Object.entries(given).flatMap(([key, value]) => {
-      const text = key in inKafkaWords ? inKafkaWords[key](String(value)) : String(value)
+      const text = realValueOf(key, value)
       return text === undefined ? [] : [[key, text]]
     })
     const [rejection] = verdictOf({ component, kafka, given: Object.fromEntries(texts) }).rejections

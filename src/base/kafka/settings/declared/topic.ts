@@ -34,6 +34,7 @@ export const topicSettings: DeclaredSettings = {
   'replica.lag.max.messages': {
     label: 'Max lag in records',
     labs: { replication: 'main' },
+    owners: ['broker'],
     unit: 'messages',
     slider: [0, 6],
   },

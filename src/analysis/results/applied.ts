@@ -1,0 +1,115 @@
+// A change as an operator applies it: who sets it, with Kafka's own key and a value that Kafka accepts.
+//
+// A scenario keeps all settings in one list, and has its own words for some. For example, a failover has
+// `consumer.request.timeout.ms`, which no Kafka client reads. It is applied as `request.timeout.ms` in the
+// configuration of the consumers. Every output that tells a user what to set takes its lines from `appliedOf`.
+
+import { groupBy } from '../../base/core/groupBy.ts'
+import { capitalize } from '../../base/core/text/grammar.ts'
+import { releaseById } from '../../base/kafka/releases.ts'
+import { withoutPrefix } from '../../base/kafka/settings/consumerKeys.ts'
+import { declaredSetting, settingKeys } from '../../base/kafka/settings/form.ts'
+import { ASSIGNOR_KEY, formerNames, INSTANCE_KEY } from '../../base/kafka/settings/settings.ts'
+import type { Component, Value } from '../../base/kafka/settings/types.ts'
+import type { Settings } from '../../base/kafka/verdicts/types.ts'
+import { numberIn, verdictOf } from '../../base/kafka/verdicts/verdict.ts'
+import { formatInputValue, type Input } from '../../base/scenario/inputs/input.ts'
+import { componentOf } from '../../base/scenario/labs.ts'
+import type { Scenario } from '../../base/scenario/scenario.ts'
+
+/** Who sets a value. `design` is for what no configuration file has, such as the number of consumers. */
+export type Owner = 'producer' | 'consumers' | 'admin client' | 'topic' | 'brokers' | 'controllers' | 'host' | 'design'
+
+/** A change of one input. `id` is the key in force. */
+export type Step = { readonly input: Input; readonly id: string; readonly from: Value; readonly to: Value }
+
+/** The part of a change that has one owner. */
+export type Applied = {
+  readonly owner: Owner
+  /** `Controllers: broker session 9 s → 6 s`. */
+  readonly heading: string
+  /** The lines for the owner's properties file, or for sysctl.conf. Empty for an upgrade or a change of the design. */
+  readonly lines: readonly string[]
+}
+
+/** The owner of a setting that does not declare one. */
+const usualOwners: { readonly [component in Component]: Owner } = {
+  producer: 'producer',
+  consumer: 'consumers',
+  admin: 'admin client',
+  controller: 'controllers',
+  topic: 'producer',
+  group: 'consumers',
+  cluster: 'producer',
+}
+const declaredOwners = { topic: 'topic', broker: 'brokers', controller: 'controllers' } as const
+
+/** `id` is that of an input. */
+export function ownerOf(scenario: Scenario, id: string): Owner {
+  const component = componentOf(scenario.world.workload)
+  if (settingKeys.includes(id)) {
+    const { owners, isOfGroup } = declaredSetting(id)
+    return owners ? declaredOwners[owners[0]] : isOfGroup ? 'consumers' : usualOwners[component]
+  }
+  if (id.startsWith('tcp_')) return 'host'
+  if (id === 'replicas') return 'topic'
+  if (id === 'kafka' && component === 'topic') return 'brokers'
+  // These labs have one release for the clients and the brokers.
+  if (component === 'cluster' || component === 'group') return 'design'
+  return /^(kafka|bootstrapServers|call\..*timeout)$/.test(id) ? usualOwners[component] : 'design'
+}
+
+/** The name that Kafka or Linux has for a key of a scenario. */
+export const realKeyOf = (key: string): string => (key.startsWith('tcp_') ? `net.ipv4.${key}` : withoutPrefix(key))
+
+/** A scenario has its own short words for some values. Undefined if the word means that the setting is absent. */
+export function realValueOf(key: string, value: Value): string | undefined {
+  if (key === ASSIGNOR_KEY) return `org.apache.kafka.clients.consumer.${value}`
+  if (key === INSTANCE_KEY) return value === 'none' ? undefined : 'consumer-1'
+  return key === formerNames.acks && value === 'all' ? '-1' : String(value)
+}
+
+/** The settings without which Kafka rejects these, because their defaults limit them. */
+export function neededWith(component: 'consumer' | 'broker', kafka: string, given: Settings): Settings {
+  const config = { component, kafka, given }
+  const needed = verdictOf(config).rejections.flatMap(({ shape, involved: [first, second] }) => {
+    // Before 2.0, a consumer's request timeout must be longer than its session.
+    if (shape === 'X3') return [[first, String(numberIn(config, second) + 5000)]]
+    return shape === 'ordering' && /\.(min|max)\./.test(second) ? [[second, given[first]]] : []
+  })
+  return Object.fromEntries(needed.filter(([key]) => !(key in given)))
+}
+
+/** One part for each owner. `changed` has the steps in its first variant. */
+export function appliedOf(changed: Scenario, steps: readonly Step[]): Applied[] {
+  return [...groupBy(steps, ({ id }) => ownerOf(changed, id))].map(([owner, own]) => ({
+    owner,
+    heading: `${capitalize(owner)}: ${own.map(describeStep).join(', ')}`,
+    lines: Object.entries(settingsOf(changed, owner, own)).flatMap(([key, value]) => [
+      ...(key === INSTANCE_KEY ? ['# Each consumer needs its own ID, which it keeps after a restart.'] : []),
+      `${key}=${value}`,
+    ]),
+  }))
+}
+
+function settingsOf(changed: Scenario, owner: Owner, steps: readonly Step[]): Settings {
+  const entries = steps.flatMap(({ input, to }) => {
+    // An upgrade can rename a setting.
+    const key = input.keyIn?.(changed, 0)
+    const value = key && realValueOf(key, to)
+    return key && value ? [[realKeyOf(key), value]] : []
+  })
+  const given: Settings = Object.fromEntries(entries)
+  const component = owner === 'consumers' ? 'consumer' : owner === 'brokers' ? 'broker' : undefined
+  const { kafka } = changed.variants[0]
+  const canCheck = component && entries.length > 0 && !releaseById(kafka)?.draft
+  return canCheck ? { ...given, ...neededWith(component, kafka, given) } : given
+}
+
+/** `request timeout 30 s → 10 s`. */
+function describeStep({ input, from, to }: Step): string {
+  const name = input.label
+    .replace(/^Consumer /, '')
+    .replace(/^(?!Kafka)[A-Z](?=[a-z]+\b)/, (first) => first.toLowerCase())
+  return `${name} ${formatInputValue(input, from)} → ${formatInputValue(input, to)}`
+}
