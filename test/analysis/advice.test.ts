@@ -2,6 +2,7 @@
 
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
+import { costOf } from '../../src/analysis/causes/effects.ts'
 import { reportOf } from '../../src/analysis/export/report.ts'
 import { perform, runScenario } from '../../src/analysis/results/runScenario.ts'
 import { transcript } from '../../src/analysis/results/transcript.ts'
@@ -51,9 +52,9 @@ test('a change that ends a wait by failing the record is rejected', () => {
 })
 
 test('the cost of a longer fetch timeout has the numbers of the run that it opens', () => {
-  const [{ text, scenario }] = fixWith(controllers([pause]), { [FETCH]: 4000 }).costs
+  const { text, scenario } = costOf(fixWith(controllers([pause]), { [FETCH]: 4000 }).costs[0])
   const [before, after] = runScenario(scenario).readings.map(({ leaderless }) => leaderless.value)
-  expect(text).toBe(`If the leader stops, the quorum has no leader for ${after} ms instead of ${before} ms.`)
+  expect(text).toBe(`No leader: ${before} ms → ${after} ms if the leader stops.`)
 })
 
 test('a cost that keeps growing states the length of its run', () => {
@@ -61,16 +62,16 @@ test('a cost that keeps growing states the length of its run', () => {
   const upgraded = { scenario: setKafkaRelease(scenario, 0, '4.0') }
   const baseline = perform(Baseline.of(runScenario(scenario).model, scenario, 4))
   const [counted] = perform(firstFix(baseline, [upgraded], {})).costs
-  expect(counted.text).toMatch(/fetch timeouts instead of \d+, in a run of \d+ s\.$/)
+  expect(costOf(counted).text).toMatch(/^Fetch timeouts: \d+ → \d+ in a run of \d+ s\.$/)
 })
 
 // biome-ignore format: a case is one line.
 test.each([
   ['duplicates-after-pause', { 'enable.idempotence': 'true' }, true, /^$/],
   ['slow-records', { 'max.poll.records': 150 }, true, /^$/],
-  ['consumer-pause', { 'session.timeout.ms': 30_000 }, true, /If a consumer crashes/],
-  ['killed-leader', { 'broker.session.timeout.ms': 6000 }, false, /If the leader pauses for 6 s.*expired broker session/],
-  ['controller-crash', { [FETCH]: 1500 }, false, /If the leader pauses for 1.4 s.*election/],
+  ['consumer-pause', { 'session.timeout.ms': 30_000 }, true, /if a consumer crashes/],
+  ['killed-leader', { 'broker.session.timeout.ms': 6000 }, false, /Expired sessions: 0 → 1 if the leader pauses for 6 s/],
+  ['controller-crash', { [FETCH]: 1500 }, false, /Elections: 0 → 1 if the leader pauses for 1.4 s/],
   ['short-delivery-timeout', { 'delivery.timeout.ms': 15_000 }, true, /buffer.memory/],
 ])('the first entry for %s is %j', { timeout: 60_000 }, (name, set, avoids, cost) => {
   const scenario = parse(readFileSync(new URL(`answers/${name}.json`, import.meta.url), 'utf8'))
@@ -113,8 +114,8 @@ test('a request timeout that is too short for a Fetch returns to its default', (
   const [remedy] = reportOf(analyzed(runScenario(scenario))).variants[0].changes
   expect(remedy).toMatchObject({
     change: 'Request timeout 2 s',
-    result: 'no elections',
-    advice: expect.stringMatching(/^Verified/),
+    result: expect.stringMatching(/^Elections: \d+ → 0/),
+    advice: expect.stringMatching(/^Verified(?!.*batches)/),
   })
 })
 

@@ -7,6 +7,7 @@ import { isBad } from '../../src/analysis/results/measures.ts'
 import type { Run } from '../../src/analysis/results/run.ts'
 import { runScenario } from '../../src/analysis/results/runScenario.ts'
 import { faultsOf, withFaultsLater } from '../../src/analysis/trials/faults.ts'
+import { NOTICED_MS } from '../../src/analysis/trials/fix.ts'
 import { configRejectionsOf } from '../../src/base/scenario/configRejections.ts'
 import { addFault } from '../../src/base/scenario/edit/edit.ts'
 import { inputOf } from '../../src/base/scenario/inputs/inputs.ts'
@@ -194,11 +195,15 @@ describe.each(Object.entries(scenarios))('%s', (lab, anyScenario) => {
             after.filter(({ [measure]: { fails, atLeast } }) => fails || atLeast),
             label,
           ).toEqual([])
-        // A single run can be worse by chance, and a wait that no longer fails can be longer.
+        // A single run can be worse by chance, a wait that no longer fails can be longer, and a short wait is no cost.
         const isWorse = (id) =>
           after.filter(
             ({ [id]: is }, n) =>
-              isBad(is) && !is.atLeast && !before[n][id]?.fails && is.value > 1.25 * before[n][id]?.value,
+              isBad(is) &&
+              (measures[id].unit === 'count' || is.value >= 1.25 * NOTICED_MS) &&
+              !is.atLeast &&
+              !before[n][id]?.fails &&
+              is.value > 1.25 * before[n][id]?.value,
           ).length > 7
         expect(
           costs.flatMap((cost) => cost.measures),

@@ -1,61 +1,98 @@
-// What to set: the lab's remedies that runs confirm, each with its effect and its cost.
+// What to set: the remedies that runs confirm, each with its effect and its cost.
 
 import type { Reading } from '../../base/core/measure.ts'
 import { capitalize, formatList } from '../../base/core/text/grammar.ts'
 import { toSignificant } from '../../base/core/text/number.ts'
-import { costIfHigher, costIfLower } from '../../base/kafka/settings/costs.ts'
-import { effectiveValueOf } from '../../base/kafka/settings/validation.ts'
 import { compareVersions } from '../../base/kafka/versions.ts'
 import type { Experiment } from '../../base/runs/trial.ts'
 import { configRejectionsOf } from '../../base/scenario/configRejections.ts'
 import { type Input, parseInput } from '../../base/scenario/inputs/input.ts'
 import { inputsOf, variableInputsOf } from '../../base/scenario/inputs/inputs.ts'
-import { componentOf, labOf } from '../../base/scenario/labs.ts'
+import { labOf } from '../../base/scenario/labs.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
-import type { Advice } from '../results/analysis.ts'
+import type { Advice, VariantAnswer } from '../results/analysis.ts'
+import { appliedOf, type Step } from '../results/applied.ts'
 import type { LabModel } from '../results/labModel.ts'
-import { amountOf, isProblem } from '../results/measures.ts'
+import { isProblem } from '../results/measures.ts'
 import { rejectedClientOf } from '../results/rejectedClient.ts'
 import { MARGIN, type Remedy, type RemedyValues } from '../results/remedy.ts'
+import { formatRunLength } from '../results/runLength.ts'
 import { describeValue } from '../results/variantNames.ts'
-import type { Cases } from '../trials/cases.ts'
 import { passes } from '../trials/check.ts'
 import { Baseline, endingOf, type Move } from '../trials/compare.ts'
 import { type Fixed, firstFix } from '../trials/fix.ts'
 import { absenceOf, formatRequirement, holds, usualRequirementOf } from '../trials/requirement.ts'
+import { remediesFor } from './causeRemedies.ts'
+import { costOf, describeMove } from './effects.ts'
+import { statedCostsOf } from './statedCosts.ts'
 
 type Option = { readonly scenario: Scenario } & Pick<Advice, 'settings' | 'apply'>
+
+/** An option that runs confirm. `move` is that of the measure that it was tried for. */
+type Confirmed = Fixed<Option> & { readonly remedy: Remedy; readonly move: Move; readonly verified?: string }
 
 const MAX_ENTRIES = 3
 /** The cases in which a change is compared. */
 const CASES = 12
+/** If only some runs have the problem, it takes more cases to see what helps them. */
+const MORE_CASES = 36
 /** A shorter wait needs no advice, nor does one that is small next to another, or a smaller count. */
 const LONG_WAIT_MS = 1500
 const LARGE_COUNT = 100
+/** Values that differ by less than this factor count as the same. */
+const CLEARLY = 1.15
 
-/** For a scenario with 1 variant. Those that avoid a problem come first, and otherwise the lab's order stays. */
-export function* adviceFor(model: LabModel, scenario: Scenario): Experiment<Advice[]> {
-  const own = yield* Baseline.of(model, scenario, CASES)
-  const inputs = variableInputsOf(scenario)
-  const now = (id: string): number => Number(inputs.find((input) => input.id === id)?.get(scenario, 0))
-  const found: Advice[] = []
-  const remedies = model.remedies(scenario, now)
+/** For a scenario with 1 variant, and what the tests say about it. */
+export function* adviceFor(model: LabModel, scenario: Scenario, answer: VariantAnswer): Experiment<Advice[]> {
+  const hidden = answer.sometimes?.isShown ? undefined : answer.sometimes
+  const own = yield* Baseline.of(model, scenario, hidden ? MORE_CASES : CASES, hidden?.example)
+  const remedies = remediesFor(model, scenario, answer.explanations)
+  const found = yield* confirm(own, remedies)
+  const main = hidden?.id ?? Object.keys(answer.explanations)[0]
+  const cause = answer.explanations[main]?.cause.inputs[0]
+  // First what removes the headline's problem, in the order of the remedies. Then what makes it smaller.
+  const placeOf = ({ move, moves, remedy, verified, settings }: Confirmed): number => {
+    const gain = moves.find(({ id, isWorse }) => id === main && !isWorse)
+    if (gain && (gain.is.value === 0 || (verified && gain === move))) return remedies.indexOf(remedy)
+    return remedies.length + (!gain ? 3 : verified ? 0 : settings[0].id === cause ? 1 : 2)
+  }
+  return found
+    .sort((a, b) => placeOf(a) - placeOf(b))
+    .map((each) => ({
+      ...adviceOf(own, each, main),
+      example: each.move.id === hidden?.id ? hidden.example : undefined,
+    }))
+}
+
+/** Those that avoid a problem are tried first. */
+function* confirm(own: Baseline, remedies: readonly Remedy[]): Experiment<Confirmed[]> {
+  const found: Confirmed[] = []
+  const inputs = variableInputsOf(own.cases.scenario)
+  const isNew = ({ settings: [step] }: Option): boolean =>
+    found.every(({ settings }) => settings.every((other) => other.id !== step.id || isRaised(other) !== isRaised(step)))
   for (const search of [avoiding, reducing])
     for (const remedy of remedies) {
-      const isNew = ({ settings: [{ id, to }] }: Option): boolean =>
-        found.every(({ settings }) => settings.every((other) => other.id !== id || (other.to !== to && !remedy.avoids)))
       const options = (): Option[] =>
-        remedy.options.flatMap((values) => optionOf(own.cases, inputs, values) ?? []).filter(isNew)
-      const advice = found.length < (remedy.isLastResort ? 1 : MAX_ENTRIES) && (yield* search(own, remedy, options))
-      if (advice) found.push(advice)
+        remedy.options
+          .flatMap((values) => optionOf(own.cases.scenario, own.cases.model, inputs, values) ?? [])
+          .filter(isNew)
+      const next = found.length < (remedy.isLastResort ? 1 : MAX_ENTRIES) && (yield* search(own, remedy, options))
+      if (next) found.push(next)
       // Other changes cannot be judged while records are lost.
-      if (advice && remedy.mayFail) return found
+      if (next && remedy.mayFail) return found
     }
   return found
 }
 
+const isRaised = ({ from, to }: Step): boolean => Number(to) > Number(from)
+
 /** Undefined if it changes nothing, if Kafka rejects it, or if the lab has a new warning about it. */
-function optionOf({ model, scenario }: Cases, inputs: readonly Input[], values: RemedyValues): Option | undefined {
+export function optionOf(
+  scenario: Scenario,
+  model: LabModel,
+  inputs: readonly Input[],
+  values: RemedyValues,
+): Option | undefined {
   const all = Object.entries(values).map(([key, to]) => {
     const input = inputs.find(({ id }) => id === key)
     const from = input?.get(scenario, 0)
@@ -74,26 +111,43 @@ function optionOf({ model, scenario }: Cases, inputs: readonly Input[], values: 
   return isAccepted ? { scenario: changed, settings, apply } : undefined
 }
 
+/** The inputs that get the margin, and their names in a sentence. */
+const withRoom = [
+  [/^fault\.\d+\.(length|downtime)$/, 'faults'],
+  [/^timePerRecord$/, 'batches'],
+  [/^service$/, 'responses'],
+  [/^startupTime$/, undefined],
+] as const
+
+/** The inputs that the margin changes, with their longer values. */
+const longerInputsOf = (scenario: Scenario): { input: Input; to: number; name: string | undefined }[] =>
+  inputsOf(scenario).flatMap((input) => {
+    const kind = withRoom.find(([ids]) => ids.test(input.id))
+    const from = kind && input.get(scenario, 0)
+    if (!kind || typeof from !== 'number') return []
+    const to = Number.isInteger(from) ? Math.round(MARGIN * from) : toSignificant(MARGIN * from)
+    return to > from ? { input, to, name: kind[1] } : []
+  })
+
 /** The scenario with longer faults, batches, responses and restarts. */
-function withMargin(scenario: Scenario): Scenario {
-  const longer = inputsOf(scenario).filter(({ id }) =>
-    /^(fault\.\d+\.(length|downtime)|timePerRecord|service|startupTime)$/.test(id),
-  )
-  return longer.reduce((after, { get, set }) => {
-    const value = get(scenario, 0)
-    if (typeof value !== 'number') return after
-    return set(after, [0], Number.isInteger(value) ? Math.round(MARGIN * value) : toSignificant(MARGIN * value))
-  }, scenario)
+const withMargin = (scenario: Scenario): Scenario =>
+  longerInputsOf(scenario).reduce((after, { input, to }) => input.set(after, [0], to), scenario)
+
+function describeVerification(scenario: Scenario): string {
+  if (labOf(scenario).steps) return 'Verified with these steps.'
+  const names = [...new Set(longerInputsOf(scenario).flatMap(({ name }) => name ?? []))]
+  return `Verified also with ${names.length > 0 ? `${formatList(names)} that are 25% longer` : 'other timings'}.`
 }
 
 /** A wait need not follow the length of a fault, so a longer timeout needs the margin itself too. */
-function marginScenariosOf({ scenario, settings: [{ input, from, to }] }: Option): Scenario[] {
-  const isRaised = input.bounds?.unit === 'ms' && to > from
-  return [withMargin(scenario), ...(isRaised ? [input.set(scenario, [0], Math.round(Number(to) / MARGIN))] : [])]
+function marginScenariosOf({ scenario, settings: [step] }: Option): Scenario[] {
+  const { input, to } = step
+  const isLonger = input.bounds?.unit === 'ms' && isRaised(step)
+  return [withMargin(scenario), ...(isLonger ? [input.set(scenario, [0], Math.round(Number(to) / MARGIN))] : [])]
 }
 
 /** The first option with which a problem is gone: with the margin, and in all cases that `verify` runs. */
-function* avoiding(own: Baseline, remedy: Remedy, optionsOf: () => Option[]): Experiment<Advice | undefined> {
+function* avoiding(own: Baseline, remedy: Remedy, optionsOf: () => Option[]): Experiment<Confirmed | undefined> {
   const { model, scenario } = own.cases
   const { measures } = labOf(scenario)
   const occurs = (id: string, reading: Reading | undefined): boolean =>
@@ -112,19 +166,30 @@ function* avoiding(own: Baseline, remedy: Remedy, optionsOf: () => Option[]): Ex
   function* confirms(option: Option): Experiment<boolean> {
     for (const each of marginScenariosOf(option))
       if (!(yield* passes(model, each, requirements, 2 * CASES))) return false
-    return yield* passes(model, option.scenario, requirements, 'full')
+    return yield* passes(model, option.scenario, requirements, own.isLarge ? 2 * CASES : 'full')
   }
   const options = optionsOf()
   // If the largest change does not help, the others are not tried.
   if (options.length > 2 && !remedy.mayFail && !(yield* screens(options[options.length - 1]))) return undefined
   const fixed = yield* firstFix(own, options, { ...remedy, screens, confirms })
   const move = fixed?.moves.find(({ id }) => id === problem.id)
-  const verified = `Verified ${labOf(scenario).steps ? 'with these steps' : 'also with faults and batches 25% longer'}.`
-  return fixed && move && { ...adviceOf(fixed, move), verified }
+  return fixed && move && { ...fixed, remedy, move, verified: describeVerification(scenario) }
+}
+
+function helpsWorstCase({ before, after }: Move): boolean {
+  const [was, is] = [before[before.length - 1], after[after.length - 1]]
+  return endingOf(is) === 0 && CLEARLY * is.value < was.value
+}
+
+/** The median falls to a third, and the worst case stays about as it is. */
+function helpsMostCases({ before, after }: Move): boolean {
+  const [middle, last] = [before.length >> 1, before.length - 1]
+  const isNoWorse = endingOf(after[last]) <= endingOf(before[last]) && after[last].value < CLEARLY * before[last].value
+  return isNoWorse && endingOf(after[middle]) === 0 && 3 * after[middle].value < before[middle].value
 }
 
 /** The first option that makes a long wait or a problem clearly smaller. A wait that only fails sooner does not count. */
-function* reducing(own: Baseline, remedy: Remedy, optionsOf: () => Option[]): Experiment<Advice | undefined> {
+function* reducing(own: Baseline, remedy: Remedy, optionsOf: () => Option[]): Experiment<Confirmed | undefined> {
   const { model, scenario } = own.cases
   const { measures } = labOf(scenario)
   const largest = (id: string): number => Math.max(0, ...own.runs.map(({ readings }) => readings[id]?.value ?? 0))
@@ -133,10 +198,7 @@ function* reducing(own: Baseline, remedy: Remedy, optionsOf: () => Option[]): Ex
   const ids = remedy.reduces?.filter((id) => largest(id) >= (waits.includes(id) ? longWait : LARGE_COUNT)) ?? []
   if (ids.length === 0) return undefined
   const gainIn = (moves: readonly Move[] = []): Move | undefined =>
-    moves.find(({ id, isWorse, before, after }) => {
-      const [was, is] = [before[before.length - 1], after[after.length - 1]]
-      return ids.includes(id) && !isWorse && endingOf(is) === 0 && 1.15 * is.value < was.value
-    })
+    moves.find((move) => ids.includes(move.id) && !move.isWorse && (helpsWorstCase(move) || helpsMostCases(move)))
   const fixed = yield* firstFix(own, optionsOf(), {
     ...remedy,
     *screens(option) {
@@ -144,32 +206,49 @@ function* reducing(own: Baseline, remedy: Remedy, optionsOf: () => Option[]): Ex
     },
     *confirms(option, moves) {
       if (moves.some(({ id, isWorse, is }) => isWorse && waits.includes(id) && is.value >= longWait)) return false
-      const longer = yield* Baseline.of(model, withMargin(scenario), CASES / 2)
-      return gainIn(yield* longer.compare(withMargin(option.scenario))) !== undefined
+      const where = gainIn(moves)?.where
+      const example = where === own.runs[0].where ? undefined : where
+      const longer = yield* Baseline.of(model, withMargin(scenario), own.isLarge ? 1 : CASES / 2, example)
+      // A problem that depends on the timing can be absent from these runs.
+      const occurs = ids.some((id) => longer.runs.some(({ readings }) => 2 * (readings[id]?.value ?? 0) >= largest(id)))
+      return !occurs || gainIn(yield* longer.compare(withMargin(option.scenario))) !== undefined
     },
   })
   const move = gainIn(fixed?.moves)
-  return fixed && move && adviceOf(fixed, move)
+  return fixed && move && { ...fixed, remedy, move }
 }
 
-function adviceOf({ scenario, settings, apply, costs }: Fixed<Option>, { id, after }: Move): Advice {
-  const [usual, most] = [after[after.length >> 1], after[after.length - 1].value]
-  const amount = amountOf({ scenario, readings: [{ [id]: usual }] }, id, 0)
-  const clause = (most === 0 && usual.noun && usual.figure) || `${usual.subject} ${usual.predicate}`
+/** `main` is the id of the headline's measure. */
+function adviceOf(own: Baseline, confirmed: Confirmed, main: string): Advice {
+  const { scenario, settings, apply, costs, remedy, move, moves, verified } = confirmed
+  const { measures } = labOf(scenario)
+  const gains = moves.filter(
+    ({ id, isWorse, was, is }) =>
+      id !== move.id &&
+      !isWorse &&
+      isProblem(measures[id], was) &&
+      (id === main || was.fails || 2 * is.value < was.value),
+  )
+  const second = gains.find(({ id }) => id === main) ?? gains.find(({ id }) => measures[id].place)
+  const shown = second?.where !== move.where ? [move] : second.id === main ? [second, move] : [move, second]
+  const [first] = own.runs
+  // A count that keeps growing differs from the table's if the runs differ in length.
+  const isOpen =
+    !first.isSettled && first.until !== scenario.until && shown.some(({ id }) => measures[id].unit === 'count')
+  const scope =
+    move.where !== first.where ? ' in some runs' : isOpen ? ` in a run of ${formatRunLength(first.until)}` : ''
+  const isPartial = !verified && !helpsWorstCase(move)
   const label = formatList(settings.map(({ input, to }) => describeValue(input, to, [to])))
-  const { variants, world } = scenario
-  const isIdempotent =
-    String(effectiveValueOf(variants[0], 'enable.idempotence', componentOf(world.workload))?.value) === 'true'
-  const others = settings
-    .filter(({ id }) => !isIdempotent || id !== 'request.timeout.ms')
-    .flatMap(({ input, from, to }) => (Number(to) < Number(from) ? costIfLower : costIfHigher)[input.id] ?? [])
   return {
     settings,
+    applied: appliedOf(scenario, settings),
     apply,
     label: /^\S+=/.test(label) ? label : capitalize(label),
-    measure: id,
-    result: `${1.1 * after[0].value < most ? 'typically, ' : ''}${clause.replace('#', amount)}`,
-    requirement: formatRequirement(usualRequirementOf(scenario, id, most)),
-    costs: [...costs, ...others.map((text) => ({ text, measures: [] }))],
+    measure: move.id,
+    requirement: formatRequirement(usualRequirementOf(scenario, move.id, move.after[move.after.length - 1].value)),
+    result: shown.map((each) => describeMove(scenario, each)).join(', ') + scope,
+    note: isPartial ? 'It helps in most runs, but not in the worst.' : remedy.noteFor?.(scenario),
+    ...(verified && { verified }),
+    costs: [...costs.map(costOf), ...statedCostsOf(scenario, settings).map((text) => ({ text, measures: [] }))],
   }
 }

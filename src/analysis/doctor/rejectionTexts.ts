@@ -44,6 +44,12 @@ const byShape: { readonly [shape: string]: CheckTexts } = {
     rule: 'A number consists of digits and an optional sign, and must fit its type. Units, separators, quotes and trailing comments are not allowed.',
     source: 'ConfigDef.parseType',
   },
+  'class-not-found': {
+    id: 'assignor-class',
+    title: 'Class name of an assignor',
+    rule: 'Each item of partition.assignment.strategy is the full name of a class, with its package.',
+    source: 'ConsumerPartitionAssignor.getAssignorInstances',
+  },
   'name-unknown': {
     id: 'M22',
     title: 'Unknown topic setting',

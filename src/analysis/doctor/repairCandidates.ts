@@ -1,7 +1,9 @@
 // The changes that may remove a rejection. Those closest to the intent of the file come first.
 
 import { matchWord, similarWord } from '../../base/core/text/spelling.ts'
+import { ASSIGNOR_KEY, assignorClassOf } from '../../base/kafka/settings/settings.ts'
 import { releasesOf } from '../../base/kafka/verdicts/definitions.ts'
+import { itemsOf } from '../../base/kafka/verdicts/judgment.ts'
 import type { Rejection } from '../../base/kafka/verdicts/types.ts'
 import { numberIn } from '../../base/kafka/verdicts/verdict.ts'
 import type { Configuration, SettingChange } from './check.ts'
@@ -96,6 +98,11 @@ function singleChanges(config: Configuration, { shape, involved }: Rejection): r
       return [changeTo(REQUEST, number('default.api.timeout.ms'))]
     case 'X6':
       return idempotenceChanges.filter(({ key }) => key in config.given)
+    case 'class-not-found': {
+      // The name of a custom class is not kept, so a list with one cannot be written again.
+      const names = itemsOf(config.given[ASSIGNOR_KEY])
+      return names.includes('…') ? [] : [changeTo(ASSIGNOR_KEY, names.map(assignorClassOf).join())]
+    }
     case 'ordering':
       // A value at its bound is valid but leaves no margin, so the default is the better fix.
       return []

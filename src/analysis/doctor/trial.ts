@@ -31,6 +31,7 @@ import { type AllReadings, CORRECTED } from './check.ts'
 import { frameworkDefaultOf } from './frameworkDefaults.ts'
 import { harmOf } from './harm.ts'
 import { keepingOwnKeys } from './ownKeys.ts'
+import { describeTradeOff } from './tradeOffs.ts'
 
 export type CheckPlan<Measure = AllReadings> = Setup & {
   /** What the check's sentences need, if not the lab's readings. `scenario` has one variant. */
@@ -206,7 +207,7 @@ export async function runTrial<Measure = AllReadings>(
     // Only the resets that it needs stay.
     for (const change of plain ? [] : found.fix.changes.toReversed())
       found = (await firstOf([found.fix.changes.filter((other) => other !== change)])) ?? found
-    const fix = { ...found.fix, ...(found.costs.length > 0 && { tradeOffs: found.costs.map(({ text }) => text) }) }
+    const fix = { ...found.fix, ...(found.costs.length > 0 && { tradeOffs: found.costs.map(describeTradeOff) }) }
     return { scenario: found.comparison, before, after: measureOf(await run(found.scenario)), fix }
   }
   const noFix = objectionTo(config, keepingOwnKeys(config, candidates.at(0) ?? []))

@@ -2,6 +2,7 @@
 
 import { markdownLine, markdownLink, markdownTable } from '../../base/core/text/markdown.ts'
 import { code, type RichText, toPlainText } from '../../base/core/text/richText.ts'
+import type { Advice } from '../results/analysis.ts'
 import { howTestedOf } from '../results/tableText.ts'
 import type { Snapshot } from './snapshot.ts'
 import { differenceRowsOf, type Summary, summaryOf } from './summary.ts'
@@ -16,6 +17,9 @@ export function toMarkdownCard(snapshot: Snapshot): string {
     line([summary.answer]),
     table(summary.table),
     line(summary.caveats),
+    ...summary.names.flatMap((name, variant) =>
+      whatToSet(snapshot.analysis?.advice?.[variant] ?? [], summary.names.length > 1 ? name : undefined),
+    ),
     summary.title.trim() && line([`Scenario: ${summary.title}`]),
     line([summary.setup.join(' ')]),
     summary.differences.length > 0 && table(differenceRowsOf(summary)),
@@ -23,6 +27,21 @@ export function toMarkdownCard(snapshot: Snapshot): string {
     cardFooter('Open this run', url, date),
   ]
   return `${blocks.filter(Boolean).join('\n\n')}\n`
+}
+
+/** The blocks for the advice of one variant. */
+function whatToSet(advice: readonly Advice[], name: string | undefined): string[] {
+  const entries = advice.map(({ applied, result, note, costs }, index) => {
+    const lines = [
+      ...applied.flatMap(({ heading, lines }) => [
+        line([heading]),
+        ...(lines.length > 0 ? ['```properties', ...lines, '```'] : []),
+      ]),
+      ...[`${result}.`, note ?? [], costs.map(({ text }) => `Cost: ${text}`)].flat().map((text) => `- ${line([text])}`),
+    ]
+    return `${index + 1}. ${lines.join('\n   ')}`
+  })
+  return entries.length > 0 ? [`#### ${line([name ? `What to set: ${name}` : 'What to set'])}`, ...entries] : []
 }
 
 /** The last line of a card. `url` is undefined if the scenario is too long for a link. */

@@ -123,11 +123,13 @@ function analysisReportOf(
   return {
     cause: Object.values(explanations)[0]?.cause ?? { kind: 'none', inputs: [] },
     ...(spread && { spread: { runs: spread.runs, ...rangeOf(spread) } }),
-    changes: changes.map(({ label, result, verified, settings, costs }) => ({
+    changes: changes.map(({ label, result, verified, settings, applied, note, costs }) => ({
       change: normalizeSpaces(label),
       result: normalizeSpaces(result),
       ...(verified && { advice: normalizeSpaces(verified) }),
       set: Object.fromEntries(settings.map(({ id, to }) => [id, to])),
+      applied: applied.map(({ owner, lines }) => ({ by: owner, lines })),
+      ...(note && { note }),
       ...(costs.length > 0 && { cost: normalizeSpaces(costs.map(({ text }) => text).join(' ')) }),
     })),
   }

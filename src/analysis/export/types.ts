@@ -45,6 +45,9 @@ export type VariantReport = {
     readonly result: string
     readonly advice?: string
     readonly set: { readonly [id: string]: string | number | boolean }
+    /** Who sets it, such as `consumers`, and the lines for that configuration. An upgrade or a change of the design has none. */
+    readonly applied?: readonly { readonly by: string; readonly lines: readonly string[] }[]
+    readonly note?: string
     readonly cost?: string
   }[]
   /** Present if Kafka would not start a client of this variant, with the reason. The measures ignore that. */

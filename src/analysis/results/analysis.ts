@@ -4,10 +4,10 @@ import type { Reading } from '../../base/core/measure.ts'
 import type { RichText } from '../../base/core/text/richText.ts'
 import { code } from '../../base/core/text/richText.ts'
 import type { Value } from '../../base/kafka/settings/types.ts'
-import { formatInputValue, type Input } from '../../base/scenario/inputs/input.ts'
 import { inputOf } from '../../base/scenario/inputs/inputs.ts'
 import { limits } from '../../base/scenario/limits.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
+import type { Applied, Step } from './applied.ts'
 
 /**
  * `fault`: the result follows a fault, and no setting changes it much. `setting`: a Kafka setting decides it.
@@ -23,23 +23,25 @@ export type Cost = { readonly text: string; readonly measures: readonly string[]
 
 /** An entry of What to set. */
 export type Advice = {
-  /** `id` is the key in force. */
-  readonly settings: readonly { readonly input: Input; readonly id: string; readonly from: Value; readonly to: Value }[]
+  readonly settings: readonly Step[]
+  /** The same change as an operator applies it. */
+  readonly applied: readonly Applied[]
   /** `Delivery timeout 60 s`. */
   readonly label: string
-  /** The id of the measure that improves, a clause about it, and a requirement for a sweep. */
+  /** The id of the measure that improves, and a requirement for a sweep. */
   readonly measure: string
-  readonly result: string
   readonly requirement: string
+  /** What improves: `Failed: 801 → 0`. */
+  readonly result: string
+  /** A case that shows it, if the run on the screen lacks the problem. */
+  readonly example?: ShownCase | undefined
+  /** A sentence about what it leaves open. */
+  readonly note?: string | undefined
   /** If it avoids the problem: a sentence about its test. */
   readonly verified?: string
   readonly costs: readonly Cost[]
   apply(scenario: Scenario, variant: number): Scenario
 }
-
-/** `30 s → 10 s`. */
-export const describeStep = ({ input, from, to }: Advice['settings'][number]): string =>
-  [from, to].map((value) => (input.bounds?.unit === 'ms' ? formatInputValue(input, value) : value)).join(' → ')
 
 /** What decides a result. With a `key`, it is a setting or a sysctl, and `text` is its value if that is a time. */
 export type Decider = {
@@ -88,7 +90,7 @@ export type Sometimes = {
   /** The id of the measure, and its reading in a typical run with the problem, which is `example`. */
   readonly id: string
   readonly reading: Reading
-  readonly example: ShownCase
+  readonly example: ShownCase & { readonly arrangement: number }
   /** It occurs in `count` of `runs` runs. */
   readonly count: number
   readonly runs: number

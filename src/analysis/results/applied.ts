@@ -9,7 +9,7 @@ import { capitalize } from '../../base/core/text/grammar.ts'
 import { releaseById } from '../../base/kafka/releases.ts'
 import { withoutPrefix } from '../../base/kafka/settings/consumerKeys.ts'
 import { declaredSetting, settingKeys } from '../../base/kafka/settings/form.ts'
-import { ASSIGNOR_KEY, formerNames, INSTANCE_KEY } from '../../base/kafka/settings/settings.ts'
+import { ASSIGNOR_KEY, assignorClassOf, formerNames, INSTANCE_KEY } from '../../base/kafka/settings/settings.ts'
 import type { Component, Value } from '../../base/kafka/settings/types.ts'
 import type { Settings } from '../../base/kafka/verdicts/types.ts'
 import { numberIn, verdictOf } from '../../base/kafka/verdicts/verdict.ts'
@@ -64,7 +64,7 @@ export const realKeyOf = (key: string): string => (key.startsWith('tcp_') ? `net
 
 /** A scenario has its own short words for some values. Undefined if the word means that the setting is absent. */
 export function realValueOf(key: string, value: Value): string | undefined {
-  if (key === ASSIGNOR_KEY) return `org.apache.kafka.clients.consumer.${value}`
+  if (key === ASSIGNOR_KEY) return assignorClassOf(String(value))
   if (key === INSTANCE_KEY) return value === 'none' ? undefined : 'consumer-1'
   return key === formerNames.acks && value === 'all' ? '-1' : String(value)
 }
@@ -106,10 +106,15 @@ function settingsOf(changed: Scenario, owner: Owner, steps: readonly Step[]): Se
   return canCheck ? { ...given, ...neededWith(component, kafka, given) } : given
 }
 
+const MIB = 1024 * 1024
+
 /** `request timeout 30 s → 10 s`. */
 function describeStep({ input, from, to }: Step): string {
   const name = input.label
     .replace(/^Consumer /, '')
     .replace(/^(?!Kafka)[A-Z](?=[a-z]+\b)/, (first) => first.toLowerCase())
-  return `${name} ${formatInputValue(input, from)} → ${formatInputValue(input, to)}`
+  const values = [from, to].map((value) =>
+    input.note === 'bytes' && Number(value) % MIB === 0 ? `${Number(value) / MIB} MiB` : formatInputValue(input, value),
+  )
+  return `${name} ${values.join(' → ')}`
 }

@@ -8,7 +8,7 @@ import { reachesLimit } from '../../base/runs/outcome.ts'
 import { scenarioCaveatsOf } from './assumptions.ts'
 import { headlineVariantsOf } from './headline.ts'
 import { formatStop } from './instants.ts'
-import { rejectedClientOf } from './rejectedClient.ts'
+import { assumedFor, rejectedClientOf } from './rejectedClient.ts'
 import type { Compared } from './result.ts'
 import type { Run } from './run.ts'
 import { endsInStream, isEndless } from './runLength.ts'
@@ -49,6 +49,10 @@ function statusCaveatsIn(run: Run, variant: number): string[] {
   const more = faults.length - MAX_IDLE_FAULTS
   return [
     rejected && `${rejected.reason} The run shows what would happen without that error.`,
+    ...Object.entries(assumedFor(scenario, variant)).map(
+      ([key, value]) =>
+        `With this session, the consumer starts only with a longer request timeout, such as ${key}=${value}.`,
+    ),
     ...faults.slice(0, MAX_IDLE_FAULTS).map((each) => describeIdleFault(scenario, each)),
     more > 0 && `The same goes for ${formatCount(more, 'more fault')}.`,
     reachesLimit({ traces: [traces[variant]] }) &&

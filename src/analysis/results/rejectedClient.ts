@@ -6,11 +6,12 @@ import { declaredSetting, groupSettingsIn } from '../../base/kafka/settings/form
 import { keyUnderProtocol } from '../../base/kafka/settings/groupProtocol.ts'
 import type { Value } from '../../base/kafka/settings/types.ts'
 import { effectiveValueOf } from '../../base/kafka/settings/validation.ts'
+import type { Settings } from '../../base/kafka/verdicts/types.ts'
 import { verdictOf } from '../../base/kafka/verdicts/verdict.ts'
 import { sourcePresetOf } from '../../base/scenario/findPreset.ts'
 import { componentOf } from '../../base/scenario/labs.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
-import { realValueOf } from './applied.ts'
+import { neededWith, realValueOf } from './applied.ts'
 
 export type RejectedClient = {
   /** A clause: `the consumer does not start`. */
@@ -43,7 +44,11 @@ function findRejectedClient(scenario: Scenario, variant: number): RejectedClient
       const text = realValueOf(key, value)
       return text === undefined ? [] : [[key, text]]
     })
-    const [rejection] = verdictOf({ component, kafka, given: Object.fromEntries(texts) }).rejections
+    const [rejection] = verdictOf({
+      component,
+      kafka,
+      given: { ...assumedFor(scenario, variant), ...Object.fromEntries(texts) },
+    }).rejections
     if (rejection)
       return {
         verdict: `${names[component]} does not start`,
@@ -51,6 +56,14 @@ function findRejectedClient(scenario: Scenario, variant: number): RejectedClient
       }
   }
   return rejectedSessionOf(scenario, variant)
+}
+
+/** A group alone has no input for the request timeout of its consumers. It is taken to be as long as Kafka needs. */
+export function assumedFor({ world, variants }: Scenario, variant: number): Settings {
+  const { kafka, config } = variants[variant]
+  const key = 'session.timeout.ms'
+  const session = componentOf(world.workload) === 'group' ? config.group?.[key] : undefined
+  return session === undefined ? {} : neededWith('consumer', kafka, { [key]: String(session) })
 }
 
 function clientsOf(scenario: Scenario, variant: number): Client[] {

@@ -3,6 +3,7 @@
 import { formatPreciseDuration } from '../../base/core/text/duration.ts'
 import type { Value } from '../../base/kafka/settings/types.ts'
 import type { Fault } from '../../base/scenario/faults.ts'
+import type { Scenario } from '../../base/scenario/scenario.ts'
 
 /** By the id of the input. The first is the point of the change. The others are left out if the release lacks them. */
 export type RemedyValues = { readonly [id: string]: Value }
@@ -19,9 +20,13 @@ export type Remedy = {
   /** It adds a guarantee, so it may fail a write that would be lost. */
   readonly mayFail?: true
   /** It is tried only if nothing before it helps. */
-  readonly isLastResort?: true
+  readonly isLastResort?: boolean
+  /** It is tried only if the tests name its input as a cause. */
+  readonly onlyIfCause?: true
   /** The fault that it makes worse. */
   readonly exposes?: UsualFault
+  /** A sentence that a user of the changed scenario must know, such as what the change leaves open. */
+  noteFor?(changed: Scenario): string | undefined
 }
 
 /** The present value of an input as a number. NaN if the variant does not have it. */

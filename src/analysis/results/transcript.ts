@@ -17,7 +17,7 @@ import { labOf } from '../../base/scenario/labs.ts'
 import { encode } from '../../base/scenario/link/link.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import { worldOf } from '../../base/scenario/variantWorld.ts'
-import { describeStep, inCase } from './analysis.ts'
+import { inCase } from './analysis.ts'
 import { answerOf } from './answer.ts'
 import { allCaveatsOf } from './caveats.ts'
 import { describeDifference, detailsOf } from './details.ts'
@@ -202,10 +202,13 @@ function analysisLines({ analysis }: Run, variant: number): string[] {
     ...(main ? [`  Why: ${[main.fault, toPlainText(main.sentence), main.conclusion].filter(Boolean).join(' ')}`] : []),
     ...(main && main.cause.kind !== 'none' ? [`  Cause (${main.cause.kind}): ${main.cause.inputs.join(', ')}`] : []),
     ...(changes.length > 0 ? ['  What to set:'] : []),
-    ...changes.flatMap(({ settings, result, verified, costs }) => [
-      `    ${settings.map((each) => `${each.id} ${describeStep(each)}`).join(', ')}: ${result}.${verified ? ` ${verified}` : ''}`,
-      ...costs.map(({ text }) => `      Cost: ${text}`),
-    ]),
+    ...changes.flatMap(({ applied, result, verified, note, costs }, index) =>
+      [
+        ...applied.flatMap(({ heading, lines }) => [heading, ...lines.map((line) => `  ${line}`)]),
+        [`${result}.`, verified, note].filter(Boolean).join(' '),
+        ...costs.map(({ text }) => `Cost: ${text}`),
+      ].map((line, n) => `    ${n === 0 ? `${index + 1}.` : '  '} ${line}`),
+    ),
   ]
 }
 

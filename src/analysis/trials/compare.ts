@@ -28,10 +28,14 @@ const NOTABLE_MS = 250
 /** The events of the cases of one scenario. */
 const EVENTS = 50_000
 const MIN_CASES = 2
+const LARGE_RUN = 15_000
 
 /** A wait that succeeds is better than one that fails, however long it takes. One that does not end is the worst. */
 export const endingOf = (reading: Reading | undefined): number =>
   reading?.atLeast ? 2 : Number(Boolean(reading?.fails))
+
+const isSameCase = (a: Case, b: Case): boolean =>
+  a.seed === b.seed && a.delay === b.delay && a.arrangement === b.arrangement
 
 /** The runs of a scenario without a change. */
 export class Baseline {
@@ -39,17 +43,24 @@ export class Baseline {
     readonly cases: Cases,
     /** The runs that stay within the limit of events. */
     readonly runs: readonly (Measurement & { readonly where: Case })[],
+    /** Its runs take so many events that further tests use fewer cases. */
+    readonly isLarge: boolean,
   ) {}
 
-  /** Runs the first `count` cases, or fewer if they are large. */
-  static *of(model: LabModel, scenario: Scenario, count: number): Experiment<Baseline> {
+  /** Runs the first `count` cases, or fewer if they are large. `example` is a case with a problem that the first lacks. */
+  static *of(model: LabModel, scenario: Scenario, count: number, example?: Case): Experiment<Baseline> {
     const cases = new Cases(model, scenario)
     const [own] = yield [cases.trialOf(cases.first(1)[0])]
     const all = own.measured ? cases.first(Math.min(count, Math.max(MIN_CASES, Math.floor(EVENTS / own.events)))) : []
-    const results: readonly TrialResult[] = all.length > 0 ? yield all.map((each) => cases.trialOf(each)) : []
+    if (example && all.length > 0 && !all.some((each) => isSameCase(each, example))) all.splice(1, 1, example)
+    const results: readonly TrialResult[] = [
+      own,
+      ...(all.length > 1 ? yield all.slice(1).map((each) => cases.trialOf(each)) : []),
+    ]
     return new Baseline(
       cases,
       results.flatMap(({ measured }, n) => (measured ? { ...measured, where: all[n] } : [])),
+      own.events > LARGE_RUN,
     )
   }
 

@@ -1,13 +1,10 @@
 // Finds the first change that meets a goal and does no harm, and what it costs. All advice goes through this.
 
-import { capitalize, formatList } from '../../base/core/text/grammar.ts'
 import type { Experiment } from '../../base/runs/trial.ts'
 import { labOf } from '../../base/scenario/labs.ts'
 import { type Scenario, withWorld } from '../../base/scenario/scenario.ts'
-import type { Cost } from '../results/analysis.ts'
-import { amountOf, isBad } from '../results/measures.ts'
+import { isBad } from '../results/measures.ts'
 import type { Remedy, UsualFault } from '../results/remedy.ts'
-import { formatRunLength } from '../results/runLength.ts'
 import { Baseline, endingOf, type Move } from './compare.ts'
 import { faultsOf } from './faults.ts'
 
@@ -18,7 +15,20 @@ export type FixGoal<Tried> = Pick<Remedy, 'exposes' | 'mayFail'> & {
   confirms?(candidate: Tried, moves: readonly Move[]): Experiment<boolean>
 }
 
-export type Fixed<Tried> = Tried & { readonly moves: readonly Move[]; readonly costs: readonly Cost[] }
+/** What gets worse under a condition, such as `if the leader stops`. It is empty for the scenario as it is. */
+export type MeasuredCost = {
+  readonly condition: string
+  readonly moves: readonly Move[]
+  /** In ms. The length of the run, if a count keeps growing. */
+  readonly countedUntil: number | undefined
+  /** The run that shows it. */
+  readonly scenario: Scenario
+}
+
+export type Fixed<Tried> = Tried & { readonly moves: readonly Move[]; readonly costs: readonly MeasuredCost[] }
+
+/** Nobody notices a wait that stays below this. */
+export const NOTICED_MS = 1000
 
 /** The cases with each other fault, and without any. */
 const OTHER_CASES = 4
@@ -40,15 +50,13 @@ export function* firstFix<Tried extends { readonly scenario: Scenario }>(
     const healthy = faultsOf(scenario).length > 0 ? yield* withFault(own, candidate.scenario) : undefined
     if (healthy?.worse.some(({ was, is }) => isBad(is) && !isBad(was))) continue
     if (goal.confirms && !(yield* goal.confirms(candidate, moves))) continue
-    const worse = moves.filter(isCost)
+    const worse = moves.filter(isCost).filter((move) => isNoticed(scenario, move))
     const isShown = worse.every(({ where }) => where === own.runs[0].where)
     const costs = [...costOf(isShown ? '' : 'in some runs', own, candidate.scenario, worse), ...(healthy?.costs ?? [])]
-    const others: Cost[] = []
+    const others: MeasuredCost[] = []
     for (const usual of [goal.exposes ?? [], model.verification?.(scenario).usualFaults ?? []].flat()) {
-      const isNew = (id: string): boolean => others.every(({ measures }) => !measures.includes(id))
-      others.push(
-        ...(yield* withFault(own, candidate.scenario, usual)).costs.filter(({ measures }) => measures.some(isNew)),
-      )
+      const isNew = ({ id }: Move): boolean => others.every(({ moves }) => moves.every((move) => move.id !== id))
+      others.push(...(yield* withFault(own, candidate.scenario, usual)).costs.filter(({ moves }) => moves.some(isNew)))
     }
     return { ...candidate, moves, costs: [...costs, ...others] }
   }
@@ -57,18 +65,21 @@ export function* firstFix<Tried extends { readonly scenario: Scenario }>(
 
 /** What gets worse with another fault in place of the scenario's, or with none. */
 function* withFault(
-  { cases }: Baseline,
+  { cases, isLarge }: Baseline,
   changed: Scenario,
   usual?: UsualFault,
-): Experiment<{ worse: Move[]; costs: Cost[] }> {
+): Experiment<{ worse: Move[]; costs: MeasuredCost[] }> {
   const [before, after] = [cases.scenario, changed].map((each) =>
     withWorld({ ...each, until: 'auto' }, { faults: usual ? [usual.fault] : [] }),
   )
-  const baseline = yield* Baseline.of(cases.model, before, OTHER_CASES)
+  const baseline = yield* Baseline.of(cases.model, before, isLarge ? 1 : OTHER_CASES)
   const worse = ((yield* baseline.compare(after)) ?? []).filter(isCost)
+  const noticed = worse.filter((move) => isNoticed(after, move))
   // The other measures mostly follow from these.
-  const stated = worse.filter(({ id, was, is }) => id === usual?.measure || (is.severity === 'failure' && !isBad(was)))
-  const [next] = worse.filter(({ was, is }) => was.value === 0 || is.fails)
+  const stated = noticed.filter(
+    ({ id, was, is }) => id === usual?.measure || (is.severity === 'failure' && !isBad(was)),
+  )
+  const [next] = noticed.filter(({ was, is }) => was.value === 0 || is.fails)
   return {
     worse,
     costs: costOf(usual?.label ?? 'without a fault', baseline, after, stated.length > 0 || !next ? stated : [next]),
@@ -83,15 +94,11 @@ const isCost = ({ isWorse, was, is, before, after }: Move): boolean =>
     before.every(({ value }) => value < after[after.length - 1].value) ||
     after[0].value > before[before.length >> 1].value)
 
-function costOf(condition: string, { cases }: Baseline, changed: Scenario, moves: readonly Move[]): Cost[] {
+const isNoticed = (scenario: Scenario, { id, was, is }: Move): boolean =>
+  labOf(scenario).measures[id].unit === 'count' || endingOf(is) > endingOf(was) || is.value >= NOTICED_MS
+
+function costOf(condition: string, { cases }: Baseline, changed: Scenario, moves: readonly Move[]): MeasuredCost[] {
   if (moves.length === 0) return []
-  const clauses = moves.map(({ id, was, is }) => {
-    const [before, after] = [0, 1].map((n) =>
-      amountOf({ scenario: changed, readings: [{ [id]: was }, { [id]: is }] }, id, n),
-    )
-    const isLike = was.value > 0 && was.fails === is.fails && is.predicate.includes('#')
-    return `${is.subject} ${is.predicate.replace('#', after)}${isLike ? ` instead of ${is.noun ? was.value : before}` : ''}`
-  })
   const [{ id: measure, where }] = moves
   const variants = [
     { ...cases.scenario.variants[0], name: 'your settings' },
@@ -104,13 +111,5 @@ function costOf(condition: string, { cases }: Baseline, changed: Scenario, moves
     title: 'The cost of a change',
     measure,
   }
-  const until = moves.find(({ countedUntil }) => countedUntil)?.countedUntil
-  const length = until && `in a run of ${formatRunLength(until)}`
-  return [
-    {
-      text: `${capitalize([condition, formatList(clauses), length].filter(Boolean).join(', '))}.`,
-      measures: moves.map(({ id }) => id),
-      scenario,
-    },
-  ]
+  return [{ condition, moves, countedUntil: moves.find((move) => move.countedUntil)?.countedUntil, scenario }]
 }

@@ -77,7 +77,7 @@ export function* nearMissesOf(cases: Cases, tested: Case, known: readonly Readin
     const [now, room] = [value, margin].map((each) =>
       input.bounds?.unit === 'ms' ? formatResultDuration(each) : formatInputValue(input, each),
     )
-    const text = `Near miss: ${input.id} (${now}) has a margin of about ${room}. Beyond it, ${measures[measure].harm}.`
+    const text = `Near miss: ${input.id} (${now}) is about ${room} above the value at which ${measures[measure].harm}.`
     return [{ key: input.id, margin, measure, text }]
   }
 

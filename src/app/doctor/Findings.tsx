@@ -6,11 +6,11 @@ import { nameOf } from '../../analysis/doctor/names.ts'
 import type { ReportedFinding, UpgradeChange } from '../../analysis/doctor/report.ts'
 import { formatCount } from '../../base/core/text/grammar.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
+import { CopyButton } from '../controls/CopyButton.tsx'
 import { revealAndFocus } from '../controls/focus.ts'
 import { RichTextView } from '../controls/RichTextView.tsx'
 import { navigateFromCheck } from '../state/addressBar.ts'
 import { useDoctor } from '../state/doctor.ts'
-import { CopyButton } from './CopyButton.tsx'
 import { LineLink } from './TextBox.tsx'
 
 const tones: Record<FindingSeverity, string> = { broken: 'bad', risky: 'kernel', notable: 'setting', fine: 'good' }

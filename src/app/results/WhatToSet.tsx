@@ -1,8 +1,7 @@
 import type { Advice } from '../../analysis/results/analysis.ts'
-import { describeStep } from '../../analysis/results/analysis.ts'
-import { asSentence } from '../../base/core/text/richText.ts'
 import { limits } from '../../base/scenario/limits.ts'
-import { DottedName, RichTextView, withNonBreakingSpaces } from '../controls/RichTextView.tsx'
+import { CopyButton } from '../controls/CopyButton.tsx'
+import { DottedName, withNonBreakingSpaces } from '../controls/RichTextView.tsx'
 import { navigateToScenario } from '../state/addressBar.ts'
 import { useAnalysis, useRunCount } from '../state/analysis.ts'
 import { reportLoadError } from '../state/loadError.ts'
@@ -35,21 +34,21 @@ export function WhatToSet({ run, variant }: Props) {
 function Entry({ run, variant, advice }: Props & { readonly advice: Advice }) {
   return (
     <li aria-label={advice.label}>
-      {advice.settings.map((setting) => (
-        <p key={setting.id}>
-          {setting.input.keyIn ? (
-            <code>
-              <DottedName text={setting.id} />
+      {advice.applied.map(({ owner, heading, lines }) => (
+        <div key={owner}>
+          <p className="what-to-set-heading">
+            <b>{withNonBreakingSpaces(heading)}</b>
+            {lines.length > 0 && <CopyButton label="Copy" text={() => `${lines.join('\n')}\n`} />}
+          </p>
+          {lines.map((line) => (
+            <code key={line}>
+              <DottedName text={line} />
             </code>
-          ) : (
-            setting.input.label
-          )}{' '}
-          <b>{describeStep(setting)}</b>
-        </p>
+          ))}
+        </div>
       ))}
-      <p title={advice.verified}>
-        <RichTextView richText={asSentence([advice.result])} />
-      </p>
+      <p title={advice.verified}>{withNonBreakingSpaces(advice.result)}</p>
+      {advice.note && <p className="quiet">{advice.note}</p>}
       {advice.costs.map(({ text, scenario }) => (
         <p key={text} className="quiet">
           {scenario ? (

@@ -17,13 +17,14 @@ const variantToReplace = ({ variants }: Scenario, kept: readonly (number | undef
   variants.length < limits.variants ? undefined : [...variants.keys()].findLast((index) => !kept.includes(index))
 
 /** Adds a copy of a variant with a change, and compares the two. A change that all variants share applies to all. */
-export function addChange(run: Run, variant: number, { apply, settings }: Advice): void {
-  if (settings[0].input.isShared) return edit((scenario) => apply(scenario, variant))
+export function addChange(run: Run, variant: number, { apply, settings, example }: Advice): void {
+  const withProblem = (scenario: Scenario): Scenario => (example ? inCase(scenario, example) : scenario)
+  if (settings[0].input.isShared) return edit((scenario) => apply(withProblem(scenario), variant))
   const replaced = variantToReplace(run.scenario, [variant, ...comparedIn(run, appState().compared)])
   const original = replaced !== undefined && replaced < variant ? variant - 1 : variant
   edit((scenario) => {
     const copied = copyVariant(replaced === undefined ? scenario : removeVariant(scenario, replaced), original)
-    return apply(copied, original + 1)
+    return apply(withProblem(copied), original + 1)
   })
   setAppState({ compared: [original, original + 1] })
 }

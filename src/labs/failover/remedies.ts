@@ -1,6 +1,7 @@
 // What an operator can set for a failover.
 
 import { atLeast, atMost, lasting, longer, type Present, type Remedy, shorter } from '../../analysis/results/remedy.ts'
+import { faultsOf } from '../../analysis/trials/faults.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import { clientRemedies } from '../../models/client/remedies.ts'
 import { modeOf } from './behavior/releases.ts'
@@ -13,6 +14,8 @@ export function remedies(scenario: Scenario, now: Present): Remedy[] {
   const short = now(session) > 1.5 * usual ? usual : least
   const has = (fault: string): boolean => world.faults.some(({ on, kind }) => on && kind === fault)
   const [replicas, minIsr] = [now('replicas'), now(keys.minIsr)]
+  // With 2 more replicas than writes need, a broker can fail while another is down.
+  const spare = faultsOf(scenario).length > 1 ? minIsr + 2 : 0
   const durable = { acks: 'all', [keys.unclean]: 'false', ...atLeast(now, keys.minIsr, replicas > 2 ? 2 : 1) }
   const followerPause = lasting('if a follower pauses for', 'pause', 5000, 'outage', 1)
   const leaderPause = lasting('if the leader pauses for', 'pause', short, 'expired')
@@ -21,6 +24,11 @@ export function remedies(scenario: Scenario, now: Present): Remedy[] {
     { options: [durable], avoids: ['lost'], mayFail: true, exposes: followerPause },
     { options: now('zones') === 2 && world.nodes.length > 2 ? [{ zones: 3 }] : [], avoids, reduces },
     { options: replicas < 3 && world.nodes.length > 2 ? [{ replicas: 3 }] : [], avoids, reduces },
+    {
+      options: replicas >= 3 && spare > replicas && spare <= world.nodes.length ? [{ replicas: spare }] : [],
+      avoids,
+      reduces,
+    },
     {
       options: minIsr > 2 && minIsr >= replicas ? [{ [keys.minIsr]: Math.max(2, replicas - 1) }] : [],
       avoids,

@@ -19,7 +19,8 @@ const SETUP = 'socket.connection.setup.timeout.ms'
 const SETUP_MAX = 'socket.connection.setup.timeout.max.ms'
 const IN_FLIGHT = 'max.in.flight.requests.per.connection'
 const BACKOFF = 'reconnect.backoff.ms'
-const USUAL_BUFFER = 33_554_432
+/** From the default of 32 MiB to 512 MiB. */
+const BUFFERS = [32, 64, 128, 256, 512].map((mebibytes) => mebibytes * 1024 * 1024)
 
 const ofCalls = ['blocked', 'metadata', 'leader']
 const avoids = ['failed', ...ofCalls]
@@ -36,6 +37,9 @@ export function clientRemedies(scenario: Scenario, now: Present): Remedy[] {
   const isOverloaded = faultsOf(scenario).length === 0
   const longest = isOverloaded ? 0 : 900_000
   const faster = [{ ...atLeast(now, IN_FLIGHT, 5), 'enable.idempotence': 'true' }, atLeast(now, 'batch.size', 131_072)]
+  const buffers = BUFFERS.slice(0, isOverloaded ? 1 : undefined)
+    .filter((bytes) => bytes > now('buffer.memory'))
+    .map((bytes) => ({ 'buffer.memory': bytes }))
   const isLastResort = true
   return [
     { options: [idempotence], avoids: duplicates },
@@ -51,7 +55,8 @@ export function clientRemedies(scenario: Scenario, now: Present): Remedy[] {
     { options: lacks(SETUP) ? shorter(now, 'tcp_syn_retries', [3]) : [], avoids, reduces },
     { options: lacks(REQUEST) ? shorter(now, 'tcp_retries2', [8]) : [], avoids, reduces },
     // These let it outlast the fault.
-    { options: now('buffer.memory') < USUAL_BUFFER ? [{ 'buffer.memory': USUAL_BUFFER }] : [], avoids },
+    { options: buffers, avoids },
+    { options: buffers.slice(-1), reduces: ['blocked'], onlyIfCause: true },
     { options: longer(now, DELIVERY, [1.5 * now(REQUEST), longest]), avoids: ['failed'] },
     { options: longer(now, DELIVERY, [120_000, longest], () => retries), avoids: ['failed'], isLastResort },
     { options: longer(now, SETUP, [10_000, 30_000], withSetupMax), avoids, reduces, isLastResort },

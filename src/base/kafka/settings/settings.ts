@@ -98,6 +98,13 @@ export const simulatedChoices: Ranges = {
   [INSTANCE_KEY]: [choice('2.3.0', NEWEST, 'none', 'per-consumer')],
 }
 
+/** The name of one of Kafka's own assignors, without its package. */
+export const SHORT_ASSIGNOR = /^(Range|RoundRobin|Sticky|CooperativeSticky)Assignor$/
+
+/** The name that a consumer needs for an assignor. Only a short one changes. */
+export const assignorClassOf = (name: string): string =>
+  SHORT_ASSIGNOR.test(name) ? `org.apache.kafka.clients.consumer.${name}` : name
+
 /** The choice that stands for a list of assignors. A consumer rebalances cooperatively only if all of them can. */
 export const simulatedAssignorOf = (list: string): string =>
   list.split(',').every((name) => name.includes('CooperativeSticky')) ? 'CooperativeStickyAssignor' : 'RangeAssignor'

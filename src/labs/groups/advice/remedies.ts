@@ -11,13 +11,18 @@ import {
 } from '../../../analysis/results/remedy.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { settingKeys as keys } from '../../../models/group/scenario/settingKeys.ts'
+import { workingConsumers } from '../results/lag.ts'
 import { groupWorldOf } from '../scenario/compile.ts'
 import { checkBatches, recordsThatFit } from './batches.ts'
+
+/** A rebalance waits for the batches in progress, so long ones are tried shorter. */
+const LONG_BATCH_MS = 5000
+const SHORT_BATCH_MS = 2000
 
 export function remedies(scenario: Scenario, now: Present): Remedy[] {
   const world = groupWorldOf(scenario, 0)
   const { faults, config, partitions, recordEvery, timePerRecord } = world
-  const { needed, verdict } = checkBatches(world)
+  const { needed, verdict, fullBatch } = checkBatches(world)
   const { sessionTimeout: session, heartbeatInterval: heartbeat, maxPollInterval: interval } = keys
   const has = (kinds: RegExp, ends: boolean): boolean =>
     faults.some(({ kind, until }) => kinds.test(kind) && Number.isFinite(until) === ends)
@@ -28,7 +33,14 @@ export function remedies(scenario: Scenario, now: Present): Remedy[] {
   const isStatic = world.consumers[0].instance !== undefined
   const asStatic = { [keys.instanceId]: 'per-consumer' }
   const short = now(session) > 60_000 ? 45_000 : now(session) > 30_000 ? 20_000 : 10_000
-  const nodes = Math.ceil(partitions / Math.floor(recordEvery / (1.3 * timePerRecord)))
+  // The consumers that a fault stops for good are part of the group's size.
+  const sizeFor = (time: number): number =>
+    Math.ceil(partitions / Math.floor(recordEvery / time)) + now('nodes') - workingConsumers(world)
+  const [least, roomy] = [1.01, 1.3].map((factor) => sizeFor(factor * timePerRecord))
+  const sizes = [...new Set([roomy, least])].filter((size) => size > now('nodes') && size < Infinity)
+  const shortBatch = ROUND_COUNTS.filter(
+    (count) => fullBatch >= LONG_BATCH_MS && count * timePerRecord <= SHORT_BATCH_MS,
+  )
   const outlasts = isSlow || has(/pause|cut|move|slow link/, true) || (restarts && isStatic) || faults.length === 0
   const isGone = restarts || has(/crash|close|pause|cut/, false)
   const hangs = has(/slow batch/, false) && needed < 120_000
@@ -38,13 +50,22 @@ export function remedies(scenario: Scenario, now: Present): Remedy[] {
   const cooperative = { [keys.assignor]: 'CooperativeStickyAssignor' }
   return [
     { options: shorter(now, keys.maxPollRecords, records).slice(0, 2), avoids },
-    { options: nodes > now('nodes') && nodes <= partitions ? [{ nodes }] : [], avoids: ['lagGrowth'] },
+    {
+      options: sizes.map((nodes) => ({ nodes })),
+      avoids: ['lagGrowth'],
+      reduces: ['lagGrowth'],
+      noteFor: ({ world }) =>
+        world.nodes.length > least && least > now('nodes')
+          ? `${least} consumers keep up too, with little to spare.`
+          : undefined,
+    },
     { options: isSlow ? [...longer(now, interval, [needed, Infinity]).slice(0, 2), { kafka: '0.10.1' }] : [], avoids },
     { options: shorter(now, heartbeat, [3000]), avoids, reduces },
     { options: outlasts ? longer(now, session, [3 * now(heartbeat), 180_000]) : [], avoids },
     { options: restarts ? [asStatic] : [], avoids: ['rebalances'], reduces, exposes: close },
     { options: isGone ? shorter(now, session, [short], atMost(now, heartbeat, 3000)) : [], reduces, exposes: pause },
     { options: hangs ? shorter(now, interval, [120_000]) : [], reduces, exposes: batch },
+    { options: shorter(now, keys.maxPollRecords, shortBatch.slice(-1)), reduces },
     { options: config.protocol === 'eager' ? [cooperative] : [], reduces: ['stopped'] },
     { options: isGone ? shorter(now, keys.autoCommitInterval, [1000]) : [], reduces: ['duplicates'] },
   ]

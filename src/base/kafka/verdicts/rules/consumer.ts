@@ -1,7 +1,7 @@
 // The checks of ConsumerConfig.postProcessParsedConfig and of KafkaConsumer's constructor, in their order.
 
 import { PROTOCOL_KEY } from '../../settings/groupProtocol.ts'
-import { ASSIGNOR_KEY, INSTANCE_KEY } from '../../settings/settings.ts'
+import { ASSIGNOR_KEY, assignorClassOf, INSTANCE_KEY, SHORT_ASSIGNOR } from '../../settings/settings.ts'
 import { checkBootstrap } from '../addresses.ts'
 import { applyFormRules } from '../formRules.ts'
 import {
@@ -10,6 +10,7 @@ import {
   INVALID_CONFIGURATION,
   isSet,
   isSince,
+  itemsOf,
   type Judgment,
   numberOf,
   orderRefusal,
@@ -60,6 +61,20 @@ function checkProtocolSettings(judgment: Judgment): void {
   if (keys.length === 0) return
   const says = `${keys.join(' and ')} must not be set with ${PROTOCOL_KEY}=${textOf(judgment, PROTOCOL_KEY)}.`
   reject(judgment, { shape: 'group-protocol', involved: [...keys, PROTOCOL_KEY], says })
+}
+
+/** ConsumerPartitionAssignor.getAssignorInstances loads each item as a class, and adds no package. */
+function checkAssignors(judgment: Judgment): void {
+  const short = itemsOf(judgment.given[ASSIGNOR_KEY]).find((name) => SHORT_ASSIGNOR.test(name))
+  if (short === undefined || !isSince(judgment, '0.9')) return
+  reject(judgment, {
+    shape: 'class-not-found',
+    stage: 'constructor',
+    throws: 'ClassNotFoundException',
+    keys: [],
+    involved: [ASSIGNOR_KEY],
+    says: `An assignor needs its full class name, such as ${assignorClassOf(short)}.`,
+  })
 }
 
 function checkGroupId(judgment: Judgment): void {
@@ -128,6 +143,7 @@ export function checkConsumer(judgment: Judgment): void {
   checkBootstrap(judgment)
   checkStartupTimeout(judgment)
   if (!isClassic(judgment)) return
+  checkAssignors(judgment)
   if (hasGroup(judgment)) checkHeartbeat(judgment, broken.includes('X4'))
   if (isSince(judgment, '4.4')) warnAboutIdleConnections(judgment)
 }

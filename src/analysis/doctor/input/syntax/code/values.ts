@@ -1,5 +1,7 @@
 // Gives the value of a literal in source code. Nothing is executed.
 
+import { assignorClassOf, SHORT_ASSIGNOR } from '../../../../../base/kafka/settings/settings.ts'
+
 const CONSTANTS = new Map([
   ['Integer.MAX_VALUE', '2147483647'],
   ['Int.MAX_VALUE', '2147483647'],
@@ -22,7 +24,6 @@ const MILLIS = new Map([
   ['hours', 3_600_000],
   ['days', 86_400_000],
 ])
-const KAFKA_ASSIGNOR = /^(Range|RoundRobin|Sticky|CooperativeSticky)Assignor$/
 const CONVERSION = /^(?:String\.valueOf|(?:Integer|Long|Boolean)\.(?:toString|valueOf)|(?:Int|Long)\.box|str)\((.*)\)$/
 const DURATION = /^(?:Duration\.of|TimeUnit\.)(\w+)(?:\.toMillis)?\((\w+)\)(?:\.toMillis(?:\(\))?)?$/
 
@@ -53,8 +54,8 @@ export function evaluate(expression: string): string | undefined {
   if (fallback) return evaluate(fallback) || undefined
   const assignors = expression.match(/\b\w+Assignor(?=\.class|::class|\])/g)
   if (assignors)
-    return assignors.every((name) => KAFKA_ASSIGNOR.test(name)) && !/\?|\bif\b/.test(expression)
-      ? assignors.map((name) => `org.apache.kafka.clients.consumer.${name}`).join(',')
+    return assignors.every((name) => SHORT_ASSIGNOR.test(name)) && !/\?|\bif\b/.test(expression)
+      ? assignors.map(assignorClassOf).join(',')
       : undefined
   const plain = expression
     .replace(CONVERSION, '$1')

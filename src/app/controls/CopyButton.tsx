@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react'
-import { copyToClipboard } from '../controls/clipboard.ts'
+import { copyToClipboard } from './clipboard.ts'
 
 const CONFIRMED_MS = 3000
 const outcomes = { copied: 'Copied', refused: 'The browser did not allow copying' }

@@ -1,0 +1,78 @@
+// The remedies to try for a variant: those of its lab, and a change of each setting that the tests name as a cause.
+//
+// A lab lists the changes that operators usually make, with values that are known to be safe. It cannot foresee every
+// cause. For example, a client whose known brokers are all replaced waits 300 s, because of
+// metadata.recovery.rebootstrap.trigger.ms. So the named setting is tried too: at its default, at a clearly shorter
+// value, and last at a longer one. A direction that the lab has a remedy for is left to that remedy.
+
+import { groupBy } from '../../base/core/groupBy.ts'
+import { declaredSetting, settingKeys } from '../../base/kafka/settings/form.ts'
+import { settingOf } from '../../base/kafka/settings/settings.ts'
+import type { Input } from '../../base/scenario/inputs/input.ts'
+import { variableInputsOf } from '../../base/scenario/inputs/inputs.ts'
+import { componentOf } from '../../base/scenario/labs.ts'
+import type { Scenario } from '../../base/scenario/scenario.ts'
+import type { VariantAnswer } from '../results/analysis.ts'
+import type { LabModel } from '../results/labModel.ts'
+import { type Present, type Remedy, type RemedyValues, ROUND_TIMES } from '../results/remedy.ts'
+
+/** A long timeout is tried at the first of these that is at most half of it. Shorter ones need the care of a lab. */
+const SHORTER_MS = [30_000, 10_000]
+
+/** `explanations` are the tested causes by measure, the main one first. */
+export function remediesFor(
+  model: LabModel,
+  scenario: Scenario,
+  explanations: VariantAnswer['explanations'],
+): Remedy[] {
+  const inputs = variableInputsOf(scenario)
+  const now: Present = (id) => Number(inputs.find((input) => input.id === id)?.get(scenario, 0))
+  // A cause has the key in force, and a remedy the id of the input.
+  const inputNamed = (key: string): Input | undefined =>
+    inputs.find((input) => (input.keyIn?.(scenario, 0) ?? input.id) === key)
+  const causes = Object.entries(explanations).map(([measure, { cause }]) => ({
+    measure,
+    input: cause.kind === 'setting' ? inputNamed(cause.inputs[0]) : undefined,
+    all: cause.inputs,
+  }))
+  const listed = model.remedies(scenario, now).flatMap((remedy): Remedy[] => {
+    const [id] = Object.keys(remedy.options[0] ?? {})
+    if (id === undefined || (remedy.onlyIfCause && !causes.some(({ all }) => all.includes(id)))) return []
+    return [id === causes[0]?.input?.id ? { ...remedy, isLastResort: false } : remedy]
+  })
+  const isListed = (id: string, value: number): boolean =>
+    listed.some(
+      ({ options: [first] }) => Object.keys(first)[0] === id && Number(first[id]) > now(id) === value > now(id),
+    )
+  const derived = [...groupBy(causes, ({ input }) => input)].flatMap(([input, own]): Remedy[] => {
+    if (!input?.bounds || !settingKeys.includes(input.id)) return []
+    const optionsOf = (values: readonly number[]): RemedyValues[] =>
+      values.filter((value) => !isListed(input.id, value)).map((value) => ({ [input.id]: value }))
+    const { usual, longer } = valuesToTry(scenario, input)
+    const measures = own.map(({ measure }) => measure)
+    return [
+      { options: optionsOf(usual), avoids: Object.keys(explanations), reduces: measures },
+      { options: optionsOf(longer), avoids: measures, isLastResort: true },
+    ]
+  })
+  return [
+    ...listed.filter(({ mayFail }) => mayFail),
+    ...derived.filter(({ isLastResort }) => !isLastResort),
+    ...listed.filter(({ mayFail }) => !mayFail),
+    ...derived.filter(({ isLastResort }) => isLastResort),
+  ]
+}
+
+function valuesToTry(scenario: Scenario, input: Input): { usual: number[]; longer: number[] } {
+  const key = input.keyIn?.(scenario, 0) ?? input.id
+  const now = Number(input.get(scenario, 0))
+  const byDefault = Number(settingOf(scenario.variants[0].kafka, key, componentOf(scenario.world.workload))?.default)
+  const isTime = input.bounds?.unit === 'ms'
+  const shorter = SHORTER_MS.filter((ms) => isTime && 2 * ms <= now).slice(0, 1)
+  const isSafe = (value: number): boolean =>
+    value > 0 && value !== now && !declaredSetting(key).weakens?.(String(now), String(value))
+  return {
+    usual: [...new Set([byDefault, ...shorter])].filter(isSafe),
+    longer: ROUND_TIMES.filter((ms) => isTime && ms >= 2 * now && ms <= 4 * now).slice(0, 2),
+  }
+}

@@ -1,0 +1,30 @@
+// The effects and the measured costs of a change, each as a before and an after from the same case.
+
+import { formatNumber } from '../../base/core/text/number.ts'
+import { labOf } from '../../base/scenario/labs.ts'
+import type { Scenario } from '../../base/scenario/scenario.ts'
+import type { Cost } from '../results/analysis.ts'
+import { amountOf } from '../results/measures.ts'
+import { formatRunLength } from '../results/runLength.ts'
+import type { Move } from '../trials/compare.ts'
+import type { MeasuredCost } from '../trials/fix.ts'
+
+/** `Failed: 801 → 0`. The values are written as in the answer's table. */
+export function describeMove(scenario: Scenario, { id, was, is }: Move): string {
+  const { column, unit, isFlag } = labOf(scenario).measures[id]
+  const results = { scenario, readings: [{ [id]: was }, { [id]: is }] }
+  const values = [was, is].map(({ value, fails, isEndless }, side) => {
+    if (unit === 'count') return isFlag ? (value > 0 ? 'yes' : 'no') : formatNumber(value)
+    if (isEndless) return 'never ends'
+    return value === 0 && !fails ? '0' : `${fails ? 'fails after ' : ''}${amountOf(results, id, side)}`
+  })
+  return `${column}: ${values.join(' → ')}`
+}
+
+/** `Expired sessions: 0 → 1 if the leader pauses for 6 s.` */
+export function costOf({ condition, moves, countedUntil, scenario }: MeasuredCost): Cost {
+  const values = moves.map((move) => describeMove(scenario, move)).join(', ')
+  const length = countedUntil && `in a run of ${formatRunLength(countedUntil)}`
+  const scope = [condition, length].filter(Boolean).join(', ')
+  return { text: `${values}${scope && ` ${scope}`}.`, measures: moves.map(({ id }) => id), scenario }
+}

@@ -1,0 +1,74 @@
+// What a change costs besides the measures of a run. A cost is stated only for a system that can have it.
+
+import { settingKeys } from '../../base/kafka/settings/form.ts'
+import type { Value } from '../../base/kafka/settings/types.ts'
+import { effectiveValueOf } from '../../base/kafka/settings/validation.ts'
+import { inputOf } from '../../base/scenario/inputs/inputs.ts'
+import { componentOf } from '../../base/scenario/labs.ts'
+import type { Scenario } from '../../base/scenario/scenario.ts'
+import { type Owner, ownerOf, realKeyOf, type Step } from '../results/applied.ts'
+
+/** The system with the change. `owner` sets the changed value. */
+type System = { readonly owner: Owner; value(id: string): Value | undefined }
+
+type StatedCost = {
+  /** Kafka's own key, or the id of another input. */
+  readonly key: string
+  /** The safer word of a setting that is no number counts as higher. */
+  readonly if: 'higher' | 'lower'
+  readonly text: string
+  applies?(system: System): boolean
+}
+
+const canDuplicate = ({ owner, value }: System): boolean =>
+  owner === 'producer' && String(value('enable.idempotence')) !== 'true' && Number(value('retries')) > 0
+
+const hasFollowers = ({ value }: System): boolean => value('replicas') !== 1
+
+const BLOCKS = 'The calling thread can block for this long.'
+const WHOLE_HOST = 'It applies to all connections of the host.'
+
+// biome-ignore format: a cost is one line.
+const costs: readonly StatedCost[] = [
+  { key: 'acks', if: 'higher', text: 'Each write waits for the followers.', applies: hasFollowers },
+  { key: 'min.insync.replicas', if: 'higher', text: 'Writes fail while fewer replicas than this are in sync.' },
+  { key: 'min.insync.replicas', if: 'lower', text: 'An acknowledged record can have fewer copies.' },
+  { key: 'unclean.leader.election.enable', if: 'higher', text: 'Without an in-sync replica, the partition is offline.' },
+  { key: 'replica.lag.time.max.ms', if: 'lower', text: 'A follower that lags for this long can leave the ISR.' },
+  { key: 'replicas', if: 'higher', text: 'The topic needs more disk space and replication traffic.' },
+  { key: 'buffer.memory', if: 'higher', text: 'The producer needs this much heap.' },
+  { key: 'delivery.timeout.ms', if: 'higher', text: 'Waiting records take up buffer.memory for longer.' },
+  { key: 'max.block.ms', if: 'higher', text: BLOCKS },
+  { key: 'default.api.timeout.ms', if: 'higher', text: BLOCKS },
+  { key: 'request.timeout.ms', if: 'lower', text: 'Without idempotence, retries can duplicate records.', applies: canDuplicate },
+  { key: 'request.timeout.ms', if: 'lower', text: 'A slower request is sent again.', applies: ({ owner }) => owner !== 'producer' },
+  { key: 'socket.connection.setup.timeout.ms', if: 'lower', text: 'A slower handshake is retried.' },
+  { key: 'connections.max.idle.ms', if: 'lower', text: 'The client reconnects more often.' },
+  { key: 'metadata.max.age.ms', if: 'lower', text: 'The brokers get more metadata requests.' },
+  { key: 'metadata.recovery.rebootstrap.trigger.ms', if: 'lower', text: 'After this long without metadata, the client closes all connections.' },
+  { key: 'max.poll.interval.ms', if: 'higher', text: 'A hung consumer delays a rebalance this long.' },
+  { key: 'max.poll.interval.ms', if: 'lower', text: 'A longer batch removes its consumer from the group.' },
+  { key: 'partition.assignment.strategy', if: 'higher', text: 'The switch can take 2 rolling restarts.' },
+  { key: 'auto.commit.interval.ms', if: 'lower', text: 'The coordinator gets more commits.' },
+  { key: 'controller.quorum.election.timeout.ms', if: 'lower', text: 'Slower votes start another election.' },
+  { key: 'net.ipv4.tcp_syn_retries', if: 'lower', text: WHOLE_HOST },
+  { key: 'net.ipv4.tcp_retries2', if: 'lower', text: WHOLE_HOST },
+]
+
+/** Sentences. `changed` has the steps in its only variant. */
+export function statedCostsOf(changed: Scenario, steps: readonly Step[]): string[] {
+  const component = componentOf(changed.world.workload)
+  // Kafka turns idempotence off if other settings exclude it.
+  const value = (id: string): Value | undefined =>
+    settingKeys.includes(id)
+      ? effectiveValueOf(changed.variants[0], id, component)?.value
+      : inputOf(changed, id)?.get(changed, 0)
+  const texts = steps.flatMap(({ input, id, from, to }) => {
+    const system = { owner: ownerOf(changed, id), value }
+    const direction = Number(to) < Number(from) ? 'lower' : 'higher'
+    return costs
+      .filter((cost) => cost.key === realKeyOf(input.id) && cost.if === direction && (cost.applies?.(system) ?? true))
+      .map(({ text }) => text)
+  })
+  return [...new Set(texts)]
+}

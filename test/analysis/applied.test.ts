@@ -1,0 +1,83 @@
+// An entry of What to set works when its lines are copied into the properties file of its owner.
+
+import { expect, test } from 'vitest'
+import { optionOf } from '../../src/analysis/causes/advice.ts'
+import { remediesFor } from '../../src/analysis/causes/causeRemedies.ts'
+import { quickReport } from '../../src/analysis/doctor/buildReport.ts'
+import { readInput } from '../../src/analysis/doctor/input/read.ts'
+import { appliedOf } from '../../src/analysis/results/applied.ts'
+import { releaseById } from '../../src/base/kafka/releases.ts'
+import { allPresets } from '../../src/base/scenario/findPreset.ts'
+import { variableInputsOf } from '../../src/base/scenario/inputs/inputs.ts'
+import type { Scenario } from '../../src/base/scenario/scenario.ts'
+import { withOnlyVariant } from '../../src/base/scenario/variantWorld.ts'
+import { parse } from '../../src/entry/library/index.ts'
+import { command } from '../support/command.ts'
+import { modelOf, presetScenario } from '../support/run.ts'
+
+/** All that can be offered for a scenario with 1 variant, whichever of its settings is the cause. */
+function entriesOf(scenario: Scenario) {
+  const model = modelOf(scenario)
+  const inputs = variableInputsOf(scenario)
+  const keys = inputs.flatMap((input) => input.keyIn?.(scenario, 0) ?? [])
+  const explanations = Object.fromEntries(keys.map((key) => [key, { cause: { kind: 'setting', inputs: [key] } }]))
+  return remediesFor(model, scenario, explanations)
+    .flatMap(({ options }) => options.flatMap((values) => optionOf(scenario, model, inputs, values) ?? []))
+    .flatMap(({ scenario: changed, settings }) =>
+      appliedOf(changed, settings).map(({ owner, lines }) => ({ owner, lines, kafka: changed.variants[0].kafka })),
+    )
+}
+
+const components = {
+  producer: 'producer',
+  consumers: 'consumer',
+  'admin client': 'admin',
+  topic: 'topic',
+  brokers: 'broker',
+  controllers: 'broker',
+}
+
+/** The lines that the configuration check rejects, or does not use. */
+function unusedLinesOf({ owner, lines, kafka }): string[] {
+  const component = lines[0].startsWith('request.required.acks') ? 'old-producer' : components[owner]
+  const role = owner === 'controllers' ? ['process.roles=controller'] : []
+  const input = readInput([...role, ...lines].join('\n'), { component })
+  const [{ settings }] = quickReport(input, { kafka }).sections
+  const isUsed = (line: string) =>
+    settings.some(({ key, status }) => line.startsWith(`${key}=`) && ['accepted', 'adjusted'].includes(status))
+  return lines.filter((line) => !line.startsWith('#') && !isUsed(line)).map((line) => `${owner} ${kafka}: ${line}`)
+}
+
+test('the configuration check accepts and uses all lines', { timeout: 180_000 }, () => {
+  const entries = allPresets()
+    .flatMap(({ scenario }) => scenario.variants.flatMap((_, variant) => entriesOf(withOnlyVariant(scenario, variant))))
+    .filter(({ owner, lines, kafka }) => lines.length > 0 && owner !== 'host' && !releaseById(kafka)?.draft)
+  const distinct = [...new Map(entries.map((entry) => [JSON.stringify(entry), entry])).values()]
+  expect(new Set(distinct.map(({ owner }) => owner))).toEqual(new Set(Object.keys(components)))
+  expect([...new Set(distinct.flatMap(unusedLinesOf))]).toEqual([])
+})
+
+const group = (kafka: string, fault: object, config = {}) =>
+  parse({ lab: 'groups', world: { faults: [{ node: 0, at: 5000, ...fault }] }, variants: [{ kafka, config }] })
+const preset = (id: string) => withOnlyVariant(presetScenario(id), 0)
+
+// biome-ignore format: a case is one line.
+test.each([
+  ['consumers', ['request.timeout.ms=15000'], preset('consumers-frozen-leader')],
+  ['controllers', ['broker.session.timeout.ms=6000'], preset('broker-dies')],
+  ['host', ['net.ipv4.tcp_syn_retries=3'], preset('two-dead-of-three')],
+  ['consumers', ['partition.assignment.strategy=org.apache.kafka.clients.consumer.CooperativeStickyAssignor'], preset('slow-member')],
+  ['consumers', [expect.stringMatching(/^# Each consumer needs its own ID/), 'group.instance.id=consumer-1'], preset('my-deploy')],
+  ['consumers', ['session.timeout.ms=45000', 'request.timeout.ms=50000'], group('0.10.0', { kind: 'pause', until: 40_000 })],
+  ['brokers', ['group.consumer.session.timeout.ms=20000', 'group.consumer.min.session.timeout.ms=20000'], group('4.0', { kind: 'crash' }, { 'group.protocol': 'consumer' })],
+])('the %s can get %j', (owner, lines, scenario) =>
+  expect(entriesOf(scenario)).toContainEqual(expect.objectContaining({ owner, lines })),
+)
+
+test('the text and the Markdown card have the owner and the lines', { timeout: 60_000 }, async () => {
+  const [text, card] = [await command(['run', 'broker-dies']), await command(['run', 'broker-dies', '--format', 'md'])]
+  expect(text.stdout).toMatch(/1\. Controllers: broker session 9 s → 6 s\n +broker.session.timeout.ms=6000\n/)
+  expect(card.stdout).toMatch(
+    /1\. Controllers: .*\n +```properties\n +broker.session.timeout.ms=6000\n +```\n +- Writes stop: /,
+  )
+})
