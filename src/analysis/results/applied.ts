@@ -12,7 +12,7 @@ import { declaredSetting, settingKeys } from '../../base/kafka/settings/form.ts'
 import { ASSIGNOR_KEY, assignorClassOf, formerNames, INSTANCE_KEY } from '../../base/kafka/settings/settings.ts'
 import type { Component, Value } from '../../base/kafka/settings/types.ts'
 import type { Settings } from '../../base/kafka/verdicts/types.ts'
-import { numberIn, verdictOf } from '../../base/kafka/verdicts/verdict.ts'
+import { verdictOf } from '../../base/kafka/verdicts/verdict.ts'
 import { formatInputValue, type Input } from '../../base/scenario/inputs/input.ts'
 import { componentOf } from '../../base/scenario/labs.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
@@ -31,6 +31,8 @@ export type Applied = {
   /** The lines for the owner's properties file, or for sysctl.conf. Empty for an upgrade or a change of the design. */
   readonly lines: readonly string[]
 }
+
+const SESSION_KEY = 'session.timeout.ms'
 
 /** The owner of a setting that does not declare one. */
 const usualOwners: { readonly [component in Component]: Owner } = {
@@ -69,15 +71,11 @@ export function realValueOf(key: string, value: Value): string | undefined {
   return key === formerNames.acks && value === 'all' ? '-1' : String(value)
 }
 
-/** The settings without which Kafka rejects these, because their defaults limit them. */
-export function neededWith(component: 'consumer' | 'broker', kafka: string, given: Settings): Settings {
-  const config = { component, kafka, given }
-  const needed = verdictOf(config).rejections.flatMap(({ shape, involved: [first, second] }) => {
-    // Before 2.0, a consumer's request timeout must be longer than its session.
-    if (shape === 'X3') return [[first, String(numberIn(config, second) + 5000)]]
-    return shape === 'ordering' && /\.(min|max)\./.test(second) ? [[second, given[first]]] : []
-  })
-  return Object.fromEntries(needed.filter(([key]) => !(key in given)))
+/** Before 2.0, a consumer starts only if its request timeout is longer than its session. Empty if the default is. */
+export function requestTimeoutFor(kafka: string, session: Value | undefined): Settings {
+  if (session === undefined || releaseById(kafka)?.draft) return {}
+  const { rejections } = verdictOf({ component: 'consumer', kafka, given: { [SESSION_KEY]: String(session) } })
+  return rejections.some(({ shape }) => shape === 'X3') ? { 'request.timeout.ms': String(Number(session) + 5000) } : {}
 }
 
 /** One part for each owner. `changed` has the steps in its first variant. */
@@ -85,14 +83,14 @@ export function appliedOf(changed: Scenario, steps: readonly Step[]): Applied[] 
   return [...groupBy(steps, ({ id }) => ownerOf(changed, id))].map(([owner, own]) => ({
     owner,
     heading: `${capitalize(owner)}: ${own.map(describeStep).join(', ')}`,
-    lines: Object.entries(settingsOf(changed, owner, own)).flatMap(([key, value]) => [
+    lines: Object.entries(settingsOf(changed, own)).flatMap(([key, value]) => [
       ...(key === INSTANCE_KEY ? ['# Each consumer needs its own ID, which it keeps after a restart.'] : []),
       `${key}=${value}`,
     ]),
   }))
 }
 
-function settingsOf(changed: Scenario, owner: Owner, steps: readonly Step[]): Settings {
+function settingsOf(changed: Scenario, steps: readonly Step[]): Settings {
   const entries = steps.flatMap(({ input, to }) => {
     // An upgrade can rename a setting.
     const key = input.keyIn?.(changed, 0)
@@ -100,10 +98,7 @@ function settingsOf(changed: Scenario, owner: Owner, steps: readonly Step[]): Se
     return key && value ? [[realKeyOf(key), value]] : []
   })
   const given: Settings = Object.fromEntries(entries)
-  const component = owner === 'consumers' ? 'consumer' : owner === 'brokers' ? 'broker' : undefined
-  const { kafka } = changed.variants[0]
-  const canCheck = component && entries.length > 0 && !releaseById(kafka)?.draft
-  return canCheck ? { ...given, ...neededWith(component, kafka, given) } : given
+  return { ...given, ...requestTimeoutFor(changed.variants[0].kafka, given[SESSION_KEY]) }
 }
 
 const MIB = 1024 * 1024

@@ -11,7 +11,7 @@ import { verdictOf } from '../../base/kafka/verdicts/verdict.ts'
 import { sourcePresetOf } from '../../base/scenario/findPreset.ts'
 import { componentOf } from '../../base/scenario/labs.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
-import { neededWith, realValueOf } from './applied.ts'
+import { realValueOf, requestTimeoutFor } from './applied.ts'
 
 export type RejectedClient = {
   /** A clause: `the consumer does not start`. */
@@ -61,9 +61,7 @@ function findRejectedClient(scenario: Scenario, variant: number): RejectedClient
 /** A group alone has no input for the request timeout of its consumers. It is taken to be as long as Kafka needs. */
 export function assumedFor({ world, variants }: Scenario, variant: number): Settings {
   const { kafka, config } = variants[variant]
-  const key = 'session.timeout.ms'
-  const session = componentOf(world.workload) === 'group' ? config.group?.[key] : undefined
-  return session === undefined ? {} : neededWith('consumer', kafka, { [key]: String(session) })
+  return componentOf(world.workload) === 'group' ? requestTimeoutFor(kafka, config.group?.['session.timeout.ms']) : {}
 }
 
 function clientsOf(scenario: Scenario, variant: number): Client[] {

@@ -23,7 +23,7 @@ export type Move = {
 }
 
 /** A measure moves if its sum over the cases changes by more than this fraction, and a time by `NOTABLE_MS` in a case. */
-const NOTABLE = 0.15
+export const NOTABLE = 0.15
 const NOTABLE_MS = 250
 /** The events of the cases of one scenario. */
 const EVENTS = 50_000
