@@ -78,6 +78,15 @@ export function requestTimeoutFor(kafka: string, session: Value | undefined): Se
   return rejections.some(({ shape }) => shape === 'X3') ? { 'request.timeout.ms': String(Number(session) + 5000) } : {}
 }
 
+/** A broker starts only if the timeouts of its groups are within their bounds, which are settings too. */
+function boundsFor(kafka: string, given: Settings): Settings {
+  if (!Object.keys(given).some((key) => key.startsWith('group.consumer.'))) return {}
+  const { rejections } = verdictOf({ component: 'broker', kafka, given })
+  return Object.fromEntries(
+    rejections.flatMap(({ involved: [key, bound] }) => (/\.(min|max)\./.test(bound) ? [[bound, given[key]]] : [])),
+  )
+}
+
 /** One part for each owner. `changed` has the steps in its first variant. */
 export function appliedOf(changed: Scenario, steps: readonly Step[]): Applied[] {
   return [...groupBy(steps, ({ id }) => ownerOf(changed, id))].map(([owner, own]) => ({
@@ -98,7 +107,8 @@ function settingsOf(changed: Scenario, steps: readonly Step[]): Settings {
     return key && value ? [[realKeyOf(key), value]] : []
   })
   const given: Settings = Object.fromEntries(entries)
-  return { ...given, ...requestTimeoutFor(changed.variants[0].kafka, given[SESSION_KEY]) }
+  const { kafka } = changed.variants[0]
+  return { ...given, ...requestTimeoutFor(kafka, given[SESSION_KEY]), ...boundsFor(kafka, given) }
 }
 
 const MIB = 1024 * 1024
