@@ -96,7 +96,11 @@ export class Baseline {
     const moved = pairs.filter(
       (each) => way * (failures ? each.failure : each.loss) >= Math.abs(failures || loss) / pairs.length / 2,
     )
-    const shown = moved[0] === pairs[0] ? moved[0] : moved.sort((a, b) => a.loss - b.loss)[moved.length >> 1]
+    // A gain is stated for the run that the user sees, even if other cases gain more.
+    const [first] = pairs
+    const leastGain = Math.max(NOTABLE * first.was.value, measure.unit === 'ms' ? NOTABLE_MS : 0)
+    const gainsToo = way < 0 && first.failure <= 0 && isProblem(measure, first.was) && -first.loss > leastGain
+    const shown = moved[0] === first || gainsToo ? first : moved.sort((a, b) => a.loss - b.loss)[moved.length >> 1]
     const { was, is, where, countedUntil } = shown
     const isSerious = isProblem(measure, was) || isProblem(measure, is) || Math.min(rankOf(was), rankOf(is)) === 0
     if (failures === 0 && (measure.unit === 'ms' ? Math.abs(shown.loss) < NOTABLE_MS : !isSerious)) return undefined

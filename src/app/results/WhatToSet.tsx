@@ -1,7 +1,7 @@
 import type { Advice } from '../../analysis/results/analysis.ts'
 import { limits } from '../../base/scenario/limits.ts'
 import { CopyButton } from '../controls/CopyButton.tsx'
-import { DottedName, withNonBreakingSpaces } from '../controls/RichTextView.tsx'
+import { withNonBreakingSpaces } from '../controls/RichTextView.tsx'
 import { navigateToScenario } from '../state/addressBar.ts'
 import { useAnalysis, useRunCount } from '../state/analysis.ts'
 import { reportLoadError } from '../state/loadError.ts'
@@ -42,7 +42,9 @@ function Entry({ run, variant, advice }: Props & { readonly advice: Advice }) {
           </p>
           {lines.map((line) => (
             <code key={line}>
-              <DottedName text={line} />
+              {line.replace(/=.*/, '')}
+              <wbr />
+              {/=.*/.exec(line)?.[0]}
             </code>
           ))}
         </div>
