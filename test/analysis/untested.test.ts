@@ -268,7 +268,7 @@ describe('a near miss', { timeout: 120_000 }, () => {
     const slow = withFaults('groups', [{ kind: 'slow batch', node: 0, at: 5000, length: 280_000 }])
     const { holds, variants } = verify(slow, { requirements: ['removals = 0'] })
     expect(holds).toBe(true)
-    expect(variants[0].remarks.join(' ')).toMatch(/max.poll.interval.ms \(300 s\) has a margin of about 2\d s/)
+    expect(variants[0].remarks.join(' ')).toMatch(/max.poll.interval.ms \(300 s\) is about 2\d s above/)
   })
 })
 

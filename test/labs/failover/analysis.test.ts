@@ -45,5 +45,5 @@ test('if a follower stalls in a large run, the cause is its timeout and not acks
     JSON.stringify({ lab: 'failover', until: 'auto', world, variants: [{ kafka: '3.9' }] }),
   )
   expect(stdout).toContain('Cause (setting): replica.lag.time.max.ms')
-  expect(stdout).toContain('replica.lag.time.max.ms 30 s → 10 s')
+  expect(stdout).toMatch(/Brokers: .* 30 s → 10 s\n +replica\.lag\.time\.max\.ms=10000/)
 })

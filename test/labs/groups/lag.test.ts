@@ -25,7 +25,7 @@ test.each(['1 h', '2 h'])('a stuck group falls behind by all records that arrive
 test('the poll interval to set has a margin', async () => {
   const scenario = groupWith('20 min', { timePerRecord: 1000, recordEvery: 10_000, backlog: 1000 })
   const { stdout } = await command('run -', JSON.stringify({ ...scenario, measure: 'removals' }))
-  expect(stdout).toMatch(/max\.poll\.interval\.ms 300 s → 1200 s/)
+  expect(stdout).toMatch(/300 s → 1200 s\n +max\.poll\.interval\.ms=1200000/)
 })
 
 test('a safe range that starts at the time of a batch names the value that has a margin', () => {
