@@ -2,8 +2,9 @@
 //
 // A lab lists the changes that operators usually make, with values that are known to be safe. It cannot foresee every
 // cause. For example, a client whose known brokers are all replaced waits 300 s, because of
-// metadata.recovery.rebootstrap.trigger.ms. So the named setting is tried too: at its default, at a clearly shorter
-// value, and last at a longer one. A direction that the lab has a remedy for is left to that remedy.
+// metadata.recovery.rebootstrap.trigger.ms. So the named setting is tried too: at its default, and at a clearly
+// shorter value. A direction that the lab has a remedy for is left to that remedy. So is a shorter limit, such as
+// a session timeout, because the lab knows which pause it must still survive.
 
 import { groupBy } from '../../base/core/groupBy.ts'
 import { declaredSetting, settingKeys } from '../../base/kafka/settings/form.ts'
@@ -46,33 +47,21 @@ export function remediesFor(
     )
   const derived = [...groupBy(causes, ({ input }) => input)].flatMap(([input, own]): Remedy[] => {
     if (!input?.bounds || !settingKeys.includes(input.id)) return []
-    const optionsOf = (values: readonly number[]): RemedyValues[] =>
-      values.filter((value) => !isListed(input.id, value)).map((value) => ({ [input.id]: value }))
-    const { usual, longer } = valuesToTry(scenario, input)
-    const measures = own.map(({ measure }) => measure)
-    return [
-      { options: optionsOf(usual), avoids: Object.keys(explanations), reduces: measures },
-      { options: optionsOf(longer), avoids: measures, isLastResort: true },
-    ]
+    const options = valuesToTry(scenario, input)
+      .filter((value) => !isListed(input.id, value))
+      .map((value) => ({ [input.id]: value }))
+    return [{ options, avoids: Object.keys(explanations), reduces: own.map(({ measure }) => measure) }]
   })
-  return [
-    ...listed.filter(({ mayFail }) => mayFail),
-    ...derived.filter(({ isLastResort }) => !isLastResort),
-    ...listed.filter(({ mayFail }) => !mayFail),
-    ...derived.filter(({ isLastResort }) => isLastResort),
-  ]
+  return [...listed.filter(({ mayFail }) => mayFail), ...derived, ...listed.filter(({ mayFail }) => !mayFail)]
 }
 
-function valuesToTry(scenario: Scenario, input: Input): { usual: number[]; longer: number[] } {
+function valuesToTry(scenario: Scenario, input: Input): number[] {
   const key = input.keyIn?.(scenario, 0) ?? input.id
   const now = Number(input.get(scenario, 0))
   const byDefault = Number(settingOf(scenario.variants[0].kafka, key, componentOf(scenario.world.workload))?.default)
-  const isTime = input.bounds?.unit === 'ms'
-  const shorter = SHORTER_MS.filter((ms) => isTime && 2 * ms <= now).slice(0, 1)
+  const canBeShorter = input.bounds?.unit === 'ms' && !limitKeys.includes(successorKeys[key] ?? realKeyOf(key))
+  const shorter = SHORTER_MS.filter((ms) => canBeShorter && 2 * ms <= now).slice(0, 1)
   const isSafe = (value: number): boolean =>
     value > 0 && value !== now && !declaredSetting(key).weakens?.(String(now), String(value))
-  return {
-    usual: [...new Set([byDefault, ...shorter])].filter(isSafe),
-    longer: ROUND_TIMES.filter((ms) => isTime && ms >= 2 * now && ms <= 4 * now).slice(0, 2),
-  }
+  return [...new Set([byDefault, ...shorter])].filter(isSafe)
 }

@@ -21,7 +21,7 @@ const SHORTER = 0.8
 const SEARCH_STEPS = 5
 
 /** The settings that a wait, a batch or a backlog must stay below. */
-const limitKeys = [
+export const limitKeys = [
   'delivery.timeout.ms',
   'max.block.ms',
   'buffer.memory',
