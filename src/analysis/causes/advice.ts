@@ -247,6 +247,7 @@ function adviceOf(own: Baseline, confirmed: Confirmed, main: string): Advice {
     measure: move.id,
     requirement: formatRequirement(usualRequirementOf(scenario, move.id, move.after[move.after.length - 1].value)),
     result: shown.map((each) => describeMove(scenario, each)).join(', ') + scope,
+    shortResult: describeMove(scenario, shown[0]) + scope,
     note: isPartial ? 'It helps in most runs, but not in the worst.' : remedy.noteFor?.(scenario),
     ...(verified && { verified }),
     costs: [...costs.map(costOf), ...statedCostsOf(scenario, settings).map((text) => ({ text, measures: [] }))],

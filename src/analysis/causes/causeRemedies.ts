@@ -8,14 +8,16 @@
 
 import { groupBy } from '../../base/core/groupBy.ts'
 import { declaredSetting, settingKeys } from '../../base/kafka/settings/form.ts'
-import { settingOf } from '../../base/kafka/settings/settings.ts'
+import { settingOf, successorKeys } from '../../base/kafka/settings/settings.ts'
 import type { Input } from '../../base/scenario/inputs/input.ts'
 import { variableInputsOf } from '../../base/scenario/inputs/inputs.ts'
 import { componentOf } from '../../base/scenario/labs.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import type { VariantAnswer } from '../results/analysis.ts'
+import { realKeyOf } from '../results/applied.ts'
 import type { LabModel } from '../results/labModel.ts'
-import { type Present, type Remedy, type RemedyValues, ROUND_TIMES } from '../results/remedy.ts'
+import type { Present, Remedy } from '../results/remedy.ts'
+import { limitKeys } from '../trials/nearMiss.ts'
 
 /** A long timeout is tried at the first of these that is at most half of it. Shorter ones need the care of a lab. */
 const SHORTER_MS = [30_000, 10_000]

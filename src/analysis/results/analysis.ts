@@ -33,6 +33,8 @@ export type Advice = {
   readonly requirement: string
   /** What improves: `Failed: 801 → 0`. */
   readonly result: string
+  /** The same with only its first measure, for where there is little room. */
+  readonly shortResult: string
   /** A case that shows it, if the run on the screen lacks the problem. */
   readonly example?: ShownCase | undefined
   /** A sentence about what it leaves open. */

@@ -49,7 +49,7 @@ function Entry({ run, variant, advice }: Props & { readonly advice: Advice }) {
           ))}
         </div>
       ))}
-      <p title={advice.verified}>{withNonBreakingSpaces(advice.result)}</p>
+      <p title={`${advice.result}. ${advice.verified ?? ''}`.trim()}>{withNonBreakingSpaces(advice.shortResult)}</p>
       {advice.note && <p className="quiet">{advice.note}</p>}
       {advice.costs.map(({ text, scenario }) => (
         <p key={text} className="quiet">
