@@ -1,0 +1,125 @@
+// A change as an operator applies it: who sets it, with Kafka's own key and a value that Kafka accepts.
+//
+// A scenario keeps all settings in one list, and has its own words for some. For example, a failover has
+// `consumer.request.timeout.ms`, which no Kafka client reads. It is applied as `request.timeout.ms` in the
+// configuration of the consumers. Every output that tells a user what to set takes its lines from `appliedOf`.
+
+import { groupBy } from '../../base/core/groupBy.ts'
+import { capitalize } from '../../base/core/text/grammar.ts'
+import { releaseById } from '../../base/kafka/releases.ts'
+import { withoutPrefix } from '../../base/kafka/settings/consumerKeys.ts'
+import { declaredSetting, settingKeys } from '../../base/kafka/settings/form.ts'
+import { ASSIGNOR_KEY, assignorClassOf, formerNames, INSTANCE_KEY } from '../../base/kafka/settings/settings.ts'
+import type { Component, Value } from '../../base/kafka/settings/types.ts'
+import type { Settings } from '../../base/kafka/verdicts/types.ts'
+import { verdictOf } from '../../base/kafka/verdicts/verdict.ts'
+import { formatInputValue, type Input } from '../../base/scenario/inputs/input.ts'
+import { componentOf } from '../../base/scenario/labs.ts'
+import type { Scenario } from '../../base/scenario/scenario.ts'
+
+/** Who sets a value. `design` is for what no configuration file has, such as the number of consumers. */
+export type Owner = 'producer' | 'consumers' | 'admin client' | 'topic' | 'brokers' | 'controllers' | 'host' | 'design'
+
+/** A change of one input. `id` is the key in force. */
+export type Step = { readonly input: Input; readonly id: string; readonly from: Value; readonly to: Value }
+
+/** The part of a change that has one owner. */
+export type Applied = {
+  readonly owner: Owner
+  /** `Controllers: broker session 9 s → 6 s`. */
+  readonly heading: string
+  /** The lines for the owner's properties file, or for sysctl.conf. Empty for an upgrade or a change of the design. */
+  readonly lines: readonly string[]
+}
+
+const SESSION_KEY = 'session.timeout.ms'
+
+/** The owner of a setting that does not declare one. */
+const usualOwners: { readonly [component in Component]: Owner } = {
+  producer: 'producer',
+  consumer: 'consumers',
+  admin: 'admin client',
+  controller: 'controllers',
+  topic: 'producer',
+  group: 'consumers',
+  cluster: 'producer',
+}
+const declaredOwners = { topic: 'topic', broker: 'brokers', controller: 'controllers' } as const
+
+/** `id` is that of an input. */
+export function ownerOf(scenario: Scenario, id: string): Owner {
+  const component = componentOf(scenario.world.workload)
+  if (settingKeys.includes(id)) {
+    const { owners, isOfGroup } = declaredSetting(id)
+    return owners ? declaredOwners[owners[0]] : isOfGroup ? 'consumers' : usualOwners[component]
+  }
+  if (id.startsWith('tcp_')) return 'host'
+  if (id === 'replicas') return 'topic'
+  if (id === 'kafka' && component === 'topic') return 'brokers'
+  // These labs have one release for the clients and the brokers.
+  if (component === 'cluster' || component === 'group') return 'design'
+  return /^(kafka|bootstrapServers|call\..*timeout)$/.test(id) ? usualOwners[component] : 'design'
+}
+
+/** The name that Kafka or Linux has for a key of a scenario. */
+export const realKeyOf = (key: string): string => (key.startsWith('tcp_') ? `net.ipv4.${key}` : withoutPrefix(key))
+
+/** A scenario has its own short words for some values. Undefined if the word means that the setting is absent. */
+export function realValueOf(key: string, value: Value): string | undefined {
+  if (key === ASSIGNOR_KEY) return assignorClassOf(String(value))
+  if (key === INSTANCE_KEY) return value === 'none' ? undefined : 'consumer-1'
+  return key === formerNames.acks && value === 'all' ? '-1' : String(value)
+}
+
+/** Before 2.0, a consumer starts only if its request timeout is longer than its session. Empty if the default is. */
+export function requestTimeoutFor(kafka: string, session: Value | undefined): Settings {
+  if (session === undefined || releaseById(kafka)?.draft) return {}
+  const { rejections } = verdictOf({ component: 'consumer', kafka, given: { [SESSION_KEY]: String(session) } })
+  return rejections.some(({ shape }) => shape === 'X3') ? { 'request.timeout.ms': String(Number(session) + 5000) } : {}
+}
+
+/** A broker starts only if the timeouts of its groups are within their bounds, which are settings too. */
+function boundsFor(kafka: string, given: Settings): Settings {
+  if (!Object.keys(given).some((key) => key.startsWith('group.consumer.'))) return {}
+  const { rejections } = verdictOf({ component: 'broker', kafka, given })
+  return Object.fromEntries(
+    rejections.flatMap(({ involved: [key, bound] }) => (/\.(min|max)\./.test(bound) ? [[bound, given[key]]] : [])),
+  )
+}
+
+/** One part for each owner. `changed` has the steps in its first variant. */
+export function appliedOf(changed: Scenario, steps: readonly Step[]): Applied[] {
+  return [...groupBy(steps, ({ id }) => ownerOf(changed, id))].map(([owner, own]) => ({
+    owner,
+    heading: `${capitalize(owner)}: ${own.map(describeStep).join(', ')}`,
+    lines: Object.entries(settingsOf(changed, own)).flatMap(([key, value]) => [
+      ...(key === INSTANCE_KEY ? ['# Each consumer needs its own ID, which it keeps after a restart.'] : []),
+      `${key}=${value}`,
+    ]),
+  }))
+}
+
+function settingsOf(changed: Scenario, steps: readonly Step[]): Settings {
+  const entries = steps.flatMap(({ input, to }) => {
+    // An upgrade can rename a setting.
+    const key = input.keyIn?.(changed, 0)
+    const value = key && realValueOf(key, to)
+    return key && value ? [[realKeyOf(key), value]] : []
+  })
+  const given: Settings = Object.fromEntries(entries)
+  const { kafka } = changed.variants[0]
+  return { ...given, ...requestTimeoutFor(kafka, given[SESSION_KEY]), ...boundsFor(kafka, given) }
+}
+
+const MIB = 1024 * 1024
+
+/** `request timeout 30 s → 10 s`. */
+function describeStep({ input, from, to }: Step): string {
+  const name = input.label
+    .replace(/^Consumer /, '')
+    .replace(/^(?!Kafka)[A-Z](?=[a-z]+\b)/, (first) => first.toLowerCase())
+  const values = [from, to].map((value) =>
+    input.note === 'bytes' && Number(value) % MIB === 0 ? `${Number(value) / MIB} MiB` : formatInputValue(input, value),
+  )
+  return `${name} ${values.join(' → ')}`
+}
