@@ -63,7 +63,7 @@ test.each([
 
 test.each([
   ['lucky-first-broker', /Kafka 2.6: .*latency.*Kafka 2.6: Better in \d+ of 100/],
-  ['one-dead-server', /Kafka 2.3: .*latency.*Kafka 2.7: .*setup.timeout.ms/],
+  ['one-dead-server', /Kafka 2.3: .*max.block.ms.*Kafka 2.7: .*setup.timeout.ms/],
   ['pre-vote-blamed-for-chance', /Kafka 4.4: Better in 48 of 100 runs\.$/],
 ])('chance decides: %s', (name, facts) => {
   const { reason, chanceDecides } = analyze(scenarioOf(name))
@@ -87,7 +87,7 @@ test('the spread is that of plain runs with the seeds 1 to 100', () => {
 test('with the same first broker, the release decides', () => {
   const scenario = scenarioOf('one-dead-server')
   const { headline, reason } = analyze({ ...scenario, world: { ...scenario.world, firstBroker: 0 } })
-  expect(headline).toMatch(/after 60 s with Kafka 2.3.*after 10 s with Kafka 2.7/)
+  expect(headline).toMatch(/Kafka 2.3: .*fails after 60 s.*Kafka 2.7: .*after 10 s/)
   expect(reason).not.toMatch(/chance/i)
 })
 

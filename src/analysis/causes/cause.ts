@@ -1,13 +1,14 @@
 // Finds the cause of a variant's result: it gathers the evidence, and applies the rules in their order.
 
 import type { Experiment } from '../../base/runs/trial.ts'
+import type { Input } from '../../base/scenario/inputs/input.ts'
 import type { SwitchName } from '../../base/scenario/scenario.ts'
 import type { Cause } from '../results/analysis.ts'
 import type { Tester } from '../trials/tester.ts'
 import { candidatesOf } from './candidates.ts'
 import type { CauseRuleName, Evidence } from './causeRules.ts'
 import { causeRules } from './causeRules.ts'
-import { faultId, scaledValues } from './changes.ts'
+import { changesTo, faultId, scaledValues } from './changes.ts'
 import { neededFaults } from './neededFaults.ts'
 import type { Effect } from './search.ts'
 import { LARGE_GAIN, type OtherCases, Search, SMALL_GAIN } from './search.ts'
@@ -54,9 +55,10 @@ export function* findCause(subject: CauseSubject, tester: Tester, others: OtherC
     if (!picked) continue
     const main = picked === 'faults' ? undefined : picked
     const cause = causeFrom(found, main)
-    // Two last stages add no cause. They let the explanation say what does not help.
+    // The last stages add no cause. They let the explanation say what does not help.
     const isSure = cause.kind !== 'fault' || (yield* tryAllTimeouts(found, tester))
     if (fails) yield* tryMuchLongerLimit(found, main)
+    if (isWait && main && main.gain < 0 && faults.length > 0) yield* tryTwoShorterTimeouts(found)
     return { ...tested, cause, rule: name, main, isComplete: search.isComplete && isSure }
   }
   return { ...nothing, ...tested, isComplete: search.isComplete }
@@ -73,14 +75,24 @@ function causeFrom({ subject, faults }: Evidence, main: Effect | undefined): Cau
  * not show in the trace, so it is also tried at a third of the wait. False if the budget is too small to try them all.
  */
 function* tryAllTimeouts({ subject, search, durations }: Evidence, tester: Tester): Experiment<boolean> {
-  const { scenario, base, measure, isTime } = subject
+  const { scenario } = subject
   if (!tester.allows(3 * durations.length)) return false
-  const third = isTime ? Number(((base.readings[measure]?.value ?? 0) / 3).toPrecision(1)) : 0
-  yield* search.set(durations, (input) => [
-    ...scaledValues(scenario, input, [0.5, 2]),
-    ...(third >= 1 && Number(input.get(scenario, 0)) > 2 * third ? [third] : []),
-  ])
+  yield* search.set(durations, (input) => [...scaledValues(scenario, input, [0.5, 2]), ...shortValues(subject, input)])
   return true
+}
+
+/** A third of the wait, in ms, if the input is much longer. */
+function shortValues({ scenario, base, measure, isTime }: CauseSubject, input: Input): number[] {
+  const third = isTime ? Number(((base.readings[measure]?.value ?? 0) / 3).toPrecision(1)) : 0
+  return third >= 1 && Number(input.get(scenario, 0)) > 2 * third ? [third] : []
+}
+
+/** Of 2 timeouts that follow each other, a shorter one alone may only give the other more time. */
+function* tryTwoShorterTimeouts({ subject, search, suspects, durations }: Evidence): Experiment<void> {
+  const both = suspects
+    .filter((input) => durations.includes(input))
+    .flatMap((input) => changesTo(subject.scenario, input, shortValues(subject, input)))
+  if (both.length >= 2) yield* search.try([both.slice(0, 2)])
 }
 
 /** Shows whether a longer timeout avoids a failure, or only delays it. */

@@ -30,7 +30,7 @@ import { delaysFailure } from './cause.ts'
 import type { Change } from './changes.ts'
 import { idInForce, isLimit } from './changes.ts'
 import { latestReleaseOf } from './releases.ts'
-import { FULL_GAIN, SMALL_GAIN } from './search.ts'
+import { FULL_GAIN, LARGE_GAIN, SMALL_GAIN } from './search.ts'
 import type { CauseSubject } from './subject.ts'
 
 const MAX_WORDS = 25
@@ -206,6 +206,8 @@ function conclusionOf(
     effects.every(({ gain }) => gain < FULL_GAIN) &&
     effects.some((effect) => effect.changes[0].id === main?.changes[0].id && delaysFailure(subject, effect))
   if (isHopeless) return 'A longer timeout only delays the failure.'
+  const pair = (main?.gain ?? 0) < 0 && effects.find(({ changes, gain }) => changes.length > 1 && gain >= LARGE_GAIN)
+  if (pair) return `It takes a shorter ${pair.changes.map(({ id }) => id).join(' and a shorter ')} to change it much.`
   const helps = effects.some(({ changes: [{ input }], gain }) => input && isLimit(input) && gain >= SMALL_GAIN)
   const isSure = cause.kind === 'fault' && isComplete && !isCutOff && !helps
   return isSure ? `No timeout ${isTime ? 'shortens this wait' : 'lowers this count'}.` : undefined

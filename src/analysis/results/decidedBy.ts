@@ -4,7 +4,7 @@ import { code, type RichText, toPlainText } from '../../base/core/text/richText.
 import { withoutPrefix } from '../../base/kafka/settings/consumerKeys.ts'
 import { labOf } from '../../base/scenario/labs.ts'
 import { type Decider, nameOf } from './analysis.ts'
-import { measureOf } from './measures.ts'
+import { isProblem, measureOf } from './measures.ts'
 import { type Run, waitsIn } from './run.ts'
 import { partsOf, sharesOf } from './wait.ts'
 
@@ -20,9 +20,14 @@ export type ProblemCause = {
 /** The main result comes first. Empty without an analysis. */
 export function problemCausesOf(run: Run, variant: number): ProblemCause[] {
   const { measures } = labOf(run.scenario)
-  const all = Object.entries(run.analysis?.answers[variant].explanations ?? {}).flatMap(([id, { deciders }]) =>
+  const explanations = Object.entries(run.analysis?.answers[variant].explanations ?? {})
+  // Next to a problem that only other runs have, the ordinary result of this one needs no cause.
+  const hidden = run.analysis?.answers[variant].sometimes?.id
+  const needsCause = (id: string): boolean =>
+    id === hidden || explanations[0][0] !== hidden || isProblem(measures[id], run.readings[variant][id])
+  const all = explanations.flatMap(([id, { deciders }]) =>
     deciders
-      .slice(0, 1)
+      .slice(0, Number(needsCause(id)))
       .map(withKafkaKey)
       .map((decider) => ({ id, problem: measures[id].column, decider, cause: describeDecider(decider) })),
   )

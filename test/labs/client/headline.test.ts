@@ -119,13 +119,13 @@ describe('edited scenarios', () => {
       'a leader that never returns',
       scenarioOf({ faults: [fault(1, 'stop', 1000)], ...leader }, ['0.9'], ['3.9']),
       'In both variants, the client never reconnects to its leader',
-      'Broker 1 stops from 1 s.',
+      'Kafka 0.9: Broker 1 stops from 1 s. Kafka 3.9: Broker 1 stops from 1 s. No timeout shortens this wait.',
     ],
     [
       'a run that reaches its event limit',
       scenarioOf({ latency: 0, faults: [fault(1, 'refuse')] }, ['2.6', noBackoff], ['2.7']),
       'Kafka 2.6 (reconnect backoff 0 ms, 2 more differences): The run stops at 0 ms, before there is a result',
-      'Kafka 2.6 (reconnect backoff 0 ms, 2 more differences): No result to test. Kafka 2.7: Broker 1 refuses connections. No timeout shortens this wait. send() blocks: max.block.ms=60000.',
+      'Kafka 2.6 (reconnect backoff 0 ms, 2 more differences): No result to test. Kafka 2.7: Broker 1 refuses connections. No timeout shortens this wait.',
     ],
   ])('%s', (_, scenario, headline, reason) => {
     expect(textsOf(scenario)).toEqual([headline, reason])

@@ -19,7 +19,10 @@ export const suspectsOf = (event: keyof typeof suspects, world: GroupWorld): str
 /** For a consumer whose session expires. A process that has ended sends no heartbeat at any interval. */
 export function sessionSuspectsOf(consumer: number, world: GroupWorld): string[] {
   const hasEnded = world.faults.some((fault) => fault.consumer === consumer && endsProcess(fault.kind))
-  return [keyInForce(keys.sessionTimeout, world), ...(hasEnded ? [] : suspectsOf('heartbeat', world))]
+  const [session, heartbeat] = [keys.sessionTimeout, keys.heartbeatInterval].map((key) => keyInForce(key, world))
+  // Kafka's documentation asks for at least 3 heartbeats in a session.
+  const isRare = 3 * world.config.heartbeatInterval > world.config.sessionTimeout
+  return hasEnded ? [session] : isRare ? [heartbeat, session] : [session, heartbeat]
 }
 
 /** Whether a consumer's process ends and starts again, without the id that would let it replace its old member. */
