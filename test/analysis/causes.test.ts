@@ -22,6 +22,7 @@ function findingOf(run, measure, trials = 200) {
 }
 
 const examples = [
+  ['the fault is a wrong configuration', 'wrong-address', 'slowest', 'fault.1.length'],
   ['the wait ends with the fault', 'majority-down', 'leaderless', 'fault.1.length'],
   ['a timer ends the wait', 'stalled-follower', 'outage', 'replica.lag.time.max.ms'],
   ['a suspect changes the result', 'killed-during-patching', 'outage', 'min.insync.replicas'],
@@ -52,6 +53,8 @@ test.each([
   ['burst-after-stall', { readGap: 'max.poll.', rebalances: 'max.poll.', outage: 'replica.lag.time.max.ms' }],
   ['frozen-broker-full-buffer', { outage: 'request.timeout.ms', blocked: 'buffer.memory' }],
   ['idle-drop-blames-metadata-age', { slowest: 'tcp_retries2' }],
+  ['slow-coordinator-load', { readGap: 'loadTime' }],
+  ['lagging-follower-then-leader', { outage: 'fault.' }],
   ['no-spare-consumer', { lagGrowth: 'nodes' }],
 ])('the causes of %s are %j', { timeout: 90_000 }, (name, causes) => {
   const run = caseRun(name)

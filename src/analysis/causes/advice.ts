@@ -53,7 +53,7 @@ export function* adviceFor(model: LabModel, scenario: Scenario, answer: VariantA
   // First what removes the headline's problem, in the order of the remedies. Then what makes it smaller.
   const placeOf = ({ move, moves, remedy, verified, settings }: Confirmed): number => {
     const gain = moves.find(({ id, isWorse }) => id === main && !isWorse)
-    if (gain && (gain.is.value === 0 || (verified && gain === move))) return remedies.indexOf(remedy)
+    if (gain && verified && (gain.is.value === 0 || gain === move)) return remedies.indexOf(remedy)
     return remedies.length + (!gain ? 3 : verified ? 0 : settings[0].id === cause ? 1 : 2)
   }
   return found
@@ -238,6 +238,8 @@ function adviceOf(own: Baseline, confirmed: Confirmed, main: string): Advice {
   const scope =
     move.where !== first.where ? ' in some runs' : isOpen ? ` in a run of ${formatRunLength(first.until)}` : ''
   const isPartial = !verified && !helpsWorstCase(move)
+  const isUnsure = !verified && shown.some(({ id, is }) => is.value === 0 && measures[id].unit === 'count')
+  const unsure = isUnsure ? 'With other timings, the count can be above 0.' : undefined
   const label = formatList(settings.map(({ input, to }) => describeValue(input, to, [to])))
   return {
     settings,
@@ -248,7 +250,7 @@ function adviceOf(own: Baseline, confirmed: Confirmed, main: string): Advice {
     requirement: formatRequirement(usualRequirementOf(scenario, move.id, move.after[move.after.length - 1].value)),
     result: shown.map((each) => describeMove(scenario, each)).join(', ') + scope,
     shortResult: describeMove(scenario, shown[0]) + scope,
-    note: isPartial ? 'It helps in most runs, but not in the worst.' : remedy.noteFor?.(scenario),
+    note: isPartial ? 'It helps in most runs, but not in the worst.' : (unsure ?? remedy.noteFor?.(scenario)),
     ...(verified && { verified }),
     costs: [...costs.map(costOf), ...statedCostsOf(scenario, settings).map((text) => ({ text, measures: [] }))],
   }

@@ -5,15 +5,19 @@ import type { Trace } from '../../base/core/trace/trace.ts'
 import { armedByOf, causeOf, ruleOf, timeOfRow } from '../../base/core/trace/trace.ts'
 import type { Input } from '../../base/scenario/inputs/input.ts'
 import type { LabModel } from '../results/labModel.ts'
-import { partsOf, sharesOf, type WaitPart } from '../results/wait.ts'
+import { isTimeoutKey, partsOf, sharesOf, type WaitPart } from '../results/wait.ts'
 import { factorsOf, idInForce, isDuration, isLimit } from './changes.ts'
 import type { CauseSubject } from './subject.ts'
 
 export type Candidates = {
   /** The settings that end a large part of the wait, the largest first. Empty for a count. */
   readonly timers: readonly Input[]
-  /** Whether the end of a fault ends the largest part. */
-  readonly waitsForFault: boolean
+  /** What ends the largest part, and its fraction of the wait. */
+  readonly largestPart: {
+    readonly timer: Input | undefined
+    readonly endsWithFault: boolean
+    readonly fraction: number
+  }
   /**
    * The settings that the lab's statements name, and any other input that they name before those. Then come the timeouts
    * that expire within a large part of the wait.
@@ -50,7 +54,11 @@ export function candidatesOf(model: LabModel, { scenario, measure, isTime, base,
   const acting = inputsNamed([...timersOf(shares), ...settingsBehind(trace, row)])
   return {
     timers: inputsNamed(timersOf(largeShares)),
-    waitsForFault: shares[0]?.rule === rules[INJECTED_FAULT],
+    largestPart: {
+      timer: inputsNamed(timersOf(shares.slice(0, 1))).at(0),
+      endsWithFault: shares[0]?.rule === rules[INJECTED_FAULT],
+      fraction: (shares.at(0)?.total ?? 0) / (value || 1),
+    },
     suspects,
     acting: suspects.filter((input) => acting.includes(input)),
     conditions: {
@@ -71,7 +79,7 @@ function timeoutsIn(trace: Trace, { from, to }: Pick<WaitPart, 'from' | 'to'>, l
   const keys = new Set<string>()
   for (let row = 0; row < trace.rows && timeOfRow(trace, row) <= to; row++) {
     const { setting } = ruleOf(trace, row)
-    const armedBy = setting?.includes('timeout') ? armedByOf(trace, row) : -1
+    const armedBy = setting && isTimeoutKey(setting) ? armedByOf(trace, row) : -1
     const armedAt = armedBy < 0 ? -1 : timeOfRow(trace, armedBy)
     if (setting && armedAt >= from && timeOfRow(trace, row) - armedAt >= least) keys.add(setting)
   }

@@ -4,6 +4,7 @@ import type { Experiment } from '../../base/runs/trial.ts'
 import type { Input } from '../../base/scenario/inputs/input.ts'
 import type { SwitchName } from '../../base/scenario/scenario.ts'
 import type { Cause } from '../results/analysis.ts'
+import { correctionOf } from '../trials/faults.ts'
 import type { Tester } from '../trials/tester.ts'
 import { candidatesOf } from './candidates.ts'
 import type { CauseRuleName, Evidence } from './causeRules.ts'
@@ -56,7 +57,10 @@ export function* findCause(subject: CauseSubject, tester: Tester, others: OtherC
     const main = picked === 'faults' ? undefined : picked
     const cause = causeFrom(found, main)
     // The last stages add no cause. They let the explanation say what does not help.
-    const isSure = cause.kind !== 'fault' || (yield* tryAllTimeouts(found, tester))
+    const isSure =
+      cause.kind !== 'fault' ||
+      correctionOf(subject.scenario, faults) !== undefined ||
+      (yield* tryAllTimeouts(found, tester))
     if (fails) yield* tryMuchLongerLimit(found, main)
     if (isWait && main && main.gain < 0 && faults.length > 0) yield* tryTwoShorterTimeouts(found)
     return { ...tested, cause, rule: name, main, isComplete: search.isComplete && isSure }

@@ -3,6 +3,8 @@
 import type { Experiment } from '../../base/runs/trial.ts'
 import type { Input } from '../../base/scenario/inputs/input.ts'
 import { isBad, rankOf } from '../results/measures.ts'
+import { isTimeoutKey } from '../results/wait.ts'
+import { correctionOf } from '../trials/faults.ts'
 import type { Candidates } from './candidates.ts'
 import {
   changesTo,
@@ -15,7 +17,7 @@ import {
 } from './changes.ts'
 import { MAX_SEPARATE_FAULTS } from './neededFaults.ts'
 import type { Effect, Search } from './search.ts'
-import { FULL_GAIN, LARGE_GAIN } from './search.ts'
+import { FULL_GAIN, LARGE_GAIN, SMALL_GAIN } from './search.ts'
 import type { CauseSubject } from './subject.ts'
 
 export type Evidence = Candidates & {
@@ -33,6 +35,7 @@ export type Evidence = Candidates & {
 export type Picked = Effect | 'faults' | undefined
 
 export const causeRules = [
+  { name: 'the fault is a wrong configuration', pick: wrongConfiguration },
   { name: 'the wait ends with the fault', pick: waitEndsWithFault },
   { name: 'a timer ends the wait', pick: timerEndsWait },
   { name: 'a suspect changes the result', pick: suspectChangesResult },
@@ -51,22 +54,28 @@ const FAR = [4, 0.1, 10]
 /** A much larger or smaller value says little about the present one, so it needs this gain. */
 const FAR_GAIN = 0.75
 
+// biome-ignore lint/correctness/useYield: the removal of the faults was its trial.
+function* wrongConfiguration({ subject: { scenario }, faults, search }: Evidence): Experiment<Picked> {
+  return search.isComplete && correctionOf(scenario, faults) ? 'faults' : undefined
+}
+
 function* waitEndsWithFault(found: Evidence): Experiment<Picked> {
-  if (!found.isWait || !found.waitsForFault || found.faults.length === 0) return undefined
+  if (!found.isWait || !found.largestPart.endsWithFault || found.faults.length === 0) return undefined
   return (yield* followsFaultLength(found)) ?? 'faults'
 }
 
-/** The trace and the trial agree, so the gain is no accident. */
-function* timerEndsWait({ subject, isWait, timers, search }: Evidence): Experiment<Picked> {
+/** The trace and the trial agree, so the gain is no accident. Half of the largest part's timer must save a quarter of that part. */
+function* timerEndsWait({ subject, isWait, timers, largestPart, search }: Evidence): Experiment<Picked> {
   for (const timer of isWait ? timers.filter(({ bounds }) => bounds) : []) {
     const [halved] = yield* search.scale([timer], [0.5])
-    if (halved && halved.gain >= LARGE_GAIN && !weakensGuarantee(subject.scenario, halved.changes[0])) return halved
+    const least = LARGE_GAIN * (timer === largestPart.timer ? largestPart.fraction : 1)
+    if (halved && halved.gain >= least && !weakensGuarantee(subject.scenario, halved.changes[0])) return halved
   }
   return undefined
 }
 
 function* suspectChangesResult(found: Evidence): Experiment<Picked> {
-  const { subject, search, suspects, timers, enough } = found
+  const { subject, search, suspects, timers, isWait, enough } = found
   const { scenario, base, measure } = subject
   // A wait that never ends shows no gain until a change ends it, so it gets only the largest changes.
   const neverEnds = subject.isTime && base.readings[measure]?.isEndless === true
@@ -81,7 +90,7 @@ function* suspectChangesResult(found: Evidence): Experiment<Picked> {
     if (!isBad(base.readings[measure])) continue
     const far = yield* search.set([suspect], (input) => [
       ...defaultValues(scenario, input),
-      ...scaledValues(scenario, input, neverEnds ? FAR.slice(1) : FAR),
+      ...scaledValues(scenario, input, neverEnds ? [0.1, 10] : isWait ? [4] : FAR),
     ])
     // A tenth of a timeout can cut a wait by 90%, and 10 times as much can make a repeating problem rare. It is still there.
     const isProportional = !subject.isTime && !(subject.repeats && isLimit(suspect))
@@ -118,20 +127,26 @@ function* timeoutsActTogether({ subject, search, suspects }: Evidence): Experime
 
 /** No value avoids the failure or the event, but the trace shows that this timeout sets it off. */
 function* timeoutExpires({ subject, isWait, acting, search }: Evidence): Experiment<Picked> {
-  const limits = isWait ? [] : acting.filter((input) => isLimit(input) && (isDuration(input) || subject.isTime))
+  const limits = isWait
+    ? []
+    : acting.filter((input) => isLimit(input) && (subject.isTime || isTimeoutKey(input.id) || input.timeoutOf))
   return (yield* search.scale(limits.slice(0, 1), NEAR)).at(-1)
 }
 
-function* followsFaultLength({ subject: { scenario }, faults, search, enough }: Evidence): Experiment<Picked> {
+/** A much shorter fault avoids almost any wait, so a longer one must also lengthen it. */
+function* followsFaultLength({ subject, faults, search, isWait, enough }: Evidence): Experiment<Picked> {
+  const { scenario, base, measure } = subject
   const ending = faults.filter((index) => scenario.world.faults[index].until !== undefined)
   const each = ending.length <= MAX_SEPARATE_FAULTS ? ending.map((index) => [index]) : []
   const groups = [...each, ...(ending.length > 1 ? [ending] : [])]
-  for (const factor of [0.5, 0.2]) {
-    const shorter = yield* search.try(groups.map((group) => [scaledFaults(scenario, group, factor)]))
-    const effect = shorter.find(({ gain }) => gain >= enough)
-    if (effect) return effect
-  }
-  return undefined
+  const scale = (some: readonly number[][], factor: number): Experiment<Effect[]> =>
+    search.try(some.map((group) => [scaledFaults(scenario, group, factor)]))
+  const halved = (yield* scale(groups, 0.5)).find(({ gain }) => gain >= enough)
+  if (halved) return halved
+  const shorter = (yield* scale(groups, 0.2)).find(({ gain }) => gain >= enough)
+  if (!shorter || !isWait || base.readings[measure]?.atLeast) return shorter
+  const [longer] = yield* scale([ending], 2)
+  return longer && longer.gain <= -SMALL_GAIN ? shorter : undefined
 }
 
 /** Any count after a fault depends on the workload. So an input that no statement names has to remove the problem. */

@@ -16,7 +16,8 @@ export function describeMove(scenario: Scenario, { id, was, is }: Move): string 
   const values = [was, is].map(({ value, fails, isEndless }, side) => {
     if (unit === 'count') return isFlag ? (value > 0 ? 'yes' : 'no') : formatNumber(value)
     if (isEndless) return 'never ends'
-    return value === 0 && !fails ? '0' : `${fails ? 'fails after ' : ''}${amountOf(results, id, side)}`
+    const ending = fails ? 'fails after ' : side === 1 && was.fails ? 'succeeds after ' : ''
+    return value === 0 && !fails ? '0' : `${ending}${amountOf(results, id, side)}`
   })
   return `${column}: ${values.join(' → ')}`
 }

@@ -15,6 +15,7 @@ import {
   toPlainText,
 } from '../../base/core/text/richText.ts'
 import { fixesBetween } from '../../base/kafka/fixes.ts'
+import { withoutPrefix } from '../../base/kafka/settings/consumerKeys.ts'
 import { faultKindOf, faultSubject } from '../../base/scenario/faultFields.ts'
 import { describeFaults, nameFault } from '../../base/scenario/faultTexts.ts'
 import { labOf } from '../../base/scenario/labs.ts'
@@ -24,7 +25,7 @@ import type { Decider, Explanation } from '../results/analysis.ts'
 import { nameOf, type Statement } from '../results/analysis.ts'
 import type { LabModel } from '../results/labModel.ts'
 import { amountOf, isBad, isExactIn } from '../results/measures.ts'
-import { faultsOf } from '../trials/faults.ts'
+import { correctionOf, faultsOf } from '../trials/faults.ts'
 import type { CauseFinding } from './cause.ts'
 import { delaysFailure } from './cause.ts'
 import type { Change } from './changes.ts'
@@ -40,7 +41,7 @@ type Sentences = readonly RichText[]
 export function explanationOf(model: LabModel, subject: CauseSubject, finding: CauseFinding): Explanation {
   const { scenario, trace, measure, base } = subject
   const { cause, main, faults, behavior } = finding
-  const changes = (cause.kind !== 'fault' && main?.changes) || []
+  const changes = (cause.kind !== 'fault' && !behavior && main?.changes) || []
   const statements = model.statements(trace, scenario, measure)
   if (cause.kind === 'none' && !behavior) return withoutCause(subject, finding, statements)
 
@@ -52,7 +53,7 @@ export function explanationOf(model: LabModel, subject: CauseSubject, finding: C
 
   const own = statementAbout(scenario, statements, behavior ? [behavior] : topicsOf(changes))?.text
   const isOfFaults = !own && changes.length === 0 && faults.length > 0
-  const unnamed = deciders.filter(({ key }) => key && !toPlainText(own ?? []).includes(key))
+  const unnamed = deciders.filter(({ key }) => key && !toPlainText(own ?? []).includes(withoutPrefix(key)))
   const decided = asSentence(['this is decided by ', ...listOf(deciders)])
   const depends = unnamed.length > 0 ? [asSentence(['the result depends on ', ...listOf(unnamed)])] : []
   const forms: Sentences[] = own
@@ -60,14 +61,19 @@ export function explanationOf(model: LabModel, subject: CauseSubject, finding: C
     : isOfFaults
       ? formsOfFaults(scenario, faults, main !== undefined)
       : [[decided]]
+  const sentence = firstFitting(subject, forms)
+  const fault = isOfFaults || faults.length === 0 ? undefined : faultSentence(scenario, faults)
   return {
     cause,
     deciders,
-    fault: isOfFaults || faults.length === 0 ? undefined : faultSentence(scenario, faults),
-    sentence: firstFitting(subject, forms),
+    fault: fault && startOf(fault) === startOf(toPlainText(sentence)) ? undefined : fault,
+    sentence,
     conclusion: isUnbounded ? undefined : conclusionOf(subject, finding),
   }
 }
+
+/** Sentences that start with the same 4 words say the same. */
+const startOf = (text: string): string => text.split(' ', 4).join(' ')
 
 const listOf = (deciders: readonly Decider[]): RichText => joinWithAnd(deciders.map(nameOf))
 
@@ -201,6 +207,8 @@ function conclusionOf(
   const { scenario, isTime, isCutOff } = subject
   if (cause.kind === 'none') return undefined
   if (faults.length === 0) return faultsOf(scenario).length > 0 ? 'It is about the same without a fault.' : undefined
+  const correction = correctionOf(scenario, faults)
+  if (correction) return correction
   const isHopeless =
     faults.every((index) => scenario.world.faults[index].until === undefined) &&
     effects.every(({ gain }) => gain < FULL_GAIN) &&

@@ -20,7 +20,7 @@ import { shownLengthOf, subjectInCase, subjectsOf } from './subject.ts'
 /** The events that each part may take, if the variant is the only one. */
 const BUDGET = { seeds: 600_000, cause: 1_000_000 }
 /** A large variant gets at least this many runs instead: for its ranges, and for each cause. */
-const LEAST_RUNS = { seeds: 11, cause: 24 }
+const LEAST_RUNS = { seeds: 11, cause: 40 }
 
 /** The search for a cause chooses the seeds that confirm its results from this many. */
 const SEARCH_SEEDS = 12
@@ -132,7 +132,7 @@ export class VariantTest {
     tester.allowAtLeast(LEAST_RUNS.cause)
     const samples = alike.slice(
       0,
-      tester.allows(2 * LEAST_RUNS.cause) ? CONFIRMING_CASES.usual : CONFIRMING_CASES.large,
+      tester.allows(LEAST_RUNS.cause + 2 * CONFIRMING_CASES.usual) ? CONFIRMING_CASES.usual : CONFIRMING_CASES.large,
     )
     const found = yield* findCause(subject, tester, { scenario: this.subject.scenario, samples })
     return { ...found, behavior: yield* fixedBehaviorOf(subject, tester) }

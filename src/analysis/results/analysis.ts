@@ -3,6 +3,7 @@
 import type { Reading } from '../../base/core/measure.ts'
 import type { RichText } from '../../base/core/text/richText.ts'
 import { code } from '../../base/core/text/richText.ts'
+import { withoutPrefix } from '../../base/kafka/settings/consumerKeys.ts'
 import type { Value } from '../../base/kafka/settings/types.ts'
 import { inputOf } from '../../base/scenario/inputs/inputs.ts'
 import { limits } from '../../base/scenario/limits.ts'
@@ -55,7 +56,11 @@ export type Decider = {
 
 /** `retries=0`, `the kernel (tcp_syn_retries=6)`, `the pause of broker 2 (75 s)`. */
 export const nameOf = ({ key, value, text, isKernel }: Decider): RichText =>
-  key === undefined ? [text] : isKernel ? ['the kernel (', code(`${key}=${value}`), ')'] : [code(`${key}=${value}`)]
+  key === undefined
+    ? [text]
+    : isKernel
+      ? ['the kernel (', code(`${key}=${value}`), ')']
+      : [code(`${withoutPrefix(key)}=${value}`)]
 
 /** The tested cause of one measure in one variant. */
 export type Explanation = {

@@ -17,7 +17,7 @@ import type { CauseLink, EventRef } from './result.ts'
 import type { Run } from './run.ts'
 import { waitsIn } from './run.ts'
 import { isIdleIn } from './untested.ts'
-import { partsOf } from './wait.ts'
+import { isTimeoutKey, partsOf } from './wait.ts'
 
 export type MainCause = {
   readonly role: 'fault' | 'timer' | 'effect' | 'cause'
@@ -32,9 +32,6 @@ const MAX_LINES = 3
 
 /** An event in this last share of a wait is its end. */
 const LAST_SHARE = 0.05
-
-/** The settings that limit a wait. Others, such as a backoff, only space out attempts. */
-const TIMEOUTS = /timeout|max\.block|max\.poll\.interval|lag\.time/
 
 /** The oldest first. `measure` is the id of the result that the event explains, if any. */
 export function mainCausesOf(run: Run, { variant, row }: EventRef, measure?: string): MainCause[] {
@@ -108,7 +105,7 @@ function lastFaultBefore(run: Run, variant: number, event: number): number | und
 const timerIn = ({ scenario }: Run, trace: Trace, chain: readonly CauseLink[]): CauseLink | undefined =>
   chain.find(
     ({ owner, row, link }) =>
-      link === 'happened' && (owner === 'kernel' || TIMEOUTS.test(ruleOf(trace, row).setting ?? '')),
+      link === 'happened' && (owner === 'kernel' || isTimeoutKey(ruleOf(trace, row).setting ?? '')),
   ) ?? chain.find(({ owner }) => owner === 'setting' && labOf(scenario).steps)
 
 /** A result as the effect of an event. Undefined if the event says the same, as the loss of a record does. */

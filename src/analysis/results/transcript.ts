@@ -17,7 +17,7 @@ import { labOf } from '../../base/scenario/labs.ts'
 import { encode } from '../../base/scenario/link/link.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import { worldOf } from '../../base/scenario/variantWorld.ts'
-import { inCase } from './analysis.ts'
+import { type Explanation, inCase } from './analysis.ts'
 import { answerOf } from './answer.ts'
 import { allCaveatsOf } from './caveats.ts'
 import { describeDifference, detailsOf } from './details.ts'
@@ -195,12 +195,18 @@ function resultLines(run: Run): string[] {
   ]
 }
 
+/** An input has the id that `--set` takes. A fault or the behavior of a release is named in words. */
+function causeLine({ cause: { kind, inputs }, deciders: [{ key, text }] }: Explanation): string {
+  const isInWords = kind === 'fault' || (kind === 'setting' && key === undefined)
+  return isInWords ? `  Cause: ${text}` : `  Cause (${kind}): ${inputs.join(', ')}`
+}
+
 function analysisLines({ analysis }: Run, variant: number): string[] {
   const [main] = Object.values(analysis?.answers[variant].explanations ?? {})
   const changes = analysis?.advice?.[variant] ?? []
   return [
     ...(main ? [`  Why: ${[main.fault, toPlainText(main.sentence), main.conclusion].filter(Boolean).join(' ')}`] : []),
-    ...(main && main.cause.kind !== 'none' ? [`  Cause (${main.cause.kind}): ${main.cause.inputs.join(', ')}`] : []),
+    ...(main && main.cause.kind !== 'none' ? [causeLine(main)] : []),
     ...(changes.length > 0 ? ['  What to set:'] : []),
     ...changes.flatMap(({ applied, result, verified, note, costs }, index) =>
       [

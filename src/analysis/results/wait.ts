@@ -89,3 +89,7 @@ export function describeParts(parts: readonly WaitPart[], isExact = false, isEnd
     ? [`${isEndless ? 'Until the run ends, the' : 'The'} wait is `, ...joinWithAnd(named), '.']
     : []
 }
+
+/** Whether a key of Kafka or of the kernel limits a wait. Others, such as a backoff, only space out attempts. */
+export const isTimeoutKey = (key: string): boolean =>
+  /timeout|max\.block|max\.poll\.interval|lag\.time|^tcp_.*retries/.test(key)

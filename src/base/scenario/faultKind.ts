@@ -10,6 +10,8 @@ export type FaultKindRecord = {
   readonly label: string
   /** What the names of its inputs call it: `pause` in `Pause length`. Without one, they say `fault`. */
   readonly noun?: string | undefined
+  /** A sentence about what to correct, if it is a mistake in a configuration that no timeout makes up for. */
+  readonly correction?: string
   /** Its effect, for the form. */
   readonly help: string
   /** More about how it is simulated, and what is left out. */

@@ -34,11 +34,13 @@ const clusterFaults = {
   },
   'black hole': {
     label: brokerFaults['black hole'].label,
+    noun: brokerFaults['black hole'].noun,
     help: 'The host reaches neither the producer, the other brokers nor the controller, as after a loss of power. Nothing is reset.',
     leavesOut: 'The TCP backoff between brokers. They continue as soon as the fault ends.',
   },
   'cut replication': {
     label: 'cannot fetch from its leaders',
+    noun: 'replication stall',
     help: 'As a follower, the broker gets no records. It still sends heartbeats and serves clients.',
   },
   'rolling restart': {

@@ -7,7 +7,8 @@ import { clientRemedies } from '../../models/client/remedies.ts'
 import { modeOf } from './behavior/releases.ts'
 import { keys, sessionKeyOf } from './scenario/settingKeys.ts'
 
-export function remedies(scenario: Scenario, now: Present): Remedy[] {
+/** `otherRequestKeys` are the request timeouts of clients other than the producer. */
+export function remedies(scenario: Scenario, now: Present, otherRequestKeys: readonly string[] = []): Remedy[] {
   const { variants, world } = scenario
   const session = sessionKeyOf({ mode: modeOf(variants[0]) })
   const [usual, least] = session === keys.session ? [9000, 6000] : [18_000, 10_000]
@@ -19,6 +20,15 @@ export function remedies(scenario: Scenario, now: Present): Remedy[] {
   const durable = { acks: 'all', [keys.unclean]: 'false', ...atLeast(now, keys.minIsr, replicas > 2 ? 2 : 1) }
   const followerPause = lasting('if a follower pauses for', 'pause', 5000, 'outage', 1)
   const leaderPause = lasting('if the leader pauses for', 'pause', short, 'expired')
+  const sooner = shorter(now, session, [short], atMost(now, keys.heartbeat, 2000))
+  // A client that waits for a broker that hangs sees the new leader only after its request timeout.
+  const requests = ['request.timeout.ms', ...otherRequestKeys].map((key) =>
+    atMost(now, key, short < 10_000 ? 10_000 : 15_000),
+  )
+  const hangs = ['pause', 'black hole', 'cut zone'].some(has)
+  const together = sooner.flatMap((each) => (hangs ? Object.assign({}, each, ...requests) : []))
+  // More requests time out then, and idempotence keeps their retries from becoming duplicates.
+  const idempotent = together.map((each) => ({ ...each, 'enable.idempotence': 'true' }))
   const [avoids, reduces] = [['failed'], ['outage']]
   return [
     { options: [durable], avoids: ['lost'], mayFail: true, exposes: followerPause },
@@ -38,7 +48,7 @@ export function remedies(scenario: Scenario, now: Present): Remedy[] {
       options: has('kill') || has('stop zone') ? [] : longer(now, session, [3 * now(keys.heartbeat) || 0, 20_000]),
       avoids: ['expired'],
     },
-    { options: shorter(now, session, [short], atMost(now, keys.heartbeat, 2000)), reduces, exposes: leaderPause },
+    { options: [...sooner, ...idempotent, ...together], reduces, exposes: leaderPause },
     { options: shorter(now, keys.lagTime, has('cut replication') ? [10_000] : []), avoids, reduces },
     ...clientRemedies(scenario, now),
   ]

@@ -22,7 +22,14 @@ export function remedies(scenario: Scenario, now: Present): Remedy[] {
       avoids: ['elections'],
     },
     { options: [{ [REQUEST]: request }], avoids },
-    { options: longer(now, FETCH, [2000, 10_000]), avoids },
+    {
+      options: longer(now, FETCH, [2000, 10_000]),
+      avoids,
+      noteFor: () =>
+        now(FETCH) >= 2000 && faults.some(({ kind }) => kind === 'pause')
+          ? 'If such a pause is rare, an election is the normal response, and the timeout can stay.'
+          : undefined,
+    },
     { options: longer(now, FETCH, [2000, 10_000], () => ({ [REQUEST]: request })), avoids, isLastResort: true },
     { options: [{ kafka: '4.0' }], avoids: ['elections'], isLastResort: true },
     { options: isLeaderGone ? shorter(now, FETCH, [short], election) : [], reduces, exposes: pause },

@@ -218,6 +218,8 @@ const kinds = {
   },
   'wrong address': {
     label: 'has a wrong address in advertised.listeners',
+    noun: 'wrong address',
+    correction: 'Set advertised.listeners of the broker to an address that the client can reach.',
     help: 'Its bootstrap address works. Connections to the address in the metadata fail.',
     ...failingAddress,
   },
@@ -229,6 +231,8 @@ const kinds = {
   },
   'tls mismatch': {
     label: 'does not match the security.protocol of the client',
+    noun: 'protocol mismatch',
+    correction: 'Set security.protocol of the client to that of the listener, or use the port of another listener.',
     help: 'Only one side uses TLS. TCP connects, and the broker closes the connection at the first request.',
   },
   'no topic': {

@@ -54,6 +54,7 @@ const kinds = {
   },
   start: {
     label: 'starts',
+    noun: 'start',
     help: 'The consumer does not run before this time. Then it joins the group.',
     isMomentary: true,
   },

@@ -38,7 +38,10 @@ export const statements: LabModel['statements'] = (trace, scenario, measure) => 
   const value = (key: string): TextPiece => settingCode(scenario, 0, key)
   if (measure === 'blocked' && send?.state === 'failed') {
     const sendKey = ruleOf(trace, send.row).setting ?? ''
-    found.push({ suspects: [sendKey], text: [value(sendKey), ' ends the wait of send()'] })
+    const slower = shares[0]?.rule.setting ?? ''
+    const before =
+      slower !== sendKey && slower.includes('setup') ? [', while a connection attempt waits for ', value(slower)] : []
+    found.push({ suspects: [sendKey], text: [value(sendKey), ' ends the wait of send()', ...before] })
   }
   if (measure === 'producerId' && run.producerId?.at === undefined)
     found.push({

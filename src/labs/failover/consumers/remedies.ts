@@ -2,6 +2,7 @@
 
 import { atMost, lasting, longer, type Present, type Remedy, shorter } from '../../../analysis/results/remedy.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
+import { BLOCKING_CALL } from '../../../models/group/explain/suspects.ts'
 import { settingKeys as keys } from '../../../models/group/scenario/settingKeys.ts'
 import { remedies } from '../remedies.ts'
 import { REQUEST_KEY, SETUP_KEY } from '../scenario/settingKeys.ts'
@@ -18,7 +19,9 @@ export function groupRemedies(scenario: Scenario, now: Present): Remedy[] {
   const hanging = faults.filter(({ kind }) => kind === 'pause' || kind === 'black hole')
   const hangs = hanging.length > 0
   const isGone = world.faults.some(({ kind, at, until }) => /crash|leaving|pause|cut/.test(kind) && until - at > 20_000)
-  const isStuck = world.faults.some(({ kind, until }) => kind === 'slow batch' && until === Infinity)
+  const isStuck = world.faults.some(
+    ({ kind, at, until }) => kind === 'slow batch' && until - at > world.config.maxPollInterval,
+  )
   const short = now(session) > 60_000 ? 45_000 : 20_000
   // A request that times out before the election goes to the same broker again.
   const request = 15_000
@@ -46,9 +49,10 @@ export function groupRemedies(scenario: Scenario, now: Present): Remedy[] {
       options: isStuck ? shorter(now, keys.maxPollInterval, [120_000]) : [],
       reduces,
       exposes: lasting('if a batch takes', 'slow batch', 130_000, 'rebalances'),
+      noteFor: () => BLOCKING_CALL,
     },
     { options: hangs ? shorter(now, SETUP_KEY, [3000]) : [], reduces },
-    ...remedies(scenario, now).map((each) =>
+    ...remedies(scenario, now, [REQUEST_KEY]).map((each) =>
       each.reduces?.includes('outage') ? { ...each, reduces: [...each.reduces, ...reduces] } : each,
     ),
     { options: isGone ? shorter(now, keys.autoCommitInterval, [1000]) : [], reduces: ['processedTwice'] },

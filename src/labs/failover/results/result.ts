@@ -12,10 +12,14 @@ export function resultOf(run: FailoverRun): VariantResult {
   const { value, row = -1, atLeast } = readingsOf(run).outage ?? {}
   const sum = (records: FailoverRun['records']): number => roundedCount(run.trace, totalCountOf(records))
   const acknowledged = sum(run.records.filter(({ isAcknowledged }) => isAcknowledged))
+  const all = sum(run.records)
+  // The counts of a reduced run are rounded, which can hide a few records.
+  const isNearlyAll = acknowledged === all && run.records.some(({ isAcknowledged }) => !isAcknowledged)
+  const share = isNearlyAll ? 'nearly all of' : `${formatNumber(acknowledged)} of`
   return {
     headline: value,
     of: `without an acknowledgment${atLeast ? ' when the run ends' : ''}`,
     row,
-    facts: [[`Acknowledged: ${formatNumber(acknowledged)} of ${formatCount(sum(run.records), 'record')}.`]],
+    facts: [[`Acknowledged: ${share} ${formatCount(all, 'record')}.`]],
   }
 }

@@ -10,6 +10,7 @@ import {
   shorter,
 } from '../../../analysis/results/remedy.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
+import { BLOCKING_CALL } from '../../../models/group/explain/suspects.ts'
 import { settingKeys as keys } from '../../../models/group/scenario/settingKeys.ts'
 import { workingConsumers } from '../results/lag.ts'
 import { groupWorldOf } from '../scenario/compile.ts'
@@ -43,7 +44,8 @@ export function remedies(scenario: Scenario, now: Present): Remedy[] {
   )
   const outlasts = isSlow || has(/pause|cut|move|slow link/, true) || (restarts && isStatic) || faults.length === 0
   const isGone = restarts || has(/crash|close|pause|cut/, false)
-  const hangs = has(/slow batch/, false) && needed < 120_000
+  const isStuck = faults.some(({ kind, at, until }) => kind === 'slow batch' && until - at > config.maxPollInterval)
+  const hangs = isStuck && 2 * fullBatch < 120_000
   const pause = lasting('if a consumer pauses for', 'pause', short, 'removals')
   const batch = lasting('if a batch takes', 'slow batch', 130_000, 'removals')
   const close = lasting('if a consumer closes for', 'close', 120_000, 'unread')
@@ -64,7 +66,7 @@ export function remedies(scenario: Scenario, now: Present): Remedy[] {
     { options: outlasts ? longer(now, session, [3 * now(heartbeat), 180_000]) : [], avoids },
     { options: restarts ? [asStatic] : [], avoids: ['rebalances'], reduces, exposes: close },
     { options: isGone ? shorter(now, session, [short], atMost(now, heartbeat, 3000)) : [], reduces, exposes: pause },
-    { options: hangs ? shorter(now, interval, [120_000]) : [], reduces, exposes: batch },
+    { options: hangs ? shorter(now, interval, [120_000]) : [], reduces, exposes: batch, noteFor: () => BLOCKING_CALL },
     { options: shorter(now, keys.maxPollRecords, shortBatch.slice(-1)), reduces },
     { options: config.protocol === 'eager' ? [cooperative] : [], reduces: ['stopped'] },
     { options: isGone ? shorter(now, keys.autoCommitInterval, [1000]) : [], reduces: ['duplicates'] },

@@ -4,6 +4,7 @@ import type { SettingWithOrigin } from '../../../analysis/results/result.ts'
 import { settingValue } from '../../../analysis/results/settingValue.ts'
 import type { TextPiece } from '../../../base/core/text/richText.ts'
 import { code } from '../../../base/core/text/richText.ts'
+import { withoutPrefix } from '../../../base/kafka/settings/consumerKeys.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { isSysctl, sysctlInForce } from './sysctlValue.ts'
 
@@ -35,5 +36,5 @@ export function limitingKeyOf(
 /** `retries=0`, or only the key if the variant has no value for it. */
 export function settingCode(scenario: Scenario, variant: number, key: string): TextPiece {
   const setting = settingInForce(scenario, variant, key)
-  return code(setting ? `${setting.key}=${setting.value}` : key)
+  return code(withoutPrefix(setting ? `${setting.key}=${setting.value}` : key))
 }

@@ -30,3 +30,6 @@ export const restartsAsNewMember = ({ faults, consumers }: GroupWorld): boolean 
   faults.some(
     ({ kind, consumer, until }) => endsProcess(kind) && until < Infinity && consumers[consumer].instance === undefined,
   )
+
+/** The note of advice for a consumer that is stuck in a batch. */
+export const BLOCKING_CALL = 'Also give the call that blocks a timeout of its own.'
