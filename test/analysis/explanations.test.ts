@@ -62,7 +62,7 @@ test.each([
 })
 
 test.each([
-  ['lucky-first-broker', /Kafka 2.6: .*latency.*Kafka 2.6: Better in \d+ of 100/],
+  ['lucky-first-broker', /Kafka 2.6: .*max.block.ms.*Kafka 2.6: Better in \d+ of 100/],
   ['one-dead-server', /Kafka 2.3: .*max.block.ms.*Kafka 2.7: .*setup.timeout.ms/],
   ['pre-vote-blamed-for-chance', /Kafka 4.4: Better in 48 of 100 runs\.$/],
 ])('chance decides: %s', (name, facts) => {

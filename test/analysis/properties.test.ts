@@ -3,6 +3,7 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { reportOf } from '../../src/analysis/export/report.ts'
+import { inCase } from '../../src/analysis/results/analysis.ts'
 import { isBad } from '../../src/analysis/results/measures.ts'
 import type { Run } from '../../src/analysis/results/run.ts'
 import { runScenario } from '../../src/analysis/results/runScenario.ts'
@@ -139,9 +140,14 @@ describe.each(Object.entries(scenarios))('%s', (lab, anyScenario) => {
   const timeout = 30_000 * NUM_RUNS
 
   test('changing the named cause changes the result', { timeout }, () =>
-    check((scenario) => {
-      const { run, cause } = analysisIn(scenario)
+    check((given) => {
+      const { run: shown, cause } = analysisIn(given)
       if (cause.kind === 'none') return
+      // If only other runs have the problem, the cause is about those.
+      const { sometimes, explanations } = shown.analysis.answers[0]
+      const isOfOther = sometimes && !sometimes.isShown && sometimes.id === Object.keys(explanations)[0]
+      const scenario = isOfOther ? inCase(given, sometimes.example) : given
+      const run = runScenario(scenario)
       // Faults that hide each other only matter together.
       const ids =
         cause.kind === 'fault' ? cause.inputs.filter((id) => id.startsWith('fault.')) : cause.inputs.slice(0, 1)

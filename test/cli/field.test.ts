@@ -29,7 +29,7 @@ test('a group that is too slow falls behind', async () => {
   const { headline, reason, note, variants } = await reportOf('never-catches-up')
   expect(headline).toMatch(/^The group falls behind by 570 records per minute/)
   // The 300th record is being processed when the run ends.
-  expect(reason).toContain('receives 10 records per second and can process 0.50')
+  expect(reason).toContain('receives 10 records per second and 1 consumer can process only 0.50')
   expect(note).toContain('the lag keeps growing')
   expect(variants[0].settled).toBe(false)
 })
@@ -69,7 +69,7 @@ const secondsOf = ({ value }: { readonly value: number }): number => Math.round(
 test('a dropped idle connection costs 1 request timeout, or 2 with rebootstrap, unless the client closes it first', async () => {
   const { variants, reason } = await reportOf('idle-connection')
   expect([0, 1, 2].map((n) => secondsOf(variants[n].measures.slowest))).toEqual([30, 0, 60])
-  expect(reason).toMatch(/drops idle connections.*connections.max.idle.ms/)
+  expect(reason).toMatch(/dropped the idle connection.*connections.max.idle.ms/)
 })
 
 test('a record for a missing topic fails after max.block.ms, with the error of the topic as its cause', async () => {
