@@ -27,7 +27,7 @@ test.each(labs)('the headlines and tables of $name', { timeout }, async ({ name 
       Object.values(explanations),
     )) {
       expect(countWords(sentence), id).toBeLessThanOrEqual(25)
-      for (const { key = '' } of deciders) expect(toPlainText(sentence), id).toContain(key)
+      for (const { key = '' } of deciders) expect(toPlainText(sentence), id).toContain(key.replace(/^consumer\./, ''))
     }
     return [
       id,

@@ -117,7 +117,7 @@ describe('docs/scenario.md', () => {
     expect(headlines).toMatchInlineSnapshot(`
       [
         "Defaults: The client waits 20 s for metadata. Short timeout: The client waits 2.3 s for metadata",
-        "Fail fast: The producer fails 4 records (TimeoutException). Defaults: The producer fails no records",
+        "Fail fast: The producer fails to send 4 records (TimeoutException). Defaults: The producer fails to send no records",
         "Defaults: Reads stop for 12 s. Short timeouts: Reads stop for 6.3 s",
         "Defaults: The quorum holds 2 elections. Long timeout: The quorum holds no elections",
         "The partition loses 1 acknowledged record with acks=1, and none with acks=all",

@@ -16,6 +16,7 @@ import {
 } from '../../base/core/text/richText.ts'
 import { fixesBetween } from '../../base/kafka/fixes.ts'
 import { withoutPrefix } from '../../base/kafka/settings/consumerKeys.ts'
+import type { Measurement } from '../../base/runs/trial.ts'
 import { faultKindOf, faultSubject } from '../../base/scenario/faultFields.ts'
 import { describeFaults, nameFault } from '../../base/scenario/faultTexts.ts'
 import { labOf } from '../../base/scenario/labs.ts'
@@ -30,6 +31,7 @@ import type { CauseFinding } from './cause.ts'
 import { delaysFailure } from './cause.ts'
 import type { Change } from './changes.ts'
 import { idInForce, isLimit } from './changes.ts'
+import { readingGain } from './gain.ts'
 import { latestReleaseOf } from './releases.ts'
 import { FULL_GAIN, LARGE_GAIN, SMALL_GAIN } from './search.ts'
 import type { CauseSubject } from './subject.ts'
@@ -120,7 +122,7 @@ function withoutCause(
   { cause, isComplete }: CauseFinding,
   statements: readonly Statement[],
 ): Explanation {
-  const { scenario, base, measure, isLonger } = subject
+  const { scenario, base, measure } = subject
   const reading = base.readings[measure]
   const explained = (sentences: Sentences, decider?: string, faults: readonly number[] = []): Explanation => ({
     cause,
@@ -138,7 +140,7 @@ function withoutCause(
       ],
       'no tested change',
     )
-  const decider = isBad(reading) ? 'the schedule, not a setting' : isLonger ? 'the end of the run' : undefined
+  const decider = isBad(reading) ? 'the schedule, not a setting' : undefined
   // A count that is above 0 is no problem by itself, but it still gets its reason.
   const occurs = reading && reading.value > 0 && reading.severity !== 'none'
   const plain = statements.find(({ suspects, about = [] }) => suspects.length + about.length === 0)
@@ -179,7 +181,7 @@ function nameBehavior(scenario: Scenario, name: SwitchName): string {
 
 const MAX_NAMED_HOSTS = 3
 
-/** `the pause of broker 2 (75 s)`, `the rolling restart`, `the stop of n1 and n2`, `the crash of broker 1 and 2 more faults`. */
+/** `the pause of broker 2 (75 s)`, `the rolling restart`, `the stop of n1 and n2`, `the crash of broker 1, with 2 more faults`. */
 function nameFaults(scenario: Scenario, indexes: readonly number[]): string {
   const { world, lab } = scenario
   const faults = indexes.map((index) => world.faults[index])
@@ -189,7 +191,7 @@ function nameFaults(scenario: Scenario, indexes: readonly number[]): string {
   const named = noun && hasHost ? faults.filter(({ kind }) => kind === first.kind).slice(0, MAX_NAMED_HOSTS) : [first]
   const hosts = formatList([...new Set(named.map((fault) => faultSubject(fault, world.nodes, lab)))])
   const name = noun ? `the ${noun}${hasHost ? ` of ${hosts}` : ''}` : nameFault(first, world.nodes, lab)
-  if (named.length < faults.length) return `${name} and ${formatCount(faults.length - named.length, 'more fault')}`
+  if (named.length < faults.length) return `${name}, with ${formatCount(faults.length - named.length, 'more fault')}`
   return faults.length > 1 || first.until === undefined
     ? name
     : `${name} (${formatSetTime(scenario, first.until - first.at)})`
@@ -204,7 +206,7 @@ function conclusionOf(
   subject: CauseSubject,
   { cause, main, effects, faults, isComplete }: CauseFinding,
 ): string | undefined {
-  const { scenario, isTime, isCutOff } = subject
+  const { scenario, measure, base, isTime, isCutOff } = subject
   if (cause.kind === 'none') return undefined
   if (faults.length === 0) return faultsOf(scenario).length > 0 ? 'It is about the same without a fault.' : undefined
   const correction = correctionOf(scenario, faults)
@@ -216,7 +218,12 @@ function conclusionOf(
   if (isHopeless) return 'A longer timeout only delays the failure.'
   const pair = (main?.gain ?? 0) < 0 && effects.find(({ changes, gain }) => changes.length > 1 && gain >= LARGE_GAIN)
   if (pair) return `It takes a shorter ${pair.changes.map(({ id }) => id).join(' and a shorter ')} to change it much.`
-  const helps = effects.some(({ changes: [{ input }], gain }) => input && isLimit(input) && gain >= SMALL_GAIN)
+  // A timeout that trades the problem for another one is no cause, but the sentence below would be false.
+  const gainOf = ({ readings }: Measurement): number =>
+    readingGain(labOf(scenario).measures[measure], base.readings[measure], readings[measure])
+  const helps = effects.some(
+    ({ changes: [{ input }], after }) => input && isLimit(input) && gainOf(after) >= SMALL_GAIN,
+  )
   const isSure = cause.kind === 'fault' && isComplete && !isCutOff && !helps
   return isSure ? `No timeout ${isTime ? 'shortens this wait' : 'lowers this count'}.` : undefined
 }

@@ -278,6 +278,7 @@ function whereAlike(results: Results, variant: number, ids: readonly string[], n
 /** Whether a second clause would only repeat the first one's amount, or its verb. */
 const repeats = (second: Reading | undefined, first: Reading | undefined): boolean =>
   second?.value === first?.value ||
+  (isNever(first) && second?.subject === first?.subject && !second?.predicate.includes('#')) ||
   (second?.subject === first?.subject && second?.predicate.split(' ')[0] === first?.predicate.split(' ')[0])
 
 /** A variant in which nothing occurs comes last. */

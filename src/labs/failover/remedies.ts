@@ -20,7 +20,9 @@ export function remedies(scenario: Scenario, now: Present, otherRequestKeys: rea
   const durable = { acks: 'all', [keys.unclean]: 'false', ...atLeast(now, keys.minIsr, replicas > 2 ? 2 : 1) }
   const followerPause = lasting('if a follower pauses for', 'pause', 5000, 'outage', 1)
   const leaderPause = lasting('if the leader pauses for', 'pause', short, 'expired')
-  const sooner = shorter(now, session, [short], atMost(now, keys.heartbeat, 2000))
+  // A leader that is replaced during a pause loses the records that it acknowledged on its own.
+  const guarantee = now('acks') >= 0 ? durable : {}
+  const sooner = shorter(now, session, [short], { ...atMost(now, keys.heartbeat, 2000), ...guarantee })
   // A client that waits for a broker that hangs sees the new leader only after its request timeout.
   const requests = ['request.timeout.ms', ...otherRequestKeys].map((key) =>
     atMost(now, key, short < 10_000 ? 10_000 : 15_000),

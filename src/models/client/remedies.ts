@@ -19,8 +19,8 @@ const SETUP = 'socket.connection.setup.timeout.ms'
 const SETUP_MAX = 'socket.connection.setup.timeout.max.ms'
 const IN_FLIGHT = 'max.in.flight.requests.per.connection'
 const BACKOFF = 'reconnect.backoff.ms'
-/** From the default of 32 MiB to 512 MiB. */
-const BUFFERS = [32, 64, 128, 256, 512].map((mebibytes) => mebibytes * 1024 * 1024)
+/** From the default of 32 MiB to 1 GiB. */
+const BUFFERS = [32, 64, 128, 256, 512, 1024].map((mebibytes) => mebibytes * 1024 * 1024)
 
 const ofCalls = ['blocked', 'metadata', 'leader']
 const avoids = ['failed', ...ofCalls]
@@ -40,10 +40,13 @@ export function clientRemedies(scenario: Scenario, now: Present): Remedy[] {
   const buffers = BUFFERS.slice(0, isOverloaded ? 1 : undefined)
     .filter((bytes) => bytes > now('buffer.memory'))
     .map((bytes) => ({ 'buffer.memory': bytes }))
+  const rebootstrap = { 'metadata.recovery.strategy': 'rebootstrap' }
+  // Before 4.0, a client rebootstraps only while all its known brokers are in their backoff at the same time.
+  const longBackoff = atLeast(now, 'reconnect.backoff.max.ms', 10_000)
   const isLastResort = true
   return [
     { options: [idempotence], avoids: duplicates },
-    { options: [{ 'client.dns.lookup': 'use_all_dns_ips' }, { 'metadata.recovery.strategy': 'rebootstrap' }], avoids },
+    { options: [{ 'client.dns.lookup': 'use_all_dns_ips' }, rebootstrap, { ...rebootstrap, ...longBackoff }], avoids },
     { options: 'retries' in retries ? [idempotence, retries] : [], avoids },
     { options: isOverloaded ? faster : [], avoids, reduces },
     // These let the client move on sooner.
@@ -60,7 +63,7 @@ export function clientRemedies(scenario: Scenario, now: Present): Remedy[] {
     { options: longer(now, DELIVERY, [1.5 * now(REQUEST), longest]), avoids: ['failed'] },
     { options: longer(now, DELIVERY, [120_000, longest], () => retries), avoids: ['failed'], isLastResort },
     { options: longer(now, SETUP, [10_000, 30_000], withSetupMax), avoids, reduces, isLastResort },
-    { options: longer(now, 'max.block.ms', [15_000, 300_000]), avoids: ['blocked'], isLastResort },
+    { options: longer(now, 'max.block.ms', [15_000, 300_000]), avoids: ['blocked', 'failed'], isLastResort },
     { options: longer(now, 'default.api.timeout.ms', [15_000, 180_000]), avoids: ['blocked'], isLastResort },
     { options: longer(now, REQUEST, [5000, 120_000], withDelivery), avoids: [...avoids, ...duplicates], isLastResort },
     { options: [{ kafka: '3.9' }, { kafka: '4.0' }], avoids, reduces: ['metadata'], isLastResort },

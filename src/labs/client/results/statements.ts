@@ -122,7 +122,11 @@ export function aboutAddresses(
     settingInForce(scenario, 0, RECOVERY)?.value === 'none' &&
     nodes.some(({ membership }) => membership === 'left')
   )
-    found.push({ suspects: [RECOVERY], text: [value(RECOVERY), ' keeps the client at the brokers that it knows'] })
+    found.push({
+      suspects: [RECOVERY],
+      about: ['faults'],
+      text: [value(RECOVERY), ' keeps the client at the brokers that it knows'],
+    })
   const hasOtherAddress = attempts.some(({ row }) => fieldOf(trace, row, 'address') > 0)
   if (nodes.some(({ addresses }) => addresses > 1))
     found.push({

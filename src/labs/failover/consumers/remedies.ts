@@ -55,6 +55,11 @@ export function groupRemedies(scenario: Scenario, now: Present): Remedy[] {
     ...remedies(scenario, now, [REQUEST_KEY]).map((each) =>
       each.reduces?.includes('outage') ? { ...each, reduces: [...each.reduces, ...reduces] } : each,
     ),
+    {
+      options: world.consumers[0].commitsSync ? [{ [keys.autoCommit]: 'true' }] : [],
+      reduces,
+      noteFor: () => 'Or use commitAsync(). Neither blocks, but a consumer that fails then repeats more records.',
+    },
     { options: isGone ? shorter(now, keys.autoCommitInterval, [1000]) : [], reduces: ['processedTwice'] },
   ]
 }

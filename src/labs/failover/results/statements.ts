@@ -20,9 +20,10 @@ import {
 import { asSimulated } from '../../../base/scenario/detail.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { worldOf } from '../../../base/scenario/variantWorld.ts'
+import { errorOf } from '../../../models/client/explain/requests/recordSentences.ts'
 import { settingCode, withMaximumKey } from '../../../models/client/explain/settingValue.ts'
 import { CLOSE } from '../../../models/client/trace/events.ts'
-import { AWAITS_MEMORY } from '../../../models/client/trace/producerEvents.ts'
+import { AWAITS_MEMORY, BATCH } from '../../../models/client/trace/producerEvents.ts'
 import { compile } from '../scenario/compile.ts'
 import { keys, sessionKeyOf } from '../scenario/settingKeys.ts'
 import { PARTITION, QUORUM, TRUNCATED } from '../trace/events.ts'
@@ -300,7 +301,8 @@ function failureStatements(run: Described, ofLongestOutage: readonly Statement[]
   } = run
   if (first === undefined) return []
   const at = timeOfRow(trace, first)
-  const partition = records.find(({ ended }) => ended === first)?.partition
+  const failedRecord = records.find(({ ended }) => ended === first)
+  const partition = failedRecord?.partition
   const outage = outages.find((each) => each.partition === partition && each.from < at && at <= each.to)
   const parts = outage ? run.partsOf(outage) : []
   const before = byInfluence(
@@ -309,7 +311,9 @@ function failureStatements(run: Described, ofLongestOutage: readonly Statement[]
   const [obstacle] = before.flatMap((part) => describeObstacle(run, part) ?? [])
   const key = ruleOf(trace, first).setting ?? ruleOf(trace, causeOf(trace, first)).setting
   const fail = ['records fail with ', code(wordAt(trace, first, 'outcome'))]
-  const because = obstacle ? `, because ${obstacle}` : ''
+  const isOvertaken = !obstacle && lastErrorOf(trace, failedRecord?.batch) === 'OUT_OF_ORDER_SEQUENCE_NUMBER'
+  const overtaken = ', because later batches overtook theirs, so each retry gets OUT_OF_ORDER_SEQUENCE_NUMBER'
+  const because = obstacle ? `, because ${obstacle}` : isOvertaken ? overtaken : ''
   const text = !key
     ? [...fail, because]
     : key.endsWith('.ms')
@@ -320,6 +324,14 @@ function failureStatements(run: Described, ofLongestOutage: readonly Statement[]
     ...(key === 'max.block.ms' ? blockStatements(run) : []),
     ...(outage ? byInfluence(parts).flatMap((part) => partStatement(run, part, parts) ?? []) : ofLongestOutage),
   ]
+}
+
+/** The error before the last retry of a batch. Undefined if it has none. */
+function lastErrorOf(trace: Trace, batch: number | undefined): string | undefined {
+  const retry = rowsOfKind(trace, BATCH).findLast(
+    (row) => fieldOf(trace, row, 'batch') === batch && wordAt(trace, row, 'to') === 'RETRYING',
+  )
+  return retry === undefined ? undefined : errorOf(trace, retry)
 }
 
 /** A clause about what keeps records from being acknowledged. Undefined for the parts that are always short. */

@@ -12,7 +12,11 @@ import type { FailoverRun } from './failoverRun.ts'
 const BUSY_RATE = 1000
 const LONG_OUTAGE_MS = 5000
 
-export function untriedRisksOf(scenario: Scenario, { input, counts, outages }: FailoverRun, variant: number): string[] {
+export function untriedRisksOf(
+  scenario: Scenario,
+  { input, counts, outages, longest, partsOf }: FailoverRun,
+  variant: number,
+): string[] {
   const workload = failoverOf(scenario)
   const faults = worldOf(scenario, variant).faults.filter(({ on }) => on)
   const ofBrokers = input.faults.filter(({ kind }) => kind !== 'cut replication')
@@ -22,6 +26,8 @@ export function untriedRisksOf(scenario: Scenario, { input, counts, outages }: F
   const isOwn = sourcePresetOf(scenario) === undefined
   const [follower] = ofBrokers
   const hasMajorityInA = input.controllers && workload.zones === 2
+  const isHeldBack =
+    longest && outages.length > 0 && partsOf(longest).some(({ kind }) => kind === 'high watermark stuck')
   return [
     isOwn &&
       follower &&
@@ -39,6 +45,12 @@ export function untriedRisksOf(scenario: Scenario, { input, counts, outages }: F
     workload.recordSize === 0 &&
       outages.some(({ from, to }) => to - from > LONG_OUTAGE_MS) &&
       (1000 * workload.partitions) / recordIntervalOf(workload) >= BUSY_RATE &&
-      'The records have no size, so the buffer of the producer never fills. Set recordSize to test that.',
+      (counts.failed > 0
+        ? 'The records have no size, so a batch that expires holds too many, and the buffer never fills. Set recordSize for a true count.'
+        : 'The records have no size, so the buffer of the producer never fills. Set recordSize to test that.'),
+    isHeldBack &&
+      input.config.allowsUnclean &&
+      counts.lost === 0 &&
+      'This release holds back writes after the ISR shrinks (KAFKA-13091). Others acknowledge them, and an unclean election can then lose them.',
   ].flatMap((text) => text || [])
 }

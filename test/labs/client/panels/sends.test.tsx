@@ -20,7 +20,9 @@ const result = (name: string) => screen.getByRole('article', { name })
 test('the results say whether send() blocks, fails immediately or fails after a wait', () => {
   expect(result('Kafka 0.8.2')).toHaveTextContent('for buffer memory (block.on.buffer.full)')
   expect(result('Kafka 0.8.2, non-blocking')).toHaveTextContent('(BufferExhaustedException). send() fails after 0 ms')
-  expect(result('Kafka 3.9')).toHaveTextContent('fails 8 records (BufferExhaustedException). send() fails after 2 s')
+  expect(result('Kafka 3.9')).toHaveTextContent(
+    'fails to send 8 records (BufferExhaustedException). send() fails after 2 s',
+  )
 })
 
 test('the difference is a lower bound while a call blocks', () => {

@@ -70,7 +70,7 @@ function recordReadings(trace: Trace, notable: number): RequestReadings {
   const failed = counted(
     ['failed', 'rejected'],
     'failure',
-    exception ? `fails # (${exception})` : 'fails #',
+    exception ? `fails to send # (${exception})` : 'fails to send #',
     '# failed',
   )
   if (count === 0)

@@ -246,7 +246,7 @@ function errorsText(trace: Trace, completed: number): string {
 }
 
 /** The error that the broker returned for a batch's attempt, given a BATCH row. Undefined if it returned none. */
-function errorOf(trace: Trace, row: number): string | undefined {
+export function errorOf(trace: Trace, row: number): string | undefined {
   const completed = causeOf(trace, row)
   if (!hasKind(trace, completed, kind.COMPLETED)) return undefined
   const errors = restFieldsOf(trace, completed)
