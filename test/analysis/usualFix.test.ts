@@ -25,7 +25,7 @@ test.each([
   ['advice/frozen-broker-full-buffer', { 'request.timeout.ms': 10_000 }, /Writes stop: 40 s → 10 s/],
   ['advice/killed-during-patching', { replicas: 4 }, /^Writes stop: 71 s → 9.1 s/],
   ['untested/typically-6-ms', { [SETUP]: 3000 }, /: 9.5 s → 3 s/],
-  ['untested/scale-out-in-backlog', { 'max.poll.records': 50 }, /^Unread: 20 s → 2 s in some runs$/],
+  ['untested/scale-out-in-backlog', { 'max.poll.records': 50 }, /^Unread: 20 s → 2 s in such a run$/],
 ])('the first entry for %s is %j', { timeout }, (name, set, result) => {
   const [first] = changesFor(file(name))
   expect(first.set).toEqual(set)
@@ -43,7 +43,7 @@ test('a group that cannot keep up gets more consumers, and the smallest number t
 test('the entries for a lucky run are about the other runs', { timeout }, () => {
   const changes = changesFor(file('untested/dead-bootstrap-server'))
   expect(changes.map(({ set }) => set)).toEqual([{ 'request.timeout.ms': 10_000 }, { [SETUP]: 3000 }])
-  expect(changes[0].result).toMatch(/: 30 s → 10 s in some runs$/)
+  expect(changes[0].result).toMatch(/: 30 s → 10 s in such a run$/)
 })
 
 test('a consumer has no cost of a producer', { timeout }, () =>

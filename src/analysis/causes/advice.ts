@@ -236,7 +236,7 @@ function adviceOf(own: Baseline, confirmed: Confirmed, main: string): Advice {
   const isOpen =
     !first.isSettled && first.until !== scenario.until && shown.some(({ id }) => measures[id].unit === 'count')
   const scope =
-    move.where !== first.where ? ' in some runs' : isOpen ? ` in a run of ${formatRunLength(first.until)}` : ''
+    move.where !== first.where ? ' in such a run' : isOpen ? ` in a run of ${formatRunLength(first.until)}` : ''
   const isPartial = !verified && !helpsWorstCase(move)
   const isUnsure = !verified && shown.some(({ id, is }) => is.value === 0 && measures[id].unit === 'count')
   const unsure = isUnsure ? 'With other timings, the count can be above 0.' : undefined

@@ -41,9 +41,14 @@ export function sometimesOf(run: Run, samples: readonly Sample[]): Sometimes | u
   const isRareLuck = isBad(own[main]) && alike.length <= RARE * samples.length
   const { id, runs } = worst ?? { id: main, runs: isRareLuck ? alike : [] }
   const sorted = runs.toSorted((a, b) => (a.readings[id]?.value ?? 0) - (b.readings[id]?.value ?? 0))
-  const example = sorted.at(sorted.length >> 1)
-  const reading = example?.readings[id]
-  if (!example || !reading) return undefined
+  const [typical, most] = [sorted.at(sorted.length >> 1), sorted.at(-1)]
+  // A typical loss of 2 records would hide that other runs lose 12,000.
+  const isSkewed =
+    measures[id].unit === 'count' && Number(most?.readings[id]?.value) > LONGER * Number(typical?.readings[id]?.value)
+  const example = isSkewed ? most : typical
+  const found = example?.readings[id]
+  if (!example || !found) return undefined
+  const reading = isSkewed ? { ...found, predicate: found.predicate.replace('#', 'up to #') } : found
   const isRare = runs.length <= RARE * samples.length
   return { id, reading, example, count: runs.length, runs: samples.length, isShown: !worst, isRare }
 }

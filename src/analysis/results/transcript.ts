@@ -195,10 +195,9 @@ function resultLines(run: Run): string[] {
   ]
 }
 
-/** An input has the id that `--set` takes. A fault or the behavior of a release is named in words. */
+/** A setting has the id that `--set` takes. Any other cause is named in words. */
 function causeLine({ cause: { kind, inputs }, deciders: [{ key, text }] }: Explanation): string {
-  const isInWords = kind === 'fault' || (kind === 'setting' && key === undefined)
-  return isInWords ? `  Cause: ${text}` : `  Cause (${kind}): ${inputs.join(', ')}`
+  return key === undefined ? `  Cause: ${text}` : `  Cause (${kind}): ${inputs.join(', ')}`
 }
 
 function analysisLines({ analysis }: Run, variant: number): string[] {

@@ -2,6 +2,7 @@
 
 import { atLeast, atMost, lasting, longer, type Present, type Remedy, shorter } from '../../analysis/results/remedy.ts'
 import { faultsOf } from '../../analysis/trials/faults.ts'
+import { INT_MAX } from '../../base/kafka/settings/settings.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import { clientRemedies } from '../../models/client/remedies.ts'
 import { modeOf } from './behavior/releases.ts'
@@ -18,6 +19,8 @@ export function remedies(scenario: Scenario, now: Present, otherRequestKeys: rea
   // With 2 more replicas than writes need, a broker can fail while another is down.
   const spare = faultsOf(scenario).length > 1 ? minIsr + 2 : 0
   const durable = { acks: 'all', [keys.unclean]: 'false', ...atLeast(now, keys.minIsr, replicas > 2 ? 2 : 1) }
+  // With acks=all, more writes get an error, so the producer has to retry them.
+  const retried = { retries: INT_MAX, 'enable.idempotence': 'true' }
   const followerPause = lasting('if a follower pauses for', 'pause', 5000, 'outage', 1)
   const leaderPause = lasting('if the leader pauses for', 'pause', short, 'expired')
   // A leader that is replaced during a pause loses the records that it acknowledged on its own.
@@ -33,7 +36,12 @@ export function remedies(scenario: Scenario, now: Present, otherRequestKeys: rea
   const idempotent = together.map((each) => ({ ...each, 'enable.idempotence': 'true' }))
   const [avoids, reduces] = [['failed'], ['outage']]
   return [
-    { options: [durable], avoids: ['lost'], mayFail: true, exposes: followerPause },
+    {
+      options: [...(now('retries') < INT_MAX ? [{ ...durable, ...retried }] : []), durable],
+      avoids: ['lost'],
+      mayFail: true,
+      exposes: followerPause,
+    },
     { options: now('zones') === 2 && world.nodes.length > 2 ? [{ zones: 3 }] : [], avoids, reduces },
     { options: replicas < 3 && world.nodes.length > 2 ? [{ replicas: 3 }] : [], avoids, reduces },
     {

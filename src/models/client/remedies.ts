@@ -59,7 +59,7 @@ export function clientRemedies(scenario: Scenario, now: Present): Remedy[] {
     { options: lacks(REQUEST) ? shorter(now, 'tcp_retries2', [8]) : [], avoids, reduces },
     // These let it outlast the fault.
     { options: buffers, avoids },
-    { options: buffers.slice(-1), reduces: ['blocked'], onlyIfCause: true },
+    { options: buffers.slice(1), reduces: ['blocked'], onlyIfCause: true },
     { options: longer(now, DELIVERY, [1.5 * now(REQUEST), longest]), avoids: ['failed'] },
     { options: longer(now, DELIVERY, [120_000, longest], () => retries), avoids: ['failed'], isLastResort },
     { options: longer(now, SETUP, [10_000, 30_000], withSetupMax), avoids, reduces, isLastResort },

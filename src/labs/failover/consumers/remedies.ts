@@ -58,7 +58,7 @@ export function groupRemedies(scenario: Scenario, now: Present): Remedy[] {
     {
       options: world.consumers[0].commitsSync ? [{ [keys.autoCommit]: 'true' }] : [],
       reduces,
-      noteFor: () => 'Or use commitAsync(). Neither blocks, but a consumer that fails then repeats more records.',
+      noteFor: () => 'commitAsync() does not block either. With both, a consumer that fails repeats more records.',
     },
     { options: isGone ? shorter(now, keys.autoCommitInterval, [1000]) : [], reduces: ['processedTwice'] },
   ]

@@ -171,7 +171,7 @@ function detectionStatement({ trace, input, setting }: Described, part: OutagePa
   if (!hasKind(trace, part.endRow, PARTITION)) {
     const timeouts = isLeader ? [session, ' has not'] : ['neither ', session, ' nor ', setting(keys.lagTime), ' has']
     return {
-      suspects: [...(isLeader ? [sessionKey] : ['acks', sessionKey, keys.lagTime])],
+      suspects: isLeader ? [sessionKey] : [sessionKey, keys.lagTime],
       about: ['faults'],
       text: [...state, part.endRow < 0 ? '' : ' until it is back', ', because ', ...timeouts, ' passed'],
     }
@@ -189,9 +189,9 @@ function detectionStatement({ trace, input, setting }: Described, part: OutagePa
     const end = part.to - part.from < input.config.sessionTimeout ? ' has passed since its last contact' : ' expires'
     return { suspects: [key], text: [`${broker} leads for `, timeOf(part), ', until ', timeout, end] }
   }
-  // The timeout is tested before acks, which only avoids the wait by giving up a guarantee.
+  // acks is no suspect, because it only avoids the wait by giving up a guarantee.
   return {
-    suspects: [key, 'acks'],
+    suspects: [key],
     text: [...state, ' until ', timeout, ' removes it from the ISR after ', timeOf(part)],
   }
 }

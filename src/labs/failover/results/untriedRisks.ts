@@ -46,11 +46,11 @@ export function untriedRisksOf(
       outages.some(({ from, to }) => to - from > LONG_OUTAGE_MS) &&
       (1000 * workload.partitions) / recordIntervalOf(workload) >= BUSY_RATE &&
       (counts.failed > 0
-        ? 'The records have no size, so a batch that expires holds too many, and the buffer never fills. Set recordSize for a true count.'
+        ? 'The records have no size, so a batch that expires holds too many of them, and the buffer never fills. Set recordSize for a true count.'
         : 'The records have no size, so the buffer of the producer never fills. Set recordSize to test that.'),
     isHeldBack &&
       input.config.allowsUnclean &&
       counts.lost === 0 &&
-      'This release holds back writes after the ISR shrinks (KAFKA-13091). Others acknowledge them, and an unclean election can then lose them.',
+      'This release holds back writes after the ISR shrinks (KAFKA-13091). Other releases acknowledge them, and an unclean election can then lose them.',
   ].flatMap((text) => text || [])
 }
