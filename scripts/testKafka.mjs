@@ -1,8 +1,16 @@
-// npm run test:kafka -- VERSION [PRESET...]: confirms presets on real Kafka. It needs Maven, a JDK and about 15 minutes.
+// Confirms scenarios on real Kafka. It needs Maven and a JDK.
+//
+//   npm run test:kafka -- VERSION [PRESET...]                     8 presets, in about 15 minutes
+//   npm run test:kafka -- --generated COUNT [--seed N] [--out DIR]   generated scenarios, a minute each
+//
+// DIR gets each generated scenario, and its result with the events of the real run.
 
 import { spawnSync } from 'node:child_process'
-import { join } from 'node:path'
-import { fetchJars } from './kafkaJars.mjs'
+import { mkdirSync, writeFileSync } from 'node:fs'
+import { join, resolve } from 'node:path'
+import { parseArgs } from 'node:util'
+import { generateScenarios, JARS } from './generatedScenarios.mjs'
+import { fail, fetchJars } from './kafkaJars.mjs'
 import { root } from './sources.mjs'
 
 const PRESETS = [
@@ -16,15 +24,42 @@ const PRESETS = [
   'close-without-leaving',
 ]
 
-const [release, ...chosen] = process.argv.slice(2)
-const home = fetchJars(release)
-const presets = chosen.length > 0 ? chosen : PRESETS
-const codes = presets.map((preset) => {
-  const args = [join(root, 'scripts', 'cli.mjs'), 'confirm', preset, '--same-release', '--kafka-home', home]
-  const { status } = spawnSync(process.execPath, args, { stdio: 'inherit' })
-  console.log()
-  return status ?? 2
+const confirm = (args, options) =>
+  spawnSync(process.execPath, [join(root, 'scripts', 'cli.mjs'), 'confirm', ...args], options)
+
+/** Returns a name and an exit code for each. */
+function confirmPresets([release, ...chosen]) {
+  const home = fetchJars(release)
+  return (chosen.length > 0 ? chosen : PRESETS).map((preset) => {
+    const { status } = confirm([preset, '--same-release', '--kafka-home', home], { stdio: 'inherit' })
+    console.log()
+    return [preset, status ?? 2]
+  })
+}
+
+function confirmGenerated({ generated, seed, out }) {
+  if (![generated, seed].every((text) => /^\d+$/.test(text))) fail('--generated and --seed take whole numbers.')
+  const folder = resolve(process.env.INIT_CWD ?? '.', out ?? join(root, 'test-results', 'kafka'))
+  mkdirSync(folder, { recursive: true })
+  console.log(`The scenarios and their results are written to ${folder}.`)
+  return generateScenarios(Number(generated), Number(seed)).map((scenario, index) => {
+    const name = String(index + 1).padStart(2, '0')
+    const [{ kafka }] = scenario.variants
+    const file = join(folder, `${name}.json`)
+    writeFileSync(file, JSON.stringify(scenario, null, 2))
+    const args = [file, '--kafka-home', fetchJars(JARS[kafka]), '--format', 'json', '--events']
+    const { status, stdout } = confirm(args, { stdio: ['ignore', 'pipe', 'inherit'], maxBuffer: Infinity })
+    writeFileSync(join(folder, `${name}.out.json`), stdout)
+    const faults = scenario.world.faults.map(({ kind }) => kind).join(' and ')
+    return [`${name} (${scenario.lab}, ${kafka}, ${faults})`, status ?? 2]
+  })
+}
+
+const { values, positionals } = parseArgs({
+  allowPositionals: true,
+  options: { generated: { type: 'string' }, seed: { type: 'string', default: '1' }, out: { type: 'string' } },
 })
-for (const [n, preset] of presets.entries())
-  console.log(`${preset}: ${['agrees', 'differs'][codes[n]] ?? 'not judged'}`)
-process.exitCode = codes.includes(1) ? 1 : Math.max(...codes)
+const results = values.generated === undefined ? confirmPresets(positionals) : confirmGenerated(values)
+for (const [name, code] of results) console.log(`${name}: ${['agrees', 'differs'][code] ?? 'not judged'}`)
+const codes = results.map(([, code]) => code)
+process.exitCode = codes.includes(1) ? 1 : Math.max(0, ...codes)
