@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { fixes } from '../../src/base/kafka/fixes.ts'
+import { fixes, fixesBetween } from '../../src/base/kafka/fixes.ts'
 import { releasesWith, settingOf } from '../../src/base/kafka/settings/settings.ts'
 import { components } from '../../src/base/kafka/settings/types.ts'
 import { compareVersions } from '../../src/base/kafka/versions.ts'
@@ -22,3 +22,16 @@ test.each(fixes)('Kafka %s changes what %s names', (kafka, _, ids) => {
     )
   expect(ids.split(' ').filter((id) => !isChanged(id))).toEqual([])
 })
+
+test.each([
+  ['connectingDelay', '3.0.0', '3.0.1', ['KAFKA-12762']],
+  ['connectingDelay', '2.8', '3.0', ['KAFKA-12762']],
+  ['connectingDelay', '2.8', '3.0.0', []],
+  ['connectingDelay', '3.0', '4.4', []],
+  ['checkingFrom', '3.1.0', '3.1.1', ['KAFKA-13388']],
+  ['checkingFrom', '2.8', '4.4', ['KAFKA-13388']],
+  ['join', '2.0.0', '2.0.1', ['KAFKA-7128']],
+  ['truncation', '1.1', '2.0.0', ['KIP-279']],
+])('the fixes of %s after %s, up to %s', (id, older, newer, references) =>
+  expect(fixesBetween(id, older, newer)).toEqual(references),
+)

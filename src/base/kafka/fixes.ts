@@ -1,6 +1,6 @@
 // The KIP or the fix with which a release added or changed a setting or a behavior.
 
-import { compareVersions } from './versions.ts'
+import { compareVersions, lastPatchOf } from './versions.ts'
 
 /** The release, the reference, and the keys of settings and the names of switches. */
 // biome-ignore format: a change is one line.
@@ -18,9 +18,9 @@ export const fixes: readonly (readonly [kafka: string, reference: string, ids: s
   ['0.11', 'KIP-134', 'group.initial.rebalance.delay.ms'],
   ['0.11', 'KIP-144', 'reconnect.backoff.max.ms reconnectBackoff'],
   ['2.0', 'KIP-266', 'default.api.timeout.ms'],
+  ['2.0', 'KIP-279', 'truncation'],
+  ['2.0.1', 'KAFKA-7128', 'join'],
   ['2.1', 'KIP-91', 'delivery.timeout.ms retries producer.batchExpiry'],
-  ['2.1', 'KIP-279', 'truncation'],
-  ['2.1', 'KAFKA-7128', 'join'],
   ['2.1.1', 'KAFKA-7755', 'resolvesAgain'],
   ['2.5', 'KIP-533', 'default.api.timeout.ms'],
   ['2.5', 'KIP-537', 'replica.lag.time.max.ms'],
@@ -29,9 +29,10 @@ export const fixes: readonly (readonly [kafka: string, reference: string, ids: s
   ['2.7', 'KIP-601', 'socket.connection.setup.timeout.ms socket.connection.setup.timeout.max.ms setupTimeout nodeChoice'],
   ['3.0', 'KIP-679', 'acks enable.idempotence'],
   ['3.0', 'KIP-735', 'session.timeout.ms'],
-  ['3.0', 'KAFKA-12762', 'connectingDelay'],
-  ['3.0', 'KAFKA-13388', 'checkingFrom'],
+  ['3.0.1', 'KAFKA-12762', 'connectingDelay'],
+  ['3.0.1', 'KAFKA-13388', 'checkingFrom'],
   ['3.1', 'KAFKA-13091', 'shrinkReleasesWrites'],
+  ['3.1.1', 'KAFKA-13388', 'checkingFrom'],
   ['3.2', 'KAFKA-13310', 'asyncJoinCommit'],
   ['3.3', 'KIP-500', 'broker.session.timeout.ms mode'],
   ['3.5', 'KAFKA-14317', 'timedOutFlag producer.timedOut'],
@@ -47,12 +48,14 @@ export const fixes: readonly (readonly [kafka: string, reference: string, ids: s
   ['4.0', 'KIP-966', 'eligibleLeaders'],
   ['4.1', 'KIP-966', 'eligible.leader.replicas.version'],
   ['4.1', 'KAFKA-18345', 'candidateBackoff'],
+  ['4.1', 'KAFKA-19130', 'electionRenewsFenced'],
 ]
 
-/** The changes of a setting or a switch after the release `older`, up to `newer`. */
-export const fixesBetween = (id: string, older: string, newer: string): string[] =>
-  fixes.flatMap(([kafka, reference, ids]) =>
-    ids.split(' ').includes(id) && compareVersions(older, kafka) < 0 && compareVersions(kafka, newer) <= 0
-      ? reference
-      : [],
+/** The changes of a setting or a switch after the release `older`, up to `newer`. A fix can have a row for each series. */
+export function fixesBetween(id: string, older: string, newer: string): string[] {
+  const has = (release: string, kafka: string): boolean => compareVersions(kafka, lastPatchOf(release)) <= 0
+  const between = fixes.filter(
+    ([kafka, , ids]) => ids.split(' ').includes(id) && !has(older, kafka) && has(newer, kafka),
   )
+  return [...new Set(between.map(([, reference]) => reference))]
+}
