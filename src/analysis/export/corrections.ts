@@ -52,6 +52,7 @@ const groupSetting =
 const consumerProtocol = groupSetting('group.protocol', /consumer/i)
 const classicProtocol: Condition = (...all) => !consumerProtocol(...all)
 const hasBacklog: Condition = (_, { workload }) => 'backlog' in workload && Boolean(workload.backlog)
+const hasCombinedNodes: Condition = (_, { workload }) => 'combinedNodes' in workload && Boolean(workload.combinedNodes)
 const maySkipTime: Condition = (_, __, until) => until === 'auto' || until > 30 * 60_000
 /** With the defaults, 2 full batches exceed max.poll.interval.ms from 300 ms per record. */
 const mayPollLate = anyOf(
@@ -229,6 +230,18 @@ export const corrections: readonly Correction[] = [
     text: 'A paused node shuts down when it resumes.',
     labs: ['quorum'],
     needs: [hasFault('pause'), hasFault('shut down')],
+  },
+  {
+    id: 'renewed-fenced-session',
+    text: 'In Kafka 4.0, a controller that becomes active starts a session for each fenced broker, which delays its registration.',
+    labs: ['failover'],
+    needs: [since('4.0.0'), before('4.1.0'), anyOf(hasCombinedNodes, hasFault('stop zone', 'cut zone'))],
+  },
+  {
+    id: 'only-controller',
+    text: 'The only controller of a cluster becomes active as soon as it has started.',
+    labs: ['failover'],
+    needs: [hasCombinedNodes, (_, { nodes }) => nodes.length < 3],
   },
 ]
 

@@ -6,7 +6,7 @@ export const modeledFailover: readonly ModeledFact[] = [
   {
     title: 'Detection',
     models:
-      'A broker is fenced when its session ends, whether it was killed, paused or cut off. A new process cannot register before that. A controlled shutdown moves the leaders first. A new KRaft controller starts all sessions again. The time of its election is an input.',
+      'A broker is fenced when its session ends, whether it was killed, paused or cut off. A new process cannot register before that. A controlled shutdown moves the leaders first. A new KRaft controller starts the sessions again, in 4.0 also those of fenced brokers. The time of its election is an input, unless it is the only controller.',
     leavesOut: 'Failures of ZooKeeper and of its controller, and the latency of requests to a controller.',
     held: 'real failovers',
   },

@@ -15,9 +15,9 @@ const changes: { readonly [id: string]: string | undefined } = {
     'The high watermark waits for min.insync.replicas (KAFKA-15583). A former leader names the new one (KIP-951). Retry backoffs grow (KIP-580).',
   '3.9': 'A KRaft controller applies unclean.leader.election.enable.',
   '4.0':
-    'ZooKeeper is removed. The controller checks sessions periodically, and a session outlives a controlled shutdown.',
+    'ZooKeeper is removed. The controller checks sessions periodically, and a session outlives a controlled shutdown. A new controller also starts sessions for fenced brokers.',
   '4.1':
-    'Eligible leader replicas are on by default (KIP-966). A refused registration is repeated every heartbeat interval.',
+    'Eligible leader replicas are on by default (KIP-966). A refused registration is repeated every heartbeat interval. A new controller starts no session for a fenced broker (KAFKA-19130).',
 }
 
 /** The changes since the previous release in the list. */

@@ -1,7 +1,8 @@
 import { describe, expect, test } from 'vitest'
-import { armedByOf, rowsOfKind, timeOfRow, wordAt } from '../../../src/base/core/trace/trace.ts'
+import { armedByOf, fieldOf, hasRule, rowsOfKind, timeOfRow, wordAt } from '../../../src/base/core/trace/trace.ts'
 import { engine } from '../../../src/labs/failover/engine.ts'
-import { PROCESS, SESSION } from '../../../src/labs/failover/trace/events.ts'
+import { PROCESS, QUORUM, SESSION } from '../../../src/labs/failover/trace/events.ts'
+import { CONTROLLER_ELECTED, RENEWED_SESSION } from '../../../src/labs/failover/trace/rules.ts'
 import { fault, run } from './run.ts'
 
 const MIN_ISR = { 'min.insync.replicas': 2 }
@@ -132,6 +133,49 @@ test('a restarted broker registers only after its old session', () => {
   const { sessions } = run({ faults: [fault('kill', 0, 10_000, 10_100)] })
   expect(sessions('refused').length).toBeGreaterThan(0)
   expect(sessions('registered')[0]).toBeGreaterThanOrEqual(sessions('fenced')[0])
+})
+
+describe('a controller that becomes active', () => {
+  const workload = { replicas: 1, combinedNodes: true }
+  const restart = { nodes: 1, workload, faults: [fault('restart', 0, 10_000)] }
+  /** From the last election to the registration. */
+  function waitOf(setup) {
+    const { trace, sessions } = run(setup)
+    return (
+      sessions('registered')[0] -
+      timeOfRow(
+        trace,
+        rowsOfKind(trace, QUORUM).findLast((row) => hasRule(trace, row, CONTROLLER_ELECTED)),
+      )
+    )
+  }
+
+  test.each([
+    ['3.9', false],
+    ['4.0.0', true],
+    ['4.0', true],
+    ['4.1.0', false],
+  ])('in %s, lets its own fenced broker wait for a session: %s', (kafka, waits) => {
+    const wait = waitOf({ ...restart, kafka })
+    if (waits) expect(wait).toBeGreaterThan(9000)
+    else expect(wait).toBe(0)
+  })
+
+  test('in 4.0, also lets the fenced broker of another node wait', () => {
+    const faults = [fault('kill', 3, 1000, 18_000), fault('restart', 0, 15_000)]
+    const traceOf = (kafka) => run({ kafka, nodes: 4, workload, faults }).trace
+    const isRenewed = (trace) =>
+      rowsOfKind(trace, SESSION).some(
+        (row) => hasRule(trace, row, RENEWED_SESSION) && fieldOf(trace, row, 'broker') === 3,
+      )
+    expect(['4.0', '4.1'].map(traceOf).map(isRenewed)).toEqual([true, false])
+  })
+
+  test('lets a killed broker wait in each release', () =>
+    expect(waitOf({ ...restart, faults: [fault('kill', 0, 10_000, 30_000)] })).toBeGreaterThan(9000))
+
+  test('needs no election if it is the only one', () =>
+    expect(run({ ...restart, workload: { ...workload, electionTime: 20_000 } }).values).toEqual(run(restart).values))
 })
 
 test.each([{}, zookeeper])('a rolling restart has 1 broker out at a time: %j', (setup) => {

@@ -17,5 +17,6 @@ export type ClusterBehavior = {
   readonly uncleanWithKRaft: boolean
   readonly periodicFencing: boolean
   readonly sessionOutlivesFencing: boolean
+  readonly electionRenewsFenced: boolean
   readonly registrationRetry: 'up to the session' | 'up to half the session' | 'heartbeat interval'
 }

@@ -20,6 +20,7 @@ const first: ClusterBehavior = {
   uncleanWithKRaft: false,
   periodicFencing: false,
   sessionOutlivesFencing: false,
+  electionRenewsFenced: false,
   registrationRetry: 'up to the session',
 }
 
@@ -31,8 +32,8 @@ const changes: readonly (readonly [since: string, change: Partial<ClusterBehavio
   ['3.7.0', { minIsrHoldsHighWatermark: true, namesNewLeader: true }],
   ['3.9.0', { uncleanWithKRaft: true }],
   ['4.0.0', { periodicFencing: true, sessionOutlivesFencing: true, registrationRetry: 'up to half the session' }],
-  ['4.0.0', { heartbeatsWaitForCommits: true }],
-  ['4.1.0', { registrationRetry: 'heartbeat interval' }],
+  ['4.0.0', { electionRenewsFenced: true, heartbeatsWaitForCommits: true }],
+  ['4.1.0', { electionRenewsFenced: false, registrationRetry: 'heartbeat interval' }],
 ]
 
 const isSince = (kafka: string, version: string): boolean =>

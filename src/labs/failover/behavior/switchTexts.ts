@@ -44,6 +44,10 @@ export const switchTexts: { readonly [name in keyof ClusterBehavior]: SwitchText
     help: 'After a controlled shutdown, a new process cannot register until the session timeout has passed.',
     source: 'BrokerHeartbeatTracker.hasValidSession',
   },
+  electionRenewsFenced: {
+    help: 'A controller that becomes active also starts a session for each fenced broker. If a fenced broker keeps its session, its new process waits for all of it. Only 4.0 does both.',
+    source: 'ClusterControlManager.activate; KAFKA-19130',
+  },
   registrationRetry: {
     help: 'How long a broker waits after a refused registration. The first two values double a backoff of 100 ms up to that limit.',
     source: 'BrokerLifecycleManager.scheduleNextCommunicationAfterFailure',

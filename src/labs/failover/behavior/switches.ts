@@ -16,6 +16,7 @@ export const switches: { readonly [name in keyof ClusterBehavior]: BehaviorSwitc
   uncleanWithKRaft: flag('KRaft: unclean elections'),
   periodicFencing: flag('KRaft: sessions are checked periodically'),
   sessionOutlivesFencing: flag('KRaft: a fenced broker keeps its session'),
+  electionRenewsFenced: flag('KRaft: a new controller renews fenced sessions'),
   registrationRetry: {
     label: 'KRaft: backoff of a registration',
     values: ['up to the session', 'up to half the session', 'heartbeat interval'],

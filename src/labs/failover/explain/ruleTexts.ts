@@ -26,6 +26,10 @@ export const ruleTexts: RuleTexts<RuleIds<typeof rules>> = {
     source: 'ClusterControlManager.registerBroker',
     description: 'A new process cannot register until the session of the previous one has ended.',
   },
+  'renewed-session': {
+    source: 'ClusterControlManager.activate; KAFKA-19130',
+    description: 'In Kafka 4.0, a controller that becomes active also starts a session for a fenced broker.',
+  },
   'old-node': {
     source: 'KafkaZkClient.CheckedEphemeral',
     description: 'A new process exits if the ZooKeeper node of the previous one still exists.',

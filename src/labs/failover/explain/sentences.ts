@@ -79,6 +79,8 @@ function describeSession({ trace, row, has, ...event }: Event): string {
   const contact = armedByOf(trace, row)
   if (has(rule.SESSION_EXPIRED) && contact >= 0 && kindOf(trace, contact) === kind.QUORUM)
     return `The new controller fences ${broker}, a whole session after its election.`
+  if (has(rule.RENEWED_SESSION))
+    return capitalize(`${broker} cannot register, because the new controller has started its old session again.`)
   const since =
     contact < 0 ? '' : `, ${formatDuration(timeOfRow(trace, row) - timeOfRow(trace, contact))} after its last`
   if (has(rule.SESSION_EXPIRED)) return `The controller fences ${broker}${since && `${since} heartbeat`}.`

@@ -26,9 +26,9 @@ import { CLOSE } from '../../../models/client/trace/events.ts'
 import { AWAITS_MEMORY, BATCH } from '../../../models/client/trace/producerEvents.ts'
 import { compile } from '../scenario/compile.ts'
 import { keys, sessionKeyOf } from '../scenario/settingKeys.ts'
-import { PARTITION, QUORUM, TRUNCATED } from '../trace/events.ts'
+import { PARTITION, QUORUM, SESSION, TRUNCATED } from '../trace/events.ts'
 import { brokerName, lacksMajority } from '../trace/rows.ts'
-import { FOLLOWER_LAGS } from '../trace/rules.ts'
+import { FOLLOWER_LAGS, RENEWED_SESSION } from '../trace/rules.ts'
 import { expiredRequestsOf, type FailoverRun, failoverRun } from './failoverRun.ts'
 import { byInfluence, type OutagePart } from './outages.ts'
 import { formatLength, longestOf } from './periods.ts'
@@ -91,12 +91,31 @@ function lacksMajorityIn(trace: Trace, { from, to }: OutagePart): boolean {
   return rows.some((row) => row >= first && lacksMajority(trace, row))
 }
 
+/** For a wait for a replica whose registration is refused, because a new controller has renewed its fenced session. */
+function renewedSessionStatement({ trace, setting, nameOf }: Described, part: OutagePart): Statement | undefined {
+  if (part.kind !== 'no leader' && part.kind !== 'too few replicas') return undefined
+  const refusal = rowsOfKind(trace, SESSION).find(
+    (row) =>
+      hasRule(trace, row, RENEWED_SESSION) && part.from <= timeOfRow(trace, row) && timeOfRow(trace, row) < part.to,
+  )
+  if (refusal === undefined) return undefined
+  return {
+    suspects: [keys.session, 'electionRenewsFenced'],
+    text: [
+      `a new controller renews the old session of ${nameOf(fieldOf(trace, refusal, 'broker'))}, which cannot register for `,
+      setting(keys.session),
+    ],
+  }
+}
+
 export function partStatement(run: Described, part: OutagePart, all: readonly OutagePart[]): Statement | undefined {
   const { setting } = run
   const total = all.reduce((sum, { kind, from, to }) => (kind === part.kind ? sum + to - from : sum), 0)
   const lasts =
     part.endRow < 0 ? ['until the end of the run'] : ['for ', linkedNumber(formatResultDuration(total), part.endRow)]
   const restart = ['startupTime', 'catchUpTime', sessionKeyOf(run.input.behavior)]
+  const renewed = renewedSessionStatement(run, part)
+  if (renewed) return renewed
   switch (part.kind) {
     case 'leader failed':
     case 'follower failed':

@@ -108,7 +108,7 @@ function describePlacement(scenario: Scenario): string[] {
   return [
     zones > 1 && zoneNames.slice(0, zones).map(inZone).join(' '),
     controllers &&
-      `The active KRaft controller is ${combinedNodes ? `on ${nodes[controllers.active].name}` : `in zone ${zoneOf(controllers.active, zones)}`}. An election takes ${least} to ${most}.`,
+      `The active KRaft controller is ${combinedNodes ? `on ${nodes[controllers.active].name}` : `in zone ${zoneOf(controllers.active, zones)}`}. ${controllers.count > 1 ? `An election takes ${least} to ${most}` : 'It is the only one, so it needs no election'}.`,
   ].flatMap((sentence) => sentence || [])
 }
 

@@ -21,6 +21,8 @@ type Session = {
   /** The last heartbeat, and its row. */
   contactAt: number
   contactRow: number
+  /** The last election at which it was fenced. */
+  renewedRow?: number
   stoppingSince: number
   isCheckScheduled: boolean
 }
@@ -74,14 +76,16 @@ export class Controller {
   activate(election?: number): void {
     const {
       now,
-      input: { config, brokers },
+      input: { config, brokers, behavior },
     } = this.context
     this.isAvailable = true
     if (election !== undefined) {
       this.checkPhase = now + config.sessionTimeout + 1
       for (const [broker, session] of this.sessions.entries()) {
-        session.contactAt = this.isFenced(broker) ? now - config.sessionTimeout - 1 : now
+        const isRenewed = !this.isFenced(broker) || behavior.electionRenewsFenced
+        session.contactAt = isRenewed ? now : now - config.sessionTimeout - 1
         session.contactRow = election
+        if (this.isFenced(broker)) session.renewedRow = election
       }
     }
     for (const request of this.waiting.splice(0)) request()
@@ -120,7 +124,9 @@ export class Controller {
     const isRecent = this.silenceOf(broker) <= config.sessionTimeout
     const isFenced = this.isFenced(broker)
     if (this.isKRaft ? isRecent && (!isFenced || behavior.sessionOutlivesFencing) : !isFenced) {
-      this.recordSession(broker, 'refused', this.isKRaft ? rule.OLD_SESSION : rule.OLD_NODE, cause)
+      const ofKRaft =
+        this.sessions[broker].contactRow === this.sessions[broker].renewedRow ? rule.RENEWED_SESSION : rule.OLD_SESSION
+      this.recordSession(broker, 'refused', this.isKRaft ? ofKRaft : rule.OLD_NODE, cause)
       return false
     }
     if (!isFenced) this.expire(broker)

@@ -51,7 +51,8 @@ export class ControllerQuorum {
     const { latency, seed, workload } = this.context.input
     const spread = scaleToInt(uniform(seed, 'controller', 'election', this.elections++), workload.electionSpread + 1)
     const takes = ofLeader === 'resigned' ? HANDOVER_MESSAGES * latency : workload.electionTime + spread
-    this.context.at(this.context.now + takes, () => row === this.row && this.elect())
+    // The only voter elects itself when it starts (KafkaRaftClient.initialize).
+    this.context.at(this.context.now + (this.setup.count > 1 ? takes : 0), () => row === this.row && this.elect())
   }
 
   private elect(): void {
