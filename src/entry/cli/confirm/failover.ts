@@ -14,6 +14,7 @@ import { eventsOfKind, numbersIn } from './events.ts'
 import { realGroups } from './groups.ts'
 import type { PlanStep, RealLab, RealPlan } from './plan.ts'
 import { brokerProcess, controllerProcess, endsEffect, givenSettings, type RealResult } from './plan.ts'
+import { expiredSessions } from './sessions.ts'
 import type { RealGap } from './spans.ts'
 import { longestGap, spansOfGaps } from './spans.ts'
 
@@ -47,15 +48,6 @@ function waitsOf(events: readonly RealEvent[], { workload: { partitions, produce
     state.since = state.open > 0 ? event.at : Infinity
   }
   return [...waits, ...states.flatMap(({ since }) => (since < until ? { from: since, to: until } : []))]
-}
-
-/** Kafka 4 also logs the end of the session of a broker that a controlled shutdown has fenced already. */
-function followsShutdown(expiry: RealEvent, events: readonly RealEvent[]): boolean {
-  const name = brokerProcess(Number(/Fencing broker (\d+)/.exec(expiry.text)?.[1]))
-  const last = events.findLast(
-    ({ at, process, kind }) => at < expiry.at && process === name && /^(SIG|registered)/.test(kind),
-  )
-  return last?.kind === 'SIGTERM'
 }
 
 export const realFailover: RealLab = {
@@ -123,7 +115,7 @@ export const realFailover: RealLab = {
         lost: acknowledged.filter((id) => !inLog.has(id)).length,
         duplicates: stored.length - inLog.size,
         failedButWritten: failed.filter((id) => inLog.has(id)).length,
-        expired: eventsOfKind(events, 'expired').filter((event) => !followsShutdown(event, events)).length,
+        expired: expiredSessions(events).length,
         ...(plan.workload.recordSize > 0 && { blocked: blocked.reduce((most, each) => Math.max(most, each), 0) }),
       },
       lane: { measure: 'outage', spans: spansOfGaps(waits, plan.until, 'acknowledged', 'blocked') },
