@@ -14,9 +14,12 @@ class Writer {
 
   static Properties workload;
   static final int MAX_THREADS = 8000;
+  /** These start before the run, because the start of a thread delays the next record. */
+  static final int READY_THREADS = 256;
   static final long STACK_BYTES = 256 * 1024;
   static final long BLOCKED_FROM_MS = 100;
   static final List<Producer<String, String>> producers = new ArrayList<>();
+  static final List<Executor> threads = new ArrayList<>();
 
   static int number(String key) {
     return Integer.parseInt(workload.getProperty(key));
@@ -57,6 +60,7 @@ class Writer {
     for (var producer : producers) {
       producer.partitionsFor(Main.TOPIC);
       producer.flush();
+      threads.add(threadsOfApplication());
     }
     Main.print("prepared");
   }
@@ -85,12 +89,13 @@ class Writer {
   static void write(long from, long until) throws InterruptedException {
     int partitions = number("partitions");
     double every = Double.parseDouble(workload.getProperty("recordEvery")) / partitions;
-    var threads = producers.stream().map(producer -> threadsOfApplication()).toList();
     for (int n = 0; from + n * every < until; n++) {
       int id = n;
       int writer = id / partitions % producers.size();
       long due = from + (long) (id * every);
-      Thread.sleep(Math.max(0, due - System.currentTimeMillis()));
+      long wait = due - System.currentTimeMillis();
+      // sleep(0) gives up the core, so a writer that is late would not catch up.
+      if (wait > 0) Thread.sleep(wait);
       threads.get(writer).execute(() -> {
         if (System.currentTimeMillis() < until) send(producers.get(writer), id, id % partitions, due);
       });
@@ -102,9 +107,11 @@ class Writer {
     if (number("recordSize") == 0 && number("producers") == 1) return Runnable::run;
     ThreadFactory factory = task -> new Thread(null, task, "application", STACK_BYTES);
     if (number("oneThread") == 1 || number("recordSize") == 0) return Executors.newSingleThreadExecutor(factory);
-    return new ThreadPoolExecutor(
-        0, MAX_THREADS, 10, TimeUnit.SECONDS, new SynchronousQueue<>(), factory,
+    var pool = new ThreadPoolExecutor(
+        READY_THREADS / number("producers"), MAX_THREADS, 10, TimeUnit.SECONDS, new SynchronousQueue<>(), factory,
         new ThreadPoolExecutor.CallerRunsPolicy());
+    pool.prestartAllCoreThreads();
+    return pool;
   }
 
   static void send(Producer<String, String> producer, int id, int partition, long due) {
