@@ -7,7 +7,8 @@ export const modeledFailover: readonly ModeledFact[] = [
     title: 'Detection',
     models:
       'A broker is fenced when its session ends, whether it was killed, paused or cut off. A new process cannot register before that. A controlled shutdown moves the leaders first. A new KRaft controller starts the sessions again, in 4.0 also those of fenced brokers. The time of its election is an input, unless it is the only controller.',
-    leavesOut: 'Failures of ZooKeeper and of its controller, and the latency of requests to a controller.',
+    leavesOut:
+      'Failures of ZooKeeper and of its controller, and the latency of requests to a controller. A real controller can still fence a broker for about 3 s after it loses its majority. If it is elected again, that counts, and writes resume up to a session sooner.',
     held: 'real failovers',
   },
   {
