@@ -24,7 +24,7 @@ test.each([
   ['doctor missing.properties', '', 'It does not exist.'],
   ['doctor -', '', 'It must contain Kafka settings.'],
   ['doctor -', 'Dear reader,', 'Standard input cannot be checked.'],
-  ['doctor - --kafka 9.9', '', '--kafka must be a Kafka version from'],
+  ['doctor - --kafka 3.10', '', '--kafka must be a Kafka version from'],
   ['doctor - --format xml', '', '--format must be text, md, json or sarif'],
   ['doctor - --fail-on fine', '', '--fail-on must be broken, risky or notable'],
   ['doctor - --ignore M99', '', '--ignore must name a check'],

@@ -80,7 +80,7 @@ test.each([
 })
 
 test.each<[object, string]>([
-  [{ variant: 'client-9.9' }, 'variant: expected a client release'],
+  [{ variant: 'client-2.9' }, 'variant: expected a client release'],
   [{ input: { ...burst.input, calls: [{ what: 'poll' }] } }, 'input.calls[0].what: expected one of'],
 ])('a case with %o is unreadable', (change, says) => {
   expect(replayRecording({ ...burst, ...change })).toMatchObject({

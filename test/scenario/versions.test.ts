@@ -5,7 +5,7 @@ import { transcript } from '../../src/analysis/results/transcript.ts'
 import { releaseById } from '../../src/base/kafka/releases.ts'
 import { settingKeys } from '../../src/base/kafka/settings/form.ts'
 import { missingClientProblem, settingOf } from '../../src/base/kafka/settings/settings.ts'
-import { exactVersions, minorOf } from '../../src/base/kafka/versions.ts'
+import { exactVersions, minorOf, seriesOf } from '../../src/base/kafka/versions.ts'
 import { fromFile, toFile } from '../../src/base/scenario/file.ts'
 import { allPresets } from '../../src/base/scenario/findPreset.ts'
 import { componentOf, labOf } from '../../src/base/scenario/labs.ts'
@@ -30,7 +30,7 @@ describe('Kafka versions', () => {
   ])('%s is %s', (input, id) => expect(parsed('client', input)).toBe(id))
 
   test.each([
-    ['client', '3.5.9', 'Kafka 3.5.9 is not known. Use 3.5.0, 3.5.1 or 3.5.2.'],
+    ['client', '3.5.1.1', 'Kafka 3.5.1.1 is not known. Use 3.5.0, 3.5.1 or 3.5.2.'],
     ['client', '3.10', 'Kafka 3.10 is not known. Use a version from 0.8.2 to 4.4'],
     ['client', '0.8.1', 'Kafka 0.8.1 is too old for this lab.'],
     ['client', 'newest', '"newest" is not known.'],
@@ -114,7 +114,6 @@ test('the command line takes several Kafka versions and a kernel', () => {
 test.each(['producer', 'consumer', 'admin', 'controller', 'topic', 'group'])(
   'a patch release has each %s setting of the one before it',
   (component) => {
-    const seriesOf = (version) => version.slice(0, version.lastIndexOf('.'))
     const keysOf = (version) => settingKeys.filter((key) => settingOf(version, key, component))
     const lost = exactVersions.flatMap((version, n) =>
       seriesOf(exactVersions[n - 1] ?? '') === seriesOf(version)

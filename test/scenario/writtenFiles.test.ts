@@ -150,7 +150,7 @@ test('saved results open as their scenario', () => {
 
 test('all problems are listed', () => {
   const problems = problemsOf(
-    '{seed: -1, world: {jitter: "maybe"}, variants: [{kafka: 9.9, config: {"linger.ms": "5m", acks: "most"}}]}',
+    '{seed: -1, world: {jitter: "maybe"}, variants: [{kafka: 2.9, config: {"linger.ms": "5m", acks: "most"}}]}',
   )
   expect(problems.map((text) => text.split(':')[0])).toEqual([
     'seed',

@@ -35,7 +35,7 @@ test.each([
   ['latncy=1..2', "'latncy' is not an input of this scenario. Did you mean latency?"],
   ['kafka=4.4..4.0', 'is reversed'],
   ['kafka=4.4', 'has only 1 value'],
-  ['kafka=4.4,9.9', 'Kafka 9.9 is not known'],
+  ['kafka=4.4,3.10', 'Kafka 3.10 is not known'],
 ])('the axis %s: %s', (text, expected) => expect(said(parseAxis(text, scenario, ''), formatAxis)).toContain(expected))
 
 test.each([

@@ -2,6 +2,7 @@
 
 import { formatCount } from '../../base/core/text/grammar.ts'
 import { code, type RichText } from '../../base/core/text/richText.ts'
+import { substitutionNotesOf } from '../../base/kafka/versions.ts'
 import { type CauseId, causes, type UsualCause } from './causes.ts'
 import { BROKER_IDLE } from './clients/events.ts'
 import { describeAmbiguity, describeTimer, describeWriter } from './describe.ts'
@@ -96,6 +97,7 @@ export function diagnosisOf({ kafka, versions, occurrences, unknown, retriesLeft
     matches.some(({ lacksSettings }) => lacksSettings) &&
       'The list of settings ends early, so the runs use defaults for the rest.',
     describeUnknown(unknown),
+    ...substitutionNotesOf([kafka]),
   ]
   const headline = `${isOpen ? 'Several causes fit. ' : ''}${headlineFor(best)}`
   return { kafka, headline, summary: summary.filter(Boolean).join(' '), matches, unknown }
@@ -148,7 +150,13 @@ export async function withRuns(diagnosis: Diagnosis, run: CauseRunner): Promise<
     matches.push({ ...match, causes: listed })
   }
   if (!matches.some(({ causes: [first] }) => first.id === 'too-short')) return { ...diagnosis, matches }
-  const summary = `A run without any fault has the same error. ${describeUnknown(diagnosis.unknown)}`.trim()
+  const summary = [
+    'A run without any fault has the same error.',
+    describeUnknown(diagnosis.unknown),
+    ...substitutionNotesOf([diagnosis.kafka]),
+  ]
+    .filter(Boolean)
+    .join(' ')
   return { ...diagnosis, headline: headlineFor(causes['too-short']), summary, matches }
 }
 

@@ -3,6 +3,7 @@
 import { releasesOf } from '../../base/kafka/verdicts/definitions.ts'
 import type { GivenConfig } from '../../base/kafka/verdicts/types.ts'
 import { verdictOf } from '../../base/kafka/verdicts/verdict.ts'
+import { substitutionNotesOf } from '../../base/kafka/versions.ts'
 import { allOf } from '../../base/scenario/labs.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import type { Run } from '../results/run.ts'
@@ -70,6 +71,7 @@ function prepare(
   if (to !== undefined && librdkafka) failures.push('The upgrade is not checked, because the file is for librdkafka.')
   else if (to !== undefined && !isUpgrade)
     failures.push(`The upgrade is not checked, because Kafka ${to} is not newer than Kafka ${kafka}.`)
+  const caveats = librdkafka ? [] : substitutionNotesOf([kafka, to])
   const [unread] = unreadNotes(input)
   if (unread && subjects.length > 0)
     failures.push(`Only a part of the file was read. See the note on line ${unread.line}.`)
@@ -80,6 +82,7 @@ function prepare(
       kafka,
       ...(librdkafka && { librdkafka, approximated: unrecordedVersionOf(options) }),
       ...(isUpgrade && { to }),
+      ...(caveats.length > 0 && { caveats }),
       complete: false,
       notes: input.notes,
       failures,

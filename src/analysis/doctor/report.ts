@@ -88,6 +88,8 @@ export type Report = {
   readonly librdkafka?: string
   /** The chosen version of librdkafka, if that is another. */
   readonly approximated?: string | undefined
+  /** Which known releases replace unknown ones, in sentences. Absent if all are known. */
+  readonly caveats?: readonly string[]
   readonly kafka: string
   readonly to?: string
   /** False before the runs. */

@@ -1,6 +1,7 @@
 // What a reader must know about a scenario itself, whatever its runs show.
 
 import { INSTANCE_KEY } from '../../base/kafka/settings/settings.ts'
+import { substitutionNotesOf } from '../../base/kafka/versions.ts'
 import { sourcePresetOf } from '../../base/scenario/findPreset.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import { describeUnsimulated } from '../../base/scenario/unsimulated.ts'
@@ -18,6 +19,7 @@ export function scenarioCaveatsOf(scenario: Scenario): string[] {
   const isStatic = variants.some(({ config }) => (config.group ?? config.cluster)?.[INSTANCE_KEY] === 'per-consumer')
   return [
     note,
+    ...substitutionNotesOf(variants.map(({ kafka }) => kafka)),
     ...describeUnsimulated(scenario),
     isOwn &&
       short >= 0 &&

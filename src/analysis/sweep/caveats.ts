@@ -2,6 +2,7 @@
 
 import type { Readings } from '../../base/core/measure.ts'
 import { toPlainText } from '../../base/core/text/richText.ts'
+import { substitutionNotesOf } from '../../base/kafka/versions.ts'
 import type { Experiment } from '../../base/runs/trial.ts'
 import { inputOf } from '../../base/scenario/inputs/inputs.ts'
 import type { NearMiss } from '../results/analysis.ts'
@@ -62,6 +63,7 @@ export function* sweepCaveatsOf(question: Question, line: SweepLine): Experiment
   return [
     ...new Set([
       ...scenarioCaveatsOf(scenario),
+      ...substitutionNotesOf(checks.map((check) => check.scenario.variants[0].kafka)),
       ...(axis ? [] : checks.flatMap(({ own = {} }) => otherFailuresIn(question, own))),
       ...nearMisses.map(({ text }) => text),
       ...ofOwn,

@@ -21,7 +21,7 @@ const GLANCE = 'Timeouts at a glance'
 /** The report of one component at a time, and the notes about the whole text. */
 export function ReportView({ report }: { readonly report: Report }) {
   const title = useDoctor((state) => state.section)
-  const { sections, notes, failures, complete } = report
+  const { sections, notes, failures, caveats = [], complete } = report
   const shown =
     sections.find(({ section }) => section.title === title) ??
     sections.find(({ severity }) => severity === 'broken') ??
@@ -59,9 +59,9 @@ export function ReportView({ report }: { readonly report: Report }) {
           </p>
         )}
       </div>
-      {failures.map((failure, index) => (
+      {[...caveats, ...failures].map((text, index) => (
         <p key={index} className="notice warn">
-          {failure}
+          {text}
         </p>
       ))}
       {notes.length > 0 && (

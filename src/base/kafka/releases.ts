@@ -1,7 +1,7 @@
 // The Kafka releases and drafts that can be simulated, grouped by what was recorded: clients, KRaft controllers and
 // replicated partitions. Each lab defines how the releases behave.
 
-import { compareVersions, lastPatchOf, minorOf, patchesOf } from './versions.ts'
+import { compareVersions, knownPatchOf, lastPatchOf, minorOf } from './versions.ts'
 
 export type Release = {
   /** The id in scenarios and links. */
@@ -147,15 +147,15 @@ export const partitionReleases: Readonly<typeof partitionReleaseList> = partitio
 export type PartitionReleaseId = (typeof partitionReleaseList)[number]['id']
 
 /**
- * The entry of a list whose behavior a version has: 3.5 for 3.5.1, and 2.4.1 for 2.4. Undefined if the version does not
+ * The entry of a list whose behavior a version has: 3.5 for 3.5.1, and 2.4.1 for 2.4. Undefined if the version cannot
  * exist or the list does not cover it.
  */
 export function listedRelease<Listed extends Release>(list: readonly Listed[], id: string): Listed | undefined {
   const same = list.find((each) => each.id === id)
   if (same) return same
-  const exact = patchesOf(id).at(-1)
+  const exact = knownPatchOf(id)
   if (exact === undefined) return undefined
-  return list.findLast((each) => compareVersions(each.id, exact) <= 0 && minorOf(each.id) === minorOf(id))
+  return list.findLast((each) => compareVersions(each.id, exact) <= 0 && minorOf(each.id) === minorOf(exact))
 }
 
 const allReleases: readonly Release[] = [...clientReleases, ...controllerReleases, ...partitionReleases]

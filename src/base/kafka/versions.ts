@@ -4,7 +4,7 @@ import { memoizeByValue } from '../core/memoize.ts'
 
 /** The last patch release of each series, oldest first. */
 const lastPatches = `0.8.1.1 0.8.2.2 0.9.0.1 0.10.0.1 0.10.1.1 0.10.2.2 0.11.0.3 1.0.2 1.1.1 2.0.1 2.1.1 2.2.2 2.3.1 2.4.1
-2.5.1 2.6.3 2.7.2 2.8.2 3.0.2 3.1.2 3.2.3 3.3.2 3.4.1 3.5.2 3.6.2 3.7.2 3.8.1 3.9.2 4.0.2 4.1.2 4.2.2 4.3.1 4.4.0`
+2.5.1 2.6.3 2.7.2 2.8.2 3.0.2 3.1.2 3.2.3 3.3.2 3.4.1 3.5.2 3.6.2 3.7.2 3.8.1 3.9.2 4.0.2 4.1.2 4.2.2 4.3.2 4.4.0`
 
 /** Every patch release since 0.8.1, oldest first. */
 export const exactVersions: readonly string[] = lastPatches.split(/\s/).flatMap((last) => {
@@ -12,13 +12,49 @@ export const exactVersions: readonly string[] = lastPatches.split(/\s/).flatMap(
   return Array.from({ length: Number(last.slice(at)) + 1 }, (_, patch) => last.slice(0, at) + patch)
 })
 
-/** The patch releases that a version stands for, oldest first. Empty if the version does not exist. */
+export const newestVersion: string = exactVersions[exactVersions.length - 1]
+
+/** An exact version without its patch number: `3.5` for `3.5.1`, and `0.10.2` for `0.10.2.2`. */
+export const seriesOf = (exact: string): string => exact.slice(0, exact.lastIndexOf('.'))
+
+/** The known patch releases that a version stands for, oldest first. */
 export const patchesOf = memoizeByValue((version: string): readonly string[] =>
   exactVersions.filter((exact) => `${exact}.`.startsWith(`${version}.`)),
 )
 
-/** The newest patch release that a version stands for. A version that does not exist is returned as it is. */
-export const lastPatchOf = (version: string): string => patchesOf(version).at(-1) ?? version
+/** Whether a version is of a minor or major release after the newest known one. `39` and `22.04` are mistakes. */
+export const isFutureRelease = (version: string): boolean =>
+  /^\d(\.(0|[1-9]\d?)){1,2}$/.test(version) && compareVersions(minorOf(version), minorOf(newestVersion)) > 0
+
+/**
+ * The known release that replaces a version which Kafka may have published since this list was written.
+ *
+ * Scenarios and reports keep the version that the user gave, and only its rules come from another release. An unknown
+ * patch has those of the last known patch of its series, so 3.9.7 runs as 3.9.2. A later minor or major release, such
+ * as 5.0.1, has those of the newest release. Undefined for a known version, and for one that can never exist, like 3.10.
+ */
+export function substituteOf(version: string): string | undefined {
+  if (patchesOf(version).length > 0) return undefined
+  if (isFutureRelease(version)) return newestVersion
+  const series = /^(.+)\.[1-9]\d?$/.exec(version)?.[1]
+  return exactVersions.findLast((exact) => seriesOf(exact) === series)
+}
+
+/** The known patch release whose rules a version has. Undefined if the version cannot exist. */
+export const knownPatchOf = (version: string): string | undefined => patchesOf(version).at(-1) ?? substituteOf(version)
+
+/** Like `knownPatchOf`, but a version that cannot exist is returned as it is. */
+export const lastPatchOf = (version: string): string => knownPatchOf(version) ?? version
+
+/** A note for each unknown patch among the versions, and a warning for each later release. */
+export const substitutionNotesOf = (versions: readonly (string | undefined)[]): string[] =>
+  [...new Set(versions)].flatMap((version = '') => {
+    const substitute = substituteOf(version)
+    if (!substitute) return []
+    return isFutureRelease(version)
+      ? `Warning: Kafka ${version} is newer than all known releases, so it is treated as ${substitute}. Its defaults and behavior can differ.`
+      : `Kafka ${version} is not known, so it is treated as ${substitute}, the newest known patch of ${seriesOf(substitute)}.`
+  })
 
 /** The first two parts of a version: `3.5` for `3.5.1`. */
 export const minorOf = memoizeByValue((version: string): string => version.split('.', 2).join('.'))
@@ -39,8 +75,13 @@ export function compareVersions(a: string, b: string): number {
 /** The name of the product or of an artifact. In `kafka_2.13-`, the number is the version of Scala. */
 const PRODUCT = /^(apache |org\.apache\.kafka:)?kafka(_2\.[\d.]+|-clients| version)?[-:_ ]*/i
 
-/** The version in a text such as `v3.5`, `3.5.x` or `kafka_2.13-3.5.1.tgz`, if any. The version may not exist. */
+/**
+ * The version in a text such as `v3.5`, `3.5.x` or `kafka_2.13-3.5.1.tgz`, if any. The version may not exist.
+ * `7.6.1-ccs` and `7.6.1-ce` have none, because Confluent Platform has its own numbers.
+ */
 export function kafkaVersionIn(text: string): string | undefined {
-  const version = /^v?(\d+(\.\d+)*)(\.x|\.jar|\.tgz|-[a-z][\w.-]*)?$/i.exec(text.trim().replace(PRODUCT, ''))?.[1]
+  const version = /^v?(\d+(\.\d+)*)(\.x|\.jar|\.tgz|-(?!ccs|ce\b)[a-z][\w.-]*)?$/i.exec(
+    text.trim().replace(PRODUCT, ''),
+  )?.[1]
   return version === undefined || version.includes('.') ? version : `${version}.0`
 }

@@ -177,8 +177,8 @@ test('another release keeps what was typed for a setting that it lacks', async (
 test('a version can be typed, and an unknown one changes nothing', async () => {
   const release = screen.getByRole<HTMLSelectElement>('combobox', { name: 'Kafka release of variant 1' })
   const field = screen.getByRole('textbox', { name: 'Kafka version of variant 1' })
-  await userEvent.type(field, 'v3.5.9{Enter}')
-  expect(screen.getByRole('alert').textContent).toContain('Kafka 3.5.9 is not known.')
+  await userEvent.type(field, 'v3.10{Enter}')
+  expect(screen.getByRole('alert').textContent).toContain('Kafka 3.10 is not known.')
   expect(release.value).toBe('2.6')
   await userEvent.type(field, '{Backspace}1{Enter}')
   expect(release.value).toBe('3.5.1')

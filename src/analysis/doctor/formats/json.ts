@@ -8,7 +8,7 @@ import type { CheckedFile, FormatOptions } from './format.ts'
 import { runLink } from './format.ts'
 
 function plainReport({ path, report }: CheckedFile, pageUrl: string): object {
-  const { kafka, librdkafka, to, context, sections, fix, notes, failures } = report
+  const { kafka, librdkafka, to, context, sections, fix, notes, failures, caveats } = report
   const plain = ({ sentence, withFix, scenario, ...rest }: Pick<CheckResult, 'sentence' | 'withFix' | 'scenario'>) => ({
     ...rest,
     sentence: toPlainText(sentence),
@@ -27,7 +27,7 @@ function plainReport({ path, report }: CheckedFile, pageUrl: string): object {
     findings: findings.map((finding) => ({ name: nameOf(finding.id), ...plain(finding) })),
     upgrade: upgrade.map(plain),
   }))
-  return { version, file: path, kafka, librdkafka, to, context, sections: plainSections, fix, notes, failures }
+  return { version, file: path, kafka, librdkafka, to, context, sections: plainSections, fix, notes, failures, caveats }
 }
 
 /** Several files give a list. */

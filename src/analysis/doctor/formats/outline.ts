@@ -204,6 +204,7 @@ function fileBlocks(report: Report, isVerbose: boolean): ReportBlock[] {
       ...(isVerbose ? detailBlocks(section) : []),
     ]),
     ...fixBlocks(report, isVerbose),
+    ...titledList('Unknown release', (report.caveats ?? []).map(plainItem)),
     ...titledList(
       'Notes on the file',
       more > 0 ? [...shown, plainItem(`${formatCount(more, 'more note')} with --verbose.`)] : shown,

@@ -72,7 +72,9 @@ export function toSarif(files: readonly CheckedFile[], { pageUrl }: FormatOption
   const rules = [...new Map(problems.map((problem) => [problem.id, ruleOf(problem)])).values()]
   const invocation = {
     executionSuccessful: failures.length === 0,
-    toolExecutionNotifications: failures.map((text) => ({ message: { text } })),
+    toolExecutionNotifications: [...failures, ...new Set(files.flatMap(({ report }) => report.caveats ?? []))].map(
+      (text) => ({ message: { text } }),
+    ),
   }
   const log: Log = {
     version: '2.1.0',

@@ -1,7 +1,7 @@
 // Finds the release that a file is meant for.
 
 import { definitionOf, keysOf, releasesOf } from '../../../base/kafka/verdicts/definitions.ts'
-import { exactVersions, minorOf } from '../../../base/kafka/versions.ts'
+import { minorOf, newestVersion } from '../../../base/kafka/versions.ts'
 import type { PairGroup } from './components.ts'
 import { assumed, type Fact, guessed, shown } from './context.ts'
 import { imagesIn, releaseNamed, releaseOfImage } from './deployment/image.ts'
@@ -13,7 +13,7 @@ const VERSION =
 
 function releaseInText(text: string): Fact<string> | undefined {
   for (const { 1: version, 2: confluent, index } of text.matchAll(VERSION)) {
-    const value = releaseNamed(version, confluent ? 'confluent' : 'apache')
+    const value = releaseNamed(version, confluent ? 'confluent' : 'unknown')
     const lines = value ? text.slice(0, index).split('\n') : []
     if (value && !/^\s*(#|\/\/)/.test(lines[lines.length - 1])) return shown(value, `Line ${lines.length} names it.`)
   }
@@ -59,10 +59,7 @@ function usesZooKeeper({ component, pairs, origin }: PairGroup): boolean {
   return component === 'broker' && all.some(({ key }) => key.startsWith(needed))
 }
 
-export const unnamedRelease: Fact<string> = assumed(
-  minorOf(exactVersions[exactVersions.length - 1]),
-  'The file names no release.',
-)
+export const unnamedRelease: Fact<string> = assumed(minorOf(newestVersion), 'The file names no release.')
 
 /** A removed setting alone does not make the release older: more often, it was left in the file. */
 export function releaseOf(text: string, pairs: readonly Pair[], groups: readonly PairGroup[]): Fact<string> {

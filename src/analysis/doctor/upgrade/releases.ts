@@ -2,15 +2,15 @@
 
 import { releasesOf } from '../../../base/kafka/verdicts/definitions.ts'
 import type { GivenConfig } from '../../../base/kafka/verdicts/types.ts'
-import { compareVersions, exactVersions, lastPatchOf } from '../../../base/kafka/versions.ts'
+import { compareVersions, exactVersions, lastPatchOf, patchesOf, seriesOf } from '../../../base/kafka/versions.ts'
 
 type ChangePoint = { readonly before: string; readonly since: string }
 
 const indexOf = (version: string): number => exactVersions.indexOf(lastPatchOf(version))
-const seriesOf = (exact: string): string => exact.slice(0, exact.lastIndexOf('.'))
+const exactOf = (version: string): string => patchesOf(version).at(-1) ?? version
 
 /** A version such as `3.9` means its last patch release. */
-export const isNewer = (a: string, b: string): boolean => compareVersions(lastPatchOf(a), lastPatchOf(b)) > 0
+export const isNewer = (a: string, b: string): boolean => compareVersions(exactOf(a), exactOf(b)) > 0
 
 /** Whether the release has the component. */
 export const hasComponent = ({ component, kafka }: GivenConfig): boolean =>

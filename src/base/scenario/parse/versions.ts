@@ -4,7 +4,7 @@ import { formatList } from '../../core/text/grammar.ts'
 import { kernelVersionIn } from '../../kafka/kernel/releases.ts'
 import type { Release } from '../../kafka/releases.ts'
 import { listedRelease } from '../../kafka/releases.ts'
-import { compareVersions, kafkaVersionIn, minorOf, patchesOf } from '../../kafka/versions.ts'
+import { compareVersions, kafkaVersionIn, knownPatchOf, minorOf, patchesOf } from '../../kafka/versions.ts'
 import type { Parsed } from './bounds.ts'
 import { describeUnknown } from './reader.ts'
 
@@ -40,7 +40,7 @@ export function parseKafkaVersion(
     problem: { path, what, hint: `Use ${formatList(allowed, 'or')}.` },
   })
   if (version === undefined) return refuse(describeUnknown(input))
-  const exists = patchesOf(version).length > 0
+  const exists = knownPatchOf(version) !== undefined
   const excluded = notOffered.find(({ label }) => label === version || (exists && covers(label, minorOf(version))))
   if (excluded) return refuse(`Kafka ${version} is not supported. ${excluded.reason}`)
   if (exists) return refuse(`Kafka ${version} is too old for this lab.`)

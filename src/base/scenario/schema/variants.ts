@@ -1,6 +1,6 @@
 // The schema of a lab's variants.
 
-import { minorOf, patchesOf } from '../../kafka/versions.ts'
+import { exactVersions, minorOf, newestVersion, patchesOf, seriesOf } from '../../kafka/versions.ts'
 import { overrideFields } from '../declared/world.ts'
 import type { Schema } from '../fields/field.ts'
 import { schemaOf } from '../fields/field.ts'
@@ -16,11 +16,17 @@ import { configSchema } from './settings.ts'
 /** By the name of the switch, for all labs. */
 export type AllSwitchTexts = { readonly [name: string]: SwitchTexts }
 
-function versionsOf(lab: Lab): string[] {
+/** The known versions, any patch of their series, and later releases. */
+function versionSchema(lab: Lab): Schema {
   const versions = lab.releases.flatMap(({ id, draft }) =>
     draft ? [id] : [minorOf(id), id, ...patchesOf(minorOf(id))],
   )
-  return [...new Set(versions)].filter((version) => 'value' in parseKafkaVersion(version, '', lab))
+  const known = [...new Set(versions)].filter((version) => 'value' in parseKafkaVersion(version, '', lab))
+  const series = new Set(known.filter((version) => exactVersions.includes(version)).map(seriesOf))
+  const [major, minor] = newestVersion.split('.').map(Number)
+  const later = [`${major}.([${minor + 1}-9]|[1-9][0-9])`, `[${major + 1}-9].[0-9]+`]
+  const pattern = `^(${[...series, ...later].join('|')})(.[0-9]+)?$`.replaceAll('.', '\\.')
+  return { anyOf: [{ enum: known }, { type: 'string', pattern }] }
 }
 
 export function variantsSchema(lab: Lab, texts: AllSwitchTexts): Schema {
@@ -31,7 +37,10 @@ export function variantsSchema(lab: Lab, texts: AllSwitchTexts): Schema {
   const overrides = overridableFieldsOf(lab).map((name) => [name, schemaOf(overrideFields[name])])
   const fields: { readonly [field in keyof Variant]-?: Schema } = {
     name: schemaOf(text(limits.nameLength, { help: 'The name in results.' })),
-    kafka: described('The Kafka release or draft.', { enum: versionsOf(lab), default: lab.blank.variants[0].kafka }),
+    kafka: described('The Kafka release or draft. An unknown patch or a later release runs as a known one.', {
+      ...versionSchema(lab),
+      default: lab.blank.variants[0].kafka,
+    }),
     config: configSchema(lab),
     knobs: described('The behavior switches that differ from the release.', objectSchema(Object.fromEntries(switches))),
     world: described('A different cluster or network for this variant.', objectSchema(Object.fromEntries(overrides))),

@@ -2,7 +2,7 @@
 
 import { parseTypedNumber } from '../../../base/core/text/typedNumber.ts'
 import { listedRelease, partitionReleases } from '../../../base/kafka/releases.ts'
-import { kafkaVersionIn } from '../../../base/kafka/versions.ts'
+import { kafkaVersionIn, substituteOf } from '../../../base/kafka/versions.ts'
 import { type ReplicationBehaviorId, replicationBehaviors } from '../../../labs/replication/behavior/behavior.ts'
 import type { CheckInput } from '../../../labs/replication/promises/search.ts'
 import { partitionSpecOf } from '../../../labs/replication/scenario/compile.ts'
@@ -27,8 +27,8 @@ const requirements = {
   visible: ['visibleLoss'],
 } as const satisfies { readonly [name: string]: CheckInput['properties'] }
 
-/** A check to run or, if `schedule` is set, one schedule to play with the same settings. */
-export type CheckCommand = { readonly order: CheckInput; readonly schedule?: string }
+/** A check to run or, if `schedule` is set, one schedule to play with the same settings. `kafka` is set if it is not known. */
+export type CheckCommand = { readonly order: CheckInput; readonly schedule?: string; readonly kafka?: string }
 
 /** Returns the parsed command, or one message per error. */
 export function parseCheckCommand(args: readonly string[]): CheckCommand | readonly string[] {
@@ -37,7 +37,8 @@ export function parseCheckCommand(args: readonly string[]): CheckCommand | reado
   const schedule = options.text('schedule')
   const unfit = order ? partitionProblems(order.question).map(({ path, what, hint }) => `${path}: ${what} ${hint}`) : []
   if (!order || options.errors.length + unfit.length > 0) return [...options.errors, ...unfit]
-  return { order, ...(schedule !== undefined && { schedule }) }
+  const kafka = kafkaVersionIn(options.text('variant') ?? '') ?? ''
+  return { order, ...(schedule !== undefined && { schedule }), ...(substituteOf(kafka) && { kafka }) }
 }
 
 const optionNames = [

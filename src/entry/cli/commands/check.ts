@@ -3,6 +3,7 @@
 import { formatCount } from '../../../base/core/text/grammar.ts'
 import { formatNumber } from '../../../base/core/text/number.ts'
 import { partitionReleases } from '../../../base/kafka/releases.ts'
+import { substitutionNotesOf } from '../../../base/kafka/versions.ts'
 import { replicationBehaviors } from '../../../labs/replication/behavior/behavior.ts'
 import {
   type CheckInput,
@@ -68,6 +69,7 @@ export const command: Command = {
 function run(args: readonly string[], terminal: Terminal): number {
   const requested = parseCheckCommand(args)
   if (!('order' in requested)) throw new InputError([...requested, 'See --help.'].join('\n'))
+  for (const note of substitutionNotesOf([requested.kafka])) terminal.warn(note)
   return requested.schedule === undefined
     ? checkAll(requested.order, terminal)
     : playOne(requested.order, requested.schedule, terminal)

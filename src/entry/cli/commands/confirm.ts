@@ -4,6 +4,7 @@ import type { Run } from '../../../analysis/results/run.ts'
 import { isStopped } from '../../../analysis/results/run.ts'
 import { variantName } from '../../../analysis/results/variantNames.ts'
 import { formatCount } from '../../../base/core/text/grammar.ts'
+import { substitutionNotesOf } from '../../../base/kafka/versions.ts'
 import { renameOutdatedVariants } from '../../../base/scenario/edit/variantNames.ts'
 import { withSourcePreset } from '../../../base/scenario/findPreset.ts'
 import { labOf } from '../../../base/scenario/labs.ts'
@@ -98,6 +99,8 @@ async function confirmScenario(args: readonly string[], terminal: Terminal): Pro
   if (!values['kafka-home']) throw new UsageError('Specify the folder of Kafka with --kafka-home DIR.')
   const jars = findJars(values['kafka-home'])
   const scenario = values['same-release'] ? inRelease(given, jars.release, terminal.warn) : given
+  for (const note of substitutionNotesOf([jars.release, ...chosen.map((n) => scenario.variants[n].kafka)]))
+    terminal.warn(note)
   const simulated = simulate(scenario, limits.rows, terminal)
   const variants = chosen.map((variant): Job => {
     const plan = lab.planOf(scenario, variant, simulated.until)

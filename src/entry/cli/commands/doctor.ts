@@ -19,7 +19,7 @@ import { formatList } from '../../../base/core/text/grammar.ts'
 import { parseTypedNumber } from '../../../base/core/text/typedNumber.ts'
 import { newestLibrdkafka, recordedLibrdkafka } from '../../../base/kafka/librdkafka/versions.ts'
 import { configComponents } from '../../../base/kafka/verdicts/types.ts'
-import { exactVersions, kafkaVersionIn, patchesOf } from '../../../base/kafka/versions.ts'
+import { exactVersions, kafkaVersionIn, knownPatchOf, newestVersion } from '../../../base/kafka/versions.ts'
 import { choiceOf, choices, describeOptions, formatOption, type OptionValues, parseArguments } from '../arguments.ts'
 import { checkFile } from '../checkFile.ts'
 import { type Command, EXIT, UsageError } from '../command.ts'
@@ -121,8 +121,8 @@ function parseOptions(values: OptionValues<typeof options>): Options {
 function parseVersion(option: string, text: string | undefined): string | undefined {
   if (text === undefined) return undefined
   const version = kafkaVersionIn(text)
-  if (version !== undefined && patchesOf(version).length > 0) return version
-  const range = `from ${exactVersions[0]} to ${exactVersions.at(-1)}`
+  if (version !== undefined && knownPatchOf(version)) return version
+  const range = `from ${exactVersions[0]} to ${newestVersion}`
   throw new UsageError(`${option} must be a Kafka version ${range} (such as 3.9 or 3.9.1), not '${text}'.`)
 }
 

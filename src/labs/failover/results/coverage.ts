@@ -3,7 +3,7 @@
 import { formatList } from '../../../base/core/text/grammar.ts'
 import type { RichText } from '../../../base/core/text/richText.ts'
 import { releaseName } from '../../../base/kafka/releases.ts'
-import { minorOf } from '../../../base/kafka/versions.ts'
+import { lastPatchOf, minorOf } from '../../../base/kafka/versions.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { worldOf } from '../../../base/scenario/variantWorld.ts'
 import type { Mode } from '../behavior/behavior.ts'
@@ -27,7 +27,7 @@ function unrecorded(scenario: Scenario, variant: number): string[] {
   const { workload, behavior, producer } = compile(scenario, variant)
   const { faults, latency, service, nodes } = worldOf(scenario, variant)
   const kinds = faults.flatMap(({ on, node, kind }) => (on && node < nodes.length ? kind : []))
-  const recordedMode = recordedModes[minorOf(kafka)]
+  const recordedMode = recordedModes[minorOf(lastPatchOf(kafka))]
   const facts = [
     recordedMode !== behavior.mode && `${releaseName(kafka)}${recordedMode ? ` with ${behavior.mode}` : ''}`,
     workload.partitions > 1 && 'several partitions',

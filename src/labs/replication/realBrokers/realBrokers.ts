@@ -2,7 +2,7 @@
 // brokers were killed and restarted according to a schedule.
 
 import { isEqual } from '../../../base/core/isEqual.ts'
-import { minorOf } from '../../../base/kafka/versions.ts'
+import { minorOf, substituteOf } from '../../../base/kafka/versions.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import type { ReplicationBehaviorId } from '../behavior/behavior.ts'
 import { differsFromEra, replicationBehaviorOf } from '../behavior/ofRelease.ts'
@@ -58,7 +58,7 @@ export function realRunsOfVariant(scenario: Scenario, variant: number): RealRun[
   const question = partitionSpecOf(spec, workload)
   if (!isEqual(effectiveBehavior(question), replicationBehaviorOf(spec.kafka))) return []
   const runs = runsOfSchedule(question, workload.order, workload.schedule)
-  return runs.filter(({ release }) => representsRelease(release, spec.kafka))
+  return runs.filter(({ release }) => representsRelease(release, substituteOf(spec.kafka) ?? spec.kafka))
 }
 
 const representsRelease = (exact: string, kafka: string): boolean =>

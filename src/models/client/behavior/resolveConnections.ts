@@ -1,5 +1,6 @@
 // Resolves a variant's network behavior: the switches of its release plus its own overrides.
 
+import { substituteOf } from '../../../base/kafka/versions.ts'
 import type { Variant } from '../../../base/scenario/scenario.ts'
 import { type ClientBehavior, type LegacyBehavior, networkBehaviors } from './connections.ts'
 import { networkPatches } from './patches.ts'
@@ -21,7 +22,9 @@ export const producerSwitchName = (knob: string): string | undefined =>
 export function clientBehaviorOf({ kafka, knobs = {} }: BehaviorSelection): ClientBehavior | LegacyBehavior {
   const own = Object.entries(knobs).filter(([knob]) => producerSwitchName(knob) === undefined)
   // The cast is safe: `parse` rejects switches of the other poll implementation.
-  return { ...networkBehaviors[behaviorIdOf(kafka)], ...networkPatches[kafka], ...Object.fromEntries(own) } as
-    | ClientBehavior
-    | LegacyBehavior
+  return {
+    ...networkBehaviors[behaviorIdOf(kafka)],
+    ...networkPatches[substituteOf(kafka) ?? kafka],
+    ...Object.fromEntries(own),
+  } as ClientBehavior | LegacyBehavior
 }

@@ -1,5 +1,6 @@
 // Resolves a variant's producer behavior: the switches of its release plus its own overrides.
 
+import { substituteOf } from '../../../base/kafka/versions.ts'
 import { producerPatches } from './patches.ts'
 import { type ProducerBehavior, producerBehaviors } from './producer.ts'
 import { producerBehaviorIdOf } from './releases.ts'
@@ -11,5 +12,9 @@ export function producerBehaviorOf({ kafka, knobs = {} }: BehaviorSelection): Pr
     const name = producerSwitchName(knob)
     return name === undefined ? [] : [[name, value] as const]
   })
-  return { ...producerBehaviors[producerBehaviorIdOf(kafka)], ...producerPatches[kafka], ...Object.fromEntries(own) }
+  return {
+    ...producerBehaviors[producerBehaviorIdOf(kafka)],
+    ...producerPatches[substituteOf(kafka) ?? kafka],
+    ...Object.fromEntries(own),
+  }
 }

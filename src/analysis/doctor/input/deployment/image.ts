@@ -1,6 +1,6 @@
 // What the name and the tag of a container image tell.
 
-import { exactVersions, minorOf, patchesOf } from '../../../../base/kafka/versions.ts'
+import { exactVersions, minorOf, newestVersion, patchesOf, substituteOf } from '../../../../base/kafka/versions.ts'
 import { type Fact, type FrameworkId, frameworkNames, guessed, shown } from '../context.ts'
 import type { Default } from '../types.ts'
 
@@ -83,9 +83,19 @@ function fromConfluent(version: string): string {
   return CONFLUENT[major]?.replace(/\d+$/, (first) => String(Number(first) + Number(minor))) ?? ''
 }
 
-/** The release for a version of Kafka or of Confluent Platform: `3.9` for the last patch of 3.9. Undefined if none exists. */
-export function releaseNamed(version: string, vendor: 'apache' | 'confluent' = 'apache'): string | undefined {
+/** A larger major version in a file is more likely one of Confluent Platform, or of other software. */
+const MAX_MAJOR = Number.parseInt(newestVersion, 10) + 1
+
+/**
+ * The release for a version of Kafka or of Confluent Platform: `3.9` for the last patch of 3.9. A version that has a
+ * substitute stays as it is. Undefined if none can exist.
+ */
+export function releaseNamed(
+  version: string,
+  vendor: 'apache' | 'confluent' | 'unknown' = 'unknown',
+): string | undefined {
   const names = vendor === 'confluent' ? [fromConfluent(version)] : [version, minorOf(version)]
+  if (substituteOf(names[0]) && (vendor !== 'unknown' || Number.parseInt(version, 10) <= MAX_MAJOR)) return names[0]
   const exact = names.map((name) => patchesOf(name).at(-1)).find(Boolean)
   return (
     exact && (exactVersions.findLast((each) => minorOf(each) === minorOf(exact)) === exact ? minorOf(exact) : exact)
@@ -101,7 +111,9 @@ export function releaseOfImage(reference: string, line: number): Fact<string> | 
   // The version of Scala or of Strimzi may come first.
   const [, first, version = ''] = /^(2\.1[1-3]-|[\w.-]{1,20}-kafka-)?v?(\d+(?:\.\d+){0,3})(?!\w)/.exec(tag) ?? []
   const isCertain = isConfluent || first !== undefined || knownImage(reference) !== undefined
-  const value = (isCertain || version.includes('.')) && releaseNamed(version, isConfluent ? 'confluent' : 'apache')
+  const value = isCertain
+    ? releaseNamed(version, isConfluent ? 'confluent' : 'apache')
+    : version.includes('.') && releaseNamed(version)
   if (!value) return undefined
   return isCertain
     ? shown(value, `The image in line ${line} contains it.`)
