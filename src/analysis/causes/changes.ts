@@ -77,6 +77,8 @@ export function changesTo(scenario: Scenario, input: Input, values: readonly Val
 export function scaledValues(scenario: Scenario, input: Input, factors: readonly number[]): Value[] {
   const now = input.get(scenario, 0)
   if (typeof now !== 'number') return input.choices?.(scenario, 0).map(([value]) => value) ?? []
+  const { offValue } = input
+  if (offValue !== undefined) return factors.map((factor) => (factor < 1 ? offValue : factor * now))
   // A rate, or a time that is a fraction already, is not rounded.
   if (input.bounds?.allowsFraction && now > 0 && (!Number.isInteger(now) || input.bounds.unit === '/s'))
     return factors.map((factor) => toSignificant(factor * now))

@@ -14,6 +14,7 @@ import {
   type RichText,
   toPlainText,
 } from '../../base/core/text/richText.ts'
+import { DNS_TTL_KEY } from '../../base/kafka/dnsCache.ts'
 import { fixesBetween } from '../../base/kafka/fixes.ts'
 import { withoutPrefix } from '../../base/kafka/settings/consumerKeys.ts'
 import type { Measurement } from '../../base/runs/trial.ts'
@@ -169,7 +170,7 @@ function deciderOf(scenario: Scenario, { id, input, kind }: Change): Decider {
   const isTime = input?.bounds?.unit === 'ms'
   const text = isTime ? formatSetTime(scenario, Number(value)) : `${value}${input?.bounds?.unit === '/s' ? '/s' : ''}`
   if (!input?.keyIn) return { text: `the ${names[id] ?? label} (${text})` }
-  return { key: id, value, text: isTime ? text : '', isKernel: kind === 'input' }
+  return { key: id, value, text: isTime ? text : '', isKernel: kind === 'input' && id !== DNS_TTL_KEY }
 }
 
 function nameBehavior(scenario: Scenario, name: SwitchName): string {

@@ -1,5 +1,6 @@
 // What a change costs besides the measures of a run. A cost is stated only for a system that can have it.
 
+import { DNS_TTL_KEY } from '../../base/kafka/dnsCache.ts'
 import { settingKeys } from '../../base/kafka/settings/form.ts'
 import type { Value } from '../../base/kafka/settings/types.ts'
 import { effectiveValueOf } from '../../base/kafka/settings/validation.ts'
@@ -51,6 +52,7 @@ const costs: readonly StatedCost[] = [
   { key: 'partition.assignment.strategy', if: 'higher', text: 'The switch can take 2 rolling restarts.' },
   { key: 'auto.commit.interval.ms', if: 'lower', text: 'The coordinator gets more commits.' },
   { key: 'controller.quorum.election.timeout.ms', if: 'lower', text: 'Slower votes start another election.' },
+  { key: DNS_TTL_KEY, if: 'lower', text: 'The whole JVM makes more DNS queries. DNS servers have their own caches.' },
   { key: 'net.ipv4.tcp_syn_retries', if: 'lower', text: WHOLE_HOST },
   { key: 'net.ipv4.tcp_retries2', if: 'lower', text: WHOLE_HOST },
 ]
@@ -65,7 +67,8 @@ export function statedCostsOf(changed: Scenario, steps: readonly Step[]): string
       : inputOf(changed, id)?.get(changed, 0)
   const texts = steps.flatMap(({ input, id, from, to }) => {
     const system = { owner: ownerOf(changed, id), value }
-    const direction = Number(to) < Number(from) ? 'lower' : 'higher'
+    const isForever = id === DNS_TTL_KEY && from === -1
+    const direction = isForever || Number(to) < Number(from) ? 'lower' : 'higher'
     return costs
       .filter((cost) => cost.key === realKeyOf(input.id) && cost.if === direction && (cost.applies?.(system) ?? true))
       .map(({ text }) => text)

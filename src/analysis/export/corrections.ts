@@ -230,6 +230,12 @@ export const corrections: readonly Correction[] = [
     labs: ['quorum'],
     needs: [hasFault('pause'), hasFault('shut down')],
   },
+  {
+    id: 'dns-cache',
+    text: 'The JVM keeps the address of a host name for networkaddress.cache.ttl, which is 30 s by default.',
+    labs: ['client', 'requests'],
+    needs: [hasFault('new address')],
+  },
 ]
 
 /** The corrections after the first `revision` ones that can change the results of `variants`, by default of any variant. */

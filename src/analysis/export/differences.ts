@@ -1,6 +1,7 @@
 // The inputs in which the variants of a scenario differ.
 
 import { formatMillis } from '../../base/core/text/duration.ts'
+import { DNS_TTL_KEY } from '../../base/kafka/dnsCache.ts'
 import { changedSysctls, hasSysctl } from '../../base/kafka/kernel/edit.ts'
 import { kernelSummary } from '../../base/kafka/kernel/summary.ts'
 import { formatSysctl, sysctlNames, sysctlsOf } from '../../base/kafka/kernel/sysctls.ts'
@@ -17,7 +18,7 @@ import { componentOf } from '../../base/scenario/labs.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import { changedSwitches, switchNamed, switchValue } from '../../base/scenario/switches.ts'
 import { formatSwitchValue } from '../../base/scenario/switchLabels.ts'
-import { seedOf, worldOf } from '../../base/scenario/variantWorld.ts'
+import { dnsTtlOf, seedOf, worldOf } from '../../base/scenario/variantWorld.ts'
 import type { LabModel } from '../results/labModel.ts'
 import type { Run } from '../results/run.ts'
 import { settingValue } from '../results/settingValue.ts'
@@ -84,6 +85,7 @@ function worldRows(scenario: Scenario): InputDifference[] {
     ...kernelRows(worlds.map(({ kernel }) => kernel)),
     { label: 'Latency', values: worlds.map(({ latency }) => formatMillis(latency)) },
     { label: 'Jitter', values: worlds.map(({ jitter }) => formatSwitchValue(jitter)) },
+    { label: DNS_TTL_KEY, values: worlds.map((each) => String(dnsTtlOf(each))) },
     { label: 'Random seed', values: variants.map((_, index) => String(seedOf(scenario, index))) },
     ...world.faults.map((fault, index) => ({
       label: `Fault: ${describeFault(fault, world.nodes, lab)}`,

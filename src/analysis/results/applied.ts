@@ -6,6 +6,7 @@
 
 import { groupBy } from '../../base/core/groupBy.ts'
 import { capitalize } from '../../base/core/text/grammar.ts'
+import { DNS_TTL_KEY } from '../../base/kafka/dnsCache.ts'
 import { releaseById } from '../../base/kafka/releases.ts'
 import { withoutPrefix } from '../../base/kafka/settings/consumerKeys.ts'
 import { declaredSetting, settingKeys } from '../../base/kafka/settings/form.ts'
@@ -18,7 +19,16 @@ import { componentOf } from '../../base/scenario/labs.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 
 /** Who sets a value. `design` is for what no configuration file has, such as the number of consumers. */
-export type Owner = 'producer' | 'consumers' | 'admin client' | 'topic' | 'brokers' | 'controllers' | 'host' | 'design'
+export type Owner =
+  | 'producer'
+  | 'consumers'
+  | 'admin client'
+  | 'topic'
+  | 'brokers'
+  | 'controllers'
+  | 'host'
+  | 'JVM'
+  | 'design'
 
 /** A change of one input. `id` is the key in force. */
 export type Step = { readonly input: Input; readonly id: string; readonly from: Value; readonly to: Value }
@@ -28,7 +38,7 @@ export type Applied = {
   readonly owner: Owner
   /** `Controllers: broker session 9 s → 6 s`. */
   readonly heading: string
-  /** The lines for the owner's properties file, or for sysctl.conf. Empty for an upgrade or a change of the design. */
+  /** The lines for the owner's properties file, sysctl.conf or java.security. Empty for an upgrade or a change of the design. */
   readonly lines: readonly string[]
 }
 
@@ -54,6 +64,7 @@ export function ownerOf(scenario: Scenario, id: string): Owner {
     return owners ? declaredOwners[owners[0]] : isOfGroup ? 'consumers' : usualOwners[component]
   }
   if (id.startsWith('tcp_')) return 'host'
+  if (id === DNS_TTL_KEY) return 'JVM'
   if (id === 'replicas') return 'topic'
   if (id === 'kafka' && component === 'topic') return 'brokers'
   // These labs have one release for the clients and the brokers.
@@ -94,6 +105,7 @@ export function appliedOf(changed: Scenario, steps: readonly Step[]): Applied[] 
     heading: `${capitalize(owner)}: ${own.map(describeStep).join(', ')}`,
     lines: Object.entries(settingsOf(changed, own)).flatMap(([key, value]) => [
       ...(key === INSTANCE_KEY ? ['# Each consumer needs its own ID, which it keeps after a restart.'] : []),
+      ...(key === DNS_TTL_KEY ? ['# In java.security, not in the properties of the client.'] : []),
       `${key}=${value}`,
     ]),
   }))

@@ -38,6 +38,8 @@ export type World = ValuesOf<typeof networkFields> & {
   readonly firstBroker?: number
   /** The random choices after that go through the other brokers once, in the order of `nodes`. */
   readonly inOrder?: boolean
+  /** networkaddress.cache.ttl of the client's JVM, in seconds. */
+  readonly dnsCacheTtl?: number
 }
 
 /** One configuration to run the scenario with. `kafka` is a version or draft that the lab's `releases` cover. */

@@ -1,6 +1,7 @@
 // Kafka's settings that a file has, but that are not simulated. A scenario keeps the names of those that could matter.
 
 import { formatCount, formatList } from '../core/text/grammar.ts'
+import { DNS_TTL_KEY } from '../kafka/dnsCache.ts'
 import { settingKeys } from '../kafka/settings/form.ts'
 import { keysOf } from '../kafka/verdicts/definitions.ts'
 import { isOtherKafkaKey } from '../kafka/verdicts/names.ts'
@@ -16,9 +17,9 @@ const isTransactional = (key: string): boolean => /^transaction(al)?\.|^isolatio
 
 export const couldChangeOutcome = (key: string): boolean => isTransactional(key) || !harmless.test(key)
 
-/** Whether the JVM or any release of Kafka has this setting. */
+/** Whether the JVM or any release of Kafka has this setting. The JVM's DNS cache is a field of the world instead. */
 export const isRealSetting = (key: string): boolean =>
-  key.startsWith('networkaddress.') ||
+  (key.startsWith('networkaddress.') && key !== DNS_TTL_KEY) ||
   configComponents.some((component) => keysOf(component).includes(key) || isOtherKafkaKey(component, key))
 
 /** What to say next to the warning that a setting is not simulated. */

@@ -1,6 +1,7 @@
 // Resolves the effective world and seed of a variant.
 
 import { assert } from '../core/assert.ts'
+import { DEFAULT_DNS_TTL } from '../kafka/dnsCache.ts'
 import type { Fault } from './faults.ts'
 import type { Lab } from './lab.ts'
 import { labOf } from './labs.ts'
@@ -11,16 +12,20 @@ export function worldOf(scenario: Scenario, variant: number): World {
   const { world } = scenario
   const overrides = variantOf(scenario, variant).world
   if (!overrides) return world
-  const { kernel, latency, jitter, faults = [] } = overrides
+  const { kernel, latency, jitter, dnsCacheTtl, faults = [] } = overrides
   const own = new Map(faults)
   return {
     ...world,
     kernel: kernel ?? world.kernel,
     latency: latency ?? world.latency,
     jitter: jitter ?? world.jitter,
+    ...(dnsCacheTtl !== undefined && { dnsCacheTtl }),
     faults: own.size === 0 ? world.faults : world.faults.map((fault, i) => ({ ...fault, on: own.get(i) ?? fault.on })),
   }
 }
+
+/** In seconds. */
+export const dnsTtlOf = ({ dnsCacheTtl = DEFAULT_DNS_TTL }: World): number => dnsCacheTtl
 
 /** Whether a fault is enabled in a variant. */
 export const isFaultEnabledIn = ({ world }: Variant, index: number, { on }: Fault): boolean =>
@@ -38,7 +43,9 @@ export function variantOf(scenario: Scenario, index: number): Variant {
 
 /** The fields that a variant can override in a lab, besides settings and behavior. */
 export const overridableFieldsOf = ({ world }: Pick<Lab, 'world'>): readonly (keyof NonNullable<Variant['world']>)[] =>
-  world === 'none' ? [] : ['latency', 'seed', 'faults', ...(world === 'all' ? (['kernel', 'jitter'] as const) : [])]
+  world === 'none'
+    ? []
+    : ['latency', 'seed', 'faults', ...(world === 'all' ? (['kernel', 'jitter', 'dnsCacheTtl'] as const) : [])]
 
 /** A variant as a scenario of its own, without an end. The faults keep their indexes. */
 export function variantAlone(scenario: Scenario, variant: number): Scenario {

@@ -65,7 +65,7 @@ export const modeledClient: readonly ModeledFact[] = [
   {
     title: 'Connections',
     models:
-      'All states of ClusterConnectionStates, the reconnect backoff, the setup timeout and the addresses of a host name. Since 0.10.2, the client requests API versions before READY. A TLS or SASL handshake takes no time unless a fault stalls it.',
+      'All states of ClusterConnectionStates, the reconnect backoff, the setup timeout, the addresses of a host name and the JVM’s cache of them. Since 0.10.2, the client requests API versions before READY. A TLS or SASL handshake takes no time unless a fault stalls it.',
     leavesOut: 'The duration of TLS and SASL. Failed authentication is modeled and recorded, but no fault causes it.',
     held: 'recordings of NetworkClient',
   },

@@ -1,10 +1,14 @@
 // What an operator can set in the Connections and Requests labs.
 
 import { longer, type Present, type Remedy, ROUND_TIMES, shorter } from '../../analysis/results/remedy.ts'
+import { DNS_TTL_KEY } from '../../base/kafka/dnsCache.ts'
 import { DEFAULT_IDLE_LIMIT } from '../../base/scenario/faults.ts'
 import { inputsOf } from '../../base/scenario/inputs/inputs.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import { clientRemedies } from '../../models/client/remedies.ts'
+
+/** In seconds. It is about the longest reconnect backoff, so most attempts get a current address. */
+const SHORT_DNS_TTL = 1
 
 export function remedies(scenario: Scenario, now: Present): Remedy[] {
   const ofCalls = inputsOf(scenario).filter(({ id }) => /^call\.(\d+\.)?timeout$/.test(id))
@@ -15,10 +19,12 @@ export function remedies(scenario: Scenario, now: Present): Remedy[] {
     ),
   )
   const belowIdleLimit = ROUND_TIMES.filter((ms) => ms <= 0.8 * idleLimit).slice(-1)
+  const keepsAddresses = now(DNS_TTL_KEY) < 0 || now(DNS_TTL_KEY) > SHORT_DNS_TTL
   const avoids = ['failed', 'blocked']
   const reduces = ['slowest', 'blocked', 'metadata']
   return [
     { options: [{ acks: 'all' }], avoids: ['unwritten'], mayFail: true },
+    { options: keepsAddresses ? [{ [DNS_TTL_KEY]: SHORT_DNS_TTL }] : [], avoids, reduces },
     { options: [{ bootstrapServers: now('nodes') }], avoids, reduces },
     { options: shorter(now, 'connections.max.idle.ms', belowIdleLimit), avoids, reduces },
     ...ofCalls.map(({ id }) => ({ options: longer(now, id, [1000, 300_000]), avoids })),

@@ -145,12 +145,13 @@ export const faultEffects: { readonly [kind in ClientFaultKind]: FaultEffects } 
   },
   'new address': {
     effects: [
-      'Fails if the client resolved the name before the broker was back.',
+      'Fails while the client or the JVM’s cache (networkaddress.cache.ttl) has the old address.',
       'Reset.',
       'Lost with the connection.',
       'Lost, unless it was already sent.',
     ],
-    leavesOut: 'The caches of DNS servers and of the JVM (networkaddress.cache.ttl). Add their time to the fault.',
+    leavesOut:
+      'The caches of DNS servers. Add their time to the fault. Lookups before the run, which can make the JVM’s cache expire sooner.',
   },
   'tls mismatch': {
     effects: [

@@ -44,6 +44,7 @@ function wishes(era: ClientBehaviorId, asked: string[]): ConnectionContext {
       if (b.exponentMax > 0) asked.push(`draw ${name} ${failures}`)
       return ms(Math.floor(nominalBackoff(b, failures)))
     },
+    lookUp: () => instant(NOW),
     became: (c, from) => asked.push(`${from} -> ${c.state}`),
   }
 }

@@ -1,14 +1,17 @@
 import { variantName } from '../../../analysis/results/variantNames.ts'
 import { capitalize } from '../../../base/core/text/grammar.ts'
+import { DEFAULT_DNS_TTL, DNS_TTL_KEY } from '../../../base/kafka/dnsCache.ts'
 import { kernelSummary } from '../../../base/kafka/kernel/summary.ts'
 import { overrideFields } from '../../../base/scenario/declared/world.ts'
 import {
+  type OverrideField,
   resetWorldOverrides,
   setFaultOverride,
   setWorldOverrides,
 } from '../../../base/scenario/edit/variantOverrides.ts'
 import { describeFault } from '../../../base/scenario/faultTexts.ts'
 import { fieldInput } from '../../../base/scenario/inputs/fieldInputs.ts'
+import { inputOf } from '../../../base/scenario/inputs/inputs.ts'
 import { labOf } from '../../../base/scenario/labs.ts'
 import type { Scenario, Variant } from '../../../base/scenario/scenario.ts'
 import { ControlGroup, InputControl } from '../../controls/InputControl.tsx'
@@ -51,6 +54,7 @@ export function VariantWorld({ variant, index }: VariantProps) {
           {ofClient && (
             <>
               <Override name="jitter" index={index} />
+              {inputOf(scenario, DNS_TTL_KEY) && <Override name="dnsCacheTtl" index={index} />}
               <ConnectTimeoutControl place={place} />
               <details className="more kernel">
                 <summary>
@@ -109,8 +113,10 @@ function variantKernelBinding(scenario: Scenario, variant: Variant, index: numbe
   }
 }
 
-function Override({ name, index }: { readonly name: 'latency' | 'seed' | 'jitter'; readonly index: number }) {
-  const shared = useAppState(({ draft: { scenario } }) => (name === 'seed' ? scenario.seed : scenario.world[name]))
+function Override({ name, index }: { readonly name: Exclude<OverrideField, 'kernel'>; readonly index: number }) {
+  const shared = useAppState(({ draft: { scenario } }) =>
+    name === 'seed' ? scenario.seed : (scenario.world[name] ?? DEFAULT_DNS_TTL),
+  )
   const input = fieldInput<number | boolean>(overrideFields[name], {
     path: `variants.${index}.world.${name}`,
     get: ({ variants }) => variants[index]?.world?.[name] ?? shared,

@@ -1,5 +1,6 @@
 // Describes a variant's world and behavior overrides, for chips and suggested names.
 
+import { DNS_TTL_KEY } from '../../../base/kafka/dnsCache.ts'
 import { changedSysctls } from '../../../base/kafka/kernel/edit.ts'
 import { kernelSummary } from '../../../base/kafka/kernel/summary.ts'
 import { formatSysctl, sysctlNames, sysctlsOf } from '../../../base/kafka/kernel/sysctls.ts'
@@ -37,11 +38,12 @@ export const overrideChipsOf = (scenario: Scenario, variant: Variant, index: num
 ]
 
 function worldChips({ world: common }: Scenario, { world = {} }: Variant, index: number): OverrideChip[] {
-  const { seed, latency, jitter, kernel } = world
+  const { seed, latency, jitter, dnsCacheTtl, kernel } = world
   const said = {
     seed: seed !== undefined && `seed ${seed}`,
     latency: latency !== undefined && `latency ${latency} ms`,
     jitter: jitter !== undefined && (jitter ? 'with jitter' : 'without jitter'),
+    dnsCacheTtl: dnsCacheTtl !== undefined && `${DNS_TTL_KEY}=${dnsCacheTtl}`,
     kernel: kernel !== undefined && describeKernelOverride(kernel, common.kernel),
   }
   return Object.entries(said).flatMap(([key, text]) =>

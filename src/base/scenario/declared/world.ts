@@ -1,5 +1,6 @@
 // The fields of the network, the client's host and the run.
 
+import { DEFAULT_DNS_TTL, DNS_TTL_KEY } from '../../kafka/dnsCache.ts'
 import { defaultKernel } from '../../kafka/kernel/types.ts'
 import { required } from '../fields/field.ts'
 import { list, pair } from '../fields/lists.ts'
@@ -73,8 +74,20 @@ export const inOrderField = flag({
   omit: false,
 })
 
-/** They fix random choices of a client. */
-export const brokerChoiceFields = { firstBroker: firstBrokerField, inOrder: inOrderField }
+const dnsCacheTtl = count({
+  name: DNS_TTL_KEY,
+  label: 'DNS cache TTL',
+  note: 'seconds',
+  help: `${DNS_TTL_KEY}: the JVM keeps the address of a host name for this many seconds. 0 turns the cache off, and -1 means forever.`,
+  min: -1,
+  max: 86_400,
+  range: [0, 120],
+  isFactor: true,
+  usual: DEFAULT_DNS_TTL,
+})
+
+/** Only the labs with a single client have them. The first 2 fix its random choices. */
+export const optionalClientFields = { firstBroker: firstBrokerField, inOrder: inOrderField, dnsCacheTtl }
 
 export const faultOverrideField = pair(
   index({ name: 'The fault', max: limits.faults - 1 }),
@@ -87,6 +100,7 @@ export const overrideFields = {
   kernel: kernelField,
   latency: latencyField,
   jitter,
+  dnsCacheTtl,
   seed: seedField,
   faults: list(() => faultOverrideField, { of: 'pairs', help: 'Enables or disables faults.', max: limits.faults }),
 }

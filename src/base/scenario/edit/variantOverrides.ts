@@ -3,6 +3,7 @@
 import { changedSysctls } from '../../kafka/kernel/edit.ts'
 import type { Kernel } from '../../kafka/kernel/types.ts'
 import type { Patch, Scenario, Variant } from '../scenario.ts'
+import { dnsTtlOf } from '../variantWorld.ts'
 import { setVariantFault, setVariantWorld, updateFault } from './edit.ts'
 
 type WorldOverrides = NonNullable<Variant['world']>
@@ -20,7 +21,7 @@ export function setWorldOverrides(
   change: Patch<Pick<WorldOverrides, OverrideField>>,
 ): Scenario {
   const { seed, world } = scenario
-  const common = { ...world, seed }
+  const common = { ...world, seed, dnsCacheTtl: dnsTtlOf(world) }
   const { kernel } = change
   const own = Object.entries(change).map(([part, value]) => [
     part,
@@ -50,6 +51,7 @@ export const resetWorldOverrides = (scenario: Scenario, variant: number): Scenar
     kernel: undefined,
     latency: undefined,
     jitter: undefined,
+    dnsCacheTtl: undefined,
     seed: undefined,
     faults: undefined,
   })

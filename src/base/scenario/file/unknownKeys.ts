@@ -3,6 +3,7 @@
 import type { Problem } from '../../core/problem.ts'
 import { formatCount, formatList } from '../../core/text/grammar.ts'
 import { matchWord, similarWord } from '../../core/text/spelling.ts'
+import { DNS_TTL_KEY } from '../../kafka/dnsCache.ts'
 import { declaredSetting, settingKeys } from '../../kafka/settings/form.ts'
 import { labSummaries } from '../labs.ts'
 import { childPath, excerpt, formatChoices } from '../parse/reader.ts'
@@ -73,6 +74,8 @@ const synonyms = new Map([
 
 function hintFor(key: string, object: KeysRead, objects: readonly KeysRead[]): string {
   const { path, known } = object
+  if (key === DNS_TTL_KEY)
+    return 'It is a property of the JVM. In Connections and Requests, use "dnsCacheTtl" in "world".'
   const java = known === settingKeys ? javaNames.get(key) : undefined
   if (java) return `This is a setting of librdkafka. Only the Java clients are simulated, where it is "${java}".`
   if (isSetting(key, object)) return settingKeys.includes(key) ? describeLabsWith(key) : hintForUnsimulated(key)

@@ -21,6 +21,11 @@ export type Input = InputOptions & {
   readonly isSize?: true
   /** The id of an input that can follow from this one. A form keeps the value that it shows for it. */
   readonly keeps?: string
+  /**
+   * An analysis tries this instead of a smaller value. A cache that expires every 15 s and one that expires every 30 s
+   * both end a wait at 30 s, so half of the time would show nothing.
+   */
+  readonly offValue?: number
   choices?(scenario: Scenario, variant: number): readonly Choice[]
   /** Durations are in ms. Undefined if the variant does not have the input, or if it is empty. */
   get(scenario: Scenario, variant: number): Value | undefined

@@ -1,5 +1,6 @@
 // Lists the inputs of a scenario.
 
+import { DEFAULT_DNS_TTL, DNS_TTL_KEY } from '../../kafka/dnsCache.ts'
 import { changedSysctls } from '../../kafka/kernel/edit.ts'
 import { sysctlNames, sysctls } from '../../kafka/kernel/sysctls.ts'
 import { settingKeys, settingKeysIn } from '../../kafka/settings/form.ts'
@@ -41,6 +42,7 @@ export function changedInputsOf(scenario: Scenario): readonly Input[] {
   const isChanged = (input: Input, variant: number): boolean => {
     if (settingKeys.includes(input.id)) return scenario.variants[variant].config[component]?.[input.id] !== undefined
     const value = input.get(scenario, variant)
+    if (input.id === DNS_TTL_KEY) return value !== DEFAULT_DNS_TTL
     const sysctl = sysctls.find((each) => sysctlNames[each] === input.id)
     if (!sysctl) return value !== undefined && value !== usual.get(input.id)
     const { kernel } = worldOf(scenario, variant)

@@ -1,6 +1,7 @@
 // The inputs for the cluster, the network, the kernel and the run.
 
 import { capitalize } from '../../core/text/grammar.ts'
+import { DEFAULT_DNS_TTL, DNS_TTL_KEY } from '../../kafka/dnsCache.ts'
 import { hasSysctl } from '../../kafka/kernel/edit.ts'
 import { kernelName } from '../../kafka/kernel/releases.ts'
 import type { Sysctl } from '../../kafka/kernel/sysctls.ts'
@@ -20,13 +21,14 @@ import { fieldInput, inputOptionsOf } from './fieldInputs.ts'
 import type { Input } from './input.ts'
 import { kernelOf, kernelOptions, optionOf, sysctlPaths } from './kernelOptions.ts'
 
-type Overridable = Pick<World, 'kernel' | 'latency' | 'jitter'> & { readonly seed: number }
+type Overridable = Pick<World, 'kernel' | 'latency' | 'jitter' | 'dnsCacheTtl'> & { readonly seed: number }
 
 /** The inputs for the network and the nodes, as far as the scenario's lab uses them. */
 export function worldInputs(scenario: Scenario): Input[] {
   const { world, host, nodes } = labOf(scenario)
   if (world === 'none') return []
-  return [nodeCount(host, nodes.max), latency, ...(world === 'all' ? clientInputs : []), seed, runLength]
+  const ofClient = world === 'all' ? [...clientInputs, ...(usesDnsCache(scenario) ? [dnsTtl] : [])] : []
+  return [nodeCount(host, nodes.max), latency, ...ofClient, seed, runLength]
 }
 
 const nodeCount = (host: string, max: number): Input =>
@@ -113,6 +115,19 @@ const clientInputs: readonly Input[] = [
   },
   ...sysctls.map(sysctlInput),
 ]
+
+/** The cache matters only if an address changes. A value that is set stays visible. */
+const usesDnsCache = ({ world, variants }: Scenario): boolean =>
+  world.faults.some(({ kind }) => kind === 'new address') ||
+  [world, ...variants.map((variant) => variant.world)].some((each) => each?.dnsCacheTtl !== undefined)
+
+const dnsTtl: Input = {
+  id: DNS_TTL_KEY,
+  ...inputOptionsOf(overrideFields.dnsCacheTtl),
+  keyIn: () => DNS_TTL_KEY,
+  offValue: 0,
+  ...overridable('dnsCacheTtl', (seconds) => seconds ?? DEFAULT_DNS_TTL, Number),
+}
 
 function valuesIn(scenario: Scenario, variant: number): Overridable {
   return { ...worldOf(scenario, variant), seed: seedOf(scenario, variant) }

@@ -29,7 +29,7 @@
 import { releaseName } from '../../kafka/releases.ts'
 import type { Value } from '../../kafka/settings/types.ts'
 import { optionalFields } from '../declared/optional.ts'
-import { brokerChoiceFields, latencyField, networkFields, overrideFields } from '../declared/world.ts'
+import { latencyField, networkFields, optionalClientFields, overrideFields } from '../declared/world.ts'
 import { faultFieldsOf } from '../faultFields.ts'
 import type { Fault } from '../faults.ts'
 import type { FieldSet } from '../fields/field.ts'
@@ -79,7 +79,7 @@ export function linkParamsOf(scenario: Scenario): LinkParams {
 
 function putWorld(world: World, lab: Lab, put: PutParam): void {
   const network = lab.world === 'all' || !hasDefaultClientFields(world) ? networkFields : { latency: latencyField }
-  putFields({ nodes: lab.nodes, ...network, workload: lab.workload, ...brokerChoiceFields }, world, '', put)
+  putFields({ nodes: lab.nodes, ...network, workload: lab.workload, ...optionalClientFields }, world, '', put)
   put('faults', world.faults.length)
   world.faults.forEach((fault, i) => {
     put(`f${i + 1}`, faultText(fault))

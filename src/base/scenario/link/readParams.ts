@@ -4,7 +4,7 @@ import { settingKeys } from '../../kafka/settings/form.ts'
 import type { Component } from '../../kafka/settings/types.ts'
 import { kernelParams } from '../declared/kernel.ts'
 import { optionalFields } from '../declared/optional.ts'
-import { brokerChoiceFields, networkFields, overrideFields } from '../declared/world.ts'
+import { networkFields, optionalClientFields, overrideFields } from '../declared/world.ts'
 import { takeFields } from '../fields/fieldSet.ts'
 import { withDashes } from '../fields/scalars.ts'
 import type { Lab } from '../lab.ts'
@@ -63,7 +63,7 @@ function worldIn(lab: Lab, take: TakeParam): Input {
   const { nodes, workload } = lab
   if (lab.world === 'none') return takeFields({ workload }, '', take)
   return {
-    ...takeFields({ nodes, ...networkFields, workload, ...brokerChoiceFields }, '', take),
+    ...takeFields({ nodes, ...networkFields, workload, ...optionalClientFields }, '', take),
     faults: listFromCount(take('faults'), limits.faults, (n) => faultIn(lab, `f${n}`, take)),
   }
 }

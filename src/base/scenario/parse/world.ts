@@ -1,6 +1,6 @@
 // Parses a scenario's world from untrusted input. Each lab declares its own fields.
 
-import { brokerChoiceFields, networkFields, overrideFields } from '../declared/world.ts'
+import { networkFields, optionalClientFields, overrideFields } from '../declared/world.ts'
 import type { FieldValues, Place } from '../fields/field.ts'
 import { placeIn, readField } from '../fields/field.ts'
 import { readFields } from '../fields/fieldSet.ts'
@@ -17,7 +17,11 @@ export type WorldRead = { readonly world: World; readonly places: FaultIndexMap 
 
 export function readWorld(input: unknown, path: string, lab: Lab, reader: Reader): WorldRead {
   const hasClient = lab.world === 'all'
-  const fields = reader.fields(input, path, hasClient ? [...worldKeys, ...Object.keys(brokerChoiceFields)] : worldKeys)
+  const fields = reader.fields(
+    input,
+    path,
+    hasClient ? [...worldKeys, ...Object.keys(optionalClientFields)] : worldKeys,
+  )
   if (!fields) return readWorld({}, path, lab, new Reader())
   // The fields that the lab does not use may be missing.
   const unused: FieldValues = hasClient
@@ -29,7 +33,7 @@ export function readWorld(input: unknown, path: string, lab: Lab, reader: Reader
   const network = readFields(networkFields, { has: fields.has, get }, place)
   const workload = readField(lab.workload, get('workload'), placeIn(place, 'workload')) ?? lab.blank.world.workload
   const { faults, places } = readFaults(get('faults'), childPath(path, 'faults'), { lab, workload }, reader)
-  const first = hasClient && readFields(brokerChoiceFields, fields, place)
+  const first = hasClient && readFields(optionalClientFields, fields, place)
   return { world: { nodes, ...network, faults, workload, ...first }, places }
 }
 

@@ -5,7 +5,7 @@ import { KEEP_WORDING } from '../currentWording.ts'
 import { connectTimeoutField, linuxFields } from '../declared/kernel.ts'
 import { optionalFields } from '../declared/optional.ts'
 import { viewRecord } from '../declared/view.ts'
-import { brokerChoiceFields, networkFields, seedField, untilField } from '../declared/world.ts'
+import { networkFields, optionalClientFields, seedField, untilField } from '../declared/world.ts'
 import type { Schema } from '../fields/field.ts'
 import { schemaOf } from '../fields/field.ts'
 import { mapFields } from '../fields/fieldSet.ts'
@@ -64,7 +64,7 @@ function worldSchema(lab: Lab): Schema {
     ...((name === 'latency' ? world === 'none' : world !== 'all') && { description: 'Not used in this lab.' }),
     default: fieldIn(blank.world, name),
   }))
-  const own = mapFields({ nodes, workload, ...(world === 'all' && brokerChoiceFields) }, schemaOf)
+  const own = mapFields({ nodes, workload, ...(world === 'all' && optionalClientFields) }, schemaOf)
   return described(WORLD, objectSchema({ ...network, ...own, faults: faultsSchema(lab) }))
 }
 

@@ -12,6 +12,7 @@ import { OrphanedFaultsNotice } from '../../../app/scenario/form/WorldFields.tsx
 import { edit } from '../../../app/state/edits.ts'
 import { useAppState } from '../../../app/state/state.ts'
 import { editIntoLab } from '../../../app/state/switchLab.ts'
+import { DNS_TTL_KEY } from '../../../base/kafka/dnsCache.ts'
 import { kernelSummary } from '../../../base/kafka/kernel/summary.ts'
 import { setWorld } from '../../../base/scenario/edit/edit.ts'
 import { networkInput } from '../../../base/scenario/inputs/world.ts'
@@ -38,7 +39,7 @@ export default function World() {
         <InputControls ids={['latency']} />
         <ConnectTimeoutControl place={place} />
 
-        <InputControls ids={['service', 'jitter', 'firstBroker', 'inOrder', 'seed', 'until']} />
+        <InputControls ids={['service', 'jitter', DNS_TTL_KEY, 'firstBroker', 'inOrder', 'seed', 'until']} />
         {!isRequestWorkload(world.workload) && <WorkloadRow world={world} />}
         <InputControl input={networkInput('selectOvershootMs')} />
         <Brokers />

@@ -66,9 +66,9 @@ export const presetTexts: PresetTexts = {
   },
   'broker-new-address': {
     problem: RECORDS_TIME_OUT,
-    keywords: ['DNS', 'Kubernetes pod', 'IP address changed'],
+    keywords: ['DNS', 'Kubernetes pod', 'IP address changed', 'networkaddress.cache.ttl'],
     background:
-      'Kafka 2.1.0 resolves the name of a broker only once. Later releases resolve it again when they have tried all its addresses. The caches of DNS servers and of the JVM can add to the wait.',
+      'Kafka 2.1.0 resolves the name of a broker only once. Later releases resolve it again when they have tried all its addresses. The JVM keeps the old address for up to 30 s more (networkaddress.cache.ttl). The caches of DNS servers can add to the wait.',
   },
   'missing-topic': {
     problem: PRODUCER_BLOCKS,

@@ -10,8 +10,10 @@ import type { TextPiece } from '../../../base/core/text/richText.ts'
 import { joinWithAnd } from '../../../base/core/text/richText.ts'
 import { rules } from '../../../base/core/trace/rules.ts'
 import type { Trace } from '../../../base/core/trace/trace.ts'
-import { fieldOf, ruleOf } from '../../../base/core/trace/trace.ts'
+import { fieldOf, hasRule, rowsOfKind, ruleOf } from '../../../base/core/trace/trace.ts'
+import { DNS_TTL_KEY } from '../../../base/kafka/dnsCache.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
+import { peerOf } from '../../../models/client/explain/peers.ts'
 import {
   maximumKeyOf,
   settingCode,
@@ -20,7 +22,8 @@ import {
 } from '../../../models/client/explain/settingValue.ts'
 import { type ConnectionAttempt, connectionAttemptsIn } from '../../../models/client/results/connectionAttempts.ts'
 import type { ConnectionPart } from '../../../models/client/results/waits.ts'
-import { UNBOUNDED_WAIT } from '../../../models/client/trace/rules.ts'
+import { CONNECT } from '../../../models/client/trace/events.ts'
+import { OLD_ADDRESS_CACHED, UNBOUNDED_WAIT } from '../../../models/client/trace/rules.ts'
 import type { ConnectionAnalysis } from './analysis.ts'
 import { analyzeRun } from './analysis.ts'
 
@@ -34,7 +37,7 @@ export const statements: LabModel['statements'] = (trace, scenario, measure) => 
   const setting = (key: string) => settingInForce(scenario, 0, key)
   const isUnbounded = shares[0]?.rule === rules[UNBOUNDED_WAIT] || shares[0]?.rule.owner === 'client'
   const { send, attempts, onlyTarget, rebootstrapRow } = run
-  const found = aboutSlowCluster(scenario)
+  const found = [...aboutSlowCluster(scenario), ...aboutDnsCache(trace, scenario)]
   const value = (key: string): TextPiece => settingCode(scenario, 0, key)
   if (measure === 'blocked' && send?.state === 'failed') {
     const sendKey = ruleOf(trace, send.row).setting ?? ''
@@ -138,6 +141,20 @@ export function aboutAddresses(
     })
   return found
 }
+
+/** The JVM's cache, if it has sent a connection attempt to an old address. */
+export const aboutDnsCache = (trace: Trace, scenario: Scenario): Statement[] =>
+  rowsOfKind(trace, CONNECT)
+    .filter((row) => hasRule(trace, row, OLD_ADDRESS_CACHED))
+    .slice(0, 1)
+    .map((row) => ({
+      suspects: [DNS_TTL_KEY],
+      text: [
+        `the JVM keeps the old address of ${peerOf(trace, row)} in its cache (`,
+        settingCode(scenario, 0, DNS_TTL_KEY),
+        ')',
+      ],
+    }))
 
 /** The timeouts that end a connection or an attempt. A wait for something else, such as metadata, can depend on them. */
 export function aboutEndedAttempts(trace: Trace, scenario: Scenario): Statement[] {

@@ -9,7 +9,7 @@ import type { memberships } from '../../../base/scenario/declared/nodes.ts'
 import { componentOf } from '../../../base/scenario/labs.ts'
 import { limits } from '../../../base/scenario/limits.ts'
 import { endOf, type Scenario, type Workload, type World } from '../../../base/scenario/scenario.ts'
-import { variantOf, worldOf } from '../../../base/scenario/variantWorld.ts'
+import { dnsTtlOf, variantOf, worldOf } from '../../../base/scenario/variantWorld.ts'
 import type { ClientBehavior, LegacyBehavior } from '../behavior/connections.ts'
 import { clientBehaviorOf } from '../behavior/resolveConnections.ts'
 import { producerBehaviorOf } from '../behavior/resolveProducer.ts'
@@ -36,6 +36,7 @@ export function compileClient(
   const knowsTopic = leads || (produces && workload.topicKnown)
   const component = componentOf(workload)
   const behavior = clientBehaviorOf(spec)
+  const dnsTtl = dnsTtlOf(world)
   const hosts = hostsOf(withApplicableFaults(behavior, world), endOf(scenario))
   return {
     until: instant(endOf(scenario)),
@@ -45,6 +46,7 @@ export function compileClient(
     asksApiVersions: behavior.procedure === 'poll since 0.10.2',
     hosts,
     kernel: compileKernel(world.kernel),
+    ...(dnsTtl !== 0 && { dnsTtl: dnsTtl < 0 ? FOREVER : ms(1000 * dnsTtl) }),
     faults: faultRowsOf(world.faults, world.nodes.length, endOf(scenario)),
     metadata: {
       known: knowsBrokers(workload) ? 'brokers' : 'bootstrap',

@@ -307,6 +307,8 @@ export type ClientWorld = {
   readonly asksApiVersions: boolean
   readonly hosts: readonly Host[]
   readonly kernel: KernelTimers
+  /** How long the JVM keeps the address of a host name. If absent, it has no cache. */
+  readonly dnsTtl?: Ms
   /**
    * The broker of a recording on a scripted network. Only a replay has one. The outcome of an attempt or request is
    * then fixed when it is sent, and every network event ends a select, even for a closed socket. If absent, packets in

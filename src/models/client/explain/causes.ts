@@ -81,11 +81,17 @@ const withoutRepeats = (chain: readonly CauseLink[]): CauseLink[] =>
 /** The cause of `row` in the chain that starts at `top`, or -1 at the root cause. */
 function nextCause(trace: Trace, row: number, top: number, betterCause: CauseFinder | undefined): number {
   if (hasRule(trace, row, rule.TOPIC_UNKNOWN)) return faultBefore(trace, row, ['no topic']) ?? -1
+  if (hasRule(trace, row, rule.OLD_ADDRESS_CACHED)) return faultBefore(trace, row, ['new address']) ?? -1
+  if (goesToCachedAddress(trace, row)) return attemptOf(trace, row)
   // Only the age of the earlier metadata matters here, not how it was fetched.
   if (isOutOfDate(trace, row, top)) return startOf(trace)
   if (isCallerTimeout(trace, row)) return lastFailureBefore(trace, row)
   return betterCause?.(trace, row, top) ?? causeOf(trace, row)
 }
+
+/** Whether `row` is a SYN to an old address from the JVM's cache. */
+const goesToCachedAddress = (trace: Trace, row: number): boolean =>
+  kindOf(trace, row) === kind.SYN && hasRule(trace, attemptOf(trace, row), rule.OLD_ADDRESS_CACHED)
 
 /** Whether `row` is an earlier metadata update that had reached its maximum age by the time of `top`. */
 const isOutOfDate = (trace: Trace, row: number, top: number): boolean =>
@@ -139,8 +145,9 @@ function isPassThrough(trace: Trace, row: number): boolean {
     case kind.DRAW:
     case kind.STATE:
     case kind.RECEIVE:
-    case kind.CONNECT:
       return caused
+    case kind.CONNECT:
+      return caused && !hasRule(trace, row, rule.OLD_ADDRESS_CACHED)
     case kind.METADATA:
       return caused && wordAt(trace, row, 'what') === 'requested'
     case kind.REACHED:
@@ -175,7 +182,7 @@ function linksOf(sentence: LabEvents['sentence'], trace: Trace, row: number, top
 /** The row that armed the event's timer, or -1 if it adds no information. */
 function armingRowOf(trace: Trace, row: number, isTop: boolean): number {
   const armedBy = armedByOf(trace, row)
-  if (armedBy < 0) return -1
+  if (armedBy < 0 || goesToCachedAddress(trace, row)) return -1
   const cause = causeOf(trace, row)
   // The cause already lists that row.
   if (cause >= 0 && armedByOf(trace, cause) === armedBy) return -1
@@ -218,7 +225,7 @@ function citedRule(trace: Trace, row: number): Rule {
   const cause = causeOf(trace, row)
   switch (kindOf(trace, row)) {
     case kind.CONNECT:
-      return cause < 0 ? ruleOf(trace, row) : ruleOf(trace, cause)
+      return cause < 0 || hasRule(trace, row, rule.OLD_ADDRESS_CACHED) ? ruleOf(trace, row) : ruleOf(trace, cause)
     case producerKind.CALLBACK:
       return hasRule(trace, row, rule.NO_RULE) && cause >= 0 ? ruleOf(trace, cause) : ruleOf(trace, row)
     case kind.RECEIVE:

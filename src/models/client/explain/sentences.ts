@@ -17,6 +17,7 @@ import {
   wordAt,
 } from '../../../base/core/trace/trace.ts'
 import type { Word } from '../../../base/core/trace/words.ts'
+import { DNS_TTL_KEY } from '../../../base/kafka/dnsCache.ts'
 import { requestsProducerId } from '../results/producerId.ts'
 import * as kind from '../trace/events.ts'
 import * as producerRule from '../trace/producerRules.ts'
@@ -188,7 +189,10 @@ function describeConnect(trace: Trace, row: number): string {
   const peer = `${peerOf(trace, row)}${address > 0 ? `, address ${address + 1}` : ''}`
   const limit = (ms: number, name: string): string =>
     Number.isFinite(ms) ? `a ${name} of ${formatSecondsOrMillis(ms)}` : `no ${name}`
-  return `The client opens a connection to ${peer}. It has ${limit(timeout, 'setup timeout')} and ${limit(kernel, 'kernel timeout')}.`
+  const target = hasRule(trace, row, rule.OLD_ADDRESS_CACHED)
+    ? `the old address of ${peer}, which the JVM still has in its cache (${DNS_TTL_KEY})`
+    : peer
+  return `The client opens a connection to ${target}. It has ${limit(timeout, 'setup timeout')} and ${limit(kernel, 'kernel timeout')}.`
 }
 
 function describeSyn(trace: Trace, row: number): string {

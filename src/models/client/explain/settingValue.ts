@@ -4,13 +4,23 @@ import type { SettingWithOrigin } from '../../../analysis/results/result.ts'
 import { settingValue } from '../../../analysis/results/settingValue.ts'
 import type { TextPiece } from '../../../base/core/text/richText.ts'
 import { code } from '../../../base/core/text/richText.ts'
+import { DEFAULT_DNS_TTL, DNS_TTL_KEY } from '../../../base/kafka/dnsCache.ts'
 import { withoutPrefix } from '../../../base/kafka/settings/consumerKeys.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
+import { dnsTtlOf, worldOf } from '../../../base/scenario/variantWorld.ts'
 import { isSysctl, sysctlInForce } from './sysctlValue.ts'
 
 /** The value and origin of a setting or sysctl in a variant. Undefined if the variant has no such key. */
 export const settingInForce = (scenario: Scenario, variant: number, key: string): SettingWithOrigin | undefined =>
-  isSysctl(key) ? sysctlInForce(scenario, variant, key) : settingValue(scenario, variant, key)
+  key === DNS_TTL_KEY
+    ? dnsTtlInForce(scenario, variant)
+    : (isSysctl(key) ? sysctlInForce : settingValue)(scenario, variant, key)
+
+function dnsTtlInForce(scenario: Scenario, variant: number): SettingWithOrigin {
+  const value = dnsTtlOf(worldOf(scenario, variant))
+  const origin = value === DEFAULT_DNS_TTL ? 'the default of the JVM' : `changed from ${DEFAULT_DNS_TTL}`
+  return { key: DNS_TTL_KEY, value: String(value), origin }
+}
 
 /** The setting that limits the growth of a backoff or timeout. Not every setting has one. */
 export const maximumKeyOf = (key: string): string => key.replace(/\.ms$/, '.max.ms')

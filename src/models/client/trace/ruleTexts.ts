@@ -336,6 +336,11 @@ const texts: RuleTexts<RuleIds<typeof import('./rules.ts')> | NewProducerRuleId>
     source: 'Selector.maybeCloseOldestConnection',
     description: 'A broker closes a connection that is idle for longer than its connections.max.idle.ms.',
   },
+  'old-address-cached': {
+    source: 'InetAddress.getAllByName',
+    description:
+      'The JVM keeps the address of a host name for networkaddress.cache.ttl seconds after it has queried DNS.',
+  },
   'tls-mismatch': {
     source: 'NetworkReceive.readFrom; SslTransportLayer.handshake',
     description:

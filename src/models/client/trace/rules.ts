@@ -2,6 +2,7 @@
 // any.
 
 import { defineRulesFrom } from '../../../base/core/trace/rules.ts'
+import { DNS_TTL_KEY } from '../../../base/kafka/dnsCache.ts'
 
 export { INJECTED_FAULT, LATENCY, LIMIT_REACHED, NO_RULE, SERVICE_TIME } from '../../../base/core/trace/rules.ts'
 
@@ -111,3 +112,4 @@ export const TLS_MISMATCH = incidentRule('tls-mismatch', 'world')
 export const TOPIC_UNKNOWN = incidentRule('topic-unknown', 'world')
 export const SEND_TIMED_OUT_TOPIC = incidentRule('send-timed-out-topic', 'setting', 'max.block.ms')
 export const BROKER_CLOSED_IDLE = incidentRule('broker-closed-idle', 'world')
+export const OLD_ADDRESS_CACHED = incidentRule('old-address-cached', 'setting', DNS_TTL_KEY)

@@ -32,7 +32,13 @@ import { COMPLETED, LOST } from '../../../../models/client/trace/events.ts'
 import { HELD_BY_EARLIER_BATCH, RETRIES_EXHAUSTED } from '../../../../models/client/trace/producerRules.ts'
 import { ONE_REQUEST_AT_A_TIME, UNBOUNDED_WAIT } from '../../../../models/client/trace/rules.ts'
 import { firstRebootstrapRow } from '../../results/analysis.ts'
-import { aboutAddresses, aboutEndedAttempts, aboutFirstBroker, aboutSlowCluster } from '../../results/statements.ts'
+import {
+  aboutAddresses,
+  aboutDnsCache,
+  aboutEndedAttempts,
+  aboutFirstBroker,
+  aboutSlowCluster,
+} from '../../results/statements.ts'
 import { describeCallLimit } from '../results/apiCall.ts'
 import type { BlockingCall } from '../results/blockingCalls.ts'
 import { lastQueuedReadAt } from '../results/brokerQueue.ts'
@@ -70,6 +76,7 @@ export const statements: LabModel['statements'] = (trace, scenario, measure) => 
     !settingInForce(scenario, 0, REQUEST_TIMEOUT) || waitsOf(trace).at(0)?.parts.at(-1)?.rule === rules[UNBOUNDED_WAIT]
   return [
     ...aboutSlowCluster(scenario),
+    ...aboutDnsCache(trace, scenario),
     ...calls.flatMap((call) => aboutCall(run, call)),
     ...aboutIdleDrop(run),
     ...aboutEnd(run, measure),

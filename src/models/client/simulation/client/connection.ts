@@ -1,6 +1,6 @@
 // Models      one client's connection to one node: its state, reconnect backoff, setup timeout, resolved addresses.
 // Kafka       clients/ClusterConnectionStates. NetworkClient triggers the transitions.
-// Leaves out  the JVM's DNS cache.
+// Leaves out  lookups that fail. The JVM's cache is in network/dnsCache.ts.
 
 import type { Rules } from '../../../../base/core/engine/stateMachine.ts'
 import { elapsed, type Instant, type Ms, ms, remaining, START } from '../../../../base/core/time.ts'
@@ -40,6 +40,7 @@ export type Connection = {
   addresses: number
   address: number
   addressTriedLast: number
+  /** When DNS gave these addresses. */
   resolvedAt: Instant
   /** The row of the last state change. */
   row: number
@@ -53,6 +54,8 @@ export type ConnectionContext = {
   readonly setup: Backoff
   /** Draws a duration with jitter for this node. It is constant if the backoff does not grow. */
   draw(name: 'reconnect' | 'setup', node: number, failures: number, backoff: Backoff): Ms
+  /** Looks up the node's host name. Returns when DNS gave the addresses. */
+  lookUp(node: number): Instant
   /** Called after a state change. */
   became(connection: Connection, from: ConnectionState): void
 }
@@ -139,7 +142,7 @@ function nextAttempt(c: Connection, x: ConnectionContext): void {
 function resolve(c: Connection, x: ConnectionContext): void {
   if (c.addresses === 0) {
     c.addresses = c.names
-    if (c.state === 'ABSENT' || x.behavior.resolvesAgain) c.resolvedAt = x.now
+    if (c.state === 'ABSENT' || x.behavior.resolvesAgain) c.resolvedAt = x.lookUp(c.node)
     // KAFKA-15817: avoid trying the same address twice in a row.
     c.address = x.behavior.skipsLastAddress && c.names > 1 && c.addressTriedLast === 0 ? 1 : 0
   }

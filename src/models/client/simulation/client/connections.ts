@@ -50,6 +50,7 @@ export class Connections {
       reconnect: createBackoff(config.reconnectBackoff, reconnectMax, behavior.backoff),
       setup: createBackoff(config.setupTimeout, setupMax, behavior.backoff),
       draw: (name, node, failures, b) => client.drawBackoff(name, node, failures, b),
+      lookUp: (node) => client.network.lookUp(node),
       became: (c, from) => this.onStateChange(c, from),
     }
   }

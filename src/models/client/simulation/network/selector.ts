@@ -15,6 +15,7 @@ import * as rule from '../../trace/rules.ts'
 import type { InFlightRequest } from '../client/inFlightRequests.ts'
 import type { TraceContext } from '../subjects.ts'
 import { type BrokerResponse, type Channel, expiredChannel, freshChannel } from './channel.ts'
+import { DnsCache } from './dnsCache.ts'
 import { Exchange } from './exchange.ts'
 import { Hosts } from './hosts.ts'
 import { apiWord } from './requestName.ts'
@@ -41,6 +42,7 @@ export class Selector {
   idleAt = 0 as Instant
 
   readonly hosts: Hosts
+  private readonly dns: DnsCache
   readonly exchange: Exchange
   private readonly channels: Channel[] = []
   private readonly byNode = new Map<number, Channel>()
@@ -70,6 +72,7 @@ export class Selector {
   ) {
     this.sharedSynSchedule = world.kernel.wheel ? undefined : attemptSchedule(world.kernel)
     this.hosts = new Hosts(world, engine, tracing)
+    this.dns = new DnsCache(world, engine)
     const selector = {
       arrived: (answer: BrokerResponse) => this.queueResponse(answer),
       idle: () => this.handleIdleEvent(),
@@ -115,16 +118,23 @@ export class Selector {
     }, Infinity)
   }
 
+  /** Looks up the host name of a node. Returns when DNS gave that address. */
+  lookUp(node: number): Instant {
+    return this.dns.lookUp(this.hosts.hostOf(node))
+  }
+
   /** Selector.connect: opens a socket to the node's n-th address. */
-  connect(node: number, address: number, setupTimeout: Ms, cause: number, resolvedAt = this.engine.now): void {
+  connect(node: number, address: number, setupTimeout: Ms, cause: number, resolvedAt = this.lookUp(node)): void {
     const { engine, tracing, world } = this
     const startedAt = engine.now
     const attempt = this.sharedSynSchedule ?? attemptSchedule(world.kernel, startedAt)
-    const row = tracing.writer.row(startedAt, tracing.connection(node), event.CONNECT, rule.NO_RULE, cause, -1)
+    const host = this.hosts.hostOf(node)
+    const why = this.dns.hasGivenOldAddress(host, resolvedAt) ? rule.OLD_ADDRESS_CACHED : rule.NO_RULE
+    const row = tracing.writer.row(startedAt, tracing.connection(node), event.CONNECT, why, cause, -1)
     tracing.writer.field(address)
     tracing.writer.field(setupTimeout)
     tracing.writer.field(plus(startedAt, attempt.givesUpAfter))
-    const channel = freshChannel(this.channels.length, node, this.hosts.hostOf(node), address, startedAt, attempt, row)
+    const channel = freshChannel(this.channels.length, node, host, address, startedAt, attempt, row)
     channel.resolvedAt = resolvedAt
     this.channels.push(channel)
     this.byNode.set(node, channel)
