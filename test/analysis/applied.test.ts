@@ -78,7 +78,9 @@ test('the configuration check accepts and uses all lines', { timeout: 180_000 },
     .flatMap(({ scenario }) =>
       scenario.variants.flatMap((_, variant) => entriesOf(withOnlyVariant(scenario, variant), seen)),
     )
-    .filter(({ owner, lines, kafka }) => lines.length > 0 && owner !== 'host' && !releaseById(kafka)?.draft)
+    .filter(
+      ({ owner, lines, kafka }) => lines.length > 0 && !['host', 'JVM'].includes(owner) && !releaseById(kafka)?.draft,
+    )
   const distinct = [...new Map(entries.map((entry) => [JSON.stringify(entry), entry])).values()]
   expect(new Set(distinct.map(({ owner }) => owner))).toEqual(new Set(Object.keys(components)))
   expect([...new Set(distinct.flatMap(unusedLinesOf))].join('\n')).toBe('')

@@ -180,9 +180,12 @@ test('a version can be typed, and an unknown one changes nothing', async () => {
   await userEvent.type(field, 'v3.10{Enter}')
   expect(screen.getByRole('alert').textContent).toContain('Kafka 3.10 is not known.')
   expect(release.value).toBe('2.6')
-  await userEvent.type(field, '{Backspace}1{Enter}')
+  await userEvent.type(field, '{Backspace}{Backspace}5.1{Enter}')
   expect(release.value).toBe('3.5.1')
   expect(screen.queryByText('Kafka 3.5.1 follows the recordings of 3.5.2.')).not.toBeNull()
+  await userEvent.clear(field)
+  await userEvent.type(field, '4.5{Enter}')
+  expect(release.value).toBe('4.5')
 })
 
 test('reports a value that the new release rejects', async () => {
