@@ -23,7 +23,7 @@ export const patchesOf = memoizeByValue((version: string): readonly string[] =>
 )
 
 /** Whether a version is of a minor or major release after the newest known one. `39` and `22.04` are mistakes. */
-export const isFutureRelease = (version: string): boolean =>
+const isFutureRelease = (version: string): boolean =>
   /^\d(\.(0|[1-9]\d?)){1,2}$/.test(version) && compareVersions(minorOf(version), minorOf(newestVersion)) > 0
 
 /**
