@@ -10,7 +10,8 @@ const LOGGED = Object.entries({
   registered: /Successfully registered broker/,
   started: /Kafka Server started/,
   expired: /Fencing broker .* because its session has timed out/,
-  rebalance: /Preparing to rebalance group |Bumped group epoch/,
+  rebalance: /Preparing to rebalance group |Computed a new target assignment/,
+  coordinator: /Scheduling loading of .*metadata from __consumer_offsets/,
   removed: /has failed, removing it from the group|fenced from the group because|members who haven't/,
   'poll-timeout': /onsumer poll timeout has expired\. This means/,
 })
