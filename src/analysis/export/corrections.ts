@@ -52,6 +52,8 @@ const groupSetting =
 const consumerProtocol = groupSetting('group.protocol', /consumer/i)
 const classicProtocol: Condition = (...all) => !consumerProtocol(...all)
 const hasBacklog: Condition = (_, { workload }) => 'backlog' in workload && Boolean(workload.backlog)
+/** The workload of Consumer groups has no such number. */
+const hasConsumers: Condition = (_, { workload }) => !('startupTime' in workload) || Boolean(workload.consumers)
 const maySkipTime: Condition = (_, __, until) => until === 'auto' || until > 30 * 60_000
 /** With the defaults, 2 full batches exceed max.poll.interval.ms from 300 ms per record. */
 const mayPollLate = anyOf(
@@ -229,6 +231,24 @@ export const corrections: readonly Correction[] = [
     text: 'A paused node shuts down when it resumes.',
     labs: ['quorum'],
     needs: [hasFault('pause'), hasFault('shut down')],
+  },
+  {
+    id: 'first-partition-after-rebalance',
+    text: 'After a consumer has given up all its partitions, its polls begin with the first partition again.',
+    labs: ['groups', 'failover'],
+    needs: [hasConsumers],
+  },
+  {
+    id: 'commit-on-close',
+    text: 'With auto-commit, close() waits for its commit, and so finds a coordinator that has moved. Without a known coordinator, a consumer does not leave.',
+    labs: ['failover'],
+    needs: [hasConsumers],
+  },
+  {
+    id: 'overdue-sessions',
+    text: 'A coordinator that resumes can remove members whose sessions are overdue, even if it was replaced.',
+    labs: ['failover'],
+    needs: [hasConsumers],
   },
 ]
 

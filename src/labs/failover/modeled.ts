@@ -27,9 +27,9 @@ export const modeledFailover: readonly ModeledFact[] = [
   {
     title: 'Consumers',
     models:
-      'The group is that of Consumer groups. Each consumer has its own connections, metadata and request timeout, and fetches up to the high watermark. The coordinator leads an offsets partition with up to 3 replicas and the settings of the topic. The application calls poll() with 500 ms.',
+      'The group is that of Consumer groups. Each consumer has its own connections, metadata and request timeout, and fetches up to the high watermark. The coordinator leads an offsets partition with up to 3 replicas and the settings of the topic. The application calls poll() with 500 ms. When a paused coordinator resumes, the seed decides how many overdue sessions expire before the waiting heartbeats, even if it was replaced. With auto-commit, close() waits for its commit before it leaves.',
     leavesOut:
-      'Fetching from followers, byte limits, OffsetFetch, other groups on the offsets partition, and a replaced coordinator that still removes members.',
+      'Fetching from followers, byte limits, OffsetFetch, other groups on the offsets partition, and joins at a replaced coordinator. A coordinator that drops all packets counts as paused, although a real one always expires its sessions.',
     held: 'real failovers',
   },
   {
@@ -43,6 +43,7 @@ export const modeledFailover: readonly ModeledFact[] = [
 
 export const failoverLimitations: readonly string[] = [
   'The metadata delay and its spread depend on the machines, and so does the number of records that a controlled shutdown loses with acks=1. Each broker keeps its delay for the whole run.',
+  'During a cooperative rebalance, commitSync() fails after each batch. The failures of one join count as 1 failed commit, so a real application sees more.',
   'A killed broker keeps its whole log. The Replication lab also covers a loss of unflushed records.',
   'One producer is simulated, and it has the same release as the brokers. With several, its counts are multiplied. Real producers differ by chance, and would shorten the outage of Kafka 2.7 to 3.0 after an ISR shrink.',
   'A large run is reduced: it simulates fewer partitions and consumers, and 1 record counts as many. Its typical times are within 1 s or 10% of an exact run, and its counts within 25%.',

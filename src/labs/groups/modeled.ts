@@ -21,8 +21,9 @@ export const modeledGroup: readonly ModeledFact[] = [
   {
     title: 'Polls and commits',
     models:
-      'Each partition gets records at a constant rate. The application processes a batch and polls again. A new owner starts at the committed offset, so it processes the records after that offset again.',
-    leavesOut: 'The duration and the byte limits of a fetch, commitAsync(), and pause().',
+      'Each partition gets records at a constant rate. The application processes a batch and polls again. A new owner starts at the committed offset, so it processes the records after that offset again. After it has lost all partitions, its polls begin with the first one again.',
+    leavesOut:
+      'The duration and the byte limits of a fetch, commitAsync(), and pause(). Each poll begins with the next partition, while a real consumer first returns all that it has fetched of one.',
     held: 'real groups',
   },
   {

@@ -18,10 +18,27 @@ test.each([
   ['a zone takes its consumer with it', { zones: 3, coordinator: 2 }, {}, [ofZone], { readGap: [42_000, 49_000], rebalances: [1, 1] }],
   ['a new coordinator starts its session again', { zones: 3 }, {}, [ofZone], { readGap: [55_000, 62_000] }],
   ['a consumer that closes hands over at its commit', {}, {}, [fault('close', 0, 5000)], { readGap: [200, 3500], processedTwice: [0, 0] }],
+  ['the commit of close() finds a coordinator that has moved', {}, {}, [fault('shut down', 0, 5000), fault('close', 1, 5600)], { readGap: [200, 5000], processedTwice: [0, 0] }],
+  ['also with the consumer protocol', {}, { 'group.protocol': 'consumer' }, [fault('shut down', 0, 5000), fault('close', 1, 5600)], { readGap: [200, 7000], processedTwice: [0, 0] }],
+  ['close() gives up its commit after the request timeout, and does not leave', { loadTime: 20_000 }, { consumer: { 'request.timeout.ms': 5000 } }, [fault('shut down', 0, 5000), fault('close', 1, 5600)], { readGap: [60_000, 75_000] }],
   ['`node` is the index of a consumer', {}, {}, [fault('crash', 1, 5000)], { readGap: [200, 700], rebalances: [1, 1] }],
 ])('%s', (_, workload, config, faults, expected) => {
   const { values } = run({ until: 80_000, workload: { consumers: 2, ...workload }, config, faults })
   for (const [id, [least, most]] of Object.entries(expected)) expect(values[id], id).toSatisfy((value) => least <= value && value <= most)
+})
+
+test.each([
+  ['replaced', 19_000, { 'session.timeout.ms': 8000, 'heartbeat.interval.ms': 2000 }],
+  ['not replaced', 11_500, { 'session.timeout.ms': 6000, 'heartbeat.interval.ms': 2000 }],
+])('a coordinator that resumes and is %s removes members with some seeds', (_, until, config) => {
+  const setup = {
+    until: 30_000,
+    workload: { partitions: 3, consumers: 3 },
+    config,
+    faults: [fault('pause', 0, 5000, until)],
+  }
+  const repeats = [1, 2, 3, 4, 5, 6, 7, 8].map((seed) => run({ ...setup, seed }).values.processedTwice > 0)
+  expect(new Set(repeats).size).toBe(2)
 })
 
 describe('a file', () => {

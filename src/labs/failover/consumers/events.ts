@@ -49,3 +49,6 @@ export const READS = kind(
   undefined,
   'quiet',
 )
+
+/** Subject: a consumer. A broker that does not know yet that it was replaced as the coordinator removes it. */
+export const REMOVED_BY_REPLACED = kind('REMOVED_BY_REPLACED', { broker: 'count' })

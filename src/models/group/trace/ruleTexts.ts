@@ -107,7 +107,7 @@ export const groupRuleTexts: RuleTexts<RuleIds<typeof import('./rules.ts')>> = {
   'consumer-closing': {
     source: 'KafkaConsumer.close; KIP-345',
     description:
-      'With auto-commit, close() commits the offsets. A dynamic member then leaves the group. A static member keeps its partitions until its session times out.',
+      'With auto-commit, close() commits the offsets. That takes at most 30 s or request.timeout.ms. A dynamic member then leaves the group if it knows its coordinator. A static member keeps its partitions until its session times out.',
   },
   'remain-in-group': {
     source: 'AbstractCoordinator.close; CloseOptions',

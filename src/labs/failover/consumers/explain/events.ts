@@ -17,7 +17,7 @@ import { decidingFactorOf, events } from '../../explain/events.ts'
 import { sequence } from '../../explain/sequence.ts'
 import { ROLE } from '../../trace/events.ts'
 import { compileWithGroup } from '../compile.ts'
-import { COORDINATOR_MOVED, LEADER_FOUND, READS, WAIT_EXPIRED } from '../events.ts'
+import { COORDINATOR_MOVED, LEADER_FOUND, READS, REMOVED_BY_REPLACED, WAIT_EXPIRED } from '../events.ts'
 import { type ReadPart, readPartsOf } from '../results/parts.ts'
 import { readRun } from '../results/readRun.ts'
 import { consumerRuleTexts } from './ruleTexts.ts'
@@ -70,7 +70,15 @@ const decided: LabEvents['decided'] = (trace, row, scenario, variant) => {
   )
 }
 
-const notedKinds = new Set([WAIT_EXPIRED, LEADER_FOUND, COORDINATOR_MOVED, REMOVED, ASSIGNED, COMMIT_FAILED])
+const notedKinds = new Set([
+  WAIT_EXPIRED,
+  LEADER_FOUND,
+  COORDINATOR_MOVED,
+  REMOVED,
+  REMOVED_BY_REPLACED,
+  ASSIGNED,
+  COMMIT_FAILED,
+])
 
 function groupSequence(trace: Trace): Sequence {
   const ofCluster = sequence(trace)

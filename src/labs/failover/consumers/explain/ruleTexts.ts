@@ -37,6 +37,11 @@ export const consumerRuleTexts: RuleTexts<RuleIds<typeof rules>> = {
     description:
       'A commit needs the whole ISR of the offsets partition. It fails after offsets.commit.timeout.ms, or at once with too few replicas in sync.',
   },
+  'overdue-session': {
+    source: 'GroupCoordinator.onExpireHeartbeat; GroupMetadataManager; CoordinatorRuntime',
+    description:
+      'When a paused coordinator resumes, its overdue session timers race with the waiting heartbeats. It can remove a member before it learns that it was replaced.',
+  },
   'group-loaded': {
     source: 'GroupMetadataManager.onLoaded',
     description:

@@ -89,6 +89,13 @@ const describers = new Map<number, EventDescriber>([
       'When it has loaded the group, all sessions start again.',
     ],
   ],
+  [
+    own.REMOVED_BY_REPLACED,
+    (trace, row) => [
+      subjectDoes(trace, row, `is removed by its former coordinator, ${brokerAt(trace, row)}`),
+      'The broker does not know yet that it was replaced.',
+    ],
+  ],
   [own.READS, describeReads],
 ])
 

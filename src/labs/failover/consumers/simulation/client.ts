@@ -26,6 +26,8 @@ import { Fetcher } from './fetcher.ts'
 import { ConsumerNetworkClient, ProcessAlarm } from './network.ts'
 
 const LONGEST_MERGED_POLL_MS = 250
+/** ConsumerUtils.DEFAULT_CLOSE_TIMEOUT_MS. */
+const CLOSE_TIMEOUT_MS = 30_000
 
 export class ConsumerClient implements ClusterClient, Caller {
   readonly network: ConsumerNetworkClient
@@ -55,6 +57,10 @@ export class ConsumerClient implements ClusterClient, Caller {
   }
 
   // The calls of the process.
+
+  get closeTimeout(): number {
+    return Math.min(CLOSE_TIMEOUT_MS, this.network.config.requestTimeout)
+  }
 
   send(request: GroupRequest): void {
     this.coordinator.send(request)
@@ -111,7 +117,8 @@ export class ConsumerClient implements ClusterClient, Caller {
     if (self.inbox.first || coordinator.broker !== this.knownCoordinator || (self.cluster && hasRecords(self)))
       this.run()
     this.knownCoordinator = coordinator.broker
-    if (!self.running && !coordinator.hasRequests) return void this.stop()
+    // After its commit, close() does not look for a coordinator.
+    if (!self.running && (!coordinator.hasRequests || coordinator.broker === undefined)) return void this.stop()
     coordinator.sendRequests()
     network.trySend()
     if (self.running && !isBusy(self)) this.fetch()

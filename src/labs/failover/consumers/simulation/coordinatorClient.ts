@@ -63,7 +63,7 @@ export class CoordinatorClient {
 
   send(request: GroupRequest): void {
     // AbstractCoordinator.maybeLeaveGroup does not wait for a lookup.
-    if (request.api === 'LeaveGroup' && this.broker === undefined && this.held.length === 0) return
+    if (request.api === 'LeaveGroup' && this.broker === undefined) return
     this.held.push({ request, at: 0, failures: 0 })
   }
 
@@ -85,7 +85,9 @@ export class CoordinatorClient {
     for (const each of this.held.splice(0)) {
       const { request, at, failures } = each
       const isAbandoned =
-        request.api === 'OffsetCommit' && (self.commitsSync || failures > 0) && request !== self.awaitedCommit
+        request.api === 'OffsetCommit' &&
+        (self.commitsSync || self.commitsOnClose || failures > 0) &&
+        request !== self.awaitedCommit
       if (isAbandoned) self.inbox.push(errorResponse(request, 'disconnected', this.lostRow))
       else if (at > now) this.held.push(each)
       else this.enqueue(broker, request, failures)

@@ -50,7 +50,8 @@ export class ClusterGroup implements ClusterGroupContext {
   ) {
     const { engine, tracing } = cluster.context
     const { world } = input
-    const draw = seededDraws(world)
+    // A trial replaces only the seed of the cluster.
+    const draw = seededDraws({ ...world, seed: cluster.context.input.seed })
     this.world = world
     this.offsets = emptyOffsets(world)
     this.troubleRows = new Int32Array(world.consumers.length)

@@ -1,7 +1,6 @@
 // Models      where the coordinator runs: on the leader of the group's offsets partition, to which it writes.
 // Kafka       KafkaApis.getCoordinator; CoordinatorRuntime; GroupCoordinatorService; GroupMetadataManager.onLoaded.
-// Leaves out  other groups on the same partition. A new coordinator knows all members of the old one, and a replaced
-//             coordinator changes nothing.
+// Leaves out  other groups on the same partition. A new coordinator knows all members of the old one.
 
 import { errorCodes } from '../../../../models/client/simulation/network/brokers.ts'
 import type { Coordinator, Timer } from '../../../../models/group/simulation/context.ts'
@@ -19,6 +18,7 @@ import { COORDINATOR_MOVED } from '../events.ts'
 import { errorResponse, type GroupCall } from '../requests.ts'
 import { GROUP_LOADED } from '../rules.ts'
 import type { ClusterGroupContext } from './context.ts'
+import { firstToRun, ReplacedCoordinator } from './replacedCoordinator.ts'
 
 type Open = { readonly call: GroupCall; readonly replica: Replica; readonly respond: () => void }
 
@@ -36,7 +36,9 @@ export class OffsetsPartition {
   private readonly open = new Map<GroupRequest, Open>()
   /** The committed offsets after each write. The write with the id -1 is the first. */
   private readonly writes: number[][] = []
-  private readonly overdue = new Set<Timer>()
+  /** The timers that have expired while the broker did not work, each with its action. */
+  private readonly overdue = new Map<Timer, () => void>()
+  private readonly replaced = new Map<BrokerProcess, ReplacedCoordinator>()
 
   constructor(private readonly group: ClusterGroupContext) {
     const { cluster, world, offsets, troubleRows } = group
@@ -65,7 +67,14 @@ export class OffsetsPartition {
   /** Call it after each change of the cluster. */
   review(): void {
     this.isUnloaded ||= !this.leader.isLeader
-    if (this.isWorking) for (const timer of this.overdue) timer.set(this.group.now)
+    if (!this.isWorking || this.overdue.size === 0) return
+    for (const timer of firstToRun(this.group, [...this.overdue.keys()])) {
+      // An earlier action can have set this timer again.
+      const expire = this.overdue.get(timer)
+      this.overdue.delete(timer)
+      expire?.()
+    }
+    for (const timer of this.overdue.keys()) timer.set(this.group.now)
   }
 
   serve(call: GroupCall, broker: BrokerProcess, respond: () => void): void {
@@ -74,7 +83,8 @@ export class OffsetsPartition {
     const error = this.errorOf(request, broker)
     const leaves = request.api === 'LeaveGroup' || request.generation < JOIN_EPOCH
     if (error || leaves) {
-      call.response = errorResponse(request, error ?? 'NONE', this.movedRow)
+      call.response =
+        this.replaced.get(broker)?.responseTo(request) ?? errorResponse(request, error ?? 'NONE', this.movedRow)
       respond()
     } else this.open.set(request, { call, replica, respond })
     if (!error) this.coordinator.receive(request)
@@ -145,6 +155,8 @@ export class OffsetsPartition {
     if (replica === this.leader && !this.isUnloaded) return
     const row = group.write(COORDINATOR_SUBJECT, COORDINATOR_MOVED, GROUP_LOADED, replica.roleRow, [replica.process.id])
     for (const open of this.open.values()) this.complete(open, errorResponse(open.call.request, 'NOT_COORDINATOR', row))
+    if (this.leader.isLeader && this.leader.process.faults.silent > 0 && this.coordinator.isSteady())
+      this.replaced.set(this.leader.process, new ReplacedCoordinator(group, this.leader, this.coordinator.sessions()))
     this.leader = replica
     this.isUnloaded = false
     this.movedRow = row
@@ -166,7 +178,7 @@ export class OffsetsPartition {
 
   /** The timers of the group wait while its broker does not work. */
   private timer(expire: () => void): Timer {
-    const inner = this.group.timer(() => (this.isWorking ? expire() : this.overdue.add(timer)))
+    const inner = this.group.timer(() => (this.isWorking ? expire() : this.overdue.set(timer, expire)))
     const timer: Timer = {
       set: (at) => {
         this.overdue.delete(timer)

@@ -1,11 +1,11 @@
 // Models      auto-commit, and commitSync() after each batch.
-// Kafka       ConsumerCoordinator.sendOffsetCommitRequest, OffsetCommitResponseHandler.
+// Kafka       ConsumerCoordinator.sendOffsetCommitRequest, OffsetCommitResponseHandler and close; AsyncKafkaConsumer.close.
 // Leaves out  the wait for the synchronous commit before a join, which arrives first in any case.
 
 import { INJECTED_FAULT, LATENCY } from '../../../../base/core/trace/rules.ts'
 import { word } from '../../../../base/core/trace/words.ts'
 import { COMMIT_FAILED, REQUEST } from '../../trace/events.ts'
-import { COMMIT_FIRST, COMMIT_TIMEOUT, JOIN, NOT_A_MEMBER, SLOW_COMMIT } from '../../trace/rules.ts'
+import { CLOSING, COMMIT_FIRST, COMMIT_TIMEOUT, JOIN, NOT_A_MEMBER, SLOW_COMMIT } from '../../trace/rules.ts'
 import type { GroupRequest, GroupResponse } from '../messages.ts'
 import { isRetriable } from '../messages.ts'
 import { dropMembership, endsMembership } from './membership.ts'
@@ -47,10 +47,11 @@ export function commitSync(self: Process): void {
 export function checkCommitTimeout(self: Process): void {
   if (!isInCommitSync(self) || self.context.now < self.commitDeadline) return
   const cause = self.stalledBy?.row ?? self.context.troubleRows[self.host.index]
-  const row = write(self, COMMIT_FAILED, COMMIT_TIMEOUT, cause, [word('TimeoutException'), 1])
+  const rule = self.commitsOnClose ? CLOSING : COMMIT_TIMEOUT
+  const row = write(self, COMMIT_FAILED, rule, cause, [word('TimeoutException'), Number(self.commitsSync)])
   self.awaitedCommit = undefined
   self.stalledBy = undefined
-  reportActivity(self, COMMIT_TIMEOUT, row)
+  reportActivity(self, rule, row)
 }
 
 /** Sends the auto-commit that a step of a rebalance waits for. Undefined if there is nothing to commit. */
@@ -61,7 +62,21 @@ export function commitFirst(self: Process, task: ConsumerTask): ConsumerTask | u
   return { row, at: Infinity }
 }
 
-/** The commit before a join or close(). */
+/**
+ * Sends the auto-commit of close(), and returns whether close() waits for it. In a cluster it does, and so finds a
+ * coordinator that has moved. Without one, the request to leave follows the commit to the same coordinator in any case.
+ */
+export function commitOnClose(self: Process): boolean {
+  if (self.commitsSync || self.commitsOnClose) return false
+  const request = commit(self)
+  if (!request || !self.cluster) return false
+  self.commitsOnClose = true
+  self.awaitedCommit = request
+  self.commitDeadline = self.context.now + self.cluster.closeTimeout
+  return true
+}
+
+/** The commit before a join. */
 export function autoCommitNow(self: Process): void {
   if (!self.commitsSync) commit(self)
 }
@@ -121,7 +136,7 @@ export function handleCommitResponse(self: Process, response: GroupResponse): vo
     return
   }
   if (isAwaited) self.awaitedCommit = undefined
-  if (isAwaited && !self.commitsSync) {
+  if (isAwaited && !self.commitsSync && !self.commitsOnClose) {
     const task = writeResponse(self, response, LATENCY)
     if (self.reconciliation) self.reconciliation = { ...self.reconciliation, ...task }
     else self.join = { row: task.row, at: task.at, rule: JOIN }

@@ -18,6 +18,8 @@ export function assign(self: Process, partitions: readonly number[], rule: numbe
     self.fetchedTo[partition] = self.position[partition]
   }
   const next = writeStep(self, ASSIGNED, rule, task, [self.generation, ...added])
+  // SubscriptionState.assignFromSubscribed restores the order of the partitions. Only kept ones have buffered records.
+  if (added.length === partitions.length) self.rotation = 0
   self.owned = partitions
   self.assignedRow = next.row
   self.standing = 'polling'
@@ -66,7 +68,7 @@ export const endsMembership = (error: GroupError): boolean =>
 
 /** Forgets the membership and its requests. The next poll joins again, with the same ID after ILLEGAL_GENERATION. */
 export function dropMembership(self: Process, error: GroupError, row: number): void {
-  if (isInCommitSync(self)) write(self, COMMIT_FAILED, NOT_A_MEMBER, row, [word(error), 1])
+  if (isInCommitSync(self)) write(self, COMMIT_FAILED, NOT_A_MEMBER, row, [word(error), Number(self.commitsSync)])
   self.host.incarnation++
   self.commitsInFlight = 0
   self.awaitedCommit = undefined

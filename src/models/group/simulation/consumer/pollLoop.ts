@@ -8,8 +8,8 @@ import { BATCH_SIZE, CLOSING, PROCESSING, REMAIN_IN_GROUP, SKIPPED_POLL_EVENT } 
 import { completeJoin, handleJoinResponse, joinClassic, syncIfDue } from './classic.ts'
 import {
   autoCommitIfDue,
-  autoCommitNow,
   checkCommitTimeout,
+  commitOnClose,
   commitSync,
   handleCommitResponse,
   nextAutoCommitAt,
@@ -58,11 +58,11 @@ export function runProcess(self: Process): number {
   reportStall(self)
   if (isBusy(self) || wokeNetworkThread) checkPollTimer(self)
   if (!isBusy(self)) {
-    if (self.close) {
+    if (!self.close) poll(self)
+    else if (!commitOnClose(self)) {
       close(self, self.close)
       return Infinity
     }
-    poll(self)
     reportStall(self)
   }
   if (heartbeatThread) heartbeatIfDue(self)
@@ -181,7 +181,6 @@ function finishBatch(self: Process): void {
 function close(self: Process, task: Closing): void {
   // A static member closes as usual (ConsumerMembershipManager.isLeavingGroup).
   const remains = task.remains && !self.isStatic
-  autoCommitNow(self)
   const next = self.context.world.behavior.lostCallback ? releaseAll(self, CLOSING, task) : task
   if (!remains) leave(self, CLOSING, next)
   self.running = false

@@ -51,6 +51,8 @@ type UnconfirmedExpiry = {
 
 /** A process's connections to the brokers of a cluster. It keeps `fetchedTo` and `lookupEndsAt` up to date. */
 export type ClusterClient = {
+  /** How long close() waits for its commit, in ms. */
+  readonly closeTimeout: number
   /** A poll returns records of a partition. It is called before `offsets` changes. */
   delivered(partition: number, from: number, to: number): void
   /** Called in each poll, after it has taken its records. */
@@ -100,6 +102,8 @@ export type Process = {
   /** The assignment that a member of the consumer protocol is taking over. */
   reconciliation: Reconciliation | undefined
   close: Closing | undefined
+  /** close() has sent its auto-commit, and waits for it like commitSync(). */
+  commitsOnClose: boolean
 
   heartbeatAt: number
   /** How late the heartbeat thread sends it, unless a poll wakes the thread. */
@@ -193,6 +197,7 @@ export function createProcess(context: GroupContext, host: ConsumerHost): Proces
     assignment: undefined,
     reconciliation: undefined,
     close: undefined,
+    commitsOnClose: false,
     heartbeatAt: now,
     heartbeatDelay: 0,
     heartbeatsInFlight: 0,
@@ -240,7 +245,8 @@ export const roundTripOf = ({ context, host }: Process): number => context.netwo
 /** In the consumer protocol, a heartbeat or an auto-commit waits for the previous one (RequestState.canSendRequest). */
 export const sendsOneAtATime = (self: Process): boolean => self.cluster !== undefined && !isClassic(self)
 
-export const isInCommitSync = (self: Process): boolean => self.commitsSync && self.awaitedCommit !== undefined
+export const isInCommitSync = (self: Process): boolean =>
+  (self.commitsSync || self.commitsOnClose) && self.awaitedCommit !== undefined
 
 /** Whether the application is outside poll(): it processes a batch or waits in commitSync(). */
 export const isBusy = (self: Process): boolean => self.batchSize > 0 || isInCommitSync(self)
