@@ -34,11 +34,20 @@ export function planWithConsumers(plan: RealPlan, scenario: Scenario, variant: n
   }
 }
 
+/** A replaced coordinator can start a rebalance of its own copy of the group, which never ends. That does not count. */
+function rebalancesOf(events: readonly RealEvent[]): number {
+  const loads = events.filter(({ kind }) => kind === 'coordinator')
+  return eventsOfKind(events, 'rebalance').filter(
+    ({ at, process }) => process === (loads.findLast((load) => load.at <= at)?.process ?? process),
+  ).length
+}
+
 export function resultWithConsumers(
   { measures }: RealResult,
   events: readonly RealEvent[],
-  { workload, until, consumer }: RealPlan,
+  plan: RealPlan,
 ): RealResult {
+  const { workload, until, consumer } = plan
   const batches = groupBy(eventsOfKind(events, 'batch'), (event) => numbersIn(event)[0])
   const acknowledgedAt = new Map(eventsOfKind(events, 'acknowledged').map((event) => [numbersIn(event)[0], event.at]))
   // There is 1 such event for each partition, in their order.
@@ -56,17 +65,17 @@ export function resultWithConsumers(
     return unreadOf(ids.map((id, n) => ({ from: acknowledgedAt.get(id) ?? until, to: readAt[workload.backlog + n] })))
   })
   const notable = gaps.filter(({ from, to }) => to - from > workload.recordEvery + POLL_TIMEOUT_MS)
+  // The application does not see a failed auto-commit. The simulation counts those of a cooperative rebalance once.
+  const comparesCommits =
+    /false/i.test(String(consumer?.['enable.auto.commit'])) && !consumer?.['partition.assignment.strategy']
   return {
     measures: {
       readGap: longestGap(gaps),
       ...measures,
       unread: longestGap(unread),
-      processedTwice: processedTwice(events, workload.partitions),
-      rebalances: eventsOfKind(events, 'rebalance').length,
-      // The application does not see a failed auto-commit.
-      ...(/false/i.test(String(consumer?.['enable.auto.commit'])) && {
-        failedCommits: eventsOfKind(events, 'commit-failed').length,
-      }),
+      processedTwice: processedTwice(events, plan),
+      rebalances: rebalancesOf(events),
+      ...(comparesCommits && { failedCommits: eventsOfKind(events, 'commit-failed').length }),
     },
     lane: { measure: 'readGap', spans: spansOfGaps(notable, until, 'read', 'no records') },
   }

@@ -81,11 +81,26 @@ function gapsOf(events: readonly RealEvent[], { workload, until }: RealPlan): Re
   return finder.finish()
 }
 
-export function processedTwice(events: readonly RealEvent[], partitions: number): number {
+/** Each batch as its partition, first offset and count, without the records that a crash kept from being processed. */
+function processedBatches(events: readonly RealEvent[], timePerRecord: number): number[][] {
+  const killedAt = new Map(eventsOfKind(events, 'SIGKILL').map(({ process, at }) => [process, at]))
+  // A poll prints all its partitions at once. A process that gets signals has 1 member.
+  const busyUntil = new Map<string, number>()
+  return eventsOfKind(events, 'batch').map((event) => {
+    const [partition, first, count] = numbersIn(event)
+    const end = killedAt.get(event.process)
+    if (end === undefined || timePerRecord === 0) return [partition, first, count]
+    const from = Math.max(event.at, busyUntil.get(event.process) ?? 0)
+    busyUntil.set(event.process, from + count * timePerRecord)
+    return [partition, first, Math.min(count, Math.floor((end - from) / timePerRecord))]
+  })
+}
+
+export function processedTwice(events: readonly RealEvent[], { workload }: RealPlan): number {
   const [once, twice] = [new Set<number>(), new Set<number>()]
-  for (const [partition, first, count] of eventsOfKind(events, 'batch').map(numbersIn))
+  for (const [partition, first, count] of processedBatches(events, Number(workload.timePerRecord)))
     for (let offset = first; offset < first + count; offset++) {
-      const record = offset * partitions + partition
+      const record = offset * workload.partitions + partition
       if (once.has(record)) twice.add(record)
       else once.add(record)
     }
@@ -171,7 +186,7 @@ export const realGroups: RealLab = {
       measures: {
         unread: longestGap(gaps),
         removals: removalsOf(events, plan),
-        duplicates: processedTwice(events, plan.workload.partitions),
+        duplicates: processedTwice(events, plan),
         rebalances: eventsOfKind(events, 'rebalance').length,
       },
       lane: { measure: 'unread', spans: spansOfGaps(gaps, plan.until, 'all read', 'unread') },

@@ -67,10 +67,11 @@ class Member implements ConsumerRebalanceListener {
     }
   }
 
-  /** Joins the group, but leaves the backlog for the run. */
-  void awaitBeginning() {
+  /** Joins the group, but leaves the backlog for the run. A poll that waits would fetch, and change the order of partitions. */
+  void awaitBeginning() throws InterruptedException {
     while (!Main.hasBegun) {
-      for (var partition : consumer.poll(POLL).partitions()) consumer.seek(partition, 0);
+      Thread.sleep(Main.TICK_MS);
+      for (var partition : consumer.poll(Duration.ZERO).partitions()) consumer.seek(partition, 0);
       consumer.pause(consumer.assignment());
       if (consumer.groupMetadata().generationId() > 0) report(consumer.assignment());
     }
