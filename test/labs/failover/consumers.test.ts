@@ -18,9 +18,9 @@ test.each([
   ['a zone takes its consumer with it', { zones: 3, coordinator: 2 }, {}, [ofZone], { readGap: [42_000, 49_000], rebalances: [1, 1] }],
   ['a new coordinator starts its session again', { zones: 3 }, {}, [ofZone], { readGap: [55_000, 62_000] }],
   ['a consumer that closes hands over at its commit', {}, {}, [fault('close', 0, 5000)], { readGap: [200, 3500], processedTwice: [0, 0] }],
-  ['the commit of close() finds a coordinator that has moved', {}, {}, [fault('shut down', 0, 5000), fault('close', 1, 5600)], { readGap: [200, 5000], processedTwice: [0, 0] }],
-  ['also with the consumer protocol', {}, { 'group.protocol': 'consumer' }, [fault('shut down', 0, 5000), fault('close', 1, 5600)], { readGap: [200, 7000], processedTwice: [0, 0] }],
-  ['close() gives up its commit after the request timeout, and does not leave', { loadTime: 20_000 }, { consumer: { 'request.timeout.ms': 5000 } }, [fault('shut down', 0, 5000), fault('close', 1, 5600)], { readGap: [60_000, 75_000] }],
+  ['the commit of close() finds a coordinator that has moved', {}, {}, [fault('shut down', 0, 5000), fault('close', 0, 5600)], { readGap: [200, 5000], processedTwice: [0, 0] }],
+  ['also with the consumer protocol', {}, { 'group.protocol': 'consumer' }, [fault('shut down', 0, 5000), fault('close', 0, 5600)], { readGap: [200, 7000], processedTwice: [0, 0] }],
+  ['close() gives up its commit after the request timeout, and does not leave', { loadTime: 20_000 }, { consumer: { 'request.timeout.ms': 5000 } }, [fault('shut down', 0, 5000), fault('close', 0, 5600)], { readGap: [60_000, 75_000] }],
   ['`node` is the index of a consumer', {}, {}, [fault('crash', 1, 5000)], { readGap: [200, 700], rebalances: [1, 1] }],
 ])('%s', (_, workload, config, faults, expected) => {
   const { values } = run({ until: 80_000, workload: { consumers: 2, ...workload }, config, faults })
