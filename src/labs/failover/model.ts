@@ -16,6 +16,7 @@ import { realRuns } from './realRuns.ts'
 import { remedies } from './remedies.ts'
 import { coverageRemarks } from './results/coverage.ts'
 import { type FailoverRun, failoverRun } from './results/failoverRun.ts'
+import { knownDifferencesOf } from './results/knownDifferences.ts'
 import { resultOf } from './results/result.ts'
 import { statements } from './results/statements.ts'
 import { unmetFaults } from './results/unmetFaults.ts'
@@ -74,7 +75,10 @@ export const model: LabModel = {
       )
     )
       adjusted.push('ZooKeeper and its controller do not fail in this simulation.')
-    const untried = runs.flatMap((run, n) => untriedRisksOf(scenario, run, indexes[n]))
+    const untried = runs.flatMap((run, n) => [
+      ...untriedRisksOf(scenario, run, indexes[n]),
+      ...knownDifferencesOf(scenario, run, indexes[n]),
+    ])
     return [...new Set([...untried, ...scaleRemarks(scenario, traces), ...adjusted, ...groupRemarks(scenario)])].map(
       (text) => [text],
     )
