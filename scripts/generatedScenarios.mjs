@@ -64,14 +64,14 @@ const failover = (kafka) =>
     .map(({ consumers, combinedNodes, node, first, ofBroker, ofConsumer, second, producer, consumer }) => ({
       lab: 'failover',
       world: {
-        workload: { partitions: 3, consumers, combinedNodes, startupTime: 6000 },
+        workload: { partitions: 3, consumers, combinedNodes, startupTime: 4000 },
         faults: [
           { ...first, node },
           ...(second === 'broker' ? [{ ...ofBroker, node: (node + 1) % 3 }] : []),
           ...(second === 'consumer' && consumers > 0 ? [{ ...ofConsumer, consumer: 2 }] : []),
         ],
       },
-      variants: [{ kafka, config: { ...producer, ...(consumers > 0 && { consumer }) } }],
+      variants: [{ kafka, config: { ...producer, ...(consumers > 0 && consumer) } }],
     }))
 
 const groups = (kafka) =>

@@ -60,7 +60,7 @@ const twoControllers = {
   until: 36500,
 }
 
-const caveatsOf = (file) => run(file).caveats.join(' ')
+const caveatsOf = (file) => String(run(file).caveats)
 
 test('the failed commits of a cooperative rebalance are a lower bound', () => {
   expect(caveatsOf(cooperative)).toContain('cooperative rebalance count once')
