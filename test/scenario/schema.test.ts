@@ -9,14 +9,17 @@ import { fromFile, toFile } from '../../src/base/scenario/file.ts'
 import { loadAll } from '../../src/base/scenario/labs.ts'
 import type { Scenario } from '../../src/base/scenario/scenario.ts'
 import { scenarioSchema } from '../../src/base/scenario/schema/scenario.ts'
+import { withSharedFields } from '../../src/base/scenario/schema/sharedFields.ts'
 import { corpus } from '../support/corpus.ts'
 import { labs } from '../support/labs.ts'
 import { headlineTextsOf } from '../support/results.ts'
 
 await loadAll('modeled')
 
+const schema = scenarioSchema(labs, allSwitchTexts())
+const schema = scenarioSchema(labs, allSwitchTexts())
 // Indentation would double the size of the file, which the package contains.
-const schemaText = `${JSON.stringify(scenarioSchema(labs, allSwitchTexts())).replaceAll('},"', '},\n"')}\n`
+const schemaText = `${JSON.stringify(withSharedFields(schema)).replaceAll('},"', '},\n"')}\n`
 const ajv = new Ajv({
   allErrors: true,
   strictTypes: true,
@@ -117,7 +120,7 @@ describe('docs/scenario.md', () => {
     expect(headlines).toMatchInlineSnapshot(`
       [
         "Defaults: The client waits 20 s for metadata. Short timeout: The client waits 2.3 s for metadata",
-        "Fail fast: The producer fails to send 4 records (TimeoutException). Defaults: The producer fails to send no records",
+        "Fail fast: The producer fails to send 4 records (TimeoutException). Defaults: The producer fails no records",
         "Defaults: Reads stop for 12 s. Short timeouts: Reads stop for 6.3 s",
         "Defaults: The quorum holds 2 elections. Long timeout: The quorum holds no elections",
         "The partition loses 1 acknowledged record with acks=1, and none with acks=all",
@@ -128,7 +131,7 @@ describe('docs/scenario.md', () => {
 
   test('names every field, workload and fault', () => {
     const kinds = labs.flatMap(({ workloads, faults }) => Object.keys({ ...workloads, ...faults }))
-    const names = [...fieldsIn(JSON.parse(schemaText)), ...kinds]
+    const names = [...fieldsIn(JSON.parse(JSON.stringify(schema))), ...kinds]
     expect(names.filter((name) => !page.includes(`\`${name}\``))).toEqual([])
   })
 })

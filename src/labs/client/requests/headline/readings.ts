@@ -72,6 +72,7 @@ function recordReadings(trace: Trace, notable: number): RequestReadings {
     'failure',
     exception ? `fails to send # (${exception})` : 'fails to send #',
     '# failed',
+    'fails #',
   )
   if (count === 0)
     return {
