@@ -17,7 +17,6 @@ import { headlineTextsOf } from '../support/results.ts'
 await loadAll('modeled')
 
 const schema = scenarioSchema(labs, allSwitchTexts())
-const schema = scenarioSchema(labs, allSwitchTexts())
 // Indentation would double the size of the file, which the package contains.
 const schemaText = `${JSON.stringify(withSharedFields(schema)).replaceAll('},"', '},\n"')}\n`
 const ajv = new Ajv({

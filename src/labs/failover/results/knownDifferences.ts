@@ -13,7 +13,7 @@ export function knownDifferencesOf(scenario: Scenario, { trace, input }: Failove
   return [
     failsInTurn &&
       regainsMajority(trace) &&
-      'A real controller can fence a broker for about 3 s after it loses its majority, so real writes can resume sooner.',
+      'A real controller stays active for about 3 s after it loses its majority, so real writes can resume sooner.',
     /cooperative/i.test(assignor) &&
       rowsOfKind(trace, COMMIT_FAILED).some((row) => wordAt(trace, row, 'error') === 'REBALANCE_IN_PROGRESS') &&
       'The failed commits of one cooperative rebalance count once. A real commitSync() fails after each batch.',
