@@ -35,7 +35,7 @@ test('12 consumers cannot keep up with 48 partitions at 800 ms per record, in 6 
   expect(currentScenario().world.workload.rate).toBe(40)
   await type('Records per second', '480')
   await type('Time per record', '800')
-  expect(headline()).toHaveTextContent(/27,9\d\d records/)
+  expect(headline()).toHaveTextContent(/28,5\d\d records/)
   expect(shown().readings[0].removals.value).toBeGreaterThan(0)
   expect(testedReason(shown())).toMatch(/\b480\b.*\b15\b/)
   expect(screen.getByRole('table')).toHaveTextContent(/\d in \d+ (s|min)/)

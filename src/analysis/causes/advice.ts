@@ -11,7 +11,7 @@ import { inputsOf, variableInputsOf } from '../../base/scenario/inputs/inputs.ts
 import { labOf } from '../../base/scenario/labs.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import type { Advice, VariantAnswer } from '../results/analysis.ts'
-import { appliedOf, type Step } from '../results/applied.ts'
+import { appliedOf, ownerOf, type Step } from '../results/applied.ts'
 import type { LabModel } from '../results/labModel.ts'
 import { isProblem } from '../results/measures.ts'
 import { rejectedClientOf } from '../results/rejectedClient.ts'
@@ -53,7 +53,9 @@ export function* adviceFor(model: LabModel, scenario: Scenario, answer: VariantA
   // First what removes the headline's problem, in the order of the remedies. Then what makes it smaller.
   const placeOf = ({ move, moves, remedy, verified, settings }: Confirmed): number => {
     const gain = moves.find(({ id, isWorse }) => id === main && !isWorse)
-    if (gain && verified && (gain.is.value === 0 || gain === move)) return remedies.indexOf(remedy)
+    // A change of the design removes the root cause, so it need not work in every run.
+    const isSure = verified !== undefined || ownerOf(scenario, settings[0].id) === 'design'
+    if (gain && ((isSure && gain.is.value === 0) || (verified && gain === move))) return remedies.indexOf(remedy)
     return remedies.length + (!gain ? 3 : verified ? 0 : settings[0].id === cause ? 1 : 2)
   }
   return found

@@ -58,8 +58,9 @@ export function remedies(scenario: Scenario, now: Present, otherRequestKeys: rea
       options: has('kill') || has('stop zone') ? [] : longer(now, session, [3 * now(keys.heartbeat) || 0, 20_000]),
       avoids: ['expired'],
     },
-    { options: [...sooner, ...idempotent, ...together], reduces, exposes: leaderPause },
+    { options: sooner, reduces, exposes: leaderPause },
     { options: shorter(now, keys.lagTime, has('cut replication') ? [10_000] : []), avoids, reduces },
     ...clientRemedies(scenario, now),
+    { options: [...idempotent, ...together], reduces, exposes: leaderPause },
   ]
 }

@@ -46,7 +46,7 @@ export function groupRemedies(scenario: Scenario, now: Present): Remedy[] {
     { options: isGone ? shorter(now, session, [short], withSession) : [], reduces, exposes: pause },
     { options: hangs ? shorter(now, REQUEST_KEY, [request], sooner) : [], reduces },
     {
-      options: isStuck ? shorter(now, keys.maxPollInterval, [120_000]) : [],
+      options: isStuck ? shorter(now, keys.maxPollInterval, [120_000], atMost(now, keys.maxPollRecords, 200)) : [],
       reduces,
       exposes: lasting('if a batch takes', 'slow batch', 130_000, 'rebalances'),
       noteFor: () => BLOCKING_CALL,

@@ -66,7 +66,12 @@ export function remedies(scenario: Scenario, now: Present): Remedy[] {
     { options: outlasts ? longer(now, session, [3 * now(heartbeat), 180_000]) : [], avoids },
     { options: restarts ? [asStatic] : [], avoids: ['rebalances'], reduces, exposes: close },
     { options: isGone ? shorter(now, session, [short], atMost(now, heartbeat, 3000)) : [], reduces, exposes: pause },
-    { options: hangs ? shorter(now, interval, [120_000]) : [], reduces, exposes: batch, noteFor: () => BLOCKING_CALL },
+    {
+      options: hangs ? shorter(now, interval, [120_000], atMost(now, keys.maxPollRecords, 200)) : [],
+      reduces,
+      exposes: batch,
+      noteFor: () => BLOCKING_CALL,
+    },
     { options: shorter(now, keys.maxPollRecords, shortBatch.slice(-1)), reduces },
     { options: config.protocol === 'eager' ? [cooperative] : [], reduces: ['stopped'] },
     { options: isGone ? shorter(now, keys.autoCommitInterval, [1000]) : [], reduces: ['duplicates'] },
