@@ -126,3 +126,15 @@ test('the main causes start with the failure of a zone, not with that of 1 broke
   const [first] = mainCausesOf(run, { variant: 0, row: keyRowOf(run, 0, 'failed') }, 'failed')
   expect(first.text).toBe('The cluster cannot reach zone A from 10 s to 190 s.')
 })
+
+test('a consumer is removed after its session, even if its heartbeats are the first suspect', () => {
+  const scenario = parse({
+    lab: 'failover',
+    until: 40_000,
+    world: { workload: { consumers: 2 }, faults: [{ kind: 'pause consumer', consumer: 1, at: 5000, until: 25_000 }] },
+    variants: [{ kafka: '3.9', config: { 'session.timeout.ms': 8000, 'heartbeat.interval.ms': 5000 } }],
+  })
+  const [{ suspects, text }] = statementsOf(scenario, 'rebalances')
+  expect(suspects[0]).toBe('heartbeat.interval.ms')
+  expect(toPlainText(text)).toBe('consumer 1 is removed after session.timeout.ms=8000')
+})

@@ -93,7 +93,7 @@ export class VariantTest {
     const { run, ofOtherRuns } = this
     const own = [...this.subjects].map(([id, subject]) => {
       const finding = this.findings.get(subject.measure) as CauseFinding
-      return [id, { ...explanationOf(run.model, subject, finding), rule: finding.rule }] as const
+      return [id, explanationOf(run.model, subject, finding)] as const
     })
     const hasProblem = Object.values(this.samples[0].readings).some(isBad)
     return { ...(hasProblem ? {} : ofOtherRuns), ...Object.fromEntries(own), ...ofOtherRuns }
@@ -111,7 +111,7 @@ export class VariantTest {
     // Its numbers are those of another trace, so they link to no event.
     const unlinked = sentence.map((piece) => (typeof piece === 'string' || piece.as === 'code' ? piece : piece.text))
     this.ofOtherRuns = {
-      [id]: { ...rest, rule: finding.rule, sentence: [`In ${count} of ${runs} runs: `, ...unlinked] },
+      [id]: { ...rest, sentence: [`In ${count} of ${runs} runs: `, ...unlinked] },
     }
   }
 

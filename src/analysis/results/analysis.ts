@@ -65,8 +65,6 @@ export const nameOf = ({ key, value, text, isKernel }: Decider): RichText =>
 /** The tested cause of one measure in one variant. */
 export type Explanation = {
   readonly cause: Cause
-  /** The name of the rule in `causes/causeRules.ts` that chose it. */
-  readonly rule?: string | undefined
   /** The first is the cause. The others take part in it. */
   readonly deciders: readonly Decider[]
   /** A sentence about the faults that the result needs, unless `sentence` is about them. */

@@ -44,7 +44,6 @@ export class Tester {
     /** The events of the variant's own run. */
     readonly cost: number,
     private budget: number,
-    private readonly measures?: TrialRequest['measures'],
   ) {}
 
   /** Whether the budget allows this many more trials of the usual cost. */
@@ -72,9 +71,7 @@ export class Tester {
     while (found.length < cases.length && this.allows(1)) {
       const count = Math.min(BATCH_SIZE, Math.ceil(this.budget / (TRIAL_FACTOR * this.cost)))
       const batch = cases.slice(found.length, found.length + count)
-      for (const { events, measured } of yield batch.map((each) =>
-        trialOf(this.model, { measures: this.measures, ...each }, this.length, maxEvents),
-      )) {
+      for (const { events, measured } of yield batch.map((each) => trialOf(this.model, each, this.length, maxEvents))) {
         this.budget -= events
         found.push(measured)
       }

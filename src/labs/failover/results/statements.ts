@@ -293,7 +293,7 @@ function duplicateStatements(run: Described): Statement[] {
     ]
   const fails = expiredRequestsOf(run).length > 0 ? ['exceeds ', setting('request.timeout.ms')] : ['fails']
   const text = ['with ', setting('enable.idempotence'), ', each retry adds a copy of a batch whose request ', ...fails]
-  return [{ suspects: ['enable.idempotence', 'request.timeout.ms', 'retries'], text: text }]
+  return [{ suspects: ['enable.idempotence', 'request.timeout.ms', 'retries'], text }]
 }
 
 function blockStatements({ trace, blocked, setting }: Described): Statement[] {

@@ -16,7 +16,7 @@ import { asSimulated } from '../../../../base/scenario/detail.ts'
 import type { Scenario } from '../../../../base/scenario/scenario.ts'
 import { withMaximumKey } from '../../../../models/client/explain/settingValue.ts'
 import { restartsAsNewMember, sessionSuspectsOf, suspectsOf } from '../../../../models/group/explain/suspects.ts'
-import { settingKeys as keys } from '../../../../models/group/scenario/settingKeys.ts'
+import { keyInForce, settingKeys as keys } from '../../../../models/group/scenario/settingKeys.ts'
 import { COMMIT_FAILED, POLL_TIMEOUT, REMOVED, STATE } from '../../../../models/group/trace/events.ts'
 import { INITIAL_DELAY, REBALANCE_TIMEOUT, SESSION_TIMEOUT } from '../../../../models/group/trace/rules.ts'
 import { formatLength } from '../../results/periods.ts'
@@ -177,12 +177,13 @@ function countStatements(run: Run, measure: string): Statement[] {
     ]
   const consumer = world.consumers.findIndex((_, each) => consumerName(trace, each) === name)
   const suspects = sessionSuspectsOf(consumer, world)
-  const session = setting(suspects[0])
+  const sessionKey = keyInForce(keys.sessionTimeout, world)
+  const session = setting(sessionKey)
   if (world.faults.some((fault) => fault.consumer === consumer && fault.at <= timeOfRow(trace, row)))
     return [...sinceCommit, { suspects, about: ['faults'], text: [`${name} is removed after `, session] }, ...restarts]
   return [
     {
-      suspects: [suspects[0], REQUEST_KEY],
+      suspects: [sessionKey, REQUEST_KEY],
       text: [`${name} works, but does not reach its coordinator within `, session, ' and is removed'],
     },
     ...sinceCommit,
