@@ -19,6 +19,7 @@ import { engine as failoverEngine } from './failover/engine.ts'
 import { lab as failoverLab } from './failover/lab.ts'
 import { model as failoverModel } from './failover/model.ts'
 import { releaseNotes as failoverReleaseNotes } from './failover/releaseNotes.ts'
+import { review as failoverReview } from './failover/review/system.ts'
 import { clusterOf as groupsCluster } from './groups/cluster.ts'
 import { doctor as groupsDoctor } from './groups/doctor/doctor.ts'
 import { engine as groupsEngine } from './groups/engine.ts'
@@ -39,7 +40,7 @@ import { lab as replicationLab } from './replication/lab.ts'
 import { model as replicationModel } from './replication/model.ts'
 import { releaseNotes as replicationReleaseNotes } from './replication/releaseNotes.ts'
 
-type Parts = Pick<LabParts, 'lab' | 'model' | 'engine' | 'clusterOf' | 'doctor' | 'releaseNotes' | 'convert'>
+type Parts = Pick<LabParts, 'lab' | 'model' | 'engine' | 'clusterOf' | 'doctor' | 'releaseNotes' | 'convert' | 'review'>
 
 export const headlessParts: { readonly [lab in LabName]: Parts } = {
   client: {
@@ -50,6 +51,7 @@ export const headlessParts: { readonly [lab in LabName]: Parts } = {
     doctor: clientDoctor,
     releaseNotes: clientReleaseNotes,
     convert: undefined,
+    review: undefined,
   },
   requests: {
     lab: requestsLab,
@@ -59,6 +61,7 @@ export const headlessParts: { readonly [lab in LabName]: Parts } = {
     doctor: requestsDoctor,
     releaseNotes: clientReleaseNotes,
     convert: undefined,
+    review: undefined,
   },
   failover: {
     lab: failoverLab,
@@ -68,6 +71,7 @@ export const headlessParts: { readonly [lab in LabName]: Parts } = {
     doctor: failoverDoctor,
     releaseNotes: failoverReleaseNotes,
     convert: failoverConvert,
+    review: failoverReview,
   },
   quorum: {
     lab: quorumLab,
@@ -77,6 +81,7 @@ export const headlessParts: { readonly [lab in LabName]: Parts } = {
     doctor: quorumDoctor,
     releaseNotes: quorumReleaseNotes,
     convert: undefined,
+    review: undefined,
   },
   replication: {
     lab: replicationLab,
@@ -86,6 +91,7 @@ export const headlessParts: { readonly [lab in LabName]: Parts } = {
     doctor: replicationDoctor,
     releaseNotes: replicationReleaseNotes,
     convert: undefined,
+    review: undefined,
   },
   groups: {
     lab: groupsLab,
@@ -95,6 +101,7 @@ export const headlessParts: { readonly [lab in LabName]: Parts } = {
     doctor: groupsDoctor,
     releaseNotes: groupsReleaseNotes,
     convert: undefined,
+    review: undefined,
   },
 }
 

@@ -5,7 +5,7 @@ import type { Loaders } from './index.ts'
 
 type Needed = 'clusterOf' | 'doctor' | 'releaseNotes' | 'presetTexts' | 'thingsToTry' | 'modeled'
 
-export const laterParts: Loaders<Needed, 'convert'> = {
+export const laterParts: Loaders<Needed, 'convert' | 'review'> = {
   client: {
     clusterOf: () => import('./client/cluster.ts'),
     doctor: () => import('./client/doctor/doctor.ts'),
@@ -30,6 +30,7 @@ export const laterParts: Loaders<Needed, 'convert'> = {
     thingsToTry: () => import('./failover/thingsToTry.ts'),
     modeled: () => import('./failover/panels/Modeled.tsx'),
     convert: () => import('./failover/convert.ts'),
+    review: () => import('./failover/review/system.ts'),
   },
   quorum: {
     clusterOf: () => import('./quorum/cluster.ts'),

@@ -26,10 +26,10 @@ import { remediesFor } from './causeRemedies.ts'
 import { costOf, describeMove } from './effects.ts'
 import { statedCostsOf } from './statedCosts.ts'
 
-type Option = { readonly scenario: Scenario } & Pick<Advice, 'settings' | 'apply'>
+export type TriedChange = { readonly scenario: Scenario } & Pick<Advice, 'settings' | 'apply'>
 
 /** An option that runs confirm. `move` is that of the measure that it was tried for. */
-type Confirmed = Fixed<Option> & { readonly remedy: Remedy; readonly move: Move; readonly verified?: string }
+type Confirmed = Fixed<TriedChange> & { readonly remedy: Remedy; readonly move: Move; readonly verified?: string }
 
 const MAX_ENTRIES = 3
 /** The cases in which a change is compared. */
@@ -70,11 +70,11 @@ export function* adviceFor(model: LabModel, scenario: Scenario, answer: VariantA
 function* confirm(own: Baseline, remedies: readonly Remedy[]): Experiment<Confirmed[]> {
   const found: Confirmed[] = []
   const inputs = variableInputsOf(own.cases.scenario)
-  const isNew = ({ settings: [step] }: Option): boolean =>
+  const isNew = ({ settings: [step] }: TriedChange): boolean =>
     found.every(({ settings }) => settings.every((other) => other.id !== step.id || isRaised(other) !== isRaised(step)))
   for (const search of [avoiding, reducing])
     for (const remedy of remedies) {
-      const options = (): Option[] =>
+      const options = (): TriedChange[] =>
         remedy.options
           .flatMap((values) => optionOf(own.cases.scenario, own.cases.model, inputs, values) ?? [])
           .filter(isNew)
@@ -94,7 +94,7 @@ export function optionOf(
   model: LabModel,
   inputs: readonly Input[],
   values: RemedyValues,
-): Option | undefined {
+): TriedChange | undefined {
   const all = Object.entries(values).map(([key, to]) => {
     const input = inputs.find(({ id }) => id === key)
     const from = input?.get(scenario, 0)
@@ -142,14 +142,14 @@ function describeVerification(scenario: Scenario): string {
 }
 
 /** A wait need not follow the length of a fault, so a longer timeout needs the margin itself too. */
-function marginScenariosOf({ scenario, settings: [step] }: Option): Scenario[] {
+export function marginScenariosOf({ scenario, settings: [step] }: TriedChange): Scenario[] {
   const { input, to } = step
   const isLonger = input.bounds?.unit === 'ms' && isRaised(step)
   return [withMargin(scenario), ...(isLonger ? [input.set(scenario, [0], Math.round(Number(to) / MARGIN))] : [])]
 }
 
 /** The first option with which a problem is gone: with the margin, and in all cases that `verify` runs. */
-function* avoiding(own: Baseline, remedy: Remedy, optionsOf: () => Option[]): Experiment<Confirmed | undefined> {
+function* avoiding(own: Baseline, remedy: Remedy, optionsOf: () => TriedChange[]): Experiment<Confirmed | undefined> {
   const { model, scenario } = own.cases
   const { measures } = labOf(scenario)
   const occurs = (id: string, reading: Reading | undefined): boolean =>
@@ -159,13 +159,13 @@ function* avoiding(own: Baseline, remedy: Remedy, optionsOf: () => Option[]): Ex
   )
   if (!problem) return undefined
   const requirements = [absenceOf(scenario, problem.id)]
-  function* screens(option: Option): Experiment<boolean> {
+  function* screens(option: TriedChange): Experiment<boolean> {
     const [{ measured }] = yield [own.cases.trialOf(problem.where, withMargin(option.scenario))]
     // A record that is still pending has not failed yet.
     const succeeds = remedy.mayFail || Object.values(measured?.readings ?? {}).every((each) => endingOf(each) === 0)
     return succeeds && holds(requirements[0], measured?.readings[problem.id])
   }
-  function* confirms(option: Option): Experiment<boolean> {
+  function* confirms(option: TriedChange): Experiment<boolean> {
     for (const each of marginScenariosOf(option))
       if (!(yield* passes(model, each, requirements, 2 * CASES))) return false
     return yield* passes(model, option.scenario, requirements, own.isLarge ? 2 * CASES : 'full')
@@ -191,7 +191,7 @@ function helpsMostCases({ before, after }: Move): boolean {
 }
 
 /** The first option that makes a long wait or a problem clearly smaller. A wait that only fails sooner does not count. */
-function* reducing(own: Baseline, remedy: Remedy, optionsOf: () => Option[]): Experiment<Confirmed | undefined> {
+function* reducing(own: Baseline, remedy: Remedy, optionsOf: () => TriedChange[]): Experiment<Confirmed | undefined> {
   const { model, scenario } = own.cases
   const { measures } = labOf(scenario)
   const largest = (id: string): number => Math.max(0, ...own.runs.map(({ readings }) => readings[id]?.value ?? 0))
@@ -220,9 +220,26 @@ function* reducing(own: Baseline, remedy: Remedy, optionsOf: () => Option[]): Ex
   return fixed && move && { ...fixed, remedy, move }
 }
 
+/** The parts of an advice that say what to set, and what that costs. */
+export function changeOf({
+  scenario,
+  settings,
+  apply,
+  costs,
+}: TriedChange & Pick<Confirmed, 'costs'>): Pick<Advice, 'settings' | 'applied' | 'apply' | 'label' | 'costs'> {
+  const label = formatList(settings.map(({ input, to }) => describeValue(input, to, [to])))
+  return {
+    settings,
+    applied: appliedOf(scenario, settings),
+    apply,
+    label: /^\S+=/.test(label) ? label : capitalize(label),
+    costs: [...costs.map(costOf), ...statedCostsOf(scenario, settings).map((text) => ({ text, measures: [] }))],
+  }
+}
+
 /** `main` is the id of the headline's measure. */
 function adviceOf(own: Baseline, confirmed: Confirmed, main: string): Advice {
-  const { scenario, settings, apply, costs, remedy, move, moves, verified } = confirmed
+  const { scenario, remedy, move, moves, verified } = confirmed
   const { measures } = labOf(scenario)
   const gains = moves.filter(
     ({ id, isWorse, was, is }) =>
@@ -242,18 +259,13 @@ function adviceOf(own: Baseline, confirmed: Confirmed, main: string): Advice {
   const isPartial = !verified && !helpsWorstCase(move)
   const isUnsure = !verified && shown.some(({ id, is }) => is.value === 0 && measures[id].unit === 'count')
   const unsure = isUnsure ? 'With other timings, the count can be above 0.' : undefined
-  const label = formatList(settings.map(({ input, to }) => describeValue(input, to, [to])))
   return {
-    settings,
-    applied: appliedOf(scenario, settings),
-    apply,
-    label: /^\S+=/.test(label) ? label : capitalize(label),
+    ...changeOf(confirmed),
     measure: move.id,
     requirement: formatRequirement(usualRequirementOf(scenario, move.id, move.after[move.after.length - 1].value)),
     result: shown.map((each) => describeMove(scenario, each)).join(', ') + scope,
     shortResult: describeMove(scenario, shown[0]) + scope,
     note: isPartial ? 'It helps in most runs, but not in the worst.' : (unsure ?? remedy.noteFor?.(scenario)),
     ...(verified && { verified }),
-    costs: [...costs.map(costOf), ...statedCostsOf(scenario, settings).map((text) => ({ text, measures: [] }))],
   }
 }

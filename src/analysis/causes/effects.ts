@@ -10,7 +10,7 @@ import type { Move } from '../trials/compare.ts'
 import type { MeasuredCost } from '../trials/fix.ts'
 
 /** `Failed: 801 → 0`. The values are written as in the answer's table. */
-export function describeMove(scenario: Scenario, { id, was, is }: Move): string {
+export function describeMove(scenario: Scenario, { id, was, is }: Pick<Move, 'id' | 'was' | 'is'>): string {
   const { column, unit, isFlag } = labOf(scenario).measures[id]
   const results = { scenario, readings: [{ [id]: was }, { [id]: is }] }
   const values = [was, is].map(({ value, fails, isEndless }, side) => {

@@ -40,11 +40,11 @@ export const withProblem = ({ problem, cause }: Pick<ProblemCause, 'problem' | '
   problem ? [`${problem}: `, ...cause] : cause
 
 /** With the key that Kafka knows. A scenario tells the consumers' key from the producer's by a prefix. */
-const withKafkaKey = (decider: Decider): Decider =>
+export const withKafkaKey = (decider: Decider): Decider =>
   decider.key === undefined ? decider : { ...decider, key: withoutPrefix(decider.key) }
 
 /** `request.timeout.ms 30 s`, `acks=1`. */
-function describeDecider(decider: Decider): RichText {
+export function describeDecider(decider: Decider): RichText {
   const { key, text, isKernel } = decider
   return key && text && !isKernel ? [code(key), ` ${text}`] : nameOf(decider)
 }

@@ -13,7 +13,7 @@ import type { SweepLine } from './findRanges.ts'
 import type { SweepPoint } from './points.ts'
 import { checksOf } from './points.ts'
 import type { Question } from './question.ts'
-import { describeReading } from './runs.ts'
+import { describeUnrequired } from './runs.ts'
 
 /** Sentences about the values that the answer recommends. Without a safe range, they are about the ends of the axis. */
 export function* sweepCaveatsOf(question: Question, line: SweepLine): Experiment<string[]> {
@@ -79,10 +79,9 @@ export function* sweepCaveatsOf(question: Question, line: SweepLine): Experiment
   ]
 }
 
-/** A requirement on the wrong measure passes next to a failure. */
 const otherFailuresIn = (question: Question, readings: Readings): string[] =>
   Object.entries(readings).flatMap(([id, reading]) =>
     reading?.severity === 'failure' && question.requirements.every((each) => each.id !== id)
-      ? `No requirement is about ${id}, but ${describeReading(question, id, reading)}.`
+      ? describeUnrequired(question.scenario, id, reading)
       : [],
   )

@@ -14,7 +14,7 @@ import { checksOf, holdsAt, sampleAll, witnessesOf } from './points.ts'
 /** About the most values that a line starts with. */
 export const LINE_VALUES = 33
 /** Each value is first tested with this many cases, within these events. */
-const SAMPLE = [20, 30_000] as const
+export const SAMPLE = [20, 30_000] as const
 /** The events for the search of the boundaries, and then for full tests of the values between them. */
 const SEARCH_EVENTS = 25_000_000
 const BETWEEN_EVENTS = 1_500_000

@@ -17,11 +17,15 @@ import type { PointFinding } from './points.ts'
 import type { Question } from './question.ts'
 
 /** `the quorum has no leader for 3208 ms`. */
-export function describeReading({ scenario }: Question, id: string, reading: Reading): string {
+export function describeReading({ scenario }: Pick<Question, 'scenario'>, id: string, reading: Reading): string {
   const { value, atLeast, noun = '', subject, predicate } = reading
   const amount = labOf(scenario).measures[id].unit === 'ms' ? formatMillis(value) : formatCount(value, noun).trim()
   return `${subject} ${predicate.replace('#', atLeast ? `at least ${amount}` : amount)}`
 }
+
+/** A requirement on the wrong measure passes next to a failure. */
+export const describeUnrequired = (scenario: Scenario, id: string, reading: Reading): string =>
+  `No requirement is about ${id}, but ${describeReading({ scenario }, id, reading)}.`
 
 /** `elections = 0 fails at 2 of 580 start times. In the worst run, the quorum holds 1 election.` */
 export function describeFailure(question: Question, requirement: number, tally: Tally): string {

@@ -34,7 +34,7 @@ const LARGE_RUN = 15_000
 export const endingOf = (reading: Reading | undefined): number =>
   reading?.atLeast ? 2 : Number(Boolean(reading?.fails))
 
-const isSameCase = (a: Case, b: Case): boolean =>
+export const isSameCase = (a: Case, b: Case): boolean =>
   a.seed === b.seed && a.delay === b.delay && a.arrangement === b.arrangement
 
 /** The runs of a scenario without a change. */

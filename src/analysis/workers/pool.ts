@@ -1,5 +1,6 @@
 // The pool for all work with many runs. Its workers start when they are first needed, and none of them handles edits.
 
+import { arrayOf } from '../../base/core/arrays.ts'
 import type { Trial, TrialResult } from '../../base/runs/trial.ts'
 import type { JobName, JobRequest, JobResponse, Jobs } from './jobs.ts'
 
@@ -79,11 +80,11 @@ export class Pool {
 
   /** Spreads trials over the workers. The results are in the order of the trials. */
   async runTrials(trials: readonly Trial[], signal?: AbortSignal): Promise<TrialResult[]> {
-    const share = Math.ceil(trials.length / this.workers)
-    const parts = Array.from({ length: Math.ceil(trials.length / share) }, (_, n) =>
-      trials.slice(n * share, (n + 1) * share),
-    )
-    const results = (await Promise.all(parts.map((part) => this.start('trials', part, { signal }).result))).flat()
+    // Neighbors cost about the same, so the workers take them in turns.
+    const count = Math.min(trials.length, this.workers)
+    const parts = arrayOf(count, (part) => trials.filter((_, n) => n % count === part))
+    const done = await Promise.all(parts.map((part) => this.start('trials', part, { signal }).result))
+    const results = trials.map((_, n) => done[n % count][Math.floor(n / count)])
     this.hasLargeTrials = results.some(({ events }) => events > LARGE_TRIAL_EVENTS)
     return results
   }

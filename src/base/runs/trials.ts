@@ -19,7 +19,7 @@ let keptCharacters = 0
 export function* runTrials(engine: LabEngine, trials: readonly Trial[]): Generator<number, TrialResult[]> {
   const results: TrialResult[] = []
   for (const trial of trials) {
-    const key = keyOf(trial)
+    const key = keyOfTrial(trial)
     const result = kept.get(key) ?? (yield* runTrial(engine, trial, results.length))
     if (!trial.withTrace) keep(key, result)
     results.push(result)
@@ -27,7 +27,7 @@ export function* runTrials(engine: LabEngine, trials: readonly Trial[]): Generat
   return results
 }
 
-const keyOf = ({ source, plan, extend, maxEvents, endsEarly, withTrace }: Trial): string =>
+export const keyOfTrial = ({ source, plan, extend, maxEvents, endsEarly, withTrace }: Trial): string =>
   [plan.until, extend, maxEvents, endsEarly, withTrace, source].join()
 
 function keep(key: string, result: TrialResult): void {

@@ -3,6 +3,7 @@
 import type { Field } from '../fields/field.ts'
 import type { ListOptions } from '../fields/lists.ts'
 import { list } from '../fields/lists.ts'
+import { record } from '../fields/records.ts'
 import { text } from '../fields/scalars.ts'
 import { limits } from '../limits.ts'
 import { stepsField, viewField } from './view.ts'
@@ -20,6 +21,7 @@ function typedTexts(options: ListOptions<string>): Field<readonly string[]> {
 }
 
 export const MAX_UNSIMULATED = 12
+export const MAX_REVIEW_ROWS = 20
 
 export const optionalFields = {
   /** Its link name. A later release can have presets that this one lacks, so any name is accepted. */
@@ -41,6 +43,22 @@ export const optionalFields = {
     help: 'The names of settings that the system has, but that are not simulated. The result mentions them.',
     max: MAX_UNSIMULATED,
   }),
+  review: record(
+    {
+      without: typedTexts({ of: 'failures', help: 'The ids of the rows to leave out.', max: MAX_REVIEW_ROWS }),
+      lengths: typedTexts({
+        of: 'lengths',
+        help: 'How long a failure lasts, such as "broker-pauses=40 s".',
+        max: MAX_REVIEW_ROWS,
+      }),
+      own: typedTexts({
+        of: 'failures',
+        help: 'Rows of the scenario’s own faults, such as "faults 1 and 2". All other faults that are on form 1 row.',
+        max: MAX_REVIEW_ROWS,
+      }),
+    },
+    { help: 'The rows of a review.', check: (rows) => (Object.keys(rows).length > 0 ? rows : undefined) },
+  ),
   steps: stepsField,
   view: viewField,
 }

@@ -9,7 +9,7 @@ import { choice, count, flag, index, text } from '../fields/scalars.ts'
 import { limits } from '../limits.ts'
 import { numberOrText } from '../link/text.ts'
 
-const viewTabs = ['messages', 'cluster', 'sweep'] as const
+const viewTabs = ['messages', 'cluster', 'sweep', 'review'] as const
 
 /** A time of the run in ms. It can have a fraction. */
 const instant = (help = ''): Field<number> =>
@@ -72,6 +72,8 @@ const viewFields = {
   node: text(limits.nameLength, { help: 'The name of the selected node, whose state machine is shown.' }),
   hideRoutine: flag({ help: 'Whether the cluster leaves out routine heartbeats and fetches.' }),
   allVariants: flag({ help: 'Whether all variants are drawn, and not only the compared ones.' }),
+  withChanges: flag({ help: 'Whether a review shows its table with the changes.' }),
+  reviewed: { ...variant, help: 'The variant whose table a review shows. The first is 0.' },
 }
 
 export type View = ValuesOf<typeof viewFields>

@@ -53,6 +53,13 @@ export function setQuestion(scenario: Scenario, change: Pick<Scenario, 'vary' | 
   return withChange(scenario, Object.fromEntries(lists))
 }
 
+/** Changes the rows of a review. An empty list is removed. */
+export function setReviewRows(scenario: Scenario, change: NonNullable<Scenario['review']>): Scenario {
+  const { without, lengths, own } = { ...scenario.review, ...change }
+  const lists = Object.entries({ without, lengths, own }).filter(([, texts]) => texts?.length)
+  return withChange(scenario, { review: lists.length > 0 ? Object.fromEntries(lists) : undefined })
+}
+
 export const setSteps = (scenario: Scenario, steps: readonly PresentedStep[]): Scenario =>
   withChange(scenario, { steps: steps.length > 0 ? steps : undefined })
 
@@ -329,7 +336,7 @@ export function moveFault(scenario: Scenario, index: number, at: number): Scenar
 /** `fault.2` in an input's id, and `faults 1 and 2` in a requirement. */
 const FAULT_NUMBERS = /fault\.\d+|faults?\s*\d(?:[\d\s,+]|and)*/gi
 
-/** Removes a fault, the variants' overrides of it, and the parts of a sweep's question that name it. */
+/** Removes a fault, the variants' overrides of it, and the parts of a sweep or a review that name it. */
 export function removeFault(scenario: Scenario, index: number): Scenario {
   const { faults } = scenario.world
   if (!faults[index]) return scenario
@@ -344,7 +351,7 @@ export function removeFault(scenario: Scenario, index: number): Scenario {
       )
       return isNamed ? [] : changed
     })
-  const rest = setQuestion(scenario, {
+  const rest = setQuestion(setReviewRows(scenario, { own: renumbered(scenario.review?.own) }), {
     vary: renumbered(scenario.vary),
     requirements: renumbered(scenario.requirements),
   })

@@ -1,0 +1,112 @@
+// Puts the set of changes, and what it does not meet, into the form of advice.
+
+import { formatList } from '../../base/core/text/grammar.ts'
+import { type Experiment, together } from '../../base/runs/trial.ts'
+import type { Scenario } from '../../base/scenario/scenario.ts'
+import { changeOf, type TriedChange } from '../causes/advice.ts'
+import { describeMove } from '../causes/effects.ts'
+import type { Advice, Cost } from '../results/analysis.ts'
+import type { Step } from '../results/applied.ts'
+import { formatMeasured } from '../results/measures.ts'
+import { describeReading } from '../sweep/runs.ts'
+import { formatRequirement } from '../trials/requirement.ts'
+import { applyAll, type ChangeSet } from './changeSet.ts'
+import type { RowTest } from './rowTest.ts'
+import type { Unmet } from './types.ts'
+import { conditionOf } from './words.ts'
+
+/** `before` and `after` are the tests of all rows without and with the changes. `system` has 1 variant. */
+export function adviceOfSet(
+  set: ChangeSet,
+  system: Scenario,
+  before: readonly RowTest[],
+  after: readonly RowTest[],
+): Advice[] {
+  const { changed } = set
+  // A later change of the same setting replaces an earlier one.
+  const parts = set.chosen.flatMap((chosen, n) => {
+    const isLast = ({ id }: Step): boolean =>
+      set.chosen.slice(n + 1).every(({ settings }) => settings.every((step) => step.id !== id))
+    const settings = chosen.settings
+      .filter(isLast)
+      .map((step) => ({ ...step, from: step.input.get(system, 0) ?? step.from }))
+    return settings.length > 0 ? { ...chosen, settings } : []
+  })
+  return parts.map(({ settings, costs, otherCosts, need, remedy, moves }): Advice => {
+    const apply = (scenario: Scenario, variant: number): Scenario =>
+      settings.reduce((each, { input, to }) => input.set(each, [variant], to), scenario)
+    const change = changeOf({ scenario: changed, settings, apply, costs })
+    const requirement = set.requirementOf(need)
+    const { id } = requirement
+    const [was, is] = [before, after].map((tests) => tests[need.row].worst.get(id)?.reading)
+    // A row can fail only because of an earlier change.
+    const follows = before[need.row].statusAt(need.requirement) !== 'fails'
+    const move = follows ? moves.find((each) => each.id === id) : was && is && { id, was, is }
+    const gain = move ? describeMove(system, move) : formatRequirement(requirement)
+    return {
+      ...change,
+      measure: id,
+      requirement: formatRequirement(requirement),
+      result: `${gain} ${conditionOf(before[need.row].failure)}`,
+      shortResult: gain,
+      note:
+        [follows && 'The other changes make it necessary.', remedy.noteFor?.(changed)].filter(Boolean).join(' ') ||
+        undefined,
+      ...(after[need.row].statusAt(need.requirement) === 'holds' && {
+        verified: 'Verified with the other changes in each row.',
+      }),
+      costs: [...otherCosts, ...change.costs.filter(({ measures }) => !isMeasured(measures, otherCosts))],
+    }
+  })
+}
+
+const isMeasured = (ids: readonly string[], costs: readonly Cost[]): boolean =>
+  ids.length > 0 && ids.every((id) => costs.some(({ measures }) => measures.includes(id)))
+
+/** The requirements that still fail in `after`, the tests with all changes. */
+export function* unmetOf(set: ChangeSet, after: readonly RowTest[]): Experiment<Unmet[]> {
+  const needs = after.flatMap((test, row) =>
+    test.required.flatMap((_, requirement) => (test.statusAt(requirement) === 'fails' ? { row, requirement } : [])),
+  )
+  const designs = yield* together(needs.map((need) => set.redesign(need)))
+  return needs.map((need, n) => {
+    const { failure, scenario, tallies } = after[need.row]
+    const requirement = set.requirementOf(need)
+    const [text, found, attempt] = [formatRequirement(requirement), designs[n], set.attemptAt(need)]
+    const { reading } = tallies[need.requirement].worst
+    const optionOfAll = (parts: readonly TriedChange[]): TriedChange & { costs: [] } => ({
+      scenario: applyAll(set.changed, parts),
+      settings: parts.flatMap(({ settings }) => settings),
+      apply: (before, variant) => parts.reduce((each, { apply }) => apply(each, variant), before),
+      costs: [],
+    })
+    const stepsOf = (parts: readonly TriedChange[]): string =>
+      formatList(changeOf(optionOfAll(parts)).applied.map(({ heading }) => describeApplied(heading)))
+    const closest =
+      attempt?.reading &&
+      attempt.chosen.length > 0 &&
+      `The closest is ${formatMeasured(requirement.measure, attempt.reading.value)}, with ${stepsOf(attempt.chosen)}.`
+    const parts = found ? [found.design, ...found.more] : []
+    const sentences = [
+      `No tested setting meets ${text} ${conditionOf(failure)}${reading ? `: ${describeReading({ scenario }, requirement.id, reading)}` : ''}.`,
+      found ? `A change of the design does: ${stepsOf(parts)}.` : closest,
+      !found && 'No tested change of the design meets it either.',
+    ]
+    const result = `Meets ${text} ${conditionOf(failure)}`
+    return {
+      failure: failure.id,
+      requirement: text,
+      text: sentences.filter(Boolean).join(' '),
+      design: found && {
+        ...changeOf(optionOfAll(parts)),
+        measure: requirement.id,
+        requirement: text,
+        result,
+        shortResult: result,
+      },
+    }
+  })
+}
+
+/** Without the owner that the heading starts with. */
+const describeApplied = (heading: string): string => heading.replace(/^[^:]*: /, '')

@@ -1,0 +1,76 @@
+// What a row says about its worst run: the timeline, the caveats, a near miss and the cause.
+
+import { toPlainText } from '../../base/core/text/richText.ts'
+import type { Experiment } from '../../base/runs/trial.ts'
+import { labOf } from '../../base/scenario/labs.ts'
+import { findCause } from '../causes/cause.ts'
+import { explanationOf } from '../causes/explanation.ts'
+import type { CauseSubject } from '../causes/subject.ts'
+import type { Explanation } from '../results/analysis.ts'
+import { describeDecider, withKafkaKey } from '../results/decidedBy.ts'
+import type { LabModel } from '../results/labModel.ts'
+import { describeUnrequired } from '../sweep/runs.ts'
+import type { Case, Cases } from '../trials/cases.ts'
+import { NOTICED_MS } from '../trials/fix.ts'
+import { nearMissesOf } from '../trials/nearMiss.ts'
+import { Tester } from '../trials/tester.ts'
+import { labReviewOf } from './rows.ts'
+import type { RowTest } from './rowTest.ts'
+import type { RowTimeline } from './types.ts'
+
+/** The trials that the search for a cause may take. */
+const CAUSE_RUNS = 40
+/** A timeline is at least this long, in ms. */
+const LEAST_SPAN_MS = 10_000
+
+/** A case as the analysis of causes needs it. Undefined if the measure does not occur, or the run reaches a limit. */
+export function* subjectOfCase(cases: Cases, where: Case, measure: string): Experiment<CauseSubject | undefined> {
+  const trial = { ...cases.trialOf(where), withTrace: true }
+  const [{ events, measured: base }] = yield [trial]
+  if (!base?.trace) return undefined
+  const isTime = labOf(cases.scenario).measures[measure].unit === 'ms'
+  const length = { until: base.isSettled ? trial.plan.until : base.until, extend: base.isSettled }
+  return {
+    ...{ index: 0, scenario: cases.shown(where), measure, base, length, trace: base.trace, cost: events, isTime },
+    ...{ isLonger: false, repeats: !base.isSettled && !isTime, isCutOff: false },
+  }
+}
+
+export function* explain(model: LabModel, subject: CauseSubject): Experiment<Explanation> {
+  const tester = new Tester(model, subject.length, subject.cost, CAUSE_RUNS * subject.cost)
+  return explanationOf(model, subject, yield* findCause(subject, tester, { scenario: subject.scenario, samples: [] }))
+}
+
+/** Adds the timeline and the caveats. For a row that is final, it adds the rest too. */
+export function* addDetails(test: RowTest): Experiment<void> {
+  const { cases, main, isFinal } = test
+  const worst = main === undefined ? undefined : test.worst.get(main)
+  const subject = main && worst && (yield* subjectOfCase(cases, worst.where, main))
+  if (!subject || !worst) return
+  const { scenario, trace } = subject
+  const remarks = cases.model.remarks?.({ scenario, traces: [trace] }, [{ index: 0, name: '' }]) ?? []
+  const others = [...test.worst].flatMap(([id, { reading }]) =>
+    reading.severity === 'failure' && test.statusFor(id) === undefined ? describeUnrequired(scenario, id, reading) : [],
+  )
+  test.details = { caveats: [...others, ...remarks.map(toPlainText)], timeline: timelineOf(cases.model, subject) }
+  if (!isFinal) return
+  if (test.statusFor() !== 'fails' && worst.reading.value < NOTICED_MS) return
+  const known = [...test.worst.values()].map(({ readings }) => readings)
+  const [decider] = (yield* explain(cases.model, subject)).deciders
+  const [nearMiss] = test.statusFor() === 'holds' ? yield* nearMissesOf(cases, worst.where, known) : []
+  test.details = { ...test.details, nearMiss, decidedBy: decider && describeDecider(withKafkaKey(decider)) }
+}
+
+function timelineOf(model: LabModel, { scenario, trace, base }: CauseSubject): RowTimeline {
+  const all = model.waits?.(trace, scenario, 0) ?? []
+  const bars = labReviewOf(scenario).waits.flatMap((id) => {
+    const own = all.filter(({ measure, parts }) => measure === id && parts.length > 0)
+    const waits = own.map(({ parts }) => ({ from: parts[0].from, to: Math.max(...parts.map(({ to }) => to)) }))
+    return base.readings[id] ? { id, waits } : []
+  })
+  const waits = bars.flatMap((bar) => bar.waits)
+  const starts = [...scenario.world.faults.map(({ at }) => at), ...waits.map(({ from }) => from)]
+  const first = starts.length > 0 ? Math.min(...starts) : 0
+  const span = Math.max(LEAST_SPAN_MS, ...waits.map(({ to }) => to - first))
+  return { from: first - span / 10, to: first + 1.1 * span, bars }
+}

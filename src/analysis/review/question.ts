@@ -1,0 +1,54 @@
+// What a review is asked: a system, its rows and its requirements.
+
+import type { Problem } from '../../base/core/problem.ts'
+import { labOf, partOf } from '../../base/scenario/labs.ts'
+import { Reader } from '../../base/scenario/parse/reader.ts'
+import type { Scenario } from '../../base/scenario/scenario.ts'
+import type { LabModel } from '../results/labModel.ts'
+import { readQuestion } from '../sweep/question.ts'
+import { formatScope, type Requirement } from '../trials/requirement.ts'
+import { failuresIn } from './rows.ts'
+import type { Failure } from './types.ts'
+
+export type ReviewQuestion = {
+  readonly model: LabModel
+  readonly system: Scenario
+  readonly requirements: readonly Requirement[]
+  /** By variant. */
+  readonly failures: readonly (readonly Failure[])[]
+}
+
+/** Needs the lab's parts `model` and `review`. The path of a problem is like `requirements.0`. */
+export function readReview(system: Scenario): ReviewQuestion | { readonly problems: readonly Problem[] } {
+  const review = partOf(system.lab, 'review')
+  if (!review) {
+    const what = `A scenario of ${labOf(system).title} cannot be reviewed.`
+    return {
+      problems: [
+        { path: 'lab', what, hint: 'Describe the system as a scenario of Broker failover ("lab": "failover").' },
+      ],
+    }
+  }
+  const model = partOf(system.lab, 'model')
+  const question = readQuestion(model, {
+    ...system,
+    vary: [],
+    requirements: system.requirements ?? review.usualRequirements,
+  })
+  const reader = new Reader()
+  const failures = system.variants.map((_, variant) => failuresIn(system, variant, variant === 0 ? reader : undefined))
+  if ('problems' in question) return { problems: [...question.problems, ...reader.problems] }
+  const { requirements } = question
+  for (const [n, { faults }] of requirements.entries())
+    if (faults && !failures.flat().some((failure) => isAbout(requirements[n], failure)))
+      reader.add(
+        `requirements.${n}`,
+        `No row has exactly ${formatScope(faults)}.`,
+        `Add "${formatScope(faults)}" to review.own, or remove the condition.`,
+      )
+  return reader.problems.length > 0 ? { problems: reader.problems } : { model, system, requirements, failures }
+}
+
+/** A requirement `with fault 2` is about the row of that fault, and one `with no faults` about the first row. */
+export const isAbout = ({ faults }: Requirement, failure: Failure): boolean =>
+  faults === undefined || (faults.length === 0 ? failure.faults.length === 0 : String(faults) === String(failure.own))

@@ -1,0 +1,149 @@
+// Tests one row of a review. It runs the cases of `verify` in the same order, so the two agree.
+
+import type { Reading, Readings } from '../../base/core/measure.ts'
+import type { Experiment, TrialResult } from '../../base/runs/trial.ts'
+import { labOf } from '../../base/scenario/labs.ts'
+import { limits } from '../../base/scenario/limits.ts'
+import { type Scenario, withWorld } from '../../base/scenario/scenario.ts'
+import type { LabModel } from '../results/labModel.ts'
+import { rankOf } from '../results/measures.ts'
+import { MARGIN } from '../results/remedy.ts'
+import { describeIdleFault, type Status, statusOf } from '../results/untested.ts'
+import { allReasonsUntested, describeFailure } from '../sweep/runs.ts'
+import { type Case, Cases } from '../trials/cases.ts'
+import { CaseCheck, type Job, runJobs } from '../trials/check.ts'
+import { endingOf } from '../trials/compare.ts'
+import { formatRequirement, type Requirement, usualRequirementOf } from '../trials/requirement.ts'
+import { statusOfTally } from '../trials/tally.ts'
+import { isAbout, type ReviewQuestion } from './question.ts'
+import { labReviewOf } from './rows.ts'
+import type { Failure, Row } from './types.ts'
+
+/** The run with the largest value of a measure. */
+export type WorstRun = {
+  readonly where: Case
+  readonly reading: Reading
+  readonly readings: Readings
+  readonly isOpen: boolean
+}
+
+/** The scenario of a row. `system` has 1 variant. */
+export const failureScenarioOf = (system: Scenario, { faults, title }: Failure): Scenario => ({
+  ...withWorld(system, { faults }),
+  title: title.slice(0, limits.titleLength),
+  until: 'auto',
+})
+
+export class RowTest extends CaseCheck {
+  /** By the id of the measure. */
+  readonly worst = new Map<string, WorstRun>()
+  isFinal = false
+  details: Pick<Row, 'caveats' | 'timeline' | 'nearMiss' | 'decidedBy'> = { caveats: [] }
+
+  /** `required` apply to this row. `system` has 1 variant. */
+  constructor(
+    model: LabModel,
+    system: Scenario,
+    readonly failure: Failure,
+    readonly required: readonly Requirement[],
+  ) {
+    super(new Cases(model, failureScenarioOf(system, failure)), required)
+  }
+
+  override record(job: Job, result: TrialResult): void {
+    super.record(job, result)
+    const { readings = {}, isSettled } = result.measured ?? {}
+    for (const [id, reading] of Object.entries(readings)) {
+      const known = this.worst.get(id)?.reading
+      if (reading && (!known || (endingOf(reading) - endingOf(known) || reading.value - known.value) > 0))
+        this.worst.set(id, { where: job.case, reading, readings, isOpen: !isSettled })
+    }
+  }
+
+  /** Of a requirement, by its index. */
+  statusAt(requirement: number): Status {
+    return statusOfTally(this.tallyOf(requirement))
+  }
+
+  /** Of the requirements about a measure, or of all. Undefined without a run or without such a requirement. */
+  statusFor(id?: string): Status | undefined {
+    const all =
+      this.runs > 0 ? this.required.flatMap((each, n) => (each.id === (id ?? each.id) ? this.statusAt(n) : [])) : []
+    if (all.length === 0) return id === undefined && this.runs > 0 ? 'holds' : undefined
+    return statusOf({ fails: all.includes('fails'), isTested: !all.includes('not tested') })
+  }
+
+  /** The id of the measure that the row is about: the most serious one that fails, or else the longest wait. */
+  get main(): string | undefined {
+    const { measures } = labOf(this.scenario)
+    const ids = Object.keys(measures).filter((id) => this.worst.has(id))
+    const readingOf = (id: string): Reading => (this.worst.get(id) as WorstRun).reading
+    const failing = ids.filter((id) => this.statusFor(id) === 'fails')
+    const waits = labReviewOf(this.scenario).waits.filter((id) => ids.includes(id))
+    // The reads stop for a little longer than the writes that they wait for.
+    const longest = Math.max(...waits.map((id) => readingOf(id).value))
+    return (
+      failing.toSorted((a, b) => rankOf(readingOf(b)) - rankOf(readingOf(a))).at(0) ??
+      waits.find((id) => MARGIN * readingOf(id).value >= longest)
+    )
+  }
+
+  /** The last stage. A row whose requirements all fail in each run needs no more runs. */
+  *finish(hints: readonly Case[] = []): Experiment<void> {
+    if (this.isFinal) return
+    if (this.required.some((_, n) => this.tallyOf(n).failed < this.runs)) yield* this.testFully([])
+    yield* runJobs(this.repeat(hints))
+    this.isFinal = true
+  }
+}
+
+/** A row that no requirement is about is run all the same, for its values. */
+export function rowTestsOf(
+  { model, requirements }: ReviewQuestion,
+  system: Scenario,
+  failures: readonly Failure[],
+): RowTest[] {
+  return failures.map((failure) => {
+    const own = requirements.filter((each) => isAbout(each, failure)).map((each) => ({ ...each, faults: undefined }))
+    return new RowTest(model, system, failure, own.length > 0 ? own : [anyValueOf(system)])
+  })
+}
+
+const anyValueOf = (system: Scenario): Requirement => ({
+  ...usualRequirementOf(system, labReviewOf(system).waits[0], 0),
+  operator: '>=',
+})
+
+/** The row as far as it is known. `system` is the whole one, with its notes. */
+export function rowOf(test: RowTest, system: Scenario): Row {
+  const { failure, cases, required, runs, main } = test
+  const { note, unsimulated } = system
+  const scenarioOf = (id: string | undefined): Scenario => {
+    const worst = id === undefined ? undefined : test.worst.get(id)
+    return {
+      ...(worst ? cases.shown(worst.where) : test.scenario),
+      ...(id && { measure: id }),
+      requirements: required.map(formatRequirement),
+      ...(note && { note }),
+      ...(unsimulated && { unsimulated }),
+    }
+  }
+  const question = { model: cases.model, scenario: test.scenario, axes: [], requirements: required }
+  const finding = {
+    tallies: test.tallies.map((_, n) => test.tallyOf(n)),
+    idleFaults: (test.idleFaults ?? []).map((each) => describeIdleFault(test.scenario, each)),
+  }
+  const failing = finding.tallies.flatMap((tally, n) =>
+    test.statusAt(n) === 'fails' ? describeFailure(question, n, tally) : [],
+  )
+  const outcomes = [...test.worst].map(([id, { reading, isOpen }]) => [
+    id,
+    { reading, isOpen, status: test.statusFor(id), scenario: scenarioOf(id) },
+  ])
+  return {
+    ...{ failure, runs, status: test.statusFor(), isFinal: test.isFinal, scenario: scenarioOf(main) },
+    outcomes: Object.fromEntries(outcomes),
+    problems: [...failing, ...allReasonsUntested(question, finding)],
+    ...test.details,
+  }
+}

@@ -1,0 +1,144 @@
+// A review runs one system through all its failures, and finds one set of changes. Times are in ms.
+
+import type { Reading } from '../../base/core/measure.ts'
+import type { RichText } from '../../base/core/text/richText.ts'
+import type { Fault } from '../../base/scenario/faults.ts'
+import type { Scenario } from '../../base/scenario/scenario.ts'
+import type { Advice, NearMiss } from '../results/analysis.ts'
+import type { RemedyValues } from '../results/remedy.ts'
+import type { Status } from '../results/untested.ts'
+import type { Requirement } from '../trials/requirement.ts'
+
+/** A row of the review, before it is run. */
+export type Failure = {
+  /** Stored in links and files, so it never changes: `broker-crashes`. */
+  readonly id: string
+  /** `A broker crashes`, and a few words that say how: `kill -9`. */
+  readonly title: string
+  readonly detail: string
+  readonly faults: readonly Fault[]
+  /** How long its faults last. Infinity if they do not end. Undefined if it has no length that a user can change. */
+  readonly length: number | undefined
+  /** For a row of the user's own faults: their indexes in the system. */
+  readonly own?: readonly number[]
+}
+
+/** The worst tested value of a measure in a row. */
+export type Outcome = {
+  readonly reading: Reading
+  /** The run never settles, so a count would keep growing. */
+  readonly isOpen: boolean
+  /** Of the requirements about this measure. Undefined if there is none. */
+  readonly status: Status | undefined
+  /** The run with that value. */
+  readonly scenario: Scenario
+}
+
+/** The waits of a row's worst run, from a little before its first fault. */
+export type RowTimeline = {
+  readonly from: number
+  readonly to: number
+  /** `id` is that of the measure. */
+  readonly bars: readonly { readonly id: string; readonly waits: readonly { from: number; to: number }[] }[]
+}
+
+export type Row = {
+  readonly failure: Failure
+  /** Undefined until there is a run. `holds` can still change while `isFinal` is false, so it is no result yet. */
+  readonly status: Status | undefined
+  readonly isFinal: boolean
+  readonly runs: number
+  /** By the id of the measure. */
+  readonly outcomes: { readonly [id: string]: Outcome | undefined }
+  /** A sentence for each requirement that fails, and for each reason why one was not tested. */
+  readonly problems: readonly string[]
+  /** Sentences that change the meaning of the result, such as a known difference from real Kafka. */
+  readonly caveats: readonly string[]
+  /** The worst run. Until there is one, the failure as it is. */
+  readonly scenario: Scenario
+  /** These arrive last. */
+  readonly timeline?: RowTimeline | undefined
+  readonly nearMiss?: NearMiss | undefined
+  /** The tested cause of the row's main result: `request.timeout.ms 30 s`. */
+  readonly decidedBy?: RichText | undefined
+}
+
+/** A requirement that still fails in a row with all changes. */
+export type Unmet = {
+  /** The id of the row. */
+  readonly failure: string
+  readonly requirement: string
+  /** Sentences: what remains, and the change of the design that meets it, if one was found. */
+  readonly text: string
+  readonly design?: Advice | undefined
+}
+
+export type Changes = {
+  /** Each has the result of the row that needs it most. All were tested together. */
+  readonly advice: readonly Advice[]
+  /** The system with all of them, with 1 variant. */
+  readonly system: Scenario
+  /** In the same order as the rows without the changes. */
+  readonly rows: readonly Row[]
+  readonly unmet: readonly Unmet[]
+}
+
+export type VariantReview = {
+  readonly name: string
+  /** The system with only this variant. */
+  readonly system: Scenario
+  /** Why Kafka would not start it. Its rows are then not run, and fail. */
+  readonly rejection?: string | undefined
+  /** The row without a failure, and then the worst first. The order is final once all rows are. */
+  readonly rows: readonly Row[]
+  /** Undefined until the search has ended. If all rows hold, it has no advice and the same rows. */
+  readonly changes: Changes | undefined
+  /** Sentences about what was assumed, and about what the review leaves out. */
+  readonly assumed: readonly string[]
+  readonly leftOut: readonly string[]
+}
+
+export type Review = {
+  readonly system: Scenario
+  /** The user's own, or else the usual ones. */
+  readonly requirements: readonly Requirement[]
+  /** The ids of the measures in the table. */
+  readonly columns: readonly string[]
+  readonly variants: readonly VariantReview[]
+  /** What is being done, such as `Testing the changes`. Undefined once the review is complete. */
+  readonly activity: string | undefined
+  /** From 0 to 1. An estimate that never falls. */
+  readonly progress: number
+  readonly runs: number
+}
+
+/** A part of the system's summary: `Kafka 3.9`, `6 brokers in 3 zones`. */
+export type SystemFact = { readonly main: string; readonly detail: string }
+
+/** What a lab provides for the review of its scenarios. */
+export type LabReview = {
+  /** A system with realistic values. */
+  readonly usualSystem: Scenario
+  /** The ids of the inputs in the short form. */
+  readonly mainInputs: readonly string[]
+  /** They apply if the system has none. */
+  readonly usualRequirements: readonly string[]
+  /** The measures that a row's timeline shows. */
+  readonly waits: readonly string[]
+  /** The failures that a system with 1 variant can have. `lengths` replaces the usual ones, by id. */
+  failuresOf(system: Scenario, lengths: ReadonlyMap<string, number>): Failure[]
+  /** The ids of all failures that any system can have. */
+  readonly failureIds: readonly string[]
+  factsOf(system: Scenario): SystemFact[]
+  /** Sentences, for a system with 1 variant. */
+  assumedIn(system: Scenario): string[]
+  leftOutOf(system: Scenario): string[]
+  /** Changes of the design that the lab's remedies lack. They are tried if no setting meets a requirement. */
+  designsFor(system: Scenario): RemedyValues[]
+}
+
+declare module '../../base/scenario/labs.ts' {
+  interface LabParts {
+    readonly review: LabReview | undefined
+  }
+}

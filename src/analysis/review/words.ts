@@ -1,0 +1,164 @@
+// The words of a review, for the page and all documents.
+
+import { groupBy } from '../../base/core/groupBy.ts'
+import { formatResultDuration } from '../../base/core/text/duration.ts'
+import { formatCount, formatList } from '../../base/core/text/grammar.ts'
+import { formatNumber } from '../../base/core/text/number.ts'
+import { joinRichText, type RichText, strong } from '../../base/core/text/richText.ts'
+import { labOf } from '../../base/scenario/labs.ts'
+import { appliedOf } from '../results/applied.ts'
+import { MARGIN } from '../results/remedy.ts'
+import { type Status, statusOf } from '../results/untested.ts'
+import { formatAmount, formatScope } from '../trials/requirement.ts'
+import { isAbout } from './question.ts'
+import { labReviewOf } from './rows.ts'
+import type { Changes, Failure, Review, Row, VariantReview } from './types.ts'
+
+export const titleOf = ({ system }: Review): string => `Review of ${system.title || 'a system'}`
+
+/** `if a broker crashes`. */
+export const conditionOf = ({ title, faults }: Failure): string =>
+  faults.length === 0 ? 'without a failure' : `if ${title[0].toLowerCase()}${title.slice(1)}`
+
+/** A row that has held so far has no verdict until it is final. */
+export const verdictOf = ({ status, isFinal }: Row): Status | 'testing' =>
+  status === 'fails' || (status && isFinal) ? status : 'testing'
+
+export const statusOfRows = (rows: readonly Row[]): Status =>
+  statusOf({
+    fails: rows.some((row) => verdictOf(row) === 'fails'),
+    isTested: rows.every((row) => verdictOf(row) === 'holds'),
+  })
+
+/** Of all variants as they are. */
+export const statusOfReview = ({ variants }: Review): Status => statusOfRows(variants.flatMap(({ rows }) => rows))
+
+/** `5 of 8`, `all 8`. The row without a failure does not count. */
+function shareOf(rows: readonly Row[]): string {
+  const failures = rows.filter(({ failure }) => failure.faults.length > 0)
+  const holding = failures.filter((row) => verdictOf(row) === 'holds').length
+  return `${holding === failures.length ? 'all' : `${holding} of`} ${failures.length}`
+}
+
+function describeVariant({ rows, changes, rejection }: VariantReview): RichText {
+  if (rejection !== undefined) return ['does not start']
+  const count = changes?.advice.reduce((sum, { settings }) => sum + settings.length, 0) ?? 0
+  const after = changes && count > 0 ? changes.rows : undefined
+  const withChanges = after
+    ? [
+        ', and ',
+        ...(rows.length > 1 ? ['in ', strong(shareOf(after))] : [verdictOf(after[0])]),
+        ` with ${formatCount(count, 'change')}`,
+      ]
+    : []
+  if (verdictOf(rows[0]) === 'fails')
+    return [
+      'misses its requirements ',
+      strong('even without a failure'),
+      ...(after && verdictOf(after[0]) === 'holds' && rows.length > 1
+        ? [', and meets them in ', strong(shareOf(after)), ` failures with ${formatCount(count, 'change')}`]
+        : []),
+    ]
+  if (rows.length === 1)
+    return [
+      statusOfRows(rows) === 'holds'
+        ? 'meets its requirements without a failure. No failure was tested'
+        : 'was not tested',
+    ]
+  const untested = rows.filter((row) => verdictOf(row) === 'not tested').length
+  const rest = untested > 0 ? ` (${formatCount(untested, 'row')} not tested)` : ''
+  return [
+    'meets its requirements in ',
+    strong(shareOf(rows)),
+    ` ${rows.length > 2 ? 'failures' : 'failure'}${rest}`,
+    ...withChanges,
+  ]
+}
+
+/** The shares are its strong pieces. */
+export function headlineOf({ system, variants }: Review): RichText {
+  const name = system.title || 'The system'
+  const rows = variants.flatMap((variant) => variant.rows)
+  if (rows.some((row) => verdictOf(row) === 'testing') || variants.some(({ changes }) => !changes)) {
+    const failing = new Set(rows.flatMap((row) => (verdictOf(row) === 'fails' ? row.failure.id : []))).size
+    return failing > 0
+      ? [`${name} misses its requirements in `, strong(formatCount(failing, 'row')), ' so far']
+      : [`Reviewing ${name}`]
+  }
+  if (variants.length === 1) return [`${name} `, ...describeVariant(variants[0])]
+  return joinRichText(
+    variants.map((variant) => [`${variant.name} `, ...describeVariant(variant)]),
+    '. ',
+  )
+}
+
+/** `Required: lost = 0 and failed = 0.` */
+export function describeRequirements({ requirements, system }: Review): string {
+  const texts = requirements.map((requirement) => {
+    const { measure, operator, limit, faults } = requirement
+    const scope = faults ? ` with ${formatScope(faults)}` : ''
+    const name = measure.column.replace(/^[A-Z](?=[a-z])/, (first) => first.toLowerCase())
+    if (limit === 0 && !operator.startsWith('>') && measure.harm)
+      return `${measure.harm.replace(/^(a )?/, 'no ')}${scope}`
+    const words = { '=': 'exactly', '<=': 'at most', '<': 'less than', '>=': 'at least', '>': 'more than' }[operator]
+    return `${name}${measure.unit === 'ms' && /stop$|blocks$/.test(name) ? ' for' : ':'} ${words} ${formatAmount(measure, limit)}${scope}`
+  })
+  const limitsWait = requirements.some(({ id }) => labReviewOf(system).waits.includes(id))
+  return `Required: ${formatList(texts)}.${limitsWait ? '' : ' A wait of any length passes.'}`
+}
+
+export type ReviewCell = { readonly text: string; readonly tone: 'failed' | 'near' | 'plain'; readonly note?: string }
+
+/** The worst tested value. `note` is about a limit that it only just stays within. */
+export function cellOf({ system, requirements }: Review, { outcomes, nearMiss, failure }: Row, id: string): ReviewCell {
+  const outcome = outcomes[id]
+  if (!outcome) return { text: '–', tone: 'plain' }
+  const { reading, status } = outcome
+  const { unit } = labOf(system).measures[id]
+  const isOpen = outcome.isOpen && reading.value > 0
+  const amount =
+    unit === 'count'
+      ? `${formatNumber(reading.value)}${isOpen ? ' so far' : ''}`
+      : reading.value === 0
+        ? '0'
+        : formatResultDuration(reading.value)
+  const text =
+    reading.isEndless && unit === 'ms' ? 'never ends' : reading.atLeast && unit === 'ms' ? `over ${amount}` : amount
+  if (status === 'fails') return { text, tone: 'failed' }
+  if (nearMiss?.measure === id) return { text, tone: 'near', note: 'near miss' }
+  const limit = Math.min(
+    ...requirements.flatMap((each) =>
+      each.id === id && each.operator.startsWith('<') && isAbout(each, failure) ? each.limit : [],
+    ),
+  )
+  const isNear = unit === 'ms' && status === 'holds' && MARGIN * reading.value > limit
+  return isNear
+    ? { text, tone: 'near', note: `margin ${formatResultDuration(limit - reading.value)}` }
+    : { text, tone: 'plain' }
+}
+
+export const describeTests = ({ runs }: Review): string[] => [
+  `${formatCount(runs, 'run')}. Each row that holds has passed the test of "timeout-lab verify", with several seeds and many fault times.`,
+  'A value is the worst of those runs. This is a sample of a simulation, not a proof.',
+]
+
+/** The lines to copy, under a comment for each owner. */
+export function changesAsText({ advice, system }: Changes): string {
+  const applied = appliedOf(
+    system,
+    advice.flatMap(({ settings }) => settings),
+  )
+  return applied.map(({ heading, lines }) => [`# ${heading}`, ...lines].join('\n')).join('\n\n')
+}
+
+/** Each failure with its row in each variant, in the order of the first variant that has it. */
+export function comparisonOf({ variants }: Review): { failure: Failure; rows: (Row | undefined)[] }[] {
+  const byId = groupBy(
+    variants.flatMap(({ rows }) => rows),
+    ({ failure }) => failure.id,
+  )
+  return [...byId].map(([id, [{ failure }]]) => ({
+    failure,
+    rows: variants.map(({ rows }) => rows.find((row) => row.failure.id === id)),
+  }))
+}

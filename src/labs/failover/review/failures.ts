@@ -1,0 +1,155 @@
+// The failures that a review runs. Times are in ms.
+//
+// A crash and a loss of packets have no end, so no setting can pass by waiting for the repair. A pause is longer than
+// the default sessions of KRaft and ZooKeeper, a stall than replica.lag.time.max.ms, and a hang than max.poll.interval.ms.
+
+import type { Failure } from '../../../analysis/review/types.ts'
+import { formatList } from '../../../base/core/text/grammar.ts'
+import { normalizeFault } from '../../../base/scenario/faultFields.ts'
+import type { Fault } from '../../../base/scenario/faults.ts'
+import { labOf } from '../../../base/scenario/labs.ts'
+import type { Scenario } from '../../../base/scenario/scenario.ts'
+import { modeOf } from '../behavior/releases.ts'
+import { type CompleteFailover, failoverOf, hasConsumers } from '../scenario/types.ts'
+import { assignmentsOf, controllersOf } from '../scenario/zones.ts'
+
+/** The clients have connected by then. */
+const START_AT = 10_000
+
+type Declared = {
+  readonly title: string
+  readonly detail: string
+  readonly faults: readonly Partial<Fault>[]
+  /** Absent if the faults are momentary. */
+  readonly length?: number
+}
+
+/** What the rows depend on. Brokers are indexes. */
+type Roles = {
+  readonly scenario: Scenario
+  readonly workload: CompleteFailover
+  /** A leader with as few other roles as possible, and one with as many. */
+  readonly plain: number
+  readonly central: number
+  readonly follower: number | undefined
+  /** `a leader and the coordinator`. */
+  nameRoles(broker: number): string
+}
+
+function rolesOf(scenario: Scenario): Roles {
+  const workload = failoverOf(scenario)
+  const brokers = scenario.world.nodes.length
+  const assignments = assignmentsOf(workload, brokers)
+  const leaders = [...new Set(assignments.map(([leader]) => leader))]
+  const controllers =
+    modeOf(scenario.variants[0]) === 'KRaft' && workload.combinedNodes && controllersOf(workload, [], brokers)
+  const rolesOfBroker = (broker: number): string[] =>
+    [
+      leaders.includes(broker) && 'leader',
+      hasConsumers(scenario) && broker === workload.coordinator - 1 && 'coordinator',
+      controllers && broker === controllers.active && 'active controller',
+    ].filter((role) => typeof role === 'string')
+  const byRoles = (sign: number): number =>
+    leaders.toSorted((a, b) => sign * (rolesOfBroker(a).length - rolesOfBroker(b).length))[0]
+  return {
+    ...{ scenario, workload, plain: byRoles(1), central: byRoles(-1), follower: assignments[0].at(1) },
+    nameRoles: (broker) => formatList(rolesOfBroker(broker)),
+  }
+}
+
+const ofZone =
+  (title: string, detail: string, kind: string) =>
+  ({ workload }: Roles): Declared | false =>
+    workload.zones > 1 && { title, detail, faults: [{ kind }], length: Infinity }
+
+/** By id. False if the system cannot have the failure. */
+const declared: { readonly [id: string]: (roles: Roles) => Declared | false } = {
+  'broker-crashes': ({ plain, nameRoles }) => ({
+    title: 'A broker crashes',
+    detail: `kill -9 of a ${nameRoles(plain)}`,
+    faults: [{ kind: 'kill', node: plain }],
+    length: Infinity,
+  }),
+  'broker-pauses': ({ central, nameRoles }) => ({
+    title: 'A broker pauses',
+    detail: nameRoles(central),
+    faults: [{ kind: 'pause', node: central }],
+    length: 25_000,
+  }),
+  'broker-drops-packets': ({ central, nameRoles }) => ({
+    title: 'A broker drops all packets',
+    detail: nameRoles(central),
+    faults: [{ kind: 'black hole', node: central }],
+    length: Infinity,
+  }),
+  'follower-stalls': ({ follower }) =>
+    follower !== undefined && {
+      title: 'A follower stalls',
+      detail: 'it fetches nothing',
+      faults: [{ kind: 'cut replication', node: follower }],
+      length: 60_000,
+    },
+  // Clients notice a separate controller only while it has to move leaders.
+  'controller-crashes': ({ scenario, workload, plain }) =>
+    modeOf(scenario.variants[0]) === 'KRaft' && {
+      title: workload.combinedNodes ? 'The active controller crashes' : 'The active controller and a broker crash',
+      detail: workload.combinedNodes ? 'with its broker' : 'at the same time',
+      faults: [{ kind: 'kill controller' }, ...(workload.combinedNodes ? [] : [{ kind: 'kill', node: plain }])],
+      length: Infinity,
+    },
+  'coordinator-crashes': ({ scenario, workload, plain }) =>
+    hasConsumers(scenario) &&
+    workload.coordinator - 1 !== plain && {
+      title: 'The coordinator crashes',
+      detail: 'kill -9',
+      faults: [{ kind: 'kill', node: workload.coordinator - 1 }],
+      length: Infinity,
+    },
+  'brokers-restart': () => ({
+    title: 'The brokers restart',
+    detail: 'one by one',
+    faults: [{ kind: 'rolling restart' }],
+  }),
+  'zone-killed': ofZone('A zone is killed', 'connections are reset', 'stop zone'),
+  'zone-drops-packets': ofZone('A zone drops all packets', 'no resets', 'cut zone'),
+  'consumer-crashes': ({ scenario, workload }) =>
+    hasConsumers(scenario) && {
+      title: 'A consumer crashes',
+      detail: 'no LeaveGroup',
+      faults: [{ kind: 'crash' }],
+      length: workload.consumers > 1 ? Infinity : 30_000,
+    },
+  'consumer-hangs': ({ scenario }) =>
+    hasConsumers(scenario) && {
+      title: 'A consumer hangs',
+      detail: 'in a batch',
+      faults: [{ kind: 'slow batch' }],
+      length: 360_000,
+    },
+  'consumers-deployed': ({ scenario }) =>
+    hasConsumers(scenario) && {
+      title: 'The consumers are deployed',
+      detail: 'one by one',
+      faults: [{ kind: 'restart consumers' }],
+    },
+}
+
+export const failureIds = Object.keys(declared)
+
+export function failuresOf(scenario: Scenario, lengths: ReadonlyMap<string, number>): Failure[] {
+  const roles = rolesOf(scenario)
+  return Object.entries(declared).flatMap(([id, declare]) => {
+    const failure = declare(roles)
+    if (!failure) return []
+    const length = failure.length && (lengths.get(id) ?? failure.length)
+    const common = {
+      kind: '',
+      node: 0,
+      on: true,
+      at: START_AT,
+      ...(length && length < Infinity && { until: START_AT + length }),
+    }
+    const faults = failure.faults.map((fault) => normalizeFault(labOf(scenario), { ...common, ...fault }))
+    return { ...failure, id, length, faults }
+  })
+}
