@@ -82,13 +82,17 @@ function faultIn({ scenario }: Run, trace: Trace, chain: readonly CauseLink[]): 
   return faults.find(({ at }) => at < chain[0].at) ?? faults.at(-1)
 }
 
-/** The failure of a zone, for example, has an event for each of its brokers and consumers. Undefined for other events. */
+/**
+ * The failure of a zone, for example, has an event for each of its brokers and consumers. The event of a
+ * controller's fault does not say which one fails. Undefined for other events.
+ */
 function describeWholeFault({ scenario, traces }: Run, variant: number, row: number): string | undefined {
   const trace = traces[variant]
   const { faults, nodes } = worldOf(scenario, variant)
   const fault = hasKind(trace, row, FAULT) ? faults[fieldOf(trace, row, 'fault')] : undefined
   const isPart = fault && targetNameOf(scenario, fault) !== undefined && wordAt(trace, row, 'what') !== fault.kind
-  return isPart && !faultWordingOf(scenario, fault.kind)?.numberedBy
+  const { numberedBy, unnumbered } = (fault && faultWordingOf(scenario, fault.kind)) ?? {}
+  return fault && (unnumbered || (isPart && !numberedBy))
     ? `${capitalize(describeFault(fault, nodes, scenario.lab))}.`
     : undefined
 }

@@ -70,8 +70,9 @@ export const hostName = (node: number, nodes: readonly Node[], lab: string): str
 
 /** What a fault affects instead of a host, which is also the id of its lane: `cluster`, `consumer 2`. */
 export function targetNameOf(inLab: InLab, fault: Fault): string | undefined {
-  const { target, numberedBy } = faultWordingOf(inLab, fault.kind) ?? {}
-  return numberedBy ? `${target} ${fault[numberedBy] ?? 1}` : target
+  const { target, numberedBy, unnumbered } = faultWordingOf(inLab, fault.kind) ?? {}
+  if (!numberedBy) return target
+  return unnumbered && fault[numberedBy] === undefined ? unnumbered : `${target} ${fault[numberedBy] ?? 1}`
 }
 
 /** What a fault affects: `broker 1`, `the coordinator`. */

@@ -43,6 +43,8 @@ export type FaultWording = {
   readonly target?: string
   /** The field that numbers the target, from 1, if there are several. A file can give its index as `node`. */
   readonly numberedBy?: keyof Fault
+  /** What a fault without that field affects, if it is not the first one: `the active controller`. */
+  readonly unnumbered?: string
   /** The label of `until` in the form. */
   readonly end: string
   /** What happens and when: `crashes at 6 s and restarts at 9 s`. `format` takes ms. */

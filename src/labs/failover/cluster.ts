@@ -9,6 +9,7 @@ import { formatNumber } from '../../base/core/text/number.ts'
 import { indexLastRows, type LastRow } from '../../base/core/trace/lastRows.ts'
 import { fieldOf, hasRule, rowsOfKind, subjectAt, type Trace, timeOfRow, wordAt } from '../../base/core/trace/trace.ts'
 import { asSimulated } from '../../base/scenario/detail.ts'
+import type { Fault } from '../../base/scenario/faults.ts'
 import type {
   ClusterBuilder,
   ClusterLink,
@@ -19,7 +20,6 @@ import type {
 import { type ClusterTimer, type ClusterZone, marked, type NodeItem } from '../../drawing/cluster/cluster.ts'
 import { FaultTarget, isLinkFault, linkOffers, type Offer } from '../../drawing/cluster/faults.ts'
 import { STATE } from '../../models/client/trace/events.ts'
-import { isConsumerFault } from './consumerFaults.ts'
 import { withConsumers } from './consumers/cluster.ts'
 import { brokerStatesOf } from './results/brokerStates.ts'
 import { controllerStatesOf } from './results/controllerStates.ts'
@@ -30,7 +30,7 @@ import { totalCountOf } from './results/records.ts'
 import { compile } from './scenario/compile.ts'
 import { sessionKeyOf } from './scenario/settingKeys.ts'
 import { hasConsumers, zoneNames } from './scenario/types.ts'
-import { isZoneFault, zoneOf } from './scenario/zones.ts'
+import { faultsByBroker, isControllerFault, isZoneFault, zoneOf } from './scenario/zones.ts'
 import { fromBits, HEARTBEAT, HIGH_WATERMARK, NO_LEADER, PARTITION, QUORUM, SESSION } from './trace/events.ts'
 import { brokerName, roundedCount } from './trace/rows.ts'
 import { CONTROLLER_ELECTED } from './trace/rules.ts'
@@ -56,7 +56,11 @@ export const clusterOf: ClusterBuilder = (source) => {
   const nameOf = (subject: number): string =>
     trace.subjects[subject].kind === 'client' ? PRODUCER : trace.subjects[subject].name
   const cluster: ReturnType<ClusterBuilder> = {
-    nodes: [producerOf(run), controllerOf(run), ...brokers.map((broker) => brokerOf(source, run, broker, logs))],
+    nodes: [
+      producerOf(run),
+      controllerOf(source, run),
+      ...brokers.map((broker) => brokerOf(source, run, broker, logs)),
+    ],
     ...(zones > 1 && { zones: zoneNames.slice(0, zones).map((name) => zoneNamed(source, name)) }),
     links: brokers.flatMap((broker) => linksOf(source, run, broker, lastRow)),
     messages: source.messages.flatMap((message) => {
@@ -114,10 +118,11 @@ function producerOf(run: FailoverRun): ClusterNode {
   return { name: PRODUCER, isHub: true, stateAt }
 }
 
-function controllerOf(run: FailoverRun): ClusterNode {
+function controllerOf(source: ClusterSource, run: FailoverRun): ClusterNode {
   const { trace, input, partition } = run
   const rowAt = indexPartitionRows(run)
   const controllers = controllerStatesOf(run)
+  const faults = new FaultTarget(source, isControllerFault, [])
   const stateAt = (at: number): NodeState => {
     const row = rowAt(at)
     const replicas = input.assignments[partition]
@@ -131,7 +136,7 @@ function controllerOf(run: FailoverRun): ClusterNode {
     if (leader === NO_LEADER) return { state: 'no leader', tone: 'failed', row, facts }
     return { state: `${brokerName(trace, leader)} leads`, tone: 'plain', row, facts }
   }
-  return { name: CONTROLLER, isHub: true, stateAt }
+  return { name: CONTROLLER, isHub: true, stateAt, ...(!faults.isFaultless && { actionsAt: faults.actionsAt }) }
 }
 
 type LogViewer = (broker: number, at: number) => Pick<NodeState, 'facts' | 'items' | 'log'>
@@ -178,12 +183,15 @@ function logViewer({ trace, input, partition, records }: FailoverRun): LogViewer
 const statesOf = memoize((run: FailoverRun) => run.input.brokers.map((broker) => brokerStatesOf(run, broker)))
 
 function brokerOf(source: ClusterSource, run: FailoverRun, broker: number, logAt: LogViewer): ClusterNode {
+  const { brokers, workload, behavior } = run.input
+  const isOwn = (fault: Fault): boolean =>
+    faultsByBroker([fault], brokers.length, workload, behavior.mode)[0].node === broker
   const faults = new FaultTarget(
     source,
-    (fault) => fault.node === broker && !isLinkFault(fault) && !isZoneFault(fault) && !isConsumerFault(fault.kind),
+    (fault) => !isLinkFault(fault) && !isZoneFault(fault) && isOwn(fault),
     offersOf(broker),
   )
-  const { zones } = run.input.workload
+  const { zones } = workload
   const states = statesOf(run)[broker]
   const { assignments, scale } = run.input
   const ledAt = (at: number): number =>

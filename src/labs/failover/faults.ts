@@ -1,12 +1,12 @@
-// The faults of a broker, and those of the producer's connections to it.
+// The faults of a broker, a zone and a controller, and those of the producer's connections to it.
 
 import type { FaultKindRecord, FaultKinds } from '../../base/scenario/faultKind.ts'
 import { restartWording } from '../../base/scenario/faultKind.ts'
 import type { ValuesOf } from '../../base/scenario/fields/field.ts'
-import { choice } from '../../base/scenario/fields/scalars.ts'
+import { choice, count } from '../../base/scenario/fields/scalars.ts'
 import { brokerFaults } from '../../models/client/faults.ts'
 import { consumerFaults } from './consumerFaults.ts'
-import { zoneNames } from './scenario/types.ts'
+import { CONTROLLERS, zoneNames } from './scenario/types.ts'
 
 const clusterFaults = {
   kill: {
@@ -58,8 +58,19 @@ const clusterFaults = {
 
 const zoneFields = { zone: choice(zoneNames, { label: 'Zone', help: 'The zone that fails.', usual: 'A' }) }
 
+const controllerFields = {
+  controller: count({
+    name: 'The controller of a fault',
+    label: 'Controller',
+    help: 'The first controller is 1. Without a number, it is the one that is active at the start.',
+    min: 1,
+    max: CONTROLLERS,
+    whenEmpty: 'active',
+  }),
+}
+
 declare module '../../base/scenario/faults.ts' {
-  interface FaultValues extends ValuesOf<typeof zoneFields> {}
+  interface FaultValues extends ValuesOf<typeof zoneFields & typeof controllerFields> {}
 }
 
 const zoneFault = (does: string, help: string): FaultKindRecord => ({
@@ -94,6 +105,30 @@ const zoneFaults: FaultKinds = {
   },
 }
 
+const ofController = { target: 'controller', numberedBy: 'controller', unnumbered: 'the active controller' } as const
+
+const controllerFaults: FaultKinds = {
+  'kill controller': {
+    label: 'controller is killed',
+    noun: 'crash',
+    help: 'The process of a KRaft controller ends at once. If it was active, no leader moves until another one is elected. With combined nodes, its broker is killed too.',
+    fields: controllerFields,
+    wording: { ...restartWording('is killed'), ...ofController },
+  },
+  'cut controller': {
+    label: 'controller drops all packets',
+    noun: 'outage',
+    help: 'A KRaft controller reaches neither the brokers nor the other controllers. With combined nodes, its broker drops all packets too.',
+    fields: controllerFields,
+    wording: {
+      ...ofController,
+      end: 'Back at',
+      phrase: ({ at, until }, format) =>
+        `drops all packets from ${format(at)}${until === undefined ? '' : ` to ${format(until)}`}`,
+    },
+  },
+}
+
 const connectionKinds = [
   'cut link',
   'slow link',
@@ -123,4 +158,5 @@ export const failoverFaults: FaultKinds = {
   ...Object.fromEntries(connectionKinds.map((kind) => [kind, forProducerOnly(brokerFaults[kind])])),
   ...zoneFaults,
   ...consumerFaults,
+  ...controllerFaults,
 }

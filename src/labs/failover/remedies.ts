@@ -7,6 +7,7 @@ import type { Scenario } from '../../base/scenario/scenario.ts'
 import { clientRemedies } from '../../models/client/remedies.ts'
 import { modeOf } from './behavior/releases.ts'
 import { keys, sessionKeyOf } from './scenario/settingKeys.ts'
+import { brokerFaultsOf } from './scenario/zones.ts'
 
 /** `otherRequestKeys` are the request timeouts of clients other than the producer. */
 export function remedies(scenario: Scenario, now: Present, otherRequestKeys: readonly string[] = []): Remedy[] {
@@ -14,7 +15,7 @@ export function remedies(scenario: Scenario, now: Present, otherRequestKeys: rea
   const session = sessionKeyOf({ mode: modeOf(variants[0]) })
   const [usual, least] = session === keys.session ? [9000, 6000] : [18_000, 10_000]
   const short = now(session) > 1.5 * usual ? usual : least
-  const has = (fault: string): boolean => world.faults.some(({ on, kind }) => on && kind === fault)
+  const has = (fault: string): boolean => brokerFaultsOf(scenario).some(({ on, kind }) => on && kind === fault)
   const [replicas, minIsr] = [now('replicas'), now(keys.minIsr)]
   // With 2 more replicas than writes need, a broker can fail while another is down.
   const spare = faultsOf(scenario).length > 1 ? minIsr + 2 : 0
@@ -30,7 +31,7 @@ export function remedies(scenario: Scenario, now: Present, otherRequestKeys: rea
   const requests = ['request.timeout.ms', ...otherRequestKeys].map((key) =>
     atMost(now, key, short < 10_000 ? 10_000 : 15_000),
   )
-  const hangs = ['pause', 'black hole', 'cut zone'].some(has)
+  const hangs = ['pause', 'black hole'].some(has)
   const together = sooner.flatMap((each) => (hangs ? Object.assign({}, each, ...requests) : []))
   // More requests time out then, and idempotence keeps their retries from becoming duplicates.
   const idempotent = together.map((each) => ({ ...each, 'enable.idempotence': 'true' }))
@@ -55,7 +56,7 @@ export function remedies(scenario: Scenario, now: Present, otherRequestKeys: rea
       reduces,
     },
     {
-      options: has('kill') || has('stop zone') ? [] : longer(now, session, [3 * now(keys.heartbeat) || 0, 20_000]),
+      options: has('kill') ? [] : longer(now, session, [3 * now(keys.heartbeat) || 0, 20_000]),
       avoids: ['expired'],
     },
     { options: sooner, reduces, exposes: leaderPause },

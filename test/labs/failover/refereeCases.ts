@@ -12,6 +12,10 @@ const scenario = (until, workload, fault, config = isr, world = {}) => ({
   variants: [{ kafka: '4.4', config }],
 })
 
+function withKilledLeader({ world, ...file }) {
+  return { ...file, world: { ...world, faults: [...world.faults, { kind: 'kill', node: 0, at: 2000 }] } }
+}
+
 const group = { partitions: 4, rate: 400, consumers: 2, timePerRecord: 0.5 }
 const busyGroup = { ...group, timePerRecord: 4.5 }
 const zones = { partitions: 6, zones: 3 }
@@ -81,6 +85,8 @@ export const refereeCases = {
       { nodes: 6 },
     ),
   },
+  'kill of a separate controller and a broker': withKilledLeader(scenario(20_000, {}, { kind: 'kill controller' })),
+  'silent combined node': scenario(25_000, { combinedNodes: true }, { kind: 'cut controller' }, hurried),
   'kill with consumers that barely keep up': scenario(25_000, busyGroup, { kind: 'kill', node: 0 }),
   crash: scenario(16_000, group, { kind: 'crash', at: 4000 }, shortSession),
   'crash with consumers that barely keep up': scenario(20_000, busyGroup, { kind: 'crash', at: 4000 }, shortSession),

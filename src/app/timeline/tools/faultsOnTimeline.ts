@@ -36,6 +36,9 @@ const nodeOf = (lane: string): number => Number(lane.slice(lane.lastIndexOf(' ')
 function lanesOf(scenario: Scenario, fault: Fault): string[] {
   const { node, peer } = fault
   const target = targetNameOf(scenario, fault)
+  // Several targets can share a lane, as the controllers do.
+  const { target: shared, unnumbered } = faultWordingOf(scenario, fault.kind) ?? {}
+  if (shared && unnumbered) return [shared]
   return target ? [target] : [node, ...(peer === undefined ? [] : [peer])].map((each) => laneOf(scenario, each))
 }
 

@@ -239,6 +239,8 @@ const list = [
   'session',
   'rebalance',
   'no consumer',
+  'kill controller',
+  'cut controller',
 ] as const
 
 /** A string that a trace can contain. */

@@ -58,6 +58,7 @@ export const realFailover: RealLab = {
     'pause',
     'rolling restart',
     'stop zone',
+    'kill controller',
     ...[...groupKinds].flatMap(([kind, ofGroups]) => (realGroups.faults.includes(ofGroups) ? kind : [])),
   ],
   recordCounts: ['lost', 'failed', 'duplicates', 'failedButWritten', 'processedTwice'],

@@ -15,6 +15,7 @@ import {
   wordAt,
 } from '../../../base/core/trace/trace.ts'
 import { requestSentence } from '../../../models/client/explain/requests/sentences.ts'
+import { isControllerFault } from '../scenario/zones.ts'
 import * as kind from '../trace/events.ts'
 import { brokerName, isElection, lacksMajority } from '../trace/rows.ts'
 import * as rule from '../trace/rules.ts'
@@ -55,13 +56,16 @@ const faultTexts: { readonly [what: string]: readonly [start: string, end?: stri
   'shut down': ['is told to shut down.', 'may start again.'],
   restart: ['is told to restart.'],
   'cut replication': ['cannot fetch from its leaders. It still has its session.', 'can fetch again.'],
+  'kill controller': ['is killed.', 'starts again.'],
+  'cut controller': ['drops all packets.', 'is reachable again.'],
 }
 
 function describeFault({ trace, row, who }: Event): string | undefined {
   const what = wordAt(trace, row, 'what')
   if (what === 'rolling restart') return 'A rolling restart begins.'
+  const subject = isControllerFault({ kind: what }) ? 'A controller' : who
   const text = faultTexts[what]?.[kindOf(trace, row) === FAULT ? 0 : 1]
-  return text && `${who} ${text}`
+  return text && `${subject} ${text}`
 }
 
 function describeProcess({ trace, row, who, has }: Event): string {

@@ -10,8 +10,10 @@ import type { FailoverRun } from './failoverRun.ts'
 /** Each state lasts until the next. Empty if the controller never fails. */
 export function controllerStatesOf({ trace, input: { controllers, workload } }: FailoverRun): BrokerState[] {
   if (!controllers) return []
+  const separate = (index: number): string =>
+    workload.zones > 1 ? `in zone ${zoneOf(index, workload.zones)}` : `controller ${index + 1}`
   const active = (index: number): Pick<BrokerState, 'label' | 'tone'> => ({
-    label: workload.combinedNodes ? `on ${brokerName(trace, index)}` : `in zone ${zoneOf(index, workload.zones)}`,
+    label: workload.combinedNodes ? `on ${brokerName(trace, index)}` : separate(index),
     tone: 'leads',
   })
   const changes = rowsOfKind(trace, QUORUM).map((row): BrokerState => {

@@ -10,7 +10,7 @@ import type { Mode } from '../behavior/behavior.ts'
 import { isConsumerFault } from '../consumerFaults.ts'
 import { isClusterFault } from '../faults.ts'
 import { compile } from '../scenario/compile.ts'
-import { isZoneFault } from '../scenario/zones.ts'
+import { isControllerFault, isZoneFault } from '../scenario/zones.ts'
 
 const recordedModes: { readonly [minor: string]: Mode | undefined } = {
   '2.8': 'ZooKeeper',
@@ -24,7 +24,7 @@ const RECORDED_INTERVALS_MS = [200, 500]
 
 function unrecorded(scenario: Scenario, variant: number): string[] {
   const { kafka } = scenario.variants[variant]
-  const { workload, behavior, producer } = compile(scenario, variant)
+  const { workload, behavior, producer, controllers } = compile(scenario, variant)
   const { faults, latency, service, nodes } = worldOf(scenario, variant)
   const kinds = faults.flatMap(({ on, node, kind }) => (on && node < nodes.length ? kind : []))
   const recordedMode = recordedModes[minorOf(lastPatchOf(kafka))]
@@ -41,8 +41,12 @@ function unrecorded(scenario: Scenario, variant: number): string[] {
     workload.consumers > 0 && behavior.mode === 'ZooKeeper' && 'consumers with ZooKeeper',
     kinds.includes('rolling restart') && 'a whole rolling restart',
     kinds.some((kind) => isZoneFault({ kind })) && 'the failure of a zone',
-    kinds.some((kind) => !isClusterFault(kind) && !isZoneFault({ kind }) && !isConsumerFault(kind)) &&
-      'a fault that only the producer sees',
+    controllers?.outages.some(({ index }) => isControllerFault(faults[index])) === true &&
+      'the failure of a separate controller',
+    kinds.some(
+      (kind) =>
+        !isClusterFault(kind) && !isZoneFault({ kind }) && !isControllerFault({ kind }) && !isConsumerFault(kind),
+    ) && 'a fault that only the producer sees',
   ]
   return facts.filter((fact) => fact !== false)
 }

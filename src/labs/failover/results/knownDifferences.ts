@@ -9,7 +9,8 @@ import type { FailoverRun } from './failoverRun.ts'
 
 export function knownDifferencesOf(scenario: Scenario, { trace, input }: FailoverRun, variant: number): string[] {
   const assignor = String(scenario.variants[variant].config.cluster?.['partition.assignment.strategy'])
-  const failsInTurn = input.workload.combinedNodes && new Set(input.faults.map(({ at }) => at)).size > 1
+  const ofControllers = input.workload.combinedNodes ? input.faults : (input.controllers?.outages ?? [])
+  const failsInTurn = new Set(ofControllers.map(({ at }) => at)).size > 1
   return [
     failsInTurn &&
       regainsMajority(trace) &&

@@ -6,9 +6,8 @@ import { type FaultRemark, noEffect, remarksOn } from '../../../base/scenario/fa
 import type { Fault } from '../../../base/scenario/faults.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { isOfNewConnections, lacksNewConnection, noNewConnection } from '../../../models/client/results/unmetFaults.ts'
-import { isConsumerFault } from '../consumerFaults.ts'
 import { isClusterFault } from '../faults.ts'
-import { faultsOfBroker } from '../scenario/zones.ts'
+import { brokerFaultsOf, faultsOfBroker } from '../scenario/zones.ts'
 import { PROCESS } from '../trace/events.ts'
 
 export function unmetFaults(trace: Trace, scenario: Scenario): FaultRemark[] {
@@ -20,7 +19,7 @@ export function unmetFaults(trace: Trace, scenario: Scenario): FaultRemark[] {
     )
     return row === undefined ? 'running' : wordAt(trace, row, 'state')
   }
-  const endsConnections = faults.some(({ on, kind }) => on && !isConsumerFault(kind) && !isOfNewConnections(kind))
+  const endsConnections = brokerFaultsOf(scenario).some(({ on, kind }) => on && !isOfNewConnections(kind))
   return remarksOn(faults, (fault) => {
     const { on, kind, node, at } = fault
     if (!on || node >= nodes.length || at > trace.until) return undefined

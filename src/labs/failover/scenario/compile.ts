@@ -1,6 +1,7 @@
 // Compiles a variant into the input of a run: the producer, the settings in force and the faults of the cluster.
 
 import { arrayOf } from '../../../base/core/arrays.ts'
+import { instant, NEVER } from '../../../base/core/time.ts'
 import { type EffectiveSettings, effectiveSettings } from '../../../base/kafka/settings/effective.ts'
 import { DEFAULT_IDLE_LIMIT } from '../../../base/scenario/faults.ts'
 import { limits } from '../../../base/scenario/limits.ts'
@@ -10,6 +11,7 @@ import { producerBehaviorOf } from '../../../models/client/behavior/resolveProdu
 import { compileClient } from '../../../models/client/compile/client.ts'
 import { withRandomness } from '../../../models/client/compile/compile.ts'
 import { compileProducer } from '../../../models/client/compile/producer.ts'
+import type { FaultRow } from '../../../models/client/compile/world.ts'
 import { isTrue } from '../../../models/client/scenario/settings.ts'
 import type { ProduceWorkload } from '../../../models/client/scenario/types.ts'
 import type { ClusterBehavior } from '../behavior/behavior.ts'
@@ -21,7 +23,7 @@ import { keys } from './settingKeys.ts'
 import { failoverOf } from './types.ts'
 import type { ClusterConfig, FailoverInput } from './world.ts'
 import { requestTimeOf } from './world.ts'
-import { assignmentsOf, controllersOf, faultsByBroker } from './zones.ts'
+import { assignmentsOf, controllersOf, faultsByBroker, isControllerFault } from './zones.ts'
 
 /** Of all variants together. With their records and logs, this many rows fit into 1 GB. */
 const MAX_ROWS = 6_000_000
@@ -38,9 +40,12 @@ export function compile(scenario: Scenario, variant: number, rowLimit: number = 
   const partitions = scale.partitions.length
   const recordEvery = scale.recordInterval * real.producers * (partitions / real.partitions)
   const workload = { ...real, partitions, consumers: scale.consumers.length, recordEvery }
-  const { recordSize, zones, tickTime, oneThread } = workload
+  const { recordSize, tickTime, oneThread } = workload
   const spec = variantOf(scenario, variant)
   const setting = effectiveSettings(spec, 'cluster')
+  const behavior = { ...releaseBehavior(spec.kafka), ...spec.knobs }
+  const controllers = behavior.mode === 'KRaft' ? controllersOf(workload, faults, brokers) : undefined
+  const ofControllers = (controllers?.outages ?? []).filter(({ index }) => isControllerFault(faults[index]))
   const produce: ProduceWorkload = {
     kind: 'produce',
     partitions: partitions * scale.queues,
@@ -51,17 +56,29 @@ export function compile(scenario: Scenario, variant: number, rowLimit: number = 
   }
   const ofClient = withWorld(scenario, {
     workload: produce,
-    faults: faultsByBroker(faults, brokers, zones),
+    faults: faultsByBroker(faults, brokers, workload, behavior.mode),
     service: Math.max(scenario.world.service, 1),
   })
   const world = worldOf(ofClient, variant)
   const ownRows = Math.min(rowLimit, Math.floor(MAX_ROWS / scenario.variants.length))
+  const compiled = compileClient(ofClient, variant, setting, ownRows)
+  const controllerRows = ofControllers
+    .filter(({ at }) => at <= compiled.until)
+    .map(
+      ({ index, at, until, endsProcess }): FaultRow => ({
+        at: instant(at),
+        until: until < Infinity ? instant(until) : NEVER,
+        host: undefined,
+        what: endsProcess ? 'kill controller' : 'cut controller',
+        index,
+      }),
+    )
   const client = {
     cluster: { lab: scenario.lab },
     skippedDraws: scale.isReduced ? ('certain' as const) : undefined,
-    ...compileClient(ofClient, variant, setting, ownRows),
+    ...compiled,
+    faults: [...compiled.faults, ...controllerRows],
   }
-  const behavior = { ...releaseBehavior(spec.kafka), ...spec.knobs }
   const config = configOf(setting, behavior, tickTime)
   const producer = {
     ...(partitions < real.partitions && {
@@ -77,7 +94,7 @@ export function compile(scenario: Scenario, variant: number, rowLimit: number = 
   const load = {
     ...{ workload, producer, assignments },
     faults: world.faults,
-    otherFaults: ofConsumers,
+    otherFaults: [...ofConsumers, ...ofControllers.map(({ index }) => faults[index])],
     requestTime: requestTimeOf({ world: client, latency, config, assignments }, 2 * latency, service),
     idleLimit: Math.min(client.config.maxIdle ?? Infinity, ...idleLimits),
   }
@@ -89,7 +106,7 @@ export function compile(scenario: Scenario, variant: number, rowLimit: number = 
     firstRecordAt: 0,
     latency,
     assignments,
-    controllers: behavior.mode === 'KRaft' ? controllersOf(workload, faults, brokers) : undefined,
+    controllers,
     config,
     behavior,
     brokers: [...world.nodes.keys()],

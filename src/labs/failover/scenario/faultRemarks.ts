@@ -13,9 +13,17 @@ import {
 import type { Fault } from '../../../base/scenario/faults.ts'
 import { endOf, type Scenario } from '../../../base/scenario/scenario.ts'
 import { remarkOnConsumerFault } from '../../../models/group/scenario/faultRemarks.ts'
+import { modeOf } from '../behavior/releases.ts'
 import { groupKinds, isConsumerFault } from '../consumerFaults.ts'
-import { failoverOf, zoneNames } from './types.ts'
-import { assignmentsOf, faultsOfBroker, isZoneFault } from './zones.ts'
+import { CONTROLLERS, failoverOf, zoneNames } from './types.ts'
+import {
+  assignmentsOf,
+  brokerFaultsOf,
+  controllersOf,
+  faultsOfBroker,
+  isControllerFault,
+  isZoneFault,
+} from './zones.ts'
 
 export function faultRemarks(scenario: Scenario): FaultRemark[] {
   const { faults } = scenario.world
@@ -28,7 +36,8 @@ export function faultRemarks(scenario: Scenario): FaultRemark[] {
   return remarksOn(faults, (fault, index) => {
     if (isConsumerFault(fault.kind))
       return remarkOnConsumerFault(ofConsumers[index], ofConsumers, consumers, endOf(scenario))
-    const own = isZoneFault(fault) ? remarkOnZone(fault, scenario) : remarkOnBroker(fault, scenario)
+    const remarkOn = isZoneFault(fault) ? remarkOnZone : remarkOnBroker
+    const own = isControllerFault(fault) ? remarkOnController(index, scenario) : remarkOn(fault, scenario)
     return own?.noEffect ? own : (lateFaultRemark(fault.at, endOf(scenario)) ?? own)
   })
 }
@@ -39,17 +48,41 @@ function remarkOnZone({ zone = 'A' }: Fault, scenario: Scenario): RemarkText | u
   return zones === 1 ? { text: 'The cluster has 1 zone, so all brokers fail.' } : undefined
 }
 
+function remarkOnController(index: number, scenario: Scenario): RemarkText | undefined {
+  const { faults, nodes } = scenario.world
+  const modes = scenario.variants.map(modeOf)
+  if (!modes.includes('KRaft'))
+    return noEffect('a cluster with ZooKeeper has no KRaft controllers', 'Use KRaft, or remove the fault.')
+  const workload = failoverOf(scenario)
+  const ofBroker = brokerFaultsOf(scenario)[index]
+  if (workload.combinedNodes && ofBroker.node >= nodes.length)
+    return noEffect(
+      `with fewer than ${CONTROLLERS} combined nodes, there is only 1 controller`,
+      'Choose controller 1, or add brokers.',
+    )
+  const enabled = faults.map((fault, n) => (n === index ? { ...fault, on: true } : fault))
+  const outages = controllersOf(workload, enabled, nodes.length)?.outages ?? []
+  const own = outages.find((each) => each.index === index)
+  const isDown = own
+    ? outages.some(
+        ({ controller, endsProcess, at, until }) =>
+          controller === own.controller && endsProcess && at < own.at && own.until <= until,
+      )
+    : staysDown(ofBroker, scenario)
+  if (isDown) return alreadyDown('the controller', ofBroker.at)
+  return modes.includes('ZooKeeper') ? { text: 'This fault has no effect in a variant with ZooKeeper.' } : undefined
+}
+
+const alreadyDown = (name: string, at: number): RemarkText =>
+  noEffect(`${name} is already down at ${formatPreciseDuration(at)}`, 'Move or remove one of the faults.')
+
 function remarkOnBroker(fault: Fault, scenario: Scenario): RemarkText | undefined {
   const { nodes } = scenario.world
   const { kind, node } = fault
   if (node >= nodes.length) return noTarget(`broker ${node + 1}`, formatCount(nodes.length, 'broker'))
   if (kind === 'rolling restart') return undefined
   const { name } = nodes[node]
-  if (staysDown(fault, scenario))
-    return noEffect(
-      `${name} is already down at ${formatPreciseDuration(fault.at)}`,
-      'Move or remove one of the faults.',
-    )
+  if (staysDown(fault, scenario)) return alreadyDown(name, fault.at)
   if ((kind === 'shut down' || kind === 'restart') && staysSilent(fault, scenario))
     return noEffect(`${name} is already paused or cut off, and stays so`, 'Give the other fault an end.')
   const workload = failoverOf(scenario)

@@ -6,7 +6,7 @@ import type { Scenario, Variant } from '../../../base/scenario/scenario.ts'
 import type { Mode } from '../behavior/behavior.ts'
 import { modeOf, modesOf } from '../behavior/releases.ts'
 import { failoverOf, failoverWorkload, hasConsumers } from './types.ts'
-import { isZoneFault } from './zones.ts'
+import { isControllerFault, isZoneFault } from './zones.ts'
 
 /** The release's own mode needs no switch. */
 function withMode({ knobs: { mode: _, ...others } = {}, ...variant }: Variant, mode: Mode): Variant {
@@ -30,7 +30,9 @@ const mode: Input = {
 
 export function failoverInputs(scenario: Scenario): Input[] {
   const hasZooKeeper = scenario.variants.some((variant) => modeOf(variant) === 'ZooKeeper')
-  const canElect = failoverOf(scenario).combinedNodes || scenario.world.faults.some(isZoneFault)
+  const canElect =
+    failoverOf(scenario).combinedNodes ||
+    scenario.world.faults.some((fault) => isZoneFault(fault) || isControllerFault(fault))
   const unused = [
     ...(hasZooKeeper ? [] : ['tickTime']),
     ...(hasConsumers(scenario) ? [] : ['coordinator', 'timePerRecord', 'loadTime']),

@@ -104,11 +104,15 @@ function describePlacement(scenario: Scenario): string[] {
     const listed = names.length > MAX_LISTED ? `${names.length} brokers, from ${names[0]} on` : formatList(names)
     return `Zone ${zone} has ${listed || 'no broker'}.`
   }
+  const placeOf = (index: number): string => {
+    if (combinedNodes) return `on ${nodes[index].name}`
+    return zones > 1 ? `in zone ${zoneOf(index, zones)}` : `controller ${index + 1}`
+  }
   const [least, most] = [electionTime, electionTime + electionSpread].map(formatPreciseDuration)
   return [
     zones > 1 && zoneNames.slice(0, zones).map(inZone).join(' '),
     controllers &&
-      `The active KRaft controller is ${combinedNodes ? `on ${nodes[controllers.active].name}` : `in zone ${zoneOf(controllers.active, zones)}`}. ${controllers.count > 1 ? `An election takes ${least} to ${most}` : 'It is the only one, so it needs no election'}.`,
+      `The active KRaft controller is ${placeOf(controllers.active)}. ${controllers.count > 1 ? `An election takes ${least} to ${most}` : 'It is the only one, so it needs no election'}.`,
   ].flatMap((sentence) => sentence || [])
 }
 

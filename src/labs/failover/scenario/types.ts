@@ -135,7 +135,7 @@ export const failoverFields = {
   }),
   combinedNodes: flag({
     label: 'Combined nodes',
-    help: 'The first 3 brokers are also the KRaft controllers. With fewer brokers, the first one is. Separate controllers fail only with their zone.',
+    help: 'The first 3 brokers are also the KRaft controllers. With fewer brokers, the first one is.',
     omit: false,
   }),
   activeController: count({

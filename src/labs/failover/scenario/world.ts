@@ -37,7 +37,7 @@ export type ClusterFault = KindValues & {
 export type Controllers = {
   readonly count: number
   readonly active: number
-  /** Of separate controllers. `index` is that of the fault. */
+  /** Of separate controllers. `index` is that of the fault, which is a zone's or a controller's. */
   readonly outages: readonly (Pick<ClusterFault, 'index' | 'at' | 'until'> & {
     readonly controller: number
     readonly endsProcess: boolean
@@ -138,3 +138,7 @@ export function requestTimeOf(
 /** The replicas of the topic's partitions, and then those of the offsets partition. */
 export const allAssignmentsOf = ({ assignments, group }: FailoverInput): FailoverInput['assignments'] =>
   group ? [...assignments, group.offsetsReplicas] : assignments
+
+/** The last time at which a fault of a broker or a controller starts or ends. */
+export const faultsEndIn = ({ faults, controllers }: FailoverInput): number =>
+  Math.max(0, ...[...faults, ...(controllers?.outages ?? [])].map(({ at, until }) => (until < Infinity ? until : at)))

@@ -1,19 +1,26 @@
-// Places brokers, replicas and controllers in zones, and turns the fault of a zone into those of its members.
+// Places brokers, replicas and controllers in zones, and turns the fault of a zone or a controller into those of brokers.
 
 import { arrayOf } from '../../../base/core/arrays.ts'
 import type { Fault } from '../../../base/scenario/faults.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
+import type { Mode } from '../behavior/behavior.ts'
+import { modeOf } from '../behavior/releases.ts'
 import { isConsumerFault } from '../consumerFaults.ts'
 import { CONTROLLERS, type CompleteFailover, failoverOf, zoneNames } from './types.ts'
 import type { Controllers } from './world.ts'
 
-/** What the fault of a zone does to each of its brokers. */
+/** What the fault of a zone or a controller does to each process that it affects. */
 const brokerKinds = new Map([
   ['stop zone', 'kill'],
   ['cut zone', 'black hole'],
+  ['kill controller', 'kill'],
+  ['cut controller', 'black hole'],
 ])
 
-export const isZoneFault = ({ kind }: Pick<Fault, 'kind'>): boolean => brokerKinds.has(kind)
+export const isZoneFault = ({ kind }: Pick<Fault, 'kind'>): boolean => kind === 'stop zone' || kind === 'cut zone'
+
+export const isControllerFault = ({ kind }: Pick<Fault, 'kind'>): boolean =>
+  kind === 'kill controller' || kind === 'cut controller'
 
 /** Of a broker, a controller or a consumer, by its index. */
 export const zoneOf = (index: number, zones: number): string => zoneNames[index % zones]
@@ -33,13 +40,31 @@ export function assignmentsOf({ partitions, replicas, zones }: CompleteFailover,
   return arrayOf(partitions, (partition) => byLeader[partition % brokers])
 }
 
+const controllerCountOf = ({ combinedNodes }: CompleteFailover, brokers: number): number =>
+  combinedNodes && brokers < CONTROLLERS ? 1 : CONTROLLERS
+
+/** The index of the controller with a number. Without one, of the controller that is active at the start. */
+const controllerIndexOf = (number: number | undefined, workload: CompleteFailover, brokers: number): number =>
+  (number ?? Math.min(workload.activeController, controllerCountOf(workload, brokers))) - 1
+
 /** Each fault keeps its index. The further brokers of a zone get faults at the end of the list. */
-export function faultsByBroker(faults: readonly Fault[], brokers: number, zones: number): readonly Fault[] {
+export function faultsByBroker(
+  faults: readonly Fault[],
+  brokers: number,
+  workload: CompleteFailover,
+  mode: Mode,
+): readonly Fault[] {
+  const combined = mode === 'KRaft' && workload.combinedNodes ? controllerCountOf(workload, brokers) : 0
+  // The fault of a missing broker has no effect, even if a variant turns it on.
+  const ofNoBroker = (fault: Fault): Fault => ({ ...fault, node: brokers, on: false })
   const parts = faults.map((fault): Fault[] => {
     const kind = brokerKinds.get(fault.kind)
-    // The fault of a missing broker has no effect, even if a variant turns it on.
-    if (!kind) return [isConsumerFault(fault.kind) ? { ...fault, node: brokers, on: false } : fault]
-    const [first = brokers, ...others] = membersOf(fault, brokers, zones)
+    if (!kind) return [isConsumerFault(fault.kind) ? ofNoBroker(fault) : fault]
+    if (isControllerFault(fault)) {
+      const node = controllerIndexOf(fault.controller, workload, brokers)
+      return [node < combined ? { ...fault, kind, node } : ofNoBroker(fault)]
+    }
+    const [first = brokers, ...others] = membersOf(fault, brokers, workload.zones)
     return [first, ...others].map((node) => ({ ...fault, kind, node }))
   })
   return [...parts.map(([first]) => first), ...parts.flatMap((all) => all.slice(1))]
@@ -51,20 +76,31 @@ export function controllersOf(
   faults: readonly Fault[],
   brokers: number,
 ): Controllers | undefined {
-  const { combinedNodes, activeController, zones } = workload
-  const count = combinedNodes && brokers < CONTROLLERS ? 1 : CONTROLLERS
+  const { combinedNodes, zones } = workload
+  const count = controllerCountOf(workload, brokers)
   const outages = faults.flatMap((fault, index) => {
-    const { on, at, until = Infinity, kind } = fault
-    const members = on && isZoneFault(fault) && !combinedNodes ? membersOf(fault, count, zones) : []
-    return members.map((controller) => ({ controller, index, at, until, endsProcess: kind === 'stop zone' }))
+    const { on, at, until = Infinity } = fault
+    const kind = brokerKinds.get(fault.kind)
+    if (!on || !kind || combinedNodes) return []
+    const members = isZoneFault(fault)
+      ? membersOf(fault, count, zones)
+      : [controllerIndexOf(fault.controller, workload, brokers)]
+    return members.map((controller) => ({ controller, index, at, until, endsProcess: kind === 'kill' }))
   })
   return combinedNodes || outages.length > 0
-    ? { count, active: Math.min(activeController, count) - 1, outages }
+    ? { count, active: controllerIndexOf(undefined, workload, brokers), outages }
     : undefined
 }
 
-/** The faults that are on for a broker, with those of its zone. */
-export const faultsOfBroker = (scenario: Scenario, broker: number): Fault[] =>
-  faultsByBroker(scenario.world.faults, scenario.world.nodes.length, failoverOf(scenario).zones).filter(
-    ({ on, node }) => on && node === broker,
+/** The result of `faultsByBroker` for a scenario. It counts as KRaft if any variant has that mode. */
+export const brokerFaultsOf = (scenario: Scenario): readonly Fault[] =>
+  faultsByBroker(
+    scenario.world.faults,
+    scenario.world.nodes.length,
+    failoverOf(scenario),
+    scenario.variants.some((variant) => modeOf(variant) === 'KRaft') ? 'KRaft' : 'ZooKeeper',
   )
+
+/** The faults that are on for a broker, with those of its zone and its controller. */
+export const faultsOfBroker = (scenario: Scenario, broker: number): Fault[] =>
+  brokerFaultsOf(scenario).filter(({ on, node }) => on && node === broker)

@@ -5,7 +5,7 @@ import { instant } from '../../../base/core/time.ts'
 import { FETCH_WAIT_MAX } from '../../../base/kafka/settings/settings.ts'
 import type { PollingClient } from '../../../models/client/simulation/client/pollingClient.ts'
 import type { Producer } from '../../../models/client/simulation/producer/producer.ts'
-import { type FailoverInput, usualWaitOf } from '../scenario/world.ts'
+import { type FailoverInput, faultsEndIn, usualWaitOf } from '../scenario/world.ts'
 import type { Cluster } from './cluster.ts'
 import { type Context, nextTick } from './context.ts'
 
@@ -26,7 +26,7 @@ function canBeSteady(input: FailoverInput): boolean {
     producer.config.acknowledged &&
     !input.steps &&
     Number.isInteger(workload.recordEvery) &&
-    faults.length === world.faults.length &&
+    faults.length === world.faults.filter(({ host }) => host !== undefined).length &&
     wait <
       Math.min(
         workload.recordEvery / workload.partitions,
@@ -62,5 +62,5 @@ export function endWhenSteady({ context, cluster, client, producer }: Parts, onE
     }
     previous = { state, rows }
   })
-  checkAfter(Math.max(0, ...input.faults.map(({ at, until }) => (until < Infinity ? until : at))))
+  checkAfter(faultsEndIn(input))
 }

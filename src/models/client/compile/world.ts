@@ -2,11 +2,11 @@
 // inputs that only recordings need never appear in links. All times are in ms of simulated time.
 
 import type { Instant, Ms } from '../../../base/core/time.ts'
+import type { Word } from '../../../base/core/trace/words.ts'
 import type { KernelTimers } from '../../../base/kafka/kernel/types.ts'
 import type { Fault } from '../../../base/scenario/faults.ts'
 import type { ClientBehavior, LegacyBehavior } from '../behavior/connections.ts'
 import type { ProducerBehavior } from '../behavior/producer.ts'
-import type { ClientFaultKind } from '../faults.ts'
 import type { ConsumerMethod } from '../scenario/consumerMethods.ts'
 import type { TcpMessage } from '../scenario/types.ts'
 
@@ -134,8 +134,9 @@ export type MessageLoss = {
 export type FaultRow = {
   readonly at: Instant
   readonly until: Instant
-  readonly host: number
-  readonly what: ClientFaultKind
+  /** Undefined for a fault of a cluster's controller. */
+  readonly host: number | undefined
+  readonly what: Word
   readonly index: number
 }
 

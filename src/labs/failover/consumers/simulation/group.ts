@@ -12,6 +12,7 @@ import { emptyOffsets, seededDraws, startGroup } from '../../../../models/group/
 import { Timers } from '../../../../models/group/simulation/timers.ts'
 import { ACTIVITY, COORDINATOR_SUBJECT } from '../../../../models/group/trace/events.ts'
 import type { GroupInput } from '../../scenario/world.ts'
+import { faultsEndIn } from '../../scenario/world.ts'
 import type { Cluster } from '../../simulation/cluster.ts'
 import type { BrokerProcess } from '../../simulation/process.ts'
 import { simulateFailover } from '../../simulation/simulation.ts'
@@ -87,7 +88,8 @@ export class ClusterGroup implements ClusterGroupContext {
     const { coordinator, offsetsPartition, world, cluster } = this
     const faultsEndAt = Math.max(
       0,
-      ...[...world.faults, ...cluster.context.input.faults].map(({ at, until }) => (until < Infinity ? until : at)),
+      faultsEndIn(cluster.context.input),
+      ...world.faults.map(({ at, until }) => (until < Infinity ? until : at)),
     )
     const changedAt = Math.max(faultsEndAt, offsetsPartition.loadedAt) + world.latency
     const isPending = ({ self, coordinator: { broker } }: ConsumerClient): boolean =>

@@ -186,6 +186,7 @@ export class Hosts {
   }
 
   private subjectOf({ what, host }: FaultRow): number {
+    if (host === undefined) return this.tracing.writer.subjects.findIndex(({ kind }) => kind === 'controller')
     return faultTargetOf(what) ? RUN_SUBJECT : this.tracing.broker(host)
   }
 

@@ -1,0 +1,111 @@
+import { expect, test } from 'vitest'
+import { runToEnd } from '../../../src/base/core/engine/simulation.ts'
+import { FAULT } from '../../../src/base/core/trace/eventKinds.ts'
+import { rowsOfKind, subjectAt, timeOfRow } from '../../../src/base/core/trace/trace.ts'
+import { describeFault } from '../../../src/base/scenario/faultTexts.ts'
+import { realFailover } from '../../../src/entry/cli/confirm/failover.ts'
+import { obstaclesOf } from '../../../src/entry/cli/confirm/obstacles.ts'
+import { fromLink, toLink } from '../../../src/entry/library/index.ts'
+import { model } from '../../../src/labs/failover/model.ts'
+import { controllerStatesOf } from '../../../src/labs/failover/results/controllerStates.ts'
+import { failoverInputs } from '../../../src/labs/failover/scenario/inputs.ts'
+import { simulateFailover } from '../../../src/labs/failover/simulation/simulation.ts'
+import { QUORUM } from '../../../src/labs/failover/trace/events.ts'
+import { fault, read, run } from './run.ts'
+
+const ELECTION = { electionTime: 2000, electionSpread: 0 }
+const kill = (fields = {}) => ({ kind: 'kill controller', at: 5000, ...fields })
+const cut = (fields = {}) => ({ kind: 'cut controller', at: 5000, ...fields })
+const scenarioOf = (setup) => read(setup).scenario
+
+// biome-ignore format: a case is one line.
+test.each([
+  ['the active one is killed', {}, [kill()], '5000 election, 7000 controller 2'],
+  ['another one is active at the start', { activeController: 3 }, [kill()], '5000 election, 7000 controller 1'],
+  ['a standby is killed', {}, [kill({ controller: 2 })], ''],
+  ['the active one is back before the election', {}, [cut({ until: 6000 })], '5000 election, 6000 controller 1'],
+  ['2 are killed, and 1 restarts', {}, [kill({ until: 20_000 }), kill({ controller: 3 })], '5000 no majority, 23000 election, 25000 controller 1'],
+  ['a combined node is cut off', { combinedNodes: true, activeController: 2 }, [cut()], '5000 election, 7000 on broker 1'],
+])('the controllers if %s', (_, workload, faults, expected) => {
+  const states = controllerStatesOf(run({ workload: { ...ELECTION, ...workload }, faults }))
+  expect(states.slice(1).map(({ at, label }) => `${at} ${label}`).join(', ')).toBe(expected)
+})
+
+test('writes continue without a controller', () => {
+  const { outages, values } = run({ faults: [kill()] })
+  expect([outages.length, values.expired]).toEqual([0, 0])
+})
+
+test('a broker that is killed with the controller is fenced a whole session after the election', () => {
+  const { sessions, trace, scenario, readings } = run({ workload: ELECTION, faults: [fault('kill', 0, 5000), kill()] })
+  expect(sessions('fenced')).toEqual([16_001])
+  expect(rowsOfKind(trace, FAULT).map((row) => subjectAt(trace, row).kind)).toEqual(['broker', 'controller'])
+  const causes = model.events.causes(trace, readings.outage.row, scenario, 0)
+  expect(causes.map(({ row }) => model.events.sentence(trace, row))).toContain('A controller is killed.')
+})
+
+test.each([
+  [kill({ controller: 2, until: 20_000 }), fault('kill', 1, 5000, 20_000)],
+  [cut(), fault('black hole', 0, 5000)],
+])('with combined nodes, %o is the fault of that node', (ofController, ofBroker) => {
+  const [a, b] = [ofController, ofBroker].map((each) => run({ workload: { combinedNodes: true }, faults: [each] }))
+  expect(a.trace.digest).toBe(b.trace.digest)
+})
+
+test.each([false, true])('with ZooKeeper and combinedNodes=%s, the fault changes nothing', (combinedNodes) => {
+  const [a, b] = [[kill()], []].map((faults) => run({ kafka: '2.8', workload: { combinedNodes }, faults }))
+  expect(a.trace.digest).toBe(b.trace.digest)
+})
+
+// biome-ignore format: a case is one line.
+test.each([
+  [{ kafka: '2.8', faults: [kill()] }, 'a cluster with ZooKeeper has no KRaft controllers'],
+  [{ nodes: 2, workload: { combinedNodes: true, replicas: 2 }, faults: [kill({ controller: 2 })] }, 'with fewer than 3 combined nodes, there is only 1 controller'],
+  [{ faults: [kill({ controller: 1, at: 1000 }), cut()] }, 'the controller is already down at 5 s'],
+  [{ workload: { combinedNodes: true }, faults: [fault('kill', 0, 1000), cut()] }, 'the controller is already down at 5 s'],
+  [{ faults: [kill({ controller: 2, at: 1000 }), cut()] }, undefined],
+])('why a fault has no effect, case %#', (setup, because) =>
+  expect(model.faultRemarks(scenarioOf(setup)).at(-1)?.noEffect?.because).toBe(because))
+
+test('a fault names its controller, and makes the election an input', () => {
+  const scenario = scenarioOf({ faults: [kill(), cut({ controller: 2, until: 9000 })] })
+  const { faults, nodes } = scenario.world
+  expect(faults.map((each) => describeFault(each, nodes, 'failover'))).toEqual([
+    'the active controller is killed at 5 s',
+    'controller 2 drops all packets from 5 s to 9 s',
+  ])
+  expect(failoverInputs(scenario).map(({ id }) => id)).toEqual(
+    expect.arrayContaining(['activeController', 'electionTime']),
+  )
+  expect(read({ faults: [kill({ controller: 4 })] }).problems[0].path).toBe('world.faults.0.controller')
+})
+
+test('a real run kills a separate controller, but cannot drop its packets', () => {
+  const [killed, cutOff] = [kill({ until: 9000 }), cut()].map((each) => {
+    const scenario = scenarioOf({ latency: 1, service: 1, workload: { activeController: 2 }, faults: [each] })
+    const plan = realFailover.planOf(scenario, 0, 30_000)
+    return { plan, obstacles: obstaclesOf(scenario, 0, realFailover, plan, '4.4.0') }
+  })
+  expect(killed.plan.controllers).toEqual({ count: 3, active: 1, areCombined: false })
+  expect(killed.plan.steps).toEqual([
+    { at: 5000, process: 'controller-1', does: 'SIGKILL' },
+    { at: 9000, process: 'controller-1', does: 'start' },
+  ])
+  expect(killed.obstacles).toEqual([])
+  expect(cutOff.obstacles).toEqual([
+    expect.stringContaining('"the active controller drops all packets from 5 s" needs root'),
+  ])
+})
+
+test('a run ends early only after the fault of a controller', () => {
+  const scenario = scenarioOf({ until: 300_000, faults: [kill({ at: 60_000 })] })
+  const input = model.compile(scenario, 0)
+  const { trace } = runToEnd(simulateFailover(input, scenario.until, true))
+  expect(rowsOfKind(trace, QUORUM)).toHaveLength(2)
+  expect(timeOfRow(trace, trace.rows - 1)).toBeLessThan(80_000)
+})
+
+test('a link keeps the controller', () => {
+  const scenario = scenarioOf({ faults: [kill(), cut({ controller: 3, until: 9000 })] })
+  expect(fromLink(toLink(scenario)).world.faults).toEqual(scenario.world.faults)
+})
