@@ -72,6 +72,12 @@ class VariantWork {
     }
     const unmet = yield* unmetOf(set, this.after)
     this.found = { unmet, advice: adviceOfSet(set, this.system, before, this.after) }
+    // A row that fails as it is needs no more proof.
+    for (const [row, test] of before.entries()) {
+      if (test.statusFor() !== 'fails') continue
+      yield* runJobs(test.repeat(set.probes[row]))
+      test.isFinal = true
+    }
     yield* together(before.map((test, row) => test.finish(set.probes[row])))
     this.found = { unmet, advice: adviceOfSet(set, this.system, before, this.after) }
   }
