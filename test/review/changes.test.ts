@@ -1,0 +1,80 @@
+import { expect, test } from 'vitest'
+import { perform } from '../../src/analysis/results/runScenario.ts'
+import { readReview } from '../../src/analysis/review/question.ts'
+import { reviewOf } from '../../src/analysis/review/review.ts'
+import { failureScenarioOf } from '../../src/analysis/review/rowTest.ts'
+import { changesAsText, headlineOf, statusOfReview, verdictOf } from '../../src/analysis/review/words.ts'
+import { toPlainText } from '../../src/base/core/text/richText.ts'
+import { parse, verify } from '../../src/entry/library/index.ts'
+import { failureIds } from '../../src/labs/failover/review/failures.ts'
+
+const TIMEOUT = 240_000
+
+function reviewWith({ rows, config = {}, workload = {}, ...rest }, onProgress) {
+  const system = parse({
+    lab: 'failover',
+    title: 'Orders',
+    world: { nodes: 3, workload: { partitions: 1, recordEvery: 500, ...workload } },
+    variants: [{ kafka: '3.9', config }],
+    review: { without: failureIds.filter((id) => !rows.includes(id)) },
+    ...rest,
+  })
+  return perform(reviewOf(readReview(system), onProgress))
+}
+const verdictsOf = (rows) => Object.fromEntries(rows.map((row) => [row.failure.id, verdictOf(row)]))
+
+test('the changes hold together, also in a row that only the first of them breaks', { timeout: TIMEOUT }, () => {
+  const steps = []
+  const review = reviewWith(
+    {
+      rows: ['broker-pauses', 'follower-stalls'],
+      config: { acks: 1, 'request.timeout.ms': 10_000, 'delivery.timeout.ms': 30_000 },
+    },
+    (step) => steps.push(step),
+  )
+  const [{ rows, changes, system }] = review.variants
+  expect(verdictsOf(rows)).toEqual({ 'no-failure': 'holds', 'broker-pauses': 'fails', 'follower-stalls': 'holds' })
+  expect(changesAsText(changes)).toMatch(/\nacks=all\n/)
+  expect(changes.advice.map(({ measure }) => measure)).toEqual(['lost', 'failed'])
+  expect(changes.advice.at(-1)).toMatchObject({ note: 'The other changes make it necessary.' })
+  expect(toPlainText(headlineOf(review))).toMatch(
+    /^Orders meets its requirements in 1 of 2 failures, and in all 2 with/,
+  )
+
+  const requirements = ['lost = 0', 'failed = 0']
+  const changed = changes.advice.reduce((before, { apply }) => apply(before, 0), system)
+  for (const row of changes.rows) {
+    expect(verdictOf(row)).toBe('holds')
+    expect(verify(failureScenarioOf(changed, row.failure), { requirements }).holds).toBe(true)
+  }
+  expect(verify(rows[1].scenario).holds).toBe(false)
+  expect(rows[1].timeline.bars[0].waits).not.toEqual([])
+  expect(toPlainText(rows[1].decidedBy)).toBe('acks=1')
+
+  const progress = steps.map((step) => step.progress)
+  expect(progress).toEqual(progress.toSorted((a, b) => a - b))
+  const early = steps.filter(({ activity }) => activity === steps[0].activity)
+  expect(early.flatMap((step) => step.variants[0].rows.map(verdictOf))).not.toContain('holds')
+})
+
+test('what no setting meets gets a change of the design, and no advice', { timeout: TIMEOUT }, () => {
+  const review = reviewWith({ rows: ['broker-crashes'], workload: { replicas: 1 } })
+  const { advice, unmet } = review.variants[0].changes
+  expect([statusOfReview(review), advice]).toEqual(['fails', []])
+  expect(unmet).toMatchObject([{ failure: 'broker-crashes', design: { settings: [{ id: 'replicas', to: 3 }] } }])
+})
+
+test('a requirement that cannot be measured is no all-clear', { timeout: TIMEOUT }, () => {
+  const review = reviewWith({ rows: ['broker-crashes'], requirements: ['readGap <= 30 s'] })
+  expect(statusOfReview(review)).toBe('not tested')
+  expect(review.variants[0].rows[1].problems.join()).toContain('does not apply')
+})
+
+test('a consumer that cannot join its group fails each row', () => {
+  const review = reviewWith({
+    rows: ['broker-crashes'],
+    workload: { consumers: 1 },
+    config: { 'session.timeout.ms': 4000 },
+  })
+  expect([statusOfReview(review), review.runs]).toEqual(['fails', 0])
+})
