@@ -1,8 +1,9 @@
 // Builds what the package contains. Each part is built only if a source is newer. Nothing is written to stdout.
 
 import { execFileSync } from 'node:child_process'
-import { chmodSync } from 'node:fs'
-import { join } from 'node:path'
+import { chmodSync, readdirSync, readFileSync, statSync } from 'node:fs'
+import { join, sep } from 'node:path'
+import { writePageArchive } from './pageArchive.mjs'
 import { builtAt, lastChange, root } from './sources.mjs'
 
 const isCurrent = (output, ...sources) =>
@@ -70,4 +71,16 @@ export async function buildLib() {
   chmodSync(join(root, 'lib/cli.js'), 0o755)
   const tsc = ['node_modules/typescript/bin/tsc', '-p', 'tsconfig.library.json']
   execFileSync(process.execPath, tsc, { cwd: root, stdio: ['ignore', process.stderr, process.stderr] })
+}
+
+/** Packs the files of dist/ that package.json does not list into lib/. Call it after both builds. */
+export function packPage() {
+  if (isCurrent('lib/page.br', 'dist', 'lib/cli.js', 'scripts')) return
+  const listed = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')).files
+  const dist = join(root, 'dist')
+  const paths = readdirSync(dist, { recursive: true })
+    .map((path) => path.replaceAll(sep, '/'))
+    .filter((path) => !listed.includes(`dist/${path}`) && !/(^|\/)\./.test(path) && statSync(join(dist, path)).isFile())
+    .sort()
+  writePageArchive(join(root, 'lib'), new Map(paths.map((path) => [path, readFileSync(join(dist, path))])))
 }

@@ -2,7 +2,8 @@
 // `npm ci` has filled npm's cache.
 
 import { execFileSync, spawn, spawnSync } from 'node:child_process'
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { hash } from 'node:crypto'
+import { mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
@@ -26,7 +27,7 @@ const env = {
 
 /** The stdout of a command. Throws with its stderr if it fails. */
 const output = (cwd: string, command: string, ...args: string[]): string =>
-  execFileSync(command, args, { cwd, env, encoding: 'utf8', stdio: 'pipe', timeout: 240_000 })
+  execFileSync(command, args, { cwd, env, encoding: 'utf8', stdio: 'pipe', timeout: 240_000, maxBuffer: 10_000_000 })
 
 const test = base.extend<{ folder: string }>({
   // biome-ignore lint/correctness/noEmptyPattern: Playwright requires the pattern.
@@ -51,6 +52,20 @@ async function expectCommandAndPage(folder: string, command: string, page: Page)
   } finally {
     server.kill()
   }
+}
+
+/** The package has the page as an archive. */
+function expectWholePage(folder: string, command: string): void {
+  const digestsIn = (page: string): string[] =>
+    readdirSync(page, { recursive: true, encoding: 'utf8' })
+      .filter((path) => statSync(join(page, path)).isFile())
+      .map((path) => `${path} ${hash('sha256', readFileSync(join(page, path)))}`)
+      .sort()
+  output(folder, command, 'site', 'site')
+  expect(digestsIn(join(folder, 'site'))).toEqual(digestsIn(join(root, 'dist')))
+  expect(output(folder, command, 'run', 'two-dead-of-three', '--quick', '--format', 'html')).toContain(
+    'id="packed-assets"',
+  )
 }
 
 function expectLibraryExample(folder: string): void {
@@ -104,6 +119,7 @@ test('the packed file has a working command, page and library, and no sources', 
   expect(readFileSync(join(installed, 'dist/licenses.txt'), 'utf8')).toMatch(/react-dom.*\s+MIT License/)
   expect(readFileSync(join(installed, 'lib/licenses.txt'), 'utf8')).toMatch(/fflate.*\s+MIT License/)
   await expectCommandAndPage(folder, join(folder, 'bin/timeout-lab'), page)
+  expectWholePage(folder, join(folder, 'bin/timeout-lab'))
   expectSameResultWithThreads(folder, join(folder, 'bin/timeout-lab'))
   expectLibraryExample(join(folder, 'lib'))
 })

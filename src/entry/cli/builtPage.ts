@@ -2,20 +2,27 @@
 
 import { existsSync } from 'node:fs'
 import { readFile } from 'node:fs/promises'
-import { join } from 'node:path'
+import { dirname, join } from 'node:path'
 import type { Run } from '../../analysis/results/run.ts'
 import { MANIFEST_FILE, packApplication } from '../../drawing/htmlFile/application.ts'
 import { toHtmlFile } from '../../drawing/htmlFile/htmlFile.ts'
 import type { SvgImage } from '../../drawing/image/svg.ts'
 import { InputError } from './command.ts'
 import { teamAddress } from './pageAddress.ts'
+import { PAGE_ARCHIVE, unpackPage } from './pageArchive.ts'
+
+/** In a checkout, the folder has all files. In an installed package, most are in `packed`, by their path. */
+type BuiltPage = { readonly folder: string; readonly packed: ReadonlyMap<string, Buffer> }
 
 /** This code runs from a bundle, whose folder is next to the built page. Throws an InputError if that is missing. */
-export function pageFolder(): string {
-  const folder = join(import.meta.dirname, '..', 'dist')
-  if (existsSync(join(folder, MANIFEST_FILE))) return folder
+export function builtPage(): BuiltPage {
+  const bundle = import.meta.dirname
+  const folder = join(bundle, '..', 'dist')
+  if (existsSync(join(folder, MANIFEST_FILE))) return { folder, packed: new Map() }
+  const packed = existsSync(join(bundle, PAGE_ARCHIVE)) && unpackPage(bundle)
+  if (packed) return { folder, packed }
   throw new InputError(
-    `The page is missing from ${folder}. Install Timeout Lab again, or use 'npm start' in a checkout.`,
+    `The page in ${dirname(bundle)} is missing or damaged. Install Timeout Lab again, or use 'npm start' in a checkout.`,
   )
 }
 
@@ -24,7 +31,8 @@ export async function htmlFileOf(
   image: SvgImage,
   base: string | undefined,
 ): Promise<string> {
-  const folder = pageFolder()
-  const application = await packApplication((path) => readFile(join(folder, path), 'utf8'), ownRuns)
+  const { folder, packed } = builtPage()
+  const read = async (path: string): Promise<string> => String(packed.get(path) ?? (await readFile(join(folder, path))))
+  const application = await packApplication(read, ownRuns)
   return toHtmlFile({ scenario, image, address: teamAddress(base), application })
 }

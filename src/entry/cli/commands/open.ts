@@ -3,7 +3,7 @@ import type { AddressInfo } from 'node:net'
 import { networkInterfaces } from 'node:os'
 import { allPresets } from '../../../base/scenario/findPreset.ts'
 import { describeOptions, parseArguments } from '../arguments.ts'
-import { pageFolder } from '../builtPage.ts'
+import { builtPage } from '../builtPage.ts'
 import { type Command, EXIT, UsageError } from '../command.ts'
 import { addressFromEnvironment } from '../pageAddress.ts'
 import { readOnlyScenario, SCENARIO_HELP } from '../readScenario.ts'
@@ -33,7 +33,8 @@ export const open: Command = {
       : ''
     const host = values.host?.replace(/^\[(.*)\]$/, '$1')
     if (host?.trim() === '') throw new UsageError('--host needs an address of this computer, or 0.0.0.0 for all.')
-    const server = await serve(pageFolder(), { port, host, teamAddress: addressFromEnvironment() })
+    const { folder, packed } = builtPage()
+    const server = await serve(folder, { packed, port, host, teamAddress: addressFromEnvironment() })
     const [address, ...others] = addressesOf(server.address() as AddressInfo, networkInterfaces()).map(
       (each) => each + fragment,
     )
