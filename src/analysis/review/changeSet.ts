@@ -106,9 +106,14 @@ export class ChangeSet {
     return this.givenUp.get(keyOf(need))
   }
 
-  /** Takes the worst cases of tests of all rows as probes. Returns whether a need fails that was not given up. */
-  learnFrom(tests: readonly RowTest[]): boolean {
-    const failing = this.needs.filter(({ row, requirement }) => tests[row].statusAt(requirement) === 'fails')
+  /** Whether tests of all rows have a failure that the search has not given up on. */
+  hasNewFailure(tests: readonly RowTest[]): boolean {
+    return this.failingInTests(tests).some((need) => !this.givenUp.has(keyOf(need)))
+  }
+
+  /** Takes the worst cases of tests of all rows as probes. */
+  learnFrom(tests: readonly RowTest[]): void {
+    const failing = this.failingInTests(tests)
     for (const [row, test] of tests.entries()) {
       const ofNeeds = failing.flatMap((need) => (need.row === row ? test.tallies[need.requirement].worst : []))
       const usual =
@@ -119,7 +124,10 @@ export class ChangeSet {
         if (!this.probes[row].some((each) => isSameCase(each, { seed, delay, arrangement })))
           this.probes[row].push({ seed, delay, arrangement })
     }
-    return failing.some((need) => !this.givenUp.has(keyOf(need)))
+  }
+
+  private failingInTests(tests: readonly RowTest[]): Need[] {
+    return this.needs.filter(({ row, requirement }) => tests[row].statusAt(requirement) === 'fails')
   }
 
   /** Continues until each need holds in its probes, or is given up. */

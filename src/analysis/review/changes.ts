@@ -53,7 +53,7 @@ export function adviceOfSet(
         [follows && 'The other changes make it necessary.', remedy.noteFor?.(changed)].filter(Boolean).join(' ') ||
         undefined,
       ...(after[need.row].statusAt(need.requirement) === 'holds' && {
-        verified: 'Verified with the other changes in each row.',
+        verified: 'Tested in each row, together with any other change.',
       }),
       costs: [...otherCosts, ...change.costs.filter(({ measures }) => !isMeasured(measures, otherCosts))],
     }

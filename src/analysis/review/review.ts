@@ -1,6 +1,5 @@
 // Runs a review in stages, so that each row has a value early and the slow parts come last.
 
-import { isEqual } from '../../base/core/isEqual.ts'
 import { capitalize } from '../../base/core/text/grammar.ts'
 import { type Experiment, type TrialResult, together } from '../../base/runs/trial.ts'
 import { keyOfTrial } from '../../base/runs/trials.ts'
@@ -14,7 +13,7 @@ import { rejectedClientOf } from '../results/rejectedClient.ts'
 import { variantNamesOf } from '../results/variantNames.ts'
 import { SAMPLE } from '../sweep/findRanges.ts'
 import { runJobs } from '../trials/check.ts'
-import { applyAll, ChangeSet } from './changeSet.ts'
+import { ChangeSet } from './changeSet.ts'
 import { adviceOfSet, unmetOf } from './changes.ts'
 import { addDetails } from './details.ts'
 import type { ReviewQuestion } from './question.ts'
@@ -22,8 +21,8 @@ import { labReviewOf } from './rows.ts'
 import { type RowTest, rowOf, rowTestsOf } from './rowTest.ts'
 import type { Changes, Review, Row, VariantReview } from './types.ts'
 
-/** After this many full tests with changes, what still fails is reported as not met. */
-const MAX_ROUNDS = 3
+/** A full test with changes stops at a new failure, and the search continues. The last one reports it as not met. */
+const MAX_ROUNDS = 5
 /** Progress is reported after this many trials. */
 const CHUNK = 32
 
@@ -41,7 +40,7 @@ type StageName = keyof typeof stages
 class VariantWork {
   readonly system: Scenario
   readonly rejection: string | undefined
-  readonly before: readonly RowTest[]
+  before: readonly RowTest[]
   private after: readonly RowTest[]
   private readonly set: ChangeSet
   private found: Pick<Changes, 'advice' | 'unmet'> | undefined
@@ -59,17 +58,22 @@ class VariantWork {
   }
 
   *search(): Experiment<void> {
-    if (this.set.learnFrom(this.after)) yield* this.searchAgain()
+    this.set.learnFrom(this.after)
+    if (this.set.hasNewFailure(this.after)) yield* this.searchAgain()
   }
 
   /** Tests the changes in full, and then the system as it is. */
   *test(): Experiment<void> {
-    const { set, before } = this
+    const { set } = this
     for (let round = 1; ; round++) {
-      yield* together(this.after.map((test, row) => test.finish(set.probes[row])))
-      if (!set.learnFrom(this.after) || round === MAX_ROUNDS) break
+      const isInVain = (): boolean => round < MAX_ROUNDS && set.hasNewFailure(this.after)
+      yield* unless(isInVain, together(this.after.map((test, row) => test.finish(set.probes[row]))))
+      const isDone = !isInVain()
+      set.learnFrom(this.after)
+      if (isDone) break
       yield* this.searchAgain()
     }
+    const { before } = this
     const unmet = yield* unmetOf(set, this.after)
     this.found = { unmet, advice: adviceOfSet(set, this.system, before, this.after) }
     // A row that fails as it is needs no more proof.
@@ -87,12 +91,19 @@ class VariantWork {
   }
 
   private *searchAgain(): Experiment<void> {
-    const { set, question } = this
-    const { chosen } = set
+    const { set } = this
     yield* set.search()
-    if (isEqual(set.changed, applyAll(this.system, chosen))) return
-    this.after = rowTestsOf(question, set.changed, question.failures[this.index])
-    yield* begin(this.after)
+    if (set.chosen.length > 0 && this.before.some((test) => test.isStopped))
+      this.before = yield* this.begun(this.system)
+    this.after = yield* this.begun(set.changed)
+    if (set.chosen.length === 0) this.before = this.after
+  }
+
+  /** A full test that was stopped cannot continue, so each round has new tests. They cost little, since runs are kept. */
+  private *begun(system: Scenario): Experiment<RowTest[]> {
+    const tests = rowTestsOf(this.question, system, this.question.failures[this.index])
+    yield* begin(tests)
+    return tests
   }
 
   result(): VariantReview {
@@ -121,6 +132,11 @@ class VariantWork {
       leftOut: [...describeUnsimulated(question.system), ...review.leftOutOf(system)],
     }
   }
+}
+
+/** Stops an experiment before its next batch once `isInVain` says so. */
+function* unless(isInVain: () => boolean, experiment: Experiment<unknown>): Experiment<void> {
+  for (let step = experiment.next([]); !step.done && !isInVain(); ) step = experiment.next(yield step.value)
 }
 
 /** The first stages of `verify`, and a timeline for each row. */

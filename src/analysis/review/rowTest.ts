@@ -38,6 +38,7 @@ export class RowTest extends CaseCheck {
   /** By the id of the measure. */
   readonly worst = new Map<string, WorstRun>()
   isFinal = false
+  private isFinishing = false
   details: Pick<Row, 'caveats' | 'timeline' | 'nearMiss' | 'decidedBy'> = { caveats: [] }
 
   /** `required` apply to this row. `system` has 1 variant. */
@@ -88,9 +89,15 @@ export class RowTest extends CaseCheck {
     )
   }
 
+  /** `finish` has begun, and was not run to its end. */
+  get isStopped(): boolean {
+    return this.isFinishing && !this.isFinal
+  }
+
   /** The last stage. A row whose requirements all fail in each run needs no more runs. */
   *finish(hints: readonly Case[] = []): Experiment<void> {
     if (this.isFinal) return
+    this.isFinishing = true
     if (this.required.some((_, n) => this.tallyOf(n).failed < this.runs)) yield* this.testFully([])
     yield* runJobs(this.repeat(hints))
     this.isFinal = true
