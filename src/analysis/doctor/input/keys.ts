@@ -41,6 +41,9 @@ export const isChecked = (key: string): boolean => checked.has(key)
 export const hasKey = (component: ConfigComponent, key: string): boolean =>
   byComponent.get(component)?.has(key) || isOtherKafkaKey(component, key)
 
+/** Tools take it next to the settings of a topic. */
+export const isPartitionCount = (key: string): boolean => /^(num\.)?partitions$/.test(key)
+
 /** Any name of a security setting counts, so that its typos get a suggestion. */
 export const isKafkaKey = (key: string): boolean =>
   /^(ssl|sasl|security)\./.test(key) || configComponents.some((component) => hasKey(component, key))

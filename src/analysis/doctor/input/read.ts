@@ -2,13 +2,13 @@
 
 import { formatCount } from '../../../base/core/text/grammar.ts'
 import { assumed, chosen, type ReadOptions } from './context.ts'
+import { readParts, withHeadings } from './headings.ts'
 import { javaSections } from './java.ts'
 import { libraryOf } from './library.ts'
 import { librdkafkaSections } from './librdkafka/sections.ts'
 import { noteOtherSources } from './otherSources.ts'
 import type { AddNote } from './pair.ts'
 import { unnamedRelease } from './release.ts'
-import { readPairs } from './syntax/detect.ts'
 import { MALFORMED } from './syntax/properties.ts'
 import type { ConfigInput, FileContext, InputNote } from './types.ts'
 
@@ -63,9 +63,10 @@ export function readInput(written: string, options: ReadOptions = {}): ConfigInp
     return unreadable('The file has more than 2 million lines. Use only the part with the Kafka settings.')
   const { note, list } = collectNotes()
   const source = { text, options, note }
-  const { pairs, syntax } = readPairs(source)
-  const library = libraryOf(source, pairs, syntax.value)
+  const { pairs: read, syntax } = readParts(source)
+  const library = libraryOf(source, read, syntax.value)
   if (!library) return { sections: [], context: { ...defaultContext, syntax }, notes: list() }
+  const pairs = withHeadings(source, read, library.value)
   const { sections, kafka } =
     library.value === 'java'
       ? javaSections(source, pairs)

@@ -12,7 +12,7 @@ import { chosen, type Fact, noFramework } from './context.ts'
 import { SAMPLE_KEYS } from './deployment/image.ts'
 import { frameworkDefaults } from './frameworks/defaults.ts'
 import { throughStrimzi } from './frameworks/strimzi.ts'
-import { hasKey, isChecked } from './keys.ts'
+import { hasKey, isChecked, isPartitionCount } from './keys.ts'
 import type { AddNote, Pair, Source } from './pair.ts'
 import { entryOf } from './redact.ts'
 import type { Default, Entry, Ignored, Section } from './types.ts'
@@ -105,9 +105,11 @@ function sectionOf(group: PairGroup, file: FileFacts, { options, note }: Source)
     ...frameworkDefaults(framework.value, group, kafka),
     ...((isDeployed && origin.deployment?.defaults) || []),
   ]
+  const counts = group.pairs.filter(({ key }) => component === 'topic' && isPartitionCount(key))
+  const partitions = Number(counts.at(-1)?.value)
   // An application may give any name to a key of its own.
   const meant = group.pairs.filter(
-    ({ key, written, isOwn }) => !isOwn || written.includes(key) || hasKey(component, key),
+    (pair) => !counts.includes(pair) && (!pair.isOwn || pair.written.includes(pair.key) || hasKey(component, pair.key)),
   )
   const isOfStrimzi = component === 'broker' && framework.value === 'strimzi'
   const pairs = isOfStrimzi ? meant.map((pair) => throughStrimzi(pair, kafka, note)) : meant
@@ -138,6 +140,7 @@ function sectionOf(group: PairGroup, file: FileFacts, { options, note }: Source)
     unresolved: [...new Set([...unresolved, ...elsewhere])],
     ...(open.length > 0 && { hasComputed: true }),
     ...(group.ofStreams && { ofStreams: group.ofStreams }),
+    ...(partitions > 0 && { partitions }),
     copies: [],
   }
   return { section, open }

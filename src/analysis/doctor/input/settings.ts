@@ -1,6 +1,6 @@
 // Finds the Kafka settings among the pairs of a file.
 
-import { isChecked, isKafkaKey, looksLikeSetting, MAX_KEY_LENGTH } from './keys.ts'
+import { isChecked, isKafkaKey, isPartitionCount, looksLikeSetting, MAX_KEY_LENGTH } from './keys.ts'
 import type { Source } from './pair.ts'
 
 /** Looking for a typo is slow, so only this many unknown names are examined. */
@@ -31,7 +31,7 @@ export function readingOf(source: Source): FileReading {
   return {
     ...source,
     isSetting(key) {
-      if (isChecked(key)) return true
+      if (isChecked(key) || isPartitionCount(key)) return true
       if (!settings.has(key) && key.length <= MAX_KEY_LENGTH && settings.size < MAX_UNCHECKED)
         settings.set(key, (isKafkaKey(key) || ++unknown <= MAX_UNKNOWN) && looksLikeSetting(key))
       return settings.get(key) ?? false

@@ -79,6 +79,8 @@ export type Section = {
   readonly unresolved?: readonly string[]
   /** Some of those keys are written in the file. */
   readonly hasComputed?: boolean
+  /** The number of partitions of a topic. It is no setting. */
+  readonly partitions?: number
   /** The settings that Kafka Streams validates itself. */
   readonly ofStreams?: StreamsSettings
   /** The entries of other configurations with the same settings, such as further brokers. A fix changes them too. */

@@ -61,6 +61,8 @@ function readMap(fields: readonly SourceField[]): Pair[] {
       ? key !== nameOf(field)
       : key.startsWith('KAFKA_') || (isKafkas && (key.includes('.') || isChecked(key)))
     const place = { scope, component, hint: componentIn(map) }
+    const isCount = component === 'topic' && /^partitions?(_count)?$/.test(key) && (hasArguments || isKafkas)
+    if (isCount) return [{ key: 'partitions', written, value, line, format: 'code', ...place }]
     return isSetting ? [{ key, written, value, writtenValue, line, format: 'code', template, ...place }] : []
   })
 }

@@ -31,7 +31,7 @@ export function readToolOutput(text: string): Pair[] {
   let block: Pick<Pair, 'scope' | 'component'> = { scope: '' }
   let listsAll = false
   const add = (key: string, value: string | undefined, line: number, more?: Partial<Pair>) => {
-    if (value !== undefined && isChecked(key))
+    if (value !== undefined && (isChecked(key) || key === 'partitions'))
       pairs.push({ key, written: key, value, line, format: 'log', ...block, ...more })
   }
   const read = (part: string, line: number) => {
@@ -47,6 +47,7 @@ export function readToolOutput(text: string): Pair[] {
       const isDefault = source === 'DEFAULT_CONFIG' || (listsAll && source === '')
       add(key, loggedValue(key, value), line, isDefault ? { mayBeDefault: true } : {})
     } else if (topic) {
+      add('partitions', /PartitionCount: ?(\d+)/.exec(part)?.[1], line, { scope: `topic ${line}`, component: 'topic' })
       for (const setting of [`replication.factor=${topic[1]}`, ...topic[2].split(/,(?=[a-z.]+=)/)]) {
         const [key, value] = setting.split('=')
         add(key, value, line, { scope: `topic ${line}`, component: 'topic' })

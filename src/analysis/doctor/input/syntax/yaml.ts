@@ -4,7 +4,16 @@ import { type Document, documentOf, fullName, isBelow, type Part } from '../depl
 import { partsOf } from '../deployment/parts.ts'
 import { isStrimzi } from '../deployment/strimzi.ts'
 import { isConnectKey } from '../frameworks/connect.ts'
-import { componentIn, isChecked, isKafkaKey, keyNamed, keyOfProperty, MAX_KEY_LENGTH, squash } from '../keys.ts'
+import {
+  componentIn,
+  isChecked,
+  isKafkaKey,
+  isPartitionCount,
+  keyNamed,
+  keyOfProperty,
+  MAX_KEY_LENGTH,
+  squash,
+} from '../keys.ts'
 import type { AddNote, Pair } from '../pair.ts'
 import { isCommonName, isVariable } from '../settings.ts'
 import { isProfileKey, isSpringKey } from '../spring.ts'
@@ -151,7 +160,11 @@ function readDocument(document: Document, id: number, parts: readonly Part[], fo
       return [{ ...pair, key, ...place, component: 'topic', priority, isOwn: key !== name }]
     const isKafkaMap =
       kafkaMaps.has(path.join()) || /(kafka|producer|consumer)(,config|,properties)?$/i.test(path.join())
-    const isSetting = isFlat || isVariable(key) || (isKafkaMap && (key.includes('.') || isChecked(key)))
+    const isSetting =
+      isFlat ||
+      isVariable(key) ||
+      (isKafkaMap && (key.includes('.') || isChecked(key))) ||
+      (kind === 'KafkaTopic' && isPartitionCount(key))
     if (!isSetting && isKafkaMap && !place.deployment?.framework && OWN_TIMER.test(name))
       note(line, 'This is not one of Kafka’s names, so it is not checked.')
     // .NET binds such properties to the client's own class.

@@ -1,0 +1,130 @@
+// Divides a text at comments that name a component, such as `# producer`.
+//
+// People paste several files as one text. In this one, the two timeouts belong to different clients:
+//
+//   # producer
+//   request.timeout.ms=10000
+//   # consumer
+//   request.timeout.ms=60000
+//
+// A single file has such comments too. A server.properties can have `# Topic` above num.partitions, and `# Controller`
+// above its voters. So a comment counts only if the settings below it fit, and the parts of one server stay together.
+
+import { definitionOf } from '../../../base/kafka/librdkafka/definitions.ts'
+import type { ConfigComponent } from '../../../base/kafka/verdicts/types.ts'
+import { guessComponent } from './components.ts'
+import { type Fact, type Library, shown } from './context.ts'
+import { componentIn, hasKey, isKafkaKey, isPartitionCount } from './keys.ts'
+import type { Pair, Source } from './pair.ts'
+import { MAX_GROUPS } from './settings.ts'
+import { readPairs } from './syntax/detect.ts'
+
+const HEADING =
+  /^#[-#=*[ \t]{0,80}(?:kafka |the |my |our )?(producer|consumer|admin|topic|broker|controller|server(?=\.))s?(?:[ .](?:config(?:s|urations?)?|settings|properties|props|client|\d+))?(?::? ?\(.*\)|: ?[\w.-]+)?[-#=*\]: \t]*$/i
+
+/** The reader of such a file takes the settings around these keys too. */
+const FRAMEWORK_KEY =
+  /^(spring|quarkus|micronaut|mp\.messaging|connector)\.|^(application\.id|clusters|key\.converter)$/
+
+const MAX_LENGTH = 256_000
+
+/** The lines from `line` to before `end`. */
+type Heading = { readonly word: string; readonly line: number; readonly end: number }
+
+function headingsIn({ text, options }: Source): Heading[] {
+  if (text.length > MAX_LENGTH || componentIn(options.name ?? '') === 'broker') return []
+  const found = text.split('\n').flatMap((each, index) => {
+    const word = HEADING.exec(each.slice(0, 200))?.[1].toLowerCase()
+    return word ? { word, line: index + 1 } : []
+  })
+  return found.length > MAX_GROUPS ? [] : found.map((each, n) => ({ ...each, end: found[n + 1]?.line ?? Infinity }))
+}
+
+/** As `readPairs`, but each part of the text can have a syntax of its own. */
+export function readParts(source: Source): ReturnType<typeof readPairs> {
+  const headings = source.options.syntax ? [] : headingsIn(source)
+  if (headings.length === 0) return readPairs(source)
+  const lines = source.text.split('\n')
+  const texts = [{ line: 0, end: headings[0].line }, ...headings].map(
+    ({ line, end }) => '\n'.repeat(line) + lines.slice(line, end - 1).join('\n'),
+  )
+  const found = texts
+    .map((text) => readPairs({ ...source, text, note: () => undefined }))
+    .filter(({ pairs, syntax }) => pairs.length > 0 && syntax.basis !== 'default')
+  const syntaxes = new Set(found.map(({ syntax }) => syntax.value))
+  // A key cannot occur twice in one document of JSON or YAML.
+  const areDocuments = syntaxes.has('json') || (syntaxes.has('yaml') && !/^[ \t]+\S/m.test(source.text))
+  const isInsideDocument = texts.slice(1).some((text) => /^\s/.test(/^[ \t]*[^#\s]/m.exec(text)?.[0] ?? ''))
+  if (!(syntaxes.size > 1 || areDocuments) || (isInsideDocument && !syntaxes.has('log'))) return readPairs(source)
+  const pairs = texts.flatMap((text, n) =>
+    (/^[ \t]*[^#\s]/m.test(text) ? readPairs({ ...source, text }).pairs : []).map((pair) =>
+      pair.format === 'properties' || pair.format === 'environment'
+        ? pair
+        : { ...pair, scope: `${n} ${pair.scope}`, inherits: pair.inherits && `${n} ${pair.inherits}` },
+    ),
+  )
+  return { pairs, syntax: found[0].syntax }
+}
+
+/** The settings of one component. `word` and `line` are those of its first comment. */
+type Part = { readonly component: ConfigComponent; readonly word: string; readonly line: number; pairs: Pair[] }
+
+/** Undefined if the settings fit neither the comment nor a broker. */
+function componentOf(word: string, pairs: readonly Pair[], library: Library): ConfigComponent | undefined {
+  const named = componentIn(word) ?? 'broker'
+  if (library === 'librdkafka') return named === 'producer' || named === 'consumer' ? named : undefined
+  const [own, ofBroker] = [named, 'broker' as const].map(
+    (each) => pairs.filter(({ key }) => hasKey(each, key) || (each === 'topic' && key === 'partitions')).length,
+  )
+  return ofBroker > own ? 'broker' : own > 0 ? named : undefined
+}
+
+function isSameServer(first: Part, next: Part): boolean {
+  const roles = [...first.pairs, ...next.pairs].find(({ key }) => key === 'process.roles')?.value
+  const hasOneRole = /^\s*(broker|controller)\s*$/.test(roles ?? '')
+  const areBothRoles = [first.word, next.word].sort().join() === 'broker,controller'
+  return !(hasOneRole && areBothRoles) && !next.pairs.some(({ key }) => first.pairs.some((pair) => pair.key === key))
+}
+
+/** Gives each of Kafka's plain settings the component that the comment above it names. */
+export function withHeadings(source: Source, pairs: readonly Pair[], library: Library): readonly Pair[] {
+  const headings = headingsIn(source)
+  if (headings.length === 0) return pairs
+  const plain = pairs.filter(
+    ({ key, scope, component, deployment }) =>
+      !component &&
+      !deployment &&
+      /^[\d ]*$/.test(scope) &&
+      (library === 'java' ? isKafkaKey(key) || isPartitionCount(key) : definitionOf(key)),
+  )
+  const parts: Part[] = []
+  const first = plain.filter(({ line }) => line < headings[0].line)
+  if (library === 'java' && first.length > 0 && guessComponent(first).value === 'broker')
+    parts.push({ component: 'broker', word: '', line: headings[0].line, pairs: first })
+  for (const { word, line, end } of headings) {
+    const own = plain.filter((pair) => pair.line > line && pair.line < end)
+    const component = own.length > 0 && componentOf(word, own, library)
+    if (!component) continue
+    const part = { component, word, line, pairs: own }
+    const server = component === 'broker' && parts.findLast((each) => each.component === 'broker')
+    if (server && isSameServer(server, part)) server.pairs.push(...own)
+    else parts.push(part)
+  }
+  const hasFramework = pairs.some(({ key }) => FRAMEWORK_KEY.test(key))
+  const placed = new Map<Pair, Pair>()
+  for (const part of parts) {
+    const { component, line } = part
+    const runs: Fact<ConfigComponent> = shown(component, `The comment in line ${line} names it.`)
+    // The first client of a kind stays with the settings above all comments, which the clients share.
+    const isSeparate =
+      parts.find((each) => each.component === component) !== part ||
+      (hasFramework && (component === 'broker' || component === 'topic'))
+    for (const pair of part.pairs)
+      placed.set(pair, {
+        ...pair,
+        component,
+        ...(isSeparate && { scope: `${component} ${line}`, deployment: { runs } }),
+      })
+  }
+  return pairs.map((pair) => placed.get(pair) ?? pair)
+}
