@@ -19,6 +19,7 @@ import { engine as failoverEngine } from './failover/engine.ts'
 import { lab as failoverLab } from './failover/lab.ts'
 import { model as failoverModel } from './failover/model.ts'
 import { releaseNotes as failoverReleaseNotes } from './failover/releaseNotes.ts'
+import { withConfigurations } from './failover/review/configurations.ts'
 import { review as failoverReview } from './failover/review/system.ts'
 import { clusterOf as groupsCluster } from './groups/cluster.ts'
 import { doctor as groupsDoctor } from './groups/doctor/doctor.ts'
@@ -40,11 +41,15 @@ import { lab as replicationLab } from './replication/lab.ts'
 import { model as replicationModel } from './replication/model.ts'
 import { releaseNotes as replicationReleaseNotes } from './replication/releaseNotes.ts'
 
-type Parts = Pick<LabParts, 'lab' | 'model' | 'engine' | 'clusterOf' | 'doctor' | 'releaseNotes' | 'convert' | 'review'>
+type Parts = Pick<
+  LabParts,
+  'lab' | 'model' | 'engine' | 'clusterOf' | 'doctor' | 'releaseNotes' | 'convert' | 'review' | 'withConfigurations'
+>
 
 export const headlessParts: { readonly [lab in LabName]: Parts } = {
   client: {
     lab: clientLab,
+    withConfigurations: undefined,
     model: clientModel,
     engine: clientEngine,
     clusterOf: clientCluster,
@@ -55,6 +60,7 @@ export const headlessParts: { readonly [lab in LabName]: Parts } = {
   },
   requests: {
     lab: requestsLab,
+    withConfigurations: undefined,
     model: requestsModel,
     engine: requestsEngine,
     clusterOf: clientCluster,
@@ -65,6 +71,7 @@ export const headlessParts: { readonly [lab in LabName]: Parts } = {
   },
   failover: {
     lab: failoverLab,
+    withConfigurations,
     model: failoverModel,
     engine: failoverEngine,
     clusterOf: failoverCluster,
@@ -75,6 +82,7 @@ export const headlessParts: { readonly [lab in LabName]: Parts } = {
   },
   quorum: {
     lab: quorumLab,
+    withConfigurations: undefined,
     model: quorumModel,
     engine: quorumEngine,
     clusterOf: quorumCluster,
@@ -85,6 +93,7 @@ export const headlessParts: { readonly [lab in LabName]: Parts } = {
   },
   replication: {
     lab: replicationLab,
+    withConfigurations: undefined,
     model: replicationModel,
     engine: replicationEngine,
     clusterOf: replicationCluster,
@@ -95,6 +104,7 @@ export const headlessParts: { readonly [lab in LabName]: Parts } = {
   },
   groups: {
     lab: groupsLab,
+    withConfigurations: undefined,
     model: groupsModel,
     engine: groupsEngine,
     clusterOf: groupsCluster,

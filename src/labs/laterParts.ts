@@ -5,7 +5,7 @@ import type { Loaders } from './index.ts'
 
 type Needed = 'clusterOf' | 'doctor' | 'releaseNotes' | 'presetTexts' | 'thingsToTry' | 'modeled'
 
-export const laterParts: Loaders<Needed, 'convert' | 'review'> = {
+export const laterParts: Loaders<Needed, 'convert' | 'review' | 'withConfigurations'> = {
   client: {
     clusterOf: () => import('./client/cluster.ts'),
     doctor: () => import('./client/doctor/doctor.ts'),
@@ -31,6 +31,7 @@ export const laterParts: Loaders<Needed, 'convert' | 'review'> = {
     modeled: () => import('./failover/panels/Modeled.tsx'),
     convert: () => import('./failover/convert.ts'),
     review: () => import('./failover/review/system.ts'),
+    withConfigurations: () => import('./failover/review/configurations.ts'),
   },
   quorum: {
     clusterOf: () => import('./quorum/cluster.ts'),

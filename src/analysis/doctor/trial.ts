@@ -2,7 +2,8 @@
 
 import type { Trace } from '../../base/core/trace/trace.ts'
 import { settingKeysIn } from '../../base/kafka/settings/form.ts'
-import { settingOf } from '../../base/kafka/settings/settings.ts'
+import { type SettingRow, settingOf } from '../../base/kafka/settings/settings.ts'
+import type { Value } from '../../base/kafka/settings/types.ts'
 import { verdictOf } from '../../base/kafka/verdicts/verdict.ts'
 import { compareVersions } from '../../base/kafka/versions.ts'
 import { performWith } from '../../base/runs/trial.ts'
@@ -100,13 +101,17 @@ export function withoutHarm<Found extends CheckResult>(found: Found, config: Con
 export const simulates = (setup: Setup, key: string): boolean =>
   settingKeysIn(setup).includes(key) && setup.uses?.(key) !== false
 
+/** The text of a file as the value of a scenario. */
+export function simulatedValueOf(row: SettingRow, text: string): Value {
+  const word = row.anyCase ? text.trim().toLowerCase() : text.trim()
+  return row.words ? word : Math.min(Number(text), Number.MAX_SAFE_INTEGER)
+}
+
 function variantOf(setup: Setup, name: string, config: Configuration): Variant {
   const component = componentOf(setup.world.workload)
   const settings = Object.entries(setup.settings?.(config) ?? config.given).flatMap(([key, text]) => {
     const row = settingOf(config.kafka, key, component)
-    if (!row) return []
-    const word = row.anyCase ? text.trim().toLowerCase() : text.trim()
-    return [[key, row.words ? word : Math.min(Number(text), Number.MAX_SAFE_INTEGER)] as const]
+    return row ? [[key, simulatedValueOf(row, text)] as const] : []
   })
   return { name, kafka: config.kafka, config: { [component]: Object.fromEntries(settings) }, ...setup.adapt?.(config) }
 }

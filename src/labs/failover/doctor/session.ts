@@ -14,7 +14,6 @@ import { evidenceOf, settingIn } from '../../../analysis/doctor/sentences.ts'
 import { changeTo, runTrial } from '../../../analysis/doctor/trial.ts'
 import { formatDuration } from '../../../base/core/text/duration.ts'
 import type { RichText } from '../../../base/core/text/richText.ts'
-import { FETCH_WAIT_MAX } from '../../../base/kafka/settings/settings.ts'
 import { numberIn } from '../../../base/kafka/verdicts/verdict.ts'
 import { keys, sessionKeyOf } from '../scenario/settingKeys.ts'
 import { defaultFailover } from '../scenario/types.ts'
@@ -32,7 +31,16 @@ import {
   timersIn,
   WARM_UP,
 } from './setup.ts'
-import { describeOtherRole, inForce, modeIn, otherReader, reads, timerKeys, timersInForce } from './timers.ts'
+import {
+  describeOtherRole,
+  electionOf,
+  inForce,
+  modeIn,
+  otherReader,
+  reads,
+  timerKeys,
+  timersInForce,
+} from './timers.ts'
 
 /** The default of request.timeout.ms. With default sessions, writes resume well within it. */
 const NOTABLE_ABOVE = 30_000
@@ -43,11 +51,7 @@ const RECOVERY = 15_000
 async function describeActiveController(config: Configuration, setup: Setup, run: CheckRunner): Promise<string> {
   if (modeIn(config) !== 'KRaft' || !mayHaveRole(config, 'broker') || !mayHaveRole(config, 'controller')) return ''
   if (hasOneVoter(config)) return ' If it is also the only controller, they stop until it is back.'
-  const election = {
-    combinedNodes: true,
-    electionTime: Math.max(numberIn(config, 'controller.quorum.fetch.timeout.ms') - FETCH_WAIT_MAX, 1),
-    electionSpread: 2 * numberIn(config, 'controller.quorum.election.timeout.ms'),
-  }
+  const election = { combinedNodes: true, ...electionOf(config) }
   const world = { ...setup.world, workload: { ...setup.world.workload, ...election } }
   const until = Math.min(Number(setup.until) + election.electionTime + election.electionSpread, LONGEST_RUN)
   const result = await runTrial(config, run, { ...setup, world, until, candidates: [] })

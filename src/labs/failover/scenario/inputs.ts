@@ -9,7 +9,7 @@ import { failoverOf, failoverWorkload, hasConsumers } from './types.ts'
 import { isControllerFault, isZoneFault } from './zones.ts'
 
 /** The release's own mode needs no switch. */
-function withMode({ knobs: { mode: _, ...others } = {}, ...variant }: Variant, mode: Mode): Variant {
+export function withMode({ knobs: { mode: _, ...others } = {}, ...variant }: Variant, mode: Mode): Variant {
   const knobs = { ...(mode !== modeOf(variant) && { mode }), ...others }
   return Object.keys(knobs).length > 0 ? { ...variant, knobs } : variant
 }

@@ -1,0 +1,30 @@
+// The interface by which a lab turns configuration files into the settings of a system.
+
+import type { Problem } from '../../base/core/problem.ts'
+import type { Scenario } from '../../base/scenario/scenario.ts'
+
+export type ConfigurationFile = { readonly name: string; readonly text: string }
+
+export type Configured = {
+  /** Valid even if there are problems, but it then lacks a part of the files. */
+  readonly system: Scenario
+  /** `key` is the name in Kafka, or `release` or `brokers`. */
+  readonly applied: readonly { file: string; component: string; key: string; value: string }[]
+  /** Sentences about what was assumed or left out. Most begin with the name of a file. */
+  readonly notes: readonly string[]
+  /** What makes a review of the system misleading. `path` is the name of a file, and `what` does not repeat it. */
+  readonly problems: readonly Problem[]
+}
+
+/** The settings go to all variants. With `keepsRelease`, a release that a file names is not used. Needs the part `lab`. */
+export type WithConfigurations = (
+  system: Scenario,
+  files: readonly ConfigurationFile[],
+  options?: { readonly keepsRelease?: boolean },
+) => Configured
+
+declare module '../../base/scenario/labs.ts' {
+  interface LabParts {
+    readonly withConfigurations: WithConfigurations | undefined
+  }
+}

@@ -1,0 +1,41 @@
+// Reads configuration files, and gives their release and their settings to a system.
+
+import type { ConfigurationFile, WithConfigurations } from '../../../analysis/doctor/configured.ts'
+import { readInput } from '../../../analysis/doctor/input/read.ts'
+import { renameOutdatedVariants } from '../../../base/scenario/edit/variantNames.ts'
+import { withReadFiles } from './files/apply.ts'
+import { withReleaseOf } from './files/release.ts'
+import { type ReadFile, Remarks } from './files/remarks.ts'
+
+const WEAK_ACKS = /^(?![ \t]*(#|\/\/)).{0,200}(?<!commit.required.)acks(_config)?["']? ?[=:, ] ?["']?[01]\b/im
+
+const read = ({ name, text }: ConfigurationFile, kafka?: string): ReadFile => ({
+  name,
+  input: readInput(text, { name: name.split(/[/\\]/).at(-1), kafka }),
+})
+
+/** A reader skips what is not in its syntax, such as a property next to a log. */
+const missesAcks = (text: string, { input }: ReadFile): boolean =>
+  WEAK_ACKS.test(text) &&
+  !input.sections.some(({ entries, ignored }) => [...entries, ...ignored].some(({ key }) => key.endsWith('acks')))
+
+export const withConfigurations: WithConfigurations = (given, files, { keepsRelease = false } = {}) => {
+  const remarks = new Remarks()
+  const system = withReleaseOf(
+    given,
+    files.map((file) => read(file)),
+    keepsRelease,
+    remarks,
+  )
+  // The defaults of a framework depend on the release.
+  const all = files.map((file) => read(file, system.variants[0].kafka))
+  for (const [n, file] of all.entries())
+    if (missesAcks(files[n].text, file))
+      remarks.problem(
+        file.name,
+        'The text seems to set acks, but that line was not read.',
+        'Put it below a line "# producer".',
+      )
+  const configured = withReadFiles(system, all, remarks)
+  return { ...configured, system: renameOutdatedVariants(given, configured.system) }
+}

@@ -1,0 +1,135 @@
+// Chooses the sections of the files that describe the system, which has 1 producer, 1 topic and 1 group of consumers.
+
+import { unreadNotes } from '../../../../analysis/doctor/certainty.ts'
+import { componentWithArticle } from '../../../../analysis/doctor/headline.ts'
+import { isPrivateKey } from '../../../../analysis/doctor/input/keys.ts'
+import type { Section } from '../../../../analysis/doctor/input/types.ts'
+import { formatList } from '../../../../base/core/text/grammar.ts'
+import { mainNameOf } from '../../../../base/kafka/librdkafka/definitions.ts'
+import type { GivenConfig, Settings } from '../../../../base/kafka/verdicts/types.ts'
+import { numberIn, rejectionsOf, valueIn } from '../../../../base/kafka/verdicts/verdict.ts'
+import { couldChangeOutcome } from '../../../../base/scenario/unsimulated.ts'
+import { keys } from '../../scenario/settingKeys.ts'
+import type { ReadFile, Remarks } from './remarks.ts'
+
+export type Source = {
+  readonly file: string
+  readonly section: Section
+  /** With the defaults of its framework, and without the values that are not known. */
+  readonly config: GivenConfig
+  /** The component, or `controller`. */
+  readonly owner: string
+}
+
+/** In the order in which their values count. */
+const COMPONENTS = ['producer', 'consumer', 'topic', 'broker'] as const
+
+/** These mean the same in librdkafka and in the Java clients. */
+const SHARED_WITH_LIBRDKAFKA =
+  'acks retries linger.ms enable.idempotence session.timeout.ms heartbeat.interval.ms max.poll.interval.ms enable.auto.commit auto.commit.interval.ms'.split(
+    ' ',
+  )
+
+function fromLibrdkafka(file: string, { component, entries }: Section, remarks: Remarks): Settings {
+  const given: { [key: string]: string } = component === 'producer' ? { 'enable.idempotence': 'false' } : {}
+  for (const { key, value, hidden } of entries) {
+    const name = SHARED_WITH_LIBRDKAFKA.find((each) => mainNameOf(each) === mainNameOf(key))
+    if (name && !hidden) given[name] = value
+    else if (!isPrivateKey(key) || key === 'transactional.id') remarks.unsimulated.push(`${key} of librdkafka`)
+  }
+  remarks.note(
+    file,
+    'It is for librdkafka, but the review simulates the Java clients. Only the settings with the same meaning are used.',
+  )
+  return given
+}
+
+function sourcesIn({ name, input }: ReadFile, kafka: string, remarks: Remarks): Source[] {
+  for (const { line, says, unread } of input.notes)
+    if (unread) remarks.problem(name, `Line ${line} was not read.`, says)
+    else if (input.sections.length > 0) remarks.note(name, `Line ${line}: ${says}`)
+  if (input.sections.length === 0 && unreadNotes(input).length === 0)
+    remarks.problem(name, 'It has no Kafka settings that can be read.', input.notes[0]?.says ?? '')
+  return input.sections.flatMap((section) => {
+    const { component, context, defaults, entries, ignored, unresolved = [] } = section
+    if (!COMPONENTS.some((each) => each === component)) {
+      const what = `The settings of ${componentWithArticle(component)} are not used.`
+      if (component === 'admin') remarks.note(name, what)
+      else remarks.problem(name, what, 'Use the settings of a current client.')
+      return []
+    }
+    const values = [...defaults, ...entries].filter(({ key }) => !unresolved.includes(key))
+    const given =
+      input.context.library.value === 'java'
+        ? Object.fromEntries(values.map(({ key, value }) => [key, value]))
+        : fromLibrdkafka(name, section, remarks)
+    if (context.component.basis === 'guess' || context.component.basis === 'default')
+      remarks.note(
+        name,
+        `It is a guess that ${formatNames(entries.map(({ key }) => key))} ${entries.length === 1 ? 'is' : 'are'} for ${componentWithArticle(component)}. A comment such as "# consumer" names the component.`,
+      )
+    if (context.framework.basis === 'guess') remarks.note(name, context.framework.evidence)
+    for (const { written, says } of ignored) remarks.note(name, `${written} does not reach Kafka. ${says}`)
+    const owner = given['process.roles']?.trim() === 'controller' ? 'controller' : component
+    return { file: name, section, config: { component, kafka, given }, owner }
+  })
+}
+
+const MAX_NAMED = 5
+
+export const formatNames = (names: readonly string[]): string =>
+  formatList(
+    names.length > MAX_NAMED + 1 ? [...names.slice(0, MAX_NAMED), `${names.length - MAX_NAMED} more settings`] : names,
+  )
+
+/** Higher if the settings are more likely to lose or fail records. */
+function riskOf({ config }: Source): number {
+  const has = (key: string, value: string): number => Number(valueIn(config, key)?.toLowerCase() === value)
+  const small = (key: string, usual: number): number => -Math.min(numberIn(config, key) || usual, usual)
+  return (
+    200 * has('acks', '0') +
+    100 * has('acks', '1') +
+    10 * (has(keys.unclean, 'true') + has('enable.auto.commit', 'true') + small('replication.factor', 3)) +
+    small(keys.minIsr, 2) +
+    small('delivery.timeout.ms', 120_000) / 120_000
+  )
+}
+
+/**
+ * The sections that count, the first for a key first. Files of one component add up, unless they contradict each other.
+ * Two clients or topics in one file never do. The one that risks the most is then reviewed, so that its acks=1 is not
+ * hidden behind the acks=all of another.
+ */
+export function sourcesOf(files: readonly ReadFile[], kafka: string, remarks: Remarks): Source[] {
+  const all = files.flatMap((file) => sourcesIn(file, kafka, remarks))
+  return COMPONENTS.flatMap((component) => {
+    const own = all.filter(({ config }) => config.component === component).sort((a, b) => riskOf(b) - riskOf(a))
+    // Each server has the settings of its roles.
+    if (component === 'broker') return own
+    const used = own.slice(0, 1)
+    for (const next of own.slice(1)) {
+      const [{ file, section, config }] = used
+      const before: Settings = Object.assign({}, ...used.map((each) => each.config.given))
+      const { given } = next.config
+      const differing = Object.keys({ ...before, ...given }).filter(
+        (key) => before[key] !== given[key] && couldChangeOutcome(key),
+      )
+      const addsUp =
+        used.every((each) => each.file !== next.file) &&
+        !differing.some((key) => key in before && key in given) &&
+        rejectionsOf({ ...config, given: { ...before, ...given } }).length === 0
+      if (addsUp || differing.length === 0) used.push(next)
+      if (differing.length === 0) continue
+      if (addsUp) remarks.note(next.file, `It is read together with ${file}, as 1 ${component}.`)
+      else {
+        const where = `${file}${section.entries.length > 0 ? `, line ${section.entries[0].line}` : ''}`
+        remarks.note(
+          next.file,
+          `Another ${component} differs in ${formatNames(differing)}, and is not reviewed. The review has the one in ${where}.`,
+        )
+        remarks.unused.push(...differing.map((key) => `${key} of another ${component}`))
+      }
+    }
+    return used
+  })
+}
