@@ -10,6 +10,7 @@ import type { Fault } from '../../../base/scenario/faults.ts'
 import { labOf } from '../../../base/scenario/labs.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { modeOf } from '../behavior/releases.ts'
+import { keys } from '../scenario/settingKeys.ts'
 import { type CompleteFailover, failoverOf, hasConsumers } from '../scenario/types.ts'
 import { assignmentsOf, controllersOf } from '../scenario/zones.ts'
 
@@ -57,6 +58,8 @@ function rolesOf(scenario: Scenario): Roles {
   }
 }
 
+const lagTimeOf = ({ variants }: Scenario): number => Number(variants[0].config.cluster?.[keys.lagTime] ?? 0)
+
 const ofZone =
   (title: string, detail: string, kind: string) =>
   ({ workload }: Roles): Declared | false =>
@@ -82,12 +85,12 @@ const declared: { readonly [id: string]: (roles: Roles) => Declared | false } = 
     faults: [{ kind: 'black hole', node: central }],
     length: Infinity,
   }),
-  'follower-stalls': ({ follower }) =>
+  'follower-stalls': ({ scenario, follower }) =>
     follower !== undefined && {
       title: 'A follower stalls',
       detail: 'it fetches nothing',
       faults: [{ kind: 'cut replication', node: follower }],
-      length: 60_000,
+      length: Math.min(Math.max(60_000, 2 * lagTimeOf(scenario)), 600_000),
     },
   // Clients notice a separate controller only while it has to move leaders.
   'controller-crashes': ({ scenario, workload, plain }) =>
