@@ -28,6 +28,15 @@ test('a setting that depends on a placeholder gets a note', () => {
   expect(notes).toMatchObject([{ line: 1 }, { line: 2, says: expect.stringContaining('depends on a value') }])
 })
 
+test.each([
+  ['# Producer\nrequest.timeout.ms=9000\n# Consumer\nrequest.timeout.ms=9000', ['Producer', 'Consumer']],
+  ['# Broker\nprocess.roles=broker\n# Controller\nbroker.session.timeout.ms=9000', ['Broker', 'Broker 2']],
+  ['node.id=1\n# Topic\nnum.partitions=3\ndefault.replication.factor=3\n# Consumer\ngroup.max.size=9', ['Broker']],
+  ['# The consumer needs this too\nrequest.timeout.ms=9000\nacks=all', ['Producer']],
+])('the comments in %j give %j', (text, titles) => {
+  expect(check(text).sections.map(({ section }) => section.title)).toEqual(titles)
+})
+
 test('two short client files are checked separately', () => {
   const { sections } = check('bootstrap.servers=a:1\nacks=all\nbootstrap.servers=a:1\ngroup.id=g')
   expect(sections.map(({ section }) => section.title)).toEqual(['Producer', 'Consumer'])

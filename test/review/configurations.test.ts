@@ -116,6 +116,11 @@ test('the settings that do not fit into the list are named in a note', () => {
   expect(notes.join()).toContain('The others are auto.leader.rebalance.enable.')
 })
 
+test('a rejected value does not keep the others from being used', () => {
+  const { system, problems } = configure('acks=1\ndelivery.timeout.ms=1000')
+  expect([settingsOf(system), system.unsimulated, problems.length]).toEqual(['acks=1', ['delivery.timeout.ms'], 1])
+})
+
 test('no secret or host name is kept', () => {
   const text =
     'bootstrap.servers=hunter2:9092\nsasl.jaas.config=x password="hunter2";\nhunter2=1\nacks=1\nlinger.ms=hunter2'

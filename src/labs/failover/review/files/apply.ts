@@ -12,7 +12,7 @@ import type { Value } from '../../../../base/kafka/settings/types.ts'
 import { definitionOf } from '../../../../base/kafka/verdicts/definitions.ts'
 import { rejectionsOf } from '../../../../base/kafka/verdicts/verdict.ts'
 import { MAX_UNSIMULATED } from '../../../../base/scenario/declared/optional.ts'
-import { setSetting } from '../../../../base/scenario/edit/edit.ts'
+import { resetSetting, setSetting } from '../../../../base/scenario/edit/edit.ts'
 import { keyInSection } from '../../../../base/scenario/file/placedSettings.ts'
 import { asSimulatedChoice, ownersOf } from '../../../../base/scenario/file/settingSections.ts'
 import { parse } from '../../../../base/scenario/parse/parse.ts'
@@ -21,7 +21,7 @@ import type { Scenario } from '../../../../base/scenario/scenario.ts'
 import { couldChangeOutcome } from '../../../../base/scenario/unsimulated.ts'
 import { modeOf } from '../../behavior/releases.ts'
 import { keys, unusedKeys } from '../../scenario/settingKeys.ts'
-import { hasConsumers } from '../../scenario/types.ts'
+import { failoverOf, hasConsumers } from '../../scenario/types.ts'
 import { type ReadFile, Remarks } from './remarks.ts'
 import { clusterKeys, withCluster, withWorkload } from './servers.ts'
 import { formatNames, type Source, sourcesOf } from './sources.ts'
@@ -41,7 +41,7 @@ function storedKeyOf({ config }: Source, key: string): string | undefined {
   return isSimulated(stored) && ownersOf('cluster', stored).some((owner) => roles.includes(owner)) ? stored : undefined
 }
 
-/** Reports what the releases of all variants reject. Returns the keys whose value is invalid in itself. */
+/** Reports what the releases of all variants reject. Returns the keys that must be left out. */
 function invalidKeysOf(system: Scenario, source: Source, remarks: Remarks): string[] {
   const { file, config } = source
   const [first, ...others] = system.variants.map(({ kafka }) => rejectionsOf({ ...config, kafka }))
@@ -49,27 +49,23 @@ function invalidKeysOf(system: Scenario, source: Source, remarks: Remarks): stri
     others.every((list) => list.some((each) => each.involved[0] === involved[0])),
   )
   for (const { involved, says } of common) {
-    const what = `Kafka ${config.kafka} rejects ${involved[0] ?? 'these settings'}. ${says}`
+    const what = `Kafka ${config.kafka} rejects ${involved[0] ?? 'these settings'}.`
     const matters = involved.some((key) => storedKeyOf(source, key) || key.endsWith('replication.factor'))
-    if (matters) remarks.problem(file, what, 'The configuration check shows a fix.')
-    else remarks.note(file, what)
+    if (matters) remarks.problem(file, what, says)
+    else remarks.note(file, `${what} ${says}`)
   }
-  return common.filter(isAboutOneValue).map(({ involved }) => involved[0])
+  return common.map(({ involved }) => involved[0])
 }
 
 /** Says why a setting has no place in the system. */
-function noteUnplaced({ file, section, config, owner }: Source, key: string, remarks: Remarks): void {
+function noteUnplaced({ file, config, owner }: Source, key: string, remarks: Remarks): void {
   const value = config.given[key].trim()
-  const isOwn = definitionOf(config.component, config.kafka, key) !== undefined
-  if (definitionOf(config.component, config.kafka, key)?.default === value) return
-  if (!isSimulated(key)) {
-    const isSet = section.entries.some((entry) => entry.key === key) || value !== 'id' || key === 'transactional.id'
-    if (isSet) remarks.unsimulated.push(key)
-    return
-  }
+  const definition = definitionOf(config.component, config.kafka, key)
+  if (definition?.default === value) return
+  if (!isSimulated(key)) return void remarks.unsimulated.push(key)
   const [home] = ownersOf('cluster', key)
   // A server has clients of its own, with the same names for their settings.
-  if (isOwn && home === 'producer') return void remarks.unsimulated.push(`${key} of the ${owner}`)
+  if (definition && home === 'producer') return void remarks.unsimulated.push(`${key} of the ${owner}`)
   const what = `A ${owner} ignores ${key}, so the review does too.`
   const hint = `It is a setting of the ${home}. Put it below a line "# ${home}", or into a file of its own.`
   if (key === 'acks' && !/^(all|-1)$/i.test(value)) remarks.problem(file, what, hint)
@@ -144,11 +140,16 @@ function withValues(system: Scenario, values: ReadonlyMap<string, Placed>, remar
   return changed
 }
 
-/** A reader could take the system's own minimum for that of the files. */
-function noteKeptMinimum(system: Scenario, { file }: Source, remarks: Remarks): void {
-  const kept = system.variants[0].config.cluster?.[keys.minIsr] ?? 1
-  if (kept !== 1)
-    remarks.note(file, `It does not set ${keys.minIsr}. The system keeps ${kept}, but Kafka’s default is 1.`)
+/** For files with a topic or a broker, but no minimum. A reader could take the system's own for theirs. */
+function withOwnMinimum(system: Scenario, { file }: Source, remarks: Remarks): Scenario {
+  const own = Number(system.variants[0].config.cluster?.[keys.minIsr] ?? 1)
+  if (own === 1) return system
+  const isPossible = own <= failoverOf(system).replicas
+  const result = isPossible
+    ? `The system keeps ${own}, but Kafka’s default is 1.`
+    : `The system now has Kafka’s default of 1, because ${own} is more than its replicas.`
+  remarks.note(file, `It does not set ${keys.minIsr}. ${result}`)
+  return isPossible ? system : resetSetting(system, keys.minIsr)
 }
 
 /** The names that matter most come first, because a scenario keeps only a few. */
@@ -183,7 +184,7 @@ export function withReadFiles(given: Scenario, files: readonly ReadFile[], remar
     remarks.note(consumer.file, `The system had no consumers, so it now has ${ADDED_CONSUMERS}.`)
   }
   const storage = sources.find(({ owner }) => owner === 'topic' || owner === 'broker')
-  if (storage && !values.has(keys.minIsr)) noteKeptMinimum(system, storage, remarks)
+  if (storage && !values.has(keys.minIsr)) system = withOwnMinimum(system, storage, remarks)
   const parsed = parse(withUnsimulated(system, remarks))
   const { applied, notes, problems } = remarks
   return 'scenario' in parsed

@@ -30,9 +30,10 @@ const SHARED_WITH_LIBRDKAFKA =
     ' ',
   )
 
-function fromLibrdkafka(file: string, { component, entries }: Section, remarks: Remarks): Settings {
+function fromLibrdkafka(file: string, { component, entries, unresolved }: Section, remarks: Remarks): Settings {
   const given: { [key: string]: string } = component === 'producer' ? { 'enable.idempotence': 'false' } : {}
   for (const { key, value, hidden } of entries) {
+    if (unresolved?.includes(key)) continue
     const name = SHARED_WITH_LIBRDKAFKA.find((each) => mainNameOf(each) === mainNameOf(key))
     if (name && !hidden) given[name] = value
     else if (!isPrivateKey(key) || key === 'transactional.id') remarks.unsimulated.push(`${key} of librdkafka`)
@@ -66,7 +67,7 @@ function sourcesIn({ name, input }: ReadFile, kafka: string, remarks: Remarks): 
     if (context.component.basis === 'guess' || context.component.basis === 'default')
       remarks.note(
         name,
-        `It is a guess that ${formatNames(entries.map(({ key }) => key))} ${entries.length === 1 ? 'is' : 'are'} for ${componentWithArticle(component)}. A comment such as "# consumer" names the component.`,
+        `It is a guess that ${formatNames(entries.map(({ key }) => key))} ${entries.length === 1 ? 'is' : 'are'} for ${componentWithArticle(component)}. A line "# ${component}" above the settings confirms that.`,
       )
     if (context.framework.basis === 'guess') remarks.note(name, context.framework.evidence)
     for (const { written, says } of ignored) remarks.note(name, `${written} does not reach Kafka. ${says}`)
