@@ -66,6 +66,15 @@ test('a finding leads to its run and back, and no secret leaves the text box', a
   await expect(page).toHaveURL(/#c1\./)
 })
 
+test('the check names the rows that fail, and opens the review of its text', async ({ page }) => {
+  await openLab(page, 'check')
+  await textBox(page).fill('delivery.timeout.ms=25000\nrequest.timeout.ms=10000')
+  await expect(answer(page)).toContainText('in its review')
+  await expect(check(page)).toContainText('if a follower stalls')
+  await button(page, 'Open the review').click()
+  await expect(page).toHaveURL(/delivery\.timeout\.ms=25000.*tab=review/)
+})
+
 test('a file that is dropped on the page or on the check is checked', async ({ page }) => {
   await openLab(page)
   await dropFile(page, 'main', 'application.yml', SPRING)

@@ -24,6 +24,7 @@ import { ownKeysOf } from './ownKeys.ts'
 import { repair } from './repair.ts'
 import { joinedByFix, withoutRepeats } from './repeats.ts'
 import type { Options, Report, ReportedFinding, SectionDraft, SectionReport, UpgradeChange } from './report.ts'
+import { failsInReview } from './report.ts'
 import { settingLinesOf, withOrigins } from './settingLines.ts'
 import { streamsFindings } from './streamsRules.ts'
 import { withoutHarm } from './trial.ts'
@@ -134,16 +135,19 @@ function sectionReport(
     ...unpinnedImageFindings(config, frame.context),
     ...draft.findings,
   ]
-  const weighed = withCertainty(all, frame, section, config)
+  const weighed = withCertainty(all, frame, section, config).filter(
+    ({ id, severity }) => severity !== 'fine' || !frame.review?.overrules.includes(id),
+  )
   const judged = {
     ...draft,
     findings: joinedByFix(bySeverity(weighed.filter(({ id }) => isWanted(id)))),
     upgrade: isWanted('upgrade') ? draft.upgrade : [],
   }
+  const severity = bySeverity([...judged.findings, ...judged.upgrade]).at(0)?.severity ?? 'fine'
   return {
     ...judged,
     headline: headlineOf(config, judged, weighed, frame),
-    severity: bySeverity([...judged.findings, ...judged.upgrade]).at(0)?.severity ?? 'fine',
+    severity: severity === 'fine' && failsInReview(section, frame) ? 'notable' : severity,
     settings: withOrigins(section, draft.settings),
     // The bars would show defaults for the settings that were not read.
     bars: unreadNotes(frame).length > 0 ? [] : draft.bars,
@@ -233,9 +237,14 @@ export async function fullReport(
 }
 
 async function reportWithRuns(input: ConfigInput, options: Options, run: CheckRunner): Promise<Report> {
-  const { subjects, frame } = prepare(input, options)
-  if (frame.librdkafka) return { ...quickReport(input, options), complete: true }
-  const failures = [...frame.failures]
+  const { subjects, frame: prepared } = prepare(input, options)
+  if (prepared.librdkafka) return { ...quickReport(input, options), complete: true }
+  const failures = [...prepared.failures]
+  const review = await allOf('doctor')
+    .find((doctor) => doctor.review)
+    ?.review?.(input, { kafka: prepared.kafka, latency: options.assumed?.latency }, run)
+    .catch((error) => void failures.push(`The first runs of the review failed (${String(error)}).`))
+  const frame = { ...prepared, ...(review && { review }) }
   const sections: SectionReport[] = []
   for (const subject of subjects) {
     const failedBefore = failures.length

@@ -8,7 +8,7 @@ import type { Trial, TrialResult } from '../../base/runs/trial.ts'
 import type { Scenario, Variant } from '../../base/scenario/scenario.ts'
 import type { Run } from '../results/run.ts'
 import type { Fact, FrameworkId } from './input/context.ts'
-import type { Default } from './input/types.ts'
+import type { ConfigInput, Default } from './input/types.ts'
 
 /** What a file does not tell. A sentence that depends on one of these names it. */
 export type Assumptions = {
@@ -129,6 +129,17 @@ export type SmokeTest = Setup & { measure(trace: Trace, scenario: Scenario, meas
 /** The name of the only variant in a smoke test of a fix. */
 export const CORRECTED = 'your corrected configuration'
 
+/** The review of a system that has the settings of a file. */
+export type FileReview = {
+  /** It opens as its review. */
+  readonly system: Scenario
+  /** The ids of the rows that are known to fail. Others may fail too. */
+  readonly failing: readonly string[]
+  /** The IDs of the checks that ask the same as one of those rows. Their result is not reported as fine. */
+  readonly overrules: readonly string[]
+  readonly says: string
+}
+
 export type LabDoctor = {
   readonly checks: readonly Check[]
   /** Empty if the lab is not about the component. */
@@ -137,6 +148,12 @@ export type LabDoctor = {
   baseline(config: Configuration): Setup | undefined
   /** Measures `Configuration.failover` for the other labs. Undefined if the lab cannot simulate the file's brokers. */
   failover?(config: Configuration, run: CheckRunner): Promise<number | undefined>
+  /** Undefined if the review simulates none of the file's settings, or if it would lack one that matters. */
+  review?(
+    input: ConfigInput,
+    options: { readonly kafka: string; readonly latency: number | undefined },
+    run: CheckRunner,
+  ): Promise<FileReview | undefined>
 }
 
 declare module '../../base/scenario/labs.ts' {

@@ -134,9 +134,13 @@ function withObjection(finding: ReportedFinding, objection: Objection | undefine
 
 function describeResult(after: Report, leftOut: number): string {
   const remaining = countFindings(problemsOf(withoutRepeats(after)))
-  const clean = after.librdkafka ? 'It has no findings, but it was not simulated' : 'The checks find no problem'
+  const clean = after.librdkafka
+    ? 'It has no findings, but it was not simulated'
+    : `The checks find no problem${after.review ? ', but a review tries more failures' : ''}`
+  const failing = after.review?.failing.length
   return [
-    `The changed file was checked again. ${remaining ? `Nothing is worse, and it has ${remaining}` : clean}.`,
+    `The changed file was checked again. ${remaining ? `Nothing is worse, and it has ${remaining}` : failing ? 'It has no findings' : clean}.`,
+    ...(failing ? [`Its review still has at least ${formatCount(failing, 'row that fails', 'rows that fail')}.`] : []),
     ...(leftOut > 0
       ? [`The diff leaves out ${formatCount(leftOut, 'fix', 'fixes')} that must be made separately.`]
       : []),

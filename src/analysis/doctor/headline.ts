@@ -6,6 +6,7 @@ import type { FindingSeverity } from './check.ts'
 import type { FrameworkId } from './input/context.ts'
 import { frameworkNames } from './input/context.ts'
 import type { Report, SectionReport } from './report.ts'
+import { failsInReview } from './report.ts'
 import { isOfStreams } from './streamsRules.ts'
 
 /** For use in a sentence. */
@@ -77,6 +78,7 @@ function describeVerdict(
   if (upgrade.some(isBroken)) return `${accepts}, but it does not work in Kafka ${frame.to}`
   if (!frame.complete) return accepts
   if (counts) return `${accepts}, with ${counts}`
+  if (failsInReview(judged.section, frame)) return `${accepts}, but records fail or are lost in its review`
   // Without runs, most checks do not apply.
   return frame.librdkafka ? accepts : `${accepts}, and the checks find no problem`
 }

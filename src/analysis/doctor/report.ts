@@ -3,7 +3,7 @@
 import type { RichText } from '../../base/core/text/richText.ts'
 import type { Verdict } from '../../base/kafka/verdicts/types.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
-import type { Assumptions, Finding, FindingSeverity } from './check.ts'
+import type { Assumptions, FileReview, Finding, FindingSeverity } from './check.ts'
 import type { FileContext, InputNote, Section } from './input/types.ts'
 
 export type Options = {
@@ -84,6 +84,8 @@ export type Report = {
   readonly context: FileContext
   /** Absent before the runs, and if there is no fix. */
   readonly fix?: CombinedFix
+  /** Absent before the runs, and if the file has no review. */
+  readonly review?: FileReview
   /** The version whose rules apply, if the library is librdkafka. */
   readonly librdkafka?: string
   /** The chosen version of librdkafka, if that is another. */
@@ -99,6 +101,10 @@ export type Report = {
   /** What could not be checked: a component that the release lacks, or a run that failed. */
   readonly failures: readonly string[]
 }
+
+/** Whether records fail or are lost in the review of the file, and the section's settings take part in writes. */
+export const failsInReview = ({ component }: Section, { review }: Pick<Report, 'review'>): boolean =>
+  Boolean(review?.failing.length) && ['producer', 'topic', 'broker'].includes(component)
 
 /** Whether the combined diff has more than the diff of 1 finding. */
 export function hasSeveralFixes({ sections, fix }: Report): boolean {

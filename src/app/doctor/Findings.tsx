@@ -2,6 +2,7 @@
 
 import { useEffect, useRef } from 'react'
 import type { FindingSeverity, Fix } from '../../analysis/doctor/check.ts'
+import { linkLabelOf } from '../../analysis/doctor/formats/format.ts'
 import { nameOf } from '../../analysis/doctor/names.ts'
 import type { ReportedFinding, UpgradeChange } from '../../analysis/doctor/report.ts'
 import { formatCount } from '../../base/core/text/grammar.ts'
@@ -137,7 +138,7 @@ export function RunButton({ scenario, className }: { readonly scenario: Scenario
   }
   return (
     <button type="button" ref={button} className={className} onClick={() => void open()}>
-      Show the run
+      {linkLabelOf(scenario)}
     </button>
   )
 }

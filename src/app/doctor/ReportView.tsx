@@ -1,16 +1,17 @@
 import { useEffect } from 'react'
 import { unreadNotes } from '../../analysis/doctor/certainty.ts'
+import type { FileReview } from '../../analysis/doctor/check.ts'
 import { LIBRDKAFKA_SCOPE } from '../../analysis/doctor/contextLines.ts'
 import { toMarkdown } from '../../analysis/doctor/formats/markdown.ts'
 import type { Bar, BarGroup, CombinedFix, Report, SectionReport } from '../../analysis/doctor/report.ts'
-import { hasSeveralFixes } from '../../analysis/doctor/report.ts'
+import { failsInReview, hasSeveralFixes } from '../../analysis/doctor/report.ts'
 import { formatCount } from '../../base/core/text/grammar.ts'
 import { CopyButton } from '../controls/CopyButton.tsx'
 import { useScreenSize } from '../frame/screenSize.ts'
 import { pageAddress } from '../share/pageAddress.ts'
 import { useDoctor } from '../state/doctor.ts'
 import { Bars } from './Bars.tsx'
-import { Diff, Findings, SeverityLabel, UpgradeChanges } from './Findings.tsx'
+import { Diff, Findings, RunButton, SeverityLabel, UpgradeChanges } from './Findings.tsx'
 import { SettingsTable } from './SettingsTable.tsx'
 import { LineLink } from './TextBox.tsx'
 
@@ -122,12 +123,26 @@ function AllFixes({ fix: { diff, says } }: { readonly fix: CombinedFix }) {
   )
 }
 
+function ReviewCard({ review: { says, system } }: { readonly review: FileReview }) {
+  return (
+    <section className="card part">
+      <h4>Review</h4>
+      <p>
+        {says} <RunButton scenario={system} className="link" />
+      </p>
+    </section>
+  )
+}
+
 function SectionView({ shown, report }: { readonly shown: SectionReport; readonly report: Report }) {
   const { findings, bars, upgrade } = shown
   const problems = findings.filter(({ severity }) => severity !== 'fine')
   const fine = findings.filter(({ severity }) => severity === 'fine')
   // With less room, only the conflicts come first. All bars would push the findings out of view.
   const first = useScreenSize() === 'wide' ? bars : bars.filter((group) => group.bars.some(hasConflict))
+  const review = report.review && <ReviewCard review={report.review} />
+  // The headline is then about the review.
+  const isReviewFirst = problems.length === 0 && failsInReview(shown.section, report)
   return (
     <>
       {report.to && (
@@ -139,6 +154,7 @@ function SectionView({ shown, report }: { readonly shown: SectionReport; readonl
           {upgrade.length === 0 && report.complete && <p>Nothing changes for the checked settings.</p>}
         </section>
       )}
+      {isReviewFirst && review}
       <BarsCard title={GLANCE} groups={first} />
       {problems.length > 0 && (
         <section className="card">
@@ -147,6 +163,7 @@ function SectionView({ shown, report }: { readonly shown: SectionReport; readonl
         </section>
       )}
       {report.fix && hasSeveralFixes(report) && <AllFixes fix={report.fix} />}
+      {!isReviewFirst && review}
       <BarsCard
         title={first.length > 0 ? 'Other timeouts' : GLANCE}
         groups={bars.filter((group) => !first.includes(group))}

@@ -16,3 +16,5 @@ export type FormatOptions = {
 
 /** The link that opens a run in the page at `pageUrl`. */
 export const runLink = (scenario: Scenario, pageUrl: string): string => `${pageUrl.split('#')[0]}#${encode(scenario)}`
+
+export const linkLabelOf = ({ view }: Scenario): string => (view?.tab === 'review' ? 'Open the review' : 'Show the run')

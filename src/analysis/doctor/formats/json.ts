@@ -27,7 +27,25 @@ function plainReport({ path, report }: CheckedFile, pageUrl: string): object {
     findings: findings.map((finding) => ({ name: nameOf(finding.id), ...plain(finding) })),
     upgrade: upgrade.map(plain),
   }))
-  return { version, file: path, kafka, librdkafka, to, context, sections: plainSections, fix, notes, failures, caveats }
+  const review = report.review && {
+    link: runLink(report.review.system, pageUrl),
+    says: report.review.says,
+    failing: report.review.failing,
+  }
+  return {
+    version,
+    file: path,
+    kafka,
+    librdkafka,
+    to,
+    context,
+    sections: plainSections,
+    fix,
+    review,
+    notes,
+    failures,
+    caveats,
+  }
 }
 
 /** Several files give a list. */

@@ -8,11 +8,11 @@ import {
   markdownTable,
 } from '../../../base/core/text/markdown.ts'
 import type { CheckedFile, FormatOptions } from './format.ts'
-import { runLink } from './format.ts'
+import { linkLabelOf, runLink } from './format.ts'
 import { outlineOf, type ReportBlock, type ReportItem } from './outline.ts'
 
 function writeItem({ text, depth = 0, scenario }: ReportItem, pageUrl: string): string {
-  const link = scenario ? ` ${markdownLink('Show the run', runLink(scenario, pageUrl))}` : ''
+  const link = scenario ? ` ${markdownLink(linkLabelOf(scenario), runLink(scenario, pageUrl))}` : ''
   return `${'  '.repeat(depth)}- ${markdownLine(text)}${link}`
 }
 

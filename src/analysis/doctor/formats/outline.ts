@@ -204,6 +204,7 @@ function fileBlocks(report: Report, isVerbose: boolean): ReportBlock[] {
       ...(isVerbose ? detailBlocks(section) : []),
     ]),
     ...fixBlocks(report, isVerbose),
+    ...titledList('Review', report.review ? [{ text: [report.review.says], scenario: report.review.system }] : []),
     ...titledList('Unknown release', (report.caveats ?? []).map(plainItem)),
     ...titledList(
       'Notes on the file',

@@ -26,6 +26,8 @@ export const doctor: LabDoctor = {
   checks: [heartbeatCheck, sessionCheck, replicaLagCheck].map(inNearestRelease),
   smokeTests: () => [],
   baseline: () => undefined,
+  // The search of the presets loads this part too, and needs only the checks.
+  review: async (...args) => (await import('./review.ts')).reviewOfFile(...args),
   failover(client, run) {
     const broker = repair({ ...client, defaults: [], ...brokerFor(client), brokers: undefined }).config
     const [{ id: first }] = releasesFor(broker)

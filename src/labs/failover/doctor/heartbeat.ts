@@ -15,7 +15,15 @@ import { numberIn } from '../../../base/kafka/verdicts/verdict.ts'
 import type { Fault } from '../../../base/scenario/faults.ts'
 import { keys } from '../scenario/settingKeys.ts'
 import { nextTick } from '../simulation/context.ts'
-import { type CheckedCluster, clusterSetup, LONGEST_RUN, NOT_SIMULATED, timersIn, WARM_UP } from './setup.ts'
+import {
+  type CheckedCluster,
+  clusterSetup,
+  faultsOfRow,
+  LONGEST_RUN,
+  NOT_SIMULATED,
+  timersIn,
+  WARM_UP,
+} from './setup.ts'
 import { describeOtherRole, inForce, modeIn, otherReader, reads, timersInForce } from './timers.ts'
 
 const { heartbeat: INTERVAL, session: TIMEOUT } = keys
@@ -94,7 +102,7 @@ async function tryFencing(
   const at = nextTick(WARM_UP, heartbeat, interval) - 1
   const lasts = at + pause + 2 * WARM_UP
   if (lasts > LONGEST_RUN) return undefined
-  const fault = { kind: 'pause', node: 0, at, until: at + pause, on: true }
+  const fault = { ...faultsOfRow('broker-pauses', at)[0], until: at + pause }
   const result = await attempt('The leader pauses just before a heartbeat', lasts, fault)
   const effect = result?.before.expired.value ? 'is fenced' : 'keeps its session'
   return (

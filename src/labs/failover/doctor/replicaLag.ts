@@ -7,12 +7,14 @@ import { changeTo, runTrial, withChanges, withSecondFault } from '../../../analy
 import { numberIn } from '../../../base/kafka/verdicts/verdict.ts'
 import type { Fault } from '../../../base/scenario/faults.ts'
 import { keys } from '../scenario/settingKeys.ts'
+import type { ClusterConfig, Phases } from '../scenario/world.ts'
 import { nextTick } from '../simulation/context.ts'
 import {
   type CheckedCluster,
   clusterSetup,
   describeFailed,
   describeNoSpareReplica,
+  faultsOfRow,
   formatOutage,
   LONGEST_RUN,
   NOT_SIMULATED,
@@ -73,9 +75,13 @@ export const replicaLagCheck: Check = {
   },
 }
 
+/** The first time after `from` at which a stall keeps a follower in the ISR for longest. */
+export const worstStallAt = (from: number, { lagCheck, lagTime }: ClusterConfig & Phases): number =>
+  Math.ceil(nextTick(from, lagCheck, lagTime / 2)) + AFTER_CHECK
+
 /** A follower stops fetching right after a check of the leader, unless that comes too late for a run. */
 function worstCut(cluster: CheckedCluster): Fault {
   const timers = timersIn(cluster)
-  const at = timers ? Math.ceil(nextTick(WARM_UP, timers.lagCheck, timers.lagTime / 2)) + AFTER_CHECK : WARM_UP
-  return { kind: 'cut replication', node: 1, at: at < LONGEST_RUN / 2 ? at : WARM_UP, on: true }
+  const at = timers ? worstStallAt(WARM_UP, timers) : WARM_UP
+  return faultsOfRow('follower-stalls', at < LONGEST_RUN / 2 ? at : WARM_UP)[0]
 }

@@ -24,6 +24,7 @@ import {
   clusterSetup,
   describeFailed,
   describeNoSpareReplica,
+  faultsOfRow,
   formatOutage,
   LONGEST_RUN,
   NOT_SIMULATED,
@@ -62,7 +63,7 @@ async function describeActiveController(config: Configuration, setup: Setup, run
 function leaderKilled(cluster: CheckedCluster, timers: ClusterConfig & Phases, usual = 0): Setup {
   const at = nextTick(WARM_UP, timers.heartbeat, timers.heartbeatInterval) + 1
   const lasts = at + Math.max(timers.sessionTimeout + timers.sessionCheckInterval, usual) + RECOVERY
-  return clusterSetup(cluster, 'The leader is killed', lasts, [{ kind: 'kill', node: 0, at, on: true }])
+  return clusterSetup(cluster, 'The leader is killed', lasts, faultsOfRow('broker-crashes', at))
 }
 
 /** The time without a leader, with the timers of `broker`, in the release `kafka`. Undefined if there is no such run. */

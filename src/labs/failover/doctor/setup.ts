@@ -10,7 +10,9 @@ import { ceilToSeconds } from '../../../base/core/time.ts'
 import type { Settings } from '../../../base/kafka/verdicts/types.ts'
 import type { Fault } from '../../../base/scenario/faults.ts'
 import { releaseBehavior } from '../behavior/releases.ts'
+import { lab } from '../lab.ts'
 import { worldWith } from '../presets.ts'
+import { failuresOf } from '../review/failures.ts'
 import { compile } from '../scenario/compile.ts'
 import { defaultFailover } from '../scenario/types.ts'
 import type { ClusterConfig, Phases } from '../scenario/world.ts'
@@ -54,6 +56,12 @@ export function clusterSetup(
     adapt: ({ kafka }) => (mode === releaseBehavior(kafka).mode ? {} : { knobs: { mode } }),
   }
 }
+
+/** The faults of a row of the review in this cluster. They start at `at`, and have no end. */
+export const faultsOfRow = (id: string, at: number): Fault[] =>
+  failuresOf(lab.blank, new Map([[id, Infinity]])).flatMap((row) =>
+    row.id === id ? row.faults.map((fault) => ({ ...fault, at })) : [],
+  )
 
 /** With heartbeats more frequent than this in a run, it could reach the event limit. */
 const MAX_HEARTBEATS = 20_000

@@ -1,0 +1,83 @@
+// The review of a checked file: its system, and a first run of the rows that most often fail.
+//
+// A check tries one setting with one record or one partition, so it can miss what a review finds. For example,
+// delivery.timeout.ms=15000 outlasts a killed leader, but not a stalled follower. A whole review takes a minute, so
+// the check runs only 1 case of a few rows. That can show that a row fails, but never that it holds.
+
+import type { CheckRunner, LabDoctor } from '../../../analysis/doctor/check.ts'
+import { asReview } from '../../../analysis/review/rows.ts'
+import { failureScenarioOf } from '../../../analysis/review/rowTest.ts'
+import type { Failure } from '../../../analysis/review/types.ts'
+import { Cases } from '../../../analysis/trials/cases.ts'
+import { formatList, lowerFirst } from '../../../base/core/text/grammar.ts'
+import { clusterReleases, listedRelease } from '../../../base/kafka/releases.ts'
+import { resetSetting } from '../../../base/scenario/edit/edit.ts'
+import { type Scenario, withWorld } from '../../../base/scenario/scenario.ts'
+import { model } from '../model.ts'
+import { withReadFiles } from '../review/files/apply.ts'
+import { withRelease } from '../review/files/release.ts'
+import { withWorkload } from '../review/files/servers.ts'
+import { review } from '../review/system.ts'
+import { compile } from '../scenario/compile.ts'
+import { keys } from '../scenario/settingKeys.ts'
+import { seededPhases } from '../simulation/context.ts'
+import { worstStallAt } from './replicaLag.ts'
+
+/** The rows that are run, each with the IDs of the checks that ask the same. */
+const ROWS: { readonly [id: string]: readonly string[] } = {
+  'broker-crashes': ['broker-session'],
+  'broker-pauses': [],
+  'broker-drops-packets': ['failover'],
+  'follower-stalls': ['M20'],
+  'zone-drops-packets': [],
+}
+
+const MEASURES = ['lost', 'failed']
+
+/** A stall lasts up to 15 s longer, depending on when it starts. */
+function worstDelayOf(scenario: Scenario): number {
+  const input = compile(scenario, 0)
+  const [{ at }] = scenario.world.faults
+  return worstStallAt(at, { ...input.config, ...seededPhases(input, 0) }) - at
+}
+
+/** The consumers are left out. They take most of the time, and do not change what becomes of a write. */
+async function failingRows(system: Scenario, run: CheckRunner): Promise<Failure[]> {
+  const writers = withWorkload(system, { consumers: 0 })
+  const rows = review.failuresOf(writers, new Map()).filter(({ id }) => id in ROWS)
+  const trials = rows.map((row) => {
+    const cases = new Cases(model, failureScenarioOf(writers, row))
+    const delay = row.id === 'follower-stalls' ? worstDelayOf(cases.scenario) : 0
+    return cases.trialOf({ ...cases.first(1)[0], delay }, cases.scenario, MEASURES)
+  })
+  const results = await run.trials(trials)
+  return rows.filter((_, n) => MEASURES.some((id) => results[n].measured?.readings[id]?.value))
+}
+
+export const reviewOfFile: NonNullable<LabDoctor['review']> = async (input, { kafka, latency }, run) => {
+  if (!listedRelease(clusterReleases, kafka)) return undefined
+  const usual = withWorld(withRelease(review.usualSystem, kafka), latency === undefined ? {} : { latency })
+  // As the checks do, it takes a topic or a broker to have the default minimum.
+  const hasMinimum = input.sections.some(({ component }) => component === 'topic' || component === 'broker')
+  const base = hasMinimum ? resetSetting(usual, keys.minIsr) : usual
+  const { system, applied, problems } = withReadFiles(base, [{ name: '', input }])
+  const components = new Set(applied.map(({ component }) => component))
+  components.delete('cluster')
+  if (problems.length > 0 || components.size === 0) return undefined
+  components.delete('consumer')
+  const failing = components.size > 0 ? await failingRows(system, run) : []
+  const [{ detail: size }, { main: rate }] = review.factsOf(system)
+  const failures = formatList(
+    failing.map(({ title }) => lowerFirst(title)),
+    'or',
+  )
+  return {
+    system: asReview(system),
+    failing: failing.map(({ id }) => id),
+    overrules: failing.flatMap(({ id }) => ROWS[id]),
+    says:
+      failing.length > 0
+        ? `With ${rate} on ${size}, records fail or are lost if ${failures}. The review tries more failures, and finds the changes.`
+        : `The checks try only some faults. The review runs a whole system through its failures, with ${rate} on ${size}.`,
+  }
+}
