@@ -80,9 +80,9 @@ test('a quorum request timeout of 0 is broken', async () => {
 })
 
 test('a failed run is listed, and the headline claims no result', async () => {
-  const { failures, sections } = await fullReport(readInput('acks=all'), {}, () =>
-    Promise.reject(new Error('no worker')),
-  )
+  const refuse = () => Promise.reject(new Error('no worker'))
+  const run = Object.assign(() => refuse(), { trials: refuse })
+  const { failures, sections } = await fullReport(readInput('acks=all'), {}, run)
   expect(failures[0]).toContain('no worker')
   expect(sections[0].headline).toBe('Kafka 4.4 accepts this producer configuration')
 })

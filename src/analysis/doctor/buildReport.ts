@@ -244,6 +244,7 @@ async function reportWithRuns(input: ConfigInput, options: Options, run: CheckRu
     .find((doctor) => doctor.review)
     ?.review?.(input, { kafka: prepared.kafka, latency: options.assumed?.latency }, run)
     .catch((error) => void failures.push(`The first runs of the review failed (${String(error)}).`))
+  const isReviewed = failures.length === prepared.failures.length
   const frame = { ...prepared, ...(review && { review }) }
   const sections: SectionReport[] = []
   for (const subject of subjects) {
@@ -251,7 +252,7 @@ async function reportWithRuns(input: ConfigInput, options: Options, run: CheckRu
     const fail = (title: string, error: unknown): undefined =>
       void failures.push(`${subject.section.title}: The check "${title}" failed (${String(error)}).`)
     const found = await examine(subject.config, frame.to, { doctors: allOf('doctor'), run: completeRuns(run), fail })
-    const complete = failures.length === failedBefore
+    const complete = isReviewed && failures.length === failedBefore
     sections.push(sectionReport(draftOf(subject, found, frame), subject.config, { ...frame, complete }, options))
   }
   return { ...frame, complete: true, sections, failures: [...new Set(failures)] }

@@ -3,7 +3,6 @@
 import { mayHaveRole } from '../../../../analysis/doctor/cluster.ts'
 import type { Configured } from '../../../../analysis/doctor/configured.ts'
 import { isChecked } from '../../../../analysis/doctor/input/keys.ts'
-import { isAboutOneValue } from '../../../../analysis/doctor/rejectionTexts.ts'
 import { simulatedValueOf } from '../../../../analysis/doctor/trial.ts'
 import { formatList } from '../../../../base/core/text/grammar.ts'
 import { settingInAnyRelease, settingKeysIn } from '../../../../base/kafka/settings/form.ts'
