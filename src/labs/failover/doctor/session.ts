@@ -14,7 +14,6 @@ import { evidenceOf, settingIn } from '../../../analysis/doctor/sentences.ts'
 import { changeTo, runTrial } from '../../../analysis/doctor/trial.ts'
 import { formatDuration } from '../../../base/core/text/duration.ts'
 import type { RichText } from '../../../base/core/text/richText.ts'
-import { FETCH_WAIT_MAX } from '../../../base/kafka/settings/settings.ts'
 import { numberIn } from '../../../base/kafka/verdicts/verdict.ts'
 import { keys, sessionKeyOf } from '../scenario/settingKeys.ts'
 import { defaultFailover } from '../scenario/types.ts'
@@ -25,6 +24,7 @@ import {
   clusterSetup,
   describeFailed,
   describeNoSpareReplica,
+  faultsOfRow,
   formatOutage,
   LONGEST_RUN,
   NOT_SIMULATED,
@@ -32,7 +32,16 @@ import {
   timersIn,
   WARM_UP,
 } from './setup.ts'
-import { describeOtherRole, inForce, modeIn, otherReader, reads, timerKeys, timersInForce } from './timers.ts'
+import {
+  describeOtherRole,
+  electionOf,
+  inForce,
+  modeIn,
+  otherReader,
+  reads,
+  timerKeys,
+  timersInForce,
+} from './timers.ts'
 
 /** The default of request.timeout.ms. With default sessions, writes resume well within it. */
 const NOTABLE_ABOVE = 30_000
@@ -43,11 +52,7 @@ const RECOVERY = 15_000
 async function describeActiveController(config: Configuration, setup: Setup, run: CheckRunner): Promise<string> {
   if (modeIn(config) !== 'KRaft' || !mayHaveRole(config, 'broker') || !mayHaveRole(config, 'controller')) return ''
   if (hasOneVoter(config)) return ' If it is also the only controller, they stop until it is back.'
-  const election = {
-    combinedNodes: true,
-    electionTime: Math.max(numberIn(config, 'controller.quorum.fetch.timeout.ms') - FETCH_WAIT_MAX, 1),
-    electionSpread: 2 * numberIn(config, 'controller.quorum.election.timeout.ms'),
-  }
+  const election = { combinedNodes: true, ...electionOf(config) }
   const world = { ...setup.world, workload: { ...setup.world.workload, ...election } }
   const until = Math.min(Number(setup.until) + election.electionTime + election.electionSpread, LONGEST_RUN)
   const result = await runTrial(config, run, { ...setup, world, until, candidates: [] })
@@ -58,7 +63,7 @@ async function describeActiveController(config: Configuration, setup: Setup, run
 function leaderKilled(cluster: CheckedCluster, timers: ClusterConfig & Phases, usual = 0): Setup {
   const at = nextTick(WARM_UP, timers.heartbeat, timers.heartbeatInterval) + 1
   const lasts = at + Math.max(timers.sessionTimeout + timers.sessionCheckInterval, usual) + RECOVERY
-  return clusterSetup(cluster, 'The leader is killed', lasts, [{ kind: 'kill', node: 0, at, on: true }])
+  return clusterSetup(cluster, 'The leader is killed', lasts, faultsOfRow('broker-crashes', at))
 }
 
 /** The time without a leader, with the timers of `broker`, in the release `kafka`. Undefined if there is no such run. */
