@@ -12,7 +12,7 @@ import {
 } from '../../src/analysis/review/rows.ts'
 import { failureScenarioOf } from '../../src/analysis/review/rowTest.ts'
 import { withOptions } from '../../src/entry/cli/scenarioOptions.ts'
-import { fromLink, parse, toLink } from '../../src/entry/library/index.ts'
+import { fromLink, parse, run, toLink } from '../../src/entry/library/index.ts'
 import { model } from '../../src/labs/failover/model.ts'
 import { review } from '../../src/labs/failover/review/system.ts'
 
@@ -53,6 +53,13 @@ test.each([
 test('a broker that drops all packets is the coordinator, which is the worst case', () => {
   const { faults, detail } = rowOf(systemWith('coordinator=3'), 'broker-drops-packets')
   expect([faults[0].node, detail]).toEqual([2, 'leader and coordinator'])
+})
+
+test('without acks=all, a leader that crashes loses what its followers have not fetched', () => {
+  const system = systemWith('acks=1', 'consumers=0')
+  const [{ measures }] = run(failureScenarioOf(system, rowOf(system, 'broker-crashes'))).variants
+  expect(measures.lost.value).toBeGreaterThan(0)
+  expect(rowOf(review.usualSystem, 'broker-crashes').faults).toHaveLength(1)
 })
 
 test('the choice of rows survives a link and a file', () => {

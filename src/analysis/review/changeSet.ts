@@ -15,7 +15,7 @@
 // The caller tests the result in full. A case that fails there becomes a probe, and the search continues.
 
 import { groupBy } from '../../base/core/groupBy.ts'
-import type { Reading } from '../../base/core/measure.ts'
+import type { Measure, Reading } from '../../base/core/measure.ts'
 import { type Experiment, type Measurement, together } from '../../base/runs/trial.ts'
 import { configRejectionsOf } from '../../base/scenario/configRejections.ts'
 import { variableInputsOf } from '../../base/scenario/inputs/inputs.ts'
@@ -23,8 +23,6 @@ import { labOf } from '../../base/scenario/labs.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import { marginScenariosOf, optionOf, type TriedChange } from '../causes/advice.ts'
 import { remediesFor } from '../causes/causeRemedies.ts'
-import { describeMove } from '../causes/effects.ts'
-import type { Cost } from '../results/analysis.ts'
 import { ownerOf } from '../results/applied.ts'
 import { rejectedClientOf } from '../results/rejectedClient.ts'
 import type { Remedy, RemedyValues } from '../results/remedy.ts'
@@ -36,16 +34,18 @@ import { holds, type Requirement } from '../trials/requirement.ts'
 import { explain, subjectOfCase } from './details.ts'
 import { labReviewOf } from './rows.ts'
 import { failureScenarioOf, type RowTest } from './rowTest.ts'
-import { conditionOf } from './words.ts'
 
 /** A requirement of a row, by their indexes. */
 export type Need = { readonly row: number; readonly requirement: number }
+
+export type Worsened = { readonly row: number; readonly id: string }
 
 /** A remedy that is part of the set, and the need that it was chosen for. */
 export type Chosen = Fixed<TriedChange> & {
   readonly remedy: Remedy
   readonly need: Need
-  readonly otherCosts: readonly Cost[]
+  /** The measures that it makes worse in other rows. */
+  readonly worsens: readonly Worsened[]
 }
 
 /** What the search for a need ends with. Without `isMet`, `chosen` are the remedies that came closest. */
@@ -63,6 +63,9 @@ const CASES = 4
 /** In another row, a time counts as a cost if it grows by this factor and by this many ms. Less can be the timing. */
 const COST_FACTOR = 1.5
 const COST_MS = 3000
+
+export const isClearlyWorse = ({ unit }: Measure, was: Reading, is: Reading): boolean =>
+  unit === 'ms' ? is.value > Math.max(COST_FACTOR * was.value, was.value + COST_MS) : was.value === 0 && is.value > 0
 
 export const applyAll = (system: Scenario, changes: readonly Pick<TriedChange, 'apply'>[]): Scenario =>
   changes.reduce((before, { apply }) => apply(before, 0), system)
@@ -205,15 +208,15 @@ export class ChangeSet {
         const options = this.optionsOf(scenario, remedy.options).filter((option) => !isDesign(option))
         // If the largest change does not help, the others are not tried.
         if (options.length > 2 && !remedy.mayFail && !(yield* screens(options[options.length - 1]))) continue
-        let otherCosts: readonly Cost[] | undefined
+        let worsens: readonly Worsened[] | undefined
         function* confirms({ apply }: TriedChange): Experiment<boolean> {
-          otherCosts = yield* tested.costsInOtherRows(system, apply(system, 0), need, remedy)
-          return otherCosts !== undefined
+          worsens = yield* tested.worsenedBy(system, apply(system, 0), need, remedy)
+          return worsens !== undefined
         }
         const fixed = yield* firstFix(own, options, { ...remedy, screens, confirms })
-        if (!fixed || !otherCosts) continue
+        if (!fixed || !worsens) continue
         const rest = yield* this.meet(fixed.apply(system, 0), need, most - 1)
-        return { ...rest, chosen: [{ ...fixed, remedy, need, otherCosts }, ...rest.chosen] }
+        return { ...rest, chosen: [{ ...fixed, remedy, need, worsens }, ...rest.chosen] }
       }
     return nothing
   }
@@ -224,40 +227,25 @@ export class ChangeSet {
   }
 
   /** Undefined if the change breaks a requirement, or makes a row fail in a new way. */
-  private *costsInOtherRows(
+  private *worsenedBy(
     before: Scenario,
     after: Scenario,
     own: Need,
     { mayFail }: Remedy,
-  ): Experiment<Cost[] | undefined> {
+  ): Experiment<Worsened[] | undefined> {
     const { measures } = labOf(before)
     const [old, now] = yield* together([this.probeAll(before), this.probeAll(after)])
     const failing = this.failingAmong(old).map(keyOf)
     const broken = this.failingAmong(now).filter((need) => !failing.includes(keyOf(need)))
     if (broken.some((need) => !mayFail || this.requirementOf(need).id === this.requirementOf(own).id)) return undefined
-    const worse = this.rows.flatMap(({ failure }, row) =>
+    const worse = [...this.rows.keys()].flatMap((row) =>
       Object.keys(measures).flatMap((id) => {
         const [was, is] = [old, now].map((all) => largestOf(all[row], id)?.readings[id])
-        if (!was || !is || !measures[id].place || row === own.row) return []
-        const isWorse =
-          measures[id].unit === 'ms'
-            ? is.value > Math.max(COST_FACTOR * was.value, was.value + COST_MS)
-            : was.value === 0 && is.value > 0
-        return isWorse ? { id, was, is, failure } : []
+        return was && is && measures[id].place && isClearlyWorse(measures[id], was, is) ? { row, id, was, is } : []
       }),
     )
-    if (!mayFail && worse.some(({ was, is }) => is.severity === 'failure' && was.severity !== 'failure'))
-      return undefined
-    // Further changes remove what breaks a requirement, or the review says that it is not met.
-    const stated = worse.filter(({ id }) => broken.every((need) => this.requirementOf(need).id !== id))
-    return [...groupBy(stated, ({ id }) => id)].map(([id, moves]) => {
-      const [move] = moves.toSorted((a, b) => b.is.value - b.was.value - (a.is.value - a.was.value))
-      return {
-        text: `${describeMove(before, move)} ${conditionOf(move.failure)}.`,
-        measures: [id],
-        scenario: failureScenarioOf(after, move.failure),
-      }
-    })
+    const failsAnew = worse.some(({ was, is }) => is.severity === 'failure' && was.severity !== 'failure')
+    return failsAnew && !mayFail ? undefined : worse.filter(({ row }) => row !== own.row)
   }
 
   /** Whether the need of a dropped change still holds if its faults are longer and the other changes smaller. */

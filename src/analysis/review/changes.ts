@@ -1,7 +1,9 @@
 // Puts the set of changes, and what it does not meet, into the form of advice.
 
+import { groupBy } from '../../base/core/groupBy.ts'
 import { formatList } from '../../base/core/text/grammar.ts'
 import { type Experiment, together } from '../../base/runs/trial.ts'
+import { labOf } from '../../base/scenario/labs.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import { changeOf, type TriedChange } from '../causes/advice.ts'
 import { describeMove } from '../causes/effects.ts'
@@ -10,7 +12,7 @@ import type { Step } from '../results/applied.ts'
 import { formatMeasured } from '../results/measures.ts'
 import { describeReading } from '../sweep/runs.ts'
 import { formatRequirement } from '../trials/requirement.ts'
-import { applyAll, type ChangeSet } from './changeSet.ts'
+import { applyAll, type ChangeSet, isClearlyWorse, type Worsened } from './changeSet.ts'
 import type { RowTest } from './rowTest.ts'
 import type { Unmet } from './types.ts'
 import { conditionOf } from './words.ts'
@@ -32,10 +34,11 @@ export function adviceOfSet(
       .map((step) => ({ ...step, from: step.input.get(system, 0) ?? step.from }))
     return settings.length > 0 ? { ...chosen, settings } : []
   })
-  return parts.map(({ settings, costs, otherCosts, need, remedy, moves }): Advice => {
+  return parts.map(({ settings, costs, worsens, need, remedy, moves }): Advice => {
     const apply = (scenario: Scenario, variant: number): Scenario =>
       settings.reduce((each, { input, to }) => input.set(each, [variant], to), scenario)
     const change = changeOf({ scenario: changed, settings, apply, costs })
+    const otherCosts = costsAmong(worsens, before, after)
     const requirement = set.requirementOf(need)
     const { id } = requirement
     const [was, is] = [before, after].map((tests) => tests[need.row].worst.get(id)?.reading)
@@ -57,6 +60,20 @@ export function adviceOfSet(
       }),
       costs: [...otherCosts, ...change.costs.filter(({ measures }) => !isMeasured(measures, otherCosts))],
     }
+  })
+}
+
+/** The largest for each measure, with the values of the 2 tables. Another change may have removed a cost. */
+function costsAmong(worsens: readonly Worsened[], before: readonly RowTest[], after: readonly RowTest[]): Cost[] {
+  const moves = worsens.flatMap(({ row, id }) => {
+    const [was, is] = [before, after].map((tests) => tests[row].worst.get(id)?.reading)
+    const test = after[row]
+    return was && is && isClearlyWorse(labOf(test.scenario).measures[id], was, is) ? { id, was, is, test } : []
+  })
+  return [...groupBy(moves, ({ id }) => id)].map(([id, all]) => {
+    const [{ test, ...move }] = all.toSorted((a, b) => b.is.value - b.was.value - (a.is.value - a.was.value))
+    const text = `${describeMove(test.scenario, move)} ${conditionOf(test.failure)}.`
+    return { text, measures: [id], scenario: test.scenario }
   })
 }
 

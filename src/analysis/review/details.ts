@@ -1,12 +1,12 @@
 // What a row says about its worst run: the timeline, the caveats, a near miss and the cause.
 
-import { toPlainText } from '../../base/core/text/richText.ts'
+import { type RichText, toPlainText } from '../../base/core/text/richText.ts'
 import type { Experiment } from '../../base/runs/trial.ts'
 import { labOf } from '../../base/scenario/labs.ts'
 import { findCause } from '../causes/cause.ts'
 import { explanationOf } from '../causes/explanation.ts'
 import type { CauseSubject } from '../causes/subject.ts'
-import type { Explanation } from '../results/analysis.ts'
+import type { Decider, Explanation } from '../results/analysis.ts'
 import { describeDecider, withKafkaKey } from '../results/decidedBy.ts'
 import type { LabModel } from '../results/labModel.ts'
 import { describeUnrequired } from '../sweep/runs.ts'
@@ -58,7 +58,13 @@ export function* addDetails(test: RowTest): Experiment<void> {
   const known = [...test.worst.values()].map(({ readings }) => readings)
   const [decider] = (yield* explain(cases.model, subject)).deciders
   const [nearMiss] = test.statusFor() === 'holds' ? yield* nearMissesOf(cases, worst.where, known) : []
-  test.details = { ...test.details, nearMiss, decidedBy: decider && describeDecider(withKafkaKey(decider)) }
+  test.details = { ...test.details, nearMiss, decidedBy: decider && nameDecider(decider) }
+}
+
+/** The producer and the consumers have settings with the same name. */
+function nameDecider(decider: Decider): RichText {
+  const named = withKafkaKey(decider)
+  return [...describeDecider(named), ...(named.key === decider.key ? [] : [' (consumers)'])]
 }
 
 function timelineOf(model: LabModel, { scenario, trace, base }: CauseSubject): RowTimeline {

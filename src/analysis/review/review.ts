@@ -109,8 +109,8 @@ class VariantWork {
   result(): VariantReview {
     const { question, system, rejection, found } = this
     const rowsOf = (tests: readonly RowTest[]): Row[] =>
-      tests.map((test) => ({
-        ...rowOf(test, question.system),
+      withSharedCaveats(tests.map((test) => rowOf(test, question.system))).map((row) => ({
+        ...row,
         ...(rejection !== undefined && { status: 'fails', isFinal: true, problems: [rejection] }),
       }))
     const rows = rowsOf(this.before)
@@ -144,6 +144,16 @@ function* begin(tests: readonly RowTest[]): Experiment<void> {
   yield* runJobs(tests.flatMap((test) => test.first()))
   yield* runJobs(tests.flatMap((test) => test.sample(...SAMPLE)))
   yield* together(tests.map(addDetails))
+}
+
+/** Of the caveats that differ only in a number, all rows get the one with the largest. A document then has it once. */
+function withSharedCaveats(rows: readonly Row[]): Row[] {
+  const NUMBER = /\d[\d,]*(?=, )/
+  const numberIn = (text: string): number => Number(NUMBER.exec(text)?.[0].replaceAll(',', ''))
+  const kindOfText = (text: string): string => text.replace(NUMBER, '')
+  const largestFirst = rows.flatMap(({ caveats }) => caveats).sort((a, b) => (numberIn(b) || 0) - (numberIn(a) || 0))
+  const shared = (text: string): string => largestFirst.find((each) => kindOfText(each) === kindOfText(text)) ?? text
+  return rows.map((row) => ({ ...row, caveats: row.caveats.map(shared) }))
 }
 
 /** The indexes of the rows: the one without a failure, and then by status, by harm, and by the longest wait. */

@@ -8,8 +8,8 @@ import type { ValuesOf } from '../../base/scenario/fields/field.ts'
 import { duration } from '../../base/scenario/fields/scalars.ts'
 
 /** In ms. */
-const DEFAULT_DOWNTIME = 10_000
-const DEFAULT_GAP = 10_000
+export const DEFAULT_DOWNTIME = 10_000
+export const DEFAULT_GAP = 10_000
 
 const ownFields = {
   downtime: duration({

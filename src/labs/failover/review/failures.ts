@@ -4,18 +4,25 @@
 // the default sessions of KRaft and ZooKeeper, a stall than replica.lag.time.max.ms, and a hang than max.poll.interval.ms.
 
 import type { Failure } from '../../../analysis/review/types.ts'
+import { formatPreciseDuration } from '../../../base/core/text/duration.ts'
 import { formatList } from '../../../base/core/text/grammar.ts'
+import { recordIntervalOf } from '../../../base/scenario/declared/recordRate.ts'
 import { normalizeFault } from '../../../base/scenario/faultFields.ts'
 import type { Fault } from '../../../base/scenario/faults.ts'
 import { labOf } from '../../../base/scenario/labs.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
+import { withWorld } from '../../../base/scenario/scenario.ts'
 import { modeOf } from '../behavior/releases.ts'
+import { compile } from '../scenario/compile.ts'
+import { reductionOf } from '../scenario/reduction.ts'
 import { keys } from '../scenario/settingKeys.ts'
 import { type CompleteFailover, failoverOf, hasConsumers } from '../scenario/types.ts'
 import { assignmentsOf, controllersOf } from '../scenario/zones.ts'
 
 /** The clients have connected by then. */
 const START_AT = 10_000
+/** The followers of a busy leader are often this far behind. */
+const LAG_MS = 200
 
 type Declared = {
   readonly title: string
@@ -23,6 +30,8 @@ type Declared = {
   readonly faults: readonly Partial<Fault>[]
   /** Absent if the faults are momentary. */
   readonly length?: number
+  /** A broker that fails without warning. */
+  readonly abrupt?: number
 }
 
 /** What the rows depend on. Brokers are indexes. */
@@ -63,7 +72,7 @@ const lagTimeOf = ({ variants }: Scenario): number => Number(variants[0].config.
 const ofZone =
   (title: string, detail: string, kind: string) =>
   ({ workload }: Roles): Declared | false =>
-    workload.zones > 1 && { title, detail, faults: [{ kind }], length: Infinity }
+    workload.zones > 1 && { title, detail, faults: [{ kind }], length: Infinity, abrupt: 0 }
 
 /** By id. False if the system cannot have the failure. */
 const declared: { readonly [id: string]: (roles: Roles) => Declared | false } = {
@@ -71,6 +80,7 @@ const declared: { readonly [id: string]: (roles: Roles) => Declared | false } = 
     title: 'A broker crashes',
     detail: `kill -9 of a ${nameRoles(plain)}`,
     faults: [{ kind: 'kill', node: plain }],
+    abrupt: plain,
     length: Infinity,
   }),
   'broker-pauses': ({ central, nameRoles }) => ({
@@ -83,6 +93,7 @@ const declared: { readonly [id: string]: (roles: Roles) => Declared | false } = 
     title: 'A broker drops all packets',
     detail: nameRoles(central),
     faults: [{ kind: 'black hole', node: central }],
+    abrupt: central,
     length: Infinity,
   }),
   'follower-stalls': ({ scenario, follower }) =>
@@ -98,6 +109,7 @@ const declared: { readonly [id: string]: (roles: Roles) => Declared | false } = 
       title: workload.combinedNodes ? 'The active controller crashes' : 'The active controller and a broker crash',
       detail: workload.combinedNodes ? 'with its broker' : 'at the same time',
       faults: [{ kind: 'kill controller' }, ...(workload.combinedNodes ? [] : [{ kind: 'kill', node: plain }])],
+      abrupt: workload.combinedNodes ? workload.activeController - 1 : plain,
       length: Infinity,
     },
   'coordinator-crashes': ({ scenario, workload, plain }) =>
@@ -106,6 +118,7 @@ const declared: { readonly [id: string]: (roles: Roles) => Declared | false } = 
       title: 'The coordinator crashes',
       detail: 'kill -9',
       faults: [{ kind: 'kill', node: workload.coordinator - 1 }],
+      abrupt: workload.coordinator - 1,
       length: Infinity,
     },
   'brokers-restart': () => ({
@@ -139,6 +152,20 @@ const declared: { readonly [id: string]: (roles: Roles) => Declared | false } = 
 
 export const failureIds = Object.keys(declared)
 
+/**
+ * Without acks=all, a leader that fails loses what its followers have not fetched. Simulated followers fetch within 1 ms,
+ * so hardly any run would show that, and the row would pass. Here they are a little behind, by at least 1 record.
+ */
+function lagBefore({ scenario, workload }: Roles, broker: number | undefined): Fault[] {
+  const alone = withWorld(scenario, { faults: [] })
+  if (compile(reductionOf(alone)?.scenario ?? alone, 0).config.waitsForIsr) return []
+  const replicas = assignmentsOf(workload, scenario.world.nodes.length).find(([leader]) => leader === broker) ?? []
+  const lag = Math.min(Math.max(LAG_MS, Math.ceil(recordIntervalOf(workload) * workload.producers)), START_AT / 2)
+  return replicas
+    .slice(1)
+    .map((node) => ({ kind: 'cut replication', node, on: true, at: START_AT - lag, until: START_AT + LAG_MS }))
+}
+
 export function failuresOf(scenario: Scenario, lengths: ReadonlyMap<string, number>): Failure[] {
   const roles = rolesOf(scenario)
   return Object.entries(declared).flatMap(([id, declare]) => {
@@ -152,7 +179,9 @@ export function failuresOf(scenario: Scenario, lengths: ReadonlyMap<string, numb
       at: START_AT,
       ...(length && length < Infinity && { until: START_AT + length }),
     }
-    const faults = failure.faults.map((fault) => normalizeFault(labOf(scenario), { ...common, ...fault }))
-    return { ...failure, id, length, faults }
+    const lag = lagBefore(roles, failure.abrupt)
+    const faults = [...failure.faults, ...lag].map((fault) => normalizeFault(labOf(scenario), { ...common, ...fault }))
+    const detail = `${failure.detail}${lag.length > 0 ? `, followers ${formatPreciseDuration(START_AT - lag[0].at)} behind` : ''}`
+    return { id, title: failure.title, detail, length, faults }
   })
 }

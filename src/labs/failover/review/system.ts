@@ -12,7 +12,7 @@ import { setTitle, setUntil } from '../../../base/scenario/edit/edit.ts'
 import { inputOf } from '../../../base/scenario/inputs/inputs.ts'
 import { limits } from '../../../base/scenario/limits.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
-import { groupFaults } from '../../../models/group/faults.ts'
+import { DEFAULT_DOWNTIME, DEFAULT_GAP } from '../../../models/group/faults.ts'
 import { modeOf } from '../behavior/releases.ts'
 import { lab } from '../lab.ts'
 import { keys } from '../scenario/settingKeys.ts'
@@ -72,21 +72,33 @@ function assumedIn(system: Scenario): string[] {
     combinedNodes && system.world.nodes.length < CONTROLLERS
       ? 'The first broker is the only controller.'
       : `There are ${CONTROLLERS} controllers, ${combinedNodes ? 'on the first brokers' : 'on hosts of their own'}.`
-  const restart = groupFaults['rolling restart'].details?.({ kind: '', node: 0, at: 0, on: true })
+  const [downtime, gap] = [DEFAULT_DOWNTIME, DEFAULT_GAP].map(formatPreciseDuration)
   return [
     `A broker starts in ${startup} and catches up in ${catchUp}. The one-way latency is ${latency}.`,
     `${formatCount(producers, 'producer')} ${producers > 1 ? 'send' : 'sends'} ${recordSize > 0 ? `records of ${formatCount(recordSize, 'byte')}` : 'records without a size'}, from ${oneThread ? '1 thread' : 'many threads'}.`,
     isKRaft && controllers,
     zones > 1 &&
       'Replicas, controllers and consumers are spread across the zones. The producers are outside the zone that fails.',
-    consumers > 0 && `Consumers are deployed with ${restart}.`,
+    consumers > 0 && `In a deployment, each consumer is down for ${downtime}, and the next one closes ${gap} later.`,
     'The clients are Java clients of the same release as the brokers.',
   ].flatMap((text) => text || [])
 }
 
+/** With the default backoff, they are used up within about 10 s. */
+const FEW_RETRIES = 15
+
 function leftOutOf(system: Scenario): string[] {
-  const { zones, consumers } = failoverOf(system)
+  const { zones, consumers, replicas } = failoverOf(system)
+  const valueOfKey = (key: string): string => String(inputOf(system, key)?.get(system, 0))
+  const retries = Number(valueOfKey('retries'))
   return [
+    replicas > 1 &&
+      valueOfKey(keys.minIsr) === '1' &&
+      `With ${keys.minIsr}=1, an acknowledged record can have a single copy. No row loses that copy too.`,
+    valueOfKey(keys.unclean) === 'true' &&
+      `With ${keys.unclean}=true, a leader that fails while it is the only in-sync replica loses records. No row has both failures.`,
+    retries < FEW_RETRIES &&
+      `With retries=${retries}, a record fails after ${formatCount(retries + 1, 'error')}. Brokers that learn of a new leader later than they do here cause more errors.`,
     zones === 1 && 'The cluster has 1 zone. If that fails, everything stops.',
     modeOf(system.variants[0]) === 'ZooKeeper' && 'ZooKeeper and its controller do not fail in this simulation.',
     consumers === 0 && 'The system has no consumers, so no read is tested.',
