@@ -43,9 +43,9 @@ function importerOf(assets, scriptUrl) {
   return globalThis.importAsset
 }
 
-/** @returns {Promise<void>} */
-async function startPage() {
-  const workerUrl = blobUrl(document.currentScript.textContent)
+/** @type {(loader: string) => Promise<void>} */
+async function startPage(loader) {
+  const workerUrl = blobUrl(loader)
   const { dataset, textContent } = document.getElementById('packed-assets')
   const bytes = Uint8Array.from(atob(textContent), (char) => char.charCodeAt(0))
   const assets = await new Response(new Blob([bytes]).stream().pipeThrough(new DecompressionStream('gzip'))).json()
@@ -86,14 +86,38 @@ function startWorker() {
   self.addEventListener('message', (event) => start(event).catch(reportError), { once: true })
 }
 
-/** The picture of the result stays, with the reason above it. */
+/** The result stays, with the reason above it. */
 function reportDamage(error) {
-  const text = 'This file is damaged, or the browser is too old. It can show only this picture of the result.'
+  document.querySelector('main')?.removeAttribute('aria-busy')
+  const text = 'This file is damaged, or the browser is too old. It can show only this result.'
   document
     .querySelector('main')
     ?.prepend(Object.assign(document.createElement('p'), { role: 'alert', textContent: text }))
   reportError(error)
 }
 
-if (globalThis.document) startPage().catch(reportDamage)
+/**
+ * A review takes long to compute, so its file has the finished document, whose links are fragments. The page starts
+ * with the first fragment. When Back returns to the address without one, a reload ends the page and shows the document.
+ */
+function openFile() {
+  const loader = document.currentScript.textContent
+  const saved = document.getElementById('saved-document')
+  let isStarted = false
+  const follow = (event) => {
+    const showsDocument = saved && location.hash === ''
+    if (showsDocument && isStarted) {
+      event.stopImmediatePropagation()
+      location.reload()
+    } else if (!showsDocument && !isStarted) {
+      isStarted = true
+      saved?.setAttribute('aria-busy', 'true')
+      startPage(loader).catch(reportDamage)
+    }
+  }
+  for (const type of ['popstate', 'hashchange']) addEventListener(type, follow)
+  follow()
+}
+
+if (globalThis.document) openFile()
 else startWorker()

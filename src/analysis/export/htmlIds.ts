@@ -2,3 +2,5 @@
 
 export const SCENARIO_ID = 'saved-scenario'
 export const APPLICATION_ID = 'saved-application'
+/** A finished document. The page then starts only when one of its links is followed. */
+export const DOCUMENT_ID = 'saved-document'

@@ -8,7 +8,7 @@ import { declarationOf, subjectAt, type Trace, timeOfRow } from '../../base/core
 import { labOf } from '../../base/scenario/labs.ts'
 import { encode } from '../../base/scenario/link/link.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
-import type { Analysis, Spread, VariantAnswer } from '../results/analysis.ts'
+import type { Advice, Analysis, Spread, VariantAnswer } from '../results/analysis.ts'
 import { inCase } from '../results/analysis.ts'
 import { answerOf } from '../results/answer.ts'
 import { allCaveatsOf } from '../results/caveats.ts'
@@ -101,7 +101,7 @@ const inTimeUnit = (trace: Trace, at: number): number => labOf(trace).steps?.num
 
 const rangeOf = ({ min, median, max }: Spread): Omit<Spread, 'runs'> => ({ min, median, max })
 
-function measureReportsOf(scenario: Scenario, readings: Readings, answer?: VariantAnswer): MeasureReports {
+export function measureReportsOf(scenario: Scenario, readings: Readings, answer?: VariantAnswer): MeasureReports {
   const entries = Object.entries(labOf(scenario).measures).flatMap(([id, measure]) => {
     const [reading, spread] = [readings[id], answer?.spreads[id]]
     const cause = isProblem(measure, reading) && answer?.explanations[id]?.cause
@@ -123,7 +123,12 @@ function analysisReportOf(
   return {
     cause: Object.values(explanations)[0]?.cause ?? { kind: 'none', inputs: [] },
     ...(spread && { spread: { runs: spread.runs, ...rangeOf(spread) } }),
-    changes: changes.map(({ label, result, verified, settings, applied, note, costs }) => ({
+    changes: changeReportsOf(changes),
+  }
+}
+
+export const changeReportsOf = (changes: readonly Advice[]): NonNullable<VariantReport['changes']> =>
+changes.map(({ label, result, verified, settings, applied, note, costs }) => ({
       change: normalizeSpaces(label),
       result: normalizeSpaces(result),
       ...(verified && { advice: normalizeSpaces(verified) }),
@@ -131,9 +136,7 @@ function analysisReportOf(
       applied: applied.map(({ owner, lines }) => ({ by: owner, lines })),
       ...(note && { note }),
       ...(costs.length > 0 && { cost: normalizeSpaces(costs.map(({ text }) => text).join(' ')) }),
-    })),
-  }
-}
+    }))
 
 function resultReportOf(result: VariantResult, short: ShortResult, details: readonly RichText[]): ResultReport {
   return {

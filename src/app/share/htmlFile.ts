@@ -1,7 +1,6 @@
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import { packApplication } from '../../drawing/htmlFile/application.ts'
-import { toHtmlFile } from '../../drawing/htmlFile/htmlFile.ts'
-import type { SvgImage } from '../../drawing/image/svg.ts'
+import { type Preview, toHtmlFile } from '../../drawing/htmlFile/htmlFile.ts'
 import { savedApplication } from '../state/savedPage.ts'
 import { teamAddress } from './pageAddress.ts'
 
@@ -13,8 +12,8 @@ async function readOwnFile(path: string): Promise<string> {
 }
 
 /** This page as one file. Rejects if a part of the page cannot be loaded. */
-export async function htmlFileOf(scenario: Scenario, image: SvgImage): Promise<Blob> {
+export async function htmlFileOf(scenario: Scenario, preview: Preview): Promise<Blob> {
   if (import.meta.env.DEV) throw new Error('It needs the built page. Use npm start.')
   const application = savedApplication()?.outerHTML ?? (await packApplication(readOwnFile))
-  return new Blob([toHtmlFile({ scenario, image, address: teamAddress(), application })], { type: 'text/html' })
+  return new Blob([toHtmlFile({ scenario, preview, address: teamAddress(), application })], { type: 'text/html' })
 }

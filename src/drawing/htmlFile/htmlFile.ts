@@ -18,11 +18,13 @@ const POLICY = [
   "form-action 'none'",
 ].join('; ')
 
+export type Preview = SvgImage | string
+
 export type HtmlFile = {
   /** With its view. */
   readonly scenario: Scenario
-  /** It is shown until the application has started, and without JavaScript. */
-  readonly image: SvgImage
+  /** It is shown until the application has started, and without JavaScript: an image, or the result of `reviewDocumentOf`. */
+  readonly preview: Preview
   /** The address of the team's page, for the links that the file makes. */
   readonly address: string | undefined
   /** From `packApplication`. */
@@ -30,9 +32,8 @@ export type HtmlFile = {
 }
 
 /** The scenario comes first, because only the start of a file is read when it is opened again. */
-export function toHtmlFile({ scenario, image, address, application }: HtmlFile): string {
+export function toHtmlFile({ scenario, preview, address, application }: HtmlFile): string {
   const json = JSON.stringify(toStored(scenario)).replaceAll('<', '\\u003c')
-  const src = `data:image/svg+xml,${encodeURIComponent(image.text)}`
   return `<!doctype html>
 <html lang="en">
 <head>
@@ -45,14 +46,19 @@ ${element('script', { type: 'application/json', id: SCENARIO_ID, 'data-address':
 </head>
 <body>
 <div id="root">
-<main style="max-width: ${image.width}px; margin: auto; font-family: system-ui, sans-serif">
-<h1 style="font-size: 1rem">${escapeXml(image.headline)}</h1>
-<noscript><p>To change the scenario, open this file in a browser with JavaScript.</p></noscript>
-${element('img', { src, alt: 'The result and its scenario', style: 'max-width: 100%' })}
-</main>
+${typeof preview === 'string' ? preview : imageWithHeadline(preview)}
 </div>
 ${application}
 </body>
 </html>
 `
+}
+
+function imageWithHeadline(image: SvgImage): string {
+  const src = `data:image/svg+xml,${encodeURIComponent(image.text)}`
+  return `<main style="max-width: ${image.width}px; margin: auto; font-family: system-ui, sans-serif">
+<h1 style="font-size: 1rem">${escapeXml(image.headline)}</h1>
+<noscript><p>To change the scenario, open this file in a browser with JavaScript.</p></noscript>
+${element('img', { src, alt: 'The result and its scenario', style: 'max-width: 100%' })}
+</main>`
 }

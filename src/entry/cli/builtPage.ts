@@ -5,8 +5,7 @@ import { readFile } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
 import type { Run } from '../../analysis/results/run.ts'
 import { MANIFEST_FILE, packApplication } from '../../drawing/htmlFile/application.ts'
-import { toHtmlFile } from '../../drawing/htmlFile/htmlFile.ts'
-import type { SvgImage } from '../../drawing/image/svg.ts'
+import { type Preview, toHtmlFile } from '../../drawing/htmlFile/htmlFile.ts'
 import { InputError } from './command.ts'
 import { teamAddress } from './pageAddress.ts'
 import { PAGE_ARCHIVE, unpackPage } from './pageArchive.ts'
@@ -28,11 +27,11 @@ export function builtPage(): BuiltPage {
 
 export async function htmlFileOf(
   { scenario, ownRuns }: Pick<Run, 'scenario' | 'ownRuns'>,
-  image: SvgImage,
+  preview: Preview,
   base: string | undefined,
 ): Promise<string> {
   const { folder, packed } = builtPage()
   const read = async (path: string): Promise<string> => String(packed.get(path) ?? (await readFile(join(folder, path))))
   const application = await packApplication(read, ownRuns)
-  return toHtmlFile({ scenario, image, address: teamAddress(base), application })
+  return toHtmlFile({ scenario, preview, address: teamAddress(base), application })
 }

@@ -13,6 +13,7 @@ import { link } from './commands/link.ts'
 import { open } from './commands/open.ts'
 import { presets } from './commands/presets.ts'
 import { replay } from './commands/replay.ts'
+import { review } from './commands/review.ts'
 import { run } from './commands/run.ts'
 import { scenario } from './commands/scenario.ts'
 import { site } from './commands/site.ts'
@@ -26,6 +27,7 @@ const commands: readonly Command[] = [
   run,
   sweep,
   verify,
+  review,
   confirm,
   doctor,
   diagnose,
@@ -58,6 +60,7 @@ Examples:
   timeout-lab run two-dead-of-three
   timeout-lab run two-dead-of-three --kafka 3.9 --set socket.connection.setup.timeout.ms=2s
   timeout-lab sweep scenario.json --vary controller.quorum.fetch.timeout.ms=600..3000 --require 'elections=0'
+  timeout-lab review system.json --config producer.properties --format md
   timeout-lab open scenario.json
   timeout-lab doctor producer.properties --kafka 3.9 --to 4.4
   timeout-lab diagnose app.log

@@ -1,4 +1,4 @@
-// The question of `sweep` and `verify`: that of the scenario, with the command's options in its place.
+// The question of `sweep`, `verify` and `review`: that of the scenario, with the command's options in its place.
 
 import type { CardOptions } from '../../analysis/sweep/card.ts'
 import type { Question } from '../../analysis/sweep/question.ts'
@@ -6,7 +6,7 @@ import { readQuestion } from '../../analysis/sweep/question.ts'
 import { setQuestion } from '../../base/scenario/edit/edit.ts'
 import { partOf } from '../../base/scenario/labs.ts'
 import { encode } from '../../base/scenario/link/link.ts'
-import { describeProblem } from '../../base/scenario/parse/reader.ts'
+import { describeProblem, type Problem } from '../../base/scenario/parse/reader.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import { InputError } from './command.ts'
 import { today } from './output.ts'
@@ -23,16 +23,19 @@ type Given = { readonly vary?: readonly string[] | undefined; readonly require?:
 export const withGiven = (scenario: Scenario, { vary, require }: Given): Scenario =>
   setQuestion(scenario, { ...(vary && { vary }), ...(require && { requirements: require }) })
 
-/** Throws an InputError that lists all problems, each under its option or its place in the file. */
-export function questionOf(scenario: Scenario, { vary, require }: Given): Question {
-  const question = readQuestion(partOf(scenario.lab, 'model'), scenario)
-  if (!('problems' in question)) return question
+/** Returns what was read, or throws an InputError that lists all problems, each under its option or its place in the file. */
+export function accepted<Read extends object>(
+  read: Read | { readonly problems: readonly Problem[] },
+  { vary, require }: Given,
+): Read {
+  if (!('problems' in read)) return read
   const placeOf = (path: string): string =>
-    (path.startsWith('vary') ? vary && '--vary' : require && '--require') ?? path
-  throw new InputError(
-    question.problems.map((each) => describeProblem({ ...each, path: placeOf(each.path) })).join('\n'),
-  )
+    (path.startsWith('vary') ? vary && '--vary' : path.startsWith('requirements') ? require && '--require' : path) ?? path
+  throw new InputError(read.problems.map((each) => describeProblem({ ...each, path: placeOf(each.path) }).trim()).join('\n'))
 }
+
+export const questionOf = (scenario: Scenario, given: Given): Question =>
+  accepted(readQuestion(partOf(scenario.lab, 'model'), scenario), given)
 
 export const cardOptionsOf = (base: string | undefined): CardOptions => ({
   date: today(),

@@ -6,6 +6,10 @@ import { reportOf } from '../../analysis/export/report.ts'
 import type { ReportOptions, RunReport } from '../../analysis/export/types.ts'
 import { comparedOf } from '../../analysis/results/measures.ts'
 import { perform, runScenario } from '../../analysis/results/runScenario.ts'
+import { reviewReportOf } from '../../analysis/review/formats/report.ts'
+import type { ReviewReport } from '../../analysis/review/formats/reportTypes.ts'
+import { readReview } from '../../analysis/review/question.ts'
+import { reviewOf } from '../../analysis/review/review.ts'
 import { type Question, readQuestion } from '../../analysis/sweep/question.ts'
 import { sweepReportOf, verifyReportOf } from '../../analysis/sweep/report.ts'
 import { isIncomplete, withSuggestions } from '../../analysis/sweep/suggest.ts'
@@ -20,11 +24,12 @@ import { asRefusal, decode, encode } from '../../base/scenario/link/link.ts'
 import { describeProblem } from '../../base/scenario/parse/reader.ts'
 import type { Scenario as ParsedScenario } from '../../base/scenario/scenario.ts'
 import { provideAllLabs } from '../../labs/headless.ts'
-import type { ParseOptions, Preset, Problem, Scenario, ScenarioInput } from './types.ts'
+import { systemOf } from '../reviewedSystem.ts'
+import type { ParseOptions, Preset, Problem, ReviewOptions, Scenario, ScenarioInput } from './types.ts'
 
 provideAllLabs()
 
-export type { Preset, Problem, Scenario, SweepReport, VerifyReport }
+export type { Preset, Problem, ReviewReport, Scenario, SweepReport, VerifyReport }
 
 /** What `timeout-lab run --format json` prints. */
 export type Result = RunReport<Scenario>
@@ -84,6 +89,24 @@ export function verify(input: ScenarioInput, { requirements }: Pick<Scenario, 'r
   return verifyReportOf(perform(sweepOf(question)))
 }
 
+/**
+ * Tests a system in each failure that it can have, and finds one set of changes. It takes about a minute. Throws a
+ * `ScenarioError`.
+ */
+export function review(input: ScenarioInput, { requirements, configs = [] }: ReviewOptions = {}): ReviewReport {
+  const given = accepted(systemOf(scenarioOf(input)))
+  const configured = configs.length > 0 ? partOf(given.lab, 'withConfigurations')?.(given, configs) : undefined
+  if (configured?.problems.length) throw new ScenarioError(configured.problems)
+  const system = configured?.system ?? given
+  const question = accepted(readReview(requirements ? scenarioOf({ ...system, requirements }) : system))
+  return copyOf(reviewReportOf(perform(reviewOf(question)), configured?.notes))
+}
+
+function accepted<Read extends object>(read: Read | { readonly problems: readonly Problem[] }): Read {
+  if ('problems' in read) throw new ScenarioError(read.problems)
+  return read
+}
+
 function questionOf(input: ScenarioInput, given: Pick<Scenario, 'vary' | 'requirements'>): Question {
   const { vary, requirements, ...scenario } = scenarioOf(input)
   const complete = scenarioOf({
@@ -91,9 +114,7 @@ function questionOf(input: ScenarioInput, given: Pick<Scenario, 'vary' | 'requir
     vary: given.vary ?? vary ?? [],
     requirements: given.requirements ?? requirements ?? [],
   })
-  const question = readQuestion(partOf(complete.lab, 'model'), complete)
-  if ('problems' in question) throw new ScenarioError(question.problems)
-  return question
+  return accepted(readQuestion(partOf(complete.lab, 'model'), complete))
 }
 
 /** Reads a whole link or its fragment. Throws a `ScenarioError`, even if a part of the link is readable. */

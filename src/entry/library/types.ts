@@ -74,3 +74,10 @@ export type ParseOptions = {
   /** Called for each part of the input that is ignored, such as an unknown key. The default prints to stderr. */
   readonly onWarning?: (warning: Problem) => void
 }
+
+export type ReviewOptions = {
+  /** They replace those of the scenario. */
+  readonly requirements?: readonly string[]
+  /** Kafka configuration files of the system. `name` is that of the file, such as `producer.properties`. */
+  readonly configs?: readonly { readonly name: string; readonly text: string }[]
+}

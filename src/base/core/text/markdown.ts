@@ -37,9 +37,11 @@ export function markdownCodeBlock(text: string, language: string): string {
   return `${fence}${language}\n${text.trimEnd()}\n${fence}`
 }
 
-/** A link escapes `&` because `&name;` would be read as an HTML entity. */
-export const markdownLink = (text: string, url: string): string =>
-  `[${escapeMarkdown(text)}](<${url.replace(/[<>\\\s]/g, encodeURIComponent).replace(/&(?=#?\w+;)/g, '\\&')}>)`
+/** The target of a link. It escapes `&` because `&name;` would be read as an HTML entity. */
+export const markdownUrl = (url: string): string =>
+  `<${url.replace(/[<>\\\s]/g, encodeURIComponent).replace(/&(?=#?\w+;)/g, '\\&')}>`
+
+export const markdownLink = (text: string, url: string): string => `[${escapeMarkdown(text)}](${markdownUrl(url)})`
 
 /** The first row is the header. */
 export function markdownTable(rows: readonly (readonly RichText[])[]): string {

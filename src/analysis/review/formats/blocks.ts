@@ -1,0 +1,36 @@
+// The parts of a review's document. Text, Markdown and HTML differ only in how they write each kind of block.
+
+import type { RichText } from '../../../base/core/text/richText.ts'
+import type { Scenario } from '../../../base/scenario/scenario.ts'
+import type { CardOptions } from '../../sweep/card.ts'
+import type { RowTimeline } from '../types.ts'
+
+export type DocumentOptions = CardOptions & {
+  /** Sentences about the configuration files that were read into the system. */
+  readonly notes?: readonly string[] | undefined
+}
+
+export type Cell = {
+  readonly text: RichText
+  /** A few words below the text. */
+  readonly note?: string | undefined
+  readonly tone?: 'failed' | 'near' | 'plain' | undefined
+  /** The run that the text links to. */
+  readonly scenario?: Scenario | undefined
+}
+
+/** Only HTML draws the timeline. Its waits are also in the cells. */
+export type TableRow = { readonly cells: readonly Cell[]; readonly timeline?: RowTimeline | undefined }
+
+export type Table = { readonly kind: 'table'; readonly header: readonly string[]; readonly rows: readonly TableRow[] }
+
+/** Nothing in it is escaped. The heading of level 1 is the headline. */
+export type Block =
+  | { readonly kind: 'heading'; readonly level: 1 | 2 | 3; readonly text: RichText }
+  | { readonly kind: 'paragraph'; readonly text: RichText }
+  | { readonly kind: 'list'; readonly items: readonly RichText[] }
+  | { readonly kind: 'properties'; readonly lines: readonly string[] }
+  | { readonly kind: 'link'; readonly text: string; readonly scenario: Scenario }
+  | Table
+
+export const NO_LINK = 'The system is too long for a link.'

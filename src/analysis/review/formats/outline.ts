@@ -1,0 +1,178 @@
+// What the document of a review says, and in which order.
+
+import { groupBy } from '../../../base/core/groupBy.ts'
+import { capitalize, formatList } from '../../../base/core/text/grammar.ts'
+import { code, joinRichText, type RichText, strong, toPlainText } from '../../../base/core/text/richText.ts'
+import { labOf, partOf } from '../../../base/scenario/labs.ts'
+import type { Scenario } from '../../../base/scenario/scenario.ts'
+import { differencesOf } from '../../export/differences.ts'
+import { version } from '../../export/version.ts'
+import type { Advice } from '../../results/analysis.ts'
+import { ownerOf, realKeyOf } from '../../results/applied.ts'
+import { asReview } from '../rows.ts'
+import type { Review, Row, VariantReview } from '../types.ts'
+import { cellOf, comparisonOf, describeRequirements, describeTests, headlineOf, verdictOf } from '../words.ts'
+import type { Block, Cell, DocumentOptions, Table } from './blocks.ts'
+
+type Level = 2 | 3
+
+const heading = (level: Level, text: string): Block => ({ kind: 'heading', level, text: [text] })
+const paragraph = (...text: RichText): Block => ({ kind: 'paragraph', text })
+const list = (items: readonly RichText[]): Block[] => (items.length > 0 ? [{ kind: 'list', items }] : [])
+const labeled = (label: string, text: RichText): RichText => [strong(`${label}:`), ' ', ...text]
+const sentences = (texts: readonly string[]): RichText[] => texts.map((text) => [text])
+
+const section = (level: Level, title: string, blocks: readonly Block[]): Block[] =>
+  blocks.length > 0 ? [heading(level, title), ...blocks] : []
+
+/** The review must be complete. */
+export function outlineOf(review: Review, { date, notes = [] }: DocumentOptions): Block[] {
+  const { system, variants } = review
+  const hasVariants = variants.length > 1
+  const ofVariants = (itemsOf: (variant: VariantReview) => readonly RichText[]): Block[] =>
+    list(saidOnce(variants.map((variant) => ({ name: variant.name, items: itemsOf(variant) }))))
+  return [
+    { kind: 'heading', level: 1, text: headlineOf(review) },
+    paragraph(describeRequirements(review)),
+    ...section(
+      2,
+      'System',
+      ofVariants((variant) => describeSystem(variant.system)),
+    ),
+    ...(hasVariants ? section(2, 'Comparison', [comparisonTable(review)]) : []),
+    ...variants.flatMap((variant) =>
+      hasVariants ? section(2, variant.name, variantBlocks(review, variant, 3)) : variantBlocks(review, variant, 2),
+    ),
+    ...section(
+      2,
+      'Assumed',
+      ofVariants(({ assumed }) => sentences(assumed)),
+    ),
+    ...section(
+      2,
+      'Not simulated',
+      ofVariants(({ leftOut }) => sentences(leftOut)),
+    ),
+    ...section(2, 'Configuration files', list(sentences(notes))),
+    ...section(2, 'Tested', [paragraph(describeTests(review).join(' '))]),
+    { kind: 'link', text: 'Open the review', scenario: asReview(system) },
+    paragraph(`Simulated with Timeout Lab ${version} on ${date}.`),
+  ]
+}
+
+/** Each item once. One that only some of the sources have starts with their names. */
+function saidOnce(sources: readonly { readonly name: string; readonly items: readonly RichText[] }[]): RichText[] {
+  const all = sources.flatMap(({ name, items }) => items.map((item) => ({ name, item })))
+  return [...groupBy(all, ({ item }) => toPlainText(item)).values()].map((same) =>
+    same.length < sources.length ? labeled(formatList(same.map(({ name }) => name)), same[0].item) : same[0].item,
+  )
+}
+
+/** The facts, and a line for each owner of settings that are not at their default. */
+function describeSystem(system: Scenario): RichText[] {
+  const facts = partOf(system.lab, 'review')?.factsOf(system) ?? []
+  const [, ...changed] = differencesOf({ scenario: system, model: partOf(system.lab, 'model') })
+  const byOwner = groupBy(changed, ({ label, isKey }) => (isKey ? `Settings of the ${ownerOf(system, label)}` : 'Behavior'))
+  return [
+    ...facts.map(({ main, detail }) => [detail ? `${main}: ${detail}` : main]),
+    ...[...byOwner].map(([owner, own]) => [
+      `${owner}: `,
+      ...joinRichText(
+        own.map(({ label, isKey, values }) => [isKey ? code(`${realKeyOf(label)}=${values[0]}`) : `${label} (${values[0]})`]),
+        ', ',
+      ),
+    ]),
+  ]
+}
+
+const notesOf = ({ nearMiss, caveats }: Row): string[] => [...new Set([...(nearMiss ? [nearMiss.text] : []), ...caveats])]
+
+/** Notes have numbers, which the rows refer to. So one that many rows share is written once, also for both tables. */
+function variantBlocks(review: Review, { rejection, rows, changes }: VariantReview, level: Level): Block[] {
+  if (rejection !== undefined) return section(level, 'Kafka does not start', [paragraph(rejection)])
+  const changedRows = changes && changes.advice.length > 0 ? changes.rows : []
+  const notes = [...new Set([...rows, ...changedRows].flatMap(notesOf))]
+  const notesToday = new Set(rows.flatMap(notesOf))
+  const noteList = (isToday: boolean): Block[] =>
+    list(notes.flatMap((text, n) => (notesToday.has(text) === isToday ? [labeled(`Note ${n + 1}`, [text])] : [])))
+  const titleOf = (id: string): string => rows.find(({ failure }) => failure.id === id)?.failure.title ?? id
+  const unmet = (changes?.unmet ?? []).map(({ failure, text }) => ({ title: titleOf(failure), text }))
+  const untested = changedRows.filter(({ status }) => status === 'not tested')
+  return [
+    ...section(level, 'Today', [tableOf(review, rows, notes)]),
+    ...section(level, 'What fails', problemsOf(rows.filter(({ status }) => status === 'fails'))),
+    ...section(level, 'What was not tested', problemsOf(rows.filter(({ status }) => status === 'not tested'))),
+    ...section(level, 'Near misses and caveats', noteList(true)),
+    ...section(level, 'Changes', changes?.advice.flatMap(adviceBlocks) ?? []),
+    ...(changedRows.length > 0
+      ? section(level, 'With the changes', [tableOf(review, changedRows, notes), ...problemsOf(untested), ...noteList(false)])
+      : []),
+    ...section(level, 'What no setting meets', byRows(unmet)),
+  ]
+}
+
+const problemsOf = (rows: readonly Row[]): Block[] =>
+  byRows(rows.flatMap(({ failure, problems }) => problems.map((text) => ({ title: failure.title, text }))))
+
+/** An item for each row. Rows with the same sentences share one. */
+function byRows(all: readonly { readonly title: string; readonly text: string }[]): Block[] {
+  const rows = [...groupBy(all, ({ title }) => title)].map(([title, own]) => ({
+    title,
+    text: [...new Set(own.map(({ text }) => text))].join(' '),
+  }))
+  return list(
+    [...groupBy(rows, ({ text }) => text)].map(([text, same]) =>
+      labeled(same.map(({ title }) => title).join('; '), [text]),
+    ),
+  )
+}
+
+const adviceBlocks = ({ applied, result, note, costs }: Advice): Block[] => [
+  ...applied.flatMap(({ heading, lines }): Block[] => [
+    paragraph(strong(heading)),
+    ...(lines.length > 0 ? [{ kind: 'properties', lines } as const] : []),
+  ]),
+  ...list(sentences([`${result}.`, ...(note ? [note] : []), ...costs.map(({ text }) => `Cost: ${text}`)])),
+]
+
+const verdictCell = (row: Row): Cell => ({
+  text: [verdictOf(row)],
+  tone: row.status === 'holds' ? 'plain' : row.status === 'fails' ? 'failed' : 'near',
+})
+
+function tableOf(review: Review, rows: readonly Row[], notes: readonly string[]): Table {
+  const { measures } = labOf(review.system)
+  const cellsOf = (row: Row): Cell[] => {
+    const numbers = notes.flatMap((text, n) => (notesOf(row).includes(text) ? n + 1 : []))
+    return [
+      { text: [row.failure.title], note: row.failure.detail, scenario: row.scenario },
+      { ...verdictCell(row), note: numbers.length > 0 ? `note${numbers.length > 1 ? 's' : ''} ${numbers.join(', ')}` : '' },
+      ...review.columns.map((id) => cellOf(review, row, id)).map((cell) => ({ ...cell, text: [cell.text] })),
+      { text: row.decidedBy ?? [] },
+    ]
+  }
+  return {
+    kind: 'table',
+    header: ['Failure', 'Result', ...review.columns.map((id) => capitalize(measures[id].column)), 'Decided by'],
+    rows: rows.map((row) => ({ cells: cellsOf(row), timeline: row.timeline })),
+  }
+}
+
+/** A cell has the verdict, and the values that fail or in which the variants differ. */
+function comparisonTable(review: Review): Table {
+  const { measures } = labOf(review.system)
+  return {
+    kind: 'table',
+    header: ['Failure', ...review.variants.map(({ name }) => name)],
+    rows: comparisonOf(review).map(({ failure, rows }) => {
+      const shown = review.columns.filter((id) => {
+        const cells = rows.flatMap((row) => (row?.runs ? cellOf(review, row, id) : []))
+        return cells.some(({ text, tone }) => tone === 'failed' || text !== cells[0].text)
+      })
+      const valuesOf = (row: Row): string =>
+        shown.flatMap((id) => (row.outcomes[id] ? `${measures[id].column}: ${cellOf(review, row, id).text}` : [])).join(', ')
+      const cells = rows.map((row) => (row ? { ...verdictCell(row), note: valuesOf(row) } : { text: ['does not apply'] }))
+      return { cells: [{ text: [failure.title] }, ...cells] }
+    }),
+  }
+}

@@ -1,0 +1,70 @@
+// A review as plain data, for JSON and the library.
+
+import { toPlainText } from '../../../base/core/text/richText.ts'
+import { encode } from '../../../base/scenario/link/link.ts'
+import { changeReportsOf, measureReportsOf } from '../../export/report.ts'
+import { version } from '../../export/version.ts'
+import { normalizeSpaces } from '../../results/transcript.ts'
+import { formatRequirement } from '../../trials/requirement.ts'
+import { asReview } from '../rows.ts'
+import type { Review, Row, VariantReview } from '../types.ts'
+import { describeTests, headlineOf, statusOfReview, statusOfRows } from '../words.ts'
+import type { FailureReport, ReviewedVariant, ReviewReport } from './reportTypes.ts'
+
+/** The review must be complete. */
+export function reviewReportOf(review: Review, notes: readonly string[] = []): ReviewReport {
+  const variants = review.variants.map(variantReportOf)
+  const { name: _, kafka: __, status: ___, ...first } = variants[0]
+  return {
+    version,
+    link: `#${encode(asReview(review.system))}`,
+    headline: normalizeSpaces(toPlainText(headlineOf(review))),
+    status: statusOfReview(review),
+    requirements: review.requirements.map(formatRequirement).map(normalizeSpaces),
+    ...first,
+    tested: normalizeSpaces(describeTests(review).join(' ')),
+    notes,
+    variants,
+  }
+}
+
+function variantReportOf({ name, system, rejection, rows, changes, assumed, leftOut }: VariantReview): ReviewedVariant {
+  const [status, changedRows] = [statusOfRows(rows), changes?.rows ?? rows]
+  return {
+    name,
+    kafka: system.variants[0].kafka,
+    status,
+    holds: status === 'holds',
+    ...(rejection !== undefined && { rejection }),
+    failures: rows.map(failureReportOf),
+    changes: changeReportsOf(changes?.advice ?? []),
+    holdsWithChanges: statusOfRows(changedRows) === 'holds',
+    failuresWithChanges: changedRows.map(failureReportOf),
+    unmet: (changes?.unmet ?? []).map(({ failure, requirement, text }) => ({
+      failure,
+      requirement: normalizeSpaces(requirement),
+      text: normalizeSpaces(text),
+    })),
+    assumed: assumed.map(normalizeSpaces),
+    notSimulated: leftOut.map(normalizeSpaces),
+  }
+}
+
+function failureReportOf(row: Row): FailureReport {
+  const { failure, status = 'not tested', scenario, nearMiss, decidedBy } = row
+  const readings = Object.entries(row.outcomes).map(([id, outcome]) => [id, outcome?.reading])
+  return {
+    id: failure.id,
+    title: normalizeSpaces(failure.title),
+    detail: normalizeSpaces(failure.detail),
+    holds: status === 'holds',
+    status,
+    measures: measureReportsOf(scenario, Object.fromEntries(readings)),
+    link: `#${encode(scenario)}`,
+    runs: row.runs,
+    problems: row.problems.map(normalizeSpaces),
+    caveats: row.caveats.map(normalizeSpaces),
+    ...(nearMiss && { nearMisses: [{ key: nearMiss.key, margin: nearMiss.margin, measure: nearMiss.measure }] }),
+    ...(decidedBy && { decidedBy: normalizeSpaces(toPlainText(decidedBy)) }),
+  }
+}

@@ -1,0 +1,81 @@
+// The document of a review as text for a terminal. Only the link is longer than a line.
+
+import { type RichText, toPlainText } from '../../../base/core/text/richText.ts'
+import { normalizeSpaces } from '../../results/transcript.ts'
+import type { Review } from '../types.ts'
+import { type Block, type Cell, type DocumentOptions, NO_LINK, type Table } from './blocks.ts'
+import { outlineOf } from './outline.ts'
+
+const WIDTH = 120
+const INDENT = '  '
+const GAP = '  '
+
+/** Control characters from a file become spaces. */
+const plain = (text: RichText): string => normalizeSpaces(toPlainText(text)).replace(/\p{Cc}/gu, ' ')
+
+/** Breaks at spaces, but not before a unit, and within a word only if it is longer than a line. */
+const wrap = (text: string, width: number): string[] =>
+  text.match(new RegExp(`\\S(?:.{0,${width - 2}}\\S)?(?= (?!(?:m?s|min)\\b)|$)|\\S{1,${width}}`, 'gu')) ?? []
+
+export const reviewTextOf = (review: Review, options: DocumentOptions): string =>
+  outlineOf(review, options)
+    .flatMap((block) => linesOf(block, options))
+    .map((line) => `${line.trimEnd()}\n`)
+    .join('')
+
+function linesOf(block: Block, { urlOf }: DocumentOptions): string[] {
+  const indented = (text: RichText, first = INDENT): string[] =>
+    wrap(plain(text), WIDTH - first.length).map((line, n) => (n === 0 ? first : ' '.repeat(first.length)) + line)
+  switch (block.kind) {
+    case 'heading':
+      return [
+        ...(block.level > 1 ? [''] : []),
+        ...indented(block.text, ''),
+        ...(block.level === 2 ? ['-'.repeat(Math.min(WIDTH, plain(block.text).length))] : []),
+      ]
+    case 'paragraph':
+      return indented(block.text)
+    case 'list':
+      return block.items.flatMap((item) => indented(item, `${INDENT}- `))
+    case 'properties':
+      return block.lines.map((line) => INDENT.repeat(3) + plain([line]))
+    case 'link': {
+      const url = urlOf(block.scenario)
+      return ['', ...(url ? [`${INDENT}${block.text}:`, INDENT + url] : [INDENT + NO_LINK])]
+    }
+    case 'table':
+      return tableLines(block)
+  }
+}
+
+/** A value that fails has a mark, because text has no color. */
+function cellText({ text, note, tone }: Cell): string {
+  const mark = tone === 'failed' ? '!' : ''
+  return `${plain(text)}${mark}${note ? ` (${plain([note])})` : ''}`
+}
+
+function tableLines({ header, rows }: Table): string[] {
+  const texts = [header.map((text) => plain([text])), ...rows.map(({ cells }) => cells.map(cellText))]
+  const widest = (parts: (text: string) => string[]): number[] =>
+    header.map((_, column) => Math.max(2, ...texts.flatMap((row) => parts(row[column]).map(({ length }) => length))))
+  const [widths, words] = [widest((text) => [text]), widest((text) => text.split(/ (?!m?s\b)/))]
+  const room = WIDTH - INDENT.length - GAP.length * (header.length - 1)
+  const linesWith = (column: number, width: number): number =>
+    texts.reduce((sum, row) => sum + wrap(row[column], width).length, 0)
+  // The column that gains the fewest lines gets narrower. A word is broken only if no other way is left.
+  while (widths.reduce((sum, width) => sum + width) > room && Math.max(...widths) > 2) {
+    const canWrap = widths.some((width, column) => width > words[column])
+    const costs = widths.map((width, column) => {
+      if (!canWrap) return -width
+      return width > words[column] ? linesWith(column, width - 1) - linesWith(column, width) - width / 10 : Infinity
+    })
+    widths[costs.indexOf(Math.min(...costs))]--
+  }
+  return texts.flatMap((row) => {
+    const cells = row.map((text, column) => wrap(text, widths[column]))
+    return Array.from(
+      { length: Math.max(...cells.map(({ length }) => length)) },
+      (_, n) => INDENT + cells.map((lines, column) => (lines[n] ?? '').padEnd(widths[column])).join(GAP),
+    )
+  })
+}

@@ -1,0 +1,159 @@
+// The document of a review, as the HTML file shows it before the page starts, without scripts, and in print.
+
+import { DOCUMENT_ID } from '../../analysis/export/htmlIds.ts'
+import { type Block, type Cell, type DocumentOptions, NO_LINK, type Table } from '../../analysis/review/formats/blocks.ts'
+import { outlineOf } from '../../analysis/review/formats/outline.ts'
+import { asReview } from '../../analysis/review/rows.ts'
+import type { Review, RowTimeline } from '../../analysis/review/types.ts'
+import { formatResultDuration } from '../../base/core/text/duration.ts'
+import { formatList, lowerFirst } from '../../base/core/text/grammar.ts'
+import type { RichText } from '../../base/core/text/richText.ts'
+import { labOf } from '../../base/scenario/labs.ts'
+import { limits } from '../../base/scenario/limits.ts'
+import { encode } from '../../base/scenario/link/link.ts'
+import type { Scenario } from '../../base/scenario/scenario.ts'
+import { type Palette, palettes } from '../svg/palette.ts'
+import { element, escapeXml } from '../svg/xml.ts'
+
+const colorsOf = (palette: Palette): string =>
+  (['card', 'paper', 'ink', 'ink2', 'line', 'act', 'fail', 'warn', 'ready'] as const)
+    .map((name) => `--${name}:${palette[name]}`)
+    .join(';')
+
+/** It is inside the element that the page replaces, so it ends with the document. */
+const STYLE = `
+body{${colorsOf(palettes.light)};margin:0;background:var(--card);color:var(--ink)}
+@media screen and (prefers-color-scheme:dark){body{${colorsOf(palettes.dark)}}}
+main{max-width:1080px;margin:auto;padding:24px 16px;font:14px/1.45 Inter,system-ui,sans-serif;overflow-wrap:break-word}
+main[aria-busy]{cursor:progress;opacity:.6}
+h1{font-size:24px;line-height:1.25;margin:0}
+h2,h3{font-size:17px;margin:24px 0 6px;break-after:avoid}
+h3{font-size:14px;margin-top:16px}
+p,ul,pre{margin:6px 0}
+p:has(+pre),pre{break-after:avoid}
+ul{padding-left:20px}
+li,tr,pre{break-inside:avoid}
+a{color:var(--act)}
+nav{float:right;margin:4px 0 8px 16px}
+code,pre{font:12px/1.5 ui-monospace,monospace}
+pre{padding:6px 12px;background:var(--paper);white-space:pre-wrap}
+section{overflow-x:auto}
+table{width:100%;border-collapse:collapse;font-variant-numeric:tabular-nums}
+th,td{padding:5px 12px 5px 0;border-bottom:1px solid var(--line);text-align:left;font-weight:400}
+thead th,small,caption{font-size:12px;color:var(--ink2)}
+caption{caption-side:bottom;text-align:left;padding-top:4px}
+small{display:block;font-weight:400}
+tbody th{position:relative;min-width:130px}
+tbody a{text-decoration:none}
+tbody a::after{content:"";position:absolute;inset:0}
+tbody a:hover{text-decoration:underline}
+.failed{color:var(--fail);font-weight:700}
+.near{color:var(--warn);font-weight:700}
+svg{display:block;width:140px}
+rect{fill:var(--fail)}
+.track{fill:var(--ready);opacity:.3}
+@page{margin:14mm}
+@media print{
+:root{color-scheme:light}
+main{padding:0;font-size:12px;line-height:1.3}
+h1{font-size:20px}
+h2{font-size:15px;margin-top:14px}
+nav,.in-file{display:none}
+section{overflow:visible;break-inside:avoid}
+th,td{padding:2px 6px 2px 0}
+tbody a{color:inherit}
+td code{font-family:inherit}
+svg{width:64px}
+}`
+
+const BAR = { height: 7, step: 10 }
+
+/** The links open in the file itself. `urlOf` is only for the link to the team's page. */
+export function reviewDocumentOf(review: Review, options: DocumentOptions): string {
+  const open = fragmentOf(asReview(review.system))
+  const parts = [
+    `<style>${STYLE}</style>`,
+    open ? `<nav>${element('a', { href: open }, 'Open the review')}</nav>` : '',
+    ...outlineOf(review, options).map((block) => writeBlock(block, review, options)),
+    '<noscript><p class="in-file">To open a run or change the system, use a browser with JavaScript.</p></noscript>',
+  ]
+  // Without a link to click, the page must start by itself.
+  return element('main', { id: open && DOCUMENT_ID }, parts.join('\n'))
+}
+
+function fragmentOf(scenario: Scenario): string | undefined {
+  const link = encode(scenario)
+  return link.length <= limits.linkLength ? `#${link}` : undefined
+}
+
+const inline = (text: RichText): string =>
+  text
+    .map((part) => {
+      if (typeof part === 'string') return escapeXml(part)
+      return part.as === 'code' || part.as === 'strong' ? tag(part.as, escapeXml(part.text)) : escapeXml(part.text)
+    })
+    .join('')
+
+/** HTML does not close an element with `/>`, so an empty one gets a space. */
+const tag = (name: string, content: string, attributes = {}): string => element(name, attributes, content || ' ')
+
+function writeBlock(block: Block, review: Review, { urlOf }: DocumentOptions): string {
+  switch (block.kind) {
+    case 'heading':
+      return tag(`h${block.level}`, inline(block.text))
+    case 'paragraph':
+      return tag('p', inline(block.text))
+    case 'list':
+      return tag('ul', block.items.map((item) => tag('li', inline(item))).join(''))
+    case 'properties':
+      return tag('pre', block.lines.map(escapeXml).join('\n'))
+    case 'link': {
+      const href = urlOf(block.scenario)
+      if (href) return tag('p', tag('a', `${block.text} at ${escapeXml(href.split('#')[0])}`, { href }))
+      return fragmentOf(block.scenario) ? '' : tag('p', NO_LINK)
+    }
+    case 'table':
+      return writeTable(block, review)
+  }
+}
+
+function writeCell({ text, note, tone, scenario }: Cell, column: number): string {
+  const href = scenario && fragmentOf(scenario)
+  const content = (href ? tag('a', inline(text), { href }) : inline(text)) + (note ? tag('small', escapeXml(note)) : '')
+  return column === 0 ? tag('th', content, { scope: 'row' }) : tag('td', content, { class: tone })
+}
+
+function writeTable({ header, rows }: Table, { system }: Review): string {
+  const timelines = rows.flatMap(({ timeline }) => timeline ?? [])
+  const span = Math.max(1, ...timelines.map(({ from, to }) => to - from))
+  const rowOf = ([first, ...rest]: readonly string[], timeline: string): string =>
+    tag('tr', [first, timelines.length > 0 ? timeline : '', ...rest].join(''))
+  const head = (text: string): string => tag('th', escapeXml(text), { scope: 'col' })
+  const body = rows.map(({ cells, timeline }) =>
+    rowOf(cells.map(writeCell), tag('td', timeline ? drawTimeline(timeline, span) : '')),
+  )
+  const bars = timelines[0]?.bars.map(({ id }) => lowerFirst(labOf(system).measures[id].column))
+  const caption =
+    bars && `Each timeline covers ${formatResultDuration(span)}. Its bars show when ${formatList(bars, 'and')}.`
+  const parts = [
+    caption ? tag('caption', escapeXml(caption)) : '',
+    tag('thead', rowOf(header.map(head), head('Timeline'))),
+    tag('tbody', body.join('\n')),
+  ]
+  return tag('section', tag('table', parts.join('')), { tabindex: 0 })
+}
+
+/** All timelines of a table have the same scale. A wait that has not ended with its run fills the rest. */
+function drawTimeline({ from, to, bars }: RowTimeline, span: number): string {
+  const xOf = (at: number): number => (at >= to ? 100 : (100 * Math.max(0, at - from)) / span)
+  const shapes = bars.flatMap(({ waits }, n) => {
+    const place = { y: n * BAR.step, height: BAR.height }
+    return [
+      element('rect', { class: 'track', width: 100, ...place }),
+      ...waits.map((wait) => element('rect', { x: xOf(wait.from), width: Math.max(1, xOf(wait.to) - xOf(wait.from)), ...place })),
+    ]
+  })
+  const height = (bars.length - 1) * BAR.step + BAR.height
+  const attributes = { viewBox: `0 0 100 ${height}`, height, preserveAspectRatio: 'none', 'aria-hidden': 'true' }
+  return tag('svg', shapes.join(''), attributes)
+}

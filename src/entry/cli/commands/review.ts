@@ -1,0 +1,112 @@
+import { basename } from 'node:path'
+import type { DocumentOptions } from '../../../analysis/review/formats/blocks.ts'
+import { reviewMarkdownOf } from '../../../analysis/review/formats/markdown.ts'
+import { reviewReportOf } from '../../../analysis/review/formats/report.ts'
+import { reviewTextOf } from '../../../analysis/review/formats/text.ts'
+import { readReview } from '../../../analysis/review/question.ts'
+import { reviewOf } from '../../../analysis/review/review.ts'
+import { asReview } from '../../../analysis/review/rows.ts'
+import type { Review } from '../../../analysis/review/types.ts'
+import { statusOfReview } from '../../../analysis/review/words.ts'
+import { formatCount } from '../../../base/core/text/grammar.ts'
+import { performWith } from '../../../base/runs/trial.ts'
+import { labOf, partOf } from '../../../base/scenario/labs.ts'
+import type { Scenario } from '../../../base/scenario/scenario.ts'
+import { reviewDocumentOf } from '../../../drawing/htmlFile/reviewDocument.ts'
+import { systemOf, usualSystem } from '../../reviewedSystem.ts'
+import { choiceOf, describeOptions, formatOption, parseArguments } from '../arguments.ts'
+import { htmlFileOf, pageFolder } from '../builtPage.ts'
+import { type Command, EXIT_BY_STATUS, type Terminal, UsageError } from '../command.ts'
+import { baseOption, pageAddress, teamAddress } from '../pageAddress.ts'
+import { accepted, cardOptionsOf, requireOption, withGiven } from '../question.ts'
+import { readOnlyScenario, SCENARIO_HELP } from '../readScenario.ts'
+import { openInput, readText } from '../readText.ts'
+import { applyOptions, scenarioOptions } from '../scenarioOptions.ts'
+import { createTrialRunner } from '../threads.ts'
+
+type Format = (review: Review, options: DocumentOptions, base: string | undefined) => string | Promise<string>
+
+const toHtml: Format = (review, options, base) => {
+  const document = reviewDocumentOf(review, { ...options, ...(!teamAddress(base) && { urlOf: () => undefined }) })
+  return htmlFileOf({ scenario: asReview(review.system) }, document, base)
+}
+
+const formats = new Map<string, Format>([
+  ['text', reviewTextOf],
+  ['md', reviewMarkdownOf],
+  ['json', (review, { notes }) => `${JSON.stringify(reviewReportOf(review, notes), undefined, 2)}\n`],
+  ['html', toHtml],
+])
+
+const { kafka, kernel, seed, set } = scenarioOptions
+
+const options = {
+  config: { value: 'FILE', multiple: true, help: 'a Kafka configuration of the system (repeatable). --set overrides it.' },
+  require: requireOption,
+  set,
+  kafka,
+  kernel,
+  seed,
+  format: formatOption(formats),
+  base: baseOption,
+} as const
+
+export const review: Command = {
+  name: 'review',
+  usage: 'SCENARIO [--config FILE]... [options]',
+  summary: 'tests a system in all its failures, and finds one set of changes',
+  help: `Runs a system through each failure that it can have, and tests one set of changes in all of them. It takes about a minute.
+The system is a scenario of Broker failover. Without SCENARIO, --config and --set change a usual system.
+Without requirements, no record may be lost or fail.
+${SCENARIO_HELP}
+
+${describeOptions(options)}
+
+Exit codes, for the system without the changes: 0 all requirements hold, 1 one fails, 2 one was not tested, or wrong usage.`,
+
+  async run(args, terminal) {
+    const { values, positionals } = parseArguments(args, options)
+    const { config = [], base } = values
+    const write = choiceOf('--format', values.format ?? 'text', formats)
+    // These throw, which must not wait until the review is done.
+    pageAddress(base)
+    if (write === toHtml) pageFolder()
+    if (positionals.length === 0 && !values.config && !values.set)
+      throw new UsageError('Specify a scenario, or describe the system with --config or --set.')
+    const given = positionals.length === 0 ? usualSystem() : await readSystem(positionals, terminal)
+    const { system, notes } = await withFiles(given, config, terminal)
+    const { scenario } = applyOptions({ scenario: system }, values, terminal)
+    const question = accepted(readReview(withGiven(scenario, values)), values)
+    const report = ({ activity, progress, runs }: Review): void => {
+      if (activity) terminal.progress(`${activity}: ${Math.floor(100 * progress)}%, ${formatCount(runs, 'run')}`)
+    }
+    const trials = createTrialRunner({ isLong: true })
+    const result = await performWith(reviewOf(question, report), trials.run).finally(trials.close)
+    terminal.write(await write(result, { ...cardOptionsOf(base), notes }, base))
+    return EXIT_BY_STATUS[statusOfReview(result)]
+  },
+}
+
+async function readSystem(args: readonly string[], terminal: Terminal): Promise<Scenario> {
+  const { scenario } = await readOnlyScenario(args, terminal)
+  const system = accepted(systemOf(scenario), {})
+  if (system.lab !== scenario.lab)
+    terminal.warn(`The scenario is of the ${labOf(scenario).title} lab. The review converts it to ${labOf(system).title}.`)
+  return system
+}
+
+async function withFiles(
+  system: Scenario,
+  paths: readonly string[],
+  terminal: Terminal,
+): Promise<{ readonly system: Scenario; readonly notes: readonly string[] }> {
+  const withConfigurations = partOf(system.lab, 'withConfigurations')
+  if (paths.length === 0 || !withConfigurations) return { system, notes: [] }
+  const files: { name: string; text: string }[] = []
+  for (const path of new Set(paths)) {
+    const text = await readText(...openInput(path, terminal), 'Kafka settings', { keepBom: true })
+    files.push({ name: path === '-' ? 'stdin' : basename(path), text })
+  }
+  const { problems, ...configured } = await withConfigurations(system, files)
+  return accepted(problems.length > 0 ? { problems } : configured, {})
+}

@@ -1,0 +1,17 @@
+// The system that the command and the library review.
+
+import { allOf, labOf, partOf } from '../base/scenario/labs.ts'
+import type { Problem } from '../base/scenario/parse/reader.ts'
+import type { Scenario } from '../base/scenario/scenario.ts'
+
+export const usualSystem = (): Scenario => allOf('review')[0].usualSystem
+
+/** A scenario of another lab is converted, if that is possible. It keeps its requirements, so that none is skipped. */
+export function systemOf(scenario: Scenario): Scenario | { readonly problems: readonly Problem[] } {
+  if (partOf(scenario.lab, 'review')) return scenario
+  const [usual, { requirements, unsimulated }] = [usualSystem(), scenario]
+  const converted = partOf(usual.lab, 'convert')?.(scenario)
+  if (converted) return { ...converted, ...(requirements && { requirements }), ...(unsimulated && { unsimulated }) }
+  const what = `A review needs a scenario of the ${labOf(usual).title} lab.`
+  return { problems: [{ path: '', what, hint: `This one is of the ${labOf(scenario).title} lab, and cannot be converted.` }] }
+}
