@@ -1,7 +1,7 @@
 // The system that the command and the library review.
 
+import type { Problem } from '../base/core/problem.ts'
 import { allOf, labOf, partOf } from '../base/scenario/labs.ts'
-import type { Problem } from '../base/scenario/parse/reader.ts'
 import type { Scenario } from '../base/scenario/scenario.ts'
 
 export const usualSystem = (): Scenario => allOf('review')[0].usualSystem
@@ -13,5 +13,7 @@ export function systemOf(scenario: Scenario): Scenario | { readonly problems: re
   const converted = partOf(usual.lab, 'convert')?.(scenario)
   if (converted) return { ...converted, ...(requirements && { requirements }), ...(unsimulated && { unsimulated }) }
   const what = `A review needs a scenario of the ${labOf(usual).title} lab.`
-  return { problems: [{ path: '', what, hint: `This one is of the ${labOf(scenario).title} lab, and cannot be converted.` }] }
+  return {
+    problems: [{ path: '', what, hint: `This one is of the ${labOf(scenario).title} lab, and cannot be converted.` }],
+  }
 }

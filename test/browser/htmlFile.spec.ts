@@ -141,3 +141,25 @@ test('the file of a sweep opens the sweep, the course and the configuration chec
   await expect(file.page.getByRole('dialog')).toContainText('ConfigException')
   expect(file.problems).toEqual([])
 })
+
+test('the file of a review shows its document at once, opens a run, and returns with Back', async ({ browser }) => {
+  const path = test.info().outputPath('review.html')
+  const without = ['broker-pauses', 'broker-drops-packets', 'follower-stalls', 'controller-crashes', 'brokers-restart']
+  const system = { lab: 'failover', title: 'Orders', world: { faults: [] }, review: { without } }
+  writeFileSync(path, command('review', JSON.stringify(system), '--format', 'html'))
+
+  const plain = await openFromDisk(browser, path, { javaScriptEnabled: false })
+  await expect(headline(plain.page)).toContainText('Orders meets its requirements')
+
+  const page = await browser.newPage()
+  await page.goto(pathToFileURL(path).href)
+  await expectAccessible(page)
+  await page.getByRole('link', { name: 'A broker crashes' }).click()
+  await page.locator('html[data-ready]').waitFor()
+  await expect(headline(page)).toContainText(/writes stop/i)
+  await page.goBack()
+  await expect(page.getByRole('heading', { name: 'Today' })).toBeVisible()
+  await expect(page.locator('html')).not.toHaveAttribute('data-ready')
+  await page.goForward()
+  await expect(headline(page)).toContainText(/writes stop/i)
+})

@@ -95,12 +95,23 @@ function expectLibraryExample(folder: string): void {
   }
 }
 
+const SMALL_SYSTEM = JSON.stringify({
+  lab: 'failover',
+  world: { faults: [] },
+  review: {
+    without: ['broker-pauses', 'broker-drops-packets', 'follower-stalls', 'controller-crashes', 'brokers-restart'],
+  },
+})
+
 function expectSameResultWithThreads(folder: string, command: string): void {
   const [alone, inThreads] = [1, 4].map((cores) => {
     const setCores = `import os from 'os'; import m from 'module'; os.availableParallelism = () => ${cores}; m.syncBuiltinESMExports()`
-    return output(folder, 'node', '--import', `data:text/javascript,${setCores}`, command, 'run', 'rebootstrap')
+    return [
+      ['run', 'rebootstrap'],
+      ['review', SMALL_SYSTEM, '--format', 'json'],
+    ].map((args) => output(folder, 'node', '--import', `data:text/javascript,${setCores}`, command, ...args))
   })
-  expect(inThreads).toBe(alone)
+  expect(inThreads).toEqual(alone)
 }
 
 test('the packed file has a working command, page and library, and no sources', async ({ folder, page }) => {

@@ -3,10 +3,11 @@
 import type { CardOptions } from '../../analysis/sweep/card.ts'
 import type { Question } from '../../analysis/sweep/question.ts'
 import { readQuestion } from '../../analysis/sweep/question.ts'
+import type { Problem } from '../../base/core/problem.ts'
 import { setQuestion } from '../../base/scenario/edit/edit.ts'
 import { partOf } from '../../base/scenario/labs.ts'
 import { encode } from '../../base/scenario/link/link.ts'
-import { describeProblem, type Problem } from '../../base/scenario/parse/reader.ts'
+import { describeProblem } from '../../base/scenario/parse/reader.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import { InputError } from './command.ts'
 import { today } from './output.ts'
@@ -30,8 +31,11 @@ export function accepted<Read extends object>(
 ): Read {
   if (!('problems' in read)) return read
   const placeOf = (path: string): string =>
-    (path.startsWith('vary') ? vary && '--vary' : path.startsWith('requirements') ? require && '--require' : path) ?? path
-  throw new InputError(read.problems.map((each) => describeProblem({ ...each, path: placeOf(each.path) }).trim()).join('\n'))
+    (path.startsWith('vary') ? vary && '--vary' : path.startsWith('requirements') ? require && '--require' : path) ??
+    path
+  throw new InputError(
+    read.problems.map((each) => describeProblem({ ...each, path: placeOf(each.path) }).trim()).join('\n'),
+  )
 }
 
 export const questionOf = (scenario: Scenario, given: Given): Question =>

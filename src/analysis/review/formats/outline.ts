@@ -10,7 +10,7 @@ import { version } from '../../export/version.ts'
 import type { Advice } from '../../results/analysis.ts'
 import { ownerOf, realKeyOf } from '../../results/applied.ts'
 import { asReview } from '../rows.ts'
-import type { Review, Row, VariantReview } from '../types.ts'
+import type { Review, Row, RowTimeline, VariantReview } from '../types.ts'
 import { cellOf, comparisonOf, describeRequirements, describeTests, headlineOf, verdictOf } from '../words.ts'
 import type { Block, Cell, DocumentOptions, Table } from './blocks.ts'
 
@@ -72,20 +72,26 @@ function saidOnce(sources: readonly { readonly name: string; readonly items: rea
 function describeSystem(system: Scenario): RichText[] {
   const facts = partOf(system.lab, 'review')?.factsOf(system) ?? []
   const [, ...changed] = differencesOf({ scenario: system, model: partOf(system.lab, 'model') })
-  const byOwner = groupBy(changed, ({ label, isKey }) => (isKey ? `Settings of the ${ownerOf(system, label)}` : 'Behavior'))
+  const byOwner = groupBy(changed, ({ label, isKey }) =>
+    isKey ? `Settings of the ${ownerOf(system, label)}` : 'Behavior',
+  )
   return [
     ...facts.map(({ main, detail }) => [detail ? `${main}: ${detail}` : main]),
     ...[...byOwner].map(([owner, own]) => [
       `${owner}: `,
       ...joinRichText(
-        own.map(({ label, isKey, values }) => [isKey ? code(`${realKeyOf(label)}=${values[0]}`) : `${label} (${values[0]})`]),
+        own.map(({ label, isKey, values }) => [
+          isKey ? code(`${realKeyOf(label)}=${values[0]}`) : `${label} (${values[0]})`,
+        ]),
         ', ',
       ),
     ]),
   ]
 }
 
-const notesOf = ({ nearMiss, caveats }: Row): string[] => [...new Set([...(nearMiss ? [nearMiss.text] : []), ...caveats])]
+const notesOf = ({ nearMiss, caveats }: Row): string[] => [
+  ...new Set([...(nearMiss ? [nearMiss.text] : []), ...caveats]),
+]
 
 /** Notes have numbers, which the rows refer to. So one that many rows share is written once, also for both tables. */
 function variantBlocks(review: Review, { rejection, rows, changes }: VariantReview, level: Level): Block[] {
@@ -105,7 +111,11 @@ function variantBlocks(review: Review, { rejection, rows, changes }: VariantRevi
     ...section(level, 'Near misses and caveats', noteList(true)),
     ...section(level, 'Changes', changes?.advice.flatMap(adviceBlocks) ?? []),
     ...(changedRows.length > 0
-      ? section(level, 'With the changes', [tableOf(review, changedRows, notes), ...problemsOf(untested), ...noteList(false)])
+      ? section(level, 'With the changes', [
+          tableOf(review, changedRows, notes),
+          ...problemsOf(untested),
+          ...noteList(false),
+        ])
       : []),
     ...section(level, 'What no setting meets', byRows(unmet)),
   ]
@@ -140,13 +150,25 @@ const verdictCell = (row: Row): Cell => ({
   tone: row.status === 'holds' ? 'plain' : row.status === 'fails' ? 'failed' : 'near',
 })
 
+/** A wait that the run did not see end lasts to the end of the timeline. */
+function timelineOf({ timeline, outcomes }: Row): RowTimeline | undefined {
+  const bars = timeline?.bars.map(({ id, waits }) => {
+    const end = outcomes[id]?.reading.atLeast ? Math.max(...waits.map(({ to }) => to)) : undefined
+    return { id, waits: waits.map((wait) => (wait.to === end ? { ...wait, to: timeline.to } : wait)) }
+  })
+  return timeline && bars && { ...timeline, bars }
+}
+
 function tableOf(review: Review, rows: readonly Row[], notes: readonly string[]): Table {
   const { measures } = labOf(review.system)
   const cellsOf = (row: Row): Cell[] => {
     const numbers = notes.flatMap((text, n) => (notesOf(row).includes(text) ? n + 1 : []))
     return [
       { text: [row.failure.title], note: row.failure.detail, scenario: row.scenario },
-      { ...verdictCell(row), note: numbers.length > 0 ? `note${numbers.length > 1 ? 's' : ''} ${numbers.join(', ')}` : '' },
+      {
+        ...verdictCell(row),
+        note: numbers.length > 0 ? `note${numbers.length > 1 ? 's' : ''} ${numbers.join(', ')}` : '',
+      },
       ...review.columns.map((id) => cellOf(review, row, id)).map((cell) => ({ ...cell, text: [cell.text] })),
       { text: row.decidedBy ?? [] },
     ]
@@ -154,7 +176,7 @@ function tableOf(review: Review, rows: readonly Row[], notes: readonly string[])
   return {
     kind: 'table',
     header: ['Failure', 'Result', ...review.columns.map((id) => capitalize(measures[id].column)), 'Decided by'],
-    rows: rows.map((row) => ({ cells: cellsOf(row), timeline: row.timeline })),
+    rows: rows.map((row) => ({ cells: cellsOf(row), timeline: timelineOf(row) })),
   }
 }
 
@@ -170,8 +192,12 @@ function comparisonTable(review: Review): Table {
         return cells.some(({ text, tone }) => tone === 'failed' || text !== cells[0].text)
       })
       const valuesOf = (row: Row): string =>
-        shown.flatMap((id) => (row.outcomes[id] ? `${measures[id].column}: ${cellOf(review, row, id).text}` : [])).join(', ')
-      const cells = rows.map((row) => (row ? { ...verdictCell(row), note: valuesOf(row) } : { text: ['does not apply'] }))
+        shown
+          .flatMap((id) => (row.outcomes[id] ? `${measures[id].column}: ${cellOf(review, row, id).text}` : []))
+          .join(', ')
+      const cells = rows.map((row) =>
+        row ? { ...verdictCell(row), note: valuesOf(row) } : { text: ['does not apply'] },
+      )
       return { cells: [{ text: [failure.title] }, ...cells] }
     }),
   }

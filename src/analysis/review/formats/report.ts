@@ -2,11 +2,13 @@
 
 import { toPlainText } from '../../../base/core/text/richText.ts'
 import { encode } from '../../../base/scenario/link/link.ts'
+import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { changeReportsOf, measureReportsOf } from '../../export/report.ts'
 import { version } from '../../export/version.ts'
 import { normalizeSpaces } from '../../results/transcript.ts'
 import { formatRequirement } from '../../trials/requirement.ts'
 import { asReview } from '../rows.ts'
+import { failureScenarioOf } from '../rowTest.ts'
 import type { Review, Row, VariantReview } from '../types.ts'
 import { describeTests, headlineOf, statusOfReview, statusOfRows } from '../words.ts'
 import type { FailureReport, ReviewedVariant, ReviewReport } from './reportTypes.ts'
@@ -36,10 +38,10 @@ function variantReportOf({ name, system, rejection, rows, changes, assumed, left
     status,
     holds: status === 'holds',
     ...(rejection !== undefined && { rejection }),
-    failures: rows.map(failureReportOf),
+    failures: rows.map((row) => failureReportOf(system, row)),
     changes: changeReportsOf(changes?.advice ?? []),
     holdsWithChanges: statusOfRows(changedRows) === 'holds',
-    failuresWithChanges: changedRows.map(failureReportOf),
+    failuresWithChanges: changedRows.map((row) => failureReportOf(changes?.system ?? system, row)),
     unmet: (changes?.unmet ?? []).map(({ failure, requirement, text }) => ({
       failure,
       requirement: normalizeSpaces(requirement),
@@ -50,7 +52,7 @@ function variantReportOf({ name, system, rejection, rows, changes, assumed, left
   }
 }
 
-function failureReportOf(row: Row): FailureReport {
+function failureReportOf(system: Scenario, row: Row): FailureReport {
   const { failure, status = 'not tested', scenario, nearMiss, decidedBy } = row
   const readings = Object.entries(row.outcomes).map(([id, outcome]) => [id, outcome?.reading])
   return {
@@ -60,7 +62,8 @@ function failureReportOf(row: Row): FailureReport {
     holds: status === 'holds',
     status,
     measures: measureReportsOf(scenario, Object.fromEntries(readings)),
-    link: `#${encode(scenario)}`,
+    link: `#${encode({ ...failureScenarioOf(system, failure), requirements: scenario.requirements ?? [] })}`,
+    worst: `#${encode(scenario)}`,
     runs: row.runs,
     problems: row.problems.map(normalizeSpaces),
     caveats: row.caveats.map(normalizeSpaces),

@@ -48,8 +48,10 @@ export type FailureReport = {
   readonly status: Status
   /** The worst tested value of each. */
   readonly measures: MeasureReports
-  /** The fragment of a scenario with this failure and the requirements, with its `#`. */
+  /** The fragment of a scenario with this failure and the requirements, with its `#`. `verify` repeats its test. */
   readonly link: string
+  /** The fragment of its worst run. */
+  readonly worst: string
   readonly runs: number
   /** A sentence for each requirement that fails, and for each reason why one was not tested. */
   readonly problems: readonly string[]

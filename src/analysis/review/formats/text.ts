@@ -17,11 +17,13 @@ const plain = (text: RichText): string => normalizeSpaces(toPlainText(text)).rep
 const wrap = (text: string, width: number): string[] =>
   text.match(new RegExp(`\\S(?:.{0,${width - 2}}\\S)?(?= (?!(?:m?s|min)\\b)|$)|\\S{1,${width}}`, 'gu')) ?? []
 
-export const reviewTextOf = (review: Review, options: DocumentOptions): string =>
-  outlineOf(review, options)
-    .flatMap((block) => linesOf(block, options))
-    .map((line) => `${line.trimEnd()}\n`)
-    .join('')
+export function reviewTextOf(review: Review, options: DocumentOptions): string {
+  const lines = outlineOf(review, options).flatMap((block, n, all) => {
+    const hasGap = block.kind !== 'heading' && block.kind !== 'link' && ['list', 'table'].includes(all[n - 1]?.kind)
+    return [...(hasGap ? [''] : []), ...linesOf(block, options)]
+  })
+  return lines.map((line) => `${line.trimEnd()}\n`).join('')
+}
 
 function linesOf(block: Block, { urlOf }: DocumentOptions): string[] {
   const indented = (text: RichText, first = INDENT): string[] =>
@@ -48,31 +50,38 @@ function linesOf(block: Block, { urlOf }: DocumentOptions): string[] {
   }
 }
 
-/** A value that fails has a mark, because text has no color. */
-function cellText({ text, note, tone }: Cell): string {
-  const mark = tone === 'failed' ? '!' : ''
-  return `${plain(text)}${mark}${note ? ` (${plain([note])})` : ''}`
-}
+/** The note starts a new line. A value that fails has a mark, because text has no color. */
+const partsOf = ({ text, note, tone }: Cell): string[] => [
+  plain(text).replace(/(?<!^fails)$/, tone === 'failed' ? '!' : ''),
+  ...(note ? [`(${plain([note])})`] : []),
+]
 
 function tableLines({ header, rows }: Table): string[] {
-  const texts = [header.map((text) => plain([text])), ...rows.map(({ cells }) => cells.map(cellText))]
-  const widest = (parts: (text: string) => string[]): number[] =>
-    header.map((_, column) => Math.max(2, ...texts.flatMap((row) => parts(row[column]).map(({ length }) => length))))
+  const texts = [header.map((text) => [plain([text])]), ...rows.map(({ cells }) => cells.map(partsOf))]
+  const linesAt = (parts: readonly string[], width: number): string[] => parts.flatMap((part) => wrap(part, width))
+  const widest = (split: (text: string) => string[]): number[] =>
+    header.map((_, column) =>
+      Math.max(2, ...texts.flatMap((row) => row[column].flatMap(split).map(({ length }) => length))),
+    )
   const [widths, words] = [widest((text) => [text]), widest((text) => text.split(/ (?!m?s\b)/))]
   const room = WIDTH - INDENT.length - GAP.length * (header.length - 1)
-  const linesWith = (column: number, width: number): number =>
-    texts.reduce((sum, row) => sum + wrap(row[column], width).length, 0)
-  // The column that gains the fewest lines gets narrower. A word is broken only if no other way is left.
+  const heightWith = (narrower: number): number =>
+    texts
+      .map((row) =>
+        Math.max(...row.map((parts, column) => linesAt(parts, widths[column] - Number(column === narrower)).length)),
+      )
+      .reduce((sum, height) => sum + height)
+  // The column that adds the fewest lines gets narrower. A word is broken only if no other way is left.
   while (widths.reduce((sum, width) => sum + width) > room && Math.max(...widths) > 2) {
     const canWrap = widths.some((width, column) => width > words[column])
     const costs = widths.map((width, column) => {
       if (!canWrap) return -width
-      return width > words[column] ? linesWith(column, width - 1) - linesWith(column, width) - width / 10 : Infinity
+      return width > words[column] ? heightWith(column) - width / WIDTH : Infinity
     })
     widths[costs.indexOf(Math.min(...costs))]--
   }
   return texts.flatMap((row) => {
-    const cells = row.map((text, column) => wrap(text, widths[column]))
+    const cells = row.map((parts, column) => linesAt(parts, widths[column]))
     return Array.from(
       { length: Math.max(...cells.map(({ length }) => length)) },
       (_, n) => INDENT + cells.map((lines, column) => (lines[n] ?? '').padEnd(widths[column])).join(GAP),

@@ -1,4 +1,5 @@
 import { basename } from 'node:path'
+import type { ConfigurationFile } from '../../../analysis/doctor/configured.ts'
 import type { DocumentOptions } from '../../../analysis/review/formats/blocks.ts'
 import { reviewMarkdownOf } from '../../../analysis/review/formats/markdown.ts'
 import { reviewReportOf } from '../../../analysis/review/formats/report.ts'
@@ -38,15 +39,17 @@ const formats = new Map<string, Format>([
   ['html', toHtml],
 ])
 
-const { kafka, kernel, seed, set } = scenarioOptions
-
 const options = {
-  config: { value: 'FILE', multiple: true, help: 'a Kafka configuration of the system (repeatable). --set overrides it.' },
+  config: {
+    value: 'FILE',
+    multiple: true,
+    help: 'a Kafka configuration of the system (repeatable). --set overrides it.',
+  },
   require: requireOption,
-  set,
-  kafka,
-  kernel,
-  seed,
+  set: scenarioOptions.set,
+  kafka: scenarioOptions.kafka,
+  kernel: scenarioOptions.kernel,
+  seed: scenarioOptions.seed,
   format: formatOption(formats),
   base: baseOption,
 } as const
@@ -66,7 +69,7 @@ Exit codes, for the system without the changes: 0 all requirements hold, 1 one f
 
   async run(args, terminal) {
     const { values, positionals } = parseArguments(args, options)
-    const { config = [], base } = values
+    const { config = [], base, kafka, ...others } = values
     const write = choiceOf('--format', values.format ?? 'text', formats)
     // These throw, which must not wait until the review is done.
     pageAddress(base)
@@ -74,8 +77,10 @@ Exit codes, for the system without the changes: 0 all requirements hold, 1 one f
     if (positionals.length === 0 && !values.config && !values.set)
       throw new UsageError('Specify a scenario, or describe the system with --config or --set.')
     const given = positionals.length === 0 ? usualSystem() : await readSystem(positionals, terminal)
-    const { system, notes } = await withFiles(given, config, terminal)
-    const { scenario } = applyOptions({ scenario: system }, values, terminal)
+    // The release decides what the files mean.
+    const released = applyOptions({ scenario: given }, kafka ? { kafka } : {}, terminal).scenario
+    const { system, notes } = await withFiles(released, config, { keepsRelease: kafka !== undefined }, terminal)
+    const { scenario } = applyOptions({ scenario: system }, others, terminal)
     const question = accepted(readReview(withGiven(scenario, values)), values)
     const report = ({ activity, progress, runs }: Review): void => {
       if (activity) terminal.progress(`${activity}: ${Math.floor(100 * progress)}%, ${formatCount(runs, 'run')}`)
@@ -91,22 +96,25 @@ async function readSystem(args: readonly string[], terminal: Terminal): Promise<
   const { scenario } = await readOnlyScenario(args, terminal)
   const system = accepted(systemOf(scenario), {})
   if (system.lab !== scenario.lab)
-    terminal.warn(`The scenario is of the ${labOf(scenario).title} lab. The review converts it to ${labOf(system).title}.`)
+    terminal.warn(
+      `The scenario is of the ${labOf(scenario).title} lab. The review converts it to ${labOf(system).title}.`,
+    )
   return system
 }
 
 async function withFiles(
   system: Scenario,
   paths: readonly string[],
+  choice: { readonly keepsRelease: boolean },
   terminal: Terminal,
 ): Promise<{ readonly system: Scenario; readonly notes: readonly string[] }> {
   const withConfigurations = partOf(system.lab, 'withConfigurations')
   if (paths.length === 0 || !withConfigurations) return { system, notes: [] }
-  const files: { name: string; text: string }[] = []
+  const files: ConfigurationFile[] = []
   for (const path of new Set(paths)) {
     const text = await readText(...openInput(path, terminal), 'Kafka settings', { keepBom: true })
     files.push({ name: path === '-' ? 'stdin' : basename(path), text })
   }
-  const { problems, ...configured } = await withConfigurations(system, files)
+  const { problems, ...configured } = withConfigurations(system, files, choice)
   return accepted(problems.length > 0 ? { problems } : configured, {})
 }

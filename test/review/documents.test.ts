@@ -1,0 +1,102 @@
+// The document of a review as text, Markdown and HTML.
+
+import { JSDOM } from 'jsdom'
+import { marked } from 'marked'
+import { beforeAll, expect, test } from 'vitest'
+import { readExport } from '../../src/analysis/export/reopen.ts'
+import { perform } from '../../src/analysis/results/runScenario.ts'
+import { reviewMarkdownOf } from '../../src/analysis/review/formats/markdown.ts'
+import { reviewTextOf } from '../../src/analysis/review/formats/text.ts'
+import { readReview } from '../../src/analysis/review/question.ts'
+import { reviewOf } from '../../src/analysis/review/review.ts'
+import { asReview } from '../../src/analysis/review/rows.ts'
+import { fromValue } from '../../src/base/scenario/file.ts'
+import { decode, encode } from '../../src/base/scenario/link/link.ts'
+import { toHtmlFile } from '../../src/drawing/htmlFile/htmlFile.ts'
+import { reviewDocumentOf } from '../../src/drawing/htmlFile/reviewDocument.ts'
+import { SHORT_TIMEOUTS, smallSystem } from '../support/smallSystem.ts'
+
+const TYPED = '<img src=x> | *a* [b](c) </main> &amp;'
+const options = { date: '2026-01-02', urlOf: (scenario) => `https://example.org/#${encode(scenario)}` }
+let review
+
+beforeAll(() => {
+  const file = smallSystem(['broker-crashes'], { title: TYPED, variants: [{ kafka: '3.9', config: SHORT_TIMEOUTS }] })
+  review = perform(reviewOf(readReview(fromValue(file).scenario)))
+}, 60_000)
+
+const bodyOf = (html: string) => new JSDOM(html).window.document.body
+const textsOf = (body, selector: string): string[] =>
+  [...body.querySelectorAll(selector)].map((each) => each.textContent)
+const oneLine = (text: string): string => text.replace(/\s+/g, ' ')
+
+/** The same results under several names, with `change` in each row. */
+function withVariants(names: readonly string[], change = {}) {
+  const [variant] = review.variants
+  const rowsOf = (rows, n) => rows.map((row) => ({ ...row, ...change, scenario: { ...row.scenario, seed: n } }))
+  const variants = names.map((name, n) => ({
+    ...variant,
+    name,
+    rows: rowsOf(variant.rows, n),
+    changes: { ...variant.changes, rows: rowsOf(variant.changes.rows, n) },
+  }))
+  return { ...review, variants }
+}
+
+test('all formats have the same headings and sentences, and typed text stays text', () => {
+  const [compared, given] = [withVariants([TYPED, 'B']), { ...options, notes: [TYPED] }]
+  const [markdown, html] = [marked(reviewMarkdownOf(compared, given)), reviewDocumentOf(compared, given)].map(bodyOf)
+  const parts = textsOf(html, 'h1, h2, h3, li')
+  expect(parts).toEqual(
+    expect.arrayContaining([TYPED, 'Comparison', 'Today', 'What fails', 'Changes', 'With the changes']),
+  )
+  expect(textsOf(markdown, 'h2, h3, h4, li')).toEqual(parts)
+  expect(textsOf(markdown, 'table:first-of-type th')).toEqual(['Failure', TYPED, 'B'])
+  expect([markdown, html].map((body) => body.querySelector('img'))).toEqual([null, null])
+  const text = oneLine(reviewTextOf(compared, given))
+  for (const part of parts) expect(text).toContain(oneLine(part))
+})
+
+test('lists the settings by owner, and marks what fails without color', () => {
+  const text = reviewTextOf(review, options)
+  expect(text).toMatch(/Settings of the producer: .*delivery\.timeout\.ms=8000/)
+  expect(text).toMatch(/A broker crashes +fails .* \d+! /)
+  expect(reviewMarkdownOf(review, options)).toMatch(/\| \*\*fails\*\* .*\| \*\*\d+\*\* \|/)
+})
+
+test('a caveat of many rows is written once, and the rows refer to it', () => {
+  const text = reviewTextOf(withVariants(['A'], { caveats: ['It differs.'], nearMiss: undefined }), options)
+  expect(text.match(/.*It differs\./g)).toEqual(['  - Note 1: It differs.'])
+  expect(text.match(/\(note 1\)/g)).toHaveLength(4)
+})
+
+test('text fits 120 columns, except for its link', () => {
+  const long = withVariants(['a'.repeat(150), 'b '.repeat(40), 'C', 'D'], { decidedBy: ['x'.repeat(130)] })
+  const lines = reviewTextOf(long, options).split('\n')
+  expect(lines.filter(({ length }) => length > 120)).toEqual([`  ${options.urlOf(asReview(review.system))}`])
+})
+
+test('Markdown that is too long keeps the links of the review and of failing rows', () => {
+  const urlOf = (scenario) => options.urlOf(scenario).padEnd(10_000, 'x')
+  const markdown = reviewMarkdownOf(withVariants(['A', 'B', 'C', 'D']), { ...options, urlOf })
+  expect(markdown.length).toBeLessThanOrEqual(65_000)
+  const body = bodyOf(marked(markdown))
+  expect(textsOf(body, 'p a')).toEqual(['Open the review'])
+  expect(textsOf(body, 'tr:has(strong) a')).toHaveLength(4)
+  expect(body.textContent).not.toContain('[run-')
+})
+
+test('Markdown that is too long even without links says where it ends', () => {
+  const markdown = reviewMarkdownOf(review, { ...options, notes: ['word '.repeat(14_000)] })
+  expect(markdown.length).toBeLessThanOrEqual(65_000)
+  expect(markdown).toMatch(/With the changes.*The rest is too long.*\[Open the review\]/s)
+})
+
+test('the HTML file has a timeline and a link for each row, and is a scenario file', () => {
+  const scenario = asReview(review.system)
+  const html = toHtmlFile({ scenario, preview: reviewDocumentOf(review, options), address: undefined, application: '' })
+  const row = bodyOf(html).querySelector('tbody tr:last-child')
+  expect(row.querySelectorAll('svg rect:not(.track)').length).toBeGreaterThan(0)
+  expect(decode(row.querySelector('a').getAttribute('href')).scenario.world.faults).toMatchObject([{ kind: 'kill' }])
+  expect(readExport(html).scenario).toEqual(scenario)
+})

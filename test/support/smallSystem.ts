@@ -1,0 +1,14 @@
+import { allOf } from '../../src/base/scenario/labs.ts'
+
+/** The file of a system with 3 brokers and 5 records per second, whose review has only these failures. */
+export const smallSystem = (ids: readonly string[], rest = {}) => ({
+  lab: 'failover',
+  title: 'Orders',
+  until: 'auto',
+  world: { faults: [] },
+  review: { without: allOf('review')[0].failureIds.filter((id) => !ids.includes(id)) },
+  ...rest,
+})
+
+/** With these, records fail if a broker crashes. */
+export const SHORT_TIMEOUTS = { 'delivery.timeout.ms': 8000, 'request.timeout.ms': 5000 }
