@@ -10,6 +10,7 @@ import { reviewTextOf } from '../../src/analysis/review/formats/text.ts'
 import { readReview } from '../../src/analysis/review/question.ts'
 import { reviewOf } from '../../src/analysis/review/review.ts'
 import { asReview } from '../../src/analysis/review/rows.ts'
+import type { Review } from '../../src/analysis/review/types.ts'
 import { fromValue } from '../../src/base/scenario/file.ts'
 import { decode, encode } from '../../src/base/scenario/link/link.ts'
 import { toHtmlFile } from '../../src/drawing/htmlFile/htmlFile.ts'
@@ -18,7 +19,7 @@ import { SHORT_TIMEOUTS, smallSystem } from '../support/smallSystem.ts'
 
 const TYPED = '<img src=x> | *a* [b](c) </main> &amp;'
 const options = { date: '2026-01-02', urlOf: (scenario) => `https://example.org/#${encode(scenario)}` }
-let review
+let review: Review
 
 beforeAll(() => {
   const file = smallSystem(['broker-crashes'], { title: TYPED, variants: [{ kafka: '3.9', config: SHORT_TIMEOUTS }] })

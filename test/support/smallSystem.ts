@@ -1,4 +1,4 @@
-import { allOf } from '../../src/base/scenario/labs.ts'
+import { partOf } from '../../src/base/scenario/labs.ts'
 
 /** The file of a system with 3 brokers and 5 records per second, whose review has only these failures. */
 export const smallSystem = (ids: readonly string[], rest = {}) => ({
@@ -6,7 +6,7 @@ export const smallSystem = (ids: readonly string[], rest = {}) => ({
   title: 'Orders',
   until: 'auto',
   world: { faults: [] },
-  review: { without: allOf('review')[0].failureIds.filter((id) => !ids.includes(id)) },
+  review: { without: partOf('failover', 'review').failureIds.filter((id) => !ids.includes(id)) },
   ...rest,
 })
 

@@ -8,7 +8,7 @@ import { comparedOf } from '../../analysis/results/measures.ts'
 import { perform, runScenario } from '../../analysis/results/runScenario.ts'
 import { reviewReportOf } from '../../analysis/review/formats/report.ts'
 import type { ReviewReport } from '../../analysis/review/formats/reportTypes.ts'
-import { readReview } from '../../analysis/review/question.ts'
+import { type ReviewQuestion, readReview } from '../../analysis/review/question.ts'
 import { reviewOf } from '../../analysis/review/review.ts'
 import { type Question, readQuestion } from '../../analysis/sweep/question.ts'
 import { sweepReportOf, verifyReportOf } from '../../analysis/sweep/report.ts'
@@ -94,11 +94,11 @@ export function verify(input: ScenarioInput, { requirements }: Pick<Scenario, 'r
  * `ScenarioError`.
  */
 export function review(input: ScenarioInput, { requirements, configs = [] }: ReviewOptions = {}): ReviewReport {
-  const given = accepted(systemOf(scenarioOf(input)))
+  const given = accepted<ParsedScenario>(systemOf(scenarioOf(input)))
   const configured = configs.length > 0 ? partOf(given.lab, 'withConfigurations')?.(given, configs) : undefined
   if (configured?.problems.length) throw new ScenarioError(configured.problems)
   const system = configured?.system ?? given
-  const question = accepted(readReview(requirements ? scenarioOf({ ...system, requirements }) : system))
+  const question = accepted<ReviewQuestion>(readReview(requirements ? scenarioOf({ ...system, requirements }) : system))
   return copyOf(reviewReportOf(perform(reviewOf(question)), configured?.notes))
 }
 
@@ -114,7 +114,7 @@ function questionOf(input: ScenarioInput, given: Pick<Scenario, 'vary' | 'requir
     vary: given.vary ?? vary ?? [],
     requirements: given.requirements ?? requirements ?? [],
   })
-  return accepted(readQuestion(partOf(complete.lab, 'model'), complete))
+  return accepted<Question>(readQuestion(partOf(complete.lab, 'model'), complete))
 }
 
 /** Reads a whole link or its fragment. Throws a `ScenarioError`, even if a part of the link is readable. */

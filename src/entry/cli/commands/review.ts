@@ -116,5 +116,5 @@ async function withFiles(
     files.push({ name: path === '-' ? 'stdin' : basename(path), text })
   }
   const { problems, ...configured } = withConfigurations(system, files, choice)
-  return accepted(problems.length > 0 ? { problems } : configured, {})
+  return accepted<typeof configured>(problems.length > 0 ? { problems } : configured, {})
 }
