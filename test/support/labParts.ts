@@ -3,7 +3,17 @@
 import { allOf, loadAll, partOf } from '../../src/base/scenario/labs.ts'
 import { labs } from './labs.ts'
 
-await loadAll('model', 'engine', 'clusterOf', 'doctor', 'releaseNotes', 'convert', 'presetTexts', 'thingsToTry')
+await loadAll(
+  'model',
+  'engine',
+  'clusterOf',
+  'doctor',
+  'releaseNotes',
+  'convert',
+  'review',
+  'presetTexts',
+  'thingsToTry',
+)
 
 export const doctors = allOf('doctor')
 export const thingsToTry = Object.assign({}, ...allOf('thingsToTry'))
