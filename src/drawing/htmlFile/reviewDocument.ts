@@ -1,7 +1,13 @@
 // The document of a review, as the HTML file shows it before the page starts, without scripts, and in print.
 
 import { DOCUMENT_ID } from '../../analysis/export/htmlIds.ts'
-import { type Block, type Cell, type DocumentOptions, NO_LINK, type Table } from '../../analysis/review/formats/blocks.ts'
+import {
+  type Block,
+  type Cell,
+  type DocumentOptions,
+  NO_LINK,
+  type Table,
+} from '../../analysis/review/formats/blocks.ts'
 import { outlineOf } from '../../analysis/review/formats/outline.ts'
 import { asReview } from '../../analysis/review/rows.ts'
 import type { Review, RowTimeline } from '../../analysis/review/types.ts'
@@ -34,7 +40,8 @@ p:has(+pre),pre{break-after:avoid}
 ul{padding-left:20px}
 li,tr,pre{break-inside:avoid}
 a{color:var(--act)}
-nav{float:right;margin:4px 0 8px 16px}
+nav{display:flex;justify-content:space-between;margin-bottom:16px;font-weight:600}
+ul+p{margin-top:14px}
 code,pre{font:12px/1.5 ui-monospace,monospace}
 pre{padding:6px 12px;background:var(--paper);white-space:pre-wrap}
 section{overflow-x:auto}
@@ -43,15 +50,19 @@ th,td{padding:5px 12px 5px 0;border-bottom:1px solid var(--line);text-align:left
 thead th,small,caption{font-size:12px;color:var(--ink2)}
 caption{caption-side:bottom;text-align:left;padding-top:4px}
 small{display:block;font-weight:400}
-tbody th{position:relative;min-width:130px}
+tbody tr{position:relative}
+tbody th{min-width:140px}
+td[class]{white-space:nowrap}
+td small{white-space:normal}
 tbody a{text-decoration:none}
 tbody a::after{content:"";position:absolute;inset:0}
-tbody a:hover{text-decoration:underline}
+tr:has(a:hover){background:var(--paper)}
 .failed{color:var(--fail);font-weight:700}
 .near{color:var(--warn);font-weight:700}
 svg{display:block;width:140px}
 rect{fill:var(--fail)}
 .track{fill:var(--ready);opacity:.3}
+@media print,(max-width:800px){svg{width:64px}}
 @page{margin:14mm}
 @media print{
 :root{color-scheme:light}
@@ -63,7 +74,6 @@ section{overflow:visible;break-inside:avoid}
 th,td{padding:2px 6px 2px 0}
 tbody a{color:inherit}
 td code{font-family:inherit}
-svg{width:64px}
 }`
 
 const BAR = { height: 7, step: 10 }
@@ -71,10 +81,12 @@ const BAR = { height: 7, step: 10 }
 /** The links open in the file itself. `urlOf` is only for the link to the team's page. */
 export function reviewDocumentOf(review: Review, options: DocumentOptions): string {
   const open = fragmentOf(asReview(review.system))
+  const blocks = outlineOf(review, options)
+  const span = Math.max(1, ...blocks.flatMap(timelinesIn).map(({ from, to }) => to - from))
   const parts = [
     `<style>${STYLE}</style>`,
-    open ? `<nav>${element('a', { href: open }, 'Open the review')}</nav>` : '',
-    ...outlineOf(review, options).map((block) => writeBlock(block, review, options)),
+    open ? `<nav>Timeout Lab ${element('a', { href: open }, 'Open the review')}</nav>` : '',
+    ...blocks.map((block) => (block.kind === 'table' ? writeTable(block, review, span) : writeBlock(block, options))),
     '<noscript><p class="in-file">To open a run or change the system, use a browser with JavaScript.</p></noscript>',
   ]
   // Without a link to click, the page must start by itself.
@@ -97,7 +109,7 @@ const inline = (text: RichText): string =>
 /** HTML does not close an element with `/>`, so an empty one gets a space. */
 const tag = (name: string, content: string, attributes = {}): string => element(name, attributes, content || ' ')
 
-function writeBlock(block: Block, review: Review, { urlOf }: DocumentOptions): string {
+function writeBlock(block: Exclude<Block, Table>, { urlOf }: DocumentOptions): string {
   switch (block.kind) {
     case 'heading':
       return tag(`h${block.level}`, inline(block.text))
@@ -112,20 +124,23 @@ function writeBlock(block: Block, review: Review, { urlOf }: DocumentOptions): s
       if (href) return tag('p', tag('a', `${block.text} at ${escapeXml(href.split('#')[0])}`, { href }))
       return fragmentOf(block.scenario) ? '' : tag('p', NO_LINK)
     }
-    case 'table':
-      return writeTable(block, review)
   }
 }
 
 function writeCell({ text, note, tone, scenario }: Cell, column: number): string {
   const href = scenario && fragmentOf(scenario)
-  const content = (href ? tag('a', inline(text), { href }) : inline(text)) + (note ? tag('small', escapeXml(note)) : '')
+  // A long key can break after a dot.
+  const shown = inline(text).replace(/(?<=[a-z]\.)(?=[a-z])/g, '<wbr>')
+  const content = (href ? tag('a', shown, { href }) : shown) + (note ? tag('small', escapeXml(note)) : '')
   return column === 0 ? tag('th', content, { scope: 'row' }) : tag('td', content, { class: tone })
 }
 
-function writeTable({ header, rows }: Table, { system }: Review): string {
-  const timelines = rows.flatMap(({ timeline }) => timeline ?? [])
-  const span = Math.max(1, ...timelines.map(({ from, to }) => to - from))
+const timelinesIn = (block: Block): RowTimeline[] =>
+  block.kind === 'table' ? block.rows.flatMap(({ timeline }) => timeline ?? []) : []
+
+/** `span` is the time that each timeline covers, in ms. */
+function writeTable(table: Table, { system }: Review, span: number): string {
+  const [{ header, rows }, timelines] = [table, timelinesIn(table)]
   const rowOf = ([first, ...rest]: readonly string[], timeline: string): string =>
     tag('tr', [first, timelines.length > 0 ? timeline : '', ...rest].join(''))
   const head = (text: string): string => tag('th', escapeXml(text), { scope: 'col' })
@@ -143,14 +158,16 @@ function writeTable({ header, rows }: Table, { system }: Review): string {
   return tag('section', tag('table', parts.join('')), { tabindex: 0 })
 }
 
-/** All timelines of a table have the same scale. A wait that has not ended with its run fills the rest. */
+/** All timelines have the same scale. A wait that has not ended with its run fills the rest. */
 function drawTimeline({ from, to, bars }: RowTimeline, span: number): string {
   const xOf = (at: number): number => (at >= to ? 100 : (100 * Math.max(0, at - from)) / span)
   const shapes = bars.flatMap(({ waits }, n) => {
     const place = { y: n * BAR.step, height: BAR.height }
     return [
       element('rect', { class: 'track', width: 100, ...place }),
-      ...waits.map((wait) => element('rect', { x: xOf(wait.from), width: Math.max(1, xOf(wait.to) - xOf(wait.from)), ...place })),
+      ...waits.map((wait) =>
+        element('rect', { x: xOf(wait.from), width: Math.max(1, xOf(wait.to) - xOf(wait.from)), ...place }),
+      ),
     ]
   })
   const height = (bars.length - 1) * BAR.step + BAR.height
