@@ -129,8 +129,10 @@ function writeBlock(block: Exclude<Block, Table>, { urlOf }: DocumentOptions): s
 
 function writeCell({ text, note, tone, scenario }: Cell, column: number): string {
   const href = scenario && fragmentOf(scenario)
-  // A long key can break after a dot.
-  const shown = inline(text).replace(/(?<=[a-z]\.)(?=[a-z])/g, '<wbr>')
+  // A long key can break after a dot, and a number stays with its unit.
+  const shown = inline(text)
+    .replace(/(?<=[a-z]\.)(?=[a-z])/g, '<wbr>')
+    .replace(/(?<=\d) (?=m?s\b)/g, '&nbsp;')
   const content = (href ? tag('a', shown, { href }) : shown) + (note ? tag('small', escapeXml(note)) : '')
   return column === 0 ? tag('th', content, { scope: 'row' }) : tag('td', content, { class: tone })
 }

@@ -26,12 +26,14 @@ export function reviewMarkdownOf(review: Review, options: DocumentOptions): stri
   ]
   const urlsOf = new Map(scenarios.map((scenario) => [scenario, options.urlOf(scenario)]))
   const urls = [...new Set(urlsOf.values())].filter((url) => url !== undefined)
+  // Two documents in one comment must not share a label. A link ends with its checksum.
+  const labelAt = (index: number): string => `run-${urls[0].slice(-4).replace(/\W/g, '')}-${index + 1}`
   const write = (shown: readonly Block[]): string => {
     const labelOf: LabelOf = (scenario) => {
       const index = urls.indexOf((scenario && urlsOf.get(scenario)) ?? '')
-      return index < 0 ? undefined : `run-${index + 1}`
+      return index < 0 ? undefined : labelAt(index)
     }
-    const references = urls.map((url, index) => `[run-${index + 1}]: ${markdownUrl(url)}`).join('\n')
+    const references = urls.map((url, index) => `[${labelAt(index)}]: ${markdownUrl(url)}`).join('\n')
     return `${[...shown.map((block) => writeBlock(block, labelOf)), references].join('\n\n').trimEnd()}\n`
   }
   let text = write(blocks)

@@ -9,7 +9,7 @@ import { differencesOf } from '../../export/differences.ts'
 import { version } from '../../export/version.ts'
 import type { Advice } from '../../results/analysis.ts'
 import { ownerOf, realKeyOf } from '../../results/applied.ts'
-import { asReview } from '../rows.ts'
+import { asReview, labReviewOf } from '../rows.ts'
 import type { Review, Row, RowTimeline, VariantReview } from '../types.ts'
 import { cellOf, comparisonOf, describeRequirements, describeTests, headlineOf, verdictOf } from '../words.ts'
 import type { Block, Cell, DocumentOptions, Table } from './blocks.ts'
@@ -29,30 +29,25 @@ const section = (level: Level, title: string, blocks: readonly Block[]): Block[]
 export function outlineOf(review: Review, { date, notes = [] }: DocumentOptions): Block[] {
   const { system, variants } = review
   const hasVariants = variants.length > 1
-  const ofVariants = (itemsOf: (variant: VariantReview) => readonly RichText[]): Block[] =>
-    list(saidOnce(variants.map((variant) => ({ name: variant.name, items: itemsOf(variant) }))))
+  const ofVariants = (itemsOf: (variant: VariantReview) => readonly RichText[]): RichText[] =>
+    saidOnce(variants.map((variant) => ({ name: variant.name, items: itemsOf(variant) })))
+  const facts = labReviewOf(system)
+    .factsOf(system)
+    .map(({ main, detail }) => `${main} (${detail})`)
+  const settings = ofVariants((variant) => changedSettingsOf(variant.system))
+  const [assumed, leftOut] = (['assumed', 'leftOut'] as const).map((key) =>
+    ofVariants((variant) => sentences(variant[key])),
+  )
   return [
     { kind: 'heading', level: 1, text: headlineOf(review) },
     paragraph(describeRequirements(review)),
-    ...section(
-      2,
-      'System',
-      ofVariants((variant) => describeSystem(variant.system)),
-    ),
+    ...section(2, 'System', list([...sentences(facts), ...settings])),
     ...(hasVariants ? section(2, 'Comparison', [comparisonTable(review)]) : []),
     ...variants.flatMap((variant) =>
       hasVariants ? section(2, variant.name, variantBlocks(review, variant, 3)) : variantBlocks(review, variant, 2),
     ),
-    ...section(
-      2,
-      'Assumed',
-      ofVariants(({ assumed }) => sentences(assumed)),
-    ),
-    ...section(
-      2,
-      'Not simulated',
-      ofVariants(({ leftOut }) => sentences(leftOut)),
-    ),
+    ...section(2, 'Assumed', list(assumed)),
+    ...section(2, 'Not simulated', list(leftOut)),
     ...section(2, 'Configuration files', list(sentences(notes))),
     ...section(2, 'Tested', [paragraph(describeTests(review).join(' '))]),
     { kind: 'link', text: 'Open the review', scenario: asReview(system) },
@@ -68,25 +63,19 @@ function saidOnce(sources: readonly { readonly name: string; readonly items: rea
   )
 }
 
-/** The facts, and a line for each owner of settings that are not at their default. */
-function describeSystem(system: Scenario): RichText[] {
-  const facts = partOf(system.lab, 'review')?.factsOf(system) ?? []
-  const [, ...changed] = differencesOf({ scenario: system, model: partOf(system.lab, 'model') })
+/** A line for each owner. `system` has 1 variant. */
+function changedSettingsOf(system: Scenario): RichText[] {
+  // The first row is the release.
+  const changed = differencesOf({ scenario: system, model: partOf(system.lab, 'model') }).slice(1)
   const byOwner = groupBy(changed, ({ label, isKey }) =>
     isKey ? `Settings of the ${ownerOf(system, label)}` : 'Behavior',
   )
-  return [
-    ...facts.map(({ main, detail }) => [detail ? `${main}: ${detail}` : main]),
-    ...[...byOwner].map(([owner, own]) => [
-      `${owner}: `,
-      ...joinRichText(
-        own.map(({ label, isKey, values }) => [
-          isKey ? code(`${realKeyOf(label)}=${values[0]}`) : `${label} (${values[0]})`,
-        ]),
-        ', ',
-      ),
-    ]),
-  ]
+  return [...byOwner].map(([owner, own]) => {
+    const items = own.map(({ label, isKey, values: [value] }) => [
+      isKey ? code(`${realKeyOf(label)}=${value}`) : `${label} (${value})`,
+    ])
+    return [`${owner}: `, ...joinRichText(items, ', ')]
+  })
 }
 
 const notesOf = ({ nearMiss, caveats }: Row): string[] => [

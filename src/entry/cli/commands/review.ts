@@ -16,7 +16,7 @@ import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { reviewDocumentOf } from '../../../drawing/htmlFile/reviewDocument.ts'
 import { systemOf, usualSystem } from '../../reviewedSystem.ts'
 import { choiceOf, describeOptions, formatOption, parseArguments } from '../arguments.ts'
-import { htmlFileOf, pageFolder } from '../builtPage.ts'
+import { builtPage, htmlFileOf } from '../builtPage.ts'
 import { type Command, EXIT_BY_STATUS, type Terminal, UsageError } from '../command.ts'
 import { baseOption, pageAddress, teamAddress } from '../pageAddress.ts'
 import { accepted, cardOptionsOf, requireOption, withGiven } from '../question.ts'
@@ -73,7 +73,7 @@ Exit codes, for the system without the changes: 0 all requirements hold, 1 one f
     const write = choiceOf('--format', values.format ?? 'text', formats)
     // These throw, which must not wait until the review is done.
     pageAddress(base)
-    if (write === toHtml) pageFolder()
+    if (write === toHtml) builtPage()
     if (positionals.length === 0 && !values.config && !values.set)
       throw new UsageError('Specify a scenario, or describe the system with --config or --set.')
     const given = positionals.length === 0 ? usualSystem() : await readSystem(positionals, terminal)
