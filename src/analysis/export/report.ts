@@ -128,15 +128,15 @@ function analysisReportOf(
 }
 
 export const changeReportsOf = (changes: readonly Advice[]): NonNullable<VariantReport['changes']> =>
-changes.map(({ label, result, verified, settings, applied, note, costs }) => ({
-      change: normalizeSpaces(label),
-      result: normalizeSpaces(result),
-      ...(verified && { advice: normalizeSpaces(verified) }),
-      set: Object.fromEntries(settings.map(({ id, to }) => [id, to])),
-      applied: applied.map(({ owner, lines }) => ({ by: owner, lines })),
-      ...(note && { note }),
-      ...(costs.length > 0 && { cost: normalizeSpaces(costs.map(({ text }) => text).join(' ')) }),
-    }))
+  changes.map(({ label, result, verified, settings, applied, note, costs }) => ({
+    change: normalizeSpaces(label),
+    result: normalizeSpaces(result),
+    ...(verified && { advice: normalizeSpaces(verified) }),
+    set: Object.fromEntries(settings.map(({ id, to }) => [id, to])),
+    applied: applied.map(({ owner, lines }) => ({ by: owner, lines })),
+    ...(note && { note }),
+    ...(costs.length > 0 && { cost: normalizeSpaces(costs.map(({ text }) => text).join(' ')) }),
+  }))
 
 function resultReportOf(result: VariantResult, short: ShortResult, details: readonly RichText[]): ResultReport {
   return {

@@ -42,7 +42,10 @@ function createPool(script: URL): Pool {
 }
 
 /** Runs trials in this thread at first, and then in the pool. With `isLong`, the pool has all of them. The results are the same. */
-export function createTrialRunner({ isLong = false } = {}): { run(trials: readonly Trial[]): Promise<readonly TrialResult[]>; close(): void } {
+export function createTrialRunner({ isLong = false } = {}): {
+  run(trials: readonly Trial[]): Promise<readonly TrialResult[]>
+  close(): void
+} {
   let [events, runs] = [0, 0]
   let pool = isLong && threadScript && availableParallelism() > 1 ? createPool(threadScript) : undefined
   return {
