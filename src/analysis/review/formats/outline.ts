@@ -33,7 +33,7 @@ export function outlineOf(review: Review, { date, notes = [] }: DocumentOptions)
     saidOnce(variants.map((variant) => ({ name: variant.name, items: itemsOf(variant) })))
   const facts = labReviewOf(system)
     .factsOf(system)
-    .map(({ main, detail }) => `${main} (${detail})`)
+    .map(({ main, detail }) => `${capitalize(main)} (${detail})`)
   const settings = ofVariants((variant) => changedSettingsOf(variant.system))
   const [assumed, leftOut] = (['assumed', 'leftOut'] as const).map((key) =>
     ofVariants((variant) => sentences(variant[key])),
