@@ -189,7 +189,7 @@ export class ChangeSet {
 
     const own = yield* Baseline.of(model, scenario, CASES, worst.where)
     const subject = yield* subjectOfCase(own.cases, worst.where, id)
-    const remedies = remediesFor(model, scenario, subject ? { [id]: yield* explain(model, subject) } : {}).filter(
+    const remedies = remediesFor(model, scenario, subject ? { [id]: yield* explain(own.cases, subject) } : {}).filter(
       ({ avoids = [], reduces = [] }) => avoids.includes(id) || reduces.includes(id),
     )
     const tested = this

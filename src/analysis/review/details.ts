@@ -3,6 +3,7 @@
 import { type RichText, toPlainText } from '../../base/core/text/richText.ts'
 import type { Experiment } from '../../base/runs/trial.ts'
 import { labOf } from '../../base/scenario/labs.ts'
+import type { Scenario } from '../../base/scenario/scenario.ts'
 import { findCause } from '../causes/cause.ts'
 import { explanationOf } from '../causes/explanation.ts'
 import type { CauseSubject } from '../causes/subject.ts'
@@ -20,6 +21,7 @@ import type { RowTimeline } from './types.ts'
 
 /** The trials that the search for a cause may take. */
 const CAUSE_RUNS = 40
+const OTHER_CASES = 2
 /** A timeline is at least this long, in ms. */
 const LEAST_SPAN_MS = 10_000
 
@@ -36,9 +38,17 @@ export function* subjectOfCase(cases: Cases, where: Case, measure: string): Expe
   }
 }
 
-export function* explain(model: LabModel, subject: CauseSubject): Experiment<Explanation> {
+/** `cases` are those of the subject's row. A few others tell a real effect from luck. */
+export function* explain(cases: Cases, subject: CauseSubject): Experiment<Explanation> {
+  const { model, scenario } = cases
   const tester = new Tester(model, subject.length, subject.cost, CAUSE_RUNS * subject.cost)
-  return explanationOf(model, subject, yield* findCause(subject, tester, { scenario: subject.scenario, samples: [] }))
+  const samples = cases.first(OTHER_CASES).map((each, index) => ({
+    ...each,
+    index,
+    readings: {},
+    arrange: (changed: Scenario) => cases.arranged(each, changed),
+  }))
+  return explanationOf(model, subject, yield* findCause(subject, tester, { scenario, samples }))
 }
 
 /** Adds the timeline and the caveats. For a row that is final, it adds the rest too. */
@@ -56,7 +66,7 @@ export function* addDetails(test: RowTest): Experiment<void> {
   if (!isFinal) return
   if (test.statusFor() !== 'fails' && worst.reading.value < NOTICED_MS) return
   const known = [...test.worst.values()].map(({ readings }) => readings)
-  const [decider] = (yield* explain(cases.model, subject)).deciders
+  const [decider] = (yield* explain(cases, subject)).deciders
   const [nearMiss] = test.statusFor() === 'holds' ? yield* nearMissesOf(cases, worst.where, known) : []
   test.details = { ...test.details, nearMiss, decidedBy: decider && nameDecider(decider) }
 }

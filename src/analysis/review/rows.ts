@@ -19,7 +19,7 @@ import { faultsOf } from '../trials/faults.ts'
 import { formatScope } from '../trials/requirement.ts'
 import type { Failure, LabReview } from './types.ts'
 
-export const NO_FAILURE: Failure = {
+const NO_FAILURE: Failure = {
   id: 'no-failure',
   title: 'No failure',
   detail: 'normal operation',

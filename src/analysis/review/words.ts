@@ -14,8 +14,6 @@ import { isAbout } from './question.ts'
 import { labReviewOf } from './rows.ts'
 import type { Changes, Failure, Review, Row, VariantReview } from './types.ts'
 
-export const titleOf = ({ system }: Review): string => `Review of ${system.title || 'a system'}`
-
 /** `if a broker crashes`. */
 export const conditionOf = ({ title, faults }: Failure): string =>
   faults.length === 0 ? 'without a failure' : `if ${title[0].toLowerCase()}${title.slice(1)}`
@@ -37,7 +35,7 @@ export const statusOfReview = ({ variants }: Review): Status => statusOfRows(var
 function shareOf(rows: readonly Row[]): string {
   const failures = rows.filter(({ failure }) => failure.faults.length > 0)
   const holding = failures.filter((row) => verdictOf(row) === 'holds').length
-  return `${holding === failures.length ? 'all' : `${holding} of`} ${failures.length}`
+  return `${holding === failures.length && holding > 1 ? 'all' : `${holding} of`} ${failures.length}`
 }
 
 function describeVariant({ rows, changes, rejection }: VariantReview): RichText {
