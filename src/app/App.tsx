@@ -1,6 +1,7 @@
 import { sourcePresetOf } from '../base/scenario/findPreset.ts'
 import { loadAll } from '../base/scenario/labs.ts'
 import { Lazy } from './controls/Lazy.tsx'
+import { OnDemand, useOnDemand } from './controls/useOnDemand.ts'
 import { Computing } from './frame/Computing.tsx'
 import { Dialogs } from './frame/Dialogs.tsx'
 import { Header } from './frame/Header.tsx'
@@ -16,7 +17,7 @@ import { InputBar } from './scenario/inputs/InputBar.tsx'
 import { Sections } from './sections/Sections.tsx'
 import { listenForDroppedFiles } from './state/droppedFiles.ts'
 import { openDialog, usePanels } from './state/panels.ts'
-import { useAppState } from './state/state.ts'
+import { isReview, useAppState } from './state/state.ts'
 import { Timelines } from './timeline/Timelines.tsx'
 import './styles/theme.css'
 import './styles/header.css'
@@ -29,21 +30,35 @@ import Announcements from './frame/Announcements.tsx'
 const Learn = lazy(() => loadAll('lab', 'clusterOf').then(() => import('./learn/Learn.tsx')))
 const Present = lazy(() => import('./present/Present.tsx'))
 
-/** The page: a lab, the course, or a scenario that is presented. */
+export const reviewScreen = new OnDemand(() => loadAll('review').then(() => import('./review/ReviewScreen.tsx')))
+
+/** The page: a lab, the review of a system, the course, or a scenario that is presented. */
 export function App() {
   const size = useScreenSize()
   const learn = usePanels((state) => state.learn)
   const isPresenting = usePanels((state) => state.isPresenting)
-  const isLab = learn === undefined && !isPresenting
+  const isReviewed = useAppState(isReview)
+  const isOther = learn !== undefined || isPresenting
   useEffect(listenForDroppedFiles, [])
   useEffect(startOffline, [])
   return (
     <div className={`page ${size}`}>
-      {isLab && <SkipLinks />}
+      {!isOther && !isReviewed && <SkipLinks />}
       {!isPresenting && <Header />}
-      {isLab ? <LabScreen size={size} /> : <Lazy>{learn === undefined ? <Present /> : <Learn address={learn} />}</Lazy>}
+      {isOther && <Lazy>{learn === undefined ? <Present /> : <Learn address={learn} />}</Lazy>}
+      {!isOther && (isReviewed ? <Review /> : <LabScreen size={size} />)}
       <Dialogs />
     </div>
+  )
+}
+
+function Review() {
+  const module = useOnDemand(reviewScreen)
+  return (
+    <main id="result" tabIndex={-1} className="review">
+      <Notices />
+      {module && <module.ReviewScreen />}
+    </main>
   )
 }
 

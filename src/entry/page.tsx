@@ -4,14 +4,14 @@ import { type ReactNode, StrictMode, startTransition } from 'react'
 import { createRoot } from 'react-dom/client'
 import { createWorker, createWorkerClient } from '../analysis/workers/client.ts'
 import { preparePool } from '../analysis/workers/pagePool.ts'
-import { App } from '../app/App.tsx'
+import { App, reviewScreen } from '../app/App.tsx'
 import { EffectsBeforePaint } from '../app/controls/EffectsBeforePaint.tsx'
 import { LoadError } from '../app/controls/ErrorBoundary.tsx'
 import { openInitialUrl, restoreEscapedHash, startUrlSync } from '../app/state/addressBar.ts'
 import { analyzeRuns } from '../app/state/analysis.ts'
 import { initLetterShortcuts, initTheme } from '../app/state/preferences.ts'
 import { firstResult, runCurrentScenario, startWorker } from '../app/state/run.ts'
-import { appState } from '../app/state/state.ts'
+import { appState, isReview } from '../app/state/state.ts'
 import { loadFont } from '../app/styles/font.ts'
 import { runPictures } from '../app/timeline/Timelines.tsx'
 import { errorMessage } from '../base/core/errorMessage.ts'
@@ -44,6 +44,7 @@ async function firstScreen(): Promise<ReactNode> {
   await nextTask()
   runCurrentScenario()
   if (!embed) startUrlSync()
+  if (isReview(appState())) return Promise.all([font, reviewScreen.load()]).then(() => <App />)
   await Promise.all([font, firstResult, appState().tab !== 'sweep' && runPictures.load()])
   return embed ? <embed.default /> : <App />
 }

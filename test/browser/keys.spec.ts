@@ -1,6 +1,7 @@
 import { expect } from '@playwright/test'
 import {
   band,
+  chooseFromMenu,
   figure,
   holdTrials,
   NEW,
@@ -130,7 +131,7 @@ test('a key works as soon as the page or a presentation appears', async ({ page 
   })
   await openLab(page)
   await expect(page.locator('.timeline-cut').first()).toBeVisible()
-  await page.getByRole('button', { name: 'Present', exact: true }).click()
+  await chooseFromMenu(page, 'Present')
   await expect(page.locator('.step-buttons')).toContainText('Step 2 of')
 })
 

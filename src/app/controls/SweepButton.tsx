@@ -2,14 +2,14 @@ import { setQuestion } from '../../base/scenario/edit/edit.ts'
 import { inputsOf } from '../../base/scenario/inputs/inputs.ts'
 import { edit } from '../state/edits.ts'
 import { usePanels } from '../state/panels.ts'
-import { setAppState, useAppState } from '../state/state.ts'
+import { appState, isReview, setAppState, useAppState } from '../state/state.ts'
 import { Icon } from './Icon.tsx'
 
 /** Opens the sweep of the input at a path of the scenario. It is no tab stop, because the Sweep tab lists all inputs. */
 export function SweepButton({ path }: { readonly path: string }) {
   const scenario = useAppState((state) => state.draft.scenario)
   const input = inputsOf(scenario).find((each) => scenario.variants.some((_, n) => each.path(scenario, n) === path))
-  if (!input) return null
+  if (!input || isReview(appState())) return null
   const open = (): void => {
     const own = scenario.vary?.find((text) => text.split('=')[0] === input.id)
     edit((before) => setQuestion(before, { vary: [own ?? input.id] }))

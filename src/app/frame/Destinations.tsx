@@ -3,13 +3,14 @@ import { Icon } from '../controls/Icon.tsx'
 import { Menu } from '../controls/Menu.tsx'
 import { navigateToCourse } from '../state/addressBar.ts'
 import { openDialog, usePanels } from '../state/panels.ts'
-import { useAppState } from '../state/state.ts'
-import { goToLab } from '../state/switchLab.ts'
+import { isReview, useAppState } from '../state/state.ts'
+import { goToLab, goToReview } from '../state/switchLab.ts'
 
-/** The main parts of the page: the course, the labs, and the configuration check. */
+/** The main parts of the page: the course, the labs, the review, and the configuration check. */
 export function Destinations() {
   const isLearning = usePanels(({ learn }) => learn !== undefined)
-  const current = useAppState(({ draft }) => (isLearning ? undefined : draft.scenario.lab))
+  const isReviewing = useAppState(isReview) && !isLearning
+  const current = useAppState(({ draft }) => (isLearning || isReviewing ? undefined : draft.scenario.lab))
   const title = labSummaries().find(({ name }) => name === current)?.title
   return (
     <nav className="destinations" aria-label="Main">
@@ -51,6 +52,17 @@ export function Destinations() {
           ))
         }
       </Menu>
+      <button
+        type="button"
+        className="open-review"
+        aria-label="Review a system"
+        aria-current={isReviewing ? 'page' : undefined}
+        onClick={() => void goToReview()}
+      >
+        <span>
+          Review<span className="review-suffix"> a system</span>
+        </span>
+      </button>
       <button type="button" className="open-check" aria-haspopup="dialog" onClick={() => openDialog('doctor')}>
         Check a config or error
       </button>

@@ -7,7 +7,7 @@ import { menuDestinations } from '../sections/list.ts'
 import { navigateToCourse } from '../state/addressBar.ts'
 import { openDialog, startPresenting, usePanels } from '../state/panels.ts'
 import { toggleTheme } from '../state/preferences.ts'
-import { useAppState } from '../state/state.ts'
+import { isReview, useAppState } from '../state/state.ts'
 import { Destinations } from './Destinations.tsx'
 import Share, { ShareNote } from './Share.tsx'
 import { UndoButtons } from './UndoButtons.tsx'
@@ -16,8 +16,9 @@ import { useDocumentTitle } from './useDocumentTitle.ts'
 /** The page header: name, main parts, the scenario's title, and actions. Undo and redo appear with the first edit. */
 export function Header() {
   const hasHistory = useAppState(({ past, future }) => past.length + future.length > 0)
-  const steps = useAppState(({ draft }) => draft.scenario.steps?.length)
-  const isLab = usePanels(({ learn }) => learn === undefined)
+  const steps = useAppState(({ draft }) => draft.scenario.steps?.length ?? 0)
+  const hasScenario = usePanels(({ learn }) => learn === undefined)
+  const isLab = !useAppState(isReview) && hasScenario
   return (
     <header className="header">
       <p className="product" title="Timeout Lab for Apache Kafka">
@@ -26,13 +27,13 @@ export function Header() {
       <Destinations />
       {isLab && <Picker />}
       <div className="actions">
-        {isLab && hasHistory && <UndoButtons />}
-        {isLab && (
+        {hasScenario && hasHistory && <UndoButtons />}
+        {isLab && steps > 0 && (
           <button type="button" className="open-present" onClick={startPresenting}>
-            Present{steps ? ` ${formatCount(steps, 'step')}` : ''}
+            Present {formatCount(steps, 'step')}
           </button>
         )}
-        {isLab && <Share />}
+        {hasScenario && <Share />}
         <Menu label="Menu" button={<Icon name="more" />} className="icon bare">
           {(close) => <MainMenu close={close} isLab={isLab} />}
         </Menu>
@@ -60,7 +61,7 @@ function Picker() {
   )
 }
 
-/** The menu has what a narrow header has no room for. */
+/** The menu has what the header has no room for. */
 const isHidden = (selector: string): boolean => !document.querySelector(`.header ${selector}`)?.clientWidth
 
 function MainMenu({ close, isLab }: { readonly close: () => void; readonly isLab: boolean }) {

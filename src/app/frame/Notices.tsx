@@ -7,7 +7,7 @@ import { describeProblem } from '../../base/scenario/parse/reader.ts'
 import { Icon } from '../controls/Icon.tsx'
 import { Lazy } from '../controls/Lazy.tsx'
 import { runCurrentScenario } from '../state/run.ts'
-import { type AppError, type Run, setAppState, useAppState } from '../state/state.ts'
+import { type AppError, isReview, type Run, setAppState, useAppState } from '../state/state.ts'
 
 const UpdateNotice = lazy(() => import('../offline/UpdateNotice.tsx'))
 const CarriedNotice = lazy(() => import('../presets/CarriedNotice.tsx'))
@@ -30,7 +30,10 @@ export function Notices() {
 }
 
 function ErrorsAndWarnings() {
-  const notice = useAppState((state) => state.notice)
+  // A review reports a configuration that Kafka rejects as its result.
+  const notice = useAppState((state) =>
+    state.notice?.kind === 'refused' && isReview(state) ? undefined : state.notice,
+  )
   const run = useAppState((state) => state.run)
   const hasUpdate = useAppState((state) => state.update !== undefined)
   // Undo can go back to before the preset was opened.

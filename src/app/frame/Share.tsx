@@ -1,21 +1,26 @@
 import { lazy, useEffect } from 'react'
+import { loadAll } from '../../base/scenario/labs.ts'
 import { Lazy } from '../controls/Lazy.tsx'
 import { Menu } from '../controls/Menu.tsx'
 import { loadWithLabs } from '../state/loadPage.ts'
 import { setShareStatus, useShareStatus } from '../state/shareStatus.ts'
+import { isReview, useAppState } from '../state/state.ts'
 
 const ShareMenu = lazy(() => loadWithLabs('clusterOf').then(() => import('../share/ShareMenu.tsx')))
+
+const ReviewShareMenu = lazy(() => loadAll('review').then(() => import('../review/ReviewShareMenu.tsx')))
 
 /** How long a confirmation is shown. */
 const CONFIRMED_MS = 6000
 
 /** The button that opens the Share menu. */
 export default function Share({ label = 'Share' }: { readonly label?: string }) {
+  const Contents = useAppState(isReview) ? ReviewShareMenu : ShareMenu
   return (
     <div className="share">
       <Lazy>
         <Menu isLazy label={label} button={label} className="primary">
-          {(close) => <ShareMenu close={close} />}
+          {(close) => <Contents close={close} />}
         </Menu>
       </Lazy>
     </div>

@@ -112,13 +112,13 @@ function actionFor(event: KeyboardEvent, help: () => void): KeyAction | undefine
 
 /**
  * Ctrl+Z, Ctrl+Shift+Z and Ctrl+Y use the page's undo history even inside a field. Search fields and the
- * configuration check keep the browser's undo.
+ * text of a configuration keep the browser's undo.
  */
-function undoOrRedo(event: KeyboardEvent): KeyAction | undefined {
+export function undoOrRedo(event: KeyboardEvent): KeyAction | undefined {
   const key = event.key.toLowerCase()
   const target = event.target
   if (target instanceof HTMLInputElement && target.type === 'search') return undefined
-  if (usePanels.getState().dialog === 'doctor') return undefined
+  if (usePanels.getState().dialog === 'doctor' || document.querySelector('.review-paste')) return undefined
   if (key === 'z') return event.shiftKey ? redo : undo
   return key === 'y' ? redo : undefined
 }

@@ -24,6 +24,7 @@ const HowSimulated = lazy(() => import('./HowSimulated.tsx'))
 export function Answer({ isEditable = true }: { readonly isEditable?: boolean }) {
   const headline = useHeadline()
   const run = useAppState((state) => state.run)
+  const hasNotice = useAppState((state) => state.notice !== undefined)
   const isNarrow = useScreenSize() === 'narrow'
   const box = useRef<HTMLDivElement>(null)
   const isDragging = useAppState((state) => isDrag(state.gesture))
@@ -37,7 +38,7 @@ export function Answer({ isEditable = true }: { readonly isEditable?: boolean })
         <WithSweep show={({ SweepAnswer }) => <SweepAnswer />} />
       ) : (
         <>
-          <HeadlineView sentence={headline?.sentence ?? ['No result']} />
+          <HeadlineView sentence={headline?.sentence ?? [hasNotice ? 'No result' : 'Computing…']} />
           <div className="answer-details">
             {run && <AnswerSentence {...{ run, isEditable }} />}
             {run && <Caveats {...{ run, isEditable }} only={isEditable && isNarrow ? 'run' : undefined} />}

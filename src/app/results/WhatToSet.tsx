@@ -1,5 +1,6 @@
 import type { Advice } from '../../analysis/results/analysis.ts'
 import { limits } from '../../base/scenario/limits.ts'
+import type { Scenario } from '../../base/scenario/scenario.ts'
 import { CopyButton } from '../controls/CopyButton.tsx'
 import { withNonBreakingSpaces } from '../controls/RichTextView.tsx'
 import { navigateToScenario } from '../state/addressBar.ts'
@@ -34,40 +35,7 @@ export function WhatToSet({ run, variant }: Props) {
 function Entry({ run, variant, advice }: Props & { readonly advice: Advice }) {
   return (
     <li aria-label={advice.label}>
-      {advice.applied.map(({ owner, heading, lines }) => (
-        <div key={owner}>
-          <p className="what-to-set-heading">
-            <b>{withNonBreakingSpaces(heading)}</b>
-            {lines.length > 0 && <CopyButton label="Copy" text={() => `${lines.join('\n')}\n`} />}
-          </p>
-          {lines.map((line) => (
-            <code key={line}>
-              {line.replace(/=.*/, '')}
-              <wbr />
-              {/=.*/.exec(line)?.[0]}
-            </code>
-          ))}
-        </div>
-      ))}
-      <p title={`${advice.result}. ${advice.verified ?? ''}`.trim()}>{withNonBreakingSpaces(advice.shortResult)}</p>
-      {advice.note && <p className="quiet">{advice.note}</p>}
-      {advice.costs.map(({ text, scenario }) => (
-        <p key={text} className="quiet">
-          {scenario ? (
-            <button
-              type="button"
-              className="link"
-              title="Show this run"
-              onClick={() => void navigateToScenario(scenario)}
-            >
-              Cost:
-            </button>
-          ) : (
-            'Cost:'
-          )}{' '}
-          {withNonBreakingSpaces(text)}
-        </p>
-      ))}
+      <AdviceText advice={advice} />
       <p className="what-to-set-actions">
         <button
           type="button"
@@ -93,3 +61,44 @@ function Entry({ run, variant, advice }: Props & { readonly advice: Advice }) {
     </li>
   )
 }
+
+/** A change with its owner, its lines, its result and its costs. */
+export const AdviceText = ({
+  advice,
+  onRun = (run) => void navigateToScenario(run),
+}: {
+  readonly advice: Advice
+  readonly onRun?: (scenario: Scenario) => void
+}) => (
+  <>
+    {advice.applied.map(({ owner, heading, lines }) => (
+      <div key={owner}>
+        <p className="what-to-set-heading">
+          <b>{withNonBreakingSpaces(heading)}</b>
+          {lines.length > 0 && <CopyButton label="Copy" text={() => `${lines.join('\n')}\n`} />}
+        </p>
+        {lines.map((line) => (
+          <code key={line}>
+            {line.replace(/=.*/, '')}
+            <wbr />
+            {/=.*/.exec(line)?.[0]}
+          </code>
+        ))}
+      </div>
+    ))}
+    <p title={`${advice.result}. ${advice.verified ?? ''}`.trim()}>{withNonBreakingSpaces(advice.shortResult)}</p>
+    {advice.note && <p className="quiet">{advice.note}</p>}
+    {advice.costs.map(({ text, scenario }) => (
+      <p key={text} className="quiet">
+        {scenario ? (
+          <button type="button" className="link" title="Show this run" onClick={() => onRun(scenario)}>
+            Cost:
+          </button>
+        ) : (
+          'Cost:'
+        )}{' '}
+        {withNonBreakingSpaces(text)}
+      </p>
+    ))}
+  </>
+)

@@ -39,7 +39,7 @@ export function Variants() {
 }
 
 /** Adds a variant with the chosen release. The newest release is first. */
-function ReleaseMenu({ onAdd }: { readonly onAdd: () => void }) {
+export function ReleaseMenu({ onAdd }: { readonly onAdd: () => void }) {
   return (
     <Lazy>
       <Menu isLazy label="Compare another release" button="Compare another release" className="link">

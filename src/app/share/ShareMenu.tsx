@@ -1,4 +1,5 @@
 import { type Ref, useId, useState } from 'react'
+import { flushSync } from 'react-dom'
 import { errorMessage } from '../../base/core/errorMessage.ts'
 import { shownTitle } from '../../base/scenario/findPreset.ts'
 import { useAnalysis } from '../state/analysis.ts'
@@ -14,10 +15,16 @@ import { fileName, saveFile } from './saveFile.ts'
 import { sweepCopies, sweepDownloads } from './sweepEntries.ts'
 import './share.css'
 
-type Props = { readonly close: () => void }
+/** An entry that neither copies nor downloads. */
+export type Action = ShareEntry & { readonly act: () => void }
+
+export type Entry = Copy | Download | Action
+
+/** `entries` replaces those of a lab. */
+type Props = { readonly close: () => void; readonly entries?: readonly Entry[] }
 
 /** The contents of the Share menu. If nothing could be copied, it shows another way instead. */
-export default function ShareMenu({ close }: Props) {
+export default function ShareMenu({ close, entries: own }: Props) {
   const [notCopied, setNotCopied] = useState<NotCopied>()
   const [asksAddress, setAsksAddress] = useState(false)
   const [showsMore, setShowsMore] = useState(false)
@@ -38,17 +45,22 @@ export default function ShareMenu({ close }: Props) {
     saveFile(name, await contents())
     setShareStatus({ text: `Download started: ${name}` })
   }
-  const choose = (entry: Copy | Download): void =>
+  const choose = (entry: Entry): void => {
+    if ('act' in entry) {
+      flushSync(close)
+      return entry.act()
+    }
     void ('copy' in entry ? copy(entry) : download(entry)).catch((error: unknown) =>
       finish({ text: `${entry.label} failed: ${errorMessage(error)}` }),
     )
-  const item = (entry: Copy | Download) => <Item key={entry.label} entry={entry} onClick={() => choose(entry)} />
+  }
+  const item = (entry: Entry) => <Item key={entry.label} entry={entry} onClick={() => choose(entry)} />
   const isSweep = useIsSweep()
   const shown = <Kind extends ShareEntry>(ofRun: readonly Kind[], ofSweep: readonly Kind[]): readonly Kind[] =>
     isSweep ? [...ofSweep, ...ofRun.filter(({ source }) => source === 'draft')] : ofRun
   if (notCopied) return <Alternative {...notCopied} onDownload={choose} />
   if (asksAddress) return <AddressForm onSaved={() => finish({ text: `Links now use ${pageAddress()}` })} />
-  const entries = [...shown(copies, sweepCopies), ...shown(downloads, sweepDownloads)]
+  const entries = own ?? [...shown(copies, sweepCopies), ...shown(downloads, sweepDownloads)]
   const address = teamAddress()
   return (
     <>
@@ -87,13 +99,13 @@ function editWarning({ draft, run }: AppState): string | undefined {
 
 type ItemProps = { readonly entry: ShareEntry; readonly onClick: () => void; readonly ref?: Ref<HTMLButtonElement> }
 
-function Item({ entry: { label, purpose, source }, onClick, ref }: ItemProps) {
+function Item({ entry: { label, purpose, source, isPending }, onClick, ref }: ItemProps) {
   const id = useId()
   const hasRun = useAppState((state) => state.run !== undefined)
   // An export of the run includes its tested cause and its spread.
   const isTesting = useAnalysis((state) => state.isTesting)
   const hasSweep = useSweep(finishedSweep) !== undefined
-  const isWaiting = source === 'run' ? isTesting : source === 'sweep' && !hasSweep
+  const isWaiting = isPending || (source === 'run' ? isTesting : source === 'sweep' && !hasSweep)
   const disabled = (source === 'run' && !hasRun) || isWaiting
   return (
     <button type="button" aria-label={label} aria-describedby={id} disabled={disabled} onClick={onClick} ref={ref}>

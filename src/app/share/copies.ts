@@ -20,14 +20,16 @@ export type NotCopied = { readonly problem: string; readonly instead: string | D
 type CopyResult = { readonly confirmation: string } | NotCopied
 export type Copy = ShareEntry & { readonly copy: () => Promise<CopyResult> }
 
+export const linkCopy: Copy = {
+  label: 'Copy link',
+  place: 1,
+  purpose: 'For others to open this view and change it',
+  source: 'draft',
+  copy: copyLink,
+}
+
 export const copies: readonly Copy[] = [
-  {
-    label: 'Copy link',
-    place: 1,
-    purpose: 'For others to open this view and change it',
-    source: 'draft',
-    copy: copyLink,
-  },
+  linkCopy,
   {
     label: 'Copy image',
     place: 3,

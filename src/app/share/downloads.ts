@@ -16,8 +16,10 @@ export type ShareEntry = {
   readonly purpose: string
   /** Its place in the first list of the menu, from 1. The other entries are under More formats. */
   readonly place?: number
-  /** Whether it exports the scenario as edited, or the run or the sweep that is shown. */
-  readonly source: 'draft' | 'run' | 'sweep'
+  /** Whether it exports the scenario as edited, or the run, the sweep or the review that is shown. */
+  readonly source: 'draft' | 'run' | 'sweep' | 'review'
+  /** The review that it exports is not complete. */
+  readonly isPending?: boolean
 }
 
 export type Download = ShareEntry & { readonly ending: string; readonly contents: () => Blob | Promise<Blob> }

@@ -1,5 +1,7 @@
 import type { Snapshot } from '../../analysis/export/snapshot.ts'
+import type { CardOptions } from '../../analysis/sweep/card.ts'
 import { assert } from '../../base/core/assert.ts'
+import { encode } from '../../base/scenario/link/link.ts'
 import { useAnalysis } from '../state/analysis.ts'
 import { allLanesOf, comparedIn } from '../state/results.ts'
 import { appState } from '../state/state.ts'
@@ -32,5 +34,14 @@ export function currentSnapshot(): Snapshot {
   }
 }
 
-export const localDate = (now: Date): string =>
+const localDate = (now: Date): string =>
   new Date(now.getTime() - now.getTimezoneOffset() * 60_000).toISOString().slice(0, 10)
+
+/** The date and the links of the document of a sweep or a review. */
+export const documentOptions = (): CardOptions => ({
+  date: localDate(new Date()),
+  urlOf(scenario) {
+    const link = encode(scenario)
+    return fitsLink(link) ? urlOf(link) : undefined
+  },
+})

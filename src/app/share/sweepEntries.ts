@@ -1,23 +1,20 @@
 // The entries of the Share menu for the review card of a sweep.
 
-import type { CardOptions } from '../../analysis/sweep/card.ts'
 import { sweepToMarkdown } from '../../analysis/sweep/markdown.ts'
 import { scenarioOfSweep, sweepToCsv } from '../../analysis/sweep/report.ts'
 import type { Sweep } from '../../analysis/sweep/sweep.ts'
 import { assert } from '../../base/core/assert.ts'
-import { encode } from '../../base/scenario/link/link.ts'
 import { sweepToSvg } from '../../drawing/chart/cardImage.ts'
 import type { SvgImage } from '../../drawing/image/svg.ts'
 import { appState } from '../state/state.ts'
 import { finishedSweep, useSweep } from '../state/sweep.ts'
-import { fitsLink } from '../state/view/storedView.ts'
 import { type Copy, copyImage, copyText } from './copies.ts'
 import { BYTE_ORDER_MARK, type Download, htmlDownload } from './downloads.ts'
 import { htmlFileOf } from './htmlFile.ts'
-import { localWarning, urlOf } from './link.ts'
+import { localWarning } from './link.ts'
 import { teamAddress } from './pageAddress.ts'
 import { toPng } from './png.ts'
-import { localDate } from './snapshot.ts'
+import { documentOptions } from './snapshot.ts'
 
 function currentSweep(): Sweep {
   const sweep = finishedSweep(useSweep.getState())
@@ -25,15 +22,7 @@ function currentSweep(): Sweep {
   return sweep
 }
 
-const cardOptions = (): CardOptions => ({
-  date: localDate(new Date()),
-  urlOf(scenario) {
-    const link = encode(scenario)
-    return fitsLink(link) ? urlOf(link) : undefined
-  },
-})
-
-const cardImage = (): SvgImage => sweepToSvg(currentSweep(), { ...cardOptions(), theme: appState().theme })
+const cardImage = (): SvgImage => sweepToSvg(currentSweep(), { ...documentOptions(), theme: appState().theme })
 
 const png: Download = {
   label: 'Download PNG',
@@ -48,7 +37,7 @@ const html: Download = {
   source: 'sweep',
   ending: '-sweep.html',
   contents() {
-    const options = { ...cardOptions(), ...(!teamAddress() && { urlOf: () => undefined }) }
+    const options = { ...documentOptions(), ...(!teamAddress() && { urlOf: () => undefined }) }
     return htmlFileOf(scenarioOfSweep(currentSweep()), sweepToSvg(currentSweep(), options))
   },
 }
@@ -59,7 +48,7 @@ export const sweepCopies: readonly Copy[] = [
     place: 2,
     purpose: 'The review card for a pull request',
     source: 'sweep',
-    copy: () => copyText(sweepToMarkdown(currentSweep(), cardOptions()), ['Markdown copied.', localWarning()]),
+    copy: () => copyText(sweepToMarkdown(currentSweep(), documentOptions()), ['Markdown copied.', localWarning()]),
   },
   {
     label: 'Copy image',

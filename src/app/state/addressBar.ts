@@ -23,6 +23,8 @@ const DEBOUNCE_MS = 300
 /** The fragment that opens the configuration check. It never holds a configuration. */
 const CHECK = 'check'
 
+/** The fragment that opens the review of a system. */
+const REVIEW = 'review'
 /** The fragments of the course. */
 const LEARN = /^learn(\/|$)/
 
@@ -45,6 +47,14 @@ const reportLinkError = (problem: string): void => setAppState({ notice: { kind:
 /** An empty link gives the scenario of the HTML file, or the first preset. */
 const resolveLink = (link: string): Decoded => (link === '' ? { scenario: startScenario() } : decode(link))
 
+/** Rejects if a script cannot be fetched. `onLab` learns the link's lab before that is loaded. */
+const readLink = async (link: string, onLab?: (lab: string) => void): Promise<Decoded> =>
+  link === REVIEW ? { scenario: await loadSystem(onLab) } : readWithLab(() => resolveLink(link), onLab)
+
+/** The system that "Review a system" opens. Rejects if a script cannot be fetched. */
+export const loadSystem = async (onLab?: (lab: string) => void): Promise<Scenario> =>
+  (await import('./chooseSystem.ts')).chooseSystem(onLab)
+
 /** Calls `open` with a lab, at once if it is the current one. Reports it if the lab's scripts cannot be fetched. */
 export async function withLab(lab: string, open: (page: LabPage) => unknown): Promise<void> {
   const { draft } = appState()
@@ -66,7 +76,7 @@ export async function openInitialUrl(onLab?: (lab: string) => void): Promise<voi
   if (dialog) openDialog(dialog)
   if (LEARN.test(lastFragment)) usePanels.setState({ learn: lastFragment })
   const link = dialog || LEARN.test(lastFragment) ? '' : lastFragment
-  const decoded = await readWithLab(() => resolveLink(link), onLab)
+  const decoded = await readLink(link, onLab)
   const scenario =
     'scenario' in decoded ? decoded.scenario : (decoded.kept ?? (await readWithLab(startScenario, onLab)))
   const page = await loadPage(scenario.lab)
@@ -109,7 +119,7 @@ async function handlePaste({ target, clipboardData }: ClipboardEvent): Promise<v
 }
 
 async function openLink(text: string, open: (scenario: Scenario, check?: string) => Promise<void>): Promise<void> {
-  const decoded = await readWithLab(() => resolveLink(text)).catch(reportLoadError)
+  const decoded = await readLink(text).catch(reportLoadError)
   if (!decoded) return
   if ('scenario' in decoded) return open(decoded.scenario, checkIn(text))
   if (decoded.kept) await open(decoded.kept)

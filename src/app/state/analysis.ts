@@ -35,6 +35,11 @@ export function analyzeRuns(): () => void {
     const { run, edits, gesture, tab } = state
     // A sweep needs the pool, and shows no causes.
     if (tab === 'sweep') return current.abort()
+    // A review has taken the place of the run.
+    if (before.run && !run) {
+      current.abort()
+      return useAnalysis.setState({ analysis: undefined, isTesting: false })
+    }
     if (edits !== before.edits) current.abort()
     const wasWaiting = before.tab === 'sweep' || (isDrag(before.gesture) && !isDrag(gesture))
     if (!run || (run === before.run && state.compared === before.compared && !wasWaiting)) {

@@ -2,7 +2,6 @@
 
 import { create } from 'zustand'
 import { type Diagnosis, diagnosisOf, withRuns } from '../../analysis/diagnose/diagnosis.ts'
-import { isGzip, whyNotText } from '../../analysis/diagnose/log/fileType.ts'
 import { fullReport, quickReport } from '../../analysis/doctor/buildReport.ts'
 import type { CheckRunner } from '../../analysis/doctor/check.ts'
 import type { Recheck } from '../../analysis/doctor/combinedFix.ts'
@@ -13,14 +12,13 @@ import { pool } from '../../analysis/workers/pagePool.ts'
 import { errorMessage } from '../../base/core/errorMessage.ts'
 import { planOf } from '../../base/runs/plan.ts'
 import type { Trial } from '../../base/runs/trial.ts'
-import { textOfFile } from '../../base/scenario/file.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import { loadPage } from './loadPage.ts'
+import { readTextFile } from './readTextFile.ts'
 
 const TYPING_PAUSE_MS = 150
 /** If the runs finish within this time, the report appears in one step. Otherwise it first appears without them. */
 const WAIT_FOR_RUNS_MS = 300
-const MAX_FILE_MB = 20
 
 type Question = Options &
   ReadOptions & {
@@ -81,29 +79,9 @@ export async function checkFiles([file, another]: readonly File[]): Promise<void
   const refuse = (error: string): void => useDoctor.setState({ error })
   if (!file) return
   if (another) return refuse('Several files were dropped. Drop 1 file.')
-  const bytes = await readStart(file).catch(() =>
-    refuse(`${file.name} cannot be read. Check that it is not a folder or damaged.`),
-  )
-  if (!bytes) return
-  if (bytes.length > MAX_FILE_MB * 1e6)
-    return refuse(`${file.name} is too large. The limit is ${MAX_FILE_MB} MB. For a log, use timeout-lab diagnose.`)
-  const problem = whyNotText(bytes)
-  if (problem) refuse(`${file.name} ${problem}`)
-  else checkText(textOfFile(bytes, { keepBom: true }), file.name.replace(/\.gz$/, ''))
-}
-
-/** The contents up to just over the limit, unpacked if they are compressed with gzip. */
-async function readStart(file: File): Promise<Uint8Array> {
-  const limit = MAX_FILE_MB * 1e6 + 1
-  const bytes = new Uint8Array(await file.slice(0, limit).arrayBuffer())
-  if (!isGzip(bytes)) return bytes
-  const reader = file.stream().pipeThrough(new DecompressionStream('gzip')).getReader()
-  const chunks: BlobPart[] = []
-  for (let size = 0, next = await reader.read(); !next.done && size < limit; next = await reader.read()) {
-    chunks.push(next.value)
-    size += next.value.length
-  }
-  return new Uint8Array(await new Blob(chunks).arrayBuffer())
+  const read = await readTextFile(file)
+  if ('problem' in read) refuse(read.problem)
+  else checkText(read.text, read.name)
 }
 
 async function check(signal: AbortSignal): Promise<void> {

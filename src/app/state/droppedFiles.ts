@@ -2,7 +2,7 @@ import { refuseFile } from './fileNotice.ts'
 import { reportLoadError } from './loadError.ts'
 import { openDialog, usePanels } from './panels.ts'
 
-const CONFIGURATION_FILE = /\.(properties|log|gz|env|ya?ml|conf|config|cfg)$|^\.env\./i
+export const CONFIGURATION_FILE = /\.(properties|log|gz|env|ya?ml|conf|config|cfg)$|^\.env\./i
 
 /** Opens a dropped file as a scenario or in the configuration check. Returns a function that stops listening. */
 export function listenForDroppedFiles(): () => void {

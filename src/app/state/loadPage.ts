@@ -1,7 +1,7 @@
 // Loads what the page needs to show a scenario of a lab.
 
 import type { PartName } from '../../base/scenario/labs.ts'
-import { loadedLabs, loadPart, NotLoadedError, relatedLabNames } from '../../base/scenario/labs.ts'
+import { loadedLabs, loadPart, NotLoadedError, providePart, relatedLabNames } from '../../base/scenario/labs.ts'
 import type { LabPage } from '../labPage.ts'
 
 /** The parts that views have asked for. */
@@ -19,6 +19,7 @@ export async function loadPage(lab: string): Promise<LabPage> {
     loadPart(lab, 'page'),
     ...relatedLabNames(lab).map((name) => loadPart(name, 'lab')),
   ])
+  providePart(lab, 'model', page.model)
   await Promise.all([...usedParts].map((part) => loadPart(lab, part)))
   return page.model.realRuns ? { ...page, evidence: (await import('./evidence.ts')).evidence } : page
 }

@@ -8,7 +8,7 @@ import { configRejectionsOf } from '../../base/scenario/configRejections.ts'
 import { encode } from '../../base/scenario/link/link.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import type { Draft } from './state.ts'
-import { appState, type Run, setAppState } from './state.ts'
+import { appState, isReview, type Run, setAppState } from './state.ts'
 import { isDrag } from './view/view.ts'
 import { type RunReason, viewAfterRun } from './view/viewAfterRun.ts'
 
@@ -41,6 +41,7 @@ export function startWorker(open: typeof createWorkerClient = createWorkerClient
  */
 export function requestRun(reason: RunReason): void {
   const { draft, edits, notice } = appState()
+  if (isReview({ draft })) dropRun()
   const problems = configRejectionsOf(draft.scenario)
   if (problems.length > 0) return setAppState({ notice: { kind: 'refused', problems } })
   setAppState({ edits: edits + 1, ...(notice?.kind === 'refused' && { notice: undefined }) })
@@ -51,7 +52,14 @@ export function requestRun(reason: RunReason): void {
 /** Runs the current scenario without counting an edit: at the start, or again after a crash. */
 export const runCurrentScenario = (): void => send('repeated')
 
+/** A review has only runs of its own. The lab's last run must not reappear under the next scenario. */
+function dropRun(): void {
+  pending = []
+  setAppState({ run: undefined, before: undefined })
+}
+
 function send(reason: RunReason): void {
+  if (isReview(appState())) return
   const id = ++lastId
   const {
     draft: { scenario, page },

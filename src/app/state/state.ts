@@ -134,7 +134,10 @@ export type AppState = {
   /** Limits the event list to differences between the compared variants. */
   readonly only: 'differences' | undefined
   /** What is shown instead of the timeline. */
-  readonly tab: View['tab']
+  readonly tab: Exclude<View['tab'], 'review'>
+  /** In a review: whether the table has the changes, and the variant that it is about. */
+  readonly withChanges: boolean
+  readonly reviewed: number
   /** The name of the node or lane that the user selected. The state machine is its own. */
   readonly node: string | undefined
   readonly hideRoutine: boolean
@@ -188,6 +191,8 @@ export const initialAppState: Omit<AppState, 'draft'> = {
   opened: undefined,
   only: undefined,
   tab: undefined,
+  withChanges: false,
+  reviewed: 0,
   node: undefined,
   hideRoutine: false,
   playing: false,
@@ -207,3 +212,9 @@ export const appState = useAppState.getState
 export const setAppState = useAppState.setState
 
 export const useIsSweep = (): boolean => useAppState((state) => state.tab === 'sweep')
+
+/**
+ * Whether the review takes the place of the lab. This is the only part of the view that a draft keeps, so that undo
+ * returns to the screen on which the draft was made.
+ */
+export const isReview = ({ draft }: Pick<AppState, 'draft'>): boolean => draft.scenario.view?.tab === 'review'

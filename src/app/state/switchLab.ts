@@ -6,17 +6,19 @@ import { labOf } from '../../base/scenario/labs.ts'
 import type { Preset } from '../../base/scenario/preset.ts'
 import { withWorld } from '../../base/scenario/scenario.ts'
 import type { LabPage } from '../labPage.ts'
-import { navigateToScenario, withLab } from './addressBar.ts'
+import { loadSystem, navigateToScenario, withLab } from './addressBar.ts'
 import type { ScenarioEdit } from './edits.ts'
+import { reportLoadError } from './loadError.ts'
 import { type CarriedValues, withOwnValues } from './ownValues.ts'
 import { usePanels } from './panels.ts'
-import { appState, setAppState } from './state.ts'
+import { appState, isReview, setAppState } from './state.ts'
 import { commitDraft } from './undo.ts'
 import { scenarioWithView } from './view/storedView.ts'
 
 /** Opens a lab with its last scenario, or else its first preset. Both Back and undo return to the current lab. */
 export async function goToLab(name: string): Promise<void> {
-  if (appState().draft.scenario.lab === name && usePanels.getState().learn === undefined) return
+  const isInLab = usePanels.getState().learn === undefined && !isReview(appState())
+  if (isInLab && appState().draft.scenario.lab === name) return
   await leaveFor(name, async (page) => {
     const last = appState().lastScenarios[name]
     if (last) return navigateToScenario(last)
@@ -33,10 +35,23 @@ export const openPreset = (preset: Preset): Promise<void> =>
     openCarried(preset, withOwnValues(preset, appState().draft.scenario, page.model)),
   )
 
+/** Opens "Review a system". Both Back and undo return to the current lab. */
+export async function goToReview(): Promise<void> {
+  if (usePanels.getState().learn === undefined && isReview(appState())) return
+  keepScenario()
+  const system = await loadSystem().catch(reportLoadError)
+  if (system) await navigateToScenario(system)
+}
+
+/** Remembers the scenario for the return to its lab. */
+function keepScenario(): void {
+  const state = appState()
+  if (!isReview(state))
+    setAppState({ lastScenarios: { ...state.lastScenarios, [state.draft.scenario.lab]: scenarioWithView(state) } })
+}
+
 async function leaveFor(lab: string, open: (page: LabPage) => Promise<void>): Promise<void> {
-  setAppState((state) => ({
-    lastScenarios: { ...state.lastScenarios, [state.draft.scenario.lab]: scenarioWithView(state) },
-  }))
+  keepScenario()
   await withLab(lab, open)
 }
 

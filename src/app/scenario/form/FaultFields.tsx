@@ -22,6 +22,7 @@ type Props = {
   readonly fault: Fault
   readonly index: number
   readonly nodes: readonly Node[]
+  /** Those in which it can be turned on and off. */
   readonly variants: readonly Variant[]
 }
 type FaultUpdate = Parameters<typeof updateFault>[2]
@@ -33,7 +34,7 @@ export default function FaultFields({
   nodes,
   variants,
   onCopy,
-}: Props & { readonly onCopy: () => void }) {
+}: Props & { readonly onCopy?: () => void }) {
   const { kind } = fault
   const scenario = useAppState((state) => state.draft.scenario)
   const { host, faults } = labOf(scenario)
@@ -71,10 +72,12 @@ export default function FaultFields({
           // Invalid text is kept by its path, so the 2 fields need their own.
           { ...length, path: () => `world.faults.${index}.length` },
         ])}
-      <VariantsRow fault={fault} index={index} variants={variants} />
-      <button type="button" className="link" onClick={onCopy}>
-        Duplicate this fault
-      </button>
+      {variants.length > 0 && <VariantsRow fault={fault} index={index} variants={variants} />}
+      {onCopy && (
+        <button type="button" className="link" onClick={onCopy}>
+          Duplicate this fault
+        </button>
+      )}
     </div>
   )
 }

@@ -6,7 +6,7 @@ import type { View } from '../../../base/scenario/declared/view.ts'
 import { limits } from '../../../base/scenario/limits.ts'
 import { encode } from '../../../base/scenario/link/link.ts'
 import { endOf, type Scenario } from '../../../base/scenario/scenario.ts'
-import { type AppState, type Range, setAppState } from '../state.ts'
+import { type AppState, isReview, type Range, setAppState } from '../state.ts'
 
 /** Rounds a range outward to whole milliseconds and clips it to the run. Undefined if it is outside the run. */
 const roundedRange = ({ from, to }: Range, until: number): Range | undefined =>
@@ -25,6 +25,7 @@ function rangeForLink(range: AppState['range'], opens: AppState['opens'], until:
 export function viewOf(state: AppState): View | undefined {
   const { range, opens, brush, playhead, selected, axis, overlay, only, opened, allLanes, allMessages, draft } = state
   const { tab, node, hideRoutine, realRun, allVariants } = state
+  if (isReview(state)) return reviewViewOf(state)
   if (tab === 'sweep') return { tab }
   const [first = 0, second] = state.compared ?? []
   const { variants } = draft.scenario
@@ -54,6 +55,12 @@ export function viewOf(state: AppState): View | undefined {
   return Object.keys(view).length > 0 ? view : undefined
 }
 
+const reviewViewOf = ({ withChanges, reviewed, draft }: AppState): View => ({
+  tab: 'review',
+  ...(withChanges && { withChanges }),
+  ...(reviewed > 0 && reviewed < draft.scenario.variants.length && { reviewed }),
+})
+
 function withView({ view: _, ...scenario }: Scenario, view: View | undefined): Scenario {
   return view === undefined ? scenario : { ...scenario, view }
 }
@@ -67,7 +74,7 @@ export const linkOf = (state: AppState): string => encode(scenarioWithView(state
 /** Whether a link is within the length limit. */
 export const fitsLink = (link: string): boolean => link.length <= limits.linkLength
 
-/** Applies a scenario's view to the app state and returns the scenario without it. */
+/** Applies a scenario's view to the app state and returns the scenario without it, except for the mark of a review. */
 export function applyView(scenario: Scenario): Scenario {
   const { view } = scenario
   const stored = view?.from === undefined || view.to === undefined ? undefined : { from: view.from, to: view.to }
@@ -90,7 +97,9 @@ export function applyView(scenario: Scenario): Scenario {
     allMessages: view?.allMessages ?? false,
     allVariants: view?.allVariants ?? false,
     realRun: showsRealRun(scenario),
-    tab: view?.tab,
+    tab: view?.tab === 'review' ? undefined : view?.tab,
+    withChanges: view?.withChanges ?? false,
+    reviewed: view?.reviewed ?? 0,
     node: view?.node,
     hideRoutine: view?.hideRoutine ?? false,
     revealed: [],
@@ -103,7 +112,7 @@ export function applyView(scenario: Scenario): Scenario {
     opened: view?.opened && { lane: view.opened[0], first: view.opened[1] },
     playing: false,
   })
-  return withView(scenario, undefined)
+  return withView(scenario, view?.tab === 'review' ? { tab: view.tab } : undefined)
 }
 
 export const sameView = (a: AppState, b: AppState): boolean =>
@@ -119,6 +128,8 @@ export const sameView = (a: AppState, b: AppState): boolean =>
   a.allVariants === b.allVariants &&
   a.realRun === b.realRun &&
   a.tab === b.tab &&
+  a.withChanges === b.withChanges &&
+  a.reviewed === b.reviewed &&
   a.node === b.node &&
   a.hideRoutine === b.hideRoutine &&
   a.only === b.only &&

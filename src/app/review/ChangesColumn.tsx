@@ -1,0 +1,92 @@
+import type { ReactNode } from 'react'
+import type { Review, VariantReview } from '../../analysis/review/types.ts'
+import { changesAsText, describeTests, statusOfRows } from '../../analysis/review/words.ts'
+import { groupBy } from '../../base/core/groupBy.ts'
+import { CopyButton } from '../controls/CopyButton.tsx'
+import { withNonBreakingSpaces } from '../controls/RichTextView.tsx'
+import { AdviceText } from '../results/WhatToSet.tsx'
+import { useFileRemarks } from '../state/fileRemarks.ts'
+import { usePanels } from '../state/panels.ts'
+import { openRun } from './openRun.ts'
+
+type Props = { readonly review: Review; readonly variant: VariantReview }
+
+/** The changes, what no setting meets, and the limits of the review. */
+export function ChangesColumn({ review, variant }: Props) {
+  const { changes, rows, assumed, leftOut } = variant
+  const notes = useFileRemarks((state) => state.notes)
+  const titleOfRow = (id: string): string => rows.find(({ failure }) => failure.id === id)?.failure.title ?? id
+  return (
+    <div className="review-side">
+      <Part title={changes?.advice.length ? 'Changes, tested together in all rows' : 'Changes'}>
+        {changes?.advice.length ? (
+          <>
+            <ul>
+              {changes.advice.map((advice) => (
+                <li key={advice.label} aria-label={advice.label}>
+                  <AdviceText advice={advice} onRun={openRun} />
+                </li>
+              ))}
+            </ul>
+            <p className="review-copy">
+              <CopyButton label="Copy the changes" text={() => changesAsText(changes)} />
+            </p>
+          </>
+        ) : (
+          <p>{whyNoChanges(variant)}</p>
+        )}
+      </Part>
+      {changes && changes.unmet.length > 0 && (
+        <Part title="What no setting meets">
+          <ul>
+            {[...groupBy(changes.unmet, ({ text }) => text)].map(([text, same]) => (
+              <li key={text} className="review-unmet">
+                <b>{[...new Set(same.map(({ failure }) => titleOfRow(failure)))].join('; ')}</b>
+                <p>{withNonBreakingSpaces(text)}</p>
+                {same[0].design && <AdviceText advice={same[0].design} onRun={openRun} />}
+              </li>
+            ))}
+          </ul>
+        </Part>
+      )}
+      <Sentences title="Assumed" texts={assumed}>
+        <button
+          type="button"
+          className="link"
+          aria-haspopup="dialog"
+          onClick={() => usePanels.setState({ allSettings: true })}
+        >
+          All settings
+        </button>
+      </Sentences>
+      <Sentences title="Not simulated" texts={leftOut} />
+      <Sentences title="Configuration files" texts={notes} />
+      {review.activity === undefined && <Sentences title="Tested" texts={describeTests(review)} />}
+    </div>
+  )
+}
+
+function whyNoChanges({ changes, rejection, rows }: VariantReview): string {
+  if (rejection) return 'Correct the configuration first.'
+  if (!changes) return 'They follow when all failures are tested.'
+  return statusOfRows(rows) === 'holds' ? 'No change is needed.' : 'No change of a setting was found.'
+}
+
+const Part = ({ title, children }: { readonly title: string; readonly children: ReactNode }) => (
+  <section className="what-to-set">
+    <h2>{title}</h2>
+    {children}
+  </section>
+)
+
+type SentencesProps = { readonly title: string; readonly texts: readonly string[]; readonly children?: ReactNode }
+
+const Sentences = ({ title, texts, children }: SentencesProps) =>
+  texts.length > 0 && (
+    <Part title={title}>
+      {texts.map((text) => (
+        <p key={text}>{withNonBreakingSpaces(text)}</p>
+      ))}
+      {children}
+    </Part>
+  )

@@ -1,0 +1,55 @@
+import type { DocumentOptions } from '../../analysis/review/formats/blocks.ts'
+import { reviewMarkdownOf } from '../../analysis/review/formats/markdown.ts'
+import type { Review } from '../../analysis/review/types.ts'
+import { assert } from '../../base/core/assert.ts'
+import { reviewDocumentOf } from '../../drawing/htmlFile/reviewDocument.ts'
+import { copyText, linkCopy } from '../share/copies.ts'
+import { htmlDownload, scenarioDownload } from '../share/downloads.ts'
+import { htmlFileOf } from '../share/htmlFile.ts'
+import { localWarning } from '../share/link.ts'
+import { teamAddress } from '../share/pageAddress.ts'
+import ShareMenu, { type Entry } from '../share/ShareMenu.tsx'
+import { documentOptions } from '../share/snapshot.ts'
+import { useFileRemarks } from '../state/fileRemarks.ts'
+import { useReview } from '../state/review.ts'
+import { appState } from '../state/state.ts'
+import { scenarioWithView } from '../state/view/storedView.ts'
+
+/** The Share menu of a review. Only the link and the scenario are available before the review is complete. */
+export default function ReviewShareMenu({ close }: { readonly close: () => void }) {
+  const review = useReview((state) => (state.review?.activity === undefined ? state.review : undefined))
+  return <ShareMenu close={close} entries={[linkCopy, ...documentsOf(review), scenarioDownload]} />
+}
+
+function documentsOf(review: Review | undefined): Entry[] {
+  const common = { source: 'review', isPending: !review } as const
+  const complete = (): Review => {
+    assert(review !== undefined, 'there is no review to export')
+    return review
+  }
+  return [
+    {
+      ...common,
+      label: 'Copy as Markdown',
+      place: 2,
+      purpose: 'The review for a pull request',
+      copy: () => copyText(reviewMarkdownOf(complete(), reviewOptions()), ['Markdown copied.', localWarning()]),
+    },
+    {
+      ...htmlDownload,
+      ...common,
+      purpose: 'The review, with nothing to install',
+      ending: '-review.html',
+      contents() {
+        const options = { ...reviewOptions(), ...(!teamAddress() && { urlOf: () => undefined }) }
+        return htmlFileOf(scenarioWithView(appState()), reviewDocumentOf(complete(), options))
+      },
+    },
+    { ...common, label: 'Print', place: 5, purpose: 'On paper or as a PDF file', act: () => print() },
+  ]
+}
+
+function reviewOptions(): DocumentOptions {
+  const { problems, notes } = useFileRemarks.getState()
+  return { ...documentOptions(), notes: [...problems, ...notes] }
+}

@@ -1,0 +1,61 @@
+import { withoutRow, withRowLength } from '../../analysis/review/rows.ts'
+import type { Failure, Row } from '../../analysis/review/types.ts'
+import { formatCount } from '../../base/core/text/grammar.ts'
+import { formatInputValue } from '../../base/scenario/inputs/input.ts'
+import { limits } from '../../base/scenario/limits.ts'
+import { type Parsed, parseField } from '../../base/scenario/parse/bounds.ts'
+import { Field } from '../controls/Field.tsx'
+import { edit } from '../state/edits.ts'
+import { goToFirst } from '../state/panels.ts'
+import { applyInput } from '../state/typing.ts'
+
+type Props = { readonly row: Row; onEditFault(fault: number): void }
+
+/** What the user can change in a row. */
+export function RowForm({ row: { failure, runs }, onEditFault }: Props) {
+  const { own, length } = failure
+  const remove = (): void => {
+    edit((system) => withoutRow(system, failure))
+    goToFirst('.add-failure', 'nearest')
+  }
+  return (
+    <div className="review-row-form">
+      {length !== undefined && <LengthField failure={failure} length={length} />}
+      {own && (
+        <button type="button" className="link" aria-haspopup="dialog" onClick={() => onEditFault(own[0])}>
+          Edit the faults
+        </button>
+      )}
+      {failure.faults.length > 0 && (
+        <button type="button" className="link" onClick={remove}>
+          Remove this row
+        </button>
+      )}
+      <span className="quiet">{formatCount(runs, 'run')}</span>
+    </div>
+  )
+}
+
+const NO_END = 'no end'
+
+function LengthField({ failure, length }: { readonly failure: Failure; readonly length: number }) {
+  const path = `review.lengths.${failure.id}`
+  const bounds = { name: 'The length', unit: 'ms', min: 1, max: limits.untilMs / 2 } as const
+  const read = (text: string): Parsed<number> =>
+    ['', NO_END].includes(text.trim()) ? { value: Infinity } : parseField(bounds, text, path)
+  const hasEnd = Number.isFinite(length)
+  return (
+    <span className="row-value">
+      Length
+      <Field
+        label={`Length: ${failure.title}`}
+        path={path}
+        shown={hasEnd ? formatInputValue({ bounds }, length) : ''}
+        plain={hasEnd ? String(length) : ''}
+        placeholder={NO_END}
+        offersSeconds
+        onText={(text) => applyInput(path, text, read(text), (ms) => (system) => withRowLength(system, failure, ms))}
+      />
+    </span>
+  )
+}

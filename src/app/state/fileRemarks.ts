@@ -1,0 +1,35 @@
+// What was said about the configuration files of a system. A link does not hold it, so it lasts for this visit.
+
+import { create } from 'zustand'
+
+/** Sentences. A problem makes the review misleading, and a note says what was assumed or left out. */
+export type FileRemarks = { readonly notes: readonly string[]; readonly problems: readonly string[] }
+
+const NONE: FileRemarks = { notes: [], problems: [] }
+
+/** Those of the system that is shown. */
+export const useFileRemarks = create<FileRemarks>()(() => NONE)
+
+/** By the key of the system, so that undo and Back restore them. */
+const bySystem = new Map<string, FileRemarks>()
+let shownKey = ''
+
+/** A system that comes from an edit keeps the remarks of the one before. */
+export function showFileRemarks(key: string, { isEdit }: { readonly isEdit: boolean }): void {
+  shownKey = key
+  setFileRemarks(bySystem.get(key) ?? (isEdit ? useFileRemarks.getState() : NONE))
+}
+
+function setFileRemarks(remarks: FileRemarks): void {
+  bySystem.set(shownKey, remarks)
+  useFileRemarks.setState(remarks)
+}
+
+export function addFileRemarks(added: FileRemarks): void {
+  const joined = (list: keyof FileRemarks): string[] => [
+    ...new Set([...useFileRemarks.getState()[list], ...added[list]]),
+  ]
+  setFileRemarks({ notes: joined('notes'), problems: joined('problems') })
+}
+
+export const dismissFileProblems = (): void => setFileRemarks({ ...useFileRemarks.getState(), problems: [] })

@@ -1,0 +1,58 @@
+import { afterEach, expect, test, vi } from 'vitest'
+import { pool } from '../../src/analysis/workers/pagePool.ts'
+import { openRun } from '../../src/app/review/openRun.ts'
+import { navigateToScenario } from '../../src/app/state/addressBar.ts'
+import { edit } from '../../src/app/state/edits.ts'
+import { followSystem, useReview } from '../../src/app/state/review.ts'
+import { appState, isReview, setAppState } from '../../src/app/state/state.ts'
+import { goToLab, goToReview } from '../../src/app/state/switchLab.ts'
+import { undo } from '../../src/app/state/undo.ts'
+import { setNodeCount, setSeed, setTitle } from '../../src/base/scenario/edit/edit.ts'
+import { firstPresetOf } from '../../src/base/scenario/findPreset.ts'
+import { currentScenario, openLab } from '../support/page.ts'
+import { smallReview } from '../support/smallReview.ts'
+
+afterEach(() => vi.restoreAllMocks())
+
+/** The pool never responds. */
+const holdTrials = () => vi.spyOn(pool, 'runTrials').mockReturnValue(new Promise(() => undefined))
+
+test('a review sends no run to the lab’s worker, and undo returns to the lab', async () => {
+  const { requests } = openLab()
+  await goToReview()
+  expect([isReview(appState()), appState().run, requests.length]).toEqual([true, undefined, 1])
+  undo()
+  expect([isReview(appState()), appState().run.scenario.lab]).toEqual([false, 'client'])
+})
+
+test('an edited scenario becomes the system once, and a run of the review never does', async () => {
+  holdTrials()
+  openLab(firstPresetOf('failover').scenario)
+  edit((scenario) => setNodeCount(scenario, 4))
+  await goToReview()
+  const stop = followSystem()
+  expect(currentScenario().world.nodes).toHaveLength(4)
+  edit((system) => setTitle(system, 'Orders'))
+  await goToLab('failover')
+  await goToReview()
+  expect(currentScenario().title).toBe('Orders')
+  const system = currentScenario()
+  openRun(useReview.getState().review.variants[0].rows[1].scenario)
+  await goToReview()
+  expect(currentScenario()).toEqual(system)
+  stop()
+})
+
+test('an edit cancels the trials, and undo continues with the same batch', async () => {
+  const { calls } = holdTrials().mock
+  openLab()
+  await navigateToScenario(smallReview)
+  const stop = followSystem()
+  setAppState({ withChanges: true })
+  expect(calls).toHaveLength(1)
+  edit((system) => setSeed(system, 5))
+  expect(calls.map(([, signal]) => signal.aborted)).toEqual([true, false])
+  undo()
+  expect(calls[2][0]).toBe(calls[0][0])
+  stop()
+})
