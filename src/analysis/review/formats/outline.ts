@@ -10,7 +10,8 @@ import { version } from '../../export/version.ts'
 import type { Advice } from '../../results/analysis.ts'
 import { ownerOf, realKeyOf } from '../../results/applied.ts'
 import { asReview, labReviewOf } from '../rows.ts'
-import type { Review, Row, RowTimeline, VariantReview } from '../types.ts'
+import { comparedValuesOf, drawnTimelineOf } from '../shownRows.ts'
+import type { Review, Row, VariantReview } from '../types.ts'
 import { cellOf, comparisonOf, describeRequirements, describeTests, headlineOf, verdictOf } from '../words.ts'
 import type { Block, Cell, DocumentOptions, Table } from './blocks.ts'
 
@@ -139,15 +140,6 @@ const verdictCell = (row: Row): Cell => ({
   tone: row.status === 'holds' ? 'plain' : row.status === 'fails' ? 'failed' : 'near',
 })
 
-/** A wait that the run did not see end lasts to the end of the timeline. */
-function timelineOf({ timeline, outcomes }: Row): RowTimeline | undefined {
-  const bars = timeline?.bars.map(({ id, waits }) => {
-    const end = outcomes[id]?.reading.atLeast ? Math.max(...waits.map(({ to }) => to)) : undefined
-    return { id, waits: waits.map((wait) => (wait.to === end ? { ...wait, to: timeline.to } : wait)) }
-  })
-  return timeline && bars && { ...timeline, bars }
-}
-
 function tableOf(review: Review, rows: readonly Row[], notes: readonly string[]): Table {
   const { measures } = labOf(review.system)
   const cellsOf = (row: Row): Cell[] => {
@@ -165,27 +157,19 @@ function tableOf(review: Review, rows: readonly Row[], notes: readonly string[])
   return {
     kind: 'table',
     header: ['Failure', 'Result', ...review.columns.map((id) => capitalize(measures[id].column)), 'Decided by'],
-    rows: rows.map((row) => ({ cells: cellsOf(row), timeline: timelineOf(row) })),
+    rows: rows.map((row) => ({ cells: cellsOf(row), timeline: drawnTimelineOf(row) })),
   }
 }
 
 /** A cell has the verdict, and the values that fail or in which the variants differ. */
 function comparisonTable(review: Review): Table {
-  const { measures } = labOf(review.system)
   return {
     kind: 'table',
     header: ['Failure', ...review.variants.map(({ name }) => name)],
     rows: comparisonOf(review).map(({ failure, rows }) => {
-      const shown = review.columns.filter((id) => {
-        const cells = rows.flatMap((row) => (row?.runs ? cellOf(review, row, id) : []))
-        return cells.some(({ text, tone }) => tone === 'failed' || text !== cells[0].text)
-      })
-      const valuesOf = (row: Row): string =>
-        shown
-          .flatMap((id) => (row.outcomes[id] ? `${measures[id].column}: ${cellOf(review, row, id).text}` : []))
-          .join(', ')
-      const cells = rows.map((row) =>
-        row ? { ...verdictCell(row), note: valuesOf(row) } : { text: ['does not apply'] },
+      const values = comparedValuesOf(review, rows)
+      const cells = rows.map((row, n) =>
+        row ? { ...verdictCell(row), note: values[n] } : { text: ['does not apply'] },
       )
       return { cells: [{ text: [failure.title] }, ...cells] }
     }),
