@@ -7,6 +7,7 @@ import { withNonBreakingSpaces } from '../controls/RichTextView.tsx'
 import { AdviceText } from '../results/WhatToSet.tsx'
 import { useFileRemarks } from '../state/fileRemarks.ts'
 import { usePanels } from '../state/panels.ts'
+import { commonCaveatsOf } from './FailureTable.tsx'
 import { openRun } from './openRun.ts'
 
 type Props = { readonly review: Review; readonly variant: VariantReview }
@@ -49,6 +50,7 @@ export function ChangesColumn({ review, variant }: Props) {
           </ul>
         </Part>
       )}
+      <Sentences title="Caveats for all rows" texts={commonCaveatsOf(variant)} />
       <Sentences title="Assumed" texts={assumed}>
         <button
           type="button"

@@ -1,6 +1,6 @@
-import type { Review, Row, VariantReview } from '../../analysis/review/types.ts'
-import { cellOf, comparisonOf } from '../../analysis/review/words.ts'
-import { labOf } from '../../base/scenario/labs.ts'
+import { comparedValuesOf } from '../../analysis/review/shownRows.ts'
+import type { Review, VariantReview } from '../../analysis/review/types.ts'
+import { comparisonOf } from '../../analysis/review/words.ts'
 import { withNonBreakingSpaces } from '../controls/RichTextView.tsx'
 import { goToFirst } from '../state/panels.ts'
 import { setAppState } from '../state/state.ts'
@@ -10,7 +10,6 @@ type Props = { readonly review: Review; readonly shown: VariantReview }
 
 /** Each failure with its result in each variant. The name of a variant opens its table and its changes. */
 export function Comparison({ review, shown }: Props) {
-  const { measures } = labOf(review.system)
   const show = (reviewed: number): void => {
     setAppState({ reviewed })
     goToFirst('.review-rows', 'nearest')
@@ -37,14 +36,7 @@ export function Comparison({ review, shown }: Props) {
         </thead>
         <tbody>
           {comparisonOf(review).map(({ failure, rows }) => {
-            const columns = review.columns.filter((id) => {
-              const cells = rows.flatMap((row) => (row?.runs ? cellOf(review, row, id) : []))
-              return cells.some(({ text, tone }) => tone === 'failed' || text !== cells[0].text)
-            })
-            const valuesOf = (row: Row): string[] =>
-              columns.flatMap((id) =>
-                row.outcomes[id] ? `${measures[id].column}: ${cellOf(review, row, id).text}` : [],
-              )
+            const values = comparedValuesOf(review, rows)
             return (
               <tr key={failure.id}>
                 <th scope="row">{failure.title}</th>
@@ -52,7 +44,7 @@ export function Comparison({ review, shown }: Props) {
                   <td key={n}>
                     {row ? (
                       <>
-                        <Verdict row={row} /> <small>{withNonBreakingSpaces(valuesOf(row).join(', '))}</small>
+                        <Verdict row={row} /> <small>{withNonBreakingSpaces(values[n])}</small>
                       </>
                     ) : (
                       <small>does not apply</small>

@@ -1,4 +1,5 @@
 import { useState } from 'react'
+import { drawnTimelineOf } from '../../analysis/review/shownRows.ts'
 import type { Failure, Review, Row, RowTimeline, VariantReview } from '../../analysis/review/types.ts'
 import { cellOf, verdictOf } from '../../analysis/review/words.ts'
 import { formatPreciseDuration, formatResultDuration } from '../../base/core/text/duration.ts'
@@ -24,6 +25,7 @@ export function FailureTable({ review, variant, rows, onEditFault }: Props) {
   // The tables before and after the changes have the same scale.
   const timelines = [...variant.rows, ...(variant.changes?.rows ?? [])].flatMap(({ timeline }) => timeline ?? [])
   const span = Math.max(1, ...timelines.map(({ from, to }) => to - from))
+  const common = commonCaveatsOf(variant)
   const waits = partOf(review.system.lab, 'review')?.waits.map((id) => measures[id].column) ?? []
   return (
     <table className="review-table review-failures" aria-busy={review.activity !== undefined}>
@@ -45,7 +47,10 @@ export function FailureTable({ review, variant, rows, onEditFault }: Props) {
       </thead>
       {rows.map((row) => {
         const { id, title } = row.failure
-        const isOpen = onEditFault ? opened === id : notesOf(row).length > 0
+        const timeline = drawnTimelineOf(row)
+        const caveats = row.caveats.filter((text) => !common.includes(text))
+        const notes = notesOf({ ...row, caveats })
+        const isOpen = onEditFault ? opened === id : notes.length > 0
         return (
           <tbody key={id} className={row.isFinal ? undefined : 'unfinished'}>
             <tr>
@@ -72,9 +77,9 @@ export function FailureTable({ review, variant, rows, onEditFault }: Props) {
                   <Verdict row={row} />
                   <Icon name="down" />
                 </button>
-                {row.caveats.length > 0 && <small>{formatCount(row.caveats.length, 'caveat')}</small>}
+                {caveats.length > 0 && <small>{formatCount(caveats.length, 'caveat')}</small>}
               </td>
-              <td className="review-timeline">{row.timeline && <Waits timeline={row.timeline} span={span} />}</td>
+              <td className="review-timeline">{timeline && <Waits timeline={timeline} span={span} />}</td>
               {review.columns.map((measure) => {
                 const { text, tone, note } = cellOf(review, row, measure)
                 return (
@@ -94,7 +99,7 @@ export function FailureTable({ review, variant, rows, onEditFault }: Props) {
             {isOpen && (
               <tr className="review-details">
                 <td colSpan={review.columns.length + 4}>
-                  {notesOf(row).map((text) => (
+                  {notes.map((text) => (
                     <p key={text}>{withNonBreakingSpaces(text)}</p>
                   ))}
                   {onEditFault && <RowForm row={row} onEditFault={onEditFault} />}
@@ -111,6 +116,10 @@ export function FailureTable({ review, variant, rows, onEditFault }: Props) {
 /** The title of an own row already has its times. */
 const detailOf = ({ detail, length = Infinity, own }: Failure): string =>
   own || length === Infinity ? detail : `${detail}, for ${formatPreciseDuration(length)}`
+
+/** Those of all rows. They are shown once, beside the table. */
+export const commonCaveatsOf = ({ rows }: VariantReview): string[] =>
+  rows[0].caveats.filter((text) => rows.every(({ caveats }) => caveats.includes(text)))
 
 const notesOf = ({ problems, nearMiss, caveats }: Row): string[] => [
   ...new Set([...problems, ...(nearMiss ? [nearMiss.text] : []), ...caveats]),
