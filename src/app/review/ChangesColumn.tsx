@@ -1,12 +1,14 @@
 import type { ReactNode } from 'react'
+import type { Advice } from '../../analysis/results/analysis.ts'
 import type { Review, VariantReview } from '../../analysis/review/types.ts'
 import { changesAsText, describeTests, statusOfRows } from '../../analysis/review/words.ts'
 import { groupBy } from '../../base/core/groupBy.ts'
 import { CopyButton } from '../controls/CopyButton.tsx'
 import { withNonBreakingSpaces } from '../controls/RichTextView.tsx'
 import { AdviceText } from '../results/WhatToSet.tsx'
+import { edit } from '../state/edits.ts'
 import { useFileRemarks } from '../state/fileRemarks.ts'
-import { usePanels } from '../state/panels.ts'
+import { goToElement, usePanels } from '../state/panels.ts'
 import { commonCaveatsOf } from './FailureTable.tsx'
 import { openRun } from './openRun.ts'
 
@@ -41,10 +43,10 @@ export function ChangesColumn({ review, variant }: Props) {
         <Part title="What no setting meets">
           <ul>
             {[...groupBy(changes.unmet, ({ text }) => text)].map(([text, same]) => (
-              <li key={text} className="review-unmet">
+              <li key={text}>
                 <b>{[...new Set(same.map(({ failure }) => titleOfRow(failure)))].join('; ')}</b>
                 <p>{withNonBreakingSpaces(text)}</p>
-                {same[0].design && <AdviceText advice={same[0].design} onRun={openRun} />}
+                {same[0].design && <ApplyButton design={same[0].design} variant={review.variants.indexOf(variant)} />}
               </li>
             ))}
           </ul>
@@ -65,6 +67,18 @@ export function ChangesColumn({ review, variant }: Props) {
       <Sentences title="Configuration files" texts={notes} />
       {review.activity === undefined && <Sentences title="Tested" texts={describeTests(review)} />}
     </div>
+  )
+}
+
+function ApplyButton({ design, variant }: { readonly design: Advice; readonly variant: number }) {
+  const apply = (): void => {
+    edit((system) => design.apply(system, variant))
+    goToElement('result')
+  }
+  return (
+    <button type="button" className="link" onClick={apply}>
+      Review this design
+    </button>
   )
 }
 

@@ -4,7 +4,7 @@ import type { Failure, Review, Row, RowTimeline, VariantReview } from '../../ana
 import { cellOf, verdictOf } from '../../analysis/review/words.ts'
 import { formatPreciseDuration, formatResultDuration } from '../../base/core/text/duration.ts'
 import { capitalize, formatCount, lowerFirst } from '../../base/core/text/grammar.ts'
-import { labOf, partOf } from '../../base/scenario/labs.ts'
+import { labOf } from '../../base/scenario/labs.ts'
 import { Icon } from '../controls/Icon.tsx'
 import { RichTextView, withNonBreakingSpaces } from '../controls/RichTextView.tsx'
 import { openRun } from './openRun.ts'
@@ -26,7 +26,7 @@ export function FailureTable({ review, variant, rows, onEditFault }: Props) {
   const timelines = [...variant.rows, ...(variant.changes?.rows ?? [])].flatMap(({ timeline }) => timeline ?? [])
   const span = Math.max(1, ...timelines.map(({ from, to }) => to - from))
   const common = commonCaveatsOf(variant)
-  const waits = partOf(review.system.lab, 'review')?.waits.map((id) => measures[id].column) ?? []
+  const waits = timelines[0]?.bars.map(({ id }) => measures[id].column) ?? ['Timeline']
   return (
     <table className="review-table review-failures" aria-busy={review.activity !== undefined}>
       <thead>

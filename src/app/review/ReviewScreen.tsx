@@ -1,7 +1,7 @@
 import { useEffect, useLayoutEffect, useState } from 'react'
 import type { Headline } from '../../analysis/results/result.ts'
 import type { Review } from '../../analysis/review/types.ts'
-import { describeRequirements, headlineOf } from '../../analysis/review/words.ts'
+import { describeRequirements, headlineOf, titleOf } from '../../analysis/review/words.ts'
 import type { Problem } from '../../base/core/problem.ts'
 import { partOf } from '../../base/scenario/labs.ts'
 import { withNonBreakingSpaces } from '../controls/RichTextView.tsx'
@@ -41,7 +41,7 @@ export function ReviewScreen() {
       }),
     [],
   )
-  useDocumentTitle(system.title ? `Review of ${system.title}` : 'Review a system')
+  useDocumentTitle(review ? titleOf(review) : 'Review a system')
   const close = (): void => {
     setForm(undefined)
     setDropped(undefined)
