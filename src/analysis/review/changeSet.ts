@@ -33,7 +33,7 @@ import { type Fixed, firstFix } from '../trials/fix.ts'
 import { holds, type Requirement } from '../trials/requirement.ts'
 import { explain, subjectOfCase } from './details.ts'
 import { labReviewOf } from './rows.ts'
-import { failureScenarioOf, type RowTest } from './rowTest.ts'
+import { endlessWaitIn, failureScenarioOf, type RowTest } from './rowTest.ts'
 
 /** A requirement of a row, by their indexes. */
 export type Need = { readonly row: number; readonly requirement: number }
@@ -188,7 +188,11 @@ export class ChangeSet {
     if (nothing.isMet || !worst || !reading || most === 0) return nothing
 
     const own = yield* Baseline.of(model, scenario, CASES, worst.where)
-    const subject = yield* subjectOfCase(own.cases, worst.where, id)
+    const isEndless = endlessWaitIn(scenario, worst.readings) !== undefined
+    const subject = isEndless ? undefined : yield* subjectOfCase(own.cases, worst.where, id)
+    // A client that waits longer only fails later then.
+    const canHelp = (option: TriedChange, remedy: Remedy): boolean =>
+      !isDesign(option) && !(isEndless && !remedy.mayFail && ownerOf(scenario, option.settings[0].id) === 'producer')
     const remedies = remediesFor(model, scenario, subject ? { [id]: yield* explain(own.cases, subject) } : {}).filter(
       ({ avoids = [], reduces = [] }) => avoids.includes(id) || reduces.includes(id),
     )
@@ -203,9 +207,9 @@ export class ChangeSet {
       const after = (yield* tested.worstIn(option.scenario, need))?.readings[id]
       return after !== undefined && endingOf(after) === 0 && after.value < (1 - NOTABLE) * (reading as Reading).value
     }
-    for (const screens of most > 1 ? [meets, improves] : [meets])
+    for (const screens of most > 1 && !isEndless ? [meets, improves] : [meets])
       for (const remedy of remedies) {
-        const options = this.optionsOf(scenario, remedy.options).filter((option) => !isDesign(option))
+        const options = this.optionsOf(scenario, remedy.options).filter((option) => canHelp(option, remedy))
         // If the largest change does not help, the others are not tried.
         if (options.length > 2 && !remedy.mayFail && !(yield* screens(options[options.length - 1]))) continue
         let worsens: readonly Worsened[] | undefined

@@ -19,8 +19,9 @@ import { labReviewOf } from './rows.ts'
 import type { RowTest } from './rowTest.ts'
 import type { RowTimeline } from './types.ts'
 
-/** The trials that the search for a cause may take. */
-const CAUSE_RUNS = 40
+/** The search for a cause may take this many events, or this many trials. */
+const CAUSE_EVENTS = 1_000_000
+const LEAST_CAUSE_RUNS = 12
 const OTHER_CASES = 2
 /** A timeline is at least this long, in ms. */
 const LEAST_SPAN_MS = 10_000
@@ -41,7 +42,12 @@ export function* subjectOfCase(cases: Cases, where: Case, measure: string): Expe
 /** `cases` are those of the subject's row. A few others tell a real effect from luck. */
 export function* explain(cases: Cases, subject: CauseSubject): Experiment<Explanation> {
   const { model, scenario } = cases
-  const tester = new Tester(model, subject.length, subject.cost, CAUSE_RUNS * subject.cost)
+  const tester = new Tester(
+    model,
+    subject.length,
+    subject.cost,
+    Math.max(LEAST_CAUSE_RUNS * subject.cost, CAUSE_EVENTS),
+  )
   const samples = cases.first(OTHER_CASES).map((each, index) => ({
     ...each,
     index,
@@ -66,9 +72,11 @@ export function* addDetails(test: RowTest): Experiment<void> {
   if (!isFinal) return
   if (test.statusFor() !== 'fails' && worst.reading.value < NOTICED_MS) return
   const known = [...test.worst.values()].map(({ readings }) => readings)
-  const [decider] = (yield* explain(cases, subject)).deciders
+  const { cause, deciders, sentence } = yield* explain(cases, subject)
+  const decider = cause.kind === 'none' ? undefined : deciders.at(0)
+  const why = test.statusFor() === 'fails' ? toPlainText(sentence) : undefined
   const [nearMiss] = test.statusFor() === 'holds' ? yield* nearMissesOf(cases, worst.where, known) : []
-  test.details = { ...test.details, nearMiss, decidedBy: decider && nameDecider(decider) }
+  test.details = { ...test.details, nearMiss, why, decidedBy: decider && nameDecider(decider) }
 }
 
 /** The producer and the consumers have settings with the same name. */

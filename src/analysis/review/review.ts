@@ -1,8 +1,10 @@
 // Runs a review in stages, so that each row has a value early and the slow parts come last.
 
-import { capitalize } from '../../base/core/text/grammar.ts'
+import { capitalize, lowerFirst } from '../../base/core/text/grammar.ts'
+import type { RichText } from '../../base/core/text/richText.ts'
 import { type Experiment, type TrialResult, together } from '../../base/runs/trial.ts'
 import { keyOfTrial } from '../../base/runs/trials.ts'
+import { formatInputValue } from '../../base/scenario/inputs/input.ts'
 import { labOf } from '../../base/scenario/labs.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import { describeUnsimulated } from '../../base/scenario/unsimulated.ts'
@@ -19,7 +21,7 @@ import { addDetails } from './details.ts'
 import type { ReviewQuestion } from './question.ts'
 import { labReviewOf } from './rows.ts'
 import { type RowTest, rowOf, rowTestsOf } from './rowTest.ts'
-import type { Changes, Review, Row, VariantReview } from './types.ts'
+import type { Changes, Review, Row, Unmet, VariantReview } from './types.ts'
 
 /** A full test with changes stops at a new failure, and the search continues. The last one reports it as not met. */
 const MAX_ROUNDS = 5
@@ -111,6 +113,7 @@ class VariantWork {
     const rowsOf = (tests: readonly RowTest[]): Row[] =>
       withSharedCaveats(tests.map((test) => rowOf(test, question.system))).map((row) => ({
         ...row,
+        decidedBy: row.decidedBy ?? designIn(found?.unmet ?? [], row),
         ...(rejection !== undefined && { status: 'fails', isFinal: true, problems: [rejection] }),
       }))
     const rows = rowsOf(this.before)
@@ -144,6 +147,12 @@ function* begin(tests: readonly RowTest[]): Experiment<void> {
   yield* runJobs(tests.flatMap((test) => test.first()))
   yield* runJobs(tests.flatMap((test) => test.sample(...SAMPLE)))
   yield* together(tests.map(addDetails))
+}
+
+/** The value that a change of the design has to replace: `the design (zones: 2)`. */
+function designIn(unmet: readonly Unmet[], { failure }: Row): RichText | undefined {
+  const step = unmet.find((each) => each.failure === failure.id && each.design)?.design?.settings[0]
+  return step && [`the design (${lowerFirst(step.input.label)}: ${formatInputValue(step.input, step.from)})`]
 }
 
 /** Of the caveats that differ only in a number, all rows get the one with the largest. A document then has it once. */

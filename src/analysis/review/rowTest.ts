@@ -34,12 +34,18 @@ export const failureScenarioOf = (system: Scenario, { faults, title }: Failure):
   until: 'auto',
 })
 
+/** The id of a wait that does not end, if there is one. Such a run is long, and no timeout of a client can fix it. */
+export const endlessWaitIn = (scenario: Scenario, readings: Readings): string | undefined =>
+  labReviewOf(scenario).waits.find((id) => readings[id]?.atLeast)
+
 export class RowTest extends CaseCheck {
   /** By the id of the measure. */
   readonly worst = new Map<string, WorstRun>()
   isFinal = false
   private isFinishing = false
-  details: Pick<Row, 'caveats' | 'timeline' | 'nearMiss' | 'decidedBy'> = { caveats: [] }
+  details: Pick<Row, 'caveats' | 'timeline' | 'nearMiss' | 'decidedBy'> & { readonly why?: string | undefined } = {
+    caveats: [],
+  }
 
   /** `required` apply to this row. `system` has 1 variant. */
   constructor(
@@ -74,7 +80,11 @@ export class RowTest extends CaseCheck {
     return statusOf({ fails: all.includes('fails'), isTested: !all.includes('not tested') })
   }
 
-  /** The id of the measure that the row is about: the most serious one that fails, or else the longest wait. */
+  get endlessWait(): string | undefined {
+    return endlessWaitIn(this.scenario, Object.fromEntries([...this.worst].map(([id, { reading }]) => [id, reading])))
+  }
+
+  /** The id of the measure that the row is about: a wait without an end, the most serious failure, or the longest wait. */
   get main(): string | undefined {
     const { measures } = labOf(this.scenario)
     const ids = Object.keys(measures).filter((id) => this.worst.has(id))
@@ -84,6 +94,7 @@ export class RowTest extends CaseCheck {
     // The reads stop for a little longer than the writes that they wait for.
     const longest = Math.max(...waits.map((id) => readingOf(id).value))
     return (
+      this.endlessWait ??
       failing.toSorted((a, b) => rankOf(readingOf(b)) - rankOf(readingOf(a))).at(0) ??
       waits.find((id) => MARGIN * readingOf(id).value >= longest)
     )
@@ -94,11 +105,12 @@ export class RowTest extends CaseCheck {
     return this.isFinishing && !this.isFinal
   }
 
-  /** The last stage. A row whose requirements all fail in each run needs no more runs. */
+  /** The last stage. A row needs no more runs if all its requirements fail in each, or if it fails and never recovers. */
   *finish(hints: readonly Case[] = []): Experiment<void> {
     if (this.isFinal) return
     this.isFinishing = true
-    if (this.required.some((_, n) => this.tallyOf(n).failed < this.runs)) yield* this.testFully([])
+    const isDecided = this.endlessWait !== undefined && this.statusFor() === 'fails'
+    if (!isDecided && this.required.some((_, n) => this.tallyOf(n).failed < this.runs)) yield* this.testFully([])
     yield* runJobs(this.repeat(hints))
     this.isFinal = true
   }
@@ -125,6 +137,7 @@ const anyValueOf = (system: Scenario): Requirement => ({
 export function rowOf(test: RowTest, system: Scenario): Row {
   const { failure, cases, required, runs, main } = test
   const { note, unsimulated } = system
+  const { why, ...details } = test.details
   const scenarioOf = (id: string | undefined): Scenario => {
     const worst = id === undefined ? undefined : test.worst.get(id)
     return {
@@ -150,7 +163,7 @@ export function rowOf(test: RowTest, system: Scenario): Row {
   return {
     ...{ failure, runs, status: test.statusFor(), isFinal: test.isFinal, scenario: scenarioOf(main) },
     outcomes: Object.fromEntries(outcomes),
-    problems: [...failing, ...allReasonsUntested(question, finding)],
-    ...test.details,
+    problems: [...failing, ...(why ? [why] : []), ...allReasonsUntested(question, finding)],
+    ...details,
   }
 }

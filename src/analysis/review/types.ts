@@ -50,7 +50,7 @@ export type Row = {
   readonly runs: number
   /** By the id of the measure. */
   readonly outcomes: { readonly [id: string]: Outcome | undefined }
-  /** A sentence for each requirement that fails, and for each reason why one was not tested. */
+  /** A sentence for each requirement that fails, the cause, and each reason why one was not tested. */
   readonly problems: readonly string[]
   /** Sentences that change the meaning of the result, such as a known difference from real Kafka. */
   readonly caveats: readonly string[]

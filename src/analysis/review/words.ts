@@ -2,10 +2,11 @@
 
 import { groupBy } from '../../base/core/groupBy.ts'
 import { formatResultDuration } from '../../base/core/text/duration.ts'
-import { formatCount, formatList } from '../../base/core/text/grammar.ts'
+import { formatCount, formatList, lowerFirst } from '../../base/core/text/grammar.ts'
 import { formatNumber } from '../../base/core/text/number.ts'
 import { joinRichText, type RichText, strong } from '../../base/core/text/richText.ts'
 import { labOf } from '../../base/scenario/labs.ts'
+import type { Scenario } from '../../base/scenario/scenario.ts'
 import { appliedOf } from '../results/applied.ts'
 import { MARGIN } from '../results/remedy.ts'
 import { type Status, statusOf } from '../results/untested.ts'
@@ -14,9 +15,11 @@ import { isAbout } from './question.ts'
 import { labReviewOf } from './rows.ts'
 import type { Changes, Failure, Review, Row, VariantReview } from './types.ts'
 
+export const titleOf = ({ system }: Review): string => `Review of ${system.title || 'a system'}`
+
 /** `if a broker crashes`. */
 export const conditionOf = ({ title, faults }: Failure): string =>
-  faults.length === 0 ? 'without a failure' : `if ${title[0].toLowerCase()}${title.slice(1)}`
+  faults.length === 0 ? 'without a failure' : `if ${lowerFirst(title)}`
 
 /** A row that has held so far has no verdict until it is final. */
 export const verdictOf = ({ status, isFinal }: Row): Status | 'testing' =>
@@ -73,9 +76,17 @@ function describeVariant({ rows, changes, rejection }: VariantReview): RichText 
   ]
 }
 
+const MAX_NAME_WORDS = 4
+
+/** A title such as `Orders: a zone fails` also names a fault, and a long one is a sentence. */
+function nameOfSystem({ title }: Scenario): string {
+  const [name] = title.split(': ')
+  return name !== '' && name.split(' ').length <= MAX_NAME_WORDS ? name : 'The system'
+}
+
 /** The shares are its strong pieces. */
 export function headlineOf({ system, variants }: Review): RichText {
-  const name = system.title || 'The system'
+  const name = nameOfSystem(system)
   const rows = variants.flatMap((variant) => variant.rows)
   if (rows.some((row) => verdictOf(row) === 'testing') || variants.some(({ changes }) => !changes)) {
     const failing = new Set(rows.flatMap((row) => (verdictOf(row) === 'fails' ? row.failure.id : []))).size

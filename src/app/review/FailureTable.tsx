@@ -1,8 +1,8 @@
 import { useState } from 'react'
 import { drawnTimelineOf } from '../../analysis/review/shownRows.ts'
-import type { Failure, Review, Row, RowTimeline, VariantReview } from '../../analysis/review/types.ts'
+import type { Review, Row, RowTimeline, VariantReview } from '../../analysis/review/types.ts'
 import { cellOf, verdictOf } from '../../analysis/review/words.ts'
-import { formatPreciseDuration, formatResultDuration } from '../../base/core/text/duration.ts'
+import { formatResultDuration } from '../../base/core/text/duration.ts'
 import { capitalize, formatCount, lowerFirst } from '../../base/core/text/grammar.ts'
 import { labOf } from '../../base/scenario/labs.ts'
 import { Icon } from '../controls/Icon.tsx'
@@ -64,7 +64,7 @@ export function FailureTable({ review, variant, rows, onEditFault }: Props) {
                 >
                   {title}
                 </button>
-                <small>{withNonBreakingSpaces(detailOf(row.failure))}</small>
+                <small>{withNonBreakingSpaces(row.failure.detail)}</small>
               </th>
               <td className="review-result">
                 <button
@@ -112,10 +112,6 @@ export function FailureTable({ review, variant, rows, onEditFault }: Props) {
     </table>
   )
 }
-
-/** The title of an own row already has its times. */
-const detailOf = ({ detail, length = Infinity, own }: Failure): string =>
-  own || length === Infinity ? detail : `${detail}, for ${formatPreciseDuration(length)}`
 
 /** Those of all rows. They are shown once, beside the table. */
 export const commonCaveatsOf = ({ rows }: VariantReview): string[] =>

@@ -181,7 +181,11 @@ export function failuresOf(scenario: Scenario, lengths: ReadonlyMap<string, numb
     }
     const lag = lagBefore(roles, failure.abrupt)
     const faults = [...failure.faults, ...lag].map((fault) => normalizeFault(labOf(scenario), { ...common, ...fault }))
-    const detail = `${failure.detail}${lag.length > 0 ? `, followers ${formatPreciseDuration(START_AT - lag[0].at)} behind` : ''}`
-    return { id, title: failure.title, detail, length, faults }
+    const detail = [
+      failure.detail,
+      length && length < Infinity && `for ${formatPreciseDuration(length)}`,
+      lag.length > 0 && `followers ${formatPreciseDuration(START_AT - lag[0].at)} behind`,
+    ]
+    return { id, title: failure.title, detail: detail.filter(Boolean).join(', '), length, faults }
   })
 }
