@@ -12,7 +12,8 @@ import type { Step } from '../results/applied.ts'
 import { formatMeasured } from '../results/measures.ts'
 import { describeReading } from '../sweep/runs.ts'
 import { formatRequirement } from '../trials/requirement.ts'
-import { applyAll, type ChangeSet, isClearlyWorse, type Worsened } from './changeSet.ts'
+import { applyAll, type ChangeSet } from './changeSet.ts'
+import { isClearlyWorse, type Worsened } from './probes.ts'
 import type { RowTest } from './rowTest.ts'
 import type { Unmet } from './types.ts'
 import { conditionOf } from './words.ts'
@@ -39,7 +40,7 @@ export function adviceOfSet(
       settings.reduce((each, { input, to }) => input.set(each, [variant], to), scenario)
     const change = changeOf({ scenario: changed, settings, apply, costs })
     const otherCosts = costsAmong(worsens, before, after)
-    const requirement = set.requirementOf(need)
+    const requirement = set.probes.requirementOf(need)
     const { id } = requirement
     const [was, is] = [before, after].map((tests) => tests[need.row].worst.get(id)?.reading)
     // A row can fail only because of an earlier change.
@@ -88,7 +89,7 @@ export function* unmetOf(set: ChangeSet, after: readonly RowTest[]): Experiment<
   const designs = yield* together(needs.map((need) => set.redesign(need)))
   return needs.map((need, n) => {
     const { failure, scenario, tallies } = after[need.row]
-    const requirement = set.requirementOf(need)
+    const requirement = set.probes.requirementOf(need)
     const [text, found, attempt] = [formatRequirement(requirement), designs[n], set.attemptAt(need)]
     const { reading } = tallies[need.requirement].worst
     const optionOfAll = (parts: readonly TriedChange[]): TriedChange & { costs: [] } => ({

@@ -60,7 +60,7 @@ class VariantWork {
   }
 
   *search(): Experiment<void> {
-    this.set.learnFrom(this.after)
+    this.set.probes.learnFrom(this.after)
     if (this.set.hasNewFailure(this.after)) yield* this.searchAgain()
   }
 
@@ -69,9 +69,9 @@ class VariantWork {
     const { set } = this
     for (let round = 1; ; round++) {
       const isInVain = (): boolean => round < MAX_ROUNDS && set.hasNewFailure(this.after)
-      yield* unless(isInVain, together(this.after.map((test, row) => test.finish(set.probes[row]))))
+      yield* unless(isInVain, together(this.after.map((test, row) => test.finish(set.probes.cases[row]))))
       const isDone = !isInVain()
-      set.learnFrom(this.after)
+      set.probes.learnFrom(this.after)
       if (isDone) break
       yield* this.searchAgain()
     }
@@ -81,10 +81,10 @@ class VariantWork {
     // A row that fails as it is needs no more proof.
     for (const [row, test] of before.entries()) {
       if (test.statusFor() !== 'fails') continue
-      yield* runJobs(test.repeat(set.probes[row]))
+      yield* runJobs(test.repeat(set.probes.cases[row]))
       test.isFinal = true
     }
-    yield* together(before.map((test, row) => test.finish(set.probes[row])))
+    yield* together(before.map((test, row) => test.finish(set.probes.cases[row])))
     this.found = { unmet, advice: adviceOfSet(set, this.system, before, this.after) }
   }
 

@@ -86,7 +86,7 @@ export function* nearMissesOf(cases: Cases, tested: Case, known: readonly Readin
 }
 
 /** Undefined if Kafka rejects the value. A producer's delivery timeout takes its request timeout down with it. */
-function withLimit(scenario: Scenario, input: Input, value: number): Scenario | undefined {
+export function withLimit(scenario: Scenario, input: Input, value: number): Scenario | undefined {
   const changed = input.set(scenario, [0], value)
   const [request, linger] = ['request.timeout.ms', 'linger.ms'].map((key) => inputOf(scenario, key))
   const room = value - Number(linger?.get(scenario, 0) ?? 0)
