@@ -39,7 +39,7 @@ export function* subjectOfCase(cases: Cases, where: Case, measure: string): Expe
   }
 }
 
-/** `cases` are those of the subject's row. A few others tell a real effect from luck. */
+/** `cases` are those of the subject's row. A few others with the same problem tell a real effect from luck. */
 export function* explain(cases: Cases, subject: CauseSubject): Experiment<Explanation> {
   const { model, scenario } = cases
   const tester = new Tester(
@@ -48,12 +48,15 @@ export function* explain(cases: Cases, subject: CauseSubject): Experiment<Explan
     subject.cost,
     Math.max(LEAST_CAUSE_RUNS * subject.cost, CAUSE_EVENTS),
   )
-  const samples = cases.first(OTHER_CASES).map((each, index) => ({
-    ...each,
-    index,
-    readings: {},
-    arrange: (changed: Scenario) => cases.arranged(each, changed),
-  }))
+  const others = cases.first(OTHER_CASES)
+  const results = yield others.map((each) => cases.trialOf(each))
+  const samples = others.flatMap((each, index) => {
+    const { readings = {} } = results[index].measured ?? {}
+    const [here, worst] = [readings, subject.base.readings].map((all) => all[subject.measure]?.value ?? 0)
+    return 2 * here >= worst
+      ? { ...each, index, readings, arrange: (changed: Scenario) => cases.arranged(each, changed) }
+      : []
+  })
   return explanationOf(model, subject, yield* findCause(subject, tester, { scenario, samples }))
 }
 
