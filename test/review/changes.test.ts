@@ -78,3 +78,8 @@ test('a consumer that cannot join its group fails each row', () => {
   })
   expect([statusOfReview(review), review.runs]).toEqual(['fails', 0])
 })
+
+test('a row that depends on a setting that is not simulated is not tested', { timeout: TIMEOUT }, () => {
+  const review = reviewWith({ rows: ['brokers-restart'], unsimulated: ['controlled.shutdown.enable'] })
+  expect(verdictsOf(review.variants[0].rows)).toEqual({ 'no-failure': 'holds', 'brokers-restart': 'not tested' })
+})

@@ -66,9 +66,17 @@ test('lists the settings by owner, and marks what fails without color', () => {
 })
 
 test('a caveat of many rows is written once, and the rows refer to it', () => {
-  const text = reviewTextOf(withVariants(['A'], { caveats: ['It differs.'], nearMiss: undefined }), options)
+  const all = withVariants(['A'], { caveats: ['It differs.'], nearMiss: undefined })
+  const [variant] = all.variants
+  const rows = [{ ...variant.rows[0], caveats: [] }, ...variant.rows.slice(1)]
+  const text = reviewTextOf(
+    { ...all, variants: [{ ...variant, rows, changes: { ...variant.changes, rows } }] },
+    options,
+  )
   expect(text.match(/.*It differs\./g)).toEqual(['  - Note 1: It differs.'])
-  expect(text.match(/\(note 1\)/g)).toHaveLength(4)
+  expect(text.match(/\(note 1\)/g)).toHaveLength(2)
+  // One that all rows have needs no reference.
+  expect(reviewTextOf(all, options)).not.toContain('(note 1)')
 })
 
 test('text fits 120 columns, except for its link', () => {

@@ -11,6 +11,7 @@ import {
   withRowLength,
 } from '../../src/analysis/review/rows.ts'
 import { failureScenarioOf } from '../../src/analysis/review/rowTest.ts'
+import { waitLimitsOf } from '../../src/analysis/review/waitLimits.ts'
 import { withOptions } from '../../src/entry/cli/scenarioOptions.ts'
 import { fromLink, parse, run, toLink } from '../../src/entry/library/index.ts'
 import { model } from '../../src/labs/failover/model.ts'
@@ -60,6 +61,22 @@ test('without acks=all, a leader that crashes loses what its followers have not 
   const [{ measures }] = run(failureScenarioOf(system, rowOf(system, 'broker-crashes'))).variants
   expect(measures.lost.value).toBeGreaterThan(0)
   expect(rowOf(review.usualSystem, 'broker-crashes').faults).toHaveLength(1)
+})
+
+test('a limit of the short form is a requirement next to the usual ones', () => {
+  const [writes] = waitLimitsOf(review.usualSystem)
+  const limited = writes.set(writes.set(review.usualSystem, [0], 5000), [0], 20_000)
+  expect([limited.requirements, writes.get(limited, 0)]).toEqual([['lost = 0', 'failed = 0', 'outage <= 20 s'], 20_000])
+  expect(writes.set(limited, [0], undefined).requirements).toEqual(review.usualRequirements)
+})
+
+test.each([
+  ['offsets.topic.replication.factor', 'coordinator-crashes', 'broker-crashes'],
+  ['controlled.shutdown.enable', 'brokers-restart', 'coordinator-crashes'],
+])('%s is not simulated, so %s cannot hold, but %s can', (key, doubted, other) => {
+  const doubtsAbout = (id) =>
+    review.doubtsAbout(failureScenarioOf(review.usualSystem, rowOf(review.usualSystem, id)), [key])
+  expect([doubtsAbout(doubted).join(), doubtsAbout(other)]).toEqual([expect.stringContaining(key), []])
 })
 
 test('the choice of rows survives a link and a file', () => {

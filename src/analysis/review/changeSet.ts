@@ -5,7 +5,7 @@
 //
 //   1. Take the most serious requirement that fails in a probe.
 //   2. Of the remedies that meet it, take the one that meets the most others too, and that breaks none in the probes of any
-//      row. A wait can need several remedies, so one that only shortens it is kept if further ones then meet the limit.
+//      row. A wait can need several remedies, which are then taken together.
 //   3. Repeat, and then drop each change that the others have made unnecessary.
 //
 // For example, a producer has acks=1 and delivery.timeout.ms=15000. A crash loses records, so acks=all comes first. With
@@ -20,10 +20,11 @@ import { variableInputsOf } from '../../base/scenario/inputs/inputs.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import { optionOf, type TriedChange } from '../causes/advice.ts'
 import { remediesFor } from '../causes/causeRemedies.ts'
+import type { VariantAnswer } from '../results/analysis.ts'
 import { ownerOf } from '../results/applied.ts'
 import { rejectedClientOf } from '../results/rejectedClient.ts'
 import type { Remedy, RemedyValues } from '../results/remedy.ts'
-import type { Case, Cases } from '../trials/cases.ts'
+import { type Case, Cases } from '../trials/cases.ts'
 import { passes } from '../trials/check.ts'
 import { Baseline } from '../trials/compare.ts'
 import { type Fixed, firstFix } from '../trials/fix.ts'
@@ -41,15 +42,16 @@ export type Chosen = Fixed<TriedChange> & {
   readonly worsens: readonly Worsened[]
 }
 
-/** What the search for a need ends with. Without `isMet`, `chosen` are the remedies that came closest. */
+/** What the search for a need ends with. Without `isMet`, `reading` is the best that settings reach. */
 export type Attempt = {
   readonly chosen: readonly Chosen[]
   readonly isMet: boolean
   readonly reading: Reading | undefined
 }
 
-/** The most remedies for one need, and in all. */
-const MAX_CHAIN = 3
+const NOT_TRIED: Attempt = { chosen: [], isMet: false, reading: undefined }
+
+/** The most remedies in a set. */
 const MAX_CHOSEN = 12
 /** The cases in which a remedy is compared in its own row. */
 const CASES = 4
@@ -95,7 +97,7 @@ export class ChangeSet {
       const failing = yield* this.probes.failingIn(this.changed)
       const need = failing.find((each) => !this.givenUp.has(keyOfNeed(each)))
       if (!need) break
-      const attempt = yield* this.meet(this.changed, need, this.chosen.length < MAX_CHOSEN ? MAX_CHAIN : 0)
+      const attempt = this.chosen.length < MAX_CHOSEN ? yield* this.meet(this.changed, need) : NOT_TRIED
       if (attempt.isMet) this.chosen = [...this.chosen, ...attempt.chosen]
       else this.givenUp.set(keyOfNeed(need), attempt)
     }
@@ -122,9 +124,15 @@ export class ChangeSet {
       ...remediesFor(model, scenario, {}).flatMap(({ options }) => options),
       ...labReviewOf(changed).designsFor(changed),
     ]
+    const reading = (yield* this.probes.worstIn(scenario, need))?.readings[this.probes.requirementOf(need).id]
     for (const design of this.optionsOf(scenario, values).filter(isDesign)) {
       const system = design.apply(changed, 0)
-      const { chosen, isMet } = yield* this.meet(system, need, 1)
+      // Further settings are tried only with a design that helps on its own.
+      const helps =
+        reading &&
+        ((yield* this.probes.improves(design, need, reading)) || (yield* this.probes.meetsWithMargin(design, need)))
+      if (!helps) continue
+      const { chosen, isMet } = yield* this.meet(system, need)
       if (!isMet) continue
       const { required, failure } = this.rows[need.row]
       const others = required.filter(
@@ -136,54 +144,126 @@ export class ChangeSet {
     return undefined
   }
 
-  /** Adds up to `most` remedies to a system. */
-  private *meet(system: Scenario, need: Need, most: number): Experiment<Attempt> {
+  /** Adds remedies to a system: 1 if that is enough, and for a wait otherwise several. */
+  private *meet(system: Scenario, need: Need): Experiment<Attempt> {
     const requirement = this.probes.requirementOf(need)
     const { id } = requirement
     const scenario = failureScenarioOf(system, this.rows[need.row].failure)
     const worst = yield* this.probes.worstIn(scenario, need)
     const reading = worst?.readings[id]
     const nothing = { chosen: [], isMet: holds(requirement, reading), reading }
-    if (nothing.isMet || !worst || !reading || most === 0) return nothing
+    if (nothing.isMet || !worst || !reading) return nothing
 
-    const own = yield* Baseline.of(this.rows[need.row].cases.model, scenario, CASES, worst.where)
+    const cases = new Cases(this.rows[need.row].cases.model, scenario)
     const isEndless = endlessWaitIn(scenario, worst.readings) !== undefined
-    const candidates = yield* this.candidatesFor(own.cases, worst.where, id, isEndless)
-    const meets: Screen = (option) => this.probes.meetsWithMargin(option, need)
-    const improves: Screen = (option) => this.probes.improves(option, need, reading)
-    for (const screens of most > 1 && !isEndless ? [meets, improves] : [meets])
-      for (const { remedy, options } of yield* this.bestFirst(system, candidates, screens)) {
-        let worsens: readonly Worsened[] | undefined
-        const { probes } = this
-        function* confirms({ apply }: TriedChange): Experiment<boolean> {
-          worsens = yield* probes.worsenedBy(system, apply(system, 0), need, remedy)
-          return worsens !== undefined
-        }
-        const fixed = yield* firstFix(own, options, { ...remedy, screens, confirms })
-        if (!fixed || !worsens) continue
-        const rest = yield* this.meet(fixed.apply(system, 0), need, most - 1)
-        return { ...rest, chosen: [{ ...fixed, remedy, need, worsens }, ...rest.chosen] }
-      }
-    return nothing
+    const listed = this.candidatesFor(cases, id, isEndless, {})
+    const chosen = yield* this.meetWithOne(system, need, worst.where, listed)
+    if (chosen || isEndless) return chosen ? { chosen: [chosen], isMet: true, reading } : nothing
+
+    // The cause takes runs, and only adds the remedies that the lab has not foreseen.
+    const subject = yield* subjectOfCase(cases, worst.where, id)
+    const all = subject ? this.candidatesFor(cases, id, false, { [id]: yield* explain(cases, subject) }) : listed
+    const ofCause = all.length > listed.length ? yield* this.meetWithOne(system, need, worst.where, all) : undefined
+    if (ofCause) return { chosen: [ofCause], isMet: true, reading }
+    return requirement.measure.unit === 'ms' ? yield* this.meetWithSeveral(system, need, worst.where, all) : nothing
+  }
+
+  private *meetWithOne(
+    system: Scenario,
+    need: Need,
+    where: Case,
+    candidates: readonly Candidate[],
+  ): Experiment<Chosen | undefined> {
+    const screens: Screen = (option) => this.probes.meetsWithMargin(option, need)
+    for (const candidate of yield* this.bestFirst(system, candidates, screens, this.probes.requirementOf(need).id)) {
+      const chosen = yield* this.confirm(system, need, where, candidate, screens)
+      if (chosen) return chosen
+    }
+    return undefined
+  }
+
+  /**
+   * A wait can have several parts, and the timer of one can hide behind that of another. So all remedies are applied at
+   * once, which shows in 1 run whether the limit can be met. Then each is left out that is not needed.
+   */
+  private *meetWithSeveral(
+    system: Scenario,
+    need: Need,
+    where: Case,
+    candidates: readonly Candidate[],
+  ): Experiment<Attempt> {
+    const { failure } = this.rows[need.row]
+    const requirement = this.probes.requirementOf(need)
+    const applied = (remedies: readonly Remedy[]): Scenario =>
+      remedies.reduce(
+        (before, { options }) => this.optionsOf(before, options).at(-1)?.scenario ?? before,
+        failureScenarioOf(system, failure),
+      )
+    let kept = candidates.flatMap(({ remedy }) => (remedy.isLastResort || remedy.mayFail ? [] : remedy))
+    const reading = (yield* this.probes.worstIn(applied(kept), need))?.readings[requirement.id]
+    if (!holds(requirement, reading)) return { chosen: [], isMet: false, reading }
+    for (const remedy of kept.toReversed()) {
+      const others = kept.filter((each) => each !== remedy)
+      if (holds(requirement, (yield* this.probes.worstIn(applied(others), need))?.readings[requirement.id]))
+        kept = others
+    }
+    const chosen: Chosen[] = []
+    for (const remedy of kept) {
+      const before = applyAll(system, chosen)
+      const options = this.optionsOf(failureScenarioOf(before, failure), remedy.options).slice(-1)
+      const next = yield* this.confirm(before, need, where, { remedy, options })
+      if (!next) return { chosen: [], isMet: false, reading: undefined }
+      chosen.push(next)
+    }
+    return { chosen, isMet: true, reading }
+  }
+
+  /** The first option that does no harm in any row, with its costs. */
+  private *confirm(
+    system: Scenario,
+    need: Need,
+    where: Case,
+    { remedy, options }: Candidate,
+    screens?: Screen,
+  ): Experiment<Chosen | undefined> {
+    const { cases, failure } = this.rows[need.row]
+    const { probes } = this
+    const own = yield* Baseline.of(cases.model, failureScenarioOf(system, failure), CASES, where)
+    let worsens: readonly Worsened[] | undefined
+    function* confirms({ apply }: TriedChange): Experiment<boolean> {
+      worsens = yield* probes.worsenedBy(system, apply(system, 0), need, remedy)
+      return worsens !== undefined
+    }
+    const fixed = yield* firstFix(own, options, { ...remedy, ...(screens && { screens }), confirms })
+    return fixed && worsens && { ...fixed, remedy, need, worsens }
   }
 
   /** The remedies for a measure that only take settings. If writes never resume, a producer that waits longer only fails later. */
-  private *candidatesFor(cases: Cases, where: Case, id: string, isEndless: boolean): Experiment<Candidate[]> {
-    const { model, scenario } = cases
-    const subject = isEndless ? undefined : yield* subjectOfCase(cases, where, id)
-    return remediesFor(model, scenario, subject ? { [id]: yield* explain(cases, subject) } : {}).flatMap((remedy) => {
+  private candidatesFor(
+    { model, scenario }: Cases,
+    id: string,
+    isEndless: boolean,
+    causes: VariantAnswer['explanations'],
+  ): Candidate[] {
+    return remediesFor(model, scenario, causes).flatMap((remedy) => {
+      if (![remedy.avoids, remedy.reduces].flat().includes(id)) return []
       const isFutile = ({ settings: [step] }: TriedChange): boolean =>
         isEndless && !remedy.mayFail && ownerOf(scenario, step.id) === 'producer'
       const options = this.optionsOf(scenario, remedy.options).filter((each) => !isDesign(each) && !isFutile(each))
-      return [remedy.avoids, remedy.reduces].flat().includes(id) && options.length > 0 ? { remedy, options } : []
+      return options.length > 0 ? { remedy, options } : []
     })
   }
 
   /**
-   * The candidates with an option that passes, from that option on. First is the one that leaves the fewest needs open,
+   * The candidates with an option that passes, from that option on. First is the one that leaves the fewest needs of the measure `id` open,
    * and then the one with the fewest settings. The lab's order decides the rest.
    */
-  private *bestFirst(system: Scenario, candidates: readonly Candidate[], screens: Screen): Experiment<Candidate[]> {
+  private *bestFirst(
+    system: Scenario,
+    candidates: readonly Candidate[],
+    screens: Screen,
+    id: string,
+  ): Experiment<Candidate[]> {
     function* screened({ remedy, options }: Candidate): Experiment<Candidate[]> {
       // If the largest change does not help, the others are not tried.
       if (options.length > 2 && !remedy.mayFail && !(yield* screens(options[options.length - 1]))) return []
@@ -193,7 +273,9 @@ export class ChangeSet {
     }
     const passing = (yield* together(candidates.map(screened))).flat()
     if (passing.length < 2) return passing
-    const open = (yield* this.probes.failingIn(system)).filter((need) => !this.givenUp.has(keyOfNeed(need)))
+    const open = (yield* this.probes.failingIn(system)).filter(
+      (need) => !this.givenUp.has(keyOfNeed(need)) && this.probes.requirementOf(need).id === id,
+    )
     const met = yield* together(
       passing.map(({ options: [option] }) =>
         together(
@@ -213,6 +295,10 @@ export class ChangeSet {
 
   private optionsOf(scenario: Scenario, all: readonly RemedyValues[]): TriedChange[] {
     const inputs = variableInputsOf(scenario)
-    return all.flatMap((values) => optionOf(scenario, this.rows[0].cases.model, inputs, values) ?? [])
+    const [{ model }, { withCompanions }] = [this.rows[0].cases, labReviewOf(scenario)]
+    return all.flatMap((values) => {
+      const alone = optionOf(scenario, model, inputs, values)
+      return alone ? (optionOf(scenario, model, inputs, withCompanions(values)) ?? alone) : []
+    })
   }
 }

@@ -1,6 +1,7 @@
 // Puts the set of changes, and what it does not meet, into the form of advice.
 
 import { groupBy } from '../../base/core/groupBy.ts'
+import { formatResultDuration } from '../../base/core/text/duration.ts'
 import { formatList } from '../../base/core/text/grammar.ts'
 import { type Experiment, together } from '../../base/runs/trial.ts'
 import { labOf } from '../../base/scenario/labs.ts'
@@ -9,14 +10,13 @@ import { changeOf, type TriedChange } from '../causes/advice.ts'
 import { describeMove } from '../causes/effects.ts'
 import type { Advice, Cost } from '../results/analysis.ts'
 import type { Step } from '../results/applied.ts'
-import { formatMeasured } from '../results/measures.ts'
-import { describeReading } from '../sweep/runs.ts'
+import { MARGIN } from '../results/remedy.ts'
 import { formatRequirement } from '../trials/requirement.ts'
 import { applyAll, type ChangeSet } from './changeSet.ts'
 import { isClearlyWorse, type Worsened } from './probes.ts'
 import type { RowTest } from './rowTest.ts'
 import type { Unmet } from './types.ts'
-import { conditionOf } from './words.ts'
+import { conditionOf, describeRequirement } from './words.ts'
 
 /** `before` and `after` are the tests of all rows without and with the changes. `system` has 1 variant. */
 export function adviceOfSet(
@@ -40,6 +40,11 @@ export function adviceOfSet(
       settings.reduce((each, { input, to }) => input.set(each, [variant], to), scenario)
     const change = changeOf({ scenario: changed, settings, apply, costs })
     const otherCosts = costsAmong(worsens, before, after)
+    // A large system has too few cases with that fault to be sure to show the cost.
+    const { exposes } = remedy
+    const isShown = [...otherCosts, ...change.costs].some(({ measures }) => measures.includes(exposes?.measure ?? ''))
+    const risk =
+      exposes && !isShown && !remedy.mayFail ? [{ text: `It can do harm ${exposes.label}.`, measures: [] }] : []
     const requirement = set.probes.requirementOf(need)
     const { id } = requirement
     const [was, is] = [before, after].map((tests) => tests[need.row].worst.get(id)?.reading)
@@ -59,7 +64,11 @@ export function adviceOfSet(
       ...(after[need.row].statusAt(need.requirement) === 'holds' && {
         verified: 'Tested in each row, together with any other change.',
       }),
-      costs: [...otherCosts, ...change.costs.filter(({ measures }) => !isMeasured(measures, otherCosts))],
+      costs: [
+        ...otherCosts,
+        ...risk,
+        ...change.costs.filter(({ measures }) => !isMeasured(measures, otherCosts) && String(measures) !== 'unread'),
+      ],
     }
   })
 }
@@ -88,7 +97,7 @@ export function* unmetOf(set: ChangeSet, after: readonly RowTest[]): Experiment<
   )
   const designs = yield* together(needs.map((need) => set.redesign(need)))
   return needs.map((need, n) => {
-    const { failure, scenario, tallies } = after[need.row]
+    const { failure, tallies } = after[need.row]
     const requirement = set.probes.requirementOf(need)
     const [text, found, attempt] = [formatRequirement(requirement), designs[n], set.attemptAt(need)]
     const { reading } = tallies[need.requirement].worst
@@ -100,15 +109,19 @@ export function* unmetOf(set: ChangeSet, after: readonly RowTest[]): Experiment<
     })
     const stepsOf = (parts: readonly TriedChange[]): string =>
       formatList(changeOf(optionOfAll(parts)).applied.map(({ heading }) => describeApplied(heading)))
+    const best = attempt?.reading?.value ?? Infinity
     const closest =
-      attempt?.reading &&
-      attempt.chosen.length > 0 &&
-      `The closest is ${formatMeasured(requirement.measure, attempt.reading.value)}, with ${stepsOf(attempt.chosen)}.`
+      reading &&
+      requirement.measure.unit === 'ms' &&
+      MARGIN * best < reading.value &&
+      `All of them together reach ${formatResultDuration(best)}.`
     const parts = found ? [found.design, ...found.more] : []
     const sentences = [
-      `No tested setting meets ${text} ${conditionOf(failure)}${reading ? `: ${describeReading({ scenario }, requirement.id, reading)}` : ''}.`,
-      found ? `A change of the design does: ${stepsOf(parts)}.` : closest,
-      !found && 'No tested change of the design meets it either.',
+      `No safe setting that was tried ensures that ${describeRequirement(requirement)}.`,
+      closest,
+      found
+        ? `A change of the design does: ${stepsOf(parts)}.`
+        : 'More zones, replicas or consumers do not meet it either.',
     ]
     const result = `Meets ${text} ${conditionOf(failure)}`
     return {

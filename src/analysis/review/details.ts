@@ -69,16 +69,21 @@ export function* addDetails(test: RowTest): Experiment<void> {
   const { scenario, trace } = subject
   const remarks = cases.model.remarks?.({ scenario, traces: [trace] }, [{ index: 0, name: '' }]) ?? []
   const others = [...test.worst].flatMap(([id, { reading }]) =>
-    reading.severity === 'failure' && test.statusFor(id) === undefined ? describeUnrequired(scenario, id, reading) : [],
+    reading.severity === 'failure' && reading.noun && test.statusFor(id) === undefined
+      ? describeUnrequired(scenario, id, reading)
+      : [],
   )
-  test.details = { caveats: [...others, ...remarks.map(toPlainText)], timeline: timelineOf(cases.model, subject) }
+  test.details = {
+    caveats: [...others, ...labReviewOf(scenario).caveatsAbout(scenario), ...remarks.map(toPlainText)],
+    timeline: timelineOf(cases.model, subject),
+  }
   if (!isFinal) return
   if (test.statusFor() !== 'fails' && worst.reading.value < NOTICED_MS) return
   const known = [...test.worst.values()].map(({ readings }) => readings)
   const { cause, deciders, sentence } = yield* explain(cases, subject)
   const decider = cause.kind === 'none' ? undefined : deciders.at(0)
   const why = test.statusFor() === 'fails' ? toPlainText(sentence) : undefined
-  const [nearMiss] = test.statusFor() === 'holds' ? yield* nearMissesOf(cases, worst.where, known) : []
+  const [nearMiss] = test.statusFor() === 'holds' && !test.isClear ? yield* nearMissesOf(cases, worst.where, known) : []
   test.details = { ...test.details, nearMiss, why, decidedBy: decider && nameDecider(decider) }
 }
 

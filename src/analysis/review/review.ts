@@ -1,5 +1,6 @@
 // Runs a review in stages, so that each row has a value early and the slow parts come last.
 
+import { isEqual } from '../../base/core/isEqual.ts'
 import { capitalize, lowerFirst } from '../../base/core/text/grammar.ts'
 import type { RichText } from '../../base/core/text/richText.ts'
 import { type Experiment, type TrialResult, together } from '../../base/runs/trial.ts'
@@ -31,6 +32,7 @@ const CHUNK = 32
 /** Each has the share of the work at which it starts, and the runs per row that it usually takes. */
 const stages = {
   first: { activity: 'Running each failure', from: 0, runs: 4 },
+  timelines: { activity: 'Running each failure', from: 0.08, runs: 1 },
   search: { activity: 'Looking for changes', from: 0.1, runs: 10 },
   test: { activity: 'Testing many fault times', from: 0.25, runs: 50 },
   causes: { activity: 'Testing the causes', from: 0.75, runs: 20 },
@@ -69,7 +71,10 @@ class VariantWork {
     const { set } = this
     for (let round = 1; ; round++) {
       const isInVain = (): boolean => round < MAX_ROUNDS && set.hasNewFailure(this.after)
-      yield* unless(isInVain, together(this.after.map((test, row) => test.finish(set.probes.cases[row]))))
+      yield* unless(
+        isInVain,
+        together(this.after.map((test, row) => test.finish(set.probes.cases[row], { isFixed: this.isFixed(row) }))),
+      )
       const isDone = !isInVain()
       set.probes.learnFrom(this.after)
       if (isDone) break
@@ -92,6 +97,10 @@ class VariantWork {
     for (const tests of new Set([this.before, this.after])) yield* together(tests.map(addDetails))
   }
 
+  private isFixed(row: number): boolean {
+    return this.before[row].statusFor() === 'fails' || this.set.chosen.some(({ need }) => need.row === row)
+  }
+
   private *searchAgain(): Experiment<void> {
     const { set } = this
     yield* set.search()
@@ -104,6 +113,7 @@ class VariantWork {
   /** A full test that was stopped cannot continue, so each round has new tests. They cost little, since runs are kept. */
   private *begun(system: Scenario): Experiment<RowTest[]> {
     const tests = rowTestsOf(this.question, system, this.question.failures[this.index])
+    if (isEqual(system, this.system)) for (const [row, test] of tests.entries()) test.details = this.before[row].details
     yield* begin(tests)
     return tests
   }
@@ -142,11 +152,10 @@ function* unless(isInVain: () => boolean, experiment: Experiment<unknown>): Expe
   for (let step = experiment.next([]); !step.done && !isInVain(); ) step = experiment.next(yield step.value)
 }
 
-/** The first stages of `verify`, and a timeline for each row. */
+/** The first stages of `verify`. */
 function* begin(tests: readonly RowTest[]): Experiment<void> {
   yield* runJobs(tests.flatMap((test) => test.first()))
   yield* runJobs(tests.flatMap((test) => test.sample(...SAMPLE)))
-  yield* together(tests.map(addDetails))
 }
 
 /** The value that a change of the design has to replace: `the design (zones: 2)`. */
@@ -236,6 +245,7 @@ export function* reviewOf(question: ReviewQuestion, onProgress?: (review: Review
   }
 
   yield* inStage('first', begin(rows))
+  yield* inStage('timelines', together(rows.map(addDetails)))
   yield* inStage('search', together(accepted.map((work) => work.search())))
   yield* inStage('test', together(accepted.map((work) => work.test())))
   yield* inStage('causes', together(accepted.map((work) => work.explain())))

@@ -1,4 +1,5 @@
-// Tests one row of a review. It runs the cases of `verify` in the same order, so the two agree.
+// Tests one row of a review. A row that is close to a limit, or that a change fixes, gets the cases of `verify` in the
+// same order, so the two agree. That takes 20 to 80 runs. A row that fails, or that has room to spare, gets `FEW_CASES`.
 
 import type { Reading, Readings } from '../../base/core/measure.ts'
 import type { Experiment, TrialResult } from '../../base/runs/trial.ts'
@@ -9,7 +10,7 @@ import type { LabModel } from '../results/labModel.ts'
 import { rankOf } from '../results/measures.ts'
 import { MARGIN } from '../results/remedy.ts'
 import { describeIdleFault, type Status, statusOf } from '../results/untested.ts'
-import { allReasonsUntested, describeFailure } from '../sweep/runs.ts'
+import { allReasonsUntested } from '../sweep/runs.ts'
 import { type Case, Cases } from '../trials/cases.ts'
 import { CaseCheck, type Job, runJobs } from '../trials/check.ts'
 import { endingOf } from '../trials/compare.ts'
@@ -18,6 +19,9 @@ import { statusOfTally } from '../trials/tally.ts'
 import { isAbout, type ReviewQuestion } from './question.ts'
 import { labReviewOf } from './rows.ts'
 import type { Failure, Row } from './types.ts'
+import { describeMiss } from './words.ts'
+
+const FEW_CASES = 8
 
 /** The run with the largest value of a measure. */
 export type WorstRun = {
@@ -53,6 +57,8 @@ export class RowTest extends CaseCheck {
     system: Scenario,
     readonly failure: Failure,
     readonly required: readonly Requirement[],
+    /** Sentences about why no run can show that the row holds. */
+    readonly doubts: readonly string[],
   ) {
     super(new Cases(model, failureScenarioOf(system, failure)), required)
   }
@@ -77,11 +83,26 @@ export class RowTest extends CaseCheck {
     const all =
       this.runs > 0 ? this.required.flatMap((each, n) => (each.id === (id ?? each.id) ? this.statusAt(n) : [])) : []
     if (all.length === 0) return id === undefined && this.runs > 0 ? 'holds' : undefined
-    return statusOf({ fails: all.includes('fails'), isTested: !all.includes('not tested') })
+    return statusOf({
+      fails: all.includes('fails'),
+      isTested: !all.includes('not tested') && (id !== undefined || this.doubts.length === 0),
+    })
+  }
+
+  private get worstReadings(): Readings {
+    return Object.fromEntries([...this.worst].map(([id, { reading }]) => [id, reading]))
   }
 
   get endlessWait(): string | undefined {
-    return endlessWaitIn(this.scenario, Object.fromEntries([...this.worst].map(([id, { reading }]) => [id, reading])))
+    return endlessWaitIn(this.scenario, this.worstReadings)
+  }
+
+  /** Whether each requirement fails already, or is far from failing. */
+  get isClear(): boolean {
+    const { scenario, worstReadings } = this
+    return this.required.every(
+      (each, n) => this.statusAt(n) !== 'holds' || labReviewOf(scenario).hasRoom(scenario, each, worstReadings),
+    )
   }
 
   /** The id of the measure that the row is about: a wait without an end, the most serious failure, or the longest wait. */
@@ -105,12 +126,15 @@ export class RowTest extends CaseCheck {
     return this.isFinishing && !this.isFinal
   }
 
-  /** The last stage. A row needs no more runs if all its requirements fail in each, or if it fails and never recovers. */
-  *finish(hints: readonly Case[] = []): Experiment<void> {
+  /** The last stage. A row that fails and never recovers needs no more runs. */
+  *finish(hints: readonly Case[], { isFixed = false } = {}): Experiment<void> {
     if (this.isFinal) return
     this.isFinishing = true
-    const isDecided = this.endlessWait !== undefined && this.statusFor() === 'fails'
-    if (!isDecided && this.required.some((_, n) => this.tallyOf(n).failed < this.runs)) yield* this.testFully([])
+    if (this.endlessWait === undefined || this.statusFor() !== 'fails') {
+      const needsAll = (): boolean => this.statusFor() !== 'fails' && (isFixed || !this.isClear)
+      if (!needsAll()) yield* runJobs(this.sample(FEW_CASES, Infinity))
+      if (needsAll()) yield* this.testFully([])
+    }
     yield* runJobs(this.repeat(hints))
     this.isFinal = true
   }
@@ -118,13 +142,14 @@ export class RowTest extends CaseCheck {
 
 /** A row that no requirement is about is run all the same, for its values. */
 export function rowTestsOf(
-  { model, requirements }: ReviewQuestion,
+  { model, requirements, system: whole }: ReviewQuestion,
   system: Scenario,
   failures: readonly Failure[],
 ): RowTest[] {
   return failures.map((failure) => {
     const own = requirements.filter((each) => isAbout(each, failure)).map((each) => ({ ...each, faults: undefined }))
-    return new RowTest(model, system, failure, own.length > 0 ? own : [anyValueOf(system)])
+    const doubts = labReviewOf(system).doubtsAbout(failureScenarioOf(system, failure), whole.unsimulated ?? [])
+    return new RowTest(model, system, failure, own.length > 0 ? own : [anyValueOf(system)], doubts)
   })
 }
 
@@ -154,7 +179,7 @@ export function rowOf(test: RowTest, system: Scenario): Row {
     idleFaults: (test.idleFaults ?? []).map((each) => describeIdleFault(test.scenario, each)),
   }
   const failing = finding.tallies.flatMap((tally, n) =>
-    test.statusAt(n) === 'fails' ? describeFailure(question, n, tally) : [],
+    test.statusAt(n) === 'fails' ? describeMiss(required[n], tally) : [],
   )
   const outcomes = [...test.worst].map(([id, { reading, isOpen }]) => [
     id,
@@ -163,7 +188,7 @@ export function rowOf(test: RowTest, system: Scenario): Row {
   return {
     ...{ failure, runs, status: test.statusFor(), isFinal: test.isFinal, scenario: scenarioOf(main) },
     outcomes: Object.fromEntries(outcomes),
-    problems: [...failing, ...(why ? [why] : []), ...allReasonsUntested(question, finding)],
+    problems: [...failing, ...(why ? [why] : []), ...allReasonsUntested(question, finding), ...test.doubts],
     ...details,
   }
 }

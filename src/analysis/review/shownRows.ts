@@ -1,6 +1,9 @@
 // What the page and the documents both derive from rows.
 
 import { labOf } from '../../base/scenario/labs.ts'
+import { median } from '../causes/gain.ts'
+import { NOTICED_MS } from '../trials/fix.ts'
+import { isClearlyWorse } from './probes.ts'
 import type { Review, Row, RowTimeline } from './types.ts'
 import { cellOf } from './words.ts'
 
@@ -13,16 +16,32 @@ export function drawnTimelineOf({ timeline, outcomes }: Row): RowTimeline | unde
   return timeline && bars && { ...timeline, bars }
 }
 
-/** For the rows of one failure in each variant: the values that fail, or in which the variants differ. */
+/**
+ * For the rows of one failure in each variant: the values that fail, that are long waits, or in which the variants
+ * clearly differ. One that is clearly worse than in the first variant says so.
+ */
 export function comparedValuesOf(review: Review, rows: readonly (Row | undefined)[]): string[] {
   const { measures } = labOf(review.system)
-  const shown = review.columns.filter((id) => {
-    const cells = rows.flatMap((row) => (row?.runs ? cellOf(review, row, id) : []))
-    return cells.some(({ text, tone }) => tone === 'failed' || text !== cells[0].text)
-  })
-  return rows.map((row) =>
-    shown
-      .flatMap((id) => (row?.outcomes[id] ? `${measures[id].column}: ${cellOf(review, row, id).text}` : []))
-      .join(', '),
-  )
+  const isWorse = (id: string, a: Row | undefined, b: Row | undefined): boolean => {
+    const [was, is] = [a, b].map((row) => row?.outcomes[id]?.reading)
+    return was !== undefined && is !== undefined && isClearlyWorse(measures[id], was, is)
+  }
+  const matters = (id: string, row: Row | undefined): boolean =>
+    row?.outcomes[id]?.status === 'fails' ||
+    (measures[id].unit === 'ms' && (row?.outcomes[id]?.reading.value ?? 0) >= NOTICED_MS) ||
+    rows.some((other) => isWorse(id, other, row))
+  const shown = review.columns.filter((id) => rows.some((row) => matters(id, row)))
+  const valueIn = (row: Row, id: string): string =>
+    `${measures[id].column}: ${cellOf(review, row, id).text}${isWorse(id, rows[0], row) ? ' (worse)' : ''}`
+  return rows.map((row) => shown.flatMap((id) => (row?.outcomes[id] ? valueIn(row, id) : [])).join(', '))
 }
+
+/** In ms. All timelines have this scale. One that is far longer than the others is cut, or it would hide them. */
+export function spanOfTimelines(timelines: readonly RowTimeline[]): number {
+  const spans = timelines.map(({ from, to }) => to - from)
+  return Math.max(1, ...spans.filter((span) => span <= 4 * median(spans)))
+}
+
+/** From 0 to 100. A wait that has not ended with its run fills the rest of its bar. */
+export const percentOf = (at: number, { from, to }: RowTimeline, span: number): number =>
+  at >= to ? 100 : Math.min(100, (100 * Math.max(0, at - from)) / span)

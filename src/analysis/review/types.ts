@@ -1,6 +1,6 @@
 // A review runs one system through all its failures, and finds one set of changes. Times are in ms.
 
-import type { Reading } from '../../base/core/measure.ts'
+import type { Reading, Readings } from '../../base/core/measure.ts'
 import type { RichText } from '../../base/core/text/richText.ts'
 import type { Fault } from '../../base/scenario/faults.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
@@ -135,6 +135,13 @@ export type LabReview = {
   leftOutOf(system: Scenario): string[]
   /** Changes of the design that the lab's remedies lack. They are tried if no setting meets a requirement. */
   designsFor(system: Scenario): RemedyValues[]
+  /** A remedy with the settings that keep it from doing harm in other failures. They are left out if Kafka rejects them. */
+  withCompanions(values: RemedyValues): RemedyValues
+  /** Sentences about the scenario of a row. With a doubt, the row is not tested: a setting that is not simulated decides it. */
+  doubtsAbout(scenario: Scenario, unsimulated: readonly string[]): string[]
+  caveatsAbout(scenario: Scenario): string[]
+  /** Whether the worst readings of a few runs are so far from a requirement that no other timing can miss it. */
+  hasRoom(scenario: Scenario, requirement: Requirement, worst: Readings): boolean
 }
 
 declare module '../../base/scenario/labs.ts' {

@@ -2,7 +2,7 @@
 
 import { groupBy } from '../../base/core/groupBy.ts'
 import { formatResultDuration } from '../../base/core/text/duration.ts'
-import { formatCount, formatList, lowerFirst } from '../../base/core/text/grammar.ts'
+import { capitalize, formatCount, formatList, lowerFirst } from '../../base/core/text/grammar.ts'
 import { formatNumber } from '../../base/core/text/number.ts'
 import { joinRichText, type RichText, strong } from '../../base/core/text/richText.ts'
 import { labOf } from '../../base/scenario/labs.ts'
@@ -10,7 +10,8 @@ import type { Scenario } from '../../base/scenario/scenario.ts'
 import { appliedOf } from '../results/applied.ts'
 import { MARGIN } from '../results/remedy.ts'
 import { type Status, statusOf } from '../results/untested.ts'
-import { formatAmount, formatScope } from '../trials/requirement.ts'
+import { formatAmount, formatScope, type Requirement } from '../trials/requirement.ts'
+import type { Tally } from '../trials/tally.ts'
 import { isAbout } from './question.ts'
 import { labReviewOf } from './rows.ts'
 import type { Changes, Failure, Review, Row, VariantReview } from './types.ts'
@@ -101,17 +102,36 @@ export function headlineOf({ system, variants }: Review): RichText {
   )
 }
 
-/** `Required: lost = 0 and failed = 0.` */
+/** `no records fail`, `writes stop for at most 30 s`. */
+export function describeRequirement({ measure, operator, limit, faults }: Requirement): string {
+  const scope = faults ? ` with ${formatScope(faults)}` : ''
+  const name = measure.column.replace(/^[A-Z](?=[a-z])/, (first) => first.toLowerCase())
+  if (limit === 0 && !operator.startsWith('>') && measure.harm)
+    return `${measure.harm.replace(/^(a )?/, 'no ')}${scope}`
+  const words = { '=': 'exactly', '<=': 'at most', '<': 'less than', '>=': 'at least', '>': 'more than' }[operator]
+  return `${name}${measure.unit === 'ms' && /stop$|blocks$/.test(name) ? ' for' : ':'} ${words} ${formatAmount(measure, limit)}${scope}`
+}
+
+/** `The producer fails to send 18,000 records in the worst run, and 2 of 3 runs miss the requirement.` */
+export function describeMiss({ measure }: Requirement, { worst: { reading }, failed, untested, runs }: Tally): string {
+  const missed = failed - untested
+  const share =
+    missed === runs ? '' : `, and ${formatNumber(missed)} of ${formatNumber(runs)} runs miss the requirement`
+  if (!reading) return `${measure.column} has no value.`
+  const { value, atLeast, noun = '', subject, predicate } = reading
+  const amount = measure.unit === 'ms' ? formatResultDuration(value) : formatCount(value, noun).trim()
+  return `${capitalize(subject)} ${predicate.replace('#', atLeast ? `at least ${amount}` : amount)} in the worst run${share}.`
+}
+
+/** What a comparison of releases does not show. Undefined if the variants have the same release. */
+export const describeUpgrade = ({ system: { variants } }: Review): string | undefined =>
+  variants.some(({ kafka }) => kafka !== variants[0].kafka)
+    ? 'Each release is that of the brokers and of the clients, with their defaults. The steps of an upgrade are not simulated, such as a migration from ZooKeeper to KRaft before 4.0.'
+    : undefined
+
+/** `Required: no records are lost and no records fail.` */
 export function describeRequirements({ requirements, system }: Review): string {
-  const texts = requirements.map((requirement) => {
-    const { measure, operator, limit, faults } = requirement
-    const scope = faults ? ` with ${formatScope(faults)}` : ''
-    const name = measure.column.replace(/^[A-Z](?=[a-z])/, (first) => first.toLowerCase())
-    if (limit === 0 && !operator.startsWith('>') && measure.harm)
-      return `${measure.harm.replace(/^(a )?/, 'no ')}${scope}`
-    const words = { '=': 'exactly', '<=': 'at most', '<': 'less than', '>=': 'at least', '>': 'more than' }[operator]
-    return `${name}${measure.unit === 'ms' && /stop$|blocks$/.test(name) ? ' for' : ':'} ${words} ${formatAmount(measure, limit)}${scope}`
-  })
+  const texts = requirements.map(describeRequirement)
   const limitsWait = requirements.some(({ id }) => labReviewOf(system).waits.includes(id))
   return `Required: ${formatList(texts)}.${limitsWait ? '' : ' A wait of any length passes.'}`
 }
@@ -147,7 +167,7 @@ export function cellOf({ system, requirements }: Review, { outcomes, nearMiss, f
 }
 
 export const describeTests = ({ runs }: Review): string[] => [
-  `${formatCount(runs, 'run')}. Each row that holds has passed the test of "timeout-lab verify", with several seeds and many fault times.`,
+  `${formatCount(runs, 'run')}. Each row that holds was run with several seeds and fault times. One that is near a limit, or that the changes fix, has passed the full test of "timeout-lab verify".`,
   'A value is the worst of those runs. This is a sample of a simulation, not a proof.',
 ]
 

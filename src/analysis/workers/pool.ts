@@ -78,8 +78,9 @@ export class Pool {
     return { result, setPaused: (isPaused) => worker.post({ kind: isPaused ? 'pause' : 'resume', id }) }
   }
 
-  /** Spreads trials over the workers. The results are in the order of the trials. */
-  async runTrials(trials: readonly Trial[], signal?: AbortSignal): Promise<TrialResult[]> {
+  /** Spreads trials over the workers. The results are in the order of the trials. Long work gets all workers. */
+  async runTrials(trials: readonly Trial[], signal?: AbortSignal, { isLong = false } = {}): Promise<TrialResult[]> {
+    this.hasLargeTrials ||= isLong
     // Neighbors cost about the same, so the workers take them in turns.
     const count = Math.min(trials.length, this.workers)
     const parts = arrayOf(count, (part) => trials.filter((_, n) => n % count === part))

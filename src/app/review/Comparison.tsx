@@ -1,6 +1,6 @@
 import { comparedValuesOf } from '../../analysis/review/shownRows.ts'
 import type { Review, VariantReview } from '../../analysis/review/types.ts'
-import { comparisonOf } from '../../analysis/review/words.ts'
+import { comparisonOf, describeUpgrade } from '../../analysis/review/words.ts'
 import { withNonBreakingSpaces } from '../controls/RichTextView.tsx'
 import { goToFirst } from '../state/panels.ts'
 import { setAppState } from '../state/state.ts'
@@ -10,6 +10,7 @@ type Props = { readonly review: Review; readonly shown: VariantReview }
 
 /** Each failure with its result in each variant. The name of a variant opens its table and its changes. */
 export function Comparison({ review, shown }: Props) {
+  const upgrade = describeUpgrade(review)
   const show = (reviewed: number): void => {
     setAppState({ reviewed })
     goToFirst('.review-rows', 'nearest')
@@ -56,6 +57,7 @@ export function Comparison({ review, shown }: Props) {
           })}
         </tbody>
       </table>
+      {upgrade && <p className="quiet">{upgrade}</p>}
     </section>
   )
 }

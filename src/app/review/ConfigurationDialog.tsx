@@ -15,7 +15,7 @@ import { readTextFile, type TextFile } from '../state/readTextFile.ts'
 import { appState } from '../state/state.ts'
 import '../styles/forms.css'
 
-type Props = { readonly dropped: readonly File[] | undefined; onClose(): void }
+type Props = { readonly dropped: readonly File[] | undefined; onClose(): void; onNext(): void }
 
 /** What became of some files. */
 type Outcome = Pick<Configured, 'applied'> & FileRemarks
@@ -37,7 +37,7 @@ async function applyFiles(files: readonly (TextFile | File)[]): Promise<Outcome>
 }
 
 /** Takes configurations as text or as files. The text may hold secrets, so it is kept only until it is applied. */
-export function ConfigurationDialog({ dropped, onClose }: Props) {
+export function ConfigurationDialog({ dropped, onClose, onNext }: Props) {
   const [text, setText] = useState('')
   const [outcomes, setOutcomes] = useState<readonly Outcome[]>([])
   const apply = async (files: readonly (TextFile | File)[]): Promise<Outcome> => {
@@ -61,6 +61,11 @@ export function ConfigurationDialog({ dropped, onClose }: Props) {
       {hasText && (
         <button type="button" onClick={close}>
           Cancel
+        </button>
+      )}
+      {!hasText && outcomes.length > 0 && (
+        <button type="button" onClick={onNext}>
+          Next: sizes and limits
         </button>
       )}
       <button type="button" className="primary" onClick={hasText ? applyText : close}>

@@ -1,5 +1,5 @@
 import { useState } from 'react'
-import { drawnTimelineOf } from '../../analysis/review/shownRows.ts'
+import { drawnTimelineOf, percentOf, spanOfTimelines } from '../../analysis/review/shownRows.ts'
 import type { Review, Row, RowTimeline, VariantReview } from '../../analysis/review/types.ts'
 import { cellOf, verdictOf } from '../../analysis/review/words.ts'
 import { formatResultDuration } from '../../base/core/text/duration.ts'
@@ -24,7 +24,7 @@ export function FailureTable({ review, variant, rows, onEditFault }: Props) {
   const [opened, setOpened] = useState<string>()
   // The tables before and after the changes have the same scale.
   const timelines = [...variant.rows, ...(variant.changes?.rows ?? [])].flatMap(({ timeline }) => timeline ?? [])
-  const span = Math.max(1, ...timelines.map(({ from, to }) => to - from))
+  const span = spanOfTimelines(timelines)
   const common = commonCaveatsOf(variant)
   const waits = timelines[0]?.bars.map(({ id }) => measures[id].column) ?? ['Timeline']
   return (
@@ -128,13 +128,19 @@ export function Verdict({ row }: { readonly row: Row }) {
   return <span className={`review-verdict tone-${tone}`}>{verdictOf(row)}</span>
 }
 
-/** A wait that has not ended with its run fills the rest of its bar. The cells beside it have the numbers. */
-function Waits({ timeline: { from, to, bars }, span }: { readonly timeline: RowTimeline; readonly span: number }) {
-  const percentOf = (at: number): number => (at >= to ? 100 : (100 * Math.max(0, at - from)) / span)
+/** The cells beside it have the numbers. */
+function Waits({ timeline, span }: { readonly timeline: RowTimeline; readonly span: number }) {
+  const { bars } = timeline
   return bars.map(({ id, waits }) => (
     <div key={id} className="review-bar">
       {waits.map((wait, n) => (
-        <i key={n} style={{ left: `${percentOf(wait.from)}%`, right: `${100 - percentOf(wait.to)}%` }} />
+        <i
+          key={n}
+          style={{
+            left: `${percentOf(wait.from, timeline, span)}%`,
+            right: `${100 - percentOf(wait.to, timeline, span)}%`,
+          }}
+        />
       ))}
     </div>
   ))

@@ -81,7 +81,16 @@ export function ReviewScreen() {
           <Results review={review} />
           {form === 'requirements' && <RequirementsDialog usual={labReview.usualRequirements} onClose={close} />}
           {form === 'system' && <SystemDialog inputs={labReview.mainInputs} onClose={close} />}
-          {form === 'configuration' && <ConfigurationDialog dropped={dropped} onClose={close} />}
+          {form === 'configuration' && (
+            <ConfigurationDialog
+              dropped={dropped}
+              onClose={close}
+              onNext={() => {
+                setDropped(undefined)
+                setForm('system')
+              }}
+            />
+          )}
         </>
       )}
     </>

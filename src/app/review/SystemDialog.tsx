@@ -1,12 +1,13 @@
 import { useRef } from 'react'
 import { variantName } from '../../analysis/results/variantNames.ts'
+import { waitLimitsOf } from '../../analysis/review/waitLimits.ts'
 import { copyVariant, removeVariant, setSetting } from '../../base/scenario/edit/edit.ts'
 import { componentOf } from '../../base/scenario/labs.ts'
 import { limits } from '../../base/scenario/limits.ts'
 import { FieldError } from '../controls/FieldError.tsx'
 import { useFocusAfterRemoval } from '../controls/focus.ts'
 import { Icon } from '../controls/Icon.tsx'
-import { ControlGroup } from '../controls/InputControl.tsx'
+import { ControlGroup, InputControl } from '../controls/InputControl.tsx'
 import { DottedName } from '../controls/RichTextView.tsx'
 import { Row } from '../controls/Row.tsx'
 import { FormDialog } from '../scenario/form/FormDialog.tsx'
@@ -42,6 +43,7 @@ export function SystemDialog({ inputs, onClose }: Props) {
           </div>
         </div>
         <div>
+          <WaitLimits />
           {variants.map((variant, index) => (
             <VariantPart key={index} {...{ variant, index }} isOnly={variants.length === 1} />
           ))}
@@ -67,6 +69,20 @@ export function SystemDialog({ inputs, onClose }: Props) {
         </div>
       </div>
     </FormDialog>
+  )
+}
+
+function WaitLimits() {
+  const system = useAppState((state) => state.draft.scenario)
+  return (
+    <section className="part">
+      <h3>Requirements</h3>
+      <ControlGroup>
+        {waitLimitsOf(system).map((input) => (
+          <InputControl key={input.id} input={input} />
+        ))}
+      </ControlGroup>
+    </section>
   )
 }
 

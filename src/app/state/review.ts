@@ -81,7 +81,7 @@ async function review(system: Scenario, signal: AbortSignal): Promise<void> {
     const latest = work.step.done ? work.step.value : work.review
     useReview.setState({ review: latest && { ...latest, system }, problems: [] })
     if (work.step.done) return
-    const results = await pool.runTrials(work.step.value, signal)
+    const results = await pool.runTrials(work.step.value, signal, { isLong: true })
     // The same work may have been continued for a later edit.
     signal.throwIfAborted()
     work.step = work.experiment.next(results)

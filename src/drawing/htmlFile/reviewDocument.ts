@@ -10,6 +10,7 @@ import {
 } from '../../analysis/review/formats/blocks.ts'
 import { outlineOf } from '../../analysis/review/formats/outline.ts'
 import { asReview } from '../../analysis/review/rows.ts'
+import { percentOf, spanOfTimelines } from '../../analysis/review/shownRows.ts'
 import type { Review, RowTimeline } from '../../analysis/review/types.ts'
 import { formatResultDuration } from '../../base/core/text/duration.ts'
 import { formatList, lowerFirst } from '../../base/core/text/grammar.ts'
@@ -82,7 +83,7 @@ const BAR = { height: 7, step: 10 }
 export function reviewDocumentOf(review: Review, options: DocumentOptions): string {
   const open = fragmentOf(asReview(review.system))
   const blocks = outlineOf(review, options)
-  const span = Math.max(1, ...blocks.flatMap(timelinesIn).map(({ from, to }) => to - from))
+  const span = spanOfTimelines(blocks.flatMap(timelinesIn))
   const parts = [
     `<style>${STYLE}</style>`,
     open ? `<nav>Timeout Lab ${element('a', { href: open }, 'Open the review')}</nav>` : '',
@@ -161,8 +162,9 @@ function writeTable(table: Table, { system }: Review, span: number): string {
 }
 
 /** All timelines have the same scale. A wait that has not ended with its run fills the rest. */
-function drawTimeline({ from, to, bars }: RowTimeline, span: number): string {
-  const xOf = (at: number): number => (at >= to ? 100 : (100 * Math.max(0, at - from)) / span)
+function drawTimeline(timeline: RowTimeline, span: number): string {
+  const { bars } = timeline
+  const xOf = (at: number): number => percentOf(at, timeline, span)
   const shapes = bars.flatMap(({ waits }, n) => {
     const place = { y: n * BAR.step, height: BAR.height }
     return [

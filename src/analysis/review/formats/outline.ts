@@ -12,7 +12,15 @@ import { ownerOf, realKeyOf } from '../../results/applied.ts'
 import { asReview, labReviewOf } from '../rows.ts'
 import { comparedValuesOf, drawnTimelineOf } from '../shownRows.ts'
 import type { Review, Row, VariantReview } from '../types.ts'
-import { cellOf, comparisonOf, describeRequirements, describeTests, headlineOf, verdictOf } from '../words.ts'
+import {
+  cellOf,
+  comparisonOf,
+  describeRequirements,
+  describeTests,
+  describeUpgrade,
+  headlineOf,
+  verdictOf,
+} from '../words.ts'
 import type { Block, Cell, DocumentOptions, Table } from './blocks.ts'
 
 type Level = 2 | 3
@@ -29,6 +37,7 @@ const section = (level: Level, title: string, blocks: readonly Block[]): Block[]
 /** The review must be complete. */
 export function outlineOf(review: Review, { date, notes = [] }: DocumentOptions): Block[] {
   const { system, variants } = review
+  const upgrade = describeUpgrade(review)
   const hasVariants = variants.length > 1
   const ofVariants = (itemsOf: (variant: VariantReview) => readonly RichText[]): RichText[] =>
     saidOnce(variants.map((variant) => ({ name: variant.name, items: itemsOf(variant) })))
@@ -43,7 +52,9 @@ export function outlineOf(review: Review, { date, notes = [] }: DocumentOptions)
     { kind: 'heading', level: 1, text: headlineOf(review) },
     paragraph(describeRequirements(review)),
     ...section(2, 'System', list([...sentences(facts), ...settings])),
-    ...(hasVariants ? section(2, 'Comparison', [comparisonTable(review)]) : []),
+    ...(hasVariants
+      ? section(2, 'Comparison', [comparisonTable(review), ...(upgrade ? [paragraph(upgrade)] : [])])
+      : []),
     ...variants.flatMap((variant) =>
       hasVariants ? section(2, variant.name, variantBlocks(review, variant, 3)) : variantBlocks(review, variant, 2),
     ),
@@ -143,7 +154,9 @@ const verdictCell = (row: Row): Cell => ({
 function tableOf(review: Review, rows: readonly Row[], notes: readonly string[]): Table {
   const { measures } = labOf(review.system)
   const cellsOf = (row: Row): Cell[] => {
-    const numbers = notes.flatMap((text, n) => (notesOf(row).includes(text) ? n + 1 : []))
+    const numbers = notes.flatMap((text, n) =>
+      notesOf(row).includes(text) && !rows.every((each) => notesOf(each).includes(text)) ? n + 1 : [],
+    )
     return [
       { text: [row.failure.title], note: row.failure.detail, scenario: row.scenario },
       {

@@ -13,11 +13,10 @@ import { labOf } from '../../../base/scenario/labs.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { withWorld } from '../../../base/scenario/scenario.ts'
 import { modeOf } from '../behavior/releases.ts'
-import { compile } from '../scenario/compile.ts'
-import { reductionOf } from '../scenario/reduction.ts'
 import { keys } from '../scenario/settingKeys.ts'
 import { type CompleteFailover, failoverOf, hasConsumers } from '../scenario/types.ts'
 import { assignmentsOf, controllersOf } from '../scenario/zones.ts'
+import { waitsForIsrIn } from './risks.ts'
 
 /** The clients have connected by then. */
 const START_AT = 10_000
@@ -157,8 +156,7 @@ export const failureIds = Object.keys(declared)
  * so hardly any run would show that, and the row would pass. Here they are a little behind, by at least 1 record.
  */
 function lagBefore({ scenario, workload }: Roles, broker: number | undefined): Fault[] {
-  const alone = withWorld(scenario, { faults: [] })
-  if (compile(reductionOf(alone)?.scenario ?? alone, 0).config.waitsForIsr) return []
+  if (waitsForIsrIn(withWorld(scenario, { faults: [] }))) return []
   const replicas = assignmentsOf(workload, scenario.world.nodes.length).find(([leader]) => leader === broker) ?? []
   const lag = Math.min(Math.max(LAG_MS, Math.ceil(recordIntervalOf(workload) * workload.producers)), START_AT / 2)
   return replicas

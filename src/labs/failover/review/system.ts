@@ -18,6 +18,7 @@ import { lab } from '../lab.ts'
 import { keys } from '../scenario/settingKeys.ts'
 import { CONTROLLERS, failoverOf } from '../scenario/types.ts'
 import { failureIds, failuresOf } from './failures.ts'
+import { caveatsAbout, doubtsAbout, hasRoom } from './risks.ts'
 
 /** A common production cluster. Its clients have Kafka's defaults. */
 const usualValues = {
@@ -80,25 +81,13 @@ function assumedIn(system: Scenario): string[] {
     zones > 1 &&
       'Replicas, controllers and consumers are spread across the zones. The producers are outside the zone that fails.',
     consumers > 0 && `In a deployment, each consumer is down for ${downtime}, and the next one closes ${gap} later.`,
-    'The clients are Java clients of the same release as the brokers.',
+    'The clients are Java clients of the same release as the brokers. They are connected before the failure.',
   ].flatMap((text) => text || [])
 }
 
-/** With the default backoff, they are used up within about 10 s. */
-const FEW_RETRIES = 15
-
 function leftOutOf(system: Scenario): string[] {
-  const { zones, consumers, replicas } = failoverOf(system)
-  const valueOfKey = (key: string): string => String(inputOf(system, key)?.get(system, 0))
-  const retries = Number(valueOfKey('retries'))
+  const { zones, consumers } = failoverOf(system)
   return [
-    replicas > 1 &&
-      valueOfKey(keys.minIsr) === '1' &&
-      `With ${keys.minIsr}=1, an acknowledged record can have a single copy. No row loses that copy too.`,
-    valueOfKey(keys.unclean) === 'true' &&
-      `With ${keys.unclean}=true, a leader that fails while it is the only in-sync replica loses records. No row has both failures.`,
-    retries < FEW_RETRIES &&
-      `With retries=${retries}, a record fails after ${formatCount(retries + 1, 'error')}. Brokers that learn of a new leader later than they do here cause more errors.`,
     zones === 1 && 'The cluster has 1 zone. If that fails, everything stops.',
     modeOf(system.variants[0]) === 'ZooKeeper' && 'ZooKeeper and its controller do not fail in this simulation.',
     consumers === 0 && 'The system has no consumers, so no read is tested.',
@@ -112,8 +101,11 @@ function designsFor(system: Scenario): RemedyValues[] {
   const nodes = Math.max(3, system.world.nodes.length)
   const durable = { replicas: Math.max(3, replicas), ...(zones === 2 && { zones: 3 }) }
   const readers = [2, 4].map((factor) => Math.min(factor * consumers, limits.consumers))
+  // Each zone has a third of the brokers and 1 replica, and writes need 2 of those.
+  const balanced = { nodes: 3 * Math.ceil(nodes / 3), replicas: 3, ...(zones > 1 && { zones: 3 }), [keys.minIsr]: 2 }
   return [
     { nodes, ...durable },
+    balanced,
     ...readers.map((count) => ({ consumers: count, partitions: Math.max(count, partitions) })),
   ]
 }
@@ -134,4 +126,10 @@ export const review: LabReview = {
   assumedIn,
   leftOutOf,
   designsFor,
+  // A producer that waits for its followers, or gives up on a request sooner, retries more.
+  withCompanions: (values) =>
+    'acks' in values || 'request.timeout.ms' in values ? { ...values, 'enable.idempotence': 'true' } : values,
+  doubtsAbout,
+  caveatsAbout,
+  hasRoom,
 }

@@ -21,6 +21,7 @@ import { couldChangeOutcome } from '../../../../base/scenario/unsimulated.ts'
 import { modeOf } from '../../behavior/releases.ts'
 import { keys, unusedKeys } from '../../scenario/settingKeys.ts'
 import { failoverOf, hasConsumers } from '../../scenario/types.ts'
+import { OFFSETS_REPLICAS } from '../risks.ts'
 import { type ReadFile, Remarks } from './remarks.ts'
 import { clusterKeys, withCluster, withWorkload } from './servers.ts'
 import { formatNames, type Source, sourcesOf } from './sources.ts'
@@ -60,7 +61,7 @@ function invalidKeysOf(system: Scenario, source: Source, remarks: Remarks): stri
 function noteUnplaced({ file, config, owner }: Source, key: string, remarks: Remarks): void {
   const value = config.given[key].trim()
   const definition = definitionOf(config.component, config.kafka, key)
-  if (definition?.default === value) return
+  if (definition?.default === value || (key === OFFSETS_REPLICAS && Number(value) >= 3)) return
   if (!isSimulated(key)) return void remarks.unsimulated.push(key)
   const [home] = ownersOf('cluster', key)
   // A server has clients of its own, with the same names for their settings.
@@ -167,8 +168,7 @@ function withUnsimulated(system: Scenario, remarks: Remarks): Scenario {
     remarks.notes.add(
       `The system lists only ${MAX_UNSIMULATED} settings that are not simulated. The others are ${formatList(all.slice(MAX_UNSIMULATED))}.`,
     )
-  if (harmless.size > 0)
-    remarks.notes.add(`Not simulated, and without effect on the results: ${formatNames([...harmless])}.`)
+  if (harmless.size > 0) remarks.notes.add(`Not used, because no row depends on them: ${formatNames([...harmless])}.`)
   return all.length > 0 ? { ...system, unsimulated: all.slice(0, MAX_UNSIMULATED) } : system
 }
 

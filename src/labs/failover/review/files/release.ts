@@ -41,7 +41,7 @@ export function withReleaseOf(
     const kafka = listedRelease(clusterReleases, value) ? value : clusterReleases[0].id
     changed = withRelease(system, kafka)
     remarks.applied.push({ file: first.name, component: 'cluster', key: 'release', value: kafka })
-    if (basis !== 'file') remarks.note(first.name, `Kafka ${value} is assumed. ${evidence}`)
+    if (basis !== 'file') remarks.note(first.name, `It suggests Kafka ${value}. ${evidence}`)
   }
   const used = changed.variants.map(({ kafka }) => kafka)
   for (const { name, input } of naming) {

@@ -1,0 +1,77 @@
+// What a row of a review does not show, and when a few of its runs are enough.
+
+import type { Requirement } from '../../../analysis/trials/requirement.ts'
+import type { Readings } from '../../../base/core/measure.ts'
+import { formatCount } from '../../../base/core/text/grammar.ts'
+import { INT_MAX } from '../../../base/kafka/settings/settings.ts'
+import { inputOf } from '../../../base/scenario/inputs/inputs.ts'
+import type { Scenario } from '../../../base/scenario/scenario.ts'
+import { isConsumerFault } from '../consumerFaults.ts'
+import { compile } from '../scenario/compile.ts'
+import { reductionOf } from '../scenario/reduction.ts'
+import { keys } from '../scenario/settingKeys.ts'
+import { failoverOf, hasConsumers } from '../scenario/types.ts'
+
+/** With the default backoff, they are used up within about 10 s. */
+const FEW_RETRIES = 15
+export const OFFSETS_REPLICAS = 'offsets.topic.replication.factor'
+
+const settingIn = (scenario: Scenario, key: string): string => String(inputOf(scenario, key)?.get(scenario, 0))
+
+/** The brokers whose process ends or stops responding. */
+function failingBrokersOf(scenario: Scenario): number[] {
+  const { faults } = compile(reductionOf(scenario)?.scenario ?? scenario, 0)
+  return faults.flatMap(({ kind, broker }) =>
+    kind === 'rolling restart' ? [...scenario.world.nodes.keys()] : kind === 'cut replication' ? [] : broker,
+  )
+}
+
+export function doubtsAbout(scenario: Scenario, unsimulated: readonly string[]): string[] {
+  const stops = scenario.world.faults.some(({ kind }) => ['rolling restart', 'restart', 'shut down'].includes(kind))
+  const losesCoordinator =
+    hasConsumers(scenario) && failingBrokersOf(scenario).includes(failoverOf(scenario).coordinator - 1)
+  return [
+    unsimulated.includes(OFFSETS_REPLICAS) &&
+      losesCoordinator &&
+      `The simulated offsets topic has 3 replicas, but the system sets ${OFFSETS_REPLICAS}. With 1, the group cannot commit or rebalance until its coordinator is back. Give that topic 3 replicas.`,
+    unsimulated.includes('controlled.shutdown.enable') &&
+      stops &&
+      'The simulated brokers shut down in a controlled way, but the system sets controlled.shutdown.enable. Without that, each restart is like a crash. Remove the setting.',
+  ].flatMap((text) => text || [])
+}
+
+export function caveatsAbout(scenario: Scenario): string[] {
+  if (failingBrokersOf(scenario).length === 0) return []
+  const retries = Number(settingIn(scenario, 'retries'))
+  return [
+    failoverOf(scenario).replicas > 1 &&
+      settingIn(scenario, keys.minIsr) === '1' &&
+      `With ${keys.minIsr}=1, an acknowledged record can have a single copy, and a second failure loses it. 3 replicas with ${keys.minIsr}=2 avoid that.`,
+    settingIn(scenario, keys.unclean) === 'true' &&
+      `With ${keys.unclean}=true, a leader that fails while it is the only in-sync replica loses records. That takes a second failure.`,
+    retries < FEW_RETRIES &&
+      `With retries=${retries}, a record fails after ${formatCount(retries + 1, 'error')}. Brokers that learn of a new leader later than they do here cause more errors.`,
+  ].flatMap((text) => text || [])
+}
+
+/**
+ * Another timing moves a wait by about a heartbeat or an election. It cannot lose a record that all in-sync replicas
+ * have, or fail one that has twice the time that it needs.
+ */
+export function hasRoom(scenario: Scenario, { id, measure, operator, limit }: Requirement, worst: Readings): boolean {
+  const worstOf = (each: string): number => worst[each]?.value ?? 0
+  const numberIn = (key: string): number => Number(settingIn(scenario, key))
+  if (operator.startsWith('>')) return limit === 0
+  if (measure.unit === 'ms') return 1.5 * worstOf(id) + 2000 < limit
+  const sparesWrites = scenario.world.faults.every(({ kind }) => isConsumerFault(kind))
+  if (id === 'lost') return sparesWrites || (waitsForIsrIn(scenario) && settingIn(scenario, keys.unclean) !== 'true')
+  return (
+    id === 'failed' &&
+    (sparesWrites || numberIn('retries') === INT_MAX) &&
+    2 * worstOf('outage') < numberIn('delivery.timeout.ms') &&
+    2 * worstOf('blocked') < numberIn('max.block.ms')
+  )
+}
+
+export const waitsForIsrIn = (scenario: Scenario): boolean =>
+  compile(reductionOf(scenario)?.scenario ?? scenario, 0).config.waitsForIsr
