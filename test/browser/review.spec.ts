@@ -38,7 +38,7 @@ test('3 files lead to tested changes and a document, and Back returns from a run
   await expect(page.getByRole('dialog')).not.toContainText('hunter2')
   await button(page, 'Done').click()
   await finished(page)
-  await expect(headline(page)).toContainText(/0 of 1 failure, and in all 1 with/)
+  await expect(headline(page)).toContainText(/0 of 1 failure, and in 1 of 1 with/)
   expect(await copiedBy(page, () => button(page, 'Copy the changes').click())).toMatch(/timeout\.ms=\d+/)
   await button(page, 'fails: details of A broker crashes').click()
   await inBothThemes(page, () => expectAccessible(page))

@@ -11,7 +11,9 @@ import type { Failure } from '../../../analysis/review/types.ts'
 import { Cases } from '../../../analysis/trials/cases.ts'
 import { formatList, lowerFirst } from '../../../base/core/text/grammar.ts'
 import { clusterReleases, listedRelease } from '../../../base/kafka/releases.ts'
+import { INT_MAX } from '../../../base/kafka/settings/settings.ts'
 import { resetSetting } from '../../../base/scenario/edit/edit.ts'
+import { inputOf } from '../../../base/scenario/inputs/inputs.ts'
 import { type Scenario, withWorld } from '../../../base/scenario/scenario.ts'
 import { model } from '../model.ts'
 import { withReadFiles } from '../review/files/apply.ts'
@@ -41,9 +43,30 @@ function worstDelayOf(scenario: Scenario): number {
   return worstStallAt(at, { ...input.config, ...seededPhases(input, 0) }) - at
 }
 
+/**
+ * Whether the runs could show a failure. Most files have so much room that they need not wait for them. Writes stop for at
+ * most a stall, or for a failover, a request timeout and a connection attempt in a row.
+ */
+function couldFail(system: Scenario): boolean {
+  const numberOf = (key: string): number => Number(inputOf(system, key)?.get(system, 0) ?? 0)
+  const { config, workload } = compile(system, 0)
+  const failover = config.sessionTimeout + workload.electionTime + workload.electionSpread
+  const wait = Math.max(
+    1.5 * config.lagTime,
+    failover + numberOf('request.timeout.ms') + (numberOf('socket.connection.setup.timeout.ms') || Infinity),
+  )
+  const isSpread = workload.zones === 3 && workload.replicas === 3 && config.minIsr < 3
+  const keepsMemory = !['buffer.memory', 'max.block.ms', 'batch.size', 'linger.ms'].some(
+    (key) => key in (system.variants[0].config.cluster ?? {}),
+  )
+  const hasTime = numberOf('retries') === INT_MAX && 2 * wait < numberOf('delivery.timeout.ms')
+  return !(config.waitsForIsr && !config.allowsUnclean && isSpread && keepsMemory && hasTime)
+}
+
 /** The consumers are left out. They take most of the time, and do not change what becomes of a write. */
 async function failingRows(system: Scenario, run: CheckRunner): Promise<Failure[]> {
   const writers = withWorkload(system, { consumers: 0 })
+  if (!couldFail(writers)) return []
   const rows = review.failuresOf(writers, new Map()).filter(({ id }) => id in ROWS)
   const trials = rows.map((row) => {
     const cases = new Cases(model, failureScenarioOf(writers, row))
