@@ -71,12 +71,22 @@ test('a limit of the short form is a requirement next to the usual ones', () => 
 })
 
 test.each([
-  ['offsets.topic.replication.factor', 'coordinator-crashes', 'broker-crashes'],
+  ['offsets.topic.replication.factor', 'broker-crashes', 'consumer-crashes'],
   ['controlled.shutdown.enable', 'brokers-restart', 'coordinator-crashes'],
 ])('%s is not simulated, so %s cannot hold, but %s can', (key, doubted, other) => {
   const doubtsAbout = (id) =>
     review.doubtsAbout(failureScenarioOf(review.usualSystem, rowOf(review.usualSystem, id)), [key])
   expect([doubtsAbout(doubted).join(), doubtsAbout(other)]).toEqual([expect.stringContaining(key), []])
+})
+
+test.each([
+  [['min.insync.replicas=1'], /min\.insync\.replicas=2/],
+  [['timePerRecord=200', 'max.poll.interval.ms=60s'], /max\.poll\.records/],
+])('%j is a risk that no row has, so a crash has a caveat and the review recommends a change', (set, change) => {
+  const system = systemWith(...set)
+  expect(review.caveatsAbout(failureScenarioOf(system, rowOf(system, 'broker-crashes')))).toHaveLength(1)
+  expect(review.recommendedFor(system, [])).toEqual([expect.stringMatching(change)])
+  expect(review.recommendedFor(review.usualSystem, [])).toEqual([])
 })
 
 test('the choice of rows survives a link and a file', () => {

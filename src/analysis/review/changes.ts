@@ -117,11 +117,11 @@ export function* unmetOf(set: ChangeSet, after: readonly RowTest[]): Experiment<
       `All of them together reach ${formatResultDuration(best)}.`
     const parts = found ? [found.design, ...found.more] : []
     const sentences = [
-      `No safe setting that was tried ensures that ${describeRequirement(requirement)}.`,
+      `None of the settings that the review tries ensures that ${describeRequirement(requirement)}.`,
       closest,
       found
         ? `A change of the design does: ${stepsOf(parts)}.`
-        : 'More zones, replicas or consumers do not meet it either.',
+        : 'More zones, replicas or consumers do not meet it either. The review tries only cautious values, and a sweep of the row tries others.',
     ]
     const result = `Meets ${text} ${conditionOf(failure)}`
     return {

@@ -1,6 +1,6 @@
 // What a row says about its worst run: the timeline, the caveats, a near miss and the cause.
 
-import { type RichText, toPlainText } from '../../base/core/text/richText.ts'
+import { asSentence, type RichText, toPlainText } from '../../base/core/text/richText.ts'
 import type { Experiment } from '../../base/runs/trial.ts'
 import { labOf } from '../../base/scenario/labs.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
@@ -82,7 +82,9 @@ export function* addDetails(test: RowTest): Experiment<void> {
   const known = [...test.worst.values()].map(({ readings }) => readings)
   const { cause, deciders, sentence } = yield* explain(cases, subject)
   const decider = cause.kind === 'none' ? undefined : deciders.at(0)
-  const why = test.statusFor() === 'fails' ? toPlainText(sentence) : undefined
+  // Without a cause, the trace still shows what happens.
+  const [seen] = decider ? [] : cases.model.statements(trace, scenario, subject.measure)
+  const why = test.statusFor() === 'fails' ? toPlainText(seen ? asSentence(seen.text) : sentence) : undefined
   const [nearMiss] = test.statusFor() === 'holds' && !test.isClear ? yield* nearMissesOf(cases, worst.where, known) : []
   test.details = { ...test.details, nearMiss, why, decidedBy: decider && nameDecider(decider) }
 }

@@ -1,11 +1,10 @@
 // Runs a review in stages, so that each row has a value early and the slow parts come last.
 
 import { isEqual } from '../../base/core/isEqual.ts'
-import { capitalize, lowerFirst } from '../../base/core/text/grammar.ts'
+import { capitalize } from '../../base/core/text/grammar.ts'
 import type { RichText } from '../../base/core/text/richText.ts'
 import { type Experiment, type TrialResult, together } from '../../base/runs/trial.ts'
 import { keyOfTrial } from '../../base/runs/trials.ts'
-import { formatInputValue } from '../../base/scenario/inputs/input.ts'
 import { labOf } from '../../base/scenario/labs.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import { describeUnsimulated } from '../../base/scenario/unsimulated.ts'
@@ -136,6 +135,7 @@ class VariantWork {
       changes: changes && {
         ...changes,
         system: this.set.changed,
+        recommended: review.recommendedFor(this.set.changed, question.system.unsimulated ?? []),
         rows: sorted(this.after === this.before ? rows : rowsOf(this.after)),
       },
       assumed: [
@@ -158,11 +158,8 @@ function* begin(tests: readonly RowTest[]): Experiment<void> {
   yield* runJobs(tests.flatMap((test) => test.sample(...SAMPLE)))
 }
 
-/** The value that a change of the design has to replace: `the design (zones: 2)`. */
-function designIn(unmet: readonly Unmet[], { failure }: Row): RichText | undefined {
-  const step = unmet.find((each) => each.failure === failure.id && each.design)?.design?.settings[0]
-  return step && [`the design (${lowerFirst(step.input.label)}: ${formatInputValue(step.input, step.from)})`]
-}
+const designIn = (unmet: readonly Unmet[], { failure }: Row): RichText | undefined =>
+  unmet.some((each) => each.failure === failure.id && each.design) ? ['the design'] : undefined
 
 /** Of the caveats that differ only in a number, all rows get the one with the largest. A document then has it once. */
 function withSharedCaveats(rows: readonly Row[]): Row[] {

@@ -81,6 +81,8 @@ export type Changes = {
   /** In the same order as the rows without the changes. */
   readonly rows: readonly Row[]
   readonly unmet: readonly Unmet[]
+  /** Sentences about further changes, against risks that no row has. They were not tested. */
+  readonly recommended: readonly string[]
 }
 
 export type VariantReview = {
@@ -140,6 +142,8 @@ export type LabReview = {
   /** Sentences about the scenario of a row. With a doubt, the row is not tested: a setting that is not simulated decides it. */
   doubtsAbout(scenario: Scenario, unsimulated: readonly string[]): string[]
   caveatsAbout(scenario: Scenario): string[]
+  /** The changes that would remove those doubts and caveats. */
+  recommendedFor(system: Scenario, unsimulated: readonly string[]): string[]
   /** Whether the worst readings of a few runs are so far from a requirement that no other timing can miss it. */
   hasRoom(scenario: Scenario, requirement: Requirement, worst: Readings): boolean
 }

@@ -153,7 +153,13 @@ export function cellOf({ system, requirements }: Review, { outcomes, nearMiss, f
         : formatResultDuration(reading.value)
   const text =
     reading.isEndless && unit === 'ms' ? 'never ends' : reading.atLeast && unit === 'ms' ? `over ${amount}` : amount
-  if (status === 'fails') return { text, tone: 'failed' }
+  // Such a count depends only on the length of the run.
+  const isGrowing =
+    isOpen &&
+    unit === 'count' &&
+    id === 'failed' &&
+    labReviewOf(system).waits.some((wait) => outcomes[wait]?.reading.atLeast)
+  if (status === 'fails') return { text: isGrowing ? 'no end' : text, tone: 'failed' }
   if (nearMiss?.measure === id) return { text, tone: 'near', note: 'near miss' }
   const limit = Math.min(
     ...requirements.flatMap((each) =>

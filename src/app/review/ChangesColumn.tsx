@@ -39,6 +39,7 @@ export function ChangesColumn({ review, variant }: Props) {
           <p>{whyNoChanges(variant)}</p>
         )}
       </Part>
+      <Sentences title="Also recommended, but not tested" texts={changes?.recommended ?? []} />
       {changes && changes.unmet.length > 0 && (
         <Part title="What no setting meets">
           <ul>

@@ -111,6 +111,7 @@ function variantBlocks(review: Review, { rejection, rows, changes }: VariantRevi
     ...section(level, 'What was not tested', problemsOf(rows.filter(({ status }) => status === 'not tested'))),
     ...section(level, 'Near misses and caveats', noteList(true)),
     ...section(level, 'Changes', changes?.advice.flatMap(adviceBlocks) ?? []),
+    ...section(level, 'Also recommended, but not tested', list(sentences(changes?.recommended ?? []))),
     ...(changedRows.length > 0
       ? section(level, 'With the changes', [
           tableOf(review, changedRows, notes),

@@ -47,6 +47,7 @@ function variantReportOf({ name, system, rejection, rows, changes, assumed, left
       requirement: normalizeSpaces(requirement),
       text: normalizeSpaces(text),
     })),
+    recommended: changes?.recommended ?? [],
     assumed: assumed.map(normalizeSpaces),
     notSimulated: leftOut.map(normalizeSpaces),
   }

@@ -35,6 +35,8 @@ export type ReviewedVariant = {
   readonly failuresWithChanges: readonly FailureReport[]
   /** The requirements that still fail with the changes. `failure` is an `id`. */
   readonly unmet: readonly { readonly failure: string; readonly requirement: string; readonly text: string }[]
+  /** Sentences about further changes, which were not tested. */
+  readonly recommended: readonly string[]
   readonly assumed: readonly string[]
   readonly notSimulated: readonly string[]
 }

@@ -26,17 +26,35 @@ function failingBrokersOf(scenario: Scenario): number[] {
   )
 }
 
+const hasLongBatches = (scenario: Scenario): boolean =>
+  hasConsumers(scenario) &&
+  Number(settingIn(scenario, 'max.poll.records')) * failoverOf(scenario).timePerRecord >=
+    Number(settingIn(scenario, 'max.poll.interval.ms'))
+
+export const recommendedFor = (system: Scenario, unsimulated: readonly string[]): string[] =>
+  [
+    unsimulated.includes(OFFSETS_REPLICAS) &&
+      `Set ${OFFSETS_REPLICAS}=3. An offsets topic that exists already needs a reassignment to get 3 replicas.`,
+    unsimulated.includes('controlled.shutdown.enable') && 'Set controlled.shutdown.enable=true, which is the default.',
+    (settingIn(system, keys.minIsr) === '1' || failoverOf(system).replicas < 3) &&
+      `Give the topic 3 replicas and ${keys.minIsr}=2. Each acknowledged record then has 2 copies, and 1 broker can fail.`,
+    settingIn(system, keys.unclean) === 'true' &&
+      `Set ${keys.unclean}=false, unless availability matters more than acknowledged records.`,
+    hasLongBatches(system) &&
+      'Lower max.poll.records, so that a full batch takes at most half of max.poll.interval.ms.',
+  ].flatMap((text) => text || [])
+
 export function doubtsAbout(scenario: Scenario, unsimulated: readonly string[]): string[] {
   const stops = scenario.world.faults.some(({ kind }) => ['rolling restart', 'restart', 'shut down'].includes(kind))
-  const losesCoordinator =
-    hasConsumers(scenario) && failingBrokersOf(scenario).includes(failoverOf(scenario).coordinator - 1)
+  // Any broker can be the coordinator.
+  const losesCoordinator = hasConsumers(scenario) && failingBrokersOf(scenario).length > 0
   return [
     unsimulated.includes(OFFSETS_REPLICAS) &&
       losesCoordinator &&
-      `The simulated offsets topic has 3 replicas, but the system sets ${OFFSETS_REPLICAS}. With 1, the group cannot commit or rebalance until its coordinator is back. Give that topic 3 replicas.`,
+      `The simulated offsets topic has 3 replicas, but the system sets ${OFFSETS_REPLICAS}. With 1, the group cannot commit or rebalance until its coordinator is back.`,
     unsimulated.includes('controlled.shutdown.enable') &&
       stops &&
-      'The simulated brokers shut down in a controlled way, but the system sets controlled.shutdown.enable. Without that, each restart is like a crash. Remove the setting.',
+      'The simulated brokers shut down in a controlled way, but the system sets controlled.shutdown.enable. Without that, each restart is like a crash.',
   ].flatMap((text) => text || [])
 }
 
@@ -44,9 +62,11 @@ export function caveatsAbout(scenario: Scenario): string[] {
   if (failingBrokersOf(scenario).length === 0) return []
   const retries = Number(settingIn(scenario, 'retries'))
   return [
+    hasLongBatches(scenario) &&
+      'A full batch takes longer than max.poll.interval.ms. A backlog that is larger than the one here removes a consumer from the group again and again.',
     failoverOf(scenario).replicas > 1 &&
       settingIn(scenario, keys.minIsr) === '1' &&
-      `With ${keys.minIsr}=1, an acknowledged record can have a single copy, and a second failure loses it. 3 replicas with ${keys.minIsr}=2 avoid that.`,
+      `With ${keys.minIsr}=1, an acknowledged record can have a single copy, and a second failure loses it.`,
     settingIn(scenario, keys.unclean) === 'true' &&
       `With ${keys.unclean}=true, a leader that fails while it is the only in-sync replica loses records. That takes a second failure.`,
     retries < FEW_RETRIES &&

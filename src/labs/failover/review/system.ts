@@ -18,7 +18,7 @@ import { lab } from '../lab.ts'
 import { keys } from '../scenario/settingKeys.ts'
 import { CONTROLLERS, failoverOf } from '../scenario/types.ts'
 import { failureIds, failuresOf } from './failures.ts'
-import { caveatsAbout, doubtsAbout, hasRoom } from './risks.ts'
+import { caveatsAbout, doubtsAbout, hasRoom, recommendedFor } from './risks.ts'
 
 /** A common production cluster. Its clients have Kafka's defaults. */
 const usualValues = {
@@ -105,6 +105,7 @@ function designsFor(system: Scenario): RemedyValues[] {
   const balanced = { nodes: 3 * Math.ceil(nodes / 3), replicas: 3, ...(zones > 1 && { zones: 3 }), [keys.minIsr]: 2 }
   return [
     { nodes, ...durable },
+    { nodes, ...durable, [keys.minIsr]: 2 },
     balanced,
     ...readers.map((count) => ({ consumers: count, partitions: Math.max(count, partitions) })),
   ]
@@ -132,4 +133,5 @@ export const review: LabReview = {
   doubtsAbout,
   caveatsAbout,
   hasRoom,
+  recommendedFor,
 }

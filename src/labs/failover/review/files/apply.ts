@@ -168,7 +168,7 @@ function withUnsimulated(system: Scenario, remarks: Remarks): Scenario {
     remarks.notes.add(
       `The system lists only ${MAX_UNSIMULATED} settings that are not simulated. The others are ${formatList(all.slice(MAX_UNSIMULATED))}.`,
     )
-  if (harmless.size > 0) remarks.notes.add(`Not used, because no row depends on them: ${formatNames([...harmless])}.`)
+  if (harmless.size > 0) remarks.notes.add(`Not used: ${formatNames([...harmless])}.`)
   return all.length > 0 ? { ...system, unsimulated: all.slice(0, MAX_UNSIMULATED) } : system
 }
 
