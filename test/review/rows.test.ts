@@ -81,12 +81,12 @@ test.each([
 
 test.each([
   [['min.insync.replicas=1'], /min\.insync\.replicas=2/],
-  [['timePerRecord=200', 'max.poll.interval.ms=60s'], /max\.poll\.records/],
+  [['min.insync.replicas=2', 'timePerRecord=200', 'max.poll.interval.ms=60s'], /max\.poll\.records/],
 ])('%j is a risk that no row has, so a crash has a caveat and the review recommends a change', (set, change) => {
   const system = systemWith(...set)
   expect(review.caveatsAbout(failureScenarioOf(system, rowOf(system, 'broker-crashes')))).toHaveLength(1)
   expect(review.recommendedFor(system, [])).toEqual([expect.stringMatching(change)])
-  expect(review.recommendedFor(review.usualSystem, [])).toEqual([])
+  expect(review.recommendedFor(systemWith('min.insync.replicas=2'), [])).toEqual([])
 })
 
 test('the choice of rows survives a link and a file', () => {

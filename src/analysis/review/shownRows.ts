@@ -27,12 +27,15 @@ export function comparedValuesOf(review: Review, rows: readonly (Row | undefined
     return was !== undefined && is !== undefined && isClearlyWorse(measures[id], was, is)
   }
   const matters = (id: string, row: Row | undefined): boolean =>
-    row?.outcomes[id]?.status === 'fails' ||
+    (row !== undefined && cellOf(review, row, id).tone !== 'plain') ||
     (measures[id].unit === 'ms' && (row?.outcomes[id]?.reading.value ?? 0) >= NOTICED_MS) ||
     rows.some((other) => isWorse(id, other, row))
   const shown = review.columns.filter((id) => rows.some((row) => matters(id, row)))
-  const valueIn = (row: Row, id: string): string =>
-    `${measures[id].column}: ${cellOf(review, row, id).text}${isWorse(id, rows[0], row) ? ' (worse)' : ''}`
+  function valueIn(row: Row, id: string): string {
+    const { text, note } = cellOf(review, row, id)
+    const remarks = [isWorse(id, rows[0], row) && 'worse', note].filter(Boolean).join(', ')
+    return `${measures[id].column}: ${text}${remarks && ` (${remarks})`}`
+  }
   return rows.map((row) => shown.flatMap((id) => (row?.outcomes[id] ? valueIn(row, id) : [])).join(', '))
 }
 

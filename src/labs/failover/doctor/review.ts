@@ -12,7 +12,6 @@ import { Cases } from '../../../analysis/trials/cases.ts'
 import { formatList, lowerFirst } from '../../../base/core/text/grammar.ts'
 import { clusterReleases, listedRelease } from '../../../base/kafka/releases.ts'
 import { INT_MAX } from '../../../base/kafka/settings/settings.ts'
-import { resetSetting } from '../../../base/scenario/edit/edit.ts'
 import { inputOf } from '../../../base/scenario/inputs/inputs.ts'
 import { type Scenario, withWorld } from '../../../base/scenario/scenario.ts'
 import { model } from '../model.ts'
@@ -21,7 +20,6 @@ import { withRelease } from '../review/files/release.ts'
 import { withWorkload } from '../review/files/servers.ts'
 import { review } from '../review/system.ts'
 import { compile } from '../scenario/compile.ts'
-import { keys } from '../scenario/settingKeys.ts'
 import { seededPhases } from '../simulation/context.ts'
 import { worstStallAt } from './replicaLag.ts'
 
@@ -80,10 +78,7 @@ async function failingRows(system: Scenario, run: CheckRunner): Promise<Failure[
 export const reviewOfFile: NonNullable<LabDoctor['review']> = async (input, { kafka, latency }, run) => {
   if (!listedRelease(clusterReleases, kafka)) return undefined
   const usual = withWorld(withRelease(review.usualSystem, kafka), latency === undefined ? {} : { latency })
-  // As the checks do, it takes a topic or a broker to have the default minimum.
-  const hasMinimum = input.sections.some(({ component }) => component === 'topic' || component === 'broker')
-  const base = hasMinimum ? resetSetting(usual, keys.minIsr) : usual
-  const { system, applied, problems } = withReadFiles(base, [{ name: '', input }])
+  const { system, applied, problems } = withReadFiles(usual, [{ name: '', input }])
   const components = new Set(applied.map(({ component }) => component))
   components.delete('cluster')
   if (problems.length > 0 || components.size === 0) return undefined

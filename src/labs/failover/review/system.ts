@@ -20,7 +20,7 @@ import { CONTROLLERS, failoverOf } from '../scenario/types.ts'
 import { failureIds, failuresOf } from './failures.ts'
 import { caveatsAbout, doubtsAbout, hasRoom, recommendedFor } from './risks.ts'
 
-/** A common production cluster. Its clients have Kafka's defaults. */
+/** A common size. All settings have Kafka's defaults, so that none of ours can pass for one of the user's files. */
 const usualValues = {
   nodes: 6,
   zones: 3,
@@ -30,7 +30,6 @@ const usualValues = {
   consumers: 6,
   timePerRecord: 0.5,
   startupTime: 30_000,
-  [keys.minIsr]: 2,
 }
 
 function usualSystem(): Scenario {
