@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest'
 import { idleFaultsOf } from '../../src/analysis/results/untested.ts'
+import { variantNamesOf } from '../../src/analysis/results/variantNames.ts'
 import { readReview } from '../../src/analysis/review/question.ts'
 import {
   asReview,
@@ -87,6 +88,14 @@ test.each([
   expect(review.caveatsAbout(failureScenarioOf(system, rowOf(system, 'broker-crashes')))).toHaveLength(1)
   expect(review.recommendedFor(system, [])).toEqual([expect.stringMatching(change)])
   expect(review.recommendedFor(systemWith('min.insync.replicas=2'), [])).toEqual([])
+})
+
+test('the name of a variant has its cluster mode once', () => {
+  const system = parse({
+    lab: 'failover',
+    variants: [{ kafka: '3.6', knobs: { mode: 'ZooKeeper' } }, { kafka: '4.1' }],
+  })
+  expect(variantNamesOf(system)[0].match(/ZooKeeper/g)).toHaveLength(1)
 })
 
 test('the choice of rows survives a link and a file', () => {

@@ -116,6 +116,8 @@ function differencesOf(scenario: Scenario, variant: number, peers: readonly numb
         differs((index) => switchValue(variants[index], name)) && (needsAll || changedSwitches(own).includes(name)),
     )
     .map((name) => shortSwitchText(name, switchValue(own, name)))
+    // The cluster mode is both an input and a switch.
+    .filter((text) => !inputs.some((described) => described.endsWith(` ${text}`)))
   const faults = world.faults.flatMap((fault, index) => {
     if (!differs((each) => isFaultEnabledIn(variants[each], index, fault))) return []
     return { isOn: isFaultEnabledIn(own, index, fault), text: describeFault(fault, world.nodes, scenario.lab) }
