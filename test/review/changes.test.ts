@@ -83,3 +83,8 @@ test('a row that depends on a setting that is not simulated is not tested', { ti
   const review = reviewWith({ rows: ['brokers-restart'], unsimulated: ['controlled.shutdown.enable'] })
   expect(verdictsOf(review.variants[0].rows)).toEqual({ 'no-failure': 'holds', 'brokers-restart': 'not tested' })
 })
+
+test('a row that no requirement is about is no all-clear', { timeout: TIMEOUT }, () => {
+  const review = reviewWith({ rows: ['broker-crashes'], requirements: ['failed = 0 with no faults'] })
+  expect(verdictsOf(review.variants[0].rows)).toEqual({ 'no-failure': 'holds', 'broker-crashes': 'not tested' })
+})

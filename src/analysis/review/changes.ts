@@ -121,7 +121,7 @@ export function* unmetOf(set: ChangeSet, after: readonly RowTest[]): Experiment<
       closest,
       found
         ? `A change of the design does: ${stepsOf(parts)}.`
-        : 'More zones, replicas or consumers do not meet it either. The review tries only cautious values, and a sweep of the row tries others.',
+        : 'No tested change of the design meets it either. The review tries only cautious values, and a sweep of the row tries others.',
     ]
     const result = `Meets ${text} ${conditionOf(failure)}`
     return {

@@ -22,6 +22,7 @@ import type { Failure, Row } from './types.ts'
 import { describeMiss } from './words.ts'
 
 const FEW_CASES = 8
+const NO_REQUIREMENT = 'No requirement is about this row. Add one for all cases, or remove the row.'
 
 /** The run with the largest value of a measure. */
 export type WorstRun = {
@@ -140,7 +141,7 @@ export class RowTest extends CaseCheck {
   }
 }
 
-/** A row that no requirement is about is run all the same, for its values. */
+/** A row that no requirement is about is run for its values, but cannot hold. */
 export function rowTestsOf(
   { model, requirements, system: whole }: ReviewQuestion,
   system: Scenario,
@@ -149,7 +150,9 @@ export function rowTestsOf(
   return failures.map((failure) => {
     const own = requirements.filter((each) => isAbout(each, failure)).map((each) => ({ ...each, faults: undefined }))
     const doubts = labReviewOf(system).doubtsAbout(failureScenarioOf(system, failure), whole.unsimulated ?? [])
-    return new RowTest(model, system, failure, own.length > 0 ? own : [anyValueOf(system)], doubts)
+    return own.length > 0
+      ? new RowTest(model, system, failure, own, doubts)
+      : new RowTest(model, system, failure, [anyValueOf(system)], [...doubts, NO_REQUIREMENT])
   })
 }
 
@@ -163,15 +166,13 @@ export function rowOf(test: RowTest, system: Scenario): Row {
   const { failure, cases, required, runs, main } = test
   const { note, unsimulated } = system
   const { why, ...details } = test.details
-  const scenarioOf = (id: string | undefined): Scenario => {
-    const worst = id === undefined ? undefined : test.worst.get(id)
-    return {
-      ...(worst ? cases.shown(worst.where) : test.scenario),
-      ...(id && { measure: id }),
-      requirements: required.map(formatRequirement),
-      ...(note && { note }),
-      ...(unsimulated && { unsimulated }),
-    }
+  const worst = main === undefined ? undefined : test.worst.get(main)
+  const scenario = {
+    ...(worst ? cases.shown(worst.where) : test.scenario),
+    ...(main && { measure: main }),
+    requirements: required.map(formatRequirement),
+    ...(note && { note }),
+    ...(unsimulated && { unsimulated }),
   }
   const question = { model: cases.model, scenario: test.scenario, axes: [], requirements: required }
   const finding = {
@@ -179,14 +180,14 @@ export function rowOf(test: RowTest, system: Scenario): Row {
     idleFaults: (test.idleFaults ?? []).map((each) => describeIdleFault(test.scenario, each)),
   }
   const failing = finding.tallies.flatMap((tally, n) =>
-    test.statusAt(n) === 'fails' ? describeMiss(required[n], tally) : [],
+    test.statusAt(n) === 'fails' ? describeMiss(test.scenario, required[n], tally) : [],
   )
   const outcomes = [...test.worst].map(([id, { reading, isOpen }]) => [
     id,
-    { reading, isOpen, status: test.statusFor(id), scenario: scenarioOf(id) },
+    { reading, isOpen, status: test.statusFor(id) },
   ])
   return {
-    ...{ failure, runs, status: test.statusFor(), isFinal: test.isFinal, scenario: scenarioOf(main) },
+    ...{ failure, runs, status: test.statusFor(), isFinal: test.isFinal, scenario },
     outcomes: Object.fromEntries(outcomes),
     problems: [...failing, ...(why ? [why] : []), ...allReasonsUntested(question, finding), ...test.doubts],
     ...details,

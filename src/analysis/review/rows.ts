@@ -27,7 +27,7 @@ const NO_FAILURE: Failure = {
   length: undefined,
 }
 
-const NO_END = 'no end'
+export const NO_END = 'no end'
 
 /** Throws if the lab has no review. `readReview` tells the user so. */
 export function labReviewOf({ lab }: Scenario): LabReview {

@@ -39,10 +39,13 @@ export function comparedValuesOf(review: Review, rows: readonly (Row | undefined
   return rows.map((row) => shown.flatMap((id) => (row?.outcomes[id] ? valueIn(row, id) : [])).join(', '))
 }
 
+/** The wait of a failover or a stall fits into this, even if most rows have none. */
+const UNCUT_MS = 120_000
+
 /** In ms. All timelines have this scale. One that is far longer than the others is cut, or it would hide them. */
 export function spanOfTimelines(timelines: readonly RowTimeline[]): number {
   const spans = timelines.map(({ from, to }) => to - from)
-  return Math.max(1, ...spans.filter((span) => span <= 4 * median(spans)))
+  return Math.max(1, ...spans.filter((span) => span <= Math.max(UNCUT_MS, 4 * median(spans))))
 }
 
 /** From 0 to 100. A wait that has not ended with its run fills the rest of its bar. */

@@ -30,8 +30,6 @@ export type Outcome = {
   readonly isOpen: boolean
   /** Of the requirements about this measure. Undefined if there is none. */
   readonly status: Status | undefined
-  /** The run with that value. */
-  readonly scenario: Scenario
 }
 
 /** The waits of a row's worst run, from a little before its first fault. */
@@ -144,7 +142,7 @@ export type LabReview = {
   caveatsAbout(scenario: Scenario): string[]
   /** The changes that would remove those doubts and caveats. */
   recommendedFor(system: Scenario, unsimulated: readonly string[]): string[]
-  /** Whether the worst readings of a few runs are so far from a requirement that no other timing can miss it. */
+  /** Whether the worst readings of a few runs are so far from a requirement that another timing is unlikely to miss it. */
   hasRoom(scenario: Scenario, requirement: Requirement, worst: Readings): boolean
 }
 

@@ -10,6 +10,7 @@ import type { Scenario } from '../../base/scenario/scenario.ts'
 import { appliedOf } from '../results/applied.ts'
 import { MARGIN } from '../results/remedy.ts'
 import { type Status, statusOf } from '../results/untested.ts'
+import { describeReading } from '../sweep/runs.ts'
 import { formatAmount, formatScope, type Requirement } from '../trials/requirement.ts'
 import type { Tally } from '../trials/tally.ts'
 import { isAbout } from './question.ts'
@@ -113,14 +114,16 @@ export function describeRequirement({ measure, operator, limit, faults }: Requir
 }
 
 /** `The producer fails to send 18,000 records in the worst run, and 2 of 3 runs miss the requirement.` */
-export function describeMiss({ measure }: Requirement, { worst: { reading }, failed, untested, runs }: Tally): string {
+export function describeMiss(
+  scenario: Scenario,
+  { id, measure }: Requirement,
+  { worst: { reading }, failed, untested, runs }: Tally,
+): string {
   const missed = failed - untested
   const share =
     missed === runs ? '' : `, and ${formatNumber(missed)} of ${formatNumber(runs)} runs miss the requirement`
   if (!reading) return `${measure.column} has no value.`
-  const { value, atLeast, noun = '', subject, predicate } = reading
-  const amount = measure.unit === 'ms' ? formatResultDuration(value) : formatCount(value, noun).trim()
-  return `${capitalize(subject)} ${predicate.replace('#', atLeast ? `at least ${amount}` : amount)} in the worst run${share}.`
+  return `${capitalize(describeReading({ scenario }, id, reading, formatResultDuration))} in the worst run${share}.`
 }
 
 /** What a comparison of releases does not show. Undefined if the variants have the same release. */

@@ -17,9 +17,14 @@ import type { PointFinding } from './points.ts'
 import type { Question } from './question.ts'
 
 /** `the quorum has no leader for 3208 ms`. */
-export function describeReading({ scenario }: Pick<Question, 'scenario'>, id: string, reading: Reading): string {
+export function describeReading(
+  { scenario }: Pick<Question, 'scenario'>,
+  id: string,
+  reading: Reading,
+  formatTime: (ms: number) => string = formatMillis,
+): string {
   const { value, atLeast, noun = '', subject, predicate } = reading
-  const amount = labOf(scenario).measures[id].unit === 'ms' ? formatMillis(value) : formatCount(value, noun).trim()
+  const amount = labOf(scenario).measures[id].unit === 'ms' ? formatTime(value) : formatCount(value, noun).trim()
   return `${subject} ${predicate.replace('#', atLeast ? `at least ${amount}` : amount)}`
 }
 

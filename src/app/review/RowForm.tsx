@@ -1,4 +1,4 @@
-import { withoutRow, withRowLength } from '../../analysis/review/rows.ts'
+import { NO_END, withoutRow, withRowLength } from '../../analysis/review/rows.ts'
 import type { Failure, Row } from '../../analysis/review/types.ts'
 import { formatCount } from '../../base/core/text/grammar.ts'
 import { formatInputValue } from '../../base/scenario/inputs/input.ts'
@@ -35,8 +35,6 @@ export function RowForm({ row: { failure, runs }, onEditFault }: Props) {
     </div>
   )
 }
-
-const NO_END = 'no end'
 
 function LengthField({ failure, length }: { readonly failure: Failure; readonly length: number }) {
   const path = `review.lengths.${failure.id}`

@@ -18,13 +18,9 @@ export const OFFSETS_REPLICAS = 'offsets.topic.replication.factor'
 
 const settingIn = (scenario: Scenario, key: string): string => String(inputOf(scenario, key)?.get(scenario, 0))
 
-/** The brokers whose process ends or stops responding. */
-function failingBrokersOf(scenario: Scenario): number[] {
-  const { faults } = compile(reductionOf(scenario)?.scenario ?? scenario, 0)
-  return faults.flatMap(({ kind, broker }) =>
-    kind === 'rolling restart' ? [...scenario.world.nodes.keys()] : kind === 'cut replication' ? [] : broker,
-  )
-}
+/** Whether the process of a broker ends or stops responding. */
+const losesBroker = (scenario: Scenario): boolean =>
+  compile(reductionOf(scenario)?.scenario ?? scenario, 0).faults.some(({ kind }) => kind !== 'cut replication')
 
 const hasLongBatches = (scenario: Scenario): boolean =>
   hasConsumers(scenario) &&
@@ -47,7 +43,7 @@ export const recommendedFor = (system: Scenario, unsimulated: readonly string[])
 export function doubtsAbout(scenario: Scenario, unsimulated: readonly string[]): string[] {
   const stops = scenario.world.faults.some(({ kind }) => ['rolling restart', 'restart', 'shut down'].includes(kind))
   // Any broker can be the coordinator.
-  const losesCoordinator = hasConsumers(scenario) && failingBrokersOf(scenario).length > 0
+  const losesCoordinator = hasConsumers(scenario) && losesBroker(scenario)
   return [
     unsimulated.includes(OFFSETS_REPLICAS) &&
       losesCoordinator &&
@@ -59,7 +55,7 @@ export function doubtsAbout(scenario: Scenario, unsimulated: readonly string[]):
 }
 
 export function caveatsAbout(scenario: Scenario): string[] {
-  if (failingBrokersOf(scenario).length === 0) return []
+  if (!losesBroker(scenario)) return []
   const retries = Number(settingIn(scenario, 'retries'))
   return [
     hasLongBatches(scenario) &&
@@ -75,8 +71,9 @@ export function caveatsAbout(scenario: Scenario): string[] {
 }
 
 /**
- * Another timing moves a wait by about a heartbeat or an election. It cannot lose a record that all in-sync replicas
- * have, or fail one that has twice the time that it needs.
+ * An estimate that saves runs, and no proof. Another timing usually moves a wait by a heartbeat or an election, so a wait of
+ * 10 s has room below a limit of 30 s. In rare cases a further request timeout is added, which a few runs can miss.
+ * A record is not lost if all in-sync replicas have it, and is unlikely to fail if it has twice the time that it needs.
  */
 export function hasRoom(scenario: Scenario, { id, measure, operator, limit }: Requirement, worst: Readings): boolean {
   const worstOf = (each: string): number => worst[each]?.value ?? 0
