@@ -20,7 +20,13 @@ describe.each(packagedReleases)('$name', (release) => {
   const inFolder = (argument) =>
     /^[\w-]+\.(jsonl?|csv|properties|yaml|conf|log)$/.test(argument) ? folder + argument : argument
 
-  const checkLibraryCall = memoize((call) => assertData(surface, call, exported[call.name](...call.args)))
+  const checkLibraryCall = memoize(async (call) => {
+    const returned = exported[call.name](...call.args)
+    expect(returned instanceof Promise).toBe(Boolean(call.isAsync))
+    if (!call.rejects) return assertData(surface, call, await returned)
+    await expect(returned).rejects.toMatchObject({ name: 'ScenarioError' })
+    return []
+  })
 
   const checkCommand = memoize(async (call) => {
     for (const [name, value] of Object.entries(call.env ?? {})) vi.stubEnv(name, value)
@@ -87,7 +93,7 @@ describe.each(packagedReleases)('$name', (release) => {
   if (shapes)
     test('each run has its shape, and each key with a + is in some output', async () => {
       const found = reportsOf(release).map((report) => assertData(surface, { type: 'run' }, report))
-      for (const call of libraryCalls) found.push(checkLibraryCall(call))
+      for (const call of libraryCalls) found.push(await checkLibraryCall(call))
       for (const call of calls) found.push(await checkCommand(call))
       for (const lab of labs) found.push(await checkInputs(lab))
       const declared = Object.keys(shapes).flatMap((name) => Object.keys(shapes[name]).map((key) => `${name}.${key}`))

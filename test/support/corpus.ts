@@ -27,7 +27,13 @@ export const firstRelease = releaseOf('0.1.0-23c1ba3')
 export const corpus = firstRelease.entries
 
 /** `surface` lists the exports, commands and formats of the package. `pinned` has the entries whose results must stay. */
-export const packagedReleases = ['0.1.0-971d93af', '1.0.0-d81b152a', '1.1.0-a7aa809c', '1.2.0-5410a965']
+export const packagedReleases = [
+  '0.1.0-971d93af',
+  '1.0.0-d81b152a',
+  '1.1.0-a7aa809c',
+  '1.2.0-5410a965',
+  '1.3.0-62ddca0a',
+]
   .map(releaseOf)
   .map((release) => ({
     ...release,
