@@ -10,9 +10,11 @@ export function describe(scenario: Scenario): readonly string[] {
   const observers = world.nodes.filter(({ observer }) => observer).length
   const others = observers > 0 ? ` and ${formatCount(observers, 'observer')}` : ''
   const voters = formatCount(world.nodes.length - observers, 'voter')
-  const leader = quorumOf(scenario)?.start === 'elected' ? 'newly elected' : 'stable'
+  const { start, followerOffset } = quorumOf(scenario) ?? {}
+  const leader = start === 'elected' ? 'newly elected' : 'stable'
+  const apart = start === 'steady' && followerOffset ? ` The followers are up to ${followerOffset} ms apart.` : ''
   return [
     `The quorum has ${voters}${others}. The one-way latency is ${describeLatency(scenario)}.`,
-    `It starts with a ${leader} leader.`,
+    `It starts with a ${leader} leader.${apart}`,
   ]
 }

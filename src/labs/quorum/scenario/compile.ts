@@ -68,6 +68,7 @@ function compileQuorum(scenario: Scenario, variant: number, quorum: Quorum, rowL
     events: eventsOf(happenings),
     faults: happenings.map(faultRow).sort((a, b) => a.at - b.at || a.index - b.index),
     start: quorum.start,
+    ...(quorum.followerOffset && { followerOffset: ms(quorum.followerOffset) }),
     rowLimit,
   }
 }

@@ -7,7 +7,7 @@ import type { Place, ValueOf, ValuesOf } from '../../../base/scenario/fields/fie
 import { placeIn, refuse, required } from '../../../base/scenario/fields/field.ts'
 import { list } from '../../../base/scenario/fields/lists.ts'
 import { record, workloads } from '../../../base/scenario/fields/records.ts'
-import { choice, flag, index } from '../../../base/scenario/fields/scalars.ts'
+import { choice, duration, flag, index } from '../../../base/scenario/fields/scalars.ts'
 import { limits } from '../../../base/scenario/limits.ts'
 import type { QuorumBehavior } from '../behavior/behavior.ts'
 
@@ -126,6 +126,14 @@ const fields = {
     help: 'KIP-1236 is a draft that is in no release. The settings table marks the values that it would reject, and those that it would accept although they are too short. The run does not change.',
     omit: false,
     isImplied: true,
+  }),
+  followerOffset: duration({
+    name: 'The follower offset',
+    label: 'Follower offset',
+    help: 'With a stable leader, the last follower fetches this much later than the first. At 0, they time out together and split the vote. Real followers are up to 12 ms apart.',
+    range: [0, 50],
+    max: 500,
+    omit: 0,
   }),
 }
 

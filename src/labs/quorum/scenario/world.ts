@@ -161,5 +161,7 @@ export type QuorumWorld = {
   readonly events: readonly NodeEvent[]
   readonly faults: readonly QuorumFaultRow[]
   readonly start: QuorumStart
+  /** With a steady start: how much later than the first follower the last one begins to fetch. */
+  readonly followerOffset?: Ms
   readonly rowLimit: number
 }

@@ -102,7 +102,7 @@ class Quorum {
   private begin(): void {
     const { world, nodes, ids } = this
     const first = ids.indexOf(world.voters[0] ?? UNSET)
-    if (world.start === 'steady') beginSteady(nodes, first)
+    if (world.start === 'steady') beginSteady(nodes, first, world.followerOffset ?? 0)
     else if (world.start === 'elected') beginElected(nodes, first)
     else beginRecorded(nodes, world.start, ids)
     for (const node of nodes) {

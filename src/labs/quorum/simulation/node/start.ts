@@ -24,8 +24,12 @@ import { toCandidate, toProspective, updateVoterPeriod } from './transitions.ts'
 
 const NEVER = Number.POSITIVE_INFINITY
 
-/** The first voter leads epoch 1, all logs are equal, and each follower has just received a Fetch response. */
-export function beginSteady(nodes: readonly RaftNode[], leader: number): void {
+/**
+ * The first voter leads epoch 1, all logs are equal, and each follower has just received a Fetch response. The responses of
+ * the voters are spread evenly over `offset` ms.
+ */
+export function beginSteady(nodes: readonly RaftNode[], leader: number, offset: number): void {
+  const followers = nodes.filter(({ isVoter, index }) => isVoter && index !== leader)
   for (const node of nodes) {
     const { context, index } = node
     const { fetchTimeout } = context.config
@@ -42,8 +46,10 @@ export function beginSteady(nodes: readonly RaftNode[], leader: number): void {
       if (leaderState.tickAt === 0) leaderState.tickAt = Math.trunc(fetchTimeout / 2)
     } else {
       node.hasFetched = true
-      node.fetchDeadline = fetchTimeout
-      node.updateVoterAt = updateVoterPeriod(node)
+      const place = followers.indexOf(node)
+      node.firstWake = place > 0 ? Math.round((offset * place) / (followers.length - 1)) : 0
+      node.fetchDeadline = node.firstWake + fetchTimeout
+      node.updateVoterAt = node.firstWake + updateVoterPeriod(node)
     }
     traceInitialState(node)
   }
