@@ -241,7 +241,7 @@ test('with Fetch cycles that drift apart, the bound does not depend on the start
 })
 
 test.each([
-  [{ lab: 'client' }, 'metadata < 1 s', 'Jitter is off'],
+  [{ lab: 'client', variants: [{}, { world: { jitter: true } }] }, 'metadata < 1 s', 'Jitter is off'],
   [{ lab: 'client' }, 'leader < 1 s', 'leader does not apply'],
   [{ lab: 'replication', world: { workload: { schedule: 'm B; p' } } }, 'lost = 0', 'is skipped'],
   [

@@ -13,7 +13,7 @@ import { formatRange } from '../results/table.ts'
 import { readingGain } from './gain.ts'
 import type { VariantGap } from './gap.ts'
 import type { Sample } from './samples.ts'
-import { badRunsOf, spreadOf, spreadsOf, worstOf } from './samples.ts'
+import { badRunsOf, describeShare, spreadOf, spreadsOf, worstOf } from './samples.ts'
 import { sometimesOf } from './sometimes.ts'
 import type { CauseSubject } from './subject.ts'
 
@@ -41,7 +41,7 @@ function describeBadRuns(run: Run, samples: readonly Sample[]): string | undefin
   const { unit, column } = labOf(run.scenario).measures[bad.id]
   const { fails, atLeast } = bad.runs[0].readings[bad.id] ?? {}
   const what = unit === 'count' ? lowerFirst(column) : fails ? 'a failure' : atLeast ? 'unfinished' : 'a long wait'
-  return `${what} in ${bad.runs.length} of ${samples.length} runs`
+  return `${what} in ${describeShare(bad.runs, samples)}`
 }
 
 /** A phrase for a variant's row, if the run that is shown could mislead. */
@@ -57,12 +57,13 @@ export function chanceNoteOf(run: Run, samples: readonly Sample[], isWorseByChan
 
 /** A sentence, unless the same variant does better in nearly all runs. */
 export function describeChanceIn(
-  { holds, tally: { wins, runs }, differences }: VariantGap,
+  { holds, tally: { wins, runs, hasOdds }, differences }: VariantGap,
   variants: readonly ComparedVariant[],
 ): string | undefined {
   if (differences.at(0)?.id === 'seed')
     return 'Chance decides the difference, because the variants have different seeds.'
   if (holds === 'always') return undefined
+  if (!hasOdds) return holds === 'chance' ? 'Chance decides the difference.' : 'The variants differ only in some runs.'
   const tallies = variants.map((variant, n) => `${labelOf(variant)}Better in ${wins[n]} of ${runs} runs.`)
   return holds === 'chance'
     ? `Chance decides the difference. ${tallies.join(' ')}`

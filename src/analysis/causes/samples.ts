@@ -13,6 +13,8 @@ import { median, readingGain } from './gain.ts'
 export type Sample = Case & {
   readonly index: number
   readonly readings: Readings
+  /** Whether it has another timing of the hosts than the scenario (`Verification.hostTiming`). */
+  readonly hasHostTiming?: boolean
   arrange(scenario: Scenario): Scenario
 }
 
@@ -35,11 +37,33 @@ export function* addSamples(
 ): Experiment<readonly Sample[]> {
   const added = cases
     .first(count)
-    .map((each, index) => ({ ...each, index, arrange: (scenario: Scenario) => cases.arranged(each, scenario) }))
+    .map((each, index) => ({
+      ...each,
+      index,
+      hasHostTiming: cases.hostTimingIn(each) !== undefined,
+      arrange: (scenario: Scenario) => cases.arranged(each, scenario),
+    }))
     .slice(known[known.length - 1].index + 1, count)
   const results = yield* tester.measure(added.map((each) => variationIn(each, cases.scenario)))
   return [...known, ...results.flatMap((result, n) => (result ? { ...added[n], readings: result.readings } : []))]
 }
+
+/** The timing of the hosts decides an outcome if its share differs by this much between the cases with and without it. */
+const HOST_EFFECT = 0.25
+
+/**
+ * Whether the share of `some` in all `samples` says how likely they are. It does not if the timing of the hosts decides
+ * it, because the number of cases with each such timing is arbitrary.
+ */
+export function hasOdds(some: readonly Sample[], samples: readonly Sample[]): boolean {
+  const [apart, allApart] = [some, samples].map((list) => list.filter(({ hasHostTiming }) => hasHostTiming).length)
+  if (allApart === 0) return true
+  return Math.abs(apart / allApart - (some.length - apart) / (samples.length - allApart)) < HOST_EFFECT
+}
+
+/** `12 of 50 runs`, or `some runs` if the odds are not known. */
+export const describeShare = (some: readonly Sample[], samples: readonly Sample[]): string =>
+  hasOdds(some, samples) ? `${some.length} of ${samples.length} runs` : 'some runs'
 
 export function spreadOf(samples: readonly Sample[], id: string): Spread | undefined {
   const values = samples.flatMap(({ readings }) => readings[id]?.value ?? [])
@@ -98,14 +122,15 @@ export function worstOf(samples: readonly Sample[], measures: Measures, main: st
 }
 
 /** In how many runs with the same seed each of 2 variants does better. */
-export type WinCount = { readonly runs: number; readonly wins: readonly [number, number] }
+export type WinCount = { readonly runs: number; readonly wins: readonly [number, number]; readonly hasOdds: boolean }
 
 export function winsOf(a: readonly Sample[], b: readonly Sample[], measure: Measure, id: string): WinCount {
-  const gains = pairsOf(a, b).map(([x, y]) => readingGain(measure, x.readings[id], y.readings[id]))
-  return {
-    runs: gains.length,
-    wins: [gains.filter((gain) => gain < 0).length, gains.filter((gain) => gain > 0).length],
-  }
+  const pairs = pairsOf(a, b)
+  const won = [-1, 1].map((sign) =>
+    pairs.flatMap(([x, y]) => (sign * readingGain(measure, x.readings[id], y.readings[id]) > 0 ? x : [])),
+  )
+  const all = pairs.map(([x]) => x)
+  return { runs: all.length, wins: [won[0].length, won[1].length], hasOdds: won.every((some) => hasOdds(some, all)) }
 }
 
 /** The runs of the same cases. */

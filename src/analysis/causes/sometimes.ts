@@ -7,12 +7,12 @@ import type { Sometimes } from '../results/analysis.ts'
 import { compareReadings, isFailure, thresholds } from '../results/compare.ts'
 import { isBad, isProblem, measureOf } from '../results/measures.ts'
 import type { Run } from '../results/run.ts'
-import type { Sample } from './samples.ts'
+import { describeShare, hasOdds, type Sample } from './samples.ts'
 
 /** A problem is rare if at most this fraction of the runs has it. */
 const RARE = 0.1
 
-/** The first sample is the run that is shown. Undefined if it is as bad as any other, and not by rare chance. */
+/** The first sample is the run that is shown. Undefined if it is as bad as any other, and most are like it. */
 export function sometimesOf(run: Run, samples: readonly Sample[]): Sometimes | undefined {
   const { measures } = labOf(run.scenario)
   const [{ readings: own }] = samples
@@ -34,12 +34,9 @@ export function sometimesOf(run: Run, samples: readonly Sample[]): Sometimes | u
     return found.length > 0 ? { id, runs: found, isFailure: failures.length > 0 } : []
   })
   const [worst] = lacked.sort((a, b) => Number(b.isFailure) - Number(a.isFailure) || b.runs.length - a.runs.length)
-  const alike = samples.filter(({ readings }) => isProblem(measures[main], readings[main]))
-  // If the scenario lists its calls, other cases only move the fault away from them.
-  const isScripted = run.model.verification?.(withOnlyVariant(run.scenario, 0)).callsEndAt !== undefined
-  const isRareLuck = !isScripted && isBad(own[main]) && alike.length <= RARE * samples.length
-  const { id, runs } = worst ?? { id: main, runs: isRareLuck ? alike : [] }
-  const sorted = runs.toSorted((a, b) => (a.readings[id]?.value ?? 0) - (b.readings[id]?.value ?? 0))
+  const { id, runs, others = [] }: Found = worst ?? badLuckOf(run, samples) ?? { id: main, runs: [] }
+  const byValue = (a: Sample, b: Sample): number => (a.readings[id]?.value ?? 0) - (b.readings[id]?.value ?? 0)
+  const sorted = runs.toSorted(byValue)
   const [typical, most] = [sorted.at(sorted.length >> 1), sorted.at(-1)]
   // A typical loss of 2 records would hide that other runs lose 12,000.
   const isSkewed =
@@ -49,8 +46,35 @@ export function sometimesOf(run: Run, samples: readonly Sample[]): Sometimes | u
   const found = example?.readings[id]
   if (!example || !found) return undefined
   const reading = isSkewed ? { ...found, predicate: found.predicate.replace('#', 'up to #') } : found
-  const isRare = runs.length <= RARE * samples.length
-  return { id, reading, example, count: runs.length, runs: samples.length, isShown: !worst, isRare }
+  return {
+    ...{ id, reading, example, count: runs.length, runs: samples.length },
+    share: describeShare(runs, samples),
+    isShown: !worst,
+    isRare: hasOdds(runs, samples) && runs.length <= RARE * samples.length,
+    usual: others.toSorted(byValue).at(others.length >> 1),
+  }
+}
+
+/** The id of a measure, the runs in which it is a problem, and those in which it is none. */
+type Found = { readonly id: string; readonly runs: readonly Sample[]; readonly others?: readonly Sample[] }
+
+/** A failure of the shown run where most runs have none, or another problem of it that is rare. */
+function badLuckOf(run: Run, samples: readonly Sample[]): Found | undefined {
+  const { measures } = labOf(run.scenario)
+  const [{ readings: own }] = samples
+  const main = measureOf(run)
+  const failure = [main, ...Object.keys(measures)].find((id) => isFailure(own[id]))
+  const succeeding = samples.filter(({ readings }) =>
+    Object.values(readings).every((each) => each?.severity !== 'failure'),
+  )
+  if (failure && 2 * succeeding.length > samples.length)
+    return { id: failure, runs: samples.filter(({ readings }) => isFailure(readings[failure])), others: succeeding }
+  const runs = samples.filter(({ readings }) => isProblem(measures[main], readings[main]))
+  // If the scenario lists its calls, other cases only move the fault away from them.
+  const isScripted = run.model.verification?.(withOnlyVariant(run.scenario, 0)).callsEndAt !== undefined
+  return !isScripted && isBad(own[main]) && runs.length <= RARE * samples.length
+    ? { id: main, runs, others: samples.filter((each) => !runs.includes(each)) }
+    : undefined
 }
 
 /** Whether another run has a problem that the shown one lacks. More of the same problem is only a range. */

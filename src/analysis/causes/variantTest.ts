@@ -103,7 +103,7 @@ export class VariantTest {
   }
 
   /** If other cases have a problem that the shown run lacks, a typical one of them gets a cause too. */
-  *explainOtherRuns({ id, example, count, runs, reading }: Sometimes): Experiment<void> {
+  *explainOtherRuns({ id, example, share, reading }: Sometimes): Experiment<void> {
     const subject = yield* subjectInCase(this.run.model, this.subject, example, id)
     if (!subject) return
     const alike = this.samples.filter(
@@ -114,7 +114,7 @@ export class VariantTest {
     // Its numbers are those of another trace, so they link to no event.
     const unlinked = sentence.map((piece) => (typeof piece === 'string' || piece.as === 'code' ? piece : piece.text))
     this.ofOtherRuns = {
-      [id]: { ...rest, sentence: [`In ${count} of ${runs} runs: `, ...unlinked] },
+      [id]: { ...rest, sentence: [`In ${share}: `, ...unlinked] },
     }
   }
 

@@ -93,6 +93,7 @@ function statusReportOf(
         count: sometimes.count,
         runs: sometimes.runs,
         link: `#${encode(inCase(run.scenario, sometimes.example))}`,
+        ...(sometimes.usual && { usualLink: `#${encode(inCase(run.scenario, sometimes.usual))}` }),
       },
     }),
     ...(nearMisses.length > 0 && { nearMisses: nearMisses.map(({ text: _, ...rest }) => rest) }),

@@ -56,12 +56,14 @@ export type VariantReport = {
   readonly rejection?: string
   /** Present if the run did not test the scenario: a fault has no effect, or the outcome is open. A sentence for each. */
   readonly untested?: readonly string[]
-  /** With an analysis: a problem that `count` of `runs` runs have, if this one lacks it or it is rare. `link` opens one. */
+  /** With an analysis: a problem that `count` of `runs` runs have, if this one or most others lack it. `link` opens one. */
   readonly sometimes?: {
     readonly measure: string
     readonly count: number
     readonly runs: number
     readonly link: string
+    /** If this run has the problem: a link to a typical run without it. */
+    readonly usualLink?: string
   }
   /** With an analysis: the settings that are within 20% of a value at which `measure` shows harm. */
   readonly nearMisses?: readonly { readonly key: string; readonly margin: number; readonly measure: string }[]

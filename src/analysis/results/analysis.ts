@@ -92,7 +92,7 @@ export type VariantAnswer = {
   readonly nearMisses?: readonly NearMiss[]
 }
 
-/** A problem that only some seeds and fault times have: one that the shown run lacks, or a rare one that it has. */
+/** A problem that only some seeds and fault times have: one that the shown run lacks, or one that it has and most others lack. */
 export type Sometimes = {
   /** The id of the measure, and its reading in a typical run with the problem, which is `example`. */
   readonly id: string
@@ -101,8 +101,12 @@ export type Sometimes = {
   /** It occurs in `count` of `runs` runs. */
   readonly count: number
   readonly runs: number
+  /** The same in words. They have no figures if the odds are not known. */
+  readonly share: string
   readonly isShown: boolean
   readonly isRare: boolean
+  /** If the shown run has the problem: a typical run without it. */
+  readonly usual?: ShownCase | undefined
 }
 
 /** A setting that is close to a value with which harm occurs. `margin` is in the setting's unit. */

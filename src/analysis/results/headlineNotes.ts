@@ -27,10 +27,10 @@ export function sometimesIn(run: Run, compared: Compared): (Sometimes & { readon
 export function oddsOf(run: Run, compared: Compared): RichText | undefined {
   const worst = sometimesIn(run, compared)
   if (!worst) return undefined
-  const { id, reading, count, runs, isShown, isRare, name } = worst
-  const share = `${count} of ${runs} runs`
+  const { id, reading, share, isShown, isRare, name } = worst
   const label = compared.length > 1 ? labelOf({ name }) : ''
-  if (isShown) return [`${label}This is rare. It occurs in ${share}.`]
+  if (isShown)
+    return [`${label}${isRare ? 'This is rare. It' : 'This run is unlucky. Its failure'} occurs in ${share}.`]
   const clause = headlineText({ sentence: clauseOf({ scenario: run.scenario, readings: [{ [id]: reading }] }, id, 0) })
   return isRare
     ? [`${label}Rarely, in ${share}, ${clause}.`]

@@ -73,10 +73,9 @@ function headerLines(run: Run, referral: string | undefined): string[] {
   const rows = tableTextOf(run).map((row) => row.map(toPlainText))
   const widths = rows[0].map((_, column) => Math.max(...rows.map((row) => row[column].length)))
   const sometimes = sometimesIn(run, compared)
-  const example =
-    sometimes?.isShown === false
-      ? `A run with the problem of other runs: #${encode(inCase(scenario, sometimes.example))}`
-      : []
+  const example = sometimes
+    ? `A run ${sometimes.usual ? 'without this problem' : 'with the problem of other runs'}: #${encode(inCase(scenario, sometimes.usual ?? sometimes.example))}`
+    : []
   const caveats = [allCaveatsOf(run, compared), example, referral ?? []].flat()
   const tested = howTestedOf(run, compared)
   return [

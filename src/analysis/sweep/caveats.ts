@@ -54,7 +54,9 @@ export function* sweepCaveatsOf(question: Question, line: SweepLine): Experiment
     const parts = trace && model.remarks?.({ scenario: check.scenario, traces: [trace] }, [{ index: 0, name: '' }])
     remarks.push(...(parts ?? []).map(({ text }) => toPlainText(text)))
   }
-  const hasNoJitter = checks.some(({ scenario }) => inputOf(scenario, 'jitter')?.get(scenario, 0) === 'off')
+  const hasNoJitter = checks.some(
+    ({ scenario, cases }) => !cases.addsJitter && inputOf(scenario, 'jitter')?.get(scenario, 0) === 'off',
+  )
   const { scenario } = question
   const nearMisses: NearMiss[] = []
   for (const { cases, tallies, own, idleFaults } of axis ? [] : checks)

@@ -100,6 +100,7 @@ export function describeTests(sweep: Sweep): string[] {
       `starts of the faults up to ${formatMillis(step)} apart within ${periods} ms, then closer around the worst`,
   ].filter((each) => each !== false)
   const arrangements = [...new Set(checks.flatMap((check) => check.cases.arrangements.map(({ label }) => label)))]
+  const hostTiming = checks[0].cases.hasSeeds && (checks[0].cases.hostTiming ?? false)
   const open = checks.reduce((sum, { openRuns }) => sum + openRuns, 0)
   const cells = variants.flatMap(({ map }) => map?.cells.flat() ?? [])
   const subject =
@@ -108,6 +109,8 @@ export function describeTests(sweep: Sweep): string[] {
     all,
     cases.length > 0 && `${subject} run with ${cases.join(', and with ')}.`,
     checks.some(({ full, cases }) => full && cases.lateDelay > 0) && 'The starts were repeated well after the startup.',
+    checks.some(({ cases }) => cases.addsJitter) && 'All cases but the first have jitter, as Kafka does.',
+    hostTiming && `Some seeds have a ${hostTiming.id} of up to ${formatMillis(Math.max(...hostTiming.values))}.`,
     arrangements.length > 0 && `Each case was also run ${formatList(arrangements)}.`,
     checks.some(({ cases }) => cases.hasFixedFault) && 'Faults that start at 0 s were not moved.',
     values.length > 0 &&

@@ -1,13 +1,19 @@
 // The cases in which a scenario is tested: the timing that a user cannot choose. Times are in ms.
+//
+// The first case is the scenario as it is, which may have round timers to be easy to read. Real timers are not round, and
+// that can change the outcome. For example, a producer without jitter reconnects at the very instant at which it would
+// otherwise rebootstrap, so it keeps its metadata. A real one loses it, and send() fails. So all other cases have jitter.
 
 import { memoize } from '../../base/core/memoize.ts'
 import { ceilToSeconds } from '../../base/core/time.ts'
 import { faultsEndOf } from '../../base/runs/plan.ts'
 import type { Trial } from '../../base/runs/trial.ts'
+import { inputOf } from '../../base/scenario/inputs/inputs.ts'
 import { labOf } from '../../base/scenario/labs.ts'
 import { limits } from '../../base/scenario/limits.ts'
-import type { Scenario } from '../../base/scenario/scenario.ts'
-import type { Arrangement, LabModel } from '../results/labModel.ts'
+import { type Scenario, withWorld } from '../../base/scenario/scenario.ts'
+import { comparesJitter } from '../../base/scenario/variantWorld.ts'
+import type { Arrangement, LabModel, Verification } from '../results/labModel.ts'
 import { faultsOf, withFaultsLater } from './faults.ts'
 import { trialOf } from './tester.ts'
 
@@ -28,12 +34,16 @@ const AFTER_FAULTS_MS = 10_000
 const GOLDEN_FRACTION = 0.618_033_988_75
 /** The periods of the lab's timers that the cases cover after its startup. */
 const PERIODS = 3
+/** 1 of this many seeds has another timing of the hosts. */
+const HOST_TIMING_STRIDE = 3
 
 /** The seeds behind a range and in a full test, by the events of one run. Small runs can afford more. */
 export const seedsFor = (events: number): number => (events <= 1000 ? 100 : 50)
 
 /** Cases that differ only in their seed share this object, so it is compiled once. */
 const withoutEnd = memoize((scenario: Scenario): Scenario => ({ ...scenario, until: 'auto' }))
+
+const withJitter = memoize((scenario: Scenario): Scenario => withWorld(scenario, { jitter: true }))
 
 export class Cases {
   /** The indexes of the faults that can start later. One that is there from the start is usually part of the setup. */
@@ -50,6 +60,9 @@ export class Cases {
   readonly arrangements: readonly Arrangement[]
   readonly hasSeeds: boolean
   readonly drawsLayout: boolean
+  /** Whether the scenario lacks the jitter that its other cases have. */
+  readonly addsJitter: boolean
+  readonly hostTiming: Verification['hostTiming']
   private readonly hasFixedLength: boolean
 
   /** The scenario has 1 variant. The inputs with the ids `pinned` keep their values. */
@@ -75,6 +88,9 @@ export class Cases {
     this.arrangements = timing?.arrangements ?? []
     this.hasSeeds = timing !== undefined && !pinned.includes('seed')
     this.drawsLayout = this.hasSeeds && timing?.drawsLayout === true
+    const keepsJitter = pinned.includes('jitter') || comparesJitter(scenario)
+    this.addsJitter = labOf(scenario).world === 'all' && !scenario.world.jitter && !keepsJitter
+    this.hostTiming = pinned.some((id) => id === timing?.hostTiming?.id) ? undefined : timing?.hostTiming
     this.hasFixedLength = labOf(scenario).steps !== undefined || pinned.includes('until')
   }
 
@@ -98,9 +114,18 @@ export class Cases {
     return this.inAllArrangements([...all].map((delay) => ({ delay, seed })))
   }
 
-  /** The scenario, or a changed copy of it, with the arrangement and the start of a case. */
-  arranged({ arrangement, delay }: Case, scenario: Scenario = this.scenario): Scenario {
-    const arranged = this.arrangements[arrangement - 1]?.apply(scenario) ?? scenario
+  /** The value of the input of `hostTiming` in a case. Undefined if the case has that of the scenario. */
+  hostTimingIn({ seed }: Case): number | undefined {
+    const { values = [] } = this.hostTiming ?? {}
+    const n = Math.abs(seed - this.scenario.seed) + 1
+    return n % HOST_TIMING_STRIDE === 0 ? values[(n / HOST_TIMING_STRIDE - 1) % values.length] : undefined
+  }
+
+  /** The scenario, or a changed copy of it, with all of a case but its seed. */
+  arranged(tested: Case, scenario: Scenario = this.scenario): Scenario {
+    const { arrangement, delay } = tested
+    const varied = this.withRealTiming(tested, scenario)
+    const arranged = this.arrangements[arrangement - 1]?.apply(varied) ?? varied
     return delay > 0 ? withFaultsLater(arranged, this.movable, delay) : arranged
   }
 
@@ -123,6 +148,14 @@ export class Cases {
     const enough = Math.min(ceilToSeconds(faultsEndOf(scenario) + AFTER_FAULTS_MS), limits.untilMs)
     const length = this.hasFixedLength ? { until: own, extend: false } : { until: Math.max(own, enough), extend: true }
     return trialOf(this.model, { scenario, seed: tested.seed, measures }, length, MAX_RUN_EVENTS)
+  }
+
+  private withRealTiming(tested: Case, scenario: Scenario): Scenario {
+    const isFirst = tested.seed === this.scenario.seed && tested.delay === 0 && tested.arrangement === 0
+    const jittered = this.addsJitter && !isFirst ? withJitter(scenario) : scenario
+    const value = this.hostTimingIn(tested)
+    if (value === undefined || !this.hostTiming) return jittered
+    return inputOf(jittered, this.hostTiming.id)?.set(jittered, [...jittered.variants.keys()], value) ?? jittered
   }
 
   private inAllArrangements(timings: readonly Omit<Case, 'arrangement'>[]): Case[] {

@@ -29,7 +29,7 @@ export function Caveats({ run, isEditable, only }: Props) {
     return caveatsOf({ ...run, analysis }, compared).filter((caveat) => !known.includes(toPlainText(caveat)))
   }, [run, analysis, compared, only])
   const sometimes = isEditable ? sometimesIn({ ...run, analysis }, compared) : undefined
-  const example = sometimes?.isShown === false ? sometimes.example : undefined
+  const example = sometimes?.usual ?? sometimes?.example
   const note = only === 'trials' ? undefined : lengthWarningOf(run, compared)
   const facts = only === 'trials' ? '' : withNonBreakingSpaces(headlineNotesOf(run, compared).join(' '))
   if (!note && !facts && caveats.length === 0) return null
@@ -42,7 +42,7 @@ export function Caveats({ run, isEditable, only }: Props) {
       <RichTextView richText={caveats[0] ?? []} />{' '}
       {example && (
         <button type="button" className="link" onClick={() => showCase(example)}>
-          Show such a run
+          {sometimes?.usual ? 'Show a usual run' : 'Show such a run'}
         </button>
       )}{' '}
       <RichTextView richText={joinRichText(caveats.slice(1), ' ')} /> {facts}

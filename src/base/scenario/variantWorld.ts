@@ -55,18 +55,23 @@ export const qualificationsOf = ({ unsimulated, unsimulatedValues, assume, keep 
   ...(keep && { keep }),
 })
 
+/** Whether a variant has a jitter of its own. All tested cases then keep the jitter of their variant. */
+export const comparesJitter = ({ variants }: Scenario): boolean =>
+  variants.some(({ world }) => world?.jitter !== undefined)
+
 /** A variant as a scenario of its own, without an end. The faults keep their indexes. */
 export function variantAlone(scenario: Scenario, variant: number): Scenario {
   const { v, lab, title, until } = scenario
   const { world: _, ...own } = scenario.variants[variant]
+  const world = worldOf(scenario, variant)
   return {
     v,
     lab,
     title,
     seed: seedOf(scenario, variant),
     until: labOf(scenario).steps ? until : 'auto',
-    world: worldOf(scenario, variant),
-    variants: [own],
+    world,
+    variants: [comparesJitter(scenario) ? { ...own, world: { jitter: world.jitter } } : own],
     ...qualificationsOf(scenario),
   }
 }

@@ -13,6 +13,9 @@ const isSlowLink = ({ kind, at, until }: Fault): boolean => kind === 'slow link'
 /** Faults are started no later than this, in ms, even if the Fetch cycles need longer to repeat together. */
 const MAX_DRIFT_TIME = 30_000
 
+/** In ms. Real followers time out up to 12 ms apart. The first wins the election if its Vote request arrives in that time. */
+const FOLLOWER_OFFSETS = [12, 4, 8]
+
 /** For each voter as the leader, the time in ms that an idle Fetch of each other node takes. */
 function fetchCyclesOf({ voters, observers, latency, latencies }: QuorumWorld): number[][] {
   const oneWay = (from: number, to: number): number =>
@@ -40,8 +43,10 @@ export function verification(scenario: Scenario): Verification {
   const period = Math.max(MAX_FETCH_WAIT, ...cycles.flat())
   const isDrifting = cycles.some((ofLeader) => new Set(ofLeader).size > 1)
   const { config, behavior } = quorum
+  const isInStep = quorum.start === 'steady' && !quorum.followerOffset && followers.length > 1
   return {
     period,
+    ...(isInStep && { hostTiming: { id: 'followerOffset', values: FOLLOWER_OFFSETS } }),
     // A follower sends UpdateRaftVoter once, after a fetch timeout. The response restarts its fetch timer.
     startupEndsAt: behavior.updateVoter.startsWith('sent') ? config.fetchTimeout + 2 * period : 0,
     ...(isDrifting && { driftTime: Math.max(...cycles.map(commonCycleOf)) }),

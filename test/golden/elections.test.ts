@@ -1,0 +1,26 @@
+// The range of a quorum's time without a leader, against kills of the leader of 3 real controllers.
+
+import { expect, test } from 'vitest'
+import { runScenario } from '../../src/analysis/results/runScenario.ts'
+import { parse } from '../../src/entry/library/index.ts'
+import { readGolden } from '../support/golden.ts'
+import { withTable } from '../support/results.ts'
+
+const kills = readGolden('elections.real.jsonl')
+  .trim()
+  .split('\n')
+  .map((line) => JSON.parse(line))
+
+test.each([
+  ['4.4.0', 0],
+  ['4.4.0', 10],
+  ['3.9.1', 0],
+  ['3.9.1', 10],
+])('Kafka %s with %i ms of added latency: 22 of 25 real times are within 200 ms of the range', (kafka, latency) => {
+  const world = { latency: Math.max(1, latency), faults: [{ kind: 'stop', node: 0, at: 2100 }] }
+  const run = withTable(runScenario(parse({ lab: 'quorum', until: '10 s', world, variants: [{ kafka }] })))
+  const { min, max } = run.analysis.answers[0].spreads.leaderless
+  const times = kills.flatMap((each) => (each.kafka === kafka && each.latency === latency ? each.leaderAfter : []))
+  expect(times).toHaveLength(25)
+  expect(times.filter((time) => min - 200 <= time && time <= max + 200).length).toBeGreaterThanOrEqual(22)
+})
