@@ -343,7 +343,7 @@ test.each([
   [
     { lab: 'failover', variants: [{ config: { producer: { 'min.insync.replicas': 3 } } }] },
     'failed = 0',
-    'The run ignores min.insync.replicas',
+    'The run lacks the value that the system has for min.insync.replicas',
   ],
   [withFaults('groups', [{ kind: 'pause', node: 0, at: 5000, length: 30 }]), 'removals = 0', 'lasts only 30 ms'],
   [{ lab: 'groups', variants: [{ config: { 'group.instance.id': 'orders' } }] }, 'removals = 0', 'fence each other'],

@@ -4,7 +4,7 @@
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import { labOf } from '../../src/base/scenario/labs.ts'
-import { fromLink } from '../../src/entry/library/index.ts'
+import { fromLink, parse, run } from '../../src/entry/library/index.ts'
 import { model } from '../../src/labs/failover/model.ts'
 import { command } from '../support/command.ts'
 
@@ -44,6 +44,13 @@ const fileWith = (phrase) =>
 test.each([
   ['storage of the deployment', 0],
   ['storage of a later version', 2],
+  ['client.id of a later version', 2],
 ])('verify on a saved file with a killed broker and "%s" exits with %i', async (phrase, code) => {
   expect((await command(['verify', '-', '--require', 'failed = 0'], fileWith(phrase))).code).toBe(code)
+})
+
+test('a run describes an open setting by its row, and not by its stored phrase', () => {
+  expect(run(parse(fileWith('unread lines of a file'))).caveats).toContain(
+    'A part of a configuration file could not be used. Correct it, and read it again.',
+  )
 })

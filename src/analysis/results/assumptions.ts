@@ -3,8 +3,8 @@
 import { INSTANCE_KEY } from '../../base/kafka/settings/settings.ts'
 import { substitutionNotesOf } from '../../base/kafka/versions.ts'
 import { sourcePresetOf } from '../../base/scenario/findPreset.ts'
+import { describeUnsimulated } from '../../base/scenario/openRules.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
-import { describeUnsimulated } from '../../base/scenario/unsimulated.ts'
 import { isExactIn } from './measures.ts'
 import { nameOfFault } from './untested.ts'
 

@@ -3,7 +3,7 @@ import type { Headline } from '../../analysis/results/result.ts'
 import type { Review } from '../../analysis/review/types.ts'
 import { describeRequirements, headlineOf, titleOf } from '../../analysis/review/words.ts'
 import type { Problem } from '../../base/core/problem.ts'
-import { UNREAD_LINES, withValueGiven } from '../../base/scenario/edit/openSettings.ts'
+import { unreadLines, withoutOpenSettings } from '../../base/scenario/edit/openSettings.ts'
 import { partOf } from '../../base/scenario/labs.ts'
 import { withNonBreakingSpaces } from '../controls/RichTextView.tsx'
 import { undoOrRedo } from '../frame/shortcuts.ts'
@@ -126,7 +126,7 @@ function FileProblems() {
   if (problems.length === 0) return null
   const confirm = (): void => {
     dismissFileProblems()
-    edit((system) => withValueGiven(system, UNREAD_LINES))
+    edit((system) => withoutOpenSettings(system, [unreadLines]))
   }
   return (
     <div className="notice warn">

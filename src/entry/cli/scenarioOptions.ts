@@ -8,7 +8,7 @@ import { configRejectionsOf } from '../../base/scenario/configRejections.ts'
 import { seedField, untilField } from '../../base/scenario/declared/world.ts'
 import { withDetail } from '../../base/scenario/detail.ts'
 import { setMeasure, setSeed, setUntil, setVariantWorld } from '../../base/scenario/edit/edit.ts'
-import { keyOfOpen, withListedKey, ZOOKEEPER_SERVERS } from '../../base/scenario/edit/openSettings.ts'
+import { openOf, withListedKey, ZOOKEEPER_SERVERS } from '../../base/scenario/edit/openSettings.ts'
 import { renameOutdatedVariants } from '../../base/scenario/edit/variantNames.ts'
 import { withSourcePreset } from '../../base/scenario/findPreset.ts'
 import { variableInputsOf } from '../../base/scenario/inputs/inputs.ts'
@@ -89,7 +89,7 @@ export function withOptions(
 }
 
 function withAssumption(scenario: Scenario, written: string, reader: Reader, warn: Terminal['warn']): Scenario {
-  const open = [...new Set(scenario.unsimulated?.map(keyOfOpen))]
+  const open = [...new Set(openOf(scenario).map(({ key }) => key))]
   const keys = [...open, ZOOKEEPER_SERVERS].filter((key) => matchWord(written, [key, withoutPrefix(key)]))
   const hint = open.length > 0 ? `Use ${formatChoices(open)}.` : 'The scenario has none, so remove this option.'
   if (keys.length > 0) return keys.reduce((before, key) => withListedKey(before, 'assume', key, true), scenario)

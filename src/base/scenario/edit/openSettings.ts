@@ -1,31 +1,93 @@
-// The 2 ways to settle a setting that is not simulated: give its value, or accept an assumption.
+// Reads and writes the open settings of a scenario: those that can change a result, but that the run lacks.
+//
+// Links and files store each as a phrase in `unsimulated`, and its limit in `unsimulatedValues`. For example,
+// `storage of the deployment` is `{ key: 'storage', reason: 'deployment' }`. The phrases are a released format, and only
+// this file knows them. What users read is in openRules.ts.
 
+import { MAX_UNSIMULATED } from '../declared/optional.ts'
 import type { Scenario } from '../scenario.ts'
 
-/** These words follow the key in an entry of `unsimulated`, and say why the run lacks the value. */
-export const openBecause = {
+/** The stored words that follow the key, by the reason why the run lacks the setting. */
+const storedWords = {
+  ignored: '',
   rejected: 'with a rejected value',
-  ofController: 'of the controller',
+  controller: 'of the controller',
   keepsPolling: 'of a framework that keeps polling',
-  ofApplication: 'of the application',
-  ofDeployment: 'of the deployment',
+  application: 'of the application',
+  deployment: 'of the deployment',
   withoutKeys: 'for records without keys',
   staysInGroup: 'of Kafka Streams',
+  unread: 'lines of a file',
+  differs: 'of another',
+  unknown: '',
 } as const
 
-export const keyOfOpen = (name: string): string => name.split(' ')[0]
+export type OpenReason = keyof typeof storedWords
+
+export type Open = {
+  /** The name by which a user assumes that it has no effect. */
+  readonly key: string
+  readonly reason: OpenReason
+  /** A limit that a run can be compared with, in the unit of the setting. */
+  readonly value?: number
+  /** For `differs`, the kind of process that has another value. For `unknown`, the stored words. */
+  readonly detail?: string
+}
+
+/** The part of a file that could not be used. */
+export const unreadLines: Open = { key: 'unread', reason: 'unread' }
+
+/** ZooKeeper never fails in a run. With this assumption, its majority survives the loss of a zone. */
+export const ZOOKEEPER_SERVERS = 'zookeeper.replicas'
+
+const encode = ({ key, reason, detail }: Open): string => [key, storedWords[reason], detail].filter(Boolean).join(' ')
+
+function decode(phrase: string): Open {
+  const [key, ...words] = phrase.split(' ')
+  if (words.slice(0, -1).join(' ') === storedWords.differs)
+    return { key, reason: 'differs', detail: words[words.length - 1] }
+  const detail = words.join(' ')
+  const reason = (Object.keys(storedWords) as OpenReason[]).find((each) => storedWords[each] === detail)
+  return reason && reason !== 'differs' ? { key, reason } : { key, reason: 'unknown', detail }
+}
+
+/** The stored value of a setting that is a limit, in the unit of the setting. */
+export const openLimitOf = ({ unsimulatedValues = [] }: Scenario, key: string): number | undefined =>
+  Number(unsimulatedValues.map((each) => each.split('=')).find(([name]) => name === key)?.[1]) || undefined
+
+export const openOf = (scenario: Scenario): Open[] =>
+  (scenario.unsimulated ?? []).map(decode).map((open) => {
+    const value = open.reason === 'ignored' && openLimitOf(scenario, open.key)
+    return value ? { ...open, value } : open
+  })
+
+/** Adds open settings to those that the scenario has. */
+export function withOpenSettings(scenario: Scenario, added: readonly Open[]): Scenario {
+  if (added.length === 0) return scenario
+  const values = added.flatMap(({ key, value }) => (value === undefined ? [] : `${key}=${value}`))
+  const joined = (first: readonly string[] = [], second: readonly string[] = []): string[] =>
+    [...new Set([...first, ...second])].slice(0, MAX_UNSIMULATED)
+  return {
+    ...scenario,
+    unsimulated: joined(scenario.unsimulated, added.map(encode)),
+    ...(values.length > 0 && { unsimulatedValues: joined(values, scenario.unsimulatedValues) }),
+  }
+}
+
+export function withoutOpenSettings(scenario: Scenario, settled: readonly Open[]): Scenario {
+  const { unsimulated = [], ...rest } = scenario
+  const phrases = settled.map(encode)
+  const others = unsimulated.filter((phrase) => !phrases.includes(phrase))
+  if (others.length === unsimulated.length) return scenario
+  return others.length > 0 ? { ...scenario, unsimulated: others } : rest
+}
 
 /** The scenario now has a value for the key, so that is no longer missing. */
-export function withValueGiven(scenario: Scenario, key: string): Scenario {
-  const { unsimulated = [], ...rest } = scenario
-  const settled = [key, `${key} ${openBecause.rejected}`, `${key} ${openBecause.ofController}`]
-  const others = unsimulated.filter((name) => !settled.includes(name))
-  return others.length === unsimulated.length
-    ? scenario
-    : others.length > 0
-      ? { ...scenario, unsimulated: others }
-      : rest
-}
+export const withValueGiven = (scenario: Scenario, key: string): Scenario =>
+  withoutOpenSettings(
+    scenario,
+    (['ignored', 'rejected', 'controller'] as const).map((reason) => ({ key, reason })),
+  )
 
 /** Adds a key to one of the scenario's lists, or removes it. */
 export function withListedKey(scenario: Scenario, list: 'assume' | 'keep', key: string, isListed: boolean): Scenario {
@@ -33,9 +95,3 @@ export function withListedKey(scenario: Scenario, list: 'assume' | 'keep', key: 
   const after = [...before.filter((each) => each !== key), ...(isListed ? [key] : [])]
   return after.length > 0 ? { ...scenario, [list]: after } : rest
 }
-
-/** The entry of `unsimulated` for the part of a file that could not be used. */
-export const UNREAD_LINES = 'unread lines of a file'
-
-/** ZooKeeper never fails in a run. With this assumption, its majority survives the loss of a zone. */
-export const ZOOKEEPER_SERVERS = 'zookeeper.replicas'

@@ -7,14 +7,15 @@ import { parseTypedNumber } from '../../core/text/typedNumber.ts'
 import { releaseById } from '../../kafka/releases.ts'
 import { settingInAnyRelease, settingKeys } from '../../kafka/settings/form.ts'
 import type { Component } from '../../kafka/settings/types.ts'
+import type { Open } from '../edit/openSettings.ts'
 import { messageLabel } from '../faults.ts'
 import { readField } from '../fields/field.ts'
 import type { Lab } from '../lab.ts'
 import { labSummaries, loadedLabs } from '../labs.ts'
+import { ignoredSetting } from '../openRules.ts'
 import type { Bounds } from '../parse/bounds.ts'
 import { childPath, type Fields, fieldIn, formatChoices, isObject, Reader } from '../parse/reader.ts'
 import { parseSettingNumber } from '../parse/settingValues.ts'
-import type { OpenSetting } from '../unsimulated.ts'
 import type { GivenSetting } from './accounts.ts'
 import { accountFor, isUsed, layoutOf } from './accounts.ts'
 import type { VariantFault } from './brokerSettings.ts'
@@ -57,7 +58,7 @@ export class ForgivingReader extends Reader {
   private readonly objects: KeysRead[] = []
   private readonly ignored: Problem[] = []
   /** The settings that were ignored, but could change the outcome. */
-  readonly open: OpenSetting[] = []
+  readonly open: Open[] = []
   /** The fields of the workload that the settings of the servers state. */
   layout: ReturnType<typeof layoutOf> = {}
   private readonly data: unknown
@@ -210,7 +211,7 @@ export class ForgivingReader extends Reader {
       const at = childPath(given.section, given.key)
       if (isUsed(account)) this.writtenPaths.set(super.settingPath(path, component, key), at)
       if (fate === 'misplaced' || (fate === 'open' && /^(?=.*[._])[\w.-]{1,80}$/.test(key)))
-        this.open.push({ name: key, value })
+        this.open.push(ignoredSetting(key, value))
       if (fate === 'open' || fate === 'no effect')
         this.objects.push({
           path: given.section,

@@ -3,9 +3,8 @@
 import type { ConfigurationFile, WithConfigurations } from '../../../analysis/doctor/configured.ts'
 import { readInput } from '../../../analysis/doctor/input/read.ts'
 import { isEqual } from '../../../base/core/isEqual.ts'
-import { openBecause, UNREAD_LINES } from '../../../base/scenario/edit/openSettings.ts'
+import { unreadLines, withOpenSettings } from '../../../base/scenario/edit/openSettings.ts'
 import { renameOutdatedVariants } from '../../../base/scenario/edit/variantNames.ts'
-import { withOpenSettings } from '../../../base/scenario/unsimulated.ts'
 import { withReadFiles } from './files/apply.ts'
 import { openBehaviorsIn, openDeploymentIn, topicsCreatedIn } from './files/otherFacts.ts'
 import { withReleaseOf } from './files/release.ts'
@@ -52,10 +51,10 @@ export const withConfigurations: WithConfigurations = (given, own, { keepsReleas
   // The link of a review must not hold either if a part of the files is missing.
   const isIncomplete =
     configured.problems.length > 0 &&
-    !remarks.open.some(({ name }) => name.endsWith(openBecause.rejected) || name === 'acks')
+    !remarks.open.some(({ key, reason }) => reason === 'rejected' || (reason === 'ignored' && key === 'acks'))
   const marked = withOpenSettings(configured.system, [
     ...openDeploymentIn(own, configured.system),
-    ...(isIncomplete ? [{ name: UNREAD_LINES }] : []),
+    ...(isIncomplete ? [unreadLines] : []),
   ])
   return { ...configured, system: renameOutdatedVariants(given, marked) }
 }

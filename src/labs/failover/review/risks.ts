@@ -7,6 +7,7 @@
 //             AbstractCoordinator.handlePollTimeoutExpiry (max.poll.interval.ms).
 
 import { formatCount } from '../../../base/core/text/grammar.ts'
+import { openOf } from '../../../base/scenario/edit/openSettings.ts'
 import { inputOf } from '../../../base/scenario/inputs/inputs.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { BATCHES_PER_INTERVAL } from '../../../models/group/remedies.ts'
@@ -46,7 +47,7 @@ export const recommendedFor = (system: Scenario): string[] =>
   [
     Number(settingIn(system, keys.offsetsReplicas)) < 3 &&
       `Set ${keys.offsetsReplicas}=3. An offsets topic that exists already needs a reassignment to get 3 replicas.`,
-    system.unsimulated?.includes('controlled.shutdown.enable') &&
+    openOf(system).some(({ key }) => key === 'controlled.shutdown.enable') &&
       'Set controlled.shutdown.enable=true, which is the default.',
     (settingIn(system, keys.minIsr) === '1' || failoverOf(system).replicas < 3) &&
       `Give the topic ${failoverOf(system).replicas < 3 ? '3 replicas and ' : ''}${keys.minIsr}=2. Each acknowledged record then has 2 copies, and 1 broker can fail.`,

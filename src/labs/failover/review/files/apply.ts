@@ -13,16 +13,16 @@ import type { Value } from '../../../../base/kafka/settings/types.ts'
 import { definitionOf } from '../../../../base/kafka/verdicts/definitions.ts'
 import { rejectionsOf } from '../../../../base/kafka/verdicts/verdict.ts'
 import { resetSetting, setSetting } from '../../../../base/scenario/edit/edit.ts'
-import { keyOfOpen, openBecause, withListedKey } from '../../../../base/scenario/edit/openSettings.ts'
+import { type Open, withListedKey, withOpenSettings } from '../../../../base/scenario/edit/openSettings.ts'
 import type { Account, GivenSetting } from '../../../../base/scenario/file/accounts.ts'
 import { accountFor, controllerSetsMinIsr, isUsed } from '../../../../base/scenario/file/accounts.ts'
 import { asSimulatedChoice, ownersOf } from '../../../../base/scenario/file/settingSections.ts'
 import { inputOf } from '../../../../base/scenario/inputs/inputs.ts'
+import { ignoredSetting } from '../../../../base/scenario/openRules.ts'
 import { parse } from '../../../../base/scenario/parse/parse.ts'
 import { settingProblem } from '../../../../base/scenario/parse/settingValues.ts'
 import type { Scenario } from '../../../../base/scenario/scenario.ts'
-import type { OpenSetting } from '../../../../base/scenario/unsimulated.ts'
-import { isRealSetting, withOpenSettings } from '../../../../base/scenario/unsimulated.ts'
+import { isRealSetting } from '../../../../base/scenario/unsimulated.ts'
 import { modeOf } from '../../behavior/releases.ts'
 import { keys, unusedKeys } from '../../scenario/settingKeys.ts'
 import { failoverOf, hasConsumers } from '../../scenario/types.ts'
@@ -69,7 +69,7 @@ function invalidKeysOf(system: Scenario, source: Source, remarks: Remarks): stri
     const what = `Kafka ${config.kafka} rejects ${involved[0] ?? 'these settings'}.`
     if (involved.some((key) => isUsed(accountOfKey(source, key)) || key.endsWith('replication.factor'))) {
       remarks.problem(file, what, says)
-      remarks.open.push({ name: `${accountOfKey(source, involved[0]).key} ${openBecause.rejected}` })
+      remarks.open.push({ key: accountOfKey(source, involved[0]).key, reason: 'rejected' })
     } else remarks.note(file, `${what} ${says}`)
   }
   return common.map(({ involved }) => involved[0])
@@ -114,17 +114,16 @@ function noteUnresolved(source: Source, isGiven: (key: string) => boolean, remar
     const what = `The value of ${written} is not in the file.`
     if (written.endsWith('acks')) remarks.problem(file, what, 'Write the value in place of the placeholder.')
     else remarks.note(file, what)
-    remarks.open.push({ name: account.key })
+    remarks.open.push(ignoredSetting(account.key))
   }
 }
 
 /** What a framework does that no setting of a plain consumer can express. */
-function openOfFramework({ owner, section: { context } }: Source): OpenSetting[] {
+function openOfFramework({ owner, section: { context } }: Source): Open[] {
   if (owner !== 'consumer') return []
   // StreamsConfig sets internal.leave.group.on.close=false.
-  if (context.framework.value === 'streams')
-    return [{ name: `internal.leave.group.on.close ${openBecause.staysInGroup}` }]
-  return keepsPolling(context) ? [{ name: `max.poll.interval.ms ${openBecause.keepsPolling}` }] : []
+  if (context.framework.value === 'streams') return [{ key: 'internal.leave.group.on.close', reason: 'staysInGroup' }]
+  return keepsPolling(context) ? [{ key: 'max.poll.interval.ms', reason: 'keepsPolling' }] : []
 }
 
 /** Whether the system has this value anyway, so that it does not matter which process reads it. */
@@ -159,7 +158,7 @@ function valuesOf(system: Scenario, sources: readonly Source[], remarks: Remarks
     const row = isUsed(account) && settingKeysIn(system).includes(key) && settingInAnyRelease(key, 'cluster')
     if ((fate === 'misplaced' || fate === 'open') && isAsInSystem(system, account)) remarks.harmless.add(given.key)
     else if (fate === 'misplaced') noteMisplaced(account, remarks)
-    else if (fate === 'open' && publicNameOf(given) === given.key) remarks.open.push({ name: key, value: given.value })
+    else if (fate === 'open' && publicNameOf(given) === given.key) remarks.open.push(ignoredSetting(key, given.value))
     else if (fate === 'overridden') noteOverridden(account, accounts, remarks)
     else if (!row) remarks.harmless.add(publicNameOf(given))
     else {
@@ -171,7 +170,7 @@ function valuesOf(system: Scenario, sources: readonly Source[], remarks: Remarks
       const problem = settingProblem(row, value, given.key)
       if (problem) {
         remarks.problem(source.file, `${given.key}: ${problem.what}`, problem.hint)
-        remarks.open.push({ name: key })
+        remarks.open.push(ignoredSetting(key))
       } else values.set(key, { source, key: withoutPrefix(key), value })
     }
   }
@@ -181,12 +180,12 @@ function valuesOf(system: Scenario, sources: readonly Source[], remarks: Remarks
     noteUnresolved(source, isGiven, remarks)
     remarks.open.push(...openOfFramework(source))
   }
-  remarks.open.push(...remarks.misplaced.flatMap((name) => (values.has(name) ? [] : { name })))
+  remarks.open.push(...remarks.misplaced.flatMap((key) => (values.has(key) ? [] : ignoredSetting(key))))
   if (
     !failoverOf(system).keys &&
     settings.some(({ key, value }) => key.endsWith('cleanup.policy') && /compact/.test(String(value)))
   )
-    remarks.open.push({ name: `cleanup.policy ${openBecause.withoutKeys}` })
+    remarks.open.push({ key: 'cleanup.policy', reason: 'withoutKeys' })
   const minimum = values.get(keys.minIsr)
   if (
     minimum &&
@@ -194,7 +193,7 @@ function valuesOf(system: Scenario, sources: readonly Source[], remarks: Remarks
     isOnlyBroker(minimum.source) &&
     system.variants.some((each) => controllerSetsMinIsr(each.kafka))
   )
-    remarks.open.push({ name: `${keys.minIsr} ${openBecause.ofController}` })
+    remarks.open.push({ key: keys.minIsr, reason: 'controller' })
   return values
 }
 
@@ -211,7 +210,7 @@ function noteOverridden(
     given.source.file,
     `${given.key}=${value} is not used${owner === 'topic' ? ' for the topic' : ''}. The ${owner} in ${file} has ${used.value}.`,
   )
-  if (owner === given.source.owner) remarks.open.push({ name: `${key} of another ${owner}` })
+  if (owner === given.source.owner) remarks.open.push({ key, reason: 'differs', detail: owner })
 }
 
 function withValues(system: Scenario, values: ReadonlyMap<string, Placed>, remarks: Remarks): Scenario {
@@ -258,7 +257,7 @@ export function withReadFiles(
   }
   const storage = sources.find(({ owner }) => owner === 'topic' || owner === 'broker')
   if (storage && !values.has(keys.minIsr)) system = withOwnMinimum(system, storage, remarks)
-  const openKeys = remarks.open.map(({ name }) => keyOfOpen(name))
+  const openKeys = remarks.open.map(({ key }) => key)
   const harmless = [...remarks.harmless].filter(
     (key) => !openKeys.includes(key) && !(key.startsWith('transaction') && openKeys.includes('transactional.id')),
   )

@@ -1,9 +1,8 @@
 // Finds what files say beside Kafka's settings: what an application does, and how a cluster is deployed.
 
 import type { ConfigurationFile } from '../../../../analysis/doctor/configured.ts'
-import { openBecause } from '../../../../base/scenario/edit/openSettings.ts'
+import type { Open } from '../../../../base/scenario/edit/openSettings.ts'
 import type { Scenario } from '../../../../base/scenario/scenario.ts'
-import type { OpenSetting } from '../../../../base/scenario/unsimulated.ts'
 import { failoverOf } from '../../scenario/types.ts'
 
 const withoutComments = (text: string): string => text.replace(/^[ \t]*(#|\/\/|\/?\*).*/gm, '')
@@ -18,12 +17,12 @@ const behaviors: readonly (readonly [name: string, pattern: RegExp])[] = [
   ['KafkaListener.properties', /@KafkaListener\([^)]{0,500}\bproperties\s*=/],
 ]
 
-export const openBehaviorsIn = ({ text }: ConfigurationFile): OpenSetting[] =>
+export const openBehaviorsIn = ({ text }: ConfigurationFile): Open[] =>
   behaviors.flatMap(([name, pattern]) =>
-    pattern.test(withoutComments(text)) ? { name: `${name} ${openBecause.ofApplication}` } : [],
+    pattern.test(withoutComments(text)) ? { key: name, reason: 'application' } : [],
   )
 
-/** The keys are those of `deploymentRisks` in results/doubts.ts. */
+/** Each key has a row in base/scenario/openRules.ts. */
 const deployments: readonly (readonly [key: string, pattern: RegExp])[] = [
   ['quotas', /\b(?:produc|consum)er_?byte_?rate|\brequest_?percentage/i],
   ['storage', /\btype: ["']?ephemeral/],
@@ -42,7 +41,7 @@ function definesPlaceholder(text: string): boolean {
 }
 
 /** What the deployment in the files has and `system` lacks. */
-export function openDeploymentIn(files: readonly ConfigurationFile[], system: Scenario): OpenSetting[] {
+export function openDeploymentIn(files: readonly ConfigurationFile[], system: Scenario): Open[] {
   const text = files.map((file) => withoutComments(file.text)).join('\n')
   const racks = Array.from(text.matchAll(RACK), ([, rack]) => rack)
   const hasFewerRacks = racks.length >= system.world.nodes.length && new Set(racks).size < failoverOf(system).zones
@@ -51,7 +50,8 @@ export function openDeploymentIn(files: readonly ConfigurationFile[], system: Sc
     (key) => key || [],
   )
   return [...keys, ...others].map((key) => ({
-    name: `${key} ${openBecause.ofDeployment}`,
+    key,
+    reason: 'deployment',
   }))
 }
 

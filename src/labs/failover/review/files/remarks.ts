@@ -3,7 +3,7 @@
 import type { Configured } from '../../../../analysis/doctor/configured.ts'
 import type { ConfigInput } from '../../../../analysis/doctor/input/types.ts'
 import type { Problem } from '../../../../base/core/problem.ts'
-import type { OpenSetting } from '../../../../base/scenario/unsimulated.ts'
+import type { Open } from '../../../../base/scenario/edit/openSettings.ts'
 
 export type ReadFile = { readonly name: string; readonly input: ConfigInput }
 
@@ -11,7 +11,7 @@ export class Remarks {
   readonly applied: Configured['applied'][number][] = []
   readonly notes = new Set<string>()
   readonly problems: Problem[] = []
-  readonly open: OpenSetting[] = []
+  readonly open: Open[] = []
   /** The keys that a file has for the wrong process. They are open, unless another file has them for the right one. */
   readonly misplaced: string[] = []
   /** The names of the settings that have no effect on the results. */

@@ -4,7 +4,6 @@ import { mayHaveRole, showsKRaft } from '../../../../analysis/doctor/cluster.ts'
 import { formatCount } from '../../../../base/core/text/grammar.ts'
 import type { Settings } from '../../../../base/kafka/verdicts/types.ts'
 import { setNodeCount } from '../../../../base/scenario/edit/edit.ts'
-import { openBecause } from '../../../../base/scenario/edit/openSettings.ts'
 import { storedValues } from '../../../../base/scenario/fields/fieldSet.ts'
 import { layoutOf } from '../../../../base/scenario/file/accounts.ts'
 import { type Input, parseInput } from '../../../../base/scenario/inputs/input.ts'
@@ -80,7 +79,7 @@ function withLayout(system: Scenario, servers: readonly Source[], remarks: Remar
   const { source, controllers = 0 } = layouts.find((each) => each.controllers) ?? {}
   if (source && controllers <= MAX_CONTROLLERS) take(source, 'controllers', String(controllers), { controllers })
   if (source && controllers !== controllerCountOf(failoverOf(changed), changed.world.nodes.length))
-    remarks.open.push({ name: VOTERS })
+    remarks.open.push({ key: VOTERS, reason: 'ignored' })
 
   const has = ({ config, section }: Source, key: string): boolean =>
     key in config.given || section.unresolved?.includes(key) === true
@@ -180,7 +179,7 @@ function withSize(
   const nodes = statedBrokers(sources, remarks)
   const replicas = statedNumber(sources, ['replication.factor', 'default.replication.factor'], own('replicas'), remarks)
   if (replicas && replicas.value > 1 && isOnlyBroker(replicas.source))
-    remarks.open.push({ name: `${replicas.key} ${openBecause.ofController}` })
+    remarks.open.push({ key: replicas.key, reason: 'controller' })
   const partitions = statedNumber(sources, ['partitions', 'num.partitions'], own('partitions'), remarks)
   let changed = system
   for (const [id, stated] of Object.entries({ nodes, replicas, partitions }))

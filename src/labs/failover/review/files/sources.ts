@@ -158,11 +158,12 @@ export function sourcesOf(files: readonly ReadFile[], kafka: string, remarks: Re
           next.file,
           `Another ${component} differs in ${formatNames(differing)}, and is not reviewed. The review has the one in ${where}.`,
         )
-        remarks.open.push(
-          ...differing.map((key) => ({
-            name: `${component === 'consumer' ? consumerKey(key) : key} of another ${component}`,
-          })),
-        )
+        for (const key of differing)
+          remarks.open.push({
+            key: component === 'consumer' ? consumerKey(key) : key,
+            reason: 'differs',
+            detail: component,
+          })
       }
     }
     return used

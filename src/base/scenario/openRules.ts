@@ -1,0 +1,271 @@
+// What each open setting can change, and the sentences for it. A risk is 1 row, and the first row that matches counts.
+//
+// An open setting keeps a requirement from holding in the failures that it can affect. A few have a bound, which decides
+// in one direction. For example, compression only makes batches smaller. So what holds without it holds with it, but a
+// buffer that fills without it proves nothing.
+
+import { formatCount, formatList } from '../core/text/grammar.ts'
+import { CLUSTER_MIN_ISR_KEY, withoutPrefix } from '../kafka/settings/consumerKeys.ts'
+import { effectOfSetting, type SettingEffect, shortAgeOf } from '../kafka/settings/effects.ts'
+import { declaredSetting, settingKeys } from '../kafka/settings/form.ts'
+import { type Open, type OpenReason, openLimitOf, openOf, ZOOKEEPER_SERVERS } from './edit/openSettings.ts'
+import { componentOf } from './labs.ts'
+import type { Scenario } from './scenario.ts'
+import { isRealSetting, isTransactional } from './unsimulated.ts'
+
+/** What a bound is compared with: one requirement in one run. Times are in ms. */
+export type RunFacts = {
+  readonly scenario: Scenario
+  /** The id of the requirement's measure. */
+  readonly measure: string
+  /** How long writes stop. */
+  readonly outage: number
+  /** The records that one producer is given in that time. */
+  readonly waitingRecords: number
+  readonly fillsBuffer: boolean
+  setting(key: string): number
+  /** Whether a record may wait for longer than this to be written or read. */
+  mayWait(on: 'writes' | 'reads', ms: number): boolean
+  /** Whether the requirement holds even if each wait is this much longer. */
+  hasRoomFor(ms: number): boolean
+}
+
+/** `text` replaces the sentences of the row. With `isCertain`, no assumption removes the doubt. */
+export type OpenVerdict = {
+  readonly effect: 'no pass' | 'no failure' | 'fails'
+  readonly text?: string
+  readonly isCertain?: true
+}
+
+/** Without `on` and `when`, a row has those of the key. */
+type OpenRule = Partial<SettingEffect> & {
+  readonly reason: OpenReason | readonly OpenReason[]
+  readonly key?: string | ((key: string, value?: number) => boolean)
+  /** `names` lists the key of `open`, and any others that share the sentences. */
+  says(names: string, open: Open, scenario: Scenario): string
+  /** Decides in the failures that the row can affect. Undefined if the run stays within the bound. */
+  bound?(run: RunFacts, open: Open): OpenVerdict | undefined
+}
+
+const TRANSACTION_KEY = 'transaction.timeout.ms'
+const DEFAULT_TRANSACTION_MS = 60_000
+const NO_PASS: OpenVerdict = { effect: 'no pass' }
+const always: SettingEffect = { on: 'writes', when: 'any' }
+
+/** A scenario keeps a value only if it is a number that a bound reads, so it keeps no secret. */
+export function ignoredSetting(key: string, written?: unknown): Open {
+  const isLimit = key === TRANSACTION_KEY || key === 'queue.buffering.max.messages' || shortAgeOf(key, written)
+  return { key, reason: 'ignored', ...(isLimit && Number(written) > 0 ? { value: Number(written) } : {}) }
+}
+
+const aboutTransactions: OpenRule['says'] = (_names, _open, { world }) =>
+  `Transactions are not simulated. Their timeouts and their coordinator can fail or delay a producer that works here.${
+    componentOf(world.workload) === 'cluster' && world.nodes.length < 3
+      ? ' With its default of 3 replicas, the transaction log cannot be created on fewer than 3 brokers.'
+      : ''
+  }`
+
+const ageRule = (on: 'writes' | 'reads', verb: string, keys: RegExp): OpenRule => ({
+  reason: 'ignored',
+  key: (key, value) => keys.test(key) && shortAgeOf(key, value) !== undefined,
+  says: (names) => `A real broker ${verb} records that wait for longer than ${names}. That is not simulated.`,
+  bound: (run, { key, value }) => (run.mayWait(on, shortAgeOf(key, value) ?? 0) ? NO_PASS : undefined),
+})
+
+const rules: readonly OpenRule[] = [
+  {
+    reason: 'rejected',
+    ...always,
+    says: (names) => `Kafka rejects the value of ${names} in the files. Correct it.`,
+    bound: () => ({ ...NO_PASS, isCertain: true }),
+  },
+  {
+    reason: 'unread',
+    ...always,
+    says: () => 'A part of a configuration file could not be used. Correct it, and read it again.',
+  },
+  {
+    reason: 'controller',
+    says: (names) =>
+      `Only a broker sets ${names}, but a separate controller can override it with its own value. Give that of the topic or the controller.`,
+  },
+  {
+    reason: 'keepsPolling',
+    on: 'reads',
+    when: 'consumer hangs',
+    says: () =>
+      'Quarkus and Pekko keep polling while the application hangs, so the group may never remove that consumer.',
+  },
+  {
+    reason: 'staysInGroup',
+    on: 'reads',
+    when: 'consumer closes',
+    says: () => 'Kafka Streams stays in the group when it closes, so reads can stop until its session expires.',
+  },
+  {
+    reason: 'application',
+    on: 'reads',
+    when: 'any',
+    says: (names) => `The application uses ${names}. The simulated consumers only subscribe, poll and process.`,
+  },
+  {
+    reason: 'withoutKeys',
+    ...always,
+    says: () => 'A compacted topic rejects each record without a key. That is not simulated.',
+  },
+  {
+    reason: 'deployment',
+    key: 'quotas',
+    ...always,
+    says: () => 'The files have a quota, which can throttle a client. That is not simulated.',
+  },
+  {
+    reason: 'deployment',
+    key: 'storage',
+    on: 'writes',
+    when: 'broker shuts down',
+    says: () => 'With ephemeral storage, a restarted broker loses its data. That is not simulated.',
+  },
+  {
+    reason: 'deployment',
+    key: ZOOKEEPER_SERVERS,
+    on: 'writes',
+    when: 'zone fails',
+    says: () => 'ZooKeeper has fewer than 3 servers, so the loss of a zone can stop it. That is not simulated.',
+  },
+  {
+    reason: 'deployment',
+    key: 'placeholders',
+    ...always,
+    says: () =>
+      'The files give a value to a placeholder of a setting, but the run has its default. Write the value in its place.',
+  },
+  {
+    reason: 'deployment',
+    key: 'broker.rack',
+    on: 'writes',
+    when: 'zone fails',
+    says: () => 'The files have fewer racks than the system has zones. Correct the number of zones.',
+  },
+  {
+    reason: ['ignored', 'differs'],
+    key: 'compression.type',
+    says: (names) => `${names} is not simulated. Batches are at most as large as here, so a real buffer fills later.`,
+    bound: ({ fillsBuffer, measure, outage, setting }) =>
+      fillsBuffer && (measure === 'failed' || measure === 'blocked') && !(outage > setting('delivery.timeout.ms'))
+        ? {
+            effect: 'no failure',
+            text: 'The buffer fills, but compression is not simulated. Give the record size after compression.',
+          }
+        : undefined,
+  },
+  {
+    reason: 'ignored',
+    key: 'transactional.id',
+    says: aboutTransactions,
+    // TransactionCoordinator.abortTimedOutTransactions.
+    bound({ scenario, outage, measure }) {
+      const timeout = openLimitOf(scenario, TRANSACTION_KEY) ?? DEFAULT_TRANSACTION_MS
+      const text = `Writes stop for longer than ${TRANSACTION_KEY}=${timeout}, so the coordinator can abort the open transaction.`
+      return outage > timeout ? { effect: measure === 'failed' ? 'fails' : 'no pass', text, isCertain: true } : NO_PASS
+    },
+  },
+  // The timeout matters only as the bound of transactional.id.
+  { reason: ['ignored', 'differs'], key: TRANSACTION_KEY, on: 'nothing', says: aboutTransactions },
+  { reason: 'ignored', key: isTransactional, says: aboutTransactions },
+  {
+    reason: 'ignored',
+    key: 'queue.buffering.max.messages',
+    says: (names) => `The records that wait can exceed ${names}, which is not simulated.`,
+    bound: ({ measure, waitingRecords }, { value = 0 }) =>
+      measure === 'failed' && waitingRecords >= value ? NO_PASS : undefined,
+  },
+  ageRule('reads', 'deletes', /retention/),
+  ageRule('writes', 'rejects', /timestamp/),
+  {
+    reason: ['ignored', 'differs'],
+    key: 'fetch.min.bytes',
+    says: (names) => `${names} is not simulated. It can delay each read by up to fetch.max.wait.ms.`,
+    bound: (run) => (run.hasRoomFor(run.setting('fetch.max.wait.ms')) ? undefined : NO_PASS),
+  },
+  {
+    reason: 'ignored',
+    key: 'client.rack',
+    says: () =>
+      'With client.rack, a consumer can keep reading from a follower that has stalled. That is not simulated.',
+  },
+  {
+    reason: 'ignored',
+    key: 'controlled.shutdown.enable',
+    says: () =>
+      'The simulated brokers shut down in a controlled way. With controlled.shutdown.enable=false, each restart is like a crash.',
+  },
+  {
+    reason: 'differs',
+    says: (names, { detail }) => `The run lacks ${names} of another ${detail}. Review each on its own.`,
+  },
+  {
+    reason: 'ignored',
+    key: (key) => settingKeys.includes(key) || key === 'replication.factor' || key === 'default.replication.factor',
+    says: (names) =>
+      `The run lacks the value that the system has for ${names}. Set it, or check its section and the lab.`,
+  },
+  {
+    reason: 'ignored',
+    key: (key) => !isRealSetting(key) && !effectOfSetting(key),
+    says: (names) => `The run ignores ${names}, which could change the outcome. Check the spelling.`,
+  },
+  { reason: 'ignored', says: (names) => `The run does not simulate ${names}, which could change the outcome.` },
+]
+
+/** A phrase that a person or a later version wrote can mean anything. */
+const unknownRule: OpenRule = {
+  reason: 'unknown',
+  ...always,
+  says: (names, { detail }) => `The run lacks ${names}${detail ? ` ${detail}` : ''}, which could change the outcome.`,
+}
+
+const ruleOf = (open: Open): OpenRule =>
+  rules.find(
+    ({ reason, key = open.key }) =>
+      [reason].flat().includes(open.reason) && (typeof key === 'string' ? key === open.key : key(open.key, open.value)),
+  ) ?? unknownRule
+
+function effectOfKey(key: string): SettingEffect {
+  if (key === 'max.partition.fetch.bytes' || key === 'fetch.max.bytes') return { on: 'reads', when: 'any' }
+  if (!settingKeys.includes(key)) {
+    const effect = effectOfSetting(key)
+    // A misspelled key can match a row of harmless ones.
+    return effect && (effect.on !== 'nothing' || isRealSetting(key)) ? effect : always
+  }
+  const { isOfGroup, owners } = declaredSetting(key)
+  const isOfOffsets = key === 'offsets.topic.replication.factor' || key === CLUSTER_MIN_ISR_KEY
+  return { on: isOfGroup || isOfOffsets ? 'reads' : 'writes', when: owners && !isOfGroup ? 'broker fails' : 'any' }
+}
+
+/** What an open setting can change, and in which failures. */
+export function effectOfOpen(open: Open): SettingEffect {
+  const { on, when } = { ...effectOfKey(open.key), ...ruleOf(open) }
+  return { on, when }
+}
+
+/** What an open setting does to a requirement that it can affect. Undefined if its bound rules that out. */
+export function verdictOfOpen(open: Open, run: RunFacts): (OpenVerdict & { readonly text: string }) | undefined {
+  const { says, bound } = ruleOf(open)
+  const verdict = bound ? bound(run, open) : NO_PASS
+  return verdict && { text: says(withoutPrefix(open.key), open, run.scenario), ...verdict }
+}
+
+const MAX_NAMED = 4
+
+/** The sentences for a result, once for all open settings that share a row. */
+export function describeUnsimulated(scenario: Scenario): string[] {
+  const all = openOf(scenario).map((open) => ({ open, rule: ruleOf(open) }))
+  const texts = all.map(({ open, rule }) => {
+    const sharing = all.filter((other) => other.rule === rule && other.open.detail === open.detail)
+    const names = [...new Set(sharing.map((other) => withoutPrefix(other.open.key)))]
+    const more = names.length > MAX_NAMED ? [formatCount(names.length - MAX_NAMED, 'more setting')] : []
+    return rule.says(formatList([...names.slice(0, MAX_NAMED), ...more]), open, scenario)
+  })
+  return [...new Set(texts)]
+}
