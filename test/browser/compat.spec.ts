@@ -10,6 +10,7 @@ import { chooseFromMenu, copyFromShare, figure, holdTrials, OLD, openLab } from 
 import { test } from './sharedTab.ts'
 
 const cli = join(import.meta.dirname, '../../scripts/cli.mjs')
+const dialogs = { '#examples': 'Examples', '#check': 'Check a config or error' }
 
 async function expectServes({ args, matches }, cwd: string): Promise<void> {
   const server = spawn(process.execPath, [cli, ...args], { cwd })
@@ -37,15 +38,15 @@ for (const { name, folder, surface } of packagedReleases) {
   if (!surface.page) continue
   const { links, localStorage: stored } = surface.page
 
-  test(`${name}: each address opens the overview, its step of a lesson, its document, or the embed`, async ({
-    page,
-  }) => {
+  test(`${name}: each address opens its screen, dialog, step of a lesson or document`, async ({ page }) => {
     await holdTrials({ page })
     const titles = new Map()
     for (const link of new Set([...(surface.page.lessonSteps ? ['#learn'] : []), ...links])) {
-      const [, lesson, step = '1'] = link.split('/')
+      const [place, lesson, step = '1'] = link.split('/')
       await page.goto(`/${link}`)
-      if (lesson) {
+      if (link in dialogs) await expect(page.getByRole('dialog', { name: dialogs[link] })).toBeVisible()
+      else if (link === '#review') await expect(page.getByText('No failure').first()).toBeVisible()
+      else if (place === '#learn' && lesson) {
         await expect(page.getByText(titles.get(lesson)).first()).toBeVisible()
         await expect(page.getByRole('progressbar')).toHaveAttribute('value', step)
       } else if (link === '#learn')
@@ -55,7 +56,7 @@ for (const { name, folder, surface } of packagedReleases) {
             (await page.locator(`.card[href="#learn/${id}/1"] strong`).textContent()).replace(/^\d+\. /, ''),
           )
       else if (link.startsWith('#'))
-        await expect(page.getByRole('heading', { name: link.slice(1).toUpperCase() }).first()).toBeVisible()
+        await expect(page.getByRole('heading', { name: place.slice(1).toUpperCase() }).first()).toBeVisible()
       else {
         await expect(figure(page, OLD)).toHaveText('262 s')
         await expect(page.locator('.input-bar')).toHaveCount(0)
