@@ -284,6 +284,13 @@ export const corrections: readonly Correction[] = [
     labs: ['failover'],
     needs: [hasConsumers],
   },
+  {
+    id: 'first-sequence',
+    text: 'From Kafka 2.5, a partition without state for a producer accepts any sequence number. A batch that was overtaken is then rejected until it expires.',
+    labs: ['requests'],
+    workloads: ['produce'],
+    needs: [since('2.5.0')],
+  },
 ]
 
 /** The corrections after the first `revision` ones that can change the results of `variants`, by default of any variant. */

@@ -127,7 +127,7 @@ export const modeledProducer: readonly ModeledFact[] = [
     models:
       'A new producer requests its producer ID from the least loaded node, and retries without a limit. Until it has the ID, no batch is sent or expires. A producer that has been running already has it. A partition has only 1 retry in flight. After a sent batch fails, new batches wait for those in flight. Taken from the source only: the Sender’s busy loop during these waits, the rejection of out-of-order batches, and the epoch bump.',
     leavesOut:
-      'UNKNOWN_PRODUCER_ID, and errors in InitProducerId responses. With idempotence, 0.11 to 2.4 follow the rules of 3.0.',
+      'UNKNOWN_PRODUCER_ID, and errors in InitProducerId responses. With idempotence, producers of 0.11 to 2.4 follow the rules of 3.0. From 2.5, a partition accepts any first sequence number, but a running producer that knows its topic is assumed to have written to each partition.',
     held: 'recordings of the Sender',
   },
   {

@@ -31,6 +31,7 @@ export type ProducerBehavior = {
   readonly drainIndex: 'shared' | 'per node'
   readonly awaitReadyUsesPollDelay: boolean
   readonly lateFailureBumpsEpoch: boolean
+  readonly anyFirstSequence: boolean
 }
 
 const producer082: ProducerBehavior = {
@@ -56,6 +57,7 @@ const producer082: ProducerBehavior = {
   drainIndex: 'shared',
   awaitReadyUsesPollDelay: false,
   lateFailureBumpsEpoch: true,
+  anyFirstSequence: false,
 }
 
 const producer082Draft: ProducerBehavior = { ...producer082, timedOut: 'TimeoutException' }
@@ -91,7 +93,7 @@ const producer231: ProducerBehavior = { ...producer211, newTopic: 'at once, in f
 
 const producer241: ProducerBehavior = { ...producer231, closeEndsMemoryWait: true }
 
-const producer250: ProducerBehavior = { ...producer241, newTopic: 'at once, looked through' }
+const producer250: ProducerBehavior = { ...producer241, newTopic: 'at once, looked through', anyFirstSequence: true }
 
 const producer260: ProducerBehavior = {
   ...producer250,

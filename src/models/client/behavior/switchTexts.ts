@@ -205,6 +205,10 @@ export const switchTexts: { readonly [name in ClientSwitch]: SwitchTexts } = {
     help: 'While a new idempotent producer waits for a connection, a poll lasts no longer than the connection setup timeout.',
     source: 'NetworkClientUtils.awaitReady',
   },
+  'producer.anyFirstSequence': {
+    help: 'A partition without state for an idempotent producer accepts any sequence number. It then rejects the earlier batches.',
+    source: 'ProducerAppendInfo.checkSequence',
+  },
   'producer.lateFailureBumpsEpoch': {
     help: 'If a batch expires in flight and its request then fails, an idempotent producer restarts its sequence numbers.',
     source: 'Sender.failBatch',

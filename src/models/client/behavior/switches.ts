@@ -97,6 +97,7 @@ const producerValues: { readonly [name in ProducerSwitch]: BehaviorSwitch<Produc
     label: 'Exception for error code 6',
     values: ['NotLeaderForPartitionException', 'NotLeaderOrFollowerException'],
   },
+  'producer.anyFirstSequence': { label: 'Brokers accept any first sequence', values: booleanValues },
 }
 
 /** The switches that can be overridden: all except `procedure`. */

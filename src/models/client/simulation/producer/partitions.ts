@@ -1,8 +1,8 @@
 // Models      the broker side of a topic: partition leaders, PRODUCE responses and the log.
 // Kafka       ReplicaManager.appendRecords, as far as a producer can observe it.
 //             ProducerStateManager, for duplicates and out-of-order sequence numbers.
-// Leaves out  replication and acks=all; leader epochs in requests. A broker always has the producer's state, and it
-//             rejects an old producer epoch as out of order.
+// Leaves out  replication and acks=all; leader epochs in requests. A producer's state never expires. An old
+//             producer epoch is rejected as out of order, and so is an unknown producer before 2.5.
 
 import type { Engine } from '../../../../base/core/engine/engine.ts'
 import type { Instant } from '../../../../base/core/time.ts'
@@ -52,6 +52,18 @@ export class Partitions implements Brokers {
     respond(codes)
   }
 
+  /**
+   * ProducerAppendInfo.checkSequence. A partition has no state for a producer until it has one of its batches. If batch 0
+   * gets an error and batch 1 is appended, the partition expects batch 2, and rejects each retry of batch 0. A running
+   * producer that knows an existing topic is assumed to have written to each partition before the run.
+   */
+  private accepts(partition: number, sequence: BatchSequence): boolean {
+    const { behavior, isNew, topicKnown, leaders } = this.producer
+    const last = this.lastSequences[partition]
+    const hasState = last !== undefined || (topicKnown && !isNew && !leaders[0].isMissing)
+    return (!hasState && behavior.anyFirstSequence) || followsSequence(last, sequence)
+  }
+
   /** Appends a batch unless it is a duplicate or out of order. Returns the error code. */
   private append(
     host: number,
@@ -72,7 +84,7 @@ export class Partitions implements Brokers {
       return 0
     }
     // A scripted broker does not check sequence numbers.
-    if (sequence && !this.world.scripted && !followsSequence(this.lastSequences[partition], sequence))
+    if (sequence && !this.world.scripted && !this.accepts(partition, sequence))
       return errorCodes.OUT_OF_ORDER_SEQUENCE_NUMBER
     const times = (copy?.times ?? 0) + 1
     this.copies.set(batch, { times, offset, epoch: sequence?.epoch })
