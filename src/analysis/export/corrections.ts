@@ -291,6 +291,15 @@ export const corrections: readonly Correction[] = [
     workloads: ['produce'],
     needs: [since('2.5.0')],
   },
+  {
+    id: 'registration-timeout',
+    text: 'With KRaft, a starting broker exits if it cannot register within initial.broker.registration.timeout.ms. It is then restarted.',
+    labs: ['failover'],
+    needs: [
+      since('3.3.0'),
+      hasFault('kill', 'shut down', 'restart', 'rolling restart', 'stop zone', 'kill controller'),
+    ],
+  },
 ]
 
 /** The corrections after the first `revision` ones that can change the results of `variants`, by default of any variant. */

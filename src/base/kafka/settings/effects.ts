@@ -35,7 +35,7 @@ const rows: readonly (readonly [on: SettingEffect['on'], when: Occasion, keys: s
     `partitioner partitioner.* partitioner_cb *.replication.throttled.* replica.socket.timeout.ms
     default.replication.factor replication.factor inter.broker.protocol.version eligible.leader.replicas.enable
     unclean.leader.election.interval.ms controller.socket.timeout.ms zookeeper.metadata.migration.enable
-    initial.broker.registration.timeout.ms server.max.startup.time.ms enable.gapless.guarantee socket.max.fails
+    server.max.startup.time.ms enable.gapless.guarantee socket.max.fails
     api.version.request.timeout.ms metadata.request.timeout.ms topic.metadata.refresh.fast.* networkaddress.*`,
   ],
   ['writes', 'broker shuts down', 'controlled.shutdown.*'],

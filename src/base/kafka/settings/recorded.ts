@@ -219,6 +219,10 @@ export const brokerSettings: { readonly [key: string]: readonly Range[] } = {
   'offsets.commit.timeout.ms': [{ from: '2.5.0', to: '4.4.0', type: 'int', default: 5000, min: 1 }],
   'offsets.topic.replication.factor': [{ from: '2.5.0', to: '4.4.0', type: 'short', default: 3, min: 1 }],
   'partitioner.availability.timeout.ms': [{ from: '3.3.0', to: '4.4.0', type: 'long', default: 0, min: 0 }],
+  'initial.broker.registration.timeout.ms': [
+    { from: '2.8.0', to: '2.8.2', type: 'int', default: 60000 },
+    { from: '3.0.0', to: '4.4.0', type: 'int', default: 60000 },
+  ],
 }
 
 /** The other clients: the first release that has them, the keys that are as the producer's since then, and their own ranges of the others. */

@@ -417,6 +417,12 @@ export const settingTexts: { readonly [key: string]: Texts } = {
     modeled:
       'The session ends this long after the last heartbeat, even if the broker’s connection was closed. Since 4.0, the controller checks the sessions every eighth of this time.',
   },
+  'initial.broker.registration.timeout.ms': {
+    help: 'How long a starting broker tries to register with the KRaft controller before it exits.',
+    source: 'BrokerLifecycleManager',
+    modeled: 'The time counts from the first attempt. A supervisor starts the process again at once.',
+    leavesOut: 'The backoff of the supervisor. Without a supervisor, the broker stays down.',
+  },
   'broker.heartbeat.interval.ms': {
     help: 'The time between a broker’s heartbeats to the KRaft controller.',
     source: 'BrokerLifecycleManager; KIP-631',

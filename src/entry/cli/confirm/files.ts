@@ -16,6 +16,7 @@ const SERVER: JavaProperties = {
   'auto.create.topics.enable': false,
   'controller.listener.names': 'CONTROLLER',
   'listener.security.protocol.map': 'PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT',
+  // A broker that keeps trying stands in for the supervisor that the simulation assumes.
   'initial.broker.registration.timeout.ms': 600_000,
   'offsets.topic.num.partitions': 1,
   'offsets.topic.replication.factor': 1,

@@ -42,6 +42,11 @@ export const ruleTexts: RuleTexts<RuleIds<typeof rules>> = {
     source: 'ReplicationControlManager.handleBrokerUnfenced; KafkaController.onBrokerStartup',
     description: 'A broker with a session can lead partitions and join their ISRs.',
   },
+  'registration-timeout': {
+    source: 'BrokerLifecycleManager.RegistrationTimeoutEvent',
+    description:
+      'A starting broker exits if it cannot register in time. The run assumes that a supervisor restarts it.',
+  },
   'controlled-shutdown': {
     source: 'ReplicationControlManager.handleBrokerInControlledShutdown; KafkaController.doControlledShutdown',
     description: 'The controller moves a broker’s leaders and removes it from the ISRs before its process ends.',

@@ -73,6 +73,7 @@ function describeProcess({ trace, row, who, has }: Event): string {
   if (state === 'starting') return `${who} starts.`
   if (state === 'running') return `${who} accepts clients again.`
   if (state === 'stopping') return `${who} begins a controlled shutdown.`
+  if (has(rule.REGISTRATION_TIMEOUT)) return `${who} exits, because it could not register in time.`
   return has(rule.OLD_NODE)
     ? `${who} exits, because its old ZooKeeper node still exists.`
     : `The process of ${subjectAt(trace, row).name} ends.`

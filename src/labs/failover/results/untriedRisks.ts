@@ -1,11 +1,15 @@
 // Points out the risks that a run leaves untried, although its scenario looks like a test of them.
 
+import { hasRule, rowsOfKind } from '../../../base/core/trace/trace.ts'
 import { recordIntervalOf } from '../../../base/scenario/declared/recordRate.ts'
 import { sourcePresetOf } from '../../../base/scenario/findPreset.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { worldOf } from '../../../base/scenario/variantWorld.ts'
+import { keys } from '../scenario/settingKeys.ts'
 import { failoverOf } from '../scenario/types.ts'
 import { isZoneFault } from '../scenario/zones.ts'
+import { PROCESS } from '../trace/events.ts'
+import { REGISTRATION_TIMEOUT } from '../trace/rules.ts'
 import type { FailoverRun } from './failoverRun.ts'
 
 /** From this many records per second on, a producer's buffer can fill during a failover. */
@@ -14,7 +18,7 @@ const LONG_OUTAGE_MS = 5000
 
 export function untriedRisksOf(
   scenario: Scenario,
-  { input, counts, outages, longest, partsOf }: FailoverRun,
+  { trace, input, counts, outages, longest, partsOf }: FailoverRun,
   variant: number,
 ): string[] {
   const workload = failoverOf(scenario)
@@ -29,6 +33,8 @@ export function untriedRisksOf(
   const isHeldBack =
     longest && outages.length > 0 && partsOf(longest).some(({ kind }) => kind === 'high watermark stuck')
   return [
+    rowsOfKind(trace, PROCESS).some((row) => hasRule(trace, row, REGISTRATION_TIMEOUT)) &&
+      `A starting broker cannot register within ${keys.registration}=${input.config.registrationTimeout}, and exits. The run assumes that a supervisor restarts it at once. Without one, it stays down.`,
     isOwn &&
       follower &&
       !hitsLeader &&

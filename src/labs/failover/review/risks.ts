@@ -35,6 +35,11 @@ const hasLongBatches = (scenario: Scenario): boolean =>
   Number(settingIn(scenario, 'max.poll.records')) * failoverOf(scenario).timePerRecord >=
     Number(settingIn(scenario, 'max.poll.interval.ms'))
 
+function mayExitAtStart(scenario: Scenario): boolean {
+  const { behavior, config } = trialInputOf(scenario)
+  return behavior.mode === 'KRaft' && config.registrationTimeout <= config.sessionTimeout
+}
+
 function smallerBatchFor(system: Scenario): string {
   const time = Number(settingIn(system, 'max.poll.interval.ms')) / BATCHES_PER_INTERVAL
   const records = Math.floor(time / failoverOf(system).timePerRecord)
@@ -75,6 +80,8 @@ export function caveatsAbout(scenario: Scenario): string[] {
       `With ${keys.minIsr}=1, an acknowledged record can have a single copy, and a second failure loses it.`,
     trialInputOf(scenario).config.allowsUnclean &&
       `With ${keys.unclean}=true, a leader that fails while it is the only in-sync replica loses records. That takes a second failure.`,
+    mayExitAtStart(scenario) &&
+      `With ${keys.registration}=${settingIn(scenario, keys.registration)}, a restarted broker can exit before its old session ends. The runs assume that a supervisor restarts it.`,
     retries < FEW_RETRIES &&
       `With retries=${retries}, a record fails after ${formatCount(retries + 1, 'error')}. Brokers that learn of a new leader later than they do here cause more errors.`,
   ].flatMap((text) => text || [])

@@ -141,6 +141,7 @@ function configOf(setting: EffectiveSettings, behavior: ClusterBehavior, tickTim
     allowsUnclean: isTrue(setting(keys.unclean) ?? false) && (!isKRaft || behavior.uncleanWithKRaft),
     hasElr: String(setting(keys.elr)) === '1',
     ...(isKRaft ? kraftSession(setting, behavior) : zookeeperSession(setting, tickTime)),
+    registrationTimeout: Math.max(1, Number(setting(keys.registration) ?? Infinity)),
     lagTime: Number(setting(keys.lagTime)),
     fetchBackoff: Number(setting(keys.fetchBackoff)),
   }

@@ -6,6 +6,7 @@ import type { ClusterBehavior, Mode } from '../behavior/behavior.ts'
 export const keys = {
   session: 'broker.session.timeout.ms',
   heartbeat: 'broker.heartbeat.interval.ms',
+  registration: 'initial.broker.registration.timeout.ms',
   zookeeperSession: 'zookeeper.session.timeout.ms',
   lagTime: 'replica.lag.time.max.ms',
   fetchBackoff: 'replica.fetch.backoff.ms',
@@ -27,7 +28,7 @@ export const sessionKeyOf = ({ mode }: Pick<ClusterBehavior, 'mode'>): string =>
 /** The settings that have no effect in a mode. */
 export const unusedKeys: { readonly [mode in Mode]: readonly string[] } = {
   KRaft: [keys.zookeeperSession],
-  ZooKeeper: [keys.session, keys.heartbeat, keys.quorumFetch, keys.quorumElection],
+  ZooKeeper: [keys.session, keys.heartbeat, keys.registration, keys.quorumFetch, keys.quorumElection],
 }
 
 /** Of the consumers. */

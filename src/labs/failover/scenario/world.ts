@@ -23,6 +23,8 @@ export type ClusterConfig = {
   readonly heartbeatInterval: number
   /** The time between 2 checks of the sessions. 0 if a session ends exactly. */
   readonly sessionCheckInterval: number
+  /** How long a new process tries to register. Only KRaft uses it. */
+  readonly registrationTimeout: number
   readonly lagTime: number
   readonly fetchBackoff: number
 }

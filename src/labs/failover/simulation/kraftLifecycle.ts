@@ -22,13 +22,20 @@ export class KRaftLifecycle implements Lifecycle {
     this.scheduleHeartbeat(nextTick(-1, phases[this.process.id].heartbeat, config.heartbeatInterval))
   }
 
-  register(asksAt: number, unfenceDelay: number, backoff = FIRST_BACKOFF_MS): void {
+  register(asksAt: number, unfenceDelay: number): void {
     const { process } = this
     const { context, controller } = process
-    this.send(asksAt, () => {
-      if (controller.register(process.id, process.wasClean, process.row))
-        this.scheduleHeartbeat(context.now + unfenceDelay)
-      else this.register(context.now + this.retryDelay(backoff), unfenceDelay, 2 * backoff)
+    let isRegistered = false
+    const attempt = (at: number, backoff: number): void =>
+      this.send(at, () => {
+        isRegistered = controller.register(process.id, process.wasClean, process.row)
+        if (isRegistered) this.scheduleHeartbeat(context.now + unfenceDelay)
+        else attempt(context.now + this.retryDelay(backoff), 2 * backoff)
+      })
+    attempt(asksAt, FIRST_BACKOFF_MS)
+    // RegistrationTimeoutEvent. The process has written nothing, so its logs are as clean as at its start.
+    process.at(asksAt + context.input.config.registrationTimeout, () => {
+      if (!isRegistered) process.exit(process.wasClean, rule.REGISTRATION_TIMEOUT, process.row)
     })
   }
 

@@ -1,4 +1,4 @@
-// The settings of the offsets topic and of the partitioner, which only a whole cluster simulates.
+// The settings of the offsets topic, the partitioner and a broker's start, which only a whole cluster simulates.
 
 import { CLUSTER_MIN_ISR_KEY } from '../consumerKeys.ts'
 import { type DeclaredSettings, MINUTE } from './setting.ts'
@@ -25,5 +25,12 @@ export const clusterSettings: DeclaredSettings = {
     labs: { failover: 'advanced' },
     unit: 'ms',
     slider: [0, MINUTE],
+  },
+  'initial.broker.registration.timeout.ms': {
+    label: 'Registration timeout',
+    labs: { failover: 'advanced' },
+    owners: ['broker'],
+    unit: 'ms',
+    slider: [1000, 10 * MINUTE],
   },
 }
