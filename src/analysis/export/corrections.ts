@@ -300,6 +300,15 @@ export const corrections: readonly Correction[] = [
       hasFault('kill', 'shut down', 'restart', 'rolling restart', 'stop zone', 'kill controller'),
     ],
   },
+  {
+    id: 'stated-controllers',
+    text: 'A stated number of controllers also applies with fewer combined nodes. The other controllers are nodes of their own.',
+    labs: ['failover'],
+    needs: [
+      hasCombinedNodes,
+      (_, { nodes, workload }) => 'controllers' in workload && Number(workload.controllers) > nodes.length,
+    ],
+  },
 ]
 
 /** The corrections after the first `revision` ones that can change the results of `variants`, by default of any variant. */

@@ -49,10 +49,11 @@ export async function writeConfiguration(
     )
   const { count, active, areCombined } = plan.controllers
   const brokers = await freeAddresses(plan.workload.brokers + count)
+  const combined = areCombined ? plan.workload.brokers : 0
   const controllers = brokers.splice(0, count).map((address, n) => ({
     address,
-    id: areCombined ? n : CONTROLLER_ID + n,
-    name: areCombined ? brokerProcess(n) : controllerProcess(n),
+    id: n < combined ? n : CONTROLLER_ID + n,
+    name: n < combined ? brokerProcess(n) : controllerProcess(n),
   }))
   // An ID that starts with a hyphen would be taken for an option.
   const cluster = randomBytes(16).fill(1, 0, 1).toString('base64url')

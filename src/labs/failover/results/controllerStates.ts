@@ -13,7 +13,7 @@ export function controllerStatesOf({ trace, input: { controllers, workload } }: 
   const separate = (index: number): string =>
     workload.zones > 1 ? `in zone ${zoneOf(index, workload.zones)}` : `controller ${index + 1}`
   const active = (index: number): Pick<BrokerState, 'label' | 'tone'> => ({
-    label: workload.combinedNodes ? `on ${brokerName(trace, index)}` : separate(index),
+    label: index < controllers.combined ? `on ${brokerName(trace, index)}` : separate(index),
     tone: 'leads',
   })
   const changes = rowsOfKind(trace, QUORUM).map((row): BrokerState => {

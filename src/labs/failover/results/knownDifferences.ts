@@ -12,7 +12,7 @@ import { isSaturated } from './readings.ts'
 export function knownDifferencesOf(scenario: Scenario, run: FailoverRun, variant: number): string[] {
   const { trace, input, counts } = run
   const assignor = String(scenario.variants[variant].config.cluster?.['partition.assignment.strategy'])
-  const ofControllers = input.workload.combinedNodes ? input.faults : (input.controllers?.outages ?? [])
+  const ofControllers = [...(input.workload.combinedNodes ? input.faults : []), ...(input.controllers?.outages ?? [])]
   const failsInTurn = new Set(ofControllers.map(({ at }) => at)).size > 1
   return [
     isSaturated(run) &&

@@ -146,14 +146,19 @@ const declared: { readonly [id: string]: (roles: Roles) => Declared | false } = 
       length: Math.min(Math.max(60_000, 2 * lagTimeOf(scenario)), 600_000),
     },
   // Clients notice a separate controller only while it has to move leaders.
-  'controller-crashes': ({ scenario, workload, plain }) =>
-    modeOf(scenario.variants[0]) === 'KRaft' && {
-      title: workload.combinedNodes ? 'The active controller crashes' : 'The active controller and a broker crash',
-      detail: workload.combinedNodes ? 'with its broker' : 'at the same time',
-      faults: [{ kind: 'kill controller' }, ...(workload.combinedNodes ? [] : [{ kind: 'kill', node: plain }])],
-      abrupt: workload.combinedNodes ? workload.activeController - 1 : plain,
-      length: Infinity,
-    },
+  'controller-crashes': ({ scenario, workload, plain }) => {
+    const { active = 0, combined = 0 } = controllersOf(workload, [], scenario.world.nodes.length) ?? {}
+    const isCombined = active < combined
+    return (
+      modeOf(scenario.variants[0]) === 'KRaft' && {
+        title: isCombined ? 'The active controller crashes' : 'The active controller and a broker crash',
+        detail: isCombined ? 'with its broker' : 'at the same time',
+        faults: [{ kind: 'kill controller' }, ...(isCombined ? [] : [{ kind: 'kill', node: plain }])],
+        abrupt: isCombined ? active : plain,
+        length: Infinity,
+      }
+    )
+  },
   'coordinator-crashes': ({ scenario, workload, plain }) =>
     hasConsumers(scenario) &&
     workload.coordinator - 1 !== plain && {

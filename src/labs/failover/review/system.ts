@@ -16,7 +16,7 @@ import { lab } from '../lab.ts'
 import { describeKeys, describeReplicas } from '../scenario/remarks.ts'
 import { keys } from '../scenario/settingKeys.ts'
 import { failoverOf, withKafkaPlacement } from '../scenario/types.ts'
-import { controllerCountOf } from '../scenario/zones.ts'
+import { combinedCountOf } from '../scenario/zones.ts'
 import { failureIds, failuresOf, TWO_BROKERS } from './failures.ts'
 import { caveatsAbout, recommendedFor } from './risks.ts'
 
@@ -69,7 +69,10 @@ function factsOf(system: Scenario): SystemFact[] {
 
 function assumedIn(system: Scenario): string[] {
   const workload = failoverOf(system)
-  const count = controllerCountOf(workload, system.world.nodes.length)
+  const count = workload.controllers
+  const combined = combinedCountOf(workload, system.world.nodes.length)
+  const onBrokers =
+    combined < count ? `${combined} on the brokers and the rest on hosts of their own` : 'on the first brokers'
   const [offsetsReplicas, offsetsMinIsr] = [keys.offsetsReplicas, keys.offsetsMinIsr].map((key) =>
     Number(inputOf(system, key)?.get(system, 0)),
   )
@@ -79,7 +82,7 @@ function assumedIn(system: Scenario): string[] {
   const controllers =
     count === 1
       ? `There is 1 controller, ${combinedNodes ? 'on the first broker' : 'on a host of its own'}.`
-      : `There are ${count} controllers, ${combinedNodes ? 'on the first brokers' : 'on hosts of their own'}.`
+      : `There are ${count} controllers, ${combinedNodes ? onBrokers : 'on hosts of their own'}.`
   const [downtime, gap] = [DEFAULT_DOWNTIME, DEFAULT_GAP].map(formatPreciseDuration)
   return [
     `A broker starts in ${startup} and catches up in ${catchUp}. The one-way latency is ${latency}.`,

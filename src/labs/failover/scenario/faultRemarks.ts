@@ -17,14 +17,7 @@ import { modeOf } from '../behavior/releases.ts'
 import { groupKinds, isConsumerFault } from '../consumerFaults.ts'
 import { assignmentsIn } from './placement.ts'
 import { failoverOf, zoneNames } from './types.ts'
-import {
-  brokerFaultsOf,
-  controllerCountOf,
-  controllersOf,
-  faultsOfBroker,
-  isControllerFault,
-  isZoneFault,
-} from './zones.ts'
+import { brokerFaultsOf, controllersOf, faultsOfBroker, isControllerFault, isZoneFault } from './zones.ts'
 
 export function faultRemarks(scenario: Scenario): FaultRemark[] {
   const { faults } = scenario.world
@@ -56,7 +49,7 @@ function remarkOnController(index: number, scenario: Scenario): RemarkText | und
     return noEffect('a cluster with ZooKeeper has no KRaft controllers', 'Use KRaft, or remove the fault.')
   const workload = failoverOf(scenario)
   const ofBroker = brokerFaultsOf(scenario)[index]
-  const [{ controller = 1 }, count] = [faults[index], controllerCountOf(workload, nodes.length)]
+  const [{ controller = 1 }, count] = [faults[index], workload.controllers]
   if (controller > count) return noTarget(`controller ${controller}`, formatCount(count, 'controller'))
   const enabled = faults.map((fault, n) => (n === index ? { ...fault, on: true } : fault))
   const outages = controllersOf(workload, enabled, nodes.length)?.outages ?? []

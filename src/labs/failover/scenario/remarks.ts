@@ -103,7 +103,7 @@ export const describeKeys = (workload: CompleteFailover): string =>
 function describePlacement(scenario: Scenario): string[] {
   const { faults, nodes } = scenario.world
   const workload = failoverOf(scenario)
-  const { zones, combinedNodes, placement } = workload
+  const { zones, placement } = workload
   const controllers = controllersOf(
     workload,
     faults.map((fault) => ({ ...fault, on: true })),
@@ -115,7 +115,7 @@ function describePlacement(scenario: Scenario): string[] {
     return `Zone ${zone} has ${listed || 'no broker'}.`
   }
   const placeOf = (index: number): string => {
-    if (combinedNodes) return `on ${nodes[index].name}`
+    if (controllers && index < controllers.combined) return `on ${nodes[index].name}`
     return zones > 1 ? `in zone ${zoneOf(index, zones)}` : `controller ${index + 1}`
   }
   const timers = scenario.variants.flatMap((variant) =>

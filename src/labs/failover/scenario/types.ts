@@ -135,7 +135,7 @@ export const failoverFields = {
   }),
   combinedNodes: flag({
     label: 'Combined nodes',
-    help: 'The first brokers are also the KRaft controllers. With too few brokers, only the first 3 are, or the first one.',
+    help: 'The first brokers are also the KRaft controllers. Any further controllers are nodes of their own.',
     omit: false,
   }),
   activeController: count({
@@ -238,11 +238,11 @@ export const failoverFields = {
   controllers: count({
     name: 'The number of controllers',
     label: 'Controllers',
-    help: 'The voters of the KRaft quorum, usually 1, 3 or 5. No leader moves without a majority of them.',
+    help: 'The voters of the KRaft quorum, usually 1, 3 or 5. No leader moves without a majority of them. Fewer than 3 combined nodes have 1 by default.',
     range: [1, MAX_CONTROLLERS],
     min: 1,
     max: MAX_CONTROLLERS,
-    omit: 3,
+    usual: 3,
     before: 'combinedNodes',
   }),
   restartWaitsFor: choice(['ISR', 'port'], {
@@ -278,9 +278,12 @@ export const failoverWorkload: RecordField<Failover> = {
 export type CompleteFailover = Required<Omit<Failover, 'rate'>> & Pick<Failover, 'rate'>
 
 /** The workload with all defaults. Throws if the scenario belongs to another lab. */
-export function failoverOf({ world: { workload } }: Scenario): CompleteFailover {
+export function failoverOf({ world: { workload, nodes } }: Scenario): CompleteFailover {
   assert(workload.kind === 'failover', 'the scenario is not about a failover')
-  return withDefaults(failoverFields, workload)
+  const complete = withDefaults(failoverFields, workload)
+  const hasOneVoter =
+    workload.controllers === undefined && complete.combinedNodes && nodes.length < complete.controllers
+  return hasOneVoter ? { ...complete, controllers: 1 } : complete
 }
 
 export const hasConsumers = ({ world: { workload } }: Scenario): boolean =>

@@ -41,6 +41,8 @@ export type ClusterFault = KindValues & {
 
 export type Controllers = {
   readonly count: number
+  /** The controllers below this index run in the brokers with the same index. */
+  readonly combined: number
   readonly active: number
   /** Of separate controllers. `index` is that of the fault, which is a zone's or a controller's. */
   readonly outages: readonly (Pick<ClusterFault, 'index' | 'at' | 'until'> & {

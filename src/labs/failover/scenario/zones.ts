@@ -27,13 +27,13 @@ export const zoneOf = (index: number, zones: number): string => zoneNames[index 
 export const membersOf = ({ zone = 'A' }: Fault, count: number, zones: number): number[] =>
   [...Array(count).keys()].filter((index) => zoneOf(index, zones) === zone)
 
-/** Combined nodes that are too few for the controllers form the next smaller usual quorum. */
-export const controllerCountOf = ({ combinedNodes, controllers }: CompleteFailover, brokers: number): number =>
-  !combinedNodes || brokers >= controllers ? controllers : brokers >= 3 ? 3 : 1
+/** How many controllers are also brokers. These come first, and the others are nodes of their own. */
+export const combinedCountOf = ({ combinedNodes, controllers }: CompleteFailover, brokers: number): number =>
+  combinedNodes ? Math.min(controllers, brokers) : 0
 
 /** The index of the controller with a number. Without one, of the controller that is active at the start. */
-const controllerIndexOf = (number: number | undefined, workload: CompleteFailover, brokers: number): number =>
-  (number ?? Math.min(workload.activeController, controllerCountOf(workload, brokers))) - 1
+const controllerIndexOf = (number: number | undefined, workload: CompleteFailover): number =>
+  (number ?? Math.min(workload.activeController, workload.controllers)) - 1
 
 /** Each fault keeps its index. The further brokers of a zone get faults at the end of the list. */
 export function faultsByBroker(
@@ -42,14 +42,14 @@ export function faultsByBroker(
   workload: CompleteFailover,
   mode: Mode,
 ): readonly Fault[] {
-  const combined = mode === 'KRaft' && workload.combinedNodes ? controllerCountOf(workload, brokers) : 0
+  const combined = mode === 'KRaft' ? combinedCountOf(workload, brokers) : 0
   // The fault of a missing broker has no effect, even if a variant turns it on.
   const ofNoBroker = (fault: Fault): Fault => ({ ...fault, node: brokers, on: false })
   const parts = faults.map((fault): Fault[] => {
     const kind = brokerKinds.get(fault.kind)
     if (!kind) return [isConsumerFault(fault.kind) ? ofNoBroker(fault) : fault]
     if (isControllerFault(fault)) {
-      const node = controllerIndexOf(fault.controller, workload, brokers)
+      const node = controllerIndexOf(fault.controller, workload)
       return [node < combined ? { ...fault, kind, node } : ofNoBroker(fault)]
     }
     const [first = brokers, ...others] = membersOf(fault, brokers, workload.zones)
@@ -64,21 +64,21 @@ export function controllersOf(
   faults: readonly Fault[],
   brokers: number,
 ): Controllers | undefined {
-  const { combinedNodes, zones } = workload
-  const count = controllerCountOf(workload, brokers)
+  const { combinedNodes, zones, controllers: count } = workload
+  const combined = combinedCountOf(workload, brokers)
   const outages = faults.flatMap((fault, index) => {
     const { on, at, until = Infinity } = fault
     const kind = brokerKinds.get(fault.kind)
-    if (!on || !kind || combinedNodes) return []
+    if (!on || !kind) return []
     const members = isZoneFault(fault)
       ? membersOf(fault, count, zones)
-      : [controllerIndexOf(fault.controller, workload, brokers)]
+      : [controllerIndexOf(fault.controller, workload)]
     return members
-      .filter((controller) => controller < count)
+      .filter((controller) => combined <= controller && controller < count)
       .map((controller) => ({ controller, index, at, until, endsProcess: kind === 'kill' }))
   })
   return combinedNodes || outages.length > 0
-    ? { count, active: controllerIndexOf(undefined, workload, brokers), outages }
+    ? { count, combined, active: controllerIndexOf(undefined, workload), outages }
     : undefined
 }
 

@@ -84,7 +84,7 @@ export class ControllerQuorum {
 
   private conditions(): Condition[] {
     return Array.from({ length: this.setup.count }, (_, index) => {
-      if (!this.context.input.workload.combinedNodes) {
+      if (index >= this.setup.combined) {
         const outages = this.outagesOf(index)
         return outages.length === 0 ? 'working' : outages.some(({ endsProcess }) => endsProcess) ? 'down' : 'silent'
       }

@@ -69,7 +69,12 @@ export function clusterInputOf(recording: EndToEndRecording, setup: CaseSetup, s
     ...input,
     workload: { ...input.workload, combinedNodes: true },
     election: { ...input.election, least: electionTime, spread: 0 },
-    controllers: { count: BROKERS.length, active: BROKERS.indexOf(activeController), outages: [] },
+    controllers: {
+      count: BROKERS.length,
+      combined: BROKERS.length,
+      active: BROKERS.indexOf(activeController),
+      outages: [],
+    },
   }
 }
 

@@ -14,7 +14,6 @@ import { modeOf, modesOf } from '../../behavior/releases.ts'
 import { modeIn } from '../../doctor/timers.ts'
 import { withMode } from '../../scenario/inputs.ts'
 import { type Failover, failoverFields, failoverOf, MAX_CONTROLLERS, withKafkaPlacement } from '../../scenario/types.ts'
-import { controllerCountOf } from '../../scenario/zones.ts'
 import type { Remarks } from './remarks.ts'
 import type { Source } from './sources.ts'
 
@@ -78,7 +77,7 @@ function withLayout(system: Scenario, servers: readonly Source[], remarks: Remar
     )
   const { source, controllers = 0 } = layouts.find((each) => each.controllers) ?? {}
   if (source && controllers <= MAX_CONTROLLERS) take(source, 'controllers', String(controllers), { controllers })
-  if (source && controllers !== controllerCountOf(failoverOf(changed), changed.world.nodes.length))
+  if (source && controllers !== failoverOf(changed).controllers)
     remarks.open.push({ key: VOTERS, reason: 'ignored' })
 
   const has = ({ config, section }: Source, key: string): boolean =>
