@@ -24,7 +24,7 @@ export const kip601: KafkaDocument = {
       findings: [
         {
           verdict: 'holds only if',
-          when: [...withDefaultRetries, 'v2.attempt = 127 s', 'v3.attempt ≠ 127 s'],
+          when: [...withDefaultRetries, 'v3.attempts > 0', 'v2.attempt = 127 s', 'v3.attempt ≠ 127 s'],
           moments: kernelTimeouts,
           text: 'Linux is 3.1 to 6.4 or has tcp_syn_linear_timeouts=0, for the 127 s. With the default of {v2.tcp_syn_retries} retries, an attempt takes {v2.attempt} on Linux 3.7 to 6.4, and {v3.attempt} since 6.5.',
         },
@@ -36,7 +36,13 @@ export const kip601: KafkaDocument = {
         },
         {
           verdict: 'does not hold',
-          when: [...withDefaultRetries, 'v2.attempt ≠ 127 s', 'v3.attempt ≠ 127 s'],
+          when: [
+            ...withDefaultRetries,
+            'v2.attempts > 0',
+            'v3.attempts > 0',
+            'v2.attempt ≠ 127 s',
+            'v3.attempt ≠ 127 s',
+          ],
           moments: kernelTimeouts,
           text: 'An attempt takes {v2.attempt} on Linux 3.7 to 6.4, and {v3.attempt} since 6.5.',
         },

@@ -17,7 +17,7 @@ export const answers: PresetAnswers = {
   ],
   'refused-unreachable-black-hole': [
     {
-      when: ['v1.attempt < 1 s', 'timeout > 0'],
+      when: ['v1.attempts > 0', 'v1.attempt < 1 s', 'timeout > 0'],
       moments: { timeout: 'v4, setup-timed-out' },
       text: 'An error ends an attempt at once. Dropped packets cause no error, so the client waits for its setup timeout.',
     },

@@ -84,15 +84,19 @@ export function readingsOf(trace: Trace, leader: string | undefined): Readings<t
       'ordinary',
       { subject, predicate: 'has #', noun: 'failed attempt' },
     ),
-    attempt: longest && {
-      value: longest.endAt - longest.at,
-      row: longest.endRow,
-      severity: 'ordinary',
-      subject: 'a connection attempt',
-      predicate: 'lasts up to #',
-      figure: '# per attempt',
-      tone: decider ?? 'plain',
-    },
+    attempt: longest
+      ? {
+          value: longest.endAt - longest.at,
+          row: longest.endRow,
+          severity: 'ordinary',
+          subject: 'a connection attempt',
+          predicate: 'lasts up to #',
+          figure: '# per attempt',
+          tone: decider ?? 'plain',
+        }
+      : row < 0
+        ? undefined
+        : noFailedAttempt,
   }
 }
 
@@ -127,4 +131,14 @@ export function progressOf(trace: Trace, world: ClientWorld, readings: Readings,
     }
   if (ongoing) return { ongoing, tryUntil: 0 }
   return { settledAt: Math.max(...[metadata, leader, blocked, producerId].map((reading) => reading?.value ?? 0)) }
+}
+
+/** The longest failed attempt of a client that has reached its goal without any. Before that, one can still fail. */
+const noFailedAttempt: Reading = {
+  value: 0,
+  row: -1,
+  severity: 'none',
+  subject,
+  predicate: 'has no failed attempt',
+  figure: 'no failed attempt',
 }

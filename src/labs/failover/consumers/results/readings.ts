@@ -50,7 +50,6 @@ export function groupReadingsOf({
   const repeats = rowsOfKind(trace, REPEATED)
   const rebalances = rowsOfKind(trace, STATE, TARGET).filter((row) => startsRebalance(trace, row))
   const commits = rowsOfKind(trace, COMMIT_FAILED)
-  const fetchTimeouts = fetchTimeoutReading(trace, input)
   const folded = input.scale.realConsumers / input.scale.consumers.length
   const { isRolling } = input.group
   // Only an earlier fault of a consumer is a reason to rebalance.
@@ -70,7 +69,7 @@ export function groupReadingsOf({
       unread.severity !== 'none' && lengthOf(longestGap) - unread.value <= usualGap
         ? { ...unread, severity: 'ordinary' }
         : unread,
-    ...(fetchTimeouts && { fetchTimeouts }),
+    fetchTimeouts: fetchTimeoutReading(trace, input),
     processedTwice: {
       ...countReading(repeats, 'problem', {
         subject,
@@ -105,14 +104,14 @@ export function groupReadingsOf({
   }
 }
 
-/** Undefined unless a healthy broker holds a Fetch for longer than the consumer waits for it. */
-function fetchTimeoutReading(trace: Trace, input: GroupedInput): Reading | undefined {
+/** The count is 0 unless a healthy broker holds a Fetch for longer than the consumer waits for it. */
+function fetchTimeoutReading(trace: Trace, input: GroupedInput): Reading {
   const rows = rowsOfKind(trace, WAIT_EXPIRED).filter(
     (row) => wordAt(trace, row, 'api') === 'Fetch' && !hasKind(trace, causeOf(trace, row), FAULT),
   )
   const { fetchMaxWait, clients } = input.group
-  if (rows.length === 0 || fetchMaxWait + 2 * input.latency < clients[0].config.requestTimeout) return undefined
-  return countReading(rows, 'problem', {
+  const isHeldTooLong = fetchMaxWait + 2 * input.latency >= clients[0].config.requestTimeout
+  return countReading(isHeldTooLong ? rows : [], 'problem', {
     subject: 'the group',
     predicate: 'has # without any fault',
     noun: 'Fetch timeout',
