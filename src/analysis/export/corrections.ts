@@ -309,6 +309,15 @@ export const corrections: readonly Correction[] = [
       (_, { nodes, workload }) => 'controllers' in workload && Number(workload.controllers) > nodes.length,
     ],
   },
+  {
+    id: 'missing-offsets-topic',
+    text: 'If a stated offsets.topic.replication.factor exceeds the brokers, the offsets topic is not created, and no consumer reads.',
+    labs: ['failover'],
+    needs: [
+      hasConsumers,
+      ({ config }, { nodes }) => Number(config.cluster?.['offsets.topic.replication.factor']) > nodes.length,
+    ],
+  },
 ]
 
 /** The corrections after the first `revision` ones that can change the results of `variants`, by default of any variant. */

@@ -307,8 +307,9 @@ export const settingTexts: { readonly [key: string]: Texts } = {
   'offsets.topic.replication.factor': {
     help: 'The replicas of the offsets topic. With 1, a group has no coordinator while that broker is down.',
     source: 'GroupCoordinatorConfig',
-    modeled: 'The partition of the group is placed like those of the topic.',
-    leavesOut: 'With fewer brokers, Kafka cannot create the topic. Here it then has a replica on each broker.',
+    modeled:
+      'The partition of the group is placed like those of the topic. With fewer brokers than a stated value, the topic is not created, and no consumer reads.',
+    leavesOut: 'If no value is stated, the topic is assumed to fit the brokers.',
   },
   'broker.min.insync.replicas': {
     help: 'The min.insync.replicas of the cluster, which the offsets topic has. With fewer in-sync replicas, commits fail.',

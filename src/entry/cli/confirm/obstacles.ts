@@ -11,6 +11,7 @@ import type { Fault } from '../../../base/scenario/faults.ts'
 import { describeFault } from '../../../base/scenario/faultTexts.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { worldOf } from '../../../base/scenario/variantWorld.ts'
+import { describeMissingOffsets } from '../../../labs/failover/scenario/offsetsTopic.ts'
 import type { RealLab, RealPlan } from './plan.ts'
 import { clientProcessesOf } from './plan.ts'
 
@@ -97,6 +98,7 @@ export function obstaclesOf(
     plan.workload.withoutKeys &&
       plan.workload.recordSize === 0 &&
       'The partitioner counts bytes. Use --set recordSize=100.',
+    describeMissingOffsets(scenario, variant),
     startsInPause && 'A process would start during its pause.',
     latency > MAX_LATENCY && `Loopback has no latency of ${formatDuration(latency)}. Use --set latency=1.`,
     service > MAX_LATENCY && `A real broker has no response time of ${formatDuration(service)}. Use --set service=1.`,

@@ -18,6 +18,7 @@ import { compileMembers, groupFaultOf } from '../../../models/group/scenario/com
 import type { GroupFault } from '../../../models/group/scenario/world.ts'
 import { groupKinds, namedConsumersOf } from '../consumerFaults.ts'
 import { compile } from '../scenario/compile.ts'
+import { lacksOffsetsTopic } from '../scenario/offsetsTopic.ts'
 import { assignmentsIn } from '../scenario/placement.ts'
 import { keys } from '../scenario/settingKeys.ts'
 import type { FailoverInput, GroupInput } from '../scenario/world.ts'
@@ -63,6 +64,7 @@ export function compileWithGroup(scenario: Scenario, variant: number, rowLimit?:
       timePerRecord: timePerRecord / speed,
       backlog: 0,
       hasListener: true,
+      lacksOffsetsTopic: lacksOffsetsTopic(scenario, variant),
       faults,
       ...members,
       config: { ...members.config, maxPollRecords: Math.round(members.config.maxPollRecords * speed) },

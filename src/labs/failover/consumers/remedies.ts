@@ -31,6 +31,11 @@ export function groupRemedies(scenario: Scenario, now: Present): Remedy[] {
     ['rebalances', 'processedTwice', 'failedCommits'],
     ['readGap', 'unread', 'age'],
   ]
+  if (world.lacksOffsetsTopic)
+    return [
+      { options: [atMost(now, clusterKeys.offsetsReplicas, scenario.world.nodes.length)], avoids: reduces, reduces },
+      ...remedies(scenario, now),
+    ]
   const hanging = faults.filter(({ kind }) => kind === 'pause' || kind === 'black hole')
   const hangs = hanging.length > 0
   const isLeaderHanging = hanging.some(({ broker }) => assignments.some(([leader]) => leader === broker))

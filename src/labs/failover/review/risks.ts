@@ -51,7 +51,7 @@ function smallerBatchFor(system: Scenario): string {
 export const recommendedFor = (system: Scenario): string[] =>
   [
     Number(settingIn(system, keys.offsetsReplicas)) < 3 &&
-      `Set ${keys.offsetsReplicas}=3. An offsets topic that exists already needs a reassignment to get 3 replicas.`,
+      `${system.world.nodes.length < 3 ? 'Run 3 brokers, and set' : 'Set'} ${keys.offsetsReplicas}=3. An offsets topic that exists already needs a reassignment to get 3 replicas.`,
     openOf(system).some(({ key }) => key === 'controlled.shutdown.enable') &&
       'Set controlled.shutdown.enable=true, which is the default.',
     (settingIn(system, keys.minIsr) === '1' || failoverOf(system).replicas < 3) &&

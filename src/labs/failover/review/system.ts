@@ -13,6 +13,7 @@ import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { DEFAULT_DOWNTIME, DEFAULT_GAP } from '../../../models/group/faults.ts'
 import { modeOf } from '../behavior/releases.ts'
 import { lab } from '../lab.ts'
+import { describeMissingOffsets } from '../scenario/offsetsTopic.ts'
 import { describeKeys, describeReplicas } from '../scenario/remarks.ts'
 import { keys } from '../scenario/settingKeys.ts'
 import { failoverOf, withKafkaPlacement } from '../scenario/types.ts'
@@ -92,7 +93,8 @@ function assumedIn(system: Scenario): string[] {
     isKRaft && controllers,
     `A rolling restart waits until each broker ${workload.restartWaitsFor === 'ISR' ? 'is back in all its ISRs' : 'has opened its port'}.`,
     consumers > 0 &&
-      `The offsets topic has ${formatCount(Math.min(offsetsReplicas, system.world.nodes.length), 'replica')} and ${keys.minIsr}=${offsetsMinIsr}.`,
+      (describeMissingOffsets(system, 0) ??
+        `The offsets topic has ${formatCount(Math.min(offsetsReplicas, system.world.nodes.length), 'replica')} and ${keys.minIsr}=${offsetsMinIsr}.`),
     zones > 1 &&
       'Brokers, controllers and consumers are spread across the zones. The producers are outside the zone that fails.',
     consumers > 0 && `In a deployment, each consumer is down for ${downtime}, and the next one closes ${gap} later.`,

@@ -21,6 +21,7 @@ import { modeOf } from '../behavior/releases.ts'
 import { groupSpecOf } from '../consumers/compile.ts'
 import { compile } from './compile.ts'
 import { electionTimersOf } from './electionTimers.ts'
+import { describeMissingOffsets } from './offsetsTopic.ts'
 import { AVAILABILITY_KEY, keys, unusedKeys } from './settingKeys.ts'
 import type { CompleteFailover } from './types.ts'
 import { failoverOf, hasConsumers, zoneNames } from './types.ts'
@@ -155,5 +156,7 @@ export function settingMarks(scenario: Scenario, variant: number): SettingMark[]
     const text = `ZooKeeper limits the session timeout to between 2 and 20 ticks, so it is ${formatPreciseDuration(config.sessionTimeout)}.`
     marks.push({ key: keys.zookeeperSession, label: 'limited by ZooKeeper', text })
   }
+  const missingOffsets = describeMissingOffsets(scenario, variant)
+  if (missingOffsets) marks.push({ key: keys.offsetsReplicas, label: 'too few brokers', text: missingOffsets })
   return hasConsumers(scenario) ? [...marks, ...groupSettingMarks(groupSpecOf(scenario.variants[variant]))] : marks
 }

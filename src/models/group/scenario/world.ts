@@ -63,6 +63,8 @@ export type GroupWorld = {
   readonly config: GroupConfig
   /** The coordinator rejects every JoinGroup because of its session timeout. */
   readonly rejectsSession?: boolean
+  /** The offsets topic cannot be created, so no consumer finds a coordinator. */
+  readonly lacksOffsetsTopic?: boolean
   readonly behavior: GroupBehavior
   /** Only a reduced run of a cluster has it. */
   readonly reduction?: {

@@ -36,6 +36,7 @@ export const createCoordinator = (context: CoordinatorContext): Coordinator =>
 export function startGroup(group: FaultTargets, runRow: number): void {
   const faults = new GroupFaults(group, runRow)
   const running = [...group.consumers.keys()].filter((index) => faults.hasStarted(index))
-  const memberships = group.coordinator.start(group.world.rejectsSession ? [] : running, runRow)
+  const { rejectsSession, lacksOffsetsTopic } = group.world
+  const memberships = group.coordinator.start(rejectsSession || lacksOffsetsTopic ? [] : running, runRow)
   for (const [n, index] of running.entries()) group.consumers[index].start(runRow, memberships[n])
 }

@@ -22,7 +22,7 @@ import { COMMIT_FAILED, POLL_TIMEOUT, REMOVED, STATE } from '../../../../models/
 import { INITIAL_DELAY, REBALANCE_TIMEOUT, SESSION_TIMEOUT } from '../../../../models/group/trace/rules.ts'
 import { formatLength } from '../../results/periods.ts'
 import { type Described, describedOf, partStatement, statements } from '../../results/statements.ts'
-import { REQUEST_KEY, sessionKeyOf } from '../../scenario/settingKeys.ts'
+import { keys as clusterKeys, REQUEST_KEY, sessionKeyOf } from '../../scenario/settingKeys.ts'
 import { COORDINATOR_MOVED } from '../events.ts'
 import { finalLoadOf, oldestRecordOf } from './age.ts'
 import { type ConsumerPart, consumerName, isConsumerPart, type ReadPart, readPartsOf } from './parts.ts'
@@ -132,6 +132,15 @@ function consumerStatement(run: Run, part: ConsumerPart): Statement | undefined 
         text: [`${who} waits in commitSync() until it has a coordinator that can write the offsets`],
       }
     case 'no coordinator':
+      if (world.lacksOffsetsTopic)
+        return {
+          suspects: [clusterKeys.offsetsReplicas],
+          text: [
+            'the group has no coordinator, because ',
+            setting(clusterKeys.offsetsReplicas),
+            ` needs more than ${formatCount(input.brokers.length, 'broker')}`,
+          ],
+        }
       return {
         suspects: [session, 'loadTime'],
         text: ['the group cannot rebalance for ', time, ', because it has no working coordinator'],

@@ -21,6 +21,7 @@ import type { ReadRun } from './readRun.ts'
 /** Each state lasts until the next. */
 export function coordinatorStatesOf(run: ReadRun): BrokerState[] {
   const { trace, input } = run
+  if (input.group.world.lacksOffsetsTopic) return [{ at: 0, row: 0, label: 'none', tone: 'failed' }]
   const ofBrokers = input.brokers.map((broker) =>
     input.group.offsetsReplicas.includes(broker) ? brokerStatesOf(run, broker) : [],
   )

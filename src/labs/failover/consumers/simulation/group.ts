@@ -86,6 +86,7 @@ export class ClusterGroup implements ClusterGroupContext {
   /** Whether a timer of the group can still change who reads. */
   get isChanging(): boolean {
     const { coordinator, offsetsPartition, world, cluster } = this
+    if (world.lacksOffsetsTopic) return false
     const faultsEndAt = Math.max(
       0,
       faultsEndIn(cluster.context.input),
@@ -140,7 +141,7 @@ export class ClusterGroup implements ClusterGroupContext {
   serve(call: ConsumerRequest, broker: BrokerProcess, respond: () => void): void {
     if (call.api === 'Fetch') return this.topic.fetch(call, broker, respond)
     if (call.api !== 'FindCoordinator') return this.offsetsPartition.serve(call, broker, respond)
-    call.broker = broker.metadata.partitions[this.offsetsPartition.partition].leader
+    if (!this.world.lacksOffsetsTopic) call.broker = broker.metadata.partitions[this.offsetsPartition.partition].leader
     respond()
   }
 

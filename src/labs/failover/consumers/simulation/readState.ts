@@ -123,6 +123,7 @@ export class ReadStates {
 
   private withoutReader(partition: number): Reads {
     const { coordinator, isWorking, leader } = this.offsets
+    if (this.group.world.lacksOffsetsTopic) return reads('no coordinator')
     const { sessionTimeout } = this.group.world.config
     const owner = this.owners[partition]
     const { activity, state } = this.clients.get(owner ?? -1)?.self ?? {}
