@@ -4,14 +4,18 @@ import { labNames } from '../../src/base/scenario/labs.ts'
 import { labs } from '../support/labs.ts'
 import { unexplainedChanges } from './pinnedResults.ts'
 
-// A rule can need faults that no preset has, so each lab also has a scenario with all its kinds.
-const withAllFaults = (scenario, kinds) => ({
+// A rule can need faults or settings that no preset has, so each lab also has a scenario with those.
+const withRareInputs = (scenario, kinds) => ({
   ...scenario,
+  variants: scenario.variants.map((variant) => ({
+    ...variant,
+    config: { ...variant.config, cluster: { ...variant.config.cluster, 'offsets.topic.replication.factor': 9 } },
+  })),
   world: { ...scenario.world, faults: Object.keys(kinds).map((kind) => ({ kind, node: 0, at: 0, on: true })) },
 })
 const entries = labs.flatMap(({ name, presets, faults }) =>
   presets.flatMap(({ scenario }) =>
-    [scenario, withAllFaults(scenario, faults)].map((each) => ({ link: name, scenario: each })),
+    [scenario, withRareInputs(scenario, faults)].map((each) => ({ link: name, scenario: each })),
   ),
 )
 
