@@ -2,8 +2,11 @@ import { expect, test } from 'vitest'
 import { rowsOfKind } from '../../../src/base/core/trace/trace.ts'
 import * as library from '../../../src/entry/library/index.ts'
 import { DELIVERED } from '../../../src/labs/failover/consumers/events.ts'
+import { withConfigurations } from '../../../src/labs/failover/review/configurations.ts'
+import { lacksOffsetsTopic } from '../../../src/labs/failover/scenario/offsetsTopic.ts'
+import { command } from '../../support/command.ts'
 import { dice, seeds } from './random.ts'
-import { fault, run } from './run.ts'
+import { fault, read, run } from './run.ts'
 
 const KEY = 'offsets.topic.replication.factor'
 
@@ -28,4 +31,29 @@ test.each(seeds(40))('seed %i: a group reads unless a stated factor exceeds the 
   expect(rowsOfKind(trace, DELIVERED).length === 0).toBe(factor > nodes)
   expect(String(library.run(scenario).caveats).includes('cannot create the offsets topic')).toBe(factor > nodes)
   expect(values.failed).toBe(0)
+})
+
+const systemOf = (nodes, config = {}) => read({ nodes, config, workload: { consumers: 2, recordEvery: 1000 } }).scenario
+
+test.each([
+  ['leaves the default', 2, {}, 'node.id=1', true],
+  ['leaves a default that fits', 3, {}, 'node.id=1', false],
+  ['sets a factor that fits', 2, {}, `${KEY}=2`, false],
+  ['leaves the factor of the system', 2, { [KEY]: 2 }, 'node.id=1', false],
+  ['has a placeholder', 2, {}, `node.id=1\n${KEY}=\${FACTOR}`, false],
+  ['is that of a controller', 2, {}, 'process.roles=controller', false],
+])('a server’s file %s', (_, nodes, config, text, isMissing) => {
+  const { system } = withConfigurations(systemOf(nodes, config), [{ name: 'server.properties', text }])
+  expect(lacksOffsetsTopic(system, 0)).toBe(isMissing)
+})
+
+test.each([
+  ['lost = 0', 2],
+  ['readGap <= 30 s', 1],
+])('without the topic, %s does not hold', async (requirement, exitCode) => {
+  const { code } = await command(
+    ['verify', '-', '--set', `${KEY}=3`, '--require', requirement],
+    JSON.stringify(systemOf(2)),
+  )
+  expect(code).toBe(exitCode)
 })

@@ -12,6 +12,7 @@ import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { modeOf } from '../behavior/releases.ts'
 import { isConsumerFault } from '../consumerFaults.ts'
 import { isClusterFault } from '../faults.ts'
+import { describeMissingOffsets } from '../scenario/offsetsTopic.ts'
 import { failoverOf } from '../scenario/types.ts'
 import { isControllerFault, isZoneFault } from '../scenario/zones.ts'
 
@@ -32,7 +33,9 @@ export const doubtsAbout: Required<LabModel>['doubtsAbout'] = (scenario, require
     ? 'Their commits fail, so check the offsets topic and the poll interval.'
     : 'Add consumers, or make them faster.'
   const text = `The consumers never catch up, so their lag grows without end. ${advice}`
+  const missingOffsets = describeMissingOffsets(scenario, 0)
   return [
+    ...(missingOffsets ? [{ effect: 'no pass', text: missingOffsets } as const] : []),
     ...[...ofSettings, ...(mayLoseZooKeeper(scenario) ? [needsThirdSite] : [])].filter(
       ({ key }) => !key || !assume.includes(key),
     ),

@@ -240,6 +240,20 @@ function withOwnMinimum(system: Scenario, { file }: Source, remarks: Remarks): S
   return isPossible ? system : resetSetting(system, keys.minIsr)
 }
 
+/** A system without a factor is assumed to fit its brokers. A broker's file without one shows that Kafka's default applies. */
+function withDefaultOffsetsFactor(system: Scenario, sources: readonly Source[], remarks: Remarks): Scenario {
+  const key = keys.offsetsReplicas
+  const brokers = sources.filter(({ owner }) => owner === 'broker')
+  const isSet = brokers.some(({ config, section }) => key in config.given || section.unresolved?.includes(key))
+  if (brokers.length === 0 || isSet || !hasConsumers(system)) return system
+  return system.variants.reduce((changed, { config }, variant) => {
+    const factor = Number(inputOf(system, key)?.get(system, variant))
+    if (config.cluster?.[key] !== undefined || factor <= system.world.nodes.length) return changed
+    remarks.note(brokers[0].file, `It does not set ${key}, so Kafka’s default of ${factor} applies.`)
+    return setSetting(changed, variant, key, factor)
+  }, system)
+}
+
 /** The files must have been read for the release of the first variant. `omitted` are the sizes that nobody has stated. */
 export function withReadFiles(
   given: Scenario,
@@ -255,6 +269,7 @@ export function withReadFiles(
     system = withWorkload(system, { consumers: ADDED_CONSUMERS })
     remarks.note(consumer.file, `The system had no consumers, so it now has ${ADDED_CONSUMERS}.`)
   }
+  system = withDefaultOffsetsFactor(system, sources, remarks)
   const storage = sources.find(({ owner }) => owner === 'topic' || owner === 'broker')
   if (storage && !values.has(keys.minIsr)) system = withOwnMinimum(system, storage, remarks)
   const openKeys = remarks.open.map(({ key }) => key)

@@ -77,8 +77,7 @@ function withLayout(system: Scenario, servers: readonly Source[], remarks: Remar
     )
   const { source, controllers = 0 } = layouts.find((each) => each.controllers) ?? {}
   if (source && controllers <= MAX_CONTROLLERS) take(source, 'controllers', String(controllers), { controllers })
-  if (source && controllers !== failoverOf(changed).controllers)
-    remarks.open.push({ key: VOTERS, reason: 'ignored' })
+  if (source && controllers !== failoverOf(changed).controllers) remarks.open.push({ key: VOTERS, reason: 'ignored' })
 
   const has = ({ config, section }: Source, key: string): boolean =>
     key in config.given || section.unresolved?.includes(key) === true
