@@ -58,7 +58,7 @@ test.each([
 test.each([
   ['lucky-first-broker', /Kafka 2.6: .*tcp_syn_retries.*Kafka 2.6: Better in \d+ of 100/],
   ['one-dead-server', /Kafka 2.3: .*tcp_syn_retries.*Kafka 2.7: .*setup.timeout.ms/],
-  ['pre-vote-blamed-for-chance', /Kafka 4.4: Better in 48 of 100 runs\.$/],
+  ['pre-vote-blamed-for-chance', /Kafka 4.4: Better in 41 of 100 runs\.$/],
 ])('chance decides: %s', (name, facts) => {
   const { reason, chanceDecides } = analyze(scenarioOf(name))
   expect(chanceDecides).toBe(true)
@@ -75,15 +75,17 @@ test('an error of the broker comes before the limit at which the record fails', 
   )
 })
 
-test('the spread is that of plain runs with the seeds 1 to 100', () => {
+test('the spread is that of plain runs with the seeds 1 to 100, all but the first with jitter', () => {
   const scenario = scenarioOf('lucky-first-broker')
   const { variants, chance } = analyze(scenario)
   const values = Array.from(
     { length: 100 },
-    (_, n) => run({ ...scenario, seed: n + 1 }).variants[1].measures.metadata.value,
+    (_, n) =>
+      run({ ...scenario, seed: n + 1, world: { ...scenario.world, jitter: n > 0 } }).variants[1].measures.metadata
+        .value,
   ).sort((a, b) => a - b)
   expect(variants[1].spread).toEqual({ runs: 100, min: values[0], median: values[49], max: values[99] })
-  expect(chance).toMatch(/Kafka 2.6: 6 ms to over 150 s \(a failure in \d+ of 100 runs\)\. Kafka 2.7: 6 ms to 20 s/)
+  expect(chance).toMatch(/Kafka 2.6: 6 ms to over 150 s \(a failure in \d+ of 100 runs\)\. Kafka 2.7: 6 ms to 24 s/)
 })
 
 test('with the same first broker, the release decides', () => {
