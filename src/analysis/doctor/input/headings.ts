@@ -11,6 +11,7 @@
 // above its voters. So a comment counts only if the settings below it fit, and the parts of one server stay together.
 // A producer.properties can have `# Broker` above its address and its request timeout. Kafka ignores that comment, so a
 // text is not divided if its name, the chosen component or its keys show that it is the file of one client.
+// The keys cannot show that if the comments name 2 different clients, because clients share many keys.
 
 import { definitionOf } from '../../../base/kafka/librdkafka/definitions.ts'
 import type { ConfigComponent } from '../../../base/kafka/verdicts/types.ts'
@@ -111,14 +112,15 @@ function fitsAll(component: ConfigComponent, pairs: readonly Pair[], library: Li
 
 /** `plain` has all settings of the text, and `parts` what its comments would make of them. */
 function isFileOfOneClient(plain: readonly Pair[], parts: readonly Part[], library: Library): boolean {
+  const named = CLIENTS.filter((client) => parts.some(({ component }) => component === client))
+  if (named.length > 1) return false
   const placed = new Set(parts.flatMap(({ pairs }) => pairs))
   const rest = plain.filter((pair) => !placed.has(pair))
   const isNamedAsWhole = parts.length === 1 && rest.length === 0 && fitsAll(parts[0].component, plain, library)
   const hasOneSyntax = plain.every(({ scope }) => scope === plain[0].scope)
   if (isNamedAsWhole || !hasOneSyntax || hasRepeatedKey([{ pairs: rest }, ...parts])) return false
   // A file can also be for all clients of an application.
-  const namesNoClient = !parts.some(({ component }) => CLIENTS.includes(component))
-  if (namesNoClient && plain.every(({ key }) => isJavaClientKey(key))) return true
+  if (named.length === 0 && plain.every(({ key }) => isJavaClientKey(key))) return true
   return CLIENTS.some((client) => fitsAll(client, plain, library))
 }
 
