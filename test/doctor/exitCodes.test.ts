@@ -9,12 +9,25 @@ import { checkFiles } from '../support/checkFiles.ts'
 
 const REJECTED = 'delivery.timeout.ms=35000\n# Broker\nrequest.timeout.ms=60000'
 const VALID = 'bootstrap.servers=b:9092\ndelivery.timeout.ms=20000\n# Broker settings\nrequest.timeout.ms=5000'
+const twoClients = (delivery, request) =>
+  `# producer\ndelivery.timeout.ms=${delivery}\n# consumer\nrequest.timeout.ms=${request}`
+const assignor = (name, others = {}) =>
+  JSON.stringify({ 'bootstrap.servers': 'k:9092', 'group.id': 'g', 'partition.assignment.strategy': name, ...others })
 const OWN_KEYS = [...'abcdefg'].map((name) => `shop.${name}=1\n`).join('')
 
 // biome-ignore format: a case is one line.
 test.each([
   ['producer.properties', REJECTED, [], 1],
   ['producer.properties', VALID, [], 0],
+  ['kafka.properties', VALID, [], 0],
+  ['kafka.properties', twoClients(20_000, 5000), [], 1],
+  ['kafka.properties', twoClients(40_000, 60_000), [], 0],
+  ['producer.properties', twoClients(20_000, 5000), [], 0],
+  ['kafka.properties', twoClients(20_000, 5000), ['--component', 'producer'], 0],
+  ['consumer.json', assignor('cooperative-sticky'), [], 0],
+  ['consumer.json', assignor('range,roundrobin'), [], 0],
+  ['consumer.json', assignor('roundrobin'), ['--library', 'java'], 1],
+  ['consumer.json', assignor('roundrobin', { 'max.poll.records': 5 }), [], 1],
   ['client.properties', `request.timeout.ms=5000\n${REJECTED}`, ['--component', 'producer'], 1],
   ['producer.yaml', 'bootstrap.servers: b:9092\nrequest.timeout.ms: 30000\ndelivery.timeout.ms: 10000', [], 1],
   ['app.json', '{"request.timeout.ms": 30000, "delivery.timeout.ms": 10000}', [], 1],
@@ -43,7 +56,7 @@ test.each(['text', 'md', 'json', 'sarif'])(
 const sectionsOf = (text, options) =>
   readInput(text, options).sections.map(({ component, entries }) => [component, ...entries.map(({ key }) => key)])
 
-test('no comment changes what is read from the file of a producer', () => {
+test('no comment changes what is read from the file of a producer, unless 2 clients are named', () => {
   const settings = ['request.timeout.ms=9000', 'compression.type=lz4', 'retry.backoff.ms=50', 'acks=1']
   const comments = ['# Broker', '# Topic settings', '## Consumer', '# producer', '# Controller']
   const names = ['producer.properties', 'client.properties', 'client.yaml', undefined]
@@ -53,6 +66,7 @@ test('no comment changes what is read from the file of a producer', () => {
       fc.constantFrom(...names),
       fc.nat(9),
       (lines, name, at) => {
+        fc.pre(name === 'producer.properties' || !(lines.includes('## Consumer') && lines.includes('# producer')))
         const text = lines
           .toSpliced(at, 0, 'linger.ms=5')
           .join('\n')
@@ -60,6 +74,20 @@ test('no comment changes what is read from the file of a producer', () => {
         expect(sectionsOf(text, { name })).toEqual(sectionsOf(text.replace(/#.*/g, ''), { name }))
       },
     ),
+  )
+})
+
+test('comments that name 2 clients divide a text, even if 1 client has all its keys', () => {
+  const clients = fc.shuffledSubarray(['producer', 'consumer', 'admin'], { minLength: 2 })
+  const shared = fc.shuffledSubarray(['request.timeout.ms', 'retry.backoff.ms', 'metadata.max.age.ms'], {
+    minLength: 3,
+  })
+  fc.assert(
+    fc.property(clients, shared, (names, keys) => {
+      const text = names.map((name, n) => `# ${name}\n${keys[n]}=900`).join('\n')
+      expect(sectionsOf(text)).toEqual(names.map((name, n) => [name, keys[n]]))
+    }),
+    { seed: 1 },
   )
 })
 

@@ -1,6 +1,8 @@
 // Recognizes the client library that reads a file. The first sign decides.
 
 import { definitionOf } from '../../../base/kafka/librdkafka/definitions.ts'
+import { strategies } from '../../../base/kafka/librdkafka/rules.ts'
+import { ASSIGNOR_KEY } from '../../../base/kafka/settings/settings.ts'
 import { configComponents } from '../../../base/kafka/verdicts/types.ts'
 import { assumed, chosen, type Fact, guessed, type Library, type Syntax, shown } from './context.ts'
 import { libraryUsedIn } from './imports.ts'
@@ -52,6 +54,8 @@ function javaSignIn({ options }: Source, pairs: readonly Pair[]): Fact<Library> 
   return undefined
 }
 
+const isJavaOnly = (key: string): boolean => isJavaClientKey(key) && (!definitionOf(key) || key === 'max.poll.records')
+
 /** A file can mix the names of both libraries. A lead of 2 names then decides, and anything less is a guess. */
 function byNames(pairs: readonly Pair[]): Fact<Library> | undefined {
   const named = pairs.flatMap((pair) => {
@@ -62,7 +66,7 @@ function byNames(pairs: readonly Pair[]): Fact<Library> | undefined {
   const prefixed = named.find(({ prefix = '' }) => /rdkafka/i.test(prefix))
   if (prefixed) return shown('librdkafka', `Line ${prefixed.line} has a prefix that names librdkafka.`)
   const own = named.filter(({ prefix, key }) => isLibrdkafkaOnly(key) && !(prefix && COMMON_NAME.test(key)))
-  const java = named.filter(({ key }) => isJavaClientKey(key) && (!definitionOf(key) || key === 'max.poll.records'))
+  const java = named.filter(({ key }) => isJavaOnly(key))
   const count = (list: typeof named): number => new Set(list.map(({ key }) => key)).size
   const lead = count(own) - count(java)
   if (own.length > 0 && lead >= 0) {
@@ -88,6 +92,18 @@ function byCombination(pairs: readonly Pair[]): Fact<Library> | undefined {
   )
   if (!foreign || !pairs.every(({ key }) => definitionOf(key))) return undefined
   return guessed('librdkafka', `Line ${foreign.line} sets ${foreign.key}, which the Java clients do not have.`)
+}
+
+/** The Java consumer names an assignor by its class, and librdkafka by a word. */
+function byAssignor(pairs: readonly Pair[]): Fact<Library> | undefined {
+  const keys = pairs.map((pair) => splitName(pair)?.key ?? pair.key)
+  const native = pairs.find(
+    ({ value = '' }, n) =>
+      keys[n] === ASSIGNOR_KEY && value.split(',').every((name) => strategies.includes(name.trim())),
+  )
+  return native && !keys.some(isJavaOnly)
+    ? guessed('librdkafka', `Line ${native.line} names an assignor as only librdkafka does.`)
+    : undefined
 }
 
 function byLanguage({ options }: Source, pairs: readonly Pair[]): Fact<Library> | undefined {
@@ -126,6 +142,7 @@ export function libraryOf(source: Source, allPairs: readonly Pair[], syntax: Syn
     byNames(pairs) ??
     byLanguage(source, pairs) ??
     byCombination(pairs) ??
+    byAssignor(pairs) ??
     assumed('java', 'Nothing shows another library.')
   )
 }
