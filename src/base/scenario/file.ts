@@ -9,6 +9,7 @@ import { withOpenSettings } from './edit/openSettings.ts'
 import { withVariantFaults } from './file/brokerSettings.ts'
 import { asOneOf, ForgivingReader, workloadFieldIn, writtenField } from './file/forgivingReader.ts'
 import { readJson, readStandardJson } from './file/json.ts'
+import { readWithUsableSettings } from './file/optionalSettings.ts'
 import type { Lab } from './lab.ts'
 import { labNames, labOf, labOfInput, partOf, workloadKinds } from './labs.ts'
 import { limits } from './limits.ts'
@@ -72,10 +73,17 @@ function readData(value: unknown, standard: unknown): FileRead {
     return refuse('This is not a scenario.', `Use an object with ${formatChoices(mainFields)}.`)
   const moved = readInWiderLab(data)
   if (moved) return moved
+  return readWithUsableSettings((takes) => {
+    const reader = readerFor(data, takes)
+    const read = readWith(reader, data, standard)
+    return { read, isValid: 'scenario' in read, optional: [...reader.optional] }
+  })
+}
+
+function readWith(reader: ForgivingReader, data: object, standard: unknown): FileRead {
   const [wording, keep] = KEEP_WORDING
   const keepsWording = wordIn(data, wording, [keep]) !== undefined
   const skipped = keepsWording ? ['$schema', wording] : ['$schema']
-  const reader = readerFor(data)
   const written = parse(Object.fromEntries(Object.entries(data).filter(([key]) => !matchWord(key, skipped))), reader)
   const { variantFaults } = reader
   const forgiving =
@@ -150,9 +158,9 @@ const workloadKindIn = (data: unknown): string | undefined =>
   wordIn(writtenField(writtenField(data, 'world'), 'workload'), 'kind', workloadKinds())
 
 /** The defaults depend on the lab and on the kind of workload. */
-function readerFor(data: unknown): ForgivingReader {
+function readerFor(data: unknown, takes: (id: string) => boolean): ForgivingReader {
   const kind = workloadKindIn(data)
-  return new ForgivingReader(labOfInput(wordIn(data, 'lab', labNames()), kind), kind, data)
+  return new ForgivingReader(labOfInput(wordIn(data, 'lab', labNames()), kind), kind, data, takes)
 }
 
 function wordIn(data: unknown, key: string, words: readonly string[]): string | undefined {

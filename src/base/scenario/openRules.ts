@@ -201,6 +201,14 @@ const rules: readonly OpenRule[] = [
       'The simulated brokers shut down in a controlled way. With controlled.shutdown.enable=false, each restart is like a crash.',
   },
   {
+    reason: 'ignored',
+    key: 'process.roles',
+    on: 'writes',
+    when: 'broker fails',
+    says: (names) =>
+      `The simulated nodes lack the ${names} of the system, so other controllers can fail with a broker.`,
+  },
+  {
     reason: 'differs',
     says: (names, { detail }) => `The run lacks ${names} of another ${detail}. Review each on its own.`,
   },

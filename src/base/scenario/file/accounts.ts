@@ -4,7 +4,7 @@
 import { javaEquivalents, javaValueOf, keysWithOtherMeaning } from '../../kafka/librdkafka/javaEquivalents.ts'
 import { CLUSTER_MIN_ISR_KEY, consumerKey, withoutPrefix } from '../../kafka/settings/consumerKeys.ts'
 import { effectOfSetting, shortAgeOf } from '../../kafka/settings/effects.ts'
-import { settingInAnyRelease, settingKeys } from '../../kafka/settings/form.ts'
+import { declaredSetting, settingInAnyRelease, settingKeys } from '../../kafka/settings/form.ts'
 import { settingOf } from '../../kafka/settings/settings.ts'
 import { type Component, components } from '../../kafka/settings/types.ts'
 import { definitionOf } from '../../kafka/verdicts/definitions.ts'
@@ -26,8 +26,9 @@ export type GivenSetting = {
  * - `applied`: the run has it. `equivalent`: the run has the nearest Java setting.
  * - `overridden`: the value of another process counts. `misplaced`: its process ignores it.
  * - `no effect`: it cannot change the results. `open`: it can, but is not simulated.
+ * - `unusable`: it is simulated, but the run cannot take this value.
  */
-export type Fate = 'applied' | 'equivalent' | 'overridden' | 'misplaced' | 'no effect' | 'open'
+export type Fate = 'applied' | 'equivalent' | 'overridden' | 'misplaced' | 'no effect' | 'open' | 'unusable'
 
 /** `key` and `value` are as in the scenario. */
 export type Account<Given> = {
@@ -37,7 +38,13 @@ export type Account<Given> = {
   readonly value: unknown
 }
 
-type Target = { readonly component: Component; readonly kafka: string; readonly hasConsumers: boolean }
+type Target = {
+  readonly component: Component
+  readonly kafka: string
+  readonly hasConsumers: boolean
+  /** Whether the run takes an optional setting (optionalSettings.ts). By default, it takes all. */
+  takes?(key: string): boolean
+}
 
 const MIN_ISR = 'min.insync.replicas'
 const DELIVERY = 'delivery.timeout.ms'
@@ -49,8 +56,12 @@ export const isUsed = ({ fate }: Account<unknown>): boolean => fate === 'applied
 
 /** A setting can have 2 accounts, because the minimum of a server is also that of the offsets topic. Of equal ones, the last counts. */
 export function accountFor<Given extends GivenSetting>(settings: readonly Given[], target: Target): Account<Given>[] {
-  const all = settings.flatMap((given) => {
-    const own = accountOf(given, target)
+  const accounts = settings.map((given) => accountOf(given, target))
+  const used = accounts.filter(isUsed)
+  const all = accounts.flatMap((own): Account<Given> | Account<Given>[] => {
+    const { given, key } = own
+    if (isUsed(own) && isOptional(own, used, target) && target.takes?.(key) === false)
+      return { ...own, fate: 'unusable' }
     const isOfCluster = own.key === MIN_ISR && isUsed(own) && isOfServer(given) && target.hasConsumers
     return isOfCluster ? [own, { ...own, key: CLUSTER_MIN_ISR_KEY }] : own
   })
@@ -58,6 +69,21 @@ export function accountFor<Given extends GivenSetting>(settings: readonly Given[
   const inForce = new Map(ranked.map((account) => [account.key, account]))
   return withRoomForDelivery(
     all.map((each) => (isUsed(each) && inForce.get(each.key) !== each ? { ...each, fate: 'overridden' } : each)),
+  )
+}
+
+/** Whether a released version opened a file whatever this value was, because it ignored it or took that of another section. */
+function isOptional(
+  { given, fate, key }: Account<GivenSetting>,
+  used: readonly Account<GivenSetting>[],
+  { component }: Target,
+): boolean {
+  const rivals = used.filter((each) => each.key === key)
+  return (
+    fate === 'equivalent' ||
+    declaredSetting(key).optionalIn === component ||
+    given.roles.length > 1 ||
+    (rivals.length > 1 && rivals.some((each) => isOfServer(each.given)))
   )
 }
 

@@ -61,6 +61,9 @@ export class ForgivingReader extends Reader {
   readonly open: Open[] = []
   /** The fields of the workload that the settings of the servers state. */
   layout: ReturnType<typeof layoutOf> = {}
+  /** The ids of the optional settings in the file (optionalSettings.ts). */
+  readonly optional = new Set<string>()
+  private readonly takes: (id: string) => boolean
   private readonly data: unknown
   private readonly repeatedPaths = new Set<string>()
   /** Where the file has each setting, by its path under the component. */
@@ -69,8 +72,9 @@ export class ForgivingReader extends Reader {
   private readonly defaults: Defaults
 
   /** `kind` is that of the file's workload, if it names one. `data` is the whole file. */
-  constructor(lab: Lab, kind: string | undefined, data?: unknown) {
+  constructor(lab: Lab, kind: string | undefined, data?: unknown, takes: (id: string) => boolean = () => true) {
     super()
+    this.takes = takes
     this.data = data
     this.lab = lab
     this.defaults = defaultsOf(lab, kind)
@@ -178,7 +182,7 @@ export class ForgivingReader extends Reader {
     return this.sections(input, path, component).flatMap(([section, entries]) => {
       const name = section.slice(path.length + 1)
       const isServer = component === 'cluster' && (name === 'broker' || name === 'controller')
-      const layout = isServer ? layoutOf((key) => entries.find(([each]) => each === key)?.[1]) : {}
+      const layout = isServer ? this.layoutIn(entries, section) : {}
       this.layout = { ...this.layout, ...layout }
       const isCombined = isServer && asOneOf(this.inWorkload('combinedNodes') ?? layout.combinedNodes, [true]) === true
       const roles = isCombined
@@ -190,7 +194,31 @@ export class ForgivingReader extends Reader {
       const given = this.known(spelled, section, [], true)
       if (layout.controllers) given.delete('controller.quorum.voters')
       if ('combinedNodes' in layout) given.delete('process.roles')
-      return [...given].map(([key, value]) => ({ key, value, roles, section }))
+      const isLeftOut = (id: string): boolean => this.optional.has(id) && !this.takes(id)
+      return [...given].flatMap(([key, value]) =>
+        isServer && isLeftOut(childPath(section, key)) ? [] : { key, value, roles, section },
+      )
+    })
+  }
+
+  private takesOptional(path: string, key: string): boolean {
+    const id = childPath(path, key)
+    this.optional.add(id)
+    return this.takes(id)
+  }
+
+  /** A setting that the workload cannot take is open. */
+  private layoutIn(entries: readonly Entry[], section: string): ReturnType<typeof layoutOf> {
+    return layoutOf((key) => {
+      const value = entries.find(([each]) => each === key)?.[1]
+      if (value === undefined || this.takesOptional(section, key)) return value
+      this.open.push(ignoredSetting(key))
+      this.ignored.push({
+        path: childPath(section, key),
+        what: 'The simulated cluster cannot have these controllers, so this setting is open.',
+        hint: 'Set "controllers" and "combinedNodes" in the workload to the nearest cluster.',
+      })
+      return undefined
     })
   }
 
@@ -205,12 +233,17 @@ export class ForgivingReader extends Reader {
     const { releases } = this.lab
     const { id: kafka } = releaseById(String(writtenField(variant, 'kafka')), releases) ?? releases[releases.length - 1]
     const hasConsumers = Number(this.inWorkload('consumers')) > 0
-    const accounts = accountFor(this.writtenSettings(input, path, component), { component, kafka, hasConsumers })
+    const accounts = accountFor(this.writtenSettings(input, path, component), {
+      component,
+      kafka,
+      hasConsumers,
+      takes: (key) => this.takesOptional(`${path}.${component}`, key),
+    })
     for (const account of accounts) {
       const { given, fate, key, value } = account
       const at = childPath(given.section, given.key)
       if (isUsed(account)) this.writtenPaths.set(super.settingPath(path, component, key), at)
-      if (fate === 'misplaced' || (fate === 'open' && /^(?=.*[._])[\w.-]{1,80}$/.test(key)))
+      if (fate === 'misplaced' || fate === 'unusable' || (fate === 'open' && /^(?=.*[._])[\w.-]{1,80}$/.test(key)))
         this.open.push(ignoredSetting(key, value))
       if (fate === 'open' || fate === 'no effect')
         this.objects.push({
@@ -219,7 +252,7 @@ export class ForgivingReader extends Reader {
           unknown: [given.key],
           isHarmless: fate !== 'open',
         })
-      else if (fate === 'misplaced' || fate === 'equivalent')
+      else if (fate === 'misplaced' || fate === 'unusable' || fate === 'equivalent')
         this.ignored.push({ path: at, ...warningAbout(account, component) })
       else if (fate === 'overridden') {
         const { given: used } = accounts.find((each) => isUsed(each) && each.key === key) ?? account

@@ -11,6 +11,7 @@ import { declaredSetting, settingInAnyRelease, settingKeys } from '../../kafka/s
 import type { Component } from '../../kafka/settings/types.ts'
 import { labSummaries } from '../labs.ts'
 import { childPath, excerpt, formatChoices } from '../parse/reader.ts'
+import { rangeHint } from '../parse/settingValues.ts'
 import { hintForUnsimulated, isRealSetting } from '../unsimulated.ts'
 import type { Account, GivenSetting } from './accounts.ts'
 import { ownersOf } from './settingSections.ts'
@@ -92,7 +93,7 @@ const parentOf = (path: string): string => path.replace(/\.?\w+(\.\d+)?$/, '')
 
 const areAdjacent = (a: string, b: string): boolean => parentOf(a) === b || parentOf(b) === a
 
-/** For a setting of librdkafka, or one in the configuration of the wrong process. */
+/** For a setting of librdkafka, one whose value the run cannot take, or one in the configuration of the wrong process. */
 export function warningAbout(
   {
     fate,
@@ -103,6 +104,13 @@ export function warningAbout(
   }: Account<GivenSetting>,
   component: Component,
 ): Omit<Problem, 'path'> {
+  if (fate === 'unusable') {
+    const row = settingInAnyRelease(key, component)
+    return {
+      what: `The run cannot take this value for ${withoutPrefix(key)}, so that setting is open.`,
+      hint: `${row ? `${rangeHint(row)} ` : ''}It must fit the release, the workload and the other settings.`,
+    }
+  }
   if (fate === 'equivalent')
     return {
       what: `This is a setting of librdkafka. The run has the Java client, and sets its ${withoutPrefix(key)} to match.`,

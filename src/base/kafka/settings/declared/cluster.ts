@@ -8,6 +8,7 @@ export const clusterSettings: DeclaredSettings = {
     weakens: (from, to) => Number(to) < Number(from),
     label: 'Offsets topic replicas',
     labs: { failover: 'advanced' },
+    optionalIn: 'cluster',
     owners: ['broker'],
     unit: 'replicas',
     slider: [1, 5],
@@ -16,6 +17,7 @@ export const clusterSettings: DeclaredSettings = {
     weakens: (from, to) => Number(to) < Math.min(Number(from), 2),
     label: 'Offsets topic min ISR',
     labs: { failover: 'advanced' },
+    optionalIn: 'cluster',
     owners: ['broker', 'controller'],
     unit: 'replicas',
     slider: [1, 4],
@@ -23,6 +25,7 @@ export const clusterSettings: DeclaredSettings = {
   'partitioner.availability.timeout.ms': {
     label: 'Partition availability timeout',
     labs: { failover: 'advanced' },
+    optionalIn: 'cluster',
     unit: 'ms',
     slider: [0, MINUTE],
   },

@@ -6,6 +6,7 @@ export const controllerSettings: DeclaredSettings = {
   'controller.quorum.fetch.timeout.ms': {
     label: 'Fetch timeout',
     labs: { quorum: 'main', failover: 'advanced' },
+    optionalIn: 'cluster',
     owners: ['controller'],
     unit: 'ms',
     slider: [0, 10_000],
@@ -13,6 +14,7 @@ export const controllerSettings: DeclaredSettings = {
   'controller.quorum.election.timeout.ms': {
     label: 'Election timeout',
     labs: { quorum: 'main', failover: 'advanced' },
+    optionalIn: 'cluster',
     owners: ['controller'],
     unit: 'ms',
     slider: [0, 10_000],

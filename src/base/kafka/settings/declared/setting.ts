@@ -1,6 +1,8 @@
 // The declaration of a simulated setting. Its defaults and ranges per release are recorded from Kafka (recorded.ts),
 // and texts.ts describes it.
 
+import type { Component } from '../types.ts'
+
 export type Setting = {
   /** Its name in the drawer and in the names of variants. */
   readonly label: string
@@ -10,6 +12,8 @@ export type Setting = {
   readonly isOfGroup?: true
   /** The configurations in which it has an effect, the usual one first. Absent for a setting of a client. */
   readonly owners?: readonly ('topic' | 'broker' | 'controller')[]
+  /** A released version ignored it for this component. A value there that a run cannot take is open, and refuses no file. */
+  readonly optionalIn?: Component
   readonly unit: 'ms' | 'bytes' | 'requests' | 'retries' | 'replicas' | 'messages' | 'records' | 'word'
   /** The range of its slider. The text field also accepts values outside it. */
   readonly slider?: readonly [from: number, to: number]
