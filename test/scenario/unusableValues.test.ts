@@ -47,6 +47,7 @@ test('no value of a setting that 1.2.0 ignored refuses a file', () => {
     'offsets.topic.replication.factor',
     'broker.min.insync.replicas',
     'process.roles',
+    'initial.broker.registration.timeout.ms',
     ...['voters', 'fetch.timeout.ms', 'election.timeout.ms'].map((name) => `controller.quorum.${name}`),
   )
   const own = fc.constantFrom(

@@ -32,6 +32,7 @@ export const clusterSettings: DeclaredSettings = {
   'initial.broker.registration.timeout.ms': {
     label: 'Registration timeout',
     labs: { failover: 'advanced' },
+    optionalIn: 'cluster',
     owners: ['broker'],
     unit: 'ms',
     slider: [1000, 10 * MINUTE],
