@@ -29,6 +29,7 @@ import { model as groupsModel } from './groups/model.ts'
 import { releaseNotes as groupsReleaseNotes } from './groups/releaseNotes.ts'
 import type { LabName } from './index.ts'
 import { clusterOf as quorumCluster } from './quorum/cluster.ts'
+import { convert as quorumConvert } from './quorum/convert.ts'
 import { doctor as quorumDoctor } from './quorum/doctor/doctor.ts'
 import { engine as quorumEngine } from './quorum/engine.ts'
 import { lab as quorumLab } from './quorum/lab.ts'
@@ -88,7 +89,7 @@ export const headlessParts: { readonly [lab in LabName]: Parts } = {
     clusterOf: quorumCluster,
     doctor: quorumDoctor,
     releaseNotes: quorumReleaseNotes,
-    convert: undefined,
+    convert: quorumConvert,
     review: undefined,
   },
   replication: {

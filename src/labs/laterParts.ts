@@ -34,6 +34,7 @@ export const laterParts: Loaders<Needed, 'convert' | 'review' | 'withConfigurati
     withConfigurations: () => import('./failover/review/configurations.ts'),
   },
   quorum: {
+    convert: () => import('./quorum/convert.ts'),
     clusterOf: () => import('./quorum/cluster.ts'),
     doctor: () => import('./quorum/doctor/doctor.ts'),
     releaseNotes: () => import('./quorum/releaseNotes.ts'),

@@ -78,8 +78,9 @@ function statusReportOf(
   variant: number,
 ): Pick<VariantReport, 'rejection' | 'untested' | 'sometimes' | 'nearMisses'> {
   const rejected = rejectedClientOf(run.scenario, variant)
-  const { faults, isUnfinished } = untestedIn(run, variant)
+  const { premise, faults, isUnfinished } = untestedIn(run, variant)
   const untested = [
+    ...(premise ? [normalizeSpaces(premise.text)] : []),
     ...faults.map((each) => normalizeSpaces(describeIdleFault(run.scenario, each))),
     ...(isUnfinished ? ['The run ends before its outcome is known.'] : []),
   ]

@@ -23,7 +23,7 @@ import { isBad, isExactIn } from './measures.ts'
 import { rejectedClientOf } from './rejectedClient.ts'
 import type { Compared, PresetAnswer } from './result.ts'
 import { isStopped, type Run } from './run.ts'
-import { isTested } from './untested.ts'
+import { isTested, untestedIn } from './untested.ts'
 import { isTrue, NoValueError, withValues } from './values.ts'
 import { initialEvent } from './view.ts'
 
@@ -77,6 +77,7 @@ const variantsNamedIn = (texts: readonly string[]): number[] =>
 const isEvidence = (run: Run, variant: number): boolean =>
   !rejectedClientOf(run.scenario, variant) &&
   !isStopped(run, variant) &&
+  !untestedIn(run, variant).premise &&
   (isTested(run, variant) || Object.values(run.readings[variant]).some(isBad))
 
 /** One variant alone. A problem that only other seeds have counts, so that a lucky run gives no "yes". */

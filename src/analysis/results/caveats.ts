@@ -50,7 +50,7 @@ const MAX_IDLE_FAULTS = 3
 function statusCaveatsIn(run: Run, variant: number): string[] {
   const { scenario, traces } = run
   const rejected = rejectedClientOf(scenario, variant)
-  const { faults: idle, isUnfinished } = untestedIn(run, variant)
+  const { premise, faults: idle, isUnfinished } = untestedIn(run, variant)
   // If other runs have a problem, this one was only lucky. In a preset, a fault that does nothing is what it shows.
   const isIntended = isUnchangedPreset(scenario)
   const faults = idle.filter(
@@ -58,6 +58,7 @@ function statusCaveatsIn(run: Run, variant: number): string[] {
   )
   const more = faults.length - MAX_IDLE_FAULTS
   return [
+    premise?.text,
     rejected && `${rejected.reason} The run shows what would happen without that error.`,
     ...Object.entries(assumedFor(scenario, variant)).map(
       ([key, value]) =>
@@ -87,4 +88,5 @@ export const lengthWarningOf = (run: Run, compared: Compared): string | undefine
 
 /** The lab that simulates what a caveat says is left out. Usually undefined. */
 export const referralOf = (run: Run, compared: Compared): string | undefined =>
+  run.traces.map((_, variant) => untestedIn(run, variant).premise?.lab).find(Boolean) ??
   run.model.referral?.(run, headlineVariantsOf(run, compared))

@@ -61,6 +61,8 @@ export function headlineOf(run: Run, shown: Compared): Headline {
     const label = run.traces.length > 1 ? labelOf(stopped) : ''
     return { sentence: [`${label}The run `, { text, tone: 'plain' }, ', before there is a result'] }
   }
+  const withoutPremise = variants.filter(({ index }) => untestedIn(run, index).premise)
+  if (withoutPremise.length > 0) return { sentence: describeUntested(run, withoutPremise, variants.length) }
   const isAllClear = variants.every(({ index }) => !Object.values(run.readings[index]).some(isBad))
   const untested = variants.filter(({ index }) => !isTested(run, index))
   if (isAllClear && untested.length > 0) return { sentence: describeUntested(run, untested, variants.length) }
@@ -76,7 +78,11 @@ export function headlineOf(run: Run, shown: Compared): Headline {
 /** The sentence about a second measure, if the variants differ in that, or if it is a failure. */
 export function secondResultOf(run: Run, shown: Compared): string | undefined {
   const compared = withWorstVariant(run, shown)
-  if (rejectionIn(run) || compared.some((index) => index !== undefined && isStopped(run, index))) return undefined
+  if (
+    rejectionIn(run) ||
+    compared.some((index) => index !== undefined && (isStopped(run, index) || untestedIn(run, index).premise))
+  )
+    return undefined
   const [, second] = sentencesOf(run, compared)
   return second && `${headlineText(second)}.`
 }
@@ -99,10 +105,13 @@ function rejectionIn({ scenario }: Run): Sentence | undefined {
 }
 
 function describeUntested(run: Run, [first, ...others]: readonly ComparedVariant[], compared: number): Sentence {
-  const [idle] = untestedIn(run, first.index).faults
-  const why = idle
-    ? `${lowerFirst(nameOfFault(run.scenario, idle.fault))} ${idle.partly ?? NO_EFFECT}`
-    : 'the run ends before its outcome is known'
+  const { premise, faults } = untestedIn(run, first.index)
+  const [idle] = faults
+  const why =
+    premise?.clause ??
+    (idle
+      ? `${lowerFirst(nameOfFault(run.scenario, idle.fault))} ${idle.partly ?? NO_EFFECT}`
+      : 'the run ends before its outcome is known')
   const verdict = { text: 'Not tested', tone: 'plain' } as const
   return others.length + 1 < compared ? [labelOf(first), verdict, `, because ${why}`] : [verdict, `: ${why}`]
 }

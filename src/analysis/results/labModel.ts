@@ -36,6 +36,8 @@ export type LabModel = Compiler & {
   valueAt?(trace: Trace, measure: string, at: number): number | undefined
   /** What the readings of a run leave open about a requirement, such as a setting that is not simulated. The scenario has 1 variant. */
   doubtsAbout?(scenario: Scenario, requirement: Requirement, readings: Readings): Doubt[]
+  /** What the simulation takes for granted, but a variant lacks. None of its results holds or fails then. */
+  unmetPremise?(scenario: Scenario, variant: number): UnmetPremise | undefined
   /** A scenario that takes less work and has the same values of these measures, if there is one. Only trials use it. */
   shortcutFor?(scenario: Scenario, measures: readonly string[]): Scenario | undefined
   /** Sentences about what these variants have that no recording of real Kafka has. */
@@ -154,4 +156,13 @@ declare module '../../base/scenario/labs.ts' {
     /** How each release differs from the previous one, by its id. */
     readonly releaseNotes: { readonly [id: string]: string }
   }
+}
+
+export type UnmetPremise = {
+  /** The words that follow "Not tested" in a headline. */
+  readonly clause: string
+  /** Sentences that say why, and what to change. */
+  readonly text: string
+  /** The name of the lab that simulates what happens instead. Its `convert` leads there. */
+  readonly lab: string
 }

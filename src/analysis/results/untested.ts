@@ -8,6 +8,9 @@
 //
 // A problem that such a run does show is real, so "fails" comes before "not tested". The headline, the caveats, the
 // table and the reports of a run read `untestedIn`. `verify` and `sweep` read `idleFaultsOf` for their own runs.
+//
+// A variant can also lack a premise of its lab, as a failover without a stable quorum does. Its run is then not that of the
+// real system, so even a problem is not tested.
 
 import type { Readings } from '../../base/core/measure.ts'
 import { memoize } from '../../base/core/memoize.ts'
@@ -17,7 +20,7 @@ import { describeFault } from '../../base/scenario/faultTexts.ts'
 import { labOf } from '../../base/scenario/labs.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import { withOnlyVariant } from '../../base/scenario/variantWorld.ts'
-import type { LabModel } from './labModel.ts'
+import type { LabModel, UnmetPremise } from './labModel.ts'
 import { isStopped, type Run } from './run.ts'
 import { endsInStream, isEndless, isOutcomeKnown } from './runLength.ts'
 
@@ -57,6 +60,7 @@ export const describeIdleFault = (scenario: Scenario, idle: IdleFault): string =
 
 /** What a variant's run leaves untested. */
 export type Untested = {
+  readonly premise: UnmetPremise | undefined
   readonly faults: readonly IdleFault[]
   /** The run ends before its outcome is known, so its counts are lower bounds. */
   readonly isUnfinished: boolean
@@ -67,13 +71,14 @@ const idleFaultsIn = memoize((trace: Trace, { model, scenario, readings }: Run, 
 )
 
 export const untestedIn = (run: Run, variant: number): Untested => ({
+  premise: run.model.unmetPremise?.(run.scenario, variant),
   faults: idleFaultsIn(run.traces[variant], run, variant),
   isUnfinished: isUnfinished(run, variant),
 })
 
 export function isTested(run: Run, variant: number): boolean {
-  const { faults, isUnfinished } = untestedIn(run, variant)
-  return faults.length === 0 && !isUnfinished
+  const { premise, faults, isUnfinished } = untestedIn(run, variant)
+  return !premise && faults.length === 0 && !isUnfinished
 }
 
 function isUnfinished(run: Run, variant: number): boolean {

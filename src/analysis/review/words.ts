@@ -5,7 +5,7 @@ import { formatResultDuration } from '../../base/core/text/duration.ts'
 import { capitalize, formatCount, formatList, lowerFirst } from '../../base/core/text/grammar.ts'
 import { formatNumber } from '../../base/core/text/number.ts'
 import { joinRichText, type RichText, strong, type TextPiece } from '../../base/core/text/richText.ts'
-import { labOf } from '../../base/scenario/labs.ts'
+import { labOf, partOf } from '../../base/scenario/labs.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import { appliedOf } from '../results/applied.ts'
 import { endingOf } from '../results/compare.ts'
@@ -50,8 +50,13 @@ function shareOf(rows: readonly Row[]): TextPiece {
   return { as: 'strong', isGood, text: `${isGood && holding > 1 ? 'all' : `${holding} of`} ${failures.length}` }
 }
 
-function describeVariant({ rows, changes, rejection }: VariantReview): RichText {
+const unmetPremiseOf = (system: Scenario): string | undefined =>
+  partOf(system.lab, 'model').unmetPremise?.(system, 0)?.clause
+
+function describeVariant({ system, rows, changes, rejection }: VariantReview): RichText {
   if (rejection !== undefined) return ['does not start']
+  const premise = unmetPremiseOf(system)
+  if (premise) return ['was ', strong('not tested'), `, because ${premise}`]
   const count = changes?.advice.length ?? 0
   const after = changes && count > 0 ? changes.rows : undefined
   const differs = after && holdingFailuresOf(after) !== holdingFailuresOf(rows)
@@ -100,6 +105,7 @@ function nameOfSystem({ title }: Scenario): string {
 
 /** `Today, records are lost and reads stop for up to 303 s`. The harm is the most serious one that misses a requirement. */
 function describeToday(system: Scenario, rows: readonly Row[]): string | undefined {
+  if (unmetPremiseOf(system)) return undefined
   const [harm] = Object.entries(labOf(system).measures).flatMap(([id, { harm, place }]) =>
     harm && place && rows.some(({ outcomes }) => outcomes[id]?.status === 'fails') ? harm : [],
   )

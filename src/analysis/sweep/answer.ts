@@ -6,6 +6,7 @@ import { formatNumber } from '../../base/core/text/number.ts'
 import { describeFault } from '../../base/scenario/faultTexts.ts'
 import { formatInputValue } from '../../base/scenario/inputs/input.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
+import { premiseLinksOf } from '../results/premiseLink.ts'
 import type { Requirement } from '../results/requirementTypes.ts'
 import type { Headline } from '../results/result.ts'
 import { formatVariantNames } from '../results/variantNames.ts'
@@ -227,7 +228,13 @@ function untestedRemarksOf(question: Question, { values }: VariantSweep): Remark
   if (untested.length === 0) return []
   const [from, to] = [0, -1].map((n) => formatPosition(question.axes[0], untested.at(n)?.at ?? 0))
   const which = untested.length > 1 ? `${untested.length} values from ${from} to ${to} were` : `The value ${from} was`
-  return [{ text: `${which} not tested. ${allReasonsUntested(question, untested[0])[0]}` }]
+  const links = premiseLinksOf(question.model, untested[0].tallies[0].worst.scenario())
+  return [
+    {
+      text: `${which} not tested. ${allReasonsUntested(question, untested[0])[0]}`,
+      ...(links.length > 0 && { links }),
+    },
+  ]
 }
 
 /** A run can meet a limit on its time by failing early, so a safe value says what still fails. */

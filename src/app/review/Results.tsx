@@ -14,6 +14,7 @@ import { ChangesColumn } from './ChangesColumn.tsx'
 import { Comparison } from './Comparison.tsx'
 import { addOwnFailure, FailureDialog } from './FailureDialog.tsx'
 import { FailureTable } from './FailureTable.tsx'
+import { PremiseNotice } from './PremiseNotice.tsx'
 
 /** The tables and the changes. The screen has one table of one variant, and a print has them all. */
 export function Results({ review }: { readonly review: Review | undefined }) {
@@ -31,6 +32,7 @@ export function Results({ review }: { readonly review: Review | undefined }) {
             <section className="review-rows" aria-label="Failures">
               {variants.length > 1 && <h2>{variant.name}</h2>}
               {variant.rejection && <p className="notice fail">Kafka does not start. {variant.rejection}</p>}
+              <PremiseNotice system={variant.system} />
               {isPrinting ? (
                 <PrintedTables {...{ review, variant }} />
               ) : (

@@ -9,6 +9,7 @@ import { formatScope } from '../../analysis/trials/requirement.ts'
 import { statusOfTally } from '../../analysis/trials/tally.ts'
 import { withNonBreakingSpaces } from '../controls/RichTextView.tsx'
 import { Row } from '../controls/Row.tsx'
+import { useLabPart } from '../controls/useLabPart.ts'
 import Share from '../frame/Share.tsx'
 import { navigateToScenario } from '../state/addressBar.ts'
 import { finishedSweep, useSweep } from '../state/sweep.ts'
@@ -50,6 +51,9 @@ type Props = { readonly question: Question; readonly variant: VariantSweep; read
 function VariantResult({ question, variant, isNamed }: Props) {
   const { name, own, ownPosition, hasInput } = variant
   const range = withNonBreakingSpaces(describeRange(question, variant))
+  // The remark on untested values links to the lab that shows why.
+  const doubted = variant.values.flatMap(({ tallies }) => tallies).find(({ worst }) => worst.doubts?.length)
+  useLabPart(doubted && question.model.unmetPremise?.(doubted.worst.scenario(), 0)?.lab, 'convert')
   return (
     <div className="part">
       <h3>{isNamed ? name : range}</h3>

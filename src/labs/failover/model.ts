@@ -28,6 +28,7 @@ import { reductionOf } from './scenario/reduction.ts'
 import { describe, groupRemarks, scaleRemarks, settingMarks } from './scenario/remarks.ts'
 import { shortcutFor } from './scenario/shortcut.ts'
 import { failoverOf, hasConsumers } from './scenario/types.ts'
+import { unstableQuorumOf } from './scenario/unstableQuorum.ts'
 
 const ofProducer: TraceModel = {
   statements,
@@ -46,8 +47,11 @@ export const model: LabModel = {
   faultRemarks,
   unmetFaults,
   doubtsAbout,
+  unmetPremise: unstableQuorumOf,
   shortcutFor,
-  remedies: (scenario, now) => modelWith(hasConsumers(scenario)).remedies(scenario, now),
+  // No run can confirm a change while the quorum is unstable.
+  remedies: (scenario, now) =>
+    unstableQuorumOf(scenario, 0) ? [] : modelWith(hasConsumers(scenario)).remedies(scenario, now),
   realRuns,
   answers,
   resultOf: (trace, scenario, variant) => resultOf(runOf(trace, scenario, variant)),

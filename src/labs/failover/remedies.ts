@@ -9,6 +9,7 @@ import { clientRemedies } from '../../models/client/remedies.ts'
 import { modeOf } from './behavior/releases.ts'
 import { keys, sessionKeyOf } from './scenario/settingKeys.ts'
 import { failoverOf } from './scenario/types.ts'
+import { tooShortQuorumTimeoutOf } from './scenario/unstableQuorum.ts'
 import { brokerFaultsOf } from './scenario/zones.ts'
 
 /** `otherRequestKeys` are the request timeouts of clients other than the producer. */
@@ -88,7 +89,7 @@ function designsOf(scenario: Scenario, minIsr: number): Pick<Remedy, 'options' |
   const usual = [
     placement === 'kafka without racks' && zones > 1 && { placement: 'kafka' },
     restartWaitsFor === 'port' && { restartWaitsFor: 'ISR' },
-    controllers < 3 && { controllers: 3 },
+    controllers < 3 && !tooShortQuorumTimeoutOf(scenario, 0) && { controllers: 3 },
     zones === 2 && brokers > 2 && { zones: 3 },
     replicas < 3 && brokers > 2 && { replicas: 3 },
     replicas >= 3 && spare > replicas && spare <= brokers && { replicas: spare },

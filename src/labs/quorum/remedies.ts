@@ -1,6 +1,15 @@
 // What an operator can set for a quorum. The formula for a lost Fetch gives some of the values.
 
-import { adjustable, atMost, lasting, only, type Present, type Remedy } from '../../analysis/results/remedy.ts'
+import {
+  adjustable,
+  atMost,
+  lasting,
+  only,
+  type Present,
+  type Remedy,
+  ROUND_TIMES,
+} from '../../analysis/results/remedy.ts'
+import { outlastsIdleFetch } from '../../base/kafka/idleFetch.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import { leastTimeoutsFor, timeoutAdviceFor } from './scenario/advice.ts'
 import { ELECTION, FETCH, REQUEST } from './scenario/settingKeys.ts'
@@ -16,6 +25,7 @@ export function remedies(scenario: Scenario, now: Present): Remedy[] {
   const reduces = ['leaderless']
   const [sooner, later] = adjustable(now, FETCH, {
     safe: [1500, Math.max(10_000, now(FETCH))],
+    steps: ROUND_TIMES.filter((ms) => outlastsIdleFetch(ms, scenario.world.latency)),
     needs: (ms) => (ms < now(FETCH) ? election : {}),
     lower: {
       usual: isLeaderGone && only(short),

@@ -21,7 +21,7 @@ export function reviewMarkdownOf(review: Review, options: DocumentOptions): stri
   const rows = blocks.flatMap((block) => (block.kind === 'table' ? block.rows : []))
   const failing = rows.filter(({ cells }) => cells.some(({ tone }) => tone === 'failed'))
   const scenarios = [
-    ...blocks.flatMap((block) => (block.kind === 'link' ? block.scenario : [])),
+    ...blocks.flatMap((block) => (block.kind === 'link' ? block.scenario : [])).reverse(),
     ...[...failing, ...rows].flatMap(({ cells }) => cells.flatMap(({ scenario }) => scenario ?? [])),
   ]
   const urlsOf = new Map(scenarios.map((scenario) => [scenario, options.urlOf(scenario)]))

@@ -9,6 +9,7 @@ import { differencesOf } from '../../export/differences.ts'
 import { version } from '../../export/version.ts'
 import type { Advice } from '../../results/analysis.ts'
 import { ownerOf, realKeyOf } from '../../results/applied.ts'
+import { premiseLinksOf } from '../../results/premiseLink.ts'
 import { asReview, labReviewOf } from '../rows.ts'
 import { comparedValuesOf, drawnTimelineOf } from '../shownRows.ts'
 import type { Review, Row, VariantReview } from '../types.ts'
@@ -63,6 +64,9 @@ export function outlineOf(review: Review, { date, notes = [], problems = [] }: D
     ...variants.flatMap((variant) =>
       hasVariants ? section(2, variant.name, variantBlocks(review, variant, 3)) : variantBlocks(review, variant, 2),
     ),
+    ...variants
+      .flatMap((variant) => premiseLinksOf(partOf(system.lab, 'model'), variant.system))
+      .map(({ label, scenario }): Block => ({ kind: 'link', text: label, scenario })),
     ...section(2, 'Assumed', list(assumed)),
     ...section(2, 'Not simulated', list(leftOut)),
     ...section(2, 'Configuration files', list(sentences(notes))),

@@ -1,3 +1,4 @@
+import { premiseLinksOf } from '../../../analysis/results/premiseLink.ts'
 import { verifyReportOf } from '../../../analysis/sweep/report.ts'
 import { describeFailure, reasonsUntested, scenarioOfRun } from '../../../analysis/sweep/runs.ts'
 import { describeTests } from '../../../analysis/sweep/scope.ts'
@@ -74,11 +75,15 @@ function toText(sweep: Sweep, base?: string): string {
       return [`FAILED  ${name}: ${describeFailure(question, n, tally)}`, `        ${url}`]
     })
   })
+  const referrals = variants
+    .flatMap(({ own }) => own?.tallies.slice(0, 1) ?? [])
+    .flatMap(({ worst }) => premiseLinksOf(question.model, worst.scenario()))
+    .flatMap(({ label, scenario }) => (urlOf(scenario) ? `note    ${label}: ${urlOf(scenario)}` : []))
   const notes = [...new Set(variants.flatMap(({ caveats }) => caveats))].map((text) => `note    ${text}`)
   const { world, lab } = question.scenario
   const faults = world.faults.map(
     (fault, n) => `Fault ${n + 1}: ${describeFault(fault, world.nodes, lab)}${fault.on ? '' : ' (off by default)'}.`,
   )
   const setup = labOf({ lab }).steps ? [] : faults.length > 0 ? faults : ['The scenario has no faults.']
-  return `${[...lines, ...notes, '', ...setup].join('\n')}\n${describeTests(sweep).join(' ')}\n`
+  return `${[...lines, ...referrals, ...notes, '', ...setup].join('\n')}\n${describeTests(sweep).join(' ')}\n`
 }

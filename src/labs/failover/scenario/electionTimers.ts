@@ -8,7 +8,7 @@ import { failoverFields } from './types.ts'
 // Models      how long the KRaft controllers take to elect an active one, from the settings of their quorum.
 // Kafka       FollowerState.hasFetchTimeoutExpired; QuorumState.randomElectionTimeoutMs;
 //             LeaderState.timeUntilCheckQuorumExpires (KAFKA-15489).
-// Leaves out  a second split vote, and timeouts that are so short that a healthy quorum holds elections.
+// Leaves out  a second split vote, and timeouts that are so short that a healthy quorum holds elections (unstableQuorum.ts).
 
 /** All are in ms. */
 export type ElectionTimers = {

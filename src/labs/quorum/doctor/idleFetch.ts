@@ -12,6 +12,7 @@ import { evidenceOf, settingIn } from '../../../analysis/doctor/sentences.ts'
 import { type CheckPlan, changeTo, runTrial, withChanges } from '../../../analysis/doctor/trial.ts'
 import { formatDuration } from '../../../base/core/text/duration.ts'
 import { ceilToSeconds } from '../../../base/core/time.ts'
+import { outlastsIdleFetch } from '../../../base/kafka/idleFetch.ts'
 import { numberIn } from '../../../base/kafka/verdicts/verdict.ts'
 import type { Fault } from '../../../base/scenario/faults.ts'
 import { endOf } from '../../../base/scenario/scenario.ts'
@@ -72,7 +73,7 @@ async function withoutTimeout(config: Configuration, run: CheckRunner): Promise<
 
 /** Undefined if the quorum is stable. A short request timeout does no harm before 3.8. */
 async function withoutFault(config: Configuration, run: CheckRunner): Promise<CheckResult | undefined> {
-  const key = numberIn(config, FETCH) > idleFetchTime(config) ? REQUEST : FETCH
+  const key = outlastsIdleFetch(numberIn(config, FETCH), config.assumed.latency) ? REQUEST : FETCH
   const result = await runTrial(config, run, stabilityTrial(config, 'A quorum without faults'))
   if (result ? isStable(result.before) : key === REQUEST) return undefined
   return {

@@ -4,11 +4,11 @@ import type { AllReadings, Configuration, Setup } from '../../../analysis/doctor
 import { hasOneVoter, mayHaveRole, usesZooKeeper } from '../../../analysis/doctor/cluster.ts'
 import { formatCount } from '../../../base/core/text/grammar.ts'
 import { ceilToSeconds } from '../../../base/core/time.ts'
+import { idleFetchTimeAt, outlastsIdleFetch } from '../../../base/kafka/idleFetch.ts'
 import { definitionOf } from '../../../base/kafka/verdicts/definitions.ts'
 import { numberIn } from '../../../base/kafka/verdicts/verdict.ts'
 import type { Fault } from '../../../base/scenario/faults.ts'
 import { worldWithQuorum } from '../presets/parts.ts'
-import { MAX_FETCH_WAIT } from '../scenario/compile.ts'
 import { FETCH, REQUEST } from '../scenario/settingKeys.ts'
 
 export const NOT_SIMULATED = 'These values are outside the limits of the quorum lab.'
@@ -24,10 +24,10 @@ export const isQuorumVoter = (config: Configuration): boolean =>
   !hasOneVoter(config)
 
 /** How long a Fetch takes when there are no new records. */
-export const idleFetchTime = ({ assumed }: Configuration): number => MAX_FETCH_WAIT + 2 * assumed.latency
+export const idleFetchTime = ({ assumed }: Configuration): number => idleFetchTimeAt(assumed.latency)
 
 export const idleFetchFits = (config: Configuration): boolean =>
-  Math.min(numberIn(config, FETCH), numberIn(config, REQUEST)) > idleFetchTime(config)
+  [FETCH, REQUEST].every((key) => outlastsIdleFetch(numberIn(config, key), config.assumed.latency))
 
 /** A run would then retry without a pause, until it reaches the event limit. */
 export const requestsExpireAtOnce = (config: Configuration): boolean => numberIn(config, REQUEST) <= 0

@@ -1,0 +1,46 @@
+// A simulated failover assumes that the controllers keep their leader unless a fault hits them. Without that, no broker
+// is fenced, because each new active controller starts all sessions again (ClusterControlManager.activate).
+
+import type { UnmetPremise } from '../../../analysis/results/labModel.ts'
+import { formatMillis } from '../../../base/core/text/duration.ts'
+import { dropsLateFetch, idleFetchTimeAt, outlastsIdleFetch } from '../../../base/kafka/idleFetch.ts'
+import { effectiveSettings } from '../../../base/kafka/settings/effective.ts'
+import { settingOf } from '../../../base/kafka/settings/settings.ts'
+import type { Scenario } from '../../../base/scenario/scenario.ts'
+import { worldOf } from '../../../base/scenario/variantWorld.ts'
+import { modeOf } from '../behavior/releases.ts'
+import { keys } from './settingKeys.ts'
+import { failoverOf } from './types.ts'
+
+const QUORUM_REQUEST = 'controller.quorum.request.timeout.ms'
+
+/** The key and value of the timeout with which several controllers would keep holding elections, if there is one. */
+export function tooShortQuorumTimeoutOf(scenario: Scenario, index: number): readonly [string, number] | undefined {
+  const variant = scenario.variants[index]
+  if (modeOf(variant) !== 'KRaft') return undefined
+  const timeouts = [
+    [keys.quorumFetch, Number(effectiveSettings(variant, 'cluster')(keys.quorumFetch) ?? Infinity)],
+    [
+      QUORUM_REQUEST,
+      dropsLateFetch(variant.kafka)
+        ? Number(settingOf(variant.kafka, QUORUM_REQUEST, 'controller')?.default)
+        : Infinity,
+    ],
+  ] as const
+  return timeouts.find(([, timeout]) => !outlastsIdleFetch(timeout, worldOf(scenario, index).latency))
+}
+
+export function unstableQuorumOf(scenario: Scenario, variant: number): UnmetPremise | undefined {
+  const short = tooShortQuorumTimeoutOf(scenario, variant)
+  // A single controller does not fetch.
+  if (!short || failoverOf(scenario).controllers === 1) return undefined
+  const [key, timeout] = short
+  const idle = formatMillis(idleFetchTimeAt(worldOf(scenario, variant).latency))
+  const change =
+    key === keys.quorumFetch ? `Set it well above ${idle}.` : 'This lab assumes that default, so use a lower latency.'
+  return {
+    clause: 'the KRaft quorum cannot keep a leader',
+    text: `The controllers keep holding elections, so a failed broker may never be fenced. Only the KRaft quorum lab simulates those elections. An idle Fetch takes ${idle}, which is too long for ${key}=${timeout}. ${change}`,
+    lab: 'quorum',
+  }
+}

@@ -1,0 +1,42 @@
+// Converts a failover into the quorum of its controllers, without faults.
+
+import { controllerReleases, listedRelease, releaseName } from '../../base/kafka/releases.ts'
+import { parse } from '../../base/scenario/parse/parse.ts'
+import type { Scenario, Variant } from '../../base/scenario/scenario.ts'
+import { worldWithQuorum } from './presets/parts.ts'
+import { ELECTION, FETCH } from './scenario/settingKeys.ts'
+
+const USUAL_CONTROLLERS = 3
+const UNTIL = 10_000
+
+const [{ id: OLDEST }] = controllerReleases
+const hasRelease = ({ kafka }: Variant): boolean => listedRelease(controllerReleases, kafka) !== undefined
+
+/** Undefined unless the scenario is a failover whose timeouts and latency this lab can have. */
+export function convert({ v, seed, world: { workload, latency }, variants }: Scenario): Scenario | undefined {
+  if (workload.kind !== 'failover') return undefined
+  const parsed = parse({
+    v,
+    lab: 'quorum',
+    title: 'The controllers without a fault',
+    seed,
+    until: UNTIL,
+    world: worldWithQuorum(workload.controllers ?? USUAL_CONTROLLERS, latency),
+    variants: variants.map(variantOf),
+    ...(!variants.every(hasRelease) && {
+      note: `Older releases run as ${releaseName(OLDEST)}, the oldest of this lab.`,
+    }),
+  })
+  return 'scenario' in parsed ? parsed.scenario : undefined
+}
+
+function variantOf(variant: Variant): Variant {
+  const { name, kafka, config, world: { latency } = {} } = variant
+  const timeouts = Object.entries(config.cluster ?? {}).filter(([key]) => key === FETCH || key === ELECTION)
+  return {
+    name,
+    kafka: hasRelease(variant) ? kafka : OLDEST,
+    config: { controller: Object.fromEntries(timeouts) },
+    ...(latency !== undefined && { world: { latency } }),
+  }
+}

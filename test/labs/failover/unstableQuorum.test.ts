@@ -1,0 +1,91 @@
+// A failover is not tested if its controllers would keep holding elections.
+
+import fc from 'fast-check'
+import { expect, test } from 'vitest'
+import { outlastsIdleFetch } from '../../../src/base/kafka/idleFetch.ts'
+import { controllerReleases } from '../../../src/base/kafka/releases.ts'
+import { inputOf } from '../../../src/base/scenario/inputs/inputs.ts'
+import { partOf } from '../../../src/base/scenario/labs.ts'
+import { fromLink, parse, review, run, verify } from '../../../src/entry/library/index.ts'
+import { model } from '../../../src/labs/failover/model.ts'
+import { convert } from '../../../src/labs/quorum/convert.ts'
+import { command } from '../../support/command.ts'
+import { smallSystem } from '../../support/smallSystem.ts'
+
+const FETCH = 'controller.quorum.fetch.timeout.ms'
+
+const failover = (timeout, { kafka = '4.4', latency = 1, ...workload } = {}) =>
+  parse({
+    lab: 'failover',
+    world: { latency, workload: { rate: 1, ...workload }, faults: [{ kind: 'kill', node: 0, at: 2000 }] },
+    variants: [{ kafka, config: { [FETCH]: timeout } }],
+  })
+const system = smallSystem(['broker-crashes'], { variants: [{ kafka: '4.4', config: { [FETCH]: 400 } }] })
+
+test('a failover is untested exactly if its quorum holds elections in the quorum lab', () => {
+  const clusters = fc.record({
+    kafka: fc.constantFrom(...controllerReleases.map(({ id }) => id)),
+    latency: fc.oneof(fc.nat(20), fc.nat(900)),
+    controllers: fc.constantFrom(1, 3, 3, 5),
+  })
+  const margins = fc.oneof(fc.integer({ min: -2, max: 2 }), fc.integer({ min: -400, max: 1500 }))
+  fc.assert(
+    fc.property(clusters, margins, (cluster, margin) => {
+      const scenario = failover(500 + 2 * cluster.latency + margin, cluster)
+      const { elections } = run({ ...convert(scenario), until: 20_000 }).variants[0].measures
+      expect(model.unmetPremise(scenario, 0) !== undefined).toBe(elections.value > 0)
+    }),
+    { seed: 1, numRuns: 200 },
+  )
+})
+
+test('no result holds or fails', () => {
+  expect(run(failover(400)).headline).toBe('Not tested: the KRaft quorum cannot keep a leader')
+  for (const requirement of ['outage <= 60 s', 'outage <= 1 s'])
+    expect(verify(failover(500), { requirements: [requirement] }).status).toBe('not tested')
+  const { headline, failures } = review(system)
+  expect(headline).toBe('Orders was not tested, because the KRaft quorum cannot keep a leader. 6 rows were removed')
+  expect(failures.map(({ status }) => status)).toEqual(['not tested', 'not tested'])
+})
+
+test('ZooKeeper has no such bound, and an older KRaft release has it', () => {
+  expect(model.unmetPremise(failover(undefined, { kafka: '2.8', latency: 900 }), 0)).toBeUndefined()
+  expect(model.unmetPremise(failover(400, { kafka: '3.5' }), 0)).toBeDefined()
+  expect(convert(failover(400, { kafka: '3.5' })).variants[0].kafka).toBe('3.7')
+})
+
+test.each([
+  ['run -', failover(400), 0],
+  ['verify - --require failed=0', failover(400), 2],
+  ['sweep - --require failed=0 --vary acks=1,all', failover(400), 2],
+  [`sweep - --require failed=0 --vary ${FETCH}=400..600`, failover(600), 0],
+  ['review -', system, 2],
+])('%s links to the quorum with these values', async (line, scenario, exitCode) => {
+  const { code, stdout } = await command(line, JSON.stringify(scenario))
+  const quorum = stdout
+    .match(/#c1\S+/g)
+    .map((link) => fromLink(link))
+    .find(({ lab }) => lab === 'quorum')
+  expect([code, quorum.variants[0].config]).toEqual([exitCode, { controller: { [FETCH]: 400 } }])
+})
+
+test('no remedy leads to a quorum below the bound', () => {
+  const proposedFor = (scenario) =>
+    partOf(scenario.lab, 'model')
+      .remedies(scenario, (id) => Number(inputOf(scenario, id)?.get(scenario, 0)))
+      .flatMap(({ options, range = [] }) => [...options, ...range])
+  fc.assert(
+    fc.property(
+      fc.constantFrom(400, 1000, 2000, 9000),
+      fc.nat(1000),
+      fc.constantFrom(1, 3),
+      (timeout, latency, controllers) => {
+        const scenario = failover(timeout, { latency, controllers })
+        for (const values of [scenario, convert(scenario)].flatMap(proposedFor))
+          if (FETCH in values || 'controllers' in values)
+            expect(outlastsIdleFetch(values[FETCH] ?? timeout, latency)).toBe(true)
+      },
+    ),
+    { seed: 1, numRuns: 20 },
+  )
+})
