@@ -105,7 +105,6 @@ function nameOfSystem({ title }: Scenario): string {
 
 /** `Today, records are lost and reads stop for up to 303 s`. The harm is the most serious one that misses a requirement. */
 function describeToday(system: Scenario, rows: readonly Row[]): string | undefined {
-  if (unmetPremiseOf(system)) return undefined
   const [harm] = Object.entries(labOf(system).measures).flatMap(([id, { harm, place }]) =>
     harm && place && rows.some(({ outcomes }) => outcomes[id]?.status === 'fails') ? harm : [],
   )
@@ -144,7 +143,10 @@ export function headlineOf({ system, variants }: Review): RichText {
     (variant): RichText => [`${variants.length > 1 ? variant.name : name} `, ...describeVariant(variant)],
   )
   const more = [
-    describeToday(system, rows),
+    describeToday(
+      system,
+      variants.flatMap((variant) => (unmetPremiseOf(variant.system) ? [] : variant.rows)),
+    ),
     removed > 0 && `${formatCount(removed, 'row')} ${removed > 1 ? 'were' : 'was'} removed`,
   ]
   return joinRichText([...sentences, ...more.flatMap((text) => (text ? [[text]] : []))], '. ')
