@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs'
 import { assert, expect, test } from 'vitest'
 import { detailsOf } from '../../src/analysis/results/details.ts'
 import { type Run, waitsIn } from '../../src/analysis/results/run.ts'
-import { describeParts, partsOf } from '../../src/analysis/results/wait.ts'
+import { partsOf } from '../../src/analysis/results/wait.ts'
 import { toPlainText } from '../../src/base/core/text/richText.ts'
 import { fromFile } from '../../src/base/scenario/file.ts'
 import { allPresets } from '../../src/base/scenario/findPreset.ts'
@@ -31,27 +31,13 @@ test('connections that open at the same time count once, and a request in flight
   const run = runOf(read.scenario)
   expectPartsToAddUp(run)
   expect(toPlainText(detailsOf(run, 0)[0])).toContain(
-    'The client waits 420 ms for metadata. The wait is 280 ms for the network and 140 ms for a response.',
+    'The client waits 420 ms for metadata. The wait is 280 ms for the network + 140 ms for a response.',
   )
 })
 
-test('the sentence about a wait with many parts sums up the shortest', () => {
-  const [{ rule }] = partsOf(waitsIn(runOf(latestScenario('two-dead-of-three')), 0), 'metadata')
-  const parts = [50, 40, 30, 20, 10].map((to, n) => ({
-    label: `step ${n + 1}`,
-    from: 0,
-    to,
-    row: 0,
-    rule: { ...rule, setting: undefined },
-  }))
-  expect(toPlainText(describeParts(parts))).toBe(
-    'The wait is 50 ms for step 1, 40 ms for step 2, 30 ms for step 3 and 30 ms for 2 shorter parts.',
-  )
-})
-
-test('the details have the parts of a wait, the longest first', () =>
+test('the details have the parts of a wait', () =>
   expect(toPlainText(detailsOf(runOf(latestScenario('two-dead-of-three')), 0)[0])).toMatch(
-    /The wait is 262 s for a connection \(tcp_syn_retries, 2 times\), \d+ ms for a backoff/,
+    /The wait is 262 s in 2 kernel timeouts/,
   ))
 
 test('the details of a run that reaches a limit say so', () =>

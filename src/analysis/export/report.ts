@@ -14,6 +14,7 @@ import { allCaveatsOf } from '../results/caveats.ts'
 import { detailsOf } from '../results/details.ts'
 import { headlineOf, headlineText } from '../results/headline.ts'
 import { headlineNotesOf } from '../results/headlineNotes.ts'
+import { namedPartsOf } from '../results/measuredParts.ts'
 import { comparedOf, isProblem, measureOf, shortResultsOf } from '../results/measures.ts'
 import { notableRows } from '../results/notableEvents.ts'
 import { describeRejectedClient, rejectedClientOf } from '../results/rejectedClient.ts'
@@ -57,7 +58,11 @@ export function reportOf(run: Run, { events }: ReportOptions = {}): RunReport<Sc
       name: variantName(scenario, index),
       kafka: scenario.variants[index].kafka,
       result: resultReportOf(model.resultOf(trace, scenario, index), short[index], detailsOf(run, index)),
-      measures: measureReportsOf(scenario, withOpenCounts(run, index), run.analysis?.answers[index]),
+      measures: withParts(
+        run,
+        index,
+        measureReportsOf(scenario, withOpenCounts(run, index), run.analysis?.answers[index]),
+      ),
       ...statusReportOf(run, index),
       ...(run.analysis && analysisReportOf(run.analysis, index, measureOf(run))),
       settled: isOutcomeKnown(run, index),
@@ -113,6 +118,14 @@ export function measureReportsOf(scenario: Scenario, readings: Readings, answer?
     return reading
       ? [[id, { value: reading.value, unit: measure.unit, ...(reading.atLeast && { atLeast: true }), ...tested }]]
       : []
+  })
+  return Object.fromEntries(entries)
+}
+
+function withParts(run: Run, variant: number, measures: MeasureReports): MeasureReports {
+  const entries = Object.entries(measures).map(([id, report]) => {
+    const parts = namedPartsOf(run, variant, id)
+    return [id, parts.length > 0 ? { ...report, parts } : report]
   })
   return Object.fromEntries(entries)
 }

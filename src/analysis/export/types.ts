@@ -88,6 +88,8 @@ export type MeasureReports = {
         readonly value: number
         readonly unit: 'ms' | 'count'
         readonly atLeast?: true
+        /** The parts of a wait, which add up to `value`. `label` follows the time. `input` is the id of the setting that ends a part. */
+        readonly parts?: readonly { readonly ms: number; readonly label: string; readonly input?: string }[]
         /** With an analysis: the values over seeds and fault times, and the cause of a problem. */
         readonly range?: { readonly min: number; readonly median: number; readonly max: number }
         readonly cause?: VariantReport['cause']

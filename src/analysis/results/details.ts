@@ -7,11 +7,11 @@ import { asSentence, joinRichText, linkedNumber, toPlainText } from '../../base/
 import { labOf } from '../../base/scenario/labs.ts'
 import { extentOf } from './extent.ts'
 import { formatStop } from './instants.ts'
-import { amountOf, differenceOf, endAlike, formatMeasured, isExactIn, measureOf } from './measures.ts'
+import { amountOf, differenceOf, endAlike, formatMeasured, measureOf } from './measures.ts'
 import type { Run } from './run.ts'
-import { isStopped, waitsIn } from './run.ts'
+import { isStopped } from './run.ts'
 import { columnIdsOf } from './table.ts'
-import { describeParts, partsOf } from './wait.ts'
+import { waitSentenceOf, waitSummaryOf } from './waitSummary.ts'
 
 /** Each paragraph ends with a period. */
 export function detailsOf(run: Run, variant: number): RichText[] {
@@ -22,7 +22,7 @@ export function detailsOf(run: Run, variant: number): RichText[] {
     if (!reading || reading.severity === 'none' || !model.waits) return []
     const [before, after] = `${reading.subject} ${reading.predicate}`.split('#')
     const amount = after === undefined ? [] : [linkedNumber(amountOf(run, id, variant), reading.row), after]
-    const parts = describeParts(partsOf(waitsIn(run, variant), id), isExactIn(scenario), reading.isEndless)
+    const parts = waitSentenceOf(waitSummaryOf(run, variant, id))
     // send() and the client can wait for the same metadata.
     const extent = parts.length > 0 ? extentOf(run, variant, id) : undefined
     const isNew = described.every((each) => each?.from !== extent?.from || Number(each?.to) < Number(extent?.to))

@@ -3,10 +3,7 @@
 import { groupBy } from '../../base/core/groupBy.ts'
 import type { Tone } from '../../base/core/lanes/lane.ts'
 import { type Range, totalLengthOf } from '../../base/core/range.ts'
-import { formatResultDuration } from '../../base/core/text/duration.ts'
-import { code, joinWithAnd, linkedNumber, type RichText } from '../../base/core/text/richText.ts'
 import type { Rule } from '../../base/core/trace/rules.ts'
-import { withoutPrefix } from '../../base/kafka/settings/consumerKeys.ts'
 
 /** A running timeout. Times are in ms. */
 export type WaitTimer = {
@@ -90,27 +87,6 @@ export function withoutOverlaps({ parts, ...wait }: Wait): Wait {
 /** The parts of the wait that a measure is about. Empty for a count. */
 export const partsOf = (waits: readonly Wait[], id: string): readonly WaitPart[] =>
   waits.find(({ measure, isOfCount }) => measure === id && !isOfCount)?.parts ?? []
-
-const MAX_DESCRIBED = 4
-
-/** `The wait is 60 s for a response (request.timeout.ms, 2 times) and 100 ms for a backoff.` Empty without parts. */
-export function describeParts(parts: readonly WaitPart[], isExact = false, isEndless = false): RichText {
-  const shares = sharesOf(parts, ({ label, rule }) => `${label} ${rule.setting}`)
-  const described = shares.length > MAX_DESCRIBED ? MAX_DESCRIBED - 1 : MAX_DESCRIBED
-  const named: RichText[] = shares
-    .slice(0, described)
-    .map(({ total, count, row, label, rule }) => [
-      linkedNumber(formatResultDuration(total, isExact), row),
-      ` for ${label}`,
-      ...(rule.setting ? [' (', code(withoutPrefix(rule.setting)), count > 1 ? `, ${count} times)` : ')'] : []),
-    ])
-  const rest = shares.slice(described)
-  const restMs = rest.reduce((sum, { total }) => sum + total, 0)
-  if (rest.length > 0) named.push([`${formatResultDuration(restMs, isExact)} for ${rest.length} shorter parts`])
-  return named.length > 0
-    ? [`${isEndless ? 'Until the run ends, the' : 'The'} wait is `, ...joinWithAnd(named), '.']
-    : []
-}
 
 /** Whether a key of Kafka or of the kernel limits a wait. Others, such as a backoff, only space out attempts. */
 export const isTimeoutKey = (key: string): boolean =>

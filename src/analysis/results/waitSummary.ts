@@ -4,22 +4,28 @@ import { totalLengthOf } from '../../base/core/range.ts'
 import { formatResultDuration } from '../../base/core/text/duration.ts'
 import { formatCount } from '../../base/core/text/grammar.ts'
 import type { RichText } from '../../base/core/text/richText.ts'
-import { joinRichText, strong } from '../../base/core/text/richText.ts'
+import { joinRichText, linkedNumber, strong } from '../../base/core/text/richText.ts'
 import { withoutPrefix } from '../../base/kafka/settings/consumerKeys.ts'
+import type { Scenario } from '../../base/scenario/scenario.ts'
 import { worldOf } from '../../base/scenario/variantWorld.ts'
 import { differsBy, thresholds } from './compare.ts'
 import { isExactIn } from './measures.ts'
 import type { Run } from './run.ts'
 import { waitsIn } from './run.ts'
 import { settingValue } from './settingValue.ts'
-import type { Share } from './wait.ts'
+import type { Share, Wait } from './wait.ts'
 import { isTimeoutKey } from './wait.ts'
 import type { EndedPart } from './waitEnds.ts'
 import { endedPartsOf, endedSharesOf } from './waitEnds.ts'
 
 export type WaitSummary = {
   /** The largest first. `from` is in ms, and gives their order in time. */
-  readonly parts: readonly { readonly time: string; readonly name: string; readonly from: number }[]
+  readonly parts: readonly {
+    readonly time: string
+    readonly name: string
+    readonly from: number
+    readonly row: number
+  }[]
   /** A clause about the limit at which the wait fails. */
   readonly limit: string | undefined
 }
@@ -34,17 +40,29 @@ export function waitSummaryOf(run: Run, variant: number, id: string): WaitSummar
   const wait = waitsIn(run, variant).find(({ measure }) => measure === id)
   if (!wait || wait.parts.length === 0 || (readings[variant][id]?.severity === 'none' && !wait.isOfCount))
     return undefined
+  return summarizeWait(wait, scenario, variant, traces[variant].until, readings[variant][id]?.isEndless)
+}
+
+/** `until` is the length of the run in ms. With `isEndless`, no longer run would end the wait. */
+export function summarizeWait(
+  wait: Wait,
+  scenario: Scenario,
+  variant: number,
+  until: number,
+  isEndless = false,
+): WaitSummary {
   const format = (ms: number): string => formatResultDuration(ms, isExactIn(scenario))
-  const parts = endedPartsOf(wait, worldOf(scenario, variant).faults, traces[variant].until)
+  const parts = endedPartsOf(wait, worldOf(scenario, variant).faults, until)
   const limit = wait.deadline === undefined ? undefined : settingValue(scenario, variant, wait.deadline)
-  const isUnbounded = readings[variant][id]?.isEndless && parts.at(-1)?.rule.id === 'nothing-ends'
+  const isUnbounded = isEndless && parts.at(-1)?.rule.id === 'nothing-ends'
   const least = LEAST_SHARE * totalLengthOf(parts)
   return {
     parts: endedSharesOf(parts)
       .filter(({ total }, n) => n === 0 || (n < MAX_PARTS && total >= least))
       .map((share) => ({
         time: format(share.total),
-        name: nameOfShare(share, Number(settingValue(scenario, variant, share.rule.setting ?? '')?.value)),
+        name: nameOfShare(share, scenario, variant),
+        row: share.row,
         from: share.isLate ? Infinity : share.from,
       })),
     limit: limit
@@ -61,29 +79,39 @@ const describeLimit = (key: string, limit: number, waited: number): string =>
     ? `${withoutPrefix(key)} ends it`
     : `the limit is ${formatResultDuration(limit)}`
 
-/** With the `count` largest parts. */
-export function describeWait({ parts, limit }: WaitSummary, count = parts.length): RichText {
+/** With the `count` largest parts. `mark` formats the time of a part. */
+export function describeWait(
+  { parts, limit }: WaitSummary,
+  count = parts.length,
+  mark: (time: string, row: number) => RichText[number] = strong,
+): RichText {
   const texts = parts
     .slice(0, count)
     .sort((a, b) => a.from - b.from)
-    .map(({ time, name }): RichText => [strong(time), ` ${name}`])
+    .map(({ time, name, row }): RichText => [mark(time, row), ` ${name}`])
   const sum = joinRichText(count < parts.length ? [...texts, ['…']] : texts, ' + ')
   return limit ? [...sum, `; ${limit}`] : sum
 }
 
+/** `The wait is 30 s request timeout + 1 s retry backoff.` Each time links to its event. Empty without parts. */
+export const waitSentenceOf = (summary: WaitSummary | undefined): RichText =>
+  summary?.parts.length ? ['The wait is ', ...describeWait(summary, summary.parts.length, linkedNumber), '.'] : []
+
 /** A part with less than this share of its timeout is only the rest of that. A jitter stays above it. */
 const WHOLE_SHARE = 0.75
 
-/** The name follows a time. `value` is that of the part's setting in ms, or NaN. */
-function nameOfShare(
+/** The words that follow the time of a share: `request timeout`, `until the fault ends`. */
+export function nameOfShare(
   { end, rule, label, error, count, total, isLate, timerName }: Share<EndedPart>,
-  value: number,
+  scenario: Scenario,
+  variant: number,
 ): string {
   const timer = (name: string): string => (count > 1 ? `in ${formatCount(count, name)}` : name)
   switch (end) {
     case 'setting': {
       if (count === 1 && rule.setting?.endsWith('heartbeat.interval.ms')) return 'until the next heartbeat'
       const name = timerName ?? nameOfTimer(String(rule.setting))
+      const value = Number(settingValue(scenario, variant, String(rule.setting))?.value)
       const isRest = count === 1 && isTimeoutKey(String(rule.setting)) && total < WHOLE_SHARE * value
       return isRest ? `until the ${name}` : timer(name)
     }

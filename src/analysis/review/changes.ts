@@ -17,7 +17,7 @@ import { candidatesIn, stepsOf, type ValueSearch } from '../causes/valueSearch.t
 import type { Advice, Cost } from '../results/analysis.ts'
 import { appliedOf, type Step, withSteps } from '../results/applied.ts'
 import { compareReadings, thresholds } from '../results/compare.ts'
-import { describeParts, partsOf } from '../results/wait.ts'
+import { summarizeWait, waitSentenceOf } from '../results/waitSummary.ts'
 import { Cases } from '../trials/cases.ts'
 import { passes } from '../trials/check.ts'
 import { formatRequirement } from '../trials/requirement.ts'
@@ -162,9 +162,10 @@ function* describeClosest(
   if (!reading || reading.atLeast || measure.unit !== 'ms') return undefined
   const best = failureScenarioOf(search.systemWith([...search.chosen, ...chosen]), failure)
   const subject = yield* subjectOfRow(new Cases(cases.model, best), where, id)
-  const parts = subject ? partsOf(cases.model.waits?.(subject.trace, subject.scenario, 0) ?? [], id) : []
+  const wait = subject && cases.model.waits?.(subject.trace, subject.scenario, 0).find((each) => each.measure === id)
+  const summary = wait && summarizeWait(wait, subject.scenario, 0, subject.trace.until)
   const steps = chosen.length > 0 ? `, with ${describeSteps(search.system, stepsOf(chosen))}` : ''
-  return `The best that it found is ${formatResultDuration(reading.value)}${steps}. ${toPlainText(describeParts(parts))}`.trim()
+  return `The best that it found is ${formatResultDuration(reading.value)}${steps}. ${toPlainText(waitSentenceOf(summary))}`.trim()
 }
 
 /** The first change of the design that meets a need, or else that ends a wait without an end. */

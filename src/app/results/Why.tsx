@@ -1,9 +1,7 @@
 import { formatShortInstant } from '../../analysis/results/instantText.ts'
 import { type MainCause, mainCausesOf } from '../../analysis/results/mainCauses.ts'
-import { isExactIn } from '../../analysis/results/measures.ts'
 import type { EventRef } from '../../analysis/results/result.ts'
-import { waitsIn } from '../../analysis/results/run.ts'
-import { describeParts, partsOf } from '../../analysis/results/wait.ts'
+import { waitSentenceOf, waitSummaryOf } from '../../analysis/results/waitSummary.ts'
 import { formatCount } from '../../base/core/text/grammar.ts'
 import { toPlainText } from '../../base/core/text/richText.ts'
 import { useAnalysis } from '../state/analysis.ts'
@@ -157,7 +155,7 @@ function Notes({
   factor,
   measure,
 }: ChainProps & { readonly factor: DecidingFactor; readonly measure: string | undefined }) {
-  const parts = measure ? describeParts(partsOf(waitsIn(run, variant), measure), isExactIn(run.scenario)) : []
+  const parts = measure ? waitSentenceOf(waitSummaryOf(run, variant, measure)) : []
   // If the chain includes the poll that detected the event late, do not explain that twice.
   const note = (!causes.some(({ link }) => link === 'looked') && factor.description) || []
   const rule = run.model.events.ruleText(run.traces[variant], row)

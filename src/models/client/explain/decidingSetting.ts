@@ -2,7 +2,6 @@
 
 import type { DecidingFactor, SettingWithOrigin } from '../../../analysis/results/result.ts'
 import { withSetting } from '../../../analysis/results/result.ts'
-import type { RichText } from '../../../base/core/text/richText.ts'
 import { type Rule, ruleByNumber, rules } from '../../../base/core/trace/rules.ts'
 import {
   armedByOf,
@@ -26,7 +25,7 @@ import { limitingKeyOf, settingInForce } from './settingValue.ts'
 import { explainUnfinishedAttempt } from './unfinishedAttempt.ts'
 
 /** What the requests lab adds: the rule that decided a batch's wait, and where a record's time went. */
-type RecordWaits = { ruleAt(row: number): Rule | undefined; readonly description: RichText | undefined }
+type RecordWaits = { ruleAt(row: number): Rule | undefined }
 
 /**
  * What decided the wait that an event ended. For a connection attempt still in progress at the end of the run, what
@@ -43,7 +42,7 @@ export function decidingSettingOf(
   // A poll starts its own wait, regardless of what ended the previous one.
   const own = kindOf(trace, row) === kind.POLL ? ruleOf(trace, row) : decidingRule(trace, row, records)
   const rule = found?.rule ?? own
-  const description = found?.description ?? records?.description ?? describeLateDetection(trace, row, scenario, variant)
+  const description = found?.description ?? describeLateDetection(trace, row, scenario, variant)
   const find = (key: string): SettingWithOrigin | undefined => settingInForce(scenario, variant, key)
   const backoff = rule === rules[RECONNECT_BACKOFF] ? reconnectBackoffBefore(trace, row) : 0
   return withSetting({ owner: rule.owner, rule, ...(description && { description }) }, (key) =>

@@ -1,15 +1,9 @@
 // Names the parts of the wait of a record or a call.
 
 import type { WaitPart } from '../../../analysis/results/wait.ts'
-import { describeParts } from '../../../analysis/results/wait.ts'
-import type { RichText } from '../../../base/core/text/richText.ts'
 import { ruleByNumber } from '../../../base/core/trace/rules.ts'
-import type { Trace } from '../../../base/core/trace/trace.ts'
-import { fieldOf, kindOf } from '../../../base/core/trace/trace.ts'
-import { CALLBACK, THREW } from '../trace/producerEvents.ts'
 import { MEMORY_FREED } from '../trace/producerRules.ts'
 import type { IntervalKind, WaitInterval } from './batchIntervals.ts'
-import { recordIntervalsOf } from './recordIntervals.ts'
 
 /** Each text follows `waits for`. */
 const labels: { readonly [what in IntervalKind]: string } = {
@@ -49,13 +43,6 @@ export const asPart = (interval: WaitInterval): WaitInterval & WaitPart => ({
     (interval.forMetadata ? ' to get metadata' : ''),
   ...(interval.rule.setting?.includes('backoff') && { tone: 'backoff' }),
 })
-
-/** How a record spent its time, given the row that ends it. Undefined for other rows, or if it took no time. */
-export function describeRecordLifetime(trace: Trace, row: number): RichText | undefined {
-  const isEnd = [CALLBACK, THREW].includes(kindOf(trace, row))
-  const parts = isEnd ? recordIntervalsOf(trace, fieldOf(trace, row, 'record')).map(asPart) : []
-  return parts.length > 0 ? describeParts(parts) : undefined
-}
 
 /** What send() waits for while it blocks for memory. */
 export const FULL_BUFFER = {

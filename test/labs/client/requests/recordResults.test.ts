@@ -167,13 +167,12 @@ describe('why', () => {
     expect(description.at(-1)).toMatch(/Fault: broker 1 stops leading its partitions/)
   })
 
-  test('the end of a record names its setting and where the time went', () => {
+  test('the end of a record names its setting', () => {
     const scenario = produce(sends(0, 100), [['3.9', BUDGET]], { faults: [mute] })
     const trace = traceOf(scenario)
-    const { rule, setting, description } = decidedBy(trace, recordIndexOf(trace).ended[1] ?? -1, scenario, 0)
+    const { rule, setting } = decidedBy(trace, recordIndexOf(trace).ended[1] ?? -1, scenario, 0)
     expect(rule.setting).toBe('delivery.timeout.ms')
     expect(setting?.value).toBe('3500')
-    expect(toPlainText(description ?? [])).toMatch(/^The wait is 2 s for a connection .request.timeout.ms, 3 times/)
   })
 })
 

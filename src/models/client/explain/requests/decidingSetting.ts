@@ -4,7 +4,6 @@ import type { LabEvents } from '../../../../analysis/results/labModel.ts'
 import type { Rule } from '../../../../base/core/trace/rules.ts'
 import { fieldOf, kindOf, type Trace, timeOfRow, wordAt } from '../../../../base/core/trace/trace.ts'
 import { batchIntervalsOf } from '../../results/recordIntervals.ts'
-import { describeRecordLifetime } from '../../results/recordTime.ts'
 import * as producerKind from '../../trace/producerEvents.ts'
 import { decidingSettingOf } from '../decidingSetting.ts'
 import { retryBehindDuplicate } from './recordCause.ts'
@@ -19,7 +18,6 @@ const argumentLeads: { readonly [rule: string]: string } = {
 export const decidedForRecords: LabEvents['decided'] = (trace, row, scenario, variant) => {
   const found = decidingSettingOf(trace, row, scenario, variant, {
     ruleAt: (at) => batchWaitRule(trace, retryBehindDuplicate(trace, at) ?? at),
-    description: describeRecordLifetime(trace, row),
   })
   const lead = argumentLeads[found.rule.id]
   return lead ? { ...found, lead } : found
