@@ -3,13 +3,16 @@
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import { reportOf } from '../../src/analysis/export/report.ts'
-import { lengthWarningOf } from '../../src/analysis/results/caveats.ts'
 import { comparedOf } from '../../src/analysis/results/measures.ts'
+import { notesOf } from '../../src/analysis/results/notes.ts'
 import { runScenario } from '../../src/analysis/results/runScenario.ts'
 import { tableOf } from '../../src/analysis/results/table.ts'
 import { parse } from '../../src/entry/library/index.ts'
 import { withTable } from '../support/results.ts'
 import { latestScenario } from '../support/run.ts'
+
+const lengthWarningOf = (run, compared) =>
+  notesOf(run, compared).find(({ id, level }) => id === 'length' && level === 'warning')
 
 const runOf = (name) =>
   runScenario(parse(readFileSync(new URL(`answers/${name}.json`, import.meta.url)), { onWarning() {} }))

@@ -1,9 +1,9 @@
 // A broker that closes idle connections or returns with a new address, and a rolling restart of consumers.
 
 import { describe, expect, test } from 'vitest'
-import { caveatsOf } from '../../src/analysis/results/caveats.ts'
+import { textsOf } from '../../src/analysis/results/note.ts'
+import { notesOf } from '../../src/analysis/results/notes.ts'
 import { runScenario } from '../../src/analysis/results/runScenario.ts'
-import { toPlainText } from '../../src/base/core/text/richText.ts'
 import { rowsOfKind, subjectAt, timeOfRow } from '../../src/base/core/trace/trace.ts'
 import { parse, run } from '../../src/entry/library/index.ts'
 import { DROPPED } from '../../src/models/client/trace/events.ts'
@@ -27,7 +27,7 @@ describe('connections.max.idle.ms of a broker', () => {
   test('is reported as harmless', () => {
     const result = runScenario(parse(file(sends(0, '4 min'), limited(120_000))))
     expect(result.readings[0].slowest.value).toBeLessThan(20)
-    expect(caveatsOf(result, [0]).flat().join('')).toContain('harmless')
+    expect(textsOf(notesOf(result, [0])).join('')).toContain('harmless')
   })
 
   test('a bad value is reported where the file has it', () =>
@@ -55,5 +55,5 @@ test.each([2, 36])('a rolling restart reaches each of %i consumers', (nodes) => 
 test('a connection that only metadata updates keep open gets a warning', () => {
   const world = { nodes: 1, workload: sends(0, '400 s'), faults: [{ kind: 'drop idle', node: 0, idleFor: '350 s' }] }
   const result = runScenario(parse({ lab: 'requests', until: '8 min', world }))
-  expect(caveatsOf(result, [0]).map(toPlainText).join()).toContain('metadata.max.age.ms')
+  expect(textsOf(notesOf(result, [0])).join()).toContain('metadata.max.age.ms')
 })

@@ -3,8 +3,9 @@
 import { assert, describe, expect, test } from 'vitest'
 import { nameCompared } from '../../src/analysis/results/comparedNames.ts'
 import { headlineOf, headlineText } from '../../src/analysis/results/headline.ts'
-import { headlineNotesOf } from '../../src/analysis/results/headlineNotes.ts'
 import { comparedOf } from '../../src/analysis/results/measures.ts'
+import { isOfHeadline, textsOf } from '../../src/analysis/results/note.ts'
+import { notesOf } from '../../src/analysis/results/notes.ts'
 import { tableTextOf } from '../../src/analysis/results/tableText.ts'
 import { groupBy } from '../../src/base/core/groupBy.ts'
 import { toPlainText } from '../../src/base/core/text/richText.ts'
@@ -84,7 +85,7 @@ test('a headline does not credit the protocol if a timeout differs too', () => {
   const preset = latestScenario('slow-batch')
   const run = runOf(inputOf(preset, 'max.poll.interval.ms').set(preset, [0], 200_000))
   expect(headlineText(headlineOf(run, [0, 1]))).toMatch(/in variant 1, and for .* in variant 2$/)
-  expect(headlineNotesOf(run, [0, 1]).at(-1)).toMatch(
+  expect(textsOf(notesOf(run, [0, 1]).filter(isOfHeadline)).at(-1)).toMatch(
     /differ in max.poll.interval.ms \(200 s and 300 s\) and group.protocol/,
   )
 })

@@ -2,12 +2,11 @@
 
 import { expect, test } from 'vitest'
 import { documents } from '../../src/analysis/documents/documents.ts'
-import { allCaveatsOf, labRemarksOf } from '../../src/analysis/results/caveats.ts'
 import { comparedOf } from '../../src/analysis/results/measures.ts'
+import { notesOf } from '../../src/analysis/results/notes.ts'
 import { pairDifferencesOf } from '../../src/analysis/results/pairDifferences.ts'
 import { runScenario } from '../../src/analysis/results/runScenario.ts'
 import { cardResultOf } from '../../src/app/presets/card.ts'
-import { toPlainText } from '../../src/base/core/text/richText.ts'
 import { allPresets, presetOf } from '../../src/base/scenario/findPreset.ts'
 import { labs } from '../support/labs.ts'
 import { analyzedPreset } from '../support/presetRuns.ts'
@@ -31,5 +30,5 @@ test.each(ids.filter((id) => !presetOf(id).place))('%s has 2 variants that diffe
 
 test.each(sampled(ids))('%s opens without a warning', (id) => {
   const run = analyzedPreset(presetOf(id).scenario)
-  expect(allCaveatsOf(run, comparedOf(run))).toEqual(labRemarksOf(run, comparedOf(run)).map(toPlainText))
+  expect(notesOf(run, comparedOf(run)).filter(({ level }) => level === 'warning')).toEqual([])
 })

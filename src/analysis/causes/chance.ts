@@ -1,10 +1,10 @@
 // Says how much a result depends on the seed and on the start of the faults.
 
+import type { Reading } from '../../base/core/measure.ts'
 import { capitalize, lowerFirst } from '../../base/core/text/grammar.ts'
-import type { RichText } from '../../base/core/text/richText.ts'
 import { toPlainText } from '../../base/core/text/richText.ts'
 import { labOf } from '../../base/scenario/labs.ts'
-import type { Analysis } from '../results/analysis.ts'
+import type { Analysis, Sometimes } from '../results/analysis.ts'
 import { labelOf } from '../results/comparedNames.ts'
 import { measureOf } from '../results/measures.ts'
 import type { ComparedVariant } from '../results/result.ts'
@@ -25,34 +25,58 @@ const DECIDING_RATIO = 2
 const TYPICAL = 0.8
 
 /** The range of the headline's measure, and the worst run. Undefined if chance hardly matters. */
-function variationOf(run: Run, samples: readonly Sample[], main: string): { range: string; worst: Sample } | undefined {
+function variationOf(
+  run: Run,
+  samples: readonly Sample[],
+  main: string,
+  isStated: (share: string) => boolean,
+): { range: string; worst: Sample } | undefined {
   const spread = spreadsOf(samples)[main]
-  const share = describeBadRuns(run, samples)
-  if (!spread || !(spread.isWide || share)) return undefined
+  const bad = badOutcomeOf(run, samples)
+  if (!spread || !(spread.isWide || bad)) return undefined
   const { measures } = labOf(run.scenario)
   const range = formatRange(measures[main], spread)
-  return { range: share ? `${range} (${share})` : range, worst: worstOf(samples, measures, main) }
+  return {
+    range: bad && !isStated(bad.share) ? `${range} (${bad.text})` : range,
+    worst: worstOf(samples, measures, main),
+  }
 }
 
-/** `a failure in 12 of 50 runs`. Undefined if all runs have the same kind of outcome. */
-function describeBadRuns(run: Run, samples: readonly Sample[]): string | undefined {
+/** `text` is `a failure in 12 of 50 runs`, and `runs` are those 12. `id` is that of the measure. */
+type BadOutcome = {
+  readonly id: string
+  readonly runs: readonly Sample[]
+  readonly share: string
+  readonly text: string
+}
+
+/** The worst kind of outcome. Its share counts each run of which its words are true. Undefined if all runs have it. */
+export function badOutcomeOf(run: Run, samples: readonly Sample[]): BadOutcome | undefined {
   const bad = badRunsOf(samples, measureOf(run))
   if (!bad) return undefined
-  const { unit, column } = labOf(run.scenario).measures[bad.id]
-  const { fails, atLeast } = bad.runs[0].readings[bad.id] ?? {}
-  const what = unit === 'count' ? lowerFirst(column) : fails ? 'a failure' : atLeast ? 'unfinished' : 'a long wait'
-  return `${what} in ${describeShare(bad.runs, samples)}`
+  const { id } = bad
+  const { unit, column } = labOf(run.scenario).measures[id]
+  function outcome(what: string, occursIn: (reading: Reading) => boolean | undefined): BadOutcome | undefined {
+    const runs = samples.filter(({ readings: { [id]: reading } }) => reading && occursIn(reading))
+    const share = describeShare(runs, samples)
+    return runs.length < samples.length ? { id, runs, share, text: `${what} in ${share}` } : undefined
+  }
+  if (unit === 'count') return outcome(lowerFirst(column), ({ value }) => value > 0)
+  const first = bad.runs[0].readings[id]
+  if (first?.fails) return outcome('a failure', ({ fails }) => fails)
+  if (first?.atLeast) return outcome('unfinished', ({ atLeast }) => atLeast)
+  const { min = 0 } = spreadOf(bad.runs, id) ?? {}
+  return outcome('a long wait', ({ value }) => value >= min)
 }
 
-/** A phrase for a variant's row, if the run that is shown could mislead. */
-export function chanceNoteOf(run: Run, samples: readonly Sample[], isWorseByChance: boolean): RichText[] {
-  const { runs = [], id = measureOf(run) } = badRunsOf(samples, measureOf(run)) ?? {}
+/** `a failure in 12 of 50 runs`, if the run that is shown could mislead. */
+export function badShareOf(run: Run, samples: readonly Sample[]): string | undefined {
+  const { runs = [], id = measureOf(run), text } = badOutcomeOf(run, samples) ?? {}
   const isCount = labOf(run.scenario).measures[id].unit === 'count'
-  const isTypical = runs.includes(samples[0]) && runs.length >= TYPICAL * samples.length
+  const isTypical = runs.length >= TYPICAL * samples.length
   // Other runs can have a wait that is only a little longer, and already counts as long.
   const matters = runs.includes(samples[0]) ? !isTypical : isCount || sometimesOf(run, samples) !== undefined
-  const share = matters && describeBadRuns(run, samples)
-  return share ? [[`chance: ${share}`]] : isWorseByChance ? [['chance decides the difference']] : []
+  return matters ? text : undefined
 }
 
 /** A sentence, unless the same variant does better in nearly all runs. */
@@ -70,19 +94,25 @@ export function describeChanceIn(
     : `The variants differ in ${wins[0] + wins[1]} of ${runs} runs.`
 }
 
-/** `variants` are the compared ones, and `sides` those of them that were tested. */
+/** `variants` are the compared ones, and `sides` those of them that were tested. `odds` has its own note, so its share is left out. */
 export function chanceOf(
   run: Run,
   variants: readonly ComparedVariant[],
   sides: readonly Sampled[],
   gap: VariantGap | undefined,
+  odds: (Sometimes & ComparedVariant) | undefined,
 ): NonNullable<Analysis['tested']> {
   const { scenario, model } = run
   const { measures } = labOf(scenario)
   const main = measureOf(run)
   const runs = Math.min(...sides.map(({ samples }) => samples.length))
   const varying = sides.flatMap((side) => {
-    const variation = variationOf(run, side.samples, main)
+    const variation = variationOf(
+      run,
+      side.samples,
+      main,
+      (share) => side.subject.index === odds?.index || share === odds?.share,
+    )
     return variation ? { subject: side.subject, samples: side.samples, ...variation } : []
   })
   const chanceDecides =

@@ -46,11 +46,15 @@ export function sometimesOf(run: Run, samples: readonly Sample[]): Sometimes | u
   const found = example?.readings[id]
   if (!example || !found) return undefined
   const reading = isSkewed ? { ...found, predicate: found.predicate.replace('#', 'up to #') } : found
+  // "Holds 2 elections" is also true of a run in which they are no problem.
+  const isAlike = ({ readings: { [id]: other } }: Sample): boolean =>
+    measures[id].unit === 'count' && !own[id]?.value && Boolean(other?.value) && other?.noun === found.noun
+  const counted = samples.filter((each) => runs.includes(each) || isAlike(each))
   return {
-    ...{ id, reading, example, count: runs.length, runs: samples.length },
-    share: describeShare(runs, samples),
+    ...{ id, reading, example, count: counted.length, runs: samples.length },
+    share: describeShare(counted, samples),
     isShown: !worst,
-    isRare: hasOdds(runs, samples) && runs.length <= RARE * samples.length,
+    isRare: hasOdds(counted, samples) && counted.length <= RARE * samples.length,
     usual: others.toSorted(byValue).at(others.length >> 1),
   }
 }

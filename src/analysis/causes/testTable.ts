@@ -5,10 +5,11 @@ import type { Experiment } from '../../base/runs/trial.ts'
 import { together } from '../../base/runs/trial.ts'
 import type { Analysis, VariantAnswer } from '../results/analysis.ts'
 import { headlineVariantsOf, topicsOf } from '../results/headline.ts'
+import { sometimesIn } from '../results/oddsNote.ts'
 import type { Compared } from '../results/result.ts'
 import type { Run } from '../results/run.ts'
 import { Tester } from '../trials/tester.ts'
-import { chanceNoteOf, chanceOf, describeChanceIn } from './chance.ts'
+import { badShareOf, chanceOf, describeChanceIn } from './chance.ts'
 import type { VariantGap } from './gap.ts'
 import { explainGap, judgeGap } from './gap.ts'
 import { releaseNoteOf } from './releases.ts'
@@ -51,7 +52,7 @@ export function* testTable(
   const contrasted = sides.length === 2 ? topicsOf(run, indexes)?.contrasted : undefined
   const gap = contrasted === undefined ? undefined : yield* gapOf(sides, contrasted, tester)
   const answers = tests.map((test, index) => variantAnswerOf(run, test, index, indexes, gap))
-  const { chance, ...rest } = chanceOf(run, variants, sides, gap)
+  const { chance, ...rest } = chanceOf(run, variants, sides, gap, sometimesIn(answers, variants))
   const scope = describeScope([tester, ...sides.flatMap(({ testers }) => Object.values(testers))])
   const table = {
     answers,
@@ -97,13 +98,12 @@ function variantAnswerOf(
     ...releaseNoteOf(run, test.subject, other, own?.differences ?? [], keys),
     ...unnamed.map(({ id }) => [code(id), ' makes the difference']),
   ]
-  const chanceNotes = chanceNoteOf(run, test.samples, own?.holds === 'chance' && side === own.worse)
   const { samples, nearMisses } = test
   return {
     explanations,
     spreads: spreadsOf(samples),
     notes,
-    chanceNotes,
+    badShare: badShareOf(run, samples),
     sometimes: sometimesOf(run, samples),
     nearMisses,
   }

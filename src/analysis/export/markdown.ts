@@ -1,29 +1,34 @@
 // Writes the result of a run as a Markdown card, for a pull request or a document.
 
 import { markdownLine, markdownLink, markdownTable } from '../../base/core/text/markdown.ts'
-import { code, type RichText, toPlainText } from '../../base/core/text/richText.ts'
+import { code, joinRichText, type RichText, toPlainText } from '../../base/core/text/richText.ts'
 import type { Advice } from '../results/analysis.ts'
-import { howTestedOf } from '../results/tableText.ts'
+import { isCaveat, isMethod, textsOf } from '../results/note.ts'
 import type { Snapshot } from './snapshot.ts'
 import { differenceRowsOf, type Summary, summaryOf } from './summary.ts'
 import { version } from './version.ts'
 
 /** GitHub Flavored Markdown. Titles and names are shown as they were typed. */
 export function toMarkdownCard(snapshot: Snapshot): string {
-  const { compared, url, date } = snapshot
+  const { url, date } = snapshot
   const summary = summaryOf(snapshot)
   const blocks = [
     `### ${line([summary.headline])}`,
     line([summary.answer]),
     table(summary.table),
-    line(summary.caveats),
+    line(
+      joinRichText(
+        summary.notes.filter(isCaveat).map(({ text }) => text),
+        ' ',
+      ),
+    ),
     ...summary.names.flatMap((name, variant) =>
       whatToSet(snapshot.analysis?.advice?.[variant] ?? [], summary.names.length > 1 ? name : undefined),
     ),
     summary.title.trim() && line([`Scenario: ${summary.title}`]),
     line([summary.setup.join(' ')]),
     summary.differences.length > 0 && table(differenceRowsOf(summary)),
-    line([howTestedOf(snapshot, compared).join(' ')]),
+    line([textsOf(summary.notes.filter(isMethod)).join(' ')]),
     cardFooter('Open this run', url, date),
   ]
   return `${blocks.filter(Boolean).join('\n\n')}\n`

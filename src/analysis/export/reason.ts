@@ -6,10 +6,11 @@ import { countWords, toPlainText } from '../../base/core/text/richText.ts'
 import { describeFaults } from '../../base/scenario/faultTexts.ts'
 import { isFaultEnabledIn } from '../../base/scenario/variantWorld.ts'
 import { nameOf } from '../results/analysis.ts'
-import { caveatsOfShownRun } from '../results/caveats.ts'
 import { problemCausesOf } from '../results/decidedBy.ts'
 import { headlineVariantsOf } from '../results/headline.ts'
 import { measureOf } from '../results/measures.ts'
+import { isCaveat, textsOf } from '../results/note.ts'
+import { notesOf } from '../results/notes.ts'
 import type { Compared } from '../results/result.ts'
 import type { Run } from '../results/run.ts'
 import { isIdleIn } from '../results/untested.ts'
@@ -39,7 +40,8 @@ export function reasonOf(run: Run, compared: Compared): string {
   const causes = analysis
     ? (forms.find((texts) => fits([...texts, difference])) ?? forms[3])
     : ['The cause was not tested.']
-  const more = [difference, ...caveatsOfShownRun(run, compared).map(toPlainText)]
+  const ofShownRun = notesOf(run, compared).filter((note) => isCaveat(note) && !['odds', 'length'].includes(note.id))
+  const more = [difference, ...textsOf(ofShownRun)]
   for (const text of more) if (fits([...causes, text])) causes.push(text)
   const start = faults && `${capitalize(faults)}.`
   if (!causes.join(' ').includes(capitalize(faults)) && fits([start, ...causes])) causes.unshift(start)
@@ -47,7 +49,7 @@ export function reasonOf(run: Run, compared: Compared): string {
 }
 
 function describeCauses(run: Run, variant: number, form: 'conclusion' | 'sentence' | 'columns' | 'names'): string {
-  const { explanations = {}, notes = [], chanceNotes = [] } = run.analysis?.answers[variant] ?? {}
+  const { explanations = {}, notes = [], badShare } = run.analysis?.answers[variant] ?? {}
   const [main] = Object.values(explanations)
   const sentence = main && (form === 'conclusion' || form === 'sentence') ? toPlainText(main.sentence) : ''
   const all = problemCausesOf(run, variant)
@@ -58,7 +60,7 @@ function describeCauses(run: Run, variant: number, form: 'conclusion' | 'sentenc
       const name = toPlainText(nameOf(decider))
       return form === 'names' ? name : id === measureOf(run) ? `decided by ${name}` : `${lowerFirst(problem)}: ${name}`
     })
-  const remarks = main && !sentence ? [] : [...notes, ...chanceNotes].map(toPlainText)
+  const remarks = main && !sentence ? [] : [...notes.map(toPlainText), ...(badShare ? [`chance: ${badShare}`] : [])]
   const rest = [...others, ...remarks].join('; ')
   return [sentence, form === 'conclusion' && main?.conclusion, rest && `${capitalize(rest)}.`].filter(Boolean).join(' ')
 }

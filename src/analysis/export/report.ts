@@ -10,18 +10,17 @@ import type { Scenario } from '../../base/scenario/scenario.ts'
 import type { Advice, Analysis, Spread, VariantAnswer } from '../results/analysis.ts'
 import { inCase } from '../results/analysis.ts'
 import { answerOf } from '../results/answer.ts'
-import { allCaveatsOf } from '../results/caveats.ts'
 import { detailsOf } from '../results/details.ts'
 import { headlineOf, headlineText } from '../results/headline.ts'
-import { headlineNotesOf } from '../results/headlineNotes.ts'
 import { namedPartsOf } from '../results/measuredParts.ts'
 import { comparedOf, isProblem, measureOf, shortResultsOf } from '../results/measures.ts'
 import { notableRows } from '../results/notableEvents.ts'
+import { isCaveatOrCoverage, isMethod, isOfHeadline, type Note, textsOf } from '../results/note.ts'
+import { notesOf } from '../results/notes.ts'
 import { describeRejectedClient, rejectedClientOf } from '../results/rejectedClient.ts'
 import type { ShortResult, VariantResult } from '../results/result.ts'
 import type { Run } from '../results/run.ts'
 import { endsTooEarly, isOutcomeKnown } from '../results/runLength.ts'
-import { runLengthNote } from '../results/runLengthNote.ts'
 import { formatFigure, normalizeSpaces } from '../results/transcript.ts'
 import { describeIdleFault, untestedIn, withOpenCounts } from '../results/untested.ts'
 import { variantName } from '../results/variantNames.ts'
@@ -35,23 +34,29 @@ export function reportOf(run: Run, { events }: ReportOptions = {}): RunReport<Sc
   const { scenario, traces, model, longer } = run
   const details = run.analysis?.tested
   const compared = comparedOf(run)
-  const caveats = allCaveatsOf(run, compared).map(normalizeSpaces)
+  const notes = notesOf(run, compared)
+  const select = (isWanted: (note: Note) => boolean): string[] => textsOf(notes.filter(isWanted)).map(normalizeSpaces)
+  const caveats = select(isCaveatOrCoverage)
+  const odds = select((each) => each.id === 'odds' && isMethod(each))
   const headline = headlineOf(run, compared)
   const answer = answerOf(run, compared)
-  const notes = headlineNotesOf(run, compared)
+  const headlineNotes = select(isOfHeadline)
   const short = shortResultsOf(run)
-  const note = runLengthNote(run, compared)
+  const [note] = select(({ id }) => id === 'length')
   return {
     version,
     check: checkOf(run),
     scenario,
     headline: normalizeSpaces(headlineText(headline)),
-    ...(notes.length > 0 && { headlineNotes: notes.map(normalizeSpaces) }),
+    ...(headlineNotes.length > 0 && { headlineNotes }),
     ...(answer && { answer: normalizeSpaces(answer) }),
     reason: normalizeSpaces(reasonOf(run, compared)),
     ...(caveats.length > 0 && { caveats }),
-    ...(details && { chance: normalizeSpaces(details.chance), chanceDecides: details.chanceDecides }),
-    ...(note && { note: normalizeSpaces(note) }),
+    ...(details && {
+      chance: [normalizeSpaces(details.chance), ...odds].join(' ').trim(),
+      chanceDecides: details.chanceDecides,
+    }),
+    ...(note && { note }),
     measure: measureOf(run),
     timeUnit: labOf(scenario).steps ? 'step' : 'ms',
     variants: traces.map((trace, index) => ({

@@ -1,14 +1,14 @@
 // What the image and the Markdown card say about a run.
 
 import type { RichText } from '../../base/core/text/richText.ts'
-import { code, joinRichText } from '../../base/core/text/richText.ts'
+import { code } from '../../base/core/text/richText.ts'
 import { describeFault } from '../../base/scenario/faultTexts.ts'
 import { shownTitle } from '../../base/scenario/findPreset.ts'
 import { isFaultEnabledIn } from '../../base/scenario/variantWorld.ts'
 import { answerOf } from '../results/answer.ts'
-import { caveatsOf, lengthWarningOf } from '../results/caveats.ts'
 import { headlineOf, headlineText } from '../results/headline.ts'
-import { headlineNotesOf } from '../results/headlineNotes.ts'
+import { isOfHeadline, type Note, textsOf } from '../results/note.ts'
+import { notesOf } from '../results/notes.ts'
 import type { Run } from '../results/run.ts'
 import { tableTextOf } from '../results/tableText.ts'
 import { describeScenario } from '../results/transcript.ts'
@@ -25,7 +25,7 @@ export type Summary = {
   readonly answer: string
   /** The header and a row for each variant. */
   readonly table: readonly (readonly RichText[])[]
-  readonly caveats: RichText
+  readonly notes: readonly Note[]
   /** The cluster, the workload, the faults and the changed values that all variants share. */
   readonly setup: readonly string[]
   readonly names: readonly string[]
@@ -34,13 +34,13 @@ export type Summary = {
 
 export function summaryOf(snapshot: Snapshot): Summary {
   const { scenario, compared } = snapshot
-  const warning = lengthWarningOf(snapshot, compared)
+  const notes = notesOf(snapshot, compared)
   return {
     title: shownTitle(scenario),
     headline: headlineText(headlineOf(snapshot, compared)),
-    answer: [headlineNotesOf(snapshot, compared), answerOf(snapshot, compared) ?? []].flat().join(' '),
+    answer: [textsOf(notes.filter(isOfHeadline)), answerOf(snapshot, compared) ?? []].flat().join(' '),
     table: tableTextOf(snapshot),
-    caveats: joinRichText([...caveatsOf(snapshot, compared), ...(warning ? [[warning]] : [])], ' '),
+    notes,
     setup: setupOf(snapshot),
     names: variantNamesOf(scenario),
     differences: differencesOf(snapshot),

@@ -86,8 +86,8 @@ export type VariantAnswer = {
   }
   /** Short phrases about the release, and about the setting in which the compared variants differ. */
   readonly notes: readonly RichText[]
-  /** A short phrase, if the run that is shown could mislead. */
-  readonly chanceNotes?: readonly RichText[]
+  /** `a failure in 12 of 50 runs`, if the run that is shown could mislead. */
+  readonly badShare?: string | undefined
   readonly sometimes?: Sometimes | undefined
   readonly nearMisses?: readonly NearMiss[]
 }

@@ -6,7 +6,7 @@
 //   pair     The client waits 131 s for metadata with Kafka 2.6, and 20 s with Kafka 2.7
 //
 // The second half of a pair leaves out the words that it shares with the first. comparedNames.ts says how it refers to
-// the variants. A second measure is a sentence for the line below the headline (headlineNotes.ts).
+// the variants. A second measure is a sentence for the line below the headline (notes.ts).
 
 import { isEqual } from '../../base/core/isEqual.ts'
 import type { Reading } from '../../base/core/measure.ts'

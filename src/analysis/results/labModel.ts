@@ -2,7 +2,6 @@
 
 import type { LaneGroup } from '../../base/core/lanes/lane.ts'
 import type { Readings } from '../../base/core/measure.ts'
-import type { RichText } from '../../base/core/text/richText.ts'
 import type { RuleText } from '../../base/core/trace/rules.ts'
 import type { Trace } from '../../base/core/trace/trace.ts'
 import type { RunInput } from '../../base/runs/labEngine.ts'
@@ -12,10 +11,11 @@ import type { Fault } from '../../base/scenario/faults.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import type { Statement } from './analysis.ts'
 import type { Machine } from './machine.ts'
+import type { LabNote } from './note.ts'
 import type { RealRuns } from './realRun.ts'
 import type { Present, Remedy, UsualFault } from './remedy.ts'
 import type { Doubt, Requirement } from './requirementTypes.ts'
-import type { CauseLink, ComparedVariant, DecidingFactor, EventRef, PresetAnswers, VariantResult } from './result.ts'
+import type { CauseLink, DecidingFactor, EventRef, PresetAnswers, VariantResult } from './result.ts'
 import type { MessageType, Sequence } from './sequence.ts'
 import type { Wait } from './wait.ts'
 
@@ -40,14 +40,10 @@ export type LabModel = Compiler & {
   unmetPremise?(scenario: Scenario, variant: number): UnmetPremise | undefined
   /** A scenario that takes less work and has the same values of these measures, if there is one. Only trials use it. */
   shortcutFor?(scenario: Scenario, measures: readonly string[]): Scenario | undefined
-  /** Sentences about what these variants have that no recording of real Kafka has. */
-  coverage?(scenario: Scenario, variants: readonly number[]): readonly RichText[]
   /** The lab's words for what happens to a measure in the run of a scenario with 1 variant. The best come first. */
   statements(trace: Trace, scenario: Scenario, measure: string): readonly Statement[]
-  /** Caveats about the compared variants that name no cause, such as a setting that has no effect. */
-  remarks?(run: RunTraces, variants: readonly ComparedVariant[]): readonly Caveat[]
-  /** The name of a lab that simulates what a remark says that this one leaves out. Its `convert` leads there. */
-  referral?(run: RunTraces, variants: readonly ComparedVariant[]): string | undefined
+  /** Notes on the run of 1 variant that name no cause, such as a setting that has no effect. notes.ts names the variants. */
+  notes?(trace: Trace, scenario: Scenario, variant: number): readonly LabNote[]
   /** What decides the test cases of a scenario with 1 variant. Absent in a lab without time and random numbers. */
   verification?(scenario: Scenario): Verification
   /** What an operator can set in a scenario with 1 variant. Those that work for a fault of any length come first. */
@@ -63,9 +59,6 @@ export type LabModel = Compiler & {
   /** What real clusters did in the latest revisions of presets. */
   readonly realRuns?: RealRuns
 }
-
-/** Caveats with the same id differ only in their amount. A document about several runs has the largest. */
-export type Caveat = { readonly text: RichText; readonly id?: string; readonly amount?: number }
 
 export type Verification = {
   /** The period of the lab's timers in ms. Faults are started at several points in it. */
@@ -96,9 +89,6 @@ export type Arrangement = {
   readonly label: string
   apply(scenario: Scenario): Scenario
 }
-
-/** A scenario and the trace of each variant. */
-export type RunTraces = { readonly scenario: Scenario; readonly traces: readonly Trace[] }
 
 export type SettingMark = {
   readonly key: string

@@ -1,18 +1,15 @@
-// The answer's table and its testing as text.
+// The answer's table as text.
 
 import type { RichText } from '../../base/core/text/richText.ts'
-import { joinRichText, toPlainText } from '../../base/core/text/richText.ts'
-import { lengthWarningOf } from './caveats.ts'
+import { joinRichText } from '../../base/core/text/richText.ts'
 import { withProblem } from './decidedBy.ts'
-import type { Compared } from './result.ts'
 import type { Run } from './run.ts'
-import { runLengthNote } from './runLengthNote.ts'
 import { tableOf } from './table.ts'
 
 /** The header and the rows, for an output that has only text. Causes and notes need an analysis. */
 export function tableTextOf(run: Run): RichText[][] {
   const { columns, rows } = tableOf(run)
-  const notes = rows.map((row, variant) => [...row.notes, ...(run.analysis?.answers[variant].chanceNotes ?? [])])
+  const notes = rows.map((row) => row.notes)
   const phrases = (texts: readonly RichText[]): RichText => (texts.length > 0 ? joinRichText(texts, '; ') : ['–'])
   const all = [
     ['Variant', ...columns.map(({ column }) => column), 'Decided by', 'Notes'].map((text) => [text]),
@@ -26,12 +23,3 @@ export function tableTextOf(run: Run): RichText[][] {
   if (!run.analysis) return all.map((row) => row.slice(0, -2))
   return notes.flat().length > 0 ? all : all.map((row) => row.slice(0, -1))
 }
-
-/** Sentences about the other cases, the budget, the time for which an endless wait was followed, and the recordings. */
-export const howTestedOf = (run: Run, compared: Compared): string[] =>
-  [
-    run.analysis?.tested?.chance,
-    run.analysis?.difference,
-    !lengthWarningOf(run, compared) && runLengthNote(run, compared),
-    ...(run.model.coverage?.(run.scenario, [...run.traces.keys()]) ?? []).map(toPlainText),
-  ].flatMap((text) => text || [])

@@ -19,19 +19,19 @@ import type { Scenario } from '../../base/scenario/scenario.ts'
 import { worldOf } from '../../base/scenario/variantWorld.ts'
 import { type Explanation, inCase } from './analysis.ts'
 import { answerOf } from './answer.ts'
-import { allCaveatsOf } from './caveats.ts'
 import { describeDifference, detailsOf } from './details.ts'
 import { headlineOf, headlineText } from './headline.ts'
-import { headlineNotesOf, sometimesIn } from './headlineNotes.ts'
 import { formatInstantIn, formatStop } from './instants.ts'
 import type { LabEvents } from './labModel.ts'
 import { comparedOf, formatMeasured, measureOf, shortResultsOf } from './measures.ts'
 import { notableRows } from './notableEvents.ts'
+import { actionIn, isCaveat, isMethod, isOfHeadline, textsOf } from './note.ts'
+import { notesOf } from './notes.ts'
 import { describeReleaseBasis } from './releaseBasis.ts'
 import type { VariantResult } from './result.ts'
 import type { Run } from './run.ts'
 import { formatRunLength } from './runLength.ts'
-import { howTestedOf, tableTextOf } from './tableText.ts'
+import { tableTextOf } from './tableText.ts'
 import { withOpenCounts } from './untested.ts'
 import { variantName } from './variantNames.ts'
 
@@ -72,15 +72,16 @@ function headerLines(run: Run, referral: string | undefined): string[] {
   const compared = comparedOf(run)
   const rows = tableTextOf(run).map((row) => row.map(toPlainText))
   const widths = rows[0].map((_, column) => Math.max(...rows.map((row) => row[column].length)))
-  const sometimes = sometimesIn(run, compared)
-  const example = sometimes
-    ? `A run ${sometimes.usual ? 'without this problem' : 'with the problem of other runs'}: #${encode(inCase(scenario, sometimes.usual ?? sometimes.example))}`
+  const notes = notesOf(run, compared)
+  const other = actionIn(notes.filter(isCaveat), 'case')
+  const example = other
+    ? `A run ${other.isUsual ? 'without this problem' : 'with the problem of other runs'}: #${encode(inCase(scenario, other.show))}`
     : []
-  const caveats = [allCaveatsOf(run, compared), example, referral ?? []].flat()
-  const tested = howTestedOf(run, compared)
+  const caveats = [textsOf(notes.filter(isCaveat)), example, referral ?? []].flat()
+  const tested = textsOf(notes.filter(isMethod))
   return [
     headlineText(headlineOf(run, compared)),
-    ...headlineNotesOf(run, compared),
+    ...textsOf(notes.filter(isOfHeadline)),
     ...[answerOf(run, compared) ?? []].flat(),
     '',
     ...rows.map((row) =>

@@ -9,6 +9,7 @@ import { type CauseSubject, subjectOfTrial } from '../causes/subject.ts'
 import type { Decider, Explanation } from '../results/analysis.ts'
 import { describeDecider, withKafkaKey } from '../results/decidedBy.ts'
 import type { LabModel } from '../results/labModel.ts'
+import { asNotes, type LabNote } from '../results/note.ts'
 import { describeUnrequired } from '../sweep/runs.ts'
 import type { Case, Cases } from '../trials/cases.ts'
 import { NOTICED_MS } from '../trials/fix.ts'
@@ -67,16 +68,15 @@ export function* addDetails(test: RowTest): Experiment<void> {
   const subject = main && worst && (yield* subjectOfRow(cases, worst.where, main))
   if (!subject || !worst) return
   const { scenario, trace } = subject
-  const remarks = cases.model.remarks?.({ scenario, traces: [trace] }, [{ index: 0, name: '' }]) ?? []
   const others = [...test.worst].flatMap(([id, { reading }]) =>
     reading.severity === 'failure' && reading.noun && test.statusFor(id) === undefined && !test.failure.measures
       ? describeUnrequired(scenario, id, reading)
       : [],
   )
   test.details = {
-    caveats: [
-      ...[...others, ...labReviewOf(scenario).caveatsAbout(scenario)].map((text) => ({ text: [text] })),
-      ...remarks,
+    notes: [
+      ...asNotes([...others, ...labReviewOf(scenario).caveatsAbout(scenario)]),
+      ...(yield* labNotesOf(test, subject)),
     ],
     timeline: timelineOf(cases.model, subject),
   }
@@ -106,6 +106,23 @@ export function* addDetails(test: RowTest): Experiment<void> {
         )
       : []
   test.details = { ...test.details, nearMiss, why, decidedBy: decider && nameDecider(decider) }
+}
+
+/**
+ * The lab's notes on a row's main run. Each figure of the row is from its own worst run. So if the main run loses no
+ * record and another one does, the notes about lost records are those of the other run.
+ */
+function* labNotesOf({ cases, worst }: RowTest, main: CauseSubject): Experiment<readonly LabNote[]> {
+  const notesIn = ({ trace, scenario }: CauseSubject): readonly LabNote[] =>
+    cases.model.notes?.(trace, scenario, 0) ?? []
+  let notes = notesIn(main)
+  for (const [id, { reading, where }] of worst) {
+    if (reading.noun === undefined || reading.value === 0 || main.base.readings[id]?.value) continue
+    const other = yield* subjectOfRow(cases, where, id)
+    const isAbout = ({ counts = [] }: LabNote): boolean => counts.includes(id)
+    notes = [...notes.filter((note) => !isAbout(note)), ...(other ? notesIn(other).filter(isAbout) : [])]
+  }
+  return notes
 }
 
 /** The producer and the consumers have settings with the same name. */

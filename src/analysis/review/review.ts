@@ -11,7 +11,9 @@ import type { Need, ProbedRow } from '../causes/probes.ts'
 import { Probes } from '../causes/probes.ts'
 import { ValueSearch } from '../causes/valueSearch.ts'
 import { scenarioCaveatsOf } from '../results/assumptions.ts'
+import { joinNotes } from '../results/joinNotes.ts'
 import { isBad } from '../results/measures.ts'
+import { isMethod, textsOf } from '../results/note.ts'
 import { describeRejectedClient, rejectedClientOf } from '../results/rejectedClient.ts'
 import { variantNamesOf } from '../results/variantNames.ts'
 import { SAMPLE } from '../sweep/findRanges.ts'
@@ -152,6 +154,7 @@ class VariantWork {
           ...(question.system.note && { note: question.system.note }),
         }),
         ...review.assumedIn(system),
+        ...textsOf(joinNotes(this.before.map(({ details }) => details.notes.filter(isMethod)))),
       ],
       leftOut: [
         ...(removed.length > 0 ? [`The review was asked to leave out these rows: ${removed.join('; ')}.`] : []),

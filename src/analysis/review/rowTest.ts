@@ -2,15 +2,16 @@
 // 20 to 80 runs. The test of a row ends early once it fails.
 
 import type { Reading, Readings } from '../../base/core/measure.ts'
-import { toPlainText } from '../../base/core/text/richText.ts'
 import type { Experiment, TrialResult } from '../../base/runs/trial.ts'
 import { unless } from '../../base/runs/trial.ts'
 import { labOf } from '../../base/scenario/labs.ts'
 import { limits } from '../../base/scenario/limits.ts'
 import { type Scenario, withWorld } from '../../base/scenario/scenario.ts'
 import { endingOf } from '../results/compare.ts'
-import type { Caveat, LabModel } from '../results/labModel.ts'
+import { joinNotes } from '../results/joinNotes.ts'
+import type { LabModel } from '../results/labModel.ts'
 import { rankOf } from '../results/measures.ts'
+import { isMethod, type LabNote, textsOf } from '../results/note.ts'
 import { MARGIN } from '../results/remedy.ts'
 import type { Requirement } from '../results/requirementTypes.ts'
 import { describeIdleFault, type Status, statusOf } from '../results/untested.ts'
@@ -52,11 +53,11 @@ export class RowTest extends CaseCheck {
   readonly worst = new Map<string, WorstRun>()
   isFinal = false
   details: Pick<Row, 'timeline' | 'nearMiss' | 'decidedBy'> & {
-    readonly caveats: readonly Caveat[]
+    readonly notes: readonly LabNote[]
     /** The sentence about the cause, by the id of a measure. */
     readonly why?: ReadonlyMap<string, string>
   } = {
-    caveats: [],
+    notes: [],
   }
 
   /** `required` apply to this row. `system` has 1 variant. */
@@ -163,8 +164,9 @@ const anyValueOf = (system: Scenario): Requirement => ({
 export function rowOf(test: RowTest, system: Scenario, all: readonly RowTest[]): Row {
   const { failure, cases, required, runs, main } = test
   const { note } = system
-  const { why, caveats, ...details } = test.details
-  const largestFirst = all.flatMap((each) => each.details.caveats).sort((a, b) => (b.amount ?? 0) - (a.amount ?? 0))
+  const { why, notes, ...details } = test.details
+  const joined = joinNotes(all.map((each) => each.details.notes))
+  const own = joinNotes([notes.filter((each) => !isMethod(each))])
   const worst = test.worstOfMain
   const scenario = {
     ...(worst ? cases.shown(worst.where) : test.scenario),
@@ -196,6 +198,6 @@ export function rowOf(test: RowTest, system: Scenario, all: readonly RowTest[]):
     ],
     open: [...new Set(finding.tallies.flatMap(({ worst: { doubts = [] } }) => doubts.flatMap(({ key }) => key ?? [])))],
     ...details,
-    caveats: caveats.map((own) => toPlainText((largestFirst.find(({ id }) => id && id === own.id) ?? own).text)),
+    caveats: textsOf(own.map((each) => joined.find(({ id }) => id && id === each.id) ?? each)),
   }
 }

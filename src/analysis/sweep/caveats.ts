@@ -1,12 +1,13 @@
 // What a safe range does not show: values that a broker rejects, steps that were skipped, and missing jitter.
 
 import type { Readings } from '../../base/core/measure.ts'
-import { toPlainText } from '../../base/core/text/richText.ts'
 import { substitutionNotesOf } from '../../base/kafka/versions.ts'
 import type { Experiment } from '../../base/runs/trial.ts'
 import { inputOf } from '../../base/scenario/inputs/inputs.ts'
 import type { NearMiss } from '../results/analysis.ts'
 import { scenarioCaveatsOf } from '../results/assumptions.ts'
+import { joinNotes } from '../results/joinNotes.ts'
+import { type LabNote, textsOf } from '../results/note.ts'
 import { nearMissesOf } from '../trials/nearMiss.ts'
 import { formatPosition } from './axis.ts'
 import type { SweepLine } from './findRanges.ts'
@@ -47,12 +48,11 @@ export function* sweepCaveatsOf(question: Question, line: SweepLine): Experiment
   })
 
   const checks = checksOf([safe.length > 0 && entries.length > 0 ? entries[0][1] : line.own])
-  const remarks: string[] = []
+  const ofLab: (readonly LabNote[])[] = []
   for (const check of checks) {
     const [{ measured }] = yield [{ ...check.cases.trialOf(check.cases.first(1)[0]), withTrace: true }]
     const trace = measured?.trace
-    const parts = trace && model.remarks?.({ scenario: check.scenario, traces: [trace] }, [{ index: 0, name: '' }])
-    remarks.push(...(parts ?? []).map(({ text }) => toPlainText(text)))
+    if (trace) ofLab.push(model.notes?.(trace, check.scenario, 0) ?? [])
   }
   const hasNoJitter = checks.some(
     ({ scenario, cases }) => !cases.addsJitter && inputOf(scenario, 'jitter')?.get(scenario, 0) === 'off',
@@ -71,7 +71,7 @@ export function* sweepCaveatsOf(question: Question, line: SweepLine): Experiment
       ...ofOwn,
       ...ofEnds,
       ...cautions.slice(0, 1),
-      ...remarks,
+      ...ofLab.flatMap((notes) => textsOf(joinNotes([notes]))),
       ...(hasNoJitter
         ? [
             'Jitter is off, but Kafka varies its backoffs and setup timeouts by ±20%. Turn it on before you rely on this result.',

@@ -1,4 +1,6 @@
-import { howTestedOf } from '../../analysis/results/tableText.ts'
+import { isMethod } from '../../analysis/results/note.ts'
+import { notesOf } from '../../analysis/results/notes.ts'
+import { toPlainText } from '../../base/core/text/richText.ts'
 import { withNonBreakingSpaces } from '../controls/RichTextView.tsx'
 import { useAnalysis } from '../state/analysis.ts'
 import { openModeledDialog } from '../state/modeledDialog.ts'
@@ -6,6 +8,7 @@ import { comparedIn } from '../state/results.ts'
 import type { Run } from '../state/state.ts'
 import { useAppState } from '../state/state.ts'
 import { showCase } from '../state/suggestedEdits.ts'
+import { NoteView } from './NoteView.tsx'
 
 type Props = { readonly run: Run; readonly isEditable: boolean; readonly close: () => void }
 
@@ -18,9 +21,13 @@ export default function HowSimulated({ run, isEditable, close }: Props) {
     <div className="how-simulated">
       <p>{withNonBreakingSpaces(run.model.describe(run.scenario).join(' '))}</p>
       <p>The picture shows one run. Each cause was found by changing one input at a time and running again.</p>
-      {howTestedOf({ ...run, analysis }, compared).map((text) => (
-        <p key={text}>{withNonBreakingSpaces(text)}</p>
-      ))}
+      {notesOf({ ...run, analysis }, compared)
+        .filter(isMethod)
+        .map((note) => (
+          <p key={toPlainText(note.text)}>
+            <NoteView {...{ run, note, isEditable }} />
+          </p>
+        ))}
       {worst && isEditable && (
         <button
           type="button"

@@ -3,8 +3,8 @@
 import type { Snapshot } from '../../analysis/export/snapshot.ts'
 import type { Summary } from '../../analysis/export/summary.ts'
 import { headlineOf, headlineText } from '../../analysis/results/headline.ts'
+import { isCaveatOrCoverage, textsOf } from '../../analysis/results/note.ts'
 import type { Headline } from '../../analysis/results/result.ts'
-import { toPlainText } from '../../base/core/text/richText.ts'
 import { type Palette, TONE_COLORS } from '../svg/palette.ts'
 import { wrap } from '../svg/text.ts'
 import { element, escapeXml } from '../svg/xml.ts'
@@ -15,11 +15,7 @@ import { tableBlock } from './table.ts'
 const SIZE = 20
 const LINE_HEIGHT = 27
 
-export function headlineBlock(
-  snapshot: Snapshot,
-  { title, answer, table, caveats }: Summary,
-  sheet: Sheet,
-): ImageBlock {
+export function headlineBlock(snapshot: Snapshot, { title, answer, table, notes }: Summary, sheet: Sheet): ImageBlock {
   const style = { size: 13, color: sheet.palette.ink2 }
   const sentence = sentenceBlock(headlineOf(snapshot, snapshot.compared), sheet)
   return stack([
@@ -29,7 +25,7 @@ export function headlineBlock(
     paragraph(answer, style, sheet),
     tableBlock(table, sheet),
     gap(4),
-    paragraph(toPlainText(caveats), style, sheet),
+    paragraph(textsOf(notes.filter(isCaveatOrCoverage)).join(' '), style, sheet),
   ])
 }
 

@@ -7,8 +7,9 @@ import { toMermaid } from '../../analysis/export/mermaid.ts'
 import { checkedLink } from '../../analysis/export/resultCheck.ts'
 import type { Snapshot } from '../../analysis/export/snapshot.ts'
 import { snapshotOf } from '../../analysis/export/snapshotOf.ts'
-import { referralOf } from '../../analysis/results/caveats.ts'
 import { comparedOf } from '../../analysis/results/measures.ts'
+import { actionIn } from '../../analysis/results/note.ts'
+import { notesOf } from '../../analysis/results/notes.ts'
 import type { Run } from '../../analysis/results/run.ts'
 import { transcriptLines } from '../../analysis/results/transcript.ts'
 import { withWaitLane } from '../../analysis/results/waitLane.ts'
@@ -59,7 +60,7 @@ const toText = (run: Run, { events, base }: OutputOptions): Iterable<string> =>
 
 /** A sentence with the link to the scenario in the lab that simulates what this one leaves out, if there is one. */
 function describeReferral(run: Run, base: string | undefined): string | undefined {
-  const lab = referralOf(run, comparedOf(run))
+  const lab = actionIn(notesOf(run, comparedOf(run)), 'lab')?.lab
   const scenario = lab && partOf(lab, 'convert')?.(run.scenario)
   if (!scenario) return undefined
   const url = shareableUrlOf(encode(scenario), base)

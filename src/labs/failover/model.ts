@@ -1,9 +1,8 @@
 // Prepares the runs of the `failover` lab and puts them into words.
 
-import type { Caveat, LabModel } from '../../analysis/results/labModel.ts'
+import type { LabModel } from '../../analysis/results/labModel.ts'
 import { lasting } from '../../analysis/results/remedy.ts'
 import type { Trace } from '../../base/core/trace/trace.ts'
-import { groupSettingsIn } from '../../base/kafka/settings/form.ts'
 import { asSimulated } from '../../base/scenario/detail.ts'
 import { answers } from './answers.ts'
 import { compileWithGroup } from './consumers/compile.ts'
@@ -13,19 +12,17 @@ import { failoverMachines } from './explain/machines.ts'
 import { sequence } from './explain/sequence.ts'
 import { realRuns } from './realRuns.ts'
 import { remedies } from './remedies.ts'
-import { coverageRemarks } from './results/coverage.ts'
 import { doubtsAbout } from './results/doubts.ts'
-import { knownDifferencesOf } from './results/knownDifferences.ts'
+import { notes } from './results/notes.ts'
 import { resultOf } from './results/result.ts'
 import { statements } from './results/statements.ts'
 import { unmetFaults } from './results/unmetFaults.ts'
-import { untriedRisksOf } from './results/untriedRisks.ts'
 import { runOf } from './results/variantRun.ts'
 import { waitsOf } from './results/waits.ts'
 import { compile } from './scenario/compile.ts'
 import { faultRemarks } from './scenario/faultRemarks.ts'
 import { reductionOf } from './scenario/reduction.ts'
-import { describe, groupRemarks, scaleRemarks, settingMarks } from './scenario/remarks.ts'
+import { describe, settingMarks } from './scenario/remarks.ts'
 import { shortcutFor } from './scenario/shortcut.ts'
 import { failoverOf, hasConsumers } from './scenario/types.ts'
 import { unstableQuorumOf } from './scenario/unstableQuorum.ts'
@@ -56,36 +53,7 @@ export const model: LabModel = {
   answers,
   resultOf: (trace, scenario, variant) => resultOf(runOf(trace, scenario, variant)),
   statements: (trace, ...rest) => modelOf(trace).statements(trace, ...rest),
-  remarks({ scenario, traces }, variants) {
-    const indexes = variants.map(({ index }) => index)
-    const isGivenSize = (key: string, variant: number): boolean =>
-      ['batch.size', 'buffer.memory'].includes(key) && key in (scenario.variants[variant].config.cluster ?? {})
-    const adjusted = indexes.flatMap((variant) =>
-      settingMarks(scenario, variant).flatMap(({ key, text, isUnused }) =>
-        isUnused && !(key in groupSettingsIn(scenario.variants[variant].config)) && !isGivenSize(key, variant)
-          ? []
-          : text,
-      ),
-    )
-    const runs = indexes.map((variant) => runOf(traces[variant], scenario, variant))
-    if (runs.some(({ duplicates, input }) => duplicates.length > 0 && input.producer.config.idempotent))
-      adjusted.push(
-        'Idempotence does not prevent these duplicates: after a batch fails, the others get new sequence numbers.',
-      )
-    if (
-      runs.some(
-        ({ input }) =>
-          input.behavior.mode === 'ZooKeeper' && (input.workload.combinedNodes || input.workload.zones > 1),
-      )
-    )
-      adjusted.push('ZooKeeper and its controller do not fail in this simulation.')
-    const untried = runs.flatMap((run, n) => [
-      ...untriedRisksOf(scenario, run, indexes[n]),
-      ...knownDifferencesOf(scenario, run, indexes[n]),
-    ])
-    const once = (texts: readonly string[]): Caveat[] => [...new Set(texts)].map((text) => ({ text: [text] }))
-    return [...once(untried), ...scaleRemarks(scenario, traces), ...once([...adjusted, ...groupRemarks(scenario)])]
-  },
+  notes,
   verification(scenario) {
     const { config, faults, workload } = compile(reductionOf(scenario)?.scenario ?? scenario, 0)
     const { heartbeatInterval, sessionCheckInterval, lagTime } = config
@@ -115,7 +83,6 @@ export const model: LabModel = {
       group?.world.config.protocol,
     )
   },
-  coverage: coverageRemarks,
   events: {
     ...events,
     sentence: (trace, row) => modelOf(trace).events.sentence(trace, row),

@@ -17,7 +17,7 @@ import { groupLanes } from './lanes/group.ts'
 import { realRuns } from './realRuns.ts'
 import { describe } from './results/describe.ts'
 import { keyRow, statements } from './results/reason.ts'
-import { movesCoordinator, remarks } from './results/remarks.ts'
+import { notes } from './results/remarks.ts'
 import { fullResult } from './results/results.ts'
 import { variantRun } from './results/variantRun.ts'
 import { waitsOf } from './results/waits.ts'
@@ -31,7 +31,6 @@ export const model: LabModel = {
   compile: groupWorldOf,
   describe,
   settingMarks: ({ variants }, variant) => groupSettingMarks(variants[variant]),
-  referral: ({ scenario }) => (movesCoordinator(scenario) ? 'failover' : undefined),
   faultRemarks: ({ world: { faults, nodes }, ...scenario }) =>
     remarksOn(faults, (fault) => remarkOnConsumerFault(fault, faults, nodes.length, endOf(scenario))),
   remedies,
@@ -39,7 +38,7 @@ export const model: LabModel = {
   resultOf: (trace, scenario, variant) => fullResult(variantRun(trace, scenario, variant)),
   statements,
   answers,
-  remarks: (run, variants) => remarks(run, variants).map((text) => ({ text })),
+  notes,
   verification(scenario) {
     const world = groupWorldOf(scenario, 0)
     const { heartbeatInterval } = world.config

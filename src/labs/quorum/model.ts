@@ -17,7 +17,7 @@ import { remedies } from './remedies.ts'
 import { describe } from './results/describe.ts'
 import { openingViewOf } from './results/openingView.ts'
 import { quorumResult } from './results/result.ts'
-import { remarks, statements } from './results/statements.ts'
+import { notes, statements } from './results/statements.ts'
 import { unmetFaults } from './results/unmetFaults.ts'
 import { quorumWorldOf } from './results/variantWorlds.ts'
 import { waitsOf } from './results/waits.ts'
@@ -78,7 +78,7 @@ export const model: LabModel = {
   resultOf: (trace, scenario, variant) => quorumResult(trace, quorumWorldOf(scenario, variant)),
   statements,
   answers,
-  remarks: (run, variants) => remarks(run, variants).map((text) => ({ text })),
+  notes,
   verification,
   machines: (trace, scenario, variant) => quorumMachines(trace, quorumWorldOf(scenario, variant).behavior),
   waits: (trace, scenario, variant) => waitsOf(trace, quorumWorldOf(scenario, variant)),

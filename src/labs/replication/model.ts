@@ -6,7 +6,7 @@ import { settingValue } from '../../analysis/results/settingValue.ts'
 import { RUN } from '../../base/core/trace/eventKinds.ts'
 import { kindOf, subjectAt, timeOfRow } from '../../base/core/trace/trace.ts'
 import { answers } from './answers.ts'
-import { remarks, statements } from './headline/statements.ts'
+import { notes, statements } from './headline/statements.ts'
 import { remedies } from './remedies.ts'
 import { decidingRule, partitionCauses } from './results/causes.ts'
 import { effectiveRule, lastRowOfKind } from './results/history.ts'
@@ -65,7 +65,7 @@ export const model: LabModel = {
   resultOf: (trace, scenario, variant) => partitionResult(scenario, variant, trace),
   statements,
   answers,
-  remarks: (run, variants) => remarks(run, variants).map((text) => ({ text })),
+  notes,
   machines: replicaMachines,
   // Without a failure, it is the event that put the records at risk.
   keyRow: (trace, _, __, measure) =>

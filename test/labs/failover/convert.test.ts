@@ -2,8 +2,9 @@
 
 import { expect, test } from 'vitest'
 import { reasonOf } from '../../../src/analysis/export/reason.ts'
-import { referralOf } from '../../../src/analysis/results/caveats.ts'
 import { comparedOf } from '../../../src/analysis/results/measures.ts'
+import { actionIn } from '../../../src/analysis/results/note.ts'
+import { notesOf } from '../../../src/analysis/results/notes.ts'
 import { fromValue } from '../../../src/base/scenario/file.ts'
 import { partOf } from '../../../src/base/scenario/labs.ts'
 import { decode } from '../../../src/base/scenario/link/link.ts'
@@ -52,7 +53,7 @@ test.for<readonly [string, object, 'offered' | 'said' | 'nothing']>([
   ['a consumer', fileWith({ workload: { kind: 'consumer' } }), 'nothing'],
 ])('%s', ([, file, expected]) => {
   const run = runOf(read(file))
-  const lab = referralOf(run, comparedOf(run))
+  const lab = actionIn(notesOf(run, comparedOf(run)), 'lab')?.lab
   expect(lab ? (partOf(lab, 'convert')?.(run.scenario) ? 'offered' : 'said') : 'nothing').toBe(expected)
   expect(reasonOf(run, comparedOf(run)).includes('No other broker takes over')).toBe(lab !== undefined)
 })

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
+import { joinNotes } from '../../../src/analysis/results/joinNotes.ts'
+import { textsOf } from '../../../src/analysis/results/note.ts'
 import { runScenario } from '../../../src/analysis/results/runScenario.ts'
-import { toPlainText } from '../../../src/base/core/text/richText.ts'
 import { configRejectionsOf } from '../../../src/base/scenario/configRejections.ts'
 import { setNodeCount } from '../../../src/base/scenario/edit/edit.ts'
 import { inputOf } from '../../../src/base/scenario/inputs/inputs.ts'
@@ -70,8 +71,6 @@ test.each([
     'ZooKeeper limits the session timeout to between 2 and 20 ticks, so it is 40 s.',
   ],
 ])('the remarks on %j', (setup, text) => {
-  const remarks = model.remarks(runScenario(read(setup).scenario), [{ index: 0, name: '' }])
-  expect(
-    [...remarks.map(({ text }) => text), ...model.coverage(read(setup).scenario, [0])].map(toPlainText).join(' '),
-  ).toBe(text)
+  const { traces, scenario } = runScenario(read(setup).scenario)
+  expect(textsOf(joinNotes([model.notes(traces[0], scenario, 0)])).join(' ')).toBe(text)
 })

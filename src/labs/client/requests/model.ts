@@ -1,6 +1,7 @@
 // Prepares the runs of the `requests` lab and puts them into words.
 
 import type { LabModel, SettingMark } from '../../../analysis/results/labModel.ts'
+import { asNotes } from '../../../analysis/results/note.ts'
 import type { RichText } from '../../../base/core/text/richText.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { causeChainOf } from '../../../models/client/explain/causes.ts'
@@ -17,9 +18,9 @@ import { unmetFaults } from '../results/unmetFaults.ts'
 import { answers } from './answers.ts'
 import { clientInputOf } from './compile.ts'
 import { workOf } from './headline/readings.ts'
-import { remarks, statements } from './headline/statements.ts'
-import { incidentRemarks, keepingRowOf } from './results/incidents.ts'
-import { leaderRemarks } from './results/leaderDown.ts'
+import { describeFailedInLog, statements } from './headline/statements.ts'
+import { incidentNotes, keepingRowOf } from './results/incidents.ts'
+import { leaderNotes } from './results/leaderDown.ts'
 import { resultOf } from './results/result.ts'
 import { keyRowIn, valueAt, waitsOf } from './results/waits.ts'
 import { consumerCallsOf } from './scenario/editCalls.ts'
@@ -36,14 +37,11 @@ export const model: LabModel = {
   resultOf,
   statements,
   answers,
-  remarks: (run, variants) =>
-    [
-      ...remarks(run, variants),
-      ...unusedSizeRemarks(run.scenario),
-      ...leaderRemarks(run, variants),
-      ...incidentRemarks(run, variants),
-    ].map((text) => ({ text })),
-  referral: (run, variants) => (leaderRemarks(run, variants).length > 0 ? 'failover' : undefined),
+  notes: (trace, scenario, variant) => [
+    ...asNotes([describeFailedInLog(trace), ...unusedSizeRemarks(scenario)]),
+    ...leaderNotes(trace, scenario, variant),
+    ...incidentNotes(trace, scenario, variant),
+  ],
   waits: waitsOf,
   valueAt,
   keyRow: (trace, scenario, variant, measure) => keyRowIn(trace, measure) ?? keepingRowOf(trace, scenario, variant),

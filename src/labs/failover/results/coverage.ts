@@ -1,7 +1,6 @@
 // Says what a scenario has that no recording of a real cluster has.
 
-import { formatList } from '../../../base/core/text/grammar.ts'
-import type { RichText } from '../../../base/core/text/richText.ts'
+import { COVERAGE, type LabNote } from '../../../analysis/results/note.ts'
 import { releaseName } from '../../../base/kafka/releases.ts'
 import { lastPatchOf, minorOf } from '../../../base/kafka/versions.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
@@ -51,8 +50,10 @@ function unrecorded(scenario: Scenario, variant: number): string[] {
   return facts.filter((fact) => fact !== false)
 }
 
-/** One sentence, or none if the recordings cover these variants. */
-export function coverageRemarks(scenario: Scenario, variants: readonly number[]): RichText[] {
-  const facts = [...new Set(variants.flatMap((variant) => unrecorded(scenario, variant)))]
-  return facts.length > 0 ? [[`No recording of a real failover covers ${formatList(facts, 'or')}.`]] : []
+/** One note, or none if the recordings cover the variant. */
+export function coverageNotes(scenario: Scenario, variant: number): LabNote[] {
+  const items = unrecorded(scenario, variant)
+  return items.length > 0
+    ? [{ id: COVERAGE, level: 'method', text: ['No recording of a real failover covers'], items }]
+    : []
 }

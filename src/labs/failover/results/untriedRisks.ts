@@ -1,5 +1,6 @@
 // Points out the risks that a run leaves untried, although its scenario looks like a test of them.
 
+import { asNotes, type LabNote } from '../../../analysis/results/note.ts'
 import { hasRule, rowsOfKind } from '../../../base/core/trace/trace.ts'
 import { recordIntervalOf } from '../../../base/scenario/declared/recordRate.ts'
 import { sourcePresetOf } from '../../../base/scenario/findPreset.ts'
@@ -20,7 +21,7 @@ export function untriedRisksOf(
   scenario: Scenario,
   { trace, input, counts, outages, longest, partsOf }: FailoverRun,
   variant: number,
-): string[] {
+): LabNote[] {
   const workload = failoverOf(scenario)
   const faults = worldOf(scenario, variant).faults.filter(({ on }) => on)
   const ofBrokers = input.faults.filter(({ kind }) => kind !== 'cut replication')
@@ -32,7 +33,7 @@ export function untriedRisksOf(
   const hasMajorityInA = input.controllers && input.controllers.count % 2 === 1 && workload.zones === 2
   const isHeldBack =
     longest && outages.length > 0 && partsOf(longest).some(({ kind }) => kind === 'high watermark stuck')
-  return [
+  return asNotes([
     rowsOfKind(trace, PROCESS).some((row) => hasRule(trace, row, REGISTRATION_TIMEOUT)) &&
       `A starting broker cannot register within ${keys.registration}=${input.config.registrationTimeout}, and exits. The run assumes that a supervisor restarts it at once. Without one, it stays down.`,
     isOwn &&
@@ -42,21 +43,33 @@ export function untriedRisksOf(
     hitsLeader &&
       isAbrupt &&
       !input.config.waitsForIsr &&
-      counts.lost === 0 &&
-      'Without acks=all, a failed leader loses the records that no follower has fetched yet. This run has none, but a follower that lags makes it likely.',
+      counts.lost === 0 && {
+        counts: ['lost'],
+        text: [
+          'Without acks=all, a failed leader loses the records that no follower has fetched yet. This run has none, but a follower that lags makes it likely.',
+        ],
+      },
     hasMajorityInA &&
       faults.some(isZoneFault) &&
       faults.every((fault) => !isZoneFault(fault) || fault.zone === 'B') &&
       'Zone A has the majority of the controllers. If that zone fails, no leader can move.',
     workload.recordSize === 0 &&
       outages.some(({ from, to }) => to - from > LONG_OUTAGE_MS) &&
-      (1000 * workload.partitions) / recordIntervalOf(workload) >= BUSY_RATE &&
-      (counts.failed > 0
-        ? 'The records have no size, so a batch that expires holds too many of them, and the buffer never fills. Set a record size for a true count.'
-        : 'The records have no size, so the buffer of the producer never fills. Set a record size to test that.'),
+      (1000 * workload.partitions) / recordIntervalOf(workload) >= BUSY_RATE && {
+        counts: ['failed'],
+        text: [
+          counts.failed > 0
+            ? 'The records have no size, so a batch that expires holds too many of them, and the buffer never fills. Set a record size for a true count.'
+            : 'The records have no size, so the buffer of the producer never fills. Set a record size to test that.',
+        ],
+      },
     isHeldBack &&
       input.config.allowsUnclean &&
-      counts.lost === 0 &&
-      'This release holds back writes after the ISR shrinks (KAFKA-13091). Other releases acknowledge them, and an unclean election can then lose them.',
-  ].flatMap((text) => text || [])
+      counts.lost === 0 && {
+        counts: ['lost'],
+        text: [
+          'This release holds back writes after the ISR shrinks (KAFKA-13091). Other releases acknowledge them, and an unclean election can then lose them.',
+        ],
+      },
+  ])
 }

@@ -1,6 +1,7 @@
 // Describes a scenario, and points out the settings and faults that do not work as they seem to.
 
-import type { Caveat, SettingMark } from '../../../analysis/results/labModel.ts'
+import type { SettingMark } from '../../../analysis/results/labModel.ts'
+import { asNotes, type LabNote } from '../../../analysis/results/note.ts'
 import { settingValue } from '../../../analysis/results/settingValue.ts'
 import {
   formatFractionalDuration,
@@ -71,23 +72,23 @@ const MAX_LISTED = 3
 
 const SPARSE_MS = 1000
 
-/** What the runs of these variants simulate in place of the whole system. */
-export function scaleRemarks(scenario: Scenario, traces: readonly Trace[]): Caveat[] {
+/** What a run simulates in place of the whole system. */
+export function scaleNotes(scenario: Scenario, { reduction }: Trace): LabNote[] {
   const workload = failoverOf(scenario)
   const { producers, consumers } = workload
-  const records = Math.max(0, ...traces.map(({ reduction }) => reduction?.records ?? 0))
+  const records = reduction?.records ?? 0
   const { scale, workload: simulated, steps } = compile(records > 0 ? withDetail(scenario, 'reduced') : scenario, 0)
   const isRolling = scenario.world.faults.some(({ on, kind }) => on && kind === 'restart consumers')
   const perBroker = simulated.recordEvery / Math.ceil(simulated.partitions / scenario.world.nodes.length)
   const rounded = `Reduced run: 1 simulated record stands for up to ${formatNumber(toSignificant(records, 2))}, so counts are rounded.`
-  const others = [
+  const others = asNotes([
     isRolling &&
       scale.consumers.length < consumers &&
       `Only the restarts of ${scale.consumers.length} of the ${consumers} consumers are simulated. If their rebalances overlap, reads stop for longer.`,
     producers > 1 &&
       perBroker > SPARSE_MS &&
       `Each producer writes to a broker only every ${formatResultDuration(perBroker)}. One is simulated, so its waits can be that much shorter than those of the others.`,
-  ].flatMap((text) => (text ? { text: [text] } : []))
+  ])
   return steps && records > 1 ? [{ id: 'reduced', amount: records, text: [rounded] }, ...others] : others
 }
 

@@ -1,11 +1,8 @@
-// Caveats: batches that can take too long, an idle consumer, a doubtful setting, or a run that stops early.
-
-import { labelOf } from '../../../analysis/results/comparedNames.ts'
-import type { RunTraces } from '../../../analysis/results/labModel.ts'
-import type { ComparedVariant } from '../../../analysis/results/result.ts'
+import { asNotes, type LabNote } from '../../../analysis/results/note.ts'
 import { lengthOf } from '../../../base/core/range.ts'
 import { formatDuration } from '../../../base/core/text/duration.ts'
 import { code, type RichText } from '../../../base/core/text/richText.ts'
+import type { Trace } from '../../../base/core/trace/trace.ts'
 import { restFieldsOf, rowsOfKind, subjectOf, timeOfRow } from '../../../base/core/trace/trace.ts'
 import { sourcePresetOf } from '../../../base/scenario/findPreset.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
@@ -30,12 +27,10 @@ function hitsIdleConsumer({ trace, gaps }: VariantRun, { consumer, at }: GroupFa
 }
 
 /** With more consumers than partitions, a fault can hit a consumer that reads nothing. */
-function describeIdleConsumer(runs: readonly VariantRun[]): RichText {
-  const { consumers, partitions, faults } = runs[0].world
+function describeIdleConsumer(run: VariantRun): RichText {
+  const { consumers, partitions, faults } = run.world
   if (consumers.length <= partitions) return []
-  const fault = faults.find(
-    (each) => !['start', 'move coordinator'].includes(each.kind) && runs.every((run) => hitsIdleConsumer(run, each)),
-  )
+  const fault = faults.find((each) => !['start', 'move coordinator'].includes(each.kind) && hitsIdleConsumer(run, each))
   return fault
     ? [
         `The fault of consumer ${fault.consumer + 1} leaves no partition unread: there are more consumers than partitions.`,
@@ -46,64 +41,58 @@ function describeIdleConsumer(runs: readonly VariantRun[]): RichText {
 }
 
 /** A backlog fills the batches, so they can exceed a limit that they keep in this run. */
-function describeLongBatches(runs: readonly VariantRun[], variants: readonly ComparedVariant[]): RichText {
-  const isHidden = ({ world, pollTimeouts }: VariantRun): boolean =>
-    pollTimeouts.length === 0 && checkBatches(world).fullBatch > world.config.maxPollInterval
-  const first = runs.findIndex(isHidden)
-  if (first < 0) return []
-  const { fullBatch, limitKey } = checkBatches(runs[first].world)
+function describeLongBatches({ world, pollTimeouts }: VariantRun): RichText {
+  const { fullBatch, limitKey } = checkBatches(world)
+  if (pollTimeouts.length > 0 || fullBatch <= world.config.maxPollInterval) return []
   return [
-    `${runs.every(isHidden) ? '' : labelOf(variants[first])}After a backlog, a full batch takes ${formatDuration(fullBatch)}, but `,
+    `After a backlog, a full batch takes ${formatDuration(fullBatch)}, but `,
     code(limitKey),
-    ` allows only ${formatDuration(runs[first].world.config.maxPollInterval)}.`,
+    ` allows only ${formatDuration(world.config.maxPollInterval)}.`,
   ]
 }
 
 /** Monitoring shows the lag of the committed offsets. */
-function describeFailingCommits(runs: readonly VariantRun[], variants: readonly ComparedVariant[]): RichText {
-  const isStuck = (run: VariantRun): boolean =>
-    lagGrowthOf(run) > 0 && keepsRebalancing(run) && run.failedCommits.length > 1
-  const first = runs.findIndex(isStuck)
-  if (first < 0) return []
-  const label = runs.every(isStuck) ? '' : labelOf(variants[first])
-  return [`${label}Commits keep failing, so batches repeat. The lag counts only records that were never processed.`]
-}
+const describeFailingCommits = (run: VariantRun): RichText =>
+  lagGrowthOf(run) > 0 && keepsRebalancing(run) && run.failedCommits.length > 1
+    ? ['Commits keep failing, so batches repeat. The lag counts only records that were never processed.']
+    : []
 
 /** The first value of the user's own that has no effect, or that the run uses although a broker would reject it. */
-function describeDoubtfulSetting(runs: readonly VariantRun[]): RichText {
-  const [remark = []] = runs.flatMap(({ scenario, variant, world }) => {
-    const presetVariants = sourcePresetOf(scenario)?.scenario.variants ?? []
-    return groupSettingMarks(scenario.variants[variant]).flatMap(({ key, text }) => {
-      const value = scenario.variants[variant].config.group?.[key]
-      const isOwn = value !== undefined && presetVariants.every(({ config }) => config.group?.[key] !== value)
-      return isOwn && !world.rejectsSession ? [[code(`${key}=${value}`), `: ${text}`]] : []
-    })
+function describeDoubtfulSetting({ scenario, variant, world }: VariantRun): RichText {
+  const presetVariants = sourcePresetOf(scenario)?.scenario.variants ?? []
+  const [remark = []] = groupSettingMarks(scenario.variants[variant]).flatMap(({ key, text }) => {
+    const value = scenario.variants[variant].config.group?.[key]
+    const isOwn = value !== undefined && presetVariants.every(({ config }) => config.group?.[key] !== value)
+    return isOwn && !world.rejectsSession ? [[code(`${key}=${value}`), `: ${text}`]] : []
   })
   return remark
 }
 
-export const remarks = ({ scenario, traces }: RunTraces, variants: readonly ComparedVariant[]): RichText[] => {
-  const runs = variants.map(({ index }) => variantRun(traces[index], scenario, index))
-  const stopped = runs.find(({ trace }) => trace.ended !== 'until')
-  if (!stopped)
+const NO_BROKERS: LabNote = {
+  text: ['This lab has no brokers, so no partition loses its leader.'],
+  action: { kind: 'lab', lab: 'failover' },
+}
+
+export function notes(trace: Trace, scenario: Scenario, variant: number): LabNote[] {
+  const run = variantRun(trace, scenario, variant)
+  if (trace.ended === 'until')
     return [
-      describeFailingCommits(runs, variants),
-      describeLongBatches(runs, variants),
-      describeIdleConsumer(runs),
-      describeDoubtfulSetting(runs),
-      movesCoordinator(scenario) ? ['This lab has no brokers, so no partition loses its leader.'] : [],
-    ].filter(({ length }) => length > 0)
-  const { trace, world } = stopped
+      ...asNotes(
+        [describeFailingCommits, describeLongBatches, describeIdleConsumer, describeDoubtfulSetting].map((textOf) =>
+          textOf(run),
+        ),
+      ),
+      ...(movesCoordinator(scenario) ? [NO_BROKERS] : []),
+    ]
+  const { world } = run
   const hasSmallBatches =
     trace.ended === 'steps' && world.config.maxPollRecords < world.partitions / world.consumers.length
   const what = trace.ended === 'steps' ? 'polls and requests' : 'events'
-  return [
-    [
-      `The run has too many ${what}. Use a shorter run, fewer consumers or ${hasSmallBatches ? 'more records per poll' : 'fewer records'}.`,
-    ],
-  ]
+  return asNotes([
+    `The run has too many ${what}. Use a shorter run, fewer consumers or ${hasSmallBatches ? 'more records per poll' : 'fewer records'}.`,
+  ])
 }
 
 /** It is the only fault of a broker that this lab has. */
-export const movesCoordinator = ({ world }: Scenario): boolean =>
+const movesCoordinator = ({ world }: Scenario): boolean =>
   world.faults.some(({ kind, on }) => on && kind === 'move coordinator')

@@ -1,8 +1,8 @@
 // The words for how a timeout, a fault or a behavior acts in a quorum's run.
 
 import type { Statement } from '../../../analysis/results/analysis.ts'
-import type { LabModel, RunTraces } from '../../../analysis/results/labModel.ts'
-import type { ComparedVariant } from '../../../analysis/results/result.ts'
+import type { LabModel } from '../../../analysis/results/labModel.ts'
+import { asNotes, type LabNote } from '../../../analysis/results/note.ts'
 import { sharesOf } from '../../../analysis/results/wait.ts'
 import { formatMillis, formatResultDuration } from '../../../base/core/text/duration.ts'
 import type { TextPiece } from '../../../base/core/text/richText.ts'
@@ -187,24 +187,20 @@ function aboutBehavior(trace: Trace, world: QuorumWorld): Statement[] {
 }
 
 /** A leader whose followers pause still counts as working, so the time without a leader can understate an outage. */
-export const remarks = ({ scenario, traces }: RunTraces, variants: readonly ComparedVariant[]): RichText[] => {
-  if (variants.some(({ index }) => stopRow(traces[index]) >= 0)) return [['Shorten the run or increase the timeouts.']]
-  const hidden = variants.flatMap(({ index }) => {
-    const [trace, world] = [traces[index], quorumWorldOf(scenario, index)]
-    const turns = quorumHistory(trace)
-      .outages.flatMap(({ at, to }) => [at, Math.min(to, trace.until)])
-      .sort((a, b) => a - b)
-    const lacks = (at: number): boolean => 2 * majorityAt(trace, world, at).running <= world.voters.length
-    const total = turns.reduce((sum, at, n) => sum + (lacks(at) ? (turns[n + 1] ?? at) - at : 0), 0)
-    return total > leaderlessTime(trace, world) ? total : []
-  })
-  const isStable = variants.every(({ index }) => leaderlessTime(traces[index], quorumWorldOf(scenario, index)) === 0)
-  if (hidden.length === 0) return isStable ? followerRemarks(scenario) : []
-  return [
-    [
-      `No majority of the voters runs for ${formatResultDuration(Math.max(...hidden), true)}. Nothing is committed in that time, even while there is a leader.`,
-    ],
-  ]
+export function notes(trace: Trace, scenario: Scenario, variant: number): LabNote[] {
+  if (stopRow(trace) >= 0) return asNotes(['Shorten the run or increase the timeouts.'])
+  const world = quorumWorldOf(scenario, variant)
+  const turns = quorumHistory(trace)
+    .outages.flatMap(({ at, to }) => [at, Math.min(to, trace.until)])
+    .sort((a, b) => a - b)
+  const lacks = (at: number): boolean => 2 * majorityAt(trace, world, at).running <= world.voters.length
+  const total = turns.reduce((sum, at, n) => sum + (lacks(at) ? (turns[n + 1] ?? at) - at : 0), 0)
+  const leaderless = leaderlessTime(trace, world)
+  if (total > leaderless)
+    return asNotes([
+      `No majority of the voters runs for ${formatResultDuration(total, true)}. Nothing is committed in that time, even while there is a leader.`,
+    ])
+  return leaderless === 0 ? followerRemarks(scenario).map((text) => ({ text, needsAll: true })) : []
 }
 
 /** People count nodes from 1, and then fail a follower in place of the leader. */

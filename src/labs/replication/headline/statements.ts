@@ -1,9 +1,9 @@
 // The words for how a setting or a behavior acts in a partition's run.
 
 import type { Statement } from '../../../analysis/results/analysis.ts'
-import type { LabModel, RunTraces } from '../../../analysis/results/labModel.ts'
+import type { LabModel } from '../../../analysis/results/labModel.ts'
 import { stepName } from '../../../analysis/results/names.ts'
-import type { ComparedVariant } from '../../../analysis/results/result.ts'
+import { asNotes, type LabNote } from '../../../analysis/results/note.ts'
 import { settingValue } from '../../../analysis/results/settingValue.ts'
 import { formatCount } from '../../../base/core/text/grammar.ts'
 import { letterOf } from '../../../base/core/text/letter.ts'
@@ -198,24 +198,25 @@ function* aboutAcknowledgments({ trace, config, about }: Explained): Generator<S
   yield { ...about('acks', describeAcks(config.acks)), suspects: [] }
 }
 
-export const remarks = ({ traces }: RunTraces, variants: readonly ComparedVariant[]): RichText[] => {
-  const compared = variants.map(({ index }) => traces[index])
-  if (compared.some(({ ended }) => ended !== 'until')) return [['Shorten the schedule.']]
-  // A step that only 1 variant skips is part of the result. One that all skip is likely a mistake.
-  const [skipped, ...more] = skippedSteps(compared).filter((step) => step.variants.length === compared.length)
-  const others = more.length > 0 ? ` The run also skips ${formatCount(more.length, 'later step')}.` : ''
+export function notes(trace: Trace): LabNote[] {
+  if (trace.ended !== 'until') return asNotes(['Shorten the schedule.'])
   // No column counts these.
-  const unknown = Math.min(
-    ...compared.map((trace) => partitionOutcomes(trace).records.filter((each) => each.unknown !== undefined).length),
+  const unknown = partitionOutcomes(trace).records.filter((each) => each.unknown !== undefined).length
+  // A step that only 1 variant skips is part of the result. One that all skip is likely a mistake.
+  const skipped = skippedSteps([trace]).map(
+    ({ description }): LabNote => ({ text: [description], more: describeLaterSkips }),
   )
   return [
-    ...(skipped ? [[skipped.description + others]] : []),
-    ...(unknown > 0
-      ? [[`The producer gets no response for ${formatCount(unknown, 'record')}, so it does not know the outcome.`]]
-      : []),
-    ...(compared.every(acknowledgesNothing) ? [['No record is acknowledged, so none can be lost.']] : []),
-  ]
+    ...skipped,
+    ...asNotes([
+      unknown > 0 &&
+        `The producer gets no response for ${formatCount(unknown, 'record')}, so it does not know the outcome.`,
+      acknowledgesNothing(trace) && 'No record is acknowledged, so none can be lost.',
+    ]),
+  ].map((note) => ({ ...note, needsAll: true }))
 }
+
+const describeLaterSkips = (count: number): string => `The run also skips ${formatCount(count, 'later step')}.`
 
 function acknowledgesNothing(trace: Trace): boolean {
   const { records } = partitionOutcomes(trace)

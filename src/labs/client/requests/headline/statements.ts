@@ -1,13 +1,11 @@
 // The words for how a setting or a behavior acts on a record or a call.
 
 import type { Statement } from '../../../../analysis/results/analysis.ts'
-import { labelOf } from '../../../../analysis/results/comparedNames.ts'
-import type { LabModel, RunTraces } from '../../../../analysis/results/labModel.ts'
-import type { ComparedVariant } from '../../../../analysis/results/result.ts'
+import type { LabModel } from '../../../../analysis/results/labModel.ts'
 import { sharesOf } from '../../../../analysis/results/wait.ts'
 import { formatDuration, formatResultDuration } from '../../../../base/core/text/duration.ts'
 import { formatCount } from '../../../../base/core/text/grammar.ts'
-import type { RichText, TextPiece } from '../../../../base/core/text/richText.ts'
+import type { TextPiece } from '../../../../base/core/text/richText.ts'
 import { code } from '../../../../base/core/text/richText.ts'
 import { FAULT } from '../../../../base/core/trace/eventKinds.ts'
 import { rules } from '../../../../base/core/trace/rules.ts'
@@ -295,13 +293,8 @@ function aboutWorstCase({ scenario, status }: Explained): Statement[] {
 }
 
 /** Sending a failed record again would duplicate it if it is in the log. */
-export const remarks = ({ traces }: RunTraces, variants: readonly ComparedVariant[]): RichText[] => {
-  const counts = variants.map(({ index }) => {
-    const { batch, written } = recordIndexOf(traces[index])
-    return batch.filter((each, record) => statusOf(traces[index], record) === 'failed' && written[each] >= 0).length
-  })
-  const most = Math.max(...counts)
-  if (most === 0) return []
-  const label = counts.every((count) => count === most) ? '' : labelOf(variants[counts.indexOf(most)])
-  return [[`${label}${formatCount(most, 'failed record')} ${most === 1 ? 'is' : 'are'} in the log.`]]
+export function describeFailedInLog(trace: Trace): string | undefined {
+  const { batch, written } = recordIndexOf(trace)
+  const { length } = batch.filter((each, record) => statusOf(trace, record) === 'failed' && written[each] >= 0)
+  return length > 0 ? `${formatCount(length, 'failed record')} ${length === 1 ? 'is' : 'are'} in the log.` : undefined
 }

@@ -1,8 +1,7 @@
 // Says where to look if a fault that no timeout can fix has caused a bad result, and when a disconnect is harmless.
 
 import type { Statement } from '../../../../analysis/results/analysis.ts'
-import type { RunTraces } from '../../../../analysis/results/labModel.ts'
-import type { ComparedVariant } from '../../../../analysis/results/result.ts'
+import { asNotes, type LabNote } from '../../../../analysis/results/note.ts'
 import type { RichText } from '../../../../base/core/text/richText.ts'
 import { code } from '../../../../base/core/text/richText.ts'
 import type { Trace } from '../../../../base/core/trace/trace.ts'
@@ -27,19 +26,14 @@ const hints: { readonly [kind: string]: RichText } = {
 }
 
 /** A hint applies only if its fault is the only kind in a variant that fails, so that nothing else can be the cause. */
-export const incidentRemarks = ({ scenario, traces }: RunTraces, variants: readonly ComparedVariant[]): RichText[] => {
-  const kinds = variants.flatMap(({ index }) => {
-    const faults = scenario.world.faults.filter((fault, n) => isFaultEnabledIn(scenario.variants[index], n, fault))
-    const [kind, other] = new Set(faults.map((fault) => fault.kind))
-    return isBad(scenario, traces[index]) && !other && kind in hints ? [kind] : []
-  })
-  const isKeptOpen = variants.some(({ index }) => staysInUse(traces[index], scenario, index))
-  const isHarmless = variants.some(({ index }) => hasHarmlessClose(scenario, traces[index]))
-  return [
-    ...[...new Set(kinds)].map((kind) => hints[kind]),
-    ...(isHarmless ? [[HARMLESS]] : []),
-    ...(isKeptOpen ? [KEPT_OPEN] : []),
-  ]
+export function incidentNotes(trace: Trace, scenario: Scenario, variant: number): LabNote[] {
+  const faults = scenario.world.faults.filter((fault, n) => isFaultEnabledIn(scenario.variants[variant], n, fault))
+  const [kind, other] = new Set(faults.map((fault) => fault.kind))
+  return asNotes([
+    isBad(scenario, trace) && !other && hints[kind],
+    hasHarmlessClose(scenario, trace) && HARMLESS,
+    staysInUse(trace, scenario, variant) && KEPT_OPEN,
+  ])
 }
 
 const HARMLESS =

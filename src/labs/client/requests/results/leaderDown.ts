@@ -1,11 +1,11 @@
 // Finds a leader that stays down for so long that a real cluster would replace it. This lab has no controller.
 
-import type { RunTraces } from '../../../../analysis/results/labModel.ts'
-import type { ComparedVariant } from '../../../../analysis/results/result.ts'
-import type { RichText } from '../../../../base/core/text/richText.ts'
+import type { LabNote } from '../../../../analysis/results/note.ts'
 import { START } from '../../../../base/core/time.ts'
+import type { Trace } from '../../../../base/core/trace/trace.ts'
 import type { Node } from '../../../../base/scenario/declared/nodes.ts'
 import type { Fault } from '../../../../base/scenario/faults.ts'
+import type { Scenario } from '../../../../base/scenario/scenario.ts'
 import { worldOf } from '../../../../base/scenario/variantWorld.ts'
 import { compile } from '../compile.ts'
 
@@ -21,15 +21,20 @@ const disables = ({ on, kind, at, address }: Fault, { addresses }: Node): boolea
   (address === undefined || address * addresses === 1) &&
   (blockAll.includes(kind) || (at === START && blockNew.includes(kind)))
 
-export const leaderRemarks = (run: RunTraces, variants: readonly ComparedVariant[]): RichText[] =>
-  variants.some(({ index }) => leaderStaysDown(run, index))
-    ? [['No other broker takes over in this lab, unless a fault makes it the leader.']]
+export const leaderNotes = (trace: Trace, scenario: Scenario, variant: number): LabNote[] =>
+  leaderStaysDown(trace, scenario, variant)
+    ? [
+        {
+          text: ['No other broker takes over in this lab, unless a fault makes it the leader.'],
+          action: { kind: 'lab', lab: 'failover' },
+        },
+      ]
     : []
 
 /** Whether a partition that gets records keeps an unusable leader for longer than a broker session. */
-function leaderStaysDown({ scenario, traces }: RunTraces, variant: number): boolean {
+function leaderStaysDown(trace: Trace, scenario: Scenario, variant: number): boolean {
   const { nodes, faults } = worldOf(scenario, variant)
-  const end = traces[variant].until
+  const end = trace.until
   const outages = nodes.flatMap((broker, node) =>
     joined(
       faults.filter((fault) => fault.node === node && disables(fault, broker)),

@@ -1,0 +1,31 @@
+import type { Note } from '../../analysis/results/note.ts'
+import { setUntil } from '../../base/scenario/edit/edit.ts'
+import { RichTextView } from '../controls/RichTextView.tsx'
+import { edit } from '../state/edits.ts'
+import type { Run } from '../state/state.ts'
+import { showCase } from '../state/suggestedEdits.ts'
+import { Referral } from './Referral.tsx'
+
+type Props = { readonly run: Run; readonly note: Note; readonly isEditable: boolean }
+
+/** The text of a note, and the button for its action. */
+export function NoteView({ run, note, isEditable }: Props) {
+  const action = isEditable ? note.action : undefined
+  return (
+    <>
+      <RichTextView richText={note.text} />{' '}
+      {action?.kind === 'case' && (
+        <button type="button" className="link" onClick={() => showCase(action.show)}>
+          {action.isUsual ? 'Show a usual run' : 'Show such a run'}
+        </button>
+      )}
+      {action?.kind === 'lab' && <Referral run={run} lab={action.lab} />}
+      {action?.kind === 'longer run' && (
+        <button type="button" className="link" onClick={() => edit((scenario) => setUntil(scenario, 'auto'))}>
+          Show the longer run
+        </button>
+      )}
+      {action && ' '}
+    </>
+  )
+}

@@ -1,0 +1,39 @@
+// The notes on the run of a failover.
+
+import { asNotes, type LabNote } from '../../../analysis/results/note.ts'
+import type { Trace } from '../../../base/core/trace/trace.ts'
+import { groupSettingsIn } from '../../../base/kafka/settings/form.ts'
+import type { Scenario } from '../../../base/scenario/scenario.ts'
+import { groupRemarks, scaleNotes, settingMarks } from '../scenario/remarks.ts'
+import { coverageNotes } from './coverage.ts'
+import { knownDifferencesOf } from './knownDifferences.ts'
+import { untriedRisksOf } from './untriedRisks.ts'
+import { runOf } from './variantRun.ts'
+
+export function notes(trace: Trace, scenario: Scenario, variant: number): LabNote[] {
+  const run = runOf(trace, scenario, variant)
+  const { producer, behavior, workload } = run.input
+  const { config } = scenario.variants[variant]
+  const isGiven = (key: string): boolean =>
+    key in groupSettingsIn(config) || (['batch.size', 'buffer.memory'].includes(key) && key in (config.cluster ?? {}))
+  return [
+    ...untriedRisksOf(scenario, run, variant),
+    ...knownDifferencesOf(scenario, run, variant),
+    ...scaleNotes(scenario, trace),
+    ...asNotes([
+      ...settingMarks(scenario, variant).map(({ key, text, isUnused }) => (!isUnused || isGiven(key)) && text),
+      run.duplicates.length > 0 &&
+        producer.config.idempotent && {
+          counts: ['duplicates'],
+          text: [
+            'Idempotence does not prevent these duplicates: after a batch fails, the others get new sequence numbers.',
+          ],
+        },
+      behavior.mode === 'ZooKeeper' &&
+        (workload.combinedNodes || workload.zones > 1) &&
+        'ZooKeeper and its controller do not fail in this simulation.',
+      ...groupRemarks(scenario),
+    ]),
+    ...coverageNotes(scenario, variant),
+  ]
+}
