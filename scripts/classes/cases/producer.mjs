@@ -60,6 +60,7 @@ export function producerCase(random) {
     metadata: { start: bootstraps ? 'bootstrap' : 'fresh', order: shuffled(bootstraps ? bootstrapIds : ids) },
     leaders: leadersOf(random, outline),
     metadataLagMs: pick(0, 0, 0, 50, 200, 500),
+    onlyRequestedTopics: true,
     errors: errorsOf(random, outline),
     retryDraws: pick('once', 'each'),
     offsets: null,

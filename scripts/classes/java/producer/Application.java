@@ -12,6 +12,7 @@ import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.kafka.clients.producer.internals.ProducerMetadata;
 import org.apache.kafka.clients.producer.internals.RecordAccumulator;
+import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.header.Header;
 
 /** Does what KafkaProducer's send, flush and close do, but without blocking a thread. */
@@ -96,6 +97,17 @@ final class Application {
     }
   }
 
+  /** The Sender closes the metadata when it ends. ProducerMetadata.awaitUpdate then throws. */
+  void failBlockedSends() {
+    blocked.keySet().forEach(this::failAsClosed);
+    blocked.clear();
+  }
+
+  private void failAsClosed(int record) {
+    callbacks.open.remove(record);
+    recording.event("THROWN", record, "KafkaException");
+  }
+
   List<Integer> blockedRecords() {
     return List.copyOf(blocked.keySet());
   }
@@ -118,6 +130,8 @@ final class Application {
               producer.metadata().fetch());
       batches.appended(record, partition);
       if (result.newBatchCreated || result.batchIsFull) producer.sender().wakeup();
+    } catch (KafkaException closed) {
+      failAsClosed(record);
     } catch (InterruptedException | RuntimeException e) {
       throw new AssertionError(e);
     }

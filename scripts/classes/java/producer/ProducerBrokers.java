@@ -62,7 +62,7 @@ final class ProducerBrokers implements Brokers {
           case API_VERSIONS -> Brokers.apiVersions(MAX_VERSIONS);
           case INIT_PRODUCER_ID -> new InitProducerIdResponseData().setProducerId(nextProducerId++);
           case METADATA ->
-              listsTopic((MetadataRequest) request)
+              namesTopic((MetadataRequest) request)
                   ? metadata()
                   : Brokers.metadataOf(input.hosts());
           case PRODUCE -> produce(host, (ProduceRequest) request);
@@ -71,11 +71,8 @@ final class ProducerBrokers implements Brokers {
     return new Response(body, request.version());
   }
 
-  /**
-   * As in test/golden, a response from version 12 on has the topic even if the request lacks it.
-   */
-  private static boolean listsTopic(MetadataRequest request) {
-    return request.version() >= 12 || !request.data().topics().isEmpty();
+  private static boolean namesTopic(MetadataRequest request) {
+    return !request.data().topics().isEmpty();
   }
 
   MetadataResponseData metadata() {

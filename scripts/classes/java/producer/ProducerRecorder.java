@@ -89,6 +89,7 @@ public final class ProducerRecorder {
     callbacks.recordAborts();
     application.endCompletedFlushes();
     recording.event("CLOSED");
+    application.failBlockedSends();
     while (calls.nextTime() <= shared.until()) {
       clock.advanceTo(calls.nextTime());
       calls.runDue(clock.now());

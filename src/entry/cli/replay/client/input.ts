@@ -99,6 +99,7 @@ const producer = (node: ShapeCheck): ShapeCheck =>
     recordsPerBatch: orNull(number),
     leaders: listOf(tuple(number, listOf(orNull(node)))),
     metadataLagMs: number,
+    onlyRequestedTopics: optional(flag),
     errors: listOf(tuple(number, number, number, number)),
     metadata: object({ start: oneOf(['fresh', 'bootstrap']), order: listOf(node) }),
     retryDraws: oneOf(['each', 'once']),

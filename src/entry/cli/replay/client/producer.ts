@@ -82,6 +82,8 @@ export type ProducerInput = {
   ])[]
   readonly polls: boolean
   readonly idempotence?: boolean
+  /** Metadata responses have only the topics of their request, in every version. */
+  readonly onlyRequestedTopics?: boolean
 }
 
 /** The behavior id for each recorded variant. */
@@ -200,8 +202,8 @@ export function worldOf(input: ProducerInput, id: BehaviorId, memory?: MemoryCon
       metadataLag: ms(input.metadataLagMs),
       errors: input.errors.map(([from, to, broker, code]) => ({ from: instant(from), to: instant(to), broker, code })),
       isNew: true,
-      // The recorder's broker ignores the topics of a request from Kafka 3.x or 4.x.
-      alwaysReportsTopic: /^(client-3|current)/.test(id),
+      // Without the flag, the broker ignores the topics from Metadata v12 on. With ApiVersions, it offers only v8.
+      alwaysReportsTopic: !input.onlyRequestedTopics && !input.apiVersions && /^(client-3|current)/.test(id),
       topicKnown: !bootstrap,
       calls: input.calls.map(callOf),
     },

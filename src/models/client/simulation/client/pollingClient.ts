@@ -291,7 +291,7 @@ export abstract class PollingClient {
   protected dispatch(sending: OutgoingRequest, correlation: number): number {
     const { engine, tracing } = this
     const { node, api, request, timeout, version, produce } = sending
-    const topic = api === 'METADATA' && (this.topic?.added ?? false)
+    const topic = api === 'METADATA' && (this.topic?.isInRequest ?? false)
     const row = tracing.writer.row(
       engine.now,
       tracing.connection(node),

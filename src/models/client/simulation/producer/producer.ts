@@ -284,7 +284,7 @@ export class Producer implements Caller {
   }
 
   private handleMetadataTimeout(nth: number, cause: number): void {
-    this.calledAt = this.engine.now
+    if (!this.stopped) this.calledAt = this.engine.now
     const call = this.waiting.get(nth)
     if (!call) return
     this.waiting.delete(nth)
@@ -357,7 +357,8 @@ export class Producer implements Caller {
     const { waiting } = this
     this.updatedRow = -1
     if (!this.topic.current) {
-      for (const { row } of waiting.values()) this.requestTopicMetadata(row)
+      // ProducerMetadata.awaitUpdate ignores an update from before the call.
+      for (const { row } of waiting.values()) if (row < cause) this.requestTopicMetadata(row)
       return
     }
     this.waiting = new Map()

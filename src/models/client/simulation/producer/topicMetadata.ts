@@ -19,7 +19,7 @@ type MetadataClient = {
 }
 
 export class TopicMetadata {
-  /** The topic was added to the client's metadata, so responses include it. */
+  /** The topic was added to the client's metadata, so full updates include it. */
   added: boolean
   /** The leaders from the last response. Undefined if they are unknown or were cleared. */
   current: Leaders | undefined
@@ -86,6 +86,11 @@ export class TopicMetadata {
     const age = metadata ? elapsed(metadata.lastSuccessAt, now) : 0
     this.isPartialUpdate =
       metadata?.partial === true && !metadata.requested && age < this.client.world.config.metadataMaxAge
+  }
+
+  /** Whether the request that is sent names the topic. A partial update names it only until a response has included it. */
+  get isInRequest(): boolean {
+    return this.added && !(this.isPartialUpdate && this.lastSeenEpochs !== undefined)
   }
 
   /**
