@@ -35,7 +35,7 @@ final class Quorum {
       faults.runDue(clock.now());
       expirations.runDue(clock.now());
       for (RaftNode node : nodes.values()) {
-        if (node.nextTime() <= clock.now()) node.step();
+        if (node.isDue()) node.step();
       }
       arrivals.runDue(clock.now());
     }

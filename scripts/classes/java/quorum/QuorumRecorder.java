@@ -80,5 +80,9 @@ public final class QuorumRecorder {
     node.paused = false;
     node.inbox.messageFirst = pause.resumesWith().equals("inbox");
     node.waitingRequests.onResume();
+    // Real nodes have no order within 1 ms. As in the simulation, this one continues first.
+    quorum.expirations.runDue(quorum.clock.now());
+    boolean continues = node.inbox.messageFirst ? !node.inbox.isEmpty() : node.isDue();
+    if (continues) node.step();
   }
 }

@@ -116,6 +116,10 @@ final class RaftNode {
     return inbox.isEmpty() ? wakesAt : quorum.clock.now();
   }
 
+  boolean isDue() {
+    return nextTime() <= quorum.clock.now();
+  }
+
   /** Runs the node until it waits again. An exception from Kafka ends its process. */
   void step() {
     thread.resume();
