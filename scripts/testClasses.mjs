@@ -67,4 +67,5 @@ for (const kind of KINDS) {
 console.log(`${[...unrecorded.values()].flat().length} of ${KINDS.length * count} cases cannot be recorded.`)
 for (const [reason, ids] of unrecorded) console.log(`  ${ids.length}, such as ${ids[0]}: ${reason}`)
 console.log(`Comparing the simulation with the recordings in ${folder} ...`)
+process.env.TIMEOUT_LAB_PROGRESS ??= 'off'
 await run('src/entry/cli/main.ts', '.cli', ['replay', ...files])
