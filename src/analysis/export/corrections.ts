@@ -318,6 +318,18 @@ export const corrections: readonly Correction[] = [
       ({ config }, { nodes }) => Number(config.cluster?.['offsets.topic.replication.factor']) > nodes.length,
     ],
   },
+  {
+    id: 'partial-metadata-update',
+    text: 'A metadata update for new topics leaves out a topic that the producer has learned in the meantime.',
+    labs: ['requests'],
+    needs: [since('2.4'), (_, { workload }) => 'topicKnown' in workload && !workload.topicKnown],
+  },
+  {
+    id: 'failed-update-voter',
+    text: 'From Kafka 4.1, a follower whose UpdateRaftVoter request fails fetches from its leader without a backoff.',
+    labs: ['quorum'],
+    needs: [since('4.1')],
+  },
 ]
 
 /** The corrections after the first `revision` ones that can change the results of `variants`, by default of any variant. */
