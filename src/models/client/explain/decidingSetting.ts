@@ -24,7 +24,7 @@ import { describeLateDetection } from './lateDetection.ts'
 import { limitingKeyOf, settingInForce } from './settingValue.ts'
 import { explainUnfinishedAttempt } from './unfinishedAttempt.ts'
 
-/** What the requests lab adds: the rule that decided a batch's wait, and where a record's time went. */
+/** What the requests lab adds: the rule that decided a batch's wait. */
 type RecordWaits = { ruleAt(row: number): Rule | undefined }
 
 /**
