@@ -65,6 +65,7 @@ export function candidatesOf(model: LabModel, { scenario, measure, isTime, base,
       factors.filter((input) => keyInForce(scenario, input) === key),
     )
   const wait = model.waits?.(trace, scenario, 0).find((each) => each.measure === measure)
+  // The timeouts within a fault's part stay candidates, because a shorter one can reach another node. Trials decide.
   const all = wait ? endedSharesOf(endedPartsOf(wait, scenario.world.faults, trace.until)) : []
   const shares = isTime ? all : []
   const { value = 0, row = -1 } = base.readings[measure] ?? {}

@@ -25,6 +25,8 @@ export type WaitPart = {
   readonly rule: Rule
   /** The timeout that limits it, which can have started earlier. */
   readonly timer?: WaitTimer | undefined
+  /** The start of the work that it waits for, such as a batch. Timers that expire during that work decide nothing. */
+  readonly workFrom?: number
   /** The name of its timer, if that is only derived from the setting. */
   readonly timerName?: string
   /** The error with which a broker rejects the attempts of this time. */
@@ -43,9 +45,16 @@ export type Wait = {
   readonly parts: readonly WaitPart[]
   /** The key of the limit at which the wait fails, if it does. */
   readonly deadline?: string | undefined
+  /** The application ends the wait, as with the timeout of close(). */
+  readonly isAborted?: boolean
+  /** The node whose response ends the wait, as faults number it. */
+  readonly respondingNode?: number | undefined
   /** The measure counts failures, and this is the wait of the first one. */
   readonly isOfCount?: true
 }
+
+/** Whether a limit ends the wait, whatever its parts are. */
+export const endsAtLimit = ({ deadline, isAborted = false }: Wait): boolean => deadline !== undefined || isAborted
 
 /** The parts in a range of time, cut to it. */
 export const partsWithin = <Part extends Range>(parts: readonly Part[], { from, to }: Range): Part[] =>

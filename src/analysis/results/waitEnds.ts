@@ -9,12 +9,19 @@ import { type Range, totalLengthOf } from '../../base/core/range.ts'
 import { INJECTED_FAULT, NO_RULE, rules } from '../../base/core/trace/rules.ts'
 import type { Fault } from '../../base/scenario/faults.ts'
 import type { Share, Wait, WaitPart } from './wait.ts'
-import { partsWithin, sharesOf, withoutOverlaps } from './wait.ts'
+import { endsAtLimit, partsWithin, sharesOf, withoutOverlaps } from './wait.ts'
 
 /** `other` is the network, a step of the protocol, or nothing because the part is cut off. */
 export type PartEnd = 'setting' | 'kernel' | 'fault' | 'error' | 'backlog' | 'other'
 
-export type EndedPart = WaitPart & { readonly end: PartEnd }
+export type EndedPart = WaitPart & {
+  readonly end: PartEnd
+  /** It has begun during a fault, and this is its time after that. */
+  readonly isRest?: boolean
+}
+
+/** Whether a timer of Kafka or of the kernel ends a part. */
+export const isTimed = ({ end }: EndedPart): boolean => end === 'setting' || end === 'kernel'
 
 /** A part ends with a fault if it goes on for at most this share of its length after it. */
 const RECOVERY_SHARE = 0.1
@@ -29,7 +36,7 @@ export function endedPartsOf(wait: Wait, faults: readonly Fault[], until: number
     const endedBy = (end: PartEnd): EndedPart[] => [{ ...part, end }]
     if (error) return endedBy('error')
     if (isBacklog) return endedBy('backlog')
-    if (isLate || (n === parts.length - 1 && (wait.deadline !== undefined || to >= until))) return endedBy('other')
+    if (isLate || (n === parts.length - 1 && (endsAtLimit(wait) || to >= until))) return endedBy('other')
     if (isBackoff(part) && to <= retriedUntil) return [{ ...part, rule: rules[INJECTED_FAULT], end: 'fault' }]
     if (rule.owner === 'kernel') return endedBy('kernel')
     if (rule.setting?.endsWith('.ms')) return endedBy('setting')
@@ -57,18 +64,23 @@ function isRetriedUntil(parts: readonly WaitPart[], end: number): boolean {
 /** A timer covers an earlier part only if at most this share of its own length is left of that part. */
 const LEFT_SHARE = 0.2
 
-/** Each timer that ends its part takes the place of the parts that it has run beside. */
+/** The timer or the work that ends a part takes the place of the parts that it has run beside. */
 function withoutCoveredParts({ parts, deadline }: Wait): WaitPart[] {
   const kept: WaitPart[] = []
   for (const part of parts) {
     const { timer } = part
     const covers = timer && (timer.to <= part.to || (deadline !== undefined && part === parts.at(-1)))
-    const armedAt = covers ? Math.max(timer.armedAt, parts[0].from) : part.from
+    const armedAt = Math.max(covers ? timer.armedAt : (part.workFrom ?? part.from), parts[0].from)
     let { from } = part
     while (kept.length > 0 && kept[kept.length - 1].from >= armedAt) from = kept.splice(-1)[0].from
     const cut = kept.at(-1)
     if (cut && cut.to > armedAt && armedAt - cut.from <= LEFT_SHARE * (part.to - armedAt)) {
-      kept[kept.length - 1] = { ...cut, to: armedAt, rule: rules[NO_RULE], label: 'the timer to start' }
+      kept[kept.length - 1] = {
+        ...cut,
+        to: armedAt,
+        rule: rules[NO_RULE],
+        label: covers ? 'the timer to start' : cut.label,
+      }
       from = armedAt
     }
     kept.push({ ...part, from })
@@ -94,8 +106,8 @@ function withLateCheck(part: WaitPart): WaitPart[] {
 export const endedSharesOf = (parts: readonly EndedPart[]): Share<EndedPart>[] =>
   sharesOf(
     parts,
-    ({ end, rule, error, label, timerName }) =>
-      `${end} ${end === 'setting' || end === 'kernel' ? (timerName ?? rule.setting) : end === 'fault' || (error ?? label)}`,
+    ({ end, rule, error, label, timerName, workFrom }) =>
+      `${end} ${end === 'setting' || end === 'kernel' ? (timerName ?? rule.setting) : (end === 'fault' && workFrom === undefined) || (error ?? label)}`,
   )
 
 /** The color of a bar for this time: that of a setting or of the kernel, if it decides most of it. */

@@ -9,6 +9,7 @@ import { withoutPrefix } from '../../base/kafka/settings/consumerKeys.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import { worldOf } from '../../base/scenario/variantWorld.ts'
 import { differsBy, thresholds } from './compare.ts'
+import { shownPartsOf } from './faultTime.ts'
 import { isExactIn } from './measures.ts'
 import type { Run } from './run.ts'
 import { waitsIn } from './run.ts'
@@ -16,7 +17,7 @@ import { settingValue } from './settingValue.ts'
 import type { Share, Wait } from './wait.ts'
 import { isTimeoutKey } from './wait.ts'
 import type { EndedPart } from './waitEnds.ts'
-import { endedPartsOf, endedSharesOf } from './waitEnds.ts'
+import { endedSharesOf } from './waitEnds.ts'
 
 export type WaitSummary = {
   /** The largest first. `from` is in ms, and gives their order in time. */
@@ -52,7 +53,7 @@ export function summarizeWait(
   isEndless = false,
 ): WaitSummary {
   const format = (ms: number): string => formatResultDuration(ms, isExactIn(scenario))
-  const parts = endedPartsOf(wait, worldOf(scenario, variant).faults, until)
+  const parts = shownPartsOf(wait, worldOf(scenario, variant).faults, until)
   const limit = wait.deadline === undefined ? undefined : settingValue(scenario, variant, wait.deadline)
   const isUnbounded = isEndless && parts.at(-1)?.rule.id === 'nothing-ends'
   const least = LEAST_SHARE * totalLengthOf(parts)
@@ -102,7 +103,7 @@ const WHOLE_SHARE = 0.75
 
 /** The words that follow the time of a share: `request timeout`, `until the fault ends`. */
 export function nameOfShare(
-  { end, rule, label, error, count, total, isLate, timerName }: Share<EndedPart>,
+  { end, rule, label, error, count, total, isLate, isRest, timerName, workFrom }: Share<EndedPart>,
   scenario: Scenario,
   variant: number,
 ): string {
@@ -112,15 +113,13 @@ export function nameOfShare(
       if (count === 1 && rule.setting?.endsWith('heartbeat.interval.ms')) return 'until the next heartbeat'
       const name = timerName ?? nameOfTimer(String(rule.setting))
       const value = Number(settingValue(scenario, variant, String(rule.setting))?.value)
-      const isRest = count === 1 && isTimeoutKey(String(rule.setting)) && total < WHOLE_SHARE * value
-      return isRest ? `until the ${name}` : timer(name)
+      const isPartial = count === 1 && isTimeoutKey(String(rule.setting)) && (isRest || total < WHOLE_SHARE * value)
+      return isPartial ? `until the ${name}` : timer(name)
     }
     case 'kernel':
-      return isTimeoutKey(rule.setting ?? '') || rule.setting === 'mcast_solicit'
-        ? timer('kernel timeout')
-        : 'until the kernel tries again'
+      return kernelLimits.test(rule.setting ?? '') ? timer('kernel timeout') : 'until the kernel tries again'
     case 'fault':
-      return 'until the fault ends'
+      return workFrom === undefined ? 'until the fault ends' : `for ${label}`
     case 'error':
       return `of retries after ${error}`
     case 'backlog':
@@ -129,6 +128,9 @@ export function nameOfShare(
       return isLate ? 'until the timeout is checked' : `for ${label}`
   }
 }
+
+/** The sysctls by which the kernel gives up. Others, such as tcp_syn_linear_timeouts, only space out its attempts. */
+const kernelLimits = /retries|user_timeout|keepalive|mcast_solicit/i
 
 /** For the keys whose last 2 words do not say it. */
 const timerNames: { readonly [key: string]: string | undefined } = {

@@ -17,6 +17,7 @@ import { snapText } from '../../models/client/explain/snapText.ts'
 import { topicOf, topics } from '../../models/client/explain/topics.ts'
 import { transcript } from '../../models/client/explain/transcript.ts'
 import { failingLimitOf } from '../../models/client/results/deadline.ts'
+import { withRespondingNode } from '../../models/client/results/waits.ts'
 import { clientRuleText } from '../../models/client/trace/ruleTexts.ts'
 import { answers } from './answers.ts'
 import { remedies } from './remedies.ts'
@@ -77,11 +78,12 @@ export const model: LabModel = {
   }),
   waits(trace, scenario, variant) {
     const { goal, parts, send } = analyzeRun(trace, scenario, variant)
-    const waits: Wait[] = [{ measure: goal === 'metadata' ? goal : 'leader', parts }]
+    const waits: Wait[] = [withRespondingNode(trace, { measure: goal === 'metadata' ? goal : 'leader', parts })]
     if (!send || goal !== 'metadata') return waits
     const to = send.state === 'blocked' ? trace.until : timeOfRow(trace, send.row)
     const deadline = send.state === 'failed' ? failingLimitOf(trace, send.row) : undefined
-    return [...waits, { measure: 'blocked', parts: partsWithin(parts, { from: to - send.waited, to }), deadline }]
+    const blocked = { measure: 'blocked', parts: partsWithin(parts, { from: to - send.waited, to }), deadline }
+    return [...waits, withRespondingNode(trace, blocked)]
   },
   machines: (trace, scenario, variant) =>
     connectionMachines(trace, {

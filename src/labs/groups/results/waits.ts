@@ -5,6 +5,7 @@ import { sharesOf } from '../../../analysis/results/wait.ts'
 import { NO_RULE, ruleByNumber } from '../../../base/core/trace/rules.ts'
 import type { Trace } from '../../../base/core/trace/trace.ts'
 import { causeOf, ruleOf, timeOfRow } from '../../../base/core/trace/trace.ts'
+import { batchBefore } from '../../../models/group/explain/causes.ts'
 import { keyInForce } from '../../../models/group/scenario/settingKeys.ts'
 import { SESSION_LIMITS } from '../../../models/group/trace/rules.ts'
 import { stopsOf } from './analysis.ts'
@@ -37,7 +38,9 @@ function gapPartsOf(trace: Trace, gap: Gap | Stop): WaitPart[] {
   for (let row = gap.endRow; row >= 0 && timeOfRow(trace, row) > gap.from; row = causeOf(trace, row)) {
     const [cause, to, rule] = [causeOf(trace, row), timeOfRow(trace, row), ruleOf(trace, row)]
     const from = Math.max(gap.from, cause < 0 ? 0 : timeOfRow(trace, cause))
-    if (to > from) parts.unshift({ label: labels[rule.id] ?? 'the rebalance', from, to, row, rule })
+    const batch = batchBefore(trace, row)
+    const work = batch >= 0 && { workFrom: Math.max(gap.from, timeOfRow(trace, batch)) }
+    if (to > from) parts.unshift({ label: labels[rule.id] ?? 'the rebalance', from, to, row, rule, ...work })
   }
   return parts
 }

@@ -1,10 +1,10 @@
 // Divides the wait of a client for metadata or for its leader. The time of a connection attempt belongs to what ends
 // the attempt, and the rest to the rule that set the poll timeout.
 
-import type { WaitPart } from '../../../analysis/results/wait.ts'
+import type { Wait, WaitPart } from '../../../analysis/results/wait.ts'
 import { LATENCY, NO_RULE, ruleByNumber } from '../../../base/core/trace/rules.ts'
 import type { Trace } from '../../../base/core/trace/trace.ts'
-import { causeOf, fieldOf, kindOf, rowsOfKind, ruleOf, timeOfRow } from '../../../base/core/trace/trace.ts'
+import { causeOf, fieldOf, kindOf, rowsOfKind, ruleOf, subjectAt, timeOfRow } from '../../../base/core/trace/trace.ts'
 import { previousPoll } from '../explain/previousPoll.ts'
 import { POLL, SEND } from '../trace/events.ts'
 import { SLEEP } from '../trace/producerEvents.ts'
@@ -36,6 +36,13 @@ export function connectionPartsOf(
   const own = attempts.flatMap((attempt) => attemptParts(trace, attempt, extent))
   const between = lost ? backoffParts([lost, ...attempts], extent.end) : pollParts(trace, own, extent)
   return [...own, ...between].filter(({ from, to }) => to > from).sort((a, b) => a.from - b.from)
+}
+
+/** Adds the node of the wait's last connection, unless that connection times out or the wait fails. */
+export function withRespondingNode(trace: Trace, wait: Wait): Wait {
+  const last = wait.parts.findLast(({ row }) => row >= 0 && subjectAt(trace, row).kind === 'connection')
+  const hasResponded = last?.rule.owner === 'world' && wait.deadline === undefined
+  return hasResponded ? { ...wait, respondingNode: subjectAt(trace, last.row).host } : wait
 }
 
 const backoff = { label: 'a backoff', tone: 'backoff' } as const

@@ -73,7 +73,7 @@ function lastOwnRow(trace: Trace, event: number, what: number, after: number): n
 }
 
 /** The start of the long batch that an event had to wait for, or -1. */
-function batchBefore(trace: Trace, event: number): number {
+export function batchBefore(trace: Trace, event: number): number {
   if (!hasRule(trace, event, PROCESSING)) return -1
   const done = lastOwnRow(trace, event, kind.BATCH_DONE, causeOf(trace, event))
   return done < 0 ? -1 : causeOf(trace, done)

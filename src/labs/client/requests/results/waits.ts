@@ -8,6 +8,7 @@ import { NO_RULE, rules } from '../../../../base/core/trace/rules.ts'
 import type { Trace } from '../../../../base/core/trace/trace.ts'
 import {
   armedByOf,
+  causeOf,
   fieldOf,
   hasKind,
   hasRule,
@@ -24,16 +25,20 @@ import { lacksProducerId } from '../../../../models/client/results/producerId.ts
 import { recordIndexOf, recordLifetimeOf } from '../../../../models/client/results/recordIndex.ts'
 import { recordIntervalsOf } from '../../../../models/client/results/recordIntervals.ts'
 import { asPart, FULL_BUFFER } from '../../../../models/client/results/recordTime.ts'
-import { connectionPartsOf } from '../../../../models/client/results/waits.ts'
+import { connectionPartsOf, withRespondingNode } from '../../../../models/client/results/waits.ts'
 import { CLOSE, SEND } from '../../../../models/client/trace/events.ts'
 import { BATCH } from '../../../../models/client/trace/producerEvents.ts'
-import { HELD_BY_BACKOFF } from '../../../../models/client/trace/producerRules.ts'
+import { CLOSE_FORCED, HELD_BY_BACKOFF } from '../../../../models/client/trace/producerRules.ts'
 import { REQUEST_TIMED_OUT, SETUP_TIMED_OUT } from '../../../../models/client/trace/rules.ts'
 import { longestCallOf } from '../headline/readings.ts'
 import { slowestRecordOf, statusOf } from '../headline/records.ts'
 import { apiCallIn, callIntervalsOf } from '../timeSpent/apiCall.ts'
 
-export const waitsOf = memoize((trace: Trace): Wait[] => {
+export const waitsOf = memoize((trace: Trace): Wait[] =>
+  dividedWaitsOf(trace).map((wait) => withRespondingNode(trace, wait)),
+)
+
+function dividedWaitsOf(trace: Trace): Wait[] {
   const call = apiCallIn(trace)
   if (call) {
     const deadline =
@@ -47,7 +52,7 @@ export const waitsOf = memoize((trace: Trace): Wait[] => {
     ...waitsOfCaller(trace),
     ...(failed < 0 ? [] : [{ measure: 'failed', isOfCount: true as const, ...waitOfRecord(trace, failed) }]),
   ]
-})
+}
 
 const hasFailed = (trace: Trace, record: number): boolean => ['failed', 'rejected'].includes(statusOf(trace, record))
 
@@ -64,7 +69,9 @@ function waitOfRecord(trace: Trace, record: number): Omit<Wait, 'measure'> {
       if (part.what === 'memory') return [{ ...part, ...FULL_BUFFER }]
       return [part.rule === rules[HELD_BY_BACKOFF] ? { ...part, error: errorBefore(part) } : part]
     })
-  return { parts, deadline: hasFailed(trace, record) ? failingLimitOf(trace, ended[record]) : undefined }
+  if (!hasFailed(trace, record)) return { parts }
+  const isAborted = [ended[record], causeOf(trace, ended[record])].some((row) => hasRule(trace, row, CLOSE_FORCED))
+  return { parts, deadline: failingLimitOf(trace, ended[record]), isAborted }
 }
 
 const timedOutAttemptsOf = memoize((trace: Trace): readonly WaitPart[] => {
@@ -121,8 +128,8 @@ function waitsOfCaller(trace: Trace): Wait[] {
     (called, each) => called < row && recordLifetimeOf(trace, each).to === range.to,
   )
   if (last < 0) return [{ ...own, parts: [{ ...range, label: 'pending records', rule: ruleOf(trace, range.row) }] }]
-  const { parts, deadline } = waitOfRecord(trace, last)
-  return [{ ...own, deadline, parts: partsWithin(parts, range) }]
+  const { parts, deadline, isAborted = false } = waitOfRecord(trace, last)
+  return [{ ...own, deadline, isAborted, parts: partsWithin(parts, range) }]
 }
 
 /** The second write of a duplicate, or the event that holds a batch without a producer ID. */

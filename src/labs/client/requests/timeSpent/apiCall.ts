@@ -2,7 +2,7 @@
 // its attempts, the backoffs between them, and an admin client's initial wait for metadata. They add up exactly to the
 // call's lifetime.
 
-import { type Rule, ruleByNumber, rules } from '../../../../base/core/trace/rules.ts'
+import { NO_RULE, type Rule, ruleByNumber, rules } from '../../../../base/core/trace/rules.ts'
 import {
   armedByOf,
   causeOf,
@@ -16,7 +16,7 @@ import {
   wordAt,
 } from '../../../../base/core/trace/trace.ts'
 import type { Word } from '../../../../base/core/trace/words.ts'
-import { previousPoll } from '../../../../models/client/explain/previousPoll.ts'
+import { MIN_DETECTION_DELAY_MS, previousPoll } from '../../../../models/client/explain/previousPoll.ts'
 import {
   IntervalBuilder,
   type IntervalDetails,
@@ -169,12 +169,12 @@ class CallIntervalBuilder extends IntervalBuilder {
       attempt: fieldOf(trace, row, 'attempt') + 1,
       ...whatFor,
     }
-    this.addTimeout(
-      retryAt,
-      to,
-      { ...details, what: 'backoff', rule: ruleByNumber(callRule.ATTEMPT_FAILED), row },
-      poll,
-    )
+    const backoff = { ...details, what: 'backoff', rule: ruleByNumber(callRule.ATTEMPT_FAILED), row } as const
+    // A client that polls again after its backoff is not late. It has no node to send to.
+    if (poll >= 0 && timeOfRow(trace, poll) > retryAt + MIN_DETECTION_DELAY_MS) {
+      this.add(Math.min(retryAt, to), backoff)
+      this.add(to, { ...details, what: 'no node', rule: rules[NO_RULE], row })
+    } else this.addTimeout(retryAt, to, backoff, poll)
   }
 
   /** Adds time in which the call has no node and is not backing off. It is attributed to the poll timeout. */

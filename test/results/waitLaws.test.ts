@@ -1,0 +1,60 @@
+// The parts of a wait in a report, compared with further runs.
+
+import { readFileSync } from 'node:fs'
+import { expect, test } from 'vitest'
+import { namedPartsOf } from '../../src/analysis/results/measuredParts.ts'
+import { describeWait, waitSummaryOf } from '../../src/analysis/results/waitSummary.ts'
+import { arrayOf } from '../../src/base/core/arrays.ts'
+import { toPlainText } from '../../src/base/core/text/richText.ts'
+import { configRejectionsOf } from '../../src/base/scenario/configRejections.ts'
+import { allPresets } from '../../src/base/scenario/findPreset.ts'
+import { inputOf } from '../../src/base/scenario/inputs/inputs.ts'
+import { parse, run } from '../../src/entry/library/index.ts'
+import { ordinaryScenario } from '../support/ordinaryScenarios.ts'
+import { editedPreset, runOf } from '../support/run.ts'
+import { sampledRuns } from '../support/sample.ts'
+
+const numbers = arrayOf(sampledRuns(100), (number) => number)
+
+test.each(numbers)('scenario %i: the parts add up, and the setting of a part moves the wait', (number) => {
+  const { scenario, variants } = run(ordinaryScenario(2, number))
+  for (const [id, { value, parts, atLeast }] of Object.entries(variants[0].measures)) {
+    if (!parts) continue
+    expect
+      .soft(
+        parts.reduce((sum, { ms }) => sum + ms, 0),
+        id,
+      )
+      .toBe(value)
+    for (const part of parts.filter(({ ms, input }) => ms >= 1000 && input && !atLeast)) {
+      const input = inputOf(scenario, part.input)
+      // The factors are odd, so that a periodic timer does not end at the same instant by accident.
+      const moves = [2.3, 0.43, 0.71, 1.37]
+        .map((factor) => input.set(scenario, [0], Math.round(factor * input.get(scenario, 0))))
+        .filter((changed) => configRejectionsOf(changed).length === 0)
+        .some((changed) => Math.abs((runOf(changed).readings[0][id]?.value ?? 0) - value) >= 0.05 * part.ms)
+      expect.soft(moves, `${id}: ${part.input}`).toBe(true)
+    }
+  }
+})
+
+test.each([
+  ['stalled-handshake', 'metadata', '45 s until the fault ends + 5.3 s until the setup timeout'],
+  ['stalled-handshake', 'blocked', '45 s until the fault ends + 5.3 s until the setup timeout'],
+  ['long-batch', 'unread', '70 s for a batch'],
+  ['power-loss', 'readGap', '30 s consumer request timeout'],
+  ['position-broker-down', 'blocked', '60 s for an available broker; the limit is 60 s'],
+])('%s: %s waits %s', (name, id, text) => {
+  const scenario = parse(JSON.parse(readFileSync(new URL(`waitCases/${name}.json`, import.meta.url), 'utf8')))
+  expect(toPlainText(describeWait(waitSummaryOf(runOf(scenario), 0, id)))).toBe(text)
+})
+
+test.each([
+  ['offline', {}, 0, 'in 2 kernel timeouts'],
+  ['offline', {}, 1, 'in 2 setup timeouts'],
+  ['silent', { 'fault.2.length': 3600 }, 0, 'until the kernel tries again'],
+])('%s with %j: the largest part of variant %i is "%s"', (link, edits, variant, label) => {
+  const { id } = allPresets().find((each) => each.link === link)
+  const parts = namedPartsOf(runOf(editedPreset(id, edits)), variant, 'metadata')
+  expect(parts.sort((a, b) => b.ms - a.ms)[0].label).toBe(label)
+})
