@@ -129,12 +129,10 @@ export const answers: PresetAnswers = {
       text: 'A healthy leader without new records holds each Fetch for 500 ms. With the round trip, that is longer than the first timeout.',
     },
   ],
-  'half-the-fetch-timeout': [
-    {
-      when: ['v1.repeats > 0', 'v2.repeats = 0'],
-      text: 'After half the fetch timeout, the leader announces itself again to each voter that has not fetched in that time.',
-    },
-  ],
+  'half-the-fetch-timeout': ['v1.repeats > 0', 'v2.repeats > 0'].map((condition) => ({
+    when: [condition],
+    text: 'After half the fetch timeout, the leader announces itself again to each voter that has not fetched in that time.',
+  })),
   'kip-1236-readings': [
     {
       when: ['v1.timeouts > 0', 'v1.elections = 0', 'v2.timeouts = 0', 'reset < expires'],

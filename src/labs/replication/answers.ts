@@ -10,8 +10,12 @@ export const answers: PresetAnswers = {
   ],
   'leader-crash': [
     {
-      when: ['v1.lost > 0', 'v2.lost = 0'],
+      when: ['v1.lost > 0', 'v2.lost = 0', 'v2.blocked = 0'],
       text: 'acks=all tolerates the crash. With acks=1, the leader acknowledges a record that no follower has yet.',
+    },
+    {
+      when: ['v1.lost > 0', 'v2.lost = 0', 'v2.blocked = 1'],
+      text: 'acks=all loses no record, but writes stay blocked. acks=1 loses a record that no follower has yet.',
     },
   ],
   'min-isr-rejects': [
