@@ -4,19 +4,35 @@ import {
   adjustable,
   atMost,
   lasting,
+  MARGIN,
   only,
   type Present,
   type Remedy,
   ROUND_TIMES,
 } from '../../analysis/results/remedy.ts'
 import { outlastsIdleFetch } from '../../base/kafka/idleFetch.ts'
+import { DEFAULT_EXTRA_LATENCY } from '../../base/scenario/faults.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import { leastTimeoutsFor, timeoutAdviceFor } from './scenario/advice.ts'
 import { ELECTION, FETCH, REQUEST } from './scenario/settingKeys.ts'
 
+/** The request timeout in ms that outlasts an idle Fetch, also while a link is slow. 0 if the release needs none. */
+function leastRequestTimeoutOf(scenario: Scenario): number {
+  const healthy = leastTimeoutsFor(scenario, 0)?.requestTimeout ?? 0
+  const slow = scenario.world.faults.filter(({ on, kind }) => on && kind === 'slow link')
+  if (healthy === 0 || slow.length === 0) return healthy
+  // Faults that overlap add up, and can delay both the request and the response.
+  const extraAt = (time: number): number =>
+    slow
+      .filter(({ at, until = Infinity }) => at <= time && time < until)
+      .reduce((sum, { slower = DEFAULT_EXTRA_LATENCY }) => sum + 2 * slower, 0)
+  const slowest = healthy + Math.max(...slow.map(({ at }) => extraAt(at)))
+  return ROUND_TIMES.find((ms) => ms >= MARGIN * slowest) ?? healthy
+}
+
 export function remedies(scenario: Scenario, now: Present): Remedy[] {
   const avoids = ['elections', 'timeouts']
-  const request = Math.max(now(REQUEST), 2000, leastTimeoutsFor(scenario, 0)?.requestTimeout ?? 0)
+  const request = Math.max(now(REQUEST), 2000, leastRequestTimeoutOf(scenario))
   const short = now(FETCH) > 2500 ? 2000 : 1500
   const faults = scenario.world.faults.filter(({ on }) => on)
   const isLeaderGone = faults.some(({ kind, until }) => kind === 'stop' || until === undefined)
