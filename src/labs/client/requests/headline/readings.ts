@@ -79,7 +79,8 @@ function recordReadings(trace: Trace, notable: number): RequestReadings {
   if (count === 0)
     return {
       failed: { ...failed, predicate: 'sends no records', figure: 'no records sent' },
-      blocked: blockedReading(trace),
+      // Without records, even a brief call is the result.
+      blocked: blockedReading(trace, 0),
     }
   const [predicate, figure, severity] = endings[slowest.status === 'duplicated' && count > 1 ? 'ok' : slowest.status]
   return {
@@ -121,7 +122,7 @@ function recordReadings(trace: Trace, notable: number): RequestReadings {
       predicate,
       figure: count === 1 ? figure : `slowest ${figure}`,
     },
-    blocked: blockedReading(trace),
+    blocked: blockedReading(trace, NOTABLE_BLOCK_MS),
   }
 }
 
@@ -143,10 +144,11 @@ export function longestCallOf(
   return [...blockingCallsOf(trace), ...sends].sort((a, b) => b.ms - a.ms || rank(b) - rank(a))[0]
 }
 
-function blockedReading(trace: Trace): Reading | undefined {
+/** A call that returns in less than `notable` ms does not count as blocked. */
+function blockedReading(trace: Trace, notable: number): Reading | undefined {
   const longest = longestCallOf(trace)
   if (!longest) return undefined
-  const isBrief = longest.outcome === 'returns' && longest.ms < NOTABLE_BLOCK_MS
+  const isBrief = longest.outcome === 'returns' && longest.ms < notable
   return { ...callReading(longest), ...(isBrief && { severity: 'none' }) }
 }
 
