@@ -3,7 +3,7 @@
 import { formatPreciseDuration } from '../../base/core/text/duration.ts'
 import type { Value } from '../../base/kafka/settings/types.ts'
 import type { Fault } from '../../base/scenario/faults.ts'
-import type { Scenario } from '../../base/scenario/scenario.ts'
+import type { Scenario, SwitchName } from '../../base/scenario/scenario.ts'
 
 /** By the id of the input. The first is the point of the change. The others are left out if the release lacks them. */
 export type RemedyValues = { readonly [id: string]: Value }
@@ -18,6 +18,8 @@ export type Remedy = {
   readonly range?: readonly RemedyValues[]
   /** It changes what the system is made of, so no configuration file has it. */
   readonly isDesign?: true
+  /** For an upgrade that fixes a bug: the switch that the fix turns on. */
+  readonly fixes?: SwitchName
   /** The sentence that says which guarantee it gives up. Such a change is tried last. */
   readonly givesUp?: string
   /** It lets records wait for longer, which does not help a producer that cannot keep up. */

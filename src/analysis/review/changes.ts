@@ -4,9 +4,11 @@ import type { Reading } from '../../base/core/measure.ts'
 import { formatResultDuration } from '../../base/core/text/duration.ts'
 import { formatList } from '../../base/core/text/grammar.ts'
 import { toPlainText } from '../../base/core/text/richText.ts'
+import { fixesBetween } from '../../base/kafka/fixes.ts'
 import { type Experiment, together } from '../../base/runs/trial.ts'
 import { labOf } from '../../base/scenario/labs.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
+import { setSwitch } from '../../base/scenario/switches.ts'
 import type { TriedChange } from '../causes/change.ts'
 import { changeOf } from '../causes/change.ts'
 import { describeMove } from '../causes/effects.ts'
@@ -44,6 +46,7 @@ export function* adviceOfReview(
       Boolean(labOf(search.system).measures[id].partOf) ||
       costsOf(chosen).some(({ measures }) => measures.includes(id)),
   })
+  const upgrades = yield* upgradeNotesOf(search)
   return all.map(({ need: found, chosen, ...advice }): Advice => {
     const { id } = found.requirement
     const need = all.length === 1 ? largestGainOf(search, found, before, after) : found
@@ -56,12 +59,40 @@ export function* adviceOfReview(
       ...advice,
       result: `${gain} ${conditionOf(before[need.row].failure)}${isShared ? ', together with another change' : ''}`,
       shortResult: gain,
+      note: [advice.note, upgrades.get(chosen)].filter(Boolean).join(' ') || undefined,
       ...(after[need.row].statusAt(need.index) === 'holds' && {
         verified: 'Tested in each row, together with any other change.',
       }),
       costs: [...costsOf(chosen), ...advice.costs],
     }
   })
+}
+
+/**
+ * A sentence for each change that only works around a bug of the release. An upgrade also brings other defaults, so the
+ * probes must pass both with the fix alone and with the upgrade.
+ */
+function* upgradeNotesOf({ probes, system, chosen, unmet }: ValueSearch): Experiment<Map<Chosen, string>> {
+  const notes = new Map<Chosen, string>()
+  const needs = probes.needs.filter((need) => !unmet.includes(need))
+  function* meets(systems: readonly Scenario[], some: readonly Need[]): Experiment<boolean> {
+    return (yield* together(systems.map((each) => probes.probe(each, some)))).flat().every(({ isMet }) => isMet)
+  }
+  for (const { remedy, changes } of candidatesIn(probes.model, system)) {
+    if (!remedy.fixes) continue
+    const [older, newer] = [system, changes[0].scenario].map(({ variants }) => variants[0].kafka)
+    const bugs = formatList(fixesBetween(remedy.fixes, older, newer))
+    for (const change of chosen) {
+      const without = withSteps(system, 0, stepsOf(chosen.filter((each) => each !== change && !notes.has(each))))
+      const fixed = [setSwitch(without, 0, remedy.fixes, true), changes[0].apply(without, 0)]
+      if (change.need && (yield* meets(fixed, [change.need])) && (yield* meets(fixed, needs)))
+        notes.set(
+          change,
+          `This works around ${bugs}. After an upgrade to Kafka ${newer}, the worst runs pass without it.`,
+        )
+    }
+  }
+  return notes
 }
 
 /** A single change explains each gain, so it shows the row that was worst in the same measure and now holds. */

@@ -5,6 +5,7 @@ import { adjustable, atLeast, atMost, lasting, only, type Present, type Remedy }
 import { faultsOf } from '../../analysis/trials/faults.ts'
 import { INT_MAX } from '../../base/kafka/settings/settings.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
+import { switchValue } from '../../base/scenario/switches.ts'
 import { clientRemedies } from '../../models/client/remedies.ts'
 import { modeOf } from './behavior/releases.ts'
 import { keys, sessionKeyOf } from './scenario/settingKeys.ts'
@@ -68,6 +69,13 @@ export function remedies(scenario: Scenario, now: Present, otherRequestKeys: rea
       safe: [5000, Infinity],
       lower: { usual: has('cut replication') && only(10_000), avoids, reduces },
     }),
+    {
+      options: switchValue(variants[0], 'shrinkReleasesWrites') ? [] : [{ kafka: '3.1' }],
+      fixes: 'shrinkReleasesWrites',
+      isDesign: true,
+      ...(has('cut replication') && { reduces }),
+      noteFor: () => 'From this release on, removing a lagging follower releases waiting writes (KAFKA-13091).',
+    },
     ...clientRemedies(scenario, now),
     { ...sooner, options: [...idempotent, ...together], range: [] },
     {
