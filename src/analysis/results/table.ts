@@ -67,7 +67,7 @@ export function columnIdsOf(results: Results, added: readonly string[] = []): st
   const isShown = (id: string): boolean =>
     results.readings.some(
       ({ [id]: reading, [measures[id].yieldsTo ?? '']: other }) =>
-        reading && ((measures[id].place && !other) || wanted.includes(id) || isBad(reading)),
+        reading && ((measures[id].place && !other && !reading.isPartial) || wanted.includes(id) || isBad(reading)),
     )
   const placeOf = (id: string): number => measures[id].place ?? Number.MAX_SAFE_INTEGER
   return Object.keys(measures)

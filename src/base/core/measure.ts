@@ -14,6 +14,8 @@ export type Measure = {
   readonly isTotal?: true
   /** Its milliseconds matter. */
   readonly isExact?: true
+  /** It counts records that fail or are lost. */
+  readonly isLoss?: true
   /** It is 1 or 0, for yes or no. */
   readonly isFlag?: true
   /** It is read at the last instant, so a run for it cannot end early. */
@@ -45,6 +47,8 @@ export type Reading = {
   readonly atLeast?: boolean
   /** A count that can be off by `ROUGH_FACTOR`, unless it is 0. */
   readonly isRough?: boolean
+  /** It covers only the start of a wait that another measure has in full. So it gets no column and no advice by itself. */
+  readonly isPartial?: boolean
   /** The wait ends in an error. */
   readonly fails?: boolean
   /** Tells apart other ways to end, such as the name of an exception. */
@@ -77,7 +81,13 @@ export type Reading = {
 export type Readings<Declared = Measures> = { readonly [id in keyof Declared]?: Reading | undefined }
 
 /** Whether the outcome of a run is known when it ends. Times are in ms. */
-export type Progress =
+export type Progress = {
+  /**
+   * An automatic run ends as if it had settled at this time, and a longer run shows the rest. The length of a run is part
+   * of its digest, so a measure that was added after a release must not change it.
+   */
+  readonly autoEndsAt?: number
+} & (
   | {
       /** A run of this length is enough. */
       readonly settledAt: number
@@ -92,6 +102,7 @@ export type Progress =
       /** If the run has not settled by then, a longer one is not worth trying. */
       readonly tryUntil: number
     }
+)
 
 /** The reading of events that should not occur. `rows` has one row for each. */
 export const countReading = (

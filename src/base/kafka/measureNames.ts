@@ -3,12 +3,12 @@
 import type { Measure } from '../core/measure.ts'
 
 export const measureNames = {
-  lost: { label: 'Acknowledged records that are lost', column: 'Lost' },
-  failed: { label: 'Records that fail', column: 'Failed' },
+  lost: { label: 'Acknowledged records that are lost', column: 'Lost', isLoss: true },
+  failed: { label: 'Records that fail', column: 'Failed', isLoss: true },
   /** A producer's retry writes a record again. */
   duplicated: { label: 'Extra copies of records in the log', column: 'Duplicated' },
   /** The log has a record once, but the consumers read it again. */
   processedTwice: { label: 'Records processed twice', column: 'Processed twice' },
   unread: { label: 'Longest time that a partition is not read', column: 'Unread' },
   rebalances: { label: 'Rebalances', column: 'Rebalances' },
-} as const satisfies { readonly [name: string]: Pick<Measure, 'label' | 'column'> }
+} as const satisfies { readonly [name: string]: Pick<Measure, 'label' | 'column' | 'isLoss'> }

@@ -24,7 +24,7 @@ import type { Plan } from './plan.ts'
 export type Attempt = Measured & { readonly traces: readonly Trace[] }
 
 export type Outcome = Attempt & {
-  /** A longer run, if the plan has a fixed length that leaves the outcome open. */
+  /** A longer run, if the length of this one leaves the outcome open. */
   readonly longer?: Measured & { readonly isReduced?: boolean }
 }
 
@@ -57,11 +57,22 @@ export function* runPlan(engine: LabEngine, plan: Plan): Steps<Outcome> {
 function* runWithLonger(engine: LabEngine, plan: Plan): Steps<Outcome> {
   const { until, inputs, exactInputs, openInputs } = plan
   const exact = exactInputs && (yield* runExact(new Runner(engine, plan, exactInputs)))
-  if (until === 'auto') return exact ?? (yield* runUntilSettled(new Runner(engine, plan, inputs), SHORTEST_RUN_MS))
+  if (until === 'auto') return exact ?? (yield* runAutomatic(engine, plan))
   const attempt = exact ?? (yield* new Runner(engine, plan, inputs).runFor(until))
   if (!openInputs || !isWorthExtending(attempt)) return attempt
   const { traces, ...longer } = yield* runUntilSettled(new Runner(engine, plan, openInputs), until + 1)
   return { ...attempt, longer: { isReduced: isReduced({ traces }), ...longer } }
+}
+
+/** A run that `Progress.autoEndsAt` ends is treated like a fixed run of that length. */
+function* runAutomatic(engine: LabEngine, plan: Plan): Steps<Outcome> {
+  const progress: LabEngine['progress'] = (...run) => {
+    const own = engine.progress(...run)
+    return own.autoEndsAt === undefined ? own : { settledAt: own.autoEndsAt, autoEndsAt: own.autoEndsAt }
+  }
+  const attempt = yield* runUntilSettled(new Runner({ ...engine, progress }, plan, plan.inputs), SHORTEST_RUN_MS)
+  if (attempt.progress.every(({ autoEndsAt }) => autoEndsAt === undefined)) return attempt
+  return yield* runWithLonger(engine, { ...plan, until: attempt.until, openInputs: plan.inputs })
 }
 
 /** Undefined if the run reaches its row limit, or if an automatic one is large and its outcome is still open. */

@@ -4,7 +4,7 @@ import { seededRandomSource } from '../../base/core/engine/randomSource.ts'
 import { instant } from '../../base/core/time.ts'
 import type { Trace } from '../../base/core/trace/trace.ts'
 import type { LabEngine } from '../../base/runs/labEngine.ts'
-import type { ClientInput, ClientWorld } from '../../models/client/compile/world.ts'
+import type { ClientInput, ClientWorld, Host } from '../../models/client/compile/world.ts'
 import { simulate } from '../../models/client/simulation/simulation.ts'
 import type { LaneNetwork } from './lanes/client.ts'
 import { clientLanes } from './lanes/client.ts'
@@ -27,6 +27,6 @@ export const networkOf = ({ hosts, config, behavior }: ClientWorld): LaneNetwork
   addresses: hosts.map(({ conditions }) => conditions.length),
 })
 
-/** The name of the leader that the caller needs a connection to. Undefined if the caller waits for metadata. */
-const leaderOf = ({ caller, hosts }: ClientWorld): string | undefined =>
-  caller.leader === undefined ? undefined : hosts.find(({ broker }) => broker === caller.leader)?.name
+/** The leader that the caller needs a connection to. Undefined if the caller waits for metadata. */
+const leaderOf = ({ caller, hosts }: ClientWorld): Host | undefined =>
+  caller.leader === undefined ? undefined : hosts.find(({ broker }) => broker === caller.leader)

@@ -25,11 +25,12 @@ export const connectionMeasures = {
   producerId: time('Time until the producer has its ID', 'Producer ID wait'),
   attempts: count('Failed connection attempts', 'Failed attempts', 3),
   attempt: time('Longest connection attempt that fails', 'Longest attempt'),
+  connected: time('Time until the connection to the leader works', 'Connected after'),
 } as const satisfies Measures
 
 export const requestMeasures = {
   failed: { ...measureNames.failed, place: 2, unit: 'count', better: 'less', harm: 'records fail' },
-  unwritten: count('Records that succeed but are not in the log', 'Lost', 3),
+  unwritten: { ...count('Records that succeed but are not in the log', 'Lost', 3), isLoss: true },
   pending: count('Records that are pending at the end', 'Pending'),
   duplicated: { ...measureNames.duplicated, place: 4, unit: 'count', better: 'less' },
   slowest: time('Time of the slowest record', 'Slowest record', 1),

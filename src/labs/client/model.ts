@@ -77,9 +77,11 @@ export const model: LabModel = {
     ],
   }),
   waits(trace, scenario, variant) {
-    const { goal, parts, send } = analyzeRun(trace, scenario, variant)
+    const { goal, parts, retryParts, send } = analyzeRun(trace, scenario, variant)
     const waits: Wait[] = [withRespondingNode(trace, { measure: goal === 'metadata' ? goal : 'leader', parts })]
-    if (!send || goal !== 'metadata') return waits
+    if (goal !== 'metadata')
+      return [...waits, withRespondingNode(trace, { measure: 'connected', parts: [...parts, ...retryParts] })]
+    if (!send) return waits
     const to = send.state === 'blocked' ? trace.until : timeOfRow(trace, send.row)
     const deadline = send.state === 'failed' ? failingLimitOf(trace, send.row) : undefined
     const blocked = { measure: 'blocked', parts: partsWithin(parts, { from: to - send.waited, to }), deadline }

@@ -14,7 +14,7 @@ const BACKOFF = 'reconnect.backoff.ms'
 /** From the default of 32 MiB to 1 GiB. */
 const BUFFERS = [32, 64, 128, 256, 512, 1024].map((mebibytes) => mebibytes * 1024 * 1024)
 
-const ofCalls = ['blocked', 'metadata', 'leader']
+const ofCalls = ['blocked', 'metadata', 'leader', 'connected']
 const avoids = ['failed', ...ofCalls]
 const duplicates = ['duplicated', 'duplicates']
 const reduces = ['outage', 'slowest', 'producerId', ...ofCalls]

@@ -16,7 +16,7 @@ import {
   sendOutcomeOf,
 } from './connections.ts'
 import type { ConnectionGoal } from './goal.ts'
-import { goalOf } from './goal.ts'
+import { goalOf, retryOf } from './goal.ts'
 
 export type ConnectionAnalysis = {
   readonly goal: ConnectionGoal
@@ -27,6 +27,8 @@ export type ConnectionAnalysis = {
   /** The attempts to reach the goal. With a leader, only those to the leader since its connection was lost. */
   readonly attempts: readonly ConnectionAttempt[]
   readonly parts: readonly ConnectionPart[]
+  /** If the first attempt to the leader fails: the parts from then until it is connected. */
+  readonly retryParts: readonly ConnectionPart[]
   /** The broker that got every attempt without success, although the cluster has others. */
   readonly onlyTarget: string | undefined
   /** The row at which the client first returned to its bootstrap servers, or -1. */
@@ -43,6 +45,7 @@ function measure(trace: Trace, scenario: Scenario, variant: number): ConnectionA
   const { goal, attempts, lost } = goalOf(trace, connectionAttemptsIn(trace, rows), leader)
   const isRepeated = attempts.length > 1 && attempts.every(({ host }) => host === attempts[0].host)
   const hasChoice = goal === 'metadata' && scenario.world.nodes.length > 1
+  const retry = leader === undefined ? undefined : retryOf(trace, leader)
   return {
     goal,
     at,
@@ -50,6 +53,14 @@ function measure(trace: Trace, scenario: Scenario, variant: number): ConnectionA
     producerId: producerIdOutcomeOf(trace, at),
     attempts,
     parts: connectionPartsOf(trace, rows, setupTimeoutRule(scenario, variant), lost),
+    retryParts: retry
+      ? connectionPartsOf(
+          trace,
+          retry.row < 0 ? trace.rows : retry.row + 1,
+          setupTimeoutRule(scenario, variant),
+          retry.failed,
+        )
+      : [],
     onlyTarget: row < 0 && hasChoice && isRepeated ? attempts[0].name : undefined,
     rebootstrapRow: goal === 'metadata' ? firstRebootstrapRow(trace, rows) : -1,
   }

@@ -4,6 +4,7 @@ import type { Trace } from '../../../base/core/trace/trace.ts'
 import {
   attemptsToLeader,
   type ConnectionAttempt,
+  connectionAttemptsIn,
   firstEndedAttempt,
 } from '../../../models/client/results/connectionAttempts.ts'
 
@@ -14,6 +15,15 @@ type Attempts = {
   readonly goal: ConnectionGoal
   readonly attempts: readonly ConnectionAttempt[]
   readonly lost?: ConnectionAttempt
+}
+
+/** If the first attempt to connect to the leader fails: that attempt, and the row at which a later one is ready, or -1. */
+export function retryOf(trace: Trace, leader: string): { failed: ConnectionAttempt; row: number } | undefined {
+  const attempts = attemptsToLeader(trace, connectionAttemptsIn(trace, trace.rows), leader)
+  const failed = firstEndedAttempt(attempts)
+  if (!failed || failed.readyAt !== undefined) return undefined
+  const ready = attempts.find(({ at, readyAt }) => at >= failed.endAt && readyAt !== undefined)
+  return { failed, row: ready?.readyRow ?? -1 }
 }
 
 /** `leader` is the name of the broker that the caller needs. Without it, the caller waits for metadata. */

@@ -6,14 +6,15 @@ import type { Trace } from '../../../base/core/trace/trace.ts'
 import { ruleOf, timeOfRow } from '../../../base/core/trace/trace.ts'
 import { attemptSchedule } from '../../../base/kafka/kernel/synSchedule.ts'
 import { limits } from '../../../base/scenario/limits.ts'
-import type { ClientWorld } from '../../../models/client/compile/world.ts'
+import type { ClientWorld, Host } from '../../../models/client/compile/world.ts'
 import { connectionAttemptsIn } from '../../../models/client/results/connectionAttempts.ts'
 import { firstMetadataRow, leaderHeadlineRow } from '../../../models/client/results/headlineEvent.ts'
 import type { connectionMeasures } from '../measures.ts'
 import { producerIdOutcomeOf, sendOutcomeOf } from './connections.ts'
-import { goalOf } from './goal.ts'
+import { goalOf, retryOf } from './goal.ts'
 
 const subject = 'the client'
+const NOT_CONNECTED = 'the client has no connection to its leader'
 
 const leaderWords: { readonly [goal: string]: readonly [reached: string, missed: string] } = {
   connect: ['has a lasting connection to its leader after #', 'has no connection to its leader for #'],
@@ -21,8 +22,9 @@ const leaderWords: { readonly [goal: string]: readonly [reached: string, missed:
   reconnect: ['reconnects to its leader at #', 'has not reconnected after #'],
 }
 
-/** `leader` is the name of the broker that the caller needs. Without it, the caller waits for metadata. */
-export function readingsOf(trace: Trace, leader: string | undefined): Readings<typeof connectionMeasures> {
+/** `host` is the broker that the caller needs. Without it, the caller waits for metadata. */
+export function readingsOf(trace: Trace, host: Host | undefined): Readings<typeof connectionMeasures> {
+  const leader = host?.name
   const row = leader === undefined ? firstMetadataRow(trace) : leaderHeadlineRow(trace, leader)
   const at = row < 0 ? undefined : timeOfRow(trace, row)
   const all = connectionAttemptsIn(trace, row < 0 ? trace.rows : row + 1)
@@ -44,6 +46,8 @@ export function readingsOf(trace: Trace, leader: string | undefined): Readings<t
     figure: '#',
     ...(at !== undefined && (failed.length > 0 || send?.state === 'failed') && { tone: decider ?? 'plain' }),
   }
+  const connected = host && connectedReading(trace, host, row)
+  const isPartial = connected !== undefined && goal === 'detect'
   return {
     metadata:
       leader === undefined ? { predicate: 'waits # for metadata', never: 'never gets metadata', ...wait } : undefined,
@@ -54,6 +58,7 @@ export function readingsOf(trace: Trace, leader: string | undefined): Readings<t
             never: `never ${goal === 'reconnect' ? 're' : ''}connects to its leader`,
             predicate: leaderWords[goal][Number(at === undefined)],
             ...wait,
+            ...(isPartial && { isPartial, severity: 'ordinary', figure: 'first failure after #' }),
           },
     blocked: send && {
       value: send.waited,
@@ -78,12 +83,15 @@ export function readingsOf(trace: Trace, leader: string | undefined): Readings<t
       never: 'never gets its producer ID',
       figure: id.at === undefined ? 'no producer ID' : 'producer ID after #',
     },
-    attempts: countReading(
-      failed.map(({ endRow }) => endRow),
-      // The wait says what they mean for the caller.
-      'ordinary',
-      { subject, predicate: 'has #', noun: 'failed attempt' },
-    ),
+    attempts: {
+      ...countReading(
+        failed.map(({ endRow }) => endRow),
+        // The wait says what they mean for the caller.
+        'ordinary',
+        { subject, predicate: 'has #', noun: 'failed attempt' },
+      ),
+      ...(isPartial && { isPartial, predicate: 'starts with #' }),
+    },
     attempt: longest
       ? {
           value: longest.endAt - longest.at,
@@ -97,8 +105,37 @@ export function readingsOf(trace: Trace, leader: string | undefined): Readings<t
       : row < 0
         ? undefined
         : noFailedAttempt,
+    connected,
   }
 }
+
+/**
+ * The measure `leader` ends at `leaderRow`, which can be the first failed attempt. This one goes on until an attempt
+ * succeeds. It does not apply to a leader that stays down, where only the detection can be measured.
+ */
+function connectedReading(trace: Trace, host: Host, leaderRow: number): Reading | undefined {
+  const retry = retryOf(trace, host.name)
+  const row = retry?.row ?? leaderRow
+  if (row < 0 && !worksAfterFaults(host)) return undefined
+  return {
+    value: row < 0 ? trace.until : timeOfRow(trace, row),
+    atLeast: row < 0,
+    row,
+    // Without a retry, `leader` has the same wait and its severity.
+    severity: !retry ? 'ordinary' : row < 0 ? 'failure' : 'problem',
+    subject,
+    predicate: row < 0 ? 'has no connection to its leader for #' : 'connects to its leader after #',
+    never: 'never connects to its leader',
+    figure: '#',
+  }
+}
+
+const worksAfterFaults = ({ conditions, advertised = conditions }: Host): boolean =>
+  advertised.some((ofAddress) => {
+    const { reaches, returns, unreachable, listener, channel, answers, pausedUntil } = ofAddress[ofAddress.length - 1]
+    const responds = channel === 'ready' && answers !== 'none' && pausedUntil <= limits.untilMs
+    return reaches && returns && !unreachable && listener === 'accepts' && responds
+  })
 
 /** About the time in ms in which a default kernel gives up an attempt. */
 const KERNEL_ATTEMPT_MS = 135_000
@@ -117,20 +154,21 @@ export const finiteTimeout = (ms: number | undefined = 0): number => (ms <= limi
 
 /** The client has settled when it has reached its goal, and send() has returned. */
 export function progressOf(trace: Trace, world: ClientWorld, readings: Readings, faultsEndAt: number): Progress {
-  const { metadata, leader, blocked, producerId } = readings
+  const { metadata, leader, blocked, producerId, connected } = readings
   const ongoing =
     (metadata?.atLeast && 'the client has no metadata') ||
-    (leader?.atLeast && 'the client has no connection to its leader') ||
+    (leader?.atLeast && NOT_CONNECTED) ||
     (blocked?.atLeast && 'send() is blocked') ||
     (producerId?.atLeast && 'the producer has no ID') ||
     undefined
-  if (ongoing && trace.ended !== 'thrown')
-    return {
-      ongoing,
-      tryUntil: faultsEndAt + Math.max(connectionTimeOf(world), 1.1 * finiteTimeout(world.caller.maxBlock)),
-    }
-  if (ongoing) return { ongoing, tryUntil: 0 }
-  return { settledAt: Math.max(...[metadata, leader, blocked, producerId].map((reading) => reading?.value ?? 0)) }
+  const patience = Math.max(connectionTimeOf(world), 1.1 * finiteTimeout(world.caller.maxBlock))
+  const tryUntil = trace.ended === 'thrown' ? 0 : faultsEndAt + patience
+  if (ongoing) return { ongoing, tryUntil }
+  const settledAt = Math.max(...[metadata, leader, blocked, producerId].map((reading) => reading?.value ?? 0))
+  if (!connected || !leader?.isPartial) return { settledAt }
+  return connected.atLeast
+    ? { autoEndsAt: settledAt, ongoing: NOT_CONNECTED, tryUntil }
+    : { autoEndsAt: settledAt, settledAt: Math.max(settledAt, connected.value) }
 }
 
 /** The longest failed attempt of a client that has reached its goal without any. Before that, one can still fail. */

@@ -34,7 +34,7 @@ const RECOVERY = 'metadata.recovery.strategy'
 
 export const statements: LabModel['statements'] = (trace, scenario, measure) => {
   const run = analyzeRun(trace, scenario, 0)
-  const shares = sharesOf(run.parts)
+  const shares = sharesOf(measure === 'connected' ? [...run.parts, ...run.retryParts] : run.parts)
   const setting = (key: string) => settingInForce(scenario, 0, key)
   const isUnbounded = shares[0]?.rule === rules[UNBOUNDED_WAIT] || shares[0]?.rule.owner === 'client'
   const { send, attempts, onlyTarget, rebootstrapRow } = run
