@@ -1,9 +1,10 @@
 // What to set: the remedies that runs confirm, each with its effect and its cost.
 
-import type { Reading } from '../../base/core/measure.ts'
+import type { Measure, Reading, Readings } from '../../base/core/measure.ts'
 import { formatList } from '../../base/core/text/grammar.ts'
 import { toSignificant } from '../../base/core/text/number.ts'
 import type { Experiment } from '../../base/runs/trial.ts'
+import { withDetail } from '../../base/scenario/detail.ts'
 import type { Input } from '../../base/scenario/inputs/input.ts'
 import { inputsOf, variableInputsOf } from '../../base/scenario/inputs/inputs.ts'
 import { labOf } from '../../base/scenario/labs.ts'
@@ -17,12 +18,14 @@ import { MARGIN, type Remedy } from '../results/remedy.ts'
 import { formatRunLength } from '../results/runLength.ts'
 import { passes } from '../trials/check.ts'
 import { Baseline, type Move } from '../trials/compare.ts'
-import { type Fixed, firstFix } from '../trials/fix.ts'
+import { type Fixed, firstFix, NOTICED_MS } from '../trials/fix.ts'
 import { absenceOf, formatRequirement, holds, usualRequirementOf } from '../trials/requirement.ts'
+import { orderByGain, type RatedChange } from './adviceOrder.ts'
 import { remediesFor } from './causeRemedies.ts'
 import type { TriedChange } from './change.ts'
 import { changeOf, goalOf, isRaised, noteOf, optionOf } from './change.ts'
 import { describeMove } from './effects.ts'
+import { readingGain } from './gain.ts'
 import { adviceForRequirements } from './searchedAdvice.ts'
 
 /** An option that runs confirm. `move` is that of the measure that it was tried for. */
@@ -39,12 +42,16 @@ const LARGE_COUNT = 100
 /** A fault can leave a few of a problem that a remedy is meant to avoid. From this many on, removing the rest is a gain. */
 const REPEATED_COUNT = 5
 
-/** For a scenario with 1 variant, and what the tests say about it. */
+/**
+ * For a scenario with 1 variant, and what the tests say about it. `exact` are the readings of the shown run, if that is
+ * exact and its trials are reduced.
+ */
 export function* adviceFor(
   model: LabModel,
   scenario: Scenario,
   answer: VariantAnswer,
   requirements: readonly string[] = [],
+  exact?: Readings,
 ): Experiment<Advice[]> {
   const required = yield* adviceForRequirements(model, scenario, requirements)
   if (required.length > 0) return required
@@ -55,24 +62,53 @@ export function* adviceFor(
   const [stated] = Object.keys(answer.explanations)
   const main = hidden && !isBad(own.runs[0]?.readings[stated]) ? hidden.id : stated
   const cause = answer.explanations[main]?.cause.inputs[0]
-  // First what removes the headline's problem, in the order of the remedies. Then what makes it smaller.
-  const placeOf = ({ move, moves, remedy, verified, settings }: Confirmed): number => {
-    if (remedy.givesUp) return Infinity
-    // A timeout that expires needlessly in the shown run is raised before it is lowered.
-    const hasBothWays = found.filter((other) => other.settings[0].id === settings[0].id).length > 1
-    if (verified && hasBothWays && move.id !== hidden?.id) return remedies.indexOf(remedy)
-    const gain = moves.find(({ id, isWorse }) => id === main && !isWorse)
+  const placeOf = ({ remedy, verified, settings: [{ id }] }: Confirmed): number => {
     // A change of the design removes the root cause, so it need not work in every run.
-    const isSure = verified !== undefined || ownerOf(scenario, settings[0].id) === 'design'
-    if (gain && ((isSure && gain.is.value === 0) || (verified && gain === move))) return remedies.indexOf(remedy)
-    return remedies.length + (!gain ? 3 : verified ? 0 : settings[0].id === cause ? 1 : 2)
+    const isSure = verified !== undefined || ownerOf(scenario, id) === 'design'
+    return isSure ? remedies.indexOf(remedy) : remedies.length + Number(id !== cause)
   }
-  return found
-    .sort((a, b) => placeOf(a) - placeOf(b))
-    .map((each) => ({
-      ...adviceOf(own, each, main),
-      example: each.move.id === hidden?.id ? hidden.example : undefined,
-    }))
+  if (found.length === 0) return []
+  found.sort((a, b) => placeOf(a) - placeOf(b))
+  const [shown] = own.runs
+  const results = yield found.map(({ scenario: changed }) =>
+    own.cases.trialOf(shown.where, exact ? withDetail(changed, 'exact') : changed),
+  )
+  const rated = found.map((tried, n) => {
+    const [before, after] = [exact ?? shown.readings, results[n].measured?.readings ?? {}]
+    // An entry starts from the figure in the table.
+    const asShown = (move: Move): Move => {
+      const [was, is] = [before[move.id], after[move.id]]
+      const isGain = move.where === shown.where && !move.isWorse && readingGain(move.measure, was, is) > 0
+      return was && is && isGain ? { ...move, was, is } : move
+    }
+    const each = { ...tried, move: asShown(tried.move), moves: tried.moves.map(asShown) }
+    const advice = { ...adviceOf(own, each, main), example: each.move.id === hidden?.id ? hidden.example : undefined }
+    const pairs = [{ was: before[stated], is: after[stated] }, ...each.moves.filter(({ id }) => id === stated)]
+    const lengthens = pairs.some(({ was, is }) => was && is && isLongerWait(labOf(scenario).measures[stated], was, is))
+    return { advice, lengthens, result: advice.result, ...ratingOf(each, main) }
+  })
+  return orderByGain(rated).map(({ advice }) => advice)
+}
+
+const isLongerWait = (measure: Measure, was: Reading, is: Reading): boolean =>
+  measure.unit === 'ms' &&
+  measure.better === 'less' &&
+  is.value >= NOTICED_MS &&
+  compareReadings(measure, was, is, thresholds.sameCase) === 'worse'
+
+/** `main` is the id of the headline's measure. */
+function ratingOf(confirmed: Confirmed, main: string): Omit<RatedChange, 'lengthens' | 'result'> {
+  const { scenario, settings, remedy, moves } = confirmed
+  const gainsOf = (some: readonly Move[]): RatedChange['statedGains'] =>
+    Object.fromEntries(some.map(({ id, measure, was, is }) => [id, readingGain(measure, was, is)]))
+  const saved = moves.filter(({ measure, isWorse }) => measure.isLoss && !isWorse)
+  return {
+    settings,
+    gain: gainsOf(moves)[main] ?? 0,
+    statedGains: gainsOf(statedMovesOf(confirmed, main)),
+    saves: saved.some(({ is }) => is.value === 0) ? 'all' : saved.length > 0 ? 'some' : 'none',
+    isDrastic: remedy.givesUp !== undefined || settings.some(({ id }) => ownerOf(scenario, id) === 'host'),
+  }
 }
 
 /** Those that avoid a problem are tried first. */
@@ -181,7 +217,8 @@ function helpsMostCases({ measure, before, after }: Move): boolean {
 function* reducing(own: Baseline, remedy: Remedy, optionsOf: () => TriedChange[]): Experiment<Confirmed | undefined> {
   const { model, scenario } = own.cases
   const { measures } = labOf(scenario)
-  const largest = (id: string): number => Math.max(0, ...own.runs.map(({ readings }) => readings[id]?.value ?? 0))
+  const largest = (id: string): number =>
+    Math.max(0, ...own.runs.map(({ readings }) => (readings[id]?.isPartial ? 0 : (readings[id]?.value ?? 0))))
   const waits = Object.keys(measures).filter((id) => measures[id].unit === 'ms')
   const longWait = Math.max(LONG_WAIT_MS, ...waits.map((id) => largest(id) / 4))
   const ids =
@@ -211,9 +248,8 @@ function* reducing(own: Baseline, remedy: Remedy, optionsOf: () => TriedChange[]
   return fixed && move && { ...fixed, remedy, move }
 }
 
-/** `main` is the id of the headline's measure. */
-function adviceOf(own: Baseline, confirmed: Confirmed, main: string): Advice {
-  const { scenario, remedy, move, moves, verified } = confirmed
+/** The 1 or 2 effects that an entry states. `main` is the id of the headline's measure. */
+function statedMovesOf({ scenario, move, moves }: Confirmed, main: string): Move[] {
   const { measures } = labOf(scenario)
   const gains = moves.filter(
     ({ id, isWorse, was, is }) =>
@@ -223,7 +259,13 @@ function adviceOf(own: Baseline, confirmed: Confirmed, main: string): Advice {
       (id === main || was.fails || 2 * is.value < was.value),
   )
   const second = gains.find(({ id }) => id === main) ?? gains.find(({ id }) => measures[id].place)
-  const shown = second?.where !== move.where ? [move] : second.id === main ? [second, move] : [move, second]
+  return second?.where !== move.where ? [move] : second.id === main ? [second, move] : [move, second]
+}
+
+function adviceOf(own: Baseline, confirmed: Confirmed, main: string): Advice {
+  const { scenario, remedy, move, verified } = confirmed
+  const { measures } = labOf(scenario)
+  const shown = statedMovesOf(confirmed, main)
   const [first] = own.runs
   // A count that keeps growing differs from the table's if the runs differ in length.
   const isOpen =

@@ -6,15 +6,19 @@ import { withOnlyVariant } from '../../base/scenario/variantWorld.ts'
 import type { Advice, Analysis } from '../results/analysis.ts'
 import type { Compared } from '../results/result.ts'
 import type { Run } from '../results/run.ts'
+import { isOutcomeKnown } from '../results/runLength.ts'
 import { adviceFor } from './advice.ts'
 import type { TestedTable } from './testTable.ts'
 import { testTable } from './testTable.ts'
 
-export function* withAdvice({ model, scenario }: Run, { table, variants }: TestedTable): Experiment<Analysis> {
+export function* withAdvice(run: Run, { table, variants }: TestedTable): Experiment<Analysis> {
+  const { model, scenario, traces, readings } = run
   function* adviceOf(isTested: boolean, index: number): Experiment<Advice[]> {
-    return isTested
-      ? yield* adviceFor(model, withOnlyVariant(scenario, index), table.answers[index], scenario.requirements)
-      : []
+    if (!isTested) return []
+    const alone = withOnlyVariant(scenario, index)
+    const differsFromTrials = !traces[index].reduction && model.reductionOf?.(alone) !== undefined
+    const exact = differsFromTrials && isOutcomeKnown(run, index) ? readings[index] : undefined
+    return yield* adviceFor(model, alone, table.answers[index], scenario.requirements, exact)
   }
   return { ...table, advice: yield* together(variants.map(adviceOf)) }
 }
