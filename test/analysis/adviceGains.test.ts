@@ -10,6 +10,7 @@ import { cellOf, columnIdsOf } from '../../src/analysis/results/table.ts'
 import { readReview } from '../../src/analysis/review/question.ts'
 import { reviewOf } from '../../src/analysis/review/review.ts'
 import { setSetting } from '../../src/base/scenario/edit/edit.ts'
+import { withSourcePreset } from '../../src/base/scenario/findPreset.ts'
 import { parse } from '../../src/entry/library/index.ts'
 import { analyzed } from '../support/results.ts'
 import { presetScenario } from '../support/run.ts'
@@ -65,6 +66,7 @@ test('without records, the result is the time of the call', () =>
 test.each([
   ['leader-crash', 'min.insync.replicas', 3, /^acks=all loses no record, but writes stay blocked/],
   ['half-the-fetch-timeout', FETCH, 1450, /^After half the fetch timeout/],
-])('the answer of %s holds with %s=%i', (id, key, value, sentence) =>
-  expect(answerOf(runScenario(setSetting(presetScenario(id), 1, key, value)), [0, 1])).toMatch(sentence),
-)
+])('the answer of %s holds with %s=%i', (id, key, value, sentence) => {
+  const edited = withSourcePreset(presetScenario(id), setSetting(presetScenario(id), 1, key, value))
+  expect(answerOf(runScenario(edited), [0, 1])).toMatch(sentence)
+})

@@ -44,7 +44,10 @@ export class VariantTest {
   ) {
     const { length, cost, base, index } = this.subject
     // Other seeds get the length that the user would see with them.
-    const asShown = { until: shownLengthOf(run, index), extend: run.scenario.until === 'auto' && base.isSettled }
+    const asShown = {
+      until: shownLengthOf(run, index),
+      extend: run.scenario.until === 'auto' && base.isSettled && !run.longer,
+    }
     this.testers = {
       seeds: new Tester(run.model, asShown, cost, Math.max(share * BUDGET.seeds, LEAST_RUNS.seeds * cost)),
       cause: new Tester(run.model, length, cost, share * BUDGET.cause),

@@ -11,6 +11,7 @@ type Props = { readonly run: Run; readonly note: Note; readonly isEditable: bool
 /** The text of a note, and the button for its action. */
 export function NoteView({ run, note, isEditable }: Props) {
   const action = isEditable ? note.action : undefined
+  const longer = run.longer?.progress.some(({ autoEndsAt }) => autoEndsAt !== undefined) ? run.longer.until : 'auto'
   return (
     <>
       <RichTextView richText={note.text} />{' '}
@@ -21,7 +22,7 @@ export function NoteView({ run, note, isEditable }: Props) {
       )}
       {action?.kind === 'lab' && <Referral run={run} lab={action.lab} />}
       {action?.kind === 'longer run' && (
-        <button type="button" className="link" onClick={() => edit((scenario) => setUntil(scenario, 'auto'))}>
+        <button type="button" className="link" onClick={() => edit((scenario) => setUntil(scenario, longer))}>
           Show the longer run
         </button>
       )}
