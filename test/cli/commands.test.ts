@@ -12,7 +12,7 @@ import { reportOf } from '../../src/analysis/export/report.ts'
 import { runScenario } from '../../src/analysis/results/runScenario.ts'
 import { presetOf } from '../../src/base/scenario/findPreset.ts'
 import { labOf } from '../../src/base/scenario/labs.ts'
-import { oncePerSecond } from '../../src/entry/cli/terminal.ts'
+import { oncePer } from '../../src/entry/cli/terminal.ts'
 import { listedPresets } from '../../src/labs/presetOrder.ts'
 import { command } from '../support/command.ts'
 import { corpus } from '../support/corpus.ts'
@@ -176,7 +176,7 @@ test('check takes typed numbers, and exits with 1 for a violation', async () => 
 
 test('progress starts after 1 s and is printed once per second', () => {
   const printed: string[] = []
-  const progress = oncePerSecond((message) => printed.push(message))
+  const progress = oncePer(1000, (message) => printed.push(message))
   const clock = vi.spyOn(performance, 'now')
   for (const now of [0, 999, 1000, 1999, 2000]) {
     clock.mockReturnValue(now)
@@ -188,7 +188,7 @@ test('progress starts after 1 s and is printed once per second', () => {
 
 test('a repeated progress message gets the time so far', () => {
   const printed: string[] = []
-  const progress = oncePerSecond((message) => printed.push(message))
+  const progress = oncePer(1000, (message) => printed.push(message))
   const clock = vi.spyOn(performance, 'now')
   for (const now of [0, 1000, 2000, 3000]) {
     clock.mockReturnValue(now)

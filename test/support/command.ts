@@ -1,3 +1,4 @@
+import { PLAIN_SCREEN } from '../../src/base/core/text/terminal.ts'
 import { Readable } from 'node:stream'
 import { runCommandLine } from '../../src/entry/cli/commands.ts'
 
@@ -5,6 +6,7 @@ import { runCommandLine } from '../../src/entry/cli/commands.ts'
 export async function command(line: string | string[], input = '') {
   const [out, messages, progress]: string[][] = [[], [], []]
   const code = await runCommandLine(typeof line === 'string' ? line.split(' ') : line, {
+    screen: PLAIN_SCREEN,
     write: (text) => out.push(text),
     flush: async () => true,
     warn: (message) => messages.push(message),

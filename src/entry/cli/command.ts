@@ -1,5 +1,7 @@
 // The interface of a command. `commands.ts` lists the commands.
 
+import type { Screen } from '../../base/core/text/terminal.ts'
+
 export const EXIT = { fine: 0, findings: 1, unusable: 2 } as const
 
 export const EXIT_BY_STATUS = { holds: EXIT.fine, fails: EXIT.findings, 'not tested': EXIT.unusable } as const
@@ -18,13 +20,15 @@ export type Command = {
 
 /** The standard streams. */
 export type Terminal = {
+  /** What stdout can show. */
+  readonly screen: Screen
   /** Writes a result to stdout, as is. */
   write(text: string): void
   /** Resolves when the reader has taken the output so far: to false if it has closed the pipe. */
   flush(): Promise<boolean>
   /** Writes a message and a line break to stderr. */
   warn(message: string): void
-  /** Reports progress. Call it often: it prints a line per second, and nothing in the first second. */
+  /** Reports progress. Call it often: most messages are dropped, and short work shows none. */
   progress(message: string): void
   /** Whether stdin is a keyboard. */
   isInteractive(): boolean

@@ -1,13 +1,39 @@
 // The standard streams of this process.
 
 import { isatty } from 'node:tty'
+import { PLAIN_SCREEN, type Screen, withoutControls } from '../../base/core/text/terminal.ts'
 import { EXIT, type Terminal } from './command.ts'
 
-const PROGRESS_INTERVAL_MS = 1000
+/** The time until the first report of progress, and between reports. In a log, each report is a line. */
+const PROGRESS_MS = { terminal: 1000, log: 5000 }
+const LEAST_COLUMNS = 40
+const CLEAR_LINE = '\r\u001b[K'
+
+type Stream = Pick<NodeJS.WriteStream, 'isTTY' | 'columns'>
+
+const hasEscapes = ({ isTTY }: Stream, env: NodeJS.ProcessEnv): boolean => Boolean(isTTY) && env.TERM !== 'dumb'
+
+/** A terminal has color unless NO_COLOR is set and not empty. */
+export const screenOf = (stream: Stream, env: NodeJS.ProcessEnv): Screen => ({
+  columns: Math.max(LEAST_COLUMNS, Math.min(stream.columns || Infinity, PLAIN_SCREEN.columns)),
+  hasColor: hasEscapes(stream, env) && !env.NO_COLOR,
+})
 
 export function openTerminal(): Terminal {
   const { stdout, stderr, env } = process
-  const warn = (message: string): void => void stderr.write(`${message}\n`)
+  let showsProgress = false
+  function clearProgress(): void {
+    if (showsProgress) stderr.write(CLEAR_LINE)
+    showsProgress = false
+  }
+  function showProgress(message: string): void {
+    stderr.write(CLEAR_LINE + withoutControls(message).slice(0, (stderr.columns || LEAST_COLUMNS) - 1))
+    showsProgress = true
+  }
+  function warn(message: string): void {
+    clearProgress()
+    stderr.write(`${message}\n`)
+  }
   let isOpen = true
   // A closed pipe is not an error, and the command still ends with its own exit code.
   stdout.on('error', ({ code, message }: NodeJS.ErrnoException) => {
@@ -18,34 +44,35 @@ export function openTerminal(): Terminal {
   })
   // There is no other stream to report this on.
   stderr.on('error', () => undefined)
+  process.on('exit', clearProgress)
+  const progress = hasEscapes(stderr, env)
+    ? oncePer(PROGRESS_MS.terminal, showProgress)
+    : oncePer(PROGRESS_MS.log, warn)
   return {
-    write: (text) => void stdout.write(text),
+    screen: screenOf(stdout, env),
+    write(text) {
+      clearProgress()
+      stdout.write(text)
+    },
     flush: () => new Promise((resolve) => stdout.write('', (error) => resolve(isOpen && !error))),
     warn,
-    progress: env.TIMEOUT_LAB_PROGRESS === 'off' ? () => undefined : oncePerSecond(warn),
+    progress: env.TIMEOUT_LAB_PROGRESS === 'off' ? () => undefined : progress,
     isInteractive: () => isatty(0),
     stdin: () => process.stdin,
   }
 }
 
-/** Passes on the latest message at most once a second, starting 1 s after the first call. A repeated one gets the time so far. */
-export function oncePerSecond(print: (message: string) => void): (message: string) => void {
+/** Passes on a message at most every `interval` ms, counted from the first call. A repeated one gets the time so far. */
+export function oncePer(interval: number, print: (message: string) => void): (message: string) => void {
   let startedAt: number | undefined
-  let printedAt = 0
-  let latest = ''
+  let printedAt: number | undefined
   let printed: string | undefined
-  function flush(): void {
-    printedAt = performance.now()
-    print(latest === printed ? `${latest} (${Math.round((printedAt - (startedAt ?? 0)) / 1000)} s)` : latest)
-    printed = latest
-  }
   return (message) => {
     const now = performance.now()
-    latest = message
-    if (startedAt === undefined) {
-      startedAt = now
-      printedAt = now
-    }
-    if (now - printedAt >= PROGRESS_INTERVAL_MS) flush()
+    startedAt ??= now
+    if (now - (printedAt ?? startedAt) < interval) return
+    print(message === printed ? `${message} (${Math.round((now - startedAt) / 1000)} s)` : message)
+    printedAt = now
+    printed = message
   }
 }

@@ -1,5 +1,6 @@
 // The document of a review as text for a terminal. Only the link is longer than a line.
 
+import { withoutControls, wrapIndented, wrapLines } from '../../../base/core/text/terminal.ts'
 import { type RichText, toPlainText } from '../../../base/core/text/richText.ts'
 import { normalizeSpaces } from '../../results/transcript.ts'
 import type { Review } from '../types.ts'
@@ -10,12 +11,7 @@ const WIDTH = 120
 const INDENT = '  '
 const GAP = '  '
 
-/** Control characters from a file become spaces. */
-const plain = (text: RichText): string => normalizeSpaces(toPlainText(text)).replace(/\p{Cc}/gu, ' ')
-
-/** Breaks at spaces, but not before a unit, and within a word only if it is longer than a line. */
-const wrap = (text: string, width: number): string[] =>
-  text.match(new RegExp(`\\S(?:.{0,${width - 2}}\\S)?(?= (?!(?:m?s|min)\\b)|$)|\\S{1,${width}}`, 'gu')) ?? []
+const plain = (text: RichText): string => withoutControls(normalizeSpaces(toPlainText(text)))
 
 export function reviewTextOf(review: Review, options: DocumentOptions): string {
   const lines = outlineOf(review, options).flatMap((block, n, all) => {
@@ -27,7 +23,7 @@ export function reviewTextOf(review: Review, options: DocumentOptions): string {
 
 function linesOf(block: Block, { urlOf }: DocumentOptions): string[] {
   const indented = (text: RichText, first = INDENT): string[] =>
-    wrap(plain(text), WIDTH - first.length).map((line, n) => (n === 0 ? first : ' '.repeat(first.length)) + line)
+wrapIndented(plain(text), WIDTH, first)
   switch (block.kind) {
     case 'heading':
       return [
@@ -58,7 +54,7 @@ const partsOf = ({ text, note, tone }: Cell): string[] => [
 
 function tableLines({ header, rows }: Table): string[] {
   const texts = [header.map((text) => [plain([text])]), ...rows.map(({ cells }) => cells.map(partsOf))]
-  const linesAt = (parts: readonly string[], width: number): string[] => parts.flatMap((part) => wrap(part, width))
+  const linesAt = (parts: readonly string[], width: number): string[] => parts.flatMap((part) => wrapLines(part, width))
   const widest = (split: (text: string) => string[]): number[] =>
     header.map((_, column) =>
       Math.max(2, ...texts.flatMap((row) => row[column].flatMap(split).map(({ length }) => length))),
