@@ -110,7 +110,8 @@ function stepEntries(labels: readonly string[], until: number): Entry[] {
   }))
 }
 
-function faultEntries(scenario: Scenario, until: number, isShown: (fault: number) => boolean): Entry[] {
+/** The faults that start by `until` ms. Equal faults of several hosts are 1 entry. */
+export function faultEntries(scenario: Scenario, until: number, isShown: (fault: number) => boolean): Entry[] {
   const { world, lab } = scenario
   const endOf = (fault: Fault): number =>
     faultPartsOf(scenario, fault).at(-1)?.until ?? (isLasting(scenario, fault) ? until : fault.at)
