@@ -79,10 +79,10 @@ function namesWithin({ scenario }: Run, columns: number): string[] {
     : names.map((name, n) => shortened(`${letterOf(n)}: ${name}`, Math.max(3, Math.floor(columns))))
 }
 
-/** The bars of a count, or of a time that is no wait. The largest takes `width` columns. */
+/** The bars of a count, or of a time that is no wait. A small count has a character for each event. */
 function amountBars(run: Run, id: string, width: number): string[] {
   const values = run.readings.map((readings, variant) => (isStopped(run, variant) ? 0 : (readings[id]?.value ?? 0)))
-  return values.map((value) => '■'.repeat(value > 0 ? Math.ceil((width * value) / Math.max(...values)) : 0))
+  return values.map((value) => '■'.repeat(value > 0 ? Math.ceil((width * value) / Math.max(width, ...values)) : 0))
 }
 
 /** Times are in ms. `step` is the time between 2 labels, and `width` is in columns. */

@@ -1,10 +1,11 @@
-// Formats a run as plain text: the headline, a line per event, then the results. Repeated polls are collapsed and
-// random draws are omitted.
+// Formats a run as text for a terminal: the answer with its picture, the results, the scenario, and on request a line
+// per event. Repeated polls are collapsed and random draws are omitted.
 
 import { formatMillis } from '../../base/core/text/duration.ts'
 import { letterOf } from '../../base/core/text/letter.ts'
 import { formatNumber } from '../../base/core/text/number.ts'
 import { toPlainText } from '../../base/core/text/richText.ts'
+import { type Screen, styled, type TextStyle, withoutControls, wrapIndented } from '../../base/core/text/terminal.ts'
 import { subjectAt, type Trace, timeOfRow } from '../../base/core/trace/trace.ts'
 import { describeKernel } from '../../base/kafka/kernel/text.ts'
 import { releaseName } from '../../base/kafka/releases.ts'
@@ -17,86 +18,96 @@ import { labOf } from '../../base/scenario/labs.ts'
 import { encode } from '../../base/scenario/link/link.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import { worldOf } from '../../base/scenario/variantWorld.ts'
-import { type Explanation, inCase } from './analysis.ts'
+import { inCase } from './analysis.ts'
 import { answerOf } from './answer.ts'
-import { describeDifference, detailsOf } from './details.ts'
+import { describeDifference } from './details.ts'
 import { headlineOf, headlineText } from './headline.ts'
 import { formatInstantIn, formatStop } from './instants.ts'
 import type { LabEvents } from './labModel.ts'
-import { comparedOf, formatMeasured, measureOf, shortResultsOf } from './measures.ts'
+import { comparedOf, measureOf } from './measures.ts'
 import { notableRows } from './notableEvents.ts'
-import { actionIn, isCaveat, isMethod, isOfHeadline, textsOf } from './note.ts'
+import { actionIn, isCaveat, isMethod, isOfHeadline, type Note, textsOf } from './note.ts'
 import { notesOf } from './notes.ts'
 import { describeReleaseBasis } from './releaseBasis.ts'
 import type { VariantResult } from './result.ts'
+import { resultLines } from './resultText.ts'
 import type { Run } from './run.ts'
 import { formatRunLength } from './runLength.ts'
-import { tableTextOf } from './tableText.ts'
-import { withOpenCounts } from './untested.ts'
+import { textPictureOf } from './textPicture.ts'
 import { variantName } from './variantNames.ts'
 
 /** Replaces non-breaking and thin spaces, so that the text aligns in a terminal and can be searched. */
 export const normalizeSpaces = (text: string): string => text.replace(/[\u00a0\u2009\u202f]/g, ' ')
 
-/** The transcript of all variants, ending with a newline. */
-export const transcript = (run: Run): string => [...transcriptLines(run, { events: true })].join('')
+/** The transcript of all variants with their events, with a line for each paragraph. It ends with a newline. */
+export const transcript = (run: Run): string =>
+  [...transcriptLines(run, { events: true, screen: { columns: 1000, hasColor: false } })].join('')
+
+/** A link stands on a line of its own, and never wraps. */
+export type LabeledLink = { readonly label: string; readonly url: string }
 
 type TranscriptOptions = {
   /** Without them, each fault and variant has one line. */
   readonly events?: boolean
-  /** A line to follow the caveats. */
-  readonly referral?: string | undefined
+  readonly screen: Screen
+  /** The same scenario in the lab that a warning names. */
+  readonly referral?: LabeledLink | undefined
 }
 
 /** The lines of a transcript, each with its newline. */
-export function* transcriptLines(run: Run, { events, referral }: TranscriptOptions): Iterable<string> {
+export function* transcriptLines(run: Run, { events, screen, referral }: TranscriptOptions): Iterable<string> {
   const { scenario, traces } = run
-  if (events || scenario.title) yield* terminated([shownTitle(scenario), ''])
-  yield* terminated(headerLines(run, referral))
-  if (!events) yield* terminated(faultLines(run))
-  for (const [index, trace] of traces.entries()) {
-    const variant = describeVariant(scenario, index)
-    yield* terminated(
-      events ? ['', `== ${variant}`, ...rowLines(run.model.events, trace)] : [`Variant ${letterOf(index)}: ${variant}`],
-    )
-  }
-  yield* terminated(['', ...resultLines(run)])
+  const notes = notesOf(run, comparedOf(run))
+  const wrapped = (texts: readonly string[]): string[] =>
+    texts.flatMap((text) => wrapIndented(text, screen.columns, text.startsWith('  ') ? '  ' : '', 2))
+  const section = (title: string, lines: readonly string[]): Iterable<string> =>
+    terminated(lines.length > 0 ? ['', styled(`== ${withoutControls(title)}`, 'bold', screen), ...lines] : [])
+  const variants = traces.map((_, index) => describeVariant(scenario, index))
+  const setup = [
+    ...describeScenario(run),
+    ...new Set(scenario.variants.flatMap(({ kafka }) => describeReleaseBasis(labOf(scenario), kafka) || [])),
+    ...(events ? [] : [...faultLines(run), ...variants.map((text, index) => `Variant ${letterOf(index)}: ${text}`)]),
+  ]
+  const measure = `Compared on: ${labOf(scenario).measures[measureOf(run)].label}`
+
+  yield* terminated(answerLines(run, notes, screen, referral))
+  yield* section('Results', [...wrapped([measure]), ...resultLines(run, screen)])
+  yield* section('Differences', wrapped(differenceLines(run)))
+  yield* section('How this was tested', wrapped(textsOf(notes.filter(isMethod))))
+  yield* section('Scenario', wrapped(setup))
+  if (events)
+    for (const [index, trace] of traces.entries()) yield* section(variants[index], rowLines(run.model.events, trace))
 }
 
 function* terminated(lines: readonly string[]): Iterable<string> {
   for (const line of lines) yield `${normalizeSpaces(line)}\n`
 }
 
-function headerLines(run: Run, referral: string | undefined): string[] {
+/** What must be in view without scrolling comes first: the headline, the picture and the warnings. */
+function answerLines(run: Run, notes: readonly Note[], screen: Screen, referral: LabeledLink | undefined): string[] {
   const { scenario } = run
   const compared = comparedOf(run)
-  const rows = tableTextOf(run).map((row) => row.map(toPlainText))
-  const widths = rows[0].map((_, column) => Math.max(...rows.map((row) => row[column].length)))
-  const notes = notesOf(run, compared)
-  const other = actionIn(notes.filter(isCaveat), 'case')
-  const example = other
-    ? `A run ${other.isUsual ? 'without this problem' : 'with the problem of other runs'}: #${encode(inCase(scenario, other.show))}`
-    : []
-  const caveats = [textsOf(notes.filter(isCaveat)), example, referral ?? []].flat()
-  const tested = textsOf(notes.filter(isMethod))
-  return [
-    headlineText(headlineOf(run, compared)),
-    ...textsOf(notes.filter(isOfHeadline)),
-    ...[answerOf(run, compared) ?? []].flat(),
-    '',
-    ...rows.map((row) =>
-      row
-        .map((cell, column) => cell.padEnd(widths[column]))
-        .join('   ')
-        .trimEnd(),
-    ),
-    ...(caveats.length > 0 ? ['', ...caveats] : []),
-    ...(tested.length > 0 ? ['', '== How this was tested', ...tested] : []),
-    '',
-    '== Scenario',
-    ...describeScenario(run),
-    ...new Set(scenario.variants.flatMap(({ kafka }) => describeReleaseBasis(labOf(scenario), kafka) || [])),
+  const paragraph = (text: string, style?: TextStyle): string[] =>
+    wrapIndented(text, screen.columns).map((line) => styled(line, style, screen))
+  const caveats = notes.filter(isCaveat)
+  const other = actionIn(caveats, 'case')
+  const example = other && {
+    label: `A run ${other.isUsual ? 'without this problem' : 'with the problem of other runs'}`,
+    url: `#${encode(inCase(scenario, other.show))}`,
+  }
+  const blocks = [
+    paragraph(scenario.title && shownTitle(scenario)),
+    [
+      ...paragraph(headlineText(headlineOf(run, compared)), 'bold'),
+      ...paragraph([...textsOf(notes.filter(isOfHeadline)), answerOf(run, compared) ?? ''].join(' ')),
+    ],
+    textPictureOf(run, screen),
+    [
+      ...caveats.flatMap(({ text, level }) => paragraph(toPlainText(text), level === 'warning' ? 'yellow' : undefined)),
+      ...[example, referral].flatMap((link) => (link ? [...paragraph(`${link.label}:`), `  ${link.url}`] : [])),
+    ],
   ]
+  return blocks.flatMap((lines) => (lines.length > 0 ? ['', ...lines] : [])).slice(1)
 }
 
 /** The cluster, the workload and the run, in sentences. */
@@ -168,56 +179,11 @@ function rowLines({ transcript: own, sentence }: LabEvents, trace: Trace): strin
   return lines
 }
 
-function resultLines(run: Run): string[] {
-  const { scenario, traces } = run
-  const { measures } = labOf(scenario)
-  const ids = Object.keys(measures)
-  const main = measureOf(run)
-  const results = traces.flatMap((_, variant) => {
-    const values = ids.flatMap((id) => {
-      const reading = withOpenCounts(run, variant)[id]
-      return reading ? `${id}=${reading.atLeast ? 'at least ' : ''}${formatMeasured(measures[id], reading.value)}` : []
-    })
-    return [
-      `${variantName(scenario, variant)}: ${shortResultsOf(run)[variant].figure}`,
-      ...detailsOf(run, variant).map((text) => `  ${toPlainText(text)}`),
-      `  Measures: ${values.join('; ')}`,
-      ...analysisLines(run, variant),
-    ]
-  })
-  const differences = traces.slice(1).map((_, first) => {
-    const [from, to] = [variantName(scenario, first), variantName(scenario, first + 1)]
+const differenceLines = (run: Run): string[] =>
+  run.traces.slice(1).map((_, first) => {
+    const [from, to] = [first, first + 1].map((variant) => variantName(run.scenario, variant))
     return `${from}  →  ${to}: ${describeDifference(run, first, first + 1)}`
   })
-  return [
-    '== Results',
-    `Compared on: ${measures[main].label}`,
-    ...results,
-    ...(differences.length > 0 ? ['', '== Differences', ...differences] : []),
-  ]
-}
-
-/** A setting has the id that `--set` takes. Any other cause is named in words. */
-function causeLine({ cause: { kind, inputs }, deciders: [{ key, text }] }: Explanation): string {
-  return key === undefined ? `  Cause: ${text}` : `  Cause (${kind}): ${inputs.join(', ')}`
-}
-
-function analysisLines({ analysis }: Run, variant: number): string[] {
-  const [main] = Object.values(analysis?.answers[variant].explanations ?? {})
-  const changes = analysis?.advice?.[variant] ?? []
-  return [
-    ...(main ? [`  Why: ${[main.fault, toPlainText(main.sentence), main.conclusion].filter(Boolean).join(' ')}`] : []),
-    ...(main && main.cause.kind !== 'none' ? [causeLine(main)] : []),
-    ...(changes.length > 0 ? ['  What to set:'] : []),
-    ...changes.flatMap(({ applied, result, verified, note, costs }, index) =>
-      [
-        ...applied.flatMap(({ heading, lines }) => [heading, ...lines.map((line) => `  ${line}`)]),
-        [`${result}.`, verified, note].filter(Boolean).join(' '),
-        ...costs.map(({ text }) => `Cost: ${text}`),
-      ].map((line, n) => `    ${n === 0 ? `${index + 1}.` : '  '} ${line}`),
-    ),
-  ]
-}
 
 /** The main figure, to the millisecond: `100 ms margin`, `blocked from step 5`. Empty if it was not reached. */
 export function formatFigure({ headline, unit, of = '', word }: VariantResult): string {

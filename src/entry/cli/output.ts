@@ -11,10 +11,11 @@ import { comparedOf } from '../../analysis/results/measures.ts'
 import { actionIn } from '../../analysis/results/note.ts'
 import { notesOf } from '../../analysis/results/notes.ts'
 import type { Run } from '../../analysis/results/run.ts'
-import { transcriptLines } from '../../analysis/results/transcript.ts'
+import { type LabeledLink, transcriptLines } from '../../analysis/results/transcript.ts'
 import { withWaitLane } from '../../analysis/results/waitLane.ts'
 import { buildLanes } from '../../base/core/lanes/laneBuilder.ts'
 import { formatList } from '../../base/core/text/grammar.ts'
+import type { Screen } from '../../base/core/text/terminal.ts'
 import { asSimulated } from '../../base/scenario/detail.ts'
 import { labOf, partOf } from '../../base/scenario/labs.ts'
 import { limits } from '../../base/scenario/limits.ts'
@@ -40,7 +41,7 @@ type Format = {
   /** The most events that a variant may have. */
   readonly rowLimit: number
   /** Returns the text in parts, because the events of a long run do not fit in one string. */
-  write(run: Run, settings: OutputOptions): Iterable<string> | Promise<Iterable<string>>
+  write(run: Run, settings: OutputOptions, screen: Screen): Iterable<string> | Promise<Iterable<string>>
 }
 
 const ofTraces = (write: Format['write']): Format => ({ options: ['events'], rowLimit: limits.rowsHeadless, write })
@@ -55,16 +56,16 @@ const ofSnapshot = (
   write: (run, settings) => [write(takeSnapshot(run, settings.base), settings).trimEnd(), '\n'],
 })
 
-const toText = (run: Run, { events, base }: OutputOptions): Iterable<string> =>
-  transcriptLines(run, { events, referral: describeReferral(run, base) })
+const toText = (run: Run, { events, base }: OutputOptions, screen: Screen): Iterable<string> =>
+  transcriptLines(run, { events, screen, referral: referralLinkOf(run, base) })
 
-/** A sentence with the link to the scenario in the lab that simulates what this one leaves out, if there is one. */
-function describeReferral(run: Run, base: string | undefined): string | undefined {
+/** The link to the scenario in the lab that simulates what this one leaves out, if there is one. */
+function referralLinkOf(run: Run, base: string | undefined): LabeledLink | undefined {
   const lab = actionIn(notesOf(run, comparedOf(run)), 'lab')?.lab
   const scenario = lab && partOf(lab, 'convert')?.(run.scenario)
   if (!scenario) return undefined
   const url = shareableUrlOf(encode(scenario), base)
-  return url && `To see this scenario in the ${labOf(scenario).title} lab, open ${url}`
+  return url ? { label: `This scenario in the ${labOf(scenario).title} lab`, url } : undefined
 }
 
 export async function toHtml(run: Run, { base }: Pick<OutputOptions, 'base'>): Promise<Iterable<string>> {

@@ -90,7 +90,7 @@ test('the conversion keeps the brokers, faults, variants and the rate of records
 
 test('the command prints a link to a run in which no record fails', async () => {
   const { stdout } = await command('run - --base https://lab.example/', JSON.stringify(fileWith()))
-  const decoded = decode(/Broker failover lab, open https:\/\/lab\.example\/#(\S+)/.exec(stdout)?.[1] ?? '')
+  const decoded = decode(/Broker failover lab:\n +https:\/\/lab\.example\/#(\S+)/.exec(stdout)?.[1] ?? '')
   expect('scenario' in decoded && runOf(decoded.scenario).readings).toMatchObject([
     { failed: { value: 0 }, outage: { atLeast: false } },
   ])

@@ -26,7 +26,7 @@ export const run: Command = {
     const { scenario, check, source } = applyOptions(await readOnlyScenario(positionals, terminal), values, terminal)
     const result = simulate(scenario, format.rowLimit, terminal)
     const analysis = values.quick ? undefined : await analyze(result, terminal)
-    await writeParts(await format.write({ ...result, analysis }, settings), terminal)
+    await writeParts(await format.write({ ...result, analysis }, settings, terminal.screen), terminal)
     if (check !== undefined) {
       const { text, details = [] } = compareCheck(check, result, source)
       for (const line of [text, ...details.map((detail) => `  ${detail}`)]) terminal.warn(line)
