@@ -78,7 +78,6 @@ function labTexts({ name: lab, notOffered = [], switches, faults, measures }: La
     ...Object.entries(switches).flatMap(([name, { label }]) => [label, ...Object.values(allSwitchTexts()[name])]),
     ...Object.values(faults).flatMap(({ label, help }) => [label, help]),
     ...Object.values(measures).map(({ label }) => label),
-    ...Object.values(events.deciders),
     ...events.topics,
     ...(events.notable ?? []).flat(),
   ]

@@ -49,10 +49,10 @@ test('a search that runs out of budget does not blame the fault', () =>
     isComplete: false,
   }))
 
-test('a wait that ends with the fault needs no budget for that cause', () =>
+test('a wait that ends with the fault needs only 2 trials for that cause', () =>
   expect(findingOf(caseRun('backoff-blamed-for-outage'), 'leader', 2)).toMatchObject({
     cause: { kind: 'fault', inputs: ['fault.1.length'] },
-    isComplete: false,
+    isComplete: true,
   }))
 
 test.each([

@@ -111,7 +111,6 @@ describe('an explanation', () => {
       cause: { kind: 'none', inputs: [] },
       factors: [],
       faults: [],
-      effects: [],
       isComplete: true,
       ...found,
     }
@@ -122,9 +121,9 @@ describe('an explanation', () => {
 
   test.each([
     [true, 'No tested change explains this.'],
-    [false, 'No tested change explains this. The scenario is too large to test all changes.'],
+    [false, 'No tested change explains this. Not all changes were tested.'],
   ])('blames nothing if a search with isComplete=%s finds nothing', (isComplete, text) =>
-    expect(explain(latestScenario('killed-or-frozen'), { isComplete })).toEqual({ text, decider: 'no tested change' }),
+    expect(explain(latestScenario('killed-or-frozen'), { isComplete })).toEqual({ text }),
   )
 
   test('does not deny a value that is above 0', () =>
@@ -133,7 +132,7 @@ describe('an explanation', () => {
   test('names the fault behind a count that is no problem', () =>
     expect(explain(file('expired-session-no-problem', 'untested'), {})).toMatchObject({
       fault: 'Broker 1 drops all packets from 10 s.',
-      text: 'A broker sends no heartbeat for broker.session.timeout.ms=9000.',
+      text: 'No heartbeat of a broker arrives for broker.session.timeout.ms=9000.',
     }))
 
   test.each([

@@ -30,14 +30,12 @@ test('connections that open at the same time count once, and a request in flight
   assert('scenario' in read)
   const run = runOf(read.scenario)
   expectPartsToAddUp(run)
-  expect(toPlainText(detailsOf(run, 0)[0])).toContain(
-    'The client waits 420 ms for metadata. The wait is 280 ms for the network + 140 ms for a response.',
-  )
+  expect(toPlainText(detailsOf(run, 0)[0])).toContain('Metadata wait: 280 ms for the network + 140 ms for a response.')
 })
 
 test('the details have the parts of a wait', () =>
   expect(toPlainText(detailsOf(runOf(latestScenario('two-dead-of-three')), 0)[0])).toMatch(
-    /The wait is 262 s in 2 kernel timeouts/,
+    /^Metadata wait: 262 s in 2 kernel timeouts/,
   ))
 
 test('the details of a run that reaches a limit say so', () =>

@@ -10,7 +10,7 @@ import type { Share } from '../results/wait.ts'
 import { isTimeoutKey, type WaitPart } from '../results/wait.ts'
 import type { EndedPart } from '../results/waitEnds.ts'
 import { endedPartsOf, endedSharesOf } from '../results/waitEnds.ts'
-import { defaultValues, factorsOf, idInForce, isDuration, isLimit, keyInForce } from './changes.ts'
+import { defaultValues, factorsOf, idInForce, isLimit, keyInForce } from './changes.ts'
 import type { CauseSubject } from './subject.ts'
 
 export type Candidates = {
@@ -19,8 +19,6 @@ export type Candidates = {
   /** What ends the largest part, and its fraction of the wait. */
   readonly largestPart: {
     readonly timer: Input | undefined
-    /** It is a series of backoffs, which only fills the time until something else changes. */
-    readonly isFiller: boolean
     readonly endsWithFault: boolean
     readonly fraction: number
   }
@@ -35,8 +33,6 @@ export type Candidates = {
   readonly conditions: readonly Input[]
   /** If the result is a wait that fails at a limit. */
   readonly failure: FailedWait | undefined
-  /** All timeouts, intervals and backoffs of the variant. */
-  readonly durations: readonly Input[]
 }
 
 type FailedWait = {
@@ -83,7 +79,6 @@ export function candidatesOf(model: LabModel, { scenario, measure, isTime, base,
     timers: inputsNamed(timersOf(largeShares)),
     largestPart: {
       timer: inputsNamed(timersOf(shares.slice(0, 1))).at(0),
-      isFiller: all[0]?.tone === 'backoff' && all[0].count > 1,
       endsWithFault: shares[0]?.rule === rules[INJECTED_FAULT],
       fraction: (shares.at(0)?.total ?? 0) / (value || 1),
     },
@@ -93,8 +88,6 @@ export function candidatesOf(model: LabModel, { scenario, measure, isTime, base,
       (input) => !suspects.includes(input),
     ),
     failure: wait?.deadline === undefined ? undefined : failedWaitOf(scenario, wait.deadline, all, inputsNamed),
-    // A short idle timeout closes any connection that waits, which is a side effect.
-    durations: factors.filter((input) => isLimit(input) && isDuration(input) && input.id !== 'connections.max.idle.ms'),
   }
 }
 

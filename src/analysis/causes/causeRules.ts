@@ -65,15 +65,16 @@ function* waitExceedsLimit(found: Evidence): Experiment<Picked> {
   const { failure, search, faults, subject, enough } = found
   if (!failure) return undefined
   const { deadline, waited, isDeadlineShort, isBacklog } = failure
-  if (isDeadlineShort) return (yield* search.scale([deadline], [2])).at(0)
+  if (isDeadlineShort) return yield* search.firstActing(yield* search.scale([deadline], [2]))
   const { scenario } = subject
   const effects = yield* search.set(waited ? [waited] : [], (input) => [
     ...defaultValues(scenario, input),
     ...scaledValues(scenario, input, isBacklog ? [0.5, 4] : [0.5, 0.2]),
   ])
   const confirmed = (yield* search.firstReal(effects, enough)) ?? (yield* suspectChangesResult(found))
-  if (confirmed || !search.isComplete) return confirmed
-  return faults.length > 0 ? 'faults' : ((yield* conditionDecides(found)) ?? effects.at(0))
+  // The faults are blamed only after the timer of the wait has had its trials.
+  if (confirmed || (waited && effects.length === 0 && !search.isComplete)) return confirmed
+  return faults.length > 0 ? 'faults' : ((yield* conditionDecides(found)) ?? (yield* search.firstActing(effects)))
 }
 
 function* waitEndsWithFault(found: Evidence): Experiment<Picked> {
@@ -142,12 +143,12 @@ function* timeoutsActTogether({ subject, search, suspects }: Evidence): Experime
   return yield* search.firstReal(yield* search.try(pairs), FULL_GAIN)
 }
 
-/** No value avoids the failure or the event, but the trace shows that this timeout sets it off. */
+/** No value avoids the failure or the event, but this timeout sets it off, and another value moves it. */
 function* timeoutExpires({ subject, isWait, acting, search }: Evidence): Experiment<Picked> {
   const limits = isWait
     ? []
     : acting.filter((input) => isLimit(input) && (subject.isTime || isTimeoutKey(input.id) || input.timeoutOf))
-  return (yield* search.scale(limits.slice(0, 1), NEAR)).at(-1)
+  return yield* search.firstActing(yield* search.scale(limits.slice(0, 1), NEAR))
 }
 
 /** A much shorter fault avoids almost any wait, so a longer one must also lengthen it. */

@@ -1,8 +1,7 @@
 // Says how much a result depends on the seed and on the start of the faults.
 
 import type { Reading } from '../../base/core/measure.ts'
-import { capitalize, lowerFirst } from '../../base/core/text/grammar.ts'
-import { toPlainText } from '../../base/core/text/richText.ts'
+import { lowerFirst } from '../../base/core/text/grammar.ts'
 import { labOf } from '../../base/scenario/labs.ts'
 import type { Analysis, Sometimes } from '../results/analysis.ts'
 import { labelOf } from '../results/comparedNames.ts'
@@ -102,7 +101,7 @@ export function chanceOf(
   gap: VariantGap | undefined,
   odds: (Sometimes & ComparedVariant) | undefined,
 ): NonNullable<Analysis['tested']> {
-  const { scenario, model } = run
+  const { scenario } = run
   const { measures } = labOf(scenario)
   const main = measureOf(run)
   const runs = Math.min(...sides.map(({ samples }) => samples.length))
@@ -123,14 +122,6 @@ export function chanceOf(
     })
   const isMoved = sides.some(({ samples }) => samples.some(({ delay }) => delay > 0))
   const varied = `${runs} ${isMoved ? 'seeds and fault times' : 'random seeds'}`
-  const limits = new Set(
-    sides.flatMap(({ subject: { trace, scenario: alone } }) =>
-      model
-        .statements(trace, alone, main)
-        .flatMap(({ about, text }) => (about?.includes('seed') ? ` ${capitalize(toPlainText(text))}.` : [])),
-    ),
-  )
-  const limit = limits.size === 1 ? [...limits][0] : ''
   if (varying.length === 0) {
     const isSame = sides.every(({ samples }) =>
       samples.every(({ readings }) => readings[main]?.value === samples[0].readings[main]?.value),
@@ -140,7 +131,7 @@ export function chanceOf(
       sides.length > 0 && runs > 1 && !chanceDecides
         ? `${varied} ${isMoved ? 'agree' : 'give the same result'}${isSame ? '' : ' within 10%'} for the ${lowerFirst(measures[main].label)}.`
         : ''
-    return { chance: chance + limit, chanceDecides, worst: undefined }
+    return { chance, chanceDecides, worst: undefined }
   }
   const isShared = varying.length > 1 && varying[0].range === varying[1].range
   const listed = varying.map(({ range, subject }) => {
@@ -155,7 +146,7 @@ export function chanceOf(
     readingGain(measures[main], b.worst.readings[main], a.worst.readings[main]),
   )
   return {
-    chance: `${measures[main].column}, over ${varied}${ranges}${limit}`,
+    chance: `${measures[main].column}, over ${varied}${ranges}`,
     chanceDecides,
     worst: worst.index === 0 ? undefined : worst,
   }

@@ -10,24 +10,20 @@ import { asSentence, countWords, joinRichText, joinWithAnd, type RichText } from
 import { DNS_TTL_KEY } from '../../base/kafka/dnsCache.ts'
 import { fixesBetween } from '../../base/kafka/fixes.ts'
 import { withoutPrefix } from '../../base/kafka/settings/consumerKeys.ts'
-import type { Measurement } from '../../base/runs/trial.ts'
 import { faultKindOf, faultSubject } from '../../base/scenario/faultFields.ts'
 import { describeFaults, nameFault } from '../../base/scenario/faultTexts.ts'
 import { labOf } from '../../base/scenario/labs.ts'
 import type { Scenario, SwitchName } from '../../base/scenario/scenario.ts'
-import { switchNamed } from '../../base/scenario/switches.ts'
+import { switchesOf, switchNamed } from '../../base/scenario/switches.ts'
 import type { Decider, Explanation } from '../results/analysis.ts'
 import { nameOf, type Statement } from '../results/analysis.ts'
 import type { LabModel } from '../results/labModel.ts'
 import { amountOf, isBad, isExactIn } from '../results/measures.ts'
 import { correctionOf, faultsOf } from '../trials/faults.ts'
 import type { CauseFinding } from './cause.ts'
-import { delaysFailure } from './cause.ts'
 import type { Factor } from './changes.ts'
-import { idInForce, isLimit } from './changes.ts'
-import { readingGain } from './gain.ts'
+import { idInForce } from './changes.ts'
 import { latestReleaseOf } from './releases.ts'
-import { FULL_GAIN, LARGE_GAIN, SMALL_GAIN } from './search.ts'
 import type { CauseSubject } from './subject.ts'
 
 const MAX_WORDS = 25
@@ -73,7 +69,7 @@ export function explanationOf(model: LabModel, subject: CauseSubject, finding: C
     limit: deadline,
     fault,
     sentence,
-    conclusion: isUnbounded || !finding.rule ? undefined : conclusionOf(subject, finding),
+    conclusion: isUnbounded || !finding.rule ? undefined : conclusionOf(scenario, faults),
   }
 }
 
@@ -124,29 +120,24 @@ function withoutCause(
 ): Explanation {
   const { scenario, base, measure } = subject
   const reading = base.readings[measure]
-  const explained = (sentences: Sentences, decider?: string, faults: readonly number[] = []): Explanation => ({
+  const explained = (sentences: Sentences, faults: readonly number[] = []): Explanation => ({
     cause,
-    deciders: decider ? [{ text: decider }] : [],
+    deciders: [],
     fault: faults.length > 0 ? faultSentence(scenario, faults) : undefined,
     sentence: firstFitting(subject, [sentences]),
     conclusion: undefined,
   })
   // A lab with a schedule has no faults that could be the cause.
   if (isBad(reading) && !labOf(scenario).steps)
-    return explained(
-      [
-        ['No tested change explains this.'],
-        ...(isComplete ? [] : [['The scenario is too large to test all changes.']]),
-      ],
-      'no tested change',
-    )
-  const decider = isBad(reading) ? 'the schedule, not a setting' : undefined
+    return explained([['No tested change explains this.'], ...(isComplete ? [] : [['Not all changes were tested.']])])
   // A count that is above 0 is no problem by itself, but it still gets its reason.
   const occurs = reading && reading.value > 0 && reading.severity !== 'none'
   const plain = statements.find(({ suspects, about = [] }) => suspects.length + about.length === 0)
-  const own = plain ?? (occurs ? statements.at(0) : undefined)
+  // A statement about a switch says what a release does, and only a comparison shows that this matters here.
+  const switches: readonly string[] = switchesOf(scenario, scenario.variants[0].kafka)
+  const own = plain ?? statements.find(({ suspects, about }) => occurs && (about || !switches.includes(suspects[0])))
   const faults = occurs && statements.at(0)?.about?.includes('faults') ? faultsOf(scenario) : []
-  return explained([asSentence(own?.text ?? describeResult(subject))], decider, faults)
+  return explained([asSentence(own?.text ?? describeResult(subject))], faults)
 }
 
 function describeResult({ base: { readings }, measure, scenario }: CauseSubject): RichText {
@@ -201,29 +192,8 @@ function nameFaults(scenario: Scenario, indexes: readonly number[]): string {
 const formatSetTime = (scenario: Scenario, ms: number): string =>
   ms < 1000 || (isExactIn(scenario) && ms < 10_000) ? `${formatDecimal(ms)} ms` : `${ms / 1000} s`
 
-/** What the runs show not to help. */
-function conclusionOf(
-  subject: CauseSubject,
-  { cause, main, effects, faults, isComplete, limit }: CauseFinding,
-): string | undefined {
-  const { scenario, measure, base, isTime, isCutOff } = subject
-  if (cause.kind === 'none') return undefined
-  if (faults.length === 0) return faultsOf(scenario).length > 0 ? 'It is about the same without a fault.' : undefined
-  const correction = correctionOf(scenario, faults)
-  if (correction) return correction
-  const isHopeless =
-    faults.every((index) => scenario.world.faults[index].until === undefined) &&
-    effects.every(({ gain }) => gain < FULL_GAIN) &&
-    effects.some((effect) => effect.changes[0].id === (limit ?? main?.changes[0])?.id && delaysFailure(subject, effect))
-  if (isHopeless) return 'A longer timeout only delays the failure.'
-  const pair = (main?.gain ?? 0) < 0 && effects.find(({ changes, gain }) => changes.length > 1 && gain >= LARGE_GAIN)
-  if (pair) return `It takes a shorter ${pair.changes.map(({ id }) => id).join(' and a shorter ')} to change it much.`
-  // A timeout that trades the problem for another one is no cause, but the sentence below would be false.
-  const gainOf = ({ readings }: Measurement): number =>
-    readingGain(labOf(scenario).measures[measure], base.readings[measure], readings[measure])
-  const helps = effects.some(
-    ({ changes: [{ input }], after }) => input && isLimit(input) && gainOf(after) >= SMALL_GAIN,
-  )
-  const isSure = cause.kind === 'fault' && !limit && isComplete && !isCutOff && !helps
-  return isSure ? `No timeout ${isTime ? 'shortens this wait' : 'lowers this count'}.` : undefined
+/** `faults` are those without which a trial had another result. */
+function conclusionOf(scenario: Scenario, faults: readonly number[]): string | undefined {
+  if (faults.length > 0) return correctionOf(scenario, faults)
+  return faultsOf(scenario).length > 0 ? 'It is about the same without a fault.' : undefined
 }

@@ -11,7 +11,7 @@ export const MAX_SEPARATE_FAULTS = 8
 
 /** `faults` has their indexes. If the budget did not allow a trial, its faults are among them, and `isTested` is false. */
 export function* neededFaults(
-  { scenario, measure, base }: CauseSubject,
+  { scenario, measure, base, isTime }: CauseSubject,
   tester: Tester,
 ): Experiment<{ faults: number[]; isTested: boolean }> {
   const all = faultsOf(scenario)
@@ -20,7 +20,9 @@ export function* neededFaults(
   for (const group of all.length > MAX_SEPARATE_FAULTS ? [all] : all.toReversed().map((index) => [index])) {
     const [after] = yield* tester.measure([{ scenario: withoutFaults(scenario, [...unneeded, ...group]) }])
     const [was, is] = [base.readings[measure], after?.readings[measure]]
-    if (was && is && differenceOf(was, is) === 0) unneeded = [...unneeded, ...group]
+    // The value of a wait that never ends is only the length of its run.
+    const isSame = was && is && (differenceOf(was, is) === 0 || (isTime && was.isEndless && is.isEndless))
+    if (isSame) unneeded = [...unneeded, ...group]
     if (!after) isTested = false
   }
   // Of equal faults on several nodes, any could be the one that is not needed.

@@ -1,5 +1,6 @@
 // Runs changes of a variant, and tells a real effect from an accident. README.md defines the words.
 
+import { timeOfRow } from '../../base/core/trace/trace.ts'
 import type { Value } from '../../base/kafka/settings/types.ts'
 import type { Experiment, Measurement } from '../../base/runs/trial.ts'
 import type { Input } from '../../base/scenario/inputs/input.ts'
@@ -35,8 +36,6 @@ export const FULL_GAIN = 0.9
 const DELAYS_PER_REQUEST = 4
 
 export class Search {
-  /** In the order in which they were tried. */
-  readonly effects: Effect[] = []
   /** Whether the budget has allowed all trials so far. */
   isComplete = true
 
@@ -61,11 +60,9 @@ export class Search {
   /** One trial for each list of changes. The tester knows those that were made before. */
   *try(all: readonly (readonly Change[])[]): Experiment<Effect[]> {
     const results = yield* this.measure(all.map((changes) => ({ scenario: changed(this.subject.scenario, changes) })))
-    const tried = results.flatMap((after, n) =>
+    return results.flatMap((after, n) =>
       after ? { changes: all[n], after, gain: this.gain(this.subject.base, after) } : [],
     )
-    this.effects.push(...tried.filter(({ after }) => this.effects.every((known) => known.after !== after)))
-    return tried
   }
 
   /** The first of the effects that has this gain, and not by accident. */
@@ -73,6 +70,19 @@ export class Search {
     for (const effect of effects.filter(({ gain }) => gain >= least)) {
       const isAccident = (yield* this.isHarmful(effect)) || (yield* this.escapesFault(effect))
       if (!isAccident && !(yield* this.isLuck(effect, least))) return effect
+    }
+    return undefined
+  }
+
+  /** The first of the effects that changes the result or the time of its event, for better or worse. */
+  *firstActing(effects: readonly Effect[]): Experiment<Effect | undefined> {
+    const { scenario, measure, base, trace } = this.subject
+    const changing = effects.find(({ gain }) => gain !== 0)
+    if (changing) return changing
+    for (const effect of effects) {
+      const [after] = yield* this.measure([{ scenario: changed(scenario, effect.changes), withTrace: true }])
+      const [was, is] = [base, after].map((each) => each?.readings[measure]?.row ?? -1)
+      if (after?.trace && was >= 0 && is >= 0 && timeOfRow(trace, was) !== timeOfRow(after.trace, is)) return effect
     }
     return undefined
   }

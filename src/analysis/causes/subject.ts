@@ -35,8 +35,6 @@ export type CauseSubject = {
   readonly isLonger: boolean
   /** The measure counts events that repeat without end. */
   readonly repeats: boolean
-  /** The outcome is open, and a longer run has too many events to repeat. */
-  readonly isCutOff: boolean
 }
 
 /** By the id of each measure that gets a cause. Undefined if the run reaches a limit before its outcome is known. */
@@ -82,7 +80,6 @@ export function* subjectsOf(run: Run, index: number): Experiment<Map<string, Cau
         base.readings[measure]?.rows !== undefined &&
         laterCount > (base.readings[measure]?.value ?? 0),
       isLonger: isExtended && base.isSettled && differenceOf(base.readings[measure], shown.readings[measure]) > 0,
-      isCutOff: run.longer !== undefined && !isExtended && !base.isSettled,
     }
     // Later failures can have another cause than those in the table.
     const now = shown.readings[measure]
@@ -122,7 +119,6 @@ export const subjectOfTrial = (tried: Tried): CauseSubject => ({
   isTime: labOf(tried.scenario).measures[tried.measure].unit === 'ms',
   isLonger: false,
   repeats: false,
-  isCutOff: false,
 })
 
 /** From this many events on, trials leave out the time after a run has settled. */
@@ -156,6 +152,18 @@ export function isMinorWait({ scenario, base: { readings }, measure, isTime }: C
   const isLonger = ([id, { unit }]: [string, Measure]): boolean =>
     unit === 'ms' && (readings[id]?.value ?? 0) >= MINOR_WAIT_FACTOR * value
   return isTime && !fails && Object.entries(labOf(scenario).measures).some(isLonger)
+}
+
+/**
+ * Whether 2 measures of a run are about the same wait. send() and the client can wait for the same metadata, and the
+ * slowest record can be one of those that are counted as failed.
+ */
+export function isSameWait(a: CauseSubject, b: CauseSubject): boolean {
+  const [x, y] = [a, b].map(({ base, measure }) => base.readings[measure])
+  if (!x || !y || a.trace !== b.trace) return false
+  if (a.isTime === b.isTime) return a.isTime && x.value === y.value && Boolean(x.fails) === Boolean(y.fails)
+  const [time, count] = a.isTime ? [x, y] : [y, x]
+  return time.fails === true && (count.rows ?? [count.row]).includes(time.row)
 }
 
 export const missesRequirement = (scenario: Scenario, { base, measure }: CauseSubject): boolean =>

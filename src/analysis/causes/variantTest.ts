@@ -10,18 +10,18 @@ import { Cases, seedsFor } from '../trials/cases.ts'
 import { nearMissesOf } from '../trials/nearMiss.ts'
 import { Tester } from '../trials/tester.ts'
 import type { CauseFinding } from './cause.ts'
-import { causeInTrace, findCause } from './cause.ts'
+import { findCause } from './cause.ts'
 import { explanationOf } from './explanation.ts'
 import { fixedBehaviorOf } from './releases.ts'
 import type { Sample } from './samples.ts'
 import { addSamples, isWide, worstOf } from './samples.ts'
 import type { CauseSubject } from './subject.ts'
-import { isMinorWait, missesRequirement, shownLengthOf, subjectInCase, subjectsOf } from './subject.ts'
+import { isMinorWait, isSameWait, missesRequirement, shownLengthOf, subjectInCase, subjectsOf } from './subject.ts'
 
 /** The events that each part may take, if the variant is the only one. */
 const BUDGET = { seeds: 600_000, cause: 1_000_000 }
-/** A large variant gets at least this many runs instead: for its ranges, and for each cause. */
-const LEAST_RUNS = { seeds: 11, cause: 40 }
+/** A large variant gets at least this many runs instead: for its ranges, for a main cause, and for that of another problem. */
+const LEAST_RUNS = { seeds: 11, cause: 40, sideCause: 8 }
 
 /** The search for a cause chooses the seeds that confirm its results from this many. */
 const SEARCH_SEEDS = 12
@@ -112,38 +112,43 @@ export class VariantTest {
     const alike = this.samples.filter(
       (each) => each !== example && (each.readings[id]?.value ?? 0) >= reading.value / 2,
     )
-    const finding = yield* this.findCause(subject, alike)
+    const finding = yield* this.findCause(subject, alike, LEAST_RUNS.cause)
     const { sentence, ...rest } = explanationOf(this.run.model, subject, finding)
     // Its numbers are those of another trace, so they link to no event.
     const unlinked = sentence.map((piece) => (typeof piece === 'string' || piece.as === 'code' ? piece : piece.text))
+    const inShownRun = this.findings.get(id)?.cause ?? { kind: 'none', inputs: [] }
     this.ofOtherRuns = {
-      [id]: { ...rest, sentence: [`In ${share}: `, ...unlinked] },
+      [id]: { ...rest, inShownRun, sentence: [`In ${share}: `, ...unlinked] },
     }
   }
 
-  /** Only the results of the headline and each missed requirement get trials. */
+  /** A wait is searched once, whatever measures it. The headline's results and missed requirements get the most trials. */
   private *findCauses(): Experiment<void> {
     const [own, ...others] = this.samples
     const stated = statedMeasures(this.run, comparedOf(this.run))
     for (const subject of this.subjects.values()) {
       const { measure } = subject
       if (this.findings.has(measure)) continue
-      const main = this.findings.get(this.subject.measure)
-      if (main && !stated.includes(measure) && !missesRequirement(this.run.scenario, subject)) {
-        const finding = isMinorWait(subject) ? undefined : causeInTrace(this.run.model, subject, main)
-        if (finding && finding.cause.kind !== 'none') this.findings.set(measure, finding)
-        continue
-      }
+      const isMain =
+        subject === this.subject || stated.includes(measure) || missesRequirement(this.run.scenario, subject)
+      if (!isMain && isMinorWait(subject)) continue
+      const same = [...this.subjects.values()].find(
+        (other) => this.findings.has(other.measure) && isSameWait(subject, other),
+      )
       const alike = others.filter(({ readings }) => rankOf(readings[measure]) >= rankOf(own.readings[measure]))
-      this.findings.set(measure, yield* this.findCause(subject, isWide(this.samples, measure) ? alike : []))
+      const leastRuns = isMain ? LEAST_RUNS.cause : LEAST_RUNS.sideCause
+      const finding =
+        (same && this.findings.get(same.measure)) ??
+        (yield* this.findCause(subject, isWide(this.samples, measure) ? alike : [], leastRuns))
+      if (isMain || finding.cause.kind !== 'none') this.findings.set(measure, finding)
     }
   }
 
   /** `alike` are other cases with the same problem. A large variant has fewer of them. */
-  private *findCause(subject: CauseSubject, alike: readonly Sample[]): Experiment<CauseFinding> {
+  private *findCause(subject: CauseSubject, alike: readonly Sample[], leastRuns: number): Experiment<CauseFinding> {
     const tester = this.testers.cause
     tester.length = subject.length
-    tester.allowAtLeast(LEAST_RUNS.cause)
+    tester.allowAtLeast(leastRuns)
     const samples = alike.slice(
       0,
       tester.allows(LEAST_RUNS.cause + 2 * CONFIRMING_CASES.usual) ? CONFIRMING_CASES.usual : CONFIRMING_CASES.large,

@@ -54,7 +54,7 @@ function describeCauses(run: Run, variant: number, form: 'conclusion' | 'sentenc
   const sentence = main && (form === 'conclusion' || form === 'sentence') ? toPlainText(main.sentence) : ''
   const all = problemCausesOf(run, variant)
   // There is little room, so a cause is named only once: in the sentence, or for its first problem.
-  const others = [...groupBy(all, ({ cause }) => toPlainText(cause)).values()]
+  const others = [...groupBy(all, ({ decider }) => toPlainText(nameOf(decider))).values()]
     .filter(([{ id, decider }]) => !(sentence && (explanations[id] === main || sentence.includes(`${decider.key}=`))))
     .map(([{ id, decider, problem }]) => {
       const name = toPlainText(nameOf(decider))

@@ -118,7 +118,8 @@ const rangeOf = ({ min, median, max }: Spread): Omit<Spread, 'runs'> => ({ min, 
 export function measureReportsOf(scenario: Scenario, readings: Readings, answer?: VariantAnswer): MeasureReports {
   const entries = Object.entries(labOf(scenario).measures).flatMap(([id, measure]) => {
     const [reading, spread] = [readings[id], answer?.spreads[id]]
-    const cause = isProblem(measure, reading) && answer?.explanations[id]?.cause
+    const explanation = answer?.explanations[id]
+    const cause = isProblem(measure, reading) && (explanation?.inShownRun ?? explanation?.cause)
     const tested = { ...(spread && { range: rangeOf(spread) }), ...(cause && { cause }) }
     return reading
       ? [[id, { value: reading.value, unit: measure.unit, ...(reading.atLeast && { atLeast: true }), ...tested }]]

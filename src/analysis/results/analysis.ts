@@ -11,7 +11,7 @@ import type { Scenario } from '../../base/scenario/scenario.ts'
 import type { Applied, Step } from './applied.ts'
 
 /**
- * `fault`: the result follows a fault, and no setting changes it much. `setting`: a Kafka setting decides it.
+ * `fault`: the result needs a fault, or follows its length. `setting`: a Kafka setting decides it.
  * `input`: another input does, such as a latency or a sysctl. `inputs` has ids, the most important first.
  */
 export type Cause = { readonly kind: 'setting' | 'fault' | 'input' | 'none'; readonly inputs: readonly string[] }
@@ -65,6 +65,8 @@ export const nameOf = ({ key, value, text, isKernel }: Decider): RichText =>
 /** The cause of one measure in one variant. */
 export type Explanation = {
   readonly cause: Cause
+  /** If `cause` is about a problem that only other runs have: the cause of the shown run's value. */
+  readonly inShownRun?: Cause
   /** The first is the cause. The others take part in it. */
   readonly deciders: readonly Decider[]
   /** The limit at which the wait fails, unless that is the cause itself. */
@@ -72,7 +74,7 @@ export type Explanation = {
   /** A sentence about the faults that the result needs, unless `sentence` is about them. */
   readonly fault: string | undefined
   readonly sentence: RichText
-  /** A sentence about what does not help. */
+  /** A sentence about what the run without the faults shows. */
   readonly conclusion: string | undefined
 }
 
@@ -152,10 +154,10 @@ export type Statement = {
    */
   readonly suspects: readonly string[]
   /**
-   * What else it describes: the faults, a wait without a timeout, or the range over seeds. Without suspects and without
+   * What else it describes: the faults, or a wait without a timeout. Without suspects and without
    * this, it says what happens and names no cause.
    */
-  readonly about?: readonly ('faults' | 'unbounded' | 'seed')[]
+  readonly about?: readonly ('faults' | 'unbounded')[]
   /** It starts with the fault, so that needs no sentence of its own. */
   readonly namesFault?: boolean
   /** A clause without a period. */

@@ -1,17 +1,17 @@
-// The result of a variant in sentences: its measures, the parts of its waits, and the lab's other facts.
+// What the table does not show about a variant: the parts of its waits, and the lab's other facts.
 
 import type { Range } from '../../base/core/range.ts'
 import { formatCount } from '../../base/core/text/grammar.ts'
 import type { RichText } from '../../base/core/text/richText.ts'
-import { asSentence, joinRichText, linkedNumber, toPlainText } from '../../base/core/text/richText.ts'
+import { joinRichText, linkedNumber, toPlainText } from '../../base/core/text/richText.ts'
 import { labOf } from '../../base/scenario/labs.ts'
 import { extentOf } from './extent.ts'
 import { formatStop } from './instants.ts'
-import { amountOf, differenceOf, endAlike, formatMeasured, measureOf } from './measures.ts'
+import { differenceOf, endAlike, formatMeasured, measureOf } from './measures.ts'
 import type { Run } from './run.ts'
 import { isStopped } from './run.ts'
 import { columnIdsOf } from './table.ts'
-import { waitSentenceOf, waitSummaryOf } from './waitSummary.ts'
+import { describeWait, waitSummaryOf } from './waitSummary.ts'
 
 /** Each paragraph ends with a period. */
 export function detailsOf(run: Run, variant: number): RichText[] {
@@ -20,14 +20,21 @@ export function detailsOf(run: Run, variant: number): RichText[] {
   const measured = columnIdsOf(run).flatMap((id) => {
     const reading = readings[variant][id]
     if (!reading || reading.severity === 'none' || !model.waits) return []
-    const [before, after] = `${reading.subject} ${reading.predicate}`.split('#')
-    const amount = after === undefined ? [] : [linkedNumber(amountOf(run, id, variant), reading.row), after]
-    const parts = waitSentenceOf(waitSummaryOf(run, variant, id))
+    const summary = waitSummaryOf(run, variant, id)
+    if (!summary?.parts.length) return []
     // send() and the client can wait for the same metadata.
-    const extent = parts.length > 0 ? extentOf(run, variant, id) : undefined
+    const extent = extentOf(run, variant, id)
     const isNew = described.every((each) => each?.from !== extent?.from || Number(each?.to) < Number(extent?.to))
     described.push(extent)
-    return [asSentence([before, ...amount]), ...(extent && isNew ? [parts] : [])]
+    return isNew
+      ? [
+          [
+            `${labOf(scenario).measures[id].column}: `,
+            ...describeWait(summary, summary.parts.length, linkedNumber),
+            '.',
+          ],
+        ]
+      : []
   })
   const facts = model.resultOf(traces[variant], scenario, variant).facts.filter(({ length }) => length > 0)
   const sentences = facts.map((text) => (toPlainText(text).endsWith('.') ? text : [...text, '.']))

@@ -106,8 +106,6 @@ export type LabEvents = {
   /** What decided the duration of the wait that ended with this event. */
   decided(trace: Trace, row: number, scenario: Scenario, variant: number): DecidingFactor
   ruleText(trace: Trace, row: number): RuleText
-  /** The labels for a wait that no setting and no kernel decides. */
-  readonly deciders: { readonly world: string; readonly client: string }
 
   /** The categories for filtering the event list. `topicOf` returns the category of an event kind. */
   readonly topics: readonly string[]

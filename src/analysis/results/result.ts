@@ -80,7 +80,7 @@ export type DecidingFactor = {
   readonly rule: Rule
   /** The deciding setting and its value, if any. */
   readonly setting?: SettingWithOrigin
-  /** Replaces the default label for `owner`. */
+  /** The words for a timer that no setting has, such as the timeout of close(). */
   readonly lead?: string
   /** Further explanation: where the time went, what else contributed, or what would have ended the wait. */
   readonly description?: RichText

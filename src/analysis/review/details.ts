@@ -3,7 +3,7 @@
 import { asSentence, type RichText, toPlainText } from '../../base/core/text/richText.ts'
 import type { Experiment } from '../../base/runs/trial.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
-import { causeInTrace, findCause } from '../causes/cause.ts'
+import { findCause } from '../causes/cause.ts'
 import { explanationOf } from '../causes/explanation.ts'
 import { type CauseSubject, subjectOfTrial } from '../causes/subject.ts'
 import type { Decider, Explanation } from '../results/analysis.ts'
@@ -19,7 +19,7 @@ import { labReviewOf } from './rows.ts'
 import type { RowTest } from './rowTest.ts'
 import type { RowTimeline } from './types.ts'
 
-/** The search for a cause may take this many events, or this many trials. */
+/** The search for the main cause of a failing row may take this many events. Any search may take this many trials. */
 const CAUSE_EVENTS = 1_000_000
 const LEAST_CAUSE_RUNS = 12
 const OTHER_CASES = 2
@@ -38,14 +38,9 @@ export function* subjectOfRow(cases: Cases, where: Case, measure: string): Exper
 }
 
 /** `cases` are those of the subject's row. A few others with the same problem tell a real effect from luck. */
-function* explain(cases: Cases, subject: CauseSubject): Experiment<Explanation> {
+function* explain(cases: Cases, subject: CauseSubject, events = 0): Experiment<Explanation> {
   const { model, scenario } = cases
-  const tester = new Tester(
-    model,
-    subject.length,
-    subject.cost,
-    Math.max(LEAST_CAUSE_RUNS * subject.cost, CAUSE_EVENTS),
-  )
+  const tester = new Tester(model, subject.length, subject.cost, Math.max(LEAST_CAUSE_RUNS * subject.cost, events))
   const others = cases.first(OTHER_CASES)
   const results = yield others.map((each) => cases.trialOf(each))
   const samples = others.flatMap((each, index) => {
@@ -58,16 +53,13 @@ function* explain(cases: Cases, subject: CauseSubject): Experiment<Explanation> 
   return explanationOf(model, subject, yield* findCause(subject, tester, { scenario, samples }))
 }
 
-const inTrace = (model: LabModel, subject: CauseSubject): Explanation =>
-  explanationOf(model, subject, causeInTrace(model, subject))
-
 /** Adds the timeline and the caveats. For a row that is final, it adds the rest too. */
 export function* addDetails(test: RowTest): Experiment<void> {
   const { cases, main, isFinal } = test
   const worst = test.worstOfMain
   const subject = main && worst && (yield* subjectOfRow(cases, worst.where, main))
   if (!subject || !worst) return
-  const { scenario, trace } = subject
+  const { scenario } = subject
   const others = [...test.worst].flatMap(([id, { reading }]) =>
     reading.severity === 'failure' && reading.noun && test.statusFor(id) === undefined && !test.failure.measures
       ? describeUnrequired(scenario, id, reading)
@@ -83,18 +75,13 @@ export function* addDetails(test: RowTest): Experiment<void> {
   if (!isFinal) return
   if (test.statusFor() !== 'fails' && worst.reading.value < NOTICED_MS) return
   const known = [...test.worst.values()].map(({ readings }) => readings)
-  // Only a missed requirement gets trials.
-  const { cause, deciders, sentence } =
-    test.statusFor() === 'fails' ? yield* explain(cases, subject) : inTrace(cases.model, subject)
-  const isShown = cause.kind !== 'none'
-  const decider = (isShown ? deciders : inTrace(cases.model, subject).deciders).at(0)
-  // Without a cause, the trace still shows what happens.
-  const [seen] = isShown ? [] : cases.model.statements(trace, scenario, subject.measure)
+  const explanation = yield* explain(cases, subject, test.statusFor() === 'fails' ? CAUSE_EVENTS : 0)
+  const decider = explanation.deciders.at(0)
   const why = new Map<string, string>()
-  if (test.statusFor() === 'fails') why.set(subject.measure, toPlainText(seen ? asSentence(seen.text) : sentence))
+  if (test.statusFor() === 'fails') why.set(subject.measure, whyOf(cases.model, subject, explanation))
   for (const [id, { where }] of test.worst) {
     const other = test.statusFor(id) === 'fails' && !why.has(id) && (yield* subjectOfRow(cases, where, id))
-    if (other) why.set(id, toPlainText(inTrace(cases.model, other).sentence))
+    if (other) why.set(id, whyOf(cases.model, other, yield* explain(cases, other)))
   }
   const [nearMiss] =
     test.statusFor() === 'holds'
@@ -123,6 +110,12 @@ function* labNotesOf({ cases, worst }: RowTest, main: CauseSubject): Experiment<
     notes = [...notes.filter((note) => !isAbout(note)), ...(other ? notesIn(other).filter(isAbout) : [])]
   }
   return notes
+}
+
+/** Without a cause, the trace still shows what happens. */
+function whyOf(model: LabModel, { trace, scenario, measure }: CauseSubject, { cause, sentence }: Explanation): string {
+  const [seen] = cause.kind === 'none' ? model.statements(trace, scenario, measure) : []
+  return toPlainText(seen ? asSentence(seen.text) : sentence)
 }
 
 /** The producer and the consumers have settings with the same name. */

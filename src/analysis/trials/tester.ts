@@ -61,7 +61,8 @@ export class Tester {
     const keys = cases.map((each) => JSON.stringify([each, this.length]))
     const missing = [...keys.keys()].filter((n) => !this.known.has(keys[n]))
     const results = yield* this.run(missing.map((n) => cases[n]))
-    for (const [n, index] of missing.entries()) this.known.set(keys[index], results[n])
+    // A trial that the budget did not allow stays unknown, because the budget can be raised.
+    for (const [n, result] of results.entries()) this.known.set(keys[missing[n]], result)
     return keys.map((key) => this.known.get(key))
   }
 

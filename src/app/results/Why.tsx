@@ -61,10 +61,7 @@ export function Why() {
             <RichTextView richText={explanation.sentence} /> {detailed && explanation.conclusion}
           </p>
         ) : (
-          <DecidingSetting
-            factor={factor}
-            label={{ kernel: 'The kernel decides', setting: 'A setting decides', ...events.deciders }[factor.owner]}
-          />
+          <DecidingSetting factor={factor} />
         ))}
       {detailed && <Notes {...{ run, place, causes, factor, measure }} />}
       <button type="button" className="link" aria-expanded={detailed} onClick={() => setDetailed(!detailed)}>
@@ -178,13 +175,15 @@ function Notes({
   )
 }
 
-/** What decided the wait that ended with the event, and where the setting's value comes from. */
-function DecidingSetting({ factor, label }: { readonly factor: DecidingFactor; readonly label: string }) {
+/** The timer that ended the wait before the event, if one did, and where the setting's value comes from. */
+function DecidingSetting({ factor }: { readonly factor: DecidingFactor }) {
   const { owner, setting, rule, lead } = factor
   const text = setting ? `${setting.key}=${setting.value}` : owner !== 'client' && rule.setting
+  const label = lead ?? (owner === 'kernel' && 'The kernel decides')
+  if (!label && !text) return null
   return (
     <p className={`deciding by-${owner}`}>
-      {lead ?? (owner === 'setting' && setting ? '' : label)}{' '}
+      {label}{' '}
       {text && (
         <code>
           <DottedName text={text} />

@@ -33,10 +33,6 @@ const events: LabEvents = {
   causes: (trace, row) => causeChainOf(trace, row, describeClientEvent),
   decided: decidingSettingOf,
   ruleText: (trace, row) => clientRuleText(ruleOf(trace, row)),
-  deciders: {
-    world: 'The network or the broker decides, not a timeout',
-    client: 'The client continues without waiting for a timeout',
-  },
 
   topics: topics.filter((topic) => topic !== 'batches'),
   topicOf,

@@ -35,10 +35,6 @@ const events: LabEvents = {
   causes,
   decided,
   ruleText: (trace, row) => textOf(displayedRule(trace, row)),
-  deciders: {
-    world: 'The scenario decides, not a timeout',
-    client: 'The node decides, not a timeout',
-  },
   comparison: {
     // A busy loop does not affect other nodes, so it is not a difference.
     ignores: (kind) => kind === SPIN,

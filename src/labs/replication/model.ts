@@ -37,10 +37,6 @@ const events: LabEvents = {
     )
   },
   ruleText: (trace, row) => partitionRuleText(effectiveRule(trace, row)),
-  deciders: {
-    world: 'The schedule decides',
-    client: 'Kafka’s built-in behavior decides',
-  },
   eventAt: (traces, at) => mainEventOfStep(traces, stepOfInstant(at)),
   topics,
   topicOf,

@@ -5,8 +5,9 @@ import { describeDifference } from '../../../src/analysis/results/details.ts'
 import type { Fault } from '../../../src/base/scenario/faults.ts'
 import type { Scenario } from '../../../src/base/scenario/scenario.ts'
 import { connectionResult } from '../../../src/labs/client/results/connections.ts'
+import { outcomeText } from '../../support/client/outcome.ts'
 import { clientScenario, fault, type VariantSpec } from '../../support/client/scenario.ts'
-import { detailsText, headlineTextsOf } from '../../support/results.ts'
+import { headlineTextsOf } from '../../support/results.ts'
 import { presetScenario, runOf, traceOf } from '../../support/run.ts'
 
 const dark = (until: number, ...variants: VariantSpec[]) =>
@@ -21,31 +22,31 @@ describe('the headline of send() is the first metadata', () => {
       'a healthy cluster',
       clientScenario(1, 100, [['3.9']]),
       6,
-      'The client waits 6 ms for metadata. The wait is 4 ms for the network and 2 ms for a response. send() succeeds after 6 ms. Connections to 1 broker: 1 open.',
+      'The client waits 6 ms for metadata. send() succeeds after 6 ms. | brokers: 1 | 1 open | lost SYNs: 0',
     ],
     [
       'a path that heals between two SYNs',
       clientScenario(1, 9_000, [['2.6']], { faults: [fault(1, 'black hole', 0, 5_500)] }),
       7_006,
-      'The client waits 7 s for metadata. The wait is 7 s for a SYN retry, 4 ms for the network and 2 ms for a response. send() succeeds after 7 s. Connections to 1 broker: 1 open. 6 SYNs are lost.',
+      'The client waits 7 s for metadata. send() succeeds after 7 s. | brokers: 1 | 1 open | lost SYNs: 6',
     ],
     [
       'an unreachable broker in 2.6',
       dark(140_000, ['2.6']),
       undefined,
-      'The client waits at least 140 s for metadata. The wait is 140 s for a connection (tcp_syn_retries, 2 times) and 101 ms for a backoff (retry.backoff.ms). send() fails after 60 s. The client has 1 failed attempt. Connections to 1 broker: 1 ended by the kernel and 1 open. 18 SYNs are lost.',
+      'The client waits at least 140 s for metadata. send() fails after 60 s. The client has 1 failed attempt. | brokers: 1 | 1 kernel, 1 open | lost SYNs: 18',
     ],
     [
       'an unreachable broker in 2.7, whose timeout grows',
       dark(31_000, ['2.7']),
       undefined,
-      'The client waits at least 31 s for metadata. The wait is 31 s for a connection (socket.connection.setup.timeout.ms, 3 times), 202 ms for a backoff (retry.backoff.ms, 2 times) and 90 ms for the timeout check (reconnect.backoff.ms, 2 times). send() blocks for at least 31 s. The client has 2 failed attempts. Connections to 1 broker: 2 ended by the setup timeout and 1 open. 17 SYNs are lost.',
+      'The client waits at least 31 s for metadata. send() blocks for at least 31 s. The client has 2 failed attempts. | brokers: 1 | 2 setup timeout, 1 open | lost SYNs: 17',
     ],
     [
       'a closed port that opens',
       clientScenario(1, 1_000, [['3.9']], { faults: [fault(1, 'refuse', 0, 50)] }),
       109,
-      'The client waits 109 ms for metadata. The wait is 101 ms for a backoff (retry.backoff.ms), 6 ms for the network and 2 ms for a response. send() succeeds after 109 ms. The client has 1 failed attempt. Connections to 1 broker: 1 refused and 1 open.',
+      'The client waits 109 ms for metadata. send() succeeds after 109 ms. The client has 1 failed attempt. | brokers: 1 | 1 refused, 1 open | lost SYNs: 0',
     ],
     [
       'a client of 4.0 that rebootstraps',
@@ -53,12 +54,12 @@ describe('the headline of send() is the first metadata', () => {
         faults: [fault(1, 'black hole', 0, 4_000), fault(2, 'black hole', 0, 4_000)],
       }),
       4_116,
-      'The client waits 4.1 s for metadata. The wait is 3 s for a connection (metadata.recovery.rebootstrap.trigger.ms), 1 s for a SYN retry, 101 ms for a backoff (retry.backoff.ms) and 6 ms for 2 shorter parts. send() succeeds after 4.1 s. The client has 1 failed attempt. Connections to 2 brokers: 1 closed to rebootstrap and 1 open. 5 SYNs are lost.',
+      'The client waits 4.1 s for metadata. send() succeeds after 4.1 s. The client has 1 failed attempt. | brokers: 2 | 1 rebootstrap, 1 open | lost SYNs: 5',
     ],
   ])('%s', (_, scenario, headline, sentence) => {
     const result = connectionResult(traceOf(scenario), scenario)
     expect(result.headline).toBe(headline)
-    expect(detailsText(scenario)).toBe(sentence)
+    expect(outcomeText(scenario)).toBe(sentence)
   })
 
   test('metadata that comes after max.block.ms is a bad result', () => {
@@ -67,8 +68,8 @@ describe('the headline of send() is the first metadata', () => {
     })
     const { headline } = connectionResult(traceOf(scenario), scenario)
     expect(headline).toBe(7_006)
-    expect(detailsText(scenario)).toBe(
-      'The client waits 7 s for metadata. The wait is 7 s for a SYN retry, 4 ms for the network and 2 ms for a response. send() fails after 1 s. Connections to 1 broker: 1 open. 6 SYNs are lost.',
+    expect(outcomeText(scenario)).toBe(
+      'The client waits 7 s for metadata. send() fails after 1 s. | brokers: 1 | 1 open | lost SYNs: 6',
     )
   })
 })
@@ -79,37 +80,37 @@ describe('the result for a leader is when the first attempt fails', () => {
       '2.6: the kernel',
       ['2.6'],
       131_000,
-      'The client detects the failed connection after 131 s. The wait is 131 s for a connection (tcp_syn_retries). The client has 1 failed attempt. Connections to 1 broker: 1 ended by the kernel. 11 SYNs are lost.',
+      'The client detects the failed connection after 131 s. The client has 1 failed attempt. | brokers: 1 | 1 kernel | lost SYNs: 11',
     ],
     [
       'the draft: the kernel too',
       ['kip-601-draft'],
       131_000,
-      'The client detects the failed connection after 131 s. The wait is 131 s for a connection (tcp_syn_retries). The client has 1 failed attempt. Connections to 1 broker: 1 ended by the kernel. 11 SYNs are lost.',
+      'The client detects the failed connection after 131 s. The client has 1 failed attempt. | brokers: 1 | 1 kernel | lost SYNs: 11',
     ],
     [
       '2.7: detected late',
       ['2.7'],
       30_001,
-      'The client detects the failed connection after 30 s. The wait is 20 s for the timeout check (request.timeout.ms) and 10 s for a connection (socket.connection.setup.timeout.ms). The client has 1 failed attempt. Connections to 1 broker: 1 ended by the setup timeout. 9 SYNs are lost.',
+      'The client detects the failed connection after 30 s. The client has 1 failed attempt. | brokers: 1 | 1 setup timeout | lost SYNs: 9',
     ],
     [
       'a setup timeout below zero',
       ['3.9', { 'socket.connection.setup.timeout.ms': -5, 'socket.connection.setup.timeout.max.ms': -5 }],
       1,
-      'The client detects the failed connection after 1 ms. The wait is 1 ms for the timeout check. The client has 1 failed attempt. Connections to 1 broker: 1 ended by the setup timeout. 1 SYN is lost.',
+      'The client detects the failed connection after 1 ms. The client has 1 failed attempt. | brokers: 1 | 1 setup timeout | lost SYNs: 1',
     ],
     [
       '3.9: detected immediately',
       ['3.9'],
       10_001,
-      'The client detects the failed connection after 10 s. The wait is 10 s for a connection (socket.connection.setup.timeout.ms) and 1 ms for the timeout check (socket.connection.setup.timeout.ms). The client has 1 failed attempt. Connections to 1 broker: 1 ended by the setup timeout. 7 SYNs are lost.',
+      'The client detects the failed connection after 10 s. The client has 1 failed attempt. | brokers: 1 | 1 setup timeout | lost SYNs: 7',
     ],
   ])('%s', (_, asked, headline, sentence) => {
     const scenario = leader(140_000, asked)
     const result = connectionResult(traceOf(scenario), scenario)
     expect(result.headline).toBe(headline)
-    expect(detailsText(scenario)).toBe(sentence)
+    expect(outcomeText(scenario)).toBe(sentence)
   })
 
   test.each<readonly [name: string, fault: Fault, headline: number | undefined, sentence: string]>([
@@ -117,18 +118,18 @@ describe('the result for a leader is when the first attempt fails', () => {
       'refused attempts are skipped until one succeeds',
       { ...fault(1, 'refuse', 0, 1_000) },
       1_569,
-      'The client has a lasting connection to its leader after 1.6 s. The wait is 1.3 s for a backoff (retry.backoff.ms, 4 times), 247 ms for a backoff (reconnect.backoff.ms, 5 times), 18 ms for the network and 8 ms for a response. The client has 5 failed attempts. Connections to 2 brokers: 5 refused and 2 open.',
+      'The client has a lasting connection to its leader after 1.6 s. The client has 5 failed attempts. | brokers: 2 | 5 refused, 2 open | lost SYNs: 0',
     ],
     [
       'no attempt succeeds',
       { ...fault(1, 'unreachable') },
       undefined,
-      'The client has no connection to its leader for at least 2 s. The wait is 1.7 s for a backoff (retry.backoff.ms, 5 times), 247 ms for a backoff (reconnect.backoff.ms, 5 times), 12 ms for a connection and 12 ms for 2 shorter parts. The client has 6 failed attempts. Connections to 2 brokers: 6 unreachable and 1 open. 6 SYNs are lost.',
+      'The client has no connection to its leader for at least 2 s. The client has 6 failed attempts. | brokers: 2 | 6 unreachable, 1 open | lost SYNs: 6',
     ],
   ])('%s', (_, turnsAway, headline, sentence) => {
     const scenario = clientScenario(2, 2_000, [['3.9']], { faults: [turnsAway], workload: { kind: 'leader', node: 0 } })
     const result = connectionResult(traceOf(scenario), scenario)
-    expect(detailsText(scenario)).toBe(sentence)
+    expect(outcomeText(scenario)).toBe(sentence)
     expect(result.headline).toBe(headline)
   })
 
@@ -136,7 +137,7 @@ describe('the result for a leader is when the first attempt fails', () => {
     const scenario = leader(5_000, ['3.9'])
     const result = connectionResult(traceOf(scenario), scenario)
     expect(result).toMatchObject({ headline: undefined, row: -1 })
-    expect(detailsText(scenario)).toMatch(/no connection to its leader for at least 5 s/)
+    expect(outcomeText(scenario)).toMatch(/no connection to its leader for at least 5 s/)
   })
 
   describe('or, where it was ready before, when it is ready again', () => {
@@ -148,8 +149,8 @@ describe('the result for a leader is when the first attempt fails', () => {
 
     test('after a stop', () => {
       const { headline } = connectionResult(traceOf(away('stop', 5_000)), away('stop', 5_000))
-      expect(detailsText(away('stop', 5000))).toBe(
-        'The client reconnects to its leader at 5.6 s. The wait is 4.6 s for a backoff (reconnect.backoff.ms, 8 times) and 18 ms for the network. The client has 7 failed attempts. Connections to 2 brokers: 1 reset, 2 open and 7 refused.',
+      expect(outcomeText(away('stop', 5000))).toBe(
+        'The client reconnects to its leader at 5.6 s. The client has 7 failed attempts. | brokers: 2 | 1 reset, 2 open, 7 refused | lost SYNs: 0',
       )
       expect(headline).toBeGreaterThan(5_000)
     })
@@ -157,7 +158,7 @@ describe('the result for a leader is when the first attempt fails', () => {
     test('not within the run', () => {
       const { headline } = connectionResult(traceOf(away('stop', 30_000)), away('stop', 30_000))
       expect(headline).toBeUndefined()
-      expect(detailsText(away('stop', 30_000))).toMatch(/has not reconnected after at least 20 s.* refused/)
+      expect(outcomeText(away('stop', 30_000))).toMatch(/has not reconnected after at least 20 s.* refused/)
     })
 
     test('a difference counts only the waits since the disconnect', () => {
@@ -175,8 +176,8 @@ describe('the result for a leader is when the first attempt fails', () => {
     const scenario = clientScenario(2, 5_000, [['3.9']], { workload: { kind: 'leader', node: 0 } })
     const result = connectionResult(traceOf(scenario), scenario)
     expect(result).toMatchObject({ headline: 4 })
-    expect(detailsText(scenario)).toBe(
-      'The client has a lasting connection to its leader after 4 ms. The wait is 4 ms for the network. Connections to 1 broker: 1 open.',
+    expect(outcomeText(scenario)).toBe(
+      'The client has a lasting connection to its leader after 4 ms. | brokers: 1 | 1 open | lost SYNs: 0',
     )
   })
 })
@@ -187,16 +188,16 @@ function gap(scenario: Scenario, first = 0) {
 
 // biome-ignore format: a case is one line.
 test.each<[string, Scenario, number, string]>([
-  ['the kernel and a setting', presetScenario('two-dead-of-three'), 0, '110,805 ms less | Broker 1 drops all packets. The same happens to broker 2. Kafka 2.6: Decided by the kernel (tcp_syn_retries=6); send() blocks: the kernel (tcp_syn_retries=6). Kafka 2.7: Decided by socket.connection.setup.timeout.ms=10000. Chance decides the difference. Kafka 2.6: Better in 14 of 50 runs. Kafka 2.7: Better in 36 of 50 runs.'],
-  ['the same timeout, more waits', dark(31_000, ['2.7'], ['2.7', { 'socket.connection.setup.timeout.ms': 3_000 }]), 0, 'open in both | Setup timeout 10 s: Broker 1 drops all packets. No timeout shortens this wait. send() blocks: socket.connection.setup.timeout.ms=10000. Setup timeout 3 s: Broker 1 drops all packets. No timeout shortens this wait. send() blocks: socket.connection.setup.timeout.ms=3000.'],
-  ['the same timeout, another maximum', presetScenario('all-dead'), 1, 'open in both | Broker 1 drops all packets. The same happens to broker 2 and broker 3. send() blocks: socket.connection.setup.timeout.ms=10000.'],
+  ['the kernel and a setting', presetScenario('two-dead-of-three'), 0, '110,805 ms less | Broker 1 drops all packets. The same happens to broker 2. Kafka 2.6: Decided by the kernel (tcp_syn_retries=6). Kafka 2.7: Decided by socket.connection.setup.timeout.ms=10000. Chance decides the difference. Kafka 2.6: Better in 14 of 50 runs. Kafka 2.7: Better in 36 of 50 runs.'],
+  ['the same timeout, more waits', dark(31_000, ['2.7'], ['2.7', { 'socket.connection.setup.timeout.ms': 3_000 }]), 0, 'open in both | Broker 1 drops all packets.'],
+  ['the same timeout, another maximum', presetScenario('all-dead'), 1, 'open in both | Broker 1 drops all packets. The same happens to broker 2 and broker 3.'],
   ['a timeout that is never checked', presetScenario('dead-leader'), 0, 'equal | Broker 1 drops all packets. The kernel (tcp_syn_retries=6) ends the attempt.'],
-  ['a kernel without sysctls', clientScenario(1, 6_000, [['2.6'], ['2.7']], { kernel: { giveUpAfter: 5_000 }, faults: [fault(1, 'black hole')] }), 0, 'open in both | Broker 1 drops all packets. No timeout shortens this wait. send() blocks: the packet loss of broker 1.'],
-  ['a handshake that stalls in 2.7', clientScenario(1, 15_000, [['2.7'], ['3.9']], { faults: [fault(1, 'stall')] }), 0, 'open in both | 2.7: Broker 1 stalls the handshake. No timeout shortens this wait. send() blocks: connections.max.idle.ms=540000. 3.9: Broker 1 stalls the handshake.'],
-  ['a run that ends before any timeout', dark(5_000, ['2.6'], ['2.7']), 0, 'open in both | 2.6: Broker 1 drops all packets. No timeout shortens this wait. send() blocks: the kernel (tcp_syn_retries=6). 2.7: Broker 1 drops all packets. No timeout shortens this wait. send() blocks: socket.connection.setup.timeout.ms=10000; since KIP-601.'],
+  ['a kernel without sysctls', clientScenario(1, 6_000, [['2.6'], ['2.7']], { kernel: { giveUpAfter: 5_000 }, faults: [fault(1, 'black hole')] }), 0, 'open in both | Broker 1 drops all packets.'],
+  ['a handshake that stalls in 2.7', clientScenario(1, 15_000, [['2.7'], ['3.9']], { faults: [fault(1, 'stall')] }), 0, 'open in both | Broker 1 stalls the handshake.'],
+  ['a run that ends before any timeout', dark(5_000, ['2.6'], ['2.7']), 0, 'open in both | Broker 1 drops all packets.'],
   ['a run that ends while 2.7 polls past its timeout', leader(29_000, ['2.7'], ['2.6']), 0, 'open in both | Broker 1 drops all packets. 2.7: request.timeout.ms=30000 delays the check of the setup timeout. A longer run shows this. 2.6: The kernel (tcp_syn_retries=6) ends the attempt. A longer run shows this.'],
-  ['a kernel without a timeout', clientScenario(1, 20_000, [['2.6'], ['2.7']], { kernel: { giveUpAfter: null }, faults: [fault(1, 'black hole')] }), 0, 'open in both | 2.6: No timeout ends the wait. send() blocks: the packet loss of broker 1. 2.7: Broker 1 drops all packets. No timeout shortens this wait. send() blocks: socket.connection.setup.timeout.ms=10000; since KIP-601.'],
-  ['a healthy cluster', clientScenario(1, 100, [['2.6'], ['3.9']]), 0, 'equal | The client tries broker 1 first, which responds, so only the latency counts.'],
+  ['a kernel without a timeout', clientScenario(1, 20_000, [['2.6'], ['2.7']], { kernel: { giveUpAfter: null }, faults: [fault(1, 'black hole')] }), 0, 'open in both | 2.6: No timeout ends the wait. send() blocks: the packet loss of broker 1. 2.7: Broker 1 drops all packets.'],
+  ['a healthy cluster', clientScenario(1, 100, [['2.6'], ['3.9']]), 0, 'equal | The client tries broker 1 first, which responds.'],
 ])('the difference and what decides it: %s', (_, scenario, first, expected) => expect(gap(scenario, first)).toBe(expected))
 
 test('a run that stopped at its limit cannot be compared', () => {

@@ -11,8 +11,9 @@ import { previousPoll } from '../../../src/models/client/explain/previousPoll.ts
 import { armedTimersInVariant } from '../../../src/models/client/explain/timers.ts'
 import * as kind from '../../../src/models/client/trace/events.ts'
 import { causeText } from '../../support/client/events.ts'
+import { outcomeText } from '../../support/client/outcome.ts'
 import { clientScenario, fault, type VariantSpec } from '../../support/client/scenario.ts'
-import { causesOf, detailsText, headlineTextsOf, sentence } from '../../support/results.ts'
+import { causesOf, headlineTextsOf, sentence } from '../../support/results.ts'
 import { traceOf } from '../../support/run.ts'
 
 const dark = (until: number, ...variants: VariantSpec[]) =>
@@ -108,54 +109,54 @@ describe('results', () => {
       'in a healthy cluster, the update and then the request wait for retry.backoff.ms',
       clientScenario(1, 1_000, [['0.8.2']]),
       204,
-      'The client waits 204 ms for metadata. The wait is 200 ms for a backoff (retry.backoff.ms, 2 times), 2 ms for the network and 2 ms for a response. send() succeeds after 204 ms. Connections to 1 broker: 1 open.',
+      'The client waits 204 ms for metadata. send() succeeds after 204 ms. | brokers: 1 | 1 open | lost SYNs: 0',
     ],
     [
       '0.8.2 keeps waiting for a broker that does not respond',
       mute(70_000, ['0.8.2']),
       undefined,
-      'The client waits at least 70 s for metadata. The wait is 70 s for a response, 200 ms for a backoff (retry.backoff.ms, 2 times) and 2 ms for the network. send() fails after 60 s. Connections to 1 broker: 1 open.',
+      'The client waits at least 70 s for metadata. send() fails after 60 s. | brokers: 1 | 1 open | lost SYNs: 0',
     ],
     [
       'the KIP-19 draft retries on the same connection',
       mute(70_000, ['kip-19-draft']),
       undefined,
-      'The client waits at least 70 s for metadata. The wait is 70 s for a response (request.timeout.ms, 3 times), 402 ms for a backoff (retry.backoff.ms, 4 times) and 2 ms for the network. send() fails after 60 s. Connections to 1 broker: 1 open.',
+      'The client waits at least 70 s for metadata. send() fails after 60 s. | brokers: 1 | 1 open | lost SYNs: 0',
     ],
     [
       '0.9 reconnects after each request timeout',
       mute(70_000, ['0.9']),
       undefined,
-      'The client waits at least 70 s for metadata. The wait is 69 s for a response (request.timeout.ms, 3 times), 600 ms for a backoff (retry.backoff.ms, 6 times) and 6 ms for the network. send() fails after 60 s. Connections to 1 broker: 2 ended by the request timeout and 1 open.',
+      'The client waits at least 70 s for metadata. send() fails after 60 s. | brokers: 1 | 2 request timeout, 1 open | lost SYNs: 0',
     ],
     [
       'a handshake that stalls leaves an attempt open',
       clientScenario(1, 5_000, [['0.9']], { faults: [fault(1, 'stall')] }),
       undefined,
-      'The client waits at least 5 s for metadata. The wait is 4.9 s for a connection and 101 ms for a backoff (retry.backoff.ms). send() blocks for at least 5 s. Connections to 1 broker: 1 open.',
+      'The client waits at least 5 s for metadata. send() blocks for at least 5 s. | brokers: 1 | 1 open | lost SYNs: 0',
     ],
     [
       '0.9 opens connections to others meanwhile',
       clientScenario(3, 1_000, [['0.9']], { faults: [fault(2, 'black hole'), fault(3, 'black hole')] }),
       810,
-      'The client waits 810 ms for metadata. The wait is 806 ms for a backoff (retry.backoff.ms, 3 times), 2 ms for the network and 2 ms for a response. send() succeeds after 810 ms. Connections to 3 brokers: 3 open. 2 SYNs are lost.',
+      'The client waits 810 ms for metadata. send() succeeds after 810 ms. | brokers: 3 | 3 open | lost SYNs: 2',
     ],
     [
       'an unreachable leader',
       leader(140_000, ['0.8.2']),
       131_000,
-      'The client detects the failed connection after 131 s. The wait is 131 s for a connection (tcp_syn_retries). The client has 1 failed attempt. Connections to 1 broker: 1 ended by the kernel. 11 SYNs are lost.',
+      'The client detects the failed connection after 131 s. The client has 1 failed attempt. | brokers: 1 | 1 kernel | lost SYNs: 11',
     ],
     [
       'a leader that is CONNECTED is ready',
       clientScenario(2, 100, [['0.9']], { workload: leads }),
       2,
-      'The client has a lasting connection to its leader after 2 ms. The wait is 2 ms for the network. Connections to 1 broker: 1 open.',
+      'The client has a lasting connection to its leader after 2 ms. | brokers: 1 | 1 open | lost SYNs: 0',
     ],
   ])('%s', (_, scenario, headline, says) => {
     const found = connectionResult(traceOf(scenario), scenario)
     expect(found.headline).toBe(headline)
-    expect(detailsText(scenario)).toBe(says)
+    expect(outcomeText(scenario)).toBe(says)
   })
 })
 
@@ -164,7 +165,7 @@ describe('differences', () => {
     [
       '0.9 has a request timeout, and 0.8.2 does not (KIP-19)',
       mute(100_000, ['0.8.2'], ['0.9']),
-      '0.8.2: No timeout ends the wait. send() blocks: broker 1 stops responding. 0.9: Broker 1 stops responding. No timeout shortens this wait. send() blocks: request.timeout.ms=30000; since KIP-19.',
+      '0.8.2: No timeout ends the wait. send() blocks: broker 1 stops responding. 0.9: Broker 1 stops responding. Since KIP-19.',
     ],
     [
       'the kernel ends the attempt in both',
@@ -174,7 +175,7 @@ describe('differences', () => {
     [
       'the first update of 0.9 is held back, that of 2.6 is not',
       clientScenario(1, 1_000, [['0.9'], ['2.6']]),
-      '0.9: retry.backoff.ms=100 delays the request. 2.6: The client tries broker 1 first, which responds, so only the latency counts.',
+      '0.9: retry.backoff.ms=100 delays the request. 2.6: The client tries broker 1 first, which responds.',
     ],
   ])('%s', (_, scenario, says) => {
     expect(headlineTextsOf(scenario).reason).toBe(says)

@@ -51,7 +51,7 @@ test.each<[name: string, preset: string, compared: Compared, reason: string]>([
     'different settings trigger a rebootstrap',
     'rebootstrap',
     [1, 3],
-    'Kafka 3.9 (rebootstrap): retry.backoff.max.ms=1000 delays the request. send() blocks: broker 1 refuses connections, with 1 more fault. Kafka 4.0 (SYN loss): metadata.recovery.rebootstrap.trigger.ms=300000 makes the client return to its bootstrap servers. send() blocks: socket.connection.setup.timeout.ms=10000; since KIP-1102; reconnect.backoff.max.ms makes the difference.',
+    'Kafka 3.9 (rebootstrap): retry.backoff.max.ms=1000 delays the request. Kafka 4.0 (SYN loss): metadata.recovery.rebootstrap.trigger.ms=300000 makes the client return to its bootstrap servers. Since KIP-1102; reconnect.backoff.max.ms makes the difference.',
   ],
 ])('the reason for another pair: %s', (_, preset, compared, reason) => {
   const scenario = presetScenario(preset)
@@ -74,31 +74,31 @@ describe('edited scenarios', () => {
       '1 variant',
       scenarioOf({}, ['3.9']),
       'The client waits 6 ms for metadata',
-      'The client tries broker 1 first, which responds, so only the latency counts.',
+      'The client tries broker 1 first, which responds.',
     ],
     [
       'equal results',
       scenarioOf(drops(5500), ['2.6'], ['3.9']),
       'In both variants, the client waits 7 s for metadata',
-      'Kafka 2.6: Broker 1 drops all packets from 0 s to 5.5 s. The result depends on the length of the fault. No timeout shortens this wait. Kafka 3.9: Broker 1 drops all packets from 0 s to 5.5 s. The result depends on the length of the fault.',
+      'Broker 1 drops all packets from 0 s to 5.5 s. The result depends on the length of the fault.',
     ],
     [
       'no result in either',
       scenarioOf(drops(), ['2.5'], ['2.6']),
       'In both variants, the client never gets metadata',
-      'Broker 1 drops all packets. No timeout shortens this wait. send() blocks: the kernel (tcp_syn_retries=6).',
+      'Broker 1 drops all packets.',
     ],
     [
       'only the latency differs',
       setVariantWorld(scenarioOf({}, ['3.9'], ['3.9']), 1, { latency: 50 }),
       'The client waits 6 ms for metadata with latency 1 ms, and 300 ms with latency 50 ms',
-      'The client tries broker 1 first, which responds, so only the latency counts.',
+      'The client tries broker 1 first, which responds.',
     ],
     [
       'only the outcome of send() differs',
       scenarioOf(drops(5500), ['2.6'], ['3.9', { 'max.block.ms': 1000 }]),
       'In both variants, the client waits 7 s for metadata. send() succeeds after 7 s with Kafka 2.6, and fails after 1 s with Kafka 3.9 (max block time 1 s)',
-      'Broker 1 drops all packets from 0 s to 5.5 s. Kafka 2.6: Decided by the packet loss of broker 1 (5.5 s). Kafka 3.9 (max block time 1 s): Decided by the packet loss of broker 1 (5.5 s); send() blocks: the packet loss of broker 1 (5.5 s).',
+      'Broker 1 drops all packets from 0 s to 5.5 s. The result depends on the length of the fault.',
     ],
     [
       'a broker that does not respond',
@@ -120,13 +120,13 @@ describe('edited scenarios', () => {
       'a leader that never returns',
       scenarioOf({ faults: [fault(1, 'stop', 1000)], ...leader }, ['0.9'], ['3.9']),
       'In both variants, the client never reconnects to its leader',
-      'Kafka 0.9: Broker 1 stops from 1 s. Kafka 3.9: Broker 1 stops from 1 s. No timeout shortens this wait.',
+      'Broker 1 stops from 1 s.',
     ],
     [
       'a run that reaches its event limit',
       scenarioOf({ latency: 0, faults: [fault(1, 'refuse')] }, ['2.6', noBackoff], ['2.7']),
       'Kafka 2.6 (reconnect backoff 0 ms, 2 more differences): The run stops at 0 ms, before there is a result',
-      'Kafka 2.6 (reconnect backoff 0 ms, 2 more differences): No result to test. Kafka 2.7: Broker 1 refuses connections. No timeout shortens this wait.',
+      'Kafka 2.6 (reconnect backoff 0 ms, 2 more differences): No result to test. Kafka 2.7: Broker 1 refuses connections. Kafka 2.6, reconnect backoff 0 ms, 2 more differences: The run stops early, so it covers only the time until 0 ms. Its outcome is not known.',
     ],
   ])('%s', (_, scenario, headline, reason) => {
     expect(textsOf(scenario)).toEqual([headline, reason])

@@ -13,8 +13,9 @@ import { convertToLab } from '../../../src/labs/client/scenario/convert.ts'
 import { armedTimersInVariant } from '../../../src/models/client/explain/timers.ts'
 import { firstMetadataRow } from '../../../src/models/client/results/headlineEvent.ts'
 import { producerIdRowsOf } from '../../../src/models/client/results/producerId.ts'
+import { outcomeText } from '../../support/client/outcome.ts'
 import { fault } from '../../support/client/scenario.ts'
-import { causesOf, detailsText, firstEventOf, headlineTextsOf, lanesOfRun, sentence } from '../../support/results.ts'
+import { causesOf, firstEventOf, headlineTextsOf, lanesOfRun, sentence } from '../../support/results.ts'
 import { presetScenario, runInputOf, runOf, traceOf } from '../../support/run.ts'
 import { sampledRuns } from '../../support/sample.ts'
 
@@ -30,7 +31,7 @@ function texts(scenario: Scenario): string[] {
   return [
     ...Object.values(headlineTextsOf(scenario)),
     ...shortResultsOf(run).map(({ outcome }) => outcome),
-    detailsText(scenario),
+    outcomeText(scenario),
   ]
 }
 
@@ -89,10 +90,10 @@ test('the results say that the ID is late', () => {
   expect(texts(twoDead)).toMatchInlineSnapshot(`
     [
       "The client waits 6 ms for metadata with Kafka 3.9, and 10 s with Kafka 2.8",
-      "Broker 1 drops all packets. The same happens to broker 2. Kafka 3.9: Producer ID wait: socket.connection.setup.timeout.ms=10000. Kafka 2.8: Decided by socket.connection.setup.timeout.ms=10000. Chance decides the difference. Kafka 3.9: Better in 62 of 100 runs. Kafka 2.8: Better in 10 of 100 runs.",
+      "Broker 1 drops all packets. The same happens to broker 2. Kafka 3.9: Producer ID wait: socket.connection.setup.timeout.ms=10000. Kafka 2.8: Decided by socket.connection.setup.timeout.ms=10000. Chance decides the difference. Kafka 3.9: Better in 59 of 100 runs. Kafka 2.8: Better in 13 of 100 runs.",
       "producer ID after 10 s",
       "send() succeeded",
-      "The client waits 6 ms for metadata. The wait is 4 ms for the network and 2 ms for a response. send() succeeds after 6 ms. The client waits 10 s for its producer ID. Connections to 2 brokers: 2 open. 1 SYN is lost.",
+      "The client waits 6 ms for metadata. send() succeeds after 6 ms. The client waits 10 s for its producer ID. | brokers: 2 | 2 open | lost SYNs: 1",
     ]
   `)
 })
@@ -101,11 +102,11 @@ test('the results say that the ID never arrives', () => {
   expect(texts(convertToLab(presetScenario('no-producer-id'), 'client'))).toMatchInlineSnapshot(`
     [
       "In all 3 variants, the client waits 6 ms for metadata",
-      "Broker 1 stops responding (except to API_VERSIONS and METADATA). Kafka 3.9: With enable.idempotence=true, no timeout ends the wait for the producer ID. Kafka 3.9 without idempotence: The client tries broker 1 first, which responds, so only the latency counts.",
+      "Broker 1 stops responding (except to API_VERSIONS and METADATA). Kafka 3.9: With enable.idempotence=true, no timeout ends the wait for the producer ID. Kafka 3.9 without idempotence: The client tries broker 1 first, which responds.",
       "6 ms",
       "6 ms",
       "6 ms",
-      "The client waits 6 ms for metadata. The wait is 4 ms for the network and 2 ms for a response. send() succeeds after 6 ms. The client waits at least 200 s for its producer ID. Connections to 1 broker: 1 open.",
+      "The client waits 6 ms for metadata. send() succeeds after 6 ms. The client waits at least 200 s for its producer ID. | brokers: 1 | 1 open | lost SYNs: 0",
     ]
   `)
 })
@@ -114,10 +115,10 @@ test('an ID that arrives with the metadata is not the reason', () => {
   expect(texts(setWorld(twoDead, { faults: [] }))).toMatchInlineSnapshot(`
     [
       "In both variants, the client waits 6 ms for metadata",
-      "Kafka 3.9: The client tries broker 3 first, which responds, so only the latency counts. Kafka 2.8: The client tries broker 2 first, which responds, so only the latency counts.",
+      "Kafka 3.9: The client tries broker 3 first, which responds. Kafka 2.8: The client tries broker 2 first, which responds.",
       "send() succeeded",
       "send() succeeded",
-      "The client waits 6 ms for metadata. The wait is 4 ms for the network and 2 ms for a response. send() succeeds after 6 ms. Connections to 2 brokers: 2 open.",
+      "The client waits 6 ms for metadata. send() succeeds after 6 ms. | brokers: 2 | 2 open | lost SYNs: 0",
     ]
   `)
 })

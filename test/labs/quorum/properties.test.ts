@@ -11,7 +11,7 @@ import { fieldOf, kindOf, subjectOf, type Trace, timeOfRow } from '../../../src/
 import { type QuorumBehaviorId, quorumBehaviors } from '../../../src/labs/quorum/behavior/behavior.ts'
 import { quorumCauses } from '../../../src/labs/quorum/explain/causes.ts'
 import { quorumTimersAt } from '../../../src/labs/quorum/explain/timers.ts'
-import { describeElectionReason, electionsOf, skippedEpochCount } from '../../../src/labs/quorum/results/elections.ts'
+import { describeElectionReason, electionsOf } from '../../../src/labs/quorum/results/elections.ts'
 import { conditionsOf } from '../../../src/labs/quorum/results/formula.ts'
 import { leadershipsOf, quorumHistory } from '../../../src/labs/quorum/results/history.ts'
 import { quorumResult } from '../../../src/labs/quorum/results/result.ts'
@@ -123,7 +123,6 @@ test('each election has its own epoch, an earlier trigger and at most 1 winner',
     }
     const led = leadershipsOf(quorumHistory(trace)).map(({ epoch }) => epoch)
     expect(new Set(led).size).toBe(led.length)
-    expect(skippedEpochCount(trace)).toBeGreaterThanOrEqual(0)
   })
 })
 
@@ -166,15 +165,11 @@ test('each row has a whole sentence, and each cause lies before what it explains
 
 test('results, elections and conditions are complete, and running timers started earlier', () => {
   check((trace, world) => {
-    const { headline, facts, row } = quorumResult(trace, world)
+    const { headline, row } = quorumResult(trace, world)
     if (headline === undefined) expect(trace.ended).not.toBe('until')
     else expect(headline).toBeGreaterThanOrEqual(0)
     expect(row).toBeLessThan(trace.rows)
-    for (const text of [
-      ...facts.map(toPlainText),
-      ...electionsOf(trace, world).map((each) => describeElectionReason(trace, each)),
-    ])
-      expect(text).toSatisfy(isWhole)
+    for (const each of electionsOf(trace, world)) expect(describeElectionReason(trace, each)).toSatisfy(isWhole)
     for (const voter of world.voters)
       for (const { spare } of conditionsOf(world, 1, voter)) expect(Number.isFinite(spare)).toBe(true)
     for (const at of [0, 1_000, 2_500, UNTIL]) {

@@ -1,47 +1,17 @@
 // When a client reaches its goal, gets its producer ID, and returns from send().
 
 import type { VariantResult } from '../../../analysis/results/result.ts'
-import { groupBy } from '../../../base/core/groupBy.ts'
-import { formatCount } from '../../../base/core/text/grammar.ts'
-import { formatNumber } from '../../../base/core/text/number.ts'
-import { joinWithAnd, linkedNumber } from '../../../base/core/text/richText.ts'
 import { fieldOf, type Trace, timeOfRow, wordAt } from '../../../base/core/trace/trace.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
-import { type AttemptEnd, connectionAttemptsIn } from '../../../models/client/results/connectionAttempts.ts'
 import { firstMetadataRow, firstRowOfKind, leaderHeadlineRow } from '../../../models/client/results/headlineEvent.ts'
 import { producerIdRowsOf } from '../../../models/client/results/producerId.ts'
 import * as kind from '../../../models/client/trace/events.ts'
-
-const attemptEnds: { readonly [end in AttemptEnd]: string } = {
-  open: 'open',
-  kernel: 'ended by the kernel',
-  'setup timeout': 'ended by the setup timeout',
-  'request timeout': 'ended by the request timeout',
-  'idle timeout': 'closed as idle',
-  refused: 'refused',
-  unreachable: 'unreachable',
-  rebootstrap: 'closed to rebootstrap',
-  reset: 'reset',
-  rejected: 'rejected',
-  closed: 'closed',
-}
 
 export function connectionResult(trace: Trace, scenario: Scenario): VariantResult {
   const { workload, nodes } = scenario.world
   const row =
     workload.kind === 'leader' ? leaderHeadlineRow(trace, nodes[workload.node]?.name ?? '') : firstMetadataRow(trace)
-  const attempts = connectionAttemptsIn(trace, row < 0 ? trace.rows : row + 1)
-  const ends = [...groupBy(attempts, ({ end }) => end)].map(([end, some]) => [
-    linkedNumber(formatNumber(some.length), some[0].endRow),
-    ` ${attemptEnds[end]}`,
-  ])
-  const brokers = formatCount(new Set(attempts.map(({ host }) => host)).size, 'broker')
-  const lost = attempts.reduce((sum, { synsLost }) => sum + synsLost, 0)
-  const facts = [
-    ends.length > 0 ? [`Connections to ${brokers}: `, ...joinWithAnd(ends)] : [],
-    lost > 0 ? [`${formatCount(lost, 'SYN is', 'SYNs are')} lost`] : [],
-  ]
-  return { headline: row < 0 ? undefined : timeOfRow(trace, row), row, facts }
+  return { headline: row < 0 ? undefined : timeOfRow(trace, row), row, facts: [] }
 }
 
 /** A producer ID is late from this delay on. */

@@ -204,7 +204,7 @@ export const aboutFirstBroker = (trace: Trace): Statement[] =>
     .filter(({ end, readyAt }) => end === 'open' && readyAt !== undefined)
     .map(({ name }) => ({
       suspects: ['latency'],
-      text: [`the client tries ${name} first, which responds, so only the latency counts`],
+      text: [`the client tries ${name} first, which responds`],
     }))
 
 /** Whether the client started an attempt while an earlier one, which never succeeded, was in progress. */

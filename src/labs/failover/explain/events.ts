@@ -119,7 +119,6 @@ export const events: LabEvents = {
   causes,
   decided,
   ruleText: (trace, row) => clientRuleText(ruleOf(trace, row)),
-  deciders: { world: 'The scenario decides, not a timeout', client: 'The protocol decides, not a timeout' },
   topics: [...topics.slice(0, 2), ...Object.keys(kindsByTopic), ...topics.slice(2), 'consumers'],
   topicOf: (what) => topicByKind.get(what) ?? (what >= FIRST_GROUP_KIND ? 'consumers' : topicOf(what)),
   notable,

@@ -73,7 +73,7 @@ export function statements(trace: Trace, scenario: Scenario, measure: string): S
       {
         suspects: [sessionKeyOf(run.input.behavior)],
         about: ['faults'],
-        text: ['a broker sends no heartbeat for ', run.setting(sessionKeyOf(run.input.behavior))],
+        text: ['no heartbeat of a broker arrives for ', run.setting(sessionKeyOf(run.input.behavior))],
       },
     ]
   if (measure === 'lost') return lossStatements(run)

@@ -18,10 +18,6 @@ export const events: LabEvents = {
   causes: causesWith(eventText, textOf),
   decided,
   ruleText: (trace, row) => textOf(ruleOf(trace, row)),
-  deciders: {
-    world: 'The scenario decides, not a timeout',
-    client: 'The protocol decides, not a timeout',
-  },
   comparison: {
     ignores: (kind) => kind === SKIPPED,
     given: (trace, row) => (hasRule(trace, row, AT_START) ? 'starts' : undefined),

@@ -64,7 +64,6 @@ export const displayedRule = (trace: Trace, row: number): Rule =>
 const faultDecision = (trace: Trace, row: number): DecidingFactor => ({
   owner: 'world',
   rule: ruleOf(trace, row),
-  lead: 'The scenario decides, not a timeout',
 })
 
 /** For an event that needs no search of its causes: a lost message, or a rule that names a setting. */

@@ -154,17 +154,6 @@ function stepDownReason(trace: Trace, row: number): ElectionReason {
   return expiredTimerOf(trace, row) === 'check-quorum' ? 'check-quorum' : 'resigned'
 }
 
-/** The number of epochs after the first that had no leader. */
-export function skippedEpochCount(trace: Trace): number {
-  const run = quorumHistory(trace)
-  const first = run.states[0]?.epoch ?? 0
-  const last = run.states.reduce((most, { epoch }) => Math.max(most, epoch), first)
-  const led = new Set(leadershipsOf(run).map(({ epoch }) => epoch))
-  let skipped = 0
-  for (let epoch = first + 1; epoch <= last; epoch++) if (!led.has(epoch)) skipped++
-  return skipped
-}
-
 /** The states that nodes returned to after a failed pre-vote round. The epoch and leader are unchanged. */
 export const failedPreVotes = (trace: Trace): readonly StateInterval[] =>
   quorumHistory(trace).states.filter(

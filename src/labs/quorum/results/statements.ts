@@ -5,6 +5,7 @@ import type { LabModel } from '../../../analysis/results/labModel.ts'
 import { asNotes, type LabNote } from '../../../analysis/results/note.ts'
 import { sharesOf } from '../../../analysis/results/wait.ts'
 import { formatMillis, formatResultDuration } from '../../../base/core/text/duration.ts'
+import { formatCount, formatList } from '../../../base/core/text/grammar.ts'
 import type { TextPiece } from '../../../base/core/text/richText.ts'
 import { joinWithAnd, type RichText } from '../../../base/core/text/richText.ts'
 import type { Trace } from '../../../base/core/trace/trace.ts'
@@ -25,7 +26,7 @@ import { busyLoopDuration } from './metric.ts'
 import { firstTrigger } from './result.ts'
 import { quorumWorldOf } from './variantWorlds.ts'
 import { majorityAt, waitsOf } from './waits.ts'
-import { leaderlessTime } from './workingLeader.ts'
+import { isConnectedToMajority, leaderlessTime } from './workingLeader.ts'
 
 export const statements: LabModel['statements'] = (trace, scenario, measure) => {
   const world = quorumWorldOf(scenario, 0)
@@ -63,6 +64,7 @@ export const statements: LabModel['statements'] = (trace, scenario, measure) => 
   return [
     ...(ofMeasure[measure] ?? []),
     ...aboutMajority(trace, world),
+    ...aboutIsolatedVoters(trace, world, measure),
     ...aboutTimeouts(trace, world),
     ...aboutBehavior(trace, world),
   ]
@@ -85,6 +87,30 @@ function aboutMajority(trace: Trace, world: QuorumWorld): Statement[] {
   ]
 }
 
+/** Without pre-vote, a voter that reaches no majority raises its epoch with each election that it starts. */
+function aboutIsolatedVoters(trace: Trace, world: QuorumWorld, measure: string): Statement[] {
+  if (world.behavior.preVote !== 'none' || measure !== 'elections') return []
+  const [history, all] = [quorumHistory(trace), electionsOf(trace, world)]
+  const isolated = all.filter(({ node, at }) => !isConnectedToMajority(history, world, node, at))
+  const replacesLeader = history.states.some(
+    ({ before, epoch }) =>
+      before?.role === 'Leader' && isolated.some((each) => each.epoch === epoch && epoch > before.epoch),
+  )
+  if (!replacesLeader && 2 * isolated.length <= all.length) return []
+  const names = [...new Set(isolated.map(({ node }) => raftNodeName(trace, node)))].sort()
+  const count = `${isolated.length < all.length ? `${isolated.length} of ` : ''}${formatCount(all.length, 'election')}`
+  return [
+    {
+      suspects: ['preVote', settingKeys.fetchTimeout, settingKeys.electionTimeout],
+      about: ['faults'],
+      text: [
+        `without pre-vote, the isolated ${formatList(names)} ${names.length > 1 ? 'start' : 'starts'} ${count}`,
+        replacesLeader ? ', and the higher epoch makes the leader step down' : '',
+      ],
+    },
+  ]
+}
+
 function aboutTimeouts(trace: Trace, world: QuorumWorld): Statement[] {
   const { config, voters } = world
   const value = (name: SettingName): TextPiece => settingCode(config, name)
@@ -93,15 +119,6 @@ function aboutTimeouts(trace: Trace, world: QuorumWorld): Statement[] {
   const resigned = unreplacedResignation(trace, world)
   const trigger = resigned ? { ...resigned, by: 'check-quorum' as const } : firstTrigger(trace, world)
   const name = trigger ? raftNodeName(trace, trigger.node) : ''
-  const unheard = electionsOf(trace, world).filter(({ isHeard }) => !isHeard)
-  if (world.behavior.preVote === 'none' && 2 * unheard.length > electionsOf(trace, world).length)
-    found.push({
-      suspects: ['preVote', settingKeys.electionTimeout, settingKeys.fetchTimeout],
-      about: ['faults'],
-      text: [
-        `${raftNodeName(trace, unheard[0].trigger.node)} is isolated and, without pre-vote, raises its epoch in one election after another`,
-      ],
-    })
   const longestTrip = fetchTimeouts(trace).reduce((longest, { node, row }) => {
     const leader = stateBefore(quorumHistory(trace), node, row)?.leader ?? -1
     return leader < 0 ? longest : Math.max(longest, roundTrip(node, leader))
@@ -172,7 +189,9 @@ function aboutBehavior(trace: Trace, world: QuorumWorld): Statement[] {
   const found: Statement[] = []
   const hasElection = electionsOf(trace, world).length > 0
   const hasFailedPreVote = failedPreVotes(trace).length > 0
-  const withElection = hasFailedPreVote ? 'a pre-vote round fails' : 'a pre-vote round comes before each election'
+  const withElection = hasFailedPreVote
+    ? 'a failed pre-vote raises no epoch'
+    : 'a pre-vote round comes before each election'
   if (preVote === 'asked' && (hasFailedPreVote || hasElection))
     found.push({ suspects: ['preVote'], text: [hasElection ? withElection : 'pre-vote prevents an election'] })
   if (voterFetches === 'best node' && !hasElection)

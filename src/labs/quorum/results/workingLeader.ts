@@ -74,10 +74,6 @@ export const withoutWorkingLeader = (trace: Trace, world: QuorumWorld): readonly
 export const endsWithoutLeader = (trace: Trace, world: QuorumWorld): boolean =>
   withoutWorkingLeader(trace, world).at(-1)?.to === trace.until
 
-/** The intervals with more than one working leader. */
-export const concurrentLeaders = (trace: Trace, world: QuorumWorld): readonly RunInterval[] =>
-  leaderAvailabilityOf(trace, world).several
-
 export const unavailableLeaders = (trace: Trace, world: QuorumWorld): readonly UnavailableLeader[] =>
   leaderAvailabilityOf(trace, world).unavailable
 

@@ -78,17 +78,17 @@ describe('the reason names what ends each record', () => {
     ['no timeout and a request timeout', produce(sends(0, 100), [['0.8.2'], ['0.9', SHORT]], { faults: [mute] }),
       'Broker 1 stops responding from 50 ms. 0.8.2: No setting limits the wait. Slowest record: no timeout in this release. 0.9: request.timeout.ms=1000 expires, and retries=0 allows no retry. Since KIP-19.'],
     ['an unreachable leader: the draft of KIP-19 has no limit', produce(sends(0), [['kip-19-draft', SHORT], ['0.9', SHORT]], { faults: [dead] }),
-      'Broker 1 drops all packets. kip-19-draft: No setting limits the wait in the accumulator. 0.9: request.timeout.ms=1000 expires the queued batch. A longer timeout only delays the failure.'],
+      'Broker 1 drops all packets. kip-19-draft: No setting limits the wait in the accumulator. 0.9: request.timeout.ms=1000 expires the queued batch.'],
     ['the draft of KIP-19 against what shipped', produce(sends(0, 100), [['kip-19-draft', { ...SHORT, retries: 1 }], ['0.9', SHORT]], { faults: [mute] }),
       'Broker 1 stops responding from 50 ms. kip-19-draft: request.timeout.ms=1000 expires, and retries=1 allows no further retry. 0.9: request.timeout.ms=1000 expires, and retries=0 allows no retry.'],
     ['expiry in the accumulator and the delivery timeout', produce(sends(0), [['2.0', SHORT], ['2.1', BUDGET]], { faults: [dead] }),
-      'Broker 1 drops all packets. 2.0: request.timeout.ms=1000 expires the queued batch. A longer timeout only delays the failure. 2.1: delivery.timeout.ms=3500 ends the wait. A longer timeout only delays the failure. Since KIP-91.'],
+      'Broker 1 drops all packets. 2.0: request.timeout.ms=1000 expires the queued batch. 2.1: delivery.timeout.ms=3500 ends the wait. Since KIP-91.'],
     ['different exceptions', produce(sends(0, 100), [['3.4', NO_RETRY], ['3.9', NO_RETRY]], { faults: [mute] }),
       'Broker 1 stops responding from 50 ms. 3.4: request.timeout.ms=1000 expires, and retries=0 allows no retry. 3.9: request.timeout.ms=1000 expires, and retries=0 allows no retry. Changed by KAFKA-14317.'],
     ['different exceptions, while another record completes last', produce(sends(0, 100, 3_000), [['3.4', NO_RETRY], ['3.9', NO_RETRY]], { faults: [fault(1, 'mute', 50, 2_500)] }),
       'Broker 1 stops responding from 50 ms to 2.5 s. 3.4: request.timeout.ms=1000 expires, and retries=0 allows no retry. 3.9: request.timeout.ms=1000 expires, and retries=0 allows no retry. Changed by KAFKA-14317.'],
     ['no difference', produce(sends(0), [['3.4', NO_RETRY], ['3.9', NO_RETRY]]),
-      'The client tries broker 1 first, which responds, so only the latency counts.'],
+      'The client tries broker 1 first, which responds.'],
   ])('%s', (_, scenario, description) => {
 expect(gap(scenario)).toBe(description)
   })

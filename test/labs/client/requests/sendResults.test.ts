@@ -8,6 +8,7 @@ import type { Fault } from '../../../../src/base/scenario/faults.ts'
 import type { Scenario } from '../../../../src/base/scenario/scenario.ts'
 import { mayExhaustBufferMemory } from '../../../../src/labs/client/scenario/bufferMemory.ts'
 import type { ProduceCall, ProduceWorkload } from '../../../../src/models/client/scenario/types.ts'
+import { readingsText } from '../../../support/client/outcome.ts'
 import { clientScenario, fault, type VariantSpec } from '../../../support/client/scenario.ts'
 import { detailsText, headlineTextsOf, variantResult } from '../../../support/results.ts'
 import { presetScenario, traceOf, tracesOf } from '../../../support/run.ts'
@@ -38,18 +39,19 @@ const short = { 'max.block.ms': 400 }
 describe('the result of send()', () => {
   // biome-ignore format: a case is one line.
   test.each<[string, Scenario, string, string]>([
-    ['it blocks without a timeout', sends(calls, [['0.8.2']], mute), 'never send() fails', 'send() blocks for at least 4.8 s. The wait is 4.8 s for the records that fill the buffer (buffer.memory).'],
+    ['it blocks without a timeout', sends(calls, [['0.8.2']], mute), 'never send() fails', 'send() blocks for at least 4.8 s.'],
     ['it throws immediately', sends(calls, [['0.8.2', { 'block.on.buffer.full': 'false' }]], mute), 'immediately send() fails', '(BufferExhaustedException). send() fails after 0 ms.'],
-    ['it fails when max.block.ms expires', sends(calls, [['2.5', short]], mute), '400 until send() fails', '(TimeoutException). send() fails after 400 ms. The wait is 400 ms for the records that fill the buffer (buffer.memory).'],
-    ['the exception is different since 2.6', sends(calls, [['3.9', short]], mute), '400 until send() fails', '(BufferExhaustedException). send() fails after 400 ms. The wait is 400 ms for the records that fill the buffer (buffer.memory).'],
-    ['one has failed, one still waits', sends([...calls.slice(0, 2), send(200), send(500)], [['3.9', short]], mute, 700), '400 until send() fails', '(BufferExhaustedException). send() fails after 400 ms. The wait is 400 ms for the records that fill the buffer (buffer.memory).'],
+    ['it fails when max.block.ms expires', sends(calls, [['2.5', short]], mute), '400 until send() fails', '(TimeoutException). send() fails after 400 ms.'],
+    ['the exception is different since 2.6', sends(calls, [['3.9', short]], mute), '400 until send() fails', '(BufferExhaustedException). send() fails after 400 ms.'],
+    ['one has failed, one still waits', sends([...calls.slice(0, 2), send(200), send(500)], [['3.9', short]], mute, 700), '400 until send() fails', '(BufferExhaustedException). send() fails after 400 ms.'],
     ['it waits and then returns', sends(calls, [['3.9']], paused), 'never send() fails', 'no wait'],
     ['the buffer never fills up', sends(calls, [['3.9']], []), 'never send() fails', 'no wait'],
     ['a record that is larger than all memory', sends(calls, [['3.9', { 'buffer.memory': 900 }]], []), 'immediately send() fails', '(RecordTooLargeException). send() fails after 0 ms.'],
   ])('%s', (_, scenario, headline, sentence) => {
     const { word, headline: ms, of, ...result } = variantResult(traceOf(scenario), scenario, 0)
     expect(`${word ?? ms} ${of}`).toBe(headline)
-    expect(detailsText(scenario).match(/(\(\w+Exception\)\. )?send\(\).*?\.(?= [A-Z])( The wait.*?\)\.)?/)?.[0] ?? 'no wait').toBe(sentence)
+    expect(readingsText(scenario).match(/(\(\w+Exception\)\. )?send\(\).*?\.(?= [A-Z]|$)/)?.[0] ?? 'no wait').toBe(sentence)
+    if (/400 ms|4.8 s/.test(sentence)) expect(detailsText(scenario)).toContain('the records that fill the buffer')
     expect(toPlainText(result.facts[0])).toMatch(/records (succeed|fail|(is|are) still pending)/)
   })
 
@@ -70,12 +72,12 @@ describe('the difference names the setting that limits send()', () => {
   // biome-ignore format: a case is one line.
   test.each<[string, string[], string, string]>([
     ['blocking and non-blocking', both(['0.8.2'], ['0.8.2', { 'block.on.buffer.full': 'false' }]), 'Kafka 0.8.2: The producer fails to send 2 records (BufferExhaustedException) with block.on.buffer.full=false, and none with block.on.buffer.full=true. With block.on.buffer.full=true, the producer still waits for 4 records',
-      'Broker 1 stops responding from 50 ms. block.on.buffer.full=true: No setting limits the wait. Slowest record: no timeout in this release. block.on.buffer.full=false: block.on.buffer.full=false makes send() throw. Slowest record: no timeout in this release.'],
+      'Broker 1 stops responding from 50 ms. block.on.buffer.full=true: No setting limits the wait. Slowest record: no timeout in this release; caller blocks: buffer.memory=2000. block.on.buffer.full=false: block.on.buffer.full=false makes send() throw. Slowest record: no timeout in this release; block.on.buffer.full makes the difference.'],
     ['different timeouts', both(['3.9', short], ['3.9', { 'max.block.ms': 900 }]), 'In both variants, the producer fails to send 2 records (BufferExhaustedException). send() fails after 400 ms with max block time 400 ms, and after 900 ms with max block time 900 ms',
-      'Broker 1 stops responding from 50 ms. Max block time 400 ms: max.block.ms=400 ends the wait for buffer.memory=2000. Slowest record: request.timeout.ms=30000. Max block time 900 ms: max.block.ms=900 ends the wait for buffer.memory=2000. Slowest record: request.timeout.ms=30000.'],
-    ['the same', both(['3.9', short], ['4.4', short]), 'In both variants, the producer fails to send 2 records (BufferExhaustedException)', 'Broker 1 stops responding from 50 ms. max.block.ms=400 ends the wait for buffer.memory=2000. Slowest record: request.timeout.ms=30000.'],
+      'Broker 1 stops responding from 50 ms. Max block time 400 ms: max.block.ms=400 ends the wait for buffer.memory=2000. Slowest record: broker 1 stops responding. Max block time 900 ms: max.block.ms=900 ends the wait for buffer.memory=2000. Slowest record: broker 1 stops responding.'],
+    ['the same', both(['3.9', short], ['4.4', short]), 'In both variants, the producer fails to send 2 records (BufferExhaustedException)', 'Broker 1 stops responding from 50 ms. max.block.ms=400 ends the wait for buffer.memory=2000. Slowest record: broker 1 stops responding.'],
     ['only one variant gets memory in time', both(['3.9', short], ['3.9'], paused), 'The producer fails to send 2 records (BufferExhaustedException) with max block time 400 ms, and none with max block time 60,000 ms', 'Broker 1 pauses from 50 ms to 1 s. Max block time 400 ms: max.block.ms=400 ends the wait for buffer.memory=2000. Max block time 60,000 ms: This run has no such problem.'],
-    ['neither fails', both(['0.8.2'], ['3.9']), 'In both variants, the producer still waits for 4 records. The slowest record never completes in “0.8.2”, and is pending for at least 4.9 s in “3.9”', 'Broker 1 stops responding from 50 ms. 0.8.2: No setting limits the wait. Slowest record: no timeout in this release. 3.9: delivery.timeout.ms=120000 ends the wait. A longer run shows this. Caller blocks: buffer.memory=2000; since KIP-91.'],
+    ['neither fails', both(['0.8.2'], ['3.9']), 'In both variants, the producer still waits for 4 records. The slowest record never completes in “0.8.2”, and is pending for at least 4.9 s in “3.9”', 'Broker 1 stops responding from 50 ms. 0.8.2: No setting limits the wait. Slowest record: no timeout in this release; caller blocks: buffer.memory=2000. 3.9: delivery.timeout.ms=120000 ends the wait. A longer run shows this. Since KIP-91.'],
   ])('%s', (_, texts, headline, reason) => expect(texts).toEqual([headline, reason]))
 })
 

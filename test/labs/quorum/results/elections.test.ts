@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { totalLengthOf } from '../../../../src/base/core/range.ts'
 import { instant } from '../../../../src/base/core/time.ts'
 import type { Word } from '../../../../src/base/core/trace/words.ts'
-import { electionsOf, failedPreVotes, skippedEpochCount } from '../../../../src/labs/quorum/results/elections.ts'
+import { electionsOf, failedPreVotes } from '../../../../src/labs/quorum/results/elections.ts'
 import type { QuorumWorld } from '../../../../src/labs/quorum/scenario/world.ts'
 import { QUORUM_TIMER } from '../../../../src/labs/quorum/trace/events.ts'
 import { addStableLeader, QuorumTraceBuilder } from '../../../support/quorum/traceBuilder.ts'
@@ -118,7 +118,6 @@ describe('elections', () => {
         won: { node: 2, at: 2020, epoch: 2 },
       },
     ])
-    expect(skippedEpochCount(trace)).toBe(0)
   })
 
   it('start with the timer before the pre-vote, and exclude failed pre-votes', () => {
@@ -137,7 +136,6 @@ describe('elections', () => {
       { epoch: 2, node: 3, at: 2020, trigger: { by: 'fetch timer', node: 3, at: 2000 }, won: undefined },
     ])
     expect(failedPreVotes(trace).map(({ node }) => node)).toEqual([2])
-    expect(skippedEpochCount(trace)).toBe(1)
   })
 })
 

@@ -1,9 +1,8 @@
 import { expect, test } from 'vitest'
 import { wasFaultEncountered } from '../../../../src/analysis/results/faultEffect.ts'
-import { toPlainText } from '../../../../src/base/core/text/richText.ts'
 import type { Fault } from '../../../../src/base/scenario/faults.ts'
 import type { Scenario } from '../../../../src/base/scenario/scenario.ts'
-import { quorumResult } from '../../../../src/labs/quorum/results/result.ts'
+import { electionsOf } from '../../../../src/labs/quorum/results/elections.ts'
 import { quorumWorldOf } from '../../../../src/labs/quorum/results/variantWorlds.ts'
 import { unavailableLeaders } from '../../../../src/labs/quorum/results/workingLeader.ts'
 import { modelOf, presetScenario, run, runInputOf } from '../../../support/run.ts'
@@ -45,6 +44,5 @@ test.each<[string, number, number, boolean]>([
   const { trace } = run(runInputOf(scenario, 0))
   expect(wasFaultEncountered(modelOf({ lab: 'quorum' }).events, trace, 0)).toBe(isCost)
   expect(unavailableLeaders(trace, world).map(({ from, to }) => [from, to])).toEqual(isCost ? [[at, until]] : [])
-  const caller = toPlainText(quorumResult(trace, world).facts[0])
-  if (!isCost) expect(caller).toBe('There is no election')
+  if (!isCost) expect(electionsOf(trace, world)).toEqual([])
 })

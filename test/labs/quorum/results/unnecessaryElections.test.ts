@@ -1,16 +1,19 @@
 // Which elections in the presets were unnecessary, and which recovered from an unnecessary one.
 
 import { expect, it } from 'vitest'
-import { toPlainText } from '../../../../src/base/core/text/richText.ts'
 import type { World } from '../../../../src/base/scenario/scenario.ts'
-import { describeElectionReason, electionsOf } from '../../../../src/labs/quorum/results/elections.ts'
-import { quorumResult } from '../../../../src/labs/quorum/results/result.ts'
+import { describeElectionReason, electionsOf, failedPreVotes } from '../../../../src/labs/quorum/results/elections.ts'
+import { endsWithoutLeader, unavailableLeaders } from '../../../../src/labs/quorum/results/workingLeader.ts'
+import { raftNodeName } from '../../../../src/labs/quorum/trace/rows.ts'
 import { causeTexts, roleChangeRow, runPreset, type VariantRun, variantRun } from '../../../support/quorum/run.ts'
 
 const needs = ({ trace, world }: VariantRun): string[] =>
   electionsOf(trace, world).map(({ need, isHeard }) => (isHeard ? need : `${need}, unheard`))
 
-const counted = ({ trace, world }: VariantRun): string => toPlainText(quorumResult(trace, world).facts[0])
+function lastWinner({ trace, world }: VariantRun): string {
+  const won = electionsOf(trace, world).findLast((each) => each.won)?.won
+  return won ? raftNodeName(trace, won.node) : 'none'
+}
 
 it.each<[string, string, 'A' | 'B' | 'D', string[], string]>([
   [
@@ -18,40 +21,40 @@ it.each<[string, string, 'A' | 'B' | 'D', string[], string]>([
     'first',
     'A',
     ['unnecessary', 'stepped down', 'stepped down', 'stepped down', 'stepped down'],
-    '5 elections, including 1 unnecessary one. 4 elections are needed to recover. n1 becomes the leader',
+    'n1',
   ],
   [
     'so does the old leader that stands itself',
     'kip1236',
     'D',
     ['unnecessary', 'stepped down', 'stepped down', 'stepped down', 'stepped down'],
-    '5 elections, including 1 unnecessary one. 4 elections are needed to recover. n1 becomes the leader',
+    'n1',
   ],
   [
     'a leader that its check-quorum made resign has to be replaced, though its links were open',
     'edge',
     'D',
     ['check-quorum', 'check-quorum'],
-    '2 necessary elections after check-quorum fails. n1 becomes the leader',
+    'n1',
   ],
   [
     'one that is cut off is to be replaced, and what it stands for alone is needless and unheard',
     'cutoff',
     'A',
     ['cut off', 'check-quorum', 'unnecessary, unheard'],
-    '3 elections, including 1 unnecessary one that no other node learns of. n2 becomes the leader',
+    'n2',
   ],
   [
     'two that are cut off stand in vain, one after the other',
     'five',
     'B',
     ['unnecessary, unheard', 'unnecessary, unheard', 'unnecessary, unheard', 'unnecessary, unheard'],
-    '4 unnecessary elections that no other node learns of. No candidate wins',
+    'none',
   ],
-])('%s (%s %s)', (_, link, letter, expected, says) => {
+])('%s (%s %s)', (_, link, letter, expected, winner) => {
   const ran = variantRun(runPreset(link), letter)
   expect(needs(ran)).toEqual(expected)
-  expect(counted(ran)).toContain(says)
+  expect(lastWinner(ran)).toBe(winner)
 })
 
 it.each<[string, 'A' | 'D', string, number, string]>([
@@ -90,13 +93,17 @@ const own = (change: Partial<World>, kafka: string, controller: Readonly<Record<
 
 it('does not count a paused leader as a second leader', () => {
   const faults: World['faults'] = [{ at: 1000, until: 4000, kind: 'pause', node: 0, on: true }]
-  const says = counted(own({ latency: 40, faults }, '3.9.1', { 'controller.quorum.fetch.timeout.ms': 900 }))
-  expect(says).toMatch(/n1 is paused and stays in the Leader state for 1335 ms after it is replaced$/)
-  expect(says).not.toContain('2 working leaders')
+  const { trace, world } = own({ latency: 40, faults }, '3.9.1', { 'controller.quorum.fetch.timeout.ms': 900 })
+  const [{ why, to }] = unavailableLeaders(trace, world)
+  const { won } = electionsOf(trace, world).find((each) => each.won)
+  expect([why, to - won.at]).toEqual(['paused', 1335])
 })
 
-it('reports a run that ends without a leader or an election', () => {
-  expect(counted(variantRun(runPreset('five'), 'C'))).toBe(
-    'There is no election. 10 pre-vote rounds fail. The run ends without a working leader. 1 epoch is skipped',
-  )
+it('finds that a run ends without a leader or an election', () => {
+  const { trace, world } = variantRun(runPreset('five'), 'C')
+  expect([electionsOf(trace, world), failedPreVotes(trace).length, endsWithoutLeader(trace, world)]).toEqual([
+    [],
+    10,
+    true,
+  ])
 })

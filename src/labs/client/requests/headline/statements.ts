@@ -45,7 +45,6 @@ import { aboutKeptConnection } from '../results/incidents.ts'
 import { attemptCountOf, describeRecordEnd, endRule } from '../results/recordEnds.ts'
 import { waitsOf } from '../results/waits.ts'
 import { consumerCallsOf } from '../scenario/editCalls.ts'
-import { worstCaseOf } from '../timeSpent/worstCase.ts'
 import type { CallerOutcome } from './outcome.ts'
 import { outcomeOf } from './outcome.ts'
 import { longestCallOf } from './readings.ts'
@@ -83,7 +82,6 @@ export const statements: LabModel['statements'] = (trace, scenario, measure) => 
     ...aboutWaits(run, measure),
     ...aboutEndedAttempts(trace, scenario),
     ...aboutAddresses(trace, scenario, connectionAttemptsIn(trace, trace.rows), firstRebootstrapRow(trace, trace.rows)),
-    ...aboutWorstCase(run),
     ...aboutFirstBroker(trace),
     ...(isUnbounded ? [{ suspects: [], about: ['unbounded'] as const, text: ['no timeout ends the wait'] }] : []),
   ]
@@ -188,11 +186,15 @@ function aboutFailure(run: Explained): Statement {
   const { suspects, text: end } = describeRecordEnd(scenario, trace, 0, record)
   const errors = responseErrorsOf(trace, rowsOf(batch[record]))
   const error = errors.at(-1)
-  if (error && rule?.setting === 'delivery.timeout.ms' && errors.length >= attemptCountOf(trace, record) - 1)
+  if (
+    error &&
+    rule?.setting === 'delivery.timeout.ms' &&
+    errors.filter((each) => each === error).length >= attemptCountOf(trace, record) - 1
+  )
     return {
       suspects: [rule.setting],
       about: ['faults'],
-      text: [`the broker rejects every attempt with ${error} until `, valueIn(run, rule.setting), ' expires'],
+      text: [`the broker keeps rejecting the batch with ${error} until `, valueIn(run, rule.setting), ' expires'],
     }
   if (rule !== rules[RETRIES_EXHAUSTED])
     return {
@@ -274,21 +276,6 @@ function aboutCall(run: Explained, call: BlockingCall): Statement[] {
   const end = describeRecordEnd(scenario, trace, 0, record)
   return [
     { suspects: [...end.suspects], about: ['faults'], text: [`${call.name} waits for a record, and `, ...end.text] },
-  ]
-}
-
-/** Other timing can give a failure that takes longer than with any seed. */
-function aboutWorstCase({ scenario, status }: Explained): Statement[] {
-  const { ends, total, terms, alone } = worstCaseOf(scenario, 0)
-  if (!ends || alone || terms.length < 2 || status === 'ok') return []
-  return [
-    {
-      suspects: [],
-      about: ['seed'],
-      text: [
-        `in the worst case, a record fails after ${formatDuration(total)} (${terms.map(({ key }) => key).join(' + ')})`,
-      ],
-    },
   ]
 }
 

@@ -1,0 +1,68 @@
+// An answer says only what a run has measured, what runs compare, and what a trial has confirmed.
+
+import { readFileSync } from 'node:fs'
+import { expect, test } from 'vitest'
+import { perform, runScenario } from '../../src/analysis/results/runScenario.ts'
+import { readReview } from '../../src/analysis/review/question.ts'
+import { reviewOf } from '../../src/analysis/review/review.ts'
+import { faultsOf, withoutFaults } from '../../src/analysis/trials/faults.ts'
+import { toPlainText } from '../../src/base/core/text/richText.ts'
+import { parse } from '../../src/entry/library/index.ts'
+import { failureIds } from '../../src/labs/failover/review/failures.ts'
+import { ordinaryScenario } from '../support/ordinaryScenarios.ts'
+import { detailsText, withTable } from '../support/results.ts'
+
+const caseOf = (name: string) => parse(readFileSync(new URL(`cases/${name}.json`, import.meta.url)), { onWarning() {} })
+const analysisOf = (name: string) => withTable(runScenario(caseOf(name))).analysis
+
+test.each([0, 1, 2, 3, 5, 6, 10, 11])(
+  'in generated scenario %i, a result needs the faults that it blames',
+  (number) => {
+    const scenario = parse(ordinaryScenario(1, number), { onWarning() {} })
+    const { analysis, readings } = withTable(runScenario(scenario))
+    const [healthy] = runScenario(withoutFaults(scenario, faultsOf(scenario))).readings
+    for (const [id, { cause, inShownRun = cause }] of Object.entries(analysis.answers[0].explanations))
+      if (inShownRun.kind === 'fault') expect(healthy[id]?.value, id).not.toBe(readings[0][id].value)
+  },
+)
+
+test('a pending connection attempt is not called open', () =>
+  expect(detailsText(caseOf('closed-security-group'))).not.toContain('open'))
+
+test('2 measures of one wait have one cause, and no claim about all timeouts', () => {
+  const { metadata, blocked } = analysisOf('stalled-handshake').answers[0].explanations
+  expect(metadata).toMatchObject({ cause: { kind: 'fault' }, conclusion: undefined })
+  expect(blocked.inShownRun ?? blocked.cause).toEqual(metadata.cause)
+})
+
+test('records that close() fails have one cause, and only a measured range', () => {
+  const { answers, tested } = analysisOf('close-in-election')
+  expect(answers[0].explanations.slowest.cause).toEqual(answers[0].explanations.failed.cause)
+  expect(JSON.stringify(tested)).not.toContain('worst case')
+})
+
+test('the elections of an isolated leader are explained by its epoch', () => {
+  const [old, recent] = analysisOf('isolated-leader').answers
+  expect(toPlainText(old.explanations.elections.sentence)).toMatch(
+    /^Without pre-vote, the isolated n1 starts \d of 8 elections, and the higher epoch makes the leader step down/,
+  )
+  expect(recent.notes.map(toPlainText)).toEqual(['a failed pre-vote raises no epoch (KIP-996)'])
+})
+
+test('records fail because the controllers have no majority', () => {
+  const { cause, sentence } = analysisOf('no-majority-cause').answers[0].explanations.failed
+  expect([cause.kind, toPlainText(sentence)]).toEqual(['fault', expect.stringContaining('have no majority')])
+})
+
+test('a review does not blame a fault for a result that is the same without it', () => {
+  const system = parse({
+    lab: 'failover',
+    world: { nodes: 2, workload: { partitions: 1, replicas: 2, recordEvery: 2000, consumers: 2 } },
+    variants: [{ kafka: '3.9', config: { 'offsets.topic.replication.factor': 3 } }],
+    review: { without: failureIds.filter((id) => id !== 'consumer-crashes') },
+  })
+  const [{ rows }] = perform(reviewOf({ ...readReview(system), isQuick: true })).variants
+  const [healthy, crashed] = rows.map(({ decidedBy = [] }) => toPlainText(decidedBy))
+  expect(crashed).toBe(healthy)
+  expect(crashed).toBe('offsets.topic.replication.factor=3')
+})
