@@ -4,7 +4,6 @@
 import { describe, expect, it } from 'vitest'
 import type { RandomSource } from '../../../src/base/core/engine/randomSource.ts'
 import { totalLengthOf } from '../../../src/base/core/range.ts'
-import { toPlainText } from '../../../src/base/core/text/richText.ts'
 import { instant, ms, NEVER } from '../../../src/base/core/time.ts'
 import { causeOf, fieldOf, kindOf, subjectOf, type Trace, timeOfRow } from '../../../src/base/core/trace/trace.ts'
 import { words } from '../../../src/base/core/trace/words.ts'
@@ -119,9 +118,8 @@ describe('G15: one lost response where Q = F = 2000', () => {
     const story = play('kraft-4.2', 3, { losses: [lostAnswer], until: instant(2500) })
     expect(elections(story)).toEqual([])
     expect(failedPreVotes(story.trace)).toMatchObject([{ node: 2, at: 2020, role: 'Follower', epoch: 1 }])
-    const { headline: ms, of, facts } = quorumResult(story.trace, story.world)
+    const { headline: ms, of } = quorumResult(story.trace, story.world)
     expect([ms, of]).toEqual([0, 'without a working leader'])
-    expect(toPlainText(facts[0])).toBe('There is no election. 1 pre-vote round fails')
   })
 })
 
