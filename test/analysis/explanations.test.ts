@@ -63,7 +63,7 @@ test.each([
   const { reason, chanceDecides } = analyze(scenarioOf(name))
   expect(chanceDecides).toBe(true)
   expect(reason).toMatch(facts)
-  expect(reason).toContain('Chance decides the difference')
+  expect(reason.match(/chance decides the difference/gi)).toHaveLength(1)
   expect(reason).not.toMatch(/pre-vote|makes the difference/)
 })
 

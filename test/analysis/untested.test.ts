@@ -56,12 +56,17 @@ const idle = [
 describe.each(idle)('%s (%s)', (reason, requirement, scenario) => {
   test('is the answer of a run, which does not say that the fault happens', () => {
     const report = run(scenario)
-    expect(report.headline).toMatch(/^Not tested: the fault (“.+” )?has no effect$/)
+    // A late fault does happen.
+    const isLate = reason === 'the client is already done'
+    expect(report.headline).toMatch(
+      isLate ? /, before any fault starts$/ : /^Not tested: the fault (“.+” )?has no effect$/,
+    )
     expect(report.caveats.join(' ')).toContain(reason)
     expect(report.variants[0].untested.join(' ')).toContain(reason)
-    expect(report.reason.replace(/“.+” has no effect/, '')).not.toMatch(
-      /is killed|crashes|resigns|loses zone|stops from|drops all/,
-    )
+    if (!isLate)
+      expect(report.reason.replace(/“.+” has no effect/, '')).not.toMatch(
+        /is killed|crashes|resigns|loses zone|stops from|drops all/,
+      )
   })
 
   test('does not pass', () => {
@@ -274,7 +279,7 @@ describe('a near miss', () => {
     const slow = withFaults('groups', [{ kind: 'slow batch', node: 0, at: 5000, length: 280_000 }])
     const { holds, variants } = verify(slow, { requirements: ['removals = 0'] })
     expect(holds).toBe(true)
-    expect(variants[0].remarks.join(' ')).toMatch(/max.poll.interval.ms \(300 s\) is at most 2\d s above/)
+    expect(variants[0].remarks.join(' ')).toMatch(/max.poll.interval.ms \(300 s\) has only 2\d s left/)
   })
 })
 

@@ -7,6 +7,8 @@ import { shownTitle } from '../../base/scenario/findPreset.ts'
 import { labOf } from '../../base/scenario/labs.ts'
 import { formatInstantIn } from '../results/instants.ts'
 import { measureOf, shortResultsOf } from '../results/measures.ts'
+import { textsOf } from '../results/note.ts'
+import { notesOf } from '../results/notes.ts'
 import { textOfLink } from '../results/result.ts'
 import type { Sequence, SequenceMessage } from '../results/sequence.ts'
 import { isReply, textOfMessage } from '../results/sequence.ts'
@@ -42,6 +44,7 @@ export function toMermaid(snapshot: Snapshot): string {
   const lines = [
     ...participants.map((id) => `participant p${id} as ${escapeText(snapshot.traces[0].subjects[id].name)}`),
     ...(title.trim() ? [banner(title)] : []),
+    ...textsOf(notesOf(snapshot, snapshot.compared).filter(({ level }) => level === 'warning')).map(banner),
     ...shown.flatMap((section) => {
       const [{ name, cells }, { figure }] = [rows[section.variant], results[section.variant]]
       const range = cells.find(({ id }) => id === measureOf(snapshot))?.range ?? ''

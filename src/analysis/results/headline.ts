@@ -39,7 +39,7 @@ import type { Compared, ComparedVariant, Headline } from './result.ts'
 import type { Run } from './run.ts'
 import { isStopped } from './run.ts'
 import { formatRunLength, growsWithRun } from './runLength.ts'
-import { isTested, nameOfFault, untestedIn } from './untested.ts'
+import { endsBeforeFaults, isTested, nameOfFault, untestedIn } from './untested.ts'
 import { variantNamesOf } from './variantNames.ts'
 
 const [NONE, ORDINARY, PROBLEM] = severities.keys()
@@ -65,8 +65,10 @@ export function headlineOf(run: Run, shown: Compared): Headline {
   if (withoutPremise.length > 0) return { sentence: describeUntested(run, withoutPremise, variants.length) }
   const isAllClear = variants.every(({ index }) => !Object.values(run.readings[index]).some(isBad))
   const untested = variants.filter(({ index }) => !isTested(run, index))
-  if (isAllClear && untested.length > 0) return { sentence: describeUntested(run, untested, variants.length) }
   const [{ id, sentence }] = sentencesOf(run, compared)
+  if (isAllClear && variants.every(({ index }) => endsBeforeFaults(run, index)))
+    return { sentence: [...sentence, ', before any fault starts'] }
+  if (isAllClear && untested.length > 0) return { sentence: describeUntested(run, untested, variants.length) }
   const grows = variants.some(
     ({ index }) => growsWithRun(run, index, id) && run.readings[index][id]?.predicate.includes('#'),
   )
@@ -186,13 +188,16 @@ export function topicsOf(results: Results, indexes: readonly number[]): Topics |
   const chosen = measureOf(results)
   const isChosen = isChosenMeasure(scenario, chosen)
   // What occurs only in a third variant says nothing about these two.
-  const main = ranked.includes(chosen) && (isChosen || worst(chosen) > NONE) ? chosen : ranked.at(0)
-  if (main === undefined) return undefined
+  const first = ranked.includes(chosen) && (isChosen || worst(chosen) > NONE) ? chosen : ranked.at(0)
+  if (first === undefined) return undefined
+  // "Keeps 1 record with A, and none with B" reads as a loss. So the headline first says whether there is one.
+  const { measures } = labOf(scenario)
+  const isSuccess = measures[first].unit === 'count' && measures[first].better === 'more'
+  const readsAsLoss = isSuccess && scenario.measure !== first && !ofA[first]?.value !== !ofB[first]?.value
+  const main = readsAsLoss && ranked.includes('lost') ? 'lost' : first
   // What does not end matters more than any detail, and a problem needs no ordinary figure next to it.
   const others = ofA[main]?.atLeast && ofB[main]?.atLeast ? [] : ranked.filter((id) => id !== main)
-  const details = others.filter(
-    (id) => worst(id) >= (worst(main) < PROBLEM && labOf(scenario).measures[id].place ? ORDINARY : PROBLEM),
-  )
+  const details = others.filter((id) => worst(id) >= (worst(main) < PROBLEM && measures[id].place ? ORDINARY : PROBLEM))
   const same = (id: string): boolean =>
     (ofA[id]?.noun !== undefined && ofA[id].value === ofB[id]?.value) ||
     new Set(indexes.map((index) => isNever(readings[index][id]) || amountOf(results, id, index))).size === 1
@@ -203,9 +208,7 @@ export function topicsOf(results: Results, indexes: readonly number[]): Topics |
   const isSame = same(main)
   const different = others.filter(
     (id) =>
-      differs(id) &&
-      (details.includes(id) ||
-        (isSame && (labOf(scenario).measures[id].place || differenceOf(ofA[id], ofB[id]) === 2))),
+      differs(id) && (details.includes(id) || (isSame && (measures[id].place || differenceOf(ofA[id], ofB[id]) === 2))),
   )
   const contrasted = differs(main)
     ? main
@@ -280,6 +283,8 @@ function pairOf(results: Results, id: string, a: NamedVariant, b: NamedVariant):
       return [subject, ...predicate]
     if (object === undefined || (verb !== firstVerb && !(other.noun && firstObject !== undefined && other.value === 0)))
       return predicate
+    // "Keeps none" would say that there was something to keep.
+    if (verb !== firstVerb && labOf(results.scenario).measures[id].better === 'more') return predicate
     const isCounted = other.noun !== undefined && (other.value === 0 || one.noun === other.noun)
     const count = other.value === 0 ? 'none' : formatNumber(other.value)
     return [

@@ -3,6 +3,7 @@
 // A note is made for 1 variant, and equal ones are joined. If only Kafka 2.6 has "2 failed records are in the log.",
 // the note starts with "Kafka 2.6: ". If both compared variants have it, it stands once, without a name.
 
+import { groupBy } from '../../base/core/groupBy.ts'
 import { capitalize, formatCount, formatList } from '../../base/core/text/grammar.ts'
 import { reachesLimit } from '../../base/runs/outcome.ts'
 import { isUnchangedPreset } from '../../base/scenario/findPreset.ts'
@@ -76,14 +77,15 @@ function statusNotesIn(run: Run, variant: number): LabNote[] {
   const faults = idle.filter(
     ({ dependsOnRun }) => !isIntended && !(dependsOnRun && run.analysis?.answers[variant].sometimes),
   )
-  const more = faults.length - MAX_IDLE_FAULTS
+  const reasons = [...groupBy(faults, ({ because }) => because).values()].slice(0, MAX_IDLE_FAULTS)
+  const more = faults.length - reasons.length
   const notes = asNotes([
     rejected && `${rejected.reason} The run shows what would happen without that error.`,
     ...Object.entries(assumedFor(scenario, variant)).map(
       ([key, value]) =>
         `With this session, the consumer starts only with a longer request timeout, such as ${key}=${value}.`,
     ),
-    ...faults.slice(0, MAX_IDLE_FAULTS).map((each) => describeIdleFault(scenario, each)),
+    ...reasons.map(([each]) => describeIdleFault(scenario, each)),
     more > 0 && `The same goes for ${formatCount(more, 'more fault')}.`,
     reachesLimit({ traces: [traces[variant]] }) &&
       `The run stops early, so it covers only the time until ${formatStop(traces[variant])}.${isUnfinished ? ' Its outcome is not known.' : ''}`,

@@ -33,11 +33,13 @@ export function isOutcomeKnown(run: Run, variant: number): boolean {
 export const endsTooEarly = (run: Run): boolean =>
   run.longer !== undefined && run.traces.some((_, variant) => !isOutcomeKnown(run, variant))
 
-/** Whether a longer run has a more serious problem. */
-export const worsensLater = ({ readings, longer }: Run): boolean =>
-  readings.some((now, variant) =>
-    Object.keys(now).some((id) => rankOf(longer?.readings[variant][id]) > Math.max(1, rankOf(now[id]))),
-  )
+/** The id of a measure that is a more serious problem in a longer run. Undefined if there is none. */
+export const laterProblemOf = ({ readings, longer }: Run): string | undefined =>
+  readings
+    .flatMap((now, variant) =>
+      Object.keys(now).filter((id) => rankOf(longer?.readings[variant][id]) > Math.max(1, rankOf(now[id]))),
+    )
+    .at(0)
 
 /** Whether all that is open at the end never ends. The table says so, and a longer run adds nothing. */
 export function isEndless(run: Run): boolean {
@@ -48,12 +50,12 @@ export function isEndless(run: Run): boolean {
     (isOverdue[variant]
       ? run.longer !== undefined && !changesResult(run, variant)
       : 'settledAt' in progress[variant] && Object.values(readings).every((each) => !each?.atLeast))
-  return isOverdue.includes(true) && !worsensLater(run) && run.readings.every(isStated)
+  return isOverdue.includes(true) && !laterProblemOf(run) && run.readings.every(isStated)
 }
 
 /** Whether only the last records of a stream are on their way, after all faults are over. */
 export const endsInStream = (run: Run): boolean =>
-  !worsensLater(run) &&
+  !laterProblemOf(run) &&
   faultsEndOf(run.scenario) <= run.until &&
   run.progress.every((each, variant) => isOutcomeKnown(run, variant) || ('isRoutine' in each && each.isRoutine))
 

@@ -3,10 +3,11 @@
 import type { Measured } from '../../base/runs/laterOutcome.ts'
 import { isSettled } from '../../base/runs/outcome.ts'
 import { limits } from '../../base/scenario/limits.ts'
+import type { Scenario } from '../../base/scenario/scenario.ts'
 import { headlineText, sentenceOf } from './headline.ts'
 import type { Compared } from './result.ts'
 import { isStopped, type Run } from './run.ts'
-import { endsTooEarly, formatRunLength, isEndless, worsensLater } from './runLength.ts'
+import { endsTooEarly, formatRunLength, isEndless, laterProblemOf } from './runLength.ts'
 import { variantNamesOf } from './variantNames.ts'
 
 /** What is still going on at the end, and in which variants. Undefined if nothing is. */
@@ -37,8 +38,15 @@ export function runLengthNote(run: Run, compared: Compared): string | undefined 
   const start = `The run ends at ${end}, before ${isDuringFault ? 'the faults are over' : 'the outcome is known'}.`
   const length = formatRunLength(longer.until)
   const stillOngoing = describeOngoing(run, longer)
-  const later = headlineText({ sentence: sentenceOf({ scenario, readings: longer.readings }, compared) })
+  const measure = laterProblemOf(run)
+  const laterIn = (asked: Scenario): string =>
+    headlineText({ sentence: sentenceOf({ scenario: asked, readings: longer.readings }, compared) })
+  const later = laterIn(scenario)
   if (isEndless(run)) return `This does not settle within ${length}${stillOngoing ? `: ${stillOngoing}` : ''}.`
+  // The headline already says that a wait never ends, so that outcome is known.
+  const neverEnds = run.readings.every((readings) => Object.values(readings).some((each) => each?.isEndless))
+  if (neverEnds && measure)
+    return `The run ends at ${end}. A run of ${length} shows more. ${laterIn({ ...scenario, measure })}.`
   if (!stillOngoing) return `${start} A run of ${length} shows it. ${later}.`
-  return `${start} A run of ${length} does not settle either: ${stillOngoing}.${worsensLater(run) ? ` ${later}.` : ''}`
+  return `${start} A run of ${length} does not settle either: ${stillOngoing}.${measure ? ` ${later}.` : ''}`
 }

@@ -19,7 +19,7 @@ import { describeNoEffect, type FaultRemark, type NoEffect, SCHEDULE } from '../
 import { describeFault } from '../../base/scenario/faultTexts.ts'
 import { labOf } from '../../base/scenario/labs.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
-import { withOnlyVariant } from '../../base/scenario/variantWorld.ts'
+import { withOnlyVariant, worldOf } from '../../base/scenario/variantWorld.ts'
 import type { LabModel, UnmetPremise } from './labModel.ts'
 import { isStopped, type Run } from './run.ts'
 import { endsInStream, isEndless, isOutcomeKnown } from './runLength.ts'
@@ -81,6 +81,12 @@ export function isTested(run: Run, variant: number): boolean {
   return !premise && faults.length === 0 && !isUnfinished
 }
 
+/** Whether a variant has faults, and all start after what its run measures. */
+export function endsBeforeFaults(run: Run, variant: number): boolean {
+  const late = untestedIn(run, variant).faults.filter(({ isLate }) => isLate)
+  return late.length > 0 && late.length === worldOf(run.scenario, variant).faults.filter(({ on }) => on).length
+}
+
 function isUnfinished(run: Run, variant: number): boolean {
   if (isStopped(run, variant)) return run.traces[variant].ended !== 'thrown'
   const { progress, until } = run.longer ?? run
@@ -90,12 +96,14 @@ function isUnfinished(run: Run, variant: number): boolean {
   return !isOutcomeKnown(run, variant) && !isOverdue && !isEndless(run) && !endsInStream(run)
 }
 
-/** Whether a count could still grow. A longer run that has settled with the same value rules that out. */
+/** Whether a count could still grow. The same value in a longer run that settles, or outlasts all timers, rules that out. */
 export function isOpenCount(run: Run, variant: number, id: string): boolean {
   const { unit, better, needsWholeRun, isFlag } = labOf(run.scenario).measures[id]
   if (unit !== 'count' || better === 'more' || needsWholeRun || isFlag || !isUnfinished(run, variant)) return false
   const { longer } = run
-  const isFinal = longer && 'settledAt' in longer.progress[variant]
+  if (!longer) return true
+  const later = longer.progress[variant]
+  const isFinal = 'settledAt' in later || (later.tryUntil > 0 && longer.until >= later.tryUntil)
   return !(isFinal && longer.readings[variant][id]?.value === run.readings[variant][id]?.value)
 }
 

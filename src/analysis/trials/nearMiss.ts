@@ -18,7 +18,8 @@ import type { NearMiss } from '../results/analysis.ts'
 import type { Case, Cases } from './cases.ts'
 
 const SHORTER = 0.8
-const SEARCH_STEPS = 5
+/** The search ends when it knows the margin within this fraction. */
+const PRECISION = 0.1
 
 /** The settings that a wait, a batch or a backlog must stay below. */
 export const limitKeys = [
@@ -75,7 +76,7 @@ export function* nearMissesOf(
     const isFar = ['delivery.timeout.ms', 'max.block.ms'].includes(input.id) && harmful > 2 * longest
     const measure = value > 0 && !isFar ? yield* harmWith(input, harmful) : undefined
     if (measure === undefined) return []
-    for (let step = 0; step < SEARCH_STEPS; step++) {
+    while (safe - harmful > Math.max(1, PRECISION * (value - harmful))) {
       const middle = Math.floor((harmful + safe) / 2)
       if (yield* harmWith(input, middle)) harmful = middle
       else safe = middle
@@ -84,7 +85,7 @@ export function* nearMissesOf(
     const [now, room] = [value, margin].map((each) =>
       input.bounds?.unit === 'ms' ? formatResultDuration(each) : formatInputValue(input, each),
     )
-    const text = `Near miss: ${input.id} (${now}) is at most ${room} above a value at which ${measures[measure].harm} in the worst run.`
+    const text = `Near miss: ${input.id} (${now}) has only ${room} left before ${measures[measure].harm}.`
     return [{ key: input.id, margin, measure, text }]
   }
 

@@ -16,6 +16,8 @@ export type NoEffect = {
   readonly change: string
   /** What to say in place of `has no effect`, if a part of it does happen: `cannot finish`. */
   readonly partly?: string | undefined
+  /** The fault starts after all that the run measures. */
+  readonly isLate?: true
 }
 
 /** Stands for the steps of a lab that has a schedule in place of faults. */

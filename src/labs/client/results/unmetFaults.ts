@@ -5,7 +5,14 @@ import type { LabEvents } from '../../../analysis/results/labModel.ts'
 import { formatPreciseDuration } from '../../../base/core/text/duration.ts'
 import type { Trace } from '../../../base/core/trace/trace.ts'
 import { rowsOfKind, timeOfRow, wordAt } from '../../../base/core/trace/trace.ts'
-import { type FaultRemark, noEffect, type RemarkText, remarksOn } from '../../../base/scenario/faultRemarks.ts'
+import {
+  describeNoEffect,
+  type FaultRemark,
+  type NoEffect,
+  noEffect,
+  type RemarkText,
+  remarksOn,
+} from '../../../base/scenario/faultRemarks.ts'
 import type { Fault } from '../../../base/scenario/faults.ts'
 import type { Scenario, World } from '../../../base/scenario/scenario.ts'
 import { leadersOf, usedPartitionsOf } from '../../../models/client/compile/producer.ts'
@@ -19,6 +26,16 @@ export type Work = {
   readonly endsAt: number
   /** The longest time between 2 of its calls. */
   readonly longestBreak: number
+}
+
+/** A fault that misses the application can still hit the client's own requests, such as a metadata refresh. */
+const NO_CALL = 'affects no call'
+
+const LATE: NoEffect = {
+  because: 'the client is already done',
+  change: 'Start it earlier, or add a later call.',
+  partly: NO_CALL,
+  isLate: true,
 }
 
 const isIdleLimit = (fault: Fault): boolean => idleLimitIn(fault) !== undefined
@@ -43,13 +60,9 @@ export function unmetFaults(events: LabEvents, trace: Trace, { world }: Scenario
   const meetsAny = faults.some((fault, index) => applies(fault) && isMet(fault, index))
   return remarksOn(faults, (fault) => {
     if (!applies(fault)) return undefined
-    if (fault.at > work.endsAt + 2 * latency)
-      return noEffect(
-        `it starts at ${formatPreciseDuration(fault.at)}, and the client is already done at ${formatPreciseDuration(work.endsAt)}`,
-        'Start it earlier, or add a later call.',
-      )
+    if (fault.at > work.endsAt + 2 * latency) return { text: describeNoEffect('This fault', LATE), noEffect: LATE }
     const idleFor = idleLimitIn(fault)
-    if (idleFor !== undefined) return idleRemark(idleFor, work)
+    if (idleFor !== undefined) return idleRemark(trace, idleFor, work)
     if (meetsAny) return undefined
     const { name } = nodes[fault.node]
     if (missesRecords(trace, world, fault))
@@ -82,9 +95,13 @@ function missesRecords(trace: Trace, world: World, { kind, node, at }: Fault): b
   )
 }
 
-function idleRemark(idleFor: number, { longestBreak }: Work): RemarkText | undefined {
+function idleRemark(trace: Trace, idleFor: number, { longestBreak }: Work): RemarkText | undefined {
   const limit = formatPreciseDuration(idleFor)
   return longestBreak < idleFor
-    ? noEffect(`the application is never idle for ${limit}`, `Make a call more than ${limit} after the one before.`)
+    ? noEffect(
+        `the application is never idle for ${limit}`,
+        `Make a call more than ${limit} after the one before.`,
+        trace.until >= idleFor ? NO_CALL : undefined,
+      )
     : undefined
 }
