@@ -9,9 +9,9 @@ import { toPlainText } from '../../src/base/core/text/richText.ts'
 import { configRejectionsOf } from '../../src/base/scenario/configRejections.ts'
 import { allPresets } from '../../src/base/scenario/findPreset.ts'
 import { inputOf } from '../../src/base/scenario/inputs/inputs.ts'
-import { parse, run } from '../../src/entry/library/index.ts'
+import { fromLink, parse, run } from '../../src/entry/library/index.ts'
 import { ordinaryScenario } from '../support/ordinaryScenarios.ts'
-import { editedPreset, runOf } from '../support/run.ts'
+import { runOf } from '../support/run.ts'
 import { sampledRuns } from '../support/sample.ts'
 
 const numbers = arrayOf(sampledRuns(100), (number) => number)
@@ -50,11 +50,17 @@ test.each([
 })
 
 test.each([
-  ['offline', {}, 0, 'in 2 kernel timeouts'],
-  ['offline', {}, 1, 'in 2 setup timeouts'],
-  ['silent', { 'fault.2.length': 3600 }, 0, 'until the kernel tries again'],
-])('%s with %j: the largest part of variant %i is "%s"', (link, edits, variant, label) => {
-  const { id } = allPresets().find((each) => each.link === link)
-  const parts = namedPartsOf(runOf(editedPreset(id, edits)), variant, 'metadata')
+  [0, 'in 2 kernel timeouts'],
+  [1, 'in 2 setup timeouts'],
+])('on the first screen, the largest part of variant %i is "%s"', (variant, label) => {
+  const { scenario } = allPresets().find((each) => each.link === 'offline')
+  const parts = namedPartsOf(runOf(scenario), variant, 'metadata')
   expect(parts.sort((a, b) => b.ms - a.ms)[0].label).toBe(label)
+})
+
+test('a repeated SYN is no kernel timeout', () => {
+  const scenario = fromLink('#c1.silent.1')
+  const faults = scenario.world.faults.map((fault, n) => (n === 1 ? { ...fault, until: 3600 } : fault))
+  const summary = waitSummaryOf(runOf({ ...scenario, world: { ...scenario.world, faults } }), 1, 'metadata')
+  expect(toPlainText(describeWait(summary))).toBe('4 s until the kernel tries again')
 })

@@ -6,7 +6,7 @@
 // responds at last is the one that had it. If no timer expires during the fault, the parts stay as they are. A request
 // that is lost in a fault of 8 s waits for its whole timeout of 30 s.
 
-import { lengthOf, type Range } from '../../base/core/range.ts'
+import { lengthOf, type Range, totalLengthOf } from '../../base/core/range.ts'
 import { INJECTED_FAULT, rules } from '../../base/core/trace/rules.ts'
 import type { Fault } from '../../base/scenario/faults.ts'
 import { partsWithin, type Wait } from './wait.ts'
@@ -22,9 +22,9 @@ export function shownPartsOf(wait: Wait, faults: readonly Fault[], until: number
     const last = to === undefined ? -1 : parts.findIndex((part) => part.from < to && to <= part.to)
     if (!on || to === undefined || last < 0) continue
     const time = { from: Math.max(at, startOfAdjacent(parts, last)), to }
-    const endsPart = parts[last].end === 'fault' && lengthOf(parts[last]) > NEGLIGIBLE_SHARE * lengthOf(time)
-    const isNeeded = endsPart || (wait.respondingNode !== undefined && node === wait.respondingNode)
-    if (isNeeded && parts.some((part) => expiresIn(part, time))) parts = withFaultPart(parts, time, parts[last].row)
+    const isNeeded = parts[last].end === 'fault' || (wait.respondingNode !== undefined && node === wait.respondingNode)
+    const filled = totalLengthOf(parts.filter((part) => expiresIn(part, time)))
+    if (isNeeded && filled > NEGLIGIBLE_SHARE * lengthOf(time)) parts = withFaultPart(parts, time, parts[last].row)
   }
   return parts
 }
@@ -34,10 +34,7 @@ const startOfAdjacent = (parts: readonly EndedPart[], index: number): number =>
   parts.findLast(({ from }, n) => n <= index && parts[n - 1]?.to !== from)?.from ?? 0
 
 const expiresIn = (part: EndedPart, { from, to }: Range): boolean =>
-  isTimed(part) &&
-  part.to > from &&
-  part.to - to <= NEGLIGIBLE_SHARE * lengthOf(part) &&
-  lengthOf(part) > NEGLIGIBLE_SHARE * (to - from)
+  (isTimed(part) || part.tone === 'backoff') && part.to > from && part.to - to <= NEGLIGIBLE_SHARE * lengthOf(part)
 
 const withFaultPart = (parts: readonly EndedPart[], time: Range, row: number): EndedPart[] => [
   ...partsWithin(parts, { from: 0, to: time.from }),
