@@ -69,7 +69,9 @@ function withoutCoveredParts({ parts, deadline }: Wait): WaitPart[] {
   const kept: WaitPart[] = []
   for (const part of parts) {
     const { timer } = part
-    const covers = timer && (timer.to <= part.to || (deadline !== undefined && part === parts.at(-1)))
+    // A request that still waits at the end has not waited for the parts that were over in the first half of its time.
+    const outlasts = timer && part.to - part.from > part.from - timer.armedAt
+    const covers = timer && (timer.to <= part.to || ((deadline !== undefined || outlasts) && part === parts.at(-1)))
     const armedAt = Math.max(covers ? timer.armedAt : (part.workFrom ?? part.from), parts[0].from)
     let { from } = part
     while (kept.length > 0 && kept[kept.length - 1].from >= armedAt) from = kept.splice(-1)[0].from
