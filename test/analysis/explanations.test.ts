@@ -149,7 +149,7 @@ test('a setting that only moves a record into a fault is not its cause', () => {
     ),
   )
   expect(variants[0].cause.inputs).not.toContain('linger.ms')
-  expect(reason).toMatch(/Kafka 2.8: .*latency/)
+  expect(reason).toMatch(/Kafka 2.8: .*which responds/)
 })
 
 test('a fault after the end of the run is not part of the cause', () => {
