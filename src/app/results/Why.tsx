@@ -3,7 +3,6 @@ import { type MainCause, mainCausesOf } from '../../analysis/results/mainCauses.
 import type { EventRef } from '../../analysis/results/result.ts'
 import { waitSentenceOf, waitSummaryOf } from '../../analysis/results/waitSummary.ts'
 import { formatCount } from '../../base/core/text/grammar.ts'
-import { toPlainText } from '../../base/core/text/richText.ts'
 import { useAnalysis } from '../state/analysis.ts'
 import { measureAt, useClickedMeasure } from '../state/explained.ts'
 import type { Run } from '../state/state.ts'
@@ -158,7 +157,7 @@ function Notes({
   const rule = run.model.events.ruleText(run.traces[variant], row)
   return (
     <>
-      {[parts, toPlainText(note) === toPlainText(parts) ? [] : note].map(
+      {[parts, note].map(
         (text, n) =>
           text.length > 0 && (
             <p key={n}>
