@@ -83,7 +83,10 @@ export function* adviceFor(
     }
     const each = { ...tried, move: asShown(tried.move), moves: tried.moves.map(asShown) }
     const advice = { ...adviceOf(own, each, main), example: each.move.id === hidden?.id ? hidden.example : undefined }
-    const pairs = [{ was: before[stated], is: after[stated] }, ...each.moves.filter(({ id }) => id === stated)]
+    const overall = each.moves.find(({ id }) => id === stated)
+    // A lucky run can take longer with a change that shortens the others. It is then compared with one of those.
+    const usual = overall && !overall.isWorse ? overall.was : before[stated]
+    const pairs = [{ was: usual, is: after[stated] }, ...(overall ? [overall] : [])]
     const lengthens = pairs.some(({ was, is }) => was && is && isLongerWait(labOf(scenario).measures[stated], was, is))
     return { advice, lengthens, result: advice.result, ...ratingOf(each, main) }
   })
