@@ -3,7 +3,10 @@
 import { markdownLine, markdownLink, markdownTable } from '../../base/core/text/markdown.ts'
 import { code, joinRichText, type RichText, toPlainText } from '../../base/core/text/richText.ts'
 import type { Advice } from '../results/analysis.ts'
+import { measureOf } from '../results/measures.ts'
 import { isCaveat, isMethod, textsOf } from '../results/note.ts'
+import { isStopped } from '../results/run.ts'
+import { waitSentenceOf, waitSummaryOf } from '../results/waitSummary.ts'
 import type { Snapshot } from './snapshot.ts'
 import { differenceRowsOf, type Summary, summaryOf } from './summary.ts'
 import { version } from './version.ts'
@@ -16,6 +19,7 @@ export function toMarkdownCard(snapshot: Snapshot): string {
     `### ${line([summary.headline])}`,
     line([summary.answer]),
     table(summary.table),
+    line([describeWaits(snapshot, summary.names)]),
     line(
       joinRichText(
         summary.notes.filter(isCaveat).map(({ text }) => text),
@@ -32,6 +36,15 @@ export function toMarkdownCard(snapshot: Snapshot): string {
     cardFooter('Open this run', url, date),
   ]
   return `${blocks.filter(Boolean).join('\n\n')}\n`
+}
+
+/** The parts of each variant's wait in the headline's measure. Empty if nothing waits. */
+function describeWaits(run: Snapshot, names: readonly string[]): string {
+  const sentences = names.flatMap((name, variant) => {
+    const wait = isStopped(run, variant) ? undefined : waitSummaryOf(run, variant, measureOf(run))
+    return wait ? `${names.length > 1 ? `${name}: ` : ''}${toPlainText(waitSentenceOf(wait))}` : []
+  })
+  return sentences.join(' ')
 }
 
 /** The blocks for the advice of one variant. */
