@@ -69,7 +69,7 @@ test('a cost that keeps growing states the length of its run', () => {
 test.each([
   ['duplicates-after-pause', { 'enable.idempotence': 'true' }, true, /^$/],
   ['slow-records', { 'max.poll.records': 150 }, true, /^$/],
-  ['consumer-pause', { 'session.timeout.ms': 30_000 }, true, /if a consumer crashes/],
+  ['consumer-pause', { 'session.timeout.ms': 10_000 }, false, /Timeouts: 0 → 1 if a consumer pauses for 10 s/],
   ['killed-leader', { 'broker.session.timeout.ms': 6000 }, false, /Expired sessions: 0 → 1 if the leader pauses for 6 s/],
   ['controller-crash', { [FETCH]: 1500 }, false, /Elections: 0 → 1 if the leader pauses for 1.4 s/],
   ['short-delivery-timeout', { 'delivery.timeout.ms': 15_000 }, true, /buffer.memory/],
