@@ -75,7 +75,7 @@ test('an error of the broker comes before the limit at which the record fails', 
 
 test('the spread is that of plain runs with the seeds 1 to 100, all but the first with jitter', () => {
   const scenario = scenarioOf('lucky-first-broker')
-  const { variants, chance } = analyze(scenario)
+  const { variants, chance, caveats } = analyze(scenario)
   const values = Array.from(
     { length: 100 },
     (_, n) =>
@@ -83,7 +83,8 @@ test('the spread is that of plain runs with the seeds 1 to 100, all but the firs
         .value,
   ).sort((a, b) => a - b)
   expect(variants[1].spread).toEqual({ runs: 100, min: values[0], median: values[49], max: values[99] })
-  expect(chance).toMatch(/Kafka 2.6: 6 ms to over 150 s \(a failure in \d+ of 100 runs\)\. Kafka 2.7: 6 ms to 24 s/)
+  expect(chance).toMatch(/Kafka 2.6: 6 ms to over 150 s\. Kafka 2.7: 6 ms to 24 s/)
+  expect(caveats[0]).toMatch(/^Kafka 2.6: .* \d+ of 100 runs/)
 })
 
 test('with the same first broker, the release decides', () => {

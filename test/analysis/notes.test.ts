@@ -23,7 +23,7 @@ const tested = (input) => withTable(quick(input))
 const withWorld = (scenario, world) => ({ ...scenario, world: { ...scenario.world, ...world } })
 const withFault = (lab, fault, more = {}) => ({ lab, world: { faults: [{ node: 0, ...fault }] }, ...more })
 const write = async (result, format) =>
-  [...(await runFormats.get(format).write(result, { theme: 'light', width: 1000 }))].join('')
+  [...(await runFormats.get(format).write(result, { theme: 'light', width: 1000 }, { columns: 100 }))].join('')
 /** Formats differ in their markup, escapes and line breaks. */
 const letters = (text) => text.replace(/<[^<>\n]*>|[&#]\w+;/g, '').replace(/[^a-z\d]/gi, '')
 
@@ -95,7 +95,7 @@ describe('a share', () => {
 test('a row of a review that loses records has no note that it loses none', () => {
   let losses = 0
   fc.assert(
-    fc.property(fc.nat(1000), fc.integer({ min: 20, max: 60 }), (seed, latency) => {
+    fc.property(fc.nat(1000), fc.integer({ min: 105, max: 130 }), (seed, latency) => {
       const own = {
         seed,
         world: { faults: [{ kind: 'kill', node: 0, at: 5000 }], latency },
