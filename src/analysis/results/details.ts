@@ -29,7 +29,7 @@ export function detailsOf(run: Run, variant: number): RichText[] {
     return isNew
       ? [
           [
-            `${labOf(scenario).measures[id].column}: `,
+            `${labOf(scenario).measures[id].column}${reading.atLeast ? ', until the run ends' : ''}: `,
             ...describeWait(summary, summary.parts.length, linkedNumber),
             '.',
           ],

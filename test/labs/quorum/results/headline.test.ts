@@ -58,5 +58,5 @@ test('every pair of any scenario has a complete headline and a first event', () 
 
 test('a wait that never ends is counted until the end of the run', () =>
   expect(transcript(runScenario(presetScenario('five-voters')))).toContain(
-    'never has a leader again. Until the run ends, the wait',
+    'Time without a leader, until the run ends: ',
   ))
