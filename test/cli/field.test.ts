@@ -16,7 +16,7 @@ async function reportOf(name: string) {
 test('a quorum without a majority has no leader and no margin, in every format', async () => {
   const { variants, reason, measure } = await reportOf('majority-lost')
   expect(measure).toBe('leaderless')
-  expect(reason).toMatch(/1 of 3 voters.*no timeout shortens/i)
+  expect(reason).toMatch(/1 of 3 voters.*majority/)
   for (const { result, measures } of variants) {
     expect(result).toMatchObject({ value: 25_000, unit: 'ms' })
     expect(measures.leaderless).toMatchObject({ value: 25_000, unit: 'ms' })
