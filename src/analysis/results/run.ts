@@ -4,6 +4,7 @@ import type { Readings } from '../../base/core/measure.ts'
 import { memoize } from '../../base/core/memoize.ts'
 import type { Trace } from '../../base/core/trace/trace.ts'
 import type { Outcome } from '../../base/runs/outcome.ts'
+import type { PictureQuestion } from '../../base/scenario/pictureQuestion.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import type { Analysis } from './analysis.ts'
 import type { LabModel } from './labModel.ts'
@@ -14,6 +15,8 @@ import { withoutOverlaps } from './wait.ts'
 export type Run = Outcome & {
   /** In the page, the readings before the user's edits. A figure that is still the same keeps its color. */
   readonly unedited?: readonly Readings[]
+  /** The question that the page keeps over edits. Without one, the run decides. */
+  readonly question?: PictureQuestion | undefined
   readonly model: LabModel
   /** As it was given. If its length is `auto`, `until` has the length that was found. */
   readonly scenario: Scenario

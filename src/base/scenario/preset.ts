@@ -15,6 +15,8 @@ export type Preset = {
   readonly question: string
   /** The id of the measure that answers the question, if that is not the most serious one. */
   readonly measure?: string
+  /** The ids of the timers that it is about, in the order of their lanes. */
+  readonly timers?: readonly string[]
   /** A failure is part of its premise, so that does not take the place of `measure` after an edit. */
   readonly expectsFailure?: true
   /** The ids of the inputs for the drawer. */

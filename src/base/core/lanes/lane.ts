@@ -1,6 +1,8 @@
 // The data that the timeline draws. A lane is a horizontal strip made of tracks. A track stores its marks in columns
 // sorted by `from`, so that only the visible ones are drawn. Hit testing reads the same columns.
 
+import type { TimerPeriod } from '../timers.ts'
+
 /** How a track is drawn. */
 export type Mark =
   /** A filled bar with a label, for a state or a wait. */
@@ -56,6 +58,8 @@ export type Track = {
   readonly apart?: true
   /** span: a wait within a state, drawn in a separate row below the state. */
   readonly within?: true
+  /** span: the name of its row in a lane of state, such as `n2`. */
+  readonly name?: string
   /** span: only the label is drawn, in a small box on the lane's first row of spans. */
   readonly chip?: true
   /** span: the label of a state in which nothing happens. Its spans are left blank. */
@@ -161,12 +165,16 @@ export type LaneGroup = {
   readonly step?: number
   readonly toScale?: true
   readonly isPartial?: boolean
+  /** In a timed lab: the periods of its timers, in the order in which they are armed. */
+  readonly periods?: readonly TimerPeriod[]
+  /** In a timed lab: the lane of state. It has 1 track of spans, or a thin one for each voter or member. */
+  readonly state?: Lane
 }
 
 /** All buffers of a lane group, for a postMessage transfer list. */
 export function laneBuffers(group: LaneGroup): ArrayBuffer[] {
   const buffers = new Set<ArrayBuffer>()
-  for (const { tracks, inside } of group.lanes) {
+  for (const { tracks, inside } of [...group.lanes, ...(group.state ? [group.state] : [])]) {
     for (const track of [...tracks, ...(inside?.tracks ?? [])]) {
       for (const column of Object.values(track))
         if (ArrayBuffer.isView(column)) buffers.add(column.buffer as ArrayBuffer)

@@ -1,0 +1,63 @@
+// A lab's timers, and their periods in a run. Each picture and each grip reads these, and finds no timers of its own.
+//
+// A timer is a limit, such as the request timeout. A period is one use of it. For example, a producer sends a request to
+// a frozen broker at 5 s. That period is armed at 5 s, has its deadline at 35 s, and expires. The retry has a period too,
+// which its response stops after 2 ms. A healthy system has thousands of those, so a lab may list a stretch of them as
+// 1 entry: its last period, with `routine` for those before it. All times are in ms.
+
+/** A timer in one variant. All variants of a scenario have the same ids, whatever their releases and their runs. */
+export type Timer = {
+  /** Links store it: `request`, `broker-session`. */
+  readonly id: string
+  /** `Request timeout`. */
+  readonly name: string
+  /** Who runs it: `producer`, `Linux kernel`, `ZooKeeper`. */
+  readonly runBy: string
+  readonly owner: 'setting' | 'kernel'
+  /** The id of the input that decides its length. Absent if none does. */
+  readonly input?: string | undefined
+  /** Other keys by which the rules of events and the parts of waits name it, such as that of its maximum. */
+  readonly otherKeys?: readonly string[] | undefined
+  /** The fraction by which its length varies in this variant, such as 0.2. */
+  readonly jitter?: number | undefined
+  /** Why the variant lacks it, if it does: `not in this release`. */
+  readonly absence?: string | undefined
+  /** It spaces out attempts or messages, like a backoff or a heartbeat interval. Its expiry is no failure. */
+  readonly isInterval?: true
+}
+
+/** `running`: the run ends first. */
+export type PeriodEnd = 'expired' | 'reset' | 'stopped' | 'running'
+
+export type TimerPeriod = {
+  /** The id of its timer. */
+  readonly timer: string
+  /** The name of the node that runs it, as Cluster and Messages have it. */
+  readonly node: string
+  /** The name of the node that it waits for, if there is one. */
+  readonly peer?: string | undefined
+  /** It follows `waits for`: `a response`. */
+  readonly waitsFor: string
+  readonly armedAt: number
+  readonly deadline: number
+  /** A process can notice an expiry after the deadline. */
+  readonly endedAt: number
+  readonly end: PeriodEnd
+  /** The rows of the events that arm and end it. -1 if the trace has none. */
+  readonly armedRow: number
+  readonly endRow: number
+  /** Its length before jitter, if it has jitter. */
+  readonly nominal?: number | undefined
+  /** What its expiry does, if that is not obvious: `send() fails`. */
+  readonly outcome?: string | undefined
+  /** From `from` until `armedAt`, the timer was armed about `every` ms, and never got closer to its limit than usual. */
+  readonly routine?: { readonly from: number; readonly every: number } | undefined
+  /** The times at which packets were lost, such as the kernel's retransmissions. */
+  readonly losses?: readonly number[] | undefined
+}
+
+/** The timer that the key of a rule or of a wait's part stands for. */
+export const timerWithKey = (timers: readonly Timer[], key: string | undefined): Timer | undefined =>
+  key === undefined
+    ? undefined
+    : (timers.find(({ input }) => input === key) ?? timers.find(({ otherKeys }) => otherKeys?.includes(key)))

@@ -1,0 +1,7 @@
+/** What a scenario's picture is about. An edit of a value keeps it, so the lanes do not depend on the run. */
+export type PictureQuestion = {
+  /** The id of the measure in the headline and in the result's lane. */
+  readonly measure: string
+  /** The ids of up to 3 timers, in the order of their lanes. Empty in a lab without time. */
+  readonly timers: readonly string[]
+}
