@@ -186,14 +186,15 @@ export function topicsOf(results: Results, indexes: readonly number[]): Topics |
   const ranked = measuresBySeverity(results, indexes).filter((id) => ofA[id] && ofB[id])
   const worst = (id: string): number => Math.max(rankOf(ofA[id]), rankOf(ofB[id]))
   const chosen = measureOf(results)
-  const isChosen = isChosenMeasure(scenario, chosen)
+  const isChosen = isChosenMeasure(results, chosen)
   // What occurs only in a third variant says nothing about these two.
   const first = ranked.includes(chosen) && (isChosen || worst(chosen) > NONE) ? chosen : ranked.at(0)
   if (first === undefined) return undefined
   // "Keeps 1 record with A, and none with B" reads as a loss. So the headline first says whether there is one.
   const { measures } = labOf(scenario)
   const isSuccess = measures[first].unit === 'count' && measures[first].better === 'more'
-  const readsAsLoss = isSuccess && scenario.measure !== first && !ofA[first]?.value !== !ofB[first]?.value
+  const readsAsLoss =
+    isSuccess && (scenario.measure ?? results.question?.measure) !== first && !ofA[first]?.value !== !ofB[first]?.value
   const main = readsAsLoss && ranked.includes('lost') ? 'lost' : first
   // What does not end matters more than any detail, and a problem needs no ordinary figure next to it.
   const others = ofA[main]?.atLeast && ofB[main]?.atLeast ? [] : ranked.filter((id) => id !== main)

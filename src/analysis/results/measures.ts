@@ -15,7 +15,7 @@ import type { Compared, ResultTone, ShortResult } from './result.ts'
 import type { Run } from './run.ts'
 import { isStopped } from './run.ts'
 
-export type Results = Pick<Run, 'scenario' | 'readings' | 'unedited'>
+export type Results = Pick<Run, 'scenario' | 'readings' | 'unedited' | 'question'>
 
 export const rankOf = (reading: Reading | undefined): number => (reading ? severities.indexOf(reading.severity) : -1)
 
@@ -31,13 +31,15 @@ export function measuresBySeverity(
 }
 
 /**
- * The measure that all variants are compared on: the user's choice, else that of the preset, else the most serious one.
- * The preset's measure gives way if an edit removes its premise, makes it 0, or causes a failure of another kind.
+ * The measure that all variants are compared on: the user's choice, else that of the run's question, else that of the
+ * preset, else the most serious one. The preset's measure gives way if an edit removes its premise, makes it 0, or
+ * causes a failure of another kind.
  */
 export function measureOf(results: Results): string {
-  const { scenario, readings } = results
+  const { scenario, readings, question } = results
   const ranked = measuresBySeverity(results)
   if (scenario.measure !== undefined && ranked.includes(scenario.measure)) return scenario.measure
+  if (question && ranked.includes(question.measure)) return question.measure
   const preset = sourcePresetOf(scenario)
   if (preset?.measure === undefined || !ranked.includes(preset.measure)) return ranked[0]
   if (!differsFromPreset(preset.scenario, scenario)) return preset.measure
@@ -46,9 +48,9 @@ export function measureOf(results: Results): string {
   return keepsPremise(preset, scenario) && worst(preset.measure) >= needed ? preset.measure : ranked[0]
 }
 
-/** Whether the user or the preset asks for a measure. Otherwise it is only compared if it is the most serious one. */
-export const isChosenMeasure = (scenario: Scenario, id: string): boolean =>
-  id === (scenario.measure ?? sourcePresetOf(scenario)?.measure)
+/** Whether the user, the question or the preset asks for a measure. Otherwise only the most serious one is compared. */
+export const isChosenMeasure = ({ scenario, question }: Results, id: string): boolean =>
+  id === (scenario.measure ?? question?.measure ?? sourcePresetOf(scenario)?.measure)
 
 export const endAlike = (a: Reading, b: Reading): boolean => a.outcome === b.outcome && !a.fails === !b.fails
 

@@ -40,7 +40,9 @@ export function runLengthNote(run: Run, compared: Compared): string | undefined 
   const stillOngoing = describeOngoing(run, longer)
   const measure = laterProblemOf(run)
   const laterIn = (asked: Scenario): string =>
-    headlineText({ sentence: sentenceOf({ scenario: asked, readings: longer.readings }, compared) })
+    headlineText({
+      sentence: sentenceOf({ scenario: asked, readings: longer.readings, question: run.question }, compared),
+    })
   const later = laterIn(scenario)
   if (isEndless(run)) return `This does not settle within ${length}${stillOngoing ? `: ${stillOngoing}` : ''}.`
   // The headline already says that a wait never ends, so that outcome is known.

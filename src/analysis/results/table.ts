@@ -82,7 +82,7 @@ export function explainedIn(results: Results, variant: number): string[] {
   const problems = columnIdsOf(results).filter((id) => isProblem(measures[id], readings[id]))
   const main = measureOf(results)
   const [worst = main] = measuresBySeverity(results, [variant])
-  const isChosen = isChosenMeasure(results.scenario, main) && rankOf(readings[main]) > 0
+  const isChosen = isChosenMeasure(results, main) && rankOf(readings[main]) > 0
   const isMain = readings[main] && (isChosen || isBad(readings[main]) || !isBad(readings[worst]))
   return [...new Set([isMain ? main : worst, ...problems])]
 }

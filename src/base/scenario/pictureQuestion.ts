@@ -4,4 +4,6 @@ export type PictureQuestion = {
   readonly measure: string
   /** The ids of up to 3 timers, in the order of their lanes. Empty in a lab without time. */
   readonly timers: readonly string[]
+  /** No run has had a problem yet. The first one that has replaces the question. */
+  readonly isProvisional?: true
 }

@@ -3,6 +3,7 @@
 // Before you change the view in its scenario, keep it with `scripts/keepPreset.mjs`, and raise its `revision`.
 
 import { lowerFirst } from '../core/text/grammar.ts'
+import type { PictureQuestion } from './pictureQuestion.ts'
 import type { Scenario, Variant } from './scenario.ts'
 
 export type Preset = {
@@ -15,8 +16,8 @@ export type Preset = {
   readonly question: string
   /** The id of the measure that answers the question, if that is not the most serious one. */
   readonly measure?: string
-  /** The ids of the timers that it is about, in the order of their lanes. */
-  readonly timers?: readonly string[]
+  /** The measure and the timers that its picture keeps over edits. The results of commands do not depend on it. */
+  readonly picture?: PictureQuestion
   /** A failure is part of its premise, so that does not take the place of `measure` after an edit. */
   readonly expectsFailure?: true
   /** The ids of the inputs for the drawer. */
