@@ -45,7 +45,7 @@ async function firstScreen(): Promise<ReactNode> {
   runCurrentScenario()
   if (!embed) startUrlSync()
   if (isReview(appState())) return Promise.all([font, reviewScreen.load()]).then(() => <App />)
-  await Promise.all([font, firstResult, appState().tab !== 'sweep' && runPictures.load()])
+  await Promise.all([font, firstResult, appState().view.chosen.tab !== 'sweep' && runPictures.load()])
   return embed ? <embed.default /> : <App />
 }
 

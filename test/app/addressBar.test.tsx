@@ -16,6 +16,7 @@ import { startWorker } from '../../src/app/state/run.ts'
 import { appState, setAppState } from '../../src/app/state/state.ts'
 import { openNewScenario } from '../../src/app/state/switchLab.ts'
 import { undo } from '../../src/app/state/undo.ts'
+import { changeView } from '../../src/app/state/view/changeView.ts'
 import { setMarkedRange, zoomIntoMarked } from '../../src/app/state/view/markedRange.ts'
 import { linkOf, scenarioWithView } from '../../src/app/state/view/storedView.ts'
 import { seek, selectEvent, setVisibleRange, toggleAxis, visibleRange } from '../../src/app/state/view/view.ts'
@@ -100,7 +101,7 @@ test('an edit does not overwrite a newly entered link', async () => {
 test('an edit updates the URL during playback', async () => {
   setAppState({ playing: true })
   act(faster)
-  const ticks = setInterval(() => seek(appState().playhead === 5 ? 6 : 5), 20)
+  const ticks = setInterval(() => seek(appState().view.chosen.playhead === 5 ? 6 : 5), 20)
   await vi.waitFor(() => expect(location.hash).toContain('socket.connection.setup.timeout.ms=3000'))
   clearInterval(ticks)
 })
@@ -111,18 +112,18 @@ test('a link restores the view', async () => {
     toggleAxis()
     selectEvent(1, 12)
     setMarkedRange({ from: 9500, to: 10_200 })
-    setAppState({ overlay: [1, 0], only: 'differences' })
+    changeView({ overlay: [1, 0], only: 'differences' })
   })
   const link = await linkOf(appState())
   resetApp()
   history.replaceState(null, '', `#${link}`)
   await openInitialUrl()
-  expect(appState().range).toEqual({ from: 9000, to: 21_000 })
-  expect(appState().brush).toEqual({ from: 9500, to: 10_200 })
-  expect(appState().overlay).toEqual([1, 0])
-  expect(appState().only).toBe('differences')
-  expect(appState().axis).toBe('elastic')
-  expect(appState().selected).toEqual({ variant: 1, row: 12 })
+  expect(appState().view.chosen.range).toEqual({ from: 9000, to: 21_000 })
+  expect(appState().view.chosen.brush).toEqual({ from: 9500, to: 10_200 })
+  expect(appState().view.chosen.overlay).toEqual([1, 0])
+  expect(appState().view.chosen.only).toBe('differences')
+  expect(appState().view.chosen.axis).toBe('elastic')
+  expect(appState().view.chosen.selected).toEqual({ variant: 1, row: 12 })
   expect(currentScenario()).toEqual(start)
 })
 
@@ -135,7 +136,7 @@ test('a link into a marked range has a zoom history', async () => {
   resetApp()
   history.replaceState(null, '', `#${link}`)
   await openInitialUrl()
-  expect(appState().trail).toEqual([{ from: 9500, to: 10_200 }])
+  expect(appState().view.fitted.trail).toEqual([{ from: 9500, to: 10_200 }])
 })
 
 test('a link omits a marked range beyond the run', async () => {
@@ -233,7 +234,7 @@ test('a link that replaces a scenario selects its own row', async () => {
   goTo(`#${encode({ ...scenario, view: { selected: [1, 40] } })}`)
   await vi.waitFor(() => expect(currentScenario()).toEqual(scenario))
   act(late)
-  expect(appState().selected).toEqual({ variant: 1, row: 40 })
+  expect(appState().view.chosen.selected).toEqual({ variant: 1, row: 40 })
 })
 
 const withLatency = (latency: number): string => encode(setWorld(start, { latency }))

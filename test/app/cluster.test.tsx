@@ -4,8 +4,9 @@ import { FaultMenu } from '../../src/app/faults/FaultMenu.tsx'
 import { StateMachine } from '../../src/app/machine/StateMachine.tsx'
 import { currentImage } from '../../src/app/share/downloads.ts'
 import { navigateToScenario } from '../../src/app/state/addressBar.ts'
-import { appState, setAppState } from '../../src/app/state/state.ts'
+import { appState } from '../../src/app/state/state.ts'
 import { undo } from '../../src/app/state/undo.ts'
+import { changeView } from '../../src/app/state/view/changeView.ts'
 import { linkOf } from '../../src/app/state/view/storedView.ts'
 import { seek, selectLane } from '../../src/app/state/view/view.ts'
 import { Timelines } from '../../src/app/timeline/Timelines.tsx'
@@ -91,10 +92,10 @@ test('the keyboard adds a fault from the cursor on, and undo removes it', () => 
 })
 
 test('the link and the image have the view', async () => {
-  act(() => setAppState({ node: 'broker 2', hideRoutine: true }))
+  act(() => changeView({ node: 'broker 2', hideRoutine: true }))
   expect(currentImage().text).toMatch(/The state at 5.*State machine · broker 2/s)
   const linked = fromLink(linkOf(appState()))
-  act(() => setAppState({ tab: undefined, node: undefined, hideRoutine: false, playhead: 0 }))
+  act(() => changeView({ tab: undefined, node: undefined, hideRoutine: false, playhead: 0 }))
   await act(() => navigateToScenario(linked))
-  expect(appState()).toMatchObject({ tab: 'cluster', node: 'broker 2', hideRoutine: true, playhead: 5000 })
+  expect(appState().view.chosen).toMatchObject({ tab: 'cluster', node: 'broker 2', hideRoutine: true, playhead: 5000 })
 })

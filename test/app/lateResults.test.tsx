@@ -13,7 +13,7 @@ function dragWithSlowWorker() {
     send: (request) => void deliveries.push(() => onReply(replyTo(request))),
     close: () => undefined,
   }))
-  for (const latency of [11, 12]) edit((scenario) => setWorld(scenario, { latency }), 'drag')
+  for (const latency of [11, 12]) edit((scenario) => setWorld(scenario, { latency }), { kind: 'drag', id: 'latency' })
   return deliveries
 }
 
@@ -26,7 +26,7 @@ test('the picture follows a drag that is faster than its runs', () => {
 })
 
 test.each([
-  ['is canceled', () => cancelGesture('drag')],
+  ['is canceled', () => cancelGesture({ kind: 'drag', id: 'latency' })],
   ['is followed by another edit', () => edit((scenario) => setWorld(scenario, { latency: 13 }), 'field')],
 ])('a late result is not shown if its drag %s', (_, act) => {
   const [deliver] = dragWithSlowWorker()

@@ -103,12 +103,12 @@ test('the search for the safe range leaves the value as it is', async () => {
 
 test('an edited variant stays in view, in a run of the same length', async () => {
   await openPage('c1.kip1236.1')
-  const [{ until }, pair] = [currentScenario(), comparedIn(shown(), appState().compared)]
+  const [{ until }, pair] = [currentScenario(), comparedIn(shown(), appState().view.chosen.compared)]
   const edited = pair.find((n) => inputOf(currentScenario(), FETCH_TIMEOUT).get(currentScenario(), n) === 700)
   expect(headline()).toHaveTextContent(/elections.* in a run of 4 s/)
   act(() => edit((before) => setSetting(before, edited, FETCH_TIMEOUT, 800)))
   expect(shown().until).toBe(until)
-  expect(comparedIn(shown(), appState().compared)).toEqual(pair)
+  expect(comparedIn(shown(), appState().view.chosen.compared)).toEqual(pair)
   expect(headline()).not.toHaveTextContent('500 ms')
 })
 
@@ -116,7 +116,7 @@ test('a variant that is edited outside the picture comes into it', () => {
   openLab(preset('kip1236p').scenario)
   const other = [0, 1, 2].find((n) => !comparedIn(shown()).includes(n))
   edit((before) => setSetting(before, other, FETCH_TIMEOUT, 1100))
-  expect(comparedIn(shown(), appState().compared)).toContain(other)
+  expect(comparedIn(shown(), appState().view.chosen.compared)).toContain(other)
 })
 
 test('a rejected value stays in view after Done, with an edit that makes it valid', async () => {

@@ -28,9 +28,9 @@ const press = (key: string, more: KeyboardEventInit = {}) => fireEvent.keyDown(d
 
 test('L switches between the elastic and the linear axis', () => {
   press('l')
-  expect(appState().axis).toBe('elastic')
+  expect(appState().view.chosen.axis).toBe('elastic')
   press('L')
-  expect(appState().axis).toBe('linear')
+  expect(appState().view.chosen.axis).toBe('linear')
 })
 
 test('? opens the help', () => {
@@ -50,16 +50,16 @@ test('letter shortcuts are ignored in fields, and everywhere once they are turne
   const user = userEvent.setup()
   const field = document.body.appendChild(document.createElement('input'))
   fireEvent.keyDown(field, { key: 'l', bubbles: true })
-  expect(appState().axis).toBe('linear')
+  expect(appState().view.chosen.axis).toBe('linear')
   field.remove()
   const { unmount } = render(<Help onClose={() => undefined} />)
   await user.click(screen.getByLabelText(/single-letter shortcuts/))
   // An open dialog takes all keys.
   unmount()
   press('l')
-  expect(appState().axis).toBe('linear')
+  expect(appState().view.chosen.axis).toBe('linear')
   press('.')
-  expect(appState().selected).toBeDefined()
+  expect(appState().view.chosen.selected).toBeDefined()
 })
 
 test('Space on a button does not also start playback', () => {

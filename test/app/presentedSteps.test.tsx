@@ -67,6 +67,6 @@ test.each([{}, { values: 'damaged' }])('the step %o plays with the current value
   act(() => edit((before) => setSteps(before, [{ text: 'Here', view: { playhead: 2000 }, ...step }])))
   setTimeoutTo(3000)
   act(startPresenting)
-  await waitFor(() => expect(appState().playhead).toBe(2000))
+  await waitFor(() => expect(appState().view.chosen.playhead).toBe(2000))
   expect(shownTimeout()).toBe(3000)
 })

@@ -99,7 +99,7 @@ test('a figure selects the event behind it', async () => {
   render(<Heads />)
   await user().click(screen.getAllByRole('button', { name: /20\ss/ })[0])
   expect(cursorTime(appState())).toBe(10_047)
-  expect(appState().selected?.variant).toBe(1)
+  expect(appState().view.chosen.selected?.variant).toBe(1)
 })
 
 test('Why shows the event, the deciding setting and the causes back to the fault', () => {
@@ -137,7 +137,7 @@ test('the selection stays on its event after an edit', () => {
   act(() => seek(10_047))
   const sentence = screen.getByRole('heading').textContent
   act(() => edit((scenario) => setWorld(scenario, { latency: 20 })))
-  expect(appState().selected?.variant).toBe(1)
+  expect(appState().view.chosen.selected?.variant).toBe(1)
   expect(screen.getByRole('heading').textContent).toBe(sentence)
 })
 

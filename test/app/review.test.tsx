@@ -4,9 +4,10 @@ import { openRun } from '../../src/app/review/openRun.ts'
 import { navigateToScenario } from '../../src/app/state/addressBar.ts'
 import { edit } from '../../src/app/state/edits.ts'
 import { followSystem, useReview } from '../../src/app/state/review.ts'
-import { appState, isReview, setAppState } from '../../src/app/state/state.ts'
+import { appState, isReview } from '../../src/app/state/state.ts'
 import { goToLab, goToReview } from '../../src/app/state/switchLab.ts'
 import { undo } from '../../src/app/state/undo.ts'
+import { changeView } from '../../src/app/state/view/changeView.ts'
 import { setNodeCount, setSeed, setTitle } from '../../src/base/scenario/edit/edit.ts'
 import { firstPresetOf } from '../../src/base/scenario/findPreset.ts'
 import { currentScenario, openLab } from '../support/page.ts'
@@ -48,7 +49,7 @@ test('an edit cancels the trials, and undo continues with the same batch', async
   openLab()
   await navigateToScenario(smallReview)
   const stop = followSystem()
-  setAppState({ withChanges: true })
+  changeView({ withChanges: true })
   expect(calls).toHaveLength(1)
   edit((system) => setSeed(system, 5))
   expect(calls.map(([, signal]) => signal.aborted)).toEqual([true, false])

@@ -128,6 +128,10 @@ const spanning = (ranges: readonly Range[]): Range => ({
   to: Math.max(...ranges.map(({ to }) => to)),
 })
 
+/** Whether the timeline has the lanes of each node: as the view says, or else if it has an option that needs them. */
+export const showsEachNode = ({ eachNode, allLanes, allMessages, opened, overlay, node, tab }: View = {}): boolean =>
+  eachNode ?? Boolean(allLanes || allMessages || opened || overlay || (node && !tab))
+
 /** Whether the timeline has the recording of a real cluster: as the link says, or else as its preset does. */
 export const showsRealRun = (scenario: Scenario): boolean =>
   scenario.view?.realRun ?? sourcePresetOf(scenario)?.showsRealRun ?? false

@@ -3,7 +3,8 @@ import { isLive } from '../../base/scenario/findPreset.ts'
 import type { Target } from '../../drawing/cluster/shapes.ts'
 import { anchorOf, openFaultMenu } from '../state/faultMenu.ts'
 import type { Run } from '../state/state.ts'
-import { appState, setAppState, useAppState } from '../state/state.ts'
+import { appState, useAppState } from '../state/state.ts'
+import { changeView } from '../state/view/changeView.ts'
 import { exactCursor } from '../state/view/playback.ts'
 import { cursorTime, selectEvent } from '../state/view/view.ts'
 import { drawnVariantsIn } from '../state/view/visibleLanes.ts'
@@ -17,7 +18,7 @@ type Props = { readonly run: Run; readonly isEditable: boolean; readonly childre
 
 const source: PictureSource = {
   read(stateAt) {
-    const { node, hideRoutine } = appState()
+    const { node, hideRoutine } = appState().view.chosen
     return { state: stateAt(exactCursor(appState()), { hideRoutine }), node }
   },
   subscribe: useAppState.subscribe,
@@ -27,11 +28,11 @@ const source: PictureSource = {
 export default function ClusterView({ run, isEditable, children }: Props) {
   const drawn = useAppState((state) => drawnVariantsIn(run, state).join())
   const variants = useMemo(() => drawn.split(',').map(Number), [drawn])
-  const isEdited = useAppState((state) => state.kept !== undefined)
+  const isEdited = useAppState((state) => state.view.fitted.kept !== undefined)
   const pick = (variant: number, target: Target, event: Event): void => {
     if ('isEvent' in target) return target.row < 0 ? undefined : selectEvent(variant, target.row)
     const at = cursorTime(appState())
-    setAppState({
+    changeView({
       playhead: at,
       ...(target.row >= 0 && { selected: { variant, row: target.row } }),
       ...('node' in target && { node: target.node.node.name }),

@@ -2,6 +2,8 @@ import { createContext, type ReactNode, useContext, useState } from 'react'
 import type { Value } from '../../base/kafka/settings/types.ts'
 import type { Input } from '../../base/scenario/inputs/input.ts'
 import { boundsHint } from '../../base/scenario/parse/bounds.ts'
+import type { Gesture } from '../../drawing/timeline/editGesture.ts'
+import { typingIn } from '../../drawing/timeline/editGesture.ts'
 import { edit } from '../state/edits.ts'
 import { useAppState } from '../state/state.ts'
 import { focusField } from './focus.ts'
@@ -40,14 +42,14 @@ export function InputControl({ input, name, suffix = '', usual, children }: Prop
   const [label, value, path] = [title + suffix, input.get(scenario, 0), input.path(scenario, 0)]
   const isInvalid = useAppState((state) => path in state.draft.invalidInputs)
   const [activePath, activate] = useContext(ActivePath)
-  const set = (next: Value, gesture?: string): void => edit((before) => input.set(before, [0], next), gesture)
+  const set = (next: Value, gesture?: Gesture): void => edit((before) => input.set(before, [0], next), gesture)
   const choices = input.choices?.(scenario, 0) ?? []
   const isChanged = usual !== undefined && usual.value !== value
   const remark = input.isCheckbox ? help : choices.find(([each]) => each === value)?.[2]
   const usualText = usual && `${formatFieldValue(usual.value)} ${bounds?.unit}`.trim()
   const reset = (to: Value): void => {
     focusField(path)
-    set(to, path)
+    set(to, typingIn(path))
   }
   return (
     <>
@@ -79,7 +81,7 @@ export function InputControl({ input, name, suffix = '', usual, children }: Prop
               {...{ label, range }}
               unit={bounds.unit}
               value={Number(value ?? range[0])}
-              onValue={(next) => set(next, path)}
+              onValue={(next) => set(next, typingIn(path))}
             />
           )}
           <p>{help}</p>

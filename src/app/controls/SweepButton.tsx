@@ -2,7 +2,8 @@ import { setQuestion } from '../../base/scenario/edit/edit.ts'
 import { inputsOf } from '../../base/scenario/inputs/inputs.ts'
 import { edit } from '../state/edits.ts'
 import { usePanels } from '../state/panels.ts'
-import { appState, isReview, setAppState, useAppState } from '../state/state.ts'
+import { appState, isReview, useAppState } from '../state/state.ts'
+import { changeView } from '../state/view/changeView.ts'
 import { Icon } from './Icon.tsx'
 
 /** Opens the sweep of the input at a path of the scenario. It is no tab stop, because the Sweep tab lists all inputs. */
@@ -14,7 +15,7 @@ export function SweepButton({ path }: { readonly path: string }) {
     const own = scenario.vary?.find((text) => text.split('=')[0] === input.id)
     edit((before) => setQuestion(before, { vary: [own ?? input.id] }))
     usePanels.setState({ hasSettings: false, dialog: undefined, tab: 'why' })
-    setAppState({ tab: 'sweep', playing: false })
+    changeView({ tab: 'sweep', playing: false })
   }
   return (
     <button

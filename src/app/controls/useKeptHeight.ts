@@ -13,8 +13,8 @@ export function useKeptHeight(box: RefObject<HTMLElement | null>, onKeep?: (elem
     let width = 0
     // The store calls this before React renders the new run.
     const stop = useAppState.subscribe((now, before) => {
-      if (now.kept === before.kept) return
-      if (!now.kept) return releaseHeight(element)
+      if (now.view.fitted.kept === before.view.fitted.kept) return
+      if (!now.view.fitted.kept) return releaseHeight(element)
       if (element.hasAttribute('data-kept')) return
       width = innerWidth
       onKeep?.(element)

@@ -1,3 +1,4 @@
+import { changeView } from '../state/view/changeView.ts'
 import './events.css'
 import { type KeyboardEvent, useDeferredValue, useEffect, useMemo, useRef, useState } from 'react'
 import { formatExactInstant } from '../../analysis/results/instantText.ts'
@@ -6,7 +7,7 @@ import type { Range } from '../../base/core/range.ts'
 import { formatNumber } from '../../base/core/text/number.ts'
 import { useDifferingRows } from '../results/differences.ts'
 import { DifferencesBanner } from '../results/FirstDifference.tsx'
-import { type EventRef, type Run, setAppState, useAppState } from '../state/state.ts'
+import { type EventRef, type Run, useAppState } from '../state/state.ts'
 import { selectEvent, selectedEvent } from '../state/view/view.ts'
 import {
   type EventFilter,
@@ -43,7 +44,7 @@ function EventsOfRun({ run }: { readonly run: Run }) {
     return { ...filter, topic, variant, within: marked }
   }, [filter, topics, variants, marked])
   const differing = useDifferingRows(run)
-  const only = useAppState((state) => state.only) && differing
+  const only = useAppState((state) => state.view.chosen.only) && differing
   const passing = useMemo(() => listEvents(run, held, only), [run, held, only])
   const marks = useMemo(() => matchingLines(run, passing, wanted), [run, passing, wanted])
   const [alone, setAlone] = useState(false)
@@ -84,7 +85,7 @@ function EventsOfRun({ run }: { readonly run: Run }) {
           onShow={() => {
             setFilter(everything)
             setMarked(false)
-            setAppState({ only: undefined })
+            changeView({ only: undefined })
           }}
         />
       )}
@@ -103,7 +104,7 @@ function EventsOfRun({ run }: { readonly run: Run }) {
  * off.
  */
 function useRangeFilter(): [marked: Range | undefined, limit: (on: boolean) => void] {
-  const brush = useDeferredValue(useAppState((state) => state.brush))
+  const brush = useDeferredValue(useAppState((state) => state.view.chosen.brush))
   const [limited, setLimited] = useState(false)
   useEffect(() => {
     if (brush === undefined) setLimited(false)

@@ -16,7 +16,7 @@ type FiltersProps = {
 
 export function Filters({ run, filter, onFilter, onMarked }: FiltersProps) {
   const names = useMemo(() => subjectNames(run), [run])
-  const marked = useAppState((state) => state.brush !== undefined)
+  const marked = useAppState((state) => state.view.chosen.brush !== undefined)
   const limited = filter.within !== undefined
   const active = filter.topic !== 'events' || filter.subject !== undefined || filter.variant !== undefined || limited
   return (

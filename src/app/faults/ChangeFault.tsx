@@ -18,7 +18,7 @@ type Props = { readonly faults: readonly number[]; readonly at: number; readonly
 /** The part of the fault menu that changes the faults of a bar. They differ only in their hosts. */
 export function ChangeFault({ faults, at, finish }: Props) {
   const scenario = useAppState((state) => state.draft.scenario)
-  const isPlaced = useAppState((state) => state.playhead !== undefined)
+  const isPlaced = useAppState((state) => state.view.chosen.playhead !== undefined)
   const isPresenting = usePanels((state) => state.isPresenting)
   const [first] = faults
   const fault = scenario.world.faults[first]

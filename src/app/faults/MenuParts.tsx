@@ -113,7 +113,7 @@ export function instantAfterShown(at: number): number {
 
 /** Cluster shows 1 instant, so its cursor goes to that of the edit. */
 export function showEditAt(at: number): void {
-  if (appState().tab === 'cluster' && at === cursorTime(appState()) + 1) seek(at)
+  if (appState().view.chosen.tab === 'cluster' && at === cursorTime(appState()) + 1) seek(at)
 }
 
 type RepairProps = {

@@ -38,8 +38,8 @@ function useUndoAnnouncement(): string {
     () =>
       useAppState.subscribe((now, was) => {
         if (now.draft === was.draft) return
-        const isUndo = now.draft === was.past.at(-1) && now.future[0] === was.draft
-        const isRedo = now.draft === was.future[0] && now.past.at(-1) === was.draft
+        const isUndo = now.draft === was.past.at(-1)?.draft && now.future[0]?.draft === was.draft
+        const isRedo = now.draft === was.future[0]?.draft && now.past.at(-1)?.draft === was.draft
         const done = isUndo ? 'Undo' : isRedo ? 'Redo' : undefined
         setWords('')
         if (done)

@@ -38,7 +38,7 @@ function ErrorsAndWarnings() {
   const hasUpdate = useAppState((state) => state.update !== undefined)
   // Undo can go back to before the preset was opened.
   const carried = useAppState(({ carried, future }) =>
-    future.some(({ scenario }) => scenario === carried?.opened) ? undefined : carried,
+    future.some(({ draft }) => draft.scenario === carried?.opened) ? undefined : carried,
   )
   const ends = run === undefined ? [] : earlyEndMessages(run)
   if (notice === undefined && ends.length === 0 && !hasUpdate && !carried) return null

@@ -4,6 +4,7 @@
 import { type KeyboardEvent, type PointerEvent, useRef, useState } from 'react'
 import type { Diagram } from '../../drawing/messages/diagram.ts'
 import { type DiagramFrame, isInRange } from '../../drawing/messages/frame.ts'
+import { type Gesture, nextGesture } from '../../drawing/timeline/editGesture.ts'
 import { lengthWith, valueFor } from '../../drawing/timeline/grips/actions.ts'
 import { gripEndsOf } from '../../drawing/timeline/grips/timerEnds.ts'
 import { fontScaleOf } from '../controls/shapes.ts'
@@ -19,9 +20,6 @@ type Anchor = {
   readonly value: number
   readonly x: number
 }
-
-let gestureCount = 0
-const nextGesture = (): string => `timer bar ${++gestureCount}`
 
 export function Grips({ variant, diagram: { bars, frame } }: { readonly variant: number; readonly diagram: Diagram }) {
   const [focused, setFocused] = useState<Anchor>()
@@ -54,7 +52,7 @@ type Drag = { readonly anchor: Anchor; readonly y: number; readonly value: numbe
 function Grip({ variant, anchor: latest, frame, onFocus }: Props) {
   const [drag, setDrag] = useState<Drag>()
   const [refusal, setRefusal] = useState<string>()
-  const gesture = useRef<string>(undefined)
+  const gesture = useRef<Gesture>(undefined)
   const anchor = drag?.anchor ?? latest
   const setting = gripActions.settingOf(variant, anchor.setting)
   if (!setting) return null

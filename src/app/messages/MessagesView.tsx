@@ -10,7 +10,7 @@ import { useWidth } from '../controls/useWidth.ts'
 import { allLanesOf } from '../state/results.ts'
 import { reportDrawn } from '../state/run.ts'
 import { isDrag, type Run, useAppState } from '../state/state.ts'
-import { visibleRange } from '../state/view/view.ts'
+import { rangeWithin } from '../state/view/view.ts'
 import { drawnVariantsIn } from '../state/view/visibleLanes.ts'
 import { connect } from '../timeline/connect.ts'
 import { OtherVariants } from '../timeline/OtherVariants.tsx'
@@ -35,14 +35,14 @@ export default function MessagesView({ run, isEditable }: Props) {
   const root = useRef<HTMLDivElement>(null)
   const drawn = useAppState((state) => drawnVariantsIn(run, state).join())
   const variants = useMemo(() => drawn.split(',').map(Number), [drawn])
-  const chosenRange = useAppState((state) => state.range)
+  const chosenRange = useAppState((state) => state.view.chosen.range)
   const { columns, width, lifelines } = arrange(variants.length, useWidth(root))
   const height = useDiagramHeight(root)
   // No lifeline comes or goes during a drag.
   const isDragging = useAppState((state) => isDrag(state.gesture))
   const names = useRef<readonly string[]>(undefined)
   const diagrams = useMemo(() => {
-    const range = visibleRange({ run, range: chosenRange })
+    const range = rangeWithin(chosenRange, run.until)
     const histories = variants.map((variant) => historyIn(run, variant))
     return excerptsOf(histories, range, lifelines, isDragging ? names.current : undefined).map((excerpt, n) => {
       const hasAxis = n % columns === 0

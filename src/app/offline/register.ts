@@ -31,7 +31,7 @@ async function register(): Promise<void> {
 }
 
 /** A sweep suspends the analysis. */
-const isTesting = (): boolean => useAnalysis.getState().isTesting && appState().tab !== 'sweep'
+const isTesting = (): boolean => useAnalysis.getState().isTesting && appState().view.chosen.tab !== 'sweep'
 
 async function firstScreenIdle(): Promise<void> {
   while (!document.documentElement.dataset.ready || isTesting())

@@ -2,6 +2,7 @@ import { type FormEvent, useRef, useState } from 'react'
 import { setSteps } from '../../base/scenario/edit/edit.ts'
 import { limits } from '../../base/scenario/limits.ts'
 import { sanitizeText } from '../../base/scenario/parse/reader.ts'
+import { typingIn } from '../../drawing/timeline/editGesture.ts'
 import { Icon } from '../controls/Icon.tsx'
 import { edit, endGesture } from '../state/edits.ts'
 import { startPresenting } from '../state/panels.ts'
@@ -20,7 +21,8 @@ export default function Steps() {
   const isFull = steps.length >= limits.presentedSteps
   const add = (event: FormEvent): void => {
     event.preventDefault()
-    const { range, opens, tab } = appState()
+    const { range, tab } = appState().view.chosen
+    const { opens } = appState().view.fitted
     const sharesAxis = range === opens && (tab === undefined || tab === 'cluster')
     const step = {
       text: sanitizeText(text).trim(),
@@ -57,7 +59,7 @@ export default function Steps() {
               onChange={({ target }) =>
                 edit(
                   (before) => setSteps(before, steps.with(n, { ...step, text: sanitizeText(target.value) })),
-                  `step ${n}`,
+                  typingIn(`step ${n}`),
                 )
               }
               onBlur={endGesture}

@@ -7,6 +7,7 @@ import { requestRun } from '../state/run.ts'
 import type { AppState, Run } from '../state/state.ts'
 import { appState, type Draft, setAppState, useAppState } from '../state/state.ts'
 import { commitDraft } from '../state/undo.ts'
+import { changeView } from '../state/view/changeView.ts'
 import { applyView, viewOf } from '../state/view/storedView.ts'
 import { cursorTime, seek, selectedEvent, visibleRange } from '../state/view/view.ts'
 import { draftOfStep, hasOtherValues } from './stepValues.ts'
@@ -21,7 +22,7 @@ export function currentView(state: AppState): View {
     playhead: cursorTime(state),
     selected: [variant, row] as const,
   }
-  return state.tab === 'sweep' ? { tab: state.tab } : { ...viewOf(state), ...moment }
+  return state.view.chosen.tab === 'sweep' ? { tab: state.view.chosen.tab } : { ...viewOf(state), ...moment }
 }
 
 /** Ends the wait of the last step for its values and its run. */
@@ -88,9 +89,9 @@ function showView({ view = {}, sharesAxis }: PresentedStep, { scenario, traces }
   const [variant = 0, row = Infinity] = selected ?? []
   const trace = traces.at(variant)
   const time = trace && row < trace.rows ? timeOfRow(trace, row) : undefined
-  if (time !== undefined && time === (playhead ?? time)) return setAppState({ selected: { variant, row } })
+  if (time !== undefined && time === (playhead ?? time)) return changeView({ selected: { variant, row } })
   // The step is between 2 events, or an edit has renumbered them.
-  if (trace && selected) setAppState({ selected: { variant, row: 0 } })
+  if (trace && selected) changeView({ selected: { variant, row: 0 } })
   if (playhead !== undefined) seek(playhead)
 }
 
@@ -98,7 +99,7 @@ function showView({ view = {}, sharesAxis }: PresentedStep, { scenario, traces }
 function showSharedAxis(steps: readonly PresentedStep[]): void {
   const views = steps.flatMap(({ sharesAxis, view }) => (sharesAxis && view) || [])
   const range = { from: Math.min(...views.map(({ from = 0 }) => from)), to: Math.max(...views.map(({ to = 0 }) => to)) }
-  if (range.from < range.to) setAppState({ range, opens: range, kept: { axisEnd: range.to } })
+  if (range.from < range.to) changeView({ range, opens: range, kept: { axisEnd: range.to } })
 }
 
 /** For a scenario without steps: the causes of the selected event, the earliest first. */
@@ -106,7 +107,7 @@ export function stepsOfCauses(run: Run): PresentedStep[] {
   const state = appState()
   const { variant = 0, row = 0 } = selectedEvent(state) ?? {}
   const trace = run.traces[variant]
-  if (state.tab === 'sweep') return [{ text: '', view: currentView(state) }]
+  if (state.view.chosen.tab === 'sweep') return [{ text: '', view: currentView(state) }]
   const causes = run.model.events.causes(trace, row, run.scenario, variant).toSorted((a, b) => a.row - b.row)
   return causes.map((cause) => ({
     text: run.model.events.sentence(trace, cause.row),

@@ -75,7 +75,8 @@ function Situation() {
 const SPARE_HEIGHT = 6
 
 /** A system that is there to be broken says so, until it has a fault or a problem. */
-function invitationIn({ run, tab }: AppState): string | undefined {
+function invitationIn({ run, view }: AppState): string | undefined {
+  const { tab } = view.chosen
   const invitation = run && tab === 'cluster' ? invitationOf(run.scenario) : undefined
   return invitation && run?.readings.some((readings) => Object.values(readings).some(isBad)) ? undefined : invitation
 }
@@ -115,7 +116,7 @@ type Props = { readonly run: Run; readonly isEditable: boolean }
 
 /** The preset's own answer while the run bears it out, or else the tested cause. */
 function AnswerSentence({ run, isEditable }: Props) {
-  const compared = useAppState((state) => comparedIn(run, state.compared))
+  const compared = useAppState((state) => comparedIn(run, state.view.chosen.compared))
   const { analysis, isTesting, error } = useAnalysis()
   const own = useMemo(() => answerOf({ ...run, analysis }, compared), [run, analysis, compared])
   const sentence = own ? [withQuestion(run, own)] : causeSentenceOf({ ...run, analysis }, compared)

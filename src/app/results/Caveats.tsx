@@ -17,7 +17,7 @@ type Props = {
 
 /** What changes the meaning of the result, such as an outcome that is open when the run ends. */
 export function Caveats({ run, isEditable, only }: Props) {
-  const compared = useAppState((state) => comparedIn(run, state.compared))
+  const compared = useAppState((state) => comparedIn(run, state.view.chosen.compared))
   const analysis = useAnalysis((state) => (only === 'run' ? undefined : state.analysis))
   const all = useMemo(() => notesOf({ ...run, analysis }, compared), [run, analysis, compared])
   const notes = all.filter((note) => !isMethod(note) && (only !== 'trials' || note.needsTrials))

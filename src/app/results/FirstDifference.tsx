@@ -3,15 +3,16 @@ import { variantName } from '../../analysis/results/variantNames.ts'
 import { toPlainText } from '../../base/core/text/richText.ts'
 import { Icon } from '../controls/Icon.tsx'
 import { RichTextView } from '../controls/RichTextView.tsx'
-import { type EventRef, type Run, setAppState, useAppState } from '../state/state.ts'
+import { type EventRef, type Run, useAppState } from '../state/state.ts'
+import { changeView } from '../state/view/changeView.ts'
 import { firstDifferenceText, goToFirstDifference, isFirstDifference, useComparison } from './differences.ts'
 import './firstDifference.css'
 
-const setOnlyDifferences = (on: boolean): void => setAppState({ only: on ? 'differences' : undefined })
+const setOnlyDifferences = (on: boolean): void => changeView({ only: on ? 'differences' : undefined })
 
 /** Toggles the filter that lists only events in which the compared variants differ. */
 export function DifferencesToggle() {
-  const on = useAppState((state) => state.only === 'differences')
+  const on = useAppState((state) => state.view.chosen.only === 'differences')
   return (
     <button
       type="button"
@@ -28,7 +29,7 @@ export function DifferencesToggle() {
 
 /** Shown while the differences filter is on. It links to the first difference and can turn the filter off. */
 export function DifferencesBanner({ run }: { readonly run: Run }) {
-  const on = useAppState((state) => state.only === 'differences')
+  const on = useAppState((state) => state.view.chosen.only === 'differences')
   const comparison = useComparison(run, on)
   if (!comparison) return null
   const { pair, isDone, firstDifference } = comparison

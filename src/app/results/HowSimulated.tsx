@@ -15,7 +15,7 @@ type Props = { readonly run: Run; readonly isEditable: boolean; readonly close: 
 /** The seeds, the budget and the recordings behind the answer. */
 export default function HowSimulated({ run, isEditable, close }: Props) {
   const analysis = useAnalysis((state) => state.analysis)
-  const compared = useAppState((state) => comparedIn(run, state.compared))
+  const compared = useAppState((state) => comparedIn(run, state.view.chosen.compared))
   const worst = analysis?.tested?.worst
   return (
     <div className="how-simulated">

@@ -10,9 +10,9 @@ import './outcomeBars.css'
 
 /** The headline's measure as a bar for each compared variant. On a phone, they stay in view during an edit. */
 export function OutcomeBars() {
-  const run = useAppState((state) => (state.tab === 'sweep' ? undefined : state.run))
+  const run = useAppState((state) => (state.view.chosen.tab === 'sweep' ? undefined : state.run))
   const before = useAppState((state) => state.before)
-  const compared = useAppState((state) => state.compared)
+  const compared = useAppState((state) => state.view.chosen.compared)
   if (!run) return null
   const id = measureOf(run)
   const variants = comparedIn(run, compared).filter((variant) => variant !== undefined)

@@ -28,7 +28,7 @@ export function Why() {
   const run = useDeferredValue(useAppState((state) => state.run))
   const place = useDeferredValue(useAppState((state) => selectedEvent(state)))
   const playing = useAppState((state) => state.playing)
-  const isChosen = useAppState((state) => state.selected !== undefined)
+  const isChosen = useAppState((state) => state.view.chosen.selected !== undefined)
   const clicked = useClickedMeasure(({ id }) => id)
   const analysis = useAnalysis((state) => state.analysis)
   const [detailed, setDetailed] = useState(false)

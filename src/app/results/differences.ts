@@ -13,7 +13,7 @@ import { centerCursor } from '../timeline/zoom.ts'
 
 /** Compares the compared variants in the background, if `needed`, and renders again as results arrive. */
 export function useComparison(run: Run, needed = true): PairComparison | undefined {
-  const compared = useAppState((state) => comparedIn(run, state.compared))
+  const compared = useAppState((state) => comparedIn(run, state.view.chosen.compared))
   const comparison = needed ? comparisonOf(run, compared) : undefined
   const [, renderAgain] = useState(0)
   const isDone = comparison?.isDone
@@ -51,7 +51,8 @@ export const firstDifferenceText = ({ run, pair, firstDifference }: PairComparis
 
 /** Selects the first difference of the compared variants and centers it in the timeline. */
 export function goToFirstDifference(): void {
-  const { run, compared } = appState()
+  const { run } = appState()
+  const { compared } = appState().view.chosen
   const comparison = run && comparisonOf(run, comparedIn(run, compared))
   if (!comparison) return
   const { firstDifference, isDone, pair } = comparison

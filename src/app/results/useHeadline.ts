@@ -8,7 +8,7 @@ import { useAppState } from '../state/state.ts'
 /** The headline about the compared variants. Undefined until the first run has finished. */
 export function useHeadline(): Headline | undefined {
   const run = useAppState((state) => state.run)
-  const compared = useAppState((state) => state.compared)
+  const compared = useAppState((state) => state.view.chosen.compared)
   const analysis = useAnalysis((state) => state.analysis)
   return useMemo(() => run && headlineOf({ ...run, analysis }, comparedIn(run, compared)), [run, analysis, compared])
 }

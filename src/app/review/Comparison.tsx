@@ -3,7 +3,7 @@ import type { Review, VariantReview } from '../../analysis/review/types.ts'
 import { comparisonOf, describeUpgrade } from '../../analysis/review/words.ts'
 import { withNonBreakingSpaces } from '../controls/RichTextView.tsx'
 import { goToFirst } from '../state/panels.ts'
-import { setAppState } from '../state/state.ts'
+import { changeView } from '../state/view/changeView.ts'
 import { Verdict } from './FailureTable.tsx'
 
 type Props = { readonly review: Review; readonly shown: VariantReview }
@@ -12,7 +12,7 @@ type Props = { readonly review: Review; readonly shown: VariantReview }
 export function Comparison({ review, shown }: Props) {
   const upgrade = describeUpgrade(review)
   const show = (reviewed: number): void => {
-    setAppState({ reviewed })
+    changeView({ reviewed })
     goToFirst('.review-rows', 'nearest')
   }
   return (

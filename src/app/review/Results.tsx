@@ -9,7 +9,8 @@ import { Tabs } from '../controls/Tabs.tsx'
 import { usePrinting } from '../frame/screenSize.ts'
 import { edit } from '../state/edits.ts'
 import { goToElement } from '../state/panels.ts'
-import { setAppState, useAppState } from '../state/state.ts'
+import { useAppState } from '../state/state.ts'
+import { changeView } from '../state/view/changeView.ts'
 import { ChangesColumn } from './ChangesColumn.tsx'
 import { Comparison } from './Comparison.tsx'
 import { addOwnFailure, FailureDialog } from './FailureDialog.tsx'
@@ -19,7 +20,7 @@ import { PremiseNotice } from './PremiseNotice.tsx'
 /** The tables and the changes. The screen has one table of one variant, and a print has them all. */
 export function Results({ review }: { readonly review: Review | undefined }) {
   const isPrinting = usePrinting()
-  const reviewed = useAppState((state) => state.reviewed)
+  const reviewed = useAppState((state) => state.view.chosen.reviewed)
   const [editedFault, setEditedFault] = useState<number>()
   const variants = review?.variants ?? []
   const shown = variants[reviewed] ?? variants[0]
@@ -58,7 +59,7 @@ const changedRowsOf = ({ changes }: VariantReview): readonly Row[] | undefined =
 
 function ShownTable({ review, variant, onEditFault }: VariantProps & { onEditFault(fault: number): void }) {
   const changedRows = changedRowsOf(variant)
-  const rows = (useAppState((state) => state.withChanges) && changedRows) || variant.rows
+  const rows = (useAppState((state) => state.view.chosen.withChanges) && changedRows) || variant.rows
   const tab = rows === variant.rows ? 'today' : 'changed'
   const add = (): void => {
     const index = addOwnFailure()
@@ -73,7 +74,7 @@ function ShownTable({ review, variant, onEditFault }: VariantProps & { onEditFau
           tabs={changedRows ? ['today', 'changed'] : ['today']}
           current={tab}
           panel="review-table"
-          onChange={(chosen) => setAppState({ withChanges: chosen === 'changed' })}
+          onChange={(chosen) => changeView({ withChanges: chosen === 'changed' })}
         />
         <Progress review={review} />
       </div>

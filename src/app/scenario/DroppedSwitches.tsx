@@ -6,7 +6,7 @@ import type { VariantProps } from './VariantFields.tsx'
 
 /** Lists the overridden switches that the newly selected release does not have. Shown until the next edit. */
 export function DroppedSwitches({ variant, index }: VariantProps) {
-  const before = useAppState((state) => state.past.at(-1)?.scenario.variants)
+  const before = useAppState((state) => state.past.at(-1)?.draft.scenario.variants)
   const count = useAppState((state) => state.draft.scenario.variants.length)
   const lab = useAppState((state) => state.draft.scenario.lab)
   const was = before?.length === count ? before[index] : undefined

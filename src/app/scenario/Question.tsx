@@ -6,7 +6,7 @@ import { useAppState } from '../state/state.ts'
 /** The question of the preset, or a way back to it if the edits have left it behind. */
 export function Question() {
   // The text changes only after typing has ended, so that the fields below it do not move.
-  const scenario = useAppState(({ draft, past, gesture }) => ((gesture && past.at(-1)) || draft).scenario)
+  const scenario = useAppState(({ draft, past, gesture }) => ((gesture && past.at(-1)?.draft) || draft).scenario)
   const preset = basePresetOf(scenario)
   const current = preset && presetOf(preset.id)
   const isEdited = preset && !preset.place && differsFromPreset(preset.scenario, scenario)

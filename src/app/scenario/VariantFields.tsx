@@ -8,6 +8,7 @@ import { limits } from '../../base/scenario/limits.ts'
 import { sanitizeText } from '../../base/scenario/parse/reader.ts'
 import { parseKafkaVersion } from '../../base/scenario/parse/versions.ts'
 import type { Variant } from '../../base/scenario/scenario.ts'
+import { typingIn } from '../../drawing/timeline/editGesture.ts'
 import { Row } from '../controls/Row.tsx'
 import { edit, endGesture } from '../state/edits.ts'
 import { useAppState } from '../state/state.ts'
@@ -34,7 +35,7 @@ export function NameField({ variant, index }: VariantProps) {
 
 /** Sets a variant's name, dropping characters that are not allowed in a link. */
 const rename = (index: number, name: string): void =>
-  edit((scenario) => setVariantName(scenario, index, sanitizeText(name)), `name ${index}`)
+  edit((scenario) => setVariantName(scenario, index, sanitizeText(name)), typingIn(`name ${index}`))
 
 /** Selects the Kafka release. Unsupported releases are listed as disabled, with the reason. */
 export function ReleasePicker({ variant, index }: VariantProps) {

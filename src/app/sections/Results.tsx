@@ -12,7 +12,7 @@ import { selectEvent } from '../state/view/view.ts'
 /** All measures of each variant, its full result with links to its events, and the difference between the compared variants. */
 export default function Results() {
   const run = useAppState((state) => state.run)
-  const chosen = useAppState((state) => state.compared)
+  const chosen = useAppState((state) => state.view.chosen.compared)
   if (!run) return null
   const { scenario } = run
   const [first, second] = comparedIn(run, chosen)

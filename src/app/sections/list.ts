@@ -5,7 +5,7 @@ import type { PageSection } from '../labPage.ts'
 import { loadWithLabs } from '../state/loadPage.ts'
 import { openModeledDialog } from '../state/modeledDialog.ts'
 import { goToFirst, openDialog, showSection, usePanels } from '../state/panels.ts'
-import { setAppState } from '../state/state.ts'
+import { changeView } from '../state/view/changeView.ts'
 import { withoutSweep } from '../state/view/view.ts'
 
 const general: readonly PageSection[] = [
@@ -66,13 +66,13 @@ export const visibleDestinations: readonly Destination[] = [
 ]
 
 function showCluster(): void {
-  setAppState({ tab: 'cluster' })
+  changeView({ tab: 'cluster' })
   // A dialog that closes gives the focus back first.
   setTimeout(() => document.getElementById('tab-cluster')?.focus())
 }
 
 function showStateMachine(): void {
-  setAppState(withoutSweep)
+  changeView(withoutSweep)
   usePanels.setState({ isSideFolded: false })
   setTimeout(() => goToFirst('.state-machine', 'nearest'))
 }

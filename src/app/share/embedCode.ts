@@ -23,7 +23,7 @@ export function embedCode(state: AppState, link: string): string {
     overlay: activeOverlay(state),
     faults: state.run && faultLaneOf(state.run, visibleLaneGroups(state)),
   }
-  const picture = state.tab
+  const picture = state.view.chosen.tab
     ? document.querySelector('.messages-picture, .cluster-picture, .sweep')?.clientHeight
     : undefined
   const height =

@@ -16,7 +16,7 @@ import { closeDialog, openDialog, usePanels } from './panels.ts'
 import { savedScenario } from './savedPage.ts'
 import { appState, setAppState, useAppState } from './state.ts'
 import { replaceScenario } from './undo.ts'
-import { applyView, fitsLink, linkOf, sameView } from './view/storedView.ts'
+import { applyView, fitsLink, linkOf } from './view/storedView.ts'
 
 /** Avoids updating the URL at every step of a drag. */
 const DEBOUNCE_MS = 300
@@ -158,7 +158,7 @@ function openScenario(scenario: Scenario, page: LabPage, check: string | undefin
     claim: undefined,
     tab: tab === 'claims' ? undefined : tab,
   }))
-  replaceScenario(applyView(scenario), page)
+  replaceScenario(scenario, page)
   receiveCheck(check, source)
 }
 
@@ -246,7 +246,7 @@ export function startUrlSync(): () => void {
     // Half-typed text is restored only for the scenario in the URL, so the URL must not lag behind it.
     if (!edited && now.draft !== before.draft && Object.keys(now.draft.invalidInputs).length > 0) return writeUrl()
     // During playback, only edits update the URL.
-    if (!edited && (now.playing || sameView(now, before))) return
+    if (!edited && (now.playing || (now.view.chosen === before.view.chosen && !before.playing))) return
     clearTimeout(debounceTimer)
     debounceTimer = setTimeout(writeUrl, DEBOUNCE_MS)
   })

@@ -31,7 +31,8 @@ const QUICK_MS = 1000
 export function analyzeRuns(): () => void {
   let current = new AbortController()
   const unsubscribe = useAppState.subscribe((state, before) => {
-    const { run, edits, gesture, tab } = state
+    const { run, edits, gesture } = state
+    const { tab } = state.view.chosen
     // A sweep needs the pool, and shows no causes.
     if (tab === 'sweep') return current.abort()
     // A review has taken the place of the run.
@@ -40,8 +41,8 @@ export function analyzeRuns(): () => void {
       return useAnalysis.setState({ analysis: undefined, isTesting: false })
     }
     if (edits !== before.edits) current.abort()
-    const wasWaiting = before.tab === 'sweep' || (isDrag(before.gesture) && !isDrag(gesture))
-    if (!run || (run === before.run && state.compared === before.compared && !wasWaiting)) {
+    const wasWaiting = before.view.chosen.tab === 'sweep' || (isDrag(before.gesture) && !isDrag(gesture))
+    if (!run || (run === before.run && state.view.chosen.compared === before.view.chosen.compared && !wasWaiting)) {
       // The run of the edit has failed, so the last one stays on the page.
       if (state.notice?.kind === 'crash' && current.signal.aborted) useAnalysis.setState({ isTesting: false })
       return
@@ -53,7 +54,10 @@ export function analyzeRuns(): () => void {
     useRunCount.setState(0)
     // Trials would take the processor from the runs of the drag.
     if (isDrag(gesture)) return
-    setTimeout(() => void analyze(run, comparedIn(run, state.compared), signal), gesture ? GESTURE_PAUSE_MS : 0)
+    setTimeout(
+      () => void analyze(run, comparedIn(run, state.view.chosen.compared), signal),
+      gesture ? GESTURE_PAUSE_MS : 0,
+    )
   })
   return () => {
     unsubscribe()

@@ -8,9 +8,10 @@ import { withSourcePreset } from '../../base/scenario/findPreset.ts'
 import { componentOf } from '../../base/scenario/labs.ts'
 import { fieldIn } from '../../base/scenario/parse/reader.ts'
 import type { Scenario, Variant, Workload } from '../../base/scenario/scenario.ts'
+import { type Gesture, isSameGesture } from '../../drawing/timeline/editGesture.ts'
 import { requestRun } from './run.ts'
 import { appState, type Draft, isDrag, setAppState } from './state.ts'
-import { commitDraft } from './undo.ts'
+import { commitDraft, returnTo } from './undo.ts'
 
 export type ScenarioEdit = (scenario: Scenario) => Scenario
 
@@ -29,10 +30,11 @@ export function applyChange(scenario: Scenario, change: ScenarioEdit): Scenario 
  * Edits the scenario. `gesture` identifies a drag or a field. Its edits form one undo step until `endGesture` is
  * called.
  */
-export function edit(change: ScenarioEdit, gesture?: string): void {
+export function edit(change: ScenarioEdit, gesture?: Gesture): void {
   const { draft } = appState()
   const scenario = applyChange(draft.scenario, change)
-  const invalidInputs = gesture === undefined ? draft.invalidInputs : withoutInvalidInput(draft.invalidInputs, gesture)
+  const invalidInputs =
+    gesture?.kind === 'typing' ? withoutInvalidInput(draft.invalidInputs, gesture.id) : draft.invalidInputs
   if (scenario === draft.scenario && invalidInputs === draft.invalidInputs) return
   const remaining = remainingInvalidInputs({ ...draft, invalidInputs }, scenario)
   commitDraft(withValidInputs({ ...draft, scenario, invalidInputs: remaining }), gesture)
@@ -120,12 +122,10 @@ export const endGesture = (): void => {
 }
 
 /** Reverts a gesture that is still in progress and removes its undo step. */
-export function cancelGesture(gesture: string): void {
-  const { draft, past, gesture: last } = appState()
+export function cancelGesture(gesture: Gesture): void {
+  const { past, future, gesture: last } = appState()
   const before = past.at(-1)
-  if (last !== gesture || before === undefined) return
-  setAppState({ draft: before, past: past.slice(0, -1), gesture: undefined })
-  if (before.scenario !== draft.scenario) requestRun('undone')
+  if (before && isSameGesture(last, gesture)) returnTo(before, { past: past.slice(0, -1), future })
 }
 
 /** The invalid inputs without the one at `path`. */

@@ -8,12 +8,15 @@ import { configRejectionsOf } from '../../base/scenario/configRejections.ts'
 import { setUntil } from '../../base/scenario/edit/edit.ts'
 import { encode } from '../../base/scenario/link/link.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
+import { type Gesture, isSameGesture } from '../../drawing/timeline/editGesture.ts'
 import { lengthAfterEdit } from './longerRun.ts'
 import type { Draft } from './state.ts'
 import { appState, isDrag, isReview, type Run, setAppState } from './state.ts'
+import { withViewChanged } from './view/changeView.ts'
 import { playIfLive } from './view/playback.ts'
 import { axisEnd } from './view/view.ts'
 import { isSameExample, type RunReason, viewAfterRun } from './view/viewAfterRun.ts'
+import type { ViewState } from './view/viewState.ts'
 
 let workerClient: ReturnType<typeof createWorkerClient> | undefined
 let lastId = 0
@@ -21,9 +24,11 @@ let lastId = 0
 type RunRequest = Pick<Draft, 'scenario' | 'page'> & {
   readonly id: number
   readonly edits: number
-  readonly gesture: string | undefined
+  readonly gesture: Gesture | undefined
   readonly openings: number
   readonly reason: RunReason
+  /** After Undo or Redo, the view that the scenario had. */
+  readonly restored: ViewState | undefined
 }
 
 /** The requests whose result is still wanted: the latest one, and earlier ones of its drag, so that the picture follows. */
@@ -42,14 +47,14 @@ export function startWorker(open: typeof createWorkerClient = createWorkerClient
  * Counts the edit and sends the scenario to the worker. If it is invalid, reports the problems and keeps the last good
  * run.
  */
-export function requestRun(reason: RunReason): void {
+export function requestRun(reason: RunReason, restored?: ViewState): void {
   const { draft, edits, notice } = appState()
   if (isReview({ draft })) dropRun()
   const problems = configRejectionsOf(draft.scenario)
   if (problems.length > 0) return setAppState({ notice: { kind: 'refused', problems } })
   setAppState({ edits: edits + 1, ...(notice?.kind === 'refused' && { notice: undefined }) })
   setRootData('asked', edits + 1)
-  send(reason)
+  send(reason, restored)
 }
 
 /** Runs the current scenario without counting an edit: at the start, or again after a crash. */
@@ -61,7 +66,7 @@ function dropRun(): void {
   setAppState({ run: undefined, before: undefined })
 }
 
-function send(reason: RunReason): void {
+function send(reason: RunReason, restored?: ViewState): void {
   if (isReview(appState())) return
   const id = ++lastId
   const {
@@ -71,8 +76,8 @@ function send(reason: RunReason): void {
     openings,
     run,
   } = appState()
-  const continues = gesture !== undefined && gesture === pending[0]?.gesture && openings === pending[0].openings
-  pending = [...(continues ? pending : []), { id, scenario, page, edits, gesture, openings, reason }]
+  const continues = isSameGesture(gesture, pending[0]?.gesture) && openings === pending[0].openings
+  pending = [...(continues ? pending : []), { id, scenario, page, edits, gesture, openings, reason, restored }]
   const held =
     isDrag(gesture) && run ? (scenario.until === 'auto' ? Math.ceil(axisEnd(appState())) : run.until) : undefined
   const plan = planOf(page.model, scenario, { extend: held === undefined })
@@ -99,7 +104,7 @@ function receive(reply: WorkerResponse): void {
   const until =
     reason === 'edited' &&
     before &&
-    !state.hasOwnLength &&
+    !state.view.fitted.hasOwnLength &&
     scenario === state.draft.scenario &&
     lengthAfterEdit(run, before)
   if (until) {
@@ -107,14 +112,14 @@ function receive(reply: WorkerResponse): void {
     setAppState({ draft: { ...state.draft, scenario: setUntil(scenario, until) } })
     return send('repeated')
   }
-  const view = viewAfterRun({ ...state, gesture: request.gesture }, run, reason, before)
+  const view = viewAfterRun({ ...state, gesture: request.gesture }, run, reason, before, request.restored)
   setAppState({
+    ...withViewChanged(state, view),
     run,
     before: reason === 'undone' && !view.kept ? undefined : before,
-    ...view,
     ...(notice?.kind === 'crash' && { notice: undefined }),
   })
-  if (reason === 'opened') playIfLive()
+  if (reason === 'opened' && !request.restored) playIfLive()
 }
 
 /**
@@ -124,7 +129,7 @@ function receive(reply: WorkerResponse): void {
 function baselineRun(last: Run | undefined, scenario: Scenario): Run | undefined {
   const { before, past } = appState()
   if (past.length === 0) return undefined
-  const continues = before !== undefined && before.scenario === past.at(-1)?.scenario
+  const continues = before !== undefined && before.scenario === past.at(-1)?.draft.scenario
   return continues || last?.scenario === scenario ? before : last
 }
 

@@ -4,17 +4,15 @@
 import { createContext, useContext } from 'react'
 import { createStore, useStore } from 'zustand'
 import type { CheckSource } from '../../analysis/export/compareCheck.ts'
-import type { Compared, EventRef } from '../../analysis/results/result.ts'
+import type { EventRef } from '../../analysis/results/result.ts'
 import type { Run as ResultRun } from '../../analysis/results/run.ts'
-import type { ExpandedLane, Revealed } from '../../analysis/results/shownLanes.ts'
 import type { VariantOutput } from '../../analysis/workers/client.ts'
-import type { Lane, LaneGroup } from '../../base/core/lanes/lane.ts'
 import type { Problem } from '../../base/core/problem.ts'
 import type { Range } from '../../base/core/range.ts'
-import type { View } from '../../base/scenario/declared/view.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
-import type { Spacing } from '../../drawing/timeline/laneRows.ts'
+import type { Gesture } from '../../drawing/timeline/editGesture.ts'
 import type { LabPage } from '../labPage.ts'
+import { initialView, type ViewState } from './view/viewState.ts'
 
 /** Field text that is not a valid value. It is kept as typed, while the value from before remains in effect. */
 export type InvalidInput = {
@@ -30,6 +28,8 @@ export type Draft = {
   readonly page: LabPage
   readonly invalidInputs: Readonly<Record<string, InvalidInput>>
 }
+
+export type UndoStep = { readonly draft: Draft; readonly view: ViewState }
 
 /** The last successful run, with the lanes of each variant. */
 export type Run = ResultRun & {
@@ -62,41 +62,22 @@ export type Carried = {
   readonly original: Scenario | undefined
 }
 
-/** Two variants drawn in one lane group, the upper one first. */
-export type Overlay = readonly [first: number, second: number]
-
 /** `height` is in pixels at the usual font size, without the variants' heads. A narrow timeline has names above its lanes. */
 export type Room = { readonly height: number; readonly isNarrow: boolean }
-
-/** The lanes as they were first drawn. They apply while `choice`, which stands for the user's view options, is the same. */
-export type KeptLanes = {
-  readonly choice: string
-  readonly groups: readonly LaneGroup[]
-  readonly faults: Lane | undefined
-  readonly measures: readonly string[]
-  readonly spacing: Spacing
-}
-
-export type KeptPicture = {
-  /** The axis reaches at least this far in ms, even if the run has become shorter. */
-  readonly axisEnd: number
-  readonly lanes?: KeptLanes | undefined
-  /** The title of the state machine, which is shown until the user selects something else. */
-  readonly machine?: { readonly title: string } & Pick<AppState, 'selected' | 'node'>
-}
 
 export type { EventRef, Range }
 
 export type AppState = {
   readonly draft: Draft
+  readonly view: ViewState
   /** The user's own draft, while a presented step with other values takes its place. */
   readonly setAside: Draft | undefined
   /** The scenario that each lab had when the user left it. */
   readonly lastScenarios: { readonly [lab: string]: Scenario | undefined }
-  readonly past: readonly Draft[]
-  readonly future: readonly Draft[]
+  readonly past: readonly UndoStep[]
+  readonly future: readonly UndoStep[]
   /** The drag or typing in progress. The edits of one gesture form one undo step. */
-  readonly gesture: string | undefined
+  readonly gesture: Gesture | undefined
   /** The number of accepted edits. */
   readonly edits: number
   /** The number of scenarios that were opened after the first. */
@@ -110,58 +91,8 @@ export type AppState = {
   readonly received: ReceivedCheck | undefined
   /** A new version of the page that waits for the user's consent. */
   readonly update: ServiceWorker | undefined
-  /** The visible time range. Undefined means the whole run. */
-  readonly range: Range | undefined
-  /** The range that was chosen for the result. Links do not store it. Undefined if that is the whole run. */
-  readonly opens: Range | undefined
-  /** Whether the first run of a scenario chooses the range. It does not if the scenario came with a view. */
-  readonly picksRange: boolean
-  /** The zoom history: nested ranges, outermost first. */
-  readonly trail: readonly Range[]
-  /** The range marked on the time axis, if any. */
-  readonly brush: Range | undefined
-  /** The cursor shared by the timeline and the event list. Undefined means the time of the selected event. */
-  readonly playhead: number | undefined
-  /** The event that the Why panel explains. Undefined means the run's default selection. */
-  readonly selected: EventRef | undefined
-  readonly axis: 'elastic' | 'linear'
   /** The space that the lanes have on the first screen. Undefined means no limit. */
   readonly room: Room | undefined
-  /** Whether the lanes that do not fit into that room are drawn too. */
-  readonly isUnfolded: boolean
-  /** What an edit keeps of the picture. Undefined until the first edit of a scenario. */
-  readonly kept: KeptPicture | undefined
-  /** The user has set the length of the run, so no edit extends it. */
-  readonly hasOwnLength: boolean
-  /** The variants that the user chose to compare. Undefined means the run's default. */
-  readonly compared: Compared | undefined
-  /** The one of them that the user chose last. */
-  readonly chosenLast: number | undefined
-  /** Whether the timeline draws the detail lanes, and the messages outside the selected chain of causes. */
-  readonly allLanes: boolean
-  readonly allMessages: boolean
-  /** Whether the variants that are not compared are drawn too. */
-  readonly allVariants: boolean
-  /** Whether the timeline draws the real runs that apply. */
-  readonly realRun: boolean
-  /** What earlier selections opened. It stays open, so that the lanes do not move at each step. */
-  readonly revealed: readonly Revealed[]
-  /** Whether the minimap is shown. Undefined means that it is shown while the user has zoomed in. */
-  readonly minimap: boolean | undefined
-  /** The compared variants, if they are drawn in one lane group. */
-  readonly overlay: Overlay | undefined
-  /** The expanded lane. It applies to every variant that has it. */
-  readonly opened: ExpandedLane | undefined
-  /** Limits the event list to differences between the compared variants. */
-  readonly only: 'differences' | undefined
-  /** What is shown instead of the timeline. */
-  readonly tab: Exclude<View['tab'], 'review'>
-  /** In a review: whether the table has the changes, and the variant that it is about. */
-  readonly withChanges: boolean
-  readonly reviewed: number
-  /** The name of the node or lane that the user selected. The state machine is its own. */
-  readonly node: string | undefined
-  readonly hideRoutine: boolean
   readonly playing: boolean
   /** During playback: the time of the cursor in ms, with its fraction. */
   readonly playedTo: number
@@ -174,6 +105,7 @@ export type AppState = {
 
 /** The state before a scenario is opened. Nothing reads the store until `openInitialUrl` has added the draft. */
 export const initialAppState: Omit<AppState, 'draft'> = {
+  view: initialView,
   setAside: undefined,
   lastScenarios: {},
   past: [],
@@ -188,34 +120,7 @@ export const initialAppState: Omit<AppState, 'draft'> = {
   carried: undefined,
   received: undefined,
   update: undefined,
-  range: undefined,
-  opens: undefined,
-  picksRange: false,
-  trail: [],
-  brush: undefined,
-  playhead: undefined,
-  selected: undefined,
-  axis: 'linear',
   room: undefined,
-  isUnfolded: false,
-  kept: undefined,
-  hasOwnLength: false,
-  compared: undefined,
-  chosenLast: undefined,
-  allLanes: false,
-  allMessages: false,
-  allVariants: false,
-  realRun: false,
-  revealed: [],
-  minimap: undefined,
-  overlay: undefined,
-  opened: undefined,
-  only: undefined,
-  tab: undefined,
-  withChanges: false,
-  reviewed: 0,
-  node: undefined,
-  hideRoutine: false,
   playing: false,
   playedTo: 0,
   pace: undefined,
@@ -224,7 +129,7 @@ export const initialAppState: Omit<AppState, 'draft'> = {
 }
 
 /** Whether a gesture drags a fault, a timer or a slider. The length of the run and the axis then hold still. */
-export const isDrag = (gesture = ''): boolean => /^(fault|timer|slider) /.test(gesture)
+export const isDrag = (gesture: Gesture | undefined): boolean => gesture?.kind === 'drag'
 
 const store = createStore<AppState>()(() => initialAppState as AppState)
 
@@ -248,7 +153,7 @@ export const useAppState = Object.assign(useSelected, store)
 export const appState = useAppState.getState
 export const setAppState = useAppState.setState
 
-export const useIsSweep = (): boolean => useAppState((state) => state.tab === 'sweep')
+export const useIsSweep = (): boolean => useAppState((state) => state.view.chosen.tab === 'sweep')
 
 /**
  * Whether the review takes the place of the lab. This is the only part of the view that a draft keeps, so that undo

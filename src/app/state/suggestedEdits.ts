@@ -7,7 +7,8 @@ import { limits } from '../../base/scenario/limits.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import { edit } from './edits.ts'
 import { comparedIn } from './results.ts'
-import { appState, type Run, setAppState } from './state.ts'
+import { appState, type Run } from './state.ts'
+import { changeView } from './view/changeView.ts'
 
 /** Shows another case. It applies to all variants, so that they stay comparable. */
 export const showCase = (shown: ShownCase): void => edit((before) => inCase(before, shown))
@@ -23,11 +24,11 @@ export const applyAdvice = (variant: number, { apply, example }: Advice): void =
 /** Adds a copy of a variant with a change, and compares the two. Variants must be able to differ in it. */
 export function addChange(run: Run, variant: number, { apply, example }: Advice): void {
   const withProblem = (scenario: Scenario): Scenario => (example ? inCase(scenario, example) : scenario)
-  const replaced = variantToReplace(run.scenario, [variant, ...comparedIn(run, appState().compared)])
+  const replaced = variantToReplace(run.scenario, [variant, ...comparedIn(run, appState().view.chosen.compared)])
   const original = replaced !== undefined && replaced < variant ? variant - 1 : variant
   edit((scenario) => {
     const copied = copyVariant(replaced === undefined ? scenario : removeVariant(scenario, replaced), original)
     return apply(withProblem(copied), original + 1)
   })
-  setAppState({ compared: [original, original + 1] })
+  changeView({ compared: [original, original + 1] })
 }

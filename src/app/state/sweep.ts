@@ -39,7 +39,8 @@ export function followScenario(): () => void {
       if (!signal.aborted) useSweep.setState({ problems: [problem] })
     })
   }
-  const unsubscribe = useAppState.subscribe(({ draft, tab, run }, before) => {
+  const unsubscribe = useAppState.subscribe(({ draft, view, run }, before) => {
+    const { tab } = view.chosen
     const canSuggest = run !== before.run && isIncomplete(draft.scenario)
     if (tab === 'sweep' && (draft.scenario !== before.draft.scenario || canSuggest)) restart()
   })

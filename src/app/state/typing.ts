@@ -9,6 +9,7 @@ import { componentOf } from '../../base/scenario/labs.ts'
 import type { Parsed } from '../../base/scenario/parse/bounds.ts'
 import { parseSetting } from '../../base/scenario/parse/settingValues.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
+import { type Gesture, isSameGesture, typingIn } from '../../drawing/timeline/editGesture.ts'
 import { applyChange, type ScenarioEdit, withoutInvalidInput, withValidInputs } from './edits.ts'
 import type { Draft } from './state.ts'
 import { appState, isDrag } from './state.ts'
@@ -24,7 +25,7 @@ export function applyInput<T>(
   text: string,
   read: Parsed<T> | ((scenario: Scenario) => Parsed<T>),
   change: (value: T) => ScenarioEdit,
-  gesture = path,
+  gesture = typingIn(path),
 ): void {
   const { draft } = appState()
   const before = beforeTyping(gesture)
@@ -53,13 +54,13 @@ export function applyInput<T>(
 }
 
 /** The draft before typing in this field began. Each text applies to it, so a value that was typed over leaves no trace. */
-function beforeTyping(own: string): Draft {
+function beforeTyping(own: Gesture): Draft {
   const { draft, past, gesture } = appState()
-  return (gesture === own ? past.at(-1) : undefined) ?? draft
+  return (isSameGesture(gesture, own) ? past.at(-1)?.draft : undefined) ?? draft
 }
 
 /** Handles text typed into a named input. Each variant's release has its own bounds. */
-export function applyNamedInput(input: Input, variants: readonly number[], text: string, gesture?: string): void {
+export function applyNamedInput(input: Input, variants: readonly number[], text: string, gesture?: Gesture): void {
   const path = input.path(appState().draft.scenario, variants[0])
   const read = (scenario: Scenario): Parsed<Value | undefined> => {
     const results = variants.map((variant) => parseInput(input, scenario, variant, text, path))

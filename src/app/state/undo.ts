@@ -1,25 +1,33 @@
 // The undo history. Every change of the scenario starts a run.
 
 import type { Scenario } from '../../base/scenario/scenario.ts'
+import { type Gesture, isSameGesture } from '../../drawing/timeline/editGesture.ts'
 import type { LabPage } from '../labPage.ts'
 import { usePanels } from './panels.ts'
 import { requestRun } from './run.ts'
-import { appState, type Draft, setAppState } from './state.ts'
+import { type AppState, appState, type Draft, setAppState, type UndoStep } from './state.ts'
+import { viewStateOf, withoutView } from './view/storedView.ts'
 import type { RunReason } from './view/viewAfterRun.ts'
+import { changedView, type ViewState } from './view/viewState.ts'
 
 const MAX_UNDO_STEPS = 200
 
 /** Makes a draft the current one. The edits of one gesture, such as a drag or typing in a field, form one undo step. */
-export function commitDraft(draft: Draft, gesture: string | undefined, reason: RunReason = 'edited'): void {
-  const { draft: before, past, gesture: last, notice, setAside = before } = appState()
-  const continues = gesture !== undefined && gesture === last
-  const remembered = continues ? past : [...past, before].slice(-MAX_UNDO_STEPS)
+export function commitDraft(
+  draft: Draft,
+  gesture: Gesture | undefined,
+  reason: RunReason = 'edited',
+  opened?: ViewState,
+): void {
+  const { draft: before, view, past, gesture: last, notice, setAside = before } = appState()
+  const remembered = isSameGesture(gesture, last) ? past : [...past, { draft: before, view }].slice(-MAX_UNDO_STEPS)
+  const setsLength = reason === 'edited' && draft.scenario.until !== remembered.at(-1)?.draft.scenario.until
   setAppState({
     draft,
+    view: opened ?? (setsLength ? changedView(view, { hasOwnLength: true }) : view),
     past: remembered,
     future: [],
     gesture,
-    ...(reason === 'edited' && draft.scenario.until !== remembered.at(-1)?.scenario.until && { hasOwnLength: true }),
     // An edit for a question from the room lasts until the next step.
     ...(reason === 'edited' && usePanels.getState().isPresenting && { setAside }),
     ...(notice?.kind === 'crash' && { notice: undefined }),
@@ -28,29 +36,40 @@ export function commitDraft(draft: Draft, gesture: string | undefined, reason: R
 }
 
 export function undo(): void {
-  const { draft, past, future, setAside } = appState()
+  const { draft, view, past, future, setAside } = appState()
   const before = past.at(-1)
-  if (before === undefined || setAside) return
-  setAppState({ draft: before, past: past.slice(0, -1), future: [draft, ...future], gesture: undefined })
-  if (before.scenario !== draft.scenario) requestRun('undone')
+  if (before && !setAside) returnTo(before, { past: past.slice(0, -1), future: [{ draft, view }, ...future] })
 }
 
 export function redo(): void {
-  const { draft, past, future, setAside } = appState()
+  const { draft, view, past, future, setAside } = appState()
   const [after, ...rest] = future
-  if (after === undefined || setAside) return
-  setAppState({ draft: after, past: [...past, draft], future: rest, gesture: undefined })
-  if (after.scenario !== draft.scenario) requestRun('undone')
+  if (after && !setAside) returnTo(after, { past: [...past, { draft, view }], future: rest })
 }
 
-/** Replaces the scenario. The replacement can be undone. */
+/** A step of another scenario gets its whole view back, without playback. Within a scenario, the tab and the zoom stay. */
+export function returnTo(step: UndoStep, history: Pick<AppState, 'past' | 'future'>): void {
+  const { draft, view, openings } = appState()
+  const isOther = step.view.fitted.opening !== view.fitted.opening
+  setAppState({
+    ...history,
+    draft: step.draft,
+    gesture: undefined,
+    ...(isOther && { view: step.view, openings: openings + 1, playing: false }),
+  })
+  if (isOther || step.draft.scenario !== draft.scenario) requestRun('undone', step.view)
+}
+
+/** Replaces the scenario and the view. The replacement can be undone. */
 export function replaceScenario(scenario: Scenario, page: LabPage): void {
   setAppState(({ openings, draft, setAside }) => ({
     draft: setAside ?? draft,
     setAside: undefined,
     notice: undefined,
     carried: undefined,
+    playing: false,
     openings: openings + 1,
   }))
-  commitDraft({ scenario, page, invalidInputs: {} }, undefined, 'opened')
+  const draft = { scenario: withoutView(scenario), page, invalidInputs: {} }
+  commitDraft(draft, undefined, 'opened', viewStateOf(scenario, appState().openings))
 }

@@ -17,8 +17,10 @@ export function Breadcrumbs({ run, onLeave }: Props) {
   const zoomed = useAppState((state) => !sameRange(visibleRange(state), { from: 0, to: axisEnd(state) }))
   // The row stays with the minimap, which would otherwise move during a drag.
   const minimap = useAppState(showsMinimap)
-  const isInitial = useAppState(({ range, opens }) => range !== undefined && range === opens)
-  const trail = useAppState((state) => state.trail)
+  const isInitial = useAppState(
+    ({ view: { chosen, fitted } }) => chosen.range !== undefined && chosen.range === fitted.opens,
+  )
+  const trail = useAppState((state) => state.view.fitted.trail)
   const visible = useAppState((state) => formatRange(scenario, visibleRange(state)))
   if (!zoomed && !minimap) return undefined
   const whole = isStepBased(scenario) ? 'All steps' : `Whole run (${formatDuration(until)})`

@@ -10,7 +10,9 @@ const stopPointerPropagation = (element: HTMLElement | null): void =>
 
 /** Expands or collapses a lane and pages through its inner lanes. */
 export default function LaneOpener({ lane }: { readonly lane: Lane }) {
-  const first = useAppState(({ opened }) => (opened?.lane === lane.id ? innerPageStart(lane, opened.first) : undefined))
+  const first = useAppState(({ view: { chosen } }) =>
+    chosen.opened?.lane === lane.id ? innerPageStart(lane, chosen.opened.first) : undefined,
+  )
   return (
     <div className="opener" ref={stopPointerPropagation}>
       <button

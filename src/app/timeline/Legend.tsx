@@ -1,13 +1,14 @@
 import { legendOf } from '../../analysis/results/legend.ts'
 import { formatCount } from '../../base/core/text/grammar.ts'
-import { setAppState, useAppState } from '../state/state.ts'
+import { useAppState } from '../state/state.ts'
+import { changeView } from '../state/view/changeView.ts'
 import { foldedLaneCount, visibleLaneGroups } from '../state/view/visibleLanes.ts'
 
 /** The row below the lanes: the colors that they use, and the way to the lanes that have no room. */
 export function Legend() {
   const entries = legendOf(useAppState(visibleLaneGroups))
   const folded = useAppState(foldedLaneCount)
-  const isUnfolded = useAppState((state) => state.isUnfolded)
+  const isUnfolded = useAppState((state) => state.view.fitted.isUnfolded)
   return (
     <div className="timelines-legend">
       {(folded > 0 || isUnfolded) && (
@@ -15,7 +16,7 @@ export function Legend() {
           type="button"
           className="link"
           aria-expanded={isUnfolded}
-          onClick={() => setAppState({ isUnfolded: !isUnfolded })}
+          onClick={() => changeView({ isUnfolded: !isUnfolded })}
         >
           {isUnfolded ? 'Fewer lanes' : formatCount(folded, 'more lane')}
         </button>

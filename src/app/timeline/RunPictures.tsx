@@ -115,7 +115,7 @@ export function AllLanes({ run, isEmbedded }: Props) {
 /** The faults and one row for each compared variant, below the cluster. */
 function Strip({ run, isEmbedded }: Props) {
   const timeline = useRef<TimelineHandle>(null)
-  const compared = useAppState((state) => comparedIn(run, state.compared))
+  const compared = useAppState((state) => comparedIn(run, state.view.chosen.compared))
   const narrow = useScreenSize() === 'narrow'
   const before = useAppState((state) => state.before)
   const hasGrips = useHasGrips(isEmbedded)

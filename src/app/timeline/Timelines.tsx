@@ -25,7 +25,7 @@ type Props = { readonly run: Run; readonly isEmbedded?: boolean | undefined }
 
 /** The lanes, the messages, the cluster or the sweep. An embedded view has no Why panel and no tools that edit. */
 export function RunView({ run, isEmbedded }: Props) {
-  const tab = useAppState((state) => shownTab(run.scenario, state.tab))
+  const tab = useAppState((state) => shownTab(run.scenario, state.view.chosen.tab))
   const panel = isEmbedded ? {} : { role: 'tabpanel', 'aria-labelledby': `tab-${tab}` }
   return (
     <div className="timelines-view" id="picture" {...panel}>

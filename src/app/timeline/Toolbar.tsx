@@ -7,7 +7,8 @@ import { Lazy } from '../controls/Lazy.tsx'
 import { Menu } from '../controls/Menu.tsx'
 import { Tabs } from '../controls/Tabs.tsx'
 import { useFoundDifference, usePanels } from '../state/panels.ts'
-import { type Run, setAppState, useAppState } from '../state/state.ts'
+import { type Run, useAppState } from '../state/state.ts'
+import { changeView } from '../state/view/changeView.ts'
 import { playOrPause } from '../state/view/playback.ts'
 import { showPicture } from '../state/view/view.ts'
 import { useCursor } from './cursor/useCursor.ts'
@@ -19,7 +20,7 @@ const titles = { timeline: 'Timeline', messages: 'Messages', cluster: 'Cluster',
 
 /** The row above the axis: the tabs, playback, zoom and the View menu. */
 export function Toolbar({ run }: { readonly run: Run }) {
-  const tab = useAppState((state) => shownTab(run.scenario, state.tab))
+  const tab = useAppState((state) => shownTab(run.scenario, state.view.chosen.tab))
   return (
     <div className="timelines-toolbar">
       <Tabs
@@ -40,7 +41,7 @@ export function Toolbar({ run }: { readonly run: Run }) {
 
 function RunControls({ run }: { readonly run: Run }) {
   const playing = useAppState((state) => state.playing)
-  const play = useAppState((state) => (state.brush ? 'Play the marked range in a loop' : 'Play'))
+  const play = useAppState((state) => (state.view.chosen.brush ? 'Play the marked range in a loop' : 'Play'))
   const foundDifference = useFoundDifference()
   return (
     <>
@@ -77,12 +78,12 @@ function RunControls({ run }: { readonly run: Run }) {
 }
 
 function RealRunSwitch({ run }: { readonly run: Run }) {
-  const evidence = useAppState((state) => (state.tab ? undefined : state.draft.page.evidence))
-  const realRun = useAppState((state) => state.realRun)
+  const evidence = useAppState((state) => (state.view.chosen.tab ? undefined : state.draft.page.evidence))
+  const realRun = useAppState((state) => state.view.chosen.realRun)
   if (!evidence?.hasRealRun(run)) return null
   return (
     <label className="timelines-switch">
-      <input type="checkbox" checked={realRun} onChange={() => setAppState({ realRun: !realRun })} />
+      <input type="checkbox" checked={realRun} onChange={() => changeView({ realRun: !realRun })} />
       Real run
     </label>
   )

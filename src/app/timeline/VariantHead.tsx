@@ -49,7 +49,7 @@ export function VariantHead({ run, variant, isLine = false, isEditable, at }: Pr
   const edits = editTextsOf(table, before, run)
   const sizes = headSizesOf(table, at !== undefined, edits)
   // An edit can add a column, which must not change the form of the head.
-  const isEdited = useAppState((state) => state.kept !== undefined)
+  const isEdited = useAppState((state) => state.view.fitted.kept !== undefined)
   const form = useRef({ width: -1, isWide: false })
   if (!isEdited || form.current.width !== width) form.current = { width, isWide: width >= sizes.least }
   const { isWide } = form.current

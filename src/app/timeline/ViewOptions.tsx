@@ -7,7 +7,8 @@ import { setMeasure } from '../../base/scenario/edit/edit.ts'
 import { labOf } from '../../base/scenario/labs.ts'
 import { goToFirstDifference, useComparison } from '../results/differences.ts'
 import { edit } from '../state/edits.ts'
-import { type AppState, type Run, setAppState, useAppState } from '../state/state.ts'
+import { type AppState, type Run, useAppState } from '../state/state.ts'
+import { changeView } from '../state/view/changeView.ts'
 import { toggleOverlay } from '../state/view/compared.ts'
 import { markMiddle, setMarkedRange } from '../state/view/markedRange.ts'
 import { paces, setPace } from '../state/view/playback.ts'
@@ -19,47 +20,47 @@ type Props = { readonly run: Run; readonly close: () => void }
 
 /** The contents of the View menu. It stays open for switches, and for commands that are usually repeated. */
 export function ViewOptions({ run, close }: Props) {
-  const zoomed = useAppState((state) => state.range !== undefined)
-  const tab = useAppState((state) => shownTab(run.scenario, state.tab))
+  const zoomed = useAppState((state) => state.view.chosen.range !== undefined)
+  const tab = useAppState((state) => shownTab(run.scenario, state.view.chosen.tab))
   const marked = useAppState((state) => markedRange(state) !== undefined)
-  const revealed = useAppState((state) => state.revealed.length > 0)
+  const revealed = useAppState((state) => state.view.fitted.revealed.length > 0)
   return (
     <>
       {tab === 'cluster' && (
         <Switch
           label="Routine heartbeats and fetches"
-          isOn={(state) => !state.hideRoutine}
-          onChange={(isOn) => setAppState({ hideRoutine: !isOn })}
+          isOn={(state) => !state.view.chosen.hideRoutine}
+          onChange={(isOn) => changeView({ hideRoutine: !isOn })}
         />
       )}
       {tab === 'timeline' && (
         <>
           <Switch
             label="All lanes"
-            isOn={(state) => state.allLanes}
-            onChange={(allLanes) => setAppState({ allLanes, revealed: [] })}
+            isOn={(state) => state.view.chosen.allLanes}
+            onChange={(allLanes) => changeView({ allLanes, revealed: [] })}
           />
           <Switch
             label="All messages"
-            isOn={(state) => state.allMessages}
-            onChange={(allMessages) => setAppState({ allMessages })}
+            isOn={(state) => state.view.chosen.allMessages}
+            onChange={(allMessages) => changeView({ allMessages })}
           />
-          <Switch label="Minimap" isOn={showsMinimap} onChange={(minimap) => setAppState({ minimap })} />
+          <Switch label="Minimap" isOn={showsMinimap} onChange={(minimap) => changeView({ minimap })} />
         </>
       )}
       {!isStepBased(run.scenario) && tab !== 'messages' && (
         <Switch
           label="Compress idle time"
           shortcut="L"
-          isOn={(state) => state.axis === 'elastic'}
+          isOn={(state) => state.view.chosen.axis === 'elastic'}
           onChange={toggleAxis}
         />
       )}
       {run.variants.length > 2 && (
         <Switch
           label="Show all variants"
-          isOn={(state) => state.allVariants}
-          onChange={(allVariants) => setAppState({ allVariants })}
+          isOn={(state) => state.view.chosen.allVariants}
+          onChange={(allVariants) => changeView({ allVariants })}
         />
       )}
       <HeadlineMeasure run={run} />
@@ -89,7 +90,7 @@ export function ViewOptions({ run, close }: Props) {
 }
 
 /** The selection is reset too, because it would keep its lane open. */
-const hideRevealed = (): void => setAppState({ revealed: [], selected: undefined, playhead: undefined })
+const hideRevealed = (): void => changeView({ revealed: [], selected: undefined, playhead: undefined })
 
 function ComparisonOptions({ run, close }: Props) {
   const comparison = useComparison(run)

@@ -26,16 +26,17 @@ export const liveView: ViewStateSource = {
     const event = selectedEvent(state)
     return {
       view: visibleRange(state),
-      axis: state.axis,
+      axis: state.view.chosen.axis,
       cursor: cursorTime(state),
       selected: event && {
         group: event.variant,
         row: event.row,
-        causes: state.run && !state.selected ? directCauses(state.run.traces[event.variant], event.row) : [],
+        causes:
+          state.run && !state.view.chosen.selected ? directCauses(state.run.traces[event.variant], event.row) : [],
       },
       marked: markedRange(state),
       chain: state.run && event && cachedChain(state.run, event),
-      allMessages: state.allMessages,
+      allMessages: state.view.chosen.allMessages,
     }
   },
   subscribe: (changed) => useAppState.subscribe(changed),

@@ -9,7 +9,7 @@ export const rangeShortcuts = (timeline: PictureHandle): ConditionalShortcuts =>
   '[': { when: () => true, act: markFromCursor },
   ']': { when: () => true, act: markToCursor },
   Enter: { when: canZoomIn, act: zoomIntoMarked },
-  Escape: { when: () => appState().brush !== undefined, act: () => unmark(timeline) },
+  Escape: { when: () => appState().view.chosen.brush !== undefined, act: () => unmark(timeline) },
 })
 
 /** Clears the marked range. If it had the focus, the focus moves to the playhead. */

@@ -15,7 +15,7 @@ export function tooltipOf(run: Run, variant: number, row: number): TooltipConten
   const at = timeOfRow(trace, row)
   const before = at > 0 ? lastEvent(trace, at - 1) : undefined
   const fault = lastFault(trace, row)
-  const marked = appState().brush?.from
+  const marked = appState().view.chosen.brush?.from
   if (isStepBased(run.scenario))
     return { title: run.model.events.sentence(trace, row), lines: [formatExactInstant(run.scenario, at)] }
   const lines = [

@@ -13,7 +13,7 @@ const AROUND_LANES = '.timeline-axis, .timeline-header > :last-child, .other-var
  * resize, but not after an edit, so that no lane comes or goes. An embedded page has no limit.
  */
 export function useRoom(picture: RefObject<HTMLElement | null>, run: Run): void {
-  const unedited = useAppState(({ kept, room }) => (kept?.lanes && room ? undefined : run))
+  const unedited = useAppState(({ view, room }) => (view.fitted.kept?.lanes && room ? undefined : run))
   useLayoutEffect(() => {
     const view = picture.current?.parentElement
     const page = view?.closest('.page')

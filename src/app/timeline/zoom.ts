@@ -45,7 +45,7 @@ export function centerSelection(): void {
   if (axis === undefined) return
   const at = cursorTime(appState())
   const middle = Math.abs(axis.x(at) - axis.width / 2) < axis.width / 20
-  if (middle && appState().range !== undefined) return fitAll()
+  if (middle && appState().view.chosen.range !== undefined) return fitAll()
   centerCursor()
 }
 
@@ -54,7 +54,7 @@ export function centerCursor(): void {
   const axis = activeTimeline?.axis()
   if (axis === undefined) return
   const at = cursorTime(appState())
-  setVisibleRange(appState().range === undefined ? zoomAt(axis, 0.25, at) : axis.view)
+  setVisibleRange(appState().view.chosen.range === undefined ? zoomAt(axis, 0.25, at) : axis.view)
   requestAnimationFrame(() => {
     const now = activeTimeline?.axis()
     if (now) setVisibleRange(panToCenter(now, at))

@@ -18,7 +18,8 @@ beforeEach(() => {
   openLab()
 })
 
-const latency = (ms: number, gesture?: string) => edit((scenario) => setWorld(scenario, { latency: ms }), gesture)
+const latency = (ms: number, id?: string) =>
+  edit((scenario) => setWorld(scenario, { latency: ms }), id === undefined ? undefined : { kind: 'drag', id })
 const root = document.documentElement.dataset
 
 test('the root element counts accepted and drawn edits', () => {
@@ -52,7 +53,7 @@ test('each drag is one undo step', () => {
 test('a canceled drag leaves no undo or redo step', () => {
   latency(5)
   for (const ms of [6, 7]) latency(ms, 'drag')
-  act(() => cancelGesture('drag'))
+  act(() => cancelGesture({ kind: 'drag', id: 'drag' }))
   expect([currentScenario().world.latency, appState().past.length, appState().future.length]).toEqual([5, 1, 0])
   expect(shown().scenario).toBe(currentScenario())
 })
@@ -66,7 +67,7 @@ test.each([
   endGesture()
   then()
   const before = appState().draft
-  act(() => cancelGesture('drag'))
+  act(() => cancelGesture({ kind: 'drag', id: 'drag' }))
   expect(appState().draft).toBe(before)
 })
 

@@ -106,12 +106,12 @@ test('the selection stays in its variant after an edit of another', async () => 
   const field = screen.getByRole('textbox', { name: 'max.block.ms, Kafka 2.6' })
   await userEvent.clear(field)
   await userEvent.type(field, '7000{Enter}')
-  expect(appState().selected).toEqual({ variant: 1, row: 3 })
+  expect(appState().view.chosen.selected).toEqual({ variant: 1, row: 3 })
   act(() => selectEvent(1, 3))
   act(() => edit((scenario) => setWorld(scenario, { latency: 3 })))
-  expect(appState().selected?.variant).toBe(1)
+  expect(appState().view.chosen.selected?.variant).toBe(1)
   act(() => edit((scenario) => setVariantName(scenario, 0, 'Ours')))
-  expect(appState().selected?.variant).toBe(1)
+  expect(appState().view.chosen.selected?.variant).toBe(1)
 })
 
 describe('a variant name from a preset', () => {

@@ -9,6 +9,7 @@ import { useDifferingRows } from '../../../src/app/results/differences.ts'
 import { Why } from '../../../src/app/results/Why.tsx'
 import { comparisonOf } from '../../../src/app/state/comparisons.ts'
 import { appState, setAppState } from '../../../src/app/state/state.ts'
+import { changeView } from '../../../src/app/state/view/changeView.ts'
 import { compareVariants } from '../../../src/app/state/view/compared.ts'
 import { activeOverlay, selectEvent } from '../../../src/app/state/view/view.ts'
 import { Toolbar } from '../../../src/app/timeline/Toolbar.tsx'
@@ -38,17 +39,17 @@ test('the list can show only differences', async () => {
   expect(list()).toHaveTextContent(/The run starts/)
   await user.click(toggle())
   expect(toggle()).toHaveAttribute('aria-pressed', 'true')
-  expect(appState().only).toBe('differences')
+  expect(appState().view.chosen.only).toBe('differences')
   expect(list()).not.toHaveTextContent(/The run starts/)
   expect(options()[0]).toHaveTextContent(/2\.7, differs:.*disconnects from broker 1/)
   await user.click(screen.getByRole('button', { name: 'Remove this filter' }))
-  expect(appState().only).toBeUndefined()
+  expect(appState().view.chosen.only).toBeUndefined()
   expect(list()).toHaveTextContent(/The run starts/)
 })
 
 test('the filter from a link combines with other filters', async () => {
   const user = userEvent.setup()
-  setAppState({ only: 'differences' })
+  changeView({ only: 'differences' })
   render(<Events />)
   const all = options().length
   await user.selectOptions(screen.getByRole('combobox', { name: /variant/i }), '2.6')
@@ -67,16 +68,16 @@ test('without the filter, differing events are marked', () => {
 
 test('a search can remove the filter that hides its matches', async () => {
   const user = userEvent.setup()
-  setAppState({ only: 'differences' })
+  changeView({ only: 'differences' })
   render(<Events />)
   await user.type(screen.getByRole('searchbox'), 'the run starts')
   await user.click(screen.getByRole('button', { name: 'Show everything' }))
-  expect(appState().only).toBeUndefined()
+  expect(appState().view.chosen.only).toBeUndefined()
 })
 
 test('a single variant has no differences filter', () => {
   openLab(clientScenario(1, 20_000, [['2.7']], dark))
-  setAppState({ only: 'differences' })
+  changeView({ only: 'differences' })
   render(<Events />)
   act(() => selectEvent(0, 0))
   expect(screen.queryByRole('button', { name: 'Only differences' })).toBeNull()
@@ -85,7 +86,7 @@ test('a single variant has no differences filter', () => {
 
 test('equal runs have no differences', () => {
   openLab(clientScenario(1, 20_000, [['2.7'], ['2.7']], dark))
-  setAppState({ only: 'differences' })
+  changeView({ only: 'differences' })
   render(<Events />)
   expect(screen.getByText('No events match the filter.')).toBeVisible()
   expect(screen.getByRole('region', { name: 'Only differences' })).toHaveTextContent(/There are none/)
@@ -102,7 +103,10 @@ test('X selects and describes the first difference', async () => {
   })
   end()
   expect(await screen.findByText('2.6 and 2.7:')).toBeVisible()
-  expect(appState().selected).toEqual({ variant: 1, row: comparisonOf(shown(), [0, 1])?.firstDifference?.rows[1] })
+  expect(appState().view.chosen.selected).toEqual({
+    variant: 1,
+    row: comparisonOf(shown(), [0, 1])?.firstDifference?.rows[1],
+  })
   expect(screen.getByRole('status').textContent).toMatch(/^The first difference is at 10,047 ms\. 2\.7: /)
 })
 
@@ -123,7 +127,7 @@ test('the first difference belongs to the compared pair', async () => {
   ] as const) {
     act(() => compareVariants(...pair))
     await user.click(screen.getByRole('button', { name: 'Go to the first difference' }))
-    expect(appState().selected?.variant).toBe(variant)
+    expect(appState().view.chosen.selected?.variant).toBe(variant)
   }
 })
 
@@ -141,13 +145,14 @@ function longRun(instants: number, last: Word): Trace {
 test('long runs are compared in slices', async () => {
   const traces = [longRun(40_000, 'failed'), longRun(40_000, 'updated')]
   const variants = traces.map(() => ({ group: { lanes: [] } }))
-  setAppState({ run: { ...shown(), traces, variants }, selected: { variant: 0, row: 0 } })
-  setAppState({ only: 'differences' })
+  setAppState({ run: { ...shown(), traces, variants } })
+  changeView({ selected: { variant: 0, row: 0 } })
+  changeView({ only: 'differences' })
   tools()
   render(<Events />)
   act(() => screen.getByRole('button', { name: 'Go to the first difference' }).click())
   expect(screen.getByRole('region', { name: 'Only differences' })).toHaveTextContent(/Still comparing/)
-  await waitFor(() => expect(appState().selected).toEqual({ variant: 1, row: 39_999 }))
+  await waitFor(() => expect(appState().view.chosen.selected).toEqual({ variant: 1, row: 39_999 }))
   await waitFor(() => expect(options()).toHaveLength(2))
   expect(screen.getByRole('region', { name: 'Only differences' })).not.toHaveTextContent(/Still comparing/)
 })
@@ -162,20 +167,20 @@ test('a checkbox turns the overlay on and off', async () => {
   const user = userEvent.setup()
   tools()
   await user.click(screen.getByRole('checkbox', { name: 'Overlay the compared variants', checked: false }))
-  expect(appState().overlay).toEqual([0, 1])
+  expect(appState().view.chosen.overlay).toEqual([0, 1])
   await user.click(screen.getByRole('checkbox', { name: 'Overlay the compared variants', checked: true }))
-  expect(appState().overlay).toBeUndefined()
+  expect(appState().view.chosen.overlay).toBeUndefined()
 })
 
 test('the overlay follows the compared pair', async () => {
   const user = userEvent.setup()
   openLab(clientScenario(1, 20_000, [['2.6'], ['2.7'], ['3.9']], dark))
-  setAppState({ compared: [0, 2] })
+  changeView({ compared: [0, 2] })
   tools()
   await user.click(screen.getByRole('checkbox', { name: 'Overlay the compared variants' }))
-  expect(appState().overlay).toEqual([0, 2])
+  expect(appState().view.chosen.overlay).toEqual([0, 2])
   act(() => compareVariants(1, 2))
-  expect(appState().overlay).toEqual([1, 2])
+  expect(appState().view.chosen.overlay).toEqual([1, 2])
 })
 
 test.each<readonly [name: string, overlay: readonly [number, number], held: boolean]>([
@@ -184,13 +189,13 @@ test.each<readonly [name: string, overlay: readonly [number, number], held: bool
   ['of one with itself', [1, 1], false],
   ['in the other order', [1, 0], true],
 ])('an overlay %s', (_, overlay, held) => {
-  setAppState({ overlay })
+  changeView({ overlay })
   expect(activeOverlay(appState()) !== undefined).toBe(held)
 })
 
 test('only the compared variants have differing rows', () => {
   openLab(clientScenario(1, 20_000, [['2.6'], ['2.7'], ['2.7', { 'socket.connection.setup.timeout.ms': 3000 }]], dark))
-  setAppState({ compared: [0, 2] })
+  changeView({ compared: [0, 2] })
   const masks = renderHook(() => useDifferingRows(shown())).result.current
   expect(masks?.map((mask) => mask.length)).toEqual(shown().traces.map((trace) => trace.rows))
   expect(masks?.map((mask) => mask.includes(1))).toEqual([true, false, true])

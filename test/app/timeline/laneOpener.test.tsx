@@ -5,6 +5,7 @@ import userEvent from '@testing-library/user-event'
 import { beforeEach, expect, test } from 'vitest'
 import { navigateToScenario, openInitialUrl } from '../../../src/app/state/addressBar.ts'
 import { appState, initialAppState, setAppState } from '../../../src/app/state/state.ts'
+import { changeView } from '../../../src/app/state/view/changeView.ts'
 import { linkOf, scenarioWithView } from '../../../src/app/state/view/storedView.ts'
 import { setVisibleRange } from '../../../src/app/state/view/view.ts'
 import { visibleLaneGroups } from '../../../src/app/state/view/visibleLanes.ts'
@@ -64,7 +65,7 @@ test('a link stores the expanded lane and its page', async () => {
   await act(openInitialUrl)
   expect(batches()[0]).toBe('batch 50')
   expect(screen.getByText('51 to 100 of 120')).toBeVisible()
-  act(() => setAppState({ opened: { lane: 'partition 0', first: 9_000 } }))
+  act(() => changeView({ opened: { lane: 'partition 0', first: 9_000 } }))
   expect(batches()[0]).toBe('batch 70')
   await press('Earlier batches')
   expect(batches()[0]).toBe('batch 20')

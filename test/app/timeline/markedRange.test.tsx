@@ -6,7 +6,8 @@ import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import { Events } from '../../../src/app/events/Events.tsx'
 import { listenForShortcuts, registerShortcuts } from '../../../src/app/frame/shortcuts.ts'
 import { edit } from '../../../src/app/state/edits.ts'
-import { appState, setAppState } from '../../../src/app/state/state.ts'
+import { appState } from '../../../src/app/state/state.ts'
+import { changeView } from '../../../src/app/state/view/changeView.ts'
 import { setMarkedRange, zoomIntoMarked, zoomOutTo } from '../../../src/app/state/view/markedRange.ts'
 import { playOrPause, setPace } from '../../../src/app/state/view/playback.ts'
 import { cursorTime, markedRange, seek, setVisibleRange, visibleRange } from '../../../src/app/state/view/view.ts'
@@ -136,14 +137,14 @@ test('Enter zooms in and then steps, and Escape clears the range', () => {
   mount()
   act(() => setMarkedRange({ from: 10_000, to: 14_000 }))
   press('Enter')
-  expect(appState().range).toEqual({ from: 10_000, to: 14_000 })
+  expect(appState().view.chosen.range).toEqual({ from: 10_000, to: 14_000 })
   const before = cursorTime(appState())
   press('Enter')
   expect(cursorTime(appState())).toBeGreaterThanOrEqual(before)
-  expect(appState().selected).toBeDefined()
+  expect(appState().view.chosen.selected).toBeDefined()
   press('Escape')
   expect(brush()).toBeUndefined()
-  expect(appState().range.to - appState().range.from).toBe(4000)
+  expect(appState().view.chosen.range.to - appState().view.chosen.range.from).toBe(4000)
 })
 
 test('the summary has the duration and the events of each variant', () => {
@@ -204,7 +205,7 @@ test('the breadcrumbs lead back through the zoom history', async () => {
   expect(steps()).toEqual(['Whole run (150 s)', '10 s to 14 s'])
   expect(picture.focus).toHaveBeenCalled()
   await user.click(screen.getByRole('button', { name: 'Whole run (150 s)' }))
-  expect(appState().range).toBeUndefined()
+  expect(appState().view.chosen.range).toBeUndefined()
   expect(screen.queryByRole('navigation')).toBeNull()
 })
 
@@ -215,14 +216,14 @@ test('a range outside the last one restarts the history', () => {
     setMarkedRange({ from: 20_000, to: 21_000 })
     zoomIntoMarked()
   })
-  expect(appState().trail).toEqual([{ from: 20_000, to: 21_000 }])
+  expect(appState().view.fitted.trail).toEqual([{ from: 20_000, to: 21_000 }])
   act(() => zoomOutTo(0))
-  expect(appState().trail).toEqual([])
+  expect(appState().view.fitted.trail).toEqual([])
 })
 
 test('keys pan and zoom the minimap', () => {
   mount()
-  act(() => setAppState({ minimap: true }))
+  act(() => changeView({ minimap: true }))
   const minimap = screen.getByRole('scrollbar', { name: /Minimap/ })
   fireEvent.keyDown(minimap, { key: '+' })
   expect(visibleRange(appState())).toEqual({ from: 25_000, to: 125_000 })
@@ -231,7 +232,7 @@ test('keys pan and zoom the minimap', () => {
   fireEvent.keyDown(minimap, { key: 'PageUp' })
   expect(visibleRange(appState())).toEqual({ from: 0, to: 100_000 })
   fireEvent.keyDown(minimap, { key: 'Home' })
-  expect(appState().range).toBeUndefined()
+  expect(appState().view.chosen.range).toBeUndefined()
 })
 
 test('the range is clipped to the run', () => {
@@ -354,10 +355,10 @@ function lossesUntil(at: number): number[] {
 
 test('showing the whole run clears the zoom', () => {
   act(() => setVisibleRange({ from: 100, to: 200 }))
-  setAppState({ trail: [{ from: 100, to: 200 }] })
+  changeView({ trail: [{ from: 100, to: 200 }] })
   act(() => setVisibleRange({ from: 0, to: until() }))
-  expect(appState().range).toBeUndefined()
-  expect(appState().trail).toEqual([])
+  expect(appState().view.chosen.range).toBeUndefined()
+  expect(appState().view.fitted.trail).toEqual([])
 })
 
 test('a step pans to its event, but an edit or a drag does not', () => {

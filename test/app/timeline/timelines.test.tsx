@@ -9,6 +9,7 @@ import { listenForShortcuts } from '../../../src/app/frame/shortcuts.ts'
 import { navigateToScenario } from '../../../src/app/state/addressBar.ts'
 import { edit } from '../../../src/app/state/edits.ts'
 import { appState, setAppState } from '../../../src/app/state/state.ts'
+import { changeView } from '../../../src/app/state/view/changeView.ts'
 import { compareVariants, toggleOverlay } from '../../../src/app/state/view/compared.ts'
 import { linkOf, scenarioWithView } from '../../../src/app/state/view/storedView.ts'
 import { selectEvent, selectedEvent, setVisibleRange } from '../../../src/app/state/view/view.ts'
@@ -73,14 +74,14 @@ test('a figure selects its event, and its causes are the chain', () => {
   fireEvent.click(band(0).querySelector('.main'))
   const row = keyRowOf(shown(), 0, 'metadata')
   const causes = modelOf(four).events.causes(shown().traces[0], row, four, 0)
-  expect(appState().selected).toEqual({ variant: 0, row })
+  expect(appState().view.chosen.selected).toEqual({ variant: 0, row })
   expect(liveView.get().chain).toEqual({ group: 0, rows: new Set([row, ...causes.map((cause) => cause.row)]) })
 })
 
 test('clicks on the lines of 2 other variants compare and draw these variants', () => {
   expect(openVariants()).toEqual([0, 1])
   for (const number of [4, 3]) fireEvent.click(document.querySelector(`.line [data-number="${number}"]`))
-  expect(appState().compared).toEqual([2, 3])
+  expect(appState().view.chosen.compared).toEqual([2, 3])
   expect(openVariants()).toEqual([2, 3])
   expect([2, 3]).toContain(selectedEvent(appState())?.variant)
 })
@@ -101,7 +102,7 @@ test('a selected event becomes visible in any lane of a closed variant', async (
     act(() => selectEvent(2, row))
     expect(markOfRow(visibleLaneGroups(appState()), 2, row)).toBeDefined()
   }
-  expect(appState().compared).toEqual([0, 1])
+  expect(appState().view.chosen.compared).toEqual([0, 1])
   fireEvent.click(screen.getByRole('button', { name: 'View' }))
   fireEvent.click(await screen.findByRole('button', { name: 'Hide the extra lanes' }))
   expect(openVariants()).toEqual([0, 1])
@@ -114,9 +115,9 @@ test('the pair, the overlay and the selection follow their variants when another
     selectEvent(3, 0)
     edit((scenario) => removeVariant(scenario, 0))
   })
-  expect(appState()).toMatchObject({ compared: [0, 2], overlay: [0, 2], selected: { variant: 2 } })
+  expect(appState().view.chosen).toMatchObject({ compared: [0, 2], overlay: [0, 2], selected: { variant: 2 } })
   act(() => edit((scenario) => removeVariant(scenario, 2)))
-  expect(appState()).toMatchObject({ compared: undefined, overlay: undefined, selected: undefined })
+  expect(appState().view.chosen).toMatchObject({ compared: undefined, overlay: undefined, selected: undefined })
   act(() => edit((scenario) => copyVariant(scenario, 1)))
   expect(openVariants()).toContain(2)
 })
@@ -126,9 +127,9 @@ test('a link stores the pair and the switches, and a new scenario resets them', 
   act(() => setAppState(view))
   const link = linkOf(appState())
   await act(() => navigateToScenario(firstRevision.scenario))
-  expect(appState()).toMatchObject({ compared: undefined, allLanes: false, allMessages: false })
+  expect(appState().view.chosen).toMatchObject({ compared: undefined, allLanes: false, allMessages: false })
   await openLink(link)
-  expect(appState()).toMatchObject(view)
+  expect(appState().view.chosen).toMatchObject(view)
 })
 
 test('the overlay of a link sets the compared pair', async () => {
@@ -139,12 +140,12 @@ test('the overlay of a link sets the compared pair', async () => {
 
 test('an initial range has a way to the whole run, and is stored together with other view fields', () => {
   const range = { from: 0, to: 2000 }
-  act(() => setAppState({ range, opens: range, compared: undefined }))
+  act(() => changeView({ range, opens: range, compared: undefined }))
   expect(scenarioWithView(appState()).view).toBeUndefined()
-  act(() => setAppState({ allLanes: true }))
+  act(() => changeView({ allLanes: true }))
   expect(scenarioWithView(appState()).view).toEqual({ ...range, allLanes: true })
   fireEvent.click(screen.getByRole('button', { name: 'Show all 150 s' }))
-  expect(appState().range).toBeUndefined()
+  expect(appState().view.chosen.range).toBeUndefined()
 })
 
 test('the minimap appears when the user zooms', async () => {

@@ -5,6 +5,7 @@ import { DefaultWorld as World } from '../../../src/app/scenario/form/InputContr
 import { layOutInputs } from '../../../src/app/scenario/inputs/layout.ts'
 import { allLanesOf, comparedIn } from '../../../src/app/state/results.ts'
 import { appState } from '../../../src/app/state/state.ts'
+import { withViewChanged } from '../../../src/app/state/view/changeView.ts'
 import { visibleLaneGroups } from '../../../src/app/state/view/visibleLanes.ts'
 import type { LaneGroup } from '../../../src/base/core/lanes/lane.ts'
 import { buildLanes } from '../../../src/base/core/lanes/laneBuilder.ts'
@@ -43,7 +44,7 @@ test.each(lab.presets)('$id: the page builds the detail lanes when they are show
   const all = withWaitLane(shown(), variant, buildLanes(engine.lanes(trace, runInputOf(scenario, variant)).builder))
   expect(lanesAt(group, 'main').lanes).toEqual(lanesAt(all, 'main').lanes)
   expect(
-    visibleLaneGroups({ ...appState(), allLanes: true })
+    visibleLaneGroups(withViewChanged(appState(), { eachNode: true, allLanes: true }))
       [variant].lanes.map(({ id }) => id)
       .filter((id) => !/^(faults|figure)/.test(id))
       .sort(),
@@ -55,7 +56,9 @@ test('selecting an event opens a lane that the worker has left out', () => {
   const ids = ({ lanes }: LaneGroup) => lanes.map(({ id }) => id)
   expect(ids(shown().variants[0].group)).not.toContain('consumer 3')
   const row = allLanesOf(shown())[0].lanes.find(({ id }) => id === 'consumer 3')?.tracks[0].row[1] ?? -1
-  expect(ids(visibleLaneGroups({ ...appState(), selected: { variant: 0, row } })[0])).toContain('consumer 3')
+  expect(
+    ids(visibleLaneGroups(withViewChanged(appState(), { eachNode: true, selected: { variant: 0, row } }))[0]),
+  ).toContain('consumer 3')
 })
 
 test('a scenario without a preset has one field for the number of consumers', () => {

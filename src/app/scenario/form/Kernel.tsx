@@ -112,7 +112,7 @@ export function KernelForm({ place }: { readonly place: KernelBinding }) {
 
 /** Lists the changed sysctls that the newly selected release does not have. Shown until the next edit. */
 function DroppedSysctls({ place }: { readonly place: KernelBinding }) {
-  const before = useAppState((state) => state.past.at(-1)?.scenario)
+  const before = useAppState((state) => state.past.at(-1)?.draft.scenario)
   const lost = before === undefined ? [] : lostSysctls(place.kernelIn(before), place.kernel)
   if (lost.length === 0) return null
   return (

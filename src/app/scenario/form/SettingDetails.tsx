@@ -9,6 +9,7 @@ import { resetSetting, setSetting } from '../../../base/scenario/edit/edit.ts'
 import { mentionsSetting, unlessDefault } from '../../../base/scenario/inputs/settingValues.ts'
 import { rangeHint } from '../../../base/scenario/parse/settingValues.ts'
 import type { Scenario, Variant } from '../../../base/scenario/scenario.ts'
+import { typingIn } from '../../../drawing/timeline/editGesture.ts'
 import { focusField } from '../../controls/focus.ts'
 import { Slider } from '../../controls/Slider.tsx'
 import { formatFieldValue } from '../../controls/values.ts'
@@ -66,7 +67,7 @@ export function SettingDetails({ name, variant, index, several }: SettingDetails
             className="link"
             onClick={() => {
               focusField(path)
-              edit((scenario) => setSetting(scenario, index, name, undefined), path)
+              edit((scenario) => setSetting(scenario, index, name, undefined), typingIn(path))
             }}
           >
             Reset to {formatFieldValue(row.default)}
@@ -159,7 +160,8 @@ type SliderProps = {
 function SettingSlider({ row, variant, index, value }: SliderProps) {
   const path = settingPath(index, row.key, row.component)
   const { unit, slider = [0, 0] } = declaredSetting(row.key)
-  const set = (next: number) => edit((scenario) => setSetting(scenario, index, row.key, unlessDefault(row, next)), path)
+  const set = (next: number) =>
+    edit((scenario) => setSetting(scenario, index, row.key, unlessDefault(row, next)), typingIn(path))
   return (
     <Slider
       label={`${row.key}, ${variant.name}`}

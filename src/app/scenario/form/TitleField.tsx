@@ -1,6 +1,7 @@
 import { setTitle } from '../../../base/scenario/edit/edit.ts'
 import { limits } from '../../../base/scenario/limits.ts'
 import { sanitizeText } from '../../../base/scenario/parse/reader.ts'
+import { typingIn } from '../../../drawing/timeline/editGesture.ts'
 import { edit, endGesture } from '../../state/edits.ts'
 import { useAppState } from '../../state/state.ts'
 
@@ -19,7 +20,7 @@ export function TitleField() {
         autoComplete="off"
         maxLength={limits.titleLength}
         value={scenario.title}
-        onChange={(event) => edit((before) => setTitle(before, sanitizeText(event.target.value)), 'title')}
+        onChange={(event) => edit((before) => setTitle(before, sanitizeText(event.target.value)), typingIn('title'))}
         onBlur={endGesture}
         onKeyDown={(event) => {
           if (event.key !== 'Enter') return

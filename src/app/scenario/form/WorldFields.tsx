@@ -13,7 +13,7 @@ import { undo } from '../../state/undo.ts'
 /** A notice about faults on nodes that do not exist. Such faults are kept but have no effect. */
 export function OrphanedFaultsNotice() {
   const waiting = useAppState((state) => orphanedFaultCount(state.draft.scenario.world))
-  const before = useAppState(({ past }) => past.at(-1)?.scenario.world)
+  const before = useAppState(({ past }) => past.at(-1)?.draft.scenario.world)
   const node = useAppState(({ draft }) => labOf(draft.scenario).host)
   if (waiting === 0) return null
   const justNow = before !== undefined && orphanedFaultCount(before) < waiting

@@ -25,7 +25,7 @@ const AROUND_SLIDERS = 340
 /** The main inputs as sliders, the values that the user has changed, and the ways to all others. A phone has 2 sliders. */
 export function InputBar({ hasActions = true }: { readonly hasActions?: boolean }) {
   const scenario = useAppState((state) => state.draft.scenario)
-  const drawn = useAppState(({ run, compared }) => (run ? comparedIn(run, compared).join() : '0'))
+  const drawn = useAppState(({ run, view }) => (run ? comparedIn(run, view.chosen.compared).join() : '0'))
   const isNarrow = useScreenSize() === 'narrow'
   const root = useRef<HTMLElement>(null)
   const width = useWidth(root)

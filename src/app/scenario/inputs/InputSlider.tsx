@@ -50,7 +50,7 @@ export function InputSlider({ input, variants, scenario, isSplit, errorId }: Pro
           {...{ label, range, value }}
           unit={input.bounds?.unit ?? ''}
           onValue={(next, isDragged) =>
-            applyNamedInput(input, variants, String(next), isDragged ? `slider ${path}` : path)
+            applyNamedInput(input, variants, String(next), { kind: isDragged ? 'drag' : 'typing', id: path })
           }
         />
       )}

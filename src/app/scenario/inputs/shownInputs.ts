@@ -4,6 +4,7 @@ import { useMemo } from 'react'
 import { copyVariant } from '../../../base/scenario/edit/edit.ts'
 import type { Input } from '../../../base/scenario/inputs/input.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
+import { type Gesture, isSameGesture } from '../../../drawing/timeline/editGesture.ts'
 import { edit } from '../../state/edits.ts'
 import { type AppState, appState, setAppState, useAppState } from '../../state/state.ts'
 import { type Groups, groupVariants, type InputLayout, layOutInputs, panelInputsOf } from './layout.ts'
@@ -41,9 +42,9 @@ export function useShownInputs(): readonly ShownInput[] {
 }
 
 /** The variants that share an input with one of them, as its slider has them. During a gesture, they stay the same. */
-export function variantsSharing(input: Input, variant: number, gesture?: string): readonly number[] {
+export function variantsSharing(input: Input, variant: number, gesture?: Gesture): readonly number[] {
   const state = appState()
-  const { scenario } = (gesture && state.gesture === gesture && state.past.at(-1)) || state.draft
+  const { scenario } = (isSameGesture(state.gesture, gesture) && state.past.at(-1)?.draft) || state.draft
   const earlier = inputLayoutIn(state).rows.find(({ id }) => id === input.id)?.groups
   return groupVariants(input, scenario, earlier).find((group) => group.includes(variant)) ?? [variant]
 }

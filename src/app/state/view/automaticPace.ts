@@ -37,7 +37,8 @@ function liveSpeed(run: Run, variants: readonly number[], at: number): number {
   return Math.min(Math.max(REAL_TIME_MS, ...waited) / REAL_TIME_MS, MAX_SPEED)
 }
 
-export const advanceAutomatically: Advance = ({ run, compared, hideRoutine }, range, at, elapsed) => {
+export const advanceAutomatically: Advance = ({ run, view }, range, at, elapsed) => {
+  const { compared, hideRoutine } = view.chosen
   if (!run) return at
   const { steps } = labOf(run.scenario)
   if (steps) return at + (elapsed * run.until) / (STEP_DURATION * steps.numberOf(run.until))

@@ -1,11 +1,12 @@
 // The range that the user marks on the time axis to measure, loop or zoom into, and the zoom history.
 
 import { type Range, rangeBetween, sameRange } from '../../../base/core/range.ts'
-import { appState, setAppState } from '../state.ts'
+import { appState } from '../state.ts'
+import { changeView } from './changeView.ts'
 import { cursorTime, markedRange, setVisibleRange, visibleRange } from './view.ts'
 
 /** Sets the marked range. Undefined clears it. */
-export const setMarkedRange = (brush: Range | undefined): void => setAppState({ brush })
+export const setMarkedRange = (brush: Range | undefined): void => changeView({ brush })
 
 /** Starts the marked range at the cursor. If there is no end after the cursor, it extends to the end of the view. */
 export function markFromCursor(): void {
@@ -49,14 +50,14 @@ export const canZoomIn = (): boolean => {
 export function zoomIntoMarked(): void {
   const brush = markedRange(appState())
   if (brush === undefined || !canZoomIn()) return
-  const around = appState().trail.filter(({ from, to }) => from <= brush.from && to >= brush.to)
+  const around = appState().view.fitted.trail.filter(({ from, to }) => from <= brush.from && to >= brush.to)
   setVisibleRange(brush)
-  setAppState({ trail: sameRange(around.at(-1), brush) ? around : [...around, brush] })
+  changeView({ trail: sameRange(around.at(-1), brush) ? around : [...around, brush] })
 }
 
 /** Returns to the nth range in the zoom history, counted from 1. 0 is the whole run. */
 export function zoomOutTo(nth: number): void {
-  const { trail } = appState()
+  const { trail } = appState().view.fitted
   setVisibleRange(trail[nth - 1])
-  setAppState({ trail: trail.slice(0, nth) })
+  changeView({ trail: trail.slice(0, nth) })
 }

@@ -9,6 +9,7 @@ import { reportLoadError } from '../loadError.ts'
 import { loadWithLabs } from '../loadPage.ts'
 import { type AppState, appState, isDrag, type Range, type Run, setAppState } from '../state.ts'
 import type { Advance } from './automaticPace.ts'
+import { changeView } from './changeView.ts'
 import { cursorTime, lastEvent, markedRange, seek, withoutSweep } from './view.ts'
 
 /** The selectable paces, in real milliseconds per simulated second. */
@@ -24,24 +25,27 @@ export function playOrPause(): void {
   const { from, to } = rangeToPlay(appState(), run)
   const cursor = cursorTime(appState())
   // Until the user has moved the cursor, it is at the result.
-  const isUnmoved = appState().playhead === undefined && appState().selected === undefined
+  const isUnmoved = appState().view.chosen.playhead === undefined && appState().view.chosen.selected === undefined
   if (isUnmoved || cursor < from || cursor >= to) seek(from)
-  setAppState((state) => ({ playing: true, playedTo: cursorTime(state), ...withoutSweep(state) }))
+  changeView((state) => ({ playing: true, playedTo: cursorTime(state), ...withoutSweep(state) }))
   const playback = ++lastPlayback
   requestAnimationFrame((now) => playFrame(playback, now, now))
 }
 
 /** Starts a healthy system that is there to be broken, if it is at its start. With reduced motion, it waits for Play. */
 export function playIfLive(): void {
-  const { draft, tab, playhead, playing } = appState()
+  const { draft, playing } = appState()
+  const { tab, playhead } = appState().view.chosen
   if (invitationOf(draft.scenario) && tab === 'cluster' && playhead === 0 && !playing && !prefersReducedMotion())
     playOrPause()
 }
 
 /** Unless a range is marked, the automatic speed plays what the first view shows. */
 function rangeToPlay(state: AppState, run: Run): Range {
-  const { opens, range, pace } = state
-  const to = pace === undefined && range === opens && !state.kept ? range?.to : undefined
+  const { opens } = state.view.fitted
+  const { range } = state.view.chosen
+  const { pace } = state
+  const to = pace === undefined && range === opens && !state.view.fitted.kept ? range?.to : undefined
   return markedRange(state) ?? { from: 0, to: Math.min(Math.ceil(to ?? run.until), run.until) }
 }
 
@@ -69,7 +73,8 @@ const advanceOnceLoaded: Advance = (state, range, at, elapsed) => {
 
 function playFrame(playback: number, before: number, now: number): void {
   const state = appState()
-  const { playing, pace, run, playedTo, playhead } = state
+  const { playing, pace, run, playedTo } = state
+  const { playhead } = state.view.chosen
   if (!playing || run === undefined || playback !== lastPlayback) return
   // The clock waits while the user chooses a fault, and until its run has arrived.
   const isWaiting =

@@ -1,5 +1,3 @@
-// Keeps the visible range after an edit, and widens it if the outcome no longer fits. Times are in ms.
-
 import { extentOf } from '../../../analysis/results/extent.ts'
 import { statedMeasures } from '../../../analysis/results/headline.ts'
 import { isStepBased } from '../../../analysis/results/instantText.ts'
@@ -9,6 +7,7 @@ import { labOf } from '../../../base/scenario/labs.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import type { AppState, Run } from '../state.ts'
 import { isDrag } from '../state.ts'
+import type { ViewAction } from './changeView.ts'
 import { visibleRange } from './view.ts'
 
 /** A widened range has this share of its length as a margin. */
@@ -32,7 +31,7 @@ function instantsOfFaults({ scenario, until: end }: Run, before: Run): number[] 
 }
 
 /** `state` still has the previous run. `before` is the run before the edit or the gesture. */
-export function rangeAfterEdit(state: AppState, run: Run, compared: Compared, before: Run): Partial<AppState> {
+export function rangeAfterEdit(state: AppState, run: Run, compared: Compared, before: Run): ViewAction {
   const { from, to } = visibleRange(state)
   const isShown = (at: number): boolean => from <= at && at <= to
   if (isStepBased(run.scenario)) return {}
@@ -43,7 +42,8 @@ export function rangeAfterEdit(state: AppState, run: Run, compared: Compared, be
     measureOf(run),
     ...statedMeasures(run, compared).filter((id) => instantsOfOutcome(before, compared, id).every(isShown)),
   ]
-  const showedOutcome = earlier.length > 0 ? earlier.every(isShown) : state.range === state.opens
+  const showedOutcome =
+    earlier.length > 0 ? earlier.every(isShown) : state.view.chosen.range === state.view.fitted.opens
   const outcome = mayGrow && showedOutcome ? measures.flatMap((id) => instantsOfOutcome(run, compared, id)) : []
   const missing = [...outcome, ...(mayGrow ? instantsOfFaults(run, before) : [])].filter((at) => !isShown(at))
   const [first, last] = [Math.min(from, ...missing), Math.max(to, ...missing)]
@@ -52,6 +52,6 @@ export function rangeAfterEdit(state: AppState, run: Run, compared: Compared, be
     from: first < from ? Math.max(first - margin, 0) : from,
     to: last > to ? Math.min(last + margin, run.until) : to,
   }
-  if (missing.length === 0 && (state.range ? state.range.to <= to : run.until <= to)) return {}
-  return { range: wanted, ...(state.range === state.opens && { opens: wanted }) }
+  if (missing.length === 0 && (state.view.chosen.range ? state.view.chosen.range.to <= to : run.until <= to)) return {}
+  return { range: wanted, ...(state.view.chosen.range === state.view.fitted.opens && { opens: wanted }) }
 }

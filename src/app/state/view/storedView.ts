@@ -1,12 +1,13 @@
 // Converts between the view in the app state and the view that a link, a file or a presented step stores.
 
-import { leavesRangeOpen, showsRealRun } from '../../../analysis/results/view.ts'
+import { leavesRangeOpen, showsEachNode, showsRealRun } from '../../../analysis/results/view.ts'
 import { clipRange, sameRange } from '../../../base/core/range.ts'
 import type { View } from '../../../base/scenario/declared/view.ts'
 import { limits } from '../../../base/scenario/limits.ts'
 import { encode } from '../../../base/scenario/link/link.ts'
 import { endOf, type Scenario } from '../../../base/scenario/scenario.ts'
 import { type AppState, isReview, type Range, setAppState } from '../state.ts'
+import { type ChosenView, changedView, initialView, type ViewState } from './viewState.ts'
 
 /** Rounds a range outward to whole milliseconds and clips it to the run. Undefined if it is outside the run. */
 const roundedRange = ({ from, to }: Range, until: number): Range | undefined =>
@@ -16,24 +17,26 @@ const roundedRange = ({ from, to }: Range, until: number): Range | undefined =>
  * The range to store in a link. The automatic initial range is omitted. If there is one and the user zoomed all the way
  * out, the whole run is stored explicitly.
  */
-function rangeForLink(range: AppState['range'], opens: AppState['opens'], until: number): Range | undefined {
+function rangeForLink(range: Range | undefined, opens: Range | undefined, until: number): Range | undefined {
   if (opens === undefined) return range && roundedRange(range, until)
   return range === opens ? undefined : roundedRange(range ?? { from: 0, to: until }, until)
 }
 
 /** The view to store in a link. It has only what the user chose and what is valid for the scenario. */
 export function viewOf(state: AppState): View | undefined {
-  const { range, opens, brush, playhead, selected, axis, overlay, only, opened, allLanes, allMessages, draft } = state
-  const { tab, node, hideRoutine, realRun, allVariants } = state
-  if (isReview(state)) return reviewViewOf(state)
+  const { range, brush, playhead, selected, axis, overlay, only, opened, allLanes, allMessages } = state.view.chosen
+  const { opens } = state.view.fitted
+  const { draft } = state
+  const { tab, node, hideRoutine, realRun, allVariants, eachNode } = state.view.chosen
+  if (isReview(state)) return reviewViewOf(state.view.chosen, draft.scenario)
   if (tab === 'sweep') return { tab }
-  const [first = 0, second] = state.compared ?? []
+  const [first = 0, second] = state.view.chosen.compared ?? []
   const { variants } = draft.scenario
   const until = draft.scenario.until === 'auto' ? (state.run?.until ?? limits.untilMs) : draft.scenario.until
   const marked = brush && roundedRange(brush, until)
   // An overlay already names the compared variants.
   const hasPair = !overlay && second !== undefined && second < variants.length && variants.length > 2
-  const chosen: View = {
+  const options: View = {
     ...(marked && { brush: [marked.from, marked.to] as const }),
     ...(playhead !== undefined && { playhead: Math.min(Math.max(playhead, 0), until) }),
     ...(selected && selected.variant < variants.length && { selected: [selected.variant, selected.row] as const }),
@@ -49,16 +52,17 @@ export function viewOf(state: AppState): View | undefined {
     ...(node && { node }),
     ...(allVariants && variants.length > 2 && { allVariants }),
   }
+  const chosen: View = { ...options, ...(eachNode !== showsEachNode(options) && { eachNode }) }
   // Only a link without a view gets the automatic range, so any other link must store it.
   const automatic = range && Object.keys(chosen).length > 0 ? undefined : opens
   const view = { ...rangeForLink(range, automatic, until), ...chosen }
   return Object.keys(view).length > 0 ? view : undefined
 }
 
-const reviewViewOf = ({ withChanges, reviewed, draft }: AppState): View => ({
+const reviewViewOf = ({ withChanges, reviewed }: ChosenView, { variants }: Scenario): View => ({
   tab: 'review',
   ...(withChanges && { withChanges }),
-  ...(reviewed > 0 && reviewed < draft.scenario.variants.length && { reviewed }),
+  ...(reviewed > 0 && reviewed < variants.length && { reviewed }),
 })
 
 function withView({ view: _, ...scenario }: Scenario, view: View | undefined): Scenario {
@@ -74,64 +78,37 @@ export const linkOf = (state: AppState): string => encode(scenarioWithView(state
 /** Whether a link is within the length limit. */
 export const fitsLink = (link: string): boolean => link.length <= limits.linkLength
 
-/** Applies a scenario's view to the app state and returns the scenario without it, except for the mark of a review. */
-export function applyView(scenario: Scenario): Scenario {
+/** The view that a scenario opens with. */
+export function viewStateOf(scenario: Scenario, opening: number): ViewState {
   const { view } = scenario
-  const stored = view?.from === undefined || view.to === undefined ? undefined : { from: view.from, to: view.to }
-  const range = stored && stored.from <= 0 && stored.to >= endOf(scenario) ? undefined : stored
-  const brush = view?.brush && { from: view.brush[0], to: view.brush[1] }
-  const pair = view?.overlay ?? view?.compared
-  setAppState({
+  const { from, to, brush: marked, selected, opened, compared, tab, ...plain } = view ?? {}
+  const isWhole = from === undefined || to === undefined || (from <= 0 && to >= endOf(scenario))
+  const range = isWhole ? undefined : { from, to }
+  const brush = marked && { from: marked[0], to: marked[1] }
+  const pair = view?.overlay ?? compared
+  return changedView(initialView, {
+    ...plain,
+    opening,
     range,
-    opens: undefined,
-    picksRange: leavesRangeOpen(view) || view?.tab === 'sweep',
+    picksRange: leavesRangeOpen(view) || tab === 'sweep',
     // A visible range that equals the marked range counts as a zoom into it.
     trail: range && sameRange(range, brush) ? [range] : [],
     brush,
-    playhead: view?.playhead,
-    selected: view?.selected && { variant: view.selected[0], row: view.selected[1] },
-    axis: view?.axis ?? 'linear',
+    selected: selected && { variant: selected[0], row: selected[1] },
     compared: pair && [Math.min(...pair), Math.max(...pair)],
-    chosenLast: undefined,
-    allLanes: view?.allLanes ?? false,
-    allMessages: view?.allMessages ?? false,
-    allVariants: view?.allVariants ?? false,
+    eachNode: showsEachNode(view),
     realRun: showsRealRun(scenario),
-    tab: view?.tab === 'review' ? undefined : view?.tab,
-    withChanges: view?.withChanges ?? false,
-    reviewed: view?.reviewed ?? 0,
-    node: view?.node,
-    hideRoutine: view?.hideRoutine ?? false,
-    revealed: [],
-    isUnfolded: false,
-    kept: undefined,
-    hasOwnLength: false,
-    minimap: undefined,
-    overlay: view?.overlay,
-    only: view?.only,
-    opened: view?.opened && { lane: view.opened[0], first: view.opened[1] },
-    playing: false,
+    tab: tab === 'review' ? undefined : tab,
+    opened: opened && { lane: opened[0], first: opened[1] },
   })
-  return withView(scenario, view?.tab === 'review' ? { tab: view.tab } : undefined)
 }
 
-export const sameView = (a: AppState, b: AppState): boolean =>
-  a.range === b.range &&
-  a.brush === b.brush &&
-  a.playhead === b.playhead &&
-  a.selected === b.selected &&
-  a.axis === b.axis &&
-  a.overlay === b.overlay &&
-  a.compared === b.compared &&
-  a.allLanes === b.allLanes &&
-  a.allMessages === b.allMessages &&
-  a.allVariants === b.allVariants &&
-  a.realRun === b.realRun &&
-  a.tab === b.tab &&
-  a.withChanges === b.withChanges &&
-  a.reviewed === b.reviewed &&
-  a.node === b.node &&
-  a.hideRoutine === b.hideRoutine &&
-  a.only === b.only &&
-  a.opened === b.opened &&
-  a.playing === b.playing
+/** A scenario as a draft has it: without its view, except for the mark of a review. */
+export const withoutView = (scenario: Scenario): Scenario =>
+  withView(scenario, scenario.view?.tab === 'review' ? { tab: 'review' } : undefined)
+
+/** Shows a scenario's view, without a step of Undo. Returns the scenario for the draft. */
+export function applyView(scenario: Scenario): Scenario {
+  setAppState(({ view }) => ({ view: viewStateOf(scenario, view.fitted.opening), playing: false }))
+  return withoutView(scenario)
+}

@@ -12,7 +12,9 @@ import { clipRange } from '../../../base/core/range.ts'
 import { type Trace, timeOfRow } from '../../../base/core/trace/trace.ts'
 import { usePanels } from '../panels.ts'
 import { comparedIn } from '../results.ts'
-import { type AppState, appState, type EventRef, type Overlay, type Range, type Run, setAppState } from '../state.ts'
+import { type AppState, appState, type EventRef, type Range, type Run } from '../state.ts'
+import { changeView, type ViewAction } from './changeView.ts'
+import type { Overlay } from './viewState.ts'
 import { revealedFor } from './visibleLanes.ts'
 
 const defaultSelectionsOf = memoize(() => new WeakMap<Compared, EventRef>())
@@ -23,15 +25,16 @@ function defaultSelection(run: Run, compared: Compared): EventRef {
   return event
 }
 
-type SelectionState = Pick<AppState, 'run' | 'selected'> & Partial<Pick<AppState, 'compared'>>
+type RunView = Pick<AppState, 'run' | 'view'>
 
 /** The event that the user selected, or else the run's default selection. */
-export const selectedEvent = ({ run, selected, compared }: SelectionState): EventRef | undefined =>
-  selected ?? (run && defaultSelection(run, comparedIn(run, compared)))
+export const selectedEvent = ({ run, view: { chosen } }: RunView): EventRef | undefined =>
+  chosen.selected ?? (run && defaultSelection(run, comparedIn(run, chosen.compared)))
 
 /** The time of the playhead, or else of the selected event. */
-export function cursorTime(state: SelectionState & Pick<AppState, 'playhead'>): number {
-  const { run, playhead } = state
+export function cursorTime(state: RunView): number {
+  const { run } = state
+  const { playhead } = state.view.chosen
   if (run === undefined) return 0
   if (playhead !== undefined) return Math.min(playhead, run.until)
   const place = selectedEvent(state)
@@ -39,27 +42,27 @@ export function cursorTime(state: SelectionState & Pick<AppState, 'playhead'>): 
   return place !== undefined && trace !== undefined && place.row < trace.rows ? timeOfRow(trace, place.row) : 0
 }
 
-type AxisState = Pick<AppState, 'run'> & Partial<Pick<AppState, 'kept'>>
-
 /** The end of the time axis in ms. An edit that shortens the run does not shorten the axis. */
-export const axisEnd = ({ run, kept }: AxisState): number => Math.max(run?.until ?? 1, kept?.axisEnd ?? 0)
+export const axisEnd = ({ run, view }: RunView): number => Math.max(run?.until ?? 1, view.fitted.kept?.axisEnd ?? 0)
 
-/** The visible range, clipped to the axis. */
-export function visibleRange(state: AxisState & Pick<AppState, 'range'>): Range {
-  const [until, { range }] = [axisEnd(state), state]
-  return (range && clipRange(range, until)) ?? { from: 0, to: until }
-}
+/** A range, clipped to an axis that ends at `until`. Without a range, the whole axis. */
+export const rangeWithin = (range: Range | undefined, until: number): Range =>
+  (range && clipRange(range, until)) ?? { from: 0, to: until }
+
+export const visibleRange = (state: RunView): Range => rangeWithin(state.view.chosen.range, axisEnd(state))
 
 /** The marked range, clipped to the run. */
-export const markedRange = ({ run, brush }: Pick<AppState, 'run' | 'brush'>): Range | undefined =>
-  run && brush && clipRange(brush, run.until)
+export const markedRange = ({ run, view: { chosen } }: RunView): Range | undefined =>
+  run && chosen.brush && clipRange(chosen.brush, run.until)
 
 /** The two overlaid variants, if the run has both. */
-export const activeOverlay = ({ run, overlay }: Pick<AppState, 'run' | 'overlay'>): Overlay | undefined =>
-  overlay && run && overlay[0] !== overlay[1] && Math.max(...overlay) < run.variants.length ? overlay : undefined
+export function activeOverlay({ run, view }: RunView): Overlay | undefined {
+  const { overlay } = view.chosen
+  return overlay && run && overlay[0] !== overlay[1] && Math.max(...overlay) < run.variants.length ? overlay : undefined
+}
 
 /** The view with an event selected: its lane shows, the cursor is on it, and playback pauses. */
-const withEventSelected = (state: AppState, selected: EventRef): Partial<AppState> => ({
+const withEventSelected = (state: AppState, selected: EventRef): ViewAction => ({
   selected,
   revealed: revealedFor(state, selected),
   playhead: undefined,
@@ -69,7 +72,7 @@ const withEventSelected = (state: AppState, selected: EventRef): Partial<AppStat
 
 /** The user selects an event. That needs a picture of the run, and opens Why unless the event list is in use. */
 export function selectEvent(variant: number, row: number): void {
-  setAppState((state) => ({ ...withEventSelected(state, { variant, row }), ...withoutSweep(state) }))
+  changeView((state) => ({ ...withEventSelected(state, { variant, row }), ...withoutSweep(state) }))
   openWhy()
 }
 
@@ -79,14 +82,16 @@ export function selectLane(variant: number, lane: Lane): void {
   const playhead = cursorTime(state)
   const isOther = state.run !== undefined && selectedEvent(state)?.variant !== variant
   const selected = isOther && state.run && (lastEventRef(state.run, playhead, variant) ?? { variant, row: 0 })
-  setAppState({ node: lane.id, ...(selected && { selected, playhead }) })
+  changeView({ node: lane.id, ...(selected && { selected, playhead }) })
 }
 
 /** The state machine that the side column shows. */
 export function shownMachine(run: Run, state: AppState): Machine {
   const { variant: wanted = 0, row } = selectedEvent(state) ?? {}
   const variant = Math.min(wanted, run.traces.length - 1)
-  const { selected, node, playing, kept: { machine } = {} } = state
+  const { selected, node } = state.view.chosen
+  const { playing } = state
+  const machine = state.view.fitted.kept?.machine
   const isKept = machine && machine.selected === selected && machine.node === node
   const kept = isKept && machinesIn(run, variant).find(({ title }) => title === machine.title)
   // Playback selects each event in turn, so the machine would change its node with every message.
@@ -95,14 +100,16 @@ export function shownMachine(run: Run, state: AppState): Machine {
 
 /** Opens a tab. The Messages tab has its own initial range, which it gets unless the user has chosen a range or a moment. */
 export function showPicture(shown: ShownTab): void {
-  const { run, range, opens, selected, playhead, compared, tab: before } = appState()
+  const { run } = appState()
+  const { range, selected, playhead, compared, tab: before } = appState().view.chosen
+  const { opens } = appState().view.fitted
   const tab = shown === 'timeline' ? undefined : shown
   const follows = run && range === opens && !selected && playhead === undefined && [tab, before].includes('messages')
   const initial = follows ? initialRangeOf(tab, run, comparedIn(run, compared)) : undefined
-  setAppState({ tab, ...(tab === 'sweep' && { playing: false }), ...(follows && { range: initial, opens: initial }) })
+  changeView({ tab, ...(tab === 'sweep' && { playing: false }), ...(follows && { range: initial, opens: initial }) })
 }
 
-export const withoutSweep = ({ tab }: AppState): Partial<AppState> => (tab === 'sweep' ? { tab: undefined } : {})
+export const withoutSweep = ({ view }: AppState): ViewAction => (view.chosen.tab === 'sweep' ? { tab: undefined } : {})
 
 const openWhy = (): void => usePanels.setState(({ tab }) => (tab === 'events' ? {} : { tab: 'why' }))
 
@@ -116,12 +123,12 @@ export function seek(at: number): void {
   const playhead = Math.min(Math.max(Math.round(at), 0), run.until)
   const variant = selectedEvent(appState())?.variant ?? 0
   const place = mainEventOfStep(run, playhead, variant) ?? lastEventRef(run, playhead, variant)
-  setAppState({ playhead, ...(place && { selected: stableEventRef(place.variant, place.row) }) })
+  changeView({ playhead, ...(place && { selected: stableEventRef(place.variant, place.row) }) })
 }
 
 /** The main event of a step, in the given variant or a compared one. Undefined if the lab does not count steps. */
 function mainEventOfStep(run: Run, at: number, variant: number): EventRef | undefined {
-  const variants = [variant, ...comparedIn(run, appState().compared)].filter((each) => each !== undefined)
+  const variants = [variant, ...comparedIn(run, appState().view.chosen.compared)].filter((each) => each !== undefined)
   const traces = variants.map((each) => run.traces[each])
   const event = run.model.events.eventAt?.(traces, at)
   return event && { variant: variants[event.variant], row: event.row }
@@ -138,7 +145,7 @@ export function lastEventRef(run: Run, at: number, variant: number): EventRef | 
  * events.
  */
 function stableEventRef(variant: number, row: number): EventRef {
-  const now = appState().selected
+  const now = appState().view.chosen.selected
   return now?.variant === variant && now.row === row ? now : { variant, row }
 }
 
@@ -152,11 +159,12 @@ export function lastEvent(trace: Trace, at: number): number | undefined {
 export function setVisibleRange(range: Range | undefined): void {
   const until = axisEnd(appState())
   const isWhole = range === undefined || (range.from <= 0 && range.to >= until)
-  setAppState(isWhole ? { range: undefined, trail: [] } : { range })
+  changeView(isWhole ? { range: undefined, trail: [] } : { range })
 }
 
 /** Whether the minimap is shown. The automatic initial range does not count as a zoom. */
-export const showsMinimap = ({ minimap, range, opens }: AppState): boolean =>
-  minimap ?? (range !== undefined && range !== opens)
+export const showsMinimap = ({ view: { chosen, fitted } }: AppState): boolean =>
+  fitted.minimap ?? (chosen.range !== undefined && chosen.range !== fitted.opens)
 
-export const toggleAxis = (): void => setAppState({ axis: appState().axis === 'elastic' ? 'linear' : 'elastic' })
+export const toggleAxis = (): void =>
+  changeView({ axis: appState().view.chosen.axis === 'elastic' ? 'linear' : 'elastic' })

@@ -8,47 +8,59 @@ import type { EventRef } from '../../../analysis/results/result.ts'
 import { initialEvent, initialRangeOf } from '../../../analysis/results/view.ts'
 import { isEqual } from '../../../base/core/isEqual.ts'
 import { sourcePresetOf } from '../../../base/scenario/findPreset.ts'
-import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { comparedIn } from '../results.ts'
 import type { AppState, Run } from '../state.ts'
+import { type ViewAction, withViewChanged } from './changeView.ts'
 import { withVariantCompared } from './compared.ts'
 import { newVariantIndexes, selectionInNewRun } from './keepSelection.ts'
 import { rangeAfterEdit } from './rangeAfterEdit.ts'
 import { lastEventRef, selectedEvent, shownMachine, visibleRange } from './view.ts'
+import type { ViewState } from './viewState.ts'
 import { drawnVariantsIn, lanesToKeep } from './visibleLanes.ts'
 
 /** Why a scenario was run. `undone` is also a redo. `repeated` is a run of the same scenario, as after a crash. */
 export type RunReason = 'opened' | 'edited' | 'undone' | 'repeated'
 
-type Picture = Pick<AppState, 'kept' | 'range' | 'opens' | 'compared'>
-
-/** The picture that each scenario last had. */
-const pictures = new WeakMap<Scenario, Picture>()
-
 /** `state` still has the previous run. `before` is the run before the edit or the gesture. */
-export function viewAfterRun(state: AppState, run: Run, reason: RunReason, before?: Run): Partial<AppState> {
-  const { run: last, kept, range, opens, compared } = state
+export function viewAfterRun(
+  state: AppState,
+  run: Run,
+  reason: RunReason,
+  before?: Run,
+  restored?: ViewState,
+): ViewAction {
+  const { run: last } = state
+  const { kept, opens } = state.view.fitted
+  const { range } = state.view.chosen
   if (!last || reason === 'opened') {
-    const selected = selectionInNewRun(undefined, run, state.selected)
-    return { selected, kept: undefined, ...(state.picksRange && !range && automaticRange(state, run)) }
+    const selected = selectionInNewRun(undefined, run, state.view.chosen.selected)
+    return { selected, picksRange: false, ...(state.view.fitted.picksRange && !range && automaticRange(state, run)) }
   }
-  pictures.set(last.scenario, { kept, range, opens, compared })
-  const carried = { ...state, run, selected: selectionInNewRun(last, run, state.selected) }
+  const carried = withViewChanged(
+    { ...state, run },
+    { selected: selectionInNewRun(last, run, state.view.chosen.selected) },
+  )
   const hasSameVariants = last.variants.length === run.variants.length
-  const restored = reason === 'undone' ? pictures.get(run.scenario) : undefined
   if (!hasSameVariants || !isSameExample(last, run)) {
     const variants = hasSameVariants ? {} : comparedAfter(carried, last, reason)
-    const fitted = range === opens && automaticRange({ ...state, ...variants }, run)
-    return { selected: carried.selected, ...variants, kept: undefined, ...fitted }
+    const fitted = range === opens && automaticRange(withViewChanged(state, variants), run)
+    return { selected: carried.view.chosen.selected, ...variants, kept: undefined, ...fitted }
   }
-  const variants = restored ? { compared: restored.compared } : withEditedCompared(carried, last)
-  const next = { ...carried, ...variants, run }
+  const variants = restored ? { compared: restored.chosen.compared } : withEditedCompared(carried, last)
+  const next = withViewChanged(carried, variants)
   const selected = selectionAfterEdit(next, state, last)
-  if (restored) return { ...restored, selected, ...(range !== opens && { range }) }
-  const machine = { title: shownMachine(last, state).title, selected, node: state.node }
+  if (restored)
+    return {
+      ...variants,
+      kept: restored.fitted.kept,
+      opens: restored.fitted.opens,
+      selected,
+      range: range === opens ? restored.chosen.range : range,
+    }
+  const machine = { title: shownMachine(last, state).title, selected, node: state.view.chosen.node }
   const lanes = lanesToKeep(state, run)
   // Whoever sets the length of the run wants to see that length.
-  if (state.hasOwnLength && last.scenario.until !== run.scenario.until)
+  if (state.view.fitted.hasOwnLength && last.scenario.until !== run.scenario.until)
     return {
       ...variants,
       selected,
@@ -58,7 +70,7 @@ export function viewAfterRun(state: AppState, run: Run, reason: RunReason, befor
   return {
     ...variants,
     selected,
-    ...rangeAfterEdit(state, run, comparedIn(run, next.compared), before ?? last),
+    ...rangeAfterEdit(state, run, comparedIn(run, next.view.chosen.compared), before ?? last),
     kept: { axisEnd: Math.max(kept?.axisEnd ?? 0, visibleRange(state).to), lanes, machine },
   }
 }
@@ -67,14 +79,16 @@ export function viewAfterRun(state: AppState, run: Run, reason: RunReason, befor
 export const isSameExample = ({ scenario: a }: Run, { scenario: b }: Pick<Run, 'scenario'>): boolean =>
   a.lab === b.lab && a.world.workload.kind === b.world.workload.kind && sourcePresetOf(a)?.id === sourcePresetOf(b)?.id
 
-function automaticRange({ tab, compared }: AppState, run: Run): Partial<AppState> {
+function automaticRange({ view }: AppState, run: Run): ViewAction {
+  const { tab, compared } = view.chosen
   const range = initialRangeOf(tab, run, comparedIn(run, compared))
   return { range, opens: range }
 }
 
 /** The same variants stay compared when others are added or removed. One that an edit adds is compared at once. */
-function comparedAfter(state: AppState & { run: Run }, last: Run, reason: RunReason): Partial<AppState> {
-  const { run, compared, overlay } = state
+function comparedAfter(state: AppState & { run: Run }, last: Run, reason: RunReason): ViewAction {
+  const { run } = state
+  const { compared, overlay } = state.view.chosen
   const indexes = newVariantIndexes(last, run)
   const [first, second] = indexes.filter((_, old) => compared?.includes(old))
   const pair = first === undefined || second === undefined ? undefined : ([first, second] as const)
@@ -82,27 +96,28 @@ function comparedAfter(state: AppState & { run: Run }, last: Run, reason: RunRea
   const added = run.variants.findIndex((_, variant) => !indexes.includes(variant))
   return {
     ...renumbered,
-    ...(reason === 'edited' && added >= 0 && withVariantCompared({ ...state, ...renumbered }, added)),
+    ...(reason === 'edited' && added >= 0 && withVariantCompared(withViewChanged(state, renumbered), added)),
   }
 }
 
 /** An edit keeps the pair that was in view. If it changes only other variants, the first of those takes a place in it. */
-function withEditedCompared(state: AppState & { run: Run }, last: Run): Partial<AppState> {
+function withEditedCompared(state: AppState & { run: Run }, last: Run): ViewAction {
   const changed = changedVariants(last, state.run)
-  const compared = comparedIn(last, state.compared)
+  const compared = comparedIn(last, state.view.chosen.compared)
   if (changed.length > 0 && !changed.some((variant) => compared.includes(variant)))
-    return withVariantCompared({ ...state, compared }, changed[0])
-  return isEqual(compared, comparedIn(state.run, state.compared)) ? {} : { compared }
+    return withVariantCompared(withViewChanged(state, { compared }), changed[0])
+  return isEqual(compared, comparedIn(state.run, state.view.chosen.compared)) ? {} : { compared }
 }
 
 /** The selection stays in its variant. If it was on the result, or if its event is gone, it goes to the new result. */
 function selectionAfterEdit(next: AppState & { run: Run }, state: AppState, last: Run): EventRef | undefined {
-  const { run, selected, playhead } = next
+  const { run } = next
+  const { selected, playhead } = next.view.chosen
   const { variant = 0 } = selectedEvent(state) ?? {}
   if (!drawnVariantsIn(run, next).includes(variant)) return undefined
   if (playhead !== undefined) return selected ?? lastEventRef(run, playhead, variant)
-  if (selected && !isEqual(state.selected, initialEvent(last, [variant, variant]))) return selected
-  const isDefault = selectedEvent({ ...next, selected: undefined })?.variant === variant
+  if (selected && !isEqual(state.view.chosen.selected, initialEvent(last, [variant, variant]))) return selected
+  const isDefault = selectedEvent(withViewChanged(next, { selected: undefined }))?.variant === variant
   return isDefault ? undefined : initialEvent(run, [variant, variant])
 }
 

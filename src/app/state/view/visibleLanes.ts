@@ -17,16 +17,18 @@ import type { Spacing } from '../../../drawing/timeline/laneRows.ts'
 import { USUAL_SPACING } from '../../../drawing/timeline/laneRows.ts'
 import type { LabPage } from '../../labPage.ts'
 import { allLanesOf, comparedIn } from '../results.ts'
-import type { AppState, EventRef, KeptLanes, Run } from '../state.ts'
+import type { AppState, EventRef, Run } from '../state.ts'
 import { fitLanes, type LaneFit } from './fitLanes.ts'
 import { inKeptLanes, inPlaceOf, newlyFailing, withEarlierResult } from './keptLanes.ts'
+import type { KeptLanes } from './viewState.ts'
 
-export const drawnVariantsIn = (run: Run, { compared, selected, allVariants }: AppState): number[] =>
-  drawnVariants(run.variants.length, comparedIn(run, compared), selected?.variant, allVariants)
+export const drawnVariantsIn = (run: Run, { view: { chosen } }: AppState): number[] =>
+  drawnVariants(run.variants.length, comparedIn(run, chosen.compared), chosen.selected?.variant, chosen.allVariants)
 
 function choiceOf(run: Run, state: AppState): LaneChoice {
-  const { allLanes, opened, revealed, isUnfolded } = state
-  const measures = statedMeasures(run, comparedIn(run, state.compared))
+  const { allLanes, opened } = state.view.chosen
+  const { revealed, isUnfolded } = state.view.fitted
+  const measures = statedMeasures(run, comparedIn(run, state.view.chosen.compared))
   const choice = { open: drawnVariantsIn(run, state), measures, allLanes, opened, revealed }
   const kept = keptLanesIn(state)
   if (!kept) return { ...choice, folded: isUnfolded ? [] : laneFitIn(state).folded }
@@ -36,7 +38,9 @@ function choiceOf(run: Run, state: AppState): LaneChoice {
 
 /** When one of these changes, the lanes are chosen again. Other nodes have other lanes. */
 function viewOptionsOf(run: Run, state: AppState): string {
-  const { allLanes, opened, isUnfolded, room, realRun } = state
+  const { allLanes, opened, realRun } = state.view.chosen
+  const { isUnfolded } = state.view.fitted
+  const { room } = state
   const { world, measure } = run.scenario
   return JSON.stringify([
     drawnVariantsIn(run, state),
@@ -51,13 +55,15 @@ function viewOptionsOf(run: Run, state: AppState): string {
 }
 
 function keptLanesIn(state: AppState): KeptLanes | undefined {
-  const { run, kept } = state
+  const { run } = state
+  const { kept } = state.view.fitted
   return run && kept?.lanes && kept.lanes.choice === viewOptionsOf(run, state) ? kept.lanes : undefined
 }
 
 /** The lanes that are in view, for the run after an edit. The node of a new fault gets its lane too. */
 export function lanesToKeep(state: AppState, next: Run): KeptLanes | undefined {
-  const { run, tab, opened } = state
+  const { run } = state
+  const { tab, opened } = state.view.chosen
   if (!run || tab !== undefined || opened) return undefined
   const { groups, faults } = shownIn(state)
   const added = newlyFailing(run.scenario, next.scenario)
@@ -78,7 +84,8 @@ export function lanesToKeep(state: AppState, next: Run): KeptLanes | undefined {
 
 export const spacingIn = (state: AppState): Spacing => (keptLanesIn(state) ?? laneFitIn(state)).spacing
 
-const evidenceIn = ({ realRun, draft }: AppState): LabPage['evidence'] => (realRun ? draft.page.evidence : undefined)
+const evidenceIn = ({ view, draft }: AppState): LabPage['evidence'] =>
+  view.chosen.realRun ? draft.page.evidence : undefined
 
 const UNFOLDED: LaneFit = { folded: [], spacing: USUAL_SPACING }
 let lastFit: { readonly inputs: readonly unknown[]; readonly fit: LaneFit } | undefined
@@ -90,7 +97,7 @@ let lastFit: { readonly inputs: readonly unknown[]; readonly fit: LaneFit } | un
 function laneFitIn(state: AppState): LaneFit {
   const { run, room } = state
   if (run === undefined || room === undefined) return UNFOLDED
-  const compared = comparedIn(run, state.compared)
+  const compared = comparedIn(run, state.view.chosen.compared)
   const evidence = evidenceIn(state)
   const inputs = [run, room, compared, evidence]
   if (lastFit?.inputs.every((input, i) => input === inputs[i])) return lastFit.fit
@@ -118,9 +125,10 @@ function lanesFor(run: Run, choice: LaneChoice): readonly LaneGroup[] {
   return choice.allLanes || choice.revealed.length > 0 || groups.some(lacksOne) ? allLanesOf(run) : groups
 }
 
-/** What must be open to show an event. Returns `state.revealed` itself if nothing is hidden. */
+/** What must be open to show an event. Returns `state.view.fitted.revealed` itself if nothing is hidden. */
 export function revealedFor(state: AppState, event: EventRef): readonly Revealed[] {
-  const { run, revealed } = state
+  const { run } = state
+  const { revealed } = state.view.fitted
   if (!run?.variants[event.variant]) return revealed
   const all = allLanesOf(run)
   const folded = keptLanesIn(state)?.groups.flatMap(({ lanes }, variant) =>
@@ -138,18 +146,20 @@ const cache = new WeakMap<Run, CacheEntry>()
 const nothing: Shown = { groups: [], foldedCount: 0 }
 
 function shownIn(state: AppState): Shown {
-  const { run, compared, allLanes, opened, isUnfolded, before } = state
+  const { run, before } = state
+  const { compared, allLanes, opened } = state.view.chosen
+  const { isUnfolded } = state.view.fitted
   if (run === undefined) return nothing
   const kept = keptLanesIn(state)
   // A selection can also come from a link. One that only follows the cursor or an edit opens nothing.
-  const selected = state.playhead === undefined && !kept ? state.selected : undefined
+  const selected = state.view.chosen.playhead === undefined && !kept ? state.view.chosen.selected : undefined
   const evidence = evidenceIn(state)
   const drawn = drawnVariantsIn(run, state).join()
   const inputs = [
     compared,
     allLanes,
     opened,
-    state.revealed,
+    state.view.fitted.revealed,
     selected,
     kept ?? laneFitIn(state),
     isUnfolded,
@@ -159,7 +169,10 @@ function shownIn(state: AppState): Shown {
   ]
   const found = cache.get(run)
   if (found?.inputs.every((input, i) => input === inputs[i])) return found
-  const choice = { ...choiceOf(run, state), revealed: selected ? revealedFor(state, selected) : state.revealed }
+  const choice = {
+    ...choiceOf(run, state),
+    revealed: selected ? revealedFor(state, selected) : state.view.fitted.revealed,
+  }
   const key = JSON.stringify([choice, !evidence, !before])
   const build = (): Shown => {
     const all = lanesFor(run, choice)

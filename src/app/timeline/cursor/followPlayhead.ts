@@ -36,15 +36,21 @@ export function followPlayhead(timeline: PictureHandle): () => void {
   }
   const stop = useAppState.subscribe((now, before) => {
     if (now.run !== before.run) return queueMicrotask(settle)
-    const chosen = !held && !now.playing && now.selected !== before.selected
+    const chosen = !held && !now.playing && now.view.chosen.selected !== before.view.chosen.selected
     // Do not scroll if the selection changed only because the playhead moved.
-    if (chosen && now.selected && now.playhead === undefined && now.run === settledRun && mayScroll(now)) {
-      const event = { group: now.selected.variant, row: now.selected.row }
+    if (
+      chosen &&
+      now.view.chosen.selected &&
+      now.view.chosen.playhead === undefined &&
+      now.run === settledRun &&
+      mayScroll(now)
+    ) {
+      const event = { group: now.view.chosen.selected.variant, row: now.view.chosen.selected.row }
       clearTimeout(scrollTimer)
       // A lane that the selection opens must be rendered first.
       scrollTimer = setTimeout(() => timeline.reveal(event))
     }
-    if (now.range === undefined || now.range !== before.range) return
+    if (now.view.chosen.range === undefined || now.view.chosen.range !== before.view.chosen.range) return
     const at = cursorTime(now)
     if (now.playing) panWithPlayhead(timeline, at, before.playing ? cursorTime(before) : undefined)
     else if (chosen && !before.playing) showInstant(timeline, at)

@@ -12,7 +12,7 @@ import type { TimelineHandle } from '../../../drawing/timeline/Timeline.tsx'
 import { Icon } from '../../controls/Icon.tsx'
 import { appState, type Run, useAppState } from '../../state/state.ts'
 import { setMarkedRange, zoomIntoMarked } from '../../state/view/markedRange.ts'
-import { markedRange, visibleRange } from '../../state/view/view.ts'
+import { markedRange, rangeWithin } from '../../state/view/view.ts'
 
 type Props = { readonly run: Run; readonly live: ViewStateSource; readonly timeline: TimelineHandle }
 
@@ -74,8 +74,8 @@ function Edge({ side, timeline }: EdgeProps) {
 
 /** The duration and a summary per variant, such as `3.2 s · 5 events · 2 SYNs lost`. */
 function RangeCard({ run, timeline }: Omit<Props, 'live'>) {
-  const brush = useAppState((state) => state.brush)
-  const range = useAppState((state) => state.range)
+  const brush = useAppState((state) => state.view.chosen.brush)
+  const range = useAppState((state) => state.view.chosen.range)
   const marked = brush && clipRange(brush, run.until)
   // Deferred so that the handles keep up with the pointer.
   const summarized = useDeferredValue(marked)
@@ -99,7 +99,7 @@ function RangeCard({ run, timeline }: Omit<Props, 'live'>) {
         type="button"
         className="link"
         title="Zoom to the marked range (Enter)"
-        disabled={sameRange(marked, visibleRange({ run, range }))}
+        disabled={sameRange(marked, rangeWithin(range, run.until))}
         onClick={then(zoomIntoMarked)}
       >
         Zoom to range

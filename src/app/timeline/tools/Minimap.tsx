@@ -11,7 +11,8 @@ import { zoomView } from '../../../drawing/timeline/minimap/viewBox.ts'
 import { findParts } from '../../../drawing/timeline/overlay/overlay.ts'
 import type { ViewStateSource } from '../../../drawing/timeline/renderer.ts'
 import { allLanesOf, headlineTimes } from '../../state/results.ts'
-import { type Run, setAppState } from '../../state/state.ts'
+import type { Run } from '../../state/state.ts'
+import { changeView } from '../../state/view/changeView.ts'
 import { setMarkedRange } from '../../state/view/markedRange.ts'
 import { seek, setVisibleRange } from '../../state/view/view.ts'
 
@@ -62,7 +63,7 @@ export function Minimap({ run, live }: { readonly run: Run; readonly live: ViewS
 }
 
 /** A minimap that is in use must not disappear when it reaches the whole run. */
-const keepOpen = (): void => setAppState({ minimap: true })
+const keepOpen = (): void => changeView({ minimap: true })
 
 function contentOf(run: Run): MinimapContent {
   const { until } = run

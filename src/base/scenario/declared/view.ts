@@ -74,6 +74,7 @@ const viewFields = {
   allVariants: flag({ help: 'Whether all variants are drawn, and not only the compared ones.' }),
   withChanges: flag({ help: 'Whether a review shows its table with the changes.' }),
   reviewed: { ...variant, help: 'The variant whose table a review shows. The first is 0.' },
+  eachNode: flag({ help: 'Whether the timeline shows the lanes of each node. Default: if another key needs them.' }),
 }
 
 export type View = ValuesOf<typeof viewFields>

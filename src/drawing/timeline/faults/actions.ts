@@ -1,6 +1,7 @@
 // What the layer of the faults needs from the page. `faults` are the indexes of a bar, and times are in ms.
 
 import type { FindSnapTargets } from '../axis/snap.ts'
+import type { Gesture } from '../editGesture.ts'
 import type { FaultInterval } from './interval.ts'
 
 /** A bar's fault as it is now, which can be ahead of the run that is drawn. */
@@ -13,9 +14,9 @@ export type CurrentFault = FaultInterval & {
 export type FaultActions = {
   /** Undefined while the drawn run numbers its faults otherwise than the scenario. */
   readonly faultOf: (faults: readonly number[]) => CurrentFault | undefined
-  readonly setTimes: (faults: readonly number[], times: FaultInterval, gesture: string) => void
+  readonly setTimes: (faults: readonly number[], times: FaultInterval, gesture: Gesture) => void
   readonly endGesture: () => void
-  readonly cancelGesture: (gesture: string) => void
+  readonly cancelGesture: (gesture: Gesture) => void
   readonly remove: (faults: readonly number[]) => void
   /** Opens the fault menu for a bar. */
   readonly open: (faults: readonly number[], event: Event) => void

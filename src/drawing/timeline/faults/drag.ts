@@ -3,6 +3,7 @@
 import { formatPreciseDuration } from '../../../base/core/text/duration.ts'
 import type { FindSnapTargets, SnapTarget } from '../axis/snap.ts'
 import { nearestSnapTarget, roundInstant } from '../axis/snap.ts'
+import type { Gesture } from '../editGesture.ts'
 import type { DragHandler, PlotPoint } from '../gestures.ts'
 import type { LayerHost } from '../overlay/layer.ts'
 import { createElementWithClass } from '../overlay/overlay.ts'
@@ -32,7 +33,7 @@ export class FaultDrag {
     { bar: { faults }, fault, button }: FaultBarControl,
     part: BarPart,
     pressed: PlotPoint,
-    gesture: string,
+    gesture: Gesture,
   ): DragHandler {
     const { timeline, actions } = this
     const axis = timeline.axis()

@@ -5,6 +5,7 @@ import { groupBy } from '../../../base/core/groupBy.ts'
 import type { Lane } from '../../../base/core/lanes/lane.ts'
 import type { Axis } from '../axis/axis.ts'
 import { roundInstant, roundingStepAt } from '../axis/snap.ts'
+import { type Gesture, nextGesture } from '../editGesture.ts'
 import type { DragHandler, PlotPoint } from '../gestures.ts'
 import type { LaneBox, Layout } from '../layout.ts'
 import type { LayerHost, TimelineLayer } from '../overlay/layer.ts'
@@ -17,9 +18,6 @@ import { moveBarPart } from './interval.ts'
 import '../grips/grips.css'
 import './faults.css'
 
-let gestureCount = 0
-const nextGesture = (): string => `fault ${++gestureCount}`
-
 /** `group` is -1 for the lane above the groups. */
 type PlacedLane = { readonly group: number; readonly lane: Lane; readonly box: LaneBox }
 
@@ -31,7 +29,7 @@ export class FaultLayer implements TimelineLayer {
   /** The controls by their group and their first fault, so that one keeps the focus from run to run. */
   private controls = new Map<string, FaultBarControl>()
   /** The gesture of a key that is held down. */
-  private keyGesture: string | undefined
+  private keyGesture: Gesture | undefined
 
   constructor(
     private readonly timeline: LayerHost,

@@ -1,5 +1,6 @@
 // What the layer of the timer grips needs from the page. A group of lanes is a variant.
 
+import type { Gesture } from '../editGesture.ts'
 /** A setting that can be dragged. Values are in ms, except for the kernel's counts of retries. */
 export type TimerSetting = {
   /** The accessible name: `request.timeout.ms timer, Kafka 4.4`. */
@@ -18,12 +19,12 @@ export type GripActions = {
   /** Undefined if the variant has no such setting. */
   readonly settingOf: (group: number, key: string) => TimerSetting | undefined
   /** Sets a round value near `wanted`. If Kafka rejects it, stops at the last one that it accepts and returns why. */
-  readonly set: (group: number, key: string, wanted: number, gesture: string) => string | undefined
+  readonly set: (group: number, key: string, wanted: number, gesture: Gesture) => string | undefined
   /** Undefined for a key that does not move a slider. */
   readonly valueAfterKey: (key: string, setting: TimerSetting) => number | undefined
   readonly format: (setting: TimerSetting) => string
   readonly endGesture: () => void
-  readonly cancelGesture: (gesture: string) => void
+  readonly cancelGesture: (gesture: Gesture) => void
 }
 
 /** The length of a timer in ms with a value of its setting, without jitter and backoff. */

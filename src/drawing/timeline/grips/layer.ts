@@ -5,6 +5,7 @@
 // pointer at 16 s halves the timer, so the setting becomes 5 s, wherever the attempt starts in the new run. A grip that
 // has the focus stays too, so that the arrow keys can bring back a timer that no longer expires.
 
+import { type Gesture, nextGesture } from '../editGesture.ts'
 import type { DragHandler, PlotPoint } from '../gestures.ts'
 import type { Obstacle } from '../labels.ts'
 import type { LayerHost, TimelineLayer } from '../overlay/layer.ts'
@@ -18,9 +19,6 @@ import type { GripActions } from './actions.ts'
 
 /** The radius of a grip's circle, in pixels. */
 const RADIUS = 9
-
-let gestureCount = 0
-const nextGesture = (): string => `timer ${++gestureCount}`
 
 export class TimerGripLayer implements TimelineLayer {
   private readonly abortController = new AbortController()
@@ -38,7 +36,7 @@ export class TimerGripLayer implements TimelineLayer {
   private dragged: TimerGrip | undefined
   private hovered: TimerGrip | undefined
   /** The gesture of a key that is held down. */
-  private keyGesture: string | undefined
+  private keyGesture: Gesture | undefined
 
   constructor(
     private readonly timeline: LayerHost,
@@ -154,7 +152,7 @@ export class TimerGripLayer implements TimelineLayer {
     return this.gripOf(document.activeElement)
   }
 
-  private set({ end }: TimerGrip, wanted: number, gesture: string): void {
+  private set({ end }: TimerGrip, wanted: number, gesture: Gesture): void {
     const refusal = this.actions.set(end.group, end.setting, wanted, gesture) ?? ''
     if (this.status.textContent !== refusal) this.status.textContent = refusal
     this.timeline.redraw()

@@ -98,7 +98,7 @@ function Diagrams({ shown, step }: Pick<VariantProps, 'shown' | 'step'>) {
   const slots = Math.max(MIN_SLOTS, ...ends)
   const compared = comparedIn(
     run,
-    useAppState((state) => state.compared),
+    useAppState((state) => state.view.chosen.compared),
   )
   return (
     <div className="pictures" style={{ '--slots': slots } as CSSProperties}>

@@ -28,7 +28,8 @@ function placeCursor(): void {
 
 /** Keeps the selected event at the cursor's step. After a new run, the selected row may belong to a different step. */
 function syncSelectionWithCursor(): void {
-  const { run, selected, playhead } = appState()
+  const { run } = appState()
+  const { selected, playhead } = appState().view.chosen
   const trace = selected && run?.traces[selected.variant]
   if (playhead === undefined || (trace && stepOfInstant(timeOfRow(trace, selected.row)) === stepOfInstant(playhead)))
     return
@@ -38,7 +39,7 @@ function syncSelectionWithCursor(): void {
 /** The step at the cursor, limited to the length of the schedule. */
 export function currentStep(steps: number): number {
   const state = appState()
-  return Math.min(pendingStep ?? stepOfInstant(state.playhead ?? cursorTime(state)), steps)
+  return Math.min(pendingStep ?? stepOfInstant(state.view.chosen.playhead ?? cursorTime(state)), steps)
 }
 
 /** Moves the cursor to a step. */

@@ -3,6 +3,7 @@
 import { navigateToScenario } from '../../../app/state/addressBar.ts'
 import { edit, endGesture } from '../../../app/state/edits.ts'
 import { appState, type Run } from '../../../app/state/state.ts'
+import { typingIn } from '../../../drawing/timeline/editGesture.ts'
 import { type CellCounterexample, counterexampleScenario } from '../promises/scenario.ts'
 import { partitionInputOf } from '../scenario/compile.ts'
 import { SCHEDULE_PATH, scheduleOf, setReplication } from '../scenario/edit.ts'
@@ -34,7 +35,7 @@ export async function openCounterexample(counterexample: CellCounterexample): Pr
 /** Sets the schedule and discards any invalid text in the schedule field. */
 function setSchedule(steps: readonly Step[]): void {
   endGesture()
-  edit((scenario) => setReplication(scenario, { schedule: formatSchedule(steps) }), SCHEDULE_PATH)
+  edit((scenario) => setReplication(scenario, { schedule: formatSchedule(steps) }), typingIn(SCHEDULE_PATH))
   endGesture()
 }
 

@@ -32,7 +32,7 @@ test('the difference is a lower bound while a call blocks', () => {
 test('the exception links to its event', async () => {
   const link = within(result('Kafka 0.8.2, non-blocking')).getByRole('button', { name: /^BufferExhausted/ })
   await userEvent.setup().click(link)
-  const { selected } = appState()
+  const { selected } = appState().view.chosen
   expect(selected?.variant).toBe(1)
   expect(kindOf(shown().traces[1], selected?.row ?? 0)).toBe(THREW)
 })

@@ -32,7 +32,7 @@ const of = (name: string) => within(screen.getByRole('region', { name: `Where th
 const bar = (name: string, record = 'Record 1') =>
   within(of(name).getByRole('group', { name: `${record}: time spent` })).getAllByRole('button')
 const selectedRow = () => {
-  const { selected } = appState()
+  const { selected } = appState().view.chosen
   const trace = shown().traces[selected?.variant ?? 0]
   if (selected === undefined || trace === undefined) throw new Error('nothing is selected')
   return { variant: selected.variant, kind: kindOf(trace, selected.row), at: timeOfRow(trace, selected.row) }

@@ -19,7 +19,7 @@ const [QUIET, LOST, , PRE_VOTE] = enough.variants.map(({ name }) => name) as [st
 const of = (name: string) => within(screen.getByRole('region', { name: `Margins and elections, ${name}` }))
 
 const selectedRow = () => {
-  const { selected } = appState()
+  const { selected } = appState().view.chosen
   const trace = shown().traces[selected?.variant ?? 0]
   if (selected === undefined || trace === undefined) throw new Error('nothing is selected')
   return {

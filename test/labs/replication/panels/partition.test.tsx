@@ -5,8 +5,9 @@ import { act, render, screen, within } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { beforeEach, expect, test } from 'vitest'
 import { reportDrawn } from '../../../../src/app/state/run.ts'
-import { appState, setAppState } from '../../../../src/app/state/state.ts'
+import { appState } from '../../../../src/app/state/state.ts'
 import { redo, undo } from '../../../../src/app/state/undo.ts'
+import { changeView } from '../../../../src/app/state/view/changeView.ts'
 import { selectedEvent } from '../../../../src/app/state/view/view.ts'
 import { limits } from '../../../../src/base/scenario/limits.ts'
 import { parse } from '../../../../src/base/scenario/parse/parse.ts'
@@ -198,7 +199,7 @@ test('a step in the middle takes the place of what came after, which can be undo
 
 test('only the compared variants are drawn', async () => {
   await open('p; f B', ['0.9', fix], ['2.1', fix], ['3.9', fix])
-  act(() => setAppState({ compared: [0, 2] }))
+  act(() => changeView({ compared: [0, 2] }))
   expect(screen.getByRole('region', { name: 'Partition, Kafka 3.9' })).toBeVisible()
   expect(screen.queryByRole('region', { name: 'Partition, Kafka 2.1' })).toBeNull()
 })

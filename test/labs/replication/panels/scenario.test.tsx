@@ -61,7 +61,7 @@ test('"Add a step" opens the Partition section after the last step', async () =>
   render(<Schedule />)
   await userEvent.click(screen.getByRole('button', { name: 'Add a step' }))
   expect(usePanels.getState().sections).toContain('partition')
-  expect(appState().playhead).toBe(8000)
+  expect(appState().view.chosen.playhead).toBe(8000)
 })
 
 test('causes link to their steps', async () => {

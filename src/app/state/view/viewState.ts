@@ -1,0 +1,145 @@
+// The view of a scenario. Opening a scenario replaces it as a whole, and undoing that brings the earlier one back.
+
+import type { Compared, EventRef } from '../../../analysis/results/result.ts'
+import type { ExpandedLane, Revealed } from '../../../analysis/results/shownLanes.ts'
+import type { Lane, LaneGroup } from '../../../base/core/lanes/lane.ts'
+import type { Range } from '../../../base/core/range.ts'
+import type { View } from '../../../base/scenario/declared/view.ts'
+import type { Spacing } from '../../../drawing/timeline/laneRows.ts'
+
+/** Two variants drawn in one lane group, the upper one first. */
+export type Overlay = readonly [first: number, second: number]
+
+/** The lanes as they were first drawn. They apply while `choice`, which stands for the user's view options, is the same. */
+export type KeptLanes = {
+  readonly choice: string
+  readonly groups: readonly LaneGroup[]
+  readonly faults: Lane | undefined
+  readonly measures: readonly string[]
+  readonly spacing: Spacing
+}
+
+export type KeptPicture = {
+  /** The axis reaches at least this far in ms, even if the run has become shorter. */
+  readonly axisEnd: number
+  readonly lanes?: KeptLanes | undefined
+  /** The title of the state machine, which is shown until the user selects something else. */
+  readonly machine?: { readonly title: string } & Pick<ChosenView, 'selected' | 'node'>
+}
+
+/** The part of the view that a link stores. */
+export type ChosenView = {
+  /** The visible time range. Undefined means the whole run. */
+  readonly range: Range | undefined
+  /** The range marked on the time axis, if any. */
+  readonly brush: Range | undefined
+  /** The cursor shared by the timeline and the event list. Undefined means the time of the selected event. */
+  readonly playhead: number | undefined
+  /** The event that the Why panel explains. Undefined means the run's default selection. */
+  readonly selected: EventRef | undefined
+  readonly axis: 'elastic' | 'linear'
+  /** The variants that the user chose to compare. Undefined means the run's default. */
+  readonly compared: Compared | undefined
+  /** Whether the timeline has the lanes of each node. */
+  readonly eachNode: boolean
+  /** Whether the timeline draws the detail lanes, and the messages outside the selected chain of causes. */
+  readonly allLanes: boolean
+  readonly allMessages: boolean
+  /** Whether the variants that are not compared are drawn too. */
+  readonly allVariants: boolean
+  /** Whether the timeline draws the real runs that apply. */
+  readonly realRun: boolean
+  /** The compared variants, if they are drawn in one lane group. */
+  readonly overlay: Overlay | undefined
+  /** The expanded lane. It applies to every variant that has it. */
+  readonly opened: ExpandedLane | undefined
+  /** Limits the event list to differences between the compared variants. */
+  readonly only: 'differences' | undefined
+  /** What is shown instead of the timeline. */
+  readonly tab: Exclude<View['tab'], 'review'>
+  /** In a review: whether the table has the changes, and the variant that it is about. */
+  readonly withChanges: boolean
+  readonly reviewed: number
+  /** The name of the node or lane that the user selected. The state machine is its own. */
+  readonly node: string | undefined
+  readonly hideRoutine: boolean
+}
+
+/** What the page has decided, or remembers for itself. */
+export type FittedView = {
+  /** The value of `openings` when the scenario was opened. The views of all its edits share it. */
+  readonly opening: number
+  /** The id of a timer that decides the result, and is not in the question. It changes only at the end of a gesture. */
+  readonly extraTimer: string | undefined
+  /** The range that was chosen for the result. Links do not store it. Undefined if that is the whole run. */
+  readonly opens: Range | undefined
+  /** Whether the first run of a scenario chooses the range. It does not if the scenario came with a view. */
+  readonly picksRange: boolean
+  /** The zoom history: nested ranges, outermost first. */
+  readonly trail: readonly Range[]
+  /** Whether the lanes that do not fit into that room are drawn too. */
+  readonly isUnfolded: boolean
+  /** What an edit keeps of the picture. Undefined until the first edit of a scenario. */
+  readonly kept: KeptPicture | undefined
+  /** The user has set the length of the run, so no edit extends it. */
+  readonly hasOwnLength: boolean
+  /** The one of them that the user chose last. */
+  readonly chosenLast: number | undefined
+  /** What earlier selections opened. It stays open, so that the lanes do not move at each step. */
+  readonly revealed: readonly Revealed[]
+  /** Whether the minimap is shown. Undefined means that it is shown while the user has zoomed in. */
+  readonly minimap: boolean | undefined
+}
+
+export type ViewState = { readonly chosen: ChosenView; readonly fitted: FittedView }
+
+export const initialView: ViewState = {
+  chosen: {
+    range: undefined,
+    brush: undefined,
+    playhead: undefined,
+    selected: undefined,
+    axis: 'linear',
+    compared: undefined,
+    eachNode: false,
+    allLanes: false,
+    allMessages: false,
+    allVariants: false,
+    realRun: false,
+    overlay: undefined,
+    opened: undefined,
+    only: undefined,
+    tab: undefined,
+    withChanges: false,
+    reviewed: 0,
+    node: undefined,
+    hideRoutine: false,
+  },
+  fitted: {
+    opening: 0,
+    extraTimer: undefined,
+    opens: undefined,
+    picksRange: false,
+    trail: [],
+    isUnfolded: false,
+    kept: undefined,
+    hasOwnLength: false,
+    chosenLast: undefined,
+    revealed: [],
+    minimap: undefined,
+  },
+}
+
+/** New values for fields of either part. */
+export type ViewChange = Partial<ChosenView & FittedView>
+
+/** A part in which no value changes stays the same object, and so does the view. */
+export function changedView(view: ViewState, change: ViewChange): ViewState {
+  const [chosen, fitted] = [changedPart(view.chosen, change), changedPart(view.fitted, change)]
+  return chosen === view.chosen && fitted === view.fitted ? view : { chosen, fitted }
+}
+
+function changedPart<Part extends Readonly<Record<string, unknown>>>(part: Part, change: ViewChange): Part {
+  const changed = Object.entries(change).filter(([key, value]) => key in part && part[key] !== value)
+  return changed.length > 0 ? { ...part, ...Object.fromEntries(changed) } : part
+}
