@@ -25,6 +25,7 @@ import { proposedBoundMarks } from './scenario/advice.ts'
 import { quorumInputOf } from './scenario/compile.ts'
 import { quorumFaultRemarks } from './scenario/faultRemarks.ts'
 import { verification } from './scenario/verification.ts'
+import { timersOf } from './timers.ts'
 import { HAPPENED, SPIN } from './trace/events.ts'
 import { isSent } from './trace/rows.ts'
 import { AT_START, ROLE_AT_START } from './trace/rules.ts'
@@ -77,6 +78,7 @@ export const model: LabModel = {
   notes,
   verification,
   machines: (trace, scenario, variant) => quorumMachines(trace, quorumWorldOf(scenario, variant).behavior),
+  timers: (scenario, variant) => timersOf(quorumWorldOf(scenario, variant)),
   waits: (trace, scenario, variant) => waitsOf(trace, quorumWorldOf(scenario, variant)),
   keyRow: (trace, scenario, variant, measure) =>
     measure === 'elections' || measure === 'leaderless'

@@ -10,6 +10,7 @@ import type { QuorumFaultKind } from '../faults.ts'
 import { quorumFaults } from '../faults.ts'
 import { ELECTION, FETCH, settingKeys } from '../scenario/settingKeys.ts'
 import { type Arrow, ArrowColumns } from './arrows.ts'
+import { fetchKey } from './periods.ts'
 
 export const roleTones = new Map<string, Tone>([
   ['Leader', 'leads'],
@@ -69,9 +70,6 @@ type WaitingFetch = { readonly track: TrackColumns; readonly mark: number; reado
 
 /** The track for the waiting Fetches of one follower. */
 type WaitingFetchTrack = { readonly track: TrackColumns; readonly label: NumberedLabel }
-
-/** Packs a node id and a Fetch sequence number into one key. */
-const fetchKey = (from: number, nth: number): number => nth * 0x10000 + from
 
 /** A received BeginQuorumEpoch and the row at which it was received. */
 type ReceivedBeginEpoch = {

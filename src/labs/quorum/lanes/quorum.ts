@@ -29,7 +29,9 @@ import * as rule from '../trace/rules.ts'
 import { type Arrow, hasResultField, markIgnored, markNoEffect, markUndelivered } from './arrows.ts'
 import { LeaderLane, type LimitStop } from './leader.ts'
 import { type BracketTimer, type ExpiredTimer, type FetchCompletion, NodeLane } from './node.ts'
+import { PeriodPass } from './periods.ts'
 import { repeatLanesOf } from './repeats.ts'
+import { stateLaneOf } from './state.ts'
 
 /** The lanes of one run, top to bottom. */
 export const quorumLanes = (trace: Trace, world: QuorumWorld, analysis: QuorumAnalysis): LaneBuilder =>
@@ -54,6 +56,7 @@ const messageKey = (from: number, to: number, message: number): number => (from 
 
 class QuorumLanePass implements RowPass {
   private readonly leader = new LeaderLane()
+  private readonly periods: PeriodPass
   private readonly nodes: NodeLane[] = []
   /** The node lanes by subject and by node id. */
   private readonly bySubject: (NodeLane | undefined)[] = []
@@ -81,6 +84,7 @@ class QuorumLanePass implements RowPass {
       this.numbers[subject] = node
       this.byNumber.set(node, lane)
     }
+    this.periods = new PeriodPass(trace, world)
     this.peers = peersOf(world, this.byNumber)
     this.latencies = groupBy(world.latencies, ({ from, to }) => messageKey(from, to, 0))
   }
@@ -88,6 +92,7 @@ class QuorumLanePass implements RowPass {
   row(row: number, at: number, subject: number, what: number, why: number): void {
     const lane = this.bySubject[subject]
     if (!lane) return
+    this.periods.row(row, at, subject, what, why)
     const number = this.numbers[subject]
     switch (what) {
       case quorumKind.SENT:
@@ -138,6 +143,7 @@ class QuorumLanePass implements RowPass {
 
   finish(): LaneGroup {
     const { until } = this.trace
+    const periods = this.periods.finish()
     // The fetch timers that matter are those that expired, or else the one that came closest to it.
     const expired = this.nodes.filter((lane) => lane.hasFetchTimerExpired)
     const timed =
@@ -151,6 +157,8 @@ class QuorumLanePass implements RowPass {
         countLane(this.trace, 'election', this.analysis.elections),
         ...repeatLanesOf(this.trace),
       ],
+      periods,
+      state: stateLaneOf(this.trace, this.world),
     }
   }
 

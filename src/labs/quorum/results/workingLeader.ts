@@ -100,7 +100,7 @@ function computeAvailability(trace: Trace, world: QuorumWorld): LeaderAvailabili
 }
 
 /** Removes the cuts that dropped no message. */
-const withEffectiveCuts = (trace: Trace, world: QuorumWorld): QuorumWorld => ({
+export const withEffectiveCuts = (trace: Trace, world: QuorumWorld): QuorumWorld => ({
   ...world,
   cuts: world.cuts.filter(({ fault }) => {
     const began = faultRow(trace, fault)
@@ -131,7 +131,7 @@ function nodeAvailabilityOf(
     ...world.cuts.flatMap(({ at, until }) => [at, until]),
     ...starts.values(),
   ].filter((at) => at > 0 && at < trace.until)
-  const turns = [0, ...new Set(instants.sort((a, b) => a - b))].map((at) => ({ at, row: rowAt(trace, at) }))
+  const turns = [0, ...new Set(instants.sort((a, b) => a - b))].map((at) => ({ at, row: faultRowAt(trace, at) }))
   const periods = turns.map(({ at, row }, i): RowInterval => {
     const next = turns[i + 1]
     return { at, row, to: next?.at ?? trace.until, endRow: next?.row ?? -1 }
@@ -155,7 +155,7 @@ const unavailabilityReason = (
   outageAt(run, node, at) ?? (isConnectedToMajority(run, world, node, at) ? undefined : 'cut off')
 
 /** The first fault or node event at an instant, or -1. */
-function rowAt(trace: Trace, at: number): number {
+export function faultRowAt(trace: Trace, at: number): number {
   for (let row = firstRowFrom(trace, at); row < trace.rows && timeOfRow(trace, row) === at; row++)
     if ([FAULT, HEALED, HAPPENED].includes(kindOf(trace, row))) return row
   return -1

@@ -1,0 +1,234 @@
+// Finds the periods of all timers, in one pass over a trace. Times are in ms.
+//
+// A timer has its row at the end of the step that sets it. So a timer of 0 ms has none, and neither has a request that
+// was sent before the run. Such a period is added when it expires.
+
+import type { PeriodEnd, TimerPeriod } from '../../../base/core/timers.ts'
+import {
+  armedByOf,
+  causeOf,
+  fieldOf,
+  hasKind,
+  subjectAt,
+  type Trace,
+  timeOfRow,
+  wordAt,
+} from '../../../base/core/trace/trace.ts'
+import { isResponse, type QuorumWorld } from '../scenario/world.ts'
+import * as kind from '../trace/events.ts'
+import { expiredTimerOf, raftNodeName, type StateTimer, shortenedBy } from '../trace/rows.ts'
+import * as rule from '../trace/rules.ts'
+
+const waitsFor = {
+  fetch: 'a Fetch response',
+  election: 'a leader',
+  'check-quorum': 'Fetches from a majority',
+  request: 'a response',
+  'begin-epoch': 'the next check of the voters',
+  'election-backoff': 'the next election',
+  'successor-backoff': 'its turn as a candidate',
+  'fetch-wait': 'new records',
+}
+
+type TimerId = keyof typeof waitsFor
+type Period = { -readonly [key in keyof TimerPeriod]: TimerPeriod[key] }
+
+const timerIds: { readonly [timer in StateTimer]: TimerId } = {
+  'fetch timer': 'fetch',
+  'election timer': 'election',
+  backoff: 'election-backoff',
+  'check-quorum': 'check-quorum',
+}
+
+/** The latest periods of a node, which may have ended. */
+type NodeTimers = {
+  /** A state has one timer that can end it, such as the fetch timer of a follower. */
+  ofState?: Period | undefined
+  beginEpoch?: Period
+  /** The requests, by the id of their receiver. */
+  readonly requests: Map<number, Period>
+  /** The Fetches that wait at the node, by `fetchKey`. */
+  readonly fetches: Map<number, Period>
+  leader?: string | undefined
+  isPaused?: boolean
+}
+
+/** Packs a node id and a Fetch sequence number into one key. */
+export const fetchKey = (from: number, nth: number): number => nth * 0x10000 + from
+
+export class PeriodPass {
+  private readonly periods: Period[] = []
+  /** The timers of each subject. */
+  private readonly nodes: readonly NodeTimers[]
+
+  constructor(
+    private readonly trace: Trace,
+    private readonly world: QuorumWorld,
+  ) {
+    this.nodes = trace.subjects.map(() => ({ requests: new Map(), fetches: new Map() }))
+  }
+
+  row(row: number, at: number, subject: number, what: number, why: number): void {
+    const { trace } = this
+    const node = this.nodes[subject]
+    switch (what) {
+      case kind.FETCH_TIMER:
+        return this.setStateTimer(node, why === rule.FETCH_TIMER_SHORTENED ? 'successor-backoff' : 'fetch', row)
+      case kind.ELECTION_TIMER:
+        return this.setElectionTimer(node, row, why === rule.ELECTION_INHERITED)
+      case kind.BACKOFF:
+        if (why === rule.BACKOFF_TIMED_OUT) this.expireStateTimer(node, 'election', row)
+        return this.setStateTimer(node, 'election-backoff', row)
+      case kind.QUORUM_TIMER:
+        if (this.world.voters.length > 1) this.setStateTimer(node, 'check-quorum', row)
+        return
+      case kind.TICK:
+        return this.restartBeginEpoch(node, row, at)
+      case kind.PARKED:
+      case kind.UNPARKED:
+        return this.changeWaitingFetch(node, row, why)
+      case kind.SENT:
+        if (!isResponse(wordAt(trace, row, 'message'))) this.armRequest(node, row, at)
+        return
+      case kind.ARRIVED:
+      case kind.HANDLED:
+        if (isResponse(wordAt(trace, row, 'message'))) this.completeRequest(node, row, fieldOf(trace, row, 'from'))
+        return
+      case kind.DISCONNECTED:
+        return this.completeRequest(node, row, fieldOf(trace, row, 'to'))
+      case kind.REQUEST_TIMEOUT:
+        return this.expireRequest(node, row, at)
+      case kind.ROLE:
+        return this.changeRole(node, row, why)
+      case kind.HAPPENED:
+        return this.changeProcess(node, row)
+    }
+  }
+
+  /** All periods, in the order in which they are armed. */
+  finish(): TimerPeriod[] {
+    const observers = this.world.observers.map((id) => raftNodeName(this.trace, id))
+    // An observer stays a follower when its fetch timer expires, so no event says that.
+    for (const period of this.periods)
+      if (period.timer === 'fetch' && period.endedAt > period.deadline && observers.includes(period.node))
+        Object.assign(period, { end: 'expired', endedAt: period.deadline, endRow: -1 })
+    return this.periods.sort((a, b) => a.armedAt - b.armedAt)
+  }
+
+  private arm(timer: TimerId, row: number, deadline: number, peer?: string): Period {
+    const { trace } = this
+    const period: Period = {
+      timer,
+      node: subjectAt(trace, row).name,
+      peer,
+      waitsFor: waitsFor[timer],
+      armedAt: timeOfRow(trace, row),
+      deadline,
+      endedAt: trace.until,
+      end: 'running',
+      armedRow: row,
+      endRow: -1,
+    }
+    this.periods.push(period)
+    return period
+  }
+
+  private end(period: Period | undefined, row: number, end: PeriodEnd): void {
+    if (period?.end !== 'running') return
+    period.end = end
+    period.endedAt = timeOfRow(this.trace, row)
+    period.armedAt = Math.min(period.armedAt, period.endedAt)
+    period.endRow = row
+  }
+
+  private setStateTimer(node: NodeTimers, timer: TimerId, row: number): void {
+    const deadline = fieldOf(this.trace, row, 'deadline')
+    this.end(node.ofState, row, node.ofState?.timer === timer ? 'reset' : 'stopped')
+    const peer = timer === 'fetch' ? node.leader : undefined
+    node.ofState = Number.isFinite(deadline) ? this.arm(timer, row, deadline, peer) : undefined
+    // The first fetch timer has its row at the start of the run, but each follower has its own place in the Fetch cycle.
+    if (node.ofState && timer === 'fetch')
+      node.ofState.armedAt = Math.min(deadline - this.world.config.fetchTimeout, this.trace.until)
+  }
+
+  /** A period goes on in a state that inherits its time. */
+  private setElectionTimer(node: NodeTimers, row: number, isInherited: boolean): void {
+    const { trace } = this
+    const last = node.ofState
+    const goesOn =
+      last?.timer === 'election' && last.end === 'stopped' && last.deadline === fieldOf(trace, row, 'deadline')
+    if (isInherited && goesOn) Object.assign(last, { end: 'running', endedAt: trace.until, endRow: -1 })
+    else this.setStateTimer(node, 'election', row)
+  }
+
+  private expireStateTimer({ ofState }: NodeTimers, timer: TimerId, row: number): void {
+    const at = timeOfRow(this.trace, row)
+    const isKnown = ofState?.timer === timer && ofState.end === 'running' && ofState.deadline <= at
+    this.end(isKnown ? ofState : this.arm(timer, row, at), row, 'expired')
+  }
+
+  /** A new leader sends at once. The first period of the initial leader has no row. */
+  private restartBeginEpoch(node: NodeTimers, row: number, at: number): void {
+    const deadline = fieldOf(this.trace, row, 'deadline')
+    const armedRow = armedByOf(this.trace, row)
+    if (!node.beginEpoch && at > 0 && armedRow >= 0 && timeOfRow(this.trace, armedRow) === 0)
+      node.beginEpoch = this.arm('begin-epoch', armedRow, Math.min(at, deadline - at))
+    this.end(node.beginEpoch, row, 'expired')
+    node.beginEpoch = this.arm('begin-epoch', row, deadline)
+  }
+
+  private changeWaitingFetch({ fetches }: NodeTimers, row: number, why: number): void {
+    const { trace } = this
+    const from = fieldOf(trace, row, 'from')
+    const key = fetchKey(from, fieldOf(trace, row, 'nth'))
+    this.end(fetches.get(key), row, why === rule.FETCH_WAIT_EXPIRED ? 'expired' : 'stopped')
+    if (hasKind(trace, row, kind.UNPARKED)) fetches.delete(key)
+    else fetches.set(key, this.arm('fetch-wait', row, fieldOf(trace, row, 'until'), raftNodeName(trace, from)))
+  }
+
+  private armRequest({ requests }: NodeTimers, row: number, sentAt: number): Period {
+    const to = fieldOf(this.trace, row, 'to')
+    this.end(requests.get(to), row, 'stopped')
+    const period = this.arm('request', row, sentAt + this.world.config.requestTimeout, raftNodeName(this.trace, to))
+    period.armedAt = sentAt
+    requests.set(to, period)
+    return period
+  }
+
+  /** A paused node handles the response later. The response to an earlier request is ignored in the next row. */
+  private completeRequest({ requests, isPaused }: NodeTimers, row: number, peer: number): void {
+    const { trace } = this
+    const isIgnored = row + 1 < trace.rows && hasKind(trace, row + 1, kind.IGNORED) && causeOf(trace, row + 1) === row
+    if (!isPaused && !isIgnored) this.end(requests.get(peer), row, 'stopped')
+  }
+
+  private expireRequest(node: NodeTimers, row: number, at: number): void {
+    const to = fieldOf(this.trace, row, 'to')
+    if (node.requests.get(to)?.end !== 'running')
+      this.armRequest(node, row, Math.min(0, at - this.world.config.requestTimeout)).armedRow = -1
+    this.end(node.requests.get(to), row, 'expired')
+  }
+
+  /** The timers of the new state follow in later rows. Waiting Fetches do not depend on the state. */
+  private changeRole(node: NodeTimers, row: number, why: number): void {
+    const { trace } = this
+    const expired = expiredTimerOf(trace, row)
+    const isSuccessor = expired === 'fetch timer' && shortenedBy(trace, row) >= 0
+    if (expired) this.expireStateTimer(node, isSuccessor ? 'successor-backoff' : timerIds[expired], row)
+    this.stop([node.ofState, node.beginEpoch], row)
+    if (why !== rule.VOTE_STORED || this.world.behavior.votedState === 'its own') this.stop(node.requests.values(), row)
+    if (wordAt(trace, row, 'to') === 'Follower') node.leader = raftNodeName(trace, fieldOf(trace, row, 'leader'))
+  }
+
+  private changeProcess(node: NodeTimers, row: number): void {
+    const what = wordAt(this.trace, row, 'what')
+    if (what === 'pause' || what === 'resume') node.isPaused = what === 'pause'
+    if (what !== 'stop' && what !== 'left') return
+    node.isPaused = false
+    this.stop([node.ofState, node.beginEpoch, ...node.requests.values(), ...node.fetches.values()], row)
+  }
+
+  private stop(periods: Iterable<Period | undefined>, row: number): void {
+    for (const period of periods) this.end(period, row, 'stopped')
+  }
+}

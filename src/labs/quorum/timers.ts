@@ -1,0 +1,45 @@
+// The timers of a Raft node. lanes/periods.ts finds their periods in a run.
+
+import { memoize } from '../../base/core/memoize.ts'
+import type { Timer } from '../../base/core/timers.ts'
+import { ELECTION, FETCH, REQUEST, settingKeys } from './scenario/settingKeys.ts'
+import type { QuorumWorld } from './scenario/world.ts'
+
+export const timersOf = memoize(({ behavior, voters }: QuorumWorld): readonly Timer[] => {
+  const owner = 'setting'
+  const interval = { owner, isInterval: true } as const
+  const lacks = (isMissing: boolean): string | undefined => (isMissing ? 'not in this release' : undefined)
+  return [
+    { id: 'fetch', name: 'Fetch timeout', runBy: 'follower', owner, input: FETCH },
+    { id: 'election', name: 'Election timeout', runBy: 'voter', owner, input: ELECTION },
+    {
+      id: 'check-quorum',
+      name: 'Check-quorum',
+      runBy: 'leader',
+      owner,
+      input: FETCH,
+      absence: voters.length === 1 ? 'not with 1 voter' : undefined,
+    },
+    { id: 'request', name: 'Request timeout', runBy: 'each node', owner, input: REQUEST },
+    {
+      id: 'begin-epoch',
+      name: 'BeginQuorumEpoch',
+      runBy: 'leader',
+      ...interval,
+      input: FETCH,
+      absence: lacks(behavior.beginQuorumEpoch === 'until acknowledged'),
+    },
+    // The backoff is random, and its setting only limits it.
+    {
+      id: 'election-backoff',
+      name: 'Election backoff',
+      runBy: 'candidate',
+      ...interval,
+      otherKeys: [settingKeys.electionBackoffMax],
+      absence: lacks(behavior.candidateBackoff === 'none' && behavior.preVote === 'asked'),
+    },
+    // EndQuorumEpoch replaces the fetch timeout by a time that depends on the node's place among the successors.
+    { id: 'successor-backoff', name: 'Successor backoff', runBy: 'follower', ...interval },
+    { id: 'fetch-wait', name: 'Long poll', runBy: 'leader', ...interval },
+  ]
+})

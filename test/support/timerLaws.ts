@@ -1,0 +1,127 @@
+// The laws of timers, of their periods and of the lane of state. The test of each timed lab calls them.
+
+import { expect } from 'vitest'
+import { resultChainOf } from '../../src/analysis/results/resultChain.ts'
+import { type Run, waitsIn } from '../../src/analysis/results/run.ts'
+import { runScenario } from '../../src/analysis/results/runScenario.ts'
+import { isTimeoutKey } from '../../src/analysis/results/wait.ts'
+import { endedPartsOf, isTimed } from '../../src/analysis/results/waitEnds.ts'
+import type { LaneGroup } from '../../src/base/core/lanes/lane.ts'
+import { buildLanes } from '../../src/base/core/lanes/laneBuilder.ts'
+import type { TimerPeriod } from '../../src/base/core/timers.ts'
+import { armedByOf, ruleOf, type Trace, timeOfRow } from '../../src/base/core/trace/trace.ts'
+import { inputOf } from '../../src/base/scenario/inputs/inputs.ts'
+import { partOf } from '../../src/base/scenario/labs.ts'
+import type { Scenario } from '../../src/base/scenario/scenario.ts'
+import { buildCluster } from '../../src/drawing/cluster/build.ts'
+import { parse } from '../../src/entry/library/index.ts'
+import { labs } from './labs.ts'
+import { ordinaryScenario } from './ordinaryScenarios.ts'
+import { sampled, sampledRuns } from './sample.ts'
+
+/** The presets of a lab and `count` generated scenarios, each with a name, for `test.each`. */
+export function timerCases(lab: string, count = 20): [string, Scenario][] {
+  const presets = labs.flatMap((each) => each.presets).filter(({ scenario }) => scenario.lab === lab)
+  const files = Array.from({ length: 5 * sampledRuns(count) }, (_, n) => ordinaryScenario(3, n))
+  return [
+    ...sampled(presets).map(({ id, revision, scenario }) => [`${id} ${revision}`, scenario]),
+    ...files.flatMap((file, n) => (file.lab === lab ? [[`generated ${n}`, parse(file, { onWarning() {} })]] : [])),
+  ]
+}
+
+type IsExpiry = (trace: Trace, row: number) => boolean
+
+const isTimeout: IsExpiry = (trace, row) => armedByOf(trace, row) >= 0 && isTimeoutKey(ruleOf(trace, row).setting ?? '')
+
+/**
+ * Runs a scenario, and checks the lanes that the worker builds for each variant. `isExpiry` says which events are the
+ * expiry of a timeout. By default, those have the rule of a timeout, and name the event that armed it.
+ */
+export function expectTimerLaws(scenario: Scenario, isExpiry = isTimeout): { run: Run; groups: LaneGroup[] } {
+  const run = runScenario(scenario)
+  const groups = run.traces.map((trace, variant) =>
+    buildLanes(partOf(scenario.lab, 'engine').lanes(trace, run.model.compile(scenario, variant), 'main').builder),
+  )
+  for (const [variant, group] of groups.entries()) {
+    const broken = [
+      ...brokenTimers(run, variant),
+      ...brokenPeriods(run, variant, group),
+      ...missingExpiries(run, variant, group.periods, isExpiry),
+      ...brokenState(group),
+    ]
+    expect.soft(broken.slice(0, 3), `variant ${variant + 1}`).toEqual([])
+  }
+  return { run, groups }
+}
+
+const violations = (subject: unknown, laws: Record<string, boolean>): string[] =>
+  Object.entries(laws).flatMap(([law, holds]) => (holds ? [] : `expected that ${law}: ${JSON.stringify(subject)}`))
+
+function brokenTimers({ model, scenario }: Run, variant: number): string[] {
+  const [first, timers] = [0, variant].map((each) => model.timers(scenario, each))
+  return timers.flatMap((timer, n) =>
+    violations(timer, {
+      'all variants have it': first.length === timers.length && first[n].id === timer.id,
+      'its id is unique': timers.findIndex(({ id }) => id === timer.id) === n,
+      'its input exists': !timer.input || !!timer.absence || !!inputOf(scenario, timer.input),
+    }),
+  )
+}
+
+function brokenPeriods(run: Run, variant: number, group: LaneGroup): string[] {
+  const trace = run.traces[variant]
+  const timers = run.model.timers(run.scenario, variant)
+  const names = buildCluster(run, variant, group).nodes.map(({ name }) => name)
+  return group.periods.flatMap((period, n, all) => {
+    const { timer, node, armedAt, deadline, endedAt, end, armedRow, endRow, routine } = period
+    return violations(period, {
+      'the variant has its timer': timers.some(({ id, absence }) => id === timer && !absence),
+      'the cluster has its node': names.includes(node),
+      'it is in order': n === 0 || all[n - 1].armedAt <= armedAt,
+      'it has a length': armedAt <= deadline && Number.isFinite(deadline - armedAt),
+      'it ends within the run': armedAt <= endedAt && endedAt <= trace.until,
+      'it does not expire early': end !== 'expired' || endedAt >= deadline,
+      'it runs until the end': end !== 'running' || endedAt === trace.until,
+      'its events exist': [armedRow, endRow].every((row) => row >= -1 && row < trace.rows),
+      'its routine comes first': !routine || (routine.from <= armedAt && routine.every >= 0),
+    })
+  })
+}
+
+function missingExpiries(run: Run, variant: number, periods: readonly TimerPeriod[], isExpiry: IsExpiry): string[] {
+  const trace = run.traces[variant]
+  const timers = run.model.timers(run.scenario, variant)
+  const expired = periods.filter(({ end }) => end === 'expired')
+  const hasKey = ({ timer }: TimerPeriod, key: string): boolean =>
+    timers.some(({ id, input, otherKeys = [] }) => id === timer && [input, ...otherKeys].includes(key))
+  const expiresAt = (at: number, row: number, key: string): boolean =>
+    expired.some(
+      (each) =>
+        (row >= 0 && each.endRow === row) ||
+        (hasKey(each, key) && (each.routine?.from ?? each.deadline) <= at && at <= each.endedAt),
+    )
+  const events = [...resultChainOf(run, variant)].filter((row) => isExpiry(trace, row))
+  const parts = waitsIn(run, variant)
+    .flatMap((wait) => endedPartsOf(wait, [], trace.until))
+    .filter(isTimed)
+  return [
+    ...events.flatMap((row) => {
+      const [at, rule] = [timeOfRow(trace, row), ruleOf(trace, row)]
+      return violations({ row, at, rule }, { 'a period expires with this event': expiresAt(at, row, rule.setting) })
+    }),
+    ...parts.flatMap((part) =>
+      violations(part, { 'a period expires with this part': expiresAt(part.to, part.row, part.rule.setting) }),
+    ),
+  ]
+}
+
+function brokenState({ state }: LaneGroup): string[] {
+  const rows = state.tracks.filter(({ mark }) => mark === 'span')
+  return violations(state.name, {
+    'its id is state': state.id === 'state',
+    'it has 1 row, or up to 5 with names': rows.length === 1 || (rows.length <= 5 && rows.every(({ name }) => name)),
+    'its spans do not overlap': rows.every(({ from, to }) =>
+      from.every((at, i) => at <= to[i] && at >= (to[i - 1] ?? 0)),
+    ),
+  })
+}
