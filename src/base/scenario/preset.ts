@@ -22,6 +22,8 @@ export type Preset = {
   readonly expectsFailure?: true
   /** The ids of the inputs for the drawer. */
   readonly inputs: readonly string[]
+  /** The ids of the inputs that come first in the input bar, if the usual order leaves out a timer. A phone has the first. */
+  readonly sliders?: readonly string[]
   /** With more than two variants: the two that answer the question, in ascending order. */
   readonly compare?: readonly [first: number, second: number]
   /** The ids of lanes that are beside its point, and start folded. */

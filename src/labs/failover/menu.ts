@@ -3,7 +3,7 @@
 import { livePreset, type Preset, type PresetGroups, questionPreset } from '../../base/scenario/preset.ts'
 import { zonedWorld } from './consumerPresets.ts'
 import { FAULT_AT, worldWith } from './presets.ts'
-import { keys, REQUEST_KEY } from './scenario/settingKeys.ts'
+import { keys, REQUEST_KEY, SETUP_KEY } from './scenario/settingKeys.ts'
 import { defaultFailover } from './scenario/types.ts'
 
 const config = { cluster: { [keys.minIsr]: 2 } }
@@ -39,6 +39,8 @@ export const failoverQuestions: readonly Preset[] = [
       place: 1,
       title: 'A broker dies',
       question: 'How long do writes and reads stop?',
+      picture: { measure: 'readGap', timers: ['broker-session', 'request', 'consumer-request'] },
+      sliders: [keys.session, 'request.timeout.ms', REQUEST_KEY],
       inputs: ['rate', 'replicas', 'consumers', 'acks', keys.session, 'request.timeout.ms'],
       world: {
         ...worldWith([
@@ -57,6 +59,8 @@ export const failoverQuestions: readonly Preset[] = [
     place: 2,
     title: 'I restart my brokers',
     question: 'Is a rolling restart free of errors?',
+    picture: { measure: 'readGap', timers: ['replica-backoff'] },
+    sliders: ['replica.fetch.backoff.ms'],
     inputs: ['rate', 'replicas', 'consumers', keys.minIsr, 'acks', 'startupTime'],
     world: { ...worldWith([{ at: FAULT_AT, kind: 'rolling restart', node: 0, on: true }]), workload },
     config,
@@ -70,6 +74,8 @@ export const failoverQuestions: readonly Preset[] = [
       seed: 4,
       title: 'A zone fails',
       question: 'What do my producers and consumers see?',
+      picture: { measure: 'readGap', timers: ['session', 'consumer-setup', 'consumer-request'] },
+      sliders: ['session.timeout.ms', SETUP_KEY, REQUEST_KEY],
       inputs: ['zones', 'nodes', 'consumers', 'session.timeout.ms', 'request.timeout.ms', REQUEST_KEY],
       world: zonedWorld([
         { at: FAULT_AT, kind: 'stop zone', node: 0, on: true },
@@ -100,6 +106,7 @@ export const liveCluster: Preset = livePreset({
   system: 'A cluster in 3 zones',
   question: 'What do the producer and the consumers see when a broker or a zone fails?',
   invitation: 'Click a broker to break it or its zone',
+  picture: { measure: 'outage', timers: ['broker-session', 'request'], isProvisional: true },
   inputs: [keys.session, 'request.timeout.ms', 'latency'],
   until: 600_000,
   world: { ...worldWith([], { partitions: 3, recordEvery: 1000, zones: 3, consumers: 1 }), latency: 20 },

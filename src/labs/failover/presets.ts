@@ -71,6 +71,8 @@ export const failoverPresets: readonly Preset[] = [
     link: 'frozen',
     title: 'A killed leader and a frozen one',
     question: 'Why does a freeze take longer?',
+    picture: { measure: 'outage', timers: ['broker-session', 'request'] },
+    sliders: [REQUEST, keys.session],
     inputs: ['rate', keys.session, REQUEST],
     until: 38_000,
     world: worldWith([fault('kill', 0), fault('pause', 0, undefined, false)]),

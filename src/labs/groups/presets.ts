@@ -114,6 +114,7 @@ export const groupPresets: readonly Preset[] = [
     title: 'A rolling restart with static members',
     question: 'Each consumer closes and returns. What does static membership save, and what does it cost?',
     measure: 'rebalances',
+    picture: { measure: 'rebalances', timers: ['session'] },
     inputs: ['nodes', 'partitions', 'fault.1.downtime', 'fault.1.gap', keys.sessionTimeout],
     seed: 1,
     until: 135_000,

@@ -8,6 +8,7 @@ export const partitionQuestion: Preset = questionPreset({
   place: 4,
   title: 'Several brokers fail',
   question: 'Can an acknowledged record be lost?',
+  picture: { measure: 'lost', timers: [] },
   inputs: ['acks', 'min.insync.replicas', 'unclean.leader.election.enable'],
   ...withSchedule('c B; d B; c C; d C; p; r B; c A[k=0]; d A; r A; f B; f B'),
 })

@@ -88,6 +88,7 @@ export const partitionPresets: readonly Preset[] = [
     question: 'Which acks value tolerates a leader crash?',
     link: 'acks1',
     schedule: 'p; c A; d A; p; f C; f C',
+    picture: { measure: 'lost', timers: [] },
     inputs: ['acks', MIN_ISR],
     variants: [
       releaseVariant('4.4', { acks: '1' }, 'acks=1'),
@@ -116,6 +117,7 @@ export const partitionPresets: readonly Preset[] = [
     link: 'acks2',
     question: 'This is case 2 of KAFKA-1555. Is a record safe once 2 of its 3 replicas have it?',
     schedule: 'p; f C; f C; c A; d A; f C',
+    picture: { measure: 'lost', timers: [] },
     inputs: ['acks', 'order'],
     variants: [releaseVariant('0.8.1', { [OLD_ACKS]: 2 }, 'acks=2'), releaseVariant('0.8.1', OLD_ACKS_ALL, 'acks=all')],
   }),
@@ -264,6 +266,7 @@ export const partitionPresets: readonly Preset[] = [
     link: 'unclean',
     revision: 2,
     schedule: 'p; s B; s C; c A; d A; p; f C; f C; r A; f A',
+    picture: { measure: 'lost', timers: [] },
     inputs: [UNCLEAN, MIN_ISR],
     compare: [0, 1],
     variants: [

@@ -5,7 +5,7 @@ import type { Input } from '../../../base/scenario/inputs/input.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { estimateWidth } from '../../../drawing/timeline/laneNames.ts'
 import { sliderRangeOf, subtitleOf } from './InputSlider.tsx'
-import { mainInputsOf } from './layout.ts'
+import { firstSlidersOf, mainInputsOf } from './layout.ts'
 import type { ShownInput } from './shownInputs.ts'
 
 export type BarField = {
@@ -15,7 +15,7 @@ export type BarField = {
   readonly width: number
 }
 
-/** More would compete with the picture. */
+/** More would compete with the picture, unless an example needs them. */
 const MAX_FIELDS = 4
 const GAP = 20
 const LEAST_WIDTH = 152
@@ -30,10 +30,12 @@ function valueWidthOf({ id, bounds }: Input): number {
 }
 
 /**
- * The size of an example comes first, then Kafka's settings, other numbers, and choices. The seed and the run length are in
- * the drawer.
+ * The sliders that an example asks for come first, then its size, Kafka's settings, other numbers, and choices. The seed and
+ * the run length are in the drawer.
  */
 function rankOf({ input, groups }: ShownInput, scenario: Scenario): number {
+  const first = firstSlidersOf(scenario)
+  if (first.includes(input.id)) return first.indexOf(input.id) - first.length - 1
   if (input.isSize) return -1
   if (!sliderRangeOf(input)) return input.keyIn?.(scenario, groups[0][0]) ? 1 : 3
   return input.keyIn?.(scenario, groups[0][0]) || groups.length > 1 ? 0 : 2
@@ -66,9 +68,9 @@ export function barFieldsOf(
   let left = room - sum(latency.map(({ width }) => width + GAP))
   const others = fields
     .filter((field) => !latency.includes(field))
-    .filter(({ width }, n) => {
+    .filter(({ input, width }, n) => {
       left -= width + GAP
-      return n === 0 || (left >= 0 && n < MAX_FIELDS - latency.length)
+      return n === 0 || (left >= 0 && (n < MAX_FIELDS - latency.length || firstSlidersOf(scenario).includes(input.id)))
     })
   return [...others, ...latency]
 }

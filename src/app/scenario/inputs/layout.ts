@@ -1,5 +1,6 @@
 // Chooses the inputs that the page shows, and their fields. The input bar has the first few, and the drawer the others.
 
+import { capitalize, lowerFirst } from '../../../base/core/text/grammar.ts'
 import { settingKeys, settingKeysIn } from '../../../base/kafka/settings/form.ts'
 import { DRAFT_KEY, formerNames } from '../../../base/kafka/settings/settings.ts'
 import { basePresetOf } from '../../../base/scenario/findPreset.ts'
@@ -36,13 +37,35 @@ export function panelInputsOf(scenario: Scenario, listed: readonly string[]): Re
     if (groupVariants(input, scenario).length > 0) inputs.set(key, input)
     else inputs.delete(key)
   }
+  if (inputs.has(CONSUMER_REQUEST_KEY))
+    for (const id of listed) {
+      const input = inputs.get(id)
+      if (input?.bounds?.unit === 'ms') inputs.set(id, withClient(input))
+    }
   return inputs
+}
+
+/** Only a scenario with both a producer and consumers has this input. */
+const CONSUMER_REQUEST_KEY = 'consumer.request.timeout.ms'
+
+/** A slider shows the key in place of the note, and both clients have `request.timeout.ms`. So its label names the client. */
+function withClient(input: Input): Input {
+  const { note, ...rest } = input
+  return note === 'producer' || note === 'consumer'
+    ? { ...rest, label: `${capitalize(note)} ${lowerFirst(input.label)}` }
+    : input
 }
 
 /** The ids of the inputs that a scenario is about. The latency is always one of them. */
 export const mainInputsOf = (scenario: Scenario): readonly string[] => [
-  ...new Set([...(basePresetOf(scenario)?.inputs ?? labOf(scenario).mainInputs), 'latency']),
+  ...new Set([
+    ...(basePresetOf(scenario)?.inputs ?? labOf(scenario).mainInputs),
+    ...firstSlidersOf(scenario),
+    'latency',
+  ]),
 ]
+
+export const firstSlidersOf = (scenario: Scenario): readonly string[] => basePresetOf(scenario)?.sliders ?? []
 
 /** The main inputs, and then other changed values. Rows of the `previous` layout keep their places, and new ones follow them. */
 export function layOutInputs(scenario: Scenario, previous?: InputLayout): InputLayout {

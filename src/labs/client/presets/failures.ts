@@ -63,6 +63,7 @@ export const failurePresets: readonly Preset[] = [
     link: 'silent',
     title: 'A server refuses a connection, or does not respond',
     question: 'The first bootstrap server fails. Does it matter whether its host still responds?',
+    picture: { measure: 'metadata', timers: ['setup', 'retry-backoff'] },
     inputs: [SETUP, 'retry.backoff.ms', 'firstBroker'],
     seed: 9,
     until: 'auto',
@@ -79,6 +80,7 @@ export const failurePresets: readonly Preset[] = [
     revision: 2,
     title: 'The Linux version changes the connect timeout',
     question: 'Kafka 2.6 runs on 4 versions of Linux. How long does 1 unreachable bootstrap server delay it?',
+    picture: { measure: 'metadata', timers: ['syn-retries'] },
     inputs: ['tcp_syn_retries', 'tcp_rto_max_ms', 'firstBroker'],
     compare: [2, 3],
     // With this seed, 2.6 tries the unreachable server first, then the healthy one.
@@ -180,6 +182,7 @@ export const failurePresets: readonly Preset[] = [
     title: 'A pending connection blocks the metadata request',
     question:
       'The client is already connecting to an unreachable bootstrap server. When does it request metadata from a healthy one?',
+    picture: { measure: 'metadata', timers: ['setup', 'syn-retries'] },
     inputs: [SETUP, 'tcp_syn_retries', 'retry.backoff.ms'],
     compare: [1, 3],
     seed: 1,

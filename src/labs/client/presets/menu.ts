@@ -9,6 +9,7 @@ export const connectionQuestion: Preset = questionPreset({
   place: 5,
   title: 'A server is unreachable',
   question: 'How long does a client wait to connect?',
+  picture: { measure: 'metadata', timers: ['max-block', 'setup'] },
   inputs: ['nodes', SETUP, 'max.block.ms', 'firstBroker'],
   world: world(3, 1, { jitter: true, firstBroker: 0 }),
 })

@@ -29,6 +29,7 @@ export const releasePresets: readonly Preset[] = [
     revision: 3,
     title: 'The KIP-601 draft never extends its setup timeout',
     question: 'A connection needs 12 s to open. Does the client ever wait that long?',
+    picture: { measure: 'metadata', timers: ['setup'] },
     inputs: ['fault.1.slower', 'connections.setup.timeout.ms', SETUP],
     compare: [0, 1],
     seed: 31,

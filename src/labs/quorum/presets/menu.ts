@@ -10,6 +10,7 @@ export const quorumQuestion: Preset = questionPreset({
   place: 7,
   title: 'My controllers are far apart, and the leader pauses',
   question: 'Which fetch timeout avoids elections?',
+  picture: { measure: 'elections', timers: ['fetch'] },
   inputs: ['nodes', 'latency', 'fault.1.length', FETCH],
   world: worldWithQuorum(3, 70, { faults: [{ at: 2000, until: 4000, kind: 'pause', node: 0, on: true }] }),
 })
@@ -40,6 +41,7 @@ export const liveQuorum: Preset = livePreset({
   system: 'A quorum of 3 controllers',
   question: 'Which failures lead to an election?',
   invitation: 'Click a controller or a link to break it',
+  picture: { measure: 'margin', timers: ['fetch'], isProvisional: true },
   inputs: [FETCH, 'nodes', 'latency'],
   until: 600_000,
   world: worldWithQuorum(3, 100),

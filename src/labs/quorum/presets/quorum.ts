@@ -22,6 +22,7 @@ export const quorumPresets: readonly Preset[] = [
     revision: 2,
     title: 'One lost response',
     question: 'Is a 1000 ms fetch timeout enough?',
+    picture: { measure: 'elections', timers: ['fetch', 'request'] },
     inputs: ['nodes', 'latency', FETCH, REQUEST],
     compare: [0, 1],
     seed: 1,
@@ -38,6 +39,7 @@ export const quorumPresets: readonly Preset[] = [
     title: 'The example of KIP-1236',
     question:
       'Does the follower of a healthy leader time out at 800 ms, and does a 1000 ms fetch timeout prevent that?',
+    picture: { measure: 'timeouts', timers: ['fetch'] },
     inputs: [FETCH, 'latency'],
     seed: 1,
     until: 4000,
@@ -53,6 +55,7 @@ export const quorumPresets: readonly Preset[] = [
     link: 'short-fetch',
     title: 'A healthy quorum has a short fetch timeout',
     question: 'Do the followers replace a healthy leader, and does the minimum of KIP-1236 prevent that?',
+    picture: { measure: 'elections', timers: ['fetch'] },
     inputs: [FETCH, 'nodes', 'latency'],
     seed: 1,
     until: 4000,
@@ -70,6 +73,7 @@ export const quorumPresets: readonly Preset[] = [
     question:
       'A voter counts as absent after half the fetch timeout. Is twice the wait of a Fetch enough to avoid that?',
     measure: 'repeats',
+    picture: { measure: 'repeats', timers: ['begin-epoch', 'fetch'] },
     inputs: [FETCH, 'nodes', 'latency'],
     seed: 1,
     until: 4000,
@@ -85,6 +89,7 @@ export const quorumPresets: readonly Preset[] = [
     link: 'min-fetch',
     title: 'Distant voters have the minimum fetch timeout of KIP-1236',
     question: 'Up to which latency does a fetch timeout of 1000 ms keep a healthy leader?',
+    picture: { measure: 'elections', timers: ['fetch'] },
     inputs: [FETCH, 'nodes', 'latency'],
     seed: 1,
     until: 6000,
@@ -192,6 +197,7 @@ export const quorumPresets: readonly Preset[] = [
     question:
       'All links of the leader are cut. How long is the quorum without a leader, and when does the old leader resign?',
     measure: 'leaderless',
+    picture: { measure: 'leaderless', timers: ['fetch', 'election', 'check-quorum'] },
     inputs: [FETCH, ELECTION, 'seed'],
     compare: [0, 1],
     seed: 30,

@@ -33,6 +33,7 @@ export const incidentPresets: readonly Preset[] = [
     revision: 3,
     title: 'A load balancer drops an idle connection',
     question: 'A load balancer silently drops idle connections. How long does the next record take?',
+    picture: { measure: 'slowest', timers: ['idle', 'request'] },
     inputs: ['fault.1.idleFor', IDLE, REQUEST, 'metadata.max.age.ms'],
     seed: 52,
     until: 'auto',

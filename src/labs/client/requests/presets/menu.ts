@@ -9,6 +9,7 @@ export const requestQuestion: Preset = questionPreset({
   place: 6,
   title: 'A broker does not respond',
   question: 'When does send() fail? Are there duplicates?',
+  picture: { measure: 'failed', timers: ['request', 'delivery'] },
   inputs: ['fault.1.length', 'call.1.count', 'call.1.every', DELIVERY, REQUEST, 'enable.idempotence'],
   world: produceWorld(
     3,
@@ -64,6 +65,7 @@ export const liveProducer: Preset = livePreset({
   measure: 'slowest',
   expectsFailure: true,
   invitation: 'Click a broker or a link to break it',
+  picture: { measure: 'slowest', timers: ['request', 'tcp-retries'], isProvisional: true },
   inputs: [REQUEST, 'tcp_retries2', 'latency'],
   until: 1_200_000,
   world: produceWorld(
