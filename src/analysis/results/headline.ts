@@ -32,10 +32,10 @@ import {
   measureOf,
   measuresBySeverity,
   rankOf,
-  toneOf,
 } from './measures.ts'
 import { rejectedClientOf } from './rejectedClient.ts'
 import type { Compared, ComparedVariant, Headline } from './result.ts'
+import { toneOf } from './resultTone.ts'
 import type { Run } from './run.ts'
 import { isStopped } from './run.ts'
 import { formatRunLength, growsWithRun } from './runLength.ts'
@@ -47,7 +47,9 @@ const [NONE, ORDINARY, PROBLEM] = severities.keys()
 /** The second half of a pair repeats the one before its time: `stop for 10 s with A, and for 31 s with B`. */
 const PREPOSITIONS = ['for ', 'after ', 'at ', 'by ']
 
-type Sentence = Headline['sentence']
+/** The words for a reading. Only a whole run can give them their color. */
+type Figure = { readonly text: string; readonly id: string; readonly variant: number }
+type Sentence = readonly (string | Figure)[]
 
 /** The headline about the compared variants, without its last period. */
 export function headlineOf(run: Run, shown: Compared): Headline {
@@ -65,7 +67,10 @@ export function headlineOf(run: Run, shown: Compared): Headline {
   if (withoutPremise.length > 0) return { sentence: describeUntested(run, withoutPremise, variants.length) }
   const isAllClear = variants.every(({ index }) => !Object.values(run.readings[index]).some(isBad))
   const untested = variants.filter(({ index }) => !isTested(run, index))
-  const [{ id, sentence }] = sentencesOf(run, compared)
+  const [{ id, sentence: words }] = sentencesOf(run, compared)
+  const sentence = words.map((part) =>
+    typeof part === 'string' ? part : { text: part.text, tone: toneOf(run, part.id, part.variant) },
+  )
   if (isAllClear && variants.every(({ index }) => endsBeforeFaults(run, index)))
     return { sentence: [...sentence, ', before any fault starts'] }
   if (isAllClear && untested.length > 0) return { sentence: describeUntested(run, untested, variants.length) }
@@ -95,7 +100,7 @@ const capitalized = ([start, ...rest]: Sentence): Sentence => [
 ]
 
 /** A client that does not start matters more than anything that its run shows. */
-function rejectionIn({ scenario }: Run): Sentence | undefined {
+function rejectionIn({ scenario }: Run): Headline['sentence'] | undefined {
   const all = variantNamesOf(scenario).flatMap((name, index) => {
     const rejected = rejectedClientOf(scenario, index)
     return rejected ? { name, verdict: rejected.verdict } : []
@@ -106,7 +111,11 @@ function rejectionIn({ scenario }: Run): Sentence | undefined {
   return [isEverywhere ? '' : labelOf(first), { text: capitalize(first.verdict), tone: 'bad' }]
 }
 
-function describeUntested(run: Run, [first, ...others]: readonly ComparedVariant[], compared: number): Sentence {
+function describeUntested(
+  run: Run,
+  [first, ...others]: readonly ComparedVariant[],
+  compared: number,
+): Headline['sentence'] {
   const { premise, faults } = untestedIn(run, first.index)
   const [idle] = faults
   const why =
@@ -160,7 +169,7 @@ function isLeftOut(results: Results, preset: Preset, variant: number, pair: read
 export const headlineVariantsOf = (results: Results, compared: Compared): ComparedVariant[] =>
   nameCompared(results.scenario, withWorstVariant(results, compared)).variants
 
-export const headlineText = ({ sentence }: Headline): string =>
+export const headlineText = ({ sentence }: Headline | { readonly sentence: Sentence }): string =>
   sentence.map((part) => (typeof part === 'string' ? part : part.text)).join('')
 
 /** What the readings say, without the last period. */
@@ -218,7 +227,7 @@ export function topicsOf(results: Results, indexes: readonly number[]): Topics |
 }
 
 /** The first is the headline. Each has the id of its measure. */
-function sentencesOf(results: Results, compared: Compared): (Headline & { readonly id: string })[] {
+function sentencesOf(results: Results, compared: Compared): { readonly id: string; readonly sentence: Sentence }[] {
   const { context, variants } = nameCompared(results.scenario, compared)
   const [a, b] = variants
   const indexes = variants.map(({ index }) => index)
@@ -290,7 +299,7 @@ function pairOf(results: Results, id: string, a: NamedVariant, b: NamedVariant):
     const count = other.value === 0 ? 'none' : formatNumber(other.value)
     return [
       (!other.noun && PREPOSITIONS.find((word) => verb.endsWith(` ${word}`))) || '',
-      { text: isCounted ? count : amountOf(results, id, second.index), tone: toneOf(results, id, second.index) },
+      { text: isCounted ? count : amountOf(results, id, second.index), id, variant: second.index },
       object === firstObject || other.value === 0 ? '' : other.noun && other.outcome ? ` (${other.outcome})` : object,
     ]
   }
@@ -331,12 +340,11 @@ function costIn(
 /** A reading as a whole clause: `the client waits 20 s for metadata`. */
 export function clauseOf(results: Results, id: string, variant: number, isRounded = false): Sentence {
   const { subject, predicate, value, noun } = results.readings[variant][id] as Reading
-  const tone = toneOf(results, id, variant)
   const [verb, object] = predicate.split('#')
-  if (object === undefined) return [`${subject} `, { text: predicate, tone }]
+  if (object === undefined) return [`${subject} `, { text: predicate, id, variant }]
   const rounded = Number(value.toPrecision(2))
   const text = isRounded
     ? `about ${noun ? formatCount(rounded, noun) : formatResultDuration(rounded, isExactIn(results.scenario))}`
     : amountOf(results, id, variant)
-  return [`${subject} `, verb, { text, tone }, object]
+  return [`${subject} `, verb, { text, id, variant }, object]
 }

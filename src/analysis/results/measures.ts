@@ -11,11 +11,12 @@ import { labOf } from '../../base/scenario/labs.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import { differsBy, thresholds } from './compare.ts'
 import { formatStop } from './instants.ts'
-import type { Compared, ResultTone, ShortResult } from './result.ts'
+import type { Compared, ShortResult } from './result.ts'
+import { toneOf } from './resultTone.ts'
 import type { Run } from './run.ts'
 import { isStopped } from './run.ts'
 
-export type Results = Pick<Run, 'scenario' | 'readings' | 'unedited' | 'question'>
+export type Results = Pick<Run, 'scenario' | 'readings' | 'question'>
 
 export const rankOf = (reading: Reading | undefined): number => (reading ? severities.indexOf(reading.severity) : -1)
 
@@ -113,20 +114,6 @@ export function amountOf({ scenario, readings }: Results, id: string, variant: n
 /** A measure in a few words: `600 ms margin`. Empty if it does not apply to the variant. */
 export const figureOf = (results: Results, id: string, variant: number): string =>
   results.readings[variant][id]?.figure.replace('#', amountOf(results, id, variant)) ?? ''
-
-/** A problem is neutral if another variant has twice as much of it. A good result is neutral next to a failure. */
-export function toneOf({ scenario, readings, unedited = [] }: Results, id: string, variant: number): ResultTone {
-  const reading = readings[variant][id]
-  if (!reading) return 'plain'
-  if (reading.tone) return reading.tone
-  const { better } = labOf(scenario).measures[id]
-  const occurs = reading.value > 0 && better === 'less' && reading.predicate.includes('#')
-  const hasFailure = Object.values(readings[variant]).some((each) => each?.severity === 'failure')
-  if (reading.severity === 'none' || reading.severity === 'ordinary') return hasFailure || occurs ? 'plain' : 'good'
-  const others = unedited[variant]?.[id]?.value === reading.value ? unedited : [...readings, ...unedited]
-  const isSmaller = others.some((each) => (each[id]?.value ?? 0) >= 2 * reading.value && reading.value > 0)
-  return reading.severity === 'problem' && isSmaller ? 'plain' : 'bad'
-}
 
 /** The result of each variant: the main measure, and the most serious other one. */
 export function shortResultsOf(run: Run): readonly ShortResult[] {

@@ -21,10 +21,10 @@ import {
   measureOf,
   measuresBySeverity,
   rankOf,
-  toneOf,
 } from './measures.ts'
 import { rejectedClientOf } from './rejectedClient.ts'
 import type { ResultTone } from './result.ts'
+import { toneOf } from './resultTone.ts'
 import type { Run } from './run.ts'
 import { isStopped } from './run.ts'
 import { formatRunLength, growsWithRun } from './runLength.ts'

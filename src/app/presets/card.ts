@@ -1,9 +1,7 @@
-import { extentOf } from '../../analysis/results/extent.ts'
 import { headlineVariantsOf } from '../../analysis/results/headline.ts'
 import { comparedOf, measureOf } from '../../analysis/results/measures.ts'
-import { type Run, waitsIn } from '../../analysis/results/run.ts'
+import type { Run } from '../../analysis/results/run.ts'
 import { cellOf } from '../../analysis/results/table.ts'
-import { toneOfWait } from '../../analysis/results/waitEnds.ts'
 import { labOf } from '../../base/scenario/labs.ts'
 // What the card of an example shows. cards.json has this for each example, so that the gallery needs no runs.
 
@@ -27,13 +25,11 @@ export function cardResultOf(run: Run): CardResult {
     measure: labOf(run.scenario).measures[id].column,
     bars: variants.map(({ index, name }) => {
       const { value, tone } = cellOf(run, index, id)
-      const wait = waitsIn(run, index).find(({ measure, isOfCount }) => measure === id && !isOfCount)
-      const extent = extentOf(run, index, id)
       return {
         name,
         value,
         share: Number((amountIn(index) / most).toFixed(3)),
-        tone: (wait && extent && toneOfWait(wait, extent)) || tone,
+        tone,
       }
     }),
   }

@@ -73,7 +73,7 @@ export type Reading = {
   readonly scope?: string | undefined
   /** What a count counts, in the singular: `election`. It is part of the amount. */
   readonly noun?: string
-  /** Replaces the color that follows from the severity. */
+  /** The color of a count, in place of that of its severity, or of a time that has no parts. */
   readonly tone?: 'kernel' | 'setting' | 'plain'
 }
 

@@ -1,7 +1,8 @@
 // The value that a measure has reached at an instant.
 
 import { countedAt, extentOf } from '../../analysis/results/extent.ts'
-import { amountOf, isInMillis, toneOf } from '../../analysis/results/measures.ts'
+import { amountOf, isInMillis } from '../../analysis/results/measures.ts'
+import { toneOf } from '../../analysis/results/resultTone.ts'
 import { type Run, waitsIn } from '../../analysis/results/run.ts'
 import type { Cell } from '../../analysis/results/table.ts'
 import { cellOf } from '../../analysis/results/table.ts'
@@ -21,7 +22,8 @@ export function cellAt(run: Run, variant: number, id: string, at: number): Pick<
   const { value, atLeast, fails, severity } = reading
   const end = value === 0 ? 0 : run.until
   const { from, to } = extentOf(run, variant, id) ?? { from: end, to: end }
-  const tone = at >= from && (fails || toneOf(run, id, variant) === 'bad') ? 'bad' : 'plain'
+  const final = toneOf(run, id, variant)
+  const tone = at >= from && final !== 'good' ? final : 'plain'
   const counter = (amount: string) => ({ value: amount, tone }) as const
   const soFar = at < run.until ? run.model.valueAt?.(run.traces[variant], id, at) : undefined
   if (soFar !== undefined && (unit === 'count' || soFar < value))

@@ -44,7 +44,6 @@ export function readingsOf(trace: Trace, host: Host | undefined): Readings<typeo
     subject,
     outcome: goal,
     figure: '#',
-    ...(at !== undefined && (failed.length > 0 || send?.state === 'failed') && { tone: decider ?? 'plain' }),
   }
   const connected = host && connectedReading(trace, host, row)
   const isPartial = connected !== undefined && goal === 'detect'

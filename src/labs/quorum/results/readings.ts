@@ -54,7 +54,6 @@ export function readingsOf(trace: Trace, world: QuorumWorld): Readings<typeof qu
       value: busyLoop,
       row: quorumHistory(trace).busyLoopRow,
       severity: busyLoop > 0 ? 'ordinary' : 'none',
-      ...(busyLoop > 0 && { tone: 'plain' }),
       subject: 'a Raft thread',
       predicate: busyLoop > 0 ? 'runs a busy loop for #' : 'runs no busy loop',
       figure: busyLoop > 0 ? '# busy loop' : 'no busy loop',
@@ -89,7 +88,6 @@ function leaderlessReading(trace: Trace, world: QuorumWorld): Reading {
   if (!atLeast && elections.length === 0)
     return {
       severity: 'ordinary',
-      tone: 'plain',
       outcome: 'leader kept',
       predicate: 'keeps its leader, which is unavailable for #',
       figure: 'leader unavailable for #',

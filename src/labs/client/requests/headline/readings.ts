@@ -167,7 +167,6 @@ function callReading({
   if (ms === 0) return { severity: 'none', predicate: 'does not block', figure: `${name} did not block`, ...common }
   return {
     severity: 'ordinary',
-    tone: 'plain',
     predicate: 'returns after #',
     figure: `${name} returned after #`,
     ...common,
