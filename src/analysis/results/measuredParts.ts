@@ -9,7 +9,7 @@ import { endsAtLimit, type Wait } from './wait.ts'
 import { type EndedPart, endedSharesOf, isTimed } from './waitEnds.ts'
 import { nameOfShare } from './waitSummary.ts'
 
-const measuredWaitOf = (run: Run, variant: number, id: string): Wait | undefined =>
+export const measuredWaitOf = (run: Run, variant: number, id: string): Wait | undefined =>
   waitsIn(run, variant).find(({ measure, isOfCount }) => measure === id && !isOfCount)
 
 /** In order of time. Their lengths add up to the value of the measure. Empty for a count. */

@@ -106,8 +106,9 @@ export function nameOfShare(
   { end, rule, label, error, count, total, isLate, isRest, timerName, workFrom }: Share<EndedPart>,
   scenario: Scenario,
   variant: number,
+  beforeCount = 'in ',
 ): string {
-  const timer = (name: string): string => (count > 1 ? `in ${formatCount(count, name)}` : name)
+  const timer = (name: string): string => (count > 1 ? beforeCount + formatCount(count, name) : name)
   switch (end) {
     case 'setting': {
       if (count === 1 && rule.setting?.endsWith('heartbeat.interval.ms')) return 'until the next heartbeat'

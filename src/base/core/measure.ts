@@ -12,6 +12,8 @@ export type Measure = {
   readonly partOf?: string
   /** It adds up all its waits. Other times are those of the longest. */
   readonly isTotal?: true
+  /** The event of its reading is the start of this time. That of other times is their end. */
+  readonly startsAtEvent?: true
   /** Its milliseconds matter. */
   readonly isExact?: true
   /** It counts records that fail or are lost. */

@@ -33,3 +33,14 @@ export const lengthOf = ({ from, to }: Range): number => to - from
 
 export const totalLengthOf = (ranges: readonly Range[]): number =>
   ranges.reduce((sum, { from, to }) => sum + to - from, 0)
+
+/** Joins the ranges that are at most `gap` apart. They must be in the order of their starts. */
+export function joinRanges(ranges: readonly Range[], gap = 0): Range[] {
+  const joined: { from: number; to: number }[] = []
+  for (const { from, to } of ranges) {
+    const last = joined.at(-1)
+    if (last && from - last.to <= gap) last.to = Math.max(last.to, to)
+    else joined.push({ from, to })
+  }
+  return joined
+}

@@ -16,6 +16,7 @@ const DISTANCE_PENALTY: Record<Mark, number> = {
   message: 1,
   bracket: 2,
   span: 3,
+  timer: 3,
   density: 3,
   curve: 3,
   saw: 4,

@@ -30,6 +30,8 @@ export type LabelSlot = {
   readonly key?: string | undefined
   /** The range that a click on the label zooms to. */
   readonly zoom?: Range
+  /** The label covers what is behind it with a small box. By default, only those of the rank `chip` do. */
+  readonly isChip?: boolean
   /** Replaces the font of the request. */
   readonly font?: string
 }
@@ -119,8 +121,7 @@ export class LabelPlacer {
   private placeOf(request: LabelRequest, rank: LabelRank, widthOf: WidthOf): PlacedLabel | undefined {
     for (const slot of request.slots) {
       if (slot.rank !== rank) continue
-      const { y, ink, zoom, font = request.font } = slot
-      const isChip = rank === LABEL_RANK.chip
+      const { y, ink, zoom, font = request.font, isChip = rank === LABEL_RANK.chip } = slot
       for (const text of slot.texts) {
         const width = widthOf(text, font)
         const x = this.freeStartIn(slot, width)

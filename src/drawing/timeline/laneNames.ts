@@ -9,6 +9,8 @@ const ABOUT_SIZE = 12
 const MARGINS = 22
 const MIN_COLUMN_WIDTH = 112
 const MAX_COLUMN_WIDTH = 152
+/** The column has one width for all results and timers, so that another lane does not move the axis. */
+const PICTURE_COLUMN_WIDTH = 176
 /** The width of a line above a lane, on a small phone and on the smallest wide timeline. */
 const LINE_WIDTH = { narrow: 296, wide: 520 } as const
 export const NAME_LINE_HEIGHT = 16
@@ -38,7 +40,7 @@ const fitsInColumn = (lane: Lane): boolean => !lane.inside && columnWidthFor(lan
 /** The width of the column of names to the left of the plot. */
 export const nameColumnWidth = (groups: readonly LaneGroup[]): number =>
   Math.max(
-    MIN_COLUMN_WIDTH,
+    groups.some(({ lanes }) => lanes.some(({ kind }) => kind)) ? PICTURE_COLUMN_WIDTH : MIN_COLUMN_WIDTH,
     ...groups.flatMap(({ lanes }) =>
       lanes
         .map((lane) => lane.first ?? lane)
@@ -49,6 +51,7 @@ export const nameColumnWidth = (groups: readonly LaneGroup[]): number =>
 
 /** The height of the name above a lane, or 0 if the name is in the column. */
 export function nameHeightAbove(lane: Lane, narrow: boolean): number {
+  if (lane.kind) return narrow ? NAME_LINE_HEIGHT : 0
   if (narrow ? lane.isBrief : fitsInColumn(lane)) return 0
   const lines = Math.ceil(
     estimateWidth(`${lane.name}  ${lane.about}`, NAME_SIZE) / LINE_WIDTH[narrow ? 'narrow' : 'wide'],

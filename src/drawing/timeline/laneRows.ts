@@ -81,3 +81,23 @@ export function laneRowsOf(
 
 /** The bottom of a sawtooth, where its timer expires. */
 const baselineOf = ({ top, height }: Box): Box => ({ top: top + height - BASELINE_HEIGHT, height: BASELINE_HEIGHT })
+
+/** The rows of a result, a timer or a lane of state, with the space around them. Their sizes follow from the spacing. */
+export function pictureRowsOf({ kind, tracks }: Lane, top: number, { scale, spacing }: RowOptions): LaneRows {
+  const { span, smallSpan, words, padding } = spacing
+  const count = kind === 'state' ? Math.max(tracks.length, 1) : 1
+  const sizes = {
+    result: [padding / 2 + 3, span + padding, padding / 2 + 3],
+    // The space below has the resets and losses, and the second line of the name.
+    timer: [padding / 2 + 4, Math.min(smallSpan, 20), padding / 2 + 9],
+    state: [padding / 2 + 1, count > 1 ? words + 1 : span - 2, padding / 2 + 1],
+  }
+  const [above, height, below] = sizes[kind ?? 'state'].map((size) => Math.round(size * scale))
+  const rows = Array.from({ length: count }, (_, n) => ({ top: top + above + n * (height + ROW_GAP), height }))
+  return {
+    states: rows[0],
+    words: undefined,
+    tracks: tracks.map((_, n) => rows[n] ?? rows[0]),
+    bottom: rows[count - 1].top + height + below,
+  }
+}

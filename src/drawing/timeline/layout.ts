@@ -5,7 +5,7 @@
 import type { Lane, LaneGroup } from '../../base/core/lanes/lane.ts'
 import { nameColumnWidth, nameHeightAbove } from './laneNames.ts'
 import type { LaneRows } from './laneRows.ts'
-import { type Box, laneRowsOf, SPACINGS, type Spacing, USUAL_SPACING } from './laneRows.ts'
+import { type Box, laneRowsOf, pictureRowsOf, SPACINGS, type Spacing, USUAL_SPACING } from './laneRows.ts'
 
 export type { Box }
 
@@ -19,7 +19,11 @@ export type LaneBox = Box & {
   readonly isNameAbove: boolean
 }
 
-export type GroupBox = Box & { readonly lanes: readonly LaneBox[] }
+export type GroupBox = Box & {
+  readonly lanes: readonly LaneBox[]
+  /** With `resultsFirst`: the line for the variant's name above its timers. The boxes of the groups then overlap. */
+  readonly caption?: Box
+}
 
 export type Layout = {
   /** The browser's font size relative to the default of 16 px. */
@@ -46,6 +50,8 @@ export type LayoutOptions = {
   /** The height of a group's header band in pixels, if it is not the usual one. */
   readonly header?: number | undefined
   readonly spacing?: Spacing | undefined
+  /** The heads and results of all groups come first, and then the other lanes of each. An overlay has that order anyway. */
+  readonly resultsFirst?: boolean | undefined
   /** The height that is available without the header bands, at the default font size. Arrows between lanes get what is left. */
   readonly room?: number | undefined
 }
@@ -54,6 +60,7 @@ export type LayoutOptions = {
 export const RIGHT_MARGIN = 16
 // The following sizes are in pixels at the default font size.
 const HEADER_HEIGHT = 30
+const CAPTION_HEIGHT = 22
 const NARROW_LEFT_MARGIN = 16
 /** In an overlay, each name starts with a marker for its variant. */
 const MARKER_WIDTH = 16
@@ -91,10 +98,14 @@ function layoutWith(groups: readonly LaneGroup[], options: LayoutOptions, arrowS
   // Its labels say what the lane is, so it needs no name above it.
   const faults = lane && { lane, box: laneBox(lane, 0, { narrow: false, scale, isLast: true, arrowSpace, spacing }) }
   let bottom = faults?.box.height ?? 0
+  const hasResultsFirst = options.resultsFirst && !overlay && groups.filter(({ lanes }) => lanes.length > 0).length > 1
+  const upper = groups.map(({ lanes }) =>
+    hasResultsFirst ? lanes.slice(0, lanes.findIndex(({ kind }) => kind === 'result') + 1 || lanes.length) : lanes,
+  )
   for (const first of groups.keys()) {
     if (first === overlay?.[1]) continue
     const members = first === overlay?.[0] ? overlay : [first]
-    const entries = interleave(members.map((i) => groups[i]?.lanes ?? []))
+    const entries = interleave(members.map((i) => upper[i] ?? []))
     const padding = narrow && entries.length > 0 ? 2 * GROUP_PADDING : entries.length > 1 ? GROUP_PADDING : 0
     const lanes = members.map((): LaneBox[] => [])
     const top = bottom
@@ -106,6 +117,19 @@ function layoutWith(groups: readonly LaneGroup[], options: LayoutOptions, arrowS
     }
     bottom += padding
     for (const [member, i] of members.entries()) boxes[i] = { top, height: bottom - top, lanes: lanes[member] ?? [] }
+  }
+  for (const [i, group] of groups.entries()) {
+    const lower = group.lanes.slice(upper[i].length)
+    if (lower.length === 0) continue
+    const caption = { top: bottom, height: Math.ceil(CAPTION_HEIGHT * scale) }
+    const lanes = [...boxes[i].lanes]
+    bottom += caption.height + GROUP_PADDING
+    for (const each of lower) {
+      const box = laneBox(each, bottom, { narrow, scale, arrowSpace, spacing, isLast: each === lower.at(-1) })
+      lanes.push(box)
+      bottom += box.height
+    }
+    boxes[i] = { top: boxes[i].top, height: bottom - boxes[i].top, lanes, caption }
   }
   const left = narrow ? NARROW_LEFT_MARGIN : nameColumnWidth(groups) + (overlay ? MARKER_WIDTH : 0)
   return { scale, header, left: Math.ceil(left * scale), groups: boxes, faults, height: bottom }
@@ -149,6 +173,10 @@ function laneBox(lane: Lane, top: number, options: LaneOptions): LaneBox {
 function naturalBox(lane: Lane, top: number, options: LaneOptions): LaneBox {
   const { narrow, scale, isLast, arrowSpace, spacing } = options
   const above = nameHeightAbove(lane, narrow)
+  if (lane.kind) {
+    const fixed = pictureRowsOf(lane, top + Math.round(above * scale), options)
+    return boxWith(lane, fixed, { top, height: fixed.bottom - top, isNameAbove: above > 0 })
+  }
   const rows = laneRowsOf(lane, top + Math.round((above + spacing.padding) * scale), options)
   const { states, words, bottom } = rows
   // The label row is mostly empty, so it also separates two lanes unless it holds messages.

@@ -16,6 +16,9 @@ import { type DrawContext, type DrawMark, type LaneLabels, snapToPixel } from '.
 import { drawMessages } from './marks/message.ts'
 import { drawSawtooth } from './marks/sawtooth.ts'
 import { drawSpans } from './marks/span.ts'
+import { drawResult } from './picture/result.ts'
+import { drawState } from './picture/state.ts'
+import { drawTimer } from './picture/timer.ts'
 
 export type TimelineScene = {
   readonly groups: readonly LaneGroup[]
@@ -43,6 +46,8 @@ const drawByMark = {
   saw: drawSawtooth,
 } satisfies Partial<Record<Mark, DrawMark>>
 
+const drawByKind = { result: drawResult, timer: drawTimer, state: drawState }
+
 /** The space around the text of a chip, and before a placeholder. */
 const PADDING = 4
 /** The width of the halo around a label that overlaps a line. */
@@ -53,7 +58,7 @@ const UNDER_ARROWS = ['band', 'saw', 'curve'] as const
 const OVER_ARROWS = ['density', 'span', 'bracket', 'message', 'dot'] as const
 
 /** `y` is the center of the label. A click on it zooms to `zoom`. */
-export type DrawnLabel = Pick<PlacedLabel, 'x' | 'y' | 'zoom'> & { readonly width: number }
+export type DrawnLabel = Pick<PlacedLabel, 'text' | 'x' | 'y' | 'zoom'> & { readonly width: number }
 
 /** Draws the scene on a cleared canvas whose origin is at the left edge of the plot. */
 export function drawScene(paint: DrawContext, scene: TimelineScene, widthOf: WidthOf): DrawnLabel[] {
@@ -68,21 +73,22 @@ export function drawScene(paint: DrawContext, scene: TimelineScene, widthOf: Wid
   ]
   drawGroups(paint, drawings)
   const drawn: DrawnLabel[] = []
-  for (const { lanes, labels: byLane } of drawings)
+  for (const { lanes, box, labels: byLane } of drawings)
     for (const [l, lane] of lanes.entries()) {
       const labels = byLane[l]
       if (!labels) continue
       for (const { y, from, to } of scene.obstacles ?? []) labels.words.keepClear(y, from, to)
+      if (lane.kind) drawByKind[lane.kind](paint, lane, box.lanes[l], labels.words, widthOf)
       if (lane.before) drawEarlierResult(paint, lane.before, labels)
       if (l === lanes.length - 1 && !lane.bars && scene.runEnd !== undefined)
         requestText(paint, labels, 'end of the run', labels.rows.span, paint.axis.x(scene.runEnd))
       if (lane.placeholder) requestText(paint, labels, lane.placeholder, labels.rows.span)
       if (lane.note) requestText(paint, labels, lane.note, labels.rows.words as number)
       for (const label of labels.words.placeAll(widthOf)) {
-        const { x, y, zoom } = label
-        const width = widthOf(label.text, label.font)
+        const { text, x, y, zoom } = label
+        const width = widthOf(text, label.font)
         drawLabel(paint, label, width, LINE_HEIGHT * scale)
-        drawn.push({ x, y, width, zoom })
+        drawn.push({ text, x, y, width, zoom })
       }
     }
   return drawn
@@ -117,7 +123,7 @@ function drawGroups(paint: DrawContext, drawings: readonly GroupDrawing[]): void
     for (const { lanes, box, labels } of drawings)
       for (const [l, laneLabels] of labels.entries()) {
         const lane = lanes[l]
-        if (lane && laneLabels) drawTracks(paint, lane, box.lanes[l], laneLabels, order)
+        if (lane && !lane.kind && laneLabels) drawTracks(paint, lane, box.lanes[l], laneLabels, order)
       }
   }
   drawLanes(UNDER_ARROWS)

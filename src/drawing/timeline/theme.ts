@@ -36,6 +36,9 @@ export type Theme = {
   readonly good: string
   readonly warn: string
   readonly leads: string
+  /** For a label on the bar of a wait or a timer. */
+  readonly barInk: string
+  readonly resultFont: string
   readonly strongFont: string
   readonly quietFont: string
   /** For the smaller rows of spans. */
@@ -96,6 +99,8 @@ export function themeFrom(
     good: ink('good'),
     warn: ink('warn'),
     leads: ink('leads-line'),
+    barInk: token('ink'),
+    resultFont: `600 ${15 * scale}px ${sans}`,
     strongFont: `600 ${13 * scale}px ${sans}`,
     smallFont: `600 ${12 * scale}px ${sans}`,
     quietFont: `${12 * scale}px ${sans}`,

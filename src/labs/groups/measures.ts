@@ -21,7 +21,13 @@ export const groupMeasures = {
   },
   duplicates: { ...measureNames.processedTwice, place: 3, unit: 'count', better: 'less' },
   rebalances: { ...measureNames.rebalances, place: 4, unit: 'count', better: 'less' },
-  stopped: { label: 'Time that other consumers stop', column: 'Others stop', unit: 'ms', better: 'less' },
+  stopped: {
+    label: 'Time that other consumers stop',
+    column: 'Others stop',
+    startsAtEvent: true,
+    unit: 'ms',
+    better: 'less',
+  },
   lag: { label: 'Lag at the end', column: 'Lag', needsWholeRun: true, unit: 'count', better: 'less' },
 } as const satisfies Measures
 

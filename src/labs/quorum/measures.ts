@@ -24,12 +24,20 @@ export const quorumMeasures = {
   margin: {
     label: 'Smallest margin of a fetch timer',
     column: 'Margin',
+    startsAtEvent: true,
     place: 4,
     isExact: true,
     unit: 'ms',
     better: 'more',
   },
-  busyLoop: { label: 'Time in a busy loop', column: 'Busy loop', isExact: true, unit: 'ms', better: 'less' },
+  busyLoop: {
+    label: 'Time in a busy loop',
+    column: 'Busy loop',
+    startsAtEvent: true,
+    isExact: true,
+    unit: 'ms',
+    better: 'less',
+  },
   observer: {
     label: 'Time until an observer finds the new leader',
     column: 'Observer follows',

@@ -1,7 +1,8 @@
 // The data that the timeline draws. A lane is a horizontal strip made of tracks. A track stores its marks in columns
 // sorted by `from`, so that only the visible ones are drawn. Hit testing reads the same columns.
 
-import type { TimerPeriod } from '../timers.ts'
+import type { Range } from '../range.ts'
+import type { Timer, TimerPeriod } from '../timers.ts'
 
 /** How a track is drawn. */
 export type Mark =
@@ -9,6 +10,8 @@ export type Mark =
   | 'span'
   /** A timeout, above what it limits. `to` is when it ended, which can be before or after its deadline. */
   | 'bracket'
+  /** A period in the lane of its timer. It includes the time left, if that is drawn. */
+  | 'timer'
   /** A slanted arrow from the send time to the arrival time. A lost message is a cross. */
   | 'message'
   /** A message between lanes, from this lane to the track's `other` lane. */
@@ -105,7 +108,27 @@ export type Track = {
 export const timerSourceOf = ({ source, sources }: Track, i: number): TimerSource | undefined =>
   source && sources?.[source[i]]
 
+/** What the lane of a timer draws. Times are in ms. */
+export type TimerMarks = Timer & {
+  /** One for each mark of the lane's track. */
+  readonly periods: readonly TimerPeriod[]
+  /** The stretches in which the timer is reset about `every` ms. A single reset is a stretch without length. */
+  readonly resets: readonly (Range & { readonly every: number })[]
+}
+
 export type Lane = {
+  /** Absent in the lanes by node. Each kind has its own drawing, and a height that does not depend on the run. */
+  readonly kind?: 'result' | 'timer' | 'state'
+  /** result, timer: the forms of the lane's label, from long to short. The first also serves a screen reader. */
+  readonly captions?: readonly string[]
+  readonly timer?: TimerMarks
+  readonly result?: {
+    readonly form: 'wait' | 'margin' | 'count'
+    /** The wait ends in an error. */
+    readonly fails: boolean
+    /** The result before the user's edits, if it was another one. */
+    readonly was: { readonly bars: readonly Range[]; readonly label: string } | undefined
+  }
   /** Stable across edits: `caller`, `poll loop`, `broker 1`, `node 1`. */
   readonly id: string
   readonly name: string

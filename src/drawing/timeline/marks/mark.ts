@@ -54,11 +54,11 @@ export function fillAnchoredAt({ canvas, axis }: DrawContext, at: number, path: 
 /** Half the size of the cross that marks a lost message. */
 export const CROSS = 3
 
-export function addCross(path: Path, x: number, y: number): void {
-  path.moveTo(x - CROSS, y - CROSS)
-  path.lineTo(x + CROSS, y + CROSS)
-  path.moveTo(x + CROSS, y - CROSS)
-  path.lineTo(x - CROSS, y + CROSS)
+export function addCross(path: Path, x: number, y: number, half = CROSS): void {
+  path.moveTo(x - half, y - half)
+  path.lineTo(x + half, y + half)
+  path.moveTo(x + half, y - half)
+  path.lineTo(x - half, y + half)
 }
 
 export const labelOf = (lane: Lane, track: Track, i: number): string => lane.labels[track.label[i]] ?? ''

@@ -1,0 +1,86 @@
+// The lane of a variant's result: its marks, its figure with the main cause, and what it was before the user's edits.
+
+import { Labels, TrackColumns } from '../../../base/core/lanes/columns.ts'
+import type { Lane } from '../../../base/core/lanes/lane.ts'
+import { joinRanges, totalLengthOf } from '../../../base/core/range.ts'
+import { formatResultDuration } from '../../../base/core/text/duration.ts'
+import { labOf } from '../../../base/scenario/labs.ts'
+import { measuredWaitOf } from '../measuredParts.ts'
+import { amountOf, figureOf, formatCounted, isInMillis } from '../measures.ts'
+import type { Run } from '../run.ts'
+import { endedSharesOf, isTimed } from '../waitEnds.ts'
+import { nameOfShare } from '../waitSummary.ts'
+import { type ResultMarks, resultMarksOf } from './resultMarks.ts'
+
+/** `id` is that of the measure. */
+export function resultLaneOf(run: Run, variant: number, id: string, result: ResultMarks, was: Run | undefined): Lane {
+  const { form, marks } = result
+  const reading = run.readings[variant][id]
+  const labels = new Labels()
+  const track = new TrackColumns(form === 'count' ? 'dot' : 'span', labels, undefined, { refers: true })
+  const captions = captionsOf(run, variant, id, result)
+  for (const { from, to, tone, row } of marks) track.push(from, to, tone, captions[0], row)
+  return {
+    id: 'result',
+    kind: 'result',
+    name: labOf(run.scenario).measures[id].column,
+    about: '',
+    measures: [id],
+    labels: labels.texts,
+    tracks: [track.finish(Infinity)],
+    captions,
+    result: { form, fails: reading?.fails === true, was: was && earlierOf(run, was, variant, id) },
+  }
+}
+
+function captionsOf(run: Run, variant: number, id: string, result: ResultMarks): string[] {
+  const reading = run.readings[variant][id]
+  if (!reading) return ['does not apply']
+  const amount = amountOf(run, id, variant)
+  if (result.form !== 'wait' || result.marks.length === 0) {
+    const figure = figureOf(run, id, variant) || amount
+    return result.marks.length === 0 ? [figure, 'none'] : [figure, amount]
+  }
+  if (reading.isEndless && reading.never) return [reading.never, amount]
+  const ending = reading.fails ? ', then fails' : ''
+  const bars = joinRanges(result.marks).length
+  const total = bars > 1 ? `${amount} in ${bars} gaps` : amount
+  // A limit ends the wait whatever its parts are, and has its own lane.
+  const isLimited = measuredWaitOf(run, variant, id)?.deadline !== undefined
+  const causes = isLimited || bars > 1 ? [] : causesOf(run, variant, id, result)
+  return [...new Set([...causes.map((cause) => total + cause + ending), total + ending, amount])]
+}
+
+/** A part with this share of a wait stands for all of it. */
+const MAIN_SHARE = 0.85
+/** A shorter wait without a timer is only a few round trips. */
+const NOTABLE_MS = 100
+
+/** The words after the figure, from long to short: `: 2 kernel timeouts`, `: 9 s session timeout + 3 s backoff`. */
+function causesOf(run: Run, variant: number, id: string, { parts }: ResultMarks): string[] {
+  const shares = endedSharesOf(parts)
+  const [main] = shares
+  const whole = totalLengthOf(parts)
+  if (!main || (!isTimed(main) && whole < NOTABLE_MS)) return []
+  if (main.total >= MAIN_SHARE * whole)
+    return [`${isTimed(main) ? ':' : ''} ${nameOfShare(main, run.scenario, variant, '')}`]
+  const timeOf = (share: typeof main): string =>
+    `${formatResultDuration(share.total, isInMillis(run, id))} ${nameOfShare(share, run.scenario, variant)}`
+  const two = shares.slice(0, 2).sort((a, b) => a.from - b.from)
+  const isWhole = two[0].total + two[1].total >= MAIN_SHARE * whole
+  return [...(isWhole ? [`: ${two.map(timeOf).join(' + ')}`] : []), `, with ${timeOf(main)}`]
+}
+
+/** Undefined if the figure is the same. Only a wait has an outline, because only its length can be compared. */
+function earlierOf(run: Run, was: Run, variant: number, id: string): NonNullable<Lane['result']>['was'] {
+  const [before, now] = [was.readings[variant]?.[id], run.readings[variant][id]]
+  if (!before || before.value === now?.value || (before.isEndless && now?.isEndless)) return undefined
+  const { form, marks } = resultMarksOf(was, variant, id)
+  if (form === 'count') return { bars: [], label: `was ${formatCounted(before)}` }
+  const amount = amountOf(was, id, variant)
+  if (marks.length === 0 ? now?.severity === 'none' : amount === amountOf(run, id, variant)) return undefined
+  return {
+    bars: form === 'wait' ? joinRanges(marks) : [],
+    label: `was ${marks.length === 0 ? 'none' : before.isEndless ? 'endless' : amount}`,
+  }
+}

@@ -1,0 +1,63 @@
+// Chooses the periods that a timer's lane draws.
+//
+// A timer can have thousands of periods, on several nodes at once, and its lane has 1 row. It draws the expiries behind
+// the result. Of those that overlap, it prefers one that the result names, and then the first. For example, the fetch
+// timers of n2 and n3 both expire after the leader crashes. That of n3 starts the election, so the lane draws it.
+// Without such an expiry, the lane draws the period that came closest to its limit.
+
+import { lowerBound } from '../../../base/core/binarySearch.ts'
+import { joinRanges } from '../../../base/core/range.ts'
+import type { Timer, TimerPeriod } from '../../../base/core/timers.ts'
+import type { ResultMarks } from './resultMarks.ts'
+
+export type ShownPeriods = {
+  /** In order of time, without overlaps. Either all have expired, or none has. */
+  readonly periods: readonly TimerPeriod[]
+  /** Other expiries behind the result overlap these. */
+  readonly hasMore: boolean
+}
+
+const hasExpired = ({ end }: TimerPeriod): boolean => end === 'expired'
+
+const usedShareOf = (period: TimerPeriod): number =>
+  hasExpired(period) ? Infinity : (period.endedAt - period.armedAt) / (period.deadline - period.armedAt) || 0
+
+/** `all` are the periods of this timer. */
+export function shownPeriodsOf(timer: Timer, all: readonly TimerPeriod[], { form, marks }: ResultMarks): ShownPeriods {
+  if (all.length === 0) return { periods: [], hasMore: false }
+  const rows = new Set(marks.map(({ row }) => row).filter((row) => row >= 0))
+  const ends = new Set(marks.map(({ to }) => to))
+  const isNamed = ({ endRow, endedAt, deadline }: TimerPeriod): boolean =>
+    rows.has(endRow) || ends.has(form === 'margin' ? deadline : endedAt)
+  const bars = form === 'wait' && marks.length > 0 ? joinRanges(marks) : [{ from: 0, to: Infinity }]
+  const barEnds = Float64Array.from(bars, ({ to }) => to)
+  const endsInBar = ({ endedAt }: TimerPeriod): boolean => bars[lowerBound(barEnds, endedAt)]?.from <= endedAt
+  const meetsBar = ({ armedAt, endedAt }: TimerPeriod): boolean =>
+    bars[lowerBound(barEnds, armedAt + 1)]?.from <= endedAt
+
+  const expired = all.filter(hasExpired)
+  const others = timer.isInterval ? [] : expired.filter((period) => !isNamed(period) && endsInBar(period))
+  const behind = [...expired.filter(isNamed), ...others]
+  if (behind.length > 0) {
+    const periods = withoutOverlaps(behind)
+    return { periods, hasMore: periods.length < behind.length }
+  }
+  const during = all.filter(meetsBar)
+  const choices = [form === 'margin' ? all.filter(isNamed) : [], during.filter(hasExpired), expired, during]
+  const closest = (choices.find((some) => some.length > 0) ?? all).reduce((best, period) =>
+    usedShareOf(period) > usedShareOf(best) ? period : best,
+  )
+  // Attempts that lose their packets are behind the result too, although another timer ends them.
+  const lossy = hasExpired(closest) ? [] : during.filter((period) => period !== closest && period.losses?.length)
+  return { periods: withoutOverlaps([closest, ...lossy]), hasMore: false }
+}
+
+/** Keeps each period that overlaps none before it in the list. Returns them in order of time. */
+function withoutOverlaps(preferred: readonly TimerPeriod[]): TimerPeriod[] {
+  const kept: TimerPeriod[] = []
+  for (const period of preferred) {
+    const before = kept.findLastIndex(({ armedAt }) => armedAt < period.endedAt)
+    if (before < 0 || kept[before].endedAt <= period.armedAt) kept.splice(before + 1, 0, period)
+  }
+  return kept
+}

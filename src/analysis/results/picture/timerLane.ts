@@ -1,0 +1,108 @@
+// The lane of one timer in one variant: its periods, and the words for them.
+
+import { Labels, TrackColumns } from '../../../base/core/lanes/columns.ts'
+import type { Lane, TimerMarks } from '../../../base/core/lanes/lane.ts'
+import { memoize } from '../../../base/core/memoize.ts'
+import { formatDuration, formatResultDuration } from '../../../base/core/text/duration.ts'
+import { formatCount, formatList } from '../../../base/core/text/grammar.ts'
+import type { Timer, TimerPeriod } from '../../../base/core/timers.ts'
+import { isExactIn } from '../measures.ts'
+import type { Run } from '../run.ts'
+import type { ResultMarks } from './resultMarks.ts'
+import { type ShownPeriods, shownPeriodsOf } from './shownPeriods.ts'
+
+/** `ofAllTimers` are the periods of the variant. */
+export function timerLaneOf(
+  run: Run,
+  variant: number,
+  timer: Timer,
+  ofAllTimers: readonly TimerPeriod[],
+  result: ResultMarks,
+): Lane {
+  const { until } = run.traces[variant]
+  const all = ofAllTimers.filter((period) => period.timer === timer.id && period.armedAt <= until)
+  const shown = shownPeriodsOf(timer, all, result)
+  const { periods } = shown
+  const labels = new Labels()
+  const track = new TrackColumns('timer', labels)
+  for (const period of periods) {
+    const { armedAt, endedAt, deadline, endRow, armedRow } = period
+    // Only the last period has its time left, which would lie under the next one.
+    const to = period === periods.at(-1) ? Math.max(endedAt, deadline) : endedAt
+    const label = limitOf(timer, [period]) + placeOf([period], all)
+    track.push(armedAt, to, timer.owner, label, endRow < 0 ? armedRow : endRow)
+  }
+  return {
+    id: `timer ${timer.id}`,
+    kind: 'timer',
+    name: timer.name,
+    about: timer.runBy,
+    labels: labels.texts,
+    tracks: [track.finish(Infinity)],
+    captions:
+      periods.length === 0
+        ? [...new Set([timer.absence ?? 'not running', 'not running'])]
+        : captionsOf(timer, shown, all, isExactIn(run.scenario)),
+    timer: { ...timer, periods, resets: resetsOf(timer, periods, all) },
+  }
+}
+
+function captionsOf(timer: Timer, shown: ShownPeriods, all: readonly TimerPeriod[], isExact: boolean): string[] {
+  const limit = limitOf(timer, shown.periods)
+  const ending = endingOf(timer, shown, isExact)
+  return [...new Set([limit + placeOf(shown.periods, all) + ending, limit + ending, limit])]
+}
+
+/** `10 s ± 20%`, or `10 s to 30 s` for a limit that grows. */
+function limitOf({ jitter, owner }: Timer, periods: readonly TimerPeriod[]): string {
+  const lengths = periods.map(({ nominal, armedAt, deadline }) => (jitter && nominal) || deadline - armedAt)
+  const [least, most] = [Math.min(...lengths), Math.max(...lengths)]
+  if (least === Infinity) return 'no limit'
+  // Nobody sets the kernel's limit, so it is rounded like the result.
+  const texts = [least, most].map((ms) => (owner === 'kernel' ? formatResultDuration(ms) : formatDuration(ms)))
+  const spread = jitter && periods[0].nominal ? ` ± ${Math.round(100 * jitter)}%` : ''
+  return [...new Set(texts)].join(' to ') + spread
+}
+
+const MAX_NAMES = 2
+
+/** ` on n2` if several nodes run the timer, or else ` for broker 1` if it waits for several. */
+function placeOf(periods: readonly TimerPeriod[], all: readonly TimerPeriod[]): string {
+  const { nodes, peers } = varietyOf(all)
+  const namesOf = (key: 'node' | 'peer'): string[] => [...new Set(periods.flatMap((period) => period[key] ?? []))]
+  const isByNode = nodes > 1 && nodes >= peers
+  const names = isByNode ? namesOf('node') : peers > 1 ? namesOf('peer') : []
+  if (names.length === 0) return ''
+  return ` ${isByNode ? 'on' : 'for'} ${names.length > MAX_NAMES ? formatCount(names.length, 'node') : formatList(names.sort())}`
+}
+
+const varietyOf = memoize((all: readonly TimerPeriod[]) => ({
+  nodes: new Set(all.map(({ node }) => node)).size,
+  peers: new Set(all.flatMap(({ peer }) => peer ?? [])).size,
+}))
+
+function endingOf({ isInterval }: Timer, { periods, hasMore }: ShownPeriods, isExact: boolean): string {
+  const { end, outcome, armedAt, endedAt, deadline, nominal } = periods[periods.length - 1]
+  const count = hasMore ? 1 : periods.length
+  const times = count === 1 ? '' : count === 2 ? ' twice' : ` ${formatCount(count, 'time')}`
+  if (isInterval) return times && `,${times}`
+  if (end === 'expired') return times || !outcome ? `, expires${times}` : `, ${outcome}`
+  if (deadline === Infinity) return ''
+  if (endedAt > deadline) return ', not checked in time'
+  const [left, whole] = [deadline - endedAt, deadline - armedAt].map((ms) => formatResultDuration(ms, isExact))
+  if (periods.length > 1 || left === whole || deadline - endedAt > (nominal ?? Infinity)) return ', not reached'
+  return end === 'running' ? ', still running' : `, with ${left} left`
+}
+
+/** The resets on the node of the drawn periods. Those of several nodes would not show the rhythm of any. */
+function resetsOf(timer: Timer, periods: readonly TimerPeriod[], all: readonly TimerPeriod[]): TimerMarks['resets'] {
+  const [first] = periods
+  if (!first || !(timer.isInterval || all.some(({ end }) => end === 'reset'))) return []
+  const until = periods.find(({ node, peer }) => node !== first.node || peer !== first.peer)?.armedAt ?? Infinity
+  return all
+    .filter(({ node, peer, armedAt }) => node === first.node && peer === first.peer && armedAt < until)
+    .flatMap(({ routine, armedAt, endedAt, end }) => [
+      ...(routine ? [{ ...routine, to: armedAt }] : []),
+      ...(end === 'reset' ? [{ from: endedAt, to: endedAt, every: 0 }] : []),
+    ])
+}

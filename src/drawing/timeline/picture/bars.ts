@@ -1,0 +1,73 @@
+// The shapes that the lanes of results, timers and states share. Sizes are in pixels.
+
+import type { Lane } from '../../../base/core/lanes/lane.ts'
+import { joinRanges, type Range } from '../../../base/core/range.ts'
+import type { LabelPlacer, WidthOf } from '../labels.ts'
+import type { Box, LaneBox } from '../layout.ts'
+import { type DrawContext, snapToPixel } from '../marks/mark.ts'
+import type { ToneStyle } from '../theme.ts'
+
+/** Draws all tracks of a lane, and requests its labels. */
+export type DrawLane = (paint: DrawContext, lane: Lane, box: LaneBox, words: LabelPlacer, widthOf: WidthOf) => void
+
+export type Edges = { readonly left: number; readonly right: number }
+
+const RADIUS = 4
+/** Keeps 1 ms visible. */
+const MIN_WIDTH = 3
+const EXPIRY_WIDTH = 3
+
+export const isInView = ({ axis: { view } }: DrawContext, { from, to }: Range): boolean =>
+  to >= view.from && from <= view.to
+
+/** The edges of a range that is in view, cut to the plot. */
+export function barEdgesOf(paint: DrawContext, { from, to }: Range, least = MIN_WIDTH): Edges {
+  const { x, view } = paint.axis
+  const left = snapToPixel(paint, x(Math.max(from, view.from)))
+  return { left, right: Math.max(snapToPixel(paint, x(Math.min(to, view.to))), left + least) }
+}
+
+function trace({ canvas }: DrawContext, { left, right }: Edges, { top, height }: Box, inset: number): void {
+  const width = Math.max(right - left - 2 * inset, 0)
+  canvas.beginPath()
+  canvas.roundRect(left + inset, top + inset, width, height - 2 * inset, Math.min(RADIUS, width / 2))
+}
+
+export function fillBar(
+  paint: DrawContext,
+  edges: Edges,
+  box: Box,
+  { fill, edge }: Pick<ToneStyle, 'fill'> & Partial<ToneStyle>,
+): void {
+  paint.canvas.fillStyle = fill
+  trace(paint, edges, box, 0)
+  paint.canvas.fill()
+  if (edge) strokeBar(paint, edges, box, edge, 1)
+}
+
+export function strokeBar(paint: DrawContext, edges: Edges, box: Box, ink: string, thickness: number): void {
+  paint.canvas.strokeStyle = ink
+  paint.canvas.lineWidth = thickness
+  trace(paint, edges, box, thickness / 2)
+  paint.canvas.stroke()
+}
+
+/** The time that a timer has left. */
+export function drawHollowBar(paint: DrawContext, edges: Edges, box: Box, look: ToneStyle): void {
+  fillBar(paint, edges, box, { fill: paint.theme.card })
+  strokeBar(paint, edges, box, look.edge ?? look.strong, 1.5)
+}
+
+/** The red tick of an expiry or a failure. It stands out of its bar by `overhang`, and no label crosses it. */
+export function drawExpiry(paint: DrawContext, words: LabelPlacer, x: number, box: Box, overhang: number): void {
+  const left = snapToPixel(paint, x - EXPIRY_WIDTH / 2)
+  const tall = { top: box.top - overhang, height: box.height + 2 * overhang }
+  fillBar(paint, { left, right: left + EXPIRY_WIDTH }, tall, { fill: paint.theme.fail })
+  words.addLine(box.top + box.height / 2, x - 1, x + 1)
+}
+
+/** Joins marks that are less than `gap` apart. They must be in order. */
+export function joinEdges(all: readonly Edges[], gap: number): Edges[] {
+  const ranges = all.map(({ left, right }) => ({ from: left, to: right }))
+  return joinRanges(ranges, gap).map(({ from, to }) => ({ left: from, right: to }))
+}

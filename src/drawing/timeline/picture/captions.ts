@@ -1,0 +1,63 @@
+// The places of the label that a result or a timer always has. It touches its marks: inside, after or before them. A long
+// text in a worse place comes before a short one. If no place is free, the label covers a part of the marks.
+
+import { LABEL_RANK, type LabelPlacer, type LabelSlot } from '../labels.ts'
+import type { DrawContext } from '../marks/mark.ts'
+import type { Edges } from './bars.ts'
+
+export type Place = Omit<LabelSlot, 'y' | 'rank' | 'texts'>
+
+/** The space between a label and the edge of a bar, in pixels. */
+export const INSET = 8
+
+/** The free places next to marks: after each from the last one, and then before the first. */
+export const placesBeside = ({ axis }: DrawContext, marks: readonly Edges[], ink: string, gap = INSET): Place[] => [
+  ...marks
+    .map(
+      ({ right }, n): Place => ({
+        from: right + gap,
+        to: (marks[n + 1]?.left ?? axis.width + INSET) - INSET,
+        align: 'start',
+        ink,
+      }),
+    )
+    .reverse(),
+  ...marks.slice(0, 1).map(({ left }): Place => ({ from: 0, to: left - gap, align: 'end', ink })),
+]
+
+type Caption = {
+  readonly y: number
+  readonly font: string
+  /** From long to short. */
+  readonly texts: readonly string[]
+  /** The best first. */
+  readonly places: readonly Place[]
+  /** Where the marks begin. */
+  readonly left: number
+}
+
+export function requestCaption({ axis, theme }: DrawContext, words: LabelPlacer, caption: Caption): void {
+  const { y, font, texts, places, left } = caption
+  const slot = { y, rank: LABEL_RANK.inside }
+  const covering = { ...slot, texts, to: axis.width - INSET, ink: theme.ink, slides: true, over: true, isChip: true }
+  words.request(font, [
+    ...texts.flatMap((text) => places.map((place) => ({ ...place, ...slot, texts: [text] }))),
+    { ...covering, from: left + INSET, align: 'start' },
+    { ...covering, from: INSET, align: 'end' },
+  ])
+}
+
+/** The caption of a lane that has no mark in view. An arrow points to marks that begin at `at` ms. */
+export function requestLoneCaption(
+  paint: DrawContext,
+  words: LabelPlacer,
+  { texts, ink, at, ...caption }: Pick<Caption, 'y' | 'font' | 'texts'> & { ink: string; at: number | undefined },
+): void {
+  const isLater = at !== undefined && at > paint.axis.view.to
+  requestCaption(paint, words, {
+    ...caption,
+    left: 0,
+    texts: at === undefined ? texts : texts.map((text) => (isLater ? `${text} ›` : `‹ ${text}`)),
+    places: [{ from: INSET, to: paint.axis.width, align: isLater ? 'end' : 'start', ink, slides: true }],
+  })
+}

@@ -1,0 +1,139 @@
+// Draws the lane of a result: bars for a wait, a hollow bar for a margin, or marks for a count. Sizes are in pixels.
+
+import { groupBy } from '../../../base/core/groupBy.ts'
+import { type Track, tones } from '../../../base/core/lanes/lane.ts'
+import { joinRanges, type Range, totalLengthOf } from '../../../base/core/range.ts'
+import type { LabelPlacer } from '../labels.ts'
+import type { Box } from '../layout.ts'
+import { centerY, type DrawContext } from '../marks/mark.ts'
+import { forEachVisibleMark } from '../marks/visibleMarks.ts'
+import {
+  barEdgesOf,
+  type DrawLane,
+  drawExpiry,
+  drawHollowBar,
+  type Edges,
+  fillBar,
+  isInView,
+  joinEdges,
+  strokeBar,
+} from './bars.ts'
+import { INSET, type Place, placesBeside, requestCaption, requestLoneCaption } from './captions.ts'
+
+const MARK_WIDTH = 6
+/** Marks with less space between them become a band. */
+const MARK_GAP = 2
+/** A narrower part of a wait would only be a stripe. */
+const MIN_PART_WIDTH = 3
+
+/** The marks in view, and the color of a label on them. */
+type Drawn = { readonly bars: readonly Edges[]; readonly ink: string }
+
+export const drawResult: DrawLane = (
+  paint,
+  { tracks: [track], captions: texts = [], result },
+  { states: box },
+  words,
+) => {
+  if (!result) return
+  const { axis, theme } = paint
+  const { bars, ink } = { wait: drawWait, margin: drawMargin, count: drawCount }[result.form](paint, track, box)
+  const [y, font, last] = [centerY(box), theme.resultFont, bars.at(-1)]
+  if (last && result.fails && track.to[track.to.length - 1] <= axis.view.to)
+    drawExpiry(paint, words, last.right, box, 3)
+  const outlines = drawOutlines(paint, result.was?.bars ?? [], box, words)
+  const both = joinEdges(
+    [...bars, ...outlines].sort((a, b) => a.left - b.left),
+    0,
+  )
+  for (const { left, right } of bars) words.addSpan(y, left, right)
+  // The figure of several bars would seem to be that of the bar that it is on.
+  const inside: Place[] =
+    bars.length === 1
+      ? [{ from: bars[0].left + INSET, to: bars[0].right - INSET / 2, align: 'start', ink, slides: true }]
+      : []
+  const after = (marks: readonly Edges[]): Place[] => placesBeside(paint, marks, theme.ink).slice(0, 1)
+  const places = [...inside, ...after(bars), ...placesBeside(paint, both.filter(touchesAny(bars)), theme.ink)]
+  if (last) requestCaption(paint, words, { y, font, texts, places, left: bars[0].left })
+  else requestLoneCaption(paint, words, { y, font, texts, ink: theme.ink, at: track.from.at(0) })
+  if (!result.was) return
+
+  const { left, right } = outlines.at(-1) ?? last ?? { left: 0, right: 0 }
+  const free = { ink: theme.ink2, onGround: true, slides: true }
+  const isCovered = outlines.length === 1 && bars.some((bar) => bar.left <= left + INSET && bar.right >= right)
+  requestCaption(paint, words, {
+    y,
+    left,
+    font: theme.quietFont,
+    texts: [result.was.label],
+    places: [
+      ...(isCovered ? [{ from: left + INSET, to: right - INSET, align: 'end', ink } as const] : []),
+      { ...free, from: right + INSET, to: axis.width, align: 'start' },
+      { ...free, from: 0, to: right - INSET, align: 'end' },
+    ],
+  })
+}
+
+const touchesAny =
+  (bars: readonly Edges[]) =>
+  ({ left, right }: Edges): boolean =>
+    bars.some((bar) => bar.left <= right && bar.right >= left)
+
+/** Each bar has the color of most of its time. The other parts lie on it, if they are wide enough. */
+function drawWait(paint: DrawContext, track: Track, box: Box): Drawn {
+  const { canvas, theme } = paint
+  const parts = Array.from(track.from, (from, i) => ({ from, to: track.to[i], tone: track.tone[i] })).filter((part) =>
+    isInView(paint, part),
+  )
+  let next = 0
+  const bars = joinRanges(parts).map((range) => {
+    const first = next
+    while (parts[next]?.to <= range.to) next++
+    const byTone = [...groupBy(parts.slice(first, next), ({ tone }) => tone)]
+    const [[main], ...others] = byTone.sort(([, a], [, b]) => totalLengthOf(b) - totalLengthOf(a))
+    const bar = barEdgesOf(paint, range)
+    fillBar(paint, bar, box, theme.looks[main])
+    for (const [tone, own] of others)
+      for (const part of joinRanges(own).map((each) => barEdgesOf(paint, each, 0))) {
+        if (part.right - part.left < MIN_PART_WIDTH) continue
+        canvas.save()
+        canvas.beginPath()
+        canvas.rect(part.left, box.top, part.right - part.left, box.height)
+        canvas.clip()
+        fillBar(paint, bar, box, theme.looks[tone])
+        canvas.restore()
+      }
+    return bar
+  })
+  return { bars, ink: theme.barInk }
+}
+
+function drawMargin(paint: DrawContext, track: Track, box: Box): Drawn {
+  const range = { from: track.from[0], to: track.to[0] }
+  const bars = isInView(paint, range) ? [barEdgesOf(paint, range)] : []
+  for (const bar of bars) drawHollowBar(paint, bar, box, paint.theme.looks[tones.indexOf('setting')])
+  return { bars, ink: paint.theme.ink }
+}
+
+function drawCount(paint: DrawContext, track: Track, box: Box): Drawn {
+  const marks: Edges[] = []
+  const add = (x: number) => marks.push({ left: Math.round(x) - MARK_WIDTH / 2, right: Math.round(x) + MARK_WIDTH / 2 })
+  forEachVisibleMark(track, paint.axis, { one: (i) => add(paint.axis.x(track.from[i])), pile: (_, __, x) => add(x) })
+  const look = paint.theme.looks[track.tone.at(0) ?? 0]
+  const bars = joinEdges(marks, MARK_GAP)
+  for (const bar of bars) fillBar(paint, bar, box, { ...look, fill: look.strong })
+  return { bars, ink: paint.theme.looks[tones.indexOf('failed')].ink }
+}
+
+/** The result before the user's edits is a dashed line. */
+function drawOutlines(paint: DrawContext, ranges: readonly Range[], box: Box, words: LabelPlacer): Edges[] {
+  const outlines = ranges.filter((range) => isInView(paint, range)).map((range) => barEdgesOf(paint, range))
+  paint.canvas.setLineDash([4, 3])
+  for (const { left, right } of outlines) {
+    const around = { top: box.top - 1, height: box.height + 2 }
+    strokeBar(paint, { left: left - 1, right: right + 1 }, around, paint.theme.ink2, 1)
+    for (const x of [left, right]) words.addLine(centerY(box), x, x)
+  }
+  paint.canvas.setLineDash([])
+  return outlines
+}

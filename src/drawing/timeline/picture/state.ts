@@ -1,0 +1,87 @@
+// Draws the lane of state. It is pale, so that the result and the timers stand out. Sizes are in pixels.
+
+import { type Lane, type Tone, type Track, tones } from '../../../base/core/lanes/lane.ts'
+import { LABEL_RANK, type LabelPlacer, labelFormsOf, type WidthOf } from '../labels.ts'
+import type { Box } from '../layout.ts'
+import { centerY, type DrawContext, labelOf } from '../marks/mark.ts'
+import { repeatsIn } from '../marks/repeats.ts'
+import { forEachVisibleMark, topPriorityTone } from '../marks/visibleMarks.ts'
+import { barEdgesOf, type DrawLane, type Edges, fillBar, strokeBar } from './bars.ts'
+import { INSET } from './captions.ts'
+
+/** How much of its color a state has. */
+const OPACITY: { readonly [tone in Tone]?: number } = {
+  plain: 0.1,
+  backoff: 0.4,
+  changing: 0.28,
+  failed: 0.16,
+  fault: 0.16,
+}
+const USUAL_OPACITY = 0.22
+/** A narrower state has no gap after it, and no label. */
+const NARROW = 8
+
+/** `tone` is an index in `tones`. */
+type State = Edges & { readonly tone: number; readonly text: string }
+
+export const drawState: DrawLane = (paint, lane, box, words, widthOf) => {
+  for (const [t, track] of lane.tracks.entries()) {
+    const states = statesIn(paint, lane, track)
+    for (const state of states) drawPale(paint, state, box.tracks[t])
+    requestLabels(paint, states, centerY(box.tracks[t]), words, widthOf, track.name)
+  }
+}
+
+function statesIn(paint: DrawContext, lane: Lane, track: Track): State[] {
+  const repeats = repeatsIn(lane, track, paint.axis)
+  const isMerged = (i: number): boolean => repeats.some(({ first, end }) => i >= first && i < end)
+  const edgesOf = (first: number, last: number): Edges =>
+    barEdgesOf(paint, { from: track.from[first], to: track.to[last] }, 1)
+  const states = repeats.map(({ first, end, tone, text }): State => ({ ...edgesOf(first, end - 1), tone, text }))
+  forEachVisibleMark(track, paint.axis, {
+    one: (i) => {
+      const text = labelOf(lane, track, i)
+      if (text !== track.idle && !isMerged(i)) states.push({ ...edgesOf(i, i), tone: track.tone[i], text })
+    },
+    pile: (first, end, x) => {
+      if (!isMerged(first)) states.push({ left: x, right: x + 1, tone: topPriorityTone(track, first, end), text: '' })
+    },
+  })
+  return states.sort((a, b) => a.left - b.left)
+}
+
+function drawPale(paint: DrawContext, { left, right, tone }: State, box: Box): void {
+  const { canvas, theme } = paint
+  const { strong, edge } = theme.looks[tone]
+  const isWide = right - left >= NARROW
+  const edges = { left, right: right - Number(isWide) }
+  fillBar(paint, edges, box, { fill: theme.card })
+  canvas.globalAlpha = OPACITY[tones[tone]] ?? USUAL_OPACITY
+  fillBar(paint, edges, box, { fill: strong })
+  canvas.globalAlpha = 1
+  if (edge && isWide) strokeBar(paint, edges, box, edge, 1)
+}
+
+/** A state has no label if the last one of its color has the same. */
+function requestLabels(
+  { axis, theme }: DrawContext,
+  states: readonly State[],
+  y: number,
+  words: LabelPlacer,
+  widthOf: WidthOf,
+  name = '',
+): void {
+  const slot = { y, rank: LABEL_RANK.inside, align: 'start', ink: theme.ink2 } as const
+  if (name) words.request(theme.smallFont, [{ ...slot, from: INSET, to: axis.width, ink: theme.ink, texts: [name] }])
+  const start = name ? INSET + widthOf(name, theme.smallFont) + INSET / 2 : 0
+  const lastTexts = new Map<number, string>()
+  for (const { left, right, tone, text } of states) {
+    const room = right - Math.max(left, start)
+    if (room < NARROW || lastTexts.get(tone) === text) continue
+    const form = labelFormsOf(text).find((each) => widthOf(each, theme.quietFont) + INSET <= room)
+    lastTexts.set(tone, form ? text : '')
+    if (!form) continue
+    const from = right - room + Math.min(INSET, (room - widthOf(form, theme.quietFont)) / 2)
+    words.request(theme.quietFont, [{ ...slot, from, to: right, texts: [form] }])
+  }
+}
