@@ -46,6 +46,8 @@ export type TimerPeriod = {
   /** The rows of the events that arm and end it. -1 if the trace has none. */
   readonly armedRow: number
   readonly endRow: number
+  /** The input that decides this period, if that can differ from its timer's, as when a timeout has reached its maximum. */
+  readonly input?: string | undefined
   /** Its length before jitter, if it has jitter. */
   readonly nominal?: number | undefined
   /** What its expiry does, if that is not obvious: `send() fails`. */

@@ -6,9 +6,7 @@ import type { Trace } from '../../base/core/trace/trace.ts'
 import type { LabEngine } from '../../base/runs/labEngine.ts'
 import type { ClientInput, ClientWorld, Host } from '../../models/client/compile/world.ts'
 import { simulate } from '../../models/client/simulation/simulation.ts'
-import type { LaneNetwork } from './lanes/client.ts'
 import { clientLanes } from './lanes/client.ts'
-import { setupKeyIn } from './lanes/setupKey.ts'
 import { progressOf, readingsOf } from './results/readings.ts'
 
 export const engine: LabEngine = {
@@ -16,16 +14,8 @@ export const engine: LabEngine = {
     simulate({ endsEarly, ...world, until: instant(until) }, seededRandomSource(seed, jitter)),
   measure: (trace, { world }: ClientInput) => readingsOf(trace, leaderOf(world)),
   progress: (trace, { world }: ClientInput, faultsEndAt, readings) => progressOf(trace, world, readings, faultsEndAt),
-  lanes: (trace: Trace, { world }: ClientInput) => ({ builder: clientLanes(trace, networkOf(world)) }),
+  lanes: (trace: Trace, { world }: ClientInput) => ({ builder: clientLanes(trace, world) }),
 }
-
-/** The latency is the same for every broker without a slow link. */
-export const networkOf = ({ hosts, config, behavior }: ClientWorld): LaneNetwork => ({
-  idleLimits: hosts.map(({ idleLimits }) => idleLimits),
-  setupKeyOf: setupKeyIn({ config, behavior }),
-  latency: Math.min(...hosts.map(({ conditions }) => conditions[0]?.[0]?.latencyOut ?? 0)),
-  addresses: hosts.map(({ conditions }) => conditions.length),
-})
 
 /** The leader that the caller needs a connection to. Undefined if the caller waits for metadata. */
 const leaderOf = ({ caller, hosts }: ClientWorld): Host | undefined =>

@@ -18,6 +18,7 @@ import { topicOf, topics } from '../../models/client/explain/topics.ts'
 import { transcript } from '../../models/client/explain/transcript.ts'
 import { failingLimitOf } from '../../models/client/results/deadline.ts'
 import { withRespondingNode } from '../../models/client/results/waits.ts'
+import { clientTimers } from '../../models/client/timers/timers.ts'
 import { clientRuleText } from '../../models/client/trace/ruleTexts.ts'
 import { answers } from './answers.ts'
 import { remedies } from './remedies.ts'
@@ -57,6 +58,7 @@ export const model: LabModel = {
     return unmetFaults(events, trace, scenario, { endsAt, longestBreak: metadata ? 0 : Infinity })
   },
   remedies,
+  timers: clientTimers,
   resultOf: connectionResult,
   statements,
   answers,

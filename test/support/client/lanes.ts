@@ -1,7 +1,8 @@
 import { buildLanes } from '../../../src/base/core/lanes/laneBuilder.ts'
-import type { Trace } from '../../../src/base/core/trace/trace.ts'
-import { clientLanes, type LaneNetwork } from '../../../src/labs/client/lanes/client.ts'
+import type { Scenario } from '../../../src/base/scenario/scenario.ts'
+import { clientLanes } from '../../../src/labs/client/lanes/client.ts'
+import { runInputOf, traceOf } from '../run.ts'
 
-/** Builds all lanes of a client's run in one step. */
-export const lanesOf = (trace: Trace, network: LaneNetwork = { latency: 1, addresses: [] }) =>
-  buildLanes(clientLanes(trace, network))
+/** Runs a client's variant, and builds its lanes in one step. */
+export const lanesOf = (scenario: Scenario, variant = 0) =>
+  buildLanes(clientLanes(traceOf(scenario, variant), runInputOf(scenario, variant).world))

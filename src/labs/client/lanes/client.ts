@@ -7,10 +7,11 @@ import { capitalize } from '../../../base/core/text/grammar.ts'
 import { rules } from '../../../base/core/trace/rules.ts'
 import { armedByOf, causeOf, fieldOf, hasKind, type Trace, timeOfRow, wordAt } from '../../../base/core/trace/trace.ts'
 import { isReadyState, type Word } from '../../../base/core/trace/words.ts'
-import type { IdleLimit } from '../../../models/client/compile/world.ts'
+import type { ClientWorld } from '../../../models/client/compile/world.ts'
 import { faultTargetOf } from '../../../models/client/faults.ts'
 import { successfulSynOf } from '../../../models/client/results/connectionAttempts.ts'
 import { requestsProducerId } from '../../../models/client/results/producerId.ts'
+import { clientPeriods, foldClientPeriods } from '../../../models/client/timers/periods.ts'
 import * as callKind from '../../../models/client/trace/callEvents.ts'
 import * as kind from '../../../models/client/trace/events.ts'
 import * as producerKind from '../../../models/client/trace/producerEvents.ts'
@@ -18,9 +19,11 @@ import * as rule from '../../../models/client/trace/rules.ts'
 import { BrokerLane } from './broker.ts'
 import { CallerLane } from './caller.ts'
 import type { ConnectionTrack } from './connection.ts'
+import { ConnectionPhases } from './connectionPhases.ts'
 import { PollLoopLane } from './pollLoop.ts'
 import { producerIdLanes } from './producerId.ts'
-import type { SetupKeyOf } from './setupKey.ts'
+import { setupKeyIn } from './setupKey.ts'
+import { stateLane } from './state.ts'
 
 /** The timeouts that the poll loop detects, by rule. They are drawn as dots on its lane. */
 const detectedTimeoutLabels = new Map<number, string>([
@@ -33,14 +36,6 @@ const detectedTimeoutLabels = new Map<number, string>([
 /** The lanes of further brokers are minor. */
 const MAX_MAIN_BROKERS = 2
 
-export type LaneNetwork = {
-  readonly latency: number
-  readonly addresses: readonly number[]
-  readonly setupKeyOf?: SetupKeyOf
-  /** The idle limits of load balancers, by host. */
-  readonly idleLimits?: readonly (readonly IdleLimit[] | undefined)[]
-}
-
 /** Builds the lanes that only a producer's run has. Receives every row except random draws. */
 export type ProducerLanes = {
   row(row: number, at: number, kind: number, rule: number): void
@@ -52,11 +47,10 @@ export type ProducerLanes = {
 
 /**
  * The lanes of one run, top to bottom.
- * @param network the one-way latency in ms, for the arrow of a lost packet, and the number of addresses by host
  * @param producer the extra lanes of a producer's run (see requests/lanes/producer.ts)
  */
-export const clientLanes = (trace: Trace, network: LaneNetwork, producer?: ProducerLanes): LaneBuilder =>
-  createLaneBuilder(new ClientLanePass(trace, network, producer), trace)
+export const clientLanes = (trace: Trace, world: ClientWorld, producer?: ProducerLanes): LaneBuilder =>
+  createLaneBuilder(new ClientLanePass(trace, world, producer), trace)
 
 class ClientLanePass implements RowPass {
   private readonly caller = new CallerLane()
@@ -67,26 +61,31 @@ class ClientLanePass implements RowPass {
   private readonly connections: (ConnectionTrack | undefined)[] = []
   /** The topic and the coordinator have a lane if they have a fault. */
   private readonly targets = new Map<string, BrokerLane>()
+  private readonly phases: ConnectionPhases
   private readonly nodeNames = new Map<number, string>()
 
   constructor(
     private readonly trace: Trace,
-    private readonly network: LaneNetwork,
+    private readonly world: ClientWorld,
     private readonly producer: ProducerLanes | undefined,
   ) {
+    this.phases = new ConnectionPhases(trace, world)
     for (const { kind: what, name, node, host } of trace.subjects) {
       const isMachine = host !== undefined && (what === 'connection' || what === 'broker')
-      const lane = isMachine ? this.broker(host, name, network) : undefined
+      const lane = isMachine ? this.broker(host, name) : undefined
       this.lanes.push(lane)
       this.connections.push(lane && node !== undefined ? lane.addConnection(node) : undefined)
       if (node !== undefined) this.nodeNames.set(node, name)
     }
   }
 
-  private broker(host: number, name: string, { latency, addresses, setupKeyOf }: LaneNetwork): BrokerLane {
+  private broker(host: number, name: string): BrokerLane {
     const known = this.brokers.find((lane) => lane.index === host)
     if (known) return known
-    const lane = new BrokerLane(host, name, latency, (addresses[host] ?? 1) > 1, setupKeyOf)
+    const { hosts } = this.world
+    // The latency is the same for every broker without a slow link.
+    const latency = Math.min(...hosts.map(({ conditions }) => conditions[0]?.[0]?.latencyOut ?? 0))
+    const lane = new BrokerLane(host, name, latency, hosts[host].conditions.length > 1, setupKeyIn(this.world))
     this.brokers.push(lane)
     return lane
   }
@@ -94,6 +93,7 @@ class ClientLanePass implements RowPass {
   row(row: number, at: number, subject: number, what: number, why: number): void {
     // Random draws are by far the most frequent rows, and are not shown.
     if (what === kind.DRAW) return
+    this.phases.row(row, at, subject, what, why)
     this.producer?.row(row, at, what, why)
     switch (what) {
       case kind.POLL:
@@ -150,10 +150,10 @@ class ClientLanePass implements RowPass {
 
   /** The trace has no row for the drop of an idle connection, because nobody notices it. Only a later loss shows it. */
   private findIdleDrop(connection: ConnectionTrack, row: number, subject: number): void {
-    const { trace, network } = this
+    const { trace, world } = this
     const fault = causeOf(trace, row)
     if (!hasKind(trace, fault, kind.FAULT) || this.word(fault, 'what') !== 'drop idle') return
-    const limit = network.idleLimits?.[trace.subjects[subject].host ?? -1]?.find(
+    const limit = world.hosts[trace.subjects[subject].host ?? 0].idleLimits?.find(
       (each) => each.fault === this.field(fault, 'fault'),
     )
     if (limit) connection.onIdleDrop(fault, limit)
@@ -277,13 +277,18 @@ class ClientLanePass implements RowPass {
 
   finish(): LaneGroup {
     const { until } = this.trace
+    const periods = clientPeriods(this.trace, this.world)
     const brokers = this.brokers.map((lane) => lane.finish(until, this.producer !== undefined))
     const above = this.producer?.finish(until) ?? [this.caller.finish(until), ...producerIdLanes(this.trace)]
     const targets = [...this.targets].map(([id, lane]): Lane => {
       const { labels, tracks } = lane.finish(until, false)
       return { id, name: capitalize(id), about: '', labels, tracks }
     })
-    return { lanes: [...above, this.loop.finish(until), ...targets, ...withRoles(brokers)] }
+    return {
+      lanes: [...above, this.loop.finish(until), ...targets, ...withRoles(brokers)],
+      periods: foldClientPeriods(periods),
+      state: stateLane(this.phases.finish(periods), until),
+    }
   }
 
   private requestName(row: number): string {

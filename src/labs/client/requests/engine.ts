@@ -5,7 +5,6 @@ import { instant } from '../../../base/core/time.ts'
 import type { Trace } from '../../../base/core/trace/trace.ts'
 import type { LabEngine } from '../../../base/runs/labEngine.ts'
 import type { ClientInput } from '../../../models/client/compile/world.ts'
-import { networkOf } from '../engine.ts'
 import { clientLanes } from '../lanes/client.ts'
 import { progressOf, readingsOf } from './headline/readings.ts'
 import { producerLanes } from './lanes/producer.ts'
@@ -17,6 +16,6 @@ export const engine: LabEngine = {
   measure: (trace, { world }: ClientInput) => readingsOf(trace, world),
   progress: (trace, { world }: ClientInput, faultsEndAt, readings) => progressOf(trace, world, readings, faultsEndAt),
   lanes: (trace: Trace, { world }: ClientInput) => ({
-    builder: clientLanes(trace, networkOf(world), world.producer && producerLanes(trace, world.producer)),
+    builder: clientLanes(trace, world, world.producer && producerLanes(trace, world.producer)),
   }),
 }

@@ -1,0 +1,48 @@
+// The lane of state. It has one row for all connections, which shows the phase that matters most at each instant.
+
+import { Labels, TrackColumns } from '../../../base/core/lanes/columns.ts'
+import type { Lane, Tone } from '../../../base/core/lanes/lane.ts'
+import type { Phase, PhaseKind } from './connectionPhases.ts'
+
+type Style = readonly [kind: PhaseKind, tone: Tone, label: (brokers: string, count: number) => string]
+
+/** The first style whose phase occurs is drawn. */
+const styles: readonly Style[] = [
+  ['closed', 'plain', () => 'closed'],
+  ['silent', 'pending', (brokers) => `no response from ${brokers}`],
+  ['connecting', 'pending', (brokers) => `connecting to ${brokers}`],
+  ['failing', 'pending', (brokers) => `cannot connect to ${brokers}`],
+  ['dropped', 'failed', (brokers) => `dropped · to ${brokers}`],
+  ['ready', 'healthy', (brokers, count) => `${brokers} ${count > 1 ? 'are' : 'is'} ready`],
+  ['opening', 'pending', (brokers) => `connecting to ${brokers}`],
+]
+
+function spanOf(active: readonly Phase[]): { tone: Tone; label: string; row: number } {
+  for (const [kind, tone, labelOf] of styles) {
+    const own = active.filter((phase) => phase.kind === kind)
+    const last = own.at(-1)
+    if (!last) continue
+    // A client that tries one broker after another connects to the latest.
+    const count = kind === 'connecting' || kind === 'opening' ? 1 : new Set(own.map(({ broker }) => broker)).size
+    return { tone, label: labelOf(count > 1 ? `${count} brokers` : last.broker, count), row: last.row }
+  }
+  return { tone: 'plain', label: 'not connected', row: -1 }
+}
+
+/** The spans cover the run, which lasts `until` ms. */
+export function stateLane(phases: readonly Phase[], until: number): Lane {
+  const labels = new Labels()
+  const spans = new TrackColumns('span', labels)
+  const sorted = phases.toSorted((a, b) => a.from - b.from)
+  let active: Phase[] = []
+  for (let at = 0, next = 0; at < until; ) {
+    while (sorted[next]?.from <= at) active.push(sorted[next++])
+    const end = Math.min(until, sorted[next]?.from ?? until, ...active.map(({ to }) => to))
+    const { tone, label, row } = spanOf(active)
+    if (spans.length > 0 && spans.textOf(spans.length - 1) === label) spans.setEnd(spans.length - 1, end)
+    else spans.push(at, end, tone, label, row)
+    active = active.filter(({ to }) => to > end)
+    at = end
+  }
+  return { id: 'state', name: 'Connection', about: '', labels: labels.texts, tracks: [spans.finish(until)] }
+}

@@ -1,0 +1,86 @@
+// The periods of a blocking call and of its attempts.
+
+import { rules } from '../../../base/core/trace/rules.ts'
+import { fieldOf, rowsOfKind, subjectAt, timeOfRow, wordAt } from '../../../base/core/trace/trace.ts'
+import type { ApiCall } from '../compile/world.ts'
+import { ATTEMPT, ATTEMPTED } from '../trace/callEvents.ts'
+import { API_RETRIES_EXHAUSTED, ATTEMPT_UNSENT } from '../trace/callRules.ts'
+import { BLOCKED, POLL, SEND, UNBLOCKED } from '../trace/events.ts'
+import { USER_SENT } from '../trace/rules.ts'
+import type { OpenPeriod, PeriodList } from './periodList.ts'
+
+export class CallPeriods {
+  private call: OpenPeriod | undefined
+  /** The attempts that wait for their connection, by what they ask for. */
+  private readonly unsent = new Map<string, OpenPeriod | undefined>()
+  /** The first attempt of an admin client's latest metadata call. */
+  private metadataRow = -1
+  /** A consumer or an admin client polls only during a call. This is its last event. */
+  private readonly lastRow: number | undefined
+
+  constructor(
+    private readonly list: PeriodList,
+    private readonly api: ApiCall | undefined,
+  ) {
+    this.lastRow = api && rowsOfKind(list.trace, POLL, BLOCKED, UNBLOCKED).at(-1)
+  }
+
+  row(row: number, at: number, what: number, why: number): void {
+    const { list, api } = this
+    const { trace } = list
+    if (what === BLOCKED) {
+      const more = api && { input: rules[why].setting }
+      this.call = list.arm(
+        api ? 'api' : 'max-block',
+        row,
+        fieldOf(trace, row, 'deadline'),
+        api ? 'the result' : 'metadata',
+        more,
+      )
+    } else if (what === UNBLOCKED) this.onReturn(row, at, why)
+    else if (api && what === ATTEMPT) this.onAttempt(row, at, api)
+    else if (api && what === ATTEMPTED) this.onAttemptEnd(row, at, why, api)
+    else if (what === SEND && why === USER_SENT)
+      for (const period of this.unsent.values()) if (period?.peer === subjectAt(trace, row).name) list.end(period, row)
+  }
+
+  private onReturn(row: number, at: number, why: number): void {
+    const { list, call } = this
+    const outcome = wordAt(list.trace, row, 'outcome')
+    const isExpired =
+      call && at >= call.deadline && why !== API_RETRIES_EXHAUSTED && outcome !== 'response' && outcome !== 'metadata'
+    if (isExpired && outcome === 'TimeoutException') call.outcome = `${wordAt(list.trace, row, 'what')} fails`
+    list.end(call, row, isExpired ? 'expired' : 'stopped')
+    for (const period of this.unsent.values()) list.end(period, row)
+    if (row === this.lastRow) list.stopAll(row)
+  }
+
+  /** request.timeout.ms also limits how long an attempt waits for its connection. */
+  private onAttempt(row: number, at: number, api: ApiCall): void {
+    const { list, unsent } = this
+    const { trace } = list
+    const what = wordAt(trace, row, 'what')
+    const limit = api.client === 'admin' ? api.readyTimeout : api.unsentTimeout
+    const peer = trace.subjects.find(({ node }) => node === fieldOf(trace, row, 'node'))?.name
+    if (what === 'metadata' && fieldOf(trace, row, 'attempt') === 1) this.metadataRow = row
+    list.end(unsent.get(what), row)
+    if (limit > 0) unsent.set(what, list.arm('request', row, at + limit, 'a connection', { peer }))
+  }
+
+  private onAttemptEnd(row: number, at: number, why: number, api: ApiCall): void {
+    const { list, metadataRow } = this
+    const { trace } = list
+    const what = wordAt(trace, row, 'what')
+    const period = this.unsent.get(what)
+    const isExpired = period && at >= period.deadline && wordAt(trace, row, 'outcome') === 'unsent'
+    list.end(period, row, isExpired ? 'expired' : 'stopped')
+    // All attempts of an admin client's metadata call share one request.timeout.ms.
+    if (!isExpired && what === 'metadata' && why === ATTEMPT_UNSENT)
+      list.end(
+        list.arm('request', metadataRow, timeOfRow(trace, metadataRow) + api.requestTimeout, 'metadata'),
+        row,
+        'expired',
+      )
+    list.arm('retry-backoff', row, fieldOf(trace, row, 'retryAt'), 'the next attempt')
+  }
+}

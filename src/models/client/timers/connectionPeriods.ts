@@ -1,0 +1,165 @@
+// The periods of the timers of one connection: its attempts, its requests, its idle time and its backoffs.
+
+import { armedByOf, fieldOf, kindOf, timeOfRow, wordAt } from '../../../base/core/trace/trace.ts'
+import type { ClientWorld, Host, IdleLimit } from '../compile/world.ts'
+import * as kind from '../trace/events.ts'
+import * as rule from '../trace/rules.ts'
+import { KernelPeriods } from './kernelPeriods.ts'
+import type { OpenPeriod, PeriodList } from './periodList.ts'
+
+export class ConnectionPeriods {
+  private readonly kernel: KernelPeriods
+  private setup: OpenPeriod | undefined
+  private backoff: OpenPeriod | undefined
+  private idle: OpenPeriod | undefined
+  private idleLimit: OpenPeriod | undefined
+  private brokerIdle: OpenPeriod | undefined
+  /** The requests in flight, by correlation id. */
+  private readonly requests = new Map<number, OpenPeriod | undefined>()
+  /** The latest length in ms before jitter, by the name of its draw. */
+  private readonly nominals = new Map<string, number>()
+  private address = 0
+
+  constructor(
+    private readonly list: PeriodList,
+    private readonly world: ClientWorld,
+    private readonly host: Host,
+  ) {
+    this.kernel = new KernelPeriods(list, world.kernel, host.name)
+  }
+
+  row(row: number, at: number, what: number, why: number): void {
+    const { list, requests } = this
+    const { trace } = list
+    this.kernel.row(row, at, what, why)
+    switch (what) {
+      case kind.DRAW:
+        this.nominals.set(wordAt(trace, row, 'name'), fieldOf(trace, row, 'argument'))
+        break
+      case kind.STATE:
+        this.onState(row)
+        break
+      case kind.CONNECT:
+        this.onConnect(row, at)
+        break
+      case kind.CONNECTED:
+      case kind.CHANNEL_READY:
+        this.onTraffic(row, at)
+        break
+      case kind.SEND:
+        requests.set(
+          fieldOf(trace, row, 'correlation'),
+          list.arm('request', row, fieldOf(trace, row, 'expiresAt'), 'a response'),
+        )
+        this.onTraffic(row, at)
+        break
+      case kind.RECEIVE:
+        this.endRequest(row, 'correlation', 'stopped')
+        this.onTraffic(row, at)
+        break
+      case kind.EXPIRED:
+        this.endRequest(row, 'correlation', 'expired')
+        break
+      case kind.COMPLETED:
+        // With acks=0, a request is complete when it is written.
+        if (this.world.producer?.config.acknowledged === false) this.endRequest(row, 'request', 'stopped')
+        break
+      case kind.LOST:
+        // A connection with retransmissions is not idle for a load balancer.
+        list.end(this.idleLimit, row)
+        break
+      case kind.CLOSE:
+      case kind.DROPPED:
+      case kind.REFUSED:
+      case kind.UNREACHABLE:
+      case kind.KERNEL_TIMEOUT:
+      case kind.AUTH_FAILED:
+        this.onClose(row, why)
+    }
+  }
+
+  private onState(row: number): void {
+    const { list } = this
+    const state = wordAt(list.trace, row, 'to')
+    list.end(this.setup, row)
+    list.end(this.backoff, row)
+    if (state !== 'DISCONNECTED' && state !== 'AUTHENTICATION_FAILED') return
+    this.onClose(row, rule.NO_RULE)
+    const more = this.drawn('reconnect', this.world.config.reconnectBackoffMax, 'reconnect.backoff.max.ms')
+    this.backoff = list.arm('reconnect-backoff', row, fieldOf(list.trace, row, 'until'), 'the next attempt', more)
+  }
+
+  private onConnect(row: number, at: number): void {
+    const { list, world } = this
+    const more = this.drawn('setup', world.config.setupTimeoutMax, 'socket.connection.setup.timeout.max.ms')
+    this.setup = list.arm('setup', row, at + fieldOf(list.trace, row, 'setupTimeout'), 'a connection', more)
+    this.address = fieldOf(list.trace, row, 'address')
+    this.idle = list.arm('idle', row, at + (world.config.maxIdle ?? Infinity), 'traffic')
+    this.idleLimit = undefined
+    this.brokerIdle = undefined
+  }
+
+  /** A length doubles with each failure, until its maximum decides it. Kafka's formula can miss that by 1 ms. */
+  private drawn(name: string, maximum: number, maximumKey: string): Partial<OpenPeriod> | undefined {
+    const nominal = this.nominals.get(name)
+    this.nominals.delete(name)
+    if (nominal === undefined) return undefined
+    return nominal >= maximum - 1 ? { nominal: maximum, input: maximumKey } : { nominal }
+  }
+
+  private endRequest(row: number, field: string, end: 'stopped' | 'expired'): void {
+    const correlation = fieldOf(this.list.trace, row, field)
+    this.list.end(this.requests.get(correlation), row, end)
+    this.requests.delete(correlation)
+  }
+
+  private onTraffic(row: number, at: number): void {
+    const { list, host, world } = this
+    list.end(this.idle, row, 'reset')
+    this.idle = list.arm('idle', row, at + (world.config.maxIdle ?? Infinity), 'traffic')
+    // Keepalive probes are traffic for a load balancer, but not for a broker.
+    const limits = host.idleLimits?.filter(({ idleFor }) => idleFor <= world.kernel.keepalive.idle)
+    if (limits) this.idleLimit = this.resetLimit('idle-limit', this.idleLimit, limits, row)
+    if (host.ownIdleLimits) this.brokerIdle = this.resetLimit('broker-idle', this.brokerIdle, host.ownIdleLimits, row)
+  }
+
+  /** Restarts the idle timer at the broker's end, unless it has already ended the connection. */
+  private resetLimit(
+    timer: 'idle-limit' | 'broker-idle',
+    last: OpenPeriod | undefined,
+    limits: readonly IdleLimit[],
+    row: number,
+  ): OpenPeriod | undefined {
+    const { list, host, address } = this
+    list.end(last, row, 'reset')
+    if (last?.end === 'expired') return last
+    const now = timeOfRow(list.trace, row)
+    const deadlineOf = ({ at, idleFor }: IdleLimit): number => Math.max(now + idleFor, at)
+    const [limit] = limits
+      .filter((each) => deadlineOf(each) < each.until && (each.address ?? address) === address)
+      .sort((a, b) => deadlineOf(a) - deadlineOf(b))
+    if (!limit) return undefined
+    return list.arm(timer, row, deadlineOf(limit), 'traffic', {
+      node: host.name,
+      peer: list.client,
+      armedAt: deadlineOf(limit) - limit.idleFor,
+      outcome: timer === 'idle-limit' ? 'connection dropped' : 'connection closed',
+    })
+  }
+
+  private onClose(row: number, why: number): void {
+    const { list, requests } = this
+    const { trace } = list
+    const isSetup = why === rule.SETUP_TIMED_OUT || why === rule.SETUP_TIMED_OUT_LAZY
+    this.kernel.onClose(row, why)
+    list.end(this.setup, row, isSetup ? 'expired' : 'stopped')
+    list.end(this.idle, row, why === rule.IDLE_EXPIRED ? 'expired' : 'stopped')
+    list.end(this.idleLimit, row)
+    list.end(this.brokerIdle, row)
+    for (const request of requests.values()) {
+      const isDue = request && (request.deadline < timeOfRow(trace, row) || request.armedRow === armedByOf(trace, row))
+      list.end(request, row, isDue && kindOf(trace, row) === kind.CLOSE ? 'expired' : 'stopped')
+    }
+    requests.clear()
+  }
+}

@@ -1,0 +1,117 @@
+// The periods of the kernel's timers for one connection. Data has a period only if a packet is lost. The trace has
+// each retransmission, but not when the kernel would give up, so that deadline is computed from the kernel's schedule.
+
+import { armedByOf, causeOf, fieldOf, hasKind, timeOfRow, wordAt } from '../../../base/core/trace/trace.ts'
+import { dataSchedule, retransmissionTimeout } from '../../../base/kafka/kernel/dataSchedule.ts'
+import { timersOf } from '../../../base/kafka/kernel/timerWheel.ts'
+import type { KernelTimers } from '../../../base/kafka/kernel/types.ts'
+import * as kind from '../trace/events.ts'
+import * as rule from '../trace/rules.ts'
+import type { OpenPeriod, PeriodList } from './periodList.ts'
+
+/** Data that waits for its ACK. `correlation` is that of its first message. */
+type Unacknowledged = { readonly period: OpenPeriod; readonly losses: number[]; readonly correlation: number }
+
+export class KernelPeriods {
+  private attempt: OpenPeriod | undefined
+  private lostSyns: number[] = []
+  private connectRow = -1
+  private heardRow = -1
+  /** The round trip of the handshake in ms. */
+  private roundTrip = 0
+  /** The client's kernel retransmits a `request`, and the broker's an `answer`. */
+  private readonly data = new Map<string, Unacknowledged>()
+
+  constructor(
+    private readonly list: PeriodList,
+    private readonly kernel: KernelTimers,
+    private readonly broker: string,
+  ) {}
+
+  row(row: number, at: number, what: number, why: number): void {
+    const { list } = this
+    const { trace } = list
+    switch (what) {
+      case kind.CONNECT:
+        this.connectRow = row
+        this.lostSyns = []
+        this.attempt = list.arm('syn-retries', row, fieldOf(trace, row, 'kernelGivesUpAt'), 'a connection', {
+          losses: this.lostSyns,
+        })
+        break
+      case kind.SYN:
+        if (why === rule.SYN_LOST || why === rule.SYN_IGNORED) this.lostSyns.push(at)
+        break
+      case kind.CONNECTED:
+        list.end(this.attempt, row)
+        this.roundTrip = at - timeOfRow(trace, causeOf(trace, row))
+        this.heardRow = row
+        break
+      case kind.LOST: {
+        const [half, sentAt] = [wordAt(trace, row, 'what'), fieldOf(trace, row, 'sentAt')]
+        if (!this.data.has(half)) this.armData(row, half, sentAt)?.losses.push(sentAt)
+        break
+      }
+      case kind.RETRANSMIT:
+        this.onRetransmit(row, at)
+        break
+      case kind.RECEIVE:
+        this.heardRow = row
+        for (const [half, { correlation }] of this.data)
+          if (correlation <= fieldOf(trace, row, 'correlation')) this.endData(row, half)
+    }
+  }
+
+  onClose(row: number, why: number): void {
+    const { list } = this
+    const at = timeOfRow(list.trace, row)
+    list.end(this.attempt, row, why === rule.KERNEL_GAVE_UP ? 'expired' : 'stopped')
+    if (why === rule.ARP_FAILED) list.end(list.arm('arp', this.connectRow, at, 'an ARP reply'), row, 'expired')
+    if (why === rule.KEEPALIVE_GAVE_UP) list.end(list.arm('keepalive', this.heardRow, at, 'an ACK'), row, 'expired')
+    if (why === rule.DATA_GAVE_UP) {
+      const period =
+        this.data.get('request')?.period ?? list.arm('tcp-retries', armedByOf(list.trace, row), at, 'an ACK')
+      list.end(period, row, 'expired')
+    }
+    for (const half of this.data.keys()) this.endData(row, half)
+  }
+
+  private onRetransmit(row: number, at: number): void {
+    const { trace } = this.list
+    const half = wordAt(trace, row, 'half')
+    // A retransmission that arrives has a fault as its cause if that fault drops the ACK.
+    const isLost = wordAt(trace, row, 'fate') === 'lost' || hasKind(trace, causeOf(trace, row), kind.FAULT)
+    if (!isLost) return this.endData(row, half)
+    const data = this.data.get(half) ?? this.armData(row, half)
+    if (!data) return
+    data.losses.push(at)
+    // ICMP errors change the schedule.
+    data.period.deadline = Math.max(data.period.deadline, fieldOf(trace, row, 'nextAt'))
+  }
+
+  /** `row` is the first event that shows a loss. Without `sentAt`, it is the first retransmission. */
+  private armData(row: number, half: string, sentAt?: number): Unacknowledged | undefined {
+    const { list, kernel } = this
+    const { trace } = list
+    const timeout = retransmissionTimeout(this.roundTrip, kernel.wheel)
+    let sent = row
+    while (sent >= 0 && !hasKind(trace, sent, kind.SEND)) sent = armedByOf(trace, sent)
+    const armedAt = sentAt ?? Math.max(Math.round(timeOfRow(trace, row) - timeout), 0)
+    const timers = timersOf(kernel.wheel)
+    const { givesUpAfter } = dataSchedule(kernel.data, timeout, (at, wait) => timers(armedAt + at, wait) - armedAt)
+    const losses: number[] = []
+    const period = list.arm('tcp-retries', row, armedAt + givesUpAfter, 'an ACK', {
+      armedAt,
+      armedRow: [sent, row].find((each) => each >= 0 && timeOfRow(trace, each) === armedAt) ?? -1,
+      losses,
+      ...(half === 'answer' && { node: this.broker, peer: list.client }),
+    })
+    if (period) this.data.set(half, { period, losses, correlation: fieldOf(trace, row, 'correlation') })
+    return this.data.get(half)
+  }
+
+  private endData(row: number, half: string): void {
+    this.list.end(this.data.get(half)?.period, row)
+    this.data.delete(half)
+  }
+}

@@ -1,0 +1,54 @@
+// The periods of the timers that decide when a client updates its metadata.
+
+import { fieldOf, wordAt } from '../../../base/core/trace/trace.ts'
+import type { ClientWorld } from '../compile/world.ts'
+import { CHOSEN, METADATA } from '../trace/events.ts'
+import { REBOOTSTRAP_TRIGGERED } from '../trace/rules.ts'
+import type { OpenPeriod, PeriodList } from './periodList.ts'
+
+export class MetadataPeriods {
+  private age: OpenPeriod | undefined
+  private backoff: OpenPeriod | undefined
+  private rebootstrap: OpenPeriod | undefined
+  /** How long the client tries to get metadata before it returns to its bootstrap servers, in ms. */
+  private readonly trigger: number
+
+  constructor(
+    private readonly list: PeriodList,
+    { config, behavior, apiCall }: ClientWorld,
+  ) {
+    const hasTrigger = config.rebootstraps && 'rebootstrap' in behavior && behavior.rebootstrap === 'trigger'
+    this.trigger = hasTrigger && apiCall?.client !== 'admin' ? config.rebootstrapTrigger : Infinity
+  }
+
+  row(row: number, at: number, what: number, why: number): void {
+    if (what === CHOSEN) this.armRebootstrap(row, at)
+    if (what !== METADATA) return
+    const { list } = this
+    const retryAt = fieldOf(list.trace, row, 'retryAt')
+    switch (wordAt(list.trace, row, 'what')) {
+      case 'failed':
+        list.end(this.backoff, row, 'reset')
+        this.backoff = list.arm('retry-backoff', row, retryAt, 'the next metadata update')
+        break
+      case 'updated':
+        list.end(this.backoff, row)
+        list.end(this.rebootstrap, row)
+        list.end(this.age, row, 'reset')
+        this.age = list.arm('metadata-age', row, retryAt, 'the next metadata update')
+        break
+      case 'rebootstrap':
+        list.end(this.rebootstrap, row, why === REBOOTSTRAP_TRIGGERED ? 'expired' : 'reset')
+        list.end(this.age, row)
+        this.armRebootstrap(row, at)
+        break
+      case 'requested':
+        list.end(this.age, row)
+    }
+  }
+
+  private armRebootstrap(row: number, at: number): void {
+    if (this.rebootstrap?.end !== 'running')
+      this.rebootstrap = this.list.arm('rebootstrap', row, at + this.trigger, 'metadata')
+  }
+}

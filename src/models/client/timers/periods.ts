@@ -1,0 +1,39 @@
+// The periods of a client's timers, read from its trace in one pass.
+
+import { foldRoutine } from '../../../base/core/routinePeriods.ts'
+import type { TimerPeriod } from '../../../base/core/timers.ts'
+import type { Trace } from '../../../base/core/trace/trace.ts'
+import type { ClientWorld } from '../compile/world.ts'
+import { POLL } from '../trace/events.ts'
+import { CallPeriods } from './callPeriods.ts'
+import { ConnectionPeriods } from './connectionPeriods.ts'
+import { MetadataPeriods } from './metadataPeriods.ts'
+import { intervalIds, PeriodList } from './periodList.ts'
+import { ProducerPeriods } from './producerPeriods.ts'
+
+/**
+ * Each period of the timers in timers.ts, in the order in which they are armed.
+ * @param client the name of the client's node
+ */
+export function clientPeriods(trace: Trace, world: ClientWorld, client = 'client'): TimerPeriod[] {
+  const list = new PeriodList(trace, client)
+  const connections = trace.subjects.map(({ kind, host = 0 }) =>
+    kind === 'connection' ? new ConnectionPeriods(list, world, world.hosts[host]) : undefined,
+  )
+  const producer = new ProducerPeriods(list, world)
+  const calls = new CallPeriods(list, world.apiCall)
+  const metadata = new MetadataPeriods(list, world)
+  let row = 0
+  for (const { at, subject, kind, rule } of trace.chunks)
+    for (let slot = 0; slot < kind.length; slot++, row++) {
+      if (kind[slot] === POLL) continue
+      connections[subject[slot]]?.row(row, at[slot], kind[slot], rule[slot])
+      producer.row(row, at[slot], kind[slot], rule[slot])
+      calls.row(row, at[slot], kind[slot], rule[slot])
+      metadata.row(row, at[slot], kind[slot], rule[slot])
+    }
+  return list.finish()
+}
+
+/** A client's periods with 1 entry for each routine stretch, as a lane group has them. */
+export const foldClientPeriods = (periods: readonly TimerPeriod[]): TimerPeriod[] => foldRoutine(periods, intervalIds)

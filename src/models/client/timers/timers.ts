@@ -1,0 +1,129 @@
+// The timers of a client and of its kernel. periods.ts lists their periods in a run.
+
+import { memoize } from '../../../base/core/memoize.ts'
+import type { Timer } from '../../../base/core/timers.ts'
+import { sysctlNames } from '../../../base/kafka/kernel/sysctls.ts'
+import { effectiveSettings } from '../../../base/kafka/settings/effective.ts'
+import { DRAFT_KEY } from '../../../base/kafka/settings/settings.ts'
+import type { Component } from '../../../base/kafka/settings/types.ts'
+import type { Scenario } from '../../../base/scenario/scenario.ts'
+import { variantOf, worldOf } from '../../../base/scenario/variantWorld.ts'
+import { clientBehaviorOf } from '../behavior/resolveConnections.ts'
+import { maximumKeyOf } from '../explain/settingValue.ts'
+import { batchExpirySetting } from '../results/batchExpiry.ts'
+import { type ClientTimerId, JITTER } from './periodList.ts'
+
+type Declared = Omit<Timer, 'id'>
+
+const NOT_IN_RELEASE = 'not in this release'
+const REQUEST = 'request.timeout.ms'
+const SETUP = 'socket.connection.setup.timeout.ms'
+
+const timersByVariant = memoize((_: Scenario): (readonly Timer[])[] => [])
+
+/** The timers of a variant's client, the most telling first. In a failover, that is the producer. */
+export function clientTimers(scenario: Scenario, variant: number): readonly Timer[] {
+  const known = timersByVariant(scenario)
+  known[variant] ??= timersOf(scenario, variant)
+  return known[variant]
+}
+
+function timersOf(scenario: Scenario, variant: number): Timer[] {
+  const { kind } = scenario.world.workload
+  const component = kind === 'consumer' || kind === 'admin' ? kind : 'producer'
+  const declared = declaredTimers(scenario, variant, component)
+  const first: ClientTimerId[] =
+    component !== 'producer'
+      ? ['request', 'api', 'setup', 'syn-retries']
+      : scenario.lab === 'client'
+        ? ['setup', 'syn-retries', 'max-block', 'request']
+        : ['request', 'delivery', 'max-block', 'setup', 'syn-retries', 'close', 'linger']
+  return [...first, ...otherIds].map((id) => ({ id, ...declared[id] }))
+}
+
+const otherIds: readonly ClientTimerId[] = [
+  'tcp-retries',
+  'idle',
+  'idle-limit',
+  'broker-idle',
+  'metadata-age',
+  'reconnect-backoff',
+  'retry-backoff',
+  'rebootstrap',
+  'keepalive',
+  'arp',
+]
+
+function declaredTimers(scenario: Scenario, variant: number, component: Component): Record<ClientTimerId, Declared> {
+  const spec = variantOf(scenario, variant)
+  const { kernel, jitter, faults, workload } = worldOf(scenario, variant)
+  const value = effectiveSettings(spec, component)
+  const behavior = clientBehaviorOf(spec)
+  const runBy = scenario.lab === 'client' ? 'Kafka client' : component === 'admin' ? 'admin client' : component
+  const has = (key: string): boolean => value(key) !== undefined
+  const setting = (name: string, input: string, exists = has(input)): Declared => ({
+    name,
+    runBy,
+    owner: 'setting',
+    input,
+    ...(!exists && { absence: NOT_IN_RELEASE }),
+  })
+  const growing = (name: string, input: string, exists?: boolean): Declared => ({
+    ...setting(name, input, exists),
+    otherKeys: [maximumKeyOf(input)],
+    ...(jitter && Number(value(maximumKeyOf(input))) > Number(value(input)) && { jitter: JITTER }),
+  })
+  const ofKernel = (name: string, key: string, isInput = 'release' in kernel): Declared => ({
+    name,
+    runBy: 'Linux kernel',
+    owner: 'kernel',
+    ...(isInput ? { input: key } : { otherKeys: [key] }),
+  })
+  const ofFault = (name: string, by: string, kind: string): Declared => {
+    const index = faults.findIndex((fault) => fault.on && fault.kind === kind)
+    const source = index < 0 ? { absence: 'not in this variant' } : { input: `fault.${index + 1}.idleFor` }
+    return { name, runBy: by, owner: 'setting', ...source }
+  }
+  const calls: readonly { what: string; timeout?: number }[] = ('calls' in workload && workload.calls) || []
+  const close = calls.findIndex(({ what, timeout }) => what === 'close' && timeout !== undefined)
+  const expiry = batchExpirySetting(scenario, variant)
+  const block = has('max.block.ms') ? 'max.block.ms' : 'metadata.fetch.timeout.ms'
+  const setup = has(DRAFT_KEY) ? DRAFT_KEY : SETUP
+  const hasSetup = has(setup) && 'setupTimeout' in behavior && behavior.setupTimeout !== 'none'
+  const hasRequest = has(REQUEST) && !('requestExpiry' in behavior && behavior.requestExpiry === 'none')
+  const api = has('default.api.timeout.ms') ? 'default.api.timeout.ms' : REQUEST
+  const hasOwnTimeout =
+    'known' in workload && workload.timeout !== undefined && (component === 'admin' || api !== REQUEST)
+  return {
+    setup: { ...growing('Setup timeout', setup, hasSetup), otherKeys: [SETUP, maximumKeyOf(SETUP), DRAFT_KEY] },
+    'syn-retries': ofKernel('SYN retries', sysctlNames.synRetries),
+    'tcp-retries': ofKernel('TCP retries', sysctlNames.dataRetries),
+    keepalive: ofKernel('TCP keepalive', sysctlNames.keepaliveIdle, false),
+    arp: ofKernel('ARP timeout', 'mcast_solicit', false),
+    request: setting('Request timeout', REQUEST, hasRequest),
+    delivery: setting(
+      expiry === REQUEST ? 'Batch expiry' : 'Delivery timeout',
+      expiry ?? 'delivery.timeout.ms',
+      !!expiry,
+    ),
+    'max-block': { ...setting(block === 'max.block.ms' ? block : 'Metadata timeout', block), runBy: 'send()' },
+    api: setting('API timeout', hasOwnTimeout ? 'timeout' : api, true),
+    close: {
+      name: 'Close timeout',
+      runBy: 'close()',
+      owner: 'setting',
+      ...(close < 0 ? { absence: 'not set' } : { input: `call.${close + 1}.timeout` }),
+    },
+    idle: {
+      ...setting('Idle timeout', 'connections.max.idle.ms'),
+      ...(Number(value('connections.max.idle.ms')) < 0 && { absence: 'turned off' }),
+    },
+    'idle-limit': ofFault('Idle limit', 'load balancer', 'drop idle'),
+    'broker-idle': ofFault('Idle timeout', 'broker', 'close idle'),
+    rebootstrap: setting('Rebootstrap', 'metadata.recovery.rebootstrap.trigger.ms'),
+    'metadata-age': { ...setting('Metadata age', 'metadata.max.age.ms'), isInterval: true },
+    'reconnect-backoff': { ...growing('Reconnect backoff', 'reconnect.backoff.ms'), isInterval: true },
+    'retry-backoff': { ...growing('Retry backoff', 'retry.backoff.ms'), isInterval: true },
+    linger: { ...setting('Linger', 'linger.ms'), isInterval: true },
+  }
+}
