@@ -5,8 +5,8 @@ import { memoize } from '../../../base/core/memoize.ts'
 import { formatCount } from '../../../base/core/text/grammar.ts'
 import { settingKeysIn } from '../../../base/kafka/settings/form.ts'
 import type { Input } from '../../../base/scenario/inputs/input.ts'
+import { inputOf } from '../../../base/scenario/inputs/inputs.ts'
 import { settingInput } from '../../../base/scenario/inputs/settings.ts'
-import { worldInputs } from '../../../base/scenario/inputs/world.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import type { GripActions, TimerSetting } from '../../../drawing/timeline/grips/actions.ts'
 import { TimerGripLayer } from '../../../drawing/timeline/grips/layer.ts'
@@ -23,9 +23,7 @@ import { acceptedValue } from './timerValues.ts'
 const settingsIn = memoize(() => new Map<string, Omit<TimerSetting, 'drawnValue'> | undefined>())
 
 const timerInput = (scenario: Scenario, key: string): Input | undefined =>
-  settingKeysIn(scenario).includes(key)
-    ? settingInput(scenario, key)
-    : worldInputs(scenario).find(({ id }) => id === key)
+  settingKeysIn(scenario).includes(key) ? settingInput(scenario, key) : inputOf(scenario, key)
 
 function settingIn(scenario: Scenario, variant: number, key: string): Omit<TimerSetting, 'drawnValue'> | undefined {
   const [known, id] = [settingsIn(scenario), `${variant} ${key}`]
@@ -40,8 +38,16 @@ function readSetting(scenario: Scenario, variant: number, key: string): ReturnTy
   const range = lengths ? ([1, lengths.length - 1] as const) : input?.range
   if (!input || !range || typeof value !== 'number' || (lengths && value > range[1])) return undefined
   const cap = capOf(scenario, variantsSharing(input, variant), key)
-  const name = `${key} timer, ${variantName(scenario, variant)}`
-  return { name, value, range, lengths, cap: cap && { says: `${cap.key} caps it at ${cap.value}.`, raise: cap.raise } }
+  const ownKey = settingKeysIn(scenario).includes(key) ? key : (input.keyIn?.(scenario, variant) ?? key)
+  const name = `${ownKey} timer, ${variantName(scenario, variant)}`
+  return {
+    name,
+    key: ownKey,
+    value,
+    range,
+    lengths,
+    cap: cap && { says: `${cap.key} caps it at ${cap.value}.`, raise: cap.raise },
+  }
 }
 
 function timerSettingOf(variant: number, key: string): TimerSetting | undefined {

@@ -5,6 +5,8 @@ import type { Gesture } from '../editGesture.ts'
 export type TimerSetting = {
   /** The accessible name: `request.timeout.ms timer, Kafka 4.4`. */
   readonly name: string
+  /** Its name in Kafka or Linux, or else the id of its input. */
+  readonly key: string
   readonly value: number
   /** The value in the run that is drawn. It lags behind `value` until the next run arrives. */
   readonly drawnValue: number
@@ -34,4 +36,15 @@ export const lengthWith = ({ lengths }: TimerSetting, value: number): number => 
 export function valueFor({ lengths, range: [least] }: TimerSetting, length: number): number {
   const distances = lengths?.slice(least).map((each) => Math.abs(each - length))
   return distances ? least + distances.indexOf(Math.min(...distances)) : length
+}
+
+/** The roundest whole number from `low` to `high`: 10,000 before 10,500, and that before 10,400. Else the nearest one. */
+export function roundestBetween(low: number, high: number): number {
+  const middle = (low + high) / 2
+  for (let size = 10 ** Math.floor(Math.log10(Math.max(high, 1))); size > 1; size /= 10)
+    for (const step of [size, size / 2]) {
+      const value = Math.round(middle / step) * step
+      if (value > 0 && value >= low && value <= high) return value
+    }
+  return Math.round(middle)
 }

@@ -4,8 +4,11 @@ import type { Axis } from '../axis/axis.ts'
 import type { Layout } from '../layout.ts'
 import { createElementWithClass } from '../overlay/overlay.ts'
 import type { TimerSetting } from './actions.ts'
-import { lengthWith, valueFor } from './actions.ts'
+import { lengthWith, roundestBetween, valueFor } from './actions.ts'
 import type { TimerEnd } from './timerEnds.ts'
+
+/** A dragged grip takes a round value within this many pixels of the pointer. */
+const SNAP_REACH = 5
 
 export class TimerGrip {
   readonly element = createElementWithClass('div', 'timeline-timer')
@@ -39,6 +42,12 @@ export class TimerGrip {
     return valueFor(this.setting, (at - this.end.start) / this.lengthPerValue)
   }
 
+  /** The round value for a pointer at `x`, in plot pixels. */
+  valueNear(x: number, { at }: Axis): number {
+    if (this.setting.lengths) return this.valueEndingAt(at(x))
+    return roundestBetween(this.valueEndingAt(at(x - SNAP_REACH)), this.valueEndingAt(at(x + SNAP_REACH)))
+  }
+
   /** Finds the place where the timer ends with the present value. */
   locate(axis: Axis): void {
     const x = axis.x(this.end.start + lengthWith(this.setting, this.setting.value) * this.lengthPerValue)
@@ -50,7 +59,7 @@ export class TimerGrip {
     const { element, end, x } = this
     const { name, value, range, cap } = this.setting
     const attributes = {
-      'aria-label': name,
+      'aria-label': end.timerName ? `${end.timerName}: ${name}` : name,
       'aria-valuenow': value,
       'aria-valuemin': Math.min(range[0], value),
       'aria-valuemax': Math.max(range[1], value),
@@ -60,6 +69,8 @@ export class TimerGrip {
     for (const [key, text] of Object.entries(attributes))
       if (element.getAttribute(key) !== String(text)) element.setAttribute(key, String(text))
     element.style.transform = `translate(${Math.round(left + x)}px, ${Math.round(end.y)}px)`
+    // The lane of a timer draws the time left by itself.
+    if (end.timerName) return
     element.style.setProperty('--time-left', `${Math.max(Math.round(x - Math.max(axis.x(end.stoppedAt), 0)), 0)}px`)
   }
 }

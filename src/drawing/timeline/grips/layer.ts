@@ -3,7 +3,7 @@
 // Each move starts a new run, in which the dragged timer can be another one, or gone. So a drag keeps the timer that it
 // began with. For example, an attempt starts at 10 s and times out at 22 s, with a setting of 10 s and some jitter. A
 // pointer at 16 s halves the timer, so the setting becomes 5 s, wherever the attempt starts in the new run. A grip that
-// has the focus stays too, so that the arrow keys can bring back a timer that no longer expires.
+// has the focus stays too, so that the arrow keys can bring back a limit that has left the axis.
 
 import { type Gesture, nextGesture } from '../editGesture.ts'
 import type { DragHandler, PlotPoint } from '../gestures.ts'
@@ -89,7 +89,7 @@ export class TimerGripLayer implements TimelineLayer {
         this.dragged = grip
         this.preview.hidden = true
         grip.element.focus({ preventScroll: true })
-        this.set(grip, grip.valueEndingAt(this.timeline.axis().at(x - offset)), gesture)
+        this.set(grip, grip.valueNear(x - offset, this.timeline.axis()), gesture)
       },
       end: () => {
         this.actions.endGesture()
@@ -163,8 +163,8 @@ export class TimerGripLayer implements TimelineLayer {
     const { note } = this
     note.hidden = !grip
     if (!grip) return
-    const { value, cap } = grip.setting
-    const text = `${grip.end.setting}=${value}\n${this.status.textContent || (cap?.says ?? '')}`.trim()
+    const { key, value, cap } = grip.setting
+    const text = `${key}=${value}\n${this.status.textContent || (cap?.says ?? '')}`.trim()
     if (note.firstChild?.textContent !== text) note.replaceChildren(text, ...(cap ? [this.offer] : []))
     // The note moves from the grip's right to its left along the axis, so that it stays inside the timeline.
     const x = left + grip.x

@@ -1,12 +1,13 @@
 // Finds the ends of the timers that a setting decides, and chooses the one that gets the setting's grip.
 
 import { isMostlyUsed } from '../../../base/core/lanes/columns.ts'
-import { type LaneGroup, type Track, timerSourceOf } from '../../../base/core/lanes/lane.ts'
+import { type Lane, type LaneGroup, type Track, timerSourceOf } from '../../../base/core/lanes/lane.ts'
 import type { Axis } from '../axis/axis.ts'
 import type { PlotPoint } from '../gestures.ts'
 import type { Box } from '../laneRows.ts'
 import type { Layout } from '../layout.ts'
 import { bracketLineOf, MIN_BRACKET_WIDTH } from '../marks/bracket.ts'
+import { centerY } from '../marks/mark.ts'
 import { forEachVisibleMark } from '../marks/visibleMarks.ts'
 
 /** The size of a grip's target, in pixels. */
@@ -19,6 +20,9 @@ export type TimerEnd = {
   readonly group: number
   /** The id of its lane. */
   readonly lane: string
+  /** The name of its timer, if that has the lane to itself. One setting can decide several timers. */
+  readonly timerName?: string
+  /** The id of the input that decides its length. */
   readonly setting: string
   readonly start: number
   readonly deadline: number
@@ -30,27 +34,38 @@ export type TimerEnd = {
   readonly statesTop: number
 }
 
-/** Identifies the grip of a setting in a variant. */
-export const gripKeyOf = ({ group, setting }: TimerEnd): string => `${group} ${setting}`
+/** Identifies a grip: that of a timer's lane, or that of a setting in the lanes by node. */
+export const gripKeyOf = ({ group, setting, timerName = '' }: Candidate): string => `${group} ${setting} ${timerName}`
+
+type Place = Pick<TimerEnd, 'group' | 'lane' | 'statesTop'>
 
 /** The ends that are in view, from the top lane to the bottom one. */
 export function timerEndsOf(groups: readonly LaneGroup[], layout: Layout, axis: Axis): TimerEnd[] {
-  return groups.flatMap(({ lanes }, group) =>
-    lanes.flatMap((lane, l) =>
-      lane.isBrief
-        ? []
-        : lane.tracks.flatMap((track, t) =>
-            endsIn(track, layout.groups[group].lanes[l].tracks[t], axis, {
-              group,
-              lane: lane.id,
-              statesTop: layout.groups[group].lanes[l].states.top,
-            }),
-          ),
-    ),
+  return groups.flatMap(({ lanes }, group) => {
+    const ends = lanes.flatMap((lane, l) => {
+      const { tracks, states } = layout.groups[group].lanes[l]
+      const place = { group, lane: lane.id, statesTop: states.top }
+      if (lane.timer) return limitsIn(lane, states, axis, place)
+      return lane.isBrief ? [] : lane.tracks.flatMap((track, t) => endsIn(track, tracks[t], axis, place))
+    })
+    // Each thing has one control.
+    const withLane = new Set(ends.flatMap(({ timerName, setting }) => (timerName ? setting : [])))
+    return ends.filter(({ timerName, setting }) => timerName || !withLane.has(setting))
+  })
+}
+
+/** The limits that the lane of a timer draws, however little of their time is used. */
+function limitsIn({ timer, tracks: [{ to }] }: Lane, box: Box, { view }: Axis, place: Place): TimerEnd[] {
+  if (timer?.input === undefined) return []
+  const common = { ...place, timerName: timer.name, setting: timer.input, y: centerY(box) }
+  return timer.periods.flatMap(({ armedAt: start, deadline, endedAt: stoppedAt }, i) =>
+    deadline > start && deadline >= view.from && deadline <= Math.min(to[i], view.to)
+      ? { ...common, start, deadline, stoppedAt }
+      : [],
   )
 }
 
-function endsIn(track: Track, box: Box, axis: Axis, place: Pick<TimerEnd, 'group' | 'lane' | 'statesTop'>): TimerEnd[] {
+function endsIn(track: Track, box: Box, axis: Axis, place: Place): TimerEnd[] {
   const { deadline: deadlines, full } = track
   if (!deadlines) return []
   const y = full === undefined ? bracketLineOf(box) : box.top - ABOVE_SAWTOOTH
@@ -77,19 +92,19 @@ export function movedWithLane(end: TimerEnd, groups: readonly LaneGroup[], layou
 }
 
 /** In the Messages view, where time runs down, `y` is the distance from the left. */
-type Candidate = Pick<TimerEnd, 'group' | 'setting' | 'deadline' | 'stoppedAt' | 'y'>
+type Candidate = Pick<TimerEnd, 'group' | 'setting' | 'timerName' | 'deadline' | 'stoppedAt' | 'y'>
 
 const timeLeftOn = ({ deadline, stoppedAt }: Candidate): number => Math.max(deadline - stoppedAt, 0)
 
 /**
- * One end for each variant and setting: the first that expires, or else the one that comes closest to it. An end is
+ * One end for each grip: the first that expires, or else the one that comes closest to it. An end is
  * passed over if its grip would overlap another.
  */
 export function gripEndsOf<End extends Candidate>(ends: readonly End[], { x }: Pick<Axis, 'x'>): End[] {
   const chosen: End[] = []
   for (const end of ends.toSorted((a, b) => timeLeftOn(a) - timeLeftOn(b) || a.deadline - b.deadline)) {
     const excludes = (other: End): boolean =>
-      (other.group === end.group && other.setting === end.setting) ||
+      gripKeyOf(other) === gripKeyOf(end) ||
       Math.hypot(x(other.deadline) - x(end.deadline), other.y - end.y) < GRIP_TARGET
     if (!chosen.some(excludes)) chosen.push(end)
   }
