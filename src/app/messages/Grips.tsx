@@ -25,7 +25,7 @@ export function Grips({ variant, diagram: { bars, frame } }: { readonly variant:
   const [focused, setFocused] = useState<Anchor>()
   // A grip shows the present value before its run arrives.
   useAppState((state) => state.draft.scenario)
-  const ends = bars.flatMap(({ timer: { setting, start, deadline, to }, x }) => {
+  const ends = bars.flatMap(({ timer: { setting, from: start, deadline, to }, x }) => {
     const value = setting && isInRange(frame, deadline) && gripActions.settingOf(variant, setting)?.drawnValue
     return value ? { group: variant, setting, start, deadline, stoppedAt: to, value, x, y: x } : []
   })

@@ -4,20 +4,24 @@ import { sequenceOf } from '../../analysis/export/sequence/fromLanes.ts'
 import type { Run } from '../../analysis/results/run.ts'
 import { chooseMachine } from '../../analysis/results/shownMachine.ts'
 import type { LaneGroup } from '../../base/core/lanes/lane.ts'
+import { isLive } from '../../base/scenario/findPreset.ts'
 import { partOf } from '../../base/scenario/labs.ts'
 import type { ClusterHistory } from './cluster.ts'
 import { counterAt } from './counters.ts'
-import { rankedTimers } from './timers.ts'
+import { timersInRun } from './periods.ts'
+import { timerReader } from './timers.ts'
 
 /** `group` has the lanes of the variant. */
 export function buildCluster(run: Run, variant: number, group: LaneGroup): ClusterHistory {
   const { model, scenario, traces } = run
   const trace = traces[variant]
   const { messages } = sequenceOf(model, trace, group)
-  const { timersAt, ...cluster } = partOf(scenario.lab, 'clusterOf')({ scenario, variant, trace, group, messages })
+  const cluster = partOf(scenario.lab, 'clusterOf')({ scenario, variant, trace, group, messages })
+  const timers = timersInRun(run, variant, group)
   return {
     ...cluster,
-    ...(timersAt && { timersAt: rankedTimers(run, variant, cluster.nodes, timersAt) }),
+    timers,
+    timersAt: timerReader(timers, cluster.nodes, isLive(scenario)),
     countersAt: (at, ids) => ids.flatMap((id) => counterAt(run, variant, id, at) ?? []),
     machineAt: (at, choice) => chooseMachine(run, variant, at, choice),
   }

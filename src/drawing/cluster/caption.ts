@@ -46,7 +46,7 @@ function timerBlock(key: string, timer: ClusterTimer, at: number, room: number, 
     ...block,
     draw: (origin, palette) => [
       ...block.draw(origin, palette),
-      hitArea(key, { ...origin, width, height }, target, `${timer.name}: ${left}`),
+      ...(timer.row < 0 ? [] : [hitArea(key, { ...origin, width, height }, target, `${timer.name}: ${left}`)]),
     ],
   }
 }

@@ -1,16 +1,17 @@
 // What a lab provides for the cluster view of one variant. Times are in ms, and a row is -1 if there is none.
 
 import type { Machine } from '../../analysis/results/machine.ts'
-import type { ArmedTimer } from '../../analysis/results/result.ts'
 import type { MessageType, SequenceMessage } from '../../analysis/results/sequence.ts'
 import type { MachineChoice } from '../../analysis/results/shownMachine.ts'
 import type { LaneGroup, Tone } from '../../base/core/lanes/lane.ts'
+import type { Timer } from '../../base/core/timers.ts'
 import type { Trace } from '../../base/core/trace/trace.ts'
 import type { FaultSite } from '../../base/scenario/faultSubjects.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
+import type { TimerInRun } from './periods.ts'
 
 /** Exported as `clusterOf` by each lab's `cluster.ts`. */
-export type ClusterBuilder = (source: ClusterSource) => ClusterHistory
+export type ClusterBuilder = (source: ClusterSource) => LabCluster
 
 export type ClusterSource = {
   readonly scenario: Scenario
@@ -21,19 +22,23 @@ export type ClusterSource = {
   readonly messages: readonly SequenceMessage[]
 }
 
-export type ClusterHistory = {
+export type LabCluster = {
   /** The hubs are on one side and the others on the opposite side. Without a hub, each side has half of them. */
   readonly nodes: readonly ClusterNode[]
   /** Absent if the nodes are not in zones. */
   readonly zones?: readonly ClusterZone[]
   readonly links: readonly ClusterLink[]
   readonly messages: readonly ClusterMessage[]
-  /** The most important first. Absent in a lab without time. */
-  timersAt?(at: number): readonly ClusterTimer[]
-  /** What the measures with these ids amount to so far. `buildCluster` adds it. */
-  countersAt?(at: number, ids: readonly string[]): readonly NodeItem[]
-  /** `buildCluster` adds it. */
-  machineAt?(at: number, choice: MachineChoice): Machine
+}
+
+/** A lab's cluster, with what `buildCluster` adds for all labs. */
+export type ClusterHistory = LabCluster & {
+  readonly timers: readonly TimerInRun[]
+  /** The most important first. */
+  timersAt(at: number): readonly ClusterTimer[]
+  /** What the measures with these ids amount to so far. */
+  countersAt(at: number, ids: readonly string[]): readonly NodeItem[]
+  machineAt(at: number, choice: MachineChoice): Machine
 }
 
 export type ClusterZone = {
@@ -42,13 +47,22 @@ export type ClusterZone = {
   faultAt(at: number): string | undefined
 }
 
-export type ClusterTimer = ArmedTimer & {
-  /** The name of the node that has its ring. */
+/** A period of a timer, as a ring. */
+export type ClusterTimer = Pick<Timer, 'id' | 'owner'> & {
+  /** The name that tells it from the others in the picture: `fetch timeout, n2`. */
+  readonly name: string
+  /** The words next to its node. */
+  readonly label: string
+  /** The name of the node that runs it. */
   readonly node: string
-  /** It is restarted in time. */
-  readonly isRoutine?: boolean
+  /** The row that armed it. */
+  readonly row: number
+  readonly armedAt: number
+  readonly deadline: number
+  /** It is shown only on request. */
+  readonly isMinor: boolean
   /** It has expired and no longer runs. */
-  readonly isPast?: true
+  readonly isPast: boolean
 }
 
 /** An edit that the user can make in the picture. */

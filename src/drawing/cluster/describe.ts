@@ -1,12 +1,11 @@
 // The parts of a cluster's state in words, for screen readers and for the details of a selected part.
 
-import type { ArmedTimer } from '../../analysis/results/result.ts'
 import { textOfMessage } from '../../analysis/results/sequence.ts'
 import { formatDuration } from '../../base/core/text/duration.ts'
 import { capitalize, formatCount } from '../../base/core/text/grammar.ts'
 import type { Trace } from '../../base/core/trace/trace.ts'
 import { declarationOf, fieldOf, wordAt } from '../../base/core/trace/trace.ts'
-import type { ClusterMessage, NodeLog } from './cluster.ts'
+import type { ClusterMessage, ClusterTimer, NodeLog } from './cluster.ts'
 import type { ShownLink, ShownNode } from './state.ts'
 
 function describeLog({ cells, highWatermark, isExcerpt }: NodeLog): string[] {
@@ -32,7 +31,7 @@ export const describeLink = ({ link, state }: ShownLink): string => `Link betwee
 export const describeMessage = (message: ClusterMessage): string =>
   `${textOfMessage(message)} from ${message.from} to ${message.to}${message.isLost ? ', lost' : ''}`
 
-export const describeTimeLeft = ({ deadline }: ArmedTimer, at: number): string =>
+export const describeTimeLeft = ({ deadline }: ClusterTimer, at: number): string =>
   deadline <= at ? `expired at ${formatDuration(deadline)}` : `${formatDuration(deadline - at)} left`
 
 /** Fields that only number a message, or that its text and its ends already say. */

@@ -14,8 +14,7 @@ const hasExpired = ({ deadline }: ClusterTimer, at: number): boolean => deadline
 /** The colors of a ring and of its label. */
 export function timerColors(timer: ClusterTimer, at: number): { ring: keyof Palette; ink: keyof Palette } {
   if (hasExpired(timer, at)) return { ring: 'fail', ink: 'fail' }
-  if (timer.owner === 'kernel') return { ring: 'kernel', ink: 'warn' }
-  return timer.owner === 'setting' ? { ring: 'config', ink: 'act' } : { ring: 'edge', ink: 'ink2' }
+  return timer.owner === 'kernel' ? { ring: 'kernel', ink: 'warn' } : { ring: 'config', ink: 'act' }
 }
 
 /** The first timer has the innermost ring. */

@@ -18,7 +18,7 @@ import { timersThatMatter } from './timers.ts'
 export type ClusterChoice = {
   /** Selects a state machine to draw. By default, there is none. */
   readonly machine?: MachineChoice | undefined
-  /** Selects the timers, each by a part of its name. By default, those that matter are shown. */
+  /** Selects the timers by their ids. By default, those that matter are shown. */
   readonly timers?: readonly string[]
   readonly hideRoutine?: boolean | undefined
   /** The ids of the measures that get a counter. */
@@ -66,7 +66,7 @@ export function stateReader(cluster: ClusterHistory): (at: number, choice: Clust
 
   return (exact, { machine, timers, hideRoutine = false, measures = [] }) => {
     const at = Math.floor(exact)
-    const all = (cluster.timersAt?.(at) ?? []).filter(isLatest)
+    const all = cluster.timersAt(at)
     return {
       at,
       nodes: nodes.map((each) => ({ ...each.stateAt(at), node: each })),
@@ -79,19 +79,13 @@ export function stateReader(cluster: ClusterHistory): (at: number, choice: Clust
         ).filter(({ message }) => !(hideRoutine && message.isRoutine))
         return state ? { ...state, link, messages } : []
       }),
-      counters: cluster.countersAt?.(at, measures) ?? [],
+      counters: cluster.countersAt(at, measures),
       zones: (cluster.zones ?? []).map(({ name, faultAt }) => ({ name, fault: faultAt(at) })),
-      machine: machine && cluster.machineAt?.(at, machine),
-      timers: timers
-        ? all.filter(({ name, isPast }) => !isPast && timers.some((part) => name.includes(part)))
-        : timersThatMatter(all, nodes),
+      machine: machine && cluster.machineAt(at, machine),
+      timers: timers ? all.filter(({ id, isPast }) => !isPast && timers.includes(id)) : timersThatMatter(all, nodes),
     }
   }
 }
-
-/** A timer that is restarted when it expires is listed twice at that instant. */
-const isLatest = ({ name, row, isPast }: ClusterTimer, _: number, all: readonly ClusterTimer[]): boolean =>
-  isPast || all.every((other) => other.name !== name || other.isPast || other.row <= row)
 
 function messagesAt(messages: readonly ClusterMessage[], at: number, lossShownFor: number): ShownMessage[] {
   const end = countUpTo(messages, at, ({ sentAt }) => sentAt)

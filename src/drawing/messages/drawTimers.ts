@@ -8,12 +8,12 @@ import { colorsOf } from '../svg/tones.ts'
 import { sideOf } from './drawLifelines.ts'
 import type { Excerpt } from './excerpt.ts'
 import { type DiagramFrame, isInRange, targetOf } from './frame.ts'
-import type { Timer } from './history.ts'
 import type { Layer } from './labels.ts'
 import { beside, far, type Label } from './labels.ts'
+import type { DrawnTimer } from './timers.ts'
 
 /** A timer with its place. `side` is 1 to the right of its lifeline, and -1 to the left. */
-export type Bar = { readonly timer: Timer; readonly x: number; readonly side: number; readonly box: Rect }
+export type Bar = { readonly timer: DrawnTimer; readonly x: number; readonly side: number; readonly box: Rect }
 
 /** In pixels. */
 const WIDTH = 10
@@ -26,11 +26,13 @@ const MAX_COLUMNS = 3
 export function barsOf(excerpt: Excerpt, { x, y }: DiagramFrame): Bar[] {
   const visible = excerpt.timers.filter(({ from, to, deadline }) => y(Math.min(to, deadline)) - y(from) >= MIN_HEIGHT)
   const bars: Bar[] = []
-  for (const timer of visible.sort((a, b) => Number(b.end === 'expires') - Number(a.end === 'expires'))) {
+  for (const timer of visible.sort(
+    (a, b) => Number(b.end === 'expired') - Number(a.end === 'expired') || a.deadline - b.deadline,
+  )) {
     const side = sideOf(excerpt, timer.node)
     const running = bars.filter((bar) => bar.timer.from < timer.to && timer.from < bar.timer.to)
-    // The same setting can time many requests at once.
-    if (running.some((bar) => bar.timer.node === timer.node && bar.timer.label === timer.label)) continue
+    // A timer can run for many requests at once. The period that expires next is drawn.
+    if (running.some((bar) => bar.timer.node === timer.node && bar.timer.id === timer.id)) continue
     const place = arrayOf(MAX_COLUMNS, (n) => x(timer.node) + side * (FIRST_COLUMN + n * COLUMN_STEP)).find((each) =>
       running.every((bar) => bar.x !== each),
     )
@@ -41,14 +43,16 @@ export function barsOf(excerpt: Excerpt, { x, y }: DiagramFrame): Bar[] {
   return bars
 }
 
+const hasOutcome = (end: DrawnTimer['end']): boolean => end === 'expired' || end === 'reset'
+
 /** When a timer expires or is reset. Undefined if it does neither in the range. */
-function endOf({ end, to, deadline }: Timer, frame: DiagramFrame): number | undefined {
+function endOf({ end, to, deadline }: DrawnTimer, frame: DiagramFrame): number | undefined {
   const at = Math.min(to, deadline)
-  return end !== 'open' && isInRange(frame, at) ? at : undefined
+  return hasOutcome(end) && isInRange(frame, at) ? at : undefined
 }
 
-function describeEnd({ end, to, deadline, tone }: Timer): string {
-  if (end === 'expires') return tone === 'backoff' ? 'ends' : 'expires'
+function describeEnd({ end, to, deadline, tone }: DrawnTimer): string {
+  if (end === 'expired') return tone === 'backoff' ? 'ends' : 'expires'
   return to <= deadline
     ? `reset, ${formatDuration(deadline - to)} left`
     : `reset, ${formatDuration(to - deadline)} late`
@@ -57,9 +61,8 @@ function describeEnd({ end, to, deadline, tone }: Timer): string {
 export function drawTimer(bar: Bar, frame: DiagramFrame): Layer {
   const { timer, x, box } = bar
   const { palette, y } = frame
-  const { node, from, to, deadline, row, end } = timer
+  const { node, from, to, deadline, row, end, peer, label: name } = timer
   const key = `${node} timer ${x} ${from}`
-  const name = timer.label.replaceAll(' · ', ', ')
   const endsAt = endOf(timer, frame)
   const color = end === 'reset' ? palette.good : timer.tone === 'backoff' ? palette.ink2 : palette.fail
   const label = (
@@ -77,7 +80,7 @@ export function drawTimer(bar: Bar, frame: DiagramFrame): Layer {
         .concat(far(beside(frame.x(node) - bar.side * 8, -bar.side, ys, size))),
     ...rest,
   })
-  const outcome = end === 'open' ? '' : `, ${describeEnd(timer)} at ${formatPreciseDuration(Math.min(to, deadline))}`
+  const outcome = !hasOutcome(end) ? '' : `, ${describeEnd(timer)} at ${formatPreciseDuration(Math.min(to, deadline))}`
   const isLate = y(to) - y(deadline) >= MIN_HEIGHT
   return {
     shapes: [
@@ -91,19 +94,19 @@ export function drawTimer(bar: Bar, frame: DiagramFrame): Layer {
       ...targetOf(
         rect(`${key} area`, { ...box, x: box.x - 2, width: WIDTH + 4 }, { rx: 6, fill: 'transparent' }),
         { row, at: from },
-        `${formatPreciseDuration(from)}: ${node}, ${name}${outcome}`,
+        `${formatPreciseDuration(from)}: ${node}, ${name}${peer ? ` for ${peer}` : ''}${outcome}`,
       ),
     ],
     labels: [
       label(
         'name',
-        [timer.label.split(' · ')[0]],
+        [name],
         [0.4, 0.6, 0.2, 0.8].map((share) => box.y + share * box.height),
         {
           color: timer.tone === 'setting' ? palette.act : palette.ink2,
           // The first of several equal timers is named.
           rank: 2 + box.y / frame.height / 2,
-          topic: `${node} ${name.replace(/\d/g, '')}`,
+          topic: `${node} ${timer.id}`,
         },
       ),
       ...(endsAt === undefined
@@ -113,12 +116,12 @@ export function drawTimer(bar: Bar, frame: DiagramFrame): Layer {
               color,
               isBold: true,
               // Of the resets, the one with the least time left is named.
-              rank: end === 'expires' ? 0 : 3 + (to - deadline) / (timer.start - deadline) / 2,
+              rank: end === 'expired' ? 0 : 3 + (to - deadline) / (from - deadline) / 2,
               ...(end === 'reset' && { topic: `${node} reset` }),
             }),
           ]),
     ],
-    reserved: end === 'expires' && endsAt !== undefined ? [boxAround({ x, y: y(endsAt), radius: 8 })] : [],
+    reserved: end === 'expired' && endsAt !== undefined ? [boxAround({ x, y: y(endsAt), radius: 8 })] : [],
     lines: [box.x, box.x + WIDTH].map((edge) => [
       { x: edge, y: box.y },
       { x: edge, y: box.y + box.height },

@@ -3,11 +3,15 @@
 import { groupBy } from '../../base/core/groupBy.ts'
 import type { Range } from '../../base/core/range.ts'
 import type { ClusterMessage, ClusterNode } from '../cluster/cluster.ts'
-import type { History, Period, Timer } from './history.ts'
+import type { History, Period } from './history.ts'
 import { statesOf } from './states.ts'
+import { type DrawnTimer, timersWithin } from './timers.ts'
+
+/** A history, cut to a range. */
+type Part = Omit<History, 'timers' | 'chainRows'> & { readonly timers: readonly DrawnTimer[] }
 
 /** The part of a history that is drawn. Its nodes are in the order of their lifelines. */
-export type Excerpt = History & {
+export type Excerpt = Part & {
   /** By lifeline. */
   readonly states: readonly (readonly Period[])[]
   /** The names of the participants that take part, but have no room. */
@@ -59,19 +63,13 @@ export function excerptsOf(
   })
 }
 
-/** A timer that matters in one variant is drawn in all, so that they can be compared. A detail matters if it expires and no other timer has its setting. */
-function withinRange(histories: readonly History[], range: Range): History[] {
+function withinRange(histories: readonly History[], range: Range): Part[] {
   const isIn = ({ from, to }: Range): boolean => from < range.to && to >= range.from
-  const kindOfTimer = ({ node, setting }: Timer): string => `${node} ${setting}`
-  const all = histories.flatMap(({ timers }) => timers)
-  const settings = new Set(all.filter(({ isDetail }) => !isDetail).map(({ setting }) => setting))
-  const matters = ({ isDetail, end, setting }: Timer): boolean =>
-    !isDetail || (end === 'expires' && !settings.has(setting))
-  const main = new Set(all.filter(matters).map(kindOfTimer))
-  return histories.map((history) => ({
+  const timers = timersWithin(histories, range)
+  return histories.map((history, n) => ({
     ...history,
     messages: history.messages.filter(({ sentAt, endsAt }) => sentAt < range.to && endsAt > range.from),
-    timers: history.timers.filter((timer) => isIn(timer) && main.has(kindOfTimer(timer))),
+    timers: timers[n],
     holds: history.holds.filter(isIn),
   }))
 }
@@ -80,7 +78,7 @@ function withinRange(histories: readonly History[], range: Range): History[] {
 const WEIGHTS = { chain: 128, first: 64, expiry: 32, failure: 16, leader: 8, loss: 4, change: 2, message: 1 }
 
 /** The names of the participants that take part, the most important first. There are at least 2 if the lab has them. */
-function rankedNames(parts: readonly History[], range: Range): string[] {
+function rankedNames(parts: readonly Part[], range: Range): string[] {
   const reasons = new Map(
     parts.flatMap(({ nodes }) => nodes.map(({ name }) => [name, new Set<keyof typeof WEIGHTS>()])),
   )
@@ -89,7 +87,8 @@ function rankedNames(parts: readonly History[], range: Range): string[] {
   const byScore = (a: string, b: string): number => scoreOf(b) - scoreOf(a)
   for (const { nodes, messages, timers, chain } of parts) {
     if (nodes[0].isHub) add(nodes[0].name, 'first')
-    for (const { node, end } of timers) add(node, end === 'expires' ? 'expiry' : 'change')
+    for (const { node, peer = node, end } of timers)
+      for (const name of [node, peer]) add(name, end === 'expired' ? 'expiry' : 'change')
     for (const { from, to, isLost } of messages) for (const name of [from, to]) add(name, isLost ? 'loss' : 'message')
     for (const { from, to } of messages.filter((each) => chain.has(each)))
       for (const name of [from, to]) add(name, 'chain')

@@ -4,7 +4,7 @@ import type { SequenceMessage } from '../../analysis/results/sequence.ts'
 import { NONE } from '../../base/core/trace/eventKinds.ts'
 import type { LastRow } from '../../base/core/trace/lastRows.ts'
 import { indexLastRows } from '../../base/core/trace/lastRows.ts'
-import { fieldOf, kindOf, subjectAt, wordAt } from '../../base/core/trace/trace.ts'
+import { fieldOf, wordAt } from '../../base/core/trace/trace.ts'
 import { hostIdOf } from '../../base/scenario/faultSubjects.ts'
 import type { Fault } from '../../base/scenario/faults.ts'
 import { isLinkFault } from '../../base/scenario/faults.ts'
@@ -17,13 +17,12 @@ import type {
   NodeState,
 } from '../../drawing/cluster/cluster.ts'
 import { FaultTarget, lossAction } from '../../drawing/cluster/faults.ts'
-import { quorumTimersAt } from './explain/timers.ts'
 import { roleTones } from './lanes/node.ts'
 import { outageAt, quorumHistory } from './results/history.ts'
 import { quorumWorldOf } from './results/variantWorlds.ts'
 import type { QuorumWorld } from './scenario/world.ts'
 import * as kind from './trace/events.ts'
-import { isSent, raftNodeName } from './trace/rows.ts'
+import { raftNodeName } from './trace/rows.ts'
 
 type Member = { readonly name: string; readonly node: number; readonly host: number; readonly subject: number }
 
@@ -34,21 +33,10 @@ export const clusterOf: ClusterBuilder = (source) => {
     node === undefined || host === undefined ? [] : [{ name, node, host, subject }],
   )
   const lastRow = indexLastRows(trace, [kind.ROLE, kind.LOG, kind.HIGH_WATERMARK])
-  const isRoutine = (row: number): boolean =>
-    [kind.PARKED, kind.TICK].includes(kindOf(trace, row)) ||
-    isSent(trace, row, 'Fetch') ||
-    isSent(trace, row, 'BeginQuorumEpoch')
   return {
     nodes: members.map((member) => nodeOf(source, world, member, lastRow)),
     links: members.flatMap((a, n) => members.slice(n + 1).map((b) => linkOf(source, a, b))),
     messages: messagesOf(source),
-    timersAt: (at) =>
-      quorumTimersAt(trace, at, world.config.requestTimeout).map((timer) => ({
-        ...timer,
-        node: subjectAt(trace, timer.row).name,
-        isRoutine: isRoutine(timer.row),
-        isMinor: [kind.QUORUM_TIMER, kind.SENT].includes(kindOf(trace, timer.row)),
-      })),
   }
 }
 

@@ -1,10 +1,11 @@
 // A run with hours of elections is analyzed without rescanning the trace for each election or cursor move.
 
 import { expect, test } from 'vitest'
+import { buildLanes } from '../../../src/base/core/lanes/laneBuilder.ts'
 import { instant, ms } from '../../../src/base/core/time.ts'
 import { CHUNK_SIZE } from '../../../src/base/core/trace/trace.ts'
 import { quorumBehaviors } from '../../../src/labs/quorum/behavior/behavior.ts'
-import { quorumTimersAt } from '../../../src/labs/quorum/explain/timers.ts'
+import { engine } from '../../../src/labs/quorum/engine.ts'
 import { electionsOf } from '../../../src/labs/quorum/results/elections.ts'
 import { withoutWorkingLeader } from '../../../src/labs/quorum/results/workingLeader.ts'
 import type { QuorumWorld } from '../../../src/labs/quorum/scenario/world.ts'
@@ -46,12 +47,11 @@ test('each cut is read a few times, however many elections there are', () => {
   expect(cuts.reads() - before).toBeLessThan(5 * cuts.list.length)
 })
 
-test('timers at the start of a long run are found without reading its end', () => {
-  const world = restless(3, { until: instant(36_000_000) })
-  const { trace } = run({ quorum: world, seed: 1 })
-  expect(trace.chunks.length).toBeGreaterThan(1)
-  const beginning = { ...trace, chunks: trace.chunks.slice(0, 1) }
-  const q = world.config.requestTimeout
-  expect(quorumTimersAt(beginning, 1000, q)).toEqual(quorumTimersAt(trace, 1000, q))
-  expect(() => quorumTimersAt(beginning, trace.until, q)).toThrow()
+test('the routine periods of a long run are folded, but not that of its margin', () => {
+  const input = { quorum: { ...worldWithVoters(3), until: instant(3_600_000) }, seed: 1 }
+  const { trace } = run(input)
+  const { periods } = buildLanes(engine.lanes(trace, input).builder)
+  const { row } = engine.measure(trace, input).margin
+  expect(periods.length).toBeLessThan(1000)
+  expect(periods.filter(({ endRow, routine }) => endRow === row && !routine)).toHaveLength(1)
 })

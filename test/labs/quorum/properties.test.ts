@@ -3,14 +3,15 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { seededRandomSource } from '../../../src/base/core/engine/randomSource.ts'
+import { buildLanes } from '../../../src/base/core/lanes/laneBuilder.ts'
 import { totalLengthOf } from '../../../src/base/core/range.ts'
 import { toPlainText } from '../../../src/base/core/text/richText.ts'
 import { instant, ms, NEVER } from '../../../src/base/core/time.ts'
 import { LIMIT, RUN } from '../../../src/base/core/trace/eventKinds.ts'
 import { fieldOf, kindOf, subjectOf, type Trace, timeOfRow } from '../../../src/base/core/trace/trace.ts'
 import { type QuorumBehaviorId, quorumBehaviors } from '../../../src/labs/quorum/behavior/behavior.ts'
+import { engine } from '../../../src/labs/quorum/engine.ts'
 import { quorumCauses } from '../../../src/labs/quorum/explain/causes.ts'
-import { quorumTimersAt } from '../../../src/labs/quorum/explain/timers.ts'
 import { describeElectionReason, electionsOf } from '../../../src/labs/quorum/results/elections.ts'
 import { conditionsOf } from '../../../src/labs/quorum/results/formula.ts'
 import { leadershipsOf, quorumHistory } from '../../../src/labs/quorum/results/history.ts'
@@ -163,7 +164,7 @@ test('each row has a whole sentence, and each cause lies before what it explains
   }, 15)
 })
 
-test('results, elections and conditions are complete, and running timers started earlier', () => {
+test('results, elections and conditions are complete, and no timer expires early', () => {
   check((trace, world) => {
     const { headline, row } = quorumResult(trace, world)
     if (headline === undefined) expect(trace.ended).not.toBe('until')
@@ -172,11 +173,9 @@ test('results, elections and conditions are complete, and running timers started
     for (const each of electionsOf(trace, world)) expect(describeElectionReason(trace, each)).toSatisfy(isWhole)
     for (const voter of world.voters)
       for (const { spare } of conditionsOf(world, 1, voter)) expect(Number.isFinite(spare)).toBe(true)
-    for (const at of [0, 1_000, 2_500, UNTIL]) {
-      for (const { armedAt, name } of quorumTimersAt(trace, at, world.config.requestTimeout)) {
-        expect(armedAt).toBeLessThanOrEqual(at)
-        expect(name).toSatisfy(isWhole)
-      }
-    }
+    const { periods } = buildLanes(engine.lanes(trace, { quorum: world }).builder)
+    expect(
+      periods.filter(({ armedAt, deadline, endedAt, end }) => endedAt < (end === 'expired' ? deadline : armedAt)),
+    ).toEqual([])
   })
 })

@@ -126,7 +126,7 @@ export const connecting: Lesson = {
     {
       scene: fault,
       at: 'repeated + 5 s',
-      timers: ['setup timeout', 'kernel timeout'],
+      timers: ['setup', 'syn-retries'],
       messages: ['SYN'],
       text: 'Here are the timers. The [setup timeout|setting] ends long before the [kernel|kernel] would give up.',
       shows: ['setup timeout', 'kernel timeout'],

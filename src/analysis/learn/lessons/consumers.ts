@@ -103,7 +103,7 @@ export const consumers: Lesson = {
     {
       scene: stuck,
       at: 'fault + 200 s',
-      timers: ['session', 'max.poll'],
+      timers: ['session', 'poll'],
       text: 'What if it is stuck? A second timer, [`max.poll.interval.ms`|setting], limits the time between calls of `poll()`.',
       shows: [POLL],
     },

@@ -76,7 +76,7 @@ export const endToEnd: Lesson = {
       scene: frozen,
       at: 'found - 5 s',
       text: 'Broker 2 has the new records. The consumer still waits for its own [`request.timeout.ms`|setting].',
-      timers: [`consumer 1: ${REQUEST}`],
+      timers: ['consumer-request'],
       shows: ['no records'],
     },
     {
@@ -89,7 +89,7 @@ export const endToEnd: Lesson = {
       scene: zone,
       at: 'removed - 10 s',
       text: 'A whole zone [fails|fault], with a consumer in it. That one keeps its partition until [`session.timeout.ms`|setting] expires.',
-      timers: [`consumer 1: ${SESSION}`],
+      timers: ['session'],
       expected: ['v1.readGap > v1.outage + 20 s'],
     },
     {

@@ -84,7 +84,7 @@ export const failover: Lesson = {
       at: 'fault + 5 s',
       messages: ['Heartbeat'],
       text: 'The first timer is [`broker.session.timeout.ms`|setting]. Until it expires, broker 1 stays the leader.',
-      timers: [`broker 1: ${SESSION}`],
+      timers: ['broker-session'],
     },
     {
       scene: killed,
@@ -126,7 +126,7 @@ export const failover: Lesson = {
       at: 'elected + 5 s',
       messages: ['Produce'],
       text: 'Broker 2 already leads. But the producer’s requests wait at broker 1, so it sees no reason to ask for metadata.',
-      timers: [REQUEST],
+      timers: ['request'],
       shows: ['broker 2 leads'],
     },
     {
@@ -140,7 +140,7 @@ export const failover: Lesson = {
       at: 'fault + 5 s',
       messages: ['Produce'],
       text: 'A killed follower stops writes too, for {v1.outage}. With `acks=all`, the leader waits for it until it is fenced.',
-      timers: [`broker 3: ${SESSION}`],
+      timers: ['broker-session'],
       expected: ['v1.outage > 5 s'],
     },
     {

@@ -64,14 +64,14 @@ export const quorum: Lesson = {
     {
       scene: healthy,
       at: 'waits + 250 ms',
-      timers: ['Fetch waiting'],
+      timers: ['fetch-wait'],
       messages: ['Fetch'],
       text: 'Nothing is new, so the leader holds each Fetch for {response - waits}.',
     },
     {
       scene: healthy,
       at: 'response + 50 ms',
-      timers: ['fetch timer'],
+      timers: ['fetch'],
       messages: ['Fetch'],
       text: 'Then it responds. Meanwhile, each follower’s [fetch timer|setting] has been running down.',
       shows: ['response'],
@@ -79,14 +79,14 @@ export const quorum: Lesson = {
     {
       scene: healthy,
       at: 'reset',
-      timers: ['fetch timer'],
+      timers: ['fetch'],
       messages: ['Fetch'],
       text: 'The response resets that timer to the fetch timeout of {v1.controller.quorum.fetch.timeout.ms}. The leader is alive.',
     },
     {
       scene: crash,
       at: 'crash + 800 ms',
-      timers: ['fetch timer'],
+      timers: ['fetch'],
       messages: ['Fetch'],
       text: 'Now n1 [stops|fault]. No response arrives, so nothing resets the [fetch timers|setting].',
     },

@@ -60,7 +60,7 @@ export const record: Lesson = {
     {
       scene: healthy,
       at: 'appended - 25 ms',
-      timers: ['max.block.ms'],
+      timers: ['max-block'],
       messages: ['Metadata'],
       text: '[`max.block.ms`|setting] limits how long your thread waits there. The ring shows the time left.',
       shows: ['max.block.ms'],
@@ -74,14 +74,14 @@ export const record: Lesson = {
     {
       scene: healthy,
       at: 'appended + 250 ms',
-      timers: ['linger.ms'],
+      timers: ['linger'],
       text: 'The batch waits [`linger.ms`|setting] for more records. We set {v1.linger.ms}, so that you can see it.',
       shows: ['linger.ms'],
     },
     {
       scene: healthy,
       at: 'sent + 25 ms',
-      timers: ['request timeout'],
+      timers: ['request'],
       messages: ['Produce'],
       text: 'A Produce request carries the batch. [`request.timeout.ms`|setting] limits the wait for its response.',
       shows: ['Produce', 'request timeout'],
@@ -128,7 +128,7 @@ export const record: Lesson = {
     {
       scene: fault,
       at: 'timedOut - 2 s',
-      timers: ['request timeout'],
+      timers: ['request'],
       messages: ['Produce'],
       text: 'The [request timeout|setting] is about to expire. The producer will close the connection.',
       shows: ['request timeout'],
@@ -136,7 +136,7 @@ export const record: Lesson = {
     {
       scene: fault,
       at: 'retry + 25 ms',
-      timers: ['request timeout'],
+      timers: ['request'],
       messages: ['Produce'],
       text: 'It reconnects and sends the batch again. The [request timeout|setting] starts over.',
       shows: ['Produce'],
@@ -144,7 +144,7 @@ export const record: Lesson = {
     {
       scene: fault,
       at: 'called + v1.slowest - 5 s',
-      timers: ['delivery.timeout.ms'],
+      timers: ['delivery'],
       messages: ['Produce'],
       text: '[`delivery.timeout.ms`|setting] never starts over. It covers the linger time, all attempts and the waits between them.',
       shows: ['delivery.timeout.ms'],

@@ -1,16 +1,15 @@
 // The lane of one node: its roles, its timers, the Fetches waiting at it, and the messages it sends.
 
 import { finishTracks, Labels, NumberedLabel, TrackColumns } from '../../../base/core/lanes/columns.ts'
-import type { Lane, TimerSource, Tone, Track } from '../../../base/core/lanes/lane.ts'
-import { TimeLeftColumns } from '../../../base/core/lanes/timeLeft.ts'
+import type { Lane, Tone } from '../../../base/core/lanes/lane.ts'
 import { formatNumber } from '../../../base/core/text/number.ts'
 import { FOREVER } from '../../../base/core/time.ts'
 import { NONE } from '../../../base/core/trace/eventKinds.ts'
 import type { QuorumFaultKind } from '../faults.ts'
 import { quorumFaults } from '../faults.ts'
-import { ELECTION, FETCH, settingKeys } from '../scenario/settingKeys.ts'
 import { type Arrow, ArrowColumns } from './arrows.ts'
 import { fetchKey } from './periods.ts'
+import { TimerTracks } from './timerTracks.ts'
 
 export const roleTones = new Map<string, Tone>([
   ['Leader', 'leads'],
@@ -19,37 +18,10 @@ export const roleTones = new Map<string, Tone>([
   ['Candidate', 'changing'],
 ])
 
-/** The timers that are drawn as brackets. */
-export type BracketTimer = 'election' | 'backoff' | 'check-quorum'
-/** Also includes the fetch timer, which is drawn as a sawtooth. */
-export type ExpiredTimer = BracketTimer | 'fetch'
-
 const actionLabels: { readonly [what: string]: string } = {
   resign: 'asked to resign',
   append: quorumFaults.append.label,
   shutdown: 'asked to shut down',
-}
-
-type TimerStyle = { readonly label: (ms: number) => string; readonly source: TimerSource }
-
-const RANDOM_BACKOFF = {
-  instead: `No setting decides this backoff. It is random, and ${settingKeys.electionBackoffMax} only limits it.`,
-}
-const SHORTENED = {
-  instead: 'No setting decides this timer. EndQuorumEpoch has shortened it, by the node’s place among the successors.',
-}
-
-const timers: { readonly [timer in BracketTimer]: TimerStyle } = {
-  election: { label: (ms) => `election timer ${formatNumber(ms)} ms`, source: ELECTION },
-  backoff: { label: (ms) => `election backoff ${formatNumber(ms)} ms`, source: RANDOM_BACKOFF },
-  'check-quorum': { label: (ms) => `check-quorum ${formatNumber(ms)} ms · a majority must fetch`, source: FETCH },
-}
-
-const expiryLabels: { readonly [timer in ExpiredTimer]: string } = {
-  fetch: 'fetch timeout',
-  election: 'election timeout',
-  backoff: 'backoff ends',
-  'check-quorum': 'check-quorum timeout · no majority has fetched',
 }
 
 const linkFaultLabels = new Map([
@@ -85,15 +57,13 @@ export class NodeLane {
   readonly labels = new Labels()
   readonly arrows = new ArrowColumns(this.labels)
   readonly dots = new TrackColumns('dot', this.labels)
+  readonly timers: TimerTracks
   /** The instants at which the leader's BeginQuorumEpoch timer expired. */
   readonly ticks = new TrackColumns('dot', this.labels, undefined, { detail: true })
   /** The last BeginQuorumEpoch that this node received. */
   begun: ReceivedBeginEpoch | undefined
   private readonly spans = new TrackColumns('span', this.labels)
-  private readonly brackets = new TrackColumns('bracket', this.labels)
   private readonly spins = new TrackColumns('span', this.labels, undefined, { within: true })
-  private readonly saw: TimeLeftColumns
-  private readonly sawDots = new TrackColumns('dot', this.labels, undefined, { apart: true })
   private readonly bands = new TrackColumns('band', this.labels)
   private readonly peerBands = new TrackColumns('band', this.labels, undefined, { refers: true })
   /** The bands of `lose message` faults that have not dropped their message yet, by FAULT row. */
@@ -105,24 +75,15 @@ export class NodeLane {
   private epoch = NONE
   private roleRow = -1
   private roleTone: Tone = 'plain'
-  /** The brackets of the running timers. */
-  private readonly runningTimers = new Map<BracketTimer, number>()
   private spin = -1
   private spinRow = -1
-  private readonly margins = new NumberedLabel(this.labels, (ms) => `margin ${formatNumber(ms)} ms`)
-  private readonly lengths: { readonly [timer in BracketTimer]: NumberedLabel }
   /** Cached labels, by role and leader. */
   private readonly roles = new Map<string, NumberedLabel>()
   private readonly fetchTracks = new Map<number, WaitingFetchTrack>()
   /** Keyed by `fetchKey`. */
   private readonly waitingFetches = new Map<number, WaitingFetch>()
-  /** The successful fetch that came closest to the deadline. */
-  private tightest: { readonly at: number; readonly row: number; readonly left: number } | undefined
-  hasFetchTimerExpired = false
   /** Whether it has a fault, or leads at any time. */
   private playsPart = false
-  /** Whether another timer expired. */
-  private showsBrackets = false
   /** A lost message already has its cross, so only faults of the link are drawn at both ends. */
   private showsPeerBands = false
 
@@ -138,20 +99,12 @@ export class NodeLane {
     private readonly isObserver: boolean,
     fetchTimeout: number,
   ) {
-    this.saw = new TimeLeftColumns(this.labels, fetchTimeout)
-    const lengthOf = (timer: BracketTimer) => new NumberedLabel(this.labels, timers[timer].label)
-    this.lengths = {
-      election: lengthOf('election'),
-      backoff: lengthOf('backoff'),
-      'check-quorum': lengthOf('check-quorum'),
-    }
+    this.timers = new TimerTracks(this.labels, this.dots, fetchTimeout)
   }
 
-  /** Handles a ROLE row. `by` is the timer that expired. */
-  changeRole(at: number, row: number, role: string, epoch: number, leader: string, by: ExpiredTimer | undefined): void {
-    if (by) this.markExpiry(at, row, by)
+  /** Handles a ROLE row. */
+  changeRole(at: number, row: number, role: string, epoch: number, leader: string): void {
     if (role === 'Leader') this.playsPart = true
-    this.stopTimers(at, row)
     this.enter(
       at,
       row,
@@ -159,27 +112,6 @@ export class NodeLane {
       role === 'Follower' && leader ? `follower of ${leader}` : role.toLowerCase(),
       epoch,
     )
-  }
-
-  /**
-   * Handles a FETCH_TIMER row. `left` is the time left on the previous timer, or -Infinity if none was running. A
-   * `deadline` of Infinity stops the timer.
-   */
-  fetchTimer(at: number, row: number, deadline: number, left: number, isShortened: boolean): void {
-    const isReset = Number.isFinite(left)
-    this.saw.end(at, row, isReset ? this.margins.of(left) : 'fetch timer', isReset)
-    if (isReset && left < (this.tightest?.left ?? FOREVER)) this.tightest = { at, row, left }
-    if (Number.isFinite(deadline)) this.saw.set(at, row, deadline, isShortened ? SHORTENED : FETCH)
-  }
-
-  /** Sets a timer. A `deadline` of Infinity stops it. */
-  timer(at: number, row: number, timer: BracketTimer, deadline: number): void {
-    this.stopTimer(at, timer)
-    if (!Number.isFinite(deadline)) return
-    const label = this.lengths[timer].of(deadline - at)
-    const bracket = this.brackets.pushTimer(at, deadline, timers[timer].source, label, row)
-    if (timer === 'backoff') this.brackets.setToneAndLabel(bracket, 'backoff', label)
-    this.runningTimers.set(timer, bracket)
   }
 
   /** Handles a SPIN row. Incoming messages do not end the loop. The next wait does. */
@@ -271,23 +203,13 @@ export class NodeLane {
     this.pendingLosses.delete(fault)
   }
 
-  /** The least time that was left on the fetch timer when it was reset, in ms. */
-  get smallestMargin(): number {
-    return this.tightest?.left ?? Number.MAX_VALUE
-  }
-
   finish(until: number, showsFetchTimer: boolean, isUneventful: boolean): Lane {
     this.leave(until)
-    this.saw.end(until, this.roleRow, 'fetch timer')
     this.endBusyLoop(until)
-    const { tightest, labels, spans, brackets, saw, dots, sawDots, bands, peerBands, arrows } = this
-    if (tightest && !this.hasFetchTimerExpired)
-      sawDots.push(tightest.at, tightest.at, 'setting', `margin ${formatNumber(tightest.left)} ms`, tightest.row)
+    const { labels, spans, dots, bands, peerBands, arrows } = this
     const parks = [...this.fetchTracks].sort(([a], [b]) => a - b).map(([, { track }]) => track)
-    const saws: Track[] = saw.length > 0 ? [{ ...saw.finish(until), ...(!showsFetchTimer && { detail: true }) }] : []
-    if (!showsFetchTimer) sawDots.markAsDetail()
+    const { saws, marks } = this.timers.finish(until, showsFetchTimer)
     if (!this.showsPeerBands) peerBands.markAsDetail()
-    if (!this.showsBrackets) brackets.markAsDetail()
     return {
       id: `node ${this.host + 1}`,
       name: this.name,
@@ -298,16 +220,9 @@ export class NodeLane {
         ...finishTracks([bands, peerBands], until),
         ...saws,
         ...finishTracks(arrows.all, until).map((track) => (track.isRare ? { ...track, isRare: isUneventful } : track)),
-        ...finishTracks([spans, this.spins, ...parks, brackets, sawDots, dots, this.ticks], until),
+        ...finishTracks([spans, this.spins, ...parks, ...marks, dots, this.ticks], until),
       ],
     }
-  }
-
-  private markExpiry(at: number, row: number, timer: ExpiredTimer): void {
-    const dots = timer === 'fetch' ? this.sawDots : this.dots
-    dots.push(at, at, timer === 'backoff' ? 'plain' : 'failed', expiryLabels[timer], row)
-    if (timer === 'fetch') this.hasFetchTimerExpired = true
-    else this.showsBrackets = true
   }
 
   /** The span continues if the role and epoch are unchanged. */
@@ -337,21 +252,8 @@ export class NodeLane {
     this.span = -1
   }
 
-  /** Timers end with their state. */
-  private stopTimers(at: number, row: number): void {
-    this.saw.end(at, row, 'fetch timer')
-    for (const timer of this.runningTimers.keys()) this.stopTimer(at, timer)
-  }
-
-  private stopTimer(at: number, timer: BracketTimer): void {
-    const bracket = this.runningTimers.get(timer)
-    if (bracket !== undefined) this.brackets.shortenTo(bracket, at)
-    this.runningTimers.delete(timer)
-  }
-
   private markStopped(at: number, row: number, how: string): void {
     this.leave(at)
-    this.stopTimers(at, row)
     this.endBusyLoop(at)
     for (const { track, mark } of this.waitingFetches.values()) track.shortenTo(mark, at)
     this.waitingFetches.clear()

@@ -12,7 +12,6 @@ import {
   armedByOf,
   causeOf,
   fieldOf,
-  kindOf,
   restFieldsOf,
   rowsOfKind,
   type Trace,
@@ -28,7 +27,7 @@ import { raftNodeName, stopRow } from '../trace/rows.ts'
 import * as rule from '../trace/rules.ts'
 import { type Arrow, hasResultField, markIgnored, markNoEffect, markUndelivered } from './arrows.ts'
 import { LeaderLane, type LimitStop } from './leader.ts'
-import { type BracketTimer, type ExpiredTimer, type FetchCompletion, NodeLane } from './node.ts'
+import { type FetchCompletion, NodeLane } from './node.ts'
 import { PeriodPass } from './periods.ts'
 import { repeatLanesOf } from './repeats.ts'
 import { stateLaneOf } from './state.ts'
@@ -36,13 +35,6 @@ import { stateLaneOf } from './state.ts'
 /** The lanes of one run, top to bottom. */
 export const quorumLanes = (trace: Trace, world: QuorumWorld, analysis: QuorumAnalysis): LaneBuilder =>
   createLaneBuilder(new QuorumLanePass(trace, world, analysis), trace)
-
-/** The timers, by the kind of row that sets them. */
-const timers = new Map<number, BracketTimer>([
-  [quorumKind.ELECTION_TIMER, 'election'],
-  [quorumKind.BACKOFF, 'backoff'],
-  [quorumKind.QUORUM_TIMER, 'check-quorum'],
-])
 
 /** The reason why a Fetch completed early, by rule. */
 const completionByRule = new Map<number, FetchCompletion>([
@@ -114,15 +106,6 @@ class QuorumLanePass implements RowPass {
       case quorumKind.ROLE:
         this.role(lane, number, row, at)
         break
-      case quorumKind.FETCH_TIMER:
-        lane.fetchTimer(
-          at,
-          row,
-          this.field(row, 'deadline'),
-          this.field(row, 'left'),
-          why === rule.FETCH_TIMER_SHORTENED,
-        )
-        break
       case quorumKind.PARKED:
         lane.startFetchWait(
           at,
@@ -144,10 +127,14 @@ class QuorumLanePass implements RowPass {
   finish(): LaneGroup {
     const { until } = this.trace
     const periods = this.periods.finish()
+    const byName = new Map(this.nodes.map((lane) => [lane.name, lane]))
+    for (const period of periods) byName.get(period.node)?.timers.add(period)
     // The fetch timers that matter are those that expired, or else the one that came closest to it.
-    const expired = this.nodes.filter((lane) => lane.hasFetchTimerExpired)
+    const expired = this.nodes.filter((lane) => lane.timers.hasFetchTimerExpired)
     const timed =
-      expired.length > 0 ? expired : [...this.nodes].sort((a, b) => a.smallestMargin - b.smallestMargin).slice(0, 1)
+      expired.length > 0
+        ? expired
+        : [...this.nodes].sort((a, b) => a.timers.smallestMargin - b.timers.smallestMargin).slice(0, 1)
     return {
       lanes: [
         withLabelRow(this.leader.finish(until, this.analysis, this.stop()), until),
@@ -173,11 +160,6 @@ class QuorumLanePass implements RowPass {
   }
 
   private otherEvent(lane: NodeLane, number: number, row: number, at: number, what: number): void {
-    const timer = timers.get(what)
-    if (timer) {
-      lane.timer(at, row, timer, this.field(row, 'deadline'))
-      return
-    }
     switch (what) {
       case quorumKind.TICK:
         lane.ticks.push(at, at, 'plain', this.tickLabel(row), row)
@@ -278,19 +260,11 @@ class QuorumLanePass implements RowPass {
 
   private role(lane: NodeLane, number: number, row: number, at: number): void {
     const [role, epoch, leader] = [this.word(row, 'to'), this.field(row, 'epoch'), this.field(row, 'leader')]
-    lane.changeRole(at, row, role, epoch, this.nameOf(leader), this.firedBy(row))
+    lane.changeRole(at, row, role, epoch, this.nameOf(leader))
     if (role === 'Leader') this.leader.startLeadership(at, row, number, lane.name, epoch)
     else this.leader.endLeadership(at, row, number)
     const { begun } = lane
     if (begun?.row === causeOf(this.trace, row)) begun.sender?.arrows.markEpochAccepted(begun.arrow, begun.epoch)
-  }
-
-  /** The timer whose expiry caused a ROLE event. */
-  private firedBy(row: number): ExpiredTimer | undefined {
-    const armed = armedByOf(this.trace, row)
-    if (armed < 0) return undefined
-    const what = kindOf(this.trace, armed)
-    return what === quorumKind.FETCH_TIMER ? 'fetch' : timers.get(what)
   }
 
   private happened(lane: NodeLane, number: number, row: number, at: number): void {

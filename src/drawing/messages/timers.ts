@@ -1,0 +1,72 @@
+// Chooses the periods of timers that the diagrams draw as bars. Times are in ms.
+
+import type { Range } from '../../base/core/range.ts'
+import { formatDuration } from '../../base/core/text/duration.ts'
+import type { PeriodEnd, TimerPeriod } from '../../base/core/timers.ts'
+import { routineWithin, type TimerInRun, timeUsedBy } from '../cluster/periods.ts'
+import type { History, Period } from './history.ts'
+
+/** `from` is when the timer was armed. `to` is when it ended, which can be before or after its deadline. */
+export type DrawnTimer = Period & {
+  readonly id: string
+  readonly peer: string | undefined
+  readonly deadline: number
+  /** Undefined if no setting decides its length. */
+  readonly setting: string | undefined
+  readonly end: PeriodEnd
+}
+
+const isHub = ({ nodes }: History, name: string): boolean => nodes.some((node) => node.isHub && node.name === name)
+
+/** Periods of one series follow each other. A hub has a series for each peer, such as the session of each broker. */
+const seriesOf = (history: History, { timer, node, peer }: TimerPeriod): string =>
+  `${timer} ${node} ${isHub(history, node) ? peer : ''}`
+
+/** A timer that was stopped in the first half of its time plays no part. One that is reset is drawn without gaps. */
+const isDrawn = ({ hasResets }: TimerInRun, period: TimerPeriod): boolean =>
+  hasResets || 2 * timeUsedBy(period) >= period.deadline - period.armedAt
+
+/** The expiries that matter. Without any, a timer of the question has the period that came closest to its limit. */
+function mainPeriodsOf(history: History, timer: TimerInRun): TimerPeriod[] {
+  const { periods, deciding, isAsked, isInterval } = timer
+  const matters = ({ node, endRow }: TimerPeriod): boolean =>
+    !isInterval && (isAsked || isHub(history, node) || history.chainRows.has(endRow))
+  const expired = periods.filter((period) => deciding.has(period) || (period.end === 'expired' && matters(period)))
+  if (expired.length > 0 || !isAsked || isInterval) return expired
+  return periods.toSorted((a, b) => a.deadline - a.endedAt - (b.deadline - b.endedAt)).slice(0, 1)
+}
+
+/** The timers of each variant in a range. A series that matters in one variant is drawn in all, for comparison. */
+export function timersWithin(histories: readonly History[], range: Range): DrawnTimer[][] {
+  const main = new Set(
+    histories.flatMap((history) =>
+      history.timers.flatMap((timer) => mainPeriodsOf(history, timer)).map((period) => seriesOf(history, period)),
+    ),
+  )
+  return histories.map((history) =>
+    history.timers.flatMap((timer) =>
+      timer.periods
+        .filter((entry) => main.has(seriesOf(history, entry)))
+        .flatMap((entry) => [...routineWithin(entry, timer, range), entry])
+        .filter((period) => period.armedAt < range.to && period.endedAt >= range.from && isDrawn(timer, period))
+        .map((period) => drawnTimerOf(timer, period)),
+    ),
+  )
+}
+
+function drawnTimerOf({ id, label, input, owner, isInterval }: TimerInRun, period: TimerPeriod): DrawnTimer {
+  const { node, peer, armedAt, deadline, endedAt, end, armedRow, endRow } = period
+  return {
+    id,
+    node,
+    peer,
+    from: armedAt,
+    to: endedAt,
+    deadline,
+    end,
+    setting: input,
+    label: `${label} ${formatDuration(deadline - armedAt)}`,
+    tone: isInterval ? 'backoff' : owner,
+    row: endRow < 0 ? armedRow : endRow,
+  }
+}
