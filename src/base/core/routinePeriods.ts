@@ -16,7 +16,9 @@ const LARGE_SHARE = 0.1
 /** A pause of this many usual distances between periods ends a stretch. */
 const PAUSE_FACTOR = 3
 
-const usedBy = ({ armedAt, endedAt }: TimerPeriod): number => endedAt - armedAt
+type Verdict = (period: TimerPeriod) => boolean | undefined
+
+export const usedBy = ({ armedAt, endedAt }: TimerPeriod): number => endedAt - armedAt
 
 /** The upper quartile. Unlike the median, it is stable if short and long values alternate. */
 const usualOf = (values: readonly number[]): number => new Float64Array(values).sort()[Math.floor(0.75 * values.length)]
@@ -24,8 +26,13 @@ const usualOf = (values: readonly number[]): number => new Float64Array(values).
 /**
  * Folds the routine stretches. The periods and the result are in the order in which they are armed.
  * @param intervals the ids of the timers whose expiry is no failure
+ * @param isKnownRoutine the lab's own verdict on a period, where it has one
  */
-export function foldRoutine(periods: readonly TimerPeriod[], intervals: readonly string[] = []): TimerPeriod[] {
+export function foldRoutine(
+  periods: readonly TimerPeriod[],
+  intervals: readonly string[] = [],
+  isKnownRoutine?: Verdict,
+): TimerPeriod[] {
   return [periods]
     .flatMap((all) => [...groupBy(all, ({ timer }) => timer).values()])
     .flatMap((ofTimer) => [...groupBy(ofTimer, ({ node }) => node).values()])
@@ -33,12 +40,12 @@ export function foldRoutine(periods: readonly TimerPeriod[], intervals: readonly
     .flatMap((series) =>
       series.length <= MAX_UNFOLDED
         ? series
-        : foldSeries(series, series.length > MAX_EXPIRIES && intervals.includes(series[0].timer)),
+        : foldSeries(series, series.length > MAX_EXPIRIES && intervals.includes(series[0].timer), isKnownRoutine),
     )
     .sort((a, b) => a.armedAt - b.armedAt || a.armedRow - b.armedRow)
 }
 
-function foldSeries(series: readonly TimerPeriod[], foldsExpiries: boolean): TimerPeriod[] {
+function foldSeries(series: readonly TimerPeriod[], foldsExpiries: boolean, isKnownRoutine?: Verdict): TimerPeriod[] {
   const usual = usualOf(series.map(usedBy))
   const distances = series.slice(1).map(({ armedAt }, n) => armedAt - series[n].armedAt)
   const pause = PAUSE_FACTOR * (usualOf(distances.filter((distance) => distance > 0)) ?? 0)
@@ -46,6 +53,8 @@ function foldSeries(series: readonly TimerPeriod[], foldsExpiries: boolean): Tim
   const isRoutine = (period: TimerPeriod): boolean => {
     const { end, armedAt, deadline, losses, routine } = period
     if (period === longest || end === 'running' || losses?.length || routine) return false
+    const known = isKnownRoutine?.(period)
+    if (known !== undefined) return known
     if (foldsExpiries || end === 'expired') return foldsExpiries
     const limit = deadline - armedAt
     const most = end === 'reset' ? (usual + limit) / 2 : LARGE_SHARE * limit

@@ -26,6 +26,7 @@ import { faultTargetOf } from '../trace/faultTarget.ts'
 import { raftNodeName, stopRow } from '../trace/rows.ts'
 import * as rule from '../trace/rules.ts'
 import { type Arrow, hasResultField, markIgnored, markNoEffect, markUndelivered } from './arrows.ts'
+import { foldPeriods } from './foldPeriods.ts'
 import { LeaderLane, type LimitStop } from './leader.ts'
 import { type FetchCompletion, NodeLane } from './node.ts'
 import { PeriodPass } from './periods.ts'
@@ -144,7 +145,7 @@ class QuorumLanePass implements RowPass {
         countLane(this.trace, 'election', this.analysis.elections),
         ...repeatLanesOf(this.trace),
       ],
-      periods,
+      periods: foldPeriods(periods, this.trace, this.world),
       state: stateLaneOf(this.trace, this.world),
     }
   }
