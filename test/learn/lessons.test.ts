@@ -58,6 +58,8 @@ describe.each(lessons)('$title', (lesson) => {
     expect(instantOf(step.at, source)).toBeLessThanOrEqual(source.run.until)
     for (const text of step.shows ?? []) expect(pictureOf(step, source)).toContain(text)
     expect((step.expected ?? []).filter((comparison) => !isTrue(comparison, source))).toEqual([])
+    const shown = statesOf(step, source).flatMap(({ timers }) => timers.map(({ id }) => id))
+    expect(shown).toEqual(expect.arrayContaining(step.timers ?? []))
     const sent = clustersOf(source).flatMap(({ messages }) => messages)
     expect((step.messages ?? []).filter((name) => !sent.some((message) => isAmong(message, [name])))).toEqual([])
     for (const at of [step.at, step.prediction?.showsAt ?? step.at])

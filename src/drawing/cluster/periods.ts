@@ -9,6 +9,7 @@ import { arrayOf } from '../../base/core/arrays.ts'
 import { groupBy } from '../../base/core/groupBy.ts'
 import type { LaneGroup } from '../../base/core/lanes/lane.ts'
 import { lengthOf, type Range } from '../../base/core/range.ts'
+import { usedBy } from '../../base/core/routinePeriods.ts'
 import type { Timer, TimerPeriod } from '../../base/core/timers.ts'
 
 export type TimerInRun = Timer & {
@@ -61,8 +62,6 @@ export function timersInRun(run: Run, variant: number, group: LaneGroup): TimerI
   })
 }
 
-export const timeUsedBy = ({ armedAt, endedAt }: TimerPeriod): number => endedAt - armedAt
-
 /** More routine periods than this in a range are too short to be drawn. */
 const MAX_UNFOLDED = 100
 
@@ -81,7 +80,7 @@ export function routineWithin(entry: TimerPeriod, { hasResets }: TimerInRun, ran
       ...period,
       armedAt,
       deadline: armedAt + entry.deadline - entry.armedAt,
-      endedAt: hasResets ? startOf(first + n + 1) : armedAt + timeUsedBy(entry),
+      endedAt: hasResets ? startOf(first + n + 1) : armedAt + usedBy(entry),
       end: hasResets ? 'reset' : entry.end,
       armedRow: -1,
       endRow: -1,

@@ -5,9 +5,10 @@
 // would restart it. A timer that has ended a wait stays on its node as expired. For example, a client that timed out
 // after 10 s is done when the other variant times out after 131 s, and its picture still says why.
 
+import { usedBy } from '../../base/core/routinePeriods.ts'
 import type { TimerPeriod } from '../../base/core/timers.ts'
 import type { ClusterNode, ClusterTimer } from './cluster.ts'
-import { routineWithin, type TimerInRun, timeUsedBy } from './periods.ts'
+import { routineWithin, type TimerInRun } from './periods.ts'
 
 /** A running system goes on after a repair, so it shows an expired timer only for this many ms. */
 const LIVE_EXPIRY_MS = 5000
@@ -18,7 +19,7 @@ const ROUTINE_FACTOR = 1.5
 function routineTimeOf({ periods }: TimerInRun): number {
   const ended = periods.filter(({ end }) => end === 'reset' || end === 'stopped')
   const folded = ended.filter(({ routine }) => routine)
-  const times = (folded.length > 0 ? folded : ended.length > 2 ? ended : []).map(timeUsedBy).sort((a, b) => a - b)
+  const times = (folded.length > 0 ? folded : ended.length > 2 ? ended : []).map(usedBy).sort((a, b) => a - b)
   return times.length === 0 ? -1 : ROUTINE_FACTOR * times[times.length >> 1]
 }
 
@@ -45,7 +46,7 @@ export function timerReader(
     const isOfHub = hubs.includes(period.node)
     if (timer.deciding.has(period)) return 'decides'
     if (period.end === 'expired' && !timer.isInterval) return 'expires'
-    if (timer.isInterval || timeUsedBy(period) <= (routineTimes.get(timer) ?? -1))
+    if (timer.isInterval || usedBy(period) <= (routineTimes.get(timer) ?? -1))
       return timer.isAsked && !isOfHub ? 'is asked but routine' : 'none'
     return timer.isAsked ? 'is asked' : isOfHub ? 'none' : 'is unusual'
   }

@@ -1,9 +1,10 @@
 // Chooses the periods of timers that the diagrams draw as bars. Times are in ms.
 
 import type { Range } from '../../base/core/range.ts'
+import { usedBy } from '../../base/core/routinePeriods.ts'
 import { formatDuration } from '../../base/core/text/duration.ts'
 import type { PeriodEnd, TimerPeriod } from '../../base/core/timers.ts'
-import { routineWithin, type TimerInRun, timeUsedBy } from '../cluster/periods.ts'
+import { routineWithin, type TimerInRun } from '../cluster/periods.ts'
 import type { History, Period } from './history.ts'
 
 /** `from` is when the timer was armed. `to` is when it ended, which can be before or after its deadline. */
@@ -24,7 +25,7 @@ const seriesOf = (history: History, { timer, node, peer }: TimerPeriod): string 
 
 /** A timer that was stopped in the first half of its time plays no part. One that is reset is drawn without gaps. */
 const isDrawn = ({ hasResets }: TimerInRun, period: TimerPeriod): boolean =>
-  hasResets || 2 * timeUsedBy(period) >= period.deadline - period.armedAt
+  hasResets || 2 * usedBy(period) >= period.deadline - period.armedAt
 
 /** The expiries that matter. Without any, a timer of the question has the period that came closest to its limit. */
 function mainPeriodsOf(history: History, timer: TimerInRun): TimerPeriod[] {
@@ -64,7 +65,7 @@ function drawnTimerOf({ id, label, input, owner, isInterval }: TimerInRun, perio
     to: endedAt,
     deadline,
     end,
-    setting: input,
+    setting: period.input ?? input,
     label: `${label} ${formatDuration(deadline - armedAt)}`,
     tone: isInterval ? 'backoff' : owner,
     row: endRow < 0 ? armedRow : endRow,

@@ -1,21 +1,12 @@
 // The cluster of a client: its application, its brokers, and its connection to each.
 
-import type { ArmedTimer } from '../../analysis/results/result.ts'
 import type { MessageType, SequenceMessage } from '../../analysis/results/sequence.ts'
 import { isReply } from '../../analysis/results/sequence.ts'
 import type { Lane, Mark, Tone } from '../../base/core/lanes/lane.ts'
 import { tones } from '../../base/core/lanes/lane.ts'
 import type { LastRow } from '../../base/core/trace/lastRows.ts'
 import { indexLastRows } from '../../base/core/trace/lastRows.ts'
-import {
-  fieldOf,
-  kindOf,
-  restFieldsOf,
-  rowsOfKind,
-  subjectAt,
-  type Trace,
-  wordAt,
-} from '../../base/core/trace/trace.ts'
+import { kindOf, restFieldsOf, type Trace, wordAt } from '../../base/core/trace/trace.ts'
 import { isReadyState } from '../../base/core/trace/words.ts'
 import { faultKindOf } from '../../base/scenario/faultFields.ts'
 import { isLinkFault } from '../../base/scenario/faults.ts'
@@ -25,11 +16,9 @@ import type {
   ClusterMessage,
   ClusterNode,
   ClusterSource,
-  ClusterTimer,
   NodeState,
 } from '../../drawing/cluster/cluster.ts'
 import { FaultTarget, lossAction } from '../../drawing/cluster/faults.ts'
-import { armedTimersInVariant } from '../../models/client/explain/timers.ts'
 import { faultTargetOf } from '../../models/client/faults.ts'
 import * as kind from '../../models/client/trace/events.ts'
 import { logViewer, sequencesOf } from './clusterLog.ts'
@@ -46,21 +35,12 @@ const shortStates: { readonly [kind: string]: string } = {
   'no coordinator': 'no coordinator',
 }
 
-/** The timers of a connection attempt are drawn on its broker, and the others on the client. */
-function placed(trace: Trace, timer: ArmedTimer): ClusterTimer {
-  const { kind: what, name } = subjectAt(trace, timer.row)
-  const node = what === 'connection' && kindOf(trace, timer.row) !== kind.SEND ? name : CLIENT
-  return { ...timer, node }
-}
-
 export const clusterOf: ClusterBuilder = (source) => {
-  const { scenario, variant, trace, group } = source
+  const { trace, group } = source
   const lastRow = indexLastRows(trace, [kind.STATE])
   const brokers = trace.subjects.flatMap(({ kind: what, name, host }) =>
     what === 'broker' && host !== undefined ? brokerOf(source, name, host, lastRow) : [],
   )
-  const lastPoll = rowsOfKind(trace, kind.POLL).at(-1)
-  const pollsEndAt = lastPoll === undefined ? 0 : fieldOf(trace, lastPoll, 'wakesAt')
   const [application] = group.lanes
   return {
     nodes: [
@@ -69,12 +49,6 @@ export const clusterOf: ClusterBuilder = (source) => {
     ],
     links: brokers.map(({ link }) => link),
     messages: messagesOf(source),
-    timersAt: (at) =>
-      armedTimersInVariant(trace, at, scenario, variant)
-        // A client that no longer polls never notices that a timer has expired.
-        .filter(({ deadline }) => deadline >= at || at <= pollsEndAt)
-        .filter(({ row }) => kindOf(trace, row) !== kind.POLL)
-        .map((timer) => placed(trace, timer)),
   }
 }
 

@@ -8,7 +8,7 @@ import { memoize } from '../../base/core/memoize.ts'
 import { formatCount } from '../../base/core/text/grammar.ts'
 import { formatNumber } from '../../base/core/text/number.ts'
 import { indexLastRows, type LastRow } from '../../base/core/trace/lastRows.ts'
-import { fieldOf, hasRule, rowsOfKind, subjectAt, type Trace, timeOfRow, wordAt } from '../../base/core/trace/trace.ts'
+import { fieldOf, rowsOfKind, subjectAt, type Trace, timeOfRow, wordAt } from '../../base/core/trace/trace.ts'
 import { hostIdOf } from '../../base/scenario/faultSubjects.ts'
 import type { Fault } from '../../base/scenario/faults.ts'
 import { isLinkFault } from '../../base/scenario/faults.ts'
@@ -20,7 +20,7 @@ import type {
   ClusterSource,
   NodeState,
 } from '../../drawing/cluster/cluster.ts'
-import { type ClusterTimer, type ClusterZone, marked, type NodeItem } from '../../drawing/cluster/cluster.ts'
+import { type ClusterZone, marked, type NodeItem } from '../../drawing/cluster/cluster.ts'
 import { FaultTarget } from '../../drawing/cluster/faults.ts'
 import { STATE } from '../../models/client/trace/events.ts'
 import { withConsumers } from './consumers/cluster.ts'
@@ -28,16 +28,13 @@ import { brokerStatesOf } from './results/brokerStates.ts'
 import { controllerStatesOf } from './results/controllerStates.ts'
 import type { FailoverRun } from './results/failoverRun.ts'
 import { batchesOf, indexLogs, type ReplicaLog } from './results/logs.ts'
-import { timerOf } from './results/producerWaits.ts'
 import { MANY_PARTITIONS } from './results/readings.ts'
 import { totalCountOf } from './results/records.ts'
 import { runOf } from './results/variantRun.ts'
-import { sessionKeyOf } from './scenario/settingKeys.ts'
 import { hasConsumers, zoneNames } from './scenario/types.ts'
 import { faultsByBroker, isZoneFault, zoneOf } from './scenario/zones.ts'
-import { fromBits, HEARTBEAT, HIGH_WATERMARK, NO_LEADER, PARTITION, QUORUM, SESSION } from './trace/events.ts'
+import { fromBits, HEARTBEAT, HIGH_WATERMARK, NO_LEADER, PARTITION } from './trace/events.ts'
 import { brokerName, roundedCount } from './trace/rows.ts'
-import { CONTROLLER_ELECTED } from './trace/rules.ts'
 
 const PRODUCER = 'producer'
 const CONTROLLER = 'controller'
@@ -64,8 +61,6 @@ export const clusterOf: ClusterBuilder = (source) => {
       const sentAt = isReply(message) ? message.at - Math.max(latency, 1) : message.at
       return { ...message, from, to, sentAt, endsAt: Math.max(message.endsAt ?? 0, sentAt + Math.max(latency, 1)) }
     }),
-    timersAt: (at) =>
-      [...sessionTimers(run, lastRow, at), ...requestTimers(run, at)].sort((a, b) => a.deadline - b.deadline),
   }
   return hasConsumers(scenario) ? withConsumers(cluster, source) : cluster
 }
@@ -249,64 +244,4 @@ function linksOf(source: ClusterSource, run: FailoverRun, broker: number, lastRo
     },
     { ends: [CONTROLLER, name], stateAt: sessionAt },
   ]
-}
-
-const sessionRowsOf = memoize((trace: Trace) => rowsOfKind(trace, SESSION))
-
-function sessionTimers({ trace, input }: FailoverRun, lastRow: LastRow, at: number): ClusterTimer[] {
-  const elected =
-    rowsOfKind(trace, QUORUM).findLast(
-      (row) => timeOfRow(trace, row) <= at && hasRule(trace, row, CONTROLLER_ELECTED),
-    ) ?? -1
-  const fencings = (broker: number): number[] =>
-    sessionRowsOf(trace).filter(
-      (row) => fieldOf(trace, row, 'broker') === broker && wordAt(trace, row, 'state') === 'fenced',
-    )
-  return input.brokers.flatMap((broker) => {
-    const subject = subjectWith(trace, 'broker', broker)
-    const heartbeat = lastRow(HEARTBEAT, subject, at)
-    // A new controller starts the session again, unless the broker is fenced.
-    const isRenewed = elected > heartbeat && !fencings(broker).some((each) => heartbeat < each && each < elected)
-    const row = isRenewed ? elected : heartbeat
-    if (row < 0) return []
-    const armedAt = timeOfRow(trace, row)
-    const deadline = armedAt + input.config.sessionTimeout
-    // The controller notices an expired session at its next check.
-    if (
-      deadline <= at &&
-      (fencings(broker).some((each) => row < each && timeOfRow(trace, each) <= at) ||
-        at > deadline + input.config.sessionCheckInterval)
-    )
-      return []
-    const [node, label] = [brokerName(trace, broker), sessionKeyOf(input.behavior)]
-    return {
-      name: `${node}: ${label}`,
-      node,
-      label,
-      setting: label,
-      row,
-      armedAt,
-      deadline,
-      owner: 'setting',
-      isRoutine: at - armedAt <= input.config.heartbeatInterval,
-    }
-  })
-}
-
-function requestTimers({ trace, producer }: FailoverRun, at: number): ClusterTimer[] {
-  return producer().waits.flatMap((wait) => {
-    const { key, armedAt, deadline } = timerOf(trace, wait)
-    return wait.from <= at && at < wait.to
-      ? {
-          name: `${PRODUCER}: ${key}`,
-          node: PRODUCER,
-          label: key,
-          setting: key,
-          row: wait.startRow,
-          armedAt,
-          deadline,
-          owner: 'setting',
-        }
-      : []
-  })
 }

@@ -7,16 +7,7 @@ import { formatNumber } from '../../base/core/text/number.ts'
 import type { LastRow } from '../../base/core/trace/lastRows.ts'
 import { indexLastRows } from '../../base/core/trace/lastRows.ts'
 import type { Trace } from '../../base/core/trace/trace.ts'
-import {
-  fieldOf,
-  kindOf,
-  restFieldsOf,
-  rowsOfKind,
-  subjectAt,
-  subjectOf,
-  timeOfRow,
-  wordAt,
-} from '../../base/core/trace/trace.ts'
+import { fieldOf, kindOf, restFieldsOf, rowsOfKind, subjectOf, timeOfRow, wordAt } from '../../base/core/trace/trace.ts'
 import { hostIdOf } from '../../base/scenario/faultSubjects.ts'
 import { isLinkFault } from '../../base/scenario/faults.ts'
 import type {
@@ -31,7 +22,6 @@ import { marked, type NodeItem } from '../../drawing/cluster/cluster.ts'
 import { FaultTarget } from '../../drawing/cluster/faults.ts'
 import type { GroupWorld } from '../../models/group/scenario/world.ts'
 import * as kind from '../../models/group/trace/events.ts'
-import { timersAt } from './explain/timers.ts'
 import { activityStyles } from './lanes/consumer.ts'
 import { involvedConsumers } from './lanes/group.ts'
 import { analyzeRun } from './results/analysis.ts'
@@ -62,13 +52,6 @@ export const clusterOf: ClusterBuilder = (source) => {
     ],
     links: consumers.map(({ link }) => link),
     messages: source.messages.map((message) => messageOf(trace, world, message)),
-    timersAt: (at) =>
-      timersAt(trace, at, world).map((timer) => ({
-        ...timer,
-        node: subjectAt(trace, timer.row).name,
-        isMinor: [kind.BATCH, kind.STATE].includes(kindOf(trace, timer.row)),
-        isRoutine: kindOf(trace, timer.row) === kind.SESSION && at - timer.armedAt <= world.config.heartbeatInterval,
-      })),
   }
 }
 

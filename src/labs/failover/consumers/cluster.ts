@@ -2,15 +2,8 @@
 
 import { countUpTo } from '../../../base/core/binarySearch.ts'
 import { hasKind } from '../../../base/core/trace/trace.ts'
-import { withoutPrefix } from '../../../base/kafka/settings/consumerKeys.ts'
 import { faultSubjectsOf } from '../../../base/scenario/faultSubjects.ts'
-import type {
-  ClusterHistory,
-  ClusterLink,
-  ClusterNode,
-  ClusterSource,
-  ClusterTimer,
-} from '../../../drawing/cluster/cluster.ts'
+import type { ClusterLink, ClusterNode, ClusterSource, LabCluster } from '../../../drawing/cluster/cluster.ts'
 import { marked } from '../../../drawing/cluster/cluster.ts'
 import { isConsumerFault } from '../consumerFaults.ts'
 import { brokerName } from '../trace/rows.ts'
@@ -24,7 +17,7 @@ import { readRunOf } from './results/variantRun.ts'
 const NAME = 'consumers'
 
 /** The group is 1 node, with a link to each broker that it reads from or waits for. */
-export function withConsumers(cluster: ClusterHistory, source: ClusterSource): ClusterHistory {
+export function withConsumers(cluster: LabCluster, source: ClusterSource): LabCluster {
   const { trace, scenario, variant } = source
   const run = readRunOf(trace, scenario, variant)
   const periodsAt = (at: number): ReadPart[] =>
@@ -46,26 +39,6 @@ export function withConsumers(cluster: ClusterHistory, source: ClusterSource): C
         : undefined
     },
   })
-  const timers = readPeriodsOf(run)
-    .flat()
-    .flatMap((part) =>
-      isConsumerPart(part) && part.timer
-        ? {
-            ...part.timer,
-            name: `${consumerName(trace, part.consumer)}: ${withoutPrefix(part.timer.key)}`,
-            node: NAME,
-            label: withoutPrefix(part.timer.key),
-            setting: part.timer.key,
-            row: part.startRow,
-          }
-        : [],
-    )
-  const timersAt = (at: number): ClusterTimer[] => {
-    const running = timers.filter(({ armedAt, deadline, to }) => armedAt <= at && at < Math.min(to, deadline))
-    return [
-      ...new Map(running.map(({ to: _, ...timer }) => [timer.name, { ...timer, owner: 'setting' as const }])).values(),
-    ]
-  }
   return {
     ...cluster,
     nodes: cluster.nodes.toSpliced(1, 0, groupNode(source, run)),
@@ -82,7 +55,6 @@ export function withConsumers(cluster: ClusterHistory, source: ClusterSource): C
         })),
     ],
     links: [...cluster.links, ...run.input.brokers.map(linkTo)],
-    timersAt: (at) => [...timersAt(at), ...(cluster.timersAt?.(at) ?? [])],
   }
 }
 
