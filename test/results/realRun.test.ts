@@ -71,7 +71,7 @@ test.each([
 
 test.each([
   ['the lane of its measure', { role: 'summary' }, { measures: ['unread'] }, ['a', 'b', 'real run', 'c']],
-  ['the summary lane', { role: 'summary' }, {}, ['a', 'real run', 'b', 'c']],
+  ['the result', { kind: 'result' }, {}, ['a', 'real run', 'b', 'c']],
   ['the last lane', {}, {}, ['a', 'b', 'c', 'real run']],
 ])('a real run is below %s, and arrows keep their destination', (_, a, b, expected) => {
   const lanes = [

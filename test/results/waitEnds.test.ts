@@ -3,8 +3,8 @@
 import { expect, test } from 'vitest'
 import { waitsIn } from '../../src/analysis/results/run.ts'
 import { isTimeoutKey, partsWithin } from '../../src/analysis/results/wait.ts'
+import { withWaitColors } from '../../src/analysis/results/waitColors.ts'
 import { endedPartsOf } from '../../src/analysis/results/waitEnds.ts'
-import { withWaitLane } from '../../src/analysis/results/waitLane.ts'
 import { describeWait, waitSummaryOf } from '../../src/analysis/results/waitSummary.ts'
 import { arrayOf } from '../../src/base/core/arrays.ts'
 import { groupBy } from '../../src/base/core/groupBy.ts'
@@ -67,11 +67,11 @@ test.each(presets)('%s: with a longer timer, its part does not end as before', (
     }
 })
 
-/** The bars that are blue or amber, in the lanes of the application and of the wait. */
+/** The bars that are blue or amber, in the lane of the application. */
 function coloredBarsOf(run, variant) {
-  const { lanes } = withWaitLane(run, variant, lanesOfRun(run.traces[variant], runInputOf(run.scenario, variant)))
+  const { lanes } = withWaitColors(run, variant, lanesOfRun(run.traces[variant], runInputOf(run.scenario, variant)))
   return lanes
-    .filter(({ role, id }) => role === 'summary' || id === 'waits')
+    .filter(({ role }) => role === 'summary')
     .flatMap(({ tracks, labels }) =>
       tracks
         .filter(({ mark }) => mark === 'span')
@@ -139,7 +139,7 @@ test('a slow link does not wait for the kernel, although that repeats the SYN', 
   const run = byLink('draft')
   expect(toPlainText(describeWait(waitSummaryOf(run, 1, 'metadata')))).not.toContain('kernel')
   expect(
-    withWaitLane(run, 1, lanesOfRun(run.traces[1], runInputOf(run.scenario, 1)))
+    withWaitColors(run, 1, lanesOfRun(run.traces[1], runInputOf(run.scenario, 1)))
       .lanes.flatMap(({ labels }) => labels)
       .join(),
   ).not.toContain('SYNs')

@@ -1,6 +1,5 @@
 // Measures the pictures of a run.
 
-import { withWaitLane } from '../../src/analysis/results/waitLane.ts'
 import { buildLanes } from '../../src/base/core/lanes/laneBuilder.ts'
 import { memoize } from '../../src/base/core/memoize.ts'
 import { partOf } from '../../src/base/scenario/labs.ts'
@@ -14,7 +13,7 @@ import { textWidth } from '../../src/drawing/svg/text.ts'
 export const variantsOf = memoize((run) =>
   run.traces.map((trace, variant) => {
     const { builder, opens } = partOf(run.scenario.lab, 'engine').lanes(trace, run.model.compile(run.scenario, variant))
-    return { group: withWaitLane(run, variant, buildLanes(builder)), opens }
+    return { group: buildLanes(builder), opens }
   }),
 )
 

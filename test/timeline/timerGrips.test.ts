@@ -2,7 +2,6 @@
 
 import { expect, test } from 'vitest'
 import { runScenario } from '../../src/analysis/results/runScenario.ts'
-import { withWaitLane } from '../../src/analysis/results/waitLane.ts'
 import { kernelLengthsOf } from '../../src/app/timeline/tools/kernelTimers.ts'
 import { acceptedValue } from '../../src/app/timeline/tools/timerValues.ts'
 import { timerSourceOf } from '../../src/base/core/lanes/lane.ts'
@@ -23,9 +22,7 @@ const presetOf = (link: string): Scenario => allPresets().filter((preset) => pre
 
 function runWithLanes(scenario: Scenario) {
   const run = runScenario(scenario)
-  const groups = run.traces.map((trace, variant) =>
-    withWaitLane(run, variant, lanesOfRun(trace, runInputsOf(scenario)[variant])),
-  )
+  const groups = run.traces.map((trace, variant) => lanesOfRun(trace, runInputsOf(scenario)[variant]))
   return { run, groups }
 }
 

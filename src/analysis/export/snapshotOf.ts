@@ -2,10 +2,12 @@ import { clipRange } from '../../base/core/range.ts'
 import { timeOfRow } from '../../base/core/trace/trace.ts'
 import { statedMeasures } from '../results/headline.ts'
 import { comparedOf } from '../results/measures.ts'
+import { extraTimerOf } from '../results/pictureQuestion.ts'
 import { withRealRuns } from '../results/realRun.ts'
-import { drawnLanes, drawnVariants, withRevealed } from '../results/shownLanes.ts'
+import { drawnVariants, withRevealed } from '../results/shownLanes.ts'
+import { timelineLanesOf } from '../results/timelineLanes.ts'
 import type { ShownRun } from '../results/view.ts'
-import { initialEvent, initialRangeOf, leavesRangeOpen, showsRealRun } from '../results/view.ts'
+import { initialEvent, initialRangeOf, leavesRangeOpen, showsEachNode, showsRealRun } from '../results/view.ts'
 import type { Snapshot } from './snapshot.ts'
 
 /** A run as the page shows it after opening the scenario, which must have passed `parse`. */
@@ -40,7 +42,12 @@ export function snapshotOf(run: ShownRun, stamp: Pick<Snapshot, 'url' | 'date'>)
   }
   // A selection that only follows the playhead opens nothing.
   const revealed = chosen && view.playhead === undefined ? withRevealed(groups, choice, chosen) : []
-  const shown = drawnLanes(run, groups, { ...choice, revealed })
+  const { groups: shown } = timelineLanesOf(run, groups, {
+    ...choice,
+    revealed,
+    eachNode: showsEachNode(view),
+    extraTimer: extraTimerOf(run, groups, compared),
+  })
 
   const selectedAt = selected ? timeOfRow(traces[selected.variant], selected.row) : 0
   const stored = view.from === undefined || view.to === undefined ? undefined : { from: view.from, to: view.to }

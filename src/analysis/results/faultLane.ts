@@ -3,7 +3,6 @@
 import { groupBy } from '../../base/core/groupBy.ts'
 import { finishTracks, Labels, TrackColumns } from '../../base/core/lanes/columns.ts'
 import type { FaultBar, Lane, LaneGroup, Tone } from '../../base/core/lanes/lane.ts'
-import { withLanesAbove } from '../../base/core/lanes/selectLanes.ts'
 import { capitalize, formatList } from '../../base/core/text/grammar.ts'
 import { faultPartsOf, hostName } from '../../base/scenario/faultFields.ts'
 import { isLasting } from '../../base/scenario/faultSubjects.ts'
@@ -59,22 +58,20 @@ export function faultLaneOf({ scenario, until }: Timed, shown: readonly LaneGrou
   )
 }
 
-/** Adds a lane to each variant for the faults that another one lacks. */
-export const withOwnFaults = ({ scenario, until }: Timed, shown: readonly LaneGroup[]): LaneGroup[] =>
-  shown.map((group, variant) => {
-    const { faults } = worldOf(scenario, variant)
-    const lane = laneOf(
-      faultEntries(scenario, until, (fault) => faults[fault].on && !isShared(scenario, shown, fault)),
-      until,
-    )
-    return withLanesAbove(group, lane ? [lane] : [])
-  })
-
-function laneOf(
-  entries: readonly Entry[],
-  until: number,
-  name = entries.length > 1 ? 'Faults' : 'Fault',
+/** The lane of a variant for the faults that another one lacks. Undefined if it has none. */
+export function ownFaultLaneOf(
+  { scenario, until }: Timed,
+  shown: readonly LaneGroup[],
+  variant: number,
 ): Lane | undefined {
+  const { faults } = worldOf(scenario, variant)
+  return laneOf(
+    faultEntries(scenario, until, (fault) => faults[fault].on && !isShared(scenario, shown, fault)),
+    until,
+  )
+}
+
+function laneOf(entries: readonly Entry[], until: number, name = 'Faults'): Lane | undefined {
   if (entries.length === 0) return undefined
   const labels = new Labels()
   const rows: TrackColumns[] = []

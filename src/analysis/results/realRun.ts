@@ -63,17 +63,24 @@ function realRunOf({ model, scenario, ownRuns }: SimulatedRun, variant: number):
 export const hasRealRun = (run: SimulatedRun): boolean =>
   run.scenario.variants.some((_, variant) => realRunOf(run, variant))
 
-/** Adds a lane to each variant that has a real run: below the lane of its measure, else the summary, else the last. */
-export const withRealRuns = (shown: readonly LaneGroup[], run: SimulatedRun): LaneGroup[] =>
+/**
+ * Adds a lane to each variant that has a real run: below the lane of its measure, else the result, else the last. If an
+ * edit has removed the real run of `was`, its lane stays and says so.
+ */
+export const withRealRuns = (shown: readonly LaneGroup[], run: SimulatedRun, was?: SimulatedRun): LaneGroup[] =>
   shown.map((group, variant) => {
-    const real = realRunOf(run, variant)
-    if (!real || group.lanes.length === 0) return group
     const { lanes } = group
+    if (lanes.length === 0) return group
+    const current = realRunOf(run, variant)
+    const real = current ?? (was?.readings.length === shown.length ? realRunOf(was, variant) : undefined)
+    if (!real) return group
     const above =
-      lanes.findLast(({ measures }) => measures?.includes(real.measure)) ??
-      lanes.find(({ role }) => role === 'summary') ??
+      lanes.findLast(({ measures, kind }) => !kind && measures?.includes(real.measure)) ??
+      lanes.find(({ kind }) => kind === 'result') ??
       lanes.at(-1)
-    const lane = laneOf(real, simulatedValue(run, variant, real), run.until)
+    const lane = current
+      ? laneOf(real, describeRealRun(real.value, simulatedValue(run, variant, real)), run.until)
+      : laneOf({ ...real, spans: [] }, 'recorded only with the values before your edits', run.until)
     const ids = lanes.flatMap((each) => (each === above ? [each.id, lane.id] : each.id))
     // Arrows name their destination by its index, which selectLanes corrects.
     return selectLanes({ ...group, lanes: [...lanes, lane] }, ids, ids)
@@ -86,12 +93,11 @@ function simulatedValue(run: SimulatedRun, variant: number, { measure, spans }: 
   return isLongEnough && !reading?.atLeast ? reading?.value : undefined
 }
 
-function laneOf({ release, value, spans }: Drawn, simulated: number | undefined, until: number): Lane {
+function laneOf({ release, spans }: Drawn, note: string, until: number): Lane {
   const labels = new Labels()
   // With `refers`, a short span gets no label in the row of the note.
   const track = new TrackColumns('span', labels, undefined, { refers: true })
   for (const [from, to, tone, label] of spans) track.push(from, to, tone, label, -1)
-  const note = describeRealRun(value, simulated)
   return { id: 'real run', name: 'Real run', about: release, note, labels: labels.texts, tracks: [track.finish(until)] }
 }
 

@@ -1,9 +1,6 @@
-import { useMemo } from 'react'
-import { tableOf } from '../../analysis/results/table.ts'
-import { cellAt } from '../../drawing/cluster/counters.ts'
-import { useAnalysis } from '../state/analysis.ts'
 import { appState, type Run, useAppState } from '../state/state.ts'
 import { cursorTime } from '../state/view/view.ts'
+import { headFiguresOf } from '../timeline/headContent.ts'
 import { VariantHead } from '../timeline/VariantHead.tsx'
 
 type Props = { readonly run: Run; readonly variant: number; readonly isEditable: boolean }
@@ -11,8 +8,6 @@ type Props = { readonly run: Run; readonly variant: number; readonly isEditable:
 /** The head of a variant, with the figures that its run has reached at the cursor. It renders only when one changes. */
 export function CountingHead(props: Props) {
   const { run, variant } = props
-  const analysis = useAnalysis((state) => state.analysis)
-  const { columns } = useMemo(() => tableOf({ ...run, analysis }), [run, analysis])
-  useAppState((state) => JSON.stringify(columns.map(({ id }) => cellAt(run, variant, id, cursorTime(state)))))
+  useAppState((state) => JSON.stringify(headFiguresOf(run, variant, { at: cursorTime(state) })))
   return <VariantHead {...props} at={cursorTime(appState())} />
 }

@@ -1,7 +1,5 @@
 import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react'
-import { faultLaneOf } from '../../analysis/results/faultLane.ts'
-import { measureOf } from '../../analysis/results/measures.ts'
-import { drawnLanes } from '../../analysis/results/shownLanes.ts'
+import { timelineLanesOf } from '../../analysis/results/timelineLanes.ts'
 import { asHeading, variantName } from '../../analysis/results/variantNames.ts'
 import type { ViewStateSource } from '../../drawing/timeline/renderer.ts'
 import { Timeline, type TimelineHandle, type TimelineProps } from '../../drawing/timeline/Timeline.tsx'
@@ -9,8 +7,8 @@ import { fontScaleOf } from '../controls/shapes.ts'
 import { useScreenSize } from '../frame/screenSize.ts'
 import { reportDrawn } from '../state/run.ts'
 import type { Run } from '../state/state.ts'
-import { fitLanes } from '../state/view/fitLanes.ts'
-import { stripGroupsOf } from '../timeline/stripGroups.ts'
+import { fitOf } from '../timeline/fit.ts'
+import { stripOf } from '../timeline/strip.ts'
 import type { LessonClock } from './clock.ts'
 
 type Props = {
@@ -29,16 +27,18 @@ const NAME_HEIGHT = 30
 /** A phone scrolls. */
 const NARROW_HEIGHT = 480
 
-/** The lanes that fit into a height, in pixels at the usual font size. */
-function lanesOf(run: Run, height: number, isNarrow: boolean): Pick<TimelineProps, 'groups' | 'faults' | 'spacing'> {
+/** The lanes, with the spacing for a height in pixels at the usual font size. */
+function lanesOf(
+  run: Run,
+  height: number,
+  isNarrow: boolean,
+): Pick<TimelineProps, 'groups' | 'faults' | 'spacing' | 'resultsFirst'> {
   const all = run.variants.map(({ group }) => group)
   const open = [...all.keys()]
-  const choice = { open, measures: [measureOf(run)], allLanes: false, revealed: [], opened: undefined }
   const room = { height: isNarrow ? NARROW_HEIGHT : height - AXIS_HEIGHT - NAME_HEIGHT * open.length, isNarrow }
-  const { folded, spacing } = fitLanes(run, all, choice, room)
-  const shown = drawnLanes(run, all, { ...choice, folded })
-  const groups = shown.map((group, variant) => ({ name: asHeading(variantName(run.scenario, variant)), group }))
-  return { groups, faults: faultLaneOf(run, shown), spacing }
+  const lanes = timelineLanesOf(run, all, { open })
+  const groups = lanes.groups.map((group, variant) => ({ name: asHeading(variantName(run.scenario, variant)), group }))
+  return { groups, faults: lanes.faults, ...fitOf(lanes, room) }
 }
 
 /** The timeline of a step. It is only a picture, and what comes after the clock is covered. */
@@ -51,7 +51,7 @@ export function LessonTimeline({ run, clock, cover, isWhole }: Props) {
     () =>
       isWhole
         ? lanesOf(run, height, isNarrow)
-        : { groups: stripGroupsOf(run, [...run.variants.keys()], { isBrief: !isNarrow }), isCompact: true },
+        : { ...stripOf(run, { open: [...run.variants.keys()], isSummary: true, isBrief: !isNarrow }), isCompact: true },
     [run, isWhole, height, isNarrow],
   )
   useLayoutEffect(() => {

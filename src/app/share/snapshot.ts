@@ -21,7 +21,7 @@ export function currentSnapshot(): Snapshot {
     analysis: useAnalysis.getState().analysis,
     scenario: scenarioWithView(state),
     groups: allLanesOf(run),
-    shown: visibleLaneGroups({ ...state, room: undefined }),
+    shown: visibleLaneGroups(state),
     compared: comparedIn(run, state.view.chosen.compared),
     overlay: activeOverlay(state),
     range: visibleRange(state),

@@ -3,7 +3,6 @@
 import { chooseCompared, shortResultsOf } from '../../analysis/results/measures.ts'
 import type { Compared, ShortResult, VariantResult } from '../../analysis/results/result.ts'
 import { cellOf } from '../../analysis/results/table.ts'
-import { withWaitLane } from '../../analysis/results/waitLane.ts'
 import type { LaneGroup } from '../../base/core/lanes/lane.ts'
 import { memoize } from '../../base/core/memoize.ts'
 import { timeOfRow } from '../../base/core/trace/trace.ts'
@@ -29,7 +28,7 @@ export const headlineTimes = (run: Run): (number | undefined)[] =>
 export const allLanesOf: (run: Run) => readonly LaneGroup[] = memoize((run: Run) =>
   run.variants.map(({ group }, variant) =>
     group.isPartial && run.model.allLanes
-      ? withWaitLane(run, variant, run.model.allLanes(run.traces[variant], run.model.compile(run.scenario, variant)))
+      ? run.model.allLanes(run.traces[variant], run.model.compile(run.scenario, variant))
       : group,
   ),
 )

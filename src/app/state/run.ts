@@ -1,7 +1,6 @@
 // Sends the scenario to the worker after each valid edit and stores the latest result. Reports progress in data
 // attributes of the root element.
 
-import { withWaitLane } from '../../analysis/results/waitLane.ts'
 import { createWorkerClient, type WorkerResponse } from '../../analysis/workers/client.ts'
 import { planOf } from '../../base/runs/plan.ts'
 import { configRejectionsOf } from '../../base/scenario/configRejections.ts'
@@ -93,7 +92,7 @@ function receive(reply: WorkerResponse): void {
   const { scenario, page, edits, openings } = request
   if (reply.kind === 'crashed') return reportCrash(reply.message, reply.at, scenario)
   const result = { ...reply.outcome, model: page.model, scenario, edits, openings }
-  const variants = reply.variants.map((each, n) => ({ ...each, group: withWaitLane(result, n, each.group) }))
+  const { variants } = reply
   const state = appState()
   const { notice, run: last } = state
   // An edit can overtake the first run of a scenario. The view on the page is then still not the one of `last`.

@@ -5,7 +5,7 @@ import { pageInnerLanes, toggleLane } from '../state/view/openLane.ts'
 import './laneOpener.css'
 
 /** Keeps pointer presses from reaching the timeline, which uses native listeners rather than React's. */
-const stopPointerPropagation = (element: HTMLElement | null): void =>
+export const stopPointerPropagation = (element: HTMLElement | null): void =>
   element?.addEventListener('pointerdown', (event) => event.stopPropagation())
 
 /** Expands or collapses a lane and pages through its inner lanes. */

@@ -1,24 +1,19 @@
+import { isStepBased } from '../../analysis/results/instantText.ts'
 import { legendOf } from '../../analysis/results/legend.ts'
-import { formatCount } from '../../base/core/text/grammar.ts'
 import { useAppState } from '../state/state.ts'
-import { changeView } from '../state/view/changeView.ts'
-import { foldedLaneCount, visibleLaneGroups } from '../state/view/visibleLanes.ts'
+import { showEachNode } from '../state/view/openLane.ts'
+import { visibleLaneGroups } from '../state/view/visibleLanes.ts'
 
-/** The row below the lanes: the colors that they use, and the way to the lanes that have no room. */
+/** The row below the lanes: the way to the lanes by node, and what the colors and marks mean. */
 export function Legend() {
   const entries = legendOf(useAppState(visibleLaneGroups))
-  const folded = useAppState(foldedLaneCount)
-  const isUnfolded = useAppState((state) => state.view.fitted.isUnfolded)
+  const isTimed = useAppState(({ run }) => run && !isStepBased(run.scenario))
+  const eachNode = useAppState((state) => state.view.chosen.eachNode)
   return (
     <div className="timelines-legend">
-      {(folded > 0 || isUnfolded) && (
-        <button
-          type="button"
-          className="link"
-          aria-expanded={isUnfolded}
-          onClick={() => changeView({ isUnfolded: !isUnfolded })}
-        >
-          {isUnfolded ? 'Fewer lanes' : formatCount(folded, 'more lane')}
+      {isTimed && (
+        <button type="button" className="link" onClick={() => showEachNode(!eachNode)}>
+          {eachNode ? 'Show the timers' : 'Show each node'}
         </button>
       )}
       <ul aria-label="Legend">

@@ -1,10 +1,11 @@
 // The pictures of a run: its lanes, its messages, and its cluster above a strip of the timeline.
 
 import { lazy, type ReactNode, type RefObject, useEffect, useLayoutEffect, useMemo, useRef } from 'react'
-import { emptyFaultLane, faultLaneOf, withOwnFaults } from '../../analysis/results/faultLane.ts'
+import { emptyFaultLane } from '../../analysis/results/faultLane.ts'
 import { isStepBased } from '../../analysis/results/instantText.ts'
-import { variantName } from '../../analysis/results/variantNames.ts'
+import { asHeading, variantName } from '../../analysis/results/variantNames.ts'
 import type { Lane } from '../../base/core/lanes/lane.ts'
+import { limits } from '../../base/scenario/limits.ts'
 import { SPACINGS } from '../../drawing/timeline/laneRows.ts'
 import { Timeline, type TimelineHandle, type TimelineProps } from '../../drawing/timeline/Timeline.tsx'
 import { AfterDrag } from '../controls/AfterDrag.tsx'
@@ -15,17 +16,18 @@ import { openSettings, showTab, usePanels } from '../state/panels.ts'
 import { comparedIn } from '../state/results.ts'
 import { reportDrawn } from '../state/run.ts'
 import { type Run, useAppState } from '../state/state.ts'
-import { withEarlierResult } from '../state/view/keptLanes.ts'
 import { activeOverlay, axisEnd, seek, selectEvent, selectLane, setVisibleRange } from '../state/view/view.ts'
-import { spacingIn, visibleFaultLane, visibleLaneGroups } from '../state/view/visibleLanes.ts'
+import { visibleLanes } from '../state/view/visibleLanes.ts'
 import { Breadcrumbs } from './Breadcrumbs.tsx'
 import { connect } from './connect.ts'
 import { describeCursor } from './cursor/cursorText.ts'
+import { fitIn } from './fit.ts'
 import LaneOpener from './LaneOpener.tsx'
 import { Legend } from './Legend.tsx'
 import { liveView } from './liveView.ts'
 import { OtherVariants } from './OtherVariants.tsx'
-import { stripGroupsOf } from './stripGroups.ts'
+import { ResultButton } from './ResultButton.tsx'
+import { stripOf } from './strip.ts'
 import { Tools } from './Tools.tsx'
 import { attachFaultLayer } from './tools/faultsOnTimeline.ts'
 import { attachTimerGrips } from './tools/timerGrips.ts'
@@ -65,21 +67,22 @@ export const ClusterWithStrip = ({ run, isEmbedded }: Props) => (
 export function AllLanes({ run, isEmbedded }: Props) {
   const timeline = useRef<TimelineHandle>(null)
   const narrow = useScreenSize() === 'narrow'
-  const lanes = useAppState(visibleLaneGroups)
+  const lanes = useAppState(visibleLanes)
   const overlay = useAppState(activeOverlay)
   const room = useAppState((state) => state.room?.height)
-  const spacing = useAppState(spacingIn)
-  const faults = useAppState(visibleFaultLane)
+  const fit = useAppState(fitIn)
   const hasGrips = useHasGrips(isEmbedded)
   const box = useRef<HTMLDivElement>(null)
-  useRoom(box, run)
+  useRoom(box)
   useEffect(() => (timeline.current && hasGrips ? attachTimerGrips(timeline.current) : undefined), [hasGrips])
   const groups = useMemo(
     () =>
-      lanes.map((group, variant) => ({
-        name: variantName(run.scenario, variant),
+      lanes.groups.map((group, variant) => ({
+        name: asHeading(variantName(run.scenario, variant)),
         group,
-        header: <VariantHead {...{ run, variant }} isEditable={!isEmbedded} />,
+        header: (
+          <VariantHead {...{ run, variant }} hasResultLane={!isStepBased(run.scenario)} isEditable={!isEmbedded} />
+        ),
       })),
     [run, lanes, isEmbedded],
   )
@@ -90,12 +93,12 @@ export function AllLanes({ run, isEmbedded }: Props) {
           run={run}
           timeline={timeline}
           groups={groups}
-          faults={faults}
+          faults={lanes.faults}
           hasGrips={hasGrips}
           overlay={overlay}
           room={room}
-          spacing={spacing}
-          tool={openerOf}
+          {...fit}
+          tool={toolOf}
           onLane={isEmbedded ? undefined : clickLane}
           onWhy={narrow && !isEmbedded ? showWhy : undefined}
         />
@@ -120,20 +123,16 @@ function Strip({ run, isEmbedded }: Props) {
   const before = useAppState((state) => state.before)
   const hasGrips = useHasGrips(isEmbedded)
   const lanes = useMemo(() => {
-    const rows = stripGroupsOf(run, compared, { isBrief: !narrow })
-    const shown = rows.map(({ group }, variant) => (before ? withEarlierResult(group, variant, before, run) : group))
-    const isHealthy = hasGrips && run.scenario.world.faults.length === 0
-    return {
-      groups: withOwnFaults(run, shown).map((group, variant) => ({ ...rows[variant], group })),
-      faults: isStepBased(run.scenario) ? undefined : isHealthy ? emptyFaultLane : faultLaneOf(run, shown),
-    }
+    const strip = stripOf(run, { open: compared, was: before, isBrief: !narrow })
+    const isHealthy = hasGrips && run.scenario.world.faults.length === 0 && !isStepBased(run.scenario)
+    return isHealthy ? { ...strip, faults: emptyFaultLane } : strip
   }, [run, before, compared, narrow, hasGrips])
   return <RunTimeline {...{ run, timeline, hasGrips }} {...lanes} spacing={SPACINGS.at(-2)} isCompact />
 }
 
 type RunTimelineProps = Pick<
   TimelineProps,
-  'groups' | 'faults' | 'overlay' | 'room' | 'spacing' | 'tool' | 'onLane' | 'onWhy' | 'isCompact'
+  'groups' | 'faults' | 'overlay' | 'room' | 'spacing' | 'resultsFirst' | 'tool' | 'onLane' | 'onWhy' | 'isCompact'
 > & {
   readonly run: Run
   readonly hasGrips: boolean
@@ -171,8 +170,16 @@ function clickLane(variant: number | undefined, lane: Lane): void {
   else selectLane(variant, lane)
 }
 
-/** The expand button next to a lane's name, if the lane has inner lanes. */
-const openerOf = (lane: Lane): ReactNode => lane.inside && <LaneOpener lane={lane} />
+/** The button of a lane's name: that of a result, or one that expands the lane if it has inner lanes. */
+const toolOf = (lane: Lane, variant: number): ReactNode =>
+  lane.kind === 'result' ? resultButtons[variant] : lane.inside && <LaneOpener lane={lane} />
+
+/** React skips these elements during a drag, because they stay the same objects. */
+const resultButtons = Array.from({ length: limits.variants }, (_, variant) => (
+  <AfterDrag key={variant}>
+    <ResultButton variant={variant} />
+  </AfterDrag>
+))
 
 /** In the narrow layout, the Why panel is below the timeline. */
 const showWhy = (): void => showTab('why')

@@ -1,4 +1,5 @@
 import { type ShownTab, shownTab } from '../../analysis/results/shownTab.ts'
+import { AfterDrag } from '../controls/AfterDrag.tsx'
 import { OnDemand, useOnDemand } from '../controls/useOnDemand.ts'
 import { type Run, useAppState } from '../state/state.ts'
 import { WithSweep } from '../sweep/WithSweep.tsx'
@@ -8,6 +9,12 @@ import './timelines.css'
 /** A link to a sweep does not need them. */
 export const runPictures = new OnDemand(() => import('./RunPictures.tsx'))
 
+const toolbar = (
+  <AfterDrag>
+    <Toolbar />
+  </AfterDrag>
+)
+
 /** The picture: a toolbar, a band and lanes for each variant, and a footer for the zoom. */
 export function Timelines() {
   const run = useAppState((state) => state.run)
@@ -15,7 +22,7 @@ export function Timelines() {
   return (
     <section className="timelines" id="timeline" aria-label="Timeline">
       <h2 className="unseen">Timeline</h2>
-      <div className="timelines-top">{run && <Toolbar run={run} />}</div>
+      <div className="timelines-top">{toolbar}</div>
       {run && <RunView run={run} />}
     </section>
   )

@@ -19,8 +19,11 @@ const ViewOptions = lazy(() => import('./ViewOptions.tsx').then((module) => ({ d
 const titles = { timeline: 'Timeline', messages: 'Messages', cluster: 'Cluster', sweep: 'Sweep' }
 
 /** The row above the axis: the tabs, playback, zoom and the View menu. */
-export function Toolbar({ run }: { readonly run: Run }) {
-  const tab = useAppState((state) => shownTab(run.scenario, state.view.chosen.tab))
+export function Toolbar() {
+  const run = useAppState((state) => state.run)
+  const chosen = useAppState((state) => state.view.chosen.tab)
+  if (!run) return null
+  const tab = shownTab(run.scenario, chosen)
   return (
     <div className="timelines-toolbar">
       <Tabs

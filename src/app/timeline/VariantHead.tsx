@@ -1,146 +1,102 @@
-import { useLayoutEffect } from 'react'
-import { formatMeasured, measureOf } from '../../analysis/results/measures.ts'
-import { type Cell, type Table, tableOf } from '../../analysis/results/table.ts'
-import { asHeading, variantName } from '../../analysis/results/variantNames.ts'
-import { releaseName } from '../../base/kafka/releases.ts'
-import { cellAt } from '../../drawing/cluster/counters.ts'
+import { type KeyboardEvent, memo, useRef, useState } from 'react'
+import { isStepBased } from '../../analysis/results/instantText.ts'
+import { isEqual } from '../../base/core/isEqual.ts'
+import { AfterDrag } from '../controls/AfterDrag.tsx'
 import { Icon } from '../controls/Icon.tsx'
 import { withNonBreakingSpaces } from '../controls/RichTextView.tsx'
-import { releaseHeight, useKeptHeight } from '../controls/useKeptHeight.ts'
 import { useWidth } from '../controls/useWidth.ts'
 import { VariantNumber } from '../controls/VariantNumber.tsx'
 import { VariantMenu } from '../scenario/VariantMenu.tsx'
 import { useAnalysis } from '../state/analysis.ts'
 import { explainCell } from '../state/explained.ts'
-import { changePrefix } from '../state/results.ts'
-import type { Run } from '../state/state.ts'
-import { useAppState } from '../state/state.ts'
+import { appState, type Run, useAppState } from '../state/state.ts'
 import { includeInCompared } from '../state/view/compared.ts'
-import { HeadCause } from './HeadCause.tsx'
-import { withZerosJoined } from './headColumns.ts'
-import { causeWidthOf, headSizesOf } from './headSizes.ts'
+import { countThatFits, type HeadContent, type HeadFigure, type HeadOptions, headContentOf } from './headContent.ts'
 import './variantHead.css'
-import { type CSSProperties, type KeyboardEvent, useMemo, useRef } from 'react'
 
-type Props = {
-  readonly run: Run
+type Form = {
   readonly variant: number
   /** The variant is not drawn, and has only this line. */
   readonly isLine?: boolean
   readonly isEditable: boolean
-  /** The cursor's time in ms, if the figures are those that the run has reached by then. */
-  readonly at?: number
 }
 
-/** The head of a variant in the picture, which is its row of the table: its name, its results, and what decides them. */
-export function VariantHead({ run, variant, isLine = false, isEditable, at }: Props) {
-  const analysis = useAnalysis((state) => state.analysis)
-  const before = useAppState((state) => (at === undefined ? state.before : undefined))
-  const table = useMemo(() => {
-    // A count that an edit has brought to 0 shows its earlier value.
-    const earlier =
-      before?.readings.flatMap((readings) => Object.keys(readings).filter((id) => readings[id]?.value)) ?? []
-    return withZerosJoined(tableOf({ ...run, analysis }), [measureOf(run), ...earlier])
-  }, [run, analysis, before])
-  const root = useRef<HTMLDivElement>(null)
-  const width = useWidth(root)
-  const { name, cells } = table.rows[variant]
-  const main = measureOf(run)
-  const edits = editTextsOf(table, before, run)
-  const sizes = headSizesOf(table, at !== undefined, edits)
-  // An edit can add a column, which must not change the form of the head.
-  const isEdited = useAppState((state) => state.view.fitted.kept !== undefined)
-  const form = useRef({ width: -1, isWide: false })
-  if (!isEdited || form.current.width !== width) form.current = { width, isWide: width >= sizes.least }
-  const { isWide } = form.current
-  useKeptHeight(root, countLines)
-  useLayoutEffect(() => (width > 0 ? releaseHeight(root.current) : undefined), [width])
-  const style = { '--name': `${sizes.name / 16}rem` } as CSSProperties
+type Props = Form & Omit<HeadOptions, 'was'> & { readonly run: Run }
+
+/** The head of a variant: its name, its result unless a lane draws that, and the other outcomes that occur. */
+export function VariantHead({ run, hasResultLane, at, ...form }: Props) {
+  const analysis = useAnalysis((state) => (isStepBased(run.scenario) ? state.analysis : undefined))
+  const was = useAppState((state) => state.before)
   return (
-    <div className={`band ${isWide ? 'wide-band' : 'compact-band'}${isLine ? ' line' : ''}`} style={style} ref={root}>
-      <Name {...{ run, variant, isLine, isEditable }} />
-      <div className="band-cells" role="toolbar" aria-label={`Results of ${name}`} onKeyDown={moveAlong}>
-        {cells.map((cell, n) => {
-          const { value, tone } = (at === undefined || isLine ? undefined : cellAt(run, variant, cell.id, at)) ?? cell
-          const style = isWide ? { minWidth: `${sizes.cells[n] / 16}rem` } : undefined
-          const [earlier, remark] = edits[variant][n]
-          const figure = (
-            <>
-              <small>{table.columns[n].column}</small>{' '}
-              <span>
-                {earlier && <span className="earlier">{withNonBreakingSpaces(earlier)}</span>}
-                <b className={`tone-${tone === 'good' || value === '0' ? 'plain' : tone}`}>
-                  {withNonBreakingSpaces(value)}
-                </b>
-                {remark && <small> {remark}</small>}
-              </span>
-            </>
-          )
-          // The other figures of a variant can be clicked once it is drawn.
-          return isLine && cell.id !== main ? (
-            <span key={cell.id} style={style}>
-              {figure}
-            </span>
-          ) : (
-            <button
-              key={cell.id}
-              type="button"
-              className={cell.id === main ? 'main' : undefined}
-              style={style}
-              tabIndex={n === 0 || isLine ? 0 : -1}
-              title={titleOf(run, variant, table.columns[n], cell)}
-              onClick={() => explainCell(run, variant, cell.id)}
-            >
-              {figure}
-            </button>
-          )
-        })}
-      </div>
-      <HeadCause {...{ run, variant, table }} width={causeWidthOf(sizes, width)} />
-      {!isLine && width >= sizes.withRange && <OtherRuns {...{ table, variant, main }} />}
-    </div>
+    <Band
+      {...form}
+      {...headContentOf(analysis ? { ...run, analysis } : run, form.variant, { hasResultLane, at, was })}
+    />
   )
 }
 
-/** The texts before and after each figure of each variant that tell what the last edit did. */
-function editTextsOf({ rows }: Table, before: Run | undefined, run: Run): string[][][] {
-  const main = before?.variants.length === run.variants.length ? measureOf(run) : undefined
-  // A scope that the variants share is in the headline.
-  const scopes = run.readings.map((readings) => readings[measureOf(run)]?.scope)
-  const hasOwnScopes = new Set(scopes.filter(Boolean)).size > 1
-  return rows.map(({ cells }, variant) => {
-    const prefixes = cells.map(({ id }) => changePrefix(before, run, variant, id))
-    return prefixes.map((prefix, n) => [
-      prefix,
-      cells[n].id === main && !prefixes.some(Boolean)
-        ? 'no change'
-        : cells[n].id === measureOf(run) && hasOwnScopes
-          ? (scopes[variant] ?? '')
-          : '',
-    ])
-  })
-}
+/** A band renders only if its texts change. What does not fit into its line opens with a click, so an edit moves no lane. */
+const Band = memo(function Texts(props: Form & HeadContent) {
+  const { figures, remark, ...title } = props
+  const line = useRef<HTMLDivElement>(null)
+  const fitting = countThatFits(props, useWidth(line))
+  const [isOpen, setIsOpen] = useState(false)
+  const hidden = figures.length + (remark ? 1 : 0) - fitting
+  const toolbar = figures.length > 0 && {
+    role: 'toolbar',
+    'aria-label': `Results of ${title.name}`,
+    onKeyDown: moveAlong,
+  }
+  return (
+    <div className={title.isLine ? 'band line' : 'band'}>
+      <Name {...title} />
+      <div className="band-cells" ref={line} {...toolbar}>
+        {figures.slice(0, isOpen ? undefined : fitting).map((figure, n) => (
+          <Figure key={figure.id} {...figure} variant={title.variant} isFirst={n === 0} />
+        ))}
+        {remark && (isOpen || hidden === 0) && <span>{remark}</span>}
+        {hidden > 0 && (
+          <button
+            type="button"
+            className="band-more"
+            tabIndex={-1}
+            aria-expanded={isOpen}
+            onClick={() => setIsOpen(!isOpen)}
+          >
+            {isOpen ? 'Less' : `${hidden} more`}
+          </button>
+        )}
+      </div>
+    </div>
+  )
+}, isEqual)
 
-/** Figures that are on 1 line stay on it after an edit. */
-function countLines(head: HTMLElement): void {
-  const tops = [...head.querySelectorAll<HTMLElement>('.band-cells > *')].map(({ offsetTop }) => offsetTop)
-  head.dataset.lines = String(new Set(tops).size)
+function Figure(props: HeadFigure & { readonly variant: number; readonly isFirst: boolean }) {
+  const { id, words, earlier, isMain, isFailure, variant, isFirst } = props
+  const [before, amount, after] = words
+  const explain = (): void => {
+    const { run } = appState()
+    if (run) explainCell(run, variant, id)
+  }
+  return (
+    <button type="button" className={isMain && 'main'} tabIndex={isFirst ? 0 : -1} onClick={explain}>
+      {before}
+      {earlier && <span className="earlier">{withNonBreakingSpaces(earlier)}</span>}
+      <b className={isFailure ? 'tone-bad' : 'tone-plain'}>{withNonBreakingSpaces(amount)}</b>
+      {after}
+    </button>
+  )
 }
-
-const titleOf = (run: Run, variant: number, measure: Table['columns'][number], { id, range }: Cell): string =>
-  `${measure.label}: ${formatMeasured(measure, run.readings[variant][id]?.value ?? 0)}${range && `\nOther runs: ${range}`}`
 
 /** The name opens the variant's menu. That of a variant which is not drawn draws it. */
-function Name({ run, variant, isLine, isEditable }: Omit<Props, 'at'>) {
-  const { variants } = run.scenario
-  const name = asHeading(variantName(run.scenario, variant))
-  const release = releaseName(variants[variant].kafka)
-  const note = name.includes(variants[variant].kafka) || name.includes(release) ? '' : release
+const Name = memo(function Title(props: Form & Omit<HeadContent, 'figures' | 'remark'>) {
+  const { variant, name, release, hasNumber, isLine, isEditable } = props
   const text = (
     <>
-      {variants.length > 1 && <VariantNumber variant={variant} />}
+      {hasNumber && <VariantNumber variant={variant} />}
       <span className="band-text">
-        <span className="band-name">{withNonBreakingSpaces(name)}</span> {!isLine && note && <small>{note}</small>}
+        <span className="band-name">{withNonBreakingSpaces(name)}</span>{' '}
+        {!isLine && release && <small>{release}</small>}
       </span>
     </>
   )
@@ -156,46 +112,25 @@ function Name({ run, variant, isLine, isEditable }: Omit<Props, 'at'>) {
           {text}
         </button>
       ) : isEditable ? (
-        <VariantMenu
-          index={variant}
-          className="band-title"
-          label={`${name} ${note}`.trim()}
-          button={
-            <>
-              {text}
-              <Icon name="down" />
-            </>
-          }
-        />
+        <AfterDrag>
+          <VariantMenu
+            index={variant}
+            className="band-title"
+            label={`${name} ${release}`.trim()}
+            button={
+              <>
+                {text}
+                <Icon name="down" />
+              </>
+            }
+          />
+        </AfterDrag>
       ) : (
         <span className="band-title">{text}</span>
       )}
     </h3>
   )
-}
-
-/** The range of the headline's measure over seeds and fault times, if chance matters. */
-function OtherRuns({
-  table,
-  variant,
-  main,
-}: {
-  readonly table: Table
-  readonly variant: number
-  readonly main: string
-}) {
-  const cell = table.rows[variant].cells.find(({ id, range }) => id === main && range)
-  const column = table.columns.find(({ id }) => id === main)?.column
-  return (
-    <p className="band-range">
-      {cell && (
-        <>
-          <small>{column} in other runs</small> <span>{withNonBreakingSpaces(cell.range)}</span>
-        </>
-      )}
-    </p>
-  )
-}
+})
 
 /** The figures of a variant are one tab stop. The arrow keys move between them. */
 function moveAlong(event: KeyboardEvent<HTMLElement>): void {

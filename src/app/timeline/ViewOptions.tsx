@@ -13,6 +13,7 @@ import { toggleOverlay } from '../state/view/compared.ts'
 import { markMiddle, setMarkedRange } from '../state/view/markedRange.ts'
 import { paces, setPace } from '../state/view/playback.ts'
 import { activeOverlay, markedRange, showsMinimap, toggleAxis } from '../state/view/view.ts'
+import { hasNodeLanes } from '../state/view/visibleLanes.ts'
 import { stepBy } from './cursor/stepping.ts'
 import { centerCursor, fitAll, zoomIn, zoomOut } from './zoom.ts'
 
@@ -24,6 +25,8 @@ export function ViewOptions({ run, close }: Props) {
   const tab = useAppState((state) => shownTab(run.scenario, state.view.chosen.tab))
   const marked = useAppState((state) => markedRange(state) !== undefined)
   const revealed = useAppState((state) => state.view.fitted.revealed.length > 0)
+  // The switches for lanes and messages open the lanes by node, which a lab without time always has.
+  const eachNode = !isStepBased(run.scenario)
   return (
     <>
       {tab === 'cluster' && (
@@ -37,13 +40,13 @@ export function ViewOptions({ run, close }: Props) {
         <>
           <Switch
             label="All lanes"
-            isOn={(state) => state.view.chosen.allLanes}
-            onChange={(allLanes) => changeView({ allLanes, revealed: [] })}
+            isOn={(state) => hasNodeLanes(state) && state.view.chosen.allLanes}
+            onChange={(allLanes) => changeView({ allLanes, eachNode, revealed: [] })}
           />
           <Switch
             label="All messages"
-            isOn={(state) => state.view.chosen.allMessages}
-            onChange={(allMessages) => changeView({ allMessages })}
+            isOn={(state) => hasNodeLanes(state) && state.view.chosen.allMessages}
+            onChange={(allMessages) => changeView({ allMessages, eachNode })}
           />
           <Switch label="Minimap" isOn={showsMinimap} onChange={(minimap) => changeView({ minimap })} />
         </>

@@ -1,19 +1,18 @@
 import { type RefObject, useLayoutEffect } from 'react'
 import { fontScaleOf } from '../controls/shapes.ts'
-import { appState, type Run, setAppState, useAppState } from '../state/state.ts'
+import { appState, setAppState, useAppState } from '../state/state.ts'
 
-/** A lower window scrolls. A phone also does, and gets more. In pixels at the usual font size. */
-const LEAST_HEIGHT = { wide: 220, narrow: 560 }
 const ABOVE_LANES = '.notices, .answer, .input-bar, .timelines-top'
-/** What takes room beside the lanes themselves. The minimap comes and goes with the zoom, and must not fold lanes. */
+/** What takes room beside the lanes themselves. The minimap comes and goes with the zoom, and must not move lanes. */
 const AROUND_LANES = '.timeline-axis, .timeline-header > :last-child, .other-variants, .timelines-last-row'
 
 /**
- * Puts the space that is left for the lanes on the first screen into the state. It is measured for each run and after a
- * resize, but not after an edit, so that no lane comes or goes. An embedded page has no limit.
+ * Puts the space that is left for the lanes on the first screen into the state. It is measured for each scenario and
+ * after a resize, but not after an edit, so that no lane moves. An embedded page has no limit.
  */
-export function useRoom(picture: RefObject<HTMLElement | null>, run: Run): void {
-  const unedited = useAppState(({ view, room }) => (view.fitted.kept?.lanes && room ? undefined : run))
+export function useRoom(picture: RefObject<HTMLElement | null>): void {
+  const subject = useAppState(({ run, view }) => [run?.openings, run?.variants.length, view.chosen.allVariants].join())
+  // biome-ignore lint/correctness/useExhaustiveDependencies: another scenario has other heads.
   useLayoutEffect(() => {
     const view = picture.current?.parentElement
     const page = view?.closest('.page')
@@ -26,27 +25,28 @@ export function useRoom(picture: RefObject<HTMLElement | null>, run: Run): void 
         0,
       )
       const left = (bottom - view.getBoundingClientRect().top - taken) / fontScaleOf(document.documentElement)
-      const height = page.matches('.narrow') ? LEAST_HEIGHT.narrow : Math.max(Math.floor(left) - 1, LEAST_HEIGHT.wide)
+      const height = Math.floor(left) - 1
       const isNarrow = view.querySelector('.timeline.narrow') !== null
       const { room } = appState()
       if (room?.height !== height || room.isNarrow !== isNarrow) setAppState({ room: { height, isNarrow } })
     }
-    if (unedited) measure()
-    // The heads choose their form a frame after their width has changed.
+    measure()
+    // The heads can wrap a frame after their width has changed.
     let frame = 0
+    const { edits } = appState()
     const measureSoon = (): void => {
       cancelAnimationFrame(frame)
       frame = requestAnimationFrame(() => {
         frame = requestAnimationFrame(measure)
       })
     }
-    const resized = new ResizeObserver(measureSoon)
-    if (unedited) for (const part of page.querySelectorAll(ABOVE_LANES)) resized.observe(part)
+    const resized = new ResizeObserver(() => appState().edits === edits && measureSoon())
+    for (const part of page.querySelectorAll(ABOVE_LANES)) resized.observe(part)
     addEventListener('resize', measureSoon)
     return () => {
       cancelAnimationFrame(frame)
       resized.disconnect()
       removeEventListener('resize', measureSoon)
     }
-  }, [picture, unedited])
+  }, [picture, subject])
 }

@@ -26,8 +26,6 @@ export type Preset = {
   readonly sliders?: readonly string[]
   /** With more than two variants: the two that answer the question, in ascending order. */
   readonly compare?: readonly [first: number, second: number]
-  /** The ids of lanes that are beside its point, and start folded. */
-  readonly foldedLanes?: readonly string[]
   /** It opens with its recording of a real cluster. */
   readonly showsRealRun?: true
   /** It starts healthy and playing, for the user to break. This is its headline until then. */

@@ -1,14 +1,14 @@
 // The timeline: one group of lanes per variant, on a shared time axis. React mounts the elements and renders the names.
 // TimelineRenderer draws the rest.
 
-import { NAME_LINE_HEIGHT } from './laneNames.ts'
-import { SPACINGS } from './laneRows.ts'
 import type { LayoutOptions } from './layout.ts'
 import { OVERLAY_MARKERS } from './layout.ts'
+import { nameTop } from './nameTop.ts'
 import { prefersReducedMotion } from './reducedMotion.ts'
 import { useHeaderHeight, useTimelineSize } from './useSizes.ts'
 import './timeline.css'
 import {
+  type CSSProperties,
   type KeyboardEvent,
   memo,
   type ReactNode,
@@ -23,7 +23,7 @@ import { assert } from '../../base/core/assert.ts'
 import type { Lane, LaneGroup } from '../../base/core/lanes/lane.ts'
 import type { Axis, AxisView } from './axis/axis.ts'
 import { instantAfterKey } from './axis/sliderKeys.ts'
-import { type GroupBox, type LaneBox, type Layout, layoutOf } from './layout.ts'
+import { type GroupBox, type Layout, layoutOf } from './layout.ts'
 import type { SelectedRow } from './overlay/highlight.ts'
 import type { LayerFactory } from './overlay/layer.ts'
 import type { TooltipContent } from './overlay/overlay.ts'
@@ -53,14 +53,14 @@ export type TimelineHandle = PictureHandle & {
   readonly join: (make: LayerFactory) => () => void
 }
 
-export type TimelineProps = Pick<LayoutOptions, 'faults' | 'spacing' | 'room'> & {
+export type TimelineProps = Pick<LayoutOptions, 'faults' | 'spacing' | 'room' | 'resultsFirst'> & {
   readonly groups: readonly TimelineGroup[]
   /** The groups have no header band. */
   readonly isCompact?: boolean | undefined
   /** The indexes of two groups that are overlaid. */
   readonly overlay?: readonly [first: number, second: number] | undefined
   /** Renders a control next to the name of a lane. */
-  readonly tool?: ((lane: Lane) => ReactNode) | undefined
+  readonly tool?: ((lane: Lane, group: number) => ReactNode) | undefined
   /** The end of the axis in ms, and that of the run if it is earlier. */
   readonly until: number
   readonly runEnd?: number | undefined
@@ -85,7 +85,7 @@ export type TimelineProps = Pick<LayoutOptions, 'faults' | 'spacing' | 'room'> &
 const BOTTOM_BAR_HEIGHT = 112
 
 export function Timeline(props: TimelineProps) {
-  const { groups, live, overlay, faults, isCompact, spacing, room } = props
+  const { groups, live, overlay, faults, isCompact, spacing, room, resultsFirst } = props
   const root = useRef<HTMLElement>(null)
   const stage = useRef<TimelineRenderer>(undefined)
   const axis = useRef<HTMLDivElement>(null)
@@ -94,8 +94,8 @@ export function Timeline(props: TimelineProps) {
   const measured = useHeaderHeight(root, laneGroups)
   const header = isCompact ? 0 : measured
   const layout = useMemo(
-    () => layoutOf(laneGroups, { narrow, scale, overlay, faults, header, spacing, room }),
-    [laneGroups, narrow, scale, overlay, faults, header, spacing, room],
+    () => layoutOf(laneGroups, { narrow, scale, overlay, faults, header, spacing, room, resultsFirst }),
+    [laneGroups, narrow, scale, overlay, faults, header, spacing, room, resultsFirst],
   )
   const content: TimelineContent = { ...props, groups: laneGroups, layout }
 
@@ -116,7 +116,10 @@ export function Timeline(props: TimelineProps) {
         <div className="timeline-strip" style={{ left: layout.left }} />
       </div>
       <div className="timeline-line" />
-      <div className="timeline-body" style={{ height: layout.height }}>
+      <div
+        className="timeline-body"
+        style={{ height: layout.height, '--names-width': `${layout.left}px` } as CSSProperties}
+      >
         <div className="timeline-clip">
           <canvas
             className="timeline-marks"
@@ -127,7 +130,7 @@ export function Timeline(props: TimelineProps) {
         {faults && (
           <p
             className="timeline-name"
-            style={{ top: layout.faults && nameTop(layout.faults.box, scale), width: layout.left }}
+            style={{ top: layout.faults && nameTop(layout.faults.box, scale, faults), width: layout.left }}
           >
             <span className={narrow ? 'unseen' : undefined}>{faults.name}</span>
             <span className="unseen">: {faults.labels.join(', ')}</span>
@@ -138,6 +141,7 @@ export function Timeline(props: TimelineProps) {
             group.group.lanes.length > 0 && (
               <LaneNames
                 key={i}
+                index={i}
                 group={group}
                 box={layout.groups[i]}
                 layout={layout}
@@ -169,6 +173,7 @@ export function Timeline(props: TimelineProps) {
 }
 
 type LaneNamesProps = {
+  readonly index: number
   readonly group: TimelineGroup
   readonly box: GroupBox
   readonly layout: Layout
@@ -178,7 +183,7 @@ type LaneNamesProps = {
 } & Pick<TimelineProps, 'tool'>
 
 /** The header of a group and the names of its lanes, next to or above the lanes. */
-const LaneNames = memo(function Names({ group, box, layout, half, hasHeader, tool }: LaneNamesProps) {
+const LaneNames = memo(function Names({ index, group, box, layout, half, hasHeader, tool }: LaneNamesProps) {
   const marker = half && <b className="timeline-marker">{OVERLAY_MARKERS[Number(half === 'lower')]}</b>
   return (
     <div className={half ? `timeline-group ${half}` : 'timeline-group'} style={{ top: box.top, height: box.height }}>
@@ -188,25 +193,29 @@ const LaneNames = memo(function Names({ group, box, layout, half, hasHeader, too
           {group.header ?? <h3>{group.name}</h3>}
         </div>
       )}
+      {box.caption && (
+        <p className="timeline-caption" aria-hidden="true" style={{ ...box.caption, top: box.caption.top - box.top }}>
+          {group.name}
+        </p>
+      )}
       <ul>
         {group.group.lanes.map((lane, i) => {
           const { top, isNameAbove } = box.lanes[i]
-          const style = isNameAbove
-            ? { top: top - box.top }
-            : { top: nameTop(box.lanes[i], layout.scale) - box.top, width: layout.left }
           return (
-            <li
+            <LaneName
               key={lane.id}
-              className={`timeline-name${isNameAbove ? ' above' : lane.isBrief ? ' brief' : ''}`}
-              style={style}
-            >
-              <span>
-                {marker}
-                {lane.name}
-              </span>
-              {lane.about && <small>{lane.about}</small>}
-              {tool?.(lane)}
-            </li>
+              name={lane.name}
+              about={lane.about}
+              kind={lane.kind}
+              form={isNameAbove ? ' above' : lane.isBrief ? ' brief' : ''}
+              top={(isNameAbove ? top : nameTop(box.lanes[i], layout.scale, lane)) - box.top}
+              width={isNameAbove ? undefined : layout.left}
+              spoken={
+                lane.kind && (lane.captions?.[0] ?? lane.placeholder ?? lane.labels.slice(0, SPOKEN_LABELS).join(', '))
+              }
+              marker={marker}
+              tool={tool?.(lane, index)}
+            />
           )
         })}
       </ul>
@@ -214,9 +223,33 @@ const LaneNames = memo(function Names({ group, box, layout, half, hasHeader, too
   )
 })
 
-/** The top of a name whose first line is level with the first row of spans. */
-const nameTop = ({ states }: LaneBox, scale: number): number =>
-  states.top + (Math.min(states.height, SPACINGS[0].span * scale) - NAME_LINE_HEIGHT * scale) / 2
+/** A screen reader gets this many labels of a lane of state. */
+const SPOKEN_LABELS = 8
+
+type LaneNameProps = Pick<Lane, 'name' | 'about'> & {
+  readonly kind: Lane['kind']
+  readonly form: string
+  readonly top: number
+  readonly width: number | undefined
+  /** What the lane draws, for screen readers. */
+  readonly spoken: string | undefined
+  readonly marker: ReactNode
+  readonly tool: ReactNode
+}
+
+const LaneName = memo(function Name({ name, about, kind, form, top, width, spoken, marker, tool }: LaneNameProps) {
+  return (
+    <li className={`timeline-name${form}`} data-kind={kind} style={{ top, width }}>
+      <span>
+        {marker}
+        {name}
+      </span>
+      {about && <small>{about}</small>}
+      {spoken && <p className="unseen">{spoken}</p>}
+      {tool}
+    </li>
+  )
+})
 
 function createHandle(
   root: RefObject<HTMLElement | null>,

@@ -12,7 +12,6 @@ import { actionIn } from '../../analysis/results/note.ts'
 import { notesOf } from '../../analysis/results/notes.ts'
 import type { Run } from '../../analysis/results/run.ts'
 import { type LabeledLink, transcriptLines } from '../../analysis/results/transcript.ts'
-import { withWaitLane } from '../../analysis/results/waitLane.ts'
 import { buildLanes } from '../../base/core/lanes/laneBuilder.ts'
 import { formatList } from '../../base/core/text/grammar.ts'
 import type { Screen } from '../../base/core/text/terminal.ts'
@@ -124,7 +123,7 @@ function takeSnapshot(run: Run, base: string | undefined): Snapshot {
       trace,
       model.compile(asSimulated(scenario, trace), variant),
     )
-    return { group: withWaitLane(run, variant, buildLanes(builder)), opens }
+    return { group: buildLanes(builder), opens }
   })
   const url = shareableUrlOf(checkedLink(run), base)
   return snapshotOf({ ...run, variants }, { url, date: today() })

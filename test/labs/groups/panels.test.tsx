@@ -1,6 +1,5 @@
 import { render, screen } from '@testing-library/react'
 import { expect, test } from 'vitest'
-import { withWaitLane } from '../../../src/analysis/results/waitLane.ts'
 import { DefaultWorld as World } from '../../../src/app/scenario/form/InputControls.tsx'
 import { layOutInputs } from '../../../src/app/scenario/inputs/layout.ts'
 import { allLanesOf, comparedIn } from '../../../src/app/state/results.ts'
@@ -41,7 +40,7 @@ test.each(lab.presets)('$id: the page builds the detail lanes when they are show
   openLab(scenario)
   const [variant] = comparedIn(shown())
   const [trace, { group }] = [shown().traces[variant], shown().variants[variant]]
-  const all = withWaitLane(shown(), variant, buildLanes(engine.lanes(trace, runInputOf(scenario, variant)).builder))
+  const all = buildLanes(engine.lanes(trace, runInputOf(scenario, variant)).builder)
   expect(lanesAt(group, 'main').lanes).toEqual(lanesAt(all, 'main').lanes)
   expect(
     visibleLaneGroups(withViewChanged(appState(), { eachNode: true, allLanes: true }))

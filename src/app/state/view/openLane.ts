@@ -21,3 +21,7 @@ export function pageInnerLanes(lane: Lane, direction: 1 | -1): void {
   const next = innerPageStart(lane, opened.first) + direction * MAX_INNER_LANES
   changeView({ opened: { ...opened, first: Math.min(Math.max(next, 0), last) } })
 }
+
+/** Opens the lanes by node, or returns to the timers. That also ends the options that need the lanes by node. */
+export const showEachNode = (eachNode: boolean): void =>
+  changeView({ eachNode, ...(!eachNode && { allLanes: false, allMessages: false, opened: undefined, revealed: [] }) })

@@ -16,7 +16,7 @@ import { newVariantIndexes, selectionInNewRun } from './keepSelection.ts'
 import { rangeAfterEdit } from './rangeAfterEdit.ts'
 import { lastEventRef, selectedEvent, shownMachine, visibleRange } from './view.ts'
 import type { ViewState } from './viewState.ts'
-import { drawnVariantsIn, lanesToKeep } from './visibleLanes.ts'
+import { drawnVariantsIn } from './visibleLanes.ts'
 
 /** Why a scenario was run. `undone` is also a redo. `repeated` is a run of the same scenario, as after a crash. */
 export type RunReason = 'opened' | 'edited' | 'undone' | 'repeated'
@@ -58,20 +58,19 @@ export function viewAfterRun(
       range: range === opens ? restored.chosen.range : range,
     }
   const machine = { title: shownMachine(last, state).title, selected, node: state.view.chosen.node }
-  const lanes = lanesToKeep(state, run)
   // Whoever sets the length of the run wants to see that length.
   if (state.view.fitted.hasOwnLength && last.scenario.until !== run.scenario.until)
     return {
       ...variants,
       selected,
-      kept: { axisEnd: 0, lanes, machine },
+      kept: { axisEnd: 0, machine },
       ...(range === opens && automaticRange(next, run)),
     }
   return {
     ...variants,
     selected,
     ...rangeAfterEdit(state, run, comparedIn(run, next.view.chosen.compared), before ?? last),
-    kept: { axisEnd: Math.max(kept?.axisEnd ?? 0, visibleRange(state).to), lanes, machine },
+    kept: { axisEnd: Math.max(kept?.axisEnd ?? 0, visibleRange(state).to), machine },
   }
 }
 

@@ -2,27 +2,15 @@
 
 import type { Compared, EventRef } from '../../../analysis/results/result.ts'
 import type { ExpandedLane, Revealed } from '../../../analysis/results/shownLanes.ts'
-import type { Lane, LaneGroup } from '../../../base/core/lanes/lane.ts'
 import type { Range } from '../../../base/core/range.ts'
 import type { View } from '../../../base/scenario/declared/view.ts'
-import type { Spacing } from '../../../drawing/timeline/laneRows.ts'
 
 /** Two variants drawn in one lane group, the upper one first. */
 export type Overlay = readonly [first: number, second: number]
 
-/** The lanes as they were first drawn. They apply while `choice`, which stands for the user's view options, is the same. */
-export type KeptLanes = {
-  readonly choice: string
-  readonly groups: readonly LaneGroup[]
-  readonly faults: Lane | undefined
-  readonly measures: readonly string[]
-  readonly spacing: Spacing
-}
-
 export type KeptPicture = {
   /** The axis reaches at least this far in ms, even if the run has become shorter. */
   readonly axisEnd: number
-  readonly lanes?: KeptLanes | undefined
   /** The title of the state machine, which is shown until the user selects something else. */
   readonly machine?: { readonly title: string } & Pick<ChosenView, 'selected' | 'node'>
 }
@@ -77,8 +65,6 @@ export type FittedView = {
   readonly picksRange: boolean
   /** The zoom history: nested ranges, outermost first. */
   readonly trail: readonly Range[]
-  /** Whether the lanes that do not fit into that room are drawn too. */
-  readonly isUnfolded: boolean
   /** What an edit keeps of the picture. Undefined until the first edit of a scenario. */
   readonly kept: KeptPicture | undefined
   /** The user has set the length of the run, so no edit extends it. */
@@ -121,7 +107,6 @@ export const initialView: ViewState = {
     opens: undefined,
     picksRange: false,
     trail: [],
-    isUnfolded: false,
     kept: undefined,
     hasOwnLength: false,
     chosenLast: undefined,

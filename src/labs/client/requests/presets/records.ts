@@ -74,7 +74,6 @@ export const requestPresets: readonly Preset[] = [
     expectsFailure: true,
     picture: { measure: 'slowest', timers: ['request', 'tcp-retries'] },
     inputs: [REQUEST, 'tcp_retries2'],
-    foldedLanes: ['batch 0', 'broker 1'],
     until: 'auto',
     world: produceWorld(
       1,

@@ -1,0 +1,62 @@
+// The lanes of the timeline, for the page, its images and the command.
+//
+// A variant of a timed lab has the lanes of its question: the result, its timers and the state. So a shorter timeout
+// changes lengths and figures, and no lane comes or goes. With `eachNode`, the lanes by node take the place of the
+// timers and the state. A lab without time has only those.
+
+import type { Lane, LaneGroup } from '../../base/core/lanes/lane.ts'
+import { withLanesAbove } from '../../base/core/lanes/selectLanes.ts'
+import { emptyFaultLane, faultLaneOf, ownFaultLaneOf } from './faultLane.ts'
+import { isStepBased } from './instantText.ts'
+import { pictureOf } from './picture/picture.ts'
+import { questionOf } from './pictureQuestion.ts'
+import type { Run } from './run.ts'
+import { type LaneChoice, openVariantsOf, shownLanes } from './shownLanes.ts'
+import { withWaitColors } from './waitColors.ts'
+
+export type TimelineChoice = Pick<LaneChoice, 'open'> &
+  Partial<LaneChoice> & {
+    readonly eachNode?: boolean
+    /** The id of a timer that decides the result, and is not in the question. */
+    readonly extraTimer?: string | undefined
+    /** The run before the user's edits. */
+    readonly was?: Run | undefined
+  }
+
+export type TimelineLanes = {
+  /** A group for each variant. One that is not drawn has no lanes. */
+  readonly groups: readonly LaneGroup[]
+  /** The lane of the faults that the drawn variants share. */
+  readonly faults: Lane | undefined
+}
+
+/** `groups` has the lanes that the lab has built for each variant. */
+export function timelineLanesOf(run: Run, groups: readonly LaneGroup[], choice: TimelineChoice): TimelineLanes {
+  const { eachNode, extraTimer, was } = choice
+  const question = questionOf(run, groups)
+  const nodes = { measures: [question.measure], allLanes: false, revealed: [], opened: undefined, ...choice }
+  if (isStepBased(run.scenario)) return withFaults(run, shownLanes(groups, nodes))
+  const picture = pictureOf(run, groups, { variants: openVariantsOf(nodes), question, extraTimer, was })
+  if (!eachNode) return withFaults(run, picture, was)
+  const byNode = shownLanes(groups, nodes).map((group, variant) =>
+    withLanesAbove(
+      withWaitColors(run, variant, group),
+      picture[variant].lanes.filter(({ kind }) => kind === 'result'),
+    ),
+  )
+  return withFaults(run, byNode, was)
+}
+
+/** The lane of a fault that the user has removed stays, so that the lanes below it do not move. */
+function withFaults(run: Run, shown: readonly LaneGroup[], was?: Run): TimelineLanes {
+  const earlier = was?.traces.length === shown.length ? was : undefined
+  const kept = (laneIn: (of: Run) => Lane | undefined): Lane | undefined =>
+    laneIn(run) ?? (earlier && laneIn(earlier) && emptyFaultLane)
+  return {
+    groups: shown.map((group, variant) => {
+      const own = kept((of) => ownFaultLaneOf(of, shown, variant))
+      return withLanesAbove(group, own ? [own] : [])
+    }),
+    faults: kept((of) => faultLaneOf(of, shown)),
+  }
+}

@@ -1,0 +1,31 @@
+import { formatMeasured, measureOf } from '../../analysis/results/measures.ts'
+import { cellOf } from '../../analysis/results/table.ts'
+import { labOf } from '../../base/scenario/labs.ts'
+import { useAnalysis } from '../state/analysis.ts'
+import { explainCell } from '../state/explained.ts'
+import { changePrefix } from '../state/results.ts'
+import { useAppState } from '../state/state.ts'
+import { stopPointerPropagation } from './LaneOpener.tsx'
+
+/** Makes the name of a result's lane a button that leads to its Why. Screen readers get the figure from it. */
+export function ResultButton({ variant }: { readonly variant: number }) {
+  const run = useAppState((state) => state.run)
+  const before = useAppState((state) => state.before)
+  const analysis = useAnalysis((state) => state.analysis)
+  if (!run?.readings[variant]) return null
+  const id = measureOf(run)
+  const measure = labOf(run.scenario).measures[id]
+  const { value, range } = cellOf({ ...run, analysis }, variant, id)
+  const exact = formatMeasured(measure, run.readings[variant][id]?.value ?? 0)
+  return (
+    <button
+      type="button"
+      className="result-button"
+      title={`${measure.label}: ${exact}${range && `\nOther runs: ${range}`}`}
+      ref={stopPointerPropagation}
+      onClick={() => explainCell(run, variant, id)}
+    >
+      <span className="unseen">{`${measure.column} ${changePrefix(before, run, variant, id)}${value}`}</span>
+    </button>
+  )
+}

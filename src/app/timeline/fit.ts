@@ -1,0 +1,34 @@
+// Chooses the spacing of the lanes. No lane is left out: if they do not fit, the results come first and the rest scrolls.
+
+import type { TimelineLanes } from '../../analysis/results/timelineLanes.ts'
+import { isEqual } from '../../base/core/isEqual.ts'
+import { SPACINGS, type Spacing, USUAL_SPACING } from '../../drawing/timeline/laneRows.ts'
+import { layoutOf } from '../../drawing/timeline/layout.ts'
+import type { AppState, Room } from '../state/state.ts'
+import { visibleLanes } from '../state/view/visibleLanes.ts'
+
+export type Fit = { readonly spacing: Spacing; readonly resultsFirst: boolean }
+
+const UNLIMITED: Fit = { spacing: USUAL_SPACING, resultsFirst: false }
+const SCROLLING: Fit = { spacing: SPACINGS[SPACINGS.length - 1], resultsFirst: true }
+const FITS: readonly Fit[] = SPACINGS.map((spacing) => ({ spacing, resultsFirst: false }))
+
+/** The widest spacing with which all lanes are in view. */
+export const fitOf = ({ groups, faults }: TimelineLanes, { height, isNarrow: narrow }: Room): Fit =>
+  FITS.find(({ spacing }) => layoutOf(groups, { faults, header: 0, spacing, narrow }).height <= height) ?? SCROLLING
+
+let last: { readonly lanes: TimelineLanes; readonly room: Room; readonly fit: Fit } | undefined
+
+/** The fit of the question's lanes before the user's edits. So an edit keeps it, and so does the recipient of its link. */
+export function fitIn(state: AppState): Fit {
+  const { run, before, room } = state
+  if (!run || !room) return UNLIMITED
+  const isKept = before !== run && before?.traces.length === run.traces.length && isEqual(before.question, run.question)
+  const lanes = visibleLanes(isKept ? { ...state, run: before, before: undefined } : state)
+  if (last?.lanes === lanes && last.room === room) return last.fit
+  const groups = lanes.groups.map((group) => ({
+    lanes: group.lanes.filter(({ timer }) => !timer || timer.id !== state.view.fitted.extraTimer),
+  }))
+  last = { lanes, room, fit: fitOf({ ...lanes, groups }, room) }
+  return last.fit
+}

@@ -1,0 +1,91 @@
+// The texts of a variant's head, and how many of them fit into its line. Sizes are in pixels at the usual font size.
+
+import { extentOf } from '../../analysis/results/extent.ts'
+import { isStepBased } from '../../analysis/results/instantText.ts'
+import { measureOf } from '../../analysis/results/measures.ts'
+import { describeNoFailure, type OutcomeText, otherOutcomesOf } from '../../analysis/results/otherOutcomes.ts'
+import { cellOf, tableOf } from '../../analysis/results/table.ts'
+import { asHeading, variantNamesOf } from '../../analysis/results/variantNames.ts'
+import { sum } from '../../base/core/sum.ts'
+import { toPlainText } from '../../base/core/text/richText.ts'
+import { releaseName } from '../../base/kafka/releases.ts'
+import { labOf } from '../../base/scenario/labs.ts'
+import { cellAt } from '../../drawing/cluster/counters.ts'
+import { estimateWidth } from '../../drawing/timeline/laneNames.ts'
+import { changePrefix } from '../state/results.ts'
+import type { Run } from '../state/state.ts'
+
+/** `earlier` stands before the amount of the result: `31 s → `. */
+export type HeadFigure = OutcomeText & { readonly isMain?: true; readonly earlier?: string }
+
+export type HeadContent = {
+  readonly name: string
+  /** The release, unless the name has it. */
+  readonly release: string
+  readonly hasNumber: boolean
+  readonly figures: readonly HeadFigure[]
+  /** That nothing fails. In a lab without timers, what decides the result. */
+  readonly remark: string
+}
+
+export type HeadOptions = {
+  /** A lane below the head draws the result, so the head leaves it out. */
+  readonly hasResultLane?: boolean | undefined
+  /** The cursor's time in ms, if the figures are those that the run has reached by then. */
+  readonly at?: number | undefined
+  /** The run before the user's edits. */
+  readonly was?: Run | undefined
+}
+
+export function headContentOf(run: Run, variant: number, options: HeadOptions): HeadContent {
+  const { variants } = run.scenario
+  const { kafka } = variants[variant]
+  const name = asHeading(variantNamesOf(run.scenario)[variant])
+  return {
+    name,
+    release: name.includes(kafka) || name.includes(releaseName(kafka)) ? '' : releaseName(kafka),
+    hasNumber: variants.length > 1,
+    figures: headFiguresOf(run, variant, options),
+    remark: options.hasResultLane
+      ? describeNoFailure(run, variant)
+      : options.at === undefined
+        ? causeOf(run, variant)
+        : '',
+  }
+}
+
+export function headFiguresOf(run: Run, variant: number, { hasResultLane, at, was }: HeadOptions): HeadFigure[] {
+  const others = otherOutcomesOf(run, variant)
+  if (hasResultLane) return others
+  const figureOf = (id: string): HeadFigure => {
+    const { value, tone } = (at === undefined ? undefined : cellAt(run, variant, id, at)) ?? cellOf(run, variant, id)
+    return { id, words: [`${labOf(run.scenario).measures[id].column} `, value, ''], isFailure: tone === 'bad' }
+  }
+  const main = { ...figureOf(measureOf(run)), isMain: true } as const
+  if (at === undefined) return [{ ...main, earlier: changePrefix(was, run, variant, main.id) }, ...others]
+  const begun = others.filter(({ id }) => (extentOf(run, variant, id)?.from ?? run.until) <= at)
+  return [main, ...begun.map(({ id }) => figureOf(id))]
+}
+
+function causeOf(run: Run, variant: number): string {
+  const [first] = isStepBased(run.scenario) ? tableOf(run).rows[variant].decidedBy : []
+  return first ? `${first.problem || 'Decided by'}: ${toPlainText(first.cause)}` : ''
+}
+
+const FIGURE_PADDING = 16
+/** The room of a button such as `2 more`. */
+const MORE_WIDTH = 60
+
+/** The page's font is narrower than the one that the estimate is for. */
+const widthOf = (text: string): number => FIGURE_PADDING + 0.9 * estimateWidth(text, 13)
+
+/** How many of the figures and the remark fit into a line, and at least 1. */
+export function countThatFits({ figures, remark }: HeadContent, width: number): number {
+  const texts = [...figures.map(({ words, earlier = '' }) => earlier + words.join('')), ...(remark ? [remark] : [])]
+  const widths = texts.map(widthOf)
+  if (sum(widths) <= width) return texts.length
+  return Math.max(
+    widths.findIndex((_, n) => sum(widths.slice(0, n + 1)) > width - MORE_WIDTH),
+    1,
+  )
+}

@@ -1,0 +1,36 @@
+// The lanes of the strip below a cluster: the result of each variant, under the variant's name.
+
+import { isStepBased } from '../../analysis/results/instantText.ts'
+import { asOneRow } from '../../analysis/results/shownLanes.ts'
+import { type TimelineChoice, timelineLanesOf } from '../../analysis/results/timelineLanes.ts'
+import { variantName } from '../../analysis/results/variantNames.ts'
+import type { Lane } from '../../base/core/lanes/lane.ts'
+import type { TimelineProps } from '../../drawing/timeline/Timeline.tsx'
+import type { Run } from '../state/state.ts'
+
+type StripOptions = Pick<TimelineChoice, 'open' | 'was'> & {
+  /** The strip shows what the application does, and no faults. A lesson must not give its result away. */
+  readonly isSummary?: boolean
+  readonly isBrief: boolean
+}
+
+export function stripOf(
+  run: Run,
+  { isSummary, isBrief, ...choice }: StripOptions,
+): Pick<TimelineProps, 'groups' | 'faults'> {
+  const all = run.variants.map(({ group }) => group)
+  const eachNode = isSummary || isStepBased(run.scenario)
+  const { groups, faults } = timelineLanesOf(run, all, { ...choice, eachNode })
+  return {
+    faults: eachNode ? undefined : faults,
+    groups: groups.map((group, variant) => {
+      const name = variantName(run.scenario, variant)
+      const named = (lane: Lane): Lane => ({ ...lane, name, about: '', ...(isBrief && { isBrief }) })
+      const lanes = group.lanes.flatMap((lane) => {
+        if (eachNode) return lane.role === 'summary' && !lane.kind ? named(asOneRow(lane)) : []
+        return lane.kind === 'result' ? named(lane) : lane.bars ? lane : []
+      })
+      return { name, group: { ...group, lanes } }
+    }),
+  }
+}
