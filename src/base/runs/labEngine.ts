@@ -17,9 +17,10 @@ export type RunInput = object & {
 export type LabEngine = {
   /**
    * Starts a run that ends at `until` ms, which is not after the end of the compiled scenario. With `endsEarly`, its
-   * trace may leave out the time in which no measure can change, except one that `needsWholeRun`.
+   * trace may leave out the time in which no measure can change, except one that `needsWholeRun`. With
+   * `isOnlyMeasured`, it lacks what only pictures need.
    */
-  begin(input: RunInput, until: number, endsEarly?: boolean): Simulation
+  begin(input: RunInput, until: number, endsEarly?: boolean, isOnlyMeasured?: boolean): Simulation
   /** Reads the lab's measures from a finished run. */
   measure(trace: Trace, input: RunInput): Readings
   /** Whether the outcome is known when the run ends. The last fault starts or ends at `faultsEndAt` ms. */

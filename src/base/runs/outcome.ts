@@ -93,6 +93,7 @@ export class Runner {
     readonly plan: Plan,
     private readonly inputs: readonly RunInput[],
     private readonly endsEarly = false,
+    private readonly isOnlyMeasured = false,
   ) {}
 
   *runFor(until: number): Steps<Attempt> {
@@ -104,7 +105,7 @@ export class Runner {
       const shorter = until > this.until ? runs[variant] : undefined
       const run = shorter?.simulation.continueTo?.(until)
         ? shorter
-        : { simulation: engine.begin(input, until, this.endsEarly), entries: 0 }
+        : { simulation: engine.begin(input, until, this.endsEarly, this.isOnlyMeasured), entries: 0 }
       const { simulation } = run
       const step = { simulation, variant, until }
       yield step

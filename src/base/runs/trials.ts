@@ -57,7 +57,7 @@ function* runTrial(engine: LabEngine, trial: Trial, finished: number): Generator
 
 function* attemptsOf(engine: LabEngine, trial: Trial): Steps<Attempt> {
   const { plan, endsEarly, withTrace } = trial
-  const runner = new Runner(engine, plan, plan.inputs, endsEarly && !withTrace)
+  const runner = new Runner(engine, plan, plan.inputs, endsEarly && !withTrace, !withTrace)
   const first = yield* runner.runFor(plan.until)
   return trial.extend ? yield* extend(runner, first, ({ events: [events] }) => events <= trial.maxEvents / 2) : first
 }

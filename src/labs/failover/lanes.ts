@@ -4,7 +4,7 @@ import { groupBy } from '../../base/core/groupBy.ts'
 import { finishTracks, Labels, TrackColumns } from '../../base/core/lanes/columns.ts'
 import { recordsLabel } from '../../base/core/lanes/countLabel.ts'
 import { withLabelRow } from '../../base/core/lanes/labelRow.ts'
-import type { Lane, LaneGroup } from '../../base/core/lanes/lane.ts'
+import type { Lane, LaneGroup, Tone } from '../../base/core/lanes/lane.ts'
 import { lengthOf, type Range } from '../../base/core/range.ts'
 import { formatDuration } from '../../base/core/text/duration.ts'
 import { capitalize, formatCount } from '../../base/core/text/grammar.ts'
@@ -16,7 +16,7 @@ import { controllerStatesOf } from './results/controllerStates.ts'
 import type { FailoverRun } from './results/failoverRun.ts'
 import { expiredRequestsOf } from './results/failoverRun.ts'
 import type { Outage } from './results/outages.ts'
-import { formatLength, joinPeriods, longestOf } from './results/periods.ts'
+import { formatLength, joinPeriods, longestOf, type Period } from './results/periods.ts'
 import { timerOf } from './results/producerWaits.ts'
 import { zoneOf } from './scenario/zones.ts'
 import { NO_LEADER } from './trace/events.ts'
@@ -54,11 +54,14 @@ export function failoverLanes(run: FailoverRun): LaneGroup {
   const { input, outages, longest } = run
   // The same partition as in the result.
   const partition = outages.length > 0 && longest ? longest.partition : run.partition
+  const periods = run.trace.periods ?? []
   const others = [...input.assignments.keys()].filter((each) => each !== partition)
   const about = others.length > 0 ? partitionName(run, partition) : ''
   return {
     // The lengths of outages are the result, and folds would shrink the longest ones.
     toScale: true,
+    periods,
+    state: stateLane(run),
     lanes: [
       writesLane(run, partition, { id: 'writes', name: 'Writes', about, role: 'summary', measures: ['outage'] }),
       withLabelRow(leaderLane(run), run.trace.until),
@@ -147,6 +150,21 @@ const writesLane = (run: FailoverRun, partition: number, about: Parameters<typeo
     }
     if (at < run.trace.until) spans.push(at, run.trace.until, 'healthy', works, row)
   })
+
+/** The lane of state. A broker that has failed is the leader until the controller replaces it. */
+function stateLane(run: FailoverRun): Lane {
+  const { trace, input, partition } = run
+  const styleOf = ({ leader, state, broker }: Period): [Tone, string] => {
+    if (leader !== NO_LEADER) return ['leads', brokerName(trace, leader)]
+    if (state === 'leader failed') return ['plain', `${brokerName(trace, broker)} · unavailable`]
+    return [state === 'election' ? 'backoff' : 'fault', state]
+  }
+  const about = input.assignments.length > 1 ? `partition ${partition}` : ''
+  return lane(run, { id: 'state', name: 'Leader', about }, ({ spans }) => {
+    for (const period of joinPeriods(run.periods[partition], (each) => styleOf(each)[1]))
+      spans.push(period.from, period.to, ...styleOf(period), period.startRow)
+  })
+}
 
 function leaderLane(run: FailoverRun): Lane {
   const periods = joinPeriods(run.periods[run.partition], ({ leader, state, broker }) =>

@@ -26,6 +26,7 @@ import { describe, settingMarks } from './scenario/remarks.ts'
 import { shortcutFor } from './scenario/shortcut.ts'
 import { failoverOf, hasConsumers } from './scenario/types.ts'
 import { unstableQuorumOf } from './scenario/unstableQuorum.ts'
+import { failoverTimers } from './timers.ts'
 
 const ofProducer: TraceModel = {
   statements,
@@ -73,6 +74,7 @@ export const model: LabModel = {
       ],
     }
   },
+  timers: (scenario, variant) => failoverTimers(scenario)[variant],
   waits: (trace, ...rest) => modelOf(trace).waits(trace, ...rest),
   machines(trace, scenario, variant) {
     const simulated = asSimulated(scenario, trace)

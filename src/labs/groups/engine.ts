@@ -8,7 +8,8 @@ import { progressOf, readingsOf } from './results/readings.ts'
 import { simulateGroup } from './simulation/group.ts'
 
 export const engine: LabEngine = {
-  begin: (world: GroupWorld, until, endsEarly) => simulateGroup({ ...world, until }, { endsEarly }),
+  begin: (world: GroupWorld, until, endsEarly, isOnlyMeasured) =>
+    simulateGroup({ ...world, until }, { endsEarly, isOnlyMeasured }),
   measure: (trace, world: GroupWorld) => readingsOf(measureGroup(trace, world)),
   progress: (trace, world: GroupWorld, faultsEndAt) => progressOf(measureGroup(trace, world), faultsEndAt),
   lanes: groupLanes,

@@ -2,13 +2,15 @@
 
 import type { LabModel } from '../../analysis/results/labModel.ts'
 import { buildLanes } from '../../base/core/lanes/laneBuilder.ts'
+import { memoize } from '../../base/core/memoize.ts'
 import { remarksOn } from '../../base/scenario/faultRemarks.ts'
-import { endOf } from '../../base/scenario/scenario.ts'
+import { endOf, type Scenario } from '../../base/scenario/scenario.ts'
 import { groupMachines } from '../../models/group/explain/machines.ts'
 import { describeMissingMargin } from '../../models/group/scenario/batches.ts'
 import { remarkOnConsumerFault } from '../../models/group/scenario/faultRemarks.ts'
 import { groupSettingMarks } from '../../models/group/scenario/marks.ts'
 import type { GroupWorld } from '../../models/group/scenario/world.ts'
+import { groupTimers } from '../../models/group/timers.ts'
 import { COORDINATOR_SUBJECT } from '../../models/group/trace/events.ts'
 import { remedies } from './advice/remedies.ts'
 import { answers } from './answers.ts'
@@ -26,6 +28,10 @@ import { groupWorldOf } from './scenario/compile.ts'
 /** With a backlog, all consumers start a full batch at time 0, whatever the seed. In ms. */
 const batchPeriodOf = ({ backlog, timePerRecord, config }: GroupWorld): number =>
   Math.min(backlog, config.maxPollRecords) * timePerRecord
+
+const timersOf = memoize((scenario: Scenario) =>
+  scenario.variants.map((_, variant) => groupTimers(groupWorldOf(scenario, variant))),
+)
 
 export const model: LabModel = {
   compile: groupWorldOf,
@@ -52,6 +58,7 @@ export const model: LabModel = {
       ],
     }
   },
+  timers: (scenario, variant) => timersOf(scenario)[variant],
   waits: (trace, scenario, variant) => waitsOf(variantRun(trace, scenario, variant)),
   keyRow,
   machines: (trace, scenario, variant) =>

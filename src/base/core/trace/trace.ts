@@ -3,6 +3,7 @@
 //   row 70 001 = chunk 1, slot 4 465        at subject kind rule cause armedBy fieldsFrom
 //                                                                               └─> pool[fieldsFrom ..]
 
+import type { TimerPeriod } from '../timers.ts'
 import type { EventKind } from './eventKinds.ts'
 import { kinds } from './eventKinds.ts'
 import { type Rule, rules } from './rules.ts'
@@ -72,6 +73,8 @@ export type Trace = {
   readonly totals?: { readonly [name: string]: number }
   /** Lists of numbers that are only drawn, and not part of the digest either. */
   readonly series?: { readonly [name: string]: readonly number[] }
+  /** The periods of timers that the rows do not show (periodLog.ts). A trial has none, and no digest covers them. */
+  readonly periods?: readonly TimerPeriod[] | undefined
   /** Only a reduced run has it. */
   readonly reduction?: {
     /** The most records that a simulated one stands for. */

@@ -11,7 +11,7 @@ import { readRun } from './results/readRun.ts'
 import { simulateWithGroup } from './simulation/group.ts'
 
 export const engineWithGroup: LabEngine = {
-  begin: (input: GroupedInput, until) => simulateWithGroup(input, until),
+  begin: (input: GroupedInput, until, _, isOnlyMeasured) => simulateWithGroup(input, until, undefined, isOnlyMeasured),
   measure(trace, input: GroupedInput) {
     const run = readRun(trace, input)
     return { ...readingsOf(run), ...groupReadingsOf(run), age: ageReading(run) }

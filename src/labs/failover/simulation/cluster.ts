@@ -216,6 +216,11 @@ export class Cluster implements Brokers {
     })
   }
 
+  private watchLags(): void {
+    for (const replicas of this.replicas)
+      for (const replica of replicas) for (const { process } of replicas) replica.watchLag(process.id)
+  }
+
   /** Records each change of what blocks writes. */
   private review(): void {
     const { context } = this
@@ -233,6 +238,7 @@ export class Cluster implements Brokers {
       const fields = [partition, word(after.state), after.leader, after.broker]
       context.record(context.controllerSubject, WRITES, NO_RULE, cause, fields)
     })
+    if (context.periods) this.watchLags()
     this.reviewedRow = context.lastChange
     this.onReview()
   }

@@ -3,6 +3,7 @@
 import { type Engine, RANK_WORLD } from '../../../base/core/engine/engine.ts'
 import { scaleToInt, uniform } from '../../../base/core/random.ts'
 import { instant } from '../../../base/core/time.ts'
+import type { PeriodLog } from '../../../base/core/trace/periodLog.ts'
 import type { TraceContext } from '../../../models/client/simulation/subjects.ts'
 import type { FailoverInput, Phases, Timing } from '../scenario/world.ts'
 import { allAssignmentsOf } from '../scenario/world.ts'
@@ -24,6 +25,8 @@ export class Context {
     readonly input: FailoverInput,
     readonly engine: Engine,
     readonly tracing: TraceContext,
+    /** Undefined in a trial. */
+    readonly periods?: PeriodLog,
   ) {
     this.assignments = allAssignmentsOf(input)
     this.timing = input.timing ?? timingOf(input)
@@ -35,6 +38,10 @@ export class Context {
       action?.()
       if (!isRoutine) this.afterTimer()
     })
+  }
+
+  nameOf(broker: number): string {
+    return this.tracing.writer.subjects[this.tracing.broker(broker)].name
   }
 
   get now(): number {

@@ -3,6 +3,7 @@
 //             With ZooKeeper: ExpiryQueue; KafkaController.onBrokerFailure, onBrokerStartup, doControlledShutdown.
 // Leaves out  failures of ZooKeeper. Requests take no time.
 
+import type { Stopwatch } from '../../../base/core/trace/periodLog.ts'
 import { word } from '../../../base/core/trace/words.ts'
 import { minIsrAt } from '../scenario/world.ts'
 import { HEARTBEAT, NO_LEADER, PARTITION, SESSION, type SessionState, toBits } from '../trace/events.ts'
@@ -26,6 +27,7 @@ type Session = {
   renewedRow?: number
   stoppingSince: number
   isCheckScheduled: boolean
+  readonly stopwatch: Stopwatch | undefined
 }
 
 export type ControllerListener = {
@@ -59,15 +61,31 @@ export class Controller {
       elr: [],
       row: 0,
     }))
-    this.sessions = context.phases.map(({ heartbeat }) => ({
+    this.sessions = context.phases.map(({ heartbeat }, broker) => ({
       state: 'unfenced',
       contactAt: nextTick(-1, heartbeat, config.heartbeatInterval) - config.heartbeatInterval,
       contactRow: -1,
       stoppingSince: 0,
       isCheckScheduled: false,
+      stopwatch: context.periods?.watch({
+        timer: 'broker-session',
+        node: 'controller',
+        peer: context.nameOf(broker),
+        waitsFor: this.isKRaft ? 'a heartbeat' : 'a ping',
+        usual: config.heartbeatInterval,
+      }),
     }))
     this.metadata = { version: 0, partitions: [...this.partitions], unfenced: all }
-    for (const broker of all) this.scheduleCheck(broker)
+    for (const broker of all) {
+      this.scheduleCheck(broker)
+      this.watchSession(broker)
+    }
+  }
+
+  /** No session expires without an active controller. */
+  deactivate(row: number): void {
+    this.isAvailable = false
+    for (const { stopwatch } of this.sessions) stopwatch?.stop(row)
   }
 
   /**
@@ -89,6 +107,7 @@ export class Controller {
         if (this.isFenced(broker)) session.renewedRow = election
       }
     }
+    for (const broker of brokers) if (!this.isFenced(broker)) this.watchSession(broker)
     for (const request of this.waiting.splice(0)) request()
     for (const broker of brokers) this.scheduleCheck(broker)
   }
@@ -116,6 +135,7 @@ export class Controller {
     const why = this.isKRaft ? rule.HEARTBEAT_SENT : rule.PING_SENT
     const expiresAt = context.now + context.input.config.sessionTimeout
     session.contactRow = context.record(context.tracing.broker(broker), HEARTBEAT, why, -1, [expiresAt])
+    this.watchSession(broker)
     this.scheduleCheck(broker)
   }
 
@@ -128,9 +148,11 @@ export class Controller {
       const ofKRaft =
         this.sessions[broker].contactRow === this.sessions[broker].renewedRow ? rule.RENEWED_SESSION : rule.OLD_SESSION
       this.recordSession(broker, 'refused', this.isKRaft ? ofKRaft : rule.OLD_NODE, cause)
+      this.watchSession(broker)
       return false
     }
     if (!isFenced) this.expire(broker)
+    else this.sessions[broker].stopwatch?.expire()
     this.touch(broker)
     if (this.isKRaft) this.enter(broker, 'registered', rule.REGISTRATION, cause, wasClean ? undefined : broker)
     else this.unfence(broker, cause)
@@ -186,6 +208,11 @@ export class Controller {
     return this.partitions[partition]
   }
 
+  private watchSession(broker: number): void {
+    const { stopwatch, contactRow } = this.sessions[broker]
+    stopwatch?.start(this.context.input.config.sessionTimeout, this.silenceOf(broker), contactRow)
+  }
+
   private expiresAt(broker: number): number {
     const { config } = this.context.input
     const endsAt = this.sessions[broker].contactAt + config.sessionTimeout
@@ -214,6 +241,7 @@ export class Controller {
   private enter(broker: number, state: Session['state'], why: number, cause: number, unclean?: number): void {
     this.sessions[broker].state = state
     const row = this.recordSession(broker, state, why, cause)
+    if (state === 'fenced') this.sessions[broker].stopwatch?.expire(row)
     for (const partition of this.partitions.keys()) this.update(partition, broker, unclean, row)
     this.publish()
   }

@@ -5,6 +5,7 @@
 
 import { RANK_NETWORK } from '../../../base/core/engine/engine.ts'
 import { instant } from '../../../base/core/time.ts'
+import type { Stopwatch } from '../../../base/core/trace/periodLog.ts'
 import { FETCH_WAIT_MAX } from '../../../base/kafka/settings/settings.ts'
 import { COPIED, NO_LEADER, TRUNCATED } from '../trace/events.ts'
 import * as rule from '../trace/rules.ts'
@@ -25,6 +26,7 @@ type Fetcher = {
   entries: readonly LogEntry[]
   /** Undefined until it fetches outside the ISR. */
   caughtUpAt: number | undefined
+  readonly backoff: Stopwatch | undefined
   /** The row of what it did last. */
   row: number
 }
@@ -43,6 +45,7 @@ export class Fetchers {
     const handler = (handle: (fetcher: Fetcher, leader: Replica) => void): number =>
       context.engine.on((index, step) => {
         const fetcher = this.all[index]
+        if (step === fetcher.step) fetcher.backoff?.expire()
         const leader = step === fetcher.step ? this.leaderOf(fetcher) : undefined
         if (leader) handle(fetcher, leader)
       })
@@ -78,6 +81,13 @@ export class Fetchers {
       offset: 0,
       entries: [],
       caughtUpAt: undefined,
+      backoff: this.context.periods?.watch({
+        timer: 'fetch-backoff',
+        node: this.context.nameOf(replica.process.id),
+        waitsFor: 'its next fetch',
+        isInterval: true,
+        usual: this.context.input.config.fetchBackoff + 2 * this.context.input.latency + 1,
+      }),
       row: 0,
     }
     this.all.push(fetcher)
@@ -103,6 +113,7 @@ export class Fetchers {
   private restart(fetcher: Fetcher, cause: number): void {
     if ((fetcher.caughtUpAt ?? 0) <= this.context.now) fetcher.caughtUpAt = undefined
     fetcher.row = cause
+    fetcher.backoff?.expire()
     fetcher.replica.isBackingOff = false
     this.next(fetcher, this.onFetch, this.context.input.latency)
   }
@@ -133,6 +144,7 @@ export class Fetchers {
     if (leader.process.faults.silent > 0) return this.hold(fetcher, leader)
     if (!leader.state || !leader.process.isListening || leader.state.leaderEpoch !== state?.leaderEpoch) {
       fetcher.replica.isBackingOff = true
+      fetcher.backoff?.start(input.config.fetchBackoff)
       return this.next(fetcher, this.onFetch, Math.max(input.config.fetchBackoff + 2 * input.latency, 1))
     }
     if (fetcher.replica.isBackingOff) {

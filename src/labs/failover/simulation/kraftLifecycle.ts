@@ -26,11 +26,18 @@ export class KRaftLifecycle implements Lifecycle {
     const { process } = this
     const { context, controller } = process
     let isRegistered = false
+    const watch = (): void =>
+      process.registration?.start(context.input.config.registrationTimeout, context.now - asksAt)
+    const request = (backoff: number): void => {
+      isRegistered = controller.register(process.id, process.wasClean, process.row)
+      if (!isRegistered) return attempt(context.now + this.retryDelay(backoff), 2 * backoff)
+      process.registration?.stop()
+      this.scheduleHeartbeat(context.now + unfenceDelay)
+    }
     const attempt = (at: number, backoff: number): void =>
-      this.send(at, () => {
-        isRegistered = controller.register(process.id, process.wasClean, process.row)
-        if (isRegistered) this.scheduleHeartbeat(context.now + unfenceDelay)
-        else attempt(context.now + this.retryDelay(backoff), 2 * backoff)
+      process.at(at, () => {
+        watch()
+        process.withController(() => request(backoff))
       })
     attempt(asksAt, FIRST_BACKOFF_MS)
     // RegistrationTimeoutEvent. The process has written nothing, so its logs are as clean as at its start.

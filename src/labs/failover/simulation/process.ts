@@ -2,6 +2,7 @@
 // Kafka       BrokerServer, KafkaServer; BrokerMetadataPublisher; ReplicaManager.becomeLeaderOrFollower.
 // Leaves out  the recovery of logs. A kill loses nothing that was appended, because the page cache survives.
 
+import type { Stopwatch } from '../../../base/core/trace/periodLog.ts'
 import { INJECTED_FAULT } from '../../../base/core/trace/rules.ts'
 import { word } from '../../../base/core/trace/words.ts'
 import type { Selector } from '../../../models/client/simulation/network/selector.ts'
@@ -42,6 +43,7 @@ export class BrokerProcess {
   readonly faults = { down: 0, silent: 0, cut: 0 }
   readonly replicas: ReplicaListener[] = []
   readonly lifecycle: Lifecycle
+  readonly registration: Stopwatch | undefined
   /** The selectors of all clients. */
   readonly clients = new Set<Selector>()
   private incarnation = 0
@@ -56,6 +58,13 @@ export class BrokerProcess {
   ) {
     this.metadata = controller.metadata
     this.clients.add(network)
+    this.registration = context.periods?.watch({
+      timer: 'registration',
+      node: context.nameOf(id),
+      peer: 'controller',
+      waitsFor: 'its registration',
+      outcome: 'the broker exits',
+    })
     this.lifecycle = createLifecycle(this)
     this.lifecycle.begin()
   }
@@ -121,6 +130,8 @@ export class BrokerProcess {
     this.wasClean = isClean
     this.incarnation++
     this.enter('down', why, cause)
+    if (why === rule.REGISTRATION_TIMEOUT) this.registration?.expire(this.row)
+    else this.registration?.stop(this.row)
     this.start(this.row)
   }
 

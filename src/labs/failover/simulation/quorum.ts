@@ -3,6 +3,8 @@
 // Leaves out  the messages of an election, which the KRaft quorum lab has. scenario/electionTimers.ts has their time.
 
 import { scaleToInt, uniform } from '../../../base/core/random.ts'
+import type { Stopwatch } from '../../../base/core/trace/periodLog.ts'
+import { FETCH_WAIT_MAX } from '../../../base/kafka/settings/settings.ts'
 import type { Controllers } from '../scenario/world.ts'
 import { NO_LEADER, QUORUM } from '../trace/events.ts'
 import { CONTROLLER_ELECTED, QUORUM_STATE } from '../trace/rules.ts'
@@ -25,6 +27,7 @@ export class ControllerQuorum {
   private elections = 0
   /** When the fetch timers expire that ran as the quorum stopped working. */
   private timedOutAt = 0
+  private readonly fetchStopwatch: Stopwatch | undefined
 
   constructor(
     private readonly context: Context,
@@ -34,6 +37,11 @@ export class ControllerQuorum {
     private readonly faultRowOf: (fault: number) => number,
   ) {
     this.leader = setup.active
+    this.fetchStopwatch = context.periods?.watch({
+      timer: 'quorum-fetch',
+      node: 'controller',
+      waitsFor: 'the active controller',
+    })
     for (const outage of setup.outages) for (const at of [outage.at, this.endOf(outage)]) context.at(at, () => {})
   }
 
@@ -52,10 +60,12 @@ export class ControllerQuorum {
       input: { latency, seed, election },
     } = this.context
     if (this.state === 'active') this.timedOutAt = ofLeader === 'resigned' ? now : now + election.least
+    if (this.state === 'active' && ofLeader !== 'resigned' && this.setup.count > 1)
+      this.fetchStopwatch?.start(election.least + FETCH_WAIT_MAX, FETCH_WAIT_MAX)
     const least = Math.max(this.timedOutAt - now, this.state === 'active' ? 0 : election.retry)
     const row = this.enter(state, QUORUM_STATE, this.state === 'active' ? this.causeOf(failed) : this.row)
     if (state === 'active') return this.controller.activate()
-    this.controller.isAvailable = false
+    this.controller.deactivate(row)
     const spread = scaleToInt(uniform(seed, 'controller', 'election', this.elections++), election.spread + 1)
     const takes =
       ofLeader === 'resigned'
@@ -79,6 +89,7 @@ export class ControllerQuorum {
     const fields = [state === 'active' ? this.leader : NO_LEADER, running, this.setup.count]
     this.state = state
     this.row = this.context.recordChange(this.context.controllerSubject, QUORUM, why, cause, fields)
+    if (state === 'active') this.fetchStopwatch?.expire(this.row)
     return this.row
   }
 

@@ -3,7 +3,9 @@
 //             maybeExpandIsr, maybeIncrementLeaderHW; cluster/Replica; ProducerStateEntry.
 // Leaves out  sizes. An offset is a batch.
 
+import type { Stopwatch } from '../../../base/core/trace/periodLog.ts'
 import { NO_RULE } from '../../../base/core/trace/rules.ts'
+import { FETCH_WAIT_MAX } from '../../../base/kafka/settings/settings.ts'
 import { errorCodes } from '../../../models/client/simulation/network/brokers.ts'
 import { type BatchSequence, followsSequence } from '../../../models/client/simulation/producer/batch.ts'
 import { APPENDED, KNOWN_AGAIN } from '../../../models/client/trace/producerEvents.ts'
@@ -52,6 +54,8 @@ export class Replica {
   private epochStart = 0
   private newestBatch = -1
   private followers: Follower[] = []
+  /** By the broker of each follower that it has had. */
+  private readonly lagStopwatches: (Stopwatch | undefined)[] = []
   private waiting: { readonly end: number; readonly complete: Complete }[] = []
 
   constructor(
@@ -134,6 +138,7 @@ export class Replica {
     follower.logEnd = offset
     follower.fetchedAt = now
     follower.leaderEndAtFetch = this.log.length
+    this.watchLag(broker)
     if (mayJoin && this.state && offset >= Math.max(this.highWatermark, this.epochStart))
       this.alterIsr([...this.state.isr, broker], rule.FOLLOWER_JOINS, cause)
     if (hasAdvanced) this.advanceHighWatermark(cause)
@@ -148,7 +153,27 @@ export class Replica {
       return broker !== id && logEnd !== this.log.length && context.now - caughtUpAt > context.input.config.lagTime
     })
     const isr = this.state.isr.filter((broker) => !lagging.includes(broker))
-    if (lagging.length > 0) this.alterIsr(isr, rule.FOLLOWER_LAGS, causeOf(lagging[0]))
+    if (lagging.length === 0) return
+    this.alterIsr(isr, rule.FOLLOWER_LAGS, causeOf(lagging[0]))
+    for (const broker of lagging)
+      if (!this.state.isr.includes(broker)) this.lagStopwatches[broker]?.expire(this.state.row)
+  }
+
+  /** Records the lag time of a follower. It runs while a working leader has that follower in its ISR. */
+  watchLag(broker: number): void {
+    const { id, context } = this.process
+    if (!context.periods || broker === id) return
+    if (!this.isLeader || !this.process.isWorking || !this.state?.isr.includes(broker))
+      return this.lagStopwatches[broker]?.stop()
+    this.lagStopwatches[broker] ??= context.periods.watch({
+      timer: 'replica-lag',
+      node: context.nameOf(id),
+      peer: context.nameOf(broker),
+      waitsFor: 'the follower to catch up',
+      usual: 2 * FETCH_WAIT_MAX + 4 * context.input.latency,
+    })
+    const { caughtUpAt } = this.followers[broker]
+    if (caughtUpAt >= 0) this.lagStopwatches[broker].start(context.input.config.lagTime, context.now - caughtUpAt)
   }
 
   private alterIsr(isr: readonly number[], why: number, cause: number): void {

@@ -3,6 +3,7 @@
 import { seededRandomSource } from '../../../base/core/engine/randomSource.ts'
 import type { Simulation } from '../../../base/core/engine/simulation.ts'
 import { instant } from '../../../base/core/time.ts'
+import { PeriodLog } from '../../../base/core/trace/periodLog.ts'
 import type { Trace } from '../../../base/core/trace/trace.ts'
 import { Producer } from '../../../models/client/simulation/producer/producer.ts'
 import { simulate } from '../../../models/client/simulation/simulation.ts'
@@ -21,6 +22,7 @@ export function simulateFailover(
   input: FailoverInput,
   until: number,
   endsEarly = false,
+  isOnlyMeasured = false,
   addConsumers?: (cluster: Cluster) => () => Trace['totals'],
 ): Simulation {
   const { producer } = input
@@ -32,7 +34,7 @@ export function simulateFailover(
     { producer, ...input.world, metadata, until: instant(until) },
     seededRandomSource(input.seed, input.jitter),
     (world, engine, tracing, client) => {
-      const context = new Context(input, engine, tracing)
+      const context = new Context(input, engine, tracing, isOnlyMeasured ? undefined : new PeriodLog(() => engine.now))
       cluster = new Cluster(context, client.network)
       const application = new Producer(world, producer, engine, tracing, client, cluster, cluster.sends)
       cluster.sends.bufferUse = () => application.bufferUse
@@ -66,7 +68,9 @@ export function simulateFailover(
       const { partitions, consumers, realConsumers } = input.scale
       const isReduced = records > 1 || partitions.some((count) => count > 1) || consumers.length < realConsumers
       const reduction = isReduced && { reduction: { records: records * input.workload.producers } }
-      return { trace: Object.assign(simulation.finish().trace, { totals, series }, reduction) }
+      const { trace } = simulation.finish()
+      const periods = cluster.context.periods?.periodsUntil(trace.until)
+      return { trace: Object.assign(trace, { totals, series, periods }, reduction) }
     },
   }
 }

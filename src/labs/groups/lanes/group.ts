@@ -17,6 +17,7 @@ import { isOverloaded } from '../results/lag.ts'
 import { lagLane, repeatLane } from './amounts.ts'
 import { ConsumerLane } from './consumer.ts'
 import { CoordinatorLane } from './coordinator.ts'
+import { membersLane } from './members.ts'
 import { othersLane } from './others.ts'
 import { PartitionLanes } from './partitions.ts'
 import { skipLane } from './skips.ts'
@@ -119,6 +120,8 @@ class GroupLanePass implements RowPass {
     return {
       // The lengths of gaps are the result, and folds would shrink the longest ones.
       toScale: true,
+      periods: trace.periods ?? [],
+      state: membersLane(trace, world),
       isPartial,
       lanes: [
         ...this.partitions.finish(gaps, partitions, isPartial),

@@ -4,6 +4,7 @@ import { RANK_CALLER, RANK_WORLD } from '../../../base/core/engine/engine.ts'
 import type { Simulation } from '../../../base/core/engine/simulation.ts'
 import { instant } from '../../../base/core/time.ts'
 import { FAULT, HEALED, LIMIT, RUN } from '../../../base/core/trace/eventKinds.ts'
+import { PeriodLog } from '../../../base/core/trace/periodLog.ts'
 import { LIMIT_REACHED, NO_RULE } from '../../../base/core/trace/rules.ts'
 import { RUN_SUBJECT, type Subject } from '../../../base/core/trace/trace.ts'
 import { word } from '../../../base/core/trace/words.ts'
@@ -25,8 +26,9 @@ import type {
 import type { FaultEffect } from '../../../models/group/simulation/faults.ts'
 import type { GroupRequest, GroupResponse } from '../../../models/group/simulation/messages.ts'
 import { createCoordinator, emptyOffsets, seededDraws, startGroup } from '../../../models/group/simulation/setup.ts'
+import { GroupStopwatches } from '../../../models/group/simulation/stopwatches.ts'
 import type { GroupSeries, GroupTotals } from '../../../models/group/trace/events.ts'
-import { READING, REPEATED, SKIPPED } from '../../../models/group/trace/events.ts'
+import { FIRST_CONSUMER_SUBJECT, READING, REPEATED, SKIPPED } from '../../../models/group/trace/events.ts'
 import { GroupClock } from './clock.ts'
 import { GroupChannel, type GroupConnection } from './network.ts'
 import { LONGEST_FULL_RUN, skipSteadyTime } from './skip.ts'
@@ -52,11 +54,16 @@ const subjectsOf = ({ consumers }: GroupWorld): Subject[] => [
 ]
 
 /** `singlePolls` turns off fast-forwarding, which gives the same run in more steps. */
-type Options = { readonly singlePolls?: boolean; readonly endsEarly?: boolean | undefined }
+type Options = {
+  readonly singlePolls?: boolean
+  readonly endsEarly?: boolean | undefined
+  readonly isOnlyMeasured?: boolean | undefined
+}
 
 class Group implements GroupContext, SimpleNetwork {
   readonly network: SimpleNetwork = this
   readonly clock: GroupClock
+  readonly stopwatches: GroupStopwatches | undefined
   readonly offsets: Offsets
   readonly troubleRows: Int32Array
   readonly connections: readonly GroupConnection[]
@@ -84,6 +91,10 @@ class Group implements GroupContext, SimpleNetwork {
   ) {
     this.clock = new GroupClock(instant(world.until), MAX_EVENTS_PER_INSTANT)
     this.writer = new TraceWriter('groups', subjectsOf(world), world.rowLimit, () => this.end('rows'))
+    const names = this.writer.subjects.slice(FIRST_CONSUMER_SUBJECT).map(({ name }) => name)
+    this.stopwatches = options.isOnlyMeasured
+      ? undefined
+      : new GroupStopwatches(new PeriodLog(() => this.clock.scenarioTime), world, names)
     this.offsets = emptyOffsets(world)
     this.lastFault = { at: 0, lag: this.received() }
     this.series = { lag: [0, this.received()], commits: [] }
@@ -148,10 +159,11 @@ class Group implements GroupContext, SimpleNetwork {
     return row
   }
 
-  routine(subject: number, kind: number, rule: number, first: number, second: number): void {
-    if (this.routineRows++ >= ROUTINE_SHARE * this.world.rowLimit) return
-    this.writer.row(this.clock.scenarioTime, subject, kind, rule, RUN_ROW, -1)
+  routine(subject: number, kind: number, rule: number, first: number, second: number): number {
+    if (this.routineRows++ >= ROUTINE_SHARE * this.world.rowLimit) return -1
+    const row = this.writer.row(this.clock.scenarioTime, subject, kind, rule, RUN_ROW, -1)
     this.writer.twoFields(first, second)
+    return row
   }
 
   /** Samples at intervals, and at most once per instant when the readers change. */
@@ -266,7 +278,11 @@ class Group implements GroupContext, SimpleNetwork {
     const until = reason === 'until' ? this.clock.until : this.clock.scenarioTime
     const series: GroupSeries = { lag: [...this.series.lag], commits: [...this.series.commits] }
     return {
-      trace: Object.assign(this.writer.finish(until, reason), { totals, series }),
+      trace: Object.assign(this.writer.finish(until, reason), {
+        totals,
+        series,
+        periods: this.stopwatches?.log.periodsUntil(until),
+      }),
       offsets: this.offsets,
     }
   }

@@ -55,6 +55,7 @@ export function skipSteadyTime(group: SkippableGroup, runRow: number): void {
     if (length < SHORTEST_SKIP) return
     group.write(COORDINATOR_SUBJECT, SKIPPED, STEADY, runRow, [length])
     group.countSkipped(length)
+    group.stopwatches?.log.skip(length)
     clock.skip(length)
     for (const consumer of group.consumers) consumer.skip(length)
   })

@@ -3,6 +3,7 @@
 import type { Trace } from '../../../base/core/trace/trace.ts'
 import type { GroupWorld } from '../scenario/world.ts'
 import type { GroupRequest, GroupResponse } from './messages.ts'
+import type { GroupStopwatches } from './stopwatches.ts'
 
 export type Timer = {
   /** Replaces the deadline. Infinity stops the timer, and a past instant means now. */
@@ -28,6 +29,8 @@ export type GroupContext = {
   readonly offsets: Offsets
   /** By consumer: its latest FAULT, LONG_BATCH, POLL_TIMEOUT or CLOSED row, at first the RUN row. The cause of a session timeout. */
   readonly troubleRows: Int32Array
+  /** Undefined in a trial. */
+  readonly stopwatches: GroupStopwatches | undefined
   /** Within an instant, faults come first, then messages, then timers in the order of their creation. */
   timer(expire: () => void): Timer
   /** The next integer in [0, bound) of the seeded stream for this consumer and name. */
@@ -41,8 +44,8 @@ export type GroupContext = {
     fields?: readonly number[],
     armedBy?: number,
   ): number
-  /** Writes a row that is only drawn, unless the run has too many of them. */
-  routine(subject: number, kind: number, rule: number, first: number, second: number): void
+  /** Writes a row that is only drawn, unless the run has too many of them. Returns its index, or -1. */
+  routine(subject: number, kind: number, rule: number, first: number, second: number): number
   send(request: GroupRequest): void
   /** Absent in a cluster, where each process has a `ClusterClient`. */
   readonly network?: SimpleNetwork
@@ -65,7 +68,7 @@ export type SimpleNetwork = {
 
 export type CoordinatorContext = Pick<
   GroupContext,
-  'world' | 'now' | 'offsets' | 'troubleRows' | 'timer' | 'draw' | 'write' | 'routine'
+  'world' | 'now' | 'offsets' | 'troubleRows' | 'timer' | 'draw' | 'write' | 'routine' | 'stopwatches'
 > & { respond(response: GroupResponse): void }
 
 export type Membership = { readonly member: number; readonly generation: number; readonly owned: readonly number[] }

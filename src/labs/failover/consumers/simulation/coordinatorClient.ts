@@ -121,6 +121,8 @@ export class CoordinatorClient {
       ? Math.max(...group.input.offsetsReplicas.map((each) => client.faultRowOf(each)))
       : Math.max(client.expiredRow, client.faultRowOf(broker))
     this.lostRow = write(self, COORDINATOR_LOST, rule, cause, [broker, word(reason)])
+    if (reason === 'session')
+      group.stopwatches?.expireOwnSession(self.host.index, group.now - self.confirmedAt, this.lostRow)
     if (!self.host.cutOff && self.state === 'STABLE') group.troubleRows[self.host.index] = this.lostRow
     this.broker = undefined
     self.lookupEndsAt = Infinity

@@ -9,8 +9,9 @@ import { isSettled, type Process } from '../../../../models/group/simulation/con
 import type { Consumer, Coordinator, Offsets, Timer } from '../../../../models/group/simulation/context.ts'
 import type { GroupRequest } from '../../../../models/group/simulation/messages.ts'
 import { emptyOffsets, seededDraws, startGroup } from '../../../../models/group/simulation/setup.ts'
+import { GroupStopwatches } from '../../../../models/group/simulation/stopwatches.ts'
 import { Timers } from '../../../../models/group/simulation/timers.ts'
-import { ACTIVITY, COORDINATOR_SUBJECT } from '../../../../models/group/trace/events.ts'
+import { ACTIVITY, COORDINATOR_SUBJECT, FIRST_CONSUMER_SUBJECT } from '../../../../models/group/trace/events.ts'
 import type { GroupInput } from '../../scenario/world.ts'
 import { faultsEndIn } from '../../scenario/world.ts'
 import type { Cluster } from '../../simulation/cluster.ts'
@@ -30,6 +31,7 @@ const MAX_TURNS = 1_500_000
 export class ClusterGroup implements ClusterGroupContext {
   readonly world: GroupWorld
   readonly offsets: Offsets
+  readonly stopwatches: GroupStopwatches | undefined
   readonly troubleRows: Int32Array
   readonly draw: ClusterGroupContext['draw']
   readonly offsetsPartition: OffsetsPartition
@@ -49,7 +51,7 @@ export class ClusterGroup implements ClusterGroupContext {
     readonly cluster: Cluster,
     readonly input: GroupInput,
   ) {
-    const { engine, tracing } = cluster.context
+    const { engine, tracing, periods } = cluster.context
     const { world } = input
     // A trial replaces only the seed of the cluster.
     const draw = seededDraws({ ...world, seed: cluster.context.input.seed })
@@ -59,6 +61,10 @@ export class ClusterGroup implements ClusterGroupContext {
     // A member ID starts with the client ID, which orders the members.
     this.draw = (consumer, name, bound) => (name === 'member ID' ? consumer : draw(consumer, name, bound))
     this.subjectShift = tracing.writer.subjects.findIndex(({ kind }) => kind === 'node') - COORDINATOR_SUBJECT
+    const names = world.consumers.map(
+      (_, index) => tracing.writer.subjects[this.subjectShift + FIRST_CONSUMER_SUBJECT + index].name,
+    )
+    this.stopwatches = periods && new GroupStopwatches(periods, world, names)
     this.timers = new Timers(engine)
     this.topic = new TopicReads(this, (partition, offset) => this.truncate(partition, offset))
     this.offsetsPartition = new OffsetsPartition(this)
@@ -130,8 +136,8 @@ export class ClusterGroup implements ClusterGroupContext {
     return this.cluster.context.record(subject + this.subjectShift, kind, rule, cause, fields, armedBy)
   }
 
-  routine(subject: number, kind: number, rule: number, first: number, second: number): void {
-    this.write(subject, kind, rule, 0, [first, second])
+  routine(subject: number, kind: number, rule: number, first: number, second: number): number {
+    return this.write(subject, kind, rule, 0, [first, second])
   }
 
   send(request: GroupRequest): void {
@@ -170,8 +176,9 @@ export const simulateWithGroup = (
   input: GroupedInput,
   until: number,
   prepare?: (group: ClusterGroup) => void,
+  isOnlyMeasured = false,
 ): Simulation =>
-  simulateFailover(input, until, false, (cluster) => {
+  simulateFailover(input, until, false, isOnlyMeasured, (cluster) => {
     const group = new ClusterGroup(cluster, input.group)
     prepare?.(group)
     return () => ({ isGroupChanging: Number(group.isChanging) })

@@ -23,6 +23,7 @@ import type { Timer } from '../../../../models/group/simulation/context.ts'
 import { WAIT_EXPIRED } from '../events.ts'
 import type { ConsumerRequest } from '../requests.ts'
 import { NO_CONNECTION, NO_RESPONSE } from '../rules.ts'
+import { ConnectionStopwatches } from './connectionStopwatches.ts'
 import type { ClusterGroupContext } from './context.ts'
 
 export type RequestOutcome = 'response' | 'disconnected' | 'unsent'
@@ -70,6 +71,7 @@ export class ConsumerNetworkClient extends NetworkClient {
   /** By the id of its request, until a broker reads it. That can be after the consumer has given up. */
   private readonly unread: (ConsumerRequest | undefined)[] = []
   private readonly retry: Backoff
+  private readonly stopwatches: ConnectionStopwatches | undefined
 
   constructor(
     private readonly group: ClusterGroupContext,
@@ -89,6 +91,9 @@ export class ConsumerNetworkClient extends NetworkClient {
       seededRandomSource(drawUpTo(self, 'client', INT_MAX), input.jitter),
       alarm,
     )
+    const { stopwatches } = group
+    this.stopwatches =
+      stopwatches && new ConnectionStopwatches(stopwatches.log, group, this, stopwatches.names[self.host.index])
     this.retry = createBackoff(config.retryBackoff, config.retryBackoffMax, behavior.backoff)
     this.topic = new TopicMetadata(this, {
       ...input.producer,
@@ -189,8 +194,27 @@ export class ConsumerNetworkClient extends NetworkClient {
   }
 
   closeAll(): void {
-    for (const { node } of this.connectionEnds()) this.network.close(node)
+    for (const { node } of this.connectionEnds()) {
+      this.network.close(node)
+      this.stopwatches?.stop(node)
+    }
     for (const { clients } of this.group.cluster.processes) clients.delete(this.network)
+  }
+
+  override connect(node: number, why: number, cause: number, armedBy: number): void {
+    super.connect(node, why, cause, armedBy)
+    this.stopwatches?.update(node)
+  }
+
+  override send(...request: Parameters<NetworkClient['send']>): number {
+    const row = super.send(...request)
+    this.stopwatches?.update(request[0])
+    return row
+  }
+
+  protected override selectReturned(): void {
+    super.selectReturned()
+    this.stopwatches?.afterSelect()
   }
 
   protected override closeChannel(node: number, why: number, cause: number, armedBy: number): number {
@@ -204,7 +228,9 @@ export class ConsumerNetworkClient extends NetworkClient {
         word(api),
         this.engine.now - wait.armedAt,
       ])
+      this.stopwatches?.expire(node, this.expiredRow)
     }
+    this.stopwatches?.stop(node)
     return super.closeChannel(node, why, cause, armedBy)
   }
 }

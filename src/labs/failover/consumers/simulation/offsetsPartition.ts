@@ -22,6 +22,8 @@ import { firstToRun, ReplacedCoordinator } from './replacedCoordinator.ts'
 
 type Open = { readonly call: GroupCall; readonly replica: Replica; readonly respond: () => void }
 
+const OFFSETS_WRITE = { timer: 'offsets-write', node: 'coordinator', waitsFor: 'the in-sync replicas' }
+
 export class OffsetsPartition {
   readonly coordinator: Coordinator
   readonly partition: number
@@ -52,6 +54,7 @@ export class OffsetsPartition {
         return group.now
       },
       draw: group.draw,
+      stopwatches: group.stopwatches,
       write: (...row) => group.write(...row),
       routine: (...row) => group.routine(...row),
       timer: (expire) => this.timer(expire),
@@ -132,7 +135,12 @@ export class OffsetsPartition {
       if (code === errorCodes.NONE) this.complete(open, response)
       else fail(code === errorCodes.NOT_LEADER_OR_FOLLOWER ? 'NOT_COORDINATOR' : 'COORDINATOR_NOT_AVAILABLE')
     })
-    if (!open.call.response) replica.process.at(now + input.writeTimeout, () => fail('COORDINATOR_NOT_AVAILABLE'))
+    if (open.call.response) return
+    replica.process.at(now + input.writeTimeout, () => {
+      if (!open.call.response)
+        cluster.context.periods?.addExpired(OFFSETS_WRITE, input.writeTimeout, this.group.now - now, -1)
+      fail('COORDINATOR_NOT_AVAILABLE')
+    })
   }
 
   private complete(open: Open, response: GroupResponse): void {

@@ -60,10 +60,19 @@ export class ReplacedCoordinator {
       ({ sessionStartedAt }) => sessionStartedAt + group.world.config.sessionTimeout <= group.now,
     )
     return new Map(
-      firstToRun(group, overdue).map(({ id, consumer }) => [
-        id,
-        group.write(FIRST_CONSUMER_SUBJECT + consumer, REMOVED_BY_REPLACED, OVERDUE_SESSION, faultRow, [broker]),
-      ]),
+      firstToRun(group, overdue).map(({ id, consumer, sessionStartedAt }) => {
+        const row = group.write(FIRST_CONSUMER_SUBJECT + consumer, REMOVED_BY_REPLACED, OVERDUE_SESSION, faultRow, [
+          broker,
+        ])
+        const { stopwatches, world, now, cluster } = group
+        stopwatches?.log.addExpired(
+          { ...stopwatches.about(consumer, 'session', 'a heartbeat'), node: cluster.context.nameOf(broker) },
+          world.config.sessionTimeout,
+          now - sessionStartedAt,
+          row,
+        )
+        return [id, row]
+      }),
     )
   }
 }

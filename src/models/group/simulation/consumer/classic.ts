@@ -32,6 +32,8 @@ export function joinClassic(self: Process, rule: number, task: ConsumerTask): vo
   }
   self.unstableRow = sendRequest(self, 'JoinGroup', rule, prepareJoin(self, task))
   self.state = 'PREPARING_REBALANCE'
+  self.stopwatches?.heartbeat.stop()
+  self.stopwatches?.autoCommit.stop()
   if (!behavior.nonBlockingPoll && self.owned.length > 0) stopReading(self, POLL_BLOCKS, self.unstableRow)
 }
 

@@ -42,6 +42,7 @@ function commit(self: Process, row = -1): GroupRequest | undefined {
 export function commitSync(self: Process): void {
   self.awaitedCommit = commit(self)
   self.commitDeadline = self.context.now + self.context.world.config.commitTimeout
+  if (self.awaitedCommit) self.stopwatches?.commit.start(self.context.world.config.commitTimeout)
 }
 
 export function checkCommitTimeout(self: Process): void {
@@ -49,6 +50,7 @@ export function checkCommitTimeout(self: Process): void {
   const cause = self.stalledBy?.row ?? self.context.troubleRows[self.host.index]
   const rule = self.commitsOnClose ? CLOSING : COMMIT_TIMEOUT
   const row = write(self, COMMIT_FAILED, rule, cause, [word('TimeoutException'), Number(self.commitsSync)])
+  self.stopwatches?.commit.expire(row)
   self.awaitedCommit = undefined
   self.stalledBy = undefined
   reportActivity(self, rule, row)
@@ -83,6 +85,9 @@ export function autoCommitNow(self: Process): void {
 
 export function restartAutoCommit(self: Process): void {
   self.autoCommitAt = self.context.now + Math.max(1, self.context.world.config.autoCommitInterval)
+  self.stopwatches?.autoCommit.expire()
+  if (!self.commitsSync && self.owned.length > 0)
+    self.stopwatches?.autoCommit.start(self.autoCommitAt - self.context.now)
 }
 
 /** When the next periodic commit is due, or Infinity. */
@@ -136,6 +141,7 @@ export function handleCommitResponse(self: Process, response: GroupResponse): vo
     return
   }
   if (isAwaited) self.awaitedCommit = undefined
+  self.stopwatches?.commit.stop()
   if (isAwaited && !self.commitsSync && !self.commitsOnClose) {
     const task = writeResponse(self, response, LATENCY)
     if (self.reconciliation) self.reconciliation = { ...self.reconciliation, ...task }

@@ -3,7 +3,7 @@
 import { INJECTED_FAULT } from '../../../../base/core/trace/rules.ts'
 import { AT_START, JOIN } from '../../trace/rules.ts'
 import type { Consumer, GroupContext, Membership } from '../context.ts'
-import { becomeStable, checkPollTimer, checkSession, longestPollCheckDelay } from './heartbeats.ts'
+import { becomeStable, checkPollTimer, checkSession, longestPollCheckDelay, watchPollTimer } from './heartbeats.ts'
 import { assign } from './membership.ts'
 import { reportActivity } from './output.ts'
 import { runProcess } from './pollLoop.ts'
@@ -50,6 +50,7 @@ export function createConsumer(context: GroupContext, index: number, connect?: C
     if (!self?.running) return
     if (self.batchSize > 0) abandonBatch(self)
     self.running = false
+    context.stopwatches?.stopAll(index, cause)
     reportActivity(self, INJECTED_FAULT, cause)
   }
 
@@ -80,6 +81,7 @@ export function createConsumer(context: GroupContext, index: number, connect?: C
       } else if (!isBusy(self)) {
         self.polledAt = context.now
         self.pollTimerLead = 0
+        watchPollTimer(self)
       }
       reportActivity(self, INJECTED_FAULT, cause)
       wake()
@@ -142,6 +144,12 @@ function startAsMember(self: Process, { member, generation, owned }: Membership,
   self.autoCommitAt = world.behavior.missedRebalance
     ? self.heartbeatAt + phase - (phase % heartbeatInterval)
     : now + phase
+  self.stopwatches?.heartbeat.backdate(self.heartbeatAt)
+  if (!self.commitsSync && owned.length > 0)
+    self.stopwatches?.autoCommit.start(
+      Math.max(1, autoCommitInterval),
+      Math.max(0, now + autoCommitInterval - self.autoCommitAt),
+    )
 }
 
 const isInLongBatch = (self: Process): boolean =>

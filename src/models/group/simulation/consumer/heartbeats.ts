@@ -18,6 +18,8 @@ export const MAX_NETWORK_WAIT_MS = 5000
 export function restartHeartbeatInterval(self: Process): void {
   const { now, world } = self.context
   self.heartbeatAt = now + world.config.heartbeatInterval
+  self.stopwatches?.heartbeat.expire()
+  self.stopwatches?.heartbeat.start(world.config.heartbeatInterval)
   if (isClassic(self) && world.behavior.heartbeatThread)
     self.heartbeatDelay = drawUpTo(self, 'heartbeat delay', world.config.retryBackoff)
 }
@@ -86,6 +88,11 @@ function networkWakeAt({ context, polledAt, responseAt, heartbeatAt }: Process, 
 export const longestPollCheckDelay = ({ protocol, heartbeatInterval, retryBackoff }: GroupWorld['config']): number =>
   protocol === 'consumer' ? Math.min(heartbeatInterval, MAX_NETWORK_WAIT_MS) : retryBackoff
 
+/** Records the poll timer of an application that leaves poll(), or is paused in it. */
+export function watchPollTimer({ stopwatches, context: { world }, pollTimerLead }: Process): void {
+  if (world.behavior.heartbeatThread) stopwatches?.poll.start(world.config.maxPollInterval, pollTimerLead)
+}
+
 export function checkPollTimer(self: Process): void {
   const { now, troubleRows, world } = self.context
   if (now < pollDeadline(self)) return
@@ -93,6 +100,7 @@ export function checkPollTimer(self: Process): void {
   const pollsInTime = self.pollTimerLead > 0 && self.batchEndsAt - self.polledAt <= world.config.maxPollInterval
   const since = now - self.polledAt + self.pollTimerLead
   const row = write(self, POLL_TIMEOUT, pollsInTime ? SKIPPED_POLL_EVENT : MAX_POLL_INTERVAL, cause, [since])
+  self.stopwatches?.poll.expireAfter(world.config.maxPollInterval, since, row)
   troubleRows[self.host.index] = row
   leave(self, MAX_POLL_INTERVAL, { row, at: now })
   dropMembership(self, 'UNKNOWN_MEMBER_ID', row)
@@ -125,6 +133,8 @@ export function checkCoordinator(self: Process): void {
   const lacksCoordinator = self.context.now >= coordinatorDeadline(self)
   if (lacksCoordinator === self.lacksCoordinator) return
   self.lacksCoordinator = lacksCoordinator
+  if (lacksCoordinator)
+    self.context.stopwatches?.expireOwnSession(self.host.index, self.context.now - self.confirmedAt, -1)
   reportActivity(self, NO_COORDINATOR, self.host.moveRow)
 }
 

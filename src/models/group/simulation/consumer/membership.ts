@@ -69,6 +69,7 @@ export const endsMembership = (error: GroupError): boolean =>
 /** Forgets the membership and its requests. The next poll joins again, with the same ID after ILLEGAL_GENERATION. */
 export function dropMembership(self: Process, error: GroupError, row: number): void {
   if (isInCommitSync(self)) write(self, COMMIT_FAILED, NOT_A_MEMBER, row, [word(error), Number(self.commitsSync)])
+  self.context.stopwatches?.stopAll(self.host.index, row)
   self.host.incarnation++
   self.commitsInFlight = 0
   self.awaitedCommit = undefined
@@ -92,4 +93,5 @@ export function dropMembership(self: Process, error: GroupError, row: number): v
 export function retryJoin(self: Process, rule: number, row: number, delay: number): void {
   self.state = 'UNJOINED'
   self.join = { row, at: self.context.now + delay, rule }
+  if (delay > 0) self.stopwatches?.joinBackoff.start(delay, 0, row)
 }

@@ -2,7 +2,7 @@
 
 import { word } from '../../../../base/core/trace/words.ts'
 import { ACTIVITY, type Activity, FIRST_CONSUMER_SUBJECT, READING, REQUEST, RESPONSE } from '../../trace/events.ts'
-import { PROCESSING } from '../../trace/rules.ts'
+import { HEARTBEAT_INTERVAL, PROCESSING } from '../../trace/rules.ts'
 import type { GroupApi, GroupRequest, GroupResponse } from '../messages.ts'
 import { union } from '../partitions.ts'
 import { type ConsumerTask, NO_PARTITIONS, type Process, readable } from './process.ts'
@@ -30,6 +30,7 @@ export function writeResponse(self: Process, { request, error, cause }: GroupRes
   const latest = Math.max(cause, request.row, self.host.healedRow)
   const waitedForPoll = self.inboxWaited || (!self.context.world.behavior.heartbeatThread && latest < self.batchDoneRow)
   const row = write(self, RESPONSE, waitedForPoll ? PROCESSING : rule, latest, [word(request.api), word(error)])
+  if (rule === HEARTBEAT_INTERVAL) self.stopwatches?.heartbeat.keepLast(row)
   return { row, at: self.context.now }
 }
 

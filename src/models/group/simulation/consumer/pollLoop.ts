@@ -33,6 +33,7 @@ import {
   heartbeatIfDue,
   nextHeartbeatAt,
   pollDeadline,
+  watchPollTimer,
 } from './heartbeats.ts'
 import { leave, releaseAll } from './membership.ts'
 import { reportActivity, write, writeStep } from './output.ts'
@@ -98,6 +99,7 @@ function poll(self: Process): void {
   const skipsEvent = self.hasPollEvent && self.state === 'STABLE' && hasRecords(self)
   self.pollTimerLead = skipsEvent ? now - self.polledAt : 0
   self.polledAt = now
+  if (!skipsEvent) self.stopwatches?.poll.reset()
   updateMembership(self, !skipsEvent)
   if (!skipsEvent && autoCommitIfDue(self)) collideWithCommit(self)
   heartbeatIfDue(self)
@@ -109,6 +111,7 @@ function poll(self: Process): void {
   )
   self.cluster?.sendFetches()
   if (records > 0) startBatch(self, records)
+  if (!isBusy(self)) self.stopwatches?.poll.reset()
   self.hasPollEvent = world.behavior.skipsPollEvent && !isClassic(self) && !skipsEvent && isBusy(self)
 }
 
@@ -122,6 +125,7 @@ function updateMembership(self: Process, hasPollEvent: boolean): void {
   const { join } = self
   if (join && join.at <= context.now) {
     self.join = undefined
+    self.stopwatches?.joinBackoff.expire()
     if (isClassic(self)) joinClassic(self, join.rule, join)
     else joinWithHeartbeat(self, join.rule, join)
   }
@@ -132,6 +136,7 @@ function startBatch(self: Process, records: number): void {
   const { slowBatch } = host
   const takes = slowBatch?.takes ?? processingTimeOf(self, records)
   host.slowBatch = undefined
+  watchPollTimer(self)
   self.batchSize = records
   self.batchEndsAt = context.now + takes
   if (slowBatch || takes > context.world.config.maxPollInterval) {
@@ -186,5 +191,6 @@ function close(self: Process, task: Closing): void {
   self.running = false
   const { row } = writeStep(self, CLOSED, remains ? REMAIN_IN_GROUP : CLOSING, next)
   self.context.troubleRows[self.host.index] = row
+  self.context.stopwatches?.stopAll(self.host.index, row)
   reportActivity(self, CLOSING, row)
 }

@@ -5,6 +5,7 @@ import type { GroupContext } from '../context.ts'
 import { type GroupRequest, type GroupResponse, JOIN_EPOCH, NO_MEMBER } from '../messages.ts'
 import { without } from '../partitions.ts'
 import { Queue } from '../queue.ts'
+import type { ConsumerStopwatches } from '../stopwatches.ts'
 
 export const NO_PARTITIONS: readonly number[] = []
 
@@ -69,6 +70,7 @@ export type ClusterClient = {
 export type Process = {
   readonly context: GroupContext
   readonly host: ConsumerHost
+  readonly stopwatches: ConsumerStopwatches | undefined
   readonly commitsSync: boolean
   readonly isStatic: boolean
   cluster: ClusterClient | undefined
@@ -175,6 +177,7 @@ export function createProcess(context: GroupContext, host: ConsumerHost): Proces
   return {
     context,
     host,
+    stopwatches: context.stopwatches?.consumers[host.index],
     commitsSync: setup?.commitsSync === true,
     isStatic: setup?.instance !== undefined,
     cluster: undefined,

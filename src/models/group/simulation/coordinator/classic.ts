@@ -88,6 +88,8 @@ export class ClassicCoordinator implements Coordinator {
       members.writeState('Loading', this.generation, INJECTED_FAULT, cause)
       for (const member of members.all) members.suspendSession(member, 'Heartbeat')
       this.rebalanceTimer.set(NEVER)
+      this.context.stopwatches?.rebalance.stop()
+      this.context.stopwatches?.initialDelay.stop()
       this.pendingIds.clear()
       return
     }
@@ -131,10 +133,16 @@ export class ClassicCoordinator implements Coordinator {
   }
 
   private requireId(request: GroupRequest): void {
+    const { stopwatches, now } = this.context
     const id = this.members.nextId()
     this.pendingIds.add(id)
     const expiry = this.context.timer(() => {
-      if (this.pendingIds.delete(id)) this.completeJoinIfReady(SESSION_TIMEOUT, request.row)
+      if (!this.pendingIds.delete(id)) return
+      const before = this.stateRow
+      this.completeJoinIfReady(SESSION_TIMEOUT, request.row)
+      const row = this.stateRow > before ? this.stateRow : -1
+      const timer = stopwatches?.about(request.consumer, 'session', 'a JoinGroup with the new ID')
+      if (timer) stopwatches?.log.addExpired(timer, this.config.sessionTimeout, this.context.now - now, row)
     })
     expiry.set(this.context.now + this.config.sessionTimeout)
     this.respond(id, request, 'MEMBER_ID_REQUIRED', request.row)
@@ -145,9 +153,16 @@ export class ClassicCoordinator implements Coordinator {
     if (this.initialDelay) this.initialDelay.hasNewMember = true
     this.awaitJoin(member, request, row)
     if (!this.context.world.behavior.newMemberTimeout || !member.waiting) return
+    const { stopwatches, now } = this.context
     const expiry = this.context.timer(() => {
       if (member.waiting !== request || this.isLoading || !this.members.get(member.id)) return
       const removedRow = this.members.remove(member, NEW_MEMBER_TIMEOUT, row)
+      stopwatches?.log.addExpired(
+        stopwatches.about(member.consumer, 'new-member', 'the rebalance'),
+        NEW_MEMBER_TIMEOUT_MS,
+        this.context.now - now,
+        removedRow,
+      )
       this.respond(NO_MEMBER, request, 'UNKNOWN_MEMBER_ID', removedRow)
       this.rebalance(removedRow)
     })
@@ -187,6 +202,8 @@ export class ClassicCoordinator implements Coordinator {
     if (this.state === 'PreparingRebalance') return this.respond(member.id, request, 'REBALANCE_IN_PROGRESS')
     member.owesSync = false
     member.waiting = request
+    if (this.context.stopwatches && !this.members.all.some(({ owesSync }) => owesSync))
+      this.context.stopwatches.rebalance.stop()
     if (this.state === 'Stable') return this.respondToWaiting('NONE', Math.max(request.row, this.stateRow))
     if (member !== this.leader) return this.members.suspendSession(member, 'SyncGroup')
     this.assign()
@@ -230,6 +247,8 @@ export class ClassicCoordinator implements Coordinator {
       this.initialDelay = { latestEnd: now + maxPollInterval, hasNewMember: false }
     this.rebalanceTimer.set(now + (this.initialDelay ? initialRebalanceDelay : maxPollInterval))
     this.enter('PreparingRebalance', MEMBERS_CHANGED, cause)
+    if (this.initialDelay) this.context.stopwatches?.initialDelay.start(initialRebalanceDelay, 0, this.stateRow)
+    else this.context.stopwatches?.rebalance.start(maxPollInterval, 0, this.stateRow)
     this.respondToWaiting('REBALANCE_IN_PROGRESS')
     return this.stateRow
   }
@@ -244,12 +263,14 @@ export class ClassicCoordinator implements Coordinator {
     const { now } = this.context
     if (initialDelay?.hasNewMember && now < initialDelay.latestEnd) {
       initialDelay.hasNewMember = false
-      this.rebalanceTimer.set(Math.min(now + this.config.initialRebalanceDelay, initialDelay.latestEnd))
+      const delay = Math.min(this.config.initialRebalanceDelay, initialDelay.latestEnd - now)
+      this.rebalanceTimer.set(now + delay)
+      this.context.stopwatches?.initialDelay.expire()
+      this.context.stopwatches?.initialDelay.start(delay)
       return
     }
     this.initialDelay = undefined
-    for (const member of members.all)
-      if (!member.waiting && member.instance === undefined) members.remove(member, REBALANCE_TIMEOUT, stateRow)
+    for (const member of members.all) if (!member.waiting && member.instance === undefined) this.removeLate(member)
     if (members.all.length > 0 && !members.all.some(({ waiting }) => waiting)) this.restartRebalanceTimer()
     else this.completeJoin(initialDelay ? INITIAL_DELAY : REBALANCE_TIMEOUT, stateRow)
   }
@@ -260,6 +281,8 @@ export class ClassicCoordinator implements Coordinator {
     this.leader = joined.find((member) => member === this.leader) ?? joined[0]
     this.generation++
     this.enter(this.leader ? 'CompletingRebalance' : 'Empty', rule, cause)
+    this.context.stopwatches?.initialDelay.expire(this.stateRow)
+    this.context.stopwatches?.rebalance.expire(this.stateRow)
     for (const member of this.members.all) {
       member.owesSync = true
       if (member.waiting) continue
@@ -273,12 +296,23 @@ export class ClassicCoordinator implements Coordinator {
   private expireSync(): void {
     if (!this.context.world.behavior.syncTimeout) return
     const late = this.members.all.filter(({ owesSync }) => owesSync)
-    const lastRow = late.map((member) => this.members.remove(member, REBALANCE_TIMEOUT, this.stateRow)).at(-1)
+    const lastRow = late.map((member) => this.removeLate(member)).at(-1)
     if (lastRow !== undefined) this.rebalance(lastRow)
   }
 
+  /** Returns the REMOVED row. */
+  private removeLate(member: ClassicMember): number {
+    const row = this.members.remove(member, REBALANCE_TIMEOUT, this.stateRow)
+    this.context.stopwatches?.rebalance.expire(row)
+    return row
+  }
+
   private restartRebalanceTimer(): void {
-    this.rebalanceTimer.set(this.context.now + this.config.maxPollInterval)
+    const { now, world, stopwatches } = this.context
+    this.rebalanceTimer.set(now + this.config.maxPollInterval)
+    stopwatches?.rebalance.expire()
+    if (this.state === 'PreparingRebalance' || (this.state !== 'Empty' && world.behavior.syncTimeout))
+      stopwatches?.rebalance.start(this.config.maxPollInterval)
   }
 
   /** RangeAssignor orders static members by their group.instance.id. All protocols start with the same order. */

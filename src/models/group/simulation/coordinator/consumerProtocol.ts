@@ -5,6 +5,7 @@
 //             UNRELEASED_INSTANCE_ID until its old session expires. Here its join waits that long.
 
 import { NEVER } from '../../../../base/core/time.ts'
+import type { Stopwatch } from '../../../../base/core/trace/periodLog.ts'
 import { INJECTED_FAULT } from '../../../../base/core/trace/rules.ts'
 import { COORDINATOR_SUBJECT, type GroupState, TARGET } from '../../trace/events.ts'
 import {
@@ -35,6 +36,7 @@ type ReconcilingMember = Member & {
   revoking: readonly number[]
   revokingRow: number
   readonly rebalanceTimer: Timer
+  readonly rebalanceStopwatch: Stopwatch | undefined
   /** A static member has left and keeps its assignment until its session expires. */
   hasLeft: boolean
   /** The join of a new process with the same group.instance.id. */
@@ -61,6 +63,7 @@ export class ConsumerProtocolCoordinator implements Coordinator {
   }
 
   private extend(base: Member): ReconcilingMember {
+    const { stopwatches } = this.context
     const member: ReconcilingMember = {
       epoch: JOIN_EPOCH,
       incarnation: -1,
@@ -68,6 +71,7 @@ export class ConsumerProtocolCoordinator implements Coordinator {
       revoking: [],
       revokingRow: -1,
       rebalanceTimer: this.context.timer(() => this.remove(member, REBALANCE_TIMEOUT, member.revokingRow)),
+      rebalanceStopwatch: stopwatches?.log.watch(stopwatches.about(base.consumer, 'rebalance', 'revoked partitions')),
       hasLeft: false,
       successor: undefined,
       ...base,
@@ -103,8 +107,8 @@ export class ConsumerProtocolCoordinator implements Coordinator {
   setLoading(loading: boolean, cause: number): void {
     const { members, context } = this
     const row = this.enter(loading ? 'Loading' : this.currentState(), INJECTED_FAULT, cause)
-    const deadline = loading ? NEVER : context.now + context.world.config.maxPollInterval
-    for (const member of members.all) if (member.revoking.length > 0) member.rebalanceTimer.set(deadline)
+    const timeout = loading ? NEVER : context.world.config.maxPollInterval
+    for (const member of members.all) if (member.revoking.length > 0) this.setRebalanceTimer(member, timeout)
     if (loading) for (const member of members.all) members.suspendSession(member, API)
     else members.restartAllSessions(API, row)
   }
@@ -159,7 +163,7 @@ export class ConsumerProtocolCoordinator implements Coordinator {
     if (addedRow >= 0) member.incarnation = request.incarnation
     this.members.restartSession(member, API)
     if (this.state === 'Reconciling') {
-      this.updateTargetIfDue()
+      this.updateTargetIfDue(member)
       if (!member.revoking.some((partition) => request.owned.includes(partition))) {
         this.completeRevocation(member, request.row)
         cause = Math.max(cause, this.reconcile(member))
@@ -176,7 +180,9 @@ export class ConsumerProtocolCoordinator implements Coordinator {
   // Members.
 
   private remove(member: ReconcilingMember, rule: number, cause: number): void {
-    this.afterRemoval(member, this.members.remove(member, rule, cause))
+    const row = this.members.remove(member, rule, cause)
+    if (rule === REBALANCE_TIMEOUT) member.rebalanceStopwatch?.expire(row)
+    this.afterRemoval(member, row)
   }
 
   private afterRemoval(member: ReconcilingMember, row: number): void {
@@ -195,13 +201,14 @@ export class ConsumerProtocolCoordinator implements Coordinator {
   // Assignments.
 
   /** The target is computed while a heartbeat is handled, so after a removal it waits for the next one. */
-  private updateTargetIfDue(): void {
+  private updateTargetIfDue(sender: Member): void {
     const { change, context } = this
     if (!change || context.now < this.nextTargetAt) return
     const undelayedRule = change.at < context.now ? HEARTBEAT_INTERVAL : MEMBERS_CHANGED
     const rule = change.at < this.nextTargetAt ? ASSIGNMENT_INTERVAL : undelayedRule
     const moved = this.computeTarget()
     this.targetRow = context.write(COORDINATOR_SUBJECT, TARGET, rule, change.row, [this.epoch, moved])
+    if (rule === HEARTBEAT_INTERVAL) context.stopwatches?.consumers[sender.consumer].heartbeat.keepLast(this.targetRow)
     this.change = undefined
     if (context.world.behavior.batchedAssignment) this.nextTargetAt = context.now + ASSIGNMENT_INTERVAL_MS
   }
@@ -228,7 +235,7 @@ export class ConsumerProtocolCoordinator implements Coordinator {
     if (member.revoking.length > 0) {
       member.assignment = without(member.assignment, member.revoking)
       member.revokingRow = targetRow
-      member.rebalanceTimer.set(context.now + context.world.config.maxPollInterval)
+      this.setRebalanceTimer(member, context.world.config.maxPollInterval)
       return targetRow
     }
     member.epoch = this.epoch
@@ -242,7 +249,12 @@ export class ConsumerProtocolCoordinator implements Coordinator {
   private completeRevocation(member: ReconcilingMember, row: number): void {
     for (const partition of member.revoking) this.free.set(partition, row)
     member.revoking = []
-    member.rebalanceTimer.set(NEVER)
+    this.setRebalanceTimer(member, NEVER)
+  }
+
+  private setRebalanceTimer(member: ReconcilingMember, timeout: number): void {
+    member.rebalanceTimer.set(this.context.now + timeout)
+    member.rebalanceStopwatch?.start(timeout)
   }
 
   // The state of the group.

@@ -3,6 +3,7 @@
 // Leaves out  the time to write to __consumer_offsets.
 
 import { FOREVER, NEVER } from '../../../../base/core/time.ts'
+import type { Stopwatch } from '../../../../base/core/trace/periodLog.ts'
 import { word } from '../../../../base/core/trace/words.ts'
 import {
   ADDED,
@@ -24,6 +25,7 @@ export type Member = {
   /** Stands for the order of Kafka's random member IDs. */
   readonly rank: number
   readonly session: Timer
+  readonly sessionStopwatch: Stopwatch | undefined
   sessionStartedAt: number
   /** The partitions that it may hold. */
   assignment: readonly number[]
@@ -82,6 +84,7 @@ export class Members<M extends Member> {
       instance: context.world.consumers[consumer]?.instance,
       rank: context.draw(consumer, 'member ID', RANKS),
       session: context.timer(() => this.expire(member)),
+      sessionStopwatch: context.stopwatches?.newSession(consumer),
       sessionStartedAt: context.now,
       assignment: [],
     })
@@ -110,6 +113,8 @@ export class Members<M extends Member> {
     const { context } = this
     const row = context.write(subjectOf(member), REMOVED, rule, cause, [context.now - member.sessionStartedAt])
     member.session.set(NEVER)
+    if (rule === SESSION_TIMEOUT) member.sessionStopwatch?.expire(row)
+    else member.sessionStopwatch?.stop(row)
     this.all = this.all.filter((other) => other !== member)
     this.byId.delete(member.id)
     this.removedRows.set(member.id, row)
@@ -139,7 +144,8 @@ export class Members<M extends Member> {
     const { context } = this
     member.sessionStartedAt = context.now
     member.session.set(context.now + timeout)
-    if (api !== 'OffsetCommit') context.routine(subjectOf(member), SESSION, rule, word(api), timeout)
+    const row = api === 'OffsetCommit' ? -1 : context.routine(subjectOf(member), SESSION, rule, word(api), timeout)
+    member.sessionStopwatch?.start(timeout, 0, row)
   }
 
   rejectUnknown(request: GroupRequest): void {

@@ -1,0 +1,192 @@
+// Records the periods of timers during a simulation, beside its trace. Only a run that is shown has such a log.
+//
+// A trace has no row for most restarts of a timer, such as that of a session by a commit. So the code that runs a timer
+// reports to a `Stopwatch`. Routine periods are folded as they end, without an allocation. For example, a broker sends
+// a heartbeat every 2 s and is killed at 61 s. Its session has 2 entries: 1 for the 30 periods that were reset, and 1
+// for the period that expires. All times are in ms.
+
+import type { PeriodEnd, TimerPeriod } from '../timers.ts'
+
+/** A timer of one node. */
+export type WatchedTimer = Pick<TimerPeriod, 'timer' | 'node' | 'peer' | 'waitsFor' | 'outcome'> & {
+  /** A routine period lasts at most this long. Without it, no period is routine. */
+  readonly usual?: number
+  /** The longest time between 2 periods of a routine stretch. By default, 0. */
+  readonly longestPause?: number
+  /** Its expiry is routine. */
+  readonly isInterval?: true
+  /** Its resets come at uneven times, so a short log lists each. */
+  readonly isUneven?: true
+}
+
+const SHORT_LOG = 300
+/** From this many entries, a period needs to expire or to be the longest of its stopwatch to get its own. */
+const LONG_LOG = 3000
+
+type Entry = {
+  readonly of: WatchedTimer
+  armedAt: number
+  deadline: number
+  endedAt: number
+  end: PeriodEnd
+  armedRow: number
+  endRow: number
+  nominal: number | undefined
+  /** The start of the stretch, the number of periods before the last, and the skipped time between them. */
+  readonly from: number
+  folded: number
+  skipped: number
+}
+
+export class PeriodLog {
+  readonly entries: Entry[] = []
+  private readonly stopwatches: Stopwatch[] = []
+
+  /** @param now the time as the trace counts it */
+  constructor(readonly now: () => number) {}
+
+  watch(timer: WatchedTimer): Stopwatch {
+    const stopwatch = new Stopwatch(this, timer)
+    this.stopwatches.push(stopwatch)
+    return stopwatch
+  }
+
+  /** Adds a period that has run for `elapsed`, and expires now with the event `row`. */
+  addExpired(timer: WatchedTimer, length: number, elapsed: number, row: number): void {
+    new Stopwatch(this, timer).expireAfter(length, elapsed, row)
+  }
+
+  /** Call it before the clock skips steady time. Routine stretches go on through that time. */
+  skip(length: number): void {
+    for (const stopwatch of this.stopwatches) stopwatch.skip(length)
+  }
+
+  /** The periods of a run that ends at `until`, in the order in which they are armed. The run can go on afterward. */
+  periodsUntil(until: number): TimerPeriod[] {
+    const running = this.stopwatches.flatMap((each) => (each.isRunning ? each.entryUntil(until, 'running', -1) : []))
+    return [...this.entries, ...running].map(periodOf).sort((a, b) => a.armedAt - b.armedAt)
+  }
+}
+
+function periodOf(entry: Entry): TimerPeriod {
+  const { armedAt, deadline, endedAt, end, armedRow, endRow, nominal, from, folded, skipped } = entry
+  const { timer, node, peer, waitsFor, outcome } = entry.of
+  const routine = armedAt > from ? { from, every: Math.max(1, (armedAt - from - skipped) / folded) } : undefined
+  return { timer, node, peer, waitsFor, outcome, armedAt, deadline, endedAt, end, armedRow, endRow, nominal, routine }
+}
+
+export class Stopwatch {
+  isRunning = false
+  /** The length of the running period before jitter. */
+  nominal: number | undefined
+  private armedAt = 0
+  private deadline = 0
+  private armedRow = -1
+  /** The entry that the next routine period continues, and the time skipped since its end. */
+  private stretch: Entry | undefined
+  private skipped = 0
+  private longest = 0
+
+  constructor(
+    private readonly log: PeriodLog,
+    private readonly timer: WatchedTimer,
+  ) {}
+
+  /** Starts a period that has already run for `elapsed`, and resets the running one. An infinite length stops it. */
+  start(length: number, elapsed = 0, row = -1): void {
+    if (length === Infinity) return this.stop(row)
+    const armedAt = this.log.now() - elapsed
+    if (this.isRunning && armedAt === this.armedAt && armedAt + length === this.deadline) return
+    this.end('reset', row, Math.max(armedAt, this.armedAt))
+    this.isRunning = true
+    this.armedAt = armedAt
+    this.deadline = armedAt + length
+    this.armedRow = row
+  }
+
+  /** Moves the running period to an earlier deadline, for a timer that was armed before the run. */
+  backdate(deadline: number): void {
+    this.armedAt -= this.deadline - deadline
+    this.deadline = deadline
+  }
+
+  reset(): void {
+    this.end('reset', -1)
+  }
+
+  stop(row = -1): void {
+    this.end('stopped', row)
+  }
+
+  /** Ends the running period, which has expired unless its deadline is still ahead. */
+  expire(row = -1): void {
+    this.end(this.log.now() < this.deadline ? 'stopped' : 'expired', row)
+  }
+
+  /** Like `expire`, for a period that may not have been started. */
+  expireAfter(length: number, elapsed: number, row: number): void {
+    if (!this.isRunning || this.log.now() < this.deadline) this.start(length, elapsed)
+    this.expire(row)
+  }
+
+  /** The routine period that ended last has led to the event `row`, so no later one takes its entry. */
+  keepLast(row: number): void {
+    if (!this.stretch || this.log.entries.length >= LONG_LOG) return
+    this.stretch.endRow = row
+    this.stretch = undefined
+  }
+
+  skip(length: number): void {
+    if (this.isRunning && this.deadline + (this.timer.usual ?? 0) < this.log.now()) return
+    this.armedAt += length
+    this.deadline += length
+    this.armedRow = -1
+    this.skipped += length
+  }
+
+  entryUntil(endedAt: number, end: PeriodEnd, endRow: number): Entry {
+    const { timer: of, armedAt, deadline, armedRow, nominal } = this
+    return { of, armedAt, deadline, endedAt, end, armedRow, endRow, nominal, from: armedAt, folded: 0, skipped: 0 }
+  }
+
+  private end(end: PeriodEnd, row: number, at?: number): void {
+    if (!this.isRunning) return
+    this.isRunning = false
+    const endedAt = at ?? this.log.now()
+    const used = endedAt - this.armedAt
+    const isRoutine = (end !== 'expired' || this.timer.isInterval) && this.isUsual(used)
+    if (isRoutine && this.stretch && this.continues(this.stretch)) this.fold(this.stretch, endedAt, end, row)
+    else {
+      const entry = this.entryUntil(endedAt, end, row)
+      this.log.entries.push(entry)
+      this.stretch = isRoutine ? entry : undefined
+    }
+    if (end !== 'expired') this.longest = Math.max(this.longest, used)
+    this.skipped = 0
+  }
+
+  private isUsual(used: number): boolean {
+    const { usual = -1, isInterval } = this.timer
+    if (this.log.entries.length >= LONG_LOG && (isInterval || used <= this.longest)) return true
+    return used <= usual && (isInterval || used <= this.longest || 2 * used < this.deadline - this.armedAt)
+  }
+
+  private continues({ endedAt }: Entry): boolean {
+    const { longestPause = 0, isUneven } = this.timer
+    const { length } = this.log.entries
+    if (isUneven && length < SHORT_LOG && this.skipped === 0) return false
+    return length >= LONG_LOG || this.armedAt - this.skipped - endedAt <= longestPause
+  }
+
+  private fold(stretch: Entry, endedAt: number, end: PeriodEnd, endRow: number): void {
+    stretch.armedAt = this.armedAt
+    stretch.deadline = this.deadline
+    stretch.armedRow = this.armedRow
+    stretch.nominal = this.nominal
+    stretch.endedAt = endedAt
+    stretch.end = end
+    stretch.endRow = endRow
+    stretch.folded++
+    stretch.skipped += this.skipped
+  }
+}

@@ -1,0 +1,53 @@
+// The timers of a failover: those of the cluster, the producer and the consumers.
+
+import { memoize } from '../../base/core/memoize.ts'
+import type { Timer } from '../../base/core/timers.ts'
+import { consumerKey } from '../../base/kafka/settings/consumerKeys.ts'
+import type { Scenario } from '../../base/scenario/scenario.ts'
+import { groupTimers } from '../../models/group/timers.ts'
+import { compileWithGroup } from './consumers/compile.ts'
+import { compile } from './scenario/compile.ts'
+import { reductionOf } from './scenario/reduction.ts'
+import { keys, REQUEST_KEY, SETUP_KEY, sessionKeyOf } from './scenario/settingKeys.ts'
+import { hasConsumers } from './scenario/types.ts'
+import type { FailoverInput, GroupInput } from './scenario/world.ts'
+
+const timer = (id: string, name: string, runBy: string, input: string, absence?: string): Timer => ({
+  id,
+  name,
+  runBy,
+  owner: 'setting',
+  input,
+  absence,
+})
+
+/** By variant. */
+export const failoverTimers = memoize((scenario: Scenario): Timer[][] => {
+  const cheapest = reductionOf(scenario)?.scenario ?? scenario
+  return scenario.variants.map((_, variant) =>
+    timersOf((hasConsumers(scenario) ? compileWithGroup : compile)(cheapest, variant)),
+  )
+})
+
+function timersOf(input: FailoverInput): Timer[] {
+  const { behavior, election, group } = input
+  const isKRaft = behavior.mode === 'KRaft'
+  const onlyKRaft = isKRaft ? undefined : 'not with ZooKeeper'
+  return [
+    timer('broker-session', 'Broker session', isKRaft ? 'controller' : 'ZooKeeper', sessionKeyOf(behavior)),
+    ...(group ? consumerTimers(group) : []),
+    timer('replica-lag', 'Replica lag time', 'leader', keys.lagTime),
+    timer('quorum-fetch', 'Fetch timeout', 'controllers', election.decidedBy, onlyKRaft),
+    timer('registration', 'Registration', 'broker', keys.registration, onlyKRaft),
+    { ...timer('fetch-backoff', 'Fetch backoff', 'follower', keys.fetchBackoff), isInterval: true },
+  ]
+}
+
+function consumerTimers({ world }: GroupInput): Timer[] {
+  return [
+    timer('consumer-request', 'Request timeout', 'consumer', REQUEST_KEY),
+    ...groupTimers(world).map((each) => ({ ...each, input: each.input && consumerKey(each.input) })),
+    timer('consumer-setup', 'Setup timeout', 'consumer', SETUP_KEY),
+    timer('offsets-write', 'Write timeout', 'coordinator', 'offsets.commit.timeout.ms'),
+  ]
+}

@@ -1,0 +1,65 @@
+// The lane of state: whether each member reads. A large group has 1 row, which says whether all partitions are read.
+
+import { groupBy } from '../../../base/core/groupBy.ts'
+import { Labels } from '../../../base/core/lanes/columns.ts'
+import type { Lane, Tone, Track } from '../../../base/core/lanes/lane.ts'
+import { formatCount } from '../../../base/core/text/grammar.ts'
+import {
+  hasKind,
+  restFieldsOf,
+  rowsOfKind,
+  subjectOf,
+  type Trace,
+  timeOfRow,
+  wordAt,
+} from '../../../base/core/trace/trace.ts'
+import type { GroupWorld } from '../../../models/group/scenario/world.ts'
+import { ACTIVITY, type Activity, FIRST_CONSUMER_SUBJECT, READING } from '../../../models/group/trace/events.ts'
+import { analyzeRun } from '../results/analysis.ts'
+import { StateColumns } from './states.ts'
+import { summaryOf } from './summary.ts'
+
+const MAX_ROWS = 5
+
+/** What a consumer does while it reads no partition. */
+const idleStyles: { readonly [activity in Activity]: readonly [Tone, string] } = {
+  polling: ['plain', 'reads nothing'],
+  processing: ['backoff', 'long batch'],
+  committing: ['backoff', 'commitSync()'],
+  joining: ['backoff', 'joins'],
+  waiting: ['backoff', 'rebalance'],
+  paused: ['fault', 'paused'],
+  down: ['fault', 'down'],
+}
+
+export function membersLane(trace: Trace, world: GroupWorld): Lane {
+  const lane = { id: 'state', about: '' }
+  if (world.consumers.length > MAX_ROWS) {
+    const { gaps } = analyzeRun(trace, world)
+    const [first] = rowsOfKind(trace, READING)
+    const from = Math.min(gaps[0]?.from ?? trace.until, first === undefined ? trace.until : timeOfRow(trace, first))
+    return { ...lane, name: 'Partitions', ...summaryOf(trace, gaps, from, trace.until) }
+  }
+  const labels = new Labels()
+  const rows = groupBy(rowsOfKind(trace, ACTIVITY, READING), (row) => subjectOf(trace, row) - FIRST_CONSUMER_SUBJECT)
+  const tracks = world.consumers.map((_, index) => ({
+    ...trackOf(trace, rows.get(index) ?? [], labels),
+    name: trace.subjects[FIRST_CONSUMER_SUBJECT + index].name,
+  }))
+  return { ...lane, name: 'Members', labels: labels.texts, tracks }
+}
+
+function trackOf(trace: Trace, rows: readonly number[], labels: Labels): Track {
+  const states = new StateColumns(labels)
+  states.enter(0, 'plain', 'not started', 0)
+  let activity: Activity = 'down'
+  let partitions = 0
+  for (const row of rows) {
+    if (hasKind(trace, row, READING)) partitions = restFieldsOf(trace, row).length
+    else activity = wordAt(trace, row, 'activity') as Activity
+    const at = timeOfRow(trace, row)
+    if (partitions > 0) states.enter(at, 'healthy', `reads ${formatCount(partitions, 'partition')}`, row)
+    else states.enter(at, ...idleStyles[activity], row)
+  }
+  return states.finish(trace.until)
+}

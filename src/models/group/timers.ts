@@ -1,0 +1,42 @@
+// The timers of a consumer group. simulation/stopwatches.ts records their periods.
+
+import type { Timer } from '../../base/core/timers.ts'
+import { keyInForce, settingKeys as keys } from './scenario/settingKeys.ts'
+import type { GroupWorld } from './scenario/world.ts'
+
+const NOT_IN_RELEASE = 'not in this release'
+
+export function groupTimers(world: GroupWorld): Timer[] {
+  const { config, behavior, consumers } = world
+  const commitsSync = consumers.some((each) => each.commitsSync)
+  const onlyClassic = config.protocol === 'consumer' ? 'not in the consumer protocol' : undefined
+  const timer = (id: string, name: string, runBy: string, key: string | undefined, absence?: string): Timer => {
+    const input = key && !absence ? keyInForce(key, world) : key
+    return { id, name, runBy, owner: 'setting', input, absence, ...(key && key !== input && { otherKeys: [key] }) }
+  }
+  const interval = (...values: Parameters<typeof timer>): Timer => ({ ...timer(...values), isInterval: true })
+  const since = (exists: boolean): string | undefined => (exists ? undefined : NOT_IN_RELEASE)
+  return [
+    timer('session', 'Session timeout', 'coordinator', keys.sessionTimeout),
+    timer('poll', 'Max poll interval', 'consumer', keys.maxPollInterval, since(behavior.heartbeatThread)),
+    interval('heartbeat', 'Heartbeat interval', 'consumer', keys.heartbeatInterval),
+    timer('rebalance', 'Rebalance timeout', 'coordinator', keys.maxPollInterval),
+    interval('initial-delay', 'Initial delay', 'coordinator', keys.initialRebalanceDelay, onlyClassic),
+    timer(
+      'commit',
+      'Commit timeout',
+      'consumer',
+      keys.apiTimeout,
+      commitsSync ? since(config.commitTimeout < Infinity) : 'not with auto-commit',
+    ),
+    interval(
+      'auto-commit',
+      'Auto-commit',
+      'consumer',
+      keys.autoCommitInterval,
+      commitsSync ? 'not with commitSync()' : undefined,
+    ),
+    interval('join-backoff', 'Join backoff', 'consumer', keys.retryBackoff),
+    timer('new-member', 'Join timeout', 'coordinator', undefined, onlyClassic ?? since(behavior.newMemberTimeout)),
+  ]
+}
