@@ -10,6 +10,7 @@ import { formatDuration } from '../../base/core/text/duration.ts'
 import { capitalize, formatCount } from '../../base/core/text/grammar.ts'
 import { timeOfRow, wordAt } from '../../base/core/trace/trace.ts'
 import type { InitialView } from '../../base/runs/labEngine.ts'
+import { clientPeriods, foldClientPeriods } from '../../models/client/timers/periods.ts'
 import type { BrokerState } from './results/brokerStates.ts'
 import { brokerStatesOf } from './results/brokerStates.ts'
 import { controllerStatesOf } from './results/controllerStates.ts'
@@ -54,7 +55,10 @@ export function failoverLanes(run: FailoverRun): LaneGroup {
   const { input, outages, longest } = run
   // The same partition as in the result.
   const partition = outages.length > 0 && longest ? longest.partition : run.partition
-  const periods = run.trace.periods ?? []
+  const ofProducer = foldClientPeriods(
+    clientPeriods(run.trace, { ...input.world, producer: input.producer }, 'producer'),
+  )
+  const periods = [...(run.trace.periods ?? []), ...ofProducer].sort((a, b) => a.armedAt - b.armedAt)
   const others = [...input.assignments.keys()].filter((each) => each !== partition)
   const about = others.length > 0 ? partitionName(run, partition) : ''
   return {

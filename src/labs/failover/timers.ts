@@ -4,6 +4,8 @@ import { memoize } from '../../base/core/memoize.ts'
 import type { Timer } from '../../base/core/timers.ts'
 import { consumerKey } from '../../base/kafka/settings/consumerKeys.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
+import { JITTER } from '../../models/client/timers/periodList.ts'
+import { clientTimers } from '../../models/client/timers/timers.ts'
 import { groupTimers } from '../../models/group/timers.ts'
 import { compileWithGroup } from './consumers/compile.ts'
 import { compile } from './scenario/compile.ts'
@@ -25,29 +27,33 @@ const timer = (id: string, name: string, runBy: string, input: string, absence?:
 export const failoverTimers = memoize((scenario: Scenario): Timer[][] => {
   const cheapest = reductionOf(scenario)?.scenario ?? scenario
   return scenario.variants.map((_, variant) =>
-    timersOf((hasConsumers(scenario) ? compileWithGroup : compile)(cheapest, variant)),
+    timersOf((hasConsumers(scenario) ? compileWithGroup : compile)(cheapest, variant), clientTimers(scenario, variant)),
   )
 })
 
-function timersOf(input: FailoverInput): Timer[] {
+function timersOf(input: FailoverInput, [request, delivery, ...ofProducer]: readonly Timer[]): Timer[] {
   const { behavior, election, group } = input
   const isKRaft = behavior.mode === 'KRaft'
   const onlyKRaft = isKRaft ? undefined : 'not with ZooKeeper'
   return [
     timer('broker-session', 'Broker session', isKRaft ? 'controller' : 'ZooKeeper', sessionKeyOf(behavior)),
-    ...(group ? consumerTimers(group) : []),
+    request,
+    delivery,
+    ...(group ? consumerTimers(group, input.jitter) : []),
     timer('replica-lag', 'Replica lag time', 'leader', keys.lagTime),
     timer('quorum-fetch', 'Fetch timeout', 'controllers', election.decidedBy, onlyKRaft),
     timer('registration', 'Registration', 'broker', keys.registration, onlyKRaft),
     { ...timer('fetch-backoff', 'Fetch backoff', 'follower', keys.fetchBackoff), isInterval: true },
+    ...ofProducer,
   ]
 }
 
-function consumerTimers({ world }: GroupInput): Timer[] {
+function consumerTimers({ world, clients: [{ config }] }: GroupInput, hasJitter: boolean): Timer[] {
+  const jitter = hasJitter && config.setupTimeoutMax > config.setupTimeout ? JITTER : undefined
   return [
     timer('consumer-request', 'Request timeout', 'consumer', REQUEST_KEY),
     ...groupTimers(world).map((each) => ({ ...each, input: each.input && consumerKey(each.input) })),
-    timer('consumer-setup', 'Setup timeout', 'consumer', SETUP_KEY),
+    { ...timer('consumer-setup', 'Setup timeout', 'consumer', SETUP_KEY), jitter },
     timer('offsets-write', 'Write timeout', 'coordinator', 'offsets.commit.timeout.ms'),
   ]
 }
