@@ -21,7 +21,13 @@ export function groupTimers(world: GroupWorld): Timer[] {
     timer('poll', 'Max poll interval', 'consumer', keys.maxPollInterval, since(behavior.heartbeatThread)),
     interval('heartbeat', 'Heartbeat interval', 'consumer', keys.heartbeatInterval),
     timer('rebalance', 'Rebalance timeout', 'coordinator', keys.maxPollInterval),
-    interval('initial-delay', 'Initial delay', 'coordinator', keys.initialRebalanceDelay, onlyClassic),
+    interval(
+      'initial-delay',
+      'Initial delay',
+      'coordinator',
+      keys.initialRebalanceDelay,
+      onlyClassic ?? (config.initialRebalanceDelay > 0 ? undefined : 'no delay'),
+    ),
     timer(
       'commit',
       'Commit timeout',
