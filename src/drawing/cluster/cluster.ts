@@ -77,6 +77,8 @@ export type ClusterNode = {
   /** It identifies the node, also in links. */
   readonly name: string
   readonly isHub?: true
+  /** The names of the processes that it stands for, whose timers it shows. */
+  readonly members?: readonly string[]
   /** The name of its zone. */
   readonly zone?: string | undefined
   /** It plays no part, so it can be summarized. */

@@ -5,9 +5,10 @@ import { finishTracks, Labels, TrackColumns } from '../../base/core/lanes/column
 import { recordsLabel } from '../../base/core/lanes/countLabel.ts'
 import { withLabelRow } from '../../base/core/lanes/labelRow.ts'
 import type { Lane, LaneGroup, Tone } from '../../base/core/lanes/lane.ts'
+import { pushBracket } from '../../base/core/lanes/periodBracket.ts'
 import { lengthOf, type Range } from '../../base/core/range.ts'
-import { formatDuration } from '../../base/core/text/duration.ts'
 import { capitalize, formatCount } from '../../base/core/text/grammar.ts'
+import type { TimerPeriod } from '../../base/core/timers.ts'
 import { timeOfRow, wordAt } from '../../base/core/trace/trace.ts'
 import type { InitialView } from '../../base/runs/labEngine.ts'
 import { clientPeriods, foldClientPeriods } from '../../models/client/timers/periods.ts'
@@ -15,10 +16,10 @@ import type { BrokerState } from './results/brokerStates.ts'
 import { brokerStatesOf } from './results/brokerStates.ts'
 import { controllerStatesOf } from './results/controllerStates.ts'
 import type { FailoverRun } from './results/failoverRun.ts'
-import { expiredRequestsOf } from './results/failoverRun.ts'
+
 import type { Outage } from './results/outages.ts'
 import { formatLength, joinPeriods, longestOf, type Period } from './results/periods.ts'
-import { timerOf } from './results/producerWaits.ts'
+
 import { zoneOf } from './scenario/zones.ts'
 import { NO_LEADER } from './trace/events.ts'
 import { brokerName, roundedCount } from './trace/rows.ts'
@@ -72,7 +73,7 @@ export function failoverLanes(run: FailoverRun): LaneGroup {
       ...(input.controllers
         ? [statesLane(run, { id: 'controller', name: 'Controller' }, controllerStatesOf(run))]
         : []),
-      recordsLane(run),
+      recordsLane(run, ofProducer),
       ...brokerLanes(run),
       ...others.map((other) =>
         writesLane(run, other, {
@@ -196,7 +197,7 @@ function leaderLane(run: FailoverRun): Lane {
 }
 
 /** One span for each series of records with the same problem, over the times of their send(). */
-function recordsLane(run: FailoverRun): Lane {
+function recordsLane(run: FailoverRun, periods: readonly TimerPeriod[]): Lane {
   const { trace, records, lost, failed, duplicates, lossRow, input } = run
   const measures = ['lost', 'failed', 'duplicates', 'failedButWritten']
   const isEmpty = lost.length + failed.length + duplicates.length === 0
@@ -233,10 +234,12 @@ function recordsLane(run: FailoverRun): Lane {
   return lane(run, about, ({ spans, timers, dots }) => {
     for (const row of new Set(duplicates))
       dots.push(timeOfRow(trace, row), timeOfRow(trace, row), 'collateral', 'a retry writes them again', row)
-    for (const wait of duplicates.length > 0 ? expiredRequestsOf(run) : []) {
-      const { key, armedAt, deadline } = timerOf(trace, wait)
-      timers.pushTimer(armedAt, deadline, key, `${key} ${formatDuration(deadline - armedAt)}`, wait.endRow)
-    }
+    // All requests of a connection can expire together. The oldest stands for them.
+    const expired = periods.filter(
+      ({ timer, end }) => timer === 'request' && end === 'expired' && duplicates.length > 0,
+    )
+    for (const [oldest] of groupBy(expired, ({ endRow }) => endRow).values())
+      pushBracket(timers, oldest, 'request.timeout.ms')
     const resultOf = (what: string): string => what.split(' · ')[0]
     const totals = new Map<string, number>()
     for (const { what, count } of series) totals.set(resultOf(what), (totals.get(resultOf(what)) ?? 0) + count)

@@ -22,6 +22,7 @@ import { marked, type NodeItem } from '../../drawing/cluster/cluster.ts'
 import { FaultTarget } from '../../drawing/cluster/faults.ts'
 import type { GroupWorld } from '../../models/group/scenario/world.ts'
 import * as kind from '../../models/group/trace/events.ts'
+import { removesOldMember } from '../../models/group/trace/oldMembers.ts'
 import { activityStyles } from './lanes/consumer.ts'
 import { involvedConsumers } from './lanes/group.ts'
 import { analyzeRun } from './results/analysis.ts'
@@ -127,7 +128,7 @@ function consumerOf(
       ...marked(repeated, `${formatNumber(repeated)} processed twice`),
     ]
     const [added, removed] = [kind.ADDED, kind.REMOVED].map((each) => lastRow(each, subject, at))
-    if (removed > added) items.push({ label: 'not in the group', tone: 'failed' })
+    if (removed > added && !removesOldMember(trace, removed)) items.push({ label: 'not in the group', tone: 'failed' })
     const isUnder = (fault: string): boolean => faults.at(at).some((each) => each.kind === fault)
     if (tone !== 'failed' && isUnder('cut link')) return { state: 'cut off', tone: 'fault', row, items }
     if (label === 'processing' && isUnder('slow batch')) return { state: 'in a slow batch', tone: 'fault', row, items }

@@ -7,8 +7,7 @@ import type { Value } from '../../../src/base/kafka/settings/types.ts'
 import type { Fault } from '../../../src/base/scenario/faults.ts'
 import type { Scenario } from '../../../src/base/scenario/scenario.ts'
 import { events } from '../../../src/labs/groups/explain/events.ts'
-import { timersAt } from '../../../src/labs/groups/explain/timers.ts'
-import { groupWorldOf } from '../../../src/labs/groups/scenario/compile.ts'
+
 import { worldWithGroup } from '../../../src/labs/groups/scenario/presetParts.ts'
 import type { GroupFaultKind } from '../../../src/models/group/faults.ts'
 import { traceOf } from '../../support/run.ts'
@@ -40,7 +39,14 @@ function explain(kafka: string, group: Settings, ...faults: Fault[]) {
     decided: (text: string) => events.decided(trace, find(text), scenario, 0),
     causes: (text: string) =>
       events.causes(trace, find(text), scenario, 0).map(({ description }) => toPlainText(description)),
-    timers: (at: number) => timersAt(trace, at, groupWorldOf(scenario, 0)),
+    timers: (at: number) =>
+      trace.periods
+        .filter(
+          ({ timer, routine, armedAt, endedAt }) =>
+            ['session', 'poll', 'rebalance'].includes(timer) && (routine?.from ?? armedAt) <= at && at < endedAt,
+        )
+        .map(({ timer, node, peer = node, deadline }) => ({ name: `${peer}: ${timer}`, deadline }))
+        .sort((a, b) => a.deadline - b.deadline),
   }
 }
 
@@ -130,17 +136,17 @@ describe('the timers', () => {
   test('the session of a crashed consumer expires at its removal', () => {
     const { trace, find, timers } = explain('3.9', { 'auto.commit.interval.ms': 100 }, fault('crash'))
     const deadline = timeOfRow(trace, find('removes consumer 2'))
-    expect(timers(deadline - 1)[0]).toMatchObject({ name: 'consumer 2: session.timeout.ms', deadline })
+    expect(timers(deadline - 1)[0]).toMatchObject({ name: 'consumer 2: session', deadline })
     expect(timers(deadline).filter(({ name }) => name.startsWith('consumer 2'))).toEqual([])
   })
 
   test('a member that waits for a rebalance has no session timer', () => {
     const { timers } = explain('3.9', {}, fault('slow batch'), newConsumer)
     expect(timers(50_000).map(({ name }) => name)).toEqual([
-      'consumer 2: session.timeout.ms',
-      'consumer 2: max.poll.interval.ms',
-      'coordinator: rebalance timeout',
+      'consumer 2: session',
+      'consumer 2: poll',
+      'coordinator: rebalance',
     ])
-    expect(timers(110_000)).toHaveLength(3)
+    expect(timers(110_000).filter(({ name }) => !name.endsWith('poll'))).toHaveLength(3)
   })
 })

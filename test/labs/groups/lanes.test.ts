@@ -10,6 +10,7 @@ import { analyzeRun } from '../../../src/labs/groups/results/analysis.ts'
 import { GapFinder } from '../../../src/labs/groups/results/gaps.ts'
 import { groupWorldOf } from '../../../src/labs/groups/scenario/compile.ts'
 import { worldWithGroup } from '../../../src/labs/groups/scenario/presetParts.ts'
+import { groupMachines } from '../../../src/models/group/explain/machines.ts'
 import type { GroupWorld } from '../../../src/models/group/scenario/world.ts'
 import { lanesAt } from '../../support/lanes.ts'
 import { run } from '../../support/run.ts'
@@ -144,7 +145,7 @@ describe('consumer lanes', () => {
   test.each([undefined, 20_000])('the session runs down to the removal after a crash until %s', (until) => {
     const { group } = draw(worldOf([fault('crash', 10_000, until)]))
     const [removal] = marksOf(group, 'consumer 2', 'dot')
-    expect(removal.label).toBe('removed · session timeout')
+    expect(removal.label).toBe(`${until ? 'old member ' : ''}removed · session timeout`)
     expect(expiriesOf(group).map(({ to }) => to)).toEqual([removal.from])
     expect(marksOf(group, 'consumer 2', 'span')[1]).toMatchObject({ from: 10_000, label: 'crashed' })
   })
@@ -157,6 +158,21 @@ describe('consumer lanes', () => {
     const { group } = draw(world)
     expect(marksOf(group, 'consumer 2', 'saw').length).toBeGreaterThan(3)
     expect(expiriesOf(group)).toEqual([])
+  })
+
+  test('the old member of a restarted consumer expires apart from the new one', () => {
+    const classic = worldOf([fault('crash', 10_000, 30_000)], { until: 80_000 })
+    const world: GroupWorld = { ...classic, config: { ...classic.config, protocol: 'consumer' } }
+    const { group } = draw(world)
+    const [removal] = marksOf(group, 'consumer 2', 'dot')
+    expect(marksOf(group, 'consumer 2', 'bracket')).toContainEqual({
+      from: removal.from - 45_000,
+      to: removal.from,
+      deadline: removal.from,
+      label: 'session of the old member 45 s',
+    })
+    expect(marksOf(group, 'consumer 2', 'saw').filter(({ from, to }) => to - from > 3000)).toEqual([])
+    expect(groupMachines(run(world).trace, 'consumer', 1)[1].steps.at(-1).state).toBe('polling')
   })
 
   test('a new member that waits for 5 min is removed, and does not seem to leave', () => {

@@ -84,5 +84,6 @@ function groupNode(source: ClusterSource, run: ReadRun): ClusterNode {
     }
   }
   const subjects = faultSubjectsOf(source.scenario).flatMap(({ id, kinds }) => (kinds.some(isConsumerFault) ? id : []))
-  return { name: NAME, isHub: true, stateAt, site: { subjects } }
+  const members = run.trace.subjects.flatMap(({ kind, name }) => (kind === 'node' ? name : []))
+  return { name: NAME, members, isHub: true, stateAt, site: { subjects } }
 }

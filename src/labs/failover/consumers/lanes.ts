@@ -3,29 +3,21 @@
 import { finishTracks, Labels, TrackColumns } from '../../../base/core/lanes/columns.ts'
 import { recordsLabel } from '../../../base/core/lanes/countLabel.ts'
 import type { Lane, LaneGroup, Tone } from '../../../base/core/lanes/lane.ts'
-import { formatDuration } from '../../../base/core/text/duration.ts'
+import { pushBracket } from '../../../base/core/lanes/periodBracket.ts'
+
 import { formatList } from '../../../base/core/text/grammar.ts'
-import {
-  fieldOf,
-  hasKind,
-  hasRule,
-  restFieldsOf,
-  rowsOfKind,
-  subjectAt,
-  timeOfRow,
-  wordAt,
-} from '../../../base/core/trace/trace.ts'
+import { fieldOf, restFieldsOf, rowsOfKind, timeOfRow, wordAt } from '../../../base/core/trace/trace.ts'
 import { measureNames } from '../../../base/kafka/measureNames.ts'
 import { withoutPrefix } from '../../../base/kafka/settings/consumerKeys.ts'
 import { keyInForce, settingKeys } from '../../../models/group/scenario/settingKeys.ts'
-import { COMMIT_FAILED, REMOVED, REPEATED } from '../../../models/group/trace/events.ts'
-import { SESSION_TIMEOUT } from '../../../models/group/trace/rules.ts'
+import { COMMIT_FAILED, REPEATED } from '../../../models/group/trace/events.ts'
+
 import type { Tracks } from '../lanes.ts'
 import { failoverLanes, lane, type Member, memberLanes, partitionName, statesLane } from '../lanes.ts'
 import { formatLength } from '../results/periods.ts'
 import { REQUEST_KEY } from '../scenario/settingKeys.ts'
 import { roundedCount } from '../trace/rows.ts'
-import { COORDINATOR_MOVED, READS, WAIT_EXPIRED } from './events.ts'
+import { COORDINATOR_MOVED, READS } from './events.ts'
 import { consumerName } from './results/parts.ts'
 import { consumerWeightOf, repeatedIn } from './results/readings.ts'
 import type { ReadRun } from './results/readRun.ts'
@@ -107,26 +99,16 @@ export function lanesWithGroup(run: ReadRun): LaneGroup {
   }
 }
 
-/** The timers that decide whether a working consumer is removed: its session, and its wait for a heartbeat's response. */
+/** The timers that decide whether a consumer is removed: its session, and its wait for a heartbeat's response. */
 function drawExpiredTimers({ trace, input }: ReadRun, consumer: number, { timers, outerTimers }: Tracks): void {
   const { world } = input.group
-  // The session of a consumer that has failed is in the lane of the wait.
-  if (world.faults.some((fault) => fault.consumer === consumer)) return
   const own = consumerName(trace, consumer)
-  for (const row of rowsOfKind(trace, REMOVED, WAIT_EXPIRED).filter((each) => subjectAt(trace, each).name === own)) {
-    const draw = (track: TrackColumns, key: string, length: number, elapsed: number): void => {
-      const from = timeOfRow(trace, row) - elapsed
-      track.pushTimer(from, from + length, key, `${withoutPrefix(key)} ${formatDuration(length)}`, row)
-    }
-    if (hasRule(trace, row, SESSION_TIMEOUT))
-      draw(
-        timers,
-        keyInForce(settingKeys.sessionTimeout, world),
-        world.config.sessionTimeout,
-        fieldOf(trace, row, 'since'),
-      )
-    else if (hasKind(trace, row, WAIT_EXPIRED) && wordAt(trace, row, 'api').endsWith('Heartbeat'))
-      draw(outerTimers, REQUEST_KEY, input.group.clients[0].config.requestTimeout, fieldOf(trace, row, 'waited'))
+  for (const period of trace.periods ?? []) {
+    const { timer, node, peer, end, endRow } = period
+    if (end !== 'expired') continue
+    if (timer === 'session' && peer === own) pushBracket(timers, period, keyInForce(settingKeys.sessionTimeout, world))
+    else if (timer === 'consumer-request' && node === own && wordAt(trace, endRow, 'api').endsWith('Heartbeat'))
+      pushBracket(outerTimers, period, REQUEST_KEY, withoutPrefix(REQUEST_KEY))
   }
 }
 

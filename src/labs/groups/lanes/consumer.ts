@@ -1,17 +1,21 @@
 // The lane of one consumer: what it does, its faults, its session timer and its poll timer.
 
 import { finishTracks, Labels, TrackColumns } from '../../../base/core/lanes/columns.ts'
-import type { Lane, Tone } from '../../../base/core/lanes/lane.ts'
+import type { Lane, Tone, Track } from '../../../base/core/lanes/lane.ts'
+import { pushBracket } from '../../../base/core/lanes/periodBracket.ts'
+import { usedBy } from '../../../base/core/routinePeriods.ts'
 import { formatDuration } from '../../../base/core/text/duration.ts'
 import { capitalize, formatCount } from '../../../base/core/text/grammar.ts'
+import type { TimerPeriod } from '../../../base/core/timers.ts'
 import { FAULT } from '../../../base/core/trace/eventKinds.ts'
 import { fieldOf, type Trace, wordAt } from '../../../base/core/trace/trace.ts'
 import type { GroupFaultKind } from '../../../models/group/faults.ts'
 import { keyInForce, settingKeys } from '../../../models/group/scenario/settingKeys.ts'
 import type { GroupWorld } from '../../../models/group/scenario/world.ts'
 import * as kind from '../../../models/group/trace/events.ts'
+import { removesOldMember } from '../../../models/group/trace/oldMembers.ts'
 import * as rule from '../../../models/group/trace/rules.ts'
-import { SESSION_TIMER, SessionTrack } from './session.ts'
+import { SESSION_TIMER, sessionTrack } from './session.ts'
 import { StateColumns } from './states.ts'
 
 export const activityStyles: { readonly [activity in kind.Activity]: readonly [Tone, string] } = {
@@ -26,11 +30,11 @@ export const activityStyles: { readonly [activity in kind.Activity]: readonly [T
 
 export class ConsumerLane {
   private readonly labels = new Labels()
-  readonly session: SessionTrack
+
   private readonly states = new StateColumns(this.labels)
   private readonly batches = new TrackColumns('span', this.labels, undefined, { within: true })
   private readonly bands = new TrackColumns('band', this.labels)
-  private readonly pollTimers = new TrackColumns('bracket', this.labels, undefined, { refers: true })
+
   private readonly pollTimeouts = new TrackColumns('dot', this.labels, undefined, { apart: true })
   private readonly removals = new TrackColumns('dot', this.labels)
   private readonly details = new TrackColumns('dot', this.labels, undefined, { detail: true })
@@ -44,15 +48,11 @@ export class ConsumerLane {
     private readonly world: GroupWorld,
     private readonly index: number,
   ) {
-    this.session = new SessionTrack(this.labels, world.config, keyInForce(settingKeys.sessionTimeout, world))
     this.states.enter(0, 'plain', 'not started', 0)
   }
 
   row(row: number, at: number, what: number, why: number): void {
     switch (what) {
-      case kind.SESSION:
-        this.session.restart(at, row, this.field(row, 'timeout'))
-        break
       case kind.ACTIVITY:
         this.activity(at, row)
         break
@@ -66,11 +66,10 @@ export class ConsumerLane {
         )
         break
       case kind.LONG_BATCH:
-        this.longBatch(at, row)
+        this.batchRow = row
+        this.showBatch(at)
         break
-      case kind.BATCH_DONE:
-        shortenLast(this.pollTimers, at)
-        break
+
       case kind.POLL_TIMEOUT:
         this.pollTimeouts.push(at, at, 'failed', 'poll timeout', row)
         break
@@ -88,7 +87,7 @@ export class ConsumerLane {
 
   finish(isMain: boolean): Lane {
     const { until } = this.trace
-    const { bands, states, batches, pollTimers, pollTimeouts, removals, details } = this
+    const { bands, states, batches, pollTimeouts, removals, details } = this
     const showsSession = this.hasSessionExpired || (isMain && pollTimeouts.length === 0)
 
     const id = `consumer ${this.index + 1}`
@@ -100,8 +99,8 @@ export class ConsumerLane {
       labels: this.labels.texts,
       tracks: [
         ...finishTracks([bands], until),
-        ...this.session.finish(until, !showsSession),
-        ...finishTracks([states, batches, pollTimers, pollTimeouts, removals, details], until),
+        ...this.sessionTracks(id).map((track): Track => (showsSession ? track : { ...track, detail: true })),
+        ...finishTracks([states, batches, this.pollTimers(id), pollTimeouts, removals, details], until),
       ],
     }
   }
@@ -111,23 +110,33 @@ export class ConsumerLane {
     if (activity === 'processing' && this.batchRow >= 0) this.showBatch(at)
     else if (activity === 'down' && this.crashedAt === at) this.states.enter(at, 'failed', 'crashed', row)
     else this.states.enter(at, ...activityStyles[activity], row)
-    if (activity !== 'down') return
-    shortenLast(this.pollTimers, at)
-    shortenLast(this.batches, at)
+    if (activity === 'down' && this.batches.length > 0) this.batches.shortenTo(this.batches.length - 1, at)
   }
 
-  private longBatch(at: number, row: number): void {
-    const { config, behavior } = this.world
-    this.batchRow = row
-    this.showBatch(at)
-    if (behavior.heartbeatThread)
-      this.pollTimers.pushTimer(
-        at,
-        at + config.maxPollInterval,
-        settingKeys.maxPollInterval,
-        `max.poll.interval.ms ${formatDuration(config.maxPollInterval)}`,
-        row,
-      )
+  /** Of the poll timer, the lane has the expiries and the longest period. */
+  private pollTimers(name: string): TrackColumns {
+    const track = new TrackColumns('bracket', this.labels, undefined, { refers: true })
+    const own = this.trace.periods?.filter(({ timer, node }) => timer === 'poll' && node === name) ?? []
+    const longest = own.reduce((a, b) => (usedBy(b) > usedBy(a) ? b : a), own[0])
+    for (const period of own)
+      if (period.end === 'expired' || (period === longest && !period.routine && usedBy(period) > 0))
+        pushBracket(track, period, settingKeys.maxPollInterval)
+    return track
+  }
+
+  /** The sawtooth is that of the latest member. A session that runs on beside it has a bracket. */
+  private sessionTracks(name: string): Track[] {
+    const { trace, world, labels } = this
+    const all = trace.periods?.filter(({ timer, peer }) => timer === 'session' && peer === name) ?? []
+    const startOf = ({ routine, armedAt }: TimerPeriod): number => routine?.from ?? armedAt
+    const old = new TrackColumns('bracket', labels, undefined, { refers: true, apart: true })
+    const latest: TimerPeriod[] = []
+    for (const [n, period] of all.sort((a, b) => startOf(a) - startOf(b) || a.endedAt - b.endedAt).entries())
+      if (n + 1 === all.length || startOf(all[n + 1]) >= period.endedAt) latest.push(period)
+      else pushBracket(old, period, keyInForce(settingKeys.sessionTimeout, world), 'session of the old member')
+    return latest.length === 0
+      ? []
+      : [sessionTrack(latest, labels, world, trace.until), ...finishTracks([old], trace.until)]
   }
 
   private showBatch(at: number): void {
@@ -137,14 +146,10 @@ export class ConsumerLane {
   }
 
   private removed(at: number, row: number, why: number): void {
-    if (why === rule.SESSION_TIMEOUT) {
-      this.hasSessionExpired = true
-      this.session.expire(at, row, this.field(row, 'since'))
-      this.removals.push(at, at, 'failed', 'removed · session timeout', row)
-      return
-    }
-    this.session.stop(at)
-    if (why === rule.REBALANCE_TIMEOUT) this.removals.push(at, at, 'failed', 'removed · rebalance timeout', row)
+    const removed = removesOldMember(this.trace, row) ? 'old member removed' : 'removed'
+    this.hasSessionExpired ||= why === rule.SESSION_TIMEOUT
+    if (why === rule.SESSION_TIMEOUT) this.removals.push(at, at, 'failed', `${removed} · session timeout`, row)
+    else if (why === rule.REBALANCE_TIMEOUT) this.removals.push(at, at, 'failed', `${removed} · rebalance timeout`, row)
     else if (why === rule.NEW_MEMBER_TIMEOUT) this.removals.push(at, at, 'failed', 'removed · new member timeout', row)
     else this.details.push(at, at, 'plain', 'left the group', row)
   }
@@ -158,8 +163,4 @@ export class ConsumerLane {
   private field(row: number, name: string): number {
     return fieldOf(this.trace, row, name)
   }
-}
-
-function shortenLast(track: TrackColumns, at: number): void {
-  if (track.length > 0) track.shortenTo(track.length - 1, at)
 }

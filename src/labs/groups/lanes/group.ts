@@ -4,7 +4,7 @@ import { countLane, rangeOfRows } from '../../../base/core/lanes/countLane.ts'
 import type { LaneGroup } from '../../../base/core/lanes/lane.ts'
 import { createLaneBuilder, type LaneBuilder, type RowPass } from '../../../base/core/lanes/laneBuilder.ts'
 import { lengthOf } from '../../../base/core/range.ts'
-import { FAULT } from '../../../base/core/trace/eventKinds.ts'
+
 import type { Trace } from '../../../base/core/trace/trace.ts'
 import { hasRule, restFieldsOf, subjectOf } from '../../../base/core/trace/trace.ts'
 import type { InitialView } from '../../../base/runs/labEngine.ts'
@@ -104,10 +104,7 @@ class GroupLanePass implements RowPass {
       this.partitions.release(at, row, consumer, restFieldsOf(this.trace, row))
     if (what === kind.READING) this.partitions.read(at, row, consumer)
     else if (consumer >= 0) this.consumers[consumer]?.row(row, at, what, why)
-    else {
-      this.coordinator.row(row, at, what)
-      if (what === kind.SKIPPED || what === FAULT) for (const lane of this.consumers) lane?.session.stop(at)
-    }
+    else this.coordinator.row(row, at, what)
   }
 
   finish(): LaneGroup {

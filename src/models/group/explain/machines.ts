@@ -14,6 +14,7 @@ import {
   wordAt,
 } from '../../../base/core/trace/trace.ts'
 import { ACTIVITY, ADDED, REMOVED, STATE } from '../trace/events.ts'
+import { removesOldMember } from '../trace/oldMembers.ts'
 
 const OUT = 'not in the group'
 
@@ -67,7 +68,7 @@ function memberSteps(trace: Trace, rows: readonly number[], diagram: Diagram, le
   for (const row of rows) {
     const [at, why, last] = [timeOfRow(trace, row), ruleOf(trace, row).id, steps[steps.length - 1]]
     if (hasKind(trace, row, ACTIVITY)) activity = wordAt(trace, row, 'activity')
-    else isMember = hasKind(trace, row, ADDED)
+    else isMember = hasKind(trace, row, ADDED) || removesOldMember(trace, row)
     const [state, tone, own] = activities[activity]
     if (why === 'group-at-start') {
       isMember = true

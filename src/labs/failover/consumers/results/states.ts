@@ -12,6 +12,7 @@ import {
   wordAt,
 } from '../../../../base/core/trace/trace.ts'
 import { ACTIVITY, ADDED, READING, REMOVED, STATE } from '../../../../models/group/trace/events.ts'
+import { removesOldMember } from '../../../../models/group/trace/oldMembers.ts'
 import { type BrokerState, brokerStatesOf } from '../../results/brokerStates.ts'
 import { brokerName } from '../../trace/rows.ts'
 import { COORDINATOR_FOUND, COORDINATOR_LOST, COORDINATOR_MOVED } from '../events.ts'
@@ -74,7 +75,8 @@ export function consumerStatesOf({ trace }: ReadRun, consumer: number): BrokerSt
     const kind = kindOf(trace, row)
     if (kind === ACTIVITY) facts.activity = wordAt(trace, row, 'activity')
     else if (kind === READING) facts.partitions = restFieldsOf(trace, row).join(', ')
-    else if (kind === REMOVED || kind === ADDED) facts.isRemoved = kind === REMOVED && facts.partitions !== ''
+    else if (kind === REMOVED || kind === ADDED)
+      facts.isRemoved = kind === REMOVED && facts.partitions !== '' && !removesOldMember(trace, row)
     else if (kind === COORDINATOR_LOST || kind === COORDINATOR_FOUND) facts.hasCoordinator = kind === COORDINATOR_FOUND
     else if ((kind === FAULT || kind === HEALED) && wordAt(trace, row, 'what') === 'cut link')
       facts.cuts += kind === FAULT ? 1 : -1
