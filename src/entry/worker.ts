@@ -3,20 +3,16 @@
 
 import { createJobHost } from '../analysis/workers/jobHost.ts'
 import type { JobRequest } from '../analysis/workers/jobs.ts'
-import type { VariantOutput, WorkerRequest, WorkerResponse } from '../analysis/workers/messages.ts'
+import type { RunOutput, WorkerRequest, WorkerResponse } from '../analysis/workers/messages.ts'
+import { runRequest, type Work } from '../analysis/workers/runRequest.ts'
 import { runSlice, yieldToMessages } from '../analysis/workers/slices.ts'
 import type { Simulation } from '../base/core/engine/simulation.ts'
 import { errorMessage } from '../base/core/errorMessage.ts'
 import { laneBuffers } from '../base/core/lanes/lane.ts'
 import { buffersOf } from '../base/core/trace/trace.ts'
-import type { Outcome, Steps } from '../base/runs/outcome.ts'
-import { runPlan } from '../base/runs/outcome.ts'
-import { inputOfTrace } from '../base/runs/plan.ts'
 import { loadPart } from '../base/scenario/labs.ts'
 import { provideLabsToWorker } from '../labs/forWorker.ts'
 
-/** The number of queue entries or trace rows processed between checks of the clock. */
-const ENTRIES_PER_CHECK = 1024
 /** A run is not canceled before this time. Otherwise, a drag would cancel every run that takes longer than a frame. */
 const MIN_RUN_MS = 100
 /** A warm-up ends after this many runs, which is enough to compile the engine, or after this time. */
@@ -76,17 +72,8 @@ async function handleRequest(request: WorkerRequest): Promise<void> {
 const post = (reply: WorkerResponse, buffers: ArrayBuffer[] = []): void =>
   self.postMessage(reply, { transfer: buffers })
 
-async function runVariants({ plan }: WorkerRequest): Promise<{ outcome: Outcome; variants: VariantOutput[] }> {
-  const engine = await loadPart(plan.lab, 'engine')
-  const outcome = await runSteps(runPlan(engine, plan))
-  const variants: VariantOutput[] = []
-  for (const [variant, trace] of outcome.traces.entries()) {
-    const { builder, ...rest } = engine.lanes(trace, inputOfTrace(plan, variant, trace), 'main')
-    await runInSlices((rows) => builder.advance(rows))
-    variants.push({ ...rest, group: builder.finish() })
-  }
-  return { outcome, variants }
-}
+const runVariants = async (request: WorkerRequest): Promise<WorkerResponse & RunOutput> =>
+  runSteps(runRequest(await loadPart(request.plan.lab, 'engine'), request))
 
 async function warmUp(request: WorkerRequest): Promise<void> {
   const end = performance.now() + WARM_UP_MS
@@ -97,14 +84,15 @@ async function warmUp(request: WorkerRequest): Promise<void> {
 }
 
 async function handleRun(request: WorkerRequest): Promise<void> {
-  const { outcome, variants } = await runVariants(request)
+  const reply = await runVariants(request)
+  const { outcome, variants } = reply
   const buffers = outcome.traces.flatMap((trace, variant) =>
     trace.rows < MIN_TRANSFERRED_ROWS ? [] : [...buffersOf(trace), ...laneBuffers(variants[variant].group)],
   )
-  post({ kind: 'ran', id: request.id, outcome, variants }, buffers)
+  post(reply, buffers)
 }
 
-async function runSteps<Result>(steps: Steps<Result>): Promise<Result> {
+async function runSteps<Result>(steps: Work<Result>): Promise<Result> {
   let step = steps.next()
   await runInSlices(() => {
     if (step.done) return true
@@ -117,8 +105,8 @@ async function runSteps<Result>(steps: Steps<Result>): Promise<Result> {
 }
 
 /** Calls `advance` until it returns true, yielding between time slices. Throws if a newer request cancels the work. */
-async function runInSlices(advance: (entries: number) => boolean): Promise<void> {
-  while (!runSlice(() => advance(ENTRIES_PER_CHECK))) {
+async function runInSlices(advance: () => boolean): Promise<void> {
+  while (!runSlice(advance)) {
     await yieldToMessages()
     if (waiting && performance.now() >= cancelableAt) throw new SupersededError()
   }

@@ -144,7 +144,7 @@ test('a link omits a marked range beyond the run', async () => {
   act(() => edit((scenario) => setUntil(scenario, 110_000)))
   expect(scenarioWithView(appState()).view?.brush).toEqual([100_000, 110_000])
   act(() => edit((scenario) => setUntil(scenario, 50_000)))
-  expect(scenarioWithView(appState()).view).toBeUndefined()
+  expect(scenarioWithView(appState()).view).not.toHaveProperty('brush')
 })
 
 test('an entered link opens and can be undone', async () => {
@@ -210,7 +210,7 @@ test.each([
 
 test('a link can be made without a run', async () => {
   act(() => edit((scenario) => setWorld(scenario, { latency: 30 })))
-  expect(await linkOf(appState())).toBe(encode(currentScenario()))
+  expect(await linkOf(appState())).toBe(encode({ ...currentScenario(), view: { was: 'offline.1' } }))
 })
 
 test('a link omits a view beyond a shortened run', async () => {

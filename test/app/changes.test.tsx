@@ -53,8 +53,8 @@ describe('in the quorum lab', () => {
   test('a previous result says what it measured', () => {
     edit((scenario) => setSetting(scenario, 0, FETCH, 800))
     expect(changes()?.results).toEqual(['before: no elections', 'no change', 'no change', 'no change'])
-    edit((scenario) => setSetting(scenario, 0, FETCH, 1200))
-    expect(changes()?.results[0]).toMatch(/^before: \d+ unnecessary elections$/)
+    edit((scenario) => setSetting(scenario, 0, FETCH, 700))
+    expect(changes()?.results[0]).toBe('before: no elections')
   })
 
   test('different events with an equal result are reported as the same result', () => {
@@ -63,19 +63,19 @@ describe('in the quorum lab', () => {
   })
 })
 
-test('a drag is compared with the result before the drag', () => {
-  for (const latency of [200, 400, 600]) edit((scenario) => setWorld(scenario, { latency }), 'drag')
+test('each edit is compared with the result before the first', () => {
+  for (const latency of [200, 400, 600]) edit((scenario) => setWorld(scenario, { latency }), { kind: 'drag', id: '1' })
   const first = changes()?.results
   endGesture()
   edit((scenario) => setWorld(scenario, { latency: 900 }))
   expect(first?.[1]).toBe('before: 20 s')
-  expect(changes()?.results[1]).not.toBe(first?.[1])
+  expect(changes()?.results[1]).toBe(first?.[1])
 })
 
 test('undo is reported like an edit', () => {
+  const was = shown()
   edit((scenario) => setWorld(scenario, { latency: 5 }))
   edit((scenario) => updateFault(scenario, 1, { on: false }))
-  const was = shown()
   undo()
   expect(appState().before).toBe(was)
 })
@@ -103,11 +103,12 @@ test('a fault that is moved to where it has no effect is reported, although the 
   expect(changes()?.results[1]).toMatch(/^before: /)
 })
 
-test('adding or removing a variant does not change the others', () => {
+test('the other variants keep their earlier results when one is added or removed', () => {
+  edit((scenario) => updateFault(scenario, 1, { until: 12_000 }))
   edit((scenario) => addVariant(scenario, '3.9'))
-  expect(changes()?.results).toEqual(['no change', 'no change', undefined])
+  expect(changes()?.results.slice(0, 2)).toEqual(['before: 131 s', 'before: 20 s'])
   edit((scenario) => removeVariant(scenario, 0))
-  expect(changes()?.results).toEqual(['no change', 'no change'])
+  expect(changes()?.results[0]).toBe('before: 20 s')
 })
 
 test('the effect is shown in the variants’ heads and at the fault, and is announced', async () => {

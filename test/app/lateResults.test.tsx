@@ -27,7 +27,10 @@ test('the picture follows a drag that is faster than its runs', () => {
 
 test.each([
   ['is canceled', () => cancelGesture({ kind: 'drag', id: 'latency' })],
-  ['is followed by another edit', () => edit((scenario) => setWorld(scenario, { latency: 13 }), 'field')],
+  [
+    'is followed by another edit',
+    () => edit((scenario) => setWorld(scenario, { latency: 13 }), { kind: 'typing', id: 'field' }),
+  ],
 ])('a late result is not shown if its drag %s', (_, act) => {
   const [deliver] = dragWithSlowWorker()
   const before = shown()

@@ -45,10 +45,10 @@ test('an edit updates the headline and marks the title', () => {
       <Answer />
     </>,
   )
-  expect(document.querySelector('.situation')).not.toHaveTextContent('(edited)')
+  expect(document.querySelector('.situation')).not.toHaveTextContent('1 change · Reset')
   act(() => edit((scenario) => setUntil(scenario, 25_000)))
   expect(headline()).toHaveTextContent('at least 25 s')
-  expect(document.querySelector('.situation')).toHaveTextContent('(edited)')
+  expect(document.querySelector('.situation')).toHaveTextContent('1 change · Reset')
 })
 
 test('the detailed result of a variant has its time and what the caller saw', () => {

@@ -2,6 +2,7 @@
 
 import { expect, test } from 'vitest'
 import { appState } from '../../src/app/state/state.ts'
+import { withViewChanged } from '../../src/app/state/view/changeView.ts'
 import { viewAfterRun } from '../../src/app/state/view/viewAfterRun.ts'
 import { addVariant, removeVariant, setSetting, setWorld } from '../../src/base/scenario/edit/edit.ts'
 import { withSourcePreset } from '../../src/base/scenario/findPreset.ts'
@@ -37,7 +38,13 @@ test.each([
   ],
   ['a zoom stays', slower, 'edited', { range: zoom }, { range: zoom }],
   ['so does a range that the user did not choose', slower, 'edited', { range: zoom, opens: zoom }, { range: zoom }],
-  ['also during a drag', slower, 'edited', { range: zoom, opens: zoom, gesture: 'fault 0' }, { range: zoom }],
+  [
+    'also during a drag',
+    slower,
+    'edited',
+    { range: zoom, opens: zoom, gesture: { kind: 'drag', id: '1' } },
+    { range: zoom },
+  ],
   ['the same variants stay compared', removeVariant(start, 0), 'edited', { compared: [1, 2] }, { compared: [0, 1] }],
   [
     'an added variant is compared',
@@ -49,7 +56,7 @@ test.each([
 ])('%s', (_, scenario, reason, view, expected) => {
   const run = runOf(withSourcePreset(start, scenario))
   openLab(start)
-  const state = { ...appState(), ...view }
-  const after = { ...state, ...viewAfterRun(state, run, reason) }
+  const state = withViewChanged({ ...appState(), gesture: view.gesture }, view)
+  const after = withViewChanged(state, viewAfterRun(state, run, reason)).view.chosen
   expect({ ...after, range: after.range ?? {} }).toMatchObject(expected)
 })

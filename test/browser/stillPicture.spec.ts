@@ -52,7 +52,7 @@ test('a fix shows the earlier result, and the recipient of its link can reset it
   expect(await unchanged()).toEqual(before)
   await expect(page).toHaveURL(/c1\.e\./)
   await reopen(page)
-  await expect(page.locator('.input-bar')).toContainText('was 30 s')
+  await expect(page.locator('.input-bar')).toContainText('30 s →')
   await page.getByRole('button', { name: 'Reset Request timeout to 30 s' }).click()
   await expect(headline(page)).toContainText('31 s')
 })

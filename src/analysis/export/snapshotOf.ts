@@ -50,7 +50,8 @@ export function snapshotOf(run: ShownRun, stamp: Pick<Snapshot, 'url' | 'date'>)
   })
 
   const selectedAt = selected ? timeOfRow(traces[selected.variant], selected.row) : 0
-  const stored = view.from === undefined || view.to === undefined ? undefined : { from: view.from, to: view.to }
+  const kept = view.range && { from: view.range[0], to: view.range[1] }
+  const stored = view.from === undefined || view.to === undefined ? kept : { from: view.from, to: view.to }
   const range = leavesRangeOpen(scenario.view) ? initialRangeOf(view.tab, run, compared) : stored
   return {
     ...run,

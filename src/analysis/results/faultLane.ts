@@ -31,7 +31,7 @@ const USUAL_ROWS = 3
 const MAX_ROWS = 6
 const MAX_NAMED_HOSTS = 3
 
-type Timed = Pick<Run, 'scenario' | 'until'>
+type Timed = Pick<Run, 'scenario' | 'until' | 'drawnUntil'>
 
 /** Whether all variants that have lanes have a fault. */
 const isShared = ({ variants, world }: Scenario, shown: readonly LaneGroup[], fault: number): boolean =>
@@ -49,7 +49,10 @@ export const emptyFaultLane: Lane = {
 }
 
 /** The lane above the variants. Undefined if they share nothing. */
-export function faultLaneOf({ scenario, until }: Timed, shown: readonly LaneGroup[]): Lane | undefined {
+export function faultLaneOf(
+  { scenario, until: end, drawnUntil: until = end }: Timed,
+  shown: readonly LaneGroup[],
+): Lane | undefined {
   const { steps } = labOf(scenario)
   if (steps) return laneOf(stepEntries(steps.labels(scenario), until), until, 'Steps')
   return laneOf(
@@ -60,7 +63,7 @@ export function faultLaneOf({ scenario, until }: Timed, shown: readonly LaneGrou
 
 /** The lane of a variant for the faults that another one lacks. Undefined if it has none. */
 export function ownFaultLaneOf(
-  { scenario, until }: Timed,
+  { scenario, until: end, drawnUntil: until = end }: Timed,
   shown: readonly LaneGroup[],
   variant: number,
 ): Lane | undefined {

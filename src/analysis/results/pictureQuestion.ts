@@ -18,7 +18,7 @@ import { type Run, waitsIn } from './run.ts'
 import { chainOf, keyRowOf } from './view.ts'
 import { endedSharesOf, isTimed } from './waitEnds.ts'
 
-const MAX_TIMERS = 3
+export const MAX_TIMERS = 3
 
 /** The question that the run carries, else that of its example, else one that suits its result. `groups` has each variant's lanes. */
 export function questionOf(run: Run, groups: readonly LaneGroup[]): PictureQuestion {

@@ -17,6 +17,8 @@ export type Run = Outcome & {
   readonly unedited?: readonly Readings[]
   /** The question that the page keeps over edits. Without one, the run decides. */
   readonly question?: PictureQuestion | undefined
+  /** The end of the lanes of state and of the faults in ms, if the axis goes on after `until`. */
+  readonly drawnUntil?: number | undefined
   readonly model: LabModel
   /** As it was given. If its length is `auto`, `until` has the length that was found. */
   readonly scenario: Scenario

@@ -101,9 +101,10 @@ export function initialRangeOf(tab: View['tab'], run: ShownRun, compared: Compar
 /** The time before and after a timer, as a fraction of its length. */
 const TIMER_MARGIN = 0.45
 
-/** Whether a link gets the initial range: it has no view, or only names the Messages tab. */
-export const leavesRangeOpen = (view: View | undefined): boolean =>
-  view === undefined || (view.tab === 'messages' && Object.keys(view).length === 1)
+/** Whether a link gets the initial range: its view has no more than the Messages tab, a question and a "was". */
+export function leavesRangeOpen({ tab = 'messages', ...others }: View = {}): boolean {
+  return tab === 'messages' && Object.keys(others).every((key) => ['question', 'provisional', 'was'].includes(key))
+}
 
 /** The playhead starts on the initial event. If that is outside the range, its variant's own view is added, or its time. */
 function withInitialEvent(run: ShownRun, compared: Compared, range: Range): Range {

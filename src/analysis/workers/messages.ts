@@ -9,15 +9,25 @@ import type { Plan } from '../../base/runs/plan.ts'
 export type VariantOutput = { readonly group: LaneGroup; readonly opens?: InitialView; readonly panelData?: unknown }
 
 /** Runs a plan. `warm up` repeats it briefly and gets no response. A newer request can cancel both. */
-export type WorkerRequest = { readonly kind: 'run' | 'warm up'; readonly id: number; readonly plan: Plan }
+export type WorkerRequest = {
+  readonly kind: 'run' | 'warm up'
+  readonly id: number
+  readonly plan: Plan
+  /** The same scenario up to the end of the axis. If that is after the end of the run, it gives the lanes of state. */
+  readonly toAxisEnd?: (Plan & { readonly until: number }) | undefined
+  /** The scenario before the user's edits, if the page lacks its run. */
+  readonly was?: Plan | undefined
+}
+
+export type RunOutput = {
+  readonly outcome: Outcome
+  readonly variants: readonly VariantOutput[]
+  /** The end of the lanes of state in ms, if that is after the end of the run. */
+  readonly drawnUntil?: number
+}
 
 export type WorkerResponse =
-  | {
-      readonly kind: 'ran'
-      readonly id: number
-      readonly outcome: Outcome
-      readonly variants: readonly VariantOutput[]
-    }
+  | (RunOutput & { readonly kind: 'ran'; readonly id: number; readonly was?: RunOutput | undefined })
 
   /** A bug in the lab, with the simulated time at which it occurred. The page adds a link that reproduces it. */
   | { readonly kind: 'crashed'; readonly id: number; readonly message: string; readonly at: number }

@@ -10,6 +10,7 @@ import { commitDraft } from '../state/undo.ts'
 import { changeView } from '../state/view/changeView.ts'
 import { applyView, viewOf } from '../state/view/storedView.ts'
 import { cursorTime, seek, selectedEvent, visibleRange } from '../state/view/view.ts'
+import type { ViewChange } from '../state/view/viewState.ts'
 import { draftOfStep, hasOtherValues } from './stepValues.ts'
 
 /** The view with its range and its moment, also if the user has not chosen them. */
@@ -22,8 +23,20 @@ export function currentView(state: AppState): View {
     playhead: cursorTime(state),
     selected: [variant, row] as const,
   }
-  return state.view.chosen.tab === 'sweep' ? { tab: state.view.chosen.tab } : { ...viewOf(state), ...moment }
+  // A step has its own values and its own range.
+  const { was: _was, range: _range, question: _question, provisional: _provisional, ...view } = viewOf(state) ?? {}
+  return state.view.chosen.tab === 'sweep' ? { tab: state.view.chosen.tab } : { ...view, ...moment }
 }
+
+/** The part of the view that belongs to the values, and not to a step. */
+const editsIn = ({ view: { chosen, fitted } }: AppState): ViewChange => ({
+  was: chosen.was,
+  question: chosen.question,
+  extraTimer: fitted.extraTimer,
+})
+
+/** That part for the user's own values, while steps are presented. */
+let ownEdits: ViewChange = {}
 
 /** Ends the wait of the last step for its values and its run. */
 let cancelWait = (): void => undefined
@@ -60,12 +73,14 @@ export const openStep = (step: PresentedStep): void =>
 export const presentStep = (step: PresentedStep): void =>
   showStep(step, (wanted) => {
     setAppState(({ draft, setAside = draft }) => ({ draft: wanted, setAside }))
+    changeView(wanted === appState().setAside ? ownEdits : { was: undefined, question: undefined })
     requestRun('opened')
   })
 
 /** Returns the function that ends a presentation. Its edits leave no step of Undo. */
 export function beginSteps(): () => void {
   const { past, future, openings } = appState()
+  ownEdits = editsIn(appState())
   return () => {
     endSteps()
     if (appState().openings === openings) setAppState({ past, future })
@@ -78,13 +93,13 @@ function endSteps(): void {
   if (!setAside) return
   setAppState({ draft: setAside, setAside: undefined })
   if (setAside === draft) return
-  applyView(setAside.scenario)
+  applyView(setAside.scenario, ownEdits)
   requestRun('opened')
 }
 
 function showView({ view = {}, sharesAxis }: PresentedStep, { scenario, traces }: Run): void {
   const { selected, playhead, ...rest } = view
-  applyView({ ...scenario, view: rest })
+  applyView({ ...scenario, view: rest }, editsIn(appState()))
   if (sharesAxis) showSharedAxis(scenario.steps ?? [])
   const [variant = 0, row = Infinity] = selected ?? []
   const trace = traces.at(variant)

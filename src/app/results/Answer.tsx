@@ -11,10 +11,12 @@ import { releaseHeight, useKeptHeight } from '../controls/useKeptHeight.ts'
 import { DocumentLink } from '../documents/DocumentLink.tsx'
 import { useScreenSize } from '../frame/screenSize.ts'
 import { useDocumentTitle } from '../frame/useDocumentTitle.ts'
+import { ChangeCount } from '../scenario/inputs/Changes.tsx'
 import { useAnalysis } from '../state/analysis.ts'
 import { comparedIn } from '../state/results.ts'
 import type { AppState, Run } from '../state/state.ts'
 import { isDrag, useAppState, useIsSweep } from '../state/state.ts'
+import { wasIn } from '../state/view/was.ts'
 import { WithSweep } from '../sweep/WithSweep.tsx'
 import { AnswerTable } from './AnswerTable.tsx'
 import { Caveats } from './Caveats.tsx'
@@ -61,12 +63,16 @@ export function Answer({ isEditable = true }: { readonly isEditable?: boolean })
 }
 
 function Situation() {
-  const title = useAppState((state) => shownTitle(state.draft.scenario)) || 'Untitled scenario'
+  const title =
+    useAppState((state) => shownTitle(state.draft.scenario, { marksEdits: !wasIn(state) })) || 'Untitled scenario'
   const lab = useAppState((state) => labOf(state.draft.scenario).title)
   useDocumentTitle(title)
   return (
     <p className="situation" title={title}>
       <strong>{withNonBreakingSpaces(title)}</strong> <span>{lab}</span>
+      <AfterDrag>
+        <ChangeCount />
+      </AfterDrag>
     </p>
   )
 }

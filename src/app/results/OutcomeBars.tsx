@@ -20,9 +20,7 @@ export function OutcomeBars() {
     readings?.[variant]?.[id]?.value ?? 0
   const most = Math.max(
     1,
-    ...[run.readings, run.unedited, before?.readings].flatMap((each) =>
-      variants.map((variant) => valueIn(each, variant)),
-    ),
+    ...[run.readings, before?.readings].flatMap((each) => variants.map((variant) => valueIn(each, variant))),
   )
   const widthOf = (of: Run | undefined, variant: number): CSSProperties => ({
     width: `${(100 * Math.max(valueIn(of?.readings, variant), 0)) / most}%`,

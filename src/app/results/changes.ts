@@ -1,15 +1,16 @@
-// Describes the effect of an edit: the previous results, whether anything changed, and which faults had no effect.
+// Describes the effect of the user's edits: the earlier results, whether anything changed, and which faults had no effect.
 
 import { sameEvents, wasFaultEncountered } from '../../analysis/results/faultEffect.ts'
 import { figureOf, measureOf } from '../../analysis/results/measures.ts'
 import { variantName } from '../../analysis/results/variantNames.ts'
+import { isEqual } from '../../base/core/isEqual.ts'
 import { accessibleFaultLabel } from '../../base/scenario/faultTexts.ts'
 import { bandResultsOf } from '../state/results.ts'
 import type { Run } from '../state/state.ts'
 
 export type Changes = {
-  /** Per variant: `before: 110 s`, `same result` or `no change`. Undefined for a new variant. */
-  readonly results: readonly (string | undefined)[]
+  /** Per variant: `before: 110 s`, `same result` or `no change`. */
+  readonly results: readonly string[]
   /** The indexes of added or changed faults that had no effect. */
   readonly ineffective: readonly number[]
   /** A summary for screen readers. */
@@ -30,33 +31,19 @@ export function changesOf(before: Run, run: Run): Changes {
 }
 
 function computeChanges(before: Run, run: Run): Changes {
-  const were = run.scenario.variants.map((_, variant) => previousIndex(before, run, variant))
-  const same = were.map((was, variant) => was !== undefined && sameEvents(before.traces[was], run.traces[variant]))
-  const results = were.map((was, variant) =>
-    was === undefined ? undefined : same[variant] ? NO_CHANGE : describePreviousResult(before, was, run, variant),
-  )
+  const same = run.traces.map((trace, variant) => sameEvents(before.traces[variant], trace))
+  const results = same.map((isSame, variant) => (isSame ? NO_CHANGE : describePreviousResult(before, run, variant)))
   const ineffective = faultsWithoutEffect(before, run, same.every(Boolean))
   return { results, ineffective, spoken: announcementOf(run, results, ineffective) }
 }
 
-/**
- * A variant's index in the previous run, or undefined if it is new. Matches by identity if variants were added or
- * removed.
- */
-function previousIndex(before: Run, run: Run, variant: number): number | undefined {
-  const [old, now] = [before.scenario.variants, run.scenario.variants]
-  if (old.length === now.length) return variant
-  const index = old.indexOf(now[variant])
-  return index < 0 ? undefined : index
-}
-
-function describePreviousResult(before: Run, was: number, run: Run, variant: number): string {
-  const [old, now] = [bandResultsOf(before)[was], bandResultsOf(run)[variant]]
+function describePreviousResult(before: Run, run: Run, variant: number): string {
+  const [old, now] = [bandResultsOf(before)[variant], bandResultsOf(run)[variant]]
   const id = measureOf(run)
-  const [earlier, current] = [before.readings[was][id], run.readings[variant][id]]
+  const [earlier, current] = [before.readings[variant][id], run.readings[variant][id]]
   // The edit may have changed the measure or its unit.
   if (earlier?.value !== current?.value || earlier?.predicate !== current?.predicate)
-    return `before: ${figureOf(before, id, was) || old.figure}`
+    return `before: ${figureOf(before, id, variant) || old.figure}`
   return old.outcome === now.outcome ? 'same result' : 'different outcome'
 }
 
@@ -65,7 +52,7 @@ function faultsWithoutEffect(before: Run, run: Run, allSame: boolean): number[] 
   const [old, now] = [before.scenario.world.faults, run.scenario.world.faults]
   const came = now.length > old.length
   return now.flatMap((fault, index) => {
-    if (old.includes(fault)) return []
+    if (old.some((each) => isEqual(each, fault))) return []
     const met = run.traces.map((trace) => wasFaultEncountered(run.model.events, trace, index))
     const began = met.some((each) => each !== undefined)
     return began && (met.every((each) => !each) || (came && allSame)) ? [index] : []
@@ -76,7 +63,6 @@ function announcementOf(run: Run, results: Changes['results'], ineffective: Chan
   const { scenario } = run
   const { nodes, faults } = scenario.world
   const texts = results.flatMap((text, variant) => {
-    if (text === undefined) return []
     const own = text === NO_CHANGE ? text : `${bandResultsOf(run)[variant].figure}, ${text}`
     return [`${variantName(scenario, variant)}: ${own}.`]
   })

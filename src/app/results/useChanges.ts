@@ -1,7 +1,7 @@
 import { useAppState } from '../state/state.ts'
 import { type Changes, changesOf } from './changes.ts'
 
-/** The effect of the last edit on the current run, or undefined if nothing was edited. */
+/** The effect of the user's edits on the current run, or undefined if nothing was edited. */
 export function useChanges(): Changes | undefined {
   const before = useAppState((state) => state.before)
   const run = useAppState((state) => state.run)

@@ -2,6 +2,7 @@
 
 import { type DocumentAddress, isDocumentAddress } from '../../analysis/documents/address.ts'
 import type { CheckSource } from '../../analysis/export/compareCheck.ts'
+import { isEqual } from '../../base/core/isEqual.ts'
 import { firstPresetOf } from '../../base/scenario/findPreset.ts'
 import { labNames } from '../../base/scenario/labs.ts'
 import { checkIn, parseCheck } from '../../base/scenario/link/check.ts'
@@ -14,7 +15,7 @@ import { reportLoadError } from './loadError.ts'
 import { loadPage, readWithLab } from './loadPage.ts'
 import { closeDialog, openDialog, usePanels } from './panels.ts'
 import { savedScenario } from './savedPage.ts'
-import { appState, setAppState, useAppState } from './state.ts'
+import { type AppState, appState, setAppState, useAppState } from './state.ts'
 import { replaceScenario } from './undo.ts'
 import { applyView, fitsLink, linkOf } from './view/storedView.ts'
 
@@ -239,6 +240,12 @@ function writeUrl(): void {
   lastFragment = fragment()
 }
 
+/** The first run of a scenario chooses a question, which is no change of its link. The run of an edit can be one. */
+function hasSameLink(now: AppState, before: AppState): boolean {
+  if (now.run !== before.run && now.view.chosen.was) return false
+  return isEqual({ ...now.view.chosen, question: undefined }, { ...before.view.chosen, question: undefined })
+}
+
 /** Starts syncing the URL and the app state, and opening pasted links. Returns a function that stops it. */
 export function startUrlSync(): () => void {
   const stop = useAppState.subscribe((now, before) => {
@@ -246,7 +253,7 @@ export function startUrlSync(): () => void {
     // Half-typed text is restored only for the scenario in the URL, so the URL must not lag behind it.
     if (!edited && now.draft !== before.draft && Object.keys(now.draft.invalidInputs).length > 0) return writeUrl()
     // During playback, only edits update the URL.
-    if (!edited && (now.playing || (now.view.chosen === before.view.chosen && !before.playing))) return
+    if (!edited && (now.playing || (hasSameLink(now, before) && !before.playing))) return
     clearTimeout(debounceTimer)
     debounceTimer = setTimeout(writeUrl, DEBOUNCE_MS)
   })

@@ -6,12 +6,16 @@ import { settingOf, settingPath } from '../../base/kafka/settings/settings.ts'
 import { renameOutdatedVariants } from '../../base/scenario/edit/variantNames.ts'
 import { withSourcePreset } from '../../base/scenario/findPreset.ts'
 import { componentOf } from '../../base/scenario/labs.ts'
+import { withValuesOf } from '../../base/scenario/link/was.ts'
 import { fieldIn } from '../../base/scenario/parse/reader.ts'
 import type { Scenario, Variant, Workload } from '../../base/scenario/scenario.ts'
 import { type Gesture, isSameGesture } from '../../drawing/timeline/editGesture.ts'
 import { requestRun } from './run.ts'
 import { appState, type Draft, isDrag, setAppState } from './state.ts'
 import { commitDraft, returnTo } from './undo.ts'
+import { changeView } from './view/changeView.ts'
+import { extraTimerIn } from './view/question.ts'
+import { withoutEdits } from './view/was.ts'
 
 export type ScenarioEdit = (scenario: Scenario) => Scenario
 
@@ -115,10 +119,21 @@ function staleVariantPaths({ world: before = {} }: Variant, after: Variant | und
 
 /** Ends the current drag or typing, so that the next edit is a new undo step. */
 export const endGesture = (): void => {
-  const wasDrag = isDrag(appState().gesture)
+  const { gesture, run, view } = appState()
   setAppState({ gesture: undefined })
   // The length of the run and the view were held during the drag.
-  if (wasDrag) requestRun('edited')
+  if (isDrag(gesture)) requestRun('edited')
+  else if (gesture) changeView({ extraTimer: extraTimerIn(run, view.chosen.compared) })
+}
+
+/** Returns to the values before the user's edits, and to the picture that suits them. This can be undone. */
+export function resetEdits(): void {
+  const { draft, view } = appState()
+  const { was } = view.chosen
+  if (!was) return
+  const { preset: _, ...unnamed } = withValuesOf(draft.scenario, was)
+  const scenario = withSourcePreset(was, unnamed)
+  commitDraft({ ...draft, scenario, invalidInputs: {} }, undefined, 'opened', withoutEdits(view))
 }
 
 /** Reverts a gesture that is still in progress and removes its undo step. */

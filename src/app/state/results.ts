@@ -28,7 +28,11 @@ export const headlineTimes = (run: Run): (number | undefined)[] =>
 export const allLanesOf: (run: Run) => readonly LaneGroup[] = memoize((run: Run) =>
   run.variants.map(({ group }, variant) =>
     group.isPartial && run.model.allLanes
-      ? run.model.allLanes(run.traces[variant], run.model.compile(run.scenario, variant))
+      ? {
+          ...run.model.allLanes(run.traces[variant], run.model.compile(run.scenario, variant)),
+          // The worker's lane of state can be longer than the trace.
+          ...(group.state && { state: group.state }),
+        }
       : group,
   ),
 )

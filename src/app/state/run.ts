@@ -1,11 +1,16 @@
 // Sends the scenario to the worker after each valid edit and stores the latest result. Reports progress in data
 // attributes of the root element.
 
+import { questionAfterEdit, questionOf } from '../../analysis/results/pictureQuestion.ts'
 import { createWorkerClient, type WorkerResponse } from '../../analysis/workers/client.ts'
-import { planOf } from '../../base/runs/plan.ts'
+import type { RunOutput, WorkerRequest } from '../../analysis/workers/messages.ts'
+import { memoize } from '../../base/core/memoize.ts'
+import { type Plan, planOf } from '../../base/runs/plan.ts'
 import { configRejectionsOf } from '../../base/scenario/configRejections.ts'
 import { setUntil } from '../../base/scenario/edit/edit.ts'
+import { labOf } from '../../base/scenario/labs.ts'
 import { encode } from '../../base/scenario/link/link.ts'
+import type { PictureQuestion } from '../../base/scenario/pictureQuestion.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import { type Gesture, isSameGesture } from '../../drawing/timeline/editGesture.ts'
 import { lengthAfterEdit } from './longerRun.ts'
@@ -13,9 +18,11 @@ import type { Draft } from './state.ts'
 import { appState, isDrag, isReview, type Run, setAppState } from './state.ts'
 import { withViewChanged } from './view/changeView.ts'
 import { playIfLive } from './view/playback.ts'
-import { axisEnd } from './view/view.ts'
-import { isSameExample, type RunReason, viewAfterRun } from './view/viewAfterRun.ts'
+import { extraTimerIn, groupsOf } from './view/question.ts'
+import { axisEnd, keptAxisEnd, visibleRange } from './view/view.ts'
+import { isSameExample, keepsAxis, type RunReason, viewAfterRun } from './view/viewAfterRun.ts'
 import type { ViewState } from './view/viewState.ts'
+import { wasIn } from './view/was.ts'
 
 let workerClient: ReturnType<typeof createWorkerClient> | undefined
 let lastId = 0
@@ -26,12 +33,19 @@ type RunRequest = Pick<Draft, 'scenario' | 'page'> & {
   readonly gesture: Gesture | undefined
   readonly openings: number
   readonly reason: RunReason
+  readonly was: Scenario | undefined
   /** After Undo or Redo, the view that the scenario had. */
   readonly restored: ViewState | undefined
 }
 
 /** The requests whose result is still wanted: the latest one, and earlier ones of its drag, so that the picture follows. */
 let pending: readonly RunRequest[] = []
+
+/** The last scenario that served as "was", and its run. That is undefined if it has crashed. */
+let earlier: { readonly scenario: Scenario; readonly run: Run | undefined } | undefined
+
+/** The run before the last edit or gesture. */
+let previous: Run | undefined
 
 const setRootData = (name: 'ready' | 'asked' | 'drawn', value: number): void => {
   document.documentElement.dataset[name] = String(value)
@@ -76,11 +90,47 @@ function send(reason: RunReason, restored?: ViewState): void {
     run,
   } = appState()
   const continues = isSameGesture(gesture, pending[0]?.gesture) && openings === pending[0].openings
-  pending = [...(continues ? pending : []), { id, scenario, page, edits, gesture, openings, reason, restored }]
+  const was = runnableWas()
+  if (was && run?.scenario === was) earlier = { scenario: was, run }
+  pending = [...(continues ? pending : []), { id, scenario, page, edits, gesture, openings, reason, restored, was }]
   const held =
     isDrag(gesture) && run ? (scenario.until === 'auto' ? Math.ceil(axisEnd(appState())) : run.until) : undefined
   const plan = planOf(page.model, scenario, { extend: held === undefined })
-  workerClient?.send({ kind: 'run', id, plan: held === undefined ? plan : { ...plan, until: held } })
+  workerClient?.send({
+    kind: 'run',
+    id,
+    plan: held === undefined ? plan : { ...plan, until: held },
+    toAxisEnd: planToAxisEnd(plan, reason, restored),
+    was: was && was !== earlier?.scenario ? planOf(page.model, was) : undefined,
+  })
+}
+
+const canRun = memoize((scenario: Scenario): boolean => configRejectionsOf(scenario).length === 0)
+
+/** A scenario can be opened with a configuration that Kafka rejects. It then has no earlier result. */
+function runnableWas(): Scenario | undefined {
+  const was = wasIn(appState())
+  return was && canRun(was) ? was : undefined
+}
+
+/** The draft's plan up to the end of the axis that its run will be drawn on. Undefined if the run is sure to fill that. */
+function planToAxisEnd(plan: Plan, reason: RunReason, restored: ViewState | undefined): WorkerRequest['toAxisEnd'] {
+  const state = appState()
+  const { scenario, page } = state.draft
+  const last = reason !== 'opened' && !restored && state.run?.openings === state.openings ? state.run : undefined
+  const getsNewAxis = last && !keepsAxis(state.view, last, scenario)
+  const until = Math.ceil(Math.max(keptAxisEnd(restored ?? state.view), last ? visibleRange(state).to : 0))
+  if (getsNewAxis || labOf(scenario).steps || until <= (scenario.until === 'auto' ? 0 : scenario.until))
+    return undefined
+  return {
+    ...(scenario.until === 'auto' ? plan : planOf(page.model, { ...scenario, until }, { extend: false })),
+    until,
+  }
+}
+
+function runOf({ outcome, variants, drawnUntil }: RunOutput, scenario: Scenario, request: RunRequest): Run {
+  const { page, edits, openings } = request
+  return { ...outcome, variants, drawnUntil, model: page.model, scenario, edits, openings }
 }
 
 function receive(reply: WorkerResponse): void {
@@ -89,47 +139,48 @@ function receive(reply: WorkerResponse): void {
   const request = pending.find(({ id }) => id === reply.id)
   if (!request) return
   pending = pending.filter(({ id }) => id >= reply.id)
-  const { scenario, page, edits, openings } = request
+  const { scenario, was, gesture, restored } = request
   if (reply.kind === 'crashed') return reportCrash(reply.message, reply.at, scenario)
-  const result = { ...reply.outcome, model: page.model, scenario, edits, openings }
-  const { variants } = reply
   const state = appState()
   const { notice, run: last } = state
   // An edit can overtake the first run of a scenario. The view on the page is then still not the one of `last`.
-  const reason = last?.openings === openings ? request.reason : 'opened'
-  const before = reason === 'opened' || !last || !isSameExample(last, result) ? undefined : baselineRun(last, scenario)
-  const isComparable = before?.variants.length === variants.length
-  const run: Run = { ...result, variants, ...(isComparable && { unedited: before.unedited ?? before.readings }) }
-  const until =
-    reason === 'edited' &&
-    before &&
-    !state.view.fitted.hasOwnLength &&
-    scenario === state.draft.scenario &&
-    lengthAfterEdit(run, before)
+  const reason = last?.openings === request.openings ? request.reason : 'opened'
+  if (was && was !== earlier?.scenario) earlier = { scenario: was, run: reply.was && runOf(reply.was, was, request) }
+  const before = was && earlier?.run
+  const result = runOf(reply, scenario, request)
+  previous = reason === 'opened' || !last || !isSameExample(last, result) ? undefined : runBeforeEdit(last, scenario)
+  const question = questionFor(result, { ...request, reason })
+  const run: Run = { ...result, question, ...(before && { unedited: before.readings }) }
+  const mayGrow = reason === 'edited' && !state.view.fitted.hasOwnLength && scenario === state.draft.scenario
+  const until = mayGrow && previous && lengthAfterEdit(run, previous)
   if (until) {
     // This is part of the edit, so it adds no step of Undo.
     setAppState({ draft: { ...state.draft, scenario: setUntil(scenario, until) } })
     return send('repeated')
   }
-  const view = viewAfterRun({ ...state, gesture: request.gesture }, run, reason, before, request.restored)
+  const next = withViewChanged(state, viewAfterRun({ ...state, gesture }, run, reason, previous, restored))
+  const extraTimer = state.gesture ? state.view.fitted.extraTimer : extraTimerIn(run, next.view.chosen.compared)
   setAppState({
-    ...withViewChanged(state, view),
+    ...withViewChanged(next, { question, extraTimer }),
     run,
-    before: reason === 'undone' && !view.kept ? undefined : before,
+    before,
     ...(notice?.kind === 'crash' && { notice: undefined }),
   })
-  if (reason === 'opened' && !request.restored) playIfLive()
+  if (reason === 'opened' && !restored) playIfLive()
 }
 
-/**
- * The run to compare with: the previous one, or the one before the current gesture. Undefined once all edits are
- * undone.
- */
-function baselineRun(last: Run | undefined, scenario: Scenario): Run | undefined {
-  const { before, past } = appState()
-  if (past.length === 0) return undefined
-  const continues = before !== undefined && before.scenario === past.at(-1)?.draft.scenario
-  return continues || last?.scenario === scenario ? before : last
+/** A drag holds the question still. Typing starts from the question before it, so a value that was typed over leaves no trace. */
+function questionFor(run: Run, { reason, gesture, restored }: RunRequest): PictureQuestion {
+  const { view, run: last } = appState()
+  if (last && reason !== 'opened' && !restored && !isDrag(gesture))
+    return questionAfterEdit(previous ?? last, run, groupsOf(run))
+  return questionOf({ ...run, question: (restored ?? view).chosen.question }, groupsOf(run))
+}
+
+/** The last run, or the one before the current gesture. */
+function runBeforeEdit(last: Run, scenario: Scenario): Run | undefined {
+  const continues = previous !== undefined && previous.scenario === appState().past.at(-1)?.draft.scenario
+  return continues || last.scenario === scenario ? previous : last
 }
 
 function reportCrash(message: string, at: number, scenario: Scenario): void {

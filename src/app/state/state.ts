@@ -83,7 +83,7 @@ export type AppState = {
   /** The number of scenarios that were opened after the first. */
   readonly openings: number
   readonly run: Run | undefined
-  /** The run before the last edit or gesture. Undefined if nothing was edited since the scenario was opened. */
+  /** The run of the scenario before all of the user's edits, with the same variants. Undefined if no value differs. */
   readonly before: Run | undefined
 
   readonly notice: AppError | undefined

@@ -9,6 +9,7 @@ import { type AppState, appState, type Draft, setAppState, type UndoStep } from 
 import { viewStateOf, withoutView } from './view/storedView.ts'
 import type { RunReason } from './view/viewAfterRun.ts'
 import { changedView, type ViewState } from './view/viewState.ts'
+import { wasAfterEdit } from './view/was.ts'
 
 const MAX_UNDO_STEPS = 200
 
@@ -24,7 +25,12 @@ export function commitDraft(
   const setsLength = reason === 'edited' && draft.scenario.until !== remembered.at(-1)?.draft.scenario.until
   setAppState({
     draft,
-    view: opened ?? (setsLength ? changedView(view, { hasOwnLength: true }) : view),
+    view:
+      opened ??
+      changedView(view, {
+        was: wasAfterEdit(view.chosen.was ?? before.scenario, before.scenario, draft.scenario),
+        ...(setsLength && { hasOwnLength: true }),
+      }),
     past: remembered,
     future: [],
     gesture,
@@ -32,7 +38,7 @@ export function commitDraft(
     ...(reason === 'edited' && usePanels.getState().isPresenting && { setAside }),
     ...(notice?.kind === 'crash' && { notice: undefined }),
   })
-  if (draft.scenario !== before.scenario) requestRun(reason)
+  if (opened || draft.scenario !== before.scenario) requestRun(reason)
 }
 
 export function undo(): void {
@@ -55,7 +61,8 @@ export function returnTo(step: UndoStep, history: Pick<AppState, 'past' | 'futur
     ...history,
     draft: step.draft,
     gesture: undefined,
-    ...(isOther && { view: step.view, openings: openings + 1, playing: false }),
+    view: isOther ? step.view : changedView(view, { was: step.view.chosen.was }),
+    ...(isOther && { openings: openings + 1, playing: false }),
   })
   if (isOther || step.draft.scenario !== draft.scenario) requestRun('undone', step.view)
 }

@@ -17,7 +17,7 @@ import { comparedIn } from '../state/results.ts'
 import { reportDrawn } from '../state/run.ts'
 import { type Run, useAppState } from '../state/state.ts'
 import { activeOverlay, axisEnd, seek, selectEvent, selectLane, setVisibleRange } from '../state/view/view.ts'
-import { visibleLanes } from '../state/view/visibleLanes.ts'
+import { hasNodeLanes, visibleLanes } from '../state/view/visibleLanes.ts'
 import { Breadcrumbs } from './Breadcrumbs.tsx'
 import { connect } from './connect.ts'
 import { describeCursor } from './cursor/cursorText.ts'
@@ -146,12 +146,13 @@ function RunTimeline({ run, timeline, hasGrips, ...rest }: RunTimelineProps) {
     [timeline, hasGrips],
   )
   const until = useAppState(axisEnd)
+  const lanesEnd = useAppState(hasNodeLanes) ? run.until : (run.drawnUntil ?? run.until)
   return (
     <Timeline
       {...rest}
       ref={timeline}
       until={until}
-      runEnd={run.until < until ? run.until : undefined}
+      runEnd={lanesEnd < until ? lanesEnd : undefined}
       live={liveView}
       tooltip={(group, row) => tooltipOf(run, group, row)}
       spoken={describeCursor}

@@ -179,7 +179,7 @@ function titleOfFaults(scenario: Scenario): string {
  * The title to show. The user's own title stays. That of a preset gives way to the faults if they replace the preset's,
  * and is marked after any other edit. A question is there to be edited, so only a change of its faults marks it.
  */
-export function shownTitle(scenario: Scenario): string {
+export function shownTitle(scenario: Scenario, { marksEdits = true } = {}): string {
   const titled = relatedPresets(scenario).filter(({ title }) => title === scenario.title)
   const isSame = ({ scenario: original, place }: Preset): boolean =>
     place
@@ -187,7 +187,8 @@ export function shownTitle(scenario: Scenario): string {
       : !differsFromPreset(original, scenario) && original.seed === scenario.seed && original.until === scenario.until
   if (titled.length === 0 || titled.some(isSame)) return scenario.title
   const isReplaced = titled.every((preset) => replacesFaults(preset.scenario, scenario))
-  return isReplaced ? titleOfFaults(scenario) : `${scenario.title} (edited)`
+  if (isReplaced) return titleOfFaults(scenario)
+  return marksEdits ? `${scenario.title} (edited)` : scenario.title
 }
 
 /** The part `presetTexts` of its lab must be loaded. */

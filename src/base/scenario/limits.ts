@@ -46,6 +46,8 @@ export const limits = {
   stepLength: 240,
   /** The characters of the link in which a step keeps its values. */
   stepValuesLength: 1500,
+  /** The characters in which a view keeps the scenario before the user's edits. */
+  wasLength: 1500,
   seed: 0xffff_ffff,
   linkLength: 8_000,
   fileBytes: 1_000_000,

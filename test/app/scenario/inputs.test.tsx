@@ -157,5 +157,5 @@ test.each([1, 2])(
 )
 
 test.each(sampled(allPresets()))('$id opens without a change', ({ scenario }) =>
-  expect(changedValuesOf(scenario)).toEqual([]),
+  expect(changedValuesOf(scenario, scenario)).toEqual([]),
 )

@@ -1,9 +1,33 @@
+import { useMemo } from 'react'
 import { Icon } from '../../controls/Icon.tsx'
-import { edit } from '../../state/edits.ts'
+import { edit, resetEdits } from '../../state/edits.ts'
 import { openSettings } from '../../state/panels.ts'
 import { useAppState } from '../../state/state.ts'
+import { wasIn } from '../../state/view/was.ts'
 import type { ChangedValue } from './changedValues.ts'
 import { changedValuesOf } from './changedValues.ts'
+
+function useChangedValues(): readonly ChangedValue[] {
+  const scenario = useAppState((state) => state.draft.scenario)
+  const was = useAppState(wasIn)
+  return useMemo(() => (was ? changedValuesOf(scenario, was) : []), [scenario, was])
+}
+
+/** `· 1 change · Reset`, after the title of an edited scenario. */
+export function ChangeCount() {
+  // Some edits have no input, such as the steps of a schedule. Others also extend the run, which is no second change.
+  const count = Math.max(useChangedValues().filter(({ id }) => id !== 'until').length, 1)
+  return (
+    useAppState(wasIn) && (
+      <small className="change-count">
+        · {count} {count === 1 ? 'change' : 'changes'} ·{' '}
+        <button type="button" className="link" aria-label="Reset your changes" onClick={resetEdits}>
+          Reset
+        </button>
+      </small>
+    )
+  )
+}
 
 export const ResetButton = ({ change: { label, was, reset, id } }: { readonly change: ChangedValue }) => {
   const name = id === 'faults' ? 'Reset the faults' : `Reset ${label} to ${was}`
@@ -26,7 +50,7 @@ const Change = ({ change }: { readonly change: ChangedValue }) => (
 
 /** The line of the input bar for the changes that have no slider there. `shown` are the ids of the sliders. */
 export function OtherChanges({ shown }: { readonly shown: readonly string[] }) {
-  const changes = useAppState(({ draft }) => changedValuesOf(draft.scenario)).filter(({ id }) => !shown.includes(id))
+  const changes = useChangedValues().filter(({ id }) => !shown.includes(id))
   const [first] = changes
   return (
     <p className="other-changes">
@@ -45,7 +69,7 @@ export function OtherChanges({ shown }: { readonly shown: readonly string[] }) {
 
 /** All changes, for the drawer. */
 export function ChangeList() {
-  const changes = useAppState(({ draft }) => changedValuesOf(draft.scenario))
+  const changes = useChangedValues()
   return (
     changes.length > 0 && (
       <ul className="change-list" aria-label="Changed">

@@ -7,6 +7,7 @@ import { Slider } from '../../controls/Slider.tsx'
 import { VariantNumber } from '../../controls/VariantNumber.tsx'
 import { useAppState } from '../../state/state.ts'
 import { applyNamedInput } from '../../state/typing.ts'
+import { wasIn } from '../../state/view/was.ts'
 import { ResetButton } from './Changes.tsx'
 import { capOf } from './cap.ts'
 import { changeOf } from './changedValues.ts'
@@ -30,7 +31,8 @@ export function InputSlider({ input, variants, scenario, isSplit, errorId }: Pro
   const refused = useAppState((state) => state.draft.invalidInputs[path]?.text)
   const range = sliderRangeOf(input)
   const value = Number(refused) || Number(input.get(scenario, variants[0]) ?? range?.[1])
-  const change = changeOf(input, scenario, variants)
+  const was = useAppState(wasIn)
+  const change = was && changeOf(input, scenario, variants, was)
   const cap = capOf(scenario, variants, input.id)
   return (
     <div className={input.bounds ? 'input' : 'input choice'}>
@@ -44,6 +46,7 @@ export function InputSlider({ input, variants, scenario, isSplit, errorId }: Pro
           </span>
         )}
       </span>
+      {change && input.bounds && <span className="earlier">{change.was} →</span>}
       <InputField {...{ input, variants, errorId, label }} isChanged={change !== undefined} />
       {range && (
         <Slider
@@ -64,7 +67,7 @@ export function InputSlider({ input, variants, scenario, isSplit, errorId }: Pro
         )}
         {change && (
           <>
-            <span className="earlier">was {change.was}</span>
+            {!input.bounds && <span className="earlier">was {change.was}</span>}
             <ResetButton change={change} />
           </>
         )}

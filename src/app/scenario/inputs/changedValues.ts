@@ -1,14 +1,12 @@
-// What the user has changed, and from what. A link names its preset, so its recipient sees the same.
+// What the user has changed, and from what. `earlier` is the scenario before the edits, which has the same variants.
 
 import { groupBy } from '../../../base/core/groupBy.ts'
 import { isEqual } from '../../../base/core/isEqual.ts'
-import { memoize } from '../../../base/core/memoize.ts'
 import { setVariantWorld, setWorld } from '../../../base/scenario/edit/edit.ts'
 import { describeFaults } from '../../../base/scenario/faultTexts.ts'
 import { basePresetOf, resizedPreset } from '../../../base/scenario/findPreset.ts'
 import type { Input } from '../../../base/scenario/inputs/input.ts'
-import { inputOf, inputsOf, setInput } from '../../../base/scenario/inputs/inputs.ts'
-import { labOf } from '../../../base/scenario/labs.ts'
+import { inputOf, inputsOf, releaseInput, setInput } from '../../../base/scenario/inputs/inputs.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { readableValue } from '../../controls/values.ts'
 import type { ScenarioEdit } from '../../state/edits.ts'
@@ -23,22 +21,11 @@ export type ChangedValue = {
   readonly reset: ScenarioEdit
 }
 
-/** The preset, or else the lab's defaults, with the releases of the scenario. So another release's default is no change. */
-const originalOf = memoize((scenario: Scenario): Scenario => {
-  const original = basePresetOf(scenario)?.scenario ?? labOf(scenario).blank
-  const hasSameVariants = original.variants.length === scenario.variants.length
-  const variants = scenario.variants.map(({ name, kafka }, n) => {
-    const named = hasSameVariants ? undefined : original.variants.find((each) => each.name === name)
-    return { ...(named ?? original.variants[Math.min(n, original.variants.length - 1)]), kafka }
-  })
-  const hasSameWorkload = original.world.workload.kind === scenario.world.workload.kind
-  return {
-    ...original,
-    lab: scenario.lab,
-    variants,
-    world: hasSameWorkload ? original.world : { ...original.world, workload: scenario.world.workload },
-  }
-})
+/** The earlier scenario with the releases of the edited one. So another release's default is no change. */
+function withReleasesOf(scenario: Scenario, earlier: Scenario): Scenario {
+  if (scenario.variants.every(({ kafka }, n) => kafka === earlier.variants[n].kafka)) return earlier
+  return { ...earlier, variants: scenario.variants.map(({ kafka }, n) => ({ ...earlier.variants[n], kafka })) }
+}
 
 function textOf(input: Input, scenario: Scenario, variants: readonly number[]): string {
   const texts = variants.map((variant) => {
@@ -50,9 +37,14 @@ function textOf(input: Input, scenario: Scenario, variants: readonly number[]): 
 }
 
 /** Undefined if the input has its original value in these variants, or if the original does not have it. */
-export function changeOf(input: Input, scenario: Scenario, variants: readonly number[]): ChangedValue | undefined {
-  const original = originalOf(scenario)
-  if (!input.keyIn && !inputOf(original, input.id)) return undefined
+export function changeOf(
+  input: Input,
+  scenario: Scenario,
+  variants: readonly number[],
+  earlier: Scenario,
+): ChangedValue | undefined {
+  const original = input === releaseInput ? earlier : withReleasesOf(scenario, earlier)
+  if (input !== releaseInput && !input.keyIn && !inputOf(original, input.id)) return undefined
   const changed = variants.filter((variant) => {
     const [was, is] = [original, scenario].map((each) => input.get(each, variant))
     return was !== is && (input.whenEmpty !== undefined || (was !== undefined && is !== undefined))
@@ -72,18 +64,17 @@ export function changeOf(input: Input, scenario: Scenario, variants: readonly nu
   }
 }
 
-function changeOfFaults(scenario: Scenario): ChangedValue | undefined {
+function changeOfFaults(scenario: Scenario, earlier: Scenario): ChangedValue | undefined {
   const preset = basePresetOf(scenario)
-  const original = preset && resizedPreset(preset, scenario)
-  if (!original || original.lab !== scenario.lab || isEqual(original.world.faults, scenario.world.faults))
-    return undefined
+  const original = preset ? resizedPreset({ ...preset, scenario: earlier }, scenario) : earlier
+  if ([earlier, original].some(({ world }) => isEqual(world.faults, scenario.world.faults))) return undefined
   const onlyIn = (own: Scenario, other: Scenario): string =>
     describeFaults(
       own,
       own.world.faults.flatMap((fault, n) => (other.world.faults.some((each) => isEqual(each, fault)) ? [] : n)),
     )
   const reset: ScenarioEdit = (before) =>
-    originalOf(scenario).variants.reduce(
+    earlier.variants.reduce(
       (edited, { world }, n) => setVariantWorld(edited, n, { faults: world?.faults }),
       setWorld(before, { faults: original.world.faults }),
     )
@@ -97,13 +88,15 @@ function changeOfFaults(scenario: Scenario): ChangedValue | undefined {
 }
 
 /** All changes of a scenario. Its faults count as one. */
-export const changedValuesOf = memoize((scenario: Scenario): ChangedValue[] => {
+export function changedValuesOf(scenario: Scenario, earlier: Scenario): ChangedValue[] {
   const main = mainInputsOf(scenario)
   // The rate and the time between records are the same value.
   const repeated = main.includes('rate') ? 'recordEvery' : 'rate'
   const inputs = inputsOf(scenario).filter(
     ({ id, isSize }) => !id.startsWith('fault.') && id !== repeated && (!isSize || main.includes(id)),
   )
-  const changes = inputs.map((input) => changeOf(input, scenario, [...scenario.variants.keys()]))
-  return [...changes, changeOfFaults(scenario)].filter((change) => change !== undefined)
-})
+  const changes = [releaseInput, ...inputs].map((input) =>
+    changeOf(input, scenario, [...scenario.variants.keys()], earlier),
+  )
+  return [...changes, changeOfFaults(scenario, earlier)].filter((change) => change !== undefined)
+}

@@ -1,5 +1,4 @@
 import { extentOf } from '../../../analysis/results/extent.ts'
-import { statedMeasures } from '../../../analysis/results/headline.ts'
 import { isStepBased } from '../../../analysis/results/instantText.ts'
 import { measureOf } from '../../../analysis/results/measures.ts'
 import type { Compared } from '../../../analysis/results/result.ts'
@@ -13,13 +12,18 @@ import { visibleRange } from './view.ts'
 /** A widened range has this share of its length as a margin. */
 const MARGIN = 0.08
 
-/** The instants that must be in view: both ends of a wait that ends, or else the first sign of the problem. */
-function instantsOfOutcome(run: Run, compared: Compared, id = measureOf(run)): number[] {
+/**
+ * The instants that must be in view: both ends of a wait that ends, or else the first sign of the problem. With
+ * `isWhole`, a count also has its last event.
+ */
+function instantsOfOutcome(run: Run, compared: Compared, isWhole = false): number[] {
+  const id = measureOf(run)
   return compared.flatMap((variant) => {
     const extent = variant === undefined ? undefined : extentOf(run, variant, id)
     const reading = run.readings[variant ?? 0][id]
     if (!extent || !reading || reading.severity === 'none') return []
-    return labOf(run.scenario).measures[id].unit === 'ms' && !reading.isEndless ? [extent.from, extent.to] : extent.from
+    const hasEnd = !reading.isEndless && (isWhole || labOf(run.scenario).measures[id].unit === 'ms')
+    return hasEnd ? [extent.from, extent.to] : extent.from
   })
 }
 
@@ -35,17 +39,16 @@ export function rangeAfterEdit(state: AppState, run: Run, compared: Compared, be
   const { from, to } = visibleRange(state)
   const isShown = (at: number): boolean => from <= at && at <= to
   if (isStepBased(run.scenario)) return {}
-  // The axis does not move under the pointer or during playback, or if it showed only a detail of the outcome.
-  const mayGrow = !isDrag(state.gesture) && !state.playing
-  const earlier = instantsOfOutcome(before, compared)
-  const measures = [
-    measureOf(run),
-    ...statedMeasures(run, compared).filter((id) => instantsOfOutcome(before, compared, id).every(isShown)),
-  ]
-  const showedOutcome =
-    earlier.length > 0 ? earlier.every(isShown) : state.view.chosen.range === state.view.fitted.opens
-  const outcome = mayGrow && showedOutcome ? measures.flatMap((id) => instantsOfOutcome(run, compared, id)) : []
-  const missing = [...outcome, ...(mayGrow ? instantsOfFaults(run, before) : [])].filter((at) => !isShown(at))
+  const instantsToShow = (): number[] => {
+    const earlier = instantsOfOutcome(before, compared)
+    // A range that showed only a detail of the outcome stays on that detail.
+    const showedOutcome =
+      earlier.length > 0 ? earlier.every(isShown) : state.view.chosen.range === state.view.fitted.opens
+    const isWhole = state.view.chosen.tab !== 'messages' && instantsOfOutcome(before, compared, true).every(isShown)
+    return [...(showedOutcome ? instantsOfOutcome(run, compared, isWhole) : []), ...instantsOfFaults(run, before)]
+  }
+  // The axis does not move under the pointer or during playback.
+  const missing = isDrag(state.gesture) || state.playing ? [] : instantsToShow().filter((at) => !isShown(at))
   const [first, last] = [Math.min(from, ...missing), Math.max(to, ...missing)]
   const margin = Math.ceil(MARGIN * (last - first))
   const wanted = {

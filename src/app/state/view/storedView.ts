@@ -1,13 +1,19 @@
 // Converts between the view in the app state and the view that a link, a file or a presented step stores.
 
-import { leavesRangeOpen, showsEachNode, showsRealRun } from '../../../analysis/results/view.ts'
+import { isStepBased } from '../../../analysis/results/instantText.ts'
+import { initialRangeOf, leavesRangeOpen, showsEachNode, showsRealRun } from '../../../analysis/results/view.ts'
 import { clipRange, sameRange } from '../../../base/core/range.ts'
 import type { View } from '../../../base/scenario/declared/view.ts'
 import { limits } from '../../../base/scenario/limits.ts'
 import { encode } from '../../../base/scenario/link/link.ts'
+import { readWas, writeWas } from '../../../base/scenario/link/was.ts'
 import { endOf, type Scenario } from '../../../base/scenario/scenario.ts'
+import { comparedIn } from '../results.ts'
 import { type AppState, isReview, type Range, setAppState } from '../state.ts'
-import { type ChosenView, changedView, initialView, type ViewState } from './viewState.ts'
+import { readQuestion, writeQuestion } from './question.ts'
+import { rangeWithin, visibleRange } from './view.ts'
+import { type ChosenView, changedView, initialView, type ViewChange, type ViewState } from './viewState.ts'
+import { wasIn } from './was.ts'
 
 /** Rounds a range outward to whole milliseconds and clips it to the run. Undefined if it is outside the run. */
 const roundedRange = ({ from, to }: Range, until: number): Range | undefined =>
@@ -29,7 +35,8 @@ export function viewOf(state: AppState): View | undefined {
   const { draft } = state
   const { tab, node, hideRoutine, realRun, allVariants, eachNode } = state.view.chosen
   if (isReview(state)) return reviewViewOf(state.view.chosen, draft.scenario)
-  if (tab === 'sweep') return { tab }
+  const edits = editKeysOf(state)
+  if (tab === 'sweep') return { tab, ...edits }
   const [first = 0, second] = state.view.chosen.compared ?? []
   const { variants } = draft.scenario
   const until = draft.scenario.until === 'auto' ? (state.run?.until ?? limits.untilMs) : draft.scenario.until
@@ -55,8 +62,29 @@ export function viewOf(state: AppState): View | undefined {
   const chosen: View = { ...options, ...(eachNode !== showsEachNode(options) && { eachNode }) }
   // Only a link without a view gets the automatic range, so any other link must store it.
   const automatic = range && Object.keys(chosen).length > 0 ? undefined : opens
-  const view = { ...rangeForLink(range, automatic, until), ...chosen }
+  const view = { ...(keptRangeOf(state, until) ?? rangeForLink(range, automatic, until)), ...chosen, ...edits }
   return Object.keys(view).length > 0 ? view : undefined
+}
+
+/** The keys for what a recipient cannot tell from the scenario: what it was, and the question that it has kept. */
+function editKeysOf(state: AppState): View {
+  const { run, draft, openings } = state
+  const earlier = wasIn(state)
+  const was = earlier && writeWas(earlier, draft.scenario)
+  return { ...(run?.openings === openings && writeQuestion(run)), ...(was && { was }) }
+}
+
+/** The key for an axis that edits have kept. Undefined if the run would choose it too, or for a zoom within `until` ms. */
+function keptRangeOf(state: AppState, until: number): View | undefined {
+  const { run, view } = state
+  const { range, tab, compared } = view.chosen
+  const { kept, opens } = view.fitted
+  if (run?.openings !== state.openings || isStepBased(run.scenario) || !(kept || opens)) return undefined
+  const shown = visibleRange(state)
+  const automatic = rangeWithin(initialRangeOf(tab, run, comparedIn(run, compared)), run.until)
+  // A recipient takes `from` and `to` for a zoom, and shows the minimap.
+  const isKept = range === opens ? !sameRange(shown, automatic) || wasIn(state) : shown.to > until && run.until <= until
+  return isKept ? { range: [Math.floor(shown.from), Math.ceil(shown.to)] } : undefined
 }
 
 const reviewViewOf = ({ withChanges, reviewed }: ChosenView, { variants }: Scenario): View => ({
@@ -69,8 +97,13 @@ function withView({ view: _, ...scenario }: Scenario, view: View | undefined): S
   return view === undefined ? scenario : { ...scenario, view }
 }
 
-/** The current scenario, including the view. */
-export const scenarioWithView = (state: AppState): Scenario => withView(state.draft.scenario, viewOf(state))
+/** The current scenario, including the view. "was" is left out if the link would be too long with it. */
+export function scenarioWithView(state: AppState): Scenario {
+  const whole = withView(state.draft.scenario, viewOf(state))
+  const { was, ...others } = whole.view ?? {}
+  const fits = !was || JSON.stringify(whole).length < limits.linkLength / 4 || fitsLink(encode(whole))
+  return fits ? whole : withView(whole, others)
+}
 
 /** The link to the current scenario and view, without the leading #. */
 export const linkOf = (state: AppState): string => encode(scenarioWithView(state))
@@ -83,12 +116,16 @@ export function viewStateOf(scenario: Scenario, opening: number): ViewState {
   const { view } = scenario
   const { from, to, brush: marked, selected, opened, compared, tab, ...plain } = view ?? {}
   const isWhole = from === undefined || to === undefined || (from <= 0 && to >= endOf(scenario))
-  const range = isWhole ? undefined : { from, to }
+  const opens = view?.range && { from: view.range[0], to: view.range[1] }
+  const range = isWhole ? opens : { from, to }
   const brush = marked && { from: marked[0], to: marked[1] }
   const pair = view?.overlay ?? compared
   return changedView(initialView, {
     ...plain,
     opening,
+    was: readWas(scenario),
+    question: readQuestion(view),
+    opens,
     range,
     picksRange: leavesRangeOpen(view) || tab === 'sweep',
     // A visible range that equals the marked range counts as a zoom into it.
@@ -107,8 +144,8 @@ export function viewStateOf(scenario: Scenario, opening: number): ViewState {
 export const withoutView = (scenario: Scenario): Scenario =>
   withView(scenario, scenario.view?.tab === 'review' ? { tab: 'review' } : undefined)
 
-/** Shows a scenario's view, without a step of Undo. Returns the scenario for the draft. */
-export function applyView(scenario: Scenario): Scenario {
-  setAppState(({ view }) => ({ view: viewStateOf(scenario, view.fitted.opening), playing: false }))
+/** Shows a scenario's view, without a step of Undo. Returns the scenario for the draft. `kept` replaces parts of it. */
+export function applyView(scenario: Scenario, kept: ViewChange = {}): Scenario {
+  setAppState(({ view }) => ({ view: changedView(viewStateOf(scenario, view.fitted.opening), kept), playing: false }))
   return withoutView(scenario)
 }

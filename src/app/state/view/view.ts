@@ -3,7 +3,7 @@
 import type { Machine } from '../../../analysis/results/machine.ts'
 import { countBefore, notableRows } from '../../../analysis/results/notableEvents.ts'
 import type { Compared } from '../../../analysis/results/result.ts'
-import { chooseMachine, machinesIn } from '../../../analysis/results/shownMachine.ts'
+import { chooseMachine } from '../../../analysis/results/shownMachine.ts'
 import type { ShownTab } from '../../../analysis/results/shownTab.ts'
 import { initialEvent, initialRangeOf } from '../../../analysis/results/view.ts'
 import type { Lane } from '../../../base/core/lanes/lane.ts'
@@ -14,7 +14,7 @@ import { usePanels } from '../panels.ts'
 import { comparedIn } from '../results.ts'
 import { type AppState, appState, type EventRef, type Range, type Run } from '../state.ts'
 import { changeView, type ViewAction } from './changeView.ts'
-import type { Overlay } from './viewState.ts'
+import type { Overlay, ViewState } from './viewState.ts'
 import { revealedFor } from './visibleLanes.ts'
 
 const defaultSelectionsOf = memoize(() => new WeakMap<Compared, EventRef>())
@@ -42,8 +42,11 @@ export function cursorTime(state: RunView): number {
   return place !== undefined && trace !== undefined && place.row < trace.rows ? timeOfRow(trace, place.row) : 0
 }
 
+/** The time in ms that the axis reaches whatever the length of the run. */
+export const keptAxisEnd = ({ fitted }: ViewState): number => Math.max(fitted.kept?.axisEnd ?? 0, fitted.opens?.to ?? 0)
+
 /** The end of the time axis in ms. An edit that shortens the run does not shorten the axis. */
-export const axisEnd = ({ run, view }: RunView): number => Math.max(run?.until ?? 1, view.fitted.kept?.axisEnd ?? 0)
+export const axisEnd = ({ run, view }: RunView): number => Math.max(run?.until ?? 1, keptAxisEnd(view))
 
 /** A range, clipped to an axis that ends at `until`. Without a range, the whole axis. */
 export const rangeWithin = (range: Range | undefined, until: number): Range =>
@@ -89,13 +92,10 @@ export function selectLane(variant: number, lane: Lane): void {
 export function shownMachine(run: Run, state: AppState): Machine {
   const { variant: wanted = 0, row } = selectedEvent(state) ?? {}
   const variant = Math.min(wanted, run.traces.length - 1)
-  const { selected, node } = state.view.chosen
+  const { node } = state.view.chosen
   const { playing } = state
-  const machine = state.view.fitted.kept?.machine
-  const isKept = machine && machine.selected === selected && machine.node === node
-  const kept = isKept && machinesIn(run, variant).find(({ title }) => title === machine.title)
   // Playback selects each event in turn, so the machine would change its node with every message.
-  return kept || chooseMachine(run, variant, cursorTime(state), { node, row: playing ? undefined : row })
+  return chooseMachine(run, variant, cursorTime(state), { node, row: playing ? undefined : row })
 }
 
 /** Opens a tab. The Messages tab has its own initial range, which it gets unless the user has chosen a range or a moment. */

@@ -1,20 +1,21 @@
 // Decides what the page shows when a run arrives: the compared variants, the selected event and the visible range.
 //
 // A scenario that is opened gets the view that suits its result. An edit keeps the view, so that only its consequences
-// move. For example, writes stop for 31 s, and a shorter timeout makes that 11 s. The axis, the lanes and the state
-// machine stay, so the bar is a third as long. Undo returns to the picture that the scenario had.
+// move. For example, writes stop for 31 s, and a shorter timeout makes that 11 s. The axis and the lanes
+// stay, so the bar is a third as long. Undo returns to the picture that the scenario had.
 
 import type { EventRef } from '../../../analysis/results/result.ts'
 import { initialEvent, initialRangeOf } from '../../../analysis/results/view.ts'
 import { isEqual } from '../../../base/core/isEqual.ts'
 import { sourcePresetOf } from '../../../base/scenario/findPreset.ts'
+import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { comparedIn } from '../results.ts'
 import type { AppState, Run } from '../state.ts'
 import { type ViewAction, withViewChanged } from './changeView.ts'
 import { withVariantCompared } from './compared.ts'
 import { newVariantIndexes, selectionInNewRun } from './keepSelection.ts'
 import { rangeAfterEdit } from './rangeAfterEdit.ts'
-import { lastEventRef, selectedEvent, shownMachine, visibleRange } from './view.ts'
+import { lastEventRef, selectedEvent, visibleRange } from './view.ts'
 import type { ViewState } from './viewState.ts'
 import { drawnVariantsIn } from './visibleLanes.ts'
 
@@ -43,7 +44,7 @@ export function viewAfterRun(
   const hasSameVariants = last.variants.length === run.variants.length
   if (!hasSameVariants || !isSameExample(last, run)) {
     const variants = hasSameVariants ? {} : comparedAfter(carried, last, reason)
-    const fitted = range === opens && automaticRange(withViewChanged(state, variants), run)
+    const fitted = range === opens ? automaticRange(withViewChanged(state, variants), run) : { opens: undefined }
     return { selected: carried.view.chosen.selected, ...variants, kept: undefined, ...fitted }
   }
   const variants = restored ? { compared: restored.chosen.compared } : withEditedCompared(carried, last)
@@ -57,24 +58,28 @@ export function viewAfterRun(
       selected,
       range: range === opens ? restored.chosen.range : range,
     }
-  const machine = { title: shownMachine(last, state).title, selected, node: state.view.chosen.node }
-  // Whoever sets the length of the run wants to see that length.
-  if (state.view.fitted.hasOwnLength && last.scenario.until !== run.scenario.until)
+  if (!keepsAxis(state.view, last, run.scenario))
     return {
       ...variants,
       selected,
-      kept: { axisEnd: 0, machine },
-      ...(range === opens && automaticRange(next, run)),
+      kept: { axisEnd: 0 },
+      ...(range === opens ? automaticRange(next, run) : { opens: undefined }),
     }
   return {
     ...variants,
     selected,
     ...rangeAfterEdit(state, run, comparedIn(run, next.view.chosen.compared), before ?? last),
-    kept: { axisEnd: Math.max(kept?.axisEnd ?? 0, visibleRange(state).to), machine },
+    kept: { axisEnd: Math.max(kept?.axisEnd ?? 0, visibleRange(state).to) },
   }
 }
 
-/** Undo can also return to a scenario that was open before. */
+/** Whether an edit keeps the axis. Other variants get their own, and whoever sets the length of the run wants to see it. */
+export const keepsAxis = ({ fitted }: ViewState, last: Run, scenario: Scenario): boolean =>
+  isSameExample(last, { scenario }) &&
+  last.variants.length === scenario.variants.length &&
+  !(fitted.hasOwnLength && last.scenario.until !== scenario.until)
+
+/** An edit can convert a scenario to another lab or kind of workload. */
 export const isSameExample = ({ scenario: a }: Run, { scenario: b }: Pick<Run, 'scenario'>): boolean =>
   a.lab === b.lab && a.world.workload.kind === b.world.workload.kind && sourcePresetOf(a)?.id === sourcePresetOf(b)?.id
 

@@ -4,6 +4,8 @@ import type { Compared, EventRef } from '../../../analysis/results/result.ts'
 import type { ExpandedLane, Revealed } from '../../../analysis/results/shownLanes.ts'
 import type { Range } from '../../../base/core/range.ts'
 import type { View } from '../../../base/scenario/declared/view.ts'
+import type { PictureQuestion } from '../../../base/scenario/pictureQuestion.ts'
+import type { Scenario } from '../../../base/scenario/scenario.ts'
 
 /** Two variants drawn in one lane group, the upper one first. */
 export type Overlay = readonly [first: number, second: number]
@@ -11,12 +13,14 @@ export type Overlay = readonly [first: number, second: number]
 export type KeptPicture = {
   /** The axis reaches at least this far in ms, even if the run has become shorter. */
   readonly axisEnd: number
-  /** The title of the state machine, which is shown until the user selects something else. */
-  readonly machine?: { readonly title: string } & Pick<ChosenView, 'selected' | 'node'>
 }
 
 /** The part of the view that a link stores. */
 export type ChosenView = {
+  /** The scenario before the user's edits. Undefined until the first edit. */
+  readonly was: Scenario | undefined
+  /** What the picture is about. Undefined until the first run, unless the link names it. */
+  readonly question: PictureQuestion | undefined
   /** The visible time range. Undefined means the whole run. */
   readonly range: Range | undefined
   /** The range marked on the time axis, if any. */
@@ -59,7 +63,7 @@ export type FittedView = {
   readonly opening: number
   /** The id of a timer that decides the result, and is not in the question. It changes only at the end of a gesture. */
   readonly extraTimer: string | undefined
-  /** The range that was chosen for the result. Links do not store it. Undefined if that is the whole run. */
+  /** The range that was chosen for the result, or kept over edits. Undefined if that is the whole run. */
   readonly opens: Range | undefined
   /** Whether the first run of a scenario chooses the range. It does not if the scenario came with a view. */
   readonly picksRange: boolean
@@ -81,6 +85,8 @@ export type ViewState = { readonly chosen: ChosenView; readonly fitted: FittedVi
 
 export const initialView: ViewState = {
   chosen: {
+    was: undefined,
+    question: undefined,
     range: undefined,
     brush: undefined,
     playhead: undefined,

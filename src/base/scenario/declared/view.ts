@@ -41,6 +41,12 @@ const lane = text(limits.nameLength, {
   check: (name, place) => name || refuse(place, 'The lane has no name.', 'Use a name such as "partition 0".'),
 })
 
+/** The axis can be longer than the run. */
+const anyInstant: Field<number> = {
+  ...instant(),
+  read: (input, { reader, path }) => instant().read(input, { reader, path }),
+}
+
 const viewFields = {
   from: instant('The start of the visible range, in ms.'),
   to: instant('The end of the visible range, in ms.'),
@@ -75,6 +81,25 @@ const viewFields = {
   withChanges: flag({ help: 'Whether a review shows its table with the changes.' }),
   reviewed: { ...variant, help: 'The variant whose table a review shows. The first is 0.' },
   eachNode: flag({ help: 'Whether the timeline shows the lanes of each node. Default: if another key needs them.' }),
+  range: pair(anyInstant, anyInstant, {
+    of: 'times',
+    help: 'The range that the axis has kept over edits, in ms. It can end after the run. "from" and "to" take priority.',
+    check: (range, place) =>
+      range[0] < range[1]
+        ? range
+        : refuse(place, 'The range must end after it starts.', 'Use a start time and a later end time.'),
+  }),
+  question: text(limits.questionLength, {
+    help: 'The ids of the measure and of the timers that the page draws, with commas between them.',
+    omit: '',
+  }),
+  provisional: flag({ help: 'Whether the first edit that causes a problem replaces "question".' }),
+  was: declareField<string>({
+    help: 'The scenario before the edits, as the page writes it. It is ignored if it cannot be read.',
+    read: (input) => (typeof input === 'string' && input.length <= limits.wasLength ? input : undefined),
+    schema: () => ({ type: 'string' }),
+    omit: '',
+  }),
 }
 
 export type View = ValuesOf<typeof viewFields>

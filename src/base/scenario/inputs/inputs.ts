@@ -1,5 +1,6 @@
 // Lists the inputs of a scenario.
 
+import { memoize } from '../../core/memoize.ts'
 import { DEFAULT_DNS_TTL, DNS_TTL_KEY } from '../../kafka/dnsCache.ts'
 import { changedSysctls } from '../../kafka/kernel/edit.ts'
 import { sysctlNames, sysctls } from '../../kafka/kernel/sysctls.ts'
@@ -16,7 +17,7 @@ import { settingInput } from './settings.ts'
 import { worldInputs } from './world.ts'
 
 /** All inputs that at least 1 variant has, in the order of the forms. Ids are unique. */
-export function inputsOf(scenario: Scenario): readonly Input[] {
+export const inputsOf = memoize((scenario: Scenario): readonly Input[] => {
   const own = labOf(scenario).inputs(scenario)
   const isOwn = ({ id }: Input): boolean => own.some((each) => each.id === id)
   const settings = settingKeysIn(scenario).map((key) => settingInput(scenario, key))
@@ -28,7 +29,7 @@ export function inputsOf(scenario: Scenario): readonly Input[] {
     ...faultInputs(scenario),
     ...settings,
   ].filter(exists)
-}
+})
 
 /** The input with this id, or undefined if no variant has it. */
 export const inputOf = (scenario: Scenario, id: string): Input | undefined =>
@@ -54,7 +55,7 @@ export function changedInputsOf(scenario: Scenario): readonly Input[] {
   )
 }
 
-const release: Input = {
+export const releaseInput: Input = {
   id: 'kafka',
   label: 'Kafka release',
   help: 'The release of the variant.',
@@ -70,7 +71,7 @@ export const variableInputsOf = (scenario: Scenario): Input[] => [
   ...inputsOf(scenario).map((input) =>
     settingKeys.includes(input.id) ? settingInput(scenario, input.id, { isLiteral: true }) : input,
   ),
-  release,
+  releaseInput,
 ]
 
 /** Sets an input as a form does: the input that it `keeps` has the same value afterward. */

@@ -1,0 +1,48 @@
+// The one "was" of the page: the scenario before the user's edits. Sliders, figures and the outline all compare with it.
+
+import { isEqual } from '../../../base/core/isEqual.ts'
+import { differsInValues, isComparable } from '../../../base/scenario/link/was.ts'
+import { parse } from '../../../base/scenario/parse/parse.ts'
+import type { Scenario } from '../../../base/scenario/scenario.ts'
+import type { AppState } from '../state.ts'
+import { changedView, type ViewState } from './viewState.ts'
+
+/** The scenario before the edits. Undefined if the draft has the same values. */
+export function wasIn({ view, draft }: Pick<AppState, 'view' | 'draft'>): Scenario | undefined {
+  const { was } = view.chosen
+  return was && isComparable(was, draft.scenario) && differsInValues(was, draft.scenario) ? was : undefined
+}
+
+/**
+ * The "was" once an edit has turned `before` into `after`. It gains and loses variants with the scenario. Another lab or
+ * kind of workload has nothing to compare with.
+ */
+export function wasAfterEdit(was: Scenario, before: Scenario, after: Scenario): Scenario | undefined {
+  const hasMoved = after.variants.some(
+    (variant, n) => variant !== before.variants[n] && before.variants.includes(variant),
+  )
+  if (isComparable(was, after) && !hasMoved) return was
+  const variants = after.variants.map((variant) => {
+    const same = before.variants.indexOf(variant)
+    const index =
+      same >= 0 ? same : before.variants.findIndex((each) => isEqual({ ...each, name: variant.name }, variant))
+    return was.variants[index] ?? variant
+  })
+  const aligned = { ...was, variants }
+  // A new variant can refer to a fault that the earlier world lacks.
+  return isComparable(aligned, after) && 'scenario' in parse(aligned) ? aligned : undefined
+}
+
+/** The view without what edits have left in it. The next run chooses the question and the range. */
+export const withoutEdits = (view: ViewState): ViewState =>
+  changedView(view, {
+    was: undefined,
+    question: undefined,
+    kept: undefined,
+    hasOwnLength: false,
+    range: undefined,
+    opens: undefined,
+    trail: [],
+    picksRange: true,
+    selected: undefined,
+  })

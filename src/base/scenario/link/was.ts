@@ -1,0 +1,78 @@
+// The scenario before the user's edits, as the key `was` of a view stores it.
+//
+//   was=frozen.1                                   a preset and its revision
+//   was=latency:5+v2.request.timeout.ms:           the parameters (params.ts) that differed. An empty one was not set.
+//
+// Only values count: the seed, the length, the world and the variants. A text that cannot be read means no "was".
+
+import { memoize } from '../../core/memoize.ts'
+import { configRejectionsOf } from '../configRejections.ts'
+import { labOf } from '../labs.ts'
+import { limits } from '../limits.ts'
+import { parse } from '../parse/parse.ts'
+import type { Preset } from '../preset.ts'
+import type { Scenario } from '../scenario.ts'
+import { percentDecode } from './checksum.ts'
+import { diffParams, type LinkParams, linkParamsOf, mergeParams } from './params.ts'
+import { inputFromParams } from './readParams.ts'
+
+const valueParamsOf = memoize(
+  ({ v, lab, seed, until, world, variants }: Scenario): LinkParams =>
+    linkParamsOf({ v, lab, title: '', seed, until, world, variants }),
+)
+
+const differences = (was: Scenario, scenario: Scenario): LinkParams =>
+  diffParams(valueParamsOf(was), valueParamsOf(scenario))
+
+/** Whether 2 scenarios differ in a value. The name of a variant is none. */
+export const differsInValues = (a: Scenario, b: Scenario): boolean =>
+  [...differences(a, b).keys()].some((key) => !/^v\d+\.name$/.test(key))
+
+/** A scenario with the values of another. Its title, steps and requirements stay. */
+export const withValuesOf = (scenario: Scenario, { seed, until, world, variants }: Scenario): Scenario => ({
+  ...scenario,
+  seed,
+  until,
+  world,
+  variants,
+})
+
+/** Whether the results of 2 scenarios can be compared variant by variant. */
+export const isComparable = (a: Scenario, b: Scenario): boolean =>
+  a.lab === b.lab && a.world.workload.kind === b.world.workload.kind && a.variants.length === b.variants.length
+
+const nameOf = ({ link, revision }: Preset): string => `${link}.${revision}`
+
+/** The text that stands for `was` in the view of `scenario`. Undefined if it would be too long. */
+export function writeWas(was: Scenario, scenario: Scenario): string | undefined {
+  const preset = labOf(was).presets.find((each) => differences(was, each.scenario).size === 0)
+  if (preset) return nameOf(preset)
+  const text = [...differences(was, scenario)]
+    .map(([key, value]) => `${key}:${value.replace(/[%\s]/g, encodeURIComponent)}`)
+    .sort()
+    .join(' ')
+  return text.length <= limits.wasLength ? text : undefined
+}
+
+/** The earlier scenario that the view names. Undefined if there is none, or if it cannot run or be compared. */
+export function readWas({ view, ...scenario }: Scenario): Scenario | undefined {
+  if (!view?.was) return undefined
+  const preset = labOf(scenario).presets.find((each) => nameOf(each) === view.was)
+  const was = preset?.scenario ?? withDifferences(scenario, view.was)
+  return was && isComparable(was, scenario) && configRejectionsOf(was).length === 0 ? was : undefined
+}
+
+function withDifferences(scenario: Scenario, text: string): Scenario | undefined {
+  const change = new Map(
+    text.split(' ').map((piece) => {
+      const [key, ...value] = piece.split(':')
+      return [key, percentDecode(value.join(':'))]
+    }),
+  )
+  // These parameters can name another lab, which the page has not loaded.
+  const [kind] = (change.get('workload') ?? '').split(',')
+  if (change.has('lab') || (kind && kind !== valueParamsOf(scenario).get('workload')?.split(',')[0])) return undefined
+  const { input, unknownKeys } = inputFromParams(mergeParams(valueParamsOf(scenario), change))
+  const parsed = parse(input)
+  return 'scenario' in parsed && unknownKeys.length === 0 ? withValuesOf(scenario, parsed.scenario) : undefined
+}

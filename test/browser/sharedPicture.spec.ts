@@ -1,0 +1,43 @@
+// The recipient of a link sees the sender's picture.
+
+import { expect, test } from '@playwright/test'
+import { enter } from './gestures.ts'
+import { headline, holdTrials, openLab, pictured } from './lab.ts'
+
+const textsOf = (page, selector) => page.locator(selector).allTextContents()
+
+const pictureOn = async (page) => ({
+  texts: await textsOf(
+    page,
+    'h1, .situation, .input-bar, .timeline-tick, .timeline-name, .band .main, .state-machine h2',
+  ),
+  grips: await page
+    .locator('.timeline-timer')
+    .evaluateAll((grips) => grips.map((grip) => Math.round(grip.getBoundingClientRect().x))),
+})
+
+for (const [link, name, value, width, height] of [
+  ['c1.frozen.1', 'Request timeout', '10 s', 1440, 900],
+  ['c1.offline.1', 'Offline servers', '1', 1366, 650],
+  ['c1.cutoff.3', 'Latency', '20 ms', 390, 844],
+])
+  test(`${link} at ${width} px: a new profile and an embed show the edited picture`, async ({ page, browser }) => {
+    const viewport = { width, height }
+    await page.setViewportSize(viewport)
+    await holdTrials({ page })
+    await openLab(page, link)
+    await enter(page, name, value)
+    await pictured(page)
+    await expect(page.locator('.change-count')).toContainText('1 change')
+    await expect(page).toHaveURL(/range=.*was=/)
+    const recipient = await browser.newPage({ viewport })
+    await holdTrials({ page: recipient })
+    await recipient.goto(page.url())
+    await expect.poll(() => pictureOn(recipient)).toEqual(await pictureOn(page))
+    await recipient.getByRole('button', { name: 'Reset your changes' }).click()
+    await expect(recipient).toHaveURL(new RegExp(`#${link}$`))
+    await recipient.goto(page.url().replace('#', '?embed#'))
+    await expect(headline(recipient)).toHaveText(await headline(page).textContent())
+    await expect.poll(() => textsOf(recipient, '.timeline-name')).toEqual(await textsOf(page, '.timeline-name'))
+    await recipient.close()
+  })
