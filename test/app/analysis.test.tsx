@@ -45,23 +45,15 @@ afterEach(() => {
   vi.unstubAllGlobals()
 })
 
-const WAITS = [
-  'Waits 150 s for a response; no timeout ends it',
-  'Waits 30 s request timeout',
-  'Waits 90 s in 3 request timeouts + 29 s for a response; the limit is 120 s',
-]
-const causes = () => [...document.querySelectorAll('.band:not(.line) .band-cause')].map((each) => each.textContent)
 const table = () => document.querySelector('.answer-table')
 const tested = () => waitForWorker(() => expect(table()).toHaveAttribute('aria-busy', 'false'))
 
-test('the parts of a wait are shown at once and its cause after the test, also after an edit', async () => {
+test('the cause of a wait is shown after the test, also after an edit', async () => {
   open('mute-broker', presetScenario('mute-broker', 2))
-  expect(causes()).toEqual(WAITS)
   expect(table()).not.toHaveTextContent('delivery.timeout.ms')
   await tested()
   expect(table()).toHaveTextContent(/no timeout in this release.*delivery.timeout.ms 120 s/)
   act(() => edit((scenario) => setSetting(scenario, 2, 'delivery.timeout.ms', 60_000)))
-  expect(causes()[2]).toMatch(/request timeout.*; the limit is 60\ss/)
   expect(table()).not.toHaveTextContent('delivery.timeout.ms')
   await tested()
   expect(table()).toHaveTextContent('delivery.timeout.ms 60 s')
@@ -136,13 +128,13 @@ test('Why opens on the headline’s problem, and a cell opens its own cause', as
   await tested()
   const why = () => document.querySelector('.why')
   expect(why()).toHaveTextContent('The kernel stops retrying the SYN')
-  fireEvent.click(screen.getByRole('button', { name: /fails after 60\ss/ }))
+  fireEvent.click(screen.getByRole('button', { name: /failed after 60\ss/ }))
   expect(why()).toHaveTextContent('max.block.ms=60000')
   expect(document.querySelector('.why-when')).toHaveTextContent('Kafka 2.6 · 60 s')
 })
 
 test('the arrow keys move along the figures of a variant', () => {
-  open('killed-or-frozen')
+  open('two-dead-of-three')
   const [first, second] = within(screen.getAllByRole('toolbar')[0]).getAllByRole('button')
   fireEvent.keyDown(first, { key: 'ArrowRight' })
   expect(second).toHaveFocus()

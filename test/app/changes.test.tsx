@@ -111,7 +111,7 @@ test('the other variants keep their earlier results when one is added or removed
   expect(changes()?.results[0]).toBe('before: 20 s')
 })
 
-test('the effect is shown in the variants’ heads and at the fault, and is announced', async () => {
+test('a lack of effect is shown at the fault, and is announced', async () => {
   vi.useFakeTimers({ shouldAdvanceTime: true })
   render(
     <>
@@ -122,8 +122,8 @@ test('the effect is shown in the variants’ heads and at the fault, and is anno
   )
   reportDrawn(shown())
   act(() => edit((scenario) => addFault(scenario, fault(3, 'black hole', 140_000, 141_000))))
-  const bands = await screen.findAllByText('no change')
-  expect(bands).toHaveLength(2)
+  await act(() => vi.dynamicImportSettled())
+  expect(document.querySelector('.band .earlier')).toBeNull()
   const line = screen.getByRole('button', { name: /^Broker 3 drops all packets/ }).closest('li')
   expect(within(line as HTMLElement).getByText(/affects no packet/)).toBeVisible()
   act(() => vi.advanceTimersByTime(1_000))

@@ -13,6 +13,7 @@ import {
   openViewMenu,
   pictured,
   reopen,
+  result,
   settled,
 } from './lab.ts'
 import { test } from './sharedTab.ts'
@@ -31,7 +32,7 @@ const overlaySwitch = async (page: Page): Promise<Locator> =>
   (await openViewMenu(page)).getByLabel('Overlay the compared variants')
 
 async function compare(page: Page, ...names: string[]): Promise<void> {
-  for (const name of names) await band(page, name).locator('.main').click()
+  for (const name of names) await band(page, name).locator('.main').or(result(page, name)).click()
 }
 
 test('a click on the line of another variant compares it, and a link restores the pair', { tag: '@sample' }, async ({
@@ -67,13 +68,13 @@ test('X goes to the first difference of the compared variants, and Why describes
   await expect(note).toContainText(`KIP-601 draft and Kafka 2.7: The first difference is at`)
 })
 
-test('Enter goes to the first difference from the View menu, and to a result from its band', async ({ page }) => {
+test('Enter goes to the first difference from the View menu, and to a result from its lane', async ({ page }) => {
   await openLab(page)
   await (await openViewMenu(page)).getByRole('button', { name: 'Go to the first difference' }).press('Enter')
   await expect(clock(page)).toHaveText('10.047 s')
-  await band(page, NEW).locator('.main').press('Enter')
+  await result(page, NEW).press('Enter')
   await expect(clock(page)).toHaveText('10.047 s')
-  await band(page, OLD).locator('.main').press('Enter')
+  await result(page, OLD).press('Enter')
   await expect(clock(page)).toHaveText('131 s')
 })
 
@@ -86,11 +87,11 @@ test('an overlay draws both variants in one group, and a mark selects its own va
   await page.keyboard.press('Escape')
   const top = async (group: Locator) => (await group.boundingBox())?.y
   await expect.poll(async () => (await top(lower)) === (await top(upper))).toBe(true)
-  const caller = await lower.getByRole('listitem').nth(1).boundingBox()
+  const bar = await lower.getByRole('listitem').first().boundingBox()
   const plot = await page.locator('.timeline-strip').boundingBox()
-  await page.mouse.click((plot?.x ?? 0) + 8, (caller?.y ?? 0) + 14)
+  await page.mouse.click((plot?.x ?? 0) + 8, (bar?.y ?? 0) + 8)
   await expect(page.locator('.why-when')).toContainText(NEW)
-  await expect(page.locator('.why h2')).toContainText('send()')
+  await expect(page.locator('.why h2')).toContainText('setup timeout')
 })
 
 test('a link restores the overlay and the differences filter', async ({ page }) => {

@@ -1,12 +1,13 @@
 import { expect } from '@playwright/test'
-import { expectAccessible, headline, holdTrials, openLab, openViewMenu } from './lab.ts'
+import { expectAccessible, headline, holdTrials, openLab, openViewMenu, showEachNode } from './lab.ts'
 import { test } from './sharedTab.ts'
 
 test.beforeEach(holdTrials)
 
 test('a slow batch shows its consumer, and a longer poll interval keeps it in the group', async ({ page }) => {
   await openLab(page, 'c1.slow-batch.1')
-  const names = page.locator('.timeline-group').first().locator('.timeline-name')
+  await showEachNode(page)
+  const names = page.locator('.timeline-group').first().locator('.timeline-name > span')
   await expect(headline(page)).toContainText(/3\.4\ss/)
   await expect(names.filter({ hasText: 'Consumer' })).toHaveText(['Consumer 2'])
   await expectAccessible(page, '.timeline')

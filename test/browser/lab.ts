@@ -55,7 +55,7 @@ export async function tested(page: Page): Promise<Locator> {
   return table
 }
 
-/** Waits until the lanes stay where they are. A long cause can take more lines, and the lanes are fitted again 2 frames later. */
+/** Waits until the lanes stay where they are. A long cause can take more lines, and the spacing follows 2 frames later. */
 export async function settled(page: Page): Promise<void> {
   await pictured(page)
   if (!(await page.evaluate(() => Boolean(globalThis.releaseTrials)))) await tested(page)
@@ -72,6 +72,12 @@ export const headline = (page: Page) => page.locator('h1')
 /** The head of the variant with exactly this name. */
 export const band = (page: Page, variant: string) =>
   page.locator('.band', { has: page.getByText(capitalize(variant), { exact: true }) })
+
+/** The button of a drawn variant's result. Its text has the figure. */
+export const result = (page: Page, variant: string) =>
+  page.locator('.timeline-group', { has: band(page, variant) }).locator('.result-button')
+
+export const showEachNode = (page: Page) => page.getByRole('button', { name: 'Show each node' }).click()
 
 /** The value of the headline's measure in a variant. */
 export const figure = (page: Page, variant: string) =>

@@ -11,6 +11,7 @@ import {
   openSection,
   openSettings,
   pictured,
+  result,
   tested,
 } from './lab.ts'
 import { boxOf, densityOf, expectBandsFit, expectNoHorizontalScroll, layoutShiftOf } from './measure.ts'
@@ -57,7 +58,7 @@ test.describe('in a wide window', () => {
   test('the page scrolls to a selected cause, but not when the cursor moves', async ({ page }) => {
     await page.setViewportSize({ width: 1440, height: 600 })
     await openLab(page, FOUR)
-    await band(page, LAST).locator('.main').click()
+    await result(page, LAST).click()
     await expect(selectedMark(page)).toBeInViewport()
     await page.locator('.timeline-slider').focus()
     await page.evaluate(() => scrollTo(0, 0))
@@ -115,10 +116,10 @@ for (const viewport of [
       }
     })
 
-    test('the head of a variant has the previous result after an edit', async ({ page }) => {
+    test('a result has its earlier figure after an edit', async ({ page }) => {
       await openLab(page, FOUR)
       await editFetchTimeout(page)
-      await expect(page.locator('.band').first()).toContainText('Elections 1 → 5')
+      await expect(page.locator('.result-button').first()).toContainText('Elections 1 → 5')
       await expectBandsFit(page)
     })
 
@@ -209,7 +210,7 @@ test.describe('on a phone', () => {
 
   test('a figure leads to its Why, and the bottom bar to Events and Why', async ({ page }) => {
     await openLab(page, FOUR)
-    await band(page, LAST).locator('.main').tap()
+    await result(page, LAST).tap()
     await expect(page.locator('.why-when')).toContainText(LAST)
     const bar = page.getByRole('navigation', { name: 'Panels' })
     await bar.getByText('Events').tap()

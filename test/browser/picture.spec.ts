@@ -3,7 +3,7 @@
 import { expect } from '@playwright/test'
 import { firstPresetOf } from '../../src/base/scenario/findPreset.ts'
 import { labs } from '../support/labs.ts'
-import { figure, framesLater, headline, holdTrials, NEW, openLab, openSettings, pictured } from './lab.ts'
+import { figure, framesLater, headline, holdTrials, NEW, openLab, openSettings, pictured, showEachNode } from './lab.ts'
 import { boxOf, expectBandsFit, overlappingTextsOf, pictureShareOf } from './measure.ts'
 import { test } from './sharedTab.ts'
 
@@ -17,7 +17,7 @@ for (const font of ['its own font', 'the system’s font'])
     [1440, 900],
     [1280, 720],
   ])
-    test(`at ${width}x${height} with ${font}, the picture has half of the screen, both variants fit, and no texts overlap`, async ({
+    test(`at ${width}x${height} with ${font}, the picture has half of the screen, both results are in view, and no texts overlap`, async ({
       page,
     }) => {
       if (font !== 'its own font') await page.route('**/*.woff2', (route) => route.fulfill({ status: 404 }))
@@ -27,7 +27,7 @@ for (const font of ['its own font', 'the system’s font'])
         await framesLater(page)
         expect.soft(await pictureShareOf(page), link).toBeGreaterThanOrEqual(0.5)
         const legend = await boxOf(page.locator('.timelines-footer'))
-        expect.soft((await boxOf(page.locator('.timeline-body'))).bottom, link).toBeLessThanOrEqual(legend.top + 1)
+        expect.soft((await boxOf(page.locator('[data-kind=result], .timeline-header').last())).bottom, link).toBeLessThanOrEqual(legend.top + 1)
         expect.soft(await overlappingTextsOf(page), link).toEqual([])
         await expect(page.locator('.state-machine')).toBeInViewport()
         await expectBandsFit(page)
@@ -49,7 +49,7 @@ test('the picture follows a slider, nothing moves under the pointer, and the dra
   for (const share of [0.7, 0.76, 0.82]) {
     await page.mouse.move(before.x + before.width * share, y)
     await pictured(page)
-    seen.add(await page.locator('.band .main b').last().textContent())
+    seen.add(await page.locator('[data-kind=result] > p').last().textContent())
     expect(await boxOf(slider)).toEqual(before)
     expect(await ticks()).toEqual(axis)
   }
@@ -60,13 +60,10 @@ test('the picture follows a slider, nothing moves under the pointer, and the dra
   await expect(page.getByRole('button', { name: 'Undo' })).toBeDisabled()
 })
 
-test('folded lanes open with a click, and the side column can be folded away', async ({ page }) => {
+test('the lanes by node open with a click, and the side column can be folded away', async ({ page }) => {
   await openLab(page)
-  const lanes = page.locator('li.timeline-name')
-  const more = page.getByRole('button', { name: /^\d+ more lanes?$/ })
-  const count = (await lanes.count()) + Number.parseInt(await more.textContent(), 10)
-  await more.click()
-  await expect(lanes).toHaveCount(count)
+  await showEachNode(page)
+  await expect(page.locator('li.timeline-name > span', { hasText: 'Broker' })).toHaveCount(6)
   await page.getByRole('button', { name: 'State machine and Why' }).click()
   await expect(page.locator('.state-machine')).toHaveCount(0)
   expect((await boxOf(page.locator('.timelines'))).width).toBe(page.viewportSize().width)
@@ -84,6 +81,7 @@ test('a setting that was changed in the complete form is in view, with a reset',
 
 test('a click on a lane’s name shows its state machine', async ({ page }) => {
   await openLab(page)
-  await page.locator('.timeline-group').last().getByText('Broker 1').click()
+  await showEachNode(page)
+  await page.locator('.timeline-group').last().getByText('Broker 1', { exact: true }).click()
   await expect(page.locator('.state-machine')).toContainText(`${NEW}, broker 1`)
 })

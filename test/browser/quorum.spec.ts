@@ -1,5 +1,5 @@
 import { expect, type Locator, type Page } from '@playwright/test'
-import { framesLater, holdTrials, openLab, openViewMenu, settled } from './lab.ts'
+import { framesLater, holdTrials, openLab, openViewMenu, settled, showEachNode } from './lab.ts'
 import { test } from './sharedTab.ts'
 
 test.beforeEach(holdTrials)
@@ -24,6 +24,7 @@ test.beforeEach(async ({ page }) => {
   await page.setViewportSize({ width: 1440, height: 1100 })
   await page.emulateMedia({ reducedMotion: 'reduce' })
   await openLab(page, LOST_RESPONSE)
+  await showEachNode(page)
   await settled(page)
   // The editing tools load at the first input.
   await page.mouse.move(5, 5)
@@ -32,7 +33,7 @@ test.beforeEach(async ({ page }) => {
 
 test('a compared variant has a leader lane and a lane for each node', async ({ page }) => {
   const names = page.locator('.timeline-group').nth(1).locator('.timeline-name')
-  await expect(names).toHaveText(['Elections', 'Leader', 'n1', /^n2/, 'n3'])
+  await expect(names).toHaveText([/^Elections/, 'Leader', 'n1', /^n2/, 'n3'])
 })
 
 test('hovering over a message shows its tooltip', async ({ page }) => {

@@ -1,41 +1,55 @@
 // After an edit, only its consequences move.
 
+import { boxOf, expectBandsFit, expectNoHorizontalScroll, overlappingTextsOf } from './measure.ts'
 import { expect, test } from '@playwright/test'
-import { drag, enter, linkedScenario, placesOf, TIMED_LINKS } from './gestures.ts'
-import { band, headline, holdTrials, openLab, openSection, openSettings, pictured, reopen, settled } from './lab.ts'
+import { drag, enter, linkedScenario, placesOf } from './gestures.ts'
+import { result, copyFromShare, headline, holdTrials, openLab, openSection, openSettings, pictured, reopen, settled } from './lab.ts'
 
 test.beforeEach(holdTrials)
 test.use({ viewport: { width: 1440, height: 900 } })
 
 const ticks = (page) => placesOf(page, '.timeline-tick')
-const picture = async (page) => [
-  ...(await ticks(page)),
-  // The lane of a partition follows the one that waits longest.
-  ...(await placesOf(page, 'li.timeline-name > span, .band .variant-number')).map((each) =>
-    each.replace(/^Partition \d+/, ''),
-  ),
-]
+const LANES = 'li.timeline-name > span, .band .variant-number'
+const picture = async (page) => [...(await ticks(page)), ...(await placesOf(page, LANES))]
 
-for (const link of TIMED_LINKS)
+/** Both results are above the bars at the bottom of the window, and no text overlaps or is cut. */
+async function expectReadable(page) {
+  const bottom = await boxOf(page.locator('.timelines-footer, .phone-bar').last())
+  const name = await boxOf(page.locator('[data-kind=result]').last())
+  // On a phone, the bar is below its name.
+  expect(name.bottom + (page.viewportSize().width < 512 ? 24 : 0)).toBeLessThanOrEqual(bottom.top)
+  expect(await overlappingTextsOf(page)).toEqual([])
+  await expectBandsFit(page)
+  await expectNoHorizontalScroll(page)
+}
+
+for (const link of ['c1.offline.1', 'c1.retries.3', 'c1.frozen.1', 'c1.cutoff.3', 'c1.slow-poll.1'])
   for (const [width, height] of [
     [1440, 900],
-    [1024, 768],
+    [1366, 650],
+    [390, 844],
   ])
-    test(`${link} at ${width} px: an edit moves no lane and no tick`, async ({ page }) => {
+    test(`${link} at ${width}x${height}: edits and their link keep the lanes, and both results in view`, async ({ page }) => {
       await page.setViewportSize({ width, height })
       await openLab(page, link)
       await settled(page)
+      await expectReadable(page)
       const before = await picture(page)
       for (const change of [
-        () => drag(page, page.locator('.timeline-timer[role=slider]').last(), -10),
+        () => page.locator('.input-bar').getByRole('slider').first().press('ArrowLeft'),
         () => enter(page, 'Latency', '2 ms'),
-        () => page.locator('.fault-label').first().press('Delete'),
-        () => page.keyboard.press('Control+z'),
+        ...(link === 'c1.frozen.1' ? [() => page.locator('.fault-label').first().press('Delete')] : []),
+        () => page.getByRole('button', { name: 'Undo' }).click(),
       ]) {
         await change()
         await settled(page)
         expect(await picture(page)).toEqual(before)
+        await expectReadable(page)
       }
+      const texts = () => page.locator('.timeline-name, .timeline-tick:visible, .band').allTextContents()
+      const sent = await texts()
+      await openLab(page, new URL(await copyFromShare(page, 'Copy link')).hash.slice(1))
+      await expect.poll(texts).toEqual(sent)
     })
 
 test('a fix shows the earlier result, and the recipient of its link can reset it', { tag: '@sample' }, async ({
@@ -44,11 +58,11 @@ test('a fix shows the earlier result, and the recipient of its link can reset it
   await openLab(page, 'c1.frozen.1')
   const unchanged = async () => [
     await page.locator('.state-machine h2').textContent(),
-    await band(page, 'a crash').locator('.main b').getAttribute('class'),
+    await result(page, 'a crash').textContent(),
   ]
   const before = await unchanged()
   await enter(page, 'Request timeout', '10 s')
-  await expect(band(page, 'a freeze')).toContainText('31 s → 11 s')
+  await expect(result(page, 'a freeze')).toContainText('31 s → 11 s')
   expect(await unchanged()).toEqual(before)
   await expect(page).toHaveURL(/c1\.e\./)
   await reopen(page)
@@ -102,14 +116,14 @@ test('steps are edited in place and share an axis, and an edit in Present lasts 
   await expect.poll(() => linkedScenario(page).steps?.[0].text).toBe('The default')
   await reopen(page)
   await page.getByRole('button', { name: 'Present 2 steps' }).click()
-  await expect(band(page, 'a freeze')).toContainText('31 s')
+  await expect(result(page, 'a freeze')).toContainText('31 s')
   await settled(page)
   const texts = () => page.locator('.timeline-tick:visible').allTextContents()
   const before = await texts()
   await drag(page, page.getByRole('slider', { name: 'request.timeout.ms timer' }), -100)
-  await expect(band(page, 'a freeze')).toContainText('31 s → ')
+  await expect(result(page, 'a freeze')).toContainText('31 s → ')
   await page.getByRole('button', { name: 'Next' }).click()
-  await expect(band(page, 'a freeze')).toContainText('60 s')
+  await expect(result(page, 'a freeze')).toContainText('60 s')
   await settled(page)
   expect(await texts()).toEqual(before)
   await page.getByRole('button', { name: 'Sliders' }).click()

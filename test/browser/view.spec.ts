@@ -1,5 +1,5 @@
 import { expect, type Page } from '@playwright/test'
-import { framesLater, holdTrials, openLab, openViewMenu, pixels, settled } from './lab.ts'
+import { framesLater, holdTrials, openLab, openViewMenu, pixels, settled, showEachNode } from './lab.ts'
 import { test } from './sharedTab.ts'
 
 test.beforeEach(holdTrials)
@@ -74,6 +74,7 @@ test('a checkbox of the View menu works as soon as it appears', async ({ page })
 
 test('the View menu shows all lanes, and a link restores that', async ({ page }) => {
   await openLab(page)
+  await showEachNode(page)
   const lanes = page.locator('.timeline-name')
   const mainCount = await lanes.count()
   await (await openViewMenu(page)).getByLabel('All lanes').check()

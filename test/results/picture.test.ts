@@ -1,11 +1,11 @@
 // What the first view of the timeline shows.
 
 import { expect, test } from 'vitest'
-import { faultLaneOf, withOwnFaults } from '../../src/analysis/results/faultLane.ts'
+import { faultLaneOf, ownFaultLaneOf } from '../../src/analysis/results/faultLane.ts'
 import { chooseCompared, measureOf } from '../../src/analysis/results/measures.ts'
 import { shownLanes } from '../../src/analysis/results/shownLanes.ts'
 import { initialRange } from '../../src/analysis/results/view.ts'
-import { fitLanes } from '../../src/app/state/view/fitLanes.ts'
+import { timelineLanesOf } from '../../src/analysis/results/timelineLanes.ts'
 import { buildLanes } from '../../src/base/core/lanes/laneBuilder.ts'
 import { allPresets } from '../../src/base/scenario/findPreset.ts'
 import { partOf } from '../../src/base/scenario/labs.ts'
@@ -28,16 +28,11 @@ function firstView(scenario) {
     revealed: [],
     opened: undefined,
   }
-  const tight = shownLanes(groups, {
-    ...choice,
-    folded: fitLanes(run, groups, choice, { height: 0, isNarrow: false }).folded,
-  })
   return {
     run,
     open,
     groups,
     choice,
-    tight,
     shown: shownLanes(groups, choice),
     range: initialRange(run, open) ?? { from: 0, to: run.until },
   }
@@ -60,7 +55,7 @@ const laneOf = ({ lanes }, id) => lanes.find((lane) => lane.id === id)
 test.each(sampled(allPresets()))(
   '$id: the first view has the faults and all that is counted, in the same lanes',
   ({ scenario }) => {
-    const { run, open, shown, tight, range } = firstView(scenario)
+    const { run, open, shown, range } = firstView(scenario)
     const faults = faultLaneOf(run, shown)
     const counted = shown.flatMap((group, variant) => {
       const lane = ['elections', 'rebalances'].includes(measureOf(run)) && laneOf(group, measureOf(run))
@@ -68,7 +63,7 @@ test.each(sampled(allPresets()))(
       return lane ? marksOf(lane, 'dot') : []
     })
     for (const { from, label } of [
-      ...[faults, ...withOwnFaults(run, shown).map((group) => laneOf(group, 'faults'))].flatMap((lane) =>
+      ...[faults, ...open.map((variant) => ownFaultLaneOf(run, shown, variant))].flatMap((lane) =>
         lane ? marksOf(lane, 'span') : [],
       ),
       ...counted,
@@ -79,13 +74,6 @@ test.each(sampled(allPresets()))(
     const exists = (id) => open.every((variant) => laneOf(run.variants[variant].group, id))
     const [first, second = first] = open.map((variant) => shown[variant].lanes.map(({ id }) => id).filter(exists))
     expect(second).toEqual(first)
-    // However little room there is, the lanes of the measure stay.
-    for (const variant of open) {
-      const ofMeasure = ({ lanes }) =>
-        lanes.filter(({ measures }) => measures?.includes(measureOf(run))).map(({ id }) => id)
-      expect(tight[variant].lanes).not.toEqual([])
-      expect(ofMeasure(tight[variant])).toEqual(ofMeasure(shown[variant]))
-    }
   },
 )
 
@@ -103,17 +91,11 @@ test('the first lane shows the wait for metadata beyond the failure of send()', 
     expect(marksOf(shown[variant].lanes[0], 'span').at(-1).to).toBe(run.readings[variant].metadata.value)
 })
 
-test('a lane without events is folded first, and the broker that responds is kept', () => {
-  const { run, open, groups, choice } = firstView(presetScenario('claim-127-times-m', 2))
-  const idsWith = (room) =>
-    shownLanes(groups, { ...choice, ...fitLanes(run, groups, choice, { height: room, isNarrow: false }) })[
-      open[0]
-    ].lanes.map(({ id }) => id)
-  expect(idsWith(2000)).toContain('broker 2')
-  for (const room of [700, 500, 400]) {
-    expect(idsWith(room)).not.toContain('broker 2')
-    expect(idsWith(room)).toContain('broker 5')
-  }
+test('the lanes by node follow the result, and have each broker', () => {
+  const { run, open, groups } = firstView(presetScenario('claim-127-times-m', 2))
+  const ids = timelineLanesOf(run, groups, { open, eachNode: true }).groups[open[0]].lanes.map(({ id }) => id)
+  expect(ids[0]).toBe('result')
+  expect(ids).toEqual(expect.arrayContaining(['broker 2', 'broker 5']))
 })
 
 test('equal faults share a band', () => {

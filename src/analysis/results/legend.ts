@@ -1,6 +1,6 @@
 // What the colors mean. They mean the same in all labs.
 
-import { type LaneGroup, type Tone, tones } from '../../base/core/lanes/lane.ts'
+import { type Lane, type LaneGroup, type Tone, tones } from '../../base/core/lanes/lane.ts'
 
 export type LegendEntry = {
   /** The tones that have this meaning. The first one is shown as the sample. */
@@ -15,15 +15,15 @@ export type LegendEntry = {
 export const legend: readonly LegendEntry[] = [
   {
     tones: ['kernel'],
-    meaning: 'the kernel decides',
+    meaning: 'the kernel',
     token: 'kernel',
-    help: 'Amber: a wait whose length the kernel decides',
+    help: 'Amber: a timer or a wait whose length the kernel decides',
   },
   {
     tones: ['setting'],
-    meaning: 'a setting decides',
+    meaning: 'a setting',
     token: 'config',
-    help: 'Blue: a timer or a wait whose length a Kafka setting decides',
+    help: 'Blue: a timer or a wait whose length a Kafka setting decides. A timer is hollow for the time left',
   },
   {
     tones: ['healthy'],
@@ -43,13 +43,31 @@ export const legend: readonly LegendEntry[] = [
     tones: ['failed', 'collateral'],
     meaning: 'failed or stopped',
     token: 'fail',
-    help: 'Red: failed, lost or stopped. Pale red is a fault, and cross-hatched red is a side effect. A cross is a lost message',
+    help: 'Red: failed, lost or stopped. Pale red is a fault, and cross-hatched red is a side effect. A tick is where a timer expires, and a cross is a lost message',
   },
 ]
 
-/** The colors that occur in the visible lanes, each as a tone and its meaning. */
-export function legendOf(shown: readonly LaneGroup[]): (readonly [tone: Tone, meaning: string])[] {
-  const tracks = shown.flatMap(({ lanes }) => lanes.flatMap((lane) => lane.tracks))
-  const occurs = (tone: Tone): boolean => tracks.some((track) => track.tone.includes(tones.indexOf(tone)))
-  return legend.filter((entry) => entry.tones.some(occurs)).map((entry) => [entry.tones[0], entry.meaning])
+/** What stands before a meaning in the legend: a color, or a mark of a timer. */
+export type LegendSample = Tone | 'hollow' | 'tick' | 'cross'
+
+/** The colors and marks that the visible lanes use. A lane of state has words on its bars, and needs no entry. */
+export function legendOf(shown: readonly LaneGroup[]): (readonly [sample: LegendSample, meaning: string])[] {
+  const lanes = shown.flatMap((group) => group.lanes)
+  const timers = lanes.flatMap(({ timer }) => timer ?? [])
+  const hasTone = ({ tracks }: Lane, tone: Tone): boolean => tracks.some((track) => track.tone.includes(tones.indexOf(tone)))
+  if (lanes.every(({ kind }) => kind !== 'state'))
+    return legend
+      .filter((entry) => entry.tones.some((tone) => lanes.some((lane) => hasTone(lane, tone))))
+      .map((entry) => [entry.tones[0], entry.meaning])
+  const occurs = (tone: Tone): boolean =>
+    timers.some(({ owner }) => owner === tone) || lanes.some((lane) => lane.result && hasTone(lane, tone))
+  const entries: [LegendSample, string, boolean][] = [
+    ['kernel', 'the kernel', occurs('kernel')],
+    ['setting', 'a setting', occurs('setting')],
+    ['pending', 'another wait', occurs('pending')],
+    ['hollow', 'time left', timers.length > 0],
+    ['tick', 'expires', timers.length > 0],
+    ['cross', 'packet lost', timers.some(({ periods }) => periods.some(({ losses }) => losses?.length))],
+  ]
+  return entries.filter(([, , isUsed]) => isUsed).map(([sample, meaning]) => [sample, meaning])
 }

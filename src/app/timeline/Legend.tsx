@@ -17,9 +17,9 @@ export function Legend() {
         </button>
       )}
       <ul aria-label="Legend">
-        {entries.map(([tone, meaning]) => (
+        {entries.map(([sample, meaning]) => (
           <li key={meaning}>
-            <i data-tone={tone} />
+            <i data-sample={sample} />
             {meaning}
           </li>
         ))}

@@ -1,5 +1,6 @@
 // The band of each variant and the names of its lanes, in the places that timeline/layout.ts reserves for them.
 
+import { nameTop } from '../timeline/nameTop.ts'
 import type { Snapshot } from '../../analysis/export/snapshot.ts'
 import type { Summary } from '../../analysis/export/summary.ts'
 import type { Lane } from '../../base/core/lanes/lane.ts'
@@ -17,7 +18,7 @@ export function variantLabels({ shown, overlay }: Snapshot, { names }: Summary, 
     const prefix = overlay?.includes(i) ? `${OVERLAY_MARKERS[overlay.indexOf(i)]} ` : ''
     return [
       moved(band(prefix + variant, layout, sheet), 0, top + (overlay?.[1] === i ? layout.header : 0)),
-      ...shown[i].lanes.map(({ name, about }, l) => laneName({ name: prefix + name, about }, lanes[l], sheet)),
+      ...shown[i].lanes.map((lane, l) => laneName({ ...lane, name: prefix + lane.name }, lanes[l], sheet)),
     ]
   })
   const { faults } = layout
@@ -30,11 +31,12 @@ function band(name: string, { header }: Layout, { width, palette }: Sheet): stri
   return `${element('rect', { width, height: header, fill: palette.line2 })}\n${moved(xml, 0, (header - height) / 2)}`
 }
 
-function laneName({ name, about }: Pick<Lane, 'name' | 'about'>, box: LaneBox, { width, palette }: Sheet): string {
+function laneName(lane: Lane, box: LaneBox, { width, palette }: Sheet): string {
+  const { name, about, kind } = lane
   const small = { size: 12, color: palette.ink2 }
   if (!box.isNameAbove) {
-    const { xml } = stack([textBlock([name], { size: 13, color: palette.ink }), textBlock([about], small)])
-    return moved(xml, 0, box.states.top + 3)
+    const { xml } = stack([textBlock([name], { size: 13, isBold: kind === 'result', color: palette.ink }), textBlock([about], small)])
+    return moved(xml, 0, nameTop(box, 1, lane) - 1)
   }
   const lines = wrap(about ? `${name} · ${about}` : name, small, width - 2 * MARGIN)
   const { xml, height } = textBlock(lines, small)

@@ -1,5 +1,6 @@
 // Expanding, paging and collapsing a lane that summarizes many batches.
 
+import { showEachNode } from '../../../src/app/state/view/openLane.ts'
 import { act, render, screen } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { beforeEach, expect, test } from 'vitest'
@@ -24,6 +25,7 @@ const opener = () => screen.getByRole('button', { name: /^Batches of partition 0
 
 beforeEach(() => {
   openLab(many)
+  showEachNode(true)
   const lane = shown().variants[0]?.group.lanes.find(({ inside }) => inside)
   render(<LaneOpener lane={lane as Lane} />)
 })

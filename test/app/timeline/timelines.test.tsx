@@ -62,8 +62,9 @@ async function openLink(link: string) {
   await act(() => navigateToScenario(decoded.scenario))
 }
 
-test('the head of a drawn variant is its row of the table, and the other variants have a line each', () => {
-  expect(band(1)).toHaveTextContent(/^Kafka 2\.7 Metadata wait 20 s.*Failed attempts 2Waits 20 s in 2 setup timeouts/)
+test('the head of a drawn variant has its other outcomes, and the other variants have a line each', () => {
+  expect(band(0)).toHaveTextContent(/send\(\) failed after 60 s$/)
+  expect(band(1)).toHaveTextContent(/^Kafka 2\.7 send\(\) succeeded$/)
   expect([...document.querySelectorAll('.band.line h3')].map(({ textContent }) => textContent.trim())).toEqual([
     expect.stringContaining('3.9'),
     expect.stringContaining('2.6'),
@@ -71,7 +72,7 @@ test('the head of a drawn variant is its row of the table, and the other variant
 })
 
 test('a figure selects its event, and its causes are the chain', () => {
-  fireEvent.click(band(0).querySelector('.main'))
+  fireEvent.click(document.querySelector('.result-button'))
   const row = keyRowOf(shown(), 0, 'metadata')
   const causes = modelOf(four).events.causes(shown().traces[0], row, four, 0)
   expect(appState().view.chosen.selected).toEqual({ variant: 0, row })
@@ -96,7 +97,25 @@ test('a link keeps the choice to draw all variants', async () => {
   expect(openVariants()).toEqual([0, 1, 2, 3])
 })
 
-test('a selected event becomes visible in any lane of a closed variant', async () => {
+test('selecting an event does not change the lanes of the timers', () => {
+  const before = visibleLaneGroups(appState())
+  for (let row = 0; row < shown().traces[1].rows; row += 7) act(() => selectEvent(1, row))
+  expect(visibleLaneGroups(appState())).toBe(before)
+})
+
+test.each(['All lanes', 'All messages'])('%s opens the lanes by node, and the way back ends it', async (label) => {
+  const kinds = () => [...new Set(visibleLaneGroups(appState())[0].lanes.map(({ kind }) => kind))]
+  const link = linkOf(appState())
+  fireEvent.click(screen.getByRole('button', { name: 'View' }))
+  fireEvent.click(await screen.findByLabelText(label))
+  expect(kinds()).toEqual(['result', undefined])
+  fireEvent.click(screen.getByRole('button', { name: 'Show the timers' }))
+  expect(kinds()).toEqual(['result', 'timer', 'state'])
+  expect(linkOf(appState())).toBe(link)
+})
+
+test('among the lanes by node, a selected event becomes visible in any lane of a closed variant', async () => {
+  fireEvent.click(screen.getByRole('button', { name: 'Show each node' }))
   const rows = shown().variants[2].group.lanes.flatMap(({ tracks }) => tracks.flatMap(({ row }) => row[0] ?? []))
   for (const row of rows.filter((each) => each >= 0)) {
     act(() => selectEvent(2, row))
