@@ -30,7 +30,7 @@ test('a real run can be turned off, has no events, and goes away with an edit', 
 
   await page.getByRole('textbox', { name: /Session timeout/ }).fill('3000')
   await page.keyboard.press('Enter')
-  await expect(control).toBeHidden()
+  await expect(names.first()).toContainText('before your edits')
   // The empty lanes stay, so that the others do not move.
   await expect(names).toHaveCount(2)
   await page.getByRole('button', { name: /^Undo/ }).click()

@@ -1,9 +1,20 @@
 // After an edit, only its consequences move.
 
-import { boxOf, expectBandsFit, expectNoHorizontalScroll, overlappingTextsOf } from './measure.ts'
 import { expect, test } from '@playwright/test'
 import { drag, enter, linkedScenario, placesOf } from './gestures.ts'
-import { result, copyFromShare, headline, holdTrials, openLab, openSection, openSettings, pictured, reopen, settled } from './lab.ts'
+import {
+  copyFromShare,
+  headline,
+  holdTrials,
+  openLab,
+  openSection,
+  openSettings,
+  pictured,
+  reopen,
+  result,
+  settled,
+} from './lab.ts'
+import { boxOf, expectBandsFit, expectNoHorizontalScroll, overlappingTextsOf } from './measure.ts'
 
 test.beforeEach(holdTrials)
 test.use({ viewport: { width: 1440, height: 900 } })
@@ -29,7 +40,9 @@ for (const link of ['c1.offline.1', 'c1.retries.3', 'c1.frozen.1', 'c1.cutoff.3'
     [1366, 650],
     [390, 844],
   ])
-    test(`${link} at ${width}x${height}: edits and their link keep the lanes, and both results in view`, async ({ page }) => {
+    test(`${link} at ${width}x${height}: edits and their link keep the lanes, and both results in view`, async ({
+      page,
+    }) => {
       await page.setViewportSize({ width, height })
       await openLab(page, link)
       await settled(page)

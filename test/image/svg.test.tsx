@@ -41,7 +41,7 @@ for (const { name, presets } of labs) {
 }
 
 test('the image follows the range, the axis and the overlay', () => {
-  expect(textOf(drawn({ axis: 'elastic' }))).toMatch(/skips.*TimeoutException/)
+  expect(textOf(drawn({ axis: 'elastic' }))).toMatch(/skips.*kernel timeout/)
   expect(textOf(drawn({}))).not.toContain('skips')
   expect(textOf(drawn({ range: { from: 0, to: 5000 } }))).not.toContain('TimeoutException')
   expect(textOf(drawn({ overlay: [0, 1] }))).toContain('○ Broker 1')
@@ -51,7 +51,7 @@ test('the playhead, the selection and the marked range are drawn only if they ar
   const scenario = { ...twoDead.scenario, view: { brush: [9000, 12_000] as const } }
   const marks = '.playhead, .selected, .marked'
   expect(drawn({ scenario }).querySelectorAll(marks)).toHaveLength(3)
-  expect(drawn({ scenario, range: { from: 0, to: 5000 } }).querySelectorAll(marks)).toHaveLength(0)
+  expect(drawn({ scenario, range: { from: 140_000, to: 145_000 } }).querySelectorAll(marks)).toHaveLength(0)
 })
 
 test.each(['light', 'dark'] as const)('the %s image has an opaque background', (theme) => {

@@ -10,19 +10,21 @@ import { labOf } from '../../src/base/scenario/labs.ts'
 import { latestScenario, runOf } from '../support/run.ts'
 import { sampled } from '../support/sample.ts'
 
-test.each(sampled(allPresets()))('$id: a head has each other problem, no zero, and no unproven good news', ({ scenario }) => {
-  const run = runOf(scenario)
-  const { measures } = labOf(scenario)
-  for (const [variant, readings] of run.readings.entries()) {
-    const outcomes = otherOutcomesOf(run, variant)
-    const named = [measureOf(run), ...outcomes.map(({ id }) => id)]
-    const problems = Object.keys(measures).filter((id) => isProblem(measures[id], readings[id]))
-    console.log('HEAD', outcomes.map(({words})=>words.join('')).join('\nHEAD ') || describeNoFailure(run, variant))
-    expect(problems.filter((id) => !named.includes(id) && !named.includes(measures[id].partOf))).toEqual([])
-    for (const { words } of outcomes) expect(words[1]).not.toMatch(/^(0( |$)|$)/)
-    if (describeNoFailure(run, variant)) expect([outcomes, isTested(run, variant)]).toEqual([[], true])
-  }
-})
+test.each(sampled(allPresets()))(
+  '$id: a head has each other problem, no zero, and no unproven good news',
+  ({ scenario }) => {
+    const run = runOf(scenario)
+    const { measures } = labOf(scenario)
+    for (const [variant, readings] of run.readings.entries()) {
+      const outcomes = otherOutcomesOf(run, variant)
+      const named = [measureOf(run), ...outcomes.map(({ id }) => id)]
+      const problems = Object.keys(measures).filter((id) => isProblem(measures[id], readings[id]))
+      expect(problems.filter((id) => !named.includes(id) && !named.includes(measures[id].partOf))).toEqual([])
+      for (const { words } of outcomes) expect(words.join('')).not.toMatch(/(^| )0( |$)|^$/)
+      if (describeNoFailure(run, variant)) expect([outcomes, isTested(run, variant)]).toEqual([[], true])
+    }
+  },
+)
 
 test('a run that ends before its fault does not say that nothing fails', () => {
   const scenario = latestScenario('killed-or-frozen')

@@ -1,6 +1,6 @@
 // What the colors mean. They mean the same in all labs.
 
-import { type Lane, type LaneGroup, type Tone, tones } from '../../base/core/lanes/lane.ts'
+import { type Lane, type LaneGroup, type Tone, type Track, tones } from '../../base/core/lanes/lane.ts'
 
 export type LegendEntry = {
   /** The tones that have this meaning. The first one is shown as the sample. */
@@ -47,6 +47,12 @@ export const legend: readonly LegendEntry[] = [
   },
 ]
 
+/** A part of a result with less than this share of its bar can hardly be seen. */
+const VISIBLE_SHARE = 0.02
+
+const hasWidePart = ({ from, to, tone }: Track, wanted: Tone): boolean =>
+  tone.some((each, i) => tones[each] === wanted && to[i] - from[i] > VISIBLE_SHARE * (to[to.length - 1] - from[0]))
+
 /** What stands before a meaning in the legend: a color, or a mark of a timer. */
 export type LegendSample = Tone | 'hollow' | 'tick' | 'cross'
 
@@ -54,13 +60,15 @@ export type LegendSample = Tone | 'hollow' | 'tick' | 'cross'
 export function legendOf(shown: readonly LaneGroup[]): (readonly [sample: LegendSample, meaning: string])[] {
   const lanes = shown.flatMap((group) => group.lanes)
   const timers = lanes.flatMap(({ timer }) => timer ?? [])
-  const hasTone = ({ tracks }: Lane, tone: Tone): boolean => tracks.some((track) => track.tone.includes(tones.indexOf(tone)))
+  const hasTone = ({ tracks }: Lane, tone: Tone): boolean =>
+    tracks.some((track) => track.tone.includes(tones.indexOf(tone)))
   if (lanes.every(({ kind }) => kind !== 'state'))
     return legend
       .filter((entry) => entry.tones.some((tone) => lanes.some((lane) => hasTone(lane, tone))))
       .map((entry) => [entry.tones[0], entry.meaning])
   const occurs = (tone: Tone): boolean =>
-    timers.some(({ owner }) => owner === tone) || lanes.some((lane) => lane.result && hasTone(lane, tone))
+    timers.some(({ owner }) => owner === tone) ||
+    lanes.some((lane) => lane.result && lane.tracks.some((track) => hasWidePart(track, tone)))
   const entries: [LegendSample, string, boolean][] = [
     ['kernel', 'the kernel', occurs('kernel')],
     ['setting', 'a setting', occurs('setting')],

@@ -21,7 +21,14 @@ export function otherOutcomesOf(run: Run, variant: number): OutcomeText[] {
   const { measures } = labOf(run.scenario)
   const readings = run.readings[variant]
   const main = measureOf(run)
-  const problems = measuresBySeverity(run, [variant]).filter((id) => isProblem(measures[id], readings[id]))
+  // A count that is harmless here is still named if another variant names it, or it would seem to be 0.
+  const isCounted = (id: string): boolean =>
+    measures[id].unit === 'count' &&
+    Boolean(readings[id]?.value) &&
+    run.readings.some((each) => isProblem(measures[id], each[id]))
+  const problems = measuresBySeverity(run, [variant]).filter(
+    (id) => isProblem(measures[id], readings[id]) || isCounted(id),
+  )
   return problems
     .filter((id) => id !== main && !problems.includes(measures[id].partOf ?? ''))
     .map((id) => ({
@@ -33,9 +40,9 @@ export function otherOutcomesOf(run: Run, variant: number): OutcomeText[] {
 
 function wordsOf(run: Run, variant: number, id: string): OutcomeText['words'] {
   const { unit, column } = labOf(run.scenario).measures[id]
-  const { figure = '', subject, never, isEndless } = run.readings[variant][id] ?? {}
+  const { figure = '', subject, never, isEndless, severity } = run.readings[variant][id] ?? {}
   if (unit === 'ms' && isEndless && never) return [`${subject} `, never, '']
-  if (!figure.includes('#')) return ['', figure, '']
+  if (!figure.includes('#')) return severity === 'failure' || unit === 'count' ? ['', figure, ''] : [figure, '', '']
   const [before, after] = figure.split('#')
   const amount = amountOf(run, id, variant)
   if (unit === 'ms') return [figure === '#' ? `${column} ` : before, amount, after]

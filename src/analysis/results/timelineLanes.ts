@@ -55,7 +55,8 @@ function withFaults(run: Run, shown: readonly LaneGroup[], was?: Run): TimelineL
   return {
     groups: shown.map((group, variant) => {
       const own = kept((of) => ownFaultLaneOf(of, shown, variant))
-      return withLanesAbove(group, own ? [own] : [])
+      // Its bars say what the lane is, so a narrow timeline needs no name for it.
+      return withLanesAbove(group, own ? [{ ...own, isBrief: true }] : [])
     }),
     faults: kept((of) => faultLaneOf(of, shown)),
   }

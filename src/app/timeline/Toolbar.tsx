@@ -83,7 +83,8 @@ function RunControls({ run }: { readonly run: Run }) {
 function RealRunSwitch({ run }: { readonly run: Run }) {
   const evidence = useAppState((state) => (state.view.chosen.tab ? undefined : state.draft.page.evidence))
   const realRun = useAppState((state) => state.view.chosen.realRun)
-  if (!evidence?.hasRealRun(run)) return null
+  const before = useAppState((state) => state.before)
+  if (![run, before].some((each) => each && evidence?.hasRealRun(each))) return null
   return (
     <label className="timelines-switch">
       <input type="checkbox" checked={realRun} onChange={() => changeView({ realRun: !realRun })} />

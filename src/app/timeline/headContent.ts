@@ -24,7 +24,7 @@ export type HeadContent = {
   readonly release: string
   readonly hasNumber: boolean
   readonly figures: readonly HeadFigure[]
-  /** That nothing fails. In a lab without timers, what decides the result. */
+  /** The scope of the result, or that nothing fails. In a lab without timers, what decides the result. */
   readonly remark: string
 }
 
@@ -46,11 +46,7 @@ export function headContentOf(run: Run, variant: number, options: HeadOptions): 
     release: name.includes(kafka) || name.includes(releaseName(kafka)) ? '' : releaseName(kafka),
     hasNumber: variants.length > 1,
     figures: headFiguresOf(run, variant, options),
-    remark: options.hasResultLane
-      ? describeNoFailure(run, variant)
-      : options.at === undefined
-        ? causeOf(run, variant)
-        : '',
+    remark: options.at === undefined ? remarkOf(run, variant, options) : '',
   }
 }
 
@@ -67,9 +63,15 @@ export function headFiguresOf(run: Run, variant: number, { hasResultLane, at, wa
   return [main, ...begun.map(({ id }) => figureOf(id))]
 }
 
-function causeOf(run: Run, variant: number): string {
+function remarkOf(run: Run, variant: number, { hasResultLane }: HeadOptions): string {
+  const main = measureOf(run)
+  const { column } = labOf(run.scenario).measures[main]
+  // A scope that the variants share is in the headline.
+  const scopes = run.readings.map((readings) => readings[main]?.scope)
+  if (scopes[variant] && new Set(scopes.filter(Boolean)).size > 1) return `${column}: ${scopes[variant]}`
+  if (hasResultLane) return describeNoFailure(run, variant)
   const [first] = isStepBased(run.scenario) ? tableOf(run).rows[variant].decidedBy : []
-  return first ? `${first.problem || 'Decided by'}: ${toPlainText(first.cause)}` : ''
+  return first ? `${(first.problem !== column && first.problem) || 'Decided by'}: ${toPlainText(first.cause)}` : ''
 }
 
 const FIGURE_PADDING = 16

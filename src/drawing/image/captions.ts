@@ -23,10 +23,7 @@ export function legendBlock({ shown }: Snapshot, sheet: Sheet): ImageBlock {
   for (const [sample, meaning] of legendOf(shown)) {
     const entryWidth = indent + textWidth(meaning, style)
     if (x + entryWidth > width - MARGIN) [x, y] = [MARGIN, y + LEGEND_ROW_HEIGHT]
-    parts.push(
-      moved(sampleOf(sample, sheet), x, y),
-      textElement(meaning, x + indent, y + SWATCH.height / 2, style),
-    )
+    parts.push(moved(sampleOf(sample, sheet), x, y), textElement(meaning, x + indent, y + SWATCH.height / 2, style))
     x += Math.ceil(entryWidth) + MARGIN
   }
   return { xml: parts.join('\n'), height: y + LEGEND_ROW_HEIGHT }
@@ -35,7 +32,8 @@ export function legendBlock({ shown }: Snapshot, sheet: Sheet): ImageBlock {
 function sampleOf(sample: LegendSample, { palette, theme }: Sheet): string {
   if (sample === 'hollow') return element('rect', { ...SWATCH, rx: 3, fill: 'none', stroke: palette.config })
   if (sample === 'tick') return element('path', { d: 'M22 -1v16', stroke: palette.fail, 'stroke-width': 3 })
-  if (sample === 'cross') return element('path', { d: 'M18 4l6 6m0 -6l-6 6', stroke: palette.fail, 'stroke-width': 1.5 })
+  if (sample === 'cross')
+    return element('path', { d: 'M18 4l6 6m0 -6l-6 6', stroke: palette.fail, 'stroke-width': 1.5 })
   const { fill, edge } = theme.looks[tones.indexOf(sample)]
   return element('rect', { ...SWATCH, rx: 3, fill: String(fill), stroke: edge, 'stroke-opacity': 0.45 })
 }

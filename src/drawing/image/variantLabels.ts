@@ -1,6 +1,5 @@
 // The band of each variant and the names of its lanes, in the places that timeline/layout.ts reserves for them.
 
-import { nameTop } from '../timeline/nameTop.ts'
 import type { Snapshot } from '../../analysis/export/snapshot.ts'
 import type { Summary } from '../../analysis/export/summary.ts'
 import type { Lane } from '../../base/core/lanes/lane.ts'
@@ -8,6 +7,7 @@ import { firstLine, textWidth, wrap } from '../svg/text.ts'
 import { element } from '../svg/xml.ts'
 import type { LaneBox, Layout } from '../timeline/layout.ts'
 import { OVERLAY_MARKERS } from '../timeline/layout.ts'
+import { nameTop } from '../timeline/nameTop.ts'
 import { MARGIN, moved, stack, textBlock } from './block.ts'
 import type { Sheet } from './sheet.ts'
 
@@ -35,7 +35,10 @@ function laneName(lane: Lane, box: LaneBox, { width, palette }: Sheet): string {
   const { name, about, kind } = lane
   const small = { size: 12, color: palette.ink2 }
   if (!box.isNameAbove) {
-    const { xml } = stack([textBlock([name], { size: 13, isBold: kind === 'result', color: palette.ink }), textBlock([about], small)])
+    const { xml } = stack([
+      textBlock([name], { size: 13, isBold: kind === 'result', color: palette.ink }),
+      textBlock([about], small),
+    ])
     return moved(xml, 0, nameTop(box, 1, lane) - 1)
   }
   const lines = wrap(about ? `${name} · ${about}` : name, small, width - 2 * MARGIN)

@@ -211,7 +211,9 @@ const LaneNames = memo(function Names({ index, group, box, layout, half, hasHead
               top={(isNameAbove ? top : nameTop(box.lanes[i], layout.scale, lane)) - box.top}
               width={isNameAbove ? undefined : layout.left}
               spoken={
-                lane.kind && (lane.captions?.[0] ?? lane.placeholder ?? lane.labels.slice(0, SPOKEN_LABELS).join(', '))
+                lane.note ??
+                (lane.kind &&
+                  (lane.captions?.[0] ?? lane.placeholder ?? lane.labels.slice(0, SPOKEN_LABELS).join(', ')))
               }
               marker={marker}
               tool={tool?.(lane, index)}

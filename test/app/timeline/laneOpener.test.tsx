@@ -1,12 +1,12 @@
 // Expanding, paging and collapsing a lane that summarizes many batches.
 
-import { showEachNode } from '../../../src/app/state/view/openLane.ts'
 import { act, render, screen } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { beforeEach, expect, test } from 'vitest'
 import { navigateToScenario, openInitialUrl } from '../../../src/app/state/addressBar.ts'
 import { appState, initialAppState, setAppState } from '../../../src/app/state/state.ts'
 import { changeView } from '../../../src/app/state/view/changeView.ts'
+import { showEachNode } from '../../../src/app/state/view/openLane.ts'
 import { linkOf, scenarioWithView } from '../../../src/app/state/view/storedView.ts'
 import { setVisibleRange } from '../../../src/app/state/view/view.ts'
 import { visibleLaneGroups } from '../../../src/app/state/view/visibleLanes.ts'

@@ -143,7 +143,7 @@ test('the pair, the overlay and the selection follow their variants when another
 
 test('a link stores the pair and the switches, and a new scenario resets them', async () => {
   const view = { compared: [1, 3], allLanes: true, allMessages: true } as const
-  act(() => setAppState(view))
+  act(() => changeView(view))
   const link = linkOf(appState())
   await act(() => navigateToScenario(firstRevision.scenario))
   expect(appState().view.chosen).toMatchObject({ compared: undefined, allLanes: false, allMessages: false })
@@ -161,7 +161,7 @@ test('an initial range has a way to the whole run, and is stored together with o
   const range = { from: 0, to: 2000 }
   act(() => changeView({ range, opens: range, compared: undefined }))
   expect(scenarioWithView(appState()).view).toBeUndefined()
-  act(() => changeView({ allLanes: true }))
+  act(() => changeView({ allLanes: true, eachNode: true }))
   expect(scenarioWithView(appState()).view).toEqual({ ...range, allLanes: true })
   fireEvent.click(screen.getByRole('button', { name: 'Show all 150 s' }))
   expect(appState().view.chosen.range).toBeUndefined()

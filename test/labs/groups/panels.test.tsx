@@ -56,7 +56,11 @@ test('selecting an event opens a lane that the worker has left out', () => {
   expect(ids(shown().variants[0].group)).not.toContain('consumer 3')
   const row = allLanesOf(shown())[0].lanes.find(({ id }) => id === 'consumer 3')?.tracks[0].row[1] ?? -1
   expect(
-    ids(visibleLaneGroups(withViewChanged(appState(), { eachNode: true, eachNode: true, selected: { variant: 0, row } }))[0]),
+    ids(
+      visibleLaneGroups(
+        withViewChanged(appState(), { eachNode: true, eachNode: true, selected: { variant: 0, row } }),
+      )[0],
+    ),
   ).toContain('consumer 3')
 })
 
