@@ -1,9 +1,10 @@
 // Draws every preset at the widths of a desktop, a tablet and a phone, and checks where its labels are.
 
 import { afterEach, expect, test, vi } from 'vitest'
-import { faultLaneOf, withOwnFaults } from '../../src/analysis/results/faultLane.ts'
+import { faultLaneOf, ownFaultLaneOf } from '../../src/analysis/results/faultLane.ts'
 import { runScenario } from '../../src/analysis/results/runScenario.ts'
 import type { LaneGroup } from '../../src/base/core/lanes/lane.ts'
+import { withLanesAbove } from '../../src/base/core/lanes/selectLanes.ts'
 import { allPresets } from '../../src/base/scenario/findPreset.ts'
 import { labOf } from '../../src/base/scenario/labs.ts'
 import { axisLayoutOf, axisOf } from '../../src/drawing/timeline/axis/axis.ts'
@@ -74,9 +75,8 @@ test.each(sampled(allPresets()).map(({ id, scenario }) => [id, scenario] as cons
 
     for (const { width, narrow, scale } of screens)
       for (const { level, zoom } of views) {
-        const selected = withOwnFaults(
-          { scenario, until },
-          all.map((group) => lanesAt(group, level)),
+        const selected = all.map((group, variant) =>
+          withLanesAbove(lanesAt(group, level), [ownFaultLaneOf({ scenario, until }, all, variant) ?? []].flat()),
         )
         const layout = layoutOf(selected, { narrow, scale, faults: faultLaneOf({ scenario, until }, selected) })
         const view = { from: 0, to: until / zoom }

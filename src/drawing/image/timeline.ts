@@ -29,7 +29,9 @@ const AXIS_FONT = { size: 12 }
 
 /** The axis, and the band and the lanes of each variant. */
 export function timelineBlock(snapshot: Snapshot, summary: Summary, sheet: Sheet): ImageBlock {
-  const { scenario, until, shown, overlay, selected, allMessages } = snapshot
+  const { scenario, shown, overlay, selected, allMessages } = snapshot
+  // An edit that shortens the run keeps the axis, which has the outline of the earlier result.
+  const until = Math.max(snapshot.until, snapshot.range.to)
   const layout = layoutOf(shown, { overlay, faults: faultLaneOf(snapshot, shown) })
   const folds = snapshot.axis === 'linear' ? [] : foldsOf(shown, until)
   const plotWidth = sheet.width - layout.left - RIGHT_MARGIN

@@ -43,7 +43,7 @@ test.each(lab.presets)('$id: the page builds the detail lanes when they are show
   const all = buildLanes(engine.lanes(trace, runInputOf(scenario, variant)).builder)
   expect(lanesAt(group, 'main').lanes).toEqual(lanesAt(all, 'main').lanes)
   expect(
-    visibleLaneGroups(withViewChanged(appState(), { eachNode: true, allLanes: true, eachNode: true }))
+    visibleLaneGroups(withViewChanged(appState(), { eachNode: true, allLanes: true }))
       [variant].lanes.map(({ id }) => id)
       .filter((id) => !/^(faults|result)/.test(id))
       .sort(),
@@ -56,11 +56,7 @@ test('selecting an event opens a lane that the worker has left out', () => {
   expect(ids(shown().variants[0].group)).not.toContain('consumer 3')
   const row = allLanesOf(shown())[0].lanes.find(({ id }) => id === 'consumer 3')?.tracks[0].row[1] ?? -1
   expect(
-    ids(
-      visibleLaneGroups(
-        withViewChanged(appState(), { eachNode: true, eachNode: true, selected: { variant: 0, row } }),
-      )[0],
-    ),
+    ids(visibleLaneGroups(withViewChanged(appState(), { eachNode: true, selected: { variant: 0, row } }))[0]),
   ).toContain('consumer 3')
 })
 
