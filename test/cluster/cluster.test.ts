@@ -52,9 +52,9 @@ describe.each(sampled(allPresets()))('$id', ({ scenario }) => {
       const names = cluster.nodes.map(({ name }) => name)
       expect(cluster.messages.filter(({ from, to }) => !names.includes(from) || !names.includes(to))).toEqual([])
       for (const share of [0, 0.1, 0.5, 1]) {
-        expect(
-          cluster.timersAt?.(Math.floor(share * trace.until)).filter(({ node }) => !names.includes(node)) ?? [],
-        ).toEqual([])
+        expect(cluster.timersAt(Math.floor(share * trace.until)).filter(({ node }) => !names.includes(node))).toEqual(
+          [],
+        )
         const { shapes } = drawCluster(stateAt(share * trace.until), { width: 340, palette: palettes.light })
         expect(
           JSON.stringify(
@@ -81,14 +81,14 @@ describe('a client that tries a broker that drops all packets', () => {
     })
     expect(state.links).toMatchObject([{ state: 'CONNECTING', messages: [{ message: { isLost: true } }] }])
     expect(state.timers).toMatchObject([
-      { node: 'client', label: 'max.block.ms', deadline: 60_000 },
-      { node: 'broker 1', label: 'setup timeout', deadline: 10_000 },
+      { node: 'client', label: 'setup timeout, broker 1', deadline: 10_000 },
+      { node: 'client', owner: 'kernel', deadline: 131_000 },
     ])
   })
 
   test('keeps the timer that has decided, as expired', () =>
     expect(stateAt(131_000).timers).toContainEqual(
-      expect.objectContaining({ node: 'broker 1', label: 'setup timeout', deadline: 10_000, isPast: true }),
+      expect.objectContaining({ node: 'client', label: 'setup timeout, broker 1', deadline: 10_000, isPast: true }),
     ))
 
   test('has a state machine only on request', () => {
@@ -117,11 +117,11 @@ describe('a zone that fails', () => {
   const scenario = preset('zone-fails')
   const at = scenario.world.faults[0].at + 9000
 
-  test('is a box with its brokers, and only their sessions have rings', () => {
+  test('is a box with its brokers, and the controller has the ring of a session there', () => {
     const state = clusterOf(scenario).stateAt(at)
     expect(textsOf(state, 600).join()).toMatch(/Zone A .+,Zone B,Zone C,.*B1.*B4.*B2.*B5.*B3.*B6/)
-    const ringed = state.timers.filter(({ node }) => node.startsWith('broker'))
-    expect(ringed.map(({ node }) => node)).toEqual(['broker 1', 'broker 4'])
+    const sessions = state.timers.filter(({ id }) => id === 'broker-session')
+    expect(sessions).toMatchObject([{ node: 'controller', name: expect.stringMatching(/broker [14]$/) }])
   })
 
   test('has the first of 60 brokers, and the number of the others', () => {
@@ -195,13 +195,20 @@ describe('edits in the picture', () => {
     expect(dark.stateAt(100).links[0].state).toBe(stateAt(2).links[0].state)
   })
 
+  test('of several requests, the ring is that of the oldest, and is seen to expire', () => {
+    const { scenario } = allPresets().find(({ link }) => link === 'break-send')
+    const broken = breakAt(scenario, clusterOf(scenario, 1).cluster.nodes[1].site, 'black hole', 4000)
+    const { stateAt } = clusterOf(broken, 1)
+    const deadlineAt = (at) => stateAt(at).timers.find(({ id }) => id === 'request').deadline
+    const deadline = deadlineAt(8400)
+    expect([18_500, deadline - 1, deadline].map(deadlineAt)).toEqual([deadline, deadline, deadline])
+  })
+
   test('a lost request has the timer of its retransmission', () => {
     const scenario = blank('client')
     const request = clusterOf(scenario).cluster.messages.find(({ api }) => api === 'Metadata')
-    const { timers } = clusterOf(request.lose().apply(scenario)).stateAt(100, { timers: ['retransmission'] })
-    expect(timers).toContainEqual(
-      expect.objectContaining({ name: expect.stringMatching(/^retransmission/), owner: 'kernel' }),
-    )
+    const { timers } = clusterOf(request.lose().apply(scenario)).stateAt(100, { timers: ['tcp-retries'] })
+    expect(timers).toContainEqual(expect.objectContaining({ node: 'client', owner: 'kernel' }))
   })
 
   test('a crash becomes the step after the cursor', () => {

@@ -61,12 +61,12 @@ test.each(compared)('the timeline of $id has the figures of its headline', ({ sc
 })
 
 test.each([
-  ['killed-or-frozen', 1, 'producer: request.timeout.ms'],
-  ['three-addresses', 0, 'kernel timeout, broker 1'],
-  ['slow-batch', 0, 'consumer 2: max.poll.interval.ms'],
-  ['follower-fails', 1, 'replica.lag.time.max.ms'],
-])('%s shows its deciding timer at first', (id, n, name) =>
-  expect(framesOf(latestScenario(id))[n].timers.map((timer) => timer.name)).toContain(name),
+  ['killed-or-frozen', 1, 'request', 'producer'],
+  ['three-addresses', 0, 'syn-retries', 'client'],
+  ['slow-batch', 0, 'poll', 'consumer 2'],
+  ['follower-fails', 1, 'replica-lag', 'broker 1'],
+])('%s shows its deciding timer at first, on the node that runs it', (id, n, timer, node) =>
+  expect(framesOf(latestScenario(id))[n].timers).toContainEqual(expect.objectContaining({ id: timer, node })),
 )
 
 test.each([

@@ -58,7 +58,9 @@ describe.each(lessons)('$title', (lesson) => {
     expect(instantOf(step.at, source)).toBeLessThanOrEqual(source.run.until)
     for (const text of step.shows ?? []) expect(pictureOf(step, source)).toContain(text)
     expect((step.expected ?? []).filter((comparison) => !isTrue(comparison, source))).toEqual([])
-    const shown = statesOf(step, source).flatMap(({ timers }) => timers.map(({ id }) => id))
+    const shown = statesOf(step, source).flatMap(({ timers, nodes }) =>
+      timers.flatMap(({ id, node }) => (nodes.some((each) => each.node.name === node) ? id : [])),
+    )
     expect(shown).toEqual(expect.arrayContaining(step.timers ?? []))
     const sent = clustersOf(source).flatMap(({ messages }) => messages)
     expect((step.messages ?? []).filter((name) => !sent.some((message) => isAmong(message, [name])))).toEqual([])

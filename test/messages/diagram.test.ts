@@ -84,14 +84,21 @@ describe('the example of KIP-1236', () => {
     expect(byLink('kip1236', { from: 0, to: 900 }).range).toEqual({ from: 0, to: 900 }))
 
   test('has its messages, the held Fetch, the timers and the change of state', () => {
-    for (const words of ['Vote', 'Fetch response', 'waits up to 500 ms', 'fetch timer 700 ms', 'expires', 'Candidate'])
+    for (const words of [
+      'Vote',
+      'Fetch response',
+      'waits up to 500 ms',
+      'fetch timeout 700 ms',
+      'expires',
+      'Candidate',
+    ])
       expect(wordsOf(short)).toContain(words)
     expect(wordsOf(long)).toContain('reset, 300 ms left')
     expect(wordsOf(long)).not.toContain('expires')
   })
 
   test('is to scale', () => {
-    const { box } = short.bars.find(({ timer }) => timer.end === 'expires')
+    const { box } = short.bars.find(({ timer }) => timer.end === 'expired')
     expect(box.height / short.frame.plot.height).toBeCloseTo(700 / 1315)
   })
 
@@ -114,11 +121,14 @@ test('repeats are folded, and a folded message is drawn when it is selected', ()
   expect(shapesOf(crash, requests[3].row).map(({ key }) => key)).toContain('selected message')
 })
 
-test('a failover has the old and the new leader, and the session timer at its broker', () => {
+test('a failover has the old and the new leader, and the session timer at the controller', () => {
   const [{ excerpt }] = diagramsOf(byLink('frozen'))
   expect(excerpt.nodes.map(({ name }) => name).sort()).toEqual(['broker 1', 'broker 2', 'controller', 'producer'])
   expect(excerpt.omitted).toEqual(['broker 3'])
-  expect(excerpt.timers.find(({ setting }) => setting === 'broker.session.timeout.ms').node).toBe('broker 1')
+  expect(excerpt.timers.find(({ setting }) => setting === 'broker.session.timeout.ms')).toMatchObject({
+    node: 'controller',
+    peer: 'broker 1',
+  })
 })
 
 test('a lost message ends in a cross', () => {

@@ -42,12 +42,15 @@ export function timersInRun(run: Run, variant: number, group: LaneGroup): TimerI
   const parts = ids.flatMap((id) => decisive(partsOf(waitsIn(run, variant), id)))
   const events = ids.flatMap((id) => [run.readings[variant][id]?.row ?? -1, keyRowOf(run, variant, id)])
   const rows = new Set([...events, ...parts.map(({ row }) => row)].filter((row) => row >= 0))
+  // A part can name another event than the expiry. Its period is then found by its setting and its end.
+  const expiries = new Set(group.periods?.filter(({ end }) => end === 'expired').map(({ endRow }) => endRow))
+  const otherParts = parts.filter(({ row }) => row < 0 || !expiries.has(row))
   const byTimer = groupBy(group.periods ?? [], ({ timer }) => timer)
   return (run.model.timers?.(run.scenario, variant) ?? []).map((timer) => {
     const periods = byTimer.get(timer.id) ?? []
     const keys = [timer.input, ...(timer.otherKeys ?? [])].filter((key) => key !== undefined)
     const ends = new Set(
-      parts.flatMap((part) => (keys.includes(part.timer?.key ?? part.rule.setting ?? '') ? part.to : [])),
+      otherParts.flatMap((part) => (keys.includes(part.timer?.key ?? part.rule.setting ?? '') ? part.to : [])),
     )
     return {
       ...timer,

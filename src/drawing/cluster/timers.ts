@@ -1,8 +1,8 @@
 // Chooses the timers that the cluster view shows. Times are in ms.
 //
 // A healthy system always has many timers running, and nearly all of them are restarted long before they expire. A
-// timer matters if it ends a measured wait, if the scenario's question is about it, or if its node has missed what
-// would restart it. A timer that has ended a wait stays on its node as expired. For example, a client that timed out
+// timer matters if it ends a measured wait, if the scenario's question is about it, or if it is going to expire.
+// A timer that has ended a wait stays on its node as expired. For example, a client that timed out
 // after 10 s is done when the other variant times out after 131 s, and its picture still says why.
 
 import { usedBy } from '../../base/core/routinePeriods.ts'
@@ -28,7 +28,7 @@ const runsAt = ({ armedAt, endedAt, end }: TimerPeriod, at: number): boolean =>
   armedAt <= at && (at < endedAt || (at === endedAt && (end === 'expired' || end === 'running')))
 
 /** The reasons to show a timer, the strongest first. */
-const ranks = ['decides', 'expires', 'is asked', 'is unusual', 'has decided', 'is asked but routine', 'none'] as const
+const ranks = ['decides', 'is asked and expires', 'is asked', 'expires', 'has decided', 'runs', 'none'] as const
 type Rank = (typeof ranks)[number]
 
 /** Returns the timers at an instant, the most important first. Of a node's periods of one timer, it has the next to expire. */
@@ -41,14 +41,17 @@ export function timerReader(
   const routineTimes = new Map(timers.map((timer) => [timer, routineTimeOf(timer)]))
   const shownFor = isLive ? LIVE_EXPIRY_MS : Infinity
 
-  // A hub runs timers for all other nodes, so it needs a stronger reason to show one.
   const rankOf = (timer: TimerInRun, period: TimerPeriod): Rank => {
-    const isOfHub = hubs.includes(period.node)
-    if (timer.deciding.has(period)) return 'decides'
-    if (period.end === 'expired' && !timer.isInterval) return 'expires'
-    if (timer.isInterval || usedBy(period) <= (routineTimes.get(timer) ?? -1))
-      return timer.isAsked && !isOfHub ? 'is asked but routine' : 'none'
-    return timer.isAsked ? 'is asked' : isOfHub ? 'none' : 'is unusual'
+    const { deciding, isAsked, isInterval, hasResets } = timer
+    const [isOfHub, expires] = [hubs.includes(period.node), period.end === 'expired']
+    if (deciding.has(period)) return 'decides'
+    if (isInterval) return isAsked && !isOfHub ? 'runs' : 'none'
+    // A hub runs timers for all other nodes, so it leaves out the routine. Any other node keeps its ring.
+    if (isAsked && isOfHub && expires) return 'is asked and expires'
+    if (isAsked) return isOfHub && usedBy(period) <= (routineTimes.get(timer) ?? -1) ? 'none' : 'is asked'
+    if (expires) return 'expires'
+    // A timer without resets and without a peer limits a passing state, such as an election.
+    return isOfHub || hasResets || period.peer ? 'none' : 'runs'
   }
   const ofTimer = (timer: TimerInRun, at: number) => {
     const running = timer.periods

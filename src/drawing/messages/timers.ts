@@ -24,8 +24,8 @@ const seriesOf = (history: History, { timer, node, peer }: TimerPeriod): string 
   `${timer} ${node} ${isHub(history, node) ? peer : ''}`
 
 /** A timer that was stopped in the first half of its time plays no part. One that is reset is drawn without gaps. */
-const isDrawn = ({ hasResets }: TimerInRun, period: TimerPeriod): boolean =>
-  hasResets || 2 * usedBy(period) >= period.deadline - period.armedAt
+const isDrawn = ({ isInterval, deciding, hasResets }: TimerInRun, period: TimerPeriod): boolean =>
+  isInterval ? deciding.has(period) : hasResets || 2 * usedBy(period) >= period.deadline - period.armedAt
 
 /** The expiries that matter. Without any, a timer of the question has the period that came closest to its limit. */
 function mainPeriodsOf(history: History, timer: TimerInRun): TimerPeriod[] {
@@ -33,7 +33,9 @@ function mainPeriodsOf(history: History, timer: TimerInRun): TimerPeriod[] {
   const matters = ({ node, endRow }: TimerPeriod): boolean =>
     !isInterval && (isAsked || isHub(history, node) || history.chainRows.has(endRow))
   const expired = periods.filter((period) => deciding.has(period) || (period.end === 'expired' && matters(period)))
-  if (expired.length > 0 || !isAsked || isInterval) return expired
+  // A setting that decides several timers is shown by its first one.
+  const isFirst = history.timers.find(({ input }) => input === timer.input) === timer
+  if (expired.length > 0 || !isAsked || isInterval || !isFirst) return expired
   return periods.toSorted((a, b) => a.deadline - a.endedAt - (b.deadline - b.endedAt)).slice(0, 1)
 }
 

@@ -129,7 +129,7 @@ export const connecting: Lesson = {
       timers: ['setup', 'syn-retries'],
       messages: ['SYN'],
       text: 'Here are the timers. The [setup timeout|setting] ends long before the [kernel|kernel] would give up.',
-      shows: ['setup timeout', 'kernel timeout'],
+      shows: ['setup timeout', 'SYN retries'],
     },
     {
       scene: before,

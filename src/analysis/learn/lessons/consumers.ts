@@ -105,7 +105,7 @@ export const consumers: Lesson = {
       at: 'fault + 200 s',
       timers: ['session', 'poll'],
       text: 'What if it is stuck? A second timer, [`max.poll.interval.ms`|setting], limits the time between calls of `poll()`.',
-      shows: [POLL],
+      shows: ['max poll interval'],
     },
     {
       scene: stuck,

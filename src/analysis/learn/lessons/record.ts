@@ -76,7 +76,7 @@ export const record: Lesson = {
       at: 'appended + 250 ms',
       timers: ['linger'],
       text: 'The batch waits [`linger.ms`|setting] for more records. We set {v1.linger.ms}, so that you can see it.',
-      shows: ['linger.ms'],
+      shows: ['linger'],
     },
     {
       scene: healthy,
@@ -147,7 +147,7 @@ export const record: Lesson = {
       timers: ['delivery'],
       messages: ['Produce'],
       text: '[`delivery.timeout.ms`|setting] never starts over. It covers the linger time, all attempts and the waits between them.',
-      shows: ['delivery.timeout.ms'],
+      shows: ['delivery timeout'],
     },
     {
       scene: both,
