@@ -81,14 +81,14 @@ describe('a client that tries a broker that drops all packets', () => {
     })
     expect(state.links).toMatchObject([{ state: 'CONNECTING', messages: [{ message: { isLost: true } }] }])
     expect(state.timers).toMatchObject([
-      { node: 'client', label: 'setup timeout, broker 1', deadline: 10_000 },
+      { node: 'client', name: 'setup timeout, broker 1', deadline: 10_000 },
       { node: 'client', owner: 'kernel', deadline: 131_000 },
     ])
   })
 
   test('keeps the timer that has decided, as expired', () =>
     expect(stateAt(131_000).timers).toContainEqual(
-      expect.objectContaining({ node: 'client', label: 'setup timeout, broker 1', deadline: 10_000, isPast: true }),
+      expect.objectContaining({ node: 'client', name: 'setup timeout, broker 1', deadline: 10_000, isPast: true }),
     ))
 
   test('has a state machine only on request', () => {

@@ -69,14 +69,15 @@ export function timerReader(
     timers
       .flatMap((timer) => ofTimer(timer, at))
       .sort((a, b) => ranks.indexOf(a.rank) - ranks.indexOf(b.rank))
-      .map(({ timer: { id, label, owner }, period: { node, peer, armedAt, deadline, armedRow }, rank }) => {
+      .map(({ timer: { id, label, owner, hasResets }, period: { node, peer, armedAt, deadline, armedRow }, rank }) => {
         const isForPeer = hubs.includes(node) && peer !== undefined
         const name = `${label}, ${isForPeer ? peer : node}`
         const [isMinor, isPast] = [rank === 'none', rank === 'has decided']
         return {
           id,
           name,
-          label: isForPeer ? name : label,
+          // A link shows whom a request waits for, but not whose session runs down.
+          label: isForPeer && hasResets ? name : label,
           owner,
           node,
           armedAt,

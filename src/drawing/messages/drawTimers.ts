@@ -61,7 +61,7 @@ function describeEnd({ end, to, deadline, tone }: DrawnTimer): string {
 export function drawTimer(bar: Bar, frame: DiagramFrame): Layer {
   const { timer, x, box } = bar
   const { palette, y } = frame
-  const { node, from, to, deadline, row, end, peer, label: name } = timer
+  const { node, from, to, deadline, row, end, label: name } = timer
   const key = `${node} timer ${x} ${from}`
   const endsAt = endOf(timer, frame)
   const color = end === 'reset' ? palette.good : timer.tone === 'backoff' ? palette.ink2 : palette.fail
@@ -94,7 +94,7 @@ export function drawTimer(bar: Bar, frame: DiagramFrame): Layer {
       ...targetOf(
         rect(`${key} area`, { ...box, x: box.x - 2, width: WIDTH + 4 }, { rx: 6, fill: 'transparent' }),
         { row, at: from },
-        `${formatPreciseDuration(from)}: ${node}, ${name}${peer ? ` for ${peer}` : ''}${outcome}`,
+        `${formatPreciseDuration(from)}: ${node}, ${name}${outcome}`,
       ),
     ],
     labels: [
@@ -104,8 +104,8 @@ export function drawTimer(bar: Bar, frame: DiagramFrame): Layer {
         [0.4, 0.6, 0.2, 0.8].map((share) => box.y + share * box.height),
         {
           color: timer.tone === 'setting' ? palette.act : palette.ink2,
-          // The first of several equal timers is named.
-          rank: 2 + box.y / frame.height / 2,
+          // Of a timer's periods, the first that expires is named, or else the first.
+          rank: 2 + (Number(end !== 'expired') + box.y / frame.height) / 4,
           topic: `${node} ${timer.id}`,
         },
       ),

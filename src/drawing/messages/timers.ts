@@ -30,8 +30,7 @@ const isDrawn = ({ isInterval, deciding, hasResets }: TimerInRun, period: TimerP
 /** The expiries that matter. Without any, a timer of the question has the period that came closest to its limit. */
 function mainPeriodsOf(history: History, timer: TimerInRun): TimerPeriod[] {
   const { periods, deciding, isAsked, isInterval } = timer
-  const matters = ({ node, endRow }: TimerPeriod): boolean =>
-    !isInterval && (isAsked || isHub(history, node) || history.chainRows.has(endRow))
+  const matters = ({ endRow }: TimerPeriod): boolean => !isInterval && (isAsked || history.chainRows.has(endRow))
   const expired = periods.filter((period) => deciding.has(period) || (period.end === 'expired' && matters(period)))
   // A setting that decides several timers is shown by its first one.
   const isFirst = history.timers.find(({ input }) => input === timer.input) === timer
@@ -52,13 +51,15 @@ export function timersWithin(histories: readonly History[], range: Range): Drawn
         .filter((entry) => main.has(seriesOf(history, entry)))
         .flatMap((entry) => [...routineWithin(entry, timer, range), entry])
         .filter((period) => period.armedAt < range.to && period.endedAt >= range.from && isDrawn(timer, period))
-        .map((period) => drawnTimerOf(timer, period)),
+        .map((period) => drawnTimerOf(history, timer, period)),
     ),
   )
 }
 
-function drawnTimerOf({ id, label, input, owner, isInterval }: TimerInRun, period: TimerPeriod): DrawnTimer {
+function drawnTimerOf(history: History, timer: TimerInRun, period: TimerPeriod): DrawnTimer {
+  const { id, label, input, owner, isInterval, hasResets } = timer
   const { node, peer, armedAt, deadline, endedAt, end, armedRow, endRow } = period
+  const isSession = hasResets && peer !== undefined && isHub(history, node)
   return {
     id,
     node,
@@ -68,7 +69,7 @@ function drawnTimerOf({ id, label, input, owner, isInterval }: TimerInRun, perio
     deadline,
     end,
     setting: period.input ?? input,
-    label: `${label} ${formatDuration(deadline - armedAt)}`,
+    label: `${label} ${formatDuration(deadline - armedAt)}${isSession ? `, ${peer}` : ''}`,
     tone: isInterval ? 'backoff' : owner,
     row: endRow < 0 ? armedRow : endRow,
   }
