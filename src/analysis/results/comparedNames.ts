@@ -12,13 +12,13 @@ import { memoize } from '../../base/core/memoize.ts'
 import { capitalize, formatList } from '../../base/core/text/grammar.ts'
 import { releaseById, releaseName } from '../../base/kafka/releases.ts'
 import { compareVersions } from '../../base/kafka/versions.ts'
-import { phrasesAfterWith } from '../../base/scenario/edit/nameParts.ts'
+import { phrasesAfterWith, UNLIMITED_RETRIES } from '../../base/scenario/edit/nameParts.ts'
 import { sourcePresetOf } from '../../base/scenario/findPreset.ts'
 import { changedInputsOf } from '../../base/scenario/inputs/inputs.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import { pairDifferencesOf } from './pairDifferences.ts'
 import type { Compared, ComparedVariant } from './result.ts'
-import { asHeading, composedNamesOf, describeValue, type NamePart, UNLIMITED_RETRIES } from './variantNames.ts'
+import { asHeading, composedNamesOf, describeValue, type NamePart, NO_FAULT } from './variantNames.ts'
 
 export type NamedVariant = ComparedVariant & {
   /** How a sentence refers to it: `with acks=1`, `in “Prod, EU”`, `in variant 2`. */
@@ -56,7 +56,8 @@ export function nameCompared(
   const isComplete = namesAll(own, differences.filter(({ isOfRelease }) => !isOfRelease).length - Number(addsRelease))
   function phraseOf(n: number): string {
     const [afterWith, release] = [afterWithOf(own[n]), releaseName(releases[n])]
-    const name = afterWith === undefined ? `in “${own[n].map(({ text }) => text).join(', ')}”` : `with ${afterWith}`
+    const fitted = afterWith === NO_FAULT ? 'without a fault' : `with ${afterWith}`
+    const name = afterWith === undefined ? `in “${own[n].map(({ text }) => text).join(', ')}”` : fitted
     if (isComplete || afterWith === undefined) return addsRelease ? `${name} on ${release}` : name
     return `in variant ${indexes[n] + 1}${isOld(releases[n]) && releases[0] !== releases[1] ? ` (${release})` : ''}`
   }

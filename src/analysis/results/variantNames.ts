@@ -7,7 +7,9 @@ import { releaseName } from '../../base/kafka/releases.ts'
 import { settingKeys } from '../../base/kafka/settings/form.ts'
 import { INT_MAX, settingOf } from '../../base/kafka/settings/settings.ts'
 import type { Value } from '../../base/kafka/settings/types.ts'
+import { UNLIMITED_RETRIES } from '../../base/scenario/edit/nameParts.ts'
 import { describeFault } from '../../base/scenario/faultTexts.ts'
+import { sourcePresetOf } from '../../base/scenario/findPreset.ts'
 import type { Input } from '../../base/scenario/inputs/input.ts'
 import { formatInputValue } from '../../base/scenario/inputs/input.ts'
 import { changedInputsOf } from '../../base/scenario/inputs/inputs.ts'
@@ -22,7 +24,7 @@ const MAX_PARTS = 2
 /** A longer list of names is replaced by a count. */
 const MAX_LIST_LENGTH = 40
 
-export const UNLIMITED_RETRIES = 'unlimited retries'
+export const NO_FAULT = 'no fault'
 
 /** `afterWith` is the form in which it follows "with" in a sentence. Undefined if it is not known to fit there. */
 export type NamePart = {
@@ -70,11 +72,16 @@ function nameVariants(scenario: Scenario): ComposedName[] {
   const isDefault = ({ name, kafka }: Variant): boolean => name === releaseName(kafka)
   const sharesName = (variant: Variant): boolean => variants.filter(({ name }) => name === variant.name).length > 1
   const hasOneRelease = variants.every(({ kafka }) => kafka === variants[0].kafka)
+  const declared =
+    variants.length > 1 && variants.some(isDefault) ? sourcePresetOf(scenario)?.scenario.variants : undefined
   const names = variants.map((variant, index) => {
     // Next to variants with names of their own, the plain release stands for the defaults.
     const isAlike = (other: Variant): boolean => (isDefault(variant) ? isDefault(other) : other.name === variant.name)
-    const peers = variants.flatMap((other, each) => (isAlike(other) ? each : []))
-    const parts = peers.length > 1 ? differencesOf(scenario, index, peers, sharesName(variant)) : []
+    // An example's variant that has lost its name is not the default, and all variants have its release.
+    const hasLostName =
+      hasOneRelease && isDefault(variant) && declared?.length === variants.length && !isDefault(declared[index])
+    const peers = variants.flatMap((other, each) => (hasLostName || isAlike(other) ? each : []))
+    const parts = peers.length > 1 ? differencesOf(scenario, index, peers, hasLostName || sharesName(variant)) : []
     const shown =
       parts.length > MAX_PARTS
         ? [...parts.slice(0, MAX_PARTS - 1), fitting(formatCount(parts.length - MAX_PARTS + 1, 'more difference'))]
@@ -129,9 +136,9 @@ function differencesOf(scenario: Scenario, variant: number, peers: readonly numb
   })
   const enabled = faults.filter(({ isOn }) => isOn).map(({ text }) => text)
   const hasOthers = world.faults.some((fault, index) => isFaultEnabledIn(own, index, fault))
-  const without = hasOthers ? 'no further fault' : 'no fault'
-  const ofFaults = faults.length > 0 && enabled.length === 0 ? [without] : enabled
-  return [...inputs.map(fitting), ...[...switches, ...ofFaults].map(free)]
+  const without = hasOthers ? free('no further fault') : fitting(NO_FAULT)
+  const ofFaults = faults.length > 0 && enabled.length === 0 ? [without] : enabled.map(free)
+  return [...inputs.map(fitting), ...switches.map(free), ...ofFaults]
 }
 
 /** `fetch timeout 1300 ms`, `acks=1`, `Linux 6.5`. `all` values get the same unit. */

@@ -6,7 +6,7 @@ import { hasSysctl } from '../../kafka/kernel/edit.ts'
 import { kernelName, type LinuxKernel } from '../../kafka/kernel/releases.ts'
 import { sysctlNames, sysctls, sysctlsOf } from '../../kafka/kernel/sysctls.ts'
 import { settingKeys } from '../../kafka/settings/form.ts'
-import { formerNames, settingOf } from '../../kafka/settings/settings.ts'
+import { formerNames, INT_MAX, settingOf } from '../../kafka/settings/settings.ts'
 import type { Value } from '../../kafka/settings/types.ts'
 import { propertiesOf, validateProperties } from '../../kafka/settings/validation.ts'
 import { componentOf } from '../labs.ts'
@@ -21,8 +21,10 @@ export type NameParts = { readonly [id: string]: string | false | undefined }
 export const namePartsOf = (scenario: Scenario, index: number): NameParts => ({
   ...settingParts(scenario, index),
   ...worldParts(scenario, index),
+  ...comparativeParts(scenario, index),
 })
 
+export const UNLIMITED_RETRIES = 'unlimited retries'
 const CONSUMER_PROTOCOL = 'consumer protocol'
 const NON_BLOCKING = 'non-blocking'
 
@@ -98,11 +100,13 @@ function settingParts(scenario: Scenario, index: number): NameParts {
     anyAcks: acks && `acks=${acks === '-1' ? 'all' : acks}`,
     ...Object.fromEntries(settingKeys.map((key) => [key, say(key, `${key}=`)])),
     noRetries: retries === '0' ? 'no retries' : say('retries', 'retries='),
+    anyRetries: Number(retries) === INT_MAX ? UNLIMITED_RETRIES : say('retries', 'retries='),
     minIsr: say('min.insync.replicas', 'min ISR '),
     maxLag: say('replica.lag.max.messages', 'max lag ') ?? 'no max lag',
     election: value('unclean.leader.election.enable') === 'false' ? 'clean election' : 'unclean election',
     elr: value('eligible.leader.replicas.version') === '1' ? 'ELR' : 'no ELR',
     idempotence: value('enable.idempotence') === 'true' && 'idempotence',
+    idempotenceState: value('enable.idempotence') === 'true' ? 'idempotence on' : 'idempotence off',
     recovery: value('metadata.recovery.strategy') === 'rebootstrap' ? 'rebootstrap' : 'no rebootstrap',
     growth:
       constant.reconnect === undefined && value('reconnect.backoff.max.ms') ? 'growing backoff' : 'constant backoff',
@@ -114,6 +118,26 @@ function settingParts(scenario: Scenario, index: number): NameParts {
       ...durationParts('consumer', '# session timeout', value('session.timeout.ms')),
     }),
   }
+}
+
+/** The phrases that compare a setting. `sign` is -1 for a smaller value, and 1 for a larger one. */
+const comparativePhrases: readonly (readonly [key: string, phrase: string, sign: number])[] = [
+  ['connections.max.idle.ms', 'a short idle timeout', -1],
+  ['max.block.ms', 'a short timeout', -1],
+  ['default.api.timeout.ms', 'a short timeout', -1],
+  ['batch.size', 'larger batches', 1],
+]
+
+/** Such a phrase must be true next to the default, and next to each other variant. */
+function comparativeParts({ variants, world }: Scenario, index: number): NameParts {
+  const component = componentOf(world.workload)
+  const parts = comparativePhrases.map(([key, phrase, sign]) => {
+    const usual = settingOf(variants[index].kafka, key, component)?.default
+    const values = variants.map(({ config }) => Number(config[component]?.[key] ?? usual))
+    const others = values.with(index, Number(usual))
+    return [`${key} ${phrase}`, others.every((other) => Math.sign(values[index] - other) === sign) && phrase]
+  })
+  return Object.fromEntries(parts)
 }
 
 function groupParts(value: (key: string) => string | undefined): NameParts {

@@ -1,7 +1,7 @@
 // Keeps variant names true after an edit, because the headline uses them.
 
 import { releaseName } from '../../kafka/releases.ts'
-import { relatedPresets } from '../findPreset.ts'
+import { relatedPresets, sourcePresetOf } from '../findPreset.ts'
 import { limits } from '../limits.ts'
 import type { Scenario } from '../scenario.ts'
 import { worldOf } from '../variantWorld.ts'
@@ -13,11 +13,24 @@ const SEPARATOR = /(, | with | without | and )/
 export function renameOutdatedVariants(before: Scenario, after: Scenario): Scenario {
   if (before.variants.length !== after.variants.length) return after
   const variants = after.variants.map((variant, index) => {
-    if (before.variants[index].name !== variant.name || variant.name === releaseName(variant.kafka)) return variant
-    const name = updatedName(before, after, index)
+    if (before.variants[index].name !== variant.name) return variant
+    const name = (variant.name === releaseName(variant.kafka) ? restoredName : updatedName)(before, after, index)
     return name === variant.name ? variant : { ...variant, name }
   })
   return variants.every((variant, index) => variant === after.variants[index]) ? after : { ...after, variants }
+}
+
+/** A drag can pass through values at which an example's name is false. The name returns once it is true again. */
+function restoredName(before: Scenario, after: Scenario, index: number): string {
+  const { name } = after.variants[index]
+  const original = sourcePresetOf(before)?.scenario
+  if (original?.variants.length !== after.variants.length) return name
+  const declared = original.variants[index].name
+  const isTrueIn = (scenario: Scenario): boolean => {
+    const variants = scenario.variants.with(index, { ...scenario.variants[index], name: declared })
+    return updatedName(original, { ...scenario, variants }, index) === declared
+  }
+  return declared !== name && isTrueIn(after) && !isTrueIn(before) ? declared : name
 }
 
 function updatedName(before: Scenario, after: Scenario, index: number): string {
@@ -49,8 +62,8 @@ function withRelease(part: string, before: string, after: string): string | unde
 }
 
 /**
- * A preset's free text, such as `1 response lost`, describes what sets its variant apart: the faults, the behavior, or
- * else the settings. It is outdated when that changes. Text that the user wrote is never outdated.
+ * A preset's free text, such as `1 response lost`, describes what sets its variant apart: the faults, the release and
+ * its behavior, or else the settings. It is outdated when that changes. Text that the user wrote is never outdated.
  */
 function isOutdated(part: string, before: Scenario, after: Scenario, index: number): boolean {
   const variants = relatedPresets(after)
@@ -60,9 +73,11 @@ function isOutdated(part: string, before: Scenario, after: Scenario, index: numb
   const subjectIn = (scenario: Scenario): unknown => {
     const { kafka, knobs, config } = scenario.variants[index]
     if (variants.some(({ world }) => world?.faults)) return enabledFaults(scenario, index)
-    return variants.some((each) => each.knobs)
+    const isOfRelease =
+      variants.some(({ name }) => name === part) && variants.some((each) => each.kafka !== variants[0].kafka)
+    return isOfRelease || variants.some((each) => each.knobs)
       ? [kafka, knobs]
-      : [kafka, ...Object.values(config).map((values) => Object.entries(values).sort())]
+      : [kafka, ...Object.values(config).flatMap((values) => Object.entries(values).sort())]
   }
   return JSON.stringify(subjectIn(before)) !== JSON.stringify(subjectIn(after))
 }
