@@ -82,8 +82,8 @@ export function headlineOf(run: Run, shown: Compared): Headline {
   return { sentence: extent ? [...sentence, `${variants.length > 1 ? ',' : ''} in ${extent}`] : sentence }
 }
 
-/** The sentence about a second measure, if the variants differ in that, or if it is a failure. */
-export function secondResultOf(run: Run, shown: Compared): string | undefined {
+/** The sentence about a second measure, if the variants differ in that, or if it is a failure. `told` has the ids of those with a note. */
+export function secondResultOf(run: Run, shown: Compared, told: readonly string[] = []): string | undefined {
   const compared = withWorstVariant(run, shown)
   if (
     rejectionIn(run) ||
@@ -91,7 +91,7 @@ export function secondResultOf(run: Run, shown: Compared): string | undefined {
   )
     return undefined
   const [, second] = sentencesOf(run, compared)
-  return second && `${headlineText(second)}.`
+  return second && !told.includes(second.id) ? `${headlineText(second)}.` : undefined
 }
 
 const capitalized = ([start, ...rest]: Sentence): Sentence => [
@@ -127,12 +127,15 @@ function describeUntested(
   return others.length + 1 < compared ? [labelOf(first), verdict, `, because ${why}`] : [verdict, `: ${why}`]
 }
 
-/** With 3 or 4 variants, the headline is about the worst one, and about the better one of those that are compared. */
+/**
+ * With 3 or 4 variants, the headline is about the worst one, and about the better one of those that are compared. Above a
+ * picture that keeps its question, it is about the 2 that are drawn.
+ */
 export function withWorstVariant(results: Results, compared: Compared): Compared {
   const { scenario, readings } = results
   const preset = sourcePresetOf(scenario)
   const [first, second] = compared
-  if (second === undefined || (preset && !differsFromPreset(preset.scenario, scenario))) return compared
+  if (second === undefined || results.question || (preset && !differsFromPreset(preset.scenario, scenario))) return compared
   const worst = [first, second, ...readings.keys()].reduce((a, b) => (isWorse(results, b, a) ? b : a))
   if (compared.includes(worst) || (preset && isLeftOut(results, preset, worst, [first, second]))) return compared
   const kept = isWorse(results, first, second) ? second : first
@@ -311,14 +314,15 @@ function pairOf(results: Results, id: string, a: NamedVariant, b: NamedVariant):
   ]
 }
 
-/** The ids of the measures whose figures the headline has. The first is the one in which the variants differ, if any. */
+/** The ids of the measures whose figures the headline has. The first is that of the question, or else the one that differs. */
 export function statedMeasures(results: Results, compared: Compared): string[] {
   const indexes = compared.filter((each) => each !== undefined)
   const topics = topicsOf(results, indexes)
   if (!topics) return [measureOf(results)]
   const { main, others, contrasted } = topics
   const second = contrasted === main ? costIn(results, main, others, indexes)?.cost : contrasted && main
-  return [contrasted ?? main, ...(second ? [second] : [])]
+  const stated = [contrasted ?? main, ...(second ? [second] : [])]
+  return results.question ? [...new Set([main, ...stated])] : stated
 }
 
 /** If one variant avoids the main problem: the most serious other problem that only it has, or has much more of. */

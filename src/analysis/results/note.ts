@@ -22,6 +22,8 @@ export type NoteAction =
   /** The lab that simulates what this one leaves out. Its `convert` leads there. */
   | { readonly kind: 'lab'; readonly lab: string }
   | { readonly kind: 'longer run' }
+  /** The id of a measure for the headline and the picture. */
+  | { readonly kind: 'measure'; readonly measure: string }
 
 /** What a lab notes about the run of 1 variant. It is a warning unless it has a level. */
 export type LabNote = Pick<Note, 'text' | 'action'> & {

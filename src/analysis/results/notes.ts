@@ -12,6 +12,7 @@ import { labelOf, nameCompared } from './comparedNames.ts'
 import { headlineVariantsOf, secondResultOf, withWorstVariant } from './headline.ts'
 import { formatStop } from './instants.ts'
 import { joinNotes } from './joinNotes.ts'
+import { lossesBeside, lossNotesOf } from './lossNotes.ts'
 import { asNotes, isMethod, type LabNote, type Note } from './note.ts'
 import { oddsNotesOf } from './oddsNote.ts'
 import { assumedFor, rejectedClientOf } from './rejectedClient.ts'
@@ -35,6 +36,7 @@ export function notesOf(run: Run, compared: Compared): Note[] {
   const labLevel = isUnchangedPreset(scenario) ? 'fact' : 'warning'
   const chance: Kind = { id: 'chance', level: 'method', needsTrials: true }
   return [
+    ...lossNotesOf(run, compared),
     ...oddsNotesOf(run, compared),
     ...byVariant({ id: 'status', level: 'warning' }, all, (variant) => statusNotesIn(run, variant)),
     ...shared({ id: 'scenario', level: 'warning' }, all, scenarioCaveatsOf(scenario)),
@@ -44,7 +46,7 @@ export function notesOf(run: Run, compared: Compared): Note[] {
     ...byVariant({ id: 'near miss', level: 'warning', needsTrials: true }, all, (variant) =>
       asNotes(analysis?.answers[variant].nearMisses?.map(({ text }) => text) ?? []),
     ),
-    ...shared({ id: 'headline', level: 'fact' }, stated, [secondResultOf(run, compared), differences]),
+    ...shared({ id: 'headline', level: 'fact' }, stated, [secondResultOf(run, compared, lossesBeside(run, compared)), differences]),
     ...shared(chance, stated, [analysis?.tested?.chance, analysis?.difference]),
     ...byVariant(chance, all, (variant) => {
       const share = stated.every(({ index }) => index !== variant) && analysis?.answers[variant].badShare

@@ -10,6 +10,7 @@ import { sourcePresetOf } from '../../base/scenario/findPreset.ts'
 import { labOf } from '../../base/scenario/labs.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import { isFaultEnabledIn } from '../../base/scenario/variantWorld.ts'
+import { extentOf } from './extent.ts'
 import { topicsOf } from './headline.ts'
 import { differenceOf, isBad, measureOf, rankOf } from './measures.ts'
 import type { Compared, EventRef } from './result.ts'
@@ -33,7 +34,9 @@ export function keyRowOf(run: Run, variant: number, id: string): number {
 
 /** The event that the user should see first: that of the headline's problem, in the compared variant that has more of it. */
 export function initialEvent(run: Run, [first, second = first]: Compared): EventRef {
-  const { main = measureOf(run), contrasted = main } = topicsOf(run, [first, second]) ?? {}
+  const { main = measureOf(run), contrasted: differing = main } = topicsOf(run, [first, second]) ?? {}
+  const isAsked = run.question && [first, second].some((each) => rankOf(run.readings[each][main]) > 0)
+  const contrasted = isAsked ? main : differing
   const [a, b] = [first, second].map((each) => run.readings[each][contrasted])
   const variant =
     (rankOf(b) - rankOf(a) || differenceOf(a, b) * ((b?.value ?? 0) - (a?.value ?? 0))) > 0 ? second : first
@@ -74,7 +77,7 @@ export function initialRange(run: ShownRun, compared: Compared): Range | undefin
   const all = spanning([...focus, ...parts, ...starts.map((at) => ({ from: at, to: at }))])
   const least = MIN_FOCUS_FRACTION * lengthOf(all)
   const wanted = isCount || focus.length === 0 || lengthOf(spanning(focus)) >= least ? all : focus[0]
-  const { from, to } = withInitialEvent(run, compared, wanted)
+  const { from, to } = withInitialEvent(run, compared, spanning([wanted, ...askedExtents(run, compared)]))
   const margin = Math.ceil(MARGIN * (to - from))
   const range = clipRange({ from: from - margin, to: Math.ceil(to) + margin }, until)
   return range && lengthOf(range) < MAX_INITIAL_FRACTION * until ? range : undefined
@@ -104,6 +107,14 @@ const TIMER_MARGIN = 0.45
 /** Whether a link gets the initial range: its view has no more than the Messages tab, a question and a "was". */
 export function leavesRangeOpen({ tab = 'messages', ...others }: View = {}): boolean {
   return tab === 'messages' && Object.keys(others).every((key) => ['question', 'provisional', 'was'].includes(key))
+}
+
+/** The result's lane has the whole answer to the question, also where a lab suggests only a part of it. */
+function askedExtents(run: Run, compared: Compared): Range[] {
+  const id = measureOf(run)
+  return run.readings.flatMap((readings, variant) =>
+    run.question && compared.includes(variant) && rankOf(readings[id]) > 0 ? (extentOf(run, variant, id) ?? []) : [],
+  )
 }
 
 /** The playhead starts on the initial event. If that is outside the range, its variant's own view is added, or its time. */

@@ -1,5 +1,5 @@
 import type { Note } from '../../analysis/results/note.ts'
-import { setUntil } from '../../base/scenario/edit/edit.ts'
+import { setMeasure, setUntil } from '../../base/scenario/edit/edit.ts'
 import { RichTextView } from '../controls/RichTextView.tsx'
 import { edit } from '../state/edits.ts'
 import type { Run } from '../state/state.ts'
@@ -24,6 +24,11 @@ export function NoteView({ run, note, isEditable }: Props) {
       {action?.kind === 'longer run' && (
         <button type="button" className="link" onClick={() => edit((scenario) => setUntil(scenario, longer))}>
           Show the longer run
+        </button>
+      )}
+      {action?.kind === 'measure' && (
+        <button type="button" className="link" onClick={() => edit((scenario) => setMeasure(scenario, action.measure))}>
+          Show these records
         </button>
       )}
       {action && ' '}
