@@ -15,11 +15,11 @@ import {
   resizedPreset,
   sourcePresetOf,
 } from '../../base/scenario/findPreset.ts'
-import type { Scenario } from '../../base/scenario/scenario.ts'
+import { type Scenario, withWorld } from '../../base/scenario/scenario.ts'
 import { withOnlyVariant } from '../../base/scenario/variantWorld.ts'
 import { labelOf } from './comparedNames.ts'
 import { headlineVariantsOf } from './headline.ts'
-import { isBad, isExactIn } from './measures.ts'
+import { differenceOf, isBad, isExactIn, measureOf } from './measures.ts'
 import { rejectedClientOf } from './rejectedClient.ts'
 import type { Compared, PresetAnswer } from './result.ts'
 import { isStopped, type Run } from './run.ts'
@@ -36,7 +36,11 @@ export function answerOf(run: Run, compared: Compared): string | undefined {
   const variants = headlineVariantsOf(run, compared)
   if (!answers || variants.some(({ index }) => rejectedClientOf(scenario, index))) return undefined
   if (!preset.place) {
-    if (!keepsPremise(preset, scenario) || !hasChoicesOf(resizedPreset(preset, scenario), scenario)) return undefined
+    if (
+      !keepsPremise(preset, withEndsOf(preset.scenario, run)) ||
+      !hasChoicesOf(resizedPreset(preset, scenario), scenario)
+    )
+      return undefined
     const applies = ({ needsUnchanged }: PresetAnswer): boolean =>
       !(needsUnchanged && differsFromPreset(preset.scenario, scenario))
     return firstSupported(answers.filter(applies), run)?.text
@@ -53,6 +57,15 @@ export function firstSupported<Answer extends PresetAnswer>(answers: readonly An
   const hasEvidence = ({ when, moments = {} }: Answer): boolean =>
     variantsNamedIn([...when, ...Object.values(moments)]).every((variant) => isEvidence(run, variant))
   return firstTrue(answers.filter(hasEvidence), run)
+}
+
+/** Under a kept question, the end of a fault is a number like any other. So this scenario has the ends of the original. */
+function withEndsOf(original: Scenario, { scenario, question }: Run): Scenario {
+  const faults = scenario.world.faults.map(({ until: _, ...fault }, n) => {
+    const until = original.world.faults[n]?.until
+    return until === undefined ? fault : { ...fault, until }
+  })
+  return question ? withWorld(scenario, { faults }) : scenario
 }
 
 /** Whether the world and the preset's variants differ from the preset only in numbers and names. */
@@ -106,13 +119,20 @@ function firstTrue<Answer extends PresetAnswer>(answers: readonly Answer[], run:
   return undefined
 }
 
-/** The tested cause of the headline's problem, for a scenario without an answer of its own. Undefined until it is tested. */
-export function causeSentenceOf(run: Run, compared: Compared): RichText | undefined {
+/**
+ * The tested cause of the headline's problem, for a scenario without an answer of its own. Undefined until it is tested.
+ * If only 1 variant has another result than in `was`, the run before the user's edits, it is about that one.
+ */
+export function causeSentenceOf(run: Run, compared: Compared, was?: Run): RichText | undefined {
   const causes = headlineVariantsOf(run, compared).map(({ index, name }) => {
     const [main] = Object.values(run.analysis?.answers[index]?.explanations ?? {})
     return { index, name, sentence: main?.sentence }
   })
-  const { variant } = initialEvent(run, compared)
+  const id = measureOf(run)
+  const changed = causes.filter(
+    ({ index, sentence }) => sentence && differenceOf(was?.readings[index]?.[id], run.readings[index][id]) > 0,
+  )
+  const variant = changed.length === 1 ? changed[0].index : initialEvent(run, compared).variant
   const { name, sentence } = causes.find(({ index }) => index === variant) ?? causes[0]
   const isShared = causes.every((each) => isEqual(each.sentence, sentence))
   return sentence && (isShared ? sentence : [labelOf({ name }), ...sentence])

@@ -87,6 +87,10 @@ export const answers: PresetAnswers = {
       moments: { timeout: 'v2, setup-timed-out' },
       text: 'A closed port rejects the attempt at once. Dropped packets cause no error, so the client waits for its setup timeout.',
     },
+    {
+      when: ['v2.attempts = 0', 'v2.fault.2.at = 0', 'v2.metadata > v2.fault.2.length'],
+      text: 'The packet loss ends before the setup timeout expires. The client connects with the kernel’s next SYN.',
+    },
   ],
   'claim-127-times-m': [
     {

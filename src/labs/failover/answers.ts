@@ -2,7 +2,40 @@
 
 import type { PresetAnswers } from '../../analysis/results/result.ts'
 
+const PRODUCER_TIMEOUT = 'v1.request.timeout.ms'
+const CONSUMER_TIMEOUT = 'v1.consumer.request.timeout.ms'
+const producerMoment = { producer: 'v1, request-timed-out' }
+const consumerMoment = { consumer: 'v1, WAIT_EXPIRED' }
+
+/** The conditions under which reads resume soon after a timeout. A Fetch can have waited a little before the fault. */
+const readsResumeAfter = (timeout: string): string[] => [
+  `${timeout} > v1.leaderless`,
+  `v1.readGap > ${timeout} - 1 s`,
+  `v1.readGap < ${timeout} + 2 s`,
+]
+
 export const answers: PresetAnswers = {
+  'broker-dies': [
+    {
+      when: ['producer > 0', 'consumer > 0', ...[PRODUCER_TIMEOUT, CONSUMER_TIMEOUT].flatMap(readsResumeAfter)],
+      moments: { ...producerMoment, ...consumerMoment },
+      text: 'The producer and the consumer each wait for their request timeout.',
+    },
+    {
+      when: ['consumer > 0', `v1.outage < ${CONSUMER_TIMEOUT}`, ...readsResumeAfter(CONSUMER_TIMEOUT)],
+      moments: consumerMoment,
+      text: 'Writes resume after {v1.outage}, but the consumer waits for its own request timeout.',
+    },
+    {
+      when: ['producer > 0', ...readsResumeAfter(PRODUCER_TIMEOUT)],
+      moments: producerMoment,
+      text: 'There is nothing to read until the producer’s request times out.',
+    },
+    {
+      when: ['v1.expired > 0', 'v1.leaderless > 0', 'v1.readGap > v1.leaderless', 'v1.readGap < v1.leaderless + 2 s'],
+      text: 'Reads wait for the new leader.',
+    },
+  ],
   'broker-roll': [
     { when: ['v1.lost > 0'], text: 'Acknowledged records are lost.' },
     { when: ['v1.failed > 0'], text: 'Records fail in the producer.' },

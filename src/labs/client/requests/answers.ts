@@ -31,6 +31,23 @@ export const answers: PresetAnswers = {
       ],
       text: 'Without retries, request.timeout.ms ends the wait. With retries, the record waits until delivery.timeout.ms.',
     },
+    ...['v1', 'v2'].map((v) => ({
+      when: [
+        `${v}.failed > 0`,
+        `${v}.retries > 0`,
+        `${v}.slowest < ${v}.delivery.timeout.ms`,
+        `${v}.slowest > ${v}.retries × ${v}.request.timeout.ms + ${v}.request.timeout.ms`,
+      ],
+      text: `With retries={${v}.retries}, each of the {${v}.retries + 1} attempts waits for request.timeout.ms. The last one ends before delivery.timeout.ms.`,
+    })),
+    {
+      when: ['v1', 'v2'].flatMap((v) => [
+        `${v}.failed > 0`,
+        `${v}.retries > 0`,
+        `${v}.slowest ~ ${v}.delivery.timeout.ms`,
+      ]),
+      text: 'delivery.timeout.ms ends the wait in both variants, so more retries change nothing.',
+    },
   ],
   duplicates: [
     {
