@@ -9,7 +9,7 @@ import { pushBracket } from '../../base/core/lanes/periodBracket.ts'
 import { lengthOf, type Range } from '../../base/core/range.ts'
 import { capitalize, formatCount } from '../../base/core/text/grammar.ts'
 import type { TimerPeriod } from '../../base/core/timers.ts'
-import { timeOfRow, wordAt } from '../../base/core/trace/trace.ts'
+import { rowsOfKind, timeOfRow, wordAt } from '../../base/core/trace/trace.ts'
 import type { InitialView } from '../../base/runs/labEngine.ts'
 import { clientPeriods, foldClientPeriods } from '../../models/client/timers/periods.ts'
 import type { BrokerState } from './results/brokerStates.ts'
@@ -21,7 +21,7 @@ import type { Outage } from './results/outages.ts'
 import { formatLength, joinPeriods, longestOf, type Period } from './results/periods.ts'
 
 import { zoneOf } from './scenario/zones.ts'
-import { NO_LEADER } from './trace/events.ts'
+import { NO_LEADER, PROCESS } from './trace/events.ts'
 import { brokerName, roundedCount } from './trace/rows.ts'
 
 export type Tracks = {
@@ -277,7 +277,7 @@ export function statesLane(
   })
 }
 
-/** The range of all outages, of the `gaps` in reading and of the first loss. */
+/** The range of all outages, of the `gaps` in reading, of the first loss and of a whole rolling restart. */
 export function initialViewOf(
   { trace, lossRow, input, ...run }: FailoverRun,
   gaps: readonly Range[] = [],
@@ -285,7 +285,11 @@ export function initialViewOf(
   const outages = [...run.outages, ...gaps]
   const longest = longestOf(outages)
   if (!longest) return undefined
-  const times = [...outages.flatMap(({ from, to }) => [from, to]), ...(lossRow < 0 ? [] : [timeOfRow(trace, lossRow)])]
+  const restarts = input.faults.some(({ kind }) => kind === 'rolling restart')
+    ? rowsOfKind(trace, PROCESS).slice(-1)
+    : []
+  const rows = [lossRow, ...restarts].filter((row) => row >= 0)
+  const times = [...outages.flatMap(({ from, to }) => [from, to]), ...rows.map((row) => timeOfRow(trace, row))]
   const [first, last] = [times.reduce((a, b) => Math.min(a, b)), times.reduce((a, b) => Math.max(a, b))]
   const pad = Math.max(Math.round((last - first) * 0.15), input.config.heartbeatInterval)
   const range = { from: Math.max(first - pad, 0), to: Math.min(last + pad, trace.until) }
