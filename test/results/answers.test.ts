@@ -50,6 +50,8 @@ test.each([
   ['claim-127-times-m', {}, 'The wait is 2 × 127 s if each server is tried once.'],
   ['claim-127-times-m', { tcp_syn_retries: 3 }, 'The wait is 2 × 15 s if each server is tried once.'],
   ['mute-broker', { 'request.timeout.ms': 5000 }, 'Kafka 0.9 retries after 5 s, and then fails the record'],
+  ['retries-add-up', { retries: 1 }, 'each of the 2 attempts waits for request.timeout.ms'],
+  ['killed-or-frozen', { 'request.timeout.ms': 10_000 }, 'the producer needs both'],
   ['mute-broker', { retries: 0 }, 'Without a retry'],
   ['broker-gc-pause', {}, 'A shorter session does not help.'],
   ['broker-gc-pause', { 'request.timeout.ms': 1000 }, 'The shorter session helps here'],
@@ -61,7 +63,7 @@ test.each([
 
 test.each([
   ['two-dead-of-three', { firstBroker: 3 }],
-  ['retries-add-up', { retries: 1 }],
+  ['retries-add-up', { retries: 0 }],
   ['duplicates', { 'request.timeout.ms': 60_000 }],
   ['killed-or-frozen', { 'request.timeout.ms': 2000 }],
   ['leader-crash', { acks: 'all' }],

@@ -124,8 +124,9 @@ type Props = { readonly run: Run; readonly isEditable: boolean }
 function AnswerSentence({ run, isEditable }: Props) {
   const compared = useAppState((state) => comparedIn(run, state.view.chosen.compared))
   const { analysis, isTesting, error } = useAnalysis()
+  const was = useAppState((state) => state.before)
   const own = useMemo(() => answerOf({ ...run, analysis }, compared), [run, analysis, compared])
-  const sentence = own ? [withQuestion(run, own)] : causeSentenceOf({ ...run, analysis }, compared)
+  const sentence = own ? [withQuestion(run, own)] : causeSentenceOf({ ...run, analysis }, compared, was)
   return (
     <div className="answer-line">
       <p className="answer-sentence">

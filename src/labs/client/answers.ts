@@ -88,7 +88,7 @@ export const answers: PresetAnswers = {
       text: 'A closed port rejects the attempt at once. Dropped packets cause no error, so the client waits for its setup timeout.',
     },
     {
-      when: ['v2.attempts = 0', 'v2.fault.2.at = 0', 'v2.metadata > v2.fault.2.length'],
+      when: ['v2.attempts = 0', 'v2.fault.2.start = 0', 'v2.metadata > v2.fault.2.length'],
       text: 'The packet loss ends before the setup timeout expires. The client connects with the kernel’s next SYN.',
     },
   ],

@@ -19,7 +19,7 @@ export const answers: PresetAnswers = {
     {
       when: ['producer > 0', 'consumer > 0', ...[PRODUCER_TIMEOUT, CONSUMER_TIMEOUT].flatMap(readsResumeAfter)],
       moments: { ...producerMoment, ...consumerMoment },
-      text: 'The producer and the consumer each wait for their request timeout.',
+      text: 'Producer and consumer each wait for their request timeout.',
     },
     {
       when: ['consumer > 0', `v1.outage < ${CONSUMER_TIMEOUT}`, ...readsResumeAfter(CONSUMER_TIMEOUT)],
@@ -62,6 +62,10 @@ export const answers: PresetAnswers = {
         'v2.request.timeout.ms > v2.leaderless',
       ],
       text: 'A freeze resets no connection. The leader moves after {v2.leaderless}, but the producer waits for request.timeout.ms.',
+    },
+    {
+      when: ['v2.expired > 0', 'v2.outage > v2.request.timeout.ms', 'v2.request.timeout.ms > v2.leaderless'],
+      text: 'After a freeze, the producer needs both: its request must time out, and the cluster must elect another leader.',
     },
   ],
   'follower-fails': [

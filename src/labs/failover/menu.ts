@@ -59,7 +59,7 @@ export const failoverQuestions: readonly Preset[] = [
     place: 2,
     title: 'I restart my brokers',
     question: 'Is a rolling restart free of errors?',
-    picture: { measure: 'readGap', timers: ['replica-backoff'] },
+    picture: { measure: 'readGap', timers: ['fetch-backoff'] },
     sliders: ['replica.fetch.backoff.ms'],
     inputs: ['rate', 'replicas', 'consumers', keys.minIsr, 'acks', 'startupTime'],
     world: { ...worldWith([{ at: FAULT_AT, kind: 'rolling restart', node: 0, on: true }]), workload },
