@@ -17,7 +17,7 @@ function causesOf(link: string) {
 test.each([
   [
     'two-dead',
-    /^Broker 1 drops all packets\.$/,
+    /^Brokers 1 and 2 drop all packets\.$/,
     /^The kernel stops retrying the SYN to broker 1\.$/,
     /waits .* for metadata/,
   ],

@@ -1,7 +1,7 @@
 // Formats instants as times, or as steps in the replication lab, where steps take no time.
 
 import type { Range } from '../../base/core/range.ts'
-import { formatDuration, formatPreciseDuration } from '../../base/core/text/duration.ts'
+import { formatDuration, formatMillis, formatPreciseDuration } from '../../base/core/text/duration.ts'
 import { formatNumber } from '../../base/core/text/number.ts'
 import { labOf } from '../../base/scenario/labs.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
@@ -44,3 +44,17 @@ export function formatRange(scenario: ScenarioTiming, { from, to }: Range): stri
 /** For example, `10.047 s` or `step 4`. Fixed decimals keep the digits aligned during playback. */
 export const formatClockInstant = (scenario: ScenarioTiming, at: number): string =>
   isStepBased(scenario) ? stepNameAt(scenario, at) : `${formatNumber(at / 1000, 3)} s`
+
+/**
+ * Formats instants in ms for a column, all in one unit and with the same decimals: `5.0 s`, `14.1 s`. With `isExact`,
+ * they keep their milliseconds.
+ */
+export function formatInstantColumn(scenario: ScenarioTiming, instants: readonly number[], isExact: boolean): string[] {
+  if (isStepBased(scenario)) return instants.map((at) => stepNameAt(scenario, at))
+  const last = Math.max(...instants)
+  const span = last - Math.min(...instants)
+  const keepsMillis = isExact || (span < 1000 && instants.some((at) => at % 1000 !== 0))
+  if (keepsMillis && last < 10_000) return instants.map(formatMillis)
+  const decimals = keepsMillis ? 3 : span < 20_000 && instants.some((at) => Math.round(at / 100) % 10 !== 0) ? 1 : 0
+  return instants.map((at) => `${formatNumber(at / 1000, decimals)} s`)
+}

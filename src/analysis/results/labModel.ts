@@ -16,7 +16,7 @@ import type { LabNote } from './note.ts'
 import type { RealRuns } from './realRun.ts'
 import type { Present, Remedy, UsualFault } from './remedy.ts'
 import type { Doubt, Requirement } from './requirementTypes.ts'
-import type { CauseLink, DecidingFactor, EventRef, PresetAnswers, VariantResult } from './result.ts'
+import type { CauseLink, DecidingFactor, EventRef, Milestone, PresetAnswers, VariantResult } from './result.ts'
 import type { MessageType, Sequence } from './sequence.ts'
 import type { Wait } from './wait.ts'
 
@@ -109,6 +109,8 @@ export type LabEvents = {
   /** What decided the duration of the wait that ended with this event. */
   decided(trace: Trace, row: number, scenario: Scenario, variant: number): DecidingFactor
   ruleText(trace: Trace, row: number): RuleText
+  /** What an event is in a story. Undefined for a routine event, and for the start or end of a scenario's fault. */
+  milestoneOf(trace: Trace, row: number): Milestone | undefined
 
   /** The categories for filtering the event list. `topicOf` returns the category of an event kind. */
   readonly topics: readonly string[]

@@ -7,11 +7,10 @@
 import { capitalize } from '../../base/core/text/grammar.ts'
 import { toPlainText } from '../../base/core/text/richText.ts'
 import { FAULT, RUN } from '../../base/core/trace/eventKinds.ts'
-import { fieldOf, hasKind, ruleOf, type Trace, timeOfRow, wordAt } from '../../base/core/trace/trace.ts'
-import { faultWordingOf, targetNameOf } from '../../base/scenario/faultFields.ts'
-import { describeFault } from '../../base/scenario/faultTexts.ts'
+import { fieldOf, hasKind, ruleOf, type Trace, timeOfRow } from '../../base/core/trace/trace.ts'
 import { labOf } from '../../base/scenario/labs.ts'
 import { worldOf } from '../../base/scenario/variantWorld.ts'
+import { faultEntries } from './faultLane.ts'
 import { amountOf, isBad } from './measures.ts'
 import type { CauseLink, EventRef } from './result.ts'
 import type { Run } from './run.ts'
@@ -51,7 +50,7 @@ export function mainCausesOf(run: Run, { variant, row }: EventRef, measure?: str
     if (!link || lines.has(link.row) || lines.size === MAX_LINES) return
     const isHarm = role === 'fault' || (role === 'effect' && link.row === reading?.row && isHarmful)
     const tone = isHarm ? 'failed' : link.owner === 'kernel' || link.owner === 'setting' ? link.owner : 'plain'
-    const whole = role === 'fault' ? describeWholeFault(run, variant, link.row) : undefined
+    const whole = role === 'fault' ? faultSentenceOf(run, variant, link.row) : undefined
     lines.set(link.row, { role, text: whole ?? briefOf(link), row: link.row, tone })
   }
 
@@ -88,18 +87,18 @@ function faultIn({ scenario }: Run, trace: Trace, chain: readonly CauseLink[]): 
 }
 
 /**
- * The failure of a zone, for example, has an event for each of its brokers and consumers. The event of a
- * controller's fault does not say which one fails. Undefined for other events.
+ * The start of a fault in the words of its bar, which has no times and joins equal faults. The failure of a zone, for
+ * example, has an event for each of its brokers and consumers. Undefined if the event's own sentence says more, as for
+ * a later step of a rolling restart.
  */
-function describeWholeFault({ scenario, traces }: Run, variant: number, row: number): string | undefined {
+export function faultSentenceOf({ scenario, traces, until }: Run, variant: number, row: number): string | undefined {
   const trace = traces[variant]
-  const { faults, nodes } = worldOf(scenario, variant)
-  const fault = hasKind(trace, row, FAULT) ? faults[fieldOf(trace, row, 'fault')] : undefined
-  const isPart = fault && targetNameOf(scenario, fault) !== undefined && wordAt(trace, row, 'what') !== fault.kind
-  const { numberedBy, unnumbered } = (fault && faultWordingOf(scenario, fault.kind)) ?? {}
-  return fault?.at === timeOfRow(trace, row) && (unnumbered || (isPart && !numberedBy))
-    ? `${capitalize(describeFault(fault, nodes, scenario.lab))}.`
-    : undefined
+  if (!hasKind(trace, row, FAULT)) return undefined
+  const { faults } = worldOf(scenario, variant)
+  const index = fieldOf(trace, row, 'fault')
+  if (faults[index]?.at !== timeOfRow(trace, row) || faults[index].kind === 'lose message') return undefined
+  const entry = faultEntries(scenario, until, (each) => faults[each].on).find((each) => each.faults.includes(index))
+  return entry && `${entry.label}.`
 }
 
 /** The row of the last fault before an event, unless the run shows that it has no effect. */
@@ -130,5 +129,5 @@ function resultOf(run: Run, variant: number, measure: string, event: number): Ma
 }
 
 /** The first sentence, without its label, because the place of its line says the same. */
-const briefOf = ({ description }: CauseLink): string =>
+export const briefOf = ({ description }: CauseLink): string =>
   capitalize(toPlainText(description)).split(/(?<=\.) (?=[A-Z])/)[0]

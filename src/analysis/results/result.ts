@@ -46,6 +46,14 @@ export type CauseLink = {
   readonly link: 'happened' | 'looked' | 'armed'
 }
 
+/** An event that is not routine, so that a story can tell it. */
+export type Milestone = {
+  /** A `change` is any other step on the way, such as a rebalance. An `end` is told only as the outcome. */
+  readonly role: 'fault' | 'expiry' | 'election' | 'harm' | 'change' | 'end'
+  /** A short sentence without times. The default is the sentence that the event has in a chain of causes. */
+  readonly text?: string
+}
+
 export const textOfLink = ({ label, description }: CauseLink): RichText =>
   label ? [`${label}: `, ...description] : description
 

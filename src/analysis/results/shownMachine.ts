@@ -2,9 +2,10 @@
 
 import { countUpTo } from '../../base/core/binarySearch.ts'
 import { memoize } from '../../base/core/memoize.ts'
-import { causeOf, subjectOf, type Trace } from '../../base/core/trace/trace.ts'
+import { causeOf, subjectOf, type Trace, timeOfRow } from '../../base/core/trace/trace.ts'
 import type { Machine, MachineStep } from './machine.ts'
 import type { Run } from './run.ts'
+import type { Story } from './story.ts'
 
 const machinesOfTrace = memoize((trace: Trace, { model, scenario }: Run, variant: number) =>
   model.machines(trace, scenario, variant),
@@ -37,6 +38,36 @@ export function chooseMachine(run: Run, variant: number, at: number, { node, row
   }
   return machines.reduce((a, b) => (stepAt(b, at).row > stepAt(a, at).row ? b : a))
 }
+
+/**
+ * The transition that an event is or causes at once. It can differ from the step at that instant, because a client that
+ * times out can connect again in the same millisecond.
+ */
+export function transitionOf(trace: Trace, { steps }: Machine, row: number): MachineStep | undefined {
+  const at = timeOfRow(trace, row)
+  return steps.find(
+    (step) => step.at === at && step.from !== undefined && (step.row === row || causeOf(trace, step.row) === row),
+  )
+}
+
+export type MachineAtStep = { readonly machine: Machine; readonly step: MachineStep }
+
+/**
+ * The machine of the node in a story, at the transition of the timeout that ends most of the wait. Without a timeout, it
+ * is at another step of the story.
+ */
+export const machineOfStory = memoize(({ steps }: Story, run: Run, variant: number): MachineAtStep => {
+  const byShare = steps.toSorted((a, b) => Math.round(100 * b.share) - Math.round(100 * a.share))
+  const expiries = byShare.filter(({ role }) => role === 'expiry')
+  for (const { row } of [...expiries, ...steps.toReversed()])
+    for (const machine of machinesIn(run, variant)) {
+      const step = transitionOf(run.traces[variant], machine, row)
+      if (step) return { machine, step }
+    }
+  const { at = 0, row } = expiries.at(0) ?? steps.at(-1) ?? {}
+  const machine = chooseMachine(run, variant, at, { row })
+  return { machine, step: stepAt(machine, at) }
+})
 
 /** `broker 1`, or `n1 (stopped)` while it is in none of its states. */
 export const titleAt = ({ title, diagram }: Machine, { state }: MachineStep): string =>

@@ -10,6 +10,7 @@ import { causeChainOf } from '../../models/client/explain/causes.ts'
 import { decidingSettingOf } from '../../models/client/explain/decidingSetting.ts'
 import { connectionMachines } from '../../models/client/explain/machines.ts'
 import { messageOf } from '../../models/client/explain/messageType.ts'
+import { clientMilestoneOf } from '../../models/client/explain/milestones.ts'
 import { notable, notableOf } from '../../models/client/explain/notable.ts'
 import { describeClientEvent } from '../../models/client/explain/sentences.ts'
 import { settingInForce } from '../../models/client/explain/settingValue.ts'
@@ -33,6 +34,7 @@ const events: LabEvents = {
   sentence: describeClientEvent,
   causes: (trace, row) => causeChainOf(trace, row, describeClientEvent),
   decided: decidingSettingOf,
+  milestoneOf: clientMilestoneOf,
   ruleText: (trace, row) => clientRuleText(ruleOf(trace, row)),
 
   topics: topics.filter((topic) => topic !== 'batches'),

@@ -22,6 +22,7 @@ import { replicationOf } from './scenario/edit.ts'
 import { scheduleInWords } from './scenario/scheduleText.ts'
 import { stepOfInstant } from './scenario/world.ts'
 import { ELECTED, STAYS_OUT } from './trace/events.ts'
+import { milestoneOf } from './trace/milestones.ts'
 import { partitionRuleText } from './trace/rules.ts'
 
 const events: LabEvents = {
@@ -36,6 +37,7 @@ const events: LabEvents = {
       settingValue(scenario, variant, key),
     )
   },
+  milestoneOf,
   ruleText: (trace, row) => partitionRuleText(effectiveRule(trace, row)),
   eventAt: (traces, at) => mainEventOfStep(traces, stepOfInstant(at)),
   topics,

@@ -20,6 +20,7 @@ import { runOf } from '../results/variantRun.ts'
 import * as kind from '../trace/events.ts'
 import { isElection } from '../trace/rows.ts'
 import { FOLLOWER_LAGS } from '../trace/rules.ts'
+import { milestoneOf } from './milestones.ts'
 import { ruleTexts } from './ruleTexts.ts'
 import { sentence } from './sentences.ts'
 
@@ -118,6 +119,7 @@ export const events: LabEvents = {
   sentence,
   causes,
   decided,
+  milestoneOf,
   ruleText: (trace, row) => clientRuleText(ruleOf(trace, row)),
   topics: [...topics.slice(0, 2), ...Object.keys(kindsByTopic), ...topics.slice(2), 'consumers'],
   topicOf: (what) => topicByKind.get(what) ?? (what >= FIRST_GROUP_KIND ? 'consumers' : topicOf(what)),

@@ -47,7 +47,7 @@ export function sentence(trace: Trace, row: number): string {
 }
 
 /** The offsets partition has the number after those of the topic. */
-const partitionAt = (trace: Trace, row: number): string =>
+export const partitionAt = (trace: Trace, row: number): string =>
   trace.subjects.find(({ partition }) => partition === fieldOf(trace, row, 'partition'))?.name ??
   'the offsets partition'
 

@@ -3,6 +3,7 @@
 import type { LabEvents } from '../../../analysis/results/labModel.ts'
 import { hasRule, ruleOf } from '../../../base/core/trace/trace.ts'
 import { causesWith } from '../../../models/group/explain/causes.ts'
+import { groupMilestoneOf } from '../../../models/group/explain/milestones.ts'
 import { eventText, sentence } from '../../../models/group/explain/sentences.ts'
 import { SKIPPED } from '../../../models/group/trace/events.ts'
 import { AT_START } from '../../../models/group/trace/rules.ts'
@@ -17,6 +18,7 @@ export const events: LabEvents = {
   sentence,
   causes: causesWith(eventText, textOf),
   decided,
+  milestoneOf: groupMilestoneOf,
   ruleText: (trace, row) => textOf(ruleOf(trace, row)),
   comparison: {
     ignores: (kind) => kind === SKIPPED,

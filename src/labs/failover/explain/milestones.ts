@@ -1,0 +1,51 @@
+// The events of a failover that a story can tell.
+
+import type { Milestone } from '../../../analysis/results/result.ts'
+import { capitalize } from '../../../base/core/text/grammar.ts'
+import { fieldOf, hasRule, kindOf, subjectAt, type Trace, wordAt } from '../../../base/core/trace/trace.ts'
+import { clientMilestoneOf } from '../../../models/client/explain/milestones.ts'
+import { groupMilestoneOf } from '../../../models/group/explain/milestones.ts'
+import { COORDINATOR_MOVED, REMOVED_BY_REPLACED, WAIT_EXPIRED } from '../consumers/events.ts'
+import * as kind from '../trace/events.ts'
+import { brokerName, isElection } from '../trace/rows.ts'
+import * as rule from '../trace/rules.ts'
+import { partitionAt } from './sentences.ts'
+
+export function milestoneOf(trace: Trace, row: number): Milestone | undefined {
+  const has = (why: number): boolean => hasRule(trace, row, why)
+  const broker = (field: string): string => brokerName(trace, fieldOf(trace, row, field))
+  switch (kindOf(trace, row)) {
+    case kind.SESSION:
+      return has(rule.SESSION_EXPIRED) || has(rule.ZOOKEEPER_SESSION_EXPIRED)
+        ? { role: 'expiry', text: `The session of ${broker('broker')} expires.` }
+        : { role: 'change' }
+    case kind.PARTITION: {
+      if (!isElection(trace, row)) return { role: has(rule.FOLLOWER_LAGS) ? 'expiry' : 'change' }
+      const text = `${capitalize(broker('leader'))} becomes the leader of ${partitionAt(trace, row)}.`
+      return { role: 'election', ...(has(rule.CLEAN_ELECTION) && { text }) }
+    }
+    case kind.QUORUM:
+      return { role: has(rule.CONTROLLER_ELECTED) ? 'election' : 'change' }
+    case kind.PROCESS:
+      if (has(rule.REGISTRATION_TIMEOUT)) return { role: 'expiry' }
+      return has(rule.OLD_NODE) || ['stopping', 'running'].includes(wordAt(trace, row, 'state'))
+        ? { role: 'change' }
+        : undefined
+    case kind.TRUNCATED:
+      return { role: 'harm' }
+    case WAIT_EXPIRED: {
+      const api = wordAt(trace, row, 'api')
+      const what = api === 'setup' ? 'attempt to reach' : `${api} to`
+      return {
+        role: 'expiry',
+        text: `${capitalize(subjectAt(trace, row).name)}’s ${what} ${broker('broker')} times out.`,
+      }
+    }
+    case COORDINATOR_MOVED:
+      return { role: 'election' }
+    case REMOVED_BY_REPLACED:
+      return { role: 'change' }
+    default:
+      return clientMilestoneOf(trace, row) ?? groupMilestoneOf(trace, row)
+  }
+}

@@ -1,0 +1,31 @@
+// The events of a quorum that a story can tell.
+
+import type { Milestone } from '../../../analysis/results/result.ts'
+import { hasRule, kindOf, ruleOf, subjectAt, type Trace, wordAt } from '../../../base/core/trace/trace.ts'
+import { MISSED, REQUEST_TIMEOUT, ROLE } from '../trace/events.ts'
+import { AT_START, CHECK_QUORUM_EXPIRED, ELECTION_TIMED_OUT, FETCH_TIMED_OUT, ROLE_AT_START } from '../trace/rules.ts'
+
+const timerNames = [
+  [FETCH_TIMED_OUT, 'fetch'],
+  [ELECTION_TIMED_OUT, 'election'],
+  [CHECK_QUORUM_EXPIRED, 'check quorum'],
+] as const
+
+const actions: { readonly [role: string]: string | undefined } = {
+  Prospective: 'asks for pre-votes',
+  Candidate: 'starts an election',
+  Resigned: 'resigns',
+}
+
+export function milestoneOf(trace: Trace, row: number): Milestone | undefined {
+  const kind = kindOf(trace, row)
+  if (kind === MISSED) return { role: 'change' }
+  if (kind === REQUEST_TIMEOUT) return { role: 'expiry' }
+  if (kind !== ROLE || hasRule(trace, row, ROLE_AT_START) || hasRule(trace, row, AT_START)) return undefined
+  const [{ name }, to] = [subjectAt(trace, row), wordAt(trace, row, 'to')]
+  if (to === 'Leader') return { role: 'election', text: `${name} becomes the leader.` }
+  const timer = timerNames.find(([why]) => hasRule(trace, row, why))?.[1]
+  if (timer && actions[to]) return { role: 'expiry', text: `${name}’s ${timer} timer expires, so it ${actions[to]}.` }
+  if (ruleOf(trace, row).owner === 'setting') return { role: 'expiry' }
+  return to === wordAt(trace, row, 'from') || to === 'Unattached' ? undefined : { role: 'change' }
+}

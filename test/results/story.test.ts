@@ -1,0 +1,95 @@
+import { expect, test } from 'vitest'
+import { formatInstantColumn } from '../../src/analysis/results/instantText.ts'
+import { chooseCompared, isExactIn } from '../../src/analysis/results/measures.ts'
+import { waitsIn } from '../../src/analysis/results/run.ts'
+import { machineOfStory } from '../../src/analysis/results/shownMachine.ts'
+import { MAX_STORY_STEPS, storyMeasureOf, storyOf } from '../../src/analysis/results/story.ts'
+import { chainOf, initialEvent } from '../../src/analysis/results/view.ts'
+import { partsOf } from '../../src/analysis/results/wait.ts'
+import { lengthOf, totalLengthOf } from '../../src/base/core/range.ts'
+import { FAULT } from '../../src/base/core/trace/eventKinds.ts'
+import { declarationOf, hasKind, timeOfRow } from '../../src/base/core/trace/trace.ts'
+import { allPresets } from '../../src/base/scenario/findPreset.ts'
+import { parse } from '../../src/entry/library/index.ts'
+import { ordinaryScenario } from '../support/ordinaryScenarios.ts'
+import { runOf } from '../support/run.ts'
+import { sampled, sampledRuns } from '../support/sample.ts'
+
+const scenarios = [
+  ...sampled(allPresets()).map(({ link, scenario }) => [link, scenario]),
+  ...Array.from({ length: sampledRuns(50) }, (_, n) => [
+    `generated ${n}`,
+    parse(ordinaryScenario(1, n), { onWarning() {} }),
+  ]),
+]
+
+const ROUTINE = ['SEND', 'SENT', 'ARRIVED', 'RECEIVE', 'REQUEST', 'POLL', 'WAIT', 'DRAW', 'HEARTBEAT', 'COPIED']
+
+test.each(scenarios)('the stories of %s lead from the fault to the outcome', (_, scenario) => {
+  const run = runOf(scenario)
+  const measure = storyMeasureOf(run, chooseCompared(run))
+  for (const [variant, trace] of run.traces.entries()) {
+    const { steps, hasOutcome } = storyOf(run, variant, measure)
+    const rows = steps.map(({ row }) => row)
+    const times = steps.map(({ at }) => at)
+    expect(steps.length).toBeLessThanOrEqual(MAX_STORY_STEPS)
+    expect(rows).toEqual([...new Set(rows)].sort((a, b) => a - b))
+    expect(times).toEqual(rows.map((row) => timeOfRow(trace, row)))
+    for (const { text, row } of steps) {
+      expect(text).toMatch(/^\S.{5,110}\.$/)
+      if (row !== run.readings[variant][measure]?.row)
+        expect(ROUTINE, text).not.toContain(declarationOf(trace, row).name)
+    }
+    const column = formatInstantColumn(scenario, times, isExactIn(scenario))
+    const formats = column.map((time) => time.replace(/[\d,]+/, '').replace(/\d/g, '0'))
+    expect(new Set(formats).size).toBeLessThanOrEqual(1)
+
+    const parts = partsOf(waitsIn(run, variant), measure)
+    const reading = run.readings[variant][measure]
+    if (reading?.value > 0 && (reading.row > 0 || parts.length > 0) && !reading.atLeast) expect(hasOutcome).toBe(true)
+    if (!hasOutcome) continue
+    if ([...chainOf(run, { variant, row: rows.at(-1) }).rows].some((row) => hasKind(trace, row, FAULT)))
+      expect(steps.map(({ role }) => role)).toContain('fault')
+    if (parts.length > 0) expect(times.at(-1)).toBe(parts.at(-1).to)
+    for (const part of parts)
+      if (
+        2 * lengthOf(part) > totalLengthOf(parts) &&
+        part.row > 0 &&
+        run.model.events.milestoneOf(trace, part.row)?.role === 'expiry' &&
+        part.row <= rows.at(-1)
+      )
+        expect(rows).toContain(part.row)
+  }
+})
+
+function opening(link: string) {
+  const run = runOf(allPresets().find((preset) => preset.link === link).scenario)
+  const compared = chooseCompared(run)
+  const { variant } = initialEvent(run, compared)
+  const story = storyOf(run, variant, storyMeasureOf(run, compared))
+  return { lines: story.steps.map(({ tone, text }) => `${tone}: ${text}`), ...machineOfStory(story, run, variant) }
+}
+
+test('the first screen tells both attempts', () =>
+  expect(opening('offline').lines).toEqual([
+    'failed: Brokers 1 and 2 drop all packets.',
+    'kernel: The kernel gives up on broker 1.',
+    'kernel: The kernel gives up on broker 2.',
+    'working: The client gets metadata.',
+  ]))
+
+test('reads that wait for 2 clients have one story, which names both', () =>
+  expect(opening('broker-dies').lines.slice(-3)).toEqual([
+    'setting: Consumer 1’s Fetch to broker 1 times out.',
+    'setting: The producer’s request to broker 1 times out.',
+    'working: Consumer 1 gets 1 record of partition 0.',
+  ]))
+
+test.each([
+  ['offline', 'broker 1', 'kernel timeout'],
+  ['unanswered', 'broker 1', 'kernel timeout'],
+  ['frozen', 'producer to broker 1', 'request timeout'],
+  ['cutoff', 'n2', 'fetch timeout'],
+])('%s has the state machine of %s, at the %s', (link, title, label) =>
+  expect(opening(link)).toMatchObject({ machine: { title }, step: { label, isFailure: true } }),
+)
