@@ -114,18 +114,43 @@ test('a bar of 2 faults moves both, and its menu sets their length and their nod
   await expect(page.getByRole('button', { name: 'Duplicate this fault' })).toBeVisible()
 })
 
-test('an edge snaps to an event unless Ctrl is held, and Escape leaves nothing to undo', async ({ page }) => {
+test('an edge snaps to a round time, or with Ctrl to an event, and Escape leaves nothing to undo', async ({ page }) => {
   await openLab(page, TIMED_LINKS[0])
   const timeout = await centerOf(page.getByRole('slider', { name: 'tcp_syn_retries timer' }))
   const { x, y } = await pull(page, grip(page, 'end'), timeout.x + 2 - (await centerOf(grip(page, 'end'))).x)
-  await expect(page.locator('.timeline-snap')).toContainText('131')
+  await expect(page.locator('.timeline-snap')).toBeHidden()
+  await expect(label(page)).toContainText(/ 13\d\ss$/)
   await page.keyboard.down('Control')
   await page.mouse.move(x + 1, y)
-  await expect(page.locator('.timeline-snap')).toBeHidden()
+  await expect(page.locator('.timeline-snap')).toContainText('131')
   await page.keyboard.up('Control')
   await page.keyboard.press('Escape')
   await page.mouse.up()
   await expect(label(page)).toHaveText('Brokers 1 and 2 drop all packets')
+  await expect(page.getByRole('button', { name: 'Undo', disabled: false })).toHaveCount(0)
+})
+
+const TWO_FAULTS =
+  'c1.e.follower.1&f1=kill,1,5000-15000&f2=pause,2,30000-50000&variants=1&from=0&to=60000&title=&v1.name=&v1.min.insync.replicas=.3d6e9e2c'
+
+test('a drag ends when its fault is removed', async ({ page }) => {
+  await openLab(page, TWO_FAULTS)
+  const { x, y } = await pull(page, label(page), 40)
+  await page.keyboard.press('Delete')
+  await page.mouse.move(x + 40, y)
+  await page.mouse.up()
+  await expect.poll(() => faultsOf(page)).toMatchObject([{ at: 30_000, until: 50_000 }])
+})
+
+test('a press that is released outside the timeline starts no drag', async ({ page }) => {
+  await openLab(page, TWO_FAULTS)
+  const { x, y } = await centerOf(label(page))
+  await page.mouse.move(x, y)
+  await page.mouse.down()
+  await page.mouse.move(x, 2)
+  await page.mouse.up()
+  await page.mouse.move(x + 80, y)
+  await framesLater(page)
   await expect(page.getByRole('button', { name: 'Undo', disabled: false })).toHaveCount(0)
 })
 

@@ -6,6 +6,7 @@ import {
   nearestSnapTarget,
   roundInstant,
   roundingStepAt,
+  roundTimeNear,
   type SnapTarget,
 } from '../../src/drawing/timeline/axis/snap.ts'
 
@@ -59,3 +60,11 @@ test('an instant is rounded to the resolution of a pixel', () => {
   expect(roundInstant(axis(30_000), 19_975)).toBe(20_000)
   expect(roundInstant(axis(150_000, 12_000, 12_500), 12_345)).toBe(12_345)
 })
+
+test.each([
+  [1_000_000, 221_160, 220_000],
+  [150_000, 44_700, 45_000],
+  [6000, 2630, 2600],
+])('on an axis of %i ms, a drag to %i ms ends at %i ms', (until, at, round) =>
+  expect(roundTimeNear(axis(until), at)).toBe(round),
+)

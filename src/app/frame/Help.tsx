@@ -38,7 +38,7 @@ const timelineKeys: readonly KeyGroup[] = [
 
 const faultKeys: KeyGroup = [
   'Faults on the timeline',
-  [['drag'], 'Move a fault by its bar, or one of its ends by the grip. Ctrl turns off snapping.'],
+  [['drag'], 'Move a fault by its bar, or one of its ends by the grip. With Ctrl, it snaps to events.'],
   [['N'], 'Add a fault at the playhead'],
   [['double click'], 'Add a fault in a lane'],
   [['click', 'Enter'], 'Change the kind, the node or the times of a fault'],

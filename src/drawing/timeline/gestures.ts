@@ -134,6 +134,8 @@ function createPointerHandlers(element: HTMLElement, target: GestureTarget) {
   }
 
   const move = (event: PointerEvent) => {
+    // A mouse is captured only at its first move inside. If it leaves in one move, its release is never reported here.
+    if (event.pointerType === 'mouse' && event.buttons === 0) (moved ? up : cancel)(event)
     const pointer = held.get(event.pointerId)
     const point = target.point(event)
     if (!pointer) return target.onHover(event.pointerType === 'touch' || isOnControl(event) ? undefined : point)

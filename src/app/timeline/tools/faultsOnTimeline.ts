@@ -22,6 +22,7 @@ function currentFault([index]: readonly number[]): CurrentFault | undefined {
 
 const faultActionsFor = (timeline: TimelineHandle): FaultActions => ({
   faultOf: currentFault,
+  numbering: () => `${appState().openings} ${appState().draft.scenario.world.faults.length}`,
   setTimes: (faults, times, gesture) => edit((scenario) => updateFaults(scenario, faults, times), gesture),
   endGesture,
   cancelGesture,

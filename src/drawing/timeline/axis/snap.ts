@@ -30,10 +30,10 @@ export function nearestSnapTarget(axis: Scale, at: number, near: FindSnapTargets
   return best
 }
 
-/** The largest of 1, 2, 5, 10, 20, 50 ... ms that fits in one pixel at an instant. At least 1. */
-export function roundingStepAt(axis: Scale, at: number): number {
+/** The largest of 1, 2, 5, 10, 20, 50 ... ms that fits in so many pixels at an instant. At least 1. */
+export function roundingStepAt(axis: Scale, at: number, pixels = 1): number {
   const x = axis.x(at)
-  const worth = Math.abs(axis.at(x + 1) - axis.at(x - 1)) / 2
+  const worth = (pixels * Math.abs(axis.at(x + 1) - axis.at(x - 1))) / 2
   let size = 1
   while (size * 10 <= worth) size *= 10
   return size * (worth >= 5 * size ? 5 : worth >= 2 * size ? 2 : 1)
@@ -44,4 +44,15 @@ export function roundInstant(axis: Scale, at: number): number {
   const step = roundingStepAt(axis, at)
   const [fine, round] = [step, 50 * step].map((size) => Math.round(at / size) * size)
   return step > 1 && Math.abs(round - at) <= 3 * step ? round : fine
+}
+
+/** The round times of a drag are at most this many pixels apart. */
+const ROUND_PIXELS = 20
+
+/** The nearest round time in ms: a multiple of 1 s on an axis of 50 s, and of 5 s on one of 300 s. */
+export function roundTimeNear(axis: Scale, at: number): number {
+  const step = roundingStepAt(axis, at, ROUND_PIXELS)
+  // Steps of 2 would leave out 5 s and 45 s.
+  const size = String(step).startsWith('2') ? step / 2 : step
+  return Math.round(at / size) * size
 }

@@ -1,8 +1,9 @@
-// Moves or resizes a fault by dragging. Edges snap to nearby events, and a thin line shows the snap target.
+// Moves or resizes a fault by dragging. Edges snap to round times, and with Ctrl, Cmd or Alt to events. A thin line shows
+// the event.
 
 import { formatPreciseDuration } from '../../../base/core/text/duration.ts'
 import type { FindSnapTargets, SnapTarget } from '../axis/snap.ts'
-import { nearestSnapTarget, roundInstant } from '../axis/snap.ts'
+import { nearestSnapTarget, roundInstant, roundTimeNear } from '../axis/snap.ts'
 import type { Gesture } from '../editGesture.ts'
 import type { DragHandler, PlotPoint } from '../gestures.ts'
 import type { LayerHost } from '../overlay/layer.ts'
@@ -11,6 +12,9 @@ import type { FaultActions } from './actions.ts'
 import type { FaultBarControl } from './bar.ts'
 import type { BarPart, FaultInterval } from './interval.ts'
 import { edgeOf, moveBarPart } from './interval.ts'
+
+/** An edge this close to the end of the axis goes there, whether or not that is a round time. */
+const END_PIXELS = 6
 
 export class FaultDrag {
   private readonly snapLine = createElementWithClass('div', 'timeline-snap')
@@ -39,15 +43,19 @@ export class FaultDrag {
     const axis = timeline.axis()
     const offset = pressed.x - axis.x(edgeOf(fault, part, axis.view.to))
     const snaps = actions.snaps(faults)
+    const numbering = actions.numbering()
+    let isOver = false
     return {
       cursor: part === 'whole' ? 'grabbing' : 'ew-resize',
       move: ({ x }, { ctrlKey, metaKey, altKey }) => {
+        isOver ||= actions.numbering() !== numbering
+        if (isOver) return this.showSnap(undefined)
         if (document.activeElement !== button) button.focus({ preventScroll: true })
         const { shape, snap } = this.snappedInterval(
           fault,
           part,
           x - offset,
-          ctrlKey || metaKey || altKey ? undefined : snaps,
+          ctrlKey || metaKey || altKey ? snaps : undefined,
         )
         actions.setTimes(faults, shape, gesture)
         this.showSnap(snap)
@@ -64,8 +72,8 @@ export class FaultDrag {
   }
 
   /**
-   * The interval that results from dragging a part to `x`. A moving edge snaps to a nearby target. If there is none,
-   * the instant is rounded to pixel resolution.
+   * The interval that results from dragging a part to `x`. Without `snaps`, the edge goes to a round time.
+   * With them, it goes to a nearby target, or else to the time of its pixel.
    */
   private snappedInterval(
     shape: FaultInterval,
@@ -77,13 +85,16 @@ export class FaultDrag {
     const end = Math.floor(axis.view.to)
     const at = axis.at(x)
     const length = part === 'whole' && shape.until !== undefined ? shape.until - shape.at : 0
-    const found =
-      snaps &&
-      [0, ...(length > 0 ? [length] : [])].flatMap((ahead) => {
-        const snap = nearestSnapTarget(axis, at + ahead, snaps)
-        return snap ? [{ snap, to: snap.at - ahead, away: Math.abs(axis.x(snap.at) - axis.x(at + ahead)) }] : []
-      })
-    const best = found?.sort((a, b) => a.away - b.away)[0]
+    if (!snaps)
+      return {
+        shape: moveBarPart(shape, part, x >= axis.width - END_PIXELS ? end : roundTimeNear(axis, at), end),
+        snap: undefined,
+      }
+    const found = [0, ...(length > 0 ? [length] : [])].flatMap((ahead) => {
+      const snap = nearestSnapTarget(axis, at + ahead, snaps)
+      return snap ? [{ snap, to: snap.at - ahead, away: Math.abs(axis.x(snap.at) - axis.x(at + ahead)) }] : []
+    })
+    const best = found.sort((a, b) => a.away - b.away).at(0)
     return { shape: moveBarPart(shape, part, best?.to ?? roundInstant(axis, at), end), snap: best?.snap }
   }
 

@@ -4,7 +4,7 @@
 import { groupBy } from '../../../base/core/groupBy.ts'
 import type { Lane } from '../../../base/core/lanes/lane.ts'
 import type { Axis } from '../axis/axis.ts'
-import { roundInstant, roundingStepAt } from '../axis/snap.ts'
+import { roundingStepAt, roundTimeNear } from '../axis/snap.ts'
 import { type Gesture, nextGesture } from '../editGesture.ts'
 import type { DragHandler, PlotPoint } from '../gestures.ts'
 import type { LaneBox, Layout } from '../layout.ts'
@@ -122,7 +122,7 @@ export class FaultLayer implements TimelineLayer {
     // This closes the tooltip of the first click.
     this.timeline.toPlayhead()
     const axis = this.timeline.axis()
-    this.actions.add(placed.lane.id, roundInstant(axis, axis.at(Math.min(x, axis.width))), event)
+    this.actions.add(placed.lane.id, roundTimeNear(axis, axis.at(Math.min(x, axis.width))), event)
   }
 
   private onKeyDown(event: KeyboardEvent): void {
