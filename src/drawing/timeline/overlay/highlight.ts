@@ -49,10 +49,16 @@ export class MarkHighlighter {
   private pointer: PlotPoint | undefined
   private pinned = false
   private dismissed = false
+  /** A click beside the marks has moved the cursor. The event that this selects gets no tooltip. */
+  private isSeeking = false
   private found: CachedSelection | undefined
 
   constructor(parts: Parts) {
     this.parts = parts
+    for (const type of ['keydown', 'blur'])
+      parts.slider.addEventListener(type, () => {
+        this.isSeeking = false
+      })
   }
 
   /** Sets the pointer position in the plot. Undefined means that the pointer has left. */
@@ -71,6 +77,7 @@ export class MarkHighlighter {
     this.parts.slider.focus({ preventScroll: true })
     this.pinned = spot !== undefined
     this.dismissed = spot === undefined
+    this.isSeeking = spot === undefined
     return spot
   }
 
@@ -123,7 +130,7 @@ export class MarkHighlighter {
         clicked,
       )
       this.found = { selected, groups, spot }
-      if (found && !isSame) this.dismissed = false
+      if (found && !isSame && !this.isSeeking) this.dismissed = false
     }
     return this.found?.spot
   }
@@ -139,8 +146,9 @@ export class MarkHighlighter {
     const { title, lines } = tooltip(group, row)
     const source = timerSourceOf(groups[group].lanes[lane].tracks[track], index)
     renderTooltip(tip, { title, lines: typeof source === 'object' ? [source.instead, ...lines] : lines }, onWhy)
-    const tools = this.parts.root.querySelector('[role=toolbar]:not(.timeline-header *)')?.getBoundingClientRect()
-    placeTooltip(tip, { x: left + x, top: top + y, bottom: top + y + height }, tools)
+    const { root } = this.parts
+    const kept = root.querySelector('[role=toolbar]:not(.timeline-header *)') ?? root.querySelector('.timeline-axis')
+    placeTooltip(tip, { x: left + x, top: top + y, bottom: top + y + height }, kept?.getBoundingClientRect())
   }
 }
 
