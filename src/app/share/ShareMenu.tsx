@@ -99,13 +99,12 @@ function editWarning({ draft, run }: AppState): string | undefined {
 
 type ItemProps = { readonly entry: ShareEntry; readonly onClick: () => void; readonly ref?: Ref<HTMLButtonElement> }
 
-function Item({ entry: { label, purpose, source, isPending }, onClick, ref }: ItemProps) {
+function Item({ entry: { label, purpose, source, isPending, needsTest }, onClick, ref }: ItemProps) {
   const id = useId()
   const hasRun = useAppState((state) => state.run !== undefined)
-  // An export of the run includes its tested cause and its spread.
   const isTesting = useAnalysis((state) => state.isTesting)
   const hasSweep = useSweep(finishedSweep) !== undefined
-  const isWaiting = isPending || (source === 'run' ? isTesting : source === 'sweep' && !hasSweep)
+  const isWaiting = isPending || (source === 'run' ? needsTest && isTesting : source === 'sweep' && !hasSweep)
   const disabled = (source === 'run' && !hasRun) || isWaiting
   return (
     <button type="button" aria-label={label} aria-describedby={id} disabled={disabled} onClick={onClick} ref={ref}>

@@ -42,6 +42,7 @@ export const copies: readonly Copy[] = [
     place: 2,
     purpose: 'A table of the results for a pull request',
     source: 'run',
+    needsTest: true,
     copy: copyCard,
   },
   {

@@ -20,6 +20,8 @@ export type ShareEntry = {
   readonly source: 'draft' | 'run' | 'sweep' | 'review'
   /** The review that it exports is not complete. */
   readonly isPending?: boolean
+  /** It includes the tested cause and the spread of the run, so it waits for them. A picture does not. */
+  readonly needsTest?: true
 }
 
 export type Download = ShareEntry & { readonly ending: string; readonly contents: () => Blob | Promise<Blob> }
@@ -83,6 +85,7 @@ export const downloads: readonly Download[] = [
     label: 'Download events as JSON',
     purpose: 'For scripts, with scenario and results',
     source: 'run',
+    needsTest: true,
     ending: '-events.json',
     contents: async () => new Blob([await eventsAs(toJson)], { type: 'application/json' }),
   },
