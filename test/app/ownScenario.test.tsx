@@ -73,11 +73,12 @@ test('neither a half-typed nor a rejected value is simulated', async () => {
   expect(shown().scenario).toEqual(before)
 })
 
-test('a bare number after seconds offers the unit', async () => {
+test('a bare number after seconds keeps the unit', async () => {
   await openPage()
   await userEvent.click(field('Setup timeout'))
   fireEvent.change(field('Setup timeout'), { target: { value: '5' } })
-  await click(/^Use 5\ss\?/)
+  expect(field('Setup timeout').nextElementSibling).toHaveTextContent(/^s$/)
+  await userEvent.keyboard('{Enter}')
   await waitFor(() => expect(location.hash).toContain('setup.timeout.ms=5000'))
 })
 

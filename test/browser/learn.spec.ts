@@ -60,7 +60,7 @@ test('a task is judged while the learner types, also on a phone', async ({ page 
   await expect(checks).toContainText(/Failed: With 2 unreachable.*Passed.*Not yet/)
   await field.fill('soon')
   await expect(page.getByRole('alert')).toContainText('must be a number')
-  await field.fill('500')
+  await field.fill('500 ms')
   await expect(checks).toContainText(/Failed: With a round trip/)
   await field.fill('2 s')
   await expect(checks).toContainText('Solved.')

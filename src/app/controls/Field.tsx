@@ -3,10 +3,9 @@ import { parseTypedNumber } from '../../base/core/text/typedNumber.ts'
 import { discardInvalidInput, endGesture } from '../state/edits.ts'
 import { useAppState } from '../state/state.ts'
 import { FieldError, useProblem } from './FieldError.tsx'
-import { focusField } from './focus.ts'
 import { SweepButton } from './SweepButton.tsx'
 import { useTypedText } from './useTypedText.ts'
-import { steppedValue } from './values.ts'
+import { readableDuration, steppedValue, type TimeUnit, unitOfTyped } from './values.ts'
 
 type Props = {
   /** The accessible name. */
@@ -18,9 +17,8 @@ type Props = {
   readonly plain: string
   readonly changed?: boolean
   readonly unit?: string
-  /** Its value is often given in seconds. */
-  readonly offersSeconds?: boolean
-
+  /** The unit of a duration that is part of `shown`. A number that replaces the text keeps it. */
+  readonly timeUnit?: TimeUnit | undefined
   readonly placeholder?: string
   readonly onText: (text: string) => void
   readonly onFocus?: () => void
@@ -52,25 +50,21 @@ export function Field(props: Props) {
   const isRate = unit === '/s' || shown.endsWith('/s')
   const [isPointed, setPointed] = useState(false)
   const [isFocused, setFocused] = useState(false)
+  // The unit stays while the user types, although the value that is applied meanwhile can have another one.
+  const [firstUnit, setFirstUnit] = useState(props.timeUnit)
+  const timeUnit = typing === undefined ? props.timeUnit : firstUnit
+  const meant = useRef('')
   // If the value changes elsewhere during typing, for example by undo, show the new value.
   useEffect(() => {
-    setTyping((text) =>
-      text === undefined || error !== undefined || typedNumber(text, isRate) === Number(plain) ? text : undefined,
-    )
+    if (error === undefined && typedNumber(meant.current, isRate) !== Number(plain)) setTyping(undefined)
   }, [plain, error, isRate])
-  // After `10 s`, a 5 probably means seconds. It still counts as ms, as it does in Kafka.
-  const [seconds, setSeconds] = useState<string>()
-  const isLongBefore = useRef(false)
+  const shownUnit = unit ?? (timeUnit && typing !== undefined && unitOfTyped(typing, timeUnit))
 
   const type = (text: string): void => {
-    if (typing === undefined) isLongBefore.current = plain === '' || plain === '0' || Number(plain) >= 1000
-    setSeconds(
-      props.offersSeconds && isLongBefore.current && /^([1-9]\d?|[1-3]\d0)$/.test(text.trim())
-        ? text.trim()
-        : undefined,
-    )
+    meant.current = timeUnit && text.trim() !== '' && unitOfTyped(text, timeUnit) === 's' ? `${text.trim()} s` : text
+    setFirstUnit(timeUnit)
     setTyping(text)
-    typed.type(text)
+    typed.type(meant.current)
   }
   const apply = (text: string): void => {
     type(text)
@@ -78,7 +72,7 @@ export function Field(props: Props) {
   }
   const keyed = (event: KeyboardEvent<HTMLInputElement>) => {
     const direction = event.key === 'ArrowUp' ? 1 : event.key === 'ArrowDown' ? -1 : undefined
-    const value = typedNumber(typing ?? plain, isRate)
+    const value = typedNumber(typing === undefined ? plain : meant.current, isRate)
     if (event.key === 'Enter') {
       typed.flush()
       endGesture()
@@ -90,8 +84,7 @@ export function Field(props: Props) {
       setTyping(undefined)
     } else if (direction !== undefined && Number.isFinite(value) && plain !== '') {
       event.preventDefault()
-      apply(String(steppedValue(value, direction)))
-      setSeconds(undefined)
+      apply((timeUnit ? readableDuration : String)(steppedValue(value, direction)))
     }
   }
   return (
@@ -124,23 +117,11 @@ export function Field(props: Props) {
           onChange={(event) => type(event.target.value)}
           onKeyDown={keyed}
         />
-        {unit && !/[a-z]/i.test(typing ?? error ?? '') && (
-          <span className={isRate ? 'unit' : `unit ${unit}`}>{unit}</span>
+        {shownUnit && !/[a-z]/i.test(typing ?? error ?? '') && (
+          <span className={isRate ? 'unit' : `unit ${shownUnit}`}>{shownUnit}</span>
         )}
-        {(isPointed || isFocused) && seconds !== plain && <SweepButton path={path} />}
+        {(isPointed || isFocused) && <SweepButton path={path} />}
       </span>
-      {seconds === plain && plain !== '' && !problem && (
-        <button
-          type="button"
-          className="link unit-hint"
-          onClick={() => {
-            focusField(path)
-            apply(`${seconds} s`)
-          }}
-        >
-          Use {seconds} s?
-        </button>
-      )}
       {problem && showsProblem && <FieldError id={id} path={path} />}
     </>
   )

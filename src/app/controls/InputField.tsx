@@ -3,7 +3,7 @@ import { edit } from '../state/edits.ts'
 import { useAppState } from '../state/state.ts'
 import { applyNamedInput } from '../state/typing.ts'
 import { Field } from './Field.tsx'
-import { formatFieldValue, readableValue } from './values.ts'
+import { formatFieldValue, readableValue, timeUnitOf } from './values.ts'
 
 type Props = {
   readonly input: Input
@@ -64,7 +64,7 @@ export function InputField({
       shown={shown}
       changed={isChanged}
       plain={String(value ?? '')}
-      offersSeconds={bounds.unit === 'ms' && (input.range?.[1] ?? Infinity) > 1000}
+      timeUnit={bounds.unit === 'ms' && !isPlain ? timeUnitOf(Number(value ?? 0)) : undefined}
       {...(isPlain && bounds.unit && { unit: bounds.unit })}
       {...(placeholder && { placeholder })}
       {...(onFocus && { onFocus })}

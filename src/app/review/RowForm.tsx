@@ -1,10 +1,10 @@
 import { NO_END, withoutRow, withRowLength } from '../../analysis/review/rows.ts'
 import type { Failure, Row } from '../../analysis/review/types.ts'
 import { formatCount } from '../../base/core/text/grammar.ts'
-import { formatInputValue } from '../../base/scenario/inputs/input.ts'
 import { limits } from '../../base/scenario/limits.ts'
 import { type Parsed, parseField } from '../../base/scenario/parse/bounds.ts'
 import { Field } from '../controls/Field.tsx'
+import { readableDuration, timeUnitOf } from '../controls/values.ts'
 import { edit } from '../state/edits.ts'
 import { goToFirst } from '../state/panels.ts'
 import { applyInput } from '../state/typing.ts'
@@ -52,10 +52,10 @@ function LengthField({ failure, length }: { readonly failure: Failure; readonly 
       <Field
         label={`Length: ${failure.title}`}
         path={path}
-        shown={hasEnd ? formatInputValue({ bounds }, length) : ''}
+        shown={hasEnd ? readableDuration(length) : ''}
         plain={hasEnd ? String(length) : ''}
         placeholder={NO_END}
-        offersSeconds
+        timeUnit={hasEnd ? timeUnitOf(length) : 's'}
         onText={(text) => applyInput(path, text, read(text), (ms) => (system) => withRowLength(system, failure, ms))}
       />
     </span>
