@@ -144,7 +144,7 @@ describe('an explanation', () => {
 test('the main causes start with the failure of a zone, not with that of 1 broker', () => {
   const run = runScenario(file('two-data-centers'))
   const [first] = mainCausesOf(run, { variant: 0, row: keyRowOf(run, 0, 'failed') }, 'failed')
-  expect(first.text).toBe('The cluster cannot reach zone A from 10 s to 190 s.')
+  expect(first.text).toBe('The cluster cannot reach a zone (zone A).')
 })
 
 test('a consumer is removed after its session, even if its heartbeats are the first suspect', () => {

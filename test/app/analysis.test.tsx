@@ -76,7 +76,26 @@ test('the worst run opens with a click', async () => {
   expect(shown().readings.map(({ leaderless }) => leaderless.value)).toContain(worst)
 })
 
+const whatToSet = () => screen.getByRole('button', { name: 'What to set' })
+
+test('What to set is closed in an example, and its trials start when it is opened', async () => {
+  open('thousand-at-200')
+  await tested()
+  expect(whatToSet()).toHaveAttribute('aria-expanded', 'false')
+  expect(useAnalysis.getState().analysis.advice).toBeUndefined()
+  fireEvent.click(whatToSet())
+  await tested()
+  expect(screen.getByRole('listitem', { name: /Fetch timeout 5/ })).toBeVisible()
+})
+
+test('What to set is open in a scenario that is no example', () => {
+  const { preset, world, ...rest } = latestScenario('thousand-at-200')
+  open('', { ...rest, title: 'Our quorum', world: { ...world, latency: 7 } })
+  expect(whatToSet()).toHaveAttribute('aria-expanded', 'true')
+})
+
 async function click(action: string): Promise<void> {
+  fireEvent.click(whatToSet())
   await tested()
   fireEvent.click(
     within(screen.getByRole('listitem', { name: /Fetch timeout 5/ })).getByRole('button', { name: action }),
@@ -127,7 +146,7 @@ test('Why opens on the headline’s problem, and a cell opens its own cause', as
   open('two-dead-of-three')
   await tested()
   const why = () => document.querySelector('.why')
-  expect(why()).toHaveTextContent('The kernel stops retrying the SYN')
+  expect(why()).toHaveTextContent('The kernel gives up on broker 1')
   fireEvent.click(screen.getByRole('button', { name: /failed after 60\ss/ }))
   expect(why()).toHaveTextContent('max.block.ms=60000')
   expect(document.querySelector('.why-when')).toHaveTextContent('Kafka 2.6 · 60 s')

@@ -112,8 +112,9 @@ test('Why shows the event, the deciding setting and the causes back to the fault
   expect(causes()[0]).toHaveTextContent(/Broker \d drops all packets/)
 })
 
-test('Why shows fault, timer and effect without a click, and the details add the rest with sources', async () => {
+test('Why shows fault, timer and effect of a step, and the details add the rest with sources', async () => {
   render(<Why />)
+  await user().click(screen.getByRole('button', { name: /^The kernel gives up/ }))
   const sentences = () => causes().map((cause) => cause.textContent)
   const short = sentences()
   expect(causes().map(({ dataset }) => dataset.role)).toEqual(['fault', 'timer', 'effect'])
@@ -125,10 +126,17 @@ test('Why shows fault, timer and effect without a click, and the details add the
   expect(sentences()).toEqual(short)
 })
 
-test('the time of a cause selects its event', async () => {
+test('Why leads from a step to its event, and back to the story of the same variant', async () => {
   render(<Why />)
-  await user().click(screen.getAllByRole('button', { name: /^Go to \d/ })[0])
-  expect(cursorTime(appState())).toBe(0)
+  const press = (name: RegExp) => user().click(screen.getAllByRole('button', { name })[0])
+  const story = () => screen.queryByRole('list', { name: 'Story' })
+  expect(story()).toHaveTextContent('The kernel gives up')
+  await press(/^Story of/)
+  await press(/times out/)
+  expect([story(), cursorTime(appState())]).toEqual([null, 10_047])
+  await press(/Back to the story/)
+  act(() => edit((scenario) => setWorld(scenario, { latency: 20 })))
+  expect(story()).toHaveTextContent('times out')
 })
 
 test('the selection stays on its event after an edit', () => {

@@ -16,6 +16,7 @@ test('the start page names its cause, and its worst run opens with a click', { t
 
 test('the change that avoids an election becomes a variant, which a link keeps', async ({ page }) => {
   await openLab(page, 'c1.enough.1')
+  await page.getByRole('button', { name: 'What to set' }).click()
   await page
     .getByRole('listitem', { name: /Fetch timeout/ })
     .getByRole('button', { name: 'Compare' })
@@ -29,6 +30,7 @@ test('the change that avoids an election becomes a variant, which a link keeps',
 
 test('an entry opens the sweep of its setting', async ({ page }) => {
   await openLab(page)
+  await page.getByRole('button', { name: 'What to set' }).click()
   await page.getByRole('button', { name: 'Find the safe range' }).last().click()
   await expect(headline(page)).toContainText(/holds/)
   await expect(page.locator('.sweep-form').first()).toBeVisible()

@@ -25,7 +25,7 @@ const button = (page: Page, name: string): Locator => page.getByRole('button', {
 const selectedMark = (page: Page): Locator => page.locator('.timeline-selected')
 
 async function editFetchTimeout(page: Page): Promise<void> {
-  await page.getByRole('textbox', { name: 'Fetch timeout' }).last().fill('900')
+  await page.getByRole('textbox', { name: 'Fetch timeout' }).last().fill('900 ms')
   await page.keyboard.press('Enter')
   await pictured(page)
 }
@@ -65,10 +65,7 @@ test.describe('in a wide window', () => {
     await page.keyboard.press('ArrowRight')
     await framesLater(page)
     expect(await page.evaluate(() => scrollY)).toBe(0)
-    await page
-      .getByRole('button', { name: /^Go to/ })
-      .first()
-      .dispatchEvent('click')
+    await page.locator('.chain-step').first().dispatchEvent('click')
     await expect(band(page, LAST)).toBeInViewport()
   })
 

@@ -19,8 +19,6 @@ test.describe(() => {
     'c1.e.zone-fails.1&tab=sweep.17a252af',
   ]) {
     test(`#${link} takes at most 550 kB of script for its first screen, workers included`, async ({ page }) => {
-      // The page requests the script for What to set as it completes the table.
-      await page.route('**/analyze-*.js', () => undefined)
       // All workers load the same scripts, and the browser downloads them once.
       const sizes = new Map<string, Promise<number>>()
       page.on('response', (response) => {
@@ -149,6 +147,7 @@ test('a link gets a message if the script of the timeline cannot be fetched', as
 test('an entry of What to set reports a script that cannot be fetched', async ({ page }) => {
   await page.route('**/findSafeRange-*.js', (route) => route.fulfill({ status: 404 }))
   await openLab(page, 'c1.enough.1')
+  await page.getByRole('button', { name: 'What to set' }).click()
   const entry = page.getByRole('listitem', { name: /Fetch timeout/ })
   await entry.getByRole('button', { name: 'Find the safe range' }).click()
   await expect(page.getByRole('alert')).toContainText(/could not be loaded.*findSafeRange/)

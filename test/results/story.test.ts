@@ -89,6 +89,7 @@ test.each([
   ['offline', 'broker 1', 'kernel timeout'],
   ['unanswered', 'broker 1', 'kernel timeout'],
   ['frozen', 'producer to broker 1', 'request timeout'],
+  ['slow-poll', 'consumer 2', 'poll timeout'],
   ['cutoff', 'n2', 'fetch timeout'],
 ])('%s has the state machine of %s, at the %s', (link, title, label) =>
   expect(opening(link)).toMatchObject({ machine: { title }, step: { label, isFailure: true } }),

@@ -18,7 +18,7 @@ import { waitsIn } from './run.ts'
 import { isIdleIn } from './untested.ts'
 import { isTimeoutKey, partsOf } from './wait.ts'
 
-export type MainCause = {
+type MainCause = {
   readonly role: 'fault' | 'timer' | 'effect' | 'cause'
   /** One sentence. */
   readonly text: string

@@ -50,6 +50,14 @@ export function transitionOf(trace: Trace, { steps }: Machine, row: number): Mac
   )
 }
 
+/** The transition that a timeout causes through a message, as when a consumer leaves its group after its poll timeout. */
+function failureAfter(trace: Trace, { steps }: Machine, expiry: number): MachineStep | undefined {
+  const step = steps.find(({ row, isFailure }) => isFailure && row > expiry)
+  let cause = step?.row ?? -1
+  for (let n = 0; n < MAX_CAUSES && cause > expiry; n++) cause = causeOf(trace, cause)
+  return cause === expiry ? step : undefined
+}
+
 export type MachineAtStep = { readonly machine: Machine; readonly step: MachineStep }
 
 /**
@@ -59,9 +67,11 @@ export type MachineAtStep = { readonly machine: Machine; readonly step: MachineS
 export const machineOfStory = memoize(({ steps }: Story, run: Run, variant: number): MachineAtStep => {
   const byShare = steps.toSorted((a, b) => Math.round(100 * b.share) - Math.round(100 * a.share))
   const expiries = byShare.filter(({ role }) => role === 'expiry')
-  for (const { row } of [...expiries, ...steps.toReversed()])
+  const trace = run.traces[variant]
+  for (const { row, role } of [...expiries, ...steps.toReversed()])
     for (const machine of machinesIn(run, variant)) {
-      const step = transitionOf(run.traces[variant], machine, row)
+      const step =
+        transitionOf(trace, machine, row) ?? (role === 'expiry' ? failureAfter(trace, machine, row) : undefined)
       if (step) return { machine, step }
     }
   const { at = 0, row } = expiries.at(0) ?? steps.at(-1) ?? {}

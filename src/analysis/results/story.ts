@@ -29,7 +29,7 @@ import type { Compared, Milestone } from './result.ts'
 import { type Run, waitsIn } from './run.ts'
 import { isIdleIn } from './untested.ts'
 import { chainOf, keyRowOf } from './view.ts'
-import type { WaitPart } from './wait.ts'
+import { isTimeoutKey, type WaitPart } from './wait.ts'
 
 export type StoryStep = {
   readonly row: number
@@ -188,6 +188,9 @@ function faultsBehind({ run, variant, trace }: Subject, rows: readonly number[],
   })
 }
 
+/** Whether a setting such as a backoff ends a part. A timeout that does so has a milestone. */
+const isInterval = ({ rule }: WaitPart): boolean => rule.setting !== undefined && !isTimeoutKey(rule.setting)
+
 function milestonesAmong(
   { run, trace, parts }: Subject,
   rows: readonly number[],
@@ -202,7 +205,7 @@ function milestonesAmong(
     if (row === outcome) return { row, share, role: 'end', ...milestone }
     if (milestone && milestone.role !== 'end') return { row, share, ...milestone }
     const ended = own.find(
-      (part) => part.rule.setting && part.to === timeOfRow(trace, row) && lengthOf(part) >= LARGE_SHARE * total,
+      (part) => isInterval(part) && part.to === timeOfRow(trace, row) && lengthOf(part) >= LARGE_SHARE * total,
     )
     return ended ? { row, share, role: 'change', text: `The wait for ${ended.label} ends.` } : []
   })

@@ -5,12 +5,12 @@ import { drawMachine, machineHeight } from '../../drawing/machine/drawMachine.ts
 import { joinShapes, palette } from '../controls/shapes.ts'
 import { useWidth } from '../controls/useWidth.ts'
 import { type AppState, type Run, useAppState } from '../state/state.ts'
-import { cursorTime, selectedEvent, shownMachine } from '../state/view/view.ts'
+import { selectedEvent, shownMachine, shownStep } from '../state/view/view.ts'
 import './machine.css'
 
 const NAME = 'State machine'
 
-/** The state machine of the selected node, lane or event, in its state at the cursor. */
+/** The state machine of the node in Why's story, or of the selected node, lane or event. */
 export function StateMachine() {
   const run = useAppState((state) => state.run)
   return (
@@ -42,7 +42,7 @@ function roomFor(run: Run): { height: number; longest: string } {
 function Shown({ run }: { readonly run: Run }) {
   const variant = useAppState((state) => variantIn(run, state))
   const machine = useAppState((state) => shownMachine(run, state))
-  const step = useAppState((state) => stepAt(machine, cursorTime(state)))
+  const step = useAppState((state) => shownStep(run, state, machine))
   const { height, longest } = useMemo(() => roomFor(run), [run])
   const heading = useRef<HTMLHeadingElement>(null)
   const picture = useRef<SVGSVGElement>(null)

@@ -4,30 +4,43 @@ import type { Scenario } from '../../base/scenario/scenario.ts'
 import { CopyButton } from '../controls/CopyButton.tsx'
 import { withNonBreakingSpaces } from '../controls/RichTextView.tsx'
 import { navigateToScenario } from '../state/addressBar.ts'
-import { useAnalysis, useRunCount } from '../state/analysis.ts'
+import { showsAdvice, useAnalysis, useRunCount } from '../state/analysis.ts'
 import { reportLoadError } from '../state/loadError.ts'
 import type { Run } from '../state/state.ts'
 import { useAppState } from '../state/state.ts'
 import { addChange, applyAdvice } from '../state/suggestedEdits.ts'
+import { changeView } from '../state/view/changeView.ts'
 
 type Props = { readonly run: Run; readonly variant: number }
 
-/** The tested advice for a variant. */
+/** The tested advice for a variant. Its trials start when it is open. */
 export function WhatToSet({ run, variant }: Props) {
   const changes = useAnalysis(({ analysis }) => analysis?.advice?.[variant])
   const isCurrent = useAppState((state) => state.run === run && state.draft.scenario === run.scenario)
   const isTesting = useAnalysis((state) => state.isTesting)
   const runs = useRunCount()
-  if (isTesting && runs > 0) return <p className="what-to-set quiet">{`Testing… ${runs} runs`}</p>
-  if (!isCurrent || !changes?.length) return null
+  const isOpen = useAppState(showsAdvice)
+  const isDone = isCurrent && !isTesting
   return (
-    <section className="what-to-set" aria-labelledby="what-to-set">
-      <h3 id="what-to-set">What to set</h3>
-      <ul>
-        {changes.map((advice) => (
-          <Entry key={advice.label} {...{ run, variant, advice }} />
-        ))}
-      </ul>
+    <section className="what-to-set" aria-label="What to set">
+      <button
+        type="button"
+        className="link"
+        aria-expanded={isOpen}
+        onClick={() => changeView({ showsAdvice: !isOpen })}
+      >
+        What to set <span aria-hidden>{isOpen ? '▾' : '›'}</span>
+      </button>
+
+      {isOpen && isTesting && <p className="quiet">{runs > 0 ? `Testing… ${runs} runs` : 'Testing…'}</p>}
+      {isOpen && isDone && changes?.length === 0 && <p className="quiet">There is no change to recommend.</p>}
+      {isOpen && isDone && changes && changes.length > 0 && (
+        <ul>
+          {changes.map((advice) => (
+            <Entry key={advice.label} {...{ run, variant, advice }} />
+          ))}
+        </ul>
+      )}
     </section>
   )
 }

@@ -1,14 +1,15 @@
-import { formatShortInstant } from '../../analysis/results/instantText.ts'
-import { type MainCause, mainCausesOf } from '../../analysis/results/mainCauses.ts'
+import { mainCausesOf } from '../../analysis/results/mainCauses.ts'
 import type { EventRef } from '../../analysis/results/result.ts'
 import { waitSentenceOf, waitSummaryOf } from '../../analysis/results/waitSummary.ts'
 import { formatCount } from '../../base/core/text/grammar.ts'
 import { useAnalysis } from '../state/analysis.ts'
 import { measureAt, useClickedMeasure } from '../state/explained.ts'
 import type { Run } from '../state/state.ts'
+import { ResultStory } from './ResultStory.tsx'
+import { Steps } from './Steps.tsx'
 import { WhatToSet } from './WhatToSet.tsx'
 import './why.css'
-import { lazy, useDeferredValue, useState } from 'react'
+import { lazy, useDeferredValue, useRef, useState } from 'react'
 import { formatExactInstant } from '../../analysis/results/instantText.ts'
 import type { CauseLink, DecidingFactor } from '../../analysis/results/result.ts'
 import { variantName } from '../../analysis/results/variantNames.ts'
@@ -16,58 +17,36 @@ import { timeOfRow } from '../../base/core/trace/trace.ts'
 import { Lazy } from '../controls/Lazy.tsx'
 import { DottedName, RichTextView, withNonBreakingSpaces } from '../controls/RichTextView.tsx'
 import { useAppState } from '../state/state.ts'
-import { selectEvent, selectedEvent } from '../state/view/view.ts'
+import { selectEvent, selectedEvent, showStory, showsStory } from '../state/view/view.ts'
 
 const FirstDifferenceNote = lazy(() =>
   import('./FirstDifference.tsx').then((module) => ({ default: module.FirstDifferenceNote })),
 )
 
-/** The Why panel: the fault, the timer and the effect of the selected event. Its whole chain of causes is one click away. */
+/** The Why panel: the story of the result, or the causes of the event that the user has selected. */
 export function Why() {
   // Deferred so that the timeline renders first.
   const run = useDeferredValue(useAppState((state) => state.run))
   const place = useDeferredValue(useAppState((state) => selectedEvent(state)))
+  const isStory = useDeferredValue(useAppState(showsStory))
   const playing = useAppState((state) => state.playing)
-  const isChosen = useAppState((state) => state.view.chosen.selected !== undefined)
-  const clicked = useClickedMeasure(({ id }) => id)
-  const analysis = useAnalysis((state) => state.analysis)
-  const [detailed, setDetailed] = useState(false)
+  const panel = useRef<HTMLDivElement>(null)
   const trace = place && run?.traces[place.variant]
   if (!run || !place || !trace || place.row >= trace.rows)
     return <p className="why">Select an event in the timeline.</p>
 
-  const { scenario } = run
-  const { variant, row } = place
-  const { events } = run.model
-  const measure = measureAt(run, place, isChosen ? clicked : undefined)
-  const explanation = measure === undefined ? undefined : analysis?.answers[variant]?.explanations[measure]
-  const factor = events.decided(trace, row, scenario, variant)
-  const causes = events.causes(trace, row, scenario, variant)
-  const main = mainCausesOf(run, place, measure)
-  const hidden = causes.filter((cause) => main.every((each) => each.row !== cause.row)).length
-
+  const { variant } = place
+  // The button that was pressed goes away, so the panel takes the focus.
+  const show = (row?: number): void => {
+    panel.current?.focus({ preventScroll: true })
+    if (row === undefined) showStory(variant)
+    else selectEvent(variant, row)
+  }
   return (
-    <div className="why" aria-live={playing ? 'off' : 'polite'}>
-      <p className="why-when">
-        {variantName(scenario, variant)} · {formatExactInstant(scenario, timeOfRow(trace, row))}
-      </p>
-      <h2 className="unseen">{events.sentence(trace, row)}</h2>
-      {detailed ? <AllCauses {...{ run, place, causes }} /> : <MainCauses {...{ run, place, main }} />}
-      {/* The event of a result has the tested cause of the table, and any other event the timer that led to it. */}
-      {(isChosen || detailed) &&
-        (explanation ? (
-          <p className="tested">
-            <RichTextView richText={explanation.sentence} /> {detailed && explanation.conclusion}
-          </p>
-        ) : (
-          <DecidingSetting factor={factor} />
-        ))}
-      {detailed && <Notes {...{ run, place, causes, factor, measure }} />}
-      <button type="button" className="link" aria-expanded={detailed} onClick={() => setDetailed(!detailed)}>
-        {detailed ? 'Hide details' : hidden > 0 ? formatCount(hidden, 'more cause') : 'Details'}
-      </button>
+    <div className="why" aria-live={playing ? 'off' : 'polite'} ref={panel} tabIndex={-1}>
+      {isStory ? <ResultStory {...{ run, variant }} onRow={show} /> : <EventCauses {...{ run, place, show }} />}
       <WhatToSet run={run} variant={variant} />
-      {isChosen && (
+      {!isStory && (
         <Lazy>
           <FirstDifferenceNote run={run} place={place} />
         </Lazy>
@@ -76,20 +55,57 @@ export function Why() {
   )
 }
 
-type Props = { readonly run: Run; readonly place: EventRef }
-type ChainProps = Props & { readonly causes: readonly CauseLink[] }
+/**
+ * The fault, the timer and the effect of an event. Its whole chain of causes is one click away. `show` goes to another
+ * event, or without a row to the story.
+ */
+function EventCauses({ run, place, show }: Props & { readonly show: (row?: number) => void }) {
+  const clicked = useClickedMeasure(({ id }) => id)
+  const analysis = useAnalysis((state) => state.analysis)
+  const [detailed, setDetailed] = useState(false)
+  const trace = run.traces[place.variant]
+  const { scenario } = run
+  const { variant, row } = place
+  const { events } = run.model
+  const measure = measureAt(run, place, clicked)
+  const explanation = measure === undefined ? undefined : analysis?.answers[variant]?.explanations[measure]
+  const factor = events.decided(trace, row, scenario, variant)
+  const causes = events.causes(trace, row, scenario, variant)
+  const main = mainCausesOf(run, place, measure)
+  const hidden = causes.filter((cause) => main.every((each) => each.row !== cause.row)).length
 
-function MainCauses({ run, place, main }: Props & { readonly main: readonly MainCause[] }) {
   return (
-    <ol className="chain" aria-label="Causes">
-      {main.map(({ role, tone, text, row }) => (
-        <li key={row ?? role} className={`dot-${tone}`} data-role={role} aria-current={row === place.row || undefined}>
-          {withNonBreakingSpaces(text)} {row !== undefined && <Time {...{ run, place, row }} isRounded />}
-        </li>
-      ))}
-    </ol>
+    <>
+      <button type="button" className="link" onClick={() => show()}>
+        ‹ Back to the story
+      </button>
+      <p className="why-when">
+        {variantName(scenario, variant)} · {formatExactInstant(scenario, timeOfRow(trace, row))}
+      </p>
+      <h2 className="unseen">{events.sentence(trace, row)}</h2>
+      {detailed ? (
+        <AllCauses {...{ run, place, causes }} />
+      ) : (
+        <Steps label="Causes" {...{ run, variant }} steps={main} current={row} onRow={show} />
+      )}
+      {/* The event of a result has the tested cause of the table, and any other event the timer that led to it. */}
+      {explanation ? (
+        <p className="tested">
+          <RichTextView richText={explanation.sentence} /> {detailed && explanation.conclusion}
+        </p>
+      ) : (
+        <DecidingSetting factor={factor} />
+      )}
+      {detailed && <Notes {...{ run, place, causes, factor, measure }} />}
+      <button type="button" className="link" aria-expanded={detailed} onClick={() => setDetailed(!detailed)}>
+        {detailed ? 'Hide details' : hidden > 0 ? formatCount(hidden, 'more cause') : 'Details'}
+      </button>
+    </>
   )
 }
+
+type Props = { readonly run: Run; readonly place: EventRef }
+type ChainProps = Props & { readonly causes: readonly CauseLink[] }
 
 const relations: { readonly [link in CauseLink['link']]: string } = {
   happened: '',
@@ -127,14 +143,9 @@ function AllCauses({ run, place, causes }: ChainProps) {
   )
 }
 
-function Time({
-  run: { scenario, traces },
-  place: { variant, row: selected },
-  row,
-  isRounded,
-}: Props & { readonly row: number; readonly isRounded?: boolean }) {
+function Time({ run: { scenario, traces }, place: { variant, row: selected }, row }: Props & { readonly row: number }) {
   const at = timeOfRow(traces[variant], row)
-  const time = (isRounded ? formatShortInstant : formatExactInstant)(scenario, at).replace(/^0 ms$/, '0 s')
+  const time = formatExactInstant(scenario, at).replace(/^0 ms$/, '0 s')
   if (row === selected) return <span className="time">{time}</span>
   return (
     <button type="button" className="link time" aria-label={`Go to ${time}`} onClick={() => selectEvent(variant, row)}>

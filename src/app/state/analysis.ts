@@ -1,15 +1,17 @@
 // Tests the result of the run that is shown, in the pool. An edit stops it.
 
 import { create } from 'zustand'
+import type { TestedTable } from '../../analysis/causes/testTable.ts'
 import type { Analysis } from '../../analysis/results/analysis.ts'
 import type { Compared } from '../../analysis/results/result.ts'
 import { pool } from '../../analysis/workers/pagePool.ts'
 import { errorMessage } from '../../base/core/errorMessage.ts'
 import type { Experiment, Trial, TrialResult } from '../../base/runs/trial.ts'
 import { performWith } from '../../base/runs/trial.ts'
+import { sourcePresetOf } from '../../base/scenario/findPreset.ts'
 import { comparedIn } from './results.ts'
-import type { Run } from './state.ts'
-import { isDrag, useAppState } from './state.ts'
+import type { AppState, Run } from './state.ts'
+import { appState, isDrag, useAppState } from './state.ts'
 
 /** While the user types, the next edit is likely to come within this time. */
 const GESTURE_PAUSE_MS = 200
@@ -26,6 +28,13 @@ export const useAnalysis = create<AnalysisState>()(() => ({ analysis: undefined,
 /** The runs of the current analysis. It stays 0 in one that ends quickly. */
 export const useRunCount = create<number>()(() => 0)
 const QUICK_MS = 1000
+
+/** Whether What to set is open. At first, it is closed in an example, and open in the user's own system. */
+export const showsAdvice = ({ run, view }: AppState): boolean =>
+  view.fitted.showsAdvice ?? (run !== undefined && sourcePresetOf(run.scenario) === undefined)
+
+/** The tests behind each table that lacks its advice. The analysis goes on from them when What to set is opened. */
+const awaitingAdvice = new WeakMap<Analysis, TestedTable>()
 
 /** Analyzes each new run, and again when other variants are compared. Returns a function that ends this. */
 export function analyzeRuns(): () => void {
@@ -45,6 +54,16 @@ export function analyzeRuns(): () => void {
     if (!run || (run === before.run && state.view.chosen.compared === before.view.chosen.compared && !wasWaiting)) {
       // The run of the edit has failed, so the last one stays on the page.
       if (state.notice?.kind === 'crash' && current.signal.aborted) useAnalysis.setState({ isTesting: false })
+      const { analysis } = useAnalysis.getState()
+      const tested = analysis && awaitingAdvice.get(analysis)
+      // A scenario that was just opened has its view before its run.
+      if (run && tested && run.openings === state.openings && showsAdvice(state)) {
+        awaitingAdvice.delete(analysis)
+        current = new AbortController()
+        useAnalysis.setState({ isTesting: true })
+        useRunCount.setState(0)
+        void analyze(run, comparedIn(run, state.view.chosen.compared), current.signal, tested)
+      }
       return
     }
     current.abort()
@@ -65,7 +84,7 @@ export function analyzeRuns(): () => void {
   }
 }
 
-async function analyze(run: Run, compared: Compared, signal: AbortSignal): Promise<void> {
+async function analyze(run: Run, compared: Compared, signal: AbortSignal, known?: TestedTable): Promise<void> {
   if (signal.aborted) return
   const start = performance.now()
   let runs = 0
@@ -78,7 +97,11 @@ async function analyze(run: Run, compared: Compared, signal: AbortSignal): Promi
   try {
     const { testTable } = await import('../../analysis/causes/testTable.ts')
     signal.throwIfAborted()
-    const tested = await performWith(testTable(run, compared, show), runTrials)
+    const tested = known ?? (await performWith(testTable(run, compared, show), runTrials))
+    if (!showsAdvice(appState())) {
+      awaitingAdvice.set(tested.table, tested)
+      return useAnalysis.setState({ analysis: tested.table, isTesting: false })
+    }
     show(tested.table)
     const { withAdvice } = await import('../../analysis/causes/analyze.ts')
     signal.throwIfAborted()

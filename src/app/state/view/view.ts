@@ -1,10 +1,18 @@
 // The view state: visible range, cursor and selected event. None of it affects a run.
 
-import type { Machine } from '../../../analysis/results/machine.ts'
+import type { Machine, MachineStep } from '../../../analysis/results/machine.ts'
 import { countBefore, notableRows } from '../../../analysis/results/notableEvents.ts'
 import type { Compared } from '../../../analysis/results/result.ts'
-import { chooseMachine } from '../../../analysis/results/shownMachine.ts'
+import {
+  chooseMachine,
+  type MachineAtStep,
+  machineOfStory,
+  machinesIn,
+  stepAt,
+  transitionOf,
+} from '../../../analysis/results/shownMachine.ts'
 import type { ShownTab } from '../../../analysis/results/shownTab.ts'
+import { type Story, storyMeasureOf, storyOf } from '../../../analysis/results/story.ts'
 import { initialEvent, initialRangeOf } from '../../../analysis/results/view.ts'
 import type { Lane } from '../../../base/core/lanes/lane.ts'
 import { memoize } from '../../../base/core/memoize.ts'
@@ -67,6 +75,7 @@ export function activeOverlay({ run, view }: RunView): Overlay | undefined {
 /** The view with an event selected: its lane shows, the cursor is on it, and playback pauses. */
 const withEventSelected = (state: AppState, selected: EventRef): ViewAction => ({
   selected,
+  clicked: selected,
   revealed: revealedFor(state, selected),
   playhead: undefined,
   playing: false,
@@ -88,8 +97,62 @@ export function selectLane(variant: number, lane: Lane): void {
   changeView({ node: lane.id, ...(selected && { selected, playhead }) })
 }
 
+/**
+ * Whether Why tells the story of a result. It does so while no event is selected. For the other variant, the selection is
+ * the event of that variant's result, so that edits and links keep the variant.
+ */
+export function showsStory({ run, view: { chosen, fitted } }: RunView): boolean {
+  const { selected, playhead, compared } = chosen
+  if (!run || !selected) return true
+  const { variant, row } = selected
+  if (playhead !== undefined || selected === fitted.clicked || variant >= run.traces.length) return false
+  return (
+    variant !== defaultSelection(run, comparedIn(run, compared)).variant && row === resultEventsOf(run)[variant].row
+  )
+}
+
+const resultEventsOf = memoize((run: Run) => run.traces.map((_, variant) => initialEvent(run, [variant, variant])))
+
+/** Ends the selection of an event, so that Why tells the story of this variant. */
+export function showStory(variant: number): void {
+  const { run, view } = appState()
+  if (!run) return
+  const isDefault = defaultSelection(run, comparedIn(run, view.chosen.compared)).variant === variant
+  const selected = isDefault ? undefined : resultEventsOf(run)[variant]
+  changeView({ selected, playhead: undefined, playing: false, node: undefined })
+}
+
+const storyMeasuresOf = memoize((run: Run) => memoize((compared: Compared) => storyMeasureOf(run, compared)))
+
+/** The story of the headline's result in a variant. */
+export const storyIn = (run: Run, compared: Compared, variant: number): Story =>
+  storyOf(run, variant, storyMeasuresOf(run)(compared))
+
+/** Undefined if the user has chosen an event, a node or an instant. */
+function storyMachine(run: Run, { view }: RunView): MachineAtStep | undefined {
+  const { node, playhead, compared } = view.chosen
+  if (node !== undefined || playhead !== undefined || !showsStory({ run, view })) return undefined
+  const { variant = 0 } = selectedEvent({ run, view }) ?? {}
+  return machineOfStory(storyIn(run, comparedIn(run, compared), variant), run, variant)
+}
+
+/** The step of the shown machine: the timeout of the story, the transition of the selected event, or that at the cursor. */
+export function shownStep(run: Run, state: AppState, machine: Machine): MachineStep {
+  const ofStory = storyMachine(run, state)
+  if (ofStory?.machine === machine) return ofStory.step
+  const event = state.run === run && state.view.chosen.playhead === undefined ? selectedEvent(state) : undefined
+  const trace = event && run.traces.at(event.variant)
+  const own =
+    trace && event.row < trace.rows && machinesIn(run, event.variant).includes(machine)
+      ? transitionOf(trace, machine, event.row)
+      : undefined
+  return own ?? stepAt(machine, cursorTime(state))
+}
+
 /** The state machine that the side column shows. */
 export function shownMachine(run: Run, state: AppState): Machine {
+  const ofStory = storyMachine(run, state)
+  if (ofStory) return ofStory.machine
   const { variant: wanted = 0, row } = selectedEvent(state) ?? {}
   const variant = Math.min(wanted, run.traces.length - 1)
   const { node } = state.view.chosen

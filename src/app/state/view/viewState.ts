@@ -79,6 +79,10 @@ export type FittedView = {
   readonly revealed: readonly Revealed[]
   /** Whether the minimap is shown. Undefined means that it is shown while the user has zoomed in. */
   readonly minimap: boolean | undefined
+  /** The selection that the user made last. Why explains that event, even if it also stands for its variant's result. */
+  readonly clicked: EventRef | undefined
+  /** Whether the user has opened or closed What to set. */
+  readonly showsAdvice: boolean | undefined
 }
 
 export type ViewState = { readonly chosen: ChosenView; readonly fitted: FittedView }
@@ -118,6 +122,8 @@ export const initialView: ViewState = {
     chosenLast: undefined,
     revealed: [],
     minimap: undefined,
+    clicked: undefined,
+    showsAdvice: undefined,
   },
 }
 
