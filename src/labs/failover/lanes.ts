@@ -4,7 +4,7 @@ import { groupBy } from '../../base/core/groupBy.ts'
 import { finishTracks, Labels, TrackColumns } from '../../base/core/lanes/columns.ts'
 import { recordsLabel } from '../../base/core/lanes/countLabel.ts'
 import { withLabelRow } from '../../base/core/lanes/labelRow.ts'
-import type { Lane, LaneGroup, Tone } from '../../base/core/lanes/lane.ts'
+import type { Lane, LaneGroup } from '../../base/core/lanes/lane.ts'
 import { pushBracket } from '../../base/core/lanes/periodBracket.ts'
 import { lengthOf, type Range } from '../../base/core/range.ts'
 import { capitalize, formatCount } from '../../base/core/text/grammar.ts'
@@ -16,11 +16,10 @@ import type { BrokerState } from './results/brokerStates.ts'
 import { brokerStatesOf } from './results/brokerStates.ts'
 import { controllerStatesOf } from './results/controllerStates.ts'
 import type { FailoverRun } from './results/failoverRun.ts'
-
 import type { Outage } from './results/outages.ts'
-import { formatLength, joinPeriods, longestOf, type Period } from './results/periods.ts'
-
+import { formatLength, joinPeriods, longestOf } from './results/periods.ts'
 import { zoneOf } from './scenario/zones.ts'
+import { hasRollingRestart, stateLane } from './stateLane.ts'
 import { NO_LEADER, PROCESS } from './trace/events.ts'
 import { brokerName, roundedCount } from './trace/rows.ts'
 
@@ -156,21 +155,6 @@ const writesLane = (run: FailoverRun, partition: number, about: Parameters<typeo
     if (at < run.trace.until) spans.push(at, run.trace.until, 'healthy', works, row)
   })
 
-/** The lane of state. A broker that has failed is the leader until the controller replaces it. */
-function stateLane(run: FailoverRun): Lane {
-  const { trace, input, partition } = run
-  const styleOf = ({ leader, state, broker }: Period): [Tone, string] => {
-    if (leader !== NO_LEADER) return ['leads', brokerName(trace, leader)]
-    if (state === 'leader failed') return ['plain', `${brokerName(trace, broker)} · unavailable`]
-    return [state === 'election' ? 'backoff' : 'fault', state]
-  }
-  const about = input.assignments.length > 1 ? `partition ${partition}` : ''
-  return lane(run, { id: 'state', name: 'Leader', about }, ({ spans }) => {
-    for (const period of joinPeriods(run.periods[partition], (each) => styleOf(each)[1]))
-      spans.push(period.from, period.to, ...styleOf(period), period.startRow)
-  })
-}
-
 function leaderLane(run: FailoverRun): Lane {
   const periods = joinPeriods(run.periods[run.partition], ({ leader, state, broker }) =>
     leader === NO_LEADER ? `${state} ${broker}` : leader,
@@ -285,9 +269,7 @@ export function initialViewOf(
   const outages = [...run.outages, ...gaps]
   const longest = longestOf(outages)
   if (!longest) return undefined
-  const restarts = input.faults.some(({ kind }) => kind === 'rolling restart')
-    ? rowsOfKind(trace, PROCESS).slice(-1)
-    : []
+  const restarts = hasRollingRestart(input) ? rowsOfKind(trace, PROCESS).slice(-1) : []
   const rows = [lossRow, ...restarts].filter((row) => row >= 0)
   const times = [...outages.flatMap(({ from, to }) => [from, to]), ...rows.map((row) => timeOfRow(trace, row))]
   const [first, last] = [times.reduce((a, b) => Math.min(a, b)), times.reduce((a, b) => Math.max(a, b))]

@@ -3,8 +3,10 @@
 import { groupBy } from '../../../base/core/groupBy.ts'
 import { Labels } from '../../../base/core/lanes/columns.ts'
 import type { Lane, Tone, Track } from '../../../base/core/lanes/lane.ts'
-import { formatCount } from '../../../base/core/text/grammar.ts'
+import { formatDuration } from '../../../base/core/text/duration.ts'
+
 import {
+  fieldOf,
   hasKind,
   restFieldsOf,
   rowsOfKind,
@@ -14,7 +16,13 @@ import {
   wordAt,
 } from '../../../base/core/trace/trace.ts'
 import type { GroupWorld } from '../../../models/group/scenario/world.ts'
-import { ACTIVITY, type Activity, FIRST_CONSUMER_SUBJECT, READING } from '../../../models/group/trace/events.ts'
+import {
+  ACTIVITY,
+  type Activity,
+  FIRST_CONSUMER_SUBJECT,
+  LONG_BATCH,
+  READING,
+} from '../../../models/group/trace/events.ts'
 import { analyzeRun } from '../results/analysis.ts'
 import { StateColumns } from './states.ts'
 import { summaryOf } from './summary.ts'
@@ -24,29 +32,32 @@ const MAX_ROWS = 5
 /** What a consumer does while it reads no partition. */
 const idleStyles: { readonly [activity in Activity]: readonly [Tone, string] } = {
   polling: ['plain', 'reads nothing'],
-  processing: ['backoff', 'long batch'],
-  committing: ['backoff', 'commitSync()'],
-  joining: ['backoff', 'joins'],
-  waiting: ['backoff', 'rebalance'],
+  processing: ['changing', 'hangs'],
+  committing: ['changing', 'commitSync()'],
+  joining: ['changing', 'joins'],
+  waiting: ['changing', 'rebalance'],
   paused: ['fault', 'paused'],
   down: ['fault', 'down'],
 }
 
 export function membersLane(trace: Trace, world: GroupWorld): Lane {
-  const lane = { id: 'state', about: '' }
+  const lane = { id: 'state', name: 'Reads', about: '' }
   if (world.consumers.length > MAX_ROWS) {
     const { gaps } = analyzeRun(trace, world)
     const [first] = rowsOfKind(trace, READING)
     const from = Math.min(gaps[0]?.from ?? trace.until, first === undefined ? trace.until : timeOfRow(trace, first))
-    return { ...lane, name: 'Partitions', ...summaryOf(trace, gaps, from, trace.until) }
+    return { ...lane, ...summaryOf(trace, gaps, from, trace.until) }
   }
   const labels = new Labels()
-  const rows = groupBy(rowsOfKind(trace, ACTIVITY, READING), (row) => subjectOf(trace, row) - FIRST_CONSUMER_SUBJECT)
+  const rows = groupBy(
+    rowsOfKind(trace, ACTIVITY, READING, LONG_BATCH),
+    (row) => subjectOf(trace, row) - FIRST_CONSUMER_SUBJECT,
+  )
   const tracks = world.consumers.map((_, index) => ({
     ...trackOf(trace, rows.get(index) ?? [], labels),
     name: trace.subjects[FIRST_CONSUMER_SUBJECT + index].name,
   }))
-  return { ...lane, name: 'Members', labels: labels.texts, tracks }
+  return { ...lane, labels: labels.texts, tracks }
 }
 
 function trackOf(trace: Trace, rows: readonly number[], labels: Labels): Track {
@@ -54,11 +65,15 @@ function trackOf(trace: Trace, rows: readonly number[], labels: Labels): Track {
   states.enter(0, 'plain', 'not started', 0)
   let activity: Activity = 'down'
   let partitions = 0
+  let batchTime = 0
   for (const row of rows) {
     if (hasKind(trace, row, READING)) partitions = restFieldsOf(trace, row).length
+    else if (hasKind(trace, row, LONG_BATCH)) batchTime = fieldOf(trace, row, 'takes')
     else activity = wordAt(trace, row, 'activity') as Activity
     const at = timeOfRow(trace, row)
-    if (partitions > 0) states.enter(at, 'healthy', `reads ${formatCount(partitions, 'partition')}`, row)
+    if (partitions > 0) states.enter(at, 'healthy', 'reads', row)
+    else if (activity === 'processing' && batchTime < Infinity)
+      states.enter(at, 'changing', `batch of ${formatDuration(batchTime)}`, row)
     else states.enter(at, ...idleStyles[activity], row)
   }
   return states.finish(trace.until)

@@ -42,7 +42,10 @@ export class ConnectionStopwatches {
   /** Call it after the client has handled the results of a select. */
   afterSelect(): void {
     const { received, connected, disconnected } = this.client.network
-    for (const { channel } of received) this.update(channel.node)
+    for (const { channel } of received) {
+      this.of(channel.node).request.stop()
+      this.update(channel.node)
+    }
     for (const { node } of connected) this.update(node)
     for (const { node } of disconnected) this.update(node)
   }

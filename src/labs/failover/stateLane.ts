@@ -1,0 +1,52 @@
+// The lane of state: who leads the partition behind the result. The bar of a rolling restart does not say when each
+// broker is down, so a small cluster then has a row for each broker.
+
+import { Labels, TrackColumns } from '../../base/core/lanes/columns.ts'
+import type { Lane, Tone, Track } from '../../base/core/lanes/lane.ts'
+import { brokerStatesOf } from './results/brokerStates.ts'
+import type { FailoverRun } from './results/failoverRun.ts'
+import { joinPeriods, type Period } from './results/periods.ts'
+import type { FailoverInput } from './scenario/world.ts'
+import { NO_LEADER } from './trace/events.ts'
+import { brokerName } from './trace/rows.ts'
+
+const MAX_ROWS = 5
+
+export const hasRollingRestart = ({ faults }: FailoverInput): boolean =>
+  faults.some(({ kind }) => kind === 'rolling restart')
+
+export function stateLane(run: FailoverRun): Lane {
+  const { input, partition } = run
+  const labels = new Labels()
+  const tracks =
+    hasRollingRestart(input) && input.brokers.length <= MAX_ROWS
+      ? input.brokers.map((broker) => brokerTrack(run, broker, labels))
+      : [leaderTrack(run, labels)]
+  const about = input.assignments.length > 1 ? `partition ${partition}` : ''
+  return { id: 'state', name: 'Leader', about, labels: labels.texts, tracks }
+}
+
+function leaderTrack({ trace, periods, partition }: FailoverRun, labels: Labels): Track {
+  const styleOf = ({ leader, state }: Period): [Tone, string] => {
+    if (leader !== NO_LEADER) return ['leads', brokerName(trace, leader)]
+    if (state === 'leader failed') return ['plain', 'unavailable']
+    return [state === 'election' ? 'changing' : 'fault', state]
+  }
+  const spans = new TrackColumns('span', labels)
+  for (const period of joinPeriods(periods[partition], (each) => styleOf(each)[1]))
+    spans.push(period.from, period.to, ...styleOf(period), period.startRow)
+  return spans.finish(trace.until)
+}
+
+function brokerTrack(run: FailoverRun, broker: number, labels: Labels): Track {
+  const { trace } = run
+  const states = brokerStatesOf(run, broker)
+    .map((state) => (state.isOut ? { ...state, label: 'down', tone: 'fault' as const } : state))
+    .filter(({ label }, n, all) => label !== all[n - 1]?.label)
+  const spans = new TrackColumns('span', labels)
+  for (const [n, { at, row, label, tone }] of states.entries()) {
+    const to = states[n + 1]?.at ?? trace.until
+    if (to > at) spans.push(at, to, tone, label, row)
+  }
+  return { ...spans.finish(trace.until), name: brokerName(trace, broker) }
+}
