@@ -36,7 +36,12 @@ export function shownPeriodsOf(timer: Timer, all: readonly TimerPeriod[], { form
     bars[lowerBound(barEnds, armedAt + 1)]?.from <= endedAt
 
   const expired = all.filter(hasExpired)
-  const others = timer.isInterval ? [] : expired.filter((period) => !isNamed(period) && endsInBar(period))
+  // A consumer that is cut off has timeouts too, but the wait is for the one that takes over.
+  const nodes = new Set(expired.filter(isNamed).map(({ node }) => node))
+  const isInvolved = ({ node }: TimerPeriod): boolean => form !== 'wait' || nodes.size === 0 || nodes.has(node)
+  const others = timer.isInterval
+    ? []
+    : expired.filter((period) => !isNamed(period) && endsInBar(period) && isInvolved(period))
   const behind = [...expired.filter(isNamed), ...others]
   if (behind.length > 0) {
     const periods = withoutOverlaps(behind)
