@@ -19,6 +19,8 @@ import { chainOf, keyRowOf } from './view.ts'
 import { endedSharesOf, isTimed } from './waitEnds.ts'
 
 export const MAX_TIMERS = 3
+/** Timers that only run are added up to this number. */
+const MIN_TIMERS = 2
 
 /** The question that the run carries, else that of its example, else one that suits its result. `groups` has each variant's lanes. */
 export function questionOf(run: Run, groups: readonly LaneGroup[]): PictureQuestion {
@@ -87,7 +89,10 @@ function chooseQuestion(given: Run, groups: readonly LaneGroup[]): PictureQuesti
   const variants = comparedOf(run).filter((variant) => variant !== undefined)
   const isPicked = measuresBySeverity(run).some((id) => id === run.scenario.measure)
   const measure = (!isPicked && topicsOf(run, variants)?.main) || measureOf(run)
-  const behind = variants.map((variant) => timersBehind(run, groups[variant], variant, measure))
+  const affected = variants.filter((variant) => isBad(run.readings[variant][measure]))
+  const behind = (affected.length > 0 ? affected : variants).map((variant) =>
+    timersBehind(run, groups[variant], variant, measure),
+  )
   const declared = run.model.timers?.(run.scenario, 0) ?? []
   const periods = variants.flatMap((variant) => groups[variant].periods ?? [])
   const running = declared.flatMap(({ id, isInterval }) =>
@@ -98,10 +103,10 @@ function chooseQuestion(given: Run, groups: readonly LaneGroup[]): PictureQuesti
     ...behind.flat(),
     ...(sourcePresetOf(run.scenario)?.picture?.timers ?? []),
     ...running.filter((id) => periods.some(({ timer, end }) => timer === id && end === 'expired')),
-    ...running,
   ])
   const ids = declared.map(({ id }) => id)
-  const chosen = [...ranked].filter((id) => id !== undefined && ids.includes(id)).slice(0, MAX_TIMERS)
+  const telling = [...ranked].filter((id) => id !== undefined && ids.includes(id)).slice(0, MAX_TIMERS)
+  const chosen = [...new Set([...telling, ...running])].slice(0, Math.max(MIN_TIMERS, telling.length))
   return { measure, timers: ids.filter((id) => chosen.includes(id)), ...(!hasProblem(run) && { isProvisional: true }) }
 }
 
