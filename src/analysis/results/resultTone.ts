@@ -6,6 +6,7 @@ import { worldOf } from '../../base/scenario/variantWorld.ts'
 import { shownPartsOf } from './faultTime.ts'
 import type { ResultTone } from './result.ts'
 import { type Run, waitsIn } from './run.ts'
+import type { Wait } from './wait.ts'
 
 /** A wait has the color of what ends it, however long it is. A count or a margin is good or bad, but not good next to a failure. */
 export function toneOf(run: Run, id: string, variant: number): ResultTone {
@@ -14,21 +15,22 @@ export function toneOf(run: Run, id: string, variant: number): ResultTone {
   if (!reading) return 'plain'
   const { unit, better } = labOf(run.scenario).measures[id]
   const { severity, value, predicate, tone, fails } = reading
-  if (unit === 'ms' && better === 'less')
-    return severity === 'none' ? 'plain' : (waitToneOf(run, id, variant) ?? tone ?? (fails ? 'bad' : 'plain'))
+  if (unit === 'ms' && better === 'less') {
+    if (severity === 'none') return 'plain'
+    const wait = waitsIn(run, variant).find(({ measure }) => measure === id)
+    return wait ? (toneOfWait(run, variant, wait) ?? 'plain') : (tone ?? (fails ? 'bad' : 'plain'))
+  }
   if (tone) return tone
   if (severity === 'problem' || severity === 'failure') return 'bad'
   const occurs = value > 0 && better === 'less' && predicate.includes('#')
   return occurs || Object.values(readings).some((each) => each?.severity === 'failure') ? 'plain' : 'good'
 }
 
-/** That of the limit at which a wait fails, or of the timers that take most of it. Undefined if the lab does not divide it. */
-function waitToneOf(run: Run, id: string, variant: number): ResultTone | undefined {
-  const wait = waitsIn(run, variant).find(({ measure }) => measure === id)
-  if (!wait) return undefined
+/** The color of the limit at which a wait fails, or of the timers that take most of it. Undefined for any other wait. */
+export function toneOfWait(run: Run, variant: number, wait: Wait): 'kernel' | 'setting' | undefined {
   if (wait.deadline !== undefined) return 'setting'
   const parts = shownPartsOf(wait, worldOf(run.scenario, variant).faults, run.traces[variant].until)
   const takesMost = (owner: ResultTone): boolean =>
     2 * totalLengthOf(parts.filter(({ end }) => end === owner)) > totalLengthOf(parts)
-  return (['kernel', 'setting'] as const).find(takesMost) ?? 'plain'
+  return (['kernel', 'setting'] as const).find(takesMost)
 }

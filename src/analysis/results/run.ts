@@ -1,6 +1,5 @@
 // A finished run of all variants. Everything that is shown or exported is computed from it.
 
-import type { Readings } from '../../base/core/measure.ts'
 import { memoize } from '../../base/core/memoize.ts'
 import type { Trace } from '../../base/core/trace/trace.ts'
 import type { Outcome } from '../../base/runs/outcome.ts'
@@ -13,8 +12,6 @@ import type { Wait } from './wait.ts'
 import { withoutOverlaps } from './wait.ts'
 
 export type Run = Outcome & {
-  /** In the page, the readings before the user's edits. A figure that is still the same keeps its color. */
-  readonly unedited?: readonly Readings[]
   /** The question that the page keeps over edits. Without one, the run decides. */
   readonly question?: PictureQuestion | undefined
   /** The end of the lanes of state and of the faults in ms, if the axis goes on after `until`. */

@@ -5,11 +5,11 @@
 // 30 s are 1 part, although the lab lists 9 s for the detection and 21 s for the response. A timer that starts in the
 // middle of an earlier part leaves that part as it is.
 
-import { type Range, totalLengthOf } from '../../base/core/range.ts'
+import { totalLengthOf } from '../../base/core/range.ts'
 import { INJECTED_FAULT, NO_RULE, rules } from '../../base/core/trace/rules.ts'
 import type { Fault } from '../../base/scenario/faults.ts'
 import type { Share, Wait, WaitPart } from './wait.ts'
-import { endsAtLimit, partsWithin, sharesOf, withoutOverlaps } from './wait.ts'
+import { endsAtLimit, sharesOf, withoutOverlaps } from './wait.ts'
 
 /** `other` is the network, a step of the protocol, or nothing because the part is cut off. */
 export type PartEnd = 'setting' | 'kernel' | 'fault' | 'error' | 'backlog' | 'other'
@@ -111,14 +111,3 @@ export const endedSharesOf = (parts: readonly EndedPart[]): Share<EndedPart>[] =
     ({ end, rule, error, label, timerName, workFrom }) =>
       `${end} ${end === 'setting' || end === 'kernel' ? (timerName ?? rule.setting) : (end === 'fault' && workFrom === undefined) || (error ?? label)}`,
   )
-
-/** The color of a bar for this time: that of a setting or of the kernel, if it decides most of it. */
-export function toneOfWait({ parts, deadline }: Wait, range: Range): 'setting' | 'kernel' | undefined {
-  if (deadline !== undefined && range.to === parts.at(-1)?.to) return 'setting'
-  const within = partsWithin(parts, range)
-  const hasFillers = within.filter(isBackoff).length >= MANY_BACKOFFS
-  const own = within.filter((part) => !part.isBacklog && !part.error && !(hasFillers && isBackoff(part)))
-  return (['kernel', 'setting'] as const).find(
-    (owner) => 2 * totalLengthOf(own.filter(({ rule }) => rule.owner === owner)) > range.to - range.from,
-  )
-}

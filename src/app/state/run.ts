@@ -150,7 +150,7 @@ function receive(reply: WorkerResponse): void {
   const result = runOf(reply, scenario, request)
   previous = reason === 'opened' || !last || !isSameExample(last, result) ? undefined : runBeforeEdit(last, scenario)
   const question = questionFor(result, { ...request, reason })
-  const run: Run = { ...result, question, ...(before && { unedited: before.readings }) }
+  const run: Run = { ...result, question }
   const mayGrow = reason === 'edited' && !state.view.fitted.hasOwnLength && scenario === state.draft.scenario
   const until = mayGrow && previous && lengthAfterEdit(run, previous)
   if (until) {
