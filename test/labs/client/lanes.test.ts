@@ -6,11 +6,10 @@ import { type Lane, type LaneGroup, type Mark, type Track, tones } from '../../.
 import { declarationOf, timeOfRow } from '../../../src/base/core/trace/trace.ts'
 import { presetOfLink } from '../../../src/base/scenario/findPreset.ts'
 import type { Scenario } from '../../../src/base/scenario/scenario.ts'
-import { networkOf } from '../../../src/labs/client/engine.ts'
 import { anyClientScenario } from '../../support/client/anyScenario.ts'
 import { lanesOf } from '../../support/client/lanes.ts'
 import { clientScenario, fault, type VariantSpec } from '../../support/client/scenario.ts'
-import { presetScenario, run, runInputOf, runInputsOf, traceOf } from '../../support/run.ts'
+import { presetScenario, traceOf } from '../../support/run.ts'
 import { sampledRuns } from '../../support/sample.ts'
 
 function linesOf(lane: Lane, track: Track): string[] {
@@ -29,7 +28,7 @@ function laneOf(group: LaneGroup, id: string): Lane {
 
 /** A lane's tracks of one mark type, as lines of text. */
 function marks(scenario: Scenario, id: string, mark: Mark, variant = 0): string[] {
-  const lane = laneOf(lanesOf(traceOf(scenario, variant)), id)
+  const lane = laneOf(lanesOf(scenario, variant), id)
   return lane.tracks.filter((track) => track.mark === mark).flatMap((track) => linesOf(lane, track))
 }
 
@@ -114,7 +113,7 @@ describe('a connection', () => {
 
   test('under both ids of one machine has a track for each', () => {
     const scenario = presetScenario('claim-127-times-m')
-    const lane = laneOf(lanesOf(traceOf(scenario, 3)), 'broker 5')
+    const lane = laneOf(lanesOf(scenario, 3), 'broker 5')
     const [boot, node] = lane.tracks.filter(({ mark }) => mark === 'span').map((track) => linesOf(lane, track))
     expect(boot?.at(-1)).toContain('connected · bootstrap')
     expect(node?.at(-1)).toMatch(/healthy connected$/)
@@ -125,7 +124,7 @@ describe('a finished span links to its end, and an unfinished one to its start',
   /** The kinds and times of the events that broker 1's spans link to. */
   function leads(scenario: Scenario): string[] {
     const trace = traceOf(scenario)
-    const lane = laneOf(lanesOf(trace), 'broker 1')
+    const lane = laneOf(lanesOf(scenario), 'broker 1')
     const spans = lane.tracks.filter(({ mark }) => mark === 'span')
     return spans.flatMap(({ row }) => Array.from(row, (r) => `${timeOfRow(trace, r)} ${declarationOf(trace, r).name}`))
   }
@@ -186,7 +185,7 @@ describe('marks beside a connection', () => {
 })
 
 test('lanes have short names, and the poll loop is a detail', () => {
-  const { lanes } = lanesOf(traceOf(presetScenario('two-dead-of-three')))
+  const { lanes } = lanesOf(presetScenario('two-dead-of-three'))
   expect(lanes.map(({ name, role }) => [name, role])).toEqual([
     ['send()', 'summary'],
     ['Poll loop', 'detail'],
@@ -197,8 +196,7 @@ test('lanes have short names, and the poll loop is a detail', () => {
 })
 
 test('a connection that a load balancer drops shows its idle time and the drop', () => {
-  const input = runInputOf(presetOfLink('idle', 3).scenario, 0)
-  const lane = laneOf(lanesOf(run(input).trace, networkOf(input.world)), 'broker 1')
+  const lane = laneOf(lanesOf(presetOfLink('idle', 3).scenario, 0), 'broker 1')
   expect(lane.tracks.flatMap((track) => linesOf(lane, track))).toEqual(
     expect.arrayContaining([
       '12-240012 fault idle limit 240 s',
@@ -210,15 +208,14 @@ test('a connection that a load balancer drops shows its idle time and the drop',
 })
 
 test('each attempt names its address if the host has several', () => {
-  const input = runInputOf(presetScenario('three-addresses'), 1)
-  const { labels } = laneOf(lanesOf(run(input).trace, networkOf(input.world)), 'broker 1')
+  const { labels } = laneOf(lanesOf(presetScenario('three-addresses'), 1), 'broker 1')
   expect(labels).toEqual(
     expect.arrayContaining(['connecting to address 1 · no timeout in Kafka', 'connected to address 2']),
   )
 })
 
 test('a timer that is stopped early keeps its deadline', () => {
-  const { tracks } = laneOf(lanesOf(traceOf(clientScenario(1, 50, [['2.6']]))), 'caller')
+  const { tracks } = laneOf(lanesOf(clientScenario(1, 50, [['2.6']])), 'caller')
   const timer = tracks.find(({ mark }) => mark === 'bracket')
   expect([timer?.to[0], timer?.deadline?.[0]]).toEqual([6, 60_000])
 })
@@ -268,9 +265,9 @@ const ROWS = 3_000
 function always(law: (lane: Lane, until: number) => void): void {
   fc.assert(
     fc.property(anyClientScenario, (scenario) => {
-      for (const input of runInputsOf(scenario, ROWS)) {
-        const { trace } = run(input)
-        for (const lane of lanesOf(trace, networkOf(input.world)).lanes) law(lane, trace.until)
+      for (const variant of scenario.variants.keys()) {
+        const { trace, lanes } = lanesOf(scenario, variant, ROWS)
+        for (const lane of lanes) law(lane, trace.until)
       }
     }),
     { numRuns: sampledRuns(60) },
@@ -314,6 +311,6 @@ test('a bootstrap connection is drawn if it is the only one for a long time', ()
     world: { ...preset.world, workload: { kind: 'send', newProducer: true } },
     variants: [{ name: 'Kafka 3.9', kafka: '3.9', config: {} }],
   }
-  const { tracks } = laneOf(lanesOf(traceOf(scenario)), 'broker 3')
+  const { tracks } = laneOf(lanesOf(scenario), 'broker 3')
   expect(tracks.filter(({ mark, detail }) => mark === 'span' && !detail)).toHaveLength(2)
 })

@@ -7,16 +7,16 @@ import { capitalize } from '../../../base/core/text/grammar.ts'
 import type { Word } from '../../../base/core/trace/words.ts'
 import type { ClientFaultKind } from '../../../models/client/faults.ts'
 import { brokerFaults } from '../../../models/client/faults.ts'
+import { type Brackets, pushEntry } from './brackets.ts'
 import { ConnectionTrack } from './connection.ts'
-import { SETUP_TIMEOUT_KEY, type SetupKeyOf } from './setupKey.ts'
 
 /** A healthy bootstrap connection is a detail if the connection with the broker's own id follows within this time. */
 const BRIEF_BOOTSTRAP_MS = 1000
 
 export class BrokerLane {
   readonly labels = new Labels()
-  readonly setups = new TrackColumns('bracket', this.labels)
-  readonly requests = new TrackColumns('bracket', this.labels)
+  private readonly setups = new TrackColumns('bracket', this.labels)
+  private readonly requests = new TrackColumns('bracket', this.labels)
   readonly out = new TrackColumns('message', this.labels, 'out')
   readonly back = new TrackColumns('message', this.labels, 'back')
   readonly dots = new TrackColumns('dot', this.labels)
@@ -30,7 +30,6 @@ export class BrokerLane {
     readonly name: string,
     readonly latency: number,
     readonly namesAddress: boolean,
-    readonly setupKeyOf: SetupKeyOf = () => SETUP_TIMEOUT_KEY,
   ) {}
 
   /** Adds the track of the connection for one of the client's ids for this host. */
@@ -48,6 +47,30 @@ export class BrokerLane {
       brokerFaults[what as ClientFaultKind].label,
       row,
     )
+  }
+
+  /** Draws the timers that a CONNECT or a SEND row arms. */
+  addTimersOf(row: number, brackets: Brackets): void {
+    const [kernel] = brackets.armedBy(row, 'syn-retries')
+    const [setup] = brackets.armedBy(row, 'setup')
+    const isSetupFirst = (setup?.timer?.deadline ?? Infinity) < (kernel?.timer?.deadline ?? Infinity)
+    if (kernel && !isSetupFirst) pushEntry(this.setups, kernel)
+    // The row of the requests is free while the client connects.
+    if (setup) pushEntry(isSetupFirst ? this.setups : this.requests, setup)
+    for (const request of brackets.armedBy(row, 'request')) pushEntry(this.requests, request)
+  }
+
+  /** Draws the other timers that have ended a connection to this broker. */
+  addExpiries(brackets: Brackets): void {
+    for (const period of brackets.periods) {
+      const { timer, end, node, peer } = period
+      if (end !== 'expired') continue
+      const isOwn =
+        timer === 'idle-limit'
+          ? node === this.name
+          : peer === this.name && (timer === 'idle' || timer === 'tcp-retries')
+      if (isOwn) pushEntry(this.setups, brackets.of(period))
+    }
   }
 
   /** For a producer, the lane is a detail unless the connection is the problem. Its batches show the request timeouts. */

@@ -2,8 +2,8 @@
 
 import { finishTracks, Labels, TrackColumns } from '../../../base/core/lanes/columns.ts'
 import type { Lane } from '../../../base/core/lanes/lane.ts'
-import { formatDuration } from '../../../base/core/text/duration.ts'
 import type { Word } from '../../../base/core/trace/words.ts'
+import { pushEntry, type TimelineEntry } from './brackets.ts'
 
 /**
  * A track of consecutive attempts, either of the call itself or of the metadata request that an admin client needs
@@ -18,8 +18,6 @@ const outcomeLabels: { readonly [outcome in Word]?: string } = {
   unsent: 'not sent',
   metadata: 'reassigned',
 }
-
-const BY_ARGUMENT = { instead: 'No setting decides this timer. The application passes it to the call.' }
 
 const waitLabelOf = (call: Word): string =>
   `${call} blocks · waits for ${call === 'send()' ? 'metadata' : 'the result'}`
@@ -36,7 +34,6 @@ export class CallerLane {
   private readonly metadataAttempts = this.attemptsTrack('metadata attempt')
   private readonly backoffs = new TrackColumns('span', this.labels, undefined, { within: true, detail: true })
   private blockedSpan = -1
-  private blockedBracket = -1
   private deadline = Infinity
   /** The call that blocks the caller, and the span in which the client lacks metadata after send() has failed. */
   private call: Word | undefined
@@ -46,20 +43,12 @@ export class CallerLane {
   private wanted = -1
   private wantedSpan = -1
 
-  onBlocked(at: number, row: number, what: Word, deadline: number, setting: string | undefined): void {
+  onBlocked(at: number, row: number, what: Word, deadline: number, timers: readonly TimelineEntry[]): void {
     this.hasSeveralMethods ||= this.call !== undefined && this.call !== what
     this.call = what
     this.deadline = deadline
     this.blockedSpan = this.spans.push(at, Number.POSITIVE_INFINITY, 'pending', waitLabelOf(what), row)
-    this.blockedBracket = !Number.isFinite(deadline)
-      ? -1
-      : this.brackets.startTimer(
-          at,
-          deadline,
-          setting ?? BY_ARGUMENT,
-          `${setting ?? 'timeout'} ${formatDuration(deadline - at)}`,
-          row,
-        )
+    for (const timer of timers) pushEntry(this.brackets, timer)
   }
 
   onUnblocked(at: number, row: number, what: Word, outcome: Word): void {
@@ -67,7 +56,6 @@ export class CallerLane {
     if (this.blockedSpan >= 0) {
       this.spans.setEnd(this.blockedSpan, at)
       if (at >= this.deadline) this.spans.setToneAndLabel(this.blockedSpan, 'setting', waitLabelOf(what))
-      if (this.blockedBracket >= 0) this.brackets.shortenTo(this.blockedBracket, at)
       if (failed && what === 'send()')
         this.metadataSpan = this.spans.push(at, Number.POSITIVE_INFINITY, 'pending', 'no metadata yet', row)
     }

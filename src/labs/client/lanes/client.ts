@@ -4,8 +4,7 @@
 import type { Lane, LaneGroup } from '../../../base/core/lanes/lane.ts'
 import { createLaneBuilder, type LaneBuilder, type RowPass } from '../../../base/core/lanes/laneBuilder.ts'
 import { capitalize } from '../../../base/core/text/grammar.ts'
-import { rules } from '../../../base/core/trace/rules.ts'
-import { armedByOf, causeOf, fieldOf, hasKind, type Trace, timeOfRow, wordAt } from '../../../base/core/trace/trace.ts'
+import { causeOf, fieldOf, hasKind, subjectOf, type Trace, timeOfRow, wordAt } from '../../../base/core/trace/trace.ts'
 import { isReadyState, type Word } from '../../../base/core/trace/words.ts'
 import type { ClientWorld } from '../../../models/client/compile/world.ts'
 import { faultTargetOf } from '../../../models/client/faults.ts'
@@ -16,13 +15,13 @@ import * as callKind from '../../../models/client/trace/callEvents.ts'
 import * as kind from '../../../models/client/trace/events.ts'
 import * as producerKind from '../../../models/client/trace/producerEvents.ts'
 import * as rule from '../../../models/client/trace/rules.ts'
+import { Brackets } from './brackets.ts'
 import { BrokerLane } from './broker.ts'
 import { CallerLane } from './caller.ts'
 import type { ConnectionTrack } from './connection.ts'
 import { ConnectionPhases } from './connectionPhases.ts'
 import { PollLoopLane } from './pollLoop.ts'
 import { producerIdLanes } from './producerId.ts'
-import { setupKeyIn } from './setupKey.ts'
 import { stateLane } from './state.ts'
 
 /** The timeouts that the poll loop detects, by rule. They are drawn as dots on its lane. */
@@ -47,10 +46,13 @@ export type ProducerLanes = {
 
 /**
  * The lanes of one run, top to bottom.
- * @param producer the extra lanes of a producer's run (see requests/lanes/producer.ts)
+ * @param producerLanes creates the extra lanes of a producer's run (see requests/lanes/producer.ts)
  */
-export const clientLanes = (trace: Trace, world: ClientWorld, producer?: ProducerLanes): LaneBuilder =>
-  createLaneBuilder(new ClientLanePass(trace, world, producer), trace)
+export const clientLanes = (
+  trace: Trace,
+  world: ClientWorld,
+  producerLanes?: (brackets: Brackets) => ProducerLanes,
+): LaneBuilder => createLaneBuilder(new ClientLanePass(trace, world, producerLanes), trace)
 
 class ClientLanePass implements RowPass {
   private readonly caller = new CallerLane()
@@ -61,14 +63,21 @@ class ClientLanePass implements RowPass {
   private readonly connections: (ConnectionTrack | undefined)[] = []
   /** The topic and the coordinator have a lane if they have a fault. */
   private readonly targets = new Map<string, BrokerLane>()
+  private readonly brackets: Brackets
+  private readonly producer: ProducerLanes | undefined
+  /** The periods at whose end a load balancer drops a connection. */
+  private readonly drops: Brackets['periods']
   private readonly phases: ConnectionPhases
   private readonly nodeNames = new Map<number, string>()
 
   constructor(
     private readonly trace: Trace,
     private readonly world: ClientWorld,
-    private readonly producer: ProducerLanes | undefined,
+    producerLanes: ((brackets: Brackets) => ProducerLanes) | undefined,
   ) {
+    this.brackets = new Brackets(clientPeriods(trace, world), world)
+    this.producer = producerLanes?.(this.brackets)
+    this.drops = this.brackets.periods.filter(({ timer, end }) => timer === 'idle-limit' && end === 'expired')
     this.phases = new ConnectionPhases(trace, world)
     for (const { kind: what, name, node, host } of trace.subjects) {
       const isMachine = host !== undefined && (what === 'connection' || what === 'broker')
@@ -85,7 +94,7 @@ class ClientLanePass implements RowPass {
     const { hosts } = this.world
     // The latency is the same for every broker without a slow link.
     const latency = Math.min(...hosts.map(({ conditions }) => conditions[0]?.[0]?.latencyOut ?? 0))
-    const lane = new BrokerLane(host, name, latency, hosts[host].conditions.length > 1, setupKeyIn(this.world))
+    const lane = new BrokerLane(host, name, latency, hosts[host].conditions.length > 1)
     this.brokers.push(lane)
     return lane
   }
@@ -103,7 +112,13 @@ class ClientLanePass implements RowPass {
         this.loop.onSleep(at)
         break
       case kind.BLOCKED:
-        this.caller.onBlocked(at, row, this.word(row, 'what'), this.field(row, 'deadline'), rules[why]?.setting)
+        this.caller.onBlocked(
+          at,
+          row,
+          this.word(row, 'what'),
+          this.field(row, 'deadline'),
+          this.brackets.armedBy(row, 'api', 'max-block'),
+        )
         break
       case kind.UNBLOCKED:
         this.caller.onUnblocked(at, row, this.word(row, 'what'), this.word(row, 'outcome'))
@@ -135,6 +150,7 @@ class ClientLanePass implements RowPass {
         const connection = this.connections[subject]
         if (!connection) break
         if (what === kind.LOST || what === kind.DROPPED) this.findIdleDrop(connection, row, subject)
+        if (what === kind.CONNECT || what === kind.SEND) this.lanes[subject]?.addTimersOf(row, this.brackets)
         this.connectionRow(connection, row, at, what, why, subject)
       }
     }
@@ -150,13 +166,13 @@ class ClientLanePass implements RowPass {
 
   /** The trace has no row for the drop of an idle connection, because nobody notices it. Only a later loss shows it. */
   private findIdleDrop(connection: ConnectionTrack, row: number, subject: number): void {
-    const { trace, world } = this
+    const { trace, drops } = this
     const fault = causeOf(trace, row)
     if (!hasKind(trace, fault, kind.FAULT) || this.word(fault, 'what') !== 'drop idle') return
-    const limit = world.hosts[trace.subjects[subject].host ?? 0].idleLimits?.find(
-      (each) => each.fault === this.field(fault, 'fault'),
+    const drop = drops.findLast(
+      ({ armedRow, deadline }) => deadline <= timeOfRow(trace, row) && subjectOf(trace, armedRow) === subject,
     )
-    if (limit) connection.onIdleDrop(fault, limit)
+    if (drop) connection.onIdleDrop(drop.deadline, fault)
   }
 
   private connectionRow(c: ConnectionTrack, row: number, at: number, what: number, why: number, subject: number): void {
@@ -166,13 +182,7 @@ class ClientLanePass implements RowPass {
         this.updateCallerLane(c, row, at, this.word(row, 'to'), why, subject)
         break
       case kind.CONNECT:
-        c.onConnect(
-          at,
-          row,
-          this.field(row, 'setupTimeout'),
-          this.field(row, 'kernelGivesUpAt'),
-          this.field(row, 'address'),
-        )
+        c.onConnect(at, this.field(row, 'setupTimeout'), this.field(row, 'kernelGivesUpAt'), this.field(row, 'address'))
         break
       case kind.SYN:
         c.onSyn(at, row, this.field(row, 'nth'), this.word(row, 'fate'))
@@ -195,8 +205,6 @@ class ClientLanePass implements RowPass {
         c.onConnectionLost(at, row, what, why, this.word(row, 'error'))
         break
       case kind.DROPPED:
-        if (why === rule.DATA_GAVE_UP && armedByOf(this.trace, row) >= 0)
-          c.onDataTimeout(timeOfRow(this.trace, armedByOf(this.trace, row)), at, row)
         c.onConnectionLost(at, row, what, why, this.word(row, 'error'))
         break
       case kind.KERNEL_TIMEOUT:
@@ -220,14 +228,7 @@ class ClientLanePass implements RowPass {
   private requestRow(c: ConnectionTrack, row: number, at: number, what: number): void {
     switch (what) {
       case kind.SEND:
-        c.onSend(
-          at,
-          row,
-          this.requestName(row),
-          this.field(row, 'correlation'),
-          this.field(row, 'expiresAt'),
-          this.field(row, 'arrivesAt'),
-        )
+        c.onSend(at, row, this.requestName(row), this.field(row, 'correlation'), this.field(row, 'arrivesAt'))
         break
       case kind.REACHED:
         c.onReached(row, this.word(row, 'api'), this.field(row, 'correlation'), this.field(row, 'arrivesAt'))
@@ -252,10 +253,10 @@ class ClientLanePass implements RowPass {
         )
         break
       case kind.EXPIRED:
-        c.onExpired(at, row, this.field(row, 'correlation'))
+        c.onExpired(at, row)
         break
       case kind.RECEIVE:
-        c.onReceive(at, this.field(row, 'correlation'))
+        c.onReceive(this.field(row, 'correlation'))
         break
     }
   }
@@ -277,7 +278,8 @@ class ClientLanePass implements RowPass {
 
   finish(): LaneGroup {
     const { until } = this.trace
-    const periods = clientPeriods(this.trace, this.world)
+    const { periods } = this.brackets
+    for (const lane of this.brokers) lane.addExpiries(this.brackets)
     const brokers = this.brokers.map((lane) => lane.finish(until, this.producer !== undefined))
     const above = this.producer?.finish(until) ?? [this.caller.finish(until), ...producerIdLanes(this.trace)]
     const targets = [...this.targets].map(([id, lane]): Lane => {

@@ -1,4 +1,4 @@
-// Draws the states of one connection as contiguous spans, with its attempts, requests and timers as marks beside them.
+// Draws the states of one connection as contiguous spans, with its attempts and requests as marks beside them.
 // A span is labeled when it ends, because the label depends on how the state ended.
 
 import { type Labels, MemoizedLabel, TrackColumns } from '../../../base/core/lanes/columns.ts'
@@ -6,8 +6,6 @@ import type { Tone } from '../../../base/core/lanes/lane.ts'
 import { formatDuration } from '../../../base/core/text/duration.ts'
 import { NONE } from '../../../base/core/trace/eventKinds.ts'
 import { isReadyState, type Word } from '../../../base/core/trace/words.ts'
-import { sysctlNames } from '../../../base/kafka/kernel/sysctls.ts'
-import type { IdleLimit } from '../../../models/client/compile/world.ts'
 import { apiLabel } from '../../../models/client/explain/messageType.ts'
 import { CLOSE, DROPPED, KERNEL_TIMEOUT, REFUSED, UNREACHABLE } from '../../../models/client/trace/events.ts'
 import {
@@ -19,7 +17,6 @@ import {
   SETUP_TIMED_OUT,
   SETUP_TIMED_OUT_LAZY,
 } from '../../../models/client/trace/rules.ts'
-import type { SetupKeyOf } from './setupKey.ts'
 
 /** The parts of the broker's lane that a connection draws on. */
 type ParentLane = {
@@ -27,8 +24,7 @@ type ParentLane = {
   readonly latency: number
   /** Whether the host has several addresses. */
   readonly namesAddress: boolean
-  readonly setupKeyOf: SetupKeyOf
-} & { readonly [track in 'setups' | 'requests' | 'out' | 'back' | 'dots']: TrackColumns }
+} & { readonly [track in 'out' | 'back' | 'dots']: TrackColumns }
 
 type SpanStyle = readonly [tone: Tone, label: string]
 
@@ -51,8 +47,6 @@ const stateLabels: { readonly [state in Word]?: string } = {
 
 const stateLabel = (state: Word): string => (isReadyState(state) ? 'connected' : (stateLabels[state] ?? state))
 
-const BY_LOAD_BALANCER = { instead: 'No Kafka setting decides this timer. The idle limit of the load balancer does.' }
-
 const DROPPED_LABEL = 'dropped · the client is not notified'
 const NO_TIMEOUT_IN_KAFKA = 'connecting · no timeout in Kafka'
 
@@ -64,9 +58,6 @@ export class ConnectionTrack {
   // The current connection attempt.
   private setupTimeout = FOREVER
   private kernelGivesUpAfter = FOREVER
-  private setupBracket = -1
-  /** That of a setup timeout which is longer than the kernel's. */
-  private laterBracket = -1
   private address = 0
   private syn = -1
   private syns = 0
@@ -84,23 +75,17 @@ export class ConnectionTrack {
   wasDropped = false
   /** The current connection is dropped, and the client does not know it. */
   private isDropped = false
-  /** When the last response arrived, or the state last changed. */
-  private heardAt = 0
   /** The kind, rule and row of the event that last ended the connection, or -1. */
   private lostKind = -1
   private lostRule = -1
   private lostRow = -1
   /** The errno of a failed connection, such as one to an unreachable host. */
   private error = ''
-  /** The bracket, request arrow and response arrow of each in-flight request, by correlation id. */
-  private readonly requestBrackets = new Map<number, number>()
+  /** The request arrow and response arrow of each in-flight request, by correlation id. */
   private readonly requestArrows = new Map<number, number>()
   private readonly responseArrows = new Map<number, number>()
 
-  private readonly setupPhrase = new MemoizedLabel((n) => `setup timeout ${formatDuration(n)}`)
-  private readonly kernelPhrase = new MemoizedLabel((n) => `kernel timeout ${formatDuration(n)}`)
   private readonly synPhrase = new MemoizedLabel((n) => (n === 0 ? 'SYN' : `SYN · retry ${n}`))
-  private readonly requestPhrase = new MemoizedLabel((n) => `request.timeout.ms ${formatDuration(n)}`)
   private readonly backoffPhrase = new MemoizedLabel((n) => `backoff · ${formatDuration(n)}`)
 
   constructor(
@@ -117,7 +102,6 @@ export class ConnectionTrack {
     this.endState(at, state, row)
     this.state = state
     this.isDropped = false
-    this.heardAt = at
     this.lostKind = -1
     this.lostRule = -1
     this.lostRow = -1
@@ -130,29 +114,10 @@ export class ConnectionTrack {
     this.isStalled = false
   }
 
-  onConnect(at: number, row: number, setupTimeout: number, kernelGivesUpAt: number, address: number): void {
+  onConnect(at: number, setupTimeout: number, kernelGivesUpAt: number, address: number): void {
     this.address = address
     this.setupTimeout = setupTimeout
     this.kernelGivesUpAfter = kernelGivesUpAt - at
-    const { setups } = this.lane
-    if (this.isEndless()) return
-    if (this.settingDecides()) {
-      const key = this.lane.setupKeyOf(setupTimeout)
-      this.setupBracket = setups.startTimer(at, at + setupTimeout, key, this.setupPhrase.of(setupTimeout), row)
-      return
-    }
-    const label = this.kernelPhrase.of(this.kernelGivesUpAfter)
-    this.setupBracket = setups.startTimer(at, kernelGivesUpAt, sysctlNames.synRetries, label, row)
-    setups.setToneAndLabel(this.setupBracket, 'kernel', label)
-    // The row of the requests is free while the client connects.
-    if (setupTimeout < FOREVER)
-      this.laterBracket = this.lane.requests.startTimer(
-        at,
-        at + setupTimeout,
-        this.lane.setupKeyOf(setupTimeout),
-        this.setupPhrase.of(setupTimeout),
-        row,
-      )
   }
 
   onSyn(at: number, row: number, nth: number, fate: Word): void {
@@ -201,16 +166,9 @@ export class ConnectionTrack {
     this.lostRow = row
     this.error = error
     this.hasFailed = true
-    if (kind === KERNEL_TIMEOUT && this.laterBracket >= 0) this.wasKernelFirst = true
+    if (kind === KERNEL_TIMEOUT && this.setupTimeout < FOREVER && !this.settingDecides()) this.wasKernelFirst = true
     if (why === REQUEST_TIMED_OUT) this.hasRequestTimedOut = true
     this.lane.dots.push(at, at, kind === CLOSE && !isTimeoutRule(why) ? 'plain' : 'failed', this.lossLabel(), row)
-  }
-
-  /** Draws the time in which the kernel has retransmitted data that was written at `from`. */
-  onDataTimeout(from: number, at: number, row: number): void {
-    const { setups } = this.lane
-    const label = this.kernelPhrase.of(at - from)
-    setups.setToneAndLabel(setups.pushTimer(from, at, sysctlNames.dataRetries, label, row), 'kernel', label)
   }
 
   /** The label for the dot of the last connection loss. */
@@ -226,13 +184,8 @@ export class ConnectionTrack {
     return isTimeoutRule(this.lostRule) ? 'setup timeout' : 'closed'
   }
 
-  onSend(at: number, row: number, name: string, correlation: number, expiresAt: number, arrivesAt: number): void {
-    const { requests, out } = this.lane
-    if (Number.isFinite(expiresAt))
-      this.requestBrackets.set(
-        correlation,
-        requests.startTimer(at, expiresAt, 'request.timeout.ms', this.requestPhrase.of(expiresAt - at), row),
-      )
+  onSend(at: number, row: number, name: string, correlation: number, arrivesAt: number): void {
+    const { out } = this.lane
     this.requestArrows.set(correlation, out.push(at, arrivesAt === NONE ? at : arrivesAt, 'plain', apiLabel(name), row))
   }
 
@@ -269,21 +222,15 @@ export class ConnectionTrack {
   }
 
   /** Handles an EXPIRED row. The connection stays open, and a response may still arrive. */
-  onExpired(at: number, row: number, correlation: number): void {
-    const bracket = this.requestBrackets.get(correlation)
-    if (bracket !== undefined) this.lane.requests.shortenTo(bracket, at)
-    this.requestBrackets.delete(correlation)
+  onExpired(at: number, row: number): void {
     this.lane.dots.push(at, at, 'failed', 'request timeout · connection stays open', row)
     this.hasRequestTimedOut = true
   }
 
-  /** Draws the idle time, and the drop at its end. `row` is the FAULT row of the load balancer. */
-  onIdleDrop(row: number, { at: since, idleFor }: IdleLimit): void {
-    if (this.isDropped || !isReadyState(this.state)) return
-    const { lane, spans, heardAt } = this
-    const at = Math.max(heardAt + idleFor, since)
-    const label = `idle limit ${formatDuration(idleFor)}`
-    lane.setups.setToneAndLabel(lane.setups.pushTimer(at - idleFor, at, BY_LOAD_BALANCER, label, row), 'fault', label)
+  /** Draws the drop of an idle connection. `row` is the FAULT row of the load balancer. */
+  onIdleDrop(at: number, row: number): void {
+    const { lane, spans } = this
+    if (this.isDropped || !isReadyState(this.state) || at < spans.startOf(this.span)) return
     lane.dots.push(at, at, 'failed', 'the load balancer drops it', row)
     this.endState(at, undefined, row)
     this.span = spans.push(at, FOREVER, 'failed', DROPPED_LABEL, row)
@@ -291,11 +238,7 @@ export class ConnectionTrack {
     this.wasDropped = true
   }
 
-  onReceive(at: number, correlation: number): void {
-    this.heardAt = at
-    const bracket = this.requestBrackets.get(correlation)
-    if (bracket !== undefined) this.lane.requests.shortenTo(bracket, at)
-    this.requestBrackets.delete(correlation)
+  onReceive(correlation: number): void {
     this.requestArrows.delete(correlation)
     this.responseArrows.delete(correlation)
   }
@@ -322,11 +265,9 @@ export class ConnectionTrack {
 
   /** Ends the current state at `row`. `next` is undefined at the end of the run. */
   private endState(at: number, next: Word | undefined, row: number): void {
-    const { spans, span, lane } = this
+    const { spans, span } = this
     if (span < 0) return
-    if (this.state === 'CONNECTING' && this.setupBracket >= 0) lane.setups.shortenTo(this.setupBracket, at)
-    if (this.laterBracket >= 0) lane.requests.shortenTo(this.laterBracket, at)
-    if (next === 'DISCONNECTED' || next === 'ABSENT') this.cancelRequests(at)
+    if (next === 'DISCONNECTED' || next === 'ABSENT') this.cancelRequests()
     const start = spans.startOf(span)
     spans.setEnd(span, at)
     if (at === start) spans.dropLast()
@@ -419,9 +360,7 @@ export class ConnectionTrack {
     return ['plain', 'connecting']
   }
 
-  private cancelRequests(at: number): void {
-    for (const bracket of this.requestBrackets.values()) this.lane.requests.shortenTo(bracket, at)
-    this.requestBrackets.clear()
+  private cancelRequests(): void {
     this.requestArrows.clear()
     this.responseArrows.clear()
   }

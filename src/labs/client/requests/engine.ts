@@ -16,6 +16,6 @@ export const engine: LabEngine = {
   measure: (trace, { world }: ClientInput) => readingsOf(trace, world),
   progress: (trace, { world }: ClientInput, faultsEndAt, readings) => progressOf(trace, world, readings, faultsEndAt),
   lanes: (trace: Trace, { world }: ClientInput) => ({
-    builder: clientLanes(trace, world, world.producer && producerLanes(trace, world.producer)),
+    builder: clientLanes(trace, world, world.producer && ((brackets) => producerLanes(trace, brackets))),
   }),
 }

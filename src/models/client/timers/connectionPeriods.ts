@@ -19,6 +19,7 @@ export class ConnectionPeriods {
   /** The latest length in ms before jitter, by the name of its draw. */
   private readonly nominals = new Map<string, number>()
   private address = 0
+  private isConnecting = false
 
   constructor(
     private readonly list: PeriodList,
@@ -26,6 +27,11 @@ export class ConnectionPeriods {
     private readonly host: Host,
   ) {
     this.kernel = new KernelPeriods(list, world.kernel, host.name)
+  }
+
+  /** Whether an attempt or a request is in progress. */
+  get isBusy(): boolean {
+    return this.isConnecting || this.requests.size > 0
   }
 
   row(row: number, at: number, what: number, why: number): void {
@@ -81,6 +87,7 @@ export class ConnectionPeriods {
   private onState(row: number): void {
     const { list } = this
     const state = wordAt(list.trace, row, 'to')
+    this.isConnecting = state === 'CONNECTING' || state === 'CHECKING_API_VERSIONS'
     list.end(this.setup, row)
     list.end(this.backoff, row)
     if (state !== 'DISCONNECTED' && state !== 'AUTHENTICATION_FAILED') return

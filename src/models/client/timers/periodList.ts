@@ -2,6 +2,7 @@
 
 import type { PeriodEnd, TimerPeriod } from '../../../base/core/timers.ts'
 import { subjectAt, type Trace, timeOfRow } from '../../../base/core/trace/trace.ts'
+import { MIN_DETECTION_DELAY_MS } from '../explain/previousPoll.ts'
 
 /** Kafka varies a timeout or backoff that grows by up to this fraction (ExponentialBackoff). */
 export const JITTER = 0.2
@@ -33,6 +34,8 @@ const silentIds = new Set<string>([...intervalIds, 'idle-limit', 'broker-idle'])
 
 export class PeriodList {
   private readonly periods: OpenPeriod[] = []
+  /** The periods of intervals, by the row that arms them. */
+  private readonly intervals = new Map<number, OpenPeriod>()
 
   /** @param client the name of the client's node */
   constructor(
@@ -64,7 +67,13 @@ export class PeriodList {
       endRow: -1,
     }
     this.periods.push(more ? Object.assign(period, more) : period)
+    if (silentIds.has(timer)) this.intervals.set(row, period)
     return period
+  }
+
+  intervalArmedBy(timer: ClientTimerId, row: number): OpenPeriod | undefined {
+    const period = this.intervals.get(row)
+    return period?.timer === timer ? period : undefined
   }
 
   /** Ends a period at an event, unless it has already ended. */
@@ -93,8 +102,9 @@ export class PeriodList {
   /** The client's trace has no event for the expiry of another node's timer either. */
   private expireSilently(period: OpenPeriod): void {
     if (period.endedAt < period.deadline || (period.node === this.client && !silentIds.has(period.timer))) return
-    if (period.endedAt > period.deadline) period.endRow = -1
-    period.endedAt = period.deadline
     period.end = 'expired'
+    if (period.endedAt - period.deadline <= MIN_DETECTION_DELAY_MS) return
+    period.endRow = -1
+    period.endedAt = period.deadline
   }
 }

@@ -9,6 +9,7 @@ import { CallPeriods } from './callPeriods.ts'
 import { ConnectionPeriods } from './connectionPeriods.ts'
 import { MetadataPeriods } from './metadataPeriods.ts'
 import { intervalIds, PeriodList } from './periodList.ts'
+import { PollPeriods } from './pollPeriods.ts'
 import { ProducerPeriods } from './producerPeriods.ts'
 
 /**
@@ -23,10 +24,12 @@ export function clientPeriods(trace: Trace, world: ClientWorld, client = 'client
   const producer = new ProducerPeriods(list, world)
   const calls = new CallPeriods(list, world.apiCall)
   const metadata = new MetadataPeriods(list, world)
+  const polls = new PollPeriods(list, () => connections.some((each) => each?.isBusy))
   let row = 0
   for (const { at, subject, kind, rule } of trace.chunks)
     for (let slot = 0; slot < kind.length; slot++, row++) {
-      if (kind[slot] === POLL) continue
+      if (at[slot] >= polls.wakesAt) polls.onWake()
+      if (kind[slot] === POLL) polls.onPoll(row, rule[slot])
       connections[subject[slot]]?.row(row, at[slot], kind[slot], rule[slot])
       producer.row(row, at[slot], kind[slot], rule[slot])
       calls.row(row, at[slot], kind[slot], rule[slot])

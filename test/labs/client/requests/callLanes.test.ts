@@ -3,12 +3,10 @@
 import { expect, test } from 'vitest'
 import type { Track } from '../../../../src/base/core/lanes/lane.ts'
 import { lanesOf } from '../../../support/client/lanes.ts'
-import { presetScenario, tracesOf } from '../../../support/run.ts'
+import { presetScenario } from '../../../support/run.ts'
 
 function callerOf(preset: string, variant: number) {
-  const trace = tracesOf(presetScenario(preset))[variant]
-  if (!trace) throw new Error('no such variant')
-  const lane = lanesOf(trace).lanes.find(({ id }) => id === 'caller')
+  const lane = lanesOf(presetScenario(preset), variant).lanes.find(({ id }) => id === 'caller')
   if (!lane) throw new Error('no caller')
   const entries = (track: Track) =>
     Array.from(track.from, (from, i) => `${from}-${track.to[i]} ${lane.labels[track.label[i] ?? -1]}`)

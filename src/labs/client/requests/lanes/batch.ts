@@ -3,23 +3,12 @@
 
 import { MemoizedLabel } from '../../../../base/core/lanes/columns.ts'
 import type { Tone } from '../../../../base/core/lanes/lane.ts'
-import { formatDuration } from '../../../../base/core/text/duration.ts'
 import type { Word } from '../../../../base/core/trace/words.ts'
-import { sysctlNames } from '../../../../base/kafka/kernel/sysctls.ts'
 import * as producerRule from '../../../../models/client/trace/producerRules.ts'
 import * as rule from '../../../../models/client/trace/rules.ts'
+import type { TimelineEntry } from '../../lanes/brackets.ts'
 
 const FOREVER = Number.POSITIVE_INFINITY
-
-/** A mark on the timeline. It is a point if `to` equals `from`. Only timers have a `timer`. */
-export type TimelineEntry = {
-  from: number
-  to: number
-  tone: Tone
-  label: string
-  row: number
-  timer?: { readonly deadline: number; readonly key: string }
-}
 
 /** `stacked` is the phase's tone when many batches are stacked: waiting, backing off, or in flight (by outcome). */
 export type Phase = TimelineEntry & { stacked: Tone }
@@ -94,8 +83,6 @@ export class BatchTimeline {
   expiresAt = FOREVER
   endedBy = -1
   isOver = false
-  private queuedAt = 0
-  private linger: TimelineEntry | undefined
 
   /** @param number the batch number, or the number of the first record if there is no batch */
   constructor(
@@ -109,7 +96,7 @@ export class BatchTimeline {
   }
 
   /** Prepends a wait for metadata or memory from before the batch existed. Add the waits in reverse order. */
-  prependSendWait({ what, limitedBy, from, to, deadline, began, ended: row }: SendWait): void {
+  prependSendWait({ what, limitedBy, from, to, deadline, ended: row }: SendWait): void {
     const label = what === 'metadata' ? `waits for metadata · ${limitedBy}` : 'waits for memory · buffer.memory'
     this.phases.unshift({
       from,
@@ -119,16 +106,10 @@ export class BatchTimeline {
       label,
       row,
     })
-    if (Number.isFinite(deadline))
-      this.brackets.unshift({
-        ...bracket(from, deadline, limitedBy, began),
-        to,
-      })
   }
 
   /** The batch enters the accumulator. */
   onQueued(at: number, row: number, isRetry: boolean): void {
-    this.queuedAt = at
     this.startPhase(at, 'plain', isRetry ? 'queued again' : 'queued', row)
   }
 
@@ -137,13 +118,6 @@ export class BatchTimeline {
     const [tone, label] = holdStyles.get(why) ?? ['plain', 'queued']
     this.endPhase(at)
     this.startPhase(at, tone, label, row)
-  }
-
-  /** Adds the bracket of `linger.ms`, which counts from the batch's creation. It ends with the current phase. */
-  addLingerBracket(row: number, length: number): void {
-    if (this.linger) return
-    this.linger = bracket(this.queuedAt, this.queuedAt + length, 'linger', row)
-    this.brackets.push(this.linger)
   }
 
   onDrained(at: number, row: number): void {
@@ -155,22 +129,14 @@ export class BatchTimeline {
   }
 
   /** Handles the SEND row of a request that contains the batch. */
-  onSend(at: number, row: number, expiresAt: number): void {
+  onSend(row: number, expiresAt: number): void {
     this.sentRow = row
     this.expiresAt = expiresAt
-    if (Number.isFinite(expiresAt)) this.brackets.push(bracket(at, expiresAt, 'request', row))
-  }
-
-  /** Adds the bracket of the kernel, which has retransmitted the data that was written at `from`. */
-  addKernelBracket(from: number, at: number, row: number): void {
-    if (!Number.isFinite(this.expiresAt)) this.brackets.push({ ...bracket(from, at, 'kernel', row), tone: 'kernel' })
   }
 
   /** Ends the current attempt and links its span to `row`. */
   endAttempt(at: number, row: number, [tone, suffix]: AttemptEndStyle): void {
     const phase = this.phases.at(-1)
-    const last = this.brackets.at(-1)
-    if (last?.to === FOREVER) last.to = at
     if (!phase) return
     phase.tone = tone
     phase.stacked = tone
@@ -189,20 +155,7 @@ export class BatchTimeline {
     }
   }
 
-  /** Adds the bracket for the batch's expiry at `until`. */
-  addExpiryBracket(at: number, row: number, until: number, limit: 'delivery' | 'unsent'): void {
-    this.expiryBrackets.push(bracket(at, until, limit, row))
-  }
-
-  /** Ends the last expiry bracket, because its timer expired or no longer applies. */
-  endExpiryBracket(at: number): void {
-    const last = this.expiryBrackets.at(-1)
-    if (!last || last.to <= at) return
-    if (last.from === at) this.expiryBrackets.pop()
-    else last.to = at
-  }
-
-  /** Ends the current phase and the expiry bracket, and marks the batch as finished. */
+  /** Ends the current phase, and marks the batch as finished. */
   finish(at: number): void {
     const last = this.phases.at(-1)
     // An attempt that is still in flight at the end of the run has not succeeded.
@@ -211,7 +164,6 @@ export class BatchTimeline {
       last.label += ' · in flight'
     }
     this.endPhase(at)
-    this.endExpiryBracket(at)
     this.isOver = true
   }
 
@@ -233,7 +185,6 @@ export class BatchTimeline {
 
   /** Ends the current phase. A phase of zero length is dropped. */
   private endPhase(at: number): void {
-    if (this.linger?.to === FOREVER) this.linger.to = at
     const phase = this.phases.at(-1)
     if (!phase || phase.to !== FOREVER) return
     if (phase.from === at) this.phases.pop()
@@ -241,28 +192,4 @@ export class BatchTimeline {
   }
 }
 
-const formatTimeout = (ms: number): string => (Number.isFinite(ms) ? formatDuration(ms) : 'unlimited')
-
 const attemptPhrase = new MemoizedLabel((nth) => `attempt ${nth}`)
-
-const timerOf = (key: string, write = (length: string) => `${key} ${length}`) => ({
-  key,
-  phrase: new MemoizedLabel((ms) => write(formatTimeout(ms))),
-})
-
-const timers = {
-  'max.block.ms': timerOf('max.block.ms'),
-  'metadata.fetch.timeout.ms': timerOf('metadata.fetch.timeout.ms'),
-  kernel: timerOf(sysctlNames.dataRetries, (length) => `kernel timeout ${length}`),
-  linger: timerOf('linger.ms'),
-  request: timerOf('request.timeout.ms'),
-  /** The limit on a batch's total time, since 2.1. */
-  delivery: timerOf('delivery.timeout.ms'),
-  /** The limit on a batch's time unsent, before 2.1. */
-  unsent: timerOf('request.timeout.ms', (length) => `must be sent within ${length} · request.timeout.ms`),
-}
-
-function bracket(from: number, deadline: number, timer: keyof typeof timers, row: number): TimelineEntry {
-  const { key, phrase } = timers[timer]
-  return { from, to: FOREVER, timer: { deadline, key }, tone: 'setting', label: phrase.of(deadline - from), row }
-}

@@ -5,7 +5,8 @@ import type { InnerLaneColumns, Lane, Mark, Tone, Track } from '../../../../base
 import { tones } from '../../../../base/core/lanes/lane.ts'
 import { formatCount } from '../../../../base/core/text/grammar.ts'
 import { formatNumber } from '../../../../base/core/text/number.ts'
-import type { BatchTimeline, TimelineEntry } from './batch.ts'
+import { pushEntry, type TimelineEntry } from '../../lanes/brackets.ts'
+import type { BatchTimeline } from './batch.ts'
 
 type InnerTrack = InnerLaneColumns['tracks'][number]
 
@@ -97,13 +98,6 @@ function innerTrack(
   const order = Uint32Array.from(entries, (_, i) => i).sort((a, b) => from[a] - from[b] || a - b)
   for (const i of order) pushEntry(columns, entries[i])
   return { ...columns.finish(until), owner: Int32Array.from(order, (i) => owners[i]) }
-}
-
-function pushEntry(columns: TrackColumns, { from, to, tone, label, row, timer }: TimelineEntry): void {
-  if (!timer) return void columns.push(from, to, tone, label, row)
-  const mark = columns.pushTimer(from, timer.deadline, timer.key, label, row)
-  columns.setToneAndLabel(mark, tone, label)
-  columns.setEnd(mark, to)
 }
 
 /** The tone of each phase in the stacked view. */

@@ -15,16 +15,14 @@ import {
   ruleOf,
   subjectAt,
   type Trace,
-  timeOfRow,
   wordAt,
 } from '../../../../base/core/trace/trace.ts'
 import { type Word, words } from '../../../../base/core/trace/words.ts'
-import type { ProducerWorld } from '../../../../models/client/compile/world.ts'
 import { apiLabel } from '../../../../models/client/explain/messageType.ts'
 import * as kind from '../../../../models/client/trace/events.ts'
 import * as producerKind from '../../../../models/client/trace/producerEvents.ts'
-import * as producerRule from '../../../../models/client/trace/producerRules.ts'
 import * as rule from '../../../../models/client/trace/rules.ts'
+import type { Brackets } from '../../lanes/brackets.ts'
 import type { ProducerLanes } from '../../lanes/client.ts'
 import { producerIdLanes } from '../../lanes/producerId.ts'
 import { ApplicationLane, type CallGroup } from './application.ts'
@@ -62,12 +60,7 @@ type StartedWait = Pick<SendWait, 'what' | 'limitedBy' | 'from' | 'deadline' | '
 const noWaits: readonly StartedWait[] = []
 
 /** The lanes of a producer's run, fed row by row. */
-export function producerLanes(
-  trace: Trace,
-  { behavior, config }: Pick<ProducerWorld, 'behavior' | 'config'>,
-): ProducerLanes {
-  return new ProducerLanePass(trace, behavior.batchExpiry, config.linger)
-}
+export const producerLanes = (trace: Trace, brackets: Brackets): ProducerLanes => new ProducerLanePass(trace, brackets)
 
 class ProducerLanePass implements ProducerLanes {
   private readonly records: SentRecord[] = []
@@ -83,8 +76,7 @@ class ProducerLanePass implements ProducerLanes {
 
   constructor(
     private readonly trace: Trace,
-    private readonly expiry: ProducerWorld['behavior']['batchExpiry'],
-    private readonly linger: number,
+    private readonly brackets: Brackets,
   ) {}
 
   row(row: number, at: number, what: number, why: number): void {
@@ -105,11 +97,10 @@ class ProducerLanePass implements ProducerLanes {
         this.onBatchChange(at, row)
         break
       case producerKind.HELD:
-        this.onHeld(at, row, why)
+        this.batches[this.field(row, 'batch')]?.onHeld(at, row, why)
         break
       case kind.SEND:
-        for (const batch of restFieldsOf(this.trace, row))
-          this.batches[batch]?.onSend(at, row, this.field(row, 'expiresAt'))
+        this.onSend(row)
         break
       case producerKind.CALLBACK:
       case producerKind.THREW:
@@ -157,11 +148,13 @@ class ProducerLanePass implements ProducerLanes {
     return [this.application.finish(until), ...producerIdLanes(this.trace), ...all, this.log.finish(until)]
   }
 
-  private onHeld(at: number, row: number, why: number): void {
-    const timeline = this.batches[this.field(row, 'batch')]
-    timeline?.onHeld(at, row, why)
-    if (why === producerRule.HELD_BY_LINGER && this.linger >= MIN_LINGER_FRACTION * this.trace.until)
-      timeline?.addLingerBracket(row, this.linger)
+  private onSend(row: number): void {
+    // Without a request timeout, only the kernel limits a request.
+    const limits = this.brackets.armedBy(row, 'request', 'tcp-retries').slice(0, 1)
+    for (const batch of restFieldsOf(this.trace, row)) {
+      this.batches[batch]?.onSend(row, this.field(row, 'expiresAt'))
+      this.batches[batch]?.brackets.push(...limits)
+    }
   }
 
   private onCall(at: number, row: number): void {
@@ -208,6 +201,7 @@ class ProducerLanePass implements ProducerLanes {
       const wait = waits[i]
       const next = waits[i + 1]
       const to = next?.from ?? at
+      timeline.brackets.unshift(...this.brackets.armedBy(wait.began, 'max-block'))
       if (wait.from < to) timeline.prependSendWait({ ...wait, to, ended: next?.began ?? row })
     }
   }
@@ -226,31 +220,21 @@ class ProducerLanePass implements ProducerLanes {
   private onBatchChange(at: number, row: number): void {
     const number = this.field(row, 'batch')
     const [from, to] = [this.word(row, 'from'), this.word(row, 'to')]
-    const expiresAt = this.field(row, 'expiresAt')
     if (from === 'ABSENT') this.batches[number] = new BatchTimeline(number, this.partitionOf(row), true)
     const timeline = this.batches[number]
     if (!timeline) return
     if (from === 'IN_FLIGHT') timeline.endAttempt(at, row, this.attemptEnd(timeline, at, row, to))
     if (to === 'OPEN' || to === 'RETRYING') {
       timeline.onQueued(at, row, to === 'RETRYING')
-      this.startExpiryBracket(timeline, at, row, expiresAt)
-    } else if (to === 'IN_FLIGHT') {
-      timeline.onDrained(at, row)
-      if (this.expiry !== 'delivery timeout') timeline.endExpiryBracket(at)
-    } else {
+      timeline.expiryBrackets.push(...this.brackets.armedBy(row, 'delivery'))
+      for (const linger of this.brackets.armedBy(row, 'linger'))
+        if ((linger.timer?.deadline ?? at) - at >= MIN_LINGER_FRACTION * this.trace.until)
+          timeline.brackets.push(linger)
+    } else if (to === 'IN_FLIGHT') timeline.onDrained(at, row)
+    else {
       timeline.endedBy = row
       timeline.finish(at)
     }
-  }
-
-  /**
-   * Since 2.1 one expiry timer runs from the batch's creation. Before 2.1 a new one starts each time it enters the
-   * accumulator.
-   */
-  private startExpiryBracket(timeline: BatchTimeline, at: number, row: number, expiresAt: number): void {
-    if (!Number.isFinite(expiresAt)) return
-    if (this.expiry !== 'delivery timeout') timeline.addExpiryBracket(at, row, expiresAt, 'unsent')
-    else if (timeline.expiryBrackets.length === 0) timeline.addExpiryBracket(at, row, expiresAt, 'delivery')
   }
 
   private attemptEnd(timeline: BatchTimeline, at: number, row: number, to: Word): AttemptEndStyle {
@@ -268,10 +252,7 @@ class ProducerLanePass implements ProducerLanes {
     const loss = [expired, causeOf(this.trace, Math.max(expired, 0))].find((each) =>
       hasKind(this.trace, each, kind.DROPPED),
     )
-    if (loss !== undefined && ruleOf(this.trace, loss) === rules[rule.DATA_GAVE_UP]) {
-      timeline.addKernelBracket(timeOfRow(this.trace, armedByOf(this.trace, loss)), at, loss)
-      return ['kernel', 'kernel timeout']
-    }
+    if (loss !== undefined && ruleOf(this.trace, loss) === rules[rule.DATA_GAVE_UP]) return ['kernel', 'kernel timeout']
     const close = this.closeBefore(completed)
     if (close === undefined) return ['failed', 'connection lost']
     if (at > timeline.expiresAt) {
