@@ -4,7 +4,7 @@ import { expect } from 'vitest'
 import { resultChainOf } from '../../src/analysis/results/resultChain.ts'
 import { type Run, waitsIn } from '../../src/analysis/results/run.ts'
 import { runScenario } from '../../src/analysis/results/runScenario.ts'
-import { isTimeoutKey } from '../../src/analysis/results/wait.ts'
+import { isTimeoutKey, type WaitPart } from '../../src/analysis/results/wait.ts'
 import { endedPartsOf, isTimed } from '../../src/analysis/results/waitEnds.ts'
 import type { LaneGroup } from '../../src/base/core/lanes/lane.ts'
 import { buildLanes } from '../../src/base/core/lanes/laneBuilder.ts'
@@ -100,6 +100,17 @@ function missingExpiries(run: Run, variant: number, periods: readonly TimerPerio
         (row >= 0 && each.endRow === row) ||
         (hasKey(each, key) && (each.routine?.from ?? each.deadline) <= at && at <= each.endedAt),
     )
+  // A part can end before its backoff does, if the wait gets another reason. A part that waits for a retransmission
+  // goes on until the response. So these parts only share time with a period that expires.
+  const meetsInterval = ({ from, to, tone, rule }: WaitPart): boolean =>
+    expired.some(
+      (each) =>
+        (each.timer === 'retransmission'
+          ? rule.id === 'data-retransmitted'
+          : tone === 'backoff' && hasKey(each, rule.setting)) &&
+        (each.routine?.from ?? each.armedAt) < to &&
+        from < each.endedAt,
+    )
   const events = [...resultChainOf(run, variant)].filter((row) => isExpiry(trace, row))
   const parts = waitsIn(run, variant)
     .flatMap((wait) => endedPartsOf(wait, [], trace.until))
@@ -110,7 +121,9 @@ function missingExpiries(run: Run, variant: number, periods: readonly TimerPerio
       return violations({ row, at, rule }, { 'a period expires with this event': expiresAt(at, row, rule.setting) })
     }),
     ...parts.flatMap((part) =>
-      violations(part, { 'a period expires with this part': expiresAt(part.to, part.row, part.rule.setting) }),
+      violations(part, {
+        'a period expires with this part': expiresAt(part.to, part.row, part.rule.setting) || meetsInterval(part),
+      }),
     ),
   ]
 }

@@ -5,10 +5,10 @@ import { describe, expect, test } from 'vitest'
 import { kindOf, type Trace } from '../../../src/base/core/trace/trace.ts'
 import type { Scenario, World } from '../../../src/base/scenario/scenario.ts'
 import { decidingSettingOf } from '../../../src/models/client/explain/decidingSetting.ts'
-import { armedTimersInVariant } from '../../../src/models/client/explain/timers.ts'
 import * as kind from '../../../src/models/client/trace/events.ts'
 import { anyClientScenario } from '../../support/client/anyScenario.ts'
 import { causeText, chain, dark, rowOf } from '../../support/client/events.ts'
+import { runningTimers } from '../../support/client/lanes.ts'
 import { clientScenario, fault } from '../../support/client/scenario.ts'
 import { causesOf, sentence } from '../../support/results.ts'
 import { presetScenario, run, runInputsOf, traceOf } from '../../support/run.ts'
@@ -194,41 +194,32 @@ test('a shuffle names the first node', () => {
 })
 
 describe('running timers', () => {
-  const armed = (scenario: Scenario, at: number, variant = 0): string[] =>
-    armedTimersInVariant(traceOf(scenario, variant), at, scenario, variant).map(
-      ({ name, deadline, owner }) => `${name}: ${deadline - at} ${owner}`,
-    )
-
   test('during an attempt of 2.7, earliest deadline first', () => {
-    expect(armed(dark('2.7', 11_000), 5_500)).toEqual([
-      'poll timeout, reconnect.backoff.ms: 8 setting',
-      'next SYN, broker 1: 1500 kernel',
-      'setup timeout, broker 1: 4500 setting',
-      'max.block.ms: 54500 setting',
-      'kernel timeout, broker 1: 125500 kernel',
+    expect(runningTimers(dark('2.7', 11_000), 5_500)).toEqual([
+      'retransmission, broker 1: 1500',
+      'setup, broker 1: 4500',
+      'max-block: 54500',
+      'syn-retries, broker 1: 125500',
+      'idle, broker 1: 534500',
     ])
   })
 
   test('after a failed attempt: both backoffs', () => {
-    expect(armed(dark('2.7', 11_000), 10_050)).toEqual([
-      'reconnect backoff, broker 1: 47 setting',
-      'retry backoff, metadata: 97 setting',
-      'poll timeout, retry.backoff.ms: 98 setting',
-      'max.block.ms: 49950 setting',
+    expect(runningTimers(dark('2.7', 11_000), 10_050)).toEqual([
+      'reconnect-backoff, broker 1: 47',
+      'retry-backoff: 97',
+      'max-block: 49950',
     ])
   })
 
   test('a timeout is overdue until the next poll', () => {
-    expect(armed(presetScenario('dead-leader'), 20_000, 2)[0]).toBe('setup timeout, broker 1: -10000 setting')
+    expect(runningTimers(presetScenario('dead-leader'), 20_000, 2)[0]).toBe('setup, broker 1: -10000')
   })
 
   test('a request in flight, and the age of metadata once it is there', () => {
     const healthy = clientScenario(1, 100, [['3.9']])
-    expect(armed(healthy, 5)).toContain('request timeout, METADATA to broker 1: 29999 setting')
-    expect(armed(healthy, 50)).toEqual([
-      'poll timeout, request.timeout.ms: 29957 setting',
-      'metadata.max.age.ms: 299956 setting',
-    ])
+    expect(runningTimers(healthy, 5)).toContain('request, broker 1: 29999')
+    expect(runningTimers(healthy, 50)).toEqual(['metadata-age: 299956', 'idle, broker 1: 539956'])
   })
 })
 

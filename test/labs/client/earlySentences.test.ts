@@ -8,9 +8,9 @@ import type { Scenario, Workload } from '../../../src/base/scenario/scenario.ts'
 import { connectionResult } from '../../../src/labs/client/results/connections.ts'
 import { decidingSettingOf } from '../../../src/models/client/explain/decidingSetting.ts'
 import { previousPoll } from '../../../src/models/client/explain/previousPoll.ts'
-import { armedTimersInVariant } from '../../../src/models/client/explain/timers.ts'
 import * as kind from '../../../src/models/client/trace/events.ts'
 import { causeText } from '../../support/client/events.ts'
+import { runningTimers } from '../../support/client/lanes.ts'
 import { outcomeText } from '../../support/client/outcome.ts'
 import { clientScenario, fault, type VariantSpec } from '../../support/client/scenario.ts'
 import { causesOf, headlineTextsOf, sentence } from '../../support/results.ts'
@@ -235,20 +235,14 @@ describe('deciding settings and causes', () => {
   })
 
   test.each<readonly [name: string, scenario: Scenario, at: number, timers: string[]]>([
-    ['a request of 0.8.2 starts no timer', mute(9_000, ['0.8.2']), 5_000, ['metadata.fetch.timeout.ms: 55000']],
+    ['a request of 0.8.2 starts no timer', mute(9_000, ['0.8.2']), 5_000, ['max-block: 55000']],
     [
       'a request of 0.9 starts its timeout',
       mute(9_000, ['0.9']),
       5_000,
-      [
-        'request timeout, METADATA to broker 1: 25202',
-        'poll timeout, request.timeout.ms: 25203',
-        'max.block.ms: 55000',
-      ],
+      ['request, broker 1: 25202', 'max-block: 55000', 'idle, broker 1: 535202'],
     ],
   ])('%s', (_, scenario, at, timers) => {
-    expect(
-      armedTimersInVariant(traceOf(scenario), at, scenario, 0).map(({ name, deadline }) => `${name}: ${deadline - at}`),
-    ).toEqual(timers)
+    expect(runningTimers(scenario, at)).toEqual(timers)
   })
 })

@@ -10,9 +10,9 @@ import { parse } from '../../../src/base/scenario/parse/parse.ts'
 import type { Scenario } from '../../../src/base/scenario/scenario.ts'
 import { variant } from '../../../src/labs/client/presets/world.ts'
 import { convertToLab } from '../../../src/labs/client/scenario/convert.ts'
-import { armedTimersInVariant } from '../../../src/models/client/explain/timers.ts'
 import { firstMetadataRow } from '../../../src/models/client/results/headlineEvent.ts'
 import { producerIdRowsOf } from '../../../src/models/client/results/producerId.ts'
+import { runningTimers } from '../../support/client/lanes.ts'
 import { outcomeText } from '../../support/client/outcome.ts'
 import { fault } from '../../support/client/scenario.ts'
 import { causesOf, firstEventOf, headlineTextsOf, lanesOfRun, sentence } from '../../support/results.ts'
@@ -141,9 +141,7 @@ test('causes and timers explain a late ID', () => {
       "Fault: broker 2 drops all packets.",
     ]
   `)
-  expect(armedTimersInVariant(trace, 5000, twoDead, 0).map(({ name }) => name)).toContain(
-    'request.timeout.ms, node for the producer ID',
-  )
+  expect(runningTimers(twoDead, 5000)).toContain('request: 25000')
 })
 
 test('a producer stays new in a file and in the other lab', () => {

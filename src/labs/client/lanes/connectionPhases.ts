@@ -35,6 +35,14 @@ const TOLERANCE_MS = 100
 /** An attempt that follows a backoff within this many ms continues the series of attempts. */
 const RETRY_WITHIN_MS = 1000
 
+/** The time in ms after which a request no longer counts as working. */
+export function overdueAfterIn({ hosts }: ClientWorld): number {
+  const times = hosts.flatMap(({ conditions }) =>
+    conditions[0].map((each) => each.latencyOut + each.latencyBack + each.service),
+  )
+  return 2 * Math.min(...times) + TOLERANCE_MS
+}
+
 export class ConnectionPhases {
   private readonly phases: Phase[] = []
   private readonly connections: (Connection | undefined)[]
@@ -47,10 +55,7 @@ export class ConnectionPhases {
     this.connections = trace.subjects.map(({ kind: what, name, node = 0 }) =>
       what === 'connection' ? { broker: name, isBootstrap: node < 0, inFlight: 0, isStalled: false } : undefined,
     )
-    const times = world.hosts.flatMap(({ conditions }) =>
-      conditions[0].map((each) => each.latencyOut + each.latencyBack + each.service),
-    )
-    this.overdueAfter = 2 * Math.min(...times) + TOLERANCE_MS
+    this.overdueAfter = overdueAfterIn(world)
   }
 
   row(row: number, at: number, subject: number, what: number, why: number): void {
@@ -110,7 +115,7 @@ export class ConnectionPhases {
     if (at - last.from <= this.overdueAfter) last.kind = isReady ? 'opening' : 'failing'
     if (isReady || state === 'ABSENT') return
     c.backoff = this.start(last.kind, c.broker, at, row)
-    c.backoff.to = Math.min(fieldOf(this.trace, row, 'until'), this.trace.until)
+    c.backoff.to = Math.min(Math.max(at, fieldOf(this.trace, row, 'until')), this.trace.until)
   }
 
   private endSilence(c: Connection, at: number, hasTimedOut = false): void {

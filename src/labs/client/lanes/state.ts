@@ -29,18 +29,26 @@ function spanOf(active: readonly Phase[]): { tone: Tone; label: string; row: num
   return { tone: 'plain', label: 'not connected', row: -1 }
 }
 
+/** A wait is 1 span if the pauses between its attempts take at most this share of an attempt. */
+const MAX_PAUSE_SHARE = 0.05
+
 /** The spans cover the run, which lasts `until` ms. */
 export function stateLane(phases: readonly Phase[], until: number): Lane {
   const labels = new Labels()
   const spans = new TrackColumns('span', labels)
   const sorted = phases.toSorted((a, b) => a.from - b.from)
   let active: Phase[] = []
+  // The span of the latest long wait, and the length of its last attempt in ms.
+  let [wait, waited] = [-1, 0]
   for (let at = 0, next = 0; at < until; ) {
     while (sorted[next]?.from <= at) active.push(sorted[next++])
     const end = Math.min(until, sorted[next]?.from ?? until, ...active.map(({ to }) => to))
     const { tone, label, row } = spanOf(active)
+    const isResumed = wait >= 0 && spans.textOf(wait) === label && at - spans.endOf(wait) <= MAX_PAUSE_SHARE * waited
+    while (isResumed && spans.length > wait + 1) spans.dropLast()
     if (spans.length > 0 && spans.textOf(spans.length - 1) === label) spans.setEnd(spans.length - 1, end)
     else spans.push(at, end, tone, label, row)
+    if (tone === 'pending' && end - at > MAX_PAUSE_SHARE * waited) [wait, waited] = [spans.length - 1, end - at]
     active = active.filter(({ to }) => to > end)
     at = end
   }

@@ -6,6 +6,7 @@ import type { Trace } from '../../../base/core/trace/trace.ts'
 import type { LabEngine } from '../../../base/runs/labEngine.ts'
 import type { ClientInput } from '../../../models/client/compile/world.ts'
 import { clientLanes } from '../lanes/client.ts'
+import { overdueAfterIn } from '../lanes/connectionPhases.ts'
 import { progressOf, readingsOf } from './headline/readings.ts'
 import { producerLanes } from './lanes/producer.ts'
 import { simulateRequests } from './run.ts'
@@ -16,6 +17,10 @@ export const engine: LabEngine = {
   measure: (trace, { world }: ClientInput) => readingsOf(trace, world),
   progress: (trace, { world }: ClientInput, faultsEndAt, readings) => progressOf(trace, world, readings, faultsEndAt),
   lanes: (trace: Trace, { world }: ClientInput) => ({
-    builder: clientLanes(trace, world, world.producer && ((brackets) => producerLanes(trace, brackets))),
+    builder: clientLanes(
+      trace,
+      world,
+      world.producer && ((brackets) => producerLanes(trace, brackets, overdueAfterIn(world))),
+    ),
   }),
 }

@@ -14,6 +14,7 @@ type Unacknowledged = { readonly period: OpenPeriod; readonly losses: number[]; 
 
 export class KernelPeriods {
   private attempt: OpenPeriod | undefined
+  private nextSyn: OpenPeriod | undefined
   private lostSyns: number[] = []
   private connectRow = -1
   private heardRow = -1
@@ -41,8 +42,11 @@ export class KernelPeriods {
         break
       case kind.SYN:
         if (why === rule.SYN_LOST || why === rule.SYN_IGNORED) this.lostSyns.push(at)
+        list.end(this.nextSyn, row)
+        this.nextSyn = list.arm('retransmission', row, fieldOf(trace, row, 'nextAt'), 'a SYN-ACK')
         break
       case kind.CONNECTED:
+        list.end(this.nextSyn, row)
         list.end(this.attempt, row)
         this.roundTrip = at - timeOfRow(trace, causeOf(trace, row))
         this.heardRow = row
@@ -65,6 +69,7 @@ export class KernelPeriods {
   onClose(row: number, why: number): void {
     const { list } = this
     const at = timeOfRow(list.trace, row)
+    list.end(this.nextSyn, row)
     list.end(this.attempt, row, why === rule.KERNEL_GAVE_UP ? 'expired' : 'stopped')
     if (why === rule.ARP_FAILED) list.end(list.arm('arp', this.connectRow, at, 'an ARP reply'), row, 'expired')
     if (why === rule.KEEPALIVE_GAVE_UP) list.end(list.arm('keepalive', this.heardRow, at, 'an ACK'), row, 'expired')
@@ -77,8 +82,10 @@ export class KernelPeriods {
   }
 
   private onRetransmit(row: number, at: number): void {
-    const { trace } = this.list
+    const { list } = this
+    const { trace } = list
     const half = wordAt(trace, row, 'half')
+    list.end(list.arm('retransmission', armedByOf(trace, row), at, 'an ACK', this.endsOf(half)), row)
     // A retransmission that arrives has a fault as its cause if that fault drops the ACK.
     const isLost = wordAt(trace, row, 'fate') === 'lost' || hasKind(trace, causeOf(trace, row), kind.FAULT)
     if (!isLost) return this.endData(row, half)
@@ -104,10 +111,15 @@ export class KernelPeriods {
       armedAt,
       armedRow: [sent, row].find((each) => each >= 0 && timeOfRow(trace, each) === armedAt) ?? -1,
       losses,
-      ...(half === 'answer' && { node: this.broker, peer: list.client }),
+      ...this.endsOf(half),
     })
     if (period) this.data.set(half, { period, losses, correlation: fieldOf(trace, row, 'correlation') })
     return this.data.get(half)
+  }
+
+  private endsOf(half: string): Pick<OpenPeriod, 'node' | 'peer'> {
+    const { broker, list } = this
+    return half === 'answer' ? { node: broker, peer: list.client } : { node: list.client, peer: broker }
   }
 
   private endData(row: number, half: string): void {

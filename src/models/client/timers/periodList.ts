@@ -7,7 +7,7 @@ import { MIN_DETECTION_DELAY_MS } from '../explain/previousPoll.ts'
 /** Kafka varies a timeout or backoff that grows by up to this fraction (ExponentialBackoff). */
 export const JITTER = 0.2
 
-export const intervalIds = ['metadata-age', 'reconnect-backoff', 'retry-backoff', 'linger'] as const
+export const intervalIds = ['metadata-age', 'reconnect-backoff', 'retry-backoff', 'linger', 'retransmission'] as const
 
 export type ClientTimerId =
   | (typeof intervalIds)[number]

@@ -2,7 +2,7 @@
 // also has the true deadline, because Kafka draws new jitter for the retry backoff at each check. A poll that waits
 // for a backoff which no event has started, as when no broker is available, is a period of its own.
 
-import { armedByOf, fieldOf, timeOfRow } from '../../../base/core/trace/trace.ts'
+import { armedByOf, fieldOf, hasRule, timeOfRow } from '../../../base/core/trace/trace.ts'
 import { WAIT_ATTEMPT } from '../trace/callRules.ts'
 import { WAIT_BATCH_BACKOFF, WAIT_LINGER, WAIT_PRODUCER_ID } from '../trace/producerRules.ts'
 import * as rule from '../trace/rules.ts'
@@ -51,6 +51,7 @@ export class PollPeriods {
     if (known?.deadline === deadline) Object.assign(known, expiry)
     else if (known && timer === 'retry-backoff' && Math.abs(deadline - known.armedAt - nominal) <= JITTER * nominal + 1)
       Object.assign(known, expiry, { nominal })
-    else if (timer.endsWith('backoff') && !this.isBusy()) list.arm(timer, poll, deadline, 'the next attempt', expiry)
+    else if (timer.endsWith('backoff') && (hasRule(trace, poll, rule.WAIT_NO_NODE) || !this.isBusy()))
+      list.arm(timer, poll, deadline, 'the next attempt', expiry)
   }
 }

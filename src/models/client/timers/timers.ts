@@ -49,6 +49,7 @@ const otherIds: readonly ClientTimerId[] = [
   'metadata-age',
   'reconnect-backoff',
   'retry-backoff',
+  'retransmission',
   'rebootstrap',
   'keepalive',
   'arp',
@@ -97,7 +98,8 @@ function declaredTimers(scenario: Scenario, variant: number, component: Componen
   return {
     setup: { ...growing('Setup timeout', setup, hasSetup), otherKeys: [SETUP, maximumKeyOf(SETUP), DRAFT_KEY] },
     'syn-retries': ofKernel('SYN retries', sysctlNames.synRetries),
-    'tcp-retries': ofKernel('TCP retries', sysctlNames.dataRetries),
+    'tcp-retries': ofKernel('Data retries', sysctlNames.dataRetries),
+    retransmission: { ...ofKernel('Retransmission', sysctlNames.linearTimeouts, false), isInterval: true },
     keepalive: ofKernel('TCP keepalive', sysctlNames.keepaliveIdle, false),
     arp: ofKernel('ARP timeout', 'mcast_solicit', false),
     request: setting('Request timeout', REQUEST, hasRequest),

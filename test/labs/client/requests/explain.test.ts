@@ -3,18 +3,17 @@
 import { expect, test } from 'vitest'
 import { transcript } from '../../../../src/analysis/results/transcript.ts'
 import { parse } from '../../../../src/entry/library/index.ts'
-import { armedTimersInVariant } from '../../../../src/models/client/explain/timers.ts'
-import { presetScenario, runOf, tracesOf } from '../../../support/run.ts'
+import { runningTimers } from '../../../support/client/lanes.ts'
+import { presetScenario, runOf } from '../../../support/run.ts'
 
-test('the timer of a call with a timeout argument has the name of the call', () => {
+test('the timer of a call with a timeout argument has that length', () => {
   const { world, variants, ...rest } = presetScenario('mute-call')
   const scenario = parse({
     ...rest,
     world: { ...world, workload: { ...world.workload, timeout: 7000 } },
     variants: [variants[3]],
   })
-  const timers = armedTimersInVariant(tracesOf(scenario)[0], 100, scenario, 0)
-  expect(timers.find(({ deadline }) => deadline === 7000).name).toBe('partitionsFor()')
+  expect(runningTimers(scenario, 100)).toContain('api: 6900')
 })
 
 test('a transcript says that a poll waits for linger.ms', () => {

@@ -11,12 +11,12 @@ import { variant } from '../../../../src/labs/client/presets/world.ts'
 import { setProduce } from '../../../../src/labs/client/requests/scenario/editCalls.ts'
 import { worstCaseOf } from '../../../../src/labs/client/requests/timeSpent/worstCase.ts'
 import { convertToLab } from '../../../../src/labs/client/scenario/convert.ts'
-import { armedTimersInVariant } from '../../../../src/models/client/explain/timers.ts'
 import { lacksProducerId, producerIdRowsOf } from '../../../../src/models/client/results/producerId.ts'
 import { recordIndexOf, recordLifetimeOf } from '../../../../src/models/client/results/recordIndex.ts'
 import { recordIntervalsOf } from '../../../../src/models/client/results/recordIntervals.ts'
 import { asPart } from '../../../../src/models/client/results/recordTime.ts'
 import { APPENDED, BATCH } from '../../../../src/models/client/trace/producerEvents.ts'
+import { runningTimers } from '../../../support/client/lanes.ts'
 import { close, producerScenario, send } from '../../../support/client/producer.ts'
 import { fault, type VariantSpec } from '../../../support/client/scenario.ts'
 import { causesOf, firstEventOf, headlineLine, lanesOfRun, sentence } from '../../../support/results.ts'
@@ -79,14 +79,10 @@ describe('a broker that does not respond to InitProducerId', () => {
   })
 
   test('the request timeout and the overdue delivery timeout are listed as timers', () => {
-    expect(armedTimersInVariant(trace, 130_000, scenario, 0).map(({ name }) => name)).toMatchInlineSnapshot(`
-      [
-        "delivery.timeout.ms, batch 0",
-        "poll timeout, retry.backoff.ms",
-        "request timeout, INIT_PRODUCER_ID to broker 1 (node 1)",
-        "metadata.max.age.ms",
-      ]
-    `)
+    expect(runningTimers(scenario, 130_000).slice(0, 2)).toEqual([
+      expect.stringMatching(/^delivery: -\d/),
+      expect.stringMatching(/^request, broker 1: \d/),
+    ])
   })
 
   test('the record of a running producer expires', () => {

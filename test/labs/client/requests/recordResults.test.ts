@@ -4,11 +4,12 @@ import { describe, expect, test } from 'vitest'
 import { summarizeRange } from '../../../../src/analysis/results/rangeSummary.ts'
 import { transcript } from '../../../../src/analysis/results/transcript.ts'
 import { toPlainText } from '../../../../src/base/core/text/richText.ts'
+import { subjectAt } from '../../../../src/base/core/trace/trace.ts'
 import type { Fault } from '../../../../src/base/scenario/faults.ts'
 import type { Scenario, World } from '../../../../src/base/scenario/scenario.ts'
-import { armedTimersInVariant } from '../../../../src/models/client/explain/timers.ts'
 import { recordIndexOf } from '../../../../src/models/client/results/recordIndex.ts'
 import type { ProduceCall, ProduceWorkload } from '../../../../src/models/client/scenario/types.ts'
+import { lanesOf, runningTimers } from '../../../support/client/lanes.ts'
 import { clientScenario, fault, type VariantSpec } from '../../../support/client/scenario.ts'
 import { causesOf, decidedBy, headlineTextsOf, sentence, variantResult } from '../../../support/results.ts'
 import { modelOf, runOf, traceOf } from '../../../support/run.ts'
@@ -177,37 +178,32 @@ describe('why', () => {
 })
 
 describe('running timers', () => {
-  test('the backoff of a batch grows, and is shown before jitter', () => {
+  test('the backoff of a batch grows, and has its length before jitter', () => {
     const scenario = produce(sends(0), [['3.9', { 'retry.backoff.ms': 200, 'retry.backoff.max.ms': 1_000 }]], {
       faults: [{ ...fault(1, 'answer error'), error: 'NOT_ENOUGH_REPLICAS' }],
       until: 6_000,
     })
-    const lengths = (jitter: boolean): (string | undefined)[] => {
-      const trace = traceOf({ ...scenario, world: { ...scenario.world, jitter } })
-      const timers = Array.from({ length: 6_000 }, (_, at) => armedTimersInVariant(trace, at, scenario, 0)).flat()
-      const backoffs = timers.filter(({ name }) => name.startsWith('retry.backoff.ms'))
-      return [...new Set(backoffs.map(({ name, deadline, armedAt: from }) => `${name}: ${deadline - from}`))]
+    for (const jitter of [false, true]) {
+      const { periods, trace } = lanesOf({ ...scenario, world: { ...scenario.world, jitter } })
+      const lengths = periods
+        .filter(({ timer, armedRow }) => timer === 'retry-backoff' && subjectAt(trace, armedRow).kind === 'partition')
+        .map(({ nominal, deadline, armedAt }) => nominal ?? deadline - armedAt)
+      expect([...new Set(lengths)]).toEqual([200, 400, 800, 999])
     }
-    const plain = lengths(false)
-    expect(plain).toEqual([200, 400, 800, 999].map((length) => `retry.backoff.ms, batch 0: ${length}`))
-    expect(lengths(true)).toEqual(plain.map((each) => each?.replace('ms,', 'ms before jitter,')))
   })
-
-  const timers = (scenario: Scenario, at: number): string[] =>
-    armedTimersInVariant(traceOf(scenario), at, scenario, 0).map(({ name, deadline }) => `${name}: ${deadline - at}`)
 
   // biome-ignore format: a case is one line.
   test.each<[string, Scenario, number, readonly string[]]>([
-    ['a batch in flight since 2.1', produce(sends(0, 100), [['3.9', BUDGET]], { faults: [mute] }), 600, ['request timeout, PRODUCE to broker 1: 500', 'delivery.timeout.ms, batch 1: 3000']],
-    ['a batch in flight before 2.1 does not expire', produce(sends(0, 100), [['0.9', SHORT]], { faults: [mute] }), 600, ['request timeout, PRODUCE to broker 1: 500']],
-    ['a batch that lingers', produce(sends(0), [['3.9', { ...BUDGET, 'linger.ms': 50 }]]), 20, ['linger.ms, batch 0: 30', 'delivery.timeout.ms, batch 0: 3480']],
-    ['a batch that backs off', produce(sends(0, 100), [['3.9', BUDGET]], { faults: [mute] }), 1_120, ['retry.backoff.ms, batch 1: 81', 'delivery.timeout.ms, batch 1: 2480']],
-    ['a send() that waits for metadata', produce(sends(0), [['3.9', { 'max.block.ms': 2_000 }]], { topicKnown: false, faults: [dead] }), 20, ['max.block.ms, record 0: 1980']],
-    ['a partitionsFor() that waits', produce([{ at: 0, what: 'partitionsFor' }], [['3.9', { 'max.block.ms': 2_000 }]], { topicKnown: false, faults: [dead] }), 20, ['max.block.ms, partitionsFor(): 1980']],
-    ['a partitionsFor() that waits in 0.8.2', produce([{ at: 0, what: 'partitionsFor' }], [['0.8.2']], { topicKnown: false, faults: [dead] }), 20, ['metadata.fetch.timeout.ms, partitionsFor(): 59980']],
-    ['a close() that waits', produce([...sends(0, 100), { at: 200, what: 'close', timeout: 500 }], [['3.9', BUDGET]], { faults: [mute] }), 300, ['close(): 400', 'request timeout, PRODUCE to broker 1: 800', 'delivery.timeout.ms, batch 1: 3300']],
+    ['a batch in flight since 2.1', produce(sends(0, 100), [['3.9', BUDGET]], { faults: [mute] }), 600, ['request, broker 1: 500', 'delivery: 3000']],
+    ['a batch in flight before 2.1 does not expire', produce(sends(0, 100), [['0.9', SHORT]], { faults: [mute] }), 600, ['request, broker 1: 500']],
+    ['a batch that lingers', produce(sends(0), [['3.9', { ...BUDGET, 'linger.ms': 50 }]]), 20, ['linger: 30', 'delivery: 3480']],
+    ['a batch that backs off', produce(sends(0, 100), [['3.9', BUDGET]], { faults: [mute] }), 1_120, ['retry-backoff: 81', 'delivery: 2480']],
+    ['a send() that waits for metadata', produce(sends(0), [['3.9', { 'max.block.ms': 2_000 }]], { topicKnown: false, faults: [dead] }), 20, ['max-block: 1980']],
+    ['a partitionsFor() that waits', produce([{ at: 0, what: 'partitionsFor' }], [['3.9', { 'max.block.ms': 2_000 }]], { topicKnown: false, faults: [dead] }), 20, ['max-block: 1980']],
+    ['a partitionsFor() that waits in 0.8.2', produce([{ at: 0, what: 'partitionsFor' }], [['0.8.2']], { topicKnown: false, faults: [dead] }), 20, ['max-block: 59980']],
+    ['a close() that waits', produce([...sends(0, 100), { at: 200, what: 'close', timeout: 500 }], [['3.9', BUDGET]], { faults: [mute] }), 300, ['close: 400', 'request, broker 1: 800', 'delivery: 3300']],
   ])('%s', (_, scenario, at, expected) => {
-    const own = timers(scenario, at).filter((name) => /ms, batch|PRODUCE|close|record|partitionsFor/.test(name))
+    const own = runningTimers(scenario, at).filter((name) => /^(request|delivery|linger|retry-backoff|max-block|close)/.test(name))
     expect(own).toEqual(expected)
   })
 })

@@ -12,7 +12,7 @@ const MAX_CALL_TRACKS = 4
 const PROMPT_FRACTION = 0.01
 
 const toneLabels = {
-  healthy: 'pending · succeeds later',
+  healthy: 'sent',
   setting: 'send() blocks · times out',
   pending: 'send() blocks',
   failed: 'pending · fails later',
@@ -139,7 +139,7 @@ export class ApplicationLane {
 
 /**
  * Draws the time that a call blocks its thread, then the time that its record is pending. A call that ends immediately
- * gets a mark of zero length. In a stack, pending records have the color of their outcome.
+ * gets a mark of zero length. In a stack, the records that fail later have their own color.
  */
 function pushCalls(track: TrackColumns, calls: CallGroup, promptWithin: number): void {
   const { what, from, count, appendedAt, to, outcome, row, endRow } = calls
@@ -154,7 +154,7 @@ function pushCalls(track: TrackColumns, calls: CallGroup, promptWithin: number):
   if (!hasRecord) return
   const records = count > 1 ? `${formatNumber(count)} records` : 'record'
   const isPrompt = outcome === 'ok' && to - blocksUntil < promptWithin
-  const byOutcome = outcome === undefined ? 'plain' : outcome === 'ok' ? 'healthy' : 'failed'
+  const byOutcome = isPrompt ? 'healthy' : outcome === undefined || outcome === 'ok' ? 'plain' : 'failed'
   const tone = isPrompt || track.mark === 'density' ? byOutcome : 'pending'
   track.push(blocksUntil, to, tone, `${records} ${isPrompt ? 'sent' : 'pending'}`, lastRow)
 }

@@ -21,6 +21,7 @@ function subtitleOf({ partition, records }: BatchTimeline, namesPartition: boole
 
 const toneLabels = {
   healthy: 'in flight',
+  pending: 'in flight · late response',
   setting: 'in flight · times out',
   collateral: 'in flight · disconnected',
   failed: 'in flight · fails',

@@ -59,8 +59,9 @@ type StartedWait = Pick<SendWait, 'what' | 'limitedBy' | 'from' | 'deadline' | '
 
 const noWaits: readonly StartedWait[] = []
 
-/** The lanes of a producer's run, fed row by row. */
-export const producerLanes = (trace: Trace, brackets: Brackets): ProducerLanes => new ProducerLanePass(trace, brackets)
+/** The lanes of a producer's run, fed row by row. An attempt that takes more than `overdueAfter` ms is drawn as a wait. */
+export const producerLanes = (trace: Trace, brackets: Brackets, overdueAfter: number): ProducerLanes =>
+  new ProducerLanePass(trace, brackets, overdueAfter)
 
 class ProducerLanePass implements ProducerLanes {
   private readonly records: SentRecord[] = []
@@ -77,6 +78,7 @@ class ProducerLanePass implements ProducerLanes {
   constructor(
     private readonly trace: Trace,
     private readonly brackets: Brackets,
+    private readonly overdueAfter: number,
   ) {}
 
   row(row: number, at: number, what: number, why: number): void {
@@ -238,7 +240,8 @@ class ProducerLanePass implements ProducerLanes {
   }
 
   private attemptEnd(timeline: BatchTimeline, at: number, row: number, to: Word): AttemptEndStyle {
-    if (to === 'SUCCEEDED') return ['healthy', '']
+    if (to === 'SUCCEEDED')
+      return [at - (timeline.phases.at(-1)?.from ?? at) > this.overdueAfter ? 'pending' : 'healthy', '']
     if (to === 'ABORTED') return ['failed', 'close() timed out']
     if (armedByOf(this.trace, row) >= 0) return ['setting', 'delivery.timeout.ms']
     const completed = causeOf(this.trace, row)
