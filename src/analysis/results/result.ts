@@ -65,23 +65,6 @@ export type SettingWithOrigin = {
   readonly origin: string
 }
 
-/** A timer that is armed at a given instant. */
-export type ArmedTimer = {
-  /** With what it belongs to: `setup timeout, broker 1`. */
-  readonly name: string
-  /** Without that. */
-  readonly label: string
-  /** The key of its setting or sysctl. */
-  readonly setting?: string | undefined
-  /** It runs in a healthy system too, or is a step within a longer wait. It matters only if its setting decides. */
-  readonly isMinor?: boolean
-  /** The row that armed it. */
-  readonly row: number
-  readonly armedAt: number
-  readonly deadline: number
-  readonly owner: DecidedBy
-}
-
 /** What decided the length of a wait. */
 export type DecidingFactor = {
   readonly owner: DecidedBy

@@ -179,13 +179,6 @@ export class TrackColumns {
     return i
   }
 
-  /** Adds a timer that lasts until `shortenTo` ends it, even beyond its deadline. */
-  startTimer(from: number, deadline: number, source: TimerSource, label: string, row: number): number {
-    const i = this.pushTimer(from, deadline, source, label, row)
-    this.setEnd(i, Number.POSITIVE_INFINITY)
-    return i
-  }
-
   startOf(i: number): number {
     return this.columns.from[i]
   }

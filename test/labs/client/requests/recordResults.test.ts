@@ -200,7 +200,7 @@ describe('running timers', () => {
     ['a batch that backs off', produce(sends(0, 100), [['3.9', BUDGET]], { faults: [mute] }), 1_120, ['retry-backoff: 81', 'delivery: 2480']],
     ['a send() that waits for metadata', produce(sends(0), [['3.9', { 'max.block.ms': 2_000 }]], { topicKnown: false, faults: [dead] }), 20, ['max-block: 1980']],
     ['a partitionsFor() that waits', produce([{ at: 0, what: 'partitionsFor' }], [['3.9', { 'max.block.ms': 2_000 }]], { topicKnown: false, faults: [dead] }), 20, ['max-block: 1980']],
-    ['a partitionsFor() that waits in 0.8.2', produce([{ at: 0, what: 'partitionsFor' }], [['0.8.2']], { topicKnown: false, faults: [dead] }), 20, ['max-block: 59980']],
+    ['a partitionsFor() that waits in 0.8.2', produce([{ at: 0, what: 'partitionsFor' }], [['0.8.2']], { topicKnown: false, faults: [dead] }), 20, ['retry-backoff: 80', 'max-block: 59980']],
     ['a close() that waits', produce([...sends(0, 100), { at: 200, what: 'close', timeout: 500 }], [['3.9', BUDGET]], { faults: [mute] }), 300, ['close: 400', 'request, broker 1: 800', 'delivery: 3300']],
   ])('%s', (_, scenario, at, expected) => {
     const own = runningTimers(scenario, at).filter((name) => /^(request|delivery|linger|retry-backoff|max-block|close)/.test(name))
