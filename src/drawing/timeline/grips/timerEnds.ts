@@ -58,9 +58,9 @@ export function timerEndsOf(groups: readonly LaneGroup[], layout: Layout, axis: 
 function limitsIn({ timer, tracks: [{ to }] }: Lane, box: Box, { view }: Axis, place: Place): TimerEnd[] {
   if (timer?.input === undefined) return []
   const common = { ...place, timerName: timer.name, setting: timer.input, y: centerY(box) }
-  return timer.periods.flatMap(({ armedAt: start, deadline, endedAt: stoppedAt }, i) =>
+  return timer.periods.flatMap(({ armedAt: start, deadline, endedAt: stoppedAt, input }, i) =>
     deadline > start && deadline >= view.from && deadline <= Math.min(to[i], view.to)
-      ? { ...common, start, deadline, stoppedAt }
+      ? { ...common, setting: input ?? common.setting, start, deadline, stoppedAt }
       : [],
   )
 }
