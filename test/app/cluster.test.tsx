@@ -50,7 +50,7 @@ test('every part has its state as its name, and follows the cursor', async () =>
   expect(labels()).toMatch(/Link between client and broker 1: CONNECTING.*Broker 3: not tried.*broker 1, lost/s)
   expect(labels()).toContain('setup timeout, broker 1: 5 s left')
   act(() => seek(25_000))
-  await waitFor(() => expect(labels()).toMatch(/Client: has metadata.*setup timeout, broker 1: expired at 10 s/s))
+  await waitFor(() => expect(labels()).toMatch(/Client: has metadata.*setup timeout, broker 2: expired at 20\.1 s/s))
 })
 
 test('the head of a variant counts up with the cursor', () => {
