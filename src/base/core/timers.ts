@@ -20,6 +20,8 @@ export type Timer = {
   readonly otherKeys?: readonly string[] | undefined
   /** The fraction by which its length varies in this variant, such as 0.2. */
   readonly jitter?: number | undefined
+  /** How its length follows from its input, if the two differ: `1.5 × 2 s`. */
+  readonly formula?: string | undefined
   /** Why the variant lacks it, if it does: `not in this release`. */
   readonly absence?: string | undefined
   /** It spaces out attempts or messages, like a backoff or a heartbeat interval. Its expiry is no failure. */

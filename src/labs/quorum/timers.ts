@@ -1,23 +1,33 @@
 // The timers of a Raft node. lanes/periods.ts finds their periods in a run.
 
 import { memoize } from '../../base/core/memoize.ts'
+import { formatDuration } from '../../base/core/text/duration.ts'
 import type { Timer } from '../../base/core/timers.ts'
 import { ELECTION, FETCH, REQUEST, settingKeys } from './scenario/settingKeys.ts'
 import type { QuorumWorld } from './scenario/world.ts'
 
-export const timersOf = memoize(({ behavior, voters }: QuorumWorld): readonly Timer[] => {
+export const timersOf = memoize(({ behavior, config, voters }: QuorumWorld): readonly Timer[] => {
   const owner = 'setting'
   const interval = { owner, isInterval: true } as const
   const lacks = (isMissing: boolean): string | undefined => (isMissing ? 'not in this release' : undefined)
+  const [fetch, election] = [config.fetchTimeout, config.electionTimeout].map((ms) => formatDuration(ms))
   return [
     { id: 'fetch', name: 'Fetch timeout', runBy: 'follower', owner, input: FETCH },
-    { id: 'election', name: 'Election timeout', runBy: 'voter', owner, input: ELECTION },
+    {
+      id: 'election',
+      name: 'Election timeout',
+      runBy: 'voter',
+      owner,
+      input: ELECTION,
+      formula: `random, 1 to 2 × ${election}`,
+    },
     {
       id: 'check-quorum',
       name: 'Check-quorum',
       runBy: 'leader',
       owner,
       input: FETCH,
+      formula: `1.5 × ${fetch}`,
       absence: voters.length === 1 ? 'not with 1 voter' : undefined,
     },
     { id: 'request', name: 'Request timeout', runBy: 'each node', owner, input: REQUEST },
@@ -27,6 +37,7 @@ export const timersOf = memoize(({ behavior, voters }: QuorumWorld): readonly Ti
       runBy: 'leader',
       ...interval,
       input: FETCH,
+      formula: `half of ${fetch}`,
       absence: lacks(behavior.beginQuorumEpoch === 'until acknowledged'),
     },
     // The backoff is random, and its setting only limits it.

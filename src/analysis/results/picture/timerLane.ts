@@ -50,7 +50,9 @@ export function timerLaneOf(
 function captionsOf(timer: Timer, shown: ShownPeriods, all: readonly TimerPeriod[], isExact: boolean): string[] {
   const limit = limitOf(timer, shown.periods)
   const ending = endingOf(timer, shown, isExact)
-  return [...new Set([limit + placeOf(shown.periods, all) + ending, limit + ending, limit])]
+  const rest = placeOf(shown.periods, all) + ending
+  const formula = timer.formula ? ` (${timer.formula})` : ''
+  return [...new Set([limit + formula + rest, limit + rest, limit + ending, limit])]
 }
 
 /** `10 s ± 20%`, or `10 s to 30 s` for a limit that grows. */
