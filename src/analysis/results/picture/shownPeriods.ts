@@ -5,7 +5,7 @@
 // timers of n2 and n3 both expire after the leader crashes. That of n3 starts the election, so the lane draws it.
 // Without such an expiry, the lane draws the period that came closest to its limit.
 
-import { lowerBound } from '../../../base/core/binarySearch.ts'
+import { lowerBound, upperBound } from '../../../base/core/binarySearch.ts'
 import { joinRanges } from '../../../base/core/range.ts'
 import type { Timer, TimerPeriod } from '../../../base/core/timers.ts'
 import type { ResultMarks } from './resultMarks.ts'
@@ -36,17 +36,15 @@ export function shownPeriodsOf(timer: Timer, all: readonly TimerPeriod[], { form
     bars[lowerBound(barEnds, armedAt + 1)]?.from <= endedAt
 
   const expired = all.filter(hasExpired)
+  const named = expired.filter(isNamed)
   // A consumer that is cut off has timeouts too, but the wait is for the one that takes over.
-  const nodes = new Set(expired.filter(isNamed).map(({ node }) => node))
+  const nodes = new Set(named.map(({ node }) => node))
   const isInvolved = ({ node }: TimerPeriod): boolean => form !== 'wait' || nodes.size === 0 || nodes.has(node)
   const others = timer.isInterval
     ? []
     : expired.filter((period) => !isNamed(period) && endsInBar(period) && isInvolved(period))
-  const behind = [...expired.filter(isNamed), ...others]
-  if (behind.length > 0) {
-    const periods = withoutOverlaps(behind)
-    return { periods, hasMore: periods.length < behind.length }
-  }
+  const periods = withoutOverlaps(named, others)
+  if (periods.length > 0) return { periods, hasMore: periods.length < named.length + others.length }
   const during = all.filter(meetsBar)
   const choices = [form === 'margin' ? all.filter(isNamed) : [], during.filter(hasExpired), expired, during]
   const closest = (choices.find((some) => some.length > 0) ?? all).reduce((best, period) =>
@@ -54,15 +52,19 @@ export function shownPeriodsOf(timer: Timer, all: readonly TimerPeriod[], { form
   )
   // Attempts that lose their packets are behind the result too, although another timer ends them.
   const lossy = hasExpired(closest) ? [] : during.filter((period) => period !== closest && period.losses?.length)
-  return { periods: withoutOverlaps([closest, ...lossy]), hasMore: false }
+  return { periods: withoutOverlaps([closest], lossy), hasMore: false }
 }
 
-/** Keeps each period that overlaps none before it in the list. Returns them in order of time. */
-function withoutOverlaps(preferred: readonly TimerPeriod[]): TimerPeriod[] {
+/** All that overlap neither a preferred period nor an earlier one. Both lists, and the result, are in order of time. */
+function withoutOverlaps(preferred: readonly TimerPeriod[], others: readonly TimerPeriod[]): TimerPeriod[] {
+  const kept = oneAfterAnother(preferred)
+  const ends = Float64Array.from(kept, ({ endedAt }) => endedAt)
+  const free = others.filter(({ armedAt, endedAt }) => endedAt <= (kept.at(upperBound(ends, armedAt))?.armedAt ?? Infinity))
+  return [...kept, ...oneAfterAnother(free)].sort((a, b) => a.armedAt - b.armedAt)
+}
+
+function oneAfterAnother(periods: readonly TimerPeriod[]): TimerPeriod[] {
   const kept: TimerPeriod[] = []
-  for (const period of preferred) {
-    const before = kept.findLastIndex(({ armedAt }) => armedAt < period.endedAt)
-    if (before < 0 || kept[before].endedAt <= period.armedAt) kept.splice(before + 1, 0, period)
-  }
+  for (const period of periods) if (period.armedAt >= (kept.at(-1)?.endedAt ?? -Infinity)) kept.push(period)
   return kept
 }

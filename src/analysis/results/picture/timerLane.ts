@@ -11,6 +11,9 @@ import type { Run } from '../run.ts'
 import type { ResultMarks } from './resultMarks.ts'
 import { type ShownPeriods, shownPeriodsOf } from './shownPeriods.ts'
 
+/** More periods share the lane's label. */
+const MAX_LABELED = 4
+
 /** `ofAllTimers` are the periods of the variant. */
 export function timerLaneOf(
   run: Run,
@@ -29,7 +32,7 @@ export function timerLaneOf(
     const { armedAt, endedAt, deadline, endRow, armedRow } = period
     // Only the last period has its time left, which would lie under the next one.
     const to = period === periods.at(-1) ? Math.max(endedAt, deadline) : endedAt
-    const label = limitOf(timer, [period]) + placeOf([period], all)
+    const label = periods.length > MAX_LABELED ? '' : limitOf(timer, [period]) + placeOf([period], all)
     track.push(armedAt, to, timer.owner, label, endRow < 0 ? armedRow : endRow)
   }
   return {
@@ -58,7 +61,7 @@ function captionsOf(timer: Timer, shown: ShownPeriods, all: readonly TimerPeriod
 /** `10 s ± 20%`, or `10 s to 30 s` for a limit that grows. */
 function limitOf({ jitter, owner }: Timer, periods: readonly TimerPeriod[]): string {
   const lengths = periods.map(({ nominal, armedAt, deadline }) => (jitter && nominal) || deadline - armedAt)
-  const [least, most] = [Math.min(...lengths), Math.max(...lengths)]
+  const [least, most] = [Math.min, Math.max].map((pick) => lengths.reduce((a, b) => pick(a, b)))
   if (least === Infinity) return 'no limit'
   // Nobody sets the kernel's limit, so it is rounded like the result.
   const texts = [least, most].map((ms) => (owner === 'kernel' ? formatResultDuration(ms) : formatDuration(ms)))

@@ -31,11 +31,15 @@ function settingIn(scenario: Scenario, variant: number, key: string): Omit<Timer
   return known.get(id)
 }
 
+/** A duration without a slider, such as the idle limit of a firewall, can have any valid value. */
+const rangeOf = ({ range, bounds }: Input): Input['range'] =>
+  range ?? (bounds?.unit === 'ms' ? [bounds.min, bounds.max] : undefined)
+
 function readSetting(scenario: Scenario, variant: number, key: string): ReturnType<typeof settingIn> {
   const input = timerInput(scenario, key)
   const value = input?.get(scenario, variant)
   const lengths = kernelLengthsOf(scenario, variant, key)
-  const range = lengths ? ([1, lengths.length - 1] as const) : input?.range
+  const range = lengths ? ([1, lengths.length - 1] as const) : input && rangeOf(input)
   if (!input || !range || typeof value !== 'number' || (lengths && value > range[1])) return undefined
   const cap = capOf(scenario, variantsSharing(input, variant), key)
   const ownKey = settingKeysIn(scenario).includes(key) ? key : (input.keyIn?.(scenario, variant) ?? key)

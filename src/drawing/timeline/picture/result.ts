@@ -31,13 +31,17 @@ type Drawn = { readonly bars: readonly Edges[]; readonly ink: string }
 
 export const drawResult: DrawLane = (
   paint,
-  { tracks: [track], captions: texts = [], result },
+  { tracks: [track], captions = [], result },
   { states: box },
   words,
+  widthOf,
 ) => {
   if (!result) return
   const { axis, theme } = paint
   const { bars, ink } = { wait: drawWait, margin: drawMargin, count: drawCount }[result.form](paint, track, box)
+  // Wherever the figure is, one of its sides has room for the earlier one.
+  const room = axis.width - (result.was ? 2 * (widthOf(result.was.label, theme.quietFont) + 2 * INSET) : 0)
+  const texts = captions.filter((text) => text === captions.at(-1) || widthOf(text, theme.resultFont) <= room)
   const [y, font, last] = [centerY(box), theme.resultFont, bars.at(-1)]
   if (last && result.fails && track.to[track.to.length - 1] <= axis.view.to)
     drawExpiry(paint, words, last.right, box, 3)
@@ -53,7 +57,7 @@ export const drawResult: DrawLane = (
       ? [{ from: bars[0].left + INSET, to: bars[0].right - INSET / 2, align: 'start', ink, slides: true }]
       : []
   const after = (marks: readonly Edges[]): Place[] => placesBeside(paint, marks, theme.ink).slice(0, 1)
-  const places = [...inside, ...after(bars), ...placesBeside(paint, both.filter(touchesAny(bars)), theme.ink)]
+  const places = [...inside, ...after(bars), ...placesBeside(paint, both.filter(({ left }) => left <= (last?.right ?? 0)), theme.ink)]
   if (last) requestCaption(paint, words, { y, font, texts, places, left: bars[0].left })
   else requestLoneCaption(paint, words, { y, font, texts, ink: theme.ink, at: track.from.at(0) })
   if (!result.was) return
@@ -73,11 +77,6 @@ export const drawResult: DrawLane = (
     ],
   })
 }
-
-const touchesAny =
-  (bars: readonly Edges[]) =>
-  ({ left, right }: Edges): boolean =>
-    bars.some((bar) => bar.left <= right && bar.right >= left)
 
 /** Each bar has the color of most of its time. The other parts lie on it, if they are wide enough. */
 function drawWait(paint: DrawContext, track: Track, box: Box): Drawn {
@@ -105,7 +104,7 @@ function drawWait(paint: DrawContext, track: Track, box: Box): Drawn {
       }
     return bar
   })
-  return { bars, ink: theme.barInk }
+  return { bars: joinEdges(bars, 0), ink: theme.barInk }
 }
 
 function drawMargin(paint: DrawContext, track: Track, box: Box): Drawn {

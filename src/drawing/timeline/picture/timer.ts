@@ -26,8 +26,6 @@ const BELOW = 5
 const MIN_DISTANCE = 6
 /** Half the size of a cross. */
 const CROSS = 2.25
-/** More periods share 1 label. */
-const MAX_LABELED = 4
 
 export const drawTimer: DrawLane = (paint, lane, { states: box }, words, widthOf) => {
   const {
@@ -64,7 +62,9 @@ export const drawTimer: DrawLane = (paint, lane, { states: box }, words, widthOf
 
   const hollow = { left: last.solid?.right ?? last.bar.left, right: last.bar.right }
   if (hollow.right > hollow.left) drawHollowBar(paint, last.bar, box, look)
-  for (const { solid } of shown) if (solid) fillBar(paint, solid, box, look)
+  // Periods that are too small to tell apart overlap, and become one bar.
+  const used = joinEdges(shown.flatMap(({ solid }) => solid ?? []), -0.5)
+  for (const solid of used) fillBar(paint, solid, box, look)
   const expires = last.period.end === 'expired' && !timer.isInterval
   const expiries = expires ? shown.map(({ period }) => period.endedAt) : []
   for (const x of spacedOut(paint, expiries)) drawExpiry(paint, words, x, box, BELOW)
@@ -76,8 +76,8 @@ export const drawTimer: DrawLane = (paint, lane, { states: box }, words, widthOf
     align: 'end',
     ink: color,
   })
-  const hasRoom = ({ bar, text }: typeof last): boolean => widthOf(text, font) + 2 * GRIP_GAP < bar.right - bar.left
-  if (expires && shown.length > 1 && shown.length <= MAX_LABELED && shown.every(hasRoom)) {
+  const hasRoom = ({ bar, text }: typeof last): boolean => text !== '' && widthOf(text, font) + 2 * GRIP_GAP < bar.right - bar.left
+  if (expires && shown.length > 1 && shown.every(hasRoom)) {
     for (const { bar, text } of shown)
       words.request(font, [{ ...within(bar, theme.barInk), y, rank: LABEL_RANK.inside, texts: [text], slides: true }])
     return
@@ -92,7 +92,7 @@ export const drawTimer: DrawLane = (paint, lane, { states: box }, words, widthOf
     ink,
     GRIP_GAP,
   )
-  const solids = shown.slice(-MAX_LABELED).flatMap(({ solid }) => (solid ? within(solid, theme.barInk, gap) : []))
+  const solids = used.map((solid) => within(solid, theme.barInk, gap))
   requestCaption(paint, words, {
     y,
     font,
