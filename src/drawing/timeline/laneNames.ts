@@ -41,12 +41,7 @@ const fitsInColumn = (lane: Lane): boolean => !lane.inside && columnWidthFor(lan
 export const nameColumnWidth = (groups: readonly LaneGroup[]): number =>
   Math.max(
     groups.some(({ lanes }) => lanes.some(({ kind }) => kind)) ? PICTURE_COLUMN_WIDTH : MIN_COLUMN_WIDTH,
-    ...groups.flatMap(({ lanes }) =>
-      lanes
-        .map((lane) => lane.first ?? lane)
-        .filter(fitsInColumn)
-        .map(columnWidthFor),
-    ),
+    ...groups.flatMap(({ lanes }) => lanes.filter(fitsInColumn).map(columnWidthFor)),
   )
 
 /** The height of the name above a lane, or 0 if the name is in the column. */

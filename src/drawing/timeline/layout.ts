@@ -5,7 +5,7 @@
 import type { Lane, LaneGroup } from '../../base/core/lanes/lane.ts'
 import { nameColumnWidth, nameHeightAbove } from './laneNames.ts'
 import type { LaneRows } from './laneRows.ts'
-import { type Box, laneRowsOf, pictureRowsOf, SPACINGS, type Spacing, USUAL_SPACING } from './laneRows.ts'
+import { type Box, laneRowsOf, pictureRowsOf, type Spacing, USUAL_SPACING } from './laneRows.ts'
 
 export type { Box }
 
@@ -74,7 +74,7 @@ const NAME_WITH_SUBTITLE = 32
 /** In an overlay, the markers of the upper and the lower variant. */
 export const OVERLAY_MARKERS = ['●', '○'] as const
 
-const hasArrows = (lane: Lane): boolean => (lane.first ?? lane).tracks.some(({ mark }) => mark === 'arrow')
+const hasArrows = (lane: Lane): boolean => lane.tracks.some(({ mark }) => mark === 'arrow')
 
 export function layoutOf(groups: readonly LaneGroup[], options: LayoutOptions = {}): Layout {
   const tight = layoutWith(groups, options, 0)
@@ -152,25 +152,7 @@ type LaneOptions = {
   readonly spacing: Spacing
 }
 
-/**
- * After an edit, a lane keeps the height that it first had, and its bars keep their place if they can. So a lane that
- * gains a row, as for a timer, uses its padding and then lower rows. It grows only if that is not enough.
- */
 function laneBox(lane: Lane, top: number, options: LaneOptions): LaneBox {
-  if (!lane.first) return naturalBox(lane, top, options)
-  const { height, states, isNameAbove } = naturalBox(lane.first, top, options)
-  const highest = top + Math.round(nameHeightAbove(lane.first, options.narrow) * options.scale)
-  for (const spacing of SPACINGS.filter(({ span }) => span <= options.spacing.span)) {
-    const rowsFrom = (y: number): LaneRows => laneRowsOf(lane, y, { ...options, spacing })
-    const needed = rowsFrom(0)
-    const centered = states.top + (states.height - needed.states.height) / 2
-    const y = Math.min(Math.max(centered - needed.states.top, highest), top + height - needed.bottom)
-    if (y >= highest) return boxWith(lane, rowsFrom(y), { top, height, isNameAbove })
-  }
-  return naturalBox(lane, top, options)
-}
-
-function naturalBox(lane: Lane, top: number, options: LaneOptions): LaneBox {
   const { narrow, scale, isLast, arrowSpace, spacing } = options
   const above = nameHeightAbove(lane, narrow)
   if (lane.kind) {

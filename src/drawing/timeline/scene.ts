@@ -11,7 +11,6 @@ import { drawBrackets } from './marks/bracket.ts'
 import { drawCurve } from './marks/curve.ts'
 import { drawDensity } from './marks/density.ts'
 import { drawDots } from './marks/dot.ts'
-import { drawEarlierResult } from './marks/earlierResult.ts'
 import { type DrawContext, type DrawMark, type LaneLabels, snapToPixel } from './marks/mark.ts'
 import { drawMessages } from './marks/message.ts'
 import { drawSawtooth } from './marks/sawtooth.ts'
@@ -79,7 +78,6 @@ export function drawScene(paint: DrawContext, scene: TimelineScene, widthOf: Wid
       if (!labels) continue
       for (const { y, from, to } of scene.obstacles ?? []) labels.words.keepClear(y, from, to)
       if (lane.kind) drawByKind[lane.kind](paint, lane, box.lanes[l], labels.words, widthOf)
-      if (lane.before) drawEarlierResult(paint, lane.before, labels)
       if (l === lanes.length - 1 && !lane.bars && scene.runEnd !== undefined)
         requestText(paint, labels, 'end of the run', labels.rows.span, paint.axis.x(scene.runEnd))
       if (lane.placeholder) requestText(paint, labels, lane.placeholder, labels.rows.span)

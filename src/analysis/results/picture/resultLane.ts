@@ -7,7 +7,7 @@ import { formatResultDuration } from '../../../base/core/text/duration.ts'
 import { labOf } from '../../../base/scenario/labs.ts'
 import { measuredWaitOf } from '../measuredParts.ts'
 import { amountOf, figureOf, formatCounted, isInMillis } from '../measures.ts'
-import type { Run } from '../run.ts'
+import { type Run, waitsIn } from '../run.ts'
 import { endedSharesOf, isTimed } from '../waitEnds.ts'
 import { nameOfShare } from '../waitSummary.ts'
 import { type ResultMarks, resultMarksOf } from './resultMarks.ts'
@@ -27,10 +27,28 @@ export function resultLaneOf(run: Run, variant: number, id: string, result: Resu
     about: '',
     measures: [id],
     labels: labels.texts,
-    tracks: [track.finish(Infinity)],
+    tracks: [track, shorterWaitsOf(run, variant, id, result, labels)].map((each) => each.finish(Infinity)),
     captions,
     result: { form, fails: reading?.fails === true, was: was && earlierOf(run, was, variant, id) },
   }
+}
+
+/** Another wait is drawn if it has at least this share of the longest one. */
+const SHORTER_SHARE = 0.1
+
+/** The measure is the longest wait. A rolling restart has others before and after it. */
+function shorterWaitsOf(run: Run, variant: number, id: string, { parts }: ResultMarks, labels: Labels): TrackColumns {
+  const track = new TrackColumns('span', labels, undefined, { refers: true, within: true })
+  if (parts.length === 0) return track
+  const taken = joinRanges(parts)
+  const least = SHORTER_SHARE * totalLengthOf(parts)
+  for (const wait of waitsIn(run, variant).filter((each) => each.measure === id && each.parts.length > 0)) {
+    const [{ from }, { to, row }] = [wait.parts[0], wait.parts[wait.parts.length - 1]]
+    if (to - from < least || taken.some((other) => other.from < to && from < other.to)) continue
+    taken.push({ from, to })
+    track.push(from, to, 'pending', formatResultDuration(to - from, isInMillis(run, id)), row)
+  }
+  return track
 }
 
 function captionsOf(run: Run, variant: number, id: string, result: ResultMarks): string[] {

@@ -6,6 +6,7 @@ import type { Range } from '../../../base/core/range.ts'
 import { type Trace, timeOfRow } from '../../../base/core/trace/trace.ts'
 import { labOf } from '../../../base/scenario/labs.ts'
 import { measuredPartsOf, measuredWaitOf } from '../measuredParts.ts'
+import { toneOf } from '../resultTone.ts'
 import type { Run } from '../run.ts'
 import type { EndedPart } from '../waitEnds.ts'
 
@@ -25,22 +26,30 @@ export function resultMarksOf(run: Run, variant: number, id: string): ResultMark
   const [measure, reading, trace] = [labOf(run.scenario).measures[id], run.readings[variant][id], run.traces[variant]]
   const form = measure.unit === 'count' ? 'count' : measure.better === 'more' ? 'margin' : 'wait'
   if (!reading?.value || (form !== 'count' && reading.severity === 'none')) return { form, marks: [], parts: [] }
-  if (form === 'count') return { form, marks: countedMarksOf(trace, measure, reading), parts: [] }
+  if (form === 'count')
+    return {
+      form,
+      marks: countedMarksOf(
+        trace,
+        reading,
+        toneOf(run, id, variant) === 'bad' || measure.isLoss ? 'failed' : 'changing',
+      ),
+      parts: [],
+    }
   const parts = measuredPartsOf(run, variant, id)
   if (parts.length === 0) return { form, marks: [undividedMarkOf(trace, measure, reading)], parts }
   const isLimited = measuredWaitOf(run, variant, id)?.deadline !== undefined
-  const toneOf = ({ end }: EndedPart): Tone =>
+  const toneOfPart = ({ end }: EndedPart): Tone =>
     isLimited ? 'setting' : end === 'setting' || end === 'kernel' ? end : 'pending'
   return {
     form,
     parts,
-    marks: parts.map((part) => ({ from: part.from, to: part.to, row: part.row, tone: toneOf(part) })),
+    marks: parts.map((part) => ({ from: part.from, to: part.to, row: part.row, tone: toneOfPart(part) })),
   }
 }
 
 /** Nothing counts before the event that shows the result, such as a truncation. A count without events is at the end. */
-function countedMarksOf(trace: Trace, { isLoss }: Measure, { row: first, rows, severity }: Reading): ResultMark[] {
-  const tone = isLoss || severity === 'failure' ? 'failed' : 'changing'
+function countedMarksOf(trace: Trace, { row: first, rows }: Reading, tone: Tone): ResultMark[] {
   const shownFrom = rows?.includes(first) ? -1 : first
   return (rows?.length ? rows : [first])
     .map((each): ResultMark => {

@@ -59,7 +59,9 @@ export function shownPeriodsOf(timer: Timer, all: readonly TimerPeriod[], { form
 function withoutOverlaps(preferred: readonly TimerPeriod[], others: readonly TimerPeriod[]): TimerPeriod[] {
   const kept = oneAfterAnother(preferred)
   const ends = Float64Array.from(kept, ({ endedAt }) => endedAt)
-  const free = others.filter(({ armedAt, endedAt }) => endedAt <= (kept.at(upperBound(ends, armedAt))?.armedAt ?? Infinity))
+  const free = others.filter(
+    ({ armedAt, endedAt }) => endedAt <= (kept.at(upperBound(ends, armedAt))?.armedAt ?? Infinity),
+  )
   return [...kept, ...oneAfterAnother(free)].sort((a, b) => a.armedAt - b.armedAt)
 }
 

@@ -52,10 +52,12 @@ export function timerLaneOf(
 
 function captionsOf(timer: Timer, shown: ShownPeriods, all: readonly TimerPeriod[], isExact: boolean): string[] {
   const limit = limitOf(timer, shown.periods)
+  const place = placeOf(shown.periods, all)
   const ending = endingOf(timer, shown, isExact)
-  const rest = placeOf(shown.periods, all) + ending
   const formula = timer.formula ? ` (${timer.formula})` : ''
-  return [...new Set([limit + formula + rest, limit + rest, limit + ending, limit])]
+  // The red tick shows an expiry, but nothing else names its node.
+  const brief = shown.periods[0].end === 'expired' && place ? place : ending
+  return [...new Set([formula + place + ending, place + ending, brief, ''].map((words) => limit + words))]
 }
 
 /** `10 s ± 20%`, or `10 s to 30 s` for a limit that grows. */
@@ -77,7 +79,7 @@ function placeOf(periods: readonly TimerPeriod[], all: readonly TimerPeriod[]): 
   const namesOf = (key: 'node' | 'peer'): string[] => [...new Set(periods.flatMap((period) => period[key] ?? []))]
   const isByNode = nodes > 1 && nodes >= peers
   const names = isByNode ? namesOf('node') : peers > 1 ? namesOf('peer') : []
-  if (names.length === 0) return ''
+  if (names.length === 0 || (names.length > 1 && periods[0].end !== 'expired')) return ''
   return ` ${isByNode ? 'on' : 'for'} ${names.length > MAX_NAMES ? formatCount(names.length, 'node') : formatList(names.sort())}`
 }
 
@@ -86,17 +88,24 @@ const varietyOf = memoize((all: readonly TimerPeriod[]) => ({
   peers: new Set(all.flatMap(({ peer }) => peer ?? [])).size,
 }))
 
+/** A time below this share of a limit is not worth a figure. */
+const NEGLIGIBLE_SHARE = 0.02
+
 function endingOf({ isInterval }: Timer, { periods, hasMore }: ShownPeriods, isExact: boolean): string {
   const { end, outcome, armedAt, endedAt, deadline, nominal } = periods[periods.length - 1]
   const count = hasMore ? 1 : periods.length
   const times = count === 1 ? '' : count === 2 ? ' twice' : ` ${formatCount(count, 'time')}`
   if (isInterval) return times && `,${times}`
-  if (end === 'expired') return times || !outcome ? `, expires${times}` : `, ${outcome}`
+  const left = deadline - endedAt
+  const negligible = NEGLIGIBLE_SHARE * (deadline - armedAt)
+  const time = formatResultDuration(Math.abs(left), isExact)
+  const late = periods.length === 1 && -left > negligible ? `, detected ${time} late` : ''
+  if (end === 'expired') return times || !outcome ? `, expires${times}${late}` : `, ${outcome}`
   if (deadline === Infinity) return ''
-  if (endedAt > deadline) return ', not checked in time'
-  const [left, whole] = [deadline - endedAt, deadline - armedAt].map((ms) => formatResultDuration(ms, isExact))
-  if (periods.length > 1 || left === whole || deadline - endedAt > (nominal ?? Infinity)) return ', not reached'
-  return end === 'running' ? ', still running' : `, with ${left} left`
+  if (left < 0) return ', not checked in time'
+  const isUnused = endedAt - armedAt < negligible || left > (nominal ?? Infinity)
+  if (periods.length > 1 || isUnused) return ', not reached'
+  return end === 'running' ? ', still running' : `, with ${time} left`
 }
 
 /** The resets on the node of the drawn periods. Those of several nodes would not show the rhythm of any. */

@@ -154,10 +154,6 @@ export type Lane = {
   readonly tracks: readonly Track[]
   /** The bars of a lane of faults. */
   readonly bars?: readonly FaultBar[]
-  /** After an edit, the lane as it was first drawn. This one takes the same room. */
-  readonly first?: Lane
-  /** After an edit, the earlier result, which is drawn as an outline. */
-  readonly before?: { readonly from: number; readonly to: number; readonly label: string; readonly wasLonger: boolean }
   /** The lanes that this lane summarizes and can be expanded into. See innerLanes.ts. */
   readonly inside?: InnerLaneColumns
 }

@@ -38,13 +38,12 @@ export function valueFor({ lengths, range: [least] }: TimerSetting, length: numb
   return distances ? least + distances.indexOf(Math.min(...distances)) : length
 }
 
-/** The roundest whole number from `low` to `high`: 10,000 before 10,500, and that before 10,400. Else the nearest one. */
+/** The roundest whole number from about `low` to `high`: 40,000 before 45,000. It has at most 2 significant digits. */
 export function roundestBetween(low: number, high: number): number {
   const middle = (low + high) / 2
-  for (let size = 10 ** Math.floor(Math.log10(Math.max(high, 1))); size > 1; size /= 10)
-    for (const step of [size, size / 2]) {
-      const value = Math.round(middle / step) * step
-      if (value > 0 && value >= low && value <= high) return value
-    }
-  return Math.round(middle)
+  const size = 10 ** Math.floor(Math.log10(Math.max(middle, 1)))
+  const [roundest, round, near] = [size, size / 2, size / 10].map((step) =>
+    Math.round(Math.round(middle / step) * step),
+  )
+  return [roundest, round].find((value) => value >= low && value <= high) ?? near
 }

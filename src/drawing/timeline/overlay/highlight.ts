@@ -145,7 +145,9 @@ export class MarkHighlighter {
     const { left, top } = body.getBoundingClientRect()
     const { title, lines } = tooltip(group, row)
     const source = timerSourceOf(groups[group].lanes[lane].tracks[track], index)
-    renderTooltip(tip, { title, lines: typeof source === 'object' ? [source.instead, ...lines] : lines }, onWhy)
+    const period = groups[group].lanes[lane].timer?.periods[index]
+    const own = period ? [`Runs on: ${period.node}`, `Waits for: ${period.waitsFor}`] : []
+    renderTooltip(tip, { title, lines: [...(typeof source === 'object' ? [source.instead] : own), ...lines] }, onWhy)
     const { root } = this.parts
     const kept = root.querySelector('[role=toolbar]:not(.timeline-header *)') ?? root.querySelector('.timeline-axis')
     placeTooltip(tip, { x: left + x, top: top + y, bottom: top + y + height }, kept?.getBoundingClientRect())

@@ -1,9 +1,10 @@
 // Draws the lane of a result: bars for a wait, a hollow bar for a margin, or marks for a count. Sizes are in pixels.
 
+import { lowerBound } from '../../../base/core/binarySearch.ts'
 import { groupBy } from '../../../base/core/groupBy.ts'
 import { type Track, tones } from '../../../base/core/lanes/lane.ts'
 import { joinRanges, type Range, totalLengthOf } from '../../../base/core/range.ts'
-import type { LabelPlacer } from '../labels.ts'
+import { LABEL_RANK, type LabelPlacer } from '../labels.ts'
 import type { Box } from '../layout.ts'
 import { centerY, type DrawContext } from '../marks/mark.ts'
 import { forEachVisibleMark } from '../marks/visibleMarks.ts'
@@ -24,27 +25,36 @@ const MARK_WIDTH = 6
 /** Marks with less space between them become a band. */
 const MARK_GAP = 2
 /** A narrower part of a wait would only be a stripe. */
-const MIN_PART_WIDTH = 3
+const MIN_PART_WIDTH = 4
+/** The label begins after a first part of up to this width. */
+const MAX_LEAD_WIDTH = 32
+/** Up to this many events at one place each have a piece of the mark. */
+const MAX_STACKED = 4
 
-/** The marks in view, and the color of a label on them. */
-type Drawn = { readonly bars: readonly Edges[]; readonly ink: string }
+/** The marks in view, and the color of a label on them. The label skips the first `lead` pixels. */
+type Drawn = { readonly bars: readonly Edges[]; readonly ink: string; readonly lead?: number }
 
 export const drawResult: DrawLane = (
   paint,
-  { tracks: [track], captions = [], result },
+  { tracks: [track, shorter], captions = [], result, labels },
   { states: box },
   words,
   widthOf,
 ) => {
   if (!result) return
   const { axis, theme } = paint
-  const { bars, ink } = { wait: drawWait, margin: drawMargin, count: drawCount }[result.form](paint, track, box)
+  const {
+    bars,
+    ink,
+    lead = 0,
+  } = { wait: drawWait, margin: drawMargin, count: drawCount }[result.form](paint, track, box)
   // Wherever the figure is, one of its sides has room for the earlier one.
   const room = axis.width - (result.was ? 2 * (widthOf(result.was.label, theme.quietFont) + 2 * INSET) : 0)
   const texts = captions.filter((text) => text === captions.at(-1) || widthOf(text, theme.resultFont) <= room)
   const [y, font, last] = [centerY(box), theme.resultFont, bars.at(-1)]
   if (last && result.fails && track.to[track.to.length - 1] <= axis.view.to)
     drawExpiry(paint, words, last.right, box, 3)
+  drawShorterWaits(paint, shorter, labels, box, words)
   const outlines = drawOutlines(paint, result.was?.bars ?? [], box, words)
   const both = joinEdges(
     [...bars, ...outlines].sort((a, b) => a.left - b.left),
@@ -54,10 +64,18 @@ export const drawResult: DrawLane = (
   // The figure of several bars would seem to be that of the bar that it is on.
   const inside: Place[] =
     bars.length === 1
-      ? [{ from: bars[0].left + INSET, to: bars[0].right - INSET / 2, align: 'start', ink, slides: true }]
+      ? [{ from: bars[0].left + lead + INSET, to: bars[0].right - INSET / 2, align: 'start', ink, slides: true }]
       : []
   const after = (marks: readonly Edges[]): Place[] => placesBeside(paint, marks, theme.ink).slice(0, 1)
-  const places = [...inside, ...after(bars), ...placesBeside(paint, both.filter(({ left }) => left <= (last?.right ?? 0)), theme.ink)]
+  const places = [
+    ...inside,
+    ...after(bars),
+    ...placesBeside(
+      paint,
+      both.filter(({ left }) => left <= (last?.right ?? 0)),
+      theme.ink,
+    ),
+  ]
   if (last) requestCaption(paint, words, { y, font, texts, places, left: bars[0].left })
   else requestLoneCaption(paint, words, { y, font, texts, ink: theme.ink, at: track.from.at(0) })
   if (!result.was) return
@@ -85,6 +103,7 @@ function drawWait(paint: DrawContext, track: Track, box: Box): Drawn {
     isInView(paint, part),
   )
   let next = 0
+  let lead = 0
   const bars = joinRanges(parts).map((range) => {
     const first = next
     while (parts[next]?.to <= range.to) next++
@@ -95,6 +114,7 @@ function drawWait(paint: DrawContext, track: Track, box: Box): Drawn {
     for (const [tone, own] of others)
       for (const part of joinRanges(own).map((each) => barEdgesOf(paint, each, 0))) {
         if (part.right - part.left < MIN_PART_WIDTH) continue
+        if (part.right - bar.left <= MAX_LEAD_WIDTH) lead = part.right - bar.left
         canvas.save()
         canvas.beginPath()
         canvas.rect(part.left, box.top, part.right - part.left, box.height)
@@ -104,7 +124,31 @@ function drawWait(paint: DrawContext, track: Track, box: Box): Drawn {
       }
     return bar
   })
-  return { bars: joinEdges(bars, 0), ink: theme.barInk }
+  return { bars: joinEdges(bars, 0), ink: theme.barInk, lead }
+}
+
+/** They are low and gray, because they are no part of the figure. */
+function drawShorterWaits(
+  paint: DrawContext,
+  track: Track,
+  labels: readonly string[],
+  box: Box,
+  words: LabelPlacer,
+): void {
+  const { axis, theme } = paint
+  const y = centerY(box)
+  forEachVisibleMark(track, axis, {
+    one: (i) => {
+      const bar = barEdgesOf(paint, { from: track.from[i], to: track.to[i] })
+      fillBar(paint, bar, { top: y - box.height / 4, height: box.height / 2 }, theme.looks[track.tone[i]])
+      words.addLine(y, bar.left, bar.right)
+      const slot = { y, rank: LABEL_RANK.beside, onGround: true, texts: [labels[track.label[i]]] }
+      words.request(
+        theme.quietFont,
+        placesBeside(paint, [bar], theme.ink2).map((place) => ({ ...place, ...slot })),
+      )
+    },
+  })
 }
 
 function drawMargin(paint: DrawContext, track: Track, box: Box): Drawn {
@@ -120,7 +164,13 @@ function drawCount(paint: DrawContext, track: Track, box: Box): Drawn {
   forEachVisibleMark(track, paint.axis, { one: (i) => add(paint.axis.x(track.from[i])), pile: (_, __, x) => add(x) })
   const look = paint.theme.looks[track.tone.at(0) ?? 0]
   const bars = joinEdges(marks, MARK_GAP)
-  for (const bar of bars) fillBar(paint, bar, box, { ...look, fill: look.strong })
+  for (const bar of bars) {
+    const [first, end] = [bar.left, bar.right].map((x) => lowerBound(track.from, paint.axis.at(x)))
+    const pieces = end - first > MAX_STACKED ? 1 : Math.max(end - first, 1)
+    const pitch = (box.height + MARK_GAP) / pieces
+    for (let n = 0; n < pieces; n++)
+      fillBar(paint, bar, { top: box.top + n * pitch, height: pitch - MARK_GAP }, { ...look, fill: look.strong })
+  }
   return { bars, ink: paint.theme.looks[tones.indexOf('failed')].ink }
 }
 

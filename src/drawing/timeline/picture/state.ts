@@ -13,7 +13,8 @@ import { INSET } from './captions.ts'
 const OPACITY: { readonly [tone in Tone]?: number } = {
   plain: 0.1,
   backoff: 0.4,
-  changing: 0.28,
+  pending: 0.18,
+  changing: 0.2,
   failed: 0.16,
   fault: 0.16,
 }

@@ -63,8 +63,16 @@ export const drawTimer: DrawLane = (paint, lane, { states: box }, words, widthOf
   const hollow = { left: last.solid?.right ?? last.bar.left, right: last.bar.right }
   if (hollow.right > hollow.left) drawHollowBar(paint, last.bar, box, look)
   // Periods that are too small to tell apart overlap, and become one bar.
-  const used = joinEdges(shown.flatMap(({ solid }) => solid ?? []), -0.5)
+  const used = joinEdges(
+    shown.flatMap(({ solid }) => solid ?? []),
+    -0.5,
+  )
   for (const solid of used) fillBar(paint, solid, box, look)
+  // A process can detect an expiry late. That time is no part of the limit.
+  for (const { period, bar } of shown) {
+    const late = { left: Math.max(axis.x(period.deadline), 0), right: bar.right }
+    if (late.right - late.left >= MIN_DISTANCE) fillBar(paint, late, box, theme.looks[tones.indexOf('pending')])
+  }
   const expires = last.period.end === 'expired' && !timer.isInterval
   const expiries = expires ? shown.map(({ period }) => period.endedAt) : []
   for (const x of spacedOut(paint, expiries)) drawExpiry(paint, words, x, box, BELOW)
@@ -76,7 +84,8 @@ export const drawTimer: DrawLane = (paint, lane, { states: box }, words, widthOf
     align: 'end',
     ink: color,
   })
-  const hasRoom = ({ bar, text }: typeof last): boolean => text !== '' && widthOf(text, font) + 2 * GRIP_GAP < bar.right - bar.left
+  const hasRoom = ({ bar, text }: typeof last): boolean =>
+    text !== '' && widthOf(text, font) + 2 * GRIP_GAP < bar.right - bar.left
   if (expires && shown.length > 1 && shown.every(hasRoom)) {
     for (const { bar, text } of shown)
       words.request(font, [{ ...within(bar, theme.barInk), y, rank: LABEL_RANK.inside, texts: [text], slides: true }])
