@@ -78,7 +78,7 @@ export function drawScene(paint: DrawContext, scene: TimelineScene, widthOf: Wid
       if (!labels) continue
       for (const { y, from, to } of scene.obstacles ?? []) labels.words.keepClear(y, from, to)
       if (lane.kind) drawByKind[lane.kind](paint, lane, box.lanes[l], labels.words, widthOf)
-      if (l === lanes.length - 1 && !lane.bars && scene.runEnd !== undefined)
+      if (l === lanes.length - 1 && !lane.bars && scene.runEnd !== undefined && endsBy(lane, scene.runEnd))
         requestText(paint, labels, 'end of the run', labels.rows.span, paint.axis.x(scene.runEnd))
       if (lane.placeholder) requestText(paint, labels, lane.placeholder, labels.rows.span)
       if (lane.note) requestText(paint, labels, lane.note, labels.rows.words as number)
@@ -91,6 +91,10 @@ export function drawScene(paint: DrawContext, scene: TimelineScene, widthOf: Wid
     }
   return drawn
 }
+
+/** Whether a lane stops at the end of the run, in ms. That of the state can go on, and a result or a timer has its own end. */
+const endsBy = ({ kind, tracks }: Lane, runEnd: number): boolean =>
+  !kind || (kind === 'state' && tracks.every(({ to }) => (to.at(-1) ?? 0) <= runEnd))
 
 function drawGridlines(paint: DrawContext, { marking, top, bottom }: TimelineScene): void {
   const { canvas, theme } = paint

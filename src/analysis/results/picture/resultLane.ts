@@ -4,6 +4,8 @@ import { Labels, TrackColumns } from '../../../base/core/lanes/columns.ts'
 import type { Lane } from '../../../base/core/lanes/lane.ts'
 import { joinRanges, totalLengthOf } from '../../../base/core/range.ts'
 import { formatResultDuration } from '../../../base/core/text/duration.ts'
+import { lowerFirst } from '../../../base/core/text/grammar.ts'
+import { timerWithKey } from '../../../base/core/timers.ts'
 import { labOf } from '../../../base/scenario/labs.ts'
 import { measuredWaitOf } from '../measuredParts.ts'
 import { amountOf, figureOf, formatCounted, isInMillis } from '../measures.ts'
@@ -57,29 +59,34 @@ function captionsOf(run: Run, variant: number, id: string, result: ResultMarks):
   const amount = amountOf(run, id, variant)
   if (result.form !== 'wait' || result.marks.length === 0) {
     const figure = figureOf(run, id, variant) || amount
-    return result.marks.length === 0 ? [figure, 'none'] : [figure, amount]
+    if (result.marks.length === 0) return [figure, 'none']
+    return [figure, amount, ...(result.form === 'count' && !reading.atLeast ? [formatCounted(reading)] : [])]
   }
   if (reading.isEndless && reading.never) return [reading.never, amount]
   const ending = reading.fails ? ', then fails' : ''
   const bars = joinRanges(result.marks).length
   const total = bars > 1 ? `${amount} in ${bars} gaps` : amount
-  // A limit ends the wait whatever its parts are, and has its own lane.
-  const isLimited = measuredWaitOf(run, variant, id)?.deadline !== undefined
-  const causes = isLimited || bars > 1 ? [] : causesOf(run, variant, id, result)
+  const causes = bars > 1 ? [] : causesOf(run, variant, id, result)
   return [...new Set([...causes.map((cause) => total + cause + ending), total + ending, amount])]
 }
 
 /** A part with this share of a wait stands for all of it. */
 const MAIN_SHARE = 0.85
-/** A shorter wait without a timer is only a few round trips. */
+/** A shorter wait is only a few round trips, unless a timer fills it. */
 const NOTABLE_MS = 100
 
 /** The words after the figure, from long to short: `: 2 kernel timeouts`, `: 9 s session timeout + 3 s backoff`. */
 function causesOf(run: Run, variant: number, id: string, { parts }: ResultMarks): string[] {
+  // A limit ends the wait, whatever its parts are.
+  const limit = measuredWaitOf(run, variant, id)?.deadline
+  if (limit !== undefined) {
+    const timer = timerWithKey(run.model.timers?.(run.scenario, variant) ?? [], limit)
+    return timer ? [`: ${timer.name.replace(/^[A-Z][a-z]/, lowerFirst)}`] : []
+  }
   const shares = endedSharesOf(parts)
   const [main] = shares
   const whole = totalLengthOf(parts)
-  if (!main || (!isTimed(main) && whole < NOTABLE_MS)) return []
+  if (!main || (whole < NOTABLE_MS && !(isTimed(main) && main.total >= MAIN_SHARE * whole))) return []
   if (main.total >= MAIN_SHARE * whole)
     return [`${isTimed(main) ? ':' : ''} ${nameOfShare(main, run.scenario, variant, '')}`]
   const timeOf = (share: typeof main): string =>

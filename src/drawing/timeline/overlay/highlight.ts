@@ -184,6 +184,9 @@ export function outlineOf(
   const right = Math.min(axis.x(columns.to[index]), axis.width + 2)
   if (left > axis.width + 2 || right < -2) return undefined
   const x = Math.round(layout.left + left)
+  // The mark of a counted event has the height of its row.
+  if (groups[group].lanes[lane].result?.form === 'count')
+    return { x: x - 5, y: box.top - 2, width: 10, height: box.height + 4 }
   if (columns.mark === 'dot') return pointBox(x, centerY(box))
   const width = Math.round(Math.max(right - left, columns.mark === 'message' ? MIN_MESSAGE_WIDTH : 2))
   const course = columns.mark === 'arrow' && arrowPathOf(layout.groups[group], lane, columns.other ?? lane)

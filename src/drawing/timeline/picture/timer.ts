@@ -3,9 +3,11 @@
 //   ████████████┃████░░░░░░░░    the time used, an expiry, and the time left
 //   ' ' ' × ×  ×                 resets and lost packets
 
-import { type TimerMarks, tones } from '../../../base/core/lanes/lane.ts'
-import { LABEL_RANK } from '../labels.ts'
+import { type Lane, type TimerMarks, tones } from '../../../base/core/lanes/lane.ts'
+import { LABEL_RANK, type LabelPlacer } from '../labels.ts'
+import type { Box } from '../layout.ts'
 import { addCross, centerY, type DrawContext, labelOf, snapToPixel } from '../marks/mark.ts'
+import type { ToneStyle } from '../theme.ts'
 import {
   barEdgesOf,
   type DrawLane,
@@ -27,88 +29,102 @@ const MIN_DISTANCE = 6
 /** Half the size of a cross. */
 const CROSS = 2.25
 
+/** A period in view. `used` is absent if that part is not. `limit` is where its deadline is, or its end if that is earlier. */
+type Bar = Edges & { readonly used: Edges | undefined; readonly limit: number; readonly text: string }
+
 export const drawTimer: DrawLane = (paint, lane, { states: box }, words, widthOf) => {
-  const {
-    timer,
-    captions = [],
-    tracks: [track],
-  } = lane
+  const { timer, captions = [] } = lane
   if (!timer) return
   const { axis, theme } = paint
-  const [y, look] = [centerY(box), theme.looks[tones.indexOf(timer.owner)]]
+  const [y, { from, to }] = [centerY(box), lane.tracks[0]]
   drawResets(paint, timer, box.top + box.height + BELOW)
   drawLosses(paint, timer, box.top + box.height + BELOW)
-  const shown = timer.periods.flatMap((period, i) => {
-    const [whole, used] = [track.to[i], period.endedAt].map((to) => ({ from: period.armedAt, to }))
-    if (!isInView(paint, whole)) return []
-    const solid = isInView(paint, used) ? barEdgesOf(paint, used) : undefined
-    return {
-      period,
-      bar: barEdgesOf(paint, whole),
-      solid,
-      isCut: whole.to > axis.view.to,
-      text: labelOf(lane, track, i),
-    }
-  })
-  const last = shown.at(-1)
-  if (!last)
+  const bars = barsOf(paint, lane, timer)
+  if (bars.length === 0)
     return requestLoneCaption(paint, words, {
       y,
       font: theme.quietFont,
       texts: captions,
       ink: theme.ink3,
-      at: track.from.at(0),
+      at: from.at(0),
     })
 
-  const hollow = { left: last.solid?.right ?? last.bar.left, right: last.bar.right }
-  if (hollow.right > hollow.left) drawHollowBar(paint, last.bar, box, look)
-  // Periods that are too small to tell apart overlap, and become one bar.
-  const used = joinEdges(
-    shown.flatMap(({ solid }) => solid ?? []),
-    -0.5,
-  )
-  for (const solid of used) fillBar(paint, solid, box, look)
-  // A process can detect an expiry late. That time is no part of the limit.
-  for (const { period, bar } of shown) {
-    const late = { left: Math.max(axis.x(period.deadline), 0), right: bar.right }
-    if (late.right - late.left >= MIN_DISTANCE) fillBar(paint, late, box, theme.looks[tones.indexOf('pending')])
-  }
-  const expires = last.period.end === 'expired' && !timer.isInterval
-  const expiries = expires ? shown.map(({ period }) => period.endedAt) : []
+  const { hollow, solids } = drawBars(paint, bars, box, theme.looks[tones.indexOf(timer.owner)])
+  drawLateTimes(paint, bars, box, words)
+  const expires = timer.periods[0].end === 'expired' && !timer.isInterval
+  const expiries = expires ? timer.periods.map(({ endedAt }) => endedAt) : []
   for (const x of spacedOut(paint, expiries)) drawExpiry(paint, words, x, box, BELOW)
 
   const [font, ink] = expires ? [theme.strongFont, theme.ink] : [theme.quietFont, theme.ink2]
-  const within = ({ left, right }: Edges, color: string, gap = GRIP_GAP): Place => ({
-    from: left + INSET,
-    to: right - gap,
-    align: 'end',
-    ink: color,
-  })
-  const hasRoom = ({ bar, text }: typeof last): boolean =>
-    text !== '' && widthOf(text, font) + 2 * GRIP_GAP < bar.right - bar.left
-  if (expires && shown.length > 1 && shown.every(hasRoom)) {
-    for (const { bar, text } of shown)
-      words.request(font, [{ ...within(bar, theme.barInk), y, rank: LABEL_RANK.inside, texts: [text], slides: true }])
+  const hasRoom = ({ left, limit, text }: Bar): boolean =>
+    text !== '' && widthOf(text, font) + 2 * GRIP_GAP < limit - left
+  if (expires && bars.length > 1 && bars.every(hasRoom)) {
+    for (const { left, limit, text } of bars)
+      words.request(font, [
+        { ...within({ left, right: limit }, theme.barInk), y, rank: LABEL_RANK.inside, texts: [text] },
+      ])
     return
   }
-  const gap = last.isCut ? INSET : GRIP_GAP
-  const [after, ...beside] = placesBeside(
-    paint,
-    joinEdges(
-      shown.map(({ bar }) => bar),
-      GRIP_GAP,
-    ),
-    ink,
-    GRIP_GAP,
-  )
-  const solids = used.map((solid) => within(solid, theme.barInk, gap))
-  requestCaption(paint, words, {
-    y,
-    font,
-    left: shown[0].bar.left,
-    texts: last.isCut ? captions.map((text) => `${text} ›`) : captions,
-    places: [after, within(hollow, ink, gap), ...solids.reverse(), ...beside],
+  const goesOn = to[to.length - 1] > axis.view.to
+  const [after, ...beside] = placesBeside(paint, joinEdges(bars, GRIP_GAP), ink, GRIP_GAP)
+  const inside = [within(hollow, ink, goesOn ? INSET : GRIP_GAP), ...solids.map((solid) => within(solid, theme.barInk))]
+  const texts = goesOn ? captions.map((text) => `${text} ›`) : captions
+  requestCaption(paint, words, { y, font, texts, left: bars[0].left, places: [after, ...inside, ...beside] })
+}
+
+const within = ({ left, right }: Edges, ink: string, gap = GRIP_GAP): Place => ({
+  from: left + INSET,
+  to: right - gap,
+  align: 'end',
+  ink,
+  slides: true,
+})
+
+function barsOf(paint: DrawContext, lane: Lane, { periods }: TimerMarks): Bar[] {
+  const [track] = lane.tracks
+  return periods.flatMap(({ armedAt: from, endedAt, deadline }, i) => {
+    const whole = { from, to: track.to[i] }
+    const used = { from, to: endedAt }
+    if (!isInView(paint, whole)) return []
+    const { left, right } = barEdgesOf(paint, whole)
+    return {
+      left,
+      right,
+      used: isInView(paint, used) ? barEdgesOf(paint, used) : undefined,
+      limit: deadline < endedAt ? Math.min(Math.max(paint.axis.x(deadline), left), right) : right,
+      text: labelOf(lane, track, i),
+    }
   })
+}
+
+/** Periods that are too small to tell apart overlap, and become one solid bar. */
+function drawBars(
+  paint: DrawContext,
+  bars: readonly Bar[],
+  box: Box,
+  look: ToneStyle,
+): { hollow: Edges; solids: Edges[] } {
+  const last = bars[bars.length - 1]
+  const hollow = { left: last.used?.right ?? last.left, right: last.right }
+  if (hollow.right > hollow.left) drawHollowBar(paint, last, box, look)
+  const solids = joinEdges(
+    bars.flatMap(({ used }) => used ?? []),
+    -0.5,
+  )
+  for (const solid of solids) fillBar(paint, solid, box, look)
+  return { hollow, solids }
+}
+
+/** A process can detect an expiry late. That time is gray, because it is no part of the limit. */
+function drawLateTimes(paint: DrawContext, bars: readonly Bar[], box: Box, words: LabelPlacer): void {
+  const { looks, quietFont, barInk } = paint.theme
+  for (const { limit: left, right } of bars) {
+    if (right - left < MIN_DISTANCE) continue
+    fillBar(paint, { left, right }, box, looks[tones.indexOf('pending')])
+    const place = { ...within({ left, right }, barInk, INSET), y: centerY(box), rank: LABEL_RANK.beside }
+    if (bars.length > 1 && right - left > 2 * GRIP_GAP)
+      words.request(quietFont, [{ ...place, texts: ['detected late', 'late'] }])
+  }
 }
 
 /** The positions of the instants in view, without those that are too close to the one before. */
@@ -133,7 +149,7 @@ function drawResets(paint: DrawContext, { resets }: TimerMarks, y: number): void
     else if (width * step < MIN_DISTANCE * (end - start)) canvas.fillRect(axis.x(start), y - 2, width, 2)
     else for (let n = Math.floor((to - start) / step); n >= 0 && to - n * step <= end; n--) instants.push(to - n * step)
   }
-  canvas.fillStyle = theme.ink3
+  canvas.fillStyle = theme.looks[tones.indexOf('setting')].strong
   for (const x of spacedOut(paint, instants)) canvas.fillRect(snapToPixel(paint, x), y - 3, 1, 5)
 }
 
