@@ -9,5 +9,5 @@ const ownRuns: readonly OwnRun[] | undefined = saved ? JSON.parse(saved) : undef
 
 export const evidence: NonNullable<LabPage['evidence']> = {
   hasRealRun: (run) => hasRealRun({ ...run, ownRuns }),
-  withRealRuns: (shown, run) => withRealRuns(shown, { ...run, ownRuns }),
+  withRealRuns: (shown, run, was) => withRealRuns(shown, { ...run, ownRuns }, was && { ...was, ownRuns }),
 }

@@ -4,7 +4,7 @@ import type { TimelineLanes } from '../../analysis/results/timelineLanes.ts'
 import { isEqual } from '../../base/core/isEqual.ts'
 import { SPACINGS, type Spacing, USUAL_SPACING } from '../../drawing/timeline/laneRows.ts'
 import { layoutOf } from '../../drawing/timeline/layout.ts'
-import type { AppState, Room } from '../state/state.ts'
+import type { AppState, Room, Run } from '../state/state.ts'
 import { visibleLanes } from '../state/view/visibleLanes.ts'
 
 export type Fit = { readonly spacing: Spacing; readonly resultsFirst: boolean }
@@ -17,14 +17,23 @@ const FITS: readonly Fit[] = SPACINGS.map((spacing) => ({ spacing, resultsFirst:
 export const fitOf = ({ groups, faults }: TimelineLanes, { height, isNarrow: narrow }: Room): Fit =>
   FITS.find(({ spacing }) => layoutOf(groups, { faults, header: 0, spacing, narrow }).height <= height) ?? SCROLLING
 
+const asked = new WeakMap<Run, Run>()
+
+/** The earlier run with the present question. It stays the same object, so a drag does not build its lanes again. */
+function withQuestionOf({ question }: Run, before: Run): Run {
+  const found = asked.get(before)
+  const run = found && isEqual(found.question, question) ? found : { ...before, question }
+  asked.set(before, run)
+  return run
+}
+
 let last: { readonly lanes: TimelineLanes; readonly room: Room; readonly fit: Fit } | undefined
 
 /** The fit of the question's lanes before the user's edits. So an edit keeps it, and so does the recipient of its link. */
 export function fitIn(state: AppState): Fit {
   const { run, before, room } = state
   if (!run || !room) return UNLIMITED
-  const isKept = before !== run && before?.traces.length === run.traces.length && isEqual(before.question, run.question)
-  const lanes = visibleLanes(isKept ? { ...state, run: before, before: undefined } : state)
+  const lanes = visibleLanes(before ? { ...state, run: withQuestionOf(run, before), before: undefined } : state)
   if (last?.lanes === lanes && last.room === room) return last.fit
   const groups = lanes.groups.map((group) => ({
     lanes: group.lanes.filter(({ timer }) => !timer || timer.id !== state.view.fitted.extraTimer),
