@@ -44,7 +44,7 @@ test('the image follows the range, the axis and the overlay', () => {
   expect(textOf(drawn({ axis: 'elastic' }))).toMatch(/skips.*kernel timeout/)
   expect(textOf(drawn({}))).not.toContain('skips')
   expect(textOf(drawn({ range: { from: 0, to: 5000 } }))).not.toContain('TimeoutException')
-  expect(textOf(drawn({ overlay: [0, 1] }))).toContain('○ Broker 1')
+  expect(textOf(drawn({ overlay: [0, 1] }))).toContain('○ SYN retries')
 })
 
 test('the playhead, the selection and the marked range are drawn only if they are in view', () => {

@@ -5,7 +5,7 @@
 // timers and the state. A lab without time has only those.
 
 import type { Lane, LaneGroup } from '../../base/core/lanes/lane.ts'
-import { withLanesAbove } from '../../base/core/lanes/selectLanes.ts'
+import { selectLanes, withLanesAbove } from '../../base/core/lanes/selectLanes.ts'
 import { emptyFaultLane, faultLaneOf, ownFaultLaneOf } from './faultLane.ts'
 import { isStepBased } from './instantText.ts'
 import { pictureOf } from './picture/picture.ts'
@@ -38,12 +38,14 @@ export function timelineLanesOf(run: Run, groups: readonly LaneGroup[], choice: 
   if (isStepBased(run.scenario)) return withFaults(run, shownLanes(groups, nodes))
   const picture = pictureOf(run, groups, { variants: openVariantsOf(nodes), question, extraTimer, was })
   if (!eachNode) return withFaults(run, picture, was)
-  const byNode = shownLanes(groups, nodes).map((group, variant) =>
-    withLanesAbove(
-      withWaitColors(run, variant, group),
-      picture[variant].lanes.filter(({ kind }) => kind === 'result'),
-    ),
-  )
+  const byNode = shownLanes(groups, nodes).map((group, variant) => {
+    // A lane with the id of the measure, such as that of the elections, would repeat the result.
+    const ids = group.lanes.flatMap(({ id, role }) =>
+      id === question.measure && role !== 'summary' && !nodes.allLanes ? [] : id,
+    )
+    const result = picture[variant].lanes.filter(({ kind }) => kind === 'result')
+    return withLanesAbove(withWaitColors(run, variant, selectLanes(group, ids, ids)), result)
+  })
   return withFaults(run, byNode, was)
 }
 

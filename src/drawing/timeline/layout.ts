@@ -99,9 +99,7 @@ function layoutWith(groups: readonly LaneGroup[], options: LayoutOptions, arrowS
   const faults = lane && { lane, box: laneBox(lane, 0, { narrow: false, scale, isLast: true, arrowSpace, spacing }) }
   let bottom = faults?.box.height ?? 0
   const hasResultsFirst = options.resultsFirst && !overlay && groups.filter(({ lanes }) => lanes.length > 0).length > 1
-  const upper = groups.map(({ lanes }) =>
-    hasResultsFirst ? lanes.slice(0, lanes.findIndex(({ kind }) => kind === 'result') + 1 || lanes.length) : lanes,
-  )
+  const upper = groups.map(({ lanes }) => (hasResultsFirst ? upToResult(lanes) : lanes))
   for (const first of groups.keys()) {
     if (first === overlay?.[1]) continue
     const members = first === overlay?.[0] ? overlay : [first]
@@ -133,6 +131,12 @@ function layoutWith(groups: readonly LaneGroup[], options: LayoutOptions, arrowS
   }
   const left = narrow ? NARROW_LEFT_MARGIN : nameColumnWidth(groups) + (overlay ? MARKER_WIDTH : 0)
   return { scale, header, left: Math.ceil(left * scale), groups: boxes, faults, height: bottom }
+}
+
+/** The lanes up to the result, and a real run directly below it, whose note compares the two. */
+function upToResult(lanes: readonly Lane[]): readonly Lane[] {
+  const end = lanes.findIndex(({ kind }) => kind === 'result') + 1 || lanes.length
+  return lanes.slice(0, lanes[end]?.note ? end + 1 : end)
 }
 
 type LaneEntry = { readonly member: number; readonly index: number; readonly lane: Lane }
