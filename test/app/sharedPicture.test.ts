@@ -2,7 +2,7 @@
 
 import { beforeAll, expect, test, vi } from 'vitest'
 import { changedValuesOf } from '../../src/app/scenario/inputs/changedValues.ts'
-import { edit, endGesture, resetEdits } from '../../src/app/state/edits.ts'
+import { applyChange, edit, endGesture, resetEdits } from '../../src/app/state/edits.ts'
 import { comparedIn } from '../../src/app/state/results.ts'
 import { runCurrentScenario } from '../../src/app/state/run.ts'
 import { appState, initialAppState, setAppState } from '../../src/app/state/state.ts'
@@ -15,7 +15,7 @@ import { visibleLaneGroups, visibleLanes } from '../../src/app/state/view/visibl
 import { wasIn } from '../../src/app/state/view/was.ts'
 import { copyVariant, setWorld, updateFault } from '../../src/base/scenario/edit/edit.ts'
 import { sourcePresetOf } from '../../src/base/scenario/findPreset.ts'
-import { inputOf } from '../../src/base/scenario/inputs/inputs.ts'
+import { inputOf, setInput } from '../../src/base/scenario/inputs/inputs.ts'
 import { decode, encode, withChecksum } from '../../src/base/scenario/link/link.ts'
 import { nextGesture } from '../../src/drawing/timeline/editGesture.ts'
 import { currentScenario, openLab, pages, shown } from '../support/page.ts'
@@ -128,6 +128,28 @@ test.each(
     expect(picture(), link).toEqual(sent)
     expect(linkOf(appState())).toBe(link)
   }
+})
+
+test.each(examples)('each slider of %s makes 1 change', (name) => {
+  const { scenario } = decode(`c1.${name}`)
+  for (const input of sourcePresetOf(scenario).inputs.map((id) => inputOf(scenario, id))) {
+    if (!input?.bounds) continue
+    const last = scenario.variants.length - 1
+    const edited = applyChange(scenario, () => setInput(scenario, input, [last], 2 * input.get(scenario, last) || 1))
+    expect.soft(changedValuesOf(edited, scenario).map(({ id }) => id).join(' '), input.id).toMatch(/^\S+$/)
+  }
+})
+
+test('a link’s question and the fourth timer hold during a drag, and the example’s own question returns after it', () => {
+  open(withChecksum('c1.e.frozen.1&question=outage,request'))
+  const { question } = shown()
+  expect([question.timers, appState().view.fitted.extraTimer]).toEqual([['request'], 'broker-session'])
+  applyNamedInput(inputOf(currentScenario(), 'latency'), [0], '2', nextGesture())
+  expect([shown().question, appState().view.fitted.extraTimer]).toEqual([question, 'broker-session'])
+  expect(linkOf(appState())).toContain('question=outage,request&')
+  endGesture()
+  expect(shown().question.timers).toContain('broker-session')
+  expect(appState().view.fitted.extraTimer).toBeUndefined()
 })
 
 test('undoing the opening of a scenario restores the whole view, and stops playback', () => {

@@ -1,3 +1,5 @@
+import { act } from '@testing-library/react'
+import { edit } from '../../../src/app/state/edits.ts'
 import { render, screen } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { expect, test, vi } from 'vitest'
@@ -112,7 +114,8 @@ test('shows the rejection that an input causes in another setting', async () => 
 })
 
 test('a custom scenario also lists its changed values, each with a reset', async () => {
-  open(setSetting(labOf({ lab: 'client' }).blank, 0, 'reconnect.backoff.ms', 7000))
+  open(labOf({ lab: 'client' }).blank)
+ act(() => edit((scenario) => setSetting(scenario, 0, 'reconnect.backoff.ms', 7000)))
   render(<ChangeList />)
   expect(labels()).toEqual(['Brokers', 'Latency', 'Setup timeout', 'Max block time'])
   expect(screen.getByRole('list', { name: 'Changed' })).toHaveTextContent('Reconnect backoff 50 ms → 7 s')

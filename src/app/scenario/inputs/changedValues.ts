@@ -64,9 +64,14 @@ export function changeOf(
   }
 }
 
-function changeOfFaults(scenario: Scenario, earlier: Scenario): ChangedValue | undefined {
+/** A slider such as the number of offline servers also changes nodes and faults. Those are no changes of their own. */
+function inSizeOf(scenario: Scenario, earlier: Scenario): Scenario {
   const preset = basePresetOf(scenario)
-  const original = preset ? resizedPreset({ ...preset, scenario: earlier }, scenario) : earlier
+  return preset ? resizedPreset({ ...preset, scenario: earlier }, scenario) : earlier
+}
+
+function changeOfFaults(scenario: Scenario, earlier: Scenario): ChangedValue | undefined {
+  const original = inSizeOf(scenario, earlier)
   if ([earlier, original].some(({ world }) => isEqual(world.faults, scenario.world.faults))) return undefined
   const onlyIn = (own: Scenario, other: Scenario): string =>
     describeFaults(
@@ -95,8 +100,9 @@ export function changedValuesOf(scenario: Scenario, earlier: Scenario): ChangedV
   const inputs = inputsOf(scenario).filter(
     ({ id, isSize }) => !id.startsWith('fault.') && id !== repeated && (!isSize || main.includes(id)),
   )
-  const changes = [releaseInput, ...inputs].map((input) =>
-    changeOf(input, scenario, [...scenario.variants.keys()], earlier),
-  )
+  const [variants, resized] = [[...scenario.variants.keys()], inSizeOf(scenario, earlier)]
+  const changes = [releaseInput, ...inputs]
+    .filter((input) => input.isSize || resized === earlier || changeOf(input, scenario, variants, resized))
+    .map((input) => changeOf(input, scenario, variants, earlier))
   return [...changes, changeOfFaults(scenario, earlier)].filter((change) => change !== undefined)
 }
