@@ -12,7 +12,8 @@ export function keepInvalidInputs(): () => void {
   const invalidInputs = storedFor(draft)
   if (invalidInputs) setAppState({ draft: { ...draft, invalidInputs } })
   return useAppState.subscribe((now, before) => {
-    if (now.draft !== before.draft) store(now.draft)
+    const hasAny = [now, before].some(({ draft }) => Object.keys(draft.invalidInputs).length > 0)
+    if (now.draft !== before.draft && hasAny) store(now.draft)
   })
 }
 
