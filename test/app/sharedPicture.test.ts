@@ -136,7 +136,14 @@ test.each(examples)('each slider of %s makes 1 change', (name) => {
     if (!input?.bounds) continue
     const last = scenario.variants.length - 1
     const edited = applyChange(scenario, () => setInput(scenario, input, [last], 2 * input.get(scenario, last) || 1))
-    expect.soft(changedValuesOf(edited, scenario).map(({ id }) => id).join(' '), input.id).toMatch(/^\S+$/)
+    expect
+      .soft(
+        changedValuesOf(edited, scenario)
+          .map(({ id }) => id)
+          .join(' '),
+        input.id,
+      )
+      .toMatch(/^\S+$/)
   }
 })
 

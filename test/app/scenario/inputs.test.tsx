@@ -1,12 +1,11 @@
-import { act } from '@testing-library/react'
-import { edit } from '../../../src/app/state/edits.ts'
-import { render, screen } from '@testing-library/react'
+import { act, render, screen } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { expect, test, vi } from 'vitest'
 import { ChangeList } from '../../../src/app/scenario/inputs/Changes.tsx'
 import { changedValuesOf } from '../../../src/app/scenario/inputs/changedValues.ts'
 import { layOutInputs, panelInputsOf } from '../../../src/app/scenario/inputs/layout.ts'
 import { ReleaseMenu } from '../../../src/app/scenario/ReleaseMenu.tsx'
+import { edit } from '../../../src/app/state/edits.ts'
 import { removeVariant, setSetting } from '../../../src/base/scenario/edit/edit.ts'
 import { allPresets, presetOfLink } from '../../../src/base/scenario/findPreset.ts'
 import { labOf } from '../../../src/base/scenario/labs.ts'
@@ -115,7 +114,7 @@ test('shows the rejection that an input causes in another setting', async () => 
 
 test('a custom scenario also lists its changed values, each with a reset', async () => {
   open(labOf({ lab: 'client' }).blank)
- act(() => edit((scenario) => setSetting(scenario, 0, 'reconnect.backoff.ms', 7000)))
+  act(() => edit((scenario) => setSetting(scenario, 0, 'reconnect.backoff.ms', 7000)))
   render(<ChangeList />)
   expect(labels()).toEqual(['Brokers', 'Latency', 'Setup timeout', 'Max block time'])
   expect(screen.getByRole('list', { name: 'Changed' })).toHaveTextContent('Reconnect backoff 50 ms → 7 s')

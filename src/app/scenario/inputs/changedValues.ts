@@ -64,7 +64,7 @@ export function changeOf(
   }
 }
 
-/** A slider such as the number of offline servers also changes nodes and faults. Those are no changes of their own. */
+/** A slider such as the number of offline servers also changes the faults. That is no change of its own. */
 function inSizeOf(scenario: Scenario, earlier: Scenario): Scenario {
   const preset = basePresetOf(scenario)
   return preset ? resizedPreset({ ...preset, scenario: earlier }, scenario) : earlier
@@ -100,9 +100,21 @@ export function changedValuesOf(scenario: Scenario, earlier: Scenario): ChangedV
   const inputs = inputsOf(scenario).filter(
     ({ id, isSize }) => !id.startsWith('fault.') && id !== repeated && (!isSize || main.includes(id)),
   )
-  const [variants, resized] = [[...scenario.variants.keys()], inSizeOf(scenario, earlier)]
-  const changes = [releaseInput, ...inputs]
-    .filter((input) => input.isSize || resized === earlier || changeOf(input, scenario, variants, resized))
-    .map((input) => changeOf(input, scenario, variants, earlier))
-  return [...changes, changeOfFaults(scenario, earlier)].filter((change) => change !== undefined)
+  const variants = [...scenario.variants.keys()]
+  const all = [releaseInput, ...inputs].flatMap((input) => {
+    const change = changeOf(input, scenario, variants, earlier)
+    return change ? { input, change, undone: change.reset(scenario) } : []
+  })
+  // A value that returns with the reset of another only follows from it, as the time per batch does from its records.
+  // Of 2 values that follow from each other, the one with a slider stays.
+  const own = new Set(all)
+  for (const each of all.toSorted((a, b) => main.indexOf(a.input.id) - main.indexOf(b.input.id))) {
+    const { input } = each
+    const hasReturned = (undone: Scenario): boolean =>
+      inputOf(undone, input.id) !== undefined && variants.every((n) => input.get(undone, n) === input.get(earlier, n))
+    if ([...own].some((other) => other !== each && hasReturned(other.undone))) own.delete(each)
+  }
+  return [...[...own].map(({ change }) => change), changeOfFaults(scenario, earlier)].filter(
+    (change) => change !== undefined,
+  )
 }
