@@ -42,7 +42,9 @@ export function initialEvent(run: Run, [first, second = first]: Compared): Event
     (rankOf(b) - rankOf(a) || differenceOf(a, b) * ((b?.value ?? 0) - (a?.value ?? 0))) > 0 ? second : first
   const explained = explainedIn(run, variant)
   const id = isBad(run.readings[variant][main]) ? main : contrasted
-  return { variant, row: keyRowOf(run, variant, explained.includes(id) ? id : explained[0]) }
+  const row = keyRowOf(run, variant, explained.includes(id) ? id : explained[0])
+  // A kept question can have no event any more. Another result then says more than the start of the run.
+  return row === 0 && run.question ? initialEvent({ ...run, question: undefined }, [first, second]) : { variant, row }
 }
 
 type RankedVariant = { readonly variant: number; readonly opens: InitialView }
