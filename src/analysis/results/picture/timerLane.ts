@@ -57,7 +57,9 @@ function captionsOf(timer: Timer, shown: ShownPeriods, all: readonly TimerPeriod
   const formula = timer.formula ? ` (${timer.formula})` : ''
   // The red tick shows an expiry, but nothing else names its node.
   const brief = shown.periods[0].end === 'expired' && place ? place : ending
-  return [...new Set([formula + place + ending, place + ending, brief, ''].map((words) => limit + words))]
+  const forms = [formula + place + ending, place + ending, brief, ending, ''].map((words) => limit + words)
+  const first = limitOf(timer, shown.periods.slice(0, 1))
+  return [...new Set([...forms, first === limit ? limit : `first ${first}`])]
 }
 
 /** `10 s ± 20%`, or `10 s to 30 s` for a limit that grows. */

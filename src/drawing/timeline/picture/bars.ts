@@ -42,7 +42,14 @@ export function fillBar(
   paint.canvas.fillStyle = fill
   trace(paint, edges, box, 0)
   paint.canvas.fill()
-  if (edge) strokeBar(paint, edges, box, edge, 1)
+  if (edge) drawBorder(paint, edges, box, edge, 0.4)
+}
+
+/** In print and in forced colors, each bar has a border. */
+export function drawBorder(paint: DrawContext, edges: Edges, box: Box, ink: string, opacity: number): void {
+  paint.canvas.globalAlpha = opacity
+  strokeBar(paint, edges, box, ink, 1)
+  paint.canvas.globalAlpha = 1
 }
 
 export function strokeBar(paint: DrawContext, edges: Edges, box: Box, ink: string, thickness: number): void {
@@ -55,7 +62,8 @@ export function strokeBar(paint: DrawContext, edges: Edges, box: Box, ink: strin
 /** The time that a timer has left. */
 export function drawHollowBar(paint: DrawContext, edges: Edges, box: Box, look: ToneStyle): void {
   fillBar(paint, edges, box, { fill: paint.theme.card })
-  strokeBar(paint, edges, box, look.edge ?? look.strong, 1.5)
+  strokeBar(paint, edges, box, look.strong, 1.5)
+  if (look.edge) drawBorder(paint, edges, box, look.edge, 0.4)
 }
 
 /** The red tick of an expiry or a failure. It stands out of its bar by `overhang`, and no label crosses it. */

@@ -6,7 +6,7 @@ import type { Box } from '../layout.ts'
 import { centerY, type DrawContext, labelOf } from '../marks/mark.ts'
 import { repeatsIn } from '../marks/repeats.ts'
 import { forEachVisibleMark, topPriorityTone } from '../marks/visibleMarks.ts'
-import { barEdgesOf, type DrawLane, type Edges, fillBar, strokeBar } from './bars.ts'
+import { barEdgesOf, type DrawLane, drawBorder, type Edges, fillBar } from './bars.ts'
 import { INSET } from './captions.ts'
 
 /** How much of its color a state has. */
@@ -60,7 +60,7 @@ function drawPale(paint: DrawContext, { left, right, tone }: State, box: Box): v
   canvas.globalAlpha = OPACITY[tones[tone]] ?? USUAL_OPACITY
   fillBar(paint, edges, box, { fill: strong })
   canvas.globalAlpha = 1
-  if (edge && isWide) strokeBar(paint, edges, box, edge, 1)
+  if (edge && isWide) drawBorder(paint, edges, box, edge, 0.15)
 }
 
 /** A state has no label if the last one of its color has the same. */
