@@ -1,0 +1,49 @@
+// Builds the picture of a scenario as the page does, and draws it without a browser.
+
+import { comparedOf } from '../../src/analysis/results/measures.ts'
+import { pictureOf } from '../../src/analysis/results/picture/picture.ts'
+import { questionOf } from '../../src/analysis/results/pictureQuestion.ts'
+import { runScenario } from '../../src/analysis/results/runScenario.ts'
+import type { LaneGroup } from '../../src/base/core/lanes/lane.ts'
+import type { Range } from '../../src/base/core/range.ts'
+import type { Scenario } from '../../src/base/scenario/scenario.ts'
+import { sheetOf } from '../../src/drawing/image/sheet.ts'
+import { SvgCanvas } from '../../src/drawing/image/svgCanvas.ts'
+import { SvgPath } from '../../src/drawing/image/svgPath.ts'
+import { SvgPixelColumns } from '../../src/drawing/image/svgPixelColumns.ts'
+import { fontOf, textWidth } from '../../src/drawing/svg/text.ts'
+import { axisLayoutOf, axisOf } from '../../src/drawing/timeline/axis/axis.ts'
+import { gripEndsOf, timerEndsOf } from '../../src/drawing/timeline/grips/timerEnds.ts'
+import { type LayoutOptions, layoutOf, RIGHT_MARGIN } from '../../src/drawing/timeline/layout.ts'
+import { drawScene } from '../../src/drawing/timeline/scene.ts'
+import { variantsOf } from './pictures.ts'
+
+/** `first` is the picture before the edits. It gives the question, the variants and the earlier result. */
+export function pictureFor(scenario: Scenario, first?) {
+  const run = runScenario(scenario)
+  const own = variantsOf(run).map(({ group }) => group)
+  const { question = questionOf(run, own), variants = comparedOf(run) } = first ?? {}
+  return { run, question, variants, groups: pictureOf(run, own, { variants, question, was: first?.run }) }
+}
+
+const { theme } = sheetOf('light', 0)
+const GRIP_RADIUS = 9
+
+/** `width` is that of the whole timeline in pixels. */
+export function drawPicture(groups: readonly LaneGroup[], view: Range, width: number, options: LayoutOptions = {}) {
+  const layout = layoutOf(groups, options)
+  const axis = axisOf(axisLayoutOf([], view.to), view, width - layout.left - RIGHT_MARGIN)
+  const grips = gripEndsOf(timerEndsOf(groups, layout, axis), axis)
+  const obstacles = grips.map(({ y, deadline }) => ({
+    y,
+    from: axis.x(deadline) - GRIP_RADIUS,
+    to: axis.x(deadline) + GRIP_RADIUS,
+  }))
+  const canvas = new SvgCanvas()
+  const labels = drawScene(
+    { canvas, newPath: () => new SvgPath(), piles: new SvgPixelColumns(), axis, theme, density: 1 },
+    { groups, layout, obstacles, marking: { ticks: [], cuts: [] }, top: 0, bottom: layout.height },
+    (text, font) => textWidth(text, fontOf(font)),
+  )
+  return { layout, axis, grips, labels, xml: canvas.toXml() }
+}
