@@ -50,7 +50,7 @@ test('a drag goes on when its timer no longer expires, and Escape cancels it', a
 
 test('a drag stops at the last value that Kafka accepts, and says why', async ({ page }) => {
   await openLab(page, 'c1.crash.1')
-  const grip = page.getByRole('slider', { name: /^session.timeout.ms timer/ }).first()
+  const grip = page.getByRole('slider', { name: /: session.timeout.ms timer/ }).first()
   await pull(page, grip, -(await centerOf(grip)).x + 20)
   await expect(page.locator('.timeline-timer-note')).toContainText('group.min.session.timeout.ms=6000')
   expect(await valueIn(grip)).toBe(6000)
