@@ -28,6 +28,8 @@ test.each(numbers)('scenario %i: the parts add up, and the setting of a part mov
       .toBe(value)
     for (const part of parts.filter(({ ms, input }) => ms >= 1000 && input && !atLeast)) {
       const input = inputOf(scenario, part.input)
+      if (/^(?!until|in ).*(?<!setup) timeout$/.test(part.label))
+        expect.soft(part.ms, `a whole ${part.label}`).toBeGreaterThanOrEqual(0.95 * input.get(scenario, 0))
       // The factors are odd, so that a periodic timer does not end at the same instant by accident.
       const moves = [2.3, 0.43, 0.71, 1.37]
         .map((factor) => input.set(scenario, [0], Math.round(factor * input.get(scenario, 0))))

@@ -98,8 +98,8 @@ export function describeWait(
 export const waitSentenceOf = (summary: WaitSummary | undefined): RichText =>
   summary?.parts.length ? ['The wait is ', ...describeWait(summary, summary.parts.length, linkedNumber), '.'] : []
 
-/** A part with less than this share of its timeout is only the rest of that. A jitter stays above it. */
-const WHOLE_SHARE = 0.75
+/** A part with less than this share of its timeout is only the rest of that. A setup timeout has 20% jitter. */
+const wholeShareOf = (key = ''): number => (key.includes('setup.timeout') ? 0.75 : 0.95)
 
 /** The words that follow the time of a share: `request timeout`, `until the fault ends`. */
 export function nameOfShare(
@@ -111,10 +111,12 @@ export function nameOfShare(
   const timer = (name: string): string => (count > 1 ? beforeCount + formatCount(count, name) : name)
   switch (end) {
     case 'setting': {
-      if (count === 1 && rule.setting?.endsWith('heartbeat.interval.ms')) return 'until the next heartbeat'
+      if (rule.setting?.endsWith('heartbeat.interval.ms'))
+        return count > 1 ? 'for heartbeats' : 'until the next heartbeat'
       const name = timerName ?? nameOfTimer(String(rule.setting))
       const value = Number(settingValue(scenario, variant, String(rule.setting))?.value)
-      const isPartial = count === 1 && isTimeoutKey(String(rule.setting)) && (isRest || total < WHOLE_SHARE * value)
+      const isPartial =
+        count === 1 && isTimeoutKey(String(rule.setting)) && (isRest || total < wholeShareOf(rule.setting) * value)
       return isPartial ? `until the ${name}` : timer(name)
     }
     case 'kernel':
