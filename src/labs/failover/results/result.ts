@@ -20,6 +20,6 @@ export function resultOf(run: FailoverRun): VariantResult {
     headline: value,
     of: `without an acknowledgment${atLeast ? ' when the run ends' : ''}`,
     row,
-    facts: [[`Acknowledged: ${share} ${formatCount(all, 'record')}.`]],
+    facts: [[`Acknowledged when the run ends: ${share} ${formatCount(all, 'record')}.`]],
   }
 }

@@ -138,7 +138,7 @@ export function partStatement(run: Described, part: OutagePart, all: readonly Ou
         ? {
             suspects: ['zones'],
             about: ['faults'],
-            text: ['the controllers have no majority ', ...lasts, ', so no broker is fenced and no leader moves'],
+            text: ['the controllers have no majority, so no broker is fenced and no leader moves ', ...lasts],
           }
         : {
             suspects: [run.input.election.decidedBy],

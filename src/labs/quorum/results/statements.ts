@@ -98,7 +98,8 @@ function aboutIsolatedVoters(trace: Trace, world: QuorumWorld, measure: string):
   )
   if (!replacesLeader && 2 * isolated.length <= all.length) return []
   const names = [...new Set(isolated.map(({ node }) => raftNodeName(trace, node)))].sort()
-  const count = `${isolated.length < all.length ? `${isolated.length} of ` : ''}${formatCount(all.length, 'election')}`
+  const started = all.filter(({ node }) => isolated.some((each) => each.node === node)).length
+  const count = `${started < all.length ? `${started} of ` : ''}${formatCount(all.length, 'election')}`
   return [
     {
       suspects: ['preVote', settingKeys.fetchTimeout, settingKeys.electionTimeout],
