@@ -33,7 +33,12 @@ test.each<Row>([
   ['a stopped broker does not fetch', recent, 'c B; f B', 'B is down.'],
   ['a fetch that would cut cannot be lost', recent, 'p; c A; d A; p; r A; fl A', 'A must truncate its log first'],
   ['only a member can leave the ISR', recent, 'p; s B; s B', 'B is not in the ISR [A, C].'],
-  ['no lag in messages since 0.9', recent, 'p; m B', 'This variant has no replica.lag.max.messages.'],
+  [
+    'no lag in messages since 0.9',
+    recent,
+    'p; m B',
+    'This variant has no replica.lag.max.messages. Use the step "remove slow follower".',
+  ],
   [
     'not more than M behind',
     partitionInput('kafka-0.8.1', { 'replica.lag.max.messages': 1 }),
