@@ -17,24 +17,19 @@ import { describeWait, waitSummaryOf } from './waitSummary.ts'
 export function detailsOf(run: Run, variant: number): RichText[] {
   const { scenario, model, traces, readings } = run
   const described: (Range | undefined)[] = []
-  const measured = columnIdsOf(run).flatMap((id) => {
-    const reading = readings[variant][id]
-    if (!reading || reading.severity === 'none' || !model.waits) return []
-    const summary = waitSummaryOf(run, variant, id)
-    if (!summary?.parts.length) return []
-    // send() and the client can wait for the same metadata.
+  const { measures } = labOf(scenario)
+  const texts = new Set<string>()
+  const measured = columnIdsOf(run).flatMap((id): RichText[] => {
+    const summary = readings[variant][id]?.severity === 'none' ? undefined : waitSummaryOf(run, variant, id)
+    if (!readings[variant][id] || !summary?.parts.length) return []
+    const parts = describeWait(summary, summary.parts.length, linkedNumber)
+    // send() and the client can wait for the same metadata, and the slowest record can be the first that fails.
     const extent = extentOf(run, variant, id)
     const isNew = described.every((each) => each?.from !== extent?.from || Number(each?.to) < Number(extent?.to))
     described.push(extent)
-    return isNew
-      ? [
-          [
-            `${labOf(scenario).measures[id].column}${reading.atLeast ? ', until the run ends' : ''}: `,
-            ...describeWait(summary, summary.parts.length, linkedNumber),
-            '.',
-          ],
-        ]
-      : []
+    if (!isNew || texts.has(toPlainText(parts))) return []
+    texts.add(toPlainText(parts))
+    return [[`${measures[id].column}: `, ...parts, '.']]
   })
   const facts = model.resultOf(traces[variant], scenario, variant).facts.filter(({ length }) => length > 0)
   const sentences = facts.map((text) => (toPlainText(text).endsWith('.') ? text : [...text, '.']))

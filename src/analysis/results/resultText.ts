@@ -4,7 +4,10 @@ import { toPlainText } from '../../base/core/text/richText.ts'
 import { type Screen, styled, withoutControls, wrapIndented } from '../../base/core/text/terminal.ts'
 import { labOf } from '../../base/scenario/labs.ts'
 import type { Advice, Explanation } from './analysis.ts'
+import { endingOf } from './compare.ts'
+import { problemCausesOf } from './decidedBy.ts'
 import { detailsOf } from './details.ts'
+import { measuredPartsOf } from './measuredParts.ts'
 import { formatMeasured, isProblem, measureOf, shortResultsOf } from './measures.ts'
 import type { Run } from './run.ts'
 import { tableOf } from './table.ts'
@@ -23,26 +26,28 @@ export function resultLines(run: Run, screen: Screen): string[] {
       const reading = readings[id]
       return reading ? `${id}=${reading.atLeast ? 'at least ' : ''}${formatMeasured(measure, reading.value)}` : []
     })
+    const isInDetails = (id: string): boolean =>
+      endingOf(readings[id]) === 0 && measuredPartsOf(run, variant, id).length > 0
     const outcomes = cells
-      .filter(({ id, range }) => id !== main && (range || isProblem(measures[id], readings[id])))
+      .filter(({ id, range }) => id !== main && (range || (isProblem(measures[id], readings[id]) && !isInDetails(id))))
       .map(({ id, value, range }) => `${measures[id].column}: ${value}${range && ` (${range})`}.`)
-    const [explanation, ...others] = Object.values(explanations)
-    const why = explanation ? [explanation, ...others.filter((each) => hasOtherCause(each, explanation))] : []
+    const [explanation] = Object.values(explanations)
+    const others = problemCausesOf(run, variant)
+      .filter(({ id }) => explanations[id].cause.inputs[0] !== explanation.cause.inputs[0])
+      .map(({ problem, cause }) => `${problem}: decided by ${toPlainText(cause)}.`)
+    const why = explanation ? [...sentencesOf(explanation), ...others] : []
     const heading = wrapIndented(`${name}: ${shortResultsOf(run)[variant].figure}`, screen.columns, '', 4)
     return [
       ...heading.map((line) => styled(line, 'bold', screen)),
       ...[...detailsOf(run, variant).map(toPlainText), outcomes.join(' ')].flatMap(wrapped),
       `  Measures: ${values.join('; ')}`,
-      ...wrapped(why.length > 0 ? `Why: ${[...new Set(why.flatMap(sentencesOf))].join(' ')}` : ''),
+      ...wrapped(why.length > 0 ? `Why: ${why.join(' ')}` : ''),
       ...wrapped(notes.length > 0 ? `Difference: ${notes.map(toPlainText).join('; ')}` : ''),
       ...(explanation && explanation.cause.kind !== 'none' ? [withoutControls(causeLine(explanation))] : []),
       ...adviceLines(run.analysis?.advice?.[variant] ?? [], screen),
     ]
   })
 }
-
-const hasOtherCause = ({ cause }: Explanation, main: Explanation): boolean =>
-  cause.kind !== 'none' && cause.inputs[0] !== main.cause.inputs[0]
 
 const sentencesOf = ({ fault, sentence, conclusion }: Explanation): string[] =>
   [fault, toPlainText(sentence), conclusion].flatMap((text) => text || [])

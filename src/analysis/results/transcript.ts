@@ -5,7 +5,14 @@ import { formatMillis } from '../../base/core/text/duration.ts'
 import { letterOf } from '../../base/core/text/letter.ts'
 import { formatNumber } from '../../base/core/text/number.ts'
 import { toPlainText } from '../../base/core/text/richText.ts'
-import { type Screen, styled, type TextStyle, withoutControls, wrapIndented } from '../../base/core/text/terminal.ts'
+import {
+  PLAIN_SCREEN,
+  type Screen,
+  styled,
+  type TextStyle,
+  withoutControls,
+  wrapIndented,
+} from '../../base/core/text/terminal.ts'
 import { subjectAt, type Trace, timeOfRow } from '../../base/core/trace/trace.ts'
 import { describeKernel } from '../../base/kafka/kernel/text.ts'
 import { releaseName } from '../../base/kafka/releases.ts'
@@ -101,7 +108,7 @@ function answerLines(run: Run, notes: readonly Note[], screen: Screen, referral:
       ...paragraph(headlineText(headlineOf(run, compared)), 'bold'),
       ...paragraph([...textsOf(notes.filter(isOfHeadline)), answerOf(run, compared) ?? ''].join(' ')),
     ],
-    textPictureOf(run, screen),
+    textPictureOf(run, { ...screen, columns: Math.min(screen.columns, PLAIN_SCREEN.columns) }),
     [
       ...caveats.flatMap(({ text, level }) => paragraph(toPlainText(text), level === 'warning' ? 'yellow' : undefined)),
       ...[example, referral].flatMap((link) => (link ? [...paragraph(`${link.label}:`), `  ${link.url}`] : [])),
