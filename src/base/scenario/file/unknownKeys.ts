@@ -99,6 +99,7 @@ export function warningAbout(
     fate,
     key,
     given: {
+      key: written,
       roles: [role],
     },
   }: Account<GivenSetting>,
@@ -106,8 +107,10 @@ export function warningAbout(
 ): Omit<Problem, 'path'> {
   if (fate === 'unusable') {
     const row = settingInAnyRelease(key, component)
+    const origin =
+      written !== withoutPrefix(key) && javaEquivalents.has(written) ? 'This is a setting of librdkafka. ' : ''
     return {
-      what: `The run cannot take this value for ${withoutPrefix(key)}, so that setting is open.`,
+      what: `${origin}The run cannot take this value for ${withoutPrefix(key)}, so that setting is open.`,
       hint: `${row ? `${rangeHint(row)} ` : ''}It must fit the release, the workload and the other settings.`,
     }
   }
