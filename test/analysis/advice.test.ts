@@ -85,9 +85,10 @@ test('a problem that only a later fault causes is stated, and the runs are not s
     lab: 'quorum',
     world: { latency: 15, faults: [{ kind: 'pause', node: 0, at: 100, until: 1800 }] },
   })
-  const { chance, variants } = reportOf(analyzed(runScenario(scenario)))
+  const { chance, caveats, variants } = reportOf(analyzed(runScenario(scenario)))
   expect(variants[0].measures.elections.value).toBe(0)
-  expect(chance).toMatch(/over 100 seeds and fault times.* in \d+ of 100/)
+  expect(chance).toMatch(/over 100 seeds and fault times: /)
+  expect(caveats[0]).toMatch(/In \d+ of 100 runs, the quorum holds/)
 })
 
 test('the checks cover every leader, and their margin accounts for the request timeout', () => {
