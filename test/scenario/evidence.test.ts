@@ -49,11 +49,15 @@ function linesOf<Line>(name: string): Line[] {
 /** The lines of all recordings whose file name matches. */
 function linesLike<Line>(name: RegExp): Line[] {
   const files = readdirSync(folder).filter((file) => name.test(file) && file.endsWith('.jsonl.gz'))
-  return files.flatMap((file) => linesOf<Line>(file.slice(0, -'.gz'.length)))
+  return files.flatMap((file) => {
+    // A file from `test:classes` has its release in its name.
+    const ofFile = /classes-([\d.]+)\.jsonl/.exec(file)?.[1]
+    return linesOf<Line>(file.slice(0, -'.gz'.length)).map((line) => ({ ...line, ofFile }))
+  })
 }
 
 /** The release in an id such as `client-network/2.6.0/random-0000`. */
-const releaseOf = ({ id }: Pick<Recorded, 'id'>): string => id.split('/')[1] ?? ''
+const releaseOf = ({ id, ofFile }): string => ofFile ?? id.split('/')[1] ?? ''
 
 /** Compares versions numerically, so 2.10 comes after 2.9. */
 function compare(a: string, b: string): number {
@@ -89,7 +93,7 @@ function bySetting(): string[] {
 }
 
 /** `kafka-raft 4.1.1, KafkaRaftClient x2 ...` */
-const raftOf = ({ source }: (typeof quorums)[number]): string => /kafka-raft ([\d.]+)/.exec(source.what)?.[1] ?? ''
+const raftOf = ({ source, ofFile }): string => ofFile ?? /kafka-raft ([\d.]+)/.exec(source.what)?.[1] ?? ''
 
 function byVerdict(): string[] {
   const counted = (keys: readonly string[], asked: readonly Verdict[]): string[] =>

@@ -28,7 +28,7 @@ export const quorumCases: { readonly [release: string]: number } = {
   '4.0.1': 62,
   '4.1.1': 263,
   '4.2.1': 262,
-  '4.4.0': 263,
+  '4.4.0': 265,
 }
 
 /** Recorded cases of Kafka's Sender by the release that they were recorded from, and of what a caller of KafkaProducer sees. */
@@ -51,7 +51,7 @@ export const senderCases: { readonly [release: string]: number } = {
   '3.4.1': 111,
   '3.5.2': 140,
   '3.9.1': 591,
-  '4.4.0': 391,
+  '4.4.0': 396,
 }
 export const callerCases = 130
 
