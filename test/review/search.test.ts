@@ -58,7 +58,9 @@ test.each([
   ['max.poll.records', 2, { partitions: 4, timePerRecord: 200 }, { 'max.poll.interval.ms': 20_000 }, { kind: 'crash', node: 0, at: 10_000, until: 70_000 }, { kind: 'crash', consumer: 1, at: 10_000, until: 70_000 }, 'failedCommits = 0'],
 ])('both labs and the review propose %s', (key, consumers, sizes, config, ofGroup, ofCluster, required) => {
   const [workload, variants] = [{ recordEvery: 500, ...sizes }, [{ kafka: '3.9', config }]]
-  const group = { lab: 'groups', until: 'auto', variants, world: { nodes: consumers, workload, faults: [ofGroup] } }
+  // Static members lengthen the headline's wait, so only a requirement makes them the advice.
+  const requirements = key === 'group.instance.id' ? [required] : []
+  const group = { lab: 'groups', until: 'auto', variants, requirements, world: { nodes: consumers, workload, faults: [ofGroup] } }
   const cluster = { ...group, lab: 'failover', world: { workload: { ...workload, consumers }, faults: [ofCluster] } }
   const answers = [analyze(group).variants[0], analyze(cluster).variants[0], review(smallSystem([], { ...cluster, requirements: [required] }))]
   expect(answers.map((each) => Object.keys(valuesOf(each)))).toEqual(answers.map(() => expect.arrayContaining([key])))
