@@ -45,7 +45,10 @@ export function textPictureOf(run: Run, screen: Screen): string[] {
   const id = measureOf(run)
   const figures = run.traces.map((_, variant) => cellOf(run, variant, id).value)
   const figureColumns = 1 + Math.max(...figures.map(({ length }) => length))
-  const names = namesWithin(run, Math.min(0.4 * screen.columns, screen.columns - figureColumns - LEAST_BAR_COLUMNS - GAP))
+  const names = namesWithin(
+    run,
+    Math.min(0.4 * screen.columns, screen.columns - figureColumns - LEAST_BAR_COLUMNS - GAP),
+  )
   const left = GAP + Math.max('Faults'.length, ...names.map(({ length }) => length))
   const width = Math.max(1, screen.columns - left - figureColumns)
   const parts = names.map((_, variant) => (isStopped(run, variant) ? [] : measuredPartsOf(run, variant, id)))
@@ -54,8 +57,11 @@ export function textPictureOf(run: Run, screen: Screen): string[] {
   const lineOf = ({ name, text }: Row): string => (name.padEnd(left) + text).trimEnd()
 
   if (parts.flat().length === 0) {
-    const heading = shortened(labOf(run.scenario).measures[id].label, screen.columns - left)
-    return [{ name: '', text: styled(heading, 'faint', screen) }, ...withFigures(amountBars(run, id, width))].map(lineOf)
+    const { label, column, isFlag } = labOf(run.scenario).measures[id]
+    const heading = shortened(isFlag ? column : label, screen.columns - left)
+    return [{ name: '', text: styled(heading, 'faint', screen) }, ...withFigures(amountBars(run, id, width))].map(
+      lineOf,
+    )
   }
   const axis = axisOf(parts.flat(), width)
   const bars = parts.map((own) => waitBar(own, axis))

@@ -33,7 +33,7 @@ const labels: { readonly [rule: string]: string | undefined } = {
 
 /** Follows the chain of causes that ends a gap. A gap that does not end is 1 part. */
 function gapPartsOf(trace: Trace, gap: Gap | Stop): WaitPart[] {
-  if (gap.endRow < 0) return [{ ...gap, label: 'a consumer', row: gap.startRow, rule: ruleByNumber(NO_RULE) }]
+  if (gap.endRow < 0) return [{ ...gap, label: 'the next read', row: gap.startRow, rule: ruleByNumber(NO_RULE) }]
   const parts: WaitPart[] = []
   for (let row = gap.endRow; row >= 0 && timeOfRow(trace, row) > gap.from; row = causeOf(trace, row)) {
     const [cause, to, rule] = [causeOf(trace, row), timeOfRow(trace, row), ruleOf(trace, row)]
