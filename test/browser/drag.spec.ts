@@ -23,7 +23,7 @@ test('a drag changes the outcome under the pointer, holds the axis still and is 
   await expect(grip).toHaveAttribute('aria-valuetext', '10 s')
   const [answer, axis] = [await headline(page).textContent(), await axisLabels(page)]
   const pointer = await pull(page, grip, 30)
-  await expect(page.locator('.result-button', { hasText: '→' }).first()).toBeVisible()
+  await expect(page.locator('.timeline-name', { hasText: 'Metadata wait' }).last()).toContainText('20 s: setup timeout')
   expect(await axisLabels(page)).toEqual(axis)
   expect(Math.abs((await centerOf(grip)).x - pointer.x)).toBeLessThan(6)
   const value = await valueIn(grip)
@@ -64,7 +64,7 @@ test('the arrow keys step through round values', async ({ page }) => {
   await pictured(page)
   await page.keyboard.press('ArrowLeft')
   await page.keyboard.press('ArrowLeft')
-  await expect(grip).toHaveAttribute('aria-valuetext', '9800 ms')
+  await expect(grip).toHaveAttribute('aria-valuetext', '9.8 s')
   await expectAccessible(page, '.timeline-timers')
 })
 

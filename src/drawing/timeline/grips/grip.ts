@@ -59,7 +59,7 @@ export class TimerGrip {
     const { element, end, x } = this
     const { name, value, range, cap } = this.setting
     const attributes = {
-      'aria-label': end.timerName ? `${end.timerName}: ${name}` : name,
+      'aria-label': end.timerName && end.timerName !== this.setting.key ? `${end.timerName}: ${name}` : name,
       'aria-valuenow': value,
       'aria-valuemin': Math.min(range[0], value),
       'aria-valuemax': Math.max(range[1], value),
