@@ -96,14 +96,12 @@ function isUnfinished(run: Run, variant: number): boolean {
   return !isOutcomeKnown(run, variant) && !isOverdue && !isEndless(run) && !endsInStream(run)
 }
 
-/** Whether a count could still grow. The same value in a longer run that settles, or outlasts all timers, rules that out. */
+/** Whether a count could still grow. A longer run that has settled with the same value rules that out. */
 export function isOpenCount(run: Run, variant: number, id: string): boolean {
   const { unit, better, needsWholeRun, isFlag } = labOf(run.scenario).measures[id]
   if (unit !== 'count' || better === 'more' || needsWholeRun || isFlag || !isUnfinished(run, variant)) return false
   const { longer } = run
-  if (!longer) return true
-  const later = longer.progress[variant]
-  const isFinal = 'settledAt' in later || (later.tryUntil > 0 && longer.until >= later.tryUntil)
+  const isFinal = longer && 'settledAt' in longer.progress[variant]
   return !(isFinal && longer.readings[variant][id]?.value === run.readings[variant][id]?.value)
 }
 
