@@ -39,15 +39,16 @@ export function timelineLanesOf(run: Run, groups: readonly LaneGroup[], choice: 
   const picture = pictureOf(run, groups, { variants: openVariantsOf(nodes), question, extraTimer, was })
   if (!eachNode) return withFaults(run, picture, was)
   const byNode = shownLanes(groups, nodes).map((group, variant) => {
-    // A lane with the id of the measure, such as that of the elections, would repeat the result.
-    const ids = group.lanes.flatMap(({ id, role }) =>
-      id === question.measure && role !== 'summary' && !nodes.allLanes ? [] : id,
-    )
+    const ids = group.lanes.flatMap((lane) => (repeatsResult(lane, question.measure) && !nodes.allLanes ? [] : lane.id))
     const result = picture[variant].lanes.filter(({ kind }) => kind === 'result')
     return withLanesAbove(withWaitColors(run, variant, selectLanes(group, ids, ids)), result)
   })
   return withFaults(run, byNode, was)
 }
+
+/** Whether a lane has only a dot for each event that a measure counts, as that of the elections has. */
+const repeatsResult = ({ id, tracks }: Lane, measure: string): boolean =>
+  id === measure && tracks.every(({ mark }) => mark === 'dot')
 
 /** The lane of a fault that the user has removed stays, so that the lanes below it do not move. */
 function withFaults(run: Run, shown: readonly LaneGroup[], was?: Run): TimelineLanes {

@@ -160,9 +160,9 @@ test('the overlay of a link sets the compared pair', async () => {
 test('an initial range has a way to the whole run, and is stored together with other view fields', () => {
   const range = { from: 0, to: 2000 }
   act(() => changeView({ range, opens: range, compared: undefined }))
-  expect(scenarioWithView(appState()).view).toBeUndefined()
+  expect(scenarioWithView(appState()).view).toEqual({ range: [0, 2000] })
   act(() => changeView({ allLanes: true, eachNode: true }))
-  expect(scenarioWithView(appState()).view).toEqual({ ...range, allLanes: true })
+  expect(scenarioWithView(appState()).view).toEqual({ range: [0, 2000], allLanes: true })
   fireEvent.click(screen.getByRole('button', { name: 'Show all 150 s' }))
   expect(appState().view.chosen.range).toBeUndefined()
 })
