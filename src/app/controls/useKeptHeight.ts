@@ -4,9 +4,9 @@ import { useAppState } from '../state/state.ts'
 
 /**
  * Gives an element the height that it had before the first edit, so that its text does not move the picture. It has the
- * attribute `data-kept` then. `onKeep` can measure more. Another scenario or another width of the window ends that.
+ * attribute `data-kept` then. Another scenario or another width of the window ends that.
  */
-export function useKeptHeight(box: RefObject<HTMLElement | null>, onKeep?: (element: HTMLElement) => void): void {
+export function useKeptHeight(box: RefObject<HTMLElement | null>): void {
   useLayoutEffect(() => {
     const element = box.current
     if (!element) return undefined
@@ -17,7 +17,6 @@ export function useKeptHeight(box: RefObject<HTMLElement | null>, onKeep?: (elem
       if (!now.view.fitted.kept) return releaseHeight(element)
       if (element.hasAttribute('data-kept')) return
       width = innerWidth
-      onKeep?.(element)
       element.style.height = `${element.getBoundingClientRect().height}px`
       element.toggleAttribute('data-kept', true)
     })
@@ -27,7 +26,7 @@ export function useKeptHeight(box: RefObject<HTMLElement | null>, onKeep?: (elem
       stop()
       removeEventListener('resize', onResize)
     }
-  }, [box, onKeep])
+  }, [box])
 }
 
 export function releaseHeight(element: HTMLElement | null): void {

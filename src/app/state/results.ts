@@ -47,7 +47,7 @@ export const comparedIn = (run: Run, chosen?: Compared): Compared =>
   chosen?.[1] !== undefined && chosen[1] < run.variants.length ? chosen : defaultCompared(run)
 
 /** The figure that a measure had before an edit. Undefined if it reads the same now, or if the variants are others. */
-export function earlierFigure(before: Run | undefined, run: Run, variant: number, id: string): string | undefined {
+function earlierFigure(before: Run | undefined, run: Run, variant: number, id: string): string | undefined {
   if (before?.variants.length !== run.variants.length || !before.readings[variant][id]) return undefined
   const [was, is] = [before, run].map((each) => cellOf(each, variant, id).value)
   return was === is ? undefined : was

@@ -46,7 +46,8 @@ export const nameColumnWidth = (groups: readonly LaneGroup[]): number =>
 
 /** The height of the name above a lane, or 0 if the name is in the column. */
 export function nameHeightAbove(lane: Lane, narrow: boolean): number {
-  if (lane.kind) return narrow && !lane.isBrief ? NAME_LINE_HEIGHT : 0
+  // In a strip, a result has the name of its variant, which can have any length.
+  if (lane.kind) return (lane.isBrief ? columnWidthFor(lane) > PICTURE_COLUMN_WIDTH : narrow) ? NAME_LINE_HEIGHT : 0
   if (narrow ? lane.isBrief : fitsInColumn(lane)) return 0
   const lines = Math.ceil(
     estimateWidth(`${lane.name}  ${lane.about}`, NAME_SIZE) / LINE_WIDTH[narrow ? 'narrow' : 'wide'],
