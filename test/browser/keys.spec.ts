@@ -40,7 +40,7 @@ test('the keyboard steps through events, searches and changes a setting', async 
   await field.focus()
   for (let i = 0; i < 5; i++) await page.keyboard.press('ArrowDown')
   await pictured(page)
-  await expect(field).toHaveValue('9500')
+  await expect(field).toHaveValue(/^9\.5\ss$/)
   await expect(figure(page, NEW)).toHaveText(/^9\.6/)
   await page.keyboard.press('Control+z')
   await expect(field).toHaveValue(/^10\ss$/)

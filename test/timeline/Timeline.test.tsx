@@ -93,10 +93,10 @@ async function mount(props: Partial<TimelineProps> = {}) {
 }
 
 /** The screen position of an instant, vertically centered in a lane. */
-function pointAt(at: number, group = 0): { clientX: number; clientY: number } {
+function pointAt(at: number, group = 0): { clientX: number; clientY: number; buttons: number } {
   const layout = layoutOf(groups.map((each) => each.group))
   const box = layout.groups[group]?.lanes[0]?.tracks[0]
-  return { clientX: layout.left + at, clientY: (box?.top ?? 0) + 10 }
+  return { clientX: layout.left + at, clientY: (box?.top ?? 0) + 10, buttons: 1 }
 }
 
 function press(root: HTMLElement, from: { clientX: number; clientY: number }, to = from): void {
@@ -350,7 +350,7 @@ test('of several marks that lead to one row, the one that was pressed is outline
   const { root, live } = await mount({ groups: [{ name: 'Kafka 3.9', group }] })
   const layout = layoutOf([group])
   const box = layout.groups[0]?.lanes[1]?.tracks[0]
-  press(root, { clientX: layout.left + 100, clientY: (box?.top ?? 0) + 10 })
+  press(root, { clientX: layout.left + 100, clientY: (box?.top ?? 0) + 10, buttons: 1 })
   live.set({ selected: { group: 0, row: 7 } })
   await frame()
   const outline = root.querySelector('.timeline-selected') as HTMLElement

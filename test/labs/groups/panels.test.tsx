@@ -54,7 +54,13 @@ test('selecting an event opens a lane that the worker has left out', () => {
   openLab(lab.blank)
   const ids = ({ lanes }: LaneGroup) => lanes.map(({ id }) => id)
   expect(ids(shown().variants[0].group)).not.toContain('consumer 3')
-  const row = allLanesOf(shown())[0].lanes.find(({ id }) => id === 'consumer 3')?.tracks[0].row[1] ?? -1
+  const rowsOf = (isOwn: boolean) =>
+    allLanesOf(shown())[0].lanes.flatMap(({ id, tracks }) =>
+      (id === 'consumer 3') === isOwn ? tracks.flatMap(({ row }) => [...row]) : [],
+    )
+  const elsewhere = new Set(rowsOf(false))
+  const row = rowsOf(true).find((each) => each >= 0 && !elsewhere.has(each))
+  expect(row).toBeDefined()
   expect(
     ids(visibleLaneGroups(withViewChanged(appState(), { eachNode: true, selected: { variant: 0, row } }))[0]),
   ).toContain('consumer 3')
