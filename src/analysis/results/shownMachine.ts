@@ -4,6 +4,7 @@ import { countUpTo } from '../../base/core/binarySearch.ts'
 import { memoize } from '../../base/core/memoize.ts'
 import { causeOf, subjectOf, type Trace, timeOfRow } from '../../base/core/trace/trace.ts'
 import type { Machine, MachineStep } from './machine.ts'
+import type { EventRef } from './result.ts'
 import type { Run } from './run.ts'
 import type { Story } from './story.ts'
 
@@ -58,7 +59,12 @@ function failureAfter(trace: Trace, { steps }: Machine, expiry: number): Machine
   return cause === expiry ? step : undefined
 }
 
-export type MachineAtStep = { readonly machine: Machine; readonly step: MachineStep }
+/** `event` is the moment of the story that the step shows. An empty story has none. */
+export type MachineAtStep = {
+  readonly machine: Machine
+  readonly step: MachineStep
+  readonly event: EventRef | undefined
+}
 
 /**
  * The machine of the node in a story, at the transition of the timeout that ends most of the wait. Without a timeout, it
@@ -72,11 +78,11 @@ export const machineOfStory = memoize(({ steps }: Story, run: Run, variant: numb
     for (const machine of machinesIn(run, variant)) {
       const step =
         transitionOf(trace, machine, row) ?? (role === 'expiry' ? failureAfter(trace, machine, row) : undefined)
-      if (step) return { machine, step }
+      if (step) return { machine, step, event: { variant, row: step.row } }
     }
   const { at = 0, row } = expiries.at(0) ?? steps.at(-1) ?? {}
   const machine = chooseMachine(run, variant, at, { row })
-  return { machine, step: stepAt(machine, at) }
+  return { machine, step: stepAt(machine, at), event: row === undefined ? undefined : { variant, row } }
 })
 
 /** `broker 1`, or `n1 (stopped)` while it is in none of its states. */

@@ -8,7 +8,7 @@ import { formatNumber } from '../../base/core/text/number.ts'
 import { useDifferingRows } from '../results/differences.ts'
 import { DifferencesBanner } from '../results/FirstDifference.tsx'
 import { type EventRef, type Run, useAppState } from '../state/state.ts'
-import { selectEvent, selectedEvent } from '../state/view/view.ts'
+import { eventAtCursor, selectEvent } from '../state/view/view.ts'
 import {
   type EventFilter,
   type EventList,
@@ -55,7 +55,7 @@ function EventsOfRun({ run }: { readonly run: Run }) {
   )
   const found = events === passing ? marks : [...marks.keys()]
   const hidden = useMemo(() => hiddenMatchCount(run, found, wanted), [run, found, wanted])
-  const place = useDeferredValue(useAppState((state) => selectedEvent(state)))
+  const place = useDeferredValue(useAppState((state) => eventAtCursor(state)))
   const here = place ? lineAt(run, events, place.variant, place.row) : -1
   const cycle = (direction: 1 | -1) => {
     // Enter searches for the field's current text, even if the deferred list still shows the previous matches.

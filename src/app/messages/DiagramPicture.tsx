@@ -9,7 +9,7 @@ import type { DiagramFrame } from '../../drawing/messages/frame.ts'
 import { instantAfterKey } from '../../drawing/timeline/axis/sliderKeys.ts'
 import { joinShapes } from '../controls/shapes.ts'
 import { appState, useAppState } from '../state/state.ts'
-import { cursorTime, markedRange, seek, selectEvent, selectedEvent } from '../state/view/view.ts'
+import { cursorTime, markedRange, outlinedEvent, seek, selectEvent } from '../state/view/view.ts'
 import { describeCursor } from '../timeline/cursor/cursorText.ts'
 import { useCursor } from '../timeline/cursor/useCursor.ts'
 import { Grips } from './Grips.tsx'
@@ -31,7 +31,7 @@ export function DiagramPicture({ variant, diagram, isEditable }: Props) {
     const draw = (): void => {
       request = 0
       const state = appState()
-      const selected = selectedEvent(state)
+      const selected = outlinedEvent(state)
       const row = selected?.variant === variant ? selected.row : undefined
       const shapes = shapesWithCursor(diagram, { at: cursorTime(state), row, marked: markedRange(state) }, true)
       joinShapes(svg, shapes, (target) => selectEvent(variant, target.row))

@@ -1,5 +1,6 @@
 // The view state: visible range, cursor and selected event. None of it affects a run.
 
+import { isStepBased } from '../../../analysis/results/instantText.ts'
 import type { Machine, MachineStep } from '../../../analysis/results/machine.ts'
 import { countBefore, notableRows } from '../../../analysis/results/notableEvents.ts'
 import type { Compared } from '../../../analysis/results/result.ts'
@@ -39,13 +40,23 @@ type RunView = Pick<AppState, 'run' | 'view'>
 export const selectedEvent = ({ run, view: { chosen } }: RunView): EventRef | undefined =>
   chosen.selected ?? (run && defaultSelection(run, comparedIn(run, chosen.compared)))
 
-/** The time of the playhead, or else of the selected event. */
+/** Undefined while Why tells the story, because the user has then selected nothing. */
+export const outlinedEvent = (state: RunView): EventRef | undefined =>
+  showsStory(state) ? undefined : state.view.chosen.selected
+
+/** The selected event, or during the story that of its state machine. A lab with steps stays at its outcome. */
+export function eventAtCursor(state: RunView): EventRef | undefined {
+  const { run } = state
+  return (run && !isStepBased(run.scenario) && storyMoment(run, state)?.event) || selectedEvent(state)
+}
+
+/** The time of the playhead, or else of the event at the cursor. */
 export function cursorTime(state: RunView): number {
   const { run } = state
   const { playhead } = state.view.chosen
   if (run === undefined) return 0
   if (playhead !== undefined) return Math.min(playhead, run.until)
-  const place = selectedEvent(state)
+  const place = eventAtCursor(state)
   const trace = place && run.traces[place.variant]
   return place !== undefined && trace !== undefined && place.row < trace.rows ? timeOfRow(trace, place.row) : 0
 }
@@ -129,10 +140,14 @@ export const storyIn = (run: Run, compared: Compared, variant: number): Story =>
   storyOf(run, variant, storyMeasuresOf(run)(compared))
 
 /** Undefined if the user has chosen an event, a node or an instant. */
-function storyMachine(run: Run, { view }: RunView): MachineAtStep | undefined {
-  const { node, playhead, compared } = view.chosen
-  if (node !== undefined || playhead !== undefined || !showsStory({ run, view })) return undefined
+const storyMachine = (run: Run, state: RunView): MachineAtStep | undefined =>
+  state.view.chosen.node === undefined ? storyMoment(run, state) : undefined
+
+function storyMoment(run: Run, { view }: RunView): MachineAtStep | undefined {
+  const { playhead, compared } = view.chosen
+  if (playhead !== undefined || !showsStory({ run, view })) return undefined
   const { variant = 0 } = selectedEvent({ run, view }) ?? {}
+  if (machinesIn(run, variant).length === 0) return undefined
   return machineOfStory(storyIn(run, comparedIn(run, compared), variant), run, variant)
 }
 
@@ -140,7 +155,7 @@ function storyMachine(run: Run, { view }: RunView): MachineAtStep | undefined {
 export function shownStep(run: Run, state: AppState, machine: Machine): MachineStep {
   const ofStory = storyMachine(run, state)
   if (ofStory?.machine === machine) return ofStory.step
-  const event = state.run === run && state.view.chosen.playhead === undefined ? selectedEvent(state) : undefined
+  const event = state.run === run && state.view.chosen.playhead === undefined ? eventAtCursor(state) : undefined
   const trace = event && run.traces.at(event.variant)
   const own =
     trace && event.row < trace.rows && machinesIn(run, event.variant).includes(machine)
@@ -153,7 +168,7 @@ export function shownStep(run: Run, state: AppState, machine: Machine): MachineS
 export function shownMachine(run: Run, state: AppState): Machine {
   const ofStory = storyMachine(run, state)
   if (ofStory) return ofStory.machine
-  const { variant: wanted = 0, row } = selectedEvent(state) ?? {}
+  const { variant: wanted = 0, row } = eventAtCursor(state) ?? {}
   const variant = Math.min(wanted, run.traces.length - 1)
   const { node } = state.view.chosen
   const { playing } = state

@@ -4,7 +4,7 @@
 import { isQuiet } from '../../../base/core/trace/eventKinds.ts'
 import { firstRowFrom, kindOf, subjectAt, type Trace, timeOfRow } from '../../../base/core/trace/trace.ts'
 import { appState, type EventRef } from '../../state/state.ts'
-import { cursorTime, selectEvent, selectedEvent } from '../../state/view/view.ts'
+import { cursorTime, eventAtCursor, selectEvent } from '../../state/view/view.ts'
 
 type Direction = 1 | -1
 
@@ -14,7 +14,7 @@ type Direction = 1 | -1
  */
 export function stepBy(direction: Direction, alongLane = false): void {
   const state = appState()
-  const place = selectedEvent(state)
+  const place = eventAtCursor(state)
   if (state.run === undefined || place === undefined) return
   const at = cursorTime(state)
   const traces = state.run.traces

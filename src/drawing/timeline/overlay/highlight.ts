@@ -16,8 +16,6 @@ import { type Placement, placeElement, placeTooltip, renderTooltip, type Tooltip
 export type SelectedRow = {
   readonly group: number
   readonly row: number
-  /** The rows of its causes, the latest first. One of them is outlined if the lane of the event is hidden. */
-  readonly causes?: readonly number[]
 }
 
 /** The content that can be hovered and selected. */
@@ -125,10 +123,7 @@ export class MarkHighlighter {
     if (!found || !isSame || found.groups !== groups) {
       // Selecting a mark changes which messages are shown. The clicked mark stays selected if it is still there.
       const clicked = isSame && found?.spot && isStillAt(groups, found.spot) ? found.spot : undefined
-      const spot = [selected.row, ...(selected.causes ?? [])].reduce(
-        (mark, row) => mark ?? markOfRow(groups, selected.group, row),
-        clicked,
-      )
+      const spot = clicked ?? markOfRow(groups, selected.group, selected.row)
       this.found = { selected, groups, spot }
       if (found && !isSame && !this.isSeeking) this.dismissed = false
     }
