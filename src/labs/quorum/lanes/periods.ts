@@ -16,7 +16,7 @@ import {
 } from '../../../base/core/trace/trace.ts'
 import { isResponse, type QuorumWorld } from '../scenario/world.ts'
 import * as kind from '../trace/events.ts'
-import { expiredTimerOf, raftNodeName, type StateTimer, shortenedBy } from '../trace/rows.ts'
+import { expiredTimerOf, nodeOf, raftNodeName, type StateTimer, shortenedBy } from '../trace/rows.ts'
 import * as rule from '../trace/rules.ts'
 
 const waitsFor = {
@@ -94,6 +94,8 @@ export class PeriodPass {
       case kind.HANDLED:
         if (isResponse(wordAt(trace, row, 'message'))) this.completeRequest(node, row, fieldOf(trace, row, 'from'))
         return
+      case kind.MISSED:
+        return this.addLoss(node, row, at)
       case kind.DISCONNECTED:
         return this.completeRequest(node, row, fieldOf(trace, row, 'to'))
       case kind.REQUEST_TIMEOUT:
@@ -200,6 +202,17 @@ export class PeriodPass {
     const { trace } = this
     const isIgnored = row + 1 < trace.rows && hasKind(trace, row + 1, kind.IGNORED) && causeOf(trace, row + 1) === row
     if (!isPaused && !isIgnored) this.end(requests.get(peer), row, 'stopped')
+  }
+
+  /** A lost request or response belongs to the request's period, and that of a Fetch also to the follower's fetch timer. */
+  private addLoss(sender: NodeTimers, row: number, at: number): void {
+    const { trace } = this
+    const [message, to] = [wordAt(trace, row, 'message'), fieldOf(trace, row, 'to')]
+    const requester = isResponse(message) ? this.nodes[trace.subjects.findIndex(({ node }) => node === to)] : sender
+    const request = requester.requests.get(isResponse(message) ? nodeOf(trace, row) : to)
+    const isOfFetchTimer = (message === 'Fetch' || message === 'Fetch answer') && requester.ofState?.timer === 'fetch'
+    for (const period of [request, isOfFetchTimer ? requester.ofState : undefined])
+      if (period?.end === 'running' && period.armedAt <= at) period.losses = [...(period.losses ?? []), at]
   }
 
   private expireRequest(node: NodeTimers, row: number, at: number): void {
