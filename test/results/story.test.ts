@@ -94,3 +94,11 @@ test.each([
 ])('%s has the state machine of %s, at the %s', (link, title, label) =>
   expect(opening(link)).toMatchObject({ machine: { title }, step: { label, isFailure: true } }),
 )
+
+test.each([
+  ['short-fetch', 'plain: n2’s Fetch waits at the leader for new records.'],
+  ['idle', 'failed: A request is lost, because the idle connection to broker 1 was dropped.'],
+])('the story of %s tells why no response comes', (link, line) => expect(opening(link).lines).toContain(line))
+
+test('the last step leaves the length of a record’s wait to the headline', () =>
+  expect(opening('unanswered').lines.at(-1)).toMatch(/Record \d fails with an? \w+\.$/))

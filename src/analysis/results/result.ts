@@ -52,6 +52,8 @@ export type Milestone = {
   readonly role: 'fault' | 'expiry' | 'election' | 'harm' | 'change' | 'end'
   /** A short sentence without times. The default is the sentence that the event has in a chain of causes. */
   readonly text?: string
+  /** The row of an earlier event that this one only repeats, as a retransmission does. The story tells that one. */
+  readonly repeats?: number | undefined
 }
 
 export const textOfLink = ({ label, description }: CauseLink): RichText =>

@@ -198,7 +198,8 @@ function milestonesAmong(
 ): Candidate[] {
   const total = totalLengthOf(parts) || 1
   const partsByRow = groupBy(parts, ({ row }) => row)
-  return rows.flatMap((row): Candidate | [] => {
+  const told = rows.map((row) => (row === outcome ? row : (run.model.events.milestoneOf(trace, row)?.repeats ?? row)))
+  return [...new Set(told)].flatMap((row): Candidate | [] => {
     const own = partsByRow.get(row) ?? []
     const share = totalLengthOf(own) / total
     const milestone = run.model.events.milestoneOf(trace, row)

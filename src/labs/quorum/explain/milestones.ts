@@ -1,9 +1,21 @@
 // The events of a quorum that a story can tell.
 
 import type { Milestone } from '../../../analysis/results/result.ts'
-import { hasRule, kindOf, ruleOf, subjectAt, type Trace, wordAt } from '../../../base/core/trace/trace.ts'
-import { MISSED, REQUEST_TIMEOUT, ROLE } from '../trace/events.ts'
+import { memoize } from '../../../base/core/memoize.ts'
+import {
+  fieldOf,
+  hasRule,
+  kindOf,
+  rowsOfKind,
+  ruleOf,
+  subjectAt,
+  type Trace,
+  wordAt,
+} from '../../../base/core/trace/trace.ts'
+import { MISSED, PARKED, REQUEST_TIMEOUT, ROLE } from '../trace/events.ts'
+import { raftNodeName } from '../trace/rows.ts'
 import { AT_START, CHECK_QUORUM_EXPIRED, ELECTION_TIMED_OUT, FETCH_TIMED_OUT, ROLE_AT_START } from '../trace/rules.ts'
+import { resetBlockerOf } from './missingReset.ts'
 
 const timerNames = [
   [FETCH_TIMED_OUT, 'fetch'],
@@ -17,9 +29,24 @@ const actions: { readonly [role: string]: string | undefined } = {
   Resigned: 'resigns',
 }
 
+/** The rows that have kept a fetch timer from its reset. Any other Fetch that waits is routine. */
+const resetBlockersIn = memoize(
+  (trace: Trace) =>
+    new Set(
+      rowsOfKind(trace, ROLE)
+        .filter((row) => hasRule(trace, row, FETCH_TIMED_OUT))
+        .map((row) => resetBlockerOf(trace, row)),
+    ),
+)
+
 export function milestoneOf(trace: Trace, row: number): Milestone | undefined {
   const kind = kindOf(trace, row)
   if (kind === MISSED) return { role: 'change' }
+  if (kind === PARKED && resetBlockersIn(trace).has(row))
+    return {
+      role: 'change',
+      text: `${raftNodeName(trace, fieldOf(trace, row, 'from'))}’s Fetch waits at the leader for new records.`,
+    }
   if (kind === REQUEST_TIMEOUT) return { role: 'expiry' }
   if (kind !== ROLE || hasRule(trace, row, ROLE_AT_START) || hasRule(trace, row, AT_START)) return undefined
   const [{ name }, to] = [subjectAt(trace, row), wordAt(trace, row, 'to')]

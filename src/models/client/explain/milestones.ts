@@ -1,7 +1,18 @@
 // The events of a client that a story can tell.
 
 import type { Milestone } from '../../../analysis/results/result.ts'
-import { fieldOf, hasRule, kindOf, ruleOf, subjectAt, type Trace, wordAt } from '../../../base/core/trace/trace.ts'
+import { withArticle } from '../../../base/core/text/grammar.ts'
+import {
+  fieldOf,
+  hasRule,
+  kindOf,
+  rowsOfKind,
+  ruleOf,
+  subjectAt,
+  type Trace,
+  wordAt,
+} from '../../../base/core/trace/trace.ts'
+import { followsIdleDrop } from '../results/idleDrop.ts'
 import * as kind from '../trace/events.ts'
 import * as producerKind from '../trace/producerEvents.ts'
 import { BATCH_EXPIRED, BATCH_EXPIRED_UNSENT } from '../trace/producerRules.ts'
@@ -17,6 +28,20 @@ export function clientMilestoneOf(trace: Trace, row: number): Milestone | undefi
       return ruleOf(trace, row).owner === 'kernel'
         ? { role: 'expiry', text: `The kernel gives up on ${name}.` }
         : { role: 'change' }
+    case kind.RETRANSMIT:
+      return followsIdleDrop(trace, row) ? { role: 'harm', repeats: lossBefore(trace, row) } : undefined
+    case kind.LOST:
+      return followsIdleDrop(trace, row)
+        ? {
+            role: 'harm',
+            text: `A ${wordAt(trace, row, 'what') === 'request' ? 'request' : 'response'} is lost, because the idle connection to ${name} was dropped.`,
+          }
+        : undefined
+    case producerKind.CALLBACK: {
+      const outcome = wordAt(trace, row, 'outcome')
+      const ending = outcome === 'ok' ? 'succeeds' : `fails with ${withArticle(outcome)}`
+      return { role: 'end', text: `Record ${fieldOf(trace, row, 'record')} ${ending}.` }
+    }
     case kind.CLOSE:
     case kind.EXPIRED:
       return timeoutOf(trace, row, name)
@@ -39,6 +64,9 @@ export function clientMilestoneOf(trace: Trace, row: number): Milestone | undefi
       return undefined
   }
 }
+
+const lossBefore = (trace: Trace, row: number): number | undefined =>
+  rowsOfKind(trace, kind.LOST).findLast((each) => each < row && subjectAt(trace, each) === subjectAt(trace, row))
 
 function timeoutOf(trace: Trace, row: number, broker: string): Milestone | undefined {
   const what = notableOf(trace, row)

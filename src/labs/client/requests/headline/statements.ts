@@ -7,23 +7,15 @@ import { formatDuration, formatResultDuration } from '../../../../base/core/text
 import { formatCount } from '../../../../base/core/text/grammar.ts'
 import type { TextPiece } from '../../../../base/core/text/richText.ts'
 import { code } from '../../../../base/core/text/richText.ts'
-import { FAULT } from '../../../../base/core/trace/eventKinds.ts'
 import { rules } from '../../../../base/core/trace/rules.ts'
 import type { Trace } from '../../../../base/core/trace/trace.ts'
-import {
-  causeOf,
-  hasKind,
-  restFieldsOf,
-  rowsOfKind,
-  ruleOf,
-  timeOfRow,
-  wordAt,
-} from '../../../../base/core/trace/trace.ts'
+import { causeOf, hasKind, restFieldsOf, rowsOfKind, ruleOf, timeOfRow } from '../../../../base/core/trace/trace.ts'
 import { words } from '../../../../base/core/trace/words.ts'
 import type { Scenario } from '../../../../base/scenario/scenario.ts'
 import { settingCode, settingInForce, withMaximumKey } from '../../../../models/client/explain/settingValue.ts'
 import { isSysctl } from '../../../../models/client/explain/sysctlValue.ts'
 import { connectionAttemptsIn } from '../../../../models/client/results/connectionAttempts.ts'
+import { followsIdleDrop } from '../../../../models/client/results/idleDrop.ts'
 import { lacksProducerId } from '../../../../models/client/results/producerId.ts'
 import { recordIndexOf } from '../../../../models/client/results/recordIndex.ts'
 import { recordIntervalsOf } from '../../../../models/client/results/recordIntervals.ts'
@@ -92,10 +84,7 @@ const valueIn = ({ scenario }: Explained, key = ''): TextPiece => settingCode(sc
 /** A record that is sent into a connection that was dropped. The trace shows the drop only as the cause of a loss. */
 function aboutIdleDrop(run: Explained): Statement[] {
   const { trace, record } = run
-  const losses = rowsOfKind(trace, LOST).filter((row) => {
-    const cause = causeOf(trace, row)
-    return hasKind(trace, cause, FAULT) && wordAt(trace, cause, 'what') === 'drop idle'
-  })
+  const losses = rowsOfKind(trace, LOST).filter((row) => followsIdleDrop(trace, row))
   if (record < 0 || losses.length === 0) return []
   const key = recordIntervalsOf(trace, record).find(
     ({ from, to, rule }) =>
