@@ -4,11 +4,12 @@
 import type { Lane, LaneGroup } from '../../../base/core/lanes/lane.ts'
 import { createLaneBuilder, type LaneBuilder, type RowPass } from '../../../base/core/lanes/laneBuilder.ts'
 import { capitalize } from '../../../base/core/text/grammar.ts'
-import { causeOf, fieldOf, hasKind, subjectOf, type Trace, timeOfRow, wordAt } from '../../../base/core/trace/trace.ts'
+import { causeOf, fieldOf, subjectOf, type Trace, timeOfRow, wordAt } from '../../../base/core/trace/trace.ts'
 import { isReadyState, type Word } from '../../../base/core/trace/words.ts'
 import type { ClientWorld } from '../../../models/client/compile/world.ts'
 import { faultTargetOf } from '../../../models/client/faults.ts'
 import { successfulSynOf } from '../../../models/client/results/connectionAttempts.ts'
+import { followsIdleDrop } from '../../../models/client/results/idleDrop.ts'
 import { requestsProducerId } from '../../../models/client/results/producerId.ts'
 import { clientPeriods, foldClientPeriods } from '../../../models/client/timers/periods.ts'
 import * as callKind from '../../../models/client/trace/callEvents.ts'
@@ -167,12 +168,11 @@ class ClientLanePass implements RowPass {
   /** The trace has no row for the drop of an idle connection, because nobody notices it. Only a later loss shows it. */
   private findIdleDrop(connection: ConnectionTrack, row: number, subject: number): void {
     const { trace, drops } = this
-    const fault = causeOf(trace, row)
-    if (!hasKind(trace, fault, kind.FAULT) || this.word(fault, 'what') !== 'drop idle') return
+    if (!followsIdleDrop(trace, row)) return
     const drop = drops.findLast(
       ({ armedRow, deadline }) => deadline <= timeOfRow(trace, row) && subjectOf(trace, armedRow) === subject,
     )
-    if (drop) connection.onIdleDrop(drop.deadline, fault)
+    if (drop) connection.onIdleDrop(drop.deadline, causeOf(trace, row))
   }
 
   private connectionRow(c: ConnectionTrack, row: number, at: number, what: number, why: number, subject: number): void {
@@ -280,6 +280,9 @@ class ClientLanePass implements RowPass {
     const { until } = this.trace
     const { periods } = this.brackets
     for (const lane of this.brokers) lane.addExpiries(this.brackets)
+    const phases = this.phases.finish(periods)
+    for (const phase of phases)
+      if (phase.kind === 'silent') this.connections[subjectOf(this.trace, phase.row)]?.silences.push(phase)
     const brokers = this.brokers.map((lane) => lane.finish(until, this.producer !== undefined))
     const above = this.producer?.finish(until) ?? [this.caller.finish(until), ...producerIdLanes(this.trace)]
     const targets = [...this.targets].map(([id, lane]): Lane => {
@@ -289,7 +292,7 @@ class ClientLanePass implements RowPass {
     return {
       lanes: [...above, this.loop.finish(until), ...targets, ...withRoles(brokers)],
       periods: foldClientPeriods(periods),
-      state: stateLane(this.phases.finish(periods), until),
+      state: stateLane(phases, until),
     }
   }
 

@@ -17,6 +17,7 @@ import {
   SETUP_TIMED_OUT,
   SETUP_TIMED_OUT_LAZY,
 } from '../../../models/client/trace/rules.ts'
+import type { Phase } from './connectionPhases.ts'
 
 /** The parts of the broker's lane that a connection draws on. */
 type ParentLane = {
@@ -52,6 +53,9 @@ const NO_TIMEOUT_IN_KAFKA = 'connecting · no timeout in Kafka'
 
 export class ConnectionTrack {
   readonly spans: TrackColumns
+  /** The times in which a request gets no response, in order. */
+  readonly silences: Phase[] = []
+  private readonly healthySpans: number[] = []
   private state: Word = 'ABSENT'
   private span = -1
   private backoffUntil = FOREVER
@@ -246,6 +250,28 @@ export class ConnectionTrack {
   /** Ends the current span at the end of the run. */
   finish(until: number): void {
     this.endState(until, undefined, -1)
+    this.cutOutSilences()
+  }
+
+  /** A connection does not count as working while it waits for an overdue response. */
+  private cutOutSilences(): void {
+    const { spans, silences } = this
+    let next = 0
+    for (let span of this.healthySpans) {
+      const [end, label, row] = [spans.endOf(span), spans.textOf(span), spans.rowOf(span)]
+      while (silences[next]?.from < end) {
+        const { from, to } = silences[next++]
+        if (to <= spans.startOf(span)) continue
+        if (from > spans.startOf(span)) {
+          spans.setEnd(span, from)
+          span = spans.push(from, end, 'healthy', label, row)
+        }
+        spans.setToneAndLabel(span, 'pending', `${label} · no response`)
+        if (to >= end) break
+        spans.setEnd(span, to)
+        span = spans.push(to, end, 'healthy', label, row)
+      }
+    }
   }
 
   private latencyOf(correlation: number): number {
@@ -286,6 +312,7 @@ export class ConnectionTrack {
     }
     if (next !== undefined) spans.setRow(span, this.endRowOf(next, row))
     const [tone, label] = this.styleOf(state, next)
+    if (tone === 'healthy') this.healthySpans.push(span)
     const address = ` to address ${this.address + 1}`
     spans.setToneAndLabel(
       span,
