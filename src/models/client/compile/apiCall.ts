@@ -102,9 +102,14 @@ export function compileApiCall(
       : { budget: requestTimeout, boundBy: 'request.timeout.ms' }
   }
   const planned: PlannedCall[] = []
-  for (const { at, what, count = 1, every = 0, timeout: own = timeout } of calls)
+  for (const [index, { at, what, count = 1, every = 0, timeout: own }] of calls.entries())
     for (let n = 0; n < count && planned.length < limits.records; n++)
-      planned.push({ at: instant(at + n * every), what, ...limitOf(what, own) })
+      planned.push({
+        at: instant(at + n * every),
+        what,
+        ...limitOf(what, own ?? timeout),
+        ...((own !== undefined || timeout === undefined) && { input: `call.${index + 1}.timeout` }),
+      })
   const heartbeat = poll === 'at most a heartbeat' ? Number(value('heartbeat.interval.ms') ?? MAX_POLL_MS) : MAX_POLL_MS
   return {
     client: kind,

@@ -251,7 +251,12 @@ export type ProducerWorld = {
 }
 
 /** A call of a consumer, which does not start before `at`. */
-export type PlannedCall = Pick<ApiCall, 'budget' | 'boundBy'> & { readonly at: Instant; readonly what: ConsumerMethod }
+export type PlannedCall = Pick<ApiCall, 'budget' | 'boundBy'> & {
+  readonly at: Instant
+  readonly what: ConsumerMethod
+  /** The id of the input for its timeout, unless it has that of all calls. */
+  readonly input?: string
+}
 
 /** The calls of a consumer, and the state of its partition and its group. */
 export type ConsumerWorld = Pick<ProducerWorld, 'behavior' | 'leaders'> & {

@@ -2,7 +2,8 @@
 
 import { rules } from '../../../base/core/trace/rules.ts'
 import { fieldOf, rowsOfKind, subjectAt, timeOfRow, wordAt } from '../../../base/core/trace/trace.ts'
-import type { ApiCall } from '../compile/world.ts'
+import type { ApiCall, PlannedCall } from '../compile/world.ts'
+import { isLocalMethod } from '../scenario/consumerMethods.ts'
 import { ATTEMPT, ATTEMPTED } from '../trace/callEvents.ts'
 import { API_RETRIES_EXHAUSTED, ATTEMPT_UNSENT } from '../trace/callRules.ts'
 import { BLOCKED, POLL, SEND, UNBLOCKED } from '../trace/events.ts'
@@ -11,6 +12,9 @@ import type { OpenPeriod, PeriodList } from './periodList.ts'
 
 export class CallPeriods {
   private call: OpenPeriod | undefined
+  /** A consumer's blocking calls, and how many of them have begun. */
+  private readonly planned: readonly PlannedCall[]
+  private begun = 0
   /** The attempts that wait for their connection, by what they ask for. */
   private readonly unsent = new Map<string, OpenPeriod | undefined>()
   /** The first attempt of an admin client's latest metadata call. */
@@ -22,6 +26,7 @@ export class CallPeriods {
     private readonly list: PeriodList,
     private readonly api: ApiCall | undefined,
   ) {
+    this.planned = api?.consumer?.calls.filter(({ what }) => !isLocalMethod(what)) ?? []
     this.lastRow = api && rowsOfKind(list.trace, POLL, BLOCKED, UNBLOCKED).at(-1)
   }
 
@@ -29,7 +34,8 @@ export class CallPeriods {
     const { list, api } = this
     const { trace } = list
     if (what === BLOCKED) {
-      const more = api && { input: rules[why].setting }
+      const planned = this.planned[this.begun++]
+      const more = api && { input: rules[why].setting ?? planned?.input }
       this.call = list.arm(
         api ? 'api' : 'max-block',
         row,
