@@ -65,6 +65,8 @@ export type Reading = {
   readonly row: number
   /** For a count: its events. One event can stand for several records. */
   readonly rows?: readonly number[]
+  /** For a count: the events that Kafka keeps from counting, and the words for one: `retry ignored`. */
+  readonly prevented?: { readonly rows: readonly number[]; readonly label: string }
   readonly severity: Severity
   /** A clause for a headline: `the quorum` `has no leader for #`. */
   readonly subject: string

@@ -6,6 +6,7 @@ import { joinRanges, totalLengthOf } from '../../../base/core/range.ts'
 import { formatResultDuration } from '../../../base/core/text/duration.ts'
 import { lowerFirst } from '../../../base/core/text/grammar.ts'
 import { timerWithKey } from '../../../base/core/timers.ts'
+import { timeOfRow } from '../../../base/core/trace/trace.ts'
 import { labOf } from '../../../base/scenario/labs.ts'
 import { measuredWaitOf } from '../measuredParts.ts'
 import { amountOf, figureOf, formatCounted, isInMillis } from '../measures.ts'
@@ -22,6 +23,8 @@ export function resultLaneOf(run: Run, variant: number, id: string, result: Resu
   const track = new TrackColumns(form === 'count' ? 'dot' : 'span', labels, undefined, { refers: true })
   const captions = captionsOf(run, variant, id, result)
   for (const { from, to, tone, row } of marks) track.push(from, to, tone, captions[0], row)
+  const beside =
+    form === 'count' ? preventedOf(run, variant, id, labels) : shorterWaitsOf(run, variant, id, result, labels)
   return {
     id: 'result',
     kind: 'result',
@@ -29,10 +32,38 @@ export function resultLaneOf(run: Run, variant: number, id: string, result: Resu
     about: '',
     measures: [id],
     labels: labels.texts,
-    tracks: [track, shorterWaitsOf(run, variant, id, result, labels)].map((each) => each.finish(Infinity)),
+    tracks: [track, beside].map((each) => each.finish(Infinity)),
     captions,
-    result: { form, fails: reading?.fails === true, was: was && earlierOf(run, was, variant, id) },
+    result: {
+      form,
+      dividers: dividersOf(result),
+      fails: reading?.fails === true,
+      was: was && earlierOf(run, was, variant, id),
+    },
   }
+}
+
+/** A part below this share of a wait, such as a round trip, is too narrow to keep its neighbors apart. */
+const VISIBLE_SHARE = 0.02
+
+/** The times at which another timer takes over, although the color stays. */
+function dividersOf({ parts, marks }: ResultMarks): number[] {
+  const least = VISIBLE_SHARE * totalLengthOf(parts)
+  const visible = parts.flatMap((part, n) => (part.to - part.from < least ? [] : { part, tone: marks[n].tone }))
+  return visible.slice(1).flatMap(({ part, tone }, n) => {
+    const pair = [visible[n].part, part]
+    return tone === visible[n].tone && pair.every(isTimed) && endedSharesOf(pair).length > 1 ? part.from : []
+  })
+}
+
+function preventedOf({ readings, traces }: Run, variant: number, id: string, labels: Labels): TrackColumns {
+  const track = new TrackColumns('dot', labels, undefined, { refers: true })
+  const { rows = [], label = '' } = readings[variant][id]?.prevented ?? {}
+  for (const row of rows) {
+    const at = timeOfRow(traces[variant], row)
+    track.push(at, at, 'healthy', label, row)
+  }
+  return track
 }
 
 /** Another wait is drawn if it has at least this share of the longest one. */

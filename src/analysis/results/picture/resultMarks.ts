@@ -6,6 +6,7 @@ import type { Range } from '../../../base/core/range.ts'
 import { type Trace, timeOfRow } from '../../../base/core/trace/trace.ts'
 import { labOf } from '../../../base/scenario/labs.ts'
 import { measuredPartsOf, measuredWaitOf } from '../measuredParts.ts'
+import { isProblem } from '../measures.ts'
 import { toneOf } from '../resultTone.ts'
 import type { Run } from '../run.ts'
 import type { EndedPart } from '../waitEnds.ts'
@@ -16,6 +17,8 @@ type ResultMark = Range & { readonly tone: Tone; readonly row: number }
 export type ResultMarks = {
   /** A margin is the time that a timer has left. */
   readonly form: 'wait' | 'margin' | 'count'
+  /** The result is no problem. */
+  readonly isHarmless?: boolean
   /** In order of time. Those of a count are instants. */
   readonly marks: readonly ResultMark[]
   /** The parts behind the marks, if the lab divides this wait. */
@@ -37,12 +40,14 @@ export function resultMarksOf(run: Run, variant: number, id: string): ResultMark
       parts: [],
     }
   const parts = measuredPartsOf(run, variant, id)
-  if (parts.length === 0) return { form, marks: [undividedMarkOf(trace, measure, reading)], parts }
+  const isHarmless = !isProblem(measure, reading)
+  if (parts.length === 0) return { form, isHarmless, marks: [undividedMarkOf(trace, measure, reading)], parts }
   const isLimited = measuredWaitOf(run, variant, id)?.deadline !== undefined
   const toneOfPart = ({ end }: EndedPart): Tone =>
     isLimited ? 'setting' : end === 'setting' || end === 'kernel' ? end : 'pending'
   return {
     form,
+    isHarmless,
     parts,
     marks: parts.map((part) => ({ from: part.from, to: part.to, row: part.row, tone: toneOfPart(part) })),
   }

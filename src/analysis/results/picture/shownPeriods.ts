@@ -3,7 +3,8 @@
 // A timer can have thousands of periods, on several nodes at once, and its lane has 1 row. It draws the expiries behind
 // the result. Of those that overlap, it prefers one that the result names, and then the first. For example, the fetch
 // timers of n2 and n3 both expire after the leader crashes. That of n3 starts the election, so the lane draws it.
-// Without such an expiry, the lane draws the period that came closest to its limit.
+// Without such an expiry, the lane draws the period that came closest to its limit: during the result if that is a
+// problem, and otherwise in the whole run.
 
 import { lowerBound, upperBound } from '../../../base/core/binarySearch.ts'
 import { joinRanges } from '../../../base/core/range.ts'
@@ -23,7 +24,11 @@ const usedShareOf = (period: TimerPeriod): number =>
   hasExpired(period) ? Infinity : (period.endedAt - period.armedAt) / (period.deadline - period.armedAt) || 0
 
 /** `all` are the periods of this timer. */
-export function shownPeriodsOf(timer: Timer, all: readonly TimerPeriod[], { form, marks }: ResultMarks): ShownPeriods {
+export function shownPeriodsOf(
+  timer: Timer,
+  all: readonly TimerPeriod[],
+  { form, marks, isHarmless }: ResultMarks,
+): ShownPeriods {
   if (all.length === 0) return { periods: [], hasMore: false }
   const rows = new Set(marks.map(({ row }) => row).filter((row) => row >= 0))
   const ends = new Set(marks.map(({ to }) => to))
@@ -46,7 +51,12 @@ export function shownPeriodsOf(timer: Timer, all: readonly TimerPeriod[], { form
   const periods = withoutOverlaps(named, others)
   if (periods.length > 0) return { periods, hasMore: periods.length < named.length + others.length }
   const during = all.filter(meetsBar)
-  const choices = [form === 'margin' ? all.filter(isNamed) : [], during.filter(hasExpired), expired, during]
+  const choices = [
+    form === 'margin' ? all.filter(isNamed) : [],
+    during.filter(hasExpired),
+    expired,
+    isHarmless ? all : during,
+  ]
   const closest = (choices.find((some) => some.length > 0) ?? all).reduce((best, period) =>
     usedShareOf(period) > usedShareOf(best) ? period : best,
   )

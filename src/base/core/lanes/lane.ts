@@ -124,6 +124,8 @@ export type Lane = {
   readonly timer?: TimerMarks
   readonly result?: {
     readonly form: 'wait' | 'margin' | 'count'
+    /** The times at which a wait passes from one timer to another of the same color. */
+    readonly dividers?: readonly number[]
     /** The wait ends in an error. */
     readonly fails: boolean
     /** The result before the user's edits, if it was another one. */

@@ -36,7 +36,7 @@ type Drawn = { readonly bars: readonly Edges[]; readonly ink: string; readonly l
 
 export const drawResult: DrawLane = (
   paint,
-  { tracks: [track, shorter], captions = [], result, labels },
+  { tracks: [track, minor], captions = [], result, labels },
   { states: box },
   words,
   widthOf,
@@ -54,7 +54,8 @@ export const drawResult: DrawLane = (
   const [y, font, last] = [centerY(box), theme.resultFont, bars.at(-1)]
   if (last && result.fails && track.to[track.to.length - 1] <= axis.view.to)
     drawExpiry(paint, words, last.right, box, 3)
-  drawShorterWaits(paint, shorter, labels, box, words)
+  drawDividers(paint, result.dividers ?? [], box)
+  drawMinorMarks(paint, minor, labels, box, words)
   const outlines = drawOutlines(paint, result.was?.bars ?? [], box, words)
   const both = joinEdges(
     [...bars, ...outlines].sort((a, b) => a.left - b.left),
@@ -127,8 +128,21 @@ function drawWait(paint: DrawContext, track: Track, box: Box): Drawn {
   return { bars: joinEdges(bars, 0), ink: theme.barInk, lead }
 }
 
-/** They are low and gray, because they are no part of the figure. */
-function drawShorterWaits(
+/** A divider is faint in its middle, where the label can cross it. */
+function drawDividers(paint: DrawContext, times: readonly number[], { top, height }: Box): void {
+  const { canvas, axis, theme } = paint
+  canvas.fillStyle = theme.card
+  for (const at of times.filter((each) => isInView(paint, { from: each, to: each }))) {
+    const left = Math.round(axis.x(at)) - MARK_GAP / 2
+    canvas.globalAlpha = 0.4
+    canvas.fillRect(left, top, MARK_GAP, height)
+    canvas.globalAlpha = 1
+    for (const y of [top, top + 0.75 * height]) canvas.fillRect(left, y, MARK_GAP, height / 4)
+  }
+}
+
+/** Shorter waits and prevented events are low, because they are no part of the figure. */
+function drawMinorMarks(
   paint: DrawContext,
   track: Track,
   labels: readonly string[],
@@ -139,7 +153,7 @@ function drawShorterWaits(
   const y = centerY(box)
   forEachVisibleMark(track, axis, {
     one: (i) => {
-      const bar = barEdgesOf(paint, { from: track.from[i], to: track.to[i] })
+      const bar = barEdgesOf(paint, { from: track.from[i], to: track.to[i] }, MARK_WIDTH)
       fillBar(paint, bar, { top: y - box.height / 4, height: box.height / 2 }, theme.looks[track.tone[i]])
       words.addLine(y, bar.left, bar.right)
       const slot = { y, rank: LABEL_RANK.beside, onGround: true, texts: [labels[track.label[i]]] }

@@ -5,11 +5,12 @@ import type { Progress, Reading, Readings, Severity } from '../../../../base/cor
 import { countReading } from '../../../../base/core/measure.ts'
 import { formatCount, withArticle } from '../../../../base/core/text/grammar.ts'
 import type { Trace } from '../../../../base/core/trace/trace.ts'
-import { timeOfRow, wordAt } from '../../../../base/core/trace/trace.ts'
+import { rowsOfKind, timeOfRow, wordAt } from '../../../../base/core/trace/trace.ts'
 import type { ClientWorld } from '../../../../models/client/compile/world.ts'
 import { attemptsBefore, describeCallOutcome } from '../../../../models/client/explain/requests/callSentences.ts'
 import { apiCallsIn } from '../../../../models/client/results/headlineEvent.ts'
 import { recordIndexOf, recordOutcomeOf } from '../../../../models/client/results/recordIndex.ts'
+import { KNOWN_AGAIN } from '../../../../models/client/trace/producerEvents.ts'
 import type { requestMeasures } from '../../measures.ts'
 import { connectionTimeOf, finiteTimeout } from '../../results/readings.ts'
 import type { BlockingCall } from '../results/blockingCalls.ts'
@@ -109,7 +110,10 @@ function recordReadings(trace: Trace, notable: number): RequestReadings {
       '# pending',
       'has no pending records',
     ),
-    duplicated: counted(['duplicated'], 'problem', 'duplicates #', '# duplicated'),
+    duplicated: {
+      ...counted(['duplicated'], 'problem', 'duplicates #', '# duplicated'),
+      prevented: { rows: rowsOfKind(trace, KNOWN_AGAIN), label: 'retry arrives and is ignored' },
+    },
     slowest: {
       value: slowest.ms,
       atLeast: slowest.status === 'pending' || slowest.status === 'blocked',
