@@ -16,7 +16,10 @@ export function RichTextView({ richText, onRow }: Props) {
 
 /** Inserts non-breaking spaces between a number and its unit, and after an equals sign. */
 export const withNonBreakingSpaces = (text: string): string =>
-  text.replace(/(\d) (ms|s|min|h)\b/g, '$1\u00a0$2').replace(/ = (?=\S)/g, ' =\u00a0')
+  text
+    .replace(/(\d) (ms|s|min|h)\b/g, '$1\u00a0$2')
+    .replace(/ (?=\d+\.$)/, '\u00a0')
+    .replace(/ = (?=\S)/g, ' =\u00a0')
 
 const textOf = (part: TextPiece | undefined): string => (typeof part === 'object' ? part.text : (part ?? ''))
 const endsInDigit = (part: TextPiece | undefined): boolean => /\d$/.test(textOf(part))

@@ -3,6 +3,7 @@ import { formatList } from '../../../base/core/text/grammar.ts'
 import type { Input } from '../../../base/scenario/inputs/input.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { InputField } from '../../controls/InputField.tsx'
+import { DottedName } from '../../controls/RichTextView.tsx'
 import { Slider } from '../../controls/Slider.tsx'
 import { VariantNumber } from '../../controls/VariantNumber.tsx'
 import { useAppState } from '../../state/state.ts'
@@ -63,7 +64,9 @@ export function InputSlider({ input, variants, scenario, isSplit, errorId }: Pro
             Raise its cap of {cap.value}
           </button>
         ) : (
-          <span className="input-key">{subtitleOf(input, scenario, variants)}</span>
+          <span className="input-key">
+            <DottedName text={subtitleOf(input, scenario, variants)} />
+          </span>
         )}
         {change && (
           <>

@@ -41,6 +41,9 @@ function rankOf({ input, groups }: ShownInput, scenario: Scenario): number {
   return input.keyIn?.(scenario, groups[0][0]) || groups.length > 1 ? 0 : 2
 }
 
+const isChoice = ({ input, variants, isSplit }: BarField, scenario: Scenario): boolean =>
+  !isSplit && !sliderRangeOf(input) && input.keyIn?.(scenario, variants[0]) !== undefined
+
 /** The fields of the drawn variants that fit into `room`, and at least one. The latency comes last, and is always there. */
 export function barFieldsOf(
   shown: readonly ShownInput[],
@@ -68,9 +71,14 @@ export function barFieldsOf(
   let left = room - sum(latency.map(({ width }) => width + GAP))
   const others = fields
     .filter((field) => !latency.includes(field))
-    .filter(({ input, width }, n) => {
+    .filter(({ input, width }, n, all) => {
       left -= width + GAP
-      return n === 0 || (left >= 0 && (n < MAX_FIELDS - latency.length || firstSlidersOf(scenario).includes(input.id)))
+      // Settings with choices, such as a protocol and an instance ID, are alternatives. So 2 of them stay together.
+      const isPair = n > 0 && isChoice(all[n - 1], scenario) && isChoice(all[n], scenario)
+      return (
+        n === 0 ||
+        (left >= 0 && (n < MAX_FIELDS - (isPair ? 0 : latency.length) || firstSlidersOf(scenario).includes(input.id)))
+      )
     })
   return [...others, ...latency]
 }
