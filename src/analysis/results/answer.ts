@@ -16,7 +16,7 @@ import {
   sourcePresetOf,
 } from '../../base/scenario/findPreset.ts'
 import { type Scenario, withWorld } from '../../base/scenario/scenario.ts'
-import { withOnlyVariant } from '../../base/scenario/variantWorld.ts'
+import { withOnlyVariant, worldOf } from '../../base/scenario/variantWorld.ts'
 import { labelOf } from './comparedNames.ts'
 import { headlineVariantsOf } from './headline.ts'
 import { differenceOf, isBad, isExactIn, measureOf } from './measures.ts'
@@ -129,10 +129,16 @@ export function causeSentenceOf(run: Run, compared: Compared, was?: Run): RichTe
     return { index, name, sentence: main?.sentence }
   })
   const id = measureOf(run)
+  // A variant without a fault has nothing to explain if its wait is the normal one.
+  const isUneventful = (index: number): boolean => {
+    const { value = 0, severity } = run.readings[index][id] ?? {}
+    return value > 0 && severity === 'none' && !worldOf(run.scenario, index).faults.some(({ on }) => on)
+  }
   const changed = causes.filter(
     ({ index, sentence }) => sentence && differenceOf(was?.readings[index]?.[id], run.readings[index][id]) > 0,
   )
-  const variant = changed.length === 1 ? changed[0].index : initialEvent(run, compared).variant
+  const variant =
+    changed.length === 1 && !isUneventful(changed[0].index) ? changed[0].index : initialEvent(run, compared).variant
   const { name, sentence } = causes.find(({ index }) => index === variant) ?? causes[0]
   const isShared = causes.every((each) => isEqual(each.sentence, sentence))
   return sentence && (isShared ? sentence : [labelOf({ name }), ...sentence])
