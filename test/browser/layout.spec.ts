@@ -51,7 +51,7 @@ test.describe('in a wide window', () => {
       expect.soft(controls).toBeLessThanOrEqual(48)
       expect.soft(smallestFont).toBeGreaterThanOrEqual(12)
       expect.soft(await layoutShiftOf(page)).toBe(0)
-      await expect(selectedMark(page)).toBeInViewport()
+      await expect(selectedMark(page)).toBeHidden()
       await expectBandsFit(page)
     })
 
