@@ -143,7 +143,8 @@ test('a wait that never ends is a known outcome', () => {
       "The run ends at 38 s. A run of 180 s shows more. The producer fails to send 651 records in “a crash”, and 605 in “a freeze”.",
     ]
   `)
-  expect(variants.map(({ measures }) => measures.lost.atLeast)).toEqual([undefined, undefined])
+  // Released reports have a lower bound here. The page's head names no count of 0.
+  expect(variants.map(({ measures }) => measures.lost.atLeast)).toEqual([true, true])
 })
 
 test('a near miss has the margin of its run', () =>
