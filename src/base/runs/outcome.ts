@@ -72,7 +72,7 @@ function* runAutomatic(engine: LabEngine, plan: Plan): Steps<Outcome> {
   }
   const attempt = yield* runUntilSettled(new Runner({ ...engine, progress }, plan, plan.inputs), SHORTEST_RUN_MS)
   if (attempt.progress.every(({ autoEndsAt }) => autoEndsAt === undefined)) return attempt
-  return yield* runWithLonger(engine, { ...plan, until: attempt.until, openInputs: plan.inputs })
+  return yield* runWithLonger(engine, { ...plan, until: attempt.until })
 }
 
 /** Undefined if the run reaches its row limit, or if an automatic one is large and its outcome is still open. */

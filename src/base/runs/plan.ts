@@ -16,7 +16,7 @@ export type Plan = {
   readonly inputs: readonly RunInput[]
   /** If `inputs` are reduced: the exact ones. They are tried first, and used if they stay within their row limit. */
   readonly exactInputs?: readonly RunInput[]
-  /** The same variants without an end, for a fixed run that leaves the outcome open. Absent if it is not to be extended. */
+  /** The same variants without an end, for a run that leaves the outcome open. Absent if it is not to be extended. */
   readonly openInputs?: readonly RunInput[]
   /** The events of a variant up to which a run is extended. By default, the limit of the page. */
   readonly maxRows?: number
@@ -57,15 +57,15 @@ export function planOf(
   const inputsOf = (of: Scenario, most = rowLimit): RunInput[] =>
     variants.map((_, variant) => model.compile(of, variant, most))
   const { scenario: cheapest = scenario, exactEvents = 0 } = model.reductionOf?.(scenario) ?? {}
+  const inputs = inputsOf(cheapest)
   return {
     lab,
     until,
-    inputs: inputsOf(cheapest),
+    inputs,
     ...(triesExact &&
       exactEvents > 0 && { exactInputs: inputsOf(scenario, Math.min(exactEvents, rowLimit ?? Infinity)) }),
     ...(extend &&
-      until !== 'auto' &&
-      !labOf(scenario).steps && { openInputs: inputsOf({ ...cheapest, until: 'auto' }) }),
+      !labOf(scenario).steps && { openInputs: until === 'auto' ? inputs : inputsOf({ ...cheapest, until: 'auto' }) }),
     ...(rowLimit && insistsOnExact(scenario) && { maxRows: rowLimit }),
     faultsEndAt: faultsEndOf(scenario),
   }
