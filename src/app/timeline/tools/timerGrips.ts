@@ -59,6 +59,8 @@ function timerSettingOf(variant: number, key: string): TimerSetting | undefined 
   const { scenario } = draft
   // Until its run arrives, the picture can be of another scenario.
   if (run?.openings !== openings || run.variants.length !== scenario.variants.length) return undefined
+  // A frame can come before React has passed on the lanes of a run with fewer variants.
+  if (variant >= scenario.variants.length) return undefined
   const [setting, drawn] = [scenario, run.scenario].map((each) => settingIn(each, variant, key))
   return setting && drawn && drawn.value > 0 ? { ...setting, drawnValue: drawn.value } : undefined
 }
