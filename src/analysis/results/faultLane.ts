@@ -23,7 +23,7 @@ type Entry = {
 
 type FaultEntry = Entry & { readonly host: string }
 
-export const FAULT_LANE = 'faults'
+const FAULT_LANE = 'faults'
 
 /** Up to this many entries have a row each, which no drag changes. More take turns, so that their labels have room. */
 const USUAL_ROWS = 3

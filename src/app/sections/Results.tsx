@@ -67,7 +67,9 @@ function MeasureTable({ run }: { readonly run: Run }) {
             <th scope="row">{measure.label}</th>
             {run.readings.map(({ [id]: reading }, variant) => (
               <td key={variant}>
-                {reading ? `${reading.atLeast ? 'at least ' : ''}${formatMeasured(measure, reading.value)}` : '–'}
+                {reading
+                  ? `${reading.atLeast ? 'at least ' : reading.fails ? 'fails after ' : ''}${formatMeasured(measure, reading.value)}`
+                  : '–'}
               </td>
             ))}
           </tr>
