@@ -53,7 +53,8 @@ test('an edit updates the headline and marks the title', () => {
 
 test('the detailed result of a variant has its time and what the caller saw', () => {
   render(<Results />)
-  expect(article('Kafka 2.6')).toHaveTextContent(/Kafka 2\.6: 131 s.*send\(\) fails after 60 s/)
+  expect(article('Kafka 2.6')).toHaveTextContent(/Kafka 2\.6: 131 s.*131 s kernel timeout/)
+  expect(screen.getByRole('table')).toHaveTextContent('fails after 60,000 ms')
   expect(article('Kafka 2.7')).toHaveTextContent('Kafka 2.7: 20 s')
 })
 
@@ -65,7 +66,7 @@ test('the difference has an exact size', () => {
 test('the difference is a lower bound if 1 variant has no result, and has no size if both have none', () => {
   render(<Results />)
   act(() => edit((scenario) => setUntil(scenario, 25_000)))
-  expect(article('Kafka 2.6')).toHaveTextContent('waits at least 25 s for metadata')
+  expect(article('Kafka 2.6')).toHaveTextContent('Kafka 2.6: at least 25 s')
   expect(article('Difference')).toHaveTextContent('at least 4698 ms less')
   act(() => edit((scenario) => setUntil(scenario, 5000)))
   expect(article('Difference')).toHaveTextContent('open in both')

@@ -58,7 +58,7 @@ describe('Connections', () => {
     expect(part('.why')).toHaveTextContent('tcp_syn_retries=6')
     expect(screen.getByRole('list', { name: 'Causes' })).toHaveTextContent('Fault: broker 1')
     await click('Results in detail')
-    await click(/^1\sfailed attempt/, within(await screen.findByRole('article', { name: 'Kafka 4.4' })))
+    await click(/^10\ss$/, within(await screen.findByRole('article', { name: 'Kafka 4.4' })))
     expect(part('.deciding.by-setting')).toHaveTextContent('socket.connection.setup.timeout.ms=10000')
   })
 

@@ -14,8 +14,8 @@ function expectPartsToAddUp(run: Run): void {
     for (const id of new Set(waitsIn(run, variant).map(({ measure }) => measure))) {
       const parts = partsOf(waitsIn(run, variant), id)
       const sum = parts.reduce((total, { from, to }) => total + to - from, 0)
-      // This measure is an instant. Its wait starts when the connection is lost.
-      const start = id === 'leader' ? parts[0]?.from : 0
+      // These measures are instants. Their wait starts when the connection is lost.
+      const start = id === 'leader' || id === 'connected' ? parts[0]?.from : 0
       if (parts.length > 0 && readings[id]) expect.soft(start + sum, `${variant} ${id}`).toBe(readings[id].value)
     }
 }

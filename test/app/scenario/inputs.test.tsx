@@ -33,9 +33,9 @@ const labels = () => screen.getAllByRole('textbox').map((each) => each.getAttrib
 
 test.each(sampled(allPresets()))(
   'the panel of $link shows its inputs, and each field edits only its variants',
-  ({ scenario, inputs = [] }) => {
+  ({ scenario, inputs = [], sliders = [] }) => {
     const { rows } = layOutInputs(scenario)
-    const wanted = scenario.lab === 'replication' ? inputs : [...new Set([...inputs, 'latency'])]
+    const wanted = scenario.lab === 'replication' ? inputs : [...new Set([...inputs, ...sliders, 'latency'])]
     expect(rows.map(({ id }) => id).filter((id) => id !== 'until')).toEqual(wanted.filter((id) => id !== 'until'))
     for (const { id, groups } of rows)
       for (const variants of groups) {

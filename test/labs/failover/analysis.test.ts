@@ -2,15 +2,17 @@ import { expect, test } from 'vitest'
 import { run } from '../../../src/entry/library/index.ts'
 import { command } from '../../support/command.ts'
 
-test('if only 2 shorter timeouts together end an outage sooner, the reason names both', async () => {
+test('if only 2 shorter timeouts together end an outage sooner, the advice has both', async () => {
   const scenario = {
     lab: 'failover',
     until: '20 s',
     world: { faults: [{ kind: 'black hole', node: 0, at: '5 s' }] },
     variants: [{ kafka: '3.9', config: { 'request.timeout.ms': '10 s' } }],
   }
-  const { reason } = JSON.parse((await command('run - --format json', JSON.stringify(scenario))).stdout)
-  expect(reason).toContain('a shorter request.timeout.ms and a shorter broker.session.timeout.ms')
+  const { variants } = JSON.parse((await command('run - --format json', JSON.stringify(scenario))).stdout)
+  expect(Object.keys(variants[0].changes[0].set)).toEqual(
+    expect.arrayContaining(['request.timeout.ms', 'broker.session.timeout.ms']),
+  )
 })
 
 test('a wait of the producer that outlasts the election is the cause, even if the election takes most of it', async () => {

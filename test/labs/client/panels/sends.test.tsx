@@ -18,11 +18,10 @@ beforeEach(() => {
 const result = (name: string) => screen.getByRole('article', { name })
 
 test('the results say whether send() blocks, fails immediately or fails after a wait', () => {
-  expect(result('Kafka 0.8.2')).toHaveTextContent('for the records that fill the buffer (buffer.memory)')
-  expect(result('Kafka 0.8.2, non-blocking')).toHaveTextContent('(BufferExhaustedException). send() fails after 0 ms')
-  expect(result('Kafka 3.9')).toHaveTextContent(
-    'fails to send 8 records (BufferExhaustedException). send() fails after 2 s',
-  )
+  expect(result('Kafka 0.8.2')).toHaveTextContent('behind the records that fill the buffer')
+  for (const name of ['Kafka 0.8.2, non-blocking', 'Kafka 3.9'])
+    expect(result(name)).toHaveTextContent('BufferExhaustedException')
+  expect(screen.getByRole('table')).toHaveTextContent(/fails after 0 ms.*fails after 2000 ms/)
 })
 
 test('the difference is a lower bound while a call blocks', () => {
@@ -39,5 +38,5 @@ test('the exception links to its event', async () => {
 
 test('a changed setting updates the result', () => {
   act(() => edit((scenario) => setSetting(scenario, 1, 'block.on.buffer.full', 'true')))
-  expect(screen.getAllByRole('article')[1]).toHaveTextContent('for the records that fill the buffer (buffer.memory)')
+  expect(screen.getAllByRole('article')[1]).toHaveTextContent('behind the records that fill the buffer')
 })

@@ -103,9 +103,11 @@ test('the detailed results have the figure and the consequences', async () => {
 
   const card = await screen.findByRole('article', { name: PRE_VOTE })
   expect(card.textContent).toContain('no elections')
-  expect(card.textContent).toContain('There is no election. 1 pre-vote round fails.')
-  expect(
-    within(screen.getByRole('article', { name: QUIET })).getByRole('button', { name: /100.ms/ }),
-  ).toBeInTheDocument()
+  const cellOf = (variant, measure) => {
+    const column = screen.getAllByRole('columnheader').findIndex(({ textContent }) => textContent === variant)
+    return screen.getByRole('row', { name: measure }).children[column]
+  }
+  expect(cellOf(PRE_VOTE, /^Fetch timeouts/)).toHaveTextContent(/^1$/)
+  expect(cellOf(QUIET, /margin|time left/i)).toHaveTextContent('100 ms')
   expect(screen.getByRole('article', { name: 'Difference' }).textContent).toContain('1 unnecessary election fewer')
 })

@@ -1,10 +1,9 @@
 // The initial view of a quorum scenario: the variant, the event and the time range.
 
 import { expect, test } from 'vitest'
-import { initialRange } from '../../../../src/analysis/results/view.ts'
+import { initialEvent, initialRange } from '../../../../src/analysis/results/view.ts'
 import { comparedIn } from '../../../../src/app/state/results.ts'
 import type { Run } from '../../../../src/app/state/state.ts'
-import { selectedEvent } from '../../../../src/app/state/view/view.ts'
 import { openingViewOf } from '../../../../src/labs/quorum/results/openingView.ts'
 import { runPreset, variantRun } from '../../../support/quorum/run.ts'
 import { sentence } from '../../../support/results.ts'
@@ -19,7 +18,7 @@ function opened(link: string): string {
     return { group: { lanes: [] }, opens: openingViewOf(trace, world) }
   })
   const run: Run = { ...runOf(scenario), variants, edits: 0 }
-  const place = selectedEvent({ run, selected: undefined })
+  const place = initialEvent(run, comparedIn(run))
   const trace = place && traces[place.variant]
   if (!trace) throw new Error('nothing is selected')
   const part = initialRange(run, comparedIn(run))
