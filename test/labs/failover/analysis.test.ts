@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { run } from '../../../src/entry/library/index.ts'
 import { command } from '../../support/command.ts'
 
-test('if only 2 shorter timeouts together end an outage sooner, the advice has both', async () => {
+test('if only 2 shorter timeouts together end an outage sooner, the later is the cause, and neither is advised alone', async () => {
   const scenario = {
     lab: 'failover',
     until: '20 s',
@@ -10,9 +10,7 @@ test('if only 2 shorter timeouts together end an outage sooner, the advice has b
     variants: [{ kafka: '3.9', config: { 'request.timeout.ms': '10 s' } }],
   }
   const { variants } = JSON.parse((await command('run - --format json', JSON.stringify(scenario))).stdout)
-  expect(Object.keys(variants[0].changes[0].set)).toEqual(
-    expect.arrayContaining(['request.timeout.ms', 'broker.session.timeout.ms']),
-  )
+  expect(variants[0]).toMatchObject({ cause: { inputs: ['request.timeout.ms'] }, changes: [] })
 })
 
 test('a wait of the producer that outlasts the election is the cause, even if the election takes most of it', async () => {
