@@ -121,7 +121,7 @@ function firstTrue<Answer extends PresetAnswer>(answers: readonly Answer[], run:
 
 /**
  * The tested cause of the headline's problem, for a scenario without an answer of its own. Undefined until it is tested.
- * If only 1 variant has another result than in `was`, the run before the user's edits, it is about that one.
+ * It is about the variant whose result differs more from that in `was`, the run before the user's edits.
  */
 export function causeSentenceOf(run: Run, compared: Compared, was?: Run): RichText | undefined {
   const causes = headlineVariantsOf(run, compared).map(({ index, name }) => {
@@ -134,9 +134,10 @@ export function causeSentenceOf(run: Run, compared: Compared, was?: Run): RichTe
     const { value = 0, severity } = run.readings[index][id] ?? {}
     return value > 0 && severity === 'none' && !worldOf(run.scenario, index).faults.some(({ on }) => on)
   }
-  const changed = causes.filter(
-    ({ index, sentence }) => sentence && differenceOf(was?.readings[index]?.[id], run.readings[index][id]) > 0,
+  const changes = causes.map(({ index, sentence }) =>
+    sentence ? differenceOf(was?.readings[index]?.[id], run.readings[index][id]) : 0,
   )
+  const changed = causes.filter((_, n) => changes[n] === Math.max(1, ...changes))
   const variant =
     changed.length === 1 && !isUneventful(changed[0].index) ? changed[0].index : initialEvent(run, compared).variant
   const { name, sentence } = causes.find(({ index }) => index === variant) ?? causes[0]

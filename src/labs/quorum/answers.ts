@@ -37,11 +37,15 @@ export const answers: PresetAnswers = {
     {
       when: [
         'v1.elections > 1',
+        'v2.elections > 1',
         'v1.leaderless > v1.controller.quorum.fetch.timeout.ms + v1.controller.quorum.election.timeout.ms',
       ],
       text: 'The followers start an election after their fetch timeout. Here the vote is split, so an election timeout follows.',
     },
-    { when: ['v1.elections > 0'], text: 'The followers elect a new leader after their fetch timeout.' },
+    {
+      when: ['v1.elections > 0', 'v2.elections > 0'],
+      text: 'The followers elect a new leader after their fetch timeout.',
+    },
   ],
   'leader-pause': [
     {
