@@ -330,6 +330,12 @@ export const corrections: readonly Correction[] = [
     labs: ['quorum'],
     needs: [since('4.1')],
   },
+  {
+    id: 'long-kernel-timeout',
+    text: 'An automatic run waits for the kernel to give up, also if tcp_retries2 is above its default.',
+    labs: ['requests'],
+    needs: [(_, { kernel }, until) => until === 'auto' && 'dataRetries' in kernel],
+  },
 ]
 
 /** The corrections after the first `revision` ones that can change the results of `variants`, by default of any variant. */

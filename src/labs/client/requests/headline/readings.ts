@@ -6,6 +6,7 @@ import { countReading } from '../../../../base/core/measure.ts'
 import { formatCount, withArticle } from '../../../../base/core/text/grammar.ts'
 import type { Trace } from '../../../../base/core/trace/trace.ts'
 import { rowsOfKind, timeOfRow, wordAt } from '../../../../base/core/trace/trace.ts'
+import { dataSchedule, retransmissionTimeout } from '../../../../base/kafka/kernel/dataSchedule.ts'
 import type { ClientWorld } from '../../../../models/client/compile/world.ts'
 import { attemptsBefore, describeCallOutcome } from '../../../../models/client/explain/requests/callSentences.ts'
 import { apiCallsIn } from '../../../../models/client/results/headlineEvent.ts'
@@ -253,7 +254,14 @@ export function progressOf(trace: Trace, world: ClientWorld, readings: RequestRe
   const timeouts = producer
     ? finiteTimeout(producer.config.deliveryTimeout) + finiteTimeout(producer.config.maxBlock)
     : planned.reduce((most, { budget }) => Math.max(most, finiteTimeout(budget)), finiteTimeout(apiCall?.budget))
-  const span = Math.max(connectionTimeOf(world), KERNEL_DATA_MS, 2 * timeouts)
+  // Only a kernel with more retries needs longer. Its last retransmission also depends on the latency.
+  const kernelTime = finiteTimeout(dataSchedule(world.kernel.data, retransmissionTimeout(0)).givesUpAfter)
+  const span = Math.max(
+    connectionTimeOf(world),
+    KERNEL_DATA_MS,
+    kernelTime > KERNEL_DATA_MS ? 1.1 * kernelTime : 0,
+    2 * timeouts,
+  )
   const isRoutine = pending?.severity === 'ordinary' && !record?.atLeast && !isBlocked
   return { ongoing, isRoutine, tryUntil: trace.ended === 'thrown' ? 0 : settledAt + span }
 }
