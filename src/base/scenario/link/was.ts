@@ -7,6 +7,8 @@
 
 import { memoize } from '../../core/memoize.ts'
 import { configRejectionsOf } from '../configRejections.ts'
+import { setNodeCount } from '../edit/edit.ts'
+import { renameOutdatedVariants } from '../edit/variantNames.ts'
 import { labOf } from '../labs.ts'
 import { limits } from '../limits.ts'
 import { parse } from '../parse/parse.ts'
@@ -43,11 +45,19 @@ export const isComparable = (a: Scenario, b: Scenario): boolean =>
 
 const nameOf = ({ link, revision }: Preset): string => `${link}.${revision}`
 
+/** People rename their hosts before they share a link, so the earlier names must not travel in it. */
+function withPresentNames(was: Scenario, scenario: Scenario): Scenario {
+  const { nodes: named } = setNodeCount(scenario, Math.max(was.world.nodes.length, scenario.world.nodes.length)).world
+  const nodes = was.world.nodes.map((node, n) => ({ ...node, name: named[n].name }))
+  const variants = was.variants.map((variant, n) => ({ ...variant, name: scenario.variants[n].name }))
+  return renameOutdatedVariants(scenario, { ...was, world: { ...was.world, nodes }, variants })
+}
+
 /** The text that stands for `was` in the view of `scenario`. Undefined if it would be too long. */
 export function writeWas(was: Scenario, scenario: Scenario): string | undefined {
   const preset = labOf(was).presets.find((each) => differences(was, each.scenario).size === 0)
   if (preset) return nameOf(preset)
-  const text = [...differences(was, scenario)]
+  const text = [...differences(withPresentNames(was, scenario), scenario)]
     .map(([key, value]) => `${key}:${value.replace(/[%\s]/g, encodeURIComponent)}`)
     .sort()
     .join(' ')
