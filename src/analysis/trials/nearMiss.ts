@@ -85,7 +85,7 @@ export function* nearMissesOf(
     const [now, room] = [value, margin].map((each) =>
       input.bounds?.unit === 'ms' ? formatResultDuration(each) : formatInputValue(input, each),
     )
-    const text = `Near miss: ${input.id} (${now}) has only ${room} left before ${measures[measure].harm}.`
+    const text = `Near miss: ${input.id} (${now}) has only ${safe - harmful > 1 ? 'about ' : ''}${room} left before ${measures[measure].harm}.`
     return [{ key: input.id, margin, measure, text }]
   }
 

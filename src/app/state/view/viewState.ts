@@ -73,7 +73,7 @@ export type FittedView = {
   readonly kept: KeptPicture | undefined
   /** The user has set the length of the run, so no edit extends it. */
   readonly hasOwnLength: boolean
-  /** The one of them that the user chose last. */
+  /** The compared variant that the user chose last. */
   readonly chosenLast: number | undefined
   /** What earlier selections opened. It stays open, so that the lanes do not move at each step. */
   readonly revealed: readonly Revealed[]
