@@ -137,6 +137,10 @@ async function timeAnswer(lab) {
   click('.lab-name', lab)
   const start = await until('.answer-table[aria-busy=true]')
   const table = await until('.answer-table[data-complete]')
+  // An example tests its advice only when What to set is open.
+  await until('.what-to-set')
+  document.querySelector('.what-to-set > [aria-expanded=false]')?.click()
+  await until('.what-to-set > [aria-expanded=true]')
   return [table - start, (await until('.answer-table[aria-busy=false]')) - start]
 }
 
@@ -165,7 +169,7 @@ const draggables = { slider: '.input-bar input[type=range]', timer: '.timeline-t
 /** How far a timer is dragged to each side, in pixels. A slider is dragged along most of its track. */
 const DRAG_REACH = 40
 
-/** Drags the first slider and the first timer of each lab's first preset. The aim is a p95 of 33 ms. */
+/** Drags the first slider and the first timer of each lab's first preset. */
 async function benchDrags(open) {
   const rows = {}
   for (const link of firstPresets)
