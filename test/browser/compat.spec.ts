@@ -45,8 +45,10 @@ for (const { name, folder, surface } of packagedReleases) {
       const [place, lesson, step = '1'] = link.split('/')
       await page.goto(`/${link}`)
       if (link in dialogs) await expect(page.getByRole('dialog', { name: dialogs[link] })).toBeVisible()
-      else if (link === '#review') await expect(page.getByText('No failure').first()).toBeVisible()
-      else if (place === '#learn' && lesson) {
+      else if (link === '#review') {
+        await page.getByRole('button', { name: 'Start the review' }).click()
+        await expect(page.getByText('No failure').first()).toBeVisible()
+      } else if (place === '#learn' && lesson) {
         await expect(page.getByText(titles.get(lesson)).first()).toBeVisible()
         await expect(page.getByRole('progressbar')).toHaveAttribute('value', step)
       } else if (link === '#learn')
