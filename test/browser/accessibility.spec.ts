@@ -57,7 +57,7 @@ test('an error, an open fault, Events and the sections are accessible', async ({
   await page.getByRole('tab', { name: 'Events' }).click()
   for (const title of ['Explanation', 'Results in detail']) await openSection(page, title)
 
-  await expect(page.getByText('The wait ').first()).toBeVisible()
+  await expect(page.getByRole('article', { name: NEW, exact: true })).toContainText('10 s setup timeout')
   await inBothThemes(page, () => expectAccessible(page, '.input-bar', '.side', '.sections'))
 })
 

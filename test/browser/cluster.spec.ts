@@ -1,5 +1,5 @@
 import { expect } from '@playwright/test'
-import { expectAccessible, headline, holdTrials, openLab, pictured, settled } from './lab.ts'
+import { expectAccessible, headline, holdTrials, openLab, pictured, settled, showEachNode } from './lab.ts'
 import { test } from './sharedTab.ts'
 
 test.beforeEach(holdTrials)
@@ -64,6 +64,7 @@ test('a click on the label of a short wait zooms in', async ({ page }) => {
     }
   })
   await openLab(page, 'c1.mute.2')
+  await showEachNode(page)
   await settled(page)
   const { x, y } = await page.evaluate(() => window.shortWait)
   const box = await page.locator('.timeline-marks').boundingBox()

@@ -116,7 +116,7 @@ test('a bar of 2 faults moves both, and its menu sets their length and their nod
 
 test('an edge snaps to a round time, or with Ctrl to an event, and Escape leaves nothing to undo', async ({ page }) => {
   await openLab(page, TIMED_LINKS[0])
-  const timeout = await centerOf(page.getByRole('slider', { name: 'tcp_syn_retries timer' }))
+  const timeout = await centerOf(page.getByRole('slider', { name: 'tcp_syn_retries timer, Kafka 2.6' }))
   const { x, y } = await pull(page, grip(page, 'end'), timeout.x + 2 - (await centerOf(grip(page, 'end'))).x)
   await expect(page.locator('.timeline-snap')).toBeHidden()
   await expect(label(page)).toContainText(/ 13\d\ss$/)

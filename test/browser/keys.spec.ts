@@ -143,7 +143,7 @@ test('the first Tab reaches the skip link, and Enter follows a link in the resul
   await page.keyboard.press('Tab')
   await expect(page.locator('.answer').getByRole('button').first()).toBeFocused()
   const results = await openSection(page, 'Results in detail')
-  await results.getByRole('button', { name: '2 failed attempts' }).first().press('Enter')
+  await results.getByRole('button', { name: '262 s' }).first().press('Enter')
   await expect(page.locator(clock)).toContainText('131')
 })
 

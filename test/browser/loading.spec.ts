@@ -1,6 +1,16 @@
 import { gzipSync } from 'node:zlib'
 import { expect } from '@playwright/test'
-import { chooseLab, figure, framesLater, holdTrials, OLD, openLab, openSettings, releaseTrials } from './lab.ts'
+import {
+  chooseLab,
+  figure,
+  framesLater,
+  holdTrials,
+  OLD,
+  openLab,
+  openSettings,
+  openViewMenu,
+  releaseTrials,
+} from './lab.ts'
 import { test } from './sharedTab.ts'
 
 test.describe(() => {
@@ -103,6 +113,9 @@ test('the code of the consumers loads when a scenario gets some, and explains th
   const field = (await openSettings(page)).getByRole('textbox', { name: /^Consumers/ }).first()
   await field.fill('2')
   await field.press('Enter')
+  await page.getByRole('button', { name: 'Done' }).click()
+  // An edit keeps the question, which is about the writes.
+  await (await openViewMenu(page)).getByLabel('Headline').selectOption('readGap')
   await expect(page.locator('h1')).toContainText('Reads stop')
   await expect(page.locator('.answer-table[data-complete]')).toContainText('broker.session.timeout.ms')
 })

@@ -32,7 +32,7 @@ test('the first screen shows the results, and the sections show their difference
   await openSection(page, 'Results in detail')
   const gap = page.getByRole('article', { name: 'Difference' })
   await expect(gap).toContainText(/252,054\sms less/)
-  await expect(page.locator('.answer-table .main small')).toHaveText([/131\ss to/, /10 to 20\ss/])
+  await expect(page.locator('.answer-table .main small')).toHaveText([/131\ss to/, /8\.2 to 24\ss/])
 })
 
 test('a changed setting updates the timeline and the result, and can be undone and redone', async ({ page }) => {

@@ -3,6 +3,7 @@ import { expect, type Page } from '@playwright/test'
 import { smallReview } from '../support/smallReview.ts'
 import { linkedScenario } from './gestures.ts'
 import {
+  chooseFromMenu,
   chooseFromShare,
   chooseLab,
   copiedBy,
@@ -135,7 +136,8 @@ test.describe('before any result', () => {
     await expectAccessible(page, 'header', 'main')
     await chooseLab(page, 'Connections')
     await expect(page.locator('.review')).toBeHidden()
-    await button(page, 'Review a system').click()
+    // Undo and Redo now have the room of the header's button.
+    await chooseFromMenu(page, 'Review a system')
     await expect(page.locator('.review > .notice')).toContainText('linger.ms')
     await button(page, 'Edit the system').click()
     await expect(button(page, 'Remove delivery.timeout.ms')).toBeVisible()
