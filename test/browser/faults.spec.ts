@@ -121,7 +121,8 @@ test('an edge snaps to a round time, or with Ctrl to an event, and Escape leaves
   await expect(page.locator('.timeline-snap')).toBeHidden()
   await expect(label(page)).toContainText(/ 13\d\ss$/)
   await page.keyboard.down('Control')
-  await page.mouse.move(x + 1, y)
+  // The nearest event wins, and the next SYN is only a few pixels after the timeout.
+  await page.mouse.move(x - 3, y)
   await expect(page.locator('.timeline-snap')).toContainText('131')
   await page.keyboard.up('Control')
   await page.keyboard.press('Escape')
