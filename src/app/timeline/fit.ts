@@ -38,6 +38,8 @@ export function fitIn(state: AppState): Fit {
   const groups = lanes.groups.map((group) => ({
     lanes: group.lanes.filter(({ timer }) => !timer || timer.id !== state.view.fitted.extraTimer),
   }))
-  last = { lanes, room, fit: fitOf({ ...lanes, groups }, room) }
+  // A fourth lane moves the lanes below it anyway. It can tighten the spacing, but never changes their order.
+  const [usual, full] = [fitOf({ ...lanes, groups }, room), fitOf(lanes, room)]
+  last = { lanes, room, fit: usual.resultsFirst === full.resultsFirst ? full : FITS[FITS.length - 1] }
   return last.fit
 }
