@@ -45,19 +45,27 @@ export function questionAfterEdit(
   return declaredQuestionOf(run) ?? questionOf({ ...run, question: isKept ? last.question : undefined }, groups)
 }
 
-/** The id of a timer that the question lacks, and that decides its problem in one of these variants. */
+/** The id of a timer that the question lacks, and that decides its problem or causes a counted event in one of these variants. */
 export function extraTimerOf(
   run: Run,
   groups: readonly LaneGroup[],
   variants: readonly (number | undefined)[],
 ): string | undefined {
   const { measure, timers } = questionOf(run, groups)
-  return variants
-    .filter((variant) => variant !== undefined)
+  const drawn = variants.filter((variant) => variant !== undefined)
+  const deciding = drawn
     .filter((variant) => isBad(run.readings[variant][measure]))
     .map((variant) => timersBehind(run, groups[variant], variant, measure).at(0))
-    .find((id) => id !== undefined && !timers.includes(id))
+  const ofEvents = drawn.flatMap((variant) =>
+    (run.readings[variant][measure]?.rows ?? [])
+      .slice(0, MAX_TRACED)
+      .map((row) => timeoutsBefore(run, groups[variant], variant, row).at(0)),
+  )
+  return [...deciding, ...ofEvents].find((id) => id !== undefined && !timers.includes(id))
 }
+
+/** The causes of this many counted events are looked up. Later ones mostly repeat them. */
+const MAX_TRACED = 4
 
 const hasProblem = ({ readings }: Run): boolean => readings.some((each) => Object.values(each).some(isBad))
 
@@ -117,7 +125,8 @@ const MINOR_SHARE = 0.1
  * The ids of the timers that lead to a measure in a variant, the deciding one first. An entry is undefined where
  * something else has that place, such as the end of a fault.
  */
-function timersBehind(run: Run, { periods = [] }: LaneGroup, variant: number, id: string): (string | undefined)[] {
+function timersBehind(run: Run, group: LaneGroup, variant: number, id: string): (string | undefined)[] {
+  const { periods = [] } = group
   const timers = run.model.timers?.(run.scenario, variant) ?? []
   const reading = run.readings[variant][id]
   if (timers.length === 0 || !reading || reading.severity === 'none') return []
@@ -137,8 +146,15 @@ function timersBehind(run: Run, { periods = [] }: LaneGroup, variant: number, id
     })
   const ofWait = deadline === undefined ? ofParts : [timerWithKey(timers, deadline)?.id, ...ofParts]
   if (shares.length > 0 || expired.length === 0) return ofWait
-  const ofChain = [...chainOf(run, { variant, row: keyRowOf(run, variant, id) }).rows].flatMap((row) =>
-    expired.filter(({ endRow }) => endRow === row).map(({ timer }) => timer),
+  return [...ofWait, ...timeoutsBefore(run, group, variant, keyRowOf(run, variant, id))]
+}
+
+/** The ids of the timeouts whose expiries lead to an event, the nearest first. */
+function timeoutsBefore(run: Run, { periods = [] }: LaneGroup, variant: number, row: number): string[] {
+  const timeouts = run.model.timers?.(run.scenario, variant).filter(({ isInterval }) => !isInterval) ?? []
+  const expired = periods.filter(({ end, timer }) => end === 'expired' && timeouts.some(({ id }) => id === timer))
+  if (expired.length === 0) return []
+  return [...chainOf(run, { variant, row }).rows].flatMap((cause) =>
+    expired.filter(({ endRow }) => endRow === cause).map(({ timer }) => timer),
   )
-  return [...ofWait, ...ofChain.filter((each) => timers.some((timer) => timer.id === each && !timer.isInterval))]
 }
