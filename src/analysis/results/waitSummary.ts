@@ -142,7 +142,7 @@ const timerNames: { readonly [key: string]: string | undefined } = {
   'consumer.request.timeout.ms': 'consumer request timeout',
   'consumer.socket.connection.setup.timeout.ms': 'consumer setup timeout',
   'replica.lag.time.max.ms': 'replica lag timeout',
-  'replica.fetch.backoff.ms': 'follower backoff',
+  'replica.fetch.backoff.ms': 'replica fetch backoff',
   'max.poll.interval.ms': 'poll timeout',
   'connections.max.idle.ms': 'idle timeout',
   'metadata.max.age.ms': 'metadata interval',

@@ -43,7 +43,7 @@ function timersOf(input: FailoverInput, [request, delivery, ...ofProducer]: read
     timer('replica-lag', 'Replica lag time', 'leader', keys.lagTime),
     timer('quorum-fetch', 'Fetch timeout', 'controllers', election.decidedBy, onlyKRaft),
     timer('registration', 'Registration', 'broker', keys.registration, onlyKRaft),
-    { ...timer('fetch-backoff', 'Follower backoff', 'follower', keys.fetchBackoff), isInterval: true },
+    { ...timer('fetch-backoff', 'Replica fetch backoff', 'follower', keys.fetchBackoff), isInterval: true },
     ...ofProducer,
   ]
 }

@@ -90,7 +90,7 @@ export function readingsOf(run: GroupRun): Readings<typeof groupMeasures> {
       severity: stoodStill >= NOTABLE_STOP_MS ? 'problem' : stoodStill > 0 ? 'ordinary' : 'none',
       subject: 'other consumers',
       predicate: stoodStill > 0 ? 'stop for #' : 'never stop',
-      figure: stoodStill > 0 ? 'others stop for #' : 'others never stop',
+      figure: stoodStill > 0 ? 'others stop for # in total' : 'others never stop',
     },
     lag: {
       value: lag,
