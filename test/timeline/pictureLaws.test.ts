@@ -92,7 +92,26 @@ function* flawsOfResults({ run, groups, variants, question: { measure } }) {
     if (drawn !== expected) yield `the marks add up to ${drawn}, not ${expected}`
     if (drawn > 0 && !captions.includes(amountOf(run, measure, variant))) yield `the figure is ${captions.at(-1)}`
     if (from.some((at, i) => at < to[i - 1])) yield 'the bars overlap'
+    for (const caption of captions.filter((text) => text.includes(' + '))) {
+      const [whole, a, b] = timesIn(caption)
+      if (a + b !== whole) yield `"${caption}" does not add up`
+    }
+    const isMixed = result.dividers.length > 0 && value < 10_000 && !result.fails
+    if (isMixed && /: (?!mostly)[^+]*$/.test(captions[0])) yield `"${captions[0]}" hides a second timer`
   }
+}
+
+const timesIn = (text: string): number[] =>
+  [...text.replaceAll(',', '').matchAll(/([\d.]+)\s(m?s)\b/g)].map(([, n, unit]) =>
+    Math.round(n * (unit === 's' ? 1000 : 1)),
+  )
+
+/** `y` is the middle of the lane. */
+function* flawsOfCount({ from }, figure, axis, y: number) {
+  const xs = [...from].filter((at) => at <= axis.view.to).map(axis.x)
+  if (xs.length < from.length && !figure.text.includes('›')) yield `"${figure.text}" hides later events`
+  if (/^[\d,]+$/.test(figure.text)) yield `"${figure.text}" has no noun`
+  if (figure.y === y && xs[0] < figure.x && figure.x < xs.at(-1)) yield `"${figure.text}" is between its marks`
 }
 
 function* flawsOfLabels({ labels, axis, xml }) {
@@ -109,7 +128,9 @@ function* flawsOfLane(groups, { labels, layout, axis, grips }, g: number, l: num
   const { id, kind, result, timer, tracks } = groups[g].lanes[l]
   if (kind === 'state') return
   const y = layout.groups[g].lanes[l].rows.span
-  if (labels.filter((label) => label.y === y).length < (result?.was ? 2 : 1)) yield `${id} lacks a label`
+  const own = labels.filter((label) => Math.abs(label.y - y) < LINE_HEIGHT)
+  if (result?.form === 'count' && own.length > 0) yield* flawsOfCount(tracks[0], own[0], axis, y)
+  if (own.length < (result?.was ? 2 : 1)) yield `${id} lacks a label`
   const { armedAt, deadline } = timer?.periods.at(-1) ?? {}
   const needsGrip = timer?.input && deadline > armedAt && deadline <= axis.view.to
   if (needsGrip && !grips.some((grip) => grip.y === y)) yield `${id} lacks its grip`
@@ -136,7 +157,7 @@ test.each(sampled(examples))(
     const { until } = first.run
     for (const variant of first.variants)
       expect(first.groups[variant].lanes.map(({ kind }) => kind).join(' ')).toMatch(/^result( timer){1,3} state$/)
-    const flaws = flawsOf(first, until)
+    const flaws = [...flawsOf(first, until), ...flawsOf(first, until / 2)]
     for (const [name, scenario] of editsOf(preset, until)) {
       const edited = pictureFor(scenario, first)
       const hasSameNodes = scenario.world.nodes.length === preset.scenario.world.nodes.length

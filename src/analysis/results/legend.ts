@@ -48,13 +48,13 @@ export const legend: readonly LegendEntry[] = [
 ]
 
 /** A part of a result with less than this share of its bar can hardly be seen. */
-const VISIBLE_SHARE = 0.02
+const VISIBLE_SHARE = 0.005
 
 const hasWidePart = ({ from, to, tone }: Track, wanted: Tone): boolean =>
   tone.some((each, i) => tones[each] === wanted && to[i] - from[i] > VISIBLE_SHARE * (to[to.length - 1] - from[0]))
 
 /** What stands before a meaning in the legend: a color, or a mark of a timer. */
-export type LegendSample = Tone | 'hollow' | 'tick' | 'cross'
+export type LegendSample = Tone | 'hollow' | 'tick' | 'cross' | 'resets'
 
 /** The colors and marks that the visible lanes use. A lane of state has words on its bars, and needs no entry. */
 export function legendOf(shown: readonly LaneGroup[]): (readonly [sample: LegendSample, meaning: string])[] {
@@ -69,12 +69,17 @@ export function legendOf(shown: readonly LaneGroup[]): (readonly [sample: Legend
   const occurs = (tone: Tone): boolean =>
     timers.some(({ owner }) => owner === tone) ||
     lanes.some((lane) => lane.result && lane.tracks.some((track) => hasWidePart(track, tone)))
+  const isLate = timers.some(({ periods }) =>
+    periods.some(({ armedAt, deadline, endedAt }) => endedAt - deadline > VISIBLE_SHARE * (deadline - armedAt)),
+  )
+  const grays = [...(occurs('pending') ? ['another wait'] : []), ...(isLate ? ['detected late'] : [])]
   const entries: [LegendSample, string, boolean][] = [
     ['kernel', 'the kernel', occurs('kernel')],
     ['setting', 'a setting', occurs('setting')],
-    ['pending', 'another wait', occurs('pending')],
+    ['pending', grays.join(', or '), grays.length > 0],
     ['hollow', 'time left', timers.length > 0],
     ['tick', 'expires', timers.length > 0],
+    ['resets', 'reset', timers.some(({ resets }) => resets.length > 0)],
     ['cross', 'packet lost', timers.some(({ periods }) => periods.some(({ losses }) => losses?.length))],
   ]
   return entries.filter(([, , isUsed]) => isUsed).map(([sample, meaning]) => [sample, meaning])

@@ -32,6 +32,7 @@ export function legendBlock({ shown }: Snapshot, sheet: Sheet): ImageBlock {
 function sampleOf(sample: LegendSample, { palette, theme }: Sheet): string {
   if (sample === 'hollow') return element('rect', { ...SWATCH, rx: 3, fill: 'none', stroke: palette.config })
   if (sample === 'tick') return element('path', { d: 'M22 -1v16', stroke: palette.fail, 'stroke-width': 3 })
+  if (sample === 'resets') return element('path', { d: 'M11 4v6m6 -6v6m6 -6v6', stroke: palette.config })
   if (sample === 'cross')
     return element('path', { d: 'M18 4l6 6m0 -6l-6 6', stroke: palette.fail, 'stroke-width': 1.5 })
   const { fill, edge } = theme.looks[tones.indexOf(sample)]

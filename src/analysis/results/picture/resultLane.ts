@@ -3,7 +3,8 @@
 import { Labels, TrackColumns } from '../../../base/core/lanes/columns.ts'
 import type { Lane } from '../../../base/core/lanes/lane.ts'
 import { joinRanges, totalLengthOf } from '../../../base/core/range.ts'
-import { formatResultDuration } from '../../../base/core/text/duration.ts'
+import { sum } from '../../../base/core/sum.ts'
+import { formatResultDuration, roundResultDuration } from '../../../base/core/text/duration.ts'
 import { lowerFirst } from '../../../base/core/text/grammar.ts'
 import { timerWithKey } from '../../../base/core/timers.ts'
 import { timeOfRow } from '../../../base/core/trace/trace.ts'
@@ -37,6 +38,7 @@ export function resultLaneOf(run: Run, variant: number, id: string, result: Resu
     result: {
       form,
       dividers: dividersOf(result),
+      hasMarkForEach: marks.length === reading?.value && !reading.isRough,
       fails: reading?.fails === true,
       was: was && earlierOf(run, was, variant, id),
     },
@@ -91,7 +93,7 @@ function captionsOf(run: Run, variant: number, id: string, result: ResultMarks):
   if (result.form !== 'wait' || result.marks.length === 0) {
     const figure = figureOf(run, id, variant) || amount
     if (result.marks.length === 0) return [figure, 'none']
-    return [figure, amount, ...(result.form === 'count' && !reading.atLeast ? [formatCounted(reading)] : [])]
+    return [figure, amount]
   }
   if (reading.isEndless && reading.never) return [reading.never, amount]
   const ending = reading.fails ? ', then fails' : ''
@@ -101,8 +103,10 @@ function captionsOf(run: Run, variant: number, id: string, result: ResultMarks):
   return [...new Set([...causes.map((cause) => total + cause + ending), total + ending, amount])]
 }
 
-/** A part with this share of a wait stands for all of it. */
+/** A part with this share of a wait is the only one that is named. */
 const MAIN_SHARE = 0.85
+/** The 2 largest parts are both named if they have this share together. */
+const PAIR_SHARE = 0.75
 /** A shorter wait is only a few round trips, unless a timer fills it. */
 const NOTABLE_MS = 100
 
@@ -118,13 +122,21 @@ function causesOf(run: Run, variant: number, id: string, { parts }: ResultMarks)
   const [main] = shares
   const whole = totalLengthOf(parts)
   if (!main || (whole < NOTABLE_MS && !(isTimed(main) && main.total >= MAIN_SHARE * whole))) return []
-  if (main.total >= MAIN_SHARE * whole)
-    return [`${isTimed(main) ? ':' : ''} ${nameOfShare(main, run.scenario, variant, '')}`]
+  const isExact = isInMillis(run, id)
+  const rounded = (ms: number): number => roundResultDuration(ms, isExact)
+  const hasRest = (named: typeof shares): boolean => sum(named.map(({ total }) => rounded(total))) !== rounded(whole)
+  const name = nameOfShare(main, run.scenario, variant, '')
+  const mostly = main.total > whole / 2 ? [`: mostly ${name}`] : []
+  if (main.total >= MAIN_SHARE * whole) return hasRest([main]) ? mostly : [`${isTimed(main) ? ':' : ''} ${name}`]
   const timeOf = (share: typeof main): string =>
-    `${formatResultDuration(share.total, isInMillis(run, id))} ${nameOfShare(share, run.scenario, variant)}`
+    `${formatResultDuration(share.total, isExact)} ${nameOfShare(share, run.scenario, variant)}`
   const two = shares.slice(0, 2).sort((a, b) => a.from - b.from)
-  const isWhole = two[0].total + two[1].total >= MAIN_SHARE * whole
-  return [...(isWhole ? [`: ${two.map(timeOf).join(' + ')}`] : []), `, with ${timeOf(main)}`]
+  const both = hasRest(two) ? `, including ${two.map(timeOf).join(' and ')}` : `: ${two.map(timeOf).join(' + ')}`
+  return [
+    ...(two[1].total + two[0].total >= PAIR_SHARE * whole ? [both] : []),
+    `, including ${timeOf(main)}`,
+    ...mostly,
+  ]
 }
 
 /** Undefined if the figure is the same. Only a wait has an outline, because only its length can be compared. */

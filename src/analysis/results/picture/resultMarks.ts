@@ -19,6 +19,8 @@ export type ResultMarks = {
   readonly form: 'wait' | 'margin' | 'count'
   /** The result is no problem. */
   readonly isHarmless?: boolean
+  /** A limit on the whole wait ends it, such as the delivery timeout. */
+  readonly isLimited?: boolean
   /** In order of time. Those of a count are instants. */
   readonly marks: readonly ResultMark[]
   /** The parts behind the marks, if the lab divides this wait. */
@@ -48,6 +50,7 @@ export function resultMarksOf(run: Run, variant: number, id: string): ResultMark
   return {
     form,
     isHarmless,
+    isLimited,
     parts,
     marks: parts.map((part) => ({ from: part.from, to: part.to, row: part.row, tone: toneOfPart(part) })),
   }

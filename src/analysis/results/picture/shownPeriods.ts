@@ -16,6 +16,8 @@ export type ShownPeriods = {
   readonly periods: readonly TimerPeriod[]
   /** Other expiries behind the result overlap these. */
   readonly hasMore: boolean
+  /** The period after the expired ones, as it is when another timer ends the wait. */
+  readonly interrupted?: TimerPeriod | undefined
 }
 
 const hasExpired = ({ end }: TimerPeriod): boolean => end === 'expired'
@@ -27,7 +29,7 @@ const usedShareOf = (period: TimerPeriod): number =>
 export function shownPeriodsOf(
   timer: Timer,
   all: readonly TimerPeriod[],
-  { form, marks, isHarmless }: ResultMarks,
+  { form, marks, isHarmless, isLimited }: ResultMarks,
 ): ShownPeriods {
   if (all.length === 0) return { periods: [], hasMore: false }
   const rows = new Set(marks.map(({ row }) => row).filter((row) => row >= 0))
@@ -49,8 +51,20 @@ export function shownPeriodsOf(
     ? []
     : expired.filter((period) => !isNamed(period) && endsInBar(period) && isInvolved(period))
   const periods = withoutOverlaps(named, others)
-  if (periods.length > 0) return { periods, hasMore: periods.length < named.length + others.length }
   const during = all.filter(meetsBar)
+  const last = periods.at(-1)
+  if (last) {
+    const hasMore = periods.length < named.length + others.length
+    const end = barEnds[barEnds.length - 1]
+    const isInterrupted = ({ node, armedAt, endedAt }: TimerPeriod): boolean =>
+      node === last.node && armedAt >= last.endedAt && endedAt >= end
+    const interrupted = isLimited && !timer.isInterval ? during.find(isInterrupted) : undefined
+    return {
+      periods,
+      hasMore,
+      interrupted: interrupted && { ...interrupted, endedAt: end, end: 'running', endRow: -1 },
+    }
+  }
   const choices = [
     form === 'margin' ? all.filter(isNamed) : [],
     during.filter(hasExpired),

@@ -25,7 +25,7 @@ export function timerLaneOf(
   const { until } = run.traces[variant]
   const all = ofAllTimers.filter((period) => period.timer === timer.id && period.armedAt <= until)
   const shown = shownPeriodsOf(timer, all, result)
-  const { periods } = shown
+  const periods = shown.periods.concat(shown.interrupted ?? [])
   const labels = new Labels()
   const track = new TrackColumns('timer', labels)
   for (const period of periods) {

@@ -126,6 +126,8 @@ export type Lane = {
     readonly form: 'wait' | 'margin' | 'count'
     /** The times at which a wait passes from one timer to another of the same color. */
     readonly dividers?: readonly number[]
+    /** A count equals the number of its marks. Otherwise one mark can stand for several records. */
+    readonly hasMarkForEach?: boolean
     /** The wait ends in an error. */
     readonly fails: boolean
     /** The result before the user's edits, if it was another one. */

@@ -41,6 +41,12 @@ export const formatResultDuration = (ms: number, isExact = false): string =>
     ? formatMillis(ms)
     : `${trimTrailingZeros(formatNumber(ms / 1000, Number(ms < 10_000)))} s`
 
+/** The time in ms that `formatResultDuration` shows. */
+export function roundResultDuration(ms: number, isExact = false): number {
+  const step = ms >= 10_000 ? 1000 : isExact || ms < 1000 ? 1 : 100
+  return Math.round(ms / step) * step
+}
+
 /** Like `formatPreciseDuration`, for an input that can be a fraction of a ms: `0.2 ms`. */
 export const formatFractionalDuration = (ms: number): string =>
   Number.isInteger(ms) || ms >= 1000 ? formatPreciseDuration(ms) : `${formatDecimal(toSignificant(ms, 3))} ms`

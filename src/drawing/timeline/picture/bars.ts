@@ -10,9 +10,11 @@ import type { ToneStyle } from '../theme.ts'
 /** Draws all tracks of a lane, and requests its labels. */
 export type DrawLane = (paint: DrawContext, lane: Lane, box: LaneBox, words: LabelPlacer, widthOf: WidthOf) => void
 
-export type Edges = { readonly left: number; readonly right: number }
+/** A bar that `isCut` continues beyond the axis, and ends in an arrowhead. */
+export type Edges = { readonly left: number; readonly right: number; readonly isCut?: boolean | undefined }
 
 const RADIUS = 4
+const ARROWHEAD = 8
 /** Keeps 1 ms visible. */
 const MIN_WIDTH = 3
 const EXPIRY_WIDTH = 3
@@ -24,13 +26,23 @@ export const isInView = ({ axis: { view } }: DrawContext, { from, to }: Range): 
 export function barEdgesOf(paint: DrawContext, { from, to }: Range, least = MIN_WIDTH): Edges {
   const { x, view } = paint.axis
   const left = snapToPixel(paint, x(Math.max(from, view.from)))
-  return { left, right: Math.max(snapToPixel(paint, x(Math.min(to, view.to))), left + least) }
+  return { left, right: Math.max(snapToPixel(paint, x(Math.min(to, view.to))), left + least), isCut: to > view.to }
 }
 
-function trace({ canvas }: DrawContext, { left, right }: Edges, { top, height }: Box, inset: number): void {
+function trace({ canvas }: DrawContext, { left, right, isCut }: Edges, { top, height }: Box, inset: number): void {
   const width = Math.max(right - left - 2 * inset, 0)
   canvas.beginPath()
-  canvas.roundRect(left + inset, top + inset, width, height - 2 * inset, Math.min(RADIUS, width / 2))
+  if (!isCut) {
+    canvas.roundRect(left + inset, top + inset, width, height - 2 * inset, Math.min(RADIUS, width / 2))
+    return
+  }
+  const base = Math.max(right - ARROWHEAD, left + inset)
+  canvas.moveTo(left + inset, top + inset)
+  canvas.lineTo(base, top + inset)
+  canvas.lineTo(right - inset, top + height / 2)
+  canvas.lineTo(base, top + height - inset)
+  canvas.lineTo(left + inset, top + height - inset)
+  canvas.closePath()
 }
 
 export function fillBar(
@@ -77,5 +89,6 @@ export function drawExpiry(paint: DrawContext, words: LabelPlacer, x: number, bo
 /** Joins marks that are less than `gap` apart. They must be in order. */
 export function joinEdges(all: readonly Edges[], gap: number): Edges[] {
   const ranges = all.map(({ left, right }) => ({ from: left, to: right }))
-  return joinRanges(ranges, gap).map(({ from, to }) => ({ left: from, right: to }))
+  const cut = all.find(({ isCut }) => isCut)
+  return joinRanges(ranges, gap).map(({ from, to }) => ({ left: from, right: to, isCut: to === cut?.right }))
 }

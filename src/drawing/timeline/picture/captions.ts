@@ -34,14 +34,17 @@ type Caption = {
   readonly places: readonly Place[]
   /** Where the marks begin. */
   readonly left: number
+  /** Slots to try after the places, unless their rank is better. */
+  readonly others?: readonly LabelSlot[]
 }
 
 export function requestCaption({ axis, theme }: DrawContext, words: LabelPlacer, caption: Caption): void {
-  const { y, font, texts, places, left } = caption
+  const { y, font, texts, places, left, others = [] } = caption
   const slot = { y, rank: LABEL_RANK.inside }
   const covering = { ...slot, texts, to: axis.width - INSET, ink: theme.ink, slides: true, over: true, isChip: true }
   words.request(font, [
     ...texts.flatMap((text) => places.map((place) => ({ ...place, ...slot, texts: [text] }))),
+    ...others,
     { ...covering, from: left + INSET, align: 'start' },
     { ...covering, from: INSET, align: 'end' },
   ])

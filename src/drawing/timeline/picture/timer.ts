@@ -52,13 +52,13 @@ export const drawTimer: DrawLane = (paint, lane, { states: box }, words, widthOf
   const { hollow, solids } = drawBars(paint, bars, box, theme.looks[tones.indexOf(timer.owner)])
   drawLateTimes(paint, bars, box, words)
   const expires = timer.periods[0].end === 'expired' && !timer.isInterval
-  const expiries = expires ? timer.periods.map(({ endedAt }) => endedAt) : []
+  const expiries = expires ? timer.periods.flatMap(({ end, endedAt }) => (end === 'expired' ? endedAt : [])) : []
   for (const x of spacedOut(paint, expiries)) drawExpiry(paint, words, x, box, BELOW)
 
   const [font, ink] = expires ? [theme.strongFont, theme.ink] : [theme.quietFont, theme.ink2]
   const hasRoom = ({ left, limit, text }: Bar): boolean =>
     text !== '' && widthOf(text, font) + 2 * GRIP_GAP < limit - left
-  if (expires && bars.length > 1 && bars.every(hasRoom)) {
+  if (expiries.length === timer.periods.length && bars.length > 1 && bars.every(hasRoom)) {
     for (const { left, limit, text } of bars)
       words.request(font, [
         { ...within({ left, right: limit }, theme.barInk), y, rank: LABEL_RANK.inside, texts: [text] },
@@ -69,7 +69,7 @@ export const drawTimer: DrawLane = (paint, lane, { states: box }, words, widthOf
   const [after, ...beside] = placesBeside(paint, joinEdges(bars, GRIP_GAP), ink, GRIP_GAP)
   const inside = [within(hollow, ink, goesOn ? INSET : GRIP_GAP), ...solids.map((solid) => within(solid, theme.barInk))]
   const texts = goesOn ? captions.map((text) => `${text} ›`) : captions
-  requestCaption(paint, words, { y, font, texts, left: bars[0].left, places: [after, ...inside, ...beside] })
+  requestCaption(paint, words, { y, font, texts, left: bars[0].left, places: [after, ...inside, ...beside.reverse()] })
 }
 
 const within = ({ left, right }: Edges, ink: string, gap = GRIP_GAP): Place => ({
@@ -86,10 +86,11 @@ function barsOf(paint: DrawContext, lane: Lane, { periods }: TimerMarks): Bar[] 
     const whole = { from, to: track.to[i] }
     const used = { from, to: endedAt }
     if (!isInView(paint, whole)) return []
-    const { left, right } = barEdgesOf(paint, whole)
+    const { left, right, isCut } = barEdgesOf(paint, whole)
     return {
       left,
       right,
+      isCut,
       used: isInView(paint, used) ? barEdgesOf(paint, used) : undefined,
       limit: deadline < endedAt ? Math.min(Math.max(paint.axis.x(deadline), left), right) : right,
       text: labelOf(lane, track, i),
@@ -118,9 +119,9 @@ function drawBars(
 /** A process can detect an expiry late. That time is gray, because it is no part of the limit. */
 function drawLateTimes(paint: DrawContext, bars: readonly Bar[], box: Box, words: LabelPlacer): void {
   const { looks, quietFont, barInk } = paint.theme
-  for (const { limit: left, right } of bars) {
+  for (const { limit: left, right, isCut } of bars) {
     if (right - left < MIN_DISTANCE) continue
-    fillBar(paint, { left, right }, box, looks[tones.indexOf('pending')])
+    fillBar(paint, { left, right, isCut }, box, looks[tones.indexOf('pending')])
     const place = { ...within({ left, right }, barInk, INSET), y: centerY(box), rank: LABEL_RANK.beside }
     if (bars.length > 1 && right - left > 2 * GRIP_GAP)
       words.request(quietFont, [{ ...place, texts: ['detected late', 'late'] }])

@@ -1,0 +1,92 @@
+// Draws a result that is a count: a dot for each event, so that none looks like the tick of an expiry. Sizes are in pixels.
+
+import { lowerBound, upperBound } from '../../../base/core/binarySearch.ts'
+import type { Track } from '../../../base/core/lanes/lane.ts'
+import type { Range } from '../../../base/core/range.ts'
+import { formatNumber } from '../../../base/core/text/number.ts'
+import { centerY, type DrawContext } from '../marks/mark.ts'
+import { forEachVisibleMark } from '../marks/visibleMarks.ts'
+import { type DrawLane, fillBar } from './bars.ts'
+import { INSET, type Place, requestCaption, requestLoneCaption } from './captions.ts'
+
+export const DOT = 9
+const PITCH = DOT + 1
+/** Up to this many events at one place stand side by side. More become a band. */
+const MAX_DOTS = 4
+/** Without room after the last dot, the label moves up and the dots move down by this much. */
+const SHIFT = 7
+
+type Pile = { left: number; right: number; count: number }
+
+export const drawCount: DrawLane = (
+  paint,
+  { tracks: [track], captions = [], result },
+  { states: box },
+  words,
+  widthOf,
+) => {
+  const { axis, theme } = paint
+  const [font, ink, was] = [theme.resultFont, theme.ink, result?.was?.label]
+  const piles = pilesOf(paint, track)
+  const last = piles.at(-1)
+  const outside = last ? describeOutside(track, axis.view, result?.hasMarkForEach) : ''
+  const fullWidthOf = (text: string): number =>
+    widthOf(text, font) + (was ? widthOf(was, theme.quietFont) + 2 * INSET : 0)
+  const all = captions.map((text) => text + outside)
+  const text = all.find((each) => fullWidthOf(each) + 3 * INSET <= axis.width) ?? all[all.length - 1]
+  const [after, latest] = [(last?.right ?? 0) + INSET, Math.max(Math.floor(axis.width - fullWidthOf(text)), 0)]
+  const shift = last && after > latest ? SHIFT : 0
+  const left = shift ? Math.min(Math.max(piles[0].left, 0) + DOT + INSET / 2, latest) : after
+  const y = centerY(box) - shift
+
+  const look = theme.looks[track.tone.at(0) ?? 0]
+  const row = { top: Math.round(centerY(box) + shift - DOT / 2), height: DOT }
+  for (const dot of piles.flatMap(dotsOf)) {
+    fillBar(paint, dot, row, { ...look, fill: look.strong })
+    words.addSpan(centerY(row), dot.left, dot.right)
+  }
+  const place: Place = { from: left, to: axis.width, align: 'start', ink, slides: true }
+  if (last) requestCaption(paint, words, { y, font, left, texts: [text], places: [place] })
+  else requestLoneCaption(paint, words, { y, font, ink, texts: [text], at: track.from.at(0) })
+  if (was)
+    requestCaption(paint, words, {
+      y,
+      font: theme.quietFont,
+      left,
+      texts: [was],
+      places: [{ ...place, ink: theme.ink2 }],
+    })
+}
+
+function pilesOf({ axis }: DrawContext, track: Track): Pile[] {
+  const piles: Pile[] = []
+  const add = (x: number, count: number): void => {
+    const left = Math.round(x - DOT / 2)
+    if (left > (piles.at(-1)?.right ?? -Infinity)) piles.push({ left, right: left, count: 0 })
+    const pile = piles[piles.length - 1]
+    pile.count += count
+    pile.right = Math.max(left + DOT, pile.left + DOT + PITCH * (Math.min(pile.count, MAX_DOTS) - 1))
+  }
+  forEachVisibleMark(track, axis, {
+    one: (i) => add(axis.x(track.from[i]), 1),
+    pile: (first, end, x) => add(x, end - first),
+  })
+  return piles.map(({ left, right, count }) => {
+    const excess = Math.max(right - axis.width - DOT, 0)
+    return { left: left - excess, right: right - excess, count }
+  })
+}
+
+const dotsOf = ({ left, right, count }: Pile): Omit<Pile, 'count'>[] =>
+  count > MAX_DOTS
+    ? [{ left, right }]
+    : Array.from({ length: count }, (_, n) => ({ left: left + n * PITCH, right: left + n * PITCH + DOT }))
+
+/** ` (2 later ›)` for the events that are not in view. */
+function describeOutside({ from }: Track, view: Range, hasMarkForEach = false): string {
+  const [earlier, later] = [lowerBound(from, view.from), from.length - upperBound(from, view.to)]
+  const amount = (count: number): string => (hasMarkForEach ? formatNumber(count) : 'some')
+  if (earlier > 0 && later > 0) return ` (‹ ${amount(earlier + later)} outside ›)`
+  if (earlier > 0) return ` (‹ ${amount(earlier)} earlier)`
+  return later > 0 ? ` (${amount(later)} later ›)` : ''
+}
