@@ -7,6 +7,7 @@ import { acceptedValue } from '../../src/app/timeline/tools/timerValues.ts'
 import { timerSourceOf } from '../../src/base/core/lanes/lane.ts'
 import { settingKeysIn } from '../../src/base/kafka/settings/form.ts'
 import { allPresets } from '../../src/base/scenario/findPreset.ts'
+import { inputOf } from '../../src/base/scenario/inputs/inputs.ts'
 import { settingInput } from '../../src/base/scenario/inputs/settings.ts'
 import type { Scenario } from '../../src/base/scenario/scenario.ts'
 import { axisLayoutOf, axisOf } from '../../src/drawing/timeline/axis/axis.ts'
@@ -36,8 +37,9 @@ test.each(sampled(allPresets()).map(({ link, scenario }) => [link, scenario] as 
       const sources = new Set(timers.flatMap((track) => Array.from(track.from, (_at, i) => timerSourceOf(track, i))))
       const canBeSet = (key: string): boolean => {
         if (kernelLengthsOf(scenario, variant, key)) return true
-        const input = settingKeysIn(scenario).includes(key) ? settingInput(scenario, key) : undefined
-        return input?.range !== undefined && typeof input.get(scenario, variant) === 'number'
+        const input = settingKeysIn(scenario).includes(key) ? settingInput(scenario, key) : inputOf(scenario, key)
+        const hasRange = input?.range !== undefined || (input?.timeoutOf !== undefined && input.bounds.unit === 'ms')
+        return hasRange && typeof input.get(scenario, variant) === 'number'
       }
       return [...sources].filter((source) => typeof source !== 'object' && !(source && canBeSet(source)))
     })
