@@ -4,6 +4,7 @@ import { lowerBound, upperBound } from '../../../base/core/binarySearch.ts'
 import type { Track } from '../../../base/core/lanes/lane.ts'
 import type { Range } from '../../../base/core/range.ts'
 import { formatNumber } from '../../../base/core/text/number.ts'
+import type { Box } from '../laneRows.ts'
 import { centerY, type DrawContext } from '../marks/mark.ts'
 import { forEachVisibleMark } from '../marks/visibleMarks.ts'
 import { type DrawLane, fillBar } from './bars.ts'
@@ -11,8 +12,8 @@ import { INSET, type Place, requestCaption, requestLoneCaption } from './caption
 
 export const DOT = 9
 const PITCH = DOT + 1
-/** Up to this many events at one place stand side by side. More become a band. */
-const MAX_DOTS = 4
+/** Up to this many events at one place stand on top of each other, so that each stays at its time. More become a band. */
+const MAX_DOTS = 3
 /** Without room after the last dot, the label moves up and the dots move down by this much. */
 const SHIFT = 7
 
@@ -40,10 +41,11 @@ export const drawCount: DrawLane = (
   const y = centerY(box) - shift
 
   const look = theme.looks[track.tone.at(0) ?? 0]
-  const row = { top: Math.round(centerY(box) + shift - DOT / 2), height: DOT }
-  for (const dot of piles.flatMap(dotsOf)) {
-    fillBar(paint, dot, row, { ...look, fill: look.strong })
-    words.addSpan(centerY(row), dot.left, dot.right)
+  for (const pile of piles) {
+    const center = centerY(box) + shift
+    for (const row of rowsOf(pile, center, shift ? PITCH + 2 : box.height))
+      fillBar(paint, pile, row, { ...look, fill: look.strong })
+    words.addSpan(center, pile.left, pile.right)
   }
   const place: Place = { from: left, to: axis.width, align: 'start', ink, slides: true }
   if (last) requestCaption(paint, words, { y, font, left, texts: [text], places: [place] })
@@ -65,22 +67,24 @@ function pilesOf({ axis }: DrawContext, track: Track): Pile[] {
     if (left > (piles.at(-1)?.right ?? -Infinity)) piles.push({ left, right: left, count: 0 })
     const pile = piles[piles.length - 1]
     pile.count += count
-    pile.right = Math.max(left + DOT, pile.left + DOT + PITCH * (Math.min(pile.count, MAX_DOTS) - 1))
+    pile.right = left + DOT
   }
   forEachVisibleMark(track, axis, {
     one: (i) => add(axis.x(track.from[i]), 1),
     pile: (first, end, x) => add(x, end - first),
   })
-  return piles.map(({ left, right, count }) => {
-    const excess = Math.max(right - axis.width - DOT, 0)
-    return { left: left - excess, right: right - excess, count }
-  })
+  return piles
 }
 
-const dotsOf = ({ left, right, count }: Pile): Omit<Pile, 'count'>[] =>
-  count > MAX_DOTS
-    ? [{ left, right }]
-    : Array.from({ length: count }, (_, n) => ({ left: left + n * PITCH, right: left + n * PITCH + DOT }))
+/** The rows of a pile's dots within the height `room`, or the single row of its band. */
+function rowsOf({ count }: Pile, center: number, room: number): Box[] {
+  const pitch = Math.min(PITCH, Math.floor(room / Math.min(count, MAX_DOTS)))
+  const height = pitch * Math.min(count, MAX_DOTS) - 1
+  const top = Math.round(center - height / 2)
+  return count > MAX_DOTS
+    ? [{ top, height }]
+    : Array.from({ length: count }, (_, n) => ({ top: top + n * pitch, height: pitch - 1 }))
+}
 
 /** ` (2 later ›)` for the events that are not in view. */
 function describeOutside({ from }: Track, view: Range, hasMarkForEach = false): string {
