@@ -25,12 +25,12 @@ test('each timer says how it ends, or that the release lacks it', () =>
       '254 s: 2 kernel timeouts',
       '60 s, send() fails',
       'not in this release',
-      '127 s for broker 1 and broker 2, expires twice',
+      '127 s for broker 1, then broker 2, expires twice',
     ],
     [
       '20 s: 2 setup timeouts',
       '60 s, with 40 s left',
-      '10 s for broker 1 and broker 2, expires twice',
+      '10 s for broker 1, then broker 2, expires twice',
       '127 s, not reached',
     ],
   ]))

@@ -4,7 +4,7 @@ import { Labels, TrackColumns } from '../../../base/core/lanes/columns.ts'
 import type { Lane, TimerMarks } from '../../../base/core/lanes/lane.ts'
 import { memoize } from '../../../base/core/memoize.ts'
 import { formatDuration, formatResultDuration } from '../../../base/core/text/duration.ts'
-import { formatCount, formatList } from '../../../base/core/text/grammar.ts'
+import { formatCount } from '../../../base/core/text/grammar.ts'
 import type { Timer, TimerPeriod } from '../../../base/core/timers.ts'
 import { isExactIn } from '../measures.ts'
 import type { Run } from '../run.ts'
@@ -82,7 +82,7 @@ function placeOf(periods: readonly TimerPeriod[], all: readonly TimerPeriod[]): 
   const isByNode = nodes > 1 && nodes >= peers
   const names = isByNode ? namesOf('node') : peers > 1 ? namesOf('peer') : []
   if (names.length === 0 || (names.length > 1 && periods[0].end !== 'expired')) return ''
-  return ` ${isByNode ? 'on' : 'for'} ${names.length > MAX_NAMES ? formatCount(names.length, 'node') : formatList(names.sort())}`
+  return ` ${isByNode ? 'on' : 'for'} ${names.length > MAX_NAMES ? formatCount(names.length, 'node') : names.join(', then ')}`
 }
 
 const varietyOf = memoize((all: readonly TimerPeriod[]) => ({
