@@ -38,8 +38,9 @@ test.each(sampled(allPresets()).map(({ link, scenario }) => [link, scenario] as 
       const canBeSet = (key: string): boolean => {
         if (kernelLengthsOf(scenario, variant, key)) return true
         const input = settingKeysIn(scenario).includes(key) ? settingInput(scenario, key) : inputOf(scenario, key)
-        const hasRange = input?.range !== undefined || (input?.timeoutOf !== undefined && input.bounds.unit === 'ms')
-        return hasRange && typeof input.get(scenario, variant) === 'number'
+        // A call's timeout argument can be empty, and is then set in the form.
+        if (input?.timeoutOf) return true
+        return input?.range !== undefined && typeof input.get(scenario, variant) === 'number'
       }
       return [...sources].filter((source) => typeof source !== 'object' && !(source && canBeSet(source)))
     })
