@@ -1,5 +1,5 @@
-import { PLAIN_SCREEN } from '../../src/base/core/text/terminal.ts'
 import { Readable } from 'node:stream'
+import { PLAIN_SCREEN } from '../../src/base/core/text/terminal.ts'
 import { runCommandLine } from '../../src/entry/cli/commands.ts'
 
 /** Runs `timeout-lab` in this process, with `input` as stdin. */

@@ -135,7 +135,8 @@ export function withWorstVariant(results: Results, compared: Compared): Compared
   const { scenario, readings } = results
   const preset = sourcePresetOf(scenario)
   const [first, second] = compared
-  if (second === undefined || results.question || (preset && !differsFromPreset(preset.scenario, scenario))) return compared
+  if (second === undefined || results.question || (preset && !differsFromPreset(preset.scenario, scenario)))
+    return compared
   const worst = [first, second, ...readings.keys()].reduce((a, b) => (isWorse(results, b, a) ? b : a))
   if (compared.includes(worst) || (preset && isLeftOut(results, preset, worst, [first, second]))) return compared
   const kept = isWorse(results, first, second) ? second : first

@@ -46,7 +46,10 @@ export function notesOf(run: Run, compared: Compared): Note[] {
     ...byVariant({ id: 'near miss', level: 'warning', needsTrials: true }, all, (variant) =>
       asNotes(analysis?.answers[variant].nearMisses?.map(({ text }) => text) ?? []),
     ),
-    ...shared({ id: 'headline', level: 'fact' }, stated, [secondResultOf(run, compared, lossesBeside(run, compared)), differences]),
+    ...shared({ id: 'headline', level: 'fact' }, stated, [
+      secondResultOf(run, compared, lossesBeside(run, compared)),
+      differences,
+    ]),
     ...shared(chance, stated, [analysis?.tested?.chance, analysis?.difference]),
     ...byVariant(chance, all, (variant) => {
       const share = stated.every(({ index }) => index !== variant) && analysis?.answers[variant].badShare

@@ -1,7 +1,7 @@
 // The document of a review as text for a terminal. Only the link is longer than a line.
 
-import { withoutControls, wrapIndented, wrapLines } from '../../../base/core/text/terminal.ts'
 import { type RichText, toPlainText } from '../../../base/core/text/richText.ts'
+import { withoutControls, wrapIndented, wrapLines } from '../../../base/core/text/terminal.ts'
 import { normalizeSpaces } from '../../results/transcript.ts'
 import type { Review } from '../types.ts'
 import { type Block, type Cell, type DocumentOptions, NO_LINK, type Table } from './blocks.ts'
@@ -22,8 +22,7 @@ export function reviewTextOf(review: Review, options: DocumentOptions): string {
 }
 
 function linesOf(block: Block, { urlOf }: DocumentOptions): string[] {
-  const indented = (text: RichText, first = INDENT): string[] =>
-wrapIndented(plain(text), WIDTH, first)
+  const indented = (text: RichText, first = INDENT): string[] => wrapIndented(plain(text), WIDTH, first)
   switch (block.kind) {
     case 'heading':
       return [
