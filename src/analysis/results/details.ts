@@ -29,7 +29,7 @@ export function detailsOf(run: Run, variant: number): RichText[] {
     described.push(extent)
     if (!isNew || texts.has(toPlainText(parts))) return []
     texts.add(toPlainText(parts))
-    return [[`${measures[id].column}: `, ...parts, '.']]
+    return [[`${measures[id].column}${readings[variant][id].atLeast ? ', until the run ends' : ''}: `, ...parts, '.']]
   })
   const facts = model.resultOf(traces[variant], scenario, variant).facts.filter(({ length }) => length > 0)
   const sentences = facts.map((text) => (toPlainText(text).endsWith('.') ? text : [...text, '.']))
