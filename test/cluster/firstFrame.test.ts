@@ -4,9 +4,10 @@ import { expect, test } from 'vitest'
 import { snapshotOf } from '../../src/analysis/export/snapshotOf.ts'
 import { extentOf } from '../../src/analysis/results/extent.ts'
 import { faultLaneOf } from '../../src/analysis/results/faultLane.ts'
-import { statedMeasures } from '../../src/analysis/results/headline.ts'
+import { statedMeasures, topicsOf } from '../../src/analysis/results/headline.ts'
 import { amountOf } from '../../src/analysis/results/measures.ts'
 import { runScenario } from '../../src/analysis/results/runScenario.ts'
+import { columnIdsOf } from '../../src/analysis/results/table.ts'
 import { memoize } from '../../src/base/core/memoize.ts'
 import { formatNumber } from '../../src/base/core/text/number.ts'
 import { allPresets } from '../../src/base/scenario/findPreset.ts'
@@ -50,7 +51,10 @@ test.each(compared)('the timeline of $id has the figures of its headline', ({ sc
   const run = snapshotFor(scenario)
   const { xml } = timelineBlock(run, { names: run.traces.map(() => 'variant') }, sheetOf('light', 750))
   const labels = xml.match(/(?<=>)[^<>]+(?=<\/text>)/g).join(' | ')
-  const missing = statedMeasures(run, run.compared).flatMap((id) =>
+  // A variant has 1 result lane. A second result is in the image's table.
+  const { main } = topicsOf(run, run.compared)
+  expect(columnIdsOf(run)).toEqual(expect.arrayContaining(statedMeasures(run, run.compared)))
+  const missing = [main].flatMap((id) =>
     run.compared.flatMap((variant) => {
       const { value, predicate, noun, isEndless } = run.readings[variant][id]
       const figure = noun ? formatNumber(value) : amountOf(run, id, variant)

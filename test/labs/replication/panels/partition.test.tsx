@@ -103,7 +103,7 @@ test('the effects of a step are shown next to the logs', async () => {
   await on(3)
   expect(happened()).toMatch(/^C has not caught up .* ✕ m0 is in the log, .* NOT_ENOUGH_REPLICAS_AFTER_APPEND \(20\)/)
   await on(1)
-  expect(happened()).toBe('A crashes. Its high watermark on disk is 1.')
+  expect(happened()).toBe('A crashes. Its high watermark on disk is\u00a01.')
   expect(knows('Kafka 2.1')).toEqual(['m0 ✕ failed', '✕ writes blocked from step 4'])
 })
 
