@@ -11,7 +11,12 @@ const withRareInputs = (scenario, kinds) => ({
     ...variant,
     config: { ...variant.config, cluster: { ...variant.config.cluster, 'offsets.topic.replication.factor': 9 } },
   })),
-  world: { ...scenario.world, faults: Object.keys(kinds).map((kind) => ({ kind, node: 0, at: 0, on: true })) },
+  until: 'auto',
+  world: {
+    ...scenario.world,
+    kernel: { ...scenario.world.kernel, dataRetries: 20 },
+    faults: Object.keys(kinds).map((kind) => ({ kind, node: 0, at: 0, on: true })),
+  },
 })
 const entries = labs.flatMap(({ name, presets, faults }) =>
   presets.flatMap(({ scenario }) =>
