@@ -133,8 +133,11 @@ test('steps are edited in place and share an axis, and an edit in Present lasts 
   await expect(result(page, 'a freeze')).toContainText('31 s')
   await settled(page)
   const texts = () => page.locator('.timeline-tick:visible').allTextContents()
+  // Both variants have their grip in view once the first step is drawn on the shared axis.
+  const grips = page.getByRole('slider', { name: 'request.timeout.ms timer' })
+  await expect(grips).toHaveCount(2)
   const before = await texts()
-  await drag(page, page.getByRole('slider', { name: 'request.timeout.ms timer' }), -100)
+  await drag(page, page.getByRole('slider', { name: 'request.timeout.ms timer, a freeze' }), -100)
   await expect(result(page, 'a freeze')).toContainText('31 s → ')
   await page.getByRole('button', { name: 'Next' }).click()
   await expect(result(page, 'a freeze')).toContainText('60 s')
