@@ -17,8 +17,14 @@ describe.each(packagedReleases)('$name', (release) => {
   const { folder, surface } = release
   const { libraryCalls = [], labs = [], shapes, runKeys } = surface
   const calls = surface.calls.filter((call) => !needsBuiltPage(call))
-  const inFolder = (argument) =>
-    /^[\w-]+\.(jsonl?|csv|properties|yaml|conf|log)$/.test(argument) ? folder + argument : argument
+
+  /** A call names a file of its own release, or one of an earlier release as `../COMMIT/FILE`. */
+  function inFolder(argument) {
+    const [, commit, file] =
+      /^(?:\.\.\/(\w+)\/)?([\w-]+\.(?:jsonl?|csv|properties|yaml|conf|log))$/.exec(argument) ?? []
+    if (!file) return argument
+    return (commit ? packagedReleases.find(({ name }) => name.endsWith(commit)).folder : folder) + file
+  }
 
   const checkLibraryCall = memoize(async (call) => {
     const returned = exported[call.name](...call.args)

@@ -33,6 +33,7 @@ export const packagedReleases = [
   '1.1.0-a7aa809c',
   '1.2.0-5410a965',
   '1.3.0-62ddca0a',
+  '1.4.0-10661230',
 ]
   .map(releaseOf)
   .map((release) => ({
