@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest'
 import { reasonOf } from '../src/analysis/export/reason.ts'
-import { headlineOf, headlineText } from '../src/analysis/results/headline.ts'
+import { headlineOf, headlineText } from '../src/analysis/results/headline/headline.ts'
 import { chooseCompared, shortResultsOf } from '../src/analysis/results/measures.ts'
 import { runScenario } from '../src/analysis/results/runScenario.ts'
 import { allSwitchTexts } from '../src/app/modeled/labTexts.ts'

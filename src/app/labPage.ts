@@ -2,7 +2,7 @@
 
 import type { ComponentType, ReactNode } from 'react'
 import type { LabModel } from '../analysis/results/labModel.ts'
-import type { hasRealRun, withRealRuns } from '../analysis/results/realRun.ts'
+import type { hasRealRun, withRealRuns } from '../analysis/results/picture/realRun.ts'
 import type { SwitchTexts } from '../base/scenario/lab.ts'
 
 export type LabPage = {

@@ -2,11 +2,11 @@
 
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
-import { answerOf } from '../../src/analysis/results/answer.ts'
-import { measuredPartsOf } from '../../src/analysis/results/measuredParts.ts'
+import { answerOf } from '../../src/analysis/results/headline/answer.ts'
 import { measureOf } from '../../src/analysis/results/measures.ts'
 import { perform, runScenario } from '../../src/analysis/results/runScenario.ts'
 import { cellOf, columnIdsOf } from '../../src/analysis/results/table.ts'
+import { measuredPartsOf } from '../../src/analysis/results/waits/measuredParts.ts'
 import { readReview } from '../../src/analysis/review/question.ts'
 import { reviewOf } from '../../src/analysis/review/review.ts'
 import { setSetting } from '../../src/base/scenario/edit/edit.ts'

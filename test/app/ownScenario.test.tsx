@@ -3,7 +3,7 @@
 import { act, fireEvent, screen, waitFor } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { expect, test } from 'vitest'
-import { variantNamesOf } from '../../src/analysis/results/variantNames.ts'
+import { variantNamesOf } from '../../src/analysis/results/headline/variantNames.ts'
 import { openNewScenario } from '../../src/app/state/switchLab.ts'
 import { currentScenario, shown } from '../support/page.ts'
 import { testedReason } from '../support/results.ts'

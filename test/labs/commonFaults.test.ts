@@ -1,8 +1,8 @@
 // A broker that closes idle connections or returns with a new address, and a rolling restart of consumers.
 
 import { describe, expect, test } from 'vitest'
-import { textsOf } from '../../src/analysis/results/note.ts'
-import { notesOf } from '../../src/analysis/results/notes.ts'
+import { textsOf } from '../../src/analysis/results/notes/note.ts'
+import { notesOf } from '../../src/analysis/results/notes/notes.ts'
 import { runScenario } from '../../src/analysis/results/runScenario.ts'
 import { rowsOfKind, subjectAt, timeOfRow } from '../../src/base/core/trace/trace.ts'
 import { parse, run } from '../../src/entry/library/index.ts'

@@ -11,10 +11,10 @@ import {
   timersHiddenIn,
 } from '../../src/analysis/learn/lesson.ts'
 import { situationOf, withTyped } from '../../src/analysis/learn/task.ts'
-import { isStepBased } from '../../src/analysis/results/instantText.ts'
+import { variantNamesOf } from '../../src/analysis/results/headline/variantNames.ts'
 import { runScenario } from '../../src/analysis/results/runScenario.ts'
+import { isStepBased } from '../../src/analysis/results/text/instantText.ts'
 import { withValues } from '../../src/analysis/results/values.ts'
-import { variantNamesOf } from '../../src/analysis/results/variantNames.ts'
 import { readQuestion } from '../../src/analysis/sweep/question.ts'
 import { holds } from '../../src/analysis/trials/requirement.ts'
 import { axisEndOf, questionOfStep, shownState, stripAt } from '../../src/app/learn/stageView.ts'

@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest'
 import { runsAlike, scenarioToTry } from '../../src/analysis/learn/thingToTry.ts'
-import { endsTooEarly } from '../../src/analysis/results/runLength.ts'
+import { endsTooEarly } from '../../src/analysis/results/notes/runLength.ts'
 import { runScenario } from '../../src/analysis/results/runScenario.ts'
 import { eventOf, isTrue, withValues } from '../../src/analysis/results/values.ts'
 import { configRejectionsOf } from '../../src/base/scenario/configRejections.ts'

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { nameCompared } from '../../src/analysis/results/comparedNames.ts'
+import { nameCompared } from '../../src/analysis/results/headline/comparedNames.ts'
 import { applyChange } from '../../src/app/state/edits.ts'
 import { uniform } from '../../src/base/core/random.ts'
 import { allPresets } from '../../src/base/scenario/findPreset.ts'

@@ -1,7 +1,7 @@
 // Whether an edited fault had any effect.
 
 import { describe, expect, test } from 'vitest'
-import { sameEvents, wasFaultEncountered } from '../../src/analysis/results/faultEffect.ts'
+import { sameEvents, wasFaultEncountered } from '../../src/analysis/results/notes/faultEffect.ts'
 import type { Fault } from '../../src/base/scenario/faults.ts'
 import { clientScenario, fault } from '../support/client/scenario.ts'
 import { modelOf, traceOf } from '../support/run.ts'

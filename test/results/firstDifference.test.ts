@@ -1,7 +1,7 @@
 // The first difference between two runs, and the events that have no match in the other run.
 
 import { describe, expect, test } from 'vitest'
-import { Comparison, describeFirstDifference } from '../../src/analysis/results/firstDifference.ts'
+import { Comparison, describeFirstDifference } from '../../src/analysis/results/story/firstDifference.ts'
 import { toPlainText } from '../../src/base/core/text/richText.ts'
 import { NO_RULE } from '../../src/base/core/trace/rules.ts'
 import type { Trace } from '../../src/base/core/trace/trace.ts'

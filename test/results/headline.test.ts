@@ -1,12 +1,12 @@
 // The forms of a headline, and the words around it: causes, faults, measures and inputs.
 
 import { assert, describe, expect, test } from 'vitest'
-import { nameCompared } from '../../src/analysis/results/comparedNames.ts'
-import { headlineOf, headlineText } from '../../src/analysis/results/headline.ts'
+import { nameCompared } from '../../src/analysis/results/headline/comparedNames.ts'
+import { headlineOf, headlineText } from '../../src/analysis/results/headline/headline.ts'
 import { comparedOf } from '../../src/analysis/results/measures.ts'
-import { isOfHeadline, textsOf } from '../../src/analysis/results/note.ts'
-import { notesOf } from '../../src/analysis/results/notes.ts'
-import { tableTextOf } from '../../src/analysis/results/tableText.ts'
+import { isOfHeadline, textsOf } from '../../src/analysis/results/notes/note.ts'
+import { notesOf } from '../../src/analysis/results/notes/notes.ts'
+import { tableTextOf } from '../../src/analysis/results/text/tableText.ts'
 import { groupBy } from '../../src/base/core/groupBy.ts'
 import { toPlainText } from '../../src/base/core/text/richText.ts'
 import { describeFaults } from '../../src/base/scenario/faultTexts.ts'

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { mainCausesOf } from '../../src/analysis/results/mainCauses.ts'
 import { chooseCompared } from '../../src/analysis/results/measures.ts'
+import { mainCausesOf } from '../../src/analysis/results/story/mainCauses.ts'
 import { explainedIn } from '../../src/analysis/results/table.ts'
 import { initialEvent, keyRowOf } from '../../src/analysis/results/view.ts'
 import { allPresets } from '../../src/base/scenario/findPreset.ts'

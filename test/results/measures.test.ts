@@ -2,10 +2,10 @@
 
 import { assert, beforeAll, describe, expect, test } from 'vitest'
 import { reportOf } from '../../src/analysis/export/report.ts'
-import { headlineOf, headlineText } from '../../src/analysis/results/headline.ts'
-import { formatStop } from '../../src/analysis/results/instants.ts'
+import { headlineOf, headlineText } from '../../src/analysis/results/headline/headline.ts'
+import { formatVariants, variantNamesOf } from '../../src/analysis/results/headline/variantNames.ts'
 import { chooseCompared, shortResultsOf } from '../../src/analysis/results/measures.ts'
-import { formatVariants, variantNamesOf } from '../../src/analysis/results/variantNames.ts'
+import { formatStop } from '../../src/analysis/results/text/instants.ts'
 import { formatResultDuration } from '../../src/base/core/text/duration.ts'
 import { removeFault, setTitle, setWorld } from '../../src/base/scenario/edit/edit.ts'
 import { fromFile } from '../../src/base/scenario/file.ts'

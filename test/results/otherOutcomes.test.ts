@@ -1,9 +1,9 @@
 // What the head of a variant says.
 
 import { expect, test } from 'vitest'
+import { describeNoFailure, otherOutcomesOf } from '../../src/analysis/results/headline/otherOutcomes.ts'
 import { isProblem, measureOf } from '../../src/analysis/results/measures.ts'
-import { describeNoFailure, otherOutcomesOf } from '../../src/analysis/results/otherOutcomes.ts'
-import { isTested } from '../../src/analysis/results/untested.ts'
+import { isTested } from '../../src/analysis/results/notes/untested.ts'
 import { countThatFits } from '../../src/app/timeline/headContent.ts'
 import { allPresets } from '../../src/base/scenario/findPreset.ts'
 import { labOf } from '../../src/base/scenario/labs.ts'

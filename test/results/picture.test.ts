@@ -1,10 +1,10 @@
 // What the first view of the timeline shows.
 
 import { expect, test } from 'vitest'
-import { faultLaneOf, ownFaultLaneOf } from '../../src/analysis/results/faultLane.ts'
 import { chooseCompared, measureOf } from '../../src/analysis/results/measures.ts'
-import { shownLanes } from '../../src/analysis/results/shownLanes.ts'
-import { timelineLanesOf } from '../../src/analysis/results/timelineLanes.ts'
+import { faultLaneOf, ownFaultLaneOf } from '../../src/analysis/results/picture/faultLane.ts'
+import { shownLanes } from '../../src/analysis/results/picture/shownLanes.ts'
+import { timelineLanesOf } from '../../src/analysis/results/picture/timelineLanes.ts'
 import { initialRange } from '../../src/analysis/results/view.ts'
 import { buildLanes } from '../../src/base/core/lanes/laneBuilder.ts'
 import { allPresets } from '../../src/base/scenario/findPreset.ts'

@@ -1,8 +1,8 @@
 // The summary of a time range in a run.
 
 import { expect, test } from 'vitest'
-import { notableRows } from '../../src/analysis/results/notableEvents.ts'
-import { summarizeRange } from '../../src/analysis/results/rangeSummary.ts'
+import { notableRows } from '../../src/analysis/results/story/notableEvents.ts'
+import { summarizeRange } from '../../src/analysis/results/text/rangeSummary.ts'
 import { isQuiet } from '../../src/base/core/trace/eventKinds.ts'
 import { kindOf, timeOfRow } from '../../src/base/core/trace/trace.ts'
 import { clientScenario, fault } from '../support/client/scenario.ts'

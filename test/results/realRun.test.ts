@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { snapshotOf } from '../../src/analysis/export/snapshotOf.ts'
-import { describeRealRun, hasRealRun, withRealRuns } from '../../src/analysis/results/realRun.ts'
+import { describeRealRun, hasRealRun, withRealRuns } from '../../src/analysis/results/picture/realRun.ts'
 import type { LaneGroup } from '../../src/base/core/lanes/lane.ts'
 import { setSetting } from '../../src/base/scenario/edit/edit.ts'
 import { presetOf } from '../../src/base/scenario/findPreset.ts'

@@ -2,8 +2,8 @@
 
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
-import { namedPartsOf } from '../../src/analysis/results/measuredParts.ts'
-import { describeWait, waitSummaryOf } from '../../src/analysis/results/waitSummary.ts'
+import { namedPartsOf } from '../../src/analysis/results/waits/measuredParts.ts'
+import { describeWait, waitSummaryOf } from '../../src/analysis/results/waits/waitSummary.ts'
 import { arrayOf } from '../../src/base/core/arrays.ts'
 import { toPlainText } from '../../src/base/core/text/richText.ts'
 import { configRejectionsOf } from '../../src/base/scenario/configRejections.ts'

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { idleFaultsOf } from '../../src/analysis/results/untested.ts'
-import { variantNamesOf } from '../../src/analysis/results/variantNames.ts'
+import { variantNamesOf } from '../../src/analysis/results/headline/variantNames.ts'
+import { idleFaultsOf } from '../../src/analysis/results/notes/untested.ts'
 import { readReview } from '../../src/analysis/review/question.ts'
 import {
   asReview,

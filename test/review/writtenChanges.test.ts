@@ -5,7 +5,7 @@ import { candidatesIn, stepsOf, ValueSearch } from '../../src/analysis/causes/va
 import { quickReport } from '../../src/analysis/doctor/buildReport.ts'
 import { readInput } from '../../src/analysis/doctor/input/read.ts'
 import { type Applied, appliedOf, withSteps } from '../../src/analysis/results/applied.ts'
-import { unshortenedValueOf } from '../../src/analysis/results/socketTimeout.ts'
+import { unshortenedValueOf } from '../../src/analysis/results/notes/socketTimeout.ts'
 import { uniform } from '../../src/base/core/random.ts'
 import type { Scenario } from '../../src/base/scenario/scenario.ts'
 import { fromLink, parse, review } from '../../src/entry/library/index.ts'

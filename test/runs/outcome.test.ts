@@ -2,7 +2,7 @@
 
 import fc from 'fast-check'
 import { assert, expect, test } from 'vitest'
-import { runLengthNote } from '../../src/analysis/results/runLengthNote.ts'
+import { runLengthNote } from '../../src/analysis/results/notes/runLengthNote.ts'
 import { runScenario } from '../../src/analysis/results/runScenario.ts'
 import { isSettled } from '../../src/base/runs/outcome.ts'
 import { toFile } from '../../src/base/scenario/file/write.ts'

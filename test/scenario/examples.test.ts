@@ -1,9 +1,9 @@
 // The examples of the gallery. `npx vitest run test/scenario/examples -u` writes their results to cards.json.
 
 import { expect, test } from 'vitest'
+import { pairDifferencesOf } from '../../src/analysis/results/headline/pairDifferences.ts'
 import { comparedOf } from '../../src/analysis/results/measures.ts'
-import { notesOf } from '../../src/analysis/results/notes.ts'
-import { pairDifferencesOf } from '../../src/analysis/results/pairDifferences.ts'
+import { notesOf } from '../../src/analysis/results/notes/notes.ts'
 import { runScenario } from '../../src/analysis/results/runScenario.ts'
 import { cardResultOf } from '../../src/app/presets/card.ts'
 import cards from '../../src/app/presets/cards.json'

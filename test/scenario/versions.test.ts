@@ -1,6 +1,6 @@
 import { spawnSync } from 'node:child_process'
 import { describe, expect, test } from 'vitest'
-import { describeReleaseBasis } from '../../src/analysis/results/releaseBasis.ts'
+import { describeReleaseBasis } from '../../src/analysis/results/notes/releaseBasis.ts'
 import { releaseById } from '../../src/base/kafka/releases.ts'
 import { settingKeys } from '../../src/base/kafka/settings/form.ts'
 import { missingClientProblem, settingOf } from '../../src/base/kafka/settings/settings.ts'

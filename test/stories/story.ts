@@ -2,8 +2,8 @@
 // has ids and numbers but no sentences, so it changes only with a result.
 
 import { comparedOf, measureOf } from '../../src/analysis/results/measures.ts'
-import { notableRows } from '../../src/analysis/results/notableEvents.ts'
 import type { Run } from '../../src/analysis/results/run.ts'
+import { notableRows } from '../../src/analysis/results/story/notableEvents.ts'
 import { NONE } from '../../src/base/core/trace/eventKinds.ts'
 import {
   declarationOf,

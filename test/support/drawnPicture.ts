@@ -2,7 +2,7 @@
 
 import { comparedOf } from '../../src/analysis/results/measures.ts'
 import { pictureOf } from '../../src/analysis/results/picture/picture.ts'
-import { questionOf } from '../../src/analysis/results/pictureQuestion.ts'
+import { questionOf } from '../../src/analysis/results/picture/pictureQuestion.ts'
 import { runScenario } from '../../src/analysis/results/runScenario.ts'
 import type { LaneGroup } from '../../src/base/core/lanes/lane.ts'
 import type { Range } from '../../src/base/core/range.ts'

@@ -1,4 +1,4 @@
-import { isTimeoutKey } from '../../src/analysis/results/wait.ts'
+import { isTimeoutKey } from '../../src/analysis/results/waits/wait.ts'
 import { hasKind, hasRule, kindOf, ruleOf, type Trace, wordAt } from '../../src/base/core/trace/trace.ts'
 import { REMOVED_BY_REPLACED, WAIT_EXPIRED } from '../../src/labs/failover/consumers/events.ts'
 import { NO_HEARTBEAT_RESPONSE } from '../../src/labs/failover/consumers/rules.ts'

@@ -1,6 +1,6 @@
 // Shorthand for lanes. A track is a mark type and one line per mark.
 
-import { shownLanes } from '../../src/analysis/results/shownLanes.ts'
+import { shownLanes } from '../../src/analysis/results/picture/shownLanes.ts'
 import { type Lane, type LaneGroup, type Mark, type Tone, type Track, tones } from '../../src/base/core/lanes/lane.ts'
 
 /** One mark. If `row` is omitted, it is numbered automatically. */

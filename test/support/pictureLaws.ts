@@ -1,12 +1,12 @@
 // The laws of one picture, such as that of a claim or of a step. Calls with the same scenario object share its run.
 
 import { expect } from 'vitest'
-import { isStepBased } from '../../src/analysis/results/instantText.ts'
 import { comparedOf } from '../../src/analysis/results/measures.ts'
-import { extraTimerOf, questionOf } from '../../src/analysis/results/pictureQuestion.ts'
+import { extraTimerOf, questionOf } from '../../src/analysis/results/picture/pictureQuestion.ts'
+import { shownTab } from '../../src/analysis/results/picture/shownTab.ts'
+import { timelineLanesOf } from '../../src/analysis/results/picture/timelineLanes.ts'
 import { runScenario } from '../../src/analysis/results/runScenario.ts'
-import { shownTab } from '../../src/analysis/results/shownTab.ts'
-import { timelineLanesOf } from '../../src/analysis/results/timelineLanes.ts'
+import { isStepBased } from '../../src/analysis/results/text/instantText.ts'
 import { initialRangeOf } from '../../src/analysis/results/view.ts'
 import { memoize } from '../../src/base/core/memoize.ts'
 import type { Range } from '../../src/base/core/range.ts'

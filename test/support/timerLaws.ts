@@ -1,11 +1,11 @@
 // The laws of timers, of their periods and of the lane of state. The test of each timed lab calls them.
 
 import { expect } from 'vitest'
-import { resultChainOf } from '../../src/analysis/results/resultChain.ts'
 import { type Run, waitsIn } from '../../src/analysis/results/run.ts'
 import { runScenario } from '../../src/analysis/results/runScenario.ts'
-import type { WaitPart } from '../../src/analysis/results/wait.ts'
-import { endedPartsOf, isTimed } from '../../src/analysis/results/waitEnds.ts'
+import { resultChainOf } from '../../src/analysis/results/story/resultChain.ts'
+import type { WaitPart } from '../../src/analysis/results/waits/wait.ts'
+import { endedPartsOf, isTimed } from '../../src/analysis/results/waits/waitEnds.ts'
 import type { LaneGroup } from '../../src/base/core/lanes/lane.ts'
 import { buildLanes } from '../../src/base/core/lanes/laneBuilder.ts'
 import type { TimerPeriod } from '../../src/base/core/timers.ts'

@@ -1,9 +1,9 @@
 // Cases in which a picture could be misread. pictureLaws.test.ts has what holds for all examples.
 
 import { expect, test } from 'vitest'
-import { legendOf } from '../../src/analysis/results/legend.ts'
-import { otherOutcomesOf } from '../../src/analysis/results/otherOutcomes.ts'
-import { extraTimerOf } from '../../src/analysis/results/pictureQuestion.ts'
+import { otherOutcomesOf } from '../../src/analysis/results/headline/otherOutcomes.ts'
+import { legendOf } from '../../src/analysis/results/picture/legend.ts'
+import { extraTimerOf } from '../../src/analysis/results/picture/pictureQuestion.ts'
 import { allPresets } from '../../src/base/scenario/findPreset.ts'
 import { inputOf } from '../../src/base/scenario/inputs/inputs.ts'
 import { barEdgesOf } from '../../src/drawing/timeline/picture/bars.ts'

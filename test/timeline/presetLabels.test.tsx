@@ -1,7 +1,7 @@
 // Draws every preset at the widths of a desktop, a tablet and a phone, and checks where its labels are.
 
 import { afterEach, expect, test, vi } from 'vitest'
-import { faultLaneOf, ownFaultLaneOf } from '../../src/analysis/results/faultLane.ts'
+import { faultLaneOf, ownFaultLaneOf } from '../../src/analysis/results/picture/faultLane.ts'
 import { runScenario } from '../../src/analysis/results/runScenario.ts'
 import type { LaneGroup } from '../../src/base/core/lanes/lane.ts'
 import { withLanesAbove } from '../../src/base/core/lanes/selectLanes.ts'

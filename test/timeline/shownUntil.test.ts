@@ -1,7 +1,7 @@
 // Laws of a picture that shows only the start of a run, for each example at seeded instants and around its expiries.
 
 import { describe, expect, test } from 'vitest'
-import { isStepBased } from '../../src/analysis/results/instantText.ts'
+import { isStepBased } from '../../src/analysis/results/text/instantText.ts'
 import { uniform } from '../../src/base/core/random.ts'
 import { timeOfRow } from '../../src/base/core/trace/trace.ts'
 import { presetOf } from '../../src/base/scenario/findPreset.ts'

@@ -3,7 +3,7 @@
 import type { Experiment } from '../../base/runs/trial.ts'
 import type { Input } from '../../base/scenario/inputs/input.ts'
 import { isBad, rankOf } from '../results/measures.ts'
-import { isTimeoutKey } from '../results/wait.ts'
+import { isTimeoutKey } from '../results/waits/wait.ts'
 import { correctionOf } from '../trials/faults.ts'
 import type { Candidates } from './candidates.ts'
 import {

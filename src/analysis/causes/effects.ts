@@ -5,7 +5,7 @@ import { labOf } from '../../base/scenario/labs.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import type { Cost } from '../results/analysis.ts'
 import { amountOf } from '../results/measures.ts'
-import { formatRunLength } from '../results/runLength.ts'
+import { formatRunLength } from '../results/notes/runLength.ts'
 import type { Move } from '../trials/compare.ts'
 import type { MeasuredCost } from '../trials/fix.ts'
 

@@ -2,7 +2,7 @@
 
 import { capitalize, formatList } from '../../base/core/text/grammar.ts'
 import { amountOf } from '../results/measures.ts'
-import { formatRunLength } from '../results/runLength.ts'
+import { formatRunLength } from '../results/notes/runLength.ts'
 import type { MeasuredCost } from '../trials/fix.ts'
 
 /** `If the leader stops, the quorum has no leader for 6 s instead of 2 s.` */

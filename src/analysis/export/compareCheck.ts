@@ -2,8 +2,8 @@
 
 import { formatCount, formatList } from '../../base/core/text/grammar.ts'
 import { parseCheck } from '../../base/scenario/link/check.ts'
+import { variantName } from '../results/headline/variantNames.ts'
 import type { Run } from '../results/run.ts'
-import { variantName } from '../results/variantNames.ts'
 import { corrections, correctionsSince } from './corrections.ts'
 import { haveSameFigure, TOO_LONG, variantDigestsOf } from './resultCheck.ts'
 

@@ -11,9 +11,9 @@ import {
 import { labOf } from '../../base/scenario/labs.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import { isFaultEnabledIn } from '../../base/scenario/variantWorld.ts'
-import { faultEntries } from '../results/faultLane.ts'
+import { variantName } from '../results/headline/variantNames.ts'
+import { faultEntries } from '../results/picture/faultLane.ts'
 import type { Run } from '../results/run.ts'
-import { variantName } from '../results/variantNames.ts'
 
 const MAX_NAMED_FAULTS = 2
 

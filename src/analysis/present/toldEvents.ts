@@ -5,11 +5,11 @@
 // Its idle timeout expires, and the later record succeeds.
 
 import { kindOf, timeOfRow } from '../../base/core/trace/trace.ts'
-import { briefOf } from '../results/mainCauses.ts'
-import { notableRows } from '../results/notableEvents.ts'
 import { type Run, waitsIn } from '../results/run.ts'
-import { type StoryStep, storyOf } from '../results/story.ts'
-import { partsOf } from '../results/wait.ts'
+import { briefOf } from '../results/story/mainCauses.ts'
+import { notableRows } from '../results/story/notableEvents.ts'
+import { type StoryStep, storyOf } from '../results/story/story.ts'
+import { partsOf } from '../results/waits/wait.ts'
 
 export type ToldEvent = Pick<StoryStep, 'row' | 'at' | 'text' | 'nth'>
 

@@ -20,8 +20,8 @@ import { verdictOf } from '../../base/kafka/verdicts/verdict.ts'
 import { formatInputValue, type Input } from '../../base/scenario/inputs/input.ts'
 import { componentOf } from '../../base/scenario/labs.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
-import { type LineSyntax, placeOf } from './placedLines.ts'
-import { withSameSocketTimeout } from './socketTimeout.ts'
+import { withSameSocketTimeout } from './notes/socketTimeout.ts'
+import { type LineSyntax, placeOf } from './text/placedLines.ts'
 
 /** Who sets a value. `design` is for what no configuration file has, such as the number of consumers. */
 export type Owner =

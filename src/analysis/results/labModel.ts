@@ -12,13 +12,13 @@ import type { Fault } from '../../base/scenario/faults.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import type { Statement } from './analysis.ts'
 import type { Machine } from './machine.ts'
-import type { LabNote } from './note.ts'
-import type { RealRuns } from './realRun.ts'
+import type { LabNote } from './notes/note.ts'
+import type { RealRuns } from './picture/realRun.ts'
 import type { Present, Remedy, UsualFault } from './remedy.ts'
 import type { Doubt, Requirement } from './requirementTypes.ts'
 import type { CauseLink, DecidingFactor, EventRef, Milestone, PresetAnswers, VariantResult } from './result.ts'
 import type { MessageType, Sequence } from './sequence.ts'
-import type { Wait } from './wait.ts'
+import type { Wait } from './waits/wait.ts'
 
 export type LabModel = Compiler & {
   /** The cluster and the workload, in sentences. */

@@ -10,11 +10,11 @@ import { differsFromPreset, keepsPremise, sourcePresetOf } from '../../base/scen
 import { labOf } from '../../base/scenario/labs.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import { differsBy, thresholds } from './compare.ts'
-import { formatStop } from './instants.ts'
+import { toneOf } from './headline/resultTone.ts'
 import type { Compared, ShortResult } from './result.ts'
-import { toneOf } from './resultTone.ts'
 import type { Run } from './run.ts'
 import { isStopped } from './run.ts'
+import { formatStop } from './text/instants.ts'
 
 export type Results = Pick<Run, 'scenario' | 'readings' | 'question'>
 

@@ -7,9 +7,9 @@ import type { PictureQuestion } from '../../base/scenario/pictureQuestion.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import type { Analysis } from './analysis.ts'
 import type { LabModel } from './labModel.ts'
-import type { OwnRun } from './realRun.ts'
-import type { Wait } from './wait.ts'
-import { withoutOverlaps } from './wait.ts'
+import type { OwnRun } from './picture/realRun.ts'
+import type { Wait } from './waits/wait.ts'
+import { withoutOverlaps } from './waits/wait.ts'
 
 export type Run = Outcome & {
   /** The question that the page keeps over edits. Without one, the run decides. */

@@ -9,7 +9,7 @@ import { type Fault, isLinkFault } from '../../base/scenario/faults.ts'
 import type { Machine, MachineStep } from './machine.ts'
 import type { Compared, EventRef } from './result.ts'
 import type { Run } from './run.ts'
-import { type Story, storyIn } from './story.ts'
+import { type Story, storyIn } from './story/story.ts'
 
 const machinesOfTrace = memoize((trace: Trace, { model, scenario }: Run, variant: number) =>
   model.machines(trace, scenario, variant),

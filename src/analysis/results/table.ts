@@ -6,9 +6,9 @@ import { formatNumber } from '../../base/core/text/number.ts'
 import type { RichText } from '../../base/core/text/richText.ts'
 import { labOf } from '../../base/scenario/labs.ts'
 import type { Spread } from './analysis.ts'
-import { type ProblemCause, problemCausesOf } from './decidedBy.ts'
-import { topicsOf } from './headline.ts'
-import { formatStop } from './instants.ts'
+import { topicsOf } from './headline/headline.ts'
+import { toneOf } from './headline/resultTone.ts'
+import { variantNamesOf } from './headline/variantNames.ts'
 import type { Results } from './measures.ts'
 import {
   amountOf,
@@ -22,14 +22,14 @@ import {
   measuresBySeverity,
   rankOf,
 } from './measures.ts'
-import { rejectedClientOf } from './rejectedClient.ts'
+import { rejectedClientOf } from './notes/rejectedClient.ts'
+import { formatRunLength, growsWithRun } from './notes/runLength.ts'
+import { isOpenCount, isTested } from './notes/untested.ts'
 import type { ResultTone } from './result.ts'
-import { toneOf } from './resultTone.ts'
 import type { Run } from './run.ts'
 import { isStopped } from './run.ts'
-import { formatRunLength, growsWithRun } from './runLength.ts'
-import { isOpenCount, isTested } from './untested.ts'
-import { variantNamesOf } from './variantNames.ts'
+import { type ProblemCause, problemCausesOf } from './text/decidedBy.ts'
+import { formatStop } from './text/instants.ts'
 
 export type Cell = {
   readonly id: string

@@ -19,7 +19,7 @@ import { candidatesIn, stepsOf, type ValueSearch } from '../causes/valueSearch.t
 import type { Advice, Cost } from '../results/analysis.ts'
 import { appliedOf, type Step, withSteps } from '../results/applied.ts'
 import { compareReadings, thresholds } from '../results/compare.ts'
-import { summarizeWait, waitSentenceOf } from '../results/waitSummary.ts'
+import { summarizeWait, waitSentenceOf } from '../results/waits/waitSummary.ts'
 import { Cases } from '../trials/cases.ts'
 import { passes } from '../trials/check.ts'
 import { formatRequirement, holds } from '../trials/requirement.ts'

@@ -5,8 +5,8 @@ import type { RichText } from '../../base/core/text/richText.ts'
 import type { Fault } from '../../base/scenario/faults.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import type { Advice, NearMiss } from '../results/analysis.ts'
+import type { Status } from '../results/notes/untested.ts'
 import type { Requirement } from '../results/requirementTypes.ts'
-import type { Status } from '../results/untested.ts'
 
 /** A row of the review, before it is run. */
 export type Failure = {

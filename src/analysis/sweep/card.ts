@@ -2,7 +2,7 @@
 
 import { shownTitle } from '../../base/scenario/findPreset.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
-import { headlineText } from '../results/headline.ts'
+import { headlineText } from '../results/headline/headline.ts'
 import type { Remark } from './answer.ts'
 import {
   describeOwnValue,

@@ -3,9 +3,9 @@
 import type { Reading } from '../../base/core/measure.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import type { Arrangement } from '../results/labModel.ts'
+import type { Status } from '../results/notes/untested.ts'
+import { statusOf } from '../results/notes/untested.ts'
 import type { Doubt, Requirement } from '../results/requirementTypes.ts'
-import type { Status } from '../results/untested.ts'
-import { statusOf } from '../results/untested.ts'
 import type { Case } from './cases.ts'
 import { excessOf, holds } from './requirement.ts'
 

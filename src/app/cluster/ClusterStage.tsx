@@ -1,5 +1,5 @@
 import { type ReactNode, useLayoutEffect, useMemo, useRef, useState } from 'react'
-import { asHeading, variantName } from '../../analysis/results/variantNames.ts'
+import { asHeading, variantName } from '../../analysis/results/headline/variantNames.ts'
 import { isEqual } from '../../base/core/isEqual.ts'
 import { fitStage, type Stage } from '../../drawing/cluster/fit.ts'
 import type { Target } from '../../drawing/cluster/shapes.ts'

@@ -1,6 +1,6 @@
 // What the menu says and offers for the node, link or message that was clicked.
 
-import { formatExactInstant, isStepBased } from '../../analysis/results/instantText.ts'
+import { formatExactInstant, isStepBased } from '../../analysis/results/text/instantText.ts'
 import type { FaultSite } from '../../base/scenario/faultSubjects.ts'
 import type { ClusterNode } from '../../drawing/cluster/cluster.ts'
 import { describeLink, describeMessage, describeNode, messageFields } from '../../drawing/cluster/describe.ts'

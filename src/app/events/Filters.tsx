@@ -1,7 +1,7 @@
 // The filter controls above the event list.
 
 import { useMemo } from 'react'
-import { variantNamesOf } from '../../analysis/results/variantNames.ts'
+import { variantNamesOf } from '../../analysis/results/headline/variantNames.ts'
 import { capitalize } from '../../base/core/text/grammar.ts'
 import { DifferencesToggle } from '../results/FirstDifference.tsx'
 import { type Run, useAppState } from '../state/state.ts'

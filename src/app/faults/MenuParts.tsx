@@ -2,7 +2,7 @@
 
 import type { ReactNode } from 'react'
 import { useState } from 'react'
-import { asHeading } from '../../analysis/results/variantNames.ts'
+import { asHeading } from '../../analysis/results/headline/variantNames.ts'
 import { formatPreciseDuration } from '../../base/core/text/duration.ts'
 import { capitalize } from '../../base/core/text/grammar.ts'
 import { firstRowFrom } from '../../base/core/trace/trace.ts'

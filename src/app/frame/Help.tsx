@@ -1,4 +1,4 @@
-import { legend } from '../../analysis/results/legend.ts'
+import { legend } from '../../analysis/results/picture/legend.ts'
 import { faultKindsIn } from '../../base/scenario/faultFields.ts'
 import { Dialog } from '../controls/Dialog.tsx'
 import type { KeyGroup } from '../labPage.ts'

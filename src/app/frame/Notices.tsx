@@ -1,6 +1,6 @@
 import { lazy } from 'react'
-import { formatStop } from '../../analysis/results/instants.ts'
-import { variantName } from '../../analysis/results/variantNames.ts'
+import { variantName } from '../../analysis/results/headline/variantNames.ts'
+import { formatStop } from '../../analysis/results/text/instants.ts'
 import { formatNumber } from '../../base/core/text/number.ts'
 import { limits } from '../../base/scenario/limits.ts'
 import { describeProblem } from '../../base/scenario/parse/reader.ts'

@@ -1,8 +1,8 @@
 // The lab's timeline and strip for the run of a lesson, which is not the run in the page's state.
 
 import { useEffect, useMemo, useRef } from 'react'
-import { isStepBased } from '../../analysis/results/instantText.ts'
-import { timelineLanesOf } from '../../analysis/results/timelineLanes.ts'
+import { timelineLanesOf } from '../../analysis/results/picture/timelineLanes.ts'
+import { isStepBased } from '../../analysis/results/text/instantText.ts'
 import type { GripActions } from '../../drawing/timeline/grips/actions.ts'
 import { TimerGripLayer } from '../../drawing/timeline/grips/layer.ts'
 import { SPACINGS } from '../../drawing/timeline/laneRows.ts'

@@ -1,10 +1,10 @@
 // What the picture of a step shows.
 
 import { isAboutWholeRun, type Lesson, type LessonStep } from '../../analysis/learn/lesson.ts'
-import { isStepBased } from '../../analysis/results/instantText.ts'
 import type { Machine } from '../../analysis/results/machine.ts'
 import { measureOf } from '../../analysis/results/measures.ts'
 import { nameOfMessage } from '../../analysis/results/sequence.ts'
+import { isStepBased } from '../../analysis/results/text/instantText.ts'
 import type { PictureQuestion } from '../../base/scenario/pictureQuestion.ts'
 import type { CardRow } from '../../drawing/cluster/card.ts'
 import type { ClusterMessage } from '../../drawing/cluster/cluster.ts'

@@ -1,5 +1,5 @@
 import { memo } from 'react'
-import { variantName } from '../../analysis/results/variantNames.ts'
+import { variantName } from '../../analysis/results/headline/variantNames.ts'
 import { isEqual } from '../../base/core/isEqual.ts'
 import { invitationAt } from '../../base/scenario/findPreset.ts'
 import { type LiveHeadline, liveHeadlineOf } from '../../drawing/cluster/live/headline.ts'

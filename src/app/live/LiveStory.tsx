@@ -1,5 +1,5 @@
 import { memo, useMemo } from 'react'
-import { asHeading, variantName } from '../../analysis/results/variantNames.ts'
+import { asHeading, variantName } from '../../analysis/results/headline/variantNames.ts'
 import { isEqual } from '../../base/core/isEqual.ts'
 import { StorySoFar } from '../../drawing/cluster/live/storySoFar.ts'
 import { Steps } from '../results/Steps.tsx'

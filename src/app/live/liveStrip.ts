@@ -1,8 +1,8 @@
 // The time strip of a run whose future is hidden. Its lanes are empty, and a layer fills them with what has happened.
 
-import { emptyFaultLane, faultLaneOf, ownFaultLaneOf } from '../../analysis/results/faultLane.ts'
+import { asHeading, variantName } from '../../analysis/results/headline/variantNames.ts'
+import { emptyFaultLane, faultLaneOf, ownFaultLaneOf } from '../../analysis/results/picture/faultLane.ts'
 import type { Compared } from '../../analysis/results/result.ts'
-import { asHeading, variantName } from '../../analysis/results/variantNames.ts'
 import type { Lane, LaneGroup } from '../../base/core/lanes/lane.ts'
 import { type Phase, phasesWithin } from '../../drawing/cluster/live/phases.ts'
 import type { LayerFactory } from '../../drawing/timeline/overlay/layer.ts'

@@ -1,6 +1,6 @@
 import { useLayoutEffect, useMemo, useRef } from 'react'
+import { variantName } from '../../analysis/results/headline/variantNames.ts'
 import { describeMachine, machinesIn, stepAt, titleAt } from '../../analysis/results/shownMachine.ts'
-import { variantName } from '../../analysis/results/variantNames.ts'
 import { drawMachine, machineHeight } from '../../drawing/machine/drawMachine.ts'
 import { joinShapes, palette } from '../controls/shapes.ts'
 import { useOnDemand } from '../controls/useOnDemand.ts'

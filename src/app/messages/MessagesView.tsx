@@ -1,6 +1,6 @@
 import { useEffect, useMemo, useRef } from 'react'
-import { shownUntilOf } from '../../analysis/results/shownUntil.ts'
-import { variantName } from '../../analysis/results/variantNames.ts'
+import { variantName } from '../../analysis/results/headline/variantNames.ts'
+import { shownUntilOf } from '../../analysis/results/picture/shownUntil.ts'
 import { memoize } from '../../base/core/memoize.ts'
 import { drawDiagram } from '../../drawing/messages/diagram.ts'
 import { excerptsOf } from '../../drawing/messages/excerpt.ts'

@@ -1,5 +1,5 @@
 import { type ReactNode, useEffect, useRef, useState } from 'react'
-import { formatClockInstant } from '../../analysis/results/instantText.ts'
+import { formatClockInstant } from '../../analysis/results/text/instantText.ts'
 import { InputBar } from '../scenario/inputs/InputBar.tsx'
 import { type Run, useAppState } from '../state/state.ts'
 import { hidesFuture } from '../state/view/hiddenFuture.ts'

@@ -1,5 +1,5 @@
 import { lazy, useLayoutEffect, useMemo, useRef, useState } from 'react'
-import { answerOf, causeSentenceOf } from '../../analysis/results/answer.ts'
+import { answerOf, causeSentenceOf } from '../../analysis/results/headline/answer.ts'
 import { shownTitle, sourcePresetOf } from '../../base/scenario/findPreset.ts'
 import { labOf } from '../../base/scenario/labs.ts'
 import { AfterDrag } from '../controls/AfterDrag.tsx'

@@ -1,6 +1,6 @@
 import { useMemo } from 'react'
-import { isMethod } from '../../analysis/results/note.ts'
-import { notesOf } from '../../analysis/results/notes.ts'
+import { isMethod } from '../../analysis/results/notes/note.ts'
+import { notesOf } from '../../analysis/results/notes/notes.ts'
 import { toPlainText } from '../../base/core/text/richText.ts'
 import { useAnalysis } from '../state/analysis.ts'
 import { comparedIn } from '../state/results.ts'

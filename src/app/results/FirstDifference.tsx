@@ -1,5 +1,5 @@
-import { formatExactInstant } from '../../analysis/results/instantText.ts'
-import { variantName } from '../../analysis/results/variantNames.ts'
+import { variantName } from '../../analysis/results/headline/variantNames.ts'
+import { formatExactInstant } from '../../analysis/results/text/instantText.ts'
 import { toPlainText } from '../../base/core/text/richText.ts'
 import { Icon } from '../controls/Icon.tsx'
 import { RichTextView } from '../controls/RichTextView.tsx'

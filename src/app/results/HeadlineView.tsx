@@ -1,5 +1,5 @@
 import type { CSSProperties } from 'react'
-import { headlineText } from '../../analysis/results/headline.ts'
+import { headlineText } from '../../analysis/results/headline/headline.ts'
 import type { Headline } from '../../analysis/results/result.ts'
 import { withNonBreakingSpaces } from '../controls/RichTextView.tsx'
 

@@ -1,5 +1,5 @@
-import { isMethod } from '../../analysis/results/note.ts'
-import { notesOf } from '../../analysis/results/notes.ts'
+import { isMethod } from '../../analysis/results/notes/note.ts'
+import { notesOf } from '../../analysis/results/notes/notes.ts'
 import { toPlainText } from '../../base/core/text/richText.ts'
 import { withNonBreakingSpaces } from '../controls/RichTextView.tsx'
 import { useAnalysis } from '../state/analysis.ts'

@@ -1,4 +1,4 @@
-import type { Note } from '../../analysis/results/note.ts'
+import type { Note } from '../../analysis/results/notes/note.ts'
 import { setMeasure, setUntil } from '../../base/scenario/edit/edit.ts'
 import { RichTextView } from '../controls/RichTextView.tsx'
 import { edit } from '../state/edits.ts'

@@ -1,7 +1,7 @@
 import type { CSSProperties } from 'react'
+import { asHeading, variantName } from '../../analysis/results/headline/variantNames.ts'
 import { measureOf } from '../../analysis/results/measures.ts'
 import { cellOf } from '../../analysis/results/table.ts'
-import { asHeading, variantName } from '../../analysis/results/variantNames.ts'
 import { labOf } from '../../base/scenario/labs.ts'
 import { changePrefix, comparedIn } from '../state/results.ts'
 import type { Run } from '../state/state.ts'

@@ -1,5 +1,5 @@
-import { storyIn } from '../../analysis/results/story.ts'
-import { variantName } from '../../analysis/results/variantNames.ts'
+import { variantName } from '../../analysis/results/headline/variantNames.ts'
+import { storyIn } from '../../analysis/results/story/story.ts'
 import { comparedIn } from '../state/results.ts'
 import { type Run, useAppState } from '../state/state.ts'
 import { showStory } from '../state/view/view.ts'

@@ -1,6 +1,6 @@
-import { formatInstantColumn } from '../../analysis/results/instantText.ts'
 import { isExactIn } from '../../analysis/results/measures.ts'
-import type { StoryStep } from '../../analysis/results/story.ts'
+import type { StoryStep } from '../../analysis/results/story/story.ts'
+import { formatInstantColumn } from '../../analysis/results/text/instantText.ts'
 import { formatOrdinal } from '../../base/core/text/grammar.ts'
 import { timeOfRow } from '../../base/core/trace/trace.ts'
 import { withNonBreakingSpaces } from '../controls/RichTextView.tsx'

@@ -1,8 +1,8 @@
 // Differences between the events of the compared variants, for the event list and for navigation.
 
 import { useEffect, useMemo, useState } from 'react'
-import { describeFirstDifference } from '../../analysis/results/firstDifference.ts'
-import { isStepBased } from '../../analysis/results/instantText.ts'
+import { describeFirstDifference } from '../../analysis/results/story/firstDifference.ts'
+import { isStepBased } from '../../analysis/results/text/instantText.ts'
 import { type RichText, toPlainText } from '../../base/core/text/richText.ts'
 import { comparisonOf, EVENTS_PER_SLICE, type PairComparison } from '../state/comparisons.ts'
 import { useFoundDifference } from '../state/panels.ts'

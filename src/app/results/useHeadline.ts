@@ -1,5 +1,5 @@
 import { useMemo } from 'react'
-import { headlineOf } from '../../analysis/results/headline.ts'
+import { headlineOf } from '../../analysis/results/headline/headline.ts'
 import type { Headline } from '../../analysis/results/result.ts'
 import { useAnalysis } from '../state/analysis.ts'
 import { comparedIn } from '../state/results.ts'

@@ -1,4 +1,4 @@
-import { premiseLinksOf } from '../../analysis/results/premiseLink.ts'
+import { premiseLinksOf } from '../../analysis/results/notes/premiseLink.ts'
 import { partOf } from '../../base/scenario/labs.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import { useLabPart } from '../controls/useLabPart.ts'

@@ -1,5 +1,5 @@
 import { useRef } from 'react'
-import { variantName } from '../../analysis/results/variantNames.ts'
+import { variantName } from '../../analysis/results/headline/variantNames.ts'
 import { waitLimitsOf } from '../../analysis/review/waitLimits.ts'
 import { copyVariant, removeVariant, setSetting } from '../../base/scenario/edit/edit.ts'
 import { componentOf } from '../../base/scenario/labs.ts'

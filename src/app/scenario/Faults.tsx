@@ -1,5 +1,5 @@
 import { lazy, memo, useCallback, useEffect, useMemo, useRef, useState } from 'react'
-import { formatVariants } from '../../analysis/results/variantNames.ts'
+import { formatVariants } from '../../analysis/results/headline/variantNames.ts'
 import { capitalize } from '../../base/core/text/grammar.ts'
 import type { Node } from '../../base/scenario/declared/nodes.ts'
 import { copyFault, removeFault } from '../../base/scenario/edit/edit.ts'

@@ -1,6 +1,6 @@
 // The fields of a variant that its menu and the complete form share.
 
-import { describeReleaseBasis } from '../../analysis/results/releaseBasis.ts'
+import { describeReleaseBasis } from '../../analysis/results/notes/releaseBasis.ts'
 import { listedRelease } from '../../base/kafka/releases.ts'
 import { setKafkaRelease, setVariantName } from '../../base/scenario/edit/edit.ts'
 import { labOf } from '../../base/scenario/labs.ts'

@@ -1,6 +1,6 @@
-import { describeDifference, detailsOf } from '../../analysis/results/details.ts'
+import { variantName } from '../../analysis/results/headline/variantNames.ts'
 import { formatMeasured } from '../../analysis/results/measures.ts'
-import { variantName } from '../../analysis/results/variantNames.ts'
+import { describeDifference, detailsOf } from '../../analysis/results/text/details.ts'
 import { labOf } from '../../base/scenario/labs.ts'
 import { RichTextView } from '../controls/RichTextView.tsx'
 import { showTab } from '../state/panels.ts'

@@ -1,8 +1,8 @@
 // Compares the events of two variants on demand. Typical runs are compared at once. Long runs continue in slices, so
 // that the page stays responsive.
 
-import { Comparison } from '../../analysis/results/firstDifference.ts'
 import type { Compared } from '../../analysis/results/result.ts'
+import { Comparison } from '../../analysis/results/story/firstDifference.ts'
 import { memoize } from '../../base/core/memoize.ts'
 import type { Run } from './state.ts'
 

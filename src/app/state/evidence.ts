@@ -1,6 +1,6 @@
 // The real runs of the timeline. Those in the HTML file that the page runs in replace the recordings of the presets.
 
-import { hasRealRun, type OwnRun, withRealRuns } from '../../analysis/results/realRun.ts'
+import { hasRealRun, type OwnRun, withRealRuns } from '../../analysis/results/picture/realRun.ts'
 import type { LabPage } from '../labPage.ts'
 import { savedApplication } from './savedPage.ts'
 

@@ -1,7 +1,7 @@
 // An edit can push the outcome past the end of a run with a fixed length. The run is then made longer.
 
 import { measureOf } from '../../analysis/results/measures.ts'
-import { endsInStream, endsTooEarly } from '../../analysis/results/runLength.ts'
+import { endsInStream, endsTooEarly } from '../../analysis/results/notes/runLength.ts'
 import { isSettled } from '../../base/runs/outcome.ts'
 import type { Run } from './state.ts'
 

@@ -6,7 +6,7 @@
 // 8 consumers and Kafka 3.9. It does not get the 3 zones, because its lab has no brokers.
 
 import type { LabModel } from '../../analysis/results/labModel.ts'
-import { idleFaultsOf } from '../../analysis/results/untested.ts'
+import { idleFaultsOf } from '../../analysis/results/notes/untested.ts'
 import { memoize } from '../../base/core/memoize.ts'
 import { formatCount, lowerFirst } from '../../base/core/text/grammar.ts'
 import { formatDecimal } from '../../base/core/text/number.ts'

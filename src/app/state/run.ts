@@ -1,7 +1,7 @@
 // Sends the scenario to the worker after each valid edit and stores the latest result. Reports progress in data
 // attributes of the root element.
 
-import { questionAfterEdit, questionOf } from '../../analysis/results/pictureQuestion.ts'
+import { questionAfterEdit, questionOf } from '../../analysis/results/picture/pictureQuestion.ts'
 import { createWorkerClient, type WorkerResponse } from '../../analysis/workers/client.ts'
 import type { RunOutput, WorkerRequest } from '../../analysis/workers/messages.ts'
 import { memoize } from '../../base/core/memoize.ts'

@@ -1,4 +1,4 @@
-import { formatRange, isStepBased } from '../../analysis/results/instantText.ts'
+import { formatRange, isStepBased } from '../../analysis/results/text/instantText.ts'
 import { sameRange } from '../../base/core/range.ts'
 import { formatDuration } from '../../base/core/text/duration.ts'
 import { type Run, useAppState } from '../state/state.ts'

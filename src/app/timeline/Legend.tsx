@@ -1,5 +1,5 @@
-import { isStepBased } from '../../analysis/results/instantText.ts'
-import { legendOf } from '../../analysis/results/legend.ts'
+import { legendOf } from '../../analysis/results/picture/legend.ts'
+import { isStepBased } from '../../analysis/results/text/instantText.ts'
 import type { LaneGroup } from '../../base/core/lanes/lane.ts'
 import { useAppState } from '../state/state.ts'
 import { showEachNode } from '../state/view/openLane.ts'

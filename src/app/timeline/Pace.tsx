@@ -1,7 +1,7 @@
 // The controls beside Play: the speed, and the way to the next timeout.
 
 import { useEffect, useState } from 'react'
-import { isStepBased } from '../../analysis/results/instantText.ts'
+import { isStepBased } from '../../analysis/results/text/instantText.ts'
 import { formatDecimal, toSignificant } from '../../base/core/text/number.ts'
 import { Icon } from '../controls/Icon.tsx'
 import { reportLoadError } from '../state/loadError.ts'

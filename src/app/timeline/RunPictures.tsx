@@ -1,9 +1,9 @@
 // The pictures of a run: its lanes, its messages, and its cluster above a strip of the timeline.
 
 import { lazy, type ReactNode, type RefObject, useEffect, useLayoutEffect, useMemo, useRef } from 'react'
-import { emptyFaultLane } from '../../analysis/results/faultLane.ts'
-import { isStepBased } from '../../analysis/results/instantText.ts'
-import { asHeading, variantName } from '../../analysis/results/variantNames.ts'
+import { asHeading, variantName } from '../../analysis/results/headline/variantNames.ts'
+import { emptyFaultLane } from '../../analysis/results/picture/faultLane.ts'
+import { isStepBased } from '../../analysis/results/text/instantText.ts'
 import type { Lane } from '../../base/core/lanes/lane.ts'
 import { limits } from '../../base/scenario/limits.ts'
 import { SPACINGS } from '../../drawing/timeline/laneRows.ts'

@@ -1,4 +1,4 @@
-import { type ShownTab, shownTab } from '../../analysis/results/shownTab.ts'
+import { type ShownTab, shownTab } from '../../analysis/results/picture/shownTab.ts'
 import { AfterDrag } from '../controls/AfterDrag.tsx'
 import { OnDemand, useOnDemand } from '../controls/useOnDemand.ts'
 import { type Run, useAppState } from '../state/state.ts'

@@ -1,6 +1,6 @@
 import { lazy } from 'react'
-import { isStepBased } from '../../analysis/results/instantText.ts'
-import { shownTab } from '../../analysis/results/shownTab.ts'
+import { shownTab } from '../../analysis/results/picture/shownTab.ts'
+import { isStepBased } from '../../analysis/results/text/instantText.ts'
 import { formatPreciseDuration } from '../../base/core/text/duration.ts'
 import { Icon, type IconName } from '../controls/Icon.tsx'
 import { Lazy } from '../controls/Lazy.tsx'

@@ -1,5 +1,5 @@
 import { type KeyboardEvent, memo, useRef, useState } from 'react'
-import { isStepBased } from '../../analysis/results/instantText.ts'
+import { isStepBased } from '../../analysis/results/text/instantText.ts'
 import { isEqual } from '../../base/core/isEqual.ts'
 import { AfterDrag } from '../controls/AfterDrag.tsx'
 import { Icon } from '../controls/Icon.tsx'

@@ -1,7 +1,7 @@
 // Chooses the spacing of the lanes. No lane is left out: if they do not fit, the results come first and the rest scrolls.
 // Only a presentation, whose text is large, first does without the lanes of state.
 
-import type { TimelineLanes } from '../../analysis/results/timelineLanes.ts'
+import type { TimelineLanes } from '../../analysis/results/picture/timelineLanes.ts'
 import { isEqual } from '../../base/core/isEqual.ts'
 import type { LaneGroup } from '../../base/core/lanes/lane.ts'
 import { SPACINGS, type Spacing, USUAL_SPACING } from '../../drawing/timeline/laneRows.ts'

@@ -1,11 +1,11 @@
 // The texts of a variant's head, and how many of them fit into its line. Sizes are in pixels at the usual font size.
 
-import { extentOf } from '../../analysis/results/extent.ts'
-import { isStepBased } from '../../analysis/results/instantText.ts'
+import { describeNoFailure, type OutcomeText, otherOutcomesOf } from '../../analysis/results/headline/otherOutcomes.ts'
+import { asHeading, variantNamesOf } from '../../analysis/results/headline/variantNames.ts'
 import { measureOf } from '../../analysis/results/measures.ts'
-import { describeNoFailure, type OutcomeText, otherOutcomesOf } from '../../analysis/results/otherOutcomes.ts'
 import { cellOf, tableOf } from '../../analysis/results/table.ts'
-import { asHeading, variantNamesOf } from '../../analysis/results/variantNames.ts'
+import { isStepBased } from '../../analysis/results/text/instantText.ts'
+import { extentOf } from '../../analysis/results/waits/extent.ts'
 import { sum } from '../../base/core/sum.ts'
 import { toPlainText } from '../../base/core/text/richText.ts'
 import { releaseName } from '../../base/kafka/releases.ts'

@@ -1,9 +1,9 @@
 // The lanes of the strip below a cluster: the result of each variant, under the variant's name.
 
-import { isStepBased } from '../../analysis/results/instantText.ts'
-import { asOneRow } from '../../analysis/results/shownLanes.ts'
-import { type TimelineChoice, timelineLanesOf } from '../../analysis/results/timelineLanes.ts'
-import { variantName } from '../../analysis/results/variantNames.ts'
+import { variantName } from '../../analysis/results/headline/variantNames.ts'
+import { asOneRow } from '../../analysis/results/picture/shownLanes.ts'
+import { type TimelineChoice, timelineLanesOf } from '../../analysis/results/picture/timelineLanes.ts'
+import { isStepBased } from '../../analysis/results/text/instantText.ts'
 import type { Lane } from '../../base/core/lanes/lane.ts'
 import type { TimelineProps } from '../../drawing/timeline/Timeline.tsx'
 import type { Run } from '../state/state.ts'

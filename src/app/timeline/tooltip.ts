@@ -1,6 +1,6 @@
 // The text of a tooltip: the event, its time, and the time since the previous event and the last fault.
 
-import { formatExactInstant, isStepBased } from '../../analysis/results/instantText.ts'
+import { formatExactInstant, isStepBased } from '../../analysis/results/text/instantText.ts'
 import { memoize } from '../../base/core/memoize.ts'
 import { formatNumber } from '../../base/core/text/number.ts'
 import { FAULT } from '../../base/core/trace/eventKinds.ts'

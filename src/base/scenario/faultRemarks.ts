@@ -5,7 +5,7 @@ import { formatPreciseDuration } from '../core/text/duration.ts'
 export type RemarkText = {
   /** Whole sentences. They stand under the fault. */
   readonly text: string
-  /** Present if the fault does nothing. A result then says nothing about that fault (results/untested.ts). */
+  /** Present if the fault does nothing. A result then says nothing about that fault (results/notes/untested.ts). */
   readonly noEffect?: NoEffect
 }
 

@@ -1,12 +1,12 @@
 // The value that a measure has reached at an instant.
 
-import { countedAt, extentOf } from '../../analysis/results/extent.ts'
+import { toneOf } from '../../analysis/results/headline/resultTone.ts'
 import { amountOf, isInMillis } from '../../analysis/results/measures.ts'
-import { toneOf } from '../../analysis/results/resultTone.ts'
 import { type Run, waitsIn } from '../../analysis/results/run.ts'
 import type { Cell } from '../../analysis/results/table.ts'
 import { cellOf } from '../../analysis/results/table.ts'
-import { partsOf, partsWithin } from '../../analysis/results/wait.ts'
+import { countedAt, extentOf } from '../../analysis/results/waits/extent.ts'
+import { partsOf, partsWithin } from '../../analysis/results/waits/wait.ts'
 import { countUpTo } from '../../base/core/binarySearch.ts'
 import { totalLengthOf } from '../../base/core/range.ts'
 import { formatResultDuration } from '../../base/core/text/duration.ts'

@@ -1,10 +1,10 @@
 // What Cluster and Messages both need to know about the periods of a variant's timers. Times are in ms.
 
-import { questionOf } from '../../analysis/results/pictureQuestion.ts'
+import { questionOf } from '../../analysis/results/picture/pictureQuestion.ts'
 import { type Run, waitsIn } from '../../analysis/results/run.ts'
 import { explainedIn } from '../../analysis/results/table.ts'
 import { keyRowOf } from '../../analysis/results/view.ts'
-import { partsOf, type WaitPart } from '../../analysis/results/wait.ts'
+import { partsOf, type WaitPart } from '../../analysis/results/waits/wait.ts'
 import { arrayOf } from '../../base/core/arrays.ts'
 import { groupBy } from '../../base/core/groupBy.ts'
 import type { LaneGroup } from '../../base/core/lanes/lane.ts'

@@ -1,7 +1,7 @@
 // Packs the built page into a part of an HTML file. scripts/htmlFile/loader.js unpacks and starts it.
 
 import { APPLICATION_ID } from '../../analysis/export/htmlIds.ts'
-import type { OwnRun } from '../../analysis/results/realRun.ts'
+import type { OwnRun } from '../../analysis/results/picture/realRun.ts'
 import { escapeXml } from '../svg/xml.ts'
 
 export const MANIFEST_FILE = 'html-file.json'

@@ -2,7 +2,7 @@
 
 import type { Snapshot } from '../../analysis/export/snapshot.ts'
 import { version } from '../../analysis/export/version.ts'
-import { type LegendSample, legendOf } from '../../analysis/results/legend.ts'
+import { type LegendSample, legendOf } from '../../analysis/results/picture/legend.ts'
 import { tones } from '../../base/core/lanes/lane.ts'
 import { textElement, textWidth } from '../svg/text.ts'
 import { element } from '../svg/xml.ts'

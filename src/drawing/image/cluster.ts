@@ -2,8 +2,8 @@
 
 import type { Snapshot } from '../../analysis/export/snapshot.ts'
 import type { Summary } from '../../analysis/export/summary.ts'
-import { statedMeasures } from '../../analysis/results/headline.ts'
-import { formatExactInstant } from '../../analysis/results/instantText.ts'
+import { statedMeasures } from '../../analysis/results/headline/headline.ts'
+import { formatExactInstant } from '../../analysis/results/text/instantText.ts'
 import { buildCluster } from '../cluster/build.ts'
 import { counterAt } from '../cluster/counters.ts'
 import { readableWidth } from '../cluster/layout/layout.ts'

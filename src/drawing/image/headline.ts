@@ -2,8 +2,8 @@
 
 import type { Snapshot } from '../../analysis/export/snapshot.ts'
 import type { Summary } from '../../analysis/export/summary.ts'
-import { headlineOf, headlineText } from '../../analysis/results/headline.ts'
-import { isCaveatOrCoverage, textsOf } from '../../analysis/results/note.ts'
+import { headlineOf, headlineText } from '../../analysis/results/headline/headline.ts'
+import { isCaveatOrCoverage, textsOf } from '../../analysis/results/notes/note.ts'
 import type { Headline } from '../../analysis/results/result.ts'
 import { type Palette, TONE_COLORS } from '../svg/palette.ts'
 import { wrap } from '../svg/text.ts'

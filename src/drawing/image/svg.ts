@@ -2,7 +2,7 @@
 
 import type { Snapshot } from '../../analysis/export/snapshot.ts'
 import { differenceRowsOf, type Summary, summaryOf } from '../../analysis/export/summary.ts'
-import { shownTab } from '../../analysis/results/shownTab.ts'
+import { shownTab } from '../../analysis/results/picture/shownTab.ts'
 import { element, escapeXml } from '../svg/xml.ts'
 import { gap, type ImageBlock, MARGIN, paragraph, stack } from './block.ts'
 import { legendBlock, sourceBlock } from './captions.ts'

@@ -3,7 +3,7 @@
 
 import type { Snapshot } from '../../analysis/export/snapshot.ts'
 import type { Summary } from '../../analysis/export/summary.ts'
-import { faultLaneOf } from '../../analysis/results/faultLane.ts'
+import { faultLaneOf } from '../../analysis/results/picture/faultLane.ts'
 import { chainOf } from '../../analysis/results/view.ts'
 import { labOf } from '../../base/scenario/labs.ts'
 import { fontOf, textElement, textWidth } from '../svg/text.ts'

@@ -1,6 +1,6 @@
 // Cuts an excerpt at an instant in ms. It keeps its participants, so that no lifeline moves.
 
-import { rowKnownAt } from '../../analysis/results/shownUntil.ts'
+import { rowKnownAt } from '../../analysis/results/picture/shownUntil.ts'
 import type { ClusterMessage } from '../cluster/cluster.ts'
 import type { Excerpt } from './excerpt.ts'
 import type { Period } from './history.ts'

@@ -3,9 +3,9 @@
 // The participants and the messages are those of the cluster view, which has them from the same sequence as the Mermaid
 // export. The timers are those of the cluster view too.
 
-import { resultChainOf } from '../../analysis/results/resultChain.ts'
 import type { Run } from '../../analysis/results/run.ts'
 import { isReply } from '../../analysis/results/sequence.ts'
+import { resultChainOf } from '../../analysis/results/story/resultChain.ts'
 import { askedRowsOf } from '../../analysis/results/values.ts'
 import { groupBy } from '../../base/core/groupBy.ts'
 import { type Lane, type LaneGroup, type Tone, type Track, tones } from '../../base/core/lanes/lane.ts'

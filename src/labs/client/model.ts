@@ -1,8 +1,8 @@
 // Prepares the runs of the `client` lab and puts them into words.
 
 import type { LabEvents, LabModel } from '../../analysis/results/labModel.ts'
-import type { Wait } from '../../analysis/results/wait.ts'
-import { partsWithin } from '../../analysis/results/wait.ts'
+import type { Wait } from '../../analysis/results/waits/wait.ts'
+import { partsWithin } from '../../analysis/results/waits/wait.ts'
 import { ruleOf, timeOfRow } from '../../base/core/trace/trace.ts'
 import { switchValue } from '../../base/scenario/switches.ts'
 import { compileConnections } from '../../models/client/compile/compile.ts'

@@ -1,7 +1,7 @@
 // What real clusters did in the scenarios of presets. test/golden/failover.test.ts compares it with the recordings.
 // A real gap starts at the previous acknowledgment, so it includes up to 200 ms in which no record waited.
 
-import type { RealRun, RealRuns } from '../../analysis/results/realRun.ts'
+import type { RealRun, RealRuns } from '../../analysis/results/picture/realRun.ts'
 import { FAULT_AT } from './presets.ts'
 
 /** `recording` ends with the number of the case. The times are in ms since the fault. */

@@ -1,7 +1,7 @@
 // What real consumers did in the scenarios of presets. test/golden/groupRealRuns.test.ts derives it from the recordings.
 // The spans start when the real group has formed. A recording does not show gaps of less than 250 ms within 1 consumer.
 
-import type { RealRuns } from '../../analysis/results/realRun.ts'
+import type { RealRuns } from '../../analysis/results/picture/realRun.ts'
 
 export const realRuns: RealRuns = {
   'recorded-crash': [

@@ -1,7 +1,7 @@
 // Prepares the runs of the `quorum` lab and puts them into words.
 
 import type { LabEvents, LabModel } from '../../analysis/results/labModel.ts'
-import { notableRows } from '../../analysis/results/notableEvents.ts'
+import { notableRows } from '../../analysis/results/story/notableEvents.ts'
 import { FAULT } from '../../base/core/trace/eventKinds.ts'
 import { hasRule, kindOf, restFieldsOf, subjectAt, type Trace, timeOfRow } from '../../base/core/trace/trace.ts'
 import { answers } from './answers.ts'

@@ -1,7 +1,7 @@
 import { act, render, screen } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { expect, test, vi } from 'vitest'
-import { variantName } from '../../../src/analysis/results/variantNames.ts'
+import { variantName } from '../../../src/analysis/results/headline/variantNames.ts'
 import { ChangeList } from '../../../src/app/scenario/inputs/Changes.tsx'
 import { changedValuesOf } from '../../../src/app/scenario/inputs/changedValues.ts'
 import { layOutInputs, panelInputsOf } from '../../../src/app/scenario/inputs/layout.ts'

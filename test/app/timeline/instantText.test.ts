@@ -6,7 +6,7 @@ import {
   formatExactInstant,
   formatRunEnd,
   formatShortInstant,
-} from '../../../src/analysis/results/instantText.ts'
+} from '../../../src/analysis/results/text/instantText.ts'
 
 test('the padding at the end belongs to the last step', () => {
   const six = { lab: 'replication', until: 7000 } as const

@@ -1,7 +1,7 @@
 // Headline figures and the sentences that say what decided them, derived from the run of any scenario.
 
 import { describe, expect, test } from 'vitest'
-import { describeDifference } from '../../../src/analysis/results/details.ts'
+import { describeDifference } from '../../../src/analysis/results/text/details.ts'
 import type { Fault } from '../../../src/base/scenario/faults.ts'
 import type { Scenario } from '../../../src/base/scenario/scenario.ts'
 import { connectionResult } from '../../../src/labs/client/results/connections.ts'

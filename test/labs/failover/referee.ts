@@ -2,7 +2,7 @@
 
 import { waitsIn } from '../../../src/analysis/results/run.ts'
 import { runScenario } from '../../../src/analysis/results/runScenario.ts'
-import { sharesOf } from '../../../src/analysis/results/wait.ts'
+import { sharesOf } from '../../../src/analysis/results/waits/wait.ts'
 import { limits } from '../../../src/base/scenario/limits.ts'
 import { parse } from '../../../src/entry/library/index.ts'
 import { failoverMeasures } from '../../../src/labs/failover/measures.ts'

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { joinNotes } from '../../../src/analysis/results/joinNotes.ts'
-import { textsOf } from '../../../src/analysis/results/note.ts'
+import { joinNotes } from '../../../src/analysis/results/notes/joinNotes.ts'
+import { textsOf } from '../../../src/analysis/results/notes/note.ts'
 import { runScenario } from '../../../src/analysis/results/runScenario.ts'
 import { configRejectionsOf } from '../../../src/base/scenario/configRejections.ts'
 import { setNodeCount } from '../../../src/base/scenario/edit/edit.ts'

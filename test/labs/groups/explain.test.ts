@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { notableRows } from '../../../src/analysis/results/notableEvents.ts'
+import { notableRows } from '../../../src/analysis/results/story/notableEvents.ts'
 import { toPlainText } from '../../../src/base/core/text/richText.ts'
 import { FAULT, RUN } from '../../../src/base/core/trace/eventKinds.ts'
 import { kindOf, type Trace, timeOfRow } from '../../../src/base/core/trace/trace.ts'

@@ -1,7 +1,7 @@
 // The causes of raft events in the presets: what mattered, what was lost, and what did not help.
 
 import { expect, it } from 'vitest'
-import { wasFaultEncountered } from '../../../src/analysis/results/faultEffect.ts'
+import { wasFaultEncountered } from '../../../src/analysis/results/notes/faultEffect.ts'
 import { toPlainText } from '../../../src/base/core/text/richText.ts'
 import { kindOf, timeOfRow } from '../../../src/base/core/trace/trace.ts'
 import { electionsOf } from '../../../src/labs/quorum/results/elections.ts'

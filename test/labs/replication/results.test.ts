@@ -1,7 +1,7 @@
 // The result, differences and causes of a replication run.
 
 import { describe, expect, test } from 'vitest'
-import { Comparison, describeFirstDifference } from '../../../src/analysis/results/firstDifference.ts'
+import { Comparison, describeFirstDifference } from '../../../src/analysis/results/story/firstDifference.ts'
 import { toPlainText } from '../../../src/base/core/text/richText.ts'
 import { kindOf, type Trace } from '../../../src/base/core/trace/trace.ts'
 import { presetOfLink } from '../../../src/base/scenario/findPreset.ts'

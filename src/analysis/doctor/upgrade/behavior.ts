@@ -2,7 +2,7 @@
 
 import { verdictOf } from '../../../base/kafka/verdicts/verdict.ts'
 import { endOf } from '../../../base/scenario/scenario.ts'
-import { headlineOf, headlineText } from '../../results/headline.ts'
+import { headlineOf, headlineText } from '../../results/headline/headline.ts'
 import { differenceOf, measureOf } from '../../results/measures.ts'
 import type { CheckRunner, Configuration, Finding, FindingSeverity, Setup } from '../check.ts'
 import { baselinesOf, type RunContext, runChecks } from '../findings.ts'

@@ -5,8 +5,8 @@ import { type Lane, type LaneGroup, type Track, tones } from '../../../base/core
 import { FAULT, HEALED, LIMIT } from '../../../base/core/trace/eventKinds.ts'
 import { kindOf, subjectAt, subjectOf, type Trace } from '../../../base/core/trace/trace.ts'
 import type { LabEvents, LabModel } from '../../results/labModel.ts'
-import { notableRows } from '../../results/notableEvents.ts'
 import type { MessageType, Sequence, SequenceMessage } from '../../results/sequence.ts'
+import { notableRows } from '../../results/story/notableEvents.ts'
 
 const NOTED_KINDS = [FAULT, HEALED, LIMIT]
 

@@ -4,10 +4,10 @@
 import type { Lane, LaneGroup } from '../../../base/core/lanes/lane.ts'
 import type { PictureQuestion } from '../../../base/scenario/pictureQuestion.ts'
 import type { Run } from '../run.ts'
-import { shownUntilOf } from '../shownUntil.ts'
 import { resultLaneOf } from './resultLane.ts'
 import { resultMarksOf } from './resultMarks.ts'
 import { resultSoFar } from './resultSoFar.ts'
+import { shownUntilOf } from './shownUntil.ts'
 import { timerLaneOf } from './timerLane.ts'
 
 export type PictureChoice = {

@@ -5,11 +5,11 @@ import type { Measure, Reading } from '../../../base/core/measure.ts'
 import type { Range } from '../../../base/core/range.ts'
 import { type Trace, timeOfRow } from '../../../base/core/trace/trace.ts'
 import { labOf } from '../../../base/scenario/labs.ts'
-import { measuredPartsOf, measuredWaitOf } from '../measuredParts.ts'
+import { toneOf } from '../headline/resultTone.ts'
 import { isProblem } from '../measures.ts'
-import { toneOf } from '../resultTone.ts'
 import type { Run } from '../run.ts'
-import type { EndedPart } from '../waitEnds.ts'
+import { measuredPartsOf, measuredWaitOf } from '../waits/measuredParts.ts'
+import type { EndedPart } from '../waits/waitEnds.ts'
 
 /** `row` is its event, or -1. */
 type ResultMark = Range & { readonly tone: Tone; readonly row: number }

@@ -9,11 +9,11 @@ import { sum } from '../../../base/core/sum.ts'
 import { formatResultDuration } from '../../../base/core/text/duration.ts'
 import { formatNumber } from '../../../base/core/text/number.ts'
 import { labOf } from '../../../base/scenario/labs.ts'
-import { extentOf } from '../extent.ts'
 import { amountOf, isInMillis } from '../measures.ts'
 import type { Run } from '../run.ts'
-import { rowKnownAt } from '../shownUntil.ts'
+import { extentOf } from '../waits/extent.ts'
 import type { ResultMarks } from './resultMarks.ts'
+import { rowKnownAt } from './shownUntil.ts'
 
 const UNKNOWN = 'not known yet'
 

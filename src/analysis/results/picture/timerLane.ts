@@ -8,10 +8,10 @@ import { formatCount } from '../../../base/core/text/grammar.ts'
 import { periodKnownAt, type Timer, type TimerPeriod } from '../../../base/core/timers.ts'
 import { isExactIn } from '../measures.ts'
 import type { Run } from '../run.ts'
-import { rowKnownAt } from '../shownUntil.ts'
 import { periodsSoFar, resetsSoFar } from './periodsSoFar.ts'
 import type { ResultMarks } from './resultMarks.ts'
 import { type ShownPeriods, shownPeriodsOf } from './shownPeriods.ts'
+import { rowKnownAt } from './shownUntil.ts'
 
 /** More periods share the lane's label. */
 const MAX_LABELED = 4

@@ -2,7 +2,7 @@
 
 import type { RichText } from '../../../base/core/text/richText.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
-import type { LineSyntax } from '../../results/placedLines.ts'
+import type { LineSyntax } from '../../results/text/placedLines.ts'
 import type { CardOptions } from '../../sweep/card.ts'
 import type { RowTimeline } from '../types.ts'
 

@@ -2,7 +2,7 @@
 
 import { type RichText, toPlainText } from '../../../base/core/text/richText.ts'
 import { withoutControls, wrapIndented, wrapLines } from '../../../base/core/text/terminal.ts'
-import { normalizeSpaces } from '../../results/transcript.ts'
+import { normalizeSpaces } from '../../results/text/transcript.ts'
 import type { Review } from '../types.ts'
 import { type Block, type Cell, type DocumentOptions, NO_LINK, type Table } from './blocks.ts'
 import { outlineOf } from './outline.ts'

@@ -3,7 +3,7 @@ import { switchesOf } from '../../../base/scenario/switches.ts'
 import type { VariantProps } from '../VariantFields.tsx'
 import './behavior.css'
 import { useRef, useState } from 'react'
-import { variantName, variantNamesOf } from '../../../analysis/results/variantNames.ts'
+import { variantName, variantNamesOf } from '../../../analysis/results/headline/variantNames.ts'
 import { releaseById, releaseName } from '../../../base/kafka/releases.ts'
 import type { Scenario, SwitchName, Variant } from '../../../base/scenario/scenario.ts'
 import {

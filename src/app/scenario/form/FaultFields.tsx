@@ -1,4 +1,4 @@
-import { variantNamesOf } from '../../../analysis/results/variantNames.ts'
+import { variantNamesOf } from '../../../analysis/results/headline/variantNames.ts'
 import { capitalize } from '../../../base/core/text/grammar.ts'
 import type { Node } from '../../../base/scenario/declared/nodes.ts'
 import { updateFault } from '../../../base/scenario/edit/edit.ts'

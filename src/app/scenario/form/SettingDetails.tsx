@@ -1,4 +1,4 @@
-import { variantName } from '../../../analysis/results/variantNames.ts'
+import { variantName } from '../../../analysis/results/headline/variantNames.ts'
 import { releaseName } from '../../../base/kafka/releases.ts'
 import { declaredSetting } from '../../../base/kafka/settings/form.ts'
 import { validateWithMessages } from '../../../base/kafka/settings/messages.ts'

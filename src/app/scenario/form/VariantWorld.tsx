@@ -1,4 +1,4 @@
-import { variantName } from '../../../analysis/results/variantNames.ts'
+import { variantName } from '../../../analysis/results/headline/variantNames.ts'
 import { capitalize } from '../../../base/core/text/grammar.ts'
 import { DEFAULT_DNS_TTL, DNS_TTL_KEY } from '../../../base/kafka/dnsCache.ts'
 import { kernelSummary } from '../../../base/kafka/kernel/summary.ts'

@@ -1,5 +1,5 @@
 import { useLayoutEffect, useMemo } from 'react'
-import { isStepBased } from '../../../analysis/results/instantText.ts'
+import { isStepBased } from '../../../analysis/results/text/instantText.ts'
 import { AfterDrag } from '../../controls/AfterDrag.tsx'
 import { FieldError } from '../../controls/FieldError.tsx'
 import { Lazy } from '../../controls/Lazy.tsx'

@@ -1,4 +1,4 @@
-import { asHeading, variantName } from '../../../analysis/results/variantNames.ts'
+import { asHeading, variantName } from '../../../analysis/results/headline/variantNames.ts'
 import { formatList } from '../../../base/core/text/grammar.ts'
 import type { Input } from '../../../base/scenario/inputs/input.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'

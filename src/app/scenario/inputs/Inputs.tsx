@@ -1,4 +1,4 @@
-import { formatVariants } from '../../../analysis/results/variantNames.ts'
+import { formatVariants } from '../../../analysis/results/headline/variantNames.ts'
 import type { Value } from '../../../base/kafka/settings/types.ts'
 import { effectiveValueOf } from '../../../base/kafka/settings/validation.ts'
 import { formatInputValue, type Input } from '../../../base/scenario/inputs/input.ts'

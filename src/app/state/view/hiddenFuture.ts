@@ -1,6 +1,6 @@
 // A system to break shows only what has happened while it is in Cluster, so that a class can predict what comes.
 
-import { shownUntilOf } from '../../../analysis/results/shownUntil.ts'
+import { shownUntilOf } from '../../../analysis/results/picture/shownUntil.ts'
 import { memoize } from '../../../base/core/memoize.ts'
 import { isLive } from '../../../base/scenario/findPreset.ts'
 import type { AppState, Run } from '../state.ts'

@@ -1,6 +1,6 @@
-// Keeps the picture's question in the view and in its link. results/pictureQuestion.ts chooses it.
+// Keeps the picture's question in the view and in its link. results/picture/pictureQuestion.ts chooses it.
 
-import { extraTimerOf, MAX_TIMERS, questionOf } from '../../../analysis/results/pictureQuestion.ts'
+import { extraTimerOf, MAX_TIMERS, questionOf } from '../../../analysis/results/picture/pictureQuestion.ts'
 import type { Compared } from '../../../analysis/results/result.ts'
 import { isEqual } from '../../../base/core/isEqual.ts'
 import type { LaneGroup } from '../../../base/core/lanes/lane.ts'

@@ -1,6 +1,6 @@
 // Converts between the view in the app state and the view that a link, a file or a presented step stores.
 
-import { isStepBased } from '../../../analysis/results/instantText.ts'
+import { isStepBased } from '../../../analysis/results/text/instantText.ts'
 import { initialRangeOf, leavesRangeOpen, showsEachNode, showsRealRun } from '../../../analysis/results/view.ts'
 import { clipRange, sameRange } from '../../../base/core/range.ts'
 import type { View } from '../../../base/scenario/declared/view.ts'

@@ -1,8 +1,7 @@
 // The view state: visible range, cursor and selected event. None of it affects a run.
 
-import { isStepBased } from '../../../analysis/results/instantText.ts'
 import type { Machine, MachineStep } from '../../../analysis/results/machine.ts'
-import { countBefore, notableRows } from '../../../analysis/results/notableEvents.ts'
+import type { ShownTab } from '../../../analysis/results/picture/shownTab.ts'
 import type { Compared } from '../../../analysis/results/result.ts'
 import {
   type AwaitedTimer,
@@ -14,7 +13,8 @@ import {
   storyMomentOf,
   transitionOf,
 } from '../../../analysis/results/shownMachine.ts'
-import type { ShownTab } from '../../../analysis/results/shownTab.ts'
+import { countBefore, notableRows } from '../../../analysis/results/story/notableEvents.ts'
+import { isStepBased } from '../../../analysis/results/text/instantText.ts'
 import { initialEvent, initialRangeOf } from '../../../analysis/results/view.ts'
 import type { Lane } from '../../../base/core/lanes/lane.ts'
 import { memoize } from '../../../base/core/memoize.ts'

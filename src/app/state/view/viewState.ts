@@ -1,7 +1,7 @@
 // The view of a scenario. Opening a scenario replaces it as a whole, and undoing that brings the earlier one back.
 
+import type { ExpandedLane, Revealed } from '../../../analysis/results/picture/shownLanes.ts'
 import type { Compared, EventRef } from '../../../analysis/results/result.ts'
-import type { ExpandedLane, Revealed } from '../../../analysis/results/shownLanes.ts'
 import type { Range } from '../../../base/core/range.ts'
 import type { View } from '../../../base/scenario/declared/view.ts'
 import type { PictureQuestion } from '../../../base/scenario/pictureQuestion.ts'

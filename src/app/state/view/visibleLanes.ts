@@ -1,15 +1,15 @@
 // The lanes that the page draws, cached per run.
 
-import { statedMeasures } from '../../../analysis/results/headline.ts'
-import { isStepBased } from '../../../analysis/results/instantText.ts'
+import { statedMeasures } from '../../../analysis/results/headline/headline.ts'
 import {
   drawnVariants,
   type LaneChoice,
   mainLaneIds,
   type Revealed,
   withRevealed,
-} from '../../../analysis/results/shownLanes.ts'
-import { type TimelineLanes, timelineLanesOf } from '../../../analysis/results/timelineLanes.ts'
+} from '../../../analysis/results/picture/shownLanes.ts'
+import { type TimelineLanes, timelineLanesOf } from '../../../analysis/results/picture/timelineLanes.ts'
+import { isStepBased } from '../../../analysis/results/text/instantText.ts'
 import type { LaneGroup } from '../../../base/core/lanes/lane.ts'
 import { laneUntil } from '../../../base/core/lanes/laneUntil.ts'
 import { allLanesOf, comparedIn } from '../results.ts'

@@ -1,7 +1,7 @@
 // Describes the cursor position for screen readers.
 
-import { formatShortInstant, isStepBased } from '../../../analysis/results/instantText.ts'
-import { variantName } from '../../../analysis/results/variantNames.ts'
+import { variantName } from '../../../analysis/results/headline/variantNames.ts'
+import { formatShortInstant, isStepBased } from '../../../analysis/results/text/instantText.ts'
 import { formatDuration } from '../../../base/core/text/duration.ts'
 import { timeOfRow } from '../../../base/core/trace/trace.ts'
 import { appState } from '../../state/state.ts'

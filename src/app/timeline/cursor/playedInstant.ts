@@ -1,4 +1,4 @@
-import { formatClockInstant } from '../../../analysis/results/instantText.ts'
+import { formatClockInstant } from '../../../analysis/results/text/instantText.ts'
 import { formatNumber } from '../../../base/core/text/number.ts'
 import type { Run } from '../../state/state.ts'
 import { isLiveRun } from '../../state/view/hiddenFuture.ts'

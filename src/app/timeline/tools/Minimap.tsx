@@ -1,5 +1,5 @@
 import { type KeyboardEvent, useEffect, useLayoutEffect, useMemo, useRef } from 'react'
-import { formatRange, formatRunEnd } from '../../../analysis/results/instantText.ts'
+import { formatRange, formatRunEnd } from '../../../analysis/results/text/instantText.ts'
 import type { AxisView } from '../../../drawing/timeline/axis/axis.ts'
 import { shiftView, wholeRunView } from '../../../drawing/timeline/axis/view.ts'
 import {

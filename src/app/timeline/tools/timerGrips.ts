@@ -1,6 +1,6 @@
 // Connects the timeline's timer grips to the scenario. A gesture on a grip changes one setting in the variants that share it.
 
-import { variantName } from '../../../analysis/results/variantNames.ts'
+import { variantName } from '../../../analysis/results/headline/variantNames.ts'
 import { memoize } from '../../../base/core/memoize.ts'
 import { formatCount } from '../../../base/core/text/grammar.ts'
 import { settingKeysIn } from '../../../base/kafka/settings/form.ts'

@@ -1,6 +1,6 @@
 // The value that a dragged timer gives its setting.
 
-import { rejectedClientOf } from '../../../analysis/results/rejectedClient.ts'
+import { rejectedClientOf } from '../../../analysis/results/notes/rejectedClient.ts'
 import { configRejectionsOf } from '../../../base/scenario/configRejections.ts'
 import type { Input } from '../../../base/scenario/inputs/input.ts'
 import { parseInput } from '../../../base/scenario/inputs/input.ts'

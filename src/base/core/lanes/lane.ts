@@ -28,7 +28,7 @@ export type Mark =
   | 'density'
 
 /**
- * The color categories of marks. A color has one meaning in all labs (results/legend.ts). The label always gives the
+ * The color categories of marks. A color has one meaning in all labs (results/picture/legend.ts). The label always gives the
  * same information as text.
  */
 export const tones = [

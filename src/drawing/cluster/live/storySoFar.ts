@@ -1,15 +1,15 @@
 // The story of a variant up to an instant: its faults, expiries, elections, losses and recoveries. Times are in ms.
 //
-// The story of a result (results/story.ts) is chosen from its end. This one knows no end, so it takes each such event as
+// The story of a result (results/story/story.ts) is chosen from its end. This one knows no end, so it takes each such event as
 // it comes, and counts the repeats. For example, 30 attempts to reach a broker that time out are 1 step. After a fault, a
 // repair or a recovery, the same event is a new step.
 
-import { isStepBased } from '../../../analysis/results/instantText.ts'
-import { briefOf, faultSentenceOf } from '../../../analysis/results/mainCauses.ts'
-import { notableRows } from '../../../analysis/results/notableEvents.ts'
 import type { Milestone } from '../../../analysis/results/result.ts'
 import type { Run } from '../../../analysis/results/run.ts'
-import { type StoryStep, toneOfStep } from '../../../analysis/results/story.ts'
+import { briefOf, faultSentenceOf } from '../../../analysis/results/story/mainCauses.ts'
+import { notableRows } from '../../../analysis/results/story/notableEvents.ts'
+import { type StoryStep, toneOfStep } from '../../../analysis/results/story/story.ts'
+import { isStepBased } from '../../../analysis/results/text/instantText.ts'
 import { countUpTo, upperBound } from '../../../base/core/binarySearch.ts'
 import { formatResultDuration } from '../../../base/core/text/duration.ts'
 import { formatNumber } from '../../../base/core/text/number.ts'

@@ -1,4 +1,4 @@
-import { premiseLinksOf } from '../../../analysis/results/premiseLink.ts'
+import { premiseLinksOf } from '../../../analysis/results/notes/premiseLink.ts'
 import { verifyReportOf } from '../../../analysis/sweep/report.ts'
 import { describeFailure, reasonsUntested, scenarioOfRun } from '../../../analysis/sweep/runs.ts'
 import { describeTests } from '../../../analysis/sweep/scope.ts'

@@ -1,6 +1,6 @@
 // What a real run does, as plain data, and a lab's part in it. Times are in ms since the start of the scenario.
 
-import type { RealRun } from '../../../analysis/results/realRun.ts'
+import type { RealRun } from '../../../analysis/results/picture/realRun.ts'
 import { settingOf } from '../../../base/kafka/settings/settings.ts'
 import { componentOf } from '../../../base/scenario/labs.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'

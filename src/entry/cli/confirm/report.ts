@@ -1,10 +1,10 @@
 // The result of `timeout-lab confirm`, and its formats.
 
-import type { OwnRun } from '../../../analysis/results/realRun.ts'
-import { realSetupOf } from '../../../analysis/results/realRun.ts'
+import { variantName } from '../../../analysis/results/headline/variantNames.ts'
+import type { OwnRun } from '../../../analysis/results/picture/realRun.ts'
+import { realSetupOf } from '../../../analysis/results/picture/realRun.ts'
 import type { Run } from '../../../analysis/results/run.ts'
 import { formatRange, tableOf } from '../../../analysis/results/table.ts'
-import { variantName } from '../../../analysis/results/variantNames.ts'
 import { labOf } from '../../../base/scenario/labs.ts'
 import { formatColumns } from '../arguments.ts'
 import { toHtml } from '../output.ts'

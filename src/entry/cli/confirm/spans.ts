@@ -1,6 +1,6 @@
 // The lane of a real run. Times are in ms.
 
-import type { RealRun } from '../../../analysis/results/realRun.ts'
+import type { RealRun } from '../../../analysis/results/picture/realRun.ts'
 
 export type RealGap = { readonly from: number; readonly to: number }
 

@@ -1,7 +1,7 @@
 // Prepares the runs of the `requests` lab and puts them into words.
 
 import type { LabModel, SettingMark } from '../../../analysis/results/labModel.ts'
-import { asNotes } from '../../../analysis/results/note.ts'
+import { asNotes } from '../../../analysis/results/notes/note.ts'
 import type { RichText } from '../../../base/core/text/richText.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { causeChainOf } from '../../../models/client/explain/causes.ts'

@@ -2,8 +2,8 @@
 
 import type { Statement } from '../../../analysis/results/analysis.ts'
 import type { LabModel } from '../../../analysis/results/labModel.ts'
-import type { Share } from '../../../analysis/results/wait.ts'
-import { sharesOf } from '../../../analysis/results/wait.ts'
+import type { Share } from '../../../analysis/results/waits/wait.ts'
+import { sharesOf } from '../../../analysis/results/waits/wait.ts'
 import { groupBy } from '../../../base/core/groupBy.ts'
 import { formatDuration } from '../../../base/core/text/duration.ts'
 import { formatCount } from '../../../base/core/text/grammar.ts'

@@ -1,7 +1,7 @@
 // Finds the faults that a client's run does not meet, so that it cannot show what they do.
 
-import { wasFaultEncountered } from '../../../analysis/results/faultEffect.ts'
 import type { LabEvents } from '../../../analysis/results/labModel.ts'
+import { wasFaultEncountered } from '../../../analysis/results/notes/faultEffect.ts'
 import { formatPreciseDuration } from '../../../base/core/text/duration.ts'
 import type { Trace } from '../../../base/core/trace/trace.ts'
 import { rowsOfKind, timeOfRow, wordAt } from '../../../base/core/trace/trace.ts'

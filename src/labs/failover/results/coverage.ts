@@ -1,6 +1,6 @@
 // Says what a scenario has that no recording of a real cluster has.
 
-import { COVERAGE, type LabNote } from '../../../analysis/results/note.ts'
+import { COVERAGE, type LabNote } from '../../../analysis/results/notes/note.ts'
 import { releaseName } from '../../../base/kafka/releases.ts'
 import { lastPatchOf, minorOf } from '../../../base/kafka/versions.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'

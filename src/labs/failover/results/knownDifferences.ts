@@ -1,6 +1,6 @@
 // The differences from real Kafka that are known and not corrected, for the runs that they affect.
 
-import { asNotes, type LabNote } from '../../../analysis/results/note.ts'
+import { asNotes, type LabNote } from '../../../analysis/results/notes/note.ts'
 import { ROUGH_FACTOR } from '../../../base/core/measure.ts'
 import { rowsOfKind, type Trace, wordAt } from '../../../base/core/trace/trace.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'

@@ -1,6 +1,6 @@
 // The notes on the run of a failover.
 
-import { asNotes, type LabNote } from '../../../analysis/results/note.ts'
+import { asNotes, type LabNote } from '../../../analysis/results/notes/note.ts'
 import type { Trace } from '../../../base/core/trace/trace.ts'
 import { groupSettingsIn } from '../../../base/kafka/settings/form.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'

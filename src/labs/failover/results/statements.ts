@@ -2,8 +2,8 @@
 
 import type { Statement } from '../../../analysis/results/analysis.ts'
 import { asWritten, nativeClientOf, ownerOf } from '../../../analysis/results/applied.ts'
+import { decidingKeyOf } from '../../../analysis/results/notes/socketTimeout.ts'
 import { settingValue } from '../../../analysis/results/settingValue.ts'
-import { decidingKeyOf } from '../../../analysis/results/socketTimeout.ts'
 import { formatResultDuration } from '../../../base/core/text/duration.ts'
 import { formatCount } from '../../../base/core/text/grammar.ts'
 import type { RichText, TextPiece } from '../../../base/core/text/richText.ts'

@@ -1,6 +1,6 @@
 // Points out the risks that a run leaves untried, although its scenario looks like a test of them.
 
-import { asNotes, type LabNote } from '../../../analysis/results/note.ts'
+import { asNotes, type LabNote } from '../../../analysis/results/notes/note.ts'
 import { hasRule, rowsOfKind } from '../../../base/core/trace/trace.ts'
 import { recordIntervalOf } from '../../../base/scenario/declared/recordRate.ts'
 import { sourcePresetOf } from '../../../base/scenario/findPreset.ts'

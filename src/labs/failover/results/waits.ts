@@ -1,7 +1,7 @@
 // The outages of the partition that is shown, as waits.
 
-import type { Wait, WaitPart, WaitTimer } from '../../../analysis/results/wait.ts'
-import { partsWithin } from '../../../analysis/results/wait.ts'
+import type { Wait, WaitPart, WaitTimer } from '../../../analysis/results/waits/wait.ts'
+import { partsWithin } from '../../../analysis/results/waits/wait.ts'
 import type { Tone } from '../../../base/core/lanes/lane.ts'
 import { lengthOf } from '../../../base/core/range.ts'
 import type { Rule } from '../../../base/core/trace/rules.ts'

@@ -1,7 +1,7 @@
 // Describes a scenario, and points out the settings and faults that do not work as they seem to.
 
 import type { SettingMark } from '../../../analysis/results/labModel.ts'
-import { asNotes, type LabNote } from '../../../analysis/results/note.ts'
+import { asNotes, type LabNote } from '../../../analysis/results/notes/note.ts'
 import { settingValue } from '../../../analysis/results/settingValue.ts'
 import {
   formatFractionalDuration,

@@ -1,4 +1,4 @@
-import { variantName } from '../../../analysis/results/variantNames.ts'
+import { variantName } from '../../../analysis/results/headline/variantNames.ts'
 import { RichTextView } from '../../../app/controls/RichTextView.tsx'
 import { useAppState } from '../../../app/state/state.ts'
 import { checkBatches } from '../../../models/group/scenario/batches.ts'

@@ -1,4 +1,4 @@
-import { asNotes, type LabNote } from '../../../analysis/results/note.ts'
+import { asNotes, type LabNote } from '../../../analysis/results/notes/note.ts'
 import { lengthOf } from '../../../base/core/range.ts'
 import { formatDuration } from '../../../base/core/text/duration.ts'
 import { code, type RichText } from '../../../base/core/text/richText.ts'

@@ -1,7 +1,7 @@
 // Divides the time in which nobody reads some partitions.
 
-import type { Wait, WaitPart } from '../../../analysis/results/wait.ts'
-import { sharesOf } from '../../../analysis/results/wait.ts'
+import type { Wait, WaitPart } from '../../../analysis/results/waits/wait.ts'
+import { sharesOf } from '../../../analysis/results/waits/wait.ts'
 import { NO_RULE, ruleByNumber } from '../../../base/core/trace/rules.ts'
 import type { Trace } from '../../../base/core/trace/trace.ts'
 import { causeOf, ruleOf, timeOfRow } from '../../../base/core/trace/trace.ts'

@@ -1,6 +1,6 @@
 // The text of each kind of quorum event, in KRaft terms.
 
-import { describeLimitReached } from '../../../analysis/results/names.ts'
+import { describeLimitReached } from '../../../analysis/results/text/names.ts'
 import { formatMillis } from '../../../base/core/text/duration.ts'
 import { formatCount, formatOrdinal, lowerFirst } from '../../../base/core/text/grammar.ts'
 import { FAULT, HEALED, LIMIT, NONE, RUN } from '../../../base/core/trace/eventKinds.ts'

@@ -1,5 +1,5 @@
 import { useMemo } from 'react'
-import { variantName } from '../../../analysis/results/variantNames.ts'
+import { variantName } from '../../../analysis/results/headline/variantNames.ts'
 import { focusField } from '../../../app/controls/focus.ts'
 import { useAppState } from '../../../app/state/state.ts'
 import { groupBy } from '../../../base/core/groupBy.ts'

@@ -2,8 +2,8 @@
 
 import type { Statement } from '../../../analysis/results/analysis.ts'
 import type { LabModel } from '../../../analysis/results/labModel.ts'
-import { asNotes, type LabNote } from '../../../analysis/results/note.ts'
-import { sharesOf } from '../../../analysis/results/wait.ts'
+import { asNotes, type LabNote } from '../../../analysis/results/notes/note.ts'
+import { sharesOf } from '../../../analysis/results/waits/wait.ts'
 import { formatMillis, formatResultDuration } from '../../../base/core/text/duration.ts'
 import { formatCount, formatList } from '../../../base/core/text/grammar.ts'
 import type { TextPiece } from '../../../base/core/text/richText.ts'

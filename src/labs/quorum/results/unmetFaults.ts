@@ -1,6 +1,6 @@
 // Finds the faults that do nothing in a run of a quorum.
 
-import { faultRow } from '../../../analysis/results/faultEffect.ts'
+import { faultRow } from '../../../analysis/results/notes/faultEffect.ts'
 import { formatPreciseDuration } from '../../../base/core/text/duration.ts'
 import type { Trace } from '../../../base/core/trace/trace.ts'
 import { type FaultRemark, noEffect, remarksOn } from '../../../base/scenario/faultRemarks.ts'

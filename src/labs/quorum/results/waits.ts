@@ -1,6 +1,6 @@
 // Divides the time without a working leader.
 
-import type { Wait, WaitPart } from '../../../analysis/results/wait.ts'
+import type { Wait, WaitPart } from '../../../analysis/results/waits/wait.ts'
 import { countUpTo } from '../../../base/core/binarySearch.ts'
 import { FAULT, HEALED } from '../../../base/core/trace/eventKinds.ts'
 import type { Rule } from '../../../base/core/trace/rules.ts'

@@ -2,7 +2,7 @@
 // majority. This depends on the real state of the cluster, not on what the leader knows. An election that replaces a
 // working leader is unnecessary.
 
-import { faultRow } from '../../../analysis/results/faultEffect.ts'
+import { faultRow } from '../../../analysis/results/notes/faultEffect.ts'
 import { countUpTo } from '../../../base/core/binarySearch.ts'
 import { memoize } from '../../../base/core/memoize.ts'
 import { totalLengthOf } from '../../../base/core/range.ts'

@@ -2,9 +2,9 @@
 
 import type { Statement } from '../../../analysis/results/analysis.ts'
 import type { LabModel } from '../../../analysis/results/labModel.ts'
-import { stepName } from '../../../analysis/results/names.ts'
-import { asNotes, type LabNote } from '../../../analysis/results/note.ts'
+import { asNotes, type LabNote } from '../../../analysis/results/notes/note.ts'
 import { settingValue } from '../../../analysis/results/settingValue.ts'
+import { stepName } from '../../../analysis/results/text/names.ts'
 import { formatCount } from '../../../base/core/text/grammar.ts'
 import { letterOf } from '../../../base/core/text/letter.ts'
 import { code, type RichText } from '../../../base/core/text/richText.ts'

@@ -1,5 +1,5 @@
 import type { CSSProperties } from 'react'
-import { stepName } from '../../../analysis/results/names.ts'
+import { stepName } from '../../../analysis/results/text/names.ts'
 import { BROKER_NAMES } from '../simulation/brokerSet.ts'
 import type { StepSnapshot } from '../simulation/snapshots.ts'
 import { removedRecordsAt } from './removedRecords.ts'

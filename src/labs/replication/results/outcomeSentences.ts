@@ -1,6 +1,6 @@
 // Sentences about what happened to the records and writes of a run. Steps link to their events.
 
-import { stepName } from '../../../analysis/results/names.ts'
+import { stepName } from '../../../analysis/results/text/names.ts'
 import { letterOf } from '../../../base/core/text/letter.ts'
 import { joinRichText, linkedNumber, type TextPiece } from '../../../base/core/text/richText.ts'
 import { causeOf, fieldOf, kindOf, restFieldsOf, type Trace } from '../../../base/core/trace/trace.ts'

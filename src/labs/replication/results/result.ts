@@ -1,8 +1,8 @@
 // Describes the result of a run: how many acknowledged records are lost and at which step, what the producer knows
 // about the other records, and whether writes are blocked.
 
-import { stepName } from '../../../analysis/results/names.ts'
 import type { VariantResult } from '../../../analysis/results/result.ts'
+import { stepName } from '../../../analysis/results/text/names.ts'
 import type { Trace } from '../../../base/core/trace/trace.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { describeRealDifferences } from '../realBrokers/differences.ts'

@@ -1,6 +1,6 @@
 // Describes each event of a partition's trace in one sentence, using the texts in trace/sentences.ts.
 
-import { describeLimitReached } from '../../../analysis/results/names.ts'
+import { describeLimitReached } from '../../../analysis/results/text/names.ts'
 import { letterOf } from '../../../base/core/text/letter.ts'
 import { kinds, LIMIT, RUN } from '../../../base/core/trace/eventKinds.ts'
 import { fieldAt, kindOf, restFieldsOf, ruleOf, subjectAt, type Trace } from '../../../base/core/trace/trace.ts'

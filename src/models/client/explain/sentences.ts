@@ -1,7 +1,7 @@
 // The description of each event of a trace, in Kafka and TCP terms. The first sentence must make sense alone, because
 // a chain of causes shows the others only on demand.
 
-import { describeLimitReached } from '../../../analysis/results/names.ts'
+import { describeLimitReached } from '../../../analysis/results/text/names.ts'
 import { formatMillis, formatSecondsOrMillis } from '../../../base/core/text/duration.ts'
 import { capitalize, formatCount, formatList } from '../../../base/core/text/grammar.ts'
 import {

@@ -1,6 +1,6 @@
 // The limit at which a record or a call fails.
 
-import { isTimeoutKey } from '../../../analysis/results/wait.ts'
+import { isTimeoutKey } from '../../../analysis/results/waits/wait.ts'
 import type { Trace } from '../../../base/core/trace/trace.ts'
 import { causeOf, ruleOf } from '../../../base/core/trace/trace.ts'
 

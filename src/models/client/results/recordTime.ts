@@ -1,6 +1,6 @@
 // Names the parts of the wait of a record or a call.
 
-import type { WaitPart } from '../../../analysis/results/wait.ts'
+import type { WaitPart } from '../../../analysis/results/waits/wait.ts'
 import { ruleByNumber } from '../../../base/core/trace/rules.ts'
 import { MEMORY_FREED } from '../trace/producerRules.ts'
 import type { IntervalKind, WaitInterval } from './batchIntervals.ts'

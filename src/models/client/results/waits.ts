@@ -1,7 +1,7 @@
 // Divides the wait of a client for metadata or for its leader. The time of a connection attempt belongs to what ends
 // the attempt, and the rest to the rule that set the poll timeout.
 
-import type { Wait, WaitPart } from '../../../analysis/results/wait.ts'
+import type { Wait, WaitPart } from '../../../analysis/results/waits/wait.ts'
 import { LATENCY, NO_RULE, ruleByNumber } from '../../../base/core/trace/rules.ts'
 import type { Trace } from '../../../base/core/trace/trace.ts'
 import { causeOf, fieldOf, kindOf, rowsOfKind, ruleOf, subjectAt, timeOfRow } from '../../../base/core/trace/trace.ts'

@@ -1,6 +1,6 @@
 // Describes any event of a consumer group run.
 
-import { describeLimitReached } from '../../../analysis/results/names.ts'
+import { describeLimitReached } from '../../../analysis/results/text/names.ts'
 import { formatNumber } from '../../../base/core/text/number.ts'
 import { FAULT, HEALED, LIMIT, RUN } from '../../../base/core/trace/eventKinds.ts'
 import { fieldOf, kindOf, type Trace } from '../../../base/core/trace/trace.ts'

@@ -1,7 +1,7 @@
 // The results of a producer run: the outcome of its records, what decided it, the causes, and the running timers.
 
 import { describe, expect, test } from 'vitest'
-import { summarizeRange } from '../../../../src/analysis/results/rangeSummary.ts'
+import { summarizeRange } from '../../../../src/analysis/results/text/rangeSummary.ts'
 import { toPlainText } from '../../../../src/base/core/text/richText.ts'
 import { subjectAt } from '../../../../src/base/core/trace/trace.ts'
 import type { Fault } from '../../../../src/base/scenario/faults.ts'

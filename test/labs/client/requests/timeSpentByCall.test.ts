@@ -2,7 +2,7 @@
 
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { sharesOf } from '../../../../src/analysis/results/wait.ts'
+import { sharesOf } from '../../../../src/analysis/results/waits/wait.ts'
 import type { Trace } from '../../../../src/base/core/trace/trace.ts'
 import { settingOf } from '../../../../src/base/kafka/settings/settings.ts'
 import type { Config } from '../../../../src/base/kafka/settings/types.ts'

@@ -2,7 +2,7 @@
 
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { sharesOf } from '../../../../src/analysis/results/wait.ts'
+import { sharesOf } from '../../../../src/analysis/results/waits/wait.ts'
 import { toPlainText } from '../../../../src/base/core/text/richText.ts'
 import { FAULT, RUN } from '../../../../src/base/core/trace/eventKinds.ts'
 import { fieldOf, kindOf, type Trace, timeOfRow } from '../../../../src/base/core/trace/trace.ts'

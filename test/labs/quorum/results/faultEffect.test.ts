@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { wasFaultEncountered } from '../../../../src/analysis/results/faultEffect.ts'
+import { wasFaultEncountered } from '../../../../src/analysis/results/notes/faultEffect.ts'
 import type { Fault } from '../../../../src/base/scenario/faults.ts'
 import type { Scenario } from '../../../../src/base/scenario/scenario.ts'
 import { electionsOf } from '../../../../src/labs/quorum/results/elections.ts'

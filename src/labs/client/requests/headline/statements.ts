@@ -2,7 +2,7 @@
 
 import type { Statement } from '../../../../analysis/results/analysis.ts'
 import type { LabModel } from '../../../../analysis/results/labModel.ts'
-import { sharesOf } from '../../../../analysis/results/wait.ts'
+import { sharesOf } from '../../../../analysis/results/waits/wait.ts'
 import { formatDuration, formatResultDuration } from '../../../../base/core/text/duration.ts'
 import { formatCount } from '../../../../base/core/text/grammar.ts'
 import type { TextPiece } from '../../../../base/core/text/richText.ts'

@@ -1,7 +1,7 @@
 import { componentOf } from '../../../../base/scenario/labs.ts'
 import './timeSpent.css'
 import { useDeferredValue, useEffect, useState } from 'react'
-import { variantName, variantNamesOf } from '../../../../analysis/results/variantNames.ts'
+import { variantName, variantNamesOf } from '../../../../analysis/results/headline/variantNames.ts'
 import { focusField } from '../../../../app/controls/focus.ts'
 import { DottedName } from '../../../../app/controls/RichTextView.tsx'
 import { type Run, useAppState } from '../../../../app/state/state.ts'

@@ -1,4 +1,4 @@
-import { variantName } from '../../../../analysis/results/variantNames.ts'
+import { variantName } from '../../../../analysis/results/headline/variantNames.ts'
 import { DottedName } from '../../../../app/controls/RichTextView.tsx'
 import type { Run } from '../../../../app/state/state.ts'
 import { selectEvent } from '../../../../app/state/view/view.ts'

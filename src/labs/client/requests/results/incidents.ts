@@ -1,7 +1,7 @@
 // Says where to look if a fault that no timeout can fix has caused a bad result, and when a disconnect is harmless.
 
 import type { Statement } from '../../../../analysis/results/analysis.ts'
-import { asNotes, type LabNote } from '../../../../analysis/results/note.ts'
+import { asNotes, type LabNote } from '../../../../analysis/results/notes/note.ts'
 import type { RichText } from '../../../../base/core/text/richText.ts'
 import { code } from '../../../../base/core/text/richText.ts'
 import type { Trace } from '../../../../base/core/trace/trace.ts'

@@ -1,6 +1,6 @@
 // Finds a leader that stays down for so long that a real cluster would replace it. This lab has no controller.
 
-import type { LabNote } from '../../../../analysis/results/note.ts'
+import type { LabNote } from '../../../../analysis/results/notes/note.ts'
 import { START } from '../../../../base/core/time.ts'
 import type { Trace } from '../../../../base/core/trace/trace.ts'
 import type { Node } from '../../../../base/scenario/declared/nodes.ts'

@@ -1,7 +1,7 @@
 // The waits of the slowest record and of the caller.
 
-import type { Wait, WaitPart } from '../../../../analysis/results/wait.ts'
-import { isTimeoutKey, partsWithin, withoutOverlaps } from '../../../../analysis/results/wait.ts'
+import type { Wait, WaitPart } from '../../../../analysis/results/waits/wait.ts'
+import { isTimeoutKey, partsWithin, withoutOverlaps } from '../../../../analysis/results/waits/wait.ts'
 import { arrayOf } from '../../../../base/core/arrays.ts'
 import { memoize } from '../../../../base/core/memoize.ts'
 import { NO_RULE, rules } from '../../../../base/core/trace/rules.ts'

@@ -1,8 +1,8 @@
 // The lifetimes of a run's records, or of its single call. Similar records are grouped. Large runs are processed
 // incrementally, so that the page stays responsive.
 
-import type { Share, WaitPart } from '../../../../analysis/results/wait.ts'
-import { sharesOf } from '../../../../analysis/results/wait.ts'
+import type { Share, WaitPart } from '../../../../analysis/results/waits/wait.ts'
+import { sharesOf } from '../../../../analysis/results/waits/wait.ts'
 import type { Trace } from '../../../../base/core/trace/trace.ts'
 import { wordAt } from '../../../../base/core/trace/trace.ts'
 import type { Word } from '../../../../base/core/trace/words.ts'

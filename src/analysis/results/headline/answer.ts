@@ -1,0 +1,149 @@
+// The sentence under the headline that answers a preset's question. It shows only while the run bears it out.
+//
+// An answer names releases and choices in words, such as "with acks=all". So it applies only while the scenario differs
+// from its preset in numbers, which is what sliders change. Its conditions then decide. For example, "A shorter session
+// does not help" needs writes to stop equally long in both variants, and goes away when the user lowers
+// request.timeout.ms. A question such as "My consumer is slow" is about any values, so only its conditions count.
+
+import { isEqual } from '../../../base/core/isEqual.ts'
+import { formatResultDuration } from '../../../base/core/text/duration.ts'
+import type { RichText } from '../../../base/core/text/richText.ts'
+import {
+  differsFromPreset,
+  keepsPremise,
+  presetOf,
+  resizedPreset,
+  sourcePresetOf,
+} from '../../../base/scenario/findPreset.ts'
+import { type Scenario, withWorld } from '../../../base/scenario/scenario.ts'
+import { withOnlyVariant, worldOf } from '../../../base/scenario/variantWorld.ts'
+import { differenceOf, isBad, isExactIn, measureOf } from '../measures.ts'
+import { rejectedClientOf } from '../notes/rejectedClient.ts'
+import { isTested, untestedIn } from '../notes/untested.ts'
+import type { Compared, PresetAnswer } from '../result.ts'
+import { isStopped, type Run } from '../run.ts'
+import { isTrue, NoValueError, withValues } from '../values.ts'
+import { initialEvent } from '../view.ts'
+import { labelOf } from './comparedNames.ts'
+import { headlineVariantsOf } from './headline.ts'
+
+/** Undefined if the preset has no answer that this run supports, or if the run did not test the question. */
+export function answerOf(run: Run, compared: Compared): string | undefined {
+  const { scenario, model } = run
+  const source = sourcePresetOf(scenario)
+  const preset = source && presetOf(source.id)
+  const answers = preset && model.answers?.[preset.id]
+  const variants = headlineVariantsOf(run, compared)
+  if (!answers || variants.some(({ index }) => rejectedClientOf(scenario, index))) return undefined
+  if (!preset.place) {
+    if (
+      !keepsPremise(preset, withEndsOf(preset.scenario, run)) ||
+      !hasChoicesOf(resizedPreset(preset, scenario), scenario)
+    )
+      return undefined
+    const applies = ({ needsUnchanged }: PresetAnswer): boolean =>
+      !(needsUnchanged && differsFromPreset(preset.scenario, scenario))
+    // A claim can compare other variants than those that the preset's answer is about.
+    const isInView = ({ when }: PresetAnswer): boolean =>
+      !run.question?.moments || variantsNamedIn(when).some((variant) => compared.includes(variant))
+    return firstSupported(answers.filter(applies).filter(isInView), run)?.text
+  }
+  const texts = variants.map(({ index }) =>
+    isTested(run, index) ? firstTrue(answers, withWorstReadings(run, index))?.text : undefined,
+  )
+  if (texts.includes(undefined)) return undefined
+  return new Set(texts).size === 1 ? texts[0] : texts.map((text, n) => labelOf(variants[n]) + text).join(' ')
+}
+
+/** The first answer whose conditions are true, in variants that tested them. Its text has the figures of the run. */
+export function firstSupported<Answer extends PresetAnswer>(answers: readonly Answer[], run: Run): Answer | undefined {
+  const hasEvidence = ({ when, moments = {} }: Answer): boolean =>
+    variantsNamedIn([...when, ...Object.values(moments)]).every((variant) => isEvidence(run, variant))
+  return firstTrue(answers.filter(hasEvidence), run)
+}
+
+/** Under a kept question, the end of a fault is a number like any other. So this scenario has the ends of the original. */
+function withEndsOf(original: Scenario, { scenario, question }: Run): Scenario {
+  const faults = scenario.world.faults.map(({ until: _, ...fault }, n) => {
+    const until = original.world.faults[n]?.until
+    return until === undefined ? fault : { ...fault, until }
+  })
+  return question ? withWorld(scenario, { faults }) : scenario
+}
+
+/** Whether the world and the preset's variants differ from the preset only in numbers and names. */
+const hasChoicesOf = (original: Scenario, { world, variants }: Scenario): boolean =>
+  isEqual(
+    choicesIn([original.world, original.variants]).sort(),
+    choicesIn([world, variants.slice(0, original.variants.length)]).sort(),
+  )
+
+/** All texts and flags in plain data, each after its path. */
+function choicesIn(data: unknown, path = ''): string[] {
+  if (typeof data === 'string' || typeof data === 'boolean') return [`${path}=${data}`]
+  return Object.entries(data ?? {}).flatMap(([key, value]) =>
+    key === 'name' ? [] : choicesIn(value, `${path}.${key}`),
+  )
+}
+
+const variantsNamedIn = (texts: readonly string[]): number[] =>
+  [...texts.join(' ').matchAll(/\bv(\d)\b/g)].map(([, number]) => Number(number) - 1)
+
+/** A problem is real even in a run that ends early. A good result counts only if it was tested. */
+const isEvidence = (run: Run, variant: number): boolean =>
+  !rejectedClientOf(run.scenario, variant) &&
+  !isStopped(run, variant) &&
+  !untestedIn(run, variant).premise &&
+  (isTested(run, variant) || Object.values(run.readings[variant]).some(isBad))
+
+/** One variant alone. A problem that only other seeds have counts, so that a lucky run gives no "yes". */
+function withWorstReadings(run: Run, variant: number): Run {
+  const sometimes = run.analysis?.answers[variant]?.sometimes
+  const readings = { ...run.readings[variant], ...(sometimes && { [sometimes.id]: sometimes.reading }) }
+  return {
+    ...run,
+    scenario: withOnlyVariant(run.scenario, variant),
+    traces: [run.traces[variant]],
+    readings: [readings],
+  }
+}
+
+function firstTrue<Answer extends PresetAnswer>(answers: readonly Answer[], run: Run): Answer | undefined {
+  const formatTime = (ms: number): string => formatResultDuration(ms, isExactIn(run.scenario))
+  for (const answer of answers)
+    try {
+      const { when, text, moments } = answer
+      if (when.every((comparison) => isTrue(comparison, { run, moments })))
+        return { ...answer, text: withValues(text, { run, moments }, formatTime) }
+    } catch (error) {
+      // The answer is about something that does not happen in this run.
+      if (!(error instanceof NoValueError)) throw error
+    }
+  return undefined
+}
+
+/**
+ * The tested cause of the headline's problem, for a scenario without an answer of its own. Undefined until it is tested.
+ * It is about the variant whose result differs more from that in `was`, the run before the user's edits.
+ */
+export function causeSentenceOf(run: Run, compared: Compared, was?: Run): RichText | undefined {
+  const causes = headlineVariantsOf(run, compared).map(({ index, name }) => {
+    const [main] = Object.values(run.analysis?.answers[index]?.explanations ?? {})
+    return { index, name, sentence: main?.sentence }
+  })
+  const id = measureOf(run)
+  // A variant without a fault has nothing to explain if its wait is the normal one.
+  const isUneventful = (index: number): boolean => {
+    const { value = 0, severity } = run.readings[index][id] ?? {}
+    return value > 0 && severity === 'none' && !worldOf(run.scenario, index).faults.some(({ on }) => on)
+  }
+  const changes = causes.map(({ index, sentence }) =>
+    sentence ? differenceOf(was?.readings[index]?.[id], run.readings[index][id]) : 0,
+  )
+  const changed = causes.filter((_, n) => changes[n] === Math.max(1, ...changes))
+  const variant =
+    changed.length === 1 && !isUneventful(changed[0].index) ? changed[0].index : initialEvent(run, compared).variant
+  const { name, sentence } = causes.find(({ index }) => index === variant) ?? causes[0]
+  const isShared = causes.every((each) => isEqual(each.sentence, sentence))
+  return sentence && (isShared ? sentence : [labelOf({ name }), ...sentence])
+}

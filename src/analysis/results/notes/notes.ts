@@ -1,0 +1,115 @@
+// Collects the notes of a run. Outputs select from this list (note.ts), and add none of their own.
+//
+// A note is made for 1 variant, and equal ones are joined. If only Kafka 2.6 has "2 failed records are in the log.",
+// the note starts with "Kafka 2.6: ". If both compared variants have it, it stands once, without a name.
+
+import { groupBy } from '../../../base/core/groupBy.ts'
+import { capitalize, formatCount, formatList } from '../../../base/core/text/grammar.ts'
+import { reachesLimit } from '../../../base/runs/outcome.ts'
+import { isUnchangedPreset } from '../../../base/scenario/findPreset.ts'
+import { labelOf, nameCompared } from '../headline/comparedNames.ts'
+import { headlineVariantsOf, secondResultOf, withWorstVariant } from '../headline/headline.ts'
+import { variantNamesOf } from '../headline/variantNames.ts'
+import type { Compared, ComparedVariant } from '../result.ts'
+import type { Run } from '../run.ts'
+import { formatStop } from '../text/instants.ts'
+import { scenarioCaveatsOf } from './assumptions.ts'
+import { joinNotes } from './joinNotes.ts'
+import { lossesBeside, lossNotesOf } from './lossNotes.ts'
+import { asNotes, isMethod, type LabNote, type Note } from './note.ts'
+import { oddsNotesOf } from './oddsNote.ts'
+import { assumedFor, rejectedClientOf } from './rejectedClient.ts'
+import { endsInStream, isEndless } from './runLength.ts'
+import { runLengthNote } from './runLengthNote.ts'
+import { describeIdleFault, untestedIn } from './untested.ts'
+
+/** All notes, in the order in which they are shown. Those that need trials are there only with an analysis. */
+export function notesOf(run: Run, compared: Compared): Note[] {
+  const { scenario, analysis } = run
+  const all = variantNamesOf(scenario).map((name, index) => ({ name, index }))
+  const stated = headlineVariantsOf(run, compared)
+  const { differences } = nameCompared(scenario, withWorstVariant(run, compared))
+  const ofLab = run.traces.map((trace, variant) => run.model.notes?.(trace, scenario, variant) ?? [])
+  // The details of a run matter little if its client would not start.
+  const isRejected = stated.every(({ index }) => rejectedClientOf(scenario, index))
+  // What a lab notes about an unchanged preset is part of its explanation.
+  const labLevel = isUnchangedPreset(scenario) ? 'fact' : 'warning'
+  const chance: Kind = { id: 'chance', level: 'method', needsTrials: true }
+  return [
+    ...lossNotesOf(run, compared),
+    ...oddsNotesOf(run, compared),
+    ...byVariant({ id: 'status', level: 'warning' }, all, (variant) => statusNotesIn(run, variant)),
+    ...shared({ id: 'scenario', level: 'warning' }, all, scenarioCaveatsOf(scenario)),
+    ...byVariant({ id: 'lab', level: labLevel }, isRejected ? [] : stated, (variant) =>
+      ofLab[variant].filter((note) => !isMethod(note)),
+    ),
+    ...byVariant({ id: 'near miss', level: 'warning', needsTrials: true }, all, (variant) =>
+      asNotes(analysis?.answers[variant].nearMisses?.map(({ text }) => text) ?? []),
+    ),
+    ...shared({ id: 'headline', level: 'fact' }, stated, [
+      secondResultOf(run, compared, lossesBeside(run, compared)),
+      differences,
+    ]),
+    ...shared(chance, stated, [analysis?.tested?.chance, analysis?.difference]),
+    ...byVariant(chance, all, (variant) => {
+      const share = stated.every(({ index }) => index !== variant) && analysis?.answers[variant].badShare
+      return asNotes([share && `${capitalize(share)}.`])
+    }),
+    ...shared(lengthKindOf(run), all, [runLengthNote(run, compared)]),
+    ...joinNotes(ofLab.map((notes) => notes.filter(isMethod))).map(
+      ({ id = 'lab', text, runs }): Note => ({ id, level: 'method', variants: runs, text }),
+    ),
+  ]
+}
+
+type Kind = Omit<Note, 'text' | 'variants'>
+
+/** A run that is too short gets a warning, unless a longer one adds nothing. */
+const lengthKindOf = (run: Run): Kind =>
+  isEndless(run) || endsInStream(run)
+    ? { id: 'length', level: 'method' }
+    : { id: 'length', level: 'warning', action: run.longer && { kind: 'longer run' } }
+
+const MAX_IDLE_FAULTS = 3
+
+/** Why a variant's client would not run, and what its run leaves untested. */
+function statusNotesIn(run: Run, variant: number): LabNote[] {
+  const { scenario, traces } = run
+  const rejected = rejectedClientOf(scenario, variant)
+  const { premise, faults: idle, isUnfinished } = untestedIn(run, variant)
+  // If other runs have a problem, this one was only lucky. In a preset, a fault that does nothing is what it shows.
+  const isIntended = isUnchangedPreset(scenario)
+  const faults = idle.filter(
+    ({ dependsOnRun }) => !isIntended && !(dependsOnRun && run.analysis?.answers[variant].sometimes),
+  )
+  const reasons = [...groupBy(faults, ({ because }) => because).values()].slice(0, MAX_IDLE_FAULTS)
+  const more = faults.length - reasons.length
+  const notes = asNotes([
+    rejected && `${rejected.reason} The run shows what would happen without that error.`,
+    ...Object.entries(assumedFor(scenario, variant)).map(
+      ([key, value]) =>
+        `With this session, the consumer starts only with a longer request timeout, such as ${key}=${value}.`,
+    ),
+    ...reasons.map(([each]) => describeIdleFault(scenario, each)),
+    more > 0 && `The same goes for ${formatCount(more, 'more fault')}.`,
+    reachesLimit({ traces: [traces[variant]] }) &&
+      `The run stops early, so it covers only the time until ${formatStop(traces[variant])}.${isUnfinished ? ' Its outcome is not known.' : ''}`,
+  ])
+  return premise ? [{ text: [premise.text], action: { kind: 'lab', lab: premise.lab } }, ...notes] : notes
+}
+
+const shared = (kind: Kind, variants: readonly ComparedVariant[], texts: readonly (string | undefined)[]): Note[] =>
+  byVariant(kind, variants, () => asNotes(texts))
+
+/** Each note once. One that is not about all of `variants` starts with the names of its own. */
+function byVariant(
+  kind: Kind,
+  variants: readonly ComparedVariant[],
+  notesIn: (variant: number) => readonly LabNote[],
+): Note[] {
+  return joinNotes(variants.map(({ index }) => notesIn(index))).map(({ text, action = kind.action, runs }) => {
+    const own = runs.map((n) => variants[n])
+    const label = own.length < variants.length ? [labelOf({ name: formatList(own.map(({ name }) => name)) })] : []
+    return { ...kind, variants: own.map(({ index }) => index), text: [...label, ...text], action }
+  })
+}

@@ -1,0 +1,161 @@
+// The lanes that show the faults of a scenario, or the steps of its schedule.
+
+import { groupBy } from '../../../base/core/groupBy.ts'
+import { finishTracks, Labels, TrackColumns } from '../../../base/core/lanes/columns.ts'
+import type { FaultBar, Lane, LaneGroup, Tone } from '../../../base/core/lanes/lane.ts'
+import { capitalize, formatList } from '../../../base/core/text/grammar.ts'
+import { faultPartsOf, hostName } from '../../../base/scenario/faultFields.ts'
+import { isLasting } from '../../../base/scenario/faultSubjects.ts'
+import type { Fault } from '../../../base/scenario/faults.ts'
+import { nameFault } from '../../../base/scenario/faultTexts.ts'
+import { labOf } from '../../../base/scenario/labs.ts'
+import type { Scenario } from '../../../base/scenario/scenario.ts'
+import { isFaultEnabledIn, worldOf } from '../../../base/scenario/variantWorld.ts'
+import type { Run } from '../run.ts'
+
+type Entry = {
+  readonly from: number
+  readonly to: number
+  readonly tone: Tone
+  readonly label: string
+  readonly faults: readonly number[]
+}
+
+type FaultEntry = Entry & { readonly host: string }
+
+const FAULT_LANE = 'faults'
+
+/** Up to this many entries have a row each, which no drag changes. More take turns, so that their labels have room. */
+const USUAL_ROWS = 3
+/** Entries that overlap get more rows. */
+const MAX_ROWS = 6
+const MAX_NAMED_HOSTS = 3
+
+type Timed = Pick<Run, 'scenario' | 'until' | 'drawnUntil'>
+
+/** Whether all variants that have lanes have a fault. */
+const isShared = ({ variants, world }: Scenario, shown: readonly LaneGroup[], fault: number): boolean =>
+  variants.every((variant, n) => shown[n].lanes.length === 0 || isFaultEnabledIn(variant, fault, world.faults[fault]))
+
+/** The lane above the variants while it has no fault. */
+export const emptyFaultLane: Lane = {
+  id: FAULT_LANE,
+  name: 'Faults',
+  about: '',
+  placeholder: 'none',
+  labels: [],
+  tracks: [],
+  bars: [],
+}
+
+/** The lane above the variants. Undefined if they share nothing. */
+export function faultLaneOf(
+  { scenario, until: end, drawnUntil: until = end }: Timed,
+  shown: readonly LaneGroup[],
+): Lane | undefined {
+  const { steps } = labOf(scenario)
+  if (steps) return laneOf(stepEntries(steps.labels(scenario), until), until, 'Steps')
+  return laneOf(
+    faultEntries(scenario, until, (fault) => isShared(scenario, shown, fault)),
+    until,
+  )
+}
+
+/** The lane of a variant for the faults that another one lacks. Undefined if it has none. */
+export function ownFaultLaneOf(
+  { scenario, until: end, drawnUntil: until = end }: Timed,
+  shown: readonly LaneGroup[],
+  variant: number,
+): Lane | undefined {
+  const { faults } = worldOf(scenario, variant)
+  return laneOf(
+    faultEntries(scenario, until, (fault) => faults[fault].on && !isShared(scenario, shown, fault)),
+    until,
+  )
+}
+
+function laneOf(entries: readonly Entry[], until: number, name = 'Faults'): Lane | undefined {
+  if (entries.length === 0) return undefined
+  const labels = new Labels()
+  const rows: TrackColumns[] = []
+  const endOf = (row: TrackColumns): number => row.endOf(row.length - 1)
+  const bars: FaultBar[] = []
+  const inOrder = entries.length > USUAL_ROWS ? entries.toSorted((a, b) => a.from - b.from) : entries
+  for (const { from, to, tone, label, faults } of inOrder) {
+    const isFull = rows.length < MAX_ROWS && rows.every((row) => endOf(row) > from)
+    if (rows.length < USUAL_ROWS || isFull) rows.push(new TrackColumns('span', labels, undefined, { within: true }))
+    const row = rows.find(({ length }) => length === 0) ?? rows.reduce((a, b) => (endOf(b) < endOf(a) ? b : a))
+    row.push(from, to, tone, label, -1)
+    if (faults.length > 0) bars.push({ faults, track: rows.indexOf(row), from, to, label })
+  }
+  return {
+    id: FAULT_LANE,
+    name,
+    about: '',
+    labels: labels.texts,
+    tracks: finishTracks(rows, until),
+    ...(bars.length > 0 && { bars }),
+  }
+}
+
+function stepEntries(labels: readonly string[], until: number): Entry[] {
+  // The state at the start takes as long as a step.
+  const step = until / (labels.length + 1)
+  return labels.map((label, n) => ({
+    from: (n + 1) * step,
+    to: (n + 1) * step,
+    tone: 'plain',
+    faults: [],
+    label: `${n + 1}. ${label}`,
+  }))
+}
+
+/** The faults that start by `until` ms. Equal faults of several hosts are 1 entry. */
+export function faultEntries(scenario: Scenario, until: number, isShown: (fault: number) => boolean): Entry[] {
+  const { world, lab } = scenario
+  const endOf = (fault: Fault): number =>
+    faultPartsOf(scenario, fault).at(-1)?.until ?? (isLasting(scenario, fault) ? until : fault.at)
+  const entries = world.faults.flatMap((fault, index): FaultEntry[] => {
+    if (!isShown(index) || fault.node >= world.nodes.length || fault.at > until) return []
+    const label = capitalize(nameFault(fault, world.nodes, lab))
+    return [
+      {
+        from: fault.at,
+        to: endOf(fault),
+        tone: 'fault',
+        label,
+        faults: [index],
+        host: hostName(fault.node, world.nodes, lab),
+      },
+    ]
+  })
+  return merged(entries)
+}
+
+/** Joins equal faults of several hosts. */
+function merged(entries: readonly FaultEntry[]): Entry[] {
+  const rest = ({ label, host }: FaultEntry): string =>
+    label.toLowerCase().startsWith(host.toLowerCase()) ? label.slice(host.length) : label
+  const keyOf = (entry: FaultEntry): string => `${entry.from} ${entry.to} ${rest(entry)}`
+  return [...groupBy(entries, keyOf).values()].map(([first, ...others]) => {
+    const hosts = [...new Set([first, ...others].map(({ host }) => host))]
+    const faults = [first, ...others].flatMap((entry) => entry.faults)
+    return { ...first, faults, label: hosts.length > 1 ? labelOfSeveral(hosts, rest(first)) : first.label }
+  })
+}
+
+/** `Brokers 1 to 4 drop all packets`, for the hosts and ` drops all packets`. A longer phrase stays in the singular. */
+function labelOfSeveral(hosts: readonly string[], phrase: string): string {
+  const numbers = hosts.map((host) => Number(/^broker (\d+)$/i.exec(host)?.[1]))
+  const isRun = numbers.length > 2 && numbers.every((number, n) => number === numbers[0] + n)
+  const list = (names: readonly string[]): string =>
+    names.length > MAX_NAMED_HOSTS ? `${names[0]} and ${names.length - 1} others` : formatList(names)
+  const names = numbers.some(Number.isNaN)
+    ? list(hosts)
+    : `brokers ${isRun ? `${numbers[0]} to ${numbers.at(-1)}` : list(numbers.map(String))}`
+  const plural = phrase
+    .replace(/^ is /, ' are ')
+    .replace(/^ has /, ' have ')
+    .replace(/^( \w+?(?:sh|ss|ch|o))es\b|^( \w+)s\b/, '$1$2')
+  return / and |\bits?\b|,/.test(phrase) ? `Each of ${names}${phrase}` : capitalize(names + plural)
+}

@@ -1,0 +1,86 @@
+// What the colors mean. They mean the same in all labs.
+
+import { type Lane, type LaneGroup, type Tone, type Track, tones } from '../../../base/core/lanes/lane.ts'
+
+export type LegendEntry = {
+  /** The tones that have this meaning. The first one is shown as the sample. */
+  readonly tones: readonly Tone[]
+  readonly meaning: string
+  /** The name of its color in theme.css. */
+  readonly token: string
+  /** The longer text of the help dialog. */
+  readonly help: string
+}
+
+export const legend: readonly LegendEntry[] = [
+  {
+    tones: ['kernel'],
+    meaning: 'the kernel',
+    token: 'kernel',
+    help: 'Amber: a timer or a wait whose length the kernel decides',
+  },
+  {
+    tones: ['setting'],
+    meaning: 'a setting',
+    token: 'config',
+    help: 'Blue: a timer or a wait whose length a Kafka setting decides. A timer is hollow for the time left',
+  },
+  {
+    tones: ['healthy'],
+    meaning: 'working',
+    token: 'ready',
+    help: 'Green: working, such as a ready connection or a replica that is in sync',
+  },
+  { tones: ['leads'], meaning: 'leader', token: 'leads', help: 'Violet: a leader' },
+  {
+    tones: ['pending', 'changing'],
+    meaning: 'waiting or changing',
+    token: 'changing',
+    help: 'Gray: waiting or changing, such as a pending record, an election or a rebalance',
+  },
+  { tones: ['backoff'], meaning: 'backoff', token: 'backoff', help: 'Hatched gray: a backoff before the next attempt' },
+  {
+    tones: ['failed', 'collateral'],
+    meaning: 'failed or stopped',
+    token: 'fail',
+    help: 'Red: failed, lost or stopped. Pale red is a fault, and cross-hatched red is a side effect. A tick is where a timer expires, and a cross is a lost message',
+  },
+]
+
+/** A part of a result with less than this share of its bar can hardly be seen. */
+const VISIBLE_SHARE = 0.005
+
+const hasWidePart = ({ from, to, tone }: Track, wanted: Tone): boolean =>
+  tone.some((each, i) => tones[each] === wanted && to[i] - from[i] > VISIBLE_SHARE * (to[to.length - 1] - from[0]))
+
+/** What stands before a meaning in the legend: a color, or a mark of a timer. */
+export type LegendSample = Tone | 'hollow' | 'tick' | 'cross' | 'resets'
+
+/** The colors and marks that the visible lanes use. A lane of state has words on its bars, and needs no entry. */
+export function legendOf(shown: readonly LaneGroup[]): (readonly [sample: LegendSample, meaning: string])[] {
+  const lanes = shown.flatMap((group) => group.lanes)
+  const timers = lanes.flatMap(({ timer }) => timer ?? [])
+  const hasTone = ({ tracks }: Lane, tone: Tone): boolean =>
+    tracks.some((track) => track.tone.includes(tones.indexOf(tone)))
+  if (lanes.every(({ kind }) => kind !== 'state'))
+    return legend
+      .filter((entry) => entry.tones.some((tone) => lanes.some((lane) => hasTone(lane, tone))))
+      .map((entry) => [entry.tones[0], entry.meaning])
+  const occurs = (tone: Tone): boolean =>
+    timers.some(({ owner }) => owner === tone) ||
+    lanes.some((lane) => lane.result && lane.tracks.some((track) => hasWidePart(track, tone)))
+  const isLate = timers.some(({ periods }) =>
+    periods.some(({ armedAt, deadline, endedAt }) => endedAt - deadline > VISIBLE_SHARE * (deadline - armedAt)),
+  )
+  const grays = [...(occurs('pending') ? ['another wait'] : []), ...(isLate ? ['detected late'] : [])]
+  const entries: [LegendSample, string, boolean][] = [
+    ['kernel', 'the kernel', occurs('kernel')],
+    ['setting', 'a setting', occurs('setting')],
+    ['pending', grays.join(', or '), grays.length > 0],
+    ['hollow', 'time left', timers.length > 0],
+    ['tick', 'expires', timers.length > 0],
+    ['resets', 'reset', timers.some(({ resets }) => resets.length > 0)],
+    ['cross', 'packet lost', timers.some(({ periods }) => periods.some(({ losses }) => losses?.length))],
+  ]
+  return entries.filter(([, , isUsed]) => isUsed).map(([sample, meaning]) => [sample, meaning])
+}

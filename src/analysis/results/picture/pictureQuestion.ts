@@ -1,0 +1,162 @@
+// Chooses the measure and the timers that a scenario's picture is about, and keeps them over edits.
+//
+// People learn from what an edit changes, so an edit must not change the subject. For example, a rolling restart has
+// 12 rebalances. With a shorter session, consumers also time out, which is more serious. The picture still counts the
+// rebalances. An example declares its question. Any other scenario gets one from its first run that has a problem.
+// Only another situation, such as a new fault, or the user's choice of a measure replaces it.
+
+import type { LaneGroup } from '../../../base/core/lanes/lane.ts'
+import { timerWithKey } from '../../../base/core/timers.ts'
+import { sourcePresetOf } from '../../../base/scenario/findPreset.ts'
+import type { PictureQuestion } from '../../../base/scenario/pictureQuestion.ts'
+import type { Scenario } from '../../../base/scenario/scenario.ts'
+import { isFaultEnabledIn } from '../../../base/scenario/variantWorld.ts'
+import { topicsOf } from '../headline/headline.ts'
+import { comparedOf, isBad, measureOf, measuresBySeverity } from '../measures.ts'
+import { type Run, waitsIn } from '../run.ts'
+import { chainOf, keyRowOf } from '../view.ts'
+import { measuredPartsOf } from '../waits/measuredParts.ts'
+import { endedSharesOf, isTimed } from '../waits/waitEnds.ts'
+
+export const MAX_TIMERS = 3
+/** Timers that only run are added up to this number. */
+const MIN_TIMERS = 2
+
+/** The question that the run carries, else that of its example, else one that suits its result. `groups` has each variant's lanes. */
+export function questionOf(run: Run, groups: readonly LaneGroup[]): PictureQuestion {
+  const { question } = run
+  if (!question || !canAsk(run, question)) return declaredQuestionOf(run) ?? chooseQuestion(run, groups)
+  // A link can name any timers.
+  const declared = run.model.timers?.(run.scenario, 0) ?? []
+  const timers = [...new Set(question.timers)].filter((id) => declared.some((timer) => timer.id === id))
+  return timers.length === question.timers.length ? question : { ...question, timers }
+}
+
+/** The question of the run that follows an edit. `last` is the run before it, with its question. */
+export function questionAfterEdit(
+  last: Pick<Run, 'scenario' | 'question'>,
+  run: Run,
+  groups: readonly LaneGroup[],
+): PictureQuestion {
+  const isKept =
+    isSameSituation(last.scenario, run.scenario) &&
+    last.scenario.measure === run.scenario.measure &&
+    !(last.question?.isProvisional && hasProblem(run))
+  // A claim has its own question about an example.
+  const declared = isKept && last.question?.moments ? undefined : declaredQuestionOf(run)
+  return declared ?? questionOf({ ...run, question: isKept ? last.question : undefined }, groups)
+}
+
+/** The id of a timer that the question lacks, and that decides its problem or causes a counted event in one of these variants. */
+export function extraTimerOf(
+  run: Run,
+  groups: readonly LaneGroup[],
+  variants: readonly (number | undefined)[],
+): string | undefined {
+  const { measure, timers } = questionOf(run, groups)
+  const drawn = variants.filter((variant) => variant !== undefined)
+  const deciding = drawn
+    .filter((variant) => isBad(run.readings[variant][measure]))
+    .map((variant) => timersBehind(run, groups[variant], variant, measure).at(0))
+  const ofEvents = drawn.flatMap((variant) =>
+    (run.readings[variant][measure]?.rows ?? [])
+      .slice(0, MAX_TRACED)
+      .map((row) => timeoutsBefore(run, groups[variant], variant, row).at(0)),
+  )
+  return [...deciding, ...ofEvents].find((id) => id !== undefined && !timers.includes(id))
+}
+
+/** The causes of this many counted events are looked up. Later ones mostly repeat them. */
+const MAX_TRACED = 4
+
+const hasProblem = ({ readings }: Run): boolean => readings.some((each) => Object.values(each).some(isBad))
+
+/** Whether the run has the question's measure, and the user has not chosen another. */
+const canAsk = (run: Run, question: PictureQuestion): boolean => measureOf({ ...run, question }) === question.measure
+
+function declaredQuestionOf(run: Run): PictureQuestion | undefined {
+  const preset = sourcePresetOf(run.scenario)
+  const question = preset && isSameSituation(preset.scenario, run.scenario) ? preset.picture : undefined
+  return question && canAsk(run, question) && !(question.isProvisional && hasProblem(run)) ? question : undefined
+}
+
+/** Whether no fault is added or has another kind. More of the same faults can come with more nodes, as offline servers do. */
+function isSameSituation(before: Scenario, after: Scenario): boolean {
+  if (before.lab !== after.lab || before.world.workload.kind !== after.world.workload.kind) return false
+  const [was, is] = [before, after].map(({ world, variants }) =>
+    world.faults.filter((fault, index) => variants.some((variant) => isFaultEnabledIn(variant, index, fault))),
+  )
+  const hasMoreNodes = after.world.nodes.length > before.world.nodes.length
+  return is.every(({ kind }) => {
+    const [earlier, now] = [was, is].map((faults) => faults.filter((fault) => fault.kind === kind).length)
+    return now <= earlier || (hasMoreNodes && earlier > 0)
+  })
+}
+
+/** The timers behind the result come first, then those of the example, those that expire, and those that only run. */
+function chooseQuestion(given: Run, groups: readonly LaneGroup[]): PictureQuestion {
+  const run = { ...given, question: undefined }
+  const variants = comparedOf(run).filter((variant) => variant !== undefined)
+  const isPicked = measuresBySeverity(run).some((id) => id === run.scenario.measure)
+  const measure = (!isPicked && topicsOf(run, variants)?.main) || measureOf(run)
+  const affected = variants.filter((variant) => isBad(run.readings[variant][measure]))
+  const behind = (affected.length > 0 ? affected : variants).map((variant) =>
+    timersBehind(run, groups[variant], variant, measure),
+  )
+  const declared = run.model.timers?.(run.scenario, 0) ?? []
+  const periods = variants.flatMap((variant) => groups[variant].periods ?? [])
+  const running = declared.flatMap(({ id, isInterval }) =>
+    !isInterval && periods.some(({ timer }) => timer === id) ? id : [],
+  )
+  const ranked = new Set([
+    ...behind.map(([deciding]) => deciding),
+    ...behind.flat(),
+    ...(sourcePresetOf(run.scenario)?.picture?.timers ?? []),
+    ...running.filter((id) => periods.some(({ timer, end }) => timer === id && end === 'expired')),
+  ])
+  const ids = declared.map(({ id }) => id)
+  const telling = [...ranked].filter((id) => id !== undefined && ids.includes(id)).slice(0, MAX_TIMERS)
+  const chosen = [...new Set([...telling, ...running])].slice(0, Math.max(MIN_TIMERS, telling.length))
+  return { measure, timers: ids.filter((id) => chosen.includes(id)), ...(!hasProblem(run) && { isProvisional: true }) }
+}
+
+/** A part of a wait with less than this share of the largest one is not worth a lane. */
+const MINOR_SHARE = 0.1
+
+/**
+ * The ids of the timers that lead to a measure in a variant, the deciding one first. An entry is undefined where
+ * something else has that place, such as the end of a fault.
+ */
+function timersBehind(run: Run, group: LaneGroup, variant: number, id: string): (string | undefined)[] {
+  const { periods = [] } = group
+  const timers = run.model.timers?.(run.scenario, variant) ?? []
+  const reading = run.readings[variant][id]
+  if (timers.length === 0 || !reading || reading.severity === 'none') return []
+  const { deadline } = waitsIn(run, variant).find(({ measure }) => measure === id) ?? {}
+  const expired = periods.filter(({ end }) => end === 'expired')
+  const shares = endedSharesOf(measuredPartsOf(run, variant, id))
+  const ofParts = shares
+    .filter(({ total }) => total >= MINOR_SHARE * shares[0].total)
+    .map((share) => {
+      if (!isTimed(share)) return undefined
+      // One setting can decide several timers, such as a follower's fetch timer and a leader's check of its quorum.
+      const ended = timers.filter((timer) =>
+        expired.some((each) => each.timer === timer.id && each.endRow === share.row),
+      )
+      const key = share.timer?.key ?? share.rule.setting
+      return (timerWithKey(ended, key) ?? timerWithKey(timers, key) ?? ended.at(0))?.id
+    })
+  const ofWait = deadline === undefined ? ofParts : [timerWithKey(timers, deadline)?.id, ...ofParts]
+  if (shares.length > 0 || expired.length === 0) return ofWait
+  return [...ofWait, ...timeoutsBefore(run, group, variant, keyRowOf(run, variant, id))]
+}
+
+/** The ids of the timeouts whose expiries lead to an event, the nearest first. */
+function timeoutsBefore(run: Run, { periods = [] }: LaneGroup, variant: number, row: number): string[] {
+  const timeouts = run.model.timers?.(run.scenario, variant).filter(({ isInterval }) => !isInterval) ?? []
+  const expired = periods.filter(({ end, timer }) => end === 'expired' && timeouts.some(({ id }) => id === timer))
+  if (expired.length === 0) return []
+  return [...chainOf(run, { variant, row }).rows].flatMap((cause) =>
+    expired.filter(({ endRow }) => endRow === cause).map(({ timer }) => timer),
+  )
+}

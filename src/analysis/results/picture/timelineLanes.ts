@@ -1,0 +1,97 @@
+// The lanes of the timeline, for the page, its images and the command.
+//
+// A variant of a timed lab has the lanes of its question: the result, its timers and the state. So a shorter timeout
+// changes lengths and figures, and no lane comes or goes. With `eachNode`, the lanes by node take the place of the
+// timers and the state. A lab without time has only those.
+
+import type { Lane, LaneGroup } from '../../../base/core/lanes/lane.ts'
+import { laneUntil } from '../../../base/core/lanes/laneUntil.ts'
+import { selectLanes, withLanesAbove } from '../../../base/core/lanes/selectLanes.ts'
+import type { Run } from '../run.ts'
+import { isStepBased } from '../text/instantText.ts'
+import { withWaitColors } from '../waits/waitColors.ts'
+import { emptyFaultLane, faultLaneOf, ownFaultLaneOf } from './faultLane.ts'
+import { pictureOf } from './picture.ts'
+import { questionOf } from './pictureQuestion.ts'
+import { type LaneChoice, openVariantsOf, shownLanes } from './shownLanes.ts'
+import { rowKnownAt, shownUntilOf } from './shownUntil.ts'
+
+export type TimelineChoice = Pick<LaneChoice, 'open'> &
+  Partial<LaneChoice> & {
+    readonly eachNode?: boolean
+    /** The id of a timer that decides the result, and is not in the question. */
+    readonly extraTimer?: string | undefined
+    /** The run before the user's edits. */
+    readonly was?: Run | undefined
+    /** For each variant, the time in ms up to which its lanes are filled: -1 for nothing, Infinity for all. */
+    readonly shownUntil?: readonly number[] | undefined
+    /** The faults and the schedule are whole despite `shownUntil`, because a prediction starts from them. */
+    readonly showsAllFaults?: boolean
+  }
+
+export type TimelineLanes = {
+  /** A group for each variant. One that is not drawn has no lanes. */
+  readonly groups: readonly LaneGroup[]
+  /** The lane of the faults that the drawn variants share. */
+  readonly faults: Lane | undefined
+}
+
+/** `groups` has the lanes that the lab has built for each variant. */
+export function timelineLanesOf(run: Run, groups: readonly LaneGroup[], choice: TimelineChoice): TimelineLanes {
+  const lanes = chosenLanesOf(run, groups, choice)
+  return choice.shownUntil ? lanesSoFar(run, lanes, choice) : lanes
+}
+
+/** Results and timers are built for their instant, and the other lanes are cut. Shared faults follow the variant that is furthest. */
+function lanesSoFar(
+  run: Run,
+  { groups, faults }: TimelineLanes,
+  { shownUntil, showsAllFaults }: TimelineChoice,
+): TimelineLanes {
+  const times = groups.map(({ lanes }, variant) => (lanes.length > 0 ? shownUntilOf(run, shownUntil, variant) : -1))
+  const cut = (lane: Lane, variant: number): Lane => {
+    const [at, { step }] = [times[variant], groups[variant]]
+    if (at === Infinity || lane.result || lane.timer) return lane
+    if (showsAllFaults && lane.id === emptyFaultLane.id) return lane
+    const knownRow = (row: number): number => rowKnownAt(run.traces[variant], row, at)
+    return laneUntil(lane, { at, step, knownRow, tellsOutcomes: !lane.kind && !step })
+  }
+  return {
+    groups: groups.map((group, variant) => ({ ...group, lanes: group.lanes.map((lane) => cut(lane, variant)) })),
+    faults: faults && cut(faults, times.indexOf(Math.max(...times))),
+  }
+}
+
+function chosenLanesOf(run: Run, groups: readonly LaneGroup[], choice: TimelineChoice): TimelineLanes {
+  const { eachNode, extraTimer, was, shownUntil } = choice
+  const question = questionOf(run, groups)
+  const nodes = { measures: [question.measure], allLanes: false, revealed: [], opened: undefined, ...choice }
+  if (isStepBased(run.scenario)) return withFaults(run, shownLanes(groups, nodes))
+  const picture = pictureOf(run, groups, { variants: openVariantsOf(nodes), question, extraTimer, was, shownUntil })
+  if (!eachNode) return withFaults(run, picture, was)
+  const byNode = shownLanes(groups, nodes).map((group, variant) => {
+    const ids = group.lanes.flatMap((lane) => (repeatsResult(lane, question.measure) && !nodes.allLanes ? [] : lane.id))
+    const result = picture[variant].lanes.filter(({ kind }) => kind === 'result')
+    return withLanesAbove(withWaitColors(run, variant, selectLanes(group, ids, ids)), result)
+  })
+  return withFaults(run, byNode, was)
+}
+
+/** Whether a lane has only a dot for each event that a measure counts, as that of the elections has. */
+const repeatsResult = ({ id, tracks }: Lane, measure: string): boolean =>
+  id === measure && tracks.every(({ mark }) => mark === 'dot')
+
+/** The lane of a fault that the user has removed stays, so that the lanes below it do not move. */
+function withFaults(run: Run, shown: readonly LaneGroup[], was?: Run): TimelineLanes {
+  const earlier = was?.traces.length === shown.length ? was : undefined
+  const kept = (laneIn: (of: Run) => Lane | undefined): Lane | undefined =>
+    laneIn(run) ?? (earlier && laneIn(earlier) && emptyFaultLane)
+  return {
+    groups: shown.map((group, variant) => {
+      const own = kept((of) => ownFaultLaneOf(of, shown, variant))
+      // Its bars say what the lane is, so a narrow timeline needs no name for it.
+      return withLanesAbove(group, own ? [{ ...own, isBrief: true }] : [])
+    }),
+    faults: kept((of) => faultLaneOf(of, shown)),
+  }
+}

@@ -1,0 +1,195 @@
+// Formats a run as text for a terminal: the answer with its picture, the results, the scenario, and on request a line
+// per event. Repeated polls are collapsed and random draws are omitted.
+
+import { formatMillis } from '../../../base/core/text/duration.ts'
+import { letterOf } from '../../../base/core/text/letter.ts'
+import { formatNumber } from '../../../base/core/text/number.ts'
+import { toPlainText } from '../../../base/core/text/richText.ts'
+import {
+  PLAIN_SCREEN,
+  type Screen,
+  styled,
+  type TextStyle,
+  withoutControls,
+  wrapIndented,
+} from '../../../base/core/text/terminal.ts'
+import { subjectAt, type Trace, timeOfRow } from '../../../base/core/trace/trace.ts'
+import { describeKernel } from '../../../base/kafka/kernel/text.ts'
+import { releaseName } from '../../../base/kafka/releases.ts'
+import type { Value } from '../../../base/kafka/settings/types.ts'
+import { reachesLimit } from '../../../base/runs/outcome.ts'
+import { faultKindOf, faultSubject, faultWordingOf } from '../../../base/scenario/faultFields.ts'
+import { faultDetails } from '../../../base/scenario/faultTexts.ts'
+import { shownTitle } from '../../../base/scenario/findPreset.ts'
+import { labOf } from '../../../base/scenario/labs.ts'
+import { encode } from '../../../base/scenario/link/link.ts'
+import type { Scenario } from '../../../base/scenario/scenario.ts'
+import { worldOf } from '../../../base/scenario/variantWorld.ts'
+import { inCase } from '../analysis.ts'
+import { answerOf } from '../headline/answer.ts'
+import { headlineOf, headlineText } from '../headline/headline.ts'
+import { variantName } from '../headline/variantNames.ts'
+import type { LabEvents } from '../labModel.ts'
+import { comparedOf, measureOf } from '../measures.ts'
+import { actionIn, isCaveat, isMethod, isOfHeadline, type Note, textsOf } from '../notes/note.ts'
+import { notesOf } from '../notes/notes.ts'
+import { describeReleaseBasis } from '../notes/releaseBasis.ts'
+import { formatRunLength } from '../notes/runLength.ts'
+import type { VariantResult } from '../result.ts'
+import type { Run } from '../run.ts'
+import { notableRows } from '../story/notableEvents.ts'
+import { describeDifference } from './details.ts'
+import { formatInstantIn, formatStop } from './instants.ts'
+import { resultLines } from './resultText.ts'
+import { textPictureOf } from './textPicture.ts'
+
+/** Replaces non-breaking and thin spaces, so that the text aligns in a terminal and can be searched. */
+export const normalizeSpaces = (text: string): string => text.replace(/[\u00a0\u2009\u202f]/g, ' ')
+
+/** A link stands on a line of its own, and never wraps. */
+export type LabeledLink = { readonly label: string; readonly url: string }
+
+type TranscriptOptions = {
+  /** Without them, each fault and variant has one line. */
+  readonly events?: boolean
+  readonly screen: Screen
+  /** The same scenario in the lab that a warning names. */
+  readonly referral?: LabeledLink | undefined
+}
+
+/** The lines of a transcript, each with its newline. */
+export function* transcriptLines(run: Run, { events, screen, referral }: TranscriptOptions): Iterable<string> {
+  const { scenario, traces } = run
+  const notes = notesOf(run, comparedOf(run))
+  const wrapped = (texts: readonly string[]): string[] =>
+    texts.flatMap((text) => wrapIndented(text, screen.columns, text.startsWith('  ') ? '  ' : '', 2))
+  const section = (title: string, lines: readonly string[]): Iterable<string> =>
+    terminated(lines.length > 0 ? ['', styled(`== ${withoutControls(title)}`, 'bold', screen), ...lines] : [])
+  const variants = traces.map((_, index) => describeVariant(scenario, index))
+  const setup = [
+    ...describeScenario(run),
+    ...new Set(scenario.variants.flatMap(({ kafka }) => describeReleaseBasis(labOf(scenario), kafka) || [])),
+    ...(events ? [] : [...faultLines(run), ...variants.map((text, index) => `Variant ${letterOf(index)}: ${text}`)]),
+  ]
+  const measure = `Compared on: ${labOf(scenario).measures[measureOf(run)].label}`
+
+  yield* terminated(answerLines(run, notes, screen, referral))
+  yield* section('Results', [...wrapped([measure]), ...resultLines(run, screen)])
+  yield* section('Differences', wrapped(differenceLines(run)))
+  yield* section('How this was tested', wrapped(textsOf(notes.filter(isMethod))))
+  yield* section('Scenario', wrapped(setup))
+  if (events)
+    for (const [index, trace] of traces.entries()) yield* section(variants[index], rowLines(run.model.events, trace))
+}
+
+function* terminated(lines: readonly string[]): Iterable<string> {
+  for (const line of lines) yield `${normalizeSpaces(line)}\n`
+}
+
+/** What must be in view without scrolling comes first: the headline, the picture and the warnings. */
+function answerLines(run: Run, notes: readonly Note[], screen: Screen, referral: LabeledLink | undefined): string[] {
+  const { scenario } = run
+  const compared = comparedOf(run)
+  const paragraph = (text: string, style?: TextStyle): string[] =>
+    wrapIndented(text, screen.columns).map((line) => styled(line, style, screen))
+  const caveats = notes.filter(isCaveat)
+  const other = actionIn(caveats, 'case')
+  const example = other && {
+    label: `A run ${other.isUsual ? 'without this problem' : 'with the problem of other runs'}`,
+    url: `#${encode(inCase(scenario, other.show))}`,
+  }
+  const blocks = [
+    paragraph(scenario.title && shownTitle(scenario)),
+    [
+      ...paragraph(headlineText(headlineOf(run, compared)), 'bold'),
+      ...paragraph([...textsOf(notes.filter(isOfHeadline)), answerOf(run, compared) ?? ''].join(' ')),
+    ],
+    textPictureOf(run, { ...screen, columns: Math.min(screen.columns, PLAIN_SCREEN.columns) }),
+    [
+      ...caveats.flatMap(({ text, level }) => paragraph(toPlainText(text), level === 'warning' ? 'yellow' : undefined)),
+      ...[example, referral].flatMap((link) => (link ? [...paragraph(`${link.label}:`), `  ${link.url}`] : [])),
+    ],
+  ]
+  return blocks.flatMap((lines) => (lines.length > 0 ? ['', ...lines] : [])).slice(1)
+}
+
+/** The cluster, the workload and the run, in sentences. */
+export function describeScenario({ scenario, model, until, traces }: Run): string[] {
+  const own = model.describe(scenario)
+  if (labOf(scenario).steps) return [...own]
+  const stopped = traces.find((trace) => reachesLimit({ traces: [trace] }))
+  const length = stopped ? `stops at ${formatStop(stopped)}, before its end at` : 'lasts'
+  return [...own, `The run ${length} ${formatRunLength(until)}. The random seed is ${scenario.seed}.`]
+}
+
+function describeVariant(scenario: Scenario, index: number): string {
+  const variant = scenario.variants[index]
+  const release = releaseName(variant.kafka)
+  const settings = Object.values(variant.config)
+    .flatMap(Object.entries<Value>)
+    .map(([key, value]) => `${key}=${value}`)
+  const world = worldOf(scenario, index)
+  const own = variant.world?.seed === undefined ? [] : [`seed ${variant.world.seed}`]
+  if (world.latency !== scenario.world.latency) own.push(`latency ${formatMillis(world.latency)}`)
+  if (world.kernel !== scenario.world.kernel) own.push(describeKernel(world.kernel))
+  for (const [fault, on] of variant.world?.faults ?? [])
+    own.push(`${on ? 'with' : 'without'} fault ${fault + 1} (${faultName(scenario, fault)})`)
+  const differs = [...settings, ...own].join(', ')
+  const name = variantName(scenario, index)
+  return `${name}${name.split(/, | with /).includes(release) ? '' : ` (${release})`}${differs ? `: ${differs}` : ''}`
+}
+
+function faultLines({ scenario, model }: Run): string[] {
+  const remarks = model.faultRemarks?.(scenario) ?? []
+  return scenario.world.faults.flatMap((fault, index) => {
+    const time =
+      fault.until === undefined
+        ? `at ${formatMillis(fault.at)}`
+        : `from ${formatMillis(fault.at)} to ${formatMillis(fault.until)}`
+    const [name, details] = [faultName(scenario, index), faultDetails(fault, scenario.lab)]
+    const parts = [
+      name.includes(details.replace(/[()]/g, '')) ? name : name + details,
+      faultWordingOf(scenario, fault.kind) ? '' : time,
+      fault.on ? '' : 'off by default',
+    ]
+    return [
+      `Fault ${index + 1}: ${parts.filter(Boolean).join(', ')}`,
+      ...remarks.filter((remark) => remark.fault === index).map(({ text }) => `  ${text}`),
+    ]
+  })
+}
+
+/** For example, `broker 1 drops all packets`. */
+function faultName({ lab, world }: Scenario, index: number): string {
+  const fault = world.faults[index]
+  if (!fault) return ''
+  const what =
+    faultWordingOf({ lab }, fault.kind)?.phrase(fault, formatMillis) ?? faultKindOf({ lab }, fault.kind).label
+  return `${faultSubject(fault, world.nodes, lab)} ${what}`
+}
+
+function rowLines({ transcript: own, sentence }: LabEvents, trace: Trace): string[] {
+  const instant = (at: number) => (labOf(trace).steps ? formatInstantIn(trace, at) : `${formatNumber(at)} ms`)
+  const width = Math.max(instant(0).length, instant(trace.until).length)
+  const names = Math.max(...trace.subjects.map(({ name }) => name.length))
+  const lines: string[] = []
+  const line = (at: number, who: string, text: string) =>
+    lines.push(`${instant(at).padStart(width)}  ${who.padEnd(names)}  ${text}`)
+
+  if (own) own(trace, line)
+  else
+    for (const row of notableRows(trace)) line(timeOfRow(trace, row), subjectAt(trace, row).name, sentence(trace, row))
+  return lines
+}
+
+const differenceLines = (run: Run): string[] =>
+  run.traces.slice(1).map((_, first) => {
+    const [from, to] = [first, first + 1].map((variant) => variantName(run.scenario, variant))
+    return `${from}  →  ${to}: ${describeDifference(run, first, first + 1)}`
+  })
+
+/** The main figure, to the millisecond: `100 ms margin`, `blocked from step 5`. Empty if it was not reached. */
+export function formatFigure({ headline, unit, of = '', word }: VariantResult): string {
+  if (word !== undefined) return (unit === undefined ? `${of} ${word}` : `${word} ${of}`).trim()
+  return headline === undefined ? '' : `${unit ? `${headline} ${unit}` : formatMillis(headline)} ${of}`.trim()
+}

@@ -1,0 +1,43 @@
+// Timeouts that only fill the time until a fault ends belong to the part of that fault.
+//
+// All brokers stall their handshakes for 45 s. The client's attempts time out after 10, 20, 30 and 50 s, and the next
+// one succeeds. No setup timeout gets it a connection within those 45 s. So the wait is 45 s of fault, and 5 s until a
+// timeout. A trace shows in 2 ways that a wait has needed the end of a fault: a part ends with it, or the node that
+// responds at last is the one that had it. If no timer expires during the fault, the parts stay as they are. A request
+// that is lost in a fault of 8 s waits for its whole timeout of 30 s.
+
+import { lengthOf, type Range, totalLengthOf } from '../../../base/core/range.ts'
+import { INJECTED_FAULT, rules } from '../../../base/core/trace/rules.ts'
+import type { Fault } from '../../../base/scenario/faults.ts'
+import { partsWithin, type Wait } from './wait.ts'
+import { type EndedPart, endedPartsOf, isTimed } from './waitEnds.ts'
+
+/** A time is negligible next to another if it is at most this share of it. */
+const NEGLIGIBLE_SHARE = 0.02
+
+/** The parts that all outputs show, in order of time. `until` is the length of the run in ms. */
+export function shownPartsOf(wait: Wait, faults: readonly Fault[], until: number): EndedPart[] {
+  let parts = endedPartsOf(wait, faults, until)
+  for (const { on, node, at, until: to } of faults) {
+    const last = to === undefined ? -1 : parts.findIndex((part) => part.from < to && to <= part.to)
+    if (!on || to === undefined || last < 0) continue
+    const time = { from: Math.max(at, startOfAdjacent(parts, last)), to }
+    const isNeeded = parts[last].end === 'fault' || (wait.respondingNode !== undefined && node === wait.respondingNode)
+    const filled = totalLengthOf(parts.filter((part) => expiresIn(part, time)))
+    if (isNeeded && filled > NEGLIGIBLE_SHARE * lengthOf(time)) parts = withFaultPart(parts, time, parts[last].row)
+  }
+  return parts
+}
+
+/** A total consists of several waits. This is the start in ms of the one that has the part at `index`. */
+const startOfAdjacent = (parts: readonly EndedPart[], index: number): number =>
+  parts.findLast(({ from }, n) => n <= index && parts[n - 1]?.to !== from)?.from ?? 0
+
+const expiresIn = (part: EndedPart, { from, to }: Range): boolean =>
+  (isTimed(part) || part.tone === 'backoff') && part.to > from && part.to - to <= NEGLIGIBLE_SHARE * lengthOf(part)
+
+const withFaultPart = (parts: readonly EndedPart[], time: Range, row: number): EndedPart[] => [
+  ...partsWithin(parts, { from: 0, to: time.from }),
+  { ...time, row, label: 'the end of the fault', rule: rules[INJECTED_FAULT], end: 'fault' },
+  ...partsWithin(parts, { from: time.to, to: Infinity }).map((part) => ({ ...part, isRest: part.from === time.to })),
+]

@@ -1,0 +1,113 @@
+// What ended each part of a wait. The head of a variant, the colors of its bars and its cause all start from this.
+//
+// Things can be waited for at the same time. A frozen leader is replaced after 9 s, but the producer's request to it
+// times out only after 30 s. The timeout has run from the start, and a faster election would change nothing. So these
+// 30 s are 1 part, although the lab lists 9 s for the detection and 21 s for the response. A timer that starts in the
+// middle of an earlier part leaves that part as it is.
+
+import { totalLengthOf } from '../../../base/core/range.ts'
+import { INJECTED_FAULT, NO_RULE, rules } from '../../../base/core/trace/rules.ts'
+import type { Fault } from '../../../base/scenario/faults.ts'
+import type { Share, Wait, WaitPart } from './wait.ts'
+import { endsAtLimit, sharesOf, withoutOverlaps } from './wait.ts'
+
+/** `other` is the network, a step of the protocol, or nothing because the part is cut off. */
+export type PartEnd = 'setting' | 'kernel' | 'fault' | 'error' | 'backlog' | 'other'
+
+export type EndedPart = WaitPart & {
+  readonly end: PartEnd
+  /** It has begun during a fault, and this is its time after that. */
+  readonly isRest?: boolean
+}
+
+/** Whether a timer of Kafka or of the kernel ends a part. */
+export const isTimed = ({ end }: EndedPart): boolean => end === 'setting' || end === 'kernel'
+
+/** A part ends with a fault if it goes on for at most this share of its length after it. */
+const RECOVERY_SHARE = 0.1
+
+/** In order of time. `until` is the length of the run in ms. */
+export function endedPartsOf(wait: Wait, faults: readonly Fault[], until: number): EndedPart[] {
+  const parts = withoutCoveredParts(withoutOverlaps(wait)).flatMap(withLateCheck)
+  const faultEnds = faults.flatMap(({ on, until: end }) => (on && end !== undefined ? end : []))
+  const retriedUntil = faultEnds.find((end) => isRetriedUntil(parts, end)) ?? -1
+  return parts.flatMap((part, n): EndedPart[] => {
+    const { from, to, rule, error, isBacklog, isLate } = part
+    const endedBy = (end: PartEnd): EndedPart[] => [{ ...part, end }]
+    if (error) return endedBy('error')
+    if (isBacklog) return endedBy('backlog')
+    if (isLate || (n === parts.length - 1 && (endsAtLimit(wait) || to >= until))) return endedBy('other')
+    if (isBackoff(part) && to <= retriedUntil) return [{ ...part, rule: rules[INJECTED_FAULT], end: 'fault' }]
+    if (rule.owner === 'kernel') return endedBy('kernel')
+    if (rule.setting?.endsWith('.ms')) return endedBy('setting')
+    if (rule === rules[INJECTED_FAULT]) return endedBy('fault')
+    const last = faultEnds.find((end) => end <= to && to - end <= RECOVERY_SHARE * (to - from))
+    if (last === undefined) return endedBy('other')
+    return [{ ...part, to: last, end: 'fault' }, ...(last < to ? [{ ...part, from: last, end: 'other' } as const] : [])]
+  })
+}
+
+const isBackoff = ({ tone }: WaitPart): boolean => tone === 'backoff'
+
+/** From this many on, backoffs only fill the time until something else changes. */
+const MANY_BACKOFFS = 3
+
+/** Whether a client mostly backs off up to an instant in ms, and its wait ends soon after that. */
+function isRetriedUntil(parts: readonly WaitPart[], end: number): boolean {
+  const backoffs = parts.filter((part) => isBackoff(part) && part.to <= end)
+  if (backoffs.length < MANY_BACKOFFS) return false
+  const [{ from }, { to }] = [backoffs[0], backoffs[backoffs.length - 1]]
+  const rest = parts[parts.length - 1].to - end
+  return 2 * totalLengthOf(backoffs) > to - from && rest >= 0 && rest <= RECOVERY_SHARE * (end - from)
+}
+
+/** A timer covers an earlier part only if at most this share of its own length is left of that part. */
+const LEFT_SHARE = 0.2
+
+/** The timer or the work that ends a part takes the place of the parts that it has run beside. */
+function withoutCoveredParts({ parts, deadline }: Wait): WaitPart[] {
+  const kept: WaitPart[] = []
+  for (const part of parts) {
+    const { timer } = part
+    // A request that still waits at the end has not waited for the parts that were over in the first half of its time.
+    const outlasts = timer && part.to - part.from > part.from - timer.armedAt
+    const covers = timer && (timer.to <= part.to || ((deadline !== undefined || outlasts) && part === parts.at(-1)))
+    const armedAt = Math.max(covers ? timer.armedAt : (part.workFrom ?? part.from), parts[0].from)
+    let { from } = part
+    while (kept.length > 0 && kept[kept.length - 1].from >= armedAt) from = kept.splice(-1)[0].from
+    const cut = kept.at(-1)
+    if (cut && cut.to > armedAt && armedAt - cut.from <= LEFT_SHARE * (part.to - armedAt)) {
+      kept[kept.length - 1] = {
+        ...cut,
+        to: armedAt,
+        rule: rules[NO_RULE],
+        label: covers ? 'the timer to start' : cut.label,
+      }
+      from = armedAt
+    }
+    kept.push({ ...part, from })
+  }
+  return kept
+}
+
+/** A smaller share of a timer is not worth a part of its own. */
+const LATE_SHARE = 0.02
+
+/** Sets apart the time between the expiry of a timer and its check. */
+function withLateCheck(part: WaitPart): WaitPart[] {
+  const { from, to, timer } = part
+  const length = timer ? timer.deadline - timer.armedAt : Infinity
+  if (!timer || timer.deadline <= from || to - from <= (1 + LATE_SHARE) * length) return [part]
+  return [
+    { ...part, to: timer.deadline },
+    { ...part, from: timer.deadline, isLate: true, label: 'the timeout check' },
+  ]
+}
+
+/** The parts that have the same end are added up. The largest first. */
+export const endedSharesOf = (parts: readonly EndedPart[]): Share<EndedPart>[] =>
+  sharesOf(
+    parts,
+    ({ end, rule, error, label, timerName, workFrom }) =>
+      `${end} ${end === 'setting' || end === 'kernel' ? (timerName ?? rule.setting) : (end === 'fault' && workFrom === undefined) || (error ?? label)}`,
+  )
