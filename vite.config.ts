@@ -135,6 +135,8 @@ export default defineConfig({
     hookTimeout: 600_000,
     // Test files share loaded modules. Reloading them for each file would take most of the time.
     isolate: false,
+    // Compiling the source takes most of the time of a short run, so later runs reuse the compiled files.
+    experimental: { fsModuleCache: true },
     pool: 'threads',
     maxWorkers: 2,
     projects: [
