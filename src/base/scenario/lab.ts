@@ -46,8 +46,8 @@ export type Lab = OfferedReleases & {
   readonly presets: readonly Preset[]
   readonly presetGroups: PresetGroups
   /**
-   * A scenario without faults that has one variant: the newest release with default settings. Its values are the
-   * defaults of files, so changing them changes what existing files mean.
+   * A scenario without faults that has one variant: the newest release with default settings. Except for the
+   * release, its values are the defaults of files, so changing them changes what existing files mean.
    */
   readonly blank: Scenario
   /** The lab that its scenarios can be converted to. */

@@ -66,7 +66,7 @@ export function preset(definition: PresetDefinition): Preset {
   }
 }
 
-/** A question, such as "A broker dies". It has the newest release, and runs until its outcome is known. */
+/** A question, such as "A broker dies". It runs until its outcome is known. Like each preset, it keeps its release. */
 export function questionPreset({ config = {}, seed = 1, until = 'auto', ...about }: QuestionDefinition): Preset {
   const variants = [{ name: 'Kafka 4.4', kafka: '4.4', config }]
   return preset({ ...about, link: about.id, seed, until, variants })

@@ -20,7 +20,7 @@ import type { GivenSetting } from './accounts.ts'
 import { accountFor, isUsed, layoutOf } from './accounts.ts'
 import type { VariantFault } from './brokerSettings.ts'
 import { brokerSettingsOf } from './brokerSettings.ts'
-import { type Defaults, defaultsOf } from './defaults.ts'
+import { DEFAULT_FILE_RELEASE, type Defaults, defaultsOf } from './defaults.ts'
 import { asSimulatedChoice, sectionsOf } from './settingSections.ts'
 import { type KeysRead, warningAbout, warningsOf } from './unknownKeys.ts'
 
@@ -230,8 +230,7 @@ export class ForgivingReader extends Reader {
   /** The value in force of each setting that the lab simulates. */
   private givenSettings(input: unknown, path: string, component: Component): Map<string, unknown> {
     const variant = [writtenField(this.data, 'variants')].flat()[Number(path.split('.')[1])]
-    const { releases } = this.lab
-    const { id: kafka } = releaseById(String(writtenField(variant, 'kafka')), releases) ?? releases[releases.length - 1]
+    const kafka = releaseById(String(writtenField(variant, 'kafka')), this.lab.releases)?.id ?? DEFAULT_FILE_RELEASE
     const hasConsumers = Number(this.inWorkload('consumers')) > 0
     const accounts = accountFor(this.writtenSettings(input, path, component), {
       component,

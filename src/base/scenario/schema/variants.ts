@@ -6,6 +6,7 @@ import type { Schema } from '../fields/field.ts'
 import { schemaOf } from '../fields/field.ts'
 import { described, listSchema, objectSchema } from '../fields/jsonSchema.ts'
 import { text } from '../fields/scalars.ts'
+import { DEFAULT_FILE_RELEASE } from '../file/defaults.ts'
 import type { Lab, SwitchTexts } from '../lab.ts'
 import { limits } from '../limits.ts'
 import { parseKafkaVersion } from '../parse/versions.ts'
@@ -39,7 +40,7 @@ export function variantsSchema(lab: Lab, texts: AllSwitchTexts): Schema {
     name: schemaOf(text(limits.nameLength, { help: 'The name in results.' })),
     kafka: described('The Kafka release or draft. An unknown patch or a later release runs as a known one.', {
       ...versionSchema(lab),
-      default: lab.blank.variants[0].kafka,
+      default: DEFAULT_FILE_RELEASE,
     }),
     config: configSchema(lab),
     knobs: described('The behavior switches that differ from the release.', objectSchema(Object.fromEntries(switches))),
