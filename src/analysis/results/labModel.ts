@@ -5,6 +5,7 @@ import type { Readings } from '../../base/core/measure.ts'
 import type { Timer } from '../../base/core/timers.ts'
 import type { RuleText } from '../../base/core/trace/rules.ts'
 import type { Trace } from '../../base/core/trace/trace.ts'
+import type { ReleaseNotes } from '../../base/kafka/releaseNotes.ts'
 import type { RunInput } from '../../base/runs/labEngine.ts'
 import type { Compiler } from '../../base/runs/plan.ts'
 import type { FaultRemark } from '../../base/scenario/faultRemarks.ts'
@@ -150,8 +151,7 @@ export type ComparisonRules = {
 declare module '../../base/scenario/labs.ts' {
   interface LabParts {
     readonly model: LabModel
-    /** How each release differs from the previous one, by its id. */
-    readonly releaseNotes: { readonly [id: string]: string }
+    readonly releaseNotes: ReleaseNotes
   }
 }
 

@@ -1,6 +1,7 @@
 // The Kafka releases and drafts that can be simulated, grouped by what was recorded: clients, KRaft controllers and
 // replicated partitions. Each lab defines how the releases behave.
 
+import { assert } from '../core/assert.ts'
 import { compareVersions, knownPatchOf, lastPatchOf, minorOf } from './versions.ts'
 
 export type Release = {
@@ -177,15 +178,8 @@ export const isAtLeastVersion = (release: Release, exact: string): boolean =>
 export const isAfterVersion = (release: Release, exact: string): boolean =>
   compareVersions(release.settingsRelease, exact) > 0
 
-/** A sentence for each release: its entry in `changes`, or else the last release that has one. `what` is simulated. */
-export const notesOf = (
-  releases: readonly Release[],
-  changes: { readonly [id: string]: string | undefined },
-  what: string,
-): { readonly [id: string]: string } =>
-  Object.fromEntries(
-    releases.map(({ id }, index) => {
-      const lastChange = releases.slice(0, index).findLast((release) => changes[release.id])
-      return [id, changes[id] ?? `The simulated ${what} behaves as in ${lastChange?.name}.`]
-    }),
-  )
+/** Throws if a key of the table is not the id of a release in the list. */
+export function assertListed(list: readonly Release[], table: object): void {
+  const unknown = Object.keys(table).find((id) => !list.some((each) => each.id === id))
+  assert(unknown === undefined, `${unknown} is not a listed release`)
+}
