@@ -1,7 +1,8 @@
-// The Kafka releases and drafts that can be simulated, grouped by what was recorded: clients, KRaft controllers and
-// replicated partitions. Each lab defines how the releases behave.
+// The Kafka releases and drafts that each lab can simulate, from the rows of releaseTable.ts. Each lab defines how they
+// behave.
 
 import { assert } from '../core/assert.ts'
+import { type Listing, type ReleaseRow, releaseTable } from './releaseTable.ts'
 import { compareVersions, knownPatchOf, lastPatchOf, minorOf } from './versions.ts'
 
 export type Release = {
@@ -19,8 +20,7 @@ export type Release = {
   readonly draft: boolean
 }
 
-/** Keeps the id as a literal type, so that the compiler can check that a table covers every release. */
-const release = <Id extends string>(id: Id, settingsRelease: string): Release & { readonly id: Id } => ({
+const release = (id: string, settingsRelease: string): Release => ({
   id,
   label: id,
   name: `Kafka ${id}`,
@@ -28,130 +28,53 @@ const release = <Id extends string>(id: Id, settingsRelease: string): Release & 
   draft: false,
 })
 
-const recordedRelease = <Id extends string>(
-  id: Id,
-  settingsRelease: string,
-  recorded = settingsRelease,
-): Release & { readonly id: Id } => ({ ...release(id, settingsRelease), recorded })
+/** The entries that a row adds to a lab's list. */
+function entriesOf(row: ReleaseRow, listing: Listing = []): Release[] {
+  if (typeof listing === 'string') return entriesOf(row, [{ recorded: listing }])
+  return listing.map(({ id = row.id, settings = row.settings ?? row.lastPatch, recorded }) => ({
+    ...release(id, settings),
+    ...(recorded && { recorded }),
+  }))
+}
 
-const clientReleaseList = [
-  recordedRelease('0.8.2', '0.8.2.2'),
-  {
-    ...release('kip-19-draft', '0.8.2.2'),
-    label: 'KIP-19 draft',
-    name: 'KIP-19 draft',
-    draft: true,
-  },
-  recordedRelease('0.9', '0.9.0.1'),
-  recordedRelease('0.10.0', '0.10.0.1'),
-  recordedRelease('0.10.1', '0.10.1.1'),
-  recordedRelease('0.10.2', '0.10.2.2'),
-  recordedRelease('0.11', '0.11.0.3'),
-  recordedRelease('1.0', '1.0.2'),
-  recordedRelease('1.1', '1.1.1'),
-  recordedRelease('2.0', '2.0.1'),
-  recordedRelease('2.1', '2.1.1'),
-  recordedRelease('2.2', '2.2.2'),
-  recordedRelease('2.3', '2.3.1'),
-  recordedRelease('2.4.0', '2.4.0'),
-  recordedRelease('2.4.1', '2.4.1', '2.6.0'),
-  recordedRelease('2.5', '2.5.0', '2.6.0'),
-  recordedRelease('2.6', '2.6.0'),
-  {
-    ...release('kip-601-draft', '2.6.0'),
-    label: 'KIP-601 draft',
-    name: 'KIP-601 draft',
-    draft: true,
-  },
-  recordedRelease('2.7', '2.7.0'),
-  recordedRelease('2.8', '2.8.2'),
-  recordedRelease('3.0', '3.0.2'),
-  recordedRelease('3.1', '3.1.2'),
-  recordedRelease('3.2', '3.2.3', '3.1.2'),
-  recordedRelease('3.3', '3.3.2'),
-  recordedRelease('3.4', '3.4.1'),
-  recordedRelease('3.5', '3.5.2'),
-  recordedRelease('3.6', '3.6.2'),
-  recordedRelease('3.7', '3.7.2'),
-  recordedRelease('3.8', '3.8.1', '3.9.1'),
-  recordedRelease('3.9', '3.9.2', '3.9.1'),
-  recordedRelease('4.0', '4.0.2', '4.4.0'),
-  recordedRelease('4.1', '4.1.2', '4.4.0'),
-  recordedRelease('4.2', '4.2.2', '4.4.0'),
-  recordedRelease('4.3', '4.3.1', '4.4.0'),
-  recordedRelease('4.4', '4.4.0'),
+/** The proposals for clients that never shipped, each with the id of the release that it changes. */
+const drafts = [
+  { id: 'kip-19-draft', name: 'KIP-19 draft', basis: '0.8.2' },
+  { id: 'kip-601-draft', name: 'KIP-601 draft', basis: '2.6' },
 ]
+
+const draftsOf = (shipped: Release): Release[] =>
+  drafts
+    .filter(({ basis }) => basis === shipped.id)
+    .map(({ id, name }) => ({ id, label: name, name, settingsRelease: shipped.settingsRelease, draft: true }))
 
 /** Releases whose clients can be simulated, oldest first. */
-export const clientReleases: Readonly<typeof clientReleaseList> = clientReleaseList
-export type ClientReleaseId = (typeof clientReleaseList)[number]['id']
+export const clientReleases: readonly Release[] = releaseTable
+  .flatMap((row) => entriesOf(row, row.client))
+  .flatMap((shipped) => [shipped, ...draftsOf(shipped)])
+
+/** The shipped client releases since an exact version, without the recordings of the network client. */
+export const releasesSince = (exact: string): readonly Release[] =>
+  clientReleases
+    .filter(({ draft, settingsRelease }) => !draft && compareVersions(settingsRelease, exact) >= 0)
+    .map(({ id, settingsRelease }) => release(id, settingsRelease))
 
 /** Releases whose broker failover can be simulated, oldest first. */
-export const clusterReleases: readonly Release[] = clientReleaseList
-  .filter(({ draft, settingsRelease }) => !draft && compareVersions(settingsRelease, '2.5.0') >= 0)
-  .map(({ id, settingsRelease }) => release(id, settingsRelease))
+export const clusterReleases: readonly Release[] = releasesSince('2.5.0')
 
-const controllerReleaseList = [
-  recordedRelease('3.7', '3.7.2'),
-  recordedRelease('3.8', '3.8.1'),
-  recordedRelease('3.9.0', '3.9.0'),
-  recordedRelease('3.9.1', '3.9.1'),
-  recordedRelease('4.0', '4.0.2', '4.0.1'),
-  recordedRelease('4.1', '4.1.2', '4.1.1'),
-  recordedRelease('4.2', '4.2.2', '4.2.1'),
-  recordedRelease('4.3', '4.3.1', '4.2.1'),
-  recordedRelease('4.4', '4.4.0'),
-]
-
-/**
- * Releases whose KRaft quorums can be simulated, oldest first. 3.9 has two entries, because 3.9.1 lets voters without a
- * leader fetch (KAFKA-17030).
- */
-export const controllerReleases: Readonly<typeof controllerReleaseList> = controllerReleaseList
-export type ControllerReleaseId = (typeof controllerReleaseList)[number]['id']
-
-const partitionReleaseList = [
-  release('0.8.1', '0.8.1.1'),
-  release('0.8.2', '0.8.2.2'),
-  release('0.9', '0.9.0.1'),
-  release('0.10', '0.10.2.2'),
-  release('0.11', '0.11.0.3'),
-  release('1.0', '1.0.2'),
-  release('1.1', '1.1.1'),
-  release('2.1', '2.1.1'),
-  release('2.2', '2.2.2'),
-  release('2.3', '2.3.1'),
-  release('2.4', '2.4.1'),
-  release('2.5', '2.5.1'),
-  release('2.6', '2.6.3'),
-  release('2.7', '2.7.2'),
-  release('2.8', '2.8.2'),
-  release('3.0', '3.0.2'),
-  release('3.1', '3.1.2'),
-  release('3.2', '3.2.3'),
-  release('3.3', '3.3.2'),
-  release('3.4', '3.4.1'),
-  release('3.5', '3.5.2'),
-  release('3.6', '3.6.2'),
-  release('3.7', '3.7.2'),
-  release('3.8', '3.8.1'),
-  release('3.9', '3.9.2'),
-  release('4.0', '4.0.2'),
-  release('4.1', '4.1.2'),
-  release('4.2', '4.2.2'),
-  release('4.3', '4.3.1'),
-  release('4.4', '4.4.0'),
-]
+/** Releases whose KRaft quorums can be simulated, oldest first. */
+export const controllerReleases: readonly Release[] = releaseTable.flatMap((row) => entriesOf(row, row.quorum))
 
 /** Releases whose replication can be simulated, oldest first. */
-export const partitionReleases: Readonly<typeof partitionReleaseList> = partitionReleaseList
-export type PartitionReleaseId = (typeof partitionReleaseList)[number]['id']
+export const partitionReleases: readonly Release[] = releaseTable.flatMap((row) =>
+  entriesOf(row, row.replication ?? [{ id: row.id }]),
+)
 
 /**
  * The entry of a list whose behavior a version has: 3.5 for 3.5.1, and 2.4.1 for 2.4. Undefined if the version cannot
  * exist or the list does not cover it.
  */
-export function listedRelease<Listed extends Release>(list: readonly Listed[], id: string): Listed | undefined {
+export function listedRelease(list: readonly Release[], id: string): Release | undefined {
   const same = list.find((each) => each.id === id)
   if (same) return same
   const exact = knownPatchOf(id)
@@ -182,4 +105,25 @@ export const isAfterVersion = (release: Release, exact: string): boolean =>
 export function assertListed(list: readonly Release[], table: object): void {
   const unknown = Object.keys(table).find((id) => !list.some((each) => each.id === id))
   assert(unknown === undefined, `${unknown} is not a listed release`)
+}
+
+/**
+ * Returns a function that finds a version's value in a table of the releases that change it. With `{ '3.7': a, '4.0': b }`,
+ * 3.9.1 has `a`. No release inherits from a draft. A version that the list does not cover has the newest value.
+ * Throws if the table has an id that is not in the list, or lacks the first release.
+ */
+export function lookupByRelease<Value>(
+  list: readonly Release[],
+  changes: { readonly [id: string]: Value },
+): (kafka: string) => Value {
+  assertListed(list, changes)
+  let latest = changes[list[0].id]
+  assert(latest !== undefined, `the first release, ${list[0].id}, has no value`)
+  const values = new Map<Release | undefined, Value>()
+  for (const each of list) {
+    const value: Value = changes[each.id] ?? latest
+    values.set(each, value)
+    if (!each.draft) latest = value
+  }
+  return (kafka) => values.get(listedRelease(list, kafka)) ?? latest
 }

@@ -1,13 +1,10 @@
 // The version numbers of Apache Kafka, and the ways in which people write them.
 
 import { memoizeByValue } from '../core/memoize.ts'
-
-/** The last patch release of each series, oldest first. */
-const lastPatches = `0.8.1.1 0.8.2.2 0.9.0.1 0.10.0.1 0.10.1.1 0.10.2.2 0.11.0.3 1.0.2 1.1.1 2.0.1 2.1.1 2.2.2 2.3.1 2.4.1
-2.5.1 2.6.3 2.7.2 2.8.2 3.0.2 3.1.2 3.2.3 3.3.2 3.4.1 3.5.2 3.6.2 3.7.2 3.8.1 3.9.2 4.0.2 4.1.2 4.2.2 4.3.2 4.4.0`
+import { releaseTable } from './releaseTable.ts'
 
 /** Every patch release since 0.8.1, oldest first. */
-export const exactVersions: readonly string[] = lastPatches.split(/\s/).flatMap((last) => {
+export const exactVersions: readonly string[] = releaseTable.flatMap(({ lastPatch: last }) => {
   const at = last.lastIndexOf('.') + 1
   return Array.from({ length: Number(last.slice(at)) + 1 }, (_, patch) => last.slice(0, at) + patch)
 })
@@ -27,7 +24,7 @@ const isFutureRelease = (version: string): boolean =>
   /^\d(\.(0|[1-9]\d?)){1,2}$/.test(version) && compareVersions(minorOf(version), minorOf(newestVersion)) > 0
 
 /**
- * The known release that replaces a version which Kafka may have published since this list was written.
+ * The known release that replaces a version which Kafka may have published since the table of releases was written.
  *
  * Scenarios and reports keep the version that the user gave, and only its rules come from another release. An unknown
  * patch has those of the last known patch of its series, so 3.9.7 runs as 3.9.2. A later minor or major release, such

@@ -12,6 +12,7 @@ import {
   type Release,
   releaseById,
 } from '../releases.ts'
+import { newestVersion } from '../versions.ts'
 import { CLUSTER_MIN_ISR_KEY, consumerKey, withoutPrefix } from './consumerKeys.ts'
 import {
   brokerSettings,
@@ -50,9 +51,6 @@ export const INT_MAX = 2_147_483_647
 /** The largest short. */
 export const SHORT_MAX = 32_767
 
-/** The newest recorded release. Its settings have no `until`. */
-const NEWEST = '4.4.0'
-
 /**
  * The setting of the KIP-601 draft. The draft specifies only the default. Like the setting that shipped, it has no
  * validator here.
@@ -68,7 +66,7 @@ const REQUEST_KEY = 'request.timeout.ms'
 /** A cluster feature. It is stored in the cluster metadata, not in the broker configuration (KIP-966, KIP-1022). */
 const elrFeature: readonly Range[] = [
   { from: '4.0.0', to: '4.0.2', type: 'string', default: '0', words: ['0', '1'] },
-  { from: '4.1.0', to: '4.4.0', type: 'string', default: '1', words: ['0', '1'] },
+  { from: '4.1.0', to: newestVersion, type: 'string', default: '1', words: ['0', '1'] },
 ]
 
 /**
@@ -93,9 +91,9 @@ const choice = (from: string, to: string, ...words: string[]): Range => ({
 export const simulatedChoices: Ranges = {
   [ASSIGNOR_KEY]: [
     choice('0.9.0.0', '2.3.1', 'RangeAssignor'),
-    choice('2.4.0', NEWEST, 'RangeAssignor', 'CooperativeStickyAssignor'),
+    choice('2.4.0', newestVersion, 'RangeAssignor', 'CooperativeStickyAssignor'),
   ],
-  [INSTANCE_KEY]: [choice('2.3.0', NEWEST, 'none', 'per-consumer')],
+  [INSTANCE_KEY]: [choice('2.3.0', newestVersion, 'none', 'per-consumer')],
 }
 
 /** The name of one of Kafka's own assignors, without its package. */
@@ -186,7 +184,7 @@ function rowOf(key: string, ranges: readonly Range[], release: Release, componen
   const { words, anyCase = false } = isBoolean ? booleans : range
   // Brokers validate their settings. Only the 0.8.2 producer does not.
   const isChecked = !coversRelease(unchecked, release) || (component === 'topic' && key !== ACKS_KEY)
-  const last = ranges.at(-1)?.to ?? NEWEST
+  const last = ranges.at(-1)?.to ?? newestVersion
   return {
     key,
     component,
@@ -198,7 +196,7 @@ function rowOf(key: string, ranges: readonly Range[], release: Release, componen
     ...(words && { words }),
     anyCase,
     ...(!isChecked && key === ACKS_KEY && { orInteger: true }),
-    ...(last !== NEWEST && key !== DRAFT_KEY && { until: last }),
+    ...(last !== newestVersion && key !== DRAFT_KEY && { until: last }),
     deprecated,
   }
 }

@@ -2,20 +2,14 @@
 
 import { COVERAGE, type LabNote } from '../../../analysis/results/notes/note.ts'
 import { releaseName } from '../../../base/kafka/releases.ts'
+import { releaseTable } from '../../../base/kafka/releaseTable.ts'
 import { lastPatchOf, minorOf } from '../../../base/kafka/versions.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { worldOf } from '../../../base/scenario/variantWorld.ts'
-import type { Mode } from '../behavior/behavior.ts'
 import { isConsumerFault } from '../consumerFaults.ts'
 import { isClusterFault } from '../faults.ts'
 import { compile } from '../scenario/compile.ts'
 import { isControllerFault, isZoneFault } from '../scenario/zones.ts'
-
-const recordedModes: { readonly [minor: string]: Mode | undefined } = {
-  '2.8': 'ZooKeeper',
-  '3.9': 'KRaft',
-  '4.4': 'KRaft',
-}
 
 /** The recordings were made on one machine, with a record every 200 or 500 ms. */
 const MAX_RECORDED_DELAY_MS = 10
@@ -26,7 +20,7 @@ function unrecorded(scenario: Scenario, variant: number): string[] {
   const { workload, behavior, producer, controllers } = compile(scenario, variant)
   const { faults, latency, service, nodes } = worldOf(scenario, variant)
   const kinds = faults.flatMap(({ on, node, kind }) => (on && node < nodes.length ? kind : []))
-  const recordedMode = recordedModes[minorOf(lastPatchOf(kafka))]
+  const recordedMode = releaseTable.find(({ id }) => id === minorOf(lastPatchOf(kafka)))?.failover
   const facts = [
     recordedMode !== behavior.mode && `${releaseName(kafka)}${recordedMode ? ` with ${behavior.mode}` : ''}`,
     workload.partitions > 1 && 'several partitions',

@@ -2,7 +2,6 @@
 // results are computed.
 
 import { formatCount } from '../../../base/core/text/grammar.ts'
-import type { PartitionReleaseId } from '../../../base/kafka/releases.ts'
 import type { ReplicationBehaviorId } from '../behavior/behavior.ts'
 import {
   type HistoryClass,
@@ -18,7 +17,7 @@ export type PromiseColumn = {
   readonly name: string
   readonly about: string
   /** The release that represents the era in counterexample scenarios. */
-  readonly release: PartitionReleaseId
+  readonly release: string
 }
 
 /** One column per era, with the change that it introduced. */

@@ -1,13 +1,11 @@
 // Maps each release to its network behavior id, and to its producer behavior id if that differs.
 
-import { type ClientReleaseId, clientReleases, listedRelease } from '../../../base/kafka/releases.ts'
+import { clientReleases, lookupByRelease } from '../../../base/kafka/releases.ts'
 import type { BehaviorId } from './connections.ts'
 import type { ProducerBehaviorId } from './producer.ts'
 
-/** The type requires an entry for every release. */
-const behaviorIdsByRelease: {
-  readonly [id in ClientReleaseId]: BehaviorId | readonly [BehaviorId, ProducerBehaviorId]
-} = {
+/** Only the releases that change a behavior have a row. */
+const rowOf = lookupByRelease<BehaviorId | readonly [BehaviorId, ProducerBehaviorId]>(clientReleases, {
   '0.8.2': 'no-request-timeout',
   'kip-19-draft': 'kip-19-draft',
   '0.9': 'kip-19-shipped',
@@ -30,7 +28,6 @@ const behaviorIdsByRelease: {
   '2.8': 'client-2.8.2',
   '3.0': 'client-3.0.2',
   '3.1': 'client-3.1.2',
-  '3.2': 'client-3.1.2',
   '3.3': 'client-3.3.2',
   '3.4': 'client-3.4.1',
   '3.5': 'client-3.5.2',
@@ -39,13 +36,7 @@ const behaviorIdsByRelease: {
   '3.8': ['current', 'producer-3.8.1'],
   '3.9': 'current',
   '4.0': 'current-4',
-  '4.1': 'current-4',
-  '4.2': 'current-4',
-  '4.3': 'current-4',
-  '4.4': 'current-4',
-}
-
-const rowOf = (kafka: string) => behaviorIdsByRelease[listedRelease(clientReleases, kafka)?.id ?? '4.4']
+})
 
 /** The network behavior id of a release. Falls back to the newest for an unsupported release. */
 export function behaviorIdOf(kafka: string): BehaviorId {

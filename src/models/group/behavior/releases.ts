@@ -1,12 +1,10 @@
 // The releases that have consumer groups, and their behavior switches.
 
-import { clientReleases, isAtLeastVersion, type Release, releaseById } from '../../../base/kafka/releases.ts'
+import { isAtLeastVersion, type Release, releaseById, releasesSince } from '../../../base/kafka/releases.ts'
 import type { GroupBehavior } from './behavior.ts'
 
-/** Oldest first. `recorded` is omitted, because it refers to the recordings of the network client. */
-export const groupReleases: readonly Release[] = clientReleases
-  .filter((release) => !release.draft && isAtLeastVersion(release, '0.9.0.0'))
-  .map(({ id, label, name, settingsRelease, draft }) => ({ id, label, name, settingsRelease, draft }))
+/** Oldest first. */
+export const groupReleases: readonly Release[] = releasesSince('0.9.0.0')
 
 export const newestRelease: Release = groupReleases[groupReleases.length - 1]
 
