@@ -336,6 +336,12 @@ export const corrections: readonly Correction[] = [
     labs: ['requests'],
     needs: [(_, { kernel }, until) => until === 'auto' && 'dataRetries' in kernel],
   },
+  {
+    id: 'registration-retry',
+    text: 'Kafka 3.9.2 and 4.0.1 already repeat a refused registration every heartbeat interval.',
+    labs: ['failover'],
+    needs: [since('3.9.2'), before('4.1.0')],
+  },
 ]
 
 /** The corrections after the first `revision` ones that can change the results of `variants`, by default of any variant. */

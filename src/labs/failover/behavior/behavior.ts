@@ -19,4 +19,5 @@ export type ClusterBehavior = {
   readonly sessionOutlivesFencing: boolean
   readonly electionRenewsFenced: boolean
   readonly registrationRetry: 'up to the session' | 'up to half the session' | 'heartbeat interval'
+  readonly heartbeatTimeout: 'socket timeout' | 'half the session' | 'heartbeat interval'
 }

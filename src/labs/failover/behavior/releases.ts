@@ -22,18 +22,23 @@ const first: ClusterBehavior = {
   sessionOutlivesFencing: false,
   electionRenewsFenced: false,
   registrationRetry: 'up to the session',
+  heartbeatTimeout: 'socket timeout',
 }
 
 const changes: readonly (readonly [since: string, change: Partial<ClusterBehavior>])[] = [
   ['2.7.0', { shrinkReleasesWrites: false }],
   ['3.1.0', { shrinkReleasesWrites: true }],
   [FIRST_WITH_KRAFT, { mode: 'KRaft', joinNeedsSession: true }],
+  ['3.3.2', { heartbeatTimeout: 'half the session' }],
   ['3.6.0', { shrinkBumpsEpoch: false }],
   ['3.7.0', { minIsrHoldsHighWatermark: true, namesNewLeader: true }],
   ['3.9.0', { uncleanWithKRaft: true }],
+  ['3.9.2', { heartbeatTimeout: 'heartbeat interval', registrationRetry: 'heartbeat interval' }],
+  // 4.0.0 is older than 3.9.2, and lacks its fix (KAFKA-19294).
   ['4.0.0', { periodicFencing: true, sessionOutlivesFencing: true, registrationRetry: 'up to half the session' }],
-  ['4.0.0', { electionRenewsFenced: true, heartbeatsWaitForCommits: true }],
-  ['4.1.0', { electionRenewsFenced: false, registrationRetry: 'heartbeat interval' }],
+  ['4.0.0', { electionRenewsFenced: true, heartbeatsWaitForCommits: true, heartbeatTimeout: 'half the session' }],
+  ['4.0.1', { heartbeatTimeout: 'heartbeat interval', registrationRetry: 'heartbeat interval' }],
+  ['4.1.0', { electionRenewsFenced: false }],
 ]
 
 const isSince = (kafka: string, version: string): boolean =>

@@ -49,7 +49,11 @@ export const switchTexts: { readonly [name in keyof ClusterBehavior]: SwitchText
     source: 'ClusterControlManager.activate; KAFKA-19130',
   },
   registrationRetry: {
-    help: 'How long a broker waits after a refused registration. The first two values double a backoff of 100 ms up to that limit.',
+    help: 'How long a broker waits after a refused registration or a heartbeat that times out. The first two values double a backoff of 100 ms up to that limit.',
     source: 'BrokerLifecycleManager.scheduleNextCommunicationAfterFailure',
+  },
+  heartbeatTimeout: {
+    help: 'How long a broker waits for the response to a heartbeat. The session is the broker’s own broker.session.timeout.ms. The socket timeout of 30 s also limits the other two.',
+    source: 'BrokerServer.startup; KAFKA-14392, KAFKA-19294',
   },
 }

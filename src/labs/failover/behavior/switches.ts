@@ -22,4 +22,9 @@ export const switches: { readonly [name in keyof ClusterBehavior]: BehaviorSwitc
     values: ['up to the session', 'up to half the session', 'heartbeat interval'],
     group: 'Cluster',
   },
+  heartbeatTimeout: {
+    label: 'KRaft: timeout of a heartbeat',
+    values: ['socket timeout', 'half the session', 'heartbeat interval'],
+    group: 'Cluster',
+  },
 }
