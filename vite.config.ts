@@ -7,7 +7,6 @@ import { defineConfig } from 'vitest/config'
 import { firstScreenScripts } from './scripts/chunks/firstScreen.ts'
 import { workerInPageBuild } from './scripts/chunks/worker.ts'
 import { htmlFileManifest } from './scripts/htmlFile/plugin.ts'
-import { LONG_TESTS } from './scripts/longTests.ts'
 import { offline } from './scripts/offline/plugin.ts'
 
 /**
@@ -91,8 +90,6 @@ const bindImportsOnce = (): Plugin => ({
 /** It unloads all modules. In a shared worker, the files after it would have to load and optimize them again. */
 const UNLOADING_TEST = 'test/worker/loadEngine.test.ts'
 
-const leftOut = process.env.TEST_SAMPLE ? LONG_TESTS : []
-
 export default defineConfig({
   // Relative, so that the built folder runs from any path of any static host.
   base: './',
@@ -146,7 +143,7 @@ export default defineConfig({
           name: 'core',
           environment: 'node',
           include: ['test/**/*.test.ts'],
-          exclude: ['test/app/**', 'test/**/panels/**', 'test/browser/**', UNLOADING_TEST, ...leftOut],
+          exclude: ['test/app/**', 'test/**/panels/**', 'test/browser/**', UNLOADING_TEST],
           setupFiles: ['test/support/propertySeed.ts', 'test/support/setupLabs.ts'],
         },
       },
@@ -165,7 +162,7 @@ export default defineConfig({
           name: 'ui',
           environment: 'jsdom',
           include: ['test/{app,labs/*/panels}/**/*.test.ts', 'test/**/*.test.tsx'],
-          exclude: ['test/browser/**', ...leftOut],
+          exclude: ['test/browser/**'],
           setupFiles: ['test/support/propertySeed.ts', 'test/support/setupLabs.ts', 'test/support/setupPanels.ts'],
         },
       },

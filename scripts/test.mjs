@@ -1,12 +1,13 @@
 // npm test: runs the checks of the source, the unit tests and the browser tests side by side. The last line is
 // "N passed, N failed". A check that is not a test runner counts as 1 test. Linux runs each test, so a skipped one
-// counts as failed there. Without --all, it runs a sample (test/support/sample.ts, and the browser tests with the tag @sample).
-// With --quick, it runs only the types, the linter and QUICK_TESTS.
+// counts as failed there. Without --all, it runs a sample (the files in sampleTests.mjs, a tenth of their cases,
+// and the browser tests with the tag @sample). With --quick, it runs only the types, the linter and QUICK_TESTS.
 
 import { execFileSync, spawn } from 'node:child_process'
 import { mkdirSync, readFileSync, rmSync } from 'node:fs'
 import { availableParallelism } from 'node:os'
 import { delimiter, join, relative } from 'node:path'
+import { SAMPLE_TESTS } from './sampleTests.mjs'
 import { root } from './sources.mjs'
 
 const { scripts } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'))
@@ -141,7 +142,7 @@ async function checkSource() {
     ['types', 'tsc --noEmit'],
     ['types of the core', 'tsc -p tsconfig.core.json'],
     ['format and lint', scripts.lint + colors],
-    ...(isQuick ? [] : [['dead code', scripts.unused]]),
+    ...(isQuick || isSample ? [] : [['dead code', scripts.unused]]),
   ])
     await check(name, command, { printsLater: true })
 }
@@ -162,6 +163,8 @@ async function checkPage() {
 
 if (isQuick)
   await Promise.all([checkSource(), checkUnits('unit tests', `--project=core ${QUICK_TESTS.join(' ')}`, 'core.json')])
+else if (isSample)
+  await Promise.all([checkSource(), checkUnits('unit tests', SAMPLE_TESTS.join(' '), 'sample.json'), checkPage()])
 else
   await Promise.all([
     checkSource(),

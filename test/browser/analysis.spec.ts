@@ -4,7 +4,7 @@ import { expect } from '@playwright/test'
 import { headline, openLab, reopen, tested } from './lab.ts'
 import { test } from './sharedTab.ts'
 
-test('the start page names its cause, and its worst run opens with a click', { tag: '@sample' }, async ({ page }) => {
+test('the start page names its cause, and its worst run opens with a click', async ({ page }) => {
   await openLab(page)
   await expect(await tested(page)).toContainText(
     /tcp_syn_retries=6.*max\.block\.ms.*setup\.timeout\.ms\s10\ss.*KIP-601/,

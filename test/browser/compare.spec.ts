@@ -35,9 +35,7 @@ async function compare(page: Page, ...names: string[]): Promise<void> {
   for (const name of names) await band(page, name).locator('.main').or(result(page, name)).click()
 }
 
-test('a click on the line of another variant compares it, and a link restores the pair', { tag: '@sample' }, async ({
-  page,
-}) => {
+test('a click on the line of another variant compares it, and a link restores the pair', async ({ page }) => {
   await openLab(page, FOUR_VARIANTS)
   await expect(openVariants(page)).toHaveText(['Kafka 2.7', 'Kafka 3.9'])
   await compare(page, OLD, 'KIP-601 draft')

@@ -33,7 +33,7 @@ async function expandAll(page: Page): Promise<void> {
     .evaluateAll((all) => all.map((each) => each.toggleAttribute('open', true)))
 }
 
-test('a finding leads to its run and back, and no secret leaves the text box', { tag: '@sample' }, async ({ page }) => {
+test('a finding leads to its run and back, and no secret leaves the text box', async ({ page }) => {
   const sent: string[] = []
   page.on('request', (request) => sent.push(request.url(), request.postData() ?? ''))
   await openLab(page)

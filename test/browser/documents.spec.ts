@@ -5,9 +5,7 @@ import { expectAccessible, headline, inBothThemes, openExamples, openLab } from 
 const entry = (page: Page, number: string) => page.getByRole('tabpanel', { name: 'Claims' }).filter({ hasText: number })
 const verdicts = (page: Page) => page.locator('.claim-verdict')
 
-test('the claims of a KIP are 2 clicks from the first screen, and each shows its run', { tag: '@sample' }, async ({
-  page,
-}) => {
+test('the claims of a KIP are 2 clicks from the first screen, and each shows its run', async ({ page }) => {
   await openLab(page, '')
   await expect(headline(page)).toHaveText(/254\ss .* Kafka 2.6, and 20\ss with Kafka 4.4/)
   await openExamples(page)

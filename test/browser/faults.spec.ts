@@ -32,10 +32,9 @@ async function choose(page, name) {
 
 for (const link of TIMED_LINKS) {
   const original = fromLink(link).world.faults
-  const tag = link === TIMED_LINKS[0] ? '@sample' : []
 
   for (const tab of ['Timeline', 'Cluster'])
-    test(`${link}, ${tab}: the bar is moved, changed, resized and removed, each as 1 step of Undo`, { tag }, async ({
+    test(`${link}, ${tab}: the bar is moved, changed, resized and removed, each as 1 step of Undo`, async ({
       page,
     }) => {
       await openLab(page, link)

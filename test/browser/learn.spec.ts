@@ -140,9 +140,7 @@ test('own steps travel in the link, and their text stays text', async ({ page })
   await expectAccessible(page)
 })
 
-test('a scenario without steps is presented in large text, with its answer last', { tag: '@sample' }, async ({
-  page,
-}) => {
+test('a scenario without steps is presented in large text, with its answer last', async ({ page }) => {
   await page.setViewportSize({ width: 1024, height: 768 })
   await openLab(page)
   await button(await openSection(page, 'Steps and presenting'), 'Present').click()

@@ -29,9 +29,7 @@ async function openMessages(page: Page): Promise<void> {
   await expect(diagram(page).getByRole('group', { name: /^Sequence diagram of n1 and n2/ })).toBeVisible()
 }
 
-test('a click selects a message, and the link and the embed show the same view', { tag: '@sample' }, async ({
-  page,
-}) => {
+test('a click selects a message, and the link and the embed show the same view', async ({ page }) => {
   await openMessages(page)
   await diagram(page)
     .getByRole('button', { name: /^900\sms: Fetch response, ignored from n1 to n2/ })

@@ -32,7 +32,7 @@ async function expectVisibleInFull(picture: Locator): Promise<void> {
     await expect(picture.locator(part)).toBeInViewport({ ratio: 0.99 })
 }
 
-test('the table of promises stays open when the window is resized', { tag: '@sample' }, async ({ page }) => {
+test('the table of promises stays open when the window is resized', async ({ page }) => {
   await page.setViewportSize({ width: 1400, height: 900 })
   await open(page, ELR)
   await openSection(page, PROMISES)

@@ -65,9 +65,7 @@ for (const link of ['c1.offline.1', 'c1.retries.3', 'c1.frozen.1', 'c1.cutoff.3'
       await expect.poll(texts).toEqual(sent)
     })
 
-test('a fix shows the earlier result, and the recipient of its link can reset it', { tag: '@sample' }, async ({
-  page,
-}) => {
+test('a fix shows the earlier result, and the recipient of its link can reset it', async ({ page }) => {
   await openLab(page, 'c1.frozen.1')
   const unchanged = async () => [
     // The machine stays in its variant. Its node is that of the story.

@@ -8,9 +8,7 @@ const finished = (page) => page.locator('.sweep[aria-busy=false]').waitFor({ tim
 /** 3 voters that are 40 ms apart, whose leader pauses for 800 ms. It has no question. */
 const PAUSE = 'c1.e.return.1&until=6000&latency=40&f1=pause,1,2000-2800&variants=1&v1.kafka=3.9.1&title=.c2440ac7'
 
-test('the tab answers without set-up, a point opens its worst run, and Back returns', { tag: '@sample' }, async ({
-  page,
-}) => {
+test('the tab answers without set-up, a point opens its worst run, and Back returns', async ({ page }) => {
   await openLab(page, PAUSE)
   await page.getByRole('tab', { name: 'Sweep' }).click()
   await finished(page)
