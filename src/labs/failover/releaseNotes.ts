@@ -1,6 +1,12 @@
 // What changed for a failover in each release. A release that changed nothing needs no entry.
 
-import { notesOf, producers, producersWithDefaultAcks, type ReleaseNotes } from '../../base/kafka/releaseNotes.ts'
+import {
+  notesOf,
+  noUpgrade,
+  producers,
+  producersWithDefaultAcks,
+  type ReleaseNotes,
+} from '../../base/kafka/releaseNotes.ts'
 import { clusterReleases } from '../../base/kafka/releases.ts'
 
 const changes: ReleaseNotes = {
@@ -26,15 +32,21 @@ const changes: ReleaseNotes = {
       text: 'The high watermark waits for min.insync.replicas (KAFKA-15583). A former leader names the new one (KIP-951). Retry backoffs grow (KIP-580).',
     },
   ],
-  '3.9': [{ text: 'A KRaft controller applies unclean.leader.election.enable.' }],
+  '3.9': [
+    { text: 'A KRaft controller applies unclean.leader.election.enable.' },
+    {
+      text: 'Since 3.9.2, a heartbeat times out after 1 heartbeat interval. A failed heartbeat or registration is repeated after another interval (KAFKA-19294).',
+    },
+  ],
   '4.0': [
     {
       text: 'ZooKeeper is removed. The controller checks sessions periodically, and a session outlives a controlled shutdown. A new controller also starts sessions for fenced brokers.',
     },
+    { text: 'Kafka 4.0.0 lacks the fix of KAFKA-19294.', appliesTo: noUpgrade },
   ],
   '4.1': [
     {
-      text: 'Eligible leader replicas are on by default (KIP-966). A refused registration is repeated every heartbeat interval. A new controller starts no session for a fenced broker (KAFKA-19130).',
+      text: 'Eligible leader replicas are on by default (KIP-966). A new controller starts no session for a fenced broker (KAFKA-19130).',
     },
   ],
 }
