@@ -1,4 +1,3 @@
-import { sourcePresetOf } from '../base/scenario/findPreset.ts'
 import { loadAll } from '../base/scenario/labs.ts'
 import { AfterDrag } from './controls/AfterDrag.tsx'
 import { Lazy } from './controls/Lazy.tsx'
@@ -13,6 +12,7 @@ import { SideColumn } from './frame/SideColumn.tsx'
 import { type ScreenSize, usePrinting, useScreenSize } from './frame/screenSize.ts'
 import { listenForShortcuts } from './frame/shortcuts.ts'
 import { startOffline } from './offline/register.ts'
+import { usePresentScreen } from './present/presentScreen.ts'
 import { Answer } from './results/Answer.tsx'
 import { LateCaveats } from './results/Caveats.tsx'
 import { InputBar } from './scenario/inputs/InputBar.tsx'
@@ -20,6 +20,7 @@ import { SettingsDrawer } from './scenario/SettingsDrawer.tsx'
 import { Sections } from './sections/Sections.tsx'
 import { listenForDroppedFiles } from './state/droppedFiles.ts'
 import { openDialog, usePanels } from './state/panels.ts'
+import { hasStaleRun } from './state/shownRun.ts'
 import { isReview, useAppState } from './state/state.ts'
 import { Timelines } from './timeline/Timelines.tsx'
 import './styles/theme.css'
@@ -32,7 +33,6 @@ import Announcements from './frame/Announcements.tsx'
 
 const Learn = lazy(() => loadAll('lab', 'clusterOf').then(() => import('./learn/Learn.tsx')))
 const OpenClaim = lazy(() => import('./documents/OpenClaim.tsx'))
-const Present = lazy(() => import('./present/Present.tsx'))
 
 export const reviewScreen = new OnDemand(() => loadAll('review').then(() => import('./review/ReviewScreen.tsx')))
 
@@ -40,7 +40,8 @@ export const reviewScreen = new OnDemand(() => loadAll('review').then(() => impo
 export function App() {
   const size = useScreenSize()
   const learn = usePanels((state) => state.learn)
-  const isPresenting = usePanels((state) => state.isPresenting)
+  const present = usePresentScreen()
+  const isPresenting = usePanels((state) => state.isPresenting) && (learn !== undefined || present !== undefined)
   const isReviewed = useAppState(isReview)
   const isOther = learn !== undefined || isPresenting
   useEffect(listenForDroppedFiles, [])
@@ -54,8 +55,18 @@ export function App() {
           <Header />
         </AfterDrag>
       )}
-      {isOther && <Lazy>{learn === undefined ? <Present /> : <Learn address={learn} />}</Lazy>}
+      {learn !== undefined && (
+        <Lazy>
+          <Learn address={learn} />
+        </Lazy>
+      )}
+      {present && (
+        <Lazy>
+          <present.default />
+        </Lazy>
+      )}
       {!isOther && (isReviewed ? <Review /> : <LabScreen size={size} />)}
+      {learn === undefined && !isReviewed && <Computing />}
       <Dialogs />
       <FaultMenu />
     </div>
@@ -84,13 +95,7 @@ function Review() {
 /** The answer, the inputs, and the picture with the column that explains it. */
 function LabScreen({ size }: { readonly size: ScreenSize }) {
   const isFolded = usePanels((state) => state.isSideFolded && size !== 'narrow')
-  // Until the run of a scenario that was just opened arrives, the state has that of another one, which is hidden.
-  const isStale = useAppState(
-    ({ run: shown, draft, openings }) =>
-      shown !== undefined &&
-      (shown.scenario.lab !== draft.scenario.lab ||
-        (shown.openings !== openings && sourcePresetOf(shown.scenario) !== sourcePresetOf(draft.scenario))),
-  )
+  const isStale = useAppState(hasStaleRun)
   const hasClaim = usePanels((state) => state.claim !== undefined)
   const printing = usePrinting()
   const hasDrawer = usePanels((state) => state.hasSettings && size !== 'narrow' && !printing)
@@ -119,7 +124,6 @@ function LabScreen({ size }: { readonly size: ScreenSize }) {
         </div>
       </main>
       {size === 'narrow' && <PhoneBar />}
-      <Computing />
       <AfterDrag>
         <Announcements />
       </AfterDrag>

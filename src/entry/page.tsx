@@ -7,6 +7,7 @@ import { preparePool } from '../analysis/workers/pagePool.ts'
 import { App, reviewScreen } from '../app/App.tsx'
 import { EffectsBeforePaint } from '../app/controls/EffectsBeforePaint.tsx'
 import { LoadError } from '../app/controls/ErrorBoundary.tsx'
+import { Computing } from '../app/frame/Computing.tsx'
 import { liveParts } from '../app/live/WithLive.tsx'
 import { openInitialUrl, restoreEscapedHash, startUrlSync } from '../app/state/addressBar.ts'
 import { analyzeRuns } from '../app/state/analysis.ts'
@@ -36,6 +37,17 @@ function startWorkers(lab: string): void {
 /** Startup runs in short tasks, so that a slow phone stays responsive. */
 const nextTask = (): Promise<void> => new Promise((resolve) => setTimeout(resolve))
 
+/** A slow first run shows its progress and Stop, before there is a page. */
+async function waitForFirstResult(): Promise<void> {
+  const element = Object.assign(document.createElement('div'), { className: 'first-run' })
+  document.body.prepend(element)
+  const status = createRoot(element)
+  status.render(<Computing />)
+  await firstResult
+  status.unmount()
+  element.remove()
+}
+
 async function firstScreen(): Promise<ReactNode> {
   const font = loadFont()
   await nextTask()
@@ -47,7 +59,7 @@ async function firstScreen(): Promise<ReactNode> {
   runCurrentScenario()
   if (!embed) startUrlSync()
   if (isReview(appState())) return Promise.all([font, reviewScreen.load()]).then(() => <App />)
-  await Promise.all([font, firstResult, appState().view.chosen.tab !== 'sweep' && runPictures.load()])
+  await Promise.all([font, waitForFirstResult(), appState().view.chosen.tab !== 'sweep' && runPictures.load()])
   if (hidesFuture(appState())) await liveParts.load()
   return embed ? <embed.default /> : <App />
 }

@@ -3,7 +3,7 @@
 
 import { createJobHost } from '../analysis/workers/jobHost.ts'
 import type { JobRequest } from '../analysis/workers/jobs.ts'
-import type { RunOutput, WorkerRequest, WorkerResponse } from '../analysis/workers/messages.ts'
+import type { RunOutput, RunProgress, WorkerRequest, WorkerResponse } from '../analysis/workers/messages.ts'
 import { runRequest, type Work } from '../analysis/workers/runRequest.ts'
 import { runSlice, yieldToMessages } from '../analysis/workers/slices.ts'
 import type { Simulation } from '../base/core/engine/simulation.ts'
@@ -20,6 +20,8 @@ const WARM_UP_RUNS = 6
 const WARM_UP_MS = 500
 /** Shorter runs are copied to the page. After the first transfer, V8 recompiles all access to typed arrays with more checks. */
 const MIN_TRANSFERRED_ROWS = 50_000
+/** Most runs end before their first report of progress. */
+const PROGRESS_INTERVAL_MS = 250
 
 let latestRequestId = 0
 /** The latest request, until its work starts. */
@@ -39,8 +41,10 @@ self.onmessage = async ({ data }: MessageEvent<WorkerRequest | JobRequest>): Pro
   if (!('plan' in data)) return handleJobRequest(data)
   latestRequestId = data.id
   // A slow download must not hold up a later request for another lab.
-  await Promise.allSettled([loadPart(data.plan.lab, 'engine')])
+  const [engine] = await Promise.allSettled([loadPart(data.plan.lab, 'engine')])
   if (data.id !== latestRequestId) return
+  if (engine.status === 'rejected')
+    return post({ kind: 'crashed', id: data.id, message: errorMessage(engine.reason), at: 0, isLoadError: true })
   waiting = data
   if (!isBusy) void handleWaitingRequests()
 }
@@ -69,11 +73,11 @@ async function handleRequest(request: WorkerRequest): Promise<void> {
   }
 }
 
-const post = (reply: WorkerResponse, buffers: ArrayBuffer[] = []): void =>
+const post = (reply: WorkerResponse | RunProgress, buffers: ArrayBuffer[] = []): void =>
   self.postMessage(reply, { transfer: buffers })
 
 const runVariants = async (request: WorkerRequest): Promise<WorkerResponse & RunOutput> =>
-  runSteps(runRequest(await loadPart(request.plan.lab, 'engine'), request))
+  runSteps(runRequest(await loadPart(request.plan.lab, 'engine'), request), request)
 
 async function warmUp(request: WorkerRequest): Promise<void> {
   const end = performance.now() + WARM_UP_MS
@@ -92,24 +96,28 @@ async function handleRun(request: WorkerRequest): Promise<void> {
   post(reply, buffers)
 }
 
-async function runSteps<Result>(steps: Work<Result>): Promise<Result> {
+/** Does the work in time slices, and reports its progress between them. Throws if a newer request cancels it. */
+async function runSteps<Result>(steps: Work<Result>, { kind, id }: WorkerRequest): Promise<Result> {
   let step = steps.next()
-  await runInSlices(() => {
+  let simulation = 0
+  let reportedAt = performance.now()
+  const advance = (): boolean => {
     if (step.done) return true
+    if (step.value.simulation && step.value.simulation !== running) simulation++
     running = step.value.simulation
     step = steps.next()
     return false
-  })
-  running = undefined
-  return step.value as Result
-}
-
-/** Calls `advance` until it returns true, yielding between time slices. Throws if a newer request cancels the work. */
-async function runInSlices(advance: () => boolean): Promise<void> {
+  }
   while (!runSlice(advance)) {
+    if (kind === 'run' && running && performance.now() - reportedAt >= PROGRESS_INTERVAL_MS) {
+      reportedAt = performance.now()
+      post({ kind: 'progress', id, simulation, at: running.now() })
+    }
     await yieldToMessages()
     if (waiting && performance.now() >= cancelableAt) throw new SupersededError()
   }
+  running = undefined
+  return step.value as Result
 }
 
 function reportCrash({ id }: WorkerRequest, error: unknown): void {

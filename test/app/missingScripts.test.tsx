@@ -12,7 +12,7 @@ test('opening a file reports an error if its lab cannot be loaded', async () => 
   openLab()
   await openFile(new File(['{ "lab": "quorum" }'], 'scenario.json'))
   load.mockRestore()
-  expect(appState().notice).toMatchObject({ what: expect.stringContaining('could not be loaded: 404') })
+  expect(appState().notice).toEqual({ kind: 'load', reason: '404' })
 })
 
 test('a part that fails to load shows an error, and the rest of the page stays', async () => {

@@ -1,7 +1,7 @@
 import { expect, test, vi } from 'vitest'
 import { createWorkerClient, type WorkerPort, type WorkerRequest } from '../../src/analysis/workers/client.ts'
 
-test('after repeated failures, 2 quick requests share 1 new worker', () => {
+test('after a failure, 2 quick requests share 1 new worker', () => {
   const running = new Set<WorkerPort>()
   const client = createWorkerClient(vi.fn(), () => {
     const terminate = (): void => void running.delete(port)
@@ -9,7 +9,6 @@ test('after repeated failures, 2 quick requests share 1 new worker', () => {
     running.add(port)
     return port
   })
-  // The loop also visits each replacement, until the client starts no more.
   for (const port of running) port.onerror?.call(port as Worker, { message: '' } as ErrorEvent)
   for (const id of [1, 2]) client.send({ kind: 'run', id } as WorkerRequest)
   expect(running.size).toBe(1)

@@ -1,12 +1,17 @@
 // The page's client for the simulation worker. It keeps one worker running, replaces it if it fails, and reports the
-// failure.
+// failure. It has no time limit, because a busy computer can hold up a worker for minutes. The user can stop a run.
 
-import type { WorkerRequest, WorkerResponse } from './messages.ts'
+import type { RunProgress, WorkerRequest, WorkerResponse } from './messages.ts'
 
 export type { VariantOutput, WorkerRequest, WorkerResponse } from './messages.ts'
 
 /** Sends requests to the worker. Responses go to the callback passed to `createWorkerClient`. */
-export type WorkerClient = { send(request: WorkerRequest): void; close(): void }
+export type WorkerClient = {
+  /** `onProgress` is called a few times per second during a long run, until the next request. */
+  send(request: WorkerRequest, onProgress?: (progress: RunProgress) => void): void
+  /** Ends the worker and its run, which gets no response. A later request starts a new worker. */
+  close(): void
+}
 
 /** The part of Worker that the client uses, so that tests can supply a fake. */
 export type WorkerPort = Pick<Worker, 'postMessage' | 'terminate' | 'onmessage' | 'onerror' | 'onmessageerror'>
@@ -14,13 +19,6 @@ export type WorkerPort = Pick<Worker, 'postMessage' | 'terminate' | 'onmessage' 
 /** The worker starts to load the engine of `lab` at once, while the page still loads its own part of that lab. */
 export const createWorker = (lab = ''): WorkerPort =>
   new Worker(new URL('../../entry/worker.ts', import.meta.url), { type: 'module', name: lab })
-
-/** After this many failures without a response, the worker is replaced only on the next request. */
-const MAX_FAILURES = 3
-/**
- * The longest allowed run takes a few seconds, so a worker that does not respond within this time is considered hung.
- */
-const RESPONSE_TIMEOUT_MS = 30_000
 
 /**
  * A large run takes twice as long until the engine is compiled, which takes about 5 runs. So an idle worker repeats the
@@ -34,24 +32,32 @@ export function createWorkerClient(
   fresh: () => WorkerPort = createWorker,
 ): WorkerClient {
   let latest: WorkerRequest | undefined
+  let reportProgress: ((progress: RunProgress) => void) | undefined
   const warmLabs = new Set<string>()
-  let failures = 0
-  /** Waits for the response, and after it for the warm-up. */
-  let watch: ReturnType<typeof setTimeout> | undefined
-  let port = connected()
+  let warmUpTimer: ReturnType<typeof setTimeout> | undefined
+  let port: WorkerPort | undefined = connected()
 
   function connected(): WorkerPort {
+    let hasResponded = false
     const made = fresh()
-    made.onmessage = (event: MessageEvent<WorkerResponse>) => {
-      failures = 0
-      if (event.data.id === latest?.id) {
-        clearTimeout(watch)
-        planWarmUp(latest, event.data)
+    made.onmessage = ({ data }: MessageEvent<WorkerResponse | RunProgress>) => {
+      hasResponded = true
+      if (data.kind === 'progress') return data.id === latest?.id ? reportProgress?.(data) : undefined
+      if (data.id === latest?.id) {
+        planWarmUp(latest, data)
+        // A worker does not fetch a script again after a failure, so the next request needs a new worker.
+        if (data.kind === 'crashed' && data.isLoadError) close()
       }
-      onReply(event.data)
+      onReply(data)
     }
-    made.onerror = (event) => fail(event.message)
-    made.onmessageerror = () => fail('A message between page and worker could not be read.')
+    // The event for a script that cannot be fetched has no message.
+    made.onerror = ({ message }) =>
+      fail(
+        message || hasResponded
+          ? { message: message || 'The worker stopped.' }
+          : { message: 'the script of the simulation', isLoadError: true },
+      )
+    made.onmessageerror = () => fail({ message: 'A message between page and worker could not be read.' })
     return made
   }
 
@@ -60,32 +66,29 @@ export function createWorkerClient(
     const rows = response.outcome.traces.reduce((sum, trace) => sum + trace.rows, 0)
     if (rows < WARM_UP.minRows || rows > WARM_UP.maxRows) return
     warmLabs.add(request.plan.lab)
-    watch = setTimeout(() => port.postMessage({ ...request, kind: 'warm up' }), WARM_UP.afterMs)
+    warmUpTimer = setTimeout(() => port?.postMessage({ ...request, kind: 'warm up' }), WARM_UP.afterMs)
   }
 
   // Handles failures that the worker cannot catch, such as running out of memory or a script that fails to load.
-  function fail(message: string): void {
-    clearTimeout(watch)
-    port.terminate()
-    if (++failures < MAX_FAILURES) port = connected()
-    onReply({ kind: 'crashed', id: latest?.id ?? 0, message: message || 'The worker stopped.', at: 0 })
+  function fail(failure: { readonly message: string; readonly isLoadError?: true }): void {
+    close()
+    if (latest) onReply({ kind: 'crashed', id: latest.id, at: 0, ...failure })
+  }
+
+  function close(): void {
+    clearTimeout(warmUpTimer)
+    port?.terminate()
+    port = undefined
   }
 
   return {
-    send(request) {
+    send(request, onProgress) {
       latest = request
-      clearTimeout(watch)
-      if (failures >= MAX_FAILURES) {
-        // This worker gets 1 try, and also takes the requests that come before its first response.
-        failures = MAX_FAILURES - 1
-        port = connected()
-      }
-      watch = setTimeout(() => fail('The worker does not respond.'), RESPONSE_TIMEOUT_MS)
+      reportProgress = onProgress
+      clearTimeout(warmUpTimer)
+      port ??= connected()
       port.postMessage(request)
     },
-    close() {
-      clearTimeout(watch)
-      port.terminate()
-    },
+    close,
   }
 }

@@ -29,5 +29,22 @@ export type RunOutput = {
 export type WorkerResponse =
   | (RunOutput & { readonly kind: 'ran'; readonly id: number; readonly was?: RunOutput | undefined })
 
-  /** A bug in the lab, with the simulated time at which it occurred. The page adds a link that reproduces it. */
-  | { readonly kind: 'crashed'; readonly id: number; readonly message: string; readonly at: number }
+  /** An error, with the simulated time at which it occurred. It is a bug, unless a script could not be loaded. */
+  | {
+      readonly kind: 'crashed'
+      readonly id: number
+      readonly message: string
+      readonly at: number
+      readonly isLoadError?: true
+    }
+
+/**
+ * How far a request has come. `at` is the simulated time in ms. A request can take several simulations, and their number
+ * is not known in advance (runs/outcome.ts). `simulation` counts them from 1.
+ */
+export type RunProgress = {
+  readonly kind: 'progress'
+  readonly id: number
+  readonly simulation: number
+  readonly at: number
+}

@@ -22,12 +22,18 @@ export class ErrorBoundary extends Component<Props, State> {
 export function LoadError({ reason }: { readonly reason: string }) {
   return (
     <div className="notice fail" role="alert">
-      <p>
-        Part of the page could not be loaded: {reason}. Your scenario is saved in the URL.{' '}
-        <button type="button" className="link" onClick={() => location.reload()}>
-          Reload
-        </button>
-      </p>
+      <LoadErrorText reason={reason} />
     </div>
+  )
+}
+
+export function LoadErrorText({ reason, children }: { readonly reason: string; readonly children?: ReactNode }) {
+  return (
+    <p>
+      Part of the page could not be loaded: {reason.replace(/\.$/, '')}. {children} A reload keeps your scenario.{' '}
+      <button type="button" className="link" onClick={() => location.reload()}>
+        Reload
+      </button>
+    </p>
   )
 }

@@ -1,6 +1,7 @@
 import { useEffect } from 'react'
 import { shownTitle } from '../../base/scenario/findPreset.ts'
 import { FaultMenu } from '../faults/FaultMenu.tsx'
+import { Computing } from '../frame/Computing.tsx'
 import { Notices } from '../frame/Notices.tsx'
 import { Answer } from '../results/Answer.tsx'
 import { useAppState } from '../state/state.ts'
@@ -31,6 +32,7 @@ export default function Embed() {
           <RunView run={run} isEmbedded />
         </section>
       )}
+      <Computing />
       <FaultMenu />
     </main>
   )

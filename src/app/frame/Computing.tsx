@@ -1,26 +1,31 @@
-import { useEffect, useState } from 'react'
+import { formatDuration } from '../../base/core/text/duration.ts'
+import { slowLabRun } from '../state/run.ts'
+import { showsRun } from '../state/shownRun.ts'
+import type { SlowRun } from '../state/slowRun.ts'
 import { useAppState } from '../state/state.ts'
 
-/** A run that finishes within this time shows no notice. */
-const NOTICE_DELAY_MS = 400
-
-/** Shows that the timeline is out of date during a slow run. Each further edit restarts the run. */
-export function Computing() {
-  const waits = useAppState(
-    ({ run, edits, notice }) => run !== undefined && run.edits < edits && notice?.kind !== 'crash',
-  )
-  const [long, setLong] = useState(false)
-  useEffect(() => {
-    if (!waits) return
-    const timer = setTimeout(() => setLong(true), NOTICE_DELAY_MS)
-    return () => {
-      clearTimeout(timer)
-      setLong(false)
-    }
-  }, [waits])
+/** Shows the progress of a slow run, and a button that stops it. By default, it is the run of the lab. */
+export function Computing({ run = slowLabRun }: { readonly run?: SlowRun }) {
+  const isSlow = run.useStatus((status) => status.isSlow)
+  const progress = run.useStatus((status) => status.progress)
+  const showsPrevious = useAppState((state) => isSlow && run === slowLabRun && showsRun(state))
   return (
-    <p className="computing" role="status">
-      {long && <span className="computing-words">Computing… The previous run is shown.</span>}
+    <p className="computing" role="status" aria-atomic="false">
+      {isSlow && (
+        <span className="computing-box">
+          <span>
+            Computing… {showsPrevious && 'The previous run is shown. '}
+            <span className="computing-progress" aria-live="off">
+              {progress
+                ? `Simulation ${progress.simulation} is at ${formatDuration(progress.at)}.`
+                : 'The simulation is starting.'}
+            </span>
+          </span>
+          <button type="button" onClick={run.stop}>
+            Stop
+          </button>
+        </span>
+      )}
     </p>
   )
 }

@@ -4,9 +4,11 @@ import { formatStop } from '../../analysis/results/text/instants.ts'
 import { formatNumber } from '../../base/core/text/number.ts'
 import { limits } from '../../base/scenario/limits.ts'
 import { describeProblem } from '../../base/scenario/parse/reader.ts'
+import { LoadErrorText } from '../controls/ErrorBoundary.tsx'
 import { Icon } from '../controls/Icon.tsx'
 import { Lazy } from '../controls/Lazy.tsx'
 import { runCurrentScenario } from '../state/run.ts'
+import { showsRun } from '../state/shownRun.ts'
 import { type AppError, isReview, type Run, setAppState, useAppState } from '../state/state.ts'
 
 const UpdateNotice = lazy(() => import('../offline/UpdateNotice.tsx'))
@@ -67,14 +69,23 @@ function ErrorsAndWarnings() {
 const dismiss = (): void => setAppState({ notice: undefined })
 
 function ErrorNotice({ notice }: { readonly notice: AppError }) {
+  const isWarning = notice.kind === 'stopped' || (notice.kind === 'file' && notice.opened)
   return (
-    <div className={`notice ${notice.kind === 'file' && notice.opened ? 'warn' : 'fail'}`} role="alert">
+    <div className={`notice ${isWarning ? 'warn' : 'fail'}`} role="alert">
       {notice.kind === 'link' && <p>{notice.what}</p>}
       {notice.kind === 'file' && <FileProblems notice={notice} />}
       {notice.kind === 'crash' && <Crash notice={notice} />}
+      {notice.kind === 'load' && <LoadErrorText reason={notice.reason}>{notice.endsRun && <LastRun />}</LoadErrorText>}
+      {notice.kind === 'stopped' && (
+        <p>
+          <strong>You stopped the run.</strong> Your scenario is kept. <LastRun /> <RunAgain />
+        </p>
+      )}
       {notice.kind === 'refused' && (
         <p>
-          <strong>The last valid run is still shown.</strong>{' '}
+          <strong>
+            <LastRun />
+          </strong>{' '}
           {notice.problems.map(({ path, what, hint }) => (
             <span key={path}>
               {what} {hint}{' '}
@@ -88,6 +99,14 @@ function ErrorNotice({ notice }: { readonly notice: AppError }) {
     </div>
   )
 }
+
+const LastRun = () => useAppState(showsRun) && 'The last valid run is still shown.'
+
+const RunAgain = () => (
+  <button type="button" className="link" onClick={runCurrentScenario}>
+    Run it again
+  </button>
+)
 
 function FileProblems({ notice }: { readonly notice: Extract<AppError, { kind: 'file' }> }) {
   return (
@@ -110,15 +129,13 @@ function Crash({ notice }: { readonly notice: Extract<AppError, { kind: 'crash' 
       <strong>
         The simulation failed{at > 0 && ` at ${formatNumber(at)} ms of the run`}. This is a bug in Timeout Lab.
       </strong>{' '}
-      The error is “{message}”. Your scenario is kept and the last valid run is still shown.{' '}
+      The error is “{message}”. Your scenario is kept. <LastRun />{' '}
       {link !== '' && (
         <>
           <a href={`#${link}`}>This link reproduces it</a>. Please include it in a bug report.{' '}
         </>
       )}
-      <button type="button" className="link" onClick={runCurrentScenario}>
-        Run it again
-      </button>
+      <RunAgain />
     </p>
   )
 }

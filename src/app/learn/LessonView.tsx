@@ -1,4 +1,5 @@
 import { isAboutWholeRun, leadsToQuestion } from '../../analysis/learn/lesson.ts'
+import { Computing } from '../frame/Computing.tsx'
 import { teamAddress } from '../share/pageAddress.ts'
 import './lesson.css'
 import { useEffect, useMemo, useRef, useState } from 'react'
@@ -7,7 +8,7 @@ import type { Lesson } from '../../analysis/learn/lesson.ts'
 import { instantOf, scenarioOfScene } from '../../analysis/learn/lesson.ts'
 import { stopPresenting, usePresenting, useStepKeys } from '../present/presenting.ts'
 import { navigateToCourse, navigateToScenario } from '../state/addressBar.ts'
-import { recordProgress, runForCourse } from '../state/course.ts'
+import { recordProgress, resumeCourse, runForCourse, slowCourseRun, useCourseStopped } from '../state/course.ts'
 import { startPresenting } from '../state/panels.ts'
 import { writeQuestion } from '../state/view/question.ts'
 import { LessonText } from './LessonText.tsx'
@@ -25,6 +26,7 @@ type Props = { readonly lesson: Lesson; readonly step: number }
 export function LessonView({ lesson, step: wanted }: Props) {
   const { steps } = lesson
   const isPresenting = usePresenting()
+  const isStopped = useCourseStopped()
   const { run, error } = useRun(scenarioOfScene(steps[wanted].scene))
   // Text and picture change together, when the run of the new step is there.
   const last = useRef(wanted)
@@ -81,6 +83,14 @@ export function LessonView({ lesson, step: wanted }: Props) {
         {error && (
           <p className="complaint" role="alert">
             This step could not be run: {error}. Reload the page.
+          </p>
+        )}
+        {isStopped && (
+          <p role="alert">
+            You stopped the run.{' '}
+            <button type="button" className="link" onClick={resumeCourse}>
+              Run it again
+            </button>
           </p>
         )}
         <div className="lesson-text" aria-live="polite">
@@ -151,6 +161,7 @@ export function LessonView({ lesson, step: wanted }: Props) {
           </p>
         )}
       </div>
+      <Computing run={slowCourseRun} />
     </main>
   )
 }

@@ -5,7 +5,7 @@ import { withNonBreakingSpaces } from '../controls/RichTextView.tsx'
 import { listenForShortcuts } from '../frame/shortcuts.ts'
 import { StateMachine } from '../machine/StateMachine.tsx'
 import { openDialog } from '../state/panels.ts'
-import { type Run, useAppState, useIsSweep } from '../state/state.ts'
+import { endsRun, type Run, useAppState, useIsSweep } from '../state/state.ts'
 import { AutomaticSteps } from './AutomaticSteps.tsx'
 import { stopPresenting, usePresenting } from './presenting.ts'
 import { Slide } from './Slide.tsx'
@@ -17,7 +17,9 @@ export default function Present() {
   const [stored] = useState(useAppState((state) => state.draft.scenario.steps))
   usePresenting()
   useEffect(() => listenForShortcuts(() => openDialog('help')), [])
-  useEffect(() => (run ? undefined : stopPresenting()), [run])
+  // A step without its run would show the picture of other values.
+  const hasResult = useAppState((state) => state.run !== undefined && !endsRun(state.notice))
+  useEffect(() => (hasResult ? undefined : stopPresenting()), [hasResult])
   if (!run) return null
   return stored ? <StoredSteps run={run} steps={stored} /> : <AutomaticSteps run={run} />
 }

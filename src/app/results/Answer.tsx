@@ -14,6 +14,7 @@ import { WithLive } from '../live/WithLive.tsx'
 import { ChangeCount } from '../scenario/inputs/Changes.tsx'
 import { useAnalysis } from '../state/analysis.ts'
 import { comparedIn } from '../state/results.ts'
+import { slowLabRun } from '../state/run.ts'
 import type { Run } from '../state/state.ts'
 import { isDrag, useAppState, useIsSweep } from '../state/state.ts'
 import { hidesFuture } from '../state/view/hiddenFuture.ts'
@@ -88,19 +89,20 @@ const SPARE_HEIGHT = 6
 
 function AnswerSoFar({ isEditable }: Pick<Props, 'isEditable'>) {
   const run = useAppState((state) => state.run)
+  if (!run) return <CurrentHeadline />
   const fallback = (
     <>
       <HeadlineView sentence={['Computing…']} />
       <p className="answer-details" />
     </>
   )
-  return <WithLive fallback={fallback} show={({ LiveAnswer }) => run && <LiveAnswer {...{ run, isEditable }} />} />
+  return <WithLive fallback={fallback} show={({ LiveAnswer }) => <LiveAnswer {...{ run, isEditable }} />} />
 }
 
 function CurrentHeadline() {
   const headline = useHeadline()
-  const hasNotice = useAppState((state) => state.notice !== undefined)
-  return <HeadlineView sentence={headline?.sentence ?? [hasNotice ? 'No result' : 'Computing…']} />
+  const isRunning = slowLabRun.useStatus((status) => !headline && status.isRunning)
+  return <HeadlineView sentence={headline?.sentence ?? [isRunning ? 'Computing…' : 'No result']} />
 }
 
 function Details({ isEditable }: Pick<Props, 'isEditable'>) {

@@ -11,7 +11,7 @@ import { performWith } from '../../base/runs/trial.ts'
 import { sourcePresetOf } from '../../base/scenario/findPreset.ts'
 import { comparedIn } from './results.ts'
 import type { AppState, Run } from './state.ts'
-import { appState, isDrag, stateWhere, useAppState } from './state.ts'
+import { appState, endsRun, isDrag, stateWhere, useAppState } from './state.ts'
 
 /** While the user types, the next edit is likely to come within this time. */
 const GESTURE_PAUSE_MS = 200
@@ -53,7 +53,7 @@ export function analyzeRuns(): () => void {
     const wasWaiting = before.view.chosen.tab === 'sweep' || (isDrag(before.gesture) && !isDrag(gesture))
     if (!run || (run === before.run && state.view.chosen.compared === before.view.chosen.compared && !wasWaiting)) {
       // The run of the edit has failed, so the last one stays on the page.
-      if (state.notice?.kind === 'crash' && current.signal.aborted) useAnalysis.setState({ isTesting: false })
+      if (endsRun(state.notice) && current.signal.aborted) useAnalysis.setState({ isTesting: false })
       const { analysis } = useAnalysis.getState()
       const tested = analysis && awaitingAdvice.get(analysis)
       // A scenario that was just opened has its view before its run.

@@ -3,6 +3,5 @@ import { setAppState } from './state.ts'
 
 /** Reports that a lazily loaded script failed to load. */
 export function reportLoadError(error: unknown): void {
-  const what = `A part of the page could not be loaded: ${errorMessage(error)}. Reload the page.`
-  setAppState({ notice: { kind: 'link', what } })
+  setAppState({ notice: { kind: 'load', reason: errorMessage(error) } })
 }

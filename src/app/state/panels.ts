@@ -92,6 +92,9 @@ export const closeSettings = (): void => usePanels.setState({ hasSettings: false
 
 /** Call it in a click, because only then may the page fill the screen. Without that, it fills the window. */
 export function startPresenting(): void {
-  void Promise.allSettled([document.documentElement.requestFullscreen?.()])
+  void Promise.allSettled([document.documentElement.requestFullscreen?.()]).then(() => {
+    // The presentation can fail before the page fills the screen.
+    if (document.fullscreenElement && !usePanels.getState().isPresenting) void document.exitFullscreen()
+  })
   usePanels.setState({ isPresenting: true })
 }

@@ -14,8 +14,9 @@ import type { PictureQuestion } from '../../base/scenario/pictureQuestion.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import { type Gesture, isSameGesture } from '../../drawing/timeline/editGesture.ts'
 import { lengthAfterEdit } from './longerRun.ts'
+import { SlowRun } from './slowRun.ts'
 import type { Draft } from './state.ts'
-import { appState, isDrag, isReview, type Run, setAppState } from './state.ts'
+import { appState, endsRun, isDrag, isReview, type Run, setAppState } from './state.ts'
 import { withViewChanged } from './view/changeView.ts'
 import { playIfLive } from './view/playback.ts'
 import { extraTimerIn, groupsOf } from './view/question.ts'
@@ -51,6 +52,15 @@ const setRootData = (name: 'ready' | 'asked' | 'drawn', value: number): void => 
   document.documentElement.dataset[name] = String(value)
 }
 
+/** Stop keeps the scenario and the last run. It ends the worker, because a busy one may not read a message. */
+export const slowLabRun: SlowRun = new SlowRun(() => {
+  workerClient?.close()
+  pending = []
+  slowLabRun.end()
+  setAppState({ notice: { kind: 'stopped' } })
+  resolveFirstResult()
+})
+
 /** Starts the worker. Nothing runs until a run is requested. */
 export function startWorker(open: typeof createWorkerClient = createWorkerClient): void {
   workerClient = open(receive)
@@ -70,7 +80,7 @@ export function requestRun(reason: RunReason, restored?: ViewState): void {
   send(reason, restored)
 }
 
-/** Runs the current scenario without counting an edit: at the start, or again after a crash. */
+/** Runs the current scenario without counting an edit: at the start, or again after a crash or Stop. */
 export const runCurrentScenario = (): void => send('repeated')
 
 /** Makes the run last `until` ms, without a step of Undo. */
@@ -83,11 +93,13 @@ export function lengthenRun(until: number): void {
 /** A review has only runs of its own. The lab's last run must not reappear under the next scenario. */
 function dropRun(): void {
   pending = []
+  slowLabRun.end()
   setAppState({ run: undefined, before: undefined })
 }
 
 function send(reason: RunReason, restored?: ViewState): void {
   if (isReview(appState())) return
+  if (endsRun(appState().notice)) setAppState({ notice: undefined })
   const id = ++lastId
   const {
     draft: { scenario, page },
@@ -103,13 +115,14 @@ function send(reason: RunReason, restored?: ViewState): void {
   const held =
     isDrag(gesture) && run ? (scenario.until === 'auto' ? Math.ceil(axisEnd(appState())) : run.until) : undefined
   const plan = planOf(page.model, scenario, { extend: held === undefined })
-  workerClient?.send({
+  const request: WorkerRequest = {
     kind: 'run',
     id,
     plan: held === undefined ? plan : { ...plan, until: held },
     toAxisEnd: planToAxisEnd(plan, reason, restored),
     was: was && was !== earlier?.scenario ? planOf(page.model, was) : undefined,
-  })
+  }
+  workerClient?.send(request, slowLabRun.begin())
 }
 
 const canRun = memoize((scenario: Scenario): boolean => configRejectionsOf(scenario).length === 0)
@@ -142,12 +155,12 @@ function runOf({ outcome, variants, drawnUntil }: RunOutput, scenario: Scenario,
 
 function receive(reply: WorkerResponse): void {
   resolveFirstResult()
-
+  if (reply.id === lastId) slowLabRun.end()
   const request = pending.find(({ id }) => id === reply.id)
   if (!request) return
   pending = pending.filter(({ id }) => id >= reply.id)
   const { scenario, was, gesture, restored } = request
-  if (reply.kind === 'crashed') return reportCrash(reply.message, reply.at, scenario)
+  if (reply.kind === 'crashed') return reportFailure(reply, scenario)
   const state = appState()
   const { notice, run: last } = state
   // An edit can overtake the first run of a scenario. The view on the page is then still not the one of `last`.
@@ -171,7 +184,7 @@ function receive(reply: WorkerResponse): void {
     ...withViewChanged(next, { question, extraTimer }),
     run,
     before,
-    ...(notice?.kind === 'crash' && { notice: undefined }),
+    ...(endsRun(notice) && { notice: undefined }),
   })
   if (reason === 'opened' && !restored) playIfLive()
 }
@@ -190,12 +203,16 @@ function runBeforeEdit(last: Run, scenario: Scenario): Run | undefined {
   return continues || last.scenario === scenario ? previous : last
 }
 
-function reportCrash(message: string, at: number, scenario: Scenario): void {
-  setAppState({ notice: { kind: 'crash', message, at, link: encode(scenario) } })
+function reportFailure(
+  { message, at, isLoadError }: Extract<WorkerResponse, { kind: 'crashed' }>,
+  scenario: Scenario,
+): void {
+  if (isLoadError) setAppState({ notice: { kind: 'load', reason: message, endsRun: true } })
+  else setAppState({ notice: { kind: 'crash', message, at, link: encode(scenario) } })
 }
 
 let resolveFirstResult: () => void = () => undefined
-/** Resolves when the first run finishes or fails. */
+/** Resolves when the first run finishes, fails or is stopped. */
 export const firstResult = new Promise<void>((resolve) => {
   resolveFirstResult = resolve
 })

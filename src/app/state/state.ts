@@ -48,7 +48,14 @@ export type AppError =
   | { readonly kind: 'link'; readonly what: string }
   | { readonly kind: 'file'; readonly opened: boolean; readonly problems: readonly Problem[] }
   | { readonly kind: 'refused'; readonly problems: readonly Problem[] }
+  /** A script could not be loaded. With `endsRun`, it is one that the latest run needs. */
+  | { readonly kind: 'load'; readonly reason: string; readonly endsRun?: true }
+  | { readonly kind: 'stopped' }
   | { readonly kind: 'crash'; readonly message: string; readonly at: number; readonly link: string }
+
+/** Whether a notice says that the latest run has ended without a result. */
+export const endsRun = (notice: AppError | undefined): boolean =>
+  notice?.kind === 'crash' || notice?.kind === 'stopped' || (notice?.kind === 'load' && notice.endsRun === true)
 
 /** Why a preset cannot take a value: it lacks the input, it is about its own values of it, or it could not run with it. */
 export type Obstacle = 'lacks' | 'sets' | 'conflicts'

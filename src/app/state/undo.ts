@@ -5,7 +5,7 @@ import { type Gesture, isSameGesture } from '../../drawing/timeline/editGesture.
 import type { LabPage } from '../labPage.ts'
 import { usePanels } from './panels.ts'
 import { requestRun } from './run.ts'
-import { type AppState, appState, type Draft, setAppState, type UndoStep } from './state.ts'
+import { type AppState, appState, type Draft, endsRun, setAppState, type UndoStep } from './state.ts'
 import { viewStateOf, withoutView } from './view/storedView.ts'
 import type { RunReason } from './view/viewAfterRun.ts'
 import { changedView, type ViewState } from './view/viewState.ts'
@@ -36,7 +36,7 @@ export function commitDraft(
     gesture,
     // An edit for a question from the room lasts until the next step.
     ...(reason === 'edited' && usePanels.getState().isPresenting && { setAside }),
-    ...(notice?.kind === 'crash' && { notice: undefined }),
+    ...(endsRun(notice) && { notice: undefined }),
   })
   if (opened || draft.scenario !== before.scenario) requestRun(reason)
 }

@@ -6,7 +6,7 @@ import { Dialogs } from '../../../src/app/frame/Dialogs.tsx'
 import { listenForShortcuts } from '../../../src/app/frame/shortcuts.ts'
 import { CompleteForm } from '../../../src/app/scenario/form/SettingsForm.tsx'
 import { edit } from '../../../src/app/state/edits.ts'
-import { runCurrentScenario } from '../../../src/app/state/run.ts'
+import { startWorker } from '../../../src/app/state/run.ts'
 import { appState, setAppState } from '../../../src/app/state/state.ts'
 import { undo } from '../../../src/app/state/undo.ts'
 import { selectEvent } from '../../../src/app/state/view/view.ts'
@@ -25,6 +25,7 @@ import { labs } from '../../support/labs.ts'
 import { MainInputs } from '../../support/MainInputs.tsx'
 import { currentScenario, openLab } from '../../support/page.ts'
 import { presetScenario } from '../../support/run.ts'
+import { replyTo } from '../../support/worker.ts'
 
 beforeAll(loadForms, 60_000)
 
@@ -180,11 +181,18 @@ test('shows a status during a long run', () => {
   act(() => void vi.advanceTimersByTime(1000))
   quiet()
   // The worker has not replied to the latest edit yet.
-  act(() => setAppState((now) => ({ edits: now.edits + 1 })))
+  let reply = (): void => undefined
+  startWorker((onReply) => ({
+    send(request) {
+      reply = () => onReply(replyTo(request))
+    },
+    close: () => undefined,
+  }))
+  act(() => edit((scenario) => setWorld(scenario, { latency: 8 })))
   act(() => void vi.advanceTimersByTime(300))
   quiet()
   act(() => void vi.advanceTimersByTime(300))
   expect(screen.getByRole('status')).toHaveTextContent('Computing')
-  act(() => runCurrentScenario())
+  act(reply)
   quiet()
 })

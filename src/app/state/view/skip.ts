@@ -6,7 +6,7 @@ import { lengthForTimeouts, nextTimeout } from '../../../drawing/cluster/live/ti
 import { shiftView } from '../../../drawing/timeline/axis/view.ts'
 import { clusterIn } from '../clusters.ts'
 import { lengthenRun } from '../run.ts'
-import { type AppState, appState, type Run, stateWhere } from '../state.ts'
+import { type AppState, appState, endsRun, type Run, stateWhere } from '../state.ts'
 import { advanceAutomatically } from './automaticPace.ts'
 import { changeView } from './changeView.ts'
 import { isLiveRun } from './hiddenFuture.ts'
@@ -44,8 +44,7 @@ export async function skipToNextTimeout(): Promise<boolean> {
   return skipToNextTimeout()
 }
 
-const hasLatestRun = ({ run, edits, notice }: AppState): boolean =>
-  !run || run.edits >= edits || notice?.kind === 'crash'
+const hasLatestRun = ({ run, edits, notice }: AppState): boolean => !run || run.edits >= edits || endsRun(notice)
 
 function playThrough(run: Run, variant: number, earliest: number, at: number): void {
   const range = visibleRange(appState())
