@@ -9,8 +9,10 @@ import { EffectsBeforePaint } from '../app/controls/EffectsBeforePaint.tsx'
 import { LoadError } from '../app/controls/ErrorBoundary.tsx'
 import { Computing } from '../app/frame/Computing.tsx'
 import { liveParts } from '../app/live/WithLive.tsx'
+import { presentScreen } from '../app/present/presentScreen.ts'
 import { openInitialUrl, restoreEscapedHash, startUrlSync } from '../app/state/addressBar.ts'
 import { analyzeRuns } from '../app/state/analysis.ts'
+import { usePanels } from '../app/state/panels.ts'
 import { initLetterShortcuts, initTheme } from '../app/state/preferences.ts'
 import { firstResult, runCurrentScenario, startWorker } from '../app/state/run.ts'
 import { appState, isReview } from '../app/state/state.ts'
@@ -61,6 +63,7 @@ async function firstScreen(): Promise<ReactNode> {
   if (isReview(appState())) return Promise.all([font, reviewScreen.load()]).then(() => <App />)
   await Promise.all([font, waitForFirstResult(), appState().view.chosen.tab !== 'sweep' && runPictures.load()])
   if (hidesFuture(appState())) await liveParts.load()
+  if (usePanels.getState().isPresenting) await Promise.allSettled([presentScreen.load()])
   return embed ? <embed.default /> : <App />
 }
 

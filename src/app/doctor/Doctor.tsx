@@ -3,6 +3,7 @@ import type { Diagnosis } from '../../analysis/diagnose/diagnosis.ts'
 import { examples } from '../../analysis/doctor/examples.ts'
 import { hasKnownSettings } from '../../analysis/doctor/report.ts'
 import { Menu } from '../controls/Menu.tsx'
+import { useReloadWarning } from '../controls/useReload.ts'
 import { useScreenSize } from '../frame/screenSize.ts'
 import { checkFiles, checkText, useDoctor } from '../state/doctor.ts'
 import { goToElement, usePanels } from '../state/panels.ts'
@@ -27,6 +28,7 @@ export default function Doctor() {
   const busy = useDoctor((state) => state.busy)
   const error = useDoctor((state) => state.error)
   const fileToCheck = usePanels((state) => state.fileToCheck)
+  useReloadWarning(useDoctor(({ text }) => text !== '' && examples.every((example) => example.text !== text)))
   const [dragging, setDragging] = useState(false)
   // On a phone, the options would push the findings out of view, so they follow the report.
   const isNarrow = useScreenSize() === 'narrow'

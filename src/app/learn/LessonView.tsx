@@ -1,4 +1,5 @@
 import { isAboutWholeRun, leadsToQuestion } from '../../analysis/learn/lesson.ts'
+import { useKeptState } from '../controls/useReload.ts'
 import { Computing } from '../frame/Computing.tsx'
 import { teamAddress } from '../share/pageAddress.ts'
 import './lesson.css'
@@ -33,7 +34,7 @@ export function LessonView({ lesson, step: wanted }: Props) {
   if (run?.scenario === scenarioOfScene(steps[wanted].scene)) last.current = wanted
   const index = last.current
   const step = steps[index]
-  const [answers, setAnswers] = useState<{ readonly [step: number]: number }>({})
+  const [answers, setAnswers] = useKeptState<{ readonly [step: number]: number }>('predictions', {})
   const [replays, setReplays] = useState(0)
   const main = useRef<HTMLElement>(null)
   const isAsking = steps[wanted].prediction !== undefined && answers[wanted] === undefined

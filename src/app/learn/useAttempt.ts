@@ -9,6 +9,7 @@ import { type LessonStep, scenarioOfScene, type Task } from '../../analysis/lear
 import { situationOf, type Typed, withTimingOf, withTyped } from '../../analysis/learn/task.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import type { GripActions } from '../../drawing/timeline/grips/actions.ts'
+import { useKeptState } from '../controls/useReload.ts'
 import type { Run } from '../state/state.ts'
 import { taskGripsOf } from './taskGrips.ts'
 import { useRun } from './useRun.ts'
@@ -33,7 +34,10 @@ export type Attempt = {
 
 /** Undefined for a step without a task, and until the run of its scene is there. */
 export function useAttempt({ task, scene }: LessonStep, start: Run | undefined): Attempt | undefined {
-  const [{ typed, valid }, setValues] = useState<{ typed: Typed; valid: Typed }>({ typed: {}, valid: {} })
+  const [{ typed, valid }, setValues] = useKeptState<{ typed: Typed; valid: Typed }>('task values', {
+    typed: {},
+    valid: {},
+  })
   const [shown, show] = useState<ShownLine>({ line: 0 })
   const situation = useMemo(() => {
     if (!task || !start) return scenarioOfScene(scene)

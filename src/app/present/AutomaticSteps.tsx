@@ -2,11 +2,14 @@ import { useEffect, useLayoutEffect, useMemo, useState } from 'react'
 import { type AutomaticStep, automaticStepsOf, indexOfPlace } from '../../analysis/present/automaticSteps.ts'
 import { withNonBreakingSpaces } from '../controls/RichTextView.tsx'
 import { Answer } from '../results/Answer.tsx'
+import { keepOverReload, keptValue } from '../state/reload.ts'
 import { comparedIn } from '../state/results.ts'
 import { appState, isDrag, type Run, useAppState } from '../state/state.ts'
 import { visibleRange } from '../state/view/view.ts'
 import { Slide } from './Slide.tsx'
 import { beginAutomaticSteps, scrollToVariant, showAutomaticStep } from './showAutomaticStep.ts'
+
+const KEPT_STEP = 'automatic step'
 
 /** The steps of the current run. An edit lasts until the presentation ends, and the steps follow it. */
 export function AutomaticSteps({ run }: { readonly run: Run }) {
@@ -17,8 +20,9 @@ export function AutomaticSteps({ run }: { readonly run: Run }) {
     const isKept = appState().view.fitted.kept && tab !== 'cluster'
     return automaticStepsOf(run, { compared, tab, range: isKept ? visibleRange(appState()) : undefined })
   }, [run, compared, tab])
-  const [place, setPlace] = useState(steps[0])
+  const [place, setPlace] = useState(steps[keptValue<number>(KEPT_STEP) ?? 0] ?? steps[0])
   const index = indexOfPlace(steps, place)
+  useEffect(() => keepOverReload(KEPT_STEP, () => index), [index])
   const step = steps[index]
   // A running system plays on when it gets a fault.
   const shown = place.kind === 'live' ? place : step

@@ -2,6 +2,7 @@ import { useEffect, useLayoutEffect, useState } from 'react'
 import type { PresentedStep } from '../../base/scenario/declared/view.ts'
 import { shownTitle } from '../../base/scenario/findPreset.ts'
 import { withNonBreakingSpaces } from '../controls/RichTextView.tsx'
+import { useKeptState } from '../controls/useReload.ts'
 import { listenForShortcuts } from '../frame/shortcuts.ts'
 import { StateMachine } from '../machine/StateMachine.tsx'
 import { openDialog } from '../state/panels.ts'
@@ -25,7 +26,7 @@ export default function Present() {
 }
 
 function StoredSteps({ run, steps }: { readonly run: Run; readonly steps: readonly PresentedStep[] }) {
-  const [index, setIndex] = useState(0)
+  const [index, setIndex] = useKeptState('stored step', 0)
   const isSweep = useIsSweep()
   useLayoutEffect(() => presentStep(steps[index]), [steps, index])
   useEffect(beginSteps, [])

@@ -9,6 +9,7 @@ import { loadPart } from '../../base/scenario/labs.ts'
 import { describeProblem } from '../../base/scenario/parse/reader.ts'
 import { Dialog } from '../controls/Dialog.tsx'
 import { focusUnlessTouch } from '../controls/focus.ts'
+import { useReloadWarning } from '../controls/useReload.ts'
 import { edit } from '../state/edits.ts'
 import { addFileRemarks, type FileRemarks } from '../state/fileRemarks.ts'
 import { readTextFile, type TextFile } from '../state/readTextFile.ts'
@@ -56,6 +57,7 @@ export function ConfigurationDialog({ dropped, onClose, onNext }: Props) {
   // biome-ignore lint/correctness/useExhaustiveDependencies: each drop is applied once.
   useEffect(() => void (dropped && apply(dropped)), [dropped])
   const hasText = text.trim() !== ''
+  useReloadWarning(hasText)
   const head = (close: () => void) => (
     <>
       {hasText && (

@@ -18,11 +18,13 @@ import {
   pushEntry,
   startDialogHistory,
 } from './dialogHistory.ts'
+import { keepScreen, keptScreen, readKeptScenario } from './keptScreen.ts'
 import { reportLoadError } from './loadError.ts'
 import { loadPage, readWithLab } from './loadPage.ts'
 import { closeDialog, openDialog, usePanels } from './panels.ts'
+import { readKeptValues } from './reload.ts'
 import { savedScenario } from './savedPage.ts'
-import { type AppState, appState, setAppState, useAppState } from './state.ts'
+import { type AppState, appState, isReview, setAppState, stateWhere, useAppState } from './state.ts'
 import { replaceScenario } from './undo.ts'
 import { applyView, fitsLink, linkOf } from './view/storedView.ts'
 
@@ -41,6 +43,8 @@ const LEARN = /^learn(\/|$)/
 let debounceTimer: ReturnType<typeof setTimeout> | undefined
 /** The URL fragment that this module last wrote or loaded. */
 let lastFragment: string | undefined
+/** The scenario or the view has a change that the URL lacks: it is not written yet, or does not fit the address. */
+let isUrlOutdated = false
 
 const fragment = (): string => location.hash.slice(1)
 
@@ -96,18 +100,23 @@ export function restoreEscapedHash(): void {
 /** Opens the scenario in the URL. This adds no undo step. `onLab` learns its lab before the lab's scripts are loaded. */
 export async function openInitialUrl(onLab?: (lab: string) => void): Promise<void> {
   lastFragment = fragment()
+  readKeptValues()
+  const screen = keptScreen()
+  const own = screen?.scenario
+  isUrlOutdated = own !== undefined
+  if (screen) usePanels.setState(screen.panels)
   const dialog = dialogAt(lastFragment)
   if (dialog) openDialog(dialog)
   if (LEARN.test(lastFragment)) usePanels.setState({ learn: lastFragment })
   const link = dialog || LEARN.test(lastFragment) ? '' : lastFragment
-  const decoded = await readLink(link, onLab)
+  const decoded = await (own ? readWithLab(() => readKeptScenario(own), onLab) : readLink(link, onLab))
   const scenario =
     'scenario' in decoded ? decoded.scenario : (decoded.kept ?? (await readWithLab(startScenario, onLab)))
   const page = await loadPage(scenario.lab)
   setAppState({ draft: { scenario: applyView(scenario), page, invalidInputs: {} } })
   if ('problem' in decoded) return reportLinkError(decoded.problem)
-  receiveCheck(checkIn(lastFragment), 'link')
-  showClaimsAt(link)
+  receiveCheck(own ? screen.check : checkIn(lastFragment), 'link')
+  showClaimsAt(own ? (screen.document ?? '') : link)
 }
 
 /**
@@ -124,6 +133,7 @@ async function handleUrlChange(): Promise<void> {
   if (link === lastFragment) return
   clearTimeout(debounceTimer)
   lastFragment = link
+  isUrlOutdated = false
   const [dialog, open] = [dialogAt(link), usePanels.getState().dialog]
   if (dialog) return openDialog(dialog)
   if (open === 'doctor' || open === 'examples') closeDialog(open)
@@ -243,6 +253,7 @@ function writeUrl(): void {
     (open === 'examples' && isAtDialogEntry() ? GALLERY : learn) ??
     (tab === 'claims' && claim?.scenario === draft.scenario ? claim.address : undefined) ??
     withCheck(linkOf(appState()), received?.scenario === draft.scenario ? received.check : undefined)
+  isUrlOutdated = !fitsLink(link) || link === claim?.address
   if (!fitsLink(link) || link === lastFragment) return
   // The URL has just changed and its event has not been handled yet. Do not overwrite it.
   if (lastFragment !== undefined && fragment() !== lastFragment) return
@@ -264,6 +275,7 @@ export function startUrlSync(): () => void {
     if (!edited && now.draft !== before.draft && Object.keys(now.draft.invalidInputs).length > 0) return writeUrl()
     // During playback, only edits update the URL.
     if (!edited && (now.playing || (hasSameLink(now, before) && !before.playing))) return
+    isUrlOutdated = true
     clearTimeout(debounceTimer)
     debounceTimer = setTimeout(writeUrl, DEBOUNCE_MS)
   })
@@ -271,6 +283,9 @@ export function startUrlSync(): () => void {
     writeUrl()
     return dialogAt(fragment()) === undefined
   })
+  const stopKeeping = keepScreen(() => !isUrlOutdated && !dialogAt(fragment()) && !LEARN.test(fragment()))
+  // After a reload, the link needs the run for its question and its range.
+  if (isUrlOutdated) void stateWhere((state) => state.run !== undefined || isReview(state)).then(writeUrl)
   const load = () => void handleUrlChange()
   const paste = (event: ClipboardEvent) => void handlePaste(event)
   document.addEventListener('paste', paste)
@@ -279,6 +294,7 @@ export function startUrlSync(): () => void {
   return () => {
     stop()
     stopDialogs()
+    stopKeeping()
     clearTimeout(debounceTimer)
     document.removeEventListener('paste', paste)
     window.removeEventListener('popstate', load)

@@ -20,6 +20,8 @@ let writeUrl: (() => boolean) | undefined
 /** `write` returns false if the current entry must stay the last one. Returns a function that stops. */
 export function startDialogHistory(write: () => boolean): () => void {
   writeUrl = write
+  // A dialog that is open again after a reload still has its entry.
+  if (usePanels.getState().dialog && history.state?.dialog) entry = history.state
   // Otherwise the step back would undo a scroll that a dialog's button has caused.
   history.scrollRestoration = 'manual'
   return () => {

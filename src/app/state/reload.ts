@@ -1,0 +1,44 @@
+// Keeps over a reload what the address does not hold.
+//
+// For example, the address is #examples while the gallery covers the user's scenario. When the page is hidden or left,
+// it writes that scenario to the tab's sessionStorage, with the address. A reload of the same address reads it back. A
+// link that is opened anew never does, so it shows the same to everyone.
+//
+// Never keep pasted text here. It may hold secrets, and a browser can write sessionStorage to disk. A value can come
+// from an earlier version of the page, so give it a new name if its form changes.
+
+import { readStored, writeStored } from './localStorage.ts'
+
+const NAME = 'reload'
+
+/** The functions that return the current values, by name. */
+const sources = new Map<string, () => unknown>()
+let restored: Record<string, unknown> = {}
+
+/** Reads what was kept for the current address. Call it before `keptValue`. */
+export function readKeptValues(): void {
+  const [load] = performance.getEntriesByType('navigation') as PerformanceNavigationTiming[]
+  try {
+    const { address, values } = JSON.parse(readStored(NAME, 'sessionStorage') ?? '{}')
+    restored = load && load.type !== 'navigate' && address === location.href ? { ...values } : {}
+  } catch {
+    restored = {}
+  }
+}
+
+/** The value from before the reload, until `keepOverReload` is called with its name. */
+export const keptValue = <Value>(name: string): Value | undefined => restored[name] as Value | undefined
+
+/** Keeps the value that `read` returns, which must be plain JSON. Returns a function that stops. */
+export function keepOverReload(name: string, read: () => unknown): () => void {
+  delete restored[name]
+  sources.set(name, read)
+  // A phone can discard a hidden tab without `pagehide`.
+  for (const type of ['pagehide', 'visibilitychange']) window.addEventListener(type, store)
+  return () => void sources.delete(name)
+}
+
+function store(): void {
+  const values = Object.fromEntries([...sources].map(([name, read]) => [name, read()]))
+  writeStored(NAME, JSON.stringify({ address: location.href, values }), 'sessionStorage')
+}
