@@ -11,14 +11,21 @@ export function runSlice(advance: () => boolean): boolean {
   return false
 }
 
-/** Yields so that pending messages are delivered. A timer would wait at least 4 ms. */
+/**
+ * Yields so that pending messages are delivered. A message to itself is usually the quickest way, since a timer waits at
+ * least 4 ms. But WebKit passes that message through the page's thread (WorkerMessagePortChannelProvider). So a timer
+ * ends the wait while the page is busy.
+ */
 export function yieldToMessages(): Promise<void> {
   const { port1: here, port2: there } = new MessageChannel()
   return new Promise((resolve) => {
-    here.onmessage = () => {
+    const resume = (): void => {
+      clearTimeout(timer)
       here.close()
       resolve()
     }
+    const timer = setTimeout(resume, 1)
+    here.onmessage = resume
     there.postMessage(0)
   })
 }

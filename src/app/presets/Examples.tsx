@@ -33,6 +33,12 @@ export default function Examples({ onDone }: Props) {
           autoComplete="off"
           value={query}
           onChange={(event) => setQuery(event.target.value)}
+          onKeyDown={(event) => {
+            // WebKit keeps Escape from the dialog, even if the field has no text to clear.
+            if (event.key !== 'Escape' || query !== '') return
+            event.preventDefault()
+            onDone()
+          }}
           onPaste={(event) => {
             // The field would join the lines of a log or a configuration.
             const text = event.clipboardData.getData('text/plain')
