@@ -7,7 +7,7 @@ import { listenForShortcuts } from '../../../src/app/frame/shortcuts.ts'
 import { CompleteForm } from '../../../src/app/scenario/form/SettingsForm.tsx'
 import { edit } from '../../../src/app/state/edits.ts'
 import { startWorker } from '../../../src/app/state/run.ts'
-import { appState, setAppState } from '../../../src/app/state/state.ts'
+import { appState } from '../../../src/app/state/state.ts'
 import { undo } from '../../../src/app/state/undo.ts'
 import { selectEvent } from '../../../src/app/state/view/view.ts'
 import {
