@@ -259,6 +259,8 @@ function writeUrl(): void {
   if (lastFragment !== undefined && fragment() !== lastFragment) return
   history.replaceState(history.state, '', `#${link}`)
   lastFragment = fragment()
+  // A browser ignores changes of the URL that come too often.
+  isUrlOutdated ||= lastFragment !== link
 }
 
 /** The first run of a scenario chooses a question, which is no change of its link. The run of an edit can be one. */
