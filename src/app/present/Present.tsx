@@ -3,6 +3,7 @@ import type { PresentedStep } from '../../base/scenario/declared/view.ts'
 import { shownTitle } from '../../base/scenario/findPreset.ts'
 import { withNonBreakingSpaces } from '../controls/RichTextView.tsx'
 import { useKeptState } from '../controls/useReload.ts'
+import { Notices } from '../frame/Notices.tsx'
 import { listenForShortcuts } from '../frame/shortcuts.ts'
 import { StateMachine } from '../machine/StateMachine.tsx'
 import { openDialog } from '../state/panels.ts'
@@ -18,11 +19,15 @@ export default function Present() {
   const [stored] = useState(useAppState((state) => state.draft.scenario.steps))
   usePresenting()
   useEffect(() => listenForShortcuts(() => openDialog('help')), [])
-  // A step without its run would show the picture of other values.
-  const hasResult = useAppState((state) => state.run !== undefined && !endsRun(state.notice))
-  useEffect(() => (hasResult ? undefined : stopPresenting()), [hasResult])
+  useEffect(() => (run ? undefined : stopPresenting()), [run])
+  const isOutdated = useAppState((state) => endsRun(state.notice))
   if (!run) return null
-  return stored ? <StoredSteps run={run} steps={stored} /> : <AutomaticSteps run={run} />
+  return (
+    <>
+      {isOutdated && <Notices />}
+      {stored ? <StoredSteps run={run} steps={stored} /> : <AutomaticSteps run={run} />}
+    </>
+  )
 }
 
 function StoredSteps({ run, steps }: { readonly run: Run; readonly steps: readonly PresentedStep[] }) {
