@@ -1,6 +1,7 @@
 // Parses a command's arguments, and writes its help, from one table of options.
 
 import { parseArgs } from 'node:util'
+import { alignLeft, columnsOf } from '../../base/core/text/columns.ts'
 import { formatList } from '../../base/core/text/grammar.ts'
 import { UsageError } from './command.ts'
 
@@ -61,8 +62,8 @@ export const formatOption = (formats: ReadonlyMap<string, unknown>) => ({
 
 /** Aligned columns, with `indent` before each row. */
 export function formatColumns(rows: readonly (readonly string[])[], indent = ''): string {
-  const widths = rows[0].map((_, column) => Math.max(...rows.map((row) => row[column].length)))
-  const padded = rows.map((row) => row.map((cell, column) => cell.padEnd(widths[column])))
+  const widths = rows[0].map((_, column) => Math.max(...rows.map((row) => columnsOf(row[column]))))
+  const padded = rows.map((row) => row.map((cell, column) => alignLeft(cell, widths[column])))
   return padded.map((row) => indent + row.join('  ').trimEnd()).join('\n')
 }
 

@@ -1,5 +1,6 @@
 // A report as text for a terminal.
 
+import { alignLeft, columnsOf } from '../../../base/core/text/columns.ts'
 import { toPlainText } from '../../../base/core/text/richText.ts'
 import type { CheckedFile, FormatOptions } from './format.ts'
 import { runLink } from './format.ts'
@@ -10,15 +11,15 @@ const MAX_COLUMN_WIDTH = 48
 
 function alignColumns(rows: readonly (readonly string[])[]): string[] {
   const widths = rows[0].map((_, column) =>
-    Math.max(...rows.map((row) => row[column].length).filter((width) => width <= MAX_COLUMN_WIDTH)),
+    Math.max(...rows.map((row) => columnsOf(row[column])).filter((width) => width <= MAX_COLUMN_WIDTH)),
   )
-  return rows.map((row) => row.map((cell, column) => `  ${cell.padEnd(widths[column])}`).join(''))
+  return rows.map((row) => row.map((cell, column) => `  ${alignLeft(cell, widths[column])}`).join(''))
 }
 
 function linesOf(block: ReportBlock, pageUrl: string): string[] {
   switch (block.kind) {
     case 'title':
-      return ['', block.text, '='.repeat(block.text.length)]
+      return ['', block.text, '='.repeat(columnsOf(block.text))]
     case 'heading':
     case 'closing':
       return ['', block.text]

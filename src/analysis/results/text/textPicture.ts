@@ -8,6 +8,7 @@
 // Each kind of part has its own character, so the picture needs no color.
 
 import type { Range } from '../../../base/core/range.ts'
+import { alignLeft, alignRight, columnsOf, startWithin } from '../../../base/core/text/columns.ts'
 import { letterOf } from '../../../base/core/text/letter.ts'
 import { formatNumber } from '../../../base/core/text/number.ts'
 import { type Screen, styled, type TextStyle, withoutControls } from '../../../base/core/text/terminal.ts'
@@ -44,17 +45,17 @@ type Row = { readonly name: string; readonly text: string }
 export function textPictureOf(run: Run, screen: Screen): string[] {
   const id = measureOf(run)
   const figures = run.traces.map((_, variant) => cellOf(run, variant, id).value)
-  const figureColumns = 1 + Math.max(...figures.map(({ length }) => length))
+  const figureColumns = 1 + Math.max(...figures.map(columnsOf))
   const names = namesWithin(
     run,
     Math.min(0.4 * screen.columns, screen.columns - figureColumns - LEAST_BAR_COLUMNS - GAP),
   )
-  const left = GAP + Math.max('Faults'.length, ...names.map(({ length }) => length))
+  const left = GAP + Math.max('Faults'.length, ...names.map(columnsOf))
   const width = Math.max(1, screen.columns - left - figureColumns)
   const parts = names.map((_, variant) => (isStopped(run, variant) ? [] : measuredPartsOf(run, variant, id)))
   const withFigures = (bars: readonly string[]): Row[] =>
     bars.map((bar, n) => ({ name: names[n], text: `${bar && `${bar} `}${styled(figures[n], 'bold', screen)}` }))
-  const lineOf = ({ name, text }: Row): string => (name.padEnd(left) + text).trimEnd()
+  const lineOf = ({ name, text }: Row): string => (alignLeft(name, left) + text).trimEnd()
 
   if (parts.flat().length === 0) {
     const { label, column, isFlag } = labOf(run.scenario).measures[id]
@@ -75,12 +76,12 @@ export function textPictureOf(run: Run, screen: Screen): string[] {
 }
 
 const shortened = (text: string, columns: number): string =>
-  text.length <= columns ? text : `${text.slice(0, Math.max(0, columns - 1)).trimEnd()}…`
+  columnsOf(text) <= columns ? text : `${startWithin(text, columns - 1).trimEnd()}…`
 
 /** Shortened names can be equal, so they start with the letter of their variant. */
 function namesWithin({ scenario }: Run, columns: number): string[] {
   const names = variantNamesOf(scenario).map(withoutControls)
-  return names.every(({ length }) => length <= columns)
+  return names.every((name) => columnsOf(name) <= columns)
     ? names
     : names.map((name, n) => shortened(`${letterOf(n)}: ${name}`, Math.max(3, Math.floor(columns))))
 }
@@ -154,11 +155,11 @@ function faultRows({ scenario }: Run, axis: Axis, room: number): Row[] {
 function labeledBar(start: number, stop: number, label: string, room: number): string {
   const [inside, after, before] = [stop - start - 4, room - stop - 1, start - 1]
   const [space, bar] = [' '.repeat(start), FAULT.repeat(stop - start)]
-  if (inside >= Math.min(label.length, Math.max(after, before)))
-    return space + `${FAULT} ${shortened(label, inside)} `.padEnd(bar.length, FAULT)
-  return after >= Math.min(label.length, before)
+  if (inside >= Math.min(columnsOf(label), Math.max(after, before)))
+    return space + alignLeft(`${FAULT} ${shortened(label, inside)} `, bar.length, FAULT)
+  return after >= Math.min(columnsOf(label), before)
     ? `${space}${bar} ${shortened(label, after)}`
-    : `${shortened(label, before).padStart(before)} ${bar}`
+    : `${alignRight(shortened(label, before), before)} ${bar}`
 }
 
 /** The characters that the bars have, in as few lines as fit. */

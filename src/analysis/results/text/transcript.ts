@@ -1,6 +1,7 @@
 // Formats a run as text for a terminal: the answer with its picture, the results, the scenario, and on request a line
 // per event. Repeated polls are collapsed and random draws are omitted.
 
+import { alignLeft, columnsOf } from '../../../base/core/text/columns.ts'
 import { formatMillis } from '../../../base/core/text/duration.ts'
 import { letterOf } from '../../../base/core/text/letter.ts'
 import { formatNumber } from '../../../base/core/text/number.ts'
@@ -171,10 +172,10 @@ function faultName({ lab, world }: Scenario, index: number): string {
 function rowLines({ transcript: own, sentence }: LabEvents, trace: Trace): string[] {
   const instant = (at: number) => (labOf(trace).steps ? formatInstantIn(trace, at) : `${formatNumber(at)} ms`)
   const width = Math.max(instant(0).length, instant(trace.until).length)
-  const names = Math.max(...trace.subjects.map(({ name }) => name.length))
+  const names = Math.max(...trace.subjects.map(({ name }) => columnsOf(name)))
   const lines: string[] = []
   const line = (at: number, who: string, text: string) =>
-    lines.push(`${instant(at).padStart(width)}  ${who.padEnd(names)}  ${text}`)
+    lines.push(`${instant(at).padStart(width)}  ${alignLeft(who, names)}  ${text}`)
 
   if (own) own(trace, line)
   else

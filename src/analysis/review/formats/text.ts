@@ -1,5 +1,6 @@
 // The document of a review as text for a terminal. Only the link is longer than a line.
 
+import { alignLeft, columnsOf } from '../../../base/core/text/columns.ts'
 import { type RichText, toPlainText } from '../../../base/core/text/richText.ts'
 import { withoutControls, wrapIndented, wrapLines } from '../../../base/core/text/terminal.ts'
 import { normalizeSpaces } from '../../results/text/transcript.ts'
@@ -28,7 +29,7 @@ function linesOf(block: Block, { urlOf }: DocumentOptions): string[] {
       return [
         ...(block.level > 1 ? [''] : []),
         ...indented(block.text, ''),
-        ...(block.level === 2 ? ['-'.repeat(Math.min(WIDTH, plain(block.text).length))] : []),
+        ...(block.level === 2 ? ['-'.repeat(Math.min(WIDTH, columnsOf(plain(block.text))))] : []),
       ]
     case 'paragraph':
       return indented(block.text)
@@ -58,9 +59,7 @@ function tableLines({ header, rows }: Table): string[] {
   const texts = [header.map((text) => [plain([text])]), ...rows.map(({ cells }) => cells.map(partsOf))]
   const linesAt = (parts: readonly string[], width: number): string[] => parts.flatMap((part) => wrapLines(part, width))
   const widest = (split: (text: string) => string[]): number[] =>
-    header.map((_, column) =>
-      Math.max(2, ...texts.flatMap((row) => row[column].flatMap(split).map(({ length }) => length))),
-    )
+    header.map((_, column) => Math.max(2, ...texts.flatMap((row) => row[column].flatMap(split).map(columnsOf))))
   const [widths, words] = [widest((text) => [text]), widest((text) => text.split(/ (?!m?s\b)/))]
   const room = WIDTH - INDENT.length - GAP.length * (header.length - 1)
   const heightWith = (narrower: number): number =>
@@ -82,7 +81,7 @@ function tableLines({ header, rows }: Table): string[] {
     const cells = row.map((parts, column) => linesAt(parts, widths[column]))
     return Array.from(
       { length: Math.max(...cells.map(({ length }) => length)) },
-      (_, n) => INDENT + cells.map((lines, column) => (lines[n] ?? '').padEnd(widths[column])).join(GAP),
+      (_, n) => INDENT + cells.map((lines, column) => alignLeft(lines[n] ?? '', widths[column])).join(GAP),
     )
   })
 }

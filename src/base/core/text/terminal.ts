@@ -1,5 +1,7 @@
 // Text for a terminal: its line breaks and its colors.
 
+import { cellsOf } from './columns.ts'
+
 /** What the reader's terminal can show. */
 export type Screen = { readonly columns: number; readonly hasColor: boolean }
 
@@ -18,8 +20,13 @@ export const styled = (text: string, style: TextStyle | undefined, { hasColor }:
 export const withoutControls = (text: string): string => text.replace(/\p{Cc}/gu, ' ')
 
 /** Breaks at spaces, but not before a unit, and within a word only if it is longer than a line. */
-export const wrapLines = (text: string, width: number): string[] =>
-  text.match(new RegExp(`\\S(?:.{0,${width - 2}}\\S)?(?= (?!(?:m?s|min)\\b)|$)|\\S{1,${width}}`, 'gu')) ?? []
+export function wrapLines(text: string, width: number): string[] {
+  const cells = cellsOf(text)
+  // The pattern sees 1 character for each column. NUL stands for the second half of a wide symbol.
+  const columns = cells.map((cell) => (cell.length > 1 ? 'x' : cell || '\0')).join('')
+  const line = new RegExp(`\\S(?:.{0,${width - 2}}\\S)?(?= (?!(?:m?s|min)\\b)|$)|\\S{1,${width}}(?!\\0)`, 'g')
+  return [...columns.matchAll(line)].map(({ 0: { length }, index }) => cells.slice(index, index + length).join(''))
+}
 
 /** The first line starts with `first`, and the others with `indent` spaces. */
 export const wrapIndented = (text: string, width: number, first = '', indent: number = first.length): string[] =>

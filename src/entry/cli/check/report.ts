@@ -1,5 +1,6 @@
 // Formats the output of a check: the settings, the result, and the shortest counterexample with one line per step.
 
+import { columnsOf } from '../../../base/core/text/columns.ts'
 import { formatCount } from '../../../base/core/text/grammar.ts'
 import type { SwitchName } from '../../../base/scenario/scenario.ts'
 import { switchNamed } from '../../../base/scenario/switches.ts'
@@ -95,7 +96,7 @@ export function formatErrorAt(text: string, place: number, what: string): string
   const from = text.lastIndexOf('\n', place - 1) + 1
   const end = text.indexOf('\n', from)
   const line = text.slice(from, end < 0 ? undefined : end)
-  return `${what}\n  ${line}\n  ${' '.repeat(place - from)}^`
+  return `${what}\n  ${line}\n  ${' '.repeat(columnsOf(text.slice(from, place)))}^`
 }
 
 /** One line per step, with its number, its words and its effects. */
