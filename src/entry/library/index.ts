@@ -126,7 +126,10 @@ export function verify(input: ScenarioInput, { requirements }: Pick<Scenario, 'r
  * Tests a system in each failure that it can have, and finds one set of changes. It takes about a minute. Throws a
  * `ScenarioError`.
  */
-export function review(input: ScenarioInput, { requirements, configs = [] }: ReviewOptions = {}): ReviewReport {
+export function review(
+  input: ScenarioInput,
+  { requirements, configs = [], quick = false }: ReviewOptions = {},
+): ReviewReport {
   const given = accepted<ParsedScenario>(systemOf(scenarioOf(input)))
   const configured =
     configs.length > 0
@@ -135,7 +138,7 @@ export function review(input: ScenarioInput, { requirements, configs = [] }: Rev
   if (configured?.problems.length) throw new ScenarioError(configured.problems)
   const system = configured?.system ?? given
   const question = accepted<ReviewQuestion>(readReview(requirements ? scenarioOf({ ...system, requirements }) : system))
-  return copyOf(reviewReportOf(perform(reviewOf(question)), configured?.notes))
+  return copyOf(reviewReportOf(perform(reviewOf({ ...question, isQuick: quick })), configured?.notes))
 }
 
 /** Checks the text of a configuration. Rejects with a `ScenarioError` if it has no settings, or if a release is not known. */

@@ -83,8 +83,20 @@ export type ScenarioFile = Partial<
 > & {
   readonly lab?: 'client' | 'requests' | 'failover' | 'quorum' | 'replication' | 'groups'
   readonly until?: Time
+  readonly $schema?: string
+  readonly v?: number
+  readonly preset?: string
+  readonly wording?: string
+  /** The rows of a review. */
+  readonly review?: { readonly [list in 'without' | 'with' | 'lengths' | 'own']?: readonly string[] }
+  readonly unsimulated?: readonly string[]
+  readonly unsimulatedValues?: readonly string[]
+  /** The steps of a presentation. */
+  readonly steps?: readonly object[]
+  /** What the page shows. */
+  readonly view?: object
   readonly world?: LabFields & {
-    readonly nodes?: number | World['nodes']
+    readonly nodes?: number | readonly (LabFields & { readonly name?: string })[]
     readonly latency?: Time
     readonly faults?: readonly (LabFields & {
       readonly kind: string
@@ -137,6 +149,8 @@ export type ReviewOptions = {
   readonly requirements?: readonly string[]
   /** Kafka configuration files of the system. `name` is that of the file, such as `producer.properties`. */
   readonly configs?: readonly { readonly name: string; readonly text: string }[]
+  /** Stops after a few runs of each row. A row without a failure is then not tested. */
+  readonly quick?: boolean
 }
 
 /** As the options of `timeout-lab doctor`. `name` is that of the file, which helps to recognize it. */
