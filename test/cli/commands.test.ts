@@ -47,7 +47,8 @@ test.each(['open', 'run', 'doctor', 'scenario', 'link', 'presets', 'check', 'rep
 )
 
 test.each([
-  ['rnu', 'Use open, run,'],
+  ['rnu', 'Did you mean run?'],
+  ['simulate', 'Use open, run,'],
   ['two-dead', 'Put run or open before'],
   ['--port x', '--port must be a whole number'],
   ['run', 'Specify 1 preset'],
@@ -56,7 +57,7 @@ test.each([
   ['run .', 'It is a folder.'],
   ['run -', 'Standard input is empty.'],
   ['run c1.e.two-dead.1&seed=3', 'The end of this link is missing. Copy the whole link again'],
-  ['run two-dead --event', "There is no option '--event'. Use --events,"],
+  ['run two-dead --event', "There is no option '--event'. Did you mean --events?"],
   ['run two-dead --events=no', '--events takes no value.'],
   ['run two-dead --seed --events', '--seed needs a value'],
   ['run two-dead --format xml', "not 'xml'"],

@@ -3,22 +3,20 @@
 import { parseArgs } from 'node:util'
 import { alignLeft, columnsOf } from '../../base/core/text/columns.ts'
 import { formatList } from '../../base/core/text/grammar.ts'
-import { UsageError } from './command.ts'
-
-/** `value` is the placeholder in the help. An option without it is a flag. */
-type Option = { readonly value?: string; readonly multiple?: true; readonly help: string }
-
-export type OptionTable = { readonly [name: string]: Option }
+import { type OptionTable, UsageError } from './command.ts'
 
 type ValueOf<Row> = Row extends { multiple: true } ? string[] : Row extends { value: string } ? string : boolean
 
 export type OptionValues<Table> = { readonly [name in keyof Table]?: ValueOf<Table[name]> }
 
-/** Accepts `--seed 1` and `--seed=1`. Throws a UsageError that lists all mistakes. */
+/** One use of an option. `written` has its dashes. */
+type Given = { readonly name: string; readonly written: string; readonly value: string | undefined }
+
+/** Accepts `--seed 1` and `--seed=1`. It does not throw, because `optionErrors` reports the mistakes. */
 export function parseArguments<Table extends OptionTable>(
   args: readonly string[],
   table: Table,
-): { readonly values: OptionValues<Table>; readonly positionals: readonly string[] } {
+): { readonly values: OptionValues<Table>; readonly positionals: readonly string[]; readonly given: readonly Given[] } {
   const options = Object.fromEntries(
     Object.entries(table).map(
       ([name, { value, multiple = false }]) => [name, { type: value ? 'string' : 'boolean', multiple }] as const,
@@ -26,21 +24,10 @@ export function parseArguments<Table extends OptionTable>(
   )
   // Strict mode stops at the first mistake, and does not say what is allowed.
   const { values, positionals, tokens } = parseArgs({ args: [...args], options, strict: false, tokens: true })
-  const errors = tokens
+  const given = tokens
     .filter((token) => token.kind === 'option')
-    .flatMap(({ name, index, value }) => {
-      if (!Object.hasOwn(table, name)) return describeUnknown(args[index].split('=')[0], table)
-      const expected = table[name].value
-      if (expected === undefined) return value === undefined ? [] : `--${name} takes no value.`
-      return value === undefined || value.startsWith('--') ? `--${name} needs a value: --${name} ${expected}.` : []
-    })
-  if (errors.length > 0) throw new UsageError([...new Set(errors)].join('\n'))
-  return { values: values as OptionValues<Table>, positionals }
-}
-
-function describeUnknown(option: string, table: OptionTable): string {
-  const names = Object.keys(table).map((name) => `--${name}`)
-  return `There is no option '${option}'.${names.length > 0 ? ` Use ${formatList(names, 'or')}.` : ''}`
+    .map(({ name, index, value }) => ({ name, written: args[index].split('=')[0], value }))
+  return { values: values as OptionValues<Table>, positionals, given }
 }
 
 /** The choice that an option's value names, in any letter case. Throws a UsageError if there is none. */
@@ -57,6 +44,7 @@ export const choices = <Name extends string>(names: readonly Name[]): Map<string
 /** The option --format of a command whose formats fit into the placeholder. */
 export const formatOption = (formats: ReadonlyMap<string, unknown>) => ({
   value: [...formats.keys()].join('|'),
+  choices: [...formats.keys()],
   help: 'the output format (default: text)',
 })
 
@@ -69,6 +57,6 @@ export function formatColumns(rows: readonly (readonly string[])[], indent = '')
 
 export const describeOptions = (table: OptionTable): string =>
   formatColumns(
-    Object.entries(table).map(([name, { value = '', help }]) => [`--${name} ${value}`, help]),
+    Object.entries(table).map(([name, { value = '', help = '' }]) => [`--${name} ${value}`, help]),
     '  ',
   )

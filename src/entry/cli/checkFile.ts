@@ -26,13 +26,13 @@ type Job = {
 async function reportOf(file: string, { readOptions, checkOptions, terminal, isAlone }: Job): Promise<Report> {
   const [stream, source] = openInput(file, terminal)
   const text = await readText(stream, source, 'Kafka settings', { keepBom: true })
-  if (readLog(text).occurrences.length > 0)
-    terminal.warn(`${source} has error messages of Kafka. 'timeout-lab diagnose' explains them.`)
   const options = { ...readOptions, name: file === '-' ? undefined : basename(file) }
   const input = readInput(text, options)
   if (hasOnlyGenericKeys(input)) return { ...quickReport(input, checkOptions), complete: true }
   const notes = groupNotes(input.notes).map(({ line, says }) => `Line ${line}: ${says}`)
   if (input.sections.length === 0) throw new InputError([`${source} cannot be checked.`, ...notes].join('\n  '))
+  if (readLog(text).occurrences.length > 0)
+    terminal.warn(`${source} has error messages of Kafka. 'timeout-lab diagnose' explains them.`)
   const { kafka, library } = input.context
   if (isAlone && kafka.basis !== 'option' && library.value === 'java')
     terminal.warn(`Assuming Kafka ${kafka.value}. ${kafka.evidence} Use --kafka to change it.`)

@@ -6,14 +6,34 @@ export const EXIT = { fine: 0, findings: 1, unusable: 2 } as const
 
 export const EXIT_BY_STATUS = { holds: EXIT.fine, fails: EXIT.findings, 'not tested': EXIT.unusable } as const
 
+export type FileKind = 'scenario' | 'configuration' | 'log' | 'recording'
+
+export type Option = {
+  /** The placeholder in the help. An option without it is a flag. */
+  readonly value?: string
+  readonly multiple?: true
+  /** Its line in `describeOptions`. */
+  readonly help?: string
+  /** Values that people may write as a flag, such as `--json` for `--format json`. */
+  readonly choices?: readonly string[]
+  /** The kind of file that its value names. */
+  readonly takes?: FileKind
+}
+
+export type OptionTable = { readonly [name: string]: Option }
+
 export type Command = {
   readonly name: string
   /** What follows the name in the usage line. */
   readonly usage: string
-  /** One line for the list of commands. A command without it is not listed. */
+  /** One line for the list of commands. */
   readonly summary?: string
   /** The text of --help below the usage line. */
   readonly help: string
+  /** The arguments are checked against these before `run`. */
+  readonly options: OptionTable
+  /** The kind of file that its arguments name. */
+  readonly takes?: FileKind
   /** Returns the exit code. Throws an InputError for a user's mistake. All labs are loaded. */
   run(args: readonly string[], terminal: Terminal): number | Promise<number>
 }

@@ -2,7 +2,7 @@
 
 import { version } from '../../analysis/export/version.ts'
 import { formatList } from '../../base/core/text/grammar.ts'
-import { formatColumns } from './arguments.ts'
+import { similarWord } from '../../base/core/text/spelling.ts'
 import { type Command, EXIT, InputError, type Terminal, UsageError } from './command.ts'
 import { command as check } from './commands/check.ts'
 import { confirm } from './commands/confirm.ts'
@@ -20,38 +20,35 @@ import { site } from './commands/site.ts'
 import { sweep } from './commands/sweep.ts'
 import { transcript } from './commands/transcript.ts'
 import { verify } from './commands/verify.ts'
+import { fileHint, fileHints, keepingStdin, kindOfArgument } from './fileHints.ts'
+import { optionErrors } from './optionErrors.ts'
 import { namesScenario, SCENARIO_HELP } from './readScenario.ts'
 
-const commands: readonly Command[] = [
-  open,
-  run,
-  sweep,
-  verify,
-  review,
-  confirm,
-  doctor,
-  diagnose,
-  scenario,
-  link,
-  site,
-  inputs,
-  presets,
-  check,
-  replay,
-  transcript,
-]
+/** The commands by what a user wants to do. */
+const groups: { readonly [goal: string]: readonly Command[] } = {
+  'See what happens in a failure': [open, run, presets],
+  'Find problems in your own system': [doctor, diagnose, review],
+  'Find and test safe settings': [sweep, verify, check],
+  'Change and share a scenario': [inputs, scenario, link, site],
+  'Compare the simulation with real Kafka': [confirm, replay],
+}
 
-const listed = commands.filter(({ summary }) => summary !== undefined)
+const listed = Object.values(groups).flat()
+const names = listed.map(({ name }) => name)
+const commands = [...listed, transcript]
+
+const nameWidth = Math.max(...names.map(({ length }) => length))
+const commandList = Object.entries(groups)
+  .map(([goal, own]) =>
+    [`${goal}:`, ...own.map(({ name, summary }) => `  ${name.padEnd(nameWidth)}  ${summary}`)].join('\n'),
+  )
+  .join('\n\n')
 
 const overview = `Timeout Lab for Apache Kafka simulates what happens when brokers and networks fail.
 
 Usage: timeout-lab [COMMAND] [options]
 
-Commands:
-${formatColumns(
-  listed.map(({ name, summary = '' }) => [name, summary]),
-  '  ',
-)}
+${commandList}
 
 ${SCENARIO_HELP}
 Each command has --help and --version.
@@ -74,13 +71,28 @@ export async function runCommandLine(args: readonly string[], terminal: Terminal
   if (args[0] === 'help') return runCommandLine([...args.slice(1, 2), '--help'], terminal)
 
   const named = commands.find(({ name }) => name === args[0])
-  const command = named ?? open
-  try {
-    if (!named && args.length > 0 && !args[0].startsWith('-')) throw unknownCommand(args[0])
-    const text = helpOrVersion(args, named)
-    if (text === undefined) return await command.run(args.slice(named ? 1 : 0), terminal)
+  if (!named && args.length > 0 && !args[0].startsWith('-')) {
+    terminal.warn(`There is no command '${args[0]}'. ${await commandHint(args[0])}\nSee --help.`)
+    return EXIT.unusable
+  }
+  const text = helpOrVersion(args, named)
+  if (text !== undefined) {
     terminal.write(`${text}\n`)
     return EXIT.fine
+  }
+  const command = named ?? open
+  const own = args.slice(named ? 1 : 0)
+  const stdin: Uint8Array[] = []
+  const code = await runCommand(command, own, keepingStdin(terminal, stdin))
+  for (const hint of await fileHints(own, command, { hasFailed: code === EXIT.unusable, stdin })) terminal.warn(hint)
+  return code
+}
+
+async function runCommand(command: Command, args: readonly string[], terminal: Terminal): Promise<number> {
+  try {
+    const errors = optionErrors(args, command, listed)
+    if (errors.length > 0) throw new UsageError(errors.join('\n'))
+    return await command.run(args, terminal)
   } catch (error) {
     if (!(error instanceof InputError)) throw error
     terminal.warn(error.message)
@@ -91,17 +103,15 @@ export async function runCommandLine(args: readonly string[], terminal: Terminal
 
 function helpOrVersion(args: readonly string[], command: Command | undefined): string | undefined {
   const options = args.includes('--') ? args.slice(0, args.indexOf('--')) : args
-  const has = (...names: string[]): boolean => names.some((name) => options.includes(name))
+  const has = (...flags: string[]): boolean => flags.some((flag) => options.includes(flag))
   if (has('--help', '-h')) return command ? `${usageOf(command)}\n\n${command.help}` : overview
   return has('--version', '-v', '-V') ? version : undefined
 }
 
-function unknownCommand(word: string): InputError {
-  const hint = namesScenario(word)
-    ? 'Put run or open before a scenario.'
-    : `Use ${formatList(
-        listed.map(({ name }) => name),
-        'or',
-      )}.`
-  return new InputError(`There is no command '${word}'. ${hint} See --help.`)
+async function commandHint(word: string): Promise<string> {
+  const kind = await kindOfArgument(word, 'scenario')
+  if (kind) return fileHint(word, kind)
+  if (namesScenario(word)) return 'Put run or open before a scenario.'
+  const similar = similarWord(word, names)
+  return similar ? `Did you mean ${similar}?` : `Use ${formatList(names, 'or')}.`
 }

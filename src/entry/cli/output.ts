@@ -86,8 +86,16 @@ const themes = choices(['light', 'dark'])
 
 export const outputOptions = {
   events: { help: 'includes the events. CSV then has a row per event instead of per variant.' },
-  format: { value: 'FORMAT', help: `${formatList([...runFormats.keys()], 'or')} (default: text)` },
-  theme: { value: [...themes.keys()].join('|'), help: 'the colors of an SVG image (default: light)' },
+  format: {
+    value: 'FORMAT',
+    choices: [...runFormats.keys()],
+    help: `${formatList([...runFormats.keys()], 'or')} (default: text)`,
+  },
+  theme: {
+    value: [...themes.keys()].join('|'),
+    choices: [...themes.keys()],
+    help: 'the colors of an SVG image (default: light)',
+  },
   width: { value: 'PIXELS', help: `the width of an SVG image (default: ${WIDTH.usual})` },
   base: baseOption,
 } as const

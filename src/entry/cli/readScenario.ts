@@ -34,7 +34,7 @@ const isExport = (text: string): boolean => readExport(text) !== undefined
 const readInput = (stream: AsyncIterable<Uint8Array>, source: string): Promise<string> =>
   readText(stream, source, EXPECTED, { isEnough: isExport })
 
-function presetNamed(text: string): Preset | undefined {
+export function presetNamed(text: string): Preset | undefined {
   const name = text.trim().toLowerCase()
   return allPresets().find(({ id }) => id === name) ?? allPresets().find(({ link }) => link === name)
 }

@@ -16,6 +16,8 @@ import {
   partitionProblems,
   unbounded,
 } from '../../../labs/replication/scenario/world.ts'
+import { parseArguments } from '../arguments.ts'
+import type { OptionTable } from '../command.ts'
 
 const DEFAULT_MAX_STATES = 10_000_000
 /** More states than are expected to fit in memory. */
@@ -32,33 +34,42 @@ export type CheckCommand = { readonly order: CheckInput; readonly schedule?: str
 
 /** Returns the parsed command, or one message per error. */
 export function parseCheckCommand(args: readonly string[]): CheckCommand | readonly string[] {
-  const options = new Options(args)
+  const { given, positionals } = parseArguments(args, checkOptions)
+  if (positionals.length > 0) return [`This command takes only options, not '${positionals[0]}'.`]
+  const options = new Options(given)
   const order = checkInputOf(options)
   const schedule = options.text('schedule')
   const unfit = order ? partitionProblems(order.question).map(({ path, what, hint }) => `${path}: ${what} ${hint}`) : []
   if (!order || options.errors.length + unfit.length > 0) return [...options.errors, ...unfit]
-  const kafka = kafkaVersionIn(options.text('variant') ?? '') ?? ''
+  const kafka = kafkaVersionIn(options.text(options.release) ?? '') ?? ''
   return { order, ...(schedule !== undefined && { schedule }), ...(substituteOf(kafka) && { kafka }) }
 }
 
-const optionNames = [
-  ...['variant', 'acks', 'min-isr', 'unclean', 'lag-max', 'order', 'history', 'require', 'records', 'crashes'],
-  ...['down', 'restarts', 'slow-drops', 'moves', 'lose-log', 'repair', 'states', 'schedule'],
-]
+const withValue = (value: string, ...names: string[]) => names.map((name) => [name, { value }] as const)
+
+export const checkOptions: OptionTable = Object.fromEntries([
+  ...withValue('VERSION', 'kafka', 'variant'),
+  ...withValue('N', 'acks', 'min-isr', 'lag-max', 'records', 'crashes', 'down', 'slow-drops', 'moves', 'states'),
+  ...withValue('on|off', 'unclean', 'restarts', 'lose-log', 'repair'),
+  ...withValue('NAME', 'order', 'history', 'require'),
+  ...withValue('STEPS', 'schedule'),
+])
 
 /** Typed access to the options. Collects all errors. */
 class Options {
   readonly errors: string[] = []
   private readonly given = new Map<string, string>()
+  /** The option that names the release. */
+  readonly release: 'kafka' | 'variant'
 
-  constructor(args: readonly string[]) {
-    for (const [option, value] of pairsIn(args)) {
-      const name = option.slice(2)
-      if (!option.startsWith('--') || !optionNames.includes(name)) this.errors.push(`There is no option '${option}'.`)
-      else if (value === undefined) this.errors.push(`${option} needs a value.`)
-      else if (this.given.has(name)) this.errors.push(`${option} is given twice.`)
+  constructor(given: readonly { readonly name: string; readonly value: string | undefined }[]) {
+    for (const { name, value = '' } of given) {
+      if (this.given.has(name)) this.errors.push(`--${name} is given twice.`)
       else this.given.set(name, value)
     }
+    this.release = this.given.has('variant') ? 'variant' : 'kafka'
+    if (this.given.has('variant') && this.given.has('kafka'))
+      this.errors.push('--kafka and --variant mean the same. Remove one of them.')
   }
 
   text(option: string): string | undefined {
@@ -94,28 +105,17 @@ class Options {
   }
 }
 
-/** Splits the arguments into options and values. Accepts `--acks 1` and `--acks=1`. */
-function pairsIn(args: readonly string[]): (readonly [option: string, value: string | undefined])[] {
-  const pairs: (readonly [string, string | undefined])[] = []
-  for (let i = 0; i < args.length; i++) {
-    const arg = args[i] ?? ''
-    const equals = arg.startsWith('--') ? arg.indexOf('=') : -1
-    pairs.push(equals < 0 ? [arg, args[++i]] : [arg.slice(0, equals), arg.slice(equals + 1)])
-  }
-  return pairs
-}
-
 const eras = Object.keys(replicationBehaviors) as ReplicationBehaviorId[]
 
-/** The behavior and default settings of the era or release that --variant names. */
+/** The behavior and default settings of the era or release that --kafka names. */
 function variantDefaults(options: Options): Pick<PartitionSpec, 'variant' | 'knobs' | 'config'> | undefined {
   // Eras come first, because a name such as kafka-4.0-elr can also be read as a version.
-  const variant = eras.find((era) => era === options.text('variant'))
+  const variant = eras.find((era) => era === options.text(options.release))
   if (variant !== undefined) return { variant, config: partitionDefaults[variant] }
-  const version = kafkaVersionIn(options.text('variant') ?? '') ?? ''
+  const version = kafkaVersionIn(options.text(options.release) ?? '') ?? ''
   const requested = listedRelease(partitionReleases, version)
     ? version
-    : options.oneOf('variant', [...eras, ...partitionReleases.map(({ id }) => id)])
+    : options.oneOf(options.release, [...eras, ...partitionReleases.map(({ id }) => id)])
   if (requested === undefined) return undefined
   return partitionSpecOf({ name: requested, kafka: requested, config: {} }, { order: 'ABC' })
 }
@@ -132,7 +132,8 @@ function checkInputOf(options: Options): CheckInput | undefined {
   const order = options.oneOf('order', [...assignments, 'any' as const]) ?? 'ABC'
   const statesMax = options.integer('states') ?? DEFAULT_MAX_STATES
   if (statesMax < 1 || statesMax > STATES_LIMIT) options.errors.push(`--states must be between 1 and ${STATES_LIMIT}.`)
-  if (options.text('variant') === undefined) options.errors.push('--variant is required. Use a release such as 3.9.')
+  if (options.text(options.release) === undefined)
+    options.errors.push('--kafka is required. Use a release such as 3.9.')
   // Parse these even without a variant, so that all errors are reported at once.
   const config = configOf(options, release?.config ?? partitionDefaults['kafka-4.0-elr'])
   const bounds = boundsOf(options, history?.bounds ?? unbounded)

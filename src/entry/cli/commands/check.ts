@@ -16,7 +16,7 @@ import { exampleSteps } from '../../../labs/replication/scenario/schedule.ts'
 import { readSchedule, scheduleInWords } from '../../../labs/replication/scenario/scheduleText.ts'
 import { historyClasses, partitionLimits } from '../../../labs/replication/scenario/world.ts'
 import { snapshotsOf } from '../../../labs/replication/simulation/snapshots.ts'
-import { parseCheckCommand } from '../check/options.ts'
+import { checkOptions, parseCheckCommand } from '../check/options.ts'
 import { describeScheduleResult, describeSpec, formatErrorAt, formatReport, stepLines } from '../check/report.ts'
 import { type Command, EXIT, InputError, type Terminal } from '../command.ts'
 
@@ -29,8 +29,9 @@ const help = `Tries every order of writes, fetches and crashes for one partition
 Prints the shortest such schedule that violates the requirement. Settings default to those of the release.
 For a configuration file, use 'timeout-lab doctor' instead.
 
-  --variant ID         a group of releases: ${Object.keys(replicationBehaviors).join(' ')}
-                       or a release: ${partitionReleases.map(({ id }) => id).join(' ')}
+  --kafka VERSION      a release: ${partitionReleases.map(({ id }) => id).join(' ')}
+                       or a group of releases: ${Object.keys(replicationBehaviors).join(' ')}
+  --variant VERSION    the same as --kafka
   --acks N             all, 0, 1, or a number of replicas in Kafka 0.8
   --min-isr N          min.insync.replicas
   --unclean on|off     unclean.leader.election.enable
@@ -56,13 +57,14 @@ ${historyClasses.map(({ name, requirement, bounds }) => `                       
 ${exampleSteps.map((step) => `                         ${scheduleInWords(step).padEnd(52)}${step}`).join('\n')}
   --states N           the state limit (default: 10000000). A check that exceeds it is undecided.
 
-Example: timeout-lab check --variant 3.9 --acks 1
+Example: timeout-lab check --kafka 3.9 --acks 1
 
 Exit codes: 0 the requirement holds, 1 it is violated, 2 invalid input, 3 undecided.`
 
 export const command: Command = {
   name: 'check',
-  usage: '--variant ID [options]',
+  usage: '--kafka VERSION [options]',
+  options: checkOptions,
   summary: 'searches all histories of a partition for lost records and blocked writes',
   help,
   run,

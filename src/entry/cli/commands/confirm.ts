@@ -139,6 +139,8 @@ async function confirmScenario(args: readonly string[], terminal: Terminal): Pro
 export const confirm: Command = {
   name: 'confirm',
   usage: 'SCENARIO --kafka-home DIR [options]',
+  options,
+  takes: 'scenario',
   summary: 'runs a scenario on real Kafka, and compares the result',
   help: `Runs a scenario of Broker failover or Consumer groups on a temporary cluster on loopback. It needs a JDK of Java 17
 or later, on Linux or macOS. It downloads nothing, and touches no other cluster.

@@ -22,6 +22,8 @@ const options = {
 export const diagnose: Command = {
   name: 'diagnose',
   usage: 'FILE|- [options]',
+  options,
+  takes: 'log',
   summary: 'explains the Kafka errors in a log',
   help: `Says which timer is behind each Kafka message, lists the usual causes, and simulates them with your numbers.
 FILE has an error, a stack trace or a log of any size, also compressed with gzip. Use - for standard input.

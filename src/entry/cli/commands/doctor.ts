@@ -43,7 +43,7 @@ const assumptionOptions = {
 }
 
 const options = {
-  component: { value: 'NAME', help: [...components.keys()].join(', ') },
+  component: { value: 'NAME', choices: [...components.keys()], help: [...components.keys()].join(', ') },
   kafka: { value: 'VERSION', help: 'the release that reads the file (default: from the file, or the newest)' },
   syntax: { value: 'NAME', help: syntaxes.join(', ') },
   library: { value: 'NAME', help: libraries.join(', ') },
@@ -62,6 +62,8 @@ const options = {
 export const doctor: Command = {
   name: 'doctor',
   usage: 'FILE... [options]',
+  options,
+  takes: 'configuration',
   summary: 'checks Kafka configuration files',
   help: `Checks what Kafka makes of a configuration file, and what happens when something fails.
 FILE has properties, environment variables, YAML, JSON, HOCON, Terraform or source code. Use - for standard input.

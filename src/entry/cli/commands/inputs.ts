@@ -24,6 +24,8 @@ const options = {
 export const inputs: Command = {
   name: 'inputs',
   usage: 'SCENARIO [options]',
+  options,
+  takes: 'scenario',
   summary: 'lists what --set can change in a scenario, and what is measured',
   help: `Lists the inputs of a scenario with their values in each variant and their bounds, and then its measures.\n${SCENARIO_HELP}\n\n${describeOptions(options)}`,
   async run(args, terminal) {

@@ -18,6 +18,8 @@ const options = {
 export const link: Command = {
   name: 'link',
   usage: 'SCENARIO [options]',
+  options,
+  takes: 'scenario',
   summary: 'prints the link of a scenario',
   help: `Prints the link of a scenario. The part after # holds the whole scenario.\n${SCENARIO_HELP}\n\n${describeOptions(options)}`,
   async run(args, terminal) {

@@ -22,6 +22,8 @@ const options = {
 export const open: Command = {
   name: 'open',
   usage: '[SCENARIO] [options]',
+  options,
+  takes: 'scenario',
   summary: 'serves the page and opens it in the browser (default)',
   help: `Serves the page and opens it in the browser. Without --host, only this computer can reach it.\n${SCENARIO_HELP}\n\n${describeOptions(options)}`,
   async run(args, terminal) {

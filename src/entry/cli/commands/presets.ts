@@ -13,6 +13,7 @@ const options = { format: formatOption(formats) } as const
 export const presets: Command = {
   name: 'presets',
   usage: '[options]',
+  options,
   summary: 'lists the built-in scenarios',
   help: `Lists the built-in scenarios, 1 per line: name, lab and title.\n\n${describeOptions(options)}`,
   run(args, terminal) {

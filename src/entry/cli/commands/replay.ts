@@ -17,6 +17,8 @@ Exit codes: 0 all cases pass, 1 a case fails or a pass mark is missed, 2 a file 
 export const replay: Command = {
   name: 'replay',
   usage: 'FILE...',
+  options: {},
+  takes: 'recording',
   summary: 'compares recordings of real Kafka with the simulation',
   help,
   run: (args, terminal) => replayFiles(parseArguments(args, {}).positionals, terminal),

@@ -44,6 +44,7 @@ const formats = new Map<string, Format>([
 const options = {
   config: {
     value: 'FILE',
+    takes: 'configuration',
     multiple: true,
     help: 'a Kafka configuration of the system (repeatable). --set overrides it.',
   },
@@ -62,6 +63,8 @@ const options = {
 export const review: Command = {
   name: 'review',
   usage: '[SCENARIO] [--config FILE]... [options]',
+  options,
+  takes: 'scenario',
   summary: 'tests a system in all its failures, and finds one set of changes',
   help: `Runs a system through each failure that it can have, and tests one set of changes in all of them. It takes a minute or more.
 The system is a scenario of Broker failover. Without SCENARIO, --config and --set change a default system.

@@ -18,6 +18,8 @@ const options = {
 export const run: Command = {
   name: 'run',
   usage: 'SCENARIO [options]',
+  options,
+  takes: 'scenario',
   summary: 'runs a scenario and prints the result',
   help: `Runs all variants of a scenario, tests what causes the result, and prints both.\n${SCENARIO_HELP}\n\n${describeOptions(options)}`,
   async run(args, terminal) {

@@ -11,6 +11,8 @@ type Entry = { readonly text: string; readonly place?: string | undefined }
 export const scenario: Command = {
   name: 'scenario',
   usage: 'SCENARIO... [options]',
+  options: scenarioOptions,
+  takes: 'scenario',
   summary: 'prints a scenario as a file',
   help: `Prints a scenario as a complete JSON file.
 ${SCENARIO_HELP}

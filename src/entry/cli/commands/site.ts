@@ -9,6 +9,7 @@ import { type Command, EXIT, InputError, systemCodeOf, UsageError } from '../com
 export const site: Command = {
   name: 'site',
   usage: 'DIR',
+  options: {},
   summary: 'writes the page as a static site, for any web server',
   help: `Writes the page into the folder DIR. Publish that folder at any path of any web server.
 It updates a site that it wrote before, and replaces no other files.`,

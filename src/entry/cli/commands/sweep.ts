@@ -55,13 +55,19 @@ const options = {
   },
   require: requireOption,
   ...outputs,
-  format: { value: 'FORMAT', help: `${formatList([...formats.keys()], 'or')} (default: text)` },
+  format: {
+    value: 'FORMAT',
+    choices: [...formats.keys()],
+    help: `${formatList([...formats.keys()], 'or')} (default: text)`,
+  },
   ...changes,
 } as const
 
 export const sweep: Command = {
   name: 'sweep',
   usage: 'SCENARIO [--vary ID=FROM..TO] [--require CONDITION] [options]',
+  options,
+  takes: 'scenario',
   summary: 'finds the values of an input for which requirements hold',
   help: `Runs a scenario with many values, seeds and fault times, and prints the range in which all requirements hold.
 Without --vary or --require, it uses those of the scenario, or suggests them. 'timeout-lab inputs' lists inputs and measures.

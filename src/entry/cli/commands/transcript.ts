@@ -5,6 +5,8 @@ import { run } from './run.ts'
 export const transcript: Command = {
   name: 'transcript',
   usage: run.usage,
+  options: run.options,
+  takes: 'scenario',
   help: `The same as 'timeout-lab run --events'.\n${run.help}`,
   run: (args, terminal) => run.run(['--events', ...args], terminal),
 }

@@ -26,7 +26,7 @@ const { measure: _, ...changes } = scenarioOptions
 
 const options = {
   require: requireOption,
-  format: { value: 'FORMAT', help: 'text or json (default: text)' },
+  format: { value: 'FORMAT', choices: [...formats.keys()], help: 'text or json (default: text)' },
   base: baseOption,
   ...changes,
 } as const
@@ -34,6 +34,8 @@ const options = {
 export const verify: Command = {
   name: 'verify',
   usage: 'SCENARIO [options]',
+  options,
+  takes: 'scenario',
   summary: 'checks that a scenario meets its requirements',
   help: `Runs a scenario with many seeds and fault times. If a requirement fails, it prints a link to that run.
 If one was not tested, as when a fault has no effect, it says what to change.

@@ -26,6 +26,10 @@ export function readRecordings(file: string): Recording[] | string {
   }
 }
 
+/** Whether the first line is a recorded case. */
+export const startsWithCase = (text: string): boolean =>
+  isRecording(withEmptyLists(parseDocument(text.split('\n', 1)[0])))
+
 /** Parses the text as one JSON document. Returns undefined if it is not one, for example if each line is a case. */
 function parseDocument(text: string): unknown {
   // Skip the attempt if the text looks like JSON Lines.
