@@ -15,6 +15,7 @@ import { consumerKey } from '../../base/kafka/settings/consumerKeys.ts'
 import { settingKeys } from '../../base/kafka/settings/form.ts'
 import type { Value } from '../../base/kafka/settings/types.ts'
 import { configRejectionsOf } from '../../base/scenario/configRejections.ts'
+import { DEFAULT_FILE_RELEASE } from '../../base/scenario/file/defaults.ts'
 import { basePresetOf } from '../../base/scenario/findPreset.ts'
 import { formatInputValue, type Input, parseInput } from '../../base/scenario/inputs/input.ts'
 import { inputsOf, setInput, variableInputsOf } from '../../base/scenario/inputs/inputs.ts'
@@ -148,6 +149,7 @@ function withValue(
 function isAbout({ scenario, place }: Preset, id: string): boolean {
   const values = new Set(statedValues(scenario, id))
   if (values.size > 1) return true
+  if (id === 'kafka' && values.has(DEFAULT_FILE_RELEASE)) return false
   return (
     !place && (id === 'kafka' || settingKeys.includes(id)) && !values.has(statedValue(labOf(scenario).blank, id, 0))
   )
