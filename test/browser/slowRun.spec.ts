@@ -83,8 +83,8 @@ test('the run of a lesson can be stopped and run again', async ({ page }) => {
   await expect(page.locator('.lesson-text')).not.toBeEmpty()
 })
 
-for (const script of ['worker', 'engine'])
-  test(`a missing script of the ${script} is no bug, and Reload brings the result`, async ({ page }) => {
+for (const script of ['worker', 'engine-client'])
+  test(`the missing script ${script} is no bug, and Reload brings the result`, async ({ page }) => {
     await page.route(`**/${script}-*.js`, (route) => route.fulfill({ status: 404 }))
     await page.goto('/#c1.two-dead.3')
     await expect(page.getByRole('alert')).toContainText('could not be loaded')

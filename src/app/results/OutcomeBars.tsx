@@ -5,7 +5,7 @@ import { cellOf } from '../../analysis/results/table.ts'
 import { labOf } from '../../base/scenario/labs.ts'
 import { changePrefix, comparedIn } from '../state/results.ts'
 import type { Run } from '../state/state.ts'
-import { useAppState } from '../state/state.ts'
+import { endsRun, useAppState } from '../state/state.ts'
 import { hidesFuture } from '../state/view/hiddenFuture.ts'
 import './outcomeBars.css'
 
@@ -14,7 +14,8 @@ export function OutcomeBars() {
   const run = useAppState((state) => (state.view.chosen.tab === 'sweep' || hidesFuture(state) ? undefined : state.run))
   const before = useAppState((state) => state.before)
   const compared = useAppState((state) => state.view.chosen.compared)
-  if (!run) return null
+  const isOutdated = useAppState((state) => endsRun(state.notice))
+  if (!run || isOutdated) return null
   const id = measureOf(run)
   const variants = comparedIn(run, compared).filter((variant) => variant !== undefined)
   const valueIn = (readings: Run['readings'] | undefined, variant: number): number =>

@@ -2,7 +2,7 @@ import type { ReactNode } from 'react'
 import { Dialog } from '../../controls/Dialog.tsx'
 import { UndoButtons } from '../../frame/UndoButtons.tsx'
 import { useHeadline } from '../../results/useHeadline.ts'
-import { useAppState } from '../../state/state.ts'
+import { endsRun, useAppState } from '../../state/state.ts'
 import '../../styles/forms.css'
 
 type Props = {
@@ -34,11 +34,14 @@ function CurrentResult() {
   const error = useAppState(({ notice }) =>
     notice?.kind === 'refused' ? notice.problems[0]?.what : notice?.kind === 'crash' ? notice.message : undefined,
   )
+  const isOutdated = useAppState((state) => endsRun(state.notice))
   const headline = useHeadline()
   return (
     <p className="form-result" aria-live="polite" aria-atomic="true">
       {error ? (
         <span className="bad">The scenario cannot run. {error}</span>
+      ) : isOutdated ? (
+        'No result. The run did not finish.'
       ) : (
         headline?.sentence.map((part, index) =>
           typeof part === 'string' ? (
