@@ -37,6 +37,9 @@ export default function Examples({ onDone }: Props) {
             // WebKit keeps Escape from the dialog, even if the field has no text to clear.
             if (event.key !== 'Escape' || query !== '') return
             event.preventDefault()
+            // WebKit would scroll the page to the caret of the closed dialog.
+            event.currentTarget.blur()
+            getSelection()?.removeAllRanges()
             onDone()
           }}
           onPaste={(event) => {
