@@ -148,8 +148,8 @@ export class Client {
     isWaiting: boolean,
     queue: Queue | undefined,
   ): RunningTimer | undefined {
-    const limits = this.running(at, ['request', 'setup', 'idle', 'rebootstrap']).filter(({ peer, armedAt }) =>
-      peer ? peers.includes(peer) : at >= armedAt + this.overdueAfter,
+    const limits = this.running(at, ['request', 'api-versions', 'setup', 'idle', 'rebootstrap']).filter(
+      ({ peer, armedAt }) => (peer ? peers.includes(peer) : at >= armedAt + this.overdueAfter),
     )
     const update = queue && this.hasOldLeader(queue, at) ? this.running(at, ['metadata-age']) : []
     const delays =

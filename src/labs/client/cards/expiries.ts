@@ -9,7 +9,7 @@ export type Expiry = Pick<TimerPeriod, 'peer' | 'endedAt'> & { readonly name: st
 
 const layers = {
   call: ['max-block', 'api', 'close', 'delivery'],
-  network: ['request', 'setup'],
+  network: ['request', 'api-versions', 'setup'],
   kernel: ['syn-retries', 'tcp-retries', 'keepalive', 'arp'],
 }
 

@@ -74,19 +74,26 @@ export class CallPeriods {
   }
 
   private onAttemptEnd(row: number, at: number, why: number, api: ApiCall): void {
-    const { list, metadataRow } = this
+    const { list } = this
     const { trace } = list
     const what = wordAt(trace, row, 'what')
     const period = this.unsent.get(what)
     const isExpired = period && at >= period.deadline && wordAt(trace, row, 'outcome') === 'unsent'
     list.end(period, row, isExpired ? 'expired' : 'stopped')
-    // All attempts of an admin client's metadata call share one request.timeout.ms.
-    if (!isExpired && what === 'metadata' && why === ATTEMPT_UNSENT)
-      list.end(
-        list.arm('request', metadataRow, timeOfRow(trace, metadataRow) + api.requestTimeout, 'metadata', IN_HINDSIGHT),
-        row,
-        'expired',
-      )
+    if (!isExpired && what === 'metadata' && why === ATTEMPT_UNSENT) this.expireMetadataCall(row, at, api)
     list.arm('retry-backoff', row, fieldOf(trace, row, 'retryAt'), 'the next attempt')
+  }
+
+  /**
+   * An admin client's metadata call has one request.timeout.ms from its creation (KafkaAdminClient.makeMetadataCall).
+   * The creation has no event, and comes before the first attempt if no node is available. The start then follows from
+   * the expiry, which is 1 ms after the deadline.
+   */
+  private expireMetadataCall(row: number, at: number, { requestTimeout }: ApiCall): void {
+    const { list, metadataRow } = this
+    const attemptAt = timeOfRow(list.trace, metadataRow)
+    const armedAt = Math.min(attemptAt, at - 1 - requestTimeout)
+    const start = { ...IN_HINDSIGHT, armedAt, armedRow: armedAt === attemptAt ? metadataRow : -1 }
+    list.end(list.arm('request', metadataRow, armedAt + requestTimeout, 'metadata', start), row, 'expired')
   }
 }

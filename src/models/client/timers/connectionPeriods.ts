@@ -5,7 +5,7 @@ import type { ClientWorld, Host, IdleLimit } from '../compile/world.ts'
 import * as kind from '../trace/events.ts'
 import * as rule from '../trace/rules.ts'
 import { KernelPeriods } from './kernelPeriods.ts'
-import type { OpenPeriod, PeriodList } from './periodList.ts'
+import type { ClientTimerId, OpenPeriod, PeriodList } from './periodList.ts'
 
 export class ConnectionPeriods {
   private readonly kernel: KernelPeriods
@@ -55,7 +55,7 @@ export class ConnectionPeriods {
       case kind.SEND:
         requests.set(
           fieldOf(trace, row, 'correlation'),
-          list.arm('request', row, fieldOf(trace, row, 'expiresAt'), 'a response'),
+          list.arm(this.timerOfRequest(why), row, fieldOf(trace, row, 'expiresAt'), 'a response'),
         )
         this.onTraffic(row, at)
         break
@@ -82,6 +82,11 @@ export class ConnectionPeriods {
       case kind.AUTH_FAILED:
         this.onClose(row, why)
     }
+  }
+
+  /** KafkaAdminClient gives its NetworkClient a timeout of 1 hour. Only the requests of its calls have their own. */
+  private timerOfRequest(why: number): ClientTimerId {
+    return this.world.apiCall?.client === 'admin' && why !== rule.USER_SENT ? 'api-versions' : 'request'
   }
 
   private onState(row: number): void {

@@ -20,6 +20,7 @@ export type ClientTimerId =
   | 'delivery'
   | 'max-block'
   | 'api'
+  | 'api-versions'
   | 'close'
   | 'idle'
   | 'idle-limit'

@@ -38,7 +38,8 @@ function timersOf(scenario: Scenario, variant: number): Timer[] {
       : scenario.lab === 'client'
         ? ['setup', 'syn-retries', 'max-block', 'request']
         : ['request', 'delivery', 'max-block', 'setup', 'syn-retries', 'close', 'linger']
-  return [...first, ...otherIds].map((id) => ({ id, ...declared[id] }))
+  const last: ClientTimerId[] = component === 'admin' ? ['api-versions'] : []
+  return [...first, ...otherIds, ...last].map((id) => ({ id, ...declared[id] }))
 }
 
 const otherIds: readonly ClientTimerId[] = [
@@ -110,6 +111,7 @@ function declaredTimers(scenario: Scenario, variant: number, component: Componen
     ),
     'max-block': { ...setting(block === 'max.block.ms' ? block : 'Metadata timeout', block), runBy: 'send()' },
     api: setting('API timeout', hasOwnTimeout ? 'timeout' : api, true),
+    'api-versions': { name: 'ApiVersions timeout', runBy, owner: 'setting' },
     close: {
       name: 'Close timeout',
       runBy: 'close()',
