@@ -36,7 +36,10 @@ function timersOf(input: FailoverInput, [request, delivery, ...ofProducer]: read
   const isKRaft = behavior.mode === 'KRaft'
   const onlyKRaft = isKRaft ? undefined : 'not with ZooKeeper'
   return [
-    timer('broker-session', 'Broker session', isKRaft ? 'controller' : 'ZooKeeper', sessionKeyOf(behavior)),
+    {
+      ...timer('broker-session', 'Broker session', isKRaft ? 'controller' : 'ZooKeeper', sessionKeyOf(behavior)),
+      formula: isKRaft ? undefined : sessionLimitOf(input),
+    },
     request,
     delivery,
     ...(group ? consumerTimers(group, input.jitter) : []),
@@ -48,12 +51,19 @@ function timersOf(input: FailoverInput, [request, delivery, ...ofProducer]: read
   ]
 }
 
+/** ZooKeeper limits a session to between 2 and 20 ticks. This is the formula of a session that is at one of these limits. */
+function sessionLimitOf({ config }: FailoverInput): string | undefined {
+  const ticks = config.sessionTimeout / config.sessionCheckInterval
+  return ticks === 2 || ticks === 20 ? `${ticks} × tickTime` : undefined
+}
+
 function consumerTimers({ world, clients: [{ config }] }: GroupInput, hasJitter: boolean): Timer[] {
   const jitter = hasJitter && config.setupTimeoutMax > config.setupTimeout ? JITTER : undefined
+  const absence = Number.isFinite(config.setupTimeout) ? undefined : 'not in this release'
   return [
     timer('consumer-request', 'Request timeout', 'consumer', REQUEST_KEY),
     ...groupTimers(world).map((each) => ({ ...each, input: each.input && consumerKey(each.input) })),
-    { ...timer('consumer-setup', 'Setup timeout', 'consumer', SETUP_KEY), jitter },
+    { ...timer('consumer-setup', 'Setup timeout', 'consumer', SETUP_KEY, absence), jitter },
     timer('offsets-write', 'Write timeout', 'coordinator', 'offsets.commit.timeout.ms'),
   ]
 }

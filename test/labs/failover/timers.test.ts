@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest'
 import { withDetail } from '../../../src/base/scenario/detail.ts'
+import { parse } from '../../../src/entry/library/index.ts'
 import { expectTimerLaws, timerCases } from '../../support/timerLaws.ts'
 
 const cases = timerCases('failover')
@@ -15,3 +16,8 @@ test.each(cases.filter(([name]) => /^(broker-dies|zone-fails|broker-roll) /.test
     expectTimerLaws(withDetail(scenario, 'reduced'))
   },
 )
+
+test('they hold if ZooKeeper limits the session, and the consumers have no setup timeout', () => {
+  const variants = [{ kafka: '2.5', config: { 'zookeeper.session.timeout.ms': 1800 } }]
+  expectTimerLaws(parse({ lab: 'failover', until: 5000, world: { workload: { consumers: 1 } }, variants }))
+})
