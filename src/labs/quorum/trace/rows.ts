@@ -71,7 +71,7 @@ const isEndQuorumEpoch = (trace: Trace, row: number): boolean =>
   isReceivedMessage(trace, row) && wordAt(trace, row, 'message') === 'EndQuorumEpoch'
 
 /** Whether EndQuorumEpoch set this fetch timer. */
-export const isShortened = (trace: Trace, timer: number): boolean => isEndQuorumEpoch(trace, causeOf(trace, timer))
+export const isShortened = (trace: Trace, timer: number): boolean => hasRule(trace, timer, rule.FETCH_TIMER_SHORTENED)
 
 /**
  * The row of the EndQuorumEpoch that set the expired fetch timer, or -1. A timer that expires in the step that sets it
@@ -79,9 +79,11 @@ export const isShortened = (trace: Trace, timer: number): boolean => isEndQuorum
  */
 export function shortenedBy(trace: Trace, fired: number): number {
   const timer = armedByOf(trace, fired)
-  if (isEndQuorumEpoch(trace, timer)) return timer
+  const cause = hasKind(trace, timer, kind.FETCH_TIMER) && isShortened(trace, timer) ? causeOf(trace, timer) : timer
+  // A message with a higher epoch first makes the node a follower.
+  const message = hasKind(trace, cause, kind.ROLE) ? causeOf(trace, cause) : cause
+  if (isEndQuorumEpoch(trace, message)) return message
   if (!hasKind(trace, timer, kind.FETCH_TIMER)) return -1
-  if (isShortened(trace, timer)) return causeOf(trace, timer)
   if (fieldOf(trace, timer, 'deadline') <= timeOfRow(trace, fired)) return -1
   for (let row = fired - 1; row > timer; row--)
     if (isEndQuorumEpoch(trace, row) && subjectOf(trace, row) === subjectOf(trace, fired)) return row
