@@ -130,6 +130,7 @@ export default defineConfig({
     // The limits only end a test that hangs. They are far above the slowest test, so that a busy machine fails none.
     testTimeout: 600_000,
     hookTimeout: 600_000,
+    globalSetup: ['scripts/lawsSeed.mjs'],
     // Test files share loaded modules. Reloading them for each file would take most of the time.
     isolate: false,
     // Compiling the source takes most of the time of a short run, so later runs reuse the compiled files.

@@ -44,5 +44,5 @@ test.each(Object.entries(laws))('%s', (_, holds) => {
   const property = fc.property(fc.array(change, { maxLength: 5 }), (given) => {
     expect(holds(orderByGain(given), given)).toBe(true)
   })
-  fc.assert(property, { seed: 1, numRuns: 300 })
+  fc.assert(property, { numRuns: 300 })
 })

@@ -5,24 +5,28 @@ import { expect, test } from 'vitest'
 import { perform, runScenario } from '../../src/analysis/results/runScenario.ts'
 import { readReview } from '../../src/analysis/review/question.ts'
 import { reviewOf } from '../../src/analysis/review/review.ts'
-import { faultsOf, withoutFaults } from '../../src/analysis/trials/faults.ts'
 import { toPlainText } from '../../src/base/core/text/richText.ts'
+import { withWorld } from '../../src/base/scenario/scenario.ts'
 import { parse } from '../../src/entry/library/index.ts'
 import { failureIds } from '../../src/labs/failover/review/failures.ts'
-import { ordinaryScenario } from '../support/ordinaryScenarios.ts'
+import { conditionalLaws } from '../support/conditionalLaws.ts'
 import { detailsText, withTable } from '../support/results.ts'
 
 const caseOf = (name: string) => parse(readFileSync(new URL(`cases/${name}.json`, import.meta.url)), { onWarning() {} })
 const analysisOf = (name: string) => withTable(runScenario(caseOf(name))).analysis
 
-test.each([0, 1, 2, 3, 5, 6, 10, 11])(
-  'in generated scenario %i, a result needs the faults that it blames',
-  (number) => {
-    const scenario = parse(ordinaryScenario(1, number), { onWarning() {} })
+conditionalLaws(
+  'a result needs the faults that it blames',
+  { cases: 8, minimums: { 'blamed fault': 2 } },
+  (scenario, applies) => {
     const { analysis, readings } = withTable(runScenario(scenario))
-    const [healthy] = runScenario(withoutFaults(scenario, faultsOf(scenario))).readings
-    for (const [id, { cause, inShownRun = cause }] of Object.entries(analysis.answers[0].explanations))
-      if (inShownRun.kind === 'fault') expect(healthy[id]?.value, id).not.toBe(readings[0][id].value)
+    const healthy = runScenario(withWorld(scenario, { faults: [] })).readings
+    for (const [variant, { explanations }] of analysis.answers.entries())
+      for (const [id, { cause, inShownRun = cause }] of Object.entries(explanations)) {
+        if (inShownRun.kind !== 'fault') continue
+        applies('blamed fault')
+        expect(healthy[variant][id]?.value, id).not.toBe(readings[variant][id].value)
+      }
   },
 )
 

@@ -46,7 +46,7 @@ const screensOf = memoizeByValue((id) => {
 })
 
 describe.each(['break-producer', 'break-cluster', 'break-quorum', 'break-group'])('%s', (id) => {
-  test('a card names a fault with a word of its sentence', { timeout: 60_000 }, () => {
+  test('a card names a fault with a word of its sentence', () => {
     const wrong = screensOf(id).flatMap(({ nodes, label }) =>
       nodes
         .map(({ card }) => longest(card.fault))

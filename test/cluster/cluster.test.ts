@@ -267,7 +267,7 @@ describe('edits in the picture', () => {
         else expect(lost).toMatchObject({ from, to, sentAt })
       },
     )
-    fc.assert(property, { seed: 5, numRuns: sampledRuns(25) })
+    fc.assert(property, { numRuns: sampledRuns(25) })
   })
 })
 

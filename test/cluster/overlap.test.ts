@@ -29,26 +29,22 @@ test.each([
   ['9 voters and 6 observers', withObservers(sized('break-quorum', 9), 6), 8000],
   ['3 consumers', sized('break-group', 3), 120_000],
   ['20 consumers', sized('break-group', 20), 120_000],
-])(
-  'with %s, no card moves, no text overlaps or is cut, and no line crosses a card',
-  { timeout: 60_000 },
-  (name, base, until) => {
-    const flaws = arrayOf(sampledRuns(4), (n) => {
-      const { cluster, instants } = caseOf(base, name, n, { until })
-      const stateAt = stateReader(cluster)
-      // Every other case has the room of 1 of 2 variants.
-      const frames = instants
-        .filter((_, nth) => nth % 8 === 0)
-        .map((at) => picturesOf(Array(1 + (n % 2)).fill(stateAt(at + STILL, {}))))
-      const places = frames.map((pictures) =>
-        pictures
-          .flatMap(cardsIn)
-          .map(({ attributes: { x, y, width, height } }) => [x, y, width, height])
-          .join(),
-      )
-      expect(new Set(places).size).toBe(1)
-      return frames.flat().flatMap(flawsOfCards)
-    })
-    expect([...new Set(flaws.flat())]).toEqual([])
-  },
-)
+])('with %s, no card moves, no text overlaps or is cut, and no line crosses a card', (name, base, until) => {
+  const flaws = arrayOf(sampledRuns(4), (n) => {
+    const { cluster, instants } = caseOf(base, name, n, { until })
+    const stateAt = stateReader(cluster)
+    // Every other case has the room of 1 of 2 variants.
+    const frames = instants
+      .filter((_, nth) => nth % 8 === 0)
+      .map((at) => picturesOf(Array(1 + (n % 2)).fill(stateAt(at + STILL, {}))))
+    const places = frames.map((pictures) =>
+      pictures
+        .flatMap(cardsIn)
+        .map(({ attributes: { x, y, width, height } }) => [x, y, width, height])
+        .join(),
+    )
+    expect(new Set(places).size).toBe(1)
+    return frames.flat().flatMap(flawsOfCards)
+  })
+  expect([...new Set(flaws.flat())]).toEqual([])
+})

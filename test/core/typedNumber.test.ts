@@ -45,12 +45,12 @@ test('any duration is read exactly with any separator, and in seconds', () => {
     expect(read(`${(ms / 1000).toLocaleString('en-US')} s`)).toBe(ms)
     expect([ms, expect.stringContaining('ambiguous')]).toContainEqual(read(ms.toLocaleString('de-DE')))
   })
-  fc.assert(property, { seed: 1, numRuns: sampledRuns(300) })
+  fc.assert(property, { numRuns: sampledRuns(300) })
 })
 
 test('any text gives a whole number or a message', () => {
   const property = fc.property(fc.string({ unit: fc.constantFrom(...'00159,. -msh') }), (text) => {
     expect(String(read(text))).toMatch(/^(-?\d+|It (?!.*NaN).*\.)$/)
   })
-  fc.assert(property, { seed: 1, numRuns: sampledRuns(1000) })
+  fc.assert(property, { numRuns: sampledRuns(1000) })
 })

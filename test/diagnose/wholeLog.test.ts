@@ -11,7 +11,7 @@ const diagnose = (...lines) => diagnosisOf(readLog(lines.join('\n')))
 const firstCause = (...lines) => diagnose(...lines.map((line) => `12:00:00 ${line}`)).matches[0].causes[0].id
 const EXPIRING =
   'org.apache.kafka.common.errors.TimeoutException: Expiring 1 record(s) for t-0:120000 ms has passed since batch creation'
-const seeded = { seed: 1, numRuns: 40 }
+const RUNS = { numRuns: 40 }
 
 test('the times of a message do not depend on the order of its lines', () =>
   fc.assert(
@@ -24,7 +24,7 @@ test('the times of a message do not depend on the order of its lines', () =>
         expect([first, last]).toEqual([times.toSorted()[0], times.toSorted().at(-1)])
       },
     ),
-    seeded,
+    RUNS,
   ))
 
 test('a log without dates can pass midnight', () =>
@@ -48,7 +48,7 @@ test('each of the first causes of any messages is listed exactly once', () =>
       const ids = new Set(diagnosis.matches.flatMap(({ causes }) => causes.slice(0, 3).map(({ id }) => id)))
       expect(toMarkdown(diagnosis, '').split('To confirm:').length - 1).toBe(ids.size)
     }),
-    seeded,
+    RUNS,
   ))
 
 const printed = (...settings) => ['ConsumerConfig values:', ...settings].join('\n\t')

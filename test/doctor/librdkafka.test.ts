@@ -169,5 +169,5 @@ test('all fixes together cause no rejection, and leave only those without a fix'
     const broken = check().filter(({ severity }) => severity === 'broken')
     expect(broken.filter(({ keys }) => !unfixed.includes(keys[0]))).toEqual([])
   })
-  fc.assert(property, { seed: 1, numRuns: sampledRuns(200) })
+  fc.assert(property, { numRuns: sampledRuns(200) })
 })

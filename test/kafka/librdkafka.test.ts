@@ -28,7 +28,7 @@ test('an integer in any base ends at its first other character', () => {
     const text = `${number < 0 ? '-' : ''}${prefix}${Math.abs(number).toString(radix)}${stop && stop + tail}`
     expect(leadingInteger(text)).toBe(number)
   })
-  fc.assert(property, { seed: 1, numRuns: sampledRuns(500) })
+  fc.assert(property, { numRuns: sampledRuns(500) })
 })
 
 test.each<[NativeClient, LibrdkafkaVersion, string, string | undefined]>([

@@ -7,9 +7,9 @@ import { partsOf } from '../../src/analysis/results/waits/wait.ts'
 import { allPresets } from '../../src/base/scenario/findPreset.ts'
 import { inputOf } from '../../src/base/scenario/inputs/inputs.ts'
 import { allOf } from '../../src/base/scenario/labs.ts'
-import { parse } from '../../src/entry/library/index.ts'
-import { ordinaryScenario } from '../support/ordinaryScenarios.ts'
+import { ordinaryCases } from '../support/ordinaryScenarios.ts'
 import { expectPictureLaws, pictureIn } from '../support/pictureLaws.ts'
+import { linkFailuresTo } from '../support/reproduction.ts'
 import { sampled, sampledRuns } from '../support/sample.ts'
 
 const presets = allPresets()
@@ -22,10 +22,7 @@ const cases = [
   ['a sweep', presets.find(({ scenario }) => scenario.vary).scenario, 'sweep'],
   ['Messages', scenarioOf('short-fetch'), 'messages'],
   ['Cluster', scenarioOf('cutoff'), 'cluster'],
-  ...Array.from({ length: sampledRuns(12) }, (_, n) => [
-    `generated ${n}`,
-    parse(ordinaryScenario(2, n), { onWarning() {} }),
-  ]),
+  ...ordinaryCases(sampledRuns(12)),
 ].map(([name, scenario, tab]) => ({ name, scenario, tab }))
 
 function presented(scenario, tab = scenario.view?.tab) {
@@ -34,6 +31,7 @@ function presented(scenario, tab = scenario.view?.tab) {
 }
 
 test.each(cases)('$name is told in order, with no result before its step', ({ scenario, tab }) => {
+  linkFailuresTo(scenario)
   const { run, compared, steps } = presented(scenario, tab)
   const measure = storyMeasureOf(run, compared)
   const told = steps.slice(1, -1)

@@ -5,10 +5,11 @@ import { uniform } from '../../src/base/core/random.ts'
 import { allPresets } from '../../src/base/scenario/findPreset.ts'
 import { inputsOf } from '../../src/base/scenario/inputs/inputs.ts'
 import type { Scenario } from '../../src/base/scenario/scenario.ts'
+import { SEED } from '../support/propertySeed.ts'
 
 /** Doubles a random duration in a random variant. */
 function edited(scenario: Scenario, seed: number): Scenario {
-  const pick = (count: number, n: number): number => Math.floor(count * uniform(seed, scenario.title, 'edit', n))
+  const pick = (count: number, n: number): number => Math.floor(count * uniform(SEED + seed, scenario.title, 'edit', n))
   const variant = pick(scenario.variants.length, 0)
   const inputs = inputsOf(scenario).filter(
     ({ keyIn, bounds, get }) => keyIn && bounds?.unit === 'ms' && get(scenario, variant),

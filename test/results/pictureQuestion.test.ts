@@ -94,7 +94,7 @@ test.each(sampled(exampleIds.map(presetOf)))('$id keeps its question and its nam
   })
   const ends = sliders.flatMap((slider) => slider.range.map((value) => [{ ...slider, value }]))
   const first = shown(scenario)
-  for (const edits of [...ends, ...fc.sample(fc.tuple(anyEdit, anyEdit), { seed: 1, numRuns: 3 })]) {
+  for (const edits of [...ends, ...fc.sample(fc.tuple(anyEdit, anyEdit), { numRuns: 3 })]) {
     const about = edits.map((edit) => `${edit.id}=${edit.value}`).join()
     const run = edits.map((edit) => set(edit.id, edit.value, edit.variants)).reduce(edited, first)
     // Without consumers, nothing is read.

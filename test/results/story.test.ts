@@ -10,22 +10,20 @@ import { lengthOf, totalLengthOf } from '../../src/base/core/range.ts'
 import { FAULT } from '../../src/base/core/trace/eventKinds.ts'
 import { declarationOf, hasKind, timeOfRow } from '../../src/base/core/trace/trace.ts'
 import { allPresets } from '../../src/base/scenario/findPreset.ts'
-import { parse } from '../../src/entry/library/index.ts'
-import { ordinaryScenario } from '../support/ordinaryScenarios.ts'
+import { ordinaryCases } from '../support/ordinaryScenarios.ts'
+import { linkFailuresTo } from '../support/reproduction.ts'
 import { runOf } from '../support/run.ts'
 import { sampled, sampledRuns } from '../support/sample.ts'
 
 const scenarios = [
   ...sampled(allPresets()).map(({ link, scenario }) => [link, scenario]),
-  ...Array.from({ length: sampledRuns(50) }, (_, n) => [
-    `generated ${n}`,
-    parse(ordinaryScenario(1, n), { onWarning() {} }),
-  ]),
+  ...ordinaryCases(sampledRuns(50)),
 ]
 
 const ROUTINE = ['SEND', 'SENT', 'ARRIVED', 'RECEIVE', 'REQUEST', 'POLL', 'WAIT', 'DRAW', 'HEARTBEAT', 'COPIED']
 
 test.each(scenarios)('the stories of %s lead from the fault to the outcome', (_, scenario) => {
+  linkFailuresTo(scenario)
   const run = runOf(scenario)
   const measure = storyMeasureOf(run, chooseCompared(run))
   for (const [variant, trace] of run.traces.entries()) {

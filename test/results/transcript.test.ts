@@ -7,10 +7,10 @@ import { transcriptLines } from '../../src/analysis/results/text/transcript.ts'
 import { PLAIN_SCREEN } from '../../src/base/core/text/terminal.ts'
 import { allPresets } from '../../src/base/scenario/findPreset.ts'
 import { screenOf } from '../../src/entry/cli/terminal.ts'
-import { parse } from '../../src/entry/library/index.ts'
 import { anyClientScenario } from '../support/client/anyScenario.ts'
 import { clientScenario, fault } from '../support/client/scenario.ts'
-import { ordinaryScenario } from '../support/ordinaryScenarios.ts'
+import { ordinaryCases } from '../support/ordinaryScenarios.ts'
+import { linkFailuresTo } from '../support/reproduction.ts'
 import { presetScenario, runOf } from '../support/run.ts'
 import { sampled, sampledRuns } from '../support/sample.ts'
 import { transcript } from '../support/transcript.ts'
@@ -41,10 +41,11 @@ test('the headline and its picture come before the details', () => {
 
 const scenarios = [
   ...sampled(allPresets()).map(({ id, scenario }) => [id, scenario]),
-  ...Array.from({ length: sampledRuns(50) }, (_, n) => [`generated ${n}`, parse(ordinaryScenario(1, n))]),
+  ...ordinaryCases(sampledRuns(50)),
 ]
 
 test.each(scenarios)('the text of %s fits the screen, and starts with the whole answer', (_, scenario) => {
+  linkFailuresTo(scenario)
   const run = runOf(scenario)
   for (const columns of [100, 80, 57, 40]) {
     const lines = linesOf(run, { columns, hasColor: false })

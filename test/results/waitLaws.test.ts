@@ -4,41 +4,45 @@ import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import { namedPartsOf } from '../../src/analysis/results/waits/measuredParts.ts'
 import { describeWait, waitSummaryOf } from '../../src/analysis/results/waits/waitSummary.ts'
-import { arrayOf } from '../../src/base/core/arrays.ts'
 import { toPlainText } from '../../src/base/core/text/richText.ts'
 import { configRejectionsOf } from '../../src/base/scenario/configRejections.ts'
 import { allPresets } from '../../src/base/scenario/findPreset.ts'
 import { inputOf } from '../../src/base/scenario/inputs/inputs.ts'
 import { fromLink, parse, run } from '../../src/entry/library/index.ts'
-import { ordinaryScenario } from '../support/ordinaryScenarios.ts'
+import { conditionalLaws } from '../support/conditionalLaws.ts'
 import { runOf } from '../support/run.ts'
-import { sampledRuns } from '../support/sample.ts'
 
-const numbers = arrayOf(sampledRuns(100), (number) => number)
+const minimums = { sum: 30, 'whole timeout': 5, setting: 15 }
 
-test.each(numbers)('scenario %i: the parts add up, and the setting of a part moves the wait', (number) => {
-  const { scenario, variants } = run(ordinaryScenario(2, number))
-  for (const [id, { value, parts, atLeast }] of Object.entries(variants[0].measures)) {
+conditionalLaws('the parts add up, and their settings move the wait', { cases: 100, minimums }, (scenario, applies) => {
+  for (const [variant, { measures }] of run(scenario).variants.entries())
+    checkParts(scenario, variant, measures, applies)
+})
+
+function checkParts(scenario, variant, measures, applies) {
+  for (const [id, { value, parts, atLeast }] of Object.entries(measures)) {
     if (!parts) continue
-    expect
-      .soft(
-        parts.reduce((sum, { ms }) => sum + ms, 0),
-        id,
-      )
-      .toBe(value)
+    applies('sum')
+    expect(
+      parts.reduce((sum, { ms }) => sum + ms, 0),
+      id,
+    ).toBe(value)
     for (const part of parts.filter(({ ms, input }) => ms >= 1000 && input && !atLeast)) {
       const input = inputOf(scenario, part.input)
-      if (/^(?!until|in ).*(?<!setup) timeout$/.test(part.label))
-        expect.soft(part.ms, `a whole ${part.label}`).toBeGreaterThanOrEqual(0.95 * input.get(scenario, 0))
+      if (/^(?!until|in ).*(?<!setup) timeout$/.test(part.label)) {
+        applies('whole timeout')
+        expect(part.ms, `a whole ${part.label}`).toBeGreaterThanOrEqual(0.95 * input.get(scenario, variant))
+      }
       // The factors are odd, so that a periodic timer does not end at the same instant by accident.
       const moves = [2.3, 0.43, 0.71, 1.37]
-        .map((factor) => input.set(scenario, [0], Math.round(factor * input.get(scenario, 0))))
+        .map((factor) => input.set(scenario, [variant], Math.round(factor * input.get(scenario, variant))))
         .filter((changed) => configRejectionsOf(changed).length === 0)
-        .some((changed) => Math.abs((runOf(changed).readings[0][id]?.value ?? 0) - value) >= 0.05 * part.ms)
-      expect.soft(moves, `${id}: ${part.input}`).toBe(true)
+        .some((changed) => Math.abs((runOf(changed).readings[variant][id]?.value ?? 0) - value) >= 0.05 * part.ms)
+      applies('setting')
+      expect(moves, `${id}: ${part.input}`).toBe(true)
     }
   }
-})
+}
 
 test.each([
   ['stalled-handshake', 'metadata', '45 s until the fault ends + 5.3 s until the setup timeout'],

@@ -9,6 +9,7 @@ import { withConfigurations } from '../../src/labs/failover/review/configuration
 import { review } from '../../src/labs/failover/review/system.ts'
 import { failoverOf } from '../../src/labs/failover/scenario/types.ts'
 import checked from '../doctor/files.json' with { type: 'json' }
+import { SEED } from '../support/propertySeed.ts'
 import { retypings } from '../support/retyped.ts'
 
 const configure = (...files) => withConfigurations(review.usualSystem, files)
@@ -118,7 +119,7 @@ const files = [
 
 describe.each(Object.entries(retypings))('the system and the findings do not depend on %s', (_, retype) => {
   test.each(files.filter((file) => retype(file, () => 0)))('$name', (file) => {
-    const numbers = fc.sample(fc.noBias(fc.nat()), { seed: file.text.length, numRuns: 211 })
+    const numbers = fc.sample(fc.noBias(fc.nat()), { seed: SEED + file.text.length, numRuns: 211 })
     let next = 0
     const copies = [1, 2].map(() => retype(file, (n) => numbers[next++ % numbers.length] % n))
     const expected = meaningOf(file)

@@ -10,6 +10,7 @@ import { uniform } from '../../src/base/core/random.ts'
 import type { Scenario } from '../../src/base/scenario/scenario.ts'
 import { fromLink, parse, review } from '../../src/entry/library/index.ts'
 import { withConfigurations } from '../../src/labs/failover/review/configurations.ts'
+import { SEED } from '../support/propertySeed.ts'
 import { modelOf } from '../support/run.ts'
 import { smallSystem } from '../support/smallSystem.ts'
 import { java, msk, python, type SettingsFile, spring, strimzi, textOf } from '../support/targetFiles.ts'
@@ -73,7 +74,7 @@ test.each(systems)('the changes for %s can be written', (_, own) => {
   )
   const mixed = Array.from({ length: 8 }, (_, seed) =>
     candidates.flatMap(({ changes }, n) => {
-      const change = changes[Math.floor(3 * changes.length * uniform(seed, 'test', 'change', n))]
+      const change = changes[Math.floor(3 * changes.length * uniform(SEED + seed, 'test', 'change', n))]
       return change ? { change } : []
     }),
   ).filter((chosen) => new ValueSearch(system, undefined).isAccepted(chosen))

@@ -11,6 +11,7 @@ import { withWorld } from '../../src/base/scenario/scenario.ts'
 import { variantAlone } from '../../src/base/scenario/variantWorld.ts'
 import { parse, ScenarioError } from '../../src/entry/library/index.ts'
 import { labs } from '../support/labs.ts'
+import { SEED } from '../support/propertySeed.ts'
 
 const CASES = Number(process.env.SHORTCUT_CASES ?? 100)
 /** The least share of the cases that end early, so that the test cannot pass without any. */
@@ -19,7 +20,7 @@ const earlyShare = { client: 0.05, failover: 0.15, groups: 0.15 }
 /** A variant of a preset with other values and faults, and 3 lengths. Undefined if that is no valid scenario. */
 function randomCase(lab, seed) {
   let draws = 0
-  const below = (bound) => Math.floor(uniform(seed, 'test', lab, draws++) * bound)
+  const below = (bound) => Math.floor(uniform(SEED + seed, 'test', lab, draws++) * bound)
   const pick = (values) => values[below(values.length)]
   const presets = allPresets()
     .map(({ scenario }) => scenario)
@@ -54,9 +55,7 @@ describe.each(labs.filter(({ steps }) => !steps))('$name', ({ name, measures }) 
     readings: Object.entries(readings).filter(([id]) => !(endsEarly && measures[id].needsWholeRun)),
   })
 
-  test('a continued run has the same events, and one that ends early the same measures', {
-    timeout: 600 * CASES,
-  }, () => {
+  test('a continued run has the same events, and one that ends early the same measures', () => {
     const counts = { valid: 0, early: 0, continued: 0 }
     for (let seed = 1; seed <= CASES; seed++) {
       const { plan, lengths } = randomCase(name, seed) ?? {}

@@ -36,7 +36,7 @@ test.each(Object.entries(damages))('every old link is found again with %s', (_, 
 
 const anyLink = fc.nat(corpus.length - 1).map((index) => corpus[index].link)
 const anyDamage = fc.constantFrom(...Object.values(damages))
-const seeded = { seed: 1, numRuns: sampledRuns(200) }
+const RUNS = { numRuns: sampledRuns(200) }
 
 test('a link that is broken anywhere opens the same scenario ', () => {
   const property = fc.property(anyLink, fc.nat(), fc.constantFrom('\n', ' ', '\r\n>> ', '%20'), (link, n, gap) => {
@@ -44,7 +44,7 @@ test('a link that is broken anywhere opens the same scenario ', () => {
     const text = `See (${PAGE}${link.slice(0, at)}${gap}${link.slice(at)}).`
     expect(decode(text)).toEqual(decode(link))
   })
-  fc.assert(property, seeded)
+  fc.assert(property, RUNS)
 })
 
 test('a repair does not change a title that looks like damage', () => {
@@ -53,7 +53,7 @@ test('a repair does not change a title that looks like damage', () => {
     const scenario = setTitle(firstRevision.scenario, title)
     expect(decode(damage(PAGE + encode(scenario)))).toEqual({ scenario })
   })
-  fc.assert(property, seeded)
+  fc.assert(property, RUNS)
 })
 
 test.each(['like #c1.tick.1', '.0123abcd'.repeat(8)])('the title "%s" is not a part of a link', (title) => {
@@ -65,7 +65,7 @@ test('no repair hides that the end is missing', () => {
   const property = fc.property(anyLink, fc.integer({ min: 2, max: 40 }), anyDamage, (link, cut, damage) => {
     expect(decode(damage(PAGE + link.slice(0, -cut)))).toHaveProperty('problem')
   })
-  fc.assert(property, seeded)
+  fc.assert(property, RUNS)
 })
 
 test.each([

@@ -68,6 +68,6 @@ test('no value of a setting that 1.2.0 ignored refuses a file', () => {
       const config = { ...valid, ...added }
       expect(fromValue({ ...file, variants: [{ kafka, config }] }).problems).toBeUndefined()
     }),
-    { seed: 1, numRuns: 300 },
+    { numRuns: 300 },
   )
 })

@@ -1,7 +1,6 @@
 // The laws of cards, links and activities, for random faults and instants. The test of each timed lab calls `cardLaws`.
 // LAWS_SEED gives other faults. Times are in ms.
 
-import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { arrayOf } from '../../src/base/core/arrays.ts'
 import { isEqual } from '../../src/base/core/isEqual.ts'
@@ -17,6 +16,8 @@ import { worldOf } from '../../src/base/scenario/variantWorld.ts'
 import { buildCluster } from '../../src/drawing/cluster/build.ts'
 import type { Card, RunningTimer } from '../../src/drawing/cluster/card.ts'
 import type { ClusterHistory, ClusterNode } from '../../src/drawing/cluster/cluster.ts'
+import { SEED } from './propertySeed.ts'
+import { linkFailuresTo } from './reproduction.ts'
 import { runOf } from './run.ts'
 import { sampledRuns } from './sample.ts'
 
@@ -47,8 +48,6 @@ type Case = {
   readonly fork: Scenario
   readonly forkAt: number
 }
-
-const SEED = fc.readConfigureGlobal().seed ?? Date.now()
 
 export function caseOf(base: Scenario, name: string, n: number, { until = 60_000, kinds }: LawOptions): Case {
   let draws = 0
@@ -90,9 +89,6 @@ export function caseOf(base: Scenario, name: string, n: number, { until = 60_000
   ]
   return { scenario, cluster, fork, forkAt, instants: instants.filter((at) => at < until).sort((a, b) => a - b) }
 }
-
-const describeCase = ({ variants, world, until }: Scenario): string =>
-  `${variants[0].name}, ${until} ms, ${JSON.stringify(world.faults)}`
 
 /** `expect` is slow, so it only reports a difference. */
 function expectSame(actual: unknown, expected: unknown, message: string): void {
@@ -186,12 +182,12 @@ export function cardLaws(name: string, base: Scenario, options: LawOptions = {})
   const { cases = 6, isExact = true } = options
   const nthCase = memoizeByValue((n: number) => caseOf(base, name, n, options))
   const law = (title: string, check: (each: Case) => void): void =>
-    test(title, { timeout: 60_000 }, () => {
+    test(title, () => {
       for (const each of arrayOf(sampledRuns(cases), nthCase))
         try {
           check(each)
         } catch (error) {
-          error.message = `Seed ${SEED}, ${describeCase(each.scenario)}\n${error.message}`
+          linkFailuresTo(each.scenario)
           throw error
         }
     })

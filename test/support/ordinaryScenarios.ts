@@ -1,56 +1,66 @@
-// Scenario files as a user would write them: 1 variant of a timed lab, a common fault, and mostly default settings.
+// Scenarios as a user would make them: a timed lab, 1 or 2 faults, 1 or 2 variants, and mostly default settings.
+// The releases, the faults and the timers come from the lab's declarations, so the laws cover a new one by themselves.
 
-import { createHash } from 'node:crypto'
+import { arrayOf } from '../../src/base/core/arrays.ts'
+import { scaleToInt, uniform } from '../../src/base/core/random.ts'
+import { configRejectionsOf } from '../../src/base/scenario/configRejections.ts'
+import { addFault } from '../../src/base/scenario/edit/edit.ts'
+import { faultSubjectsOf, isLasting } from '../../src/base/scenario/faultSubjects.ts'
+import { parseInput } from '../../src/base/scenario/inputs/input.ts'
+import { inputOf } from '../../src/base/scenario/inputs/inputs.ts'
+import { labOf, partOf } from '../../src/base/scenario/labs.ts'
+import type { Scenario } from '../../src/base/scenario/scenario.ts'
+import { parse } from '../../src/entry/library/index.ts'
+import { SEED } from './propertySeed.ts'
 
 type Choose = <Options extends unknown[]>(...options: Options) => Options[number]
-type Setup = { world: object; config: Record<string, unknown> }
 
-function client(choose: Choose): Setup {
-  const kind = choose('black hole', 'stall', 'refuse', 'pause', 'backlog full')
-  const length = choose(15_000, 25_000, 35_000, 48_000)
-  const faults = Array.from({ length: choose(1, 2, 3, 3) }, (_, node) => ({ kind, length, node }))
-  return {
-    world: { latency: choose(1, 5, 30), firstBroker: 0, workload: { kind: choose('send', 'refresh') }, faults },
-    config: choose({}, {}, { 'max.block.ms': 10_000 }, { 'request.timeout.ms': 10_000 }),
-  }
+type Setup = {
+  world: object
+  until?: number
+  /** Settings that are not timers. A variant gets one of these, if its release has it. */
+  settings: Record<string, unknown>
+  /** The start of each fault, and the lengths to choose from, in ms. */
+  starts: [first: number, second: number]
+  lengths: number[]
 }
+
+const client = (choose: Choose): Setup => ({
+  world: {
+    nodes: choose(1, 2, 3, 3),
+    latency: choose(1, 5, 30),
+    firstBroker: 0,
+    workload: { kind: choose('send', 'refresh') },
+  },
+  settings: {},
+  starts: [0, 0],
+  lengths: [15_000, 25_000, 35_000, 48_000],
+})
 
 function requests(choose: Choose): Setup {
   const last = choose([], [], [{ what: 'flush', at: 6000 }], [{ what: 'close', at: 6000, timeout: 10_000 }])
-  const kind = choose('pause', 'stop', 'black hole', 'no leader', 'answer error', 'mute')
   return {
-    world: {
-      faults: [{ kind, node: 0, at: 1000, length: choose(8000, 20_000, 45_000, 70_000) }],
-      workload: { calls: [{ what: 'send', count: 12, every: 500 }, ...last] },
-    },
-    config: choose({}, { acks: 1 }, { 'request.timeout.ms': 5000, 'delivery.timeout.ms': 15_000 }, { retries: 3 }),
+    world: { workload: { calls: [{ what: 'send', count: 12, every: 500 }, ...last] } },
+    settings: { acks: 1, retries: 3 },
+    starts: [1000, 4000],
+    lengths: [8000, 20_000, 45_000, 70_000],
   }
 }
 
-function quorum(choose: Choose): Setup {
-  const kind = choose('pause', 'stop', 'cut link', 'slow link')
-  const fault = { kind, node: choose(0, 0, 1), at: 3000, length: choose(4000, 8000, 20_000) }
-  const faults = [kind === 'slow link' ? { ...fault, slower: choose(500, 850, 1200) } : fault]
-  return { world: { nodes: choose(3, 5), latency: choose(1, 10, 40), faults }, config: {} }
-}
+const quorum = (choose: Choose): Setup => ({
+  world: { nodes: choose(3, 5), latency: choose(1, 10, 40) },
+  until: 40_000,
+  settings: {},
+  starts: [3000, 6000],
+  lengths: [4000, 8000, 20_000],
+})
 
-function groups(choose: Choose): Setup {
-  const kind = choose('crash', 'close', 'pause', 'slow batch', 'cut link')
-  const first = { kind, node: 0, at: 20_000, length: choose(10_000, 30_000, 60_000, 90_000) }
-  const second = { kind: choose('start', 'close'), node: 2, at: 26_000 }
-  const faults = choose([first], [first], [first, second])
-  const config = choose(
-    {},
-    { 'session.timeout.ms': 15_000 },
-    { 'group.instance.id': 'per-consumer' },
-    { 'partition.assignment.strategy': 'CooperativeStickyAssignor' },
-  )
-  const nodes = choose(3, 4)
-  return {
-    world: { nodes, workload: { partitions: 6, recordEvery: 500, timePerRecord: choose(1, 20) }, faults },
-    config,
-  }
-}
+const groups = (choose: Choose): Setup => ({
+  world: { nodes: choose(3, 4), workload: { partitions: 6, recordEvery: 500, timePerRecord: choose(1, 20) } },
+  settings: { 'group.instance.id': 'per-consumer', 'partition.assignment.strategy': 'CooperativeStickyAssignor' },
+  starts: [20_000, 26_000],
+  lengths: [10_000, 30_000, 60_000, 90_000],
+})
 
 function failover(choose: Choose): Setup {
   const workload = {
@@ -59,22 +69,77 @@ function failover(choose: Choose): Setup {
     consumers: choose(0, 0, 2),
     combinedNodes: choose(true, false),
   }
-  const kind = choose('kill', 'pause', 'black hole')
   return {
-    world: { workload, faults: [{ kind, node: choose(0, 0, 1), at: 5000, length: choose(15_000, 25_000, 50_000) }] },
-    config: choose({}, {}, { 'request.timeout.ms': 15_000 }, { 'enable.idempotence': false }),
+    world: { workload },
+    settings: { 'enable.idempotence': false },
+    starts: [5000, 12_000],
+    lengths: [15_000, 25_000, 50_000],
   }
 }
 
 const setups = Object.entries({ client, requests, quorum, groups, failover })
 
-/** The contents of a file, which depend only on the arguments. Consecutive numbers take the labs in turn. */
-export function ordinaryScenario(seed: number, number: number) {
+/** Half of the variants have one of this many newest releases, which most users run. */
+const RECENT_RELEASES = 6
+
+function releaseOf(lab: string, choose: Choose): string {
+  const { releases } = labOf({ lab })
+  return choose(...choose(releases, releases.slice(-RECENT_RELEASES))).id
+}
+
+/** It prefers the usual kinds and the first node, since many other faults change no result. */
+function withFault(scenario: Scenario, at: number, length: number, choose: Choose): Scenario {
+  const subjects = faultSubjectsOf(scenario)
+  const all = [...new Set(subjects.flatMap(({ kinds }) => kinds))]
+  const usual = all.filter((kind) => labOf(scenario).faults[kind].usual)
+  const kind = choose(...choose(all, usual))
+  const affected = subjects.filter(({ kinds }) => kinds.includes(kind))
+  const { fields } = choose(...(scenario.world.faults.length > 0 ? affected : choose(affected, [affected[0]])))
+  const fault = { kind, node: 0, ...fields, at, on: true }
+  return addFault(scenario, isLasting(scenario, fault) ? { ...fault, until: at + length } : fault)
+}
+
+/** A value that the page or Kafka would refuse changes nothing. */
+function withValue(scenario: Scenario, variant: number, id: string, value: unknown): Scenario {
+  const input = inputOf(scenario, id)
+  const parsed = input && parseInput(input, scenario, variant, String(value), id)
+  if (!parsed || 'problem' in parsed) return scenario
+  const edited = input.set(scenario, [variant], parsed.value)
+  return configRejectionsOf(edited).length > 0 ? scenario : edited
+}
+
+/** A lab lists its main timers first, so those are chosen more often. */
+function withTimerChanged(scenario: Scenario, variant: number, choose: Choose): Scenario {
+  const inputs = partOf(scenario.lab, 'model')
+    .timers(scenario, variant)
+    .flatMap(({ input, absence }) => (input && !absence ? inputOf(scenario, input) : []))
+  const input = choose(...choose(inputs, inputs.slice(0, 3)))
+  return withValue(scenario, variant, input.id, Math.round(choose(0.1, 0.3, 0.5, 2) * input.get(scenario, variant)))
+}
+
+/** The scenario depends only on the arguments. Consecutive numbers take the labs in turn. */
+export function ordinaryScenario(number: number, seed = SEED): Scenario {
   let draws = 0
   const choose: Choose = (...options) =>
-    options[createHash('sha256').update(`${seed} ${number} ${draws++}`).digest().readUInt32BE() % options.length]
+    options[scaleToInt(uniform(seed, 'ordinary', `scenario ${number}`, draws++), options.length)]
   const [lab, setupOf] = setups[number % setups.length]
-  const { world, config } = setupOf(choose)
-  const kafka = choose(lab === 'quorum' ? '3.8' : '3.5', '3.7', '3.9', '4.0', '4.1')
-  return { lab, until: lab === 'quorum' ? 40_000 : 'auto', world, variants: [{ kafka, config }] }
+  const { world, until = 'auto', settings, starts, lengths } = setupOf(choose)
+  const variants = arrayOf(choose(1, 1, 2), () => ({ kafka: releaseOf(lab, choose) }))
+  let scenario = parse({ lab, until, world, variants }, { onWarning() {} })
+  for (const at of starts.slice(0, choose(1, 2))) scenario = withFault(scenario, at, choose(...lengths), choose)
+  for (const variant of variants.keys()) {
+    const setting = choose(undefined, undefined, ...Object.entries(settings))
+    if (setting) scenario = withValue(scenario, variant, ...setting)
+    for (let left = choose(0, 1, 2); left > 0; left--) scenario = withTimerChanged(scenario, variant, choose)
+  }
+  return parse(scenario, { onWarning() {} })
+}
+
+/** The first `count` scenarios, of all labs or of one, each with a name, for `test.each`. */
+export function ordinaryCases(count: number, lab?: string): [string, Scenario][] {
+  const first = setups.findIndex(([name]) => name === lab)
+  return arrayOf(count, (n) => (lab ? first + n * setups.length : n)).map((n) => [
+    `generated ${n}`,
+    ordinaryScenario(n),
+  ])
 }

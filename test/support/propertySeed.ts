@@ -1,8 +1,8 @@
-// Property tests use a fixed seed, so that they are repeatable. LAWS_SEED=any picks a random seed, and
-// LAWS_SEED=<number> reproduces a failure found with that seed.
+// The seed of all generated test inputs. It is fixed, so that tests are repeatable. LAWS_SEED=<number> sets another one.
+// scripts/lawsSeed.mjs turns LAWS_SEED=any into a number.
 
 import fc from 'fast-check'
 
-const asked = process.env.LAWS_SEED
+export const SEED = Number(process.env.LAWS_SEED || 1_555)
 
-if (asked !== 'any') fc.configureGlobal({ seed: asked === undefined ? 1_555 : Number(asked) })
+fc.configureGlobal({ seed: SEED })

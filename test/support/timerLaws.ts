@@ -15,30 +15,32 @@ import { partOf } from '../../src/base/scenario/labs.ts'
 import type { Scenario } from '../../src/base/scenario/scenario.ts'
 import { buildCluster } from '../../src/drawing/cluster/build.ts'
 import { processesOf } from '../../src/drawing/messages/history.ts'
-import { parse } from '../../src/entry/library/index.ts'
 import { isExpiryIn } from './expiries.ts'
 import { labs } from './labs.ts'
-import { ordinaryScenario } from './ordinaryScenarios.ts'
+import { ordinaryCases } from './ordinaryScenarios.ts'
+import { hasDeclaredLength } from './periodLengths.ts'
+import { linkFailuresTo } from './reproduction.ts'
 import { sampled, sampledRuns } from './sample.ts'
 
 /** The presets of a lab and `count` generated scenarios, each with a name, for `test.each`. */
 export function timerCases(lab: string, count = 20): [string, Scenario][] {
   const presets = labs.flatMap((each) => each.presets).filter(({ scenario }) => scenario.lab === lab)
-  const files = Array.from({ length: 5 * sampledRuns(count) }, (_, n) => ordinaryScenario(3, n))
   return [
     ...sampled(presets).map(({ id, revision, scenario }) => [`${id} ${revision}`, scenario]),
-    ...files.flatMap((file, n) => (file.lab === lab ? [[`generated ${n}`, parse(file, { onWarning() {} })]] : [])),
+    ...ordinaryCases(sampledRuns(count), lab),
   ]
 }
 
 /** Runs a scenario, and checks the lanes that the worker builds for each variant. */
 export function expectTimerLaws(scenario: Scenario): { run: Run; groups: LaneGroup[] } {
+  linkFailuresTo(scenario)
   const run = runScenario(scenario)
   const groups = run.traces.map((trace, variant) =>
     buildLanes(partOf(scenario.lab, 'engine').lanes(trace, run.model.compile(scenario, variant), 'main').builder),
   )
   for (const [variant, group] of groups.entries()) {
-    expect.soft(brokenTimerLaws(run, variant, group).slice(0, 3), `variant ${variant + 1}`).toEqual([])
+    const broken = [...brokenTimerLaws(run, variant, group), ...wrongLengths(run, variant, group)]
+    expect.soft(broken.slice(0, 3), `variant ${variant + 1}`).toEqual([])
   }
   return { run, groups }
 }
@@ -82,6 +84,16 @@ function brokenPeriods(run: Run, variant: number, group: LaneGroup): string[] {
       'its routine comes first': !routine || (routine.from <= armedAt && routine.every >= 0),
     })
   })
+}
+
+function wrongLengths(run: Run, variant: number, { periods }: LaneGroup): string[] {
+  const timers = new Map(run.model.timers(run.scenario, variant).map((timer) => [timer.id, timer]))
+  return periods.flatMap((period) =>
+    violations(period, {
+      'its length follows from its input, formula and jitter':
+        hasDeclaredLength(run, variant, timers.get(period.timer), period) !== false,
+    }),
+  )
 }
 
 function missingExpiries(run: Run, variant: number, periods: readonly TimerPeriod[]): string[] {

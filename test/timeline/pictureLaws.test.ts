@@ -16,11 +16,11 @@ import { layoutOf } from '../../src/drawing/timeline/layout.ts'
 import { pictureFor } from '../support/drawnPicture.ts'
 import { exampleIds } from '../support/examples.ts'
 import { flawsOfLanes, flawsOfResults, windows } from '../support/pictureFlaws.ts'
+import { SEED } from '../support/propertySeed.ts'
+import { reproductionOf } from '../support/reproduction.ts'
 import { sampled } from '../support/sample.ts'
 
 const examples = exampleIds.map(presetOf).filter(({ scenario }) => !labOf(scenario).steps)
-
-const SEEDS = [1, 2]
 
 /** `travel` is from 0 to 1. A value that the page would refuse changes nothing. */
 function withSlider(scenario: Scenario, id: string, travel: number): Scenario {
@@ -47,10 +47,10 @@ function withMovedFaults(scenario: Scenario, length: number, roll: number): Scen
 
 function editsOf({ id: name, scenario, inputs, sliders: main = [] }: Preset, length: number): [string, Scenario][] {
   const sliders = [...new Set([...main, ...inputs, 'latency'])].filter((id) => inputOf(scenario, id)?.range)
-  const seeded = SEEDS.map((seed) => {
-    const roll = (n: number): number => uniform(seed, name, 'edit', n)
+  const seeded = ['edit 1', 'edit 2'].map((edit) => {
+    const roll = (n: number): number => uniform(SEED, name, edit, n)
     const slid = withSlider(scenario, sliders[Math.floor(roll(0) * sliders.length)], roll(1))
-    return [`seed ${seed}`, withMovedFaults(slid, length, roll(2))]
+    return [edit, withMovedFaults(slid, length, roll(2))]
   })
   return [
     ...sliders.flatMap((id) => [0, 1].map((end) => [`${id} at ${end}`, withSlider(scenario, id, end)])),
@@ -74,28 +74,27 @@ const flawsOf = (picture, to: number): string[] => [
   ...flawsOfLanes(picture.groups, { from: 0, to }),
 ]
 
-test.each(sampled(examples))(
-  '$id keeps its lanes, its sums and its labels over edits',
-  { timeout: 60_000 },
-  (preset) => {
-    const first = pictureFor(preset.scenario)
-    const { until } = first.run
-    for (const variant of first.variants)
-      expect(first.groups[variant].lanes.map(({ kind }) => kind).join(' ')).toMatch(/^result( timer){1,3} state$/)
-    const flaws = [...flawsOf(first, until), ...flawsOf(first, until / 2)]
-    for (const [name, scenario] of editsOf(preset, until)) {
-      const edited = pictureFor(scenario, first)
-      const hasSameNodes = scenario.world.nodes.length === preset.scenario.world.nodes.length
-      // Without consumers, nothing is read. The page then asks another question.
-      const hasMeasure = edited.run.readings.some((readings) => readings[first.question.measure])
-      if (hasMeasure) expect(shapeOf(edited, hasSameNodes), name).toEqual(shapeOf(first, hasSameNodes))
-      // The axis stays during a gesture, and grows after it.
-      for (const to of new Set([until, Math.max(until, edited.run.until)]))
-        flaws.push(...flawsOf(edited, to).map((flaw) => `${name}: ${flaw}`))
-    }
-    expect(flaws).toEqual([])
-  },
-)
+test.each(sampled(examples))('$id keeps its lanes, its sums and its labels over edits', (preset) => {
+  const first = pictureFor(preset.scenario)
+  const { until } = first.run
+  for (const variant of first.variants)
+    expect(first.groups[variant].lanes.map(({ kind }) => kind).join(' ')).toMatch(/^result( timer){1,3} state$/)
+  const flaws = [...flawsOf(first, until), ...flawsOf(first, until / 2)]
+  for (const [name, scenario] of editsOf(preset, until)) {
+    const edited = pictureFor(scenario, first)
+    const hasSameNodes = scenario.world.nodes.length === preset.scenario.world.nodes.length
+    // Without consumers, nothing is read. The page then asks another question.
+    const hasMeasure = edited.run.readings.some((readings) => readings[first.question.measure])
+    if (hasMeasure)
+      expect(shapeOf(edited, hasSameNodes), `${name}, ${reproductionOf(scenario)}`).toEqual(
+        shapeOf(first, hasSameNodes),
+      )
+    // The axis stays during a gesture, and grows after it.
+    for (const to of new Set([until, Math.max(until, edited.run.until)]))
+      flaws.push(...flawsOf(edited, to).map((flaw) => `${name}: ${flaw}, ${reproductionOf(scenario)}`))
+  }
+  expect(flaws).toEqual([])
+})
 
 test.each(sampled(examples))('$id can draw each of its measures', ({ scenario }) => {
   const { run, groups, variants } = pictureFor(scenario)

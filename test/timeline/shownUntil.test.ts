@@ -9,13 +9,14 @@ import { layoutOf } from '../../src/drawing/timeline/layout.ts'
 import { labs } from '../support/labs.ts'
 import { flawsOfDiagram, windows } from '../support/pictureFlaws.ts'
 import { diagramsIn, expectPictureLaws, pictureIn } from '../support/pictureLaws.ts'
+import { SEED } from '../support/propertySeed.ts'
 import { sampled } from '../support/sample.ts'
 
 const examples = labs.flatMap(({ presetGroups }) => sampled(presetGroups.examples)).map(presetOf)
 
 function instantsOf(name: string, { groups, range, run }): number[] {
   const ends = groups.flatMap(({ lanes }) => lanes.flatMap(({ timer }) => timer?.periods[0]?.endedAt ?? []))
-  const seeded = [0, 1].map((n) => Math.floor(range.from + uniform(1, name, 'instant', n) * (range.to - range.from)))
+  const seeded = [0, 1].map((n) => Math.floor(range.from + uniform(SEED, name, 'instant', n) * (range.to - range.from)))
   return [-1, ...seeded, ...ends.slice(0, 2).flatMap((at) => [at - 1, at])].filter((at) => at < run.until)
 }
 
@@ -48,7 +49,7 @@ function* laterMessages({ excerpt: { trace, messages, holds, states }, bars, tar
   if (targets.some(({ target }) => target.at > at || isLater(trace, target.row, at))) yield 'a later event'
 }
 
-describe.each(examples)('$id', { timeout: 60_000 }, ({ id, scenario }) => {
+describe.each(examples)('$id', ({ id, scenario }) => {
   const viewAt = (at: number, rest) => ({ ...rest, shownUntil: scenario.variants.map(() => at) })
 
   test.each([false, true])('has no lane that moves or shows a later event (each node: %s)', (eachNode) => {

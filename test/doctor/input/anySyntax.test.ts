@@ -6,7 +6,6 @@ import { syntaxes } from '../../../src/analysis/doctor/input/context.ts'
 import { sampledRuns } from '../../support/sample.ts'
 import { readText } from './pairs.ts'
 
-const SEED = 29_092
 /** The name of the file, and its text around a line with `%k` and `%v`. */
 const files = [
   ['a.properties', '', '  %k = %v', ''],
@@ -41,7 +40,7 @@ describe.each(files)('%s', (name, header, form, footer) => {
       for (const { line, template = '%k=%v', written, value = '', writtenValue = value } of pairs)
         expect(fill(template, written, writtenValue)).toBe(text.split('\n')[line - 1])
     })
-    fc.assert(property, { seed: SEED, numRuns: sampledRuns(15) })
+    fc.assert(property, { numRuns: sampledRuns(15) })
   })
 })
 
@@ -76,7 +75,7 @@ describe.each(syntaxes)('any text as %s', (syntax) => {
           expect(lines[line - 1]).toContain(written)
       },
     )
-    fc.assert(property, { seed: SEED, numRuns: sampledRuns(200) })
+    fc.assert(property, { numRuns: sampledRuns(200) })
   })
 })
 

@@ -24,7 +24,7 @@ test('with any faults and switches, each period has its timer, and the state cov
       expect(periods.filter(({ timer }) => !ids.includes(timer))).toEqual([])
       expect([...state.tracks[0].from, trace.until]).toEqual([0, ...state.tracks[0].to])
     }),
-    { numRuns: sampledRuns(100), seed: 1 },
+    { numRuns: sampledRuns(100) },
   )
 })
 

@@ -1,13 +1,14 @@
 // Scenarios that are drawn from a seed.
 
 import { uniform } from '../../../src/base/core/random.ts'
+import { SEED } from '../../support/propertySeed.ts'
 import { fault } from './run.ts'
 
 export const seeds = (count) => Array.from({ length: count }, (_, n) => n + 1)
 
 export function dice(seed) {
   let draws = 0
-  const below = (bound) => Math.floor(uniform(seed, 'test', 'failover', draws++) * bound)
+  const below = (bound) => Math.floor(uniform(SEED, 'failover', `case ${seed}`, draws++) * bound)
   return { below, pick: (values) => values[below(values.length)] }
 }
 

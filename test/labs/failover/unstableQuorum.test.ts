@@ -35,7 +35,7 @@ test('a failover is untested exactly if its quorum holds elections in the quorum
       const { elections } = run({ ...convert(scenario), until: 20_000 }).variants[0].measures
       expect(model.unmetPremise(scenario, 0) !== undefined).toBe(elections.value > 0)
     }),
-    { seed: 1, numRuns: 200 },
+    { numRuns: 200 },
   )
 })
 
@@ -86,6 +86,6 @@ test('no remedy leads to a quorum below the bound', () => {
             expect(outlastsIdleFetch(values[FETCH] ?? timeout, latency)).toBe(true)
       },
     ),
-    { seed: 1, numRuns: 20 },
+    { numRuns: 20 },
   )
 })

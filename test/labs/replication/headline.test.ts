@@ -96,5 +96,5 @@ test('any two variants and any schedule have well-formed texts that report a los
         expect(model.events.causes(traces[event.variant], event.row, scenario, event.variant)[0].row).toBe(event.row)
     },
   )
-  fc.assert(property, { seed: 13, numRuns: sampledRuns(150) })
+  fc.assert(property, { numRuns: sampledRuns(150) })
 })

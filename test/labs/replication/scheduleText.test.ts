@@ -69,5 +69,5 @@ test('words, the short form and any mix of them give the same stored scenario', 
         scenario: setReplication(scenario, { schedule: stored }),
       })
   })
-  fc.assert(property, { seed: 13 })
+  fc.assert(property)
 })

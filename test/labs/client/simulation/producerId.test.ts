@@ -156,5 +156,5 @@ test('in any world, the log is in order, nothing is written before the ID, and t
     // The record before the last can fail because of a gap in the sequence numbers. That bumps the epoch.
     expect(outcomes(trace).at(-1)).toBe('ok')
   })
-  fc.assert(holds, { numRuns: sampledRuns(150), seed: 1 })
+  fc.assert(holds, { numRuns: sampledRuns(150) })
 })

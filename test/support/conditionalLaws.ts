@@ -1,0 +1,43 @@
+// Tests laws that apply only to some generated scenarios.
+//
+// "The first change does not lengthen the wait" is true for an answer without changes, so it would pass if all advice
+// were lost. Each such law therefore has a minimum number of scenarios to which it must apply. A sample or an unlucky
+// seed can have too few. The last test then checks further scenarios, and fails if those are not enough either.
+
+import { expect, test } from 'vitest'
+import type { Scenario } from '../../src/base/scenario/scenario.ts'
+import { ordinaryScenario } from './ordinaryScenarios.ts'
+import { linkFailuresTo } from './reproduction.ts'
+import { sampledRuns } from './sample.ts'
+
+/** It bounds the time that a law without cases takes to fail. */
+const MAX_FURTHER_CASES = 40
+
+/** Declares the tests. A sample scales `cases` and `minimums`. `check` calls `applies` with each law that it tests. */
+export function conditionalLaws<Law extends string>(
+  title: string,
+  { cases, minimums }: { cases: number; minimums: Record<Law, number> },
+  check: (scenario: Scenario, applies: (law: Law) => void) => void,
+): void {
+  const applied = new Map(Object.keys(minimums).map((law) => [law, new Set<number>()]))
+  const rareLaws = (): string[] =>
+    [...applied].flatMap(([law, { size }]) => (size < sampledRuns(minimums[law]) ? `${law}: only ${size}` : []))
+
+  function checkCase(number: number): void {
+    const scenario = ordinaryScenario(number)
+    try {
+      check(scenario, (law) => applied.get(law).add(number))
+    } catch (error) {
+      linkFailuresTo(scenario)
+      throw error
+    }
+  }
+
+  test.each([...Array(sampledRuns(cases)).keys()])(`generated scenario %i: ${title}`, checkCase)
+
+  test('each law applies to enough scenarios', () => {
+    for (let number = sampledRuns(cases); number < cases + MAX_FURTHER_CASES && rareLaws().length > 0; number++)
+      checkCase(number)
+    expect(rareLaws()).toEqual([])
+  })
+}

@@ -1,0 +1,77 @@
+// The length that a period must have, from the value of its input and from its timer's formula and jitter.
+// It reads the scenario and not the compiled run, so it also finds a period that uses the wrong setting. Times are in ms.
+
+import type { Run } from '../../src/analysis/results/run.ts'
+import type { Timer, TimerPeriod } from '../../src/base/core/timers.ts'
+import { fieldOf, rowsOfKind, ruleOf } from '../../src/base/core/trace/trace.ts'
+import { inputOf } from '../../src/base/scenario/inputs/inputs.ts'
+import { BLOCKED } from '../../src/models/client/trace/events.ts'
+
+type Bounds = [least: number, most: number]
+type ValueOf = (input: string) => number | undefined
+
+/** Kafka rounds each product down. */
+const ROUNDING = 1
+
+/** These double after each failure, up to a maximum (ExponentialBackoff). */
+const GROWING = /(retry\.backoff|reconnect\.backoff|setup\.timeout)\.ms$/
+
+/** Evaluates the formula that the user reads. */
+function boundsOfFormula(formula: string, value: number, read: ValueOf): Bounds {
+  const match = /^(?:random, (\d+) to )?([\d.]+) × (.+)$/.exec(formula.replace('half of', '0.5 ×'))
+  if (!match) throw new Error(`The law of lengths cannot evaluate "${formula}".`)
+  const [, least, most, operand] = match
+  const unit = /^\d/.test(operand) ? value : read(operand)
+  return [Number(least ?? most) * unit, Number(most) * unit]
+}
+
+/** The lengths that are possible before jitter, the longest last. */
+function nominalsOf({ formula }: Timer, input: string, read: ValueOf): Bounds[] {
+  const value = read(input)
+  if (formula) return [boundsOfFormula(formula, value, read)]
+  const maximum = (GROWING.test(input) ? read(input.replace(/ms$/, 'max.ms')) : undefined) ?? value
+  const lengths = [value]
+  for (let length = 2 * value; length > 0 && length < maximum; length *= 2) lengths.push(length)
+  return [...lengths, maximum].sort((a, b) => a - b).map((length) => [length, length])
+}
+
+/** Whether Kafka gives a period only what is left of a time that began earlier. */
+function isRemainder({ scenario, traces }: Run, variant: number, period: TimerPeriod): boolean {
+  const trace = traces[variant]
+  switch (period.timer) {
+    case 'election':
+      return period.armedRow >= 0 && ruleOf(trace, period.armedRow).id === 'election-inherited'
+    case 'request':
+      // KafkaAdminClient.sendEligibleCalls subtracts the wait for the connection, and stays within the call's time.
+      return scenario.world.workload.kind === 'admin' && period.waitsFor === 'a response'
+    case 'retry-backoff':
+    case 'reconnect-backoff':
+      // A poll waits for the rest of a backoff that no event has started. A consumer's backoff ends with its call.
+      return (
+        period.forecasts?.length === 0 ||
+        rowsOfKind(trace, BLOCKED).some((row) => fieldOf(trace, row, 'deadline') === period.deadline)
+      )
+    case 'metadata-age':
+      // These clients date an update from the start of its poll.
+      return /^(0\.8|kip-19)/.test(scenario.variants[variant].kafka)
+    default:
+      return false
+  }
+}
+
+/** Undefined if no duration decides the period. For example, the kernel's inputs are numbers of retries. */
+export function hasDeclaredLength(run: Run, variant: number, timer: Timer, period: TimerPeriod): boolean | undefined {
+  const read: ValueOf = (id) => inputOf(run.scenario, id)?.get(run.scenario, variant)
+  const input = period.input ?? timer.input
+  if (!input || timer.owner === 'kernel' || read(input) === undefined) return undefined
+  const { jitter = 0 } = timer
+  const length = period.deadline - period.armedAt
+  const isWithin = (ms: number, [least, most]: Bounds, spread = 0): boolean =>
+    ms >= (least - ROUNDING) * (1 - spread) - ROUNDING * Math.sign(spread) && ms <= most * (1 + spread) + ROUNDING
+  const nominals = nominalsOf(timer, input, read)
+  if (isRemainder(run, variant, period)) return isWithin(length, [0, nominals.at(-1)[1]], jitter)
+  // Before KIP-91, a batch's time begins after its linger time or its backoff (ProducerBatch.maybeExpire).
+  if (timer.id === 'delivery' && input === 'request.timeout.ms')
+    return [0, read('linger.ms'), read('retry.backoff.ms')].includes(length - read(input))
+  return nominals.some((bounds) => isWithin(length, bounds, jitter) && isWithin(period.nominal ?? bounds[0], bounds))
+}
