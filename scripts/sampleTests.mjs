@@ -5,7 +5,8 @@
 export const SAMPLE_TESTS = [
   // Rules and their properties
   'test/core/',
-  'test/kafka/',
+  'test/kafka/synSchedule.',
+  'test/kafka/verdicts.',
   'test/labs/client/simulation/',
   'test/labs/failover/simulation.',
   'test/labs/groups/simulation/',

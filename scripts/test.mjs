@@ -7,6 +7,7 @@ import { execFileSync, spawn } from 'node:child_process'
 import { mkdirSync, readFileSync, rmSync } from 'node:fs'
 import { availableParallelism } from 'node:os'
 import { delimiter, join, relative } from 'node:path'
+import { setup as chooseLawsSeed } from './lawsSeed.mjs'
 import { SAMPLE_TESTS } from './sampleTests.mjs'
 import { root } from './sources.mjs'
 
@@ -33,6 +34,7 @@ const V8_FLAGS = [
 ]
 const seconds = (ms) => `${(ms / 1000).toFixed(1)} s`
 
+chooseLawsSeed()
 const env = { ...process.env, PATH: `${join(root, 'node_modules', '.bin')}${delimiter}${process.env.PATH}` }
 // React tests need the development build, regardless of the shell's NODE_ENV.
 delete env.NODE_ENV
