@@ -87,8 +87,8 @@ const bindImportsOnce = (): Plugin => ({
   },
 })
 
-/** It unloads all modules. In a shared worker, the files after it would have to load and optimize them again. */
-const UNLOADING_TEST = 'test/worker/loadEngine.test.ts'
+/** These unload all modules. In a shared worker, the files after them would have to load and optimize them again. */
+const UNLOADING_TESTS = ['test/worker/loadEngine.test.ts', 'test/kafka/nextRelease.test.ts']
 
 export default defineConfig({
   // Relative, so that the built folder runs from any path of any static host.
@@ -144,7 +144,7 @@ export default defineConfig({
           name: 'core',
           environment: 'node',
           include: ['test/**/*.test.ts'],
-          exclude: ['test/app/**', 'test/**/panels/**', 'test/browser/**', UNLOADING_TEST],
+          exclude: ['test/app/**', 'test/**/panels/**', 'test/browser/**', ...UNLOADING_TESTS],
           setupFiles: ['test/support/propertySeed.ts', 'test/support/setupLabs.ts'],
         },
       },
@@ -153,7 +153,8 @@ export default defineConfig({
         test: {
           name: 'unloading',
           environment: 'node',
-          include: [UNLOADING_TEST],
+          include: UNLOADING_TESTS,
+          isolate: true,
           setupFiles: ['test/support/setupLabs.ts'],
         },
       },
