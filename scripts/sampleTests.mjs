@@ -1,5 +1,5 @@
 /**
- * The unit tests of `npm test`, as the beginnings of their paths. Each kind of test has a few fast files here. Any other
+ * The unit tests of `npm test`, as path prefixes. Each kind of test has a few fast files here. Any other
  * file runs only in `npm run test:all`, so a new test does not make the sample slower.
  */
 export const SAMPLE_TESTS = [

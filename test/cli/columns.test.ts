@@ -2,7 +2,7 @@
 
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { columnsOf, startWithin } from '../../src/base/core/text/columns.ts'
+import { columnsOf, truncateToColumns } from '../../src/base/core/text/columns.ts'
 import { wrapLines } from '../../src/base/core/text/terminal.ts'
 import { formatColumns } from '../../src/entry/cli/arguments.ts'
 import { formatErrorAt } from '../../src/entry/cli/check/report.ts'
@@ -33,7 +33,7 @@ test('wrapped and shortened text fits, and keeps each symbol whole', () => {
       const lines = wrapLines(text, width)
       expect(columnsOf(text)).toBe(asAscii(text).length)
       expect(lines.join('').replaceAll(' ', '')).toBe(parts.join(''))
-      for (const line of [...lines, startWithin(text, width)])
+      for (const line of [...lines, truncateToColumns(text, width)])
         expect(asAscii(line)).toMatch(new RegExp(`^[aX ]{0,${width}}$`))
     }),
   )

@@ -10,7 +10,7 @@ import { ordinaryScenario } from './ordinaryScenarios.ts'
 import { linkFailuresTo } from './reproduction.ts'
 import { sampledRuns } from './sample.ts'
 
-/** It bounds the time that a law without cases takes to fail. */
+/** Limits the extra scenarios, so that a law that never applies fails quickly. */
 const MAX_FURTHER_CASES = 40
 
 /** Declares the tests. A sample scales `cases` and `minimums`. `check` calls `applies` with each law that it tests. */

@@ -10,7 +10,7 @@ import { BLOCKED } from '../../src/models/client/trace/events.ts'
 type Bounds = [least: number, most: number]
 type ValueOf = (input: string) => number | undefined
 
-/** Kafka rounds each product down. */
+/** The tolerance in ms. Kafka rounds down after it multiplies. */
 const ROUNDING = 1
 
 /** These double after each failure, up to a maximum (ExponentialBackoff). */
@@ -35,7 +35,7 @@ function nominalsOf({ formula }: Timer, input: string, read: ValueOf): Bounds[] 
   return [...lengths, maximum].sort((a, b) => a - b).map((length) => [length, length])
 }
 
-/** Whether Kafka gives a period only what is left of a time that began earlier. */
+/** Whether Kafka gives a period only the remainder of an earlier timeout. */
 function isRemainder({ scenario, traces }: Run, variant: number, period: TimerPeriod): boolean {
   const trace = traces[variant]
   switch (period.timer) {
@@ -46,7 +46,7 @@ function isRemainder({ scenario, traces }: Run, variant: number, period: TimerPe
       return scenario.world.workload.kind === 'admin' && period.waitsFor === 'a response'
     case 'retry-backoff':
     case 'reconnect-backoff':
-      // A poll waits for the rest of a backoff that no event has started. A consumer's backoff ends with its call.
+      // A poll waits for the rest of a backoff without a start event. A consumer's backoff ends with its call.
       return (
         period.forecasts?.length === 0 ||
         rowsOfKind(trace, BLOCKED).some((row) => fieldOf(trace, row, 'deadline') === period.deadline)
@@ -59,7 +59,7 @@ function isRemainder({ scenario, traces }: Run, variant: number, period: TimerPe
   }
 }
 
-/** Undefined if no duration decides the period. For example, the kernel's inputs are numbers of retries. */
+/** Whether the length matches its input. Undefined unless that input is a duration. For example, the kernel's inputs are numbers of retries. */
 export function hasDeclaredLength(run: Run, variant: number, timer: Timer, period: TimerPeriod): boolean | undefined {
   const read: ValueOf = (id) => inputOf(run.scenario, id)?.get(run.scenario, variant)
   const input = period.input ?? timer.input

@@ -1,4 +1,4 @@
-// What a component does so that a reload loses none of the user's work.
+// Hooks that protect the user's work from a reload.
 
 import { type Dispatch, type SetStateAction, useEffect, useState } from 'react'
 import { keepOverReload, keptValue } from '../state/reload.ts'

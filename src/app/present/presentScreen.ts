@@ -1,4 +1,4 @@
-// Loads the screen that presents a scenario. The lab stays until its script has arrived, and also if that fails.
+// Loads the screen that presents a scenario. The lab stays visible while it loads, or if loading fails.
 
 import { useEffect, useState } from 'react'
 import { OnDemand } from '../controls/useOnDemand.ts'

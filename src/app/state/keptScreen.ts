@@ -29,11 +29,11 @@ export function readKeptScenario(kept: string | Scenario): Decoded {
   return 'problems' in parsed ? { problem: 'The scenario from before the reload could not be read.' } : parsed
 }
 
-/** `isInAddress` says whether the address has the current scenario and view. Returns a function that stops. */
+/** `isInAddress` says whether the address has the current scenario and view. Returns a cleanup function. */
 export function keepScreen(isInAddress: () => boolean): () => void {
-  // The steps of a presentation change the values and the view. The user's own are those from before it.
+  // The steps of a presentation change the values and the view. So the state from before it is saved.
   let beforePresenting = appState()
-  // Without a run, a link lacks its question and its range. A second reload then takes the link of the first.
+  // Without a run, a link lacks its question and its range. So the restored link is reused until a run ends.
   const restored = { draft: appState().draft, scenario: keptScreen()?.scenario }
   const unsubscribe = usePanels.subscribe((now, before) => {
     if (now.isPresenting && !before.isPresenting) beforePresenting = appState()
@@ -42,10 +42,10 @@ export function keepScreen(isInAddress: () => boolean): () => void {
     const { dialog, learn, isPresenting = false, tab, claim } = usePanels.getState()
     const state = isPresenting ? beforePresenting : appState()
     const { draft, received } = state
-    const unchanged = !state.run && !isReview(state) && draft === restored.draft ? restored.scenario : undefined
+    const reusable = !state.run && !isReview(state) && draft === restored.draft ? restored.scenario : undefined
     return {
       panels: { dialog, learn, isPresenting },
-      scenario: isInAddress() && !isPresenting ? undefined : (unchanged ?? linkIfItFits(scenarioWithView(state))),
+      scenario: isInAddress() && !isPresenting ? undefined : (reusable ?? linkIfItFits(scenarioWithView(state))),
       check: received?.scenario === draft.scenario ? received.check : undefined,
       document: tab === 'claims' && claim?.scenario === draft.scenario ? claim.address : undefined,
     }

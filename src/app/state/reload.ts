@@ -1,8 +1,8 @@
-// Keeps over a reload what the address does not hold.
+// Preserves state that is not in the address across a reload.
 //
 // For example, the address is #examples while the gallery covers the user's scenario. When the page is hidden or left,
 // it writes that scenario to the tab's sessionStorage, with the address. A reload of the same address reads it back. A
-// link that is opened anew never does, so it shows the same to everyone.
+// newly opened link restores nothing, so it shows the same to everyone.
 //
 // Never keep pasted text here. It may hold secrets, and a browser can write sessionStorage to disk. A value can come
 // from an earlier version of the page, so give it a new name if its form changes.
@@ -29,7 +29,7 @@ export function readKeptValues(): void {
 /** The value from before the reload, until `keepOverReload` is called with its name. */
 export const keptValue = <Value>(name: string): Value | undefined => restored[name] as Value | undefined
 
-/** Keeps the value that `read` returns, which must be plain JSON. Returns a function that stops. */
+/** Keeps the value that `read` returns, which must be plain JSON. Returns a cleanup function. */
 export function keepOverReload(name: string, read: () => unknown): () => void {
   delete restored[name]
   sources.set(name, read)

@@ -18,7 +18,7 @@ export class SlowRun {
   /** `stop` ends the run at the user's request. */
   constructor(readonly stop: () => void) {}
 
-  /** Call it for each request. One that replaces another continues its wait. Returns the receiver of the progress. */
+  /** Call it for each request. A replacement does not restart the timer. Returns the progress callback. */
   begin(): (progress: RunProgress) => void {
     this.useStatus.setState({ isRunning: true, progress: undefined })
     this.timer ??= setTimeout(() => this.useStatus.setState({ isSlow: true }), SLOW_AFTER_MS)

@@ -8,7 +8,7 @@ export type Condition = (config: GivenConfig) => boolean
 
 export type ReleaseNote = {
   readonly text: string
-  /** Whether the change concerns a configuration. If absent, it concerns each one that the lab checks. */
+  /** Whether the change concerns a configuration. If absent, the note applies to every configuration. */
   readonly appliesTo?: Condition
 }
 
@@ -23,7 +23,7 @@ export const producers: Condition = ({ component }) => component === 'producer'
 export const producersWithDefaultAcks: Condition = (config) => producers(config) && !('acks' in config.given)
 
 /**
- * The notes of each release in the list. One without a change in `written` names the last release that has one:
+ * The notes of each release in the list. An unchanged release gets a note that names the last changed one:
  * "The simulated group behaves as in Kafka 3.2." There, `subject` is `group`. Throws for an id that is not in the list.
  */
 export function notesOf(releases: readonly Release[], written: ReleaseNotes, subject: string): ReleaseNotes {

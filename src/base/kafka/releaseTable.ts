@@ -5,8 +5,8 @@
 // its quorum those of 4.1.1. No real failover was recorded with it.
 
 /**
- * How a lab lists a release. Usually this is the exact version whose recordings the lab follows. An array has the lab's
- * entries if they differ from the row in `id` or `settings`, as when a patch release changes the lab's rules.
+ * How a lab lists a release. Usually this is the exact version whose recordings the lab follows. Use an array to
+ * override `id` or `settings`, as when a patch release changes the lab's rules. An empty array omits the release.
  */
 export type Listing =
   | string

@@ -10,7 +10,7 @@ import { Readable } from 'node:stream'
 import { hasLink } from '../../base/scenario/link/pasted.ts'
 import { parseArguments } from './arguments.ts'
 import { type Command, type FileKind, InputError, type Terminal } from './command.ts'
-import { otherKindOf } from './fileKind.ts'
+import { unexpectedKindOf } from './fileKind.ts'
 import { presetNamed } from './readScenario.ts'
 import { STDIN, streamText } from './readText.ts'
 
@@ -32,7 +32,7 @@ export const keepingStdin = (terminal: Terminal, start: Uint8Array[]): Terminal 
   },
 })
 
-/** The hints for a command that has ended. `stdin` is the start of what it read there. */
+/** The hints for a command that has ended. `stdin` is the start of its standard input. */
 export async function fileHints(
   args: readonly string[],
   command: Command,
@@ -48,27 +48,27 @@ export async function fileHints(
   for (const [file, expected] of files) {
     // Almost any text is accepted as a log or a configuration, so success proves nothing there.
     if (!hasFailed && expected !== 'log' && expected !== 'configuration') continue
-    const kind = await kindOfArgument(file, expected, stdin)
+    const kind = await unexpectedKindOfArgument(file, expected, stdin)
     if (kind) hints.push(fileHint(file, kind, command))
   }
   return hints
 }
 
 /** The kind of a file, a preset or a link, unless it is the expected one. */
-export async function kindOfArgument(
+export async function unexpectedKindOfArgument(
   argument: string,
   expected?: FileKind,
   stdin: readonly Uint8Array[] = [],
 ): Promise<FileKind | undefined> {
-  if (argument === '-') return otherKindOf(await startOf(Readable.from(stdin)), undefined, expected)
+  if (argument === '-') return unexpectedKindOf(await startOf(Readable.from(stdin)), undefined, expected)
   if (!existsSync(argument))
     return expected !== 'scenario' && (presetNamed(argument) || hasLink(argument)) ? 'scenario' : undefined
   // Opening a named pipe again would block.
   if (!statSync(argument).isFile()) return undefined
-  return otherKindOf(await startOf(createReadStream(argument)), basename(argument), expected)
+  return unexpectedKindOf(await startOf(createReadStream(argument)), basename(argument), expected)
 }
 
-/** It stays with `command` if that takes the kind in another place. */
+/** Suggests the same command if another of its arguments accepts this kind of file. */
 export function fileHint(file: string, kind: FileKind, command?: Command): string {
   const option = Object.entries(command?.options ?? {}).find(([, { takes }]) => takes === kind)?.[0]
   const name = command && (option || command.takes === kind) ? command.name : commandFor[kind]

@@ -26,7 +26,7 @@ function isScenario(text: string): boolean {
   return 'scenario' in read && !read.warnings
 }
 
-/** A long case or a document of search results is cut off, so its keys decide. */
+/** The start of a long recording is incomplete JSON, so this also looks for its typical keys. */
 function isRecording(text: string): boolean {
   const has = (key: string): boolean => text.includes(`"${key}":`)
   return startsWithCase(text) || (isJson(text) && has('variant') && !has('variants') && ['layer', 'bounds'].some(has))
@@ -36,7 +36,7 @@ const isLog = (text: string): boolean =>
   text.split('\n', 100).some((line) => TIME.test(line) && LEVEL.test(line)) || readLog(text).occurrences.length > 0
 
 /** Undefined if the text can be of the expected kind, or is of no known kind. `name` is that of the file. */
-export function otherKindOf(
+export function unexpectedKindOf(
   text: string,
   name: string | undefined,
   expected: FileKind | undefined,

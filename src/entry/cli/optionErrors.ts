@@ -10,9 +10,9 @@ const synonyms = new Map(
   Object.entries({ markdown: 'md', txt: 'text', output: 'format', o: 'format', release: 'kafka', fast: 'quick' }),
 )
 
-const otherFormats = ['yaml', 'yml', 'xml', 'junit', 'pdf', 'png']
+const unsupportedFormats = ['yaml', 'yml', 'xml', 'junit', 'pdf', 'png']
 
-/** A message for each mistake. An unknown option may belong to one of `all`. */
+/** A message for each mistake. An unknown option may belong to another command. */
 export function optionErrors(args: readonly string[], command: Command, all: readonly Command[]): string[] {
   const errors = parseArguments(args, command.options).given.flatMap(({ name, written, value }) => {
     if (!Object.hasOwn(command.options, name))
@@ -37,9 +37,9 @@ function hintFor(written: string, { options }: Command, all: readonly Command[])
     )}.`
   if (names.includes(word)) return use([word])
 
-  const chooser = names.find((name) => choicesOf(options[name]).includes(word))
-  if (chooser) return `Use --${chooser} ${word}.`
-  if (otherFormats.includes(word) || all.some((other) => choicesOf(other.options.format).includes(word)))
+  const optionWithChoice = names.find((name) => choicesOf(options[name]).includes(word))
+  if (optionWithChoice) return `Use --${optionWithChoice} ${word}.`
+  if (unsupportedFormats.includes(word) || all.some((other) => choicesOf(other.options.format).includes(word)))
     return options.format
       ? `Use --format with ${formatList(choicesOf(options.format), 'or')}.`
       : 'This command has only 1 format.'

@@ -1,7 +1,7 @@
 // The standard streams of this process.
 
 import { isatty } from 'node:tty'
-import { startWithin } from '../../base/core/text/columns.ts'
+import { truncateToColumns } from '../../base/core/text/columns.ts'
 import { PLAIN_SCREEN, type Screen, withoutControls } from '../../base/core/text/terminal.ts'
 import { EXIT, type Terminal } from './command.ts'
 
@@ -28,7 +28,7 @@ export function openTerminal(): Terminal {
     showsProgress = false
   }
   function showProgress(message: string): void {
-    stderr.write(CLEAR_LINE + startWithin(withoutControls(message), (stderr.columns || LEAST_COLUMNS) - 1))
+    stderr.write(CLEAR_LINE + truncateToColumns(withoutControls(message), (stderr.columns || LEAST_COLUMNS) - 1))
     showsProgress = true
   }
   function warn(message: string): void {

@@ -8,7 +8,7 @@
 // Each kind of part has its own character, so the picture needs no color.
 
 import type { Range } from '../../../base/core/range.ts'
-import { alignLeft, alignRight, columnsOf, startWithin } from '../../../base/core/text/columns.ts'
+import { alignLeft, alignRight, columnsOf, truncateToColumns } from '../../../base/core/text/columns.ts'
 import { letterOf } from '../../../base/core/text/letter.ts'
 import { formatNumber } from '../../../base/core/text/number.ts'
 import { type Screen, styled, type TextStyle, withoutControls } from '../../../base/core/text/terminal.ts'
@@ -76,7 +76,7 @@ export function textPictureOf(run: Run, screen: Screen): string[] {
 }
 
 const shortened = (text: string, columns: number): string =>
-  columnsOf(text) <= columns ? text : `${startWithin(text, columns - 1).trimEnd()}…`
+  columnsOf(text) <= columns ? text : `${truncateToColumns(text, columns - 1).trimEnd()}…`
 
 /** Shortened names can be equal, so they start with the letter of their variant. */
 function namesWithin({ scenario }: Run, columns: number): string[] {

@@ -27,7 +27,7 @@ export const alignLeft = (text: string, columns: number, fill?: string): string 
 export const alignRight = (text: string, columns: number): string => paddingOf(text, columns) + text
 
 /** The longest start of the text that fits. It splits no symbol. */
-export function startWithin(text: string, columns: number): string {
+export function truncateToColumns(text: string, columns: number): string {
   const cells = cellsOf(text)
   return cells.slice(0, Math.max(0, cells[columns] === '' ? columns - 1 : columns)).join('')
 }
