@@ -140,6 +140,7 @@ const cancelled = (who, api, ms) =>
 
 // biome-ignore format: a case is one line.
 test.each([
+  [`Kafka version: 3.9.2\n${cancelled('NodeToControllerChannelManager id=1 name=heartbeat', 'BROKER_HEARTBEAT', 2000)}`, ['broker.heartbeat.interval.ms'], [], 'controller-paused'],
   [`Kafka version: 3.9.1\n${cancelled('NodeToControllerChannelManager id=1 name=heartbeat', 'BROKER_HEARTBEAT', 4500)}`, ['broker.session.timeout.ms'], [], 'controller-paused'],
   [cancelled('AdminClient clientId=a', 'API_VERSIONS', 3_600_000), ['request.timeout.ms'], [], 'broker-paused'],
   ['Timeout expired after 60000ms while awaiting EndTxn(true)', ['max.block.ms'], [60_000], 'broker-down'],

@@ -31,13 +31,18 @@ const cancelledByPeer: JavaMessage = {
   run: { situation: 'records', endsIn: [{ kind: 'DROPPED' }] },
 }
 
+// KAFKA-19294 changed the timeout of a broker's heartbeat in 3.9.2 and 4.0.1. Neither holds if the log names no release.
+const waitsOneInterval = (context: DiagnosisContext): boolean =>
+  context.isSince('4.0.1') || (context.isSince('3.9.2') && context.isBefore('4.0.0'))
+const waitsHalfSession = (context: DiagnosisContext): boolean => context.isBefore('4.0.1') && !waitsOneInterval(context)
+
 export const requestMessages: readonly JavaMessage[] = [
   // NodeToControllerChannelManagerImpl takes the smaller of the socket timeout and the channel's own limit.
   ...['due to request timeout', 'Cancelled in-flight'].flatMap((clue) => {
     const isHeartbeat = ({ text }: DiagnosisContext): boolean => /name=heartbeat|BROKER_HEARTBEAT/.test(text)
     const timers: readonly (readonly [settings: string[], fits: (context: DiagnosisContext) => boolean])[] = [
-      [['broker.heartbeat.interval.ms'], (context) => isHeartbeat(context) && context.isSince('4.1')],
-      [['broker.session.timeout.ms'], (context) => isHeartbeat(context) && context.isBefore('4.1')],
+      [['broker.heartbeat.interval.ms'], (context) => isHeartbeat(context) && waitsOneInterval(context)],
+      [['broker.session.timeout.ms'], (context) => isHeartbeat(context) && waitsHalfSession(context)],
       [['broker.session.timeout.ms', 'broker.heartbeat.interval.ms'], isHeartbeat],
       [['controller.socket.timeout.ms'], ({ text }) => text.includes('ToControllerChannelManager')],
     ]
