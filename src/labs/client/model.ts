@@ -1,6 +1,7 @@
 // Prepares the runs of the `client` lab and puts them into words.
 
 import type { LabEvents, LabModel } from '../../analysis/results/labModel.ts'
+import { asNotes } from '../../analysis/results/notes/note.ts'
 import type { Wait } from '../../analysis/results/waits/wait.ts'
 import { partsWithin } from '../../analysis/results/waits/wait.ts'
 import { ruleOf, timeOfRow } from '../../base/core/trace/trace.ts'
@@ -19,6 +20,7 @@ import { symptomOf } from '../../models/client/explain/symptoms.ts'
 import { topicOf, topics } from '../../models/client/explain/topics.ts'
 import { transcript } from '../../models/client/explain/transcript.ts'
 import { failingLimitOf } from '../../models/client/results/deadline.ts'
+import { describeLastingStall } from '../../models/client/results/stalledHandshake.ts'
 import { withRespondingNode } from '../../models/client/results/waits.ts'
 import { clientTimers } from '../../models/client/timers/timers.ts'
 import { clientRuleText } from '../../models/client/trace/ruleTexts.ts'
@@ -66,6 +68,7 @@ export const model: LabModel = {
   resultOf: connectionResult,
   statements,
   answers,
+  notes: (trace) => asNotes([describeLastingStall(trace)]),
   verification: ({ world: { workload } }) => ({
     // The default of reconnect.backoff.max.ms.
     period: 1000,

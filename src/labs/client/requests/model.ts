@@ -11,6 +11,7 @@ import { requestRuleTexts } from '../../../models/client/explain/requests/ruleTe
 import { requestSentence } from '../../../models/client/explain/requests/sentences.ts'
 import { topics } from '../../../models/client/explain/topics.ts'
 import { transcript } from '../../../models/client/explain/transcript.ts'
+import { describeLastingStall } from '../../../models/client/results/stalledHandshake.ts'
 import { withCallTimes } from '../../../models/client/scenario/callTimes.ts'
 import { addRuleTexts } from '../../../models/client/trace/ruleTexts.ts'
 import { model as client } from '../model.ts'
@@ -19,6 +20,7 @@ import { answers } from './answers.ts'
 import { clientInputOf } from './compile.ts'
 import { workOf } from './headline/readings.ts'
 import { describeFailedInLog, statements } from './headline/statements.ts'
+import { consumerLimitNotes } from './results/consumerLimits.ts'
 import { incidentNotes, keepingRowOf } from './results/incidents.ts'
 import { leaderNotes } from './results/leaderDown.ts'
 import { resultOf } from './results/result.ts'
@@ -38,7 +40,8 @@ export const model: LabModel = {
   statements,
   answers,
   notes: (trace, scenario, variant) => [
-    ...asNotes([describeFailedInLog(trace), ...unusedSizeRemarks(scenario)]),
+    ...asNotes([describeFailedInLog(trace), describeLastingStall(trace), ...unusedSizeRemarks(scenario)]),
+    ...consumerLimitNotes(trace, scenario, variant),
     ...leaderNotes(trace, scenario, variant),
     ...incidentNotes(trace, scenario, variant),
   ],

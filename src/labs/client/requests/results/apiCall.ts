@@ -51,6 +51,11 @@ function describeAttempts(trace: Trace, end: number): TextPiece[] {
     else if (/^[A-Z_]+$/.test(outcome)) errors.add(outcome)
     else if (outcome !== 'response' && outcome !== 'metadata') lost++
   }
+  if (attempts === 0 && internal > 0)
+    return joinSentences([
+      [`the client makes ${formatCount(internal, 'attempt')} to fetch metadata`],
+      ['the request of the call is never sent'],
+    ])
   const subjectOf = (count: number, one: string, many: string): string =>
     count === attempts
       ? `${count === 1 ? 'it' : 'each'} ${one}`
