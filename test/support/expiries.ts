@@ -3,7 +3,7 @@ import { hasKind, hasRule, kindOf, ruleOf, type Trace, wordAt } from '../../src/
 import { REMOVED_BY_REPLACED, WAIT_EXPIRED } from '../../src/labs/failover/consumers/events.ts'
 import { NO_HEARTBEAT_RESPONSE } from '../../src/labs/failover/consumers/rules.ts'
 import { PARTITION, SESSION } from '../../src/labs/failover/trace/events.ts'
-import { REGISTRATION_TIMEOUT } from '../../src/labs/failover/trace/rules.ts'
+import { HEARTBEAT_TIMEOUT, REGISTRATION_TIMEOUT, SHUTDOWN_TIMEOUT } from '../../src/labs/failover/trace/rules.ts'
 import { REQUEST_TIMEOUT, ROLE } from '../../src/labs/quorum/trace/events.ts'
 import { expiredTimerOf } from '../../src/labs/quorum/trace/rows.ts'
 import { BACKOFF_TIMED_OUT } from '../../src/labs/quorum/trace/rules.ts'
@@ -17,7 +17,12 @@ const isGroupExpiry = (trace: Trace, row: number, otherKinds: readonly number[] 
 
 function isFailoverExpiry(trace: Trace, row: number): boolean {
   if (hasKind(trace, row, SESSION) && wordAt(trace, row, 'state') === 'refused') return false
-  if ([NO_HEARTBEAT_RESPONSE, REGISTRATION_TIMEOUT].some((rule) => hasRule(trace, row, rule))) return true
+  if (
+    [NO_HEARTBEAT_RESPONSE, REGISTRATION_TIMEOUT, HEARTBEAT_TIMEOUT, SHUTDOWN_TIMEOUT].some((rule) =>
+      hasRule(trace, row, rule),
+    )
+  )
+    return true
   return isGroupExpiry(trace, row, [SESSION, PARTITION, CLOSE, WAIT_EXPIRED, REMOVED_BY_REPLACED])
 }
 

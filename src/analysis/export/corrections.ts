@@ -53,6 +53,10 @@ const consumerProtocol = groupSetting('group.protocol', /consumer/i)
 const classicProtocol: Condition = (...all) => !consumerProtocol(...all)
 const hasBacklog: Condition = (_, { workload }) => 'backlog' in workload && Boolean(workload.backlog)
 const hasCombinedNodes: Condition = (_, { workload }) => 'combinedNodes' in workload && Boolean(workload.combinedNodes)
+const mayLoseController = anyOf(
+  hasCombinedNodes,
+  hasFault('kill controller', 'cut controller', 'stop zone', 'cut zone'),
+)
 /** The workload of Consumer groups has no such number. */
 const hasConsumers: Condition = (_, { workload }) => !('startupTime' in workload) || Boolean(workload.consumers)
 const maySkipTime: Condition = (_, __, until) => until === 'auto' || until > 30 * 60_000
@@ -273,10 +277,7 @@ export const corrections: readonly Correction[] = [
     id: 'quorum-timers',
     text: 'The timeouts of the quorum decide when there is a new controller. One without a majority resigns after 1.5 fetch timeouts, and before 3.7 not at all.',
     labs: ['failover'],
-    needs: [
-      since('3.3.0'),
-      anyOf(hasCombinedNodes, hasFault('kill controller', 'cut controller', 'stop zone', 'cut zone')),
-    ],
+    needs: [since('3.3.0'), mayLoseController],
   },
   {
     id: 'offsets-topic',
@@ -338,9 +339,25 @@ export const corrections: readonly Correction[] = [
   },
   {
     id: 'registration-retry',
-    text: 'Kafka 3.9.2 and 4.0.1 already repeat a refused registration every heartbeat interval.',
+    text: 'Kafka 3.9.2 and 4.0.1 already repeat a refused registration every heartbeat interval. Before that, the broker’s own session timeout limits the backoff.',
     labs: ['failover'],
-    needs: [since('3.9.2'), before('4.1.0')],
+    needs: [since('3.3.0'), before('4.1.0')],
+  },
+  {
+    id: 'heartbeat-timeout',
+    text: 'With KRaft, a broker’s heartbeat waits for a failed controller until its own timeout, and then backs off. A new controller can fence the broker in that time.',
+    labs: ['failover'],
+    needs: [since('3.3.0'), mayLoseController],
+  },
+  {
+    id: 'shutdown-timeout',
+    text: 'With KRaft, a broker exits if no controller approves its controlled shutdown within 5 min.',
+    labs: ['failover'],
+    needs: [
+      since('3.3.0'),
+      hasFault('shut down', 'restart', 'rolling restart'),
+      anyOf(mayLoseController, hasFault('pause', 'black hole')),
+    ],
   },
 ]
 

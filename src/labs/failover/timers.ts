@@ -1,6 +1,7 @@
 // The timers of a failover: those of the cluster, the producer and the consumers.
 
 import { memoize } from '../../base/core/memoize.ts'
+import { formatPreciseDuration } from '../../base/core/text/duration.ts'
 import type { Timer } from '../../base/core/timers.ts'
 import { consumerKey } from '../../base/kafka/settings/consumerKeys.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
@@ -14,7 +15,7 @@ import { keys, REQUEST_KEY, SETUP_KEY, sessionKeyOf } from './scenario/settingKe
 import { hasConsumers } from './scenario/types.ts'
 import type { FailoverInput, GroupInput } from './scenario/world.ts'
 
-const timer = (id: string, name: string, runBy: string, input: string, absence?: string): Timer => ({
+const timer = (id: string, name: string, runBy: string, input: string | undefined, absence?: string): Timer => ({
   id,
   name,
   runBy,
@@ -33,6 +34,7 @@ export const failoverTimers = memoize((scenario: Scenario): Timer[][] => {
 
 function timersOf(input: FailoverInput, [request, delivery, ...ofProducer]: readonly Timer[]): Timer[] {
   const { behavior, election, group } = input
+  const { decidedBy, ownSession } = input.heartbeatTimeout
   const isKRaft = behavior.mode === 'KRaft'
   const onlyKRaft = isKRaft ? undefined : 'not with ZooKeeper'
   return [
@@ -46,6 +48,11 @@ function timersOf(input: FailoverInput, [request, delivery, ...ofProducer]: read
     timer('replica-lag', 'Replica lag time', 'leader', keys.lagTime),
     timer('quorum-fetch', 'Fetch timeout', 'controllers', election.decidedBy, onlyKRaft),
     timer('registration', 'Registration', 'broker', keys.registration, onlyKRaft),
+    {
+      ...timer('broker-heartbeat', 'Heartbeat timeout', 'broker', decidedBy, onlyKRaft),
+      formula: decidedBy && decidedBy !== keys.heartbeat ? `0.5 × ${formatPreciseDuration(ownSession)}` : undefined,
+    },
+    timer('controlled-shutdown', 'Shutdown timeout', 'broker', undefined, onlyKRaft),
     { ...timer('fetch-backoff', 'Replica fetch backoff', 'follower', keys.fetchBackoff), isInterval: true },
     ...ofProducer,
   ]

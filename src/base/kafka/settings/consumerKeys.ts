@@ -22,6 +22,11 @@ export const consumerKey = (key: string): string => (prefixedKeys.includes(key) 
 /** The default of the cluster, which the offsets topic has. Without the prefix, it is the value of the topic. */
 export const CLUSTER_MIN_ISR_KEY = 'broker.min.insync.replicas'
 
+/** The value in a broker's own configuration. Without the prefix, it is the value of the controller. */
+export const OWN_SESSION_KEY = 'broker.broker.session.timeout.ms'
+
 /** The name in Kafka. */
 export const withoutPrefix = (key: string): string =>
-  key.startsWith(CONSUMER_PREFIX) || key === CLUSTER_MIN_ISR_KEY ? key.slice(key.indexOf('.') + 1) : key
+  key.startsWith(CONSUMER_PREFIX) || key === CLUSTER_MIN_ISR_KEY || key === OWN_SESSION_KEY
+    ? key.slice(key.indexOf('.') + 1)
+    : key

@@ -13,7 +13,7 @@ import {
   releaseById,
 } from '../releases.ts'
 import { newestVersion } from '../versions.ts'
-import { CLUSTER_MIN_ISR_KEY, consumerKey, withoutPrefix } from './consumerKeys.ts'
+import { CLUSTER_MIN_ISR_KEY, consumerKey, OWN_SESSION_KEY, withoutPrefix } from './consumerKeys.ts'
 import {
   brokerSettings,
   controllerSettings,
@@ -121,6 +121,7 @@ function rangesOf(component: Component): Ranges {
       ...rangesOf('topic'),
       ...producerSettings,
       ...brokerSettings,
+      [OWN_SESSION_KEY]: brokerSettings[withoutPrefix(OWN_SESSION_KEY)],
       [CLUSTER_MIN_ISR_KEY]: topicSettings[withoutPrefix(CLUSTER_MIN_ISR_KEY)],
     }
   }

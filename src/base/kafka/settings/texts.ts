@@ -418,6 +418,13 @@ export const settingTexts: { readonly [key: string]: Texts } = {
     modeled:
       'The session ends this long after the last heartbeat, even if the broker’s connection was closed. Since 4.0, the controller checks the sessions every eighth of this time.',
   },
+  'broker.broker.session.timeout.ms': {
+    help: 'The broker.session.timeout.ms in a broker’s own configuration. From 3.3.2 to 3.9.1, and in 4.0.0, a heartbeat times out after half of it.',
+    source: 'BrokerServer.startup; KAFKA-14392, KAFKA-19294',
+    modeled:
+      'It also limits the backoff of those releases. Unless it is set, combined nodes have the controller’s value.',
+    leavesOut: 'controller.socket.timeout.ms, which limits the timeout, is always 30 s.',
+  },
   'initial.broker.registration.timeout.ms': {
     help: 'How long a starting broker tries to register with the KRaft controller before it exits.',
     source: 'BrokerLifecycleManager',

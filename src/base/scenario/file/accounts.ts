@@ -2,7 +2,7 @@
 // or a check, and the values in a log all go through `accountFor`.
 
 import { javaEquivalents, javaValueOf, keysWithOtherMeaning } from '../../kafka/librdkafka/javaEquivalents.ts'
-import { CLUSTER_MIN_ISR_KEY, consumerKey, withoutPrefix } from '../../kafka/settings/consumerKeys.ts'
+import { CLUSTER_MIN_ISR_KEY, consumerKey, OWN_SESSION_KEY, withoutPrefix } from '../../kafka/settings/consumerKeys.ts'
 import {
   ageLimitOf,
   effectOfSetting,
@@ -63,7 +63,14 @@ const USUAL_REQUEST_MS = 30_000
 
 export const isUsed = ({ fate }: Account<unknown>): boolean => fate === 'applied' || fate === 'equivalent'
 
-/** A setting can have 2 accounts, because the minimum of a server is also that of the offsets topic. Of equal ones, the last counts. */
+/** Whether a broker has the controller's session timeout. That sets no session, but can set the timeout of its heartbeats. */
+export const isOwnSession = ({ given, fate, key }: Account<GivenSetting>, component: Component): boolean =>
+  component === 'cluster' && fate === 'misplaced' && key === withoutPrefix(OWN_SESSION_KEY) && isOfServer(given)
+
+/**
+ * A setting can have 2 accounts: the minimum of a server is also that of the offsets topic, and see `isOwnSession`.
+ * Of equal ones, the last counts.
+ */
 export function accountFor<Given extends GivenSetting>(settings: readonly Given[], target: Target): Account<Given>[] {
   const accounts = settings.map((given) => accountOf(given, target))
   const used = accounts.filter(isUsed)
@@ -71,6 +78,8 @@ export function accountFor<Given extends GivenSetting>(settings: readonly Given[
     const { given, key } = own
     if (isUsed(own) && isOptional(own, used, target) && target.takes?.(key) === false)
       return { ...own, fate: 'unusable' }
+    if (isOwnSession(own, target.component) && target.takes?.(OWN_SESSION_KEY) !== false)
+      return [own, { ...own, fate: 'applied', key: OWN_SESSION_KEY }]
     const isOfCluster = own.key === MIN_ISR && isUsed(own) && isOfServer(given) && target.hasConsumers
     return isOfCluster ? [own, { ...own, key: CLUSTER_MIN_ISR_KEY }] : own
   })

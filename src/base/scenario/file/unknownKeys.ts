@@ -5,7 +5,7 @@ import { formatCount, formatList } from '../../core/text/grammar.ts'
 import { matchWord, similarWord } from '../../core/text/spelling.ts'
 import { DNS_TTL_KEY } from '../../kafka/dnsCache.ts'
 import { javaEquivalents } from '../../kafka/librdkafka/javaEquivalents.ts'
-import { withoutPrefix } from '../../kafka/settings/consumerKeys.ts'
+import { OWN_SESSION_KEY, withoutPrefix } from '../../kafka/settings/consumerKeys.ts'
 import { effectOfSetting } from '../../kafka/settings/effects.ts'
 import { declaredSetting, settingInAnyRelease, settingKeys } from '../../kafka/settings/form.ts'
 import type { Component } from '../../kafka/settings/types.ts'
@@ -122,5 +122,10 @@ export function warningAbout(
   if (role === 'consumer' && settingInAnyRelease(key, 'consumer'))
     return { what: 'This lab simulates this setting only for the producer.', hint: 'Remove it.' }
   const [owner] = ownersOf(component, key)
+  if (role === 'broker' && key === withoutPrefix(OWN_SESSION_KEY))
+    return {
+      what: 'Only the controller’s value sets the session. Up to Kafka 3.9.1, and in 4.0.0, a broker’s value limits the waits of its heartbeats.',
+      hint: `To change the session, move it to "${owner}".`,
+    }
   return { what: `A ${role} ignores this ${owner} setting, so the run does too.`, hint: `Move it to "${owner}".` }
 }

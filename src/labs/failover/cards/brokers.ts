@@ -139,8 +139,8 @@ function timerRow(servers: Servers, members: Members | undefined, { brokers }: B
   const running = firstToExpire([
     ...lags.filter((lag) => removalOf(servers, servers.names.indexOf(lag.peer ?? ''), lag, at) === lag),
     ...servers.source
-      .runningAt(at, { ids: ['registration', 'fetch-backoff'], nodes })
-      .filter(({ id, node }) => id === 'registration' || holdsWrites(servers, node, at)),
+      .runningAt(at, { ids: ['registration', 'broker-heartbeat', 'controlled-shutdown', 'fetch-backoff'], nodes })
+      .filter(({ id, node }) => id !== 'fetch-backoff' || holdsWrites(servers, node, at)),
     ...(members && working.includes(servers.coordinator.at(at)) ? members.coordinatorTimersAt(at) : []),
   ])
   const follower = lags.at(0)?.peer
@@ -161,6 +161,8 @@ function labelOf(servers: Servers, timer: RunningTimer): Words {
     const removal = `then removes ${peer} at ${when}`
     return [`${name}, ${removal}`, `Lag time, ${removal}`, `Lag, ${removal}`, `Lag, removal at ${when}`, 'Lag time']
   }
+  if (id === 'broker-heartbeat') return [name, 'Heartbeat']
+  if (id === 'controlled-shutdown') return [name, 'Shutdown']
   if (id === 'session') return [`${capitalize(peer)} session`, capitalize(peer), 'Session']
   return id === 'fetch-backoff' ? [name, 'Fetch backoff'] : name
 }

@@ -27,7 +27,7 @@ import { sentence } from './sentences.ts'
 addRuleTexts({ ...requestRuleTexts, ...ruleTexts })
 
 const kindsByTopic = {
-  sessions: [kind.PROCESS, kind.SESSION, kind.HEARTBEAT, kind.QUORUM],
+  sessions: [kind.PROCESS, kind.SESSION, kind.HEARTBEAT, kind.HEARTBEAT_WAITS, kind.HEARTBEAT_EXPIRED, kind.QUORUM],
   'leaders and ISR': [kind.PARTITION, kind.ROLE, kind.WRITES, kind.TRUNCATED],
   replication: [kind.COPIED, kind.HIGH_WATERMARK],
 }
@@ -84,6 +84,9 @@ function causes(trace: Trace, row: number, scenario: Scenario, variant: number):
 
 /** A change of a partition is decided by the session that has ended, unless it has a setting of its own. */
 function decidedInCluster(trace: Trace, row: number, scenario: Scenario, variant: number): DecidingFactor {
+  const setting =
+    hasKind(trace, row, kind.HEARTBEAT_EXPIRED) && runOf(trace, scenario, variant).input.heartbeatTimeout.decidedBy
+  if (setting) return decidingFactorOf({ ...ruleOf(trace, row), owner: 'setting', setting }, scenario, variant)
   const bySession = hasKind(trace, row, kind.PARTITION) && ruleOf(trace, row).owner === 'client'
   return decidingFactorOf(ruleOf(trace, bySession ? causeOf(trace, row) : row), scenario, variant)
 }

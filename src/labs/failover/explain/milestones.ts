@@ -30,10 +30,14 @@ export function milestoneOf(trace: Trace, row: number): Milestone | undefined {
     case kind.QUORUM:
       return { role: has(rule.CONTROLLER_ELECTED) ? 'election' : lacksMajority(trace, row) ? 'harm' : 'change' }
     case kind.PROCESS:
-      if (has(rule.REGISTRATION_TIMEOUT)) return { role: 'expiry' }
+      if (has(rule.REGISTRATION_TIMEOUT) || has(rule.SHUTDOWN_TIMEOUT)) return { role: 'expiry' }
       return has(rule.OLD_NODE) || ['stopping', 'running'].includes(wordAt(trace, row, 'state'))
         ? { role: 'change' }
         : undefined
+    case kind.HEARTBEAT_WAITS:
+      return { role: 'change' }
+    case kind.HEARTBEAT_EXPIRED:
+      return { role: 'expiry' }
     case kind.TRUNCATED:
       return { role: 'harm' }
     case WAIT_EXPIRED: {

@@ -51,6 +51,16 @@ export const ruleTexts: RuleTexts<RuleIds<typeof rules>> = {
     source: 'ReplicationControlManager.handleBrokerInControlledShutdown; KafkaController.doControlledShutdown',
     description: 'The controller moves a broker’s leaders and removes it from the ISRs before its process ends.',
   },
+  'controlled-shutdown-timeout': {
+    source: 'BrokerServer.shutdown',
+    description:
+      'A broker waits 5 min for the controller to approve its shutdown. Then it stops, even if it still leads.',
+  },
+  'broker-heartbeat-timeout': {
+    source: 'NodeToControllerRequestThread; KAFKA-14392, KAFKA-19294',
+    description:
+      'A broker leaves a silent controller only when its heartbeat times out, after at most 30 s. From 3.3.2, that takes half of its own session timeout. From 3.9.2 and 4.0.1, it takes 1 heartbeat interval.',
+  },
   'clean-election': {
     source: 'PartitionChangeBuilder.electAnyLeader',
     description:

@@ -74,6 +74,7 @@ function describeProcess({ trace, row, who, has }: Event): string {
   if (state === 'running') return `${who} accepts clients again.`
   if (state === 'stopping') return `${who} begins a controlled shutdown.`
   if (has(rule.REGISTRATION_TIMEOUT)) return `${who} exits, because it could not register in time.`
+  if (has(rule.SHUTDOWN_TIMEOUT)) return `${who} exits, because no controller has approved its shutdown in time.`
   return has(rule.OLD_NODE)
     ? `${who} exits, because its old ZooKeeper node still exists.`
     : `The process of ${subjectAt(trace, row).name} ends.`
@@ -158,6 +159,14 @@ const describers = new Map<number, (event: Event) => string | undefined>([
   [kind.ROLE, describeRole],
   [kind.WRITES, ({ trace, row, field }) => `Partition ${field('partition')} ${writeStateText(trace, row)}.`],
   [kind.HEARTBEAT, ({ who, field }) => `${who} renews its session until ${formatDuration(field('expiresAt'))}.`],
+  [
+    kind.HEARTBEAT_WAITS,
+    ({ who, field }) =>
+      field('controller') === kind.NO_LEADER
+        ? `${who} finds no active controller for its heartbeat.`
+        : `${who} sends a heartbeat to controller ${field('controller') + 1}, which does not respond.`,
+  ],
+  [kind.HEARTBEAT_EXPIRED, ({ who }) => `${who}’s heartbeat times out.`],
   [
     kind.COPIED,
     ({ trace, row, who, field, broker }) =>

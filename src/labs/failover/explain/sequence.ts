@@ -26,6 +26,7 @@ const NOTED_KINDS = new Set([
   kind.PARTITION,
   kind.TRUNCATED,
   kind.QUORUM,
+  kind.HEARTBEAT_EXPIRED,
 ])
 
 export function sequence(trace: Trace): Sequence {

@@ -4,7 +4,9 @@ import { asNotes, type LabNote } from '../../../analysis/results/notes/note.ts'
 import type { Trace } from '../../../base/core/trace/trace.ts'
 import { groupSettingsIn } from '../../../base/kafka/settings/form.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
+import { describeLastingStall } from '../../../models/client/results/stalledHandshake.ts'
 import { groupRemarks, scaleNotes, settingMarks } from '../scenario/remarks.ts'
+import { keys } from '../scenario/settingKeys.ts'
 import { coverageNotes } from './coverage.ts'
 import { knownDifferencesOf } from './knownDifferences.ts'
 import { untriedRisksOf } from './untriedRisks.ts'
@@ -12,10 +14,11 @@ import { runOf } from './variantRun.ts'
 
 export function notes(trace: Trace, scenario: Scenario, variant: number): LabNote[] {
   const run = runOf(trace, scenario, variant)
-  const { producer, behavior, workload } = run.input
+  const { producer, behavior, workload, controllers } = run.input
   const { config } = scenario.variants[variant]
+  const notedKeys = ['batch.size', 'buffer.memory', ...(controllers ? [keys.ownSession] : [])]
   const isGiven = (key: string): boolean =>
-    key in groupSettingsIn(config) || (['batch.size', 'buffer.memory'].includes(key) && key in (config.cluster ?? {}))
+    key in groupSettingsIn(config) || (notedKeys.includes(key) && key in (config.cluster ?? {}))
   return [
     ...untriedRisksOf(scenario, run, variant),
     ...knownDifferencesOf(scenario, run, variant),
@@ -32,6 +35,7 @@ export function notes(trace: Trace, scenario: Scenario, variant: number): LabNot
       behavior.mode === 'ZooKeeper' &&
         (workload.combinedNodes || workload.zones > 1) &&
         'ZooKeeper and its controller do not fail in this simulation.',
+      describeLastingStall(trace),
       ...groupRemarks(scenario),
     ]),
     ...coverageNotes(scenario, variant),

@@ -3,8 +3,17 @@
 import { countReading, type Progress, type Reading, type Readings } from '../../../base/core/measure.ts'
 import { lengthOf, type Range } from '../../../base/core/range.ts'
 import { formatNumber } from '../../../base/core/text/number.ts'
-import { hasRule, kindOf, rowsOfKind, type Trace, timeOfRow } from '../../../base/core/trace/trace.ts'
+import {
+  hasRule,
+  kindOf,
+  rowsOfKind,
+  subjectOf,
+  type Trace,
+  timeOfRow,
+  wordAt,
+} from '../../../base/core/trace/trace.ts'
 import type { failoverMeasures } from '../measures.ts'
+import { SHUTDOWN_TIMEOUT_MS } from '../scenario/brokerTimeouts.ts'
 import type { FailoverInput } from '../scenario/world.ts'
 import { requestTimeOf } from '../scenario/world.ts'
 import { PARTITION, PROCESS, QUORUM, SESSION, TRUNCATED } from '../trace/events.ts'
@@ -200,9 +209,20 @@ export function progressOf({ trace, input, records, outages }: FailoverRun, faul
       (isChanging && 'the cluster is still changing') ||
       undefined,
     tryUntil:
-      faultsEndAt +
+      Math.max(faultsEndAt, input.controllers ? shutdownsEndAt(trace) : 0) +
       Math.max(detection, recovery, producer.config.deliveryTimeout) +
       Math.ceil(workload.recordEvery) +
       5 * TAIL_MS,
   }
+}
+
+/** When the last controlled shutdown times out, of those that no controller has approved. 0 without one. */
+function shutdownsEndAt(trace: Trace): number {
+  const ends = new Map<number, number>()
+  for (const row of rowsOfKind(trace, PROCESS)) {
+    const broker = subjectOf(trace, row)
+    if (wordAt(trace, row, 'state') === 'stopping') ends.set(broker, timeOfRow(trace, row) + SHUTDOWN_TIMEOUT_MS)
+    else if (timeOfRow(trace, row) < (ends.get(broker) ?? 0)) ends.delete(broker)
+  }
+  return Math.max(0, ...ends.values())
 }

@@ -30,7 +30,7 @@ import { AWAITS_MEMORY, BATCH } from '../../../models/client/trace/producerEvent
 import { QUEUE_FULL } from '../../../models/client/trace/producerRules.ts'
 import { queueLimitOf } from '../scenario/librdkafka.ts'
 import { keys, sessionKeyOf } from '../scenario/settingKeys.ts'
-import { PARTITION, QUORUM, SESSION, TRUNCATED } from '../trace/events.ts'
+import { HEARTBEAT_EXPIRED, HEARTBEAT_WAITS, PARTITION, QUORUM, SESSION, TRUNCATED } from '../trace/events.ts'
 import { brokerName } from '../trace/rows.ts'
 import { FOLLOWER_LAGS, RENEWED_SESSION } from '../trace/rules.ts'
 import { expiredRequestsOf, type FailoverRun } from './failoverRun.ts'
@@ -91,6 +91,7 @@ export function statements(trace: Trace, scenario: Scenario, measure: string): S
   if (measure === 'blocked') return [...blockStatements(run), ...ofOutage]
   if (measure === 'expired')
     return [
+      ...heartbeatStatements(run, 0, trace.until),
       {
         suspects: [sessionKeyOf(run.input.behavior)],
         about: ['faults'],
@@ -122,6 +123,25 @@ function renewedSessionStatement({ trace, setting, nameOf }: Described, part: Ou
   }
 }
 
+/** For a healthy broker that is fenced between 2 instants, because its heartbeat does not reach the active controller. */
+function heartbeatStatements({ trace, input, setting }: Described, from: number, to: number): Statement[] {
+  const fenced = rowsOfKind(trace, SESSION).find(
+    (row) =>
+      wordAt(trace, row, 'state') === 'fenced' &&
+      from <= timeOfRow(trace, row) &&
+      timeOfRow(trace, row) <= to &&
+      [HEARTBEAT_WAITS, HEARTBEAT_EXPIRED].some((kind) => hasKind(trace, causeOf(trace, row), kind)),
+  )
+  if (fenced === undefined) return []
+  const { length, decidedBy } = input.heartbeatTimeout
+  const broker = brokerName(trace, fieldOf(trace, fenced, 'broker'))
+  const text = [
+    `the healthy ${broker} is fenced, because its heartbeat waits ${formatResultDuration(length)} for a failed controller`,
+    ...(decidedBy ? [' (', setting(decidedBy), ' on the broker)'] : []),
+  ]
+  return [{ suspects: [...new Set([decidedBy ?? keys.ownSession, keys.session])], about: ['faults'], text }]
+}
+
 export function partStatement(run: Described, part: OutagePart, all: readonly OutagePart[]): Statement | undefined {
   const { setting } = run
   const total = all.reduce((sum, { kind, from, to }) => (kind === part.kind ? sum + to - from : sum), 0)
@@ -130,6 +150,10 @@ export function partStatement(run: Described, part: OutagePart, all: readonly Ou
   const restart = ['startupTime', 'catchUpTime', sessionKeyOf(run.input.behavior)]
   const renewed = renewedSessionStatement(run, part)
   if (renewed) return renewed
+  if (part.kind === 'no leader' || part.kind === 'too few replicas') {
+    const [ofHeartbeat] = heartbeatStatements(run, part.from - run.input.config.sessionTimeout, part.to)
+    if (ofHeartbeat) return ofHeartbeat
+  }
   switch (part.kind) {
     case 'leader failed':
       return detectionStatement(run, part, run.nameOf(part.broker))

@@ -18,6 +18,7 @@ import type { ClusterBehavior } from '../behavior/behavior.ts'
 import { modeOf, releaseBehavior } from '../behavior/releases.ts'
 import { isConsumerFault, namedConsumersOf } from '../consumerFaults.ts'
 import { isClusterFault } from '../faults.ts'
+import { heartbeatTimeoutOf } from './brokerTimeouts.ts'
 import { electionTimersOf } from './electionTimers.ts'
 import { ackTimeoutOf, settingsFor, withQueueOf } from './librdkafka.ts'
 import { assignmentsIn } from './placement.ts'
@@ -120,6 +121,7 @@ export function compile(scenario: Scenario, variant: number, rowLimit: number = 
     isCompiledForSeed: workload.placement !== 'in order',
     controllers,
     election: electionTimersOf(workload, spec),
+    heartbeatTimeout: heartbeatTimeoutOf(spec, setting, behavior, workload.combinedNodes),
     ackTimeout: ackTimeoutOf(scenario),
     // librdkafka changes the partition every 10 ms, and does not avoid a slow one.
     partitioning: workload.keys || scenario.targets?.producer ? undefined : partitioningOf(setting, recordSize),

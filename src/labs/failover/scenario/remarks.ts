@@ -147,6 +147,18 @@ export function settingMarks(scenario: Scenario, variant: number): SettingMark[]
     marks.push(unused(AVAILABILITY_KEY, 'not with keys', `${AVAILABILITY_KEY} applies only to records without a key.`))
   if (behavior.mode === 'KRaft' && election.decidedBy !== keys.quorumFetch)
     marks.push(unused(keys.quorumFetch, 'replaced', 'The election time of the scenario replaces this setting.'))
+  if (
+    behavior.mode === 'KRaft' &&
+    behavior.heartbeatTimeout === 'heartbeat interval' &&
+    behavior.registrationRetry === 'heartbeat interval'
+  )
+    marks.push(
+      unused(
+        keys.ownSession,
+        'not in this release',
+        'From Kafka 3.9.2 and 4.0.1, a broker’s own session timeout does not delay its heartbeats (KAFKA-19294). For an earlier patch, name it, such as 3.9.1.',
+      ),
+    )
   if (isTrue(given(keys.unclean)) && !config.allowsUnclean)
     marks.push({
       key: keys.unclean,

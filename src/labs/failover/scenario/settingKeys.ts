@@ -1,10 +1,11 @@
 // The keys of the topic, broker and controller settings that affect a failover.
 
-import { CLUSTER_MIN_ISR_KEY, consumerKey } from '../../../base/kafka/settings/consumerKeys.ts'
+import { CLUSTER_MIN_ISR_KEY, consumerKey, OWN_SESSION_KEY } from '../../../base/kafka/settings/consumerKeys.ts'
 import type { ClusterBehavior, Mode } from '../behavior/behavior.ts'
 
 export const keys = {
   session: 'broker.session.timeout.ms',
+  ownSession: OWN_SESSION_KEY,
   heartbeat: 'broker.heartbeat.interval.ms',
   registration: 'initial.broker.registration.timeout.ms',
   zookeeperSession: 'zookeeper.session.timeout.ms',
@@ -28,7 +29,7 @@ export const sessionKeyOf = ({ mode }: Pick<ClusterBehavior, 'mode'>): string =>
 /** The settings that have no effect in a mode. */
 export const unusedKeys: { readonly [mode in Mode]: readonly string[] } = {
   KRaft: [keys.zookeeperSession],
-  ZooKeeper: [keys.session, keys.heartbeat, keys.registration, keys.quorumFetch, keys.quorumElection],
+  ZooKeeper: [keys.session, keys.ownSession, keys.heartbeat, keys.registration, keys.quorumFetch, keys.quorumElection],
 }
 
 /** Of the consumers. */

@@ -6,6 +6,7 @@ import type { ClientInput, ClientWorld, ProducerWorld } from '../../../models/cl
 import type { GroupWorld } from '../../../models/group/scenario/world.ts'
 import type { ClusterBehavior } from '../behavior/behavior.ts'
 import type { ClusterFaultKind } from '../faults.ts'
+import type { HeartbeatTimeout } from './brokerTimeouts.ts'
 import type { ElectionTimers } from './electionTimers.ts'
 import type { Scale, Steps } from './reduction.ts'
 import type { CompleteFailover } from './types.ts'
@@ -117,6 +118,8 @@ export type FailoverInput = ClientInput &
     /** Undefined if the controller never fails. */
     readonly controllers: Controllers | undefined
     readonly election: ElectionTimers
+    /** Only KRaft uses it. */
+    readonly heartbeatTimeout: HeartbeatTimeout
     /** How long a leader waits for its followers, if that is not the producer's request timeout. */
     readonly ackTimeout?: number | undefined
     /** Undefined if each partition gets its share, as with keys. */

@@ -54,7 +54,7 @@ export class Cluster implements Brokers {
     const Lifecycle = behavior.mode === 'KRaft' ? KRaftLifecycle : ZooKeeperLifecycle
     this.controller = new Controller(context, {
       published: (metadata) => this.processes.forEach((process) => process.learn(metadata)),
-      faultRowOf: (broker) => this.processes[broker].faultRow,
+      faultRowOf: (broker) => this.processes[broker].silenceRow,
     })
     this.processes = brokers.map(
       (id) => new BrokerProcess(id, context, this.controller, network, (process) => new Lifecycle(process)),

@@ -33,15 +33,21 @@ type Session = {
 
 export type ControllerListener = {
   published(metadata: ClusterMetadata): void
-  /** The row of the fault that keeps a broker from sending heartbeats. */
+  /** The row of the event that keeps a broker's heartbeats from arriving. */
   faultRowOf(broker: number): number
 }
+
+/** The indexes of the quorum's leader, or NO_LEADER, and of the controllers that are paused or drop all packets. */
+type Voters = { readonly leader: number; readonly silent: readonly number[] }
 
 export class Controller {
   metadata: ClusterMetadata
   /** Whether there is an active controller with a majority, and the requests that wait for one. */
   isAvailable = true
   readonly waiting: (() => void)[] = []
+  voters: Voters
+  /** The row at which it last stopped being available. */
+  lossRow = 0
   /** After an election, an instant at which it checks the sessions. */
   private checkPhase: number | undefined
   private readonly partitions: PartitionState[]
@@ -53,6 +59,7 @@ export class Controller {
     private readonly brokers: ControllerListener,
   ) {
     const { brokers: all, config, behavior } = context.input
+    this.voters = { leader: context.input.controllers?.active ?? 0, silent: [] }
     this.isKRaft = behavior.mode === 'KRaft'
     this.partitions = context.assignments.map((isr) => ({
       leader: isr[0],
@@ -83,8 +90,16 @@ export class Controller {
     }
   }
 
+  /** After a change, the requests that wait try again. */
+  setVoters(voters: Voters): void {
+    if (voters.leader === this.voters.leader && toBits(voters.silent) === toBits(this.voters.silent)) return
+    this.voters = voters
+    for (const request of this.waiting.splice(0)) request()
+  }
+
   /** No session expires without an active controller. */
   deactivate(row: number): void {
+    if (this.isAvailable) this.lossRow = row
     this.isAvailable = false
     for (const { stopwatch } of this.sessions) stopwatch?.stop(row)
   }

@@ -2,7 +2,6 @@
 // Kafka       BrokerServer, KafkaServer; BrokerMetadataPublisher; ReplicaManager.becomeLeaderOrFollower.
 // Leaves out  the recovery of logs. A kill loses nothing that was appended, because the page cache survives.
 
-import type { Stopwatch } from '../../../base/core/trace/periodLog.ts'
 import { INJECTED_FAULT } from '../../../base/core/trace/rules.ts'
 import { word } from '../../../base/core/trace/words.ts'
 import type { Selector } from '../../../models/client/simulation/network/selector.ts'
@@ -18,6 +17,10 @@ export type Lifecycle = {
   /** Registers a new process, from `asksAt` on. */
   register(asksAt: number, unfenceDelay: number): void
   shutDown(): void
+  /** Called after the process has ended by the rule `why`. */
+  end?(why: number): void
+  /** The latest row of a heartbeat without a response, until one arrives. */
+  readonly failureRow?: number | undefined
 }
 
 export type ReplicaListener = {
@@ -43,7 +46,6 @@ export class BrokerProcess {
   readonly faults = { down: 0, silent: 0, cut: 0 }
   readonly replicas: ReplicaListener[] = []
   readonly lifecycle: Lifecycle
-  readonly registration: Stopwatch | undefined
   /** The selectors of all clients. */
   readonly clients = new Set<Selector>()
   private incarnation = 0
@@ -58,13 +60,6 @@ export class BrokerProcess {
   ) {
     this.metadata = controller.metadata
     this.clients.add(network)
-    this.registration = context.periods?.watch({
-      timer: 'registration',
-      node: context.nameOf(id),
-      peer: 'controller',
-      waitsFor: 'its registration',
-      outcome: 'the broker exits',
-    })
     this.lifecycle = createLifecycle(this)
     this.lifecycle.begin()
   }
@@ -76,6 +71,11 @@ export class BrokerProcess {
 
   get faultRow(): number {
     return this.network.hosts.faultRow(this.fault, 0)
+  }
+
+  /** The row of the event that keeps its heartbeats from arriving. */
+  get silenceRow(): number {
+    return (this.isWorking ? this.lifecycle.failureRow : undefined) ?? this.faultRow
   }
 
   /** Runs an action at an instant, unless the process has ended. It waits while the broker is paused or cut off. */
@@ -92,9 +92,14 @@ export class BrokerProcess {
   /** Runs a request now, or else when there is an active controller. */
   withController(request: () => void): void {
     if (this.controller.isAvailable) return request()
+    this.afterQuorumChange(() => this.withController(request))
+  }
+
+  /** Runs an action after the next change among the controllers, unless the process has ended. */
+  afterQuorumChange(action: () => void): void {
     const { incarnation } = this
     this.controller.waiting.push(() => {
-      if (incarnation === this.incarnation) this.at(this.context.now, () => this.withController(request))
+      if (incarnation === this.incarnation) this.at(this.context.now, action)
     })
   }
 
@@ -130,8 +135,7 @@ export class BrokerProcess {
     this.wasClean = isClean
     this.incarnation++
     this.enter('down', why, cause)
-    if (why === rule.REGISTRATION_TIMEOUT) this.registration?.expire(this.row)
-    else this.registration?.stop(this.row)
+    this.lifecycle.end?.(why)
     this.start(this.row)
   }
 
@@ -167,7 +171,7 @@ export class BrokerProcess {
   private beginShutdown(): void {
     if (this.state !== 'running') return
     this.enter('stopping', rule.CONTROLLED_SHUTDOWN, this.faultRow)
-    this.withController(() => this.lifecycle.shutDown())
+    this.lifecycle.shutDown()
   }
 
   private apply(metadata: ClusterMetadata): void {

@@ -54,6 +54,8 @@ export class ControllerQuorum {
     const failed =
       ofLeader && ofLeader !== 'working' ? this.leader : conditions.findLastIndex((each) => each !== 'working')
     if (ofLeader === 'down' || ofLeader === 'resigned') this.leader = NO_LEADER
+    const silent = [...conditions.keys()].filter((index) => conditions[index] === 'silent')
+    this.controller.setVoters({ leader: this.leader, silent })
     if (state === this.state) return
     const {
       now,

@@ -83,3 +83,9 @@ export const WRITES = kind(
 
 /** `active` is the index of the active controller, or NO_LEADER. `running` of `voters` controllers work. */
 export const QUORUM = kind('QUORUM', { active: 'count', running: 'count', voters: 'count' })
+
+// Subject: a broker.
+
+/** A heartbeat gets no response. `controller` is the index of the silent one that it goes to, or NO_LEADER. */
+export const HEARTBEAT_WAITS = kind('HEARTBEAT_WAITS', { controller: 'count', expiresAt: 'instant' })
+export const HEARTBEAT_EXPIRED = kind('HEARTBEAT_EXPIRED', {})

@@ -32,3 +32,6 @@ export const QUORUM_STATE = rule('controller-quorum', 'client')
 export const CONTROLLER_ELECTED = rule('controller-elected', 'world')
 export const RENEWED_SESSION = rule('renewed-session', 'setting', keys.session)
 export const REGISTRATION_TIMEOUT = rule('registration-timeout', 'setting', keys.registration)
+/** Its setting depends on the variant (scenario/brokerTimeouts.ts). */
+export const HEARTBEAT_TIMEOUT = rule('broker-heartbeat-timeout', 'client')
+export const SHUTDOWN_TIMEOUT = rule('controlled-shutdown-timeout', 'client')

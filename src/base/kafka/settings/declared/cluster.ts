@@ -1,6 +1,6 @@
-// The settings of the offsets topic, the partitioner and a broker's start, which only a whole cluster simulates.
+// The settings of the offsets topic, the partitioner and a broker's timeouts, which only a whole cluster simulates.
 
-import { CLUSTER_MIN_ISR_KEY } from '../consumerKeys.ts'
+import { CLUSTER_MIN_ISR_KEY, OWN_SESSION_KEY } from '../consumerKeys.ts'
 import { type DeclaredSettings, MINUTE } from './setting.ts'
 
 export const clusterSettings: DeclaredSettings = {
@@ -36,5 +36,13 @@ export const clusterSettings: DeclaredSettings = {
     owners: ['broker'],
     unit: 'ms',
     slider: [1000, 10 * MINUTE],
+  },
+  [OWN_SESSION_KEY]: {
+    label: 'Session on the brokers',
+    labs: { failover: 'advanced' },
+    optionalIn: 'cluster',
+    owners: ['broker'],
+    unit: 'ms',
+    slider: [1000, MINUTE],
   },
 }

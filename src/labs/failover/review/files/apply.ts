@@ -15,7 +15,7 @@ import { rejectionsOf } from '../../../../base/kafka/verdicts/verdict.ts'
 import { resetSetting, setSetting } from '../../../../base/scenario/edit/edit.ts'
 import { type Open, withOpenSettings } from '../../../../base/scenario/edit/openSettings.ts'
 import type { Account, GivenSetting } from '../../../../base/scenario/file/accounts.ts'
-import { accountFor, controllerSetsMinIsr, isUsed } from '../../../../base/scenario/file/accounts.ts'
+import { accountFor, controllerSetsMinIsr, isOwnSession, isUsed } from '../../../../base/scenario/file/accounts.ts'
 import { asSimulatedChoice, ownersOf } from '../../../../base/scenario/file/settingSections.ts'
 import { inputOf } from '../../../../base/scenario/inputs/inputs.ts'
 import { ignoredSetting } from '../../../../base/scenario/openRules.ts'
@@ -88,13 +88,17 @@ function foreignKeysOf({ file, config, isNative }: Source, remarks: Remarks): st
 }
 
 /** Kafka ignores it too, unless the file was read as that of another process than it is. */
-function noteMisplaced({ key, given: { source, value } }: Account<FileSetting>, remarks: Remarks): void {
+function noteMisplaced(account: Account<FileSetting>, remarks: Remarks): void {
+  const { key, given } = account
+  const { source, value } = given
   const { file, config, owner } = source
   const [home] = ownersOf('cluster', key)
   // A server has clients of its own, with the same names for their settings.
   if (home === 'producer' && definitionOf(config.component, config.kafka, key))
     return void remarks.harmless.add(`${key} of the ${owner}`)
-  const what = `A ${owner} ignores ${key}, so the review does too.`
+  const what = isOwnSession(account, 'cluster')
+    ? `On a broker, ${key} does not set the session.`
+    : `A ${owner} ignores ${key}, so the review does too.`
   const hint = `It is a setting of the ${home}. Put it below a line "# ${home}", or into a file of its own.`
   if (key === 'acks' && !/^(all|-1)$/i.test(String(value))) remarks.problem(file, what, hint)
   else remarks.note(file, `${what} ${hint}`)
