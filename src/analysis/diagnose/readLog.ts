@@ -2,7 +2,7 @@
 // result has only times.
 
 import { countUpTo } from '../../base/core/binarySearch.ts'
-import { compareVersions } from '../../base/kafka/versions.ts'
+import { compareVersions, lastPatchOf } from '../../base/kafka/versions.ts'
 import { namedReleaseIn } from '../doctor/input/release.ts'
 import { wantedPhrases } from './causes.ts'
 import { cluesIn } from './log/clues.ts'
@@ -78,8 +78,10 @@ export class LogReader {
   /** The line of the current entry's first unknown timeout. */
   private unknownLine: number | undefined
   private readonly context = {
-    isSince: (version: string): boolean => this.kafka !== undefined && compareVersions(this.kafka, version) >= 0,
-    isBefore: (version: string): boolean => this.kafka !== undefined && compareVersions(this.kafka, version) < 0,
+    isSince: (version: string): boolean =>
+      this.kafka !== undefined && compareVersions(lastPatchOf(this.kafka), version) >= 0,
+    isBefore: (version: string): boolean =>
+      this.kafka !== undefined && compareVersions(lastPatchOf(this.kafka), version) < 0,
     followsTimeout: false,
     followsOwnClose: false,
   }

@@ -9,11 +9,11 @@ export function describeReleaseBasis({ releases, switches, behaviorOf }: Lab, ka
   const listed = listedRelease(releases, kafka)
   if (listed === undefined) return ''
   const { id, recorded } = listed
-  if (recorded === undefined) return id === kafka ? '' : `${releaseName(kafka)} follows the rules of ${id}.`
-  const [own, basis] = [behaviorOf(kafka), behaviorOf(recorded)]
+  if (recorded === undefined && id === kafka) return ''
+  const [own, basis] = [behaviorOf(kafka), behaviorOf(recorded ?? id)]
   const differences = Object.keys(own)
     .filter((name) => !switches[name].isUnused && own[name] !== basis[name])
     .map((name) => `“${switches[name].label}”`)
   const except = differences.length > 0 ? `, except for ${formatList(differences)}` : ''
-  return `${releaseName(kafka)} follows the recordings of ${recorded}${except}.`
+  return `${releaseName(kafka)} follows the ${recorded ? 'recordings' : 'rules'} of ${recorded ?? id}${except}.`
 }
