@@ -84,7 +84,7 @@ export const realFailover: RealLab = {
   inFlightCounts: ['duplicates', 'failedButWritten'],
 
   planOf(scenario, variant, until) {
-    const { workload, brokers, assignments, config, faults, controllers } = compile(
+    const { workload, brokers, assignments, config, faults, controllers, heartbeatTimeout } = compile(
       withDetail(scenario, 'exact'),
       variant,
     )
@@ -99,6 +99,9 @@ export const realFailover: RealLab = {
         ...givenSettings(scenario, variant, (key) => SERVER_KEYS.includes(key)),
         [keys.minIsr]: config.offsetsMinIsr,
       },
+      ...(heartbeatTimeout.decidedBy === keys.ownSession && {
+        brokerOnly: { [keys.session]: heartbeatTimeout.ownSession },
+      }),
       ...(workload.placement === 'kafka' && { racks: brokers.map((broker) => zoneOf(broker, workload.zones)) }),
       ...(workload.restartWaitsFor === 'port' && { rollsByPort: true }),
       topic: { [keys.minIsr]: config.minIsr, ...givenSettings(scenario, variant, (key) => TOPIC_KEYS.includes(key)) },

@@ -64,6 +64,7 @@ export async function writeConfiguration(
     write(name, {
       ...SERVER,
       ...plan.server,
+      ...(!controller && plan.brokerOnly),
       ...(broker && { 'advertised.listeners': `PLAINTEXT://${broker}` }),
       ...(broker && plan.racks && { 'broker.rack': plan.racks[id] }),
       listeners: [broker && `PLAINTEXT://${broker}`, controller && `CONTROLLER://${controller.address}`]

@@ -31,6 +31,8 @@ export type RealPlan = {
   readonly rollsByPort?: boolean
   readonly features: JavaProperties
   readonly server: JavaProperties
+  /** The values that replace those of `server` on a broker that is no controller. */
+  readonly brokerOnly?: JavaProperties
   readonly topic: JavaProperties
   readonly producer: JavaProperties
   readonly consumer?: JavaProperties

@@ -118,12 +118,13 @@ export function scenarioOf({ variant, input }: RecordedFailover, setup: CaseSetu
   }
 }
 
-/** `key@brokers` is a value that the controller lacks. */
+/** `key@brokers` is a value that the controller lacks. The brokers have each value. */
 const settingsInForce = (settings: Settings): Settings =>
   Object.fromEntries(
     Object.entries(settings).flatMap(([written, value]) => {
       const [key, where] = written.split('@')
-      return where && !ownersOf('cluster', key).includes(where.replace(/s$/, '')) ? [] : [[key, value]]
+      const own = key === keys.session ? [[keys.ownSession, value]] : []
+      return where && !ownersOf('cluster', key).includes(where.replace(/s$/, '')) ? own : [[key, value], ...own]
     }),
   )
 
