@@ -345,7 +345,7 @@ export const corrections: readonly Correction[] = [
   },
   {
     id: 'heartbeat-timeout',
-    text: 'With KRaft, a broker’s heartbeat waits for a failed controller until its own timeout, and then backs off. A new controller can fence the broker in that time.',
+    text: 'With KRaft, a broker’s heartbeat waits for a failed controller until its own timeout, and then backs off. A new controller can fence the broker in that time. Before 4.0, it fences none until a first heartbeat arrives.',
     labs: ['failover'],
     needs: [since('3.3.0'), mayLoseController],
   },

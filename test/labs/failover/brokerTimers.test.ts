@@ -31,7 +31,9 @@ test.each(seeds(20))('seed %i: a heartbeat to a silent controller waits for the 
 })
 
 test.each([
-  ['3.9.1', 'cut controller', 60_000, 3],
+  ['4.0.0', 'cut controller', 60_000, 3],
+  // Before 4.0, the first heartbeat starts the check of the other sessions.
+  ['3.9.1', 'cut controller', 60_000, 2],
   ['3.9.1', 'cut controller', 9000, 0],
   ['3.9.1', 'kill controller', 60_000, 0],
   ['3.9.2', 'cut controller', 60_000, 0],
@@ -41,7 +43,7 @@ test.each([
 })
 
 test.each(['expired', 'outage'])('the cause of "%s" is the session of the brokers', (measure) => {
-  const { trace, scenario } = run({ kafka: '3.9.1', config: { broker: { [SESSION]: 50_000 } }, faults: [cut] })
+  const { trace, scenario } = run({ kafka: '4.0.0', config: { broker: { [SESSION]: 50_000 } }, faults: [cut] })
   expect(model.statements(trace, scenario, measure)[0].suspects).toContain(`broker.${SESSION}`)
 })
 

@@ -17,7 +17,7 @@ import {
 import { requestSentence } from '../../../models/client/explain/requests/sentences.ts'
 import { isControllerFault } from '../scenario/zones.ts'
 import * as kind from '../trace/events.ts'
-import { brokerName, isElection, lacksMajority } from '../trace/rows.ts'
+import { brokerName, isElection, isFencedWhileHealthy, lacksMajority } from '../trace/rows.ts'
 import * as rule from '../trace/rules.ts'
 
 /** A row with its readers. `who` is its subject, capitalized. */
@@ -83,6 +83,8 @@ function describeProcess({ trace, row, who, has }: Event): string {
 function describeSession({ trace, row, has, ...event }: Event): string {
   const broker = event.broker('broker')
   const contact = armedByOf(trace, row)
+  if (isFencedWhileHealthy(trace, row))
+    return `The controller fences the healthy ${broker}, whose heartbeat has not arrived.`
   if (has(rule.SESSION_EXPIRED) && contact >= 0 && kindOf(trace, contact) === kind.QUORUM)
     return `The new controller fences ${broker}, a whole session after its election.`
   if (has(rule.RENEWED_SESSION))

@@ -30,8 +30,8 @@ import { AWAITS_MEMORY, BATCH } from '../../../models/client/trace/producerEvent
 import { QUEUE_FULL } from '../../../models/client/trace/producerRules.ts'
 import { queueLimitOf } from '../scenario/librdkafka.ts'
 import { keys, sessionKeyOf } from '../scenario/settingKeys.ts'
-import { HEARTBEAT_EXPIRED, HEARTBEAT_WAITS, PARTITION, QUORUM, SESSION, TRUNCATED } from '../trace/events.ts'
-import { brokerName } from '../trace/rows.ts'
+import { PARTITION, QUORUM, SESSION, TRUNCATED } from '../trace/events.ts'
+import { brokerName, isFencedWhileHealthy } from '../trace/rows.ts'
 import { FOLLOWER_LAGS, RENEWED_SESSION } from '../trace/rules.ts'
 import { expiredRequestsOf, type FailoverRun } from './failoverRun.ts'
 import { byInfluence, lacksMajorityIn, type OutagePart } from './outages.ts'
@@ -126,11 +126,7 @@ function renewedSessionStatement({ trace, setting, nameOf }: Described, part: Ou
 /** For a healthy broker that is fenced between 2 instants, because its heartbeat does not reach the active controller. */
 function heartbeatStatements({ trace, input, setting }: Described, from: number, to: number): Statement[] {
   const fenced = rowsOfKind(trace, SESSION).find(
-    (row) =>
-      wordAt(trace, row, 'state') === 'fenced' &&
-      from <= timeOfRow(trace, row) &&
-      timeOfRow(trace, row) <= to &&
-      [HEARTBEAT_WAITS, HEARTBEAT_EXPIRED].some((kind) => hasKind(trace, causeOf(trace, row), kind)),
+    (row) => from <= timeOfRow(trace, row) && timeOfRow(trace, row) <= to && isFencedWhileHealthy(trace, row),
   )
   if (fenced === undefined) return []
   const { length, decidedBy } = input.heartbeatTimeout

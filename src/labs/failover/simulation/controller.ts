@@ -50,6 +50,11 @@ export class Controller {
   lossRow = 0
   /** After an election, an instant at which it checks the sessions. */
   private checkPhase: number | undefined
+  /**
+   * Without a periodic check, a new controller fences no broker before its first heartbeat or registration
+   * (QuorumController.rescheduleMaybeFenceStaleBrokers).
+   */
+  private awaitsFirstContact = false
   private readonly partitions: PartitionState[]
   private readonly sessions: Session[]
   private readonly isKRaft: boolean
@@ -115,6 +120,7 @@ export class Controller {
     } = this.context
     this.isAvailable = true
     if (election !== undefined) {
+      this.awaitsFirstContact = !behavior.periodicFencing
       this.checkPhase = now + config.sessionTimeout + 1
       for (const [broker, session] of this.sessions.entries()) {
         const isRenewed = !this.isFenced(broker) || behavior.electionRenewsFenced
@@ -153,6 +159,8 @@ export class Controller {
     session.contactRow = context.record(context.tracing.broker(broker), HEARTBEAT, why, -1, [expiresAt])
     this.watchSession(broker)
     this.scheduleCheck(broker)
+    if (this.awaitsFirstContact) for (const each of context.input.brokers) this.scheduleCheck(each)
+    this.awaitsFirstContact = false
   }
 
   /** Registers a new process. Returns false if the session of its predecessor is in the way. */
@@ -245,7 +253,7 @@ export class Controller {
     this.context.at(this.expiresAt(broker), () => {
       session.isCheckScheduled = false
       if (this.expiresAt(broker) > this.context.now) this.scheduleCheck(broker)
-      else if (this.isAvailable && !this.isFenced(broker)) this.expire(broker)
+      else if (this.isAvailable && !this.awaitsFirstContact && !this.isFenced(broker)) this.expire(broker)
     })
   }
 

@@ -5,7 +5,7 @@
 // A broker keeps its controller until a request fails. A killed controller resets the connection, so the heartbeat goes
 // to the next one as soon as that is active. A silent controller holds the heartbeat for its whole timeout, even after
 // an election. For example, a controller drops all packets from 5 s, and a heartbeat of 6 s has a timeout of 30 s. A new
-// controller is active at 8 s. It hears nothing until 36 s, so it fences the healthy broker at 17 s.
+// controller is active at 8 s. It hears nothing from the healthy broker until 36 s, and can fence it from 17 s.
 
 import type { Stopwatch } from '../../../base/core/trace/periodLog.ts'
 import { HEARTBEAT_EXPIRED, HEARTBEAT_WAITS, NO_LEADER } from '../trace/events.ts'

@@ -1,7 +1,8 @@
 // Reads the rows of a failover's trace.
 
 import { toSignificant } from '../../../base/core/text/number.ts'
-import { fieldOf, hasRule, type Trace } from '../../../base/core/trace/trace.ts'
+import { causeOf, fieldOf, hasKind, hasRule, type Trace, wordAt } from '../../../base/core/trace/trace.ts'
+import { HEARTBEAT_EXPIRED, HEARTBEAT_WAITS } from './events.ts'
 import { CLEAN_ELECTION, ELR_ELECTION, LAST_LEADER_ELECTION, UNCLEAN_ELECTION } from './rules.ts'
 
 const elections = [CLEAN_ELECTION, ELR_ELECTION, LAST_LEADER_ELECTION, UNCLEAN_ELECTION]
@@ -23,3 +24,8 @@ export const lacksMajority = (trace: Trace, row: number): boolean =>
 /** A number of real records as results show it. That of a reduced run has 2 significant digits. */
 export const roundedCount = ({ reduction }: Trace, count: number): number =>
   Math.round(reduction ? toSignificant(count, 2) : count)
+
+/** Whether a SESSION row fences a working broker, because a failed controller has delayed its heartbeat. */
+export const isFencedWhileHealthy = (trace: Trace, row: number): boolean =>
+  wordAt(trace, row, 'state') === 'fenced' &&
+  [HEARTBEAT_WAITS, HEARTBEAT_EXPIRED].some((kind) => hasKind(trace, causeOf(trace, row), kind))
