@@ -46,5 +46,5 @@ export function limitingKeyOf(
 /** `retries=0`, or only the key if the variant has no value for it. */
 export function settingCode(scenario: Scenario, variant: number, key: string): TextPiece {
   const setting = settingInForce(scenario, variant, key)
-  return code(withoutPrefix(setting ? `${setting.key}=${setting.value}` : key))
+  return code(setting ? `${withoutPrefix(setting.key)}=${setting.value}` : withoutPrefix(key))
 }
