@@ -38,7 +38,7 @@ const placed: readonly (readonly [string, Files, string])[] = [
   ['a topic overrides an earlier broker', '# broker\nmin.insync.replicas=1\n# topic\nmin.insync.replicas=2', 'broker.min.insync.replicas=1 min.insync.replicas=2'],
   ['a topic overrides a later broker', { 'topic.properties': 'min.insync.replicas=1', 'server.properties': 'min.insync.replicas=2' }, 'broker.min.insync.replicas=2 min.insync.replicas=1'],
   ['a broker’s request timeout is not the producer’s', { 'server.properties': 'node.id=1\nrequest.timeout.ms=5000' }, ''],
-  ['only the controller’s session counts', '# broker\nprocess.roles=broker\nbroker.session.timeout.ms=5000\nbroker.heartbeat.interval.ms=500\n# controller\nbroker.session.timeout.ms=7000', 'broker.heartbeat.interval.ms=500 broker.session.timeout.ms=7000'],
+  ['a broker’s session is not the controller’s', '# broker\nprocess.roles=broker\nbroker.session.timeout.ms=5000\nbroker.heartbeat.interval.ms=500\n# controller\nbroker.session.timeout.ms=7000', 'broker.broker.session.timeout.ms=5000 broker.heartbeat.interval.ms=500 broker.session.timeout.ms=7000'],
   ['Quarkus has acks=1', { 'application.properties': 'mp.messaging.outgoing.a.connector=smallrye-kafka' }, 'acks=1 reconnect.backoff.max.ms=10000'],
   ['code is read', { 'A.java': 'props.put(ProducerConfig.ACKS_CONFIG, "1");' }, 'acks=1'],
   ['librdkafka has acks too', 'request.required.acks=1\nmessage.timeout.ms=9000\nqueue.buffering.max.messages=5', 'acks=1 batch.size=1000000 buffer.memory=1073741824 delivery.timeout.ms=9000 enable.idempotence=false linger.ms=5 reconnect.backoff.max.ms=10000 request.timeout.ms=8995 socket.connection.setup.timeout.ms=30000'],

@@ -48,8 +48,10 @@ test('no value of a setting that 1.2.0 ignored refuses a file', () => {
     'broker.min.insync.replicas',
     'process.roles',
     'initial.broker.registration.timeout.ms',
+    'broker.broker.session.timeout.ms',
     ...['voters', 'fetch.timeout.ms', 'election.timeout.ms'].map((name) => `controller.quorum.${name}`),
   )
+  const ofBroker = fc.tuple(ofServer, some('broker.session.timeout.ms')).map((parts) => Object.assign({}, ...parts))
   const own = fc.constantFrom(
     {},
     { 'enable.idempotence': true },
@@ -62,7 +64,7 @@ test('no value of a setting that 1.2.0 ignored refuses a file', () => {
     { lab: 'failover', world: { workload: { consumers: 1, activeController: 3 } } },
     { lab: 'failover', world: { nodes: 2, workload: { replicas: 2 } } },
   )
-  const sections = fc.record({ producer: ofClient, consumer: ofClient, broker: ofServer, controller: ofServer })
+  const sections = fc.record({ producer: ofClient, consumer: ofClient, broker: ofBroker, controller: ofServer })
   fc.assert(
     fc.property(files, fc.constantFrom('2.8', '3.9', '4.4'), own, sections, (file, kafka, valid, added) => {
       const config = { ...valid, ...added }
