@@ -31,7 +31,6 @@ test('a reload keeps an edit that the address does not have yet', async ({ page 
   await openLab(page)
   await page.evaluate(() => Object.assign(history, { replaceState: () => undefined }).length)
   await latency(page).fill('77')
-  await pictured(page)
   await page.reload()
   await expectOwnScenario(page)
 })
@@ -88,4 +87,15 @@ test('reloads keep the step of Present, and the values and the view behind it', 
   await button(page, 'Exit').click()
   await expectOwnScenario(page)
   await expect(page).not.toHaveURL(/playhead|selected/)
+})
+
+test('a reload keeps the answer to a prediction, and the values of a task', async ({ page }) => {
+  await openLab(page, 'learn/record/7')
+  await page.getByRole('button', { name: /^After 60\ss/ }).click()
+  await page.reload()
+  await expect(page.locator('.lesson-text')).toContainText('That call has already returned.')
+  await openLab(page, 'learn/connecting/12')
+  await page.getByRole('textbox').fill('2 s')
+  await page.reload()
+  await expect(page.getByRole('textbox')).toHaveValue(/^2\ss$/)
 })

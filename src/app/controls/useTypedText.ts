@@ -1,11 +1,14 @@
 import { useEffect, useRef, useState } from 'react'
+import { flushSync } from 'react-dom'
+import { beforeKeeping } from '../state/reload.ts'
 
 /** How long typing must pause before the text counts as complete. */
 const PAUSE_MS = 600
 
 /**
  * Holds back text while it is typed, so that the 5 of 50 is never simulated. `onText` gets it after a pause, on `flush`,
- * or when the field disappears. Until then, the root element has `data-typing`, for scripts that wait for the result.
+ * before a reload, or when the field disappears. Until then, the root element has `data-typing`, for scripts that wait
+ * for the result.
  */
 export function useTypedText(onText: (text: string) => void): {
   type(text: string): void
@@ -35,5 +38,6 @@ export function useTypedText(onText: (text: string) => void): {
     return { type, flush, cancel }
   })
   useEffect(() => typed.flush, [typed])
+  useEffect(() => beforeKeeping(() => flushSync(typed.flush)), [typed])
   return typed
 }

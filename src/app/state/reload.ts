@@ -38,7 +38,17 @@ export function keepOverReload(name: string, read: () => unknown): () => void {
   return () => void sources.delete(name)
 }
 
+const preparations = new Set<() => void>()
+
+/** Calls `prepare` before the values are read, so that it can finish an edit. Returns a function that stops. */
+export function beforeKeeping(prepare: () => void): () => void {
+  preparations.add(prepare)
+  return () => void preparations.delete(prepare)
+}
+
 function store(): void {
+  const address = location.href
+  for (const prepare of [...preparations]) prepare()
   const values = Object.fromEntries([...sources].map(([name, read]) => [name, read()]))
-  writeStored(NAME, JSON.stringify({ address: location.href, values }), 'sessionStorage')
+  writeStored(NAME, JSON.stringify({ address, values }), 'sessionStorage')
 }
