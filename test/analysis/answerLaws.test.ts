@@ -1,14 +1,17 @@
 // Further runs must not contradict the causes, the ranges and the advice of an answer.
 
 import { expect } from 'vitest'
-import { inputOf } from '../../src/base/scenario/inputs/inputs.ts'
+import { inputOf, releaseInput } from '../../src/base/scenario/inputs/inputs.ts'
 import { analyze, run } from '../../src/entry/library/index.ts'
 import { conditionalLaws } from '../support/conditionalLaws.ts'
 
 const isWait = ({ unit, value, atLeast }) => unit === 'ms' && value >= 1000 && !atLeast
 
 const withChange = (scenario, variant, { set }) =>
-  Object.entries(set).reduce((after, [id, value]) => inputOf(after, id).set(after, [variant], value), scenario)
+  Object.entries(set).reduce(
+    (after, [id, value]) => (id === releaseInput.id ? releaseInput : inputOf(after, id)).set(after, [variant], value),
+    scenario,
+  )
 
 const includes = (large, small) => Object.entries(small.set).every(([id, value]) => large.set[id] === value)
 
