@@ -359,6 +359,11 @@ export const corrections: readonly Correction[] = [
       anyOf(mayLoseController, hasFault('pause', 'black hole')),
     ],
   },
+  {
+    id: 'successor-backoff-count',
+    text: 'The backoff after an EndQuorumEpoch with a higher epoch does not count as an expired fetch timer.',
+    labs: ['quorum'],
+  },
 ]
 
 /** The corrections after the first `revision` ones that can change the results of `variants`, by default of any variant. */
