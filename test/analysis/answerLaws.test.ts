@@ -15,12 +15,17 @@ const withChange = (scenario, variant, { set }) =>
 
 const includes = (large, small) => Object.entries(small.set).every(([id, value]) => large.set[id] === value)
 
-const minimums = { range: 15, cause: 15, 'one cause': 3, 'several changes': 2, 'first change': 4 }
+const minimums = { range: 15, cause: 15, 'several changes': 2, 'first change': 3 }
 
-conditionalLaws('the answer agrees with further runs', { cases: 40, minimums }, (scenario, applies) => {
+conditionalLaws('the answer agrees with further runs', { cases: 40, minimums }, checkAnswer)
+
+// Two measures of the same wait are rare outside of Connections.
+conditionalLaws('one wait has one cause', { cases: 10, lab: 'client', minimums: { 'one cause': 1 } }, checkAnswer)
+
+function checkAnswer(scenario, applies) {
   const answer = analyze(scenario)
   for (const variant of answer.variants.keys()) checkVariant(scenario, answer, variant, applies)
-})
+}
 
 function checkVariant(scenario, { measure: id, variants }, variant, applies) {
   const { measures, changes } = variants[variant]

@@ -6,7 +6,7 @@
 
 import { expect, test } from 'vitest'
 import type { Scenario } from '../../src/base/scenario/scenario.ts'
-import { ordinaryScenario } from './ordinaryScenarios.ts'
+import { nthScenario } from './ordinaryScenarios.ts'
 import { linkFailuresTo } from './reproduction.ts'
 import { sampledRuns } from './sample.ts'
 
@@ -16,7 +16,7 @@ const MAX_FURTHER_CASES = 40
 /** Declares the tests. A sample scales `cases` and `minimums`. `check` calls `applies` with each law that it tests. */
 export function conditionalLaws<Law extends string>(
   title: string,
-  { cases, minimums }: { cases: number; minimums: Record<Law, number> },
+  { cases, lab, minimums }: { cases: number; lab?: string; minimums: Record<Law, number> },
   check: (scenario: Scenario, applies: (law: Law) => void) => void,
 ): void {
   const applied = new Map(Object.keys(minimums).map((law) => [law, new Set<number>()]))
@@ -24,9 +24,9 @@ export function conditionalLaws<Law extends string>(
     [...applied].flatMap(([law, { size }]) => (size < sampledRuns(minimums[law]) ? `${law}: only ${size}` : []))
 
   function checkCase(number: number): void {
-    const scenario = ordinaryScenario(number)
+    const scenario = nthScenario(number, lab)
     try {
-      check(scenario, (law) => applied.get(law).add(number))
+      check(scenario, (law) => applied.get(law)?.add(number))
     } catch (error) {
       linkFailuresTo(scenario)
       throw error
@@ -35,7 +35,7 @@ export function conditionalLaws<Law extends string>(
 
   test.each([...Array(sampledRuns(cases)).keys()])(`generated scenario %i: ${title}`, checkCase)
 
-  test('each law applies to enough scenarios', () => {
+  test(`enough scenarios test that ${title}`, () => {
     for (let number = sampledRuns(cases); number < cases + MAX_FURTHER_CASES && rareLaws().length > 0; number++)
       checkCase(number)
     expect(rareLaws()).toEqual([])

@@ -135,11 +135,10 @@ export function ordinaryScenario(number: number, seed = SEED): Scenario {
   return parse(scenario, { onWarning() {} })
 }
 
-/** The first `count` scenarios, of all labs or of one, each with a name, for `test.each`. */
-export function ordinaryCases(count: number, lab?: string): [string, Scenario][] {
-  const first = setups.findIndex(([name]) => name === lab)
-  return arrayOf(count, (n) => (lab ? first + n * setups.length : n)).map((n) => [
-    `generated ${n}`,
-    ordinaryScenario(n),
-  ])
-}
+/** The nth scenario of one lab, or of all labs. */
+export const nthScenario = (n: number, lab?: string): Scenario =>
+  ordinaryScenario(lab ? n * setups.length + setups.findIndex(([name]) => name === lab) : n)
+
+/** The first `count` scenarios, each with a name, for `test.each`. */
+export const ordinaryCases = (count: number, lab?: string): [string, Scenario][] =>
+  arrayOf(count, (n) => [`generated ${n}`, nthScenario(n, lab)])
