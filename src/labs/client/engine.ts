@@ -14,7 +14,7 @@ export const engine: LabEngine = {
     simulate({ endsEarly, ...world, until: instant(until) }, seededRandomSource(seed, jitter)),
   measure: (trace, { world }: ClientInput) => readingsOf(trace, leaderOf(world)),
   progress: (trace, { world }: ClientInput, faultsEndAt, readings) => progressOf(trace, world, readings, faultsEndAt),
-  lanes: (trace: Trace, { world }: ClientInput) => ({ builder: clientLanes(trace, world) }),
+  lanes: (trace: Trace, input: ClientInput) => ({ builder: clientLanes(trace, input) }),
 }
 
 /** The leader that the caller needs a connection to. Undefined if the caller waits for metadata. */

@@ -56,7 +56,7 @@ export function failoverLanes(run: FailoverRun): LaneGroup {
   // The same partition as in the result.
   const partition = outages.length > 0 && longest ? longest.partition : run.partition
   const ofProducer = foldClientPeriods(
-    clientPeriods(run.trace, { ...input.world, producer: input.producer }, 'producer'),
+    clientPeriods(run.trace, { ...input, world: { ...input.world, producer: input.producer } }, 'producer'),
   )
   const periods = [...(run.trace.periods ?? []), ...ofProducer].sort((a, b) => a.armedAt - b.armedAt)
   const others = [...input.assignments.keys()].filter((each) => each !== partition)

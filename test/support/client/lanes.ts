@@ -8,13 +8,13 @@ import { run, runInputOf } from '../run.ts'
 export function lanesOf(scenario: Scenario, variant = 0, rowLimit?: number) {
   const input = runInputOf(scenario, variant, rowLimit)
   const { trace } = run(input)
-  return { ...buildLanes(clientLanes(trace, input.world)), trace }
+  return { ...buildLanes(clientLanes(trace, input)), trace }
 }
 
 /** The periods that run at an instant, earliest deadline first, each with its time left in ms. */
 export function runningTimers(scenario: Scenario, at: number, variant = 0): string[] {
   const input = runInputOf(scenario, variant)
-  return clientPeriods(run(input).trace, input.world)
+  return clientPeriods(run(input).trace, input)
     .filter(({ armedAt, endedAt }) => armedAt <= at && at < endedAt)
     .sort((a, b) => a.deadline - b.deadline)
     .map(({ timer, peer, deadline }) => `${timer}${peer ? `, ${peer}` : ''}: ${deadline - at}`)

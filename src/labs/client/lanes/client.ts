@@ -6,7 +6,7 @@ import { createLaneBuilder, type LaneBuilder, type RowPass } from '../../../base
 import { capitalize } from '../../../base/core/text/grammar.ts'
 import { causeOf, fieldOf, subjectOf, type Trace, timeOfRow, wordAt } from '../../../base/core/trace/trace.ts'
 import { isReadyState, type Word } from '../../../base/core/trace/words.ts'
-import type { ClientWorld } from '../../../models/client/compile/world.ts'
+import type { ClientInput, ClientWorld } from '../../../models/client/compile/world.ts'
 import { faultTargetOf } from '../../../models/client/faults.ts'
 import { successfulSynOf } from '../../../models/client/results/connectionAttempts.ts'
 import { followsIdleDrop } from '../../../models/client/results/idleDrop.ts'
@@ -51,9 +51,9 @@ export type ProducerLanes = {
  */
 export const clientLanes = (
   trace: Trace,
-  world: ClientWorld,
+  input: ClientInput,
   producerLanes?: (brackets: Brackets) => ProducerLanes,
-): LaneBuilder => createLaneBuilder(new ClientLanePass(trace, world, producerLanes), trace)
+): LaneBuilder => createLaneBuilder(new ClientLanePass(trace, input, producerLanes), trace)
 
 class ClientLanePass implements RowPass {
   private readonly caller = new CallerLane()
@@ -70,13 +70,16 @@ class ClientLanePass implements RowPass {
   private readonly drops: Brackets['periods']
   private readonly phases: ConnectionPhases
   private readonly nodeNames = new Map<number, string>()
+  private readonly world: ClientWorld
 
   constructor(
     private readonly trace: Trace,
-    private readonly world: ClientWorld,
+    input: ClientInput,
     producerLanes: ((brackets: Brackets) => ProducerLanes) | undefined,
   ) {
-    this.brackets = new Brackets(clientPeriods(trace, world), world)
+    const { world } = input
+    this.world = world
+    this.brackets = new Brackets(clientPeriods(trace, input), world)
     this.producer = producerLanes?.(this.brackets)
     this.drops = this.brackets.periods.filter(({ timer, end }) => timer === 'idle-limit' && end === 'expired')
     this.phases = new ConnectionPhases(trace, world)

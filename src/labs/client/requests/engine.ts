@@ -16,11 +16,11 @@ export const engine: LabEngine = {
     simulateRequests({ ...world, until: instant(until) }, seededRandomSource(seed, jitter)),
   measure: (trace, { world }: ClientInput) => readingsOf(trace, world),
   progress: (trace, { world }: ClientInput, faultsEndAt, readings) => progressOf(trace, world, readings, faultsEndAt),
-  lanes: (trace: Trace, { world }: ClientInput) => ({
+  lanes: (trace: Trace, input: ClientInput) => ({
     builder: clientLanes(
       trace,
-      world,
-      world.producer && ((brackets) => producerLanes(trace, brackets, overdueAfterIn(world))),
+      input,
+      input.world.producer && ((brackets) => producerLanes(trace, brackets, overdueAfterIn(input.world))),
     ),
   }),
 }

@@ -53,6 +53,8 @@ export class PeriodList {
   constructor(
     readonly trace: Trace,
     readonly client: string,
+    /** The fraction by which a backoff can vary in this run. */
+    readonly jitter: number,
   ) {}
 
   /** Starts a period at an event. A timer without a finite deadline has none. */

@@ -3,12 +3,12 @@
 import { foldRoutine } from '../../../base/core/routinePeriods.ts'
 import type { TimerPeriod } from '../../../base/core/timers.ts'
 import type { Trace } from '../../../base/core/trace/trace.ts'
-import type { ClientWorld } from '../compile/world.ts'
+import type { ClientInput } from '../compile/world.ts'
 import { POLL } from '../trace/events.ts'
 import { CallPeriods } from './callPeriods.ts'
 import { ConnectionPeriods } from './connectionPeriods.ts'
 import { MetadataPeriods } from './metadataPeriods.ts'
-import { intervalIds, PeriodList } from './periodList.ts'
+import { intervalIds, JITTER, PeriodList } from './periodList.ts'
 import { PollPeriods } from './pollPeriods.ts'
 import { ProducerPeriods } from './producerPeriods.ts'
 
@@ -16,8 +16,8 @@ import { ProducerPeriods } from './producerPeriods.ts'
  * Each period of the timers in timers.ts, in the order in which they are armed.
  * @param client the name of the client's node
  */
-export function clientPeriods(trace: Trace, world: ClientWorld, client = 'client'): TimerPeriod[] {
-  const list = new PeriodList(trace, client)
+export function clientPeriods(trace: Trace, { world, jitter }: ClientInput, client = 'client'): TimerPeriod[] {
+  const list = new PeriodList(trace, client, jitter ? JITTER : 0)
   const connections = trace.subjects.map(({ kind, host = 0 }) =>
     kind === 'connection' ? new ConnectionPeriods(list, world, world.hosts[host]) : undefined,
   )

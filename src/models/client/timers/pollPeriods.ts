@@ -6,7 +6,7 @@ import { armedByOf, fieldOf, hasRule, timeOfRow } from '../../../base/core/trace
 import { WAIT_ATTEMPT } from '../trace/callRules.ts'
 import { WAIT_BATCH_BACKOFF, WAIT_LINGER, WAIT_PRODUCER_ID } from '../trace/producerRules.ts'
 import * as rule from '../trace/rules.ts'
-import { type ClientTimerId, IN_HINDSIGHT, JITTER, type PeriodList, revise } from './periodList.ts'
+import { type ClientTimerId, IN_HINDSIGHT, type PeriodList, revise } from './periodList.ts'
 
 const timersByRule = new Map<number, ClientTimerId>([
   [rule.WAIT_BACKOFF, 'reconnect-backoff'],
@@ -49,7 +49,11 @@ export class PollPeriods {
     const known = list.intervalArmedBy(timer, armedByOf(trace, poll))
     const nominal = known ? (known.nominal ?? known.deadline - known.armedAt) : 0
     if (known?.deadline === deadline) Object.assign(known, expiry)
-    else if (known && timer === 'retry-backoff' && Math.abs(deadline - known.armedAt - nominal) <= JITTER * nominal + 1)
+    else if (
+      known &&
+      timer === 'retry-backoff' &&
+      Math.abs(deadline - known.armedAt - nominal) <= list.jitter * nominal + 1
+    )
       Object.assign(revise(known, wakesAt, deadline), expiry, { nominal })
     else if (timer.endsWith('backoff') && (hasRule(trace, poll, rule.WAIT_NO_NODE) || !this.isBusy()))
       list.arm(timer, poll, deadline, 'the next attempt', { ...expiry, ...IN_HINDSIGHT })

@@ -6,7 +6,7 @@ import type { ClientWorld } from '../compile/world.ts'
 import { SEND } from '../trace/events.ts'
 import * as kind from '../trace/producerEvents.ts'
 import * as rule from '../trace/producerRules.ts'
-import { JITTER, type OpenPeriod, type PeriodList, revise } from './periodList.ts'
+import { type OpenPeriod, type PeriodList, revise } from './periodList.ts'
 
 const SEND_FAILS = { outcome: 'send() fails' }
 const BATCH_FAILS = { outcome: 'records fail' }
@@ -129,7 +129,7 @@ export class ProducerPeriods {
     const [at, nominal] = [timeOfRow(list.trace, row), period.deadline - period.armedAt]
     if (
       world.config.retryBackoffMax <= world.config.retryBackoff ||
-      Math.abs(at - period.deadline) > JITTER * nominal + 1
+      Math.abs(at - period.deadline) > list.jitter * nominal + 1
     )
       return
     list.end(Object.assign(revise(period, at, at), { nominal }), row, 'expired')
