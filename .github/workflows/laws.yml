@@ -1,7 +1,7 @@
 name: Laws with a new seed
 on:
   schedule:
-    - cron: '17 4 * * 1'
+    - cron: "17 4 * * 1"
   workflow_dispatch:
 permissions:
   contents: read
