@@ -13,6 +13,8 @@ export type Timer = {
   readonly id: string
   /** `Request timeout`. */
   readonly name: string
+  /** Its name within a sentence, if that is not `name` with a small first letter: `broker session timeout`. */
+  readonly term?: string | undefined
   /** Who runs it: `producer`, `Linux kernel`, `ZooKeeper`. */
   readonly runBy: string
   readonly owner: 'setting' | 'kernel'
@@ -33,6 +35,21 @@ export type Timer = {
 /** `running`: the run ends first. */
 export type PeriodEnd = 'expired' | 'reset' | 'stopped' | 'running'
 
+/** What ends a period before its deadline. `other timeout`: another timer has expired first. */
+export type PeriodStop = 'response' | 'connection' | 'refusal' | 'connection reset' | 'unreachable' | 'other timeout'
+
+/** The request that a period waits for, and its response. Each step that never happens is undefined. */
+export type Exchange = {
+  /** Kafka's or TCP's name of the request: `Fetch`, `SYN`. */
+  readonly request: string
+  readonly sentAt: number
+  /** When the request arrives at the peer. */
+  readonly arrivedAt: number | undefined
+  readonly respondedAt: number | undefined
+  /** When the response is back, which can be after the deadline. */
+  readonly receivedAt: number | undefined
+}
+
 export type TimerPeriod = {
   /** The id of its timer. */
   readonly timer: string
@@ -47,6 +64,8 @@ export type TimerPeriod = {
   /** A process can notice an expiry after the deadline. */
   readonly endedAt: number
   readonly end: PeriodEnd
+  /** Absent if it expires, still runs, or ends for another reason. */
+  readonly stoppedBy?: PeriodStop | undefined
   /**
    * How much later its end becomes known, if an event dates it back. For example, a follower's fetch
    * shows that it had caught up at its previous fetch. A card has the period until then.
@@ -81,6 +100,9 @@ export type RoutineTimes = {
   /** The most that a listed period takes. */
   readonly longest: number
 }
+
+/** The name of a timer within a sentence: `request timeout`. */
+export const termOf = ({ term, name }: Timer): string => term ?? name[0].toLowerCase() + name.slice(1)
 
 /** The timer that the key of a rule or of a wait's part stands for. */
 export const timerWithKey = (timers: readonly Timer[], key: string | undefined): Timer | undefined =>

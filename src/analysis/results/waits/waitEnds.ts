@@ -16,6 +16,8 @@ export type PartEnd = 'setting' | 'kernel' | 'fault' | 'error' | 'backlog' | 'ot
 
 export type EndedPart = WaitPart & {
   readonly end: PartEnd
+  /** The id of the timer that expires at its end. In a wait that is still open, it is the timer that would end it. */
+  readonly timerId?: string | undefined
   /** It has begun during a fault, and this is its time after that. */
   readonly isRest?: boolean
 }
