@@ -14,6 +14,8 @@ import { failoverFields } from './types.ts'
 export type ElectionTimers = {
   /** The least time from the failure of the active controller to its successor. */
   readonly least: number
+  /** The length of a follower's fetch timer. It ends after `least`. */
+  readonly fetchTimeout: number
   /** The least time from the return of a majority, if the fetch timeout has passed by then. */
   readonly retry: number
   /** An election takes up to this much longer. */
@@ -30,14 +32,14 @@ export function electionTimersOf({ electionTime, electionSpread }: CompleteFailo
   const [fetch, election] = [keys.quorumFetch, keys.quorumElection].map((key) => Number(setting(key) ?? 0))
   const isGiven = electionTime !== failoverFields.electionTime.omit
   const least = isGiven ? electionTime : Math.max(1, fetch - FETCH_WAIT_MAX)
+  const fetchTimeout = isGiven ? least + FETCH_WAIT_MAX : fetch
   return {
     least,
+    fetchTimeout,
     // An election timer is between 1 and 2 election timeouts long.
     retry: isGiven ? electionTime : Math.floor(1.5 * election),
     spread: electionSpread === failoverFields.electionSpread.omit ? 2 * election : electionSpread,
-    checkQuorum: hasCheckQuorum(variant.kafka)
-      ? Math.floor(1.5 * (isGiven ? least + FETCH_WAIT_MAX : fetch))
-      : Infinity,
+    checkQuorum: hasCheckQuorum(variant.kafka) ? Math.floor(1.5 * fetchTimeout) : Infinity,
     decidedBy: isGiven ? 'electionTime' : keys.quorumFetch,
   }
 }

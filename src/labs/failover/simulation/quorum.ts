@@ -4,7 +4,6 @@
 
 import { scaleToInt, uniform } from '../../../base/core/random.ts'
 import type { Stopwatch } from '../../../base/core/trace/periodLog.ts'
-import { FETCH_WAIT_MAX } from '../../../base/kafka/settings/settings.ts'
 import type { Controllers } from '../scenario/world.ts'
 import { NO_LEADER, QUORUM } from '../trace/events.ts'
 import { CONTROLLER_ELECTED, QUORUM_STATE } from '../trace/rules.ts'
@@ -63,7 +62,7 @@ export class ControllerQuorum {
     } = this.context
     if (this.state === 'active') this.timedOutAt = ofLeader === 'resigned' ? now : now + election.least
     if (this.state === 'active' && ofLeader !== 'resigned' && this.setup.count > 1)
-      this.fetchStopwatch?.start(election.least + FETCH_WAIT_MAX, FETCH_WAIT_MAX)
+      this.fetchStopwatch?.start(election.fetchTimeout, election.fetchTimeout - election.least)
     const least = Math.max(this.timedOutAt - now, this.state === 'active' ? 0 : election.retry)
     const row = this.enter(state, QUORUM_STATE, this.state === 'active' ? this.causeOf(failed) : this.row)
     if (state === 'active') return this.controller.activate()
