@@ -106,7 +106,11 @@ function showsOnlyThePresent({ cluster, instants, fork, forkAt }: Case): void {
       ...activities.map((activity) => [activity.name, activity.stateAt(at)]),
     ])
   for (const at of instants.filter((each) => each <= forkAt))
-    expectSame(pictureOf(other, at), pictureOf(cluster, at), `at ${at} ms, against ${describeCase(fork)}`)
+    expectSame(
+      pictureOf(other, at),
+      pictureOf(cluster, at),
+      `at ${at} ms, against ${JSON.stringify(fork.world.faults)}`,
+    )
 }
 
 const formOf = ({ sections }: Card) =>
