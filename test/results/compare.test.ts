@@ -10,6 +10,7 @@ test.each([
   ['a late success after an early failure', time, { value: 30_000, fails: true }, { value: 50_000 }, 'better better better'],
   ['no end after a failure', time, { value: 30_000, fails: true }, { value: 1000, atLeast: true }, 'worse worse worse'],
   ['2 waits without an end', time, { value: 1000, atLeast: true }, { value: 90_000, atLeast: true }, 'same same same'],
+  ['6 ms in 90 s', time, { value: 90_000 }, { value: 90_006 }, 'same same same'],
   ['10% longer', time, { value: 10_000 }, { value: 11_000 }, 'worse same same'],
   ['30% longer', time, { value: 10_000 }, { value: 13_000 }, 'worse worse same'],
   ['10 times a few ms', time, { value: 10 }, { value: 100 }, 'worse same same'],

@@ -4,6 +4,7 @@ import type { Measure, Measures, Reading, Readings } from '../../base/core/measu
 import type { Experiment } from '../../base/runs/trial.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import type { Spread, VariantAnswer } from '../results/analysis.ts'
+import { compareReadings, thresholds } from '../results/compare.ts'
 import { rankOf } from '../results/measures.ts'
 import type { Case, Cases } from '../trials/cases.ts'
 import type { Tester, TrialRequest } from '../trials/tester.ts'
@@ -126,8 +127,12 @@ export type WinCount = { readonly runs: number; readonly wins: readonly [number,
 
 export function winsOf(a: readonly Sample[], b: readonly Sample[], measure: Measure, id: string): WinCount {
   const pairs = pairsOf(a, b)
+  const unequal = pairs.filter((pair) => {
+    const [x, y] = pair.map(({ readings }) => readings[id])
+    return !x || !y || compareReadings(measure, x, y, thresholds.shown) !== 'same'
+  })
   const won = [-1, 1].map((sign) =>
-    pairs.flatMap(([x, y]) => (sign * readingGain(measure, x.readings[id], y.readings[id]) > 0 ? x : [])),
+    unequal.flatMap(([x, y]) => (sign * readingGain(measure, x.readings[id], y.readings[id]) > 0 ? x : [])),
   )
   const all = pairs.map(([x]) => x)
   return { runs: all.length, wins: [won[0].length, won[1].length], hasOdds: won.every((some) => hasOdds(some, all)) }

@@ -91,8 +91,9 @@ function variantAnswerOf(
     [...deciders, limit].flatMap((each) => each?.key ?? []),
   )
   const other = compared[1 - side] ?? compared[0]
+  // The note stands beside the headline's figure, so it is left out if only another measure differs.
   const unnamed =
-    side === own?.worse
+    side === own?.worse && own.measure === topicsOf(run, compared)?.main
       ? own.differences.filter(({ id, kind, isDefault }) => kind === 'setting' && !isDefault && !keys.includes(id))
       : []
   const lacks = (key: string): boolean =>

@@ -9,7 +9,7 @@ import type { RunEndReason } from '../../base/core/trace/trace.ts'
 import { differsFromPreset, keepsPremise, sourcePresetOf } from '../../base/scenario/findPreset.ts'
 import { labOf } from '../../base/scenario/labs.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
-import { differsBy, thresholds } from './compare.ts'
+import { amountsDiffer, thresholds } from './compare.ts'
 import { toneOf } from './headline/resultTone.ts'
 import type { Compared, ShortResult } from './result.ts'
 import type { Run } from './run.ts'
@@ -60,7 +60,7 @@ export function differenceOf(a: Reading | undefined, b: Reading | undefined): 0 
   if (!a || !b) return 0
   if ((a.severity === 'none') !== (b.severity === 'none') || Boolean(a.atLeast) !== Boolean(b.atLeast)) return 2
   if (a.severity !== b.severity && [a, b].some(({ severity }) => severity === 'failure')) return 2
-  const isNotable = differsBy(thresholds.shown, a.value, b.value)
+  const isNotable = amountsDiffer(thresholds.shown, a.value, b.value)
   return isNotable || !endAlike(a, b) ? 1 : 0
 }
 

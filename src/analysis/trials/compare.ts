@@ -4,7 +4,7 @@ import type { Measure, Reading } from '../../base/core/measure.ts'
 import type { Experiment, Measurement, TrialResult } from '../../base/runs/trial.ts'
 import { labOf } from '../../base/scenario/labs.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
-import { compareReadings, differsBy, endingOf, thresholds } from '../results/compare.ts'
+import { amountsDiffer, compareReadings, endingOf, thresholds } from '../results/compare.ts'
 import type { LabModel } from '../results/labModel.ts'
 import { isProblem, rankOf } from '../results/measures.ts'
 import { type Case, Cases } from './cases.ts'
@@ -86,7 +86,7 @@ export class Baseline {
       pairs.reduce((total, each) => total + of(each), 0)
     const [failures, loss] = [sum((each) => each.failure), sum((each) => each.loss)]
     const total = sum(({ was }) => was.value)
-    const isNotable = differsBy(thresholds.sameCase, total, total + sign * loss)
+    const isNotable = amountsDiffer(thresholds.sameCase, total, total + sign * loss, measure.unit)
     if (failures === 0 && !isNotable) return undefined
     const way = Math.sign(failures || loss)
     const moved = pairs.filter(

@@ -2,6 +2,7 @@
 
 import { verdictOf } from '../../../base/kafka/verdicts/verdict.ts'
 import { endOf } from '../../../base/scenario/scenario.ts'
+import { amountsDiffer, thresholds } from '../../results/compare.ts'
 import { headlineOf, headlineText } from '../../results/headline/headline.ts'
 import { differenceOf, measureOf } from '../../results/measures.ts'
 import type { CheckRunner, Configuration, Finding, FindingSeverity, Setup } from '../check.ts'
@@ -11,9 +12,6 @@ import type { UpgradeChange } from '../report.ts'
 import { scenarioOf } from '../trial.ts'
 import { releaseNotesOf } from './releaseNotes.ts'
 import { bisectChangePoint, hasComponent } from './releases.ts'
-
-/** Results that differ by less than this part count as the same. */
-const TOLERANCE = 0.2
 
 async function compareRuns(
   setup: Setup,
@@ -28,7 +26,7 @@ async function compareRuns(
   const result = await run(scenario)
   const [before, after] = result.readings.map((readings) => readings[measureOf(result)])
   const [was, is] = [before?.value ?? 0, after?.value ?? 0]
-  const isSimilar = differenceOf(before, after) < 2 && Math.abs(is - was) <= TOLERANCE * was
+  const isSimilar = differenceOf(before, after) < 2 && !amountsDiffer(thresholds.otherRelease, was, is)
   const sentence = [`${setup.title}. ${headlineText(headlineOf(result, [0, 1]))}.`]
   return [{ kind: 'behavior', severity: isSimilar ? 'fine' : 'notable', sentence, scenario }]
 }

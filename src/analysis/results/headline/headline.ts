@@ -188,6 +188,8 @@ type Topics = {
   readonly contrasted: string | undefined
   /** Whether the variants have the same amount of `main`. */
   readonly isSame: boolean
+  /** Whether one clause about `main` is true of both. */
+  readonly isAlike: boolean
 }
 
 const isNever = (reading: Reading | undefined): boolean => Boolean(reading?.isEndless && reading.never)
@@ -224,10 +226,18 @@ export function topicsOf(results: Results, indexes: readonly number[]): Topics |
     (id) =>
       differs(id) && (details.includes(id) || (isSame && (measures[id].place || differenceOf(ofA[id], ofB[id]) === 2))),
   )
-  const contrasted = differs(main)
-    ? main
-    : (different.find((id) => differenceOf(ofA[id], ofB[id]) === 2) ?? different.at(0))
-  return { main, others, contrasted, isSame }
+  const ofOtherKind = different.find((id) => differenceOf(ofA[id], ofB[id]) === 2)
+  if (!differs(main)) return { main, others, contrasted: ofOtherKind ?? different.at(0), isSame, isAlike: true }
+  // Equally long waits can have different words, such as their number of partitions. A problem that only one variant has says more.
+  const [a, b] = [ofA[main], ofB[main]]
+  const isTie =
+    a &&
+    b &&
+    !a.noun &&
+    !a.atLeast &&
+    differenceOf(a, b) < 2 &&
+    compareReadings(measures[main], a, b, thresholds.shown) === 'same'
+  return { main, others, contrasted: (isTie && ofOtherKind) || main, isSame, isAlike: false }
 }
 
 /** The first is the headline. Each has the id of its measure. */
@@ -237,7 +247,7 @@ function sentencesOf(results: Results, compared: Compared): { readonly id: strin
   const indexes = variants.map(({ index }) => index)
   const topics = topicsOf(results, indexes)
   if (!topics) return [{ id: measureOf(results), sentence: ['The variants have nothing to compare'] }]
-  const { main, others, contrasted, isSame } = topics
+  const { main, others, contrasted, isSame, isAlike } = topics
   const first = (sentence: Sentence) => ({ id: main, sentence: [context && labelOf({ name: context }), ...sentence] })
   if (contrasted === main) {
     const { cost, spared } = costIn(results, main, others, indexes) ?? {}
@@ -259,7 +269,7 @@ function sentencesOf(results: Results, compared: Compared): { readonly id: strin
     indexes.some((index) => amountOf(results, main, index) === roundedAmountOf(results, main, stated))
   // Above 4 different rows, the reader needs to know which 2 are meant.
   const alike = first(
-    hasOneFigure
+    isAlike && hasOneFigure
       ? capitalized(where ? [`${where}, `, ...clause] : b ? [...clause, ` ${a.phrase} and ${b.phrase}`] : clause)
       : pairOf(results, main, a, b),
   )

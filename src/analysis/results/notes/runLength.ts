@@ -6,20 +6,17 @@ import { formatNumber } from '../../../base/core/text/number.ts'
 import { timeOfRow } from '../../../base/core/trace/trace.ts'
 import { faultsEndOf } from '../../../base/runs/plan.ts'
 import { labOf } from '../../../base/scenario/labs.ts'
+import { amountsDiffer, thresholds } from '../compare.ts'
 import { isBad, rankOf } from '../measures.ts'
 import type { Run } from '../run.ts'
 
-const REDUCED_TOLERANCE = 0.25
-
 /** Whether a longer run of a variant has a problem that this one does not show, or shows with another value. */
 function changesResult({ readings, longer, traces }: Run, variant: number): boolean {
-  // The values of an exact and a reduced run differ a little anyway.
-  const tolerance = longer?.isReduced && !traces[variant].reduction ? REDUCED_TOLERANCE : 0
+  const differ = (a: number, b: number): boolean =>
+    longer?.isReduced && !traces[variant].reduction ? amountsDiffer(thresholds.reduced, a, b) : a !== b
   return Object.entries(longer?.readings[variant] ?? {}).some(([id, later]) => {
     const now = readings[variant][id]
-    return (
-      (isBad(later) || isBad(now)) && (later && now ? Math.abs(later.value - now.value) > tolerance * now.value : true)
-    )
+    return (isBad(later) || isBad(now)) && (!later || !now || differ(now.value, later.value))
   })
 }
 

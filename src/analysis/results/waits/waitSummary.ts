@@ -8,7 +8,7 @@ import { joinRichText, linkedNumber, strong } from '../../../base/core/text/rich
 import { withoutPrefix } from '../../../base/kafka/settings/consumerKeys.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { worldOf } from '../../../base/scenario/variantWorld.ts'
-import { differsBy, thresholds } from '../compare.ts'
+import { amountsDiffer, thresholds } from '../compare.ts'
 import { isExactIn } from '../measures.ts'
 import type { Run } from '../run.ts'
 import { waitsIn } from '../run.ts'
@@ -76,7 +76,7 @@ export function summarizeWait(
 
 /** A limit need not count from the start of the wait. It then gets its name. Times are in ms. */
 const describeLimit = (key: string, limit: number, waited: number): string =>
-  differsBy(thresholds.shown, limit, waited)
+  amountsDiffer(thresholds.shown, limit, waited)
     ? `${withoutPrefix(key)} ends it`
     : `the limit is ${formatResultDuration(limit)}`
 

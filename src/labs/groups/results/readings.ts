@@ -1,6 +1,6 @@
 // Reads the measures of a group's run, and whether its outcome is known.
 
-import { differsBy, thresholds } from '../../../analysis/results/compare.ts'
+import { amountsDiffer, thresholds } from '../../../analysis/results/compare.ts'
 import type { Progress, Readings } from '../../../base/core/measure.ts'
 import { countReading } from '../../../base/core/measure.ts'
 import { lengthOf } from '../../../base/core/range.ts'
@@ -114,7 +114,7 @@ function describeUnread({ gaps, longestGap: longest }: GroupRun): { partitions: 
   )
   const isExact =
     longest?.endRow === -1 ||
-    together.every((gap) => longest && !differsBy(thresholds.shown, lengthOf(gap), lengthOf(longest)))
+    together.every((gap) => longest && !amountsDiffer(thresholds.shown, lengthOf(gap), lengthOf(longest)))
   // "Up to" also covers the partitions that are unread for a smaller part of that time.
   const during = gaps.filter(
     (gap) => longest && gap.from < longest.to && gap.to > longest.from && lengthOf(gap) >= NOTABLE_STOP_MS,
