@@ -2,8 +2,9 @@
 
 import { expect, test } from 'vitest'
 import { waitsIn } from '../../src/analysis/results/run.ts'
-import { isTimeoutKey, partsWithin } from '../../src/analysis/results/waits/wait.ts'
+import { partsWithin } from '../../src/analysis/results/waits/wait.ts'
 import { withWaitColors } from '../../src/analysis/results/waits/waitColors.ts'
+import { waitContextOf } from '../../src/analysis/results/waits/waitContext.ts'
 import { endedPartsOf } from '../../src/analysis/results/waits/waitEnds.ts'
 import { describeWait, waitSummaryOf } from '../../src/analysis/results/waits/waitSummary.ts'
 import { arrayOf } from '../../src/base/core/arrays.ts'
@@ -11,6 +12,7 @@ import { groupBy } from '../../src/base/core/groupBy.ts'
 import { tones } from '../../src/base/core/lanes/lane.ts'
 import { totalLengthOf } from '../../src/base/core/range.ts'
 import { toPlainText } from '../../src/base/core/text/richText.ts'
+import { isTimeoutKey } from '../../src/base/core/timers.ts'
 import { firstRowFrom, ruleOf } from '../../src/base/core/trace/trace.ts'
 import { configRejectionsOf } from '../../src/base/scenario/configRejections.ts'
 import { allPresets } from '../../src/base/scenario/findPreset.ts'
@@ -38,7 +40,7 @@ test.each([
 ])('%s, variant %i: %s waits %s', (link, variant, id, text) =>
   expect(toPlainText(describeWait(waitSummaryOf(byLink(link), variant, id)))).toBe(text))
 
-const partsIn = (run) => waitsIn(run, 0).flatMap((wait) => endedPartsOf(wait, run.scenario.world.faults, run.until))
+const partsIn = (run) => waitsIn(run, 0).flatMap((wait) => endedPartsOf(wait, waitContextOf(run, 0)))
 
 test.each(presets)('%s: with a longer timer, its part does not end as before', (id) => {
   const preset = latestScenario(id)
@@ -89,8 +91,9 @@ test.each(presets)('%s: a blue bar is ended by a setting, and an amber one by th
     const ownersAt = (at) =>
       arrayOf(firstRowFrom(trace, at + 1) - firstRowFrom(trace, at), (n) => ruleOf(trace, firstRowFrom(trace, at) + n))
     const isRight = (bar) =>
-      ownersAt(bar.to).some(({ owner, setting }) => owner === bar.tone && isTimeoutKey(setting ?? '')) ||
-      2 * totalLengthOf(partsWithin(parts, bar).filter(({ rule }) => rule.owner === bar.tone)) > bar.to - bar.from
+      ownersAt(bar.to).some(
+        ({ owner, setting }) => owner === bar.tone && isTimeoutKey(waitContextOf(run, variant).timers, setting),
+      ) || 2 * totalLengthOf(partsWithin(parts, bar).filter(({ rule }) => rule.owner === bar.tone)) > bar.to - bar.from
     expect(coloredBarsOf(run, variant).filter((bar) => !isRight(bar))).toEqual([])
   }
 })

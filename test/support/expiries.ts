@@ -1,4 +1,3 @@
-import { isTimeoutKey } from '../../src/analysis/results/waits/wait.ts'
 import { hasKind, hasRule, kindOf, ruleOf, type Trace, wordAt } from '../../src/base/core/trace/trace.ts'
 import { REMOVED_BY_REPLACED, WAIT_EXPIRED } from '../../src/labs/failover/consumers/events.ts'
 import { NO_HEARTBEAT_RESPONSE } from '../../src/labs/failover/consumers/rules.ts'
@@ -13,7 +12,7 @@ import { COMMIT_FAILED, POLL_TIMEOUT, REMOVED, STATE } from '../../src/models/gr
 /** Whether an event of a consumer group, or one of `otherKinds`, is the expiry of a timeout. */
 const isGroupExpiry = (trace: Trace, row: number, otherKinds: readonly number[] = []): boolean =>
   [REMOVED, POLL_TIMEOUT, COMMIT_FAILED, STATE, ...otherKinds].includes(kindOf(trace, row)) &&
-  isTimeoutKey(ruleOf(trace, row).setting ?? '')
+  /timeout|max\.poll\.interval|lag\.time|^tcp_.*retries/.test(ruleOf(trace, row).setting ?? '')
 
 function isFailoverExpiry(trace: Trace, row: number): boolean {
   if (hasKind(trace, row, SESSION) && wordAt(trace, row, 'state') === 'refused') return false

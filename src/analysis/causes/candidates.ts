@@ -1,19 +1,22 @@
 // What the run itself says about its cause: the timers of its wait, and the suspects of the lab's statements.
 
+import { isTimeoutKey, type Timer } from '../../base/core/timers.ts'
 import { INJECTED_FAULT, rules } from '../../base/core/trace/rules.ts'
 import type { Trace } from '../../base/core/trace/trace.ts'
 import { armedByOf, causeOf, ruleOf, timeOfRow } from '../../base/core/trace/trace.ts'
 import type { Input } from '../../base/scenario/inputs/input.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import type { LabModel } from '../results/labModel.ts'
-import type { Share } from '../results/waits/wait.ts'
-import { isTimeoutKey, type WaitPart } from '../results/waits/wait.ts'
+import type { Share, WaitPart } from '../results/waits/wait.ts'
+import { waitContextOf } from '../results/waits/waitContext.ts'
 import type { EndedPart } from '../results/waits/waitEnds.ts'
 import { endedPartsOf, endedSharesOf } from '../results/waits/waitEnds.ts'
 import { defaultValues, factorsOf, idInForce, isLimit, keyInForce } from './changes.ts'
 import type { CauseSubject } from './subject.ts'
 
 export type Candidates = {
+  /** All timers of the variant. */
+  readonly declaredTimers: readonly Timer[]
   /** The settings that end a large part of the wait, the largest first. Empty for a count. */
   readonly timers: readonly Input[]
   /** What ends the largest part, and its fraction of the wait. */
@@ -61,8 +64,9 @@ export function candidatesOf(model: LabModel, { scenario, measure, isTime, base,
       factors.filter((input) => keyInForce(scenario, input) === key),
     )
   const wait = model.waits?.(trace, scenario, 0).find((each) => each.measure === measure)
+  const context = waitContextOf({ model, scenario, traces: [trace] }, 0)
   // The timeouts within a fault's part stay candidates, because a shorter one can reach another node. Trials decide.
-  const all = wait ? endedSharesOf(endedPartsOf(wait, scenario.world.faults, trace.until)) : []
+  const all = wait ? endedSharesOf(endedPartsOf(wait, context)) : []
   const shares = isTime ? all : []
   const { value = 0, row = -1 } = base.readings[measure] ?? {}
   const large = LARGE_PART * value
@@ -73,9 +77,12 @@ export function candidatesOf(model: LabModel, { scenario, measure, isTime, base,
   const timersOf = (some: typeof shares): string[] => some.flatMap(({ rule }) => rule.setting ?? [])
   const named = inputsNamed(model.statements(trace, scenario, measure).flatMap((each) => each.suspects))
   const leading = named.filter((input, n) => isLimit(input) || !named.slice(0, n).some(isLimit))
-  const suspects = [...new Set([...leading, ...inputsNamed(spans.flatMap((part) => timeoutsIn(trace, part, large)))])]
+  const suspects = [
+    ...new Set([...leading, ...inputsNamed(spans.flatMap((part) => timeoutsIn(trace, context.timers, part, large)))]),
+  ]
   const acting = inputsNamed([...timersOf(shares), ...settingsBehind(trace, row)])
   return {
+    declaredTimers: context.timers,
     timers: inputsNamed(timersOf(largeShares)),
     largestPart: {
       timer: inputsNamed(timersOf(shares.slice(0, 1))).at(0),
@@ -118,11 +125,16 @@ function failedWaitOf(
  * The keys of the timeouts that start and expire within a part, after at least `least` ms. For example, a record waits
  * for metadata under max.block.ms, and the setup timeout of a connection takes most of that time.
  */
-function timeoutsIn(trace: Trace, { from, to }: Pick<WaitPart, 'from' | 'to'>, least: number): string[] {
+function timeoutsIn(
+  trace: Trace,
+  timers: readonly Timer[],
+  { from, to }: Pick<WaitPart, 'from' | 'to'>,
+  least: number,
+): string[] {
   const keys = new Set<string>()
   for (let row = 0; row < trace.rows && timeOfRow(trace, row) <= to; row++) {
     const { setting } = ruleOf(trace, row)
-    const armedBy = setting && isTimeoutKey(setting) ? armedByOf(trace, row) : -1
+    const armedBy = isTimeoutKey(timers, setting) ? armedByOf(trace, row) : -1
     const armedAt = armedBy < 0 ? -1 : timeOfRow(trace, armedBy)
     if (setting && armedAt >= from && timeOfRow(trace, row) - armedAt >= least) keys.add(setting)
   }

@@ -1,9 +1,9 @@
 // The rules that choose a cause. The first one whose trials agree decides. README.md explains them and their order.
 
+import { isTimeoutKey } from '../../base/core/timers.ts'
 import type { Experiment } from '../../base/runs/trial.ts'
 import type { Input } from '../../base/scenario/inputs/input.ts'
 import { isBad, rankOf } from '../results/measures.ts'
-import { isTimeoutKey } from '../results/waits/wait.ts'
 import { correctionOf } from '../trials/faults.ts'
 import type { Candidates } from './candidates.ts'
 import {
@@ -144,10 +144,12 @@ function* timeoutsActTogether({ subject, search, suspects }: Evidence): Experime
 }
 
 /** No value avoids the failure or the event, but this timeout sets it off, and another value moves it. */
-function* timeoutExpires({ subject, isWait, acting, search }: Evidence): Experiment<Picked> {
+function* timeoutExpires({ subject, isWait, acting, search, declaredTimers }: Evidence): Experiment<Picked> {
   const limits = isWait
     ? []
-    : acting.filter((input) => isLimit(input) && (subject.isTime || isTimeoutKey(input.id) || input.timeoutOf))
+    : acting.filter(
+        (input) => isLimit(input) && (subject.isTime || isTimeoutKey(declaredTimers, input.id) || input.timeoutOf),
+      )
   return yield* search.firstActing(yield* search.scale(limits.slice(0, 1), NEAR))
 }
 

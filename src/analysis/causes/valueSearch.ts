@@ -10,6 +10,7 @@
 // Only the session timeout is needed. At 30 s it misses the limit, so the result is 20 s.
 
 import { groupBy } from '../../base/core/groupBy.ts'
+import { isTimeoutKey } from '../../base/core/timers.ts'
 import type { Experiment } from '../../base/runs/trial.ts'
 import { together } from '../../base/runs/trial.ts'
 import { configRejectionsOf } from '../../base/scenario/configRejections.ts'
@@ -22,7 +23,6 @@ import type { LabModel } from '../results/labModel.ts'
 import { rejectedClientOf } from '../results/notes/rejectedClient.ts'
 import type { Remedy } from '../results/remedy.ts'
 import { MARGIN } from '../results/remedy.ts'
-import { isTimeoutKey } from '../results/waits/wait.ts'
 import { Baseline } from '../trials/compare.ts'
 import { faultsOf } from '../trials/faults.ts'
 import { allRemediesOf } from './causeRemedies.ts'
@@ -170,7 +170,7 @@ export class ValueSearch {
     const usual =
       remedy.exposes?.(PAUSE_MS) ??
       model.verification?.(system).usualFaults?.find(({ fault }) => fault.kind === 'pause')
-    if (!usual || isRaised(step) || !isTimeoutKey(step.id)) return candidate
+    if (!usual || isRaised(step) || !isTimeoutKey(model.timers?.(system, 0) ?? [], step.id)) return candidate
     const paused = (scenario: Scenario): Scenario =>
       withWorld({ ...scenario, until: 'auto' }, { faults: [{ ...usual.fault, until: usual.fault.at + PAUSE_MS }] })
     const before = yield* Baseline.of(model, paused(system), 1)

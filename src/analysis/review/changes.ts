@@ -19,6 +19,7 @@ import { candidatesIn, stepsOf, type ValueSearch } from '../causes/valueSearch.t
 import type { Advice, Cost } from '../results/analysis.ts'
 import { appliedOf, type Step, withSteps } from '../results/applied.ts'
 import { compareReadings, thresholds } from '../results/compare.ts'
+import { waitContextOf } from '../results/waits/waitContext.ts'
 import { summarizeWait, waitSentenceOf } from '../results/waits/waitSummary.ts'
 import { Cases } from '../trials/cases.ts'
 import { passes } from '../trials/check.ts'
@@ -212,7 +213,9 @@ function* describeClosest(
   const best = failureScenarioOf(search.systemWith([...search.chosen, ...chosen]), failure)
   const subject = yield* subjectOfRow(new Cases(cases.model, best), where, id)
   const wait = subject && cases.model.waits?.(subject.trace, subject.scenario, 0).find((each) => each.measure === id)
-  const summary = wait && summarizeWait(wait, subject.scenario, 0, subject.trace.until)
+  const summary =
+    wait &&
+    summarizeWait(wait, waitContextOf({ model: cases.model, scenario: subject.scenario, traces: [subject.trace] }, 0))
   const steps = chosen.length > 0 ? `, with ${describeSteps(search.system, stepsOf(chosen))}` : ''
   return `The best that it found is ${formatResultDuration(reading.value)}${steps}. ${toPlainText(waitSentenceOf(summary))}`.trim()
 }

@@ -6,6 +6,7 @@
 // 1 entry: its last period, with `routine` for those before it. All times are in ms.
 
 import type { Range } from './range.ts'
+import type { Rule } from './trace/rules.ts'
 
 /** A timer in one variant. All variants of a scenario have the same ids, whatever their releases and their runs. */
 export type Timer = {
@@ -22,6 +23,8 @@ export type Timer = {
   readonly input?: string | undefined
   /** Other keys by which the rules of events and the parts of waits name it, such as that of its maximum. */
   readonly otherKeys?: readonly string[] | undefined
+  /** The ids of the rules with which it expires, if they have no key or share it with an earlier timer. */
+  readonly rules?: readonly string[] | undefined
   /** The fraction by which its length varies in this variant, such as 0.2. */
   readonly jitter?: number | undefined
   /** How its length follows from its input, if the two differ: `1.5 × 2 s`. */
@@ -30,6 +33,8 @@ export type Timer = {
   readonly absence?: string | undefined
   /** It spaces out attempts or messages, like a backoff or a heartbeat interval. Its expiry is no failure. */
   readonly isInterval?: true
+  /** The message that an interval sends each time: `heartbeat`. */
+  readonly sends?: string
 }
 
 /** `running`: the run ends first. */
@@ -109,6 +114,18 @@ export const timerWithKey = (timers: readonly Timer[], key: string | undefined):
   key === undefined
     ? undefined
     : (timers.find(({ input }) => input === key) ?? timers.find(({ otherKeys }) => otherKeys?.includes(key)))
+
+/** The timer that expires with the rule of an event or of a wait's part. Undefined if the variant has none. */
+export function timerOfRule(timers: readonly Timer[], { id, setting }: Rule): Timer | undefined {
+  const present = timers.filter(({ absence }) => !absence)
+  return present.find(({ rules }) => rules?.includes(id)) ?? timerWithKey(present, setting)
+}
+
+/** Whether a key of Kafka or of the kernel limits a wait. Others, such as a backoff, only space out attempts. */
+export function isTimeoutKey(timers: readonly Timer[], key: string | undefined): boolean {
+  const timer = timerWithKey(timers, key)
+  return timer !== undefined && !timer.isInterval
+}
 
 /** The deadline that a running period has at an instant. Undefined before its first forecast. */
 export const deadlineKnownAt = ({ deadline, forecasts }: TimerPeriod, at: number): number | undefined =>

@@ -88,7 +88,8 @@ export const model: LabModel = {
       return [...waits, withRespondingNode(trace, { measure: 'connected', parts: [...parts, ...retryParts] })]
     if (!send) return waits
     const to = send.state === 'blocked' ? trace.until : timeOfRow(trace, send.row)
-    const deadline = send.state === 'failed' ? failingLimitOf(trace, send.row) : undefined
+    const deadline =
+      send.state === 'failed' ? failingLimitOf(trace, clientTimers(scenario, variant), send.row) : undefined
     const blocked = { measure: 'blocked', parts: partsWithin(parts, { from: to - send.waited, to }), deadline }
     return [...waits, withRespondingNode(trace, blocked)]
   },

@@ -30,7 +30,7 @@ import { failoverTimers } from './timers.ts'
 
 const ofProducer: TraceModel = {
   statements,
-  waits: (trace, scenario, variant) => waitsOf(runOf(trace, scenario, variant)),
+  waits: (trace, scenario, variant) => waitsOf(runOf(trace, scenario, variant), failoverTimers(scenario)[variant]),
   remedies,
   events: { ...events, sequence },
 }

@@ -40,14 +40,18 @@ function timersOf(input: FailoverInput, [request, delivery, ...ofProducer]: read
   return [
     {
       ...timer('broker-session', 'Broker session', isKRaft ? 'controller' : 'ZooKeeper', sessionKeyOf(behavior)),
+      term: isKRaft ? 'broker session timeout' : 'ZooKeeper session timeout',
       formula: isKRaft ? undefined : sessionLimitOf(input),
     },
-    request,
+    group ? { ...request, term: 'producer request timeout' } : request,
     delivery,
     ...(group ? consumerTimers(group, input.jitter) : []),
-    timer('replica-lag', 'Replica lag time', 'leader', keys.lagTime),
-    timer('quorum-fetch', 'Fetch timeout', 'controllers', election.decidedBy, onlyKRaft),
-    timer('registration', 'Registration', 'broker', keys.registration, onlyKRaft),
+    { ...timer('replica-lag', 'Replica lag time', 'leader', keys.lagTime), term: 'replica lag timeout' },
+    {
+      ...timer('quorum-fetch', 'Fetch timeout', 'controllers', election.decidedBy, onlyKRaft),
+      term: 'controller fetch timeout',
+    },
+    { ...timer('registration', 'Registration', 'broker', keys.registration, onlyKRaft), term: 'registration timeout' },
     {
       ...timer('broker-heartbeat', 'Heartbeat timeout', 'broker', decidedBy, onlyKRaft),
       formula: decidedBy && decidedBy !== keys.heartbeat ? `0.5 × ${formatPreciseDuration(ownSession)}` : undefined,
@@ -68,9 +72,13 @@ function consumerTimers({ world, clients: [{ config }] }: GroupInput, hasJitter:
   const jitter = hasJitter && config.setupTimeoutMax > config.setupTimeout ? JITTER : undefined
   const absence = Number.isFinite(config.setupTimeout) ? undefined : 'not in this release'
   return [
-    timer('consumer-request', 'Request timeout', 'consumer', REQUEST_KEY),
+    { ...timer('consumer-request', 'Request timeout', 'consumer', REQUEST_KEY), term: 'consumer request timeout' },
     ...groupTimers(world).map((each) => ({ ...each, input: each.input && consumerKey(each.input) })),
-    { ...timer('consumer-setup', 'Setup timeout', 'consumer', SETUP_KEY, absence), jitter },
+    {
+      ...timer('consumer-setup', 'Setup timeout', 'consumer', SETUP_KEY, absence),
+      term: 'consumer setup timeout',
+      jitter,
+    },
     timer('offsets-write', 'Write timeout', 'coordinator', 'offsets.commit.timeout.ms'),
   ]
 }

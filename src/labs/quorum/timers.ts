@@ -19,11 +19,14 @@ export const timersOf = memoize(({ behavior, config, voters }: QuorumWorld): rea
       runBy: 'voter',
       owner,
       input: ELECTION,
+      rules: ['candidate-timed-out'],
       formula: `random, 1 to 2 × ${election}`,
     },
     {
       id: 'check-quorum',
       name: 'Check-quorum',
+      term: 'check-quorum timeout',
+      rules: ['check-quorum-expired'],
       runBy: 'leader',
       owner,
       input: FETCH,
@@ -34,6 +37,8 @@ export const timersOf = memoize(({ behavior, config, voters }: QuorumWorld): rea
     {
       id: 'begin-epoch',
       name: 'BeginQuorumEpoch',
+      term: 'BeginQuorumEpoch interval',
+      rules: ['begin-tick', 'begin-quorum-tick'],
       runBy: 'leader',
       ...interval,
       input: FETCH,

@@ -18,9 +18,12 @@ export function groupTimers(world: GroupWorld): Timer[] {
   const since = (exists: boolean): string | undefined => (exists ? undefined : NOT_IN_RELEASE)
   return [
     timer('session', 'Session timeout', 'coordinator', keys.sessionTimeout),
-    timer('poll', 'Max poll interval', 'consumer', keys.maxPollInterval, since(behavior.heartbeatThread)),
-    interval('heartbeat', 'Heartbeat interval', 'consumer', keys.heartbeatInterval),
-    timer('rebalance', 'Rebalance timeout', 'coordinator', keys.maxPollInterval),
+    {
+      ...timer('poll', 'Max poll interval', 'consumer', keys.maxPollInterval, since(behavior.heartbeatThread)),
+      term: 'poll timeout',
+    },
+    { ...interval('heartbeat', 'Heartbeat interval', 'consumer', keys.heartbeatInterval), sends: 'heartbeat' },
+    { ...timer('rebalance', 'Rebalance timeout', 'coordinator', keys.maxPollInterval), rules: ['rebalance-timeout'] },
     interval(
       'initial-delay',
       'Initial delay',

@@ -2,11 +2,12 @@
 
 import { totalLengthOf } from '../../../base/core/range.ts'
 import { labOf } from '../../../base/scenario/labs.ts'
-import { worldOf } from '../../../base/scenario/variantWorld.ts'
 import type { ResultTone } from '../result.ts'
 import { type Run, waitsIn } from '../run.ts'
 import { shownPartsOf } from '../waits/faultTime.ts'
 import type { Wait } from '../waits/wait.ts'
+import { waitContextOf } from '../waits/waitContext.ts'
+import { ownerOfPart } from '../waits/waitEnds.ts'
 
 /** A wait has the color of what ends it, however long it is. A count or a margin is good or bad, but not good next to a failure. */
 export function toneOf(run: Run, id: string, variant: number): ResultTone {
@@ -29,8 +30,8 @@ export function toneOf(run: Run, id: string, variant: number): ResultTone {
 /** The color of the limit at which a wait fails, or of the timers that take most of it. Undefined for any other wait. */
 export function toneOfWait(run: Run, variant: number, wait: Wait): 'kernel' | 'setting' | undefined {
   if (wait.deadline !== undefined) return 'setting'
-  const parts = shownPartsOf(wait, worldOf(run.scenario, variant).faults, run.traces[variant].until)
+  const parts = shownPartsOf(wait, waitContextOf(run, variant))
   const takesMost = (owner: ResultTone): boolean =>
-    2 * totalLengthOf(parts.filter(({ end }) => end === owner)) > totalLengthOf(parts)
+    2 * totalLengthOf(parts.filter((part) => ownerOfPart(part) === owner)) > totalLengthOf(parts)
   return (['kernel', 'setting'] as const).find(takesMost)
 }

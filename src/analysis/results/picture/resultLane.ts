@@ -5,13 +5,13 @@ import type { Lane } from '../../../base/core/lanes/lane.ts'
 import { joinRanges, totalLengthOf } from '../../../base/core/range.ts'
 import { sum } from '../../../base/core/sum.ts'
 import { formatResultDuration, roundResultDuration } from '../../../base/core/text/duration.ts'
-import { lowerFirstWord } from '../../../base/core/text/grammar.ts'
-import { timerWithKey } from '../../../base/core/timers.ts'
+import { termOf, timerWithKey } from '../../../base/core/timers.ts'
 import { timeOfRow } from '../../../base/core/trace/trace.ts'
 import { labOf } from '../../../base/scenario/labs.ts'
 import { amountOf, figureOf, formatCounted, isInMillis } from '../measures.ts'
 import { type Run, waitsIn } from '../run.ts'
 import { measuredWaitOf } from '../waits/measuredParts.ts'
+import { waitContextOf } from '../waits/waitContext.ts'
 import { endedSharesOf, isTimed } from '../waits/waitEnds.ts'
 import { nameOfShare } from '../waits/waitSummary.ts'
 import { type ResultMarks, resultMarksOf } from './resultMarks.ts'
@@ -112,14 +112,15 @@ const NOTABLE_MS = 100
 
 /** The words after the figure, from long to short: `: 2 kernel timeouts`, `: 9 s session timeout + 3 s backoff`. */
 function causesOf(run: Run, variant: number, id: string, { parts }: ResultMarks): string[] {
+  const context = waitContextOf(run, variant)
   // A limit ends the wait, whatever its parts are.
   const limit = measuredWaitOf(run, variant, id)?.deadline
   if (limit !== undefined) {
-    const timers = run.model.timers?.(run.scenario, variant) ?? []
+    const { timers } = context
     const timer = timerWithKey(timers, limit)
     // A key of several timers does not say which has expired: request.timeout.ms can also be the batch expiry.
     const isShared = timers.filter(({ input, absence }) => input === limit && !absence).length > 1
-    return timer && !isShared ? [`: ${lowerFirstWord(timer.name)}`] : []
+    return timer && !isShared ? [`: ${termOf(timer)}`] : []
   }
   const shares = endedSharesOf(parts)
   const [main] = shares
@@ -128,11 +129,11 @@ function causesOf(run: Run, variant: number, id: string, { parts }: ResultMarks)
   const isExact = isInMillis(run, id)
   const rounded = (ms: number): number => roundResultDuration(ms, isExact)
   const hasRest = (named: typeof shares): boolean => sum(named.map(({ total }) => rounded(total))) !== rounded(whole)
-  const name = nameOfShare(main, run.scenario, variant, '')
+  const name = nameOfShare(main, context, '')
   const mostly = main.total > whole / 2 ? [`: mostly ${name}`] : []
   if (main.total >= MAIN_SHARE * whole) return hasRest([main]) ? mostly : [`${isTimed(main) ? ':' : ''} ${name}`]
   const timeOf = (share: typeof main): string =>
-    `${formatResultDuration(share.total, isExact)} ${nameOfShare(share, run.scenario, variant)}`
+    `${formatResultDuration(share.total, isExact)} ${nameOfShare(share, context)}`
   const two = shares.slice(0, 2).sort((a, b) => a.from - b.from)
   const both = hasRest(two) ? `, including ${two.map(timeOf).join(' and ')}` : `: ${two.map(timeOf).join(' + ')}`
   return [

@@ -9,7 +9,7 @@ import { toneOf } from '../headline/resultTone.ts'
 import { isProblem } from '../measures.ts'
 import type { Run } from '../run.ts'
 import { measuredPartsOf, measuredWaitOf } from '../waits/measuredParts.ts'
-import type { EndedPart } from '../waits/waitEnds.ts'
+import { type EndedPart, ownerOfPart } from '../waits/waitEnds.ts'
 
 /** `row` is its event, or -1. */
 type ResultMark = Range & { readonly tone: Tone; readonly row: number }
@@ -45,8 +45,7 @@ export function resultMarksOf(run: Run, variant: number, id: string): ResultMark
   const isHarmless = !isProblem(measure, reading)
   if (parts.length === 0) return { form, isHarmless, marks: [undividedMarkOf(trace, measure, reading)], parts }
   const isLimited = measuredWaitOf(run, variant, id)?.deadline !== undefined
-  const toneOfPart = ({ end }: EndedPart): Tone =>
-    isLimited ? 'setting' : end === 'setting' || end === 'kernel' ? end : 'pending'
+  const toneOfPart = (part: EndedPart): Tone => (isLimited ? 'setting' : (ownerOfPart(part) ?? 'pending'))
   return {
     form,
     isHarmless,

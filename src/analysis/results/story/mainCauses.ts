@@ -6,6 +6,7 @@
 
 import { capitalize } from '../../../base/core/text/grammar.ts'
 import { toPlainText } from '../../../base/core/text/richText.ts'
+import { isTimeoutKey } from '../../../base/core/timers.ts'
 import { FAULT, RUN } from '../../../base/core/trace/eventKinds.ts'
 import { fieldOf, hasKind, ruleOf, type Trace, timeOfRow } from '../../../base/core/trace/trace.ts'
 import { labOf } from '../../../base/scenario/labs.ts'
@@ -16,7 +17,7 @@ import { faultEntries } from '../picture/faultLane.ts'
 import type { CauseLink, EventRef } from '../result.ts'
 import type { Run } from '../run.ts'
 import { waitsIn } from '../run.ts'
-import { isTimeoutKey, partsOf } from '../waits/wait.ts'
+import { partsOf } from '../waits/wait.ts'
 
 type MainCause = {
   readonly role: 'fault' | 'timer' | 'effect' | 'cause'
@@ -110,10 +111,12 @@ function lastFaultBefore(run: Run, variant: number, event: number): number | und
 }
 
 /** The latest timeout. In a lab without time, it can also be the latest event that a setting decides. */
-const timerIn = ({ scenario }: Run, trace: Trace, chain: readonly CauseLink[]): CauseLink | undefined =>
+const timerIn = ({ scenario, model, traces }: Run, trace: Trace, chain: readonly CauseLink[]): CauseLink | undefined =>
   chain.find(
     ({ owner, row, link }) =>
-      link === 'happened' && (owner === 'kernel' || isTimeoutKey(ruleOf(trace, row).setting ?? '')),
+      link === 'happened' &&
+      (owner === 'kernel' ||
+        isTimeoutKey(model.timers?.(scenario, traces.indexOf(trace)) ?? [], ruleOf(trace, row).setting)),
   ) ?? chain.find(({ owner }) => owner === 'setting' && labOf(scenario).steps)
 
 /** A result as the effect of an event. Undefined if the event says the same, as the loss of a record does. */

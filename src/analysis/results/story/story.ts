@@ -9,6 +9,7 @@
 import { groupBy } from '../../../base/core/groupBy.ts'
 import { memoize } from '../../../base/core/memoize.ts'
 import { lengthOf, totalLengthOf } from '../../../base/core/range.ts'
+import { isTimeoutKey } from '../../../base/core/timers.ts'
 import { FAULT, HEALED } from '../../../base/core/trace/eventKinds.ts'
 import {
   fieldOf,
@@ -27,7 +28,7 @@ import { isIdleIn } from '../notes/untested.ts'
 import type { Compared, Milestone } from '../result.ts'
 import { type Run, waitsIn } from '../run.ts'
 import { chainOf, keyRowOf } from '../view.ts'
-import { isTimeoutKey, type WaitPart } from '../waits/wait.ts'
+import type { WaitPart } from '../waits/wait.ts'
 import { briefOf, faultSentenceOf } from './mainCauses.ts'
 import { notableRows } from './notableEvents.ts'
 
@@ -195,10 +196,11 @@ function faultsBehind({ run, variant, trace }: Subject, rows: readonly number[],
 }
 
 /** Whether a setting such as a backoff ends a part. A timeout that does so has a milestone. */
-const isInterval = ({ rule }: WaitPart): boolean => rule.setting !== undefined && !isTimeoutKey(rule.setting)
+const isInterval = ({ model, scenario }: Run, variant: number, { rule }: WaitPart): boolean =>
+  rule.setting !== undefined && !isTimeoutKey(model.timers?.(scenario, variant) ?? [], rule.setting)
 
 function milestonesAmong(
-  { run, trace, parts }: Subject,
+  { run, variant, trace, parts }: Subject,
   rows: readonly number[],
   outcome: number | undefined,
 ): Candidate[] {
@@ -212,7 +214,8 @@ function milestonesAmong(
     if (row === outcome) return { row, share, role: 'end', ...milestone }
     if (milestone && milestone.role !== 'end') return { row, share, ...milestone }
     const ended = own.find(
-      (part) => isInterval(part) && part.to === timeOfRow(trace, row) && lengthOf(part) >= LARGE_SHARE * total,
+      (part) =>
+        isInterval(run, variant, part) && part.to === timeOfRow(trace, row) && lengthOf(part) >= LARGE_SHARE * total,
     )
     return ended ? { row, share, role: 'change', text: `The wait for ${ended.label} ends.` } : []
   })

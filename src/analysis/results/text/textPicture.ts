@@ -12,6 +12,7 @@ import { alignLeft, alignRight, columnsOf, truncateToColumns } from '../../../ba
 import { letterOf } from '../../../base/core/text/letter.ts'
 import { formatNumber } from '../../../base/core/text/number.ts'
 import { type Screen, styled, type TextStyle, withoutControls } from '../../../base/core/text/terminal.ts'
+import type { Timer } from '../../../base/core/timers.ts'
 import { labOf } from '../../../base/scenario/labs.ts'
 import { isFaultEnabledIn } from '../../../base/scenario/variantWorld.ts'
 import { variantNamesOf } from '../headline/variantNames.ts'
@@ -20,8 +21,8 @@ import { faultEntries } from '../picture/faultLane.ts'
 import { isStopped, type Run } from '../run.ts'
 import { cellOf } from '../table.ts'
 import { measuredPartsOf } from '../waits/measuredParts.ts'
-import { isTimeoutKey } from '../waits/wait.ts'
-import type { EndedPart } from '../waits/waitEnds.ts'
+import { waitContextOf } from '../waits/waitContext.ts'
+import { type EndedPart, isTimed, ownerOfPart, timerOfPart } from '../waits/waitEnds.ts'
 
 type Ink = { readonly character: string; readonly style?: TextStyle; readonly meaning: string }
 
@@ -65,7 +66,7 @@ export function textPictureOf(run: Run, screen: Screen): string[] {
     )
   }
   const axis = axisOf(parts.flat(), width)
-  const bars = parts.map((own) => waitBar(own, axis))
+  const bars = parts.map((own, variant) => waitBar(own, waitContextOf(run, variant).timers, axis))
   const room = screen.columns - left
   return [
     { name: '', text: styled(tickLabels(axis, room), 'faint', screen) },
@@ -121,15 +122,16 @@ function tickLabels(axis: Axis, room: number): string {
 }
 
 /** A wait that is shorter than a column still gets one. */
-function waitBar(parts: readonly EndedPart[], axis: Axis): string {
+function waitBar(parts: readonly EndedPart[], timers: readonly Timer[], axis: Axis): string {
   const cells = Array<string>(axis.width).fill(' ')
   const longestLast = parts.toSorted((a, b) => a.to - a.from - (b.to - b.from))
-  for (const { from, to, end, rule } of longestLast) {
+  for (const part of longestLast) {
+    const { from, to } = part
     const [start, stop] = [columnOf(axis, from), columnOf(axis, to)]
-    const hasTimer = end === 'kernel' || end === 'setting'
     const last = Math.max(1, stop)
-    cells.fill(inks[hasTimer ? end : 'other'].character, Math.min(start, last - 1), last)
-    if (hasTimer && stop - start > 1 && isTimeoutKey(rule.setting ?? '')) cells[stop - 1] = inks.expiry.character
+    cells.fill(inks[ownerOfPart(part) ?? 'other'].character, Math.min(start, last - 1), last)
+    if (isTimed(part) && stop - start > 1 && !timerOfPart(timers, part)?.isInterval)
+      cells[stop - 1] = inks.expiry.character
   }
   return cells.join('').trimEnd()
 }

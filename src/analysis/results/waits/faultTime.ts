@@ -8,17 +8,17 @@
 
 import { lengthOf, type Range, totalLengthOf } from '../../../base/core/range.ts'
 import { INJECTED_FAULT, rules } from '../../../base/core/trace/rules.ts'
-import type { Fault } from '../../../base/scenario/faults.ts'
 import { partsWithin, type Wait } from './wait.ts'
+import type { WaitContext } from './waitContext.ts'
 import { type EndedPart, endedPartsOf, isTimed } from './waitEnds.ts'
 
 /** A time is negligible next to another if it is at most this share of it. */
 const NEGLIGIBLE_SHARE = 0.02
 
-/** The parts that all outputs show, in order of time. `until` is the length of the run in ms. */
-export function shownPartsOf(wait: Wait, faults: readonly Fault[], until: number): EndedPart[] {
-  let parts = endedPartsOf(wait, faults, until)
-  for (const { on, node, at, until: to } of faults) {
+/** The parts that all outputs show, in order of time. */
+export function shownPartsOf(wait: Wait, context: WaitContext): EndedPart[] {
+  let parts = endedPartsOf(wait, context)
+  for (const { on, node, at, until: to } of context.faults) {
     const last = to === undefined ? -1 : parts.findIndex((part) => part.from < to && to <= part.to)
     if (!on || to === undefined || last < 0) continue
     const time = { from: Math.max(at, startOfAdjacent(parts, last)), to }
@@ -37,7 +37,13 @@ const expiresIn = (part: EndedPart, { from, to }: Range): boolean =>
   (isTimed(part) || part.tone === 'backoff') && part.to > from && part.to - to <= NEGLIGIBLE_SHARE * lengthOf(part)
 
 const withFaultPart = (parts: readonly EndedPart[], time: Range, row: number): EndedPart[] => [
-  ...partsWithin(parts, { from: 0, to: time.from }),
+  ...parts
+    .filter(({ from }) => from < time.from)
+    .map(
+      (part): EndedPart => (part.to > time.from ? { ...part, to: time.from, end: 'other', timerId: undefined } : part),
+    ),
   { ...time, row, label: 'the end of the fault', rule: rules[INJECTED_FAULT], end: 'fault' },
-  ...partsWithin(parts, { from: time.to, to: Infinity }).map((part) => ({ ...part, isRest: part.from === time.to })),
+  ...partsWithin(parts, { from: time.to, to: Infinity }).map((part) =>
+    part.from === time.to ? { ...part, isRest: true } : part,
+  ),
 ]

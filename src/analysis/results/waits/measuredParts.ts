@@ -2,10 +2,10 @@
 
 import { NO_RULE, rules } from '../../../base/core/trace/rules.ts'
 import { inputsOf } from '../../../base/scenario/inputs/inputs.ts'
-import { worldOf } from '../../../base/scenario/variantWorld.ts'
 import { type Run, waitsIn } from '../run.ts'
 import { shownPartsOf } from './faultTime.ts'
 import { endsAtLimit, type Wait } from './wait.ts'
+import { waitContextOf } from './waitContext.ts'
 import { type EndedPart, endedSharesOf, isTimed } from './waitEnds.ts'
 import { nameOfShare } from './waitSummary.ts'
 
@@ -16,7 +16,7 @@ export const measuredWaitOf = (run: Run, variant: number, id: string): Wait | un
 export function measuredPartsOf(run: Run, variant: number, id: string): readonly EndedPart[] {
   const wait = measuredWaitOf(run, variant, id)
   if (!wait) return []
-  const parts = shownPartsOf(wait, worldOf(run.scenario, variant).faults, run.traces[variant].until)
+  const parts = shownPartsOf(wait, waitContextOf(run, variant))
   const [first] = parts
   // The time of a reconnection is an instant. It also counts the time before the connection is lost.
   const isInstant = first?.from > 0 && run.readings[variant][id]?.value === parts.at(-1)?.to
@@ -40,6 +40,10 @@ export function namedPartsOf(run: Run, variant: number, id: string): NamedPart[]
     .map((share) => {
       const key = isTimed(share) && !endsAtLimit(wait) && share.rule.setting
       const input = key && inputsOf(scenario).find((each) => each.id === key || each.keyIn?.(scenario, variant) === key)
-      return { ms: share.total, label: nameOfShare(share, scenario, variant), ...(input && { input: input.id }) }
+      return {
+        ms: share.total,
+        label: nameOfShare(share, waitContextOf(run, variant)),
+        ...(input && { input: input.id }),
+      }
     })
 }

@@ -27,8 +27,8 @@ export type WaitPart = {
   readonly timer?: WaitTimer | undefined
   /** The start of the work that it waits for, such as a batch. Timers that expire during that work decide nothing. */
   readonly workFrom?: number
-  /** The name of its timer, if that is only derived from the setting. */
-  readonly timerName?: string
+  /** Its timer has started before it, so it is only the rest of that period. */
+  readonly isRest?: boolean
   /** The error with which a broker rejects the attempts of this time. */
   readonly error?: string | undefined
   /** It waits for work that is ahead of it. */
@@ -96,7 +96,3 @@ export function withoutOverlaps({ parts, ...wait }: Wait): Wait {
 /** The parts of the wait that a measure is about. Empty for a count. */
 export const partsOf = (waits: readonly Wait[], id: string): readonly WaitPart[] =>
   waits.find(({ measure, isOfCount }) => measure === id && !isOfCount)?.parts ?? []
-
-/** Whether a key of Kafka or of the kernel limits a wait. Others, such as a backoff, only space out attempts. */
-export const isTimeoutKey = (key: string): boolean =>
-  /timeout|max\.block|max\.poll\.interval|lag\.time|^tcp_.*retries/.test(key)

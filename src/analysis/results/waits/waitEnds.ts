@@ -6,10 +6,11 @@
 // middle of an earlier part leaves that part as it is.
 
 import { totalLengthOf } from '../../../base/core/range.ts'
+import { type Timer, timerOfRule } from '../../../base/core/timers.ts'
 import { INJECTED_FAULT, NO_RULE, rules } from '../../../base/core/trace/rules.ts'
-import type { Fault } from '../../../base/scenario/faults.ts'
 import type { Share, Wait, WaitPart } from './wait.ts'
 import { endsAtLimit, sharesOf, withoutOverlaps } from './wait.ts'
+import type { WaitContext } from './waitContext.ts'
 
 /** `other` is the network, a step of the protocol, or nothing because the part is cut off. */
 export type PartEnd = 'setting' | 'kernel' | 'fault' | 'error' | 'backlog' | 'other'
@@ -18,18 +19,23 @@ export type EndedPart = WaitPart & {
   readonly end: PartEnd
   /** The id of the timer that expires at its end. In a wait that is still open, it is the timer that would end it. */
   readonly timerId?: string | undefined
-  /** It has begun during a fault, and this is its time after that. */
-  readonly isRest?: boolean
 }
 
 /** Whether a timer of Kafka or of the kernel ends a part. */
 export const isTimed = ({ end }: EndedPart): boolean => end === 'setting' || end === 'kernel'
 
+export const timerOfPart = (timers: readonly Timer[], { timerId }: EndedPart): Timer | undefined =>
+  timers.find(({ id }) => id === timerId)
+
+/** Who owns the timer that ends a part, or that would end it. This is its color. */
+export const ownerOfPart = ({ timerId, rule }: EndedPart): Timer['owner'] | undefined =>
+  timerId === undefined ? undefined : rule.owner === 'kernel' ? 'kernel' : 'setting'
+
 /** A part ends with a fault if it goes on for at most this share of its length after it. */
 const RECOVERY_SHARE = 0.1
 
-/** In order of time. `until` is the length of the run in ms. */
-export function endedPartsOf(wait: Wait, faults: readonly Fault[], until: number): EndedPart[] {
+/** In order of time. */
+export function endedPartsOf(wait: Wait, { faults, until, timers }: WaitContext): EndedPart[] {
   const parts = withoutCoveredParts(withoutOverlaps(wait)).flatMap(withLateCheck)
   const faultEnds = faults.flatMap(({ on, until: end }) => (on && end !== undefined ? end : []))
   const retriedUntil = faultEnds.find((end) => isRetriedUntil(parts, end)) ?? -1
@@ -38,10 +44,11 @@ export function endedPartsOf(wait: Wait, faults: readonly Fault[], until: number
     const endedBy = (end: PartEnd): EndedPart[] => [{ ...part, end }]
     if (error) return endedBy('error')
     if (isBacklog) return endedBy('backlog')
-    if (isLate || (n === parts.length - 1 && (endsAtLimit(wait) || to >= until))) return endedBy('other')
+    if (isLate || (n === parts.length - 1 && endsAtLimit(wait))) return endedBy('other')
+    const timer = timerOfRule(timers, rule)
+    if (n === parts.length - 1 && to >= until) return [{ ...part, end: 'other', timerId: timer?.id }]
     if (isBackoff(part) && to <= retriedUntil) return [{ ...part, rule: rules[INJECTED_FAULT], end: 'fault' }]
-    if (rule.owner === 'kernel') return endedBy('kernel')
-    if (rule.setting?.endsWith('.ms')) return endedBy('setting')
+    if (timer) return [{ ...part, end: timer.owner, timerId: timer.id }]
     if (rule === rules[INJECTED_FAULT]) return endedBy('fault')
     const last = faultEnds.find((end) => end <= to && to - end <= RECOVERY_SHARE * (to - from))
     if (last === undefined) return endedBy('other')
@@ -110,6 +117,6 @@ function withLateCheck(part: WaitPart): WaitPart[] {
 export const endedSharesOf = (parts: readonly EndedPart[]): Share<EndedPart>[] =>
   sharesOf(
     parts,
-    ({ end, rule, error, label, timerName, workFrom }) =>
-      `${end} ${end === 'setting' || end === 'kernel' ? (timerName ?? rule.setting) : (end === 'fault' && workFrom === undefined) || (error ?? label)}`,
+    ({ end, error, label, timerId, workFrom }) =>
+      `${end} ${end === 'setting' || end === 'kernel' ? timerId : (end === 'fault' && workFrom === undefined) || (error ?? label)}`,
   )

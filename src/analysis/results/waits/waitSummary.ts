@@ -5,9 +5,8 @@ import { formatResultDuration } from '../../../base/core/text/duration.ts'
 import { formatCount } from '../../../base/core/text/grammar.ts'
 import type { RichText } from '../../../base/core/text/richText.ts'
 import { joinRichText, linkedNumber, strong } from '../../../base/core/text/richText.ts'
+import { type Timer, termOf } from '../../../base/core/timers.ts'
 import { withoutPrefix } from '../../../base/kafka/settings/consumerKeys.ts'
-import type { Scenario } from '../../../base/scenario/scenario.ts'
-import { worldOf } from '../../../base/scenario/variantWorld.ts'
 import { amountsDiffer, thresholds } from '../compare.ts'
 import { isExactIn } from '../measures.ts'
 import type { Run } from '../run.ts'
@@ -15,9 +14,9 @@ import { waitsIn } from '../run.ts'
 import { settingValue } from '../settingValue.ts'
 import { shownPartsOf } from './faultTime.ts'
 import type { Share, Wait } from './wait.ts'
-import { isTimeoutKey } from './wait.ts'
+import { type WaitContext, waitContextOf } from './waitContext.ts'
 import type { EndedPart } from './waitEnds.ts'
-import { endedSharesOf } from './waitEnds.ts'
+import { endedSharesOf, isTimed, timerOfPart } from './waitEnds.ts'
 
 export type WaitSummary = {
   /** The largest first. `from` is in ms, and gives their order in time. */
@@ -37,23 +36,18 @@ const LEAST_SHARE = 0.02
 
 /** Undefined if the measure is no wait, or if nothing has to wait. */
 export function waitSummaryOf(run: Run, variant: number, id: string): WaitSummary | undefined {
-  const { scenario, traces, readings } = run
+  const { readings } = run
   const wait = waitsIn(run, variant).find(({ measure }) => measure === id)
   if (!wait || wait.parts.length === 0 || (readings[variant][id]?.severity === 'none' && !wait.isOfCount))
     return undefined
-  return summarizeWait(wait, scenario, variant, traces[variant].until, readings[variant][id]?.isEndless)
+  return summarizeWait(wait, waitContextOf(run, variant), readings[variant][id]?.isEndless)
 }
 
-/** `until` is the length of the run in ms. With `isEndless`, no longer run would end the wait. */
-export function summarizeWait(
-  wait: Wait,
-  scenario: Scenario,
-  variant: number,
-  until: number,
-  isEndless = false,
-): WaitSummary {
+/** With `isEndless`, no longer run would end the wait. */
+export function summarizeWait(wait: Wait, context: WaitContext, isEndless = false): WaitSummary {
+  const { scenario, variant } = context
   const format = (ms: number): string => formatResultDuration(ms, isExactIn(scenario))
-  const parts = shownPartsOf(wait, worldOf(scenario, variant).faults, until)
+  const parts = shownPartsOf(wait, context)
   const limit = wait.deadline === undefined ? undefined : settingValue(scenario, variant, wait.deadline)
   const isUnbounded = isEndless && parts.at(-1)?.rule.id === 'nothing-ends'
   const least = LEAST_SHARE * totalLengthOf(parts)
@@ -62,7 +56,7 @@ export function summarizeWait(
       .filter(({ total }, n) => n === 0 || (n < MAX_PARTS && total >= least))
       .map((share) => ({
         time: format(share.total),
-        name: nameOfShare(share, scenario, variant),
+        name: nameOfShare(share, context),
         row: share.row,
         from: share.isLate ? Infinity : share.from,
       })),
@@ -98,29 +92,12 @@ export function describeWait(
 export const waitSentenceOf = (summary: WaitSummary | undefined): RichText =>
   summary?.parts.length ? ['The wait is ', ...describeWait(summary, summary.parts.length, linkedNumber), '.'] : []
 
-/** A part with less than this share of its timeout is only the rest of that. A setup timeout has 20% jitter. */
-const wholeShareOf = (key = ''): number => (key.includes('setup.timeout') ? 0.75 : 0.95)
-
 /** The words that follow the time of a share: `request timeout`, `until the fault ends`. */
-export function nameOfShare(
-  { end, rule, label, error, count, total, isLate, isRest, timerName, workFrom }: Share<EndedPart>,
-  scenario: Scenario,
-  variant: number,
-  beforeCount = 'in ',
-): string {
-  const timer = (name: string): string => (count > 1 ? beforeCount + formatCount(count, name) : name)
+export function nameOfShare(share: Share<EndedPart>, context: WaitContext, beforeCount = 'in '): string {
+  const { end, label, error, isLate, workFrom } = share
+  const timer = timerOfPart(context.timers, share)
+  if (timer && isTimed(share)) return nameOfExpiries(share, timer, context, beforeCount)
   switch (end) {
-    case 'setting': {
-      if (rule.setting?.endsWith('heartbeat.interval.ms'))
-        return count > 1 ? 'for heartbeats' : 'until the next heartbeat'
-      const name = timerName ?? nameOfTimer(String(rule.setting))
-      const value = Number(settingValue(scenario, variant, String(rule.setting))?.value)
-      const isPartial =
-        count === 1 && isTimeoutKey(String(rule.setting)) && (isRest || total < wholeShareOf(rule.setting) * value)
-      return isPartial ? `until the ${name}` : timer(name)
-    }
-    case 'kernel':
-      return kernelLimits.test(rule.setting ?? '') ? timer('kernel timeout') : 'until the kernel tries again'
     case 'fault':
       return workFrom === undefined ? 'until the fault ends' : `for ${label}`
     case 'error':
@@ -132,23 +109,23 @@ export function nameOfShare(
   }
 }
 
-/** The sysctls by which the kernel gives up. Others, such as tcp_syn_linear_timeouts, only space out its attempts. */
-const kernelLimits = /retries|user_timeout|keepalive|mcast_solicit/i
-
-/** For the keys whose last 2 words do not say it. */
-const timerNames: { readonly [key: string]: string | undefined } = {
-  'broker.session.timeout.ms': 'broker session timeout',
-  'zookeeper.session.timeout.ms': 'ZooKeeper session timeout',
-  'consumer.request.timeout.ms': 'consumer request timeout',
-  'consumer.socket.connection.setup.timeout.ms': 'consumer setup timeout',
-  'replica.lag.time.max.ms': 'replica lag timeout',
-  'replica.fetch.backoff.ms': 'replica fetch backoff',
-  'max.poll.interval.ms': 'poll timeout',
-  'connections.max.idle.ms': 'idle timeout',
-  'metadata.max.age.ms': 'metadata interval',
-  'controller.quorum.election.backoff.max.ms': 'election backoff',
-  'group.initial.rebalance.delay.ms': 'initial delay',
+function nameOfExpiries(share: Share<EndedPart>, timer: Timer, context: WaitContext, beforeCount: string): string {
+  const { owner, isInterval, sends } = timer
+  if (owner === 'kernel' && isInterval) return 'until the kernel tries again'
+  if (sends) return share.count > 1 ? `for ${sends}s` : `until the next ${sends}`
+  const term = termOf(timer)
+  if (share.count > 1) return beforeCount + formatCount(share.count, term)
+  return owner === 'kernel' || isInterval || isWholePeriod(share, timer, context) ? term : `until the ${term}`
 }
 
-/** `request timeout` for `request.timeout.ms`. */
-const nameOfTimer = (key: string): string => timerNames[key] ?? key.split('.').slice(-3, -1).join(' ')
+/** A part that lacks at most this share of a timeout, such as a round trip, counts as all of it. */
+const MISSING_SHARE = 0.05
+
+function isWholePeriod(
+  { total, isRest, rule }: Share<EndedPart>,
+  { jitter = 0 }: Timer,
+  { scenario, variant }: WaitContext,
+): boolean {
+  const length = Number(settingValue(scenario, variant, rule.setting ?? '')?.value ?? 0)
+  return !isRest && total >= (1 - jitter - MISSING_SHARE) * length
+}

@@ -13,6 +13,7 @@ import { topics } from '../../../models/client/explain/topics.ts'
 import { transcript } from '../../../models/client/explain/transcript.ts'
 import { describeLastingStall } from '../../../models/client/results/stalledHandshake.ts'
 import { withCallTimes } from '../../../models/client/scenario/callTimes.ts'
+import { clientTimers } from '../../../models/client/timers/timers.ts'
 import { addRuleTexts } from '../../../models/client/trace/ruleTexts.ts'
 import { model as client } from '../model.ts'
 import { unmetFaults } from '../results/unmetFaults.ts'
@@ -45,7 +46,7 @@ export const model: LabModel = {
     ...leaderNotes(trace, scenario, variant),
     ...incidentNotes(trace, scenario, variant),
   ],
-  waits: waitsOf,
+  waits: (trace, scenario, variant) => waitsOf(trace, clientTimers(scenario, variant)),
   valueAt,
   keyRow: (trace, scenario, variant, measure) => keyRowIn(trace, measure) ?? keepingRowOf(trace, scenario, variant),
   events: {

@@ -2,6 +2,7 @@
 
 import type { LabModel } from '../../../analysis/results/labModel.ts'
 import { waitsOf } from '../results/waits.ts'
+import { failoverTimers } from '../timers.ts'
 import { groupEvents, type TraceEvents } from './explain/events.ts'
 import { groupRemedies } from './remedies.ts'
 import { readWaitsOf } from './results/parts.ts'
@@ -17,7 +18,7 @@ export const modelWithGroup: TraceModel = {
   statements: groupStatements,
   waits(trace, scenario, variant) {
     const run = readRunOf(trace, scenario, variant)
-    return [...readWaitsOf(run), ...waitsOf(run)]
+    return [...readWaitsOf(run), ...waitsOf(run, failoverTimers(scenario)[variant])]
   },
   remedies: groupRemedies,
   events: groupEvents,

@@ -4,6 +4,7 @@ import type { Wait, WaitPart, WaitTimer } from '../../../analysis/results/waits/
 import { partsWithin } from '../../../analysis/results/waits/wait.ts'
 import type { Tone } from '../../../base/core/lanes/lane.ts'
 import { lengthOf } from '../../../base/core/range.ts'
+import type { Timer } from '../../../base/core/timers.ts'
 import type { Rule } from '../../../base/core/trace/rules.ts'
 import { armedByOf, causeOf, hasKind, hasRule, ruleOf, timeOfRow } from '../../../base/core/trace/trace.ts'
 import { failingLimitOf } from '../../../models/client/results/deadline.ts'
@@ -78,7 +79,6 @@ export function named(run: FailoverRun, part: OutagePart): WaitPart {
   const rule: Rule = setting ? { id: kind, owner: 'setting', setting } : { id: kind, owner: 'world' }
   const error = kind === 'sequence gap' ? 'OUT_OF_ORDER_SEQUENCE_NUMBER' : undefined
   const row = Math.max(0, endRow < 0 ? startRow : endRow)
-  const name = followsFetchTimeout && { timerName: 'controller fetch timeout' }
   return {
     label: label.replace('#', brokerName(run.trace, part.broker)),
     from,
@@ -88,26 +88,25 @@ export function named(run: FailoverRun, part: OutagePart): WaitPart {
     timer,
     tone,
     error,
-    ...name,
   }
 }
 
 /** The longest first. */
-export function waitsOf(run: FailoverRun): Wait[] {
+export function waitsOf(run: FailoverRun, timers: readonly Timer[]): Wait[] {
   const shown = run.outages.filter(({ queue }) => queue === run.longest?.queue)
   const outages = shown
     .sort((a, b) => lengthOf(b) - lengthOf(a))
     .map((outage) => ({ measure: 'outage', parts: run.partsOf(outage).map((part) => named(run, part)) }))
-  return [...outages, ...waitsOfFailure(run)]
+  return [...outages, ...waitsOfFailure(run, timers)]
 }
 
 /** What the first record that fails has waited for. Empty if it did not wait in an outage. */
-function waitsOfFailure(run: FailoverRun): Wait[] {
+function waitsOfFailure(run: FailoverRun, timers: readonly Timer[]): Wait[] {
   const { trace, records, failed, outages } = run
   const record = records.find(({ ended }) => ended === failed[0])
   if (!record) return []
   const range = { from: timeOfRow(trace, record.sent), to: timeOfRow(trace, record.ended) }
-  const deadline = failingLimitOf(trace, record.ended)
+  const deadline = failingLimitOf(trace, timers, record.ended)
   const wait = { measure: 'failed', isOfCount: true, deadline } as const
   if (deadline === 'max.block.ms' && hasKind(trace, record.blocked, AWAITS_MEMORY))
     return [{ ...wait, parts: [{ ...range, row: record.ended, ...FULL_BUFFER }] }]

@@ -62,7 +62,7 @@ export function waitsOf(trace: Trace, world: QuorumWorld): Wait[] {
   const upTo = (at: number): number => countUpTo(ends, at, (row) => timeOfRow(trace, row))
   const parts: WaitPart[] = []
   for (const gap of withoutWorkingLeader(trace, world)) {
-    const add = (to: number, row: number, own: Pick<WaitPart, 'label' | 'rule' | 'timerName'>): void => {
+    const add = (to: number, row: number, own: Pick<WaitPart, 'label' | 'rule' | 'isRest'>): void => {
       const last = parts.at(-1)
       const from = Math.max(gap.from, last?.to ?? 0)
       if (to <= from) return
@@ -97,13 +97,7 @@ export function waitsOf(trace: Trace, world: QuorumWorld): Wait[] {
       // The setting of a backoff is only its maximum.
       const isRandom = hasRule(trace, row, BACKED_OFF) && at - timeOfRow(trace, armed) < world.config.electionBackoffMax
       const rule: Rule = isRandom ? { id: 'random-backoff', owner: 'client' } : ruleOf(trace, row)
-      add(
-        at,
-        row,
-        label
-          ? { label, rule, ...(rule === ruleByNumber(CHECK_QUORUM_EXPIRED) && { timerName: 'check-quorum timeout' }) }
-          : other,
-      )
+      add(at, row, label ? { label, rule } : other)
     }
     add(gap.to, won?.row ?? Math.max(0, gap.row), won ? votes : other)
   }

@@ -77,6 +77,7 @@ function declaredTimers(scenario: Scenario, variant: number, component: Componen
   })
   const ofKernel = (name: string, key: string, isInput = 'release' in kernel): Declared => ({
     name,
+    term: 'kernel timeout',
     runBy: 'Linux kernel',
     owner: 'kernel',
     ...(isInput ? { input: key } : { otherKeys: [key] }),
@@ -100,18 +101,26 @@ function declaredTimers(scenario: Scenario, variant: number, component: Componen
     setup: { ...growing('Setup timeout', setup, hasSetup), otherKeys: [SETUP, maximumKeyOf(SETUP), DRAFT_KEY] },
     'syn-retries': ofKernel('SYN retries', sysctlNames.synRetries),
     'tcp-retries': ofKernel('Data retries', sysctlNames.dataRetries),
-    retransmission: { ...ofKernel('Retransmission', sysctlNames.linearTimeouts, false), isInterval: true },
+    retransmission: {
+      ...ofKernel('Retransmission', sysctlNames.linearTimeouts, false),
+      term: 'retransmission timeout',
+      rules: ['syn', 'syn-doubled', 'data-retransmitted'],
+      isInterval: true,
+    },
     keepalive: ofKernel('TCP keepalive', sysctlNames.keepaliveIdle, false),
     arp: ofKernel('ARP timeout', 'mcast_solicit', false),
     request: setting('Request timeout', REQUEST, hasRequest),
-    delivery: setting(
-      expiry === REQUEST ? 'Batch expiry' : 'Delivery timeout',
-      expiry ?? 'delivery.timeout.ms',
-      !!expiry,
-    ),
+    delivery: {
+      ...setting(expiry === REQUEST ? 'Batch expiry' : 'Delivery timeout', expiry ?? 'delivery.timeout.ms', !!expiry),
+      rules: ['batch-expired-unsent'],
+    },
     'max-block': { ...setting(block === 'max.block.ms' ? block : 'Metadata timeout', block), runBy: 'send()' },
-    api: setting('API timeout', hasOwnTimeout ? 'timeout' : api, true),
-    'api-versions': { name: 'ApiVersions timeout', runBy, owner: 'setting' },
+    api: {
+      ...setting('API timeout', hasOwnTimeout ? 'timeout' : api, true),
+      term: 'API timeout',
+      rules: ['api-blocks-request', 'api-timed-out-request', 'api-blocks-given', 'api-timed-out-given'],
+    },
+    'api-versions': { name: 'ApiVersions timeout', term: 'ApiVersions timeout', runBy, owner: 'setting' },
     close: {
       name: 'Close timeout',
       runBy: 'close()',
@@ -124,8 +133,8 @@ function declaredTimers(scenario: Scenario, variant: number, component: Componen
     },
     'idle-limit': ofFault('Idle limit', 'load balancer', 'drop idle'),
     'broker-idle': ofFault('Idle timeout', 'broker', 'close idle'),
-    rebootstrap: setting('Rebootstrap', 'metadata.recovery.rebootstrap.trigger.ms'),
-    'metadata-age': { ...setting('Metadata age', 'metadata.max.age.ms'), isInterval: true },
+    rebootstrap: { ...setting('Rebootstrap', 'metadata.recovery.rebootstrap.trigger.ms'), term: 'rebootstrap timeout' },
+    'metadata-age': { ...setting('Metadata age', 'metadata.max.age.ms'), term: 'metadata interval', isInterval: true },
     'reconnect-backoff': { ...growing('Reconnect backoff', 'reconnect.backoff.ms'), isInterval: true },
     'retry-backoff': { ...growing('Retry backoff', 'retry.backoff.ms'), isInterval: true },
     linger: { ...setting('Linger', 'linger.ms'), isInterval: true },

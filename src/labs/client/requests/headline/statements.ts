@@ -19,6 +19,7 @@ import { followsIdleDrop } from '../../../../models/client/results/idleDrop.ts'
 import { lacksProducerId } from '../../../../models/client/results/producerId.ts'
 import { recordIndexOf } from '../../../../models/client/results/recordIndex.ts'
 import { recordIntervalsOf } from '../../../../models/client/results/recordIntervals.ts'
+import { clientTimers } from '../../../../models/client/timers/timers.ts'
 import { COMPLETED, LOST } from '../../../../models/client/trace/events.ts'
 import { HELD_BY_EARLIER_BATCH, RETRIES_EXHAUSTED } from '../../../../models/client/trace/producerRules.ts'
 import { ONE_REQUEST_AT_A_TIME, UNBOUNDED_WAIT } from '../../../../models/client/trace/rules.ts'
@@ -63,7 +64,8 @@ export const statements: LabModel['statements'] = (trace, scenario, measure) => 
       ? outcome.calls.toSorted((a, b) => b.ms - a.ms).slice(0, 1)
       : outcome.calls.filter(({ isForced }) => isForced)
   const isUnbounded =
-    !settingInForce(scenario, 0, REQUEST_TIMEOUT) || waitsOf(trace).at(0)?.parts.at(-1)?.rule === rules[UNBOUNDED_WAIT]
+    !settingInForce(scenario, 0, REQUEST_TIMEOUT) ||
+    waitsOf(trace, clientTimers(scenario, 0)).at(0)?.parts.at(-1)?.rule === rules[UNBOUNDED_WAIT]
   return [
     ...aboutSlowCluster(scenario),
     ...aboutDnsCache(trace, scenario),
@@ -224,7 +226,7 @@ const responseErrorsOf = (trace: Trace, rows: readonly number[]): string[] =>
   })
 
 function aboutWaits(run: Explained, measure: string): Statement[] {
-  const waits = waitsOf(run.trace)
+  const waits = waitsOf(run.trace, clientTimers(run.scenario, 0))
   const wait = waits.find((each) => each.measure === measure) ?? waits.at(0)
   return sharesOf(wait?.parts ?? []).flatMap((share) => {
     if (share.rule === rules[HELD_BY_EARLIER_BATCH])

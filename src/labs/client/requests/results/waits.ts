@@ -1,9 +1,10 @@
 // The waits of the slowest record and of the caller.
 
 import type { Wait, WaitPart } from '../../../../analysis/results/waits/wait.ts'
-import { isTimeoutKey, partsWithin, withoutOverlaps } from '../../../../analysis/results/waits/wait.ts'
+import { partsWithin, withoutOverlaps } from '../../../../analysis/results/waits/wait.ts'
 import { arrayOf } from '../../../../base/core/arrays.ts'
 import { memoize } from '../../../../base/core/memoize.ts'
+import type { Timer } from '../../../../base/core/timers.ts'
 import { NO_RULE, rules } from '../../../../base/core/trace/rules.ts'
 import type { Trace } from '../../../../base/core/trace/trace.ts'
 import {
@@ -29,34 +30,36 @@ import { connectionPartsOf, withRespondingNode } from '../../../../models/client
 import { CLOSE, SEND } from '../../../../models/client/trace/events.ts'
 import { BATCH } from '../../../../models/client/trace/producerEvents.ts'
 import { CLOSE_FORCED, HELD_BY_BACKOFF } from '../../../../models/client/trace/producerRules.ts'
-import { REQUEST_TIMED_OUT, SETUP_TIMED_OUT } from '../../../../models/client/trace/rules.ts'
+import { REQUEST_TIMED_OUT, SETUP_TIMED_OUT, WAIT_AGE } from '../../../../models/client/trace/rules.ts'
 import { longestCallOf } from '../headline/readings.ts'
 import { slowestRecordOf, statusOf } from '../headline/records.ts'
 import { apiCallIn, callIntervalsOf } from '../timeSpent/apiCall.ts'
 
-export const waitsOf = memoize((trace: Trace): Wait[] =>
-  dividedWaitsOf(trace).map((wait) => withRespondingNode(trace, wait)),
+export const waitsOf = memoize((trace: Trace, timers: readonly Timer[]): Wait[] =>
+  dividedWaitsOf(trace, timers).map((wait) => withRespondingNode(trace, wait)),
 )
 
-function dividedWaitsOf(trace: Trace): Wait[] {
+function dividedWaitsOf(trace: Trace, timers: readonly Timer[]): Wait[] {
   const call = apiCallIn(trace)
   if (call) {
     const deadline =
-      call.end < 0 || wordAt(trace, call.end, 'outcome') === 'response' ? undefined : failingLimitOf(trace, call.end)
+      call.end < 0 || wordAt(trace, call.end, 'outcome') === 'response'
+        ? undefined
+        : failingLimitOf(trace, timers, call.end)
     return [{ measure: 'blocked', parts: callIntervalsOf(trace, call).map(asPart), deadline }]
   }
   const slowest = slowestRecordOf(trace)
   const failed = recordIndexOf(trace).ended.findIndex((_, record) => hasFailed(trace, record))
   return [
-    ...(slowest < 0 ? [] : [{ measure: 'slowest', ...waitOfRecord(trace, slowest) }]),
-    ...waitsOfCaller(trace),
-    ...(failed < 0 ? [] : [{ measure: 'failed', isOfCount: true as const, ...waitOfRecord(trace, failed) }]),
+    ...(slowest < 0 ? [] : [{ measure: 'slowest', ...waitOfRecord(trace, timers, slowest) }]),
+    ...waitsOfCaller(trace, timers),
+    ...(failed < 0 ? [] : [{ measure: 'failed', isOfCount: true as const, ...waitOfRecord(trace, timers, failed) }]),
   ]
 }
 
 const hasFailed = (trace: Trace, record: number): boolean => ['failed', 'rejected'].includes(statusOf(trace, record))
 
-function waitOfRecord(trace: Trace, record: number): Omit<Wait, 'measure'> {
+function waitOfRecord(trace: Trace, timers: readonly Timer[], record: number): Omit<Wait, 'measure'> {
   const { ended, rowsOf } = recordIndexOf(trace)
   const errorBefore = ({ batch, from }: WaitInterval): string | undefined => {
     const retry = rowsOf(batch).findLast((row) => hasKind(trace, row, BATCH) && timeOfRow(trace, row) <= from)
@@ -71,13 +74,15 @@ function waitOfRecord(trace: Trace, record: number): Omit<Wait, 'measure'> {
     })
   if (!hasFailed(trace, record)) return { parts }
   const isAborted = [ended[record], causeOf(trace, ended[record])].some((row) => hasRule(trace, row, CLOSE_FORCED))
-  return { parts, deadline: failingLimitOf(trace, ended[record]), isAborted }
+  return { parts, deadline: failingLimitOf(trace, timers, ended[record]), isAborted }
 }
 
 const timedOutAttemptsOf = memoize((trace: Trace): readonly WaitPart[] => {
   const parts = connectionPartsOf(trace, trace.rows, SETUP_TIMED_OUT).filter(
-    ({ state, rule }) =>
-      state === 'ended' || state === 'late' || (state === 'open' && isTimeoutKey(rule.setting ?? '')),
+    ({ state, rule, tone }) =>
+      state === 'ended' ||
+      state === 'late' ||
+      (state === 'open' && tone !== 'backoff' && rule !== rules[WAIT_AGE] && rule.setting !== undefined),
   )
   const requests = rowsOfKind(trace, CLOSE).flatMap((row) => {
     const sent = hasRule(trace, row, REQUEST_TIMED_OUT) ? armedByOf(trace, row) : -1
@@ -115,20 +120,20 @@ function metadataPartsOf(
   })
 }
 
-function waitsOfCaller(trace: Trace): Wait[] {
+function waitsOfCaller(trace: Trace, timers: readonly Timer[]): Wait[] {
   const call = longestCallOf(trace)
   if (!call || call.ms === 0) return []
   const { name, record, row, end, ms, outcome } = call
   const range = { from: timeOfRow(trace, row), to: timeOfRow(trace, row) + ms, row: Math.max(row, end) }
-  const own = { measure: 'blocked', deadline: outcome === 'throws' ? failingLimitOf(trace, end) : undefined }
+  const own = { measure: 'blocked', deadline: outcome === 'throws' ? failingLimitOf(trace, timers, end) : undefined }
   if (name === 'partitionsFor()') return [{ ...own, parts: metadataPartsOf(trace, range, outcome !== 'returns') }]
-  if (record !== undefined) return [{ ...own, parts: partsWithin(waitOfRecord(trace, record).parts, range) }]
+  if (record !== undefined) return [{ ...own, parts: partsWithin(waitOfRecord(trace, timers, record).parts, range) }]
   // flush() and close() wait for the record that ends last.
   const last = recordIndexOf(trace).called.findIndex(
     (called, each) => called < row && recordLifetimeOf(trace, each).to === range.to,
   )
   if (last < 0) return [{ ...own, parts: [{ ...range, label: 'pending records', rule: ruleOf(trace, range.row) }] }]
-  const { parts, deadline, isAborted = false } = waitOfRecord(trace, last)
+  const { parts, deadline, isAborted = false } = waitOfRecord(trace, timers, last)
   return [{ ...own, deadline, isAborted, parts: partsWithin(parts, range) }]
 }
 

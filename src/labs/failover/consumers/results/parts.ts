@@ -172,13 +172,7 @@ export function readPartsOf(run: ReadRun, gap: ReadGap): ReadPart[] {
 function waitPartOf(run: ReadRun, part: ReadPart, gap: ReadGap): WaitPart {
   if (!isConsumerPart(part)) {
     const own = named(run, part)
-    return ['producer waits', 'backoff', 'request'].includes(part.kind)
-      ? {
-          ...own,
-          label: 'the producer',
-          ...(own.rule.setting === 'request.timeout.ms' && { timerName: 'producer request timeout' }),
-        }
-      : own
+    return ['producer waits', 'backoff', 'request'].includes(part.kind) ? { ...own, label: 'the producer' } : own
   }
   const { kind, from, to, timer, startRow, endRow } = part
   const label = (kind === 'committing' && !timer ? 'a commit' : states[kind][0])
