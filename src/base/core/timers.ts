@@ -144,6 +144,7 @@ export function periodKnownAt(period: TimerPeriod, at: number): TimerPeriod | un
     endedAt: at,
     end: 'running',
     endRow: -1,
+    stoppedBy: undefined,
     outcome: undefined,
     losses: losses?.filter((each) => each <= at),
   }

@@ -16,6 +16,7 @@ import { topicOf, topics } from './explain/topics.ts'
 import { causes, decided } from './explain/why.ts'
 import { remedies } from './remedies.ts'
 import { describe } from './results/describe.ts'
+import { quorumExchangeOf } from './results/exchange.ts'
 import { openingViewOf } from './results/openingView.ts'
 import { quorumResult } from './results/result.ts'
 import { notes, statements } from './results/statements.ts'
@@ -82,6 +83,7 @@ export const model: LabModel = {
   verification,
   machines: (trace, scenario, variant) => quorumMachines(trace, quorumWorldOf(scenario, variant).behavior),
   timers: (scenario, variant) => timersOf(quorumWorldOf(scenario, variant)),
+  exchangeOf: quorumExchangeOf,
   waits: (trace, scenario, variant) => waitsOf(trace, quorumWorldOf(scenario, variant)),
   keyRow: (trace, scenario, variant, measure) =>
     measure === 'elections' || measure === 'leaderless'

@@ -3,8 +3,17 @@
 // A timer has its row at the end of the step that sets it. So a timer of 0 ms has none, and neither has a request that
 // was sent before the run. Such a period is added when it expires.
 
-import type { PeriodEnd, TimerPeriod } from '../../../base/core/timers.ts'
-import { causeOf, fieldOf, hasKind, subjectAt, type Trace, timeOfRow, wordAt } from '../../../base/core/trace/trace.ts'
+import type { PeriodEnd, PeriodStop, TimerPeriod } from '../../../base/core/timers.ts'
+import {
+  causeOf,
+  fieldOf,
+  hasKind,
+  hasRule,
+  subjectAt,
+  type Trace,
+  timeOfRow,
+  wordAt,
+} from '../../../base/core/trace/trace.ts'
 import { isResponse, type QuorumWorld } from '../scenario/world.ts'
 import * as kind from '../trace/events.ts'
 import { expiredTimerOf, nodeOf, raftNodeName, type StateTimer, shortenedBy } from '../trace/rows.ts'
@@ -64,6 +73,8 @@ export class PeriodPass {
     const node = this.nodes[subject]
     switch (what) {
       case kind.FETCH_TIMER:
+        if (why === rule.FETCH_TIMER_RESET && node.ofState?.timer === 'fetch')
+          this.end(node.ofState, row, 'reset', 'response')
         return this.setStateTimer(node, why === rule.FETCH_TIMER_SHORTENED ? 'successor-backoff' : 'fetch', row)
       case kind.ELECTION_TIMER:
         return this.setElectionTimer(node, row, why === rule.ELECTION_INHERITED)
@@ -83,12 +94,13 @@ export class PeriodPass {
         return
       case kind.ARRIVED:
       case kind.HANDLED:
-        if (isResponse(wordAt(trace, row, 'message'))) this.completeRequest(node, row, fieldOf(trace, row, 'from'))
+        if (isResponse(wordAt(trace, row, 'message')))
+          this.completeRequest(node, row, fieldOf(trace, row, 'from'), 'response')
         return
       case kind.MISSED:
         return this.addLoss(node, row, at)
       case kind.DISCONNECTED:
-        return this.completeRequest(node, row, fieldOf(trace, row, 'to'))
+        return this.completeRequest(node, row, fieldOf(trace, row, 'to'), this.failureOf(row))
       case kind.REQUEST_TIMEOUT:
         return this.expireRequest(node, row, at)
       case kind.ROLE:
@@ -104,7 +116,7 @@ export class PeriodPass {
     // An observer stays a follower when its fetch timer expires, so no event says that.
     for (const period of this.periods)
       if (period.timer === 'fetch' && period.endedAt > period.deadline && observers.includes(period.node))
-        Object.assign(period, { end: 'expired', endedAt: period.deadline, endRow: -1 })
+        Object.assign(period, { end: 'expired', stoppedBy: undefined, endedAt: period.deadline, endRow: -1 })
     return this.periods.sort((a, b) => a.armedAt - b.armedAt)
   }
 
@@ -119,6 +131,7 @@ export class PeriodPass {
       deadline,
       endedAt: trace.until,
       end: 'running',
+      stoppedBy: undefined,
       armedRow: row,
       endRow: -1,
     }
@@ -126,9 +139,10 @@ export class PeriodPass {
     return period
   }
 
-  private end(period: Period | undefined, row: number, end: PeriodEnd): void {
+  private end(period: Period | undefined, row: number, end: PeriodEnd, stoppedBy?: PeriodStop): void {
     if (period?.end !== 'running') return
     period.end = end
+    period.stoppedBy = stoppedBy
     period.endedAt = timeOfRow(this.trace, row)
     period.armedAt = Math.min(period.armedAt, period.endedAt)
     period.endRow = row
@@ -193,10 +207,21 @@ export class PeriodPass {
   }
 
   /** A paused node handles the response later. The response to an earlier request is ignored in the next row. */
-  private completeRequest({ requests, isPaused }: NodeTimers, row: number, peer: number): void {
+  private completeRequest(
+    { requests, isPaused }: NodeTimers,
+    row: number,
+    peer: number,
+    by: PeriodStop | undefined,
+  ): void {
     const { trace } = this
     const isIgnored = row + 1 < trace.rows && hasKind(trace, row + 1, kind.IGNORED) && causeOf(trace, row + 1) === row
-    if (!isPaused && !isIgnored) this.end(requests.get(peer), row, 'stopped')
+    if (!isPaused && !isIgnored) this.end(requests.get(peer), row, 'stopped', by)
+  }
+
+  /** Why the channel fails a request, if a fault says so. */
+  private failureOf(disconnected: number): PeriodStop | undefined {
+    const cause = causeOf(this.trace, disconnected)
+    return cause >= 0 && hasRule(this.trace, cause, rule.LOST_BY_RESET) ? 'connection reset' : undefined
   }
 
   /** A lost request or response belongs to the request's period, and that of a Fetch also to the follower's fetch timer. */
@@ -224,7 +249,8 @@ export class PeriodPass {
     const isSuccessor = expired === 'fetch timer' && shortenedBy(trace, row) >= 0
     if (expired) this.expireStateTimer(node, isSuccessor ? 'successor-backoff' : timerIds[expired], row)
     this.stop([node.ofState, node.beginEpoch], row)
-    if (why !== rule.VOTE_STORED || this.world.behavior.votedState === 'its own') this.stop(node.requests.values(), row)
+    if (why !== rule.VOTE_STORED || this.world.behavior.votedState === 'its own')
+      this.stop(node.requests.values(), row, expired && 'other timeout')
     if (why === rule.AT_START && wordAt(trace, row, 'to') === 'Leader') this.armFirstBeginEpoch(node, row)
     if (wordAt(trace, row, 'to') === 'Follower') node.leader = raftNodeName(trace, fieldOf(trace, row, 'leader'))
   }
@@ -237,7 +263,7 @@ export class PeriodPass {
     this.stop([node.ofState, node.beginEpoch, ...node.requests.values(), ...node.fetches.values()], row)
   }
 
-  private stop(periods: Iterable<Period | undefined>, row: number): void {
-    for (const period of periods) this.end(period, row, 'stopped')
+  private stop(periods: Iterable<Period | undefined>, row: number, by?: PeriodStop): void {
+    for (const period of periods) this.end(period, row, 'stopped', by)
   }
 }
