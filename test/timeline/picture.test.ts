@@ -89,7 +89,12 @@ test.each([
   ['a later expiry before a period with time left', '0-9 40-50', '40-50'],
 ])('for a wait from 0 to 20 ms, a lane draws %s', (_, given, drawn) => {
   const all = given.split(' ').map((each) => period(each.split('-').map(Number)))
-  const { periods } = shownPeriodsOf({}, all, { form: 'wait', marks: [{ from: 0, to: 20, row: -1 }] })
+  const { periods } = shownPeriodsOf(
+    {},
+    all,
+    { form: 'wait', marks: [{ from: 0, to: 20, row: -1 }], deciding: new Set(), involved: new Set() },
+    [],
+  )
   expect(periods.map(({ armedAt, endedAt }) => `${armedAt}-${endedAt}`).join(' ')).toBe(drawn)
 })
 

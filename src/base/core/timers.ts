@@ -33,6 +33,8 @@ export type Timer = {
   readonly absence?: string | undefined
   /** It spaces out attempts or messages, like a backoff or a heartbeat interval. Its expiry is no failure. */
   readonly isInterval?: true
+  /** The request whose response resets it, and who responds: `Fetch`, `the leader`. Its lane always draws that request. */
+  readonly racesWith?: { readonly request: string; readonly peer: string }
   /** The message that an interval sends each time: `heartbeat`. */
   readonly sends?: string
 }

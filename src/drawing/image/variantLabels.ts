@@ -7,7 +7,7 @@ import { firstLine, textWidth, wrap } from '../svg/text.ts'
 import { element } from '../svg/xml.ts'
 import type { LaneBox, Layout } from '../timeline/layout.ts'
 import { OVERLAY_MARKERS } from '../timeline/layout.ts'
-import { nameTop } from '../timeline/nameTop.ts'
+import { nameTop, raceNameOf } from '../timeline/nameTop.ts'
 import { MARGIN, moved, stack, textBlock } from './block.ts'
 import type { Sheet } from './sheet.ts'
 
@@ -31,6 +31,8 @@ function band(name: string, { header }: Layout, { width, palette }: Sheet): stri
   return `${element('rect', { width, height: header, fill: palette.line2 })}\n${moved(xml, 0, (header - height) / 2)}`
 }
 
+const RACE_INDENT = 12
+
 function laneName(lane: Lane, box: LaneBox, { width, palette }: Sheet): string {
   const { name, about, kind } = lane
   const small = { size: 12, color: palette.ink2 }
@@ -39,7 +41,9 @@ function laneName(lane: Lane, box: LaneBox, { width, palette }: Sheet): string {
       textBlock([name], { size: 13, isBold: kind === 'result', color: palette.ink }),
       textBlock([about], small),
     ])
-    return moved(xml, 0, nameTop(box, 1, lane) - 1)
+    const race = raceNameOf(lane, box)
+    const below = race ? moved(textBlock([race.text], small).xml, RACE_INDENT, race.top) : ''
+    return moved(xml, 0, nameTop(box, 1, lane) - 1) + below
   }
   const lines = wrap(about ? `${name} · ${about}` : name, small, width - 2 * MARGIN)
   const { xml, height } = textBlock(lines, small)

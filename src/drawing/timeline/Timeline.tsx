@@ -3,7 +3,7 @@
 
 import type { LayoutOptions } from './layout.ts'
 import { OVERLAY_MARKERS } from './layout.ts'
-import { nameTop } from './nameTop.ts'
+import { nameTop, raceNameOf } from './nameTop.ts'
 import { prefersReducedMotion } from './reducedMotion.ts'
 import { useHeaderHeight, useTimelineSize } from './useSizes.ts'
 import './timeline.css'
@@ -210,23 +210,38 @@ const LaneNames = memo(function Names({ index, group, box, layout, half, hasHead
               form={isNameAbove ? ' above' : lane.isBrief ? ' brief' : ''}
               top={(isNameAbove ? top : nameTop(box.lanes[i], layout.scale, lane)) - box.top}
               width={isNameAbove ? undefined : layout.left}
-              spoken={
-                lane.note ??
-                (lane.kind &&
-                  (lane.captions?.[0] ?? lane.placeholder ?? lane.labels.slice(0, SPOKEN_LABELS).join(', ')))
-              }
+              spoken={spokenOf(lane)}
               marker={marker}
               tool={tool?.(lane, index)}
             />
           )
         })}
       </ul>
+      {group.group.lanes.map((lane, i) => {
+        const name = raceNameOf(lane, box.lanes[i])
+        return (
+          name && (
+            <p key={lane.id} className="timeline-race" aria-hidden="true" style={{ top: name.top - box.top }}>
+              {name.text}
+            </p>
+          )
+        )
+      })}
     </div>
   )
 })
 
 /** A screen reader gets this many labels of a lane of state. */
 const SPOKEN_LABELS = 8
+
+function spokenOf({ note, kind, captions, placeholder, labels, timer }: Lane): string | undefined {
+  if (note || !kind) return note
+  if (!captions) return placeholder ?? labels.slice(0, SPOKEN_LABELS).join(', ')
+  const steps = timer?.race?.steps.map((step) => step.labels) ?? []
+  return [captions, timer?.nextCaptions, ...steps, timer?.race?.captions]
+    .flatMap((forms) => forms?.[0] ?? [])
+    .join('; ')
+}
 
 type LaneNameProps = Pick<Lane, 'name' | 'about'> & {
   readonly kind: Lane['kind']

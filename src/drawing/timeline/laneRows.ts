@@ -9,12 +9,16 @@ import type { Lane, Track } from '../../base/core/lanes/lane.ts'
 
 export type Box = { readonly top: number; readonly height: number }
 
+/** The row of the request that a timer waits for. With `hasName`, it is low enough for a name of its own. */
+export type RaceBox = Box & { readonly hasName: boolean }
+
 export type LaneRows = {
   readonly states: Box
   /** The row for messages and for labels that do not fit in the state row. */
   readonly words: Box | undefined
   /** One box per track, in track order. */
   readonly tracks: readonly Box[]
+  readonly race?: RaceBox
   readonly bottom: number
 }
 
@@ -83,7 +87,7 @@ export function laneRowsOf(
 const baselineOf = ({ top, height }: Box): Box => ({ top: top + height - BASELINE_HEIGHT, height: BASELINE_HEIGHT })
 
 /** The rows of a result, a timer or a lane of state, with the space around them. Their sizes follow from the spacing. */
-export function pictureRowsOf({ kind, tracks }: Lane, top: number, { scale, spacing }: RowOptions): LaneRows {
+export function pictureRowsOf({ kind, tracks, timer }: Lane, top: number, { scale, spacing }: RowOptions): LaneRows {
   const { span, smallSpan, words, padding } = spacing
   const count = kind === 'state' ? Math.max(tracks.length, 1) : 1
   const sizes = {
@@ -94,10 +98,32 @@ export function pictureRowsOf({ kind, tracks }: Lane, top: number, { scale, spac
   }
   const [above, height, below] = sizes[kind ?? 'state'].map((size) => Math.round(size * scale))
   const rows = Array.from({ length: count }, (_, n) => ({ top: top + above + n * (height + ROW_GAP), height }))
-  return {
+  const plain = {
     states: rows[0],
     words: undefined,
     tracks: tracks.map((_, n) => rows[n] ?? rows[0]),
     bottom: rows[count - 1].top + height + below,
   }
+  if (timer?.racesWith && padding >= MIN_PADDING_FOR_RACE) {
+    const race = {
+      top: plain.bottom - Math.round((padding / 2) * scale),
+      height: Math.round(RACE_HEIGHT * scale),
+      hasName: true,
+    }
+    return { ...plain, race, bottom: plain.bottom + race.height }
+  }
+  return timer?.race || timer?.racesWith ? withRaceInside(plain, scale) : plain
+}
+
+/** A tighter spacing has no height to spare for the request. */
+const MIN_PADDING_FOR_RACE = 4
+const RACE_HEIGHT = 16
+const LOW_RACE_HEIGHT = 13
+
+/** A slow response comes and goes during a drag. Its row takes the space around the timer, so that no other lane moves. */
+function withRaceInside(rows: LaneRows, scale: number): LaneRows {
+  const height = Math.round(LOW_RACE_HEIGHT * scale)
+  const race = { top: rows.bottom - height, height, hasName: false }
+  const states = { ...rows.states, top: race.top - ROW_GAP - rows.states.height }
+  return { ...rows, states, race, tracks: [states] }
 }

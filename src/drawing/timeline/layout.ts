@@ -4,7 +4,7 @@
 
 import type { Lane, LaneGroup } from '../../base/core/lanes/lane.ts'
 import { nameColumnWidth, nameHeightAbove } from './laneNames.ts'
-import type { LaneRows } from './laneRows.ts'
+import type { LaneRows, RaceBox } from './laneRows.ts'
 import { type Box, laneRowsOf, pictureRowsOf, type Spacing, USUAL_SPACING } from './laneRows.ts'
 
 export type { Box }
@@ -16,6 +16,7 @@ export type LaneBox = Box & {
   readonly rows: { readonly span: number; readonly words: number | undefined }
   /** The state row, where arrows start and end. */
   readonly states: Box
+  readonly race?: RaceBox | undefined
   readonly isNameAbove: boolean
 }
 
@@ -175,13 +176,14 @@ function laneBox(lane: Lane, top: number, options: LaneOptions): LaneBox {
 
 function boxWith(
   lane: Lane,
-  { states, words, tracks }: LaneRows,
+  { states, words, tracks, race }: LaneRows,
   { top, height, isNameAbove }: Box & Pick<LaneBox, 'isNameAbove'>,
 ): LaneBox {
   return {
     top,
     height,
     states,
+    race,
     isNameAbove,
     rows: { span: states.top + states.height / 2, words: words && words.top + words.height / 2 },
     tracks: tracks.map((box, i) => (lane.tracks[i]?.mark === 'band' ? { top, height } : box)),

@@ -12,7 +12,14 @@ export const timersOf = memoize(({ behavior, config, voters }: QuorumWorld): rea
   const lacks = (isMissing: boolean): string | undefined => (isMissing ? 'not in this release' : undefined)
   const [fetch, election] = [config.fetchTimeout, config.electionTimeout].map((ms) => formatDuration(ms))
   return [
-    { id: 'fetch', name: 'Fetch timeout', runBy: 'follower', owner, input: FETCH },
+    {
+      id: 'fetch',
+      name: 'Fetch timeout',
+      runBy: 'follower',
+      owner,
+      input: FETCH,
+      racesWith: { request: 'Fetch', peer: 'the leader' },
+    },
     {
       id: 'election',
       name: 'Election timeout',

@@ -3,17 +3,18 @@
 import type { TimerMarks } from '../../../base/core/lanes/lane.ts'
 import { listedWithin } from '../../../base/core/routineTimes.ts'
 import { periodKnownAt, type TimerPeriod } from '../../../base/core/timers.ts'
-import type { ShownPeriods } from './shownPeriods.ts'
+import { hasExpired, type ShownPeriods } from './shownPeriods.ts'
 
 /** Until the first of its own periods begins, a timer that is reset has the period that runs. `all` are those of the timer. */
 export function periodsSoFar(shown: ShownPeriods, all: readonly TimerPeriod[], at: number): ShownPeriods {
   if (at === Infinity || shown.periods.length === 0) return shown
-  const known = shown.periods.concat(shown.interrupted ?? []).flatMap((period) => periodKnownAt(period, at) ?? [])
-  const last = known.at(-1)
-  if (!last) return { periods: runningAt(shown.periods[0], all, at), hasMore: false }
-  return known[0].end === 'expired' && last.end === 'running'
-    ? { periods: known.slice(0, -1), hasMore: shown.hasMore, interrupted: last }
-    : { periods: known, hasMore: shown.hasMore }
+  const known = shown.periods.concat(shown.next ?? []).flatMap((period) => periodKnownAt(period, at) ?? [])
+  if (known.length === 0) return { periods: runningAt(shown.periods[0], all, at) }
+  const expired = known.filter(hasExpired)
+  if (expired.length === 0)
+    return { periods: known, failure: shown.failure && shown.failure.endedAt <= at ? shown.failure : undefined }
+  const hidden = shown.hidden?.filter(({ endedAt }) => endedAt <= at)
+  return { periods: expired, hidden, next: known.find((period) => !hasExpired(period)) }
 }
 
 function runningAt({ node, peer }: TimerPeriod, all: readonly TimerPeriod[], at: number): TimerPeriod[] {

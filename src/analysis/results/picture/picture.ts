@@ -4,10 +4,13 @@
 import type { Lane, LaneGroup } from '../../../base/core/lanes/lane.ts'
 import type { PictureQuestion } from '../../../base/scenario/pictureQuestion.ts'
 import type { Run } from '../run.ts'
+import { involvementOf } from './involvement.ts'
 import { resultLaneOf } from './resultLane.ts'
 import { resultMarksOf } from './resultMarks.ts'
 import { resultSoFar } from './resultSoFar.ts'
+import { shownTimersOf } from './shownPeriods.ts'
 import { shownUntilOf } from './shownUntil.ts'
+import { strongPeriodsOf } from './strongPeriods.ts'
 import { timerLaneOf } from './timerLane.ts'
 
 export type PictureChoice = {
@@ -26,22 +29,25 @@ export type PictureChoice = {
 export function pictureOf(run: Run, groups: readonly LaneGroup[], choice: PictureChoice): LaneGroup[] {
   return groups.map((group, variant) => ({
     ...group,
-    lanes: choice.variants.includes(variant) ? lanesOf(run, variant, group, choice) : [],
+    lanes: choice.variants.includes(variant) ? lanesOf(run, variant, groups, choice) : [],
   }))
 }
 
-function lanesOf(run: Run, variant: number, { periods = [], state }: LaneGroup, choice: PictureChoice): Lane[] {
+function lanesOf(run: Run, variant: number, groups: readonly LaneGroup[], choice: PictureChoice): Lane[] {
   const { question, extraTimer, was } = choice
-  const declared = run.model.timers?.(run.scenario, variant) ?? []
-  const timers = [...new Set([...question.timers, extraTimer])].flatMap(
-    (id) => declared.find((timer) => timer.id === id) ?? [],
-  )
+  const { periods = [], state } = groups[variant]
+  const timers = [...new Set(question.timers.concat(extraTimer ?? []))]
+  const shown = shownTimersOf(run, variant, periods, { ...question, timers })
   const result = resultMarksOf(run, variant, question.measure)
+  const [own, ...others] = [...new Set([variant, ...choice.variants])].flatMap((each) =>
+    each === undefined || !groups[each] ? [] : involvementOf(run, each, groups[each].periods ?? [], question.measure),
+  )
+  const strong = new Set(strongPeriodsOf(shown, { ...result, ...own }, others))
   const at = shownUntilOf(run, choice.shownUntil, variant)
   const whole = resultLaneOf(run, variant, question.measure, result, was)
   return [
     resultSoFar(whole, result, { run, variant, id: question.measure, at }),
-    ...timers.map((timer) => timerLaneOf(run, variant, timer, periods, result, at)),
+    ...shown.map((timer) => timerLaneOf(run, variant, timer, strong, at)),
     ...(state ? [{ ...state, kind: 'state' } as const] : []),
   ]
 }

@@ -17,6 +17,7 @@ import { type Run, waitsIn } from '../run.ts'
 import { chainOf, keyRowOf } from '../view.ts'
 import { measuredPartsOf } from '../waits/measuredParts.ts'
 import { endedSharesOf, isTimed } from '../waits/waitEnds.ts'
+import { involvementOf, MAX_TRACED } from './involvement.ts'
 
 export const MAX_TIMERS = 3
 /** Timers that only run are added up to this number. */
@@ -66,9 +67,6 @@ export function extraTimerOf(
   return [...deciding, ...ofEvents].find((id) => id !== undefined && !timers.includes(id))
 }
 
-/** The causes of this many counted events are looked up. Later ones mostly repeat them. */
-const MAX_TRACED = 4
-
 const hasProblem = ({ readings }: Run): boolean => readings.some((each) => Object.values(each).some(isBad))
 
 /** Whether the run has the question's measure, and the user has not chosen another. */
@@ -93,7 +91,11 @@ function isSameSituation(before: Scenario, after: Scenario): boolean {
   })
 }
 
-/** The timers behind the result come first, then those of the example, those that expire, and those that only run. */
+/**
+ * The timers behind the result come first, then those of the example, those that expire, and those that only run. Beside
+ * a problem, an expiry counts only if it has to do with it or fails something. The heartbeats of a broker that is cut off
+ * time out, for example, and that changes nothing.
+ */
 function chooseQuestion(given: Run, groups: readonly LaneGroup[]): PictureQuestion {
   const run = { ...given, question: undefined }
   const variants = comparedOf(run).filter((variant) => variant !== undefined)
@@ -108,11 +110,15 @@ function chooseQuestion(given: Run, groups: readonly LaneGroup[]): PictureQuesti
   const running = declared.flatMap(({ id, isInterval }) =>
     !isInterval && periods.some(({ timer }) => timer === id) ? id : [],
   )
+  const expiries = [
+    ...variants.flatMap((variant) => [...involvementOf(run, variant, groups[variant].periods ?? [], measure).involved]),
+    ...periods.filter(({ outcome }) => outcome || affected.length === 0),
+  ].filter(({ end }) => end === 'expired')
   const ranked = new Set([
     ...behind.map(([deciding]) => deciding),
     ...behind.flat(),
     ...(sourcePresetOf(run.scenario)?.picture?.timers ?? []),
-    ...running.filter((id) => periods.some(({ timer, end }) => timer === id && end === 'expired')),
+    ...running.filter((id) => expiries.some(({ timer }) => timer === id)),
   ])
   const ids = declared.map(({ id }) => id)
   const telling = [...ranked].filter((id) => id !== undefined && ids.includes(id)).slice(0, MAX_TIMERS)

@@ -110,10 +110,22 @@ export const timerSourceOf = ({ source, sources }: Track, i: number): TimerSourc
 
 /** What the lane of a timer draws. Times are in ms. */
 export type TimerMarks = Timer & {
-  /** One for each mark of the lane's track. */
-  readonly periods: readonly TimerPeriod[]
+  /** One for each mark of the lane's track. A pale one has nothing to do with the result. */
+  readonly periods: readonly (TimerPeriod & { readonly isPale?: true })[]
+  /** The forms of the last period's own label, if it ends in time after the others have expired. */
+  readonly nextCaptions?: readonly string[] | undefined
+  readonly race?: Race | undefined
   /** The stretches in which the timer is reset about `every` ms. A single reset is a stretch without length. */
   readonly resets: readonly (Range & { readonly every: number })[]
+}
+
+/** The request that a timer waits for, as far as it gets. The forms of each label are from long to short. */
+export type Race = Range & {
+  /** Its way out, its time at the peer, and its way back. */
+  readonly steps: readonly (Range & { readonly isTrip: boolean; readonly labels: readonly string[] })[]
+  /** What becomes of the response. `open`: that is not known yet. */
+  readonly end: 'in time' | 'late' | 'none' | 'open'
+  readonly captions: readonly string[]
 }
 
 export type Lane = {

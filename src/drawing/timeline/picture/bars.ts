@@ -57,6 +57,21 @@ export function fillBar(
   if (edge) drawBorder(paint, edges, box, edge, 0.4)
 }
 
+/** A bar with a share of its color. The gridlines do not show through it. */
+export function fillPaleBar(
+  paint: DrawContext,
+  edges: Edges,
+  box: Box,
+  { strong, edge }: Pick<ToneStyle, 'strong' | 'edge'>,
+  opacity: number,
+): void {
+  fillBar(paint, edges, box, { fill: paint.theme.card })
+  paint.canvas.globalAlpha = opacity
+  fillBar(paint, edges, box, { fill: strong })
+  paint.canvas.globalAlpha = 1
+  if (edge) drawBorder(paint, edges, box, edge, 0.15)
+}
+
 /** In print and in forced colors, each bar has a border. */
 export function drawBorder(paint: DrawContext, edges: Edges, box: Box, ink: string, opacity: number): void {
   paint.canvas.globalAlpha = opacity

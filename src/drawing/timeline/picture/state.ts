@@ -6,7 +6,7 @@ import type { Box } from '../layout.ts'
 import { centerY, type DrawContext, labelOf } from '../marks/mark.ts'
 import { repeatsIn } from '../marks/repeats.ts'
 import { forEachVisibleMark, topPriorityTone } from '../marks/visibleMarks.ts'
-import { barEdgesOf, type DrawLane, drawBorder, type Edges, fillBar } from './bars.ts'
+import { barEdgesOf, type DrawLane, type Edges, fillPaleBar } from './bars.ts'
 import { INSET } from './captions.ts'
 
 /** How much of its color a state has. */
@@ -52,15 +52,10 @@ function statesIn(paint: DrawContext, lane: Lane, track: Track): State[] {
 }
 
 function drawPale(paint: DrawContext, { left, right, tone }: State, box: Box): void {
-  const { canvas, theme } = paint
-  const { strong, edge } = theme.looks[tone]
+  const { strong, edge } = paint.theme.looks[tone]
   const isWide = right - left >= NARROW
   const edges = { left, right: right - Number(isWide) }
-  fillBar(paint, edges, box, { fill: theme.card })
-  canvas.globalAlpha = OPACITY[tones[tone]] ?? USUAL_OPACITY
-  fillBar(paint, edges, box, { fill: strong })
-  canvas.globalAlpha = 1
-  if (edge && isWide) drawBorder(paint, edges, box, edge, 0.15)
+  fillPaleBar(paint, edges, box, { strong, edge: isWide ? edge : undefined }, OPACITY[tones[tone]] ?? USUAL_OPACITY)
 }
 
 /** A state has no label if the last one of its color has the same. */

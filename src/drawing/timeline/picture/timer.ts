@@ -1,10 +1,10 @@
 // Draws the lane of a timer. Sizes are in pixels.
 //
 //   ████████████┃████░░░░░░░░    the time used, an expiry, and the time left
-//   ' ' ' × ×  ×                 resets and lost packets
+//   ' ' ' × ×  ×                 resets and lost packets, or the request that it waits for (race.ts)
 
 import { type Lane, type TimerMarks, tones } from '../../../base/core/lanes/lane.ts'
-import { LABEL_RANK, type LabelPlacer } from '../labels.ts'
+import { LABEL_RANK, type LabelPlacer, type WidthOf } from '../labels.ts'
 import type { Box } from '../layout.ts'
 import { addCross, centerY, type DrawContext, labelOf, snapToPixel } from '../marks/mark.ts'
 import type { ToneStyle } from '../theme.ts'
@@ -15,10 +15,12 @@ import {
   drawHollowBar,
   type Edges,
   fillBar,
+  fillPaleBar,
   isInView,
   joinEdges,
 } from './bars.ts'
 import { INSET, type Place, placesBeside, requestCaption, requestLoneCaption } from './captions.ts'
+import { drawRace } from './race.ts'
 
 /** A label keeps this far from the end of a timer, where its grip can be. */
 const GRIP_GAP = 16
@@ -28,48 +30,98 @@ const BELOW = 5
 const MIN_DISTANCE = 6
 /** Half the size of a cross. */
 const CROSS = 2.25
+/** How much of its color a pale period has. */
+const PALE = { bar: 0.22, line: 0.4 }
 
 /** A period in view. `used` is absent if that part is not. `limit` is where its deadline is, or its end if that is earlier. */
-type Bar = Edges & { readonly used: Edges | undefined; readonly limit: number; readonly text: string }
+type Bar = Edges & {
+  readonly used: Edges | undefined
+  readonly limit: number
+  readonly text: string
+  readonly isPale: boolean
+  /** The lane has more after the end of the axis. */
+  readonly goesOn: boolean
+}
 
-export const drawTimer: DrawLane = (paint, lane, { states: box }, words, widthOf) => {
+export const drawTimer: DrawLane = (paint, lane, { states: box, race: raceBox }, words, widthOf) => {
   const { timer, captions = [] } = lane
   if (!timer) return
-  const { axis, theme } = paint
-  const [y, { from, to }] = [centerY(box), lane.tracks[0]]
-  drawResets(paint, timer, box.top + box.height + BELOW)
-  drawLosses(paint, timer, box.top + box.height + BELOW)
+  const { canvas, theme } = paint
+  const y = centerY(box)
+  // A low lane has the request in the place of these marks.
+  if (!timer.race || raceBox?.hasName) {
+    drawResets(paint, timer, box.top + box.height + BELOW)
+    drawLosses(paint, timer, box.top + box.height + BELOW)
+  }
+  if (timer.race && raceBox) drawRace(paint, timer.race, raceBox, words)
   const bars = barsOf(paint, lane, timer)
-  if (bars.length === 0)
-    return requestLoneCaption(paint, words, {
-      y,
-      font: theme.quietFont,
-      texts: captions,
-      ink: theme.ink3,
-      at: from.at(0),
-    })
-
-  const { hollow, solids } = drawBars(paint, bars, box, theme.looks[tones.indexOf(timer.owner)])
+  if (bars.length === 0) {
+    const at = lane.tracks[0].from.at(0)
+    return requestLoneCaption(paint, words, { y, at, font: theme.quietFont, texts: captions, ink: theme.ink3 })
+  }
+  drawBars(paint, bars, box, theme.looks[tones.indexOf(timer.owner)])
   drawLateTimes(paint, bars, box, words)
-  const expires = timer.periods[0].end === 'expired' && !timer.isInterval
-  const expiries = expires ? timer.periods.flatMap(({ end, endedAt }) => (end === 'expired' ? endedAt : [])) : []
-  for (const x of spacedOut(paint, expiries)) drawExpiry(paint, words, x, box, BELOW)
-
-  const [font, ink] = expires ? [theme.strongFont, theme.ink] : [theme.quietFont, theme.ink2]
-  const hasRoom = ({ left, limit, text }: Bar): boolean =>
-    text !== '' && widthOf(text, font) + 2 * GRIP_GAP < limit - left
-  if (expiries.length === timer.periods.length && bars.length > 1 && bars.every(hasRoom)) {
-    for (const { left, limit, text } of bars)
-      words.request(font, [
-        { ...within({ left, right: limit }, theme.barInk), y, rank: LABEL_RANK.inside, texts: [text] },
-      ])
+  const expired = timer.isInterval ? [] : timer.periods.filter(({ end }) => end === 'expired')
+  for (const isPale of [true, undefined]) {
+    const instants = expired.flatMap((period) => (period.isPale === isPale ? period.endedAt : []))
+    canvas.globalAlpha = isPale ? PALE.line : 1
+    for (const x of spacedOut(paint, instants)) drawExpiry(paint, words, x, box, BELOW)
+  }
+  const isBold = expired.some(({ isPale }) => !isPale)
+  const label = { y, isBold, texts: captions }
+  const last = bars[bars.length - 1]
+  if (timer.nextCaptions && (lane.tracks[0].from.at(-1) ?? 0) <= paint.axis.view.to) {
+    requestLabel(paint, words, bars.slice(0, -1), { ...label, end: last.left })
+    requestLabel(paint, words, [last], { y, isBold: false, texts: timer.nextCaptions, start: last.left })
     return
   }
-  const goesOn = to[to.length - 1] > axis.view.to
+  // The label of the lane has the count and the error. The label of each bar has its own limit and node.
+  const differ = new Set(bars.map(({ text }) => text)).size > 1
+  const isPlain = expired.length === timer.periods.length && !expired.at(-1)?.outcome
+  if (!(differ && isPlain && requestEachLabel(paint, words, bars, y, widthOf))) requestLabel(paint, words, bars, label)
+}
+
+/** Labels each bar, if all have room for that. */
+function requestEachLabel(
+  { theme }: DrawContext,
+  words: LabelPlacer,
+  bars: readonly Bar[],
+  y: number,
+  widthOf: WidthOf,
+): boolean {
+  if (bars.some(({ left, limit, text }) => widthOf(text, theme.strongFont) + 2 * GRIP_GAP >= limit - left)) return false
+  for (const { left, limit, text, isPale } of bars)
+    words.request(isPale ? theme.quietFont : theme.strongFont, [
+      {
+        ...within({ left, right: limit }, isPale ? theme.ink2 : theme.barInk),
+        y,
+        rank: LABEL_RANK.inside,
+        texts: [text],
+      },
+    ])
+  return true
+}
+
+/** The label stays between `start` and `end`. */
+type Label = { y: number; isBold: boolean; texts: readonly string[]; start?: number; end?: number }
+
+/** One label for several bars. */
+function requestLabel(paint: DrawContext, words: LabelPlacer, bars: readonly Bar[], label: Label): void {
+  const { y, isBold, texts, start = 0, end = Infinity } = label
+  const { theme } = paint
+  const last = bars.at(-1)
+  if (!last) return
+  const [font, ink] = isBold ? [theme.strongFont, theme.ink] : [theme.quietFont, last.isPale ? theme.ink3 : theme.ink2]
   const [after, ...beside] = placesBeside(paint, joinEdges(bars, GRIP_GAP), ink, GRIP_GAP)
-  const inside = [within(hollow, ink, goesOn ? INSET : GRIP_GAP), ...solids.map((solid) => within(solid, theme.barInk))]
-  const texts = goesOn ? captions.map((text) => `${text} ›`) : captions
-  requestCaption(paint, words, { y, font, texts, left: bars[0].left, places: [after, ...inside, ...beside.reverse()] })
+  const places = [
+    after,
+    within({ left: last.used?.right ?? last.left, right: last.right }, ink, last.goesOn ? INSET : GRIP_GAP),
+    ...solidsOf(bars, false).map((solid) => within(solid, theme.barInk)),
+    ...solidsOf(bars, true).map((solid) => within(solid, theme.ink2)),
+    ...beside.reverse(),
+  ].map((place) => ({ ...place, from: Math.max(place.from, start), to: Math.min(place.to, end) }))
+  const forms = last.goesOn && end === Infinity ? texts.map((text) => `${text} ›`) : texts
+  requestCaption(paint, words, { y, font, places, texts: forms, left: bars[0].left })
 }
 
 const within = ({ left, right }: Edges, ink: string, gap = GRIP_GAP): Place => ({
@@ -82,7 +134,7 @@ const within = ({ left, right }: Edges, ink: string, gap = GRIP_GAP): Place => (
 
 function barsOf(paint: DrawContext, lane: Lane, { periods }: TimerMarks): Bar[] {
   const [track] = lane.tracks
-  return periods.flatMap(({ armedAt: from, endedAt, deadline }, i) => {
+  return periods.flatMap(({ armedAt: from, endedAt, deadline, isPale = false }, i) => {
     const whole = { from, to: track.to[i] }
     const used = { from, to: endedAt }
     if (!isInView(paint, whole)) return []
@@ -91,6 +143,8 @@ function barsOf(paint: DrawContext, lane: Lane, { periods }: TimerMarks): Bar[] 
       left,
       right,
       isCut,
+      isPale,
+      goesOn: track.to[track.to.length - 1] > paint.axis.view.to,
       used: isInView(paint, used) ? barEdgesOf(paint, used) : undefined,
       limit: deadline < endedAt ? Math.min(Math.max(paint.axis.x(deadline), left), right) : right,
       text: labelOf(lane, track, i),
@@ -99,28 +153,26 @@ function barsOf(paint: DrawContext, lane: Lane, { periods }: TimerMarks): Bar[] 
 }
 
 /** Periods that are too small to tell apart overlap, and become one solid bar. */
-function drawBars(
-  paint: DrawContext,
-  bars: readonly Bar[],
-  box: Box,
-  look: ToneStyle,
-): { hollow: Edges; solids: Edges[] } {
-  const last = bars[bars.length - 1]
-  const hollow = { left: last.used?.right ?? last.left, right: last.right }
-  if (hollow.right > hollow.left) drawHollowBar(paint, last, box, look)
-  const solids = joinEdges(
-    bars.flatMap(({ used }) => used ?? []),
+const solidsOf = (bars: readonly Bar[], arePale: boolean): Edges[] =>
+  joinEdges(
+    bars.flatMap(({ used, isPale }) => (used && isPale === arePale ? used : [])).sort((a, b) => a.left - b.left),
     -0.5,
   )
-  for (const solid of solids) fillBar(paint, solid, box, look)
-  return { hollow, solids }
+
+function drawBars(paint: DrawContext, bars: readonly Bar[], box: Box, look: ToneStyle): void {
+  const last = bars[bars.length - 1]
+  paint.canvas.globalAlpha = last.isPale ? PALE.line : 1
+  if (last.right > (last.used?.right ?? last.left)) drawHollowBar(paint, last, box, look)
+  paint.canvas.globalAlpha = 1
+  for (const solid of solidsOf(bars, true)) fillPaleBar(paint, solid, box, look, PALE.bar)
+  for (const solid of solidsOf(bars, false)) fillBar(paint, solid, box, look)
 }
 
 /** A process can detect an expiry late. That time is gray, because it is no part of the limit. */
 function drawLateTimes(paint: DrawContext, bars: readonly Bar[], box: Box, words: LabelPlacer): void {
   const { looks, quietFont, barInk } = paint.theme
-  for (const { limit: left, right, isCut } of bars) {
-    if (right - left < MIN_DISTANCE) continue
+  for (const { limit: left, right, isCut, isPale } of bars) {
+    if (isPale || right - left < MIN_DISTANCE) continue
     fillBar(paint, { left, right, isCut }, box, looks[tones.indexOf('pending')])
     const place = { ...within({ left, right }, barInk, INSET), y: centerY(box), rank: LABEL_RANK.beside }
     if (bars.length > 1 && right - left > 2 * GRIP_GAP)

@@ -1,0 +1,61 @@
+// Finds the periods that have to do with a result.
+//
+// For example, a zone fails with consumer 1 in it. Its session timeout ends the first part of the wait, so that period
+// decides. The session of the zone's broker expires meanwhile. The wait passes through that event, so that period is
+// involved. A request of consumer 1 also times out, but nothing waits for it.
+
+import { groupBy } from '../../../base/core/groupBy.ts'
+import { memoize } from '../../../base/core/memoize.ts'
+import type { TimerPeriod } from '../../../base/core/timers.ts'
+import { type Run, waitsIn } from '../run.ts'
+import { chainOf, keyRowOf } from '../view.ts'
+import type { EndedPart } from '../waits/waitEnds.ts'
+import { resultMarksOf } from './resultMarks.ts'
+
+export type Involvement = {
+  /** The periods that end the parts of the measured wait, or would end them. */
+  readonly deciding: ReadonlySet<TimerPeriod>
+  /** Those, and each period that ends with an event of a wait of this measure, or with a cause of the result. */
+  readonly involved: ReadonlySet<TimerPeriod>
+}
+
+/** The causes of this many counted events are looked up. Later ones mostly repeat them. */
+export const MAX_TRACED = 4
+
+/** Playback asks again for each frame. */
+const byMeasure = memoize((_: readonly TimerPeriod[]) => new Map<string, Involvement>())
+
+/** `periods` are those of all timers of the variant, and `id` is that of the measure. */
+export function involvementOf(run: Run, variant: number, periods: readonly TimerPeriod[], id: string): Involvement {
+  const found = byMeasure(periods).get(id) ?? findInvolvement(run, variant, periods, id)
+  byMeasure(periods).set(id, found)
+  return found
+}
+
+function findInvolvement(run: Run, variant: number, periods: readonly TimerPeriod[], id: string): Involvement {
+  const { form, marks, parts } = resultMarksOf(run, variant, id)
+  if (marks.length === 0 || periods.length === 0) return { deciding: new Set(), involved: new Set() }
+  const events = form === 'count' ? marks.slice(0, MAX_TRACED) : marks.slice(-1)
+  const causes = [keyRowOf(run, variant, id), ...events.map(({ row }) => row)].flatMap((row) =>
+    row < 0 ? [] : [...chainOf(run, { variant, row }).rows],
+  )
+  const steps = waitsIn(run, variant).flatMap((wait) => (wait.measure === id ? wait.parts : []))
+  const rows = new Set([...causes, ...[...marks, ...steps].map(({ row }) => row)])
+  const byTimer = groupBy(periods, ({ timer }) => timer)
+  const deciding = parts.flatMap((part) => periodEnding(part, byTimer.get(part.timerId ?? '') ?? []) ?? [])
+  const passed = periods.filter(({ endRow }) => endRow >= 0 && rows.has(endRow))
+  return { deciding: new Set(deciding), involved: new Set([...deciding, ...passed]) }
+}
+
+/** Several nodes can have a timeout at the same time. The part's event or its own timer tells them apart. */
+function periodEnding({ to, row, timer }: EndedPart, periods: readonly TimerPeriod[]): TimerPeriod | undefined {
+  const current = periods.filter(({ armedAt, endedAt }) => armedAt < to && to <= endedAt)
+  const due = current.filter(({ end, deadline }) => end === 'expired' && deadline <= to)
+  const some = due.length > 0 ? due : current.filter(({ end }) => end === 'running' || end === 'expired')
+  return (
+    some.find(({ endRow, armedRow }) => endRow === row || armedRow === row) ??
+    some.find(({ deadline }) => deadline === timer?.deadline) ??
+    some.find(({ endedAt }) => endedAt === to) ??
+    some.at(0)
+  )
+}

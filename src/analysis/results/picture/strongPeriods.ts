@@ -1,0 +1,41 @@
+// Decides which drawn periods are strong. The others are pale, because they have nothing to do with the result.
+//
+// For example, a frozen leader holds up the producer until its request timeout expires, so that period is strong. In
+// the other variant, the leader crashes and the request timer hardly runs. It is strong too, because it shows the
+// difference. So is the closest miss, which the next edit can turn into an expiry.
+
+import type { TimerPeriod } from '../../../base/core/timers.ts'
+import type { Involvement } from './involvement.ts'
+import type { ResultMarks } from './resultMarks.ts'
+import { barsOf, closestMissIn, hasExpired, isUsed, type ShownTimer } from './shownPeriods.ts'
+
+/** The periods whose expiries lead to a result, or would end it. */
+const causesOf = ({ deciding, involved }: Involvement): TimerPeriod[] => [
+  ...deciding,
+  ...[...involved].filter(hasExpired),
+]
+
+/** `others` are for the other drawn variants. */
+export function strongPeriodsOf(
+  shown: readonly ShownTimer[],
+  result: ResultMarks & Involvement,
+  others: readonly Involvement[],
+): TimerPeriod[] {
+  const { end, endsInBar, meetsBar } = barsOf(result)
+  const causes = causesOf(result)
+  const elsewhere = others.flatMap(causesOf)
+  const miss = closestMissIn(shown)?.period
+  return shown.flatMap(({ timer, periods, next, failure }) => {
+    const nodes = new Set([...causes, ...elsewhere].flatMap((each) => (each.timer === timer.id ? each.node : [])))
+    const isStrong = (period: TimerPeriod): boolean => {
+      if (result.deciding.has(period) || failure) return true
+      if (!hasExpired(period))
+        return nodes.size > 0 || (period === miss && (causes.length === 0 || (isUsed(period) && meetsBar(period))))
+      // Only the causes of the first counted events are known, so a timer that has one of them is strong throughout.
+      if (end === Infinity) return nodes.size > 0 || causes.length === 0
+      if (period.outcome) return true
+      return nodes.has(period.node) && (endsInBar(period) || result.involved.has(period) || result.isHarmless === true)
+    }
+    return periods.concat(next ?? []).filter(isStrong)
+  })
+}
