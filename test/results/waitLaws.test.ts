@@ -12,6 +12,8 @@ import { fromLink, parse, run } from '../../src/entry/library/index.ts'
 import { conditionalLaws } from '../support/conditionalLaws.ts'
 import { runOf } from '../support/run.ts'
 
+const waitCase = (name) => parse(JSON.parse(readFileSync(new URL(`waitCases/${name}.json`, import.meta.url), 'utf8')))
+
 const minimums = { sum: 30, 'whole timeout': 5, setting: 15 }
 
 conditionalLaws('the parts add up, and their settings move the wait', { cases: 100, minimums }, (scenario, applies) => {
@@ -47,11 +49,15 @@ function checkParts(scenario, variant, measures, applies) {
 test.each([
   ['stalled-handshake', 'metadata', '45 s until the fault ends + 5.3 s until the setup timeout'],
   ['stalled-handshake', 'blocked', '45 s until the fault ends + 5.3 s until the setup timeout'],
+  ['pod-moves', 'leader', '25 s until the fault ends + 96 s between attempts'],
+  ['late-brokers', 'metadata', '45 s until the fault ends + 15 s reconnect backoff'],
+  ['health-check', 'blocked', '5 s for a connection to get metadata; the limit is 5 s'],
+  ['crash-then-close', 'unread', '1 s for the next read + 20 s rebalance timeout'],
   ['long-batch', 'unread', '70 s for a batch'],
   ['power-loss', 'readGap', '30 s consumer request timeout'],
   ['position-broker-down', 'blocked', '60 s for an available broker; the limit is 60 s'],
 ])('%s: %s waits %s', (name, id, text) => {
-  const scenario = parse(JSON.parse(readFileSync(new URL(`waitCases/${name}.json`, import.meta.url), 'utf8')))
+  const scenario = waitCase(name)
   expect(toPlainText(describeWait(waitSummaryOf(runOf(scenario), 0, id)))).toBe(text)
 })
 
@@ -63,6 +69,9 @@ test.each([
   const parts = namedPartsOf(runOf(scenario), variant, 'metadata')
   expect(parts.sort((a, b) => b.ms - a.ms)[0].label).toBe(label)
 })
+
+test('a backoff that has stopped growing names its maximum', () =>
+  expect(namedPartsOf(runOf(waitCase('late-brokers')), 0, 'metadata')[1].input).toBe('reconnect.backoff.max.ms'))
 
 test('a repeated SYN is no kernel timeout', () => {
   const scenario = fromLink('#c1.silent.1')

@@ -27,6 +27,8 @@ export type Timer = {
   readonly rules?: readonly string[] | undefined
   /** The fraction by which its length varies in this variant, such as 0.2. */
   readonly jitter?: number | undefined
+  /** The setting that decides a growing backoff once it is about `length` ms long. */
+  readonly maximum?: { readonly key: string; readonly length: number }
   /** How its length follows from its input, if the two differ: `1.5 × 2 s`. */
   readonly formula?: string | undefined
   /** Why the variant lacks it, if it does: `not in this release`. */

@@ -10,7 +10,7 @@ import { lengthOf, type Range, totalLengthOf } from '../../../base/core/range.ts
 import { INJECTED_FAULT, rules } from '../../../base/core/trace/rules.ts'
 import { partsWithin, type Wait } from './wait.ts'
 import type { WaitContext } from './waitContext.ts'
-import { type EndedPart, endedPartsOf, isTimed } from './waitEnds.ts'
+import { type EndedPart, endedPartsOf, isTimed, withoutFillingBackoffs } from './waitEnds.ts'
 
 /** A time is negligible next to another if it is at most this share of it. */
 const NEGLIGIBLE_SHARE = 0.02
@@ -26,7 +26,7 @@ export function shownPartsOf(wait: Wait, context: WaitContext): EndedPart[] {
     const filled = totalLengthOf(parts.filter((part) => expiresIn(part, time)))
     if (isNeeded && filled > NEGLIGIBLE_SHARE * lengthOf(time)) parts = withFaultPart(parts, time, parts[last].row)
   }
-  return parts
+  return withoutFillingBackoffs(wait, parts)
 }
 
 /** A total consists of several waits. This is the start in ms of the one that has the part at `index`. */

@@ -27,6 +27,8 @@ export type WaitPart = {
   readonly timer?: WaitTimer | undefined
   /** The start of the work that it waits for, such as a batch. Timers that expire during that work decide nothing. */
   readonly workFrom?: number
+  /** The whole length of the backoff that ends it, if it can be only a piece of that. */
+  readonly backoff?: number
   /** Its timer has started before it, so it is only the rest of that period. */
   readonly isRest?: boolean
   /** The error with which a broker rejects the attempts of this time. */
@@ -47,6 +49,8 @@ export type Wait = {
   readonly deadline?: string | undefined
   /** The application ends the wait, as with the timeout of close(). */
   readonly isAborted?: boolean
+  /** It fails after a number of attempts, so each backoff adds to it. */
+  readonly exhaustsRetries?: boolean
   /** The node whose response ends the wait, as faults number it. */
   readonly respondingNode?: number | undefined
   /** The measure counts failures, and this is the wait of the first one. */

@@ -5,15 +5,18 @@
 // 30 s are 1 part, although the lab lists 9 s for the detection and 21 s for the response. A timer that starts in the
 // middle of an earlier part leaves that part as it is.
 
-import { totalLengthOf } from '../../../base/core/range.ts'
+import { lengthOf, totalLengthOf } from '../../../base/core/range.ts'
 import { type Timer, timerOfRule } from '../../../base/core/timers.ts'
 import { INJECTED_FAULT, NO_RULE, rules } from '../../../base/core/trace/rules.ts'
 import type { Share, Wait, WaitPart } from './wait.ts'
 import { endsAtLimit, sharesOf, withoutOverlaps } from './wait.ts'
 import type { WaitContext } from './waitContext.ts'
 
-/** `other` is the network, a step of the protocol, or nothing because the part is cut off. */
-export type PartEnd = 'setting' | 'kernel' | 'fault' | 'error' | 'backlog' | 'other'
+/**
+ * `attempts` is a backoff that only fills the time until something else changes. `other` is the network, a step of the
+ * protocol, or nothing because the part is cut off.
+ */
+export type PartEnd = 'setting' | 'kernel' | 'fault' | 'error' | 'backlog' | 'attempts' | 'other'
 
 export type EndedPart = WaitPart & {
   readonly end: PartEnd
@@ -36,7 +39,9 @@ const RECOVERY_SHARE = 0.1
 
 /** In order of time. */
 export function endedPartsOf(wait: Wait, { faults, until, timers }: WaitContext): EndedPart[] {
-  const parts = withoutCoveredParts(withoutOverlaps(wait)).flatMap(withLateCheck)
+  const parts = withoutCoveredParts(withoutOverlaps(wait))
+    .flatMap(withLateCheck)
+    .map((part) => withMaximumKey(part, timers))
   const faultEnds = faults.flatMap(({ on, until: end }) => (on && end !== undefined ? end : []))
   const retriedUntil = faultEnds.find((end) => isRetriedUntil(parts, end)) ?? -1
   return parts.flatMap((part, n): EndedPart[] => {
@@ -48,18 +53,47 @@ export function endedPartsOf(wait: Wait, { faults, until, timers }: WaitContext)
     const timer = timerOfRule(timers, rule)
     if (n === parts.length - 1 && to >= until) return [{ ...part, end: 'other', timerId: timer?.id }]
     if (isBackoff(part) && to <= retriedUntil) return [{ ...part, rule: rules[INJECTED_FAULT], end: 'fault' }]
+    if (timer && part.timer && to < part.timer.deadline) return endedBy('other')
     if (timer) return [{ ...part, end: timer.owner, timerId: timer.id }]
-    if (rule === rules[INJECTED_FAULT]) return endedBy('fault')
+    if (rule === rules[INJECTED_FAULT])
+      return endedBy(faultEnds.some((end) => from < end && end <= to) ? 'fault' : 'other')
     const last = faultEnds.find((end) => end <= to && to - end <= RECOVERY_SHARE * (to - from))
     if (last === undefined) return endedBy('other')
     return [{ ...part, to: last, end: 'fault' }, ...(last < to ? [{ ...part, from: last, end: 'other' } as const] : [])]
   })
 }
 
+/** A backoff that has stopped growing depends on its maximum, and no longer on its first length. */
+function withMaximumKey(part: WaitPart, timers: readonly Timer[]): WaitPart {
+  const { maximum, jitter = 0 } = (isBackoff(part) && timerOfRule(timers, part.rule)) || {}
+  // Kafka's formula can miss the maximum by 1 ms.
+  const isAtMaximum = maximum && (part.backoff ?? lengthOf(part)) >= (1 - jitter) * maximum.length - 1
+  return isAtMaximum ? { ...part, rule: { ...part.rule, setting: maximum.key } } : part
+}
+
 const isBackoff = ({ tone }: WaitPart): boolean => tone === 'backoff'
 
 /** From this many on, backoffs only fill the time until something else changes. */
 const MANY_BACKOFFS = 3
+
+/** A single backoff with this share of a wait delays its end noticeably. */
+const LONG_BACKOFF_SHARE = 0.1
+
+/**
+ * Takes the names from backoffs whose setting does not move the wait. A client that tries an old address every second
+ * for 2 min waits for its DNS cache. With half the backoff, it makes twice the attempts in the same time.
+ */
+export function withoutFillingBackoffs(wait: Wait, parts: EndedPart[]): EndedPart[] {
+  const isPause = (part: EndedPart): boolean => isBackoff(part) && (part.end === 'setting' || part.end === 'other')
+  const pauses = parts.filter(isPause)
+  if (wait.exhaustsRetries || pauses.length < MANY_BACKOFFS) return parts
+  const least = endsAtLimit(wait) ? Infinity : LONG_BACKOFF_SHARE * totalLengthOf(parts)
+  return parts.map((part) =>
+    isPause(part) && lengthOf(part) < least
+      ? { ...part, end: 'attempts', label: 'the next attempt', timerId: undefined, isLate: false }
+      : part,
+  )
+}
 
 /** Whether a client mostly backs off up to an instant in ms, and its wait ends soon after that. */
 function isRetriedUntil(parts: readonly WaitPart[], end: number): boolean {

@@ -7,6 +7,7 @@ import type { RichText } from '../../../base/core/text/richText.ts'
 import { joinRichText, linkedNumber, strong } from '../../../base/core/text/richText.ts'
 import { type Timer, termOf } from '../../../base/core/timers.ts'
 import { withoutPrefix } from '../../../base/kafka/settings/consumerKeys.ts'
+import { inputOf } from '../../../base/scenario/inputs/inputs.ts'
 import { amountsDiffer, thresholds } from '../compare.ts'
 import { isExactIn } from '../measures.ts'
 import type { Run } from '../run.ts'
@@ -45,10 +46,10 @@ export function waitSummaryOf(run: Run, variant: number, id: string): WaitSummar
 
 /** With `isEndless`, no longer run would end the wait. */
 export function summarizeWait(wait: Wait, context: WaitContext, isEndless = false): WaitSummary {
-  const { scenario, variant } = context
+  const { scenario } = context
   const format = (ms: number): string => formatResultDuration(ms, isExactIn(scenario))
   const parts = shownPartsOf(wait, context)
-  const limit = wait.deadline === undefined ? undefined : settingValue(scenario, variant, wait.deadline)
+  const limit = wait.deadline === undefined ? undefined : limitOf(context, wait.deadline)
   const isUnbounded = isEndless && parts.at(-1)?.rule.id === 'nothing-ends'
   const least = LEAST_SHARE * totalLengthOf(parts)
   return {
@@ -66,6 +67,15 @@ export function summarizeWait(wait: Wait, context: WaitContext, isEndless = fals
         ? 'no timeout ends it'
         : undefined,
   }
+}
+
+/** `key` is that of a setting, or the id of an input such as the timeout argument of a call. */
+function limitOf({ scenario, variant }: WaitContext, key: string): { key: string; value: unknown } | undefined {
+  const value = inputOf(scenario, key)?.get(scenario, variant)
+  return (
+    settingValue(scenario, variant, key) ??
+    (value === undefined ? undefined : { key: 'the timeout of the call', value })
+  )
 }
 
 /** A limit need not count from the start of the wait. It then gets its name. Times are in ms. */
@@ -100,6 +110,8 @@ export function nameOfShare(share: Share<EndedPart>, context: WaitContext, befor
   switch (end) {
     case 'fault':
       return workFrom === undefined ? 'until the fault ends' : `for ${label}`
+    case 'attempts':
+      return 'between attempts'
     case 'error':
       return `of retries after ${error}`
     case 'backlog':

@@ -1,13 +1,24 @@
 // Divides the time in which nobody reads some partitions.
 
 import type { Wait, WaitPart } from '../../../analysis/results/waits/wait.ts'
-import { sharesOf } from '../../../analysis/results/waits/wait.ts'
+import { partsWithin, sharesOf } from '../../../analysis/results/waits/wait.ts'
+import { FAULT, HEALED } from '../../../base/core/trace/eventKinds.ts'
 import { NO_RULE, ruleByNumber } from '../../../base/core/trace/rules.ts'
 import type { Trace } from '../../../base/core/trace/trace.ts'
-import { causeOf, ruleOf, timeOfRow } from '../../../base/core/trace/trace.ts'
+import {
+  causeOf,
+  hasKind,
+  hasRule,
+  rowsOfKind,
+  ruleOf,
+  subjectOf,
+  timeOfRow,
+  wordAt,
+} from '../../../base/core/trace/trace.ts'
 import { batchBefore } from '../../../models/group/explain/causes.ts'
 import { keyInForce } from '../../../models/group/scenario/settingKeys.ts'
-import { SESSION_LIMITS } from '../../../models/group/trace/rules.ts'
+import { REMOVED } from '../../../models/group/trace/events.ts'
+import { SESSION_LIMITS, SESSION_TIMEOUT } from '../../../models/group/trace/rules.ts'
 import { stopsOf } from './analysis.ts'
 import type { GroupRun } from './groupRun.ts'
 import type { Gap, Stop } from './metrics.ts'
@@ -31,18 +42,45 @@ const labels: { readonly [rule: string]: string | undefined } = {
   fault: 'the end of the fault',
 }
 
+const nextRead = { label: 'the next read', rule: ruleByNumber(NO_RULE) }
+
+const labelOf = (trace: Trace, row: number): string =>
+  hasKind(trace, row, HEALED) && ['close', 'rolling restart'].includes(wordAt(trace, row, 'what'))
+    ? 'the restart'
+    : (labels[ruleOf(trace, row).id] ?? 'the rebalance')
+
 /** Follows the chain of causes that ends a gap. A gap that does not end is 1 part. */
 function gapPartsOf(trace: Trace, gap: Gap | Stop): WaitPart[] {
-  if (gap.endRow < 0) return [{ ...gap, label: 'the next read', row: gap.startRow, rule: ruleByNumber(NO_RULE) }]
+  if (gap.endRow < 0) return [{ ...gap, ...nextRead, row: gap.startRow }]
   const parts: WaitPart[] = []
   for (let row = gap.endRow; row >= 0 && timeOfRow(trace, row) > gap.from; row = causeOf(trace, row)) {
     const [cause, to, rule] = [causeOf(trace, row), timeOfRow(trace, row), ruleOf(trace, row)]
     const from = Math.max(gap.from, cause < 0 ? 0 : timeOfRow(trace, cause))
     const batch = batchBefore(trace, row)
     const work = batch >= 0 && { workFrom: Math.max(gap.from, timeOfRow(trace, batch)) }
-    if (to > from) parts.unshift({ label: labels[rule.id] ?? 'the rebalance', from, to, row, rule, ...work })
+    // The start of a second fault changes what the partitions wait for, but ends no wait.
+    const reason = hasKind(trace, row, FAULT) ? nextRead : { label: labelOf(trace, row), rule }
+    if (to > from) parts.unshift({ ...reason, from, to, row, ...work })
   }
-  return parts
+  const expired = expiryAfterRestart(trace, parts, gap.endRow)
+  if (expired === undefined) return parts
+  const rest = partsWithin(parts, { from: timeOfRow(trace, expired), to: Infinity })
+  return [...gapPartsOf(trace, { ...gap, endRow: expired }), ...rest]
+}
+
+/** A consumer can be back just before its old session expires. Its join comes last, but the group has waited for that session. */
+function expiryAfterRestart(trace: Trace, parts: readonly WaitPart[], endRow: number): number | undefined {
+  const restart = parts.findLast(({ row }) => hasKind(trace, row, HEALED))
+  return (
+    restart &&
+    rowsOfKind(trace, REMOVED).find(
+      (row) =>
+        restart.row < row &&
+        row < endRow &&
+        hasRule(trace, row, SESSION_TIMEOUT) &&
+        subjectOf(trace, row) === subjectOf(trace, restart.row),
+    )
+  )
 }
 
 /** The row whose rule decided most of a gap. For a gap that does not end, the row that starts it. */

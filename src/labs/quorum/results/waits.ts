@@ -9,13 +9,13 @@ import type { Trace } from '../../../base/core/trace/trace.ts'
 import { armedByOf, hasRule, rowsOfKind, ruleOf, timeOfRow } from '../../../base/core/trace/trace.ts'
 import type { QuorumWorld } from '../scenario/world.ts'
 import { HAPPENED, ROLE } from '../trace/events.ts'
+import { shortenedBy } from '../trace/rows.ts'
 import {
   BACKED_OFF,
   BACKOFF_TIMED_OUT,
   CHECK_QUORUM_EXPIRED,
   ELECTION_TIMED_OUT,
   FETCH_TIMED_OUT,
-  FETCH_TIMER_SHORTENED,
   RESIGNED_TIMED_OUT,
 } from '../trace/rules.ts'
 import { electionsOf } from './elections.ts'
@@ -38,8 +38,11 @@ export function majorityAt(trace: Trace, world: QuorumWorld, at: number): { runn
   return { running: running.length, exists: isConnected && 2 * running.length > world.voters.length }
 }
 
+const changesMajority = (trace: Trace, world: QuorumWorld, at: number): boolean =>
+  majorityAt(trace, world, at - 1).exists !== majorityAt(trace, world, at).exists
+
 /**
- * A part ends when a timer expires, when a fault starts or ends, or with a working leader. The timers of all voters run
+ * A part ends when a timer expires, when a majority is lost or back, or with a working leader. The timers of all voters run
  * side by side. Only the first one counts, which detects the loss of the leader, and then those of the voter that wins.
  */
 export function waitsOf(trace: Trace, world: QuorumWorld): Wait[] {
@@ -56,7 +59,10 @@ export function waitsOf(trace: Trace, world: QuorumWorld): Wait[] {
       (row) => hasRule(trace, row, FETCH_TIMED_OUT) || hasRule(trace, row, ELECTION_TIMED_OUT),
     ),
   ]
-  const ends = [...timeouts, ...rowsOfKind(trace, FAULT, HEALED, HAPPENED)].sort((a, b) => a - b)
+  const changes = rowsOfKind(trace, FAULT, HEALED, HAPPENED).filter((row) =>
+    changesMajority(trace, world, timeOfRow(trace, row)),
+  )
+  const ends = [...timeouts, ...changes].sort((a, b) => a - b)
   const wins = new Map(elections.flatMap(({ won }) => (won ? [[won.at, won]] : [])))
   const nodes = new Map(quorumHistory(trace).states.map(({ row, node }) => [row, node]))
   const upTo = (at: number): number => countUpTo(ends, at, (row) => timeOfRow(trace, row))
@@ -75,6 +81,7 @@ export function waitsOf(trace: Trace, world: QuorumWorld): Wait[] {
     }
     const other = { label: 'a leader', rule: ruleByNumber(NO_RULE) }
     const votes = { label: 'votes', rule: ruleByNumber(LATENCY) }
+    const lastResponse = { label: 'the last response', rule: ruleByNumber(LATENCY) }
     const won = wins.get(gap.to)
     const own = ends.slice(upTo(gap.from), upTo(gap.to))
     const first = own.find((row) => labels.has(ruleOf(trace, row)))
@@ -83,8 +90,9 @@ export function waitsOf(trace: Trace, world: QuorumWorld): Wait[] {
       const [at, armed] = [timeOfRow(trace, row), armedByOf(trace, row)]
       const label = labels.get(ruleOf(trace, row))
       // A leader that resigns names its successors, and each waits by its place in that list.
-      if (label && hasRule(trace, armed, FETCH_TIMER_SHORTENED)) {
-        add(timeOfRow(trace, armed), armed, { label: 'EndQuorumEpoch', rule: ruleByNumber(LATENCY) })
+      const resigned = hasRule(trace, row, FETCH_TIMED_OUT) ? shortenedBy(trace, row) : -1
+      if (resigned >= 0) {
+        add(timeOfRow(trace, resigned), resigned, { label: 'EndQuorumEpoch', rule: ruleByNumber(LATENCY) })
         add(at, row, { label: 'the backoff of a successor', rule: { id: 'successor-backoff', owner: 'client' } })
         continue
       }
@@ -94,10 +102,14 @@ export function waitsOf(trace: Trace, world: QuorumWorld): Wait[] {
       }
       if (row !== first && armed >= 0 && hasRule(trace, row, ELECTION_TIMED_OUT))
         add(timeOfRow(trace, armed), armed, votes)
+      // A response that is on its way when the leader fails still resets the timer.
+      const isFetch = armed >= 0 && hasRule(trace, row, FETCH_TIMED_OUT)
+      if (isFetch) add(timeOfRow(trace, armed), armed, row === first ? lastResponse : other)
+      const isRest = isFetch && at - Math.max(gap.from, parts.at(-1)?.to ?? 0) !== world.config.fetchTimeout
       // The setting of a backoff is only its maximum.
       const isRandom = hasRule(trace, row, BACKED_OFF) && at - timeOfRow(trace, armed) < world.config.electionBackoffMax
       const rule: Rule = isRandom ? { id: 'random-backoff', owner: 'client' } : ruleOf(trace, row)
-      add(at, row, label ? { label, rule } : other)
+      add(at, row, label ? { label, rule, isRest } : other)
     }
     add(gap.to, won?.row ?? Math.max(0, gap.row), won ? votes : other)
   }

@@ -20,6 +20,7 @@ import {
 import { MIN_DETECTION_DELAY_MS, previousPoll } from '../explain/previousPoll.ts'
 import * as kind from '../trace/events.ts'
 import * as rule from '../trace/rules.ts'
+import { stateAfter } from './backoffs.ts'
 import { attemptDeadlineOf, type ConnectionAttempt, connectionAttemptsIn } from './connectionAttempts.ts'
 import { closingRowOf } from './recordIndex.ts'
 import { expectedEndRule } from './waits.ts'
@@ -257,14 +258,6 @@ function connectedRow(trace: Trace, { row }: ConnectionAttempt): number {
   const subject = subjectOf(trace, row)
   for (let r = row + 1; r < trace.rows; r++)
     if (kindOf(trace, r) === kind.CONNECTED && subjectOf(trace, r) === subject) return r
-  return -1
-}
-
-/** The STATE row that follows the end of an attempt and has the deadline of its backoff, or -1. */
-function stateAfter(trace: Trace, { endRow, endAt }: ConnectionAttempt): number {
-  const subject = subjectOf(trace, endRow)
-  for (let row = endRow; row < trace.rows && timeOfRow(trace, row) === endAt; row++)
-    if (kindOf(trace, row) === kind.STATE && subjectOf(trace, row) === subject) return row
   return -1
 }
 

@@ -3,6 +3,7 @@
 import type { WaitPart } from '../../../analysis/results/waits/wait.ts'
 import { ruleByNumber } from '../../../base/core/trace/rules.ts'
 import { MEMORY_FREED } from '../trace/producerRules.ts'
+import { isBackoffRule } from './backoffs.ts'
 import type { IntervalKind, WaitInterval } from './batchIntervals.ts'
 
 /** Each text follows `waits for`. */
@@ -41,7 +42,7 @@ export const asPart = (interval: WaitInterval): WaitInterval & WaitPart => ({
   label:
     (backlogs[interval.rule.id] ?? labelsByRule[interval.rule.id] ?? labels[interval.what]) +
     (interval.forMetadata ? ' to get metadata' : ''),
-  ...(interval.rule.setting?.includes('backoff') && { tone: 'backoff' }),
+  ...(isBackoffRule(interval.rule) && { tone: 'backoff' }),
 })
 
 /** What send() waits for while it blocks for memory. */

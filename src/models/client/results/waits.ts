@@ -1,7 +1,7 @@
 // Divides the wait of a client for metadata or for its leader. The time of a connection attempt belongs to what ends
 // the attempt, and the rest to the rule that set the poll timeout.
 
-import type { Wait, WaitPart } from '../../../analysis/results/waits/wait.ts'
+import { partsWithin, type Wait, type WaitPart } from '../../../analysis/results/waits/wait.ts'
 import { LATENCY, NO_RULE, ruleByNumber } from '../../../base/core/trace/rules.ts'
 import type { Trace } from '../../../base/core/trace/trace.ts'
 import { causeOf, fieldOf, kindOf, rowsOfKind, ruleOf, subjectAt, timeOfRow } from '../../../base/core/trace/trace.ts'
@@ -9,6 +9,7 @@ import { previousPoll } from '../explain/previousPoll.ts'
 import { POLL, SEND } from '../trace/events.ts'
 import { SLEEP } from '../trace/producerEvents.ts'
 import { KERNEL_GAVE_UP, UNBOUNDED_WAIT, WAIT_RECONNECT } from '../trace/rules.ts'
+import { isBackoffRule, stateAfter } from './backoffs.ts'
 import type { ConnectionAttempt } from './connectionAttempts.ts'
 import { attemptDeadlineOf, connectionAttemptsIn, isSetupTimeoutFirst, setupDeadlineOf } from './connectionAttempts.ts'
 
@@ -34,7 +35,9 @@ export function connectionPartsOf(
     lost ? name === lost.name && at >= lost.endAt : rows === trace.rows || end !== 'open' || readyAt !== undefined,
   )
   const own = attempts.flatMap((attempt) => attemptParts(trace, attempt, extent))
-  const between = lost ? backoffParts([lost, ...attempts], extent.end) : pollParts(trace, own, extent)
+  const between = lost
+    ? backoffParts([lost, ...attempts], extent.end)
+    : withReconnectBackoffs(trace, pollParts(trace, own, extent), attempts)
   return [...own, ...between].filter(({ from, to }) => to > from).sort((a, b) => a.from - b.from)
 }
 
@@ -52,6 +55,44 @@ const backoffParts = (attempts: readonly ConnectionAttempt[], end: number): Conn
     const { at: to = end, row = endRow } = attempts[n + 1] ?? {}
     return how === 'open' ? [] : { ...backoff, from, to, row, rule: ruleByNumber(WAIT_RECONNECT) }
   })
+
+/**
+ * A client without an available node polls again and again, each time for a short backoff. What it waits for is the
+ * reconnect backoff of the node that it tries next. So that backoff replaces the polls, if it takes most of their time.
+ */
+function withReconnectBackoffs(
+  trace: Trace,
+  polls: readonly ConnectionPart[],
+  attempts: readonly ConnectionAttempt[],
+): ConnectionPart[] {
+  const previous = new Map<string, ConnectionAttempt>()
+  const parts: ConnectionPart[] = []
+  let next = 0
+  for (const attempt of attempts) {
+    const failed = previous.get(attempt.name)
+    previous.set(attempt.name, attempt)
+    while (polls[next]?.to <= attempt.at) parts.push(polls[next++])
+    const row = failed && failed.endRow >= 0 ? stateAfter(trace, failed) : -1
+    if (row < 0) continue
+    let [first, from] = [parts.length, attempt.at]
+    while (parts[first - 1]?.tone === 'backoff' && parts[first - 1].to === from) from = parts[--first].from
+    const to = fieldOf(trace, row, 'until')
+    if (to > attempt.at || to - from <= attempt.at - to) continue
+    const rest = partsWithin(parts.splice(first), { from: to, to: attempt.at })
+    parts.push(
+      {
+        ...backoff,
+        from,
+        to,
+        row: attempt.row,
+        rule: ruleByNumber(WAIT_RECONNECT),
+        backoff: to - timeOfRow(trace, row),
+      },
+      ...rest,
+    )
+  }
+  return [...parts, ...polls.slice(next)]
+}
 
 function attemptParts(trace: Trace, attempt: ConnectionAttempt, { rows, end, setupRule }: Extent): ConnectionPart[] {
   const { at: from, readyAt, synAt, synRow, end: how, endRow } = attempt
@@ -121,7 +162,7 @@ function pollParts(trace: Trace, busy: readonly WaitPart[], { rows, end }: Exten
     const isOpen = isLast && rows === trace.rows
     const isEarly = !isOpen && kindOf(trace, row) === POLL && to < fieldOf(trace, row, 'wakesAt')
     const rule = isEarly || from >= askedAt ? ruleByNumber(LATENCY) : ruleOf(trace, row)
-    const words = rule.setting?.includes('backoff') ? backoff : { label: 'a response' }
+    const words = isBackoffRule(rule) ? backoff : { label: 'a response' }
     const last = parts.at(-1)
     if (last?.rule === rule && last.to === from) parts[parts.length - 1] = { ...last, to }
     else parts.push({ ...words, from, to, row, rule, ...(isOpen && { state: 'open' }) })

@@ -17,6 +17,7 @@ type Declared = Omit<Timer, 'id'>
 
 const NOT_IN_RELEASE = 'not in this release'
 const REQUEST = 'request.timeout.ms'
+const RECONNECT = 'reconnect.backoff.ms'
 const SETUP = 'socket.connection.setup.timeout.ms'
 
 const timersByVariant = memoize((_: Scenario): (readonly Timer[])[] => [])
@@ -95,6 +96,7 @@ function declaredTimers(scenario: Scenario, variant: number, component: Componen
   const hasSetup = has(setup) && 'setupTimeout' in behavior && behavior.setupTimeout !== 'none'
   const hasRequest = has(REQUEST) && !('requestExpiry' in behavior && behavior.requestExpiry === 'none')
   const api = has('default.api.timeout.ms') ? 'default.api.timeout.ms' : REQUEST
+  const maximum = { key: maximumKeyOf(RECONNECT), length: Number(value(maximumKeyOf(RECONNECT))) }
   const hasOwnTimeout =
     'known' in workload && workload.timeout !== undefined && (component === 'admin' || api !== REQUEST)
   return {
@@ -116,7 +118,7 @@ function declaredTimers(scenario: Scenario, variant: number, component: Componen
     },
     'max-block': { ...setting(block === 'max.block.ms' ? block : 'Metadata timeout', block), runBy: 'send()' },
     api: {
-      ...setting('API timeout', hasOwnTimeout ? 'timeout' : api, true),
+      ...setting('API timeout', hasOwnTimeout ? 'call.timeout' : api, true),
       term: 'API timeout',
       rules: ['api-blocks-request', 'api-timed-out-request', 'api-blocks-given', 'api-timed-out-given'],
     },
@@ -135,7 +137,11 @@ function declaredTimers(scenario: Scenario, variant: number, component: Componen
     'broker-idle': ofFault('Idle timeout', 'broker', 'close idle'),
     rebootstrap: { ...setting('Rebootstrap', 'metadata.recovery.rebootstrap.trigger.ms'), term: 'rebootstrap timeout' },
     'metadata-age': { ...setting('Metadata age', 'metadata.max.age.ms'), term: 'metadata interval', isInterval: true },
-    'reconnect-backoff': { ...growing('Reconnect backoff', 'reconnect.backoff.ms'), isInterval: true },
+    'reconnect-backoff': {
+      ...growing('Reconnect backoff', RECONNECT),
+      isInterval: true,
+      ...(maximum.length > Number(value(RECONNECT)) && { maximum }),
+    },
     'retry-backoff': { ...growing('Retry backoff', 'retry.backoff.ms'), isInterval: true },
     linger: { ...setting('Linger', 'linger.ms'), isInterval: true },
   }

@@ -27,9 +27,10 @@ import { recordIndexOf, recordLifetimeOf } from '../../../../models/client/resul
 import { recordIntervalsOf } from '../../../../models/client/results/recordIntervals.ts'
 import { asPart, FULL_BUFFER } from '../../../../models/client/results/recordTime.ts'
 import { connectionPartsOf, withRespondingNode } from '../../../../models/client/results/waits.ts'
+import { API_RETRIES_EXHAUSTED } from '../../../../models/client/trace/callRules.ts'
 import { CLOSE, SEND } from '../../../../models/client/trace/events.ts'
 import { BATCH } from '../../../../models/client/trace/producerEvents.ts'
-import { CLOSE_FORCED, HELD_BY_BACKOFF } from '../../../../models/client/trace/producerRules.ts'
+import { CLOSE_FORCED, HELD_BY_BACKOFF, RETRIES_EXHAUSTED } from '../../../../models/client/trace/producerRules.ts'
 import { REQUEST_TIMED_OUT, SETUP_TIMED_OUT, WAIT_AGE } from '../../../../models/client/trace/rules.ts'
 import { longestCallOf } from '../headline/readings.ts'
 import { slowestRecordOf, statusOf } from '../headline/records.ts'
@@ -46,7 +47,14 @@ function dividedWaitsOf(trace: Trace, timers: readonly Timer[]): Wait[] {
       call.end < 0 || wordAt(trace, call.end, 'outcome') === 'response'
         ? undefined
         : failingLimitOf(trace, timers, call.end)
-    return [{ measure: 'blocked', parts: callIntervalsOf(trace, call).map(asPart), deadline }]
+    return [
+      {
+        measure: 'blocked',
+        parts: callIntervalsOf(trace, call).map(asPart),
+        deadline,
+        exhaustsRetries: hasRule(trace, call.end, API_RETRIES_EXHAUSTED),
+      },
+    ]
   }
   const slowest = slowestRecordOf(trace)
   const failed = recordIndexOf(trace).ended.findIndex((_, record) => hasFailed(trace, record))
@@ -73,8 +81,15 @@ function waitOfRecord(trace: Trace, timers: readonly Timer[], record: number): O
       return [part.rule === rules[HELD_BY_BACKOFF] ? { ...part, error: errorBefore(part) } : part]
     })
   if (!hasFailed(trace, record)) return { parts }
-  const isAborted = [ended[record], causeOf(trace, ended[record])].some((row) => hasRule(trace, row, CLOSE_FORCED))
-  return { parts, deadline: failingLimitOf(trace, timers, ended[record]), isAborted }
+  const hasOutcome = (rule: number): boolean =>
+    [ended[record], causeOf(trace, ended[record])].some((row) => hasRule(trace, row, rule))
+  const isAborted = hasOutcome(CLOSE_FORCED)
+  return {
+    parts,
+    deadline: failingLimitOf(trace, timers, ended[record]),
+    isAborted,
+    exhaustsRetries: hasOutcome(RETRIES_EXHAUSTED),
+  }
 }
 
 const timedOutAttemptsOf = memoize((trace: Trace): readonly WaitPart[] => {
