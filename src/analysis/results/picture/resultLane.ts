@@ -8,8 +8,10 @@ import { formatResultDuration, roundResultDuration } from '../../../base/core/te
 import { termOf, timerWithKey } from '../../../base/core/timers.ts'
 import { timeOfRow } from '../../../base/core/trace/trace.ts'
 import { labOf } from '../../../base/scenario/labs.ts'
+import { toneOfWait } from '../headline/resultTone.ts'
 import { amountOf, figureOf, formatCounted, isInMillis } from '../measures.ts'
 import { type Run, waitsIn } from '../run.ts'
+import { shownPartsOf } from '../waits/faultTime.ts'
 import { measuredWaitOf } from '../waits/measuredParts.ts'
 import { waitContextOf } from '../waits/waitContext.ts'
 import { endedSharesOf, isTimed } from '../waits/waitEnds.ts'
@@ -26,6 +28,8 @@ export function resultLaneOf(run: Run, variant: number, id: string, result: Resu
   for (const { from, to, tone, row } of marks) track.push(from, to, tone, captions[0], row)
   const beside =
     form === 'count' ? preventedOf(run, variant, id, labels) : shorterWaitsOf(run, variant, id, result, labels)
+  const tracks = [track, beside].map((each) => each.finish(Infinity))
+  const { from, to } = tracks[1]
   return {
     id: 'result',
     kind: 'result',
@@ -33,11 +37,13 @@ export function resultLaneOf(run: Run, variant: number, id: string, result: Resu
     about: '',
     measures: [id],
     labels: labels.texts,
-    tracks: [track, beside].map((each) => each.finish(Infinity)),
+    tracks,
     captions,
     result: {
       form,
       dividers: dividersOf(result),
+      minorFigures:
+        form === 'wait' ? Array.from(from, (at, i) => formatResultDuration(to[i] - at, isInMillis(run, id))) : [],
       hasMarkForEach: marks.length === reading?.value && !reading.isRough,
       fails: reading?.fails === true,
       was: was && earlierOf(run, was, variant, id),
@@ -81,7 +87,9 @@ function shorterWaitsOf(run: Run, variant: number, id: string, { parts }: Result
     const [{ from }, { to, row }] = [wait.parts[0], wait.parts[wait.parts.length - 1]]
     if (to - from < least || taken.some((other) => other.from < to && from < other.to)) continue
     taken.push({ from, to })
-    track.push(from, to, 'pending', formatResultDuration(to - from, isInMillis(run, id)), row)
+    const causes = causesOf(run, variant, id, shownPartsOf(wait, waitContextOf(run, variant)))
+    const label = formatResultDuration(to - from, isInMillis(run, id)) + (causes.at(-1) ?? '')
+    track.push(from, to, toneOfWait(run, variant, wait) ?? 'pending', label, row)
   }
   return track
 }
@@ -99,7 +107,7 @@ function captionsOf(run: Run, variant: number, id: string, result: ResultMarks):
   const ending = reading.fails ? ', then fails' : ''
   const bars = joinRanges(result.marks).length
   const total = bars > 1 ? `${amount} in ${bars} gaps` : amount
-  const causes = bars > 1 ? [] : causesOf(run, variant, id, result)
+  const causes = bars > 1 ? [] : causesOf(run, variant, id, result.parts)
   return [...new Set([...causes.map((cause) => total + cause + ending), total + ending, amount])]
 }
 
@@ -111,7 +119,7 @@ const PAIR_SHARE = 0.75
 const NOTABLE_MS = 100
 
 /** The words after the figure, from long to short: `: 2 kernel timeouts`, `: 9 s session timeout + 3 s backoff`. */
-function causesOf(run: Run, variant: number, id: string, { parts }: ResultMarks): string[] {
+function causesOf(run: Run, variant: number, id: string, parts: ResultMarks['parts']): string[] {
   const context = waitContextOf(run, variant)
   // A limit ends the wait, whatever its parts are.
   const limit = measuredWaitOf(run, variant, id)?.deadline
@@ -143,16 +151,19 @@ function causesOf(run: Run, variant: number, id: string, { parts }: ResultMarks)
   ]
 }
 
-/** Undefined if the figure is the same. Only a wait has an outline, because only its length can be compared. */
+/** Undefined if the figure and the outcome are the same. Only a wait has an outline, because only its length can be compared. */
 function earlierOf(run: Run, was: Run, variant: number, id: string): NonNullable<Lane['result']>['was'] {
   const [before, now] = [was.readings[variant]?.[id], run.readings[variant][id]]
-  if (!before || before.value === now?.value || (before.isEndless && now?.isEndless)) return undefined
+  const endsAlike = Boolean(before?.fails) === Boolean(now?.fails)
+  if (!before || (endsAlike && before.value === now?.value) || (before.isEndless && now?.isEndless)) return undefined
   const { form, marks } = resultMarksOf(was, variant, id)
   if (form === 'count') return { bars: [], label: `was ${formatCounted(before)}` }
   const amount = amountOf(was, id, variant)
-  if (marks.length === 0 ? now?.severity === 'none' : amount === amountOf(run, id, variant)) return undefined
+  if (marks.length === 0 ? now?.severity === 'none' : endsAlike && amount === amountOf(run, id, variant))
+    return undefined
+  const figure = marks.length === 0 ? 'none' : before.isEndless ? 'endless' : amount
   return {
     bars: form === 'wait' ? joinRanges(marks) : [],
-    label: `was ${marks.length === 0 ? 'none' : before.isEndless ? 'endless' : amount}`,
+    label: before.fails && !endsAlike ? `was: fails after ${amount}` : `was ${figure}`,
   }
 }

@@ -1,9 +1,9 @@
 // The lane of a result before the end of its run. Times are in ms.
 //
-// A wait that goes on says "12 s so far", and its present part is gray, because a color would tell which timer ends it.
+// A wait that goes on says "12 s so far", and its present part has the color of the timer that it waits for.
 // Once it is over, it has its usual label. A count says "so far" until the run ends.
 
-import { type Lane, type Track, tones } from '../../../base/core/lanes/lane.ts'
+import type { Lane, Track } from '../../../base/core/lanes/lane.ts'
 import { laneUntil } from '../../../base/core/lanes/laneUntil.ts'
 import { sum } from '../../../base/core/sum.ts'
 import { formatResultDuration } from '../../../base/core/text/duration.ts'
@@ -35,7 +35,7 @@ export function resultSoFar(whole: Lane, result: ResultMarks, moment: Moment): L
       : result.form === 'count'
         ? countSoFar(main, whole, moment)
         : waitSoFar(lane, moment)
-  const tone = result.isLimited && !hasEnded ? main.tone.map(() => tones.indexOf('pending')) : main.tone
+  const tone = whole.tracks[0].tone.slice(0, main.tone.length)
   return {
     ...lane,
     captions: [caption],

@@ -44,7 +44,7 @@ export const drawResult: DrawLane = (paint, lane, laneBox, words, widthOf) => {
   if (last && result.fails && track.to[track.to.length - 1] <= axis.view.to)
     drawExpiry(paint, words, last.right, box, 3)
   drawDividers(paint, result.dividers ?? [], box)
-  drawMinorMarks(paint, minor, labels, box, words)
+  drawMinorMarks(paint, minor, labels, box, words, result?.minorFigures)
   const shapes = { ...drawn, y, outline: drawOutlines(paint, result.was?.bars ?? [], box, words).at(-1) }
   for (const { left, right } of drawn.bars) words.addSpan(y, left, right)
   if (last) requestFigure(paint, words, shapes, texts)
@@ -112,6 +112,7 @@ function drawMinorMarks(
   labels: readonly string[],
   box: Box,
   words: LabelPlacer,
+  figures: readonly string[] = [],
 ): void {
   const { axis, theme } = paint
   const y = centerY(box)
@@ -120,7 +121,13 @@ function drawMinorMarks(
       const bar = barEdgesOf(paint, { from: track.from[i], to: track.to[i] }, DOT)
       fillBar(paint, bar, { top: y - DOT / 2, height: DOT }, theme.looks[track.tone[i]])
       words.addLine(y, bar.left, bar.right)
-      const slot = { y, rank: LABEL_RANK.beside, onGround: true, texts: [labels[track.label[i]]] }
+      const label = labels[track.label[i]]
+      const slot = {
+        y,
+        rank: LABEL_RANK.beside,
+        onGround: true,
+        texts: label && figures[i] ? [label, figures[i]] : [label],
+      }
       words.request(
         theme.quietFont,
         placesBeside(paint, [bar], theme.ink2).map((place) => ({ ...place, ...slot })),
