@@ -11,7 +11,10 @@ type Props = { readonly run: Run; readonly note: Note; readonly isEditable: bool
 /** The text of a note, and the button for its action. */
 export function NoteView({ run, note, isEditable }: Props) {
   const action = isEditable ? note.action : undefined
-  const longer = run.longer?.progress.some(({ autoEndsAt }) => autoEndsAt !== undefined) ? run.longer.until : 'auto'
+  const longer =
+    run.longer?.outlastsAuto || run.longer?.progress.some(({ autoEndsAt }) => autoEndsAt !== undefined)
+      ? run.longer.until
+      : 'auto'
   return (
     <>
       <RichTextView richText={note.text} />{' '}

@@ -142,10 +142,9 @@ function planToAxisEnd(plan: Plan, reason: RunReason, restored: ViewState | unde
   const until = Math.ceil(Math.max(keptAxisEnd(restored ?? state.view), last ? visibleRange(state).to : 0))
   if (getsNewAxis || labOf(scenario).steps || until <= (scenario.until === 'auto' ? 0 : scenario.until))
     return undefined
-  return {
-    ...(scenario.until === 'auto' ? plan : planOf(page.model, { ...scenario, until }, { extend: false })),
-    until,
-  }
+  const { openInputs: _, ...unextended } =
+    scenario.until === 'auto' ? plan : planOf(page.model, { ...scenario, until }, { extend: false })
+  return { ...unextended, until }
 }
 
 function runOf({ outcome, variants, drawnUntil }: RunOutput, scenario: Scenario, request: RunRequest): Run {

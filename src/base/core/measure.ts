@@ -105,6 +105,8 @@ export type Progress = {
       readonly outlook?: string
       /** If the run has not settled by then, a longer one is not worth trying. */
       readonly tryUntil: number
+      /** The longest timer that could still end a wait after that. "Never" needs a run that outlasts it. */
+      readonly longestTimer?: number
     }
 )
 

@@ -14,12 +14,16 @@ export type Measured = {
 /** A count that a longer run multiplies by this keeps growing. */
 const GROWTH = 1.5
 
-/** `later` is the longest run that was made, which can be `shown` itself. */
-export const withLaterOutcome = (shown: Measured, later: Measured): Readings[] =>
+/** `later` is the longest run that was made, which can be `shown` itself. `mayEnd` keeps a wait from being called endless. */
+export const withLaterOutcome = (
+  shown: Measured,
+  later: Measured,
+  mayEnd = (_variant: number, _id: string): boolean => false,
+): Readings[] =>
   shown.readings.map((readings, variant) => {
     const progress = later.progress[variant]
     const hasFailure = Object.values(later.readings[variant]).some((each) => each?.severity === 'failure')
-    const judge = (now: Reading, then: Reading): Reading => {
+    const judge = (id: string, now: Reading, then: Reading): Reading => {
       // Work that the end of the run cuts off is no failure.
       if ('settledAt' in progress)
         return now.severity === 'failure' && !hasFailure
@@ -30,7 +34,7 @@ export const withLaterOutcome = (shown: Measured, later: Measured): Readings[] =
         now.noun === undefined
           ? now.atLeast && then.atLeast && now.never && then.value - now.value === later.until - shown.until
           : grows || now.never
-      if (!goesOn || later.until < progress.tryUntil || progress.tryUntil === 0) return now
+      if (!goesOn || mayEnd(variant, id) || later.until < progress.tryUntil || progress.tryUntil === 0) return now
       return {
         ...now,
         isEndless: true,
@@ -38,6 +42,6 @@ export const withLaterOutcome = (shown: Measured, later: Measured): Readings[] =
       }
     }
     return Object.fromEntries(
-      Object.entries(readings).map(([id, now]) => [id, now && judge(now, later.readings[variant][id] ?? now)]),
+      Object.entries(readings).map(([id, now]) => [id, now && judge(id, now, later.readings[variant][id] ?? now)]),
     )
   })

@@ -9,6 +9,7 @@ import { limits } from '../../../base/scenario/limits.ts'
 import type { ClientWorld, Host } from '../../../models/client/compile/world.ts'
 import { connectionAttemptsIn } from '../../../models/client/results/connectionAttempts.ts'
 import { firstMetadataRow, leaderHeadlineRow } from '../../../models/client/results/headlineEvent.ts'
+import { finiteTimeout, longestTimerOf } from '../../../models/client/results/longestTimer.ts'
 import type { connectionMeasures } from '../measures.ts'
 import { producerIdOutcomeOf, sendOutcomeOf } from './connections.ts'
 import { goalOf, retryOf } from './goal.ts'
@@ -148,9 +149,6 @@ export function connectionTimeOf({ hosts, config, kernel }: ClientWorld): number
   return attempt * (1 + addresses.length) + stalling.length * finiteTimeout(config.maxIdle)
 }
 
-/** A timeout of more than half the longest run counts as no timeout. */
-export const finiteTimeout = (ms: number | undefined = 0): number => (ms <= limits.untilMs / 2 ? ms : 0)
-
 /** The client has settled when it has reached its goal, and send() has returned. */
 export function progressOf(trace: Trace, world: ClientWorld, readings: Readings, faultsEndAt: number): Progress {
   const { metadata, leader, blocked, producerId, connected } = readings
@@ -162,11 +160,12 @@ export function progressOf(trace: Trace, world: ClientWorld, readings: Readings,
     undefined
   const patience = Math.max(connectionTimeOf(world), 1.1 * finiteTimeout(world.caller.maxBlock))
   const tryUntil = trace.ended === 'thrown' ? 0 : faultsEndAt + patience
-  if (ongoing) return { ongoing, tryUntil }
+  const longestTimer = longestTimerOf(world)
+  if (ongoing) return { ongoing, tryUntil, longestTimer }
   const settledAt = Math.max(...[metadata, leader, blocked, producerId].map((reading) => reading?.value ?? 0))
   if (!connected || !leader?.isPartial) return { settledAt }
   return connected.atLeast
-    ? { autoEndsAt: settledAt, ongoing: NOT_CONNECTED, tryUntil }
+    ? { autoEndsAt: settledAt, ongoing: NOT_CONNECTED, tryUntil, longestTimer }
     : { autoEndsAt: settledAt, settledAt: Math.max(settledAt, connected.value) }
 }
 

@@ -12,6 +12,7 @@ import {
   timeOfRow,
   wordAt,
 } from '../../../base/core/trace/trace.ts'
+import { longestTimerOf } from '../../../models/client/results/longestTimer.ts'
 import type { failoverMeasures } from '../measures.ts'
 import { SHUTDOWN_TIMEOUT_MS } from '../scenario/brokerTimeouts.ts'
 import type { FailoverInput } from '../scenario/world.ts'
@@ -213,6 +214,7 @@ export function progressOf({ trace, input, records, outages }: FailoverRun, faul
       Math.max(detection, recovery, producer.config.deliveryTimeout) +
       Math.ceil(workload.recordEvery) +
       5 * TAIL_MS,
+    longestTimer: Math.max(longestTimerOf(world), SHUTDOWN_TIMEOUT_MS),
   }
 }
 

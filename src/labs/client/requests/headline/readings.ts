@@ -10,10 +10,11 @@ import { dataSchedule, retransmissionTimeout } from '../../../../base/kafka/kern
 import type { ClientWorld } from '../../../../models/client/compile/world.ts'
 import { attemptsBefore, describeCallOutcome } from '../../../../models/client/explain/requests/callSentences.ts'
 import { apiCallsIn } from '../../../../models/client/results/headlineEvent.ts'
+import { finiteTimeout, longestTimerOf } from '../../../../models/client/results/longestTimer.ts'
 import { recordIndexOf, recordOutcomeOf } from '../../../../models/client/results/recordIndex.ts'
 import { KNOWN_AGAIN } from '../../../../models/client/trace/producerEvents.ts'
 import type { requestMeasures } from '../../measures.ts'
-import { connectionTimeOf, finiteTimeout } from '../../results/readings.ts'
+import { connectionTimeOf } from '../../results/readings.ts'
 import type { BlockingCall } from '../results/blockingCalls.ts'
 import { blockingCallsOf } from '../results/blockingCalls.ts'
 import { lastQueuedReadAt } from '../results/brokerQueue.ts'
@@ -263,5 +264,10 @@ export function progressOf(trace: Trace, world: ClientWorld, readings: RequestRe
     2 * timeouts,
   )
   const isRoutine = pending?.severity === 'ordinary' && !record?.atLeast && !isBlocked
-  return { ongoing, isRoutine, tryUntil: trace.ended === 'thrown' ? 0 : settledAt + span }
+  return {
+    ongoing,
+    isRoutine,
+    tryUntil: trace.ended === 'thrown' ? 0 : settledAt + span,
+    longestTimer: longestTimerOf(world),
+  }
 }

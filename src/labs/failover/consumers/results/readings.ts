@@ -15,6 +15,7 @@ import {
   timeOfRow,
   wordAt,
 } from '../../../../base/core/trace/trace.ts'
+import { finiteTimeout, longestTimerOf } from '../../../../models/client/results/longestTimer.ts'
 import {
   ASSIGNED,
   COMMIT_FAILED,
@@ -195,7 +196,11 @@ export function groupProgressOf(run: ReadRun, brokerFaultsEndAt: number): Progre
     2 * config.sessionTimeout +
     4 * clients[0].config.requestTimeout +
     (hangs ? config.maxPollInterval : 0)
-  const { ongoing, tryUntil } = 'tryUntil' in ofCluster ? ofCluster : { ongoing: undefined, tryUntil: 0 }
+  const {
+    ongoing,
+    tryUntil,
+    longestTimer = 0,
+  } = 'tryUntil' in ofCluster ? ofCluster : { ongoing: undefined, tryUntil: 0 }
   const own = gaps.some(({ row }) => row < 0)
     ? 'a partition is not read'
     : isChanging
@@ -204,5 +209,6 @@ export function groupProgressOf(run: ReadRun, brokerFaultsEndAt: number): Progre
   return {
     ongoing: ongoing ?? own,
     tryUntil: Math.max(tryUntil, faultsEndAt + timers + usualGapOf(input) + 5 * TAIL_MS),
+    longestTimer: Math.max(longestTimer, longestTimerOf(clients[0]), finiteTimeout(config.maxPollInterval)),
   }
 }
