@@ -2,7 +2,7 @@
 
 import type { LaneGroup } from '../../base/core/lanes/lane.ts'
 import type { Range } from '../../base/core/range.ts'
-import { clipRange } from '../../base/core/range.ts'
+import { clipRange, lengthOf, spanning } from '../../base/core/range.ts'
 import { armedByOf, timeOfRow } from '../../base/core/trace/trace.ts'
 import type { InitialView } from '../../base/runs/labEngine.ts'
 import type { View } from '../../base/scenario/declared/view.ts'
@@ -137,13 +137,6 @@ const MIN_FOCUS_FRACTION = 0.02
 const MAX_INITIAL_FRACTION = 0.75
 /** The last result has a label to its right. */
 const LABEL_ROOM = 1.25
-
-const lengthOf = ({ from, to }: Range): number => to - from
-
-const spanning = (ranges: readonly Range[]): Range => ({
-  from: Math.min(...ranges.map(({ from }) => from)),
-  to: Math.max(...ranges.map(({ to }) => to)),
-})
 
 /** Whether the timeline has the lanes of each node: as the view says, or else if it has an option that needs them. */
 export const showsEachNode = ({ eachNode, allLanes, allMessages, opened, overlay, node, tab }: View = {}): boolean =>

@@ -12,5 +12,9 @@ export function lengthAfterEdit(run: Run, before: Run): number | undefined {
   if (!longer || !hasOtherEvents || !endsTooEarly(run) || endsInStream(run)) return undefined
   const id = measureOf(run)
   const endsAWait = readings.some((each, variant) => each[id]?.atLeast && !longer.readings[variant][id]?.atLeast)
-  return endsAWait || isSettled(longer) ? longer.until : undefined
+  // 1 election reads as a single event, even if the run only ends before the next one.
+  const hidesRepeats = readings.some(
+    ({ [id]: now }, variant) => now?.rows && now.value < 2 && (longer.readings[variant][id]?.value ?? 0) > now.value,
+  )
+  return endsAWait || hidesRepeats || isSettled(longer) ? longer.until : undefined
 }

@@ -23,6 +23,7 @@ import { hasNodeLanes, visibleLanes } from '../state/view/visibleLanes.ts'
 import { Breadcrumbs } from './Breadcrumbs.tsx'
 import { connect } from './connect.ts'
 import { describeCursor } from './cursor/cursorText.ts'
+import { FitButton } from './FitButton.tsx'
 import { fitIn, withoutState } from './fit.ts'
 import LaneOpener from './LaneOpener.tsx'
 import { Legend } from './Legend.tsx'
@@ -122,6 +123,7 @@ export function AllLanes({ run, isEmbedded }: Props) {
         {!isEmbedded && <Tools run={run} timeline={timeline} />}
         <div className="timelines-last-row">
           {legend}
+          <FitButton onLeave={() => timeline.current?.focus()} />
           <Breadcrumbs run={run} onLeave={() => timeline.current?.focus()} />
         </div>
       </div>

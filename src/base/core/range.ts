@@ -44,3 +44,9 @@ export function joinRanges(ranges: readonly Range[], gap = 0): Range[] {
   }
   return joined
 }
+
+/** The shortest range that covers all of these. There must be at least one. */
+export const spanning = (ranges: readonly Range[]): Range => ({
+  from: Math.min(...ranges.map(({ from }) => from)),
+  to: Math.max(...ranges.map(({ to }) => to)),
+})

@@ -1,32 +1,17 @@
-import { measureOf } from '../../../analysis/results/measures.ts'
+// After an edit, the axis grows to hold the result and the faults that have moved. It never shrinks.
+
 import type { Compared } from '../../../analysis/results/result.ts'
+import { resultRangeOf } from '../../../analysis/results/resultRange.ts'
 import { isStepBased } from '../../../analysis/results/text/instantText.ts'
-import { extentOf } from '../../../analysis/results/waits/extent.ts'
-import { labOf } from '../../../base/scenario/labs.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import type { AppState, Run } from '../state.ts'
 import { isDrag } from '../state.ts'
 import type { ViewAction } from './changeView.ts'
 import { hidesFuture } from './hiddenFuture.ts'
-import { visibleRange } from './view.ts'
+import { isZoomed, visibleRange } from './view.ts'
 
 /** A widened range has this share of its length as a margin. */
 const MARGIN = 0.08
-
-/**
- * The instants that must be in view: both ends of a wait that ends, or else the first sign of the problem. With
- * `isWhole`, a count also has its last event.
- */
-function instantsOfOutcome(run: Run, compared: Compared, isWhole = false): number[] {
-  const id = measureOf(run)
-  return compared.flatMap((variant) => {
-    const extent = variant === undefined ? undefined : extentOf(run, variant, id)
-    const reading = run.readings[variant ?? 0][id]
-    if (!extent || !reading || reading.severity === 'none') return []
-    const hasEnd = !reading.isEndless && (isWhole || labOf(run.scenario).measures[id].unit === 'ms')
-    return hasEnd ? [extent.from, extent.to] : extent.from
-  })
-}
 
 /** The starts and ends of faults that the edit has set. */
 function instantsOfFaults({ scenario, until: end }: Run, before: Run): number[] {
@@ -41,12 +26,8 @@ export function rangeAfterEdit(state: AppState, run: Run, compared: Compared, be
   const isShown = (at: number): boolean => from <= at && at <= to
   if (isStepBased(run.scenario)) return {}
   const instantsToShow = (): number[] => {
-    const earlier = instantsOfOutcome(before, compared)
-    // A range that showed only a detail of the outcome stays on that detail.
-    const showedOutcome =
-      earlier.length > 0 ? earlier.every(isShown) : state.view.chosen.range === state.view.fitted.opens
-    const isWhole = state.view.chosen.tab !== 'messages' && instantsOfOutcome(before, compared, true).every(isShown)
-    return [...(showedOutcome ? instantsOfOutcome(run, compared, isWhole) : []), ...instantsOfFaults(run, before)]
+    const result = isZoomed(state.view) ? undefined : resultRangeOf(run, compared)
+    return [...(result ? [result.from, result.to] : []), ...instantsOfFaults(run, before)]
   }
   // The axis does not move under the pointer or during playback, and does not point to an outcome that is hidden.
   const missing =
@@ -58,5 +39,5 @@ export function rangeAfterEdit(state: AppState, run: Run, compared: Compared, be
     to: last > to ? Math.min(last + margin, run.until) : to,
   }
   if (missing.length === 0 && (state.view.chosen.range ? state.view.chosen.range.to <= to : run.until <= to)) return {}
-  return { range: wanted, ...(state.view.chosen.range === state.view.fitted.opens && { opens: wanted }) }
+  return { range: wanted, ...(!isZoomed(state.view) && { opens: wanted }) }
 }

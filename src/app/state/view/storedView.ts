@@ -126,6 +126,7 @@ export function viewStateOf(scenario: Scenario, opening: number): ViewState {
     was: readWas(scenario),
     question: readQuestion(view),
     opens,
+    given: range,
     range,
     picksRange: leavesRangeOpen(view) || tab === 'sweep',
     // A visible range that equals the marked range counts as a zoom into it.

@@ -3,6 +3,7 @@
 import type { Machine, MachineStep } from '../../../analysis/results/machine.ts'
 import type { ShownTab } from '../../../analysis/results/picture/shownTab.ts'
 import type { Compared } from '../../../analysis/results/result.ts'
+import { fittedRangeOf } from '../../../analysis/results/resultRange.ts'
 import {
   type AwaitedTimer,
   actingMachine,
@@ -20,11 +21,12 @@ import type { Lane } from '../../../base/core/lanes/lane.ts'
 import { memoize } from '../../../base/core/memoize.ts'
 import { clipRange } from '../../../base/core/range.ts'
 import { type Trace, timeOfRow } from '../../../base/core/trace/trace.ts'
+import { sourcePresetOf } from '../../../base/scenario/findPreset.ts'
 import { usePanels } from '../panels.ts'
 import { comparedIn } from '../results.ts'
 import { type AppState, appState, type EventRef, type Range, type Run } from '../state.ts'
 import { changeView, type ViewAction } from './changeView.ts'
-import { followsPlayhead } from './hiddenFuture.ts'
+import { followsPlayhead, isLiveRun } from './hiddenFuture.ts'
 import type { Overlay, ViewState } from './viewState.ts'
 import { revealedFor } from './visibleLanes.ts'
 
@@ -178,15 +180,42 @@ export function shownMachine(
     : chooseMachine(run, variant, at, { node })
 }
 
-/** Opens a tab. The Messages tab has its own initial range, which it gets unless the user has chosen a range or a moment. */
+/** Whether the user has chosen the visible range. */
+export const isZoomed = ({ chosen: { range }, fitted }: ViewState): boolean =>
+  range !== undefined && range !== fitted.opens && range !== fitted.given
+
+/** The view whose axis the result fills. That is no zoom, so it follows later edits. */
+export function withResultFitted({ run, view }: RunView): ViewAction {
+  const range = run && fittedRangeOf(run, comparedIn(run, view.chosen.compared))
+  return range ? { range, opens: range, trail: [] } : {}
+}
+
+/** The range with which a system to break starts in Cluster. Undefined for other scenarios, and until it has a fault. */
+export function stripRangeOf(run: Run): Range | undefined {
+  const { from = 0, to } = sourcePresetOf(run.scenario)?.scenario.view ?? {}
+  return isLiveRun(run) && run.scenario.world.faults.length > 0 && to !== undefined ? { from, to } : undefined
+}
+
+/** Opens a tab. */
 export function showPicture(shown: ShownTab): void {
-  const { run } = appState()
-  const { range, selected, playhead, compared, tab: before } = appState().view.chosen
-  const { opens } = appState().view.fitted
   const tab = shown === 'timeline' ? undefined : shown
-  const follows = run && range === opens && !selected && playhead === undefined && [tab, before].includes('messages')
-  const initial = follows ? initialRangeOf(tab, run, comparedIn(run, compared)) : undefined
-  changeView({ tab, ...(tab === 'sweep' && { playing: false }), ...(follows && { range: initial, opens: initial }) })
+  changeView((state) => ({ tab, ...(tab === 'sweep' && { playing: false }), ...rangeInTab(state, tab) }))
+}
+
+/**
+ * A tab keeps the axis, with 2 exceptions. A system to break hides its result in Cluster, so the other tabs fit it.
+ * Messages has its own initial range, until the user has edited the scenario or chosen a moment.
+ */
+function rangeInTab({ run, view }: RunView, tab: ViewState['chosen']['tab']): ViewAction {
+  const { range, selected, playhead, compared, was, tab: before } = view.chosen
+  if (!run || tab === before || isZoomed(view)) return {}
+  const strip = stripRangeOf(run)
+  if (strip && before === 'cluster') return withResultFitted({ run, view })
+  if (strip && tab === 'cluster') return { range: strip, opens: strip }
+  const isUntouched = range === view.fitted.opens && !was && !selected && playhead === undefined
+  if (!isUntouched || ![tab, before].includes('messages')) return {}
+  const initial = initialRangeOf(tab, run, comparedIn(run, compared))
+  return { range: initial, opens: initial }
 }
 
 export const withoutSweep = ({ view }: AppState): ViewAction => (view.chosen.tab === 'sweep' ? { tab: undefined } : {})

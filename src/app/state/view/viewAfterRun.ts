@@ -7,6 +7,7 @@
 import type { EventRef } from '../../../analysis/results/result.ts'
 import { initialEvent, initialRangeOf } from '../../../analysis/results/view.ts'
 import { isEqual } from '../../../base/core/isEqual.ts'
+import { sameRange } from '../../../base/core/range.ts'
 import { sourcePresetOf } from '../../../base/scenario/findPreset.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { comparedIn } from '../results.ts'
@@ -16,7 +17,7 @@ import { withVariantCompared } from './compared.ts'
 import { followsPlayhead } from './hiddenFuture.ts'
 import { newVariantIndexes, selectionInNewRun } from './keepSelection.ts'
 import { rangeAfterEdit } from './rangeAfterEdit.ts'
-import { lastEventRef, selectedEvent, visibleRange } from './view.ts'
+import { lastEventRef, selectedEvent, stripRangeOf, visibleRange, withResultFitted } from './view.ts'
 import type { ViewState } from './viewState.ts'
 import { drawnVariantsIn } from './visibleLanes.ts'
 
@@ -36,6 +37,9 @@ export function viewAfterRun(
   const { range } = state.view.chosen
   if (!last || reason === 'opened') {
     const selected = selectionInNewRun(undefined, run, state.view.chosen.selected)
+    // A link to the timeline of a system to break can still have the range of Cluster.
+    if (range && !state.view.chosen.tab && sameRange(range, stripRangeOf(run)))
+      return { selected, picksRange: false, ...withResultFitted({ ...state, run }) }
     return { selected, picksRange: false, ...(state.view.fitted.picksRange && !range && automaticRange(state, run)) }
   }
   const carried = withViewChanged(

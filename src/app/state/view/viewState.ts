@@ -65,6 +65,8 @@ export type FittedView = {
   readonly extraTimer: string | undefined
   /** The range that was chosen for the result, or kept over edits. Undefined if that is the whole run. */
   readonly opens: Range | undefined
+  /** The range that the example or the link came with. */
+  readonly given: Range | undefined
   /** Whether the first run of a scenario chooses the range. It does not if the scenario came with a view. */
   readonly picksRange: boolean
   /** The zoom history: nested ranges, outermost first. */
@@ -119,6 +121,7 @@ export const initialView: ViewState = {
     opening: 0,
     extraTimer: undefined,
     opens: undefined,
+    given: undefined,
     picksRange: false,
     trail: [],
     kept: undefined,

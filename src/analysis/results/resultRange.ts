@@ -1,0 +1,57 @@
+// The time that an axis must hold to show the headline's result. Times are in ms.
+//
+// For a time, that is the whole wait, or its start if it never ends. A count can grow for as long as the run lasts, so it
+// is the first occurrence and the recovery from it. For example, the first of 6 elections starts at 3.5 s, and the quorum
+// has a leader again at 4.4 s. The axis must then hold 3.5 to 4.4 s.
+
+import { joinRanges, lengthOf, type Range, spanning } from '../../base/core/range.ts'
+import { labOf } from '../../base/scenario/labs.ts'
+import { isBad, measureOf, rankOf } from './measures.ts'
+import type { Compared } from './result.ts'
+import { type Run, waitsIn } from './run.ts'
+import { countedAt, extentOf } from './waits/extent.ts'
+
+/** Undefined if the result occurs in neither variant. */
+export function resultRangeOf(run: Run, compared: Compared): Range | undefined {
+  const ranges = compared.flatMap((variant) => (variant === undefined ? [] : (rangeIn(run, variant) ?? [])))
+  return ranges.length > 0 ? spanning(ranges) : undefined
+}
+
+function rangeIn(run: Run, variant: number): Range | undefined {
+  const id = measureOf(run)
+  const reading = run.readings[variant][id]
+  const extent = extentOf(run, variant, id)
+  if (!extent || rankOf(reading) < 0 || (rankOf(reading) === 0 && !(reading?.noun && reading.value > 0)))
+    return undefined
+  if (labOf(run.scenario).measures[id].unit === 'ms')
+    return reading?.isEndless ? { from: extent.from, to: extent.from } : extent
+  const [first = extent.to] = countedAt(run, variant, id)
+  return { from: Math.min(extent.from, first), to: recoveredAt(run, variant, first) }
+}
+
+/** The end of the waits that go on at an instant, or else of the next one. The instant itself if none of them ends. */
+function recoveredAt(run: Run, variant: number, at: number): number {
+  const waits = waitsIn(run, variant)
+    .filter(({ measure, isOfCount }) => !isOfCount && isBad(run.readings[variant][measure]))
+    .flatMap(({ parts }) => joinRanges(parts))
+    .filter(({ to }) => at <= to && to < run.until)
+  const start = Math.max(at, Math.min(...waits.map(({ from }) => from)))
+  return Math.max(at, ...waits.flatMap(({ from, to }) => (from <= start ? to : [])))
+}
+
+/** A fitted range has this share of its length on each side, for the labels. */
+const MARGIN = 0.15
+
+/** A range that the result fills. It starts with the last fault before the result, so that it has the timers between them. */
+export function fittedRangeOf(run: Run, compared: Compared): Range | undefined {
+  const result = resultRangeOf(run, compared)
+  if (!result) return undefined
+  const starts = run.scenario.world.faults.flatMap(({ on, at }) => (on && at <= result.to ? at : []))
+  const earlier = starts.filter((at) => at <= result.from)
+  // A wait for a response can begin just before its fault.
+  const from = starts.length > 0 && earlier.length === 0 ? result.from : Math.max(0, ...earlier)
+  const isOpen = run.readings.some((each, variant) => compared.includes(variant) && each[measureOf(run)]?.atLeast)
+  const to = isOpen || result.to === from ? run.until : result.to
+  const margin = MARGIN * lengthOf({ from, to })
+  return { from: Math.max(0, Math.floor(from - margin)), to: Math.min(run.until, Math.ceil(to + margin)) }
+}

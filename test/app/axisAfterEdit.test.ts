@@ -1,0 +1,129 @@
+// An edit cannot hide its result: the axis grows to hold it, or else Fit is offered.
+
+import { beforeAll, expect, test, vi } from 'vitest'
+import { measureOf } from '../../src/analysis/results/measures.ts'
+import { waitsIn } from '../../src/analysis/results/run.ts'
+import { countedAt } from '../../src/analysis/results/waits/extent.ts'
+import { partsOf } from '../../src/analysis/results/waits/wait.ts'
+import { edit, endGesture } from '../../src/app/state/edits.ts'
+import { comparedIn } from '../../src/app/state/results.ts'
+import { runCurrentScenario } from '../../src/app/state/run.ts'
+import { appState, initialAppState, setAppState } from '../../src/app/state/state.ts'
+import { applyNamedInput } from '../../src/app/state/typing.ts'
+import { fitResult, offersFit } from '../../src/app/state/view/fitResult.ts'
+import { applyView } from '../../src/app/state/view/storedView.ts'
+import { setVisibleRange, showPicture, visibleRange } from '../../src/app/state/view/view.ts'
+import { joinRanges, lengthOf } from '../../src/base/core/range.ts'
+import { addFault } from '../../src/base/scenario/edit/edit.ts'
+import { presetOf } from '../../src/base/scenario/findPreset.ts'
+import { inputOf } from '../../src/base/scenario/inputs/inputs.ts'
+import { labOf } from '../../src/base/scenario/labs.ts'
+import { withWorld } from '../../src/base/scenario/scenario.ts'
+import { conditionalLaws } from '../support/conditionalLaws.ts'
+import { randomEditsOf, timedExamples } from '../support/editedExamples.ts'
+import { currentScenario, openLab, pages, shown } from '../support/page.ts'
+
+beforeAll(() => {
+  vi.stubGlobal('matchMedia', () => ({ matches: false }))
+  openLab()
+  return () => vi.unstubAllGlobals()
+})
+
+function open(scenario): void {
+  setAppState(initialAppState)
+  setAppState({ draft: { scenario: applyView(scenario), page: pages[scenario.lab], invalidInputs: {} } })
+  runCurrentScenario()
+}
+
+function set(id: string, value: number, variants = [...currentScenario().variants.keys()]): void {
+  applyNamedInput(inputOf(currentScenario(), id), variants, String(value), undefined)
+  endGesture()
+}
+
+const axis = () => visibleRange(appState())
+
+function instantsOfResult(run, variant: number): number[] {
+  const id = measureOf(run)
+  const { severity = 'none', isEndless } = run.readings[variant][id] ?? {}
+  const waits = (measure: string) => joinRanges(partsOf(waitsIn(run, variant), measure))
+  if (severity === 'none') return []
+  if (labOf(run.scenario).measures[id].unit === 'ms')
+    return waits(id)
+      .flatMap(({ from, to }) => [from, to])
+      .slice(0, isEndless ? 1 : undefined)
+  const first = countedAt(run, variant, id).slice(0, 1)
+  const recovery = waits(id === 'elections' ? 'leaderless' : 'unread').find(({ to }) => to >= first[0])
+  const isItsOwn = recovery && recovery.to < run.until && (id === 'elections' || recovery.from <= first[0])
+  return isItsOwn ? [...first, recovery.to] : first
+}
+
+/** Returns whether there is a result. */
+function expectResultInView(): boolean {
+  const instants = comparedIn(shown(), appState().view.chosen.compared).flatMap((n) => instantsOfResult(shown(), n))
+  expect(instants.filter((at) => at < axis().from || at > axis().to)).toEqual([])
+  return instants.length > 0
+}
+
+conditionalLaws(
+  'the axis holds the result of an edit',
+  { cases: 30, minimums: { result: 15 } },
+  (scenario, applies) => {
+    const brief = scenario.world.faults.map((fault) => ({ ...fault, ...(fault.until && { until: fault.at + 500 }) }))
+    open(withWorld(scenario, { faults: brief, latency: 2 }))
+    edit((before) => ({ ...before, world: scenario.world }))
+    if (expectResultInView()) applies('result')
+  },
+)
+
+test.each(timedExamples)('the axis of $id holds the result of each edit', (preset) => {
+  open(preset.scenario)
+  for (const [, { world, variants }] of randomEditsOf(preset, shown().until)) {
+    edit((before) => ({ ...before, world, variants }))
+    expectResultInView()
+  }
+})
+
+test('the range of an example is no zoom, and the run shows that elections repeat', () => {
+  open(presetOf('short-fetch-timeout').scenario)
+  showPicture('timeline')
+  set('controller.quorum.fetch.timeout.ms', 800, [0])
+  set('latency', 300)
+  expect(expectResultInView()).toBe(true)
+  for (const { elections } of shown().readings) expect(elections.value).toBeGreaterThan(1)
+})
+
+test('a visit to Messages leaves the axis alone', () => {
+  open(presetOf('killed-or-frozen').scenario)
+  set('request.timeout.ms', 5000)
+  const before = axis()
+  showPicture('messages')
+  showPicture('timeline')
+  expect(axis()).toEqual(before)
+})
+
+test('a zoom stays, and Fit shows the result', () => {
+  open(presetOf('killed-or-frozen').scenario)
+  expect(offersFit(appState())).toBe(false)
+  setVisibleRange({ from: 1000, to: 37_000 })
+  set('request.timeout.ms', 60_000)
+  expect([axis(), offersFit(appState())]).toEqual([{ from: 1000, to: 37_000 }, true])
+  fitResult()
+  expect([expectResultInView(), offersFit(appState())]).toEqual([true, false])
+})
+
+test('Fit enlarges a result that an edit has made small', () => {
+  open(presetOf('killed-or-frozen').scenario)
+  set('request.timeout.ms', 100_000)
+  set('request.timeout.ms', 2000)
+  expect(offersFit(appState())).toBe(true)
+  fitResult()
+  expect(lengthOf(axis())).toBeLessThan(20_000)
+})
+
+test('the timeline of a system that the user has broken fits the result', () => {
+  vi.stubGlobal('matchMedia', () => ({ matches: true }))
+  open(presetOf('break-quorum').scenario)
+  edit((before) => addFault(before, { kind: 'stop', node: 0, at: 5000, on: true }))
+  showPicture('timeline')
+  expect([expectResultInView(), offersFit(appState())]).toEqual([true, false])
+})
