@@ -115,7 +115,7 @@ describe('the question', () => {
     expect([measureOf(run), measureOf({ ...run, question: undefined })]).toEqual(['outage', 'failed'])
     const losses = (of) => notesOf(of, [0, 1]).filter(({ action }) => action?.kind === 'measure')
     expect(losses(run)).toMatchObject([{ action: { measure: 'failed' } }])
-    expect(textsOf(notesOf(run, [0, 1])).filter((text) => text.includes('fails to send'))).toEqual(textsOf(losses(run)))
+    expect(textsOf(notesOf(run, [0, 1])).filter((text) => text.includes('fails to send'))).toEqual([])
     const picked = edited(run, (scenario) => setMeasure(scenario, 'failed'))
     expect(picked.question).toEqual({ measure: 'failed', timers: expect.arrayContaining(['delivery']) })
     expect(losses(picked)).toEqual([])

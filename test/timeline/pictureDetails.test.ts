@@ -90,5 +90,5 @@ test('the sentence is not about a variant that has lost its fault and its proble
   const variants = scenario.variants.with(1, { ...scenario.variants[1], world: { faults: [[0, false]] } })
   const answers = ['crash', 'normal'].map((text) => ({ explanations: { main: { sentence: [text] } } }))
   const run = { ...pictureFor({ ...scenario, variants }).run, question: first.question, analysis: { answers } }
-  expect(causeSentenceOf(run, [0, 1], first.run).at(-1)).toBe('crash')
+  expect(causeSentenceOf(run, [0, 1]).at(-1)).toBe('crash')
 })

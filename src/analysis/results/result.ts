@@ -126,6 +126,8 @@ export type PresetAnswer = {
   readonly moments?: { readonly [name: string]: string }
   /** It is about something that no edit can follow, such as a recording. */
   readonly needsUnchanged?: true
+  /** It also holds with another number of nodes. */
+  readonly fitsAnySize?: true
 }
 
 /**

@@ -18,6 +18,7 @@ import { slowLabRun } from '../state/run.ts'
 import type { Run } from '../state/state.ts'
 import { isDrag, useAppState, useIsSweep } from '../state/state.ts'
 import { hidesFuture } from '../state/view/hiddenFuture.ts'
+import { selectedEvent, showsStory } from '../state/view/view.ts'
 import { wasIn } from '../state/view/was.ts'
 import { WithSweep } from '../sweep/WithSweep.tsx'
 import { AnswerTable } from './AnswerTable.tsx'
@@ -126,9 +127,9 @@ function AnswerSentence({ run, isEditable }: Props) {
   const compared = useAppState((state) => comparedIn(run, state.view.chosen.compared))
   const { analysis, isTesting, error } = useAnalysis()
   const playing = useAppState((state) => state.playing)
-  const was = useAppState((state) => state.before)
+  const variant = useAppState((state) => (showsStory(state) ? selectedEvent(state)?.variant : undefined))
   const own = useMemo(() => answerOf({ ...run, analysis }, compared), [run, analysis, compared])
-  const sentence = own ? [withQuestion(run, own)] : causeSentenceOf({ ...run, analysis }, compared, was)
+  const sentence = own ? [withQuestion(run, own)] : causeSentenceOf({ ...run, analysis }, compared, variant)
   return (
     <div className="answer-line">
       <p className="answer-sentence">

@@ -188,7 +188,8 @@ export function shownTitle(scenario: Scenario, { marksEdits = true } = {}): stri
   if (titled.length === 0 || titled.some(isSame)) return scenario.title
   const isReplaced = titled.every((preset) => replacesFaults(preset.scenario, scenario))
   if (isReplaced) return titleOfFaults(scenario)
-  return marksEdits ? `${scenario.title} (edited)` : scenario.title
+  const title = titled[0].sizedTitle?.replace('#', String(scenario.world.nodes.length)) ?? scenario.title
+  return marksEdits ? `${title} (edited)` : title
 }
 
 /** The part `presetTexts` of its lab must be loaded. */

@@ -30,6 +30,8 @@ export type Preset = {
   readonly showsRealRun?: true
   /** It starts healthy and playing, for the user to break. This is its headline until then. */
   readonly invitation?: string
+  /** The title of such a system for any size. # stands for its number of nodes. */
+  readonly sizedTitle?: string
   /** The name of such a system: `A quorum of 3 controllers`. */
   readonly system?: string
   /** Its place among the questions, from 1. Its values are there to be changed. */
@@ -88,18 +90,24 @@ export type PresetGroups = {
 }
 
 /** A system for the user to break. It opens at its start in Cluster, with its first minute in the strip. */
-export const livePreset = (
+export function livePreset(
   definition: Omit<PresetDefinition, 'title' | 'seed' | 'view'> & {
     readonly invitation: string
+    /** # stands for the number of nodes. */
     readonly system: string
   },
-): Preset =>
-  preset({
+): Preset {
+  const sizedTitle = `${TO_BREAK}: ${lowerFirst(definition.system)}`
+  const size = String(definition.world.nodes.length)
+  return preset({
     ...definition,
-    title: `${TO_BREAK}: ${lowerFirst(definition.system)}`,
+    system: definition.system.replace('#', size),
+    title: sizedTitle.replace('#', size),
+    sizedTitle,
     seed: 1,
     view: { from: 0, to: 60_000, playhead: 0, tab: 'cluster' },
   })
+}
 
 export const TO_BREAK = 'Break it yourself'
 

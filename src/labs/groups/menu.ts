@@ -58,7 +58,7 @@ export const liveGroup: Preset = livePreset({
   lab: 'groups',
   id: 'break-group',
   link: 'break-group',
-  system: 'A group of 3 consumers',
+  system: 'A group of # consumers',
   question: 'Who reads the partitions of a consumer that fails?',
   invitation: 'Click a consumer or a link to break it',
   picture: { measure: 'unread', timers: ['session', 'poll'], isProvisional: true },

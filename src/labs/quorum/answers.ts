@@ -19,10 +19,12 @@ export const answers: PresetAnswers = {
         'v1.controller.quorum.fetch.timeout.ms = v2.controller.quorum.fetch.timeout.ms',
       ],
       text: 'The fetch timeout is too short if a response is lost. Pre-vote then prevents the election.',
+      fitsAnySize: true,
     },
     {
       when: ['v2.timeouts > 0', 'v2.elections > 0'],
       text: 'A fetch timeout of {v2.controller.quorum.fetch.timeout.ms} is not enough. There is an election even with pre-vote.',
+      fitsAnySize: true,
     },
     {
       when: [
@@ -31,6 +33,7 @@ export const answers: PresetAnswers = {
         'v1.controller.quorum.fetch.timeout.ms = v2.controller.quorum.fetch.timeout.ms',
       ],
       text: 'A fetch timeout of {v1.controller.quorum.fetch.timeout.ms} is enough here. No follower times out.',
+      fitsAnySize: true,
     },
   ],
   'leader-cut-off': [

@@ -16,8 +16,8 @@ import {
   sourcePresetOf,
 } from '../../../base/scenario/findPreset.ts'
 import { type Scenario, withWorld } from '../../../base/scenario/scenario.ts'
-import { withOnlyVariant, worldOf } from '../../../base/scenario/variantWorld.ts'
-import { differenceOf, isBad, isExactIn, measureOf } from '../measures.ts'
+import { withOnlyVariant } from '../../../base/scenario/variantWorld.ts'
+import { isBad, isExactIn, measureOf } from '../measures.ts'
 import { rejectedClientOf } from '../notes/rejectedClient.ts'
 import { isTested, untestedIn } from '../notes/untested.ts'
 import type { Compared, PresetAnswer } from '../result.ts'
@@ -36,12 +36,11 @@ export function answerOf(run: Run, compared: Compared): string | undefined {
   const variants = headlineVariantsOf(run, compared)
   if (!answers || variants.some(({ index }) => rejectedClientOf(scenario, index))) return undefined
   if (!preset.place) {
-    if (
-      !keepsPremise(preset, withEndsOf(preset.scenario, run)) ||
-      !hasChoicesOf(resizedPreset(preset, scenario), scenario)
-    )
-      return undefined
-    const applies = ({ needsUnchanged }: PresetAnswer): boolean =>
+    const fits = (edited: Scenario): boolean =>
+      keepsPremise(preset, withEndsOf(preset.scenario, { ...run, scenario: edited })) &&
+      hasChoicesOf(resizedPreset(preset, edited), edited)
+    const applies = ({ needsUnchanged, fitsAnySize }: PresetAnswer): boolean =>
+      fits(fitsAnySize ? withWorld(scenario, { nodes: preset.scenario.world.nodes }) : scenario) &&
       !(needsUnchanged && differsFromPreset(preset.scenario, scenario))
     // A claim can compare other variants than those that the preset's answer is about.
     const isInView = ({ when }: PresetAnswer): boolean =>
@@ -124,25 +123,18 @@ function firstTrue<Answer extends PresetAnswer>(answers: readonly Answer[], run:
 
 /**
  * The tested cause of the headline's problem, for a scenario without an answer of its own. Undefined until it is tested.
- * It is about the variant whose result differs more from that in `was`, the run before the user's edits.
+ * It is about `variant`, which is the one whose state machine is shown.
  */
-export function causeSentenceOf(run: Run, compared: Compared, was?: Run): RichText | undefined {
+export function causeSentenceOf(
+  run: Run,
+  compared: Compared,
+  variant: number = initialEvent(run, compared).variant,
+): RichText | undefined {
   const causes = headlineVariantsOf(run, compared).map(({ index, name }) => {
-    const [main] = Object.values(run.analysis?.answers[index]?.explanations ?? {})
+    const explanations = run.analysis?.answers[index]?.explanations ?? {}
+    const main = explanations[measureOf(run)] ?? Object.values(explanations).at(0)
     return { index, name, sentence: main?.sentence }
   })
-  const id = measureOf(run)
-  // A variant without a fault has nothing to explain if its wait is the normal one.
-  const isUneventful = (index: number): boolean => {
-    const { value = 0, severity } = run.readings[index][id] ?? {}
-    return value > 0 && severity === 'none' && !worldOf(run.scenario, index).faults.some(({ on }) => on)
-  }
-  const changes = causes.map(({ index, sentence }) =>
-    sentence ? differenceOf(was?.readings[index]?.[id], run.readings[index][id]) : 0,
-  )
-  const changed = causes.filter((_, n) => changes[n] === Math.max(1, ...changes))
-  const variant =
-    changed.length === 1 && !isUneventful(changed[0].index) ? changed[0].index : initialEvent(run, compared).variant
   const { name, sentence } = causes.find(({ index }) => index === variant) ?? causes[0]
   const isShared = causes.every((each) => isEqual(each.sentence, sentence))
   return sentence && (isShared ? sentence : [labelOf({ name }), ...sentence])

@@ -6,7 +6,8 @@
 //   pair     The client waits 131 s for metadata with Kafka 2.6, and 20 s with Kafka 2.7
 //
 // The second half of a pair leaves out the words that it shares with the first. comparedNames.ts says how it refers to
-// the variants. A second measure is a sentence for the line below the headline (notes.ts).
+// the variants. A second measure is a sentence for the line below the headline (notes.ts). Only records that an edit
+// makes fail or get lost are added to the headline itself.
 
 import { isEqual } from '../../../base/core/isEqual.ts'
 import type { Reading } from '../../../base/core/measure.ts'
@@ -39,6 +40,7 @@ import type { Run } from '../run.ts'
 import { isStopped } from '../run.ts'
 import { formatStop } from '../text/instants.ts'
 import { labelOf, type NamedVariant, nameCompared } from './comparedNames.ts'
+import { addedLossOf } from './losses.ts'
 import { toneOf } from './resultTone.ts'
 import { variantNamesOf } from './variantNames.ts'
 
@@ -68,9 +70,11 @@ export function headlineOf(run: Run, shown: Compared): Headline {
   const isAllClear = variants.every(({ index }) => !Object.values(run.readings[index]).some(isBad))
   const untested = variants.filter(({ index }) => !isTested(run, index))
   const [{ id, sentence: words }] = sentencesOf(run, compared)
-  const sentence = words.map((part) =>
-    typeof part === 'string' ? part : { text: part.text, tone: toneOf(run, part.id, part.variant) },
-  )
+  const colored = (parts: Sentence): Headline['sentence'] =>
+    parts.map((part) =>
+      typeof part === 'string' ? part : { text: part.text, tone: toneOf(run, part.id, part.variant) },
+    )
+  const sentence = colored(words)
   if (isAllClear && variants.every(({ index }) => endsBeforeFaults(run, index)))
     return { sentence: [...sentence, ', before any fault starts'] }
   if (isAllClear && untested.length > 0) return { sentence: describeUntested(run, untested, variants.length) }
@@ -79,7 +83,22 @@ export function headlineOf(run: Run, shown: Compared): Headline {
   )
   const [scope, otherScope] = new Set(variants.flatMap(({ index }) => run.readings[index][id]?.scope ?? []))
   const extent = grows ? `a run of ${formatRunLength(run.until)}` : !otherScope && scope
-  return { sentence: extent ? [...sentence, `${variants.length > 1 ? ',' : ''} in ${extent}`] : sentence }
+  const where = extent ? [`${variants.length > 1 ? ',' : ''} in ${extent}`] : []
+  return { sentence: [...sentence, ...where, ...colored(lossAfter(run, compared, id))] }
+}
+
+/** What follows the words about the measure `stated`: `, but the record fails after 30 s`. Empty if no record fails or is lost. */
+function lossAfter(results: Results, compared: Compared, stated: string): Sentence {
+  const loss = addedLossOf(results, compared)
+  if (!loss || loss.id === stated) return []
+  const { variants } = nameCompared(results.scenario, compared)
+  const hit = variants.filter(({ index }) => loss.variants.includes(index))
+  const [clause, other = clause] = hit.map(({ index }) => clauseOf(results, loss.id, index))
+  if (headlineText({ sentence: clause }) !== headlineText({ sentence: other }))
+    return ['. ', ...pairOf(results, loss.id, hit[0], hit[1])]
+  const where = hit.length < variants.length ? ` ${hit[0].phrase}` : ''
+  const looksFixed = hit.every(({ index }) => !isBad(results.readings[index][stated]))
+  return looksFixed ? [', but ', ...clause, where] : ['. ', ...capitalized(clause), where]
 }
 
 /** The sentence about a second measure, if the variants differ in that, or if it is a failure. `told` has the ids of those with a note. */
@@ -91,7 +110,9 @@ export function secondResultOf(run: Run, shown: Compared, told: readonly string[
   )
     return undefined
   const [, second] = sentencesOf(run, compared)
-  return second && !told.includes(second.id) ? `${headlineText(second)}.` : undefined
+  return second && ![...told, addedLossOf(run, compared)?.id].includes(second.id)
+    ? `${headlineText(second)}.`
+    : undefined
 }
 
 const capitalized = ([start, ...rest]: Sentence): Sentence => [

@@ -38,7 +38,7 @@ export const liveQuorum: Preset = livePreset({
   lab: 'quorum',
   id: 'break-quorum',
   link: 'break-kraft',
-  system: 'A quorum of 3 controllers',
+  system: 'A quorum of # controllers',
   question: 'Which failures lead to an election?',
   invitation: 'Click a controller or a link to break it',
   picture: { measure: 'margin', timers: ['fetch'], isProvisional: true },
