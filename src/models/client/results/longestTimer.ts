@@ -8,7 +8,7 @@ export const finiteTimeout = (ms: number | undefined = 0): number => (ms <= limi
 const JITTER_FACTOR = 1.2
 
 /** The longest time in ms after which a setting or the DNS cache makes a waiting client try something else. */
-export function longestTimerOf({ config, hosts }: ClientWorld): number {
+export function longestTimerOf({ config, dnsTtl }: ClientWorld): number {
   const { setupTimeout, setupTimeoutMax, reconnectBackoff, reconnectBackoffMax, retryBackoff, retryBackoffMax } = config
   const jittered = [setupTimeout, setupTimeoutMax, reconnectBackoff, reconnectBackoffMax, retryBackoff, retryBackoffMax]
   const timers = [
@@ -17,7 +17,7 @@ export function longestTimerOf({ config, hosts }: ClientWorld): number {
     config.metadataMaxAge,
     config.maxIdle,
     config.rebootstraps ? config.rebootstrapTrigger : 0,
-    ...hosts.flatMap(({ formerAddresses = [] }) => formerAddresses.map(({ until }) => until)),
+    dnsTtl,
   ]
   return Math.max(...timers.map((ms) => finiteTimeout(ms)))
 }
