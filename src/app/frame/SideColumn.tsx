@@ -15,7 +15,7 @@ const DocumentEntry = lazy(() => import('../documents/DocumentEntry.tsx'))
 
 const titles: { readonly [tab in SideTab]: string } = { claims: 'Claims', why: 'Why', events: 'Events' }
 
-/** The column beside the picture: the state machine, and below it Why or the events. */
+/** The column beside the picture: Why or the events, and below them the state machine. */
 export function SideColumn({ isPrinting }: { readonly isPrinting: boolean }) {
   const isSweep = useIsSweep()
   const number = useAppState(({ draft }) => documentOf(draft.scenario))
@@ -28,9 +28,8 @@ export function SideColumn({ isPrinting }: { readonly isPrinting: boolean }) {
   const [hasEvents, setHasEvents] = useState(false)
   if (current === 'events' && !hasEvents) setHasEvents(true)
   return (
-    <div className="side">
+    <div className="side" ref={trackTop}>
       <div className="side-column" data-tab={current}>
-        {!isSweep && current !== 'claims' && <StateMachine />}
         <Tabs
           label="Side panel"
           titles={isSweep ? { ...titles, why: 'Safe range' } : titles}
@@ -55,9 +54,22 @@ export function SideColumn({ isPrinting }: { readonly isPrinting: boolean }) {
             </Activity>
           )}
         </div>
+        {!isSweep && current !== 'claims' && <StateMachine />}
       </div>
     </div>
   )
+}
+
+/** Tells the column how far down the window it starts, so that it can end where the window does. */
+function trackTop(side: HTMLDivElement): () => void {
+  const update = (): void => side.style.setProperty('--side-top', `${Math.max(side.getBoundingClientRect().top, 0)}px`)
+  const observer = new ResizeObserver(update)
+  for (const element of [side, document.body]) observer.observe(element)
+  addEventListener('scroll', update, { passive: true })
+  return () => {
+    observer.disconnect()
+    removeEventListener('scroll', update)
+  }
 }
 
 const SweepPanel = () => (
