@@ -10,6 +10,7 @@ import Results from '../../src/app/sections/Results.tsx'
 import { edit } from '../../src/app/state/edits.ts'
 import { explainCell } from '../../src/app/state/explained.ts'
 import { appState } from '../../src/app/state/state.ts'
+import { viewOf } from '../../src/app/state/view/storedView.ts'
 import { cursorTime, seek } from '../../src/app/state/view/view.ts'
 import { addVariant, setUntil, setWorld } from '../../src/base/scenario/edit/edit.ts'
 import { compareVariants } from '../support/compareVariants.ts'
@@ -130,14 +131,21 @@ test('Why shows fault, timer and effect of a step, and the details add the rest 
 test('Why leads from a step to its event, and back to the story of the same variant', async () => {
   render(<Why />)
   const press = (name: RegExp) => user().click(screen.getAllByRole('button', { name })[0])
-  const story = () => screen.queryByRole('list', { name: 'Story' })
-  expect(story()).toHaveTextContent('The kernel gives up')
-  await press(/^Story of/)
-  await press(/times out/)
-  expect([story(), cursorTime(appState())]).toEqual([null, 10_047])
+  const stories = () => screen.queryAllByRole('list', { name: 'Story' })
+  expect(stories()[0]).toHaveTextContent('The kernel gives up')
+  await press(/setup timeout/)
+  expect([stories(), cursorTime(appState())]).toEqual([[], 10_047])
   await press(/Back to the story/)
   act(() => edit((scenario) => setWorld(scenario, { latency: 20 })))
-  expect(story()).toHaveTextContent('times out')
+  expect(stories()[1]).toHaveTextContent('setup timeout')
+  expect(screen.getByRole('button', { name: /^Story of/, pressed: true })).not.toHaveTextContent('2.6')
+})
+
+test('a link has no selection that playback has made, and Why does not explain it', () => {
+  render(<Why />)
+  act(() => seek(10_047, { isPlayback: true }))
+  expect(viewOf(appState())).not.toHaveProperty('selected')
+  expect(screen.getAllByRole('list', { name: 'Story' })).toHaveLength(2)
 })
 
 test('the selection stays on its event after an edit', () => {

@@ -102,7 +102,7 @@ test('the search key opens the Events tab, and arrow keys switch tabs', async ({
   await page.keyboard.press('Escape')
   await page.getByRole('tab', { name: 'Events' }).press('ArrowLeft')
   await expect(page.getByRole('tab', { name: 'Why' })).toBeFocused()
-  await expect(page.getByRole('list', { name: 'Story' })).toBeVisible()
+  await expect(page.getByRole('list', { name: 'Story' }).first()).toBeVisible()
 })
 
 test('the help lists every key and closes with Escape', async ({ page }) => {

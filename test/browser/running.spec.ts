@@ -22,7 +22,7 @@ const playhead = (page) => page.getByRole('slider', { name: 'Playhead' })
 const time = async (page) => Number(await playhead(page).getAttribute('aria-valuenow'))
 
 async function skipToKernel(page): Promise<void> {
-  for (const step of [/request to broker 1 times out/, /attempt to reach/, /expires/, /kernel gives up/]) {
+  for (const step of [/request timeout/, /setup timeout/, /delivery timeout/, /kernel gives up/]) {
     await expect(page.locator('.why')).not.toContainText(step)
     await skip(page)
     await expect(page.locator('.why')).toContainText(step)
@@ -36,10 +36,13 @@ test('4 skips after the producer is broken, the kernel gives up', async ({ page 
   await expect.poll(() => time(page)).toBeGreaterThan(3200)
   const stage = await page.locator('.cluster').boundingBox()
   await breakBroker(page)
+  await page.getByRole('button', { name: 'Pause' }).click()
   await skipToKernel(page)
   expect(await page.locator('.cluster').boundingBox()).toEqual(stage)
 
-  await page.getByRole('button', { name: 'Pause' }).click()
+  await expect(page.getByRole('button', { name: 'Pause' })).toHaveCount(0)
+  for (const newest of await page.locator('.chain li:last-child').all()) await expect(newest).toBeInViewport()
+  await expect(page.locator('.state-machine')).toBeInViewport({ ratio: 0.99 })
   await expectAccessible(page, '.answer', '.timelines-toolbar', '.cluster-footer', '.why')
   const { x } = await playhead(page).boundingBox()
   const ends = await page
@@ -66,8 +69,11 @@ test('on a phone, Skip reaches a timeout after the end of the run', async ({ pag
 test('in an example, Skip starts from the beginning, and the automatic speed is shown', async ({ page }) => {
   await openLab(page, 'c1.offline.1')
   await skip(page)
+  await expect.poll(() => time(page)).toBe(10_047)
+  await page.getByRole('button', { name: 'Play', exact: true }).click()
+  await skip(page)
   await expect(page.locator('.pace-speed > span')).toHaveText(/^[\d.,]+×$/)
-  await expect(page.getByRole('list', { name: 'Story so far' }).last()).toContainText('times out')
+  await expect(page.getByRole('list', { name: 'Story so far' }).last()).toContainText('setup timeout')
   await page.getByRole('button', { name: 'Pause' }).click()
   await page.getByRole('button', { name: 'Story of the result' }).click()
   await expect(page.locator('.why')).toContainText('The client gets metadata')

@@ -9,7 +9,7 @@ import { StorySoFar } from '../../src/drawing/cluster/live/storySoFar.ts'
 import { brokerFaults } from '../../src/models/client/faults.ts'
 import { ASKED, CALLBACK, THREW } from '../../src/models/client/trace/producerEvents.ts'
 import { cardLaws, clusterIn } from '../support/cardLaws.ts'
-import { editedPreset, latestScenario, runOf } from '../support/run.ts'
+import { editedPreset, latestScenario, runOf, withLanes } from '../support/run.ts'
 import { sampled, sampledRuns } from '../support/sample.ts'
 
 const presets = allPresets().filter(({ scenario }) => ['client', 'requests'].includes(scenario.lab))
@@ -153,7 +153,7 @@ test('of 30 brokers, the one with a fault has its own card', () => {
 test('the story so far goes from the fault to the recovery, without routine events', () => {
   const storyOf = (kind, variant) => {
     const scenario = broken({ kind, until: 140_000 }, 300_000)
-    const story = new StorySoFar(runOf(scenario), variant, clusterIn(scenario, variant).activities)
+    const story = new StorySoFar(withLanes(runOf(scenario)), variant, clusterIn(scenario, variant).activities)
     return story.stepsAt(300_000, 20).map(({ text }) => text)
   }
   expect([
@@ -172,7 +172,7 @@ test('the story so far goes from the fault to the recovery, without routine even
       [
         "Broker 1 drops all packets.",
         "A request to broker 1 is lost.",
-        "The producer’s request to broker 1 times out.",
+        "The request timeout of 30 s expires, so the producer disconnects from broker 1.",
         "A SYN to broker 1 gets no response.",
         "The attempt to reach broker 1 times out.",
         "Batch 6 expires.",
@@ -193,7 +193,7 @@ test('the story so far goes from the fault to the recovery, without routine even
       [
         "Broker 1 pauses.",
         "A request reaches broker 1, which does not respond.",
-        "The producer’s request to broker 1 times out.",
+        "The request timeout of 30 s expires, so the producer disconnects from broker 1.",
         "Batch 6 expires.",
         "A record fails with a TimeoutException.",
         "Broker 1 resumes.",

@@ -11,7 +11,7 @@ import { ASKED } from '../../src/models/client/trace/producerEvents.ts'
 import { dice, randomSetup, seeds } from '../labs/failover/random.ts'
 import { read, run } from '../labs/failover/run.ts'
 import { cardLaws, clusterIn } from '../support/cardLaws.ts'
-import { runOf } from '../support/run.ts'
+import { runOf, withLanes } from '../support/run.ts'
 import { sampled, sampledRuns } from '../support/sample.ts'
 
 const live = presetOf('break-cluster').scenario
@@ -142,7 +142,7 @@ test('the story so far tells the failure of a zone and its end once', () => {
     workload: { zones: 3, consumers: 2 },
     faults: [{ kind: 'cut zone', at: 2000, until: 20_000 }],
   })
-  const steps = new StorySoFar(runOf(scenario), 0, []).stepsAt(29_000, 20)
+  const steps = new StorySoFar(withLanes(runOf(scenario)), 0, []).stepsAt(29_000, 20)
   expect(steps.filter(({ role }) => role === 'fault' || role === 'repair').map(({ text }) => text)).toEqual([
     expect.stringContaining('zone A'),
     'The zone failure ends.',

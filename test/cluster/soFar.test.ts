@@ -5,27 +5,32 @@ import { describe, expect, test } from 'vitest'
 import { headlineText } from '../../src/analysis/results/headline/headline.ts'
 import { runScenario } from '../../src/analysis/results/runScenario.ts'
 import { actingMachine } from '../../src/analysis/results/shownMachine.ts'
-import { buildLanes } from '../../src/base/core/lanes/laneBuilder.ts'
+import { milestonesIn } from '../../src/analysis/results/story/milestones.ts'
 import { addFault } from '../../src/base/scenario/edit/edit.ts'
 import { faultKindOf } from '../../src/base/scenario/faultFields.ts'
 import { faultSubjectsOf, isLasting } from '../../src/base/scenario/faultSubjects.ts'
 import { allPresets, invitationAt, presetOf } from '../../src/base/scenario/findPreset.ts'
-import { partOf } from '../../src/base/scenario/labs.ts'
 import { buildCluster } from '../../src/drawing/cluster/build.ts'
 import { liveHeadlineOf } from '../../src/drawing/cluster/live/headline.ts'
 import { phasesWithin } from '../../src/drawing/cluster/live/phases.ts'
 import { StorySoFar } from '../../src/drawing/cluster/live/storySoFar.ts'
-import { lengthForTimeouts, nextTimeout } from '../../src/drawing/cluster/live/timeouts.ts'
+import { lengthForTimeouts, nextStop } from '../../src/drawing/cluster/live/timeouts.ts'
+import { withLanes } from '../support/run.ts'
 import { sampledRuns } from '../support/sample.ts'
 
 function systemOf(healthy, faults, until = 150_000) {
   const scenario = faults.reduce((all, fault) => addFault(all, { node: 0, on: true, ...fault }), { ...healthy, until })
-  const run = runScenario(scenario, { extend: false })
-  const variants = run.traces.map((trace, variant) => {
-    const { builder } = partOf(scenario.lab, 'engine').lanes(trace, run.model.compile(scenario, variant))
-    const { activities, timers } = buildCluster(run, variant, buildLanes(builder))
+  const run = withLanes(runScenario(scenario, { extend: false }))
+  const variants = run.variants.map(({ group }, variant) => {
+    const { activities, timers } = buildCluster(run, variant, group)
     const { name } = scenario.variants[variant]
-    return { name, trace, activities, timers, story: new StorySoFar(run, variant, activities) }
+    return {
+      name,
+      milestones: milestonesIn(run, variant),
+      activities,
+      timers,
+      story: new StorySoFar(run, variant, activities),
+    }
   })
   const shownAt = (at) => {
     const headline = liveHeadlineOf(variants, at, invitationAt(scenario, at))
@@ -40,9 +45,10 @@ function systemOf(healthy, faults, until = 150_000) {
   return { run, variants, shownAt }
 }
 
-function stopsOf({ trace, timers }, after = 0) {
-  const at = nextTimeout(trace, timers, after)
-  return at === Infinity ? [] : [at, ...stopsOf({ trace, timers }, at)]
+/** The stops of Skip where the page announces nothing. */
+function stopsOf({ milestones }, after = 0) {
+  const stop = nextStop([{ milestones, activities: [] }], after)
+  return stop ? [stop.at, ...stopsOf({ milestones }, stop.at)] : []
 }
 
 describe.each(allPresets().filter(({ invitation }) => invitation))('$id', ({ scenario, invitation }) => {
@@ -123,7 +129,7 @@ test('the old producer waits for the kernel, and the new one for its settings', 
 
 test('a run is made long enough for the kernel to give up, and only once', () => {
   const oldUntil = (until) => systemOf(producer, [{ kind: 'black hole', at: 50_000 }], until).variants[0]
-  const lengthOf = ({ trace, timers }) => lengthForTimeouts(trace, timers)
+  const lengthOf = ({ milestones, timers }) => lengthForTimeouts(milestones, timers)
   const until = lengthOf(oldUntil(60_000))
   expect(stopsOf(oldUntil(until))[0]).toBeGreaterThan(950_000)
   expect(lengthOf(oldUntil(until))).toBeLessThanOrEqual(until)
@@ -138,4 +144,19 @@ test.each([
 ])('%s, %s: without a timer, the state machine is one that a running node has', (id, kind, title) => {
   const { shownAt } = systemOf(presetOf(id).scenario, [{ kind, at: 8400 }], 60_000)
   for (const at of [8400, 10_500, 17_000, 55_000]) expect(shownAt(at).machines[0]).toMatch(title)
+})
+
+test('a short story so far keeps the timeout that notices the fault, and counts what it leaves out', () => {
+  const { story } = systemOf(producer, [{ kind: 'black hole', at: 16_949, until: 140_000 }], 200_000).variants[1]
+  const [short, whole] = [4, 100].map((limit) => story.stepsAt(199_000, limit))
+  expect(short.map(({ role }) => role)).toEqual(['fault', 'expiry', 'repair', 'end'])
+  expect(short[1].text).toContain('request timeout of 30 s')
+  expect(short.reduce((sum, { omitted }) => sum + 1 + omitted, 0)).toBe(
+    whole.filter(({ role }) => role !== 'change').length,
+  )
+})
+
+test('after a repair, Skip goes to the retransmission that the old producer waits for', () => {
+  const { variants } = systemOf(producer, [{ kind: 'black hole', at: 16_949, until: 99_731 }], 200_000)
+  expect(nextStop(variants, 113_316)).toMatchObject({ index: 0, at: 171_600 })
 })

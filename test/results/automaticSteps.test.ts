@@ -43,8 +43,8 @@ test.each(cases)('$name is told in order, with no result before its step', ({ sc
   for (const variant of compared) {
     const own = told.filter((step) => step.variant === variant)
     if (compared.length > 1) expect(own.at(-1).kind).toBe('result')
-    for (const { at, text } of storyOf(run, variant, measure).steps)
-      expect(own.find(({ playhead }) => playhead === at).text).toContain(text.slice(0, -1))
+    for (const { alike, text } of storyOf(run, variant, measure).steps)
+      expect(own.find(({ milestones }) => milestones?.includes(alike[0])).text).toContain(text.slice(0, -1))
     for (const { kind, playhead, range, shownUntil, row } of own) {
       if (row !== undefined) expect(shownUntil[variant]).toBe(playhead)
       expect(range.from <= playhead && playhead <= range.to).toBe(true)
@@ -85,7 +85,8 @@ test.each([5000, 70_000])('each step keeps its place with a request timeout of %
 test.each([
   ['twice', 0, /writes batch 1\..*for the 2nd time/],
   ['twice', 1, /writes batch 1\..*without writing it again/],
-  ['idle', 1, /idle for too long.*Record [345] succeeds/],
+  ['offline', 0, /max.block.ms.* of 60 s expires, so send\(\) fails/],
+  ['idle', 1, /idle timeout of 180 s expires.*Record [345] succeeds/],
 ])('%s tells variant %i without a gap', (link, variant, story) => {
   const own = presented(scenarioOf(link)).steps.filter((step) => step.variant === variant)
   expect(own.map(({ text }) => text).join(' ')).toMatch(story)

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { chooseCompared, isExactIn } from '../../src/analysis/results/measures.ts'
 import { waitsIn } from '../../src/analysis/results/run.ts'
 import { storyMomentOf } from '../../src/analysis/results/shownMachine.ts'
-import { MAX_STORY_STEPS, storyMeasureOf, storyOf } from '../../src/analysis/results/story/story.ts'
+import { maxStepsIn, storyMeasureOf, storyOf } from '../../src/analysis/results/story/story.ts'
 import { formatInstantColumn } from '../../src/analysis/results/text/instantText.ts'
 import { chainOf, initialEvent } from '../../src/analysis/results/view.ts'
 import { partsOf } from '../../src/analysis/results/waits/wait.ts'
@@ -12,7 +12,7 @@ import { declarationOf, hasKind, timeOfRow } from '../../src/base/core/trace/tra
 import { allPresets } from '../../src/base/scenario/findPreset.ts'
 import { ordinaryCases } from '../support/ordinaryScenarios.ts'
 import { linkFailuresTo } from '../support/reproduction.ts'
-import { runOf } from '../support/run.ts'
+import { editedPreset, runOf, withLanes } from '../support/run.ts'
 import { sampled, sampledRuns } from '../support/sample.ts'
 
 const scenarios = [
@@ -24,18 +24,21 @@ const ROUTINE = ['SEND', 'SENT', 'ARRIVED', 'RECEIVE', 'REQUEST', 'POLL', 'WAIT'
 
 test.each(scenarios)('the stories of %s lead from the fault to the outcome', (_, scenario) => {
   linkFailuresTo(scenario)
-  const run = runOf(scenario)
+  const run = withLanes(runOf(scenario))
   const measure = storyMeasureOf(run, chooseCompared(run))
   for (const [variant, trace] of run.traces.entries()) {
-    const { steps, hasOutcome } = storyOf(run, variant, measure)
-    const rows = steps.map(({ row }) => row)
+    const { steps, outcome } = storyOf(run, variant, measure)
+    // A timer can end without an event, and the event of a closest miss is routine.
+    const events = steps.filter(({ row, role }) => row >= 0 && role !== 'miss')
+    const rows = events.map(({ row }) => row)
     const times = steps.map(({ at }) => at)
-    expect(steps.length).toBeLessThanOrEqual(MAX_STORY_STEPS)
+    expect(steps.length).toBeLessThanOrEqual(maxStepsIn(run))
     expect(rows).toEqual([...new Set(rows)].sort((a, b) => a - b))
-    expect(times).toEqual(rows.map((row) => timeOfRow(trace, row)))
+    expect(times).toEqual(times.toSorted((a, b) => a - b))
+    expect(events.map(({ at }) => at)).toEqual(rows.map((row) => timeOfRow(trace, row)))
     for (const { text, row } of steps) {
       expect(text).toMatch(/^\S.{5,110}\.$/)
-      if (row !== run.readings[variant][measure]?.row)
+      if (rows.includes(row) && row !== run.readings[variant][measure]?.row)
         expect(ROUTINE, text).not.toContain(declarationOf(trace, row).name)
     }
     const column = formatInstantColumn(scenario, times, isExactIn(scenario))
@@ -44,24 +47,25 @@ test.each(scenarios)('the stories of %s lead from the fault to the outcome', (_,
 
     const parts = partsOf(waitsIn(run, variant), measure)
     const reading = run.readings[variant][measure]
-    if (reading?.value > 0 && (reading.row > 0 || parts.length > 0) && !reading.atLeast) expect(hasOutcome).toBe(true)
-    if (!hasOutcome) continue
-    if ([...chainOf(run, { variant, row: rows.at(-1) }).rows].some((row) => hasKind(trace, row, FAULT)))
+    if (reading?.value > 0 && (reading.row > 0 || parts.length > 0) && !reading.atLeast) expect(outcome).toBeDefined()
+    if (!outcome) continue
+    expect(rows).toContain(outcome.row)
+    if ([...chainOf(run, { variant, row: outcome.row }).rows].some((row) => hasKind(trace, row, FAULT)))
       expect(steps.map(({ role }) => role)).toContain('fault')
-    if (parts.length > 0) expect(times.at(-1)).toBe(parts.at(-1).to)
+    if (parts.length > 0) expect(outcome.at).toBe(parts.at(-1).to)
     for (const part of parts)
       if (
         2 * lengthOf(part) > totalLengthOf(parts) &&
         part.row > 0 &&
         run.model.events.milestoneOf(trace, part.row)?.role === 'expiry' &&
-        part.row <= rows.at(-1)
+        part.row <= outcome.row
       )
-        expect(rows).toContain(part.row)
+        expect(steps.flatMap(({ alike }) => alike.map(({ row }) => row))).toContain(part.row)
   }
 })
 
 function opening(link: string) {
-  const run = runOf(allPresets().find((preset) => preset.link === link).scenario)
+  const run = withLanes(runOf(allPresets().find((preset) => preset.link === link).scenario))
   const compared = chooseCompared(run)
   const { variant } = initialEvent(run, compared)
   const story = storyOf(run, variant, storyMeasureOf(run, compared))
@@ -71,23 +75,23 @@ function opening(link: string) {
 test('the first screen tells both attempts', () =>
   expect(opening('offline').lines).toEqual([
     'failed: Brokers 1 and 2 drop all packets.',
-    'kernel: The kernel gives up on broker 1.',
-    'kernel: The kernel gives up on broker 2.',
+    'kernel: The kernel gives up on broker 1 after 127 s (SYN retries).',
+    'kernel: The kernel gives up on broker 2 after 127 s (SYN retries).',
     'working: The client gets metadata.',
   ]))
 
 test('faults that start in one step also end in one', () => {
   const { scenario } = allPresets().find(({ link }) => link === 'offline')
   const faults = scenario.world.faults.map((fault) => ({ ...fault, until: 135_000 }))
-  const run = runOf({ ...scenario, world: { ...scenario.world, faults } })
+  const run = withLanes(runOf({ ...scenario, world: { ...scenario.world, faults } }))
   const { steps } = storyOf(run, 0, storyMeasureOf(run, chooseCompared(run)))
   expect(steps.filter(({ role }) => role === 'repair')).toMatchObject([{ at: 135_000, text: 'Both faults end.' }])
 })
 
 test('reads that wait for 2 clients have one story, which names both', () =>
   expect(opening('broker-dies').lines.slice(-3)).toEqual([
-    'setting: Consumer 1’s Fetch to broker 1 times out.',
-    'setting: The producer’s request to broker 1 times out.',
+    'setting: Consumer 1’s request timeout of 30 s expires, so it disconnects from broker 1.',
+    'setting: The producer request timeout of 30 s expires, so the producer disconnects from broker 1.',
     'working: Consumer 1 gets 1 record of partition 0.',
   ]))
 
@@ -108,3 +112,31 @@ test.each([
 
 test('the last step leaves the length of a record’s wait to the headline', () =>
   expect(opening('unanswered').lines.at(-1)).toMatch(/Record \d fails with an? \w+\.$/))
+
+function stepsIn(link: string, variant: number, values = {}) {
+  const { id, picture } = allPresets().find((preset) => preset.link === link)
+  const run = withLanes(runOf(editedPreset(id, values)))
+  return storyOf(run, variant, picture?.measure ?? storyMeasureOf(run, chooseCompared(run))).steps
+}
+
+test.each([
+  ['short-fetch', /^The response resets n2’s fetch timeout of 1 s with 300 ms left/],
+  ['restart', /session timeout of 45 s.* with 35 s left/],
+  ['acks2', /^m0 is not acknowledged/],
+])('the second variant of %s tells why it has no problem', (link, sentence) =>
+  expect(stepsIn(link, 1).map(({ text }) => text)).toContainEqual(expect.stringMatching(sentence)),
+)
+
+test('a record that fails instead of being duplicated has its exception and its write', () => {
+  const steps = stepsIn('twice', 0, { 'request.timeout.ms': 10_000, 'delivery.timeout.ms': 30_000 })
+  expect(steps.slice(-3).map(({ text }) => text)).toEqual([
+    'Record 1 fails with a TimeoutException.',
+    'Broker 1 resumes.',
+    'Broker 1 still writes batch 1.',
+  ])
+})
+
+test('a timeout that repeats is 1 step with a count', () => {
+  const steps = stepsIn('frozen', 1, { 'request.timeout.ms': 5000, 'broker.session.timeout.ms': 18_000 })
+  expect(steps.filter(({ text }) => text.includes('request timeout'))).toMatchObject([{ repeats: '4 times' }])
+})

@@ -15,6 +15,7 @@ import { engine as groups } from '../../src/labs/groups/engine.ts'
 import { engine as quorum } from '../../src/labs/quorum/engine.ts'
 import { engine as replication } from '../../src/labs/replication/engine.ts'
 import { labs } from './labs.ts'
+import { variantsOf } from './pictures.ts'
 
 const engines = { quorum, partition: replication, consumers: groups, assignments: failover }
 
@@ -87,3 +88,6 @@ export const editedPreset = (id, values) =>
       withSourcePreset(scenario, inputOf(scenario, key).set(scenario, [...scenario.variants.keys()], value)),
     latestScenario(id),
   )
+
+/** A run with its lanes and the periods of its timers, as the page has it. */
+export const withLanes = memoize((run) => ({ ...run, variants: variantsOf(run) }))

@@ -2,11 +2,10 @@
 //
 // A step says how much of each variant is drawn, so a class can predict the next one. For 2 offline servers, Kafka 2.6 is
 // drawn up to 0 s, 127 s and 254 s, and then whole, while Kafka 4.4 has empty lanes. Kafka 4.4 follows, below the
-// finished picture of Kafka 2.6. A picture cannot stop between the events of one instant, so those are one step.
+// finished picture of Kafka 2.6. Events whose captions would have the same time are one step.
 
 import { groupBy } from '../../base/core/groupBy.ts'
 import { lengthOf, type Range } from '../../base/core/range.ts'
-import { formatOrdinal } from '../../base/core/text/grammar.ts'
 import type { View } from '../../base/scenario/declared/view.ts'
 import { invitationAt, isLive } from '../../base/scenario/findPreset.ts'
 import { headlineOf, headlineText } from '../results/headline/headline.ts'
@@ -32,6 +31,8 @@ export type AutomaticStep = {
   readonly variant?: number
   readonly position?: number
   readonly row?: number | undefined
+  /** The milestones that the step tells, alone or folded. */
+  readonly milestones?: ToldEvent['milestones']
   readonly tab: Tab
   readonly range: Range
   readonly playhead: number | undefined
@@ -48,7 +49,8 @@ export function automaticStepsOf(run: ShownRun, { compared, tab: opened, range: 
   const measure = storyMeasureOf(run, compared)
   const tab = opened === 'sweep' ? undefined : opened
   const usual = kept ?? initialRangeOf(tab, run, compared) ?? { from: 0, to: run.until }
-  const times = variants.flatMap((variant) => toldEventsOf(run, variant, variants, measure).map(({ at }) => at))
+  const events = variants.map((variant) => toldEventsOf(run, variant, measure, usual.to))
+  const times = events.flat().map(({ at }) => at)
   const range = tab === 'messages' ? usual : times.reduce((wide, at) => widenedTo(wide, at, run.until), usual)
   const situation: AutomaticStep = {
     kind: 'situation',
@@ -63,8 +65,8 @@ export function automaticStepsOf(run: ShownRun, { compared, tab: opened, range: 
   const first = tab === 'cluster' && isLive(run.scenario) ? live : situation
   const invitation = first === live && invitationAt(run.scenario, run.until)
   if (invitation) return [{ ...live, text: `${live.text} ${invitation}.` }]
-  const told = variants.flatMap((variant) =>
-    momentsOf(run, variant, toldEventsOf(run, variant, variants, measure), range).map((moment, position) => ({
+  const told = variants.flatMap((variant, n) =>
+    momentsOf(run, variant, events[n], range).map((moment, position) => ({
       ...moment,
       variant,
       position,
@@ -79,30 +81,28 @@ export function automaticStepsOf(run: ShownRun, { compared, tab: opened, range: 
   return [first, ...told, { ...situation, ...whole, kind: 'answer' }]
 }
 
-type Moment = Pick<AutomaticStep, 'kind' | 'caption' | 'text' | 'row'> & { readonly playhead: number }
+type Moment = Pick<AutomaticStep, 'kind' | 'caption' | 'text' | 'row' | 'milestones'> & { readonly playhead: number }
 
 function momentsOf(run: ShownRun, variant: number, steps: readonly ToldEvent[], range: Range): Moment[] {
   const name = asHeading(variantName(run.scenario, variant))
-  const instants = groupBy(steps, ({ at }) => at)
-  const times = formatInstantColumn(run.scenario, [...instants.keys()], isExactIn(run.scenario))
-  const moments = [...instants].map(
-    ([playhead, events], n): Moment => ({
+  const instants = steps.map(({ at }) => at)
+  const times = formatInstantColumn(run.scenario, instants, isExactIn(run.scenario))
+  const moments = [...groupBy(steps, (step) => times[steps.indexOf(step)])].map(
+    ([time, events]): Moment => ({
       kind: 'event',
-      caption: `${name} · at ${times[n]}`,
-      text: [...new Set(events.map(sentenceOf))].join(' '),
-      row: events.at(-1)?.row,
-      playhead,
+      caption: `${name} · at ${time}`,
+      text: [...new Set(events.map(({ text }) => text))].join(' '),
+      row: events.findLast(({ row }) => row >= 0)?.row,
+      playhead: events[events.length - 1].at,
+      milestones: events.flatMap(({ milestones }) => milestones),
     }),
   )
   // The result of the only variant is the answer.
   if (run.traces.length === 1) return moments
   const text = `${headlineText(headlineOf(run, [variant]))}.`
-  const playhead = Math.max(Math.min(Math.floor(range.to), run.until), ...instants.keys())
+  const playhead = Math.max(Math.min(Math.floor(range.to), run.until), ...instants)
   return [...moments, { kind: 'result', caption: `${name} · the result`, text, playhead }]
 }
-
-const sentenceOf = ({ text, nth }: ToldEvent): string =>
-  nth > 1 ? `${text} This is the ${formatOrdinal(nth)} time.` : text
 
 /** The room after an event that widens the axis, as a fraction of the axis. */
 const MARGIN = 0.05

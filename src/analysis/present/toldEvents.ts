@@ -1,43 +1,72 @@
-// The events that a presentation tells of a variant.
+// The milestones that a presentation tells of a variant.
 //
-// They are the story of its result. But that can be over before the other variant's wait begins: with a short idle
-// timeout, the slowest record is the first one. The story then goes on with what this variant does instead of waiting.
-// Its idle timeout expires, and the later record succeeds.
+// It has more room than Why. So it adds each fault and repair to the story of the result, and after each of those the
+// first new leader and the first expiry of each drawn timer. Of many repeats, it tells the first and the last. A rolling
+// restart of 6 consumers so has 2 steps for its shutdowns, and the second stands for 5 of them.
 
-import { kindOf, timeOfRow } from '../../base/core/trace/trace.ts'
-import { type Run, waitsIn } from '../results/run.ts'
-import { briefOf } from '../results/story/mainCauses.ts'
-import { notableRows } from '../results/story/notableEvents.ts'
-import { type StoryStep, storyOf } from '../results/story/story.ts'
-import { partsOf } from '../results/waits/wait.ts'
+import { groupBy } from '../../base/core/groupBy.ts'
+import { formatOrdinal } from '../../base/core/text/grammar.ts'
+import { questionOf } from '../results/picture/pictureQuestion.ts'
+import { inOrder, type Milestone, type Milestones, milestonesIn } from '../results/story/milestones.ts'
+import { tell } from '../results/story/sentences.ts'
+import { storyOf } from '../results/story/story.ts'
+import type { ShownRun } from '../results/view.ts'
 
-export type ToldEvent = Pick<StoryStep, 'row' | 'at' | 'text' | 'nth'>
-
-export function toldEventsOf(
-  run: Run,
-  variant: number,
-  compared: readonly number[],
-  measure: string,
-): readonly ToldEvent[] {
-  const { steps, hasOutcome } = storyOf(run, variant, measure)
-  const outcome = steps.at(-1)
-  const begin = Math.max(...compared.map((each) => partsOf(waitsIn(run, each), measure).at(0)?.from ?? 0))
-  if (!hasOutcome || !outcome || outcome.at >= begin) return steps
-  const trace = run.traces[variant]
-  const { events } = run.model
-  const roleOf = (row: number): string | undefined => events.milestoneOf(trace, row)?.role
-  const later = notableRows(trace).filter((row) => row > outcome.row)
-  const end = later.find(
-    (row) =>
-      timeOfRow(trace, row) >= begin && kindOf(trace, row) === kindOf(trace, outcome.row) && roleOf(row) === 'end',
-  )
-  if (end === undefined) return steps
-  const expiry = later.find((row) => row < end && roleOf(row) === 'expiry')
-  const eventOf = (row: number): ToldEvent => ({
-    row,
-    at: timeOfRow(trace, row),
-    text: events.milestoneOf(trace, row)?.text ?? briefOf(events.causes(trace, row, run.scenario, variant)[0]),
-    nth: 1,
-  })
-  return [...steps, ...[expiry, end].filter((row) => row !== undefined).map(eventOf)]
+export type ToldEvent = Pick<Milestone, 'row' | 'at'> & {
+  readonly text: string
+  /** The milestone, after the earlier repeats that are folded into it. */
+  readonly milestones: readonly Milestone[]
 }
+
+/** More repeats than this are folded. */
+const MAX_REPEATS = 3
+
+/** `axisEnd` is in ms. A timeout after it is left out, unless the story or the faults go on that long. */
+export function toldEventsOf(run: ShownRun, variant: number, measure: string, axisEnd: number): ToldEvent[] {
+  const list = milestonesIn(run, variant)
+  const { steps } = storyOf(run, variant, measure)
+  const ofStory = steps.flatMap(({ alike }) => alike)
+  const main = [...ofStory, ...list.faults, ...newLeadersIn(list, ofStory)]
+  const end = main.reduce((latest, { at }) => Math.max(latest, at), axisEnd)
+  const groups = run.variants.map(({ group }) => group)
+  const { timers } = questionOf(run, groups)
+  const timerAt = ({ at, timed }: Milestone): string => `${timed?.timer.id} ${list.lastChangeAt(at)}`
+  const toldTimers = new Set(ofStory.filter(({ role }) => role === 'expiry').map(timerAt))
+  const expiries = list
+    .newExpiries()
+    .filter((each) => each.at <= end && !toldTimers.has(timerAt(each)))
+    .filter(({ timed, isFailure }) => isFailure || timers.includes(timed.timer.id))
+  const all = [...new Set([...main, ...expiries])].sort(inOrder)
+  const firsts = new Set(steps.map(({ alike }) => alike[0]))
+  const counts = new Map(steps.flatMap(({ alike }) => alike.map((each, n) => [each, n + 1])))
+  return [...groupBy(all, ({ key }) => key).values()]
+    .flatMap((alike) => fold(alike, firsts))
+    .sort((a, b) => inOrder(a[a.length - 1], b[b.length - 1]))
+    .map((milestones) => {
+      const last = milestones[milestones.length - 1]
+      const { row, at, text } = tell(run, variant, last)
+      return { row, at, milestones, text: text + remarkOn(milestones, counts.get(last)) }
+    })
+}
+
+/** Divides repeats into steps. The first, the last and each of `kept` ends one. */
+function fold(alike: readonly Milestone[], kept: ReadonlySet<Milestone>): Milestone[][] {
+  const ends = alike.flatMap((each, n) =>
+    alike.length <= MAX_REPEATS || n === 0 || n === alike.length - 1 || kept.has(each) ? n + 1 : [],
+  )
+  return ends.map((end, n) => alike.slice(ends[n - 1] ?? 0, end))
+}
+
+function remarkOn(folded: readonly Milestone[], nth = 1): string {
+  if (folded[0].timed && nth > 1) return ` This is the ${formatOrdinal(nth)} time.`
+  return folded.length > 1 ? ` This step includes ${folded.length - 1} more like it.` : ''
+}
+
+/** The first election after each fault or repair, unless one is told already. */
+const newLeadersIn = (list: Milestones, told: readonly Milestone[]): Milestone[] =>
+  list.faults.flatMap(({ at }, n) => {
+    if (told.some((each) => each.role === 'election' && list.lastChangeAt(each.at) === at)) return []
+    for (const each of list.between(at, (list.faults[n + 1]?.at ?? Infinity) - 1))
+      if (each.role === 'election') return each
+    return []
+  })

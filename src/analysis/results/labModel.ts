@@ -17,7 +17,7 @@ import type { LabNote } from './notes/note.ts'
 import type { RealRuns } from './picture/realRun.ts'
 import type { Present, Remedy, UsualFault } from './remedy.ts'
 import type { Doubt, Requirement } from './requirementTypes.ts'
-import type { CauseLink, DecidingFactor, EventRef, Milestone, PresetAnswers, VariantResult } from './result.ts'
+import type { CauseLink, DecidingFactor, EventRef, LabMilestone, PresetAnswers, VariantResult } from './result.ts'
 import type { MessageType, Sequence } from './sequence.ts'
 import type { Wait } from './waits/wait.ts'
 
@@ -115,7 +115,7 @@ export type LabEvents = {
   decided(trace: Trace, row: number, scenario: Scenario, variant: number): DecidingFactor
   ruleText(trace: Trace, row: number): RuleText
   /** What an event is in a story. Undefined for a routine event, and for the start or end of a scenario's fault. */
-  milestoneOf(trace: Trace, row: number): Milestone | undefined
+  milestoneOf(trace: Trace, row: number): LabMilestone | undefined
   /** A sentence for an event by which a fault shows, such as a lost request. Only the story so far tells it. */
   symptomOf?(trace: Trace, row: number): string | undefined
 

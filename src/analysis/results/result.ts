@@ -47,15 +47,21 @@ export type CauseLink = {
 }
 
 /** An event that is not routine, so that a story can tell it. */
-export type Milestone = {
+export type LabMilestone = {
   /** A `change` is any other step on the way, such as a rebalance. An `end` is told only as the outcome. */
   readonly role: 'fault' | 'expiry' | 'election' | 'harm' | 'change' | 'end'
   /** A short sentence without times. The default is the sentence that the event has in a chain of causes. */
-  readonly text?: string
+  readonly text?: string | undefined
+  /** What follows if a timeout expires with this event. It comes after "expires, so": `it asks for pre-votes`. */
+  readonly effect?: string | undefined
+  /** The application gets an exception. */
+  readonly isFailure?: boolean
+  /** It changes no state by itself, so a story that lacks room leaves it out first. */
+  readonly isMinor?: boolean
   /** The row of an earlier event that this one only repeats, as a retransmission does. The story tells that one. */
   readonly repeats?: number | undefined
-  /** An earlier event that the sentence takes as known, such as the first write of a duplicate. The story tells both. */
-  readonly premise?: { readonly row: number; readonly text: string } | undefined
+  /** An event that is told with this one, such as the first write of a duplicate, or the write of a failed record. */
+  readonly companion?: { readonly row: number; readonly text: string } | undefined
 }
 
 export const textOfLink = ({ label, description }: CauseLink): RichText =>

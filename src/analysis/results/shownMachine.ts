@@ -10,6 +10,7 @@ import type { Machine, MachineStep } from './machine.ts'
 import type { Compared, EventRef } from './result.ts'
 import type { Run } from './run.ts'
 import { type Story, storyIn } from './story/story.ts'
+import type { ShownRun } from './view.ts'
 
 const machinesOfTrace = memoize((trace: Trace, { model, scenario }: Run, variant: number) =>
   model.machines(trace, scenario, variant),
@@ -116,7 +117,8 @@ export type MachineAtStep = {
  * The machine of the node in a story, at the transition of the timeout that ends most of the wait. Without a timeout, it
  * is at another step of the story.
  */
-const machineOfStory = memoize(({ steps }: Story, run: Run, variant: number): MachineAtStep => {
+const machineOfStory = memoize((story: Story, run: Run, variant: number): MachineAtStep => {
+  const steps = story.steps.filter(({ row }) => row >= 0)
   const byShare = steps.toSorted((a, b) => Math.round(100 * b.share) - Math.round(100 * a.share))
   const expiries = byShare.filter(({ role }) => role === 'expiry')
   const trace = run.traces[variant]
@@ -132,7 +134,7 @@ const machineOfStory = memoize(({ steps }: Story, run: Run, variant: number): Ma
 })
 
 /** Where the page and its images open the story of a variant. Undefined if the variant has no state machine. */
-export const storyMomentOf = (run: Run, compared: Compared, variant: number): MachineAtStep | undefined =>
+export const storyMomentOf = (run: ShownRun, compared: Compared, variant: number): MachineAtStep | undefined =>
   machinesIn(run, variant).length === 0 ? undefined : machineOfStory(storyIn(run, compared, variant), run, variant)
 
 /** `broker 1`, or `n1 (stopped)` while it is in none of its states. */

@@ -48,7 +48,7 @@ export default function ClusterView({ run, isEditable, canBreak, children }: Pro
     const row = 'node' in target ? target.node.node.rowAt(at) : 'message' in target ? target.message.row : -1
     changeView({
       playhead: at,
-      ...(row >= 0 && { selected: { variant, row } }),
+      ...(row >= 0 && { selected: { variant, row }, isSelectionAutomatic: false }),
       ...('node' in target && { node: target.node.node.name }),
     })
     const { details, ...edits } = detailsOf(run, variant, target, at)

@@ -1,5 +1,6 @@
 import { memo } from 'react'
 import { variantName } from '../../analysis/results/headline/variantNames.ts'
+import { milestonesIn } from '../../analysis/results/story/milestones.ts'
 import { isEqual } from '../../base/core/isEqual.ts'
 import { invitationAt } from '../../base/scenario/findPreset.ts'
 import { type LiveHeadline, liveHeadlineOf } from '../../drawing/cluster/live/headline.ts'
@@ -15,7 +16,11 @@ export function LiveAnswer({ run, isEditable }: { readonly run: Run; readonly is
   const at = useCursor()
   const variants = useAppState((state) => comparedIn(run, state.view.chosen.compared))
     .filter((variant) => variant !== undefined)
-    .map((variant) => ({ name: variantName(run.scenario, variant), activities: clusterIn(run, variant).activities }))
+    .map((variant) => ({
+      name: variantName(run.scenario, variant),
+      activities: clusterIn(run, variant).activities,
+      milestones: milestonesIn(run, variant),
+    }))
   return <Texts {...liveHeadlineOf(variants, at, isEditable ? invitationAt(run.scenario, at) : undefined)} />
 }
 

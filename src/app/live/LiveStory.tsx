@@ -25,17 +25,25 @@ export function LiveStory({ run, onEvent }: Props) {
 
 function VariantStory({ run, variant, limit, onEvent }: Props & { readonly variant: number; readonly limit: number }) {
   const story = useMemo(() => new StorySoFar(run, variant, clusterIn(run, variant).activities), [run, variant])
-  const steps = story.stepsAt(useCursor(), limit).map((step) => ({ ...step, time: formatPlayedInstant(run, step.at) }))
+  const now = useCursor()
+  const steps = story.stepsAt(now, limit).map((step) => ({ ...step, time: formatPlayedInstant(run, step.at) }))
+  const current = steps.find(({ at, role }) => at === now && role === 'expiry')?.row
   return (
-    <>
+    <div className="story">
       <p className="why-when">{asHeading(variantName(run.scenario, variant))}</p>
       {steps.length > 0 ? (
-        <KeptSteps label="Story so far" {...{ run, variant, steps }} onRow={(row) => onEvent(variant, row)} />
+        <div className="story-so-far">
+          <KeptSteps
+            label="Story so far"
+            {...{ run, variant, steps, current }}
+            onRow={(row) => onEvent(variant, row)}
+          />
+        </div>
       ) : (
         <p>No fault and no timeout so far.</p>
       )}
-    </>
+    </div>
   )
 }
 
-const KeptSteps = memo(Steps, (a, b) => a.run === b.run && isEqual(a.steps, b.steps))
+const KeptSteps = memo(Steps, (a, b) => a.run === b.run && a.current === b.current && isEqual(a.steps, b.steps))

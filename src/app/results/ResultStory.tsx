@@ -1,30 +1,76 @@
-import { variantName } from '../../analysis/results/headline/variantNames.ts'
+import { asHeading, variantName } from '../../analysis/results/headline/variantNames.ts'
+import { isExactIn } from '../../analysis/results/measures.ts'
 import { storyIn } from '../../analysis/results/story/story.ts'
+import { formatInstantColumn } from '../../analysis/results/text/instantText.ts'
 import { comparedIn } from '../state/results.ts'
 import { type Run, useAppState } from '../state/state.ts'
 import { showStory } from '../state/view/view.ts'
-import { Steps } from './Steps.tsx'
+import { type Step, Steps } from './Steps.tsx'
 
-type Props = { readonly run: Run; readonly variant: number; readonly onRow: (row: number) => void }
+/** `chosen` is the variant of the state machine and of What to set. */
+type Props = { readonly run: Run; readonly chosen: number; readonly onEvent: (variant: number, row: number) => void }
 
-/** The story of the headline's result in a variant, with a link to that of the other compared variant. */
-export function ResultStory({ run, variant, onRow }: Props) {
+/** The story of the headline's result in each compared variant. */
+export function ResultStory({ run, chosen, onEvent }: Props) {
   const compared = useAppState((state) => comparedIn(run, state.view.chosen.compared))
-  const { steps, remark } = storyIn(run, compared, variant)
-  const other = compared.find((each) => each !== variant)
-  return (
-    <>
-      <p className="why-when">
-        <span>{variantName(run.scenario, variant)}</span>{' '}
-        {other !== undefined && (
-          <button type="button" className="link" onClick={() => showStory(other)}>
-            <span className="unseen">Story of </span>
-            {variantName(run.scenario, other)}&nbsp;›
-          </button>
+  const variants = [...new Set([...compared, chosen])].filter((variant) => variant !== undefined)
+  const stories = variants.map((variant) => storyIn(run, compared, variant))
+  const instants = stories.flatMap(({ steps }) => steps.map(({ at }) => at))
+  const times = formatInstantColumn(run.scenario, instants, isExactIn(run.scenario))
+  const timed = stories.map(({ steps }) => steps.map((step) => ({ ...step, time: times[instants.indexOf(step.at)] })))
+  return variants.map((variant, n) => {
+    const { remark } = stories[n]
+    const steps = n === 0 ? timed[0] : withoutShared(timed[n], timed[0])
+    const name = asHeading(variantName(run.scenario, variant))
+    return (
+      <div key={`${run.openings} ${variant}`} className="story" ref={variant === chosen ? reveal : undefined}>
+        <p className="why-when">
+          {variants.length > 1 ? (
+            <button
+              type="button"
+              title="Show its state machine and what to set"
+              aria-pressed={variant === chosen}
+              onClick={() => showStory(variant)}
+            >
+              <span className="unseen">Story of </span>
+              {name}
+            </button>
+          ) : (
+            name
+          )}
+        </p>
+        {steps.length > 0 && (
+          <Steps label="Story" {...{ run, variant, steps }} onRow={(row) => onEvent(variant, row)} />
         )}
-      </p>
-      {steps.length > 0 && <Steps label="Story" {...{ run, variant, steps, onRow }} />}
-      {(remark || steps.length === 0) && <p>{remark ?? 'Select an event in the timeline.'}</p>}
-    </>
+        {(remark || steps.length === 0) && <p>{remark ?? 'Select an event in the timeline.'}</p>}
+      </div>
+    )
+  })
+}
+
+/** Several steps in a row that the story above has too become 1 line. The last step stays, and a shared first fault goes. */
+function withoutShared(steps: readonly Step[], above: readonly Step[]): Step[] {
+  const isShared = steps.map(
+    ({ text, time, repeats }, n) =>
+      n < steps.length - 1 &&
+      above.some((each) => each.text === text && each.time === time && each.repeats === repeats),
   )
+  return steps.flatMap((step, n): Step | [] => {
+    if (!isShared[n]) return step
+    if (isShared[n - 1]) return []
+    const count = isShared.indexOf(false, n) - n
+    if (count === 1) return n === 0 && step.role === 'fault' ? [] : step
+    return { role: 'shared', tone: 'plain', row: undefined, text: `The same ${count} steps as above.` }
+  })
+}
+
+/** In a low window, the panel scrolls to the story that the state machine belongs to. The page itself stays. */
+function reveal(story: HTMLDivElement): () => void {
+  const frame = requestAnimationFrame(() => {
+    const panel = story.closest('.side-panel')
+    if (!panel) return
+    const hidden = story.offsetTop + story.offsetHeight - panel.clientHeight
+    panel.scrollTop = Math.max(panel.scrollTop, Math.min(hidden, story.offsetTop))
+  })
+  return () => cancelAnimationFrame(frame)
 }

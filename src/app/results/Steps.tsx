@@ -1,20 +1,22 @@
 import { isExactIn } from '../../analysis/results/measures.ts'
-import type { StoryStep } from '../../analysis/results/story/story.ts'
+import type { ToldMilestone } from '../../analysis/results/story/sentences.ts'
 import { formatInstantColumn } from '../../analysis/results/text/instantText.ts'
-import { formatOrdinal } from '../../base/core/text/grammar.ts'
+import { formatCount } from '../../base/core/text/grammar.ts'
 import { timeOfRow } from '../../base/core/trace/trace.ts'
-import { withNonBreakingSpaces } from '../controls/RichTextView.tsx'
+import { RichTextView } from '../controls/RichTextView.tsx'
 import type { Run } from '../state/state.ts'
 
 /** A step without a row is a result, which is no single event. */
-type Step = Pick<StoryStep, 'text' | 'tone'> & {
-  readonly role: string
-  readonly row: number | undefined
-  readonly nth?: number
-  readonly repeats?: string | undefined
-  /** By default, the time of the row, in the unit that suits all steps. */
-  readonly time?: string
-}
+export type Step = Pick<ToldMilestone, 'text' | 'tone'> &
+  Partial<Pick<ToldMilestone, 'sentence' | 'at'>> & {
+    readonly role: string
+    readonly row: number | undefined
+    /** The number of steps that are left out before it. */
+    readonly omitted?: number
+    readonly repeats?: string | undefined
+    /** By default, the time of the row, in the unit that suits all steps. */
+    readonly time?: string
+  }
 
 type Props = {
   readonly run: Run
@@ -22,37 +24,46 @@ type Props = {
   readonly label: string
   readonly steps: readonly Step[]
   /** The row of the event that is explained. */
-  readonly current?: number
+  readonly current?: number | undefined
   readonly onRow: (row: number) => void
 }
 
 /** Events in order, each with a dot, its sentence and its time. */
 export function Steps({ run: { scenario, traces }, variant, label, steps, current, onRow }: Props) {
-  const rows = steps.flatMap(({ row }) => row ?? [])
-  const instants = rows.map((row) => timeOfRow(traces[variant], row))
-  const times = formatInstantColumn(scenario, instants, isExactIn(scenario))
+  const instants = steps.map(({ at, row }) => at ?? (row === undefined ? undefined : timeOfRow(traces[variant], row)))
+  const known = instants.filter((at) => at !== undefined)
+  const times = formatInstantColumn(scenario, known, isExactIn(scenario))
   return (
     <ol className="chain" aria-label={label}>
-      {steps.map(({ role, tone, text, row, nth = 1, repeats, time }, index) => (
-        <li
-          key={index}
-          className={`dot-${tone}`}
-          data-role={role}
-          aria-current={(row !== undefined && row === current) || undefined}
-        >
-          {row === undefined ? (
-            withNonBreakingSpaces(text)
-          ) : (
-            <button type="button" className="chain-step" onClick={() => onRow(row)}>
-              <span>
-                {withNonBreakingSpaces(text)} {nth > 1 && <small>{formatOrdinal(nth)}&nbsp;time</small>}
-                {repeats && <small>{repeats}</small>}
-              </span>{' '}
-              <span className="time">{time ?? times[rows.indexOf(row)]}</span>
-            </button>
-          )}
-        </li>
-      ))}
+      {steps.map(({ role, tone, text, sentence = [text], row = -1, omitted = 0, repeats, time }, index) => {
+        const at = instants[index]
+        const words = (
+          <>
+            <span>
+              <RichTextView richText={sentence} />
+            </span>
+            {at !== undefined && (
+              <>
+                {' '}
+                <span className="time">{time ?? times[known.indexOf(at)]}</span>
+              </>
+            )}
+            {repeats && <small> · {repeats}</small>}
+            {omitted > 0 && <small> · after {formatCount(omitted, 'other step')}</small>}
+          </>
+        )
+        return (
+          <li key={index} className={`dot-${tone}`} data-role={role} aria-current={row === current || undefined}>
+            {row < 0 ? (
+              words
+            ) : (
+              <button type="button" className="chain-step" onClick={() => onRow(row)}>
+                {words}
+              </button>
+            )}
+          </li>
+        )
+      })}
     </ol>
   )
 }

@@ -36,7 +36,7 @@ export function Why() {
     else selectEvent(variant, row)
   }
   return (
-    <div className="why" aria-live={isSoFar ? 'off' : 'polite'} ref={panel} tabIndex={-1}>
+    <div className="why" data-so-far={isSoFar} aria-live={isSoFar ? 'off' : 'polite'} ref={panel} tabIndex={-1}>
       {isSoFar ? <UpToPlayhead onEvent={onEvent} /> : <OfWholeRun onEvent={onEvent} />}
     </div>
   )
@@ -73,7 +73,7 @@ function OfWholeRun({ onEvent }: ContentProps) {
   const show = (row?: number): void => onEvent(variant, row)
   return (
     <>
-      {isStory ? <ResultStory {...{ run, variant }} onRow={show} /> : <EventCauses {...{ run, place, show }} />}
+      {isStory ? <ResultStory {...{ run, onEvent }} chosen={variant} /> : <EventCauses {...{ run, place, show }} />}
       <WhatToSet run={run} variant={variant} />
       {!isStory && (
         <Lazy>

@@ -43,7 +43,7 @@ export function playOrPause(): void {
   if (playing) return setAppState({ playing: false })
   const { from, to } = rangeToPlay(appState(), run)
   const cursor = cursorTime(appState())
-  if (isCursorUnmoved(appState()) || cursor < from || cursor >= to) seek(from)
+  if (isCursorUnmoved(appState()) || cursor < from || cursor >= to) seek(from, { isPlayback: true })
   playFrom(cursorTime(appState()))
 }
 
@@ -114,7 +114,7 @@ function playFrame(playback: number, before: number, now: number): void {
   const next = speed ? from + (now - before) * speed : advanceOnceLoaded(state, range, from, now - before)
   const isOver = next >= range.to && markedRange(state) === undefined
   const at = next < range.to ? next : isOver ? range.to : range.from + ((next - range.to) % (range.to - range.from))
-  seek(isOver ? at : shownAt(run, at, range))
+  seek(isOver ? at : shownAt(run, at, range), { isPlayback: true })
   setAppState({ playedTo: at, playing: !isOver })
   requestAnimationFrame((later) => playFrame(playback, now, later))
 }

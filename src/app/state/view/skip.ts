@@ -1,17 +1,19 @@
-// Goes to just before the next timeout of a drawn variant, and plays through it.
+// Goes to the next timeout. Playback continues from just before it, and a paused page stops at it.
 
+import { milestonesIn } from '../../../analysis/results/story/milestones.ts'
 import { lengthOf } from '../../../base/core/range.ts'
 import { limits } from '../../../base/scenario/limits.ts'
-import { lengthForTimeouts, nextTimeout } from '../../../drawing/cluster/live/timeouts.ts'
+import { lengthBeyond, lengthForTimeouts, nextStop, type Stop } from '../../../drawing/cluster/live/timeouts.ts'
 import { shiftView } from '../../../drawing/timeline/axis/view.ts'
 import { clusterIn } from '../clusters.ts'
+import { comparedIn } from '../results.ts'
 import { lengthenRun } from '../run.ts'
 import { type AppState, appState, endsRun, type Run, stateWhere } from '../state.ts'
 import { advanceAutomatically } from './automaticPace.ts'
 import { changeView } from './changeView.ts'
-import { isLiveRun } from './hiddenFuture.ts'
+import { hidesFuture, isLiveRun } from './hiddenFuture.ts'
 import { fixedSpeedOf, isCursorUnmoved, playFrom, rangeToPlay } from './playback.ts'
-import { axisEnd, cursorTime, lastEventRef, markedRange, setVisibleRange, visibleRange } from './view.ts'
+import { axisEnd, cursorTime, lastEventRef, markedRange, setVisibleRange, visibleRange, withoutSweep } from './view.ts'
 import { drawnVariantsIn } from './visibleLanes.ts'
 
 /** The real ms from a skip to its timeout. */
@@ -30,15 +32,24 @@ export async function skipToNextTimeout(): Promise<boolean> {
   const cursor = isCursorUnmoved(state) ? 0 : cursorTime(state)
   const after =
     state.playing && approach?.run === run && cursor >= approach.from ? Math.max(cursor, approach.to) : cursor
-  const variants = drawnVariantsIn(run, state)
-  const timeouts = variants.map((variant) => nextTimeout(run.traces[variant], clusterIn(run, variant).timers, after))
-  const at = Math.min(...timeouts)
-  if (at <= run.until) {
-    playThrough(run, variants[timeouts.indexOf(at)], after, at)
+  // Only a page that hides the future announces what its variants wait for.
+  const announces = hidesFuture(state)
+  const shown: readonly (number | undefined)[] = announces
+    ? comparedIn(run, state.view.chosen.compared)
+    : drawnVariantsIn(run, state)
+  const variants = shown
+    .filter((variant) => variant !== undefined)
+    .map((variant) => {
+      const { activities, timers } = clusterIn(run, variant)
+      return { variant, timers, activities: announces ? activities : [], milestones: milestonesIn(run, variant) }
+    })
+  const stop = nextStop(variants, after)
+  if (stop && stop.at <= run.until) {
+    goTo(run, variants[stop.index].variant, after, stop)
     return true
   }
-  const lengths = variants.map((variant) => lengthForTimeouts(run.traces[variant], clusterIn(run, variant).timers))
-  const until = Math.min(Math.max(...lengths), limits.untilMs)
+  const lengths = variants.map(({ milestones, timers }) => lengthForTimeouts(milestones, timers))
+  const until = Math.min(Math.max(...lengths, stop ? lengthBeyond(stop.at) : 0), limits.untilMs)
   if (!isLiveRun(run) || until <= run.until || until === state.draft.scenario.until) return false
   lengthenRun(until)
   return skipToNextTimeout()
@@ -46,17 +57,22 @@ export async function skipToNextTimeout(): Promise<boolean> {
 
 const hasLatestRun = ({ run, edits, notice }: AppState): boolean => !run || run.edits >= edits || endsRun(notice)
 
-function playThrough(run: Run, variant: number, earliest: number, at: number): void {
+function goTo(run: Run, variant: number, earliest: number, { at, row }: Stop): void {
   const range = visibleRange(appState())
   if (at < range.from || at >= range.to)
     setVisibleRange(shiftView(range, at - range.from - SHARE_BEFORE * lengthOf(range), axisEnd(appState())))
   const marked = markedRange(appState())
   if (marked && (at < marked.from || at >= marked.to)) changeView({ brush: undefined })
   const state = appState()
+  // The state machine is that of the selected variant.
+  const following = { isSelectionAutomatic: true, node: undefined }
+  if (!state.playing) {
+    const selected = row < 0 ? lastEventRef(run, at, variant) : { variant, row }
+    return changeView({ ...following, ...withoutSweep(state), selected, playhead: at, playedTo: at })
+  }
   const speed = fixedSpeedOf(state)
   const start = speed ? at - speed * LEAD_MS : advanceAutomatically(state, rangeToPlay(state, run), at, -LEAD_MS)
   const from = Math.max(Math.floor(start), earliest)
   approach = { run, from, to: at }
-  // The state machine is that of the selected variant.
-  playFrom(from, { selected: lastEventRef(run, from, variant), node: undefined })
+  playFrom(from, { ...following, selected: lastEventRef(run, from, variant) })
 }

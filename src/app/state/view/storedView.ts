@@ -11,7 +11,7 @@ import { endOf, type Scenario } from '../../../base/scenario/scenario.ts'
 import { comparedIn } from '../results.ts'
 import { type AppState, isReview, type Range, setAppState } from '../state.ts'
 import { readQuestion, writeQuestion } from './question.ts'
-import { rangeWithin, visibleRange } from './view.ts'
+import { isSelectionAutomatic, rangeWithin, visibleRange } from './view.ts'
 import { type ChosenView, changedView, initialView, type ViewChange, type ViewState } from './viewState.ts'
 import { wasIn } from './was.ts'
 
@@ -46,7 +46,9 @@ export function viewOf(state: AppState): View | undefined {
   const options: View = {
     ...(marked && { brush: [marked.from, marked.to] as const }),
     ...(playhead !== undefined && { playhead: Math.min(Math.max(playhead, 0), until) }),
-    ...(selected && selected.variant < variants.length && { selected: [selected.variant, selected.row] as const }),
+    ...(selected &&
+      selected.variant < variants.length &&
+      !isSelectionAutomatic(state) && { selected: [selected.variant, selected.row] as const }),
     ...(axis === 'elastic' && { axis }),
     ...(overlay?.every((variant) => variant < variants.length) && { overlay }),
     ...(only && { only }),

@@ -26,7 +26,7 @@ import { usePanels } from '../panels.ts'
 import { comparedIn } from '../results.ts'
 import { type AppState, appState, type EventRef, type Range, type Run } from '../state.ts'
 import { changeView, type ViewAction } from './changeView.ts'
-import { followsPlayhead, isLiveRun } from './hiddenFuture.ts'
+import { followsPlayhead, hidesFuture, isLiveRun } from './hiddenFuture.ts'
 import type { Overlay, ViewState } from './viewState.ts'
 import { revealedFor } from './visibleLanes.ts'
 
@@ -91,6 +91,7 @@ export function activeOverlay({ run, view }: RunView): Overlay | undefined {
 const withEventSelected = (state: AppState, selected: EventRef): ViewAction => ({
   selected,
   clicked: selected,
+  isSelectionAutomatic: false,
   revealed: revealedFor(state, selected),
   playhead: undefined,
   playing: false,
@@ -112,13 +113,21 @@ export function selectLane(variant: number, lane: Lane): void {
   changeView({ node: lane.id, ...(selected && { selected, playhead }) })
 }
 
+/** Whether the selection only follows the playhead. In a system to break, a click on a node is for its faults. */
+export const isSelectionAutomatic = ({ run, view: { chosen, fitted } }: RunView): boolean =>
+  run !== undefined &&
+  chosen.playhead !== undefined &&
+  !isStepBased(run.scenario) &&
+  (fitted.isSelectionAutomatic || isLiveRun(run))
+
 /**
  * Whether Why tells the story of a result. It does so while no event is selected. For the other variant, the selection is
  * the event of that variant's result, so that edits and links keep the variant.
  */
-export function showsStory({ run, view: { chosen, fitted } }: RunView): boolean {
+export function showsStory({ run, view }: RunView): boolean {
+  const { chosen, fitted } = view
   const { selected, playhead, compared } = chosen
-  if (!run || !selected) return true
+  if (!run || !selected || isSelectionAutomatic({ run, view })) return true
   const { variant, row } = selected
   if (playhead !== undefined || selected === fitted.clicked || variant >= run.traces.length) return false
   return (
@@ -128,13 +137,13 @@ export function showsStory({ run, view: { chosen, fitted } }: RunView): boolean 
 
 const resultEventsOf = memoize((run: Run) => run.traces.map((_, variant) => initialEvent(run, [variant, variant])))
 
-/** Ends the selection of an event, so that Why tells the story of this variant. */
+/** Ends the selection of an event, so that Why tells the stories. The state machine is that of this variant. */
 export function showStory(variant: number): void {
   const { run, view } = appState()
   if (!run) return
   const isDefault = defaultSelection(run, comparedIn(run, view.chosen.compared)).variant === variant
   const selected = isDefault ? undefined : resultEventsOf(run)[variant]
-  changeView({ selected, playhead: undefined, playing: false, node: undefined })
+  changeView({ selected, isSelectionAutomatic: false, playhead: undefined, playing: false, node: undefined })
 }
 
 /** Undefined if the user has chosen an event, a node or an instant. */
@@ -198,6 +207,8 @@ export function stripRangeOf(run: Run): Range | undefined {
 
 /** Opens a tab. */
 export function showPicture(shown: ShownTab): void {
+  // The other tabs of a system to break have the whole run, so Why goes from the story so far to that of the result.
+  if (hidesFuture(appState()) && !appState().playing) changeView({ playedTo: 0 })
   const tab = shown === 'timeline' ? undefined : shown
   changeView((state) => ({ tab, ...(tab === 'sweep' && { playing: false }), ...rangeInTab(state, tab) }))
 }
@@ -226,13 +237,17 @@ const openWhy = (): void => usePanels.setState(({ tab }) => (tab === 'events' ? 
  * Moves the cursor and selects the current variant's last event at or before it. In the replication lab, selects the
  * step's main event.
  */
-export function seek(at: number): void {
+export function seek(at: number, { isPlayback = false } = {}): void {
   const { run } = appState()
   if (run === undefined) return
   const playhead = Math.min(Math.max(Math.round(at), 0), run.until)
   const variant = selectedEvent(appState())?.variant ?? 0
   const place = mainEventOfStep(run, playhead, variant) ?? lastEventRef(run, playhead, variant)
-  changeView({ playhead, ...(place && { selected: stableEventRef(place.variant, place.row) }) })
+  changeView({
+    playhead,
+    isSelectionAutomatic: isPlayback,
+    ...(place && { selected: stableEventRef(place.variant, place.row) }),
+  })
 }
 
 /** The main event of a step, in the given variant or a compared one. Undefined if the lab does not count steps. */

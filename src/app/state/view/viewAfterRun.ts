@@ -127,7 +127,7 @@ function selectionAfterEdit(next: AppState & { run: Run }, state: AppState, last
   const { selected, playhead } = next.view.chosen
   const { variant = 0 } = selectedEvent(state) ?? {}
   if (!drawnVariantsIn(run, next).includes(variant)) return undefined
-  if (playhead !== undefined) return selected ?? lastEventRef(run, playhead, variant)
+  if (playhead !== undefined) return state.view.chosen.selected && (selected ?? lastEventRef(run, playhead, variant))
   if (selected && !isEqual(state.view.chosen.selected, initialEvent(last, [variant, variant]))) return selected
   const isDefault = selectedEvent(withViewChanged(next, { selected: undefined }))?.variant === variant
   return isDefault ? undefined : initialEvent(run, [variant, variant])

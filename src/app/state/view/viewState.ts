@@ -83,6 +83,8 @@ export type FittedView = {
   readonly minimap: boolean | undefined
   /** The selection that the user made last. Why explains that event, even if it also stands for its variant's result. */
   readonly clicked: EventRef | undefined
+  /** Whether playback has made the selection. Why does not explain that event, and a link leaves it out. */
+  readonly isSelectionAutomatic: boolean
   /** Whether the user has opened or closed What to set. */
   readonly showsAdvice: boolean | undefined
   /** For each variant, the time in ms up to which the pictures show its run: -1 for nothing, Infinity for all. */
@@ -130,6 +132,7 @@ export const initialView: ViewState = {
     revealed: [],
     minimap: undefined,
     clicked: undefined,
+    isSelectionAutomatic: false,
     showsAdvice: undefined,
     shownUntil: undefined,
     showsAllFaults: false,

@@ -4,11 +4,13 @@ import type { Headline } from '../../../analysis/results/result.ts'
 import { formatResultDuration } from '../../../base/core/text/duration.ts'
 import { lowerFirst } from '../../../base/core/text/grammar.ts'
 import { formatNumber } from '../../../base/core/text/number.ts'
+import { termOf } from '../../../base/core/timers.ts'
 import type { Activity, PresentWait } from '../cluster.ts'
 import { formatTimeLeft } from '../describe.ts'
 import { recoveriesUpTo } from './phases.ts'
+import { announcedAt, keepsExpiring, type RunningVariant, recentExpiryOf } from './timeouts.ts'
 
-export type LiveVariant = { readonly name: string; readonly activities: readonly Activity[] }
+export type LiveVariant = RunningVariant & { readonly name: string }
 
 export type LiveHeadline = Headline & { readonly details: string }
 
@@ -63,13 +65,22 @@ function explainWaits(waits: readonly Waiting[], variants: readonly LiveVariant[
     const last = lastWaitOf(other.activities, at)
     return `${reason} With ${other.name}, ${last ? `the last wait took ${last}` : 'nothing waits'}.`
   }
-  const timeouts = waits.flatMap(({ timer, variant }) =>
-    timer && !timer.isInterval ? `in ${formatTimeLeft(timer.deadline - at)} with ${variant.name}` : [],
+  const expired = variants.map((variant) => describeExpiries(variant, at))
+  if (expired.some(Boolean))
+    return waits.map((wait, n) => `${wait.variant.name}: ${expired[n] ?? wait.reason}`).join(' ')
+  const timeouts = announcedAt(variants, at).flatMap((timer, n) =>
+    timer ? `in ${formatTimeLeft(timer.deadline - at)} with ${variants[n].name}` : [],
   )
   const unlimited = waits.find(({ timer }) => !timer)
   const remark = unlimited ? ` With ${unlimited.variant.name}, none ends this wait.` : ''
   if (timeouts.length > 0) return `The next timeout is ${timeouts.join(', and ')}.${remark}`
   return reason === waits[1].reason ? reason : waits.map((wait) => `${wait.variant.name}: ${wait.reason}`).join(' ')
+}
+
+function describeExpiries(variant: LiveVariant, at: number): string | undefined {
+  if (keepsExpiring(variant, at)) return 'The same timeout keeps expiring.'
+  const expiry = recentExpiryOf(variant, at)
+  return expiry && `The ${termOf(expiry.timed.timer)} has just expired.`
 }
 
 function lastWaitOf(activities: readonly Activity[], at: number): string | undefined {

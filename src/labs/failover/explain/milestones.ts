@@ -1,8 +1,8 @@
 // The events of a failover that a story can tell.
 
-import type { Milestone } from '../../../analysis/results/result.ts'
+import type { LabMilestone } from '../../../analysis/results/result.ts'
 import { capitalize } from '../../../base/core/text/grammar.ts'
-import { fieldOf, hasRule, kindOf, subjectAt, type Trace, wordAt } from '../../../base/core/trace/trace.ts'
+import { fieldOf, hasRule, kindOf, type Trace, wordAt } from '../../../base/core/trace/trace.ts'
 import { clientMilestoneOf } from '../../../models/client/explain/milestones.ts'
 import { groupMilestoneOf } from '../../../models/group/explain/milestones.ts'
 import { COORDINATOR_MOVED, REMOVED_BY_REPLACED, WAIT_EXPIRED } from '../consumers/events.ts'
@@ -11,24 +11,27 @@ import { brokerName, isElection, lacksMajority } from '../trace/rows.ts'
 import * as rule from '../trace/rules.ts'
 import { partitionAt } from './sentences.ts'
 
-export function milestoneOf(trace: Trace, row: number): Milestone | undefined {
+export function milestoneOf(trace: Trace, row: number): LabMilestone | undefined {
   const has = (why: number): boolean => hasRule(trace, row, why)
   const broker = (field: string): string => brokerName(trace, fieldOf(trace, row, field))
   switch (kindOf(trace, row)) {
     case kind.SESSION:
-      return has(rule.SESSION_EXPIRED) || has(rule.ZOOKEEPER_SESSION_EXPIRED)
-        ? { role: 'expiry', text: `The session of ${broker('broker')} expires.` }
+      if (has(rule.SESSION_EXPIRED)) return { role: 'expiry', effect: `the controller fences ${broker('broker')}` }
+      return has(rule.ZOOKEEPER_SESSION_EXPIRED)
+        ? { role: 'expiry', effect: `ZooKeeper removes ${broker('broker')}` }
         : { role: 'change' }
     case kind.PARTITION: {
       // COORDINATOR_MOVED tells the election in the offsets partition.
       const isOfTopic = trace.subjects.some(({ partition }) => partition === fieldOf(trace, row, 'partition'))
       if (has(rule.NO_CANDIDATE)) return { role: 'harm' }
-      if (!isElection(trace, row)) return { role: has(rule.FOLLOWER_LAGS) ? 'expiry' : 'change' }
+      if (has(rule.FOLLOWER_LAGS)) return { role: 'expiry', effect: `the ISR of ${partitionAt(trace, row)} shrinks` }
+      if (!isElection(trace, row)) return { role: 'change' }
       const text = `${capitalize(broker('leader'))} becomes the leader of ${partitionAt(trace, row)}.`
       return { role: isOfTopic ? 'election' : 'change', ...(has(rule.CLEAN_ELECTION) && { text }) }
     }
     case kind.QUORUM:
-      return { role: has(rule.CONTROLLER_ELECTED) ? 'election' : lacksMajority(trace, row) ? 'harm' : 'change' }
+      if (has(rule.CONTROLLER_ELECTED)) return { role: 'election', effect: 'another controller becomes active' }
+      return { role: lacksMajority(trace, row) ? 'harm' : 'change' }
     case kind.PROCESS:
       if (has(rule.REGISTRATION_TIMEOUT) || has(rule.SHUTDOWN_TIMEOUT)) return { role: 'expiry' }
       return has(rule.OLD_NODE) || ['stopping', 'running'].includes(wordAt(trace, row, 'state'))
@@ -37,16 +40,12 @@ export function milestoneOf(trace: Trace, row: number): Milestone | undefined {
     case kind.HEARTBEAT_WAITS:
       return { role: 'change' }
     case kind.HEARTBEAT_EXPIRED:
-      return { role: 'expiry' }
+      return { role: 'expiry', effect: 'that heartbeat fails', isMinor: true }
     case kind.TRUNCATED:
       return { role: 'harm' }
     case WAIT_EXPIRED: {
-      const api = wordAt(trace, row, 'api')
-      const what = api === 'setup' ? 'attempt to reach' : `${api} to`
-      return {
-        role: 'expiry',
-        text: `${capitalize(subjectAt(trace, row).name)}’s ${what} ${broker('broker')} times out.`,
-      }
+      const action = wordAt(trace, row, 'api') === 'setup' ? 'stops connecting to' : 'disconnects from'
+      return { role: 'expiry', effect: `it ${action} ${broker('broker')}` }
     }
     case COORDINATOR_MOVED:
       return { role: 'election' }

@@ -1,6 +1,6 @@
 // The events of a quorum that a story can tell.
 
-import type { Milestone } from '../../../analysis/results/result.ts'
+import type { LabMilestone } from '../../../analysis/results/result.ts'
 import { memoize } from '../../../base/core/memoize.ts'
 import { FAULT } from '../../../base/core/trace/eventKinds.ts'
 import {
@@ -15,14 +15,8 @@ import {
 } from '../../../base/core/trace/trace.ts'
 import { MISSED, PARKED, REQUEST_TIMEOUT, ROLE } from '../trace/events.ts'
 import { raftNodeName } from '../trace/rows.ts'
-import { AT_START, CHECK_QUORUM_EXPIRED, ELECTION_TIMED_OUT, FETCH_TIMED_OUT, ROLE_AT_START } from '../trace/rules.ts'
+import { AT_START, FETCH_TIMED_OUT, ROLE_AT_START } from '../trace/rules.ts'
 import { resetBlockerOf } from './missingReset.ts'
-
-const timerNames = [
-  [FETCH_TIMED_OUT, 'fetch'],
-  [ELECTION_TIMED_OUT, 'election'],
-  [CHECK_QUORUM_EXPIRED, 'check quorum'],
-] as const
 
 const actions: { readonly [role: string]: string | undefined } = {
   Prospective: 'asks for pre-votes',
@@ -47,7 +41,7 @@ const isFirstJoin = (trace: Trace, row: number): boolean =>
   fieldOf(trace, row, 'epoch') === 1 &&
   rowsOfKind(trace, FAULT).every((fault) => fault > row)
 
-export function milestoneOf(trace: Trace, row: number): Milestone | undefined {
+export function milestoneOf(trace: Trace, row: number): LabMilestone | undefined {
   const kind = kindOf(trace, row)
   if (kind === MISSED) return { role: 'change' }
   if (kind === PARKED && resetBlockersIn(trace).has(row))
@@ -55,13 +49,11 @@ export function milestoneOf(trace: Trace, row: number): Milestone | undefined {
       role: 'change',
       text: `${raftNodeName(trace, fieldOf(trace, row, 'from'))}’s Fetch waits at the leader for new records.`,
     }
-  if (kind === REQUEST_TIMEOUT) return { role: 'expiry' }
+  if (kind === REQUEST_TIMEOUT) return { role: 'expiry', isMinor: true }
   if (kind !== ROLE || hasRule(trace, row, ROLE_AT_START) || hasRule(trace, row, AT_START)) return undefined
   const [{ name }, to] = [subjectAt(trace, row), wordAt(trace, row, 'to')]
   if (to === 'Leader') return { role: 'election', text: `${name} becomes the leader.` }
-  const timer = timerNames.find(([why]) => hasRule(trace, row, why))?.[1]
-  if (timer && actions[to]) return { role: 'expiry', text: `${name}’s ${timer} timer expires, so it ${actions[to]}.` }
-  if (ruleOf(trace, row).owner === 'setting') return { role: 'expiry' }
+  if (ruleOf(trace, row).owner === 'setting') return { role: 'expiry', effect: `it ${actions[to] ?? `becomes ${to}`}` }
   return to === wordAt(trace, row, 'from') || to === 'Unattached' || isFirstJoin(trace, row)
     ? undefined
     : { role: 'change' }

@@ -1,6 +1,8 @@
 // The events of a client that a story can tell.
 
-import type { Milestone } from '../../../analysis/results/result.ts'
+import type { LabMilestone } from '../../../analysis/results/result.ts'
+import { groupBy } from '../../../base/core/groupBy.ts'
+import { memoize } from '../../../base/core/memoize.ts'
 import { capitalize, withArticle } from '../../../base/core/text/grammar.ts'
 import {
   fieldOf,
@@ -13,21 +15,23 @@ import {
   wordAt,
 } from '../../../base/core/trace/trace.ts'
 import { followsIdleDrop } from '../results/idleDrop.ts'
+import { recordIndexOf } from '../results/recordIndex.ts'
 import * as kind from '../trace/events.ts'
 import * as producerKind from '../trace/producerEvents.ts'
 import { BATCH_EXPIRED, BATCH_EXPIRED_UNSENT } from '../trace/producerRules.ts'
+import { REBOOTSTRAP_TRIGGERED } from '../trace/rules.ts'
 import { notableOf } from './notable.ts'
 import { isProducerTrace, peerOf } from './peers.ts'
 
-export function clientMilestoneOf(trace: Trace, row: number): Milestone | undefined {
+export function clientMilestoneOf(trace: Trace, row: number): LabMilestone | undefined {
   const { name } = subjectAt(trace, row)
   switch (kindOf(trace, row)) {
     case kind.KERNEL_TIMEOUT:
-      return { role: 'expiry', text: `The kernel gives up on ${name}.` }
+      return { role: 'expiry' }
     case kind.DROPPED:
       return ruleOf(trace, row).owner === 'kernel'
-        ? { role: 'expiry', text: `The kernel gives up on ${name}.` }
-        : { role: 'change' }
+        ? { role: 'expiry' }
+        : { role: 'change', effect: 'it closes the connection' }
     case kind.RETRANSMIT:
       return followsIdleDrop(trace, row) ? { role: 'harm', repeats: lossBefore(trace, row) } : undefined
     case kind.LOST:
@@ -37,51 +41,68 @@ export function clientMilestoneOf(trace: Trace, row: number): Milestone | undefi
             text: `A ${wordAt(trace, row, 'what') === 'request' ? 'request' : 'response'} is lost, because the idle connection to ${name} was dropped.`,
           }
         : undefined
-    case producerKind.CALLBACK: {
-      const outcome = wordAt(trace, row, 'outcome')
-      const ending = outcome === 'ok' ? 'succeeds' : `fails with ${withArticle(outcome)}`
-      return { role: 'end', text: `Record ${fieldOf(trace, row, 'record')} ${ending}.` }
-    }
+    case producerKind.CALLBACK:
+    case producerKind.THREW:
+      return outcomeOfRecord(trace, row)
+    case kind.UNBLOCKED:
+      return wordAt(trace, row, 'outcome') === 'TimeoutException'
+        ? { role: 'end', effect: `${wordAt(trace, row, 'what')} fails with a TimeoutException`, isFailure: true }
+        : undefined
     case kind.CLOSE:
+      return ruleOf(trace, row).owner === 'setting' ? { role: 'expiry', effect: closingOf(trace, row) } : undefined
     case kind.EXPIRED:
-      return timeoutOf(trace, row, name)
+      return { role: 'expiry', effect: `the request to ${name} fails` }
+    case producerKind.FORCE:
+      return { role: 'change', effect: 'the producer aborts its pending records' }
     case kind.REFUSED:
     case kind.UNREACHABLE:
     case kind.AUTH_FAILED:
     case producerKind.AWAITS_MEMORY:
-    case producerKind.FORCE:
       return { role: 'change' }
     case producerKind.KNOWN_AGAIN:
-      return { role: 'change', premise: firstWriteOf(trace, row) }
+      return { role: 'change', companion: firstWriteOf(trace, fieldOf(trace, row, 'batch')) }
     case kind.METADATA:
+      if (hasRule(trace, row, REBOOTSTRAP_TRIGGERED))
+        return { role: 'change', effect: 'the client returns to its bootstrap servers' }
       return wordAt(trace, row, 'what') === 'updated' ? { role: 'end', text: 'The client gets metadata.' } : undefined
     case producerKind.BATCH:
       return hasRule(trace, row, BATCH_EXPIRED) || hasRule(trace, row, BATCH_EXPIRED_UNSENT)
-        ? { role: 'expiry', text: `Batch ${fieldOf(trace, row, 'batch')} expires.` }
+        ? { role: 'expiry', effect: `batch ${fieldOf(trace, row, 'batch')} fails` }
         : undefined
     case producerKind.APPENDED:
-      return fieldOf(trace, row, 'times') > 1 ? { role: 'harm', premise: firstWriteOf(trace, row) } : undefined
+      return fieldOf(trace, row, 'times') > 1
+        ? { role: 'harm', companion: firstWriteOf(trace, fieldOf(trace, row, 'batch')) }
+        : undefined
     default:
       return undefined
   }
 }
 
-function firstWriteOf(trace: Trace, again: number): Milestone['premise'] {
-  const batch = fieldOf(trace, again, 'batch')
-  const row = rowsOfKind(trace, producerKind.APPENDED).find((each) => fieldOf(trace, each, 'batch') === batch)
-  return row === undefined ? undefined : { row, text: `${capitalize(peerOf(trace, row))} writes batch ${batch}.` }
+function outcomeOfRecord(trace: Trace, row: number): LabMilestone {
+  const [record, outcome] = [fieldOf(trace, row, 'record'), wordAt(trace, row, 'outcome')]
+  if (outcome === 'ok') return { role: 'end', text: `Record ${record} succeeds.` }
+  const effect = `record ${record} fails with ${withArticle(outcome)}`
+  const companion = firstWriteOf(trace, recordIndexOf(trace).batch[record], row)
+  return { role: 'end', text: `${capitalize(effect)}.`, effect, isFailure: true, companion }
 }
 
-const lossBefore = (trace: Trace, row: number): number | undefined =>
-  rowsOfKind(trace, kind.LOST).findLast((each) => each < row && subjectAt(trace, each) === subjectAt(trace, row))
+const writesByBatch = memoize((trace: Trace) =>
+  groupBy(rowsOfKind(trace, producerKind.APPENDED), (row) => fieldOf(trace, row, 'batch')),
+)
 
-function timeoutOf(trace: Trace, row: number, broker: string): Milestone | undefined {
-  const what = notableOf(trace, row)
-  if (what === 'setup timeout') return { role: 'expiry', text: `The attempt to reach ${broker} times out.` }
-  if (what === 'request timeout')
-    return {
-      role: 'expiry',
-      text: `${isProducerTrace(trace) ? 'The producer’s' : 'A'} request to ${broker} times out.`,
-    }
-  return ruleOf(trace, row).owner === 'setting' ? { role: 'expiry' } : undefined
+/** `failure` is the row at which the producer reports that the batch has failed. */
+function firstWriteOf(trace: Trace, batch: number, failure = Infinity): LabMilestone['companion'] {
+  const row = writesByBatch(trace).get(batch)?.[0]
+  if (row === undefined) return undefined
+  return { row, text: `${capitalize(peerOf(trace, row))} ${row > failure ? 'still ' : ''}writes batch ${batch}.` }
+}
+
+const lossesIn = memoize((trace: Trace) => rowsOfKind(trace, kind.LOST))
+
+const lossBefore = (trace: Trace, row: number): number | undefined =>
+  lossesIn(trace).findLast((each) => each < row && subjectAt(trace, each) === subjectAt(trace, row))
+
+function closingOf(trace: Trace, row: number): string {
+  const action = notableOf(trace, row) === 'setup timeout' ? 'stops connecting to' : 'disconnects from'
+  return `the ${isProducerTrace(trace) ? 'producer' : 'client'} ${action} ${subjectAt(trace, row).name}`
 }

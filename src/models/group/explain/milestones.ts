@@ -1,19 +1,21 @@
 // The events of a consumer group that a story can tell.
 
-import type { Milestone } from '../../../analysis/results/result.ts'
+import type { LabMilestone } from '../../../analysis/results/result.ts'
 import { hasRule, kindOf, ruleOf, subjectAt, type Trace } from '../../../base/core/trace/trace.ts'
 import * as kind from '../trace/events.ts'
-import { AT_START, HEARTBEAT_INTERVAL, SESSION_TIMEOUT } from '../trace/rules.ts'
+import { AT_START, HEARTBEAT_INTERVAL } from '../trace/rules.ts'
 
-export function groupMilestoneOf(trace: Trace, row: number): Milestone | undefined {
+export function groupMilestoneOf(trace: Trace, row: number): LabMilestone | undefined {
   if (hasRule(trace, row, AT_START)) return undefined
   const { name } = subjectAt(trace, row)
   switch (kindOf(trace, row)) {
     case kind.POLL_TIMEOUT:
-      return { role: 'expiry', text: `The poll timer of ${name} expires.` }
+      return { role: 'expiry', effect: 'it gives up its partitions' }
     case kind.REMOVED:
-      if (hasRule(trace, row, SESSION_TIMEOUT)) return { role: 'expiry', text: `The session of ${name} expires.` }
-      return { role: ruleOf(trace, row).owner === 'setting' ? 'expiry' : 'change' }
+      return {
+        role: ruleOf(trace, row).owner === 'setting' ? 'expiry' : 'change',
+        effect: `the coordinator removes ${name}`,
+      }
     case kind.STATE:
     case kind.TARGET:
       return kind.startsRebalance(trace, row) ? { role: 'change' } : undefined

@@ -1,0 +1,135 @@
+// The milestones of a variant's run. Why, the story so far, Skip and Present all select from this list. Times are in ms.
+//
+// It has 3 sources: the faults and repairs, the expired periods that the timeline draws, and the events that the lab
+// does not call routine. A leader that freezes at 5 s gives a fault, an expired broker session and an election at 14 s,
+// an expired request timeout at 36 s, and the outcomes of the records.
+//
+// A drag makes a new run in each frame, and a run can have a million events. So the lab is asked about an event only
+// when a reader gets to it, and only a told milestone gets its sentence (sentences.ts).
+
+import { countUpTo } from '../../../base/core/binarySearch.ts'
+import { memoize } from '../../../base/core/memoize.ts'
+import type { Timer, TimerPeriod } from '../../../base/core/timers.ts'
+import { kindOf, ruleOf, subjectOf, type Trace, timeOfRow } from '../../../base/core/trace/trace.ts'
+import type { LabMilestone } from '../result.ts'
+import type { ShownRun } from '../view.ts'
+import { faultEdgesOf } from './faultEdges.ts'
+import { countBefore, notableRows } from './notableEvents.ts'
+
+export type TimedPeriod = { readonly timer: Timer; readonly period: TimerPeriod }
+
+export type Milestone = Omit<LabMilestone, 'role'> & {
+  /** A `repair` ends a fault. A `miss` ends a period in time. A `symptom` is only told as it happens. */
+  readonly role: LabMilestone['role'] | 'repair' | 'miss' | 'symptom'
+  readonly at: number
+  /** -1 if the trace has no event for it, as when a load balancer silently drops a connection. */
+  readonly row: number
+  /** Milestones that repeat each other have the same key. */
+  readonly key: string
+  /** The period that ends here. */
+  readonly timed?: TimedPeriod
+  /** The lab's sentence for all events like this one, if a fault shows by them. */
+  readonly symptom?: string | undefined
+}
+
+export type Expiry = Milestone & { readonly timed: TimedPeriod }
+
+export const inOrder = (a: Milestone, b: Milestone): number => a.at - b.at || a.row - b.row
+
+export class Milestones {
+  /** The faults and repairs, in order. */
+  readonly faults: readonly Milestone[]
+  /** The expired timeouts, in order. Backoffs and other intervals are not among them. */
+  readonly expiries: readonly Expiry[]
+  private readonly trace: Trace
+  private readonly byRow = new Map<number, Milestone>()
+
+  constructor(
+    private readonly run: ShownRun,
+    variant: number,
+  ) {
+    this.trace = run.traces[variant]
+    this.faults = faultEdgesOf(run, variant).map(({ rows, ...edge }) => {
+      const milestone = { ...edge, row: rows[0] }
+      for (const row of rows) this.byRow.set(row, milestone)
+      return milestone
+    })
+    this.expiries = this.readExpiries(variant)
+  }
+
+  /** The milestone that an event is, or is a part of. Undefined for a routine event. */
+  ofRow(row: number): Milestone | undefined {
+    const { run, trace, byRow } = this
+    if (row < 0 || row >= trace.rows || byRow.has(row)) return byRow.get(row)
+    const own = run.model.events.milestoneOf(trace, row)
+    const symptom = run.model.events.symptomOf?.(trace, row)
+    if (!own && !symptom) return undefined
+    const milestone: Milestone = { ...eventAt(trace, row), role: 'symptom', symptom, ...own }
+    byRow.set(row, milestone)
+    return milestone
+  }
+
+  /** The milestones from one instant to another, both included, in order. */
+  *between(from: number, to: number): Generator<Milestone> {
+    const { trace, expiries } = this
+    const rows = notableRows(trace)
+    let next = countUpTo(expiries, from - 1, ({ at }) => at)
+    for (let n = countBefore(trace, rows, from), end = countBefore(trace, rows, to + 1); n < end; n++) {
+      const milestone = this.ofRow(rows[n])
+      if (milestone?.row !== rows[n] || milestone.timed) continue
+      while (next < expiries.length && inOrder(expiries[next], milestone) < 0) yield expiries[next++]
+      yield milestone
+    }
+    while (next < expiries.length && expiries[next].at <= to) yield expiries[next++]
+  }
+
+  /** The time of the last fault or repair up to an instant, or 0. What happens after it is no repeat of earlier events. */
+  lastChangeAt(at: number): number {
+    return this.faults[countUpTo(this.faults, at, (fault) => fault.at) - 1]?.at ?? 0
+  }
+
+  /** The first expiry of each timer after each fault or repair. */
+  newExpiries(): Expiry[] {
+    const latest = new Map<Timer, number>()
+    return this.expiries.filter(({ at, timed: { timer } }) => {
+      const before = latest.get(timer) ?? -1
+      latest.set(timer, at)
+      return before < this.lastChangeAt(at)
+    })
+  }
+
+  private readExpiries(variant: number): Expiry[] {
+    const { model, scenario, variants } = this.run
+    const timeouts = model.timers?.(scenario, variant).filter(({ isInterval }) => !isInterval) ?? []
+    const expiries: Expiry[] = []
+    const latest = new Map<string, Expiry>()
+    for (const period of variants[variant].group.periods ?? []) {
+      const timer = period.end === 'expired' && timeouts.find(({ id }) => id === period.timer)
+      if (!timer) continue
+      const { endRow: row, endedAt: at, armedAt, node, peer } = period
+      const key = `${timer.id} ${node} ${peer}`
+      let expiry = latest.get(key)
+      // One disconnect ends the periods of several requests, and a voter can take an expired timer into its next state.
+      if (expiry?.at !== at || (expiry.row !== row && armedAt < at)) {
+        const own = row < 0 ? undefined : model.events.milestoneOf(this.trace, row)
+        expiry = { ...own, role: 'expiry', at, row, key, timed: { timer, period } }
+        latest.set(key, expiry)
+        expiries.push(expiry)
+      }
+      if (row >= 0 && !this.byRow.has(row)) this.byRow.set(row, expiry)
+    }
+    return expiries.sort(inOrder)
+  }
+}
+
+/** The place and the key that an event has as a milestone. */
+export const eventAt = (trace: Trace, row: number): Pick<Milestone, 'row' | 'at' | 'key'> => ({
+  row,
+  at: timeOfRow(trace, row),
+  key: `${kindOf(trace, row)} ${ruleOf(trace, row).id} ${subjectOf(trace, row)}`,
+})
+
+const listOf = memoize((_: object, run: ShownRun, variant: number) => new Milestones(run, variant))
+
+/** The list of a variant. It is built once for a run. */
+export const milestonesIn = (run: ShownRun, variant: number): Milestones => listOf(run.variants[variant], run, variant)

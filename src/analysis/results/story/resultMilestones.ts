@@ -1,0 +1,191 @@
+// Selects the milestones that belong to a measure in a variant. story.ts shortens them. Times are in ms.
+//
+// The chain of causes of the outcome is not enough: of 2 failed attempts, it has only the second. So the ends of the
+// parts of the measured wait count too. A variant without a problem has what happens instead: its timeouts, another
+// harm, and the period that comes closest to its limit.
+
+import { lengthOf, totalLengthOf } from '../../../base/core/range.ts'
+import { timerWithKey } from '../../../base/core/timers.ts'
+import { fieldOf, firstRowFrom, kindOf, type Trace, timeOfRow } from '../../../base/core/trace/trace.ts'
+import { labOf } from '../../../base/scenario/labs.ts'
+import { isBad, isProblem, measuresBySeverity } from '../measures.ts'
+import { isIdleIn } from '../notes/untested.ts'
+import { questionOf } from '../picture/pictureQuestion.ts'
+import { closestMissOf } from '../picture/shownPeriods.ts'
+import { waitsIn } from '../run.ts'
+import { chainOf, keyRowOf, type ShownRun } from '../view.ts'
+import { partsOf, type WaitPart } from '../waits/wait.ts'
+import { eventAt, inOrder, type Milestone, type Milestones, milestonesIn } from './milestones.ts'
+
+export type ResultMilestones = {
+  /** In order of time. */
+  readonly all: readonly Milestone[]
+  /** The first event that a count counts, or the end of a wait. A count of 0 has none, and neither has an open wait. */
+  readonly outcome: Milestone | undefined
+  /** The milestones that no short story may lack. */
+  readonly needed: ReadonlySet<Milestone>
+  readonly parts: readonly WaitPart[]
+}
+
+type Subject = {
+  readonly run: ShownRun
+  readonly variant: number
+  readonly measure: string
+  readonly trace: Trace
+  readonly list: Milestones
+  readonly parts: readonly WaitPart[]
+}
+
+/** The causes of this many of the longest parts are followed. */
+const FOLLOWED_PARTS = 4
+/** The end of a backoff or another interval is told if it takes this share of the wait. */
+const LARGE_SHARE = 0.3
+/** A result without an event has at most this many of the first milestones. */
+const MAX_UNLINKED = 12
+
+export function resultMilestonesOf(run: ShownRun, variant: number, measure: string): ResultMilestones {
+  const parts = waitsIn(run, variant).find((wait) => wait.measure === measure)?.parts ?? []
+  const subject = { run, variant, measure, trace: run.traces[variant], list: milestonesIn(run, variant), parts }
+  const outcome = outcomeOf(subject)
+  const isFine = !isProblem(labOf(run.scenario).measures[measure], run.readings[variant][measure])
+  const behind = milestonesBehind(subject, outcome).filter((each) => !outcome || inOrder(each, outcome) < 0)
+  const harm = isFine ? otherHarmOf(subject) : undefined
+  const instead = harm ? [harm] : isFine ? [...counterpartOf(subject, outcome), ...missOf(subject)] : []
+  const ends = outcome ? [outcome, ...instead] : instead
+  const needed = [...ends, ...companionsOf(subject, ends)]
+  const causes = [...behind, ...(harm ? causesOf(subject, harm.row).filter(({ timed }) => timed) : [])]
+  const last = outcome ? Math.max(...needed.map(({ at }) => at)) : Infinity
+  const all = [...causes, ...companionsOf(subject, causes), ...faultsBehind(subject, causes, last), ...needed]
+  const distinct = new Map(all.map((each) => [each.row < 0 || each.role === 'miss' ? each : each.row, each]))
+  return { all: [...distinct.values()].sort(inOrder), outcome, needed: new Set(needed), parts }
+}
+
+function outcomeOf(subject: Subject): Milestone | undefined {
+  const row = outcomeRowOf(subject)
+  if (row === undefined) return undefined
+  return subject.list.ofRow(row) ?? { ...eventAt(subject.trace, row), role: 'end' }
+}
+
+function outcomeRowOf({ run, variant, measure, trace, list, parts }: Subject): number | undefined {
+  const { row = -1, atLeast } = run.readings[variant][measure] ?? {}
+  const own = row > 0 && row < trace.rows ? row : undefined
+  if (labOf(run.scenario).measures[measure].unit === 'count')
+    return own && ([own, keyRowOf(run, variant, measure)].find((each) => list.ofRow(each)?.role === 'harm') ?? own)
+  if (atLeast) return undefined
+  const part = parts.at(-1)
+  const { role = 'end', isFailure } = list.ofRow(row) ?? {}
+  if (!part || (own && timeOfRow(trace, own) >= part.to && (role === 'end' || role === 'symptom' || isFailure)))
+    return own
+  // The event of some readings is what explains the wait. Its end is among the events of its last instant.
+  const last = [...list.between(part.to, part.to)].filter((each) => each.row >= 0)
+  const end =
+    last.find((each) => each.role === 'election') ??
+    last.findLast((each) => ['expiry', 'change', 'end'].includes(each.role)) ??
+    last.find((each) => each.role === 'repair')
+  const isAtEnd = (each: number): boolean => each >= 0 && each < trace.rows && timeOfRow(trace, each) === part.to
+  return end?.row ?? [part.row, firstRowFrom(trace, part.to)].find(isAtEnd)
+}
+
+const isOnTheWay = ({ role }: Milestone): boolean => role !== 'end' && role !== 'symptom'
+
+const milestonesOfRows = ({ list }: Subject, rows: readonly number[]): Milestone[] =>
+  rows.flatMap((row) => list.ofRow(list.ofRow(row)?.repeats ?? row) ?? []).filter(isOnTheWay)
+
+const causesOf = (subject: Subject, row: number): Milestone[] =>
+  milestonesOfRows(subject, [...chainOf(subject.run, { variant: subject.variant, row }).rows])
+
+function milestonesBehind(subject: Subject, outcome: Milestone | undefined): Milestone[] {
+  const { run, variant, measure, trace, parts } = subject
+  const isRecorded = (row: number): boolean => row > 0 && row < trace.rows
+  const own = run.readings[variant][measure]?.row ?? -1
+  if (!isRecorded(own) && parts.length === 0) return firstMilestonesOf(subject)
+  const longest = parts.toSorted((a, b) => lengthOf(b) - lengthOf(a)).slice(0, FOLLOWED_PARTS)
+  const events = new Set([outcome?.row ?? own, own, keyRowOf(run, variant, measure), ...longest.map(({ row }) => row)])
+  const ends = parts.map(({ row }) => row)
+  return [
+    ...longest.filter(({ row }) => isRecorded(row)).flatMap((part) => endOfInterval(subject, part) ?? []),
+    ...[...events].filter(isRecorded).flatMap((row) => causesOf(subject, row)),
+    ...milestonesOfRows(subject, ends),
+  ]
+}
+
+/** Small changes count only after a timeout. A lab without time has no timers, and few events. */
+function firstMilestonesOf({ run, list }: Subject): Milestone[] {
+  const changesFrom = labOf(run.scenario).steps ? 0 : (list.expiries.at(0)?.at ?? Infinity)
+  const first: Milestone[] = []
+  for (const each of list.between(Math.min(changesFrom, list.faults.at(0)?.at ?? Infinity), Infinity)) {
+    const isSmall = each.isMinor || (each.role === 'change' && each.at < changesFrom && !each.companion)
+    if (isOnTheWay(each) && !isSmall && !list.faults.includes(each) && first.push(each) === MAX_UNLINKED) break
+  }
+  return first
+}
+
+function endOfInterval({ run, variant, trace, parts }: Subject, part: WaitPart): Milestone | undefined {
+  const { row, to, label, rule } = part
+  if (!rule.setting || to !== timeOfRow(trace, row) || lengthOf(part) < LARGE_SHARE * totalLengthOf(parts))
+    return undefined
+  const timer = timerWithKey(run.model.timers?.(run.scenario, variant) ?? [], rule.setting)
+  if (timer && !timer.isInterval) return undefined
+  return { ...eventAt(trace, row), role: 'change', text: `The wait for ${label} ends.` }
+}
+
+/**
+ * The faults among `causes` or during the wait, and their repairs, up to the instant `last`. A wait for something that
+ * never comes has no link to its fault. All faults that have an effect then count.
+ */
+function faultsBehind(
+  { run, variant, trace, list, parts }: Subject,
+  causes: readonly Milestone[],
+  last: number,
+): Milestone[] {
+  const indexOf = ({ row }: Milestone): number => fieldOf(trace, row, 'fault')
+  const edges = list.faults.filter(({ at }) => at <= last)
+  const all = edges.filter(({ role }) => role === 'fault')
+  const linked = all.filter((fault) => causes.includes(fault))
+  const from = linked.length > 0 ? (parts.at(0)?.from ?? Infinity) : -1
+  const starts = all.filter(
+    (fault) => linked.includes(fault) || (fault.at > from && !isIdleIn(run, variant, indexOf(fault))),
+  )
+  return starts.flatMap((start) => {
+    const end = edges.find((each) => each.role === 'repair' && each.row > start.row && indexOf(each) === indexOf(start))
+    return end ? [start, end] : start
+  })
+}
+
+const companionsOf = ({ trace }: Subject, milestones: readonly Milestone[]): Milestone[] =>
+  milestones.flatMap(({ companion }) =>
+    companion ? { ...eventAt(trace, companion.row), role: 'change', text: companion.text } : [],
+  )
+
+/** The worst failure or loss that another measure reports. For example, a record is not duplicated, but fails. */
+const otherHarmOf = ({ run, variant, list }: Subject): Milestone | undefined =>
+  measuresBySeverity(run, [variant])
+    .map((id) => run.readings[variant][id])
+    .flatMap((reading) => (reading && isBad(reading) && list.ofRow(reading.row)) || [])
+    .find(({ role, isFailure }) => role === 'harm' || isFailure)
+
+/**
+ * What a variant does while another one waits, if its own wait is over by then. With a short idle timeout, the slowest
+ * record is the first one. But the point is that the idle timeout expires, and that the later record succeeds.
+ */
+function counterpartOf({ run, measure, trace, list }: Subject, outcome: Milestone | undefined): Milestone[] {
+  const starts = run.readings.map((readings, each) =>
+    isBad(readings[measure]) ? (partsOf(waitsIn(run, each), measure).at(0)?.from ?? 0) : 0,
+  )
+  const begin = Math.max(...starts)
+  if (outcome?.role !== 'end' || outcome.at >= begin) return []
+  for (const end of list.between(begin, Infinity))
+    if (end.role === 'end' && kindOf(trace, end.row) === kindOf(trace, outcome.row))
+      return [...list.expiries.filter(({ at }) => outcome.at < at && at <= end.at).slice(0, 1), end]
+  return []
+}
+
+/** The closest miss, as the timeline draws it. */
+function missOf({ run, variant, measure, list }: Subject): Milestone[] {
+  const groups = run.variants.map(({ group }) => group)
+  const timed = closestMissOf(run, variant, groups[variant].periods ?? [], { ...questionOf(run, groups), measure })
+  if (!timed || timed.period.end === 'running') return []
+  // A period that another timeout ends has not ended in time.
+  if (list.expiries.some(({ at }) => at === timed.period.endedAt)) return []
+  return [{ role: 'miss', key: 'miss', at: timed.period.endedAt, row: timed.period.endRow, timed }]
+}

@@ -1,0 +1,97 @@
+// The words and the color of a milestone. The sentence of a timeout names the timer, its value and what follows.
+
+import { formatDuration, formatResultDuration } from '../../../base/core/text/duration.ts'
+import { capitalize, lowerFirstWord } from '../../../base/core/text/grammar.ts'
+import { type RichText, strong, toPlainText } from '../../../base/core/text/richText.ts'
+import { type TimerPeriod, termOf } from '../../../base/core/timers.ts'
+import { ruleOf } from '../../../base/core/trace/trace.ts'
+import { isExactIn } from '../measures.ts'
+import type { Run } from '../run.ts'
+import { briefOf } from './mainCauses.ts'
+import type { Milestone, TimedPeriod } from './milestones.ts'
+
+export type ToldMilestone = Pick<Milestone, 'row' | 'at' | 'role'> & {
+  /** One sentence, without the time of the event. The name of a timer is strong. */
+  readonly sentence: RichText
+  /** The sentence as plain text. */
+  readonly text: string
+  readonly tone: 'failed' | 'kernel' | 'setting' | 'leader' | 'working' | 'plain'
+}
+
+export function tell(run: Run, variant: number, milestone: Milestone): ToldMilestone {
+  const { row, at, role } = milestone
+  const sentence = sentenceOf(run, variant, milestone)
+  return { row, at, role, sentence, text: toPlainText(sentence), tone: toneOf(run, variant, milestone) }
+}
+
+/** `4 times`, with the range of the limit if that varies. Undefined for a single milestone. */
+export function describeRepeats(alike: readonly Milestone[]): string | undefined {
+  if (alike.length === 1) return undefined
+  if (!alike[0].timed) return `${alike.length - 1} more like it`
+  const limits = alike.flatMap(({ timed }) => (timed ? limitOf(timed.period) : [])).sort((a, b) => a - b)
+  const [least, most] = [limits[0], limits[limits.length - 1]].map(formatDuration)
+  return `${alike.length} times${least === most ? '' : `, after ${least} to ${most}`}`
+}
+
+const limitOf = ({ armedAt, deadline }: TimerPeriod): number => deadline - armedAt
+
+function sentenceOf(run: Run, variant: number, { role, row, text, effect, timed }: Milestone): RichText {
+  if (!timed) return [text ?? briefOf(run.model.events.causes(run.traces[variant], row, run.scenario, variant)[0])]
+  const { timer, period } = timed
+  if (role === 'miss') return describeMiss(timed, isExactIn(run.scenario))
+  if (timer.owner === 'kernel') {
+    const length = formatResultDuration(limitOf(period))
+    return [`The kernel gives up on ${period.peer} after ${length} (`, strong(lowerFirstWord(timer.name)), ').']
+  }
+  const ending = effect
+    ? `, so ${effect}`
+    : period.outcome
+      ? ` (${period.outcome})`
+      : period.peer
+        ? ` for ${period.peer}`
+        : ''
+  return [capitalize(whoseOf(period)), ...nameAndLimitOf(timed), ` expires${ending}.`]
+}
+
+/** A node with a number is one of several that run the same timer. */
+const isNumbered = ({ node }: TimerPeriod): boolean => /\d/.test(node)
+
+const whoseOf = (period: TimerPeriod): string => (isNumbered(period) ? `${period.node}’s ` : 'the ')
+
+const nameAndLimitOf = ({ timer, period }: TimedPeriod): RichText => [
+  // After `consumer 1’s`, a term need not name the consumer again.
+  strong(isNumbered(period) ? termOf(timer).replace(`${timer.runBy} `, '') : termOf(timer)),
+  ` of ${formatDuration(limitOf(period))}`,
+]
+
+const stoppers = {
+  response: 'The response',
+  connection: 'The connection',
+  refusal: 'A refusal',
+  'connection reset': 'A connection reset',
+  unreachable: 'A network error',
+  'other timeout': 'Another timeout',
+} as const
+
+function describeMiss(timed: TimedPeriod, isExact: boolean): RichText {
+  const { period } = timed
+  const { stoppedBy, end, armedAt, endedAt, deadline, peer } = period
+  const [left, limit, used] = [deadline - endedAt, limitOf(period), endedAt - armedAt].map((ms) =>
+    formatResultDuration(ms, isExact),
+  )
+  // "30 s left" of 30 s would say nothing.
+  const margin = left === limit || endedAt > deadline ? `after ${used}` : `with ${left} left`
+  const name = nameAndLimitOf(timed)
+  if (stoppedBy)
+    return [`${stoppers[stoppedBy]} ${end === 'reset' ? 'resets' : 'stops'} ${whoseOf(period)}`, ...name, ` ${margin}.`]
+  const ending = `${peer ? ` for ${peer}` : ''} ${end === 'reset' ? 'is reset' : 'stops'} ${margin}.`
+  return [capitalize(whoseOf(period)), ...name, ending]
+}
+
+function toneOf({ traces }: Run, variant: number, { role, row, timed, isFailure }: Milestone): ToldMilestone['tone'] {
+  if (role === 'fault' || role === 'harm' || isFailure) return 'failed'
+  if (role === 'election') return 'leader'
+  if (role === 'repair' || role === 'miss' || role === 'end') return 'working'
+  if (role !== 'expiry') return 'plain'
+  return (timed?.timer ?? ruleOf(traces[variant], row)).owner === 'kernel' ? 'kernel' : 'setting'
+}
