@@ -1,18 +1,20 @@
-// The state of each of a client's connections over time. Times are in ms.
+// What the cards show of each of a client's connections over time. Times are in ms.
 
 import {
   causeOf,
   fieldOf,
   hasKind,
   kindOf,
-  subjectOf,
+  rowsOfKind,
   type Trace,
   timeOfRow,
   wordAt,
 } from '../../../base/core/trace/trace.ts'
-import { isReadyState, type Word } from '../../../base/core/trace/words.ts'
+import type { Word } from '../../../base/core/trace/words.ts'
 import { History } from '../../../drawing/cluster/history.ts'
 import type { ClientWorld } from '../../../models/client/compile/world.ts'
+import { endOf } from '../../../models/client/results/connectionAttempts.ts'
+import { type ConnectionStep, connectionsOf } from '../../../models/client/results/connectionHistory.ts'
 import * as kind from '../../../models/client/trace/events.ts'
 import { CLOSED } from '../../../models/client/trace/producerEvents.ts'
 
@@ -51,114 +53,61 @@ const unused = {
 } as const
 
 export function connectionHistories(trace: Trace, world: ClientWorld): History<Connection>[] {
-  const readers = trace.subjects.map(({ kind: what, name: broker, host = 0 }) =>
-    what === 'connection'
-      ? new ConnectionReader(
-          trace,
-          world,
-          new History<Connection>({ host, broker, state: 'ABSENT', row: -1, heardAt: 0, backoffEndsAt: 0, ...unused }),
-        )
-      : undefined,
-  )
-  const histories = readers.flatMap((reader) => reader?.history ?? [])
-  for (let row = 0; row < trace.rows; row++) {
-    if (kindOf(trace, row) === CLOSED) {
-      for (const history of histories) history.update(timeOfRow(trace, row), { ...unused, error: undefined })
-      break
+  const [closed = Infinity] = rowsOfKind(trace, CLOSED)
+  return connectionsOf(trace, world).flatMap((connection) => {
+    if (!connection) return []
+    const { name: broker, host = 0 } = connection.subject
+    const shown = new History<Connection>({
+      host,
+      broker,
+      state: 'ABSENT',
+      row: -1,
+      heardAt: 0,
+      backoffEndsAt: 0,
+      ...unused,
+    })
+    for (const step of connection.steps) {
+      const change = step.row < closed && changeBy(trace, step, shown.latest)
+      if (change) shown.update(timeOfRow(trace, step.row), change)
     }
-    const reader = readers[subjectOf(trace, row)]
-    const change = reader?.changeBy(row)
-    if (change) reader?.history.update(timeOfRow(trace, row), change)
-  }
-  return histories
+    if (closed < Infinity) shown.update(timeOfRow(trace, closed), { ...unused, error: undefined })
+    return shown
+  })
 }
 
-class ConnectionReader {
-  /** The rows of the requests in flight, by correlation id. */
-  private readonly requests = new Map<number, number>()
+function changeBy(trace: Trace, step: ConnectionStep, before: Connection): Partial<Connection> | undefined {
+  const { row } = step
+  const [what, at] = [kindOf(trace, row), timeOfRow(trace, row)]
+  if (what === kind.STATE) return changeOfState(trace, step, before)
+  if (what === kind.CONNECT) return { ...unused, phase: 'syn', since: at, unusableSince: before.unusableSince ?? at }
+  if (what === kind.CONNECTED) return { phase: 'handshake', retransmissions: 0, lostBy: undefined }
+  if (what === kind.STALLED) return { lostBy: 'stall' }
+  if (what === kind.EXPIRED || step.inFlight.at(-1) === row) return requestsAt(trace, step)
+  if (what === kind.RECEIVE) return { ...requestsAt(trace, step), heardAt: at, retransmissions: 0, error: undefined }
+  if (what === kind.LOST) return lossBy(trace, row)
+  if (what === kind.SYN || (what === kind.RETRANSMIT && wordAt(trace, row, 'half') === 'request'))
+    return { retransmissions: fieldOf(trace, row, 'nth'), ...lossBy(trace, row) }
+  const end = endOf(trace, row, what)
+  if (end === 'reset' && lossBy(trace, row)?.lostBy === 'tls mismatch') return { error: 'rejected' }
+  return end && { error: end === 'refused' || end === 'unreachable' || end === 'rejected' ? end : undefined }
+}
 
-  constructor(
-    private readonly trace: Trace,
-    private readonly world: ClientWorld,
-    readonly history: History<Connection>,
-  ) {}
+function changeOfState(trace: Trace, step: ConnectionStep, { error }: Connection): Partial<Connection> {
+  const { name: state, row, at, stage, until } = step.state
+  if (stage === 'opening') return { state, row }
+  if (stage === 'closed')
+    return { state, row, ...unused, backoffEndsAt: Math.max(at, Number.isFinite(until) ? until : 0) }
+  // An old client is CONNECTED before the handshake, which can be rejected again.
+  const recovery = error !== 'rejected' && { error: undefined, unusableSince: undefined }
+  return { state, row, ...requestsAt(trace, step), ...recovery }
+}
 
-  changeBy(row: number): Partial<Connection> | undefined {
-    const { trace, requests } = this
-    const at = timeOfRow(trace, row)
-    switch (kindOf(trace, row)) {
-      case kind.STATE:
-        return this.changeOfState(row)
-      case kind.CONNECT:
-        return { ...unused, phase: 'syn', since: at, unusableSince: this.history.latest.unusableSince ?? at }
-      case kind.SYN:
-        return { retransmissions: fieldOf(trace, row, 'nth'), ...this.lossBy(row) }
-      case kind.CONNECTED:
-        return { phase: 'handshake', retransmissions: 0, lostBy: undefined }
-      case kind.STALLED:
-        return { lostBy: 'stall' }
-      case kind.SEND:
-        if (this.world.producer?.config.acknowledged === false && wordAt(trace, row, 'api') === 'PRODUCE')
-          return undefined
-        requests.set(fieldOf(trace, row, 'correlation'), row)
-        return this.inFlight()
-      case kind.RECEIVE:
-      case kind.EXPIRED:
-        requests.delete(fieldOf(trace, row, 'correlation'))
-        if (kindOf(trace, row) === kind.EXPIRED) return this.inFlight()
-        return { ...this.inFlight(), heardAt: at, retransmissions: 0, error: undefined }
-      case kind.LOST:
-        return this.lossBy(row)
-      case kind.RETRANSMIT:
-        return wordAt(trace, row, 'half') === 'request'
-          ? { retransmissions: fieldOf(trace, row, 'nth'), ...this.lossBy(row) }
-          : undefined
-      case kind.REFUSED:
-        return { error: 'refused' }
-      case kind.UNREACHABLE:
-        return { error: 'unreachable' }
-      case kind.AUTH_FAILED:
-        return { error: 'rejected' }
-      case kind.DROPPED:
-        return { error: this.lossBy(row)?.lostBy === 'tls mismatch' ? 'rejected' : undefined }
-      case kind.CLOSE:
-      case kind.KERNEL_TIMEOUT:
-        return { error: undefined }
-      default:
-        return undefined
-    }
-  }
+function requestsAt(trace: Trace, { inFlight }: ConnectionStep): Partial<Connection> {
+  const since = inFlight.length > 0 ? timeOfRow(trace, inFlight[0]) : Infinity
+  return { phase: 'open', requests: inFlight.length, requestRow: inFlight[0], since }
+}
 
-  private changeOfState(row: number): Partial<Connection> {
-    const state = wordAt(this.trace, row, 'to')
-    const { lostBy, error } = this.history.latest
-    // An old client is CONNECTED before the handshake, which can still stall or be rejected.
-    if (isReadyState(state) && lostBy !== 'stall')
-      return {
-        state,
-        row,
-        ...this.inFlight(),
-        ...(error !== 'rejected' && { error: undefined, unusableSince: undefined }),
-      }
-    if (isReadyState(state) || state === 'CONNECTING' || state === 'CHECKING_API_VERSIONS') return { state, row }
-    this.requests.clear()
-    const until = fieldOf(this.trace, row, 'until')
-    return {
-      state,
-      row,
-      ...unused,
-      backoffEndsAt: Math.max(timeOfRow(this.trace, row), Number.isFinite(until) ? until : 0),
-    }
-  }
-
-  private inFlight(): Partial<Connection> {
-    const requestRow = this.requests.values().next().value
-    const since = requestRow === undefined ? Infinity : timeOfRow(this.trace, requestRow)
-    return { phase: 'open', requests: this.requests.size, requestRow, since }
-  }
-
-  private lossBy(row: number): Pick<Connection, 'lostBy'> | undefined {
-    const cause = causeOf(this.trace, row)
-    return hasKind(this.trace, cause, kind.FAULT) ? { lostBy: wordAt(this.trace, cause, 'what') } : undefined
-  }
+function lossBy(trace: Trace, row: number): Pick<Connection, 'lostBy'> | undefined {
+  const cause = causeOf(trace, row)
+  return hasKind(trace, cause, kind.FAULT) ? { lostBy: wordAt(trace, cause, 'what') } : undefined
 }

@@ -4,9 +4,11 @@
 import { finishTracks, Labels, TrackColumns } from '../../../base/core/lanes/columns.ts'
 import type { Lane } from '../../../base/core/lanes/lane.ts'
 import { capitalize } from '../../../base/core/text/grammar.ts'
+import type { Trace } from '../../../base/core/trace/trace.ts'
 import type { Word } from '../../../base/core/trace/words.ts'
 import type { ClientFaultKind } from '../../../models/client/faults.ts'
 import { brokerFaults } from '../../../models/client/faults.ts'
+import type { ConnectionHistory } from '../../../models/client/results/connectionHistory.ts'
 import { type Brackets, pushEntry } from './brackets.ts'
 import { ConnectionTrack } from './connection.ts'
 
@@ -33,8 +35,8 @@ export class BrokerLane {
   ) {}
 
   /** Adds the track of the connection for one of the client's ids for this host. */
-  addConnection(node: number): ConnectionTrack {
-    const track = new ConnectionTrack(this, node)
+  addConnection(trace: Trace, history: ConnectionHistory): ConnectionTrack {
+    const track = new ConnectionTrack(this, trace, history)
     this.connections.push(track)
     return track
   }
@@ -75,18 +77,18 @@ export class BrokerLane {
 
   /** For a producer, the lane is a detail unless the connection is the problem. Its batches show the request timeouts. */
   finish(until: number, isOfProducer: boolean): Lane {
-    const tried = this.connections.filter((connection) => connection.spans.length > 0)
-    for (const connection of tried) connection.finish(until)
-    const bootstrap = tried.length > 1 ? tried.find(({ node }) => node < 0) : undefined
-    bootstrap?.spans.appendToLabels(' · bootstrap')
-    const starts = tried.map(({ spans }) => spans.startOf(0))
+    const tried = this.connections.filter((connection) => connection.states.isTried)
+    for (const connection of tried) connection.states.finish()
+    const bootstrap = tried.length > 1 ? tried.find(({ history }) => (history.subject.node ?? 0) < 0) : undefined
+    bootstrap?.states.spans.appendToLabels(' · bootstrap')
+    const starts = tried.map(({ states }) => states.spans.startOf(0))
     const isReplacedSoon = Math.max(...starts) - Math.min(...starts) < BRIEF_BOOTSTRAP_MS
-    if (isReplacedSoon && !bootstrap?.hasFailed) bootstrap?.spans.markAsDetail()
+    if (isReplacedSoon && !bootstrap?.hasFailed) bootstrap?.states.spans.markAsDetail()
     const { bands, setups, requests, out, back, dots, labels } = this
     if (isOfProducer || !tried.some((connection) => connection.hasRequestTimedOut || connection.wasKernelFirst))
       requests.markAsDetail()
-    const hasTrouble = tried.some((connection) => connection.hasFailedAttempt || connection.wasDropped)
-    const spans = tried.map((connection) => connection.spans)
+    const hasTrouble = tried.some((connection) => connection.hasFailedAttempt || connection.states.drops.size > 0)
+    const spans = tried.map((connection) => connection.states.spans)
     return {
       id: `broker ${this.index + 1}`,
       // A host name keeps its spelling.

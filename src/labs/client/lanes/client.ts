@@ -8,7 +8,7 @@ import { causeOf, fieldOf, subjectOf, type Trace, timeOfRow, wordAt } from '../.
 import { isReadyState, type Word } from '../../../base/core/trace/words.ts'
 import type { ClientInput, ClientWorld } from '../../../models/client/compile/world.ts'
 import { faultTargetOf } from '../../../models/client/faults.ts'
-import { successfulSynOf } from '../../../models/client/results/connectionAttempts.ts'
+import { type ConnectionState, connectionsOf } from '../../../models/client/results/connectionHistory.ts'
 import { followsIdleDrop } from '../../../models/client/results/idleDrop.ts'
 import { requestsProducerId } from '../../../models/client/results/producerId.ts'
 import { clientPeriods, foldClientPeriods } from '../../../models/client/timers/periods.ts'
@@ -20,7 +20,7 @@ import { Brackets } from './brackets.ts'
 import { BrokerLane } from './broker.ts'
 import { CallerLane } from './caller.ts'
 import type { ConnectionTrack } from './connection.ts'
-import { ConnectionPhases } from './connectionPhases.ts'
+import { phasesOf } from './connectionPhases.ts'
 import { PollLoopLane } from './pollLoop.ts'
 import { producerIdLanes } from './producerId.ts'
 import { stateLane } from './state.ts'
@@ -68,7 +68,6 @@ class ClientLanePass implements RowPass {
   private readonly producer: ProducerLanes | undefined
   /** The periods at whose end a load balancer drops a connection. */
   private readonly drops: Brackets['periods']
-  private readonly phases: ConnectionPhases
   private readonly nodeNames = new Map<number, string>()
   private readonly world: ClientWorld
 
@@ -82,12 +81,12 @@ class ClientLanePass implements RowPass {
     this.brackets = new Brackets(clientPeriods(trace, input), world)
     this.producer = producerLanes?.(this.brackets)
     this.drops = this.brackets.periods.filter(({ timer, end }) => timer === 'idle-limit' && end === 'expired')
-    this.phases = new ConnectionPhases(trace, world)
-    for (const { kind: what, name, node, host } of trace.subjects) {
+    for (const [subject, history] of connectionsOf(trace, world).entries()) {
+      const { kind: what, name, node, host } = trace.subjects[subject]
       const isMachine = host !== undefined && (what === 'connection' || what === 'broker')
       const lane = isMachine ? this.broker(host, name) : undefined
       this.lanes.push(lane)
-      this.connections.push(lane && node !== undefined ? lane.addConnection(node) : undefined)
+      this.connections.push(history && lane?.addConnection(trace, history))
       if (node !== undefined) this.nodeNames.set(node, name)
     }
   }
@@ -106,7 +105,6 @@ class ClientLanePass implements RowPass {
   row(row: number, at: number, subject: number, what: number, why: number): void {
     // Random draws are by far the most frequent rows, and are not shown.
     if (what === kind.DRAW) return
-    this.phases.row(row, at, subject, what, why)
     this.producer?.row(row, at, what, why)
     switch (what) {
       case kind.POLL:
@@ -169,123 +167,42 @@ class ClientLanePass implements RowPass {
   }
 
   /** The trace has no row for the drop of an idle connection, because nobody notices it. Only a later loss shows it. */
-  private findIdleDrop(connection: ConnectionTrack, row: number, subject: number): void {
+  private findIdleDrop({ states }: ConnectionTrack, row: number, subject: number): void {
     const { trace, drops } = this
     if (!followsIdleDrop(trace, row)) return
     const drop = drops.findLast(
       ({ armedRow, deadline }) => deadline <= timeOfRow(trace, row) && subjectOf(trace, armedRow) === subject,
     )
-    if (drop) connection.onIdleDrop(drop.deadline, causeOf(trace, row))
+    const state = states.stateAfter(row)
+    if (!drop || states.drops.has(state) || !isReadyState(state.name) || drop.deadline < state.at) return
+    const [at, fault] = [drop.deadline, causeOf(trace, row)]
+    states.drops.set(state, { at, row: fault })
+    this.lanes[subject]?.dots.push(at, at, 'failed', 'the load balancer drops it', fault)
   }
 
   private connectionRow(c: ConnectionTrack, row: number, at: number, what: number, why: number, subject: number): void {
-    switch (what) {
-      case kind.STATE:
-        c.onStateChange(at, row, this.word(row, 'to'), this.field(row, 'until'))
-        this.updateCallerLane(c, row, at, this.word(row, 'to'), why, subject)
-        break
-      case kind.CONNECT:
-        c.onConnect(at, this.field(row, 'setupTimeout'), this.field(row, 'kernelGivesUpAt'), this.field(row, 'address'))
-        break
-      case kind.SYN:
-        c.onSyn(at, row, this.field(row, 'nth'), this.word(row, 'fate'))
-        break
-      case kind.STALLED:
-        c.onStalled()
-        break
-      case kind.CONNECTED: {
-        c.onSynResponse(at, row, 'SYN-ACK')
-        const syn = successfulSynOf(this.trace, row)
-        if (syn !== undefined) c.onSuccessfulSyn(syn, this.field(syn, 'nth'))
-        break
-      }
-      case kind.REFUSED:
-        c.onSynResponse(at, row, 'RST')
-        c.onConnectionLost(at, row, what, why)
-        break
-      case kind.UNREACHABLE:
-        if (why === rule.ICMP_UNREACHABLE) c.onIcmpError(at, row)
-        c.onConnectionLost(at, row, what, why, this.word(row, 'error'))
-        break
-      case kind.DROPPED:
-        c.onConnectionLost(at, row, what, why, this.word(row, 'error'))
-        break
-      case kind.KERNEL_TIMEOUT:
-      case kind.AUTH_FAILED:
-        c.onConnectionLost(at, row, what, why)
-        break
-      case kind.CLOSE:
-        c.onConnectionLost(at, row, what, why)
-        if (detectedTimeoutLabels.has(why))
-          this.loop.onTimeoutDetected(
-            at,
-            row,
-            `${detectedTimeoutLabels.get(why)} detected · ${this.trace.subjects[subject]?.name}`,
-          )
-        break
-      default:
-        this.requestRow(c, row, at, what)
-    }
-  }
-
-  private requestRow(c: ConnectionTrack, row: number, at: number, what: number): void {
-    switch (what) {
-      case kind.SEND:
-        c.onSend(at, row, this.requestName(row), this.field(row, 'correlation'), this.field(row, 'arrivesAt'))
-        break
-      case kind.REACHED:
-        c.onReached(row, this.word(row, 'api'), this.field(row, 'correlation'), this.field(row, 'arrivesAt'))
-        break
-      case kind.LOST:
-        c.onMessageLost(
-          row,
-          this.word(row, 'api'),
-          this.field(row, 'correlation'),
-          this.word(row, 'what'),
-          this.field(row, 'sentAt'),
-        )
-        break
-      case kind.RETRANSMIT:
-        c.onRetransmit(
-          at,
-          row,
-          this.word(row, 'api'),
-          this.field(row, 'correlation'),
-          this.word(row, 'half') === 'request',
-          this.word(row, 'fate') === 'lost',
-        )
-        break
-      case kind.EXPIRED:
-        c.onExpired(at, row)
-        break
-      case kind.RECEIVE:
-        c.onReceive(this.field(row, 'correlation'))
-        break
-    }
+    c.row(row, at, what, why)
+    if (what === kind.SEND) c.onSend(at, row, this.requestName(row))
+    if (what === kind.STATE) this.updateCallerLane(c.states.stateAfter(row), why, subject)
+    const timeout = what === kind.CLOSE && detectedTimeoutLabels.get(why)
+    if (timeout) this.loop.onTimeoutDetected(at, row, `${timeout} detected · ${c.history.subject.name}`)
   }
 
   /** A caller that asks for one node waits until it is ready. The wait for a producer ID has its own lane. */
-  private updateCallerLane(
-    c: ConnectionTrack,
-    row: number,
-    at: number,
-    state: Word,
-    why: number,
-    subject: number,
-  ): void {
+  private updateCallerLane({ name: state, stage, row, at }: ConnectionState, why: number, subject: number): void {
     if (requestsProducerId(this.trace)) return
     const name = this.trace.subjects[subject]?.name ?? ''
     if (state === 'CONNECTING' && why === rule.CONNECT_CALLER) this.caller.onNodeRequested(at, row, subject, name)
-    if (isReadyState(state) && !c.isStalled) this.caller.onNodeReady(at, row, subject, name)
+    if (stage === 'ready') this.caller.onNodeReady(at, row, subject, name)
   }
 
   finish(): LaneGroup {
     const { until } = this.trace
     const { periods } = this.brackets
     for (const lane of this.brokers) lane.addExpiries(this.brackets)
-    const phases = this.phases.finish(periods)
+    const phases = phasesOf(this.trace, this.world, periods)
     for (const phase of phases)
-      if (phase.kind === 'silent') this.connections[subjectOf(this.trace, phase.row)]?.silences.push(phase)
+      if (phase.kind === 'silent') this.connections[subjectOf(this.trace, phase.row)]?.states.silences.push(phase)
     const brokers = this.brokers.map((lane) => lane.finish(until, this.producer !== undefined))
     const above = this.producer?.finish(until) ?? [this.caller.finish(until), ...producerIdLanes(this.trace)]
     const targets = [...this.targets].map(([id, lane]): Lane => {

@@ -1,9 +1,9 @@
 // Divides the time of each connection into phases, for the lane of state.
 
 import type { TimerPeriod } from '../../../base/core/timers.ts'
-import { fieldOf, subjectOf, type Trace, wordAt } from '../../../base/core/trace/trace.ts'
-import { isReadyState } from '../../../base/core/trace/words.ts'
+import { hasRule, kindOf, rowsOfKind, subjectOf, type Trace, timeOfRow } from '../../../base/core/trace/trace.ts'
 import type { ClientWorld } from '../../../models/client/compile/world.ts'
+import { type ConnectionHistory, connectionsOf } from '../../../models/client/results/connectionHistory.ts'
 import * as kind from '../../../models/client/trace/events.ts'
 import { CLOSED } from '../../../models/client/trace/producerEvents.ts'
 import { REQUEST_TIMED_OUT } from '../../../models/client/trace/rules.ts'
@@ -18,18 +18,6 @@ export type PhaseKind = 'closed' | 'silent' | 'connecting' | 'failing' | 'droppe
 /** Times are in ms. The phases of a connection can overlap. */
 export type Phase = { kind: PhaseKind; readonly broker: string; readonly from: number; to: number; row: number }
 
-type Connection = {
-  readonly broker: string
-  readonly isBootstrap: boolean
-  /** The attempt in progress, or the time since it has succeeded. */
-  current?: Phase | undefined
-  backoff?: Phase | undefined
-  /** The time since the oldest request in flight, or since the last response. */
-  silence?: Phase | undefined
-  inFlight: number
-  isStalled: boolean
-}
-
 /** A response is overdue after twice its usual time and this many ms. */
 const TOLERANCE_MS = 100
 /** An attempt that follows a backoff within this many ms continues the series of attempts. */
@@ -43,90 +31,64 @@ export function overdueAfterIn({ hosts }: ClientWorld): number {
   return 2 * Math.min(...times) + TOLERANCE_MS
 }
 
-export class ConnectionPhases {
-  private readonly phases: Phase[] = []
-  private readonly connections: (Connection | undefined)[]
-  private readonly overdueAfter: number
-
-  constructor(
-    private readonly trace: Trace,
-    private readonly world: ClientWorld,
-  ) {
-    this.connections = trace.subjects.map(({ kind: what, name, node = 0 }) =>
-      what === 'connection' ? { broker: name, isBootstrap: node < 0, inFlight: 0, isStalled: false } : undefined,
+/** The phases of all connections. Of 2 phases of a kind that start together, the later one in the list is drawn. */
+export function phasesOf(trace: Trace, world: ClientWorld, periods: readonly TimerPeriod[]): Phase[] {
+  const overdueAfter = overdueAfterIn(world)
+  const phases = connectionsOf(trace, world)
+    .flatMap((each) => (each ? [...stagesOf(trace, each, overdueAfter), ...silencesOf(trace, each, overdueAfter)] : []))
+    .sort((a, b) => a.order - b.order)
+  for (const row of rowsOfKind(trace, CLOSED))
+    phases.push({ kind: 'closed', broker: '', from: timeOfRow(trace, row), to: trace.until, row, order: row })
+  for (const { timer, end, endedAt, armedRow } of periods) {
+    if (timer !== 'idle-limit' || end !== 'expired') continue
+    const ready = phases.findLast(
+      (each) =>
+        each.kind === 'ready' && each.from <= endedAt && subjectOf(trace, each.row) === subjectOf(trace, armedRow),
     )
-    this.overdueAfter = overdueAfterIn(world)
+    if (ready) phases.push({ ...ready, kind: 'dropped', from: endedAt })
   }
+  return phases.filter(({ from, to }) => to > from)
+}
 
-  row(row: number, at: number, subject: number, what: number, why: number): void {
-    if (what === CLOSED) this.start('closed', '', at, row)
-    const c = this.connections[subject]
-    if (!c) return
-    if (what === kind.STATE) this.onState(c, row, at)
-    else if (what === kind.STALLED) c.isStalled = true
-    else if (what === kind.CLOSE) this.endSilence(c, at, why === REQUEST_TIMED_OUT)
-    else if (what === kind.SEND && this.expectsResponse(row)) c.inFlight++
-    else if (what === kind.RECEIVE) {
-      c.inFlight--
-      this.endSilence(c, at)
-    }
-    if (c.inFlight > 0 || (what === kind.LOST && c.current))
-      c.silence ??= { kind: 'silent', broker: c.broker, from: at, to: at, row }
-    else if (what === kind.REACHED) this.endSilence(c, at)
-  }
+/** `order` is the row at which the phase becomes known. */
+type OrderedPhase = Phase & { readonly order: number }
 
-  finish(periods: readonly TimerPeriod[]): Phase[] {
-    const { trace, phases } = this
-    for (const c of this.connections) if (c) this.endSilence(c, trace.until)
-    for (const { timer, end, endedAt, armedRow } of periods) {
-      if (timer !== 'idle-limit' || end !== 'expired') continue
-      const ready = phases.findLast(
-        (each) =>
-          each.kind === 'ready' && each.from <= endedAt && subjectOf(trace, each.row) === subjectOf(trace, armedRow),
-      )
-      if (ready) phases.push({ ...ready, kind: 'dropped', from: endedAt })
-    }
-    return phases.filter(({ from, to }) => to > from)
-  }
+/** Each attempt with its backoff, and the times in which the connection is ready. */
+function stagesOf({ until }: Trace, { states, subject }: ConnectionHistory, overdueAfter: number): OrderedPhase[] {
+  const changes = states.filter(({ name, stage }) => stage !== 'opening' || name === 'CONNECTING')
+  return changes.flatMap(({ stage, at: from, row }, n) => {
+    if (stage === 'closed') return []
+    const end = changes.at(n + 1)
+    const what = stage === 'ready' ? stage : (subject.node ?? 0) < 0 ? 'opening' : 'connecting'
+    const phase: OrderedPhase = { kind: what, broker: subject.name, from, to: end?.at ?? until, row, order: row }
+    if (stage === 'ready' || !end) return phase
+    phase.row = end.row
+    if (end.at - from <= overdueAfter) phase.kind = end.stage === 'ready' ? 'opening' : 'failing'
+    if (end.stage === 'ready' || end.name === 'ABSENT') return phase
+    let retry = end.next
+    while (retry?.stage === 'closed') retry = retry.next
+    const backoffEnd = Math.min(Math.max(end.at, end.until), until)
+    const to = retry && retry.at - backoffEnd <= RETRY_WITHIN_MS ? retry.at : backoffEnd
+    return [phase, { ...phase, from: end.at, to, order: end.row }]
+  })
+}
 
-  private expectsResponse(row: number): boolean {
-    return this.world.producer?.config.acknowledged !== false || wordAt(this.trace, row, 'api') !== 'PRODUCE'
+/** The long times since a request or since the last response. With acks=0, they last from a loss to the next arrival. */
+function silencesOf(trace: Trace, { steps, subject }: ConnectionHistory, overdueAfter: number): OrderedPhase[] {
+  const silences: OrderedPhase[] = []
+  let start: number | undefined
+  const end = (order: number, to: number, hasTimedOut: boolean): void => {
+    if (start !== undefined && (hasTimedOut || to - timeOfRow(trace, start) > overdueAfter))
+      silences.push({ kind: 'silent', broker: subject.name, from: timeOfRow(trace, start), to, row: start, order })
+    start = undefined
   }
-
-  private onState(c: Connection, row: number, at: number): void {
-    const state = wordAt(this.trace, row, 'to')
-    const isReady = isReadyState(state)
-    if (state === 'CHECKING_API_VERSIONS' || (isReady && c.isStalled)) return
-    if (state === 'CONNECTING') {
-      if (c.backoff && at - c.backoff.to <= RETRY_WITHIN_MS) c.backoff.to = at
-      c.backoff = undefined
-      c.isStalled = false
-      c.current = this.start(c.isBootstrap ? 'opening' : 'connecting', c.broker, at, row)
-      return
-    }
-    const last = c.current
-    c.current = isReady ? this.start('ready', c.broker, at, row) : undefined
-    this.endSilence(c, at)
-    c.inFlight = 0
-    if (!last) return
-    last.to = at
-    if (last.kind === 'ready') return
-    last.row = row
-    if (at - last.from <= this.overdueAfter) last.kind = isReady ? 'opening' : 'failing'
-    if (isReady || state === 'ABSENT') return
-    c.backoff = this.start(last.kind, c.broker, at, row)
-    c.backoff.to = Math.min(Math.max(at, fieldOf(this.trace, row, 'until')), this.trace.until)
+  for (const { row, state, unanswered } of steps) {
+    const what = kindOf(trace, row)
+    const hasArrived = what === kind.RECEIVE || (what === kind.REACHED && unanswered <= 0)
+    if (hasArrived || what === kind.CLOSE || (row === state.row && state.stage !== 'opening'))
+      end(row, timeOfRow(trace, row), what === kind.CLOSE && hasRule(trace, row, REQUEST_TIMED_OUT))
+    if (unanswered > 0 || (what === kind.LOST && state.stage !== 'closed')) start ??= row
   }
-
-  private endSilence(c: Connection, at: number, hasTimedOut = false): void {
-    if (c.silence && (hasTimedOut || at - c.silence.from > this.overdueAfter))
-      this.phases.push({ ...c.silence, to: at })
-    c.silence = undefined
-  }
-
-  private start(what: PhaseKind, broker: string, from: number, row: number): Phase {
-    const phase = { kind: what, broker, from, to: this.trace.until, row }
-    this.phases.push(phase)
-    return phase
-  }
+  end(trace.rows, trace.until, false)
+  return silences
 }

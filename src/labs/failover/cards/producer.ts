@@ -3,14 +3,13 @@
 import { countUpTo } from '../../../base/core/binarySearch.ts'
 import { sum } from '../../../base/core/sum.ts'
 import { formatNumber } from '../../../base/core/text/number.ts'
-import { rowsOfKind, subjectAt, timeOfRow, wordAt } from '../../../base/core/trace/trace.ts'
+import { timeOfRow } from '../../../base/core/trace/trace.ts'
 import { hostIdOf } from '../../../base/scenario/faultSubjects.ts'
 import { isLinkFault } from '../../../base/scenario/faults.ts'
 import type { Card, RunningTimer, Words } from '../../../drawing/cluster/card.ts'
 import type { Activity, ClusterLink, ClusterNode } from '../../../drawing/cluster/cluster.ts'
 import { FaultTarget } from '../../../drawing/cluster/faults.ts'
-import { History } from '../../../drawing/cluster/history.ts'
-import { STATE } from '../../../models/client/trace/events.ts'
+import { type ConnectionState, connectionsOf } from '../../../models/client/results/connectionHistory.ts'
 import { roundedCount } from '../trace/rows.ts'
 import { because, clientCause, clusterCause, clusterTimers } from './causes.ts'
 import { type Contact, contactReader, NO_RESPONSE, sectionOf, timerRowOf, troubleOf } from './clients.ts'
@@ -23,22 +22,19 @@ export const PRODUCER = 'producer'
 
 const connectionTimers = ['request', 'setup', 'syn-retries', 'tcp-retries', 'arp']
 
-/** `hasFailed`: it has not been ready since an attempt to connect failed. */
-type Connection = { readonly state: string; readonly hasFailed: boolean }
-
 export class ProducerView {
   readonly writes: Activity
   readonly stalls: Stalls
   private readonly sent: SentRecords
   private readonly contactsAt: (at: number) => readonly Contact[]
-  /** The connection to each broker. */
-  private readonly connections: readonly History<Connection>[]
+  /** The states of the connection to each broker. */
+  private readonly connections: readonly ConnectionState[][]
 
   constructor(
     private readonly servers: Servers,
     private readonly stored: StoredRecords,
   ) {
-    const { trace, outages, usualWait } = servers.run
+    const { trace, input, outages, usualWait } = servers.run
     this.sent = new SentRecords(servers)
     const { queues } = this.sent
     this.contactsAt = contactReader(
@@ -46,15 +42,11 @@ export class ProducerView {
       (at) => this.sent.backlogsAt(at),
       (at) => this.lateAt(at),
     )
-    this.connections = servers.names.map(() => new History<Connection>({ state: 'DISCONNECTED', hasFailed: false }))
-    for (const row of rowsOfKind(trace, STATE)) {
-      const [connection, state] = [this.connections[subjectAt(trace, row).host ?? 0], wordAt(trace, row, 'to')]
-      const fails = state === 'DISCONNECTED' && connection.latest.state !== 'READY'
-      connection.set(timeOfRow(trace, row), {
-        state,
-        hasFailed: fails || (state !== 'READY' && connection.latest.hasFailed),
-      })
-    }
+    this.connections = servers.names.map((_, broker) =>
+      connectionsOf(trace, input)
+        .flatMap((each) => (each?.subject.host === broker ? each.states : []))
+        .sort((a, b) => a.row - b.row),
+    )
     const stalls = outages.map((each) => ({
       ...each,
       weight: queues[each.queue].weight,
@@ -96,12 +88,12 @@ export class ProducerView {
           const contact = this.contactsAt(at)[n]
           const trouble = faults.linkStateAt(at) ?? troubleOf(servers, contact, at)
           if (trouble) return trouble
-          if (contact.backlogs.some(({ broker, lacks }) => !lacks && this.connections[broker].at(at).hasFailed))
+          if (contact.backlogs.some(({ broker, lacks }) => !lacks && this.stateAt(broker, at).hasFailed))
             return { ...NO_RESPONSE, state: 'cannot connect' }
-          const open = brokers.filter((broker) => this.connections[broker].at(at).state !== 'DISCONNECTED')
+          const open = brokers.filter((broker) => this.stateAt(broker, at).name !== 'DISCONNECTED')
           if (open.length === 0) return undefined
           if (!open.some((broker) => servers.serves(broker, at))) return NO_RESPONSE
-          const states = open.map((broker) => this.connections[broker].at(at).state)
+          const states = open.map((broker) => this.stateAt(broker, at).name)
           return states.includes('READY')
             ? { state: 'READY', tone: 'healthy' }
             : { state: states[0], tone: 'plain', isDashed: true }
@@ -124,8 +116,13 @@ export class ProducerView {
     const timer = own ?? late.at(0)
     if (timer) return clientCause('the producer', timer)
     if (!isCurrent) return because('The producer does not know the new leader yet.')
-    const verb = this.connections[belief.broker].at(at).hasFailed ? 'tries again to connect' : 'sends its records'
+    const verb = this.stateAt(belief.broker, at).hasFailed ? 'tries again to connect' : 'sends its records'
     return because(`The producer ${verb} to ${servers.names[belief.broker]}.`)
+  }
+
+  private stateAt(broker: number, at: number): Pick<ConnectionState, 'name' | 'hasFailed'> {
+    const states = this.connections[broker]
+    return states[countUpTo(states, at, (each) => each.at) - 1] ?? { name: 'DISCONNECTED', hasFailed: false }
   }
 
   private lateAt(at: number): RunningTimer[] {

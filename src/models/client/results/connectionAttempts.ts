@@ -18,17 +18,7 @@ import {
 } from '../../../base/core/trace/trace.ts'
 import { isReadyState } from '../../../base/core/trace/words.ts'
 import * as kind from '../trace/events.ts'
-import {
-  DATA_GAVE_UP,
-  IDLE_EXPIRED,
-  KEEPALIVE_GAVE_UP,
-  REBOOTSTRAP_TRIGGERED,
-  REQUEST_EXPIRED,
-  REQUEST_TIMED_OUT,
-  SETUP_TIMED_OUT,
-  SETUP_TIMED_OUT_LAZY,
-  WAIT_DEADLINE,
-} from '../trace/rules.ts'
+import * as rule from '../trace/rules.ts'
 
 /** `open`: not ended yet. `closed`: closed by the client for a reason other than a timeout. */
 export type AttemptEnd =
@@ -77,7 +67,12 @@ export type ConnectionAttempt = {
 }
 
 /** The attempts in the first `rows` rows, in order, each in its state after those rows. */
-export function connectionAttemptsIn(trace: Trace, rows: number): ConnectionAttempt[] {
+export const connectionAttemptsIn = (trace: Trace, rows: number): ConnectionAttempt[] =>
+  rows === trace.rows ? [...allAttemptsOf(trace, rows)] : readAttempts(trace, rows)
+
+const allAttemptsOf = memoize(readAttempts)
+
+function readAttempts(trace: Trace, rows: number): ConnectionAttempt[] {
   const all: ConnectionAttempt[] = []
   const open: (ConnectionAttempt | undefined)[] = []
   for (let r = 0; r < rows; r++) {
@@ -101,8 +96,8 @@ export function connectionAttemptsIn(trace: Trace, rows: number): ConnectionAtte
  * Otherwise its connection is closed.
  */
 export const expiryRule = memoize((trace: Trace): number => {
-  for (let row = 0; row < trace.rows; row++) if (hasRule(trace, row, WAIT_DEADLINE)) return REQUEST_EXPIRED
-  return REQUEST_TIMED_OUT
+  for (let row = 0; row < trace.rows; row++) if (hasRule(trace, row, rule.WAIT_DEADLINE)) return rule.REQUEST_EXPIRED
+  return rule.REQUEST_TIMED_OUT
 })
 
 function newAttempt(trace: Trace, row: number): ConnectionAttempt {
@@ -134,7 +129,7 @@ function newAttempt(trace: Trace, row: number): ConnectionAttempt {
 }
 
 /** The SYN behind a CONNECTED row. On a slow link, that is an earlier one than the last. */
-export function successfulSynOf(trace: Trace, connected: number): number | undefined {
+function successfulSynOf(trace: Trace, connected: number): number | undefined {
   const cause = causeOf(trace, connected)
   return cause >= 0 && kindOf(trace, cause) === kind.SYN ? cause : undefined
 }
@@ -177,7 +172,8 @@ function applyRow(trace: Trace, row: number, what: number, attempt: ConnectionAt
   return true
 }
 
-function endOf(trace: Trace, row: number, what: number): AttemptEnd | undefined {
+/** How a row of the kind `what` ends its connection. Undefined if it does not. */
+export function endOf(trace: Trace, row: number, what: number): AttemptEnd | undefined {
   if (what === kind.KERNEL_TIMEOUT) return 'kernel'
   if (what === kind.REFUSED) return 'refused'
   if (what === kind.UNREACHABLE) return 'unreachable'
@@ -185,15 +181,15 @@ function endOf(trace: Trace, row: number, what: number): AttemptEnd | undefined 
   if (what === kind.AUTH_FAILED) return 'rejected'
   if (what !== kind.CLOSE) return undefined
   const why = ruleOf(trace, row)
-  if (why === rules[SETUP_TIMED_OUT] || why === rules[SETUP_TIMED_OUT_LAZY]) return 'setup timeout'
-  if (why === rules[IDLE_EXPIRED]) return 'idle timeout'
-  if (why === rules[REBOOTSTRAP_TRIGGERED]) return 'rebootstrap'
-  return why === rules[REQUEST_TIMED_OUT] ? 'request timeout' : 'closed'
+  if (why === rules[rule.SETUP_TIMED_OUT] || why === rules[rule.SETUP_TIMED_OUT_LAZY]) return 'setup timeout'
+  if (why === rules[rule.IDLE_EXPIRED]) return 'idle timeout'
+  if (why === rules[rule.REBOOTSTRAP_TRIGGERED]) return 'rebootstrap'
+  return why === rules[rule.REQUEST_TIMED_OUT] ? 'request timeout' : 'closed'
 }
 
 /** Whether the kernel timed out an established connection, because data or keepalive probes were not acknowledged. */
 const isKernelTimeout = (trace: Trace, row: number): boolean =>
-  [rules[DATA_GAVE_UP], rules[KEEPALIVE_GAVE_UP]].includes(ruleOf(trace, row))
+  [rules[rule.DATA_GAVE_UP], rules[rule.KEEPALIVE_GAVE_UP]].includes(ruleOf(trace, row))
 
 /** Whether the setup timeout is shorter than the kernel's timeout, as known at the start of the attempt. */
 export const isSetupTimeoutFirst = (attempt: ConnectionAttempt): boolean =>

@@ -2,6 +2,8 @@
 
 import { armedByOf, fieldOf, kindOf, timeOfRow, wordAt } from '../../../base/core/trace/trace.ts'
 import type { ClientWorld, Host, IdleLimit } from '../compile/world.ts'
+import { endOf } from '../results/connectionAttempts.ts'
+import type { ConnectionHistory } from '../results/connectionHistory.ts'
 import * as kind from '../trace/events.ts'
 import * as rule from '../trace/rules.ts'
 import { KernelPeriods } from './kernelPeriods.ts'
@@ -14,8 +16,9 @@ export class ConnectionPeriods {
   private idle: OpenPeriod | undefined
   private idleLimit: OpenPeriod | undefined
   private brokerIdle: OpenPeriod | undefined
-  /** The requests in flight, by correlation id. */
-  private readonly requests = new Map<number, OpenPeriod | undefined>()
+  private readonly host: Host
+  /** The latest row that was read, the number of requests until then, and the row that ends the last of those. */
+  private readonly read = { row: -1, requests: 0, endRow: -1 }
   /** The latest length in ms before jitter, by the name of its draw. */
   private readonly nominals = new Map<string, number>()
   private address = 0
@@ -24,19 +27,21 @@ export class ConnectionPeriods {
   constructor(
     private readonly list: PeriodList,
     private readonly world: ClientWorld,
-    private readonly host: Host,
+    private readonly history: ConnectionHistory,
   ) {
-    this.kernel = new KernelPeriods(list, world.kernel, host.name)
+    this.host = world.hosts[history.subject.host ?? 0]
+    this.kernel = new KernelPeriods(list, world.kernel, this.host.name)
   }
 
   /** Whether an attempt or a request is in progress. */
   get isBusy(): boolean {
-    return this.isConnecting || this.requests.size > 0
+    return this.isConnecting || this.read.row < this.read.endRow
   }
 
   row(row: number, at: number, what: number, why: number): void {
-    const { list, requests } = this
+    const { list } = this
     const { trace } = list
+    this.read.row = row
     this.kernel.row(row, at, what, why)
     switch (what) {
       case kind.DRAW:
@@ -50,37 +55,17 @@ export class ConnectionPeriods {
         break
       case kind.CONNECTED:
       case kind.CHANNEL_READY:
-        this.onTraffic(row, at)
-        break
       case kind.SEND:
-        requests.set(
-          fieldOf(trace, row, 'correlation'),
-          list.arm(this.timerOfRequest(why), row, fieldOf(trace, row, 'expiresAt'), 'a response'),
-        )
-        this.onTraffic(row, at)
-        break
       case kind.RECEIVE:
-        this.endRequest(row, 'correlation', 'stopped')
+        if (what === kind.SEND) this.addRequest(why)
         this.onTraffic(row, at)
-        break
-      case kind.EXPIRED:
-        this.endRequest(row, 'correlation', 'expired')
-        break
-      case kind.COMPLETED:
-        // With acks=0, a request is complete when it is written.
-        if (this.world.producer?.config.acknowledged === false) this.endRequest(row, 'request', 'stopped')
         break
       case kind.LOST:
         // A connection with retransmissions is not idle for a load balancer.
         list.end(this.idleLimit, row)
         break
-      case kind.CLOSE:
-      case kind.DROPPED:
-      case kind.REFUSED:
-      case kind.UNREACHABLE:
-      case kind.KERNEL_TIMEOUT:
-      case kind.AUTH_FAILED:
-        this.onClose(row, why)
+      default:
+        if (endOf(trace, row, what)) this.onClose(row, why)
     }
   }
 
@@ -119,10 +104,19 @@ export class ConnectionPeriods {
     return nominal >= maximum - 1 ? { nominal: maximum, input: maximumKey } : { nominal }
   }
 
-  private endRequest(row: number, field: string, end: 'stopped' | 'expired'): void {
-    const correlation = fieldOf(this.list.trace, row, field)
-    this.list.end(this.requests.get(correlation), row, end)
-    this.requests.delete(correlation)
+  private addRequest(why: number): void {
+    const { list, read } = this
+    const { trace } = list
+    const { row, end, endRow } = this.history.requests[read.requests++]
+    const period = list.arm(this.timerOfRequest(why), row, fieldOf(trace, row, 'expiresAt'), 'a response')
+    read.endRow = Math.max(read.endRow, endRow)
+    if (!period || end === 'open') return
+    const isDue = period.deadline < timeOfRow(trace, endRow) || row === armedByOf(trace, endRow)
+    list.end(
+      period,
+      endRow,
+      end === 'expired' || (isDue && kindOf(trace, endRow) === kind.CLOSE) ? 'expired' : 'stopped',
+    )
   }
 
   private onTraffic(row: number, at: number): void {
@@ -164,18 +158,12 @@ export class ConnectionPeriods {
   }
 
   private onClose(row: number, why: number): void {
-    const { list, requests } = this
-    const { trace } = list
+    const { list } = this
     const isSetup = why === rule.SETUP_TIMED_OUT || why === rule.SETUP_TIMED_OUT_LAZY
     this.kernel.onClose(row, why)
     list.end(this.setup, row, isSetup ? 'expired' : 'stopped')
     list.end(this.idle, row, why === rule.IDLE_EXPIRED ? 'expired' : 'stopped')
     list.end(this.idleLimit, row)
     list.end(this.brokerIdle, row)
-    for (const request of requests.values()) {
-      const isDue = request && (request.deadline < timeOfRow(trace, row) || request.armedRow === armedByOf(trace, row))
-      list.end(request, row, isDue && kindOf(trace, row) === kind.CLOSE ? 'expired' : 'stopped')
-    }
-    requests.clear()
   }
 }

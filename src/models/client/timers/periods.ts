@@ -4,6 +4,7 @@ import { foldRoutine } from '../../../base/core/routinePeriods.ts'
 import type { TimerPeriod } from '../../../base/core/timers.ts'
 import type { Trace } from '../../../base/core/trace/trace.ts'
 import type { ClientInput } from '../compile/world.ts'
+import { connectionsOf } from '../results/connectionHistory.ts'
 import { POLL } from '../trace/events.ts'
 import { CallPeriods } from './callPeriods.ts'
 import { ConnectionPeriods } from './connectionPeriods.ts'
@@ -18,9 +19,7 @@ import { ProducerPeriods } from './producerPeriods.ts'
  */
 export function clientPeriods(trace: Trace, { world, jitter }: ClientInput, client = 'client'): TimerPeriod[] {
   const list = new PeriodList(trace, client, jitter ? JITTER : 0)
-  const connections = trace.subjects.map(({ kind, host = 0 }) =>
-    kind === 'connection' ? new ConnectionPeriods(list, world, world.hosts[host]) : undefined,
-  )
+  const connections = connectionsOf(trace, world).map((each) => each && new ConnectionPeriods(list, world, each))
   const producer = new ProducerPeriods(list, world)
   const calls = new CallPeriods(list, world.apiCall)
   const metadata = new MetadataPeriods(list, world)
