@@ -31,3 +31,16 @@ test('an EndQuorumEpoch with a higher epoch starts a successor backoff, which is
     periods.filter(({ node, endedAt, end }) => node === 'n1' && endedAt === 7611 && end === 'expired'),
   ).toMatchObject([{ timer: 'successor-backoff', armedAt: 7111 }])
 })
+
+test('followers share a row, and wait after a repair until they have a response', () => {
+  const world = { nodes: 3, latency: 100, faults: [{ kind: 'pause', node: 0, at: 1000, until: 2000 }] }
+  const [{ state, periods }] = expectTimerLaws(
+    parse({ lab: 'quorum', until: 5000, world, variants: [{ kafka: '4.3' }] }),
+  ).groups
+  expect(state.tracks.map(({ name }) => name)).toEqual(['n1', 'n2 and n3'])
+  const responses = ['n2', 'n3'].map(
+    (name) => periods.find(({ timer, node, endedAt }) => timer === 'fetch' && node === name && endedAt > 2000).endedAt,
+  )
+  const { from, tone } = state.tracks[1]
+  expect([...from].filter((_, i) => tones[tone[i]] === 'healthy')).toEqual([0, Math.max(...responses)])
+})

@@ -1,15 +1,19 @@
-// The lane of state, with a thin row for each node. It shows what works, which a node may not know yet: a leader that is
-// cut off is not drawn as a leader, and its followers wait.
+// The lane of state. It shows what works, which a node may not know yet: a leader that is cut off is not drawn as a leader,
+// and its followers wait until they have a response again. A node that leads or stops has its own row. The other voters
+// share one, and so do the other observers. While they differ, that row names those that are furthest from following.
 
 import { countUpTo } from '../../../base/core/binarySearch.ts'
 import { groupBy } from '../../../base/core/groupBy.ts'
 import { Labels, TrackColumns } from '../../../base/core/lanes/columns.ts'
 import type { Lane, Tone, Track } from '../../../base/core/lanes/lane.ts'
-import type { Trace } from '../../../base/core/trace/trace.ts'
+import type { Range } from '../../../base/core/range.ts'
+import { fieldOf, hasKind, hasRule, rowsOfKind, type Trace, timeOfRow, wordAt } from '../../../base/core/trace/trace.ts'
 import { leadershipsOf, outageAt, quorumHistory, type StateInterval } from '../results/history.ts'
 import { faultRowAt, unavailableLeaders, withEffectiveCuts } from '../results/workingLeader.ts'
 import type { QuorumWorld } from '../scenario/world.ts'
-import { raftNodeName } from '../trace/rows.ts'
+import { FETCH_TIMER, MISSED } from '../trace/events.ts'
+import { nodeNames, nodeOf, raftNodeName } from '../trace/rows.ts'
+import { FETCH_TIMER_RESET } from '../trace/rules.ts'
 import { roleTones } from './node.ts'
 
 /** Observers have rows only if all nodes fit. More voters share one row, which names the working leader. */
@@ -31,7 +35,27 @@ export function stateLaneOf(trace: Trace, world: QuorumWorld): Lane {
     return stateAt(node, at)?.role === 'Leader' && (own[countUpTo(own, at, ({ from }) => from) - 1]?.to ?? 0) <= at
   }
   const isCut = (ends: readonly number[], at: number): boolean =>
-    cuts.some((cut) => cut.at <= at && at < cut.until && ends.includes(cut.from) && ends.includes(cut.to))
+    cuts.some((cut) => cut.at <= at && at < cut.until && joins(cut, ends))
+
+  const nodes = [[...voters, ...observers], voters].find(({ length }) => length <= MAX_ROWS)
+  const { responses, losses } = fetchResultsOf(trace)
+  /** From each loss and each repair between a follower and a leader until the follower's next response. */
+  const gapsOf = (node: number, leader: number): Range[] => {
+    const heard = responses.get(node) ?? []
+    const starts = [
+      ...losses.filter((each) => each.node === node && each.leader === leader).map(({ at }) => at),
+      ...(unavailable.get(leader) ?? []).map(({ to }) => to),
+      ...cuts.filter((cut) => joins(cut, [node, leader])).map(({ until }) => until),
+    ]
+    return starts
+      .sort((a, b) => a - b)
+      .map((from) => ({ from, to: heard[countUpTo(heard, from - 1, ({ at }) => at)]?.at ?? Infinity }))
+  }
+  const gaps = new Map(nodes?.map((node) => [node, voters.map((leader) => gapsOf(node, leader))]))
+  const lacksResponse = (node: number, leader: number, at: number): boolean => {
+    const own = gaps.get(node)?.[voters.indexOf(leader)] ?? []
+    return at < (own[countUpTo(own, at, ({ from }) => from) - 1]?.to ?? 0)
+  }
 
   const lookOfNode = (node: number, at: number): Look => {
     const [state, outage] = [stateAt(node, at), outageAt(history, node, at)]
@@ -40,7 +64,7 @@ export function stateLaneOf(trace: Trace, world: QuorumWorld): Lane {
     if (role === 'Leader' && !leads(node, at)) return ['fault', 'cut off', state]
     if (role !== 'Follower')
       return [roleTones.get(role) ?? 'plain', role === 'Prospective' ? 'pre-vote' : role.toLowerCase(), state]
-    if (!leads(leader, at) || isCut([node, leader], at))
+    if (!leads(leader, at) || isCut([node, leader], at) || lacksResponse(node, leader, at))
       return ['plain', `waits for ${raftNodeName(trace, leader)}`, state]
     return ['healthy', observers.includes(node) ? 'observer' : 'follower', state]
   }
@@ -58,13 +82,58 @@ export function stateLaneOf(trace: Trace, world: QuorumWorld): Lane {
     ...unavailableLeaders(trace, world).flatMap(({ from, to }) => [from, to]),
     ...cuts.flatMap(({ at, until }) => [at, until]),
   ]
-  const rowOf = (node: number): Track => {
-    const instants = [...changes, ...history.of(node).states.map(({ at }) => at)]
-    return { ...trackOf(trace, labels, instants, (at) => lookOfNode(node, at)), name: raftNodeName(trace, node) }
+  const rowOf = (group: readonly number[]): Track => {
+    const instants = group.flatMap((node) => [
+      ...history.of(node).states.map(({ at }) => at),
+      ...(gaps.get(node) ?? []).flat().flatMap(({ from, to }) => [from, to]),
+    ])
+    const lookAt = (at: number): Look =>
+      sharedLook(
+        trace,
+        group,
+        group.map((node) => lookOfNode(node, at)),
+      )
+    return { ...trackOf(trace, labels, [...changes, ...instants], lookAt), name: nodeNames(trace, group) }
   }
-  const nodes = [[...voters, ...observers], voters].find(({ length }) => length <= MAX_ROWS)
-  const tracks = nodes?.map(rowOf) ?? [trackOf(trace, labels, changes, lookOfQuorum)]
+  const apart = new Set([...leadershipsOf(history), ...history.outages].map(({ node }) => node))
+  const groups = groupBy(nodes ?? [], (node) =>
+    apart.has(node) ? node : voters.includes(node) ? 'voters' : 'observers',
+  )
+  const tracks = nodes ? [...groups.values()].map(rowOf) : [trackOf(trace, labels, changes, lookOfQuorum)]
   return { id: 'state', name: nodes ? 'Roles' : 'Leader', about: '', labels: labels.texts, tracks }
+}
+
+const joins = ({ from, to }: QuorumWorld['cuts'][number], ends: readonly number[]): boolean =>
+  ends.includes(from) && ends.includes(to)
+
+/** `node` is the follower, and `at` is in ms. */
+type FetchResult = { readonly node: number; readonly at: number; readonly leader?: number }
+
+/** The successful Fetch responses of each node, and all lost Fetches and responses. */
+function fetchResultsOf(trace: Trace): {
+  responses: ReadonlyMap<number, readonly FetchResult[]>
+  losses: FetchResult[]
+} {
+  const [responses, losses]: FetchResult[][] = [[], []]
+  for (const row of rowsOfKind(trace, FETCH_TIMER, MISSED)) {
+    const [node, at] = [nodeOf(trace, row), timeOfRow(trace, row)]
+    const lost = hasKind(trace, row, MISSED) && wordAt(trace, row, 'message')
+    if (lost === 'Fetch') losses.push({ node, at, leader: fieldOf(trace, row, 'to') })
+    else if (lost === 'Fetch answer') losses.push({ node: fieldOf(trace, row, 'to'), at, leader: node })
+    else if (hasRule(trace, row, FETCH_TIMER_RESET)) responses.push({ node, at })
+  }
+  return { responses: groupBy(responses, ({ node }) => node), losses }
+}
+
+/** How far a node is from following a leader. */
+const distanceOf = ([tone, , state]: Look): number =>
+  tone === 'healthy' ? 0 : state?.role === 'Follower' ? 1 : 3 + ['Prospective', 'Candidate'].indexOf(state?.role ?? '')
+
+/** `looks` has the look of each of `nodes`. */
+function sharedLook(trace: Trace, nodes: readonly number[], looks: readonly Look[]): Look {
+  const [tone, label, state] = looks.reduce((a, b) => (distanceOf(b) > distanceOf(a) ? b : a))
+  const alike = nodes.filter((_, n) => looks[n][1] === label)
+  return [tone, alike.length < nodes.length ? `${nodeNames(trace, alike)}: ${label}` : label, state]
 }
 
 /** The look can change only at `instants`. A span goes on while its label stays the same. */
