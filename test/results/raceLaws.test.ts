@@ -6,6 +6,8 @@ import { buildLanes } from '../../src/base/core/lanes/laneBuilder.ts'
 import { partOf } from '../../src/base/scenario/labs.ts'
 import { parse } from '../../src/entry/library/index.ts'
 import { conditionalLaws } from '../support/conditionalLaws.ts'
+import { randomEditsOf, timedExamples } from '../support/editedExamples.ts'
+import { sampled } from '../support/sample.ts'
 
 function racesOf(scenario) {
   const { traces, model } = runScenario(scenario)
@@ -25,6 +27,14 @@ function checkRaces(scenario, applies = (_law) => {}) {
       if (!holds) broken.push({ name, ...race })
     }
     if (stoppedBy) law('only a stopped period has a reason', end === 'stopped' || end === 'reset')
+    if (end === 'expired' && ['delivery', 'max-block'].includes(race.timer))
+      law('a failure names its exception', /\wException$/.test(race.outcome))
+    if (
+      ['setup', 'request'].includes(race.timer) &&
+      ['response', 'connection'].includes(stoppedBy) &&
+      endedAt > armedAt
+    )
+      law('a response has a request', exchange || scenario.lab === 'quorum')
     if (!exchange) continue
     const steps = [exchange.sentAt, exchange.arrivedAt, exchange.respondedAt, exchange.receivedAt]
     const times = [armedAt, ...steps.map((at) => at ?? Infinity)]
@@ -40,11 +50,18 @@ function checkRaces(scenario, applies = (_law) => {}) {
 }
 
 const minimums = {
+  'a failure names its exception': 1,
+  'a response has a request': 4,
   'only a stopped period has a reason': 4,
   'a response is back when it stops the timer': 4,
   'an expired timer has no response in time': 2,
 }
 conditionalLaws('each timer agrees with its request', { cases: 50, minimums }, checkRaces)
+
+test.each(sampled(timedExamples))('each timer of $id agrees with its request, also after edits', (preset) => {
+  checkRaces(preset.scenario)
+  for (const [, scenario] of randomEditsOf(preset, 20_000)) checkRaces(scenario)
+})
 
 const firstExpiry = (file, id) => racesOf(parse(file)).find(({ timer, end }) => timer === id && end === 'expired')
 
@@ -60,5 +77,32 @@ test('a Fetch that the leader holds for 500 ms is too late for a fetch timeout o
     arrivedAt: at + 20,
     respondedAt: at + 520,
     receivedAt: at + 540,
+  })
+})
+
+test('a SYN-ACK is too late on a link whose round trip is longer than the setup timeout', () => {
+  const variants = [{ kafka: '3.9', config: { 'socket.connection.setup.timeout.ms': 100 } }]
+  const { armedAt: at, exchange } = firstExpiry(
+    { lab: 'client', until: 4000, world: { latency: 200 }, variants },
+    'setup',
+  )
+  expect(exchange).toEqual({
+    request: 'SYN',
+    sentAt: at,
+    arrivedAt: at + 200,
+    respondedAt: at + 200,
+    receivedAt: at + 400,
+  })
+})
+
+test('the response of a paused broker is followed beyond the request timeout', () => {
+  const world = { nodes: 1, latency: 10, faults: [{ kind: 'pause', node: 0, at: 0, until: 40_000 }] }
+  const { exchange } = firstExpiry({ lab: 'client', until: 50_000, world, variants: [{ kafka: '3.9' }] }, 'request')
+  expect(exchange).toEqual({
+    request: 'ApiVersions',
+    sentAt: 20,
+    arrivedAt: 30,
+    respondedAt: 40_000,
+    receivedAt: 40_010,
   })
 })

@@ -87,7 +87,7 @@ export type TimerPeriod = {
   readonly input?: string | undefined
   /** Its length before jitter, if it has jitter. */
   readonly nominal?: number | undefined
-  /** What its expiry does, if that is not obvious: `send() fails`. */
+  /** What its expiry does, if that is not obvious: `record fails with TimeoutException`. */
   readonly outcome?: string | undefined
   /** From `from` until `armedAt`, the timer was armed about `every` ms, and never got closer to its limit than usual. */
   readonly routine?: { readonly from: number; readonly every: number; readonly times: RoutineTimes } | undefined

@@ -22,6 +22,7 @@ import { transcript } from '../../models/client/explain/transcript.ts'
 import { failingLimitOf } from '../../models/client/results/deadline.ts'
 import { describeLastingStall } from '../../models/client/results/stalledHandshake.ts'
 import { withRespondingNode } from '../../models/client/results/waits.ts'
+import { clientExchanges } from '../../models/client/timers/exchange.ts'
 import { clientTimers } from '../../models/client/timers/timers.ts'
 import { clientRuleText } from '../../models/client/trace/ruleTexts.ts'
 import { answers } from './answers.ts'
@@ -64,6 +65,7 @@ export const model: LabModel = {
     return unmetFaults(events, trace, scenario, { endsAt, longestBreak: metadata ? 0 : Infinity })
   },
   remedies,
+  exchangeOf: clientExchanges((scenario, variant) => compileConnections(scenario, variant).world),
   timers: clientTimers,
   resultOf: connectionResult,
   statements,

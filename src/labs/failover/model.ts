@@ -4,6 +4,7 @@ import type { LabModel } from '../../analysis/results/labModel.ts'
 import { lasting } from '../../analysis/results/remedy.ts'
 import type { Trace } from '../../base/core/trace/trace.ts'
 import { asSimulated } from '../../base/scenario/detail.ts'
+import { clientExchanges } from '../../models/client/timers/exchange.ts'
 import { answers } from './answers.ts'
 import { compileWithGroup } from './consumers/compile.ts'
 import { modelWithGroup, type TraceModel } from './consumers/model.ts'
@@ -74,6 +75,10 @@ export const model: LabModel = {
       ],
     }
   },
+  exchangeOf: clientExchanges((scenario, variant) => {
+    const { world, producer } = compile(reductionOf(scenario)?.scenario ?? scenario, variant)
+    return { ...world, producer }
+  }),
   timers: (scenario, variant) => failoverTimers(scenario)[variant],
   waits: (trace, ...rest) => modelOf(trace).waits(trace, ...rest),
   machines(trace, scenario, variant) {

@@ -6,7 +6,7 @@
 // for the period that expires. All times are in ms.
 
 import { forecastsOf, RoutineRecorder } from '../routineTimes.ts'
-import type { PeriodEnd, TimerPeriod } from '../timers.ts'
+import type { PeriodEnd, PeriodStop, TimerPeriod } from '../timers.ts'
 
 /** A timer of one node. */
 export type WatchedTimer = Pick<TimerPeriod, 'timer' | 'node' | 'peer' | 'waitsFor' | 'outcome'> & {
@@ -35,6 +35,7 @@ type Entry = {
   startDelay: number
   endDelay: number
   end: PeriodEnd
+  stoppedBy: PeriodStop | undefined
   armedRow: number
   endRow: number
   nominal: number | undefined
@@ -99,6 +100,7 @@ function periodOf(entry: Entry): TimerPeriod {
     end,
     armedRow,
     endRow,
+    stoppedBy: entry.stoppedBy,
     nominal,
     routine,
   }
@@ -149,8 +151,8 @@ export class Stopwatch {
     this.end('reset', -1)
   }
 
-  stop(row = -1): void {
-    this.end('stopped', row)
+  stop(row = -1, by?: PeriodStop): void {
+    this.end('stopped', row, undefined, by)
   }
 
   /** Ends the running period, which has expired unless its deadline is still ahead. */
@@ -192,6 +194,7 @@ export class Stopwatch {
       startDelay,
       endDelay,
       end,
+      stoppedBy: undefined,
       armedRow,
       endRow,
       nominal,
@@ -206,15 +209,18 @@ export class Stopwatch {
     return Math.max(0, this.log.now() - endedAt)
   }
 
-  private end(end: PeriodEnd, row: number, at?: number): void {
+  private end(end: PeriodEnd, row: number, at?: number, by?: PeriodStop): void {
     if (!this.isRunning) return
     this.isRunning = false
     const endedAt = at ?? this.log.now()
     const used = endedAt - this.armedAt
     const isRoutine = (end !== 'expired' || this.timer.isInterval) && this.isUsual(used)
-    if (isRoutine && this.stretch && this.continues(this.stretch)) this.fold(this.stretch, endedAt, end, row)
-    else {
+    if (isRoutine && this.stretch && this.continues(this.stretch)) {
+      this.fold(this.stretch, endedAt, end, row)
+      this.stretch.stoppedBy = by
+    } else {
       const entry = this.entryUntil(endedAt, end, row)
+      entry.stoppedBy = by
       this.log.entries.push(entry)
       this.stretch = isRoutine ? entry : undefined
       this.overdue = !isRoutine && end === 'expired' ? entry : undefined

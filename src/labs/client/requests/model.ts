@@ -13,6 +13,7 @@ import { topics } from '../../../models/client/explain/topics.ts'
 import { transcript } from '../../../models/client/explain/transcript.ts'
 import { describeLastingStall } from '../../../models/client/results/stalledHandshake.ts'
 import { withCallTimes } from '../../../models/client/scenario/callTimes.ts'
+import { clientExchanges } from '../../../models/client/timers/exchange.ts'
 import { clientTimers } from '../../../models/client/timers/timers.ts'
 import { addRuleTexts } from '../../../models/client/trace/ruleTexts.ts'
 import { model as client } from '../model.ts'
@@ -47,6 +48,7 @@ export const model: LabModel = {
     ...incidentNotes(trace, scenario, variant),
   ],
   waits: (trace, scenario, variant) => waitsOf(trace, clientTimers(scenario, variant)),
+  exchangeOf: clientExchanges((scenario, variant) => clientInputOf(scenario, variant).world),
   valueAt,
   keyRow: (trace, scenario, variant, measure) => keyRowIn(trace, measure) ?? keepingRowOf(trace, scenario, variant),
   events: {

@@ -56,7 +56,7 @@ export class HeartbeatChannel {
     const isUnreachable = this.target === NO_LEADER || voters.silent.includes(this.target)
     if (isAvailable && !isUnreachable) {
       this.inFlight = undefined
-      this.stopwatch?.stop()
+      this.stopwatch?.stop(-1, 'response')
       heartbeat.onResponse()
       this.failureRow = undefined
       return

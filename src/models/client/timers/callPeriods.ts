@@ -55,7 +55,6 @@ export class CallPeriods {
     const outcome = wordAt(list.trace, row, 'outcome')
     const isExpired =
       call && at >= call.deadline && why !== API_RETRIES_EXHAUSTED && outcome !== 'response' && outcome !== 'metadata'
-    if (isExpired && outcome === 'TimeoutException') call.outcome = `${wordAt(list.trace, row, 'what')} fails`
     list.end(call, row, isExpired ? 'expired' : 'stopped')
     for (const period of this.unsent.values()) list.end(period, row)
     if (row === this.lastRow) list.stopAll(row)

@@ -89,7 +89,10 @@ export class ConnectionPeriods {
   private onConnect(row: number, at: number): void {
     const { list, world } = this
     const more = this.drawn('setup', world.config.setupTimeoutMax, 'socket.connection.setup.timeout.max.ms')
-    this.setup = list.arm('setup', row, at + fieldOf(list.trace, row, 'setupTimeout'), 'a connection', more)
+    this.setup = list.arm('setup', row, at + fieldOf(list.trace, row, 'setupTimeout'), 'a connection', {
+      ...more,
+      losses: this.kernel.lostSyns,
+    })
     this.address = fieldOf(list.trace, row, 'address')
     this.idle = list.arm('idle', row, at + (world.config.maxIdle ?? Infinity), 'traffic')
     this.idleLimit = undefined

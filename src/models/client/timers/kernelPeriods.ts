@@ -23,7 +23,8 @@ export class KernelPeriods {
   private attempt: OpenPeriod | undefined
   private nextSyn: OpenPeriod | undefined
   private arp: OpenPeriod | undefined
-  private lostSyns: number[] = []
+  /** When each SYN of the latest attempt was lost, in ms. */
+  lostSyns: number[] = []
   private connectRow = -1
   private heardRow = -1
   /** The round trip of the handshake in ms. */

@@ -77,6 +77,7 @@ export class PeriodList {
       deadline: Math.max(deadline, armedAt),
       endedAt: this.trace.until,
       end: 'running',
+      stoppedBy: undefined,
       armedRow: row,
       endRow: -1,
     }

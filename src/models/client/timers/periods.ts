@@ -9,6 +9,7 @@ import { POLL } from '../trace/events.ts'
 import { CallPeriods } from './callPeriods.ts'
 import { ConnectionPeriods } from './connectionPeriods.ts'
 import { MetadataPeriods } from './metadataPeriods.ts'
+import { explainEnds } from './periodEnds.ts'
 import { intervalIds, JITTER, PeriodList } from './periodList.ts'
 import { PollPeriods } from './pollPeriods.ts'
 import { ProducerPeriods } from './producerPeriods.ts'
@@ -34,7 +35,9 @@ export function clientPeriods(trace: Trace, { world, jitter }: ClientInput, clie
       calls.row(row, at[slot], kind[slot], rule[slot])
       metadata.row(row, at[slot], kind[slot], rule[slot])
     }
-  return list.finish()
+  const periods = list.finish()
+  explainEnds(trace, periods)
+  return periods
 }
 
 /** A client's periods with 1 entry for each routine stretch, as a lane group has them. */

@@ -8,9 +8,6 @@ import * as kind from '../trace/producerEvents.ts'
 import * as rule from '../trace/producerRules.ts'
 import { type OpenPeriod, type PeriodList, revise } from './periodList.ts'
 
-const SEND_FAILS = { outcome: 'send() fails' }
-const BATCH_FAILS = { outcome: 'records fail' }
-
 export class ProducerPeriods {
   /** The blocked send() calls, by record. */
   private readonly sends = new Map<number, OpenPeriod | undefined>()
@@ -37,10 +34,7 @@ export class ProducerPeriods {
         const deadline = fieldOf(trace, row, 'deadline')
         if (sends.get(record)?.deadline === deadline) break
         list.end(sends.get(record), row)
-        sends.set(
-          record,
-          list.arm('max-block', row, deadline, what === kind.AWAITS ? 'metadata' : 'buffer memory', SEND_FAILS),
-        )
+        sends.set(record, list.arm('max-block', row, deadline, what === kind.AWAITS ? 'metadata' : 'buffer memory'))
         break
       }
       case kind.APPEND:
@@ -83,8 +77,7 @@ export class ProducerPeriods {
     const what = wordAt(list.trace, row, 'what')
     const deadline = fieldOf(list.trace, row, 'deadline')
     if (what === 'close') calls.set(row, list.arm('close', row, deadline, 'pending records'))
-    if (what === 'partitionsFor')
-      calls.set(row, list.arm('max-block', row, deadline, 'metadata', { outcome: 'partitionsFor() fails' }))
+    if (what === 'partitionsFor') calls.set(row, list.arm('max-block', row, deadline, 'metadata'))
   }
 
   private endCall(calls: Map<number, OpenPeriod | undefined>, key: number, row: number, why: number): void {
@@ -117,7 +110,6 @@ export class ProducerPeriods {
         row,
         fieldOf(trace, row, 'expiresAt'),
         isTotal ? 'an acknowledgment' : 'its turn to be sent',
-        BATCH_FAILS,
       )
   }
 

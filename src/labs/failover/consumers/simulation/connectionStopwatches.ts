@@ -32,7 +32,7 @@ export class ConnectionStopwatches {
     const { request, setup } = this.of(node)
     const { state, attemptAt, setupTimeout, failedConnectAttempts } = client.connection(node)
     if (state === 'CONNECTING') setup.start(setupTimeout, now - attemptAt)
-    else setup.stop()
+    else setup.stop(-1, state === 'CHECKING_API_VERSIONS' ? 'connection' : undefined)
     if (setup.isRunning) setup.nominal = Math.round(nominalBackoff(this.setupBackoff, failedConnectAttempts))
     const oldest = client.inFlight.get(node)?.find(({ timeout }) => timeout === client.config.requestTimeout)
     if (oldest) request.start(oldest.timeout, now - oldest.sentAt)
@@ -43,7 +43,7 @@ export class ConnectionStopwatches {
   afterSelect(): void {
     const { received, connected, disconnected } = this.client.network
     for (const { channel } of received) {
-      this.of(channel.node).request.stop()
+      this.of(channel.node).request.stop(-1, 'response')
       this.update(channel.node)
     }
     for (const { node } of connected) this.update(node)

@@ -1,0 +1,77 @@
+// Says what has stopped a client's timer, and which error its expiry gives the application.
+
+import { groupBy } from '../../../base/core/groupBy.ts'
+import type { PeriodStop } from '../../../base/core/timers.ts'
+import { causeOf, hasKind, kindOf, rowsOfKind, type Trace, timeOfRow, wordAt } from '../../../base/core/trace/trace.ts'
+import { type AttemptEnd, endOf } from '../results/connectionAttempts.ts'
+import { CONNECTED, RECEIVE, STATE, UNBLOCKED } from '../trace/events.ts'
+import { CALLBACK, PARTITIONS, THREW } from '../trace/producerEvents.ts'
+import type { OpenPeriod } from './periodList.ts'
+
+/** The timers that wait for a broker on one connection. */
+const connectionTimers = new Set(['setup', 'syn-retries', 'tcp-retries', 'arp', 'request', 'api-versions'])
+/** The timers whose expiry can fail a record or a call. */
+const failingTimers = new Set([...connectionTimers, 'keepalive', 'idle', 'delivery', 'max-block', 'api', 'close'])
+
+const stops: { readonly [end in AttemptEnd]?: PeriodStop } = {
+  refused: 'refusal',
+  unreachable: 'unreachable',
+  reset: 'connection reset',
+  kernel: 'other timeout',
+  'setup timeout': 'other timeout',
+  'request timeout': 'other timeout',
+  'idle timeout': 'other timeout',
+  rebootstrap: 'other timeout',
+}
+
+/** Sets `stoppedBy` and `outcome` of all periods of a run. */
+export function explainEnds(trace: Trace, periods: readonly OpenPeriod[]): void {
+  for (const period of periods)
+    if (period.end === 'stopped' && period.endRow >= 0) period.stoppedBy = stopOf(trace, period)
+  const expired = groupBy(
+    periods.filter(({ end }) => end === 'expired'),
+    ({ endRow }) => endRow,
+  )
+  const counts = new Map<number, number>()
+  for (const row of [...rowsOfKind(trace, CALLBACK, THREW, PARTITIONS), ...rowsOfKind(trace, UNBLOCKED)]) {
+    const error = wordAt(trace, row, 'outcome')
+    if (!error.endsWith('Exception')) continue
+    // An earlier expiry has only led to a retry.
+    for (
+      let cause = row;
+      cause >= 0 && timeOfRow(trace, cause) === timeOfRow(trace, row);
+      cause = causeOf(trace, cause)
+    ) {
+      const timeouts = expired.get(cause)?.filter(({ timer }) => failingTimers.has(timer))
+      if (!timeouts?.length) continue
+      const count = (counts.get(cause) ?? 0) + 1
+      counts.set(cause, count)
+      for (const period of timeouts) period.outcome = `${failureOf(trace, row, count)} ${error}`
+      break
+    }
+  }
+}
+
+/** After max.block.ms, send() returns a future that has failed (KafkaProducer.doSend catches each ApiException). */
+function failureOf(trace: Trace, row: number, records: number): string {
+  if (hasKind(trace, row, THREW)) return 'send() throws'
+  if (hasKind(trace, row, PARTITIONS)) return 'partitionsFor() throws'
+  const call = hasKind(trace, row, UNBLOCKED) ? wordAt(trace, row, 'what') : 'send()'
+  if (call !== 'send()') return `${call} fails with`
+  return records > 1 ? 'records fail with' : 'record fails with'
+}
+
+function stopOf(trace: Trace, { timer, endRow }: OpenPeriod): PeriodStop | undefined {
+  if (!failingTimers.has(timer) || timer === 'idle') return undefined
+  const at = timeOfRow(trace, endRow)
+  for (let row = endRow; row >= 0 && timeOfRow(trace, row) === at; row = causeOf(trace, row)) {
+    const what = kindOf(trace, row)
+    if (what === RECEIVE) return 'response'
+    if (what === CONNECTED) return 'connection'
+    const end = endOf(trace, row, what)
+    if (end) return stops[end]
+    // The end of a batch or a call follows from an event of a connection. A connection's own timer ends with that event.
+    if (connectionTimers.has(timer) && what !== STATE) break
+  }
+  return undefined
+}
