@@ -55,9 +55,14 @@ test.each([
     ['pending no response from broker 1', 'healthy broker 1 is ready'],
   ],
   [
+    'a record that fails without retries',
+    { ...editedPreset('retries-add-up', { 'fault.1.end': 70_000, 'request.timeout.ms': 10_000 }), until: 80_000 },
+    ['pending no response from broker 1', 'plain connected, nothing to send'],
+  ],
+  [
     'a dropped connection',
     example('idle', 3),
-    ['healthy 3 brokers are ready', 'failed dropped · to broker 1', 'pending no response from broker 1'],
+    ['plain connected, nothing to send', 'failed dropped · to broker 1', 'pending no response from broker 1'],
   ],
 ])('the first long states with %s', (_, scenario, expected) => {
   const { labels, tracks } = lanesOf(scenario).state

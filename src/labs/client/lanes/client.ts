@@ -24,6 +24,7 @@ import { phasesOf } from './connectionPhases.ts'
 import { PollLoopLane } from './pollLoop.ts'
 import { producerIdLanes } from './producerId.ts'
 import { stateLane } from './state.ts'
+import { unusedPhasesOf } from './unusedPhases.ts'
 
 /** The timeouts that the poll loop detects, by rule. They are drawn as dots on its lane. */
 const detectedTimeoutLabels = new Map<number, string>([
@@ -203,6 +204,7 @@ class ClientLanePass implements RowPass {
     const phases = phasesOf(this.trace, this.world, periods)
     for (const phase of phases)
       if (phase.kind === 'silent') this.connections[subjectOf(this.trace, phase.row)]?.states.silences.push(phase)
+    const unused = this.world.producer || this.world.apiCall ? unusedPhasesOf(this.trace, phases) : []
     const brokers = this.brokers.map((lane) => lane.finish(until, this.producer !== undefined))
     const above = this.producer?.finish(until) ?? [this.caller.finish(until), ...producerIdLanes(this.trace)]
     const targets = [...this.targets].map(([id, lane]): Lane => {
@@ -212,7 +214,7 @@ class ClientLanePass implements RowPass {
     return {
       lanes: [...above, this.loop.finish(until), ...targets, ...withRoles(brokers)],
       periods: foldClientPeriods(periods),
-      state: stateLane(phases, until),
+      state: stateLane([...phases, ...unused], until),
     }
   }
 

@@ -11,9 +11,9 @@ import { REQUEST_TIMED_OUT } from '../../../models/client/trace/rules.ts'
 /**
  * `silent`: a request gets no response in the usual time. `dropped`: a load balancer has dropped the connection.
  * `failing`: attempts fail at once, or back off. `opening`: an attempt succeeds in the usual time, or is to a bootstrap
- * server, which the client no longer needs once another broker is ready.
+ * server, which the client no longer needs once another broker is ready. `unused`: see unusedPhases.ts.
  */
-export type PhaseKind = 'closed' | 'silent' | 'connecting' | 'failing' | 'dropped' | 'ready' | 'opening'
+export type PhaseKind = 'closed' | 'silent' | 'connecting' | 'failing' | 'dropped' | 'unused' | 'ready' | 'opening'
 
 /** Times are in ms. The phases of a connection can overlap. */
 export type Phase = { kind: PhaseKind; readonly broker: string; readonly from: number; to: number; row: number }

@@ -13,6 +13,7 @@ const styles: readonly Style[] = [
   ['connecting', 'pending', (brokers) => `connecting to ${brokers}`],
   ['failing', 'pending', (brokers) => `cannot connect to ${brokers}`],
   ['dropped', 'failed', (brokers) => `dropped · to ${brokers}`],
+  ['unused', 'plain', () => 'connected, nothing to send'],
   ['ready', 'healthy', (brokers, count) => `${brokers} ${count > 1 ? 'are' : 'is'} ready`],
   ['opening', 'pending', (brokers) => `connecting to ${brokers}`],
 ]

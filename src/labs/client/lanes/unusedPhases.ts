@@ -1,0 +1,55 @@
+// Finds the times in which a ready connection says nothing about its broker. Times are in ms.
+//
+// For example, a broker stops responding to Produce requests, and the only record fails at 10 s. The producer connects
+// again, but has nothing left to send. A green bar from 10 s would look like a recovery.
+
+import type { Range } from '../../../base/core/range.ts'
+import {
+  fieldOf,
+  hasKind,
+  rowsOfKind,
+  subjectAt,
+  type Trace,
+  timeOfRow,
+  wordAt,
+} from '../../../base/core/trace/trace.ts'
+import { BLOCKED, FAULT, UNBLOCKED } from '../../../models/client/trace/events.ts'
+import { ASKED, CALLBACK, PARTITIONS, THREW } from '../../../models/client/trace/producerEvents.ts'
+import type { Phase } from './connectionPhases.ts'
+
+/** Shorter pauses are part of steady traffic. */
+const MIN_PAUSE_MS = 2000
+
+/** The parts of the ready phases in which no record or call is pending, from when their broker has a fault. */
+export function unusedPhasesOf(trace: Trace, phases: readonly Phase[]): Phase[] {
+  // A lost message has no end, but does not last either.
+  const faults = rowsOfKind(trace, FAULT).filter((row) => wordAt(trace, row, 'what') !== 'lose message')
+  const ready = phases.filter(({ kind }) => kind === 'ready')
+  return pausesOf(trace).flatMap((pause) =>
+    ready.flatMap((phase): Phase | [] => {
+      const [start, to] = [Math.max(pause.from, phase.from), Math.min(pause.to, phase.to)]
+      if (start >= to) return []
+      const fault = faults.find(
+        (row) =>
+          subjectAt(trace, row).name === phase.broker &&
+          timeOfRow(trace, row) < to &&
+          fieldOf(trace, row, 'until') > start,
+      )
+      return fault === undefined ? [] : { ...phase, kind: 'unused', from: Math.max(start, timeOfRow(trace, fault)), to }
+    }),
+  )
+}
+
+function pausesOf(trace: Trace): Range[] {
+  const starts = rowsOfKind(trace, ASKED, BLOCKED).filter(
+    (row) => !hasKind(trace, row, ASKED) || ['send', 'partitionsFor'].includes(wordAt(trace, row, 'what')),
+  )
+  const ends = [...rowsOfKind(trace, CALLBACK, THREW, PARTITIONS), ...rowsOfKind(trace, UNBLOCKED)].sort(
+    (a, b) => a - b,
+  )
+  // Nothing is pending between the nth end and the start after the nth.
+  return ends.flatMap((row, n) => {
+    const [from, to] = [timeOfRow(trace, row), n + 1 < starts.length ? timeOfRow(trace, starts[n + 1]) : trace.until]
+    return to - from > MIN_PAUSE_MS ? { from, to } : []
+  })
+}
