@@ -1,6 +1,7 @@
 // The lane of state. It shows what works, which a node may not know yet: a leader that is cut off is not drawn as a leader,
-// and its followers wait until they have a response again. A node that leads or stops has its own row. The other voters
-// share one, and so do the other observers. While they differ, that row names those that are furthest from following.
+// and its followers wait until they have a response again. The 2 voters that matter most have their own rows. The others
+// share one, and so do the observers. While they differ, that row names those that are furthest from following. The
+// number of rows does not depend on the run, so the lanes below stay in place while a user drags a timer.
 
 import { countUpTo } from '../../../base/core/binarySearch.ts'
 import { groupBy } from '../../../base/core/groupBy.ts'
@@ -16,8 +17,8 @@ import { nodeNames, nodeOf, raftNodeName } from '../trace/rows.ts'
 import { FETCH_TIMER_RESET } from '../trace/rules.ts'
 import { roleTones } from './node.ts'
 
-/** Observers have rows only if all nodes fit. More voters share one row, which names the working leader. */
-const MAX_ROWS = 5
+/** Observers have a row only up to this many nodes. More voters share one row, which names the working leader. */
+const MAX_NODES = 5
 
 type Look = readonly [tone: Tone, label: string, state?: StateInterval | undefined]
 
@@ -37,7 +38,7 @@ export function stateLaneOf(trace: Trace, world: QuorumWorld): Lane {
   const isCut = (ends: readonly number[], at: number): boolean =>
     cuts.some((cut) => cut.at <= at && at < cut.until && joins(cut, ends))
 
-  const nodes = [[...voters, ...observers], voters].find(({ length }) => length <= MAX_ROWS)
+  const nodes = [[...voters, ...observers], voters].find(({ length }) => length <= MAX_NODES)
   const { responses, losses } = fetchResultsOf(trace)
   /** From each loss and each repair between a follower and a leader until the follower's next response. */
   const gapsOf = (node: number, leader: number): Range[] => {
@@ -95,9 +96,11 @@ export function stateLaneOf(trace: Trace, world: QuorumWorld): Lane {
       )
     return { ...trackOf(trace, labels, [...changes, ...instants], lookAt), name: nodeNames(trace, group) }
   }
-  const apart = new Set([...leadershipsOf(history), ...history.outages].map(({ node }) => node))
+  const leaders = leadershipsOf(history).toSorted((a, b) => a.at - b.at)
+  const notable = [...leaders.slice(0, 1), ...history.outages, ...leaders, ...losses].map(({ node }) => node)
+  const apart = [...new Set([...notable, ...voters])].filter((node) => voters.includes(node)).slice(0, 2)
   const groups = groupBy(nodes ?? [], (node) =>
-    apart.has(node) ? node : voters.includes(node) ? 'voters' : 'observers',
+    apart.includes(node) ? node : voters.includes(node) ? 'voters' : 'observers',
   )
   const tracks = nodes ? [...groups.values()].map(rowOf) : [trackOf(trace, labels, changes, lookOfQuorum)]
   return { id: 'state', name: nodes ? 'Roles' : 'Leader', about: '', labels: labels.texts, tracks }
@@ -127,7 +130,11 @@ function fetchResultsOf(trace: Trace): {
 
 /** How far a node is from following a leader. */
 const distanceOf = ([tone, , state]: Look): number =>
-  tone === 'healthy' ? 0 : state?.role === 'Follower' ? 1 : 3 + ['Prospective', 'Candidate'].indexOf(state?.role ?? '')
+  tone === 'healthy'
+    ? 0
+    : state?.role === 'Follower'
+      ? 1
+      : 3 + ['Prospective', 'Candidate', 'Leader'].indexOf(state?.role ?? '')
 
 /** `looks` has the look of each of `nodes`. */
 function sharedLook(trace: Trace, nodes: readonly number[], looks: readonly Look[]): Look {
