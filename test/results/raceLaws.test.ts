@@ -3,6 +3,7 @@
 import { expect, test } from 'vitest'
 import { runScenario } from '../../src/analysis/results/runScenario.ts'
 import { buildLanes } from '../../src/base/core/lanes/laneBuilder.ts'
+import { presetOf } from '../../src/base/scenario/findPreset.ts'
 import { partOf } from '../../src/base/scenario/labs.ts'
 import { parse } from '../../src/entry/library/index.ts'
 import { conditionalLaws } from '../support/conditionalLaws.ts'
@@ -105,4 +106,12 @@ test('the response of a paused broker is followed beyond the request timeout', (
     respondedAt: 40_000,
     receivedAt: 40_010,
   })
+})
+
+test('the timer that closes a connection names the error of its record', () => {
+  const failures = racesOf(presetOf('unanswered-request').scenario).filter(({ outcome }) => outcome)
+  expect(failures.slice(0, 2)).toMatchObject([
+    { timer: 'tcp-retries', outcome: 'record fails with NetworkException' },
+    { timer: 'request', outcome: 'record fails with NetworkException' },
+  ])
 })

@@ -23,15 +23,15 @@ test('each timer says how it ends, or that the release lacks it', () =>
   expect(captionsOf(example('offline-servers'))).toEqual([
     [
       '254 s: 2 kernel timeouts',
-      '60 s, send() fails',
+      '60 s, record fails with TimeoutException',
       'not in this release',
       '127 s for broker 1, then broker 2, expires twice',
     ],
     [
       '20 s: 2 setup timeouts',
-      '60 s, with 40 s left',
+      '60 s, response with 40 s left',
       '10 s for broker 1, then broker 2, expires twice',
-      '127 s, not reached',
+      '127 s, ended by another timeout',
     ],
   ]))
 
@@ -45,7 +45,7 @@ test('a timer that no longer expires keeps its lane, with the time left', () =>
 
 test('a limit beyond the axis is a figure, and has no grip', () => {
   const { labels, grips } = drawPicture(example('offline-servers').groups, { from: 0, to: 50_000 }, 1104)
-  expect(labels.map(({ text }) => text)).toContain('60 s, with 40 s left ›')
+  expect(labels.map(({ text }) => text)).toContain('60 s, response with 40 s left ›')
   expect(grips.map(({ timerName }) => timerName)).toEqual(['Setup timeout'])
 })
 

@@ -1,7 +1,7 @@
 // The connection attempts of a run: when each started, when it became ready, and how it ended.
 
 import { memoize } from '../../../base/core/memoize.ts'
-import { rules } from '../../../base/core/trace/rules.ts'
+import { type Rule, rules } from '../../../base/core/trace/rules.ts'
 import {
   armedByOf,
   causeOf,
@@ -173,23 +173,22 @@ function applyRow(trace: Trace, row: number, what: number, attempt: ConnectionAt
 }
 
 /** How a row of the kind `what` ends its connection. Undefined if it does not. */
-export function endOf(trace: Trace, row: number, what: number): AttemptEnd | undefined {
+export const endOf = (trace: Trace, row: number, what: number): AttemptEnd | undefined =>
+  endByEvent(what, ruleOf(trace, row))
+
+export function endByEvent(what: number, why: Rule): AttemptEnd | undefined {
   if (what === kind.KERNEL_TIMEOUT) return 'kernel'
   if (what === kind.REFUSED) return 'refused'
   if (what === kind.UNREACHABLE) return 'unreachable'
-  if (what === kind.DROPPED) return isKernelTimeout(trace, row) ? 'kernel' : 'reset'
+  if (what === kind.DROPPED)
+    return why === rules[rule.DATA_GAVE_UP] || why === rules[rule.KEEPALIVE_GAVE_UP] ? 'kernel' : 'reset'
   if (what === kind.AUTH_FAILED) return 'rejected'
   if (what !== kind.CLOSE) return undefined
-  const why = ruleOf(trace, row)
   if (why === rules[rule.SETUP_TIMED_OUT] || why === rules[rule.SETUP_TIMED_OUT_LAZY]) return 'setup timeout'
   if (why === rules[rule.IDLE_EXPIRED]) return 'idle timeout'
   if (why === rules[rule.REBOOTSTRAP_TRIGGERED]) return 'rebootstrap'
   return why === rules[rule.REQUEST_TIMED_OUT] ? 'request timeout' : 'closed'
 }
-
-/** Whether the kernel timed out an established connection, because data or keepalive probes were not acknowledged. */
-const isKernelTimeout = (trace: Trace, row: number): boolean =>
-  [rules[rule.DATA_GAVE_UP], rules[rule.KEEPALIVE_GAVE_UP]].includes(ruleOf(trace, row))
 
 /** Whether the setup timeout is shorter than the kernel's timeout, as known at the start of the attempt. */
 export const isSetupTimeoutFirst = (attempt: ConnectionAttempt): boolean =>

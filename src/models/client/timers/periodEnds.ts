@@ -2,16 +2,17 @@
 
 import { groupBy } from '../../../base/core/groupBy.ts'
 import type { PeriodStop } from '../../../base/core/timers.ts'
+import { rules } from '../../../base/core/trace/rules.ts'
 import { causeOf, hasKind, kindOf, rowsOfKind, type Trace, timeOfRow, wordAt } from '../../../base/core/trace/trace.ts'
-import { type AttemptEnd, endOf } from '../results/connectionAttempts.ts'
+import { type AttemptEnd, endByEvent, endOf } from '../results/connectionAttempts.ts'
 import { CONNECTED, RECEIVE, STATE, UNBLOCKED } from '../trace/events.ts'
 import { CALLBACK, PARTITIONS, THREW } from '../trace/producerEvents.ts'
 import type { OpenPeriod } from './periodList.ts'
 
 /** The timers that wait for a broker on one connection. */
-const connectionTimers = new Set(['setup', 'syn-retries', 'tcp-retries', 'arp', 'request', 'api-versions'])
+const connectionTimers = new Set(['setup', 'syn-retries', 'tcp-retries', 'arp', 'request', 'api-versions', 'idle'])
 /** The timers whose expiry can fail a record or a call. */
-const failingTimers = new Set([...connectionTimers, 'keepalive', 'idle', 'delivery', 'max-block', 'api', 'close'])
+const failingTimers = new Set([...connectionTimers, 'keepalive', 'delivery', 'max-block', 'api', 'close'])
 
 const stops: { readonly [end in AttemptEnd]?: PeriodStop } = {
   refused: 'refusal',
@@ -23,6 +24,10 @@ const stops: { readonly [end in AttemptEnd]?: PeriodStop } = {
   'idle timeout': 'other timeout',
   rebootstrap: 'other timeout',
 }
+
+/** How the loss of a connection stops its timers, by the kind and the rule of that event. */
+export const stopByEvent = (kind: number, why: number): PeriodStop | undefined =>
+  stops[endByEvent(kind, rules[why]) ?? 'open']
 
 /** Sets `stoppedBy` and `outcome` of all periods of a run. */
 export function explainEnds(trace: Trace, periods: readonly OpenPeriod[]): void {
@@ -62,7 +67,7 @@ function failureOf(trace: Trace, row: number, records: number): string {
 }
 
 function stopOf(trace: Trace, { timer, endRow }: OpenPeriod): PeriodStop | undefined {
-  if (!failingTimers.has(timer) || timer === 'idle') return undefined
+  if (!failingTimers.has(timer)) return undefined
   const at = timeOfRow(trace, endRow)
   for (let row = endRow; row >= 0 && timeOfRow(trace, row) === at; row = causeOf(trace, row)) {
     const what = kindOf(trace, row)

@@ -1,9 +1,11 @@
 // Records the request and setup timeouts of a consumer's process, whose network client writes no rows.
 
+import type { PeriodStop } from '../../../../base/core/timers.ts'
 import type { PeriodLog, Stopwatch } from '../../../../base/core/trace/periodLog.ts'
 import { type Backoff, createBackoff, nominalBackoff } from '../../../../models/client/simulation/client/backoff.ts'
 import { deadlineOf } from '../../../../models/client/simulation/client/inFlightRequests.ts'
 import type { NetworkClient } from '../../../../models/client/simulation/client/networkClient.ts'
+import { stopByEvent } from '../../../../models/client/timers/periodEnds.ts'
 import { usualWaitOf } from '../../scenario/world.ts'
 import type { ClusterGroupContext } from './context.ts'
 
@@ -47,7 +49,10 @@ export class ConnectionStopwatches {
       this.update(channel.node)
     }
     for (const { node } of connected) this.update(node)
-    for (const { node } of disconnected) this.update(node)
+    for (const { node, kind, why } of disconnected) {
+      this.stop(node, stopByEvent(kind, why))
+      this.update(node)
+    }
   }
 
   /** A timeout closes a connection with the event `row`. */
@@ -58,9 +63,9 @@ export class ConnectionStopwatches {
     else this.of(node).setup.expire(row)
   }
 
-  stop(node: number): void {
-    this.byNode.get(node)?.request.stop()
-    this.byNode.get(node)?.setup.stop()
+  stop(node: number, by?: PeriodStop): void {
+    this.byNode.get(node)?.request.stop(-1, by)
+    this.byNode.get(node)?.setup.stop(-1, by)
   }
 
   private of(node: number): Pair {

@@ -23,7 +23,14 @@ import { answered, ignored, lost, refused, synOutcomeOf, synRule } from './syn.t
 import { Reachability } from './unreachable.ts'
 
 /** A disconnect reported by the selector, with its trace row. */
-export type Disconnect = { readonly node: number; readonly rejected: boolean; readonly row: number }
+export type Disconnect = {
+  readonly node: number
+  readonly rejected: boolean
+  /** The kind and the rule of its event, for a client that writes no rows. */
+  readonly kind: number
+  readonly why: number
+  readonly row: number
+}
 
 /** A request and the channel it is written to. */
 export type ChannelWrite = { readonly channel: Channel; readonly request: InFlightRequest }
@@ -238,7 +245,7 @@ export class Selector {
     if (!channel) return
     this.close(channel.node)
     const row = this.recordEvent(channel, event.CLOSE, rule.IDLE_EXPIRED, channel.row)
-    this.disconnected.push({ node: channel.node, rejected: false, row })
+    this.disconnected.push({ node: channel.node, rejected: false, kind: event.CLOSE, why: rule.IDLE_EXPIRED, row })
   }
 
   private deliverResponse(answer: BrokerResponse): void {
@@ -417,7 +424,7 @@ export class Selector {
     this.removeChannel(channel)
     const row = tracing.writer.row(engine.now, tracing.connection(channel.node), kind, why, cause, armedBy)
     if (error !== undefined) tracing.writer.field(error)
-    this.disconnected.push({ node: channel.node, rejected: kind === event.AUTH_FAILED, row })
+    this.disconnected.push({ node: channel.node, rejected: kind === event.AUTH_FAILED, kind, why, row })
     this.wake()
   }
 
