@@ -15,9 +15,18 @@ const UNLIMITED: Fit = { spacing: USUAL_SPACING, resultsFirst: false }
 const SCROLLING: Fit = { spacing: SPACINGS[SPACINGS.length - 1], resultsFirst: true }
 const FITS: readonly Fit[] = SPACINGS.map((spacing) => ({ spacing, resultsFirst: false }))
 
+/** Only results, timers and states can be this close. It saves a low window a second head for each variant. */
+const LOWEST: Fit = {
+  spacing: { ...SCROLLING.spacing, span: 20, smallSpan: 14, words: 12, padding: 0 },
+  resultsFirst: false,
+}
+
 /** The widest spacing with which all lanes are in view. */
-export const fitOf = ({ groups, faults }: TimelineLanes, { height, isNarrow: narrow }: Room): Fit =>
-  FITS.find(({ spacing }) => layoutOf(groups, { faults, header: 0, spacing, narrow }).height <= height) ?? SCROLLING
+export function fitOf({ groups, faults }: TimelineLanes, { height, isNarrow: narrow, isPresented }: Room): Fit {
+  const canBeLow = !narrow && !isPresented && groups.some(({ lanes }) => lanes.some(({ timer }) => timer))
+  const fits = ({ spacing }: Fit): boolean => layoutOf(groups, { faults, header: 0, spacing, narrow }).height <= height
+  return FITS.concat(canBeLow ? LOWEST : []).find(fits) ?? SCROLLING
+}
 
 export const withoutState = (group: LaneGroup): LaneGroup => ({
   ...group,
@@ -61,6 +70,10 @@ export function fitIn(state: AppState): Fit {
   }))
   // A fourth lane moves the lanes below it anyway. It can tighten the spacing, but never changes their order.
   const [usual, full] = [fitOf({ ...lanes, groups }, room), fitOf(lanes, room)]
-  last = { lanes, room, fit: usual.resultsFirst === full.resultsFirst ? full : FITS[FITS.length - 1] }
+  last = {
+    lanes,
+    room,
+    fit: usual.resultsFirst === full.resultsFirst ? full : usual === LOWEST ? LOWEST : FITS[FITS.length - 1],
+  }
   return last.fit
 }
