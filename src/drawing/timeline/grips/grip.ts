@@ -69,6 +69,7 @@ export class TimerGrip {
     for (const [key, text] of Object.entries(attributes))
       if (element.getAttribute(key) !== String(text)) element.setAttribute(key, String(text))
     element.style.transform = `translate(${Math.round(left + x)}px, ${Math.round(end.y)}px)`
+    element.classList.toggle('split', end.timerName !== undefined)
     // The lane of a timer draws the time left by itself.
     if (end.timerName) return
     element.style.setProperty('--time-left', `${Math.max(Math.round(x - Math.max(axis.x(end.stoppedAt), 0)), 0)}px`)
