@@ -9,11 +9,12 @@ import { memoize } from '../../../base/core/memoize.ts'
 import type { TimerPeriod } from '../../../base/core/timers.ts'
 import { type Run, waitsIn } from '../run.ts'
 import { chainOf, keyRowOf } from '../view.ts'
-import type { EndedPart } from '../waits/waitEnds.ts'
+import { type EndedPart, isTimed } from '../waits/waitEnds.ts'
 import { resultMarksOf } from './resultMarks.ts'
+import { shorterWaitsOf } from './shorterWaits.ts'
 
 export type Involvement = {
-  /** The periods that end the parts of the measured wait, or would end them. */
+  /** The periods that end the parts of the drawn waits, or would end them. */
   readonly deciding: ReadonlySet<TimerPeriod>
   /** Those, and each period that ends with an event of a wait of this measure, or with a cause of the result. */
   readonly involved: ReadonlySet<TimerPeriod>
@@ -42,16 +43,19 @@ function findInvolvement(run: Run, variant: number, periods: readonly TimerPerio
   const steps = waitsIn(run, variant).flatMap((wait) => (wait.measure === id ? wait.parts : []))
   const rows = new Set([...causes, ...[...marks, ...steps].map(({ row }) => row)])
   const byTimer = groupBy(periods, ({ timer }) => timer)
-  const deciding = parts.flatMap((part) => periodEnding(part, byTimer.get(part.timerId ?? '') ?? []) ?? [])
+  const drawn = [...parts, ...shorterWaitsOf(run, variant, id, parts).flatMap((wait) => wait.parts)]
+  const deciding = drawn.flatMap((part) => periodEnding(part, byTimer.get(part.timerId ?? '') ?? []) ?? [])
   const passed = periods.filter(({ endRow }) => endRow >= 0 && rows.has(endRow))
   return { deciding: new Set(deciding), involved: new Set([...deciding, ...passed]) }
 }
 
 /** Several nodes can have a timeout at the same time. The part's event or its own timer tells them apart. */
-function periodEnding({ to, row, timer }: EndedPart, periods: readonly TimerPeriod[]): TimerPeriod | undefined {
+function periodEnding(part: EndedPart, periods: readonly TimerPeriod[]): TimerPeriod | undefined {
+  const { to, row, timer } = part
   const current = periods.filter(({ armedAt, endedAt }) => armedAt < to && to <= endedAt)
-  const due = current.filter(({ end, deadline }) => end === 'expired' && deadline <= to)
-  const some = due.length > 0 ? due : current.filter(({ end }) => end === 'running' || end === 'expired')
+  const some = current.filter(({ end, deadline }) =>
+    isTimed(part) ? end === 'expired' && deadline <= to : end === 'running',
+  )
   return (
     some.find(({ endRow, armedRow }) => endRow === row || armedRow === row) ??
     some.find(({ deadline }) => deadline === timer?.deadline) ??

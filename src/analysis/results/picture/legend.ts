@@ -23,7 +23,7 @@ export const legend: readonly LegendEntry[] = [
     tones: ['setting'],
     meaning: 'a setting',
     token: 'config',
-    help: 'Blue: a timer or a wait whose length a Kafka setting decides. A timer is hollow for the time left',
+    help: 'Blue: a timer or a wait whose length a Kafka setting decides. A timer is hollow for the time left, and pale if it has nothing to do with the result',
   },
   {
     tones: ['healthy'],

@@ -16,8 +16,9 @@ import { comparedOf, isBad, measureOf, measuresBySeverity } from '../measures.ts
 import { type Run, waitsIn } from '../run.ts'
 import { chainOf, keyRowOf } from '../view.ts'
 import { measuredPartsOf } from '../waits/measuredParts.ts'
-import { endedSharesOf, isTimed } from '../waits/waitEnds.ts'
+import { endedSharesOf } from '../waits/waitEnds.ts'
 import { involvementOf, MAX_TRACED } from './involvement.ts'
+import { shorterWaitsOf } from './shorterWaits.ts'
 
 export const MAX_TIMERS = 3
 /** Timers that only run are added up to this number. */
@@ -48,7 +49,7 @@ export function questionAfterEdit(
   return declared ?? questionOf({ ...run, question: isKept ? last.question : undefined }, groups)
 }
 
-/** The id of a timer that the question lacks, and that decides its problem or causes a counted event in one of these variants. */
+/** The id of a timer that the question lacks, and that decides its problem, a counted event or a shorter wait in one of these variants. */
 export function extraTimerOf(
   run: Run,
   groups: readonly LaneGroup[],
@@ -64,7 +65,15 @@ export function extraTimerOf(
       .slice(0, MAX_TRACED)
       .map((row) => timeoutsBefore(run, groups[variant], variant, row).at(0)),
   )
-  return [...deciding, ...ofEvents].find((id) => id !== undefined && !timers.includes(id))
+  const ofShorter = drawn
+    .filter((variant) => isBad(run.readings[variant][measure]))
+    .flatMap((variant) => {
+      const timeouts = run.model.timers?.(run.scenario, variant).filter(({ isInterval }) => !isInterval) ?? []
+      return shorterWaitsOf(run, variant, measure, measuredPartsOf(run, variant, measure))
+        .map(({ parts }) => endedSharesOf(parts).at(0)?.timerId)
+        .filter((id) => timeouts.some((timer) => timer.id === id))
+    })
+  return [...deciding, ...ofEvents, ...ofShorter].find((id) => id !== undefined && !timers.includes(id))
 }
 
 const hasProblem = ({ readings }: Run): boolean => readings.some((each) => Object.values(each).some(isBad))
@@ -141,17 +150,7 @@ function timersBehind(run: Run, group: LaneGroup, variant: number, id: string): 
   const { deadline } = waitsIn(run, variant).find(({ measure }) => measure === id) ?? {}
   const expired = periods.filter(({ end }) => end === 'expired')
   const shares = endedSharesOf(measuredPartsOf(run, variant, id))
-  const ofParts = shares
-    .filter(({ total }) => total >= MINOR_SHARE * shares[0].total)
-    .map((share) => {
-      if (!isTimed(share)) return undefined
-      // One setting can decide several timers, such as a follower's fetch timer and a leader's check of its quorum.
-      const ended = timers.filter((timer) =>
-        expired.some((each) => each.timer === timer.id && each.endRow === share.row),
-      )
-      const key = share.timer?.key ?? share.rule.setting
-      return (timerWithKey(ended, key) ?? timerWithKey(timers, key) ?? ended.at(0))?.id
-    })
+  const ofParts = shares.filter(({ total }) => total >= MINOR_SHARE * shares[0].total).map(({ timerId }) => timerId)
   const ofWait = deadline === undefined ? ofParts : [timerWithKey(timers, deadline)?.id, ...ofParts]
   if (shares.length > 0 || expired.length === 0) return ofWait
   return [...ofWait, ...timeoutsBefore(run, group, variant, keyRowOf(run, variant, id))]

@@ -26,26 +26,24 @@ export function raceOf(
   periods: readonly TimerPeriod[],
   at: number,
 ): Race | undefined {
-  const format = (ms: number): string => formatResultDuration(ms, isExactIn(scenario))
+  const isExact = isExactIn(scenario)
   for (const period of periods.slice(0, MAX_LOOKUPS)) {
     const exchange = model.exchangeOf?.(traces[variant], period, scenario, variant)
     if (!exchange || !(timer.racesWith || isSlow(exchange, period))) continue
     if (at < Math.max(exchange.sentAt, period.armedAt, 0)) return undefined
-    const steps = stepsOf(exchange, timer.racesWith?.peer ?? period.peer ?? 'the peer', format)
+    const steps = stepsOf(exchange, timer.racesWith?.peer ?? period.peer ?? 'the peer', isExact)
       .filter(({ from }) => from <= at)
       .map((step) => (step.to > at ? { ...step, to: at, labels: [] } : step))
     const range = { from: exchange.sentAt, to: steps.at(-1)?.to ?? exchange.sentAt }
-    return { ...range, steps, ...endOf(exchange, period, at, format) }
+    return { ...range, steps, ...endOf(exchange, period, at, isExact) }
   }
   return undefined
 }
 
-type Format = (ms: number) => string
-
 function stepsOf(
   { request, sentAt, arrivedAt, respondedAt, receivedAt }: Exchange,
   peer: string,
-  format: Format,
+  isExact: boolean,
 ): Race['steps'] {
   const instants = [sentAt, arrivedAt, respondedAt, receivedAt]
   const labelsOf = (time: string): string[][] => [
@@ -56,12 +54,14 @@ function stepsOf(
   return instants.slice(1).flatMap((to, n) => {
     const from = instants[n]
     if (from === undefined || to === undefined || to <= from) return []
-    const time = format(to - from)
-    return { from, to, isTrip: n !== 1, labels: [...labelsOf(time)[n], time] }
+    const time = formatResultDuration(to - from, isExact)
+    // The caption has the unit, if all times are in ms.
+    const bare = isExact && receivedAt !== undefined ? [String(to - from)] : []
+    return { from, to, isTrip: n !== 1, labels: [...labelsOf(time)[n], time, ...bare] }
   })
 }
 
-function endOf(exchange: Exchange, period: TimerPeriod, at: number, format: Format): Pick<Race, 'end' | 'captions'> {
+function endOf(exchange: Exchange, period: TimerPeriod, at: number, isExact: boolean): Pick<Race, 'end' | 'captions'> {
   const { request, sentAt, arrivedAt, respondedAt, receivedAt } = exchange
   if ((receivedAt ?? period.endedAt) > at || (receivedAt === undefined && period.end === 'running'))
     return { end: 'open', captions: [] }
@@ -70,7 +70,7 @@ function endOf(exchange: Exchange, period: TimerPeriod, at: number, format: Form
     const caption = missing ? `the ${missing} does not arrive` : `no response to the ${request}`
     return { end: 'none', captions: [caption, 'no response'] }
   }
-  const time = format(receivedAt - sentAt)
+  const time = formatResultDuration(receivedAt - sentAt, isExact)
   const forms = [`response after ${time}`, `after ${time}`]
   if (!hasExpired(period)) return { end: 'in time', captions: forms }
   // A response with an error arrives before the deadline, but the timer goes on.

@@ -23,18 +23,21 @@ export function strongPeriodsOf(
 ): TimerPeriod[] {
   const { end, endsInBar, meetsBar } = barsOf(result)
   const causes = causesOf(result)
+  // Without a problem, an expiry can be what prevents it, as when a client closes its idle connection.
+  const hasCause = causes.length > 0 && !result.isHarmless
   const elsewhere = others.flatMap(causesOf)
   const miss = closestMissIn(shown)?.period
   return shown.flatMap(({ timer, periods, next, failure }) => {
     const nodes = new Set([...causes, ...elsewhere].flatMap((each) => (each.timer === timer.id ? each.node : [])))
     const isStrong = (period: TimerPeriod): boolean => {
       if (result.deciding.has(period) || failure) return true
+      if (!hasExpired(period) && result.involved.has(period) && isUsed(period)) return true
       if (!hasExpired(period))
-        return nodes.size > 0 || (period === miss && (causes.length === 0 || (isUsed(period) && meetsBar(period))))
+        return nodes.size > 0 || (period === miss && (!hasCause || (isUsed(period) && meetsBar(period))))
       // Only the causes of the first counted events are known, so a timer that has one of them is strong throughout.
-      if (end === Infinity) return nodes.size > 0 || causes.length === 0
-      if (period.outcome) return true
-      return nodes.has(period.node) && (endsInBar(period) || result.involved.has(period) || result.isHarmless === true)
+      if (end === Infinity) return nodes.size > 0 || !hasCause
+      if (period.outcome || result.isHarmless) return true
+      return nodes.has(period.node) && (endsInBar(period) || result.involved.has(period))
     }
     return periods.concat(next ?? []).filter(isStrong)
   })

@@ -48,11 +48,14 @@ export const drawTimer: DrawLane = (paint, lane, { states: box, race: raceBox },
   if (!timer) return
   const { canvas, theme } = paint
   const y = centerY(box)
-  // A low lane has the request in the place of these marks.
-  if (!timer.race || raceBox?.hasName) {
-    drawResets(paint, timer, box.top + box.height + BELOW)
-    drawLosses(paint, timer, box.top + box.height + BELOW)
-  }
+  // A low lane has the request and its words in the place of the later marks.
+  const until = timer.race && !raceBox?.hasName ? timer.race.from : Infinity
+  drawResets(
+    paint,
+    timer.resets.filter(({ to }) => to <= until),
+    box.top + box.height + BELOW,
+  )
+  if (until === Infinity) drawLosses(paint, timer, box.top + box.height + BELOW)
   if (timer.race && raceBox) drawRace(paint, timer.race, raceBox, words)
   const bars = barsOf(paint, lane, timer)
   if (bars.length === 0) {
@@ -96,7 +99,7 @@ function requestEachLabel(
         ...within({ left, right: limit }, isPale ? theme.ink2 : theme.barInk),
         y,
         rank: LABEL_RANK.inside,
-        texts: [text],
+        texts: [`${text}, expires`, text],
       },
     ])
   return true
@@ -190,7 +193,7 @@ function spacedOut({ axis }: DrawContext, instants: readonly number[]): number[]
 }
 
 /** Resets that are too close for ticks become a line. */
-function drawResets(paint: DrawContext, { resets }: TimerMarks, y: number): void {
+function drawResets(paint: DrawContext, resets: TimerMarks['resets'], y: number): void {
   const { canvas, axis, theme } = paint
   const instants: number[] = []
   canvas.fillStyle = theme.line
