@@ -10,13 +10,13 @@ import { timeOfRow } from '../../../base/core/trace/trace.ts'
 import { labOf } from '../../../base/scenario/labs.ts'
 import { toneOfWait } from '../headline/resultTone.ts'
 import { amountOf, figureOf, formatCounted, isInMillis } from '../measures.ts'
-import { type Run, waitsIn } from '../run.ts'
-import { shownPartsOf } from '../waits/faultTime.ts'
+import type { Run } from '../run.ts'
 import { measuredWaitOf } from '../waits/measuredParts.ts'
 import { waitContextOf } from '../waits/waitContext.ts'
 import { endedSharesOf, isTimed } from '../waits/waitEnds.ts'
 import { nameOfShare } from '../waits/waitSummary.ts'
 import { type ResultMarks, resultMarksOf } from './resultMarks.ts'
+import { shorterWaitsOf } from './shorterWaits.ts'
 
 /** `id` is that of the measure. */
 export function resultLaneOf(run: Run, variant: number, id: string, result: ResultMarks, was: Run | undefined): Lane {
@@ -27,7 +27,7 @@ export function resultLaneOf(run: Run, variant: number, id: string, result: Resu
   const captions = captionsOf(run, variant, id, result)
   for (const { from, to, tone, row } of marks) track.push(from, to, tone, captions[0], row)
   const beside =
-    form === 'count' ? preventedOf(run, variant, id, labels) : shorterWaitsOf(run, variant, id, result, labels)
+    form === 'count' ? preventedOf(run, variant, id, labels) : shorterTrackOf(run, variant, id, result, labels)
   const tracks = [track, beside].map((each) => each.finish(Infinity))
   const { from, to } = tracks[1]
   return {
@@ -74,20 +74,10 @@ function preventedOf({ readings, traces }: Run, variant: number, id: string, lab
   return track
 }
 
-/** Another wait is drawn if it has at least this share of the longest one. */
-const SHORTER_SHARE = 0.1
-
-/** The measure is the longest wait. A rolling restart has others before and after it. */
-function shorterWaitsOf(run: Run, variant: number, id: string, { parts }: ResultMarks, labels: Labels): TrackColumns {
+function shorterTrackOf(run: Run, variant: number, id: string, { parts }: ResultMarks, labels: Labels): TrackColumns {
   const track = new TrackColumns('span', labels, undefined, { refers: true, within: true })
-  if (parts.length === 0) return track
-  const taken = joinRanges(parts)
-  const least = SHORTER_SHARE * totalLengthOf(parts)
-  for (const wait of waitsIn(run, variant).filter((each) => each.measure === id && each.parts.length > 0)) {
-    const [{ from }, { to, row }] = [wait.parts[0], wait.parts[wait.parts.length - 1]]
-    if (to - from < least || taken.some((other) => other.from < to && from < other.to)) continue
-    taken.push({ from, to })
-    const causes = causesOf(run, variant, id, shownPartsOf(wait, waitContextOf(run, variant)))
+  for (const { from, to, row, wait, parts: own } of shorterWaitsOf(run, variant, id, parts)) {
+    const causes = causesOf(run, variant, id, own)
     const label = formatResultDuration(to - from, isInMillis(run, id)) + (causes.at(-1) ?? '')
     track.push(from, to, toneOfWait(run, variant, wait) ?? 'pending', label, row)
   }

@@ -106,5 +106,5 @@ function expiryEndingsOf({ periods, hidden = [] }: ShownTimer, isExact: boolean)
   const count = new Set([...periods, ...hidden].map((each) => `${each.node} ${each.peer} ${each.endedAt}`)).size
   const expires = `expires ${timesOf(count)}`
   const whole = count > periods.length ? `${expires} (${periods.length} drawn)` : expires
-  return [outcome ? `${whole}: ${outcome}` : whole, expires]
+  return [outcome ? `${whole}, then ${outcome}` : whole, expires]
 }
