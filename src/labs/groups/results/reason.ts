@@ -171,6 +171,8 @@ function waitReason(run: VariantRun, row: number): Reason {
   const is = (number: number): boolean => hasRule(trace, row, number)
   const batch = describeBatchAt(run, row)
   const namesFault = batch !== undefined && world.faults.length === 1
+  // Several faults have their own sentences before this one, and those say how long a slow batch takes.
+  const untold = namesFault || world.faults.every(({ kind }) => kind !== 'slow batch') ? batch : undefined
   const isStatic = run.world.consumers.some(({ instance }) => instance !== undefined)
   const othersWait =
     run.longestStop && decidingRowOf(trace, run.longestStop) === row
@@ -184,7 +186,7 @@ function waitReason(run: VariantRun, row: number): Reason {
   if (kindOf(trace, row) === POLL_TIMEOUT)
     return {
       ...reason(
-        `${who} ${batch ?? 'does not poll in time'} and ${isStatic ? 'stops its heartbeats' : 'leaves the group'}`,
+        `${who} ${untold ?? 'does not poll in time'} and ${isStatic ? 'stops its heartbeats' : 'leaves the group'}`,
         suspectsOf('poll timeout', world),
       ),
       namesFault,
@@ -216,7 +218,7 @@ function waitReason(run: VariantRun, row: number): Reason {
     return ofFault('Before 2.5, poll() returns nothing while the group has no coordinator', ['nonBlockingPoll'])
   if (is(rule.PROCESSING) || is(rule.BATCH_SIZE))
     return {
-      ...ofFault(`${who} ${batch ?? 'has to finish its batch first'}${othersWait}`, suspectsOf('batch', world)),
+      ...ofFault(`${who} ${untold ?? 'has to finish its batch first'}${othersWait}`, suspectsOf('batch', world)),
       namesFault,
     }
   if (is(rule.HEARTBEAT_INTERVAL)) return reason('Consumers learn of a rebalance only with their next heartbeat')
