@@ -101,3 +101,18 @@ test('the length of a timer comes with its formula at every step', () => {
     for (const { timer, captions } of pictureIn(scenario, { shownUntil }).groups[0].lanes)
       if (timer?.formula && /\d/.test(captions[0])) expect(captions[0]).toContain(timer.formula)
 })
+
+test('2 failures of a quorum have their own steps, and the cause names its gap', () => {
+  const healthy = scenarioOf('break-kraft')
+  const faults = [
+    { kind: 'stop', node: 0, at: 7449, until: 30_098, on: true },
+    { kind: 'stop', node: 2, at: 18_049, on: true },
+  ]
+  const scenario = { ...healthy, world: { ...healthy.world, faults } }
+  const { run, steps } = presented(scenario)
+  expect(steps.map(({ text }) => text).join(' ')).toMatch(
+    /n1 stops.*becomes the leader.*n3 stops.*resigns.*downtime ends.*becomes the leader/,
+  )
+  const [{ text }] = run.model.statements(run.traces[0], scenario, 'leaderless')
+  expect(text[0]).toMatch(/^in the gap of 12 s from 18 s, only 1 of 3/)
+})

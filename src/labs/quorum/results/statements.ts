@@ -4,6 +4,7 @@ import type { Statement } from '../../../analysis/results/analysis.ts'
 import type { LabModel } from '../../../analysis/results/labModel.ts'
 import { asNotes, type LabNote } from '../../../analysis/results/notes/note.ts'
 import { sharesOf } from '../../../analysis/results/waits/wait.ts'
+import { joinRanges, lengthOf } from '../../../base/core/range.ts'
 import { formatMillis, formatResultDuration } from '../../../base/core/text/duration.ts'
 import { formatCount, formatList } from '../../../base/core/text/grammar.ts'
 import type { TextPiece } from '../../../base/core/text/richText.ts'
@@ -74,15 +75,22 @@ export const statements: LabModel['statements'] = (trace, scenario, measure) => 
 function aboutMajority(trace: Trace, world: QuorumWorld): Statement[] {
   const { voters } = world
   if (voters.length === 1) return [{ suspects: [], text: ['the only voter needs no followers, so no timeout applies'] }]
-  const [longest] = sharesOf(waitsOf(trace, world)[0].parts)
+  const [{ parts }] = waitsOf(trace, world)
+  const [longest] = sharesOf(parts)
   const { running, exists } = majorityAt(trace, world, longest?.from ?? 0)
   if (!longest || exists) return []
+  // Another gap can have another cause, such as a fetch timeout.
+  const gaps = joinRanges(parts)
+  const gap = gaps.length > 1 && gaps.find(({ to }) => to > longest.from)
+  const when = gap
+    ? `in the gap of ${formatResultDuration(lengthOf(gap), true)} from ${formatResultDuration(gap.from, true)}, `
+    : ''
   const few = `${running === 0 ? 'none' : `only ${running}`} of ${voters.length} voters ${running > 1 ? 'run' : 'runs'}, and a leader needs a majority`
   return [
     {
       suspects: [],
       about: ['faults'],
-      text: [2 * running <= voters.length ? few : 'no voter can reach a majority of the voters'],
+      text: [when + (2 * running <= voters.length ? few : 'no voter can reach a majority of the voters')],
     },
   ]
 }
