@@ -111,6 +111,11 @@ test('a zoom stays, and Fit shows the result', () => {
   expect([expectResultInView(), offersFit(appState())]).toEqual([true, false])
 })
 
+test('a count that fills the axis needs no Fit', () => {
+  open(presetOf('consumer-rolling-restart').scenario)
+  expect(offersFit(appState())).toBe(false)
+})
+
 test('Fit enlarges a result that an edit has made small', () => {
   open(presetOf('killed-or-frozen').scenario)
   set('request.timeout.ms', 100_000)

@@ -6,19 +6,23 @@
 
 import { joinRanges, lengthOf, type Range, spanning } from '../../base/core/range.ts'
 import { labOf } from '../../base/scenario/labs.ts'
+import { addedLossOf } from './headline/losses.ts'
 import { isBad, measureOf, rankOf } from './measures.ts'
 import type { Compared } from './result.ts'
 import { type Run, waitsIn } from './run.ts'
 import { countedAt, extentOf } from './waits/extent.ts'
 
-/** Undefined if the result occurs in neither variant. */
+/** It includes the failed or lost records that the headline adds. Undefined if the result occurs in neither variant. */
 export function resultRangeOf(run: Run, compared: Compared): Range | undefined {
-  const ranges = compared.flatMap((variant) => (variant === undefined ? [] : (rangeIn(run, variant) ?? [])))
+  const loss = addedLossOf(run, compared)
+  const ranges = [
+    ...compared.map((variant) => (variant === undefined ? undefined : rangeIn(run, variant, measureOf(run)))),
+    ...(loss?.variants.map((variant) => rangeIn(run, variant, loss.id)) ?? []),
+  ].filter((range) => range !== undefined)
   return ranges.length > 0 ? spanning(ranges) : undefined
 }
 
-function rangeIn(run: Run, variant: number): Range | undefined {
-  const id = measureOf(run)
+function rangeIn(run: Run, variant: number, id: string): Range | undefined {
   const reading = run.readings[variant][id]
   const extent = extentOf(run, variant, id)
   if (!extent || rankOf(reading) < 0 || (rankOf(reading) === 0 && !(reading?.noun && reading.value > 0)))
@@ -51,7 +55,14 @@ export function fittedRangeOf(run: Run, compared: Compared): Range | undefined {
   // A wait for a response can begin just before its fault.
   const from = starts.length > 0 && earlier.length === 0 ? result.from : Math.max(0, ...earlier)
   const isOpen = run.readings.some((each, variant) => compared.includes(variant) && each[measureOf(run)]?.atLeast)
-  const to = isOpen || result.to === from ? run.until : result.to
+  // A count that ends is shown with all its occurrences.
+  const ends = run.readings.flatMap(({ [measureOf(run)]: reading }, variant) =>
+    compared.includes(variant) && reading?.rows && !reading.isEndless
+      ? countedAt(run, variant, measureOf(run)).slice(-1)
+      : [],
+  )
+  const last = Math.max(result.to, ...ends)
+  const to = isOpen || last === from ? run.until : last
   const margin = MARGIN * lengthOf({ from, to })
   return { from: Math.max(0, Math.floor(from - margin)), to: Math.min(run.until, Math.ceil(to + margin)) }
 }

@@ -70,11 +70,9 @@ export function headlineOf(run: Run, shown: Compared): Headline {
   const isAllClear = variants.every(({ index }) => !Object.values(run.readings[index]).some(isBad))
   const untested = variants.filter(({ index }) => !isTested(run, index))
   const [{ id, sentence: words }] = sentencesOf(run, compared)
-  const colored = (parts: Sentence): Headline['sentence'] =>
-    parts.map((part) =>
-      typeof part === 'string' ? part : { text: part.text, tone: toneOf(run, part.id, part.variant) },
-    )
-  const sentence = colored(words)
+  const sentence = words.map((part) =>
+    typeof part === 'string' ? part : { text: part.text, tone: toneOf(run, part.id, part.variant) },
+  )
   if (isAllClear && variants.every(({ index }) => endsBeforeFaults(run, index)))
     return { sentence: [...sentence, ', before any fault starts'] }
   if (isAllClear && untested.length > 0) return { sentence: describeUntested(run, untested, variants.length) }
@@ -84,7 +82,10 @@ export function headlineOf(run: Run, shown: Compared): Headline {
   const [scope, otherScope] = new Set(variants.flatMap(({ index }) => run.readings[index][id]?.scope ?? []))
   const extent = grows ? `a run of ${formatRunLength(run.until)}` : !otherScope && scope
   const where = extent ? [`${variants.length > 1 ? ',' : ''} in ${extent}`] : []
-  return { sentence: [...sentence, ...where, ...colored(lossAfter(run, compared, id))] }
+  const loss = lossAfter(run, compared, id).map((part) =>
+    typeof part === 'string' ? part : ({ text: part.text, tone: 'bad' } as const),
+  )
+  return { sentence: [...sentence, ...where, ...loss] }
 }
 
 /** What follows the words about the measure `stated`: `, but the record fails after 30 s`. Empty if no record fails or is lost. */

@@ -1,6 +1,7 @@
 // The view state: visible range, cursor and selected event. None of it affects a run.
 
 import type { Machine, MachineStep } from '../../../analysis/results/machine.ts'
+import { measureOf } from '../../../analysis/results/measures.ts'
 import type { ShownTab } from '../../../analysis/results/picture/shownTab.ts'
 import type { Compared } from '../../../analysis/results/result.ts'
 import { fittedRangeOf } from '../../../analysis/results/resultRange.ts'
@@ -205,6 +206,9 @@ export function stripRangeOf(run: Run): Range | undefined {
   return isLiveRun(run) && run.scenario.world.faults.length > 0 && to !== undefined ? { from, to } : undefined
 }
 
+/** A wait without an end fills any axis, so a longer one would only make its timers small. */
+export const hasResultWithEnd = (run: Run): boolean => run.readings.every((each) => !each[measureOf(run)]?.atLeast)
+
 /** Opens a tab. */
 export function showPicture(shown: ShownTab): void {
   // The other tabs of a system to break have the whole run, so Why goes from the story so far to that of the result.
@@ -214,14 +218,14 @@ export function showPicture(shown: ShownTab): void {
 }
 
 /**
- * A tab keeps the axis, with 2 exceptions. A system to break hides its result in Cluster, so the other tabs fit it.
+ * A tab keeps the axis, with 2 exceptions. A system to break hides its result in Cluster, so the other tabs fit it while it is paused.
  * Messages has its own initial range, until the user has edited the scenario or chosen a moment.
  */
-function rangeInTab({ run, view }: RunView, tab: ViewState['chosen']['tab']): ViewAction {
+function rangeInTab({ run, view, playing }: AppState, tab: ViewState['chosen']['tab']): ViewAction {
   const { range, selected, playhead, compared, was, tab: before } = view.chosen
   if (!run || tab === before || isZoomed(view)) return {}
   const strip = stripRangeOf(run)
-  if (strip && before === 'cluster') return withResultFitted({ run, view })
+  if (strip && before === 'cluster') return playing || !hasResultWithEnd(run) ? {} : withResultFitted({ run, view })
   if (strip && tab === 'cluster') return { range: strip, opens: strip }
   const isUntouched = range === view.fitted.opens && !was && !selected && playhead === undefined
   if (!isUntouched || ![tab, before].includes('messages')) return {}

@@ -17,7 +17,7 @@ import { withVariantCompared } from './compared.ts'
 import { followsPlayhead } from './hiddenFuture.ts'
 import { newVariantIndexes, selectionInNewRun } from './keepSelection.ts'
 import { rangeAfterEdit } from './rangeAfterEdit.ts'
-import { lastEventRef, selectedEvent, stripRangeOf, visibleRange, withResultFitted } from './view.ts'
+import { hasResultWithEnd, lastEventRef, selectedEvent, stripRangeOf, visibleRange, withResultFitted } from './view.ts'
 import type { ViewState } from './viewState.ts'
 import { drawnVariantsIn } from './visibleLanes.ts'
 
@@ -38,7 +38,7 @@ export function viewAfterRun(
   if (!last || reason === 'opened') {
     const selected = selectionInNewRun(undefined, run, state.view.chosen.selected)
     // A link to the timeline of a system to break can still have the range of Cluster.
-    if (range && !state.view.chosen.tab && sameRange(range, stripRangeOf(run)))
+    if (range && !state.view.chosen.tab && sameRange(range, stripRangeOf(run)) && hasResultWithEnd(run))
       return { selected, picksRange: false, ...withResultFitted({ ...state, run }) }
     return { selected, picksRange: false, ...(state.view.fitted.picksRange && !range && automaticRange(state, run)) }
   }
