@@ -56,9 +56,9 @@ test.each([
 })
 
 test.each([
-  ['lucky-first-broker', /Kafka 2.6: .*tcp_syn_retries.*Kafka 2.6: Better in \d+ of 100/],
+  ['lucky-first-broker', /Kafka 2.6: .*tcp_syn_retries.*Chance decides/],
   ['one-dead-server', /Kafka 2.3: .*tcp_syn_retries.*Kafka 2.7: .*setup.timeout.ms/],
-  ['pre-vote-blamed-for-chance', /Kafka 4.4: Better in 41 of 100 runs\.$/],
+  ['pre-vote-blamed-for-chance', /Chance decides the difference\.$/],
 ])('chance decides: %s', (name, facts) => {
   const { reason, chanceDecides } = analyze(scenarioOf(name))
   expect(chanceDecides).toBe(true)

@@ -276,17 +276,13 @@ function adviceOf(own: Baseline, confirmed: Confirmed, main: string): Advice {
   const scope =
     move.where !== first.where ? ' in such a run' : isOpen ? ` in a run of ${formatRunLength(first.until)}` : ''
   const isPartial = !verified && !helpsWorstCase(move)
-  const isUnsure = !verified && shown.some(({ id, is }) => is.value === 0 && measures[id].unit === 'count')
-  const unsure = isUnsure ? 'With other timings, the count can be above 0.' : undefined
   return {
     ...changeOf(confirmed),
     measure: move.id,
     requirement: formatRequirement(usualRequirementOf(scenario, move.id, move.after[move.after.length - 1].value)),
     result: shown.map((each) => describeMove(scenario, each)).join(', ') + scope,
     shortResult: describeMove(scenario, shown[0]) + scope,
-    note: isPartial
-      ? 'It helps in most runs, but not in the worst.'
-      : [noteOf(remedy, scenario), unsure].filter(Boolean).join(' ') || undefined,
+    note: isPartial ? 'It helps in most runs, but not in the worst.' : noteOf(remedy, scenario),
     ...(verified && { verified }),
   }
 }

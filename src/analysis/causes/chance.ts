@@ -79,18 +79,18 @@ export function badShareOf(run: Run, samples: readonly Sample[]): string | undef
 }
 
 /** A sentence, unless the same variant does better in nearly all runs. */
-export function describeChanceIn(
-  { holds, tally: { wins, runs, hasOdds }, differences }: VariantGap,
-  variants: readonly ComparedVariant[],
-): string | undefined {
+export function describeChanceIn({
+  holds,
+  tally: { wins, runs, hasOdds },
+  differences,
+}: VariantGap): string | undefined {
   if (differences.at(0)?.id === 'seed')
     return 'Chance decides the difference, because the variants have different seeds.'
   if (holds === 'always') return undefined
-  if (!hasOdds) return holds === 'chance' ? 'Chance decides the difference.' : 'The variants differ only in some runs.'
-  const tallies = variants.map((variant, n) => `${labelOf(variant)}Better in ${wins[n]} of ${runs} runs.`)
-  return holds === 'chance'
-    ? `Chance decides the difference. ${tallies.join(' ')}`
-    : `The variants differ in ${wins[0] + wins[1]} of ${runs} runs.`
+  if (holds === 'chance') return 'Chance decides the difference.'
+  return hasOdds
+    ? `The variants differ in ${wins[0] + wins[1]} of ${runs} runs.`
+    : 'The variants differ only in some runs.'
 }
 
 /** `variants` are the compared ones, and `sides` those of them that were tested. `odds` has its own note, so its share is left out. */

@@ -146,12 +146,14 @@ function lengthOf(run: Run, index: number): Length {
 
 /** Next to a wait that is this many times as long, a wait is noise. */
 const MINOR_WAIT_FACTOR = 20
+/** A shorter wait is noise by itself, because a single retry backoff takes this long. */
+const MINOR_WAIT_MS = 100
 
 export function isMinorWait({ scenario, base: { readings }, measure, isTime }: CauseSubject): boolean {
   const { value = 0, fails } = readings[measure] ?? {}
   const isLonger = ([id, { unit }]: [string, Measure]): boolean =>
     unit === 'ms' && (readings[id]?.value ?? 0) >= MINOR_WAIT_FACTOR * value
-  return isTime && !fails && Object.entries(labOf(scenario).measures).some(isLonger)
+  return isTime && !fails && (value < MINOR_WAIT_MS || Object.entries(labOf(scenario).measures).some(isLonger))
 }
 
 /**

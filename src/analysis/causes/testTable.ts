@@ -57,7 +57,7 @@ export function* testTable(
   const scope = describeScope([tester, ...sides.flatMap(({ testers }) => Object.values(testers))])
   const table = {
     answers,
-    difference: gap && describeChanceIn(gap, variants),
+    difference: gap && describeChanceIn(gap),
     tested: { ...rest, chance: `${chance} ${scope}`.trim() },
   }
   return { table, variants: tests.map(Boolean) }

@@ -33,6 +33,8 @@ export function resultLines(run: Run, screen: Screen): string[] {
       .map(({ id, value, range }) => `${measures[id].column}: ${value}${range && ` (${range})`}.`)
     const [explanation] = Object.values(explanations)
     const others = problemCausesOf(run, variant)
+      // The parts of a secondary wait already say what it is for.
+      .filter(({ id }) => id === main || measures[id].unit === 'count')
       .filter(({ id }) => explanations[id].cause.inputs[0] !== explanation.cause.inputs[0])
       .map(({ problem, cause }) => `${problem}: decided by ${toPlainText(cause)}.`)
     const why = explanation ? [...sentencesOf(explanation), ...others] : []
