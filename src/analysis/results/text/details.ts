@@ -5,7 +5,8 @@ import { formatCount } from '../../../base/core/text/grammar.ts'
 import type { RichText } from '../../../base/core/text/richText.ts'
 import { joinRichText, linkedNumber, toPlainText } from '../../../base/core/text/richText.ts'
 import { labOf } from '../../../base/scenario/labs.ts'
-import { differenceOf, endAlike, formatMeasured, measureOf } from '../measures.ts'
+import { amountsDiffer, thresholds } from '../compare.ts'
+import { amountOf, differenceOf, endAlike, formatMeasured, measureOf } from '../measures.ts'
 import type { Run } from '../run.ts'
 import { isStopped } from '../run.ts'
 import { columnIdsOf } from '../table.ts'
@@ -57,8 +58,15 @@ export function describeDifference(run: Run, first: number, second: number): str
   const isOtherEnd =
     [a, b].every(({ severity }) => severity !== 'none') && differenceOf(a, b) === 2 && !endAlike(a, b) && !high.atLeast
   if (low.atLeast || isOtherEnd || a.value === b.value) return 'a different outcome'
+  const { measures } = labOf(run.scenario)
+  const isTie = measures[id].unit === 'ms' && !high.atLeast && !amountsDiffer(thresholds.shown, a.value, b.value)
+  const other = columnIdsOf(run).find(
+    (each) => each !== id && differenceOf(run.readings[first][each], run.readings[second][each]) === 2,
+  )
+  if (isTie && other)
+    return `about equal (${measures[other].column}: ${amountOf(run, other, first)} → ${amountOf(run, other, second)})`
   const amount = high.noun
     ? formatCount(high.value - low.value, high.noun)
-    : formatMeasured(labOf(run.scenario).measures[id], high.value - low.value)
+    : formatMeasured(measures[id], high.value - low.value)
   return `${high.atLeast ? 'at least ' : ''}${amount} ${b === high ? 'more' : high.noun ? 'fewer' : 'less'}`
 }
