@@ -133,6 +133,7 @@ export function chanceOf(
         : ''
     return { chance, chanceDecides, worst: undefined }
   }
+  const jitter = varying.some(({ samples }) => samples.some(({ addsJitter }) => addsJitter)) ? ' with jitter on' : ''
   const isShared = varying.length > 1 && varying[0].range === varying[1].range
   const listed = varying.map(({ range, subject }) => {
     const name = variants.find(({ index }) => index === subject.index)?.name ?? ''
@@ -146,7 +147,7 @@ export function chanceOf(
     readingGain(measures[main], b.worst.readings[main], a.worst.readings[main]),
   )
   return {
-    chance: `${measures[main].column}, over ${varied}${ranges}`,
+    chance: `${measures[main].column}, over ${varied}${jitter}${ranges}`,
     chanceDecides,
     worst: worst.index === 0 ? undefined : worst,
   }

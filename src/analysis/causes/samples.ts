@@ -16,6 +16,8 @@ export type Sample = Case & {
   readonly readings: Readings
   /** Whether it has another timing of the hosts than the scenario (`Verification.hostTiming`). */
   readonly hasHostTiming?: boolean
+  /** Whether it has jitter although the scenario has none. */
+  readonly addsJitter?: boolean
   arrange(scenario: Scenario): Scenario
 }
 
@@ -42,6 +44,7 @@ export function* addSamples(
       ...each,
       index,
       hasHostTiming: cases.hostTimingIn(each) !== undefined,
+      addsJitter: cases.addsJitter,
       arrange: (scenario: Scenario) => cases.arranged(each, scenario),
     }))
     .slice(known[known.length - 1].index + 1, count)
