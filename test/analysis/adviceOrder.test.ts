@@ -9,6 +9,7 @@ const change = fc
     ids: fc.subarray(['a', 'b', 'c', 'd'], { minLength: 1 }),
     gain: fc.constantFrom(-0.5, 0, 0.3, 0.66, 0.7, 0.74, 1),
     saves: fc.constantFrom('none', 'none', 'none', 'some', 'all'),
+    avoidsDisruption: fc.constantFrom(false, false, true),
     isDrastic: fc.constantFrom(false, false, true),
   })
   .map(({ ids, gain, ...rest }) => ({
@@ -25,7 +26,8 @@ const includes = (large, small) => small.settings.every(({ id }) => large.settin
 const isPlain = ({ isDrastic, saves }) => !isDrastic && saves === 'none'
 
 const laws: { [name: string]: (ordered: RatedChange[], given: RatedChange[]) => boolean } = {
-  'the first change lengthens the wait only to save records': ([first]) => !first?.lengthens || first.saves !== 'none',
+  'the first change lengthens the wait only to save records or to avoid a disruption': ([first]) =>
+    !first?.lengthens || first.avoidsDisruption || first.saves !== 'none',
   'a change that includes another has another result': (ordered) =>
     pairsOf(ordered).every(([a, b]) => !(includes(a, b) || includes(b, a)) || a.result !== b.result),
   'a change of the host or of a guarantee comes last': (ordered) =>
@@ -36,8 +38,11 @@ const laws: { [name: string]: (ordered: RatedChange[], given: RatedChange[]) => 
     pairsOf(ordered.filter(isPlain)).every(([a, b]) => a.gain >= b.gain - SIMILAR_GAIN),
   'equal gains keep their order': (ordered, given) =>
     pairsOf(ordered.filter(isPlain)).every(([a, b]) => a.gain !== b.gain || given.indexOf(a) < given.indexOf(b)),
-  'a change is left out only if it lengthens the wait or includes another': (ordered, given) =>
-    given.every((a) => ordered.includes(a) || a.lengthens || given.some((b) => b !== a && includes(a, b))),
+  'a change is left out only if it lengthens the wait for nothing, or includes another': (ordered, given) =>
+    given.every(
+      (a) =>
+        ordered.includes(a) || (a.lengthens && !a.avoidsDisruption) || given.some((b) => b !== a && includes(a, b)),
+    ),
 }
 
 test.each(Object.entries(laws))('%s', (_, holds) => {

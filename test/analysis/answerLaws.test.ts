@@ -2,6 +2,7 @@
 
 import { expect } from 'vitest'
 import { inputOf, releaseInput } from '../../src/base/scenario/inputs/inputs.ts'
+import { labOf } from '../../src/base/scenario/labs.ts'
 import { analyze, run } from '../../src/entry/library/index.ts'
 import { conditionalLaws } from '../support/conditionalLaws.ts'
 
@@ -52,6 +53,11 @@ function checkVariant(scenario, { measure: id, variants }, variant, applies) {
   const harmsRecords = ['failed', 'lost', 'unwritten'].some((each) => measures[each]?.range?.max > 0)
   if (id === 'margin' || !isWait(main) || harmsRecords || changes.length === 0) return
   applies('first change')
-  const after = run(withChange(scenario, variant, changes[0])).variants[variant].measures[id]
-  expect(after.value, 'the first change does not lengthen the wait').toBeLessThanOrEqual(1.25 * main.range.max)
+  const after = run(withChange(scenario, variant, changes[0])).variants[variant].measures
+  if (after[id].value <= 1.25 * main.range.max) return
+  const avoided = ['removals', 'elections', 'rebalances', 'expired'].filter(
+    (each) => after[each]?.value < measures[each]?.value,
+  )
+  expect(avoided, 'the first change lengthens the wait only to avoid a disruption').not.toEqual([])
+  expect(changes[0].cost, 'the longer wait is a stated cost').toContain(`${labOf(scenario).measures[id].column}: `)
 }

@@ -3,7 +3,7 @@
 import type { Measure, Reading, Readings } from '../../base/core/measure.ts'
 import { formatList } from '../../base/core/text/grammar.ts'
 import { toSignificant } from '../../base/core/text/number.ts'
-import type { Experiment } from '../../base/runs/trial.ts'
+import type { Experiment, Measurement } from '../../base/runs/trial.ts'
 import { withDetail } from '../../base/scenario/detail.ts'
 import type { Input } from '../../base/scenario/inputs/input.ts'
 import { inputsOf, variableInputsOf } from '../../base/scenario/inputs/inputs.ts'
@@ -18,6 +18,7 @@ import { formatRunLength } from '../results/notes/runLength.ts'
 import { MARGIN, type Remedy } from '../results/remedy.ts'
 import { passes } from '../trials/check.ts'
 import { Baseline, type Move } from '../trials/compare.ts'
+import { faultsOf } from '../trials/faults.ts'
 import { type Fixed, firstFix, NOTICED_MS } from '../trials/fix.ts'
 import { absenceOf, formatRequirement, holds, usualRequirementOf } from '../trials/requirement.ts'
 import { orderByGain, type RatedChange } from './adviceOrder.ts'
@@ -88,7 +89,10 @@ export function* adviceFor(
     const usual = overall && !overall.isWorse ? overall.was : before[stated]
     const pairs = [{ was: usual, is: after[stated] }, ...(overall ? [overall] : [])]
     const lengthens = pairs.some(({ was, is }) => was && is && isLongerWait(labOf(scenario).measures[stated], was, is))
-    return { advice, lengthens, result: advice.result, ...ratingOf(each, main) }
+    const avoidsDisruption = each.moves.some(
+      ({ id, measure, isWorse }) => measure.isDisruption && !isWorse && readingGain(measure, before[id], after[id]) > 0,
+    )
+    return { advice, lengthens, avoidsDisruption, result: advice.result, ...ratingOf(each, main) }
   })
   return orderByGain(rated).map(({ advice }) => advice)
 }
@@ -100,7 +104,7 @@ const isLongerWait = (measure: Measure, was: Reading, is: Reading): boolean =>
   compareReadings(measure, was, is, thresholds.sameCase) === 'worse'
 
 /** `main` is the id of the headline's measure. */
-function ratingOf(confirmed: Confirmed, main: string): Omit<RatedChange, 'lengthens' | 'result'> {
+function ratingOf(confirmed: Confirmed, main: string): Omit<RatedChange, 'lengthens' | 'avoidsDisruption' | 'result'> {
   const { scenario, settings, remedy, moves } = confirmed
   const gainsOf = (some: readonly Move[]): RatedChange['statedGains'] =>
     Object.fromEntries(some.map(({ id, measure, was, is }) => [id, readingGain(measure, was, is)]))
@@ -180,8 +184,13 @@ function* avoiding(own: Baseline, remedy: Remedy, optionsOf: () => TriedChange[]
   const occurs = (id: string, reading: Reading | undefined): boolean =>
     id in measures &&
     (measures[id].unit === 'ms' ? endingOf(reading) > 0 : isProblem(measures[id], reading) || isRepeated(reading))
+  const isPassing = (id: string, { readings, isSettled }: Measurement): boolean =>
+    measures[id].isHarmless === true &&
+    isSettled &&
+    faultsOf(scenario).length > 0 &&
+    (readings[id]?.value ?? 0) < REPEATED_COUNT
   const [problem] = (remedy.avoids ?? []).flatMap((id) =>
-    own.runs.flatMap(({ readings, where }) => (occurs(id, readings[id]) ? { id, where } : [])),
+    own.runs.flatMap((run) => (occurs(id, run.readings[id]) && !isPassing(id, run) ? { id, where: run.where } : [])),
   )
   if (!problem) return undefined
   const requirements = [absenceOf(scenario, problem.id)]

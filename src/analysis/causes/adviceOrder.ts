@@ -2,7 +2,8 @@
 //
 // For example, writes stop for 30 s and the log gets 1 duplicate. A request timeout of 10 s shortens the wait, so it is
 // first. Idempotence only avoids the duplicate, so it is second. A request timeout of 90 s also avoids it, but doubles
-// the wait. It is third, and without the other 2 it would not be offered.
+// the wait. It is third, and without the other 2 it would not be offered. A change that avoids a removal, an election or a
+// rebalance is offered even alone, and the longer wait is its cost.
 
 import type { Step } from '../results/applied.ts'
 
@@ -19,6 +20,8 @@ export type RatedChange = {
   readonly saves: 'all' | 'some' | 'none'
   /** The headline's wait is longer with it. */
   readonly lengthens: boolean
+  /** The shown run has fewer removals, elections or rebalances with it. */
+  readonly avoidsDisruption: boolean
   /** It changes the whole host, or gives up a guarantee. */
   readonly isDrastic: boolean
 }
@@ -35,15 +38,15 @@ export function orderByGain<Change extends RatedChange>(changes: readonly Change
   const others = usual.filter(({ saves }) => saves !== 'all')
   const ordered = [
     ...usual.filter(({ saves }) => saves === 'all'),
-    ...largestFirst(others.filter(canBeFirst)),
-    ...largestFirst(others.filter((change) => !canBeFirst(change))),
+    ...largestFirst(others.filter(isPreferred)),
+    ...largestFirst(others.filter((change) => !isPreferred(change))),
     ...largestFirst(useful.filter(({ isDrastic }) => isDrastic)),
   ]
-  const first = ordered.findIndex(canBeFirst)
+  const first = ordered.findIndex((change) => isPreferred(change) || change.avoidsDisruption)
   return first < 0 ? [] : ordered.slice(first)
 }
 
-const canBeFirst = ({ lengthens, saves }: RatedChange): boolean => !lengthens || saves !== 'none'
+const isPreferred = ({ lengthens, saves }: RatedChange): boolean => !lengthens || saves !== 'none'
 
 const includes = (large: RatedChange, small: RatedChange): boolean =>
   small.settings.every(({ id, to }) => large.settings.some((step) => step.id === id && step.to === to))

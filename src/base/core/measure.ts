@@ -18,6 +18,10 @@ export type Measure = {
   readonly isExact?: true
   /** It counts records that fail or are lost. */
   readonly isLoss?: true
+  /** It counts removals, elections or rebalances. Avoiding one can be worth a longer wait. */
+  readonly isDisruption?: true
+  /** It counts expiries that do no harm by themselves. A few of them during a fault need no advice. */
+  readonly isHarmless?: true
   /** It is 1 or 0, for yes or no. */
   readonly isFlag?: true
   /** It is read at the last instant, so a run for it cannot end early. */

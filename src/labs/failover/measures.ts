@@ -50,7 +50,13 @@ export const failoverMeasures = {
     better: 'less',
   },
   leaderless: { label: 'Longest time without a working leader', column: 'No leader', unit: 'ms', better: 'less' },
-  expired: { label: 'Broker sessions that expire', column: 'Expired sessions', unit: 'count', better: 'less' },
+  expired: {
+    label: 'Broker sessions that expire',
+    column: 'Expired sessions',
+    isDisruption: true,
+    unit: 'count',
+    better: 'less',
+  },
   unread: {
     ...measureNames.unread,
     partOf: 'readGap',
@@ -67,6 +73,7 @@ export const failoverMeasures = {
     ...measureNames.rebalances,
     harm: 'a consumer is removed from the group',
     absence: 'the group does not rebalance',
+    isDisruption: true,
     unit: 'count',
     better: 'less',
   },

@@ -7,6 +7,7 @@ export const quorumMeasures = {
     label: 'Elections',
     column: 'Elections',
     harm: 'the quorum holds an election',
+    isDisruption: true,
     place: 2,
     unit: 'count',
     better: 'less',
@@ -20,7 +21,14 @@ export const quorumMeasures = {
     unit: 'ms',
     better: 'less',
   },
-  timeouts: { label: 'Fetch timeouts', column: 'Fetch timeouts', place: 3, unit: 'count', better: 'less' },
+  timeouts: {
+    label: 'Fetch timeouts',
+    column: 'Fetch timeouts',
+    isHarmless: true,
+    place: 3,
+    unit: 'count',
+    better: 'less',
+  },
   margin: {
     label: 'Smallest margin of a fetch timer',
     column: 'Margin',
