@@ -1,21 +1,22 @@
 // What to set: the remedies that runs confirm, each with its effect and its cost.
 
-import type { Measure, Reading, Readings } from '../../base/core/measure.ts'
+import type { Measure, Reading } from '../../base/core/measure.ts'
 import { formatList } from '../../base/core/text/grammar.ts'
 import { toSignificant } from '../../base/core/text/number.ts'
-import type { Experiment, Measurement } from '../../base/runs/trial.ts'
+import type { Experiment, Measurement, Trial } from '../../base/runs/trial.ts'
 import { withDetail } from '../../base/scenario/detail.ts'
 import type { Input } from '../../base/scenario/inputs/input.ts'
 import { inputsOf, variableInputsOf } from '../../base/scenario/inputs/inputs.ts'
 import { labOf } from '../../base/scenario/labs.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
+import { withOnlyVariant } from '../../base/scenario/variantWorld.ts'
 import type { Advice, VariantAnswer } from '../results/analysis.ts'
 import { ownerOf } from '../results/applied.ts'
 import { compareReadings, endingOf, thresholds } from '../results/compare.ts'
-import type { LabModel } from '../results/labModel.ts'
 import { isBad, isProblem } from '../results/measures.ts'
-import { formatRunLength } from '../results/notes/runLength.ts'
+import { formatRunLength, isOutcomeKnown } from '../results/notes/runLength.ts'
 import { MARGIN, type Remedy } from '../results/remedy.ts'
+import type { Run } from '../results/run.ts'
 import { passes } from '../trials/check.ts'
 import { Baseline, type Move } from '../trials/compare.ts'
 import { faultsOf } from '../trials/faults.ts'
@@ -43,18 +44,11 @@ const LARGE_COUNT = 100
 /** A fault can leave a few of a problem that a remedy is meant to avoid. From this many on, removing the rest is a gain. */
 const REPEATED_COUNT = 5
 
-/**
- * For a scenario with 1 variant, and what the tests say about it. `exact` are the readings of the shown run, if that is
- * exact and its trials are reduced.
- */
-export function* adviceFor(
-  model: LabModel,
-  scenario: Scenario,
-  answer: VariantAnswer,
-  requirements: readonly string[] = [],
-  exact?: Readings,
-): Experiment<Advice[]> {
-  const required = yield* adviceForRequirements(model, scenario, requirements)
+/** What to set for a variant of a run, the best first. `answer` is what the tests say about that variant. */
+export function* adviceFor(run: Run, variant: number, answer: VariantAnswer): Experiment<Advice[]> {
+  const { model } = run
+  const scenario = withOnlyVariant(run.scenario, variant)
+  const required = yield* adviceForRequirements(model, scenario, run.scenario.requirements ?? [])
   if (required.length > 0) return required
   const hidden = answer.sometimes?.isShown ? undefined : answer.sometimes
   const own = yield* Baseline.of(model, scenario, hidden ? MORE_CASES : CASES, hidden?.example)
@@ -71,11 +65,10 @@ export function* adviceFor(
   if (found.length === 0) return []
   found.sort((a, b) => placeOf(a) - placeOf(b))
   const [shown] = own.runs
-  const results = yield found.map(({ scenario: changed }) =>
-    own.cases.trialOf(shown.where, exact ? withDetail(changed, 'exact') : changed),
-  )
+  const basis = basisOf(run, variant, own)
+  const results = yield found.map(({ scenario: changed }) => basis.trialWith(changed))
   const rated = found.map((tried, n) => {
-    const [before, after] = [exact ?? shown.readings, results[n].measured?.readings ?? {}]
+    const [before, after] = [basis.readings, results[n].measured?.readings ?? {}]
     // An entry starts from the figure in the table.
     const asShown = (move: Move): Move => {
       const [was, is] = [before[move.id], after[move.id]]
@@ -83,7 +76,11 @@ export function* adviceFor(
       return was && is && isGain ? { ...move, was, is } : move
     }
     const each = { ...tried, move: asShown(tried.move), moves: tried.moves.map(asShown) }
-    const advice = { ...adviceOf(own, each, main), example: each.move.id === hidden?.id ? hidden.example : undefined }
+    const { until } = each.move === tried.move ? shown : basis
+    const advice = {
+      ...adviceOf(own, each, main, until),
+      example: each.move.id === hidden?.id ? hidden.example : undefined,
+    }
     const overall = each.moves.find(({ id }) => id === stated)
     // A lucky run can take longer with a change that shortens the others. It is then compared with one of those.
     const usual = overall && !overall.isWorse ? overall.was : before[stated]
@@ -95,6 +92,22 @@ export function* adviceFor(
     return { advice, lengthens, avoidsDisruption, result: advice.result, ...ratingOf(each, main) }
   })
   return orderByGain(rated).map(({ advice }) => advice)
+}
+
+/** The readings that the entries start from, the length of their run in ms, and the same run with a change. */
+type Basis = Pick<Measurement, 'readings' | 'until'> & { trialWith(changed: Scenario): Trial }
+
+/** The first trial can differ from the table: it can be reduced, or end at another time if it never settles. */
+function basisOf(run: Run, variant: number, { cases, runs: [first] }: Baseline): Basis {
+  const { model, scenario } = cases
+  const isExact = !run.traces[variant].reduction && model.reductionOf?.(scenario) !== undefined
+  const asShown = (changed: Scenario): Scenario => (isExact ? withDetail(changed, 'exact') : changed)
+  const [readings, until] = [run.readings[variant], run.until]
+  if (!first.isSettled && scenario.until === 'auto' && until > first.until)
+    return { readings, until, trialWith: (changed) => cases.trialOf(first.where, { ...asShown(changed), until }) }
+  return isExact && isOutcomeKnown(run, variant)
+    ? { ...first, readings, trialWith: (changed) => cases.trialOf(first.where, asShown(changed)) }
+    : { ...first, trialWith: (changed) => cases.trialOf(first.where, changed) }
 }
 
 const isLongerWait = (measure: Measure, was: Reading, is: Reading): boolean =>
@@ -274,16 +287,15 @@ function statedMovesOf({ scenario, move, moves }: Confirmed, main: string): Move
   return second?.where !== move.where ? [move] : second.id === main ? [second, move] : [move, second]
 }
 
-function adviceOf(own: Baseline, confirmed: Confirmed, main: string): Advice {
+/** `until` is the length in ms of the run that the effects start from. */
+function adviceOf(own: Baseline, confirmed: Confirmed, main: string, until: number): Advice {
   const { scenario, remedy, move, verified } = confirmed
   const { measures } = labOf(scenario)
   const shown = statedMovesOf(confirmed, main)
   const [first] = own.runs
   // A count that keeps growing differs from the table's if the runs differ in length.
-  const isOpen =
-    !first.isSettled && first.until !== scenario.until && shown.some(({ id }) => measures[id].unit === 'count')
-  const scope =
-    move.where !== first.where ? ' in such a run' : isOpen ? ` in a run of ${formatRunLength(first.until)}` : ''
+  const isOpen = !first.isSettled && until !== scenario.until && shown.some(({ id }) => measures[id].unit === 'count')
+  const scope = move.where !== first.where ? ' in such a run' : isOpen ? ` in a run of ${formatRunLength(until)}` : ''
   const isPartial = !verified && !helpsWorstCase(move)
   return {
     ...changeOf(confirmed),
