@@ -6,7 +6,7 @@ import { toSignificant } from '../../base/core/text/number.ts'
 import type { Experiment, Measurement, Trial } from '../../base/runs/trial.ts'
 import { withDetail } from '../../base/scenario/detail.ts'
 import type { Input } from '../../base/scenario/inputs/input.ts'
-import { inputsOf, variableInputsOf } from '../../base/scenario/inputs/inputs.ts'
+import { inputsOf, releaseInput, variableInputsOf } from '../../base/scenario/inputs/inputs.ts'
 import { labOf } from '../../base/scenario/labs.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import { withOnlyVariant } from '../../base/scenario/variantWorld.ts'
@@ -28,6 +28,7 @@ import type { TriedChange } from './change.ts'
 import { changeOf, goalOf, isRaised, noteOf, optionOf } from './change.ts'
 import { describeMove } from './effects.ts'
 import { readingGain } from './gain.ts'
+import { deadlineRemedies, upgradeRemedies } from './resultRemedies.ts'
 import { adviceForRequirements } from './searchedAdvice.ts'
 
 /** An option that runs confirm. `move` is that of the measure that it was tried for. */
@@ -52,22 +53,32 @@ export function* adviceFor(run: Run, variant: number, answer: VariantAnswer): Ex
   if (required.length > 0) return required
   const hidden = answer.sometimes?.isShown ? undefined : answer.sometimes
   const own = yield* Baseline.of(model, scenario, hidden ? MORE_CASES : CASES, hidden?.example)
-  const remedies = remediesFor(model, scenario, answer.explanations)
-  const found = yield* confirm(own, remedies)
+  const listed = remediesFor(model, scenario, answer.explanations)
+  const [fitted, upgrades] = [deadlineRemedies(own, answer), upgradeRemedies(run, variant)]
+  const found = yield* confirm(own, [...upgrades, ...fitted], yield* confirm(own, listed))
   const [stated] = Object.keys(answer.explanations)
   const main = hidden && !isBad(own.runs[0]?.readings[stated]) ? hidden.id : stated
   const cause = answer.explanations[main]?.cause.inputs[0]
-  const placeOf = ({ remedy, verified, settings: [{ id }] }: Confirmed): number => {
+  const remedies = [...listed, ...fitted, ...upgrades]
+  const placeOf = (change: Confirmed): number => {
+    const {
+      remedy,
+      verified,
+      settings: [{ id }],
+    } = change
+    // An unusual value or an upgrade goes before a usual setting only with a clearly better result.
+    if (!listed.includes(remedy) && found.every((other) => other === change || endsBetter(change, other, main)))
+      return -1
     // A change of the design removes the root cause, so it need not work in every run.
     const isSure = verified !== undefined || ownerOf(scenario, id) === 'design'
     return isSure ? remedies.indexOf(remedy) : remedies.length + Number(id !== cause)
   }
   if (found.length === 0) return []
-  found.sort((a, b) => placeOf(a) - placeOf(b))
+  const sorted = found.toSorted((a, b) => placeOf(a) - placeOf(b))
   const [shown] = own.runs
   const basis = basisOf(run, variant, own)
-  const results = yield found.map(({ scenario: changed }) => basis.trialWith(changed))
-  const rated = found.map((tried, n) => {
+  const results = yield sorted.map(({ scenario: changed }) => basis.trialWith(changed))
+  const rated = sorted.map((tried, n) => {
     const [before, after] = [basis.readings, results[n].measured?.readings ?? {}]
     // An entry starts from the figure in the table.
     const asShown = (move: Move): Move => {
@@ -92,6 +103,13 @@ export function* adviceFor(run: Run, variant: number, answer: VariantAnswer): Ex
     return { advice, lengthens, avoidsDisruption, result: advice.result, ...ratingOf(each, main) }
   })
   return orderByGain(rated).map(({ advice }) => advice)
+}
+
+/** Whether the worst case of a measure is clearly better with a change than with another. */
+function endsBetter(change: Confirmed, other: Confirmed, id: string): boolean {
+  const [is, was] = [change, other].map(({ moves }) => moves.find((move) => move.id === id)?.after.at(-1))
+  const measure = labOf(change.scenario).measures[id]
+  return is !== undefined && was !== undefined && compareReadings(measure, was, is, thresholds.otherCase) === 'better'
 }
 
 /** The readings that the entries start from, the length of their run in ms, and the same run with a change. */
@@ -131,24 +149,32 @@ function ratingOf(confirmed: Confirmed, main: string): Omit<RatedChange, 'length
   }
 }
 
-/** Those that avoid a problem are tried first. */
-function* confirm(own: Baseline, remedies: readonly Remedy[]): Experiment<Confirmed[]> {
-  const found: Confirmed[] = []
+/** The `known` changes, and those of the remedies that runs confirm. Those that avoid a problem are tried first. */
+function* confirm(
+  own: Baseline,
+  remedies: readonly Remedy[],
+  known: readonly Confirmed[] = [],
+): Experiment<Confirmed[]> {
+  const found = [...known]
   const inputs = variableInputsOf(own.cases.scenario)
   const isNew = ({ settings: [step] }: TriedChange): boolean =>
-    found.every(({ settings }) => settings.every((other) => other.id !== step.id || isRaised(other) !== isRaised(step)))
+    found.every(({ settings }) =>
+      settings.every(
+        (other) => other.id !== step.id || (step.id !== releaseInput.id && isRaised(other) !== isRaised(step)),
+      ),
+    )
   for (const search of [avoiding, reducing])
     for (const remedy of remedies.toSorted(
       (a, b) => Number(a.isLastResort ?? false) - Number(b.isLastResort ?? false),
     )) {
+      // Other changes cannot be judged while records are lost.
+      if (found.some((each) => each.remedy.mayFail)) return found
       const options = (): TriedChange[] =>
         remedy.options
           .flatMap((values) => optionOf(own.cases.scenario, own.cases.model, inputs, values) ?? [])
           .filter(isNew)
       const next = found.length < (remedy.isLastResort ? 1 : MAX_ENTRIES) && (yield* search(own, remedy, options))
       if (next) found.push(next)
-      // Other changes cannot be judged while records are lost.
-      if (next && remedy.mayFail) return found
     }
   return found
 }

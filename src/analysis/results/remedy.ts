@@ -16,6 +16,8 @@ export type Remedy = {
   readonly options: readonly RemedyValues[]
   /** All round values up to the end of the safe range, whatever the faults are. A search takes these, or else `options`. */
   readonly range?: readonly RemedyValues[]
+  /** Values below the usual ones, for a wait that fails after `deadline` ms. */
+  optionsWithin?(deadline: number): RemedyValues[]
   /** It changes what the system is made of, so no configuration file has it. */
   readonly isDesign?: true
   /** For an upgrade that fixes a bug: the switch that the fix turns on. */

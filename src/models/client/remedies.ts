@@ -1,6 +1,14 @@
 // What an operator can set in a client. A measure that a lab does not have is ignored.
 
-import { adjustable, atLeast, atMost, only, type Present, type Remedy } from '../../analysis/results/remedy.ts'
+import {
+  adjustable,
+  atLeast,
+  atMost,
+  only,
+  type Present,
+  type Remedy,
+  roundTimeUpTo,
+} from '../../analysis/results/remedy.ts'
 import { faultsOf } from '../../analysis/trials/faults.ts'
 import { QUEUE_RECORDS_KEY } from '../../base/kafka/librdkafka/translation.ts'
 import { INT_MAX } from '../../base/kafka/settings/settings.ts'
@@ -26,6 +34,10 @@ const reduces = ['outage', 'slowest', 'producerId', ...ofCalls]
 const LEAST_REQUEST_MS = 5000
 /** It leaves time for 1 retransmission of the SYN. */
 export const LEAST_SETUP_MS = 3000
+/** A timeout fits a deadline this many times. A client can notice it a whole timeout late, and must then try again. */
+const TIMEOUTS_PER_DEADLINE = 4
+/** Even for a short deadline, a timeout outlasts a few round trips between regions. */
+const LEAST_FITTED_MS = 500
 
 export function clientRemedies(scenario: Scenario, now: Present): Remedy[] {
   const lacks = (id: string): boolean => Number.isNaN(now(id))
@@ -42,6 +54,15 @@ export function clientRemedies(scenario: Scenario, now: Present): Remedy[] {
     scenario.world.workload.kind === 'failover' && lacks('acks') && now(IN_FLIGHT) <= 5 && now('retries') > 0
   const [isLastResort, isDeadline] = [true, true] as const
   const sooner = (value: number) => ({ safe: only(value), lower: { usual: only(value), avoids, reduces } })
+  const shorter = (id: string, usual: number) => ({
+    usual: only(usual),
+    avoids,
+    reduces,
+    optionsWithin(deadline: number) {
+      const ms = roundTimeUpTo(deadline / TIMEOUTS_PER_DEADLINE)
+      return LEAST_FITTED_MS <= ms && ms < Math.min(usual, now(id)) ? [{ [id]: ms }] : []
+    },
+  })
   const [buffer] = adjustable(now, 'buffer.memory', {
     safe: [0, Infinity],
     steps: BUFFERS,
@@ -68,7 +89,7 @@ export function clientRemedies(scenario: Scenario, now: Present): Remedy[] {
     ...adjustable(now, SETUP, {
       safe: [LEAST_SETUP_MS, 30_000],
       needs: (ms) => atLeast(now, SETUP_MAX, ms),
-      lower: { usual: only(LEAST_SETUP_MS), avoids, reduces },
+      lower: shorter(SETUP, LEAST_SETUP_MS),
       higher: { usual: [10_000, 30_000], avoids, reduces, isLastResort },
     }),
     ...adjustable(now, 'reconnect.backoff.max.ms', { ...sooner(1000), needs: () => atMost(now, BACKOFF, 100) }),
@@ -80,7 +101,7 @@ export function clientRemedies(scenario: Scenario, now: Present): Remedy[] {
       safe: [LEAST_REQUEST_MS, 120_000],
       needs: (ms) =>
         ms > now(REQUEST) ? atLeast(now, DELIVERY, 3 * ms) : canBeIdempotent ? { 'enable.idempotence': 'true' } : {},
-      lower: { usual: only(10_000), avoids, reduces },
+      lower: shorter(REQUEST, 10_000),
       higher: { usual: [LEAST_REQUEST_MS, 120_000], avoids: [...avoids, ...duplicates], isLastResort, isDeadline },
     }),
     {

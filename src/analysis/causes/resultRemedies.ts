@@ -1,0 +1,47 @@
+// Remedies that follow from the results of a run. They get the places that the usual remedies of the lab leave.
+//
+// For example, a call of 5 s fails while its first broker is unreachable. The usual setup timeout of 3 s is too long
+// for that deadline, so 1 s is tried. Or Kafka 2.8 waits 540 s where another variant with 3.6 waits 10 s. That variant
+// can have other settings too, so only its release is tried.
+
+import { compareVersions, patchesOf } from '../../base/kafka/versions.ts'
+import { labOf } from '../../base/scenario/labs.ts'
+import type { VariantAnswer } from '../results/analysis.ts'
+import { compareReadings, thresholds } from '../results/compare.ts'
+import { isProblem } from '../results/measures.ts'
+import type { Remedy } from '../results/remedy.ts'
+import type { Run } from '../results/run.ts'
+import type { Baseline } from '../trials/compare.ts'
+import { presentIn } from './causeRemedies.ts'
+
+/** The timeouts that fit the shortest deadline at which a wait or a record fails. */
+export function deadlineRemedies(
+  { cases: { model, scenario }, runs }: Baseline,
+  { explanations }: VariantAnswer,
+): Remedy[] {
+  const failedWaits = runs.flatMap(({ readings }) => Object.values(readings).filter((reading) => reading?.fails))
+  const limits = Object.values(explanations).map(({ limit }) => (limit?.key?.endsWith('.ms') ? limit : undefined))
+  const deadline = Math.min(...[...failedWaits, ...limits].flatMap((each) => (each ? Number(each.value) : [])))
+  if (!Number.isFinite(deadline)) return []
+  return model
+    .remedies(scenario, presentIn(scenario))
+    .flatMap(({ optionsWithin, avoids = [] }) => (optionsWithin ? { options: optionsWithin(deadline), avoids } : []))
+}
+
+/** An upgrade to each newer, shipped release whose variant does better in a problem of this one. The oldest is first. */
+export function upgradeRemedies({ scenario, readings }: Run, variant: number): Remedy[] {
+  const { variants, targets } = scenario
+  // A release also changes the simulated Java clients, which says nothing about librdkafka.
+  if (targets?.producer || targets?.consumers) return []
+  const improvedIn = (other: number): string[] =>
+    Object.entries(labOf(scenario).measures).flatMap(([id, measure]) => {
+      const [was, is] = [readings[variant][id], readings[other][id]]
+      const isBetter = was && is && compareReadings(measure, was, is, thresholds.otherCase) === 'better'
+      return isBetter && isProblem(measure, was) ? id : []
+    })
+  return variants
+    .map(({ kafka }, other) => ({ kafka, ids: improvedIn(other) }))
+    .filter(({ kafka }) => patchesOf(kafka).length > 0 && compareVersions(kafka, variants[variant].kafka) > 0)
+    .sort((a, b) => compareVersions(a.kafka, b.kafka))
+    .map(({ kafka, ids }) => ({ options: [{ kafka }], avoids: ids, reduces: ids, isDesign: true }))
+}
