@@ -34,6 +34,8 @@ export type Candidates = {
   readonly acting: readonly Input[]
   /** The other inputs that a statement names, and the latency or the response time if it makes up the largest part. */
   readonly conditions: readonly Input[]
+  /** If a statement describes a race between 2 timers: the change that reverses it. */
+  readonly race: { readonly input: Input; readonly value: number } | undefined
   /** If the result is a wait that fails at a limit. */
   readonly failure: FailedWait | undefined
 }
@@ -75,7 +77,11 @@ export function candidatesOf(model: LabModel, { scenario, measure, isTime, base,
   const end = isTime && row >= 0 ? timeOfRow(trace, row) : 0
   const spans = shares.length > 0 ? largeShares : [{ from: end - value, to: end }]
   const timersOf = (some: typeof shares): string[] => some.flatMap(({ rule }) => rule.setting ?? [])
-  const named = inputsNamed(model.statements(trace, scenario, measure).flatMap((each) => each.suspects))
+  const statements = model.statements(trace, scenario, measure)
+  const [race] = statements.flatMap(({ suspects: [key], reversedAt: value }) =>
+    value === undefined ? [] : inputsNamed([key]).map((input) => ({ input, value })),
+  )
+  const named = inputsNamed(statements.flatMap((each) => each.suspects))
   const leading = named.filter((input, n) => isLimit(input) || !named.slice(0, n).some(isLimit))
   const suspects = [
     ...new Set([...leading, ...inputsNamed(spans.flatMap((part) => timeoutsIn(trace, context.timers, part, large)))]),
@@ -89,6 +95,7 @@ export function candidatesOf(model: LabModel, { scenario, measure, isTime, base,
       endsWithFault: shares[0]?.rule === rules[INJECTED_FAULT],
       fraction: (shares.at(0)?.total ?? 0) / (value || 1),
     },
+    race,
     suspects,
     acting: suspects.filter((input) => acting.includes(input)),
     conditions: [...new Set([...named, ...inputsNamed([conditionsByRule[shares[0]?.rule.id] ?? ''])])].filter(

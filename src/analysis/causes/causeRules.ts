@@ -36,6 +36,7 @@ export type Picked = Effect | 'faults' | undefined
 
 export const causeRules = [
   { name: 'the fault is a wrong configuration', pick: wrongConfiguration },
+  { name: 'one timer keeps beating another', pick: timersRace },
   { name: 'a wait exceeds its limit', pick: waitExceedsLimit },
   { name: 'the wait ends with the fault', pick: waitEndsWithFault },
   { name: 'a timer ends the wait', pick: timerEndsWait },
@@ -58,6 +59,14 @@ const FAR_GAIN = 0.75
 // biome-ignore lint/correctness/useYield: the removal of the faults was its trial.
 function* wrongConfiguration({ subject: { scenario }, faults, search }: Evidence): Experiment<Picked> {
   return search.isComplete && correctionOf(scenario, faults) ? 'faults' : undefined
+}
+
+/** A race is the cause if it takes most of the wait. The timeouts in it only set the length of each round. */
+const RACE_GAIN = 0.5
+
+function* timersRace({ race, search }: Evidence): Experiment<Picked> {
+  const effects = race ? yield* search.set([race.input], () => [race.value]) : []
+  return effects.find(({ gain }) => gain > RACE_GAIN)
 }
 
 /** What the wait was for comes first. A timer in it that changes nothing only fills the time until the fault is over. */

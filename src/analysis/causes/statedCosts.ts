@@ -56,6 +56,7 @@ const costs: readonly StatedCost[] = [
   { key: 'request.timeout.ms', if: 'lower', text: 'Without idempotence, retries can duplicate records.', applies: canDuplicate },
   { key: 'request.timeout.ms', if: 'lower', text: 'A slower request is sent again.', applies: (system) => !canDuplicate(system) },
   { key: 'socket.connection.setup.timeout.ms', if: 'lower', text: 'A slower handshake is retried.' },
+  { key: 'reconnect.backoff.ms', if: 'higher', text: 'The client waits this long before it reconnects.' },
   { key: 'connections.max.idle.ms', if: 'lower', text: 'The client reconnects more often.' },
   { key: 'metadata.max.age.ms', if: 'lower', text: 'The brokers get more metadata requests.' },
   { key: 'metadata.recovery.rebootstrap.trigger.ms', if: 'lower', text: 'After this long without metadata, the client closes all connections.' },

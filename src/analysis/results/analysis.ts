@@ -158,6 +158,8 @@ export type Statement = {
    * this, it says what happens and names no cause.
    */
   readonly about?: readonly ('faults' | 'unbounded')[]
+  /** If it describes a race between 2 timers: the value of its first suspect with which the other timer wins. */
+  readonly reversedAt?: number
   /** It starts with the fault, so that needs no sentence of its own. */
   readonly namesFault?: boolean
   /** A clause without a period. */

@@ -8,6 +8,7 @@ import type { Scenario } from '../../base/scenario/scenario.ts'
 import { switchValue } from '../../base/scenario/switches.ts'
 import { clientRemedies } from '../../models/client/remedies.ts'
 import { modeOf } from './behavior/releases.ts'
+import { backoffAfterMetadata } from './results/reconnectRace.ts'
 import { keys, sessionKeyOf } from './scenario/settingKeys.ts'
 import { failoverOf } from './scenario/types.ts'
 import { tooShortQuorumTimeoutOf } from './scenario/unstableQuorum.ts'
@@ -63,6 +64,13 @@ export function remedies(scenario: Scenario, now: Present, otherRequestKeys: rea
       exposes: () => lasting('if a follower pauses for', 'pause', 5000, 'outage', 1),
     },
     ...designsOf(scenario, minIsr).map((design) => ({ ...design, avoids, reduces, isDesign: true as const })),
+    {
+      options: [atLeast(now, 'reconnect.backoff.ms', backoffAfterMetadata(now('retry.backoff.ms')))],
+      range: [],
+      avoids,
+      reduces,
+      onlyIfCause: true,
+    },
     later,
     sooner,
     ...adjustable(now, keys.lagTime, {

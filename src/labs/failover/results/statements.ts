@@ -37,12 +37,15 @@ import { expiredRequestsOf, type FailoverRun } from './failoverRun.ts'
 import { byInfluence, lacksMajorityIn, type OutagePart } from './outages.ts'
 import { formatLength, longestOf } from './periods.ts'
 import { type ProducerWait, timerOf } from './producerWaits.ts'
+import { backoffAfterMetadata, keepsReconnecting } from './reconnectRace.ts'
 import { runOf } from './variantRun.ts'
 
 export type Described = FailoverRun & {
   setting(key: string): TextPiece
   /** The id of the limit that a full queue of librdkafka has reached. */
   readonly queueLimit: string
+  /** The producer's retry.backoff.ms. */
+  readonly retryBackoff: number
   /** Whether the producer is librdkafka. */
   readonly isNative: boolean
   /** A broker's name. It includes the broker's fault if the run has no other. */
@@ -74,6 +77,7 @@ export function describedOf(trace: Trace, scenario: Scenario): Described {
     setting,
     nameOf,
     queueLimit: queueLimitOf(scenario),
+    retryBackoff: Number(settingValue(scenario, 0, 'retry.backoff.ms')?.value),
     isNative: Boolean(scenario.targets?.producer),
   }
 }
@@ -161,7 +165,9 @@ export function partStatement(run: Described, part: OutagePart, all: readonly Ou
       return staysStopped ? { ...detection, text } : detection
     }
     case 'producer waits':
-      return part.wait && waitStatement(run, part, part.wait, run.nameOf(part.broker))
+      return (
+        raceStatement(run, part, all) ?? (part.wait && waitStatement(run, part, part.wait, run.nameOf(part.broker)))
+      )
     case 'too few replicas':
       return {
         suspects: [keys.minIsr, 'replicas', ...restart],
@@ -265,6 +271,21 @@ function detectionStatement({ trace, input, setting }: Described, part: OutagePa
   return {
     suspects: [key],
     text: [...state, ' until ', timeout, ' removes it from the ISR after ', timeOf(part)],
+  }
+}
+
+/** For the last wait for a broker. The earlier ones have the statements about their timeouts. */
+function raceStatement(run: Described, part: OutagePart, all: readonly OutagePart[]): Statement | undefined {
+  const isLast = part === all.findLast(({ wait }) => wait?.broker === part.broker)
+  if (!isLast || !keepsReconnecting(run, all, part.broker)) return undefined
+  return {
+    suspects: ['reconnect.backoff.ms'],
+    reversedAt: backoffAfterMetadata(run.retryBackoff),
+    text: [
+      'the producer keeps reconnecting to the old leader (',
+      run.setting('reconnect.backoff.ms'),
+      ') before its metadata request is due, so it asks no other broker',
+    ],
   }
 }
 
