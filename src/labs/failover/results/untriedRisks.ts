@@ -1,7 +1,7 @@
 // Points out the risks that a run leaves untried, although its scenario looks like a test of them.
 
 import { asNotes, type LabNote } from '../../../analysis/results/notes/note.ts'
-import { hasRule, rowsOfKind } from '../../../base/core/trace/trace.ts'
+import { hasRule, rowsOfKind, subjectAt, timeOfRow, wordAt } from '../../../base/core/trace/trace.ts'
 import { recordIntervalOf } from '../../../base/scenario/declared/recordRate.ts'
 import { sourcePresetOf } from '../../../base/scenario/findPreset.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
@@ -17,11 +17,25 @@ import type { FailoverRun } from './failoverRun.ts'
 const BUSY_RATE = 1000
 const LONG_OUTAGE_MS = 5000
 
-export function untriedRisksOf(
-  scenario: Scenario,
-  { trace, input, counts, outages, longest, partsOf }: FailoverRun,
-  variant: number,
-): LabNote[] {
+/**
+ * Whether a PROCESS row starts a KRaft broker that reaches nobody for its whole registration timeout. A real one exits
+ * then. The simulated one waits for the end of the fault, like one that is restarted each time.
+ */
+function startsCutOff({ trace, input }: FailoverRun, row: number): boolean {
+  if (input.behavior.mode !== 'KRaft' || wordAt(trace, row, 'state') !== 'starting') return false
+  const asksAt = timeOfRow(trace, row) + input.workload.startupTime
+  const exitsAt = asksAt + input.config.registrationTimeout
+  return input.faults.some(
+    ({ kind, broker, at, until }) =>
+      kind === 'black hole' &&
+      broker === subjectAt(trace, row).host &&
+      at <= asksAt &&
+      exitsAt < Math.min(until, trace.until),
+  )
+}
+
+export function untriedRisksOf(scenario: Scenario, run: FailoverRun, variant: number): LabNote[] {
+  const { trace, input, counts, outages, longest, partsOf } = run
   const workload = failoverOf(scenario)
   const faults = worldOf(scenario, variant).faults.filter(({ on }) => on)
   const ofBrokers = input.faults.filter(({ kind }) => kind !== 'cut replication')
@@ -34,7 +48,7 @@ export function untriedRisksOf(
   const isHeldBack =
     longest && outages.length > 0 && partsOf(longest).some(({ kind }) => kind === 'high watermark stuck')
   return asNotes([
-    rowsOfKind(trace, PROCESS).some((row) => hasRule(trace, row, REGISTRATION_TIMEOUT)) &&
+    rowsOfKind(trace, PROCESS).some((row) => hasRule(trace, row, REGISTRATION_TIMEOUT) || startsCutOff(run, row)) &&
       `A starting broker cannot register within ${keys.registration}=${input.config.registrationTimeout}, and exits. The run assumes that a supervisor restarts it at once. Without one, it stays down.`,
     isOwn &&
       follower &&
