@@ -55,7 +55,8 @@ export function* adviceFor(run: Run, variant: number, answer: VariantAnswer): Ex
   const own = yield* Baseline.of(model, scenario, hidden ? MORE_CASES : CASES, hidden?.example)
   const listed = remediesFor(model, scenario, answer.explanations)
   const [fitted, upgrades] = [deadlineRemedies(own, answer), upgradeRemedies(run, variant)]
-  const found = yield* confirm(own, [...upgrades, ...fitted], yield* confirm(own, listed))
+  const confirmed = yield* confirm(own, [...upgrades, ...fitted], yield* confirm(own, listed))
+  const found = confirmed.filter((change) => listed.includes(change.remedy) || !preventsRecovery(change))
   const [stated] = Object.keys(answer.explanations)
   const main = hidden && !isBad(own.runs[0]?.readings[stated]) ? hidden.id : stated
   const cause = answer.explanations[main]?.cause.inputs[0]
@@ -104,6 +105,10 @@ export function* adviceFor(run: Run, variant: number, answer: VariantAnswer): Ex
   })
   return orderByGain(rated).map(({ advice }) => advice)
 }
+
+/** Whether a wait no longer ends with a change, under any of the faults that its costs are measured with. */
+const preventsRecovery = ({ costs }: Confirmed): boolean =>
+  costs.some(({ moves }) => moves.some(({ was, is }) => is.atLeast && !was.atLeast))
 
 /** Whether the worst case of a measure is clearly better with a change than with another. */
 function endsBetter(change: Confirmed, other: Confirmed, id: string): boolean {
