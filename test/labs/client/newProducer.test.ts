@@ -90,7 +90,7 @@ test('the results say that the ID is late', () => {
   expect(texts(twoDead)).toMatchInlineSnapshot(`
     [
       "The client waits 6 ms for metadata with Kafka 3.9, and 10 s with Kafka 2.8",
-      "Broker 1 drops all packets. The same happens to broker 2. Kafka 3.9: Producer ID wait: socket.connection.setup.timeout.ms=10000. Kafka 2.8: Decided by socket.connection.setup.timeout.ms=10000. Chance decides the difference. Kafka 3.9: Better in 59 of 100 runs. Kafka 2.8: Better in 13 of 100 runs.",
+      "Kafka 3.9: The producer needs a broker for its ID, and waits for one that is unreachable until socket.connection.setup.timeout.ms=10000 expires. Chance: a long wait in 40 of 100 runs. Kafka 2.8: socket.connection.setup.timeout.ms=10000 ends the attempt. Chance: a long wait in 72 of 100 runs. Chance decides the difference.",
       "producer ID after 10 s",
       "send() succeeded",
       "The client waits 6 ms for metadata. send() succeeds after 6 ms. The client waits 10 s for its producer ID. | brokers: 2 | 2 open | lost SYNs: 1",
