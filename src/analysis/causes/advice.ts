@@ -162,12 +162,17 @@ function* confirm(
 ): Experiment<Confirmed[]> {
   const found = [...known]
   const inputs = variableInputsOf(own.cases.scenario)
+  // A known change that only reduces a problem leaves room for another value that avoids it.
+  const isFinal = (change: Confirmed): boolean =>
+    change.verified !== undefined || change.remedy.isDesign === true || !known.includes(change)
   const isNew = ({ settings: [step] }: TriedChange): boolean =>
-    found.every(({ settings }) =>
-      settings.every(
-        (other) => other.id !== step.id || (step.id !== releaseInput.id && isRaised(other) !== isRaised(step)),
-      ),
-    )
+    found
+      .filter(isFinal)
+      .every(({ settings }) =>
+        settings.every(
+          (other) => other.id !== step.id || (step.id !== releaseInput.id && isRaised(other) !== isRaised(step)),
+        ),
+      )
   for (const search of [avoiding, reducing])
     for (const remedy of remedies.toSorted(
       (a, b) => Number(a.isLastResort ?? false) - Number(b.isLastResort ?? false),
