@@ -24,6 +24,7 @@ function findingOf(run, measure, trials = 200) {
 const examples = [
   ['the fault is a wrong configuration', 'wrong-address', 'slowest', 'fault.1.length'],
   ['one timer keeps beating another', '../advice/reconnect-race', 'outage', 'reconnect.backoff.ms'],
+  ['a raised backoff prolongs the wait', '../advice/late-brokers', 'metadata', 'reconnect.backoff.max.ms'],
   ['a wait exceeds its limit', 'overloaded-producer', 'failed', 'max.in.flight'],
   ['the wait ends with the fault', 'majority-down', 'leaderless', 'fault.1.length'],
   ['a timer ends the wait', 'stalled-follower', 'outage', 'replica.lag.time.max.ms'],

@@ -19,6 +19,8 @@ export type Candidates = {
   readonly declaredTimers: readonly Timer[]
   /** The settings that end a large part of the wait, the largest first. Empty for a count. */
   readonly timers: readonly Input[]
+  /** If the wait is mostly backoffs: the settings of those that are a large part alone, the last one first. */
+  readonly longBackoffs: readonly Input[]
   /** What ends the largest part, and its fraction of the wait. */
   readonly largestPart: {
     readonly timer: Input | undefined
@@ -68,7 +70,8 @@ export function candidatesOf(model: LabModel, { scenario, measure, isTime, base,
   const wait = model.waits?.(trace, scenario, 0).find((each) => each.measure === measure)
   const context = waitContextOf({ model, scenario, traces: [trace] }, 0)
   // The timeouts within a fault's part stay candidates, because a shorter one can reach another node. Trials decide.
-  const all = wait ? endedSharesOf(endedPartsOf(wait, context)) : []
+  const parts = wait ? endedPartsOf(wait, context) : []
+  const all = endedSharesOf(parts)
   const shares = isTime ? all : []
   const { value = 0, row = -1 } = base.readings[measure] ?? {}
   const large = LARGE_PART * value
@@ -76,7 +79,7 @@ export function candidatesOf(model: LabModel, { scenario, measure, isTime, base,
   // A wait that the lab does not divide is one part, which ends with its event.
   const end = isTime && row >= 0 ? timeOfRow(trace, row) : 0
   const spans = shares.length > 0 ? largeShares : [{ from: end - value, to: end }]
-  const timersOf = (some: typeof shares): string[] => some.flatMap(({ rule }) => rule.setting ?? [])
+  const timersOf = (some: readonly WaitPart[]): string[] => some.flatMap(({ rule }) => rule.setting ?? [])
   const statements = model.statements(trace, scenario, measure)
   const [race] = statements.flatMap(({ suspects: [key], reversedAt: value }) =>
     value === undefined ? [] : inputsNamed([key]).map((input) => ({ input, value })),
@@ -87,9 +90,11 @@ export function candidatesOf(model: LabModel, { scenario, measure, isTime, base,
     ...new Set([...leading, ...inputsNamed(spans.flatMap((part) => timeoutsIn(trace, context.timers, part, large)))]),
   ]
   const acting = inputsNamed([...timersOf(shares), ...settingsBehind(trace, row)])
+  const backoffs = shares[0]?.tone === 'backoff' ? parts.filter(({ tone }) => tone === 'backoff') : []
   return {
     declaredTimers: context.timers,
     timers: inputsNamed(timersOf(largeShares)),
+    longBackoffs: inputsNamed(timersOf(backoffs.filter(({ from, to }) => to - from >= large).reverse())),
     largestPart: {
       timer: inputsNamed(timersOf(shares.slice(0, 1))).at(0),
       endsWithFault: shares[0]?.rule === rules[INJECTED_FAULT],

@@ -37,6 +37,7 @@ export type Picked = Effect | 'faults' | undefined
 export const causeRules = [
   { name: 'the fault is a wrong configuration', pick: wrongConfiguration },
   { name: 'one timer keeps beating another', pick: timersRace },
+  { name: 'a raised backoff prolongs the wait', pick: backoffProlongsWait },
   { name: 'a wait exceeds its limit', pick: waitExceedsLimit },
   { name: 'the wait ends with the fault', pick: waitEndsWithFault },
   { name: 'a timer ends the wait', pick: timerEndsWait },
@@ -67,6 +68,14 @@ const RACE_GAIN = 0.5
 function* timersRace({ race, search }: Evidence): Experiment<Picked> {
   const effects = race ? yield* search.set([race.input], () => [race.value]) : []
   return effects.find(({ gain }) => gain > RACE_GAIN)
+}
+
+/** A client can back off until long after a fault. Half of the backoff may gain little, so Kafka's default is tried. */
+function* backoffProlongsWait({ longBackoffs, subject: { scenario }, search }: Evidence): Experiment<Picked> {
+  const effects = yield* search.set(longBackoffs, (input) =>
+    defaultValues(scenario, input).filter((usual) => Number(usual) < Number(input.get(scenario, 0))),
+  )
+  return yield* search.firstReal(effects, LARGE_GAIN)
 }
 
 /** What the wait was for comes first. A timer in it that changes nothing only fills the time until the fault is over. */
