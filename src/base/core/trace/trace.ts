@@ -92,7 +92,8 @@ export const kindOf = (trace: Trace, row: number): number => chunkOf(trace, row)
 export const causeOf = (trace: Trace, row: number): number => chunkOf(trace, row).cause[row & SLOT_MASK]
 export const armedByOf = (trace: Trace, row: number): number => chunkOf(trace, row).armedBy[row & SLOT_MASK]
 export const ruleOf = (trace: Trace, row: number): Rule => rules[chunkOf(trace, row).rule[row & SLOT_MASK] as number]
-export const hasRule = (trace: Trace, row: number, rule: number): boolean => ruleOf(trace, row) === rules[rule]
+export const hasRule = (trace: Trace, row: number, rule: number): boolean =>
+  row >= 0 && ruleOf(trace, row) === rules[rule]
 
 export const subjectAt = (trace: Trace, row: number): Subject => trace.subjects[subjectOf(trace, row)]
 
