@@ -136,13 +136,15 @@ function timerRow(servers: Servers, members: Members | undefined, { brokers }: B
   const working = brokers.filter((broker) => !servers.outageOf(broker, at))
   const nodes = working.map((broker) => servers.names[broker])
   const lags = servers.lateAt(at, 2 * FETCH_WAIT_MAX + 4 * servers.run.input.latency, { ids: ['replica-lag'], nodes })
-  const running = firstToExpire([
+  const awaited = firstToExpire([
     ...lags.filter((lag) => removalOf(servers, servers.names.indexOf(lag.peer ?? ''), lag, at) === lag),
     ...servers.source
-      .runningAt(at, { ids: ['registration', 'broker-heartbeat', 'controlled-shutdown', 'fetch-backoff'], nodes })
+      .runningAt(at, { ids: ['registration', 'controlled-shutdown', 'fetch-backoff'], nodes })
       .filter(({ id, node }) => id !== 'fetch-backoff' || holdsWrites(servers, node, at)),
     ...(members && working.includes(servers.coordinator.at(at)) ? members.coordinatorTimersAt(at) : []),
   ])
+  // No write or read waits for a heartbeat, so its timer gives way to the others.
+  const running = awaited ?? firstToExpire(servers.source.runningAt(at, { ids: ['broker-heartbeat'], nodes }))
   const follower = lags.at(0)?.peer
   const instead = follower && [`Waits for ${follower} to fetch`, `Waits for ${follower}`, 'Waits']
   return { kind: 'timer', running, label: running && labelOf(servers, running), instead }
