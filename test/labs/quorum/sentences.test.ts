@@ -119,7 +119,7 @@ describe('a change of state', () => {
     const text = said((story) => {
       addStableLeader(story, 3)
       const told = story.arrived(3, 'EndQuorumEpoch', 1)
-      const timer = story.fetchTimer(3, 500, 1900, told)
+      const timer = story.fetchTimer(3, 500, 1900, told, rule.FETCH_TIMER_SHORTENED)
       story.at = 500
       return story.role(3, 'Follower', 'Candidate', 2, NONE, { armedBy: timer })
     })

@@ -58,8 +58,8 @@ export class QuorumTraceBuilder {
     return this.row(node, kind.MISSED, [word(message), to, 1], { cause, armedBy })
   }
 
-  fetchTimer(node: number, length: number, left = NONE, cause = -1): number {
-    return this.row(node, kind.FETCH_TIMER, [this.at + length, left], { cause })
+  fetchTimer(node: number, length: number, left = NONE, cause = -1, rule = NO_RULE): number {
+    return this.row(node, kind.FETCH_TIMER, [this.at + length, left], { cause, rule })
   }
 
   happened(node: number, what: Word, fault = NONE): number {

@@ -5,6 +5,7 @@ import type { Word } from '../../../../src/base/core/trace/words.ts'
 import { electionsOf, failedPreVotes } from '../../../../src/labs/quorum/results/elections.ts'
 import type { QuorumWorld } from '../../../../src/labs/quorum/scenario/world.ts'
 import { QUORUM_TIMER } from '../../../../src/labs/quorum/trace/events.ts'
+import { FETCH_TIMER_SHORTENED } from '../../../../src/labs/quorum/trace/rules.ts'
 import { addStableLeader, QuorumTraceBuilder } from '../../../support/quorum/traceBuilder.ts'
 import { leadershipOf } from '../../../support/quorum/traceQueries.ts'
 import { cut, worldWithVoters } from '../../../support/quorum/worlds.ts'
@@ -84,7 +85,7 @@ describe('an election is unnecessary if a running leader is connected to a major
       const ends = story.sent(1, 'EndQuorumEpoch', 2, [2, 3], 10)
       story.at = 1010
       const told = story.arrived(2, 'EndQuorumEpoch', 1, ends)
-      const timer = story.fetchTimer(2, 0, 1000, told)
+      const timer = story.fetchTimer(2, 0, 1000, told, FETCH_TIMER_SHORTENED)
       story.role(2, 'Follower', 'Candidate', 2, undefined, { armedBy: timer })
       story.at = 1030
       story.role(2, 'Candidate', 'Leader', 2, 2)
