@@ -5,6 +5,7 @@ import type { Machine } from '../../analysis/results/machine.ts'
 import { measureOf } from '../../analysis/results/measures.ts'
 import { nameOfMessage } from '../../analysis/results/sequence.ts'
 import { isStepBased } from '../../analysis/results/text/instantText.ts'
+import { type Lane, tones } from '../../base/core/lanes/lane.ts'
 import type { PictureQuestion } from '../../base/scenario/pictureQuestion.ts'
 import type { CardRow } from '../../drawing/cluster/card.ts'
 import type { ClusterMessage } from '../../drawing/cluster/cluster.ts'
@@ -42,7 +43,23 @@ export function stripAt(
     !isStepBased(scenario) &&
     readings.every((each) => each[measureOf(run)]?.severity === 'none')
   const shown = variantsUntil(run, isHealthy && !hidesAnswer ? until : at)
-  return stripOf(run, { ...shown, hasTimers: !hidesAnswer, namesMeasure: true, isBrief })
+  const strip = stripOf(run, { ...shown, hasTimers: !hidesAnswer, namesMeasure: true, isBrief })
+  if (!hidesAnswer) return strip
+  const groups = strip.groups.map((each) => ({
+    ...each,
+    group: { ...each.group, lanes: each.group.lanes.map((lane) => withGrayWait(lane, at)) },
+  }))
+  return { ...strip, groups }
+}
+
+/** The color of a wait that goes on at an instant in ms would tell which timer ends it. */
+function withGrayWait(lane: Lane, at: number): Lane {
+  if (lane.result?.form !== 'wait') return lane
+  const gray = tones.indexOf('pending')
+  const tracks = lane.tracks.map((track) =>
+    track.to.at(-1) === at ? { ...track, tone: track.tone.map(() => gray) } : track,
+  )
+  return { ...lane, tracks }
 }
 
 export const isAmong = (message: ClusterMessage, names: LessonStep['messages'] = []): boolean =>
