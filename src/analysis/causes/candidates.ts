@@ -124,7 +124,9 @@ function failedWaitOf(
     )
   const large = shares.filter(({ total }) => total >= LARGE_PART * shares[0].total)
   const timers = large.flatMap((part) => inputBehind(part) ?? [])
-  const [waited, isBacklog] = [inputBehind(shares[0]), shares[0].end === 'backlog']
+  // A backoff can grow until its maximum decides it, so the longest one counts.
+  const main = large.find(({ backoff = 0 }) => backoff > (shares[0].backoff ?? Infinity)) ?? shares[0]
+  const [waited, isBacklog] = [inputBehind(main), shares[0].end === 'backlog']
   const isUsualWait =
     waited !== undefined &&
     !isBacklog &&
