@@ -26,10 +26,9 @@ export function resultLaneOf(run: Run, variant: number, id: string, result: Resu
   const track = new TrackColumns(form === 'count' ? 'dot' : 'span', labels, undefined, { refers: true })
   const captions = captionsOf(run, variant, id, result)
   for (const { from, to, tone, row } of marks) track.push(from, to, tone, captions[0], row)
-  const beside =
-    form === 'count' ? preventedOf(run, variant, id, labels) : shorterTrackOf(run, variant, id, result, labels)
+  const shorter = shorterMarksOf(run, variant, id, result)
+  const beside = form === 'count' ? preventedOf(run, variant, id, labels) : shorterTrackOf(shorter, labels)
   const tracks = [track, beside].map((each) => each.finish(Infinity))
-  const { from, to } = tracks[1]
   return {
     id: 'result',
     kind: 'result',
@@ -42,8 +41,7 @@ export function resultLaneOf(run: Run, variant: number, id: string, result: Resu
     result: {
       form,
       dividers: dividersOf(result),
-      minorFigures:
-        form === 'wait' ? Array.from(from, (at, i) => formatResultDuration(to[i] - at, isInMillis(run, id))) : [],
+      minorCaptions: shorter.map((each) => each.captions),
       hasMarkForEach: marks.length === reading?.value && !reading.isRough,
       fails: reading?.fails === true,
       was: was && earlierOf(run, was, variant, id),
@@ -74,13 +72,24 @@ function preventedOf({ readings, traces }: Run, variant: number, id: string, lab
   return track
 }
 
-function shorterTrackOf(run: Run, variant: number, id: string, { parts }: ResultMarks, labels: Labels): TrackColumns {
+type ShorterMark = ResultMarks['marks'][number] & { readonly captions: readonly string[] }
+
+/** In order of time. The captions go from long to short. */
+function shorterMarksOf(run: Run, variant: number, id: string, result: ResultMarks): ShorterMark[] {
+  const marks = shorterWaitsOf(run, variant, id, result.parts).map(({ from, to, row, wait, parts }): ShorterMark => {
+    const figure = formatResultDuration(to - from, isInMillis(run, id))
+    const awaited = endedSharesOf(parts).flatMap(({ total, label }) =>
+      total >= MAIN_SHARE * (to - from) ? ` for ${label}` : [],
+    )
+    const captions = [...causesOf(run, variant, id, parts).slice(-1), ...awaited, ''].map((cause) => figure + cause)
+    return { from, to, row, captions, tone: toneOfWait(run, variant, wait) ?? 'pending' }
+  })
+  return marks.sort((a, b) => a.from - b.from)
+}
+
+function shorterTrackOf(marks: readonly ShorterMark[], labels: Labels): TrackColumns {
   const track = new TrackColumns('span', labels, undefined, { refers: true, within: true })
-  for (const { from, to, row, wait, parts: own } of shorterWaitsOf(run, variant, id, parts)) {
-    const causes = causesOf(run, variant, id, own)
-    const label = formatResultDuration(to - from, isInMillis(run, id)) + (causes.at(-1) ?? '')
-    track.push(from, to, toneOfWait(run, variant, wait) ?? 'pending', label, row)
-  }
+  for (const { from, to, tone, captions, row } of marks) track.push(from, to, tone, captions[0], row)
   return track
 }
 

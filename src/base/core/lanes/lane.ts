@@ -138,8 +138,8 @@ export type Lane = {
     readonly form: 'wait' | 'margin' | 'count'
     /** The times at which a wait passes from one timer to another of the same color. */
     readonly dividers?: readonly number[]
-    /** The lengths of the shorter waits, for where their labels have no room. */
-    readonly minorFigures?: readonly string[]
+    /** The labels of each shorter wait, from long to short. */
+    readonly minorCaptions?: readonly (readonly string[])[]
     /** A count equals the number of its marks. Otherwise one mark can stand for several records. */
     readonly hasMarkForEach?: boolean
     /** The wait ends in an error. */

@@ -44,7 +44,7 @@ export const drawResult: DrawLane = (paint, lane, laneBox, words, widthOf) => {
   if (last && result.fails && track.to[track.to.length - 1] <= axis.view.to)
     drawExpiry(paint, words, last.right, box, 3)
   drawDividers(paint, result.dividers ?? [], box)
-  drawMinorMarks(paint, minor, labels, box, words, result?.minorFigures)
+  drawMinorMarks(paint, minor, labels, box, words, result?.minorCaptions)
   const shapes = { ...drawn, y, outline: drawOutlines(paint, result.was?.bars ?? [], box, words).at(-1) }
   for (const { left, right } of drawn.bars) words.addSpan(y, left, right)
   if (last) requestFigure(paint, words, shapes, texts)
@@ -112,7 +112,7 @@ function drawMinorMarks(
   labels: readonly string[],
   box: Box,
   words: LabelPlacer,
-  figures: readonly string[] = [],
+  captions: readonly (readonly string[])[] = [],
 ): void {
   const { axis, theme } = paint
   const y = centerY(box)
@@ -126,7 +126,7 @@ function drawMinorMarks(
         y,
         rank: LABEL_RANK.beside,
         onGround: true,
-        texts: label && figures[i] ? [label, figures[i]] : [label],
+        texts: label && captions[i] ? captions[i] : [label],
       }
       words.request(
         theme.quietFont,
