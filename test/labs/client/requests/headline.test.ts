@@ -161,7 +161,12 @@ describe('any pair of variants has a complete headline', () => {
   test('in any valid scenario', () => {
     const scenarios = anyClientScenario
       .filter((scenario) => scenario.lab === 'requests')
-      .map((scenario) => ({ ...scenario, variants: scenario.variants.map((each) => ({ ...each, name: each.kafka })) }))
+      // The check would take a # in a user's name for a placeholder.
+      .map(({ world, variants, ...scenario }) => ({
+        ...scenario,
+        world: { ...world, nodes: world.nodes.map((each, n) => ({ ...each, name: `broker ${n + 1}` })) },
+        variants: variants.map((each) => ({ ...each, name: each.kafka })),
+      }))
     fc.assert(fc.property(scenarios, check), { numRuns: sampledRuns(30) })
   })
 })
