@@ -40,7 +40,7 @@ test('a timer with jitter has its setting and the spread', () =>
 
 test('a timer that no longer expires keeps its lane, with the time left', () =>
   expect(captionsOf(edited('slow-poll', 'max.poll.records', 400)).join()).toMatch(
-    /300 s on consumer \d, with 20 s left/,
+    /300 s on consumer \d, reset with 20 s left/,
   ))
 
 test('a limit beyond the axis is a figure, and has no grip', () => {

@@ -168,13 +168,7 @@ export const kip1236: KafkaDocument = {
     {
       text: 'A minimum of 1000 ms for the fetch timeout prevents premature timeouts.',
       preset: 'minimum-fetch-timeout',
-      picture: {
-        compared: [0, 1],
-        until: 2500,
-        measure: 'elections',
-        timers: ['fetch'],
-        moment: 'v2, ROLE, Prospective',
-      },
+      picture: { compared: [0, 1], measure: 'elections', timers: ['fetch'], moment: 'v2, ROLE, Prospective' },
       findings: [
         {
           verdict: 'holds only if',

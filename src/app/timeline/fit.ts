@@ -17,7 +17,7 @@ const FITS: readonly Fit[] = SPACINGS.map((spacing) => ({ spacing, resultsFirst:
 
 /** Only results, timers and states can be this close. It saves a low window a second head for each variant. */
 const LOWEST: Fit = {
-  spacing: { ...SCROLLING.spacing, span: 20, smallSpan: 14, words: 12, padding: 0 },
+  spacing: { ...SCROLLING.spacing, span: 20, smallSpan: 15, words: 12, padding: 0 },
   resultsFirst: false,
 }
 

@@ -89,6 +89,8 @@ export type TimerPeriod = {
   readonly nominal?: number | undefined
   /** What its expiry does, if that is not obvious: `record fails with TimeoutException`. */
   readonly outcome?: string | undefined
+  /** The exception that its expiry gives the application. It stands for `outcome` where room is short. */
+  readonly error?: string | undefined
   /** From `from` until `armedAt`, the timer was armed about `every` ms, and never got closer to its limit than usual. */
   readonly routine?: { readonly from: number; readonly every: number; readonly times: RoutineTimes } | undefined
   /** The times at which packets were lost, such as the kernel's retransmissions. */
@@ -150,6 +152,7 @@ export function periodKnownAt(period: TimerPeriod, at: number): TimerPeriod | un
     endRow: -1,
     stoppedBy: undefined,
     outcome: undefined,
+    error: undefined,
     losses: losses?.filter((each) => each <= at),
   }
 }

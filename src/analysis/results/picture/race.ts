@@ -30,7 +30,9 @@ export function raceOf(
   for (const period of periods.slice(0, MAX_LOOKUPS)) {
     const exchange = model.exchangeOf?.(traces[variant], period, scenario, variant)
     if (!exchange || !(timer.racesWith || isSlow(exchange, period))) continue
-    if (at < Math.max(exchange.sentAt, period.armedAt, 0)) return undefined
+    // The row is there from the start of playback, so that its timer does not move.
+    if (at < Math.max(exchange.sentAt, period.armedAt, 0))
+      return { from: at, to: at, steps: [], end: 'open', captions: [] }
     const steps = stepsOf(exchange, timer.racesWith?.peer ?? period.peer ?? 'the peer', isExact)
       .filter(({ from }) => from <= at)
       .map((step) => (step.to > at ? { ...step, to: at, labels: [] } : step))

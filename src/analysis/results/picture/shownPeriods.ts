@@ -162,7 +162,10 @@ function closestOf(all: readonly TimerPeriod[], result: Result, failures: readon
     all.findLast(
       ({ node, peer, endedAt }) => node === failure.node && peer === failure.peer && endedAt <= failure.endedAt,
     )
-  return before && !isUsed(before) ? { periods: [before], failure } : { periods: [closest] }
+  // After many refusals, a setup timeout has grown far beyond the value of its slider.
+  return before && !isUsed(before) && before.nominal === closest.nominal
+    ? { periods: [before], failure }
+    : { periods: [closest] }
 }
 
 /** Adds each other period that overlaps neither a kept one nor an earlier one. All lists are in order of time. */

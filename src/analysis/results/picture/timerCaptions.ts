@@ -96,15 +96,19 @@ function endingsOf(shown: ShownTimer, isExact: boolean): string[] {
 }
 
 function expiryEndingsOf({ periods, hidden = [] }: ShownTimer, isExact: boolean): string[] {
-  const { outcome, armedAt, endedAt, deadline } = periods[periods.length - 1]
+  const { outcome, error, armedAt, endedAt, deadline } = periods[periods.length - 1]
   if (periods.length === 1) {
     const isLate = endedAt - deadline > NEGLIGIBLE_SHARE * (deadline - armedAt)
     const late = `expires, detected ${formatResultDuration(Math.abs(endedAt - deadline), isExact)} late`
-    return [outcome ?? (isLate ? late : 'expires'), 'expires']
+    return [outcome ?? (isLate ? late : 'expires'), error ?? 'expires', 'expires']
   }
   // The requests of one connection time out together.
   const count = new Set([...periods, ...hidden].map((each) => `${each.node} ${each.peer} ${each.endedAt}`)).size
   const expires = `expires ${timesOf(count)}`
-  const whole = count > periods.length ? `${expires} (${periods.length} drawn)` : expires
-  return [outcome ? `${whole}, then ${outcome}` : whole, expires]
+  const whole = count > periods.length ? `${expires} in all` : expires
+  return [
+    outcome ? `${whole}, then ${outcome}` : whole,
+    error ? `${expires}, then ${error}` : expires,
+    error ?? expires,
+  ]
 }

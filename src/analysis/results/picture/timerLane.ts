@@ -36,6 +36,8 @@ export function timerLaneOf(
     const label = periods.length > MAX_LABELED ? '' : periodLabelOf(shown, period)
     track.push(from, to, timer.owner, label, rowKnownAt(run.traces[variant], endRow < 0 ? armedRow : endRow, at))
   }
+  // The words of a late response would stand below the next attempt, although that one succeeds.
+  const racing = whole.next?.end === 'stopped' && !timer.racesWith ? [whole.next] : whole.periods
   const captionsOf = (some: ShownTimer): string[] => timerCaptionsOf(some, isExactIn(run.scenario), at)
   return {
     id: `timer ${timer.id}`,
@@ -52,7 +54,7 @@ export function timerLaneOf(
       ),
       resets: resetsSoFar(resetsOf(timer, periods, all), at),
       nextCaptions: next?.end === 'stopped' ? captionsOf({ timer, all, periods: [next] }) : undefined,
-      race: raceOf(run, variant, timer, whole.periods.concat(whole.next ?? []), at),
+      race: raceOf(run, variant, timer, racing, at),
     },
   }
 }

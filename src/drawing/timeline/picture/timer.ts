@@ -81,7 +81,11 @@ export const drawTimer: DrawLane = (paint, lane, { states: box, race: raceBox },
   // The label of the lane has the count and the error. The label of each bar has its own limit and node.
   const differ = new Set(bars.map(({ text }) => text)).size > 1
   const isPlain = expired.length === timer.periods.length && !expired.at(-1)?.outcome
-  if (!(differ && isPlain && requestEachLabel(paint, words, bars, y, widthOf))) requestLabel(paint, words, bars, label)
+  const isOneOfSeveral = isPlain && bars.length === 1 && expired.length > 1 && last.text !== ''
+  if (isOneOfSeveral)
+    requestLabel(paint, words, bars, { ...label, texts: [`${last.text}, expires`, last.text, ...captions.slice(-1)] })
+  else if (!(differ && isPlain && requestEachLabel(paint, words, bars, y, widthOf)))
+    requestLabel(paint, words, bars, label)
 }
 
 /** Labels each bar, if all have room for that. */

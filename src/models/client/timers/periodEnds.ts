@@ -51,7 +51,8 @@ export function explainEnds(trace: Trace, periods: readonly OpenPeriod[]): void 
       if (!timeouts?.length) continue
       const count = (counts.get(cause) ?? 0) + 1
       counts.set(cause, count)
-      for (const period of timeouts) period.outcome = `${failureOf(trace, row, count)} ${error}`
+      for (const period of timeouts)
+        Object.assign(period, { error, outcome: `${failureOf(trace, row, count)} ${error}` })
       break
     }
   }
