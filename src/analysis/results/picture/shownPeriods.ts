@@ -132,7 +132,7 @@ function periodAfter(last: TimerPeriod, all: readonly TimerPeriod[], result: Res
     return cut && { ...cut, endedAt: end, end: 'running', endRow: -1, stoppedBy: undefined }
   }
   if (!result.deciding.has(last)) return undefined
-  return later.find((period) => period.end === 'stopped' && period.endedAt <= end && isUsed(period))
+  return later.find((period) => period.end === 'stopped' && period.stoppedBy && period.endedAt <= end && isUsed(period))
 }
 
 /** For a timer that does not expire during the result. */
