@@ -88,7 +88,7 @@ test('an overlay draws both variants in one group, and a mark selects its own va
   const bar = await lower.getByRole('listitem').first().boundingBox()
   const plot = await page.locator('.timeline-strip').boundingBox()
   await page.mouse.click((plot?.x ?? 0) + 8, (bar?.y ?? 0) + 8)
-  await expect(page.locator('.why-when')).toContainText(NEW)
+  await expect(page.locator('.why > .why-when')).toContainText(NEW)
   await expect(page.locator('.why h2')).toContainText('setup timeout')
 })
 

@@ -208,7 +208,7 @@ test.describe('on a phone', () => {
   test('a figure leads to its Why, and the bottom bar to Events and Why', async ({ page }) => {
     await openLab(page, FOUR)
     await result(page, LAST).tap()
-    await expect(page.locator('.why-when')).toContainText(LAST)
+    await expect(page.locator('.why > .why-when')).toContainText(LAST)
     const bar = page.getByRole('navigation', { name: 'Panels' })
     await bar.getByText('Events').tap()
     await expect(page.getByRole('listbox')).toBeInViewport({ ratio: 0.9 })

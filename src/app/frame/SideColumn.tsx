@@ -63,6 +63,7 @@ export function SideColumn({ isPrinting }: { readonly isPrinting: boolean }) {
 /** Tells the column how far down the window it starts, so that it can end where the window does. */
 function trackTop(side: HTMLDivElement): () => void {
   const update = (): void => side.style.setProperty('--side-top', `${Math.max(side.getBoundingClientRect().top, 0)}px`)
+  update()
   const observer = new ResizeObserver(update)
   for (const element of [side, document.body]) observer.observe(element)
   addEventListener('scroll', update, { passive: true })

@@ -4,6 +4,7 @@
 // parts of the measured wait count too. A variant without a problem has what happens instead: its timeouts, another
 // harm, and the period that comes closest to its limit.
 
+import { addedLossOf } from '../headline/losses.ts'
 import { lengthOf, totalLengthOf } from '../../../base/core/range.ts'
 import { timerWithKey } from '../../../base/core/timers.ts'
 import { fieldOf, firstRowFrom, kindOf, type Trace, timeOfRow } from '../../../base/core/trace/trace.ts'
@@ -49,7 +50,8 @@ export function resultMilestonesOf(run: ShownRun, variant: number, measure: stri
   const outcome = outcomeOf(subject)
   const isFine = !isProblem(labOf(run.scenario).measures[measure], run.readings[variant][measure])
   const behind = milestonesBehind(subject, outcome).filter((each) => !outcome || inOrder(each, outcome) < 0)
-  const harm = isFine ? otherHarmOf(subject) : undefined
+  const addsLoss = !outcome?.isFailure && addedLossOf(run, [variant]) !== undefined
+  const harm = isFine || addsLoss ? otherHarmOf(subject) : undefined
   const instead = harm ? [harm] : isFine ? [...counterpartOf(subject, outcome), ...missOf(subject)] : []
   const ends = outcome ? [outcome, ...instead] : instead
   const needed = [...ends, ...companionsOf(subject, ends)]

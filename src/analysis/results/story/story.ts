@@ -57,13 +57,22 @@ const storyMeasuresOf = memoize((run: Run) => memoize((compared: Compared) => st
 export const storyIn = (run: ShownRun, compared: Compared, variant: number): Story =>
   storyOf(run, variant, storyMeasuresOf(run)(compared))
 
+/** A change that ends less of the wait than this does not explain its length. */
+const SMALL_SHARE = 0.1
+
 function buildStory(run: ShownRun, variant: number, measure: string): Story {
   const result = resultMilestonesOf(run, variant, measure)
   const { outcome, parts } = result
   const [declared, reading] = [labOf(run.scenario).measures[measure], run.readings[variant][measure]]
   const isWait = declared.unit !== 'count' && parts.length > 0
   const isHarm = reading?.fails || (!isWait && isProblem(declared, reading))
-  const steps = mostTelling(foldsOf(milestonesIn(run, variant), result), result, maxStepsIn(run)).map(
+  const folds = foldsOf(milestonesIn(run, variant), result)
+  // Compared stories share the panel. If a timeout explains a wait, they leave out the small changes around it.
+  const isBrief = run.traces.length > 1 && isWait && folds.some(({ alike }) => alike[0].role === 'expiry')
+  const isSmall = ({ alike: [first], share }: Fold, n: number): boolean =>
+    n > 0 && first.role === 'change' && share < SMALL_SHARE && !result.needed.has(first)
+  const told = isBrief ? folds.filter((fold, n) => !isSmall(fold, n)) : folds
+  const steps = mostTelling(told, result, maxStepsIn(run)).map(
     (fold): StoryStep => {
       const step = { ...tell(run, variant, fold.alike[0]), ...fold, repeats: describeRepeats(fold.alike) }
       if (fold.alike[0] !== outcome) return step
@@ -75,11 +84,11 @@ function buildStory(run: ShownRun, variant: number, measure: string): Story {
 }
 
 function remarkOn(run: Run, variant: number, measure: string, hasEnding: boolean): string | undefined {
-  const { rows = [], atLeast } = run.readings[variant][measure] ?? {}
+  const { atLeast } = run.readings[variant][measure] ?? {}
   const isCount = labOf(run.scenario).measures[measure].unit === 'count'
   if (!isCount && atLeast) return 'The run ends before the wait does.'
   const figure = figureOf(run, measure, variant)
-  return (!hasEnding || (isCount && rows.length > 1)) && figure !== '' ? `In the whole run: ${figure}.` : undefined
+  return !hasEnding && figure !== '' ? `In the whole run: ${figure}.` : undefined
 }
 
 function foldsOf(list: Milestones, { all, needed, outcome, parts }: ResultMilestones): Fold[] {
