@@ -80,9 +80,10 @@ export function showTab(tab: SideTab): void {
   requestAnimationFrame(() => {
     const panel = document.getElementById('side-panel')
     if (!panel) return
-    // Beside the picture, the panel is in view but ends below the window. Scrolling to it would hide the headline.
+    // Beside the picture, the panel is in view but can end below the window. Scrolling to it would hide the headline.
     const { top } = panel.getBoundingClientRect()
-    goTo(panel, top > 0 && top < innerHeight / 2 ? undefined : 'nearest')
+    const isBeside = !panel.closest('.narrow') && top > 0 && top < innerHeight / 2
+    goTo(panel, isBeside ? undefined : 'nearest')
   })
 }
 
