@@ -4,11 +4,11 @@
 // parts of the measured wait count too. A variant without a problem has what happens instead: its timeouts, another
 // harm, and the period that comes closest to its limit.
 
-import { addedLossOf } from '../headline/losses.ts'
 import { lengthOf, totalLengthOf } from '../../../base/core/range.ts'
 import { timerWithKey } from '../../../base/core/timers.ts'
 import { fieldOf, firstRowFrom, kindOf, type Trace, timeOfRow } from '../../../base/core/trace/trace.ts'
 import { labOf } from '../../../base/scenario/labs.ts'
+import { addedLossOf } from '../headline/losses.ts'
 import { isBad, isProblem, measuresBySeverity } from '../measures.ts'
 import { isIdleIn } from '../notes/untested.ts'
 import { questionOf } from '../picture/pictureQuestion.ts'

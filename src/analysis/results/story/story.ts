@@ -72,13 +72,11 @@ function buildStory(run: ShownRun, variant: number, measure: string): Story {
   const isSmall = ({ alike: [first], share }: Fold, n: number): boolean =>
     n > 0 && first.role === 'change' && share < SMALL_SHARE && !result.needed.has(first)
   const told = isBrief ? folds.filter((fold, n) => !isSmall(fold, n)) : folds
-  const steps = mostTelling(told, result, maxStepsIn(run)).map(
-    (fold): StoryStep => {
-      const step = { ...tell(run, variant, fold.alike[0]), ...fold, repeats: describeRepeats(fold.alike) }
-      if (fold.alike[0] !== outcome) return step
-      return { ...step, tone: isHarm ? 'failed' : isWait && step.tone === 'plain' ? 'working' : step.tone }
-    },
-  )
+  const steps = mostTelling(told, result, maxStepsIn(run)).map((fold): StoryStep => {
+    const step = { ...tell(run, variant, fold.alike[0]), ...fold, repeats: describeRepeats(fold.alike) }
+    if (fold.alike[0] !== outcome) return step
+    return { ...step, tone: isHarm ? 'failed' : isWait && step.tone === 'plain' ? 'working' : step.tone }
+  })
   const hasEnding = outcome !== undefined || steps.some(({ role, alike }) => role === 'miss' || alike[0].isFailure)
   return { steps, outcome, remark: remarkOn(run, variant, measure, hasEnding) }
 }
