@@ -6,7 +6,7 @@ export const modeledFailover: readonly ModeledFact[] = [
   {
     title: 'Detection',
     models:
-      'A broker is fenced when its session ends, whether it was killed, paused or cut off. A new process cannot register before that. With KRaft, it exits after initial.broker.registration.timeout.ms, and is restarted at once. A controlled shutdown moves the leaders first, and waits at most 5 min for a KRaft controller. A broker leaves a silent controller only when its heartbeat times out. These 2 timeouts are taken from Kafka’s source. A new KRaft controller starts the sessions again, in 4.0 also those of fenced brokers. The timeouts of the quorum decide the time of its election. Since 3.7, a controller without a majority resigns.',
+      'A broker is fenced when its session ends, whether it was killed, paused or cut off. A new process cannot register before that. With KRaft, it exits after initial.broker.registration.timeout.ms, and is restarted at once. A controlled shutdown moves the leaders first, and waits at most 5 min for a KRaft controller. A broker leaves an unresponsive controller only when its heartbeat times out. These 2 timeouts are taken from Kafka’s source. A new KRaft controller starts the sessions again, in 4.0 also those of fenced brokers. The timeouts of the quorum decide the time of its election. Since 3.7, a controller without a majority resigns.',
     leavesOut:
       'Failures of ZooKeeper and of its controller, and the latency of requests to a controller. A real controller can still fence a broker until it resigns. If it is elected again, that counts, and writes resume up to a session sooner.',
     held: 'real failovers',

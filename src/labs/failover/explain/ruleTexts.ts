@@ -59,7 +59,7 @@ export const ruleTexts: RuleTexts<RuleIds<typeof rules>> = {
   'broker-heartbeat-timeout': {
     source: 'NodeToControllerRequestThread; KAFKA-14392, KAFKA-19294',
     description:
-      'A broker leaves a silent controller only when its heartbeat times out, after at most 30 s. From 3.3.2, that takes half of its own session timeout. From 3.9.2 and 4.0.1, it takes 1 heartbeat interval.',
+      'A broker leaves an unresponsive controller only when its heartbeat times out, after at most 30 s. From 3.3.2, that takes half of its own session timeout. From 3.9.2 and 4.0.1, it takes 1 heartbeat interval.',
   },
   'clean-election': {
     source: 'PartitionChangeBuilder.electAnyLeader',
