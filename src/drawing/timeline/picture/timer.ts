@@ -55,7 +55,7 @@ export const drawTimer: DrawLane = (paint, lane, { states: box, race: raceBox },
     timer.resets.filter(({ to }) => to <= until),
     box.top + box.height + BELOW,
   )
-  if (until === Infinity && timer.race?.end !== 'none') drawLosses(paint, timer, box.top + box.height + BELOW)
+  if (until === Infinity) drawLosses(paint, timer, box.top + box.height + BELOW)
   if (timer.race && raceBox) drawRace(paint, timer.race, raceBox, words)
   const bars = barsOf(paint, lane, timer)
   if (bars.length === 0) {
