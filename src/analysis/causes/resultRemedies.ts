@@ -1,8 +1,8 @@
-// Remedies that follow from the results of a run. They get the places that the usual remedies of the lab leave.
+// Remedies that are derived from the results of a run. They are tried after the lab's usual remedies.
 //
-// For example, a call of 5 s fails while its first broker is unreachable. The usual setup timeout of 3 s is too long
-// for that deadline, so 1 s is tried. Or Kafka 2.8 waits 540 s where another variant with 3.6 waits 10 s. That variant
-// can have other settings too, so only its release is tried.
+// For example, a call with a timeout of 5 s fails while its first broker is unreachable. The usual remedy, a setup
+// timeout of 3 s, is too long for that call, so 1 s is tried. Or Kafka 2.8 waits 540 s, and a variant with 3.6 waits 10
+// s. That variant can differ in its settings too, so the upgrade is tried alone.
 
 import { compareVersions, patchesOf } from '../../base/kafka/versions.ts'
 import { labOf } from '../../base/scenario/labs.ts'
@@ -14,7 +14,7 @@ import type { Run } from '../results/run.ts'
 import type { Baseline } from '../trials/compare.ts'
 import { presentIn } from './causeRemedies.ts'
 
-/** The timeouts that fit the shortest deadline at which a wait or a record fails. */
+/** Remedies with timeouts that expire before the shortest deadline at which a wait or a record fails. */
 export function deadlineRemedies(
   { cases: { model, scenario }, runs }: Baseline,
   { explanations }: VariantAnswer,

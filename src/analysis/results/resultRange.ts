@@ -1,8 +1,8 @@
-// The time that an axis must hold to show the headline's result. Times are in ms.
+// The time range that the axis must include to show the headline's result. Times are in ms.
 //
-// For a time, that is the whole wait, or its start if it never ends. A count can grow for as long as the run lasts, so it
-// is the first occurrence and the recovery from it. For example, the first of 6 elections starts at 3.5 s, and the quorum
-// has a leader again at 4.4 s. The axis must then hold 3.5 to 4.4 s.
+// For a duration, the range is the whole wait, or only its start if it never ends. A count can grow until the run ends,
+// so its range covers only the first occurrence and the recovery from it. For example, the first of 6 elections starts at
+// 3.5 s, and the quorum has a leader again at 4.4 s. The range is then 3.5 to 4.4 s.
 
 import { joinRanges, lengthOf, type Range, spanning } from '../../base/core/range.ts'
 import { labOf } from '../../base/scenario/labs.ts'
@@ -33,7 +33,7 @@ function rangeIn(run: Run, variant: number, id: string): Range | undefined {
   return { from: Math.min(extent.from, first), to: recoveredAt(run, variant, first) }
 }
 
-/** The end of the waits that go on at an instant, or else of the next one. The instant itself if none of them ends. */
+/** When the waits in progress at `at` end, or else when the next wait ends. Returns `at` if no such wait ends. */
 function recoveredAt(run: Run, variant: number, at: number): number {
   const waits = waitsIn(run, variant)
     .filter(({ measure, isOfCount }) => !isOfCount && isBad(run.readings[variant][measure]))
@@ -46,7 +46,7 @@ function recoveredAt(run: Run, variant: number, at: number): number {
 /** A fitted range has this share of its length on each side, for the labels. */
 const MARGIN = 0.15
 
-/** A range that the result fills. It starts with the last fault before the result, so that it has the timers between them. */
+/** The range that Fit zooms to. It starts at the last fault before the result, to show the timers that run in between. */
 export function fittedRangeOf(run: Run, compared: Compared): Range | undefined {
   const result = resultRangeOf(run, compared)
   if (!result) return undefined
@@ -55,7 +55,7 @@ export function fittedRangeOf(run: Run, compared: Compared): Range | undefined {
   // A wait for a response can begin just before its fault.
   const from = starts.length > 0 && earlier.length === 0 ? result.from : Math.max(0, ...earlier)
   const isOpen = run.readings.some((each, variant) => compared.includes(variant) && each[measureOf(run)]?.atLeast)
-  // A count that ends is shown with all its occurrences.
+  // If a count stops growing, the range includes its last occurrence.
   const ends = run.readings.flatMap(({ [measureOf(run)]: reading }, variant) =>
     compared.includes(variant) && reading?.rows && !reading.isEndless
       ? countedAt(run, variant, measureOf(run)).slice(-1)

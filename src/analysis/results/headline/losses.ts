@@ -1,11 +1,12 @@
-// A headline keeps its question, even if an edit makes records fail. This finds those records, so that it can add them.
+// Finds failed or lost records that the headline must also mention. The headline keeps reporting the same measure after
+// an edit, such as the length of an outage, even if the edit makes records fail.
 
 import { isUnchangedPreset } from '../../../base/scenario/findPreset.ts'
 import { labOf } from '../../../base/scenario/labs.ts'
 import { measureOf, type Results } from '../measures.ts'
 import type { Compared } from '../result.ts'
 
-/** The ids of the measures of failed or lost records that the question leaves out. An unchanged example has its own words. */
+/** The ids of the other measures that report failed or lost records. Empty for an unchanged example, whose text is fixed. */
 export function lossesBeside(results: Results, compared: Compared): string[] {
   const { scenario, question } = results
   if (!question || isUnchangedPreset(scenario)) return []
@@ -15,7 +16,7 @@ export function lossesBeside(results: Results, compared: Compared): string[] {
   )
 }
 
-/** "The record fails after 30 s" already tells of 1 record. */
+/** The variants with losses that the headline does not mention yet. "The record fails after 30 s" mentions 1 record. */
 const variantsWith = (results: Results, compared: Compared, id: string): number[] =>
   results.readings.flatMap((each, variant) =>
     compared.includes(variant) && (each[id]?.value ?? 0) > (each[measureOf(results)]?.fails ? 1 : 0) ? variant : [],

@@ -1,8 +1,8 @@
-// Finds the periods that have to do with a result.
+// Finds the timer periods that contribute to a result.
 //
-// For example, a zone fails with consumer 1 in it. Its session timeout ends the first part of the wait, so that period
-// decides. The session of the zone's broker expires meanwhile. The wait passes through that event, so that period is
-// involved. A request of consumer 1 also times out, but nothing waits for it.
+// For example, a zone fails with consumer 1 in it. The consumer's session timeout ends the first part of the wait, so
+// that period is `deciding`. The session of the zone's broker expires meanwhile. That expiry is one of the events of the
+// wait, so its period is `involved`. A request of consumer 1 also times out, but delays nothing, so it is neither.
 
 import { groupBy } from '../../../base/core/groupBy.ts'
 import { memoize } from '../../../base/core/memoize.ts'
@@ -16,14 +16,14 @@ import { shorterWaitsOf } from './shorterWaits.ts'
 export type Involvement = {
   /** The periods that end the parts of the drawn waits, or would end them. */
   readonly deciding: ReadonlySet<TimerPeriod>
-  /** Those, and each period that ends with an event of a wait of this measure, or with a cause of the result. */
+  /** The deciding periods, and each period whose end is an event of this measure's waits or a cause of the result. */
   readonly involved: ReadonlySet<TimerPeriod>
 }
 
 /** The causes of this many counted events are looked up. Later ones mostly repeat them. */
 export const MAX_TRACED = 4
 
-/** Playback asks again for each frame. */
+/** A cache, because playback needs the same result in each frame. */
 const byMeasure = memoize((_: readonly TimerPeriod[]) => new Map<string, Involvement>())
 
 /** `periods` are those of all timers of the variant, and `id` is that of the measure. */
@@ -53,13 +53,13 @@ function findInvolvement(run: Run, variant: number, periods: readonly TimerPerio
 function periodEnding(part: EndedPart, periods: readonly TimerPeriod[]): TimerPeriod | undefined {
   const { to, row, timer } = part
   const current = periods.filter(({ armedAt, endedAt }) => armedAt < to && to <= endedAt)
-  const some = current.filter(({ end, deadline }) =>
+  const candidates = current.filter(({ end, deadline }) =>
     isTimed(part) ? end === 'expired' && deadline <= to : end === 'running',
   )
   return (
-    some.find(({ endRow, armedRow }) => endRow === row || armedRow === row) ??
-    some.find(({ deadline }) => deadline === timer?.deadline) ??
-    some.find(({ endedAt }) => endedAt === to) ??
-    some.at(0)
+    candidates.find(({ endRow, armedRow }) => endRow === row || armedRow === row) ??
+    candidates.find(({ deadline }) => deadline === timer?.deadline) ??
+    candidates.find(({ endedAt }) => endedAt === to) ??
+    candidates.at(0)
   )
 }

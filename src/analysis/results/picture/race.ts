@@ -1,4 +1,4 @@
-// The row below a timer: the request that it waits for, from its start until the response is back. Times are in ms.
+// Builds a race: the row below a timer that shows the request it waits for, until the response arrives. Times are in ms.
 //
 // For example, a Fetch takes 100 ms to the leader, waits there for 500 ms, and takes 100 ms back. Below a fetch timeout
 // of 500 ms, those 700 ms show why the timer expires although nothing has failed.
@@ -18,7 +18,7 @@ const MAX_LOOKUPS = 4
 const isSlow = ({ sentAt, receivedAt = sentAt }: Exchange, { armedAt, deadline, losses }: TimerPeriod): boolean =>
   !losses?.length && receivedAt - sentAt >= SLOW_SHARE * (deadline - armedAt)
 
-/** The race of the first of these periods that has one. It has nothing from after `at`. */
+/** The race of the first period that has one, cut off at the playback time `at`. */
 export function raceOf(
   { model, traces, scenario }: Run,
   variant: number,
@@ -30,7 +30,7 @@ export function raceOf(
   for (const period of periods.slice(0, MAX_LOOKUPS)) {
     const exchange = model.exchangeOf?.(traces[variant], period, scenario, variant)
     if (!exchange || !(timer.racesWith || isSlow(exchange, period))) continue
-    // The row is there from the start of playback, so that its timer does not move.
+    // An empty row reserves the space before the request is sent, so that the layout does not shift during playback.
     if (at < Math.max(exchange.sentAt, period.armedAt, 0))
       return { from: at, to: at, steps: [], end: 'open', captions: [] }
     const steps = stepsOf(exchange, timer.racesWith?.peer ?? period.peer ?? 'the peer', isExact)
@@ -57,7 +57,7 @@ function stepsOf(
     const from = instants[n]
     if (from === undefined || to === undefined || to <= from) return []
     const time = formatResultDuration(to - from, isExact)
-    // The caption has the unit, if all times are in ms.
+    // The shortest label omits "ms", because the row's caption already shows that unit.
     const bare = isExact && receivedAt !== undefined ? [String(to - from)] : []
     return { from, to, isTrip: n !== 1, labels: [...labelsOf(time)[n], time, ...bare] }
   })

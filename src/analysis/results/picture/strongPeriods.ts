@@ -1,4 +1,5 @@
-// Decides which drawn periods are strong. The others are pale, because they have nothing to do with the result.
+// Decides which timer periods are strong, that is, drawn in full color. The others are pale: they do not affect the
+// result.
 //
 // For example, a frozen leader holds up the producer until its request timeout expires, so that period is strong. In
 // the other variant, the leader crashes and the request timer hardly runs. It is strong too, because it shows the
@@ -23,7 +24,7 @@ export function strongPeriodsOf(
 ): TimerPeriod[] {
   const { end, endsInBar, meetsBar } = barsOf(result)
   const causes = causesOf(result)
-  // Without a problem, an expiry can be what prevents it, as when a client closes its idle connection.
+  // In a harmless result, an expiry can be what prevents the problem, as when a client closes its idle connection.
   const hasCause = causes.length > 0 && !result.isHarmless
   const elsewhere = others.flatMap(causesOf)
   const miss = closestMissIn(shown)?.period
@@ -34,7 +35,7 @@ export function strongPeriodsOf(
       if (!hasExpired(period) && result.involved.has(period) && isUsed(period)) return true
       if (!hasExpired(period))
         return nodes.size > 0 || (period === miss && (!hasCause || (isUsed(period) && meetsBar(period))))
-      // Only the causes of the first counted events are known, so a timer that has one of them is strong throughout.
+      // Only the first counted events are traced to their causes. If a timer causes one, all its expiries are strong.
       if (end === Infinity) return nodes.size > 0 || !hasCause
       if (period.outcome || result.isHarmless) return true
       return nodes.has(period.node) && (endsInBar(period) || result.involved.has(period))

@@ -1,4 +1,5 @@
-// The words on the lane of a timer: its limit, its node, and what ends it. Each list of forms is from long to short.
+// The captions on a timer's lane: its limit, its node, and what ends it. A caption is a list of alternative texts, from
+// long to short, so that the timeline can choose one that fits.
 
 import { memoize } from '../../../base/core/memoize.ts'
 import { formatDuration, formatResultDuration } from '../../../base/core/text/duration.ts'
@@ -6,26 +7,29 @@ import { formatCount } from '../../../base/core/text/grammar.ts'
 import { type PeriodStop, periodKnownAt, type Timer, type TimerPeriod } from '../../../base/core/timers.ts'
 import { hasExpired, hasFailed, isUsed, NEGLIGIBLE_SHARE, type ShownTimer } from './shownPeriods.ts'
 
-/** The forms of the label of the drawn periods, as they are known at `at` ms. */
+/** The alternative captions of the drawn periods, using only what is known at `at` ms. */
 export function timerCaptionsOf(shown: ShownTimer, isExact: boolean, at: number): string[] {
   const { timer, periods, all } = shown
   if (periods.length === 0) return idleCaptionsOf(timer, all, at)
   const limit = limitOf(timer, periods)
-  const place = placeOf(periods.length > 1 ? periods.concat(shown.hidden ?? []) : periods, all)
-  const goesOn = at < Infinity && periods.at(-1)?.end === 'running'
-  const endings = (goesOn ? [] : endingsOf(shown, isExact)).map((words) => `, ${words}`)
+  const nodePhrase = nodePhraseOf(periods.length > 1 ? periods.concat(shown.hidden ?? []) : periods, all)
+  const isRunning = at < Infinity && periods.at(-1)?.end === 'running'
+  const endings = (isRunning ? [] : endingsOf(shown, isExact)).map((words) => `, ${words}`)
   const [ending = ''] = endings
   const formula = timer.formula ? ` (${timer.formula})` : ''
-  // The red tick shows an expiry, but nothing else names its node.
-  const brief = periods.length === 1 && hasExpired(periods[0]) && !periods[0].outcome && place ? place : ending
-  const forms = [formula + place + ending, place + ending, brief, ...endings, ''].map((words) => limit + words)
+  // A short caption keeps the node and drops "expires", because the red tick already shows the expiry.
+  const brief =
+    periods.length === 1 && hasExpired(periods[0]) && !periods[0].outcome && nodePhrase ? nodePhrase : ending
+  const forms = [formula + nodePhrase + ending, nodePhrase + ending, brief, ...endings, ''].map(
+    (words) => limit + words,
+  )
   const first = limitOf(timer, periods.slice(0, 1))
   return [...new Set([...forms, first === limit ? limit : `first ${first}`])]
 }
 
 /** The label of one of several periods: `10 s for broker 1`. */
 export const periodLabelOf = ({ timer, all }: ShownTimer, period: TimerPeriod): string =>
-  limitOf(timer, [period]) + placeOf([period], all)
+  limitOf(timer, [period]) + nodePhraseOf([period], all)
 
 /** For a lane without a period. */
 function idleCaptionsOf(timer: Timer, all: readonly TimerPeriod[], at: number): string[] {
@@ -51,8 +55,8 @@ function limitOf({ jitter, owner }: Timer, periods: readonly TimerPeriod[]): str
 const MAX_NAMES = 2
 
 /** ` on n2` if several nodes run the timer, or else ` for broker 1` if it waits for several. */
-function placeOf(periods: readonly TimerPeriod[], all: readonly TimerPeriod[]): string {
-  const { nodes, peers } = varietyOf(all)
+function nodePhraseOf(periods: readonly TimerPeriod[], all: readonly TimerPeriod[]): string {
+  const { nodes, peers } = nodeCountsOf(all)
   const namesOf = (key: 'node' | 'peer'): string[] => [...new Set(periods.flatMap((period) => period[key] ?? []))]
   const isByNode = nodes > 1 && nodes >= peers
   const names = isByNode ? namesOf('node') : peers > 1 ? namesOf('peer') : []
@@ -60,7 +64,7 @@ function placeOf(periods: readonly TimerPeriod[], all: readonly TimerPeriod[]): 
   return ` ${isByNode ? 'on' : 'for'} ${names.length > MAX_NAMES ? formatCount(names.length, 'node') : names.join(', then ')}`
 }
 
-const varietyOf = memoize((all: readonly TimerPeriod[]) => ({
+const nodeCountsOf = memoize((all: readonly TimerPeriod[]) => ({
   nodes: new Set(all.map(({ node }) => node)).size,
   peers: new Set(all.flatMap(({ peer }) => peer ?? [])).size,
 }))

@@ -1,4 +1,5 @@
-// The starts and ends of a run's faults. The failure of a zone has an event for each of its nodes, but is 1 edge here.
+// Lists the edges of a run's faults. An edge is the start or the end of a fault. For example, the failure of a zone has
+// an event for each of its nodes, and these events form 1 edge.
 
 import { groupBy } from '../../../base/core/groupBy.ts'
 import { FAULT, HEALED } from '../../../base/core/trace/eventKinds.ts'
@@ -15,7 +16,7 @@ type FaultEdge = {
   readonly rows: readonly number[]
   /** The starts of one fault share a key, as those of a rolling restart do. So do its ends. */
   readonly key: string
-  /** Undefined if the sentence of the first event says it. */
+  /** The sentence for the edge. If undefined, the sentence of its first event is used. */
   readonly text: string | undefined
 }
 
@@ -30,20 +31,20 @@ export function faultEdgesOf(run: Run, variant: number): FaultEdge[] {
     fault: fieldOf(trace, row, 'fault'),
     text: faultSentenceOf(run, variant, row),
   }))
-  // Equal faults of several nodes have 1 bar, and so 1 sentence.
+  // The timeline draws equal faults of several nodes as 1 bar. They share its label, so they are grouped by it.
   const bars = new Map(events.flatMap(({ fault, text }) => (text ? [[fault, text]] : [])))
   return [...groupBy(events, ({ role, at }) => `${role} ${at}`).values()]
     .flatMap((together) => {
-      // Of the nodes of a zone, only the first broker has the scenario's own fault.
+      // When a zone fails, only its first broker's event refers to a fault of the scenario. The others join that event.
       const main = together.find(({ fault }) => fault in faults) ?? together[0]
       const owned = together.map((event) => (event.fault in faults ? event : { ...main, row: event.row }))
       return [...groupBy(owned, ({ fault }) => bars.get(fault) ?? fault).values()]
     })
-    .map((alike): FaultEdge => {
-      const [{ role, at, fault, text }] = alike
-      const edge = { role, at, rows: alike.map(({ row }) => row), key: `${role} ${fault}`, text }
+    .map((group): FaultEdge => {
+      const [{ role, at, fault, text }] = group
+      const edge = { role, at, rows: group.map(({ row }) => row), key: `${role} ${fault}`, text }
       if (role === 'fault' || !(fault in faults)) return edge
-      const count = new Set(alike.map((event) => event.fault)).size
+      const count = new Set(group.map((event) => event.fault)).size
       if (count > 1) return { ...edge, text: `${count === 2 ? 'Both' : `All ${count}`} faults end.` }
       const { noun, wording } = faultKindOf(run.scenario, faults[fault].kind)
       return wording?.target === 'cluster' && at === faults[fault].until ? { ...edge, text: `The ${noun} ends.` } : edge

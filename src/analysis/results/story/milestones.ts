@@ -1,11 +1,12 @@
-// The milestones of a variant's run. Why, the story so far, Skip and Present all select from this list. Times are in ms.
+// Lists the milestones (important events) of a variant's run. Times are in ms. The page selects from this list for the
+// Why panel, the story during playback, Skip and Present.
 //
 // It has 3 sources: the faults and repairs, the expired periods that the timeline draws, and the events that the lab
 // does not call routine. A leader that freezes at 5 s gives a fault, an expired broker session and an election at 14 s,
 // an expired request timeout at 36 s, and the outcomes of the records.
 //
-// A drag makes a new run in each frame, and a run can have a million events. So the lab is asked about an event only
-// when a reader gets to it, and only a told milestone gets its sentence (sentences.ts).
+// Dragging a value starts a new run in each frame, and a run can have a million events. So an event is classified only
+// when a caller asks for it, and sentences.ts describes only the milestones that are shown.
 
 import { countUpTo } from '../../../base/core/binarySearch.ts'
 import { memoize } from '../../../base/core/memoize.ts'
@@ -19,7 +20,7 @@ import { countBefore, notableRows } from './notableEvents.ts'
 export type TimedPeriod = { readonly timer: Timer; readonly period: TimerPeriod }
 
 export type Milestone = Omit<LabMilestone, 'role'> & {
-  /** A `repair` ends a fault. A `miss` ends a period in time. A `symptom` is only told as it happens. */
+  /** A `repair` ends a fault. A `miss` is a timer that stops without expiring. A `symptom` is shown only in playback. */
   readonly role: LabMilestone['role'] | 'repair' | 'miss' | 'symptom'
   readonly at: number
   /** -1 if the trace has no event for it, as when a load balancer silently drops a connection. */
@@ -28,7 +29,7 @@ export type Milestone = Omit<LabMilestone, 'role'> & {
   readonly key: string
   /** The period that ends here. */
   readonly timed?: TimedPeriod
-  /** The lab's sentence for all events like this one, if a fault shows by them. */
+  /** The lab's sentence for this kind of event, if it is a symptom of a fault, such as a lost request. */
   readonly symptom?: string | undefined
 }
 
@@ -83,7 +84,7 @@ export class Milestones {
     while (next < expiries.length && expiries[next].at <= to) yield expiries[next++]
   }
 
-  /** The time of the last fault or repair up to an instant, or 0. What happens after it is no repeat of earlier events. */
+  /** The time of the last fault or repair up to `at`, or 0. Repeated events are counted again from that time. */
   lastChangeAt(at: number): number {
     return this.faults[countUpTo(this.faults, at, (fault) => fault.at) - 1]?.at ?? 0
   }
@@ -109,7 +110,8 @@ export class Milestones {
       const { endRow: row, endedAt: at, armedAt, node, peer } = period
       const key = `${timer.id} ${node} ${peer}`
       let expiry = latest.get(key)
-      // One disconnect ends the periods of several requests, and a voter can take an expired timer into its next state.
+      // Several periods can share 1 expiry: a disconnect ends all requests in flight, and a voter can enter its next
+      // state with a timer that has already expired.
       if (expiry?.at !== at || (expiry.row !== row && armedAt < at)) {
         const own = row < 0 ? undefined : model.events.milestoneOf(this.trace, row)
         expiry = { ...own, role: 'expiry', at, row, key, timed: { timer, period } }
@@ -122,7 +124,7 @@ export class Milestones {
   }
 }
 
-/** The place and the key that an event has as a milestone. */
+/** The row, time and key of the milestone for an event. */
 export const eventAt = (trace: Trace, row: number): Pick<Milestone, 'row' | 'at' | 'key'> => ({
   row,
   at: timeOfRow(trace, row),

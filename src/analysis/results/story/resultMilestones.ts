@@ -1,8 +1,9 @@
-// Selects the milestones that belong to a measure in a variant. story.ts shortens them. Times are in ms.
+// Selects the milestones (important events) that explain one measure of a variant. story.ts shortens the list. Times are
+// in ms.
 //
-// The chain of causes of the outcome is not enough: of 2 failed attempts, it has only the second. So the ends of the
-// parts of the measured wait count too. A variant without a problem has what happens instead: its timeouts, another
-// harm, and the period that comes closest to its limit.
+// The causes of the outcome are not enough: after 2 failed attempts, they include only the second. So the event that ends
+// each part of the measured wait is selected too. If the measure shows no problem, the list says what happens instead: a
+// failure that another measure reports, or else the timer that comes closest to expiring.
 
 import { lengthOf, totalLengthOf } from '../../../base/core/range.ts'
 import { timerWithKey } from '../../../base/core/timers.ts'
@@ -21,9 +22,9 @@ import { eventAt, inOrder, type Milestone, type Milestones, milestonesIn } from 
 export type ResultMilestones = {
   /** In order of time. */
   readonly all: readonly Milestone[]
-  /** The first event that a count counts, or the end of a wait. A count of 0 has none, and neither has an open wait. */
+  /** The first counted event, or the end of the wait. Undefined if the count is 0 or the wait has not ended. */
   readonly outcome: Milestone | undefined
-  /** The milestones that no short story may lack. */
+  /** The milestones that must remain when the story is shortened. */
   readonly needed: ReadonlySet<Milestone>
   readonly parts: readonly WaitPart[]
 }
@@ -39,9 +40,9 @@ type Subject = {
 
 /** The causes of this many of the longest parts are followed. */
 const FOLLOWED_PARTS = 4
-/** The end of a backoff or another interval is told if it takes this share of the wait. */
+/** The end of a backoff or another interval is a milestone if the interval takes at least this share of the wait. */
 const LARGE_SHARE = 0.3
-/** A result without an event has at most this many of the first milestones. */
+/** A result that links to no event is explained by the first milestones of the run, up to this many. */
 const MAX_UNLINKED = 12
 
 export function resultMilestonesOf(run: ShownRun, variant: number, measure: string): ResultMilestones {
@@ -49,15 +50,15 @@ export function resultMilestonesOf(run: ShownRun, variant: number, measure: stri
   const subject = { run, variant, measure, trace: run.traces[variant], list: milestonesIn(run, variant), parts }
   const outcome = outcomeOf(subject)
   const isFine = !isProblem(labOf(run.scenario).measures[measure], run.readings[variant][measure])
-  const behind = milestonesBehind(subject, outcome).filter((each) => !outcome || inOrder(each, outcome) < 0)
+  const earlier = milestonesLeadingTo(subject, outcome).filter((each) => !outcome || inOrder(each, outcome) < 0)
   const addsLoss = !outcome?.isFailure && addedLossOf(run, [variant]) !== undefined
   const harm = isFine || addsLoss ? otherHarmOf(subject) : undefined
   const instead = harm ? [harm] : isFine ? [...counterpartOf(subject, outcome), ...missOf(subject)] : []
   const ends = outcome ? [outcome, ...instead] : instead
   const needed = [...ends, ...companionsOf(subject, ends)]
-  const causes = [...behind, ...(harm ? causesOf(subject, harm.row).filter(({ timed }) => timed) : [])]
+  const causes = [...earlier, ...(harm ? causesOf(subject, harm.row).filter(({ timed }) => timed) : [])]
   const last = outcome ? Math.max(...needed.map(({ at }) => at)) : Infinity
-  const all = [...causes, ...companionsOf(subject, causes), ...faultsBehind(subject, causes, last), ...needed]
+  const all = [...causes, ...companionsOf(subject, causes), ...relevantFaultsOf(subject, causes, last), ...needed]
   const distinct = new Map(all.map((each) => [each.row < 0 || each.role === 'miss' ? each : each.row, each]))
   return { all: [...distinct.values()].sort(inOrder), outcome, needed: new Set(needed), parts }
 }
@@ -78,7 +79,7 @@ function outcomeRowOf({ run, variant, measure, trace, list, parts }: Subject): n
   const { role = 'end', isFailure } = list.ofRow(row) ?? {}
   if (!part || (own && timeOfRow(trace, own) >= part.to && (role === 'end' || role === 'symptom' || isFailure)))
     return own
-  // The event of some readings is what explains the wait. Its end is among the events of its last instant.
+  // Some readings link to the cause of the wait, not to its end. Search the events at the time when the wait ends.
   const last = [...list.between(part.to, part.to)].filter((each) => each.row >= 0)
   const end =
     last.find((each) => each.role === 'election') ??
@@ -88,15 +89,15 @@ function outcomeRowOf({ run, variant, measure, trace, list, parts }: Subject): n
   return end?.row ?? [part.row, firstRowFrom(trace, part.to)].find(isAtEnd)
 }
 
-const isOnTheWay = ({ role }: Milestone): boolean => role !== 'end' && role !== 'symptom'
+const canBeCause = ({ role }: Milestone): boolean => role !== 'end' && role !== 'symptom'
 
 const milestonesOfRows = ({ list }: Subject, rows: readonly number[]): Milestone[] =>
-  rows.flatMap((row) => list.ofRow(list.ofRow(row)?.repeats ?? row) ?? []).filter(isOnTheWay)
+  rows.flatMap((row) => list.ofRow(list.ofRow(row)?.repeats ?? row) ?? []).filter(canBeCause)
 
 const causesOf = (subject: Subject, row: number): Milestone[] =>
   milestonesOfRows(subject, [...chainOf(subject.run, { variant: subject.variant, row }).rows])
 
-function milestonesBehind(subject: Subject, outcome: Milestone | undefined): Milestone[] {
+function milestonesLeadingTo(subject: Subject, outcome: Milestone | undefined): Milestone[] {
   const { run, variant, measure, trace, parts } = subject
   const isRecorded = (row: number): boolean => row > 0 && row < trace.rows
   const own = run.readings[variant][measure]?.row ?? -1
@@ -111,13 +112,13 @@ function milestonesBehind(subject: Subject, outcome: Milestone | undefined): Mil
   ]
 }
 
-/** Small changes count only after a timeout. A lab without time has no timers, and few events. */
+/** Skips minor events, and most changes before the first timeout. A step-based lab has no timeouts, so its changes stay. */
 function firstMilestonesOf({ run, list }: Subject): Milestone[] {
   const changesFrom = labOf(run.scenario).steps ? 0 : (list.expiries.at(0)?.at ?? Infinity)
   const first: Milestone[] = []
   for (const each of list.between(Math.min(changesFrom, list.faults.at(0)?.at ?? Infinity), Infinity)) {
     const isSmall = each.isMinor || (each.role === 'change' && each.at < changesFrom && !each.companion)
-    if (isOnTheWay(each) && !isSmall && !list.faults.includes(each) && first.push(each) === MAX_UNLINKED) break
+    if (canBeCause(each) && !isSmall && !list.faults.includes(each) && first.push(each) === MAX_UNLINKED) break
   }
   return first
 }
@@ -132,10 +133,10 @@ function endOfInterval({ run, variant, trace, parts }: Subject, part: WaitPart):
 }
 
 /**
- * The faults among `causes` or during the wait, and their repairs, up to the instant `last`. A wait for something that
- * never comes has no link to its fault. All faults that have an effect then count.
+ * The faults among `causes` or during the wait, and their repairs, up to the time `last`. `causes` can lack a fault, as
+ * when a client waits for a response that never comes. Then every fault that has an effect is returned.
  */
-function faultsBehind(
+function relevantFaultsOf(
   { run, variant, trace, list, parts }: Subject,
   causes: readonly Milestone[],
   last: number,
@@ -167,8 +168,9 @@ const otherHarmOf = ({ run, variant, list }: Subject): Milestone | undefined =>
     .find(({ role, isFailure }) => role === 'harm' || isFailure)
 
 /**
- * What a variant does while another one waits, if its own wait is over by then. With a short idle timeout, the slowest
- * record is the first one. But the point is that the idle timeout expires, and that the later record succeeds.
+ * The events to compare with another variant's long wait, if this variant's measured wait ends before that one starts.
+ * For example, a later record hangs in the other variant. Here, a short idle timeout prevents that, so the slowest record
+ * is the first one. This returns the expiry of the idle timeout and the success of the later record.
  */
 function counterpartOf({ run, measure, trace, list }: Subject, outcome: Milestone | undefined): Milestone[] {
   const starts = run.readings.map((readings, each) =>
@@ -182,7 +184,7 @@ function counterpartOf({ run, measure, trace, list }: Subject, outcome: Mileston
   return []
 }
 
-/** The closest miss, as the timeline draws it. */
+/** The end of the drawn period that comes closest to its deadline without expiring. */
 function missOf({ run, variant, measure, list }: Subject): Milestone[] {
   const groups = run.variants.map(({ group }) => group)
   const timed = closestMissOf(run, variant, groups[variant].periods ?? [], { ...questionOf(run, groups), measure })

@@ -11,7 +11,7 @@ import { briefOf } from './mainCauses.ts'
 import type { Milestone, TimedPeriod } from './milestones.ts'
 
 export type ToldMilestone = Pick<Milestone, 'row' | 'at' | 'role'> & {
-  /** One sentence, without the time of the event. The name of a timer is strong. */
+  /** One sentence, without the time of the event. The name of a timer is bold. */
   readonly sentence: RichText
   /** The sentence as plain text. */
   readonly text: string
@@ -25,12 +25,12 @@ export function tell(run: Run, variant: number, milestone: Milestone): ToldMiles
 }
 
 /** `4 times`, with the range of the limit if that varies. Undefined for a single milestone. */
-export function describeRepeats(alike: readonly Milestone[]): string | undefined {
-  if (alike.length === 1) return undefined
-  if (!alike[0].timed) return `${alike.length - 1} more like it`
-  const limits = alike.flatMap(({ timed }) => (timed ? limitOf(timed.period) : [])).sort((a, b) => a - b)
+export function describeRepeats(repeats: readonly Milestone[]): string | undefined {
+  if (repeats.length === 1) return undefined
+  if (!repeats[0].timed) return `${repeats.length - 1} more like it`
+  const limits = repeats.flatMap(({ timed }) => (timed ? limitOf(timed.period) : [])).sort((a, b) => a - b)
   const [least, most] = [limits[0], limits[limits.length - 1]].map(formatDuration)
-  return `${alike.length} times${least === most ? '' : `, after ${least} to ${most}`}`
+  return `${repeats.length} times${least === most ? '' : `, after ${least} to ${most}`}`
 }
 
 const limitOf = ({ armedAt, deadline }: TimerPeriod): number => deadline - armedAt
@@ -50,13 +50,13 @@ function sentenceOf(run: Run, variant: number, { role, row, text, effect, timed 
       : period.peer
         ? ` for ${period.peer}`
         : ''
-  return [capitalize(whoseOf(period)), ...nameAndLimitOf(timed), ` expires${ending}.`]
+  return [capitalize(possessiveOf(period)), ...nameAndLimitOf(timed), ` expires${ending}.`]
 }
 
 /** A node with a number is one of several that run the same timer. */
 const isNumbered = ({ node }: TimerPeriod): boolean => /\d/.test(node)
 
-const whoseOf = (period: TimerPeriod): string => (isNumbered(period) ? `${period.node}’s ` : 'the ')
+const possessiveOf = (period: TimerPeriod): string => (isNumbered(period) ? `${period.node}’s ` : 'the ')
 
 const nameAndLimitOf = ({ timer, period }: TimedPeriod): RichText => [
   // After `consumer 1’s`, a term need not name the consumer again.
@@ -79,13 +79,17 @@ function describeMiss(timed: TimedPeriod, isExact: boolean): RichText {
   const [left, limit, used] = [deadline - endedAt, limitOf(period), endedAt - armedAt].map((ms) =>
     formatResultDuration(ms, isExact),
   )
-  // "30 s left" of 30 s would say nothing.
+  // Give the elapsed time if the time left rounds to the whole timeout, or if the deadline has passed.
   const margin = left === limit || endedAt > deadline ? `after ${used}` : `with ${left} left`
   const name = nameAndLimitOf(timed)
   if (stoppedBy)
-    return [`${stoppers[stoppedBy]} ${end === 'reset' ? 'resets' : 'stops'} ${whoseOf(period)}`, ...name, ` ${margin}.`]
+    return [
+      `${stoppers[stoppedBy]} ${end === 'reset' ? 'resets' : 'stops'} ${possessiveOf(period)}`,
+      ...name,
+      ` ${margin}.`,
+    ]
   const ending = `${peer ? ` for ${peer}` : ''} ${end === 'reset' ? 'is reset' : 'stops'} ${margin}.`
-  return [capitalize(whoseOf(period)), ...name, ending]
+  return [capitalize(possessiveOf(period)), ...name, ending]
 }
 
 function toneOf({ traces }: Run, variant: number, { role, row, timed, isFailure }: Milestone): ToldMilestone['tone'] {

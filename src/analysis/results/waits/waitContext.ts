@@ -1,4 +1,4 @@
-// What the parts of a wait need to know about their variant, to say what ends each of them.
+// The data of a variant that is needed to find which timer or fault ends each part of a wait.
 
 import type { Timer } from '../../../base/core/timers.ts'
 import type { Trace } from '../../../base/core/trace/trace.ts'

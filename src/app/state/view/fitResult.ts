@@ -1,4 +1,5 @@
-// Fit: sets the axis to the headline's result. An edit never shortens the axis and never ends a zoom, so the user does that.
+// The Fit button zooms the axis to the headline's result. It is needed because an edit never shortens the axis or resets
+// the zoom.
 
 import type { Compared } from '../../../analysis/results/result.ts'
 import { fittedRangeOf, resultRangeOf } from '../../../analysis/results/resultRange.ts'

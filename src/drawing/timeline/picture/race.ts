@@ -9,7 +9,7 @@ import { addCross, centerY, type DrawContext } from '../marks/mark.ts'
 import { barEdgesOf, fillPaleBar, isInView } from './bars.ts'
 import { INSET, placesBeside } from './captions.ts'
 
-/** How much of the gray a step has. */
+/** The opacity of a step's gray bar: while a message is in transit, and while the peer has the request. */
 const OPACITY = { trip: 0.4, atPeer: 0.16 }
 /** The radius of the dot of a response, and half the size of the cross of a missing one. */
 const END_RADIUS = 4

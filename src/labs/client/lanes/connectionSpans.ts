@@ -40,7 +40,7 @@ export class ConnectionSpans {
     private readonly trace: Trace,
     private readonly states: readonly ConnectionState[],
     labels: Labels,
-    private readonly namesAddress: boolean,
+    private readonly showsAddress: boolean,
   ) {
     this.spans = new TrackColumns('span', labels, undefined, { idle: 'disconnected', attempt: 'connecting' })
   }
@@ -69,7 +69,7 @@ export class ConnectionSpans {
     const drop = this.drops.get(state)
     const endRow = next && (lossRow >= 0 ? lossRow : synsNeeded(trace, state) > 1 ? attempt?.synRow : next.row)
     const [tone, text] = styleOf(trace, state)
-    const address = this.namesAddress && attempt && ` to address ${fieldOf(trace, attempt.row, 'address') + 1}`
+    const address = this.showsAddress && attempt && ` to address ${fieldOf(trace, attempt.row, 'address') + 1}`
     const label = address ? text.replace(/(?<=^connect(?:ing|ed))/, address) : text
     if (drop?.at !== at) {
       const span = spans.push(at, drop?.at ?? to, tone, label, drop ? row : (endRow ?? row))
@@ -129,7 +129,7 @@ function styleOf(trace: Trace, state: ConnectionState): SpanStyle {
 function connectingStyle(trace: Trace, state: ConnectionState, attempt: ConnectionAttempt): SpanStyle {
   const { lossRow, next } = state
   const end = lossRow >= 0 ? attempt.end : 'open'
-  const [hasTimeout, isFirst] = [attempt.setupTimeout < Infinity, isSetupTimeoutFirst(attempt)]
+  const [hasTimeout, isSetupShorter] = [attempt.setupTimeout < Infinity, isSetupTimeoutFirst(attempt)]
   const kernel = (why: string): SpanStyle => ['kernel', hasTimeout ? `connecting · ${why}` : NO_TIMEOUT_IN_KAFKA]
   if (end === 'refused') return ['failed', 'connecting · refused']
   // The kernel's neighbor table decides how long ARP takes to fail. An ICMP error arrives after one round trip.
@@ -138,8 +138,9 @@ function connectingStyle(trace: Trace, state: ConnectionState, attempt: Connecti
       hasRule(trace, lossRow, ARP_FAILED) ? 'kernel' : 'failed',
       `connecting · ${wordAt(trace, lossRow, 'error')}`,
     ]
-  if (end === 'kernel') return kernel(isFirst ? 'the setup timeout is not checked' : 'the kernel is first')
-  if (end === 'setup timeout' || end === 'request timeout' || (!next && isFirst)) return ['setting', 'connecting']
+  if (end === 'kernel') return kernel(isSetupShorter ? 'the setup timeout is not checked' : 'the kernel is first')
+  if (end === 'setup timeout' || end === 'request timeout' || (!next && isSetupShorter))
+    return ['setting', 'connecting']
   if (!next)
     return attempt.kernelGivesUpAfter < Infinity ? kernel('kernel decides') : ['plain', 'connecting · no timeout']
   const syns = synsNeeded(trace, state)

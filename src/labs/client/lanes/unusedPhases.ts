@@ -1,4 +1,4 @@
-// Finds the times in which a ready connection says nothing about its broker. Times are in ms.
+// Finds the times in which a connection to a faulty broker is ready but unused. Times are in ms.
 //
 // For example, a broker stops responding to Produce requests, and the only record fails at 10 s. The producer connects
 // again, but has nothing left to send. A green bar from 10 s would look like a recovery.
@@ -22,7 +22,7 @@ const MIN_PAUSE_MS = 2000
 
 /** The parts of the ready phases in which no record or call is pending, from when their broker has a fault. */
 export function unusedPhasesOf(trace: Trace, phases: readonly Phase[]): Phase[] {
-  // A lost message has no end, but does not last either.
+  // The loss of a single message has no end time, so it would look like a permanent fault.
   const faults = rowsOfKind(trace, FAULT).filter((row) => wordAt(trace, row, 'what') !== 'lose message')
   const ready = phases.filter(({ kind }) => kind === 'ready')
   return pausesOf(trace).flatMap((pause) =>
@@ -47,7 +47,7 @@ function pausesOf(trace: Trace): Range[] {
   const ends = [...rowsOfKind(trace, CALLBACK, THREW, PARTITIONS), ...rowsOfKind(trace, UNBLOCKED)].sort(
     (a, b) => a - b,
   )
-  // Nothing is pending between the nth end and the start after the nth.
+  // After n records or calls have ended, nothing is pending until number n + 1 starts.
   return ends.flatMap((row, n) => {
     const [from, to] = [timeOfRow(trace, row), n + 1 < starts.length ? timeOfRow(trace, starts[n + 1]) : trace.until]
     return to - from > MIN_PAUSE_MS ? { from, to } : []

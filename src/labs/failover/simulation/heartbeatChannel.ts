@@ -2,10 +2,11 @@
 // Kafka       NodeToControllerRequestThread.
 // Leaves out  the time that a broker takes to learn of an election, and the setup timeout of its connection.
 //
-// A broker keeps its controller until a request fails. A killed controller resets the connection, so the heartbeat goes
-// to the next one as soon as that is active. A silent controller holds the heartbeat for its whole timeout, even after
-// an election. For example, a controller drops all packets from 5 s, and a heartbeat of 6 s has a timeout of 30 s. A new
-// controller is active at 8 s. It hears nothing from the healthy broker until 36 s, and can fence it from 17 s.
+// A broker sends to the same controller until a request fails. If the controller is killed, the connection is reset, and
+// the heartbeat goes to the next controller as soon as that is active. If the controller only stops responding, the
+// broker waits for the whole timeout, even after an election. For example, a controller drops all packets from 5 s, and a
+// heartbeat is sent at 6 s with a timeout of 30 s. A new controller is active at 8 s. It gets no heartbeat from the
+// healthy broker until 36 s. With a session timeout of 9 s, it can fence the broker from 17 s.
 
 import type { Stopwatch } from '../../../base/core/trace/periodLog.ts'
 import { HEARTBEAT_EXPIRED, HEARTBEAT_WAITS, NO_LEADER } from '../trace/events.ts'
@@ -16,7 +17,7 @@ import type { BrokerProcess } from './process.ts'
 type Heartbeat = { onResponse(): void; onTimeout(): void; row?: number }
 
 export class HeartbeatChannel {
-  /** The latest row of a heartbeat without a response. Undefined once one has arrived. */
+  /** The row of the latest event in which a heartbeat waits or times out. A response clears it. */
   failureRow: number | undefined
   /** The index of the controller that the broker takes to be active. */
   private target: number
@@ -41,7 +42,7 @@ export class HeartbeatChannel {
     this.attempt(heartbeat)
   }
 
-  /** Called when the process ends, with that row. */
+  /** Called when the broker's process ends. `row` is the event that ends it. */
   close(row: number): void {
     this.stopwatch?.stop(row)
     this.inFlight = undefined

@@ -31,7 +31,7 @@ export function quorumExchangeOf(trace: Trace, period: TimerPeriod): Exchange | 
   return { request: messageName(trace, sent), sentAt: timeOfRow(trace, sent), arrivedAt, respondedAt, receivedAt }
 }
 
-/** The SENT row of the period's last request. A period from a routine stretch has only its times. */
+/** The SENT row of the period's last request. It is found by time, because routine periods store no rows. */
 function lastRequestIn(trace: Trace, { timer, node, peer, armedAt, endedAt }: TimerPeriod): number | undefined {
   const first = firstRowFrom(trace, armedAt)
   for (let row = firstRowFrom(trace, endedAt) - 1; row >= first; row--) {
@@ -52,7 +52,10 @@ function arrivalOf(trace: Trace, sent: number): number | undefined {
   return at
 }
 
-/** The SENT row of the response. It has no correlation id, but follows the row in which the peer takes up the request. */
+/**
+ * The SENT row of the response. A response has no correlation id, so this takes the peer's first response after it
+ * receives the request or resumes a waiting Fetch.
+ */
 function responseTo(trace: Trace, sent: number): number | undefined {
   const [sender, peer] = [nodeOf(trace, sent), fieldOf(trace, sent, 'to')]
   const request = wordAt(trace, sent, 'message')
@@ -60,12 +63,12 @@ function responseTo(trace: Trace, sent: number): number | undefined {
     hasKind(trace, row, UNPARKED)
       ? request === 'Fetch'
       : isReceivedMessage(trace, row) && wordAt(trace, row, 'message') === request
-  let isTakenUp = false
+  let isHandlingRequest = false
   for (let row = sent + 1; row < trace.rows; row++) {
     if (nodeOf(trace, row) !== peer) continue
     if (isAboutRequest(row) && fieldOf(trace, row, 'from') === sender)
-      isTakenUp = fieldOf(trace, row, 'nth') === fieldOf(trace, sent, 'nth')
-    const isReply = isTakenUp && hasKind(trace, row, SENT) && fieldOf(trace, row, 'to') === sender
+      isHandlingRequest = fieldOf(trace, row, 'nth') === fieldOf(trace, sent, 'nth')
+    const isReply = isHandlingRequest && hasKind(trace, row, SENT) && fieldOf(trace, row, 'to') === sender
     if (isReply && wordAt(trace, row, 'message') === `${request} answer`) return row
   }
   return undefined

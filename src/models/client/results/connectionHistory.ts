@@ -1,4 +1,4 @@
-// What happens on each of a client's connections. Lanes, periods and cards select from it. Times are in ms.
+// The states and requests of each client connection. Lanes, timer periods and cards are built from them. Times are in ms.
 //
 // For example, a request times out at 35 s. The request ends as `request timeout`, its READY state has the CLOSE row as
 // `lossRow`, and the next state is DISCONNECTED. Trials need only the attempts, so connectionAttempts.ts reads those.

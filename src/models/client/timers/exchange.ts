@@ -1,7 +1,8 @@
 // Finds the request or the SYN that a client's timer waits for, and follows it to its response. Times are in ms.
 //
-// A timeout closes the connection, so a late response has no event. For example, a broker needs 40 s for a request with
-// a timeout of 30 s. The event of the request's arrival says when the response is back, and the link's latency when it left.
+// A timeout closes the connection, so a late response has no event. For example, a broker needs 40 s for a request with a
+// timeout of 30 s. The request's REACHED event records when the response would reach the client. Subtracting the link's
+// latency gives the time at which the broker sends it.
 
 import { countUpTo } from '../../../base/core/binarySearch.ts'
 import { memoize } from '../../../base/core/memoize.ts'
@@ -27,7 +28,7 @@ const starts: { readonly [timer: string]: number | undefined } = {
 
 const NO_RESPONSE = { respondedAt: undefined, receivedAt: undefined }
 
-/** Creates a lab's `exchangeOf`. A response that is due in time and never reaches the client gives no exchange. */
+/** Creates a lab's `exchangeOf`. That returns undefined if the timer keeps running after a response is due in time. */
 export function clientExchanges(compile: (scenario: Scenario, variant: number) => ClientWorld): ExchangeReader {
   const worldOf = memoize((_: Trace, scenario: Scenario, variant: number) => compile(scenario, variant))
   return (trace, period, scenario, variant) => {
@@ -44,14 +45,14 @@ export function clientExchanges(compile: (scenario: Scenario, variant: number) =
         found.rows,
         conditions[found.address] ?? conditions[0],
       )
-      const isInTime = (exchange.receivedAt ?? Infinity) < Math.min(period.endedAt, period.deadline)
-      return isInTime ? undefined : exchange
+      const isDueBeforeEnd = (exchange.receivedAt ?? Infinity) < Math.min(period.endedAt, period.deadline)
+      return isDueBeforeEnd ? undefined : exchange
     }
     return undefined
   }
 }
 
-/** The rows of a connection from the one that arms a period until the period ends. A routine period has only its times. */
+/** The rows of a connection from the start of a period to its end. Without `armedRow`, the start is found by its time. */
 function eventsFrom(
   trace: Trace,
   { steps }: ConnectionHistory,
@@ -97,7 +98,7 @@ function followRequest(trace: Trace, [sent, ...later]: readonly number[], link: 
   if (reached === undefined) return { ...request, ...NO_RESPONSE }
   const lost = own.find((row) => hasKind(trace, row, kind.LOST) && wordAt(trace, row, 'what') === 'answer')
   if (lost !== undefined) return { ...request, respondedAt: fieldOf(trace, lost, 'sentAt'), receivedAt }
-  // A write that waits for replicas has no time for its response in advance.
+  // If a write waits for replicas, its response time is not yet known when it reaches the broker.
   const dueAt = Math.min(fieldOf(trace, reached, 'arrivesAt'), receivedAt ?? Infinity)
   if (dueAt === Infinity) return { ...request, ...NO_RESPONSE }
   const back =

@@ -12,7 +12,7 @@ import type { OpenPeriod } from './periodList.ts'
 /** The timers that wait for a broker on one connection. */
 const connectionTimers = new Set(['setup', 'syn-retries', 'tcp-retries', 'arp', 'request', 'api-versions', 'idle'])
 /** The timers whose expiry can fail a record or a call. */
-const failingTimers = new Set([...connectionTimers, 'keepalive', 'delivery', 'max-block', 'api', 'close'])
+const timersThatCauseErrors = new Set([...connectionTimers, 'keepalive', 'delivery', 'max-block', 'api', 'close'])
 
 const stops: { readonly [end in AttemptEnd]?: PeriodStop } = {
   refused: 'refusal',
@@ -41,13 +41,13 @@ export function explainEnds(trace: Trace, periods: readonly OpenPeriod[]): void 
   for (const row of [...rowsOfKind(trace, CALLBACK, THREW, PARTITIONS), ...rowsOfKind(trace, UNBLOCKED)]) {
     const error = wordAt(trace, row, 'outcome')
     if (!error.endsWith('Exception')) continue
-    // An earlier expiry has only led to a retry.
+    // Follow only the causes at the time of the error. An earlier timeout caused a retry, not this error.
     for (
       let cause = row;
       cause >= 0 && timeOfRow(trace, cause) === timeOfRow(trace, row);
       cause = causeOf(trace, cause)
     ) {
-      const timeouts = expired.get(cause)?.filter(({ timer }) => failingTimers.has(timer))
+      const timeouts = expired.get(cause)?.filter(({ timer }) => timersThatCauseErrors.has(timer))
       if (!timeouts?.length) continue
       const count = (counts.get(cause) ?? 0) + 1
       counts.set(cause, count)
@@ -68,7 +68,7 @@ function failureOf(trace: Trace, row: number, records: number): string {
 }
 
 function stopOf(trace: Trace, { timer, endRow }: OpenPeriod): PeriodStop | undefined {
-  if (!failingTimers.has(timer)) return undefined
+  if (!timersThatCauseErrors.has(timer)) return undefined
   const at = timeOfRow(trace, endRow)
   for (let row = endRow; row >= 0 && timeOfRow(trace, row) === at; row = causeOf(trace, row)) {
     const what = kindOf(trace, row)
@@ -76,7 +76,8 @@ function stopOf(trace: Trace, { timer, endRow }: OpenPeriod): PeriodStop | undef
     if (what === CONNECTED) return 'connection'
     const end = endOf(trace, row, what)
     if (end) return stops[end]
-    // The end of a batch or a call follows from an event of a connection. A connection's own timer ends with that event.
+    // The timer of a batch or a call stops indirectly, so its causes are searched further. The timer of a connection
+    // stops at the event itself, or at the state change that follows it.
     if (connectionTimers.has(timer) && what !== STATE) break
   }
   return undefined
