@@ -1,4 +1,5 @@
 import type { Advice } from '../../analysis/results/analysis.ts'
+import { variantName } from '../../analysis/results/headline/variantNames.ts'
 import { limits } from '../../base/scenario/limits.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import { CopyButton } from '../controls/CopyButton.tsx'
@@ -32,6 +33,7 @@ export function WhatToSet({ run, variant }: Props) {
         What to set <span aria-hidden>{isOpen ? '▾' : '›'}</span>
       </button>
 
+      {isOpen && run.traces.length > 1 && <p className="quiet">Variant: {variantName(run.scenario, variant)}</p>}
       {isOpen && isTesting && <p className="quiet">{runs > 0 ? `Testing… ${runs} runs` : 'Testing…'}</p>}
       {isOpen && isDone && changes?.length === 0 && <p className="quiet">There is no change to recommend.</p>}
       {isOpen && isDone && changes && changes.length > 0 && (
