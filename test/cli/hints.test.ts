@@ -77,6 +77,7 @@ test.each([
   ['run --fromat=json', 'Did you mean --format?'],
   ['run --kafka-version 3.9', 'Use --kafka'],
   ['run --linger.ms=5', 'Use --set linger.ms=VALUE.'],
+  ['sweep slow-batch --set max.poll.records=10..500', '--vary max.poll.records=10..500'],
   ['run --vary x', 'It is an option of sweep.'],
   ['doctor --config x', 'It is an option of review.'],
   ['run --constructor', 'Use --events, --format,'],
@@ -92,6 +93,11 @@ test('check takes a release as --kafka or --variant', async () => {
   const result = await command('check --kafka 3.9 --acks 1')
   expect(result.code).toBe(1)
   expect(await command('check --variant 3.9 --acks 1')).toEqual(result)
+})
+
+test('--version with a release keeps its exit code, and names --kafka', async () => {
+  expect(await command('doctor - --version 3.9')).toMatchObject({ code: 0, stderr: expect.stringContaining('--kafka') })
+  expect((await command('doctor --version')).stderr).toBe('')
 })
 
 test('the help groups the commands', async () => {

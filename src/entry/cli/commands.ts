@@ -78,6 +78,8 @@ export async function runCommandLine(args: readonly string[], terminal: Terminal
   const text = helpOrVersion(args, named)
   if (text !== undefined) {
     terminal.write(`${text}\n`)
+    if (text === version && named?.options.kafka && args.length > 2)
+      terminal.warn('--version only prints the version of Timeout Lab. For a Kafka release, use --kafka.')
     return EXIT.fine
   }
   const command = named ?? open

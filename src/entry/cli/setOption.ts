@@ -60,7 +60,8 @@ function withValue(scenario: Scenario, input: Input, text: string, reader: Reade
       `${OPTION} ${input.keyIn?.(before, variants[0]) ?? input.id}`,
     )
     if ('value' in parsed) return input.set(before, variants, parsed.value)
-    reader.problems.push(parsed.problem)
+    const hint = /\w\.\.\d/.test(text) && `For a range, use: timeout-lab sweep SCENARIO --vary ${input.id}=${text}`
+    reader.problems.push({ ...parsed.problem, ...(hint && { hint }) })
     return before
   }, scenario)
 }
