@@ -35,7 +35,7 @@ for (const { name, folder, surface } of packagedReleases) {
       if (call.writes) assertIncludes(readdirSync(newFolder), call.writes)
     })
 
-  if (!surface.page) continue
+  if (!surface.page?.links) continue
   const { links, localStorage: stored } = surface.page
 
   test(`${name}: each address opens its screen, dialog, step of a lesson or document`, async ({ page }) => {
