@@ -73,7 +73,7 @@ export function fillPaleBar(
 }
 
 /** In print and in forced colors, each bar has a border. */
-export function drawBorder(paint: DrawContext, edges: Edges, box: Box, ink: string, opacity: number): void {
+function drawBorder(paint: DrawContext, edges: Edges, box: Box, ink: string, opacity: number): void {
   paint.canvas.globalAlpha = opacity
   strokeBar(paint, edges, box, ink, 1)
   paint.canvas.globalAlpha = 1
