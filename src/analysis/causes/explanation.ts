@@ -44,8 +44,11 @@ export function explanationOf(model: LabModel, subject: CauseSubject, finding: C
   else if (cause.kind === 'fault')
     deciders.push({ text: isUnbounded ? 'no timeout in this release' : nameFaults(scenario, faults) })
 
-  const { text: own, namesFault } =
-    statementAbout(scenario, statements, behavior ? [behavior] : topicsOf(changes)) ?? {}
+  const {
+    text: own,
+    namesFault,
+    suspects,
+  } = statementAbout(scenario, statements, behavior ? [behavior] : topicsOf(changes)) ?? {}
   const isOfFaults = !own && changes.length === 0 && faults.length > 0
   const isNamed = (key: string): boolean =>
     own?.some((piece) => typeof piece !== 'string' && piece.text.includes(withoutPrefix(key))) ?? false
@@ -53,8 +56,9 @@ export function explanationOf(model: LabModel, subject: CauseSubject, finding: C
   const unnamed = written.filter(({ key }) => key && !isNamed(key))
   const deadline = limit && deciderOf(scenario, limit)
   const bound = deadline && withNativeKey(scenario, deadline)
-  const limits =
-    limit && bound && !isNamed(bound.key ?? limit.id) ? [asSentence(['the limit is ', ...nameOf(bound)])] : []
+  // The timeout argument of a call has no key. A statement about it has it as its first suspect.
+  const statesLimit = limit && (isNamed(bound?.key ?? limit.id) || (!bound?.key && suspects?.[0] === limit.id))
+  const limits = bound && !statesLimit ? [asSentence(['the limit is ', ...nameOf(bound)])] : []
   const decided = asSentence(['this is decided by ', ...listOf(written)])
   const depends = unnamed.length > 0 ? [asSentence(['the result depends on ', ...listOf(unnamed)])] : []
   const forms: Sentences[] = own

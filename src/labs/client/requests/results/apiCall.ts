@@ -88,5 +88,5 @@ export function describeCallLimit(scenario: Scenario, trace: Trace, variant: num
     return { suspects: [], text: ['no timeout ends the call'] }
   const { setting } = ruleOf(trace, end < 0 ? start : end)
   const limit = setting === undefined ? 'the timeout argument' : settingCode(scenario, variant, setting)
-  return { suspects: setting ? [setting] : [], text: [limit, end < 0 ? ' would end the call' : ' ends the call'] }
+  return { suspects: [setting ?? 'call.timeout'], text: [limit, end < 0 ? ' would end the call' : ' ends the call'] }
 }
