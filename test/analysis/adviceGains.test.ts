@@ -6,7 +6,7 @@ import { answerOf } from '../../src/analysis/results/headline/answer.ts'
 import { measureOf } from '../../src/analysis/results/measures.ts'
 import { perform, runScenario } from '../../src/analysis/results/runScenario.ts'
 import { cellOf, columnIdsOf } from '../../src/analysis/results/table.ts'
-import { measuredPartsOf } from '../../src/analysis/results/waits/measuredParts.ts'
+import { namedPartsOf } from '../../src/analysis/results/waits/measuredParts.ts'
 import { readReview } from '../../src/analysis/review/question.ts'
 import { reviewOf } from '../../src/analysis/review/review.ts'
 import { setSetting } from '../../src/base/scenario/edit/edit.ts'
@@ -53,7 +53,7 @@ test('the wait for a leader goes on after a failed attempt, and an automatic run
 
 test.each([25_000, 90_000])('the parts of that wait add up in a run of %i ms', (until) => {
   const run = runScenario({ ...read('new-address'), until })
-  const total = measuredPartsOf(run, 0, 'connected').reduce((sum, { from, to }) => sum + to - from, 0)
+  const total = namedPartsOf(run, 0, 'connected').reduce((sum, { ms }) => sum + ms, 0)
   expect(total).toBe(run.readings[0].connected.value)
 })
 

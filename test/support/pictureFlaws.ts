@@ -1,6 +1,7 @@
 // Finds what does not add up, overlaps or is cut in Timeline and Messages.
 
 import { amountOf } from '../../src/analysis/results/measures.ts'
+import { extentOf } from '../../src/analysis/results/waits/extent.ts'
 import { overlap } from '../../src/drawing/cluster/shapes.ts'
 import { shapesWithCursor } from '../../src/drawing/messages/cursor.ts'
 import { textWidth } from '../../src/drawing/svg/text.ts'
@@ -20,17 +21,22 @@ export function* flawsOfResults({ run, groups, variants, question: { measure } }
   for (const variant of variants) {
     const { tracks, result, captions } = groups[variant].lanes.find(({ kind }) => kind === 'result')
     const [{ from, to }] = tracks
-    const { value = 0, severity = 'none', rows } = run.readings[variant][measure] ?? {}
+    const { value = 0, severity = 'none', rows, atLeast, isEndless } = run.readings[variant][measure] ?? {}
     // One event can stand for several records.
     const [drawn, expected] =
       result.form === 'count'
         ? [from.length, value && (rows?.length || 1)]
         : [from.reduce((sum, at, i) => sum + to[i] - at, 0), severity === 'none' ? 0 : value]
-    if (drawn !== expected) yield `the marks add up to ${drawn}, not ${expected}`
-    if (drawn > 0 && !captions.includes(amountOf(run, measure, variant))) yield `the figure is ${captions.at(-1)}`
+    // If the value is an instant, the bar ends there, and starts with the wait.
+    const before =
+      result.form === 'wait' && to.at(-1) === value && from[0] > 0 ? extentOf(run, variant, measure).from : 0
+    const amount = amountOf(run, measure, variant)
+    const figure = before === 0 || isEndless ? amount : atLeast ? 'still waits' : `at ${amount}`
+    if (before + drawn !== expected) yield `the marks add up to ${before + drawn}, not ${expected}`
+    if (drawn > 0 && !captions.includes(figure)) yield `the figure is ${captions.at(-1)}`
     if (from.some((at, i) => at < to[i - 1])) yield 'the bars overlap'
     for (const caption of captions.filter((text) => text.includes(' + '))) {
-      const [whole, a, b] = timesIn(caption)
+      const [whole, a, b] = timesIn(caption).slice(before > 0 && !atLeast ? 1 : 0)
       if (a + b !== whole) yield `"${caption}" does not add up`
     }
     const isMixed = result.dividers.length > 0 && value < 10_000 && !result.fails

@@ -103,11 +103,22 @@ function captionsOf(run: Run, variant: number, id: string, result: ResultMarks):
     return [figure, amount]
   }
   if (reading.isEndless && reading.never) return [reading.never, amount]
+  if (result.isInstant) return instantCaptionsOf(run, variant, id, result)
   const ending = reading.fails ? ', then fails' : ''
   const bars = joinRanges(result.marks).length
   const total = bars > 1 ? `${amount} in ${bars} gaps` : amount
   const causes = bars > 1 ? [] : causesOf(run, variant, id, result.parts)
   return [...new Set([...causes.map((cause) => total + cause + ending), total + ending, amount])]
+}
+
+/** `at 19 s, after a wait of 14 s`, with the causes of that wait if there is room. */
+function instantCaptionsOf(run: Run, variant: number, id: string, { parts }: ResultMarks): string[] {
+  const length = formatResultDuration(totalLengthOf(parts), isInMillis(run, id))
+  const instant = `at ${amountOf(run, id, variant)}`
+  const [long, short] = run.readings[variant][id]?.atLeast
+    ? [`still waits after ${length}`, 'still waits']
+    : [`${instant}, after a wait of ${length}`, instant]
+  return [...causesOf(run, variant, id, parts).map((cause) => long + cause), long, short]
 }
 
 /** A part with this share of a wait is the only one that is named. */
@@ -155,12 +166,13 @@ function earlierOf(run: Run, was: Run, variant: number, id: string): NonNullable
   const [before, now] = [was.readings[variant]?.[id], run.readings[variant][id]]
   const endsAlike = Boolean(before?.fails) === Boolean(now?.fails)
   if (!before || (endsAlike && before.value === now?.value) || (before.isEndless && now?.isEndless)) return undefined
-  const { form, marks } = resultMarksOf(was, variant, id)
+  const { form, marks, isInstant } = resultMarksOf(was, variant, id)
   if (form === 'count') return { bars: [], label: `was ${formatCounted(before)}` }
   const amount = amountOf(was, id, variant)
   if (marks.length === 0 ? now?.severity === 'none' : endsAlike && amount === amountOf(run, id, variant))
     return undefined
-  const figure = marks.length === 0 ? 'none' : before.isEndless ? 'endless' : amount
+  const time = isInstant && !before.atLeast ? `at ${amount}` : amount
+  const figure = marks.length === 0 ? 'none' : before.isEndless ? 'endless' : time
   return {
     bars: form === 'wait' ? joinRanges(marks) : [],
     label: before.fails && !endsAlike ? `was: fails after ${amount}` : `was ${figure}`,

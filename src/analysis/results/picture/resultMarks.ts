@@ -1,4 +1,4 @@
-// Where a result is on the time axis. The amounts of its marks add up to the value of its measure.
+// Where a result is on the time axis. Its marks add up to the value of its measure, or end at that instant.
 
 import type { Tone } from '../../../base/core/lanes/lane.ts'
 import type { Measure, Reading } from '../../../base/core/measure.ts'
@@ -8,7 +8,7 @@ import { labOf } from '../../../base/scenario/labs.ts'
 import { toneOf } from '../headline/resultTone.ts'
 import { isProblem } from '../measures.ts'
 import type { Run } from '../run.ts'
-import { measuredPartsOf, measuredWaitOf } from '../waits/measuredParts.ts'
+import { countedBeforeOf, measuredPartsOf, measuredWaitOf } from '../waits/measuredParts.ts'
 import { type EndedPart, ownerOfPart } from '../waits/waitEnds.ts'
 
 /** `row` is its event, or -1. */
@@ -21,6 +21,8 @@ export type ResultMarks = {
   readonly isHarmless?: boolean
   /** A limit on the whole wait ends it, such as the delivery timeout. */
   readonly isLimited?: boolean
+  /** The value is the time at which the wait ends, and not its length. */
+  readonly isInstant?: boolean
   /** In order of time. Those of a count are instants. */
   readonly marks: readonly ResultMark[]
   /** The parts behind the marks, if the lab divides this wait. */
@@ -50,6 +52,7 @@ export function resultMarksOf(run: Run, variant: number, id: string): ResultMark
     form,
     isHarmless,
     isLimited,
+    isInstant: countedBeforeOf(run, variant, id, parts) > 0,
     parts,
     marks: parts.map((part) => ({ from: part.from, to: part.to, row: part.row, tone: toneOfPart(part) })),
   }

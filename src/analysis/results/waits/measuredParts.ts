@@ -1,6 +1,5 @@
 // The parts of a measured wait, as each output shows them.
 
-import { NO_RULE, rules } from '../../../base/core/trace/rules.ts'
 import { inputsOf } from '../../../base/scenario/inputs/inputs.ts'
 import { type Run, waitsIn } from '../run.ts'
 import { shownPartsOf } from './faultTime.ts'
@@ -12,20 +11,18 @@ import { nameOfShare } from './waitSummary.ts'
 export const measuredWaitOf = (run: Run, variant: number, id: string): Wait | undefined =>
   waitsIn(run, variant).find(({ measure, isOfCount }) => measure === id && !isOfCount)
 
-/** In order of time. Their lengths add up to the value of the measure. Empty for a count. */
+/** In order of time. With `countedBeforeOf`, their lengths add up to the value of the measure. Empty for a count. */
 export function measuredPartsOf(run: Run, variant: number, id: string): readonly EndedPart[] {
   const wait = measuredWaitOf(run, variant, id)
-  if (!wait) return []
-  const parts = shownPartsOf(wait, waitContextOf(run, variant))
-  const [first] = parts
-  // The time of a reconnection is an instant. It also counts the time before the connection is lost.
-  const isInstant = first?.from > 0 && run.readings[variant][id]?.value === parts.at(-1)?.to
-  if (!isInstant) return parts
-  return [
-    { from: 0, to: first.from, row: first.row, label: 'the earlier connection', rule: rules[NO_RULE], end: 'other' },
-    ...parts,
-  ]
+  return wait ? shownPartsOf(wait, waitContextOf(run, variant)) : []
 }
+
+/**
+ * The ms that a measure counts before its wait starts. This is 0 unless its value is an instant: a client that loses
+ * its connection at 5 s and reconnects at 19 s has the value 19 s, but waits only 14 s.
+ */
+export const countedBeforeOf = (run: Run, variant: number, id: string, parts: readonly EndedPart[]): number =>
+  parts.length > 0 && run.readings[variant][id]?.value === parts.at(-1)?.to ? parts[0].from : 0
 
 /** `label` follows the time. `input` is the id of the setting that ends the part, unless a limit ends the whole wait. */
 type NamedPart = { readonly ms: number; readonly label: string; readonly input?: string }
@@ -35,7 +32,9 @@ export function namedPartsOf(run: Run, variant: number, id: string): NamedPart[]
   const { scenario } = run
   const wait = measuredWaitOf(run, variant, id)
   if (!wait) return []
-  return endedSharesOf(measuredPartsOf(run, variant, id))
+  const parts = measuredPartsOf(run, variant, id)
+  const before = countedBeforeOf(run, variant, id, parts)
+  const named = endedSharesOf(parts)
     .sort((a, b) => a.from - b.from)
     .map((share) => {
       const key = isTimed(share) && !endsAtLimit(wait) && share.rule.setting
@@ -46,4 +45,5 @@ export function namedPartsOf(run: Run, variant: number, id: string): NamedPart[]
         ...(input && { input: input.id }),
       }
     })
+  return before > 0 ? [{ ms: before, label: 'for the earlier connection' }, ...named] : named
 }
