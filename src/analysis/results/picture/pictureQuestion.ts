@@ -59,7 +59,7 @@ export function extraTimerOf(
   const drawn = variants.filter((variant) => variant !== undefined)
   const deciding = drawn
     .filter((variant) => isBad(run.readings[variant][measure]))
-    .map((variant) => timersBehind(run, groups[variant], variant, measure).at(0))
+    .map((variant) => timersBehind(run, groups[variant], variant, measure).find((id) => id !== undefined))
   const ofEvents = drawn.flatMap((variant) =>
     (run.readings[variant][measure]?.rows ?? [])
       .slice(0, MAX_TRACED)
