@@ -20,6 +20,8 @@ export type Preset = {
   readonly picture?: PictureQuestion
   /** A failure is part of its premise, so that does not take the place of `measure` after an edit. */
   readonly expectsFailure?: true
+  /** It shows that a variant does not notice its faults. So they get no warning until the user edits them. */
+  readonly expectsIdleFaults?: true
   /** The ids of the inputs for the drawer. */
   readonly inputs: readonly string[]
   /** The ids of the inputs that come first in the input bar, if the usual order does not suit. The first is its main timeout. */

@@ -4,9 +4,10 @@
 // the note starts with "Kafka 2.6: ". If both compared variants have it, it stands once, without a name.
 
 import { groupBy } from '../../../base/core/groupBy.ts'
+import { isEqual } from '../../../base/core/isEqual.ts'
 import { capitalize, formatCount, formatList } from '../../../base/core/text/grammar.ts'
 import { reachesLimit } from '../../../base/runs/outcome.ts'
-import { isUnchangedPreset } from '../../../base/scenario/findPreset.ts'
+import { isUnchangedPreset, sourcePresetOf } from '../../../base/scenario/findPreset.ts'
 import { labelOf, nameCompared } from '../headline/comparedNames.ts'
 import { headlineVariantsOf, secondResultOf, withWorstVariant } from '../headline/headline.ts'
 import { lossesBeside } from '../headline/losses.ts'
@@ -79,7 +80,10 @@ function statusNotesIn(run: Run, variant: number): LabNote[] {
   const rejected = rejectedClientOf(scenario, variant)
   const { premise, faults: idle, isUnfinished } = untestedIn(run, variant)
   // If other runs have a problem, this one was only lucky. In a preset, a fault that does nothing is what it shows.
-  const isIntended = isUnchangedPreset(scenario)
+  const preset = sourcePresetOf(scenario)
+  const isIntended =
+    isUnchangedPreset(scenario) ||
+    (preset?.expectsIdleFaults && isEqual(preset.scenario.world.faults, scenario.world.faults))
   const faults = idle.filter(
     ({ dependsOnRun }) => !isIntended && !(dependsOnRun && run.analysis?.answers[variant].sometimes),
   )

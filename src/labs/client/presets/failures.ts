@@ -224,6 +224,7 @@ export const failurePresets: readonly Preset[] = [
     revision: 2,
     title: 'A rolling restart takes each broker down for 10 s',
     question: 'When does the producer lose the connection to its leader, and when does it reconnect?',
+    expectsIdleFaults: true,
     inputs: ['reconnect.backoff.ms', 'reconnect.backoff.max.ms', 'tcp_keepalive_time'],
     compare: [0, 2],
     seed: 1,

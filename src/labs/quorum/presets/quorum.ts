@@ -144,6 +144,7 @@ export const quorumPresets: readonly Preset[] = [
     title: 'BeginQuorumEpoch does not reset the fetch timer',
     question:
       'The leader announces itself with BeginQuorumEpoch every second. Does that prevent a fetch timeout, and does a lost announcement matter?',
+    expectsIdleFaults: true,
     inputs: ['latency', FETCH, REQUEST],
     compare: [0, 1],
     seed: 1,
