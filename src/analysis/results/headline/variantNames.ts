@@ -7,6 +7,7 @@ import { releaseName } from '../../../base/kafka/releases.ts'
 import { settingKeys } from '../../../base/kafka/settings/form.ts'
 import { INT_MAX, settingOf } from '../../../base/kafka/settings/settings.ts'
 import type { Value } from '../../../base/kafka/settings/types.ts'
+import { effectiveValueOf } from '../../../base/kafka/settings/validation.ts'
 import { UNLIMITED_RETRIES } from '../../../base/scenario/edit/nameParts.ts'
 import { describeFault } from '../../../base/scenario/faultTexts.ts'
 import { sourcePresetOf } from '../../../base/scenario/findPreset.ts'
@@ -108,6 +109,12 @@ function isAloneUnlimited({ variants, world }: Scenario, index: number): boolean
   )
 }
 
+/** Kafka can override a default. For example, retries=0 disables idempotence. */
+function valueInForce(input: Input, scenario: Scenario, variant: number): Value | undefined {
+  const setting = effectiveValueOf(scenario.variants[variant], input.id, componentOf(scenario.world.workload))
+  return setting?.rule && !setting.changed ? setting.value : input.get(scenario, variant)
+}
+
 /** What sets a variant apart from its `peers`. Defaults that differ between releases are part of the release. */
 function differencesOf(scenario: Scenario, variant: number, peers: readonly number[], needsAll: boolean): NamePart[] {
   const { variants, world } = scenario
@@ -115,9 +122,9 @@ function differencesOf(scenario: Scenario, variant: number, peers: readonly numb
   const own = variants[variant]
   const component = componentOf(world.workload)
   const inputs = changedInputsOf(scenario).flatMap((input) => {
-    const value = input.get(scenario, variant)
+    const value = valueInForce(input, scenario, variant)
     const given = (index: number): unknown => variants[index].config[component]?.[input.keyIn?.(scenario, index) ?? '']
-    const comparable = peers.flatMap((index) => input.get(scenario, index) ?? [])
+    const comparable = peers.flatMap((index) => valueInForce(input, scenario, index) ?? [])
     if (value === undefined || new Set(comparable).size < 2) return []
     if (settingKeys.includes(input.id) && (!differs(given) || (!needsAll && given(variant) === undefined))) return []
     return describeValue(input, value, comparable)

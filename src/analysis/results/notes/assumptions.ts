@@ -1,8 +1,10 @@
 // What a reader must know about a scenario itself, whatever its runs show.
 
 import { INSTANCE_KEY } from '../../../base/kafka/settings/settings.ts'
+import { propertiesOf, validateProperties } from '../../../base/kafka/settings/validation.ts'
 import { substitutionNotesOf } from '../../../base/kafka/versions.ts'
 import { sourcePresetOf } from '../../../base/scenario/findPreset.ts'
+import { componentOf } from '../../../base/scenario/labs.ts'
 import { describeUnsimulated } from '../../../base/scenario/openRules.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { isExactIn } from '../measures.ts'
@@ -29,4 +31,16 @@ export function scenarioCaveatsOf(scenario: Scenario): string[] {
       isStatic &&
       `Where ${INSTANCE_KEY} is set, each consumer has its own. Consumers that share one fence each other.`,
   ].flatMap((text) => text || [])
+}
+
+/** Says why Kafka disables a default of this variant, if it is compared with a variant that sets the same key. */
+export function disabledDefaultsOf({ variants, world }: Scenario, variant: number): string[] {
+  const component = componentOf(world.workload)
+  const given = variants.map(({ config }) => propertiesOf(config, component))
+  return validateProperties(variants[variant].kafka, given[variant], component).fields.flatMap(
+    ({ key, value, note }) =>
+      note?.[0] === 'switched off' && given.some((each) => key in each)
+        ? `Kafka sets ${key}=${value}, because its default conflicts with this value of ${note[1]}.`
+        : [],
+  )
 }
