@@ -49,7 +49,8 @@ export function shownTimersOf(
   { measure, timers }: PictureQuestion,
 ): ShownTimer[] {
   const declared = run.model.timers?.(run.scenario, variant) ?? []
-  const result = { ...resultMarksOf(run, variant, measure), ...involvementOf(run, variant, periods, measure) }
+  const marks = resultMarksOf(run, variant, measure)
+  const result = { ...marks, ...involvementOf(run, variant, periods, measure), decidedAt: decidedAtOf(marks, periods) }
   const failures = periods.filter(hasFailed)
   return timers
     .flatMap((id) => declared.find((timer) => timer.id === id) ?? [])
@@ -57,6 +58,16 @@ export function shownTimersOf(
       const all = periods.filter((period) => period.timer === timer.id && period.armedAt <= run.traces[variant].until)
       return { timer, all, ...shownPeriodsOf(timer, all, result, failures) }
     })
+}
+
+/**
+ * For a count in a run in which timeouts fail records or calls: the time in ms of the last such error or counted event.
+ * A client that reconnects after that can time out again, but this changes nothing.
+ */
+function decidedAtOf({ form, marks }: ResultMarks, periods: readonly TimerPeriod[]): number {
+  const failing = form === 'count' ? periods.filter(({ error }) => error) : []
+  if (failing.length === 0) return Infinity
+  return failing.reduce((last, { endedAt }) => Math.max(last, endedAt), marks.at(-1)?.to ?? 0)
 }
 
 type Miss = { readonly timer: Timer; readonly period: TimerPeriod }
@@ -90,7 +101,7 @@ export function barsOf({ form, marks }: ResultMarks): Bars {
   }
 }
 
-type Result = ResultMarks & Involvement
+type Result = ResultMarks & Involvement & { readonly decidedAt?: number }
 
 /** `all` are the periods of this timer. `failures` are those of all timers whose connections fail. */
 export function shownPeriodsOf(
@@ -100,10 +111,10 @@ export function shownPeriodsOf(
   failures: readonly TimerPeriod[],
 ): ShownPeriods {
   if (all.length === 0) return { periods: [] }
-  const { form, marks, deciding, involved } = result
+  const { form, marks, deciding, involved, decidedAt = Infinity } = result
   const { endsInBar } = barsOf(result)
   const ends = new Set(marks.map(({ to }) => to))
-  const expired = all.filter(hasExpired)
+  const expired = all.filter((period) => hasExpired(period) && period.endedAt <= decidedAt)
   const ending = expired.filter((period) => deciding.has(period)).sort((a, b) => a.endedAt - b.endedAt)
   const open = all.findLast((period) => deciding.has(period) && !hasExpired(period))
   const named = expired.filter(

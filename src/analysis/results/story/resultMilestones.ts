@@ -24,6 +24,8 @@ export type ResultMilestones = {
   readonly all: readonly Milestone[]
   /** The first counted event, or the end of the wait. Undefined if the count is 0 or the wait has not ended. */
   readonly outcome: Milestone | undefined
+  /** The outcome, or the failure that happens instead of it. Later timeouts are not part of the story. */
+  readonly explained: Milestone | undefined
   /** The milestones that must remain when the story is shortened. */
   readonly needed: ReadonlySet<Milestone>
   readonly parts: readonly WaitPart[]
@@ -50,9 +52,12 @@ export function resultMilestonesOf(run: ShownRun, variant: number, measure: stri
   const subject = { run, variant, measure, trace: run.traces[variant], list: milestonesIn(run, variant), parts }
   const outcome = outcomeOf(subject)
   const isFine = !isProblem(labOf(run.scenario).measures[measure], run.readings[variant][measure])
-  const earlier = milestonesLeadingTo(subject, outcome).filter((each) => !outcome || inOrder(each, outcome) < 0)
   const addsLoss = !outcome?.isFailure && addedLossOf(run, [variant]) !== undefined
   const harm = isFine || addsLoss ? otherHarmOf(subject) : undefined
+  const explained = (isFine && harm) || outcome
+  const earlier = milestonesLeadingTo(subject, outcome).filter(
+    (each) => isBefore(each, outcome) && (!each.timed || isBefore(each, explained)),
+  )
   const instead = harm ? [harm] : isFine ? [...counterpartOf(subject, outcome), ...missOf(subject)] : []
   const ends = outcome ? [outcome, ...instead] : instead
   const needed = [...ends, ...companionsOf(subject, ends)]
@@ -60,8 +65,10 @@ export function resultMilestonesOf(run: ShownRun, variant: number, measure: stri
   const last = outcome ? Math.max(...needed.map(({ at }) => at)) : Infinity
   const all = [...causes, ...companionsOf(subject, causes), ...relevantFaultsOf(subject, causes, last), ...needed]
   const distinct = new Map(all.map((each) => [each.row < 0 || each.role === 'miss' ? each : each.row, each]))
-  return { all: [...distinct.values()].sort(inOrder), outcome, needed: new Set(needed), parts }
+  return { all: [...distinct.values()].sort(inOrder), outcome, explained, needed: new Set(needed), parts }
 }
+
+const isBefore = (milestone: Milestone, end: Milestone | undefined): boolean => !end || inOrder(milestone, end) < 0
 
 function outcomeOf(subject: Subject): Milestone | undefined {
   const row = outcomeRowOf(subject)

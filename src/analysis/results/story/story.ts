@@ -89,11 +89,11 @@ function remarkOn(run: Run, variant: number, measure: string, hasEnding: boolean
   return !hasEnding && figure !== '' ? `In the whole run: ${figure}.` : undefined
 }
 
-function foldsOf(list: Milestones, { all, needed, outcome, parts }: ResultMilestones): Fold[] {
+function foldsOf(list: Milestones, { all, needed, explained, parts }: ResultMilestones): Fold[] {
   const partsByRow = groupBy(parts, ({ row }) => row)
   const total = totalLengthOf(parts) || 1
   const isOnTheWay = (each: Milestone): boolean =>
-    each.at > (parts.at(0)?.from ?? 0) && (!outcome || inOrder(each, outcome) < 0)
+    each.at > (parts.at(0)?.from ?? 0) && (!explained || inOrder(each, explained) < 0)
   const expiries = groupBy(list.expiries.filter(isOnTheWay), ({ key }) => key)
   // Each election has another leader, and each step of a schedule is an event of its own.
   const isFolded = (each: Milestone): boolean =>
