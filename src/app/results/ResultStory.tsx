@@ -5,7 +5,7 @@ import { formatInstantColumn } from '../../analysis/results/text/instantText.ts'
 import { comparedIn } from '../state/results.ts'
 import { type Run, useAppState } from '../state/state.ts'
 import { showStory } from '../state/view/view.ts'
-import { type Step, Steps } from './Steps.tsx'
+import { Steps } from './Steps.tsx'
 
 /** `chosen` is the variant of the state machine and of What to set. */
 type Props = { readonly run: Run; readonly chosen: number; readonly onEvent: (variant: number, row: number) => void }
@@ -17,10 +17,9 @@ export function ResultStory({ run, chosen, onEvent }: Props) {
   const stories = variants.map((variant) => storyIn(run, compared, variant))
   const instants = stories.flatMap(({ steps }) => steps.map(({ at }) => at))
   const times = formatInstantColumn(run.scenario, instants, isExactIn(run.scenario))
-  const timed = stories.map(({ steps }) => steps.map((step) => ({ ...step, time: times[instants.indexOf(step.at)] })))
   return variants.map((variant, n) => {
     const { remark } = stories[n]
-    const steps = n === 0 ? timed[0] : withoutShared(timed[n], timed[0])
+    const steps = stories[n].steps.map((step) => ({ ...step, time: times[instants.indexOf(step.at)] }))
     const name = asHeading(variantName(run.scenario, variant))
     return (
       <div key={`${run.openings} ${variant}`} className="story" ref={variant === chosen ? reveal : undefined}>
@@ -45,22 +44,6 @@ export function ResultStory({ run, chosen, onEvent }: Props) {
         {(remark || steps.length === 0) && <p>{remark ?? 'Select an event in the timeline.'}</p>}
       </div>
     )
-  })
-}
-
-/** Several steps in a row that the story above has too become 1 line. The last step stays, and a shared first fault goes. */
-function withoutShared(steps: readonly Step[], above: readonly Step[]): Step[] {
-  const isShared = steps.map(
-    ({ text, time, repeats }, n) =>
-      n < steps.length - 1 &&
-      above.some((each) => each.text === text && each.time === time && each.repeats === repeats),
-  )
-  return steps.flatMap((step, n): Step | [] => {
-    if (!isShared[n]) return step
-    if (isShared[n - 1]) return []
-    const count = isShared.indexOf(false, n) - n
-    if (count === 1) return n === 0 && step.role === 'fault' ? [] : step
-    return { role: 'shared', tone: 'plain', row: undefined, text: `The same ${count} steps as above.` }
   })
 }
 
