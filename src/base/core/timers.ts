@@ -44,8 +44,18 @@ export type Timer = {
 /** `running`: the run ends first. */
 export type PeriodEnd = 'expired' | 'reset' | 'stopped' | 'running'
 
-/** What ends a period before its deadline. `other timeout`: another timer has expired first. */
-export type PeriodStop = 'response' | 'connection' | 'refusal' | 'connection reset' | 'unreachable' | 'other timeout'
+/**
+ * What ends a period before its deadline. `TCP connection`: TCP connects, although the TLS or SASL handshake stalls.
+ * `other timeout`: another timer has expired first.
+ */
+export type PeriodStop =
+  | 'response'
+  | 'connection'
+  | 'TCP connection'
+  | 'refusal'
+  | 'connection reset'
+  | 'unreachable'
+  | 'other timeout'
 
 /** The request that a period waits for, and its response. Each step that never happens is undefined. */
 export type Exchange = {

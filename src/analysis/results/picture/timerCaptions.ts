@@ -72,6 +72,7 @@ const nodeCountsOf = memoize((all: readonly TimerPeriod[]) => ({
 const STOPS: Record<PeriodStop, string> = {
   response: 'response',
   connection: 'connected',
+  'TCP connection': 'stops when TCP connects',
   refusal: 'connection refused',
   'connection reset': 'connection reset',
   unreachable: 'host unreachable',

@@ -67,6 +67,7 @@ const nameAndLimitOf = ({ timer, period }: TimedPeriod): RichText => [
 const stoppers = {
   response: 'The response',
   connection: 'The connection',
+  'TCP connection': 'The TCP connection',
   refusal: 'A refusal',
   'connection reset': 'A connection reset',
   unreachable: 'A network error',

@@ -5,7 +5,7 @@ import type { PeriodStop } from '../../../base/core/timers.ts'
 import { rules } from '../../../base/core/trace/rules.ts'
 import { causeOf, hasKind, kindOf, rowsOfKind, type Trace, timeOfRow, wordAt } from '../../../base/core/trace/trace.ts'
 import { type AttemptEnd, endByEvent, endOf } from '../results/connectionAttempts.ts'
-import { CONNECTED, RECEIVE, STATE, UNBLOCKED } from '../trace/events.ts'
+import { CONNECTED, RECEIVE, STALLED, STATE, UNBLOCKED } from '../trace/events.ts'
 import { CALLBACK, PARTITIONS, THREW } from '../trace/producerEvents.ts'
 import type { OpenPeriod } from './periodList.ts'
 
@@ -74,6 +74,7 @@ function stopOf(trace: Trace, { timer, endRow }: OpenPeriod): PeriodStop | undef
     const what = kindOf(trace, row)
     if (what === RECEIVE) return 'response'
     if (what === CONNECTED) return 'connection'
+    if (what === STALLED) return 'TCP connection'
     const end = endOf(trace, row, what)
     if (end) return stops[end]
     // The timer of a batch or a call stops indirectly, so its causes are searched further. The timer of a connection
