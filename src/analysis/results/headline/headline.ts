@@ -16,7 +16,7 @@ import { formatResultDuration } from '../../../base/core/text/duration.ts'
 import { capitalize, formatCount, lowerFirst } from '../../../base/core/text/grammar.ts'
 import { formatNumber } from '../../../base/core/text/number.ts'
 import { NO_EFFECT } from '../../../base/scenario/faultRemarks.ts'
-import { differsFromPreset, sameWorld, sourcePresetOf } from '../../../base/scenario/findPreset.ts'
+import { differsFromPreset, isUnchangedPreset, sameWorld, sourcePresetOf } from '../../../base/scenario/findPreset.ts'
 import { labOf } from '../../../base/scenario/labs.ts'
 import type { Preset } from '../../../base/scenario/preset.ts'
 import { compareReadings, isFailure, thresholds } from '../compare.ts'
@@ -303,7 +303,13 @@ function sentencesOf(results: Results, compared: Compared): { readonly id: strin
   const failure = others.find(
     (id) => isFailure(readings[id]) && (isPlainWait || rankOf(readings[id]) > rankOf(readings[main])),
   )
-  return failure ? [alike, { id: failure, sentence: capitalized(clauseOf(results, failure, stated)) }] : [alike]
+  if (!failure) return [alike]
+  const failing = clauseOf(results, failure, stated)
+  // After an edit, a count of 0 alone would read as a fix. `lossAfter` does the same for failed or lost records.
+  const looksFixed = results.question && readings[main]?.value === 0 && !isUnchangedPreset(results.scenario)
+  return looksFixed && !addedLossOf(results, compared)
+    ? [{ id: main, sentence: [...alike.sentence, ', but ', ...failing] }]
+    : [alike, { id: failure, sentence: capitalized(failing) }]
 }
 
 /** Undefined unless a measure is as in `variant` in all variants. */

@@ -35,19 +35,24 @@ export function readingsOf(trace: Trace): Readings<typeof partitionMeasures> {
     noun: string,
     figure: string,
   ): Reading => countReading(rows[id], severity, { subject, predicate, noun, figure })
-  const blocking = (id: PartitionMeasure, severity: Severity, how: string): Reading =>
+  const blocking = (id: PartitionMeasure, severity: Severity, predicate: string, figure: string): Reading =>
     rows[id].length > 0
-      ? counted(id, severity, `blocks writes${how}`, '', `writes blocked${how}`)
+      ? counted(id, severity, predicate, '', figure)
       : counted(id, severity, 'does not block writes', '', 'writes not blocked')
   const isSafe = rows.lost.length === 0 && rows.acked.length > 0
   return {
     lost: counted('lost', 'failure', 'loses #', `${success} record`, '# lost'),
-    blocked: blocking('blocked', 'failure', ''),
+    blocked: blocking('blocked', 'failure', 'blocks further writes', 'writes blocked'),
     visible: counted('visible', 'problem', 'loses #', 'unacknowledged record', '# lost'),
     rejected: counted('rejected', 'problem', 'rejects #', 'write', '# rejected'),
     failed: counted('failed', 'problem', 'fails # after the append', 'write', '# failed'),
     // Next to writes that stay blocked, an earlier pause would seem to contradict them.
-    paused: blocking('paused', rows.blocked.length > 0 ? 'none' : 'problem', ' temporarily'),
+    paused: blocking(
+      'paused',
+      rows.blocked.length > 0 ? 'none' : 'problem',
+      'blocks writes temporarily',
+      'writes blocked temporarily',
+    ),
     leaderless: counted(
       'leaderless',
       'problem',
