@@ -51,8 +51,11 @@ function detectionTimerOf(
     deadline: armedAt + length,
     to,
   })
-  if (hasRule(trace, endRow, FOLLOWER_LAGS))
-    return timer(keys.lagTime, Math.min(from, to - config.lagTime), config.lagTime)
+  if (hasRule(trace, endRow, FOLLOWER_LAGS)) {
+    // A trial records no periods. There, the start of the part stands for the last time that the follower caught up.
+    const period = trace.periods?.find((each) => each.timer === 'replica-lag' && each.endRow === endRow)
+    return timer(keys.lagTime, period?.armedAt ?? Math.min(from, to - config.lagTime), config.lagTime)
+  }
   const fenced = causeOf(trace, endRow)
   const { setting } = ruleOf(trace, fenced)
   if (!setting || !hasKind(trace, fenced, SESSION)) return undefined
