@@ -145,12 +145,15 @@ function withoutCause(
   const switches: readonly string[] = switchesOf(scenario, scenario.variants[0].kafka)
   const own = plain ?? statements.find(({ suspects, about }) => occurs && (about || !switches.includes(suspects[0])))
   const faults = occurs && statements.at(0)?.about?.includes('faults') ? faultsOf(scenario) : []
-  return explained([asSentence(own?.text ?? describeResult(subject))], faults)
+  return {
+    ...explained([asSentence(own?.text ?? describeResult(subject))], faults),
+    isRestatement: !own && !reading?.value,
+  }
 }
 
 function describeResult({ base: { readings }, measure, scenario }: CauseSubject): RichText {
   const reading = readings[measure]
-  if (!reading || (reading.value === 0 && !Object.values(readings).some(isBad))) return ['this run has no such problem']
+  if (!reading) return ['this measure does not apply']
   if (reading.value > 0 && reading.severity === 'none') return ['this value is in the normal range']
   const amount = amountOf({ scenario, readings: [readings] }, measure, 0)
   return [`${reading.subject} ${reading.predicate.replace('#', amount)}`]

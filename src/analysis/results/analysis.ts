@@ -74,6 +74,8 @@ export type Explanation = {
   /** A sentence about the faults that the result needs, unless `sentence` is about them. */
   readonly fault: string | undefined
   readonly sentence: RichText
+  /** `sentence` only says that the result does not occur, which a headline already does. */
+  readonly isRestatement?: boolean
   /** A sentence about what the run without the faults shows. */
   readonly conclusion: string | undefined
 }

@@ -133,7 +133,7 @@ export function causeSentenceOf(
   const causes = headlineVariantsOf(run, compared).map(({ index, name }) => {
     const explanations = run.analysis?.answers[index]?.explanations ?? {}
     const main = explanations[measureOf(run)] ?? Object.values(explanations).at(0)
-    return { index, name, sentence: main?.sentence }
+    return { index, name, sentence: main?.isRestatement ? undefined : main?.sentence }
   })
   const { name, sentence } = causes.find(({ index }) => index === variant) ?? causes[0]
   const isShared = causes.every((each) => isEqual(each.sentence, sentence))
