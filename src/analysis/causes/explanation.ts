@@ -171,7 +171,7 @@ function deciderOf(scenario: Scenario, { id, input, kind }: Factor): Decider {
   const isTime = input?.bounds?.unit === 'ms'
   const text = isTime ? formatSetTime(scenario, Number(value)) : `${value}${input?.bounds?.unit === '/s' ? '/s' : ''}`
   if (!input?.keyIn) return { text: `the ${names[id] ?? label} (${text})` }
-  return { key: id, value, text: isTime ? text : '', isKernel: kind === 'input' && id !== DNS_TTL_KEY }
+  return { key: id, value, text: isTime ? text : '', isTime, isKernel: kind === 'input' && id !== DNS_TTL_KEY }
 }
 
 function nameBehavior(scenario: Scenario, name: SwitchName): string {

@@ -20,7 +20,7 @@ export function deadlineRemedies(
   { explanations }: VariantAnswer,
 ): Remedy[] {
   const failedWaits = runs.flatMap(({ readings }) => Object.values(readings).filter((reading) => reading?.fails))
-  const limits = Object.values(explanations).map(({ limit }) => (limit?.key?.endsWith('.ms') ? limit : undefined))
+  const limits = Object.values(explanations).map(({ limit }) => (limit?.isTime ? limit : undefined))
   const deadline = Math.min(...[...failedWaits, ...limits].flatMap((each) => (each ? Number(each.value) : [])))
   if (!Number.isFinite(deadline)) return []
   return model

@@ -52,6 +52,8 @@ export type Decider = {
   readonly key?: string
   readonly value?: Value
   readonly isKernel?: boolean
+  /** `value` is in ms. */
+  readonly isTime?: boolean
 }
 
 /** `retries=0`, `the kernel (tcp_syn_retries=6)`, `the pause of broker 2 (75 s)`. */

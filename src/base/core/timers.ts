@@ -18,6 +18,10 @@ export type Timer = {
   readonly term?: string | undefined
   /** Who runs it: `producer`, `Linux kernel`, `ZooKeeper`. */
   readonly runBy: string
+  /** Several nodes run it, so a sentence names the node: `n2’s fetch timeout`. */
+  readonly isPerNode?: boolean
+  /** It replaces `term` after the name of a node, if `term` also says who runs it. */
+  readonly termOnNode?: string
   readonly owner: 'setting' | 'kernel'
   /** The id of the input that decides its length. Absent if none does. */
   readonly input?: string | undefined

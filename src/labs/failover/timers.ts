@@ -24,6 +24,8 @@ const timer = (id: string, name: string, runBy: string, input: string | undefine
   absence,
 })
 
+const nodeTimer = (...values: Parameters<typeof timer>): Timer => ({ ...timer(...values), isPerNode: true })
+
 /** By variant. */
 export const failoverTimers = memoize((scenario: Scenario): Timer[][] => {
   const cheapest = reductionOf(scenario)?.scenario ?? scenario
@@ -46,18 +48,21 @@ function timersOf(input: FailoverInput, [request, delivery, ...ofProducer]: read
     group ? { ...request, term: 'producer request timeout' } : request,
     delivery,
     ...(group ? consumerTimers(group, input.jitter) : []),
-    { ...timer('replica-lag', 'Replica lag time', 'leader', keys.lagTime), term: 'replica lag timeout' },
+    { ...nodeTimer('replica-lag', 'Replica lag time', 'leader', keys.lagTime), term: 'replica lag timeout' },
     {
       ...timer('quorum-fetch', 'Fetch timeout', 'controllers', election.decidedBy, onlyKRaft),
       term: 'controller fetch timeout',
     },
-    { ...timer('registration', 'Registration', 'broker', keys.registration, onlyKRaft), term: 'registration timeout' },
     {
-      ...timer('broker-heartbeat', 'Heartbeat timeout', 'broker', decidedBy, onlyKRaft),
+      ...nodeTimer('registration', 'Registration', 'broker', keys.registration, onlyKRaft),
+      term: 'registration timeout',
+    },
+    {
+      ...nodeTimer('broker-heartbeat', 'Heartbeat timeout', 'broker', decidedBy, onlyKRaft),
       formula: decidedBy && decidedBy !== keys.heartbeat ? `0.5 × ${formatPreciseDuration(ownSession)}` : undefined,
     },
-    timer('controlled-shutdown', 'Shutdown timeout', 'broker', undefined, onlyKRaft),
-    { ...timer('fetch-backoff', 'Replica fetch backoff', 'follower', keys.fetchBackoff), isInterval: true },
+    nodeTimer('controlled-shutdown', 'Shutdown timeout', 'broker', undefined, onlyKRaft),
+    { ...nodeTimer('fetch-backoff', 'Replica fetch backoff', 'follower', keys.fetchBackoff), isInterval: true },
     ...ofProducer,
   ]
 }
@@ -72,11 +77,16 @@ function consumerTimers({ world, clients: [{ config }] }: GroupInput, hasJitter:
   const jitter = hasJitter && config.setupTimeoutMax > config.setupTimeout ? JITTER : undefined
   const absence = Number.isFinite(config.setupTimeout) ? undefined : 'not in this release'
   return [
-    { ...timer('consumer-request', 'Request timeout', 'consumer', REQUEST_KEY), term: 'consumer request timeout' },
+    {
+      ...nodeTimer('consumer-request', 'Request timeout', 'consumer', REQUEST_KEY),
+      term: 'consumer request timeout',
+      termOnNode: 'request timeout',
+    },
     ...groupTimers(world).map((each) => ({ ...each, input: each.input && consumerKey(each.input) })),
     {
-      ...timer('consumer-setup', 'Setup timeout', 'consumer', SETUP_KEY, absence),
+      ...nodeTimer('consumer-setup', 'Setup timeout', 'consumer', SETUP_KEY, absence),
       term: 'consumer setup timeout',
+      termOnNode: 'setup timeout',
       jitter,
     },
     timer('offsets-write', 'Write timeout', 'coordinator', 'offsets.commit.timeout.ms'),

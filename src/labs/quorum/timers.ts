@@ -11,7 +11,7 @@ export const timersOf = memoize(({ behavior, config, voters }: QuorumWorld): rea
   const interval = { owner, isInterval: true } as const
   const lacks = (isMissing: boolean): string | undefined => (isMissing ? 'not in this release' : undefined)
   const [fetch, election] = [config.fetchTimeout, config.electionTimeout].map((ms) => formatDuration(ms))
-  return [
+  const timers: Timer[] = [
     {
       id: 'fetch',
       name: 'Fetch timeout',
@@ -65,4 +65,5 @@ export const timersOf = memoize(({ behavior, config, voters }: QuorumWorld): rea
     { id: 'successor-backoff', name: 'Successor backoff', runBy: 'follower', ...interval },
     { id: 'fetch-wait', name: 'Long poll', runBy: 'leader', ...interval },
   ]
+  return timers.map((timer) => ({ ...timer, isPerNode: true }))
 })

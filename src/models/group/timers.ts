@@ -10,9 +10,24 @@ export function groupTimers(world: GroupWorld): Timer[] {
   const { config, behavior, consumers } = world
   const commitsSync = consumers.some((each) => each.commitsSync)
   const onlyClassic = config.protocol === 'consumer' ? 'not in the consumer protocol' : undefined
-  const timer = (id: string, name: string, runBy: string, key: string | undefined, absence?: string): Timer => {
+  const timer = (
+    id: string,
+    name: string,
+    runBy: 'consumer' | 'coordinator',
+    key: string | undefined,
+    absence?: string,
+  ): Timer => {
     const input = key && !absence ? keyInForce(key, world) : key
-    return { id, name, runBy, owner: 'setting', input, absence, ...(key && key !== input && { otherKeys: [key] }) }
+    return {
+      id,
+      name,
+      runBy,
+      isPerNode: runBy === 'consumer',
+      owner: 'setting',
+      input,
+      absence,
+      ...(key && key !== input && { otherKeys: [key] }),
+    }
   }
   const interval = (...values: Parameters<typeof timer>): Timer => ({ ...timer(...values), isInterval: true })
   const since = (exists: boolean): string | undefined => (exists ? undefined : NOT_IN_RELEASE)

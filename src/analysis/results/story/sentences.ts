@@ -50,17 +50,13 @@ function sentenceOf(run: Run, variant: number, { role, row, text, effect, timed 
       : period.peer
         ? ` for ${period.peer}`
         : ''
-  return [capitalize(possessiveOf(period)), ...nameAndLimitOf(timed), ` expires${ending}.`]
+  return [capitalize(possessiveOf(timed)), ...nameAndLimitOf(timed), ` expires${ending}.`]
 }
 
-/** A node with a number is one of several that run the same timer. */
-const isNumbered = ({ node }: TimerPeriod): boolean => /\d/.test(node)
-
-const possessiveOf = (period: TimerPeriod): string => (isNumbered(period) ? `${period.node}’s ` : 'the ')
+const possessiveOf = ({ timer, period }: TimedPeriod): string => (timer.isPerNode ? `${period.node}’s ` : 'the ')
 
 const nameAndLimitOf = ({ timer, period }: TimedPeriod): RichText => [
-  // After `consumer 1’s`, a term need not name the consumer again.
-  strong(isNumbered(period) ? termOf(timer).replace(`${timer.runBy} `, '') : termOf(timer)),
+  strong(timer.termOnNode ?? termOf(timer)),
   ` of ${formatDuration(limitOf(period))}`,
 ]
 
@@ -85,12 +81,12 @@ function describeMiss(timed: TimedPeriod, isExact: boolean): RichText {
   const name = nameAndLimitOf(timed)
   if (stoppedBy)
     return [
-      `${stoppers[stoppedBy]} ${end === 'reset' ? 'resets' : 'stops'} ${possessiveOf(period)}`,
+      `${stoppers[stoppedBy]} ${end === 'reset' ? 'resets' : 'stops'} ${possessiveOf(timed)}`,
       ...name,
       ` ${margin}.`,
     ]
   const ending = `${peer ? ` for ${peer}` : ''} ${end === 'reset' ? 'is reset' : 'stops'} ${margin}.`
-  return [capitalize(possessiveOf(period)), ...name, ending]
+  return [capitalize(possessiveOf(timed)), ...name, ending]
 }
 
 function toneOf({ traces }: Run, variant: number, { role, row, timed, isFailure }: Milestone): ToldMilestone['tone'] {

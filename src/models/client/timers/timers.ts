@@ -134,7 +134,7 @@ function declaredTimers(scenario: Scenario, variant: number, component: Componen
       ...(Number(value('connections.max.idle.ms')) < 0 && { absence: 'turned off' }),
     },
     'idle-limit': ofFault('Idle limit', 'load balancer', 'drop idle'),
-    'broker-idle': ofFault('Idle timeout', 'broker', 'close idle'),
+    'broker-idle': { ...ofFault('Idle timeout', 'broker', 'close idle'), isPerNode: true },
     rebootstrap: { ...setting('Rebootstrap', 'metadata.recovery.rebootstrap.trigger.ms'), term: 'rebootstrap timeout' },
     'metadata-age': { ...setting('Metadata age', 'metadata.max.age.ms'), term: 'metadata interval', isInterval: true },
     'reconnect-backoff': {
