@@ -1,0 +1,86 @@
+// After an edit, the names, notes, bar, timers and story of an example agree with each other.
+
+import { expect, test } from 'vitest'
+import { causeSentenceOf } from '../../src/analysis/results/headline/answer.ts'
+import { headlineOf, headlineText } from '../../src/analysis/results/headline/headline.ts'
+import { variantNamesOf } from '../../src/analysis/results/headline/variantNames.ts'
+import { notesOf } from '../../src/analysis/results/notes/notes.ts'
+import { storyOf } from '../../src/analysis/results/story/story.ts'
+import { measuredPartsOf, namedPartsOf } from '../../src/analysis/results/waits/measuredParts.ts'
+import { sum } from '../../src/base/core/sum.ts'
+import { toPlainText } from '../../src/base/core/text/richText.ts'
+import { expectPictureLaws, pictureIn } from '../support/pictureLaws.ts'
+import { withTable } from '../support/results.ts'
+import { editedPreset, latestScenario } from '../support/run.ts'
+
+/** The picture keeps the question of the example, as in the page. */
+const edited = (id, values) => pictureIn(editedPreset(id, values), { question: pictureIn(latestScenario(id)).question })
+const laneIn = ({ groups }, id) => groups[0].lanes.find((lane) => lane.id === id)
+const notesIn = ({ run, variants }) =>
+  notesOf(run, variants)
+    .map(({ text }) => toPlainText(text))
+    .join(' ')
+
+const longBackoff = { 'reconnect.backoff.ms': 2000, 'reconnect.backoff.max.ms': 8000 }
+
+test('the bar of a reconnection starts at the lost connection, and its backoff has a lane', () => {
+  const picture = edited('rolling-restart', longBackoff)
+  const { run } = picture
+  const { tracks, captions } = laneIn(picture, 'result')
+  expect(tracks[0].from[0]).toBeCloseTo(5000, -1)
+  expect(captions[0]).toMatch(/^at 19\ss, after a wait of 14\ss.*backoff/)
+  expect(laneIn(picture, 'timer reconnect-backoff')).toBeDefined()
+  expect(sum(namedPartsOf(run, 0, 'leader').map(({ ms }) => ms))).toBe(run.readings[0].leader.value)
+  expectPictureLaws(run.scenario)
+  expectPictureLaws({ ...run.scenario, until: 12_000 })
+})
+
+test('faults that an example shows to go unnoticed get a warning only once they are edited', () => {
+  expect(notesIn(edited('rolling-restart', longBackoff))).not.toContain('has no effect')
+  expect(notesIn(edited('rolling-restart', { 'fault.4.length': 3000 }))).toContain('has no effect')
+})
+
+test.each([
+  ['retries', 0],
+  ['acks', '1'],
+])('%s=%s disables idempotence in the names, and a note says so', (key, value) => {
+  const picture = edited('duplicates', { [key]: value })
+  const { scenario } = picture.run
+  const variants = scenario.variants.map((variant) => ({ ...variant, name: 'idempotence off' }))
+  expect(variantNamesOf({ ...scenario, variants }).join()).not.toContain('=true')
+  expect(notesIn(picture)).toContain(
+    `enable.idempotence=false, because its default conflicts with this value of ${key}`,
+  )
+})
+
+test.each([
+  [{ retries: 0 }, 1],
+  [{ 'delivery.timeout.ms': 12_000 }, 2],
+])('with %o, the lane and the story have only the %i timeouts before the record fails', (values, count) => {
+  const picture = edited('duplicates', { 'request.timeout.ms': 5000, ...values })
+  const told = storyOf(picture.run, 0, 'duplicated').steps.flatMap(({ alike }) => alike)
+  expect(told.filter(({ timed }) => timed?.timer.id === 'request')).toHaveLength(count)
+  expect(laneIn(picture, 'timer request').timer.periods).toHaveLength(count)
+})
+
+test('a setup timer that does not cover the handshake says what stops it', () =>
+  expect(laneIn(edited('tls-stall', {}), 'timer setup').captions[0]).toContain('stops when TCP connects'))
+
+test('a count of 0 does not hide a failure', () => {
+  const { run, variants } = edited('min-isr-rejects', { acks: '1' })
+  expect(headlineText(headlineOf(run, variants))).toMatch(/rejects no\swrites, but .* blocks further writes$/)
+})
+
+test.each([7000, 10_000])('the bar and a lag timer of %i ms have the same late check', (lag) => {
+  const picture = edited('follower-fails', { 'broker.session.timeout.ms': 60_000, 'replica.lag.time.max.ms': lag })
+  const [{ deadline, endedAt }] = laneIn(picture, 'timer replica-lag').timer.periods
+  expect(measuredPartsOf(picture.run, 0, 'outage').find(({ isLate }) => isLate)).toMatchObject({
+    from: deadline,
+    to: endedAt,
+  })
+})
+
+test('no sentence repeats a headline without a problem', () => {
+  const { run, variants } = edited('one-slow-follower', { 'controller.quorum.fetch.timeout.ms': 2000, latency: 200 })
+  expect(causeSentenceOf(withTable(run, variants), variants)).toBeUndefined()
+})
