@@ -48,9 +48,7 @@ test.each([
   const { scenario } = picture.run
   const variants = scenario.variants.map((variant) => ({ ...variant, name: 'idempotence off' }))
   expect(variantNamesOf({ ...scenario, variants }).join()).not.toContain('=true')
-  expect(notesIn(picture)).toContain(
-    `enable.idempotence=false, because its default conflicts with this value of ${key}`,
-  )
+  expect(notesIn(picture)).toContain(`disables idempotence because of ${key}`)
 })
 
 test.each([

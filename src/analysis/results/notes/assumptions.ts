@@ -33,14 +33,13 @@ export function scenarioCaveatsOf(scenario: Scenario): string[] {
   ].flatMap((text) => text || [])
 }
 
-/** Says why Kafka disables a default of this variant, if it is compared with a variant that sets the same key. */
-export function disabledDefaultsOf({ variants, world }: Scenario, variant: number): string[] {
+/** Says why Kafka disables idempotence in this variant, if another variant sets it explicitly. */
+export function idempotenceNotesOf({ variants, world }: Scenario, variant: number): string[] {
   const component = componentOf(world.workload)
   const given = variants.map(({ config }) => propertiesOf(config, component))
-  return validateProperties(variants[variant].kafka, given[variant], component).fields.flatMap(
-    ({ key, value, note }) =>
-      note?.[0] === 'switched off' && given.some((each) => key in each)
-        ? `Kafka sets ${key}=${value}, because its default conflicts with this value of ${note[1]}.`
-        : [],
+  return validateProperties(variants[variant].kafka, given[variant], component).fields.flatMap(({ key, note }) =>
+    note?.[0] === 'switched off' && given.some((each) => key in each)
+      ? `Kafka disables idempotence because of ${note[1]}.`
+      : [],
   )
 }

@@ -15,7 +15,7 @@ import { variantNamesOf } from '../headline/variantNames.ts'
 import type { Compared, ComparedVariant } from '../result.ts'
 import type { Run } from '../run.ts'
 import { formatStop } from '../text/instants.ts'
-import { disabledDefaultsOf, scenarioCaveatsOf } from './assumptions.ts'
+import { idempotenceNotesOf, scenarioCaveatsOf } from './assumptions.ts'
 import { joinNotes } from './joinNotes.ts'
 import { lossNotesOf } from './lossNotes.ts'
 import { asNotes, isMethod, type LabNote, type Note } from './note.ts'
@@ -95,7 +95,7 @@ function statusNotesIn(run: Run, variant: number): LabNote[] {
       ([key, value]) =>
         `With this session, the consumer starts only with a longer request timeout, such as ${key}=${value}.`,
     ),
-    ...disabledDefaultsOf(scenario, variant),
+    ...idempotenceNotesOf(scenario, variant),
     ...reasons.map(([each]) => describeIdleFault(scenario, each)),
     more > 0 && `The same goes for ${formatCount(more, 'more fault')}.`,
     reachesLimit({ traces: [traces[variant]] }) &&
