@@ -35,3 +35,14 @@ test('an entry opens the sweep of its setting', async ({ page }) => {
   await expect(headline(page)).toContainText(/holds/)
   await expect(page.locator('.sweep-form').first()).toBeVisible()
 })
+
+test('in a low window, Why starts with the first story, and the advice opens in view', async ({ page }) => {
+  await page.setViewportSize({ width: 1024, height: 768 })
+  await openLab(page, 'c1.offline.1')
+  const advice = page.getByRole('region', { name: 'What to set' })
+  const link = advice.getByRole('button', { name: 'What to set' })
+  await expect(page.getByRole('button', { name: 'Story of' }).first()).toBeInViewport()
+  await expect(link).toBeInViewport()
+  await link.click()
+  await expect(advice.getByRole('listitem').first()).toBeInViewport()
+})

@@ -22,7 +22,7 @@ export function ResultStory({ run, chosen, onEvent }: Props) {
     const steps = stories[n].steps.map((step) => ({ ...step, time: times[instants.indexOf(step.at)] }))
     const name = asHeading(variantName(run.scenario, variant))
     return (
-      <div key={`${run.openings} ${variant}`} className="story" ref={variant === chosen ? reveal : undefined}>
+      <div key={variant} className="story">
         <p className="why-when">
           {variants.length > 1 ? (
             <button
@@ -45,15 +45,4 @@ export function ResultStory({ run, chosen, onEvent }: Props) {
       </div>
     )
   })
-}
-
-/** In a low window, the panel scrolls to the story that the state machine belongs to. The page itself stays. */
-function reveal(story: HTMLDivElement): () => void {
-  const frame = requestAnimationFrame(() => {
-    const panel = story.closest('.side-panel')
-    if (!panel) return
-    const hidden = story.offsetTop + story.offsetHeight - panel.clientHeight
-    panel.scrollTop = Math.max(panel.scrollTop, Math.min(hidden, story.offsetTop))
-  })
-  return () => cancelAnimationFrame(frame)
 }

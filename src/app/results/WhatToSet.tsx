@@ -1,3 +1,4 @@
+import { useEffect, useRef } from 'react'
 import type { Advice } from '../../analysis/results/analysis.ts'
 import { variantName } from '../../analysis/results/headline/variantNames.ts'
 import { limits } from '../../base/scenario/limits.ts'
@@ -22,8 +23,15 @@ export function WhatToSet({ run, variant }: Props) {
   const runs = useRunCount()
   const isOpen = useAppState(showsAdvice)
   const isDone = isCurrent && !isTesting
+  const section = useRef<HTMLElement>(null)
+  // The stories can fill the panel, so it scrolls to the advice when that opens or arrives. The page itself stays.
+  const stage = isOpen && (isDone ? 'done' : 'testing')
+  useEffect(() => {
+    const panel = section.current?.closest('.side-panel')
+    if (stage && panel && section.current) panel.scrollTop = section.current.offsetTop
+  }, [stage])
   return (
-    <section className="what-to-set" aria-label="What to set">
+    <section ref={section} className="what-to-set" aria-label="What to set">
       <button
         type="button"
         className="link"

@@ -73,7 +73,13 @@ function OfWholeRun({ onEvent }: ContentProps) {
   const show = (row?: number): void => onEvent(variant, row)
   return (
     <>
-      {isStory ? <ResultStory {...{ run, onEvent }} chosen={variant} /> : <EventCauses {...{ run, place, show }} />}
+      {isStory ? (
+        <div key={run.openings} className="stories">
+          <ResultStory {...{ run, onEvent }} chosen={variant} />
+        </div>
+      ) : (
+        <EventCauses {...{ run, place, show }} />
+      )}
       <WhatToSet run={run} variant={variant} />
       {!isStory && (
         <Lazy>
