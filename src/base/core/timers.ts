@@ -31,7 +31,7 @@ export type Timer = {
   readonly rules?: readonly string[] | undefined
   /** The fraction by which its length varies in this variant, such as 0.2. */
   readonly jitter?: number | undefined
-  /** The setting that decides a growing backoff once it is about `length` ms long. */
+  /** The setting that decides a growing backoff or timeout once it is about `length` ms long. */
   readonly maximum?: { readonly key: string; readonly length: number }
   /** How its length follows from its input, if the two differ: `1.5 × 2 s`. */
   readonly formula?: string | undefined

@@ -41,8 +41,9 @@ const RECOVERY_SHARE = 0.1
 export function endedPartsOf(wait: Wait, { faults, until, timers }: WaitContext): EndedPart[] {
   const parts = withoutCoveredParts(withoutOverlaps(wait))
     .flatMap(withLateCheck)
-    .map((part) => withMaximumKey(part, timers))
-  const faultEnds = faults.flatMap(({ on, until: end }) => (on && end !== undefined ? end : []))
+    .map((part, _, all) => withMaximumKey(part, all, timers))
+  // A wait that ends at its limit takes the same time with a longer fault.
+  const faultEnds = faults.flatMap(({ on, until: end }) => (on && end !== undefined && !endsAtLimit(wait) ? end : []))
   const retriedUntil = faultEnds.find((end) => isRetriedUntil(parts, end)) ?? -1
   return parts.flatMap((part, n): EndedPart[] => {
     const { from, to, rule, error, isBacklog, isLate } = part
@@ -53,21 +54,25 @@ export function endedPartsOf(wait: Wait, { faults, until, timers }: WaitContext)
     const timer = timerOfRule(timers, rule)
     if (n === parts.length - 1 && to >= until) return [{ ...part, end: 'other', timerId: timer?.id }]
     if (isBackoff(part) && to <= retriedUntil) return [{ ...part, rule: rules[INJECTED_FAULT], end: 'fault' }]
-    if (timer && part.timer && to < part.timer.deadline) return endedBy('other')
+    if (part.isCutShort || (timer && part.timer && to < part.timer.deadline)) return endedBy('other')
     if (timer) return [{ ...part, end: timer.owner, timerId: timer.id }]
-    if (rule === rules[INJECTED_FAULT])
-      return endedBy(faultEnds.some((end) => from < end && end <= to) ? 'fault' : 'other')
     const last = faultEnds.find((end) => end <= to && to - end <= RECOVERY_SHARE * (to - from))
     if (last === undefined) return endedBy('other')
+    if (rule === rules[INJECTED_FAULT] || part.workFrom !== undefined) return endedBy('fault')
     return [{ ...part, to: last, end: 'fault' }, ...(last < to ? [{ ...part, from: last, end: 'other' } as const] : [])]
   })
 }
 
-/** A backoff that has stopped growing depends on its maximum, and no longer on its first length. */
-function withMaximumKey(part: WaitPart, timers: readonly Timer[]): WaitPart {
-  const { maximum, jitter = 0 } = (isBackoff(part) && timerOfRule(timers, part.rule)) || {}
+/**
+ * A backoff that has stopped growing depends on its maximum, and no longer on its first length. So does a timeout that
+ * has stopped growing before the wait.
+ */
+function withMaximumKey(part: WaitPart, all: readonly WaitPart[], timers: readonly Timer[]): WaitPart {
+  const { maximum, jitter = 0 } = timerOfRule(timers, part.rule) ?? {}
+  if (!maximum) return part
+  const first = isBackoff(part) ? part : (all.find(({ rule }) => rule.setting === part.rule.setting) ?? part)
   // Kafka's formula can miss the maximum by 1 ms.
-  const isAtMaximum = maximum && (part.backoff ?? lengthOf(part)) >= (1 - jitter) * maximum.length - 1
+  const isAtMaximum = (first.backoff ?? lengthOf(first)) >= (1 - jitter) * maximum.length - 1
   return isAtMaximum ? { ...part, rule: { ...part.rule, setting: maximum.key } } : part
 }
 
@@ -87,7 +92,7 @@ export function withoutFillingBackoffs(wait: Wait, parts: EndedPart[]): EndedPar
   const isPause = (part: EndedPart): boolean => isBackoff(part) && (part.end === 'setting' || part.end === 'other')
   const pauses = parts.filter(isPause)
   if (wait.exhaustsRetries || pauses.length < MANY_BACKOFFS) return parts
-  const least = endsAtLimit(wait) ? Infinity : LONG_BACKOFF_SHARE * totalLengthOf(parts)
+  const least = endsAtLimit(wait) || pauses.at(-1)?.isCutShort ? Infinity : LONG_BACKOFF_SHARE * totalLengthOf(parts)
   return parts.map((part) =>
     isPause(part) && lengthOf(part) < least
       ? { ...part, end: 'attempts', label: 'the next attempt', timerId: undefined, isLate: false }
@@ -118,7 +123,11 @@ function withoutCoveredParts({ parts, deadline }: Wait): WaitPart[] {
     const armedAt = Math.max(covers ? timer.armedAt : (part.workFrom ?? part.from), parts[0].from)
     let { from } = part
     while (kept.length > 0 && kept[kept.length - 1].from >= armedAt) from = kept.splice(-1)[0].from
-    const cut = kept.at(-1)
+    const [before, cut] = [kept.at(-2), kept.at(-1)]
+    // A short part that only starts the timer of an outlasted part does not move the end of the wait.
+    const isOutlasted = covers && cut && cut.to > armedAt
+    if (isOutlasted && before && before.to === cut.timer?.armedAt && lengthOf(before) < part.to - cut.to)
+      kept[kept.length - 2] = { ...before, rule: rules[NO_RULE] }
     if (cut && cut.to > armedAt && armedAt - cut.from <= LEFT_SHARE * (part.to - armedAt)) {
       kept[kept.length - 1] = {
         ...cut,

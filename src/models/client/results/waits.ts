@@ -1,14 +1,23 @@
 // Divides the wait of a client for metadata or for its leader. The time of a connection attempt belongs to what ends
 // the attempt, and the rest to the rule that set the poll timeout.
 
-import { partsWithin, type Wait, type WaitPart } from '../../../analysis/results/waits/wait.ts'
+import { endsAtLimit, partsWithin, type Wait, type WaitPart } from '../../../analysis/results/waits/wait.ts'
 import { LATENCY, NO_RULE, ruleByNumber } from '../../../base/core/trace/rules.ts'
 import type { Trace } from '../../../base/core/trace/trace.ts'
-import { causeOf, fieldOf, kindOf, rowsOfKind, ruleOf, subjectAt, timeOfRow } from '../../../base/core/trace/trace.ts'
+import {
+  causeOf,
+  fieldOf,
+  hasRule,
+  kindOf,
+  rowsOfKind,
+  ruleOf,
+  subjectAt,
+  timeOfRow,
+} from '../../../base/core/trace/trace.ts'
 import { previousPoll } from '../explain/previousPoll.ts'
 import { POLL, SEND } from '../trace/events.ts'
 import { SLEEP } from '../trace/producerEvents.ts'
-import { KERNEL_GAVE_UP, UNBOUNDED_WAIT, WAIT_RECONNECT } from '../trace/rules.ts'
+import { KERNEL_GAVE_UP, UNBOUNDED_WAIT, WAIT_BACKOFF, WAIT_RECONNECT } from '../trace/rules.ts'
 import { isBackoffRule, stateAfter } from './backoffs.ts'
 import type { ConnectionAttempt } from './connectionAttempts.ts'
 import { attemptDeadlineOf, connectionAttemptsIn, isSetupTimeoutFirst, setupDeadlineOf } from './connectionAttempts.ts'
@@ -44,7 +53,7 @@ export function connectionPartsOf(
 /** Adds the node of the wait's last connection, unless that connection times out or the wait fails. */
 export function withRespondingNode(trace: Trace, wait: Wait): Wait {
   const last = wait.parts.findLast(({ row }) => row >= 0 && subjectAt(trace, row).kind === 'connection')
-  const hasResponded = last?.rule.owner === 'world' && wait.deadline === undefined
+  const hasResponded = last?.rule.owner === 'world' && !endsAtLimit(wait) && !wait.exhaustsRetries
   return hasResponded ? { ...wait, respondingNode: subjectAt(trace, last.row).host } : wait
 }
 
@@ -144,14 +153,16 @@ function requestTimeOf(trace: Trace, row: number): number {
 }
 
 /**
- * The polls and sleeps outside of the parts `busy`. A poll has waited for the network if it ends early, or if the
- * request that ends the wait is in flight.
+ * The polls and sleeps outside of the parts `busy`. A poll has waited for the network if it ends early, if the
+ * request that ends the wait is in flight, or if it only checks an attempt and the next poll follows without an event.
  */
 function pollParts(trace: Trace, busy: readonly WaitPart[], { rows, end }: Extent): ConnectionPart[] {
   const polls = rowsOfKind(trace, POLL, SLEEP).filter((row) => row < rows)
   const sorted = busy.filter(({ from, to }) => to > from).sort((a, b) => a.from - b.from)
   const parts: ConnectionPart[] = []
   const askedAt = rows < trace.rows ? requestTimeOf(trace, rows - 1) : Infinity
+  const connectingFrom =
+    connectionAttemptsIn(trace, rows).find((each) => each.end === 'open' && each.readyAt === undefined)?.at ?? Infinity
   let [from, next] = [0, 0]
   for (const [n, row] of polls.entries()) {
     for (from = Math.max(from, timeOfRow(trace, row)); sorted[next]?.from <= from; next++)
@@ -161,7 +172,8 @@ function pollParts(trace: Trace, busy: readonly WaitPart[], { rows, end }: Exten
     if (to <= from) continue
     const isOpen = isLast && rows === trace.rows
     const isEarly = !isOpen && kindOf(trace, row) === POLL && to < fieldOf(trace, row, 'wakesAt')
-    const rule = isEarly || from >= askedAt ? ruleByNumber(LATENCY) : ruleOf(trace, row)
+    const onlyChecks = from >= connectingFrom && hasRule(trace, row, WAIT_BACKOFF) && polls[n + 1] === row + 1
+    const rule = isEarly || onlyChecks || from >= askedAt ? ruleByNumber(LATENCY) : ruleOf(trace, row)
     const words = isBackoffRule(rule) ? backoff : { label: 'a response' }
     const last = parts.at(-1)
     if (last?.rule === rule && last.to === from) parts[parts.length - 1] = { ...last, to }

@@ -96,11 +96,18 @@ function declaredTimers(scenario: Scenario, variant: number, component: Componen
   const hasSetup = has(setup) && 'setupTimeout' in behavior && behavior.setupTimeout !== 'none'
   const hasRequest = has(REQUEST) && !('requestExpiry' in behavior && behavior.requestExpiry === 'none')
   const api = has('default.api.timeout.ms') ? 'default.api.timeout.ms' : REQUEST
-  const maximum = { key: maximumKeyOf(RECONNECT), length: Number(value(maximumKeyOf(RECONNECT))) }
+  const maximumOf = (input: string): Pick<Declared, 'maximum'> => {
+    const maximum = { key: maximumKeyOf(input), length: Number(value(maximumKeyOf(input))) }
+    return maximum.length > Number(value(input)) ? { maximum } : {}
+  }
   const hasOwnTimeout =
     'known' in workload && workload.timeout !== undefined && (component === 'admin' || api !== REQUEST)
   return {
-    setup: { ...growing('Setup timeout', setup, hasSetup), otherKeys: [SETUP, maximumKeyOf(SETUP), DRAFT_KEY] },
+    setup: {
+      ...growing('Setup timeout', setup, hasSetup),
+      ...maximumOf(setup),
+      otherKeys: [SETUP, maximumKeyOf(SETUP), DRAFT_KEY],
+    },
     'syn-retries': ofKernel('SYN retries', sysctlNames.synRetries),
     'tcp-retries': ofKernel('Data retries', sysctlNames.dataRetries),
     retransmission: {
@@ -140,7 +147,7 @@ function declaredTimers(scenario: Scenario, variant: number, component: Componen
     'reconnect-backoff': {
       ...growing('Reconnect backoff', RECONNECT),
       isInterval: true,
-      ...(maximum.length > Number(value(RECONNECT)) && { maximum }),
+      ...maximumOf(RECONNECT),
     },
     'retry-backoff': { ...growing('Retry backoff', 'retry.backoff.ms'), isInterval: true },
     linger: { ...setting('Linger', 'linger.ms'), isInterval: true },

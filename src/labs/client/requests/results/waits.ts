@@ -27,11 +27,17 @@ import { recordIndexOf, recordLifetimeOf } from '../../../../models/client/resul
 import { recordIntervalsOf } from '../../../../models/client/results/recordIntervals.ts'
 import { asPart, FULL_BUFFER } from '../../../../models/client/results/recordTime.ts'
 import { connectionPartsOf, withRespondingNode } from '../../../../models/client/results/waits.ts'
+import { JITTER } from '../../../../models/client/timers/periodList.ts'
 import { API_RETRIES_EXHAUSTED } from '../../../../models/client/trace/callRules.ts'
-import { CLOSE, SEND } from '../../../../models/client/trace/events.ts'
+import { CLOSE, SEND, STATE } from '../../../../models/client/trace/events.ts'
 import { BATCH } from '../../../../models/client/trace/producerEvents.ts'
 import { CLOSE_FORCED, HELD_BY_BACKOFF, RETRIES_EXHAUSTED } from '../../../../models/client/trace/producerRules.ts'
-import { REQUEST_TIMED_OUT, SETUP_TIMED_OUT, WAIT_AGE } from '../../../../models/client/trace/rules.ts'
+import {
+  RECONNECT_BACKOFF,
+  REQUEST_TIMED_OUT,
+  SETUP_TIMED_OUT,
+  WAIT_AGE,
+} from '../../../../models/client/trace/rules.ts'
 import { longestCallOf } from '../headline/readings.ts'
 import { slowestRecordOf, statusOf } from '../headline/records.ts'
 import { apiCallIn, callIntervalsOf } from '../timeSpent/apiCall.ts'
@@ -67,18 +73,29 @@ function dividedWaitsOf(trace: Trace, timers: readonly Timer[]): Wait[] {
 
 const hasFailed = (trace: Trace, record: number): boolean => ['failed', 'rejected'].includes(statusOf(trace, record))
 
+/** The retry backoff of a batch, or of the batch ahead of it. A new leader ends it early (KIP-951). */
+function retryOf(trace: Trace, { batch, behind = batch, from }: WaitInterval): Pick<WaitPart, 'error' | 'isCutShort'> {
+  const changes = recordIndexOf(trace)
+    .rowsOf(behind)
+    .filter((row) => hasKind(trace, row, BATCH))
+  const index = changes.findLastIndex((row) => timeOfRow(trace, row) <= from)
+  if (index < 0) return {}
+  const [retry, next] = [changes[index], changes.at(index + 1)]
+  const start = timeOfRow(trace, retry)
+  const least = Math.floor((1 - JITTER) * (fieldOf(trace, retry, 'until') - start))
+  return { error: errorOf(trace, retry), isCutShort: next !== undefined && timeOfRow(trace, next) - start < least }
+}
+
 function waitOfRecord(trace: Trace, timers: readonly Timer[], record: number): Omit<Wait, 'measure'> {
-  const { ended, rowsOf } = recordIndexOf(trace)
-  const errorBefore = ({ batch, from }: WaitInterval): string | undefined => {
-    const retry = rowsOf(batch).findLast((row) => hasKind(trace, row, BATCH) && timeOfRow(trace, row) <= from)
-    return retry === undefined ? undefined : errorOf(trace, retry)
-  }
+  const { ended } = recordIndexOf(trace)
   const parts = recordIntervalsOf(trace, record)
     .map(asPart)
     .flatMap((part): WaitPart[] => {
       if (part.what === 'metadata') return metadataPartsOf(trace, part, part.to === recordLifetimeOf(trace, record).to)
       if (part.what === 'memory') return [{ ...part, ...FULL_BUFFER }]
-      return [part.rule === rules[HELD_BY_BACKOFF] ? { ...part, error: errorBefore(part) } : part]
+      if (part.rule === rules[RECONNECT_BACKOFF] && hasKind(trace, part.row, STATE))
+        return [{ ...part, isCutShort: part.to < fieldOf(trace, part.row, 'until') }]
+      return [part.rule === rules[HELD_BY_BACKOFF] ? { ...part, ...retryOf(trace, part) } : part]
     })
   if (!hasFailed(trace, record)) return { parts }
   const hasOutcome = (rule: number): boolean =>
@@ -148,8 +165,8 @@ function waitsOfCaller(trace: Trace, timers: readonly Timer[]): Wait[] {
     (called, each) => called < row && recordLifetimeOf(trace, each).to === range.to,
   )
   if (last < 0) return [{ ...own, parts: [{ ...range, label: 'pending records', rule: ruleOf(trace, range.row) }] }]
-  const { parts, deadline, isAborted = false } = waitOfRecord(trace, timers, last)
-  return [{ ...own, deadline, isAborted, parts: partsWithin(parts, range) }]
+  const { parts, ...ending } = waitOfRecord(trace, timers, last)
+  return [{ ...own, ...ending, parts: partsWithin(parts, range) }]
 }
 
 /** The second write of a duplicate, or the event that holds a batch without a producer ID. */
