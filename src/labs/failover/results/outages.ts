@@ -121,7 +121,7 @@ function hasSequenceGap(trace: Trace, records: readonly ProducedRecord[], { from
   return records.some(({ batch }) => (byBatch.get(batch)?.length ?? 0) >= GAP_REJECTIONS)
 }
 
-export function lacksMajorityIn(trace: Trace, { from, to }: OutagePart): boolean {
+export function lacksMajorityIn(trace: Trace, { from, to }: Range): boolean {
   const rows = rowsOfKind(trace, QUORUM).filter((row) => timeOfRow(trace, row) < to)
   const first = rows.findLast((row) => timeOfRow(trace, row) <= from) ?? 0
   return rows.some((row) => row >= first && lacksMajority(trace, row))

@@ -3,6 +3,7 @@
 import {
   causeOf,
   fieldOf,
+  hasKind,
   kindOf,
   restFieldsOf,
   subjectOf,
@@ -62,6 +63,10 @@ export function producerWaitsOf(trace: Trace, usual: number, isAcknowledged: boo
   for (const subject of connections.keys()) end(subject, -1, trace.until)
   return { waits, lastSends }
 }
+
+/** Whether the wait ends because the broker responds or accepts the connection. */
+export const hasResponse = (trace: Trace, { endRow }: ProducerWait): boolean =>
+  hasKind(trace, endRow, RECEIVE) || hasKind(trace, endRow, CONNECTED)
 
 /** The timer that limits a wait. */
 export function timerOf(trace: Trace, { startRow }: ProducerWait): { key: string; armedAt: number; deadline: number } {

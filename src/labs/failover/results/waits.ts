@@ -17,7 +17,7 @@ import { FOLLOWER_LAGS } from '../trace/rules.ts'
 import type { FailoverRun } from './failoverRun.ts'
 import type { OutagePart } from './outages.ts'
 import { lacksMajorityIn } from './outages.ts'
-import { timerOf } from './producerWaits.ts'
+import { hasResponse, type ProducerWait, timerOf } from './producerWaits.ts'
 
 const words: { readonly [kind in OutagePart['kind']]: readonly [label: string, tone?: Tone] } = {
   'leader failed': ['detection'],
@@ -62,21 +62,38 @@ function detectionTimerOf(
   return timer(setting, timeOfRow(trace, Math.max(0, armedByOf(trace, fenced))), config.sessionTimeout)
 }
 
+/** Undefined if the broker responds between the deadline and its check, so that the timer never expires. */
+function producerTimerOf({ trace }: FailoverRun, wait: ProducerWait): WaitTimer | undefined {
+  const timer = { ...timerOf(trace, wait), to: wait.to }
+  return hasResponse(trace, wait) && wait.to >= timer.deadline ? undefined : timer
+}
+
+const isDetection = ({ kind }: OutagePart): boolean => kind === 'leader failed' || kind === 'follower failed'
+
+/** A new controller starts the sessions again. If something else ends that detection, its election has delayed nothing. */
+function namedParts(run: FailoverRun, parts: readonly OutagePart[]): WaitPart[] {
+  return parts.map((part, n) => {
+    const next = parts.at(n + 1)
+    const isInterrupted = next && next.endRow >= 0 && isDetection(next) && !detectionTimerOf(run, next)
+    const own = named(run, part)
+    return part.kind === 'no controller' && isInterrupted ? { ...own, rule: { id: part.kind, owner: 'world' } } : own
+  })
+}
+
 export function named(run: FailoverRun, part: OutagePart): WaitPart {
   const { kind, from, to, startRow, endRow, wait } = part
-  const isDetection = kind === 'leader failed' || kind === 'follower failed'
-  const timer = wait
-    ? { ...timerOf(run.trace, wait), to: wait.to }
-    : isDetection
-      ? detectionTimerOf(run, part)
-      : undefined
+  const timer = wait ? producerTimerOf(run, wait) : isDetection(part) ? detectionTimerOf(run, part) : undefined
   const isOver = run.outages.some((outage) => outage.to === to)
   const [label, tone] = kind === 'leader failed' && !timer ? ['#'] : words[kind]
   // Another broker can end the outage while the request to the old leader is still waiting.
   const hasExpired = timer && !(wait && (timer.to < timer.deadline || (timer.to > to && isOver)))
   const { election, controllers } = run.input
+  // If the majority is back only at the start of the part, the fetch timeout has expired before.
   const isElection =
-    kind === 'no controller' && endRow >= 0 && controllers?.count !== 1 && !lacksMajorityIn(run.trace, part)
+    kind === 'no controller' &&
+    endRow >= 0 &&
+    controllers?.count !== 1 &&
+    !lacksMajorityIn(run.trace, { from: from - 1, to })
   const followsFetchTimeout = isElection && election.decidedBy === keys.quorumFetch && to - from >= election.least
   const setting = hasExpired ? timer.key : followsFetchTimeout ? keys.quorumFetch : endingKeys[kind]
   const rule: Rule = setting ? { id: kind, owner: 'setting', setting } : { id: kind, owner: 'world' }
@@ -94,12 +111,27 @@ export function named(run: FailoverRun, part: OutagePart): WaitPart {
   }
 }
 
+/** The leader that ends an outage, if the producer has waited for the same broker without a response before. */
+function retriedLeaderOf({ trace }: FailoverRun, parts: readonly OutagePart[]): number | undefined {
+  const leader = parts.at(-1)?.broker
+  return parts.slice(0, -1).some(({ wait }) => wait && wait.broker === leader && !hasResponse(trace, wait))
+    ? leader
+    : undefined
+}
+
 /** The longest first. */
 export function waitsOf(run: FailoverRun, timers: readonly Timer[]): Wait[] {
   const shown = run.outages.filter(({ queue }) => queue === run.longest?.queue)
   const outages = shown
     .sort((a, b) => lengthOf(b) - lengthOf(a))
-    .map((outage) => ({ measure: 'outage', parts: run.partsOf(outage).map((part) => named(run, part)) }))
+    .map((outage) => {
+      const parts = run.partsOf(outage)
+      return {
+        measure: 'outage',
+        parts: namedParts(run, parts),
+        respondingNode: outage.next && retriedLeaderOf(run, parts),
+      }
+    })
   return [...outages, ...waitsOfFailure(run, timers)]
 }
 
@@ -114,9 +146,6 @@ function waitsOfFailure(run: FailoverRun, timers: readonly Timer[]): Wait[] {
   if (deadline === 'max.block.ms' && hasKind(trace, record.blocked, AWAITS_MEMORY))
     return [{ ...wait, parts: [{ ...range, row: record.ended, ...FULL_BUFFER }] }]
   const own = outages.filter(({ queue, from, to }) => queue === record.queue && from < range.to && to > range.from)
-  const parts = partsWithin(
-    own.flatMap(run.partsOf).map((part) => named(run, part)),
-    range,
-  )
+  const parts = partsWithin(namedParts(run, own.flatMap(run.partsOf)), range)
   return deadline && parts.at(-1)?.to === range.to ? [{ ...wait, parts }] : []
 }
