@@ -18,7 +18,7 @@ import {
 import { batchBefore } from '../../../models/group/explain/causes.ts'
 import { keyInForce } from '../../../models/group/scenario/settingKeys.ts'
 import { REMOVED } from '../../../models/group/trace/events.ts'
-import { SESSION_LIMITS, SESSION_TIMEOUT } from '../../../models/group/trace/rules.ts'
+import { PROCESSING, SESSION_LIMITS, SESSION_TIMEOUT } from '../../../models/group/trace/rules.ts'
 import { stopsOf } from './analysis.ts'
 import type { GroupRun } from './groupRun.ts'
 import type { Gap, Stop } from './metrics.ts'
@@ -57,19 +57,28 @@ function gapPartsOf(trace: Trace, gap: Gap | Stop): WaitPart[] {
     const [cause, to, rule] = [causeOf(trace, row), timeOfRow(trace, row), ruleOf(trace, row)]
     const from = Math.max(gap.from, cause < 0 ? 0 : timeOfRow(trace, cause))
     const batch = batchBefore(trace, row)
-    const work = batch >= 0 && { workFrom: Math.max(gap.from, timeOfRow(trace, batch)) }
+    const work = hasRule(trace, row, PROCESSING) && {
+      workFrom: batch < 0 ? from : Math.max(gap.from, timeOfRow(trace, batch)),
+    }
     // The start of a second fault changes what the partitions wait for, but ends no wait.
     const reason = hasKind(trace, row, FAULT) ? nextRead : { label: labelOf(trace, row), rule }
     if (to > from) parts.unshift({ ...reason, from, to, row, ...work })
   }
-  const expired = expiryAfterRestart(trace, parts, gap.endRow)
+  const expired = expiryAfterRestart(trace, parts, gap)
   if (expired === undefined) return parts
   const rest = partsWithin(parts, { from: timeOfRow(trace, expired), to: Infinity })
   return [...gapPartsOf(trace, { ...gap, endRow: expired }), ...rest]
 }
 
-/** A consumer can be back just before its old session expires. Its join comes last, but the group has waited for that session. */
-function expiryAfterRestart(trace: Trace, parts: readonly WaitPart[], endRow: number): number | undefined {
+/**
+ * A consumer can be back just before a session expires: its old one, or that of the partitions' owner. The chain of
+ * causes has its join, but the group has waited for that session.
+ */
+function expiryAfterRestart(
+  trace: Trace,
+  parts: readonly WaitPart[],
+  { startRow, endRow }: Gap | Stop,
+): number | undefined {
   const restart = parts.findLast(({ row }) => hasKind(trace, row, HEALED))
   return (
     restart &&
@@ -78,7 +87,7 @@ function expiryAfterRestart(trace: Trace, parts: readonly WaitPart[], endRow: nu
         restart.row < row &&
         row < endRow &&
         hasRule(trace, row, SESSION_TIMEOUT) &&
-        subjectOf(trace, row) === subjectOf(trace, restart.row),
+        [restart.row, startRow].some((each) => subjectOf(trace, row) === subjectOf(trace, each)),
     )
   )
 }
