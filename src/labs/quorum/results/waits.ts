@@ -86,7 +86,8 @@ export function waitsOf(trace: Trace, world: QuorumWorld): Wait[] {
     const own = ends.slice(upTo(gap.from), upTo(gap.to))
     const first = own.find((row) => labels.has(ruleOf(trace, row)))
     for (const row of own) {
-      if (won && row !== first && labels.has(ruleOf(trace, row)) && (nodes.get(row) ?? won.node) !== won.node) continue
+      const isOfLoser = won && (nodes.get(row) ?? won.node) !== won.node
+      if (isOfLoser && row !== first && labels.has(ruleOf(trace, row))) continue
       const [at, armed] = [timeOfRow(trace, row), armedByOf(trace, row)]
       const label = labels.get(ruleOf(trace, row))
       // A leader that resigns names its successors, and each waits by its place in that list.
@@ -106,8 +107,9 @@ export function waitsOf(trace: Trace, world: QuorumWorld): Wait[] {
       const isFetch = armed >= 0 && hasRule(trace, row, FETCH_TIMED_OUT)
       if (isFetch) add(timeOfRow(trace, armed), armed, row === first ? lastResponse : other)
       const isRest = isFetch && at - Math.max(gap.from, parts.at(-1)?.to ?? 0) !== world.config.fetchTimeout
-      // The setting of a backoff is only its maximum.
-      const isRandom = hasRule(trace, row, BACKED_OFF) && at - timeOfRow(trace, armed) < world.config.electionBackoffMax
+      // The setting of a backoff is only its maximum. The winner does not wait for the backoff of another voter.
+      const isRandom =
+        hasRule(trace, row, BACKED_OFF) && (isOfLoser || at - timeOfRow(trace, armed) < world.config.electionBackoffMax)
       const rule: Rule = isRandom ? { id: 'random-backoff', owner: 'client' } : ruleOf(trace, row)
       add(at, row, label ? { label, rule, isRest } : other)
     }
