@@ -10,7 +10,11 @@ import { allPresets } from '../../src/base/scenario/findPreset.ts'
 import { inputOf } from '../../src/base/scenario/inputs/inputs.ts'
 import { fromLink, parse, run } from '../../src/entry/library/index.ts'
 import { conditionalLaws } from '../support/conditionalLaws.ts'
+import { brokenPartLaws } from '../support/partLaws.ts'
 import { runOf } from '../support/run.ts'
+import { sampled } from '../support/sample.ts'
+import { expectTimerLaws } from '../support/timerLaws.ts'
+import foundByLaws from './waitCases/found-by-laws.json'
 
 const waitCase = (name) => parse(JSON.parse(readFileSync(new URL(`waitCases/${name}.json`, import.meta.url), 'utf8')))
 
@@ -45,6 +49,14 @@ function checkParts(scenario, variant, measures, applies) {
     }
   }
 }
+
+test.each(sampled(Object.entries(foundByLaws)))('the laws hold if %s', (_, link) => {
+  const scenario = fromLink(link)
+  for (const [variant, { measures }] of run(scenario).variants.entries())
+    checkParts(scenario, variant, measures, () => {})
+  expect(brokenPartLaws(scenario)).toEqual([])
+  expectTimerLaws(scenario)
+})
 
 test.each([
   ['stalled-handshake', 'metadata', '45 s until the fault ends + 5.3 s until the setup timeout'],

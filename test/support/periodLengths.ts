@@ -3,9 +3,10 @@
 
 import type { Run } from '../../src/analysis/results/run.ts'
 import type { Timer, TimerPeriod } from '../../src/base/core/timers.ts'
-import { fieldOf, rowsOfKind, ruleOf } from '../../src/base/core/trace/trace.ts'
+import { fieldOf, hasRule, rowsOfKind, ruleOf, subjectOf, timeOfRow } from '../../src/base/core/trace/trace.ts'
 import { inputOf } from '../../src/base/scenario/inputs/inputs.ts'
-import { BLOCKED } from '../../src/models/client/trace/events.ts'
+import { BLOCKED, CONNECT } from '../../src/models/client/trace/events.ts'
+import { BACKOFF_FROM_START } from '../../src/models/client/trace/rules.ts'
 
 type Bounds = [least: number, most: number]
 type ValueOf = (input: string) => number | undefined
@@ -38,6 +39,8 @@ function nominalsOf({ formula }: Timer, input: string, read: ValueOf): Bounds[] 
 /** Whether Kafka gives a period only the remainder of an earlier timeout. */
 function isRemainder({ scenario, traces }: Run, variant: number, period: TimerPeriod): boolean {
   const trace = traces[variant]
+  // These clients date an update or a retry from the start of the poll that receives the response.
+  const usesPollStart = /^(0\.8|kip-19)/.test(scenario.variants[variant].kafka)
   switch (period.timer) {
     case 'election':
       return period.armedRow >= 0 && ruleOf(trace, period.armedRow).id === 'election-inherited'
@@ -48,12 +51,12 @@ function isRemainder({ scenario, traces }: Run, variant: number, period: TimerPe
     case 'reconnect-backoff':
       // A poll waits for the rest of a backoff without a start event. A consumer's backoff ends with its call.
       return (
+        (usesPollStart && period.timer === 'retry-backoff') ||
         period.forecasts?.length === 0 ||
         rowsOfKind(trace, BLOCKED).some((row) => fieldOf(trace, row, 'deadline') === period.deadline)
       )
     case 'metadata-age':
-      // These clients date an update from the start of its poll.
-      return /^(0\.8|kip-19)/.test(scenario.variants[variant].kafka)
+      return usesPollStart
     default:
       return false
   }
@@ -69,6 +72,14 @@ export function hasDeclaredLength(run: Run, variant: number, timer: Timer, perio
   const isWithin = (ms: number, [least, most]: Bounds, spread = 0): boolean =>
     ms >= (least - ROUNDING) * (1 - spread) - ROUNDING * Math.sign(spread) && ms <= most * (1 + spread) + ROUNDING
   const nominals = nominalsOf(timer, input, read)
+  // The oldest clients count the backoff from the start of the attempt (ClusterConnectionStates.canConnect).
+  const trace = run.traces[variant]
+  if (timer.id === 'reconnect-backoff' && hasRule(trace, period.armedRow, BACKOFF_FROM_START)) {
+    const start = rowsOfKind(trace, CONNECT).findLast(
+      (row) => row < period.armedRow && subjectOf(trace, row) === subjectOf(trace, period.armedRow),
+    )
+    return period.deadline === Math.max(period.armedAt, timeOfRow(trace, start) + read(input))
+  }
   if (isRemainder(run, variant, period)) return isWithin(length, [0, nominals.at(-1)[1]], jitter)
   // Before KIP-91, a batch's time begins after its linger time or its backoff (ProducerBatch.maybeExpire).
   if (timer.id === 'delivery' && input === 'request.timeout.ms')
