@@ -22,6 +22,8 @@ export function shownPartsOf(wait: Wait, context: WaitContext): EndedPart[] {
     const last = to === undefined ? -1 : parts.findIndex((part) => part.from < to && to <= part.to)
     if (!on || to === undefined || last < 0) continue
     const time = { from: Math.max(at, startOfAdjacent(parts, last)), to }
+    // A fault that is twice as long would still end within the same timeout.
+    if (isTimed(parts[last]) && parts[last].to - to > lengthOf(time)) continue
     const isNeeded = parts[last].end === 'fault' || (wait.respondingNode !== undefined && node === wait.respondingNode)
     const filled = totalLengthOf(parts.filter((part) => expiresIn(part, time)))
     if (isNeeded && filled > NEGLIGIBLE_SHARE * lengthOf(time)) parts = withFaultPart(parts, time, parts[last].row)
