@@ -70,12 +70,17 @@ function producerTimerOf({ trace }: FailoverRun, wait: ProducerWait): WaitTimer 
 
 const isDetection = ({ kind }: OutagePart): boolean => kind === 'leader failed' || kind === 'follower failed'
 
-/** A new controller starts the sessions again. If something else ends that detection, its election has delayed nothing. */
+/**
+ * Names each part with regard to the next one. A failure or a leader change interrupts the wait for a follower's backoff.
+ * A new controller starts the sessions again. If something else ends that detection, its election has delayed nothing.
+ */
 function namedParts(run: FailoverRun, parts: readonly OutagePart[]): WaitPart[] {
   return parts.map((part, n) => {
     const next = parts.at(n + 1)
     const isInterrupted = next && next.endRow >= 0 && isDetection(next) && !detectionTimerOf(run, next)
     const own = named(run, part)
+    if (part.kind === 'follower backs off' && next && (next.kind === 'election' || isDetection(next)))
+      return { ...own, isCutShort: true }
     return part.kind === 'no controller' && isInterrupted ? { ...own, rule: { id: part.kind, owner: 'world' } } : own
   })
 }
