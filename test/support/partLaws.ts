@@ -47,6 +47,16 @@ function withLongerFaults(scenario: Scenario, factor: number): Scenario {
   return { ...scenario, until, world: { ...scenario.world, faults } }
 }
 
+const DELAY_MS = 500
+
+/** A timeout can end a wait soon after the fault would. Until then, the wait gains all the time that the fault does. */
+function followsFaults(scenario: Scenario, id: string, value: number): boolean {
+  const faults = scenario.world.faults.map((fault) =>
+    fault.until === undefined ? fault : { ...fault, until: fault.until + DELAY_MS },
+  )
+  return runScenario({ ...scenario, world: { ...scenario.world, faults } }).readings[0][id]?.value === value + DELAY_MS
+}
+
 function partsWithoutFault(run: Run, variant: number, applies: Applies): string[] {
   return Object.entries(run.readings[variant]).flatMap(([id, reading]) => {
     const part =
@@ -57,6 +67,8 @@ function partsWithoutFault(run: Run, variant: number, applies: Applies): string[
       const longer = runScenario(withLongerFaults(variantAlone(run.scenario, variant), factor)).readings[0][id]
       return !longer || (longer.fails && !reading.fails) || longer.value >= reading.value + 0.05 * part.ms
     })
-    return grows ? [] : `${id}: ${part.ms} ms until the fault ends, but a longer fault changes nothing`
+    return grows || followsFaults(variantAlone(run.scenario, variant), id, reading.value)
+      ? []
+      : `${id}: ${part.ms} ms until the fault ends, but a longer fault changes nothing`
   })
 }
