@@ -5,7 +5,7 @@ import { runScenario } from '../../src/analysis/results/runScenario.ts'
 import { buildLanes } from '../../src/base/core/lanes/laneBuilder.ts'
 import { presetOf } from '../../src/base/scenario/findPreset.ts'
 import { partOf } from '../../src/base/scenario/labs.ts'
-import { parse } from '../../src/entry/library/index.ts'
+import { fromLink, parse } from '../../src/entry/library/index.ts'
 import { conditionalLaws } from '../support/conditionalLaws.ts'
 import { randomEditsOf, timedExamples } from '../support/editedExamples.ts'
 import { sampled } from '../support/sample.ts'
@@ -63,6 +63,9 @@ test.each(sampled(timedExamples))('each timer of $id agrees with its request, al
   checkRaces(preset.scenario)
   for (const [, scenario] of randomEditsOf(preset, 20_000)) checkRaces(scenario)
 })
+
+test('the refusal of a repeated SYN is no response to a request', () =>
+  checkRaces(fromLink('#c1.e.silent.1&latency=560&f1=refuse,1,1300,off&f2=black-hole,1,1300,off.95ff2ac9')))
 
 const firstExpiry = (file, id) => racesOf(parse(file)).find(({ timer, end }) => timer === id && end === 'expired')
 
