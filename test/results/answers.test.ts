@@ -7,9 +7,10 @@ import { runScenario } from '../../src/analysis/results/runScenario.ts'
 import { isEqual } from '../../src/base/core/isEqual.ts'
 import { allPresets, firstPresetOf, presetOf } from '../../src/base/scenario/findPreset.ts'
 import { inputOf } from '../../src/base/scenario/inputs/inputs.ts'
-import { partOf } from '../../src/base/scenario/labs.ts'
+import { labOf, partOf } from '../../src/base/scenario/labs.ts'
+import { withWorld } from '../../src/base/scenario/scenario.ts'
 import { labs } from '../support/labs.ts'
-import { editedPreset } from '../support/run.ts'
+import { editedPreset, runOf } from '../support/run.ts'
 
 const answersOf = (lab) => partOf(lab, 'model').answers
 const answered = labs.flatMap(({ name }) => Object.keys(answersOf(name)))
@@ -59,7 +60,11 @@ test.each([
   ['broker-gc-pause', {}, 'A shorter session does not help.'],
   ['broker-gc-pause', { 'request.timeout.ms': 1000 }, 'The shorter session helps here'],
   ['broker-gc-pause', { 'fault.1.length': 1000 }, 'the pause ends before either session expires'],
-  ['thousand-at-200', { 'controller.quorum.fetch.timeout.ms': 5000 }, '5000 ms is enough here.'],
+  [
+    'thousand-at-200',
+    { 'controller.quorum.fetch.timeout.ms': 5000 },
+    'In this run, no follower reaches its fetch timeout of 5000 ms.',
+  ],
   ['kafka-1555-case-3-1', {}, 'Case 3.1 of the ticket does not happen.'],
   ['recorded-crash', {}, '1.4 s unread here, and 1.2 s with real consumers'],
 ])('%s with %o says: %s', (id, values, text) => expect(answerTo(editedPreset(id, values))).toContain(text))
@@ -80,4 +85,20 @@ test('an answer that names a choice goes away with another choice, even if the r
   const changed = inputOf(scenario, 'acks').set(scenario, [0], '0')
   expect(runScenario(changed).readings.map(({ lost }) => lost.value)).toEqual([1, 0])
   expect(answerTo({ ...changed, preset: link })).toBeUndefined()
+})
+
+const timed = answered.filter((id) => !labOf(presetOf(id).scenario).steps)
+
+test.each(timed)('the answer of %s goes away with other faults, even if the results stay', (id) => {
+  const { scenario, link } = presetOf(id)
+  const run = runOf(scenario)
+  const own = scenario.world.faults
+  const added = [{ kind: 'pause', node: 0, at: 4571, until: 9000 }, ...own.slice(0, 1)].map((fault) => [
+    ...own,
+    { ...fault, on: true },
+  ])
+  for (const faults of [...added, ...(own.some(({ on }) => on) ? [[]] : [])]) {
+    const edited = { ...withWorld(scenario, { faults }), preset: link }
+    expect(answerOf({ ...run, scenario: edited }, comparedOf(run))).toBeUndefined()
+  }
 })

@@ -32,7 +32,7 @@ export const answers: PresetAnswers = {
         'v2.timeouts = 0',
         'v1.controller.quorum.fetch.timeout.ms = v2.controller.quorum.fetch.timeout.ms',
       ],
-      text: 'A fetch timeout of {v1.controller.quorum.fetch.timeout.ms} is enough here. No follower times out.',
+      text: 'In this run, no follower reaches its fetch timeout of {v1.controller.quorum.fetch.timeout.ms}.',
       fitsAnySize: true,
     },
   ],

@@ -3,7 +3,7 @@
 // An answer names releases and choices in words, such as "with acks=all". So it applies only while the scenario differs
 // from its preset in numbers, which is what sliders change. Its conditions then decide. For example, "A shorter session
 // does not help" needs writes to stop equally long in both variants, and goes away when the user lowers
-// request.timeout.ms. A question such as "My consumer is slow" is about any values, so only its conditions count.
+// request.timeout.ms. A question such as "My consumer is slow" is about any values, but only about its own faults.
 
 import { isEqual } from '../../../base/core/isEqual.ts'
 import { formatResultDuration } from '../../../base/core/text/duration.ts'
@@ -16,7 +16,7 @@ import {
   sourcePresetOf,
 } from '../../../base/scenario/findPreset.ts'
 import { type Scenario, withWorld } from '../../../base/scenario/scenario.ts'
-import { withOnlyVariant } from '../../../base/scenario/variantWorld.ts'
+import { isFaultEnabledIn, withOnlyVariant } from '../../../base/scenario/variantWorld.ts'
 import { isBad, isExactIn, measureOf } from '../measures.ts'
 import { rejectedClientOf } from '../notes/rejectedClient.ts'
 import { isTested, untestedIn } from '../notes/untested.ts'
@@ -47,6 +47,7 @@ export function answerOf(run: Run, compared: Compared): string | undefined {
       !run.question?.moments || variantsNamedIn(when).some((variant) => compared.includes(variant))
     return firstSupported(answers.filter(applies).filter(isInView), run)?.text
   }
+  if (!variants.every(({ index }) => hasFaultsOf(preset.scenario, scenario, index))) return undefined
   const texts = variants.map(({ index }) =>
     isTested(run, index) ? firstTrue(answers, withWorstReadings(run, index))?.text : undefined,
   )
@@ -68,6 +69,15 @@ function withEndsOf(original: Scenario, { scenario, question }: Run): Scenario {
     return until === undefined ? fault : { ...fault, until }
   })
   return question ? withWorld(scenario, { faults }) : scenario
+}
+
+/** Whether a variant has the same faults as one of the original's variants, at any times. */
+function hasFaultsOf(original: Scenario, scenario: Scenario, variant: number): boolean {
+  const faultsIn = ({ world, variants }: Scenario, n: number): unknown =>
+    world.faults
+      .filter((fault, index) => isFaultEnabledIn(variants[n], index, fault))
+      .map(({ kind, node, until }) => [kind, node, until === undefined])
+  return original.variants.some((_, n) => isEqual(faultsIn(original, n), faultsIn(scenario, variant)))
 }
 
 /** Whether the world and the preset's variants differ from the preset only in numbers and names. */
