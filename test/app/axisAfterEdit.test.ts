@@ -3,6 +3,7 @@
 import { beforeAll, expect, test, vi } from 'vitest'
 import { measureOf } from '../../src/analysis/results/measures.ts'
 import { waitsIn } from '../../src/analysis/results/run.ts'
+import { storyIn } from '../../src/analysis/results/story/story.ts'
 import { countedAt } from '../../src/analysis/results/waits/extent.ts'
 import { partsOf } from '../../src/analysis/results/waits/wait.ts'
 import { edit, endGesture } from '../../src/app/state/edits.ts'
@@ -59,9 +60,19 @@ function instantsOfResult(run, variant: number): number[] {
 
 /** Returns whether there is a result. */
 function expectResultInView(): boolean {
-  const instants = comparedIn(shown(), appState().view.chosen.compared).flatMap((n) => instantsOfResult(shown(), n))
+  const compared = comparedIn(shown(), appState().view.chosen.compared)
+  const instants = compared.flatMap((n) => instantsOfResult(shown(), n))
   expect(instants.filter((at) => at < axis().from || at > axis().to)).toEqual([])
   return instants.length > 0
+}
+
+/** Returns the times of the closest misses that Why tells. */
+function expectMissesInView(): number[] {
+  const compared = comparedIn(shown(), appState().view.chosen.compared)
+  const steps = compared.flatMap((n) => storyIn(shown(), compared, n).steps)
+  const misses = steps.filter(({ role }) => role === 'miss').map(({ at }) => at)
+  expect(misses.filter((at) => at < axis().from || at > axis().to)).toEqual([])
+  return misses
 }
 
 conditionalLaws(
@@ -80,7 +91,14 @@ test.each(timedExamples)('the axis of $id holds the result of each edit', (prese
   for (const [, { world, variants }] of randomEditsOf(preset, shown().until)) {
     edit((before) => ({ ...before, world, variants }))
     expectResultInView()
+    expectMissesInView()
   }
+})
+
+test('the axis holds the closest miss of an edit that removes the problem', () => {
+  open(presetOf('thousand-at-200').scenario)
+  set('controller.quorum.fetch.timeout.ms', 3000)
+  expect(expectMissesInView()).toEqual([2900, 2900])
 })
 
 test('the range of an example is no zoom, and the run shows that elections repeat', () => {

@@ -140,3 +140,12 @@ test('a timeout that repeats is 1 step with a count', () => {
   const steps = stepsIn('frozen', 1, { 'request.timeout.ms': 5000, 'broker.session.timeout.ms': 18_000 })
   expect(steps.filter(({ text }) => text.includes('request timeout'))).toMatchObject([{ repeats: '4 times' }])
 })
+
+test.each([3000, 4000, 10_000].flatMap((timeout) => [3, 5].map((nodes) => [timeout, nodes])))(
+  'the closest miss of %i ms with %i voters follows the timeout that causes the retry',
+  (timeout, nodes) => {
+    const steps = stepsIn('enough', 0, { 'controller.quorum.fetch.timeout.ms': timeout, nodes })
+    expect(steps.map(({ role }) => role)).toEqual(['fault', 'expiry', 'miss'])
+    expect(steps[1].text).toContain('request timeout')
+  },
+)

@@ -61,7 +61,8 @@ export function resultMilestonesOf(run: ShownRun, variant: number, measure: stri
   const instead = harm ? [harm] : isFine ? [...counterpartOf(subject, outcome), ...missOf(subject)] : []
   const ends = outcome ? [outcome, ...instead] : instead
   const needed = [...ends, ...companionsOf(subject, ends)]
-  const causes = [...earlier, ...(harm ? causesOf(subject, harm.row).filter(({ timed }) => timed) : [])]
+  const delays = instead.flatMap((each) => expiriesDuring(subject, each)).filter((each) => isBefore(each, explained))
+  const causes = [...earlier, ...delays, ...(harm ? causesOf(subject, harm.row).filter(({ timed }) => timed) : [])]
   const last = outcome ? Math.max(...needed.map(({ at }) => at)) : Infinity
   const all = [...causes, ...companionsOf(subject, causes), ...relevantFaultsOf(subject, causes, last), ...needed]
   const distinct = new Map(all.map((each) => [each.row < 0 || each.role === 'miss' ? each : each.row, each]))
@@ -199,4 +200,11 @@ function missOf({ run, variant, measure, list }: Subject): Milestone[] {
   // A period that another timeout ends has not ended in time.
   if (list.expiries.some(({ at }) => at === timed.period.endedAt)) return []
   return [{ role: 'miss', key: 'miss', at: timed.period.endedAt, row: timed.period.endRow, timed }]
+}
+
+/** The timeouts on the same node during a closest miss. For example, a request times out, and its retry is just in time. */
+function expiriesDuring({ list }: Subject, { role, timed: miss }: Milestone): Milestone[] {
+  if (role !== 'miss' || !miss) return []
+  const { node, armedAt, endedAt } = miss.period
+  return list.expiries.filter(({ at, timed }) => timed.period.node === node && armedAt < at && at < endedAt)
 }

@@ -1,7 +1,8 @@
-// After an edit, the axis grows to hold the result and the faults that have moved. It never shrinks.
+// After an edit, the axis grows to hold the result, the closest misses, and the faults that have moved. It never shrinks.
 
 import type { Compared } from '../../../analysis/results/result.ts'
 import { resultRangeOf } from '../../../analysis/results/resultRange.ts'
+import { storyIn } from '../../../analysis/results/story/story.ts'
 import { isStepBased } from '../../../analysis/results/text/instantText.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import type { AppState, Run } from '../state.ts'
@@ -20,15 +21,22 @@ function instantsOfFaults({ scenario, until: end }: Run, before: Run): number[] 
   return edgesOf(scenario).filter((at) => at <= end && !known.includes(at))
 }
 
+/** The start and end of the result, and the closest misses that Why tells. */
+function instantsOfResult(run: Run, compared: Compared): number[] {
+  const result = resultRangeOf(run, compared)
+  const steps = compared.flatMap((variant) => (variant === undefined ? [] : storyIn(run, compared, variant).steps))
+  return [...(result ? [result.from, result.to] : []), ...steps.flatMap(({ role, at }) => (role === 'miss' ? at : []))]
+}
+
 /** `state` still has the previous run. `before` is the run before the edit or the gesture. */
 export function rangeAfterEdit(state: AppState, run: Run, compared: Compared, before: Run): ViewAction {
   const { from, to } = visibleRange(state)
   const isShown = (at: number): boolean => from <= at && at <= to
   if (isStepBased(run.scenario)) return {}
-  const instantsToShow = (): number[] => {
-    const result = isZoomed(state.view) ? undefined : resultRangeOf(run, compared)
-    return [...(result ? [result.from, result.to] : []), ...instantsOfFaults(run, before)]
-  }
+  const instantsToShow = (): number[] => [
+    ...(isZoomed(state.view) ? [] : instantsOfResult(run, compared)),
+    ...instantsOfFaults(run, before),
+  ]
   // The axis does not move under the pointer or during playback, and does not point to an outcome that is hidden.
   const missing =
     isDrag(state.gesture) || state.playing || hidesFuture(state) ? [] : instantsToShow().filter((at) => !isShown(at))
