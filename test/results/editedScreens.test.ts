@@ -9,6 +9,7 @@ import { storyOf } from '../../src/analysis/results/story/story.ts'
 import { measuredPartsOf, namedPartsOf } from '../../src/analysis/results/waits/measuredParts.ts'
 import { sum } from '../../src/base/core/sum.ts'
 import { toPlainText } from '../../src/base/core/text/richText.ts'
+import { addFault } from '../../src/base/scenario/edit/edit.ts'
 import { expectPictureLaws, pictureIn } from '../support/pictureLaws.ts'
 import { withTable } from '../support/results.ts'
 import { editedPreset, latestScenario } from '../support/run.ts'
@@ -48,7 +49,7 @@ test.each([
   const { scenario } = picture.run
   const variants = scenario.variants.map((variant) => ({ ...variant, name: 'idempotence off' }))
   expect(variantNamesOf({ ...scenario, variants }).join()).not.toContain('=true')
-  expect(notesIn(picture)).toContain(`disables idempotence because of ${key}`)
+  expect(notesIn(picture)).toContain(`disables idempotence because of ${key}=${value}.`)
 })
 
 test.each([
@@ -82,3 +83,16 @@ test('no sentence repeats a headline without a problem', () => {
   const { run, variants } = edited('one-slow-follower', { 'controller.quorum.fetch.timeout.ms': 2000, latency: 200 })
   expect(causeSentenceOf(withTable(run, variants), variants)).toBeUndefined()
 })
+
+test.each([4571, 8000, 20_000])('with a second outage at %i ms, each label says that its figure is a sum', (at) => {
+  const scenario = editedPreset('far-apart', { 'controller.quorum.fetch.timeout.ms': 10_000 })
+  const question = { ...pictureIn(latestScenario('far-apart')).question, measure: 'leaderless' }
+  const picture = pictureIn(addFault(scenario, { kind: 'stop', node: 0, at, on: true }), { question })
+  expect(laneIn(picture, 'result').captions).toEqual([
+    expect.stringMatching(/ in 2 gaps$/),
+    expect.stringMatching(/ total$/),
+  ])
+})
+
+test('the note gives each value that disables idempotence', () =>
+  expect(notesIn(edited('duplicates', { retries: 0, acks: '1' }))).toContain('because of retries=0 and acks=1.'))

@@ -21,7 +21,7 @@ export function* flawsOfResults({ run, groups, variants, question: { measure } }
   for (const variant of variants) {
     const { tracks, result, captions } = groups[variant].lanes.find(({ kind }) => kind === 'result')
     const [{ from, to }] = tracks
-    const { value = 0, severity = 'none', rows, atLeast, isEndless } = run.readings[variant][measure] ?? {}
+    const { value = 0, severity = 'none', rows, atLeast, isEndless, never } = run.readings[variant][measure] ?? {}
     // One event can stand for several records.
     const [drawn, expected] =
       result.form === 'count'
@@ -33,7 +33,9 @@ export function* flawsOfResults({ run, groups, variants, question: { measure } }
     const amount = amountOf(run, measure, variant)
     const figure = before === 0 || isEndless ? amount : atLeast ? 'still waits' : `at ${amount}`
     if (before + drawn !== expected) yield `the marks add up to ${before + drawn}, not ${expected}`
-    if (drawn > 0 && !captions.includes(figure)) yield `the figure is ${captions.at(-1)}`
+    const isMeasuredWait = result.form === 'wait' && before === 0 && !(isEndless && never)
+    const hasGaps = isMeasuredWait && from.some((at, i) => at > to[i - 1])
+    if (drawn > 0 && !captions.includes(hasGaps ? `${figure} total` : figure)) yield `the figure is ${captions.at(-1)}`
     if (from.some((at, i) => at < to[i - 1])) yield 'the bars overlap'
     for (const caption of captions.filter((text) => text.includes(' + '))) {
       const [whole, a, b] = timesIn(caption).slice(before > 0 && !atLeast ? 1 : 0)

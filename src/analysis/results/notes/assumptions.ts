@@ -37,9 +37,13 @@ export function scenarioCaveatsOf(scenario: Scenario): string[] {
 export function idempotenceNotesOf({ variants, world }: Scenario, variant: number): string[] {
   const component = componentOf(world.workload)
   const given = variants.map(({ config }) => propertiesOf(config, component))
-  return validateProperties(variants[variant].kafka, given[variant], component).fields.flatMap(({ key, note }) =>
+  const { fields } = validateProperties(variants[variant].kafka, given[variant], component)
+  const causes = fields.flatMap(({ key, note }) =>
+    note?.[0] === 'switches off' ? `${key}=${given[variant][key]}` : [],
+  )
+  return fields.flatMap(({ key, note }) =>
     note?.[0] === 'switched off' && given.some((each) => key in each)
-      ? `Kafka disables idempotence because of ${note[1]}.`
+      ? `Kafka disables idempotence because of ${causes.join(' and ')}.`
       : [],
   )
 }

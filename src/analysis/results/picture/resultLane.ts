@@ -106,9 +106,9 @@ function captionsOf(run: Run, variant: number, id: string, result: ResultMarks):
   if (result.isInstant) return instantCaptionsOf(run, variant, id, result)
   const ending = reading.fails ? ', then fails' : ''
   const bars = joinRanges(result.marks).length
-  const total = bars > 1 ? `${amount} in ${bars} gaps` : amount
-  const causes = bars > 1 ? [] : causesOf(run, variant, id, result.parts)
-  return [...new Set([...causes.map((cause) => total + cause + ending), total + ending, amount])]
+  if (bars > 1) return [`${amount} in ${bars} gaps${ending}`, `${amount} total`]
+  const causes = causesOf(run, variant, id, result.parts)
+  return [...new Set([...causes.map((cause) => amount + cause + ending), amount + ending, amount])]
 }
 
 /** `at 19 s, after a wait of 14 s`, with the causes of that wait if there is room. */
