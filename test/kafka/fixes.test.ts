@@ -11,7 +11,7 @@ function changesIn(kafka, component, read) {
   const first = ids.findIndex((id) => compareVersions(id, kafka) >= 0)
   if (first > 0 && read(ids[first - 1]) !== read(ids[first])) return true
   // A patch release can have no row of its own.
-  return /^\d\.\d\.1$/.test(kafka) && read(kafka.replace(/1$/, '0')) !== read(kafka)
+  return /^\d\.\d\.[1-9]$/.test(kafka) && read(kafka.replace(/\d$/, (patch) => patch - 1)) !== read(kafka)
 }
 
 test.each(fixes)('Kafka %s changes what %s names', (kafka, _, ids) => {
