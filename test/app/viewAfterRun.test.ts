@@ -37,9 +37,15 @@ test.each([
     { selected: inFirst },
   ],
   ['a zoom stays', slower, 'edited', { range: zoom }, { range: zoom }],
-  ['so does a range that the user did not choose', slower, 'edited', { range: zoom, opens: zoom }, { range: zoom }],
   [
-    'also during a drag',
+    'a range that the user did not choose grows to hold the result',
+    slower,
+    'edited',
+    { range: zoom, opens: zoom },
+    { range: { from: 1000, to: 141_400 } },
+  ],
+  [
+    'it stays during a drag',
     slower,
     'edited',
     { range: zoom, opens: zoom, gesture: { kind: 'drag', id: '1' } },

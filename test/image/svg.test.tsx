@@ -43,7 +43,11 @@ for (const { name, presets } of labs) {
 test('the image follows the range, the axis and the overlay', () => {
   expect(textOf(drawn({ axis: 'elastic' }))).toMatch(/skips.*kernel timeout/)
   expect(textOf(drawn({}))).not.toContain('skips')
-  expect(textOf(drawn({ range: { from: 0, to: 5000 } }))).not.toContain('TimeoutException')
+  expect(textOf(drawn({}))).toContain('is ready')
+  const start = textOf(drawn({ range: { from: 0, to: 5000 } }))
+  expect(start).not.toContain('is ready')
+  // A timer that goes on after the range says how it ends, with a mark.
+  expect(start).not.toMatch(/TimeoutException(?! ›)/)
   expect(textOf(drawn({ overlay: [0, 1] }))).toContain('○ SYN retries')
 })
 
