@@ -4,6 +4,7 @@ import { expect, test } from 'vitest'
 import { measuresBySeverity } from '../../src/analysis/results/measures.ts'
 import { pictureOf } from '../../src/analysis/results/picture/picture.ts'
 import { layoutOf } from '../../src/drawing/timeline/layout.ts'
+import { fromLink } from '../../src/entry/library/index.ts'
 import { pictureFor } from '../support/drawnPicture.ts'
 import { editsOf, timedExamples } from '../support/editedExamples.ts'
 import { flawsOfLanes, flawsOfResults, windows } from '../support/pictureFlaws.ts'
@@ -46,6 +47,12 @@ test.each(sampled(timedExamples))('$id keeps its lanes, its sums and its labels 
       flaws.push(...flawsOf(edited, to).map((flaw) => `${name}: ${flaw}, ${reproductionOf(scenario)}`))
   }
   expect(flaws).toEqual([])
+})
+
+test('a long count with later events leaves room for the count before the edit', () => {
+  const first = pictureFor(fromLink('#c1.far-apart.1'))
+  const edited = fromLink('#c1.e.far-apart.1&f1=pause,1,2793-4204&v1.controller.quorum.fetch.timeout.ms=180.e96e8b43')
+  expect(flawsOf(pictureFor(edited, first), first.run.until)).toEqual([])
 })
 
 test.each(sampled(timedExamples))('$id can draw each of its measures', ({ scenario }) => {

@@ -30,10 +30,10 @@ export const drawCount: DrawLane = (
   const [font, ink, was] = [theme.resultFont, theme.ink, result?.was?.label]
   const piles = pilesOf(paint, track)
   const last = piles.at(-1)
-  const outside = last ? describeOutside(track, axis.view, result?.hasMarkForEach) : ''
+  const outside = last ? describeOutside(track, axis.view, result?.hasMarkForEach) : ['']
   const fullWidthOf = (text: string): number =>
     widthOf(text, font) + (was ? widthOf(was, theme.quietFont) + 2 * INSET : 0)
-  const all = captions.map((text) => text + outside)
+  const all = outside.flatMap((ending) => captions.map((text) => text + ending))
   const text = all.find((each) => fullWidthOf(each) + 3 * INSET <= axis.width) ?? all[all.length - 1]
   const [after, latest] = [(last?.right ?? 0) + INSET, Math.max(Math.floor(axis.width - fullWidthOf(text)), 0)]
   const shift = last && after > latest ? SHIFT * theme.scale : 0
@@ -86,11 +86,11 @@ function rowsOf({ count }: Pile, center: number, room: number): Box[] {
     : Array.from({ length: count }, (_, n) => ({ top: top + n * pitch, height: pitch - 1 }))
 }
 
-/** ` (2 later ›)` for the events that are not in view. */
-function describeOutside({ from }: Track, view: Range, hasMarkForEach = false): string {
+/** The words for the events that are not in view, from long to short: ` (2 later ›)`, ` ›`. */
+function describeOutside({ from }: Track, view: Range, hasMarkForEach = false): string[] {
   const [earlier, later] = [lowerBound(from, view.from), from.length - upperBound(from, view.to)]
   const amount = (count: number): string => (hasMarkForEach ? formatNumber(count) : 'some')
-  if (earlier > 0 && later > 0) return ` (‹ ${amount(earlier + later)} outside ›)`
-  if (earlier > 0) return ` (‹ ${amount(earlier)} earlier)`
-  return later > 0 ? ` (${amount(later)} later ›)` : ''
+  if (earlier > 0 && later > 0) return [` (‹ ${amount(earlier + later)} outside ›)`, ' ‹ ›']
+  if (earlier > 0) return [` (‹ ${amount(earlier)} earlier)`, ' ‹']
+  return later > 0 ? [` (${amount(later)} later ›)`, ' ›'] : ['']
 }
