@@ -24,11 +24,24 @@ export function shownPartsOf(wait: Wait, context: WaitContext): EndedPart[] {
     const time = { from: Math.max(at, startOfAdjacent(parts, last)), to }
     // A fault that is twice as long would still end within the same timeout.
     if (isTimed(parts[last]) && parts[last].to - to > lengthOf(time)) continue
+    if (resumesSoon(parts[last], parts[last + 1], time)) continue
     const isNeeded = parts[last].end === 'fault' || (wait.respondingNode !== undefined && node === wait.respondingNode)
     const filled = totalLengthOf(parts.filter((part) => expiresIn(part, time)))
     if (isNeeded && filled > NEGLIGIBLE_SHARE * lengthOf(time)) parts = withFaultPart(parts, time, parts[last].row)
   }
   return withoutFillingBackoffs(wait, parts)
+}
+
+/** A break in a wait is brief if it is at most this share of the fault's time. */
+const BRIEF_SHARE = 0.1
+
+/**
+ * Whether the end of a fault only interrupts a wait for timers. A paused leader works again for 76 ms, and then the
+ * voters wait for an election timeout. A longer pause would add only those 76 ms.
+ */
+function resumesSoon({ to, rule }: EndedPart, next: EndedPart | undefined, fault: Range): boolean {
+  if (!next || !isTimed(next) || rule === rules[INJECTED_FAULT]) return false
+  return next.from > to && next.from - to <= BRIEF_SHARE * lengthOf(fault)
 }
 
 /** A total consists of several waits. This is the start in ms of the one that has the part at `index`. */
