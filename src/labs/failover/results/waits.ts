@@ -5,8 +5,9 @@ import { partsWithin } from '../../../analysis/results/waits/wait.ts'
 import type { Tone } from '../../../base/core/lanes/lane.ts'
 import { lengthOf } from '../../../base/core/range.ts'
 import type { Timer } from '../../../base/core/timers.ts'
+import { HEALED } from '../../../base/core/trace/eventKinds.ts'
 import type { Rule } from '../../../base/core/trace/rules.ts'
-import { armedByOf, causeOf, hasKind, hasRule, ruleOf, timeOfRow } from '../../../base/core/trace/trace.ts'
+import { armedByOf, causeOf, hasKind, hasRule, rowsOfKind, ruleOf, timeOfRow } from '../../../base/core/trace/trace.ts'
 import { failingLimitOf } from '../../../models/client/results/deadline.ts'
 import { FULL_BUFFER } from '../../../models/client/results/recordTime.ts'
 import { AWAITS_MEMORY } from '../../../models/client/trace/producerEvents.ts'
@@ -116,12 +117,18 @@ export function named(run: FailoverRun, part: OutagePart): WaitPart {
   }
 }
 
-/** The leader that ends an outage, if the producer has waited for the same broker without a response before. */
+/**
+ * The leader that ends an outage, if the producer has tried it in vain before. Either it has waited for a response, or
+ * it is still in its last backoffs when a fault ends.
+ */
 function retriedLeaderOf({ trace }: FailoverRun, parts: readonly OutagePart[]): number | undefined {
   const leader = parts.at(-1)?.broker
-  return parts.slice(0, -1).some(({ wait }) => wait && wait.broker === leader && !hasResponse(trace, wait))
-    ? leader
-    : undefined
+  const hasWaited = parts.slice(0, -1).some(({ wait }) => wait && wait.broker === leader && !hasResponse(trace, wait))
+  const before = parts.at(-2)
+  const hasBackedOff =
+    before?.kind === 'backoff' &&
+    rowsOfKind(trace, HEALED).some((row) => before.from < timeOfRow(trace, row) && timeOfRow(trace, row) <= before.to)
+  return hasWaited || hasBackedOff ? leader : undefined
 }
 
 /** The longest first. */
