@@ -31,7 +31,7 @@ export type WaitPart = {
   readonly backoff?: number
   /** Its timer has started before it, so it is only the rest of that period. */
   readonly isRest?: boolean
-  /** It ends before its backoff does, as when the partition gets another leader. */
+  /** It ends before its backoff or timeout does, as when the partition gets another leader. */
   readonly isCutShort?: boolean
   /** The error with which a broker rejects the attempts of this time. */
   readonly error?: string | undefined

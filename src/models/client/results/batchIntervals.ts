@@ -64,6 +64,8 @@ export type WaitInterval = {
   readonly collateralOf?: number
   /** Set if the interval belongs to an attempt to fetch the metadata that the call needs first. */
   readonly forMetadata?: true
+  /** Set if the wait gets another reason before the timeout of its connection attempt expires. */
+  readonly isCutShort?: true
 }
 
 export type IntervalDetails = Omit<WaitInterval, 'from' | 'to'>
@@ -83,8 +85,14 @@ export class IntervalBuilder {
     const until = Math.min(to, this.end)
     if (until <= this.at) return
     const last = this.intervals.at(-1)
-    if (last && isContinued(last, details)) this.intervals[this.intervals.length - 1] = { ...last, to: until }
-    else this.intervals.push({ from: this.at, to: until, ...details })
+    if (last && isContinued(last, details)) {
+      const { isCutShort: _, ...start } = last
+      this.intervals[this.intervals.length - 1] = {
+        ...start,
+        to: until,
+        ...(details.isCutShort && { isCutShort: true }),
+      }
+    } else this.intervals.push({ from: this.at, to: until, ...details })
     this.at = until
   }
 
@@ -128,23 +136,22 @@ export class IntervalBuilder {
     const { trace } = this
     const { end, endRow, endAt, readyAt, synAt, synRow } = attempt
     const by = (owner: Rule, row: number): IntervalDetails => ({ ...held, rule: owner, row })
+    const addAttemptTimeout = (until: number, details: IntervalDetails, poll: number): void => {
+      const deadline = attemptDeadlineOf(trace, attempt)
+      const isCutShort = until < Math.min(deadline, this.end)
+      this.addTimeout(deadline, until, { ...details, ...(isCutShort && { isCutShort }) }, poll)
+    }
     if (readyAt !== undefined) {
       // The time until the successful SYN is attributed to the kernel's retransmission schedule.
       this.add(Math.min(synAt, to), by(ruleOf(trace, synRow), synRow))
       this.add(Math.min(readyAt, to), by(ruleByNumber(rule.LATENCY), attempt.readyRow))
     } else if (end === 'setup timeout' || end === 'request timeout') {
       const timeout = by(ruleOf(trace, endRow), endRow)
-      this.addTimeout(attemptDeadlineOf(trace, attempt), Math.min(endAt, to), timeout, previousPoll(trace, endRow))
+      addAttemptTimeout(Math.min(endAt, to), timeout, previousPoll(trace, endRow))
     } else if (end === 'open') {
       const ender = expectedEndRule(attempt, rule.SETUP_TIMED_OUT)
       if (ender === rule.NO_RULE) this.addUnboundedAttempt(attempt, to, by)
-      else
-        this.addTimeout(
-          attemptDeadlineOf(trace, attempt),
-          to,
-          by(ruleByNumber(ender), attempt.row),
-          previousPoll(trace, trace.rows),
-        )
+      else addAttemptTimeout(to, by(ruleByNumber(ender), attempt.row), previousPoll(trace, trace.rows))
     } else {
       const turnedAway = end === 'refused' || end === 'reset' || end === 'rejected' || end === 'closed'
       this.add(Math.min(endAt, to), by(turnedAway ? ruleByNumber(rule.LATENCY) : ruleOf(trace, endRow), endRow))
