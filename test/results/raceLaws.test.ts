@@ -57,7 +57,8 @@ const minimums = {
   'a response is back when it stops the timer': 4,
   'an expired timer has no response in time': 2,
 }
-conditionalLaws('each timer agrees with its request', { cases: 50, minimums }, checkRaces)
+// Few scenarios have a record that times out. Seed 52003 has none among its first 90.
+conditionalLaws('each timer agrees with its request', { cases: 50, further: 250, minimums }, checkRaces)
 
 test.each(sampled(timedExamples))('each timer of $id agrees with its request, also after edits', (preset) => {
   checkRaces(preset.scenario)

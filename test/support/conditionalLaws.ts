@@ -13,10 +13,12 @@ import { sampledRuns } from './sample.ts'
 /** Limits the extra scenarios, so that a law that never applies fails quickly. */
 const MAX_FURTHER_CASES = 40
 
+type Options<Law extends string> = { cases: number; further?: number; lab?: string; minimums: Record<Law, number> }
+
 /** Declares the tests. A sample scales `cases` and `minimums`. `check` calls `applies` with each law that it tests. */
 export function conditionalLaws<Law extends string>(
   title: string,
-  { cases, lab, minimums }: { cases: number; lab?: string; minimums: Record<Law, number> },
+  { cases, further = MAX_FURTHER_CASES, lab, minimums }: Options<Law>,
   check: (scenario: Scenario, applies: (law: Law) => void) => void,
 ): void {
   const applied = new Map(Object.keys(minimums).map((law) => [law, new Set<number>()]))
@@ -36,8 +38,7 @@ export function conditionalLaws<Law extends string>(
   test.each([...Array(sampledRuns(cases)).keys()])(`generated scenario %i: ${title}`, checkCase)
 
   test(`enough scenarios test that ${title}`, () => {
-    for (let number = sampledRuns(cases); number < cases + MAX_FURTHER_CASES && rareLaws().length > 0; number++)
-      checkCase(number)
+    for (let number = sampledRuns(cases); number < cases + further && rareLaws().length > 0; number++) checkCase(number)
     expect(rareLaws()).toEqual([])
   })
 }
