@@ -25,14 +25,15 @@ export function shownPartsOf(wait: Wait, context: WaitContext): EndedPart[] {
     // A fault that is twice as long would still end within the same timeout.
     if (isTimed(parts[last]) && parts[last].to - to > lengthOf(time)) continue
     if (resumesSoon(parts[last], parts[last + 1], time)) continue
-    const isNeeded = parts[last].end === 'fault' || (wait.respondingNode !== undefined && node === wait.respondingNode)
+    const isNeeded =
+      needsFaultEnd(parts[last], time) || (wait.respondingNode !== undefined && node === wait.respondingNode)
     const filled = totalLengthOf(parts.filter((part) => expiresIn(part, time)))
     if (isNeeded && filled > NEGLIGIBLE_SHARE * lengthOf(time)) parts = withFaultPart(parts, time, parts[last].row)
   }
   return withoutFillingBackoffs(wait, parts)
 }
 
-/** A break in a wait is brief if it is at most this share of the fault's time. */
+/** A time is brief if it is at most this share of the fault's time. */
 const BRIEF_SHARE = 0.1
 
 /**
@@ -43,6 +44,10 @@ function resumesSoon({ to, rule }: EndedPart, next: EndedPart | undefined, fault
   if (!next || !isTimed(next) || rule === rules[INJECTED_FAULT]) return false
   return next.from > to && next.from - to <= BRIEF_SHARE * lengthOf(fault)
 }
+
+/** Whether a part ends with a fault, and its own timeout would not end it soon anyway. */
+const needsFaultEnd = ({ end, timer }: EndedPart, fault: Range): boolean =>
+  end === 'fault' && !(timer && timer.deadline > fault.to && timer.deadline - fault.to <= BRIEF_SHARE * lengthOf(fault))
 
 /** A total consists of several waits. This is the start in ms of the one that has the part at `index`. */
 const startOfAdjacent = (parts: readonly EndedPart[], index: number): number =>
