@@ -38,6 +38,7 @@ const open = [
   ['compose.yml', compose(`-D${DELIVERY}=5000`), ['delivery.timeout.ms']],
   ['compose.yml', compose(`-D${DELIVERY}=120000`), []],
   ['compose.yml', compose('-Dspring.kafka.producer.acks=1'), ['acks']],
+  ['compose.yml', compose('-Dspring.kafka.producer.acks=1').replace(/(.*ACKS.*\n)(.*\n)/, '$2$1'), ['acks']],
   ['compose.yml', compose('-Dspring.kafka.consumer.properties.request.timeout.ms=900'), ['consumer.request.timeout.ms']],
   ['compose.yml', compose('-Dspring.kafka.consumer.auto-offset-reset=earliest'), []],
   ['A.java', `${CODE}consumer\n  .pause (all);\n`, ['pause of the application']],

@@ -155,6 +155,8 @@ function skippedIn({ options }: Source, { syntax, pairs, sections, mentions }: R
   const unlisted = pairs.filter(({ key, value, format }) => format === 'log' || (!value && unresolved.has(key)))
   const lines = new Set([...entries, ...unlisted, ...explained].map(({ line }) => line))
   const places = new Set(entries.map(({ key, line }) => `${key} ${line}`))
+  // A value can stand below its name. A line that names the setting again is no such value.
+  for (const { key, line } of mentions) places.delete(`${key} ${line}`)
 
   const isSkipped = ({ key, line, value }: Mention): boolean => {
     if (lines.has(line) || (syntax !== 'properties' && places.has(`${key} ${line + 1}`))) return false
