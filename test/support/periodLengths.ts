@@ -3,8 +3,18 @@
 
 import type { Run } from '../../src/analysis/results/run.ts'
 import type { Timer, TimerPeriod } from '../../src/base/core/timers.ts'
-import { fieldOf, hasRule, rowsOfKind, ruleOf, subjectOf, timeOfRow } from '../../src/base/core/trace/trace.ts'
+import {
+  fieldOf,
+  hasKind,
+  hasRule,
+  rowsOfKind,
+  ruleOf,
+  subjectOf,
+  timeOfRow,
+  wordAt,
+} from '../../src/base/core/trace/trace.ts'
 import { inputOf } from '../../src/base/scenario/inputs/inputs.ts'
+import { ROLE } from '../../src/labs/quorum/trace/events.ts'
 import { BLOCKED, CONNECT } from '../../src/models/client/trace/events.ts'
 import { BACKOFF_FROM_START } from '../../src/models/client/trace/rules.ts'
 
@@ -43,6 +53,9 @@ function isRemainder({ scenario, traces }: Run, variant: number, period: TimerPe
   const usesPollStart = /^(0\.8|kip-19)/.test(scenario.variants[variant].kafka)
   switch (period.timer) {
     case 'election':
+      // A candidate that backs off has no time left to pass on to Unattached. That timer expires before it has an event.
+      if (period.armedRow === period.endRow && hasKind(trace, period.endRow, ROLE))
+        return wordAt(trace, period.endRow, 'from') === 'Unattached'
       return period.armedRow >= 0 && ruleOf(trace, period.armedRow).id === 'election-inherited'
     case 'request':
       // KafkaAdminClient.sendEligibleCalls subtracts the wait for the connection, and stays within the call's time.
