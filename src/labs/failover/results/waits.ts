@@ -118,7 +118,7 @@ export function named(run: FailoverRun, part: OutagePart): WaitPart {
 }
 
 /**
- * The leader that ends an outage, if the producer has tried it in vain before. Either it has waited for a response, or
+ * The leader that ends an outage, if the producer has tried it before without success. Either it has waited for a response, or
  * it is still in its last backoffs when a fault ends.
  */
 function retriedLeaderOf({ trace }: FailoverRun, parts: readonly OutagePart[]): number | undefined {
