@@ -17,10 +17,10 @@ export function configRejectionsOf(scenario: Scenario): Problem[] {
 
 function settingRejections({ variants, world }: Scenario): Problem[] {
   const component = componentOf(world.workload)
-  return variants.flatMap(({ kafka, config, name }, variant): Problem[] => {
+  return variants.flatMap(({ kafka, clients, config, name }, variant): Problem[] => {
     const missing = missingClientProblem(kafka, component)
     if (missing) return [{ path: `variants.${variant}.kafka`, ...missing }]
-    return validateWithMessages(kafka, propertiesOf(config, component), component)
+    return validateWithMessages({ kafka, clients }, propertiesOf(config, component), component)
       .fields.filter(({ verdict }) => verdict === 'rejected')
       .map(({ key, says }) => ({
         path: settingPath(variant, key, component),

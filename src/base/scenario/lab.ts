@@ -2,6 +2,7 @@
 
 import type { Measures } from '../core/measure.ts'
 import type { Problem } from '../core/problem.ts'
+import type { ClientRole } from '../kafka/clients.ts'
 import type { Component } from '../kafka/settings/types.ts'
 import type { Node, NodesField } from './declared/nodes.ts'
 import type { FaultKinds } from './faultKind.ts'
@@ -18,6 +19,8 @@ export type Lab = OfferedReleases & {
   readonly title: string
   /** The kinds of `world.workload` that belong to it, each with the component whose settings apply. */
   readonly workloads: { readonly [kind in Workload['kind']]?: Component }
+  /** The clients of a workload whose library a variant can choose. */
+  clientRoles?(workload: Workload): readonly ClientRole[]
   /** The fields of the world that it uses: all that a client needs, only nodes and latency, or none. */
   readonly world: 'all' | 'nodes' | 'none'
   /** Its term for a host. */

@@ -1,5 +1,6 @@
 // The scenario format: plain data, version 1. All values have passed `parse`, which bounds every number, text and list.
 
+import type { Clients } from '../kafka/clients.ts'
 import { defaultKernel } from '../kafka/kernel/types.ts'
 import type { Config } from '../kafka/settings/types.ts'
 import type { Node } from './declared/nodes.ts'
@@ -46,11 +47,13 @@ export type World = ValuesOf<typeof networkFields> & {
 export type Variant = {
   readonly name: string
   readonly kafka: string
+  /** The clients that are not Java clients of `kafka`. `parse` fills it from `targets`, so no other code reads those. */
+  readonly clients?: Clients
   /** Behavior that differs from the release's. */
   readonly knobs?: { readonly [name in SwitchName]?: NonNullable<Switches[name]> }
   readonly config: Config
   /**
-   * Values entered for settings that this release lacks. They have no effect, and are kept in case the release changes.
+   * Values entered for settings that this release or client lacks. They have no effect, and are kept in case that changes.
    */
   readonly parked?: Config
   /** Overrides of the shared world. */

@@ -28,6 +28,7 @@ export const lab: Lab = {
   name: 'client',
   title: 'Connections',
   workloads: Object.fromEntries(connectionWorkloads.map((kind) => [kind, 'producer'])),
+  clientRoles: () => ['producer'],
   world: 'all',
   host: 'broker',
   nodes: brokerList(limits.brokers),

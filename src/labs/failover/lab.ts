@@ -24,6 +24,7 @@ export const lab: Lab = {
   name: 'failover',
   title: 'Broker failover',
   workloads: { failover: 'cluster' },
+  clientRoles: () => ['producer', 'consumers'],
   world: 'all',
   host: 'broker',
   nodes: brokerList(limits.brokers),

@@ -1,5 +1,6 @@
 // Translates between the configuration of a librdkafka client and that of the Java client which simulates it.
 
+import { QUEUE_RECORDS_KEY } from '../settings/nativeKeys.ts'
 import { ASSIGNOR_KEY, simulatedAssignorOf } from '../settings/settings.ts'
 import type { Settings } from '../verdicts/types.ts'
 import { definitionOf, mainNameOf, type NativeClient } from './definitions.ts'
@@ -7,8 +8,7 @@ import { javaEquivalents } from './javaEquivalents.ts'
 import { valueIn, verdictOf } from './verdict.ts'
 import { librdkafkaVersions, newestLibrdkafka } from './versions.ts'
 
-/** The Java producer has no limit on the number of records that wait. */
-export const QUEUE_RECORDS_KEY = 'queue.buffering.max.messages'
+export { QUEUE_RECORDS_KEY }
 
 const LINGER = 'queue.buffering.max.ms'
 const REFRESH = 'topic.metadata.refresh.interval.ms'

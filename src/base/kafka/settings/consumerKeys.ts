@@ -2,7 +2,8 @@
 
 const CONSUMER_PREFIX = 'consumer.'
 
-export const prefixedKeys: readonly string[] = [
+/** The ids of the settings that both have. */
+export const prefixedIds: readonly string[] = [
   'request.timeout.ms',
   'metadata.max.age.ms',
   'socket.connection.setup.timeout.ms',
@@ -14,6 +15,14 @@ export const prefixedKeys: readonly string[] = [
   'connections.max.idle.ms',
   'metadata.recovery.strategy',
   'metadata.recovery.rebootstrap.trigger.ms',
+]
+
+/** With the keys that only librdkafka has. */
+export const prefixedKeys: readonly string[] = [
+  ...prefixedIds,
+  'socket.timeout.ms',
+  'topic.metadata.refresh.interval.ms',
+  'api.version.request.timeout.ms',
 ]
 
 /** The key of a consumer's setting among those of a cluster. */

@@ -341,6 +341,7 @@ export function applyRules(context: ValidationContext): void {
 
 /** The setting that overrides `key` under a rule. */
 export function overridingSetting(key: string, rule: Exclude<FieldValidation['rule'], 'KIP-19' | undefined>): string {
+  if (rule === 'librdkafka') return key === LINGER ? 'message.timeout.ms' : IDEMPOTENCE
   if (rule === 'X1') return RECONNECT
   if (rule === 'X5') return REQUEST
   if (rule === 'X2') return key === LINGER ? 'the largest int' : `${LINGER} + ${REQUEST}`

@@ -2,11 +2,15 @@
 
 import { memoize } from '../../core/memoize.ts'
 import { FOREVER, type Ms, ms } from '../../core/time.ts'
+import { settingIdOf, toJavaValue } from './nativeKeys.ts'
 import { settingOf } from './settings.ts'
 import type { Component, Configured, Value } from './types.ts'
 import { propertiesOf, validateProperties } from './validation.ts'
 
-/** Returns a setting's value, or undefined if the release does not have the setting. */
+/**
+ * Returns a setting's value, or undefined if the release does not have the setting. For librdkafka, an id gives the value
+ * as the Java client would have it, and a key that only librdkafka has gives that library's own (nativeKeys.ts).
+ */
 export type EffectiveSettings = (key: string) => Value | undefined
 
 /** The configured or default values, after the rules that derive one setting from another (crossValidation.ts). */
@@ -19,12 +23,14 @@ export function effectiveSettings(configured: Configured, component: Component =
 /** The cases of a test share their variant. */
 const settingsByComponent = memoize((_: Configured): { [component in Component]?: EffectiveSettings } => ({}))
 
-function resolveSettings({ kafka, config }: Configured, component: Component): EffectiveSettings {
-  const given = propertiesOf(config, component)
-  const { effective } = validateProperties(kafka, given, component)
+function resolveSettings(configured: Configured, component: Component): EffectiveSettings {
+  const given = propertiesOf(configured.config, component)
+  const { effective } = validateProperties(configured, given, component)
   return (key) => {
-    const row = settingOf(kafka, key, component)
-    return row && (effective[key] ?? given[key] ?? row.default)
+    const row = settingOf(configured, key, component)
+    if (!row) return undefined
+    const value = effective[row.key] ?? given[row.key] ?? row.default
+    return row.client && key === settingIdOf(key) ? toJavaValue(key, value) : value
   }
 }
 

@@ -9,9 +9,11 @@ import { clusterSettings } from './declared/cluster.ts'
 import { consumerSettings } from './declared/consumer.ts'
 import { controllerSettings } from './declared/controller.ts'
 import { groupSettings } from './declared/group.ts'
+import { librdkafkaSettings } from './declared/librdkafka.ts'
 import type { DeclaredSettings, Setting } from './declared/setting.ts'
 import { topicSettings } from './declared/topic.ts'
-import { DRAFT_KEY, releasesWith, type SettingRow, settingOf } from './settings.ts'
+import { settingIdOf } from './nativeKeys.ts'
+import { DRAFT_KEY, nativeSettingIn, releasesWith, type SettingRow, settingOf } from './settings.ts'
 import type { Component, Config, Value } from './types.ts'
 
 const declared: DeclaredSettings = {
@@ -23,21 +25,24 @@ const declared: DeclaredSettings = {
   ...brokerSettings,
   ...consumerSettings,
   ...clusterSettings,
+  ...librdkafkaSettings,
 }
 
-/** Every key, in the order in which a configuration is written. */
+/** The id of every setting, in the order in which a configuration is written. */
 export const settingKeys: readonly string[] = Object.keys(declared)
 
-/** Throws if no lab simulates the key. */
+/** Takes an id or a key of librdkafka. Throws if no lab simulates the key. */
 export function declaredSetting(key: string): Setting {
-  assert(Object.hasOwn(declared, key), `${key} is not a supported setting`)
-  return declared[key]
+  assert(Object.hasOwn(declared, settingIdOf(key)), `${key} is not a supported setting`)
+  return declared[settingIdOf(key)]
 }
 
 /** The settings of a cluster that apply to its consumers and their coordinator, by their names in Kafka. */
 export const groupSettingsIn = ({ cluster = {} }: Config): { [key: string]: Value } =>
   Object.fromEntries(
-    Object.entries(cluster).flatMap(([key, value]) => (declared[key]?.isOfGroup ? [[withoutPrefix(key), value]] : [])),
+    Object.entries(cluster).flatMap(([key, value]) =>
+      declared[settingIdOf(key)]?.isOfGroup ? [[withoutPrefix(key), value]] : [],
+    ),
   )
 
 /** The keys of the settings that a lab simulates. */
@@ -55,9 +60,12 @@ const keysWithEffectWhenSet = [
   'default.api.timeout.ms',
 ]
 
+/** librdkafka adjusts these only if they are not set (nativeValidation.ts). */
+const nativeKeysWithEffectWhenSet = ['linger.ms', 'max.in.flight.requests.per.connection']
+
 /** Whether an explicit value has an effect even if it equals the default (X1, X2, X6, KIP-19). */
-export const hasEffectWhenSet = ({ key, deprecated }: SettingRow): boolean =>
-  keysWithEffectWhenSet.includes(withoutPrefix(key)) || deprecated
+export const hasEffectWhenSet = ({ key, deprecated, client }: SettingRow): boolean =>
+  (client ? nativeKeysWithEffectWhenSet : keysWithEffectWhenSet).includes(withoutPrefix(key)) || deprecated
 
 /**
  * A setting as defined in the newest release that has it, or undefined if no supported release has it for this
@@ -68,11 +76,16 @@ export function settingInAnyRelease(key: string, component: Component = 'produce
   return newest && settingOf(newest.id, key, component)
 }
 
+/** Whether a key is one of librdkafka that no Java client has. */
+export const isOnlyOfLibrdkafka = (key: string, component: Component): boolean =>
+  nativeSettingIn(key, component)?.key === key && !settingInAnyRelease(key, component)
+
 /**
  * Explains which releases have a setting, such as `only in the KIP-601 draft`. Empty if no supported release has it.
  */
 export function describeAvailability(key: string, component: Component = 'producer'): string {
   if (key === DRAFT_KEY) return 'only in the KIP-601 draft'
+  if (isOnlyOfLibrdkafka(key, component)) return 'only in librdkafka'
   const last = settingInAnyRelease(key, component)?.until
   if (last !== undefined) return `only up to Kafka ${last.split('.').slice(0, 3).join('.')}`
   const first = releasesWith(component).find((release) => !release.draft && settingOf(release.id, key, component))

@@ -1,5 +1,6 @@
 // User-facing messages for Kafka's validation of a set of properties.
 
+import type { ClientChoice } from '../clients.ts'
 import { releaseName } from '../releases.ts'
 import type { Properties } from './crossValidation.ts'
 import { describeAvailability, settingInAnyRelease } from './form.ts'
@@ -70,6 +71,14 @@ const sentences: { readonly [id in Exclude<NoteId, 'unknown'>]: (...of: readonly
   'only with all': (acks) => `This setting rejects writes only with acks=all, not with acks=${acks}.`,
   'not with KRaft': () =>
     'This setting applies with ZooKeeper. A KRaft controller before 3.9 accepts it but never holds an unclean election.',
+  'native range': (numbers, min, max) => `librdkafka accepts only ${numbers} from ${min} to ${max}.`,
+  'native words': (words) => `librdkafka accepts only these values: ${words}.`,
+  'native order': (larger, large, smaller, small) =>
+    `librdkafka does not start, because ${larger} (${large}) must be at least ${smaller} (${small}).`,
+  'native idempotence': (need) => `librdkafka does not start, because enable.idempotence=true requires ${need}.`,
+  'native linger': (linger, timeout) =>
+    `librdkafka does not start, because linger.ms (${linger}) must be less than message.timeout.ms (${timeout}).`,
+  'native follows': (value, key) => `librdkafka uses ${value}, because of ${key}.`,
   'raises call': (request) => `Kafka raises default.api.timeout.ms to ${request} to allow time for 1 attempt.`,
 }
 
@@ -101,10 +110,11 @@ export const validateValueWithMessage = (row: ValueRule, value: Value): Explaine
  * cross-setting rules.
  */
 export function validateWithMessages(
-  kafka: string,
+  of: string | ClientChoice,
   properties: Properties,
   component: Component = 'producer',
 ): ExplainedValidation {
-  const rules = validateProperties(kafka, properties, component)
+  const kafka = typeof of === 'string' ? of : of.kafka
+  const rules = validateProperties(of, properties, component)
   return { ...rules, fields: rules.fields.map((field) => withMessage(kafka, field, component)) }
 }

@@ -2,6 +2,7 @@
 // are in recorded.ts. Labels are in declared/, where form.ts looks them up. Help texts are in texts.ts.
 
 import type { Problem } from '../../core/problem.ts'
+import { type ClientChoice, type ClientRole, LIBRDKAFKA_NAME, usesLibrdkafka } from '../clients.ts'
 import {
   clientReleases,
   clusterReleases,
@@ -14,6 +15,8 @@ import {
 } from '../releases.ts'
 import { newestVersion } from '../versions.ts'
 import { CLUSTER_MIN_ISR_KEY, consumerKey, OWN_SESSION_KEY, withoutPrefix } from './consumerKeys.ts'
+import { documentedKeyOf, nativeKeyOf, settingIdOf } from './nativeKeys.ts'
+import { nativeDefinitions } from './nativeRows.ts'
 import {
   brokerSettings,
   controllerSettings,
@@ -44,6 +47,9 @@ export type SettingRow = {
   /** The last release that has the setting. Absent if it still exists. */
   readonly until?: string
   readonly deprecated: boolean
+  /** Absent for a setting of a Java client or a server. */
+  readonly client?: 'librdkafka'
+  readonly allowsFraction?: true
 }
 
 /** The largest int. Kafka rejects a larger value as not a number. */
@@ -223,18 +229,67 @@ function tableOf(kafka: string, component: Component): Table {
   return table
 }
 
+/** The settings of the Java consumer that librdkafka lacks. Its max.poll.records is only for share consumers. */
+const onlyOfJavaConsumer = ['max.poll.records', 'default.api.timeout.ms']
+
+/** The client that has a setting, by its id. Undefined for a server's, and for one that is the same in all clients. */
+export function roleOfSetting(id: string, component: Component): ClientRole | undefined {
+  if (component === 'producer') return 'producer'
+  if (component === 'consumer') return 'consumers'
+  if (component !== 'cluster' && component !== 'group') return undefined
+  const has = (role: ClientRole): boolean => Object.hasOwn(nativeDefinitions[role], nativeKeyOf(id))
+  const isOfProducer = Object.hasOwn(producerSettings, id) || id.startsWith('partitioner.') || has('producer')
+  if (component === 'cluster' && isOfProducer) return 'producer'
+  return id.startsWith('consumer.') || has('consumers') || onlyOfJavaConsumer.includes(id) ? 'consumers' : undefined
+}
+
+/** The rows of librdkafka in a role, by their stored keys. Built on first use. */
+const nativeRows = new Map<string, SettingRow | undefined>()
+
+function nativeRowOf(role: ClientRole, key: string, component: Component): SettingRow | undefined {
+  const name = component === 'cluster' && role === 'consumers' ? key.replace(/^consumer\./, '') : key
+  if (!Object.hasOwn(nativeDefinitions[role], name) || (name !== key && consumerKey(name) !== key)) return undefined
+  const id = `${component} ${key}`
+  if (!nativeRows.has(id))
+    nativeRows.set(id, { key, component, ...nativeDefinitions[role][name], deprecated: false, client: 'librdkafka' })
+  return nativeRows.get(id)
+}
+
 /**
  * The definition of a setting in a release or draft. Undefined if the release lacks the setting or is not supported.
+ * A variant with librdkafka has that library's row, under the row's own key and under its id (nativeKeys.ts).
  */
-export const settingOf = (kafka: string, key: string, component: Component = 'producer'): SettingRow | undefined =>
-  tableOf(kafka, component).get(key)
+export function settingOf(
+  of: string | ClientChoice,
+  key: string,
+  component: Component = 'producer',
+): SettingRow | undefined {
+  if (typeof of === 'string') return tableOf(of, component).get(key)
+  const role = of.clients && roleOfSetting(settingIdOf(key), component)
+  return role && usesLibrdkafka(of, role)
+    ? nativeRowOf(role, nativeKeyOf(key), component)
+    : tableOf(of.kafka, component).get(key)
+}
+
+/** The row of a setting if all clients are librdkafka. Undefined for a server's setting. */
+export function nativeSettingIn(key: string, component: Component): SettingRow | undefined {
+  const role = roleOfSetting(settingIdOf(key), component)
+  return role && nativeRowOf(role, nativeKeyOf(key), component)
+}
+
+/** The name that a variant's client has for a setting. Undefined if it has none. */
+export function shownKeyOf(of: ClientChoice, key: string, component: Component = 'producer'): string | undefined {
+  const row = settingOf(of, key, component)
+  return row && documentedKeyOf(row.key)
+}
 
 /** The path of a variant's setting in a scenario. */
 export const settingPath = (variant: number, key: string, component: Component = 'producer'): string =>
   `variants.${variant}.config.${component}.${key}`
 
-/** `the default of Kafka 2.7`. */
-export const defaultOrigin = (kafka: string): string => {
+/** `the default of Kafka 2.7`. With a row of librdkafka, it names that library. */
+export const defaultOrigin = (kafka: string, row?: SettingRow): string => {
+  if (row?.client) return `the default of ${LIBRDKAFKA_NAME}`
   const release = releaseById(kafka)
   return `the default of ${release?.draft ? 'the ' : ''}${release?.name ?? kafka}`
 }

@@ -1,27 +1,17 @@
 // What each declared setting is, and how it is simulated. No first screen needs these texts, so they load later.
 // What a timer's expiry does and how it relates to other timers is in the help of that timer (core/timerHelp.ts).
 
+import type { ClientChoice } from '../clients.ts'
 import { withoutPrefix } from './consumerKeys.ts'
+import type { SettingText, Texts } from './declared/text.ts'
 import { declaredSetting } from './form.ts'
+import { nativeKeyOf, settingIdOf } from './nativeKeys.ts'
+import { nativeTexts, textsOnlyOfLibrdkafka } from './nativeTexts.ts'
+import { settingOf } from './settings.ts'
 import type { Component } from './types.ts'
 
-export type SettingText = {
-  /** What it does, in one or two sentences. */
-  readonly help: string
-  /** Where Kafka defines it. */
-  readonly source: string
-  /** What the simulation leaves out. */
-  readonly leavesOut?: string
-}
-
-type Texts = SettingText & {
-  /** How it is simulated. */
-  readonly modeled: string
-  /** The texts for components in which it means something else. */
-  readonly textsIn?: { readonly [component in Component]?: SettingText }
-}
-
 export const settingTexts: { readonly [key: string]: Texts } = {
+  ...textsOnlyOfLibrdkafka,
   'socket.connection.setup.timeout.ms': {
     help: 'How long the client waits for a connection attempt.',
     source: 'CommonClientConfigs; KIP-601',
@@ -451,8 +441,13 @@ export const settingTexts: { readonly [key: string]: Texts } = {
   },
 }
 
-/** A component's own texts take precedence. */
-export const settingText = (key: string, component: Component): SettingText =>
+/** A component's own texts take precedence. A variant with librdkafka gets that library's, by the id or its own key. */
+export function settingText(key: string, component: Component, variant?: ClientChoice): SettingText {
+  const isNative = key !== settingIdOf(key) || (variant && settingOf(variant, key, component)?.client)
+  return (isNative && nativeTexts[withoutPrefix(nativeKeyOf(key))]) || javaText(key, component)
+}
+
+const javaText = (key: string, component: Component): SettingText =>
   settingTexts[key]?.textsIn?.[component === 'cluster' && declaredSetting(key).isOfGroup ? 'group' : component] ??
   settingTexts[key] ??
   settingTexts[withoutPrefix(key)]

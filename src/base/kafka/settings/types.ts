@@ -1,5 +1,7 @@
 // Types for components and their configurations.
 
+import type { ClientChoice } from '../clients.ts'
+
 /**
  * Settings by component and Kafka key. Only overrides of the release's defaults are listed. `topic` holds everything
  * that affects a replicated partition: topic settings, broker settings and the producer's acks. `group` holds the
@@ -11,5 +13,5 @@ export const components = ['producer', 'consumer', 'admin', 'controller', 'topic
 export type Component = (typeof components)[number]
 export type Value = number | string | boolean
 
-/** A release and its explicit settings: the input of Kafka's validation. */
-export type Configured = { readonly kafka: string; readonly config: Config }
+/** A release, its clients and its explicit settings: the input of Kafka's validation. */
+export type Configured = ClientChoice & { readonly config: Config }

@@ -2,6 +2,7 @@
 // cross-setting rules, which recordings name X1 to X8. Tested against recordings of real releases. The user-facing
 // texts are in messages.ts.
 
+import type { ClientChoice } from '../clients.ts'
 import { releaseById } from '../releases.ts'
 import {
   applyRules,
@@ -10,7 +11,8 @@ import {
   type ValidationContext,
   type Warning,
 } from './crossValidation.ts'
-import { defaultOrigin, settingOf } from './settings.ts'
+import { applyNativeRules } from './nativeValidation.ts'
+import { defaultOrigin, type SettingRow, settingOf } from './settings.ts'
 import type { Component, Config, Configured, Value } from './types.ts'
 import { type FieldValidation, validateValue } from './valueValidation.ts'
 
@@ -28,17 +30,21 @@ export type ConfigValidation = {
 
 /** Validates properties for a component of a release or draft: first each value, then the cross-setting rules. */
 export function validateProperties(
-  kafka: string,
+  of: string | ClientChoice,
   properties: Properties,
   component: Component = 'producer',
 ): ConfigValidation {
   const fields = Object.entries(properties).map(([key, value]): FieldValidation => {
-    const row = settingOf(kafka, key, component)
+    const row = settingOf(of, key, component)
     return row ? validateValue(row, value) : { key, verdict: 'unknown' as const, note: ['unknown'] as const }
   })
+  const rowOfClient = (client: SettingRow['client']) => (key: string) => {
+    const row = settingOf(of, key, component)
+    return row?.client === client ? row : undefined
+  }
   const context: ValidationContext = {
-    version: releaseById(kafka)?.settingsRelease ?? '0',
-    definitionOf: (key) => settingOf(kafka, key, component),
+    version: releaseById(typeof of === 'string' ? of : of.kafka)?.settingsRelease ?? '0',
+    definitionOf: rowOfClient(undefined),
     component,
     given: properties,
     fields,
@@ -46,7 +52,10 @@ export function validateProperties(
     constant: {},
     warns: [],
   }
-  if (!fields.some(({ verdict }) => verdict === 'rejected')) applyRules(context)
+  if (!fields.some(({ verdict }) => verdict === 'rejected')) {
+    applyRules(context)
+    if (typeof of !== 'string' && of.clients) applyNativeRules({ ...context, definitionOf: rowOfClient('librdkafka') })
+  }
   const { effective, constant, warns } = context
   const adjusted = Object.keys(effective).length > 0
   const rejected = fields.some(({ verdict }) => verdict === 'rejected')
@@ -79,18 +88,19 @@ export type EffectiveValue = {
 
 /**
  * The value that Kafka uses in a variant, or undefined if the release lacks the setting. A rejected value is returned
- * unchanged.
+ * unchanged. For librdkafka, the key and the unit are that library's.
  */
 export function effectiveValueOf(
   variant: Configured,
-  key: string,
+  id: string,
   component: Component = 'producer',
 ): EffectiveValue | undefined {
-  const row = settingOf(variant.kafka, key, component)
+  const row = settingOf(variant, id, component)
   if (!row) return undefined
+  const { key } = row
   const given = propertiesOf(variant.config, component)
   const changed = Object.hasOwn(given, key)
-  const adjusted = validateProperties(variant.kafka, given, component).fields.find(
+  const adjusted = validateProperties(variant, given, component).fields.find(
     (field) => field.key === key && field.verdict === 'adjusted',
   )
   const { value = changed ? (given[key] ?? row.default) : row.default, rule, note } = adjusted ?? {}
@@ -98,6 +108,6 @@ export function effectiveValueOf(
     ? `overridden by ${rule === 'KIP-19' ? note?.[1] : overridingSetting(key, rule)}`
     : changed
       ? changedFrom(row.default, value)
-      : defaultOrigin(variant.kafka)
+      : defaultOrigin(variant.kafka, row)
   return { key, value, origin, changed, ...(rule && { rule }) }
 }

@@ -15,9 +15,14 @@ export type RejectionReason =
   | 'X5'
   | 'X6'
   | 'ordering'
+  | 'native range'
+  | 'native conflict'
 
 /** The part of a definition that limits a value. */
-export type ValueRule = Pick<SettingRow, 'key' | 'type' | 'min' | 'words' | 'anyCase' | 'orInteger'>
+export type ValueRule = Pick<
+  SettingRow,
+  'key' | 'type' | 'min' | 'max' | 'words' | 'anyCase' | 'orInteger' | 'client' | 'allowsFraction'
+>
 
 /** A message id and its arguments. */
 export type Note = readonly [id: NoteId, ...of: readonly Value[]]
@@ -54,6 +59,12 @@ export type NoteId =
   | 'counts as replicas'
   | 'only with all'
   | 'not with KRaft'
+  | 'native range'
+  | 'native words'
+  | 'native order'
+  | 'native idempotence'
+  | 'native linger'
+  | 'native follows'
 
 export type FieldValidation = {
   readonly key: string
@@ -65,7 +76,7 @@ export type FieldValidation = {
   /** The value that Kafka uses instead, if it is adjusted. */
   readonly value?: Value
   /** The cross-setting rule that produced this entry. */
-  readonly rule?: 'X1' | 'X2' | 'X3' | 'X4' | 'X5' | 'X6' | 'X7' | 'X8' | 'KIP-19'
+  readonly rule?: 'X1' | 'X2' | 'X3' | 'X4' | 'X5' | 'X6' | 'X7' | 'X8' | 'KIP-19' | 'librdkafka'
 }
 
 export const LONG_MAX = 9_223_372_036_854_775_807n
@@ -109,9 +120,11 @@ export function validateValue(row: ValueRule, value: Value): FieldValidation {
     const known = parsedWord(row, value) !== undefined || (row.orInteger && parsedNumber('int', value) !== undefined)
     if (known) return { key, verdict: 'accepted' }
     if (key in simulatedChoices) return rejectedField(key, 'not-in-list', 'not simulated', row.words.join(' and '))
+    if (row.client) return rejectedField(key, 'not-in-list', 'native words', row.words.join(', '))
     const refusal = row.type === 'boolean' ? 'not-a-boolean' : 'not-in-list'
     return rejectedField(key, refusal, 'not in list', row.words.join(', '))
   }
+  if (row.client) return validateNativeNumber(row, value)
   const number = parsedNumber(row.type, value)
   if (number === undefined) {
     const tooLarge = typeof value === 'number' && Number.isInteger(value)
@@ -121,4 +134,14 @@ export function validateValue(row: ValueRule, value: Value): FieldValidation {
   if (row.min !== undefined && number < BigInt(row.min))
     return rejectedField(key, 'below-minimum', 'below minimum', row.min)
   return { key, verdict: 'accepted' }
+}
+
+function validateNativeNumber(
+  { key, min = 0, max = INT_MAX, allowsFraction }: ValueRule,
+  value: Value,
+): FieldValidation {
+  const number = typeof value === 'boolean' ? Number.NaN : Number(value)
+  return number >= min && number <= max && (allowsFraction || Number.isInteger(number))
+    ? { key, verdict: 'accepted' }
+    : rejectedField(key, 'native range', 'native range', allowsFraction ? 'numbers' : 'whole numbers', min, max)
 }

@@ -2,7 +2,9 @@
 // one. Edits never fail: they ignore a missing variant or fault, and never remove the last broker or variant. They do
 // not validate values, which is the job of `parse`.
 
+import type { Clients } from '../../kafka/clients.ts'
 import { releaseName } from '../../kafka/releases.ts'
+import { settingIdOf, toNativeValue } from '../../kafka/settings/nativeKeys.ts'
 import { settingOf } from '../../kafka/settings/settings.ts'
 import type { Component, Config, Value } from '../../kafka/settings/types.ts'
 import type { Node, NodesField } from '../declared/nodes.ts'
@@ -13,6 +15,8 @@ import { componentOf, labOf } from '../labs.ts'
 import { limits } from '../limits.ts'
 import type { Patch } from '../scenario.ts'
 import { endOf, type Scenario, type Variant, type World } from '../scenario.ts'
+import { clientRolesOf, storedClients, withAutomaticNames } from '../variantClients.ts'
+import { translatedValues, type Values } from './clientSettings.ts'
 import { withValueGiven } from './openSettings.ts'
 
 /** A copy with the change applied and undefined fields removed. */
@@ -36,11 +40,12 @@ export function setWorld(scenario: Scenario, change: Partial<World>): Scenario {
   const before = componentOf(scenario.world.workload)
   const after = componentOf(world.workload)
   if (before === after) return { ...scenario, world }
-  return {
-    ...scenario,
-    world,
-    variants: scenario.variants.map((variant) => withSettingValues(variant, after, withParked(variant, before))),
-  }
+  const roles = clientRolesOf({ ...scenario, world })
+  const variants = scenario.variants.map((old) => {
+    const variant = withClients(old, storedClients(roles, old.clients, scenario.targets), before)
+    return withSettingValues(variant, after, withParked(variant, before))
+  })
+  return withNamesOfClients(scenario, { ...scenario, world, variants })
 }
 
 export const setTitle = (scenario: Scenario, title: string): Scenario => ({ ...scenario, title })
@@ -113,8 +118,6 @@ function withVariantsMoved(scenario: Scenario, moved: (variant: number) => numbe
 
 // Variants.
 
-type Values = { readonly [key: string]: Value }
-
 const configOf = (values: Values, component: Component): Config =>
   Object.keys(values).length > 0 ? { [component]: values } : {}
 
@@ -122,15 +125,18 @@ const componentIn = ({ world }: Scenario): Component => componentOf(world.worklo
 
 /**
  * Sets a variant's setting. Undefined resets it to Kafka's default. If the release lacks the setting, the value is kept
- * in `parked`.
+ * in `parked`. For librdkafka, an id that it has under another name takes the value in Java's unit.
  */
 export function setSetting(scenario: Scenario, variant: number, key: string, value: Value | undefined): Scenario {
   const component = componentIn(scenario)
-  const changed = editVariant(scenario, variant, (old) =>
-    withSettingValues(old, component, { ...withParked(old, component), [key]: value }),
-  )
-  return changed.variants.every(({ config }) => key in (config[component] ?? {}))
-    ? withValueGiven(changed, key)
+  const storedKeyIn = (of: Variant): string => settingOf(of, key, component)?.key ?? key
+  const changed = editVariant(scenario, variant, (old) => {
+    const stored = storedKeyIn(old)
+    const converted = stored === key || value === undefined ? value : toNativeValue(key, value)
+    return withSettingValues(old, component, { ...withParked(old, component), [stored]: converted })
+  })
+  return changed.variants.every((each) => storedKeyIn(each) in (each.config[component] ?? {}))
+    ? withValueGiven(withValueGiven(changed, key), settingIdOf(key))
     : changed
 }
 
@@ -151,13 +157,13 @@ const withParked = (variant: Variant, component: Component): Values => ({
  * The variant with these values. Settings that its release has go into `config`. The rest go into `parked`, so no user
  * input is lost.
  */
-function withSettingValues(
+export function withSettingValues(
   variant: Variant,
   component: Component,
   values: { readonly [key: string]: Value | undefined },
 ): Variant {
   const set = Object.entries(values).filter((entry): entry is [string, Value] => entry[1] !== undefined)
-  const applies = ([key]: [string, Value]) => settingOf(variant.kafka, key, component) !== undefined
+  const applies = ([key]: [string, Value]) => settingOf(variant, key, component)?.key === key
   const parked = Object.fromEntries(set.filter((entry) => !applies(entry)))
   const config = configOf(Object.fromEntries(set.filter(applies)), component)
   return withChange(variant, {
@@ -166,18 +172,30 @@ function withSettingValues(
   })
 }
 
+/** The variant with other clients, and its values under their keys. */
+export function withClients(variant: Variant, clients: Clients | undefined, component: Component): Variant {
+  const changed = withChange(variant, { clients })
+  const values = translatedValues(withParked(variant, component), variant, changed, component)
+  return withSettingValues(changed, component, values)
+}
+
+/** Renews the automatic names if the edit can have changed them. Those of Java clients alone follow only the release. */
+const withNamesOfClients = (before: Scenario, after: Scenario): Scenario =>
+  [...before.variants, ...after.variants].some(({ clients }) => clients) ? withAutomaticNames(after) : after
+
 /**
  * Changes a variant's release. Values of settings that it lacks are kept in `parked` until a release has them again.
  * Switches that it lacks are removed.
  */
 export function setKafkaRelease(scenario: Scenario, variant: number, kafka: string): Scenario {
-  return editVariant(scenario, variant, (whole) => {
+  const changed = editVariant(scenario, variant, (whole) => {
     const old = withSwitchesOf(whole, kafka, scenario)
     // `renameOutdatedVariants` updates longer names.
     const name = old.name === releaseName(old.kafka) ? releaseName(kafka) : old.name
     const component = componentIn(scenario)
     return withSettingValues({ ...old, kafka, name }, component, withParked(old, component))
   })
+  return withNamesOfClients(scenario, changed)
 }
 
 /** The variant with only the switches that the release has. */
@@ -219,8 +237,9 @@ export function setSwitchOverrides(
 /** Adds a variant with the release's defaults, unless the variant limit is reached. */
 export function addVariant(scenario: Scenario, kafka: string): Scenario {
   if (scenario.variants.length >= limits.variants) return scenario
-  const added: Variant = { name: releaseName(kafka), kafka, config: {} }
-  return { ...scenario, variants: [...scenario.variants, added] }
+  const clients = storedClients(clientRolesOf(scenario), undefined, scenario.targets)
+  const added: Variant = { name: releaseName(kafka), kafka, ...(clients && { clients }), config: {} }
+  return withNamesOfClients(scenario, { ...scenario, variants: [...scenario.variants, added] })
 }
 
 /** Inserts a copy after a variant, unless the variant limit is reached. */
@@ -234,7 +253,7 @@ export function copyVariant(scenario: Scenario, index: number): Scenario {
 /** Removes a variant, unless it is the only one. */
 export function removeVariant(scenario: Scenario, index: number): Scenario {
   if (scenario.variants.length < 2 || !scenario.variants[index]) return scenario
-  const rest = { ...scenario, variants: without(scenario.variants, index) }
+  const rest = withNamesOfClients(scenario, { ...scenario, variants: without(scenario.variants, index) })
   return withVariantsMoved(rest, (old) => (old === index ? undefined : old > index ? old - 1 : old))
 }
 

@@ -1,6 +1,7 @@
 // Turns the settings of a system into those of a scenario, and accounts for each. Scenario files, the files of a review
 // or a check, and the values in a log all go through `accountFor`.
 
+import { type ClientRole, type Clients, usesLibrdkafka } from '../../kafka/clients.ts'
 import { javaEquivalents, javaValueOf, keysWithOtherMeaning } from '../../kafka/librdkafka/javaEquivalents.ts'
 import { CLUSTER_MIN_ISR_KEY, consumerKey, OWN_SESSION_KEY, withoutPrefix } from '../../kafka/settings/consumerKeys.ts'
 import {
@@ -11,7 +12,8 @@ import {
   suggestsSmallQuorum,
 } from '../../kafka/settings/effects.ts'
 import { declaredSetting, settingInAnyRelease, settingKeys } from '../../kafka/settings/form.ts'
-import { settingOf } from '../../kafka/settings/settings.ts'
+import { ACK_TIMEOUT_KEY, settingIdOf } from '../../kafka/settings/nativeKeys.ts'
+import { nativeSettingIn, roleOfSetting, settingOf } from '../../kafka/settings/settings.ts'
 import { type Component, components } from '../../kafka/settings/types.ts'
 import { upperLimitOf } from '../../kafka/settings/upperLimits.ts'
 import { definitionOf } from '../../kafka/verdicts/definitions.ts'
@@ -50,6 +52,10 @@ export type Account<Given> = {
 type Target = {
   readonly component: Component
   readonly kafka: string
+  /** The clients of the variant. A librdkafka client gets its settings under its own keys. */
+  readonly clients?: Clients | undefined
+  /** The roles in which request.timeout.ms and metadata.max.age.ms have Java's meaning, as in a file with only `targets`. */
+  readonly javaRoles?: readonly ClientRole[]
   readonly hasConsumers: boolean
   /** Whether the run takes an optional setting (optionalSettings.ts). By default, it takes all. */
   takes?(key: string): boolean
@@ -72,7 +78,7 @@ export const isOwnSession = ({ given, fate, key }: Account<GivenSetting>, compon
  * Of equal ones, the last counts.
  */
 export function accountFor<Given extends GivenSetting>(settings: readonly Given[], target: Target): Account<Given>[] {
-  const accounts = settings.map((given) => accountOf(given, target))
+  const accounts = settings.map((given) => nativeAccountOf(given, target) ?? accountOf(given, target))
   const used = accounts.filter(isUsed)
   const all = accounts.flatMap((own): Account<Given> | Account<Given>[] => {
     const { given, key } = own
@@ -94,11 +100,15 @@ export function accountFor<Given extends GivenSetting>(settings: readonly Given[
 function isOptional(
   { given, fate, key }: Account<GivenSetting>,
   used: readonly Account<GivenSetting>[],
-  { component }: Target,
+  { component, javaRoles = [] }: Target,
 ): boolean {
   const rivals = used.filter((each) => each.key === key)
   return (
     fate === 'equivalent' ||
+    // Any other name of librdkafka was once read as the nearest Java setting, or ignored.
+    javaEquivalents.has(given.key) ||
+    (!settingInAnyRelease(given.key, component) &&
+      javaRoles.includes(roleOfSetting(settingIdOf(key), component) ?? 'producer')) ||
     declaredSetting(key).optionalIn === component ||
     given.roles.length > 1 ||
     (rivals.length > 1 && rivals.some((each) => isOfServer(each.given)))
@@ -118,6 +128,40 @@ export const controllerSetsMinIsr = (kafka: string): boolean =>
 function rankOf({ given, key }: Account<GivenSetting>, { kafka }: Target): number {
   const decider = withoutPrefix(key) === MIN_ISR && !controllerSetsMinIsr(kafka) ? 'broker' : 'controller'
   return !isOfServer(given) ? 2 : Number(given.roles.includes(decider))
+}
+
+/** The names under which librdkafka also takes a stored key. */
+const nativeAliases: ReadonlyMap<string, string> = new Map([
+  ['delivery.timeout.ms', 'message.timeout.ms'],
+  ['request.timeout.ms', ACK_TIMEOUT_KEY],
+  ['queue.buffering.max.ms', 'linger.ms'],
+  ['request.required.acks', 'acks'],
+  ['message.send.max.retries', 'retries'],
+  ['max.in.flight', 'max.in.flight.requests.per.connection'],
+])
+
+/** Undefined unless the setting belongs to a client of the variant that is librdkafka, and some client simulates it. */
+function nativeAccountOf<Given extends GivenSetting>(given: Given, target: Target): Account<Given> | undefined {
+  const { component, javaRoles = [] } = target
+  const { roles, value } = given
+  if (!target.clients || roles.some((role) => role !== 'producer' && role !== 'consumer')) return undefined
+  const isOfConsumer = component === 'cluster' && (roles.includes('consumer') || given.key.startsWith('consumer.'))
+  const keyFor = (name: string): string => (isOfConsumer ? consumerKey(name) : name)
+  const name = isOfConsumer ? withoutPrefix(given.key) : given.key
+  const id = settingIdOf(keyFor(nativeAliases.get(name.replace(/^topic\./, '')) ?? name))
+  const role = isOfConsumer ? 'consumers' : roleOfSetting(id, component)
+  if (!role || !usesLibrdkafka(target, role) || (roles.includes('producer') && role !== 'producer')) return undefined
+  const account = (fate: Fate, key: string): Account<Given> => ({ given, fate, key, value })
+  const ofRole = (key: string) =>
+    roleOfSetting(settingIdOf(key), component) === role ? nativeSettingIn(key, component) : undefined
+  // `parse` converts or parks the value of a Java key.
+  const isJavaKey = javaRoles.includes(role) && settingInAnyRelease(keyFor(name), component) !== undefined
+  if (isJavaKey && roleOfSetting(keyFor(name), component) === role) return account('applied', keyFor(name))
+  const row = ofRole(keyFor(nativeAliases.get(name.replace(/^topic\./, '')) ?? name))
+  if (keysWithOtherMeaning.includes(name) && row?.key !== ACK_TIMEOUT_KEY) return account('no effect', keyFor(name))
+  if (row && (row.key === keyFor(name) || nativeAliases.has(name.replace(/^topic\./, ''))))
+    return account('applied', row.key)
+  return undefined
 }
 
 function accountOf<Given extends GivenSetting>(given: Given, { component, kafka }: Target): Account<Given> {

@@ -4,8 +4,11 @@
 import type { Problem } from '../../core/problem.ts'
 import { matchWord } from '../../core/text/spelling.ts'
 import { parseTypedNumber } from '../../core/text/typedNumber.ts'
+import { clientRoles, usesLibrdkafka } from '../../kafka/clients.ts'
 import { releaseById } from '../../kafka/releases.ts'
-import { settingInAnyRelease, settingKeys } from '../../kafka/settings/form.ts'
+import { isOnlyOfLibrdkafka, settingInAnyRelease, settingKeys } from '../../kafka/settings/form.ts'
+import { settingIdOf } from '../../kafka/settings/nativeKeys.ts'
+import { nativeSettingIn, roleOfSetting } from '../../kafka/settings/settings.ts'
 import type { Component } from '../../kafka/settings/types.ts'
 import type { Open } from '../edit/openSettings.ts'
 import { messageLabel } from '../faults.ts'
@@ -14,7 +17,7 @@ import type { Lab } from '../lab.ts'
 import { labSummaries, loadedLabs } from '../labs.ts'
 import { ignoredSetting } from '../openRules.ts'
 import type { Bounds } from '../parse/bounds.ts'
-import { childPath, type Fields, fieldIn, formatChoices, isObject, Reader } from '../parse/reader.ts'
+import { childPath, type Fields, fieldIn, formatChoices, isObject, type ReadClients, Reader } from '../parse/reader.ts'
 import { parseSettingNumber } from '../parse/settingValues.ts'
 import type { GivenSetting } from './accounts.ts'
 import { accountFor, isUsed, layoutOf } from './accounts.ts'
@@ -78,6 +81,10 @@ export class ForgivingReader extends Reader {
     this.data = data
     this.lab = lab
     this.defaults = defaultsOf(lab, kind)
+  }
+
+  override silent(): Reader {
+    return new ForgivingReader(this.lab, undefined)
   }
 
   /** The keys that were repeated or ignored. */
@@ -228,16 +235,28 @@ export class ForgivingReader extends Reader {
   }
 
   /** The value in force of each setting that the lab simulates. */
-  private givenSettings(input: unknown, path: string, component: Component): Map<string, unknown> {
+  private givenSettings(
+    input: unknown,
+    path: string,
+    component: Component,
+    { clients, own, isParked }: ReadClients,
+  ): Map<string, unknown> {
     const variant = [writtenField(this.data, 'variants')].flat()[Number(path.split('.')[1])]
     const kafka = releaseById(String(writtenField(variant, 'kafka')), this.lab.releases)?.id ?? DEFAULT_FILE_RELEASE
     const hasConsumers = Number(this.inWorkload('consumers')) > 0
-    const accounts = accountFor(this.writtenSettings(input, path, component), {
-      component,
-      kafka,
-      hasConsumers,
-      takes: (key) => this.takesOptional(`${path}.${component}`, key),
-    })
+    const written = this.writtenSettings(input, path, component)
+    const parked = written.filter(({ key }) => isParked && isOnlyOfLibrdkafka(key, component))
+    const accounts = accountFor(
+      written.filter((each) => !parked.includes(each)),
+      {
+        component,
+        kafka,
+        hasConsumers,
+        clients,
+        javaRoles: clientRoles.filter((role) => !own?.[role]),
+        takes: (key) => this.takesOptional(`${path}.${component}`, key),
+      },
+    )
     for (const account of accounts) {
       const { given, fate, key, value } = account
       const at = childPath(given.section, given.key)
@@ -260,22 +279,24 @@ export class ForgivingReader extends Reader {
         if (isOfSameProcess && used.value !== value) this.repeatedPaths.add(childPath(used.section, used.key))
       }
     }
-    return new Map(accounts.filter(isUsed).map(({ key, value }) => [key, value]))
+    return new Map([...accounts.filter(isUsed), ...parked].map(({ key, value }) => [key, value]))
   }
 
   /** A workload has only one component, so its settings may also be written without it. */
-  override settings(input: unknown, path: string, component: Component): Entry[] {
-    const given = this.givenSettings(input, path, component)
+  override settings(input: unknown, path: string, component: Component, of: ReadClients = {}): Entry[] {
+    const given = this.givenSettings(input, path, component, of)
     const components = new Set(labSummaries().flatMap(({ workloads }) => Object.values(workloads)))
     return [...given].flatMap(([key, written]): Entry[] => {
-      const value = asSimulatedChoice(key, written)
+      const role = roleOfSetting(settingIdOf(key), component)
+      const native = role && usesLibrdkafka(of, role) ? nativeSettingIn(key, component) : undefined
+      const value = asSimulatedChoice(key, written, native?.client)
       if (typeof value !== 'string') return [[key, value]]
       // A parked setting can belong to another component.
-      const row = [component, ...components].map((each) => settingInAnyRelease(key, each)).find(Boolean)
+      const row = native ?? [component, ...components].map((each) => settingInAnyRelease(key, each)).find(Boolean)
       if (row === undefined) return [[key, value]]
       if (row.words) return [[key, asOneOf(value, row.words)]]
       const at = this.settingPath(path, component, key)
-      const number = this.take(parseSettingNumber(value, key, key, at))
+      const number = this.take(parseSettingNumber(value, key, key, at, row.allowsFraction))
       return number === undefined ? [] : [[key, number]]
     })
   }

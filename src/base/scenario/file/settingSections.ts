@@ -24,11 +24,13 @@ export const ownersOf = (component: Component, key: string): readonly string[] =
  * The simulator's word for assignor classes or an instance ID. Other values are returned as they are. A list with
  * RangeAssignor rebalances eagerly, because a consumer uses a protocol that all its assignors support (KIP-429).
  */
-export function asSimulatedChoice<Written>(key: string, value: Written): Written | string {
+export function asSimulatedChoice<Written>(key: string, value: Written, client?: 'librdkafka'): Written | string {
   if ([value].flat().some((each) => typeof each === 'object')) return value
   if (key === INSTANCE_KEY)
     return matchWord(String(value), ['', 'none', 'null', 'false', 'no', 'off']) === undefined ? 'per-consumer' : 'none'
   if (key !== ASSIGNOR_KEY) return value
+  if (client && /^(range|roundrobin|RangeAssignor|[, ])+$/i.test(String(value))) return 'range,roundrobin'
+  if (client && /cooperative-?sticky/i.test(String(value)) && !String(value).includes(',')) return 'cooperative-sticky'
   const names = String(value).replace(/org\.apache\.kafka\.clients\.consumer\.|\bclass |[[\]\s]/gi, '')
   return matchWord('RangeAssignor', names.split(',')) ?? names
 }

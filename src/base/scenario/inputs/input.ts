@@ -35,6 +35,8 @@ export type Input = InputOptions & {
   path(scenario: Scenario, variant: number): string
   /** Its name in Kafka or Linux for a variant, if it has one. */
   keyIn?(scenario: Scenario, variant: number): string | undefined
+  /** A value as a file has it under `keyIn`, if the unit differs: librdkafka counts its queue in kilobytes. */
+  writtenIn?(scenario: Scenario, variant: number, value: Value): Value
   /** A more exact note, if the scenario allows one. */
   noteIn?(scenario: Scenario): string | undefined
   /** Replaces the check against `bounds` or `choices`. */

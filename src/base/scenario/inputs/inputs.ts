@@ -1,16 +1,21 @@
 // Lists the inputs of a scenario.
 
 import { memoize } from '../../core/memoize.ts'
+import { matchWord } from '../../core/text/spelling.ts'
 import { DEFAULT_DNS_TTL, DNS_TTL_KEY } from '../../kafka/dnsCache.ts'
 import { changedSysctls } from '../../kafka/kernel/edit.ts'
 import { sysctlNames, sysctls } from '../../kafka/kernel/sysctls.ts'
 import { settingKeys, settingKeysIn } from '../../kafka/settings/form.ts'
+import { nativeKeyOf } from '../../kafka/settings/nativeKeys.ts'
+import { settingOf } from '../../kafka/settings/settings.ts'
 import type { Value } from '../../kafka/settings/types.ts'
 import { setKafkaRelease } from '../edit/edit.ts'
 import { componentOf, labOf } from '../labs.ts'
 import { parseKafkaVersion } from '../parse/versions.ts'
 import type { Scenario } from '../scenario.ts'
+import { clientRolesOf } from '../variantClients.ts'
 import { worldOf } from '../variantWorld.ts'
+import { clientInput } from './clients.ts'
 import { faultInputs, isFaultInput } from './faults.ts'
 import type { Input } from './input.ts'
 import { settingInput } from './settings.ts'
@@ -20,7 +25,9 @@ import { worldInputs } from './world.ts'
 export const inputsOf = memoize((scenario: Scenario): readonly Input[] => {
   const own = labOf(scenario).inputs(scenario)
   const isOwn = ({ id }: Input): boolean => own.some((each) => each.id === id)
-  const settings = settingKeysIn(scenario).map((key) => settingInput(scenario, key))
+  const settings = settingKeysIn(scenario)
+    .map((key) => settingInput(scenario, key))
+    .filter((input) => !isOwn(input))
   const exists = (input: Input): boolean =>
     input.isShared || scenario.variants.some((_, variant) => input.get(scenario, variant) !== undefined)
   return [
@@ -41,7 +48,9 @@ export function changedInputsOf(scenario: Scenario): readonly Input[] {
   const usual = new Map(inputsOf(blank).map((input) => [input.id, input.get(blank, 0)]))
   const component = componentOf(scenario.world.workload)
   const isChanged = (input: Input, variant: number): boolean => {
-    if (settingKeys.includes(input.id)) return scenario.variants[variant].config[component]?.[input.id] !== undefined
+    const of = scenario.variants[variant]
+    if (settingKeys.includes(input.id))
+      return of.config[component]?.[settingOf(of, input.id, component)?.key ?? input.id] !== undefined
     const value = input.get(scenario, variant)
     if (input.id === DNS_TTL_KEY) return value !== DEFAULT_DNS_TTL
     const sysctl = sysctls.find((each) => sysctlNames[each] === input.id)
@@ -72,7 +81,22 @@ export const variableInputsOf = (scenario: Scenario): Input[] => [
     settingKeys.includes(input.id) ? settingInput(scenario, input.id, { isLiteral: true }) : input,
   ),
   releaseInput,
+  ...clientRolesOf(scenario).map(clientInput),
 ]
+
+/**
+ * The input of `variableInputsOf` that a typed name means. A key that librdkafka has in place of an id, such as
+ * socket.timeout.ms, gives an input for the variants with that client, in the unit of that key.
+ */
+export function inputNamed(scenario: Scenario, name: string): Input | undefined {
+  const inputs = variableInputsOf(scenario)
+  const ids = inputs.map(({ id }) => id)
+  const id = matchWord(name, ids)
+  if (id !== undefined) return inputs[ids.indexOf(id)]
+  const key = matchWord(name, ids.map(nativeKeyOf))
+  const input = key === undefined ? undefined : settingInput(scenario, key, { isLiteral: true })
+  return scenario.variants.some((_, variant) => input?.get(scenario, variant) !== undefined) ? input : undefined
+}
 
 /** Sets an input as a form does: the input that it `keeps` has the same value afterward. */
 export function setInput(

@@ -3,8 +3,9 @@
 import { unitOfSetting } from '../../core/text/typedNumber.ts'
 import { declaredSetting } from '../../kafka/settings/form.ts'
 import { keyUnderProtocol } from '../../kafka/settings/groupProtocol.ts'
+import { QUEUE_KBYTES_KEY, toJavaValue, toNativeValue } from '../../kafka/settings/nativeKeys.ts'
 import type { SettingRow } from '../../kafka/settings/settings.ts'
-import { formerNames, settingOf, settingPath } from '../../kafka/settings/settings.ts'
+import { ASSIGNOR_KEY, formerNames, settingOf, settingPath } from '../../kafka/settings/settings.ts'
 import type { Value } from '../../kafka/settings/types.ts'
 import { setSetting } from '../edit/edit.ts'
 import { asSimulatedChoice, ownersOf } from '../file/settingSections.ts'
@@ -37,12 +38,14 @@ export function settingInput(
   const component = componentOf(scenario.world.workload)
   const { label, unit, slider } = declaredSetting(key)
   const rowIn = ({ variants }: Scenario, variant: number): SettingRow | undefined => {
-    const { kafka, config } = variants[variant]
-    const own = settingOf(kafka, keyUnderProtocol(key, config.group ?? config.cluster), component)
-    return own ?? (counterpart ? settingOf(kafka, counterpart, component) : undefined)
+    const { config } = variants[variant]
+    const own = settingOf(variants[variant], keyUnderProtocol(key, config.group ?? config.cluster), component)
+    return own ?? (counterpart ? settingOf(variants[variant], counterpart, component) : undefined)
   }
   const storedIn = (of: Scenario, variant: number, row: SettingRow): Value =>
     of.variants[variant].config[component]?.[row.key] ?? row.default
+  // All variants share the unit of the input.
+  const isScaled = (row: SettingRow | undefined): boolean => row?.key === QUEUE_KBYTES_KEY && key !== row.key
   const rows = scenario.variants.flatMap((_, variant) => rowIn(scenario, variant) ?? [])
 
   // With more than a client and its broker, it matters where a setting belongs.
@@ -60,25 +63,37 @@ export function settingInput(
             return row ? wordsOf(row, storedIn(of, variant, row)).map((word) => [word, word]) : []
           },
         }
-      : { bounds: { name: key, unit: unitOfSetting(key), ...rangeOfAll(rows) } }),
+      : {
+          bounds: {
+            name: key,
+            unit: unitOfSetting(key),
+            ...rangeOfAll(rows.filter((row) => !isScaled(row))),
+            ...(rows.length > 0 && rows.every((row) => row.allowsFraction) && { allowsFraction: true }),
+          },
+        }),
     keyIn: (of, variant) => rowIn(of, variant)?.key,
+    writtenIn: (of, variant, value) => (isScaled(rowIn(of, variant)) ? toNativeValue(key, value) : value),
     path: (of, variant) => settingPath(variant, rowIn(of, variant)?.key ?? key, component),
     get(of, variant) {
       if (labOf(of).ignoresSetting?.(of, variant, key)) return undefined
       const row = rowIn(of, variant)
+      if (row && isScaled(row)) return toJavaValue(key, storedIn(of, variant, row))
       return row && (hasWords(row) ? toShown(storedIn(of, variant, row)) : storedIn(of, variant, row))
     },
     set: (before, variants, value) =>
       variants.reduce((after, variant) => {
         const row = rowIn(before, variant)
         if (!row || value === undefined) return after
-        const stored = toStored(row, value)
+        const stored =
+          isScaled(row) || (row.client && key === ASSIGNOR_KEY) ? toNativeValue(key, value) : toStored(row, value)
         return setSetting(after, variant, row.key, isLiteral ? stored : unlessDefault(row, stored))
       }, before),
     parse(of, variant, typed, path) {
       const row = rowIn(of, variant)
-      if (!row) return { problem: notInRelease(of.variants[variant].kafka, key, path, component) }
-      const text = row.key === formerNames.acks ? typed.replace(/^all$/i, '-1') : asSimulatedChoice(key, typed)
+      if (!row) return { problem: notInRelease(of.variants[variant], key, path, component) }
+      const text =
+        row.key === formerNames.acks ? typed.replace(/^all$/i, '-1') : asSimulatedChoice(key, typed, row.client)
+      if (isScaled(row)) return parseBytes(row, key, text, path)
       return isLiteral
         ? parseAlone(row, text, path)
         : parseSetting(of.variants[variant], row.key, text, path, component)
@@ -107,7 +122,14 @@ const toStored = ({ key }: SettingRow, value: Value): Value =>
 function parseAlone(row: SettingRow, text: string, path: string): Parsed<Value> {
   const parsed = row.words
     ? { value: row.words.find((word) => word.toLowerCase() === text.toLowerCase()) ?? text }
-    : parseSettingNumber(text, 'The value', row.key, path)
+    : parseSettingNumber(text, 'The value', row.key, path, row.allowsFraction)
   const problem = 'value' in parsed && settingProblem(row, parsed.value, path)
+  return problem ? { problem } : parsed
+}
+
+/** Reads bytes for a row that counts kilobytes. */
+function parseBytes(row: SettingRow, id: string, text: string, path: string): Parsed<Value> {
+  const parsed = parseSettingNumber(text, 'The value', id, path)
+  const problem = 'value' in parsed && settingProblem(row, toNativeValue(id, parsed.value), path)
   return problem ? { problem } : parsed
 }

@@ -17,7 +17,7 @@
 //   tab=cluster  node=broker+2  hideRoutine=yes  realRun=yes
 //   lab=requests  workload=produce  partitions=3  recordsPerBatch=2  topicKnown=no  metadataLag=500
 //   calls=3  c1=send,0  c1.partition=2  c1.count=10  c1.every=100  c2=flush,5000  c3=close,6000  c3.timeout=100
-//   v1.knob.producer.retryBackoff=constant
+//   v1.knob.producer.retryBackoff=constant  v1.clients.producer=librdkafka
 //   f1.answers=API-versions  f2.partition=0  f3.error=REQUEST_TIMED_OUT  f4.idleFor=60000  oneThread=yes
 //   lab=quorum  workload=quorum  start=elected  links=1-2-300,2-1-50  proposedBound=yes  n4.observer=yes
 //   lab=replication  workload=replication  order=BCA  schedule=p.f+B.c+A.c+B:h0,k1.pl+A
@@ -91,9 +91,10 @@ function putWorld(world: World, lab: Lab, put: PutParam): void {
 const hasDefaultClientFields = ({ kernel, service, jitter, selectOvershootMs }: World): boolean =>
   JSON.stringify({ kernel, service, jitter, selectOvershootMs }) === JSON.stringify(noClientDefaults)
 
-function putVariant({ name, kafka, knobs, config, parked, world }: Variant, at: string, put: PutParam): void {
+function putVariant({ name, kafka, clients, knobs, config, parked, world }: Variant, at: string, put: PutParam): void {
   put(`${at}kafka`, kafka)
   if (name !== releaseName(kafka)) put(`${at}name`, name)
+  for (const [role, client] of Object.entries(clients ?? {})) put(`${at}clients.${role}`, client)
   for (const [knob, value] of Object.entries(knobs ?? {})) put(`${at}knob.${knob}`, value)
   for (const [key, value] of Object.values(config).flatMap(Object.entries<Value>)) put(`${at}${key}`, value)
   for (const [key, value] of Object.values(parked ?? {}).flatMap(Object.entries<Value>))

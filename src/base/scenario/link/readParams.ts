@@ -75,7 +75,7 @@ const clientIn = ({ workload }: Input): Component => componentOf(workload as Wor
 const looksLikeSetting = (key: string): boolean => key.includes('.') || settingKeys.includes(key)
 
 /** Variant keys that contain a dot but are not settings. */
-const notSettings = new RegExp(`^(?:knob\\.|parked\\.|kernel\\.(?:${Object.keys(kernelParams).join('|')})$)`)
+const notSettings = new RegExp(`^(?:knob\\.|clients\\.|parked\\.|kernel\\.(?:${Object.keys(kernelParams).join('|')})$)`)
 
 /** Reads the parameters with the variant's prefix `at`, and removes them from `left`. */
 function variantIn(left: Map<string, string>, at: string, component: Component): Input {
@@ -99,6 +99,7 @@ function variantIn(left: Map<string, string>, at: string, component: Component):
     ...Object.fromEntries(words),
     name: flat.get('name'),
     kafka: flat.get('kafka'),
+    clients: under('clients.').length > 0 ? Object.fromEntries(under('clients.')) : undefined,
     knobs: knobs.length > 0 ? Object.fromEntries(knobs) : undefined,
     config: config.length > 0 ? { [component]: Object.fromEntries(config) } : {},
     parked: parked.length > 0 ? { [component]: Object.fromEntries(parked) } : undefined,

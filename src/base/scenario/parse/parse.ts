@@ -1,10 +1,10 @@
 // Parses input from a form, file or link into a scenario or a list of all its problems.
 
 import type { Problem } from '../../core/problem.ts'
+import type { ClientRole } from '../../kafka/clients.ts'
 import { releaseName } from '../../kafka/releases.ts'
-import { settingInAnyRelease, settingKeys } from '../../kafka/settings/form.ts'
-import { missingClientProblem, settingOf } from '../../kafka/settings/settings.ts'
-import type { Component, Config, Value } from '../../kafka/settings/types.ts'
+import { missingClientProblem } from '../../kafka/settings/settings.ts'
+import type { Component } from '../../kafka/settings/types.ts'
 import { optionalFields } from '../declared/optional.ts'
 import { seedField, untilField } from '../declared/world.ts'
 import { readFields } from '../fields/fieldSet.ts'
@@ -13,9 +13,11 @@ import { componentOf, labNames, labOf, labOfInput, workloadKinds } from '../labs
 import { limits } from '../limits.ts'
 import { endOf, type Scenario, type Variant } from '../scenario.ts'
 import { switchesOf, switchNamed } from '../switches.ts'
+import { clientRolesOf, storedClients } from '../variantClients.ts'
+import { readClients, withoutMovedTargets } from './clients.ts'
+import { checkWithoutRelease, readConfig, readParked, withSettingsOfTargets } from './config.ts'
 import type { FaultIndexMap } from './faults.ts'
 import { childPath, formatChoices, Reader } from './reader.ts'
-import { conflictProblem, isLongText, notInRelease, rangeHint, settingProblem } from './settingValues.ts'
 import { parseKafkaVersion } from './versions.ts'
 import { readVariantWorld, readWorld } from './world.ts'
 
@@ -54,12 +56,15 @@ function readScenario(input: unknown, reader: Reader): Scenario {
   const { steps, measures } = labOf({ lab })
   const until = steps?.untilOf(workload) ?? readUntil(input, get('until'), reader)
   checkLab(get('lab'), lab, kind, reader)
+  // The problems of `targets` are reported in the order of the fields.
+  const { targets } = readFields({ targets: optionalFields.targets }, fields, { reader: reader.silent(), path: '' })
+  const context = { lab, component: componentOf(workload), roles: clientRolesOf({ lab, world }), places, targets }
   const variants = reader
     .list(get('variants'), 'variants', 1, limits.variants, 'variants')
-    .flatMap((variant, i) => readVariant(variant, `variants.${i}`, componentOf(workload), places, lab, reader) ?? [])
+    .flatMap((variant, i) => readVariant(variant, `variants.${i}`, context, reader) ?? [])
   const place = { reader, path: '', until: endOf({ until }), variants: variants.length }
   const others = readFields({ measure: choice(Object.keys(measures)), ...optionalFields }, fields, place)
-  return { v: 1, lab, title, seed, until, world, variants, ...others }
+  return withoutMovedTargets({ v: 1, lab, title, seed, until, world, variants, ...others })
 }
 
 function readUntil(scenario: unknown, until: unknown, reader: Reader): Scenario['until'] {
@@ -92,15 +97,18 @@ function readVersion(v: unknown, reader: Reader): void {
   reader.add('v', what, newer ? 'Reload the page, or install the newest version.' : 'Use "v": 1.')
 }
 
-function readVariant(
-  input: unknown,
-  path: string,
-  component: Component,
-  places: FaultIndexMap,
-  lab: string,
-  reader: Reader,
-): Variant | undefined {
-  const fields = reader.fields(input, path, ['name', 'kafka', 'knobs', 'config', 'parked', 'world'])
+/** What all variants of a scenario share. */
+type VariantContext = {
+  readonly lab: string
+  readonly component: Component
+  readonly roles: readonly ClientRole[]
+  readonly places: FaultIndexMap
+  readonly targets: Scenario['targets']
+}
+
+function readVariant(input: unknown, path: string, context: VariantContext, reader: Reader): Variant | undefined {
+  const { lab, component, roles, places, targets } = context
+  const fields = reader.fields(input, path, ['name', 'kafka', 'clients', 'knobs', 'config', 'parked', 'world'])
   if (!fields) return undefined
   const part = (key: string) => childPath(path, key)
   const kafka = reader.take(parseKafkaVersion(fields.get('kafka'), part('kafka'), labOf({ lab })))
@@ -108,25 +116,26 @@ function readVariant(
     if (fields.has('config')) checkWithoutRelease(fields.get('config'), part('config'), component, reader)
     return undefined
   }
-  const of = { kafka, component }
   const read = <T>(key: string, of: (input: unknown, path: string) => T | undefined): T | undefined =>
     fields.has(key) ? of(fields.get(key), part(key)) : undefined
+  const own = read('clients', (value, at) => readClients(value, at, roles, reader))
+  const clients = storedClients(roles, own, targets)
+  const of = { kafka, component, clients, own }
   const knobsSet = read('knobs', (value, at) => readSwitchOverrides(value, at, kafka, lab, reader))
-  const config = fields.has('config') ? readConfig(fields.get('config'), part('config'), of, reader) : {}
-  const parked = read('parked', (value, at) => readParked(value, at, of, reader))
+  const given = read('config', (value, at) => readConfig(value, at, of, reader)) ?? {}
+  const kept = read('parked', (value, at) => readParked(value, at, of, reader))
+  const { config, parked } = withSettingsOfTargets({ config: given, parked: kept }, of, targets)
   const world = read('world', (value, at) => readVariantWorld(value, { reader, path: at }, places, labOf({ lab })))
   return {
     name: reader.text(fields.get('name'), part('name'), limits.nameLength, releaseName(kafka)),
     kafka,
+    ...(clients && { clients }),
     ...(knobsSet && { knobs: knobsSet }),
     config,
     ...(parked && { parked }),
     ...(world && { world }),
   }
 }
-
-/** A client of a release. */
-type Client = { readonly kafka: string; readonly component: Component }
 
 /** The Java consumer exists since 0.9, the admin client since 0.11. */
 function checkClientExists(kafka: string, component: Component, path: string, reader: Reader): boolean {
@@ -152,72 +161,4 @@ function readSwitchOverrides(
       return value === undefined ? [] : [[name, value] as const]
     })
   return set.length > 0 ? (Object.fromEntries(set) as NonNullable<Variant['knobs']>) : undefined
-}
-
-/** Reads a component's settings as [key, value, path]. Only checks that each value is a number, string or boolean. */
-function readSettings(input: unknown, path: string, component: Component, reader: Reader): [string, Value, string][] {
-  return reader.settings(input, path, component).flatMap(([key, value]) => {
-    const at = reader.settingPath(path, component, key)
-    if (typeof value === 'number' || typeof value === 'string' || typeof value === 'boolean') return [[key, value, at]]
-    reader.add(at, 'A setting must be a number, a string or a boolean.', 'Remove it to use the default.')
-    return []
-  })
-}
-
-/** Checks each setting against the newest release that has it, so that a wrong release hides no other problem. */
-function checkWithoutRelease(input: unknown, path: string, component: Component, reader: Reader): void {
-  for (const [key, value, at] of readSettings(input, path, component, reader)) {
-    const row = settingInAnyRelease(key, component)
-    const problem = row && settingProblem(row, value, at)
-    if (problem) reader.problems.push(problem)
-  }
-}
-
-const configOf = (pairs: readonly (readonly [string, Value])[], component: Component): Config =>
-  pairs.length > 0 ? { [component]: Object.fromEntries(inOrder(pairs)) } : {}
-
-/** Sorts settings in table order, so that equal configurations serialize identically. */
-const inOrder = (pairs: readonly (readonly [string, Value])[]) =>
-  [...pairs].sort(([a], [b]) => settingKeys.indexOf(a) - settingKeys.indexOf(b))
-
-function readConfig(input: unknown, path: string, { kafka, component }: Client, reader: Reader): Config {
-  const pairs = readSettings(input, path, component, reader).flatMap(([key, value, at]): [string, Value][] => {
-    const row = settingOf(kafka, key, component)
-    if (!row) reader.problems.push(notInRelease(kafka, key, at, component))
-    else if (!row.words && typeof value !== 'number' && !isLongText(value))
-      reader.add(
-        at,
-        `${key} must be a number.`,
-        typeof value === 'string' ? 'Write it without quotes.' : rangeHint(row),
-      )
-    else {
-      const problem = settingProblem(row, value, at)
-      // A number or boolean in a file may be a string in Kafka, as in acks=1.
-      if (!problem) return [[key, row.words || isLongText(value) ? String(value) : Number(value) + 0]]
-      reader.problems.push(problem)
-    }
-    return []
-  })
-  const given = Object.fromEntries(pairs)
-  const accepted = pairs.filter(([key]) => {
-    const problem = conflictProblem(kafka, component, given, key, reader.settingPath(path, component, key))
-    if (problem) reader.problems.push(problem)
-    return !problem
-  })
-  return configOf(accepted, component)
-}
-
-/** Reads the values kept for other releases. Each must be a known setting that this release lacks. */
-function readParked(input: unknown, path: string, { kafka, component }: Client, reader: Reader): Config | undefined {
-  const pairs = readSettings(input, path, component, reader).flatMap(([key, value, at]): [string, Value][] => {
-    if (!settingKeys.includes(key)) reader.problems.push(notInRelease(kafka, key, at, component))
-    else if (settingOf(kafka, key, component)) reader.add(at, 'This release has the setting.', 'Move it to "config".')
-    else if (String(value).length > limits.nameLength * 2) reader.add(at, 'This value is too long.', 'Remove it.')
-    else if (typeof value === 'number' && !Number.isSafeInteger(value))
-      reader.add(at, 'The value must be a whole number.', 'Remove it.')
-    else if (typeof value === 'string' && reader.text(value, at, limits.nameLength * 2, '') !== value) return []
-    else return [[key, typeof value === 'number' ? value + 0 : value]]
-    return []
-  })
-  return pairs.length > 0 ? configOf(pairs, component) : undefined
 }

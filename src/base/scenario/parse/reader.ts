@@ -4,6 +4,7 @@
 
 import type { Problem } from '../../core/problem.ts'
 import { formatCount, formatList } from '../../core/text/grammar.ts'
+import type { Clients } from '../../kafka/clients.ts'
 import { settingKeys } from '../../kafka/settings/form.ts'
 import type { Component } from '../../kafka/settings/types.ts'
 import type { Bounds, Parsed } from './bounds.ts'
@@ -11,6 +12,14 @@ import { outOfBounds } from './bounds.ts'
 
 /** The own fields of an object. */
 export type Fields = { has(key: string): boolean; get(key: string): unknown }
+
+/** The clients of a variant: those in force, and those that it names itself. The others come from `targets`. */
+export type ReadClients = {
+  readonly clients?: Clients | undefined
+  readonly own?: Clients | undefined
+  /** The settings are kept for other releases and clients. */
+  readonly isParked?: true
+}
 
 const MAX_REPORTED_FIELDS = 5
 
@@ -60,6 +69,11 @@ export class Reader {
     this.problems.push({ path, what, hint })
   }
 
+  /** A reader of the same kind whose problems and warnings are not reported. */
+  silent(): Reader {
+    return new Reader()
+  }
+
   /**
    * Looks at a field that decides how its object is read, and reports nothing. Use it instead of accessing the input,
    * because a file may omit the field, or spell its key and its `words` in other ways.
@@ -101,7 +115,7 @@ export class Reader {
   }
 
   /** Reads the entries of `{ [component]: { [setting]: value } }`, without checking them. */
-  settings(input: unknown, parent: string, component: Component): [string, unknown][] {
+  settings(input: unknown, parent: string, component: Component, _clients?: ReadClients): [string, unknown][] {
     const fields = this.fields(input, parent, [component])
     const path = childPath(parent, component)
     const limit = settingKeys.length

@@ -3,13 +3,17 @@
 import type { Problem } from '../../core/problem.ts'
 import { formatList } from '../../core/text/grammar.ts'
 import { MAX_TYPED_LENGTH, parseTypedNumber, unitOfSetting } from '../../core/text/typedNumber.ts'
+import { type ClientChoice, usesLibrdkafka } from '../../kafka/clients.ts'
 import { releaseName } from '../../kafka/releases.ts'
 import type { Properties } from '../../kafka/settings/crossValidation.ts'
 import { describeAvailability, settingInAnyRelease } from '../../kafka/settings/form.ts'
 import { type ExplainedField, validateValueWithMessage, validateWithMessages } from '../../kafka/settings/messages.ts'
+import { settingIdOf } from '../../kafka/settings/nativeKeys.ts'
 import {
   ASSIGNOR_KEY,
   FETCH_WAIT_MAX,
+  nativeSettingIn,
+  roleOfSetting,
   type SettingRow,
   settingOf,
   simulatedChoices,
@@ -27,7 +31,8 @@ export function rangeHint(row: SettingRow): string {
   if (row.words)
     return `Use ${formatList(row.orInteger && row.component === 'topic' ? [...row.words, 'a number of replicas'] : row.words, 'or')}.`
   const min = smallestValueOf(row)
-  if (row.max !== undefined) return `Use a whole number from ${min ?? -row.max - 1} to ${row.max}.`
+  if (row.max !== undefined)
+    return `Use a ${row.allowsFraction ? '' : 'whole '}number from ${min ?? -row.max - 1} to ${row.max}.`
   return min === undefined ? 'Use a whole number.' : `Use a whole number of at least ${min}.`
 }
 
@@ -38,15 +43,18 @@ export function settingProblem(row: SettingRow, value: Value, path: string): Pro
     return {
       path,
       what: says,
-      hint: row.key === ASSIGNOR_KEY ? 'Use RangeAssignor for any eager assignor.' : rangeHint(row),
+      hint: row.key === ASSIGNOR_KEY && !row.client ? 'Use RangeAssignor for any eager assignor.' : rangeHint(row),
     }
   if (verdict === 'rejected') return { path, what: says, hint: rangeHint(row), kafka: 'refuses', statesRejection: true }
   // Only the replication lab models replica counts. In the requests lab, all numbers would behave the same.
   if (row.orInteger && row.component !== 'topic' && !row.words?.includes(String(value).trim())) {
-    const what = 'Kafka accepts a number of replicas here, but only the Replication lab simulates it.'
+    const what = row.client
+      ? 'librdkafka accepts a number of replicas here, but a broker rejects each such request.'
+      : 'Kafka accepts a number of replicas here, but only the Replication lab simulates it.'
     return { path, what, hint: rangeHint(row), kafka: 'accepts' }
   }
-  if (typeof value === 'number' && !Number.isSafeInteger(value)) return unsafeIntegerProblem(path)
+  if (typeof value === 'number' && !row.allowsFraction && !Number.isSafeInteger(value))
+    return unsafeIntegerProblem(path)
   const least = labMinimumOf(row)
   if (least === undefined || Number(value) >= least.value) return undefined
   const what = `Kafka accepts this value, but the simulator does not. ${least.because}.`
@@ -96,7 +104,8 @@ const brokerMinimums: { readonly [key: string]: LabMinimum } = {
   'broker.heartbeat.interval.ms': { value: 1, because: 'A broker would send heartbeats without a pause' },
 }
 
-function labMinimumOf({ key, component, min }: SettingRow): LabMinimum | undefined {
+function labMinimumOf({ key, component, min, client }: SettingRow): LabMinimum | undefined {
+  if (client) return undefined
   if (component === 'group' || (component === 'cluster' && key in groupMinimums)) return groupMinimums[key]
   if (min !== undefined) return undefined
   if (component === 'topic') return partitionMinimums[key]
@@ -107,9 +116,21 @@ function unsafeIntegerProblem(path: string): Problem {
   return { path, what: 'This number is too large to be read exactly.', hint: 'Write it in quotes.', kafka: 'accepts' }
 }
 
-/** The problem of a setting that a release does not have. */
-export function notInRelease(kafka: string, key: string, path: string, component?: Component): Problem {
+/** The problem of a setting that a release or a client does not have. */
+export function notInRelease(
+  of: string | ClientChoice,
+  key: string,
+  path: string,
+  component: Component = 'producer',
+): Problem {
+  const choice = typeof of === 'string' ? { kafka: of } : of
+  const { kafka } = choice
   const row = settingInAnyRelease(key, component)
+  const role = roleOfSetting(settingIdOf(key), component)
+  if (row && role && usesLibrdkafka(choice, role))
+    return { path, what: `librdkafka does not have ${key}.`, hint: 'Remove it, or choose the Java client.' }
+  if (!row && nativeSettingIn(key, component))
+    return { path, what: `Only librdkafka has ${key}.`, hint: 'Remove it, or choose that client.' }
   const what = row
     ? `${key} is not in ${releaseName(kafka)} (${describeAvailability(key, component)}).`
     : 'This setting is not supported in this lab.'
@@ -121,32 +142,33 @@ export function notInRelease(kafka: string, key: string, path: string, component
 
 /** Parses the text of a setting field without changing the variant. Accepts unusual values that Kafka accepts. */
 export function parseSetting(
-  variant: Pick<Variant, 'kafka' | 'config'>,
-  key: string,
+  variant: Pick<Variant, 'kafka' | 'clients' | 'config'>,
+  id: string,
   text: string,
-  path: string = key,
+  path: string = id,
   component: Component = 'producer',
 ): Parsed<Value> {
-  const row = settingOf(variant.kafka, key, component)
-  if (!row) return { problem: notInRelease(variant.kafka, key, path, component) }
-  const parsed = row.words ? { value: wordIn(row, text) } : parseSettingNumber(text, key, key, path)
+  const row = settingOf(variant, id, component)
+  if (!row) return { problem: notInRelease(variant, id, path, component) }
+  const { key } = row
+  const parsed = row.words ? { value: wordIn(row, text) } : parseSettingNumber(text, key, key, path, row.allowsFraction)
   // Kafka also rejects text that is not a number (ConfigDef.parseType).
   if ('problem' in parsed) return { problem: { ...parsed.problem, kafka: 'refuses' } }
   const { value } = parsed
   const given = { ...propertiesOf(variant.config, component), [key]: value }
-  const problem = settingProblem(row, value, path) ?? conflictProblem(variant.kafka, component, given, key, path)
+  const problem = settingProblem(row, value, path) ?? conflictProblem(variant, component, given, key, path)
   return problem ? { problem } : { value }
 }
 
 /** The problem with the value of `key`, if Kafka rejects it because of the other settings in `given`. */
 export function conflictProblem(
-  kafka: string,
+  of: string | ClientChoice,
   component: Component,
   given: Properties,
   key: string,
   path: string,
 ): Problem | undefined {
-  const { fields } = validateWithMessages(kafka, given, component)
+  const { fields } = validateWithMessages(of, given, component)
   const rejected = fields.find((field) => field.key === key && field.verdict === 'rejected')
   return (
     rejected && {
@@ -170,6 +192,7 @@ const smallerKeys: { readonly [refusal: string]: readonly string[] | undefined }
 
 /** How to fix a value that Kafka rejects because of other settings. */
 function rejectionHint({ refusal, key }: ExplainedField): string {
+  if (refusal === 'native conflict') return 'Change one of the 2 settings.'
   if (refusal === 'ordering') return `Use a whole number of at least ${FETCH_WAIT_MAX}.`
   if (refusal === 'X4' && key.startsWith('group.')) return 'Set the heartbeat interval lower than the session timeout.'
   if (refusal === 'X4') return 'Set heartbeat.interval.ms lower than session.timeout.ms.'
@@ -190,9 +213,19 @@ function wordIn(row: SettingRow, text: string): string {
  * Reads the number of a setting, with a problem about `name`. A number that a double cannot hold exactly, such as
  * Long.MAX_VALUE, stays text.
  */
-export function parseSettingNumber(text: string, name: string, key: string, path: string): Parsed<Value> {
-  const parsed = parseTypedNumber(text, { name, unit: unitOfSetting(key) }, path)
-  if ('problem' in parsed || Number.isSafeInteger(parsed.value)) return parsed
+export function parseSettingNumber(
+  text: string,
+  name: string,
+  key: string,
+  path: string,
+  allowsFraction = false,
+): Parsed<Value> {
+  const parsed = parseTypedNumber(
+    text,
+    { name, unit: unitOfSetting(key), ...(allowsFraction && { allowsFraction }) },
+    path,
+  )
+  if ('problem' in parsed || Math.abs(parsed.value) <= Number.MAX_SAFE_INTEGER) return parsed
   const digits = text.replace(/[^\d-]/g, '')
   return { value: Number(digits) === parsed.value ? digits : String(BigInt(parsed.value)) }
 }

@@ -1,5 +1,6 @@
 // The schema of a lab's variants.
 
+import { clientRoles, clients } from '../../kafka/clients.ts'
 import { exactVersions, minorOf, newestVersion, patchesOf, seriesOf } from '../../kafka/versions.ts'
 import { overrideFields } from '../declared/world.ts'
 import type { Schema } from '../fields/field.ts'
@@ -42,6 +43,10 @@ export function variantsSchema(lab: Lab, texts: AllSwitchTexts): Schema {
       ...versionSchema(lab),
       default: DEFAULT_FILE_RELEASE,
     }),
+    clients: described(
+      'The client libraries. The default is "targets", or else the Java client of the release.',
+      objectSchema(Object.fromEntries(clientRoles.map((role) => [role, { enum: clients }]))),
+    ),
     config: configSchema(lab),
     knobs: described('The behavior switches that differ from the release.', objectSchema(Object.fromEntries(switches))),
     world: described('A different cluster or network for this variant.', objectSchema(Object.fromEntries(overrides))),

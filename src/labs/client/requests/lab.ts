@@ -26,6 +26,7 @@ export const lab: Lab = {
   name: 'requests',
   title: 'Requests',
   workloads: { produce: 'producer', consumer: 'consumer', admin: 'admin' },
+  clientRoles: ({ kind }) => (kind === 'produce' ? ['producer'] : []),
   workload: requestWorkload,
   switches: requestSwitches,
   measures: requestMeasures,

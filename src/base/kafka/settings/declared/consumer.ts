@@ -1,6 +1,6 @@
 // The settings that only the consumers of a cluster have.
 
-import { consumerKey, prefixedKeys } from '../consumerKeys.ts'
+import { consumerKey, prefixedIds } from '../consumerKeys.ts'
 import { clientSettings } from './client.ts'
 import { type DeclaredSettings, MINUTE, type Setting } from './setting.ts'
 
@@ -8,7 +8,7 @@ const main = ['request.timeout.ms', 'metadata.max.age.ms']
 
 export const consumerSettings: DeclaredSettings = {
   ...Object.fromEntries(
-    prefixedKeys.map((key): [string, Setting] => [
+    prefixedIds.map((key): [string, Setting] => [
       consumerKey(key),
       {
         ...clientSettings[key],

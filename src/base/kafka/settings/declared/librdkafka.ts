@@ -1,0 +1,33 @@
+// The settings that only librdkafka has. Its other settings share the declaration of their id (nativeKeys.ts).
+
+import { consumerKey } from '../consumerKeys.ts'
+import { ACK_TIMEOUT_KEY, API_VERSION_TIMEOUT_KEY, QUEUE_RECORDS_KEY } from '../nativeKeys.ts'
+import { type DeclaredSettings, MINUTE } from './setting.ts'
+
+export const librdkafkaSettings: DeclaredSettings = {
+  [API_VERSION_TIMEOUT_KEY]: {
+    label: 'ApiVersions timeout',
+    labs: { client: 'main', requests: 'advanced', failover: 'advanced' },
+    unit: 'ms',
+    slider: [100, MINUTE],
+  },
+  [consumerKey(API_VERSION_TIMEOUT_KEY)]: {
+    label: 'Consumer ApiVersions timeout',
+    labs: { failover: 'advanced' },
+    isOfGroup: true,
+    unit: 'ms',
+    slider: [100, MINUTE],
+  },
+  [ACK_TIMEOUT_KEY]: {
+    label: 'Acknowledgment timeout',
+    labs: { requests: 'advanced', failover: 'advanced' },
+    unit: 'ms',
+    slider: [100, 5 * MINUTE],
+  },
+  [QUEUE_RECORDS_KEY]: {
+    label: 'Records in the queue',
+    labs: { requests: 'main', failover: 'advanced' },
+    unit: 'records',
+    slider: [1, 1_000_000],
+  },
+}

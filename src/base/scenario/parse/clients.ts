@@ -1,0 +1,54 @@
+// Reads a variant's clients, and migrates the scenarios that named librdkafka only in `targets`.
+//
+// Up to 1.4, the Java client simulated librdkafka. A scenario stored Java's keys, and `targets` had the 3 values that
+// Java lacks. So a role that has librdkafka only through `targets` is read as a Java client, and then converted:
+// request.timeout.ms=5000 becomes socket.timeout.ms=5000. The result has its own `clients`, so this happens only once.
+
+import { type ClientRole, type Clients, clientRoles, clients, usesLibrdkafka } from '../../kafka/clients.ts'
+import { ACK_TIMEOUT_KEY, QUEUE_RECORDS_KEY } from '../../kafka/settings/nativeKeys.ts'
+import type { Values } from '../edit/clientSettings.ts'
+import type { Scenario } from '../scenario.ts'
+import { childPath, type Reader } from './reader.ts'
+
+/** The clients that a variant names. `roles` are those that it can choose. */
+export function readClients(input: unknown, path: string, roles: readonly ClientRole[], reader: Reader): Clients {
+  const fields = reader.fields(input, path, clientRoles)
+  const entries = clientRoles.flatMap((role) => {
+    if (!fields?.has(role)) return []
+    const at = childPath(path, role)
+    const client = reader.oneOf(fields.get(role), at, clients)
+    if (client === 'librdkafka' && !roles.includes(role))
+      reader.add(
+        at,
+        `This workload cannot run librdkafka as its ${role}.`,
+        'Remove it. A producer can use librdkafka in Connections and Requests, and both clients can in Failover.',
+      )
+    return client && roles.includes(role) ? [[role, client]] : []
+  })
+  return Object.fromEntries(entries)
+}
+
+type Targets = NonNullable<Scenario['targets']>
+
+/** The values of a librdkafka producer, with those that `targets` has for it. */
+export function withValuesOfTargets(values: Values, { ackTimeout, socketTimeout, queueRecords }: Targets): Values {
+  const room = Number(values['message.timeout.ms']) - Number(values['linger.ms'] ?? 5)
+  const stored = Number(values['socket.timeout.ms'] ?? room)
+  // The Java producer needed a request timeout that fits into the delivery timeout. Nobody had set that value.
+  const isShortened = socketTimeout !== undefined && stored === room && stored < socketTimeout
+  return {
+    ...(ackTimeout !== undefined && { [ACK_TIMEOUT_KEY]: ackTimeout }),
+    ...(queueRecords !== undefined && { [QUEUE_RECORDS_KEY]: queueRecords }),
+    ...(socketTimeout !== undefined && { 'socket.timeout.ms': socketTimeout }),
+    ...values,
+    ...(isShortened && { 'socket.timeout.ms': socketTimeout }),
+  }
+}
+
+/** The scenario without the values of `targets` that its librdkafka producers have taken. */
+export function withoutMovedTargets(scenario: Scenario): Scenario {
+  if (!scenario.targets?.producer || !scenario.variants.some((each) => usesLibrdkafka(each, 'producer')))
+    return scenario
+  const { ackTimeout: _, socketTimeout: __, queueRecords: ___, ...targets } = scenario.targets
+  return { ...scenario, targets }
+}
