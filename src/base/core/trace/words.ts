@@ -241,6 +241,13 @@ const list = [
   'no consumer',
   'kill controller',
   'cut controller',
+  // The errors that librdkafka reports itself.
+  '_MSG_TIMED_OUT',
+  '_QUEUE_FULL',
+  '_TRANSPORT',
+  '_PURGE_QUEUE',
+  '_PURGE_INFLIGHT',
+  '_UNKNOWN_TOPIC',
 ] as const
 
 /** A string that a trace can contain. */
