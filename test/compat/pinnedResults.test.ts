@@ -9,6 +9,7 @@ const withRareInputs = (scenario, kinds) => ({
   ...scenario,
   variants: scenario.variants.map((variant) => ({
     ...variant,
+    clients: { producer: 'librdkafka' },
     config: { ...variant.config, cluster: { ...variant.config.cluster, 'offsets.topic.replication.factor': 9 } },
   })),
   until: 'auto',

@@ -1,5 +1,6 @@
 // The corrected rules that changed results, oldest first. A result check stores the length of this list, so only append.
 
+import { usesLibrdkafka } from '../../base/kafka/clients.ts'
 import { releaseById } from '../../base/kafka/releases.ts'
 import { compareVersions } from '../../base/kafka/versions.ts'
 import type { Scenario, Variant, Workload, World } from '../../base/scenario/scenario.ts'
@@ -363,6 +364,12 @@ export const corrections: readonly Correction[] = [
     id: 'successor-backoff-count',
     text: 'The backoff after an EndQuorumEpoch with a higher epoch does not count as an expired fetch timer.',
     labs: ['quorum'],
+  },
+  {
+    id: 'librdkafka-rules',
+    text: 'A librdkafka client now runs by its own rules and with its own defaults. Before, the Java client stood in for it.',
+    labs: ['client', 'requests', 'failover'],
+    needs: [(variant) => usesLibrdkafka(variant, 'producer') || usesLibrdkafka(variant, 'consumers')],
   },
 ]
 

@@ -1,3 +1,4 @@
+import { documentedKeyOf } from '../../base/kafka/settings/nativeKeys.ts'
 import { formerNames } from '../../base/kafka/settings/settings.ts'
 import { effectiveValueOf } from '../../base/kafka/settings/validation.ts'
 import { componentOf } from '../../base/scenario/labs.ts'
@@ -10,5 +11,5 @@ export function settingValue(scenario: Scenario, variant: number, key: string): 
   const component = componentOf(scenario.world.workload)
   const find = (name: string | undefined) => (name && spec ? effectiveValueOf(spec, name, component) : undefined)
   const found = find(key) ?? find(formerNames[key])
-  return found && { key: found.key, value: String(found.value), origin: found.origin }
+  return found && { key: documentedKeyOf(found.key), value: String(found.value), origin: found.origin }
 }

@@ -12,6 +12,8 @@ import type { Trace } from '../core/trace/trace.ts'
 export type RunInput = object & {
   /** True if more than its `seed` depends on the seed, so that another seed needs another input. */
   readonly isCompiledForSeed?: boolean
+  /** The clients that the variant has chosen. `planOf` adds them, and its trace gets them. */
+  readonly chosenClients?: NonNullable<Trace['clients']>
 }
 
 export type LabEngine = {

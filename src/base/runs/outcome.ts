@@ -167,7 +167,7 @@ export class Runner {
       yield step
       for (; !simulation.advance(ENTRIES_PER_STEP); run.entries += ENTRIES_PER_STEP) yield step
       const { trace } = simulation.finish()
-      traces.push(trace)
+      traces.push(input.chosenClients ? Object.assign(trace, { clients: input.chosenClients }) : trace)
       runs[variant] = trace.rows * inputs.length <= (this.plan.maxRows ?? limits.rows) ? run : undefined
       // Budgets count a complete run, or a faster trial would only lead to more cases. The estimate is rounded down.
       const omitted = ENTRIES_PER_STEP * Math.floor((simulation.omittedEvents?.() ?? 0) / ENTRIES_PER_STEP)

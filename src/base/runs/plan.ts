@@ -55,7 +55,10 @@ export function planOf(
 ): Plan {
   const { lab, until, variants } = scenario
   const inputsOf = (of: Scenario, most = rowLimit): RunInput[] =>
-    variants.map((_, variant) => model.compile(of, variant, most))
+    variants.map(({ clients }, variant) => {
+      const input = model.compile(of, variant, most)
+      return clients ? { chosenClients: clients, ...input } : input
+    })
   const { scenario: cheapest = scenario, exactEvents = 0 } = model.reductionOf?.(scenario) ?? {}
   const inputs = inputsOf(cheapest)
   return {

@@ -4,7 +4,7 @@ import type { Snapshot } from '../../analysis/export/snapshot.ts'
 import { type Summary, summaryOf } from '../../analysis/export/summary.ts'
 import { headlineText } from '../../analysis/results/headline/headline.ts'
 import { headContentOf } from '../../analysis/results/headline/heads.ts'
-import { COVERAGE, textsOf } from '../../analysis/results/notes/note.ts'
+import { isCoverage, textsOf } from '../../analysis/results/notes/note.ts'
 import { shownTab } from '../../analysis/results/picture/shownTab.ts'
 import { hasSteps, type StepRun } from '../../analysis/results/steps/stepRun.ts'
 import { toPlainText } from '../../base/core/text/richText.ts'
@@ -40,7 +40,7 @@ export const DEFAULT_WIDTH = 1000
 export function toSvg(snapshot: Snapshot, { theme = 'light', width = DEFAULT_WIDTH }: SvgOptions = {}): SvgImage {
   const sheet = sheetOf(theme, width)
   const summary = summaryOf(snapshot)
-  const setup = [...summary.setup, ...textsOf(summary.notes.filter(({ id }) => id === COVERAGE))]
+  const setup = [...summary.setup, ...textsOf(summary.notes.filter(isCoverage))]
   const answer = shownAnswerOf(snapshot, summary)
   const described = hidesFuture(snapshot) ? { title: summary.title, headline: headlineText(answer) } : summary
   return svgOf(sheet, described, [

@@ -11,10 +11,12 @@ import { compileConnections } from '../../models/client/compile/compile.ts'
 import type { ClientInput } from '../../models/client/compile/world.ts'
 import { causeChainOf } from '../../models/client/explain/causes.ts'
 import { decidingSettingOf } from '../../models/client/explain/decidingSetting.ts'
+import { librdkafkaNotes } from '../../models/client/explain/librdkafkaNote.ts'
 import { connectionMachines } from '../../models/client/explain/machines.ts'
 import { messageOf } from '../../models/client/explain/messageType.ts'
 import { clientMilestoneOf } from '../../models/client/explain/milestones.ts'
 import { notable, notableOf } from '../../models/client/explain/notable.ts'
+import { ruleTextIn } from '../../models/client/explain/ruleTextIn.ts'
 import { describeClientEvent } from '../../models/client/explain/sentences.ts'
 import { settingInForce } from '../../models/client/explain/settingValue.ts'
 import { snapText } from '../../models/client/explain/snapText.ts'
@@ -26,7 +28,6 @@ import { describeLastingStall } from '../../models/client/results/stalledHandsha
 import { withRespondingNode } from '../../models/client/results/waits.ts'
 import { clientExchanges } from '../../models/client/timers/exchange.ts'
 import { clientTimers } from '../../models/client/timers/timers.ts'
-import { clientRuleText } from '../../models/client/trace/ruleTexts.ts'
 import { answers } from './answers.ts'
 import { clientLanes } from './lanes/client.ts'
 import { remedies } from './remedies.ts'
@@ -43,7 +44,7 @@ const events: LabEvents = {
   decided: decidingSettingOf,
   milestoneOf: clientMilestoneOf,
   symptomOf,
-  ruleText: (trace, row) => clientRuleText(ruleOf(trace, row)),
+  ruleText: (trace, row) => ruleTextIn(trace, ruleOf(trace, row)),
 
   topics: topics.filter((topic) => topic !== 'batches'),
   topicOf,
@@ -74,7 +75,7 @@ export const model: LabModel = {
   resultOf: connectionResult,
   statements,
   answers,
-  notes: (trace) => asNotes([describeLastingStall(trace)]),
+  notes: (trace) => [...asNotes([describeLastingStall(trace)]), ...librdkafkaNotes(trace)],
   verification: ({ world: { workload } }) => ({
     // The default of reconnect.backoff.max.ms.
     period: 1000,

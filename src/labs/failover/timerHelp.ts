@@ -1,9 +1,12 @@
 // The texts of the timers in timers.ts. Those of the producer and of the group come from their models.
 
 import type { TimerExample, TimerHelp, TimerHelps } from '../../base/core/timerHelp.ts'
+import { usesLibrdkafka } from '../../base/kafka/clients.ts'
+import { keyFor } from '../../base/kafka/vocabulary.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import { variantOf } from '../../base/scenario/variantWorld.ts'
 import { timerHelp as clientTimerHelp } from '../../models/client/timers/help/timerHelp.ts'
+import { librdkafkaGroupHelp } from '../../models/group/timerHelp/librdkafka.ts'
 import { groupTimerHelp } from '../../models/group/timerHelp/timerHelp.ts'
 import type { ClusterBehavior } from './behavior/behavior.ts'
 import { compileWithGroup } from './consumers/compile.ts'
@@ -28,19 +31,25 @@ const example = (preset: string, variant: number, measure: string, text: string)
 export function timerHelp(scenario: Scenario, variant: number): TimerHelps {
   const cheapest = reductionOf(scenario)?.scenario ?? scenario
   const { behavior, group } = (hasConsumers(scenario) ? compileWithGroup : compile)(cheapest, variant)
-  const { kafka } = variantOf(scenario, variant)
+  const spec = variantOf(scenario, variant)
+  const isLibrdkafka = usesLibrdkafka(spec, 'consumers')
+  const deliveryKey = keyFor(spec, 'delivery.timeout.ms')
   const { request, setup } = clientTimerHelp(scenario, variant, 'consumer')
   const ofProducer = clientTimerHelp(scenario, variant)
   const own: TimerHelps<FailoverTimerId> = {
     ...sameInEachRelease,
-    'broker-session': behavior.mode === 'KRaft' ? kraftSessionHelp(behavior) : zookeeperSessionHelp,
+    'broker-session':
+      behavior.mode === 'KRaft' ? kraftSessionHelp(behavior, deliveryKey) : zookeeperSessionHelp(deliveryKey),
+    'replica-lag': replicaLagHelp(deliveryKey),
     'broker-heartbeat': heartbeatHelp(behavior),
     'consumer-request': {
       ...request,
-      relation:
-        'It must cover fetch.max.wait.ms. A fetch at a frozen broker waits this long, even if the partition has a new leader.',
+      ...(isLibrdkafka && { expiry: 'The consumer closes the connection, which fails all requests on it.' }),
+      relation: `${isLibrdkafka ? 'A fetch gets fetch.wait.max.ms more' : 'It must cover fetch.max.wait.ms'}. A fetch at a frozen broker waits this long, even if the partition has a new leader.`,
       tooShort: undefined,
-      tooLong: example('consumers-frozen-leader', 0, 'readGap', 'A consumer waits for a frozen leader'),
+      tooLong: isLibrdkafka
+        ? undefined
+        : example('consumers-frozen-leader', 0, 'readGap', 'A consumer waits for a frozen leader'),
     },
     'consumer-setup': {
       ...setup,
@@ -48,23 +57,26 @@ export function timerHelp(scenario: Scenario, variant: number): TimerHelps {
       tooLong: setup.tooLong && { ...setup.tooLong, timer: 'setup' },
     },
   }
-  const relation = `${ofProducer.request.relation} ${BROKER_TIMES_OUT}`
+  const relation = ofProducer.request.relation + (usesLibrdkafka(spec, 'producer') ? '' : ` ${BROKER_TIMES_OUT}`)
+  const ofGroup = group && groupTimerHelp(group.world, spec.kafka)
   return {
     ...ofProducer,
     request: { ...ofProducer.request, relation },
-    ...(group && groupTimerHelp(group.world, kafka)),
+    ...(ofGroup && isLibrdkafka ? librdkafkaGroupHelp(ofGroup, group.world.config.protocol !== 'consumer') : ofGroup),
     ...own,
   }
 }
 
-const kraftSessionHelp = ({ periodicFencing, sessionOutlivesFencing }: ClusterBehavior): TimerHelp => ({
+const kraftSessionHelp = (
+  { periodicFencing, sessionOutlivesFencing }: ClusterBehavior,
+  deliveryKey: string,
+): TimerHelp => ({
   starts: 'again when the active controller gets a heartbeat from the broker. A new controller starts it anew.',
   stops: sessionOutlivesFencing
     ? 'only when it expires. It runs on after a closed connection, and even after a controlled shutdown.'
     : 'when a controlled shutdown completes. A closed connection does not stop it.',
   expiry: `The controller fences the broker, removes it from the ISRs, and elects new leaders.${periodicFencing ? ' It notices that up to an eighth of the timeout late.' : ''}`,
-  relation:
-    'It should cover several heartbeats, which come every broker.heartbeat.interval.ms. The controller’s value counts. A producer’s delivery.timeout.ms must outlast it, or records fail before there is a new leader.',
+  relation: `It should cover several heartbeats, which come every broker.heartbeat.interval.ms. The controller’s value counts. A producer’s ${deliveryKey} must outlast it, or records fail before there is a new leader.`,
   log: `Fencing broker 1 ${periodicFencing ? 'at epoch 12 ' : ''}because its session has timed out.`,
   ...kip631,
   source: 'ReplicationControlManager.maybeFenceOneStaleBroker',
@@ -72,18 +84,17 @@ const kraftSessionHelp = ({ periodicFencing, sessionOutlivesFencing }: ClusterBe
   tooLong: example('killed-or-shut-down', 0, 'outage', 'Writes wait for a killed leader'),
 })
 
-const zookeeperSessionHelp: TimerHelp = {
+const zookeeperSessionHelp = (deliveryKey: string): TimerHelp => ({
   starts: 'again when ZooKeeper gets a request or a ping from the broker.',
   stops: 'when the broker shuts down. A closed connection does not stop it.',
   expiry: 'ZooKeeper deletes the broker’s registration. The controller then elects new leaders.',
-  relation:
-    'An idle broker sends a ping after a third of it. ZooKeeper limits it to between 2 and 20 times its tickTime. A producer’s delivery.timeout.ms must outlast it.',
+  relation: `An idle broker sends a ping after a third of it. ZooKeeper limits it to between 2 and 20 times its tickTime. A producer’s ${deliveryKey} must outlast it.`,
   log: '[ZooKeeperClient Kafka server] Session expired.',
   since: 'Kafka 0.8',
   source: 'SessionTrackerImpl.run in ZooKeeper; KafkaController.onBrokerFailure',
   sourceIn: null,
   tooLong: example('zookeeper-or-kraft', 0, 'outage', 'Writes wait for a killed leader'),
-}
+})
 
 const heartbeatLimits: { readonly [limit in ClusterBehavior['heartbeatTimeout']]: string } = {
   'socket timeout': 'controller.socket.timeout.ms',
@@ -103,19 +114,19 @@ const heartbeatHelp = ({ heartbeatTimeout }: ClusterBehavior): TimerHelp => ({
   source: 'BrokerServer.startup; NodeToControllerRequestThread.generateRequests',
 })
 
+const replicaLagHelp = (deliveryKey: string): TimerHelp => ({
+  starts: 'at the last moment at which the follower had all records of the leader.',
+  stops: 'when the follower catches up, or leaves the ISR because its session has expired.',
+  expiry:
+    'The leader has the follower removed from the ISR. It checks every half of this time, so that can take 1.5 times as long.',
+  relation: `Writes with acks=all wait for each follower in the ISR, whatever min.insync.replicas says. They time out and are retried if request.timeout.ms ends first. They fail if ${deliveryKey} does.`,
+  log: '[Partition orders-0 broker=1] Shrinking ISR from 1,2,3 to 1,3.',
+  since: 'Kafka 0.8',
+  source: 'Partition.maybeShrinkIsr',
+  tooLong: example('follower-fails', 1, 'outage', 'A follower that cannot fetch stops all writes'),
+})
+
 const sameInEachRelease = {
-  'replica-lag': {
-    starts: 'at the last moment at which the follower had all records of the leader.',
-    stops: 'when the follower catches up, or leaves the ISR because its session has expired.',
-    expiry:
-      'The leader has the follower removed from the ISR. It checks every half of this time, so that can take 1.5 times as long.',
-    relation:
-      'Writes with acks=all wait for each follower in the ISR, whatever min.insync.replicas says. They time out and are retried if request.timeout.ms ends first. They fail if delivery.timeout.ms does.',
-    log: '[Partition orders-0 broker=1] Shrinking ISR from 1,2,3 to 1,3.',
-    since: 'Kafka 0.8',
-    source: 'Partition.maybeShrinkIsr',
-    tooLong: example('follower-fails', 1, 'outage', 'A follower that cannot fetch stops all writes'),
-  },
   'quorum-fetch': {
     starts: 'again when a standby controller gets a Fetch response from the active one.',
     stops: 'when there is a new active controller.',

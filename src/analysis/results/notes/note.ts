@@ -53,6 +53,12 @@ export const asNotes = (entries: readonly (LabNote | RichText | string | false |
 /** The id of the note about what no recording of real Kafka has. */
 export const COVERAGE = 'coverage'
 
+/** The id of the note about how close a run of librdkafka is to the real client. */
+export const LIBRDKAFKA_BASIS = 'librdkafka'
+
+/** Whether a note says what the simulation is based on. */
+export const isCoverage = ({ id }: Note): boolean => id === COVERAGE || id === LIBRDKAFKA_BASIS
+
 /** Whether a note continues the headline. */
 export const isOfHeadline = ({ id }: Note): boolean => id === 'headline'
 
@@ -62,7 +68,7 @@ export const isMethod = ({ level }: Pick<Partial<Note>, 'level'>): boolean => le
 export const isCaveat = (note: Note): boolean => !isMethod(note) && !isOfHeadline(note)
 
 /** The selection for an output without a section on method. */
-export const isCaveatOrCoverage = (note: Note): boolean => isCaveat(note) || note.id === COVERAGE
+export const isCaveatOrCoverage = (note: Note): boolean => isCaveat(note) || isCoverage(note)
 
 export const textsOf = (notes: readonly Pick<Note, 'text'>[]): string[] => notes.map(({ text }) => toPlainText(text))
 

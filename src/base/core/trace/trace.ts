@@ -75,6 +75,8 @@ export type Trace = {
   readonly series?: { readonly [name: string]: readonly number[] }
   /** The periods of timers that the rows do not show (periodLog.ts). A trial has none, and no digest covers them. */
   readonly periods?: readonly TimerPeriod[] | undefined
+  /** The clients that its variant has chosen, whose words describe the events. No digest covers them. */
+  readonly clients?: { readonly [role in 'producer' | 'consumers']?: 'java' | 'librdkafka' }
   /** Only a reduced run has it. */
   readonly reduction?: {
     /** The most records that a simulated one stands for. */

@@ -1,7 +1,7 @@
 // What a client does for its application, and what that waits for. Times are in ms.
 
 import { memoize } from '../../../base/core/memoize.ts'
-import { withArticle } from '../../../base/core/text/grammar.ts'
+import { errorPhrase, isError } from '../../../base/kafka/vocabulary.ts'
 import type { Activity, ActivityState } from '../../../drawing/cluster/cluster.ts'
 import { ascending } from '../../../drawing/cluster/history.ts'
 import { firstToExpire } from '../../../drawing/cluster/timers.ts'
@@ -53,10 +53,10 @@ function outcomeAt({ calls, queues, role }: Client, at: number): ActivityState {
   const { ended, isClosed } = calls.at(at)
   const exception = queues.map((each) => each.at(at).exception).find(Boolean)
   if (isClosed) return { label: 'closed', tone: 'plain', says: 'The producer is closed' }
-  if (exception) return { label: 'records fail', tone: 'failed', says: `Records fail with ${withArticle(exception)}` }
+  if (exception) return { label: 'records fail', tone: 'failed', says: `Records fail with ${errorPhrase(exception)}` }
   if (queues.length > 0) return { label: 'working', tone: 'healthy', says: 'No record is delayed' }
-  if (ended?.outcome.endsWith('Exception'))
-    return { label: 'failed', tone: 'failed', says: `${ended.name} has failed with ${withArticle(ended.outcome)}` }
+  if (ended && isError(ended.outcome))
+    return { label: 'failed', tone: 'failed', says: `${ended.name} has failed with ${errorPhrase(ended.outcome)}` }
   return { label: 'working', tone: 'healthy', says: ended ? `${ended.name} has returned` : `The ${role} does not wait` }
 }
 

@@ -1,9 +1,10 @@
 // The card of a client: its application, the Kafka client and the kernel, each with its wait and its timers.
 
 import { formatResultDuration } from '../../../base/core/text/duration.ts'
-import { capitalize, formatCount, withArticle } from '../../../base/core/text/grammar.ts'
+import { capitalize, formatCount } from '../../../base/core/text/grammar.ts'
 import { formatNumber } from '../../../base/core/text/number.ts'
 import { sysctlNames } from '../../../base/kafka/kernel/sysctls.ts'
+import { errorPhrase, isError } from '../../../base/kafka/vocabulary.ts'
 import type { Card, CardRow, RunningTimer, TextRow, TimerRow, Words } from '../../../drawing/cluster/card.ts'
 import { messageOf } from '../../../models/client/explain/messageType.ts'
 import type { Queue } from './applicationHistory.ts'
@@ -99,13 +100,13 @@ function outcomeWords({ calls, keepsSending, world }: Client, queues: readonly Q
   if (exception) return [`A record failed: ${exception}`, exception, 'A record failed']
   if (isClosed) return 'close() returned'
   if (succeeded > 0) return [`${formatCount(succeeded, 'record')} succeeded`, `${formatNumber(succeeded)} succeeded`]
-  if (ended?.name === 'send()' && ended.outcome.endsWith('Exception'))
+  if (ended?.name === 'send()' && isError(ended.outcome))
     return [
-      `send() returned a future with ${withArticle(ended.outcome)}`,
+      `send() returned a future with ${errorPhrase(ended.outcome)}`,
       'send() returned a failed future',
       'The future failed',
     ]
-  if (ended?.outcome.endsWith('Exception'))
+  if (ended && isError(ended.outcome))
     return [`${ended.name} failed: ${ended.outcome}`, `${ended.name} failed`, 'The call failed']
   if (ended) return [`${ended.name} returned${ended.outcome === 'empty result' ? ' nothing' : ''}`, 'The call returned']
   const leader = world.hosts.find(({ broker }) => broker !== undefined && broker === world.caller.leader)

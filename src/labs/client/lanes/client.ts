@@ -75,7 +75,7 @@ function periodsAndStateOf(
 
 class ClientLanePass implements RowPass {
   private readonly caller = new CallerLane()
-  private readonly loop = new PollLoopLane()
+  private readonly loop: PollLoopLane
   private readonly brokers: BrokerLane[] = []
   /** Indexed by subject. Undefined for subjects that are neither a broker nor a connection. */
   private readonly lanes: (BrokerLane | undefined)[] = []
@@ -95,6 +95,7 @@ class ClientLanePass implements RowPass {
   ) {
     const { world } = input
     this.world = world
+    this.loop = new PollLoopLane(trace)
     this.periods = clientPeriods(trace, input)
     this.drops = this.periods.filter(({ timer, end }) => timer === 'idle-limit' && end === 'expired')
     for (const [subject, history] of connectionsOf(trace, world).entries()) {

@@ -6,6 +6,7 @@ import type { Lane, Tone } from '../../../base/core/lanes/lane.ts'
 import { formatDuration } from '../../../base/core/text/duration.ts'
 import { formatNumber } from '../../../base/core/text/number.ts'
 import { rules } from '../../../base/core/trace/rules.ts'
+import { keyFor, type WithClients } from '../../../base/kafka/vocabulary.ts'
 import * as producerRule from '../../../models/client/trace/producerRules.ts'
 import * as rule from '../../../models/client/trace/rules.ts'
 
@@ -27,11 +28,12 @@ const toneOf = (why: number): Tone => {
   return rules[why]?.owner === 'setting' ? 'setting' : 'plain'
 }
 
-function labelOf(why: number, timeout: number, times: number): string {
+function labelOf(trace: WithClients, why: number, timeout: number, times: number): string {
   if (why === producerRule.WAIT_BUSY) return 'busy loop'
   const isBounded = Number.isFinite(timeout) && why !== rule.WAIT_RESPONSE
   const wait = isBounded ? `${times === 1 ? 'waits up to' : 'polls every'} ${formatDuration(timeout)}` : 'waits'
-  const reason = rules[why]?.setting ?? waitLabels.get(why)
+  const setting = rules[why]?.setting
+  const reason = setting ? keyFor(trace, setting) : waitLabels.get(why)
   return `${wait}${reason ? ` · ${reason}` : ''}${times > 1 ? ` · ${formatNumber(times)} times` : ''}`
 }
 
@@ -50,6 +52,8 @@ export class PollLoopLane {
   private spanTimeout = 0
   private times = 0
   private ranOut = false
+
+  constructor(private readonly trace: WithClients) {}
 
   /** Handles a POLL row, which also ends the previous wait. */
   onPoll(at: number, row: number, why: number, timeout: number, wakesAt: number): void {
@@ -109,6 +113,6 @@ export class PollLoopLane {
   private labelLastSpan(): void {
     const { spans, spanWhy } = this
     if (spanWhy < 0) return
-    spans.setToneAndLabel(spans.length - 1, toneOf(spanWhy), labelOf(spanWhy, this.spanTimeout, this.times))
+    spans.setToneAndLabel(spans.length - 1, toneOf(spanWhy), labelOf(this.trace, spanWhy, this.spanTimeout, this.times))
   }
 }

@@ -7,6 +7,7 @@ import type { RichText } from '../../../base/core/text/richText.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import type { ClientInput } from '../../../models/client/compile/world.ts'
 import { causeChainOf } from '../../../models/client/explain/causes.ts'
+import { librdkafkaNotes } from '../../../models/client/explain/librdkafkaNote.ts'
 import { decidedForRecords } from '../../../models/client/explain/requests/decidingSetting.ts'
 import { recordCause } from '../../../models/client/explain/requests/recordCause.ts'
 import { requestRuleTexts } from '../../../models/client/explain/requests/ruleTexts.ts'
@@ -49,6 +50,7 @@ export const model: LabModel = {
     ...consumerLimitNotes(trace, scenario, variant),
     ...leaderNotes(trace, scenario, variant),
     ...incidentNotes(trace, scenario, variant),
+    ...librdkafkaNotes(trace),
   ],
   waits: (trace, scenario, variant) => waitsOf(trace, clientTimers(scenario, variant)),
   exchangeOf: clientExchanges((scenario, variant) => clientInputOf(scenario, variant).world),

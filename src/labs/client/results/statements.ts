@@ -13,6 +13,7 @@ import { rules } from '../../../base/core/trace/rules.ts'
 import type { Trace } from '../../../base/core/trace/trace.ts'
 import { fieldOf, hasRule, rowsOfKind, ruleOf } from '../../../base/core/trace/trace.ts'
 import { DNS_TTL_KEY } from '../../../base/kafka/dnsCache.ts'
+import { termsOf } from '../../../base/kafka/vocabulary.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { peerOf } from '../../../models/client/explain/peers.ts'
 import {
@@ -97,7 +98,7 @@ export const statements: LabModel['statements'] = (trace, scenario, measure) => 
     else if (wait.rule.owner === 'kernel')
       found.push({ suspects: [key], text: ['the kernel (', value(key), `) ${verbOf(wait)}`] })
     else
-      for (const each of withMaximumKey(key))
+      for (const each of withMaximumKey(key).filter((id) => id === key || setting(id)))
         found.push({
           suspects: [each, ...(wait.state === 'ended' && key.includes('setup') ? ['setupTimeout'] : [])],
           text: [
@@ -154,7 +155,7 @@ export const aboutDnsCache = (trace: Trace, scenario: Scenario): Statement[] =>
     .map((row) => ({
       suspects: [DNS_TTL_KEY],
       text: [
-        `the JVM keeps the old address of ${peerOf(trace, row)} in its cache (`,
+        `${termsOf(trace).addressCache} keeps the old address of ${peerOf(trace, row)} in its cache (`,
         settingCode(scenario, 0, DNS_TTL_KEY),
         ')',
       ],

@@ -2,6 +2,7 @@
 
 import { sum } from '../../../base/core/sum.ts'
 import { capitalize } from '../../../base/core/text/grammar.ts'
+import { termsOf } from '../../../base/kafka/vocabulary.ts'
 import { faultSubjectsOf } from '../../../base/scenario/faultSubjects.ts'
 import type { Card, RunningTimer, TextRow } from '../../../drawing/cluster/card.ts'
 import type { Activity, ClusterLink, ClusterNode } from '../../../drawing/cluster/cluster.ts'
@@ -180,8 +181,8 @@ export class ConsumersView {
     if (count === 1)
       return say(`${capitalize(failed[0].name)}: ${longest(members.faultOf(failed[0], at))}`, '1 has failed')
     if (count > 1) return say(`${count} of them have failed`, `${count} have failed`)
-    if (members.reads.some((each) => each.at(at).state === 'committing'))
-      return say('Waits in commitSync()', 'commitSync()')
+    const { commit } = termsOf(this.servers.source.trace, 'consumers')
+    if (members.reads.some((each) => each.at(at).state === 'committing')) return say(`Waits in ${commit}`, commit)
     const activities = members.all.map(({ activity }) => activity.at(at))
     if (activities.includes('processing')) return say('Processes a long batch', 'Long batch')
     return activities.includes('joining') || activities.includes('waiting')
@@ -226,7 +227,7 @@ export class ConsumersView {
         return because(`${who} processes a batch.`, this.lateAt(at, ['poll'], [who]).at(0))
       case 'committing':
         return because(
-          `${who} waits in commitSync() for its coordinator.`,
+          `${who} waits in ${termsOf(servers.source.trace, 'consumers').commit} for its coordinator.`,
           this.failedSession(broker, at) ?? lateFor(broker) ?? this.lateAt(at, ['commit'], [who]).at(0),
         )
       case 'no coordinator':

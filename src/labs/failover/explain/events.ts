@@ -13,13 +13,14 @@ import { decidedForRecords } from '../../../models/client/explain/requests/decid
 import { recordCause } from '../../../models/client/explain/requests/recordCause.ts'
 import { requestRuleTexts } from '../../../models/client/explain/requests/ruleTexts.ts'
 import { topicOf, topics } from '../../../models/client/explain/topics.ts'
-import { addRuleTexts, clientRuleText } from '../../../models/client/trace/ruleTexts.ts'
+import { addRuleTexts } from '../../../models/client/trace/ruleTexts.ts'
 import type { FailoverRun } from '../results/failoverRun.ts'
 import type { Outage, OutagePart } from '../results/outages.ts'
 import { runOf } from '../results/variantRun.ts'
 import * as kind from '../trace/events.ts'
 import { isElection } from '../trace/rows.ts'
 import { FOLLOWER_LAGS } from '../trace/rules.ts'
+import { failoverRuleText } from './librdkafkaRuleTexts.ts'
 import { milestoneOf } from './milestones.ts'
 import { ruleTexts } from './ruleTexts.ts'
 import { sentence } from './sentences.ts'
@@ -123,7 +124,7 @@ export const events: LabEvents = {
   causes,
   decided,
   milestoneOf,
-  ruleText: (trace, row) => clientRuleText(ruleOf(trace, row)),
+  ruleText: (trace, row) => failoverRuleText(trace, ruleOf(trace, row)),
   topics: [...topics.slice(0, 2), ...Object.keys(kindsByTopic), ...topics.slice(2), 'consumers'],
   topicOf: (what) => topicByKind.get(what) ?? (what >= FIRST_GROUP_KIND ? 'consumers' : topicOf(what)),
   notable,

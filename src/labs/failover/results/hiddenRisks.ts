@@ -9,6 +9,8 @@ import type { Doubt, Requirement } from '../../../analysis/results/requirementTy
 import { holds } from '../../../analysis/trials/requirement.ts'
 import type { Readings } from '../../../base/core/measure.ts'
 import { formatCount } from '../../../base/core/text/grammar.ts'
+import { usesLibrdkafka } from '../../../base/kafka/clients.ts'
+import { keyFor } from '../../../base/kafka/vocabulary.ts'
 import { recordRateOf } from '../../../base/scenario/declared/recordRate.ts'
 import { type RunFacts, USUAL_RECORD_BYTES } from '../../../base/scenario/openRules.ts'
 import { DEFAULT_DOWNTIME, DEFAULT_GAP } from '../../../models/group/faults.ts'
@@ -64,7 +66,7 @@ const missingSize: Risk = ({ scenario, measure, outage, waitingRecords, setting,
   // send() blocks for no longer than writes stop. librdkafka does not block, and fails the record at once.
   const mayBlockTooLong =
     measure === 'failed'
-      ? Boolean(scenario.targets?.producer) || MARGIN * outage > setting('max.block.ms')
+      ? usesLibrdkafka(scenario.variants[0], 'producer') || MARGIN * outage > setting('max.block.ms')
       : measure === 'blocked' && !hasRoomFor(outage)
   const fillsInOutage = waitingRecords * USUAL_RECORD_BYTES > setting('buffer.memory')
   const { latency, service } = scenario.world
@@ -94,7 +96,7 @@ const fewRetries: Risk = ({ scenario, measure, setting }) => {
     lasts < STALE_METADATA_MS &&
     losesBroker(scenario) &&
     untilChanged(
-      `With retries=${retries}, a record fails after ${formatCount(retries + 1, 'error')}. Brokers that learn of a new leader later than they do here cause more errors. Remove that setting, so that only delivery.timeout.ms applies, or assume retries.`,
+      `With retries=${retries}, a record fails after ${formatCount(retries + 1, 'error')}. Brokers that learn of a new leader later than they do here cause more errors. Remove that setting, so that only ${keyFor(scenario.variants[0], 'delivery.timeout.ms')} applies, or assume retries.`,
       'retries',
     )
   )
@@ -139,7 +141,7 @@ const PARTITION_FETCH_BYTES = 1_048_576
 /** Whether max.poll.records records take longer than the poll interval. librdkafka polls 1 record at a time. */
 export const hasLongBatches = ({ scenario, setting }: Pick<RunFacts, 'scenario' | 'setting'>): boolean =>
   hasConsumers(scenario) &&
-  !scenario.targets?.consumers &&
+  !usesLibrdkafka(scenario.variants[0], 'consumers') &&
   setting('max.poll.records') * failoverOf(scenario).timePerRecord >= setting('max.poll.interval.ms')
 
 /**

@@ -3,6 +3,7 @@
 import { asNotes, type LabNote } from '../../../analysis/results/notes/note.ts'
 import { ROUGH_FACTOR } from '../../../base/core/measure.ts'
 import { rowsOfKind, type Trace, wordAt } from '../../../base/core/trace/trace.ts'
+import { termsOf } from '../../../base/kafka/vocabulary.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { COMMIT_FAILED } from '../../../models/group/trace/events.ts'
 import { QUORUM } from '../trace/events.ts'
@@ -30,7 +31,7 @@ export function knownDifferencesOf(scenario: Scenario, run: FailoverRun, variant
       'A real controller without a majority can still decide to fence a broker until it resigns, so real writes can resume sooner.',
     /cooperative/i.test(assignor) &&
       rowsOfKind(trace, COMMIT_FAILED).some((row) => wordAt(trace, row, 'error') === 'REBALANCE_IN_PROGRESS') &&
-      'The failed commits of one cooperative rebalance count once. A real commitSync() fails after each batch.',
+      `The failed commits of one cooperative rebalance count once. A real ${termsOf(trace, 'consumers').commit} fails after each batch.`,
   ])
 }
 

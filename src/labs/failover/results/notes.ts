@@ -2,8 +2,11 @@
 
 import { asNotes, type LabNote } from '../../../analysis/results/notes/note.ts'
 import type { Trace } from '../../../base/core/trace/trace.ts'
+import { usesLibrdkafka } from '../../../base/kafka/clients.ts'
 import { groupSettingsIn } from '../../../base/kafka/settings/form.ts'
+import { PROTOCOL_KEY } from '../../../base/kafka/settings/groupProtocol.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
+import { librdkafkaNotes } from '../../../models/client/explain/librdkafkaNote.ts'
 import { describeLastingStall } from '../../../models/client/results/stalledHandshake.ts'
 import { groupRemarks, scaleNotes, settingMarks } from '../scenario/remarks.ts'
 import { keys } from '../scenario/settingKeys.ts'
@@ -39,5 +42,8 @@ export function notes(trace: Trace, scenario: Scenario, variant: number): LabNot
       ...groupRemarks(scenario),
     ]),
     ...coverageNotes(scenario, variant),
+    ...librdkafkaNotes(trace, [
+      usesLibrdkafka(trace, 'consumers') && config.cluster?.[PROTOCOL_KEY] === 'consumer' && 'the consumer protocol',
+    ]),
   ]
 }

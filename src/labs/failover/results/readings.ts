@@ -12,6 +12,7 @@ import {
   timeOfRow,
   wordAt,
 } from '../../../base/core/trace/trace.ts'
+import { termsOf } from '../../../base/kafka/vocabulary.ts'
 import { longestTimerOf } from '../../../models/client/results/longestTimer.ts'
 import type { failoverMeasures } from '../measures.ts'
 import { SHUTDOWN_TIMEOUT_MS } from '../scenario/brokerTimeouts.ts'
@@ -137,11 +138,12 @@ function outageReading({ longest, outages, usualWait, input }: FailoverRun): Rea
   }
 }
 
-function blockedReading({ blocked, usualWait, input }: FailoverRun): Reading {
-  const subject = input.workload.oneThread ? 'the application' : 'send()'
+function blockedReading({ trace, blocked, usualWait, input }: FailoverRun): Reading {
+  const { send } = termsOf(trace)
+  const subject = input.workload.oneThread ? 'the application' : send
   const value = blocked ? lengthOf(blocked) : 0
   if (!blocked || value <= usualWait)
-    return { value, row: -1, severity: 'none', subject, predicate: 'does not block', figure: 'send() does not block' }
+    return { value, row: -1, severity: 'none', subject, predicate: 'does not block', figure: `${send} does not block` }
   return {
     value,
     row: blocked.record.returned < 0 ? blocked.record.blocked : blocked.record.returned,

@@ -1,8 +1,6 @@
 // What a run shows about the cause of each measure, as clauses. The shared analysis tests which of them applies.
 
 import type { Statement } from '../../../analysis/results/analysis.ts'
-import { asWritten, nativeClientOf, ownerOf } from '../../../analysis/results/applied.ts'
-import { decidingKeyOf } from '../../../analysis/results/notes/socketTimeout.ts'
 import { settingValue } from '../../../analysis/results/settingValue.ts'
 import { formatResultDuration } from '../../../base/core/text/duration.ts'
 import { formatCount } from '../../../base/core/text/grammar.ts'
@@ -20,15 +18,13 @@ import {
   timeOfRow,
   wordAt,
 } from '../../../base/core/trace/trace.ts'
-import { QUEUE_RECORDS_KEY } from '../../../base/kafka/librdkafka/translation.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { worldOf } from '../../../base/scenario/variantWorld.ts'
-import { settingCode, withMaximumKey } from '../../../models/client/explain/settingValue.ts'
+import { fullQueueKeyOf, settingCode, withMaximumKey } from '../../../models/client/explain/settingValue.ts'
 import { errorOf } from '../../../models/client/results/batchError.ts'
 import { CLOSE } from '../../../models/client/trace/events.ts'
 import { AWAITS_MEMORY, BATCH } from '../../../models/client/trace/producerEvents.ts'
 import { QUEUE_FULL } from '../../../models/client/trace/producerRules.ts'
-import { queueLimitOf } from '../scenario/librdkafka.ts'
 import { keys, sessionKeyOf } from '../scenario/settingKeys.ts'
 import { PARTITION, QUORUM, SESSION, TRUNCATED } from '../trace/events.ts'
 import { brokerName, isFencedWhileHealthy } from '../trace/rows.ts'
@@ -46,8 +42,6 @@ export type Described = FailoverRun & {
   readonly queueLimit: string
   /** The producer's retry.backoff.ms. */
   readonly retryBackoff: number
-  /** Whether the producer is librdkafka. */
-  readonly isNative: boolean
   /** A broker's name. It includes the broker's fault if the run has no other. */
   nameOf(broker: number): string
 }
@@ -60,12 +54,7 @@ const faultAdjectives: { readonly [kind: string]: string | undefined } = {
 
 /** The scenario has 1 variant. */
 export function describedOf(trace: Trace, scenario: Scenario): Described {
-  const setting = (id: string): TextPiece => {
-    if (id === QUEUE_RECORDS_KEY) return code(`${id}=${scenario.targets?.queueRecords}`)
-    const key = decidingKeyOf(scenario, id)
-    const native = nativeClientOf(scenario, ownerOf(scenario, key)) && settingValue(scenario, 0, key)
-    return native ? code(asWritten(scenario, key, native.value).join('=')) : settingCode(scenario, 0, key)
-  }
+  const setting = (id: string): TextPiece => settingCode(scenario, 0, id)
   const [fault, other] = worldOf(scenario, 0).faults.filter(({ on }) => on)
   const nameOf = (broker: number): string => {
     const adjective = !other && fault?.node === broker && faultAdjectives[fault.kind]
@@ -76,9 +65,8 @@ export function describedOf(trace: Trace, scenario: Scenario): Described {
     ...runOf(trace, scenario, 0),
     setting,
     nameOf,
-    queueLimit: queueLimitOf(scenario),
+    queueLimit: fullQueueKeyOf(scenario, 0),
     retryBackoff: Number(settingValue(scenario, 0, 'retry.backoff.ms')?.value),
-    isNative: Boolean(scenario.targets?.producer),
   }
 }
 
@@ -406,10 +394,7 @@ function failureStatements(run: Described, ofLongestOutage: readonly Statement[]
     .at(-1)
   const isFull = hasRule(trace, first, QUEUE_FULL)
   const key = isFull ? run.queueLimit : (ruleOf(trace, first).setting ?? ruleOf(trace, causeOf(trace, first)).setting)
-  // A run has the exceptions of the Java producer. Only these 2 errors of librdkafka follow from it.
-  const nativeError = isFull ? 'QUEUE_FULL' : key === 'delivery.timeout.ms' && 'MSG_TIMED_OUT'
-  const error = run.isNative ? nativeError : wordAt(trace, first, 'outcome')
-  const fail = error ? ['records fail with ', code(error)] : ['records fail']
+  const fail = ['records fail with ', code(wordAt(trace, first, 'outcome'))]
   const isOvertaken = !obstacle && lastErrorOf(trace, failedRecord?.batch) === 'OUT_OF_ORDER_SEQUENCE_NUMBER'
   const overtaken = ', because later batches overtook theirs, so each retry gets OUT_OF_ORDER_SEQUENCE_NUMBER'
   const because = obstacle ? `, because ${obstacle}` : isOvertaken ? overtaken : ''

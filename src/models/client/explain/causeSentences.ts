@@ -21,13 +21,15 @@ import {
   wordAt,
 } from '../../../base/core/trace/trace.ts'
 import type { Word } from '../../../base/core/trace/words.ts'
+import { usesLibrdkafka } from '../../../base/kafka/clients.ts'
+import { keyFor, termsOf } from '../../../base/kafka/vocabulary.ts'
 import { isSynLost } from '../results/connectionAttempts.ts'
 import { requestsProducerId } from '../results/producerId.ts'
 import * as kind from '../trace/events.ts'
 import * as rule from '../trace/rules.ts'
-import { clientRuleText } from '../trace/ruleTexts.ts'
 import { faultText, hasFaultText } from './faultSentences.ts'
 import { isProducerTrace, nodeName, peerOf } from './peers.ts'
+import { ruleTextIn } from './ruleTextIn.ts'
 import { metadataBackoffText, textByRule } from './sentences.ts'
 
 export type CauseText = Pick<CauseLink, 'label' | 'description' | 'details'>
@@ -52,7 +54,7 @@ export function describeEvent(
   return explained(first, rest.join(' '), ...(more.length > 0 ? [' ', ...more] : []))
 }
 
-const ruleSentence = (trace: Trace, row: number): string => clientRuleText(ruleOf(trace, row)).description
+const ruleSentence = (trace: Trace, row: number): string => ruleTextIn(trace, ruleOf(trace, row)).description
 
 export function describeCause(sentence: LabEvents['sentence'], trace: Trace, row: number): CauseText {
   switch (kindOf(trace, row)) {
@@ -70,9 +72,8 @@ export function describeCause(sentence: LabEvents['sentence'], trace: Trace, row
     case kind.CHOSEN:
       return explained(
         `The client chooses ${nodeName(trace, fieldOf(trace, row, 'node'))} for a metadata request.`,
-        'An update is due, so it calls ',
-        code('leastLoadedNode'),
-        `. ${ruleSentence(trace, row)}`,
+        ...(usesLibrdkafka(trace, 'producer') ? [] : ['An update is due, so it calls ', code('leastLoadedNode'), '. ']),
+        ruleSentence(trace, row),
       )
     case kind.METADATA:
       return describeMetadataEvent(sentence, trace, row)
@@ -122,7 +123,9 @@ function describeClose(sentence: LabEvents['sentence'], trace: Trace, row: numbe
       : ['A request to', 'request', fieldOf(trace, armedBy, 'expiresAt') - timeOfRow(trace, armedBy)]
   return {
     description: [`${what} ${peerOf(trace, row)} times out after `, age, '.'],
-    details: [`The ${timeout} timeout is ${formatSecondsOrMillis(limit)}. The client checks it when a poll returns.`],
+    details: [
+      `The ${timeout} timeout is ${formatSecondsOrMillis(limit)}. The client checks it ${termsOf(trace).checks}.`,
+    ],
   }
 }
 
@@ -178,7 +181,7 @@ export function describeExpiredMetadata(trace: Trace, row: number): CauseText {
   const age = formatSecondsOrMillis(fieldOf(trace, row, 'retryAt') - timeOfRow(trace, row))
   return explained(
     `The client receives metadata that expires after ${age}.`,
-    code('metadata.max.age.ms'),
+    code(keyFor(trace, 'metadata.max.age.ms')),
     ' sets this age.',
   )
 }
@@ -210,7 +213,7 @@ export function describePollDelay(trace: Trace, poll: number): CauseText {
     'Connection and request deadlines do not shorten a poll. It uses the shortest of its other timeouts'
   return {
     description: ['The client starts a poll that waits up to ', length, '.'],
-    details: [`${why} (`, code(setting), ').'],
+    details: [`${why} (`, code(keyFor(trace, setting)), ').'],
   }
 }
 
@@ -267,6 +270,6 @@ const isDisconnected = (state: Word): boolean => state === 'DISCONNECTED' || sta
 function describeConnect(trace: Trace, row: number): CauseText {
   const cause = causeOf(trace, row)
   const byCaller = cause >= 0 && hasRule(trace, cause, rule.CONNECT_CALLER)
-  const need = `The ${isProducerTrace(trace) || requestsProducerId(trace) ? 'Sender' : 'caller'} needs this broker.`
+  const need = `The ${isProducerTrace(trace) || requestsProducerId(trace) ? termsOf(trace).sender : 'caller'} needs this broker.`
   return explained(`The client opens a connection to ${peerOf(trace, row)}.`, byCaller ? need : 'It needs metadata.')
 }

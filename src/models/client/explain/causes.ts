@@ -24,7 +24,6 @@ import * as kind from '../trace/events.ts'
 import * as producerKind from '../trace/producerEvents.ts'
 import * as producerRule from '../trace/producerRules.ts'
 import * as rule from '../trace/rules.ts'
-import { clientRuleText } from '../trace/ruleTexts.ts'
 import {
   type CauseText,
   describeArmedTimer,
@@ -36,6 +35,7 @@ import {
 } from './causeSentences.ts'
 import { faultBefore } from './faultSentences.ts'
 import { previousPoll } from './previousPoll.ts'
+import { ruleTextIn } from './ruleTextIn.ts'
 
 /** Once a chain reaches this length, only its root cause is added. */
 const MAX_CHAIN_LENGTH = 40
@@ -202,7 +202,7 @@ const reason = (trace: Trace, row: number, link: CauseLink['link'], text: CauseT
   row,
   at: timeOfRow(trace, row),
   ...text,
-  source: clientRuleText(why).source || 'the scenario',
+  source: ruleTextIn(trace, why).source || 'the scenario',
   owner: why.owner,
   link,
 })

@@ -4,6 +4,8 @@
 import { formatMillis, formatSecondsOrMillis } from '../../../base/core/text/duration.ts'
 import { code, linkedNumber, type RichText } from '../../../base/core/text/richText.ts'
 import { armedByOf, fieldOf, kindOf, ruleOf, type Trace, timeOfRow } from '../../../base/core/trace/trace.ts'
+import { usesLibrdkafka } from '../../../base/kafka/clients.ts'
+import { termsOf } from '../../../base/kafka/vocabulary.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { CLOSE, CONNECT, SEND } from '../trace/events.ts'
 import { MIN_DETECTION_DELAY_MS, previousPoll } from './previousPoll.ts'
@@ -21,13 +23,16 @@ export function describeLateDetection(
 ): RichText | undefined {
   const deadline = deadlineOf(trace, row)
   const late = deadline === undefined ? 0 : timeOfRow(trace, row) - deadline
+  if (deadline === undefined || late <= MIN_DETECTION_DELAY_MS) return undefined
+  const detected = `The timeout expires at ${formatMillis(deadline)} and is detected ${formatSecondsOrMillis(late)} late.`
+  if (usesLibrdkafka(trace, 'producer')) return [`${detected} The client checks it ${termsOf(trace).checks}.`]
   const poll = previousPoll(trace, row)
-  if (deadline === undefined || late <= MIN_DETECTION_DELAY_MS || poll < 0) return undefined
+  if (poll < 0) return undefined
   const { setting } = ruleOf(trace, poll)
   if (setting === undefined) return undefined
   const value = settingInForce(scenario, variant, setting)?.value
   return [
-    `The timeout expires at ${formatMillis(deadline)} and is detected ${formatSecondsOrMillis(late)} late. The poll that starts at `,
+    `${detected} The poll that starts at `,
     linkedNumber(formatMillis(timeOfRow(trace, poll)), poll),
     ' waits for ',
     code(value === undefined ? setting : `${setting}=${value}`),

@@ -3,7 +3,7 @@
 import type { LabMilestone } from '../../../analysis/results/result.ts'
 import { groupBy } from '../../../base/core/groupBy.ts'
 import { memoize } from '../../../base/core/memoize.ts'
-import { capitalize, withArticle } from '../../../base/core/text/grammar.ts'
+import { capitalize } from '../../../base/core/text/grammar.ts'
 import {
   fieldOf,
   hasRule,
@@ -14,6 +14,7 @@ import {
   type Trace,
   wordAt,
 } from '../../../base/core/trace/trace.ts'
+import { errorPhrase } from '../../../base/kafka/vocabulary.ts'
 import { followsIdleDrop } from '../results/idleDrop.ts'
 import { recordIndexOf } from '../results/recordIndex.ts'
 import * as kind from '../trace/events.ts'
@@ -85,7 +86,7 @@ export function clientMilestoneOf(trace: Trace, row: number): LabMilestone | und
 function outcomeOfRecord(trace: Trace, row: number): LabMilestone {
   const [record, outcome] = [fieldOf(trace, row, 'record'), wordAt(trace, row, 'outcome')]
   if (outcome === 'ok') return { role: 'end', text: `Record ${record} succeeds.` }
-  const effect = `record ${record} fails with ${withArticle(outcome)}`
+  const effect = `record ${record} fails with ${errorPhrase(outcome)}`
   const companion = firstWriteOf(trace, recordIndexOf(trace).batch[record], row)
   return { role: 'end', text: `${capitalize(effect)}.`, effect, isFailure: true, companion }
 }

@@ -2,6 +2,7 @@
 
 import { formatDuration } from '../../../base/core/text/duration.ts'
 import { fieldOf, hasRule, type Trace, timeOfRow } from '../../../base/core/trace/trace.ts'
+import { keyFor, termsOf } from '../../../base/kafka/vocabulary.ts'
 import * as producerKind from '../trace/producerEvents.ts'
 import * as producerRule from '../trace/producerRules.ts'
 import { nodeName } from './peers.ts'
@@ -9,12 +10,12 @@ import { nodeName } from './peers.ts'
 function describeNodeWait(trace: Trace, row: number): string {
   const length = formatDuration(fieldOf(trace, row, 'deadline') - timeOfRow(trace, row))
   return hasRule(trace, row, producerRule.PRODUCER_ID_NO_NODE)
-    ? `The Sender needs a producer ID, but no node is available. It checks again within ${length} (retry.backoff.ms).`
-    : `The Sender chooses ${nodeName(trace, fieldOf(trace, row, 'node'))} to request a producer ID. It waits up to ${length} for the connection to be ready (request.timeout.ms).`
+    ? `The ${termsOf(trace).sender} needs a producer ID, but no node is available. It checks again within ${length} (retry.backoff.ms).`
+    : `The ${termsOf(trace).sender} chooses ${nodeName(trace, fieldOf(trace, row, 'node'))} to request a producer ID. It waits up to ${length} for the connection to be ready (${keyFor(trace, 'request.timeout.ms')}).`
 }
 
 function describeSleep(trace: Trace, row: number): string {
-  const sleeps = `The Sender sleeps for ${formatDuration(fieldOf(trace, row, 'duration'))}`
+  const sleeps = `The ${termsOf(trace).sender} sleeps for ${formatDuration(fieldOf(trace, row, 'duration'))}`
   return hasRule(trace, row, producerRule.PRODUCER_ID_BACKOFF)
     ? `${sleeps} before it requests the producer ID again (retry.backoff.ms).`
     : `${sleeps} (retry.backoff.ms). The node that it chose for the producer ID did not become ready.`

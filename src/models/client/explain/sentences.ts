@@ -17,15 +17,17 @@ import {
   wordAt,
 } from '../../../base/core/trace/trace.ts'
 import type { Word } from '../../../base/core/trace/words.ts'
+import { usesLibrdkafka } from '../../../base/kafka/clients.ts'
 import { DNS_TTL_KEY } from '../../../base/kafka/dnsCache.ts'
+import { keyFor, termsOf } from '../../../base/kafka/vocabulary.ts'
 import { requestsProducerId } from '../results/producerId.ts'
 import * as kind from '../trace/events.ts'
 import * as producerRule from '../trace/producerRules.ts'
 import * as rule from '../trace/rules.ts'
-import { clientRuleText } from '../trace/ruleTexts.ts'
 import { describeFaultEnd, describeFaultStart } from './faultSentences.ts'
 import { isProducerTrace, nodeName, peerOf } from './peers.ts'
 import { producerIdDescribers } from './producerIdSentences.ts'
+import { ruleTextIn } from './ruleTextIn.ts'
 
 export type RowDescriber = (trace: Trace, row: number) => string
 
@@ -138,7 +140,7 @@ const brokersOf = (trace: Trace, row: number): string[] =>
     .map((node) => trace.subjects.find((subject) => subject.node === node)?.name ?? `node ${node}`)
 
 const describeNodeChoice: RowDescriber = (trace, row) =>
-  `The client chooses ${nodeName(trace, fieldOf(trace, row, 'node'))} for a metadata request (leastLoadedNode).`
+  `The client chooses ${nodeName(trace, fieldOf(trace, row, 'node'))} for a metadata request${usesLibrdkafka(trace, 'producer') ? '' : ' (leastLoadedNode)'}.`
 
 const drawTexts: { readonly [what in Word]?: string } = {
   reconnect: 'reconnect backoff',
@@ -160,7 +162,7 @@ function describeDraw(trace: Trace, row: number): string {
 }
 
 const describeThrow: RowDescriber = (trace, row) =>
-  `poll() throws ${wordAt(trace, row, 'class')}, and the client stops working. ${clientRuleText(ruleOf(trace, row)).description}`
+  `poll() throws ${wordAt(trace, row, 'class')}, and the client stops working. ${ruleTextIn(trace, ruleOf(trace, row)).description}`
 
 function describeStateChange(trace: Trace, row: number): string {
   const to = wordAt(trace, row, 'to')
@@ -190,7 +192,7 @@ function describeConnect(trace: Trace, row: number): string {
   const limit = (ms: number, name: string): string =>
     Number.isFinite(ms) ? `a ${name} of ${formatSecondsOrMillis(ms)}` : `no ${name}`
   const target = hasRule(trace, row, rule.OLD_ADDRESS_CACHED)
-    ? `the old address of ${peer}, which the JVM still has in its cache (${DNS_TTL_KEY})`
+    ? `the old address of ${peer}, which ${termsOf(trace).addressCache} still has in its cache (${keyFor(trace, DNS_TTL_KEY)})`
     : peer
   return `The client opens a connection to ${target}. It has ${limit(timeout, 'setup timeout')} and ${limit(kernel, 'kernel timeout')}.`
 }
@@ -249,7 +251,7 @@ function describeClose(trace: Trace, row: number): string {
     return `${what} to rebootstrap. It got no metadata within metadata.recovery.rebootstrap.trigger.ms.`
   if (hasRule(trace, row, rule.IDLE_EXPIRED)) return `${what}, because the connection has been idle for too long.`
   if (hasRule(trace, row, rule.CALLER_CLOSED)) return `${what} at the caller’s request.`
-  return `${what}. ${clientRuleText(ruleOf(trace, row)).description}`.replace(/\. $/, '.')
+  return `${what}. ${ruleTextIn(trace, ruleOf(trace, row)).description}`.replace(/\. $/, '.')
 }
 
 /** Names a request by API and correlation id, the first two fields of its rows: `METADATA request 4`. */

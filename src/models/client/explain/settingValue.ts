@@ -6,6 +6,10 @@ import type { TextPiece } from '../../../base/core/text/richText.ts'
 import { code } from '../../../base/core/text/richText.ts'
 import { DEFAULT_DNS_TTL, DNS_TTL_KEY } from '../../../base/kafka/dnsCache.ts'
 import { withoutPrefix } from '../../../base/kafka/settings/consumerKeys.ts'
+import { effectiveSettings } from '../../../base/kafka/settings/effective.ts'
+import { QUEUE_RECORDS_KEY } from '../../../base/kafka/settings/nativeKeys.ts'
+import { keyFor } from '../../../base/kafka/vocabulary.ts'
+import { componentOf } from '../../../base/scenario/labs.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { dnsTtlOf, worldOf } from '../../../base/scenario/variantWorld.ts'
 import { isSysctl, sysctlInForce } from './sysctlValue.ts'
@@ -43,8 +47,16 @@ export function limitingKeyOf(
   return max > base && lengthMs >= max * MIN_JITTER_FACTOR ? maximumKeyOf(key) : key
 }
 
+/** The id of the limit that a full queue of librdkafka has reached: that of its records, or that of its bytes. */
+export function fullQueueKeyOf(scenario: Scenario, variant: number): string {
+  const { workload } = scenario.world
+  const value = effectiveSettings(scenario.variants[variant], componentOf(workload))
+  const [records, size] = [Number(value(QUEUE_RECORDS_KEY)), ('recordSize' in workload && workload.recordSize) || 1]
+  return records > 0 && records * size <= Number(value('buffer.memory')) ? QUEUE_RECORDS_KEY : 'buffer.memory'
+}
+
 /** `retries=0`, or only the key if the variant has no value for it. */
 export function settingCode(scenario: Scenario, variant: number, key: string): TextPiece {
   const setting = settingInForce(scenario, variant, key)
-  return code(setting ? `${withoutPrefix(setting.key)}=${setting.value}` : withoutPrefix(key))
+  return code(setting ? `${withoutPrefix(setting.key)}=${setting.value}` : keyFor(scenario.variants[variant], key))
 }

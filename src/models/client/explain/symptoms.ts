@@ -1,7 +1,8 @@
 // The events by which a fault first shows at a client.
 
-import { capitalize, withArticle } from '../../../base/core/text/grammar.ts'
+import { capitalize } from '../../../base/core/text/grammar.ts'
 import { fieldOf, kindOf, subjectAt, type Trace, wordAt } from '../../../base/core/trace/trace.ts'
+import { errorPhrase, isError } from '../../../base/kafka/vocabulary.ts'
 import * as kind from '../trace/events.ts'
 import { AWAITS_MEMORY, CALLBACK, KNOWN_AGAIN, THREW } from '../trace/producerEvents.ts'
 import { isApiCallRow } from './requests/callSentences.ts'
@@ -39,5 +40,5 @@ export function symptomOf(trace: Trace, row: number): string | undefined {
 
 function failureOf(trace: Trace, row: number, subject: string): string | undefined {
   const outcome = wordAt(trace, row, 'outcome')
-  return outcome.endsWith('Exception') ? `${subject} fails with ${withArticle(outcome)}.` : undefined
+  return isError(outcome) ? `${subject} fails with ${errorPhrase(outcome)}.` : undefined
 }

@@ -4,12 +4,13 @@ import { formatMillis } from '../../../base/core/text/duration.ts'
 import type { RichText } from '../../../base/core/text/richText.ts'
 import { NO_RULE, type Rule, ruleByNumber } from '../../../base/core/trace/rules.ts'
 import { fieldOf, kindOf, subjectOf, type Trace, wordAt } from '../../../base/core/trace/trace.ts'
+import { usesLibrdkafka } from '../../../base/kafka/clients.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { type ConnectionAttempt, connectionAttemptsIn, setupDeadlineOf } from '../results/connectionAttempts.ts'
 import { expectedEndRule } from '../results/waits.ts'
 import { CONNECT, SEND, STATE } from '../trace/events.ts'
 import { KERNEL_GAVE_UP, UNBOUNDED_WAIT } from '../trace/rules.ts'
-import { clientRuleText } from '../trace/ruleTexts.ts'
+import { ruleTextIn } from './ruleTextIn.ts'
 import { setupTimeoutRule } from './sysctlValue.ts'
 
 /**
@@ -28,10 +29,11 @@ export function explainUnfinishedAttempt(
   const ender = expectedEndRule(attempt, setupTimeoutRule(scenario, variant))
   if (ender === NO_RULE) {
     const rule = ruleByNumber(UNBOUNDED_WAIT)
-    return { rule, description: ['The wait continues at the end of the run. ', clientRuleText(rule).description] }
+    return { rule, description: ['The wait continues at the end of the run. ', ruleTextIn(trace, rule).description] }
   }
   const at = formatMillis(deadlineOf(trace, attempt, ender))
-  const detection = ender === KERNEL_GAVE_UP ? '' : ' The next poll after that would detect it.'
+  const detection =
+    ender === KERNEL_GAVE_UP || usesLibrdkafka(trace, 'producer') ? '' : ' The next poll after that would detect it.'
   return {
     rule: ruleByNumber(ender),
     description: [`The wait continues at the end of the run. Its timeout expires at ${at}.${detection}`],

@@ -4,6 +4,7 @@ import { groupBy } from '../../../base/core/groupBy.ts'
 import type { PeriodStop } from '../../../base/core/timers.ts'
 import { rules } from '../../../base/core/trace/rules.ts'
 import { causeOf, hasKind, kindOf, rowsOfKind, type Trace, timeOfRow, wordAt } from '../../../base/core/trace/trace.ts'
+import { isError } from '../../../base/kafka/vocabulary.ts'
 import { type AttemptEnd, endByEvent, endOf } from '../results/connectionAttempts.ts'
 import { CONNECTED, RECEIVE, SEND, STALLED, STATE, UNBLOCKED } from '../trace/events.ts'
 import { CALLBACK, PARTITIONS, THREW } from '../trace/producerEvents.ts'
@@ -40,7 +41,7 @@ export function explainEnds(trace: Trace, periods: readonly OpenPeriod[]): void 
   const counts = new Map<number, number>()
   for (const row of [...rowsOfKind(trace, CALLBACK, THREW, PARTITIONS), ...rowsOfKind(trace, UNBLOCKED)]) {
     const error = wordAt(trace, row, 'outcome')
-    if (!error.endsWith('Exception')) continue
+    if (!isError(error)) continue
     // Follow only the causes at the time of the error. An earlier timeout caused a retry, not this error.
     for (
       let cause = row;

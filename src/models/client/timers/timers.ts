@@ -4,8 +4,10 @@ import { memoize } from '../../../base/core/memoize.ts'
 import { formatCount } from '../../../base/core/text/grammar.ts'
 import { type DeclaredTimer, type Outline, withOutline } from '../../../base/core/timerOutline.ts'
 import type { Timer } from '../../../base/core/timers.ts'
+import { usesLibrdkafka } from '../../../base/kafka/clients.ts'
 import { sysctlNames } from '../../../base/kafka/kernel/sysctls.ts'
 import { effectiveSettings } from '../../../base/kafka/settings/effective.ts'
+import { API_VERSION_TIMEOUT_KEY } from '../../../base/kafka/settings/nativeKeys.ts'
 import { DRAFT_KEY } from '../../../base/kafka/settings/settings.ts'
 import type { Component } from '../../../base/kafka/settings/types.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
@@ -18,6 +20,7 @@ import { type ClientTimerId, JITTER } from './periodList.ts'
 type Declared = Omit<DeclaredTimer, 'id'>
 
 const NOT_IN_RELEASE = 'not in this release'
+const NOT_IN_CLIENT = 'not in this client'
 const REQUEST = 'request.timeout.ms'
 const RECONNECT = 'reconnect.backoff.ms'
 const SETUP = 'socket.connection.setup.timeout.ms'
@@ -63,7 +66,8 @@ function timersOf(scenario: Scenario, variant: number): Timer[] {
       : scenario.lab === 'client'
         ? ['setup', 'syn-retries', 'max-block', 'request']
         : ['request', 'delivery', 'max-block', 'setup', 'syn-retries', 'close', 'linger']
-  const last: ClientTimerId[] = component === 'admin' ? ['api-versions'] : []
+  const hasLibrdkafka = scenario.variants.some((each) => usesLibrdkafka(each, 'producer'))
+  const last: ClientTimerId[] = component === 'admin' || hasLibrdkafka ? ['api-versions'] : []
   const ids = [...first, ...otherIds, ...last]
   const timers = ids.map((id) => ({ id, ...declared[id], within: ids.find((other) => other === declared[id].within) }))
   return withOutline(timers, clientOutline)
@@ -88,6 +92,7 @@ function declaredTimers(scenario: Scenario, variant: number, component: Componen
   const { kernel, jitter, faults, workload } = worldOf(scenario, variant)
   const value = effectiveSettings(spec, component)
   const behavior = clientBehaviorOf(spec)
+  const isLibrdkafka = usesLibrdkafka(spec, 'producer')
   const runBy = scenario.lab === 'client' ? 'Kafka client' : component === 'admin' ? 'admin client' : component
   const has = (key: string): boolean => value(key) !== undefined
   const setting = (name: string, input: string, exists = has(input)): Declared => ({
@@ -95,7 +100,7 @@ function declaredTimers(scenario: Scenario, variant: number, component: Componen
     runBy,
     owner: 'setting',
     input,
-    ...(!exists && { absence: NOT_IN_RELEASE }),
+    ...(!exists && { absence: isLibrdkafka ? NOT_IN_CLIENT : NOT_IN_RELEASE }),
   })
   const growing = (name: string, input: string, exists?: boolean): Declared => ({
     ...setting(name, input, exists),
@@ -155,18 +160,28 @@ function declaredTimers(scenario: Scenario, variant: number, component: Componen
       ...setting(expiry === REQUEST ? 'Batch expiry' : 'Delivery timeout', expiry ?? 'delivery.timeout.ms', !!expiry),
       rules: ['batch-expired-unsent'],
     },
-    'max-block': {
-      ...setting(block === 'max.block.ms' ? block : 'Metadata timeout', block),
-      runBy: 'application',
-      title: 'Call of send()',
-      withoutWait: 'it returns at once',
-    },
+    'max-block': isLibrdkafka
+      ? { name: 'Call of produce()', runBy: 'application', owner: 'setting', absence: 'never blocks' }
+      : {
+          ...setting(block === 'max.block.ms' ? block : 'Metadata timeout', block),
+          runBy: 'application',
+          title: 'Call of send()',
+          withoutWait: 'it returns at once',
+        },
     api: {
       ...setting('API timeout', hasOwnTimeout ? 'call.timeout' : api, true),
       term: 'API timeout',
       rules: ['api-blocks-request', 'api-timed-out-request', 'api-blocks-given', 'api-timed-out-given'],
     },
-    'api-versions': { name: 'ApiVersions timeout', term: 'ApiVersions timeout', runBy, owner: 'setting' },
+    'api-versions': {
+      name: 'ApiVersions timeout',
+      term: 'ApiVersions timeout',
+      runBy,
+      owner: 'setting',
+      ...(isLibrdkafka
+        ? { input: API_VERSION_TIMEOUT_KEY, ...bounded }
+        : component !== 'admin' && { absence: NOT_IN_CLIENT }),
+    },
     close: {
       name: 'Close timeout',
       runBy: 'application',

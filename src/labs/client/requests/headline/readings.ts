@@ -3,10 +3,11 @@
 import { arrayOf } from '../../../../base/core/arrays.ts'
 import type { Progress, Reading, Readings, Severity } from '../../../../base/core/measure.ts'
 import { countReading } from '../../../../base/core/measure.ts'
-import { formatCount, withArticle } from '../../../../base/core/text/grammar.ts'
+import { formatCount } from '../../../../base/core/text/grammar.ts'
 import type { Trace } from '../../../../base/core/trace/trace.ts'
 import { hasKind, rowsOfKind, timeOfRow, wordAt } from '../../../../base/core/trace/trace.ts'
 import { dataSchedule, retransmissionTimeout } from '../../../../base/kafka/kernel/dataSchedule.ts'
+import { errorPhrase, termsOf } from '../../../../base/kafka/vocabulary.ts'
 import type { ClientWorld } from '../../../../models/client/compile/world.ts'
 import { attemptsBefore, describeCallOutcome } from '../../../../models/client/explain/requests/callSentences.ts'
 import { apiCallsIn } from '../../../../models/client/results/headlineEvent.ts'
@@ -93,7 +94,7 @@ function recordReadings(trace: Trace, notable: number): RequestReadings {
             ...failed,
             severity: 'problem',
             subject: 'the record',
-            predicate: `gets ${withArticle(exception)}`,
+            predicate: `gets ${errorPhrase(exception)}`,
             figure: exception,
             outcome: exception,
           }
@@ -145,7 +146,7 @@ export function longestCallOf(
     const ms = (end < 0 ? trace.until : timeOfRow(trace, end)) - timeOfRow(trace, called[record])
     const outcome: BlockingCall['outcome'] =
       end < 0 ? 'blocks' : appended[record] >= 0 ? 'returns' : hasKind(trace, end, THREW) ? 'throws' : 'future fails'
-    return { name: 'send()', record, row: called[record], end, ms, outcome }
+    return { name: termsOf(trace).send, record, row: called[record], end, ms, outcome }
   })
   const rank = ({ outcome }: { readonly outcome: string }): number => Number(outcome !== 'returns')
   return [...blockingCallsOf(trace), ...sends].sort((a, b) => b.ms - a.ms || rank(b) - rank(a))[0]

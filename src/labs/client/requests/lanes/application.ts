@@ -11,13 +11,13 @@ const MAX_CALL_TRACKS = 4
 /** Of the run. */
 const PROMPT_FRACTION = 0.01
 
-const toneLabels = {
+const toneLabelsOf = (send: string): NonNullable<Track['toneLabels']> => ({
   healthy: 'sent',
-  setting: 'send() blocks · times out',
-  pending: 'send() blocks',
+  setting: `${send} blocks · times out`,
+  pending: `${send} blocks`,
   failed: 'pending · fails later',
   plain: 'pending',
-} as const
+})
 
 /**
  * Calls with a shared outcome. `appendedAt` is when the first record was appended to a batch, or Infinity if it never
@@ -45,6 +45,9 @@ export class ApplicationLane {
   private pending = 0
   /** In ms. Among many calls, a record that succeeds within this time is only drawn as delivered. */
   private promptWithin = 0
+
+  /** `send` is the name of the call that hands over a record. */
+  constructor(private readonly send: string) {}
 
   /**
    * Adds a record and its outcome. Records with the same `shared` key are drawn as one mark. `to` is Infinity if there
@@ -116,7 +119,10 @@ export class ApplicationLane {
     const others = assignToTracks(this.calls.filter(({ what }) => what !== 'send'))
     const beside = others.slice(0, MAX_CALL_TRACKS)
     const stacked = [...sends, ...others.slice(MAX_CALL_TRACKS).flat()]
-    return [this.track('density', stacked, { toneLabels }), ...beside.map((row) => this.track('span', row))]
+    return [
+      this.track('density', stacked, { toneLabels: toneLabelsOf(this.send) }),
+      ...beside.map((row) => this.track('span', row)),
+    ]
   }
 
   private track(
@@ -125,7 +131,7 @@ export class ApplicationLane {
     traits: Pick<Track, 'toneLabels'> = {},
   ): TrackColumns {
     const track = new TrackColumns(mark, this.labels, undefined, traits)
-    for (const each of calls) pushCalls(track, each, this.promptWithin)
+    for (const each of calls) pushCalls(track, each, this.promptWithin, this.send)
     return track
   }
 
@@ -141,12 +147,12 @@ export class ApplicationLane {
  * Draws the time that a call blocks its thread, then the time that its record is pending. A call that ends immediately
  * gets a mark of zero length. In a stack, the records that fail later have their own color.
  */
-function pushCalls(track: TrackColumns, calls: CallGroup, promptWithin: number): void {
+function pushCalls(track: TrackColumns, calls: CallGroup, promptWithin: number, send: string): void {
   const { what, from, count, appendedAt, to, outcome, row, endRow } = calls
   const lastRow = outcome === undefined ? row : endRow
   const blocksUntil = what === 'send' ? Math.min(appendedAt, to) : to
   const hasRecord = what === 'send' && appendedAt <= to
-  const name = `${what}()${count > 1 ? ` ×${formatNumber(count)}` : ''}`
+  const name = `${what === 'send' ? send : `${what}()`}${count > 1 ? ` ×${formatNumber(count)}` : ''}`
   const timesOut = !hasRecord && outcome !== undefined && outcome !== 'ok'
   if (blocksUntil > from)
     track.push(from, blocksUntil, timesOut ? 'setting' : 'pending', `${name} blocks`, hasRecord ? row : lastRow)

@@ -3,7 +3,9 @@
 
 import { MemoizedLabel } from '../../../../base/core/lanes/columns.ts'
 import type { Tone } from '../../../../base/core/lanes/lane.ts'
+import { rules } from '../../../../base/core/trace/rules.ts'
 import type { Word } from '../../../../base/core/trace/words.ts'
+import { keyFor, type WithClients } from '../../../../base/kafka/vocabulary.ts'
 import * as producerRule from '../../../../models/client/trace/producerRules.ts'
 import * as rule from '../../../../models/client/trace/rules.ts'
 
@@ -34,7 +36,6 @@ const holdStyles = new Map<number, readonly [tone: Tone, label: string]>([
 
 /** What ended a batch or record, by rule. Shown next to its exception. */
 const failureReasons = new Map<number, string>([
-  [producerRule.BATCH_EXPIRED, 'delivery.timeout.ms'],
   [producerRule.BATCH_EXPIRED_UNSENT, 'expired before it was sent'],
   [producerRule.RETRIES_EXHAUSTED, 'no retries left'],
   [producerRule.NOT_RETRIABLE, 'not retriable'],
@@ -48,8 +49,9 @@ const failureReasons = new Map<number, string>([
 ])
 
 /** An exception and its reason, given the rule of the row that ended the batch or record. */
-const failureLabel = (exception: Word, why: number): string => {
-  const by = failureReasons.get(why)
+const failureLabel = (trace: WithClients, exception: Word, why: number): string => {
+  const setting = rules[why]?.setting
+  const by = failureReasons.get(why) ?? (setting === 'delivery.timeout.ms' && keyFor(trace, setting))
   return by ? `${exception} · ${by}` : exception
 }
 
@@ -166,13 +168,13 @@ export class BatchTimeline {
     this.isOver = true
   }
 
-  addOutcome(at: number, row: number, outcome: Word, why: number): void {
+  addOutcome(trace: WithClients, at: number, row: number, outcome: Word, why: number): void {
     const ok = outcome === 'ok'
     this.ends.push({
       from: at,
       to: at,
       tone: ok ? 'healthy' : 'failed',
-      label: ok ? 'succeeded' : failureLabel(outcome, why),
+      label: ok ? 'succeeded' : failureLabel(trace, outcome, why),
       row,
     })
   }

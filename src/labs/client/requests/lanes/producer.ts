@@ -19,6 +19,7 @@ import {
   wordAt,
 } from '../../../../base/core/trace/trace.ts'
 import { type Word, words } from '../../../../base/core/trace/words.ts'
+import { keyFor, termsOf } from '../../../../base/kafka/vocabulary.ts'
 import type { ClientInput } from '../../../../models/client/compile/world.ts'
 import { apiLabel } from '../../../../models/client/explain/messageType.ts'
 import * as kind from '../../../../models/client/trace/events.ts'
@@ -67,7 +68,7 @@ class ProducerLanePass implements ProducerLanes {
   private readonly records: SentRecord[] = []
   /** Indexed by batch number. */
   private readonly batches: BatchTimeline[] = []
-  private readonly application = new ApplicationLane()
+  private readonly application: ApplicationLane
   private readonly log = new LogLane()
   /** Calls other than send(), keyed by row. */
   private readonly calls = new Map<
@@ -78,7 +79,9 @@ class ProducerLanePass implements ProducerLanes {
   constructor(
     private readonly trace: Trace,
     private readonly overdueAfter: number,
-  ) {}
+  ) {
+    this.application = new ApplicationLane(termsOf(trace).send)
+  }
 
   row(row: number, at: number, what: number, why: number): void {
     switch (what) {
@@ -209,7 +212,7 @@ class ProducerLanePass implements ProducerLanes {
     record.endRow = row
     const timeline = this.batches[record.batch]
     if (timeline && timeline.ends.length === 0)
-      timeline.addOutcome(at, timeline.endedBy, record.outcome, this.rule(timeline.endedBy))
+      timeline.addOutcome(this.trace, at, timeline.endedBy, record.outcome, this.rule(timeline.endedBy))
   }
 
   private onBatchChange(at: number, row: number): void {
@@ -231,14 +234,14 @@ class ProducerLanePass implements ProducerLanes {
     if (to === 'SUCCEEDED')
       return [at - (timeline.phases.at(-1)?.from ?? at) > this.overdueAfter ? 'pending' : 'healthy', '']
     if (to === 'ABORTED') return ['failed', 'close() timed out']
-    if (armedByOf(this.trace, row) >= 0) return ['setting', 'delivery.timeout.ms']
+    if (armedByOf(this.trace, row) >= 0) return ['setting', keyFor(this.trace, 'delivery.timeout.ms')]
     const completed = causeOf(this.trace, row)
     if (!hasKind(this.trace, completed, kind.COMPLETED)) return ['failed', '']
     if (this.word(completed, 'outcome') === 'response') return ['failed', this.errorOf(timeline, completed)]
     const expired = causeOf(this.trace, completed)
     if (hasKind(this.trace, expired, kind.EXPIRED)) {
       timeline.addRequestTimeout(at, expired)
-      return ['setting', 'request.timeout.ms']
+      return ['setting', keyFor(this.trace, 'request.timeout.ms')]
     }
     const loss = [expired, causeOf(this.trace, Math.max(expired, 0))].find((each) =>
       hasKind(this.trace, each, kind.DROPPED),
@@ -248,7 +251,7 @@ class ProducerLanePass implements ProducerLanes {
     if (close === undefined) return ['failed', 'connection lost']
     if (at > timeline.expiresAt) {
       timeline.addRequestTimeout(at, close)
-      return ['setting', 'request.timeout.ms']
+      return ['setting', keyFor(this.trace, 'request.timeout.ms')]
     }
     const whose = `${this.requestOf(armedByOf(this.trace, close))} timed out`
     timeline.addRequestTimeout(at, close, whose)
@@ -325,7 +328,7 @@ class ProducerLanePass implements ProducerLanes {
     this.addSendWaits(timeline, record, endedAt, outcome ? endRow : (waits.at(-1)?.began ?? endRow))
     if (outcome === undefined) return timeline
 
-    timeline.addOutcome(Math.min(endedAt, until), endRow, outcome, this.rule(endRow))
+    timeline.addOutcome(this.trace, Math.min(endedAt, until), endRow, outcome, this.rule(endRow))
     timeline.isOver = true
     return timeline
   }

@@ -1,3 +1,4 @@
+import { keyFor } from '../../../../base/kafka/vocabulary.ts'
 import { componentOf } from '../../../../base/scenario/labs.ts'
 import './timeSpent.css'
 import { useDeferredValue, useEffect, useState } from 'react'
@@ -127,9 +128,10 @@ type TermProps = LifetimesProps & { readonly term: WorstCaseTerm }
 function TermLink({ run, variant, lifetimes, term: { key, value, times } }: TermProps) {
   const row = longestIntervalRow(lifetimes, key) ?? firstRowEndedBy(run.traces[variant], lifetimes, key)
   const { workload } = run.scenario.world
-  const path = key === OWN_TIMEOUT ? 'world.workload.timeout' : settingPath(variant, key, componentOf(workload))
+  const name = keyFor(run.traces[variant], key)
+  const path = key === OWN_TIMEOUT ? 'world.workload.timeout' : settingPath(variant, name, componentOf(workload))
   const go = () => (row === undefined ? focusField(path) : selectEvent(variant, row))
-  const text = key === OWN_TIMEOUT ? `${key} of ${formatDuration(value)}` : `${key}=${value}`
+  const text = key === OWN_TIMEOUT ? `${key} of ${formatDuration(value)}` : `${name}=${value}`
   const where = row === undefined ? 'Edit this value, which ends no wait in this run' : 'Show the wait that it ends'
   return (
     <>
@@ -169,9 +171,10 @@ function SegmentDetails({ run, pointed }: { readonly run: Run; readonly pointed:
     <p className="life-details" aria-hidden="true">
       {variantName(run.scenario, variant)} · {lifetimeGroupName(lifetimes)}:{' '}
       {parts > 1 && `${parts} short intervals, the longest is `}
-      <strong>{describeInterval(interval)}</strong>, <span className="mono">{formatMillis(to - from)}</span> from{' '}
-      <span className="mono">{formatNumber(from)}</span> to <span className="mono">{formatMillis(to)}</span> ·{' '}
-      <code>{setting ? `${setting.key}=${setting.value}` : decidedByLabel(rule)}</code>
+      <strong>{describeInterval(run.traces[variant], interval)}</strong>,{' '}
+      <span className="mono">{formatMillis(to - from)}</span> from <span className="mono">{formatNumber(from)}</span> to{' '}
+      <span className="mono">{formatMillis(to)}</span> ·{' '}
+      <code>{setting ? `${setting.key}=${setting.value}` : decidedByLabel(run.traces[variant], rule)}</code>
       {setting && <span className="quiet"> ({setting.origin})</span>}
       {collateralOf !== undefined && ' · canceled because another request on the connection timed out'}
       {behind !== undefined && ` · behind batch ${behind}`}

@@ -8,6 +8,7 @@ import { selectEvent, selectedEvent } from '../../../../app/state/view/view.ts'
 import { formatMillis } from '../../../../base/core/text/duration.ts'
 import { formatNumber } from '../../../../base/core/text/number.ts'
 import type { Rule } from '../../../../base/core/trace/rules.ts'
+import { keyFor } from '../../../../base/kafka/vocabulary.ts'
 import { DELIVERY } from '../presets/parts.ts'
 import {
   type BarSegment,
@@ -84,24 +85,29 @@ function LifetimeLine({ run, variant, longest, onPoint, lifetimes, open, onOpen 
         <span>{name}</span>
       </button>
       {isEndedBy(run.traces[variant], lifetimes.row, DELIVERY) && (
-        <DeliveryBracket lifetimes={lifetimes} longest={longest} />
+        <DeliveryBracket {...{ run, variant, lifetimes, longest }} />
       )}
       <div className="life-track">
-        <Bar {...{ variant, lifetimes, name, onPoint }} share={lifetimes.total / longest} />
+        <Bar {...{ run, variant, lifetimes, name, onPoint }} share={lifetimes.total / longest} />
       </div>
       <LifetimeOutcome variant={variant} lifetimes={lifetimes} />
-      {open && <Breakdown variant={variant} lifetimes={lifetimes} />}
+      {open && <Breakdown {...{ run, variant, lifetimes }} />}
     </div>
   )
 }
 
 /** Encloses the time that the delivery timeout counts. It starts when send() has added the record to a batch. */
-function DeliveryBracket({ lifetimes: { intervals, total }, longest }: Pick<LineProps, 'lifetimes' | 'longest'>) {
+function DeliveryBracket({
+  run,
+  variant,
+  lifetimes: { intervals, total },
+  longest,
+}: Pick<LineProps, 'run' | 'variant' | 'lifetimes' | 'longest'>) {
   const blocked = intervals.reduce((sum, { batch, from, to }) => (batch < 0 ? sum + to - from : sum), 0)
   const range = { '--from': `${(100 * blocked) / longest}%`, '--to': `${(100 * total) / longest}%` }
   return (
     <div className="life-bracket" style={range as CSSProperties}>
-      <code>{DELIVERY}</code>
+      <code>{keyFor(run.traces[variant], DELIVERY)}</code>
     </div>
   )
 }
@@ -129,12 +135,15 @@ function LifetimeOutcome({ variant, lifetimes }: Pick<LineProps, 'variant' | 'li
   )
 }
 
-type BarProps = Pick<LineProps, 'variant' | 'lifetimes' | 'onPoint'> & { readonly name: string; readonly share: number }
+type BarProps = Pick<LineProps, 'run' | 'variant' | 'lifetimes' | 'onPoint'> & {
+  readonly name: string
+  readonly share: number
+}
 
 const steps: { readonly [key: string]: -1 | 1 } = { ArrowLeft: -1, ArrowRight: 1 }
 
 /** The bar is a single tab stop. The arrow keys move between its segments. */
-function Bar({ variant, lifetimes, name, share, onPoint }: BarProps) {
+function Bar({ run, variant, lifetimes, name, share, onPoint }: BarProps) {
   const segments = useMemo(() => barSegmentsOf(lifetimes), [lifetimes, lifetimes.intervals])
   const [at, setAt] = useState(0)
   const here = Math.min(at, segments.length - 1)
@@ -160,7 +169,7 @@ function Bar({ variant, lifetimes, name, share, onPoint }: BarProps) {
       {segments.map((segment, index) => (
         <SegmentButton
           key={index}
-          {...{ variant, segment }}
+          {...{ run, variant, segment }}
           tabIndex={index === here ? 0 : -1}
           onPoint={() => onPoint({ variant, lifetimes, segment })}
           onFocus={() => setAt(index)}
@@ -177,6 +186,7 @@ function Bar({ variant, lifetimes, name, share, onPoint }: BarProps) {
 const colorClassOf = (rule: Rule): string => (isUnbounded(rule) ? 'by-nobody' : `by-${rule.owner}`)
 
 type SegmentProps = {
+  readonly run: Run
   readonly variant: number
   readonly segment: BarSegment
   readonly tabIndex: number
@@ -184,7 +194,7 @@ type SegmentProps = {
   readonly onFocus: () => void
 }
 
-function SegmentButton({ variant, segment, tabIndex, onPoint, onFocus }: SegmentProps) {
+function SegmentButton({ run, variant, segment, tabIndex, onPoint, onFocus }: SegmentProps) {
   const { from, to } = segment
   const { what, rule, row } = segment.interval
   const current = useAppState((state) => {
@@ -197,7 +207,7 @@ function SegmentButton({ variant, segment, tabIndex, onPoint, onFocus }: Segment
       className={`wait-interval ${colorClassOf(rule)} is-${what.replace(' ', '-')}`}
       style={{ flexGrow: to - from }}
       tabIndex={tabIndex}
-      aria-label={segmentAriaLabel(segment)}
+      aria-label={segmentAriaLabel(run.traces[variant], segment)}
       aria-current={current ? 'true' : undefined}
       onPointerEnter={onPoint}
       onFocus={() => {
@@ -207,14 +217,14 @@ function SegmentButton({ variant, segment, tabIndex, onPoint, onFocus }: Segment
       onClick={() => selectEvent(variant, row)}
     >
       <span className="wait-interval-name" aria-hidden="true">
-        {segmentLabel(segment.interval)}
+        {segmentLabel(run.traces[variant], segment.interval)}
       </span>
     </button>
   )
 }
 
 /** The total time per deciding rule, written as a sum. */
-function Breakdown({ variant, lifetimes }: Pick<LineProps, 'variant' | 'lifetimes'>) {
+function Breakdown({ run, variant, lifetimes }: Pick<LineProps, 'run' | 'variant' | 'lifetimes'>) {
   const several = lifetimes.records.length > 1
   return (
     <ol className="sum" aria-label={several ? `Breakdown of record ${lifetimes.record}, the slowest` : 'Breakdown'}>
@@ -229,9 +239,10 @@ function Breakdown({ variant, lifetimes }: Pick<LineProps, 'variant' | 'lifetime
             onClick={() => selectEvent(variant, share.row)}
           >
             <span className="dot" aria-hidden="true" />
-            <span className="mono">{formatMillis(share.total)}</span> <span>{describeShare(share)}</span>{' '}
+            <span className="mono">{formatMillis(share.total)}</span>{' '}
+            <span>{describeShare(run.traces[variant], share)}</span>{' '}
             <code>
-              (<DottedName text={decidedByLabel(share.rule)} />)
+              (<DottedName text={decidedByLabel(run.traces[variant], share.rule)} />)
             </code>
           </button>
         </li>

@@ -38,10 +38,10 @@ export function TimeSpentTable({ run, variant, lifetimes }: Props) {
               <th scope="row">
                 {index === 0 ? lifetimeGroupName(each) : <span className="unseen">{lifetimeGroupName(each)}</span>}
               </th>
-              <td>{intervalKindLabel(share)}</td>
+              <td>{intervalKindLabel(run.traces[variant], share)}</td>
               <td>
                 <code>
-                  <DottedName text={decidedByLabel(share.rule)} />
+                  <DottedName text={decidedByLabel(run.traces[variant], share.rule)} />
                 </code>
               </td>
               <td className="mono">{share.count}</td>

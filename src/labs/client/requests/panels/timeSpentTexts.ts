@@ -3,15 +3,15 @@
 import { formatMillis } from '../../../../base/core/text/duration.ts'
 import { formatNumber } from '../../../../base/core/text/number.ts'
 import type { DecidedBy, Rule } from '../../../../base/core/trace/rules.ts'
+import { keyFor, termsOf, type WithClients } from '../../../../base/kafka/vocabulary.ts'
 import type { IntervalKind, WaitInterval } from '../../../../models/client/results/batchIntervals.ts'
 import { DELIVERY } from '../presets/parts.ts'
 import type { BarSegment, LifetimeGroup, TimeShare } from '../timeSpent/lifetimes.ts'
 import { OWN_TIMEOUT } from '../timeSpent/worstCase.ts'
 
-const kindLabels: { readonly [what in IntervalKind]: string } = {
+const kindLabels: { readonly [what in Exclude<IntervalKind, 'queued'>]: string } = {
   metadata: 'send() waiting for metadata',
   memory: 'send() waiting for memory',
-  queued: 'in the accumulator',
   'producer ID': 'waiting for the producer ID',
   connection: 'waiting for a connection',
   'in flight': 'in flight',
@@ -35,7 +35,6 @@ const ruleLabels: { readonly [rule: string]: string } = {
   'nothing-ends': 'no timeout',
   'held-without-leader': 'no leader',
   'held-by-connection': 'the connection',
-  'wait-nothing': 'the Sender',
   'data-retransmitted': 'TCP retransmission',
   'close-forced': 'the timeout of close()',
   'api-blocks-given': OWN_TIMEOUT,
@@ -43,47 +42,55 @@ const ruleLabels: { readonly [rule: string]: string } = {
 }
 
 /** The name of what decides a wait: the key of a setting, or a label such as `latency` or `the kernel`. */
-export const decidedByLabel = ({ setting, id, owner }: Rule): string => setting ?? ruleLabels[id] ?? ownerLabels[owner]
+export function decidedByLabel(of: WithClients, { setting, id, owner }: Rule): string {
+  if (setting) return keyFor(of, setting)
+  return id === 'wait-nothing' ? `the ${termsOf(of).sender}` : (ruleLabels[id] ?? ownerLabels[owner])
+}
 
 /** Whether the delivery timeout expired during an attempt. */
 const isCutShort = ({ what, rule }: Pick<WaitInterval, 'what' | 'rule'>): boolean =>
   what === 'in flight' && rule.setting === DELIVERY
 
 /** The text in a segment. The delivery timeout covers all segments, so it names none of them. */
-export function segmentLabel(interval: WaitInterval): string {
+export function segmentLabel(of: WithClients, interval: WaitInterval): string {
   if (isCutShort(interval)) return `attempt ${interval.attempt}, cut short`
-  return interval.rule.setting === DELIVERY ? intervalKindLabel(interval) : decidedByLabel(interval.rule)
+  return interval.rule.setting === DELIVERY ? intervalKindLabel(of, interval) : decidedByLabel(of, interval.rule)
 }
 
 /** Whether the wait has no timeout of its own. */
 export const isUnbounded = ({ id }: Rule): boolean => id === 'nothing-ends' || id === 'held-without-leader'
 
 /** `in flight, attempt 2`. The first attempt has no number. */
-export const describeInterval = (interval: WaitInterval): string =>
-  interval.attempt > 1 ? `${intervalKindLabel(interval)}, attempt ${interval.attempt}` : intervalKindLabel(interval)
+export const describeInterval = (of: WithClients, interval: WaitInterval): string =>
+  interval.attempt > 1
+    ? `${intervalKindLabel(of, interval)}, attempt ${interval.attempt}`
+    : intervalKindLabel(of, interval)
 
 /** The label of an interval kind. An admin client's attempts to fetch metadata first are marked. */
-export function intervalKindLabel(interval: Pick<WaitInterval, 'what' | 'forMetadata' | 'rule'>): string {
-  const label = kindLabels[interval.what]
+export function intervalKindLabel(
+  of: WithClients,
+  interval: Pick<WaitInterval, 'what' | 'forMetadata' | 'rule'>,
+): string {
+  const label = interval.what === 'queued' ? `in the ${termsOf(of).queue}` : kindLabels[interval.what]
   if (isCutShort(interval)) return `${label} and cut short`
   return interval.forMetadata ? `${label} (metadata request)` : label
 }
 
-const intervalAriaLabel = (interval: WaitInterval): string =>
-  `${formatMillis(interval.to - interval.from)} of ${decidedByLabel(interval.rule)}: ${describeInterval(interval)}, ${formatNumber(interval.from)} to ${formatMillis(interval.to)}`
+const intervalAriaLabel = (of: WithClients, interval: WaitInterval): string =>
+  `${formatMillis(interval.to - interval.from)} of ${decidedByLabel(of, interval.rule)}: ${describeInterval(of, interval)}, ${formatNumber(interval.from)} to ${formatMillis(interval.to)}`
 
 /**
  * The screen reader label of a segment. For merged intervals, it gives their count and total, then describes the
  * longest.
  */
-export const segmentAriaLabel = ({ interval, parts, from, to }: BarSegment): string =>
+export const segmentAriaLabel = (of: WithClients, { interval, parts, from, to }: BarSegment): string =>
   parts === 1
-    ? intervalAriaLabel(interval)
-    : `${parts} short intervals, ${formatMillis(to - from)} in total. The longest is ${intervalAriaLabel(interval)}`
+    ? intervalAriaLabel(of, interval)
+    : `${parts} short intervals, ${formatMillis(to - from)} in total. The longest is ${intervalAriaLabel(of, interval)}`
 
 /** `in flight, 3 times`. */
-export const describeShare = (share: TimeShare): string =>
-  share.count > 1 ? `${intervalKindLabel(share)}, ${share.count} times` : intervalKindLabel(share)
+export const describeShare = (of: WithClients, share: TimeShare): string =>
+  share.count > 1 ? `${intervalKindLabel(of, share)}, ${share.count} times` : intervalKindLabel(of, share)
 
 /** `Record 3`, `Records 3 to 9`, `12 records, 3 to 40`; `partitionsFor()`. */
 export function lifetimeGroupName({ records, call }: LifetimeGroup): string {

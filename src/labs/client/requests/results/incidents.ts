@@ -6,6 +6,7 @@ import type { RichText } from '../../../../base/core/text/richText.ts'
 import { code } from '../../../../base/core/text/richText.ts'
 import type { Trace } from '../../../../base/core/trace/trace.ts'
 import { hasRule, rowsOfKind, wordAt } from '../../../../base/core/trace/trace.ts'
+import { keyFor } from '../../../../base/kafka/vocabulary.ts'
 import { DEFAULT_IDLE_LIMIT } from '../../../../base/scenario/faults.ts'
 import type { Scenario } from '../../../../base/scenario/scenario.ts'
 import { isFaultEnabledIn, worldOf } from '../../../../base/scenario/variantWorld.ts'
@@ -32,16 +33,16 @@ export function incidentNotes(trace: Trace, scenario: Scenario, variant: number)
   return asNotes([
     isBad(scenario, trace) && !other && hints[kind],
     hasHarmlessClose(scenario, trace) && HARMLESS,
-    staysInUse(trace, scenario, variant) && KEPT_OPEN,
+    staysInUse(trace, scenario, variant) && describeKeptOpen(trace),
   ])
 }
 
 const HARMLESS =
   'A broker closes an idle connection. That is harmless: the client logs a disconnect and connects again.'
 
-const KEPT_OPEN = [
+const describeKeptOpen = (trace: Trace): RichText => [
   'Each metadata update (',
-  code('metadata.max.age.ms'),
+  code(keyFor(trace, 'metadata.max.age.ms')),
   ') keeps only 1 connection in use. Those to other brokers can still be dropped, unless ',
   code('connections.max.idle.ms'),
   ' is below the idle limit.',

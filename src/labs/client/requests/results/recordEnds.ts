@@ -15,8 +15,9 @@ import {
   timeOfRow,
   wordAt,
 } from '../../../../base/core/trace/trace.ts'
+import { termsOf } from '../../../../base/kafka/vocabulary.ts'
 import type { Scenario } from '../../../../base/scenario/scenario.ts'
-import { settingCode, settingInForce } from '../../../../models/client/explain/settingValue.ts'
+import { fullQueueKeyOf, settingCode, settingInForce } from '../../../../models/client/explain/settingValue.ts'
 import { batchExpirySetting } from '../../../../models/client/results/batchExpiry.ts'
 import { isExpiryPostponed, lacksProducerId } from '../../../../models/client/results/producerId.ts'
 import { lastBatchRow, recordIndexOf, recordOutcomeOf } from '../../../../models/client/results/recordIndex.ts'
@@ -74,6 +75,10 @@ export function describeRecordEnd(scenario: Scenario, trace: Trace, variant: num
       return { suspects: [key, 'buffer.memory'], text: [value(key), ' ends the wait for ', value('buffer.memory')] }
     case rules[producerRule.MEMORY_EXHAUSTED]:
       return { suspects: [key], text: [value(key), ' makes send() throw'] }
+    case rules[producerRule.QUEUE_FULL]: {
+      const limit = fullQueueKeyOf(scenario, variant)
+      return { suspects: [limit], text: ['the records that wait reach ', value(limit)] }
+    }
     case rules[producerRule.BATCH_TOO_LARGE]:
       return { suspects: ['batch.size', key], text: [value('batch.size'), ' is larger than ', value(key)] }
     case rules[producerRule.RECORD_TOO_LARGE]:
@@ -116,7 +121,7 @@ function describeExpectedEnd(scenario: Scenario, trace: Trace, variant: number, 
       return { suspects: ['block.on.buffer.full'], text: [value('block.on.buffer.full'), ' blocks without a timeout'] }
     if (awaits >= 0 && !Number.isFinite(fieldOf(trace, awaits, 'deadline')))
       return { suspects: [], text: ['no setting limits the wait'] }
-    if (awaits < 0) return { suspects: [], text: ['the run ends just after send()'] }
+    if (awaits < 0) return { suspects: [], text: [`the run ends just after ${termsOf(trace).send}`] }
     const key = ruleOf(trace, awaits).setting ?? ''
     return { suspects: [key], text: [value(key), ' would end the wait'] }
   }

@@ -1,5 +1,6 @@
 // Computes the longest time that a record or call can take under a release's settings, regardless of faults.
 
+import { usesLibrdkafka } from '../../../../base/kafka/clients.ts'
 import { effectiveSettings } from '../../../../base/kafka/settings/effective.ts'
 import { effectiveValueOf } from '../../../../base/kafka/settings/validation.ts'
 import type { Scenario, Variant } from '../../../../base/scenario/scenario.ts'
@@ -37,6 +38,7 @@ export function worstCaseOf(scenario: Scenario, variant: number): WorstCase {
   const { workload } = scenario.world
   if (spec !== undefined && 'known' in workload) return worstCaseOfCall(scenario, variant)
   if (spec === undefined || workload.kind !== 'produce') return { terms: [], total: 0, ends: false, alone: false }
+  if (usesLibrdkafka(spec, 'producer')) return worstCaseOfLibrdkafka(spec)
   const needsProducerId = workload.newProducer && isIdempotent(effectiveSettings(spec))
   const ends = batchExpirySetting(scenario, variant) !== undefined && !needsProducerId
   const expiry = producerBehaviorOf(spec).batchExpiry
@@ -54,6 +56,12 @@ export function worstCaseOf(scenario: Scenario, variant: number): WorstCase {
     alone: ends && expiry !== 'delivery timeout',
     ...(needsProducerId && { needsProducerId }),
   }
+}
+
+/** produce() never blocks, so message.timeout.ms covers all of a record's time. With 0, nothing does. */
+function worstCaseOfLibrdkafka(variant: Variant): WorstCase {
+  const terms = term(variant, 'delivery.timeout.ms').filter(({ value }) => value > 0)
+  return { terms, total: terms[0]?.value ?? 0, ends: terms.length > 0, alone: false }
 }
 
 /**

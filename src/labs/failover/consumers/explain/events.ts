@@ -16,13 +16,14 @@ import {
 } from '../../../../base/core/trace/trace.ts'
 import { consumerKey } from '../../../../base/kafka/settings/consumerKeys.ts'
 import { apiLabel } from '../../../../models/client/explain/messageType.ts'
-import { addRuleTexts, clientRuleText } from '../../../../models/client/trace/ruleTexts.ts'
+import { addRuleTexts } from '../../../../models/client/trace/ruleTexts.ts'
 import { causesWith } from '../../../../models/group/explain/causes.ts'
 import { timeoutBehind } from '../../../../models/group/explain/membershipEnd.ts'
 import { keyInForce } from '../../../../models/group/scenario/settingKeys.ts'
 import { ASSIGNED, COMMIT_FAILED, REMOVED, REQUEST, RESPONSE } from '../../../../models/group/trace/events.ts'
 import { groupRuleTexts } from '../../../../models/group/trace/ruleTexts.ts'
 import { decidingFactorOf, events } from '../../explain/events.ts'
+import { failoverRuleText } from '../../explain/librdkafkaRuleTexts.ts'
 import { sequence } from '../../explain/sequence.ts'
 import { ROLE } from '../../trace/events.ts'
 import { compileWithGroup } from '../compile.ts'
@@ -37,7 +38,8 @@ import '../rules.ts'
 
 addRuleTexts({ ...groupRuleTexts, ...consumerRuleTexts })
 
-const chainOf = causesWith(textOfEvent, clientRuleText)
+const chainOf = (trace: Trace, row: number): readonly CauseLink[] =>
+  causesWith(textOfEvent, (rule) => failoverRuleText(trace, rule))(trace, row)
 
 /** A longer chain keeps its latest links and its origin. */
 const MAX_LINKS = 12

@@ -1,7 +1,7 @@
 // Describes producer events: application calls, batches, and log appends on the brokers.
 
 import { formatDuration, formatMillis } from '../../../../base/core/text/duration.ts'
-import { capitalize, formatCount, formatList, formatOrdinal, withArticle } from '../../../../base/core/text/grammar.ts'
+import { capitalize, formatCount, formatList, formatOrdinal } from '../../../../base/core/text/grammar.ts'
 import { formatNumber } from '../../../../base/core/text/number.ts'
 import {
   armedByOf,
@@ -18,6 +18,8 @@ import {
   wordAt,
 } from '../../../../base/core/trace/trace.ts'
 import { words } from '../../../../base/core/trace/words.ts'
+import { usesLibrdkafka } from '../../../../base/kafka/clients.ts'
+import { errorPhrase, keyFor, termsOf } from '../../../../base/kafka/vocabulary.ts'
 import { errorOf, sendRowOf } from '../../results/batchError.ts'
 import { isExpiryPostponed, producerIdRowsOf } from '../../results/producerId.ts'
 import { closingRowOf, hasBatchFailed, recordIndexOf } from '../../results/recordIndex.ts'
@@ -31,7 +33,7 @@ import type { RowDescriber } from '../sentences.ts'
 function describeCall(trace: Trace, row: number): string {
   const what = wordAt(trace, row, 'what')
   if (what === 'send')
-    return `The application calls send() with record ${fieldOf(trace, row, 'record')} for partition ${fieldOf(trace, row, 'partition')}.`
+    return `The application calls ${termsOf(trace).send} with record ${fieldOf(trace, row, 'record')} for partition ${fieldOf(trace, row, 'partition')}.`
   if (what === 'partitionsFor') return 'The application calls partitionsFor().'
   if (what === 'flush') return 'The application calls flush(). No batch lingers until all current batches are complete.'
   const timeout = fieldOf(trace, row, 'deadline') - timeOfRow(trace, row)
@@ -59,7 +61,7 @@ function describeMemoryWait(trace: Trace, row: number): string {
 }
 
 const describeMemoryFreed: RowDescriber = (trace, row) =>
-  `Batch ${fieldOf(trace, row, 'batch')} frees ${formatCount(fieldOf(trace, row, 'bytes'), 'byte')} of buffer.memory.`
+  `Batch ${fieldOf(trace, row, 'batch')} frees ${formatCount(fieldOf(trace, row, 'bytes'), 'byte')} of ${keyFor(trace, 'buffer.memory')}.`
 
 function describePartitionsFor(trace: Trace, row: number): string {
   const outcome = wordAt(trace, row, 'outcome')
@@ -67,7 +69,7 @@ function describePartitionsFor(trace: Trace, row: number): string {
   const after = waited > 0 ? `after ${formatDuration(waited)}` : 'immediately'
   return outcome === 'ok'
     ? `partitionsFor() returns ${after}.`
-    : `partitionsFor() throws ${withArticle(outcome)} ${after}.${exceptionCauseText(trace, row)}`
+    : `partitionsFor() throws ${errorPhrase(outcome)} ${after}.${exceptionCauseText(trace, row)}`
 }
 
 function describeCallback(trace: Trace, row: number): string {
@@ -75,7 +77,7 @@ function describeCallback(trace: Trace, row: number): string {
   const outcome = wordAt(trace, row, 'outcome')
   const after = timeSinceSendText(trace, row, record)
   if (outcome === 'ok') return `Record ${record} succeeds${after}.`
-  return `Record ${record} fails with ${withArticle(outcome)}${after}.${exceptionCauseText(trace, row)}`
+  return `Record ${record} fails with ${errorPhrase(outcome)}${after}.${exceptionCauseText(trace, row)}`
 }
 
 const exceptionCauseText = (trace: Trace, row: number): string =>
@@ -83,7 +85,7 @@ const exceptionCauseText = (trace: Trace, row: number): string =>
 
 function describeThrow(trace: Trace, row: number): string {
   const record = fieldOf(trace, row, 'record')
-  const what = `send() of record ${record} throws ${withArticle(wordAt(trace, row, 'outcome'))}`
+  const what = `${termsOf(trace).send} of record ${record} ${usesLibrdkafka(trace, 'producer') ? 'fails with' : 'throws'} ${errorPhrase(wordAt(trace, row, 'outcome'))}`
   return `${what}${timeSinceSendText(trace, row, record)}.`
 }
 
@@ -106,7 +108,7 @@ function describeCloseEnd(trace: Trace, row: number): string {
   let call = row
   while (call >= 0 && kindOf(trace, call) !== producerKind.ASKED) call = causeOf(trace, call)
   const waited = call < 0 ? 0 : timeOfRow(trace, row) - timeOfRow(trace, call)
-  return `close() returns ${waited > 0 ? `after ${formatDuration(waited)}` : 'immediately'}. The Sender has stopped.`
+  return `close() returns ${waited > 0 ? `after ${formatDuration(waited)}` : 'immediately'}. The ${termsOf(trace).sender} has stopped.`
 }
 
 const describeBatchAppend: RowDescriber = (trace, row) =>
@@ -119,7 +121,7 @@ function describeBatchChange(trace: Trace, row: number): string {
     case 'OPEN':
       return `${what} of ${subjectAt(trace, row).name} is created.${lingerText(trace, row)} ${expiryText(trace, row)}.`
     case 'IN_FLIGHT':
-      return `${what} leaves the accumulator for its ${formatOrdinal(retries + 1)} attempt.`
+      return `${what} leaves the ${termsOf(trace).queue} for its ${formatOrdinal(retries + 1)} attempt.`
     case 'RETRYING':
       return `${what} is queued for its ${formatOrdinal(retries)} retry after ${errorOf(trace, row) ?? 'a failed attempt'}. It returns to ${queuePositionText(trace, row)} ${subjectAt(trace, row).name}.`
     case 'SUCCEEDED':
@@ -158,7 +160,7 @@ function successText(trace: Trace, row: number): string {
 }
 
 function failureText(trace: Trace, row: number): string {
-  const { setting } = ruleOf(trace, row)
+  const setting = keyFor(trace, ruleOf(trace, row).setting ?? '')
   const retries = fieldOf(trace, row, 'attempts')
   const tries = formatCount(retries + 1, 'attempt')
   if (hasRule(trace, row, producerRule.RETRIES_EXHAUSTED)) return `fails after ${tries}, with no retry left`

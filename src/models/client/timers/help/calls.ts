@@ -5,7 +5,7 @@ import { type DescribedClient, firstReleaseOf } from './describedClient.ts'
 
 export const callHelp = (client: DescribedClient): TimerHelps<'api' | 'api-versions'> => ({
   api: api(client),
-  'api-versions': apiVersions,
+  'api-versions': client.kind === 'admin' ? apiVersions : asAnyRequest,
 })
 
 function api(client: DescribedClient): TimerHelp {
@@ -29,6 +29,14 @@ function api(client: DescribedClient): TimerHelp {
     since: `Kafka ${since}`,
     kip,
   }
+}
+
+const asAnyRequest: TimerHelp = {
+  starts: 'when the client sends ApiVersions on a new connection.',
+  stops: 'when the response arrives.',
+  expiry: 'The client closes the connection.',
+  relation: 'The Java producer has no timer of its own for this request. The request timeout limits it.',
+  source: 'NetworkClient.handleTimedOutRequests',
 }
 
 const apiVersions: TimerHelp = {

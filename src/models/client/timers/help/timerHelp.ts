@@ -1,6 +1,7 @@
 // The texts of the timers that ../timers.ts declares. They follow a variant's behavior switches and its kind of client.
 
 import type { TimerHelps } from '../../../../base/core/timerHelp.ts'
+import { usesLibrdkafka } from '../../../../base/kafka/clients.ts'
 import type { Scenario } from '../../../../base/scenario/scenario.ts'
 import { variantOf, worldOf } from '../../../../base/scenario/variantWorld.ts'
 import type { ClientTimerId } from '../periodList.ts'
@@ -9,6 +10,7 @@ import { connectionHelp } from './connections.ts'
 import { describedClientOf } from './describedClient.ts'
 import { idleHelp } from './idle.ts'
 import { kernelHelp } from './kernel.ts'
+import { librdkafkaHelp } from './librdkafka.ts'
 import { producerHelp } from './producer.ts'
 import { retryHelp } from './retries.ts'
 
@@ -18,8 +20,9 @@ export function timerHelp(
   variant: number,
   kind: string = scenario.world.workload.kind,
 ): TimerHelps<ClientTimerId> {
-  const client = describedClientOf(variantOf(scenario, variant), kind)
-  return {
+  const spec = variantOf(scenario, variant)
+  const client = describedClientOf(spec, kind)
+  const helps = {
     ...producerHelp(client),
     ...callHelp(client),
     ...connectionHelp(client),
@@ -27,4 +30,5 @@ export function timerHelp(
     ...idleHelp(client),
     ...kernelHelp(client, worldOf(scenario, variant).kernel),
   }
+  return usesLibrdkafka(spec, kind === 'consumer' ? 'consumers' : 'producer') ? librdkafkaHelp(helps) : helps
 }

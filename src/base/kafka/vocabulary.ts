@@ -1,0 +1,53 @@
+// The names, terms and errors of the client that a text is about.
+//
+// Rules, timers and statements identify a setting by its key in the Java client. A text asks for the name when it is
+// written, and passes a variant or a trace, which both say what their clients are. For example,
+// `keyFor(trace, 'request.timeout.ms')` is `socket.timeout.ms` in a run of librdkafka.
+
+import { withArticle } from '../core/text/grammar.ts'
+import { type ClientChoice, type ClientRole, usesLibrdkafka } from './clients.ts'
+import { withoutPrefix } from './settings/consumerKeys.ts'
+import { documentedKeyOf, nativeKeyOf } from './settings/nativeKeys.ts'
+
+/** A variant, or the trace of its run. */
+export type WithClients = Pick<ClientChoice, 'clients'>
+
+/** The name of a setting in its client. A key with the prefix of the consumers is theirs, whatever `role` is. */
+export function keyFor(of: WithClients, id: string, role: ClientRole = 'producer'): string {
+  const key = withoutPrefix(id)
+  return usesLibrdkafka(of, id.startsWith('consumer.') ? 'consumers' : role) ? documentedKeyOf(nativeKeyOf(key)) : key
+}
+
+const javaTerms = {
+  /** The call that hands a record to the producer. */
+  send: 'send()',
+  /** What sends the batches. It follows `the`, as does `queue`. */
+  sender: 'Sender',
+  queue: 'accumulator',
+  /** When the client notices that a timeout has expired. */
+  checks: 'when a poll returns',
+  addressCache: 'the JVM',
+  /** The call of a consumer that commits and waits for the result. */
+  commit: 'commitSync()',
+}
+
+const librdkafkaTerms: typeof javaTerms = {
+  send: 'produce()',
+  sender: 'producer',
+  queue: 'queue',
+  checks: 'once a second',
+  addressCache: 'librdkafka',
+  commit: 'commit()',
+}
+
+export const termsOf = (of: WithClients, role: ClientRole = 'producer'): typeof javaTerms =>
+  usesLibrdkafka(of, role) ? librdkafkaTerms : javaTerms
+
+/** librdkafka reports codes, such as `_MSG_TIMED_OUT`, where the Java client has exceptions. */
+const isErrorCode = (outcome: string): boolean => /^[A-Z_]+$/.test(outcome)
+
+/** Whether the outcome of a record or a call is an error. */
+export const isError = (outcome: string): boolean => outcome.endsWith('Exception') || isErrorCode(outcome)
+
+/** An error within a sentence: `a TimeoutException`, `_MSG_TIMED_OUT`. */
+export const errorPhrase = (error: string): string => (isErrorCode(error) ? error : withArticle(error))
