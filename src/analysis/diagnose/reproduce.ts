@@ -3,7 +3,6 @@
 import { formatList } from '../../base/core/text/grammar.ts'
 import { declarationOf, fieldAt, restFieldsOf, ruleOf, type Trace, timeOfRow } from '../../base/core/trace/trace.ts'
 import { words } from '../../base/core/trace/words.ts'
-import { javaEquivalents } from '../../base/kafka/librdkafka/javaEquivalents.ts'
 import { listedRelease } from '../../base/kafka/releases.ts'
 import { consumerKey } from '../../base/kafka/settings/consumerKeys.ts'
 import { releasesWith, settingOf } from '../../base/kafka/settings/settings.ts'
@@ -13,14 +12,15 @@ import { configRejectionsOf } from '../../base/scenario/configRejections.ts'
 import { accountFor, isUsed } from '../../base/scenario/file/accounts.ts'
 import { fromValue } from '../../base/scenario/file.ts'
 import { limits } from '../../base/scenario/limits.ts'
-import type { Scenario } from '../../base/scenario/scenario.ts'
+import type { Scenario, Variant } from '../../base/scenario/scenario.ts'
+import { inputIdOf } from '../doctor/librdkafka/inputIds.ts'
 import type { Run } from '../results/run.ts'
 import { Cases } from '../trials/cases.ts'
 import type { CauseSetup, Times, UsualCause } from './causes/parts.ts'
 import { BROKER_IDLE } from './events/connections.ts'
 import type { Occurrence } from './log/log.ts'
 import { clientOf } from './messages.ts'
-import { type Stage, situations } from './situations.ts'
+import { forLibrdkafka, type Stage, situations } from './situations.ts'
 import type { Symptom } from './types.ts'
 
 export type CauseRunner = (scenario: Scenario) => Promise<Run>
@@ -49,6 +49,8 @@ const AFTERWARDS = 10_000
 /** The seeds and fault times that are tried before a setup is said not to give a message. */
 const CASES = 4
 
+const isSimulated = (client: string): boolean => client === 'java' || client === 'librdkafka'
+
 export async function reproduce(
   occurrence: Occurrence,
   cause: UsualCause,
@@ -57,8 +59,8 @@ export async function reproduce(
 ): Promise<ReproductionAttempt> {
   let attempt: ReproductionAttempt = 'not simulated'
   const { endsIn = [] } = occurrence.message.run ?? {}
-  const isStandIn = occurrence.message.client !== 'java'
-  if (isStandIn && occurrence.alternatives.length > 0) return attempt
+  const isStandIn = !isSimulated(occurrence.message.client)
+  if (occurrence.message.client !== 'java' && occurrence.alternatives.length > 0) return attempt
   for (const given of scenariosOf(occurrence, cause, isStandIn ? asJava(occurrence, known) : known)) {
     // That the Java client lacks the error says nothing about another.
     if (!isStandIn) attempt = 'differs'
@@ -76,11 +78,11 @@ export async function reproduce(
   return attempt
 }
 
-/** The values of another client, or else its defaults, under the names of the nearest Java settings. */
+/** The values of a client that is not simulated, or else its defaults, under the names of the nearest Java settings. */
 function asJava({ message }: Occurrence, { config }: Known): Known {
   const { timers, javaConfig } = clientOf(message.client)
   const values = Object.entries(timers).flatMap(([name, timer]) =>
-    timer?.[1] ? { key: javaEquivalents.has(name) ? name : timer[1], value: config[name] ?? timer[0], roles: [] } : [],
+    timer?.[1] ? { key: timer[1], value: config[name] ?? timer[0], roles: [] } : [],
   )
   // Since 4.0, the Java client returns to its bootstrap servers in its own way.
   const kafka = message.run?.kafka ?? '3.9'
@@ -105,13 +107,12 @@ function assumptionsOf(
     ...(faults ? ['the fault and its length'] : []),
     'the cluster',
     'the workload',
-    ...(known.kafka ? [] : ['the release']),
+    ...(known.kafka ? [] : [message.client === 'librdkafka' ? 'the release of the brokers' : 'the release']),
     ...settings,
   ]
-  const standIn =
-    message.client === 'java'
-      ? ''
-      : `This is the Java client with the timeouts of ${clientOf(message.client).name}, which has its own settings and can act differently. `
+  const standIn = isSimulated(message.client)
+    ? ''
+    : `This is the Java client with the timeouts of ${clientOf(message.client).name}, which has its own settings and can act differently. `
   return `${standIn}Assumed, not from the log: ${formatList(assumed)}. Settings that the log lacks have their defaults.`
 }
 
@@ -120,6 +121,9 @@ function variantNameOf({ kafka, config }: Known): string {
   if (Object.keys(config).length === 0) return kafka ? 'assumed settings' : 'assumed settings and release'
   return kafka ? 'your settings' : 'your settings, assumed release'
 }
+
+const librdkafkaNameOf = ({ config }: Known): string =>
+  Object.keys(config).length === 0 ? 'assumed settings' : 'your settings'
 
 /** A message of the network layer is shown with the kind of client that logged it. */
 function stagesOf({ message: { run, process: own }, process }: Occurrence): readonly Stage[] {
@@ -130,22 +134,36 @@ function stagesOf({ message: { run, process: own }, process }: Occurrence): read
   return run.situation === 'records' ? situations.poll : situations.partitionsFor
 }
 
+/** A message of the network layer is shown with a producer. What the stages set for Java is librdkafka's default. */
+const librdkafkaStagesOf = ({ message: { run } }: Occurrence): readonly Stage[] =>
+  (run ? situations[run.situation] : []).map(forLibrdkafka).map(({ config, ...stage }) => stage)
+
 function* scenariosOf(occurrence: Occurrence, cause: UsualCause, known: Known): Iterable<Scenario> {
   const { client, run } = occurrence.message
   const settings = occurrence.message.settings
     .filter((key) => key !== BROKER_IDLE)
     .map((key) => clientOf(client).timers[key]?.[1] ?? key)
-  for (const stage of stagesOf(occurrence)) {
+  const isLibrdkafka = client === 'librdkafka'
+  for (const stage of isLibrdkafka ? librdkafkaStagesOf(occurrence) : stagesOf(occurrence)) {
     const { lab, component, runningAt, inFlightAfter = 0 } = stage
     const kafka = releaseFor(stage, known.kafka ?? run?.kafka)
     if (!kafka) continue
-    const keyOf = (key: string): string => (stage.isOfConsumer ? consumerKey(key) : key)
-    const defaultOf = (key: string): Value | undefined => settingOf(kafka, keyOf(key), component)?.default
-    const given = Object.entries(known.config).filter(([key, value]) => differs(value, defaultOf(key)))
+    const reader: Pick<Variant, 'kafka' | 'clients'> = {
+      kafka,
+      ...(isLibrdkafka && { clients: { [stage.isOfConsumer ? 'consumers' : 'producer']: client } }),
+    }
+    const idOf = (key: string): string => (stage.isOfConsumer ? consumerKey(key) : key)
+    const rowOf = (key: string) => settingOf(reader, idOf(key), component)
+    const keyOf = (key: string): string => (isLibrdkafka && rowOf(key)?.key) || idOf(key)
+    const defaultOf = (key: string): Value | undefined => rowOf(key)?.default
+    const given = Object.entries(known.config)
+      .map(([key, value]) => [isLibrdkafka ? (inputIdOf(key) ?? '') : key, value] as const)
+      .filter(([key, value]) => differs(value, defaultOf(key)))
     const config = Object.fromEntries(given.map(([key, value]) => [keyOf(key), value]))
     const numberOf = (key: string): number => Number(config[keyOf(key)] ?? defaultOf(key) ?? 0)
-    // The producer rejects a delivery timeout that does not cover a request.
-    const isTooLong = DELIVERY in config && numberOf(DELIVERY) < numberOf(REQUEST) + numberOf('linger.ms')
+    // The Java producer rejects a delivery timeout that does not cover a request.
+    const isTooLong =
+      !isLibrdkafka && DELIVERY in config && numberOf(DELIVERY) < numberOf(REQUEST) + numberOf('linger.ms')
     if (isTooLong) config[REQUEST] = Math.floor(numberOf(DELIVERY) / 2)
 
     const timeout = settings.map(numberOf).find((value) => value > 0) ?? USUAL_TIMEOUT
@@ -153,12 +171,24 @@ function* scenariosOf(occurrence: Occurrence, cause: UsualCause, known: Known): 
     // The longest timers expire at 1.5 times their setting.
     const after = (key?: string): number => runningAt + Math.ceil(1.5 * (key ? numberOf(key) : timeout)) + 2000
     const times: Times = { at, after, timeout }
-    for (const setup of cause.setups?.(times)[stage.isOfConsumer ? 'consumers' : lab] ?? []) {
+    const isOtherRole = isLibrdkafka && !stage.isOfConsumer && occurrence.process !== 'producer'
+    const otherRole = isOtherRole ? ['that the client is a producer'] : []
+    const setups = cause.setups?.(times) ?? {}
+    for (const setup of stage.setupsIn?.(setups) ?? setups[stage.isOfConsumer ? 'consumers' : lab] ?? []) {
       if (setup.needsAcksAll && run?.situation !== 'records with acks=all') continue
       const needed = { ...stage.config, ...setup.config }
-      const name = client === 'java' ? variantNameOf(known) : `Java in place of ${clientOf(client).name}`
-      const variant = { name, kafka, knobs: setup.knobs, config: { ...config, ...needed } }
-      const note = assumptionsOf(occurrence, setup, known, [...Object.keys(needed), ...(isTooLong ? [REQUEST] : [])])
+      const name =
+        client === 'java'
+          ? variantNameOf(known)
+          : isLibrdkafka
+            ? librdkafkaNameOf(known)
+            : `Java in place of ${clientOf(client).name}`
+      const variant = { name, ...reader, knobs: setup.knobs, config: { ...config, ...needed } }
+      const note = assumptionsOf(occurrence, setup, known, [
+        ...otherRole,
+        ...Object.keys(needed),
+        ...(isTooLong ? [REQUEST] : []),
+      ])
       const read = fromValue({ title: cause.text, note, variants: [variant], ...fileOf(stage, setup, times, numberOf) })
       if ('scenario' in read && configRejectionsOf(read.scenario).length === 0) yield read.scenario
     }

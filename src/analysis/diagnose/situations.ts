@@ -16,6 +16,8 @@ export type Stage = {
   readonly component: Component
   /** The log is that of a consumer of the cluster. The setups of a cause for it have the name `consumers`. */
   readonly isOfConsumer?: true
+  /** The setups of a cause for this stage, if they are not those under the name of its lab. */
+  setupsIn?(all: { readonly [lab: string]: readonly CauseSetup[] | undefined }): readonly CauseSetup[]
   /** When the application is running, so that a fault can start. */
   readonly runningAt: number
   /** A fault starts this much later, so that it meets a request. */
@@ -84,6 +86,27 @@ const consumers: Stage = {
   runningAt: RUNNING_AT,
   world: () => ({ workload: { recordEvery: 1000, consumers: 1, replicas: 2, coordinator: 3 } }),
 }
+
+const consumerFaultKinds: { readonly [kind: string]: string } = { pause: 'pause consumer', 'cut link': 'cut consumer' }
+
+const asFaultOfConsumer = ({ node = 0, kind, ...fault }: NonNullable<CauseSetup['faults']>[number]) => ({
+  ...fault,
+  kind: consumerFaultKinds[kind] ?? kind,
+  consumer: Number(node) + 1,
+})
+
+/** The group in a cluster, where its consumers can be librdkafka. It also has the faults of its coordinator, broker 1. */
+const groupInCluster: Stage = {
+  ...consumers,
+  world: () => ({ workload: { recordEvery: 1000, consumers: 1 } }),
+  setupsIn: ({ groups = [], failover = [] }) => [
+    ...groups.map((setup) => ({ ...setup, faults: setup.faults?.map(asFaultOfConsumer) ?? [] })),
+    ...failover,
+  ],
+}
+
+/** The stage in which librdkafka has the same situation. */
+export const forLibrdkafka = (stage: Stage): Stage => (stage === group ? groupInCluster : stage)
 
 const configured = (config: object, ...stages: Stage[]): Stage[] => stages.map((stage) => ({ ...stage, config }))
 

@@ -130,7 +130,7 @@ export type Client = {
   readonly version?: RegExp
   /** How to get the lines that tell causes apart, as a sentence. */
   readonly debug: string
-  /** By their own names: the default, and the setting of the Java client that acts alike, if one does. */
+  /** By their own names: the default, and the id of the simulated input that acts alike, if one does. The ids are Java's settings. */
   readonly timers: { readonly [name: string]: readonly [usual: number | undefined, java?: string] | undefined }
   /** By timer, the words after “but” for a default that depends on the version or on another setting. */
   readonly otherDefaults?: { readonly [name: string]: string }

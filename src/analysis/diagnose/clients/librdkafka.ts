@@ -43,7 +43,6 @@ export const librdkafka = defineClient({
   version: /librdkafka[ -]v?(\d+\.\d+\.\d+)/,
   debug: 'Set debug=broker,topic,msg, or debug=broker,cgrp in a consumer, and paste the lines with FAIL and REQTMOUT too.',
   specialCauses: ['slow-batch', 'no-poll', 'forked'],
-  javaConfig: { 'enable.idempotence': 'false', 'connections.max.idle.ms': -1 },
   timers: {
     [MESSAGE]: [300_000, 'delivery.timeout.ms'], [SOCKET]: [60_000, REQUEST], [REQUEST]: [30_000], [SETUP]: [30_000, SETUP],
     [API_VERSION]: [10_000], [PROPAGATION]: [30_000], [SESSION]: [45_000, SESSION], [POLL]: [300_000, POLL], [TRANSACTION]: [60_000],
