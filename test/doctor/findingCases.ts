@@ -52,3 +52,29 @@ const anyCase = fc.constantFrom('producer', 'consumer', 'broker').chain((compone
 )
 
 export const generatedCases = (numRuns: number): FindingCase[] => fc.sample(anyCase, { numRuns, seed: SEED })
+
+const nativeValues = {
+  producer: {
+    'message.timeout.ms': [30, 3000, 8000, 30_000, 90_000],
+    'socket.timeout.ms': [3000, 20_000, 120_000],
+    'request.timeout.ms': [3000, 45_000],
+    'queue.buffering.max.ms': [0, 20],
+    acks: [0, 1, 'all'],
+    retries: [0, 3],
+  },
+  consumer: {
+    'session.timeout.ms': [45, 3000, 8000, 20_000],
+    'heartbeat.interval.ms': [1000, 9000, 50_000],
+    'socket.timeout.ms': [30, 20_000],
+  },
+}
+
+const anyLibrdkafkaCase = fc.constantFrom('producer', 'producer', 'consumer').chain((component) => {
+  const lines = Object.entries(nativeValues[component]).map(([key, values]) =>
+    fc.constantFrom(...values.map((value) => `${key}=${value}`)),
+  )
+  const some = fc.tuple(...lines).chain((all) => fc.subarray(all, { minLength: 1, maxLength: 3 }))
+  return some.map((given) => [component, given.join(' ')] as const)
+})
+
+export const generatedLibrdkafkaCases = (numRuns: number) => fc.sample(anyLibrdkafkaCase, { numRuns, seed: SEED })

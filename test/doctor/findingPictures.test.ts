@@ -6,6 +6,7 @@ import { examples } from '../../src/analysis/doctor/examples.ts'
 import {
   findingLanesOf,
   findingQuestionOf,
+  idIn,
   partsOf,
   shownScenarioOf,
 } from '../../src/analysis/doctor/findingPicture.ts'
@@ -14,6 +15,7 @@ import type { Report, ReportedFinding, SectionReport } from '../../src/analysis/
 import { headContentOf } from '../../src/analysis/results/headline/heads.ts'
 import { hasSteps } from '../../src/analysis/results/steps/stepRun.ts'
 import { toPlainText } from '../../src/base/core/text/richText.ts'
+import { settingIdOf } from '../../src/base/kafka/settings/nativeKeys.ts'
 import { componentOf } from '../../src/base/scenario/labs.ts'
 import { runDirectly } from '../support/doctor.ts'
 import { variantsOf } from '../support/pictures.ts'
@@ -21,7 +23,7 @@ import { SEED } from '../support/propertySeed.ts'
 import { runOf } from '../support/run.ts'
 import { sampled, sampledRuns } from '../support/sample.ts'
 import files from './files.json' with { type: 'json' }
-import { generatedCases, writtenCases } from './findingCases.ts'
+import { generatedCases, generatedLibrdkafkaCases, writtenCases } from './findingCases.ts'
 
 /** The bands of a finding as the page draws them. `text` has the figures of the head and of the lanes. */
 function bandsOf(finding: ReportedFinding, section: SectionReport, report: Report) {
@@ -36,7 +38,8 @@ function bandsOf(finding: ReportedFinding, section: SectionReport, report: Repor
       ...figures.map(({ words }) => words.join('')),
       ...lanes.flatMap(({ captions }) => captions?.[0] ?? []),
     ]
-    const values = scenario.variants[variant].config[componentOf(scenario.world.workload)] ?? {}
+    const stored = scenario.variants[variant].config[componentOf(scenario.world.workload)] ?? {}
+    const values = Object.fromEntries(Object.entries(stored).map(([key, value]) => [settingIdOf(key), value]))
     return { name, values, text: texts.join(' | '), timers: lanes.filter(({ timer }) => timer) }
   })
 }
@@ -44,7 +47,7 @@ function bandsOf(finding: ReportedFinding, section: SectionReport, report: Repor
 const DURATION = /([\d.]+) (ms|s)\b/g
 const RESULT =
   /(?:(?:fails with \w+|fails|is delivered|arrives|in time,|their partitions|succeeds|returns|TimeoutException) after|(?:unread|writes|Writes stop|without one|acks=all) for(?: at least)?|failover takes|changes from|\) to) [\d.]+ m?s\b/g
-const COUNT = /(\d+) (election|rebalance|acknowledged record|attempts time out|records? twice)/g
+const COUNT = /(\d+) (election|rebalance|acknowledged record|records? fails?|attempts time out|records? twice)/g
 
 /** Each duration in ms, with half of its last digit. */
 const durationsIn = (text: string) =>
@@ -62,7 +65,9 @@ function missingIn(band: { text: string }, sentence: string): string[] {
   })
   const counts = [...sentence.matchAll(COUNT)].filter(
     ([, count, noun]) =>
-      !new RegExp(`\\b${count} (unnecessary )?${noun.split(/s? /)[0]}|(Lost|expires) ${count}\\b`).test(band.text),
+      !new RegExp(`\\b${count} (unnecessary )?${noun.split(/s? /)[0]}|(Lost|expires|Failed) ${count}\\b`).test(
+        band.text,
+      ),
   )
   return [...times, ...counts.map(([phrase]) => phrase)]
 }
@@ -81,7 +86,8 @@ function expectPicture(finding: ReportedFinding, section: SectionReport, report:
   if (file) expect(missingIn(file, `${sentence} ${before}`), message).toEqual([])
   if (fixed) expect(missingIn(fixed, after), message).toEqual([])
 
-  const changes = finding.fix?.changes ?? []
+  const idOf = (key: string) => (finding.scenario ? idIn(finding.scenario.variants[0], key) : key)
+  const changes = (finding.fix?.changes ?? []).map((change) => ({ ...change, key: idOf(change.key) }))
   if (file && fixed && !finding.fix?.action) {
     const differing = Object.keys({ ...file.values, ...fixed.values }).filter(
       (key) => file.values[key] !== fixed.values[key],
@@ -104,7 +110,7 @@ function expectPicture(finding: ReportedFinding, section: SectionReport, report:
       if (!about.startsWith('line ')) continue
       const written = entries
         .filter(({ line }) => `line ${line}` === about)
-        .map(({ key, value }) => [key, Number(value)])
+        .map(({ key, value }) => [idOf(key), Number(value)])
       expect(written, message).toContainEqual([timer.input, band.values[timer.input]])
     }
 }
@@ -121,6 +127,11 @@ async function expectLaws(text: string, options: object, kafka?: string): Promis
 test.for([...sampled(writtenCases), ...generatedCases(sampledRuns(10))])(
   'the findings of a %s of Kafka %s with %s',
   ([component, kafka, given]) => expectLaws(given.replaceAll(' ', '\n'), { component, library: 'java' }, kafka),
+)
+
+test.for(generatedLibrdkafkaCases(sampledRuns(10)))(
+  'the findings of a %s of librdkafka with %s',
+  ([component, given]) => expectLaws(given.replaceAll(' ', '\n'), { component, library: 'librdkafka' }),
 )
 
 test.for(sampled(examples))('the findings of the example $id', ({ text }) => expectLaws(text, {}))

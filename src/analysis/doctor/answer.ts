@@ -3,7 +3,7 @@
 
 import { formatCount, formatList } from '../../base/core/text/grammar.ts'
 import type { Headline } from '../results/result.ts'
-import { LIBRDKAFKA_SCOPE } from './contextLines.ts'
+import { otherVersionCaveatOf } from './contextLines.ts'
 import { countFindings, givenConfigOf, isUnqualified, subjectOf } from './headline.ts'
 import { isForLibrdkafka } from './input/types.ts'
 import { failsInReview, type Report, type SectionReport } from './report.ts'
@@ -52,9 +52,8 @@ export function describeChecked({ section, settings, verdict, findings }: Sectio
       : `The text gives no value for a checked setting${runs && ', so the runs have the defaults'}.`,
     others.length > 0 && `Of the others, ${formatList(others)}.`,
     section.copies.length > 0 && `The text has ${section.copies.length + 1} configurations with the same result.`,
-    isNative
-      ? LIBRDKAFKA_SCOPE
-      : runs && verdict.verdict === 'rejected' && 'The runs assume that the errors are fixed.',
+    runs && isNative && otherVersionCaveatOf(report),
+    runs && verdict.verdict === 'rejected' && 'The runs assume that the errors are fixed.',
   ]
     .filter(Boolean)
     .join(' ')

@@ -23,6 +23,7 @@ import type { ConfigInput, Section } from './input/types.ts'
 import { isForLibrdkafka, isGuessed, keepsPolling } from './input/types.ts'
 import { withIntendedRun } from './intendedRun.ts'
 import { librdkafkaReport, librdkafkaVersionOf, unrecordedVersionOf } from './librdkafka/report.ts'
+import { withLibrdkafkaRuns } from './librdkafka/runs.ts'
 import { judgeWithLiterals } from './literalTypes.ts'
 import { namesCheck } from './names.ts'
 import { reauthenticationFindings, withSaslFindings } from './reauthentication.ts'
@@ -188,14 +189,12 @@ function sectionReport(
   }
 }
 
-const nativeReport = ({ section, config }: Subject, frame: Frame, options: Options): SectionReport =>
-  sectionReport(librdkafkaReport(section, options), config, { ...frame, complete: true }, options)
-
 /** All that needs no run. The releases of `options` must exist. */
 export function quickReport(input: ConfigInput, options: Options): Report {
   const { subjects, frame } = prepare(input, options)
   const sections = subjects.map((subject) => {
-    if (isForLibrdkafka(frame.context, subject.section)) return nativeReport(subject, frame, options)
+    if (isForLibrdkafka(frame.context, subject.section))
+      return sectionReport(librdkafkaReport(subject.section, options), subject.config, frame, options)
     const { config, findings } = repair(subject.config)
     const found = { findings: [...findings, ...unknownKeyFindings(config)], upgrade: [] }
     return sectionReport(draftOf(subject, found, frame), subject.config, frame, options)
@@ -270,26 +269,23 @@ export async function fullReport(
 async function reportWithRuns(input: ConfigInput, options: Options, run: CheckRunner): Promise<Report> {
   const { subjects, frame: prepared } = prepare(input, options)
   const failures = [...prepared.failures]
-  const review = prepared.librdkafka
-    ? undefined
-    : await allOf('doctor')
-        .find((doctor) => doctor.review)
-        ?.review?.(input, { kafka: prepared.kafka, latency: options.assumed?.latency }, run)
-        .catch((error) => void failures.push(`The first runs of the review failed (${String(error)}).`))
+  const review = await allOf('doctor')
+    .find((doctor) => doctor.review)
+    ?.review?.(input, { kafka: prepared.kafka, latency: options.assumed?.latency }, run)
+    .catch((error) => void failures.push(`The first runs of the review failed (${String(error)}).`))
   const isReviewed = failures.length === prepared.failures.length
   const frame = { ...prepared, ...(review && { review }) }
   const sections: SectionReport[] = []
   for (const subject of subjects) {
-    if (isForLibrdkafka(frame.context, subject.section)) {
-      sections.push(nativeReport(subject, frame, options))
-      continue
-    }
     const failedBefore = failures.length
     const fail = (title: string, error: unknown): undefined =>
       void failures.push(`${subject.section.title}: The check "${title}" failed (${String(error)}).`)
-    const found = await examine(subject.config, frame.to, { doctors: allOf('doctor'), run: completeRuns(run), fail })
+    const context = { doctors: allOf('doctor'), run: completeRuns(run), fail }
+    const draft = isForLibrdkafka(frame.context, subject.section)
+      ? await withLibrdkafkaRuns(librdkafkaReport(subject.section, options), subject.config, context)
+      : draftOf(subject, await examine(subject.config, frame.to, context), frame)
     const complete = isReviewed && failures.length === failedBefore
-    sections.push(sectionReport(draftOf(subject, found, frame), subject.config, { ...frame, complete }, options))
+    sections.push(sectionReport(draft, subject.config, { ...frame, complete }, options))
   }
   return { ...frame, complete: true, sections, failures: [...new Set(failures)] }
 }

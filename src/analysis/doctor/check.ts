@@ -30,6 +30,8 @@ export const defaultAssumptions: Assumptions = { latency: 5, handshake: 300, idl
 
 export type Configuration = GivenConfig & {
   readonly assumed: Assumptions
+  /** The client of the runs that is librdkafka. `given` then has its names, and Kafka's verdict does not apply. */
+  readonly clients?: Variant['clients']
   /** The other components in the same file. */
   readonly others: readonly GivenConfig[]
   /** The values of a framework or an image. `given` includes those that the file does not override. */

@@ -145,9 +145,7 @@ function withObjection(finding: ReportedFinding, objection: Objection | undefine
 
 function describeResult(after: Report, leftOut: number): string {
   const remaining = countFindings(problemsOf(withoutRepeats(after)))
-  const clean = after.librdkafka
-    ? 'It has no findings, but it was not simulated'
-    : 'No finding remains, but only its known values and a few faults were checked'
+  const clean = 'No finding remains, but only its known values and a few faults were checked'
   const failing = after.review?.failing.length
   return [
     `The changed file was checked again. ${remaining ? `Nothing is worse, and it has ${remaining}` : failing ? 'It has no findings' : clean}.`,

@@ -1,6 +1,7 @@
 // Says who reads a file, with the evidence.
 
 import { formatCount } from '../../base/core/text/grammar.ts'
+import { newestLibrdkafka } from '../../base/kafka/librdkafka/versions.ts'
 import { componentNames } from './headline.ts'
 import type { Fact } from './input/context.ts'
 import { frameworkNames, libraryNames, syntaxNames } from './input/context.ts'
@@ -19,7 +20,9 @@ type ContextLine = {
   readonly caveat?: string | undefined
 }
 
-export const LIBRDKAFKA_SCOPE = 'The check covers the values, but not what happens when something fails.'
+/** The runs follow one version of librdkafka, whichever version validates the file. */
+export const otherVersionCaveatOf = ({ librdkafka, approximated = librdkafka }: Report): string | undefined =>
+  approximated === newestLibrdkafka ? undefined : `Any runs follow librdkafka ${newestLibrdkafka}.`
 
 const ONE_COPY = 'Each record has 1 copy, which is offline while the broker is down.'
 const UNKNOWN_BROKERS: ContextLine = {
@@ -30,7 +33,8 @@ const UNKNOWN_BROKERS: ContextLine = {
 }
 
 /** A framework is listed only if there is one. */
-export function contextLinesOf({ context, kafka, librdkafka, approximated }: Report, section: Section): ContextLine[] {
+export function contextLinesOf(report: Report, section: Section): ContextLine[] {
+  const { context, kafka, librdkafka, approximated } = report
   const { component, framework, brokers, convention } = section.context
   const line = (label: string, value: string, { basis, evidence }: Fact<unknown>, short = value): ContextLine => ({
     label,
@@ -46,7 +50,10 @@ export function contextLinesOf({ context, kafka, librdkafka, approximated }: Rep
     line('Syntax', syntaxNames[context.syntax.value], context.syntax),
     isClient &&
       (librdkafka
-        ? { ...line('Library', `librdkafka ${approximated ?? librdkafka}`, context.library), caveat: LIBRDKAFKA_SCOPE }
+        ? {
+            ...line('Library', `librdkafka ${approximated ?? librdkafka}`, context.library),
+            caveat: otherVersionCaveatOf(report),
+          }
         : line('Library', libraryNames.java, context.library, 'Java client')),
     framework.value !== 'none' && {
       ...line('Framework', frameworkNames[framework.value], framework),

@@ -12,16 +12,18 @@
 import { isEqual } from '../../base/core/isEqual.ts'
 import type { Lane, LaneGroup } from '../../base/core/lanes/lane.ts'
 import { type Timer, timerWithKey } from '../../base/core/timers.ts'
+import { consumerKey } from '../../base/kafka/settings/consumerKeys.ts'
 import { settingKeysIn } from '../../base/kafka/settings/form.ts'
 import { settingOf } from '../../base/kafka/settings/settings.ts'
 import { componentOf } from '../../base/scenario/labs.ts'
 import type { PictureQuestion } from '../../base/scenario/pictureQuestion.ts'
-import type { Scenario } from '../../base/scenario/scenario.ts'
+import type { Scenario, Variant } from '../../base/scenario/scenario.ts'
 import { withOnlyVariant } from '../../base/scenario/variantWorld.ts'
 import { questionOf, timersBehind } from '../results/picture/pictureQuestion.ts'
 import { type TimelineLanes, timelineLanesOf } from '../results/picture/timelineLanes.ts'
 import type { Run } from '../results/run.ts'
 import { CORRECTED } from './check.ts'
+import { inputIdOf } from './librdkafka/inputIds.ts'
 import type { ReportedFinding, SectionReport } from './report.ts'
 import { GIVEN, INTENDED } from './trial.ts'
 
@@ -61,10 +63,17 @@ export function shownScenarioOf({ scenario, fix }: ReportedFinding): Scenario | 
 
 const keysOf = ({ input, otherKeys = [] }: Timer): string[] => [...(input ? [input] : []), ...otherKeys]
 
+/** The id of the input for a name in the file. Only the client of a file for librdkafka is in `clients`. */
+export function idIn({ clients }: Variant, name: string): string | undefined {
+  const id = clients ? inputIdOf(name) : name
+  return id && clients?.consumers ? consumerKey(id) : id
+}
+
 /** The timers of the finding's settings and of its fix, and those that decide the result. `groups` has each variant's lanes. */
 export function findingQuestionOf(finding: ReportedFinding, run: Run, groups: readonly LaneGroup[]): PictureQuestion {
   const { measure, timers: usual } = questionOf(run, groups)
-  const keys = [...finding.keys, ...(finding.fix?.changes ?? []).map(({ key }) => key)]
+  const names = [...finding.keys, ...(finding.fix?.changes ?? []).map(({ key }) => key)]
+  const keys = names.map((name) => idIn(run.scenario.variants[0], name))
   const periods = groups.flatMap(({ periods = [] }) => periods)
   const declared = run.model.timers?.(run.scenario, 0) ?? []
   // A key can decide several timers. Only its main one has a lane, unless another decides the result.
@@ -108,17 +117,21 @@ type VariantContext = {
   readonly sections: readonly SectionReport[]
 }
 
-/** `line 6`, `default`, `new`, `corrected` or `assumed`. Undefined if no setting of Kafka decides the timer. */
+/** `line 6`, `default`, `new`, `corrected`, `adjusted` or `assumed`. Undefined if no setting of Kafka decides the timer. */
 function originOf(timer: Timer, { finding, scenario, variant, sections }: VariantContext): string | undefined {
   const { input: key } = timer
   if (key === undefined || timer.absence || !settingKeysIn(scenario).includes(key)) return undefined
-  const { name, kafka, config } = scenario.variants[variant]
-  if (name === WITH_FIX && finding.fix?.changes.some((change) => keysOf(timer).includes(change.key))) return 'new'
+  const spec = scenario.variants[variant]
+  const { name, config } = spec
+  if (name === WITH_FIX && finding.fix?.changes.some((change) => keysOf(timer).includes(idIn(spec, change.key) ?? '')))
+    return 'new'
   const component = componentOf(scenario.world.workload)
-  const value = config[component]?.[key]
+  const row = settingOf(spec, key, component)
+  const value = config[component]?.[spec.clients && row ? row.key : key]
   if (value === undefined) return 'default'
   const hasValue = (setting: { readonly key: string; readonly value?: string }): boolean =>
-    setting.key === key && Number(setting.value) === value
+    idIn(spec, setting.key) === key &&
+    (spec.clients ? Number.parseInt(setting.value ?? '', 10) : Number(setting.value)) === value
   const entry = sections.flatMap(({ section }) => section.entries).find((each) => hasValue(each) && !each.hidden)
   if (entry) return `line ${entry.line}`
   const [{ section, verdict, findings }] = sections
@@ -126,5 +139,5 @@ function originOf(timer: Timer, { finding, scenario, variant, sections }: Varian
   const isRepair = ({ keys, fix }: ReportedFinding): boolean =>
     verdict.rejections.some(({ involved }) => involved[0] === keys[0]) && Boolean(fix?.changes.some(hasValue))
   if (findings.some(isRepair)) return 'corrected'
-  return value === settingOf(kafka, key, component)?.default ? 'default' : 'assumed'
+  return value === row?.default ? 'default' : spec.clients ? 'adjusted' : 'assumed'
 }

@@ -128,11 +128,11 @@ function describeVerdict(
     return `This ${name} configuration cannot be judged, because the file does not show its final values`
   if (hasSkipped(frame)) return `${accepts}, but the file has settings that are not checked`
   // Without runs, most checks do not apply.
-  if (frame.librdkafka || config.component.startsWith('old-'))
-    return `${accepts}, but what it does in a failure is not checked`
+  if (config.component.startsWith('old-')) return `${accepts}, but what it does in a failure is not checked`
   // The findings about unknown values were left out (certainty.ts).
   if (isGuessed(judged.section) || judged.section.unresolved?.length)
     return `${accepts}. Only the values in the file were checked, and the other settings are not known`
+  if (frame.librdkafka && findings.every(({ scenario }) => !scenario)) return `${accepts}. Only its values were checked`
   // Only a whole review shows that its rows hold, so a check gives no all-clear.
   return `${accepts}. Only its values and a few faults were checked`
 }

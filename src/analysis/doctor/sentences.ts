@@ -25,7 +25,7 @@ export function evidenceOf<Measure>(
 }
 
 /** Moves the trade-offs of a fix into its cost, and that into the text about its run, so that no check can leave them out. */
-export function withTradeOffs(outcome: CheckResult): CheckResult {
+export function withTradeOffs<Outcome extends CheckResult>(outcome: Outcome): Outcome {
   if (!outcome.fix) return outcome
   const { tradeOffs, ...fix } = outcome.fix
   const { withFix = [] } = outcome

@@ -117,10 +117,17 @@ export function simulatedValueOf(row: SettingRow, text: string): Value {
 function variantOf(setup: Setup, name: string, config: Configuration): Variant {
   const component = componentOf(setup.world.workload)
   const settings = Object.entries(setup.settings?.(config) ?? config.given).flatMap(([key, text]) => {
-    const row = settingOf(config.kafka, key, component)
+    const row = settingOf(config, key, component)
     return row ? [[key, simulatedValueOf(row, text)] as const] : []
   })
-  return { name, kafka: config.kafka, config: { [component]: Object.fromEntries(settings) }, ...setup.adapt?.(config) }
+  const { kafka, clients } = config
+  return {
+    name,
+    kafka,
+    ...(clients && { clients }),
+    config: { [component]: Object.fromEntries(settings) },
+    ...setup.adapt?.(config),
+  }
 }
 
 /** A scenario with a variant for each name. Undefined if the lab does not simulate a release or a value. */
@@ -162,7 +169,7 @@ function optionOf(
 ): Option | undefined {
   const changes = keepingKeys(given, candidate)
   const config = { ...withChanges(given, changes), ...(kafka && { kafka }) }
-  if (objectionTo(given, changes) || verdictOf(config).verdict === 'rejected') return undefined
+  if (objectionTo(given, changes) || (!config.clients && verdictOf(config).verdict === 'rejected')) return undefined
   const comparison = scenarioOf(setup, { [GIVEN]: given, [kafka ? `${FIXED} on Kafka ${kafka}` : FIXED]: config })
   const fix: Fix = { changes, ...(kafka && { action: `Upgrade to Kafka ${kafka}.` }), verifiedBy: 'run' }
   return comparison && { fix, config, comparison, scenario: withOnlyVariant(comparison, 1) }

@@ -8,10 +8,10 @@ import type { Bar, BarGroup } from '../report.ts'
 import { textIn } from './problems.ts'
 
 /** A value that is not known has no bar. A group whose outer timeout is not known is left out. */
-export function barsOf(config: NativeConfig, verdict: NativeVerdict): readonly BarGroup[] {
+export function barsOf(config: NativeConfig, verdict: NativeVerdict, hasDefaults: boolean): readonly BarGroup[] {
   const bar = (label: string, key: string, ...inside: Bar[]): Bar[] => {
     const value = valueIn(config, verdict, key)
-    if (value === undefined) return []
+    if (value === undefined || (!hasDefaults && !textIn(config, key))) return []
     const origin = textIn(config, key) ? 'file' : value === definitionOf(key)?.default ? 'default' : 'adjusted'
     const isUnlimited = key === 'message.timeout.ms' && value === '0'
     return [{ label, key, ms: isUnlimited ? undefined : Number(value), origin, inside }]

@@ -17,8 +17,6 @@ import { fixesOf, isSameProblem } from './fixes.ts'
 import { misreadNumbers, type NativeProblem, rejectionProblem, warningProblem } from './problems.ts'
 import { lateHeartbeat, rejectedSession, shortDelivery, shortTimeouts, weakAcks } from './risks.ts'
 
-const NO_RUN = 'The simulator models the Java clients, so no run shows what librdkafka does.'
-
 /** A number that is misread comes first, because its fix can also resolve a conflict. */
 function problemsOf(config: NativeConfig): NativeProblem[] {
   const verdict = verdictOf(config)
@@ -57,19 +55,21 @@ function findingOf(
   const { texts, severity, sentence } = withDoubt(problem, section)
   const inFile = (key: string): string => entryFor(section, key)?.key ?? key
   const line = problem.keys.map((key) => entryFor(section, key)?.line).find(Boolean)
-  const changes = found?.map((change) => ({
+  const unseen = section.unseen && found?.find(({ key, value }) => value !== undefined && !entryFor(section, key))
+  const changes = (unseen ? undefined : found)?.map((change) => ({
     ...(isGuessed(section) ? asNumber(change, entryFor(section, change.key)?.value) : change),
     key: inFile(change.key),
   }))
   const noFix = isPrivateKey(problem.keys[0])
     ? 'The check does not change security settings, IDs or addresses.'
-    : problem.candidates.length > 0 && NO_FIX_FOUND
+    : unseen
+      ? `The fix needs ${unseen.key}, whose value is not in this file.`
+      : problem.candidates.length > 0 && NO_FIX_FOUND
   return {
     ...texts,
     severity,
     keys: [...new Set([...problem.keys.map(inFile), ...problem.keys])],
     sentence,
-    noRun: NO_RUN,
     ...(line !== undefined && { line }),
     ...(changes ? { fix: { changes, verifiedBy: 'verdict' }, diff: diffOf(section, changes) } : noFix && { noFix }),
   }
@@ -85,7 +85,9 @@ export function findingsOf(
   older: readonly LibrdkafkaVersion[],
 ): ReportedFinding[] {
   const versions = [...older, config.version]
-  const byVersion = versions.map((version) => problemsOf({ ...config, version }))
+  // A file of variables that was not read can replace any default.
+  const isKnown = ({ keys }: NativeProblem): boolean => !section.unseen || keys.every((key) => entryFor(section, key))
+  const byVersion = versions.map((version) => problemsOf({ ...config, version }).filter(isKnown))
   const versionsOf = (problem: NativeProblem) =>
     versions.filter((_, i) => byVersion[i].some((each) => isSameProblem(each, problem)))
   const withVersions = (problem: NativeProblem): NativeProblem => {

@@ -1,4 +1,4 @@
-// The report on a client of librdkafka. It needs no run.
+// The part of the report on a client of librdkafka that needs no run. runs.ts adds the rest.
 
 import { definitionOf, mainNameOf } from '../../../base/kafka/librdkafka/definitions.ts'
 import type { NativeConfig, NativeVerdict } from '../../../base/kafka/librdkafka/types.ts'
@@ -71,6 +71,17 @@ function reportedVerdict(section: Section, verdict: NativeVerdict): SectionDraft
   }
 }
 
+/** The part of a verdict that holds whatever the settings outside of the section are. */
+function withoutDefaults({ rejections, warnings, effective }: NativeVerdict, section: Section): NativeVerdict {
+  const isKnown = ({ keys }: { readonly keys: readonly string[] }): boolean =>
+    keys.every((key) => entryFor(section, key))
+  return {
+    rejections: rejections.filter(isKnown),
+    warnings: warnings.filter(isKnown),
+    effective: new Map([...effective].filter(([key]) => entryFor(section, key))),
+  }
+}
+
 /** Never throws. Without `options.librdkafka`, the newest version decides, and findings name the versions that differ. */
 export function librdkafkaReport(section: Section, options: Options): SectionDraft {
   const version = librdkafkaVersionOf(options)
@@ -80,7 +91,7 @@ export function librdkafkaReport(section: Section, options: Options): SectionDra
     actual: unrecordedVersionOf(options),
     given: section.entries.map(({ key, value, hidden }) => [key, hidden && value === '' ? undefined : value]),
   }
-  const verdict = verdictOf(config)
+  const verdict = section.unseen ? withoutDefaults(verdictOf(config), section) : verdictOf(config)
   const older = options.librdkafka ? [] : librdkafkaVersions.filter((each) => each !== version)
   const isAdmin = section.component === 'admin'
   const findings = bySeverity(findingsOf(section, config, older).filter(({ id }) => !isAdmin || id !== 'M14'))
@@ -91,7 +102,7 @@ export function librdkafkaReport(section: Section, options: Options): SectionDra
       ...section.entries.map((entry) => lineOf(entry, section, config, verdict)),
       ...adjustedIn(section, verdict).map(([key, used]): SettingLine => ({ key, status: 'adjusted', used })),
     ],
-    bars: isAdmin ? [] : barsOf(config, verdict),
+    bars: isAdmin ? [] : barsOf(config, verdict, !section.unseen),
     findings,
     upgrade: [],
   }

@@ -30,7 +30,7 @@ const usesClassicGroup = (config: NativeConfig, verdict: NativeVerdict): boolean
   (!definitionOf('group.protocol', config.version) || valueIn(config, verdict, 'group.protocol') === 'classic')
 
 /** The broker's defaults. */
-const [MIN_SESSION, MAX_SESSION] = [6000, 1_800_000]
+export const [MIN_SESSION, MAX_SESSION] = [6000, 1_800_000]
 
 export function rejectedSession(config: NativeConfig, verdict: NativeVerdict): NativeProblem[] {
   const key = 'session.timeout.ms'

@@ -70,8 +70,8 @@ export const texts = {
     id: 'failover',
     title: 'Delivery timeout and a failover',
     problem: 'Records can fail before a crashed leader is replaced',
-    rule: 'A record fails if no leader takes it within message.timeout.ms, with all its retries.',
-    source: 'librdkafka’s CONFIGURATION.md; KIP-631',
+    rule: 'A record fails if no leader takes it within message.timeout.ms, with all its retries. The producer detects an unreachable leader when a request times out, after socket.timeout.ms or with its oldest record. The run has a cluster with default settings.',
+    source: 'librdkafka, rd_kafka_ProduceRequest and rd_kafka_broker_timeout_scan; KIP-631',
   },
   acks: {
     id: 'M14',
