@@ -4,7 +4,7 @@ import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { lessons, placeOf } from '../../src/analysis/learn/course.ts'
 import { addressOfFigure, figureAt } from '../../src/analysis/learn/figures/address.ts'
-import { releasesOf } from '../../src/analysis/learn/figures/figure.ts'
+import { contentsOf, releasesOf } from '../../src/analysis/learn/figures/figure.ts'
 import { figures, figureWithKey } from '../../src/analysis/learn/figures/figures.ts'
 import {
   editedFigure,
@@ -22,19 +22,25 @@ import { sampledRuns } from '../support/sample.ts'
 
 const states = fc.constantFrom(...figures).chain((figure) =>
   fc.constantFrom(...figure.situations).chain((situation) =>
-    fc.record(
-      {
-        figure: fc.constant(figure),
-        situation: fc.constant(situation),
-        kafka: fc.constantFrom(...releasesOf(figure, situation).map(({ kafka }) => kafka)),
-        timer: fc.constantFrom(...figure.timers),
-        values: fc.dictionary(
-          fc.constantFrom(...Object.keys(figure.keys), 'fault.1.start', 'fault.1.end'),
-          fc.oneof(fc.nat(20), fc.nat(400_000), fc.maxSafeNat(), fc.constant(undefined)),
-          { maxKeys: 4, noNullPrototype: true },
-        ),
-      },
-      { noNullPrototype: true },
+    fc.constantFrom(...releasesOf(figure, situation)).chain(({ kafka }) =>
+      fc.record(
+        {
+          figure: fc.constant(figure),
+          situation: fc.constant(situation),
+          kafka: fc.constant(kafka),
+          timer: fc.constantFrom(...contentsOf(figure, kafka).timers),
+          values: fc.dictionary(
+            fc.constantFrom(
+              ...Object.keys({ ...figure.keys, ...figure.inLibrdkafka?.keys }),
+              'fault.1.start',
+              'fault.1.end',
+            ),
+            fc.oneof(fc.nat(20), fc.nat(400_000), fc.maxSafeNat(), fc.constant(undefined)),
+            { maxKeys: 4, noNullPrototype: true },
+          ),
+        },
+        { noNullPrototype: true },
+      ),
     ),
   ),
 )
@@ -89,6 +95,8 @@ test.each([
   ['learn/constructor', /“constructor”/],
   ['learn/producer/melts', /situation “melts”.*offline/],
   ['learn/producer/offline/1.7', /release “1.7”.*0\.8\.2/],
+  ['learn/consumer/crashes/librdkafka', /release “librdkafka”/],
+  ['learn/producer/offline/librdkafka?request.timeout.ms=5000', /setting “request.timeout.ms”.*socket\.timeout/],
   ['learn/producer?timer=poll', /timer “poll”.*request/],
   ['learn/producer?acks=1', /setting “acks”.*linger\.ms/],
   ['learn/producer?linger.ms=soon', /linger\.ms.*“soon”.*whole number/],
@@ -106,3 +114,21 @@ test('a setting outlasts a release that lacks it, and the times of a fault stay 
   expect(frozen.values).toEqual({ [DELIVERY]: 50_000 })
   expect(withValue(frozen, DELIVERY, 120_000).values).toEqual({})
 })
+
+test('a value follows its timer to librdkafka, and has that client’s name in the address', () => {
+  const { state } = figureAt('learn/producer/offline/4.4?timer=max-block&request.timeout.ms=7000&max.block.ms=5000')
+  const native = withRelease(state, 'librdkafka')
+  expect(addressOfFigure(native)).toBe('learn/producer/offline/librdkafka?socket.timeout.ms=7000&max.block.ms=5000')
+  const { scenario, unused } = editedFigure(native)
+  expect(scenario.variants).toMatchObject([
+    { clients: { producer: 'librdkafka' }, config: { producer: { 'socket.timeout.ms': 7000 } } },
+  ])
+  expect(unused['max.block.ms'].why).toBe('librdkafka does not have it.')
+})
+
+test.each([
+  ['learn', '4.4', 'request'],
+  ['learn/request.timeout.ms', '4.4', 'request'],
+  ['learn/socket.timeout.ms', 'librdkafka', 'request'],
+  ['learn/message.timeout.ms', 'librdkafka', 'delivery'],
+])('%s opens %s', (address, kafka, timer) => expect(figureAt(address).state).toMatchObject({ kafka, timer }))

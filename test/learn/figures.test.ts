@@ -3,7 +3,7 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { figureAt } from '../../src/analysis/learn/figures/address.ts'
-import { releasesOf, scenarioOfFigure } from '../../src/analysis/learn/figures/figure.ts'
+import { contentsOf, releasesOf, scenarioOfFigure } from '../../src/analysis/learn/figures/figure.ts'
 import { figures } from '../../src/analysis/learn/figures/figures.ts'
 import { headlineOfFigure } from '../../src/analysis/learn/figures/headline.ts'
 import { editedFigure } from '../../src/analysis/learn/figures/state.ts'
@@ -22,15 +22,16 @@ describe.each(figures)('$id', (figure) => {
   )
 
   test.each(sampled(cases))('%s in Kafka %s', (_, kafka, situation) => {
+    const { timers, keys } = contentsOf(figure, kafka)
     const scenario = scenarioOfFigure(figure, situation, kafka)
     expect(configRejectionsOf(scenario)).toEqual([])
     const { run, all } = pictureIn(scenario, { question: { measure: situation.measure, timers: [] } })
     expect('settledAt' in run.progress[0] || run.readings[0][situation.measure].isEndless, 'it settles').toBe(true)
     expectHeadline(run, all, situation)
 
-    const { groups } = timelineLanesOf(run, all, { open: [0], nested: figure.timers })
+    const { groups } = timelineLanesOf(run, all, { open: [0], nested: timers })
     const lanes = groups[0].lanes.filter(({ timer }) => timer)
-    expect(lanes.map(({ timer }) => timer.id).sort()).toEqual([...figure.timers].sort())
+    expect(lanes.map(({ timer }) => timer.id).sort()).toEqual([...timers].sort())
     for (const { name, tracks, captions } of lanes)
       expect(
         tracks.some(({ from }) => from.length > 0) || captions?.length > 0,
@@ -38,7 +39,7 @@ describe.each(figures)('$id', (figure) => {
       ).toBe(true)
 
     for (const { id, input, absence } of run.model.timers(scenario, 0))
-      if (figure.timers.includes(id) && input && !absence) expect(Object.keys(figure.keys)).toContain(input)
+      if (timers.includes(id) && input && !absence) expect(Object.keys(keys)).toContain(input)
   })
 
   test('the headline is right after an edit', () =>
@@ -76,6 +77,12 @@ test.each([
   ['producer/offline/4.4?delivery.timeout.ms=45000', 'The record fails after 45 s, when the delivery timeout expires'],
   ['producer/offline-at-start/4.4', 'The record fails after 60 s, when max.block.ms expires'],
   ['producer/freezes/0.8.2', 'The record never completes'],
+  ['producer/offline/librdkafka', 'The record fails after 300 s, when the message timeout expires'],
+  ['producer/offline-at-start/librdkafka', 'The record fails after 300 s, when the message timeout expires'],
+  [
+    'producer/offline/librdkafka?message.timeout.ms=45000',
+    'The record fails after 45 s, when the message timeout expires',
+  ],
   ['consumer/crashes/4.4', 'Nobody reads 2 partitions for 47 s. Most of that is the session timeout'],
 ])('%s: %s', (address, expected) => {
   const { state } = figureAt(`learn/${address}`)

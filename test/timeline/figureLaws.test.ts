@@ -2,7 +2,7 @@
 
 import { describe, expect, test } from 'vitest'
 import { snapshotOf } from '../../src/analysis/export/snapshotOf.ts'
-import { releasesOf, scenarioOfFigure } from '../../src/analysis/learn/figures/figure.ts'
+import { contentsOf, releasesOf, scenarioOfFigure } from '../../src/analysis/learn/figures/figure.ts'
 import { figures } from '../../src/analysis/learn/figures/figures.ts'
 import { limitOf } from '../../src/analysis/results/picture/timerCaptions.ts'
 import { gripActionsOf } from '../../src/app/picture/grips.ts'
@@ -18,7 +18,11 @@ const cases = figures.flatMap((figure) =>
     releasesOf(figure, situation).map(({ kafka }) => ({
       name: `${figure.id} ${situation.id} ${kafka}`,
       scenario: scenarioOfFigure(figure, situation, kafka),
-      view: { tab: 'timeline', nested: figure.timers, question: { measure: situation.measure, timers: [] } } as const,
+      view: {
+        tab: 'timeline',
+        nested: contentsOf(figure, kafka).timers,
+        question: { measure: situation.measure, timers: [] },
+      } as const,
     })),
   ),
 )

@@ -64,6 +64,25 @@ test('the record of a file fails at its delivery timeout', () => {
   expect(runOf(scenarioIn(figure)).readings[0].slowest.value).toBeCloseTo(23_000, -2)
 })
 
+test('each value of a producer of librdkafka is in each run of its figure, under any of its names', () => {
+  const values = fc.tuple(between(50_000, 200_000), between(1000, 40_000), between(1000, 40_000), between(0, 500))
+  const names = fc.constantFrom(['message.timeout.ms', 'linger.ms'], ['delivery.timeout.ms', 'queue.buffering.max.ms'])
+  fc.assert(
+    fc.property(values, names, ([message, socket, ack, linger], [messageKey, lingerKey]) => {
+      const text = `${messageKey}=${message}\nsocket.timeout.ms=${socket}\nrequest.timeout.ms=${ack}\n${lingerKey}=${linger}`
+      const [{ figure }] = figuresOf(text, { library: 'librdkafka' })
+      for (const situation of figure.situations)
+        expect(scenarioIn(figure, situation).variants).toMatchObject([
+          {
+            clients: { producer: 'librdkafka' },
+            config: { producer: { 'message.timeout.ms': message, 'socket.timeout.ms': socket } },
+          },
+        ])
+    }),
+    { numRuns: 10 },
+  )
+})
+
 test('the request timeout of a broker is not that of the producer in its figure', () => {
   const [{ figure, unused }] = figuresOf('process.roles=broker\nnode.id=1\nrequest.timeout.ms=7000')
   const scenario = scenarioIn(figure)
@@ -75,7 +94,8 @@ test.each([
   ['a rejected file', 'acks=all\nlinger.ms=-1', {}, []],
   ['an admin client', 'request.timeout.ms=5000', { component: 'admin' }, []],
   ['a topic', 'min.insync.replicas=2', { component: 'topic' }, []],
-  ['librdkafka', 'acks=all\nmessage.timeout.ms=5000', { library: 'librdkafka' }, []],
+  ['librdkafka', 'acks=all\nmessage.timeout.ms=5000', { library: 'librdkafka' }, ['producer']],
+  ['a consumer of librdkafka', 'group.id=a\nsession.timeout.ms=9000', { library: 'librdkafka' }, []],
   ['a consumer of the new protocol', 'group.id=a\ngroup.protocol=consumer', {}, []],
   ['a controller', 'process.roles=controller\nnode.id=1', {}, ['controllers']],
   ['a combined node', 'process.roles=broker,controller\nnode.id=1', {}, ['brokers', 'controllers']],

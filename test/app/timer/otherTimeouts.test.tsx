@@ -3,7 +3,7 @@
 import { fireEvent, render, screen } from '@testing-library/react'
 import { describe, expect, test } from 'vitest'
 import { addressOfFigure, figureAt } from '../../../src/analysis/learn/figures/address.ts'
-import { scenarioOfFigure } from '../../../src/analysis/learn/figures/figure.ts'
+import { contentsOf, scenarioOfFigure } from '../../../src/analysis/learn/figures/figure.ts'
 import { figures } from '../../../src/analysis/learn/figures/figures.ts'
 import { openedFigure } from '../../../src/analysis/learn/figures/state.ts'
 import { OtherTimeoutHelp, OtherTimeouts } from '../../../src/app/learn/figure/OtherTimeouts.tsx'
@@ -15,9 +15,10 @@ const textAfter = (term: string) => screen.queryByText(term, { selector: 'dt' })
 describe.each(figures)('$id', (figure) => {
   test.each(figure.releases)('each name opens a complete help in Kafka $kafka', ({ kafka }) => {
     const scenario = scenarioOfFigure(figure, figure.situations[0], kafka)
+    const { others } = contentsOf(figure, kafka)
     const chosen = []
-    render(<OtherTimeouts others={figure.others} selected="" onSelect={(id) => chosen.push(id)} />)
-    for (const other of figure.others) {
+    render(<OtherTimeouts others={others} selected="" onSelect={(id) => chosen.push(id)} />)
+    for (const other of others) {
       fireEvent.click(screen.getByText(other.name))
       expect(chosen.at(-1)).toBe(other.id)
       const { container, unmount } = render(<OtherTimeoutHelp {...{ scenario, other }} />)

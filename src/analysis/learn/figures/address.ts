@@ -1,14 +1,15 @@
 // The addresses of the figures. One holds all that the user has chosen, and each part after `learn` may be missing:
 //
 //   learn/producer/offline/2.1?timer=delivery&delivery.timeout.ms=45000&fault.1.start=3000
+//   learn/producer/offline/librdkafka?message.timeout.ms=45000
 //
 // `learn/request.timeout.ms` opens the figure that has this key, with its timer selected. The addresses of the lessons
 // start in the same way (course.ts), so no figure and no key has the id of a lesson.
 
 import { formatList } from '../../../base/core/text/grammar.ts'
-import { type Figure, figureInputOf, releasesOf, scenarioOfFigure } from './figure.ts'
-import { figures, figureWithKey } from './figures.ts'
-import { type FigureState, isFaultTime, openedFigure, withSituation } from './state.ts'
+import { type Figure, figureInputOf, LIBRDKAFKA, nameOfKey, releasesOf, scenarioOfFigure } from './figure.ts'
+import { figures, figureWithKey, librdkafkaTimersOf } from './figures.ts'
+import { type FigureState, isFaultTime, openedFigure, timerIdsOf, withRelease, withSituation } from './state.ts'
 
 const TIMER = 'timer'
 /** The value of a fault's end if it has none. */
@@ -19,7 +20,7 @@ const MAX_QUOTED = 40
 export function addressOfFigure({ figure, situation, kafka, timer, values }: FigureState): string {
   const query = [
     ...(timer === figure.opening.timer ? [] : [`${TIMER}=${timer}`]),
-    ...Object.entries(values).map(([id, value]) => `${id}=${value ?? NEVER}`),
+    ...Object.entries(values).map(([id, value]) => `${nameOfKey(figure, kafka, id)}=${value ?? NEVER}`),
   ].join('&')
   return `learn/${figure.id}/${situation.id}/${kafka}${query && `?${query}`}`
 }
@@ -29,15 +30,23 @@ const quoted = (text: string): string => `“${text.length > MAX_QUOTED ? `${tex
 const describeUnknown = (figure: Figure, what: string, text: string, known: readonly string[]): string =>
   `This link names the ${what} ${quoted(text)}, which the figure ${figure.name} does not have. It has ${formatList(known)}.`
 
+function stateOfLibrdkafkaKey(key: string): FigureState | undefined {
+  for (const figure of figures) {
+    const timer = librdkafkaTimersOf(figure).find(({ keys }) => keys.includes(key))
+    if (timer) return { ...openedFigure(figure, timer.id), kafka: LIBRDKAFKA }
+  }
+  return undefined
+}
+
 /** The figure of a key, in the situation that shows its timer, and in the newest release that has the key. */
 function stateOfKey(key: string): FigureState | undefined {
   const found = figureWithKey(key)
-  if (!found) return undefined
+  if (!found) return stateOfLibrdkafkaKey(key)
   const { figure, timer } = found
   const opened = openedFigure(figure, timer)
   const situation = figure.situations.find(({ shows }) => shows?.includes(timer)) ?? opened.situation
-  const release = releasesOf(figure, situation).findLast(({ kafka }) =>
-    figureInputOf(scenarioOfFigure(figure, situation, kafka), key),
+  const release = releasesOf(figure, situation).findLast(
+    ({ kafka }) => kafka !== LIBRDKAFKA && figureInputOf(scenarioOfFigure(figure, situation, kafka), key),
   )
   return { ...opened, situation, kafka: release?.kafka ?? opened.kafka }
 }
@@ -63,16 +72,20 @@ export function figureAt(address: string): { readonly state: FigureState; readon
   if (checkKnown('situation', situationId, situations))
     state = withSituation(state, figure.situations[situations.indexOf(situationId)])
   const releases = releasesOf(figure, state.situation).map((each) => each.kafka)
-  if (checkKnown('release', kafka, releases)) state = { ...state, kafka }
-  const timers = [...figure.timers, ...figure.others.map(({ id }) => id)]
+  if (checkKnown('release', kafka, releases)) state = withRelease(state, kafka)
+  const timers = timerIdsOf(state)
+  // A value outlasts a change of the client, so the keys of both are known.
+  const ids = Object.keys({ ...figure.keys, ...figure.inLibrdkafka?.keys })
+  const names = ids.map((id) => nameOfKey(figure, state.kafka, id))
   // No key and no valid value has a character that needs an escape.
   for (const entry of query.join('?').split('&').filter(Boolean)) {
     const [key, ...rest] = entry.split('=')
     const text = rest.join('=')
     if (key === TIMER) state = checkKnown(TIMER, text, timers) ? { ...state, timer: text } : state
-    else if (isFaultTime(key) || checkKnown('setting', key, Object.keys(figure.keys))) {
+    else if (isFaultTime(key) || checkKnown('setting', key, names)) {
+      const id = ids[names.indexOf(key)] ?? key
       if (text === NEVER || (/^\d+$/.test(text) && Number.isSafeInteger(Number(text))))
-        state = { ...state, values: { ...state.values, [key]: text === NEVER ? undefined : Number(text) } }
+        state = { ...state, values: { ...state.values, [id]: text === NEVER ? undefined : Number(text) } }
       else problems.push(`This link gives ${key} the value ${quoted(text)}. Use a whole number, with times in ms.`)
     }
   }

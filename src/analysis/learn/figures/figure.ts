@@ -33,7 +33,11 @@ export type Situation = {
   readonly notIn?: readonly string[]
 }
 
+/** It is offered next to the releases, and has this name in their place. */
+export const LIBRDKAFKA = 'librdkafka'
+
 export type FigureRelease = {
+  /** A release of Kafka, or `LIBRDKAFKA`. */
   readonly kafka: string
   /** How its timers differ from those of the release before it: `+ request timeout`. */
   readonly change: string
@@ -61,7 +65,28 @@ export type Figure = {
   readonly opening: { readonly situation: string; readonly timer: string }
   /** What it has in place of the defaults, in all situations. */
   readonly given?: FigureValues
+  /** What it has if the producer is librdkafka. `names` has that client's name of each key for which it has another. */
+  readonly inLibrdkafka?: FigureContents & {
+    readonly brokers: string
+    readonly names: { readonly [key: string]: string }
+  }
 }
+
+export type FigureContents = Pick<Figure, 'system' | 'timers' | 'keys' | 'others'>
+
+export const contentsOf = (figure: Figure, kafka: string): FigureContents =>
+  (kafka === LIBRDKAFKA && figure.inLibrdkafka) || figure
+
+/** The name that the client has for one of the figure's keys. */
+export const nameOfKey = ({ inLibrdkafka }: Figure, kafka: string, key: string): string =>
+  kafka === LIBRDKAFKA && inLibrdkafka && Object.hasOwn(inLibrdkafka.names, key) ? inLibrdkafka.names[key] : key
+
+/** `Kafka 4.4`, or `librdkafka`. */
+export const nameOfRelease = (kafka: string): string => (kafka === LIBRDKAFKA ? kafka : `Kafka ${kafka}`)
+
+/** The last of its releases of Kafka. A figure of a file can have only librdkafka. */
+export const newestReleaseOf = ({ releases }: Figure): string =>
+  (releases.findLast(({ kafka }) => kafka !== LIBRDKAFKA) ?? releases[0]).kafka
 
 export const releasesOf = ({ releases }: Figure, { notIn }: Situation): FigureRelease[] =>
   releases.filter(({ kafka }) => !notIn?.includes(kafka))
@@ -73,6 +98,9 @@ export const figureInputOf = (scenario: Scenario, id: string): Input | undefined
 /** By the id of the input. Undefined empties an input, such as the end of a fault. */
 export type FigureValues = { readonly [input: string]: Value | undefined }
 
+const releaseOfVariant = ({ inLibrdkafka }: Figure, kafka: string): object =>
+  kafka === LIBRDKAFKA && inLibrdkafka ? { kafka: inLibrdkafka.brokers, clients: { producer: LIBRDKAFKA } } : { kafka }
+
 const readFigure = (figure: Figure, { label, measure, world, config }: Situation, kafka: string) =>
   fromValue({
     lab: figure.lab,
@@ -80,7 +108,7 @@ const readFigure = (figure: Figure, { label, measure, world, config }: Situation
     until: 'auto',
     measure,
     world,
-    variants: [{ kafka, ...(config && { config }) }],
+    variants: [{ ...releaseOfVariant(figure, kafka), ...(config && { config }) }],
   })
 
 /** Whether the lab has the situation in a release, which need not be one of the figure. */

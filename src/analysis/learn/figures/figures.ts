@@ -1,8 +1,14 @@
 // The figures with which Learn opens.
 
 import { TAUGHT_KERNEL } from '../lesson.ts'
-import type { Figure, Situation } from './figure.ts'
-import { othersOfBrokers, othersOfConsumer, othersOfControllers, othersOfProducer } from './others.ts'
+import { type Figure, LIBRDKAFKA, nameOfKey, type Situation } from './figure.ts'
+import {
+  othersOfBrokers,
+  othersOfConsumer,
+  othersOfControllers,
+  othersOfLibrdkafka,
+  othersOfProducer,
+} from './others.ts'
 
 const NEWEST = { kafka: '4.4', change: 'newest' }
 
@@ -46,6 +52,25 @@ const producer: Figure = {
     tcp_syn_retries: 'syn-retries',
   },
   others: othersOfProducer,
+  inLibrdkafka: {
+    system: 'A producer of librdkafka 2.16 and 1 broker, on Linux before 6.5.',
+    brokers: NEWEST.kafka,
+    timers: ['delivery', 'linger', 'request', 'setup', 'api-versions', 'retry-backoff', 'tcp-retries', 'syn-retries'],
+    keys: {
+      'delivery.timeout.ms': 'delivery',
+      'linger.ms': 'linger',
+      'request.timeout.ms': 'request',
+      'socket.connection.setup.timeout.ms': 'setup',
+      'api.version.request.timeout.ms': 'api-versions',
+      retries: 'retry-backoff',
+      'retry.backoff.ms': 'retry-backoff',
+      'retry.backoff.max.ms': 'retry-backoff',
+      tcp_retries2: 'tcp-retries',
+      tcp_syn_retries: 'syn-retries',
+    },
+    names: { 'delivery.timeout.ms': 'message.timeout.ms', 'request.timeout.ms': 'socket.timeout.ms' },
+    others: othersOfLibrdkafka,
+  },
   situations: [
     {
       id: 'offline-at-start',
@@ -64,6 +89,7 @@ const producer: Figure = {
     { kafka: '2.1', change: '+ delivery timeout' },
     { kafka: '2.7', change: '+ setup timeout' },
     NEWEST,
+    { kafka: LIBRDKAFKA, change: 'Python, Go, .NET' },
   ],
   opening: { situation: 'offline', timer: 'request' },
 }
@@ -223,4 +249,12 @@ export function figureWithKey(key: string): { readonly figure: Figure; readonly 
       each.others.filter(({ keys }) => keys.includes(key)).map(({ id }) => ({ figure: each, timer: id })),
     )
     .at(0)
+}
+
+/** The timers of librdkafka, each with that client's names of its settings. Those with a lane come first. */
+export function librdkafkaTimersOf(figure: Figure): { readonly id: string; readonly keys: readonly string[] }[] {
+  const { timers = [], keys = {}, others = [] } = figure.inLibrdkafka ?? {}
+  const namesOf = (id: string): string[] =>
+    Object.keys(keys).flatMap((key) => (keys[key] === id ? nameOfKey(figure, LIBRDKAFKA, key) : []))
+  return [...timers.map((id) => ({ id, keys: namesOf(id) })), ...others]
 }

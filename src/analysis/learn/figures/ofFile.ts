@@ -5,6 +5,8 @@
 // compression.type is named as unused. All labs must be loaded.
 
 import { groupBy } from '../../../base/core/groupBy.ts'
+import { definitionOf as librdkafkaDefinitionOf } from '../../../base/kafka/librdkafka/definitions.ts'
+import { QUEUE_KBYTES_KEY, toJavaValue } from '../../../base/kafka/settings/nativeKeys.ts'
 import type { Value } from '../../../base/kafka/settings/types.ts'
 import { definitionOf } from '../../../base/kafka/verdicts/definitions.ts'
 import type { GivenConfig } from '../../../base/kafka/verdicts/types.ts'
@@ -15,9 +17,10 @@ import { unreadNotes } from '../../doctor/certainty.ts'
 import { mayHaveRole, usesZooKeeper } from '../../doctor/cluster.ts'
 import { givenConfigOf, subjectOf } from '../../doctor/headline.ts'
 import { isChecked } from '../../doctor/input/keys.ts'
-import { isForLibrdkafka } from '../../doctor/input/types.ts'
+import { isForLibrdkafka, type Section } from '../../doctor/input/types.ts'
+import { inputIdOf, simulatedTextOf } from '../../doctor/librdkafka/inputIds.ts'
 import type { Report, SectionReport, SettingLine } from '../../doctor/report.ts'
-import { type Figure, type FigureValues, hasSituation, scenarioOfFigure } from './figure.ts'
+import { type Figure, type FigureValues, hasSituation, LIBRDKAFKA, scenarioOfFigure } from './figure.ts'
 import { figures } from './figures.ts'
 import { rejectionOf } from './state.ts'
 
@@ -54,6 +57,8 @@ function choicesOf(config: GivenConfig): Choice[] {
 }
 
 function inputIdsOf(key: string, config: GivenConfig): string[] {
+  if (config.kafka === LIBRDKAFKA) return [inputIdOf(key) ?? []].flat()
+  if (!isChecked(key)) return []
   if (config.component !== 'broker') return [key]
   if (key === SESSION) return mayHaveRole(config, 'controller') ? [SESSION, OWN_SESSION] : [OWN_SESSION]
   // A broker has keys such as request.timeout.ms too. In its figure, these inputs belong to the producer.
@@ -61,8 +66,9 @@ function inputIdsOf(key: string, config: GivenConfig): string[] {
 }
 
 function useOf({ key, given, status }: SettingLine, config: GivenConfig, figure: Figure, scenario: Scenario): Use {
-  if (status === 'unknown' || status === 'ignored') return { why: 'not read by Kafka' }
-  const ids = isChecked(key) ? inputIdsOf(key, config) : []
+  if (status === 'unknown' || status === 'ignored')
+    return { why: `not read by ${config.kafka === LIBRDKAFKA ? 'a producer' : 'Kafka'}` }
+  const ids = inputIdsOf(key, config)
   const inputs = variableInputsOf(scenario).filter(({ id }) => ids.includes(id))
   if (inputs.length === 0) return NOT_SIMULATED
   if (given === undefined) return { why: 'the file does not show the value' }
@@ -105,11 +111,25 @@ function timerFigureOf(choice: Choice, settings: readonly SettingLine[], config:
   return [{ subject: choice.subject, figure, unused }]
 }
 
+/** The figure has the values that librdkafka reads, and those that it adjusts. */
+function librdkafkaFiguresOf({ component, unseen }: Section, settings: readonly SettingLine[]): TimerFigure[] {
+  if (component !== 'producer' || unseen) return []
+  const stated = settings.flatMap(({ given, used, ...line }) => {
+    // The input for the size of the queue counts bytes.
+    if (used && line.key === QUEUE_KBYTES_KEY)
+      return { ...line, given: String(toJavaValue('buffer.memory', Number(used))) }
+    if (used !== undefined) return { ...line, given: simulatedTextOf(line.key, used) }
+    return given !== undefined || librdkafkaDefinitionOf(line.key)?.type === 'integer' ? line : []
+  })
+  return timerFigureOf({ id: component, subject: component }, stated, { component, kafka: LIBRDKAFKA, given: {} })
+}
+
 /** A node with both roles has 2 figures. Empty if Kafka rejects the file, or if no figure has its component or release. */
 export function timerFiguresOf({ section, settings, verdict }: SectionReport, report: Report): TimerFigure[] {
   const isRejected = verdict.verdict === 'rejected' || verdict.later !== undefined
   // A figure would show defaults for the settings that were not read.
-  if (isRejected || unreadNotes(report).length > 0 || isForLibrdkafka(report.context, section)) return []
+  if (isRejected || unreadNotes(report).length > 0) return []
+  if (isForLibrdkafka(report.context, section)) return librdkafkaFiguresOf(section, settings)
   const config = givenConfigOf(section, report.kafka)
   // Names, addresses and credentials are no values of a run.
   const stated = settings.filter(({ key, line, given }) => given !== undefined || (line && isChecked(key)))

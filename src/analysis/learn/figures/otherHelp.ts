@@ -113,3 +113,33 @@ export const otherHelp: TimerHelps = {
     source: 'BrokerBlockingSender.sendRequest',
   },
 }
+
+export const otherHelpOfLibrdkafka: TimerHelps = {
+  flush: {
+    starts: 'when the application calls flush(timeout). Queued records are then sent without waiting for linger.ms.',
+    stops: 'when each record has been acknowledged or has failed.',
+    expiry:
+      'The call returns, and the records stay in the queue. If the application exits now, those that were not sent are lost.',
+    relation: 'It does not shorten message.timeout.ms. Only a flush that lasts as long gets the result of each record.',
+    source: 'rd_kafka_flush',
+  },
+  'replica-wait': {
+    starts: otherHelp['replica-wait'].starts,
+    stops: otherHelp['replica-wait'].stops,
+    expiry: otherHelp['replica-wait'].expiry,
+    relation:
+      'Only the broker runs this timer, unlike the setting of the Java client with the same name. The client waits for the response for socket.timeout.ms, or until the oldest record of the request expires.',
+    default: '30 s',
+    source: 'rd_kafka_msgset_writer_write_Produce_header; DelayedProduce',
+  },
+  transaction: {
+    starts: otherHelp.transaction.starts,
+    stops: otherHelp.transaction.stops,
+    expiry: otherHelp.transaction.expiry,
+    relation:
+      'It must be at most the broker’s transaction.max.timeout.ms (15 min by default). With a transactional.id, it is the default and the maximum of message.timeout.ms, and the default of socket.timeout.ms is 100 ms less.',
+    default: '60 s',
+    kip: 'KIP-98',
+    source: 'rd_kafka_conf_finalize; rd_kafka_topic_conf_finalize',
+  },
+}

@@ -30,6 +30,17 @@ export const othersOfProducer: readonly OtherTimeout[] = [
   notSimulated('transaction', 'Transaction timeout', 'transaction.timeout.ms', 'transaction.max.timeout.ms'),
 ]
 
+export const othersOfLibrdkafka: readonly OtherTimeout[] = [
+  simulated('idle', 'Idle timeout', 'connections.max.idle.ms'),
+  notSimulated('broker-idle', 'Broker’s idle timeout', 'connections.max.idle.ms'),
+  notSimulated('idle-limit', 'Load balancer’s idle limit'),
+  simulated('reconnect-backoff', 'Reconnect backoff', 'reconnect.backoff.ms', 'reconnect.backoff.max.ms'),
+  simulated('metadata-age', 'Metadata refresh', 'topic.metadata.refresh.interval.ms'),
+  notSimulated('flush', 'Timeout of flush()'),
+  notSimulated('replica-wait', 'Broker’s wait for replicas', 'request.timeout.ms'),
+  notSimulated('transaction', 'Transaction timeout', 'transaction.timeout.ms', 'transaction.max.timeout.ms'),
+]
+
 export const othersOfConsumer: readonly OtherTimeout[] = [
   notSimulated('poll-call', 'Timeout of poll()'),
   notSimulated('fetch-max-wait', 'Fetch wait', 'fetch.max.wait.ms'),

@@ -10,7 +10,17 @@ import { parseInput } from '../../../base/scenario/inputs/input.ts'
 import { variableInputsOf } from '../../../base/scenario/inputs/inputs.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { describeRejectedClient, rejectedClientOf } from '../../results/notes/rejectedClient.ts'
-import { type Figure, figureInputOf, releasesOf, type Situation, scenarioOfFigure } from './figure.ts'
+import {
+  contentsOf,
+  type Figure,
+  figureInputOf,
+  nameOfKey,
+  nameOfRelease,
+  newestReleaseOf,
+  releasesOf,
+  type Situation,
+  scenarioOfFigure,
+} from './figure.ts'
 
 export type FigureState = {
   readonly figure: Figure
@@ -42,12 +52,22 @@ const uneditedScenarioOf = ({ figure, situation, kafka }: FigureState): Scenario
 
 /** The figure in its newest release, without edits. */
 export function openedFigure(figure: Figure, timer = figure.opening.timer): FigureState {
-  const { situations, opening, releases } = figure
+  const { situations, opening } = figure
   const situation = situations.find(({ id }) => id === opening.situation) ?? situations[0]
-  return { figure, situation, kafka: releases[releases.length - 1].kafka, timer, values: {} }
+  return { figure, situation, kafka: newestReleaseOf(figure), timer, values: {} }
 }
 
-export const withRelease = (state: FigureState, kafka: string): FigureState => ({ ...state, kafka })
+/** The ids of the timers that can be selected. */
+export function timerIdsOf({ figure, kafka }: FigureState): string[] {
+  const { timers, others } = contentsOf(figure, kafka)
+  return [...timers, ...others.map(({ id }) => id)]
+}
+
+/** Keeps the selected timer, unless the other client lacks it. */
+export function withRelease(state: FigureState, kafka: string): FigureState {
+  const next = { ...state, kafka }
+  return timerIdsOf(next).includes(state.timer) ? next : { ...next, timer: state.figure.opening.timer }
+}
 
 /** Keeps the settings, and resets the faults' times. If the release lacks the situation, takes the oldest that has it. */
 export function withSituation(state: FigureState, situation: Situation): FigureState {
@@ -89,12 +109,17 @@ export function rejectionOf(scenario: Scenario): string | undefined {
 }
 
 /** Sets a value if it is valid by itself, whatever the other settings are. */
-function withOneValue(scenario: Scenario, id: string, value: number | undefined): Scenario | UnusedValue {
+function withOneValue(
+  { figure, kafka }: FigureState,
+  scenario: Scenario,
+  id: string,
+  value: number | undefined,
+): Scenario | UnusedValue {
   const input = figureInputOf(scenario, id)
   if (!input && isFaultTime(id)) return { why: 'This situation has no such time.', isRejected: true }
-  if (!input) return { why: `Kafka ${scenario.variants[0].kafka} does not have it.`, isRejected: false }
+  if (!input) return { why: `${nameOfRelease(kafka)} does not have it.`, isRejected: false }
   const alone = variableInputsOf(scenario).find((each) => each.id === id) ?? input
-  const parsed = parseInput(alone, scenario, 0, String(value ?? ''), id)
+  const parsed = parseInput(alone, scenario, 0, String(value ?? ''), nameOfKey(figure, kafka, id))
   return 'problem' in parsed ? { why: sentencesOf(parsed.problem), isRejected: true } : input.set(scenario, [0], value)
 }
 
@@ -107,7 +132,7 @@ function withValues(state: FigureState, checksEach: boolean): EditedFigure {
   let scenario = uneditedScenarioOf(state)
   const unused: { [input: string]: UnusedValue } = {}
   for (const [id, value] of entriesOf(state)) {
-    const changed = withOneValue(scenario, id, value)
+    const changed = withOneValue(state, scenario, id, value)
     const why = 'why' in changed || !checksEach ? undefined : rejectionOf(changed)
     if ('why' in changed) unused[id] = changed
     else if (why) unused[id] = { why, isRejected: true }

@@ -1,6 +1,7 @@
 // A figure of Learn with the values of a file. Its state is only in memory, and a drag does not change the file.
 
 import { useRef, useState } from 'react'
+import { contentsOf, nameOfRelease } from '../../../analysis/learn/figures/figure.ts'
 import { headlineOfFigure } from '../../../analysis/learn/figures/headline.ts'
 import type { TimerFigure } from '../../../analysis/learn/figures/ofFile.ts'
 import { openedFigure, withFaultTimes, withValue } from '../../../analysis/learn/figures/state.ts'
@@ -22,6 +23,7 @@ export default function FileFigure({ figure, unused }: TimerFigure) {
   const { edited, shown, error } = useFigureRun(state)
   const isStopped = useCourseStopped()
   const root = useRef<HTMLDivElement>(null)
+  const contents = contentsOf(figure, state.kafka)
   const periods = shown?.run.variants[0].group.periods ?? []
   return (
     <div ref={root} aria-busy={!shown?.isCurrent}>
@@ -42,7 +44,8 @@ export default function FileFigure({ figure, unused }: TimerFigure) {
       </p>
       {shown && (
         <TimersFigure
-          {...{ figure, wayBack }}
+          figure={contents}
+          wayBack={wayBack}
           scenario={shown.scenario}
           run={shown.run}
           measure={shown.state.situation.measure}
@@ -54,12 +57,12 @@ export default function FileFigure({ figure, unused }: TimerFigure) {
           onOpenFault={() => root.current?.querySelector<HTMLElement>('[aria-pressed=true]')?.focus()}
           caption={
             <p className="figure-system">
-              {figure.system} {shown.state.situation.note} It runs Kafka {state.kafka} with your values
+              {contents.system} {shown.state.situation.note} It runs {nameOfRelease(state.kafka)} with your values
               {unused.length > 0 && ', except for '}
               {unused.map(({ keys, why }) => `${formatList(keys)} (${why})`).join(', ')}.
             </p>
           }
-          below={<FigureEdits {...edited} values={state.values} usual={undefined} />}
+          below={<FigureEdits {...edited} state={state} usual={undefined} />}
         />
       )}
       <Computing run={slowCourseRun} />

@@ -25,7 +25,10 @@ export function FigureChoices({ state, onChoose }: Props) {
         ))}
       </fieldset>
       {figure.releases.length > 1 && (
-        <fieldset className="figure-releases" aria-label="Kafka release">
+        <fieldset
+          className="figure-releases"
+          aria-label={figure.inLibrdkafka ? 'Kafka release or client' : 'Kafka release'}
+        >
           {figure.releases.map((each) => (
             <button
               key={each.kafka}

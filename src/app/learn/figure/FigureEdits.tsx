@@ -1,15 +1,15 @@
-import { figureInputOf } from '../../../analysis/learn/figures/figure.ts'
+import { figureInputOf, nameOfKey } from '../../../analysis/learn/figures/figure.ts'
 import { type EditedFigure, type FigureState, isFaultTime } from '../../../analysis/learn/figures/state.ts'
 import { formatDuration } from '../../../base/core/text/duration.ts'
 
 type Props = EditedFigure & {
-  readonly values: FigureState['values']
+  readonly state: FigureState
   /** The headline without the edits, once it has run. */
   readonly usual: string | undefined
 }
 
 /** The values that the user has changed, why any of them is not in the run, and the result without them. */
-export function FigureEdits({ values, scenario, unused, usual }: Props) {
+export function FigureEdits({ state: { figure, kafka, values }, scenario, unused, usual }: Props) {
   const entries = Object.entries(values)
   return (
     <div className="figure-edits" role="status">
@@ -21,7 +21,7 @@ export function FigureEdits({ values, scenario, unused, usual }: Props) {
                 `${figureInputOf(scenario, id)?.label ?? id} ${value === undefined ? 'never' : formatDuration(value)}`
               ) : (
                 <code>
-                  {id}={value}
+                  {nameOfKey(figure, kafka, id)}={value}
                 </code>
               )}
               {unused[id] && ` is not used. ${unused[id].why}`}

@@ -3,6 +3,7 @@
 import { useEffect, useMemo, useRef } from 'react'
 import { addressOf, lessons } from '../../../analysis/learn/course.ts'
 import { addressOfFigure, figureAt } from '../../../analysis/learn/figures/address.ts'
+import { contentsOf, LIBRDKAFKA } from '../../../analysis/learn/figures/figure.ts'
 import { figures } from '../../../analysis/learn/figures/figures.ts'
 import { headlineOfFigure } from '../../../analysis/learn/figures/headline.ts'
 import { type FigureState, openedFigure, withFaultTimes, withValue } from '../../../analysis/learn/figures/state.ts'
@@ -31,6 +32,9 @@ const titles = Object.fromEntries(figures.map(({ id, name }) => [id, name]))
 
 const headlineIn = (run: Run, { situation }: FigureState): Headline =>
   headlineOfFigure(run, run.variants[0].group.periods ?? [], situation)
+
+const hasSameTimers = (a: FigureState, b: FigureState): boolean =>
+  contentsOf(a.figure, a.kafka) === contentsOf(b.figure, b.kafka)
 
 /** A fault has no editor in a figure, so a click on it focuses the choice of a situation. */
 const focusSituation = (): void => document.querySelector<HTMLElement>('.figure-choices [aria-pressed=true]')?.focus()
@@ -103,13 +107,13 @@ export function FigureScreen({ address }: { readonly address: string }) {
         {shown && (
           <TimersFigure
             key={shown.state.figure.id}
-            figure={shown.state.figure}
+            figure={contentsOf(shown.state.figure, shown.state.kafka)}
             scenario={shown.scenario}
             run={shown.run}
             measure={shown.state.situation.measure}
             usualUntil={shown.usual.until}
-            timer={(shown.state.figure === state.figure ? state : shown.state).timer}
-            onTimer={(timer) => shown.state.figure === state.figure && edit((before) => ({ ...before, timer }))}
+            timer={(hasSameTimers(shown.state, state) ? state : shown.state).timer}
+            onTimer={(timer) => hasSameTimers(shown.state, state) && edit((before) => ({ ...before, timer }))}
             onValue={(id, value) => shown.isEditable && edit((before) => withValue(before, id, value))}
             onFault={(index, times) => shown.isEditable && edit((before) => withFaultTimes(before, index, times))}
             onOpenFault={focusSituation}
@@ -117,11 +121,11 @@ export function FigureScreen({ address }: { readonly address: string }) {
             wayBack={wayBack}
             caption={
               <p className="figure-system">
-                {shown.state.figure.system} {shown.state.situation.note}
+                {contentsOf(shown.state.figure, shown.state.kafka).system} {shown.state.situation.note}
               </p>
             }
-            below={<FigureEdits {...edited} values={state.values} usual={uneditedHeadline} />}
-            aside={<LessonOfTimer {...shown.state} />}
+            below={<FigureEdits {...edited} state={state} usual={uneditedHeadline} />}
+            aside={shown.state.kafka !== LIBRDKAFKA && <LessonOfTimer {...shown.state} />}
           />
         )}
       </div>
@@ -130,7 +134,7 @@ export function FigureScreen({ address }: { readonly address: string }) {
   )
 }
 
-/** A link to the first lesson that explains a setting of the selected timer. */
+/** A link to the first lesson that explains a setting of the selected timer. The lessons are about the Java client. */
 function LessonOfTimer({ figure: { keys }, timer }: FigureState) {
   const lesson = lessons.find(({ settings }) => settings.some((key) => keys[key] === timer))
   if (!lesson) return null

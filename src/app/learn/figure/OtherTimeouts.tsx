@@ -1,10 +1,11 @@
 // The timeouts without a lane: their names below a figure, and the help of the selected one beside it.
 
 import { useId } from 'react'
-import { otherHelp } from '../../../analysis/learn/figures/otherHelp.ts'
+import { otherHelp, otherHelpOfLibrdkafka } from '../../../analysis/learn/figures/otherHelp.ts'
 import type { OtherTimeout } from '../../../analysis/learn/figures/others.ts'
 import { capitalize } from '../../../base/core/text/grammar.ts'
 import { SOURCE_RELEASE } from '../../../base/core/timerHelp.ts'
+import { usesLibrdkafka } from '../../../base/kafka/clients.ts'
 import { helpOf } from '../../../base/scenario/helpOfTimer.ts'
 import { isLoaded, partOf } from '../../../base/scenario/labs.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
@@ -48,7 +49,9 @@ export function OtherTimeoutHelp({ scenario, other: { id, name, keys, isSimulate
   const timer = timers?.find((each) => each.id === id)
   const labHelp = (): ReturnType<typeof helpOf> =>
     timer ? helpOf(scenario, 0, timer) : partOf(scenario.lab, 'timerHelp')?.(scenario, 0)[id]
-  const ownHelp = Object.hasOwn(otherHelp, id) ? otherHelp[id] : undefined
+  const isLibrdkafka = usesLibrdkafka(scenario.variants[0], 'producer')
+  const ownHelps = isLibrdkafka ? otherHelpOfLibrdkafka : otherHelp
+  const ownHelp = Object.hasOwn(ownHelps, id) ? ownHelps[id] : undefined
   const help = ownHelp ?? (isLoaded(scenario.lab, 'timerHelp') ? labHelp() : undefined)
   const status = isSimulated
     ? capitalize(timer?.absence ?? 'it has no lane in this figure')
@@ -63,7 +66,7 @@ export function OtherTimeoutHelp({ scenario, other: { id, name, keys, isSimulate
           </code>
         ))}
         <p className="quiet">
-          {status}.{ownHelp && ` The text describes ${SOURCE_RELEASE}.`}
+          {status}.{ownHelp && !isLibrdkafka && ` The text describes ${SOURCE_RELEASE}.`}
         </p>
       </header>
       {help && <HelpTexts {...{ help, wayBack }} />}

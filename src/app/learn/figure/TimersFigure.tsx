@@ -4,7 +4,7 @@
 //   <TimersFigure figure={figure} scenario={scenario} run={run} measure="slowest" timer="request" onValue={set} … />
 
 import { type ReactNode, useMemo, useRef, useState } from 'react'
-import type { Figure } from '../../../analysis/learn/figures/figure.ts'
+import type { FigureContents } from '../../../analysis/learn/figures/figure.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import type { FaultInterval } from '../../../drawing/timeline/faults/interval.ts'
 import type { FaultEdits } from '../../picture/faults.ts'
@@ -18,7 +18,7 @@ import { OtherTimeoutHelp, OtherTimeouts } from './OtherTimeouts.tsx'
 import './timersFigure.css'
 
 type Props = Pick<PictureProps, 'onDrawn'> & {
-  readonly figure: Figure
+  readonly figure: FigureContents
   /** The present values. They can be ahead of the run, but have its situation and its release. */
   readonly scenario: Scenario
   readonly run: Run
