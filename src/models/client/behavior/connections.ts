@@ -45,6 +45,11 @@ export type ClientBehavior = {
   readonly disconnectOrder: 'arrival order' | 'hash order'
   readonly negotiatesApiVersions: boolean
   readonly resolvesAgain: boolean
+  /**
+   * The client chooses its connections, requests metadata and checks its timeouts as librdkafka does. That replaces the
+   * switches for those, so a user cannot set it.
+   */
+  readonly sparseConnections?: true
 }
 
 const kernelBound: ClientBehavior = {
@@ -132,6 +137,9 @@ const current: ClientBehavior = {
 }
 
 const current4: ClientBehavior = { ...current, rebootstrap: 'trigger', closeForgetsVersions: true }
+
+/** librdkafka 2.16. Its setup timeout covers ApiVersions, and has no maximum to grow to. */
+export const librdkafkaBehavior: ClientBehavior = { ...current4, sparseConnections: true }
 
 /** The behaviors by variant id, as used in recordings. */
 export const clientBehaviors = {

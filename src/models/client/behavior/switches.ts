@@ -6,7 +6,7 @@ import type { ProducerSwitches } from './producer.ts'
 import { clientBehaviorOf, producerSwitchName } from './resolveConnections.ts'
 import { producerBehaviorOf } from './resolveProducer.ts'
 
-type ConnectionSwitch = Exclude<keyof ClientBehavior, 'procedure'>
+type ConnectionSwitch = Exclude<keyof ClientBehavior, 'procedure' | 'sparseConnections'>
 type LegacySwitch = Exclude<keyof LegacyBehavior, 'procedure'>
 type ProducerSwitch = keyof ProducerSwitches
 

@@ -36,7 +36,9 @@ export function compileClient(
   const knowsTopic = leads || (produces && workload.topicKnown)
   const component = componentOf(workload)
   const behavior = clientBehaviorOf(spec)
-  const dnsTtl = dnsTtlOf(world)
+  const isSparse = 'sparseConnections' in behavior
+  // Only a JVM has this cache.
+  const dnsTtl = isSparse ? 0 : dnsTtlOf(world)
   const hosts = hostsOf(withApplicableFaults(behavior, world), endOf(scenario))
   return {
     until: instant(endOf(scenario)),
@@ -61,8 +63,10 @@ export function compileClient(
     caller: {
       pollTimeout: FOREVER,
       leader: leads ? brokerId(workload.node) : undefined,
-      maxBlock: sends ? maxBlock(value) : undefined,
-      ...(value('max.block.ms') === undefined && { boundBy: 'metadata.fetch.timeout.ms' }),
+      maxBlock: sends ? (isSparse ? settingDuration(value('delivery.timeout.ms')) : maxBlock(value)) : undefined,
+      ...(value('max.block.ms') === undefined && {
+        boundBy: isSparse ? 'delivery.timeout.ms' : 'metadata.fetch.timeout.ms',
+      }),
       ...(needsId && { newProducer: producerBehaviorOf(spec) }),
     },
     calls: initialCalls(workload, hosts, behavior),
@@ -114,6 +118,19 @@ const ADMIN_REQUEST_TIMEOUT = ms(3_600_000)
 // A base above its maximum (X7) and a setup timeout of 0 or less (X8) are passed on unchanged. The state machines
 // handle them.
 export function clientConfig(value: EffectiveSettings, component: Component): ClientConfig {
+  const config = javaConfig(value, component)
+  const apiVersionsTimeout = value('api.version.request.timeout.ms')
+  if (apiVersionsTimeout === undefined) return config
+  // Only librdkafka has that setting. It tries all addresses of a name, and its setup timeout has no maximum.
+  return {
+    ...config,
+    apiVersionsTimeout: settingDuration(apiVersionsTimeout),
+    setupTimeoutMax: config.setupTimeout,
+    firstAddressOnly: false,
+  }
+}
+
+function javaConfig(value: EffectiveSettings, component: Component): ClientConfig {
   const retryBackoff = settingDuration(value('retry.backoff.ms'))
   const draftSetup = value('connections.setup.timeout.ms')
   return {

@@ -17,6 +17,8 @@ export type ClientConfig = {
   readonly setupTimeout: Ms
   readonly setupTimeoutMax: Ms
   readonly requestTimeout: Ms
+  /** api.version.request.timeout.ms. If absent, ApiVersions has only the request timeout. */
+  readonly apiVersionsTimeout?: Ms
   readonly retryBackoff: Ms
   readonly retryBackoffMax: Ms
   readonly metadataMaxAge: Ms
@@ -349,8 +351,8 @@ export type ClientWorld = {
     readonly leader: number | undefined
     /** How long the send() at time 0 waits for metadata. Undefined if there is no such call. */
     readonly maxBlock: Ms | undefined
-    /** The setting that `maxBlock` comes from. Defaults to max.block.ms. */
-    readonly boundBy?: 'metadata.fetch.timeout.ms'
+    /** The setting that `maxBlock` comes from. Defaults to max.block.ms. In librdkafka, only the record waits. */
+    readonly boundBy?: 'metadata.fetch.timeout.ms' | 'delivery.timeout.ms'
     /** Present if that send() is the first of an idempotent producer, which has no producer ID yet. */
     readonly newProducer?: ProducerBehavior
   }

@@ -2,6 +2,7 @@
 
 import type { RuleText } from '../../../base/core/trace/rules.ts'
 import { createRuleTextLookup, type RuleIds, type RuleTexts } from '../../../base/core/trace/rules.ts'
+import { sparseRuleTexts } from './sparseRuleTexts.ts'
 
 /** The producer's rules that both client labs have. */
 export type NewProducerRuleId = Extract<
@@ -11,6 +12,7 @@ export type NewProducerRuleId = Extract<
 
 /** The type requires a text for every rule. */
 const texts: RuleTexts<RuleIds<typeof import('./rules.ts')> | NewProducerRuleId> = {
+  ...sparseRuleTexts,
   // The kernel.
   syn: { source: 'RFC 9293 3.5; Linux tcp_connect', description: 'connect() sends the first SYN immediately.' },
   'syn-retransmitted': {

@@ -2,7 +2,7 @@
 // Kafka       clients/NetworkClient.handleInitiateApiVersionRequests and handleApiVersionsResponse.
 
 import { JavaHashMap } from '../../../../base/core/javaHashMap.ts'
-import type { Ms } from '../../../../base/core/time.ts'
+import { FOREVER, type Ms, ms } from '../../../../base/core/time.ts'
 import type { ClientBehavior } from '../../behavior/connections.ts'
 import * as rule from '../../trace/rules.ts'
 import type { BrokerResponse } from '../network/channel.ts'
@@ -55,15 +55,9 @@ export class ApiVersions {
       this.client.applyEvent(c, 'versionsQueued', rule.API_VERSIONS_QUEUED, cause)
       const newest = this.versionsToFetch.get(node) ?? this.newestVersion()
       const version = Math.min(newest, this.versions.get(node) ?? newest)
-      this.client.send(
-        node,
-        'API_VERSIONS',
-        undefined,
-        this.client.config.requestTimeout,
-        rule.API_VERSIONS_QUEUED,
-        c.row,
-        version,
-      )
+      const { requestTimeout, apiVersionsTimeout = FOREVER } = this.client.config
+      const timeout = ms(Math.min(requestTimeout, apiVersionsTimeout))
+      this.client.send(node, 'API_VERSIONS', undefined, timeout, rule.API_VERSIONS_QUEUED, c.row, version)
       this.versionsToFetch.delete(node)
     }
   }

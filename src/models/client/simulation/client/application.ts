@@ -10,16 +10,21 @@ import { word } from '../../../../base/core/trace/words.ts'
 import type { Call, ClientWorld } from '../../compile/world.ts'
 import { BLOCKED, CALL, UNBLOCKED } from '../../trace/events.ts'
 import * as rule from '../../trace/rules.ts'
+import { RECORD_TIMED_OUT, RECORD_WAITS } from '../../trace/sparseRules.ts'
 import { CALLER_SUBJECT, type TraceContext } from '../subjects.ts'
 import type { PollingClient, PollWait } from './pollingClient.ts'
 
 type QueuedRequest = { readonly request: number; readonly node: number; readonly timeout: Ms }
 
+const waitRules = {
+  'max.block.ms': { blocks: rule.SEND_BLOCKS, timedOut: rule.SEND_TIMED_OUT },
+  'metadata.fetch.timeout.ms': { blocks: rule.SEND_BLOCKS_FETCH, timedOut: rule.SEND_TIMED_OUT_FETCH },
+  'delivery.timeout.ms': { blocks: RECORD_WAITS, timedOut: RECORD_TIMED_OUT },
+}
+
 /** The trace rules for a send() that waits for metadata. They depend on the setting that limits the wait. */
 export const metadataWaitRulesOf = ({ caller }: ClientWorld): { readonly blocks: number; readonly timedOut: number } =>
-  caller.boundBy === 'metadata.fetch.timeout.ms'
-    ? { blocks: rule.SEND_BLOCKS_FETCH, timedOut: rule.SEND_TIMED_OUT_FETCH }
-    : { blocks: rule.SEND_BLOCKS, timedOut: rule.SEND_TIMED_OUT }
+  waitRules[caller.boundBy ?? 'max.block.ms']
 
 export class Application {
   private hasMetadata = false

@@ -114,7 +114,7 @@ export function connectionDelay(c: Connection, now: Instant, behavior: ClientBeh
   return ms(Number.POSITIVE_INFINITY)
 }
 
-function enter(c: Connection, state: ConnectionState, x: ConnectionContext): void {
+export function enter(c: Connection, state: ConnectionState, x: ConnectionContext): void {
   const from = c.state
   c.state = state
   x.became(c, from)

@@ -39,6 +39,7 @@ export class Connections {
   constructor(
     private readonly client: PollingClient,
     private readonly behavior: ClientBehavior,
+    private readonly rules = machine.rules,
   ) {
     const { config } = client
     // Before KIP-601, the setup timeout does not grow: there is none, or it is fixed (draft).
@@ -72,7 +73,7 @@ export class Connections {
   applyEvent(c: Connection, event: ConnectionEvent, rule: number, cause: number, armedBy = -1): void {
     this.reason = { rule, cause, armedBy }
     this.context.now = this.client.engine.now
-    happen(machine.rules, c, event, this.context)
+    happen(this.rules, c, event, this.context)
     if (event === 'connecting') this.connecting.set(c.node, true)
     if (event === 'removed') this.remove(c)
   }

@@ -16,6 +16,8 @@ export type ProducePayload = {
   /** Empty without idempotence. */
   readonly sequences: readonly BatchSequence[]
   readonly acknowledged: boolean
+  /** Present if the request times out sooner than others, with the rule that then closes its connection. */
+  readonly limit?: { readonly timeout: Ms; readonly rule: number }
 }
 
 export type InFlightRequest = {

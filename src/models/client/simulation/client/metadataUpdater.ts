@@ -19,6 +19,7 @@ import { leastLoadedNode, type NodeSelection, type NodeSelectionContext } from '
 import type { Metadata, MetadataContext, UpdateWait } from './metadata.ts'
 import * as machine from './metadata.ts'
 import type { PollingClient, PollWait } from './pollingClient.ts'
+import type { Updater } from './updater.ts'
 
 /** The trace rule for choosing a node that is not connected yet. */
 const choiceRules: { readonly [choice in ClientBehavior['nodeChoice']]: number } = {
@@ -45,7 +46,7 @@ export type UpdatingClient = Omit<PollingClient, 'connection'> &
     closeLateConnection(node: number, why: number): number
   }
 
-export class MetadataUpdater {
+export class MetadataUpdater implements Updater {
   readonly metadata: Metadata
   /** The disconnect callback of an updater that replaces this one (AdminMetadataManager.AdminMetadataUpdater). */
   externalUpdater: ((cause: number) => void) | undefined

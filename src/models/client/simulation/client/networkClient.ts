@@ -1,6 +1,8 @@
 // Models      one Kafka client's network layer: the poll loop, in Kafka's own order.
 // Kafka       clients/NetworkClient.poll and its handlers.
 // Leaves out  telemetry, the asynchronous DNS bootstrap of 4.4.
+//
+// librdkafka shares the sending and receiving. Its updater (../librdkafka) also decides when to connect and to time out.
 
 import type { Engine } from '../../../../base/core/engine/engine.ts'
 import type { RandomSource } from '../../../../base/core/engine/randomSource.ts'
@@ -9,6 +11,7 @@ import { FOREVER, later, type Ms, ms, plus, remaining } from '../../../../base/c
 import type { ClientBehavior } from '../../behavior/connections.ts'
 import type { ClientWorld } from '../../compile/world.ts'
 import * as rule from '../../trace/rules.ts'
+import { NO_LIMIT, SparseUpdater } from '../librdkafka/sparseUpdater.ts'
 import type { BrokerResponse } from '../network/channel.ts'
 import type { Disconnect } from '../network/selector.ts'
 import type { TraceContext } from '../subjects.ts'
@@ -43,6 +46,7 @@ import {
   type RequestEnd,
   responseCompletion,
 } from './pollingClient.ts'
+import type { Updater } from './updater.ts'
 
 /** How a connection ended: the outcome reported to callers, and whether the broker rejected the handshake. */
 type Disconnection = { readonly outcome: RequestEnd; readonly rejected: boolean }
@@ -51,8 +55,11 @@ const CONNECTION_LOST: Disconnection = { outcome: 'disconnected', rejected: fals
 
 export class NetworkClient extends PollingClient {
   readonly connections: Connections
-  readonly updater: MetadataUpdater
+  readonly updater: Updater
 
+  /** The updater again, by its kind. One of them is defined. */
+  private readonly java: MetadataUpdater | undefined
+  private readonly sparse: SparseUpdater | undefined
   private readonly apiVersions: ApiVersions = new ApiVersions(this)
   private readonly abortedSends: Completion[] = []
   /** The cause of the events being written. */
@@ -67,8 +74,9 @@ export class NetworkClient extends PollingClient {
     alarm?: Alarm,
   ) {
     super(world, engine, tracing, random, alarm)
-    this.connections = new Connections(this, behavior)
-    this.updater = new MetadataUpdater(this)
+    if (behavior.sparseConnections) this.updater = this.sparse = new SparseUpdater(this)
+    else this.updater = this.java = new MetadataUpdater(this)
+    this.connections = new Connections(this, behavior, this.sparse?.states.rules)
   }
 
   protected begin(cause: number): void {
@@ -88,7 +96,8 @@ export class NetworkClient extends PollingClient {
     const { now } = this.engine
     if (this.isReady(node)) return true
     const c = this.connection(node)
-    if (canConnect(c, now)) this.connect(node, rule.CONNECT_CALLER, cause, c.row)
+    if (this.sparse) this.sparse.want(node, cause)
+    else if (canConnect(c, now)) this.connect(node, rule.CONNECT_CALLER, cause, c.row)
     return false
   }
 
@@ -124,11 +133,11 @@ export class NetworkClient extends PollingClient {
   }
 
   override keepNoMetadata(lost: (cause: number) => void): void {
-    this.updater.externalUpdater = lost
+    if (this.java) this.java.externalUpdater = lost
   }
 
   override learn(nodes: readonly number[], cause: number): void {
-    this.updater.setNodes(nodes, cause)
+    this.java?.setNodes(nodes, cause)
   }
 
   sendUser(node: number, request: number, timeout: Ms): void {
@@ -146,7 +155,7 @@ export class NetworkClient extends PollingClient {
   /** Sends a request of the Sender and returns its correlation id. */
   sendForProducer(node: number, api: Api, why: number, cause: number, produce?: ProducePayload): number {
     const request = this.nextCorrelation()
-    const timeout = this.config.requestTimeout
+    const timeout = produce?.limit?.timeout ?? this.config.requestTimeout
     this.dispatch({ node, api, request, timeout, version: 0, produce, rule: why, cause, armedBy: -1 }, request)
     return request
   }
@@ -194,8 +203,22 @@ export class NetworkClient extends PollingClient {
     if (this.behavior.closeForgetsVersions) this.apiVersions.remove(node)
   }
 
+  /** Removes a node's state. Its in-flight requests complete as disconnected, with the rule `why`. */
+  drop(node: number, why: number, cause: number): void {
+    const c = this.connection(node)
+    if (c.state === 'ABSENT') return
+    const row = this.closeChannel(node, why, cause, -1)
+    this.connections.applyEvent(c, 'removed', why, row)
+    this.apiVersions.remove(node)
+    const ended: Completion[] = []
+    this.cancelInFlight(node, 'disconnected', c.row, ended)
+    for (const completion of ended) this.completions.push({ ...completion, rule: why })
+    this.onDisconnect(node)
+  }
+
   /** pollDelayMs: the poll timeout of a caller that waits for this node, and its reason. */
   pollDelay(node: number): PollWait {
+    if (this.sparse) return NO_LIMIT
     const { now } = this.engine
     const c = this.connection(node)
     const throttled = remaining(c.throttledUntil, now)
@@ -207,7 +230,8 @@ export class NetworkClient extends PollingClient {
   override quietUntil(): number {
     const { requested, partial, lastSuccessAt } = this.updater.metadata
     if (requested || partial || this.inFlight.values().some(({ length }) => length > 0)) return this.engine.now
-    return Math.min(lastSuccessAt + this.config.metadataMaxAge, this.network.quietUntil())
+    const updateAt = this.sparse?.quietUntil() ?? lastSuccessAt + this.config.metadataMaxAge
+    return Math.min(updateAt, this.network.quietUntil())
   }
 
   // The poll loop.
@@ -219,10 +243,13 @@ export class NetworkClient extends PollingClient {
     this.handleDisconnections()
     this.handleConnections()
     this.apiVersions.handleInitiateApiVersionRequests()
-    this.handleTimedOutConnections()
-    if (this.thrown) return
-    if (this.engine.now > this.earliestDeadline) this.handleTimedOutRequests()
-    this.handleRebootstrap()
+    if (this.sparse) this.sparse.afterSelect()
+    else {
+      this.handleTimedOutConnections()
+      if (this.thrown) return
+      if (this.engine.now > this.earliestDeadline) this.handleTimedOutRequests()
+      this.handleRebootstrap()
+    }
     this.complete(this.completions)
   }
 
@@ -243,7 +270,8 @@ export class NetworkClient extends PollingClient {
     const { requestTimeout } = this.config
     const update = this.updater.maybeUpdate()
     const least = update.wait < caller.wait ? update : caller
-    return requestTimeout < least.wait ? { wait: requestTimeout, rule: rule.WAIT_REQUEST, armedBy: -1 } : least
+    if (this.sparse || least.wait <= requestTimeout) return least
+    return { wait: requestTimeout, rule: rule.WAIT_REQUEST, armedBy: -1 }
   }
 
   private handleCompletedReceives(): void {
@@ -276,7 +304,7 @@ export class NetworkClient extends PollingClient {
     for (const { node, rejected, row } of lost.values()) {
       this.processDisconnection(node, rule.DISCONNECT_SEEN, row, { outcome: 'disconnected', rejected })
     }
-    this.updater.afterDisconnects(this.cause)
+    this.java?.afterDisconnects(this.cause)
   }
 
   private handleConnections(): void {
@@ -309,9 +337,20 @@ export class NetworkClient extends PollingClient {
     return this.closeChannel(node, why, channel?.row ?? this.cause, channel?.connectRow ?? -1)
   }
 
+  /** Closes a connection whose request timed out. Returns the CLOSE row. */
+  closeLateRequest(node: number, why: number, request: InFlightRequest | undefined): number {
+    return this.closeChannel(node, why, request?.row ?? this.cause, request?.sentRow ?? -1)
+  }
+
+  /** Handles a connection that the client has closed after a timeout. */
+  timeOut(node: number, closeRow: number): void {
+    const outcome = this.behavior.timedOutFlag ? 'timedOut' : 'disconnected'
+    this.processDisconnection(node, rule.RECONNECT_BACKOFF, closeRow, { outcome, rejected: false })
+  }
+
   private handleTimedOutRequests(): void {
     const { now } = this.engine
-    const { timedOutFlag, expiryExcludesThrottle, sameBucketExpiry } = this.behavior
+    const { expiryExcludesThrottle, sameBucketExpiry } = this.behavior
     const late = (request: InFlightRequest) =>
       isRequestExpired(expiryExcludesThrottle ? request : { ...request, throttle: ms(0) }, now)
     const { expiresFor } = this.behavior
@@ -320,27 +359,23 @@ export class NetworkClient extends PollingClient {
     const nodes = this.inFlight
       .keys(sameBucketExpiry === 'newest first')
       .filter((node) => lateOf(this.inFlight.get(node)) !== undefined)
-    const outcome = timedOutFlag ? 'timedOut' : 'disconnected'
-    for (const node of nodes) {
-      const request = lateOf(this.inFlight.get(node))
-      const row = this.closeChannel(node, rule.REQUEST_TIMED_OUT, request?.row ?? this.cause, request?.sentRow ?? -1)
-      this.processDisconnection(node, rule.RECONNECT_BACKOFF, row, { outcome, rejected: false })
-    }
-    if (nodes.length > 0) this.updater.afterDisconnects(this.cause)
+    for (const node of nodes)
+      this.timeOut(node, this.closeLateRequest(node, rule.REQUEST_TIMED_OUT, lateOf(this.inFlight.get(node))))
+    if (nodes.length > 0) this.java?.afterDisconnects(this.cause)
     this.earliestDeadline = Infinity
     for (const requests of this.inFlight.values()) for (const request of requests) this.noteDeadline(request)
   }
 
   /** KIP-1102: rebootstraps if there has been no metadata for longer than the trigger. */
   private handleRebootstrap(): void {
-    if (!this.updater.needsRebootstrap()) return
+    if (!this.java?.needsRebootstrap()) return
     const cause = this.updater.metadata.row
     for (const node of [...this.updater.metadata.order]) {
       const row = this.closeChannel(node, rule.REBOOTSTRAP_TRIGGERED, cause, -1)
       const c = this.connection(node)
       if (c.state === 'CONNECTING' || isConnected(c)) this.processDisconnection(node, rule.REBOOTSTRAP_TRIGGERED, row)
     }
-    this.updater.rebootstrap(rule.REBOOTSTRAP_TRIGGERED, cause)
+    this.java.rebootstrap(rule.REBOOTSTRAP_TRIGGERED, cause)
   }
 
   /** processDisconnection, with the steps in Kafka's order. */
@@ -350,10 +385,10 @@ export class NetworkClient extends PollingClient {
     this.apiVersions.remove(node)
     if (how.rejected) {
       this.applyEvent(c, 'authenticationFailed', rule.AUTHENTICATION, c.row)
-      this.updater.handleRejection(c.row)
+      this.java?.handleRejection(c.row)
     }
     this.cancelInFlight(node, how.outcome, c.row, this.completions)
-    this.updater.handleServerDisconnect(c.row, how.rejected)
+    this.java?.handleServerDisconnect(c.row, how.rejected)
     this.onDisconnect(node)
   }
 
@@ -363,7 +398,7 @@ export class NetworkClient extends PollingClient {
     if (!requests) return
     this.inFlight.delete(node)
     for (const request of this.behavior.cancels === 'newest first' ? requests.toReversed() : requests) {
-      if (request.api === 'METADATA') this.updater.handleFailedRequest(rule.UPDATE_FAILED, row)
+      if (request.api === 'METADATA') this.java?.handleFailedRequest(rule.UPDATE_FAILED, row)
       else if (request.request !== undefined) into?.push({ request: request.request, node, outcome, row })
     }
   }

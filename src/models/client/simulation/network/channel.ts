@@ -56,6 +56,8 @@ export type Channel = {
   lastAnswerAt: Instant
   /** When the selector last connected, read or wrote. TCP's retransmissions and probes do not count. */
   activeAt: Instant
+  /** When the selector last wrote a request. */
+  wroteAt: Instant
   /**
    * When the client last received a packet, the number of keepalive probes since then, and when the keepalive timer
    * fires next.
@@ -150,6 +152,7 @@ export const freshChannel = (
   host,
   address,
   resolvedAt: startedAt,
+  wroteAt: startedAt,
   startedAt,
   attempt,
   open: true,

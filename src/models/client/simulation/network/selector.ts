@@ -125,6 +125,19 @@ export class Selector {
     }, Infinity)
   }
 
+  /** When the connection that has been idle longest was last active. Infinity if there is none. */
+  idleSince(): number {
+    let since = Infinity
+    for (const { activeAt } of this.byNode.values()) since = Math.min(since, activeAt)
+    return since
+  }
+
+  /** When the client last sent a request to a node. One that waits for the next select counts. */
+  lastSendAt(node: number): number {
+    const channel = this.byNode.get(node)
+    return this.writes.some((write) => write.channel === channel) ? this.engine.now : (channel?.wroteAt ?? -Infinity)
+  }
+
   /** Looks up the host name of a node. Returns when DNS gave that address. */
   lookUp(node: number): Instant {
     return this.dns.lookUp(this.hosts.hostOf(node))
@@ -196,6 +209,7 @@ export class Selector {
     for (const write of this.writes) {
       const { channel, request } = write
       channel.activeAt = this.engine.now
+      channel.wroteAt = this.engine.now
       this.exchange.write(channel, request)
       if (request.produce?.acknowledged === false) this.written.push(write)
     }

@@ -1,0 +1,197 @@
+// Laws of librdkafka's connections and metadata requests, over generated faults and settings.
+
+import fc from 'fast-check'
+import { expect, test } from 'vitest'
+import {
+  armedByOf,
+  fieldOf,
+  hasKind,
+  restFieldsOf,
+  rowsOfKind,
+  ruleOf,
+  subjectAt,
+  type Trace,
+  timeOfRow,
+  wordAt,
+} from '../../../src/base/core/trace/trace.ts'
+import { parse } from '../../../src/entry/library/index.ts'
+import { CLOSE, CONNECT, METADATA, SEND, STATE } from '../../../src/models/client/trace/events.ts'
+import '../../support/propertySeed.ts'
+import { traceOf } from '../../support/run.ts'
+import { sampledRuns } from '../../support/sample.ts'
+
+const SCAN_MS = 1000
+const integer = (min: number, max: number) => fc.integer({ min, max })
+const seeds = integer(1, 1000)
+
+const traceWith = (lab: string, seed: number, until: number, world: object, config = {}): Trace =>
+  traceOf(
+    parse(
+      { lab, seed, until, targets: { producer: 'librdkafka' }, world, variants: [{ kafka: '3.9', config }] },
+      { onWarning: () => {} },
+    ),
+  )
+
+const failover = (faults: object[], partitions = 1) => ({ faults, workload: { partitions, recordEvery: 500 } })
+
+const cases = fc
+  .record({
+    seed: seeds,
+    lab: fc.constantFrom('client', 'failover'),
+    faults: fc.uniqueArray(
+      fc.record({ node: integer(0, 2), kind: integer(0, 2), at: integer(0, 3), length: integer(3000, 40_000) }),
+      { selector: ({ node }) => node, minLength: 1 },
+    ),
+    partitions: integer(1, 3),
+    socket: integer(1000, 20_000),
+    setup: integer(1000, 15_000),
+    versions: integer(500, 15_000),
+  })
+  .map(({ seed, lab, faults, partitions, ...limits }) => {
+    const kinds = lab === 'client' ? ['black hole', 'pause', 'refuse'] : ['black hole', 'pause', 'kill']
+    const own = faults.map(({ node, kind, at, length }) => {
+      const from = lab === 'client' ? 0 : 2000 * at
+      return { node, kind: kinds[kind], at: from, until: from + length }
+    })
+    const config = {
+      'socket.timeout.ms': limits.socket,
+      'socket.connection.setup.timeout.ms': limits.setup,
+      'api.version.request.timeout.ms': limits.versions,
+    }
+    const world = lab === 'client' ? { faults: own } : failover(own, partitions)
+    return { ...limits, run: () => traceWith(lab, seed, 50_000, world, config) }
+  })
+
+/** Calls `check` for each state change, close, request and metadata event, with the latest STATE row of each node. */
+function eachStep(trace: Trace, check: (row: number, node: number, states: Map<number, number>) => void): void {
+  const states = new Map<number, number>()
+  const rows = [...rowsOfKind(trace, STATE, SEND, METADATA), ...rowsOfKind(trace, CLOSE)].sort((a, b) => a - b)
+  for (const row of rows) {
+    const { node = 0 } = subjectAt(trace, row)
+    check(row, node, states)
+    if (hasKind(trace, row, STATE)) states.set(node, row)
+  }
+}
+
+const law = (name: string, check: (trace: Trace, limits) => void): void =>
+  test(name, () =>
+    fc.assert(
+      fc.property(cases, ({ run, ...limits }) => check(run(), limits)),
+      { numRuns: sampledRuns(60), endOnFailure: true },
+    ),
+  )
+
+const isMetadata = (trace: Trace, row: number, what: string): boolean =>
+  hasKind(trace, row, METADATA) && wordAt(trace, row, 'what') === what
+
+test('attempts overlap: each silent bootstrap server delays the metadata by 1 interval, and by a second at most', () => {
+  const silent = fc.array(fc.constantFrom('black hole', 'pause', 'refuse'), { minLength: 1, maxLength: 6 })
+  fc.assert(
+    fc.property(seeds, silent, (seed, kinds) => {
+      const nodes = [...kinds, 'healthy'].map((_, n) => ({ name: `B${n}` }))
+      const faults = kinds.map((kind, node) => ({ kind, node }))
+      const trace = traceWith('client', seed, 20_000, { nodes, faults, latency: 1 })
+      const updated = rowsOfKind(trace, METADATA).find((row) => isMetadata(trace, row, 'updated'))
+      // The first 3 attempts are half of reconnect.backoff.ms apart. The exchange with a healthy server takes a few ms.
+      const interval = kinds.length <= 2 ? 51 : SCAN_MS
+      expect(updated && timeOfRow(trace, updated)).toBeLessThanOrEqual(kinds.length * interval + 30)
+    }),
+    { numRuns: sampledRuns(100), endOnFailure: true },
+  )
+})
+
+law('a metadata request goes to a ready connection, and none has sent in a later second', (trace) => {
+  const sentAt = new Map<number, number>()
+  eachStep(trace, (row, node, states) => {
+    if (!hasKind(trace, row, SEND)) return
+    const now = timeOfRow(trace, row)
+    const idleOf = (each: number): number => Math.floor((now - (sentAt.get(each) ?? 0)) / 1000)
+    if (wordAt(trace, row, 'api') === 'METADATA') {
+      const ready = [...states].flatMap(([each, state]) => (wordAt(trace, state, 'to') === 'READY' ? each : []))
+      expect(ready).toContain(node)
+      expect(idleOf(node)).toBe(Math.min(...ready.map(idleOf)))
+    }
+    sentAt.set(node, now)
+  })
+})
+
+law('ApiVersions waits until its own limit or the socket timeout, and for 1 scan more at most', (trace, limits) => {
+  const limit = Math.min(limits.versions, limits.socket)
+  eachStep(trace, (row, node, states) => {
+    if (hasKind(trace, row, SEND) && wordAt(trace, row, 'api') === 'API_VERSIONS')
+      expect(fieldOf(trace, row, 'expiresAt') - timeOfRow(trace, row)).toBe(limit)
+    if (hasKind(trace, row, STATE) && wordAt(trace, row, 'from') === 'CHECKING_API_VERSIONS')
+      expect(timeOfRow(trace, row) - timeOfRow(trace, states.get(node))).toBeLessThanOrEqual(limit + SCAN_MS + 1)
+  })
+})
+
+law('the setup timeout never grows, and covers ApiVersions', (trace, { setup }) => {
+  for (const row of rowsOfKind(trace, CONNECT)) expect(fieldOf(trace, row, 'setupTimeout')).toBe(setup)
+  const startedAt = new Map<number, number>()
+  for (const row of rowsOfKind(trace, STATE)) {
+    const [{ node }, now] = [subjectAt(trace, row), timeOfRow(trace, row)]
+    if (wordAt(trace, row, 'to') === 'CONNECTING') startedAt.set(node, now)
+    else if (/^C/.test(wordAt(trace, row, 'from')))
+      expect(now - startedAt.get(node)).toBeLessThanOrEqual(setup + SCAN_MS)
+  }
+})
+
+law('a request times out in the second after its deadline', (trace) => {
+  for (const row of rowsOfKind(trace, CLOSE)) {
+    const sent = armedByOf(trace, row)
+    if (!hasKind(trace, sent, SEND)) continue
+    const late = timeOfRow(trace, row) - fieldOf(trace, sent, 'expiresAt')
+    expect(late).toBeGreaterThanOrEqual(0)
+    expect(late).toBeLessThanOrEqual(SCAN_MS + 1)
+  }
+})
+
+law('after an update or a rebootstrap, it has connections only to the listed brokers', (trace) => {
+  let listed: number[] | undefined
+  let listedAt = 0
+  eachStep(trace, (row, _, states) => {
+    if (listed && timeOfRow(trace, row) > listedAt)
+      for (const [node, state] of states) if (wordAt(trace, state, 'to') !== 'ABSENT') expect(listed).toContain(node)
+    if (!isMetadata(trace, row, 'updated') && !isMetadata(trace, row, 'rebootstrap')) return
+    listed = restFieldsOf(trace, row)
+    listedAt = timeOfRow(trace, row)
+  })
+})
+
+test('while all brokers are down, it starts afresh and tries each second, whatever the backoff', () => {
+  fc.assert(
+    fc.property(seeds, integer(1000, 60_000), (seed, most) => {
+      const faults = [0, 1, 2].map((node) => ({ kind: 'kill', node, at: 2000 }))
+      const trace = traceWith('failover', seed, 30_000, failover(faults), { 'reconnect.backoff.max.ms': most })
+      const times = rowsOfKind(trace, CONNECT).flatMap((row) =>
+        timeOfRow(trace, row) > 2000 ? timeOfRow(trace, row) : [],
+      )
+      const gaps = [...times.slice(1), 30_000].map((at, n) => at - times[n])
+      expect(Math.max(...gaps)).toBeLessThanOrEqual(SCAN_MS + 1)
+      expect(rowsOfKind(trace, METADATA).filter((row) => isMetadata(trace, row, 'rebootstrap')).length).toBeGreaterThan(
+        8,
+      )
+    }),
+    { numRuns: sampledRuns(10), endOnFailure: true },
+  )
+})
+
+test('a lost connection causes a metadata request if, and only if, another one is ready', () => {
+  const outcomes = Array.from({ length: 20 }, (_, n) => {
+    const world = failover([{ kind: 'pause', node: 0, at: 2000 }])
+    const trace = traceWith('failover', n + 1, 30_000, world, { 'socket.timeout.ms': 5000 })
+    const closed = rowsOfKind(trace, CLOSE)[0]
+    const hasSecond = rowsOfKind(trace, CONNECT).filter((row) => row < closed).length > 1
+    const asked = rowsOfKind(trace, SEND).find((row) => row > closed && wordAt(trace, row, 'api') === 'METADATA')
+    expect(timeOfRow(trace, asked) === timeOfRow(trace, closed)).toBe(hasSecond)
+    return hasSecond
+  })
+  expect(new Set(outcomes).size).toBe(2)
+})
+
+test('the timers that run each second write no events while all is well', () => {
+  const world = { workload: { partitions: 1, topicKnown: true, calls: [{ what: 'send' }] } }
+  const trace = traceWith('requests', 1, 250_000, world)
+  const later = Array.from({ length: trace.rows }, (_, row) => row).filter((row) => timeOfRow(trace, row) > 2000)
+  expect(later.map((row) => ruleOf(trace, row).id).length).toBeLessThan(10)
+})
