@@ -55,10 +55,14 @@ test('a limit that a link has as an open setting stays open, and changes that re
   expect(text).toMatch(/may not be safe.*if a follower stalls/)
 })
 
-test.each([20, 0])('with linger.ms=%i, a review has the real socket timeout and queue', async (linger) => {
+test.each([20, 0])('with linger.ms=%i, a review lists only the settings of the file', async (linger) => {
   const system = read(producer({ acks: 1, 'message.timeout.ms': 30_000, 'linger.ms': linger }))
-  expect(offeredFor(system).map(({ steps }) => steps.replace(/\s/g, ' '))).toContain('delivery timeout 30 s → 60 s')
-  expect(await reviewed(system, '--quick --format md')).toMatch(/socket.timeout.ms=60000.*max.messages=100000/)
+  expect(offeredFor(system).map(({ steps }) => steps.replace(/\s/g, ' '))).toContainEqual(
+    expect.stringMatching(/^\w+ timeout 30 s → 60 s$/),
+  )
+  expect(await reviewed(system, '--quick --format md')).toMatch(
+    /^- Settings of the producer: (`(acks=1|message.timeout.ms=30000|linger.ms=\d+)`(, |$)){3}/m,
+  )
 })
 
 const topic =

@@ -22,7 +22,7 @@ function changesFor(file) {
 
 // biome-ignore format: a case is one line.
 test.each([
-  ['a producer of librdkafka', python('Producer', { 'queue.buffering.max.kbytes': 2048 }), 'producer', 'queue.buffering.max.kbytes=32768', /buffer\.memory|max\.block|request\.timeout|batch\.size/],
+  ['a producer of librdkafka', python('Producer', { 'queue.buffering.max.kbytes': 2048 }), 'producer', 'queue.buffering.max.kbytes=32768', /buffer\.memory|max\.block|(?<!version\.)request\.timeout|batch\.size/],
   ['a consumer of librdkafka', python('Consumer', { 'group.id': 'g' }), 'consumers', 'max.poll.interval.ms=30000 session.timeout.ms=30000', /max\.poll\.records|Assignor|api\.timeout/],
   ['MSK', msk('3.9.x.kraft'), 'brokers controllers', 'replica.lag.time.max.ms=10000', /broker\.(session|heartbeat)|max\.ms=\d{4}\b/],
   ['MSK with ZooKeeper', msk('3.6.0'), 'brokers', 'zookeeper.session.timeout.ms=10000', /session\.timeout\.ms=20000/],
@@ -52,12 +52,17 @@ test.each([
   expect(failures.map(({ status }) => status === 'fails')).toEqual([false, fails])
 })
 
-test('the ranges of librdkafka apply to its files, and a link keeps the target', () => {
+test('the ranges of librdkafka apply to its files, and a link keeps the client', () => {
   const settings = { 'topic.metadata.refresh.interval.ms': -1, 'linger.ms': 0.5, 'request.timeout.ms': 5000 }
   const { system, problems, notes } = read(python('Producer', settings))
-  expect([problems, fromLink(toLink(system)).targets]).toEqual([
+  expect([problems, fromLink(toLink(system)).variants[0]]).toMatchObject([
     [],
-    { producer: 'librdkafka', ackTimeout: 5000, queueRecords: 100_000 },
+    {
+      clients: { producer: 'librdkafka' },
+      config: {
+        cluster: { 'topic.metadata.refresh.interval.ms': -1, 'linger.ms': 0.5, 'topic.request.timeout.ms': 5000 },
+      },
+    },
   ])
   expect(notes.join('\n')).not.toMatch(/Without effect.*request\.timeout/)
 })

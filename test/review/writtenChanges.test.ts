@@ -5,7 +5,6 @@ import { candidatesIn, stepsOf, ValueSearch } from '../../src/analysis/causes/va
 import { quickReport } from '../../src/analysis/doctor/buildReport.ts'
 import { readInput } from '../../src/analysis/doctor/input/read.ts'
 import { type Applied, appliedOf, withSteps } from '../../src/analysis/results/applied.ts'
-import { unshortenedValueOf } from '../../src/analysis/results/notes/socketTimeout.ts'
 import { uniform } from '../../src/base/core/random.ts'
 import type { Scenario } from '../../src/base/scenario/scenario.ts'
 import { fromLink, parse, review } from '../../src/entry/library/index.ts'
@@ -48,10 +47,11 @@ const withLines = (files: readonly SettingsFile[], applied: readonly Applied[]):
   })
 
 const simulatedIn = (system: Scenario) => ({
-  targets: { ...system.targets, socketTimeout: unshortenedValueOf(system, 'request.timeout.ms') },
+  targets: system.targets,
+  clients: system.variants[0].clients,
   unsimulated: system.unsimulated?.toSorted(),
   ...Object.fromEntries(
-    Object.entries(system.variants[0].config.cluster).map(([key, value]) => [
+    Object.entries(system.variants[0].config.cluster ?? {}).map(([key, value]) => [
       key,
       String(value).replace(/^all$/, '-1'),
     ]),

@@ -49,6 +49,28 @@ export const python = (client: 'Producer' | 'Consumer', settings: Values): Setti
   whole: (lines) => `from confluent_kafka import ${client}\nclient = ${client}({\n${lines}})\n`,
 })
 
+export const go: typeof python = (client, settings) => ({
+  ...python(client, settings),
+  name: `${client}.go`,
+  line: (key, value) => `    "${key}": "${value}",`,
+  whole: (lines) =>
+    `import "github.com/confluentinc/confluent-kafka-go/v2/kafka"\nclient, err := kafka.New${client}(&kafka.ConfigMap{\n${lines}})\n`,
+})
+
+export const dotnet: typeof python = (client, settings) => ({
+  ...python(client, settings),
+  name: `${client}.cs`,
+  line: (key, value) =>
+    `    ${key.replace(/(?:^|\.)(.)/g, (_, first) => first.toUpperCase())} = ${Number.isNaN(Number(value)) ? `"${value}"` : value},`,
+  whole: (lines) => `using Confluent.Kafka;\nvar config = new ${client}Config\n{\n${lines}};\n`,
+})
+
+/** Only librdkafka has the first name. */
+export const nativeProperties: typeof python = (client, settings) => ({
+  ...java(client.toLowerCase(), { 'statistics.interval.ms': 0, ...settings }),
+  whole: (lines) => `# ${client.toLowerCase()}\n${lines}`,
+})
+
 const durable = {
   'default.replication.factor': 3,
   'min.insync.replicas': 2,

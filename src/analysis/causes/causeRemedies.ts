@@ -9,6 +9,7 @@
 import { groupBy } from '../../base/core/groupBy.ts'
 import { declaredSetting, settingKeys } from '../../base/kafka/settings/form.ts'
 import { settingOf, successorKeys } from '../../base/kafka/settings/settings.ts'
+import type { Value } from '../../base/kafka/settings/types.ts'
 import type { Input } from '../../base/scenario/inputs/input.ts'
 import { variableInputsOf } from '../../base/scenario/inputs/inputs.ts'
 import { componentOf, labOf } from '../../base/scenario/labs.ts'
@@ -18,7 +19,7 @@ import { nativeClientOf, ownerOf, realKeyOf } from '../results/applied.ts'
 import type { LabModel } from '../results/labModel.ts'
 import type { Present, Remedy } from '../results/remedy.ts'
 import { limitKeys } from '../trials/nearMiss.ts'
-import { keyInForce } from './changes.ts'
+import { defaultValues, idInForce, keyInForce } from './changes.ts'
 
 /** A long timeout is tried at the first of these that is at most half of it. Shorter ones need the care of a lab. */
 const SHORTER_MS = [30_000, 10_000]
@@ -40,7 +41,8 @@ export function remediesFor(
   }))
   const listed = model.remedies(scenario, now).flatMap((remedy): Remedy[] => {
     const [id] = Object.keys(remedy.options[0] ?? {})
-    if (id === undefined || (remedy.onlyIfCause && !causes.some(({ all }) => all.includes(id)))) return []
+    if (id === undefined || (remedy.onlyIfCause && !causes.some(({ all }) => all.includes(idInForce(scenario, id)))))
+      return []
     return [id === causes[0]?.input?.id ? { ...remedy, isLastResort: false } : remedy]
   })
   const isListed = (id: string, value: number): boolean =>
@@ -62,35 +64,41 @@ export function presentIn(scenario: Scenario): Present {
   return (id) => Number(inputs.find((input) => input.id === id)?.get(scenario, 0))
 }
 
-/** For a search: the remedies of the lab, and each of the user's own numbers at Kafka's default. */
+/** For a search: the remedies of the lab, and each of the user's own numbers at its default. */
 export function allRemediesOf(model: LabModel, scenario: Scenario): Remedy[] {
   const now = presentIn(scenario)
   const listed = model.remedies(scenario, now)
-  const component = componentOf(scenario.world.workload)
-  const [{ kafka, config }] = scenario.variants
-  const defaults = Object.keys(config[component] ?? {}).flatMap((key): Remedy[] => {
-    const value = Number(settingOf(kafka, key, component)?.default)
+  const inputs = variableInputsOf(scenario)
+  const own = scenario.variants[0].config[componentOf(scenario.world.workload)] ?? {}
+  const defaults = Object.keys(own).flatMap((stored): Remedy[] => {
+    const isNative = nativeClientOf(scenario, ownerOf(scenario, stored)) !== undefined
+    const input = isNative ? inputs.find((each) => keyInForce(scenario, each) === stored) : undefined
+    const key = input?.id ?? stored
+    const value = Number(input ? defaultValues(scenario, input)[0] : defaultOf(scenario, key))
     const isListed = listed.some(({ range = [] }) =>
       range.some((values) => Object.keys(values)[0] === key && values[key] === value),
     )
-    const hasOtherDefault = nativeClientOf(scenario, ownerOf(scenario, key)) !== undefined
-    if (Number.isNaN(value) || isListed || hasOtherDefault || declaredSetting(key).weakens) return []
+    if (Number.isNaN(value) || isListed || declaredSetting(key).weakens) return []
     return [
       {
         options: [{ [key]: value }],
         reduces: Object.keys(labOf(scenario).measures),
         isLastResort: true,
-        noteFor: () => 'This is Kafka’s default.',
+        noteFor: () => `This is ${isNative ? 'librdkafka' : 'Kafka'}’s default.`,
       },
     ]
   })
   return [...listed, ...defaults]
 }
 
+const defaultOf = ({ variants, world }: Scenario, key: string): Value | undefined =>
+  settingOf(variants[0], key, componentOf(world.workload))?.default
+
 function valuesToTry(scenario: Scenario, input: Input): number[] {
-  const key = keyInForce(scenario, input)
+  const isNative = nativeClientOf(scenario, ownerOf(scenario, input.id)) !== undefined
+  const key = isNative ? input.id : keyInForce(scenario, input)
   const now = Number(input.get(scenario, 0))
-  const byDefault = Number(settingOf(scenario.variants[0].kafka, key, componentOf(scenario.world.workload))?.default)
+  const byDefault = Number(isNative ? defaultValues(scenario, input)[0] : defaultOf(scenario, key))
   const canBeShorter = input.bounds?.unit === 'ms' && !limitKeys.includes(successorKeys[key] ?? realKeyOf(key))
   const shorter = SHORTER_MS.filter((ms) => canBeShorter && 2 * ms <= now).slice(0, 1)
   const isSafe = (value: number): boolean =>

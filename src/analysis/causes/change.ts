@@ -10,7 +10,6 @@ import { appliedOf, isKept, nativeClientOf, ownerOf, type Step, settingsOf, with
 import { describeValue } from '../results/headline/variantNames.ts'
 import type { LabModel } from '../results/labModel.ts'
 import { rejectedClientOf } from '../results/notes/rejectedClient.ts'
-import { unshortenedValueOf } from '../results/notes/socketTimeout.ts'
 import type { Remedy, RemedyValues } from '../results/remedy.ts'
 import type { FixGoal, MeasuredCost } from '../trials/fix.ts'
 import { keyInForce } from './changes.ts'
@@ -33,14 +32,9 @@ export function optionOf(
   const all = Object.entries(valuesForTarget(scenario, now, values)).map(([key, to]) => {
     const input = inputs.find(({ id }) => id === key)
     const from = input?.get(scenario, 0)
-    const given = unshortenedValueOf(scenario, key)
-    return input && from !== undefined && { input, id: keyInForce(scenario, input), from, to, ...(given && { given }) }
+    return input && from !== undefined && { input, id: keyInForce(scenario, input), from, to }
   })
-  // With more time for the records, a shortened request timeout keeps its length only if it is written.
-  const hasMoreTime = Number(values['delivery.timeout.ms']) > now('delivery.timeout.ms')
-  const settings = all.flatMap((each) =>
-    each && (String(each.from) !== String(each.to) || (each.given && hasMoreTime)) ? each : [],
-  )
+  const settings = all.flatMap((each) => (each && String(each.from) !== String(each.to) ? each : []))
   const isOlder = 'kafka' in values && compareVersions(String(values.kafka), scenario.variants[0].kafka) <= 0
   const isInvalid = settings.some(({ input, to }) => 'problem' in parseInput(input, scenario, 0, String(to), ''))
   if (settings.some(({ id, input }) => isKept(scenario, id) || scenario.keep?.includes(input.id))) return undefined

@@ -3,6 +3,7 @@
 import { toSignificant } from '../../base/core/text/number.ts'
 import { sysctlNames } from '../../base/kafka/kernel/sysctls.ts'
 import { declaredSetting, settingKeys } from '../../base/kafka/settings/form.ts'
+import { settingIdOf } from '../../base/kafka/settings/nativeKeys.ts'
 import type { Value } from '../../base/kafka/settings/types.ts'
 import { configRejectionsOf } from '../../base/scenario/configRejections.ts'
 import { updateFault } from '../../base/scenario/edit/edit.ts'
@@ -27,7 +28,7 @@ export type Change = {
   apply(scenario: Scenario): Scenario
 }
 
-const isSetting = ({ id }: Input): boolean => settingKeys.includes(id)
+const isSetting = ({ id }: Input): boolean => settingKeys.includes(settingIdOf(id))
 
 /** Whether it is a setting of Kafka or of the kernel, or the timeout argument of a call. */
 export const isLimit = ({ keyIn, timeoutOf }: Input): boolean => keyIn !== undefined || timeoutOf !== undefined

@@ -17,9 +17,9 @@ import type { Scenario, SwitchName } from '../../base/scenario/scenario.ts'
 import { switchesOf, switchNamed } from '../../base/scenario/switches.ts'
 import type { Decider, Explanation } from '../results/analysis.ts'
 import { nameOf, type Statement } from '../results/analysis.ts'
+import { nativeClientOf, ownerOf, realKeyOf } from '../results/applied.ts'
 import type { LabModel } from '../results/labModel.ts'
 import { amountOf, isBad, isExactIn } from '../results/measures.ts'
-import { withNativeKey } from '../results/text/decidedBy.ts'
 import { correctionOf, faultsOf } from '../trials/faults.ts'
 import type { CauseFinding } from './cause.ts'
 import type { Factor } from './changes.ts'
@@ -52,10 +52,14 @@ export function explanationOf(model: LabModel, subject: CauseSubject, finding: C
   const isOfFaults = !own && changes.length === 0 && faults.length > 0
   const isNamed = (key: string): boolean =>
     own?.some((piece) => typeof piece !== 'string' && piece.text.includes(withoutPrefix(key))) ?? false
-  const written = deciders.map((decider) => withNativeKey(scenario, decider))
+  const withOwnName = (decider: Decider): Decider =>
+    decider.key && nativeClientOf(scenario, ownerOf(scenario, decider.key))
+      ? { ...decider, key: realKeyOf(decider.key) }
+      : decider
+  const written = deciders.map(withOwnName)
   const unnamed = written.filter(({ key }) => key && !isNamed(key))
   const deadline = limit && deciderOf(scenario, limit)
-  const bound = deadline && withNativeKey(scenario, deadline)
+  const bound = deadline && withOwnName(deadline)
   // The timeout argument of a call has no key. A statement about it has it as its first suspect.
   const statesLimit = limit && (isNamed(bound?.key ?? limit.id) || (!bound?.key && suspects?.[0] === limit.id))
   const limits = bound && !statesLimit ? [asSentence(['the limit is ', ...nameOf(bound)])] : []
@@ -171,7 +175,13 @@ function deciderOf(scenario: Scenario, { id, input, kind }: Factor): Decider {
   const isTime = input?.bounds?.unit === 'ms'
   const text = isTime ? formatSetTime(scenario, Number(value)) : `${value}${input?.bounds?.unit === '/s' ? '/s' : ''}`
   if (!input?.keyIn) return { text: `the ${names[id] ?? label} (${text})` }
-  return { key: id, value, text: isTime ? text : '', isTime, isKernel: kind === 'input' && id !== DNS_TTL_KEY }
+  return {
+    key: id,
+    value: input.writtenIn?.(scenario, 0, value) ?? value,
+    text: isTime ? text : '',
+    isTime,
+    isKernel: kind === 'input' && id !== DNS_TTL_KEY,
+  }
 }
 
 function nameBehavior(scenario: Scenario, name: SwitchName): string {

@@ -1,27 +1,32 @@
 // Finds why 2 variants have different results, by carrying their differences over one at a time.
 
 import type { Reading } from '../../base/core/measure.ts'
+import { clientRoles, usesLibrdkafka } from '../../base/kafka/clients.ts'
+import { toJavaValue, toNativeValue } from '../../base/kafka/settings/nativeKeys.ts'
 import type { Value } from '../../base/kafka/settings/types.ts'
 import { compareVersions } from '../../base/kafka/versions.ts'
 import type { Experiment } from '../../base/runs/trial.ts'
+import { setClient } from '../../base/scenario/edit/clients.ts'
+import { clientInput } from '../../base/scenario/inputs/clients.ts'
 import { inputsOf } from '../../base/scenario/inputs/inputs.ts'
 import { settingInput } from '../../base/scenario/inputs/settings.ts'
 import { labOf } from '../../base/scenario/labs.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import { withWorld } from '../../base/scenario/scenario.ts'
 import { setSwitch, switchesOf, switchNamed, switchValue } from '../../base/scenario/switches.ts'
+import { nativeClientOf, ownerOf } from '../results/applied.ts'
 import { differenceOf, endAlike } from '../results/measures.ts'
 import { faultsOf } from '../trials/faults.ts'
 import type { Tester } from '../trials/tester.ts'
-import { defaultValues, factorsOf } from './changes.ts'
+import { defaultValues, factorsOf, idInForce } from './changes.ts'
 import { median, readingGain } from './gain.ts'
 import type { Sample, WinCount } from './samples.ts'
 import { isWide, pairsOf, spreadOf, variationIn, winsOf } from './samples.ts'
 
-/** A setting, a switch or a part of the world in which 2 variants differ. */
+/** A setting, a switch, a client or a part of the world in which 2 variants differ. */
 export type GapDifference = {
   readonly id: string
-  readonly kind: 'setting' | 'switch' | 'world'
+  readonly kind: 'setting' | 'switch' | 'client' | 'world'
   /** Only a switch has it. */
   readonly label?: string
   /** For an input: its value in both variants. */
@@ -101,7 +106,12 @@ export function* explainGap(
 
   // The newer release has most of the settings of the older one, so it is changed first.
   const newer = Number(compareVersions(sides[1].scenario.variants[0].kafka, sides[0].scenario.variants[0].kafka) >= 0)
-  const [likely, others] = [true, false].map((is) => all.filter(({ id }) => proposed.includes(id) === is))
+  const isProposed = (id: string): boolean =>
+    proposed.includes(id) ||
+    sides.some(
+      ({ scenario }) => nativeClientOf(scenario, ownerOf(scenario, id)) && proposed.includes(idInForce(scenario, id)),
+    )
+  const [likely, others] = [true, false].map((is) => all.filter(({ id }) => isProposed(id) === is))
   for (const [some, to] of [likely, others].flatMap((each) =>
     [newer, 1 - newer].map((side) => [each, side] as const),
   )) {
@@ -158,7 +168,14 @@ function differencesOf(a: Scenario, b: Scenario): GapDifference[] {
     // A release that lacks a setting behaves about as its default does.
     const usual = both.flatMap((each) => (input.get(each, 0) === undefined ? [] : defaultValues(each, input))).at(0)
     const values = both.map((each) => input.get(each, 0) ?? usual)
-    if (values[0] === values[1] || values.includes(undefined)) return []
+    const isNative = both.map((each) => nativeClientOf(each, ownerOf(each, input.id)) !== undefined)
+    // The clients write some values differently, such as that for no limit. An input for bytes has them in both.
+    const valueFor = (to: number, from: number): Value | undefined => {
+      const value = values[from]
+      if (value === undefined || isNative[to] === isNative[from] || input.note === 'bytes') return value
+      return (isNative[to] ? toNativeValue : toJavaValue)(input.id, value)
+    }
+    if (values[0] === valueFor(0, 1) || values.includes(undefined)) return []
     const isSetting = !input.isFactor && input.keyIn !== undefined
     return [
       {
@@ -167,7 +184,7 @@ function differencesOf(a: Scenario, b: Scenario): GapDifference[] {
         values,
         isDefault: isSetting && both.every((each) => defaultValues(each, input).length === 0),
         carry: (to, from) =>
-          (isSetting ? settingInput(to, input.id, { isLiteral: true }) : input).set(to, [0], values[from]),
+          (isSetting ? settingInput(to, input.id, { isLiteral: true }) : input).set(to, [0], valueFor(1 - from, from)),
       },
     ]
   })
@@ -190,5 +207,19 @@ function differencesOf(a: Scenario, b: Scenario): GapDifference[] {
     isDefault: false,
     carry: (to, from) => withWorld(to, { faults: both[from].world.faults }),
   }
-  return [...ofInputs, ...(faultsOf(a).join() === faultsOf(b).join() ? [] : [ofFaults]), ...ofSwitches]
+  const ofClients = clientRoles.flatMap((role): GapDifference[] => {
+    const values = both.map(({ variants }) => (usesLibrdkafka(variants[0], role) ? 'librdkafka' : 'java'))
+    const { id } = clientInput(role)
+    return values[0] === values[1]
+      ? []
+      : [{ id, kind: 'client', values, isDefault: false, carry: (to, from) => setClient(to, 0, role, values[from]) }]
+  })
+  const ofWorld = faultsOf(a).join() === faultsOf(b).join() ? [] : [ofFaults]
+  // A switch that only a release sets says nothing about another client.
+  return [
+    ...ofInputs,
+    ...ofWorld,
+    ...ofClients,
+    ...ofSwitches.filter(({ isDefault }) => !isDefault || ofClients.length === 0),
+  ]
 }

@@ -2,13 +2,15 @@
 
 import type { RichText } from '../../base/core/text/richText.ts'
 import { code, countWords, toPlainText } from '../../base/core/text/richText.ts'
+import { clientRoles, usesLibrdkafka } from '../../base/kafka/clients.ts'
 import { fixesBetween } from '../../base/kafka/fixes.ts'
 import { releasesWith } from '../../base/kafka/settings/settings.ts'
 import { compareVersions } from '../../base/kafka/versions.ts'
 import type { Experiment } from '../../base/runs/trial.ts'
 import { componentOf, labOf } from '../../base/scenario/labs.ts'
-import type { Scenario, SwitchName } from '../../base/scenario/scenario.ts'
+import type { Scenario, SwitchName, Variant } from '../../base/scenario/scenario.ts'
 import { releaseSwitchValue, setSwitch, switchesOf, switchValue } from '../../base/scenario/switches.ts'
+import { nativeClientOf, ownerOf } from '../results/applied.ts'
 import { isBad } from '../results/measures.ts'
 import type { Run } from '../results/run.ts'
 import { settingValue } from '../results/settingValue.ts'
@@ -17,6 +19,9 @@ import { gainOf } from './gain.ts'
 import type { GapDifference } from './gap.ts'
 import { FULL_GAIN } from './search.ts'
 import type { CauseSubject } from './subject.ts'
+
+export const hasSameClients = (a: Variant, b: Variant): boolean =>
+  clientRoles.every((role) => usesLibrdkafka(a, role) === usesLibrdkafka(b, role))
 
 /** A longer statement does not fit into a row. */
 const MAX_WORDS = 10
@@ -35,8 +40,11 @@ export function releaseNoteOf(
   const [older, newer] = [other, variant].map((each) => scenario.variants[each].kafka)
   // A draft has no place in the order.
   if (!(compareVersions(older, newer) < 0)) return []
+  if (!hasSameClients(scenario.variants[other], scenario.variants[variant])) return []
   const isNew = (key: string): boolean =>
-    settingValue(scenario, other, key)?.key !== key || differences.some(({ id, isDefault }) => id === key && isDefault)
+    !nativeClientOf({ ...scenario, variants: [scenario.variants[variant]] }, ownerOf(scenario, key)) &&
+    (settingValue(scenario, other, key)?.key !== key ||
+      differences.some(({ id, isDefault }) => id === key && isDefault))
   const own = keys.filter(isNew).flatMap((key) => fixesBetween(key, older, newer).slice(0, 1))
   if (own.length > 0) return [[`since ${own[0]}`]]
   return differences

@@ -13,6 +13,7 @@ import type { Remedy } from '../results/remedy.ts'
 import type { Run } from '../results/run.ts'
 import type { Baseline } from '../trials/compare.ts'
 import { presentIn } from './causeRemedies.ts'
+import { hasSameClients } from './releases.ts'
 
 /** Remedies with timeouts that expire before the shortest deadline at which a wait or a record fails. */
 export function deadlineRemedies(
@@ -30,18 +31,21 @@ export function deadlineRemedies(
 
 /** An upgrade to each newer, shipped release whose variant does better in a problem of this one. The oldest is first. */
 export function upgradeRemedies({ scenario, readings }: Run, variant: number): Remedy[] {
-  const { variants, targets } = scenario
-  // A release also changes the simulated Java clients, which says nothing about librdkafka.
-  if (targets?.producer || targets?.consumers) return []
+  const { variants } = scenario
   const improvedIn = (other: number): string[] =>
     Object.entries(labOf(scenario).measures).flatMap(([id, measure]) => {
       const [was, is] = [readings[variant][id], readings[other][id]]
       const isBetter = was && is && compareReadings(measure, was, is, thresholds.otherCase) === 'better'
       return isBetter && isProblem(measure, was) ? id : []
     })
-  return variants
-    .map(({ kafka }, other) => ({ kafka, ids: improvedIn(other) }))
-    .filter(({ kafka }) => patchesOf(kafka).length > 0 && compareVersions(kafka, variants[variant].kafka) > 0)
-    .sort((a, b) => compareVersions(a.kafka, b.kafka))
-    .map(({ kafka, ids }) => ({ options: [{ kafka }], avoids: ids, reduces: ids, isDesign: true }))
+  return (
+    variants
+      // A variant with another client says nothing about its release.
+      .flatMap((each, other) =>
+        hasSameClients(each, variants[variant]) ? { kafka: each.kafka, ids: improvedIn(other) } : [],
+      )
+      .filter(({ kafka }) => patchesOf(kafka).length > 0 && compareVersions(kafka, variants[variant].kafka) > 0)
+      .sort((a, b) => compareVersions(a.kafka, b.kafka))
+      .map(({ kafka, ids }) => ({ options: [{ kafka }], avoids: ids, reduces: ids, isDesign: true }))
+  )
 }

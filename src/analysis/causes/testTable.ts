@@ -1,9 +1,12 @@
 // Establishes by running what a result depends on. The work is bounded by a count of events, never by the clock.
 
-import { code } from '../../base/core/text/richText.ts'
+import { code, type RichText } from '../../base/core/text/richText.ts'
 import type { Experiment } from '../../base/runs/trial.ts'
 import { together } from '../../base/runs/trial.ts'
+import type { Scenario } from '../../base/scenario/scenario.ts'
+import { withOnlyVariant } from '../../base/scenario/variantWorld.ts'
 import type { Analysis, VariantAnswer } from '../results/analysis.ts'
+import { nativeClientOf, ownerOf, realKeyOf } from '../results/applied.ts'
 import { headlineVariantsOf, topicsOf } from '../results/headline/headline.ts'
 import { sometimesIn } from '../results/notes/oddsNote.ts'
 import type { Compared } from '../results/result.ts'
@@ -11,9 +14,9 @@ import type { Run } from '../results/run.ts'
 import { settingValue } from '../results/settingValue.ts'
 import { Tester } from '../trials/tester.ts'
 import { badShareOf, chanceOf, describeChanceIn } from './chance.ts'
-import type { VariantGap } from './gap.ts'
+import type { GapDifference, VariantGap } from './gap.ts'
 import { explainGap, judgeGap } from './gap.ts'
-import { releaseNoteOf } from './releases.ts'
+import { hasSameClients, releaseNoteOf } from './releases.ts'
 import { spreadsOf } from './samples.ts'
 import { sometimesOf } from './sometimes.ts'
 import { VariantTest } from './variantTest.ts'
@@ -92,17 +95,10 @@ function variantAnswerOf(
   )
   const other = compared[1 - side] ?? compared[0]
   // The note stands beside the headline's figure, so it is left out if only another measure differs.
-  const unnamed =
-    side === own?.worse && own.measure === topicsOf(run, compared)?.main
-      ? own.differences.filter(({ id, kind, isDefault }) => kind === 'setting' && !isDefault && !keys.includes(id))
-      : []
-  const lacks = (key: string): boolean =>
-    !settingValue(run.scenario, index, key) && settingValue(run.scenario, other, key) !== undefined
+  const differences = side === own?.worse && own.measure === topicsOf(run, compared)?.main ? own.differences : []
   const notes = [
     ...releaseNoteOf(run, test.subject, other, own?.differences ?? [], keys),
-    ...unnamed.map(({ id }) =>
-      lacks(id) ? ['no ', code(id), ' in this release'] : [code(id), ' makes the difference'],
-    ),
+    ...differences.flatMap((each) => differenceNoteOf(run.scenario, index, other, each, keys)),
   ]
   const { samples, nearMisses } = test
   return {
@@ -113,6 +109,27 @@ function variantAnswerOf(
     sometimes: sometimesOf(run, samples),
     nearMisses,
   }
+}
+
+/** Nothing if `keys`, the deciding settings of the variant, or the note on its release have the difference already. */
+function differenceNoteOf(
+  scenario: Scenario,
+  variant: number,
+  other: number,
+  { id, kind, isDefault }: GapDifference,
+  keys: readonly string[],
+): RichText[] {
+  if (kind === 'client') return [['the client makes the difference']]
+  if (kind !== 'setting') return []
+  const [own, others] = [variant, other].map((each) => settingValue(scenario, each, id))
+  const isSameClient = hasSameClients(scenario.variants[variant], scenario.variants[other])
+  const nameIn = (each: number, key = id): string =>
+    nativeClientOf(withOnlyVariant(scenario, each), ownerOf(scenario, id)) ? realKeyOf(key) : id
+  const name = code(nameIn(variant, own?.key))
+  if (isDefault) return isSameClient || !own ? [] : [['the clients’ defaults of ', name, ' differ']]
+  if (keys.includes(id) || keys.includes(own?.key ?? id)) return []
+  if (own || !others) return [[name, ' makes the difference']]
+  return [['no ', code(nameIn(other, others.key)), ` in this ${isSameClient ? 'release' : 'client'}`]]
 }
 
 /** Empty if the budget allowed nearly all runs. */

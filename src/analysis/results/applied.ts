@@ -3,16 +3,17 @@
 // A scenario keeps all settings in one list, and has its own words for some. For example, a failover has
 // `consumer.request.timeout.ms`, which no Kafka client reads. It is applied as `request.timeout.ms` in the
 // configuration of the consumers. Every output that tells a user what to set takes its lines from `appliedOf`.
-// With `targets`, the lines are those of that client or platform: librdkafka gets `socket.timeout.ms` there.
+// A variant with librdkafka stores that client's own keys. With `targets`, the lines have the syntax of the user's files.
 
 import { groupBy } from '../../base/core/groupBy.ts'
 import { capitalize } from '../../base/core/text/grammar.ts'
+import { usesLibrdkafka } from '../../base/kafka/clients.ts'
 import { DNS_TTL_KEY } from '../../base/kafka/dnsCache.ts'
 import type { NativeClient } from '../../base/kafka/librdkafka/definitions.ts'
-import { nativeSettingOf, QUEUE_RECORDS_KEY } from '../../base/kafka/librdkafka/translation.ts'
 import { releaseById } from '../../base/kafka/releases.ts'
 import { withoutPrefix } from '../../base/kafka/settings/consumerKeys.ts'
 import { declaredSetting, settingKeys } from '../../base/kafka/settings/form.ts'
+import { documentedKeyOf, settingIdOf } from '../../base/kafka/settings/nativeKeys.ts'
 import { ASSIGNOR_KEY, assignorClassOf, formerNames, INSTANCE_KEY } from '../../base/kafka/settings/settings.ts'
 import type { Component, Value } from '../../base/kafka/settings/types.ts'
 import type { Settings } from '../../base/kafka/verdicts/types.ts'
@@ -20,7 +21,6 @@ import { verdictOf } from '../../base/kafka/verdicts/verdict.ts'
 import { formatInputValue, type Input } from '../../base/scenario/inputs/input.ts'
 import { componentOf } from '../../base/scenario/labs.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
-import { withSameSocketTimeout } from './notes/socketTimeout.ts'
 import { type LineSyntax, placeOf } from './text/placedLines.ts'
 
 /** Who sets a value. `design` is for what no configuration file has, such as the number of consumers. */
@@ -41,16 +41,11 @@ export type Step = {
   readonly id: string
   readonly from: Value
   readonly to: Value
-  /** The old value in the files, if the run has another. */
   readonly given?: number
 }
 
-export function withSteps(scenario: Scenario, variant: number, steps: readonly Step[]): Scenario {
-  const changed = steps.reduce((before, { input, to }) => input.set(before, [variant], to), scenario)
-  return steps.some(({ id }) => id === 'request.timeout.ms')
-    ? changed
-    : withSameSocketTimeout(scenario, changed, variant)
-}
+export const withSteps = (scenario: Scenario, variant: number, steps: readonly Step[]): Scenario =>
+  steps.reduce((before, { input, to }) => input.set(before, [variant], to), scenario)
 
 /** The part of a change that has one owner. */
 export type Applied = {
@@ -82,15 +77,14 @@ const usualOwners: { readonly [component in Component]: Owner } = {
 }
 const declaredOwners = { topic: 'topic', broker: 'brokers', controller: 'controllers' } as const
 
-/** `id` is that of an input. */
+/** `id` is that of an input, or a stored key. */
 export function ownerOf(scenario: Scenario, id: string): Owner {
   const component = componentOf(scenario.world.workload)
-  if (settingKeys.includes(id)) {
+  if (settingKeys.includes(settingIdOf(id))) {
     const { owners, isOfGroup } = declaredSetting(id)
     return owners ? declaredOwners[owners[0]] : isOfGroup ? 'consumers' : usualOwners[component]
   }
   if (id.startsWith('tcp_')) return 'host'
-  if (id === QUEUE_RECORDS_KEY) return 'producer'
   if (id === DNS_TTL_KEY) return 'JVM'
   if (id === 'replicas') return 'topic'
   if (id === 'kafka' && component === 'topic') return 'brokers'
@@ -99,18 +93,20 @@ export function ownerOf(scenario: Scenario, id: string): Owner {
   return /^(kafka|bootstrapServers|call\..*timeout)$/.test(id) ? usualOwners[component] : 'design'
 }
 
-/** The name that Kafka or Linux has for a key of a scenario. */
-export const realKeyOf = (key: string): string => (key.startsWith('tcp_') ? `net.ipv4.${key}` : withoutPrefix(key))
+/** The name that Kafka, librdkafka or Linux has for a key of a scenario. */
+export const realKeyOf = (key: string): string =>
+  key.startsWith('tcp_') ? `net.ipv4.${key}` : documentedKeyOf(withoutPrefix(key))
 
-/** The client of librdkafka that an owner has. Undefined for a Java client and for a server. */
-export function nativeClientOf({ targets }: Scenario, owner: Owner): NativeClient | undefined {
-  if (owner === 'producer') return targets?.producer && 'producer'
-  return owner === 'consumers' ? targets?.consumers && 'consumer' : undefined
+/** The client of librdkafka that an owner has in the first variant. Undefined for a Java client and for a server. */
+export function nativeClientOf({ variants: [variant] }: Scenario, owner: Owner): NativeClient | undefined {
+  if ((owner !== 'producer' && owner !== 'consumers') || !usesLibrdkafka(variant, owner)) return undefined
+  return owner === 'producer' ? owner : 'consumer'
 }
 
-/** A setting of a scenario with the key and the value that the configuration of its owner has. */
-export const asWritten = (scenario: Scenario, key: string, value: string): readonly [key: string, value: string] =>
-  nativeClientOf(scenario, ownerOf(scenario, key)) ? nativeSettingOf(realKeyOf(key), value) : [realKeyOf(key), value]
+export const asWritten = (_: Scenario, key: string, value: string): readonly [key: string, value: string] => [
+  realKeyOf(key),
+  value,
+]
 
 /** A scenario has its own short words for some values. Undefined if the word means that the setting is absent. */
 export function realValueOf(key: string, value: Value): string | undefined {
@@ -157,28 +153,31 @@ export function appliedOf(changed: Scenario, steps: readonly Step[]): Applied[] 
 
 /** The keys and values to write for steps that have 1 owner. */
 export function settingsOf(changed: Scenario, steps: readonly Step[]): Settings {
+  const isNative = steps.some(({ id }) => nativeClientOf(changed, ownerOf(changed, id)))
+  const [{ kafka }] = changed.variants
   const entries = steps.flatMap(({ input, to }) => {
     // An upgrade can rename a setting.
     const key = input.keyIn?.(changed, 0)
-    const value = key && realValueOf(key, to)
-    return key && value ? [asWritten(changed, key, value)] : []
+    if (!key) return []
+    const own = input.writtenIn?.(changed, 0, to) ?? to
+    const value = isNative && key === ASSIGNOR_KEY ? String(own) : realValueOf(key, own)
+    return value ? [[realKeyOf(key), value]] : []
   })
   const given: Settings = Object.fromEntries(entries)
-  const { kafka } = changed.variants[0]
-  return { ...given, ...requestTimeoutFor(kafka, given[SESSION_KEY]), ...boundsFor(kafka, given) }
+  return isNative ? given : { ...given, ...requestTimeoutFor(kafka, given[SESSION_KEY]), ...boundsFor(kafka, given) }
 }
 
 const MIB = 1024 * 1024
 
 /** `request timeout 30 s → 10 s`. */
-function describeStep({ input, from, given, to }: Step): string {
+function describeStep({ input, from, to }: Step): string {
   const name = input.label
     .replace(/^Consumer /, '')
     .replace(/^(?!Kafka)[A-Z](?=[a-z]+\b)/, (first) => first.toLowerCase())
-  const values = [given ?? from, to].map((value) =>
+  const values = [from, to].map((value) =>
     input.note === 'bytes' && Number(value) % MIB === 0 ? `${Number(value) / MIB} MiB` : formatInputValue(input, value),
   )
-  return given === to ? `${name} stays ${values[1]}` : `${name} ${values.join(' → ')}`
+  return `${name} ${values.join(' → ')}`
 }
 
 /** Whether the user has ruled out a change of this input. Who cannot change the brokers cannot change their controllers. */
@@ -187,6 +186,8 @@ export function isKept(scenario: Scenario, id: string): boolean {
   const names = [
     id,
     withoutPrefix(id),
+    settingIdOf(id),
+    withoutPrefix(settingIdOf(id)),
     owner,
     owner.replace(/s$/, ''),
     ...(owner === 'controllers' ? ['brokers', 'broker'] : []),

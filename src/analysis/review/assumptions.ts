@@ -7,17 +7,29 @@
 import { formatList } from '../../base/core/text/grammar.ts'
 import { withoutPrefix } from '../../base/kafka/settings/consumerKeys.ts'
 import { settingKeys } from '../../base/kafka/settings/form.ts'
+import { nativeKeyOf, settingIdOf } from '../../base/kafka/settings/nativeKeys.ts'
 import { type Open, type OpenReason, openOf } from '../../base/scenario/edit/openSettings.ts'
 import { inputOf } from '../../base/scenario/inputs/inputs.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
+import { nativeClientOf, ownerOf, realKeyOf } from '../results/applied.ts'
 
 const REPLICAS_KEYS = ['replication.factor', 'default.replication.factor']
 
+function nameOf(system: Scenario, key: string): string {
+  const isNative = nativeClientOf(system, ownerOf(system, key)) !== undefined
+  return isNative ? realKeyOf(nativeKeyOf(key)) : withoutPrefix(key)
+}
+
 /** `acks=1`, with the values of all variants. Undefined if the runs have no value for the key. */
 function simulatedSetting(system: Scenario, key: string): string | undefined {
-  const input = inputOf(system, REPLICAS_KEYS.includes(key) ? 'replicas' : key)
-  const values = new Set(system.variants.flatMap((_, variant) => input?.get(system, variant) ?? []))
-  return values.size > 0 ? `${withoutPrefix(key)}=${[...values].join(' or ')}` : undefined
+  const input = inputOf(system, REPLICAS_KEYS.includes(key) ? 'replicas' : settingIdOf(key))
+  const values = new Set(
+    system.variants.flatMap((_, variant) => {
+      const value = input?.get(system, variant)
+      return value === undefined ? [] : (input?.writtenIn?.(system, variant, value) ?? value)
+    }),
+  )
+  return values.size > 0 ? `${nameOf(system, key)}=${[...values].join(' or ')}` : undefined
 }
 
 const ofBehavior: { readonly [reason in OpenReason]?: string } = {
@@ -29,8 +41,8 @@ const ofBehavior: { readonly [reason in OpenReason]?: string } = {
 function assumptionFor(system: Scenario, key: string, open?: Open): string {
   const behavior = open && ofBehavior[open.reason]
   if (behavior) return behavior
-  const name = withoutPrefix(key)
-  const isSimulated = settingKeys.includes(key) || REPLICAS_KEYS.includes(key)
+  const name = nameOf(system, key)
+  const isSimulated = settingKeys.includes(settingIdOf(key)) || REPLICAS_KEYS.includes(key)
   const setting = isSimulated ? simulatedSetting(system, key) : undefined
   if (open?.reason === 'differs')
     return `only the ${open.detail} with ${setting ?? `the reviewed value of ${name}`} matters`

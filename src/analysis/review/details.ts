@@ -1,6 +1,7 @@
 // What a row says about its worst run: the caveats, a near miss and the cause.
 
 import { asSentence, type RichText, toPlainText } from '../../base/core/text/richText.ts'
+import { withoutPrefix } from '../../base/kafka/settings/consumerKeys.ts'
 import type { Experiment } from '../../base/runs/trial.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import { candidatesOf } from '../causes/candidates.ts'
@@ -11,7 +12,7 @@ import type { Decider, Explanation } from '../results/analysis.ts'
 import type { LabModel } from '../results/labModel.ts'
 import { asNotes, type LabNote } from '../results/notes/note.ts'
 import { settingValue } from '../results/settingValue.ts'
-import { describeDecider, withKafkaKey, withNativeKey } from '../results/text/decidedBy.ts'
+import { describeDecider, withKafkaKey } from '../results/text/decidedBy.ts'
 import { describeUnrequired } from '../sweep/runs.ts'
 import type { Case, Cases } from '../trials/cases.ts'
 import { NOTICED_MS } from '../trials/fix.ts'
@@ -100,7 +101,7 @@ export function* addDetails(test: RowTest): Experiment<void> {
     ...test.details,
     nearMiss,
     why: withoutRepeats(why),
-    decidedBy: decider && nameDecider(scenario, decider),
+    decidedBy: decider && nameDecider(decider),
   }
 }
 
@@ -152,10 +153,7 @@ function whyOf(model: LabModel, { trace, scenario, measure }: CauseSubject, { ca
 }
 
 /** The producer and the consumers have settings with the same name. */
-function nameDecider(scenario: Scenario, decider: Decider): RichText {
-  const named = withKafkaKey(decider)
-  return [
-    ...describeDecider(withKafkaKey(withNativeKey(scenario, decider))),
-    ...(named.key === decider.key ? [] : [' (consumers)']),
-  ]
+function nameDecider(decider: Decider): RichText {
+  const isOfConsumers = decider.key !== undefined && withoutPrefix(decider.key) !== decider.key
+  return [...describeDecider(withKafkaKey(decider)), ...(isOfConsumers ? [' (consumers)'] : [])]
 }

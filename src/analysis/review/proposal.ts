@@ -8,12 +8,12 @@
 
 import type { Problem } from '../../base/core/problem.ts'
 import { formatList } from '../../base/core/text/grammar.ts'
-import { matchWord } from '../../base/core/text/spelling.ts'
+import { QUEUE_KBYTES_KEY, settingIdOf, toJavaValue } from '../../base/kafka/settings/nativeKeys.ts'
 import type { Value } from '../../base/kafka/settings/types.ts'
 import { configRejectionsOf } from '../../base/scenario/configRejections.ts'
 import { setProposals } from '../../base/scenario/edit/edit.ts'
 import { parseInput } from '../../base/scenario/inputs/input.ts'
-import { variableInputsOf } from '../../base/scenario/inputs/inputs.ts'
+import { inputNamed, variableInputsOf } from '../../base/scenario/inputs/inputs.ts'
 import { excerpt } from '../../base/scenario/parse/reader.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import { withOnlyVariant } from '../../base/scenario/variantWorld.ts'
@@ -21,7 +21,6 @@ import { keyInForce } from '../causes/changes.ts'
 import { canBeWritten } from '../causes/targets.ts'
 import { type Step, withSteps } from '../results/applied.ts'
 import { describeRejectedClient, rejectedClientOf } from '../results/notes/rejectedClient.ts'
-import { unshortenedValueOf } from '../results/notes/socketTimeout.ts'
 import { failuresIn, reviewedVariantOf } from './rows.ts'
 import type { Failure, Proposal, Review } from './types.ts'
 
@@ -40,17 +39,15 @@ function readEntry(scenario: Scenario, entry: string): Proposal[number] | string
   const mistake = (text: string): string => `The proposal has "${excerpt(entry, 80)}". ${text}`
   const [, name, text] = /^([^=]*)=(.*)$/s.exec(entry)?.map((part) => part.trim()) ?? []
   if (!name || !text) return mistake('Write a key and its value, such as "delivery.timeout.ms=20 s".')
-  const inputs = variableInputsOf(scenario)
-  const id = matchWord(
-    name,
-    inputs.map((each) => each.id),
-  )
-  const input = inputs.find((each) => each.id === id)
+  const input = inputNamed(scenario, name)
   if (input?.get(scenario, 0) === undefined)
     return mistake('The system has no such setting. Use a key that Settings or "timeout-lab inputs" lists.')
   const parsed = parseInput(input, scenario, 0, text, '')
   if ('problem' in parsed) return mistake(sentencesOf(parsed.problem))
-  return parsed.value === undefined ? mistake('Give it a value.') : { id: input.id, value: parsed.value }
+  if (parsed.value === undefined) return mistake('Give it a value.')
+  // A name of librdkafka stands for the input with that key, which counts a queue in bytes.
+  const id = settingIdOf(input.id)
+  return { id, value: input.id === QUEUE_KBYTES_KEY ? toJavaValue(id, parsed.value) : parsed.value }
 }
 
 /** Of 2 entries with the same key, the later one counts. */
@@ -106,10 +103,7 @@ function stepsIn(scenario: Scenario, proposal: Proposal): Step[] {
   return proposal.flatMap(({ id, value: to }) => {
     const input = inputs.find((each) => each.id === id)
     const from = input?.get(scenario, 0)
-    const given = unshortenedValueOf(scenario, id)
-    return input && from !== undefined
-      ? { input, id: keyInForce(scenario, input), from, to, ...(given && { given }) }
-      : []
+    return input && from !== undefined ? { input, id: keyInForce(scenario, input), from, to } : []
   })
 }
 
@@ -156,7 +150,11 @@ function rejectionOf(changed: Scenario, steps: readonly Step[]): string | undefi
   if (problem) return `The proposal is not valid. ${sentencesOf(problem)}`
   if (canBeWritten(changed, steps)) return undefined
   const refused = steps.filter((step) => !canBeWritten(changed, [step]))
-  const values = formatList((refused.length > 0 ? refused : steps).map(({ id, to }) => `${id}=${to}`))
+  const values = formatList(
+    (refused.length > 0 ? refused : steps).map(
+      ({ id, input, to }) => `${id}=${input.writtenIn?.(changed, 0, to) ?? to}`,
+    ),
+  )
   return `Your client or platform does not accept ${values}. Use a setting and a value that it has.`
 }
 

@@ -13,7 +13,7 @@ import type { Headline } from '../results/result.ts'
 import { formatCondition, formatRequirement } from '../trials/requirement.ts'
 import { statusOfTally } from '../trials/tally.ts'
 import type { SweepAxis } from './axis.ts'
-import { formatPosition, ownPositionOf } from './axis.ts'
+import { formatPosition, nameOfAxis, ownPositionOf } from './axis.ts'
 import type { Span } from './findRanges.ts'
 import { ineffectiveOf } from './noEffect.ts'
 import type { PointFinding } from './points.ts'
@@ -38,7 +38,7 @@ function formatSpans(axis: SweepAxis, spans: readonly Span[], { isClosed = false
   const names = ({ from, to }: Span): string[] =>
     axis.isWhole && to - from > 2 ? [`${at(from)} to ${at(to)}`] : (axis.list?.slice(from, to + 1) ?? [])
   // `for all` would not read as `acks=all`.
-  const named = (value: string): string => (axis.input.keyIn ? `${axis.input.id}=${value}` : value)
+  const named = (value: string): string => (axis.input.keyIn ? `${nameOfAxis(axis)}=${value}` : value)
   if (axis.list) return `for ${formatList(spans.flatMap(names).map(named))}`
   return formatList(
     spans.map(({ from, to }) => {
@@ -65,7 +65,7 @@ export function sweepHeadlineOf(sweep: Sweep): Headline {
   const { question, variants } = sweep
   const [axis] = question.axes
   if (isNothingTested(sweep))
-    return { sentence: [{ text: 'Not tested', tone: 'plain' }, `: no value of ${axis.input.id} gives a result`] }
+    return { sentence: [{ text: 'Not tested', tone: 'plain' }, `: no value of ${nameOfAxis(axis)} gives a result`] }
   const value = sweep.suggested === undefined ? '' : ` ${formatInputValue(axis.input, sweep.suggested)} has a margin`
   const start = `${axis.input.label}${value}: ${describeHolding(question)} `
   const result = (spans: readonly Span[]): Headline['sentence'][number] => ({
@@ -97,7 +97,7 @@ export function describeOwnValue(question: Question, variant: VariantSweep): str
   const holds = pointVerdictOf(own) === 'holds'
   const isUntested = pointVerdictOf(own) === 'not tested'
   if (!hasInput)
-    return `It does not have ${axis.input.id}, and ${holds ? 'meets the requirements' : isUntested ? 'was not tested' : 'fails'}.`
+    return `It does not have ${nameOfAxis(axis)}, and ${holds ? 'meets the requirements' : isUntested ? 'was not tested' : 'fails'}.`
   const subject = at === undefined ? 'The scenario as it is' : `Your value, ${formatPosition(axis, at)},`
   const margin = marginOf(axis, variant)
   if (margin === 0) return `${subject} holds, but has no margin.`
@@ -166,7 +166,8 @@ function failuresAt(question: Question, finding: PointFinding, at: number | unde
 export function remarksOf(question: Question, variant: VariantSweep): Remark[] {
   const { own, ownPosition, safe, values, hasInput } = variant
   const [axis] = question.axes
-  const startAt = (at: number): string => `${axis.list ? `With ${axis.input.id}=` : 'At '}${formatPosition(axis, at)}, `
+  const startAt = (at: number): string =>
+    `${axis.list ? `With ${nameOfAxis(axis)}=` : 'At '}${formatPosition(axis, at)}, `
   const spans = (hasInput ? safe : []).slice(0, MAX_RANGES)
   // The few words of a setting have no order, so each one is explained.
   const sides =

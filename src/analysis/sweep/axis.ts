@@ -6,11 +6,12 @@ import { formatDecimal } from '../../base/core/text/number.ts'
 import { matchWord, similarWord } from '../../base/core/text/spelling.ts'
 import { parseTypedNumber } from '../../base/core/text/typedNumber.ts'
 import { settingKeys } from '../../base/kafka/settings/form.ts'
+import { nativeKeyOf, QUEUE_KBYTES_KEY, settingIdOf } from '../../base/kafka/settings/nativeKeys.ts'
 import { INT_MAX } from '../../base/kafka/settings/settings.ts'
 import type { Value } from '../../base/kafka/settings/types.ts'
 import type { Input } from '../../base/scenario/inputs/input.ts'
 import { formatInputValue, parseInput } from '../../base/scenario/inputs/input.ts'
-import { variableInputsOf } from '../../base/scenario/inputs/inputs.ts'
+import { inputNamed, variableInputsOf } from '../../base/scenario/inputs/inputs.ts'
 import { limits } from '../../base/scenario/limits.ts'
 import type { Bounds, Parsed } from '../../base/scenario/parse/bounds.ts'
 import { outOfBounds } from '../../base/scenario/parse/bounds.ts'
@@ -20,6 +21,8 @@ import { roundDown, roundUp } from '../trials/round.ts'
 
 export type SweepAxis = {
   readonly input: Input
+  /** Its name in librdkafka, if that is not the id of the input. */
+  readonly name?: string
   /** The first and last position. */
   readonly from: number
   readonly to: number
@@ -40,17 +43,32 @@ const RANGE = /\s*(?:\.{2,3}|…|–|\sto\s)\s*/i
 /** Reads an axis. An id alone stands for values around the scenario's own. A problem has the given `path`. */
 export function parseAxis(text: string, scenario: Scenario, path: string): Parsed<SweepAxis> {
   const { id, values } = splitAxis(text)
-  const inputs = variableInputsOf(scenario)
-  const ids = inputs.map((each) => each.id)
-  const input = inputs.find((each) => each.id === matchWord(id, ids))
+  const input = inputNamed(scenario, id)
   if (!input) {
+    const ids = variableInputsOf(scenario).map((each) => nameOfInput(each, scenario))
     const similar = similarWord(id, ids) ?? ids.find((each) => id !== '' && each.includes(id))
     const hint = similar ? `Did you mean ${similar}?` : "'timeout-lab inputs SCENARIO' lists the inputs."
     return { problem: { path, what: `'${excerpt(id)}' is not an input of this scenario.`, hint } }
   }
   if (!text.includes('=')) return { value: usualAxisOf(input, scenario) }
-  return input.bounds ? parseRange(input, input.bounds, values, path) : parseList(input, scenario, values, path)
+  const parsed = input.bounds ? parseRange(input, input.bounds, values, path) : parseList(input, scenario, values, path)
+  return 'value' in parsed ? { value: withName(parsed.value, scenario) } : parsed
 }
+
+/** The id, or the keys of the variants if librdkafka has another name for the same values: `request.timeout.ms / socket.timeout.ms`. */
+export function nameOfInput(input: Input, scenario: Scenario): string {
+  const keys = new Set(scenario.variants.flatMap((_, variant) => input.keyIn?.(scenario, variant) ?? []))
+  const native = nativeKeyOf(input.id)
+  return native !== input.id && native !== QUEUE_KBYTES_KEY && keys.has(native) ? [...keys].join(' / ') : input.id
+}
+
+function withName(axis: SweepAxis, scenario: Scenario): SweepAxis {
+  const name = nameOfInput(axis.input, scenario)
+  return name === axis.input.id ? axis : { ...axis, name }
+}
+
+/** What texts call an axis. */
+export const nameOfAxis = ({ name, input }: SweepAxis): string => name ?? input.id
 
 function parseRange(input: Input, bounds: Bounds, values: string, path: string): Parsed<SweepAxis> {
   const refuse = (what: string, hint: string) => ({
@@ -79,7 +97,7 @@ function parseRange(input: Input, bounds: Bounds, values: string, path: string):
 
 /** A setting may go beyond what Kafka accepts, so that the sweep shows where that is. No run is longer than a day. */
 function rangeLimitsOf({ id }: Input, bounds: Bounds): Bounds {
-  const limited = settingKeys.includes(id) ? { ...bounds, min: 0, max: Number.MAX_SAFE_INTEGER } : bounds
+  const limited = settingKeys.includes(settingIdOf(id)) ? { ...bounds, min: 0, max: Number.MAX_SAFE_INTEGER } : bounds
   return bounds.unit === 'ms' ? { ...limited, max: Math.min(limited.max, limits.untilMs) } : limited
 }
 
@@ -129,7 +147,7 @@ export function usualAxisOf(input: Input, scenario: Scenario): SweepAxis {
       ? [roundDown(Math.min(...own) / 4), roundUp(3 * Math.max(...own))]
       : [Math.min(range?.[0] ?? 0, ...values), Math.min(range?.[1] ?? max, USUAL_END[bounds.unit])]
   const first = Math.ceil(Math.max(from, bounds.min))
-  return { input, from: first, to: Math.min(Math.max(to, first + 1), max) }
+  return withName({ input, from: first, to: Math.min(Math.max(to, first + 1), max) }, scenario)
 }
 
 export const valueAt = ({ list }: SweepAxis, position: number): Value => list?.[position] ?? position

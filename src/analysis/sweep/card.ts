@@ -12,7 +12,7 @@ import {
   summaryOfSweep,
   sweepHeadlineOf,
 } from './answer.ts'
-import { formatValues } from './axis.ts'
+import { formatValues, nameOfAxis } from './axis.ts'
 import { scenarioOfSweep } from './report.ts'
 import { assumptionsOf, describeTests } from './scope.ts'
 import type { Sweep, VariantSweep } from './sweep.ts'
@@ -30,7 +30,7 @@ export type CardOptions = { readonly date: string; urlOf(scenario: Scenario): st
 export function cardOf(sweep: Sweep): Card {
   const { question, variants } = sweep
   const items = (texts: readonly string[]): Remark[] => texts.map((text) => ({ text }))
-  const varied = question.axes.map((axis) => `${axis.input.id} (${formatValues(axis)})`)
+  const varied = question.axes.map((axis) => `${nameOfAxis(axis)} (${formatValues(axis)})`)
   // With 1 variant, the summary already says it.
   const ownValueIn = (variant: VariantSweep): string => (variants.length > 1 ? describeOwnValue(question, variant) : '')
   const results = variants.map((variant) => ({

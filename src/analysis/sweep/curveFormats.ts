@@ -8,7 +8,7 @@ import type { Scenario } from '../../base/scenario/scenario.ts'
 import { formatRow } from '../export/csv.ts'
 import { cardFooter, line } from '../export/markdown.ts'
 import { version } from '../export/version.ts'
-import { formatAxis, valueAt } from './axis.ts'
+import { formatAxis, nameOfAxis, valueAt } from './axis.ts'
 import type { CardOptions } from './card.ts'
 import { type Curve, type CurvePoint, type CurveQuestion, formatCurveValue, withHarms } from './curve.ts'
 import { thinned } from './grid.ts'
@@ -56,7 +56,7 @@ export function curveToMarkdown(curve: Curve, { urlOf, date }: CardOptions): str
     if (shown.length === 0) return []
     const lines = [
       'xychart-beta',
-      `x-axis "${axis.input.id}" [${shown.map(({ at }) => `"${valueAt(axis, at)}"`).join(', ')}]`,
+      `x-axis "${nameOfAxis(axis)}" [${shown.map(({ at }) => `"${valueAt(axis, at)}"`).join(', ')}]`,
       `y-axis "${measure.column}${measure.unit === 'ms' ? ', ms' : ''}"`,
       `bar [${shown.map(({ results }) => results[n].value).join(', ')}]`,
     ]

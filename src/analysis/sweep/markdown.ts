@@ -4,7 +4,7 @@ import { markdownCodeBlock, markdownLink, markdownTable } from '../../base/core/
 import { cardFooter, line } from '../export/markdown.ts'
 import { formatRequirement } from '../trials/requirement.ts'
 import type { Remark } from './answer.ts'
-import { formatPosition, valueAt } from './axis.ts'
+import { formatPosition, nameOfAxis, valueAt } from './axis.ts'
 import type { CardOptions } from './card.ts'
 import { cardOf } from './card.ts'
 import { LINE_VALUES } from './findRanges.ts'
@@ -71,7 +71,7 @@ function curves({ axes: [axis], requirements }: Question, { values, safe }: Vari
     const lines = [
       'xychart-beta',
       `title "${formatRequirement(requirement).replace(/[<>]=?/, (operator) => operatorWords[operator])}"`,
-      `x-axis "${axis.input.id}" [${shown.map(({ at }) => `"${valueAt(axis, at)}"`).join(', ')}]`,
+      `x-axis "${nameOfAxis(axis)}" [${shown.map(({ at }) => `"${valueAt(axis, at)}"`).join(', ')}]`,
       `y-axis "Worst run${requirement.measure.unit === 'ms' ? ', ms' : ''}" 0 --> ${Math.max(1, requirement.limit, ...shown.map(({ tallies }) => tallies[n].most))}`,
       `bar [${shown.map(({ tallies }) => tallies[n].worst.reading?.value).join(', ')}]`,
       `line [${shown.map(() => requirement.limit).join(', ')}]`,

@@ -1,6 +1,7 @@
 // The points of a sweep. A point is a variant at 1 position of each axis, with a check for each set of faults.
 
 import type { Experiment } from '../../base/runs/trial.ts'
+import { clientInputIds } from '../../base/scenario/inputs/clients.ts'
 import type { Parsed } from '../../base/scenario/parse/bounds.ts'
 import { parse } from '../../base/scenario/parse/parse.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
@@ -13,6 +14,7 @@ import { Cases } from '../trials/cases.ts'
 import { CaseCheck, runJobs } from '../trials/check.ts'
 import type { Tally } from '../trials/tally.ts'
 import { merged, statusOfTally } from '../trials/tally.ts'
+import type { SweepAxis } from './axis.ts'
 import { withPosition } from './axis.ts'
 import type { Question } from './question.ts'
 import type { Status } from './types.ts'
@@ -78,10 +80,10 @@ export class Points {
   }
 
   private placed(variant: Scenario, positions: readonly (number | undefined)[]): Parsed<Scenario> {
-    // The release decides which settings there are, so it comes first.
-    const order = [...this.question.axes.entries()].sort(
-      ([, a], [, b]) => Number(b.input.id === 'kafka') - Number(a.input.id === 'kafka'),
-    )
+    // The release and the clients decide which settings there are, so they come first.
+    const decides = ({ input }: SweepAxis): number =>
+      Number(['kafka', ...Object.values(clientInputIds)].includes(input.id))
+    const order = [...this.question.axes.entries()].sort(([, a], [, b]) => decides(b) - decides(a))
     return order.reduce<Parsed<Scenario>>(
       (placed, [n, axis]) => {
         const position = positions[n]

@@ -2,6 +2,7 @@
 
 import type { Problem } from '../../base/core/problem.ts'
 import { releaseName } from '../../base/kafka/releases.ts'
+import { settingIdOf } from '../../base/kafka/settings/nativeKeys.ts'
 import { renameOutdatedVariants } from '../../base/scenario/edit/variantNames.ts'
 import { limits } from '../../base/scenario/limits.ts'
 import { Reader } from '../../base/scenario/parse/reader.ts'
@@ -37,7 +38,7 @@ export function readQuestion(
     reader.add('vary', `This sweep varies ${vary.length} inputs.`, `Vary at most ${limits.axes}.`)
   if (texts.length > limits.requirements)
     reader.add('requirements', `There are ${texts.length} requirements.`, `Use at most ${limits.requirements}.`)
-  if (axes.length > 1 && axes[0].input.id === axes[1].input.id)
+  if (axes.length > 1 && settingIdOf(axes[0].input.id) === settingIdOf(axes[1].input.id))
     reader.add('vary.1', `${axes[0].input.id} is varied twice.`, 'Choose another input.')
   return reader.problems.length > 0 ? { problems: reader.problems } : { model, scenario, axes, requirements }
 }

@@ -3,16 +3,21 @@
 import { formatMillis } from '../../base/core/text/duration.ts'
 import { formatCount, formatList } from '../../base/core/text/grammar.ts'
 import { formatNumber } from '../../base/core/text/number.ts'
+import { clientRoles, LIBRDKAFKA_NAME, usesLibrdkafka } from '../../base/kafka/clients.ts'
 import { releaseName } from '../../base/kafka/releases.ts'
 import { settingKeys } from '../../base/kafka/settings/form.ts'
+import { settingIdOf } from '../../base/kafka/settings/nativeKeys.ts'
 import { describeFault } from '../../base/scenario/faultTexts.ts'
+import { clientInputIds } from '../../base/scenario/inputs/clients.ts'
 import { formatInputValue, type Input } from '../../base/scenario/inputs/input.ts'
 import { changedInputsOf } from '../../base/scenario/inputs/inputs.ts'
 import { labOf } from '../../base/scenario/labs.ts'
+import type { Scenario } from '../../base/scenario/scenario.ts'
 import { changedSwitches, switchValue } from '../../base/scenario/switches.ts'
 import { shortSwitchText } from '../../base/scenario/switchLabels.ts'
 import { isFaultEnabledIn } from '../../base/scenario/variantWorld.ts'
 import { differencesOf, type InputDifference, MISSING } from '../export/differences.ts'
+import { nativeClientOf, ownerOf } from '../results/applied.ts'
 import type { Sweep } from './sweep.ts'
 
 /** The cluster, the faults by number, and each variant's release and changed values. */
@@ -27,7 +32,7 @@ export function assumptionsOf({ question: { model, scenario, axes, requirements 
         : `, with ${formatList(having.map(({ name }) => name))}`
     return having.length > 0 || isNamed ? `Fault ${index + 1}: ${describeFault(fault, world.nodes, lab)}${scope}.` : []
   })
-  const isVaried = (id: string): boolean => axes.some(({ input }) => input.id === id)
+  const isVaried = (id: string): boolean => axes.some(({ input }) => settingIdOf(input.id) === settingIdOf(id))
   // The lab describes the world that all variants share, but not each optional value, such as the latency of a link.
   const isOwn = ({ id, whenEmpty }: Input, variant: number): boolean =>
     settingKeys.includes(id) ||
@@ -38,18 +43,26 @@ export function assumptionsOf({ question: { model, scenario, axes, requirements 
   const ofVariants = variants.map(({ name, index, scenario: alone }) => {
     const [variant] = alone.variants
     const values = changedInputsOf(alone).flatMap((input) =>
-      isVaried(input.id) || !isOwn(input, index)
-        ? []
-        : `${input.id}=${formatInputValue(input, input.get(alone, 0) ?? '')}`,
+      isVaried(input.id) || !isOwn(input, index) ? [] : describeOwnValue(input, alone),
     )
     const switches = changedSwitches(variant).map((each) => shortSwitchText(each, switchValue(variant, each)))
     const release = isVaried('kafka') || name.includes(releaseName(variant.kafka)) ? [] : [releaseName(variant.kafka)]
     const isStated = (key: string): boolean => isVaried(key) || values.some((text) => text.startsWith(`${key}=`))
     const defaults = unstatedSettings(differing, index, isStated)
     const rest = `${values.length > 0 ? 'otherwise ' : ''}defaults${defaults.length > 0 ? ` (${defaults.join(', ')})` : ''}`
-    return `${name}: ${[...release, ...values, ...switches, rest].join(', ')}.`
+    const clients = clientRoles.flatMap((role) =>
+      usesLibrdkafka(variant, role) && !isVaried(clientInputIds[role]) ? `${LIBRDKAFKA_NAME} ${role}` : [],
+    )
+    return `${name}: ${[...release, ...clients, ...values, ...switches, rest].join(', ')}.`
   })
   return [...model.describe(scenario), ...faults, ...ofVariants]
+}
+
+function describeOwnValue(input: Input, alone: Scenario): string {
+  const value = input.get(alone, 0) ?? ''
+  const key = nativeClientOf(alone, ownerOf(alone, input.id)) && input.keyIn?.(alone, 0)
+  const written = input.writtenIn?.(alone, 0, value) ?? value
+  return `${key || input.id}=${written === value ? formatInputValue(input, value) : written}`
 }
 
 /** A variant's settings among `differences`, as `key=value`. A setting that was renamed has both keys in its label. */

@@ -15,6 +15,7 @@ import { inputOf } from '../../base/scenario/inputs/inputs.ts'
 import { labOf } from '../../base/scenario/labs.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import type { NearMiss } from '../results/analysis.ts'
+import { nativeClientOf, ownerOf } from '../results/applied.ts'
 import type { Case, Cases } from './cases.ts'
 
 const SHORTER = 0.8
@@ -85,8 +86,11 @@ export function* nearMissesOf(
     const [now, room] = [value, margin].map((each) =>
       input.bounds?.unit === 'ms' ? formatResultDuration(each) : formatInputValue(input, each),
     )
-    const text = `Near miss: ${input.id} (${now}) has only ${safe - harmful > 1 ? 'about ' : ''}${room} left before ${measures[measure].harm}.`
-    return [{ key: input.id, margin, measure, text }]
+    const key = nativeClientOf(scenario, ownerOf(scenario, input.id))
+      ? (input.keyIn?.(scenario, 0) ?? input.id)
+      : input.id
+    const text = `Near miss: ${key} (${now}) has only ${safe - harmful > 1 ? 'about ' : ''}${room} left before ${measures[measure].harm}.`
+    return [{ key, margin, measure, text }]
   }
 
   const found = (yield* together(limitKeys.flatMap((key) => inputOf(scenario, key) ?? []).map(search))).flat()

@@ -3,6 +3,7 @@
 import type { RemedyValues } from '../../analysis/results/remedy.ts'
 import { adjustable, atLeast, atMost, lasting, only, type Present, type Remedy } from '../../analysis/results/remedy.ts'
 import { faultsOf } from '../../analysis/trials/faults.ts'
+import { usesLibrdkafka } from '../../base/kafka/clients.ts'
 import { INT_MAX } from '../../base/kafka/settings/settings.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import { switchValue } from '../../base/scenario/switches.ts'
@@ -65,7 +66,10 @@ export function remedies(scenario: Scenario, now: Present, otherRequestKeys: rea
     },
     ...designsOf(scenario, minIsr).map((design) => ({ ...design, avoids, reduces, isDesign: true as const })),
     {
-      options: [atLeast(now, 'reconnect.backoff.ms', backoffAfterMetadata(now('retry.backoff.ms')))],
+      // Only the Java producer can reconnect before it asks for metadata.
+      options: usesLibrdkafka(variants[0], 'producer')
+        ? []
+        : [atLeast(now, 'reconnect.backoff.ms', backoffAfterMetadata(now('retry.backoff.ms')))],
       range: [],
       avoids,
       reduces,

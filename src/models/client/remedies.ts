@@ -1,45 +1,33 @@
 // What an operator can set in a client. A measure that a lab does not have is ignored.
 
-import {
-  adjustable,
-  atLeast,
-  atMost,
-  only,
-  type Present,
-  type Remedy,
-  roundTimeUpTo,
-} from '../../analysis/results/remedy.ts'
+import { adjustable, atLeast, atMost, only, type Present, type Remedy } from '../../analysis/results/remedy.ts'
 import { faultsOf } from '../../analysis/trials/faults.ts'
-import { QUEUE_RECORDS_KEY } from '../../base/kafka/librdkafka/translation.ts'
+import { usesLibrdkafka } from '../../base/kafka/clients.ts'
 import { INT_MAX } from '../../base/kafka/settings/settings.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
+import {
+  avoids,
+  DELIVERY,
+  duplicates,
+  IN_FLIGHT,
+  LEAST_REQUEST_MS,
+  LEAST_SETUP_MS,
+  largerBuffer,
+  ofCalls,
+  REQUEST,
+  reduces,
+  SETUP,
+  shorterBackoffs,
+  shorterTimeout,
+} from './commonRemedies.ts'
+import { librdkafkaRemedies } from './librdkafkaRemedies.ts'
 
-const REQUEST = 'request.timeout.ms'
-const DELIVERY = 'delivery.timeout.ms'
-const SETUP = 'socket.connection.setup.timeout.ms'
 const SETUP_MAX = 'socket.connection.setup.timeout.max.ms'
-const IN_FLIGHT = 'max.in.flight.requests.per.connection'
-const BACKOFF = 'reconnect.backoff.ms'
-/** From the default of 32 MiB to 1 GiB. */
-const BUFFERS = [32, 64, 128, 256, 512, 1024].map((mebibytes) => mebibytes * 1024 * 1024)
-/** From the default of librdkafka to the most that all its versions accept. */
-const QUEUES = [100_000, 200_000, 500_000, 1_000_000, 2_000_000, 5_000_000, 10_000_000]
 
-const ofCalls = ['blocked', 'metadata', 'leader', 'connected']
-const avoids = ['failed', ...ofCalls]
-const duplicates = ['duplicated', 'duplicates']
-const reduces = ['outage', 'slowest', 'producerId', ...ofCalls]
+export const clientRemedies = (scenario: Scenario, now: Present): Remedy[] =>
+  (usesLibrdkafka(scenario.variants[0], 'producer') ? librdkafkaRemedies : javaRemedies)(scenario, now)
 
-/** A healthy broker can take a few seconds, as in a garbage collection. */
-const LEAST_REQUEST_MS = 5000
-/** It leaves time for 1 retransmission of the SYN. */
-export const LEAST_SETUP_MS = 3000
-/** A timeout fits a deadline this many times. A client can notice it a whole timeout late, and must then try again. */
-const TIMEOUTS_PER_DEADLINE = 4
-/** Even for a short deadline, a timeout outlasts a few round trips between regions. */
-const LEAST_FITTED_MS = 500
-
-export function clientRemedies(scenario: Scenario, now: Present): Remedy[] {
+function javaRemedies(scenario: Scenario, now: Present): Remedy[] {
   const lacks = (id: string): boolean => Number.isNaN(now(id))
   const retries = now('retries') < INT_MAX ? { retries: INT_MAX } : {}
   const idempotence = { 'enable.idempotence': 'true', acks: 'all', ...retries, ...atMost(now, IN_FLIGHT, 5) }
@@ -54,20 +42,7 @@ export function clientRemedies(scenario: Scenario, now: Present): Remedy[] {
     scenario.world.workload.kind === 'failover' && lacks('acks') && now(IN_FLIGHT) <= 5 && now('retries') > 0
   const [isLastResort, isDeadline] = [true, true] as const
   const sooner = (value: number) => ({ safe: only(value), lower: { usual: only(value), avoids, reduces } })
-  const shorter = (id: string, usual: number) => ({
-    usual: only(usual),
-    avoids,
-    reduces,
-    optionsWithin(deadline: number) {
-      const ms = roundTimeUpTo(deadline / TIMEOUTS_PER_DEADLINE)
-      return LEAST_FITTED_MS <= ms && ms < Math.min(usual, now(id)) ? [{ [id]: ms }] : []
-    },
-  })
-  const [buffer] = adjustable(now, 'buffer.memory', {
-    safe: [0, Infinity],
-    steps: BUFFERS,
-    higher: { usual: [0, isOverloaded ? BUFFERS[0] : Infinity], avoids, isDeadline },
-  })
+  const buffer = largerBuffer(now, isOverloaded)
   const [delivery] = adjustable(now, DELIVERY, {
     safe: [now(REQUEST), 300_000],
     higher: { usual: !isOverloaded && [1.5 * now(REQUEST), 900_000], avoids: ['failed'], isDeadline },
@@ -89,36 +64,25 @@ export function clientRemedies(scenario: Scenario, now: Present): Remedy[] {
     ...adjustable(now, SETUP, {
       safe: [LEAST_SETUP_MS, 30_000],
       needs: (ms) => atLeast(now, SETUP_MAX, ms),
-      lower: shorter(SETUP, LEAST_SETUP_MS),
+      lower: shorterTimeout(now, SETUP, LEAST_SETUP_MS),
       higher: { usual: [10_000, 30_000], avoids, reduces, isLastResort },
     }),
-    ...adjustable(now, 'reconnect.backoff.max.ms', { ...sooner(1000), needs: () => atMost(now, BACKOFF, 100) }),
-    ...adjustable(now, 'retry.backoff.ms', {
-      safe: only(100),
-      lower: { usual: now('retry.backoff.ms') > 1000 && only(100), reduces },
-    }),
+    ...shorterBackoffs(now),
     ...adjustable(now, REQUEST, {
       safe: [LEAST_REQUEST_MS, 120_000],
       needs: (ms) =>
         ms > now(REQUEST) ? atLeast(now, DELIVERY, 3 * ms) : canBeIdempotent ? { 'enable.idempotence': 'true' } : {},
-      lower: shorter(REQUEST, 10_000),
+      lower: shorterTimeout(now, REQUEST, 10_000),
       higher: { usual: [LEAST_REQUEST_MS, 120_000], avoids: [...avoids, ...duplicates], isLastResort, isDeadline },
     }),
     {
-      options: lacks(SETUP) && !scenario.targets?.producer ? [{ kafka: '2.7' }] : [],
+      options: lacks(SETUP) ? [{ kafka: '2.7' }] : [],
       avoids: ofCalls,
       reduces,
       isDesign: true,
     },
     ...(lacks(SETUP) ? adjustable(now, 'tcp_syn_retries', sooner(3)) : []),
     ...(lacks(REQUEST) ? adjustable(now, 'tcp_retries2', { ...sooner(8), steps: [8] }) : []),
-    ...(now(QUEUE_RECORDS_KEY) > 0
-      ? adjustable(now, QUEUE_RECORDS_KEY, {
-          safe: [0, Infinity],
-          steps: QUEUES,
-          higher: { usual: [0, isOverloaded ? QUEUES[0] : Infinity], avoids: ['failed'], isDeadline },
-        })
-      : []),
     buffer,
     { options: buffer.options.slice(1), range: [], reduces: ['blocked'], onlyIfCause: true },
     delivery,

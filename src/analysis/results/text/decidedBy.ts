@@ -1,16 +1,11 @@
 // What "Decided by" says about a variant: 1 cause for each of its problems.
 
-import { formatPreciseDuration } from '../../../base/core/text/duration.ts'
 import { code, type RichText, toPlainText } from '../../../base/core/text/richText.ts'
-import { withoutPrefix } from '../../../base/kafka/settings/consumerKeys.ts'
 import { labOf } from '../../../base/scenario/labs.ts'
-import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { type Decider, nameOf } from '../analysis.ts'
-import { asWritten, nativeClientOf, ownerOf } from '../applied.ts'
+import { realKeyOf } from '../applied.ts'
 import { isProblem, measureOf } from '../measures.ts'
-import { decidingKeyOf } from '../notes/socketTimeout.ts'
 import type { Run } from '../run.ts'
-import { settingValue } from '../settingValue.ts'
 
 export type ProblemCause = {
   /** The id of the measure. */
@@ -50,19 +45,7 @@ export const withProblem = ({ problem, cause }: Pick<ProblemCause, 'problem' | '
 
 /** With the key that Kafka knows. A scenario tells the consumers' key from the producer's by a prefix. */
 export const withKafkaKey = (decider: Decider): Decider =>
-  decider.key === undefined ? decider : { ...decider, key: withoutPrefix(decider.key) }
-
-/** With the name and the unit of librdkafka, if that has the setting. */
-export function withNativeKey(scenario: Scenario, decider: Decider): Decider {
-  if (decider.key === undefined || !nativeClientOf(scenario, ownerOf(scenario, decider.key))) return decider
-  const deciding = decidingKeyOf(scenario, decider.key)
-  if (deciding !== decider.key) {
-    const ms = Number(settingValue(scenario, 0, deciding)?.value)
-    return withNativeKey(scenario, { ...decider, key: deciding, value: String(ms), text: formatPreciseDuration(ms) })
-  }
-  const [key, value] = asWritten(scenario, decider.key, String(decider.value))
-  return { ...decider, key, value }
-}
+  decider.key === undefined || decider.isKernel ? decider : { ...decider, key: realKeyOf(decider.key) }
 
 /** `request.timeout.ms 30 s`, `acks=1`. */
 export function describeDecider(decider: Decider): RichText {

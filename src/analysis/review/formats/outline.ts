@@ -6,15 +6,13 @@
 import { groupBy } from '../../../base/core/groupBy.ts'
 import { capitalize, formatCount, formatList } from '../../../base/core/text/grammar.ts'
 import { code, joinRichText, type RichText, strong, toPlainText } from '../../../base/core/text/richText.ts'
-import { QUEUE_RECORDS_KEY } from '../../../base/kafka/librdkafka/translation.ts'
 import { partOf } from '../../../base/scenario/labs.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { differencesOf } from '../../export/differences.ts'
 import { version } from '../../export/version.ts'
 import type { Advice } from '../../results/analysis.ts'
-import { asWritten, ownerOf } from '../../results/applied.ts'
+import { ownerOf, realKeyOf } from '../../results/applied.ts'
 import { premiseLinksOf } from '../../results/notes/premiseLink.ts'
-import { unshortenedValueOf } from '../../results/notes/socketTimeout.ts'
 import { assumedSizesOf } from '../assumedSizes.ts'
 import { headlineOf, uncountedNotesOf } from '../headline.ts'
 import { asReview, labReviewOf } from '../rows.ts'
@@ -102,16 +100,12 @@ function saidOnce(sources: readonly { readonly name: string; readonly items: rea
 function changedSettingsOf(system: Scenario): RichText[] {
   // The first row is the release.
   const changed = differencesOf({ scenario: system, model: partOf(system.lab, 'model') }).slice(1)
-  const records = system.targets?.queueRecords
-  const queue = records === undefined ? [] : [{ label: QUEUE_RECORDS_KEY, isKey: true, values: [records] }]
-  const byOwner = groupBy([...changed, ...queue], ({ label, isKey }) =>
+  const byOwner = groupBy(changed, ({ label, isKey }) =>
     isKey ? `Settings of the ${ownerOf(system, label)}` : 'Behavior',
   )
   return [...byOwner].map(([owner, own]) => {
     const items = own.map(({ label, isKey, values: [value] }) => [
-      isKey
-        ? code(asWritten(system, label, String(unshortenedValueOf(system, label) ?? value)).join('='))
-        : `${label} (${value})`,
+      isKey ? code(`${realKeyOf(label)}=${value}`) : `${label} (${value})`,
     ])
     return [`${owner}: `, ...joinRichText(items, ', ')]
   })

@@ -9,10 +9,12 @@ import {
   type Present,
   type Remedy,
 } from '../../../analysis/results/remedy.ts'
+import { consumerKey } from '../../../base/kafka/settings/consumerKeys.ts'
+import { API_VERSION_TIMEOUT_KEY } from '../../../base/kafka/settings/nativeKeys.ts'
 import { withDetail } from '../../../base/scenario/detail.ts'
 import { limits } from '../../../base/scenario/limits.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
-import { LEAST_SETUP_MS } from '../../../models/client/remedies.ts'
+import { LEAST_SETUP_MS } from '../../../models/client/commonRemedies.ts'
 import { consumerRemedies } from '../../../models/group/remedies.ts'
 import { settingKeys as keys } from '../../../models/group/scenario/settingKeys.ts'
 import { remedies } from '../remedies.ts'
@@ -58,10 +60,12 @@ export function groupRemedies(scenario: Scenario, now: Present): Remedy[] {
       // A session does not help while the consumers wait for a broker that hangs.
       each.exposes && hangs ? { ...each, options: each.options.map((values) => ({ ...values, ...ofBoth[0] })) } : each,
     ),
-    ...adjustable(now, SETUP_KEY, {
-      safe: [LEAST_SETUP_MS, Infinity],
-      lower: { usual: hangs && only(LEAST_SETUP_MS), reduces },
-    }),
+    ...[consumerKey(API_VERSION_TIMEOUT_KEY), SETUP_KEY].flatMap((id) =>
+      adjustable(now, id, {
+        safe: [LEAST_SETUP_MS, Infinity],
+        lower: { usual: hangs && only(LEAST_SETUP_MS), reduces },
+      }),
+    ),
     {
       options: [atLeast(now, clusterKeys.offsetsReplicas, Math.min(3, scenario.world.nodes.length))],
       avoids,

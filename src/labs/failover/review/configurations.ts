@@ -1,14 +1,17 @@
 // Reads configuration files, and gives their release and their settings to a system.
 
-import type { ReadOptions } from '../../../analysis/doctor/input/context.ts'
+import type { Library, ReadOptions } from '../../../analysis/doctor/input/context.ts'
 import { isReferenceTo } from '../../../analysis/doctor/input/givenFiles.ts'
 import { hasNoSettings, readInput } from '../../../analysis/doctor/input/read.ts'
+import type { ConfigInput } from '../../../analysis/doctor/input/types.ts'
 import type { ConfigurationFile, WithConfigurations } from '../../../analysis/review/configured.ts'
 import { isEqual } from '../../../base/core/isEqual.ts'
 import { unreadLines, withOpenSettings } from '../../../base/scenario/edit/openSettings.ts'
 import { renameOutdatedVariants } from '../../../base/scenario/edit/variantNames.ts'
+import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { withReadFiles } from './files/apply.ts'
 import { brokenFindingsOf } from './files/brokenFindings.ts'
+import { defaultsToLibrdkafka } from './files/clients.ts'
 import { withConcurrency } from './files/concurrency.ts'
 import { factsIn, openOfFacts, withNewTopic } from './files/facts.ts'
 import { withReleaseOf } from './files/release.ts'
@@ -16,29 +19,36 @@ import { type ReadFile, Remarks } from './files/remarks.ts'
 import { review } from './system.ts'
 
 /** A file that another one names, such as an `env_file`, need not have Kafka settings. */
-function readAll(files: readonly ConfigurationFile[], options?: ReadOptions): ReadFile[] {
+function readAll(system: Scenario, files: readonly ConfigurationFile[], options?: ReadOptions): ReadFile[] {
   const named = new Set<ConfigurationFile | undefined>()
-  const read = files.map(({ name, text }): ReadFile => {
+  const read = files.map(({ name, text }) => {
     const fileAt = (reference: string): string | undefined => {
       const file = files.find((each) => isReferenceTo(each.name, name, reference))
       named.add(file)
       return file?.text
     }
-    return {
-      name: name.replace(/\p{Cc}/gu, ''),
-      input: readInput(text, { name: name.split(/[/\\]/).at(-1), fileAt, ...options }),
-    }
+    const readFor = (library?: Library): ConfigInput =>
+      readInput(text, { name: name.split(/[/\\]/).at(-1), fileAt, library, ...options })
+    return { name: name.replace(/\p{Cc}/gu, ''), input: readFor(), readFor }
   })
-  return read.filter(({ input }, index) => !named.has(files[index]) || !hasNoSettings(input))
+  const isForLibrdkafka = defaultsToLibrdkafka(system, read)
+  return read
+    .filter(({ input }, index) => !named.has(files[index]) || !hasNoSettings(input))
+    .map(({ name, input, readFor }) => ({ name, input: isForLibrdkafka(input) ? readFor('librdkafka') : input }))
 }
 
 export const withConfigurations: WithConfigurations = (given, files, { keepsRelease = false, omitted = [] } = {}) => {
   const remarks = new Remarks()
-  const alone = readAll(files)
+  const alone = readAll(given, files)
   const system = withReleaseOf(given, alone, keepsRelease, remarks)
   // The defaults of a framework depend on the release, and one file can define the placeholders of another.
   const placeholders = factsIn(alone, 'placeholder').map(({ name }) => name)
-  const all = readAll(files, { kafka: system.variants[0].kafka, placeholders, hasImplied: true, isDeployed: true })
+  const all = readAll(given, files, {
+    kafka: system.variants[0].kafka,
+    placeholders,
+    hasImplied: true,
+    isDeployed: true,
+  })
   // Nobody has chosen the sizes of the usual system.
   const isUsual = isEqual(given.world, review.usualSystem.world)
   const configured = withReadFiles(

@@ -5,7 +5,7 @@ import type { LabReview, SystemFact } from '../../../analysis/review/types.ts'
 import { formatFractionalDuration, formatPreciseDuration } from '../../../base/core/text/duration.ts'
 import { formatCount, formatList } from '../../../base/core/text/grammar.ts'
 import { formatNumber, toSignificant } from '../../../base/core/text/number.ts'
-import { QUEUE_RECORDS_KEY } from '../../../base/kafka/librdkafka/translation.ts'
+import { type ClientRole, clientNameOf, usesLibrdkafka } from '../../../base/kafka/clients.ts'
 import { releaseName } from '../../../base/kafka/releases.ts'
 import { recordRateOf } from '../../../base/scenario/declared/recordRate.ts'
 import { inputOf } from '../../../base/scenario/inputs/inputs.ts'
@@ -16,7 +16,7 @@ import { describeNativeClients } from '../scenario/librdkafka.ts'
 import { describeMissingOffsets } from '../scenario/offsetsTopic.ts'
 import { describeKeys, describeReplicas } from '../scenario/remarks.ts'
 import { keys } from '../scenario/settingKeys.ts'
-import { failoverOf, withKafkaPlacement } from '../scenario/types.ts'
+import { failoverOf, hasConsumers, withKafkaPlacement } from '../scenario/types.ts'
 import { combinedCountOf } from '../scenario/zones.ts'
 import { description, exampleSystem, usualSystem } from './description.ts'
 import { failureIds, failuresOf, TWO_BROKERS } from './failures.ts'
@@ -28,7 +28,8 @@ function factsOf(system: Scenario): SystemFact[] {
   const { zones, partitions, replicas, consumers, timePerRecord } = workload
   const releases = system.variants.map(({ kafka }) => releaseName(kafka))
   const settings = new Set(system.variants.flatMap(({ config }) => Object.keys(config.cluster ?? {})))
-  if (system.targets?.queueRecords !== undefined) settings.add(QUEUE_RECORDS_KEY)
+  const libraryOf = (role: ClientRole): string =>
+    system.variants.every((variant) => usesLibrdkafka(variant, role)) ? ', with librdkafka' : ''
   return [
     {
       main: formatList([...new Set(releases)]),
@@ -36,16 +37,30 @@ function factsOf(system: Scenario): SystemFact[] {
     },
     {
       main: `${formatNumber(toSignificant(recordRateOf(workload), 3))} records/s`,
-      detail: `${formatCount(partitions, 'partition')}, ${formatCount(replicas, 'replica')}`,
+      detail: `${formatCount(partitions, 'partition')}, ${formatCount(replicas, 'replica')}${libraryOf('producer')}`,
     },
     {
       main: consumers > 0 ? formatCount(consumers, 'consumer') : 'No consumers',
-      detail: consumers > 0 ? `${formatFractionalDuration(timePerRecord)} per record` : 'only writes are reviewed',
+      detail:
+        consumers > 0
+          ? `${formatFractionalDuration(timePerRecord)} per record${libraryOf('consumers')}`
+          : 'only writes are reviewed',
     },
     settings.size > 0
       ? { main: formatCount(settings.size, 'setting'), detail: 'the others are defaults' }
       : { main: 'Default settings', detail: 'none is changed' },
   ]
+}
+
+function describeClients(system: Scenario): string {
+  const [variant] = system.variants
+  const roles = hasConsumers(system) ? (['producer', 'consumers'] as const) : (['producer'] as const)
+  const native = roles.filter((role) => usesLibrdkafka(variant, role))
+  if (native.length === 0) return 'The clients are Java clients of the same release as the brokers.'
+  const name = clientNameOf(variant, native[0])
+  if (native.length === roles.length) return `The clients are ${name}.`
+  const [own, others] = native[0] === 'producer' ? ['producers', 'consumers'] : ['consumers', 'producers']
+  return `The ${own} are ${name}, and the ${others} are Java clients of the same release as the brokers.`
 }
 
 function assumedIn(system: Scenario): string[] {
@@ -83,7 +98,7 @@ function assumedIn(system: Scenario): string[] {
       'Brokers, controllers and consumers are spread across the zones. The producers are outside the zone that fails.',
     consumers > 0 && `In a deployment, each consumer is down for ${downtime}, and the next one closes ${gap} later.`,
     ...describeNativeClients(system),
-    `The ${system.targets?.producer || system.targets?.consumers ? 'simulated ' : ''}clients are Java clients of the same release as the brokers. They are connected before the failure.`,
+    `${describeClients(system)} They are connected before the failure.`,
   ].flatMap((text) => text || [])
 }
 

@@ -4,11 +4,20 @@ import { mayHaveRole } from '../../../../analysis/doctor/cluster.ts'
 import { isChecked, isPrivateKey } from '../../../../analysis/doctor/input/keys.ts'
 import { keepsPolling } from '../../../../analysis/doctor/input/types.ts'
 import { simulatedValueOf } from '../../../../analysis/doctor/trial.ts'
+import { realKeyOf } from '../../../../analysis/results/applied.ts'
 import type { Configured } from '../../../../analysis/review/configured.ts'
+import type { Client } from '../../../../base/kafka/clients.ts'
 import { javaEquivalents } from '../../../../base/kafka/librdkafka/javaEquivalents.ts'
-import { withoutPrefix } from '../../../../base/kafka/settings/consumerKeys.ts'
 import { settingInAnyRelease, settingKeysIn } from '../../../../base/kafka/settings/form.ts'
-import { ASSIGNOR_KEY, settingOf, simulatedAssignorOf } from '../../../../base/kafka/settings/settings.ts'
+import { settingIdOf } from '../../../../base/kafka/settings/nativeKeys.ts'
+import {
+  ASSIGNOR_KEY,
+  nativeSettingIn,
+  roleOfSetting,
+  type SettingRow,
+  settingOf,
+  simulatedAssignorOf,
+} from '../../../../base/kafka/settings/settings.ts'
 import type { Value } from '../../../../base/kafka/settings/types.ts'
 import { definitionOf } from '../../../../base/kafka/verdicts/definitions.ts'
 import { rejectionsOf } from '../../../../base/kafka/verdicts/verdict.ts'
@@ -26,6 +35,7 @@ import { isRealSetting } from '../../../../base/scenario/unsimulated.ts'
 import { modeOf } from '../../behavior/releases.ts'
 import { keys, unusedKeys } from '../../scenario/settingKeys.ts'
 import { failoverOf, hasConsumers } from '../../scenario/types.ts'
+import { canRead, withClientsOf } from './clients.ts'
 import { withExpressValues } from './express.ts'
 import { type ReadFile, Remarks } from './remarks.ts'
 import { clusterKeys, isOnlyBroker, withCluster, withWorkload } from './servers.ts'
@@ -50,8 +60,20 @@ const settingIn = (source: Source, key: string, value: string): FileSetting => (
   isNative: source.isNative,
 })
 
-const accountsOf = (settings: readonly FileSetting[], kafka: string): Account<FileSetting>[] =>
-  accountFor(settings, { component: 'cluster', kafka, hasConsumers: true })
+/** The keys are those of the library that the files are for. */
+function accountsOf(settings: readonly FileSetting[], kafka: string): Account<FileSetting>[] {
+  const clientOf = (owner: string): Client =>
+    settings.some(({ source }) => source.isNative && source.owner === owner) ? 'librdkafka' : 'java'
+  const clients = { producer: clientOf('producer'), consumers: clientOf('consumer') }
+  return accountFor(settings, { component: 'cluster', kafka, clients, hasConsumers: true })
+}
+
+/** The row of a used setting, if the lab simulates it. */
+function rowOf(system: Scenario, { key, given }: Account<FileSetting>): SettingRow | undefined {
+  if (!settingKeysIn(system).includes(settingIdOf(key))) return undefined
+  const isOfLibrdkafka = given.isNative && roleOfSetting(settingIdOf(key), 'cluster')
+  return isOfLibrdkafka ? nativeSettingIn(key, 'cluster') : settingInAnyRelease(key, 'cluster')
+}
 
 /** What would become of a key with any value. */
 const accountOfKey = (source: Source, key: string): Account<FileSetting> =>
@@ -164,7 +186,7 @@ function valuesOf(system: Scenario, sources: readonly Source[], remarks: Remarks
   for (const account of accounts) {
     const { given, fate, key } = account
     const { source } = given
-    const row = isUsed(account) && settingKeysIn(system).includes(key) && settingInAnyRelease(key, 'cluster')
+    const row = isUsed(account) && rowOf(system, account)
     if ((fate === 'misplaced' || fate === 'open') && isAsInSystem(system, account)) remarks.harmless.add(given.key)
     else if (fate === 'misplaced') noteMisplaced(account, remarks)
     else if (fate === 'open' && publicNameOf(given) === given.key) remarks.open.push(ignoredSetting(key, given.value))
@@ -172,15 +194,17 @@ function valuesOf(system: Scenario, sources: readonly Source[], remarks: Remarks
     else if (!row) remarks.harmless.add(publicNameOf(given))
     else {
       const text = String(account.value)
-      const value = simulatedValueOf(
-        row,
-        key === ASSIGNOR_KEY ? simulatedAssignorOf(text) : asSimulatedChoice(key, text),
-      )
+      const value = row.allowsFraction
+        ? Number(text)
+        : simulatedValueOf(
+            row,
+            key === ASSIGNOR_KEY && !row.client ? simulatedAssignorOf(text) : asSimulatedChoice(key, text, row.client),
+          )
       const problem = settingProblem(row, value, given.key)
       if (problem) {
         remarks.problem(source.file, `${given.key}: ${problem.what}`, problem.hint)
         remarks.open.push(ignoredSetting(key))
-      } else values.set(key, { source, key: withoutPrefix(key), value })
+      } else values.set(key, { source, key: realKeyOf(key), value })
     }
   }
   for (const source of sources) {
@@ -225,13 +249,14 @@ function noteOverridden(
 function withValues(system: Scenario, values: ReadonlyMap<string, Placed>, remarks: Remarks): Scenario {
   let changed = system
   for (const [stored, { source, key, value }] of values) {
-    for (const variant of system.variants.keys()) changed = setSetting(changed, variant, stored, value)
-    const lacking = system.variants.filter(
-      (variant) => !settingOf(variant.kafka, stored, 'cluster') || unusedKeys[modeOf(variant)].includes(stored),
+    const readers = system.variants.filter((variant) => canRead(variant, source))
+    for (const variant of readers) changed = setSetting(changed, system.variants.indexOf(variant), stored, value)
+    const lacking = readers.filter(
+      (variant) => !settingOf(variant, stored, 'cluster') || unusedKeys[modeOf(variant)].includes(stored),
     )
     for (const variant of lacking)
       remarks.note(source.file, `${key} has no effect in Kafka ${variant.kafka} with ${modeOf(variant)}.`)
-    if (lacking.length < system.variants.length && stored !== keys.offsetsMinIsr)
+    if (lacking.length < readers.length && stored !== keys.offsetsMinIsr)
       remarks.applied.push({ file: source.file, component: source.owner, key, value: String(value) })
   }
   return changed
@@ -271,14 +296,15 @@ export function withReadFiles(
   omitted: readonly string[] = [],
 ): Configured {
   const sources = withExpressValues(sourcesOf(files, given.variants[0].kafka, remarks), remarks)
-  const values = valuesOf(given, sources, remarks)
-  let system = withValues(withCluster(given, sources, omitted, remarks), values, remarks)
+  const withOwnClients = withClientsOf(given, sources, remarks)
+  const values = valuesOf(withOwnClients, sources, remarks)
+  let system = withValues(withCluster(withOwnClients, sources, omitted, remarks), values, remarks)
   const consumer = sources.find(({ owner }) => owner === 'consumer')
   if (consumer && !hasConsumers(system)) {
     system = withWorkload(system, { consumers: ADDED_CONSUMERS })
     remarks.note(consumer.file, `The system had no consumers, so it now has ${ADDED_CONSUMERS}.`)
   }
-  system = withTargets(withDefaultOffsetsFactor(system, sources, remarks), sources, remarks)
+  system = withTargets(withDefaultOffsetsFactor(system, sources, remarks), sources)
   const storage = sources.find(({ owner }) => owner === 'topic' || owner === 'broker')
   if (storage && !values.has(keys.minIsr)) system = withOwnMinimum(system, storage, remarks)
   const openKeys = remarks.open.map(({ key }) => key)

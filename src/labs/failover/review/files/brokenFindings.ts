@@ -4,15 +4,21 @@ import { quickReport } from '../../../../analysis/doctor/buildReport.ts'
 import { isForLibrdkafka } from '../../../../analysis/doctor/input/types.ts'
 import { toPlainText } from '../../../../base/core/text/richText.ts'
 import { mainNameOf } from '../../../../base/kafka/librdkafka/definitions.ts'
-import { javaEquivalents } from '../../../../base/kafka/librdkafka/javaEquivalents.ts'
 import { consumerKey } from '../../../../base/kafka/settings/consumerKeys.ts'
 import type { Open } from '../../../../base/scenario/edit/openSettings.ts'
+import { accountFor } from '../../../../base/scenario/file/accounts.ts'
 import type { Scenario } from '../../../../base/scenario/scenario.ts'
 import type { ReadFile } from './remarks.ts'
 
 const INVALID_VALUE = 'M21'
 
 type Broken = { readonly open: Open; readonly note: string }
+
+function storedKeyOf(name: string, role: string, kafka: string): string {
+  const clients = { producer: 'librdkafka', consumers: 'librdkafka' } as const
+  const given = { key: mainNameOf(name), value: '?', roles: [role], isNative: true }
+  return accountFor([given], { component: 'cluster', kafka, clients, hasConsumers: true })[0].key
+}
 
 /** The file of a server is often an excerpt, so only its own values count, and not the keys that it lacks. */
 function brokenIn({ name, input }: ReadFile, kafka: string): Broken[] {
@@ -24,8 +30,7 @@ function brokenIn({ name, input }: ReadFile, kafka: string): Broken[] {
           component === 'producer' || component === 'consumer' || (id === INVALID_VALUE && keys.length === 1),
       )
       .map(({ keys: [written], sentence }): Broken => {
-        const key =
-          (isForLibrdkafka(input.context, { component }) && javaEquivalents.get(mainNameOf(written))) || written
+        const key = isForLibrdkafka(input.context, { component }) ? storedKeyOf(written, component, kafka) : written
         return {
           open: { key: component === 'consumer' ? consumerKey(key) : key, reason: 'rejected' },
           note: `${name}: ${toPlainText(sentence)}`,

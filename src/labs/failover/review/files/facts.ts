@@ -8,7 +8,7 @@ import { javaEquivalents } from '../../../../base/kafka/librdkafka/javaEquivalen
 import { INSTANCE_KEY } from '../../../../base/kafka/settings/settings.ts'
 import { type Open, ZOOKEEPER_SERVERS } from '../../../../base/scenario/edit/openSettings.ts'
 import { accountFor, isUsed } from '../../../../base/scenario/file/accounts.ts'
-import { inputOf } from '../../../../base/scenario/inputs/inputs.ts'
+import { inputNamed } from '../../../../base/scenario/inputs/inputs.ts'
 import { ignoredSetting } from '../../../../base/scenario/openRules.ts'
 import type { Scenario } from '../../../../base/scenario/scenario.ts'
 import { couldChangeOutcome } from '../../../../base/scenario/unsimulated.ts'
@@ -48,9 +48,10 @@ export function withNewTopic(file: ReadFile): ReadFile[] {
 function openOfUnread({ key, value = '?', client }: FactOf<'unread setting'>, system: Scenario): Open[] {
   const owner = client ?? (['producer', 'consumer', 'topic', 'broker'] as const).find((each) => hasKey(each, key))
   const roles = owner === 'broker' ? [owner, 'controller'] : [owner ?? 'producer']
-  const target = { component: 'cluster', kafka: system.variants[0].kafka, hasConsumers: true } as const
+  const [{ kafka, clients }] = system.variants
+  const target = { component: 'cluster', kafka, clients, hasConsumers: true } as const
   const [account] = accountFor([{ key, value, roles }], target)
-  const input = inputOf(system, key === REPLICAS || key === `default.${REPLICAS}` ? 'replicas' : account.key)
+  const input = inputNamed(system, key === REPLICAS || key === `default.${REPLICAS}` ? 'replicas' : account.key)
   const spelled = (each: unknown): string => String(each).toLowerCase().replace(/^-1$/, 'all').replaceAll('_', '')
   const isAsInSystem = system.variants.every((_, n) => spelled(input?.get(system, n)) === spelled(account.value))
   return (isUsed(account) || account.fate === 'open') && !isAsInSystem ? [ignoredSetting(account.key, value)] : []

@@ -3,12 +3,16 @@
 import { unreadNotes } from '../../../../analysis/doctor/certainty.ts'
 import { componentWithArticle } from '../../../../analysis/doctor/headline.ts'
 import { COMPUTED } from '../../../../analysis/doctor/input/computedValues.ts'
+import { isJavaClientKey } from '../../../../analysis/doctor/input/keys.ts'
 import { PROFILE_FILE } from '../../../../analysis/doctor/input/otherSources.ts'
-import { isForLibrdkafka, type Section } from '../../../../analysis/doctor/input/types.ts'
+import { type ConfigInput, isForLibrdkafka, type Section } from '../../../../analysis/doctor/input/types.ts'
 import { formatList } from '../../../../base/core/text/grammar.ts'
+import type { Client } from '../../../../base/kafka/clients.ts'
+import { definitionOf } from '../../../../base/kafka/librdkafka/definitions.ts'
 import { javaEquivalents } from '../../../../base/kafka/librdkafka/javaEquivalents.ts'
-import { settingsInForce } from '../../../../base/kafka/librdkafka/translation.ts'
+import { parseValue } from '../../../../base/kafka/librdkafka/values.ts'
 import { consumerKey } from '../../../../base/kafka/settings/consumerKeys.ts'
+import { INSTANCE_KEY } from '../../../../base/kafka/settings/settings.ts'
 import { isAmpleLimit } from '../../../../base/kafka/settings/upperLimits.ts'
 import type { GivenConfig, Settings } from '../../../../base/kafka/verdicts/types.ts'
 import { numberIn, rejectionsOf, valueIn } from '../../../../base/kafka/verdicts/verdict.ts'
@@ -26,24 +30,32 @@ export type Source = {
   readonly owner: string
   /** True if its keys are those of librdkafka. */
   readonly isNative: boolean
+  /** The library that reads it. Undefined if the file does not show that. */
+  readonly client: Client | undefined
 }
 
 /** In the order in which their values count. */
 const COMPONENTS = ['producer', 'consumer', 'topic', 'broker'] as const
 
-/** With the defaults that differ from those of the Java clients. Each setting has its main name. */
-function fromLibrdkafka(file: string, { component, entries, unresolved }: Section, remarks: Remarks): Settings {
-  remarks.note(
-    file,
-    'It is for librdkafka. The review simulates the Java clients with the nearest settings, and they can act differently.',
-  )
+/** The values as the library reads them, by their main names. */
+function fromLibrdkafka({ component, entries, unresolved }: Section): Settings {
   // The reader drops the text of an ID, but a static member still has one.
   const own = entries
     .filter(({ key }) => !unresolved?.includes(key))
-    .map(({ key, value, hidden }) => [key, hidden && key === 'group.instance.id' ? 'id' : value] as const)
-  return component === 'producer' || component === 'consumer'
-    ? settingsInForce(component, own)
-    : Object.fromEntries(own)
+    .map(({ key, value, hidden }): [string, string] => {
+      const definition = component === 'producer' || component === 'consumer' ? definitionOf(key) : undefined
+      const isParsed = definition && ['integer', 'float', 'boolean'].includes(definition.type)
+      const text = hidden && key === INSTANCE_KEY ? 'id' : value
+      return [definition?.name ?? key, (isParsed && parseValue(definition, text)) || text]
+    })
+  return Object.fromEntries(own)
+}
+
+/** Undefined if both libraries could read the section. */
+export function clientShownBy({ context }: ConfigInput, section: Section): Client | undefined {
+  if (isForLibrdkafka(context, section)) return 'librdkafka'
+  const hasJavaKey = section.entries.some(({ key }) => isJavaClientKey(key) && !definitionOf(key))
+  return context.library.basis !== 'default' || hasJavaKey ? 'java' : undefined
 }
 
 function sourcesIn({ name, input }: ReadFile, kafka: string, remarks: Remarks): Source[] {
@@ -63,9 +75,7 @@ function sourcesIn({ name, input }: ReadFile, kafka: string, remarks: Remarks): 
     }
     const values = [...defaults, ...entries].filter(({ key }) => !unresolved.includes(key))
     const isNative = isForLibrdkafka(input.context, section)
-    const given = isNative
-      ? fromLibrdkafka(name, section, remarks)
-      : Object.fromEntries(values.map(({ key, value }) => [key, value]))
+    const given = isNative ? fromLibrdkafka(section) : Object.fromEntries(values.map(({ key, value }) => [key, value]))
     if (context.component.basis === 'guess' || context.component.basis === 'default')
       remarks.note(
         name,
@@ -81,6 +91,7 @@ function sourcesIn({ name, input }: ReadFile, kafka: string, remarks: Remarks): 
       config: { component, kafka, given },
       owner,
       isNative,
+      client: clientShownBy(input, section),
     }
   })
 }
@@ -134,7 +145,9 @@ export const formatNames = (names: readonly string[]): string =>
   )
 
 /** Higher if the settings are more likely to lose or fail records. */
-function riskOf({ config }: Source): number {
+function riskOf({ config: own, isNative }: Source): number {
+  const named = Object.entries(own.given).map(([key, value]) => [javaEquivalents.get(key) ?? key, value])
+  const config = isNative ? { ...own, given: Object.fromEntries(named) } : own
   const has = (key: string, value: string): number => Number(valueIn(config, key)?.toLowerCase() === value)
   const small = (key: string, usual: number): number => -Math.min(numberIn(config, key) || usual, usual)
   return (
@@ -169,11 +182,21 @@ export function sourcesOf(files: readonly ReadFile[], kafka: string, remarks: Re
           !(isAmpleLimit(key, before[key]) && isAmpleLimit(key, given[key])) &&
           couldChangeOutcome(javaEquivalents.get(key) ?? key),
       )
+      const isSameClient = next.isNative === used[0].isNative
       const addsUp =
+        isSameClient &&
         used.every((each) => each.file !== next.file && !replacesSpringClient(each, next)) &&
         !differing.some((key) => key in before && key in given) &&
-        rejectionsOf({ ...config, given: { ...before, ...given } }).length === 0
-      if (addsUp || differing.length === 0) used.push(next)
+        (next.isNative || rejectionsOf({ ...config, given: { ...before, ...given } }).length === 0)
+      if (addsUp || (isSameClient && differing.length === 0)) used.push(next)
+      if (!isSameClient) {
+        remarks.note(
+          next.file,
+          `Its ${component} has another client library, and is not reviewed. The review has the one in ${file}.`,
+        )
+        remarks.open.push({ key: 'library', reason: 'differs', detail: component })
+        continue
+      }
       if (differing.length === 0) continue
       if (addsUp) remarks.note(next.file, `It is read together with ${file}, as 1 ${component}.`)
       else {

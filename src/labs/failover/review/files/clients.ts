@@ -1,0 +1,74 @@
+// Chooses the client libraries of a system from its files.
+//
+// A file can show its library, such as by an import. All variants then get that one, and lose the settings of the
+// library before, because those were for another application. A file with only `acks=1` fits both libraries, so it is
+// read for the one that the other files or the system have. Variants that compare the libraries keep theirs, and each
+// gets only the files that it can read.
+
+import type { ConfigInput } from '../../../../analysis/doctor/input/types.ts'
+import { ownerOf } from '../../../../analysis/results/applied.ts'
+import { type ClientRole, usesLibrdkafka } from '../../../../base/kafka/clients.ts'
+import { setClient } from '../../../../base/scenario/edit/clients.ts'
+import { setSetting } from '../../../../base/scenario/edit/edit.ts'
+import type { Scenario, Variant } from '../../../../base/scenario/scenario.ts'
+import type { ReadFile, Remarks } from './remarks.ts'
+import { clientShownBy, type Source } from './sources.ts'
+
+const roles: { readonly [component: string]: ClientRole | undefined } = { producer: 'producer', consumer: 'consumers' }
+
+/** Returns a test of whether a file does not show its library, and each of its clients has librdkafka otherwise. */
+export function defaultsToLibrdkafka(system: Scenario, files: readonly ReadFile[]): (input: ConfigInput) => boolean {
+  const hasLibrdkafka = (role: ClientRole): boolean => {
+    const shown = files.flatMap(({ input }) =>
+      input.sections.flatMap((section) => (roles[section.component] === role && clientShownBy(input, section)) || []),
+    )
+    return shown.length > 0 ? !shown.includes('java') : system.variants.every((each) => usesLibrdkafka(each, role))
+  }
+  return (input) => {
+    const clients = input.sections.flatMap((section) => {
+      const role = roles[section.component]
+      return role ? { section, role } : []
+    })
+    return (
+      clients.length > 0 && clients.every(({ section, role }) => !clientShownBy(input, section) && hasLibrdkafka(role))
+    )
+  }
+}
+
+export function canRead(variant: Variant, { owner, client }: Source): boolean {
+  const role = roles[owner]
+  return !role || !client || usesLibrdkafka(variant, role) === (client === 'librdkafka')
+}
+
+function withoutSettingsOf(system: Scenario, variant: number, role: ClientRole): Scenario {
+  const own = Object.keys(system.variants[variant].config.cluster ?? {}).filter((key) => ownerOf(system, key) === role)
+  return own.reduce((changed, key) => setSetting(changed, variant, key, undefined), system)
+}
+
+/** The keys of `targets` that describe the client of a role, or its file. */
+const targetKeys: { readonly [role in ClientRole]: readonly string[] } = {
+  producer: ['producer', 'producerFile', 'producerPlace'],
+  consumers: ['consumers', 'consumerFile', 'consumerPlace'],
+}
+
+function withoutTargetsOf({ targets = {}, ...system }: Scenario, role: ClientRole): Scenario {
+  const others = Object.entries(targets).filter(([key]) => !targetKeys[role].includes(key))
+  return others.length > 0 ? { ...system, targets: Object.fromEntries(others) } : system
+}
+
+export function withClientsOf(system: Scenario, sources: readonly Source[], remarks: Remarks): Scenario {
+  let changed = system
+  for (const { owner, client, file } of sources) {
+    const role = roles[owner]
+    if (!role || !client || new Set(system.variants.map((each) => usesLibrdkafka(each, role))).size > 1) continue
+    for (const [variant, own] of changed.variants.entries()) {
+      if (usesLibrdkafka(own, role) === (client === 'librdkafka')) continue
+      const cleared = withoutSettingsOf(changed, variant, role)
+      const name = client === 'java' ? 'the Java client' : client
+      const replaces = cleared === changed ? '' : ` The earlier settings of the ${role} are removed.`
+      remarks.note(file, `It is for ${name}, so the review simulates that.${replaces}`)
+      changed = setClient(withoutTargetsOf(cleared, role), variant, role, client)
+    }
+  }
+  return changed
+}
