@@ -48,13 +48,23 @@ function differencesOf(scenario: Scenario, pair: readonly number[]): string[] {
   const variants = pair.map((index) => scenario.variants[index])
   const keys = new Set(variants.flatMap(({ config }) => Object.values(config).flatMap(Object.keys)))
   const values = pair.map((index) => {
-    const { kafka, knobs } = scenario.variants[index]
+    const { kafka, knobs, clients } = scenario.variants[index]
     const { kernel, latency, jitter, faults } = worldOf(scenario, index)
     const settings = [...keys].map((key) => [key, settingValue(scenario, index, key)?.value.replace(/^-1$/, 'all')])
     // One kind of failure in place of another is one difference, also if it takes several faults.
     const enabled = faults.map(({ on }) => on)
     const seed = seedOf(scenario, index)
-    return { kafka, knobs: knobs ?? {}, kernel, latency, jitter, enabled, seed, ...Object.fromEntries(settings) }
+    return {
+      kafka,
+      clients: clients ?? {},
+      knobs: knobs ?? {},
+      kernel,
+      latency,
+      jitter,
+      enabled,
+      seed,
+      ...Object.fromEntries(settings),
+    }
   })
   return Object.keys(values[0]).filter((name) => {
     const [a, b] = values.map((each) => JSON.stringify(each[name]))

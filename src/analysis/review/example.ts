@@ -4,6 +4,8 @@
 // key means Kafka's default. So the first files replace all settings, and not only those that they name. The example's
 // 2 records per second would never fill a buffer, so a size that nobody states becomes the usual one, and stays assumed.
 
+import type { Client, ClientRole } from '../../base/kafka/clients.ts'
+import { setClient } from '../../base/scenario/edit/clients.ts'
 import { resetSettings, setReviewRows, setSetting, setTitle } from '../../base/scenario/edit/edit.ts'
 import { inputOf } from '../../base/scenario/inputs/inputs.ts'
 import { componentOf } from '../../base/scenario/labs.ts'
@@ -30,6 +32,19 @@ export function withoutExample({ example: _, ...system }: Scenario): Scenario {
       if (config[component]?.[key] === value) own = setSetting(own, variant, key, undefined)
   }
   return own
+}
+
+/** The targets that say where a client's settings are written. They describe the files of the earlier client. */
+const placesOf = { producer: ['producerFile', 'producerPlace'], consumers: ['consumerFile', 'consumerPlace'] }
+
+/** Gives all variants a client, as its files would. The example's values and a proposal suit the earlier client, so they go. */
+export function withChosenClient(given: Scenario, role: ClientRole, client: Client): Scenario {
+  const { targets = {}, ...system } = given.variants.reduce(
+    (before, _, variant) => setClient(withProposal(before, variant, undefined), variant, role, client),
+    given.example ? withoutExample(given) : given,
+  )
+  const kept = Object.entries(targets).filter(([key]) => !placesOf[role].includes(key))
+  return kept.length > 0 ? { ...system, targets: Object.fromEntries(kept) } : system
 }
 
 /** The usual sizes are at least those of the example, so raising a size to them cannot conflict with one that the user has entered. */

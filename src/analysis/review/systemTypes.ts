@@ -24,8 +24,6 @@ export type SystemDescription = {
   readonly exampleSystem: Scenario
   readonly sizes: readonly Size[]
   sentenceOf(system: Scenario): SentencePart[]
-  /** The settings that the system has outside of its variants. */
-  sharedSettingsOf(system: Scenario): { readonly key: string; readonly value: number }[]
   /** The words before the limit of each wait, by its measure. Together they form a sentence. */
   readonly waitLeads: { readonly [measure: string]: string }
   /** All usual requirements in one phrase. */

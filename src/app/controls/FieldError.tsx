@@ -1,4 +1,7 @@
+import { documentedKeyOf } from '../../base/kafka/settings/nativeKeys.ts'
+import { settingOf } from '../../base/kafka/settings/settings.ts'
 import { inputsOf } from '../../base/scenario/inputs/inputs.ts'
+import { componentOf } from '../../base/scenario/labs.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import { discardInvalidInput, edit } from '../state/edits.ts'
 import { remedyFor } from '../state/lowerOtherSetting.ts'
@@ -26,6 +29,7 @@ export function FieldError({ id, path, showsText }: Props) {
   const problem = useProblem(path)
   const invalid = useAppState((state) => state.draft.invalidInputs[path])
   const scenario = useAppState((state) => invalid && state.draft.scenario)
+  const rejecter = useAppState(({ draft }) => rejecterOf(draft.scenario, path))
   if (problem === undefined) return null
   const remedy = scenario && remedyFor(invalid, scenario)
   return (
@@ -35,7 +39,7 @@ export function FieldError({ id, path, showsText }: Props) {
           “{invalid.text}” is not in use{forField(scenario, path)}.{' '}
         </strong>
       )}
-      {problem.kafka === 'refuses' && !problem.statesRejection && <strong>Kafka rejects this value. </strong>}
+      {problem.kafka === 'refuses' && !problem.statesRejection && <strong>{rejecter} rejects this value. </strong>}
       {problem.what} {problem.hint}{' '}
       {remedy && (
         <>
@@ -60,10 +64,18 @@ export function FieldError({ id, path, showsText }: Props) {
   )
 }
 
+/** Who checks the value at a path: `librdkafka` for one of its settings, and else `Kafka`. */
+function rejecterOf({ variants, world }: Scenario, path: string): string {
+  const [, index, key] = /^variants\.(\d+)\.config\.\w+\.(.+)/.exec(path) ?? []
+  const variant = key && variants.at(Number(index))
+  return (variant && settingOf(variant, key, componentOf(world.workload))?.client) || 'Kafka'
+}
+
 /** ` for delivery.timeout.ms`. Empty if the path is not that of a named input. */
 function forField(scenario: Scenario, path: string): string {
   for (const input of inputsOf(scenario))
     for (const variant of scenario.variants.keys())
-      if (input.path(scenario, variant) === path) return ` for ${input.keyIn?.(scenario, variant) ?? input.label}`
+      if (input.path(scenario, variant) === path)
+        return ` for ${documentedKeyOf(input.keyIn?.(scenario, variant) ?? input.label)}`
   return ''
 }

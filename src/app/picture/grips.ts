@@ -7,10 +7,13 @@ import { variantName } from '../../analysis/results/headline/variantNames.ts'
 import { memoize } from '../../base/core/memoize.ts'
 import { formatCount } from '../../base/core/text/grammar.ts'
 import { settingKeysIn } from '../../base/kafka/settings/form.ts'
+import { documentedKeyOf } from '../../base/kafka/settings/nativeKeys.ts'
+import { settingOf } from '../../base/kafka/settings/settings.ts'
 import type { Input } from '../../base/scenario/inputs/input.ts'
 import { inputOf } from '../../base/scenario/inputs/inputs.ts'
 import { raisedValueOf } from '../../base/scenario/inputs/raisedValue.ts'
 import { settingInput } from '../../base/scenario/inputs/settings.ts'
+import { componentOf } from '../../base/scenario/labs.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import type { Gesture } from '../../drawing/timeline/editGesture.ts'
 import type { GripActions, TimerSetting } from '../../drawing/timeline/grips/actions.ts'
@@ -51,6 +54,12 @@ export function settingIn(scenario: Scenario, variant: number, key: string): Kno
 const rangeOf = ({ range, bounds }: Input): Input['range'] =>
   range ?? (bounds?.unit === 'ms' ? [bounds.min, bounds.max] : undefined)
 
+/** The key of librdkafka for the id of a setting. With any other client, it is the id. */
+function nativeKeyIn({ variants, world }: Scenario, variant: number, id: string): string {
+  const row = settingOf(variants[variant], id, componentOf(world.workload))
+  return row?.client ? row.key : id
+}
+
 function readSetting(scenario: Scenario, variant: number, key: string): KnownSetting | undefined {
   // A frame can come before React has passed on the lanes of a run with fewer variants.
   if (variant >= scenario.variants.length) return undefined
@@ -62,7 +71,9 @@ function readSetting(scenario: Scenario, variant: number, key: string): KnownSet
   const lengths = kernelLengthsOf(scenario, variant, key)
   const range = lengths ? ([1, lengths.length - 1] as const) : input && rangeOf(input)
   if (!input || !range || typeof value !== 'number' || (lengths && value > range[1])) return undefined
-  const ownKey = isSetting ? key : (input.keyIn?.(scenario, variant) ?? key)
+  const ownKey = documentedKeyOf(
+    isSetting ? nativeKeyIn(scenario, variant, key) : (input.keyIn?.(scenario, variant) ?? key),
+  )
   return {
     name: `${ownKey} timer, ${variantName(scenario, variant)}`,
     key: ownKey,

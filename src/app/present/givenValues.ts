@@ -11,14 +11,17 @@ import { measuredPartsOf } from '../../analysis/results/waits/measuredParts.ts'
 import { formatResultDuration } from '../../base/core/text/duration.ts'
 import { capitalize } from '../../base/core/text/grammar.ts'
 import { type Timer, termOf } from '../../base/core/timers.ts'
+import { settingIdOf } from '../../base/kafka/settings/nativeKeys.ts'
 import { describeFaults } from '../../base/scenario/faultTexts.ts'
 import { changedValuesOf } from '../../base/scenario/inputs/changedValues.ts'
+import { clientInput } from '../../base/scenario/inputs/clients.ts'
 import type { Input } from '../../base/scenario/inputs/input.ts'
 import { inputOf, releaseInput } from '../../base/scenario/inputs/inputs.ts'
 import { mainInputsOf } from '../../base/scenario/inputs/mainInputs.ts'
 import { readableValue } from '../../base/scenario/inputs/readableValue.ts'
 import { componentOf } from '../../base/scenario/labs.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
+import { clientRolesOf } from '../../base/scenario/variantClients.ts'
 import { isFaultEnabledIn } from '../../base/scenario/variantWorld.ts'
 import { kernelLengthsOf } from '../picture/kernelTimers.ts'
 
@@ -33,13 +36,14 @@ export function givenValuesOf(run: ShownRun, variants: readonly number[], was?: 
   const edited = was ? changedValuesOf(scenario, was).map(({ id }) => id) : []
   const inputIds = [...new Set([...mainInputsOf(scenario), ...edited, ...differingSettingsOf(scenario, variants)])]
   const timerIds = neededTimersOf(run, variants)
+  const choices = [releaseInput, ...clientRolesOf(scenario).map(clientInput)]
   const ofVariants = variants.map((variant): GivenValue[] => {
     const declared = run.model.timers?.(scenario, variant) ?? []
     const timers = declared.filter(
       ({ id, input = '', absence }) => timerIds.includes(id) || (!absence && inputIds.includes(input)),
     )
     const others = inputIds.filter((id) => !timers.some(({ input }) => input === id))
-    const named = others.flatMap((id) => (id === releaseInput.id ? releaseInput : (inputOf(scenario, id) ?? [])))
+    const named = others.flatMap((id) => choices.find((each) => each.id === id) ?? inputOf(scenario, id) ?? [])
     // A setting can be in the list twice, by its old and its new key.
     const inputs = named.filter(({ label }, n) => named.findIndex((each) => each.label === label) === n)
     return [
@@ -99,10 +103,13 @@ function holdingTimersOf({ model, scenario, variants }: ShownRun, variant: numbe
   )
 }
 
-/** The keys that the variants set to different values. */
+/** The ids of the settings that the variants set to different values. */
 function differingSettingsOf({ variants: all, world }: Scenario, variants: readonly number[]): string[] {
   const configs = variants.map((variant) => all[variant].config[componentOf(world.workload)] ?? {})
-  return configs.flatMap(Object.keys).filter((key) => configs.some((config) => config[key] !== configs[0][key]))
+  return configs
+    .flatMap(Object.keys)
+    .filter((key) => configs.some((config) => config[key] !== configs[0][key]))
+    .map(settingIdOf)
 }
 
 function textOf(scenario: Scenario, variant: number, input: Input | undefined): string | undefined {

@@ -46,7 +46,7 @@ export function BeforeAndAfter({ close }: { readonly close: () => void }) {
       ? `Replaces the variant “${variantName(scenario, result.removed)}”`
       : scenario.variants.length > 1 && `For “${variantName(scenario, variant)}”`
   return (
-    <button type="button" className="before-and-after" disabled={!result} onClick={compare}>
+    <button type="button" className="with-note" disabled={!result} onClick={compare}>
       Before and after my changes {note && <small>{note}</small>}
     </button>
   )

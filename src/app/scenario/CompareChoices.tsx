@@ -4,10 +4,11 @@ import { showField } from '../controls/focus.ts'
 import { edit } from '../state/edits.ts'
 import { useAppState } from '../state/state.ts'
 import { BeforeAndAfter } from './BeforeAndAfter.tsx'
+import { ClientChoices } from './ClientChoices.tsx'
 import { canSplit, splitInput, useShownInputs } from './inputs/shownInputs.ts'
 import ReleaseChoices from './ReleaseChoices.tsx'
 
-/** The contents of the Compare menu: the earlier values, another value of an input, or another release. */
+/** The contents of the Compare menu: the earlier values, another value of an input, another client or another release. */
 export default function CompareChoices({ close }: { readonly close: () => void }) {
   const scenario = useAppState((state) => state.draft.scenario)
   const splittable = useShownInputs().filter((shown) => canSplit(shown, scenario))
@@ -33,6 +34,7 @@ export default function CompareChoices({ close }: { readonly close: () => void }
           {input.label}
         </button>
       ))}
+      <ClientChoices close={close} />
       <h3>Another release</h3>
       {scenario.variants.length < limits.variants ? (
         <ReleaseChoices add={addRelease} />

@@ -2,6 +2,7 @@
 
 import { describeReleaseBasis } from '../../analysis/results/notes/releaseBasis.ts'
 import { listedRelease } from '../../base/kafka/releases.ts'
+import { setClient } from '../../base/scenario/edit/clients.ts'
 import { setKafkaRelease, setVariantName } from '../../base/scenario/edit/edit.ts'
 import { labOf } from '../../base/scenario/labs.ts'
 import { limits } from '../../base/scenario/limits.ts'
@@ -12,6 +13,7 @@ import { typingIn } from '../../drawing/timeline/editGesture.ts'
 import { Row } from '../controls/Row.tsx'
 import { edit, endGesture } from '../state/edits.ts'
 import { useAppState } from '../state/state.ts'
+import { ClientPickers } from './ClientPickers.tsx'
 import { useReleaseNotes } from './useReleaseNotes.ts'
 import { VersionField } from './VersionField.tsx'
 
@@ -91,6 +93,17 @@ export function TypedRelease({ variant, index }: VariantProps) {
   )
 }
 
+export function VariantClients({ variant, index }: VariantProps) {
+  const scenario = useAppState((state) => state.draft.scenario)
+  return (
+    <ClientPickers
+      {...{ scenario, variant }}
+      suffix={` of variant ${index + 1}`}
+      onChoose={(role, client) => edit((before) => setClient(before, index, role, client))}
+    />
+  )
+}
+
 export default function VariantMenuFields({ variant, index }: VariantProps) {
   return (
     <div className="variant-fields">
@@ -98,6 +111,7 @@ export default function VariantMenuFields({ variant, index }: VariantProps) {
         <ReleasePicker variant={variant} index={index} />
       </Row>
       <TypedRelease variant={variant} index={index} />
+      <VariantClients variant={variant} index={index} />
       <Row name="Name">
         <NameField variant={variant} index={index} />
       </Row>

@@ -2,6 +2,7 @@
 
 import type { Kernel } from '../../base/kafka/kernel/types.ts'
 import { settingKeysIn } from '../../base/kafka/settings/form.ts'
+import { nativeKeyOf } from '../../base/kafka/settings/nativeKeys.ts'
 import { settingOf, settingPath } from '../../base/kafka/settings/settings.ts'
 import { renameOutdatedVariants } from '../../base/scenario/edit/variantNames.ts'
 import { withSourcePreset } from '../../base/scenario/findPreset.ts'
@@ -80,12 +81,15 @@ function remainingInvalidInputs({ scenario: before, invalidInputs }: Draft, afte
   return gone.reduce(withoutInvalidInput, invalidInputs)
 }
 
-/** The settings that have no field, because the variant's release lacks them. */
+/** The settings that have no field, because the variant's release or client lacks them. */
 function missingSettingPaths(scenario: Scenario): string[] {
   const component = componentOf(scenario.world.workload)
   const settings = settingKeysIn(scenario)
-  return scenario.variants.flatMap(({ kafka }, index) =>
-    settings.filter((key) => !settingOf(kafka, key, component)).map((key) => settingPath(index, key, component)),
+  const keys = [...new Set([...settings, ...settings.map(nativeKeyOf)])]
+  return scenario.variants.flatMap((variant, index) =>
+    keys
+      .filter((key) => settingOf(variant, key, component)?.key !== key)
+      .map((key) => settingPath(index, key, component)),
   )
 }
 

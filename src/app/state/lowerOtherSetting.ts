@@ -1,6 +1,7 @@
 // Kafka rejects some timeouts that are shorter than another setting. This finds the second edit that makes one valid.
 
 import { parseTypedNumber } from '../../base/core/text/typedNumber.ts'
+import { documentedKeyOf } from '../../base/kafka/settings/nativeKeys.ts'
 import { formatInputValue } from '../../base/scenario/inputs/input.ts'
 import { inputOf } from '../../base/scenario/inputs/inputs.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
@@ -29,7 +30,10 @@ export function remedyFor(
       const variants = candidates.filter((variant) => Number(input?.get(scenario, variant)) > value)
       const apply: ScenarioEdit = (before) => input?.set(before, variants, value) ?? before
       if (input && variants.length > 0 && retry(apply(scenario)))
-        return { label: `Also lower ${key} to ${formatInputValue(input, value)}`, apply }
+        return {
+          label: `Also lower ${documentedKeyOf(input.keyIn?.(scenario, variants[0]) ?? key)} to ${formatInputValue(input, value)}`,
+          apply,
+        }
     }
   }
   return undefined

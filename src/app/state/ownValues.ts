@@ -13,12 +13,15 @@ import { formatDecimal } from '../../base/core/text/number.ts'
 import { releaseName } from '../../base/kafka/releases.ts'
 import { consumerKey } from '../../base/kafka/settings/consumerKeys.ts'
 import { settingKeys } from '../../base/kafka/settings/form.ts'
+import { documentedKeyOf } from '../../base/kafka/settings/nativeKeys.ts'
+import { settingOf } from '../../base/kafka/settings/settings.ts'
 import type { Value } from '../../base/kafka/settings/types.ts'
 import { configRejectionsOf } from '../../base/scenario/configRejections.ts'
 import { DEFAULT_FILE_RELEASE } from '../../base/scenario/file/defaults.ts'
 import { basePresetOf } from '../../base/scenario/findPreset.ts'
+import { clientInputIds } from '../../base/scenario/inputs/clients.ts'
 import { formatInputValue, type Input, parseInput } from '../../base/scenario/inputs/input.ts'
-import { inputsOf, setInput, variableInputsOf } from '../../base/scenario/inputs/inputs.ts'
+import { setInput, variableInputsOf } from '../../base/scenario/inputs/inputs.ts'
 import { componentOf, labOf } from '../../base/scenario/labs.ts'
 import { parse } from '../../base/scenario/parse/parse.ts'
 import type { Preset } from '../../base/scenario/preset.ts'
@@ -57,11 +60,13 @@ export function withOwnValues(preset: Preset, from: Scenario, model: LabModel): 
 /** The inputs that belong to a question, and not to a system. The rate stands for the time between records. */
 const OF_QUESTION = /^(fault\.|call\.|(seed|until|firstBroker|inOrder|start|order|recordEvery)$)/
 
-/** The release is first, because it decides which settings exist. */
+/** The release and the clients. They are first, because they decide which settings exist. */
+const CHOICES: readonly string[] = ['kafka', ...Object.values(clientInputIds)]
+
 const systemInputsOf = (scenario: Scenario): Input[] =>
   variableInputsOf(scenario)
     .filter(({ id, isImplied }) => !OF_QUESTION.test(id) && (!isImplied || id === 'rate'))
-    .sort((a, b) => Number(b.id === 'kafka') - Number(a.id === 'kafka'))
+    .sort((a, b) => Number(CHOICES.includes(b.id)) - Number(CHOICES.includes(a.id)))
 
 function nameOf({ id }: Input, scenario: Scenario): string {
   const { host } = labOf(scenario)
@@ -72,13 +77,15 @@ function nameOf({ id }: Input, scenario: Scenario): string {
 
 /** The value of an input as the scenario states it. A setting at its default has none, because that follows the release. */
 function statedValue(scenario: Scenario, id: string, variant: number): Value | undefined {
-  if (id === 'kafka') return scenario.variants[variant].kafka
+  const [own, component] = [scenario.variants[variant], componentOf(scenario.world.workload)]
   return settingKeys.includes(id)
-    ? scenario.variants[variant].config[componentOf(scenario.world.workload)]?.[id]
+    ? own.config[component]?.[settingOf(own, id, component)?.key ?? id]
     : inputsById(scenario).get(id)?.get(scenario, variant)
 }
 
-const inputsById = memoize((scenario: Scenario) => new Map(inputsOf(scenario).map((input) => [input.id, input])))
+const inputsById = memoize(
+  (scenario: Scenario) => new Map(variableInputsOf(scenario).map((input) => [input.id, input])),
+)
 
 const statedValues = (scenario: Scenario, id: string): (Value | undefined)[] =>
   scenario.variants.map((_, variant) => statedValue(scenario, id, variant))
@@ -106,10 +113,10 @@ function ownValuesOf(scenario: Scenario): OwnValue[] {
       edited[n] < 0 && isFilledIn && SIZES.includes(name) ? editedVariant(scenario, blank, input.id) : edited[n]
     const value = variant < 0 ? undefined : input.get(scenario, variant)
     // An input that appears with an edit, such as the coordinator with the first consumer, was not edited itself.
-    const isNew = !settingKeys.includes(input.id) && input.id !== 'kafka' && !inputsById(original).has(input.id)
+    const isNew = !settingKeys.includes(input.id) && !inputsById(original).has(input.id)
     return value === undefined || (isNew && isUsual(input, scenario, value))
       ? []
-      : { name, value, text: textOf(input, value) }
+      : { name, value, text: textOf(input, value, scenario, variant) }
   })
 }
 
@@ -117,8 +124,10 @@ function ownValuesOf(scenario: Scenario): OwnValue[] {
 const isUsual = (input: Input, scenario: Scenario, value: Value): boolean =>
   input.get(input.set(scenario, [0], undefined), 0) === value
 
-function textOf(input: Input, value: Value): string {
+function textOf(input: Input, value: Value, scenario: Scenario, variant: number): string {
   if (input.id === 'kafka') return releaseName(String(value))
+  const row = settingOf(scenario.variants[variant], input.id, componentOf(scenario.world.workload))
+  if (row?.client) return `${documentedKeyOf(row.key)}=${input.writtenIn?.(scenario, variant, value) ?? value}`
   if (input.keyIn) return `${input.id}=${value}`
   const label = lowerFirst(input.label)
   if (input.bounds?.unit === '/s') return `${formatDecimal(Number(value))} ${label}`

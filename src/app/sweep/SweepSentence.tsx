@@ -2,6 +2,7 @@ import { useMemo, useState } from 'react'
 import { measuresBySeverity } from '../../analysis/results/measures.ts'
 import { formatAxis, formatValues, parseAxis, splitAxis, usualAxisOf } from '../../analysis/sweep/axis.ts'
 import { headlineMeasureOf } from '../../analysis/sweep/curve.ts'
+import { documentedKeyOf } from '../../base/kafka/settings/nativeKeys.ts'
 import { setMeasure } from '../../base/scenario/edit/edit.ts'
 import type { Input } from '../../base/scenario/inputs/input.ts'
 import { labOf } from '../../base/scenario/labs.ts'
@@ -76,6 +77,8 @@ function AxisFields({ scenario, inputs, texts, problems, index }: AxisProps) {
   const parsed = parseAxis(text, scenario, '')
   const axis = 'value' in parsed ? parsed.value : undefined
   const isAmbiguous = (label: string): boolean => inputs.filter((each) => each.label === label).length > 1
+  const keyOf = ({ id: own, keyIn }: Input): string =>
+    scenario.variants.every(({ clients }) => clients) ? documentedKeyOf(keyIn?.(scenario, 0) ?? own) : own
   const choose = (chosen: string): void => {
     const input = inputs.find((each) => each.id === chosen)
     if (input) setEntry('vary', texts, index, usualText(input, scenario))
@@ -95,7 +98,7 @@ function AxisFields({ scenario, inputs, texts, problems, index }: AxisProps) {
           <Select
             label={`Input ${index + 1}`}
             value={axis?.input.id ?? id}
-            options={inputs.map((each) => [each.id, isAmbiguous(each.label) ? each.id : each.label])}
+            options={inputs.map((each) => [each.id, isAmbiguous(each.label) ? keyOf(each) : each.label])}
             onChoose={choose}
           />
         </>

@@ -47,7 +47,9 @@ function lastMovedIn(state: AppState, inputs: readonly Input[]): Input | undefin
     if (!isEqual([before.vary, before.requirements], [after.vary, after.requirements])) return undefined
     if (before.variants.length !== after.variants.length || !hasSameParts(before, draft.scenario)) return undefined
     const variants = [...after.variants.keys()]
-    if (variants.some((each) => before.variants[each].kafka !== after.variants[each].kafka)) continue
+    // Another release or client brings other defaults, which nobody has moved.
+    const [was, is] = [before, after].map((each) => each.variants.map(({ kafka, clients }) => [kafka, clients]))
+    if (!isEqual(was, is)) continue
     const moved = inputs.find(
       ({ id, get }) => id !== 'until' && variants.some((each) => get(before, each) !== get(after, each)),
     )

@@ -68,6 +68,17 @@ export const answers: PresetAnswers = {
       text: 'After a freeze, the producer needs both: its request must time out, and the cluster must elect another leader.',
     },
   ],
+  'java-or-librdkafka': [
+    {
+      when: [
+        'v1.outage > v1.request.timeout.ms',
+        'v1.request.timeout.ms > v1.leaderless',
+        'v2.outage > v2.request.timeout.ms',
+        'v2.request.timeout.ms > v2.leaderless',
+      ],
+      text: 'The leader moves, but Java waits for request.timeout.ms, and librdkafka for socket.timeout.ms.',
+    },
+  ],
   'killed-or-shut-down': [
     {
       when: ['v1.expired > 0', 'v1.outage > v2.outage + 1 s', 'v2.expired = 0', 'v2.leaderless = 0'],

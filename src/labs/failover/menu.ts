@@ -92,6 +92,7 @@ export const failoverGroups: PresetGroups = {
     'killed-or-frozen',
     'killed-or-shut-down',
     'follower-fails',
+    'java-or-librdkafka',
     'broker-rolling-restart',
     'paused-leader-truncates',
     'failover-duplicates',

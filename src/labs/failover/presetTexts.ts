@@ -41,6 +41,22 @@ export const presetTexts: PresetTexts = {
     background:
       'The controller replaces both leaders after the same time. The host of a killed broker resets its connections, so the producer asks for metadata until there is a new leader. A frozen broker keeps its connections open. Nothing tells the producer of the election, and it waits for request.timeout.ms.',
   },
+  'java-or-librdkafka': {
+    problem: WRITES_STOP,
+    keywords: [
+      'confluent-kafka',
+      'Python',
+      'Go',
+      '.NET',
+      'node-rdkafka',
+      'rust-rdkafka',
+      'kcat',
+      'socket.timeout.ms',
+      'Timed out ProduceRequest in flight',
+    ],
+    background:
+      'Confluent’s Python, Go and .NET clients use librdkafka. A frozen broker keeps its connections open, so each client waits until its request times out. The Java client’s limit is request.timeout.ms, and that of librdkafka is socket.timeout.ms. In librdkafka, request.timeout.ms only limits how long a leader waits for its followers.',
+  },
   'killed-or-shut-down': {
     problem: WRITES_STOP,
     keywords: [...fencingLogs, 'kill -9', 'OOM killed', 'terminationGracePeriodSeconds'],

@@ -79,6 +79,21 @@ export const failoverPresets: readonly Preset[] = [
     variants: oneFaultEach('a crash', 'a freeze'),
   }),
   failoverPreset({
+    id: 'java-or-librdkafka',
+    link: 'librdkafka',
+    title: 'A frozen leader with Java and with librdkafka',
+    question: 'The leader freezes. How long does each client wait with its defaults?',
+    picture: { measure: 'outage', timers: ['broker-session', 'request'] },
+    sliders: [REQUEST, keys.session],
+    inputs: ['rate', keys.session, REQUEST, 'partitions'],
+    until: 72_000,
+    world: worldWith([fault('pause', 0)]),
+    variants: [
+      variant('Java'),
+      { ...variant('librdkafka'), clients: { producer: 'librdkafka', consumers: 'librdkafka' } },
+    ],
+  }),
+  failoverPreset({
     id: 'killed-or-shut-down',
     link: 'killed',
     title: 'A killed leader and a controlled shutdown',

@@ -9,6 +9,7 @@ import {
   type ThingsToTry,
   untilKnown,
 } from '../../analysis/learn/thingToTry.ts'
+import { ACK_TIMEOUT_KEY } from '../../base/kafka/settings/nativeKeys.ts'
 import { keys } from './scenario/settingKeys.ts'
 
 const REQUEST = 'request.timeout.ms'
@@ -26,6 +27,20 @@ export const thingsToTry: ThingsToTry = {
       apply: set(REQUEST, 10_000),
       outcome: 'The producer leaves the frozen leader sooner, and writes stop for {v2.outage}.',
       expected: ['v2.outage < 15 s'],
+    },
+  ],
+  'java-or-librdkafka': [
+    {
+      action: 'Set librdkafka’s request.timeout.ms=10000',
+      apply: set(ACK_TIMEOUT_KEY, 10_000, [2]),
+      outcome: 'Writes still stop for {v2.outage}. The leader applies this limit, and it is frozen.',
+      expected: ['v2.outage > 55 s'],
+    },
+    {
+      action: 'Set socket.timeout.ms=10000',
+      apply: set(REQUEST, 10_000, [2]),
+      outcome: 'librdkafka leaves the frozen leader sooner, and writes stop for {v2.outage}.',
+      expected: ['v2.outage < 25 s'],
     },
   ],
   'killed-or-shut-down': [

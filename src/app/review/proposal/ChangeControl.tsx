@@ -39,14 +39,13 @@ export const formatSetting = (system: Scenario, input: Input, value: Value): str
 
 /** One change: today's value and the proposed one, its control, its configuration lines, and a Keep or Remove button. */
 export function ChangeControl({ entry, target, proposed, onEdit, onKeep, onRemove, children }: Props) {
-  const { input, from, given, to } = entry.step
+  const { input, from, to } = entry.step
   const errorId = useId()
   const path = pathOf(target.variant, input.id)
   const rejected = useAppState((state) => state.draft.invalidInputs[path]?.text)
   const name = nameOfSetting(proposed, input)
   const label = `Proposed: ${name}`
-  // `given` is today's value as the user wrote it, if the simulation uses a shorter one.
-  const today = withNonBreakingSpaces(formatSetting(proposed, input, given ?? from))
+  const today = withNonBreakingSpaces(formatSetting(proposed, input, from))
   const range = sliderRangeOf(input)
   const propose = (text: string, kind: 'drag' | 'typing' = 'typing'): void => {
     onEdit()

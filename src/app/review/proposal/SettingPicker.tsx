@@ -1,13 +1,13 @@
 import { type KeyboardEvent, useMemo, useState } from 'react'
 import { ownerOf, realKeyOf } from '../../../analysis/results/applied.ts'
-import { settingKeys } from '../../../base/kafka/settings/form.ts'
+import { settingIdOf } from '../../../base/kafka/settings/nativeKeys.ts'
 import type { Input } from '../../../base/scenario/inputs/input.ts'
 import { partOf } from '../../../base/scenario/labs.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { focusUnlessTouch } from '../../controls/focus.ts'
 import { Menu } from '../../controls/Menu.tsx'
 import { DottedName } from '../../controls/RichTextView.tsx'
-import { drawerInputsOf } from '../../scenario/drawer/groups.ts'
+import { drawerInputsOf, isSettingInput } from '../../scenario/drawer/groups.ts'
 import { findInputs } from '../../scenario/drawer/search.ts'
 import { formatSetting, nameOfSetting } from './ChangeControl.tsx'
 
@@ -27,7 +27,7 @@ export const SettingPicker = ({ system, onPick }: Props) => (
         system={system}
         onPick={(id) => {
           close()
-          onPick(id)
+          onPick(settingIdOf(id))
         }}
       />
     )}
@@ -40,9 +40,9 @@ function settingsOf(system: Scenario): Input[] {
     partOf(system.lab, 'model')
       .timers?.(system, 0)
       .map(({ input }) => input) ?? []
-  const rankOf = ({ id }: Input): number => [timed.includes(id), settingKeys.includes(id), true].indexOf(true)
+  const rankOf = (input: Input): number => [timed.includes(input.id), isSettingInput(input), true].indexOf(true)
   return drawerInputsOf(system)
-    .filter((input) => input.keyIn?.(system, 0) !== undefined && ownerOf(system, input.id) !== 'design')
+    .filter((input) => input.keyIn?.(system, 0) !== undefined && ownerOf(system, settingIdOf(input.id)) !== 'design')
     .sort((a, b) => rankOf(a) - rankOf(b))
 }
 
@@ -80,7 +80,7 @@ function Search({ system, onPick }: Props) {
       <div>
         {found.map((input) => (
           <button key={input.id} type="button" onClick={() => onPick(input.id)}>
-            <span>{nameOfSetting(system, input)}</span>{' '}
+            <span>{nameOfSetting(system, { ...input, id: settingIdOf(input.id) })}</span>{' '}
             <span className="earlier">
               {formatSetting(system, input, input.get(system, 0) ?? input.whenEmpty ?? '')}
             </span>{' '}

@@ -3,7 +3,6 @@
 import { keyInForce } from '../../../analysis/causes/changes.ts'
 import type { Advice } from '../../../analysis/results/analysis.ts'
 import { appliedOf, type Step } from '../../../analysis/results/applied.ts'
-import { unshortenedValueOf } from '../../../analysis/results/notes/socketTimeout.ts'
 import type { Proposal } from '../../../analysis/review/proposal.ts'
 import type { Input } from '../../../base/scenario/inputs/input.ts'
 import { inputOf, variableInputsOf } from '../../../base/scenario/inputs/inputs.ts'
@@ -37,8 +36,7 @@ export function entriesOf(ids: readonly string[], { today, proposed, proposal, a
     const from = input?.get(today, 0) ?? input?.whenEmpty ?? 'not set'
     const value = proposal.find((each) => each.id === id)?.value
     if (!input) return []
-    const given = unshortenedValueOf(today, id)
-    const step = { input, id: keyInForce(proposed, input), from, to: value ?? given ?? from, ...(given && { given }) }
+    const step = { input, id: keyInForce(proposed, input), from, to: value ?? from }
     return { step, isProposed: value !== undefined, advice: undefined }
   })
 }

@@ -1,7 +1,7 @@
 import { useRef } from 'react'
 import { variantName } from '../../../analysis/results/headline/variantNames.ts'
-import { labReviewOf } from '../../../analysis/review/rows.ts'
 import { formatCount } from '../../../base/core/text/grammar.ts'
+import { documentedKeyOf } from '../../../base/kafka/settings/nativeKeys.ts'
 import { setSetting } from '../../../base/scenario/edit/edit.ts'
 import { componentOf } from '../../../base/scenario/labs.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
@@ -28,13 +28,11 @@ export function OwnSettings({ system }: Props) {
   )
 }
 
-/** A setting that all variants share has no `variant`, and no Remove button. */
-function settingsOf(system: Scenario): { key: string; value: unknown; variant?: number }[] {
+function settingsOf(system: Scenario): { key: string; value: unknown; variant: number }[] {
   const component = componentOf(system.world.workload)
-  const ofVariants = system.variants.flatMap(({ config }, variant) =>
+  return system.variants.flatMap(({ config }, variant) =>
     Object.entries(config[component] ?? {}).map(([key, value]) => ({ key, value, variant })),
   )
-  return [...ofVariants, ...labReviewOf(system).sharedSettingsOf(system)]
 }
 
 function SettingList({ system, close }: Props & { close(): void }) {
@@ -51,24 +49,22 @@ function SettingList({ system, close }: Props & { close(): void }) {
           <li key={`${variant} ${key}`}>
             <span>
               <code>
-                <DottedName text={`${key}=${value}`} />
+                <DottedName text={`${documentedKeyOf(key)}=${value}`} />
               </code>
-              {variant !== undefined && system.variants.length > 1 && <small>{variantName(system, variant)}</small>}
+              {system.variants.length > 1 && <small>{variantName(system, variant)}</small>}
             </span>
-            {variant !== undefined && (
-              <button
-                type="button"
-                className="icon bare"
-                aria-label={`Remove ${key}`}
-                title="Use the default"
-                onClick={() => {
-                  goToNext(n)
-                  edit((before) => setSetting(before, variant, key, undefined))
-                }}
-              >
-                <Icon name="remove" />
-              </button>
-            )}
+            <button
+              type="button"
+              className="icon bare"
+              aria-label={`Remove ${documentedKeyOf(key)}`}
+              title="Use the default"
+              onClick={() => {
+                goToNext(n)
+                edit((before) => setSetting(before, variant, key, undefined))
+              }}
+            >
+              <Icon name="remove" />
+            </button>
           </li>
         ))}
       </ul>

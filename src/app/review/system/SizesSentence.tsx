@@ -8,9 +8,9 @@ import type { Input } from '../../../base/scenario/inputs/input.ts'
 import { inputOf } from '../../../base/scenario/inputs/inputs.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { Field } from '../../controls/Field.tsx'
-import { Menu } from '../../controls/Menu.tsx'
 import { ReleasePicker } from '../../scenario/VariantFields.tsx'
 import { applyNamedInput } from '../../state/typing.ts'
+import { Clients } from './Clients.tsx'
 import { errorIdOf, InlineValue } from './InlineValue.tsx'
 import { OwnSettings } from './OwnSettings.tsx'
 
@@ -26,7 +26,7 @@ export function SizesSentence({ system, onPaste }: Props) {
   const assumed = system.example ? [] : assumedIdsOf(system)
   const viewOf = (part: Exclude<SentencePart, string>) => {
     if (part.kind === 'release') return <Releases system={system} isAssumed={assumed.includes(RELEASE)} />
-    if (part.kind === 'clients') return <Clients name={part.name} onPaste={onPaste} />
+    if (part.kind === 'clients') return <Clients system={system} name={part.name} onPaste={onPaste} />
     return <SizeField system={system} size={part.size} isAssumed={assumed.includes(part.size.id)} />
   }
   const parts = labReviewOf(system).sentenceOf(system)
@@ -86,22 +86,3 @@ function SizeField({ system, size, isAssumed }: ValueProps & { readonly size: Si
     </InlineValue>
   )
 }
-
-const Clients = ({ name, onPaste }: Pick<Props, 'onPaste'> & { readonly name: string }) => (
-  <Menu label={`${name} clients`} button={name} className="system-value" align="start">
-    {(close) => (
-      <>
-        <p>Each client library has its own keys and defaults, so the review takes it from your files.</p>
-        <button
-          type="button"
-          onClick={() => {
-            close()
-            onPaste()
-          }}
-        >
-          Paste the files of your clients
-        </button>
-      </>
-    )}
-  </Menu>
-)

@@ -1,11 +1,13 @@
 import { groupBy } from '../../../base/core/groupBy.ts'
 import { formatList } from '../../../base/core/text/grammar.ts'
+import { LIBRDKAFKA_NAME, usesLibrdkafka } from '../../../base/kafka/clients.ts'
 import { defaultKernelOf } from '../../../base/kafka/kernel/releases.ts'
 import { sysctlNames, sysctls, sysctlsOf } from '../../../base/kafka/kernel/sysctls.ts'
 import { releaseName } from '../../../base/kafka/releases.ts'
-import { describeAvailability, settingKeys } from '../../../base/kafka/settings/form.ts'
+import { describeAvailability } from '../../../base/kafka/settings/form.ts'
 import { validateWithMessages } from '../../../base/kafka/settings/messages.ts'
-import { settingOf } from '../../../base/kafka/settings/settings.ts'
+import { documentedKeyOf, settingIdOf } from '../../../base/kafka/settings/nativeKeys.ts'
+import { roleOfSetting, settingOf } from '../../../base/kafka/settings/settings.ts'
 import { settingText } from '../../../base/kafka/settings/texts.ts'
 import { setSetting } from '../../../base/scenario/edit/edit.ts'
 import type { Input } from '../../../base/scenario/inputs/input.ts'
@@ -25,6 +27,8 @@ import { openModeledDialog } from '../../state/modeledDialog.ts'
 import { applyNamedInput } from '../../state/typing.ts'
 import type { Groups } from '../inputs/layout.ts'
 import { canSplit, joinInput, splitInput } from '../inputs/shownInputs.ts'
+import { shownKeyIn } from '../inputs/shownKeys.ts'
+import { isSettingInput } from './groups.ts'
 import { marksOf } from './InputMessages.tsx'
 import { TimerFacts } from './TimerFacts.tsx'
 
@@ -43,7 +47,7 @@ export function InputDetails({ input, scenario, groups, labelOf, onEdited, onJoi
   const { range, bounds } = input
   const [[first]] = groups
   const value = input.get(scenario, first)
-  const isSetting = settingKeys.includes(input.id)
+  const isSetting = isSettingInput(input)
   const join = (): void => {
     focusField(input.path(scenario, first))
     onJoined()
@@ -94,8 +98,8 @@ export function InputDetails({ input, scenario, groups, labelOf, onEdited, onJoi
           <button
             type="button"
             className="link"
-            aria-label={`What is modeled: ${input.id}`}
-            onClick={() => openModeledDialog(input.id)}
+            aria-label={`What is modeled: ${settingIdOf(input.id)}`}
+            onClick={() => openModeledDialog(settingIdOf(input.id))}
           >
             What is modeled
           </button>
@@ -113,38 +117,29 @@ type SettingProps = Pick<Props, 'input' | 'scenario'> & { readonly variants: rea
 const keyOf = (input: Input, scenario: Scenario, variant: number): string =>
   input.keyIn?.(scenario, variant) ?? input.id
 
-/** A setting's help, defaults, range and source, the releases that lack it, and Kafka's remarks on its value. */
+/** A setting's facts in each client, the releases and clients that lack it, and the remarks on its value. */
 function SettingFacts({ input, scenario, variants }: SettingProps) {
   const component = componentOf(scenario.world.workload)
-  const rows = variants.flatMap((variant) => {
-    const { kafka } = scenario.variants[variant]
-    const row = settingOf(kafka, keyOf(input, scenario, variant), component)
-    return row ? { release: releaseName(kafka), row } : []
-  })
-  const { row } = rows[rows.length - 1]
-  const text = settingText(row.key, component)
+  const rowIn = (variant: number) => settingOf(scenario.variants[variant], keyOf(input, scenario, variant), component)
+  const byClient = [...groupBy(variants, (variant) => rowIn(variant)?.client).values()]
+  const [id, role] = [settingIdOf(input.id), roleOfSetting(settingIdOf(input.id), component)]
+  const key = rowIn(variants[variants.length - 1])?.key ?? id
   const lacking = scenario.variants.filter(
-    ({ kafka }, variant) => !variants.includes(variant) && !settingOf(kafka, row.key, component),
+    (each, variant) => !variants.includes(variant) && !settingOf(each, settingIdOf(key), component),
   )
-  const listOf = (releases: readonly string[]): string => formatList([...new Set(releases)])
-  const defaults = [...groupBy(rows, (each) => each.row.default)].map(
-    ([value, same]) => `Default of ${listOf(same.map(({ release }) => release))}: ${readableValue(input, value)}.`,
-  )
+  const releases = lacking.flatMap((each) => (role && usesLibrdkafka(each, role) ? [] : releaseName(each.kafka)))
   const remarks = variants.flatMap((variant) => remarksOn(scenario, variant, keyOf(input, scenario, variant)))
   return (
     <>
-      <p>{text?.help}</p>
-      <TimerFacts {...{ input, scenario }} variant={variants[variants.length - 1]} />
-      <p className="quiet">
-        {defaults.join(' ')} {input.bounds?.unit === 'ms' && 'Kafka counts it in ms.'} {rangeHint(row)}{' '}
-        {text && <span>Source: {text.source}.</span>}
-        {text?.leavesOut && <span className="leaves-out"> Not modeled: {text.leavesOut}</span>}
-      </p>
-      {lacking.length > 0 && (
+      {byClient.map((same) => (
+        <ClientFacts key={same[0]} {...{ input, scenario }} variants={same} namesKey={byClient.length > 1} />
+      ))}
+      {releases.length > 0 && (
         <p className="quiet">
-          Not in {listOf(lacking.map(({ kafka }) => releaseName(kafka)))} ({describeAvailability(row.key, component)}).
+          Not in {listOf(releases)} ({describeAvailability(key, component)}).
         </p>
       )}
+      {releases.length < lacking.length && <p className="quiet">Not in {LIBRDKAFKA_NAME}.</p>}
       {[...new Set([...remarks, ...marksOf(input, variants, scenario).map((mark) => mark.text)])].map((remark) => (
         <p key={remark} className="value-note">
           {remark}
@@ -154,16 +149,52 @@ function SettingFacts({ input, scenario, variants }: SettingProps) {
   )
 }
 
+const listOf = (releases: readonly string[]): string => formatList([...new Set(releases)])
+
+/** A setting's help, defaults, range and source in variants that have the same client. */
+function ClientFacts({ input, scenario, variants, namesKey }: SettingProps & { readonly namesKey: boolean }) {
+  const component = componentOf(scenario.world.workload)
+  const rows = variants.flatMap((variant) => {
+    const own = scenario.variants[variant]
+    const row = settingOf(own, keyOf(input, scenario, variant), component)
+    return row ? { release: row.client ? LIBRDKAFKA_NAME : releaseName(own.kafka), row, variant } : []
+  })
+  const { row, variant } = rows[rows.length - 1]
+  const text = settingText(row.key, component, scenario.variants[variant])
+  const defaults = [...groupBy(rows, (each) => each.row.default)].map(
+    ([value, same]) => `Default of ${listOf(same.map(({ release }) => release))}: ${readableValue(input, value)}.`,
+  )
+  return (
+    <>
+      <p>
+        {namesKey && (
+          <b>
+            {row.client ?? 'Java'}, <DottedName text={shownKeyIn(input, scenario, variant) ?? ''} />:{' '}
+          </b>
+        )}
+        {text?.help}
+      </p>
+      <TimerFacts {...{ input, scenario, variant }} />
+      <p className="quiet">
+        {defaults.join(' ')} {input.bounds?.unit === 'ms' && `${row.client ?? 'Kafka'} counts it in ms.`}{' '}
+        {rangeHint(row)} {text && <span>Source: {text.source}.</span>}
+        {text?.leavesOut && <span className="leaves-out"> Not modeled: {text.leavesOut}</span>}
+      </p>
+    </>
+  )
+}
+
 /** Kafka's messages for a setting that it accepts, and for the other settings that it affects. */
 function remarksOn({ variants, world }: Scenario, variant: number, name: string): string[] {
   const component = componentOf(world.workload)
-  const { kafka, config } = variants[variant]
-  const fields = validateWithMessages(kafka, config[component] ?? {}, component).fields.filter(
-    ({ says, verdict }) => says !== '' && verdict !== 'rejected',
-  )
+  const fields = validateWithMessages(
+    variants[variant],
+    variants[variant].config[component] ?? {},
+    component,
+  ).fields.filter(({ says, verdict }) => says !== '' && verdict !== 'rejected')
   const own = fields.filter(({ key }) => key === name).map(({ says }) => says)
   const others = fields.filter(({ says, rule }) => rule && !own.includes(says) && mentionsSetting(says, name))
-  return [...own, ...others.map(({ key, says }) => `${key}: ${says}`)]
+  return [...own, ...others.map(({ key, says }) => `${documentedKeyOf(key)}: ${says}`)]
 }
 
 /** The edit that restores Kafka's or the kernel's default. Undefined if these variants have it, or if the input has none. */

@@ -1,6 +1,5 @@
 import { formatVariants } from '../../../analysis/results/headline/variantNames.ts'
 import type { SettingMark } from '../../../analysis/results/labModel.ts'
-import { settingKeys } from '../../../base/kafka/settings/form.ts'
 import type { Value } from '../../../base/kafka/settings/types.ts'
 import { effectiveValueOf } from '../../../base/kafka/settings/validation.ts'
 import { formatInputValue, type Input } from '../../../base/scenario/inputs/input.ts'
@@ -12,6 +11,7 @@ import { focusField } from '../../controls/focus.ts'
 import { appState, useAppState } from '../../state/state.ts'
 import { capOf } from '../inputs/cap.ts'
 import { groupVariants } from '../inputs/layout.ts'
+import { isSettingInput } from './groups.ts'
 
 type Props = { readonly input: Input; readonly variants: readonly number[]; readonly scenario: Scenario }
 
@@ -21,7 +21,7 @@ export function InputMessages(props: Props) {
   return (
     <>
       <FieldError path={input.path(scenario, variants[0])} />
-      {settingKeys.includes(input.id) && (
+      {isSettingInput(input) && (
         <>
           <Rejection {...props} />
           <ValuesInForce {...props} />

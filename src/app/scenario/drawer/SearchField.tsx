@@ -94,7 +94,7 @@ function PastedOutcome({ applied, unused, before }: Outcome) {
       <h4>{applied.length > 0 ? `Applied ${formatCount(applied.length, 'value')}` : 'Nothing was applied'}</h4>
       <ul>
         {applied.map(({ id, label, value }) => (
-          <li key={id}>
+          <li key={`${id} ${value}`}>
             {label}: {value}
           </li>
         ))}

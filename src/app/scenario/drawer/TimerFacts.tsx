@@ -1,7 +1,9 @@
+import { usesLibrdkafka } from '../../../base/kafka/clients.ts'
 import { releaseName } from '../../../base/kafka/releases.ts'
+import { roleOfSetting } from '../../../base/kafka/settings/settings.ts'
 import { helpOf } from '../../../base/scenario/helpOfTimer.ts'
 import type { Input } from '../../../base/scenario/inputs/input.ts'
-import { isLoaded, partOf } from '../../../base/scenario/labs.ts'
+import { componentOf, isLoaded, partOf } from '../../../base/scenario/labs.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { useLabPart } from '../../controls/useLabPart.ts'
 
@@ -16,7 +18,10 @@ export function TimerFacts({ input, scenario, variant }: Props) {
   useLabPart(timers.length > 0 && !isLoaded(lab, 'timerHelp') ? lab : undefined, 'timerHelp')
   if (!isLoaded(lab, 'timerHelp')) return null
   const { kafka } = variants[variant]
-  const where = variants.some((other) => other.kafka !== kafka) ? ` in ${releaseName(kafka)}` : ''
+  const role = roleOfSetting(input.id, componentOf(scenario.world.workload))
+  // The release of the brokers does not change a timer of librdkafka.
+  const isNative = role && usesLibrdkafka(variants[variant], role)
+  const where = !isNative && variants.some((other) => other.kafka !== kafka) ? ` in ${releaseName(kafka)}` : ''
   return timers.map((timer) => (
     <p key={timer.id}>
       {timers.length > 1 ? `${timer.name}, if it` : 'If it'} expires{where}: {helpOf(scenario, variant, timer)?.expiry}

@@ -6,12 +6,14 @@
 import { groupBy } from '../../../base/core/groupBy.ts'
 import { capitalize, formatCount } from '../../../base/core/text/grammar.ts'
 import { declaredSetting, settingKeys } from '../../../base/kafka/settings/form.ts'
+import { QUEUE_KBYTES_KEY, settingIdOf } from '../../../base/kafka/settings/nativeKeys.ts'
 import { formerNames } from '../../../base/kafka/settings/settings.ts'
 import { ownersOf } from '../../../base/scenario/file/settingSections.ts'
 import type { Input } from '../../../base/scenario/inputs/input.ts'
 import { changedInputsOf, inputOf, inputsOf } from '../../../base/scenario/inputs/inputs.ts'
 import { mainInputsOf } from '../../../base/scenario/inputs/mainInputs.ts'
 import { readableDuration } from '../../../base/scenario/inputs/readableValue.ts'
+import { settingInput } from '../../../base/scenario/inputs/settings.ts'
 import { componentOf, labOf } from '../../../base/scenario/labs.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import type { LabPage } from '../../labPage.ts'
@@ -29,7 +31,7 @@ const keywords = {
   admin: '',
   broker: '',
   network: 'linux version timer wheel',
-  variants: 'kafka release version behavior switches names compare',
+  variants: 'kafka release version behavior switches names compare java librdkafka python go net confluent',
   simulation: 'title question preset',
 }
 
@@ -47,8 +49,23 @@ export type InputGroup = {
 export function drawerInputsOf(scenario: Scenario): Input[] {
   const ids = inputsOf(scenario).flatMap(({ id }) => (Object.values(formerNames).includes(id) ? [] : id))
   const inputs = panelInputsOf(scenario, ids)
-  return ids.flatMap((id) => inputs.get(id) ?? [])
+  return ids.flatMap((id) => inputs.get(id) ?? []).flatMap((input) => inOwnUnits(input, scenario))
 }
+
+/** Java counts its buffer in bytes, and librdkafka in kilobytes. Each gets a row, so that a value is typed as its file has it. */
+function inOwnUnits(input: Input, scenario: Scenario): Input[] {
+  const isNative = (of: Scenario, variant: number): boolean => input.keyIn?.(of, variant) === QUEUE_KBYTES_KEY
+  const variants = [...scenario.variants.keys()]
+  if (!variants.some((variant) => isNative(scenario, variant))) return [input]
+  const rows: Input[] = [
+    { ...input, get: (of, variant) => (isNative(of, variant) ? undefined : input.get(of, variant)) },
+    { ...settingInput(scenario, QUEUE_KBYTES_KEY), label: 'Kilobytes in the queue', note: '', range: [1, 4_194_304] },
+  ]
+  return rows.filter(({ get }) => variants.some((variant) => get(scenario, variant) !== undefined))
+}
+
+/** Whether an input of the drawer is a setting of Kafka or librdkafka. */
+export const isSettingInput = ({ id }: Input): boolean => settingKeys.includes(settingIdOf(id))
 
 /** The process or topic whose configuration has a setting. */
 export function ownerOf(scenario: Scenario, key: string): string {
@@ -72,7 +89,7 @@ const ITEM_OF_LIST = /^world\.(faults|workload\.\w+)\./
 /** Undefined for an input of a list's item, which that list's form has, and for a size that only other examples offer. */
 function groupOf(input: Input, scenario: Scenario, page: LabPage): GroupId | undefined {
   const path = input.path(scenario, 0)
-  if (settingKeys.includes(input.id)) return groupOfOwner[ownerOf(scenario, input.id)]
+  if (isSettingInput(input)) return groupOfOwner[ownerOf(scenario, settingIdOf(input.id))]
   if (ITEM_OF_LIST.test(path) || (input.isSize && !mainInputsOf(scenario).includes(input.id))) return undefined
   const isSysctl = input.keyIn !== undefined
   if (NETWORK.includes(input.id) || isSysctl) return 'network'
@@ -81,8 +98,9 @@ function groupOf(input: Input, scenario: Scenario, page: LabPage): GroupId | und
 }
 
 /** The number of nodes comes first, and advanced settings last. */
-function rankOf({ id }: Input, { lab }: Scenario): number {
-  if (!settingKeys.includes(id)) return id === 'nodes' ? 0 : 1
+function rankOf(input: Input, { lab }: Scenario): number {
+  const { id } = input
+  if (!isSettingInput(input)) return id === 'nodes' ? 0 : 1
   return declaredSetting(id).labs[lab] === 'advanced' ? 3 : 2
 }
 
@@ -115,7 +133,7 @@ function headOf(id: GroupId, scenario: Scenario, inputs: readonly Input[]): Pick
   const { world, variants, seed, until } = scenario
   const { workload } = world
   const { host, steps } = labOf(scenario)
-  const has = (wanted: string): boolean => inputs.some((input) => input.id === wanted)
+  const has = (wanted: string): boolean => inputs.some((input) => settingIdOf(input.id) === wanted)
   const changed = changedInputsOf(scenario).filter((input) => has(input.id)).length
   const head = (title: string, summary = changed > 0 ? `${changed} changed` : 'defaults') => ({ title, summary })
   switch (id) {

@@ -4,6 +4,9 @@
 // It matters whose configuration the text is: `request.timeout.ms` in a broker's file is not the producer's. But a list
 // such as `request.timeout.ms=8000` and `broker.session.timeout.ms=6000` is nobody's file, so each of its keys goes to
 // the input with that key. Values that Kafka rejects are left out, and the others still apply.
+//
+// Each client reads a key as it would in its own file. So `request.timeout.ms` is the request timeout of a Java producer,
+// and the acknowledgment timeout of a librdkafka producer in the next variant.
 
 import { mayHaveRole } from '../../../analysis/doctor/cluster.ts'
 import { hasKey, isKafkaKey } from '../../../analysis/doctor/input/keys.ts'
@@ -12,15 +15,20 @@ import { type ConfigInput, isForLibrdkafka, type Section } from '../../../analys
 import { groupBy } from '../../../base/core/groupBy.ts'
 import { formatList } from '../../../base/core/text/grammar.ts'
 import { similarWord } from '../../../base/core/text/spelling.ts'
+import { usesLibrdkafka } from '../../../base/kafka/clients.ts'
+import { definitionOf } from '../../../base/kafka/librdkafka/definitions.ts'
 import { declaredSetting, settingKeys, settingKeysIn } from '../../../base/kafka/settings/form.ts'
 import { PROTOCOL_KEY } from '../../../base/kafka/settings/groupProtocol.ts'
+import { settingIdOf } from '../../../base/kafka/settings/nativeKeys.ts'
+import { roleOfSetting, settingOf } from '../../../base/kafka/settings/settings.ts'
 import { configRejectionsOf } from '../../../base/scenario/configRejections.ts'
 import { setSetting } from '../../../base/scenario/edit/edit.ts'
 import { replacedKeysIn, withoutReplacedSettings } from '../../../base/scenario/edit/replacedSettings.ts'
 import { type Account, accountFor, type GivenSetting, isUsed } from '../../../base/scenario/file/accounts.ts'
 import { type Input, parseInput } from '../../../base/scenario/inputs/input.ts'
-import { inputOf, setInput, variableInputsOf } from '../../../base/scenario/inputs/inputs.ts'
+import { inputNamed, inputOf, setInput } from '../../../base/scenario/inputs/inputs.ts'
 import { readableValue } from '../../../base/scenario/inputs/readableValue.ts'
+import { settingInput } from '../../../base/scenario/inputs/settings.ts'
 import { componentOf } from '../../../base/scenario/labs.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { couldChangeOutcome, isRealSetting } from '../../../base/scenario/unsimulated.ts'
@@ -36,8 +44,8 @@ export type Pasted = {
   readonly unused: readonly string[]
 }
 
-/** A value as it is written, for the input with this id. */
-type Assignment = { readonly id: string; readonly text: string }
+/** A value as it is written, for the input with this id or key of librdkafka. Without `variants`, it is for all. */
+type Assignment = { readonly id: string; readonly text: string; readonly variants?: readonly number[] }
 
 export function withPastedSettings(scenario: Scenario, text: string): Pasted {
   const lines = text.split(/\r\n?|\n/)
@@ -47,7 +55,10 @@ export function withPastedSettings(scenario: Scenario, text: string): Pasted {
   const isAllOwn = own.some(Boolean) && rest.every((line) => /^\s*(#|$)/.test(line))
   const read = isAllOwn ? { assignments: [], unused: [] } : kafkaSettingsIn(rest.join('\n'), scenario)
   const last = new Map(
-    [...own.filter((each) => each !== undefined), ...read.assignments].map((each) => [each.id, each]),
+    [...own.filter((each) => each !== undefined), ...read.assignments].map((each) => [
+      `${each.id} ${each.variants}`,
+      each,
+    ]),
   )
   const result = withAssignments(scenario, [...last.values()])
   return { ...result, unused: [...new Set([...result.unused, ...read.unused])] }
@@ -89,13 +100,26 @@ function kafkaSettingsIn(text: string, scenario: Scenario): { assignments: Assig
   })
   const component = componentOf(scenario.world.workload)
   const hasConsumers = Boolean(inputOf(scenario, 'consumers')?.get(scenario, 0))
-  const accounts = accountFor(given, { component, kafka, hasConsumers })
-  const used = accounts.filter((account) => isUsed(account) && isOfItsOwner(account, scenario))
-  const taken = used.filter(({ key }) => inputOf(scenario, key))
+  const groups = [
+    ...groupBy([...scenario.variants.keys()], (n) => JSON.stringify(scenario.variants[n].clients)).values(),
+  ]
+  const byClients = groups.map((variants) => {
+    const { clients } = scenario.variants[variants[0]]
+    const all = accountFor(given, { component, kafka, hasConsumers, clients })
+    const isTaken = (account: Account<GivenSetting>): boolean => {
+      const written = isUsed(account) && isOfItsOwner(account, scenario) && writerOf(scenario, account.key)
+      return written ? variants.some((n) => written.get(scenario, n) !== undefined) : false
+    }
+    return { variants, all, taken: all.filter(isTaken) }
+  })
+  const accounts = byClients[0].all
+  const taken = byClients.flatMap((each) => each.taken)
   const left = accounts.filter((account) => !taken.some((each) => each.given === account.given))
   const reasons = groupBy(left, (account) => reasonFor(account, scenario))
   return {
-    assignments: taken.map(({ key, value }) => ({ id: key, text: String(value) })),
+    assignments: byClients.flatMap(({ variants, taken: own }) =>
+      own.map(({ key, value }) => ({ id: key, text: String(value), ...(groups.length > 1 && { variants }) })),
+    ),
     unused: [
       ...[...reasons].map(
         ([reason, same]) => `${[...new Set(same.map(({ given }) => given.key))].join(', ')}: ${reason}`,
@@ -106,8 +130,19 @@ function kafkaSettingsIn(text: string, scenario: Scenario): { assignments: Assig
   }
 }
 
+/** The input that writes the value of a key. That of a key of librdkafka has the unit of that key. */
+const writerOf = (scenario: Scenario, key: string): Input | undefined =>
+  key === settingIdOf(key) ? inputOf(scenario, key) : inputOf(scenario, settingIdOf(key)) && settingInput(scenario, key)
+
+/** Whether the client of a setting is librdkafka in each variant, and lacks it. */
+function isOnlyOfJava({ variants, world }: Scenario, key: string): boolean {
+  const component = componentOf(world.workload)
+  const role = roleOfSetting(key, component)
+  return variants.every((each) => role && usesLibrdkafka(each, role) && !settingOf(each, key, component))
+}
+
 const ownersIn = (scenario: Scenario, key: string): readonly string[] =>
-  declaredSetting(key).owners ?? [ownerOf(scenario, key)]
+  declaredSetting(key).owners ?? [ownerOf(scenario, settingIdOf(key))]
 
 /** A lab with one client has no place for the same key of another client, or of a broker. */
 function isOfItsOwner({ given: { roles }, key }: Account<GivenSetting>, scenario: Scenario): boolean {
@@ -117,6 +152,8 @@ function isOfItsOwner({ given: { roles }, key }: Account<GivenSetting>, scenario
 function reasonFor(account: Account<GivenSetting>, scenario: Scenario): string {
   const { given, key, fate } = account
   if (fate === 'overridden') return 'Another value in the text overrides it.'
+  if (settingKeys.includes(key) && isOnlyOfJava(scenario, key) && !definitionOf(given.key))
+    return 'librdkafka has no such setting.'
   if (settingKeysIn(scenario).includes(key))
     return isOfItsOwner(account, scenario) || !inputOf(scenario, key)
       ? 'No variant of this scenario has it.'
@@ -147,35 +184,49 @@ function withAssignments(start: Scenario, assignments: readonly Assignment[]): P
   }
   const inputs = drawerInputsOf(scenario)
   const applied = assignments.flatMap((each) => {
-    const input = inputs.find(({ id }) => id === each.id) ?? inputOf(scenario, each.id)
-    return input && !waiting.includes(each) ? appliedOf(input, start, scenario) : []
+    const input =
+      inputs.find(({ id }) => id === each.id) ??
+      inputs.find(({ id }) => id === settingIdOf(each.id)) ??
+      inputOf(scenario, each.id)
+    return input && !waiting.includes(each) ? appliedOf(input, start, scenario, each.variants) : []
   })
   const unused = waiting.map(({ id }) => {
     const reason = rejections.get(id) ?? ''
     return reason.startsWith(id) ? reason : `${id}: ${reason}`
   })
-  return { scenario, applied, unused }
+  // Both clients can have taken the same value.
+  const same = groupBy(applied, ({ id, value }) => `${id} ${value}`)
+  return {
+    scenario,
+    applied: [...same.values()].map((all) => all.find(({ isChanged }) => isChanged) ?? all[0]),
+    unused,
+  }
 }
 
-function appliedOf(input: Input, before: Scenario, after: Scenario): Applied {
-  const values = after.variants.map((_, variant) => input.get(after, variant))
+function appliedOf(
+  input: Input,
+  before: Scenario,
+  after: Scenario,
+  variants: readonly number[] = [...after.variants.keys()],
+): Applied {
+  const values = variants.map((variant) => input.get(after, variant))
   const value = values.find((each) => each !== undefined)
   return {
     id: input.id,
     label: input.label,
     value: value === undefined ? (input.whenEmpty ?? '') : readableValue(input, value),
-    isChanged: values.some((each, variant) => each !== input.get(before, variant)),
+    isChanged: values.some((each, n) => each !== input.get(before, variants[n])),
   }
 }
 
 /** The scenario with all these values, or why it cannot have them. */
 function assign(before: Scenario, assignments: readonly Assignment[]): Scenario | string {
   let scenario = before
-  for (const { id, text } of assignments) {
+  for (const { id, text, variants: chosen } of assignments) {
     // `literal` checks the value without the other settings. `input` writes it, and leaves out a default.
-    const [literal, input] = [variableInputsOf(scenario).find((each) => each.id === id), inputOf(scenario, id)]
+    const [literal, input] = [inputNamed(scenario, id), writerOf(scenario, id)]
     if (!literal || !input) return 'No variant of this scenario has it.'
-    const all = [...scenario.variants.keys()]
+    const all = chosen ?? [...scenario.variants.keys()]
     const variants = input.isShared ? all : all.filter((variant) => input.get(scenario, variant) !== undefined)
     if (
       settingKeys.includes(id) &&

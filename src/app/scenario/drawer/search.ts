@@ -1,9 +1,9 @@
 // Finds inputs and groups by their names. Case and separators do not count, so `REQUEST_TIMEOUT` finds `request.timeout.ms`.
 
-import { settingKeys } from '../../../base/kafka/settings/form.ts'
 import type { Input } from '../../../base/scenario/inputs/input.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
-import type { InputGroup } from './groups.ts'
+import { shownKeyIn } from '../inputs/shownKeys.ts'
+import { type InputGroup, isSettingInput } from './groups.ts'
 
 const wordsOf = (text: string): string[] => text.toLowerCase().match(/[\p{L}\d]+/gu) ?? []
 
@@ -32,9 +32,15 @@ export function findInputs(
     input.label,
     ...scenario.variants.flatMap((_, variant) => input.keyIn?.(scenario, variant) ?? []),
   ]
-  const isExact = (input: Input): boolean => namesOf(input).some((name) => wordsOf(name).join() === sought.join())
+  const isSought = (name = ''): boolean => wordsOf(name).join() === sought.join()
+  // With librdkafka, request.timeout.ms is the key of one input, and only the id of another.
+  const hasKey = (input: Input): boolean =>
+    scenario.variants.some(
+      (variant, n) => variant.clients && !input.id.startsWith('consumer.') && isSought(shownKeyIn(input, scenario, n)),
+    )
+  const isExact = (input: Input): boolean => namesOf(input).some((name) => isSought(name))
   const rankOf = (input: Input): number =>
-    [isExact(input), preferred.includes(input.id), settingKeys.includes(input.id), true].indexOf(true)
+    [hasKey(input), isExact(input), preferred.includes(input.id), isSettingInput(input), true].indexOf(true)
   return inputs
     .filter((input) => hasAll([...namesOf(input), input.note ?? ''], sought))
     .sort((a, b) => rankOf(a) - rankOf(b))

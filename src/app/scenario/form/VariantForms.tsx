@@ -17,7 +17,7 @@ import { edit } from '../../state/edits.ts'
 import { useAppState } from '../../state/state.ts'
 import { invalidIndexUnder } from '../../state/typing.ts'
 import { DroppedSwitches } from '../DroppedSwitches.tsx'
-import { NameField, ReleasePicker, TypedRelease, type VariantProps } from '../VariantFields.tsx'
+import { NameField, ReleasePicker, TypedRelease, VariantClients, type VariantProps } from '../VariantFields.tsx'
 
 import { overrideChipsOf, suggestedName } from './overrideChips.ts'
 import { VariantWorld } from './VariantWorld.tsx'
@@ -64,6 +64,7 @@ export function VariantForms() {
             </div>
             <TypedRelease variant={variant} index={index} />
             <FieldError path={`variants.${index}.kafka`} />
+            <VariantClients variant={variant} index={index} />
             <Tools variant={variant} index={index} />
           </li>
         ))}

@@ -11,6 +11,7 @@ import { applyNamedInput } from '../../state/typing.ts'
 import { wasIn } from '../../state/view/was.ts'
 import { ResetButton } from './Changes.tsx'
 import { capOf } from './cap.ts'
+import { shownKeysOf } from './shownKeys.ts'
 import './inputs.css'
 
 type Props = {
@@ -84,10 +85,9 @@ export function InputSlider({ input, variants, scenario, isSplit, drawn, errorId
   )
 }
 
-/** The name in Kafka or Linux, or else the input's note. */
+/** The name in Kafka, librdkafka or Linux, or else the input's note. */
 export function subtitleOf(input: Input, scenario: Scenario, variants: readonly number[]): string {
-  // A scenario tells the consumers' key from the producer's by a prefix, which Kafka does not know.
-  const key = input.keyIn?.(scenario, variants[variants.length - 1])?.replace(/^consumer\./, '')
+  const key = formatList(shownKeysOf(input, scenario, variants))
   return key && key !== input.label ? key : (input.noteIn?.(scenario) ?? input.note ?? '')
 }
 

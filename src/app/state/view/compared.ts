@@ -26,15 +26,21 @@ function comparing(state: AppState, kept: number, added: number): ViewAction {
 }
 
 /**
- * The view in which a variant is one of the compared two. The variant that was chosen last stays, so that 2 clicks
- * reach any pair. At first, the variant of the selected event stays.
+ * The variant that stays in the picture when another one is compared. It is the one that was chosen last, so that 2
+ * clicks reach any pair. At first, it is the variant of the selected event.
  */
+export function keptVariantIn(state: AppState): number | undefined {
+  const pair = state.run && comparedIn(state.run, state.view.chosen.compared)
+  if (!pair) return undefined
+  const preferred = state.view.chosen.compared ? state.view.fitted.chosenLast : undefined
+  return [preferred, selectedEvent(state)?.variant].find((each) => each !== undefined && pair.includes(each)) ?? pair[0]
+}
+
+/** The view in which a variant is one of the compared two. */
 export function withVariantCompared(state: AppState, variant: number): ViewAction {
   const pair = state.run && comparedIn(state.run, state.view.chosen.compared)
   if (!pair || pair.includes(variant)) return {}
-  const preferred = state.view.chosen.compared ? state.view.fitted.chosenLast : undefined
-  const kept = [preferred, selectedEvent(state)?.variant].find((each) => each !== undefined && pair.includes(each))
-  return comparing(state, kept ?? pair[0], variant)
+  return comparing(state, keptVariantIn(state) ?? pair[0], variant)
 }
 
 export const includeInCompared = (variant: number): void => changeView((state) => withVariantCompared(state, variant))

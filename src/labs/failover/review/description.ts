@@ -2,7 +2,7 @@
 
 import type { SentencePart, Size, SystemDescription } from '../../../analysis/review/systemTypes.ts'
 import { assert } from '../../../base/core/assert.ts'
-import { QUEUE_RECORDS_KEY } from '../../../base/kafka/librdkafka/translation.ts'
+import { usesLibrdkafka } from '../../../base/kafka/clients.ts'
 import type { Value } from '../../../base/kafka/settings/types.ts'
 import { setTitle, setUntil } from '../../../base/scenario/edit/edit.ts'
 import { inputOf } from '../../../base/scenario/inputs/inputs.ts'
@@ -64,8 +64,12 @@ const partitions = counted('partitions', 'partition', ['partitions', 'num.partit
 const replicas = counted('replicas', 'replica', ['replication.factor', 'default.replication.factor'])
 const consumers = counted('consumers', 'consumer')
 
-function sentenceOf({ targets }: Scenario): SentencePart[] {
-  const libraries = new Set([targets?.producer ?? 'Java', targets?.consumers ?? 'Java'])
+function sentenceOf({ variants }: Scenario): SentencePart[] {
+  const libraries = new Set(
+    (['producer', 'consumers'] as const).flatMap((role) =>
+      variants.map((variant) => (usesLibrdkafka(variant, role) ? 'librdkafka' : 'Java')),
+    ),
+  )
   const parts: (SentencePart | Size)[] = [
     ...[{ kind: 'release' } as const, ' on ', brokers, ' in ', zones, '. '],
     ...[{ kind: 'clients', name: [...libraries].join(' and ') } as const, ' clients write ', rate],
@@ -77,8 +81,6 @@ function sentenceOf({ targets }: Scenario): SentencePart[] {
 export const description: Omit<SystemDescription, 'exampleSystem'> = {
   sizes: [brokers, zones, rate, recordSize, partitions, replicas, consumers],
   sentenceOf,
-  sharedSettingsOf: ({ targets }) =>
-    targets?.queueRecords === undefined ? [] : [{ key: QUEUE_RECORDS_KEY, value: targets.queueRecords }],
   waitLeads: { outage: 'Writes may stop for ', readGap: ', and reads for ' },
   usualRequirementsText: 'no record fails or is lost',
 }

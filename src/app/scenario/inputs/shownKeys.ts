@@ -1,0 +1,26 @@
+// The keys that stand below the name of an input. Each is the name that the user's client has for it.
+
+import { usesLibrdkafka } from '../../../base/kafka/clients.ts'
+import { documentedKeyOf } from '../../../base/kafka/settings/nativeKeys.ts'
+import type { Input } from '../../../base/scenario/inputs/input.ts'
+import type { Scenario } from '../../../base/scenario/scenario.ts'
+
+/** A scenario tells the consumers' key from the producer's by a prefix, which Kafka does not know. */
+export function shownKeyIn(input: Input, scenario: Scenario, variant: number): string | undefined {
+  const key = input.keyIn?.(scenario, variant)
+  return key && documentedKeyOf(key).replace(/^consumer\./, '')
+}
+
+/** The key of each client among these variants. Of several releases of one client, the last one counts. */
+export function shownKeysOf(input: Input, scenario: Scenario, variants: readonly number[]): string[] {
+  const byClients = new Map(
+    variants.map((variant) => {
+      const own = scenario.variants[variant]
+      const key = shownKeyIn(input, scenario, variant)
+      const factor = 1024 / Number(input.writtenIn?.(scenario, variant, 1024) ?? 1024)
+      const clients = `${usesLibrdkafka(own, 'producer')} ${usesLibrdkafka(own, 'consumers')}`
+      return [clients, factor === 1 ? key : `${key} × ${factor}`]
+    }),
+  )
+  return [...new Set(byClients.values())].flatMap((key) => key ?? [])
+}
