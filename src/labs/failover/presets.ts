@@ -89,7 +89,7 @@ export const failoverPresets: readonly Preset[] = [
     until: 72_000,
     world: worldWith([fault('pause', 0)]),
     variants: [
-      variant('Java'),
+      variant('Java 4.4'),
       { ...variant('librdkafka'), clients: { producer: 'librdkafka', consumers: 'librdkafka' } },
     ],
   }),

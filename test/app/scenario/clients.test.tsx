@@ -61,7 +61,7 @@ describe('the drawer', () => {
       expect(ofClients.length).toBeGreaterThan(8)
       for (const id of ofClients) {
         const input = drawerInputsOf(scenario).find((each) => each.id === id)
-        const shown = settingRow(id).querySelector('.key')?.textContent ?? input.label
+        const shown = input.label === id ? id : settingRow(id).querySelector('.key').textContent
         expect.soft(definitionOf(shown), `${id} is shown as ${shown}`).toBeDefined()
         expect.soft(findInputs(shown, drawerInputsOf(scenario), scenario, []).map((each) => each.id)).toContain(id)
         openDetails(id)

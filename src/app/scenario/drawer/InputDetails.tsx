@@ -21,6 +21,7 @@ import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { worldOf } from '../../../base/scenario/variantWorld.ts'
 import { typingIn } from '../../../drawing/timeline/editGesture.ts'
 import { focusField, showField } from '../../controls/focus.ts'
+import { DottedName } from '../../controls/RichTextView.tsx'
 import { Slider } from '../../controls/Slider.tsx'
 import { edit, endGesture, type ScenarioEdit } from '../../state/edits.ts'
 import { openModeledDialog } from '../../state/modeledDialog.ts'
@@ -28,7 +29,7 @@ import { applyNamedInput } from '../../state/typing.ts'
 import type { Groups } from '../inputs/layout.ts'
 import { canSplit, joinInput, splitInput } from '../inputs/shownInputs.ts'
 import { shownKeyIn } from '../inputs/shownKeys.ts'
-import { isSettingInput } from './groups.ts'
+import { isSettingInput, ownerOf } from './groups.ts'
 import { marksOf } from './InputMessages.tsx'
 import { TimerFacts } from './TimerFacts.tsx'
 
@@ -149,6 +150,13 @@ function SettingFacts({ input, scenario, variants }: SettingProps) {
   )
 }
 
+/** Whether librdkafka reads a setting. Some, such as group.protocol, share their row and its source with the Java client. */
+function isNativeIn({ id }: Input, scenario: Scenario, variant: number): boolean {
+  const owner = ownerOf(scenario, settingIdOf(id))
+  const role = owner === 'consumer' ? 'consumers' : owner === 'producer' && owner
+  return role && usesLibrdkafka(scenario.variants[variant], role)
+}
+
 const listOf = (releases: readonly string[]): string => formatList([...new Set(releases)])
 
 /** A setting's help, defaults, range and source in variants that have the same client. */
@@ -157,10 +165,13 @@ function ClientFacts({ input, scenario, variants, namesKey }: SettingProps & { r
   const rows = variants.flatMap((variant) => {
     const own = scenario.variants[variant]
     const row = settingOf(own, keyOf(input, scenario, variant), component)
-    return row ? { release: row.client ? LIBRDKAFKA_NAME : releaseName(own.kafka), row, variant } : []
+    return row
+      ? { release: isNativeIn(input, scenario, variant) ? LIBRDKAFKA_NAME : releaseName(own.kafka), row, variant }
+      : []
   })
   const { row, variant } = rows[rows.length - 1]
   const text = settingText(row.key, component, scenario.variants[variant])
+  const hasSource = text && (row.client || !isNativeIn(input, scenario, variant))
   const defaults = [...groupBy(rows, (each) => each.row.default)].map(
     ([value, same]) => `Default of ${listOf(same.map(({ release }) => release))}: ${readableValue(input, value)}.`,
   )
@@ -177,7 +188,7 @@ function ClientFacts({ input, scenario, variants, namesKey }: SettingProps & { r
       <TimerFacts {...{ input, scenario, variant }} />
       <p className="quiet">
         {defaults.join(' ')} {input.bounds?.unit === 'ms' && `${row.client ?? 'Kafka'} counts it in ms.`}{' '}
-        {rangeHint(row)} {text && <span>Source: {text.source}.</span>}
+        {rangeHint(row)} {hasSource && <span>Source: {text.source}.</span>}
         {text?.leavesOut && <span className="leaves-out"> Not modeled: {text.leavesOut}</span>}
       </p>
     </>
