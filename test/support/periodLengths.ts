@@ -29,6 +29,8 @@ const GROWING = /(retry\.backoff|reconnect\.backoff|setup\.timeout)\.ms$/
 
 /** Evaluates the formula that the user reads. */
 function boundsOfFormula(formula: string, value: number, read: ValueOf): Bounds {
+  // A fetch of librdkafka also gets the time for which a broker can hold it.
+  if (formula.includes(' + ')) return [1, 1].map(() => value + read('fetch.max.wait.ms')) as Bounds
   const match = /^(?:random, (\d+) to )?([\d.]+) × (.+)$/.exec(formula.replace('half of', '0.5 ×'))
   if (!match) throw new Error(`The law of lengths cannot evaluate "${formula}".`)
   const [, least, most, operand] = match

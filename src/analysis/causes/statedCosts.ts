@@ -45,6 +45,14 @@ function describeFencing({ value }: System): string {
   return `A broker that pauses for more than ${formatPreciseDuration(Math.max(0, pause))} can be fenced.`
 }
 
+/** The list of a librdkafka consumer cannot have both kinds of assignor (rd_kafka_assignor_rebalance_protocol_check). */
+const describeAssignorSwitch = ({ isNative }: System): string =>
+  isNative
+    ? 'librdkafka cannot mix cooperative-sticky with range. Stop all consumers of the group before you start the first with it.'
+    : 'The switch can take 2 rolling restarts.'
+
+const endsOwnSession = ({ isNative, value }: System): boolean => isNative && value('group.protocol') !== 'consumer'
+
 const BLOCKS = 'The calling thread can block for this long.'
 const WHOLE_HOST = 'It applies to all connections of the host.'
 
@@ -70,15 +78,17 @@ const costs: readonly StatedCost[] = [
   { key: 'request.timeout.ms', if: 'lower', text: 'Without idempotence, retries can duplicate records.', applies: canDuplicate },
   { key: 'request.timeout.ms', if: 'lower', text: 'A slower request is sent again.', applies: (system) => !canDuplicate(system) },
   { key: 'socket.connection.setup.timeout.ms', if: 'lower', text: 'A slower handshake is retried.' },
+  { key: 'api.version.request.timeout.ms', if: 'lower', text: 'A slower handshake is retried.' },
   { key: 'reconnect.backoff.ms', if: 'higher', text: 'The client waits this long before it reconnects.' },
   { key: 'connections.max.idle.ms', if: 'lower', text: 'The client reconnects more often.' },
   { key: 'metadata.max.age.ms', if: 'lower', text: 'The brokers get more metadata requests.' },
   { key: 'metadata.recovery.rebootstrap.trigger.ms', if: 'lower', text: 'After this long without metadata, the client closes all connections.' },
   { key: 'session.timeout.ms', if: 'lower', text: 'A static member that restarts for longer loses its partitions.', applies: isStatic },
   { key: 'session.timeout.ms', if: 'lower', text: 'It applies to all groups with the consumer protocol.', applies: ({ owner }) => owner === 'brokers' },
+  { key: 'session.timeout.ms', if: 'lower', text: 'A consumer that cannot reach its coordinator for this long stops reading.', applies: endsOwnSession },
   { key: 'max.poll.interval.ms', if: 'higher', text: 'A hung consumer delays a rebalance this long.' },
-  { key: 'max.poll.interval.ms', if: 'lower', text: 'A longer batch removes its consumer from the group.' },
-  { key: 'partition.assignment.strategy', if: 'higher', text: 'The switch can take 2 rolling restarts.' },
+  { key: 'max.poll.interval.ms', if: 'lower', text: ({ isNative }) => `A longer ${isNative ? 'time between polls' : 'batch'} removes its consumer from the group.` },
+  { key: 'partition.assignment.strategy', if: 'higher', text: describeAssignorSwitch },
   { key: 'auto.commit.interval.ms', if: 'lower', text: 'The coordinator gets more commits.' },
   { key: 'controller.quorum.election.timeout.ms', if: 'lower', text: 'Slower votes start another election.' },
   { key: DNS_TTL_KEY, if: 'lower', text: 'The whole JVM makes more DNS queries. DNS servers have their own caches.' },
@@ -96,6 +106,9 @@ const wordsBySafety: { readonly [key: string]: readonly string[] | undefined } =
 const rankOf = (key: string, value: Value): number =>
   wordsBySafety[key]?.indexOf(String(value) === '-1' ? 'all' : String(value)) ?? Number(value)
 
+/** In librdkafka, these have no limit if they are 0 or less. */
+const offAtZero = ['delivery.timeout.ms', 'connections.max.idle.ms', 'metadata.max.age.ms', QUEUE_RECORDS_KEY]
+
 /** Sentences. `changed` has the steps in its only variant. */
 export function statedCostsOf(changed: Scenario, steps: readonly Step[]): string[] {
   const component = componentOf(changed.world.workload)
@@ -104,12 +117,14 @@ export function statedCostsOf(changed: Scenario, steps: readonly Step[]): string
     settingKeys.includes(id)
       ? effectiveValueOf(changed.variants[0], id, component)?.value
       : inputOf(changed, id)?.get(changed, 0)
-  const texts = steps.flatMap(({ input, id, from, given, to }) => {
+  const texts = steps.flatMap(({ input, id, from, to }) => {
     const owner = ownerOf(changed, id)
     const system = { owner, isNative: nativeClientOf(changed, owner) !== undefined, value }
     const isForever = id === DNS_TTL_KEY && from === -1
     const key = realKeyOf(input.id)
-    const direction = isForever || rankOf(key, to) < rankOf(key, given ?? from) ? 'lower' : 'higher'
+    const rank = (each: Value): number =>
+      system.isNative && offAtZero.includes(key) && Number(each) <= 0 ? Infinity : rankOf(key, each)
+    const direction = isForever || rank(to) < rank(from) ? 'lower' : 'higher'
     return costs
       .filter((cost) => cost.key === key && cost.if === direction && (cost.applies?.(system) ?? true))
       .map(({ text }) => (typeof text === 'string' ? text : text(system)))

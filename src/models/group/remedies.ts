@@ -41,6 +41,8 @@ export function consumerRemedies(world: GroupWorld, now: Present, names: GroupNa
     faults.some(({ kind, until }) => kinds.test(kind) && Number.isFinite(until) === ends)
   const isSlow = verdict !== 'enough'
   const restarts = has(/crash|close/, true)
+  // A consumer that has ended its own session waits for its old member, like one that has restarted.
+  const leavesOldMember = world.behavior.endsOwnSession === true && (isDisturbed || has(/pause|cut/, true))
   const isStatic = world.consumers[0].instance !== undefined
   const outlasts =
     isSlow || isDisturbed || has(/pause|cut|move|slow link/, true) || (restarts && isStatic) || faults.length === 0
@@ -81,7 +83,7 @@ export function consumerRemedies(world: GroupWorld, now: Present, names: GroupNa
     { options: isSlow ? [{ kafka: '0.10.1' }] : [], avoids, isDesign: true },
     ...adjustable(now, heartbeat, { safe: [1000, 3000], lower: { usual: only(3000), avoids, reduces } }),
     {
-      options: restarts ? [{ [keys.instanceId]: 'per-consumer' }] : [],
+      options: restarts || leavesOldMember ? [{ [keys.instanceId]: 'per-consumer' }] : [],
       range: [{ [keys.instanceId]: 'per-consumer' }],
       avoids: ['rebalances'],
       avoidsOrdinary: true,
@@ -93,7 +95,9 @@ export function consumerRemedies(world: GroupWorld, now: Present, names: GroupNa
       // Kafka's documentation asks for at least 3 heartbeats in a session.
       needs: (ms) => (ms < now(session) ? atMost(now, heartbeat, Math.min(usualHeartbeat, roundTimeUpTo(ms / 3))) : {}),
       lower: {
-        usual: isGone && only(now(session) > 60_000 ? 45_000 : now(session) > 30_000 ? 20_000 : LEAST_SESSION_MS),
+        usual:
+          (isGone || leavesOldMember) &&
+          only(now(session) > 60_000 ? 45_000 : now(session) > 30_000 ? 20_000 : LEAST_SESSION_MS),
         reduces,
         exposes: (ms) => lasting('if a consumer pauses for', names.pause, ms, avoids[0]),
       },

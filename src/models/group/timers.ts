@@ -39,6 +39,7 @@ export function groupTimers(world: GroupWorld): Timer[] {
   }
   const interval = (...values: Parameters<typeof timer>): DeclaredTimer => ({ ...timer(...values), isInterval: true })
   const since = (exists: boolean): string | undefined => (exists ? undefined : NOT_IN_RELEASE)
+  const commitAbsence = behavior.fetchesInBackground ? 'not in librdkafka' : since(config.commitTimeout < Infinity)
   const timers = [
     timer('session', 'Session timeout', 'coordinator', keys.sessionTimeout),
     {
@@ -59,7 +60,7 @@ export function groupTimers(world: GroupWorld): Timer[] {
       'Commit timeout',
       'consumer',
       keys.apiTimeout,
-      commitsSync ? since(config.commitTimeout < Infinity) : 'not with auto-commit',
+      commitsSync ? commitAbsence : 'not with auto-commit',
     ),
     interval(
       'auto-commit',
@@ -68,7 +69,7 @@ export function groupTimers(world: GroupWorld): Timer[] {
       keys.autoCommitInterval,
       commitsSync ? 'not with commitSync()' : undefined,
     ),
-    interval('join-backoff', 'Join backoff', 'consumer', keys.retryBackoff),
+    interval('join-backoff', 'Join backoff', 'consumer', behavior.joinInterval ? undefined : keys.retryBackoff),
     timer('new-member', 'Join timeout', 'coordinator', undefined, onlyClassic ?? since(behavior.newMemberTimeout)),
   ]
   return withOutline(timers, groupOutline)

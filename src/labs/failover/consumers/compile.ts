@@ -10,15 +10,15 @@ import type { Configured } from '../../../base/kafka/settings/types.ts'
 import type { Fault } from '../../../base/scenario/faults.ts'
 import type { Scenario, Variant } from '../../../base/scenario/scenario.ts'
 import { variantOf, worldOf } from '../../../base/scenario/variantWorld.ts'
+import { clientBehaviorOf } from '../../../models/client/behavior/resolveConnections.ts'
 import { clientConfig } from '../../../models/client/compile/client.ts'
 import { compileHostFaults, faultsOfNode, healthyCondition } from '../../../models/client/compile/hostConditions.ts'
 import type { ClientWorld } from '../../../models/client/compile/world.ts'
 import { groupFaults } from '../../../models/group/faults.ts'
 import { compileMembers, groupFaultOf } from '../../../models/group/scenario/compile.ts'
-import type { GroupFault } from '../../../models/group/scenario/world.ts'
+import type { GroupFault, GroupWorld } from '../../../models/group/scenario/world.ts'
 import { groupKinds, namedConsumersOf } from '../consumerFaults.ts'
 import { compile } from '../scenario/compile.ts'
-import { recordsPerPoll } from '../scenario/librdkafka.ts'
 import { lacksOffsetsTopic } from '../scenario/offsetsTopic.ts'
 import { assignmentsIn } from '../scenario/placement.ts'
 import { keys } from '../scenario/settingKeys.ts'
@@ -50,6 +50,7 @@ export function compileWithGroup(scenario: Scenario, variant: number, rowLimit?:
   const { until } = input.world
   const setting = effectiveSettings(spec, 'cluster')
   const config = clientConfig(effectiveSettings(ofGroup, 'consumer'), 'consumer')
+  const behavior = clientBehaviorOf(spec, 'consumers')
   const members = compileMembers(ofGroup, consumers)
   const speed = scale.consumerSpeed
   const [{ service }] = input.world.hosts[0].conditions[0]
@@ -70,7 +71,7 @@ export function compileWithGroup(scenario: Scenario, variant: number, rowLimit?:
       ...members,
       config: {
         ...members.config,
-        maxPollRecords: Math.round(recordsPerPoll(scenario, members.config.maxPollRecords) * speed),
+        maxPollRecords: Math.round(recordsPerPoll(members, timePerRecord) * speed),
       },
       ...(scale.isReduced && {
         reduction: {
@@ -84,6 +85,7 @@ export function compileWithGroup(scenario: Scenario, variant: number, rowLimit?:
       return {
         ...input.world,
         skippedDraws: 'passed',
+        behavior,
         config,
         faults: [],
         hosts: ofLink.length > 0 ? hostsSeenWith(input, ofLink) : usualHosts,
@@ -105,12 +107,21 @@ export function compileWithGroup(scenario: Scenario, variant: number, rowLimit?:
   return { group, ...input, world: { ...input.world, cluster: { lab: scenario.lab, nodes } } }
 }
 
-export const groupSpecOf = memoize(({ kafka, config }: Variant): Configured => {
+export const groupSpecOf = memoize(({ kafka, config, clients }: Variant): Configured => {
   const group = groupSettingsIn(config)
 
   const consumer = Object.fromEntries(Object.entries(group).filter(([key]) => prefixedKeys.includes(key)))
-  return { kafka, config: { group, consumer } }
+  return { kafka, config: { group, consumer }, ...(clients && { clients }) }
 })
+
+/** A joined poll takes at most this many ms, which is far below each timeout of a group, and has at most as many records as one of Java. */
+const JOINED_POLL = { ms: 100, records: 500 }
+
+/** A poll of librdkafka returns 1 record. A run joins quick polls into one. */
+function recordsPerPoll({ behavior, config }: Pick<GroupWorld, 'behavior' | 'config'>, timePerRecord: number): number {
+  if (!behavior.fetchesInBackground) return config.maxPollRecords
+  return Math.min(JOINED_POLL.records, Math.max(1, Math.floor(JOINED_POLL.ms / timePerRecord)))
+}
 
 /** Their consumers are those of the real group. */
 function groupFaultsOf(faults: readonly Fault[], { scale, workload: { zones } }: FailoverInput): GroupFault[] {

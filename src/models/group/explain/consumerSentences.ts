@@ -71,6 +71,11 @@ const pollTimeout: EventDescriber = (trace, row) => {
     : [`has not polled for ${since}: “consumer poll timeout has expired”`]
 }
 
+const sessionLost: EventDescriber = (trace, row) => [
+  `ends its own session after ${formatDuration(fieldOf(trace, row, 'since'))} without a successful heartbeat`,
+  'It stops reading and forgets its member ID.',
+]
+
 const commitFailed: EventDescriber = (trace, row) => {
   const error = wordAt(trace, row, 'error')
   const commit = `The ${fieldOf(trace, row, 'sync') ? 'commitSync() call' : 'auto-commit'} of ${nameAt(trace, row)} fails`
@@ -155,6 +160,7 @@ export const consumerDescribers: readonly (readonly [number, EventDescriber])[] 
   [kind.LONG_BATCH, withName(batch)],
   [kind.BATCH_DONE, withName((trace, row) => [`finishes its batch after ${formatDuration(waitBefore(trace, row))}`])],
   [kind.POLL_TIMEOUT, withName(pollTimeout)],
+  [kind.SESSION_LOST, withName(sessionLost)],
   [kind.COMMIT_FAILED, commitFailed],
   [kind.REPEATED, withName(repeated)],
   [kind.CLOSED, withName(closed)],

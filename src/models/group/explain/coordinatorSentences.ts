@@ -4,6 +4,7 @@ import { formatDuration } from '../../../base/core/text/duration.ts'
 import { formatCount } from '../../../base/core/text/grammar.ts'
 import { causeOf, fieldOf, hasKind, hasRule, type Trace, wordAt } from '../../../base/core/trace/trace.ts'
 import * as kind from '../trace/events.ts'
+import { followsOwnEnd } from '../trace/oldMembers.ts'
 import * as rule from '../trace/rules.ts'
 import { type EventDescriber, type EventText, nameAt, subjectDoes } from './rows.ts'
 
@@ -30,7 +31,8 @@ const removed: EventDescriber = (trace, row) => {
   const reason = hasRule(trace, row, rule.SESSION_TIMEOUT)
     ? `after ${formatDuration(fieldOf(trace, row, 'since'))} without a heartbeat`
     : 'because it missed the rebalance timeout'
-  return [`The coordinator removes ${nameAt(trace, row)} ${reason}.`]
+  const member = `${followsOwnEnd(trace, row) ? 'the old member of ' : ''}${nameAt(trace, row)}`
+  return [`The coordinator removes ${member} ${reason}.`]
 }
 
 function describeJoinEnd(trace: Trace, row: number): string {

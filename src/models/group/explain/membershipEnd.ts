@@ -10,7 +10,7 @@ const showsEnd = (trace: Trace, row: number): boolean =>
   hasKind(trace, row, kind.LOST) ||
   (hasKind(trace, row, kind.RESPONSE) && wordAt(trace, row, 'error') === 'UNKNOWN_MEMBER_ID')
 
-/** For an event that shows the end of a membership, the POLL_TIMEOUT or REMOVED row of the timeout. Otherwise -1. */
+/** For an event that shows the end of a membership, the row of the timeout. Otherwise -1. */
 export function timeoutBehind(trace: Trace, event: number): number {
   if (!showsEnd(trace, event)) return -1
   let first = -1
@@ -18,7 +18,8 @@ export function timeoutBehind(trace: Trace, event: number): number {
     if (subjectOf(trace, row) !== subjectOf(trace, event)) continue
     const what = kindOf(trace, row)
     if (what === kind.ADDED || what === kind.ASSIGNED) break
-    if (what === kind.POLL_TIMEOUT || (what === kind.REMOVED && !hasRule(trace, row, LEFT_GROUP))) first = row
+    const isOwn = what === kind.POLL_TIMEOUT || what === kind.SESSION_LOST
+    if (isOwn || (what === kind.REMOVED && !hasRule(trace, row, LEFT_GROUP))) first = row
   }
   return first
 }

@@ -9,6 +9,7 @@ export function groupMilestoneOf(trace: Trace, row: number): LabMilestone | unde
   if (hasRule(trace, row, AT_START)) return undefined
   const { name } = subjectAt(trace, row)
   switch (kindOf(trace, row)) {
+    case kind.SESSION_LOST:
     case kind.POLL_TIMEOUT:
       return { role: 'expiry', effect: 'it gives up its partitions' }
     case kind.REMOVED:

@@ -1,9 +1,11 @@
 // Compiles the settings and the faults of a group.
 
+import { usesLibrdkafka } from '../../../base/kafka/clients.ts'
 import { type EffectiveSettings, effectiveSettings } from '../../../base/kafka/settings/effective.ts'
 import type { Configured } from '../../../base/kafka/settings/types.ts'
 import { DEFAULT_EXTRA_LATENCY, type Fault } from '../../../base/scenario/faults.ts'
 import type { GroupBehavior } from '../behavior/behavior.ts'
+import { librdkafkaClassic, librdkafkaFetches } from '../behavior/librdkafka.ts'
 import { behaviorOf } from '../behavior/releases.ts'
 import type { GroupFaultKind } from '../faults.ts'
 import { settingKeys as keys } from './settingKeys.ts'
@@ -21,6 +23,7 @@ export function compileMembers(
     ...behaviorOf(spec.kafka),
     ...spec.knobs,
     ...(protocol === 'consumer' && { heartbeatThread: true }),
+    ...(usesLibrdkafka(spec, 'consumers') && (protocol === 'consumer' ? librdkafkaFetches : librdkafkaClassic)),
   }
   const isStatic = wordOf(setting, keys.instanceId) === 'per-consumer'
   const commitsSync = wordOf(setting, keys.autoCommit) === 'false'

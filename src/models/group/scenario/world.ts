@@ -2,6 +2,7 @@
 
 import type { KindValues } from '../../../base/scenario/faults.ts'
 import type { GroupBehavior } from '../behavior/behavior.ts'
+import type { MemberSwitches } from '../behavior/librdkafka.ts'
 import type { GroupFaultKind } from '../faults.ts'
 
 export type GroupProtocol = 'eager' | 'cooperative' | 'consumer'
@@ -65,7 +66,7 @@ export type GroupWorld = {
   readonly rejectsSession?: boolean
   /** The offsets topic cannot be created, so no consumer finds a coordinator. */
   readonly lacksOffsetsTopic?: boolean
-  readonly behavior: GroupBehavior
+  readonly behavior: GroupBehavior & MemberSwitches
   /** Only a reduced run of a cluster has it. */
   readonly reduction?: {
     /** A partition that stands for several of a consumer's partitions gets this many polls in a row. */

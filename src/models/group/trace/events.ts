@@ -58,6 +58,10 @@ export const TARGET = kind('TARGET', { epoch: 'count', moved: 'count' })
 /** The group stays as it is for this long, and its polls, heartbeats and commits are not simulated. */
 export const SKIPPED = kind('SKIPPED', { length: 'ms' })
 
+// Traces store the numbers of kinds, so new ones come last.
+/** A consumer ends its own session. `since` is the time since its last successful heartbeat. */
+export const SESSION_LOST = kind('SESSION_LOST', { since: 'ms' })
+
 /** `Trace.totals`, in records. The lag has grown by `lagGained` in the `gainedIn` ms since the last fault or the start. */
 export type GroupTotals = {
   readonly received: number

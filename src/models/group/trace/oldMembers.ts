@@ -3,7 +3,7 @@
 
 import { memoize } from '../../../base/core/memoize.ts'
 import { hasKind, hasRule, rowsOfKind, subjectOf, type Trace } from '../../../base/core/trace/trace.ts'
-import { ADDED, ASSIGNED, REMOVED } from './events.ts'
+import { ADDED, ASSIGNED, REMOVED, SESSION_LOST } from './events.ts'
 import { AT_START, NEW_MEMBER, REBALANCE_TIMEOUT, SESSION_TIMEOUT } from './rules.ts'
 
 const oldMemberRemovalsOf = memoize((trace: Trace): ReadonlySet<number> => {
@@ -20,3 +20,11 @@ const oldMemberRemovalsOf = memoize((trace: Trace): ReadonlySet<number> => {
 
 /** Whether an event removes the old member of a consumer that has joined again. */
 export const removesOldMember = (trace: Trace, row: number): boolean => oldMemberRemovalsOf(trace).has(row)
+
+/** Whether a REMOVED row is about a member that its consumer has already given up by ending its own session. */
+export function followsOwnEnd(trace: Trace, removal: number): boolean {
+  const latest = rowsOfKind(trace, SESSION_LOST, ASSIGNED).findLast(
+    (row) => row < removal && subjectOf(trace, row) === subjectOf(trace, removal),
+  )
+  return latest !== undefined && hasKind(trace, latest, SESSION_LOST)
+}

@@ -162,6 +162,15 @@ export const groupRuleTexts: RuleTexts<RuleIds<typeof import('./rules.ts')>> = {
     description:
       'From 4.2, with the consumer protocol, a poll() that finds buffered records can leave the poll timer running. 2 batches must then fit into max.poll.interval.ms. This may be a bug in Kafka.',
   },
+  'own-session-timeout': {
+    source: 'rd_kafka_cgrp_session_timeout_check',
+    description:
+      'After session.timeout.ms without a successful heartbeat, librdkafka stops reading and forgets its member ID. It then joins as a new member.',
+  },
+  'join-interval': {
+    source: 'rd_kafka_cgrp_join_state_serve',
+    description: 'librdkafka tries to join once a second. After a rejected JoinGroup, it waits for 2 s.',
+  },
   prefetched: {
     source: 'KafkaConsumer.poll; AbstractCoordinator.markCoordinatorUnknown',
     description:

@@ -42,6 +42,40 @@ export const consumerRuleTexts: RuleTexts<RuleIds<typeof rules>> = {
     description:
       'When a paused coordinator resumes, its overdue session timers race with the waiting heartbeats. It can remove a member before it learns that it was replaced.',
   },
+  'coordinator-query': {
+    source: 'rd_kafka_cgrp_coord_query; rd_kafka_broker_weight_usable',
+    description:
+      'librdkafka asks for its coordinator on the ready connection that sent last, even if that broker hangs. It waits until that request ends.',
+  },
+  'consumer-heartbeat-timeout': {
+    source: 'rd_kafka_HeartbeatRequest; rd_kafka_broker_timeout_scan',
+    description:
+      'A heartbeat times out after session.timeout.ms, or after a shorter socket.timeout.ms. librdkafka then closes the connection and looks up its coordinator.',
+  },
+  'consumer-fetch-timeout': {
+    source: 'rd_kafka_broker_fetch_toppars; rd_kafka_broker_timeout_scan',
+    description:
+      'A fetch times out after socket.timeout.ms plus fetch.wait.max.ms. librdkafka checks that each second, and closes the connection.',
+  },
+  'consumer-versions-timeout': {
+    source: 'rd_kafka_ApiVersionRequest',
+    description:
+      'A new connection waits for the ApiVersions response for api.version.request.timeout.ms, or for a shorter socket.timeout.ms.',
+  },
+  'consumer-join-timeout': {
+    source: 'rd_kafka_JoinGroupRequest; rd_kafka_SyncGroupRequest; rd_kafka_LeaveGroupRequest',
+    description:
+      'A JoinGroup times out 3 s after max.poll.interval.ms, and a SyncGroup 3 s after session.timeout.ms. A LeaveGroup has 5 s.',
+  },
+  'commit-retries-used': {
+    source: 'rd_kafka_handle_OffsetCommit; rd_kafka_cgrp_defer_offset_commit',
+    description: 'librdkafka has no timeout for a whole commit. It gives up after at most 6 attempts.',
+  },
+  'old-member': {
+    source: 'rd_kafka_cgrp_session_timeout_check; GroupMetadataManager.onLoaded',
+    description:
+      'A consumer that has ended its own session joins as a new member. The rebalance waits until the session of its old member expires too.',
+  },
   'group-loaded': {
     source: 'GroupMetadataManager.onLoaded',
     description:

@@ -2,13 +2,14 @@
 
 import { formatDuration } from '../../../../base/core/text/duration.ts'
 import { capitalize, formatCount } from '../../../../base/core/text/grammar.ts'
-import { fieldOf, kindOf, subjectAt, type Trace, wordAt } from '../../../../base/core/trace/trace.ts'
+import { fieldOf, hasRule, kindOf, subjectAt, type Trace, wordAt } from '../../../../base/core/trace/trace.ts'
 import { type EventDescriber, subjectDoes } from '../../../../models/group/explain/rows.ts'
 import { eventText } from '../../../../models/group/explain/sentences.ts'
 import { sentence, writeStateText } from '../../explain/sentences.ts'
 import { brokerName } from '../../trace/rows.ts'
 import * as own from '../events.ts'
 import { consumerName } from '../results/parts.ts'
+import { OLD_MEMBER } from '../rules.ts'
 
 const brokerAt = (trace: Trace, row: number): string => brokerName(trace, fieldOf(trace, row, 'broker'))
 
@@ -27,7 +28,9 @@ const describeReads: EventDescriber = (trace, row) => {
   ]
   const texts: { readonly [state: string]: string | undefined } = {
     reading: `can be read by ${who}`,
-    session: `is not read while the failed ${who} is still a member`,
+    session: hasRule(trace, row, OLD_MEMBER)
+      ? `is not read while the coordinator still lists the old member of ${who}`
+      : `is not read while the failed ${who} is still a member`,
     rebalance: 'is not read until the rebalance ends',
     'no consumer': 'is not read, because no consumer works',
     'no coordinator': 'needs a new owner, but the group has no working coordinator',

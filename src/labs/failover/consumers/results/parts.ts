@@ -12,12 +12,15 @@ import {
   firstRowFrom,
   hasFieldNamed,
   hasKind,
+  hasRule,
   rowsOfKind,
+  ruleOf,
   subjectAt,
   type Trace,
   timeOfRow,
   wordAt,
 } from '../../../../base/core/trace/trace.ts'
+import { consumerKey } from '../../../../base/kafka/settings/consumerKeys.ts'
 import { keyInForce, settingKeys } from '../../../../models/group/scenario/settingKeys.ts'
 import {
   ASSIGNED,
@@ -41,6 +44,7 @@ import {
   type ReadState,
   WAIT_EXPIRED,
 } from '../events.ts'
+import { JOIN_TIMEOUT, OLD_MEMBER } from '../rules.ts'
 import type { ReadGap, ReadRun } from './readRun.ts'
 
 export type ConsumerPart = Omit<OutagePart, 'kind' | 'wait'> & {
@@ -108,16 +112,14 @@ const readPeriodsOf = memoize(({ trace, input }: ReadRun): ReadPart[][] => {
       endRow,
     }
     if (!isConsumerState(kind)) return { kind, ...range }
-    const key =
-      kind === 'session'
-        ? keyInForce(settingKeys.sessionTimeout, input.group.world)
-        : kind === 'setup'
-          ? SETUP_KEY
-          : REQUEST_KEY
+    const ofRequest = consumerKey(ruleOf(trace, startRow).setting ?? (kind === 'setup' ? SETUP_KEY : REQUEST_KEY))
+    const key = kind === 'session' ? keyInForce(settingKeys.sessionTimeout, input.group.world) : ofRequest
+    // No single setting is the timeout of a JoinGroup or SyncGroup.
+    const hasTimer = deadline < Infinity && !hasRule(trace, startRow, JOIN_TIMEOUT)
     return {
       kind,
       consumer,
-      timer: deadline < Infinity ? { key, armedAt, deadline, to: range.to } : undefined,
+      timer: hasTimer ? { key, armedAt, deadline, to: range.to } : undefined,
       ...range,
     }
   }
@@ -169,13 +171,22 @@ export function readPartsOf(run: ReadRun, gap: ReadGap): ReadPart[] {
   return parts
 }
 
+/** Whether the group waits for the former member of a consumer that works. */
+export const isOldMemberPart = (trace: Trace, { startRow }: ConsumerPart): boolean =>
+  hasRule(trace, startRow, OLD_MEMBER)
+
+function labelOf(trace: Trace, part: ConsumerPart): string {
+  if (isOldMemberPart(trace, part)) return 'the old session of @'
+  return part.kind === 'committing' && !part.timer ? 'a commit' : states[part.kind][0]
+}
+
 function waitPartOf(run: ReadRun, part: ReadPart, gap: ReadGap): WaitPart {
   if (!isConsumerPart(part)) {
     const own = named(run, part)
     return ['producer waits', 'backoff', 'request'].includes(part.kind) ? { ...own, label: 'the producer' } : own
   }
   const { kind, from, to, timer, startRow, endRow } = part
-  const label = (kind === 'committing' && !timer ? 'a commit' : states[kind][0])
+  const label = labelOf(run.trace, part)
     .replace('#', brokerName(run.trace, part.broker))
     .replace('@', consumerName(run.trace, part.consumer))
   const expired = timer && (timer.to >= timer.deadline || endRow < 0) ? timer.key : undefined

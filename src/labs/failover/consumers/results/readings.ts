@@ -111,7 +111,9 @@ function fetchTimeoutReading(trace: Trace, input: GroupedInput): Reading {
     (row) => wordAt(trace, row, 'api') === 'Fetch' && !hasKind(trace, causeOf(trace, row), FAULT),
   )
   const { fetchMaxWait, clients } = input.group
-  const isHeldTooLong = fetchMaxWait + 2 * input.latency >= clients[0].config.requestTimeout
+  const { fetchesInBackground } = input.group.world.behavior
+  // librdkafka adds the broker's wait to the timeout of a fetch.
+  const isHeldTooLong = (fetchesInBackground ? 0 : fetchMaxWait) + 2 * input.latency >= clients[0].config.requestTimeout
   return countReading(isHeldTooLong ? rows : [], 'problem', {
     subject: 'the group',
     predicate: 'has # without any fault',

@@ -18,14 +18,21 @@ import type { Scenario } from '../../../../base/scenario/scenario.ts'
 import { withMaximumKey } from '../../../../models/client/explain/settingValue.ts'
 import { restartsAsNewMember, sessionSuspectsOf, suspectsOf } from '../../../../models/group/explain/suspects.ts'
 import { keyInForce, settingKeys as keys } from '../../../../models/group/scenario/settingKeys.ts'
-import { COMMIT_FAILED, POLL_TIMEOUT, REMOVED, STATE } from '../../../../models/group/trace/events.ts'
+import { COMMIT_FAILED, POLL_TIMEOUT, REMOVED, SESSION_LOST, STATE } from '../../../../models/group/trace/events.ts'
 import { INITIAL_DELAY, REBALANCE_TIMEOUT, SESSION_TIMEOUT } from '../../../../models/group/trace/rules.ts'
 import { formatLength } from '../../results/periods.ts'
 import { type Described, describedOf, partStatement, statements } from '../../results/statements.ts'
 import { keys as clusterKeys, REQUEST_KEY, sessionKeyOf } from '../../scenario/settingKeys.ts'
 import { COORDINATOR_MOVED } from '../events.ts'
 import { finalLoadOf, oldestRecordOf } from './age.ts'
-import { type ConsumerPart, consumerName, isConsumerPart, type ReadPart, readPartsOf } from './parts.ts'
+import {
+  type ConsumerPart,
+  consumerName,
+  isConsumerPart,
+  isOldMemberPart,
+  type ReadPart,
+  readPartsOf,
+} from './parts.ts'
 import type { ReadRun } from './readRun.ts'
 import { readRunOf } from './variantRun.ts'
 
@@ -110,6 +117,12 @@ function consumerStatement(run: Run, part: ConsumerPart): Statement | undefined 
     const waits = kind === 'committing' ? 'waits in commitSync()' : 'waits'
     if (kind !== 'session')
       return { suspects: withMaximumKey(timer.key), about, text: [`${who} ${waits} for ${nameOf(broker)}`, ...end] }
+    if (isOldMemberPart(trace, part))
+      return {
+        suspects: [timer.key, keys.instanceId],
+        about,
+        text: [`${who} has ended its own session, and the coordinator waits for its old member`, ...end],
+      }
     const isRenewed = rowsOfKind(trace, COORDINATOR_MOVED).some(
       (row) => timeOfRow(trace, row) + input.workload.loadTime === timer.armedAt,
     )
@@ -203,10 +216,9 @@ function countStatements(run: Run, measure: string): Statement[] {
     ]
   const sinceCommit = measure === 'processedTwice' ? [repeatStatement(run)] : []
   const restarts = restartStatements(run)
-  const row = rowsOfKind(trace, POLL_TIMEOUT, REMOVED).find(
+  const row = rowsOfKind(trace, POLL_TIMEOUT, SESSION_LOST, REMOVED).find(
     (each) =>
-      hasKind(trace, each, POLL_TIMEOUT) ||
-      [SESSION_TIMEOUT, REBALANCE_TIMEOUT].some((why) => hasRule(trace, each, why)),
+      !hasKind(trace, each, REMOVED) || [SESSION_TIMEOUT, REBALANCE_TIMEOUT].some((why) => hasRule(trace, each, why)),
   )
   if (row === undefined) return [...sinceCommit, ...restarts]
   const { name } = subjectAt(trace, row)
@@ -223,6 +235,15 @@ function countStatements(run: Run, measure: string): Statement[] {
   const suspects = sessionSuspectsOf(consumer, world)
   const sessionKey = keyInForce(keys.sessionTimeout, world)
   const session = setting(sessionKey)
+  if (hasKind(trace, row, SESSION_LOST))
+    return [
+      {
+        suspects: [sessionKey, REQUEST_KEY],
+        about: ['faults'],
+        text: [`${name} gives up its partitions after `, session, ' without a successful heartbeat'],
+      },
+      ...sinceCommit,
+    ]
   if (world.faults.some((fault) => fault.consumer === consumer && fault.at <= timeOfRow(trace, row)))
     return [...sinceCommit, { suspects, about: ['faults'], text: [`${name} is removed after `, session] }, ...restarts]
   return [

@@ -21,8 +21,10 @@ import { DELIVERED } from '../events.ts'
 import { coordinatorNode } from '../requests.ts'
 import { FETCHED } from '../rules.ts'
 import type { ClusterGroupContext } from './context.ts'
-import { CoordinatorClient, POLL_TIMEOUT_MS } from './coordinatorClient.ts'
+import { CoordinatorClient, type CoordinatorLink, POLL_TIMEOUT_MS } from './coordinatorClient.ts'
 import { Fetcher } from './fetcher.ts'
+import { LibrdkafkaCoordinator } from './librdkafkaCoordinator.ts'
+import { LibrdkafkaFetcher } from './librdkafkaFetcher.ts'
 import { ConsumerNetworkClient, ProcessAlarm } from './network.ts'
 
 const LONGEST_MERGED_POLL_MS = 250
@@ -31,7 +33,7 @@ const CLOSE_TIMEOUT_MS = 30_000
 
 export class ConsumerClient implements ClusterClient, Caller {
   readonly network: ConsumerNetworkClient
-  readonly coordinator: CoordinatorClient
+  readonly coordinator: CoordinatorLink
   private readonly fetcher: Fetcher
   private readonly alarm: ProcessAlarm
   private isInTurn = false
@@ -45,8 +47,9 @@ export class ConsumerClient implements ClusterClient, Caller {
   ) {
     this.alarm = new ProcessAlarm(self)
     this.network = new ConsumerNetworkClient(group, self, this.alarm)
-    this.coordinator = new CoordinatorClient(group, self, this.network)
-    this.fetcher = new Fetcher(group, self, this.network)
+    const Link = group.world.behavior.serveInterval ? LibrdkafkaCoordinator : CoordinatorClient
+    this.coordinator = new Link(group, self, this.network)
+    this.fetcher = new (this.hasOwnThreads ? LibrdkafkaFetcher : Fetcher)(group, self, this.network)
     this.network.onMetadataUpdate = () => {
       this.fetcher.noteLeaders()
       this.network.expiredRow = -1
@@ -59,13 +62,17 @@ export class ConsumerClient implements ClusterClient, Caller {
   // The calls of the process.
 
   get closeTimeout(): number {
-    return Math.min(CLOSE_TIMEOUT_MS, this.network.config.requestTimeout)
+    const { behavior, config } = this.group.world
+    return behavior.serveInterval
+      ? config.sessionTimeout
+      : Math.min(CLOSE_TIMEOUT_MS, this.network.config.requestTimeout)
   }
 
   send(request: GroupRequest): void {
     this.coordinator.send(request)
     // The heartbeat thread waits for the lock that a select of commitSync() holds.
-    if (!this.isInTurn && !(request.api === 'Heartbeat' && isInCommitSync(this.self))) this.network.wakeup()
+    const isLocked = request.api === 'Heartbeat' && isInCommitSync(this.self) && !this.hasOwnThreads
+    if (!this.isInTurn && !isLocked) this.network.wakeup()
   }
 
   sendFetches(): void {
@@ -97,6 +104,10 @@ export class ConsumerClient implements ClusterClient, Caller {
     return this.network.retryBackoff(failures)
   }
 
+  silenceRow(): number {
+    return this.coordinator.silenceRow
+  }
+
   resume(): void {
     this.alarm.wakeBy(this.group.now)
   }
@@ -121,7 +132,7 @@ export class ConsumerClient implements ClusterClient, Caller {
     if (!self.running && (!coordinator.hasRequests || coordinator.broker === undefined)) return void this.stop()
     coordinator.sendRequests()
     network.trySend()
-    if (self.running && !isBusy(self)) this.fetch()
+    if (self.running && (!isBusy(self) || this.hasOwnThreads)) this.fetch()
     network.trySend()
     // A select that only writes would return at once, to a turn with nothing to do.
     if (network.unsent.length === 0) network.network.beginSelect()
@@ -132,6 +143,11 @@ export class ConsumerClient implements ClusterClient, Caller {
 
   completed(completion: Completion): void {
     this.network.completed(completion)
+  }
+
+  /** Whether its network does not depend on what the application does. Such a client also wakes itself for timeouts. */
+  private get hasOwnThreads(): boolean {
+    return this.group.world.behavior.fetchesInBackground === true
   }
 
   /** Two threads race. If the fetcher reconnects first, a metadata update waits for that connection. */
@@ -149,6 +165,14 @@ export class ConsumerClient implements ClusterClient, Caller {
       coordinator,
       group: { now, world },
     } = this
+    if (this.hasOwnThreads)
+      return (
+        Math.min(
+          coordinator.nextAt,
+          this.fetcher.nextAt,
+          now + (network.unsent.length > 0 ? world.config.retryBackoff : MAX_NETWORK_WAIT_MS),
+        ) - now
+      )
     const retries =
       network.unsent.length > 0 || network.connections.hasConnecting() || (this.fetcher.isWaiting && !isBusy(self))
     const isBlocked =
@@ -174,7 +198,7 @@ export class ConsumerClient implements ClusterClient, Caller {
   }
 
   private fetch(): void {
-    if (this.isInLookup) return
+    if (this.isInLookup && !this.hasOwnThreads) return
     this.pollEndsAt = this.group.now + POLL_TIMEOUT_MS
     this.fetcher.sendFetches()
   }

@@ -3,16 +3,18 @@
 import type { PeriodStop } from '../../../../base/core/timers.ts'
 import type { PeriodLog, Stopwatch } from '../../../../base/core/trace/periodLog.ts'
 import { type Backoff, createBackoff, nominalBackoff } from '../../../../models/client/simulation/client/backoff.ts'
-import { deadlineOf } from '../../../../models/client/simulation/client/inFlightRequests.ts'
+import { deadlineOf, type InFlightRequest } from '../../../../models/client/simulation/client/inFlightRequests.ts'
 import type { NetworkClient } from '../../../../models/client/simulation/client/networkClient.ts'
 import { stopByEvent } from '../../../../models/client/timers/periodEnds.ts'
 import { usualWaitOf } from '../../scenario/world.ts'
 import type { ClusterGroupContext } from './context.ts'
+import { limitOf, REQUEST, requestTimersOf } from './requestLimits.ts'
 
-type Pair = { readonly request: Stopwatch; readonly setup: Stopwatch }
+/** `requests` is by the id of the timer. */
+type OfConnection = { readonly requests: ReadonlyMap<string, Stopwatch>; readonly setup: Stopwatch }
 
 export class ConnectionStopwatches {
-  private readonly byNode = new Map<number, Pair>()
+  private readonly byNode = new Map<number, OfConnection>()
   private readonly setupBackoff: Backoff
 
   constructor(
@@ -25,27 +27,29 @@ export class ConnectionStopwatches {
     this.setupBackoff = createBackoff(config.setupTimeout, config.setupTimeoutMax, behavior.backoff)
   }
 
-  /** Follows a change of a connection. Its request timer is that of the oldest request other than a JoinGroup. */
+  /** Follows a change of a connection. Each request timer is that of the oldest request that it limits. */
   update(node: number): void {
     const {
       client,
       group: { now },
     } = this
-    const { request, setup } = this.of(node)
+    const { requests, setup } = this.of(node)
     const { state, attemptAt, setupTimeout, failedConnectAttempts } = client.connection(node)
     if (state === 'CONNECTING') setup.start(setupTimeout, now - attemptAt)
     else setup.stop(-1, state === 'CHECKING_API_VERSIONS' ? 'connection' : undefined)
     if (setup.isRunning) setup.nominal = Math.round(nominalBackoff(this.setupBackoff, failedConnectAttempts))
-    const oldest = client.inFlight.get(node)?.find(({ timeout }) => timeout === client.config.requestTimeout)
-    if (oldest) request.start(oldest.timeout, now - oldest.sentAt)
-    else request.stop()
+    for (const [timer, stopwatch] of requests) {
+      const oldest = client.inFlight.get(node)?.find((each) => limitOf(this.group.input, node, each).timer === timer)
+      if (oldest) stopwatch.start(oldest.timeout, now - oldest.sentAt)
+      else stopwatch.stop()
+    }
   }
 
   /** Call it after the client has handled the results of a select. */
   afterSelect(): void {
     const { received, connected, disconnected } = this.client.network
-    for (const { channel } of received) {
-      this.of(channel.node).request.stop(-1, 'response')
+    for (const { channel, request } of received) {
+      this.ofRequest(channel.node, request)?.stop(-1, 'response')
       this.update(channel.node)
     }
     for (const { node } of connected) this.update(node)
@@ -59,16 +63,21 @@ export class ConnectionStopwatches {
   expire(node: number, row: number): void {
     const { now } = this.group
     const late = this.client.inFlight.get(node)?.find((each) => deadlineOf(each) <= now)
-    if (late) this.of(node).request.expireAfter(late.timeout, now - late.sentAt, row)
+    if (late) this.ofRequest(node, late)?.expireAfter(late.timeout, now - late.sentAt, row)
     else this.of(node).setup.expire(row)
   }
 
   stop(node: number, by?: PeriodStop): void {
-    this.byNode.get(node)?.request.stop(-1, by)
+    for (const stopwatch of this.byNode.get(node)?.requests.values() ?? []) stopwatch.stop(-1, by)
     this.byNode.get(node)?.setup.stop(-1, by)
   }
 
-  private of(node: number): Pair {
+  private ofRequest(node: number, request: InFlightRequest): Stopwatch | undefined {
+    const { rule, timer } = limitOf(this.group.input, node, request)
+    return this.of(node).requests.get(rule === REQUEST.rule ? REQUEST.timer : (timer ?? ''))
+  }
+
+  private of(node: number): OfConnection {
     const known = this.byNode.get(node)
     if (known) return known
     const {
@@ -79,11 +88,13 @@ export class ConnectionStopwatches {
     const usual = input.fetchMaxWait + usualWaitOf(context.input)
     const peer = context.nameOf(this.client.network.hosts.hostOf(node))
     const shared = { node: this.name, peer, usual, longestPause: 2 * world.config.heartbeatInterval }
-    const pair = {
-      request: this.log.watch({ timer: 'consumer-request', waitsFor: 'a response', ...shared }),
+    const stopwatches = {
+      requests: new Map(
+        requestTimersOf(input).map((timer) => [timer, this.log.watch({ timer, waitsFor: 'a response', ...shared })]),
+      ),
       setup: this.log.watch({ timer: 'consumer-setup', waitsFor: 'a connection', ...shared }),
     }
-    this.byNode.set(node, pair)
-    return pair
+    this.byNode.set(node, stopwatches)
+    return stopwatches
   }
 }

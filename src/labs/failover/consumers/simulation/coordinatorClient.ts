@@ -21,8 +21,25 @@ export const POLL_TIMEOUT_MS = 500
 /** AbstractCoordinator.JOIN_GROUP_TIMEOUT_LAPSE. */
 const JOIN_TIMEOUT_LAPSE_MS = 5000
 
-export class CoordinatorClient {
+/** A consumer's way to its coordinator. Times are in ms. */
+export type CoordinatorLink = {
   /** The index of the coordinator. Undefined while it is unknown. */
+  readonly broker: number | undefined
+  /** The node on which the group waits for a connection or a response, if it waits on only one. */
+  readonly awaitedNode: number | undefined
+  readonly hasRequests: boolean
+  /** When it next has work of its own. */
+  readonly nextAt: number
+  /** When it gives up a coordinator that does not respond. */
+  readonly sessionEndsAt: number
+  /** The row that explains why the coordinator does not respond. */
+  readonly silenceRow: number
+  send(request: GroupRequest): void
+  check(): void
+  sendRequests(): void
+}
+
+export class CoordinatorClient implements CoordinatorLink {
   broker: number | undefined
   /** The requests that wait for the coordinator or for their backoff. */
   private held: { readonly request: GroupRequest; readonly at: number; readonly failures: number }[] = []
@@ -42,18 +59,25 @@ export class CoordinatorClient {
     else self.lookupEndsAt = Infinity
   }
 
+  get awaitedNode(): number | undefined {
+    return this.broker === undefined ? undefined : coordinatorNode(this.broker)
+  }
+
+  get silenceRow(): number {
+    return this.lostRow
+  }
+
   get hasRequests(): boolean {
     return this.open + this.held.length > 0
   }
 
-  /** When it next has work of its own, in ms. */
   get nextAt(): number {
     return this.broker === undefined
       ? this.lookupAt
       : this.held.reduce((first, { at }) => Math.min(first, at), Infinity)
   }
 
-  /** When a classic member gives up a coordinator that does not respond. The consumer protocol has no such timer. */
+  /** The consumer protocol has no such timer. */
   get sessionEndsAt(): number {
     const { self } = this
     return isClassic(self) && self.state === 'STABLE' && this.broker !== undefined

@@ -17,15 +17,20 @@ export class Fetcher {
   /** By partition, the node of the leader. */
   private readonly leaders: (number | undefined)[]
   /** By node: when it can get the next fetch. Infinity while it has one. */
-  private readonly freeAt: number[]
+  protected readonly freeAt: number[]
 
   constructor(
-    private readonly group: ClusterGroupContext,
-    private readonly self: Process,
-    private readonly client: ConsumerNetworkClient,
+    protected readonly group: ClusterGroupContext,
+    protected readonly self: Process,
+    protected readonly client: ConsumerNetworkClient,
   ) {
     this.leaders = [...(client.topic.current?.leaders ?? [])]
     this.freeAt = Array(group.cluster.processes.length + 1).fill(0)
+  }
+
+  /** When the next backoff of a node ends, in ms. */
+  get nextAt(): number {
+    return this.freeAt.reduce((first, at) => (at > this.group.now ? Math.min(first, at) : first), Infinity)
   }
 
   sendFetches(): void {
@@ -54,7 +59,7 @@ export class Fetcher {
     }
   }
 
-  private send(node: number, all: readonly number[]): void {
+  protected send(node: number, all: readonly number[]): void {
     const partitions = all.filter((each) => this.client.topic.leader(each) === node)
     const { position, fetchedTo } = this.self
     // A long poll without the buffered partitions would delay their next fetch (KAFKA-17182).

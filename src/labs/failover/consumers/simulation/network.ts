@@ -11,20 +11,22 @@ import { INT_MAX } from '../../../../base/kafka/settings/settings.ts'
 import type { ClientWorld } from '../../../../models/client/compile/world.ts'
 import { type Backoff, createBackoff } from '../../../../models/client/simulation/client/backoff.ts'
 import { canConnect, isDisconnected } from '../../../../models/client/simulation/client/connection.ts'
-import { deadlineOf } from '../../../../models/client/simulation/client/inFlightRequests.ts'
+import { deadlineOf, type InFlightRequest } from '../../../../models/client/simulation/client/inFlightRequests.ts'
 import { NetworkClient } from '../../../../models/client/simulation/client/networkClient.ts'
 import type { Alarm, Completion } from '../../../../models/client/simulation/client/pollingClient.ts'
 import { TopicMetadata } from '../../../../models/client/simulation/producer/topicMetadata.ts'
 import { withoutTrace } from '../../../../models/client/simulation/subjects.ts'
 import { REQUEST_TIMED_OUT, SETUP_TIMED_OUT } from '../../../../models/client/trace/rules.ts'
+import { API_VERSIONS_TIMED_OUT } from '../../../../models/client/trace/sparseRules.ts'
 import { write } from '../../../../models/group/simulation/consumer/output.ts'
 import { drawUpTo, type Process } from '../../../../models/group/simulation/consumer/process.ts'
 import type { Timer } from '../../../../models/group/simulation/context.ts'
 import { WAIT_EXPIRED } from '../events.ts'
 import type { ConsumerRequest } from '../requests.ts'
-import { NO_CONNECTION, NO_RESPONSE } from '../rules.ts'
+import { NO_CONNECTION } from '../rules.ts'
 import { ConnectionStopwatches } from './connectionStopwatches.ts'
 import type { ClusterGroupContext } from './context.ts'
+import { limitOf } from './requestLimits.ts'
 
 export type RequestOutcome = 'response' | 'disconnected' | 'unsent'
 
@@ -35,6 +37,14 @@ type Pending = {
   readonly timeout: Ms
   readonly createdAt: number
   readonly done: (outcome: RequestOutcome) => void
+}
+
+/** `rule` is that of its expiry. */
+export type ConnectionWait = {
+  readonly state: 'response' | 'setup'
+  readonly armedAt: number
+  readonly deadline: number
+  readonly rule: number
 }
 
 /** Ends the selects of a process, unless it is paused or has ended. */
@@ -174,15 +184,31 @@ export class ConsumerNetworkClient extends NetworkClient {
   }
 
   /** The timer of what it waits for on a connection. Undefined if that is closed or idle. */
-  waitFor(
-    node: number,
-  ): { readonly state: 'response' | 'setup'; readonly armedAt: number; readonly deadline: number } | undefined {
+  waitFor(node: number): ConnectionWait | undefined {
     const { state, attemptAt, setupTimeout } = this.connection(node)
-    const oldest = this.inFlight.get(node)?.[0]
-    if (oldest) return { state: 'response', armedAt: oldest.sentAt, deadline: deadlineOf(oldest) }
+    const request = this.decidingRequest(node)
+    if (request) {
+      const { rule } = limitOf(this.group.input, node, request)
+      return { state: 'response', armedAt: request.sentAt, deadline: deadlineOf(request), rule }
+    }
     return state === 'CONNECTING'
-      ? { state: 'setup', armedAt: attemptAt, deadline: attemptAt + setupTimeout }
+      ? { state: 'setup', armedAt: attemptAt, deadline: attemptAt + setupTimeout, rule: NO_CONNECTION }
       : undefined
+  }
+
+  /** The request that a connection waits for: the oldest, or with a limit for each kind, the first to expire. */
+  private decidingRequest(node: number): InFlightRequest | undefined {
+    const requests = this.inFlight.get(node)
+    if (!requests?.length || !this.group.world.behavior.fetchesInBackground) return requests?.[0]
+    return requests.reduce((first, each) => (deadlineOf(each) < deadlineOf(first) ? each : first))
+  }
+
+  /** Closes a connection that it no longer needs. Its requests fail. */
+  abandon(node: number): void {
+    this.disconnect(node, 0)
+    const failed = this.unsent.filter((pending) => pending.node === node)
+    for (const pending of failed) this.unsent.splice(this.unsent.indexOf(pending), 1)
+    for (const { done } of failed) done('disconnected')
   }
 
   /** The row of the fault that keeps a broker from responding to this consumer. */
@@ -219,12 +245,12 @@ export class ConsumerNetworkClient extends NetworkClient {
   }
 
   protected override closeChannel(node: number, why: number, cause: number, armedBy: number): number {
-    const wait = (why === REQUEST_TIMED_OUT || why === SETUP_TIMED_OUT) && this.waitFor(node)
+    const wait = [REQUEST_TIMED_OUT, SETUP_TIMED_OUT, API_VERSIONS_TIMED_OUT].includes(why) && this.waitFor(node)
     if (wait) {
       const broker = this.network.hosts.hostOf(node)
-      const oldest = this.inFlight.get(node)?.[0]
-      const api = this.sent[oldest?.request ?? -1]?.call.api ?? oldest?.api ?? 'setup'
-      this.expiredRow = write(this.self, WAIT_EXPIRED, oldest ? NO_RESPONSE : NO_CONNECTION, this.faultRowOf(broker), [
+      const request = this.decidingRequest(node)
+      const api = this.sent[request?.request ?? -1]?.call.api ?? request?.api ?? 'setup'
+      this.expiredRow = write(this.self, WAIT_EXPIRED, wait.rule, this.faultRowOf(broker), [
         broker,
         word(api),
         this.engine.now - wait.armedAt,

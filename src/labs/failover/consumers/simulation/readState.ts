@@ -9,7 +9,7 @@ import { nodeId } from '../../simulation/cluster.ts'
 import { type Writes, writesOf } from '../../simulation/writeState.ts'
 import { NO_LEADER } from '../../trace/events.ts'
 import { READS, type ReadState } from '../events.ts'
-import { coordinatorNode } from '../requests.ts'
+import { OLD_MEMBER } from '../rules.ts'
 import type { ConsumerClient } from './client.ts'
 import type { ClusterGroupContext } from './context.ts'
 import type { OffsetsPartition } from './offsetsPartition.ts'
@@ -21,16 +21,19 @@ type Reads = {
   readonly broker: number
   readonly armedAt: number
   readonly deadline: number
+  /** Of the timer. */
+  readonly rule: number
 }
 
-const reads = (state: ReadState, consumer = -1, broker = NO_LEADER, { armedAt, deadline } = NO_TIMER): Reads => ({
+const reads = (state: ReadState, consumer = -1, broker = NO_LEADER, { armedAt, deadline, rule } = NO_TIMER): Reads => ({
   state,
   consumer,
   broker,
   armedAt,
   deadline,
+  rule,
 })
-const NO_TIMER = { armedAt: 0, deadline: Infinity }
+const NO_TIMER: Pick<Reads, 'armedAt' | 'deadline' | 'rule'> = { armedAt: 0, deadline: Infinity, rule: NO_RULE }
 
 export class ReadStates {
   private readonly latest: Reads[] = []
@@ -83,7 +86,8 @@ export class ReadStates {
         before?.state === state &&
         before.consumer === consumer &&
         before.broker === broker &&
-        before.armedAt === armedAt
+        before.armedAt === armedAt &&
+        (before.rule === OLD_MEMBER) === (after.rule === OLD_MEMBER)
       )
         continue
       this.latest[partition] = after
@@ -95,7 +99,9 @@ export class ReadStates {
           : broker === NO_LEADER
             ? (troubleRows[consumer] ?? 0)
             : cluster.processes[broker].faultRow
-      this.group.write(COORDINATOR_SUBJECT, READS, NO_RULE, cause, [
+      // The state implies the timer, unless the client has a limit for each kind of request.
+      const rule = world.behavior.fetchesInBackground ? after.rule : NO_RULE
+      this.group.write(COORDINATOR_SUBJECT, READS, rule, cause, [
         partition,
         word(state),
         consumer,
@@ -132,17 +138,26 @@ export class ReadStates {
     this.failed ??= coordinator.sessions().filter(({ id }) => !this.isWorkingMember(id))
     const awaited = this.failed.find(({ consumer }) => consumer === owner) ?? this.failed.at(0)
     if (!isWorking) return reads('no coordinator', owner, leader.process.id)
-    if (awaited)
-      return reads('session', awaited.consumer, NO_LEADER, {
-        armedAt: awaited.sessionStartedAt,
-        deadline: awaited.sessionStartedAt + sessionTimeout,
-      })
     const working = [...this.clients.values()].filter(
       ({ self }) => self.running && !self.host.paused && !self.host.cutOff,
     )
+    const isOld = working.some(({ self }) => self.abandonedMember === awaited?.id)
+    // Its old member holds up no consumer as long as none has found the coordinator.
+    const isLookingUp =
+      this.group.world.behavior.serveInterval !== undefined &&
+      working.length > 0 &&
+      working.every((client) => client.coordinator.broker !== leader.process.id)
+    if (awaited && !(isOld && isLookingUp))
+      return reads('session', awaited.consumer, NO_LEADER, {
+        armedAt: awaited.sessionStartedAt,
+        deadline: awaited.sessionStartedAt + sessionTimeout,
+        rule: isOld ? OLD_MEMBER : NO_RULE,
+      })
     return (
       working.map((client) => this.hangingCoordinator(client, 'no coordinator')).find(Boolean) ??
-      reads(working.length > 0 ? 'rebalance' : 'no consumer')
+      (isLookingUp
+        ? reads('no coordinator', working[0].self.host.index)
+        : reads(working.length > 0 ? 'rebalance' : 'no consumer'))
     )
   }
 
@@ -153,11 +168,13 @@ export class ReadStates {
   }
 
   private hangingCoordinator(
-    { self, coordinator: { broker }, network }: ConsumerClient,
+    { self, coordinator: { awaitedNode }, network }: ConsumerClient,
     state: ReadState,
   ): Reads | undefined {
-    if (broker === undefined || this.group.cluster.processes[broker].faults.silent === 0) return undefined
-    const wait = network.waitFor(coordinatorNode(broker))
+    if (awaitedNode === undefined) return undefined
+    const broker = network.network.hosts.hostOf(awaitedNode)
+    if (this.group.cluster.processes[broker].faults.silent === 0) return undefined
+    const wait = network.waitFor(awaitedNode)
     return reads(state, self.host.index, broker, wait?.state === 'response' ? wait : undefined)
   }
 

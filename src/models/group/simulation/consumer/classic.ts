@@ -9,6 +9,7 @@ import {
   INCREMENTAL_REVOKE,
   JOIN,
   JOIN_BACKOFF,
+  JOIN_INTERVAL,
   POLL_BLOCKS,
   SESSION_LIMITS,
 } from '../../trace/rules.ts'
@@ -68,7 +69,7 @@ export function handleJoinResponse(self: Process, response: GroupResponse): void
   if (error === 'NONE' || error === 'MEMBER_ID_REQUIRED') self.member = response.member
   if (endsMembership(error)) dropMembership(self, error, row)
   else if (error === 'INVALID_SESSION_TIMEOUT') self.close = { row, at, remains: false }
-  else if (isRetriable(error)) retryJoin(self, JOIN_BACKOFF, row, self.context.world.config.retryBackoff)
+  else if (isRetriable(error)) backOffJoin(self, response, row)
   else if (error !== 'NONE') retryJoin(self, JOIN, row, 0)
   else if (response.request.api === 'JoinGroup') {
     self.generation = response.generation
@@ -80,8 +81,17 @@ export function handleJoinResponse(self: Process, response: GroupResponse): void
   }
 }
 
-/** Applies an assignment. A cooperative member revokes without a commit, and joins again to pass the partitions on. */
+function backOffJoin(self: Process, { request, error }: GroupResponse, row: number): void {
+  const { config, behavior } = self.context.world
+  const isRejected = request.api === 'JoinGroup' && error !== 'disconnected'
+  if (behavior.joinInterval) retryJoin(self, JOIN_INTERVAL, row, (isRejected ? 2 : 1) * behavior.joinInterval)
+  else retryJoin(self, JOIN_BACKOFF, row, config.retryBackoff)
+}
+
+/** Applies an assignment. A cooperative member revokes, in Java without a commit, and joins again to pass the partitions on. */
 export function completeJoin(self: Process, partitions: readonly number[], task: ConsumerTask): void {
+  if (self.context.world.behavior.commitsOnRevoke && self.owned.some((each) => !partitions.includes(each)))
+    autoCommitNow(self)
   const next = revokeOthers(self, partitions, task)
   assign(self, partitions, ASSIGNMENT_COMPLETE, next)
   self.joinPrepared = 'not'

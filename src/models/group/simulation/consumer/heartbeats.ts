@@ -30,14 +30,17 @@ export function becomeStable(self: Process): void {
   self.confirmedAt = self.context.now
   self.unconfirmedExpiry = undefined
   // The classic heartbeat thread sleeps for retry.backoff.ms between its checks.
-  if (isClassic(self)) self.pollCheckDelay = drawUpTo(self, 'poll check', self.context.world.config.retryBackoff)
+  const { config, behavior } = self.context.world
+  if (isClassic(self)) self.pollCheckDelay = drawUpTo(self, 'poll check', behavior.serveInterval ?? config.retryBackoff)
   restartHeartbeatInterval(self)
 }
 
 /** When the next heartbeat is due, or Infinity. */
 export function nextHeartbeatAt(self: Process): number {
   if (self.state !== 'STABLE' || (self.heartbeatsInFlight > 0 && sendsOneAtATime(self))) return Infinity
-  const isLate = self.context.world.behavior.lateHeartbeats || isBusy(self)
+  const { lateHeartbeats, serveInterval } = self.context.world.behavior
+  if (serveInterval && self.heartbeatsInFlight > 0) return Infinity
+  const isLate = lateHeartbeats || (isBusy(self) && !serveInterval)
   return Math.max(self.heartbeatAt + (isLate ? self.heartbeatDelay : 0), self.lookupEndsAt)
 }
 
@@ -70,6 +73,7 @@ export function pollDeadline(self: Process): number {
   const { config, behavior } = self.context.world
   if (!behavior.heartbeatThread || self.state !== 'STABLE') return Infinity
   const expiresAt = self.polledAt - self.pollTimerLead + config.maxPollInterval
+  if (behavior.serveInterval) return expiresAt + self.pollCheckDelay
   return isClassic(self) ? Math.max(expiresAt + self.pollCheckDelay, self.lookupEndsAt) : networkWakeAt(self, expiresAt)
 }
 
@@ -147,6 +151,7 @@ export function handleHeartbeatResponse(self: Process, response: GroupResponse):
     return
   }
   if (self.cluster && isRetriable(error)) {
+    if (self.context.world.behavior.serveInterval) return
     self.heartbeatAt = self.context.now + self.cluster.retryBackoff(self.failedHeartbeats++)
     return
   }

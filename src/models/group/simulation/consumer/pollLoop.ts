@@ -37,6 +37,7 @@ import {
 } from './heartbeats.ts'
 import { leave, releaseAll } from './membership.ts'
 import { reportActivity, write, writeStep } from './output.ts'
+import { checkOwnSession, ownSessionDeadline } from './ownSession.ts'
 import { type Closing, isBusy, isClassic, isInCommitSync, NOTABLE_MS, type Process } from './process.ts'
 import { hasRecords, markProcessed, nextRecordAt, takeRecords } from './records.ts'
 
@@ -47,6 +48,7 @@ export function runProcess(self: Process): number {
   // commitSync() wakes the network thread, which sends the commit before it checks the poll timer.
   const wokeNetworkThread = !isClassic(self) && isInCommitSync(self)
   if (self.batchSize > 0 && now >= self.batchEndsAt) finishBatch(self)
+  checkOwnSession(self)
   // The heartbeat thread is disabled while a JoinGroup is pending (AbstractCoordinator.MemberState.hasNotJoinedGroup).
   if (self.batchSize === 0 || !isClassic(self) || (heartbeatThread && self.state !== 'PREPARING_REBALANCE')) {
     handleResponses(self)
@@ -71,7 +73,7 @@ export function runProcess(self: Process): number {
 }
 
 function nextWorkAt(self: Process): number {
-  const noticeAt = self.lacksCoordinator ? Infinity : coordinatorDeadline(self)
+  const noticeAt = Math.min(self.lacksCoordinator ? Infinity : coordinatorDeadline(self), ownSessionDeadline(self))
   const networkAt = Math.min(nextHeartbeatAt(self), self.sync?.at ?? Infinity, backgroundStartAt(self), noticeAt)
   if (isBusy(self)) {
     const threadAt = self.context.world.behavior.heartbeatThread ? Math.min(networkAt, pollDeadline(self)) : Infinity

@@ -62,6 +62,8 @@ export type ClusterClient = {
   pollsAtOnce(): number
   /** In ms, with jitter. */
   retryBackoff(failures: number): number
+  /** The row that explains why the coordinator does not respond. */
+  silenceRow(): number
   resume(): void
   /** The process ends without a close(). */
   stop(): void
@@ -88,6 +90,8 @@ export type Process = {
   /** The activity outside pauses and long batches. */
   standing: 'joining' | 'waiting' | 'polling'
   member: number
+  /** The ID that it forgot when it last ended its own session. The coordinator can still list it. */
+  abandonedMember: number
   generation: number
   owned: readonly number[]
   /** It knows that `owned` is no longer its own, and has not told the application yet. */
@@ -128,7 +132,7 @@ export type Process = {
   pollTimerLead: number
   /** The latest poll returned records before its event was complete, so the next poll can find that event. */
   hasPollEvent: boolean
-  /** How late the heartbeat thread detects that the poll timer has expired. */
+  /** How late the heartbeat thread detects that the poll timer, or a session that it ends itself, has expired. */
   pollCheckDelay: number
   /** The records that the application is processing, or 0 between batches. */
   batchSize: number
@@ -189,6 +193,7 @@ export function createProcess(context: GroupContext, host: ConsumerHost): Proces
     state: 'UNJOINED',
     standing: 'joining',
     member: NO_MEMBER,
+    abandonedMember: NO_MEMBER,
     generation: JOIN_EPOCH,
     owned: NO_PARTITIONS,
     lost: false,

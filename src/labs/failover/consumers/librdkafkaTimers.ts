@@ -1,0 +1,40 @@
+// The timers that librdkafka's consumer has for some kinds of requests. simulation/requestLimits.ts assigns them.
+
+import { formatPreciseDuration } from '../../../base/core/text/duration.ts'
+import type { DeclaredTimer } from '../../../base/core/timerOutline.ts'
+import { consumerKey } from '../../../base/kafka/settings/consumerKeys.ts'
+import { settingKeys } from '../../../models/group/scenario/settingKeys.ts'
+import { REQUEST_KEY } from '../scenario/settingKeys.ts'
+import type { GroupInput } from '../scenario/world.ts'
+import { VERSIONS_KEY } from './rules.ts'
+
+export const requestTimerIds = ['consumer-fetch', 'consumer-heartbeat', 'consumer-versions'] as const
+
+export type RequestTimerId = (typeof requestTimerIds)[number]
+
+/** Empty for the Java consumer. */
+export function requestTimers({ world, clients: [{ config }], fetchMaxWait }: GroupInput): DeclaredTimer[] {
+  if (!world.behavior.fetchesInBackground) return []
+  const timer = (id: RequestTimerId, name: string, termOnNode: string, input: string): DeclaredTimer => ({
+    id,
+    name,
+    runBy: 'consumer',
+    isPerNode: true,
+    owner: 'setting',
+    input,
+    term: `consumer ${termOnNode}`,
+    termOnNode,
+  })
+  const heartbeat = {
+    ...timer('consumer-heartbeat', 'Heartbeat timeout', 'heartbeat timeout', consumerKey(settingKeys.sessionTimeout)),
+    absence: world.config.sessionTimeout < config.requestTimeout ? undefined : 'socket.timeout.ms expires first',
+  }
+  return [
+    {
+      ...timer('consumer-fetch', 'Fetch timeout', 'fetch timeout', REQUEST_KEY),
+      formula: `${formatPreciseDuration(config.requestTimeout)} + ${formatPreciseDuration(fetchMaxWait)}`,
+    },
+    ...(world.behavior.serveInterval ? [heartbeat] : []),
+    timer('consumer-versions', 'ApiVersions timeout', 'ApiVersions timeout', VERSIONS_KEY),
+  ]
+}

@@ -1,0 +1,109 @@
+// What holds for any failover whose consumers are librdkafka's, with the classic protocol.
+
+import { expect, test } from 'vitest'
+import { runToEnd } from '../../../src/base/core/engine/simulation.ts'
+import { rowsOfKind } from '../../../src/base/core/trace/trace.ts'
+import { fromValue } from '../../../src/base/scenario/file.ts'
+import { groupKinds } from '../../../src/labs/failover/consumerFaults.ts'
+import { compileWithGroup } from '../../../src/labs/failover/consumers/compile.ts'
+import { simulateWithGroup } from '../../../src/labs/failover/consumers/simulation/group.ts'
+import { LOST, REMOVED } from '../../../src/models/group/trace/events.ts'
+import { sampledRuns } from '../../support/sample.ts'
+import { dice, randomSetup, seeds } from './random.ts'
+
+const UNTIL = 150_000
+/** The main thread wakes this often, and a broker's thread looks for expired requests this often. */
+const [CHECK_MS, SCAN_MS] = [500, 1000]
+
+function scenarioOf(seed, { hasFaults = true } = {}) {
+  const { kafka, knobs = {}, nodes, latency, workload, faults } = randomSetup(seed)
+  const { below, pick } = dice(-seed)
+  const consumers = 1 + below(3)
+  const coordinator = 1 + below(nodes)
+  const all = [
+    ...faults,
+    { kind: pick(['pause', 'black hole', 'kill']), node: coordinator - 1, at: below(30_000) },
+    ...seeds(below(3)).map(() => ({ kind: pick([...groupKinds.keys()]), at: below(30_000), node: below(consumers) })),
+  ].map((each) => (each.kind.includes('start') ? each : { until: each.at + 1 + below(70_000), ...each }))
+  const consumer = {
+    'enable.auto.commit': pick([true, false]),
+    'socket.timeout.ms': pick([4000, 20_000, 60_000]),
+    'session.timeout.ms': pick([6000, 10_000, 45_000]),
+    'heartbeat.interval.ms': pick([1000, 3000]),
+    'group.instance.id': pick(['none', 'none', 'per-consumer']),
+    'partition.assignment.strategy': pick(['range', 'cooperative-sticky']),
+  }
+  const { scenario, problems } = fromValue({
+    lab: 'failover',
+    until: UNTIL,
+    seed,
+    targets: { consumers: 'librdkafka' },
+    world: {
+      nodes,
+      latency,
+      faults: hasFaults ? all : [],
+      workload: { ...workload, consumers, coordinator, timePerRecord: pick([0, 20]), loadTime: pick([0, 100, 8000]) },
+    },
+    variants: [{ kafka, knobs, config: { consumer } }],
+  })
+  if (!scenario) throw new Error(JSON.stringify(problems))
+  return { scenario, session: consumer['session.timeout.ms'], socket: consumer['socket.timeout.ms'] }
+}
+
+/** Calls `note` before each call of a method. */
+function watch(object, method, note) {
+  const original = object[method].bind(object)
+  object[method] = (...values) => {
+    note(...values)
+    return original(...values)
+  }
+}
+
+/** Runs a scenario, and notes each read and each heartbeat as its consumer sees them. */
+function observe(scenario) {
+  const input = compileWithGroup(scenario, 0)
+  const [reads, heartbeats] = [[], new Map()]
+  const prepare = (group) =>
+    watch(group.clients, 'set', (_, client) => {
+      const { self } = client
+      let confirmedAt = group.now
+      watch(client, 'send', (request) => {
+        if (request.api === 'Heartbeat') heartbeats.set(request, { self, from: group.now })
+      })
+      watch(self.inbox, 'push', ({ request, error }) => {
+        const confirms = ['Heartbeat', 'SyncGroup'].includes(request.api)
+        if (confirms && ['NONE', 'REBALANCE_IN_PROGRESS'].includes(error)) confirmedAt = group.now
+        if (heartbeats.has(request)) heartbeats.get(request).to = group.now
+      })
+      watch(client, 'delivered', () => reads.push({ at: group.now, confirmedAt, state: self.state }))
+    })
+  const { trace } = runToEnd(simulateWithGroup(input, scenario.until, prepare))
+  return { trace, reads, heartbeats: [...heartbeats.values()], faults: input.group.world.faults }
+}
+
+const cases = seeds(sampledRuns(40))
+
+test.each(cases)('a consumer reads for at most a session after its last successful heartbeat: %d', (seed) => {
+  const { scenario, session } = scenarioOf(seed)
+  // A cooperative member reads on while it joins again, and nothing checks its session then.
+  const reads = observe(scenario).reads.filter(({ state }) => state === 'STABLE')
+  expect(reads.find(({ at, confirmedAt }) => at - confirmedAt > session + CHECK_MS)).toBeUndefined()
+})
+
+test.each(cases)('a heartbeat waits for at most the session or the socket timeout: %d', (seed) => {
+  const { scenario, session, socket } = scenarioOf(seed)
+  const { heartbeats, faults } = observe(scenario)
+  const isPaused = ({ self, from, to = UNTIL }) =>
+    faults.some(
+      ({ kind, consumer, at, until }) => kind === 'pause' && consumer === self.host.index && at <= to && until >= from,
+    )
+  const waits = heartbeats
+    .filter((each) => !isPaused(each) && (each.to !== undefined || each.self.running))
+    .map(({ from, to = UNTIL }) => to - from)
+  expect(Math.max(0, ...waits)).toBeLessThanOrEqual(Math.min(session, socket) + SCAN_MS)
+})
+
+test.each(cases)('a group without faults loses no session: %d', (seed) => {
+  const { trace } = observe(scenarioOf(seed, { hasFaults: false }).scenario)
+  expect(rowsOfKind(trace, LOST, REMOVED)).toEqual([])
+})
