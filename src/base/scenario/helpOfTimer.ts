@@ -23,9 +23,10 @@ export function helpOf(scenario: Scenario, variant: number, timer: Timer): Timer
 
 /** `30 s`, or `10 s, doubling up to 30 s`. Undefined if the release has no setting for the timer. */
 function defaultOf(scenario: Scenario, variant: number, { input, maximum }: Timer): string | undefined {
-  const { kafka } = variantOf(scenario, variant)
-  const lengthOf = (key = ''): number => Number(settingOf(kafka, key, componentOf(scenario.world.workload))?.default)
+  const of = variantOf(scenario, variant)
+  const lengthOf = (key = ''): number => Number(settingOf(of, key, componentOf(scenario.world.workload))?.default)
   const [first, last] = [lengthOf(input), lengthOf(maximum?.key)]
   if (Number.isNaN(first)) return undefined
+  if (first === 0 && input?.endsWith('connections.max.idle.ms')) return 'no limit'
   return formatPreciseDuration(first) + (last > first ? `, doubling up to ${formatPreciseDuration(last)}` : '')
 }

@@ -32,6 +32,8 @@ export type Lab = OfferedReleases & {
   withNodesMoved?(workload: Workload, moved: (node: number) => number, nodes: readonly Node[]): Workload
   /** Kafka's behavior as named switches, in the order of the form. */
   readonly switches: { readonly [name: string]: BehaviorSwitch }
+  /** The names of the switches that belong to the Java producer. A variant with librdkafka has none of them. */
+  readonly javaSwitches?: readonly string[]
   /** The switches of a release and their values, in a fixed order. An unsupported release falls back to the newest. */
   behaviorOf(kafka: string): { readonly [name: string]: string | boolean | undefined }
   readonly faults: FaultKinds

@@ -5,6 +5,7 @@
 // buffer that fills without it proves nothing.
 
 import { formatCount, formatList } from '../core/text/grammar.ts'
+import { usesLibrdkafka } from '../kafka/clients.ts'
 import { CLUSTER_MIN_ISR_KEY, withoutPrefix } from '../kafka/settings/consumerKeys.ts'
 import {
   ageLimitOf,
@@ -16,6 +17,7 @@ import {
   ZOOKEEPER_ADDRESSES,
 } from '../kafka/settings/effects.ts'
 import { declaredSetting, settingKeys } from '../kafka/settings/form.ts'
+import { settingIdOf } from '../kafka/settings/nativeKeys.ts'
 import { INSTANCE_KEY } from '../kafka/settings/settings.ts'
 import { type Usage, upperLimitOf } from '../kafka/settings/upperLimits.ts'
 import { recordRateOf } from './declared/recordRate.ts'
@@ -208,8 +210,8 @@ const rules: readonly OpenRule[] = [
   {
     reason: ['ignored', 'differs'],
     key: 'compression.type',
-    says: (names, _, { targets }) =>
-      `${names} is not simulated. Batches are at most as large as here${targets?.producer ? '' : ', so a real buffer fills later'}.`,
+    says: (names, _, { variants }) =>
+      `${names} is not simulated. Batches are at most as large as here${variants.every((each) => usesLibrdkafka(each, 'producer')) ? '' : ', so a real buffer fills later'}.`,
     bound: ({ fillsBuffer, measure, outage, setting }) =>
       fillsBuffer && (measure === 'failed' || measure === 'blocked') && !(outage > setting('delivery.timeout.ms'))
         ? {
@@ -338,7 +340,8 @@ const rules: readonly OpenRule[] = [
   },
   {
     reason: 'ignored',
-    key: (key) => settingKeys.includes(key) || key === 'replication.factor' || key === 'default.replication.factor',
+    key: (key) =>
+      settingKeys.includes(settingIdOf(key)) || key === 'replication.factor' || key === 'default.replication.factor',
     says: (names) =>
       `The system can have another value of ${names} than the run, such as a default of its platform. State the value for the component that reads it.`,
   },
@@ -365,7 +368,7 @@ const ruleOf = (open: Open): OpenRule =>
 
 function effectOfKey(key: string): SettingEffect {
   if (key === 'max.partition.fetch.bytes' || key === 'fetch.max.bytes') return { on: 'reads', when: 'any' }
-  if (!settingKeys.includes(key)) {
+  if (!settingKeys.includes(settingIdOf(key))) {
     const effect = effectOfSetting(key)
     // A misspelled key can match a row of harmless ones.
     return effect && (effect.on !== 'nothing' || isRealSetting(key)) ? effect : always

@@ -1,9 +1,11 @@
 // Behavior switches. Each is one aspect of a release's behavior that a variant can override.
 
+import type { ClientChoice } from '../kafka/clients.ts'
 import { setSwitchOverrides } from './edit/edit.ts'
 import type { BehaviorSwitch, Lab } from './lab.ts'
 import { labOf, loadedLabs } from './labs.ts'
 import type { Patch, Scenario, SwitchName, Variant } from './scenario.ts'
+import { isSwitchOfOtherClient } from './variantClients.ts'
 
 /** A lab that has these switches. Labs that share switches agree on their values and their order. */
 const labWith = (...names: SwitchName[]): Lab =>
@@ -12,9 +14,12 @@ const labWith = (...names: SwitchName[]): Lab =>
 /** The label and allowed values of a switch. */
 export const switchNamed = (name: SwitchName): BehaviorSwitch => labWith(name).switches[name]
 
-/** The switches that a release has in a lab, in a fixed order. */
-export const switchesOf = (inLab: { readonly lab: string }, kafka: string): SwitchName[] =>
-  Object.keys(labOf(inLab).behaviorOf(kafka)) as SwitchName[]
+/** The switches that a release or a variant has in a lab, in a fixed order. */
+export function switchesOf(inLab: { readonly lab: string }, of: string | ClientChoice): SwitchName[] {
+  const variant = typeof of === 'string' ? { kafka: of } : of
+  const names = Object.keys(labOf(inLab).behaviorOf(variant.kafka)) as SwitchName[]
+  return names.filter((name) => !isSwitchOfOtherClient(inLab, variant, name))
+}
 
 /** The value of a switch in a release. */
 export const releaseSwitchValue = (kafka: string, name: SwitchName): string | boolean | undefined =>
@@ -43,7 +48,7 @@ export function setSwitch(
   value: string | boolean | undefined,
 ): Scenario {
   const of = scenario.variants[variant]
-  if (of === undefined) return scenario
+  if (of === undefined || isSwitchOfOtherClient(scenario, of, name)) return scenario
   const change = { [name]: value === releaseSwitchValue(of.kafka, name) ? undefined : value }
   return setSwitchOverrides(scenario, variant, change as Patch<NonNullable<Variant['knobs']>>)
 }

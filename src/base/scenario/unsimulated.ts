@@ -3,7 +3,7 @@
 import { similarWord } from '../core/text/spelling.ts'
 import { DNS_TTL_KEY } from '../kafka/dnsCache.ts'
 import { effectOfSetting } from '../kafka/settings/effects.ts'
-import { settingKeys } from '../kafka/settings/form.ts'
+import { javaSettingKeys } from '../kafka/settings/form.ts'
 import { keysOf } from '../kafka/verdicts/definitions.ts'
 import { isOtherKafkaKey } from '../kafka/verdicts/names.ts'
 import { configComponents } from '../kafka/verdicts/types.ts'
@@ -12,9 +12,9 @@ export const isTransactional = (key: string): boolean => /^transaction(al)?\.|^i
 
 /** A key that Kafka does not have counts if it looks like a misspelled one, because that was meant to have an effect. */
 export function couldChangeOutcome(key: string): boolean {
-  if (settingKeys.includes(key)) return true
+  if (javaSettingKeys.includes(key)) return true
   const isMeant = (): boolean =>
-    similarWord(key.replace(/^KAFKA_(CFG_)?/, '').replaceAll('_', '.'), settingKeys) !== undefined
+    similarWord(key.replace(/^KAFKA_(CFG_)?/, '').replaceAll('_', '.'), javaSettingKeys) !== undefined
   const effect = effectOfSetting(key)
   return (
     (effect !== undefined && effect.on !== 'nothing' && effect.on !== 'age') ||

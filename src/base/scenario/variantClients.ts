@@ -9,6 +9,10 @@ import type { Scenario, Variant } from './scenario.ts'
 export const clientRolesOf = (scenario: Pick<Scenario, 'lab' | 'world'>): readonly ClientRole[] =>
   labOf(scenario).clientRoles?.(scenario.world.workload) ?? []
 
+/** Whether a switch is one of the Java producer, which the variant does not run. */
+export const isSwitchOfOtherClient = (inLab: Pick<Scenario, 'lab'>, variant: ClientChoice, name: string): boolean =>
+  usesLibrdkafka(variant, 'producer') && Boolean(labOf(inLab).javaSwitches?.includes(name))
+
 /**
  * The `clients` of a variant that has chosen these. `targets` fills the other roles. Java is stored only where it
  * overrides `targets`. Undefined if nothing is left.
@@ -39,18 +43,25 @@ const isSameChoice = (a: ClientChoice, b: ClientChoice): boolean =>
   usesLibrdkafka(a, 'producer') === usesLibrdkafka(b, 'producer') &&
   usesLibrdkafka(a, 'consumers') === usesLibrdkafka(b, 'consumers')
 
-/** The name of a variant that the user has not named. It is that of its release, unless the clients differ. */
-export const automaticNameOf = (variant: ClientChoice, all: readonly ClientChoice[]): string =>
-  all.every((each) => isSameChoice(each, variant)) ? releaseName(variant.kafka) : clientLabelOf(variant, all)
+/** The name of a variant that the user has not named. It is that of its release if all have the clients of `targets`. */
+export function automaticNameOf(
+  variant: ClientChoice,
+  { variants, targets }: Pick<Scenario, 'variants' | 'targets'>,
+): string {
+  const isUsual = ({ clients = {} }: ClientChoice): boolean =>
+    Object.entries(clients).every(([role, client]) => client === (targets?.[role as ClientRole] ?? 'java'))
+  return variants.every(isUsual) ? releaseName(variant.kafka) : clientLabelOf(variant, variants)
+}
 
 const hasAutomaticName = ({ name, kafka }: Variant): boolean =>
-  name === releaseName(kafka) || /^(Java [\d.]+|librdkafka( producer| consumers)?(, Kafka [\d.]+)?)$/.test(name)
+  name === releaseName(kafka) ||
+  /^(Java( [\d.]+)?|librdkafka( producer| consumers)?(, Kafka [\d.]+|, KIP-\d+ draft)?)$/.test(name)
 
 /** Renews the automatic names, after an edit of the clients or releases. */
 export function withAutomaticNames(scenario: Scenario): Scenario {
   const { variants } = scenario
   const renamed = variants.map((each) =>
-    hasAutomaticName(each) ? { ...each, name: automaticNameOf(each, variants) } : each,
+    hasAutomaticName(each) ? { ...each, name: automaticNameOf(each, scenario) } : each,
   )
   return { ...scenario, variants: renamed }
 }

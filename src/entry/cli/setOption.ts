@@ -4,7 +4,15 @@ import { matchWord, similarWord } from '../../base/core/text/spelling.ts'
 import { withoutPrefix } from '../../base/kafka/settings/consumerKeys.ts'
 import { declaredSetting, settingInAnyRelease, settingKeys, settingKeysIn } from '../../base/kafka/settings/form.ts'
 import { keyUnderProtocol, PROTOCOL_KEY } from '../../base/kafka/settings/groupProtocol.ts'
-import { settingOf } from '../../base/kafka/settings/settings.ts'
+import {
+  ACK_TIMEOUT_KEY,
+  documentedKeyOf,
+  nativeKeyOf,
+  settingIdOf,
+  storedKeyOf,
+} from '../../base/kafka/settings/nativeKeys.ts'
+import { nativeSettingIn, settingOf } from '../../base/kafka/settings/settings.ts'
+import { clientInputIds } from '../../base/scenario/inputs/clients.ts'
 import type { Input } from '../../base/scenario/inputs/input.ts'
 import { parseInput } from '../../base/scenario/inputs/input.ts'
 import { variableInputsOf } from '../../base/scenario/inputs/inputs.ts'
@@ -13,6 +21,7 @@ import { componentOf } from '../../base/scenario/labs.ts'
 import type { Reader } from '../../base/scenario/parse/reader.ts'
 import { notInRelease } from '../../base/scenario/parse/settingValues.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
+import { clientRolesOf } from '../../base/scenario/variantClients.ts'
 import type { Terminal } from './command.ts'
 
 const OPTION = '--set'
@@ -20,7 +29,7 @@ const OPTION = '--set'
 type Assignment = readonly [id: string, text: string]
 
 /** These decide which other inputs exist, so they come first. */
-const FIRST = ['kafka', PROTOCOL_KEY, 'nodes', 'kernel']
+const FIRST = ['kafka', ...Object.values(clientInputIds), PROTOCOL_KEY, 'nodes', 'kernel']
 
 /** Applies each `id=value`. */
 export function withInputs(
@@ -50,7 +59,7 @@ function withValue(scenario: Scenario, input: Input, text: string, reader: Reade
     (variant) => input.isShared || input.get(scenario, variant) !== undefined,
   )
   // Each release has its own values for a setting, but the other inputs have one value for all variants.
-  const groups = settingKeys.includes(input.id) ? having.map((variant) => [variant]) : [having]
+  const groups = settingKeys.includes(settingIdOf(input.id)) ? having.map((variant) => [variant]) : [having]
   return groups.reduce((before, variants) => {
     const parsed = parseInput(
       input,
@@ -68,9 +77,15 @@ function withValue(scenario: Scenario, input: Input, text: string, reader: Reade
 
 function findInput(scenario: Scenario, written: string, reader: Reader, warn: Terminal['warn']): Input | undefined {
   const component = componentOf(scenario.world.workload)
-  const keys = settingKeys.filter((key) => settingInAnyRelease(key, component))
+  const javaKeys = settingKeys.filter((key) => settingInAnyRelease(key, component))
+  const nativeKeys =
+    clientRolesOf(scenario).length > 0
+      ? settingKeys.map(nativeKeyOf).filter((key) => nativeSettingIn(key, component))
+      : []
+  const keys = [...new Set([...javaKeys, ...nativeKeys])]
   const key =
     matchWord(written, keys) ??
+    matchWord(storedKeyOf(written), nativeKeys) ??
     matchWord(
       withoutPrefix(written),
       keys.filter((each) => declaredSetting(each).isOfGroup),
@@ -89,21 +104,35 @@ function findInput(scenario: Scenario, written: string, reader: Reader, warn: Te
 function findSetting(scenario: Scenario, key: string, reader: Reader, warn: Terminal['warn']): Input {
   const input = settingInput(scenario, key, { isLiteral: true })
   const lacking = scenario.variants.filter((_, variant) => input.get(scenario, variant) === undefined)
-  for (const kafka of new Set(lacking.map((variant) => variant.kafka))) {
-    const component = componentOf(scenario.world.workload)
+  const component = componentOf(scenario.world.workload)
+  for (const variant of new Map(lacking.map((each) => [JSON.stringify([each.kafka, each.clients]), each])).values()) {
     const problem =
-      declaredSetting(key).isOfGroup && settingOf(kafka, key, component)
+      declaredSetting(key).isOfGroup && settingOf(variant, key, component)
         ? {
             path: OPTION,
             what: `${key} needs consumers, and this scenario has none.`,
             hint: 'Put --set consumers=3 before it.',
           }
-        : notInRelease(kafka, key, OPTION, component)
+        : notInRelease(variant, key, OPTION, component)
     if (lacking.length < scenario.variants.length)
       warn(`${OPTION}: ${problem.what} It applies only to the other variants.`)
+    // Up to 1.4, the Java client ran in place of the librdkafka of `targets`, and took its settings.
+    else if (
+      scenario.targets &&
+      variant.clients &&
+      settingOf(variant.kafka, key, component) &&
+      !settingOf(variant, key, component)
+    )
+      warn(`${OPTION}: ${problem.what} It has no effect.`)
     else reader.problems.push(problem)
   }
-  if (!settingKeysIn(scenario).includes(key)) warn(`${OPTION}: The ${scenario.lab} lab does not simulate ${key}.`)
+  if (
+    key === documentedKeyOf(ACK_TIMEOUT_KEY) &&
+    scenario.variants.some((each) => settingOf(each, key, component)?.client)
+  )
+    warn(`${OPTION}: For librdkafka, ${key} sets socket.timeout.ms. For its own ${key}, use ${ACK_TIMEOUT_KEY}.`)
+  if (!settingKeysIn(scenario).includes(settingIdOf(key)))
+    warn(`${OPTION}: The ${scenario.lab} lab does not simulate ${key}.`)
   for (const used of new Set(
     scenario.variants.map(({ config }) => keyUnderProtocol(key, config.group ?? config.cluster)),
   ))

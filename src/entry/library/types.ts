@@ -21,7 +21,10 @@ export type Scenario = {
   readonly keep?: readonly string[]
   /** The changes that a review tests in place of its search, such as `{ set: ['delivery.timeout.ms=20 s'] }`. The first variant is 0. */
   readonly proposals?: readonly { readonly variant?: number; readonly set?: readonly string[] }[]
-  /** The clients and the platform that changes are written for. `ackTimeout` is librdkafka's request.timeout.ms. */
+  /**
+   * The default clients of the variants, and the platform that changes are written for. `parse` moves `ackTimeout`
+   * (librdkafka's request.timeout.ms), `socketTimeout` and `queueRecords` into the variants' settings.
+   */
   readonly targets?: {
     readonly producer?: 'librdkafka'
     readonly consumers?: 'librdkafka'
@@ -84,10 +87,15 @@ export type Fault = LabFields & {
   readonly on: boolean
 }
 
+type Client = 'java' | 'librdkafka'
+type Clients = { readonly producer?: Client; readonly consumers?: Client }
+
 /** A Kafka release and its settings. */
 export type Variant = LabFields & {
   readonly name: string
   readonly kafka: string
+  /** The default is `targets`, or else the Java client of the release. A librdkafka client has its own keys in `config`. */
+  readonly clients?: Clients
   /** `{ producer: { 'request.timeout.ms': 5000 } }` */
   readonly config: { readonly [component: string]: { readonly [key: string]: number | string | boolean } | undefined }
 }
@@ -142,6 +150,7 @@ export type ScenarioFile = Partial<
   readonly variants?: readonly (LabFields & {
     readonly name?: string
     readonly kafka?: string
+    readonly clients?: Client | Clients
     readonly config?: LabFields
   })[]
 }

@@ -36,6 +36,7 @@ export const lab: Lab = {
   withNodesMoved,
   releases: clientReleases,
   switches: connectionSwitches,
+  javaSwitches: Object.keys(connectionSwitches),
   behaviorOf: switchValuesOf,
   faults: brokerFaults,
   measures: connectionMeasures,

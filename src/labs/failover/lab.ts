@@ -31,6 +31,7 @@ export const lab: Lab = {
   workload: failoverWorkload,
   releases: clusterReleases,
   switches: { ...switches, ...requestSwitches },
+  javaSwitches: Object.keys(requestSwitches),
   behaviorOf: (kafka) => ({ ...releaseBehavior(kafka), ...switchValuesOf(kafka) }),
   faults: failoverFaults,
   measures: failoverMeasures,

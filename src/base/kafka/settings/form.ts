@@ -31,6 +31,9 @@ const declared: DeclaredSettings = {
 /** The id of every setting, in the order in which a configuration is written. */
 export const settingKeys: readonly string[] = Object.keys(declared)
 
+/** The ids without those that only librdkafka has. */
+export const javaSettingKeys: readonly string[] = settingKeys.filter((key) => !Object.hasOwn(librdkafkaSettings, key))
+
 /** Takes an id or a key of librdkafka. Throws if no lab simulates the key. */
 export function declaredSetting(key: string): Setting {
   assert(Object.hasOwn(declared, settingIdOf(key)), `${key} is not a supported setting`)

@@ -37,6 +37,23 @@ export const settingIdOf = (key: string): string => ids.get(key) ?? key
 /** The name of a stored key in librdkafka's documentation. */
 export const documentedKeyOf = (key: string): string => (key === ACK_TIMEOUT_KEY ? 'request.timeout.ms' : key)
 
+const withTopicPrefix = (name: string, key: string): [string, string][] => [
+  [name, key],
+  [`topic.${name}`, key],
+]
+
+const aliases: ReadonlyMap<string, string> = new Map([
+  ...['message.timeout.ms', 'delivery.timeout.ms'].flatMap((name) => withTopicPrefix(name, 'message.timeout.ms')),
+  ...['acks', 'request.required.acks'].flatMap((name) => withTopicPrefix(name, 'acks')),
+  ['request.timeout.ms', ACK_TIMEOUT_KEY],
+  ['queue.buffering.max.ms', 'linger.ms'],
+  ['message.send.max.retries', 'retries'],
+  ['max.in.flight', 'max.in.flight.requests.per.connection'],
+])
+
+/** The stored key of any name that librdkafka has for a setting. A setting of a topic can have the prefix `topic.`. */
+export const storedKeyOf = (name: string): string => aliases.get(name) ?? name
+
 export const LARGEST_INT = 2_147_483_647
 const KBYTE = 1024
 const ASSIGNOR = 'partition.assignment.strategy'
@@ -57,8 +74,8 @@ export function toJavaValue(id: string, value: Value): Value {
 export function toNativeValue(id: string, value: Value): Value {
   if (id === ASSIGNOR) return isCooperative(value) ? 'cooperative-sticky' : 'range,roundrobin'
   if (id === 'buffer.memory') return Math.ceil(Number(value) / KBYTE)
-  if (isIdleLimit(id)) return Number(value) < 0 ? 0 : value === 0 ? 1 : value
-  if (id !== 'delivery.timeout.ms' && !id.endsWith('metadata.max.age.ms')) return value
-  if (Number(value) < LARGEST_INT) return Math.max(1, Number(value))
-  return id === 'delivery.timeout.ms' ? 0 : -1
+  if (isIdleLimit(id)) return Number(value) < 0 ? 0 : value
+  const isUnlimited = Number(value) >= LARGEST_INT
+  if (id.endsWith('metadata.max.age.ms')) return isUnlimited ? -1 : Math.max(1, Number(value))
+  return id === 'delivery.timeout.ms' && isUnlimited ? 0 : value
 }

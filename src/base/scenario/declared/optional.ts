@@ -84,8 +84,12 @@ export const optionalFields = {
   }),
   targets: record(
     {
-      producer: choice(['librdkafka'], { help: 'The library of the producer, if that is not the Java client.' }),
-      consumers: choice(['librdkafka'], { help: 'The library of the consumers, if that is not the Java client.' }),
+      producer: choice(['librdkafka'], {
+        help: 'The library of the producer in each variant that does not choose one.',
+      }),
+      consumers: choice(['librdkafka'], {
+        help: 'The library of the consumers in each variant that does not choose one.',
+      }),
       brokers: choice(['strimzi', 'msk'], { help: 'The platform that runs the brokers.' }),
       ackTimeout: duration({
         name: 'The acknowledgment timeout',
@@ -111,7 +115,7 @@ export const optionalFields = {
       ...placeFields,
     },
     {
-      help: 'The clients and the platform of a failover. Proposed changes have their keys and ranges.',
+      help: 'The clients and the platform of a system. Runs and proposed changes have their keys, defaults and ranges.',
       check: (targets) => (Object.keys(targets).length > 0 ? targets : undefined),
     },
   ),

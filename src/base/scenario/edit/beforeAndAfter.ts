@@ -25,9 +25,9 @@ const sharedPartOf = ({ kernel: _, latency: _l, jitter: _j, dnsCacheTtl: _d, fau
 /** Whether a variant runs with other values than in `was`, which has the same variants. */
 export function hasChanged(scenario: Scenario, was: Scenario, variant: number): boolean {
   const valuesIn = (of: Scenario): unknown => {
-    const { kafka, config, knobs } = of.variants[variant]
+    const { kafka, clients, config, knobs } = of.variants[variant]
     const { faults, ...world } = worldOf(of, variant)
-    return [kafka, config, knobs, world, faults.filter(({ on }) => on), seedOf(of, variant)]
+    return [kafka, clients, config, knobs, world, faults.filter(({ on }) => on), seedOf(of, variant)]
   }
   return !isEqual(valuesIn(scenario), valuesIn(was))
 }

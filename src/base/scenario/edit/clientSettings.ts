@@ -5,6 +5,7 @@ import { nativeKeyOf, settingIdOf, toJavaValue, toNativeValue } from '../../kafk
 import { roleOfSetting, settingOf } from '../../kafka/settings/settings.ts'
 import type { Component, Value } from '../../kafka/settings/types.ts'
 import { validateProperties } from '../../kafka/settings/validation.ts'
+import { validateValue } from '../../kafka/settings/valueValidation.ts'
 
 export type Values = { readonly [key: string]: Value }
 
@@ -29,8 +30,11 @@ export function translatedValues(values: Values, from: ClientChoice, to: ClientC
 export function acceptedByLibrdkafka(values: Values, choice: ClientChoice, component: Component): Values {
   const fitted: { [key: string]: Value } = { ...values }
   for (const [key, value] of Object.entries(values)) {
-    const { client, min, max } = settingOf(choice, key, component) ?? {}
-    if (client && min !== undefined && max !== undefined) fitted[key] = Math.min(max, Math.max(min, Number(value)))
+    const row = settingOf(choice, key, component)
+    if (!row?.client) continue
+    if (row.min !== undefined && row.max !== undefined)
+      fitted[key] = Math.min(row.max, Math.max(row.min, Number(value)))
+    if (validateValue(row, fitted[key]).verdict === 'rejected') delete fitted[key]
   }
   for (const { key, refusal, note: [id, larger, , , least] = [] } of validateProperties(choice, fitted, component)
     .fields)

@@ -4,11 +4,12 @@ import type { Client, ClientRole, Clients } from '../../kafka/clients.ts'
 import { componentOf } from '../labs.ts'
 import type { Scenario } from '../scenario.ts'
 import { clientRolesOf, storedClients, withAutomaticNames } from '../variantClients.ts'
-import { withClients } from './edit.ts'
+import { withClients, withSwitchesOf } from './edit.ts'
 
 /**
  * Changes a variant's client. A value with a counterpart gets that key and unit, and the others are kept in `parked`.
- * Automatic names follow. A role that the workload cannot choose is ignored.
+ * The switches of the Java producer are removed, and automatic names follow.
+ * A role that the workload cannot choose is ignored.
  */
 export function setClient(scenario: Scenario, variant: number, role: ClientRole, client: Client): Scenario {
   const old = scenario.variants[variant]
@@ -16,5 +17,8 @@ export function setClient(scenario: Scenario, variant: number, role: ClientRole,
   const chosen: Clients = { ...old.clients, [role]: client }
   const stored = storedClients(clientRolesOf(scenario), chosen, scenario.targets)
   const changed = withClients(old, stored, componentOf(scenario.world.workload))
-  return withAutomaticNames({ ...scenario, variants: scenario.variants.with(variant, changed) })
+  return withAutomaticNames({
+    ...scenario,
+    variants: scenario.variants.with(variant, withSwitchesOf(changed, old.kafka, scenario)),
+  })
 }

@@ -15,7 +15,7 @@ import { componentOf, labOf } from '../labs.ts'
 import { limits } from '../limits.ts'
 import type { Patch } from '../scenario.ts'
 import { endOf, type Scenario, type Variant, type World } from '../scenario.ts'
-import { clientRolesOf, storedClients, withAutomaticNames } from '../variantClients.ts'
+import { clientRolesOf, isSwitchOfOtherClient, storedClients, withAutomaticNames } from '../variantClients.ts'
 import { translatedValues, type Values } from './clientSettings.ts'
 import { withValueGiven } from './openSettings.ts'
 
@@ -43,7 +43,7 @@ export function setWorld(scenario: Scenario, change: Partial<World>): Scenario {
   const roles = clientRolesOf({ ...scenario, world })
   const variants = scenario.variants.map((old) => {
     const variant = withClients(old, storedClients(roles, old.clients, scenario.targets), before)
-    return withSettingValues(variant, after, withParked(variant, before))
+    return withSettingValues(withSwitchesOfClient(variant, scenario), after, withParked(variant, before))
   })
   return withNamesOfClients(scenario, { ...scenario, world, variants })
 }
@@ -157,7 +157,7 @@ const withParked = (variant: Variant, component: Component): Values => ({
  * The variant with these values. Settings that its release has go into `config`. The rest go into `parked`, so no user
  * input is lost.
  */
-export function withSettingValues(
+function withSettingValues(
   variant: Variant,
   component: Component,
   values: { readonly [key: string]: Value | undefined },
@@ -180,7 +180,7 @@ export function withClients(variant: Variant, clients: Clients | undefined, comp
 }
 
 /** Renews the automatic names if the edit can have changed them. Those of Java clients alone follow only the release. */
-const withNamesOfClients = (before: Scenario, after: Scenario): Scenario =>
+export const withNamesOfClients = (before: Scenario, after: Scenario): Scenario =>
   [...before.variants, ...after.variants].some(({ clients }) => clients) ? withAutomaticNames(after) : after
 
 /**
@@ -198,10 +198,15 @@ export function setKafkaRelease(scenario: Scenario, variant: number, kafka: stri
   return withNamesOfClients(scenario, changed)
 }
 
-/** The variant with only the switches that the release has. */
-function withSwitchesOf(variant: Variant, kafka: string, scenario: Scenario): Variant {
+const withSwitchesOfClient = (variant: Variant, scenario: Scenario): Variant =>
+  variant.clients ? withSwitchesOf(variant, variant.kafka, scenario) : variant
+
+/** The variant with only the switches that the release and its client have. */
+export function withSwitchesOf(variant: Variant, kafka: string, scenario: Scenario): Variant {
   const there = Object.keys(labOf(scenario).behaviorOf(kafka))
-  const kept = Object.entries(variant.knobs ?? {}).filter(([name]) => there.includes(name))
+  const kept = Object.entries(variant.knobs ?? {}).filter(
+    ([name]) => there.includes(name) && !isSwitchOfOtherClient(scenario, variant, name),
+  )
   return withChange(variant, {
     knobs: kept.length > 0 ? (Object.fromEntries(kept) as NonNullable<Variant['knobs']>) : undefined,
   })

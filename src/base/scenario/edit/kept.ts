@@ -2,6 +2,7 @@
 
 import { matchWord } from '../../core/text/spelling.ts'
 import { settingKeys } from '../../kafka/settings/form.ts'
+import { settingIdOf } from '../../kafka/settings/nativeKeys.ts'
 import { variableInputsOf } from '../inputs/inputs.ts'
 import { excerpt, formatChoices, type Reader } from '../parse/reader.ts'
 import type { Scenario } from '../scenario.ts'
@@ -12,7 +13,9 @@ const OWNERS = ['producer', 'consumers', 'topic', 'brokers', 'controllers', 'hos
 /** The name as the search spells it. Undefined if no change has it. `reader` gets a problem if Kafka lacks it too. */
 export function readKept(scenario: Scenario, written: string, path: string, reader: Reader): string | undefined {
   const ids = [...OWNERS, ...settingKeys, ...variableInputsOf(scenario).map(({ id }) => id)]
-  const id = [written, `${written}s`, written.replace(/s$/, '')].map((each) => matchWord(each, ids)).find(Boolean)
+  const id = [settingIdOf(written), `${written}s`, written.replace(/s$/, '')]
+    .map((each) => matchWord(each, ids))
+    .find(Boolean)
   if (!id && !isRealSetting(written))
     reader.add(
       path,

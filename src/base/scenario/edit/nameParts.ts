@@ -2,10 +2,13 @@
 
 import { formatMillis, formatSecondsOrMillis } from '../../core/text/duration.ts'
 import { formatCount, withArticle } from '../../core/text/grammar.ts'
+import { usesLibrdkafka } from '../../kafka/clients.ts'
 import { hasSysctl } from '../../kafka/kernel/edit.ts'
 import { kernelName, type LinuxKernel } from '../../kafka/kernel/releases.ts'
 import { sysctlNames, sysctls, sysctlsOf } from '../../kafka/kernel/sysctls.ts'
+import { effectiveSettings } from '../../kafka/settings/effective.ts'
 import { settingKeys } from '../../kafka/settings/form.ts'
+import { documentedKeyOf } from '../../kafka/settings/nativeKeys.ts'
 import { DRAFT_KEY, formerNames, INT_MAX, settingOf } from '../../kafka/settings/settings.ts'
 import type { Value } from '../../kafka/settings/types.ts'
 import { propertiesOf, validateProperties } from '../../kafka/settings/validation.ts'
@@ -84,12 +87,15 @@ const durationParts = (id: string, phrase: string, ms: Value | undefined): NameP
       }
 
 function settingParts(scenario: Scenario, index: number): NameParts {
-  const { kafka, config } = scenario.variants[index]
+  const variant = scenario.variants[index]
   const component = componentOf(scenario.world.workload)
-  const given = propertiesOf(config, component)
-  const { effective, constant } = validateProperties(kafka, given, component)
-  const value = (key: string): string | undefined =>
-    (effective[key] ?? given[key] ?? settingOf(kafka, key, component)?.default)?.toString()
+  const given = propertiesOf(variant.config, component)
+  const { constant } = validateProperties(variant, given, component)
+  const value = (key: string): string | undefined => effectiveSettings(variant, component)(key)?.toString()
+  const assignment = (id: string): string | undefined => {
+    const key = settingOf(variant, id, component)?.key
+    return key && say(key, `${documentedKeyOf(key)}=`)
+  }
   const say = (key: string, prefix: string): string | undefined => value(key) && prefix + value(key)
   const [acks, retries] = [value('acks') ?? value(formerNames.acks), value('retries')]
   const durations = durationPhrases
@@ -98,8 +104,9 @@ function settingParts(scenario: Scenario, index: number): NameParts {
   const setupTimeouts = ['ms', 'max.ms'].map((end) => Number(value(`socket.connection.setup.timeout.${end}`)))
   return {
     ...Object.fromEntries(durations),
+    client: usesLibrdkafka(variant, 'producer') ? 'librdkafka' : 'Java',
     anyAcks: acks && `acks=${acks === '-1' ? 'all' : acks}`,
-    ...Object.fromEntries(settingKeys.map((key) => [key, say(key, `${key}=`)])),
+    ...Object.fromEntries(settingKeys.map((key) => [key, assignment(key)])),
     noRetries: retries === '0' ? 'no retries' : say('retries', 'retries='),
     anyRetries: Number(retries) === INT_MAX ? UNLIMITED_RETRIES : say('retries', 'retries='),
     minIsr: say('min.insync.replicas', 'min ISR '),
@@ -133,7 +140,7 @@ const comparativePhrases: readonly (readonly [key: string, phrase: string, sign:
 function comparativeParts({ variants, world }: Scenario, index: number): NameParts {
   const component = componentOf(world.workload)
   const parts = comparativePhrases.map(([key, phrase, sign]) => {
-    const usual = settingOf(variants[index].kafka, key, component)?.default
+    const usual = settingOf(variants[index], key, component)?.default
     const values = variants.map(({ config }) => Number(config[component]?.[key] ?? usual))
     const others = values.with(index, Number(usual))
     return [`${key} ${phrase}`, others.every((other) => Math.sign(values[index] - other) === sign) && phrase]

@@ -71,13 +71,13 @@ function isOutdated(part: string, before: Scenario, after: Scenario, index: numb
     .find((all) => all.some(({ name }) => name.split(SEPARATOR).includes(part)))
   if (variants === undefined) return false
   const subjectIn = (scenario: Scenario): unknown => {
-    const { kafka, knobs, config } = scenario.variants[index]
+    const { kafka, clients, knobs, config } = scenario.variants[index]
     if (variants.some(({ world }) => world?.faults)) return enabledFaults(scenario, index)
     const isOfRelease =
       variants.some(({ name }) => name === part) && variants.some((each) => each.kafka !== variants[0].kafka)
     return isOfRelease || variants.some((each) => each.knobs)
-      ? [kafka, knobs]
-      : [kafka, ...Object.values(config).flatMap((values) => Object.entries(values).sort())]
+      ? [kafka, clients, knobs]
+      : [kafka, clients, ...Object.values(config).flatMap((values) => Object.entries(values).sort())]
   }
   return JSON.stringify(subjectIn(before)) !== JSON.stringify(subjectIn(after))
 }

@@ -1,7 +1,6 @@
 // Turns the settings of a system into those of a scenario, and accounts for each. Scenario files, the files of a review
 // or a check, and the values in a log all go through `accountFor`.
 
-import { type ClientRole, type Clients, usesLibrdkafka } from '../../kafka/clients.ts'
 import { javaEquivalents, javaValueOf, keysWithOtherMeaning } from '../../kafka/librdkafka/javaEquivalents.ts'
 import { CLUSTER_MIN_ISR_KEY, consumerKey, OWN_SESSION_KEY, withoutPrefix } from '../../kafka/settings/consumerKeys.ts'
 import {
@@ -12,8 +11,7 @@ import {
   suggestsSmallQuorum,
 } from '../../kafka/settings/effects.ts'
 import { declaredSetting, settingInAnyRelease, settingKeys } from '../../kafka/settings/form.ts'
-import { ACK_TIMEOUT_KEY, settingIdOf } from '../../kafka/settings/nativeKeys.ts'
-import { nativeSettingIn, roleOfSetting, settingOf } from '../../kafka/settings/settings.ts'
+import { settingOf } from '../../kafka/settings/settings.ts'
 import { type Component, components } from '../../kafka/settings/types.ts'
 import { upperLimitOf } from '../../kafka/settings/upperLimits.ts'
 import { definitionOf } from '../../kafka/verdicts/definitions.ts'
@@ -22,19 +20,13 @@ import { compareVersions, lastPatchOf, minorOf } from '../../kafka/versions.ts'
 import { isBound } from '../openRules.ts'
 import { parseSettingNumber } from '../parse/settingValues.ts'
 import { couldChangeOutcome } from '../unsimulated.ts'
+import { type ClientTarget, type GivenSetting, type NativeAccount, nativeAccountOf } from './nativeAccounts.ts'
 import { ownersOf } from './settingSections.ts'
 
-export type GivenSetting = {
-  readonly key: string
-  readonly value: unknown
-  /** Whose configuration has it, such as `broker` and `controller`. Without a role, the key is that of a scenario. */
-  readonly roles: readonly string[]
-  /** True if it is from a configuration of librdkafka. */
-  readonly isNative?: boolean
-}
+export type { GivenSetting }
 
 /**
- * - `applied`: the run has it. `equivalent`: the run has the nearest Java setting.
+ * - `applied`: the run has it. `equivalent`: the run has the nearest setting of its client.
  * - `overridden`: the value of another process counts. `misplaced`: its process ignores it.
  * - `no effect`: it cannot change the results. `open`: it can, but is not simulated.
  * - `unusable`: it is simulated, but the run cannot take this value.
@@ -42,20 +34,15 @@ export type GivenSetting = {
 export type Fate = 'applied' | 'equivalent' | 'overridden' | 'misplaced' | 'no effect' | 'open' | 'unusable'
 
 /** `key` and `value` are as in the scenario. */
-export type Account<Given> = {
+export type Account<Given> = Pick<NativeAccount, 'isOptional' | 'warning'> & {
   readonly given: Given
   readonly fate: Fate
   readonly key: string
   readonly value: unknown
 }
 
-type Target = {
-  readonly component: Component
+type Target = ClientTarget & {
   readonly kafka: string
-  /** The clients of the variant. A librdkafka client gets its settings under its own keys. */
-  readonly clients?: Clients | undefined
-  /** The roles in which request.timeout.ms and metadata.max.age.ms have Java's meaning, as in a file with only `targets`. */
-  readonly javaRoles?: readonly ClientRole[]
   readonly hasConsumers: boolean
   /** Whether the run takes an optional setting (optionalSettings.ts). By default, it takes all. */
   takes?(key: string): boolean
@@ -78,12 +65,15 @@ export const isOwnSession = ({ given, fate, key }: Account<GivenSetting>, compon
  * Of equal ones, the last counts.
  */
 export function accountFor<Given extends GivenSetting>(settings: readonly Given[], target: Target): Account<Given>[] {
-  const accounts = settings.map((given) => nativeAccountOf(given, target) ?? accountOf(given, target))
+  const accounts = settings.map((given): Account<Given> => {
+    const native = nativeAccountOf(given, target)
+    return native ? { given, ...native } : accountOf(given, target)
+  })
   const used = accounts.filter(isUsed)
   const all = accounts.flatMap((own): Account<Given> | Account<Given>[] => {
     const { given, key } = own
     if (isUsed(own) && isOptional(own, used, target) && target.takes?.(key) === false)
-      return { ...own, fate: 'unusable' }
+      return { given, key, value: own.value, fate: 'unusable' }
     if (isOwnSession(own, target.component) && target.takes?.(OWN_SESSION_KEY) !== false)
       return [own, { ...own, fate: 'applied', key: OWN_SESSION_KEY }]
     const isOfCluster = own.key === MIN_ISR && isUsed(own) && isOfServer(given) && target.hasConsumers
@@ -98,17 +88,14 @@ export function accountFor<Given extends GivenSetting>(settings: readonly Given[
 
 /** Whether a released version opened a file whatever this value was, because it ignored it or took that of another section. */
 function isOptional(
-  { given, fate, key }: Account<GivenSetting>,
+  { given, fate, key, isOptional = false }: Account<GivenSetting>,
   used: readonly Account<GivenSetting>[],
-  { component, javaRoles = [] }: Target,
+  { component }: Target,
 ): boolean {
   const rivals = used.filter((each) => each.key === key)
   return (
+    isOptional ||
     fate === 'equivalent' ||
-    // Any other name of librdkafka was once read as the nearest Java setting, or ignored.
-    javaEquivalents.has(given.key) ||
-    (!settingInAnyRelease(given.key, component) &&
-      javaRoles.includes(roleOfSetting(settingIdOf(key), component) ?? 'producer')) ||
     declaredSetting(key).optionalIn === component ||
     given.roles.length > 1 ||
     (rivals.length > 1 && rivals.some((each) => isOfServer(each.given)))
@@ -128,40 +115,6 @@ export const controllerSetsMinIsr = (kafka: string): boolean =>
 function rankOf({ given, key }: Account<GivenSetting>, { kafka }: Target): number {
   const decider = withoutPrefix(key) === MIN_ISR && !controllerSetsMinIsr(kafka) ? 'broker' : 'controller'
   return !isOfServer(given) ? 2 : Number(given.roles.includes(decider))
-}
-
-/** The names under which librdkafka also takes a stored key. */
-const nativeAliases: ReadonlyMap<string, string> = new Map([
-  ['delivery.timeout.ms', 'message.timeout.ms'],
-  ['request.timeout.ms', ACK_TIMEOUT_KEY],
-  ['queue.buffering.max.ms', 'linger.ms'],
-  ['request.required.acks', 'acks'],
-  ['message.send.max.retries', 'retries'],
-  ['max.in.flight', 'max.in.flight.requests.per.connection'],
-])
-
-/** Undefined unless the setting belongs to a client of the variant that is librdkafka, and some client simulates it. */
-function nativeAccountOf<Given extends GivenSetting>(given: Given, target: Target): Account<Given> | undefined {
-  const { component, javaRoles = [] } = target
-  const { roles, value } = given
-  if (!target.clients || roles.some((role) => role !== 'producer' && role !== 'consumer')) return undefined
-  const isOfConsumer = component === 'cluster' && (roles.includes('consumer') || given.key.startsWith('consumer.'))
-  const keyFor = (name: string): string => (isOfConsumer ? consumerKey(name) : name)
-  const name = isOfConsumer ? withoutPrefix(given.key) : given.key
-  const id = settingIdOf(keyFor(nativeAliases.get(name.replace(/^topic\./, '')) ?? name))
-  const role = isOfConsumer ? 'consumers' : roleOfSetting(id, component)
-  if (!role || !usesLibrdkafka(target, role) || (roles.includes('producer') && role !== 'producer')) return undefined
-  const account = (fate: Fate, key: string): Account<Given> => ({ given, fate, key, value })
-  const ofRole = (key: string) =>
-    roleOfSetting(settingIdOf(key), component) === role ? nativeSettingIn(key, component) : undefined
-  // `parse` converts or parks the value of a Java key.
-  const isJavaKey = javaRoles.includes(role) && settingInAnyRelease(keyFor(name), component) !== undefined
-  if (isJavaKey && roleOfSetting(keyFor(name), component) === role) return account('applied', keyFor(name))
-  const row = ofRole(keyFor(nativeAliases.get(name.replace(/^topic\./, '')) ?? name))
-  if (keysWithOtherMeaning.includes(name) && row?.key !== ACK_TIMEOUT_KEY) return account('no effect', keyFor(name))
-  if (row && (row.key === keyFor(name) || nativeAliases.has(name.replace(/^topic\./, ''))))
-    return account('applied', row.key)
-  return undefined
 }
 
 function accountOf<Given extends GivenSetting>(given: Given, { component, kafka }: Target): Account<Given> {
@@ -209,7 +162,10 @@ function isAsAssumed({ value, roles }: GivenSetting, key: string, kafka: string)
   return String(value).trim().toLowerCase() === String(usual ?? '').toLowerCase()
 }
 
-/** In librdkafka, a request ends with its records. The Java producer instead rejects a request timeout that is too long for them. */
+/**
+ * For a Java producer that is given the settings of librdkafka. There, a request ends with its records. The Java producer
+ * instead rejects a request timeout that is too long for them.
+ */
 function withRoomForDelivery<Given extends GivenSetting>(accounts: Account<Given>[]): Account<Given>[] {
   const [delivery, request, linger] = [DELIVERY, REQUEST, 'linger.ms'].map((key) =>
     accounts.find((each) => isUsed(each) && each.key === key),

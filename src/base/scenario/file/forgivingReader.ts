@@ -45,6 +45,12 @@ const labelsOf = (word: string): string[] => [
   messageLabel(word),
 ]
 
+/** People also write `client` in a variant, and `consumer` in its clients. */
+function pluralOf(key: string, path: string): string {
+  const singular = /^variants\.\d+$/.test(path) ? 'client' : /^variants\.\d+\.clients$/.test(path) && 'consumer'
+  return singular && matchWord(key, [singular]) ? `${singular}s` : key
+}
+
 /** The allowed value that the input spells, or else the input. */
 export function asOneOf(input: unknown, values: readonly unknown[]): unknown {
   if (!isScalar(input) || values.includes(input)) return input
@@ -87,6 +93,10 @@ export class ForgivingReader extends Reader {
     return new ForgivingReader(this.lab, undefined)
   }
 
+  override warn(path: string, what: string, hint: string): void {
+    this.ignored.push({ path, what, hint })
+  }
+
   /** The keys that were repeated or ignored. */
   warnings(): readonly Problem[] {
     const what = 'This field is given more than once. The last value is used.'
@@ -110,7 +120,8 @@ export class ForgivingReader extends Reader {
       return undefined
     }
     const isKnobs = path.endsWith('.knobs')
-    const given = this.known(Object.entries(input), path, isKnobs ? Object.keys(this.lab.switches) : keys)
+    const entries = Object.entries(input).map(([key, value]): Entry => [pluralOf(key, path), value])
+    const given = this.known(entries, path, isKnobs ? Object.keys(this.lab.switches) : keys)
     for (const key of [...given.keys()].filter((each) => !keys.includes(each)))
       this.add(childPath(path, key), 'This release has no such switch.', 'Remove it, or choose a release that has it.')
     return { has: (key) => given.has(key), get: (key) => given.get(key) ?? this.defaults(path, key) }
@@ -245,7 +256,7 @@ export class ForgivingReader extends Reader {
     const kafka = releaseById(String(writtenField(variant, 'kafka')), this.lab.releases)?.id ?? DEFAULT_FILE_RELEASE
     const hasConsumers = Number(this.inWorkload('consumers')) > 0
     const written = this.writtenSettings(input, path, component)
-    const parked = written.filter(({ key }) => isParked && isOnlyOfLibrdkafka(key, component))
+    const parked = written.filter(({ key }) => isParked && isOnlyOfLibrdkafka(key, 'cluster'))
     const accounts = accountFor(
       written.filter((each) => !parked.includes(each)),
       {
@@ -263,7 +274,8 @@ export class ForgivingReader extends Reader {
       if (isUsed(account)) this.writtenPaths.set(super.settingPath(path, component, key), at)
       if (fate === 'misplaced' || fate === 'unusable' || (fate === 'open' && /^(?=.*[._])[\w.-]{1,80}$/.test(key)))
         this.open.push(ignoredSetting(key, value))
-      if (fate === 'open' || fate === 'no effect')
+      if (account.warning && fate !== 'overridden') this.ignored.push({ path: at, ...account.warning })
+      else if (fate === 'open' || fate === 'no effect')
         this.objects.push({
           path: given.section,
           known: settingKeys,

@@ -7,7 +7,7 @@ import { DNS_TTL_KEY } from '../../kafka/dnsCache.ts'
 import { javaEquivalents } from '../../kafka/librdkafka/javaEquivalents.ts'
 import { OWN_SESSION_KEY, withoutPrefix } from '../../kafka/settings/consumerKeys.ts'
 import { effectOfSetting } from '../../kafka/settings/effects.ts'
-import { declaredSetting, settingInAnyRelease, settingKeys } from '../../kafka/settings/form.ts'
+import { declaredSetting, javaSettingKeys, settingInAnyRelease, settingKeys } from '../../kafka/settings/form.ts'
 import type { Component } from '../../kafka/settings/types.ts'
 import { labSummaries } from '../labs.ts'
 import { childPath, excerpt, formatChoices } from '../parse/reader.ts'
@@ -17,6 +17,8 @@ import type { Account, GivenSetting } from './accounts.ts'
 import { ownersOf } from './settingSections.ts'
 
 const MAX_WARNINGS = 100
+
+const CHOOSE_LIBRDKAFKA = 'To run librdkafka, give the variant "client": "librdkafka".'
 
 /** An object of the file, with the keys that it may have and the others that it has. */
 export type KeysRead = {
@@ -32,7 +34,7 @@ export function warningsOf(objects: readonly KeysRead[]): readonly Problem[] {
   const all = objects.flatMap((object) => object.unknown.map((key) => ({ object, key })))
   const warnings = all.slice(0, MAX_WARNINGS).map(({ object, key }) => ({
     path: childPath(object.path, excerpt(key, 80)),
-    what: `This ${isSetting(key, object) ? `setting is not simulated${settingKeys.includes(key) ? ' in this lab' : ''}` : `${object.known === settingKeys ? 'setting' : 'field'} is not known`} and is ignored.`,
+    what: `This ${isSetting(key, object) ? `setting is not simulated${javaSettingKeys.includes(key) ? ' in this lab' : ''}` : `${object.known === settingKeys ? 'setting' : 'field'} is not known`} and is ignored.`,
     hint: hintFor(key, object, objects),
   }))
   if (all.length === warnings.length) return warnings
@@ -67,7 +69,9 @@ function hintFor(key: string, object: KeysRead, objects: readonly KeysRead[]): s
   if (key === DNS_TTL_KEY)
     return 'It is a property of the JVM. In Connections and Requests, use "dnsCacheTtl" in "world".'
   const java = known === settingKeys ? javaEquivalents.get(key) : undefined
-  if (java) return `This is a setting of librdkafka. Only the Java clients are simulated, where it is "${java}".`
+  if (java) return `This is a setting of librdkafka. In the Java clients, it is "${java}".`
+  if (known === settingKeys && settingKeys.includes(key) && !javaSettingKeys.includes(key))
+    return `Only librdkafka has it. ${CHOOSE_LIBRDKAFKA}`
   if (isSetting(key, object))
     return settingKeys.includes(key) ? describeLabsWith(key) : hintForUnsimulated(key, object.isHarmless)
   const similar =
@@ -76,9 +80,11 @@ function hintFor(key: string, object: KeysRead, objects: readonly KeysRead[]): s
   if (similar) return `Did you mean "${similar}"?`
   if (known === settingKeys) return 'Check its spelling, or remove it.'
   if (matchWord(key, settingKeys) && !path.includes('.config.')) return 'Move it into the "config" of a variant.'
-  const homes = objects.filter((other) => matchWord(key, other.known))
+  const field = matchWord(key, ['client']) ? 'clients' : key
+  const homes = objects.filter((other) => matchWord(field, other.known))
   const home = homes.find((other) => areAdjacent(path, other.path)) ?? homes[0]
-  if (home) return `Did you mean "${matchWord(key, home.known)}" ${home.path ? `in ${home.path}` : 'at the top level'}?`
+  if (home)
+    return `Did you mean "${matchWord(field, home.known)}" ${home.path ? `in ${home.path}` : 'at the top level'}?`
   if (path === 'world.workload') return `Use ${formatChoices(known)}, or set the "kind" that has this field.`
   return known.length > 0 ? `Use ${formatChoices(known)}.` : 'Remove it.'
 }
@@ -117,7 +123,7 @@ export function warningAbout(
   if (fate === 'equivalent')
     return {
       what: `This is a setting of librdkafka. The run has the Java client, and sets its ${withoutPrefix(key)} to match.`,
-      hint: 'The two can act differently.',
+      hint: `The two can act differently. ${CHOOSE_LIBRDKAFKA}`,
     }
   if (role === 'consumer' && settingInAnyRelease(key, 'consumer'))
     return { what: 'This lab simulates this setting only for the producer.', hint: 'Remove it.' }

@@ -3,11 +3,14 @@
 import { groupBy } from '../../core/groupBy.ts'
 import { isEqual } from '../../core/isEqual.ts'
 import { PROTOCOL_KEY } from '../../kafka/settings/groupProtocol.ts'
+import { setClient } from '../edit/clients.ts'
 import { setSetting, setVariantWorld, setWorld } from '../edit/edit.ts'
 import { describeFaults } from '../faultTexts.ts'
 import { basePresetOf, resizedPreset } from '../findPreset.ts'
 import { componentOf } from '../labs.ts'
 import type { Scenario } from '../scenario.ts'
+import { clientRolesOf } from '../variantClients.ts'
+import { clientInput, isClientInput } from './clients.ts'
 import type { Input } from './input.ts'
 import { inputOf, inputsOf, releaseInput, setInput } from './inputs.ts'
 import { mainInputsOf } from './mainInputs.ts'
@@ -27,6 +30,14 @@ function withReleasesOf(scenario: Scenario, earlier: Scenario): Scenario {
   if (scenario.variants.every(({ kafka }, n) => kafka === earlier.variants[n].kafka)) return earlier
   return { ...earlier, variants: scenario.variants.map(({ kafka }, n) => ({ ...earlier.variants[n], kafka })) }
 }
+
+/** The earlier scenario with the clients of the edited one. So another client's default is no change. */
+const withClientsOf = (scenario: Scenario, earlier: Scenario): Scenario =>
+  scenario.variants.reduce(
+    (before, { clients }, n) =>
+      clientRolesOf(scenario).reduce((after, role) => setClient(after, n, role, clients?.[role] ?? 'java'), before),
+    earlier,
+  )
 
 /** The earlier scenario with the group protocols of the edited one. So the brokers' heartbeat interval is no change. */
 function withProtocolsOf(scenario: Scenario, earlier: Scenario): Scenario {
@@ -54,9 +65,10 @@ export function changeOf(
   variants: readonly number[],
   earlier: Scenario,
 ): ChangedValue | undefined {
-  const released = input === releaseInput ? earlier : withReleasesOf(scenario, earlier)
+  const isChoice = input === releaseInput || isClientInput(input)
+  const released = isChoice ? earlier : withClientsOf(scenario, withReleasesOf(scenario, earlier))
   const original = input.id === PROTOCOL_KEY ? released : withProtocolsOf(scenario, released)
-  if (input !== releaseInput && !input.keyIn && !inputOf(original, input.id)) return undefined
+  if (!isChoice && !input.keyIn && !inputOf(original, input.id)) return undefined
   const changed = variants.filter((variant) => {
     const [was, is] = [original, scenario].map((each) => input.get(each, variant))
     return was !== is && (input.whenEmpty !== undefined || (was !== undefined && is !== undefined))
@@ -113,7 +125,7 @@ export function changedValuesOf(scenario: Scenario, earlier: Scenario): ChangedV
     ({ id, isSize }) => !id.startsWith('fault.') && id !== repeated && (!isSize || main.includes(id)),
   )
   const variants = [...scenario.variants.keys()]
-  const all = [releaseInput, ...inputs].flatMap((input) => {
+  const all = [releaseInput, ...clientRolesOf(scenario).map(clientInput), ...inputs].flatMap((input) => {
     const change = changeOf(input, scenario, variants, earlier)
     return change ? { input, change, undone: change.reset(scenario) } : []
   })

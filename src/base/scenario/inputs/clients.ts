@@ -7,6 +7,9 @@ import type { Input } from './input.ts'
 
 export const clientInputIds = { producer: 'producerClient', consumers: 'consumerClient' } as const
 
+export const isClientInput = ({ id }: Pick<Input, 'id'>): boolean =>
+  id === clientInputIds.producer || id === clientInputIds.consumers
+
 /** Like the release, it is not in `inputsOf`, so no analysis changes it. */
 export const clientInput = (role: ClientRole): Input => ({
   id: clientInputIds[role],

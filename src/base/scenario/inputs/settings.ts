@@ -1,6 +1,7 @@
 // The inputs for Kafka settings.
 
 import { unitOfSetting } from '../../core/text/typedNumber.ts'
+import { librdkafkaLabels } from '../../kafka/settings/declared/librdkafka.ts'
 import { declaredSetting } from '../../kafka/settings/form.ts'
 import { keyUnderProtocol } from '../../kafka/settings/groupProtocol.ts'
 import { QUEUE_KBYTES_KEY, toJavaValue, toNativeValue } from '../../kafka/settings/nativeKeys.ts'
@@ -36,7 +37,7 @@ export function settingInput(
   { counterpart = formerNames[key], isLiteral = false }: Options = {},
 ): Input {
   const component = componentOf(scenario.world.workload)
-  const { label, unit, slider } = declaredSetting(key)
+  const { unit, slider, ...declared } = declaredSetting(key)
   const rowIn = ({ variants }: Scenario, variant: number): SettingRow | undefined => {
     const { config } = variants[variant]
     const own = settingOf(variants[variant], keyUnderProtocol(key, config.group ?? config.cluster), component)
@@ -47,15 +48,21 @@ export function settingInput(
   // All variants share the unit of the input.
   const isScaled = (row: SettingRow | undefined): boolean => row?.key === QUEUE_KBYTES_KEY && key !== row.key
   const rows = scenario.variants.flatMap((_, variant) => rowIn(scenario, variant) ?? [])
+  const isNative = rows.length > 0 && rows.every(({ client }) => client)
+  const label = (isNative && librdkafkaLabels[rows[0].key]) || declared.label
 
   // With more than a client and its broker, it matters where a setting belongs.
   const note =
-    unit === 'bytes' ? unit : component === 'cluster' && !/^Consumer |\(/.test(label) && ownersOf(component, key)[0]
+    unit === 'bytes'
+      ? key === QUEUE_KBYTES_KEY
+        ? 'kilobytes'
+        : unit
+      : component === 'cluster' && !/^Consumer |\(/.test(label) && ownersOf(component, key)[0]
   return {
     id: key,
     label,
     ...(note && { note }),
-    ...(slider && { range: slider }),
+    ...(slider && { range: sliderOf(slider, rows, isScaled) }),
     ...(rows.some(hasWords)
       ? {
           choices(of, variant) {
@@ -99,6 +106,19 @@ export function settingInput(
         : parseSetting(of.variants[variant], row.key, text, path, component)
     },
   }
+}
+
+/** A slider reaches the default of librdkafka, and stays within its range. */
+function sliderOf(
+  [from, to]: readonly [number, number],
+  rows: readonly SettingRow[],
+  isScaled: (row: SettingRow) => boolean,
+): readonly [number, number] {
+  const native = rows.find(({ client }) => client)
+  if (!native) return [from, to]
+  const inUnit = (value: Value = 0): number => Number(isScaled(native) ? toJavaValue('buffer.memory', value) : value)
+  const usual = native.key === 'retries' || native.key.startsWith('max.in.flight') ? 0 : inUnit(native.default)
+  return [Math.max(from, inUnit(native.min)), Math.min(Math.max(to, usual), inUnit(native.max))]
 }
 
 const hasWords = ({ key, words }: SettingRow): boolean => words !== undefined || key === formerNames.acks

@@ -26,7 +26,6 @@
 // Brokers, faults, variants, calls and displayed batches are numbered from 1. Partitions are numbered from 0, as in
 // Kafka.
 
-import { releaseName } from '../../kafka/releases.ts'
 import type { Value } from '../../kafka/settings/types.ts'
 import { optionalFields } from '../declared/optional.ts'
 import { latencyField, networkFields, optionalClientFields, overrideFields } from '../declared/world.ts'
@@ -39,6 +38,7 @@ import { withDashes } from '../fields/scalars.ts'
 import type { Lab } from '../lab.ts'
 import { labOf } from '../labs.ts'
 import { noClientDefaults, type Scenario, type Variant, type World } from '../scenario.ts'
+import { automaticNameOf } from '../variantClients.ts'
 import type { PutParam } from './text.ts'
 
 /** Parameters by key, in order. Empty and default values are omitted. */
@@ -71,7 +71,7 @@ export function linkParamsOf(scenario: Scenario): LinkParams {
     putWorld(world, own, put)
   } else putField(own.workload, world.workload, 'workload', put)
   put('variants', variants.length)
-  variants.forEach((variant, i) => putVariant(variant, `v${i + 1}.`, put))
+  variants.forEach((variant, i) => putVariant(variant, automaticNameOf(variant, scenario), `v${i + 1}.`, put))
   put('measure', scenario.measure)
   putFields(optionalFields, scenario, '', put)
   return pieces
@@ -91,9 +91,14 @@ function putWorld(world: World, lab: Lab, put: PutParam): void {
 const hasDefaultClientFields = ({ kernel, service, jitter, selectOvershootMs }: World): boolean =>
   JSON.stringify({ kernel, service, jitter, selectOvershootMs }) === JSON.stringify(noClientDefaults)
 
-function putVariant({ name, kafka, clients, knobs, config, parked, world }: Variant, at: string, put: PutParam): void {
+function putVariant(
+  { name, kafka, clients, knobs, config, parked, world }: Variant,
+  usualName: string,
+  at: string,
+  put: PutParam,
+): void {
   put(`${at}kafka`, kafka)
-  if (name !== releaseName(kafka)) put(`${at}name`, name)
+  if (name !== usualName) put(`${at}name`, name)
   for (const [role, client] of Object.entries(clients ?? {})) put(`${at}clients.${role}`, client)
   for (const [knob, value] of Object.entries(knobs ?? {})) put(`${at}knob.${knob}`, value)
   for (const [key, value] of Object.values(config).flatMap(Object.entries<Value>)) put(`${at}${key}`, value)

@@ -6,10 +6,12 @@
 // Only values count: the seed, the length, the world and the variants. A text that cannot be read means no "was".
 
 import { memoize } from '../../core/memoize.ts'
+import { toNativeValue } from '../../kafka/settings/nativeKeys.ts'
+import { settingOf } from '../../kafka/settings/settings.ts'
 import { configRejectionsOf } from '../configRejections.ts'
 import { setNodeCount } from '../edit/edit.ts'
 import { renameOutdatedVariants } from '../edit/variantNames.ts'
-import { labOf } from '../labs.ts'
+import { componentOf, labOf } from '../labs.ts'
 import { limits } from '../limits.ts'
 import { parse } from '../parse/parse.ts'
 import type { Preset } from '../preset.ts'
@@ -72,17 +74,35 @@ export function readWas({ view, ...scenario }: Scenario): Scenario | undefined {
   return was && isComparable(was, scenario) && configRejectionsOf(was).length === 0 ? was : undefined
 }
 
+/** A text of 1.4 has Java's keys for a librdkafka client. One that changes the client has the keys of the earlier one. */
+function withNativeParams(change: LinkParams, { variants, world }: Scenario): LinkParams {
+  const component = componentOf(world.workload)
+  const entries = [...change].flatMap(([param, text]): [string, string][] => {
+    const [, at = '', n, id = ''] = /^(v(\d+)\.)(.*)$/.exec(param) ?? []
+    const variant = variants[Number(n) - 1]
+    const isOfJava = variant?.clients && settingOf(variant.kafka, id, component)
+    if (!isOfJava || [...change.keys()].some((each) => each.startsWith(`${at}clients.`) || each === `${at}kafka`))
+      return [[param, text]]
+    const key = settingOf(variant, id, component)?.key
+    if (key === undefined) return [[`${at}parked.${id}`, text]]
+    return [[at + key, text && key !== id ? String(toNativeValue(id, Number(text))) : text]]
+  })
+  return new Map(entries)
+}
+
 function withDifferences(scenario: Scenario, text: string): Scenario | undefined {
-  const change = new Map(
+  const written = new Map(
     text.split(' ').map((piece) => {
       const [key, ...value] = piece.split(':')
       return [key, percentDecode(value.join(':'))]
     }),
   )
+  const change = withNativeParams(written, scenario)
   // These parameters can name another lab, which the page has not loaded.
   const [kind] = (change.get('workload') ?? '').split(',')
   if (change.has('lab') || (kind && kind !== valueParamsOf(scenario).get('workload')?.split(',')[0])) return undefined
   const { input, unknownKeys } = inputFromParams(mergeParams(valueParamsOf(scenario), change))
-  const parsed = parse(input)
+  // A variant keeps its choice of Java only next to the `targets` that it overrides.
+  const parsed = parse({ ...(input as object), targets: scenario.targets })
   return 'scenario' in parsed && unknownKeys.length === 0 ? withValuesOf(scenario, parsed.scenario) : undefined
 }

@@ -4,25 +4,53 @@
 // Java lacks. So a role that has librdkafka only through `targets` is read as a Java client, and then converted:
 // request.timeout.ms=5000 becomes socket.timeout.ms=5000. The result has its own `clients`, so this happens only once.
 
-import { type ClientRole, type Clients, clientRoles, clients, usesLibrdkafka } from '../../kafka/clients.ts'
+import {
+  type Client,
+  type ClientRole,
+  type Clients,
+  clientRoles,
+  clients,
+  usesLibrdkafka,
+} from '../../kafka/clients.ts'
 import { ACK_TIMEOUT_KEY, QUEUE_RECORDS_KEY } from '../../kafka/settings/nativeKeys.ts'
 import type { Values } from '../edit/clientSettings.ts'
 import type { Scenario } from '../scenario.ts'
-import { childPath, type Reader } from './reader.ts'
+import { childPath, describeUnknown, type Reader } from './reader.ts'
 
-/** The clients that a variant names. `roles` are those that it can choose. */
+/** The libraries and languages that people name in place of librdkafka. */
+const BINDINGS = /python|^go(lang)?$|confluent|\.?net$|^c(#|\+\+)?$|rdkafka.|.-rdkafka|^rdkafka|rust|node|kcat/i
+
+function readClient(
+  input: unknown,
+  path: string,
+  role: ClientRole,
+  roles: readonly ClientRole[],
+  reader: Reader,
+): Client | undefined {
+  if (typeof input === 'string' && input.length < 40 && BINDINGS.test(input.trim())) {
+    const hint = 'For Confluent’s Python, Go and .NET clients, use "librdkafka". Other libraries are not simulated.'
+    reader.add(path, describeUnknown(input), hint)
+    return undefined
+  }
+  const client = reader.oneOf(input, path, clients)
+  if (client === 'librdkafka' && !roles.includes(role))
+    reader.add(
+      path,
+      `This workload cannot run librdkafka as its ${role}.`,
+      'Remove it. A producer can use librdkafka in Connections and Requests, and both clients can in Broker failover.',
+    )
+  return client
+}
+
+/** The clients that a variant names. `roles` are those that it can choose. In a file, 1 word stands for all of them. */
 export function readClients(input: unknown, path: string, roles: readonly ClientRole[], reader: Reader): Clients {
+  if (typeof input === 'string' && reader.ignoresCase) {
+    const client = readClient(input, path, roles[0] ?? 'producer', roles, reader)
+    return Object.fromEntries(client ? roles.map((role) => [role, client]) : [])
+  }
   const fields = reader.fields(input, path, clientRoles)
   const entries = clientRoles.flatMap((role) => {
-    if (!fields?.has(role)) return []
-    const at = childPath(path, role)
-    const client = reader.oneOf(fields.get(role), at, clients)
-    if (client === 'librdkafka' && !roles.includes(role))
-      reader.add(
-        at,
-        `This workload cannot run librdkafka as its ${role}.`,
-        'Remove it. A producer can use librdkafka in Connections and Requests, and both clients can in Failover.',
-      )
+    const client = fields?.has(role) && readClient(fields.get(role), childPath(path, role), role, roles, reader)
     return client && roles.includes(role) ? [[role, client]] : []
   })
   return Object.fromEntries(entries)

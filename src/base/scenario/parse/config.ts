@@ -1,11 +1,12 @@
 // Reads the settings of a variant: those in force, and those that are parked.
 
+import type { Problem } from '../../core/problem.ts'
 import { usesLibrdkafka } from '../../kafka/clients.ts'
 import { settingInAnyRelease, settingKeys } from '../../kafka/settings/form.ts'
 import { ACK_TIMEOUT_KEY, documentedKeyOf, settingIdOf } from '../../kafka/settings/nativeKeys.ts'
 import { roleOfSetting, type SettingRow, settingOf } from '../../kafka/settings/settings.ts'
 import type { Component, Config, Value } from '../../kafka/settings/types.ts'
-import { acceptedByLibrdkafka, translatedValues } from '../edit/clientSettings.ts'
+import { acceptedByLibrdkafka, translatedValues, type Values } from '../edit/clientSettings.ts'
 import { limits } from '../limits.ts'
 import type { Scenario } from '../scenario.ts'
 import { withValuesOfTargets } from './clients.ts'
@@ -66,6 +67,17 @@ function rowFor(of: Owner, key: string, value: Value): SettingRow | undefined {
   return java && settingProblem(row, value, '') && !settingProblem(java, value, '') ? java : row
 }
 
+/** With only `targets`, a conflict counts only if the Java client has it too. withSettingsOfTargets resolves the others. */
+function conflictOf(of: Owner, given: Values, key: string, path: string): Problem | undefined {
+  const { kafka, component, own } = of
+  if (!of.clients) return conflictProblem(kafka, component, given, key, path)
+  const hasRow = ([each]: Pair): boolean => settingOf(kafka, each, component) !== undefined
+  const ofJava = Object.fromEntries(Object.entries(given).filter(hasRow))
+  if (isInherited(of, key) && !conflictProblem(kafka, component, ofJava, key, path)) return undefined
+  const values = translatedValues(given, { kafka, clients: own }, of, component)
+  return conflictProblem(of, component, values, key, path)
+}
+
 export function readConfig(input: unknown, path: string, of: Owner, reader: Reader): Config {
   const { component } = of
   const pairs = readSettings(input, path, of, reader).flatMap(([key, value, at]): Pair[] => {
@@ -85,9 +97,9 @@ export function readConfig(input: unknown, path: string, of: Owner, reader: Read
     }
     return []
   })
-  const given = Object.fromEntries(pairs.filter(([key]) => !isInherited(of, key)))
+  const given = Object.fromEntries(pairs)
   const accepted = pairs.filter(([key]) => {
-    const problem = key in given && conflictProblem(of, component, given, key, reader.settingPath(path, component, key))
+    const problem = conflictOf(of, given, key, reader.settingPath(path, component, key))
     if (problem) reader.problems.push(problem)
     return !problem
   })
@@ -117,13 +129,26 @@ type Settings = { readonly config: Config; readonly parked?: Config | undefined 
  * Converts the settings of the clients that are librdkafka only through `targets` (clients.ts). Such a scenario opened
  * with Java's ranges and rules, so a value that librdkafka rejects becomes the nearest that it accepts.
  */
-export function withSettingsOfTargets(settings: Settings, of: Owner, targets: Scenario['targets']): Settings {
+export function withSettingsOfTargets(
+  settings: Settings,
+  path: string,
+  of: Owner,
+  targets: Scenario['targets'],
+  reader: Reader,
+): Settings {
   const { kafka, component, own } = of
   if (!targets || !of.clients) return settings
   const written = { ...settings.parked?.[component], ...settings.config[component] }
   const translated = translatedValues(written, { kafka, clients: own }, of, component)
   const all = usesLibrdkafka(of, 'producer') && targets.producer ? withValuesOfTargets(translated, targets) : translated
-  const pairs = Object.entries(acceptedByLibrdkafka(all, of, component))
+  const accepted = acceptedByLibrdkafka(all, of, component)
+  for (const key of Object.keys({ ...all, ...accepted }).filter((each) => all[each] !== accepted[each]))
+    reader.warn(
+      reader.settingPath(path, component, key),
+      `librdkafka rejects this value of ${key} with these settings. The run has ${accepted[key] ?? 'its default'}.`,
+      'Set a value that librdkafka accepts.',
+    )
+  const pairs = Object.entries(accepted)
   const [inForce, parked] = [true, false].map((applies) =>
     pairs.filter(([key]) => (settingOf(of, key, component)?.key === key) === applies),
   )

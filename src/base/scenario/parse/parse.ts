@@ -1,8 +1,7 @@
 // Parses input from a form, file or link into a scenario or a list of all its problems.
 
 import type { Problem } from '../../core/problem.ts'
-import type { ClientRole } from '../../kafka/clients.ts'
-import { releaseName } from '../../kafka/releases.ts'
+import type { ClientChoice, ClientRole } from '../../kafka/clients.ts'
 import { missingClientProblem } from '../../kafka/settings/settings.ts'
 import type { Component } from '../../kafka/settings/types.ts'
 import { optionalFields } from '../declared/optional.ts'
@@ -13,11 +12,11 @@ import { componentOf, labNames, labOf, labOfInput, workloadKinds } from '../labs
 import { limits } from '../limits.ts'
 import { endOf, type Scenario, type Variant } from '../scenario.ts'
 import { switchesOf, switchNamed } from '../switches.ts'
-import { clientRolesOf, storedClients } from '../variantClients.ts'
+import { automaticNameOf, clientRolesOf, isSwitchOfOtherClient, storedClients } from '../variantClients.ts'
 import { readClients, withoutMovedTargets } from './clients.ts'
 import { checkWithoutRelease, readConfig, readParked, withSettingsOfTargets } from './config.ts'
 import type { FaultIndexMap } from './faults.ts'
-import { childPath, formatChoices, Reader } from './reader.ts'
+import { childPath, formatChoices, type ReadClients, Reader } from './reader.ts'
 import { parseKafkaVersion } from './versions.ts'
 import { readVariantWorld, readWorld } from './world.ts'
 
@@ -59,9 +58,13 @@ function readScenario(input: unknown, reader: Reader): Scenario {
   // The problems of `targets` are reported in the order of the fields.
   const { targets } = readFields({ targets: optionalFields.targets }, fields, { reader: reader.silent(), path: '' })
   const context = { lab, component: componentOf(workload), roles: clientRolesOf({ lab, world }), places, targets }
-  const variants = reader
+  const read = reader
     .list(get('variants'), 'variants', 1, limits.variants, 'variants')
     .flatMap((variant, i) => readVariant(variant, `variants.${i}`, context, reader) ?? [])
+  const variants = read.map((each) => ({
+    ...each,
+    name: each.name || automaticNameOf(each, { variants: read, ...(targets && { targets }) }),
+  }))
   const place = { reader, path: '', until: endOf({ until }), variants: variants.length }
   const others = readFields({ measure: choice(Object.keys(measures)), ...optionalFields }, fields, place)
   return withoutMovedTargets({ v: 1, lab, title, seed, until, world, variants, ...others })
@@ -121,13 +124,13 @@ function readVariant(input: unknown, path: string, context: VariantContext, read
   const own = read('clients', (value, at) => readClients(value, at, roles, reader))
   const clients = storedClients(roles, own, targets)
   const of = { kafka, component, clients, own }
-  const knobsSet = read('knobs', (value, at) => readSwitchOverrides(value, at, kafka, lab, reader))
+  const knobsSet = read('knobs', (value, at) => readSwitchOverrides(value, at, of, lab, reader))
   const given = read('config', (value, at) => readConfig(value, at, of, reader)) ?? {}
   const kept = read('parked', (value, at) => readParked(value, at, of, reader))
-  const { config, parked } = withSettingsOfTargets({ config: given, parked: kept }, of, targets)
+  const { config, parked } = withSettingsOfTargets({ config: given, parked: kept }, part('config'), of, targets, reader)
   const world = read('world', (value, at) => readVariantWorld(value, { reader, path: at }, places, labOf({ lab })))
   return {
-    name: reader.text(fields.get('name'), part('name'), limits.nameLength, releaseName(kafka)),
+    name: reader.text(fields.get('name'), part('name'), limits.nameLength, ''),
     kafka,
     ...(clients && { clients }),
     ...(knobsSet && { knobs: knobsSet }),
@@ -148,15 +151,24 @@ function checkClientExists(kafka: string, component: Component, path: string, re
 function readSwitchOverrides(
   input: unknown,
   path: string,
-  kafka: string,
+  of: ClientChoice & ReadClients,
   lab: string,
   reader: Reader,
 ): Variant['knobs'] {
-  const names = switchesOf({ lab }, kafka)
+  const names = switchesOf({ lab }, of.kafka)
   const fields = reader.fields(input, path, names)
   const set = names
     .filter((name) => fields?.has(name))
     .flatMap((name) => {
+      if (isSwitchOfOtherClient({ lab }, of, name)) {
+        // With only `targets`, the scenario was valid before librdkafka had its own rules.
+        reader[of.own?.producer ? 'add' : 'warn'](
+          childPath(path, name),
+          'librdkafka has no such switch.',
+          'Remove it, or choose the Java client.',
+        )
+        return []
+      }
       const value = reader.oneOf(fields?.get(name), childPath(path, name), switchNamed(name).values)
       return value === undefined ? [] : [[name, value] as const]
     })

@@ -69,6 +69,9 @@ export class Reader {
     this.problems.push({ path, what, hint })
   }
 
+  /** Reports what was changed or ignored, although the input is valid. Only a file has warnings. */
+  warn(_path: string, _what: string, _hint: string): void {}
+
   /** A reader of the same kind whose problems and warnings are not reported. */
   silent(): Reader {
     return new Reader()

@@ -1,7 +1,14 @@
 // The schema of Kafka settings. It allows what any supported release allows.
 
 import { settingKeys } from '../../kafka/settings/form.ts'
-import { releasesWith, type SettingRow, settingOf, simulatedChoices } from '../../kafka/settings/settings.ts'
+import { nativeKeyOf } from '../../kafka/settings/nativeKeys.ts'
+import {
+  nativeSettingIn,
+  releasesWith,
+  type SettingRow,
+  settingOf,
+  simulatedChoices,
+} from '../../kafka/settings/settings.ts'
 import { settingText } from '../../kafka/settings/texts.ts'
 import type { Component } from '../../kafka/settings/types.ts'
 import type { Schema } from '../fields/field.ts'
@@ -13,10 +20,20 @@ import { sectionsOf } from '../file/settingSections.ts'
 import type { Lab } from '../lab.ts'
 import { settingProblem } from '../parse/settingValues.ts'
 
-const rowsOf = (key: string, component: Component): SettingRow[] =>
-  releasesWith(component).flatMap(({ id }) => settingOf(id, key, component) ?? [])
+/** Only the labs of a producer can run librdkafka. */
+const nativeRowsOf = (key: string, component: Component): SettingRow[] =>
+  component === 'producer' || component === 'cluster'
+    ? [nativeSettingIn(key, component) ?? []].flat().filter((row) => row.key === key)
+    : []
 
-const keysOf = (component: Component): string[] => settingKeys.filter((key) => rowsOf(key, component).length > 0)
+const rowsOf = (key: string, component: Component): SettingRow[] => [
+  ...releasesWith(component).flatMap(({ id }) => settingOf(id, key, component) ?? []),
+  ...nativeRowsOf(key, component),
+]
+
+const storedKeys = [...new Set([...settingKeys, ...settingKeys.map(nativeKeyOf)])]
+
+const keysOf = (component: Component): string[] => storedKeys.filter((key) => rowsOf(key, component).length > 0)
 
 /** Words such as "1" and "true" need no quotes. */
 const spellingsOf = (word: string): unknown[] =>
@@ -29,7 +46,8 @@ function valuesOf(rows: readonly SettingRow[]): Schema {
   if (words.length > 0) return takesReplicaCount ? { anyOf: [{ enum: words }, typedNumber] } : { enum: words }
   const minimum = Math.min(...rows.map(({ min = -Infinity }) => min))
   const maximum = Math.max(...rows.map(({ max = Number.MAX_SAFE_INTEGER }) => max))
-  return { ...typedNumber, ...(minimum > -Infinity && { minimum }), maximum }
+  const number = rows.some((row) => row.allowsFraction) ? { ...typedNumber, type: ['number', 'string'] } : typedNumber
+  return { ...number, ...(minimum > -Infinity && { minimum }), maximum }
 }
 
 /** The settings of a component. `configSchema` expects them as a definition with the component's name. */
@@ -46,7 +64,7 @@ export function configSchema(lab: Lab): Schema {
   const components = [...new Set(Object.values(lab.workloads))]
   const asFaults = brokerSettingsOf(lab).map(({ key, field }) => [key, schemaOf(field)])
   const broker = described('The broker settings that are read as faults.', objectSchema(Object.fromEntries(asFaults)))
-  const direct = settingKeys.flatMap((key) => {
+  const direct = storedKeys.flatMap((key) => {
     const component = components.find((each) => rowsOf(key, each).length > 0)
     return component ? [[key, definition(`${component}/properties/${key}`)]] : []
   })

@@ -70,7 +70,7 @@ export function obstaclesOf(
   plan: RealPlan,
   release: string,
 ): string[] {
-  const { kafka, knobs = {} } = scenario.variants[variant]
+  const { kafka, clients = {}, knobs = {} } = scenario.variants[variant]
   const { faults, nodes, latency, service } = worldOf(scenario, variant)
   const active = faults.filter(({ on, at, node }) => on && at < plan.until && node < nodes.length)
   const switches = Object.entries(knobs).flatMap(([name, value]) => (value === 'KRaft' ? [] : name))
@@ -87,6 +87,7 @@ export function obstaclesOf(
   return [
     minorOf(kafka) !== minorOf(release) &&
       `It is for Kafka ${kafka}, but the jars are of ${release}. ${isBeforeKRaft(kafka) ? 'A real run needs 3.7 or later' : 'Use other jars, or --same-release'}.`,
+    Object.values(clients).includes('librdkafka') && 'It has a librdkafka client. A real run has the Java clients.',
     switches.length > 0 &&
       `It changes the behavior of the release (${formatList(switches)}). A real run has plain KRaft.`,
     ...active

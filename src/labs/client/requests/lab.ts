@@ -29,6 +29,7 @@ export const lab: Lab = {
   clientRoles: ({ kind }) => (kind === 'produce' ? ['producer'] : []),
   workload: requestWorkload,
   switches: requestSwitches,
+  javaSwitches: Object.keys(requestSwitches),
   measures: requestMeasures,
   inputs: (scenario) => [...requestInputs(scenario), ...brokerInputs(scenario)],
   mainInputs: [

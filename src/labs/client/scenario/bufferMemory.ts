@@ -1,7 +1,9 @@
 // Counts an application's records and checks whether they can fill buffer.memory. If so, the scenario's result is about
 // send() itself.
 
-import { settingOf } from '../../../base/kafka/settings/settings.ts'
+import { usesLibrdkafka } from '../../../base/kafka/clients.ts'
+import { effectiveSettings } from '../../../base/kafka/settings/effective.ts'
+import { QUEUE_RECORDS_KEY } from '../../../base/kafka/settings/nativeKeys.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { endOf } from '../../../base/scenario/scenario.ts'
 import type { ProduceCall } from '../../../models/client/scenario/types.ts'
@@ -14,16 +16,17 @@ export function recordsWithin(call: ProduceCall, partitions: number, until: numb
 }
 
 /**
- * Whether the scenario's records can fill buffer.memory in any variant. Kafka's post-processing does not change the
- * settings used here.
+ * Whether the scenario's records can fill buffer.memory or the queue of librdkafka in any variant.
  */
 export function mayExhaustBufferMemory({ world, variants, ...scenario }: Scenario): boolean {
   const { workload } = world
   if (workload.kind !== 'produce' || workload.recordSize === undefined) return false
   const { recordSize, calls, partitions } = workload
   const records = calls.reduce((sum, call) => sum + recordsWithin(call, partitions, endOf(scenario)), 0)
-  return variants.some(({ kafka, config }) => {
-    const value = (key: string): number => Number(config.producer?.[key] ?? settingOf(kafka, key)?.default)
+  return variants.some((variant) => {
+    const value = (key: string): number => Number(effectiveSettings(variant)(key))
+    if (usesLibrdkafka(variant, 'producer'))
+      return records * recordSize > value('buffer.memory') || records > (value(QUEUE_RECORDS_KEY) || Infinity)
     // At worst, each record has its own batch.
     return records * Math.max(value('batch.size'), recordSize) > value('buffer.memory')
   })

@@ -1,7 +1,7 @@
 // The settings that only librdkafka has. Its other settings share the declaration of their id (nativeKeys.ts).
 
 import { consumerKey } from '../consumerKeys.ts'
-import { ACK_TIMEOUT_KEY, API_VERSION_TIMEOUT_KEY, QUEUE_RECORDS_KEY } from '../nativeKeys.ts'
+import { ACK_TIMEOUT_KEY, API_VERSION_TIMEOUT_KEY, QUEUE_KBYTES_KEY, QUEUE_RECORDS_KEY } from '../nativeKeys.ts'
 import { type DeclaredSettings, MINUTE } from './setting.ts'
 
 export const librdkafkaSettings: DeclaredSettings = {
@@ -30,4 +30,14 @@ export const librdkafkaSettings: DeclaredSettings = {
     unit: 'records',
     slider: [1, 1_000_000],
   },
+}
+
+/** The labels of the settings that librdkafka has under another name, by their stored keys. */
+export const librdkafkaLabels: { readonly [key: string]: string | undefined } = {
+  'socket.timeout.ms': 'Socket timeout',
+  'consumer.socket.timeout.ms': 'Consumer socket timeout',
+  'topic.metadata.refresh.interval.ms': 'Metadata refresh',
+  'consumer.topic.metadata.refresh.interval.ms': 'Consumer metadata refresh',
+  'message.timeout.ms': 'Message timeout',
+  [QUEUE_KBYTES_KEY]: 'Queue size',
 }
