@@ -8,59 +8,19 @@ import {
   hasKind,
   restFieldsOf,
   rowsOfKind,
-  ruleOf,
   subjectAt,
   type Trace,
   timeOfRow,
   wordAt,
 } from '../../../src/base/core/trace/trace.ts'
-import { parse } from '../../../src/entry/library/index.ts'
 import { CLOSE, CONNECT, METADATA, SEND, STATE } from '../../../src/models/client/trace/events.ts'
-import '../../support/propertySeed.ts'
+import { failover, integer, librdkafkaCases, scenarioWith, seeds } from '../../support/client/librdkafkaCases.ts'
 import { traceOf } from '../../support/run.ts'
 import { sampledRuns } from '../../support/sample.ts'
 
 const SCAN_MS = 1000
-const integer = (min: number, max: number) => fc.integer({ min, max })
-const seeds = integer(1, 1000)
 
-const traceWith = (lab: string, seed: number, until: number, world: object, config = {}): Trace =>
-  traceOf(
-    parse(
-      { lab, seed, until, targets: { producer: 'librdkafka' }, world, variants: [{ kafka: '3.9', config }] },
-      { onWarning: () => {} },
-    ),
-  )
-
-const failover = (faults: object[], partitions = 1) => ({ faults, workload: { partitions, recordEvery: 500 } })
-
-const cases = fc
-  .record({
-    seed: seeds,
-    lab: fc.constantFrom('client', 'failover'),
-    faults: fc.uniqueArray(
-      fc.record({ node: integer(0, 2), kind: integer(0, 2), at: integer(0, 3), length: integer(3000, 40_000) }),
-      { selector: ({ node }) => node, minLength: 1 },
-    ),
-    partitions: integer(1, 3),
-    socket: integer(1000, 20_000),
-    setup: integer(1000, 15_000),
-    versions: integer(500, 15_000),
-  })
-  .map(({ seed, lab, faults, partitions, ...limits }) => {
-    const kinds = lab === 'client' ? ['black hole', 'pause', 'refuse'] : ['black hole', 'pause', 'kill']
-    const own = faults.map(({ node, kind, at, length }) => {
-      const from = lab === 'client' ? 0 : 2000 * at
-      return { node, kind: kinds[kind], at: from, until: from + length }
-    })
-    const config = {
-      'socket.timeout.ms': limits.socket,
-      'socket.connection.setup.timeout.ms': limits.setup,
-      'api.version.request.timeout.ms': limits.versions,
-    }
-    const world = lab === 'client' ? { faults: own } : failover(own, partitions)
-    return { ...limits, run: () => traceWith(lab, seed, 50_000, world, config) }
-  })
+const traceWith = (...args: Parameters<typeof scenarioWith>): Trace => traceOf(scenarioWith(...args))
 
 /** Calls `check` for each state change, close, request and metadata event, with the latest STATE row of each node. */
 function eachStep(trace: Trace, check: (row: number, node: number, states: Map<number, number>) => void): void {
@@ -76,7 +36,7 @@ function eachStep(trace: Trace, check: (row: number, node: number, states: Map<n
 const law = (name: string, check: (trace: Trace, limits) => void): void =>
   test(name, () =>
     fc.assert(
-      fc.property(cases, ({ run, ...limits }) => check(run(), limits)),
+      fc.property(librdkafkaCases, ({ scenarioUntil, ...limits }) => check(traceOf(scenarioUntil(50_000)), limits)),
       { numRuns: sampledRuns(60), endOnFailure: true },
     ),
   )
@@ -193,5 +153,5 @@ test('the timers that run each second write no events while all is well', () => 
   const world = { workload: { partitions: 1, topicKnown: true, calls: [{ what: 'send' }] } }
   const trace = traceWith('requests', 1, 250_000, world)
   const later = Array.from({ length: trace.rows }, (_, row) => row).filter((row) => timeOfRow(trace, row) > 2000)
-  expect(later.map((row) => ruleOf(trace, row).id).length).toBeLessThan(10)
+  expect(later.length).toBeLessThan(10)
 })

@@ -10,6 +10,7 @@ import {
 } from '../../../base/core/lanes/laneBuilder.ts'
 import { capitalize } from '../../../base/core/text/grammar.ts'
 import type { TimerPeriod } from '../../../base/core/timers.ts'
+import { rules } from '../../../base/core/trace/rules.ts'
 import { causeOf, fieldOf, subjectOf, type Trace, timeOfRow, wordAt } from '../../../base/core/trace/trace.ts'
 import { isReadyState, type Word } from '../../../base/core/trace/words.ts'
 import type { ClientInput, ClientWorld } from '../../../models/client/compile/world.ts'
@@ -22,6 +23,7 @@ import * as callKind from '../../../models/client/trace/callEvents.ts'
 import * as kind from '../../../models/client/trace/events.ts'
 import * as producerKind from '../../../models/client/trace/producerEvents.ts'
 import * as rule from '../../../models/client/trace/rules.ts'
+import { isRequestTimeout } from '../../../models/client/trace/timeoutRules.ts'
 import { BrokerLane } from './broker.ts'
 import { CallerLane } from './caller.ts'
 import type { ConnectionTrack } from './connection.ts'
@@ -31,11 +33,10 @@ import { producerIdLanes } from './producerId.ts'
 import { stateLane } from './state.ts'
 import { unusedPhasesOf } from './unusedPhases.ts'
 
-/** The timeouts that the poll loop detects, by rule. They are drawn as dots on its lane. */
+/** The timeouts that the poll loop detects besides those of requests, by rule. They are drawn as dots on its lane. */
 const detectedTimeoutLabels = new Map<number, string>([
   [rule.SETUP_TIMED_OUT, 'setup timeout'],
   [rule.SETUP_TIMED_OUT_LAZY, 'setup timeout'],
-  [rule.REQUEST_TIMED_OUT, 'request timeout'],
   [rule.REBOOTSTRAP_TRIGGERED, 'rebootstrap trigger'],
 ])
 
@@ -194,7 +195,8 @@ class ClientLanePass implements RowPass {
     c.row(row, at, what, why)
     if (what === kind.SEND) c.onSend(at, row, this.requestName(row))
     if (what === kind.STATE) this.updateCallerLane(c.states.stateAfter(row), why, subject)
-    const timeout = what === kind.CLOSE && detectedTimeoutLabels.get(why)
+    const timeout =
+      what === kind.CLOSE && (isRequestTimeout(rules[why]) ? 'request timeout' : detectedTimeoutLabels.get(why))
     if (timeout) this.loop.onTimeoutDetected(at, row, `${timeout} detected · ${c.history.subject.name}`)
   }
 

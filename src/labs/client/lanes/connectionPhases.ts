@@ -1,12 +1,12 @@
 // Divides the time of each connection into phases, for the lane of state.
 
 import type { TimerPeriod } from '../../../base/core/timers.ts'
-import { hasRule, kindOf, rowsOfKind, subjectOf, type Trace, timeOfRow } from '../../../base/core/trace/trace.ts'
+import { kindOf, rowsOfKind, ruleOf, subjectOf, type Trace, timeOfRow } from '../../../base/core/trace/trace.ts'
 import type { ClientWorld } from '../../../models/client/compile/world.ts'
 import { type ConnectionHistory, connectionsOf } from '../../../models/client/results/connectionHistory.ts'
 import * as kind from '../../../models/client/trace/events.ts'
 import { CLOSED } from '../../../models/client/trace/producerEvents.ts'
-import { REQUEST_TIMED_OUT } from '../../../models/client/trace/rules.ts'
+import { isRequestTimeout } from '../../../models/client/trace/timeoutRules.ts'
 
 /**
  * `silent`: a request gets no response in the usual time. `dropped`: a load balancer has dropped the connection.
@@ -86,7 +86,7 @@ function silencesOf(trace: Trace, { steps, subject }: ConnectionHistory, overdue
     const what = kindOf(trace, row)
     const hasArrived = what === kind.RECEIVE || (what === kind.REACHED && unanswered <= 0)
     if (hasArrived || what === kind.CLOSE || (row === state.row && state.stage !== 'opening'))
-      end(row, timeOfRow(trace, row), what === kind.CLOSE && hasRule(trace, row, REQUEST_TIMED_OUT))
+      end(row, timeOfRow(trace, row), what === kind.CLOSE && isRequestTimeout(ruleOf(trace, row)))
     if (unanswered > 0 || (what === kind.LOST && state.stage !== 'closed')) start ??= row
   }
   end(trace.rows, trace.until, false)

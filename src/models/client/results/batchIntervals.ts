@@ -20,6 +20,7 @@ import {
 import { MIN_DETECTION_DELAY_MS, previousPoll } from '../explain/previousPoll.ts'
 import * as kind from '../trace/events.ts'
 import * as rule from '../trace/rules.ts'
+import { isRequestTimeout } from '../trace/timeoutRules.ts'
 import { stateAfter } from './backoffs.ts'
 import { attemptDeadlineOf, type ConnectionAttempt, connectionAttemptsIn } from './connectionAttempts.ts'
 import { closingRowOf } from './recordIndex.ts'
@@ -234,7 +235,7 @@ export class IntervalBuilder {
     const own: IntervalDetails = { ...details, rule: by, row: closing }
     if (kindOf(trace, closing) === kind.EXPIRED)
       this.addTimeout(fieldOf(trace, sent, 'expiresAt'), to, own, previousPoll(trace, closing))
-    else if (by !== rules[rule.REQUEST_TIMED_OUT] || expired < 0) this.add(to, own)
+    else if (!isRequestTimeout(by) || expired < 0) this.add(to, own)
     else if (hadTimedOut(trace, sent, closing))
       this.addTimeout(fieldOf(trace, sent, 'expiresAt'), to, own, previousPoll(trace, closing))
     else this.add(to, { ...own, collateralOf: expired })

@@ -19,6 +19,8 @@ import {
 import { isReadyState } from '../../../base/core/trace/words.ts'
 import * as kind from '../trace/events.ts'
 import * as rule from '../trace/rules.ts'
+import { API_VERSIONS_LIMITED, API_VERSIONS_TIMED_OUT } from '../trace/sparseRules.ts'
+import { isRequestTimeout } from '../trace/timeoutRules.ts'
 
 /** `open`: not ended yet. `closed`: closed by the client for a reason other than a timeout. */
 export type AttemptEnd =
@@ -59,7 +61,9 @@ export type ConnectionAttempt = {
   stalled: boolean
   /** The deadline of its last request (Infinity if there is none), and the rule that enforces it. */
   expiresAt: number
-  readonly expiryRule: number
+  expiryRule: number
+  /** The setup timeout also covers ApiVersions, as in librdkafka. */
+  setupCoversChecking: boolean
   end: AttemptEnd
   /** The row that ended it, or -1, and the time of that event. */
   endRow: number
@@ -122,6 +126,7 @@ function newAttempt(trace: Trace, row: number): ConnectionAttempt {
     stalled: false,
     expiresAt: Number.POSITIVE_INFINITY,
     expiryRule: expiryRule(trace),
+    setupCoversChecking: false,
     end: 'open',
     endRow: -1,
     endAt: trace.until,
@@ -149,6 +154,7 @@ function applyRow(trace: Trace, row: number, what: number, attempt: ConnectionAt
       attempt.readyRow = row
     }
     attempt.checking = to === 'CHECKING_API_VERSIONS'
+    if (attempt.checking) attempt.setupCoversChecking = fieldOf(trace, row, 'until') < Infinity
     return false
   }
   if (what === kind.CONNECTED) {
@@ -160,6 +166,7 @@ function applyRow(trace: Trace, row: number, what: number, attempt: ConnectionAt
   if (what === kind.SEND) {
     attempt.requestRow = row
     attempt.expiresAt = fieldOf(trace, row, 'expiresAt')
+    attempt.expiryRule = hasRule(trace, row, API_VERSIONS_LIMITED) ? API_VERSIONS_TIMED_OUT : expiryRule(trace)
   }
   if (what === kind.SEND || what === kind.RECEIVE) attempt.asking = what === kind.SEND
   // This timeout leaves the connection open. If it was the last request, none is in flight anymore.
@@ -187,7 +194,7 @@ export function endByEvent(what: number, why: Rule): AttemptEnd | undefined {
   if (why === rules[rule.SETUP_TIMED_OUT] || why === rules[rule.SETUP_TIMED_OUT_LAZY]) return 'setup timeout'
   if (why === rules[rule.IDLE_EXPIRED]) return 'idle timeout'
   if (why === rules[rule.REBOOTSTRAP_TRIGGERED]) return 'rebootstrap'
-  return why === rules[rule.REQUEST_TIMED_OUT] ? 'request timeout' : 'closed'
+  return isRequestTimeout(why) ? 'request timeout' : 'closed'
 }
 
 /** Whether the setup timeout is shorter than the kernel's timeout, as known at the start of the attempt. */
@@ -201,8 +208,12 @@ export const setupDeadlineOf = ({ at, setupTimeout }: ConnectionAttempt): number
 export function attemptDeadlineOf(trace: Trace, attempt: ConnectionAttempt): number {
   const { end, endRow, asking, expiresAt } = attempt
   if (end === 'request timeout') return fieldOf(trace, armedByOf(trace, endRow), 'expiresAt')
-  return end === 'open' && asking ? expiresAt : setupDeadlineOf(attempt)
+  return end === 'open' && asking && !isSetupBeforeVersions(attempt) ? expiresAt : setupDeadlineOf(attempt)
 }
+
+/** Whether an attempt waits for ApiVersions, and its setup timeout would end that wait. */
+export const isSetupBeforeVersions = (attempt: ConnectionAttempt): boolean =>
+  attempt.checking && attempt.setupCoversChecking && setupDeadlineOf(attempt) < attempt.expiresAt
 
 /** The first attempt that has ended, unless it was refused or its host was unreachable. */
 export const firstEndedAttempt = (attempts: readonly ConnectionAttempt[]): ConnectionAttempt | undefined =>

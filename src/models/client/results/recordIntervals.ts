@@ -19,6 +19,7 @@ import * as kind from '../trace/events.ts'
 import * as producerKind from '../trace/producerEvents.ts'
 import * as producerRule from '../trace/producerRules.ts'
 import * as rule from '../trace/rules.ts'
+import { isRequestTimeout } from '../trace/timeoutRules.ts'
 import { IntervalBuilder, type IntervalDetails, type IntervalKind, type WaitInterval } from './batchIntervals.ts'
 import { expiryRule } from './connectionAttempts.ts'
 import { awaitedConnection, producerIdRowsOf } from './producerId.ts'
@@ -139,7 +140,7 @@ function followsRebootstrap(trace: Trace, row: number): boolean {
 /** The first row after `start` and up to `until` ms in which a request times out. */
 function firstRequestTimeoutIn(trace: Trace, start: number, until: number): number | undefined {
   for (let row = start; row < trace.rows && timeOfRow(trace, row) <= until; row++)
-    if (hasKind(trace, row, kind.CLOSE) && hasRule(trace, row, rule.REQUEST_TIMED_OUT)) return row
+    if (hasKind(trace, row, kind.CLOSE) && isRequestTimeout(ruleOf(trace, row))) return row
   return undefined
 }
 

@@ -20,7 +20,13 @@ import { SLEEP } from '../trace/producerEvents.ts'
 import { KERNEL_GAVE_UP, UNBOUNDED_WAIT, WAIT_BACKOFF, WAIT_RECONNECT } from '../trace/rules.ts'
 import { isBackoffRule, stateAfter } from './backoffs.ts'
 import type { ConnectionAttempt } from './connectionAttempts.ts'
-import { attemptDeadlineOf, connectionAttemptsIn, isSetupTimeoutFirst, setupDeadlineOf } from './connectionAttempts.ts'
+import {
+  attemptDeadlineOf,
+  connectionAttemptsIn,
+  isSetupBeforeVersions,
+  isSetupTimeoutFirst,
+  setupDeadlineOf,
+} from './connectionAttempts.ts'
 
 /** `ended`: its rule ends an attempt. `late`: a deadline has passed unnoticed. `open`: the run ends first. */
 export type ConnectionPart = WaitPart & { readonly state?: 'ended' | 'late' | 'open' }
@@ -139,6 +145,7 @@ function attemptParts(trace: Trace, attempt: ConnectionAttempt, { rows, end, set
 
 /** The rule that would end an unfinished attempt, or NO_RULE. */
 export function expectedEndRule(attempt: ConnectionAttempt, setupRule: number | undefined): number {
+  if (setupRule !== undefined && isSetupBeforeVersions(attempt)) return setupRule
   if (attempt.asking) return Number.isFinite(attempt.expiresAt) ? attempt.expiryRule : NO_RULE
   if (attempt.checking) return NO_RULE
   if (setupRule !== undefined && isSetupTimeoutFirst(attempt)) return setupRule

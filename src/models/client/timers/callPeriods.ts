@@ -8,6 +8,7 @@ import { ATTEMPT, ATTEMPTED } from '../trace/callEvents.ts'
 import { API_RETRIES_EXHAUSTED, ATTEMPT_UNSENT } from '../trace/callRules.ts'
 import { BLOCKED, POLL, SEND, UNBLOCKED } from '../trace/events.ts'
 import { USER_SENT } from '../trace/rules.ts'
+import { RECORD_WAITS } from '../trace/sparseRules.ts'
 import { IN_HINDSIGHT, type OpenPeriod, type PeriodList } from './periodList.ts'
 
 export class CallPeriods {
@@ -37,7 +38,7 @@ export class CallPeriods {
       const planned = this.planned[this.begun++]
       const more = api && { input: rules[why].setting ?? planned?.input }
       this.call = list.arm(
-        api ? 'api' : 'max-block',
+        api ? 'api' : why === RECORD_WAITS ? 'delivery' : 'max-block',
         row,
         fieldOf(trace, row, 'deadline'),
         api ? 'the result' : 'metadata',

@@ -6,6 +6,7 @@ import { endOf } from '../results/connectionAttempts.ts'
 import type { ConnectionHistory } from '../results/connectionHistory.ts'
 import * as kind from '../trace/events.ts'
 import * as rule from '../trace/rules.ts'
+import { API_VERSIONS_LIMITED } from '../trace/sparseRules.ts'
 import { KernelPeriods } from './kernelPeriods.ts'
 import type { ClientTimerId, OpenPeriod, PeriodList } from './periodList.ts'
 
@@ -71,6 +72,7 @@ export class ConnectionPeriods {
 
   /** KafkaAdminClient gives its NetworkClient a timeout of 1 hour. Only the requests of its calls have their own. */
   private timerOfRequest(why: number): ClientTimerId {
+    if (why === API_VERSIONS_LIMITED) return 'api-versions'
     return this.world.apiCall?.client === 'admin' && why !== rule.USER_SENT ? 'api-versions' : 'request'
   }
 
@@ -78,7 +80,8 @@ export class ConnectionPeriods {
     const { list } = this
     const state = wordAt(list.trace, row, 'to')
     this.isConnecting = state === 'CONNECTING' || state === 'CHECKING_API_VERSIONS'
-    list.end(this.setup, row)
+    // The setup timeout of librdkafka also covers ApiVersions. That state then has a deadline.
+    if (state !== 'CHECKING_API_VERSIONS' || fieldOf(list.trace, row, 'until') === Infinity) list.end(this.setup, row)
     list.end(this.backoff, row)
     if (state !== 'DISCONNECTED' && state !== 'AUTHENTICATION_FAILED') return
     this.onClose(row, rule.NO_RULE)

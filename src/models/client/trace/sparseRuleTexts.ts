@@ -36,6 +36,11 @@ export const sparseRuleTexts: RuleTexts<RuleIds<typeof import('./sparseRules.ts'
     source: 'rd_kafka_connect_any',
     description: 'The client needs 1 ready connection. It starts this attempt without waiting for earlier ones.',
   },
+  'api-versions-limited': {
+    source: 'rd_kafka_ApiVersionRequest',
+    description:
+      'A new connection first asks for the API versions, and waits for up to api.version.request.timeout.ms.',
+  },
   'api-versions-timed-out': {
     source: 'rd_kafka_ApiVersionRequest',
     description:
@@ -75,7 +80,7 @@ export const sparseRuleTexts: RuleTexts<RuleIds<typeof import('./sparseRules.ts'
     source: 'rd_kafka_msg_partitioner',
     description: 'produce() returns at once. The record waits in the queue for metadata, and message.timeout.ms runs.',
   },
-  'record-without-metadata': {
+  'record-timed-out-without-metadata': {
     source: 'rd_kafka_topic_scan_all',
     description: 'The record got no metadata within message.timeout.ms, so it fails with _MSG_TIMED_OUT.',
   },

@@ -29,4 +29,7 @@ export const QUERY_PERIODIC = rule('query-periodic', 'setting', 'metadata.max.ag
 
 // The first record of a client without metadata.
 export const RECORD_WAITS = rule('record-waits-for-metadata', 'setting', 'delivery.timeout.ms')
-export const RECORD_TIMED_OUT = rule('record-without-metadata', 'setting', 'delivery.timeout.ms')
+export const RECORD_TIMED_OUT = rule('record-timed-out-without-metadata', 'setting', 'delivery.timeout.ms')
+
+/** An ApiVersions request whose own limit is not above the socket timeout. */
+export const API_VERSIONS_LIMITED = rule('api-versions-limited', 'client')

@@ -25,6 +25,7 @@ import { apiLabel } from '../../../../models/client/explain/messageType.ts'
 import * as kind from '../../../../models/client/trace/events.ts'
 import * as producerKind from '../../../../models/client/trace/producerEvents.ts'
 import * as rule from '../../../../models/client/trace/rules.ts'
+import { isRequestTimeout } from '../../../../models/client/trace/timeoutRules.ts'
 import { clientLanes, type ProducerLanes } from '../../lanes/client.ts'
 import { overdueAfterIn } from '../../lanes/connectionPhases.ts'
 import { producerIdLanes } from '../../lanes/producerId.ts'
@@ -269,7 +270,7 @@ class ProducerLanePass implements ProducerLanes {
   private closeBefore(completed: number): number | undefined {
     let row = completed
     for (let steps = 0; row >= 0 && steps < MAX_CAUSE_STEPS; steps++) {
-      if (kindOf(this.trace, row) === kind.CLOSE) return this.rule(row) === rule.REQUEST_TIMED_OUT ? row : undefined
+      if (kindOf(this.trace, row) === kind.CLOSE) return isRequestTimeout(rules[this.rule(row)]) ? row : undefined
       row = causeOf(this.trace, row)
     }
     return undefined

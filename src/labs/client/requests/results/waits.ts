@@ -32,12 +32,8 @@ import { API_RETRIES_EXHAUSTED } from '../../../../models/client/trace/callRules
 import { CLOSE, SEND, STATE } from '../../../../models/client/trace/events.ts'
 import { BATCH } from '../../../../models/client/trace/producerEvents.ts'
 import { CLOSE_FORCED, HELD_BY_BACKOFF, RETRIES_EXHAUSTED } from '../../../../models/client/trace/producerRules.ts'
-import {
-  RECONNECT_BACKOFF,
-  REQUEST_TIMED_OUT,
-  SETUP_TIMED_OUT,
-  WAIT_AGE,
-} from '../../../../models/client/trace/rules.ts'
+import { RECONNECT_BACKOFF, SETUP_TIMED_OUT, WAIT_AGE } from '../../../../models/client/trace/rules.ts'
+import { isRequestTimeout } from '../../../../models/client/trace/timeoutRules.ts'
 import { longestCallOf } from '../headline/readings.ts'
 import { slowestRecordOf, statusOf } from '../headline/records.ts'
 import { apiCallIn, callIntervalsOf } from '../timeSpent/apiCall.ts'
@@ -117,7 +113,7 @@ const timedOutAttemptsOf = memoize((trace: Trace): readonly WaitPart[] => {
       (state === 'open' && tone !== 'backoff' && rule !== rules[WAIT_AGE] && rule.setting !== undefined),
   )
   const requests = rowsOfKind(trace, CLOSE).flatMap((row) => {
-    const sent = hasRule(trace, row, REQUEST_TIMED_OUT) ? armedByOf(trace, row) : -1
+    const sent = isRequestTimeout(ruleOf(trace, row)) ? armedByOf(trace, row) : -1
     if (!hasKind(trace, sent, SEND) || wordAt(trace, sent, 'api') !== 'METADATA') return []
     return {
       label: 'metadata',

@@ -5,6 +5,7 @@ import { JavaHashMap } from '../../../../base/core/javaHashMap.ts'
 import { FOREVER, type Ms, ms } from '../../../../base/core/time.ts'
 import type { ClientBehavior } from '../../behavior/connections.ts'
 import * as rule from '../../trace/rules.ts'
+import { API_VERSIONS_LIMITED } from '../../trace/sparseRules.ts'
 import type { BrokerResponse } from '../network/channel.ts'
 import type { Connection, ConnectionEvent } from './connection.ts'
 import { type Api, canSendMore, type InFlightRequest } from './inFlightRequests.ts'
@@ -57,7 +58,8 @@ export class ApiVersions {
       const version = Math.min(newest, this.versions.get(node) ?? newest)
       const { requestTimeout, apiVersionsTimeout = FOREVER } = this.client.config
       const timeout = ms(Math.min(requestTimeout, apiVersionsTimeout))
-      this.client.send(node, 'API_VERSIONS', undefined, timeout, rule.API_VERSIONS_QUEUED, c.row, version)
+      const why = timeout < FOREVER && timeout === apiVersionsTimeout ? API_VERSIONS_LIMITED : rule.API_VERSIONS_QUEUED
+      this.client.send(node, 'API_VERSIONS', undefined, timeout, why, c.row, version)
       this.versionsToFetch.delete(node)
     }
   }

@@ -51,7 +51,8 @@ export class Application {
     this.blockedRow = tracing.writer.row(engine.now, CALLER_SUBJECT, BLOCKED, blocks, cause, -1)
     tracing.writer.field(word('send()'))
     tracing.writer.field(plus(engine.now, maxBlock))
-    const giveUp = engine.on(() => this.unblock(word('TimeoutException'), timedOut, this.blockedRow, this.blockedRow))
+    const error = word(timedOut === RECORD_TIMED_OUT ? '_MSG_TIMED_OUT' : 'TimeoutException')
+    const giveUp = engine.on(() => this.unblock(error, timedOut, this.blockedRow, this.blockedRow))
     engine.schedule(plus(engine.now, maxBlock), RANK_CALLER, giveUp, 0, 0, this.blockedRow)
   }
 

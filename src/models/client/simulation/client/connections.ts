@@ -126,7 +126,8 @@ export class Connections {
   /** When the current state's timer expires: the setup timeout while connecting, or the backoff while disconnected. */
   private stateDeadline(c: Connection): number {
     if (machine.isDisconnected(c)) return c.attemptAt + c.reconnectBackoff
-    if (c.state === 'CONNECTING' && this.behavior.setupTimeout !== 'none') return c.attemptAt + c.setupTimeout
+    const isSetup = c.state === 'CONNECTING' || (c.state === 'CHECKING_API_VERSIONS' && this.behavior.sparseConnections)
+    if (isSetup && this.behavior.setupTimeout !== 'none') return c.attemptAt + c.setupTimeout
     return Number.POSITIVE_INFINITY
   }
 }
