@@ -1,6 +1,8 @@
 // The explanation and source of each rule of librdkafka's connections and metadata requests.
 
 import type { RuleIds, RuleTexts } from '../../../base/core/trace/rules.ts'
+// The page has no simulation that would declare these rules.
+import './sparseRules.ts'
 
 export const sparseRuleTexts: RuleTexts<RuleIds<typeof import('./sparseRules.ts')>> = {
   'wait-timeout-scan': {
