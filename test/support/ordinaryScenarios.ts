@@ -3,13 +3,16 @@
 
 import { arrayOf } from '../../src/base/core/arrays.ts'
 import { scaleToInt, uniform } from '../../src/base/core/random.ts'
+import { usesLibrdkafka } from '../../src/base/kafka/clients.ts'
 import { configRejectionsOf } from '../../src/base/scenario/configRejections.ts'
+import { setClient } from '../../src/base/scenario/edit/clients.ts'
 import { addFault } from '../../src/base/scenario/edit/edit.ts'
 import { faultSubjectsOf, isLasting } from '../../src/base/scenario/faultSubjects.ts'
 import { parseInput } from '../../src/base/scenario/inputs/input.ts'
 import { inputOf } from '../../src/base/scenario/inputs/inputs.ts'
 import { labOf, partOf } from '../../src/base/scenario/labs.ts'
 import type { Scenario } from '../../src/base/scenario/scenario.ts'
+import { clientRolesOf } from '../../src/base/scenario/variantClients.ts'
 import { parse } from '../../src/entry/library/index.ts'
 import { SEED } from './propertySeed.ts'
 
@@ -117,15 +120,41 @@ function withTimerChanged(scenario: Scenario, variant: number, choose: Choose): 
   return withValue(scenario, variant, input.id, Math.round(choose(0.1, 0.3, 0.5, 2) * input.get(scenario, variant)))
 }
 
+/** Settings that only librdkafka has, or whose default differs there. */
+const librdkafkaSettings = Object.entries({
+  'enable.idempotence': true,
+  'queue.buffering.max.messages': 8,
+  'api.version.request.timeout.ms': 3000,
+  'topic.request.timeout.ms': 5000,
+  'delivery.timeout.ms': 10_000,
+})
+
+/** A quarter of the scenarios of a lab with a choice of clients have librdkafka, in their last variant or in all. */
+function withClients(scenario: Scenario, choose: Choose): Scenario {
+  const roles = clientRolesOf(scenario)
+  if (roles.length === 0 || choose(true, true, true, false)) return scenario
+  let edited = scenario
+  for (const variant of [...scenario.variants.keys()].slice(choose(0, -1))) {
+    for (const role of choose(roles, roles, [choose(...roles)])) edited = setClient(edited, variant, role, 'librdkafka')
+    const setting = choose(undefined, ...librdkafkaSettings)
+    if (setting && usesLibrdkafka(edited.variants[variant], 'producer')) edited = withValue(edited, variant, ...setting)
+  }
+  return edited
+}
+
+function chooserOf(seed: number, purpose: string, number: number): Choose {
+  let draws = 0
+  return (...options) => options[scaleToInt(uniform(seed, purpose, `scenario ${number}`, draws++), options.length)]
+}
+
 /** The scenario depends only on the arguments. Consecutive numbers take the labs in turn. */
 export function ordinaryScenario(number: number, seed = SEED): Scenario {
-  let draws = 0
-  const choose: Choose = (...options) =>
-    options[scaleToInt(uniform(seed, 'ordinary', `scenario ${number}`, draws++), options.length)]
+  const choose = chooserOf(seed, 'ordinary', number)
   const [lab, setupOf] = setups[number % setups.length]
   const { world, until = 'auto', settings, starts, lengths } = setupOf(choose)
   const variants = arrayOf(choose(1, 1, 2), () => ({ kafka: releaseOf(lab, choose) }))
   let scenario = parse({ lab, until, world, variants }, { onWarning() {} })
+  scenario = withClients(scenario, chooserOf(seed, 'ordinary clients', number))
   for (const at of starts.slice(0, choose(1, 2))) scenario = withFault(scenario, at, choose(...lengths), choose)
   for (const variant of variants.keys()) {
     const setting = choose(undefined, undefined, ...Object.entries(settings))

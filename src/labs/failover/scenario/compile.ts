@@ -2,7 +2,8 @@
 
 import { arrayOf } from '../../../base/core/arrays.ts'
 import { instant, NEVER, START } from '../../../base/core/time.ts'
-import type { EffectiveSettings } from '../../../base/kafka/settings/effective.ts'
+import { type EffectiveSettings, effectiveSettings } from '../../../base/kafka/settings/effective.ts'
+import { ACK_TIMEOUT_KEY } from '../../../base/kafka/settings/nativeKeys.ts'
 import { DEFAULT_IDLE_LIMIT } from '../../../base/scenario/faults.ts'
 import { limits } from '../../../base/scenario/limits.ts'
 import { endOf, type Scenario, withWorld } from '../../../base/scenario/scenario.ts'
@@ -20,7 +21,6 @@ import { isConsumerFault, namedConsumersOf } from '../consumerFaults.ts'
 import { isClusterFault } from '../faults.ts'
 import { heartbeatTimeoutOf } from './brokerTimeouts.ts'
 import { electionTimersOf } from './electionTimers.ts'
-import { ackTimeoutOf, settingsFor, withQueueOf } from './librdkafka.ts'
 import { assignmentsIn } from './placement.ts'
 import { queuesOf, scaleOf, stepsOf } from './reduction.ts'
 import { AVAILABILITY_KEY, keys } from './settingKeys.ts'
@@ -48,7 +48,7 @@ export function compile(scenario: Scenario, variant: number, rowLimit: number = 
   const recordEvery = scale.recordInterval * real.producers * (partitions / real.partitions)
   const workload = { ...real, partitions, consumers: scale.consumers.length, recordEvery }
   const { recordSize, tickTime, oneThread } = workload
-  const setting = settingsFor(scenario, spec)
+  const setting = effectiveSettings(spec, 'cluster')
   const behavior = { ...releaseBehavior(spec.kafka), ...spec.knobs }
   const controllers = behavior.mode === 'KRaft' ? controllersOf(workload, faults, brokers) : undefined
   const ofControllers = (controllers?.outages ?? []).filter(({ index }) => isControllerFault(faults[index]))
@@ -96,7 +96,7 @@ export function compile(scenario: Scenario, variant: number, rowLimit: number = 
         (n) => scale.partitions[n % partitions] / queuesOf(scale, n % partitions),
       ),
     }),
-    ...withQueueOf(scenario, compileProducer(world, produce, producerBehaviorOf(spec), setting, endOf(scenario))),
+    ...compileProducer(world, produce, producerBehaviorOf(spec), setting, endOf(scenario)),
     leaders: [{ at: START, leaders, epochs: leaders.map(() => 1) }],
   }
   const { latency, service } = world
@@ -122,9 +122,8 @@ export function compile(scenario: Scenario, variant: number, rowLimit: number = 
     controllers,
     election: electionTimersOf(workload, spec),
     heartbeatTimeout: heartbeatTimeoutOf(spec, setting, behavior, workload.combinedNodes),
-    ackTimeout: ackTimeoutOf(scenario),
-    // librdkafka changes the partition every 10 ms, and does not avoid a slow one.
-    partitioning: workload.keys || scenario.targets?.producer ? undefined : partitioningOf(setting, recordSize),
+    ackTimeout: producer.behavior.queuesRecords && Number(setting(ACK_TIMEOUT_KEY)),
+    partitioning: workload.keys || producer.behavior.queuesRecords ? undefined : partitioningOf(setting, recordSize),
     config,
     behavior,
     brokers: [...world.nodes.keys()],

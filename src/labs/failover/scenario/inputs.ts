@@ -6,7 +6,6 @@ import { workloadInputsWithRate } from '../../../base/scenario/inputs/recordRate
 import type { Scenario, Variant } from '../../../base/scenario/scenario.ts'
 import type { Mode } from '../behavior/behavior.ts'
 import { modeOf, modesOf } from '../behavior/releases.ts'
-import { queueRecordsInput } from './librdkafka.ts'
 import { failoverOf, failoverWorkload, hasConsumers } from './types.ts'
 import { isControllerFault, isZoneFault } from './zones.ts'
 
@@ -41,8 +40,7 @@ export function failoverInputs(scenario: Scenario): Input[] {
     ...(canElect ? [] : ['activeController', 'electionTime', 'electionSpread']),
   ]
   const inputs = workloadInputsWithRate(failoverWorkload, scenario).filter(({ id }) => !unused.includes(id))
-  const queue = scenario.targets?.producer && scenario.targets.queueRecords !== undefined ? [queueRecordsInput] : []
-  return [mode, ...inputs.map((input) => (input.id === 'replicas' ? settlingFactor(input) : input)), ...queue]
+  return [mode, ...inputs.map((input) => (input.id === 'replicas' ? settlingFactor(input) : input))]
 }
 
 /** A number of replicas is the value of a replication factor that the files left open. */

@@ -8,8 +8,14 @@ import type { Producer } from '../../../models/client/simulation/producer/produc
 import { queuesOf } from '../scenario/reduction.ts'
 import type { FailoverInput, Partitioning } from '../scenario/world.ts'
 
+/** By queue of the producer, the real partitions that it stands for. */
+export const queueWidthsOf = ({ scale, assignments: { length } }: FailoverInput): number[] =>
+  arrayOf(length * scale.queues, (queue) => {
+    const used = queuesOf(scale, queue % length)
+    return queue < used * length ? scale.partitions[queue % length] / used : 0
+  })
+
 export class Partitioner {
-  /** By queue of the producer, the real partitions that it stands for. */
   private readonly widths: readonly number[]
   private current = -1
   /** The records that the current queue has had since it was chosen. */
@@ -21,14 +27,7 @@ export class Partitioner {
     private readonly config: Partitioning,
     private readonly producer: Producer,
   ) {
-    const {
-      scale,
-      assignments: { length },
-    } = input
-    this.widths = arrayOf(length * scale.queues, (queue) => {
-      const used = queuesOf(scale, queue % length)
-      return queue < used * length ? scale.partitions[queue % length] / used : 0
-    })
+    this.widths = queueWidthsOf(input)
   }
 
   /** The queue for a call of `size` records. With keys, it would be `usual`. */

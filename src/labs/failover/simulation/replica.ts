@@ -204,8 +204,8 @@ export class Replica {
     if (!sequence || last?.sequence?.epoch !== sequence.epoch) return undefined
     for (let offset = log.length - 1, seen = 0; offset >= 0 && seen < REMEMBERED_BATCHES; offset--) {
       if (log[offset].queue !== queue) continue
-      seen++
       const known = log[offset].sequence
+      if (!known?.continues) seen++
       if (known?.epoch !== sequence.epoch || known.number !== sequence.number) continue
       this.process.context.record(this.subject, KNOWN_AGAIN, BATCH_DEDUPLICATED, cause, [batch, this.partition, offset])
       return offset

@@ -17,7 +17,6 @@ import type { CallSource } from '../../../models/client/simulation/producer/call
 import { queuesOf } from '../scenario/reduction.ts'
 import { MAX_EXACT_RECORDS } from '../scenario/types.ts'
 import type { Context } from './context.ts'
-import type { Partitioner } from './partitioner.ts'
 
 const STEPS_PER_DISTANCE = 4
 
@@ -54,7 +53,7 @@ export class Sends implements CallSource {
   /** The share of buffer.memory that is in use. */
   bufferUse: () => number = () => 0
   /** Defined if the records have no key. */
-  partitioner: Partitioner | undefined
+  partitioner: { choose(usual: number, size: number, now: number): number } | undefined
   /** By call: the records that it has passed to the producer, and those that it stands for in the results. */
   readonly sizes: number[] = []
   readonly counts: number[] = []
@@ -92,7 +91,12 @@ export class Sends implements CallSource {
     this.plan(stream)
     this.next = context.input.steps ? this.earliest() : this.streams[(partition + 1) % this.streams.length]
     const queue = partition + (stream.calls++ % queuesOf(context.input.scale, partition)) * this.streams.length
-    return { at: instant(at), what: 'send', partition: this.partitioner?.choose(queue, size) ?? queue, size }
+    return {
+      at: instant(at),
+      what: 'send',
+      partition: this.partitioner?.choose(queue, size, context.now) ?? queue,
+      size,
+    }
   }
 
   /** One thread waits for each record on its own. So only the first record of a call has failed, and the rest is to come. */

@@ -13,6 +13,7 @@ import { Cluster } from './cluster.ts'
 import { Context, seededMetadataAge } from './context.ts'
 import { Partitioner } from './partitioner.ts'
 import { endWhenSteady } from './steady.ts'
+import { TimedPartitioner } from './timedPartitioner.ts'
 import { addWakeups } from './wakeups.ts'
 
 /**
@@ -40,7 +41,8 @@ export function simulateFailover(
       const application = new Producer(world, producer, engine, tracing, client, cluster, cluster.sends)
       if (client.topic) context.knownLeaders?.watch(PRODUCER_CLIENT, client.topic)
       cluster.sends.bufferUse = () => application.bufferUse
-      cluster.sends.partitioner = input.partitioning && new Partitioner(input, input.partitioning, application)
+      if (input.partitioning) cluster.sends.partitioner = new Partitioner(input, input.partitioning, application)
+      else if (!input.workload.keys) cluster.sends.partitioner = new TimedPartitioner(input, application)
       if (input.steps) addWakeups(cluster, client, application)
       totalsOfConsumers = addConsumers?.(cluster)
       if (endsEarly)

@@ -32,6 +32,8 @@ export type ProducerBehavior = {
   readonly awaitReadyUsesPollDelay: boolean
   readonly lateFailureBumpsEpoch: boolean
   readonly anyFirstSequence: boolean
+  /** Records wait, expire and are retried one by one (simulation/producer/librdkafka). It cannot be overridden. */
+  readonly queuesRecords?: true
 }
 
 const producer082: ProducerBehavior = {
@@ -115,6 +117,9 @@ const producer392: ProducerBehavior = {
   awaitReadyUsesPollDelay: true,
 }
 
+/** librdkafka 2.16. With `queuesRecords`, the switches of the Sender and the accumulator have no effect. */
+export const librdkafkaProducer: ProducerBehavior = { ...producer392, queuesRecords: true, newTopic: 'in turn' }
+
 /** One id per network behavior, plus ids for releases that differ only in the producer. */
 export type ProducerBehaviorId = BehaviorId | 'producer-2.4.1' | 'producer-2.5.0' | 'producer-3.8.1'
 
@@ -156,5 +161,5 @@ export const producerBehaviors: { readonly [id in ProducerBehaviorId]: ProducerB
  * `retryBackoff`.
  */
 export type ProducerSwitches = {
-  readonly [knob in keyof ProducerBehavior as `producer.${knob}`]: ProducerBehavior[knob]
+  readonly [knob in Exclude<keyof ProducerBehavior, 'queuesRecords'> as `producer.${knob}`]: ProducerBehavior[knob]
 }

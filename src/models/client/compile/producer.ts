@@ -11,6 +11,7 @@ import { isIdempotent, isTrue } from '../scenario/settings.ts'
 import type { ProduceCall, ProduceWorkload } from '../scenario/types.ts'
 import { errorCodes } from '../simulation/network/brokers.ts'
 import { maxBlock } from './client.ts'
+import { recordQueueOf, requestCapacityOf } from './producerQueue.ts'
 import type { Leaders, MemoryConfig, ProduceError, ProducerCall, ProducerConfig, ProducerWorld } from './world.ts'
 
 /** Compiles the producer's part of a client world. `value` looks up the effective settings. */
@@ -23,12 +24,12 @@ export function compileProducer(
 ): ProducerWorld {
   const produce = { ...workload, calls: withCallTimes(workload.calls, world.faults) }
   const { partitions, metadataLag = 0, topicKnown } = produce
-  const memory = memoryOf(produce, behavior, value)
+  const memory = behavior.queuesRecords ? recordQueueOf(produce, value) : memoryOf(produce, behavior, value)
   return {
     behavior,
     config: producerConfig(value),
     partitions,
-    ...batchCapacity(produce, memory),
+    ...(behavior.queuesRecords ? requestCapacityOf(produce, value) : batchCapacity(produce, memory)),
     memory,
     leaders: leadersOf(world, partitions, until),
     metadataLag: ms(metadataLag),

@@ -19,7 +19,7 @@ import {
 import { type Word, word } from '../../../base/core/trace/words.ts'
 import * as kind from '../trace/events.ts'
 import * as producerKind from '../trace/producerEvents.ts'
-import { BATCH_RETRIED_IN_ORDER } from '../trace/producerRules.ts'
+import { BATCH_RETRIED } from '../trace/producerRules.ts'
 
 /**
  * The history of the head of a partition's queue. From `rows[i]` on, the first batch is `batches[i]` (-1 if the queue
@@ -78,7 +78,7 @@ const SEND_WORD = word('send')
 const OPEN = word('OPEN')
 const RETRYING = word('RETRYING')
 
-const IN_ORDER = rules[BATCH_RETRIED_IN_ORDER]
+const TO_THE_FRONT = rules[BATCH_RETRIED]
 
 /** Re-enqueues a batch at the front of the queue or, if `inOrder`, before the batches that were created later. */
 function reenqueue(queue: number[], batch: number, inOrder: boolean): void {
@@ -218,7 +218,7 @@ class RecordIndexBuilder {
     this.rows[batch]?.push(row)
     this.waitReasonRows[batch] = row
     if (to === OPEN) queue.push(batch)
-    else if (to === RETRYING) reenqueue(queue, batch, ruleOf(this.trace, row) === IN_ORDER)
+    else if (to === RETRYING) reenqueue(queue, batch, ruleOf(this.trace, row) !== TO_THE_FRONT)
     else if (queue[0] === batch) queue.shift()
     else if (queue.includes(batch)) queue.splice(queue.indexOf(batch), 1)
     this.recordQueueHead(row, line)

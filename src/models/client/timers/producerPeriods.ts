@@ -59,6 +59,7 @@ export class ProducerPeriods {
         if (why !== rule.HELD_BY_BACKOFF && why !== rule.HELD_BY_LINGER) this.endJitteredBackoff(row)
         break
       case kind.AWAITS_PRODUCER_ID:
+        if (why === rule.PRODUCER_ID_TIMER) break
         if (why === rule.PRODUCER_ID_NO_NODE)
           list.arm('retry-backoff', row, fieldOf(trace, row, 'deadline'), 'an available broker')
         else this.idNode = list.arm('request', row, fieldOf(trace, row, 'deadline'), 'a connection')
@@ -117,6 +118,8 @@ export class ProducerPeriods {
   private endJitteredBackoff(row: number): void {
     const { list, world } = this
     const period = this.delays[fieldOf(list.trace, row, 'batch')]
+    // librdkafka draws once, so its deadline is known from the start.
+    if (world.producer?.behavior.queuesRecords) return
     if (period?.timer !== 'retry-backoff' || period.end !== 'running') return
     const [at, nominal] = [timeOfRow(list.trace, row), period.deadline - period.armedAt]
     if (

@@ -59,5 +59,11 @@ export const HELD_BY_EARLIER_BATCH = rule('held-by-earlier-batch', 'setting', 'e
 export const HELD_BY_SEQUENCE = rule('held-by-sequence', 'setting', 'enable.idempotence')
 export const WAIT_BUSY = rule('wait-busy', 'client')
 
-// The queue of librdkafka.
+// Only librdkafka has these.
 export const QUEUE_FULL = rule('queue-full', 'setting', 'buffer.memory')
+export const PRODUCE_EXPIRED = rule('produce-expired', 'setting', 'delivery.timeout.ms')
+export const RETRIED_FOR_FREE = rule('retried-for-free', 'setting', 'retry.backoff.ms')
+export const HELD_UNTIL_DRAINED = rule('held-until-drained', 'setting', 'enable.idempotence')
+export const HELD_BY_RECORDS_IN_FLIGHT = rule('held-by-records-in-flight', 'setting', 'enable.idempotence')
+export const TOPIC_UNKNOWN = rule('topic-unknown', 'client')
+export const PRODUCER_ID_TIMER = rule('id-timer', 'client')

@@ -1,11 +1,14 @@
 // The text and source of each rule that only the requests lab has.
 
 import type { RuleIds, RuleTexts } from '../../../../base/core/trace/rules.ts'
+import { queueRuleTexts } from '../../trace/producerQueueTexts.ts'
 import type { NewProducerRuleId } from '../../trace/ruleTexts.ts'
 
 type Ids = RuleIds<typeof import('../../trace/producerRules.ts')> | RuleIds<typeof import('../../trace/callRules.ts')>
 
 export const requestRuleTexts: RuleTexts<Exclude<Ids, NewProducerRuleId>> = {
+  ...queueRuleTexts,
+
   // The producer.
   'wait-linger': {
     source: 'RecordAccumulator.ready',
@@ -154,11 +157,6 @@ export const requestRuleTexts: RuleTexts<Exclude<Ids, NewProducerRuleId>> = {
   'memory-exhausted': {
     source: 'BufferPool.allocate, 0.8.2',
     description: 'Not enough of buffer.memory is free. With block.on.buffer.full=false, send() throws immediately.',
-  },
-  'queue-full': {
-    source: 'rd_kafka_curr_msgs_add of librdkafka',
-    description:
-      'The records that wait reach queue.buffering.max.messages or queue.buffering.max.kbytes. The call fails at once with QUEUE_FULL.',
   },
   'memory-closed': {
     source: 'BufferPool.close; KAFKA-9449',

@@ -85,9 +85,9 @@ export class Accumulator {
   private readonly context: BatchContext & { now: Instant }
 
   constructor(
-    private readonly client: PollingClient,
+    protected readonly client: PollingClient,
     private readonly world: ClientWorld,
-    private readonly producer: ProducerWorld,
+    protected readonly producer: ProducerWorld,
     private readonly topic: TopicMetadata,
     private readonly memory: ProducerMemory | undefined,
   ) {
@@ -202,7 +202,7 @@ export class Accumulator {
   }
 
   /** Batches do not linger after close(), or while threads wait for memory or for a flush(). */
-  private get skipsLinger(): boolean {
+  protected get skipsLinger(): boolean {
     return this.closed || this.flushes > 0 || this.memory?.hasWaiters === true
   }
 
@@ -239,7 +239,7 @@ export class Accumulator {
   }
 
   /** For how many partitions one stands. */
-  private widthOf(partition: number): number {
+  protected widthOf(partition: number): number {
     return this.producer.foldedPartitions?.[partition] ?? 1
   }
 
@@ -385,11 +385,7 @@ export class Accumulator {
     tracing.writer.field(stateWords[from])
     tracing.writer.field(stateWords[batch.state])
     tracing.writer.field(
-      batch.state === 'OPEN'
-        ? batch.createdAt + linger
-        : batch.state === 'RETRYING'
-          ? batch.lastAttemptAt + Math.floor(this.backoff.nominal(batch.attempts))
-          : NEVER,
+      batch.state === 'OPEN' ? batch.createdAt + linger : batch.state === 'RETRYING' ? this.backoffEndOf(batch) : NEVER,
     )
     tracing.writer.field(batch.attempts)
     tracing.writer.field(done ? NEVER : expiresAt(batch, false, this.producer.behavior, this.expiryConfig))
@@ -397,12 +393,17 @@ export class Accumulator {
       this.busy.set(batch.partition, false)
   }
 
+  /** When the backoff of a re-enqueued batch ends, without jitter. */
+  protected backoffEndOf({ lastAttemptAt, attempts }: Batch): number {
+    return lastAttemptAt + Math.floor(this.backoff.nominal(attempts))
+  }
+
   /** The n-th of ascending partitions in the order in which this release visits them. */
   private inOrder(partitions: readonly number[], n: number): number {
     return partitions[this.producer.behavior.partitions === 'lowest first' ? n : partitions.length - 1 - n]
   }
 
-  private queueOf(partition: number): Batch[] {
+  protected queueOf(partition: number): Batch[] {
     return this.queues[partition] as Batch[]
   }
 

@@ -13,7 +13,12 @@ export type BatchState = 'OPEN' | 'IN_FLIGHT' | 'RETRYING' | 'SUCCEEDED' | 'FAIL
 export type BatchEvent = 'drained' | 'reenqueued' | 'succeeded' | 'failed' | 'aborted'
 
 /** The producer epoch and the sequence number of a batch. */
-export type BatchSequence = { readonly epoch: number; readonly number: number }
+export type BatchSequence = {
+  readonly epoch: number
+  readonly number: number
+  /** For the broker, it is a part of the batch before it (librdkafka/recordQueues.ts). */
+  readonly continues?: true
+}
 
 /** ProducerAppendInfo.checkSequence: the number after `last` in the same epoch, or the first of a newer epoch. */
 export function followsSequence(last: BatchSequence | undefined, { epoch, number }: BatchSequence): boolean {

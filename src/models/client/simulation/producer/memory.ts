@@ -78,12 +78,12 @@ export class ProducerMemory {
       this.senders.failSend(kind, why, cause, send.record, exception)
       return false
     }
+    if (plan.isQueue)
+      return tryAllocate(this.pool, this.bytesFor(send)) || fails(THREW, producing.QUEUE_FULL, '_QUEUE_FULL')
     if (this.singleRecordBatchSize > plan.total)
       return fails(CALLBACK, producing.RECORD_TOO_LARGE, 'RecordTooLargeException')
     const needed = this.bytesFor(send, open)
     if (needed === 0) return true
-    if (plan.isQueue)
-      return tryAllocate(this.pool, needed) || fails(CALLBACK, producing.QUEUE_FULL, 'BufferExhaustedException')
     if (size > plan.total) return fails(THREW, producing.BATCH_TOO_LARGE, 'IllegalArgumentException')
     if (tryAllocate(this.pool, needed)) return true
     if (!plan.blocks) return fails(THREW, producing.MEMORY_EXHAUSTED, 'BufferExhaustedException')

@@ -9,6 +9,7 @@ import { UPDATE_REQUESTED } from '../../trace/rules.ts'
 import { Application } from '../client/application.ts'
 import type { NetworkClient } from '../client/networkClient.ts'
 import type { Completion, PollWait } from '../client/pollingClient.ts'
+import { ProducerIdTimer } from './librdkafka/producerId.ts'
 import { ProducerIdRequest } from './producerId.ts'
 import { TopicMetadata } from './topicMetadata.ts'
 
@@ -21,12 +22,12 @@ class StableTopic extends TopicMetadata {
 
 export class NewProducer extends Application {
   /** Defined until the producer has its ID. */
-  private idRequest: ProducerIdRequest | undefined
+  private idRequest: ProducerIdRequest | ProducerIdTimer | undefined
   private readonly topic: TopicMetadata
 
   constructor(client: NetworkClient, behavior: ProducerBehavior) {
     super(client.world, client.engine, client.tracing, client)
-    this.idRequest = new ProducerIdRequest(client, behavior)
+    this.idRequest = behavior.queuesRecords ? new ProducerIdTimer(client) : new ProducerIdRequest(client, behavior)
     this.topic = new StableTopic(client, { behavior, topicKnown: false, leaders: [] })
     client.topic = this.topic
   }
@@ -40,17 +41,19 @@ export class NewProducer extends Application {
   /** A send() that continues opens a batch, which wakes up the Sender. */
   override metadataArrived(cause: number): void {
     if (this.blockedRow >= 0) this.client.wakeup()
+    if (this.idRequest instanceof ProducerIdTimer) this.idRequest.metadataArrived(cause)
     super.metadataArrived(cause)
   }
 
   override turn(): PollWait | undefined {
     if (!this.idRequest) return super.turn()
+    if (this.idRequest instanceof ProducerIdTimer) return this.idRequest.turn()
     const step = this.idRequest.resume() ?? this.idRequest.start()
     return step === 'sleep' ? undefined : step
   }
 
   sleepsUntil(): Instant {
-    return this.idRequest?.sleepsUntil ?? START
+    return this.idRequest instanceof ProducerIdRequest ? this.idRequest.sleepsUntil : START
   }
 
   completed(completion: Completion, row: number): void {

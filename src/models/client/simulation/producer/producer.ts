@@ -29,9 +29,11 @@ import { CALLER_SUBJECT, type TraceContext } from '../subjects.ts'
 import { Accumulator } from './accumulator.ts'
 import type { Batch } from './batch.ts'
 import { type CallSource, type CallThreads, listedCalls, singleThread, threadPerCall } from './callThreads.ts'
+import { QueueSender } from './librdkafka/queueSender.ts'
+import { RecordQueues } from './librdkafka/recordQueues.ts'
 import { type PendingSend, ProducerMemory } from './memory.ts'
 import { ProducerIdRequest } from './producerId.ts'
-import { Sender } from './sender.ts'
+import { type RecordSender, Sender } from './sender.ts'
 import { TopicMetadata } from './topicMetadata.ts'
 
 /**
@@ -55,7 +57,7 @@ export class Producer implements Caller {
   private calledAt = 0 as Instant
 
   private readonly accumulator: Accumulator
-  private readonly sender: Sender
+  private readonly sender: RecordSender
   /** Defined until a new idempotent producer has its ID. */
   private idRequest: ProducerIdRequest | undefined
   private readonly topic: TopicMetadata
@@ -89,10 +91,16 @@ export class Producer implements Caller {
     this.topic = new TopicMetadata(client, producer)
     client.topic = this.topic
     this.memory = producer.memory && new ProducerMemory(producer.memory, producer, engine, tracing, this)
-    this.accumulator = new Accumulator(client, world, producer, this.topic, this.memory)
-    this.sender = new Sender(client, world, producer, this.accumulator, this.topic, this)
-    if (producer.config.idempotent && producer.isNew && client instanceof NetworkClient)
-      this.idRequest = new ProducerIdRequest(client, producer.behavior)
+    if (producer.behavior.queuesRecords) {
+      const queues = new RecordQueues(client, world, producer, this.topic, this.memory)
+      this.accumulator = queues
+      this.sender = new QueueSender(client, producer, queues, this.topic, this)
+    } else {
+      this.accumulator = new Accumulator(client, world, producer, this.topic, this.memory)
+      this.sender = new Sender(client, world, producer, this.accumulator, this.topic, this)
+      if (producer.config.idempotent && producer.isNew && client instanceof NetworkClient)
+        this.idRequest = new ProducerIdRequest(client, producer.behavior)
+    }
     this.onMaxBlock = engine.on((nth, _, cause) => this.handleMetadataTimeout(nth, cause))
     this.onForce = engine.on((_a, _b, cause) => this.forceClose(cause))
     const createThreads = producer.oneThread ? singleThread : threadPerCall
@@ -108,6 +116,7 @@ export class Producer implements Caller {
   /** Called after a metadata response is handled. */
   metadataArrived(cause: number): void {
     this.updatedRow = cause
+    this.sender.metadataArrived?.(cause)
   }
 
   /** Runs Sender.run up to its next poll. Returns undefined if the thread sleeps first or the loop ends. */
@@ -168,6 +177,10 @@ export class Producer implements Caller {
     return this.memory?.use ?? 0
   }
 
+  hasLeader(partition: number): boolean {
+    return this.topic.leader(partition) !== undefined
+  }
+
   /** What a partitioner sees of a partition. `blockedFor` is the time in ms in which its leader could take no ready batch. */
   loadOf(partition: number): { hasLeader: boolean; hasRoom: boolean; batches: number; blockedFor: number } {
     const [leader, batches] = [this.topic.leader(partition), this.accumulator.queueLengthOf(partition)]
@@ -206,8 +219,10 @@ export class Producer implements Caller {
     const send = { record: this.records++, partition, size, deadline: this.blockDeadline() }
     const { record, deadline } = send
     const row = this.recordCall('send', record, partition, deadline, cause)
+    const { unknownTopicRow = -1 } = this.sender
     if (this.accumulator.closed) this.failSend(THREW, producing.SEND_AFTER_CLOSE, row, record, 'IllegalStateException')
-    else if (this.topic.current) this.append(send, row)
+    else if (unknownTopicRow >= 0) this.failSend(THREW, producing.TOPIC_UNKNOWN, row, record, '_UNKNOWN_TOPIC')
+    else if (this.topic.current || this.producer.behavior.queuesRecords) this.append(send, row)
     else {
       const { blocks } = metadataWaitRulesOf(this.client.world)
       const awaits = this.tracing.writer.row(this.engine.now, CALLER_SUBJECT, AWAITS, blocks, row, -1)
@@ -248,8 +263,6 @@ export class Producer implements Caller {
   }
 
   private append(send: PendingSend, cause: number): void {
-    // Calls that a full queue rejects would let the Java Sender sleep past its request timeout.
-    if (this.producer.memory?.isQueue) this.client.wakeup()
     const { record, partition } = send
     if (this.producer.behavior.appendToRetried === 'throws' && this.accumulator.wouldAppendToRetried(partition)) {
       this.failSend(THREW, producing.APPEND_TO_RETRIED_BUG, cause, record, 'IllegalStateException')
@@ -331,11 +344,7 @@ export class Producer implements Caller {
 
   /** Whether the Sender's loop ends after close(): it was forced, or nothing is queued or in flight. */
   private shouldStop(): boolean {
-    if (!this.accumulator.closed) return false
-    return (
-      this.forced ||
-      (!this.accumulator.hasUndrained && this.client.inFlight.values().every(({ length }) => length === 0))
-    )
+    return this.accumulator.closed && (this.forced || this.sender.isDrained())
   }
 
   private end(): void {

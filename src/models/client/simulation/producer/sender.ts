@@ -9,6 +9,7 @@ import type { Word } from '../../../../base/core/trace/words.ts'
 import type { ClientWorld, ProducerWorld } from '../../compile/world.ts'
 import * as producing from '../../trace/producerRules.ts'
 import * as rule from '../../trace/rules.ts'
+import type { ProducePayload } from '../client/inFlightRequests.ts'
 import type { Completion, PollingClient, PollWait } from '../client/pollingClient.ts'
 import { errorCodes } from '../network/brokers.ts'
 import type { Accumulator } from './accumulator.ts'
@@ -71,6 +72,23 @@ const NO_WAIT: PollWait = { wait: ms(0), rule: rule.WAIT_NOTHING, armedBy: -1 }
 export type BatchListener = {
   done(batch: Batch, outcome: Word): void
 }
+
+/** What the producer needs of its Sender, or of librdkafka's counterpart. */
+export type RecordSender = Pick<
+  Sender,
+  'blockedFor' | 'runOnce' | 'completed' | 'abort' | 'isDrained' | 'errorName'
+> & {
+  metadataArrived?(cause: number): void
+  readonly unknownTopicRow?: number
+}
+
+export const payloadOf = (batches: readonly Batch[], { config }: ProducerWorld): ProducePayload => ({
+  batches: batches.map(({ number }) => number),
+  partitions: batches.map(({ partition }) => partition),
+  sizes: batches.map(({ size }) => size),
+  sequences: batches.map(({ sequence }) => sequence).filter((sequence) => sequence !== undefined),
+  acknowledged: config.acknowledged,
+})
 
 export class Sender {
   /** By node, in ms: from when it could last take a batch to when one was last ready for it (NodeLatencyStats). */
@@ -172,6 +190,11 @@ export class Sender {
     if (leaders) this.topic.applyNewerLeaders(leaders)
   }
 
+  /** Whether nothing is queued or in flight. */
+  isDrained(): boolean {
+    return !this.accumulator.hasUndrained && this.client.inFlight.values().every(({ length }) => length === 0)
+  }
+
   /** forceClose: aborts all incomplete batches. */
   abort(cause: number): void {
     const { accumulator, producer } = this
@@ -220,14 +243,7 @@ export class Sender {
 
   private send(node: number, drained: readonly Batch[]): void {
     const batches = drained.length > 1 ? drained.toSorted((a, b) => b.partition - a.partition) : drained
-    const produce = {
-      batches: batches.map(({ number }) => number),
-      partitions: batches.map(({ partition }) => partition),
-      sizes: batches.map(({ size }) => size),
-      sequences: batches.map(({ sequence }) => sequence).filter((sequence) => sequence !== undefined),
-      acknowledged: this.producer.config.acknowledged,
-    }
-    const correlation = this.client.sendProduce(node, produce, producing.PRODUCE_SENT)
+    const correlation = this.client.sendProduce(node, payloadOf(batches, this.producer), producing.PRODUCE_SENT)
     this.inFlight.set(correlation, batches)
     this.idle.iterations = 0
   }
