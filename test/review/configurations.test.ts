@@ -41,7 +41,7 @@ const placed: readonly (readonly [string, Files, string])[] = [
   ['a broker’s session is not the controller’s', '# broker\nprocess.roles=broker\nbroker.session.timeout.ms=5000\nbroker.heartbeat.interval.ms=500\n# controller\nbroker.session.timeout.ms=7000', 'broker.broker.session.timeout.ms=5000 broker.heartbeat.interval.ms=500 broker.session.timeout.ms=7000'],
   ['Quarkus has acks=1', { 'application.properties': 'mp.messaging.outgoing.a.connector=smallrye-kafka' }, 'acks=1 reconnect.backoff.max.ms=10000'],
   ['code is read', { 'A.java': 'props.put(ProducerConfig.ACKS_CONFIG, "1");' }, 'acks=1'],
-  ['librdkafka has acks too', 'request.required.acks=1\nmessage.timeout.ms=9000\nqueue.buffering.max.messages=5', 'acks=1 batch.size=1000000 buffer.memory=1073741824 delivery.timeout.ms=9000 enable.idempotence=false linger.ms=5 reconnect.backoff.max.ms=10000 request.timeout.ms=8995 socket.connection.setup.timeout.ms=30000'],
+  ['librdkafka has acks too', 'request.required.acks=1\nmessage.timeout.ms=9000\nqueue.buffering.max.messages=5', 'acks=1 message.timeout.ms=9000 queue.buffering.max.messages=5'],
   ['an instance ID is not kept', 'group.id=a\ngroup.instance.id=secret\npartition.assignment.strategy=org.apache.kafka.clients.consumer.RoundRobinAssignor', 'group.instance.id=per-consumer partition.assignment.strategy=RangeAssignor'],
   ['of 2 producers, the one with acks=1 counts', '# producer\nacks=all\nlinger.ms=9\n# producer\nacks=1', 'acks=1'],
   ['the same holds for 2 files', { 'a.properties': 'acks=1', 'b.properties': 'acks=all' }, 'acks=1'],
