@@ -41,7 +41,6 @@ export type Step = {
   readonly id: string
   readonly from: Value
   readonly to: Value
-  readonly given?: number
 }
 
 export const withSteps = (scenario: Scenario, variant: number, steps: readonly Step[]): Scenario =>
@@ -102,11 +101,6 @@ export function nativeClientOf({ variants: [variant] }: Scenario, owner: Owner):
   if ((owner !== 'producer' && owner !== 'consumers') || !usesLibrdkafka(variant, owner)) return undefined
   return owner === 'producer' ? owner : 'consumer'
 }
-
-export const asWritten = (_: Scenario, key: string, value: string): readonly [key: string, value: string] => [
-  realKeyOf(key),
-  value,
-]
 
 /** A scenario has its own short words for some values. Undefined if the word means that the setting is absent. */
 export function realValueOf(key: string, value: Value): string | undefined {
