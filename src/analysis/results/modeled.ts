@@ -12,6 +12,7 @@ export type EvidenceKind =
   | 'recordings of NetworkClient'
   | 'recordings of the Sender'
   | 'recordings of KafkaRaftClient'
+  | 'recordings of librdkafka'
   | 'real calls'
   | 'real incidents'
   | 'real groups'

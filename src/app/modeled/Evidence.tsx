@@ -1,6 +1,7 @@
 import type { EvidenceKind } from '../../analysis/results/modeled.ts'
 import { formatCount } from '../../base/core/text/grammar.ts'
 import { formatNumber } from '../../base/core/text/number.ts'
+import { LIBRDKAFKA_NAME } from '../../base/kafka/clients.ts'
 import {
   brokerCases,
   callerCases,
@@ -113,6 +114,7 @@ export function describeEvidence(held: EvidenceKind): string {
   if (held === 'recordings of NetworkClient') return `${formatNumber(cases)} recorded cases`
   if (held === 'recordings of the Sender') return `${formatNumber(senders)} recorded producer runs`
   if (held === 'recordings of KafkaRaftClient') return `${formatNumber(quorums)} recorded quorum runs`
+  if (held === 'recordings of librdkafka') return `recordings of the real ${LIBRDKAFKA_NAME}, within a tolerance`
   if (held === 'real calls') return `${calls} calls of real consumers and admin clients`
   if (held === 'real incidents') return `${incidents} incidents with a real broker`
   if (held === 'real groups') return `${groups} runs of real consumer groups`

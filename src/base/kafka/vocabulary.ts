@@ -26,7 +26,6 @@ const javaTerms = {
   queue: 'accumulator',
   /** When the client notices that a timeout has expired. */
   checks: 'when a poll returns',
-  addressCache: 'the JVM',
   /** The call of a consumer that commits and waits for the result. */
   commit: 'commitSync()',
 }
@@ -36,7 +35,6 @@ const librdkafkaTerms: typeof javaTerms = {
   sender: 'producer',
   queue: 'queue',
   checks: 'once a second',
-  addressCache: 'librdkafka',
   commit: 'commit()',
 }
 

@@ -34,6 +34,14 @@ export const modeledFailover: readonly ModeledFact[] = [
     held: 'real failovers',
   },
   {
+    title: 'Consumers of librdkafka',
+    models:
+      'A classic consumer ends its own session after session.timeout.ms without a successful heartbeat. It stops reading and joins as a new member, which waits until a new coordinator has removed the old one. A heartbeat times out after the session timeout, or after a shorter socket.timeout.ms. A poll returns 1 record.',
+    leavesOut:
+      'Its own membership in the consumer protocol, which follows the Java client. Polls within 100 ms are joined into one. Auto-commit and a cooperative rejoin wait for the next poll, although a background thread does them. The limits of its fetch queue.',
+    held: 'recordings of librdkafka',
+  },
+  {
     title: 'Measures',
     models:
       'An outage lasts while records of a partition wait and none is acknowledged. Records are counted in the log of the last leader, at the end of the run. The producer is that of the Requests lab.',
@@ -46,6 +54,6 @@ export const failoverLimitations: readonly string[] = [
   'The metadata delay and its spread depend on the machines, and so does the number of records that a controlled shutdown loses with acks=1. Each broker keeps its delay for the whole run.',
   'During a cooperative rebalance, commitSync() fails after each batch. The failures of one join count as 1 failed commit, so a real application sees more.',
   'A killed broker keeps its whole log. The Replication lab also covers a loss of unflushed records.',
-  'One producer is simulated, and it has the same release as the brokers. With several, its counts are multiplied. Real producers differ by chance, and would shorten the outage of Kafka 2.7 to 3.0 after an ISR shrink.',
+  'One producer is simulated, and a Java producer has the same release as the brokers. With several, its counts are multiplied. Real producers differ by chance, and would shorten the outage of Kafka 2.7 to 3.0 after an ISR shrink.',
   'A large run is reduced: it simulates fewer partitions and consumers, and 1 record counts as many. Its typical times are within 1 s or 10% of an exact run, and its counts within 25%, unless they are shown as rough.',
 ]

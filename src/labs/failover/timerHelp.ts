@@ -10,6 +10,7 @@ import { librdkafkaGroupHelp } from '../../models/group/timerHelp/librdkafka.ts'
 import { groupTimerHelp } from '../../models/group/timerHelp/timerHelp.ts'
 import type { ClusterBehavior } from './behavior/behavior.ts'
 import { compileWithGroup } from './consumers/compile.ts'
+import { requestTimerHelp } from './consumers/librdkafkaTimerHelp.ts'
 import { compile } from './scenario/compile.ts'
 import { reductionOf } from './scenario/reduction.ts'
 import { hasConsumers } from './scenario/types.ts'
@@ -45,7 +46,9 @@ export function timerHelp(scenario: Scenario, variant: number): TimerHelps {
     'consumer-request': {
       ...request,
       ...(isLibrdkafka && { expiry: 'The consumer closes the connection, which fails all requests on it.' }),
-      relation: `${isLibrdkafka ? 'A fetch gets fetch.wait.max.ms more' : 'It must cover fetch.max.wait.ms'}. A fetch at a frozen broker waits this long, even if the partition has a new leader.`,
+      relation: isLibrdkafka
+        ? 'It limits commits, and the requests for metadata and for the coordinator. A fetch and a heartbeat have their own timeouts.'
+        : 'It must cover fetch.max.wait.ms. A fetch at a frozen broker waits this long, even if the partition has a new leader.',
       tooShort: undefined,
       tooLong: isLibrdkafka
         ? undefined
@@ -63,6 +66,7 @@ export function timerHelp(scenario: Scenario, variant: number): TimerHelps {
     ...ofProducer,
     request: { ...ofProducer.request, relation },
     ...(ofGroup && isLibrdkafka ? librdkafkaGroupHelp(ofGroup, group.world.config.protocol !== 'consumer') : ofGroup),
+    ...(scenario.variants.some((each) => usesLibrdkafka(each, 'consumers')) && requestTimerHelp),
     ...own,
   }
 }

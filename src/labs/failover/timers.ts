@@ -10,6 +10,7 @@ import { JITTER } from '../../models/client/timers/periodList.ts'
 import { clientOutline, clientTimers } from '../../models/client/timers/timers.ts'
 import { groupOutline, groupTimers } from '../../models/group/timers.ts'
 import { compileWithGroup } from './consumers/compile.ts'
+import { requestTimerIds, requestTimers } from './consumers/librdkafkaTimers.ts'
 import { compile } from './scenario/compile.ts'
 import { reductionOf } from './scenario/reduction.ts'
 import { keys, REQUEST_KEY, SETUP_KEY, sessionKeyOf } from './scenario/settingKeys.ts'
@@ -33,7 +34,7 @@ const outlineOf = (isKRaft: boolean): Outline => ({
   Broker: ['broker-heartbeat', 'registration', 'controlled-shutdown'],
   'Leader and followers': ['replica-lag', 'fetch-backoff'],
   ...clientOutline,
-  Consumer: [...groupOutline.Consumer, 'consumer-request', 'consumer-setup'],
+  Consumer: [...groupOutline.Consumer, 'consumer-request', ...requestTimerIds, 'consumer-setup'],
   Coordinator: [...groupOutline.Coordinator, 'offsets-write'],
 })
 
@@ -57,12 +58,28 @@ const nodeTimer = (...values: Parameters<typeof timer>): DeclaredTimer => ({ ...
 /** By variant. */
 export const failoverTimers = memoize((scenario: Scenario): Timer[][] => {
   const cheapest = reductionOf(scenario)?.scenario ?? scenario
-  return scenario.variants.map((_, variant) =>
-    timersOf((hasConsumers(scenario) ? compileWithGroup : compile)(cheapest, variant), clientTimers(scenario, variant)),
+  const inputs = scenario.variants.map((_, variant) =>
+    (hasConsumers(scenario) ? compileWithGroup : compile)(cheapest, variant),
+  )
+  const ofRequests = inputs.map(({ group }) => (group ? requestTimers(group) : []))
+  return inputs.map((input, variant) =>
+    timersOf(input, clientTimers(scenario, variant), withAbsent(ofRequests[variant], ofRequests.flat())),
   )
 })
 
-function timersOf(input: FailoverInput, [request, delivery, ...ofProducer]: readonly Timer[]): Timer[] {
+/** All variants have the same ids, so one whose client lacks a timer of another has it as absent. */
+const withAbsent = (own: readonly DeclaredTimer[], all: readonly DeclaredTimer[]): DeclaredTimer[] =>
+  requestTimerIds.flatMap((id) => {
+    const other = all.find((each) => each.id === id)
+    const absent = other && { ...other, input: undefined, formula: undefined, absence: 'not in this client' }
+    return own.find((each) => each.id === id) ?? absent ?? []
+  })
+
+function timersOf(
+  input: FailoverInput,
+  [request, delivery, ...ofProducer]: readonly Timer[],
+  ofRequests: readonly DeclaredTimer[],
+): Timer[] {
   const { behavior, election, group } = input
   const { decidedBy, ownSession } = input.heartbeatTimeout
   const isKRaft = behavior.mode === 'KRaft'
@@ -75,6 +92,7 @@ function timersOf(input: FailoverInput, [request, delivery, ...ofProducer]: read
     },
     group ? { ...request, term: 'producer request timeout' } : request,
     { ...delivery, limits: ['outage'] },
+    ...ofRequests,
     ...(group ? consumerTimers(group, input.jitter) : []),
     { ...nodeTimer('replica-lag', 'Replica lag time', 'leader', keys.lagTime), term: 'replica lag timeout' },
     {

@@ -47,7 +47,7 @@ export function answerOf(run: Run, compared: Compared): string | undefined {
       !run.question?.moments || variantsNamedIn(when).some((variant) => compared.includes(variant))
     return firstSupported(answers.filter(applies).filter(isInView), run)?.text
   }
-  if (!variants.every(({ index }) => hasFaultsOf(preset.scenario, scenario, index))) return undefined
+  if (!variants.every(({ index }) => hasSetupOf(preset.scenario, scenario, index))) return undefined
   const texts = variants.map(({ index }) =>
     isTested(run, index) ? firstTrue(answers, withWorstReadings(run, index))?.text : undefined,
   )
@@ -79,13 +79,16 @@ function withEndsOf(original: Scenario, { scenario, question }: Run): Scenario {
   return question ? withWorld(scenario, { faults }) : scenario
 }
 
-/** Whether a variant has the same faults as one of the original's variants, at any times. */
-function hasFaultsOf(original: Scenario, scenario: Scenario, variant: number): boolean {
+/** Whether a variant has the same clients and faults as one of the original's variants, at any times. */
+function hasSetupOf(original: Scenario, scenario: Scenario, variant: number): boolean {
   const faultsIn = ({ world, variants }: Scenario, n: number): unknown =>
     world.faults
       .filter((fault, index) => isFaultEnabledIn(variants[n], index, fault))
       .map(({ kind, node, until }) => [kind, node, until === undefined])
-  return original.variants.some((_, n) => isEqual(faultsIn(original, n), faultsIn(scenario, variant)))
+  const { clients } = scenario.variants[variant]
+  return original.variants.some(
+    (each, n) => isEqual(each.clients, clients) && isEqual(faultsIn(original, n), faultsIn(scenario, variant)),
+  )
 }
 
 /** Whether the world and the preset's variants differ from the preset only in numbers and names. */

@@ -163,4 +163,5 @@ export function describeValue(input: Input, value: Value, all: readonly Value[])
 }
 
 /** A name as a heading. One that starts with a key or with the name of a node keeps its case. */
-export const asHeading = (name: string): string => (/^(\S*[.=_]|acks|n\d)/.test(name) ? name : capitalize(name))
+export const asHeading = (name: string): string =>
+  /^(\S*[.=_]|acks|librdkafka|n\d)/.test(name) ? name : capitalize(name)

@@ -39,7 +39,7 @@ export function scenarioCaveatsOf(scenario: Scenario): string[] {
 export function idempotenceNotesOf({ variants, world }: Scenario, variant: number): string[] {
   const component = componentOf(world.workload)
   const given = variants.map(({ config }) => propertiesOf(config, component))
-  const { fields } = validateProperties(variants[variant].kafka, given[variant], component)
+  const { fields } = validateProperties(variants[variant], given[variant], component)
   const causes = fields.flatMap(({ key, note }) =>
     note?.[0] === 'switches off' ? `${key}=${given[variant][key]}` : [],
   )

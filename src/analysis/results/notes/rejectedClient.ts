@@ -2,6 +2,7 @@
 
 import { memoize } from '../../../base/core/memoize.ts'
 import { capitalize } from '../../../base/core/text/grammar.ts'
+import { usesLibrdkafka } from '../../../base/kafka/clients.ts'
 import { releaseById, releaseName } from '../../../base/kafka/releases.ts'
 import { declaredSetting, groupSettingsIn } from '../../../base/kafka/settings/form.ts'
 import { keyUnderProtocol } from '../../../base/kafka/settings/groupProtocol.ts'
@@ -44,6 +45,8 @@ function findRejectedClient(scenario: Scenario, variant: number): RejectedClient
   // A draft has no recorded definitions.
   if (releaseById(kafka)?.draft) return undefined
   for (const { component, given } of clientsOf(scenario, variant)) {
+    // A scenario with a configuration that librdkafka rejects does not run at all.
+    if (usesLibrdkafka(scenario.variants[variant], component === 'consumer' ? 'consumers' : 'producer')) continue
     const texts = Object.entries(given).flatMap(([key, value]) => {
       const text = realValueOf(key, value)
       return text === undefined ? [] : [[key, text]]

@@ -5,6 +5,7 @@ import { errorPhrase, isError } from '../../../base/kafka/vocabulary.ts'
 import type { Activity, ActivityState } from '../../../drawing/cluster/cluster.ts'
 import { ascending } from '../../../drawing/cluster/history.ts'
 import { firstToExpire } from '../../../drawing/cluster/timers.ts'
+import { QUEUED_RECORD } from '../../../models/client/results/blockedCall.ts'
 import { type Client, type ClientWait, RETRY_WITHIN_MS } from './client.ts'
 import { targetOf } from './clientCard.ts'
 
@@ -57,7 +58,8 @@ function outcomeAt({ calls, queues, role }: Client, at: number): ActivityState {
   if (queues.length > 0) return { label: 'working', tone: 'healthy', says: 'No record is delayed' }
   if (ended && isError(ended.outcome))
     return { label: 'failed', tone: 'failed', says: `${ended.name} has failed with ${errorPhrase(ended.outcome)}` }
-  return { label: 'working', tone: 'healthy', says: ended ? `${ended.name} has returned` : `The ${role} does not wait` }
+  const says = ended && ended.name !== QUEUED_RECORD ? `${ended.name} has returned` : `The ${role} does not wait`
+  return { label: 'working', tone: 'healthy', says }
 }
 
 /** Each instant at which something that `waitAt` reads can change. */

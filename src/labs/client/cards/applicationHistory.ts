@@ -15,6 +15,7 @@ import {
 import type { Word } from '../../../base/core/trace/words.ts'
 import { History } from '../../../drawing/cluster/history.ts'
 import type { ClientWorld } from '../../../models/client/compile/world.ts'
+import { waiterOf } from '../../../models/client/results/blockedCall.ts'
 import { recordIndexOf } from '../../../models/client/results/recordIndex.ts'
 import { BLOCKED, SEND, UNBLOCKED } from '../../../models/client/trace/events.ts'
 import * as kind from '../../../models/client/trace/producerEvents.ts'
@@ -80,12 +81,15 @@ export function callHistory(trace: Trace): History<Calls> {
   }
   function readCall(row: number): void {
     switch (kindOf(trace, row)) {
-      case BLOCKED: {
-        const name = wordAt(trace, row, 'what')
-        return block(row, 'call', name, name === 'send()' ? 'metadata' : undefined)
-      }
+      case BLOCKED:
+        return block(
+          row,
+          'call',
+          waiterOf(trace, row),
+          wordAt(trace, row, 'what') === 'send()' ? 'metadata' : undefined,
+        )
       case UNBLOCKED:
-        return end(row, 'call', wordAt(trace, row, 'what'))
+        return end(row, 'call', waiterOf(trace, row))
       case kind.AWAITS:
         return block(row, fieldOf(trace, row, 'record'), 'send()', 'metadata')
       case kind.AWAITS_MEMORY:

@@ -7,6 +7,7 @@ import { sysctlNames } from '../../../base/kafka/kernel/sysctls.ts'
 import { errorPhrase, isError } from '../../../base/kafka/vocabulary.ts'
 import type { Card, CardRow, RunningTimer, TextRow, TimerRow, Words } from '../../../drawing/cluster/card.ts'
 import { messageOf } from '../../../models/client/explain/messageType.ts'
+import { QUEUED_RECORD } from '../../../models/client/results/blockedCall.ts'
 import type { Queue } from './applicationHistory.ts'
 import { type Client, type ClientWait, RETRY_WITHIN_MS } from './client.ts'
 import type { Connection } from './connectionHistory.ts'
@@ -46,7 +47,7 @@ export function clientCard(client: Client, at: number): Card {
   }
   return {
     status: failed > 0 ? [`${formatCount(failed, 'record')} failed`, `${formatNumber(failed)} failed`] : undefined,
-    summary: wait.call ? `${wait.call.name} blocks` : wait.queues.length > 0 ? 'records wait' : undefined,
+    summary: wait.call ? blocksText(wait.call.name) : wait.queues.length > 0 ? 'records wait' : undefined,
     tone: wait.call || wait.queues.length > 0 ? 'pending' : undefined,
     sections: [
       { heading: 'Application', rows: application },
@@ -77,9 +78,15 @@ function withExpiry(row: TimerRow, expiry: Expiry | undefined): TimerRow {
 export const targetOf = ({ world }: Client, { obstacle, host }: Queue): string =>
   obstacle ?? world.hosts[host]?.name ?? 'the Kafka client'
 
+const blocksText = (name: string): string => (name === QUEUED_RECORD ? 'record waits' : `${name} blocks`)
+
 function applicationRow(client: Client, { call, queues }: ClientWait, all: readonly Queue[], at: number): TextRow {
   if (call)
-    return text([`${call.name} waits for ${call.waitsFor ?? 'its result'}`, `${call.name} blocks`, 'The call blocks'])
+    return text([
+      `${call.name} waits for ${call.waitsFor ?? 'its result'}`,
+      blocksText(call.name),
+      call.name === QUEUED_RECORD ? 'Waits' : 'The call blocks',
+    ])
   if (queues.length === 0) return text(outcomeWords(client, all, at))
   const target = targetOf(client, queues[0])
   const count = total(
@@ -108,6 +115,7 @@ function outcomeWords({ calls, keepsSending, world }: Client, queues: readonly Q
     ]
   if (ended && isError(ended.outcome))
     return [`${ended.name} failed: ${ended.outcome}`, `${ended.name} failed`, 'The call failed']
+  if (ended?.name === QUEUED_RECORD) return ['The record has metadata', 'Has metadata']
   if (ended) return [`${ended.name} returned${ended.outcome === 'empty result' ? ' nothing' : ''}`, 'The call returned']
   const leader = world.hosts.find(({ broker }) => broker !== undefined && broker === world.caller.leader)
   if (leader) return [`Has records for ${leader.name}`, 'Has records']

@@ -18,8 +18,8 @@ const outcomeLabels: { readonly [outcome in Word]?: string } = {
   metadata: 'reassigned',
 }
 
-const waitLabelOf = (call: Word): string =>
-  `${call} blocks · waits for ${call === 'send()' ? 'metadata' : 'the result'}`
+const waitLabelOf = (call: Word, isQueued: boolean): string =>
+  isQueued ? 'record waits for metadata' : `${call} blocks · waits for ${call === 'send()' ? 'metadata' : 'the result'}`
 
 export class CallerLane {
   private readonly labels = new Labels()
@@ -41,22 +41,32 @@ export class CallerLane {
   private wanted = -1
   private wantedSpan = -1
 
+  /** With `queuesRecord`, the call returns at once, and its record waits for the metadata. */
+  constructor(private readonly queuesRecord: boolean) {}
+
   onBlocked(at: number, row: number, what: Word, deadline: number): void {
     this.hasSeveralMethods ||= this.call !== undefined && this.call !== what
     this.call = what
     this.deadline = deadline
-    this.blockedSpan = this.spans.push(at, Number.POSITIVE_INFINITY, 'pending', waitLabelOf(what), row)
+    this.blockedSpan = this.spans.push(
+      at,
+      Number.POSITIVE_INFINITY,
+      'pending',
+      waitLabelOf(what, this.queuesRecord),
+      row,
+    )
   }
 
   onUnblocked(at: number, row: number, what: Word, outcome: Word): void {
     const failed = outcome !== 'response' && outcome !== 'metadata'
     if (this.blockedSpan >= 0) {
       this.spans.setEnd(this.blockedSpan, at)
-      if (at >= this.deadline) this.spans.setToneAndLabel(this.blockedSpan, 'setting', waitLabelOf(what))
+      if (at >= this.deadline)
+        this.spans.setToneAndLabel(this.blockedSpan, 'setting', waitLabelOf(what, this.queuesRecord))
       if (failed && what === 'send()')
         this.metadataSpan = this.spans.push(at, Number.POSITIVE_INFINITY, 'pending', 'no metadata yet', row)
     }
-    const failure = what === 'send()' ? `future: ${outcome}` : outcome
+    const failure = what === 'send()' && !this.queuesRecord ? `future: ${outcome}` : outcome
     const success = what === 'send()' ? 'metadata received' : 'succeeded'
     this.dots.push(at, at, failed ? 'failed' : 'healthy', failed ? failure : success, row)
     this.blockedSpan = -1
@@ -138,7 +148,7 @@ export class CallerLane {
     )
     return {
       id: 'caller',
-      name: (!this.hasSeveralMethods && call) || 'Application',
+      name: (!this.hasSeveralMethods && !this.queuesRecord && call) || 'Application',
       about: '',
       role: 'summary',
       ...(tracks.length === 0 && { placeholder: 'no calls' }),

@@ -13,6 +13,7 @@ import type { TimerPeriod } from '../../../base/core/timers.ts'
 import { rules } from '../../../base/core/trace/rules.ts'
 import { causeOf, fieldOf, subjectOf, type Trace, timeOfRow, wordAt } from '../../../base/core/trace/trace.ts'
 import { isReadyState, type Word } from '../../../base/core/trace/words.ts'
+import { usesLibrdkafka } from '../../../base/kafka/clients.ts'
 import type { ClientInput, ClientWorld } from '../../../models/client/compile/world.ts'
 import { faultTargetOf } from '../../../models/client/faults.ts'
 import { type ConnectionState, connectionsOf } from '../../../models/client/results/connectionHistory.ts'
@@ -75,7 +76,7 @@ function periodsAndStateOf(
 }
 
 class ClientLanePass implements RowPass {
-  private readonly caller = new CallerLane()
+  private readonly caller: CallerLane
   private readonly loop: PollLoopLane
   private readonly brokers: BrokerLane[] = []
   /** Indexed by subject. Undefined for subjects that are neither a broker nor a connection. */
@@ -96,6 +97,7 @@ class ClientLanePass implements RowPass {
   ) {
     const { world } = input
     this.world = world
+    this.caller = new CallerLane(usesLibrdkafka(trace, 'producer'))
     this.loop = new PollLoopLane(trace)
     this.periods = clientPeriods(trace, input)
     this.drops = this.periods.filter(({ timer, end }) => timer === 'idle-limit' && end === 'expired')

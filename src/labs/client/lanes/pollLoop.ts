@@ -6,9 +6,11 @@ import type { Lane, Tone } from '../../../base/core/lanes/lane.ts'
 import { formatDuration } from '../../../base/core/text/duration.ts'
 import { formatNumber } from '../../../base/core/text/number.ts'
 import { rules } from '../../../base/core/trace/rules.ts'
+import { usesLibrdkafka } from '../../../base/kafka/clients.ts'
 import { keyFor, type WithClients } from '../../../base/kafka/vocabulary.ts'
 import * as producerRule from '../../../models/client/trace/producerRules.ts'
 import * as rule from '../../../models/client/trace/rules.ts'
+import { WAIT_EACH_SECOND, WAIT_SCAN } from '../../../models/client/trace/sparseRules.ts'
 
 /** Labels for the waits that no setting decides. */
 const waitLabels = new Map<number, string>([
@@ -18,6 +20,8 @@ const waitLabels = new Map<number, string>([
   [rule.WAIT_CALL, 'until the next call'],
   [rule.WAIT_NOTHING, 'idle'],
   [rule.WAIT_SPIN, 'busy loop'],
+  [WAIT_SCAN, 'check of the timeouts'],
+  [WAIT_EACH_SECOND, 'check of connections and leaders'],
 ])
 
 /** The waits that are a backoff rather than a polling interval or a limit. */
@@ -81,7 +85,7 @@ export class PollLoopLane {
     const { labels, spans, dots } = this
     return {
       id: 'poll loop',
-      name: 'Poll loop',
+      name: usesLibrdkafka(this.trace, 'producer') ? 'Client timers' : 'Poll loop',
       about: '',
       role: 'detail',
       labels: labels.texts,

@@ -6,6 +6,7 @@ import { switchTexts } from '../../../models/client/behavior/switchTexts.ts'
 import { faultEffects } from '../../../models/client/faultEffects.ts'
 import type { ClientFaultKind } from '../../../models/client/faults.ts'
 import { brokerFaults } from '../../../models/client/faults.ts'
+import { modeledLibrdkafka } from '../../../models/client/modeledLibrdkafka.ts'
 import { knownGaps, modeledCalls, modeledClient, modeledProducer, modeledSysctls, modeledTcp } from '../modeled.ts'
 import { workloadHelp, workloadLabels } from '../scenario/applicationTexts.ts'
 
@@ -14,6 +15,7 @@ export const modeled: Modeled = {
   chapters: [
     { title: 'Client', Contents: () => <Facts facts={modeledClient} /> },
     { title: 'Producer', Contents: () => <Facts facts={modeledProducer} /> },
+    { title: 'librdkafka', Contents: () => <Facts facts={modeledLibrdkafka} /> },
     { title: 'Calls', Contents: () => <Facts facts={modeledCalls} /> },
     { title: 'Application', Contents: Applications },
     { title: 'Faults', Contents: FaultFacts },

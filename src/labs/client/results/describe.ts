@@ -2,26 +2,28 @@
 
 import { formatMillis } from '../../../base/core/text/duration.ts'
 import { formatCount, formatList } from '../../../base/core/text/grammar.ts'
+import { usesLibrdkafka } from '../../../base/kafka/clients.ts'
 import { describeKernel } from '../../../base/kafka/kernel/text.ts'
 import type { Scenario, World } from '../../../base/scenario/scenario.ts'
 import { usedPartitionsOf } from '../../../models/client/compile/producer.ts'
 import { firstBrokersOf } from '../../../models/client/scenario/firstBroker.ts'
 import type { ProduceWorkload } from '../../../models/client/scenario/types.ts'
 
-export function describe({ world }: Scenario): readonly string[] {
+export function describe({ world, variants }: Scenario): readonly string[] {
   const { nodes, kernel, latency, service, jitter } = world
   const takes = service > 0 ? ` Each response takes ${formatMillis(service)}.` : ''
+  const waiter = variants.some((each) => usesLibrdkafka(each, 'producer')) ? 'the first record' : 'send()'
   const brokers = formatCount(nodes.length, 'broker')
   const first = firstBrokersOf(world).map((index) => nodes[index].name)
   const choices = first.length > 1 ? 'choices are' : 'choice is'
   const choice = first.length === 0 ? '' : ` The client’s first ${choices} ${formatList(first)}.`
   return [
     `The cluster has ${brokers} with a one-way latency of ${formatMillis(latency)}.${takes} Kernel: ${describeKernel(kernel)}.`,
-    `${describeWorkload(world)}.${choice} Jitter is ${jitter ? 'on' : 'off'}.`,
+    `${describeWorkload(world, waiter)}.${choice} Jitter is ${jitter ? 'on' : 'off'}.`,
   ]
 }
 
-function describeWorkload({ nodes, workload }: World): string {
+function describeWorkload({ nodes, workload }: World, waiter: string): string {
   const named = 'node' in workload ? (nodes[workload.node]?.name ?? '') : ''
   const known = formatList(nodes.filter(({ membership }) => membership !== 'joined').map(({ name }) => name))
   const hasKnown = ` that already knows ${known || 'no broker'}`
@@ -29,9 +31,9 @@ function describeWorkload({ nodes, workload }: World): string {
     case 'leader':
       return `The producer needs a connection to its leader, ${named}`
     case 'busy':
-      return `The client is already connecting to ${named}, and send() waits for metadata`
+      return `The client is already connecting to ${named}, and ${waiter} waits for metadata`
     case 'refresh':
-      return `The client already knows ${known || 'no broker'}, and send() waits for metadata`
+      return `The client already knows ${known || 'no broker'}, and ${waiter} waits for metadata`
     case 'produce':
       return describeProduceWorkload(workload)
     case 'consumer':
@@ -39,7 +41,7 @@ function describeWorkload({ nodes, workload }: World): string {
     case 'admin':
       return `An admin client${workload.known ? hasKnown : ''} calls listTopics()`
     default:
-      return `${'newProducer' in workload ? 'The producer is new, and ' : ''}send() waits for metadata`
+      return `${'newProducer' in workload ? `The producer is new, and ${waiter}` : waiter.replace(/^t/, 'T')} waits for metadata`
   }
 }
 

@@ -4,6 +4,7 @@ import type { Progress, Reading, Readings } from '../../../base/core/measure.ts'
 import { countReading } from '../../../base/core/measure.ts'
 import type { Trace } from '../../../base/core/trace/trace.ts'
 import { ruleOf, timeOfRow } from '../../../base/core/trace/trace.ts'
+import { usesLibrdkafka } from '../../../base/kafka/clients.ts'
 import { attemptSchedule } from '../../../base/kafka/kernel/synSchedule.ts'
 import { limits } from '../../../base/scenario/limits.ts'
 import type { ClientWorld, Host } from '../../../models/client/compile/world.ts'
@@ -20,6 +21,23 @@ const NOT_CONNECTED = 'the client has no connection to its leader'
 /** KafkaProducer.doSend catches each ApiException, such as a TimeoutException, and passes it to the future and the callback. */
 export const RETURNS_FAILED_FUTURE = 'returns a failed future after #'
 
+const ofCall = {
+  subject: 'send()',
+  never: 'never returns',
+  continued: { predicate: 'succeeds after #', figure: 'send() succeeded' },
+  failed: { predicate: RETURNS_FAILED_FUTURE, figure: 'record failed after #' },
+  blocked: { predicate: 'blocks for #', figure: 'send() is still blocked' },
+}
+
+/** The call of librdkafka returns at once, and its record waits for the metadata. */
+const ofRecord: typeof ofCall = {
+  subject: 'the record',
+  never: 'never gets metadata',
+  continued: { predicate: 'has metadata after #', figure: 'record has metadata' },
+  failed: { predicate: 'fails after #', figure: 'record failed after #' },
+  blocked: { predicate: 'waits in the queue for #', figure: 'record still waits' },
+}
+
 const leaderWords: { readonly [goal: string]: readonly [reached: string, missed: string] } = {
   connect: ['has a lasting connection to its leader after #', 'has no connection to its leader for #'],
   detect: ['detects the failed connection after #', ''],
@@ -34,6 +52,7 @@ export function readingsOf(trace: Trace, host: Host | undefined): Readings<typeo
   const all = connectionAttemptsIn(trace, row < 0 ? trace.rows : row + 1)
   const failed = all.filter(({ end, readyAt }) => end !== 'open' && readyAt === undefined)
   const send = sendOutcomeOf(trace)
+  const waiter = usesLibrdkafka(trace, 'producer') ? ofRecord : ofCall
   const id = producerIdOutcomeOf(trace, at)
   const timeOf = (owner: string): number =>
     failed.reduce((sum, each) => sum + (ruleOf(trace, each.endRow).owner === owner ? each.endAt - each.at : 0), 0)
@@ -67,15 +86,12 @@ export function readingsOf(trace: Trace, host: Host | undefined): Readings<typeo
       value: send.waited,
       atLeast: send.state === 'blocked',
       fails: send.state === 'failed',
-      ...(send.state === 'failed' && { isInFuture: true }),
+      ...(send.state === 'failed' && waiter === ofCall && { isInFuture: true }),
       row: send.row,
       severity: send.state === 'continued' ? (failed.length > 0 ? 'problem' : 'ordinary') : 'failure',
-      subject: 'send()',
-      never: 'never returns',
-      predicate: { continued: 'succeeds after #', failed: RETURNS_FAILED_FUTURE, blocked: 'blocks for #' }[send.state],
-      figure: { continued: 'send() succeeded', failed: 'record failed after #', blocked: 'send() is still blocked' }[
-        send.state
-      ],
+      subject: waiter.subject,
+      never: waiter.never,
+      ...waiter[send.state],
     },
     producerId: id && {
       value: id.at ?? trace.until,

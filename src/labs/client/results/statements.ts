@@ -12,8 +12,8 @@ import { joinWithAnd } from '../../../base/core/text/richText.ts'
 import { rules } from '../../../base/core/trace/rules.ts'
 import type { Trace } from '../../../base/core/trace/trace.ts'
 import { fieldOf, hasRule, rowsOfKind, ruleOf } from '../../../base/core/trace/trace.ts'
+import { usesLibrdkafka } from '../../../base/kafka/clients.ts'
 import { DNS_TTL_KEY } from '../../../base/kafka/dnsCache.ts'
-import { termsOf } from '../../../base/kafka/vocabulary.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { peerOf } from '../../../models/client/explain/peers.ts'
 import {
@@ -46,7 +46,14 @@ export const statements: LabModel['statements'] = (trace, scenario, measure) => 
     const slower = shares[0]?.rule.setting ?? ''
     const before =
       slower !== sendKey && slower.includes('setup') ? [', while a connection attempt waits for ', value(slower)] : []
-    found.push({ suspects: [sendKey], text: [value(sendKey), ' ends the wait of send()', ...before] })
+    found.push({
+      suspects: [sendKey],
+      text: [
+        value(sendKey),
+        ` ends the wait of ${usesLibrdkafka(trace, 'producer') ? 'the record' : 'send()'}`,
+        ...before,
+      ],
+    })
   }
   if (measure === 'producerId' && run.producerId?.at === undefined)
     found.push({
@@ -155,7 +162,7 @@ export const aboutDnsCache = (trace: Trace, scenario: Scenario): Statement[] =>
     .map((row) => ({
       suspects: [DNS_TTL_KEY],
       text: [
-        `${termsOf(trace).addressCache} keeps the old address of ${peerOf(trace, row)} in its cache (`,
+        `the JVM keeps the old address of ${peerOf(trace, row)} in its cache (`,
         settingCode(scenario, 0, DNS_TTL_KEY),
         ')',
       ],

@@ -2,14 +2,17 @@
 
 import { sum } from '../../../base/core/sum.ts'
 import { capitalize } from '../../../base/core/text/grammar.ts'
+import { hasRule } from '../../../base/core/trace/trace.ts'
 import { termsOf } from '../../../base/kafka/vocabulary.ts'
 import { faultSubjectsOf } from '../../../base/scenario/faultSubjects.ts'
 import type { Card, RunningTimer, TextRow } from '../../../drawing/cluster/card.ts'
 import type { Activity, ClusterLink, ClusterNode } from '../../../drawing/cluster/cluster.ts'
 import { longest } from '../../../drawing/cluster/words.ts'
 import type { ReadState } from '../consumers/events.ts'
+import { requestTimerIds } from '../consumers/librdkafkaTimers.ts'
 import { consumerWeightOf } from '../consumers/results/readings.ts'
 import { usualGapOf } from '../consumers/results/readRun.ts'
+import { OLD_MEMBER } from '../consumers/rules.ts'
 import { NO_LEADER } from '../trace/events.ts'
 import { because, clientCause, clusterCause, clusterTimers } from './causes.ts'
 import { type Backlog, type Contact, contactReader, NO_RESPONSE, sectionOf, timerRowOf, troubleOf } from './clients.ts'
@@ -20,7 +23,7 @@ import type { Servers } from './servers.ts'
 import { type Cause, type Stall, Stalls } from './stalls.ts'
 import type { StoredRecords } from './storedRecords.ts'
 
-const connectionTimers = ['consumer-request', 'consumer-setup']
+const connectionTimers = ['consumer-request', ...requestTimerIds, 'consumer-setup']
 const withoutReader: readonly ReadState[] = ['session', 'rebalance', 'no consumer', 'no coordinator']
 
 export class ConsumersView {
@@ -192,7 +195,7 @@ export class ConsumersView {
 
   private causeOf({ partition }: Stall, at: number): Cause {
     const { servers, members, producer } = this
-    const { state, consumer, broker } = members.reads[partition].at(at)
+    const { state, consumer, broker, row } = members.reads[partition].at(at)
     const member = consumer < 0 ? undefined : members.all[consumer]
     const who = member?.name ?? 'the group'
     const lateFor = (awaited = NO_LEADER) =>
@@ -218,6 +221,8 @@ export class ConsumersView {
         return timer || fetch ? clientCause(who, timer ?? fetch) : because(`${who} does not know the new leader yet.`)
       }
       case 'session':
+        if (hasRule(servers.source.trace, row, OLD_MEMBER))
+          return because(`The coordinator waits until the old session of ${who} expires.`, ofCoordinator(['session']))
         return because(`The coordinator waits for a heartbeat from ${who}.`, ofCoordinator(['session'], [who]))
       case 'rebalance':
         return because('The consumers wait for the rebalance to end.', ofCoordinator(['initial-delay']))

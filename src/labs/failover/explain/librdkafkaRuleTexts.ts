@@ -31,7 +31,7 @@ const ofConsumers: OwnRuleTexts = {
     'A background thread checks the time since the last poll(). When it exceeds max.poll.interval.ms, the consumer gives up its partitions.',
   ),
   'max-poll-records': inLibrdkafka('consumer_poll', 'One poll() returns 1 record. The run joins quick polls into one.'),
-  'join-backoff': inLibrdkafka(JOIN),
+  'join-backoff': inLibrdkafka(JOIN, 'A consumer joins at most once a second. No setting changes that.'),
   'join-group': inLibrdkafka(JOIN, 'A consumer joins the group, and applies its assignment.'),
   'eager-revoke': inLibrdkafka('cgrp_revoke_all_rejoin'),
   'not-a-member': inLibrdkafka('cgrp_op_handle_OffsetCommit'),

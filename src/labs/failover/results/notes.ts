@@ -19,6 +19,7 @@ export function notes(trace: Trace, scenario: Scenario, variant: number): LabNot
   const run = runOf(trace, scenario, variant)
   const { producer, behavior, workload, controllers } = run.input
   const { config } = scenario.variants[variant]
+  const hasLibrdkafkaConsumers = workload.consumers > 0 && usesLibrdkafka(trace, 'consumers')
   const notedKeys = ['batch.size', 'buffer.memory', ...(controllers ? [keys.ownSession] : [])]
   const isGiven = (key: string): boolean =>
     key in groupSettingsIn(config) || (notedKeys.includes(key) && key in (config.cluster ?? {}))
@@ -43,7 +44,8 @@ export function notes(trace: Trace, scenario: Scenario, variant: number): LabNot
     ]),
     ...coverageNotes(scenario, variant),
     ...librdkafkaNotes(trace, [
-      usesLibrdkafka(trace, 'consumers') && config.cluster?.[PROTOCOL_KEY] === 'consumer' && 'the consumer protocol',
+      hasLibrdkafkaConsumers && config.cluster?.[PROTOCOL_KEY] === 'consumer' && 'the consumer protocol',
+      hasLibrdkafkaConsumers && workload.timePerRecord > 0 && 'commits during slow processing',
     ]),
   ]
 }

@@ -26,11 +26,12 @@ import { keyFor, termsOf } from '../../../base/kafka/vocabulary.ts'
 import { isSynLost } from '../results/connectionAttempts.ts'
 import { requestsProducerId } from '../results/producerId.ts'
 import * as kind from '../trace/events.ts'
+import { PRODUCE_EXPIRED } from '../trace/producerRules.ts'
 import * as rule from '../trace/rules.ts'
 import { faultText, hasFaultText } from './faultSentences.ts'
 import { isProducerTrace, nodeName, peerOf } from './peers.ts'
 import { ruleTextIn } from './ruleTextIn.ts'
-import { metadataBackoffText, textByRule } from './sentences.ts'
+import { metadataBackoffText, purposeOfChoice, textByRule } from './sentences.ts'
 
 export type CauseText = Pick<CauseLink, 'label' | 'description' | 'details'>
 
@@ -71,7 +72,7 @@ export function describeCause(sentence: LabEvents['sentence'], trace: Trace, row
     }
     case kind.CHOSEN:
       return explained(
-        `The client chooses ${nodeName(trace, fieldOf(trace, row, 'node'))} for a metadata request.`,
+        `The client chooses ${nodeName(trace, fieldOf(trace, row, 'node'))} for ${purposeOfChoice(trace, row)}.`,
         ...(usesLibrdkafka(trace, 'producer') ? [] : ['An update is due, so it calls ', code('leastLoadedNode'), '. ']),
         ruleSentence(trace, row),
       )
@@ -124,7 +125,7 @@ function describeClose(sentence: LabEvents['sentence'], trace: Trace, row: numbe
   return {
     description: [`${what} ${peerOf(trace, row)} times out after `, age, '.'],
     details: [
-      `The ${timeout} timeout is ${formatSecondsOrMillis(limit)}. The client checks it ${termsOf(trace).checks}.`,
+      `${hasRule(trace, row, PRODUCE_EXPIRED) ? 'Its oldest record expires after' : `The ${timeout} timeout is`} ${formatSecondsOrMillis(limit)}. The client checks it ${termsOf(trace).checks}.`,
     ],
   }
 }

@@ -17,6 +17,7 @@ import {
   timeOfRow,
   wordAt,
 } from '../../../base/core/trace/trace.ts'
+import { usesLibrdkafka } from '../../../base/kafka/clients.ts'
 import { isSynLost } from '../results/connectionAttempts.ts'
 import { ATTEMPTED } from '../trace/callEvents.ts'
 import { POLL_EMPTY } from '../trace/callRules.ts'
@@ -24,6 +25,7 @@ import * as kind from '../trace/events.ts'
 import * as producerKind from '../trace/producerEvents.ts'
 import * as producerRule from '../trace/producerRules.ts'
 import * as rule from '../trace/rules.ts'
+import { RECORD_TIMED_OUT } from '../trace/sparseRules.ts'
 import {
   type CauseText,
   describeArmedTimer,
@@ -106,6 +108,7 @@ const startOf = (trace: Trace): number => (kindOf(trace, 0) === kind.RUN ? 0 : -
 const isCallerTimeout = (trace: Trace, row: number): boolean =>
   (kindOf(trace, row) === kind.UNBLOCKED && wordAt(trace, row, 'outcome') === 'TimeoutException') ||
   hasRule(trace, row, POLL_EMPTY) ||
+  hasRule(trace, row, RECORD_TIMED_OUT) ||
   hasRule(trace, row, rule.SEND_TIMED_OUT_TOPIC) ||
   ((kindOf(trace, row) === producerKind.CALLBACK || kindOf(trace, row) === producerKind.PARTITIONS) &&
     (hasRule(trace, row, rule.SEND_TIMED_OUT) || hasRule(trace, row, rule.SEND_TIMED_OUT_FETCH)))
@@ -239,6 +242,8 @@ function citedRule(trace: Trace, row: number): Rule {
 
 /** Whether Kafka detects this event only when its poll loop next wakes up. */
 function isDetectedByPoll(trace: Trace, row: number): boolean {
+  // librdkafka has threads and timers instead of a poll loop.
+  if (usesLibrdkafka(trace, 'producer')) return false
   if (kindOf(trace, row) === kind.CHOSEN) {
     const armedBy = armedByOf(trace, row)
     return hasKind(trace, armedBy, kind.POLL)

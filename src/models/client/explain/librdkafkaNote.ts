@@ -3,6 +3,7 @@
 import { type LabNote, LIBRDKAFKA_BASIS } from '../../../analysis/results/notes/note.ts'
 import { rowsOfKind, type Trace, wordAt } from '../../../base/core/trace/trace.ts'
 import { clientRoles, LIBRDKAFKA_NAME, usesLibrdkafka } from '../../../base/kafka/clients.ts'
+import { FAULT } from '../trace/events.ts'
 import { ASKED } from '../trace/producerEvents.ts'
 
 const BASIS = `The simulation of ${LIBRDKAFKA_NAME} follows recordings of the real client within a tolerance.`
@@ -24,5 +25,6 @@ function approximatedOfProducer(trace: Trace): (string | false)[] {
     partitions > brokers && 'several partitions on one broker',
     calls.has('partitionsFor') && 'partitionsFor()',
     calls.has('close') && 'close()',
+    rowsOfKind(trace, FAULT).some((row) => wordAt(trace, row, 'what') === 'new address') && 'the cache of addresses',
   ]
 }

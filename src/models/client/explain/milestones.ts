@@ -21,6 +21,7 @@ import * as kind from '../trace/events.ts'
 import * as producerKind from '../trace/producerEvents.ts'
 import { BATCH_EXPIRED, BATCH_EXPIRED_UNSENT } from '../trace/producerRules.ts'
 import { REBOOTSTRAP_TRIGGERED } from '../trace/rules.ts'
+import { RECORD_TIMED_OUT } from '../trace/sparseRules.ts'
 import { notableOf } from './notable.ts'
 import { isProducerTrace, peerOf } from './peers.ts'
 import { isApiCallRow } from './requests/callSentences.ts'
@@ -47,6 +48,8 @@ export function clientMilestoneOf(trace: Trace, row: number): LabMilestone | und
     case producerKind.THREW:
       return outcomeOfRecord(trace, row)
     case kind.UNBLOCKED: {
+      if (hasRule(trace, row, RECORD_TIMED_OUT))
+        return { role: 'end', effect: 'the record fails with _MSG_TIMED_OUT', isFailure: true }
       if (wordAt(trace, row, 'outcome') !== 'TimeoutException') return undefined
       const effect = isApiCallRow(trace, row)
         ? `${wordAt(trace, row, 'what')} fails with a TimeoutException`

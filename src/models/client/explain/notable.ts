@@ -1,11 +1,13 @@
 // The client events that are mentioned in the summary of a time range.
 
 import { rules } from '../../../base/core/trace/rules.ts'
-import { fieldOf, kindOf, ruleOf, type Trace, wordAt } from '../../../base/core/trace/trace.ts'
+import { fieldOf, hasRule, kindOf, ruleOf, type Trace, wordAt } from '../../../base/core/trace/trace.ts'
 import { isReadyState } from '../../../base/core/trace/words.ts'
 import * as kind from '../trace/events.ts'
 import * as producerKind from '../trace/producerEvents.ts'
-import { REQUEST_TIMED_OUT, SETUP_TIMED_OUT, SETUP_TIMED_OUT_LAZY } from '../trace/rules.ts'
+import { SETUP_TIMED_OUT, SETUP_TIMED_OUT_LAZY } from '../trace/rules.ts'
+import { RECORD_TIMED_OUT } from '../trace/sparseRules.ts'
+import { isRequestTimeout } from '../trace/timeoutRules.ts'
 
 /** The singular and plural labels shown next to the event count, in display order. */
 export const notable = [
@@ -44,6 +46,7 @@ export function notableOf(trace: Trace, row: number): Notable | undefined {
     case kind.EXPIRED:
       return 'request timeout'
     case kind.UNBLOCKED:
+      if (hasRule(trace, row, RECORD_TIMED_OUT)) return 'record failed'
       return wordAt(trace, row, 'outcome') === 'TimeoutException' ? 'TimeoutException' : undefined
     case producerKind.CALLBACK:
       return wordAt(trace, row, 'outcome') === 'ok' ? 'record succeeded' : 'record failed'
@@ -65,5 +68,5 @@ export function notableOf(trace: Trace, row: number): Notable | undefined {
 function timeoutOf(trace: Trace, row: number): Notable | undefined {
   const why = ruleOf(trace, row)
   if (why === rules[SETUP_TIMED_OUT] || why === rules[SETUP_TIMED_OUT_LAZY]) return 'setup timeout'
-  return why === rules[REQUEST_TIMED_OUT] ? 'request timeout' : undefined
+  return isRequestTimeout(why) ? 'request timeout' : undefined
 }

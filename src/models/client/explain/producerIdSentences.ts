@@ -2,27 +2,29 @@
 
 import { formatDuration } from '../../../base/core/text/duration.ts'
 import { fieldOf, hasRule, type Trace, timeOfRow } from '../../../base/core/trace/trace.ts'
-import { keyFor, termsOf } from '../../../base/kafka/vocabulary.ts'
+import { usesLibrdkafka } from '../../../base/kafka/clients.ts'
 import * as producerKind from '../trace/producerEvents.ts'
 import * as producerRule from '../trace/producerRules.ts'
 import { nodeName } from './peers.ts'
 
 function describeNodeWait(trace: Trace, row: number): string {
+  if (hasRule(trace, row, producerRule.PRODUCER_ID_TIMER))
+    return 'The producer needs a producer ID. It asks for one when a connection is ready.'
   const length = formatDuration(fieldOf(trace, row, 'deadline') - timeOfRow(trace, row))
   return hasRule(trace, row, producerRule.PRODUCER_ID_NO_NODE)
-    ? `The ${termsOf(trace).sender} needs a producer ID, but no node is available. It checks again within ${length} (retry.backoff.ms).`
-    : `The ${termsOf(trace).sender} chooses ${nodeName(trace, fieldOf(trace, row, 'node'))} to request a producer ID. It waits up to ${length} for the connection to be ready (${keyFor(trace, 'request.timeout.ms')}).`
+    ? `The Sender needs a producer ID, but no node is available. It checks again within ${length} (retry.backoff.ms).`
+    : `The Sender chooses ${nodeName(trace, fieldOf(trace, row, 'node'))} to request a producer ID. It waits up to ${length} for the connection to be ready (request.timeout.ms).`
 }
 
 function describeSleep(trace: Trace, row: number): string {
-  const sleeps = `The ${termsOf(trace).sender} sleeps for ${formatDuration(fieldOf(trace, row, 'duration'))}`
+  const sleeps = `The Sender sleeps for ${formatDuration(fieldOf(trace, row, 'duration'))}`
   return hasRule(trace, row, producerRule.PRODUCER_ID_BACKOFF)
     ? `${sleeps} before it requests the producer ID again (retry.backoff.ms).`
     : `${sleeps} (retry.backoff.ms). The node that it chose for the producer ID did not become ready.`
 }
 
 const describeReceived = (trace: Trace, row: number): string =>
-  `The producer gets its producer ID from ${nodeName(trace, fieldOf(trace, row, 'node'))}. Batches can now be sent, and can expire.`
+  `The producer gets its producer ID from ${nodeName(trace, fieldOf(trace, row, 'node'))}. Batches can now be sent${usesLibrdkafka(trace, 'producer') ? '' : ', and can expire'}.`
 
 /** Keyed by row kind. */
 export const producerIdDescribers = [

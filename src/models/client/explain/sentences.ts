@@ -19,11 +19,13 @@ import {
 import type { Word } from '../../../base/core/trace/words.ts'
 import { usesLibrdkafka } from '../../../base/kafka/clients.ts'
 import { DNS_TTL_KEY } from '../../../base/kafka/dnsCache.ts'
-import { keyFor, termsOf } from '../../../base/kafka/vocabulary.ts'
+import { keyFor } from '../../../base/kafka/vocabulary.ts'
+import { waiterOf } from '../results/blockedCall.ts'
 import { requestsProducerId } from '../results/producerId.ts'
 import * as kind from '../trace/events.ts'
 import * as producerRule from '../trace/producerRules.ts'
 import * as rule from '../trace/rules.ts'
+import { CHOSEN_AT_RANDOM, CHOSEN_UNTRIED, RECORD_TIMED_OUT } from '../trace/sparseRules.ts'
 import { describeFaultEnd, describeFaultStart } from './faultSentences.ts'
 import { isProducerTrace, nodeName, peerOf } from './peers.ts'
 import { producerIdDescribers } from './producerIdSentences.ts'
@@ -54,12 +56,17 @@ function describeCall(trace: Trace, row: number): string {
   return callTexts[what]?.(nodeName(trace, fieldOf(trace, row, 'node'))) ?? `The caller calls ${what}.`
 }
 
-const describeBlocked: RowDescriber = (trace, row) =>
-  `${wordAt(trace, row, 'what')} waits for metadata for up to ${formatSecondsOrMillis(fieldOf(trace, row, 'deadline') - timeOfRow(trace, row))} (${ruleOf(trace, row).setting}).`
+function describeBlocked(trace: Trace, row: number): string {
+  const limit = formatSecondsOrMillis(fieldOf(trace, row, 'deadline') - timeOfRow(trace, row))
+  const waits = `waits for metadata for up to ${limit} (${keyFor(trace, ruleOf(trace, row).setting ?? '')}).`
+  return `${waiterOf(trace, row)} ${waits}`
+}
 
 function describeUnblocked(trace: Trace, row: number): string {
   const waited = formatSecondsOrMillis(fieldOf(trace, row, 'waited'))
   const what = wordAt(trace, row, 'what')
+  if (hasRule(trace, row, RECORD_TIMED_OUT)) return `The record fails with _MSG_TIMED_OUT after ${waited}.`
+  if (usesLibrdkafka(trace, 'producer')) return `The record has its metadata after ${waited}.`
   if (wordAt(trace, row, 'outcome') === 'metadata') return `${what} gets its metadata after ${waited} and continues.`
   return `${what} times out after ${waited}. Its future and callback get a TimeoutException.`
 }
@@ -83,8 +90,17 @@ const waitTexts: readonly (readonly [rule: number, description: string])[] = [
   [producerRule.WAIT_PRODUCER_ID, 'The Sender waits for a producer ID (retry.backoff.ms)'],
 ]
 
+/** librdkafka has no poll loop. A POLL row is a time in which all its threads wait. */
+function describeThreadWait(trace: Trace, row: number): string {
+  const length = fieldOf(trace, row, 'timeout')
+  if (length === 0) return 'The client continues at once.'
+  const most = Number.isFinite(length) ? `up to ${formatSecondsOrMillis(length)}` : 'for its next event'
+  return `The client waits ${most}. ${ruleTextIn(trace, ruleOf(trace, row)).description}`.trim()
+}
+
 /** `why`: what the poll waits for, as a sentence without its period. */
 export function describePoll(trace: Trace, row: number, why: string = textByRule(waitTexts, trace, row) ?? ''): string {
+  if (usesLibrdkafka(trace, 'producer')) return describeThreadWait(trace, row)
   if (hasRule(trace, row, rule.WAIT_SPIN))
     return 'The poll timeout is 0 ms, so the loop spins. The next simulated poll is 1 ms later.'
   if (hasRule(trace, row, rule.WAIT_NOTHING)) return 'The poll returns immediately because work is pending.'
@@ -116,6 +132,8 @@ function describeMetadata(trace: Trace, row: number): string {
     case 'rebootstrap':
       return `The client returns to its bootstrap servers (${nodes}).`
     default:
+      if (usesLibrdkafka(trace, 'producer'))
+        return `The client needs a metadata update. ${ruleTextIn(trace, ruleOf(trace, row)).description}`.trim()
       return textByRule(updateReasonTexts, trace, row) ?? 'The client needs a metadata update.'
   }
 }
@@ -139,8 +157,14 @@ const brokersOf = (trace: Trace, row: number): string[] =>
     .sort((a, b) => a - b)
     .map((node) => trace.subjects.find((subject) => subject.node === node)?.name ?? `node ${node}`)
 
+/** What the node of a CHOSEN row is for. */
+export const purposeOfChoice = (trace: Trace, row: number): string =>
+  hasRule(trace, row, CHOSEN_UNTRIED) || hasRule(trace, row, CHOSEN_AT_RANDOM)
+    ? 'a connection attempt'
+    : 'a metadata request'
+
 const describeNodeChoice: RowDescriber = (trace, row) =>
-  `The client chooses ${nodeName(trace, fieldOf(trace, row, 'node'))} for a metadata request${usesLibrdkafka(trace, 'producer') ? '' : ' (leastLoadedNode)'}.`
+  `The client chooses ${nodeName(trace, fieldOf(trace, row, 'node'))} for ${purposeOfChoice(trace, row)}${usesLibrdkafka(trace, 'producer') ? '' : ' (leastLoadedNode)'}.`
 
 const drawTexts: { readonly [what in Word]?: string } = {
   reconnect: 'reconnect backoff',
@@ -192,7 +216,7 @@ function describeConnect(trace: Trace, row: number): string {
   const limit = (ms: number, name: string): string =>
     Number.isFinite(ms) ? `a ${name} of ${formatSecondsOrMillis(ms)}` : `no ${name}`
   const target = hasRule(trace, row, rule.OLD_ADDRESS_CACHED)
-    ? `the old address of ${peer}, which ${termsOf(trace).addressCache} still has in its cache (${keyFor(trace, DNS_TTL_KEY)})`
+    ? `the old address of ${peer}, which the JVM still has in its cache (${DNS_TTL_KEY})`
     : peer
   return `The client opens a connection to ${target}. It has ${limit(timeout, 'setup timeout')} and ${limit(kernel, 'kernel timeout')}.`
 }
@@ -243,6 +267,8 @@ function describeClose(trace: Trace, row: number): string {
   if (hasKind(trace, armedBy, kind.CONNECT)) {
     return `The setup timeout of ${formatSecondsOrMillis(fieldOf(trace, armedBy, 'setupTimeout'))} has expired, so the client disconnects from ${peerOf(trace, row)}.`
   }
+  if (hasRule(trace, row, producerRule.PRODUCE_EXPIRED))
+    return `The oldest record of ${requestName(trace, armedBy)} has expired, so the client disconnects from ${peerOf(trace, row)}.`
   if (hasKind(trace, armedBy, kind.SEND)) {
     const limit = fieldOf(trace, armedBy, 'expiresAt') - timeOfRow(trace, armedBy)
     return `${capitalize(requestName(trace, armedBy))} has exceeded its timeout of ${formatSecondsOrMillis(limit)}, so the client disconnects from ${peerOf(trace, row)}.`
@@ -260,10 +286,14 @@ const requestName = (trace: Trace, row: number): string => {
   return `${api === 'USER' ? 'the caller’s' : api} request ${fieldOf(trace, row, 'correlation')}`
 }
 
+/** librdkafka can have hundreds in one request. A longer list is only counted. */
+const MAX_LISTED_BATCHES = 12
+
 /** The batches in a PRODUCE request: ` with batch 4`. Empty for other requests. */
 function requestBatchesText(trace: Trace, row: number): string {
   const batches = restFieldsOf(trace, row)
   if (batches.length === 0) return ''
+  if (batches.length > MAX_LISTED_BATCHES) return ` with ${formatCount(batches.length, 'batch', 'batches')}`
   return batches.length === 1 ? ` with batch ${batches[0]}` : ` with batches ${formatList(batches.map(String))}`
 }
 

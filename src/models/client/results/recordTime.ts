@@ -32,6 +32,8 @@ const backlogs: { readonly [rule: string]: string } = {
   'held-by-requests': 'earlier requests',
   'held-by-earlier-batch': 'earlier retries',
   'held-by-sequence': 'earlier requests',
+  'held-until-drained': 'earlier requests',
+  'held-by-records-in-flight': 'earlier requests',
   'one-request-at-a-time': 'earlier requests at the broker',
 }
 

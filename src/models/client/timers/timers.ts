@@ -60,13 +60,13 @@ function timersOf(scenario: Scenario, variant: number): Timer[] {
   const { kind } = scenario.world.workload
   const component = kind === 'consumer' || kind === 'admin' ? kind : 'producer'
   const declared = declaredTimers(scenario, variant, component)
+  const hasLibrdkafka = scenario.variants.some((each) => usesLibrdkafka(each, 'producer'))
   const first: ClientTimerId[] =
     component !== 'producer'
       ? ['request', 'api', 'setup', 'syn-retries']
       : scenario.lab === 'client'
-        ? ['setup', 'syn-retries', 'max-block', 'request']
+        ? ['setup', 'syn-retries', 'max-block', 'request', ...(hasLibrdkafka ? (['delivery'] as const) : [])]
         : ['request', 'delivery', 'max-block', 'setup', 'syn-retries', 'close', 'linger']
-  const hasLibrdkafka = scenario.variants.some((each) => usesLibrdkafka(each, 'producer'))
   const last: ClientTimerId[] = component === 'admin' || hasLibrdkafka ? ['api-versions'] : []
   const ids = [...first, ...otherIds, ...last]
   const timers = ids.map((id) => ({ id, ...declared[id], within: ids.find((other) => other === declared[id].within) }))
@@ -105,7 +105,9 @@ function declaredTimers(scenario: Scenario, variant: number, component: Componen
   const growing = (name: string, input: string, exists?: boolean): Declared => ({
     ...setting(name, input, exists),
     otherKeys: [maximumKeyOf(input)],
-    ...(jitter && Number(value(maximumKeyOf(input))) > Number(value(input)) && { jitter: JITTER }),
+    ...(jitter &&
+      !(isLibrdkafka && input === RECONNECT) &&
+      Number(value(maximumKeyOf(input))) > Number(value(input)) && { jitter: JITTER }),
   })
   const ofKernel = (name: string, key: string, isInput = 'release' in kernel): Declared => ({
     name,

@@ -14,16 +14,20 @@ const ofConsumer: { readonly [id in GroupTimerId]?: Texts } = {
     source: 'rd_kafka_cgrp_max_poll_interval_check_tmr_cb',
   },
   commit: {
-    starts: 'when the application commits and waits for the result.',
-    expiry: 'The commit fails. The coordinator may still have stored the offsets.',
-    relation: 'The time also counts against max.poll.interval.ms.',
+    starts: 'never. librdkafka has no timeout for a whole commit.',
+    stops: 'never.',
+    expiry: 'It does not expire. A commit fails when its request does.',
+    relation: 'socket.timeout.ms limits each request. The time also counts against max.poll.interval.ms.',
     source: 'rd_kafka_commit',
   },
   'auto-commit': {
     expiry: 'A background thread commits the records that earlier polls have returned.',
     source: 'rd_kafka_cgrp_offset_commit_tmr_cb',
   },
-  'join-backoff': { source: 'rd_kafka_cgrp_handle_JoinGroup' },
+  'join-backoff': {
+    default: '1 s, or 2 s after a rejected JoinGroup. No setting changes it',
+    source: 'rd_kafka_cgrp_join_state_serve',
+  },
 }
 
 const inClassicProtocol: typeof ofConsumer = {

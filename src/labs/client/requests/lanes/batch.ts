@@ -31,6 +31,8 @@ const holdStyles = new Map<number, readonly [tone: Tone, label: string]>([
   [producerRule.HELD_BY_UPDATE, ['plain', 'waits for metadata']],
   [producerRule.HELD_WITHOUT_PRODUCER_ID, ['plain', 'waits for the producer ID · cannot expire']],
   [producerRule.HELD_BY_EARLIER_BATCH, ['setting', 'waits for an earlier batch · enable.idempotence']],
+  [producerRule.HELD_UNTIL_DRAINED, ['setting', 'waits for the requests in flight · enable.idempotence']],
+  [producerRule.HELD_BY_RECORDS_IN_FLIGHT, ['setting', 'waits for the records in flight · enable.idempotence']],
   [producerRule.HELD_BY_SEQUENCE, ['setting', 'waits for the batches in flight · enable.idempotence']],
 ])
 

@@ -15,6 +15,7 @@ import {
   timeOfRow,
   wordAt,
 } from '../../../../base/core/trace/trace.ts'
+import { usesLibrdkafka } from '../../../../base/kafka/clients.ts'
 import { termsOf } from '../../../../base/kafka/vocabulary.ts'
 import type { Scenario } from '../../../../base/scenario/scenario.ts'
 import { fullQueueKeyOf, settingCode, settingInForce } from '../../../../models/client/explain/settingValue.ts'
@@ -79,6 +80,8 @@ export function describeRecordEnd(scenario: Scenario, trace: Trace, variant: num
       const limit = fullQueueKeyOf(scenario, variant)
       return { suspects: [limit], text: ['the records that wait reach ', value(limit)] }
     }
+    case rules[producerRule.TOPIC_UNKNOWN]:
+      return { suspects: [], text: ['the topic does not exist'] }
     case rules[producerRule.BATCH_TOO_LARGE]:
       return { suspects: ['batch.size', key], text: [value('batch.size'), ' is larger than ', value(key)] }
     case rules[producerRule.RECORD_TOO_LARGE]:
@@ -126,7 +129,7 @@ function describeExpectedEnd(scenario: Scenario, trace: Trace, variant: number, 
     return { suspects: [key], text: [value(key), ' would end the wait'] }
   }
   const expiry = batchExpirySetting(scenario, variant)
-  if (expiry && lacksProducerId(trace))
+  if (expiry && lacksProducerId(trace) && !usesLibrdkafka(trace, 'producer'))
     return { suspects: [expiry], text: [value(expiry), ' does not apply without a producer ID'] }
   const begun = opened[batch[record] ?? 0] ?? 0
   if (expiry === 'delivery.timeout.ms') {

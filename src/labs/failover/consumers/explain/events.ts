@@ -20,7 +20,14 @@ import { addRuleTexts } from '../../../../models/client/trace/ruleTexts.ts'
 import { causesWith } from '../../../../models/group/explain/causes.ts'
 import { timeoutBehind } from '../../../../models/group/explain/membershipEnd.ts'
 import { keyInForce } from '../../../../models/group/scenario/settingKeys.ts'
-import { ASSIGNED, COMMIT_FAILED, REMOVED, REQUEST, RESPONSE } from '../../../../models/group/trace/events.ts'
+import {
+  ASSIGNED,
+  COMMIT_FAILED,
+  REMOVED,
+  REQUEST,
+  RESPONSE,
+  SESSION_LOST,
+} from '../../../../models/group/trace/events.ts'
 import { groupRuleTexts } from '../../../../models/group/trace/ruleTexts.ts'
 import { decidingFactorOf, events } from '../../explain/events.ts'
 import { failoverRuleText } from '../../explain/librdkafkaRuleTexts.ts'
@@ -89,6 +96,7 @@ const notedKinds = new Set([
   REMOVED_BY_REPLACED,
   ASSIGNED,
   COMMIT_FAILED,
+  SESSION_LOST,
 ])
 
 function groupSequence(trace: Trace): Sequence {

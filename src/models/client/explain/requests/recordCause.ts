@@ -118,6 +118,8 @@ const heldByBatchInFlight = [
   producerRule.HELD_BY_ORDER,
   producerRule.HELD_BY_EARLIER_BATCH,
   producerRule.HELD_BY_SEQUENCE,
+  producerRule.HELD_UNTIL_DRAINED,
+  producerRule.HELD_BY_RECORDS_IN_FLIGHT,
 ]
 
 /** Why a batch was still held when `top` happened. */

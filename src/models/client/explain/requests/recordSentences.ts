@@ -123,6 +123,8 @@ function describeBatchChange(trace: Trace, row: number): string {
     case 'IN_FLIGHT':
       return `${what} leaves the ${termsOf(trace).queue} for its ${formatOrdinal(retries + 1)} attempt.`
     case 'RETRYING':
+      if (hasRule(trace, row, producerRule.RETRIED_FOR_FREE))
+        return `${what} is queued again after ${errorOf(trace, row) ?? 'a failed attempt'}. That uses up no retry.`
       return `${what} is queued for its ${formatOrdinal(retries)} retry after ${errorOf(trace, row) ?? 'a failed attempt'}. It returns to ${queuePositionText(trace, row)} ${subjectAt(trace, row).name}.`
     case 'SUCCEEDED':
       return `${what} ${successText(trace, row)}.`
@@ -134,7 +136,7 @@ function describeBatchChange(trace: Trace, row: number): string {
 }
 
 const queuePositionText = (trace: Trace, row: number): string =>
-  hasRule(trace, row, producerRule.BATCH_RETRIED_IN_ORDER) ? 'its place in' : 'the front of'
+  hasRule(trace, row, producerRule.BATCH_RETRIED) ? 'the front of' : 'its place in'
 
 function lingerText(trace: Trace, row: number): string {
   const until = fieldOf(trace, row, 'until')
@@ -166,6 +168,7 @@ function failureText(trace: Trace, row: number): string {
   if (hasRule(trace, row, producerRule.RETRIES_EXHAUSTED)) return `fails after ${tries}, with no retry left`
   if (hasRule(trace, row, producerRule.NOT_RETRIABLE))
     return `fails with ${errorOf(trace, row) ?? 'an error'}, which is not retriable`
+  if (hasRule(trace, row, producerRule.TOPIC_UNKNOWN)) return 'fails, because its topic does not exist'
   const armedBy = armedByOf(trace, row)
   if (armedBy < 0) return `is not retried, because ${setting} has expired`
   return `expires after ${formatDuration(timeOfRow(trace, row) - timeOfRow(trace, armedBy))} (${setting}). ${expiredStateText(trace, row)}`
@@ -191,11 +194,15 @@ function describeBatchWait(trace: Trace, row: number): string {
     return `${what} because ${subjectAt(trace, row).name} has no known leader.`
   if (hasRule(trace, row, producerRule.HELD_BY_UPDATE)) return `${what} because a metadata update has priority.`
   if (hasRule(trace, row, producerRule.HELD_WITHOUT_PRODUCER_ID))
-    return `${what} for the producer ID. It cannot expire until the producer has one.`
+    return `${what} for the producer ID.${usesLibrdkafka(trace, 'producer') ? '' : ' It cannot expire until the producer has one.'}`
   if (hasRule(trace, row, producerRule.HELD_BY_EARLIER_BATCH))
     return `${what} for an earlier batch. An idempotent producer has only 1 retry in flight per partition.`
   if (hasRule(trace, row, producerRule.HELD_BY_SEQUENCE))
     return `${what} for the batches in flight. An earlier batch failed, so the next sequence number is not known.`
+  if (hasRule(trace, row, producerRule.HELD_UNTIL_DRAINED))
+    return `${what} for the requests in flight. After an error or a new leader, an idempotent producer needs their results.`
+  if (hasRule(trace, row, producerRule.HELD_BY_RECORDS_IN_FLIGHT))
+    return `${what} for the records in flight. An idempotent producer sends no request while a partition has 5 or more.`
   const peer = cause < 0 ? 'its leader' : peerOf(trace, cause)
   if (hasRule(trace, row, producerRule.HELD_BY_REQUESTS))
     return `${what} for earlier requests to ${peer} (max.in.flight.requests.per.connection).`
