@@ -66,6 +66,8 @@ function isRemainder({ scenario, traces }: Run, variant: number, period: TimerPe
     case 'reconnect-backoff':
       // A poll waits for the rest of a backoff without a start event. A consumer's backoff ends with its call.
       return (
+        // librdkafka's reconnect backoff starts with the attempt. librdkafkaConnections.test.ts has the law of its length.
+        (period.timer === 'reconnect-backoff' && scenario.variants[variant].clients?.producer === 'librdkafka') ||
         (usesPollStart && period.timer === 'retry-backoff') ||
         period.forecasts?.length === 0 ||
         rowsOfKind(trace, BLOCKED).some((row) => fieldOf(trace, row, 'deadline') === period.deadline)

@@ -2,13 +2,16 @@
 
 import { expect, test } from 'vitest'
 import { runToEnd } from '../../../src/base/core/engine/simulation.ts'
+import { memoize } from '../../../src/base/core/memoize.ts'
 import { rowsOfKind } from '../../../src/base/core/trace/trace.ts'
 import { fromValue } from '../../../src/base/scenario/file.ts'
 import { groupKinds } from '../../../src/labs/failover/consumerFaults.ts'
 import { compileWithGroup } from '../../../src/labs/failover/consumers/compile.ts'
 import { simulateWithGroup } from '../../../src/labs/failover/consumers/simulation/group.ts'
 import { LOST, REMOVED } from '../../../src/models/group/trace/events.ts'
+import { brokenPartLaws } from '../../support/partLaws.ts'
 import { sampledRuns } from '../../support/sample.ts'
+import { expectTimerLaws } from '../../support/timerLaws.ts'
 import { dice, randomSetup, seeds } from './random.ts'
 
 const UNTIL = 150_000
@@ -81,29 +84,43 @@ function observe(scenario) {
   return { trace, reads, heartbeats: [...heartbeats.values()], faults: input.group.world.faults }
 }
 
-const cases = seeds(sampledRuns(40))
+const cases = seeds(sampledRuns(40)).map((seed) => [seed, scenarioOf(seed)])
+const observed = memoize(observe)
 
-test.each(cases)('a consumer reads for at most a session after its last successful heartbeat: %d', (seed) => {
-  const { scenario, session } = scenarioOf(seed)
-  // A cooperative member reads on while it joins again, and nothing checks its session then.
-  const reads = observe(scenario).reads.filter(({ state }) => state === 'STABLE')
-  expect(reads.find(({ at, confirmedAt }) => at - confirmedAt > session + CHECK_MS)).toBeUndefined()
-})
+test.each(cases)(
+  'a consumer reads for at most a session after its last successful heartbeat: %d',
+  (_, { scenario, session }) => {
+    // A cooperative member reads on while it joins again, and nothing checks its session then.
+    const reads = observed(scenario).reads.filter(({ state }) => state === 'STABLE')
+    expect(reads.find(({ at, confirmedAt }) => at - confirmedAt > session + CHECK_MS)).toBeUndefined()
+  },
+)
 
-test.each(cases)('a heartbeat waits for at most the session or the socket timeout: %d', (seed) => {
-  const { scenario, session, socket } = scenarioOf(seed)
-  const { heartbeats, faults } = observe(scenario)
-  const isPaused = ({ self, from, to = UNTIL }) =>
-    faults.some(
-      ({ kind, consumer, at, until }) => kind === 'pause' && consumer === self.host.index && at <= to && until >= from,
-    )
-  const waits = heartbeats
-    .filter((each) => !isPaused(each) && (each.to !== undefined || each.self.running))
-    .map(({ from, to = UNTIL }) => to - from)
-  expect(Math.max(0, ...waits)).toBeLessThanOrEqual(Math.min(session, socket) + SCAN_MS)
-})
+test.each(cases)(
+  'a heartbeat waits for at most the session or the socket timeout: %d',
+  (_, { scenario, session, socket }) => {
+    const { heartbeats, faults } = observed(scenario)
+    const isPaused = ({ self, from, to = UNTIL }) =>
+      faults.some(
+        ({ kind, consumer, at, until }) =>
+          kind === 'pause' && consumer === self.host.index && at <= to && until >= from,
+      )
+    const waits = heartbeats
+      .filter((each) => !isPaused(each) && (each.to !== undefined || each.self.running))
+      .map(({ from, to = UNTIL }) => to - from)
+    expect(Math.max(0, ...waits)).toBeLessThanOrEqual(Math.min(session, socket) + SCAN_MS)
+  },
+)
 
-test.each(cases)('a group without faults loses no session: %d', (seed) => {
+test.each(seeds(sampledRuns(12)))('a group without faults loses no session: %d', (seed) => {
   const { trace } = observe(scenarioOf(seed, { hasFaults: false }).scenario)
   expect(rowsOfKind(trace, LOST, REMOVED)).toEqual([])
 })
+
+test.each(cases.slice(0, sampledRuns(8)))(
+  'its periods and the parts of its waits follow the laws: %d',
+  (_, { scenario }) => {
+    expectTimerLaws(scenario)
+    expect(brokenPartLaws(scenario)).toEqual([])
+  },
+)

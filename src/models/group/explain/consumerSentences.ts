@@ -1,8 +1,10 @@
 // Describes what a consumer does.
 
 import { formatDuration } from '../../../base/core/text/duration.ts'
-import { formatCount, formatList } from '../../../base/core/text/grammar.ts'
+import { capitalize, formatCount, formatList } from '../../../base/core/text/grammar.ts'
 import { fieldOf, hasRule, restFieldsOf, type Trace, wordAt } from '../../../base/core/trace/trace.ts'
+import { usesLibrdkafka } from '../../../base/kafka/clients.ts'
+import { termsOf } from '../../../base/kafka/vocabulary.ts'
 import * as kind from '../trace/events.ts'
 import * as rule from '../trace/rules.ts'
 import { type EventDescriber, type EventText, nameAt, subjectDoes, waitBefore } from './rows.ts'
@@ -31,15 +33,18 @@ const withName =
     return [subjectDoes(trace, row, action), more]
   }
 
-const activities: Record<kind.Activity, string> = {
+/** The call that commits and waits for the result, in the consumers of a run. */
+export const commitCallOf = (trace: Trace): string => termsOf(trace, 'consumers').commit
+
+const activitiesOf = (trace: Trace): Record<kind.Activity, string> => ({
   polling: 'polls for records',
   processing: 'processes a long batch and does not poll',
-  committing: 'waits in commitSync() and does not poll',
+  committing: `waits in ${commitCallOf(trace)} and does not poll`,
   joining: 'waits to join the group',
   waiting: 'reads nothing until the rebalance ends',
   paused: 'is paused',
   down: 'is not running',
-}
+})
 
 const assigned: EventDescriber = (trace, row) => {
   if (hasRule(trace, row, rule.AT_START)) return [`owns ${partitionsAt(trace, row)}`]
@@ -53,6 +58,13 @@ const revoked: EventDescriber = (trace, row) => {
   return [hasRule(trace, row, rule.PROCESSING) ? `${action} after its batch` : action]
 }
 
+const lost: EventDescriber = (trace, row) => [
+  `loses ${partitionsAt(trace, row)}`,
+  usesLibrdkafka(trace, 'consumers')
+    ? 'A rebalance callback learns that the assignment is lost.'
+    : 'A rebalance listener gets onPartitionsLost.',
+]
+
 const batch: EventDescriber = (trace, row) => {
   const takes = fieldOf(trace, row, 'takes')
   const what = `a batch of ${recordsAt(trace, row)}`
@@ -63,6 +75,8 @@ const batch: EventDescriber = (trace, row) => {
 
 const pollTimeout: EventDescriber = (trace, row) => {
   const since = formatDuration(fieldOf(trace, row, 'since'))
+  if (usesLibrdkafka(trace, 'consumers'))
+    return [`has not polled for ${since}: “Application maximum poll interval exceeded”`]
   return hasRule(trace, row, rule.SKIPPED_POLL_EVENT)
     ? [
         `reports “consumer poll timeout has expired” after ${since}`,
@@ -76,9 +90,20 @@ const sessionLost: EventDescriber = (trace, row) => [
   'It stops reading and forgets its member ID.',
 ]
 
+/** librdkafka reports the broker's code, or one of its own if it has no response. `commit` starts the sentence. */
+function librdkafkaCommitError(trace: Trace, row: number, commit: string): EventText {
+  const error = wordAt(trace, row, 'error')
+  if (error === 'TimeoutException' || error === 'disconnected')
+    return [`${commit}.`, 'The coordinator has not responded.']
+  // The code depends on whether the consumer or the coordinator notices first.
+  if (error === 'UNKNOWN_MEMBER_ID') return [`${commit}.`, 'It is no longer a member.']
+  return [`${commit} with ${error}.`, `${capitalize(errorMeanings[error])}.`]
+}
+
 const commitFailed: EventDescriber = (trace, row) => {
   const error = wordAt(trace, row, 'error')
-  const commit = `The ${fieldOf(trace, row, 'sync') ? 'commitSync() call' : 'auto-commit'} of ${nameAt(trace, row)} fails`
+  const commit = `The ${fieldOf(trace, row, 'sync') ? `${commitCallOf(trace)} call` : 'auto-commit'} of ${nameAt(trace, row)} fails`
+  if (usesLibrdkafka(trace, 'consumers')) return librdkafkaCommitError(trace, row, commit)
   if (error === 'TimeoutException') return [`${commit} with a TimeoutException.`, 'The coordinator has not responded.']
   if (error === 'REBALANCE_IN_PROGRESS') return [`${commit} because the group is rebalancing.`]
   return [
@@ -115,8 +140,9 @@ function reading(trace: Trace, row: number): EventText {
     return ['stops reading', 'Before 2.5, poll() returns nothing during a rebalance.']
   if (hasRule(trace, row, rule.NO_COORDINATOR) && !hasPartitions(trace, row))
     return ['gives up its coordinator and stops reading', 'Before 2.5, poll() returns nothing without a coordinator.']
-  if (!hasPartitions(trace, row)) return [isCommit ? 'waits in commitSync() and stops reading' : 'stops reading']
-  return [`${isCommit ? 'returns from commitSync() and ' : ''}reads ${partitionsAt(trace, row)}`]
+  if (!hasPartitions(trace, row))
+    return [isCommit ? `waits in ${commitCallOf(trace)} and stops reading` : 'stops reading']
+  return [`${isCommit ? `returns from ${commitCallOf(trace)} and ` : ''}reads ${partitionsAt(trace, row)}`]
 }
 
 const errorMeanings: { readonly [error: string]: string } = {
@@ -148,14 +174,11 @@ const closed: EventDescriber = (trace, row) =>
 
 /** By event kind. */
 export const consumerDescribers: readonly (readonly [number, EventDescriber])[] = [
-  [kind.ACTIVITY, withName((trace, row) => [activities[wordAt(trace, row, 'activity') as kind.Activity]])],
+  [kind.ACTIVITY, withName((trace, row) => [activitiesOf(trace)[wordAt(trace, row, 'activity') as kind.Activity]])],
   [kind.READING, withName(reading)],
   [kind.ASSIGNED, withName(assigned)],
   [kind.REVOKED, withName(revoked)],
-  [
-    kind.LOST,
-    withName((trace, row) => [`loses ${partitionsAt(trace, row)}`, 'A rebalance listener gets onPartitionsLost.']),
-  ],
+  [kind.LOST, withName(lost)],
   [kind.BATCH, withName(batch)],
   [kind.LONG_BATCH, withName(batch)],
   [kind.BATCH_DONE, withName((trace, row) => [`finishes its batch after ${formatDuration(waitBefore(trace, row))}`])],

@@ -74,7 +74,7 @@ export function checkBatches(world: GroupWorld): BatchCheck {
   // A fault slows down only 1 batch.
   const rebalance = longest + (batches - 1) * fullBatch + heartbeat
   const needed = rebalance + longest
-  const neededSession = readsWhileJoining(world) ? longest + heartbeat : 0
+  const neededSession = readsWhileJoining(world) && !world.behavior.serveInterval ? longest + heartbeat : 0
   const limitKey = keyInForce(settingKeys.maxPollInterval, world)
   const figures = { limitKey, fullBatch, slowBatch, longest, batches, heartbeat, needed, neededSession }
   if (longest + (skipsPolls(world) ? fullBatch : 0) > config.maxPollInterval) return { ...figures, verdict: 'too long' }

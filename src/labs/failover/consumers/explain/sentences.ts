@@ -3,6 +3,7 @@
 import { formatDuration } from '../../../../base/core/text/duration.ts'
 import { capitalize, formatCount } from '../../../../base/core/text/grammar.ts'
 import { fieldOf, hasRule, kindOf, subjectAt, type Trace, wordAt } from '../../../../base/core/trace/trace.ts'
+import { commitCallOf } from '../../../../models/group/explain/consumerSentences.ts'
 import { type EventDescriber, subjectDoes } from '../../../../models/group/explain/rows.ts'
 import { eventText } from '../../../../models/group/explain/sentences.ts'
 import { sentence, writeStateText } from '../../explain/sentences.ts'
@@ -35,7 +36,7 @@ const describeReads: EventDescriber = (trace, row) => {
     'no consumer': 'is not read, because no consumer works',
     'no coordinator': 'needs a new owner, but the group has no working coordinator',
     processing: `is not read while ${who} processes a batch`,
-    committing: `is not read while ${who} waits in commitSync()`,
+    committing: `is not read while ${who} waits in ${commitCallOf(trace)}`,
     response: `has a leader, but ${who} waits for a response from ${broker}`,
     setup: `has a leader, but ${who} waits for a connection to ${broker}`,
     metadata: `has a leader that ${who} does not know yet`,

@@ -21,6 +21,7 @@ import {
   wordAt,
 } from '../../../../base/core/trace/trace.ts'
 import { consumerKey } from '../../../../base/kafka/settings/consumerKeys.ts'
+import { termsOf } from '../../../../base/kafka/vocabulary.ts'
 import { keyInForce, settingKeys } from '../../../../models/group/scenario/settingKeys.ts'
 import {
   ASSIGNED,
@@ -63,7 +64,7 @@ const states: { readonly [state in ConsumerState]: readonly [label: string, ...e
   'no consumer': ['a consumer', HEALED, FAULT],
   'no coordinator': ['a coordinator', WAIT_EXPIRED, COORDINATOR_LOST, STATE],
   processing: ['the batch of @', POLL_TIMEOUT, BATCH_DONE],
-  committing: ['commitSync()', WAIT_EXPIRED, COMMIT_FAILED, COORDINATOR_LOST, COORDINATOR_FOUND],
+  committing: ['a commit', WAIT_EXPIRED, COMMIT_FAILED, COORDINATOR_LOST, COORDINATOR_FOUND],
   response: ['a response from #', WAIT_EXPIRED, LEADER_FOUND, HEALED],
   setup: ['a connection to #', WAIT_EXPIRED, LEADER_FOUND, HEALED],
   metadata: ['metadata', LEADER_FOUND],
@@ -177,7 +178,7 @@ export const isOldMemberPart = (trace: Trace, { startRow }: ConsumerPart): boole
 
 function labelOf(trace: Trace, part: ConsumerPart): string {
   if (isOldMemberPart(trace, part)) return 'the old session of @'
-  return part.kind === 'committing' && !part.timer ? 'a commit' : states[part.kind][0]
+  return part.kind === 'committing' && part.timer ? termsOf(trace, 'consumers').commit : states[part.kind][0]
 }
 
 function waitPartOf(run: ReadRun, part: ReadPart, gap: ReadGap): WaitPart {

@@ -14,6 +14,7 @@ import {
   wordAt,
 } from '../../../../base/core/trace/trace.ts'
 import { consumerKey } from '../../../../base/kafka/settings/consumerKeys.ts'
+import { termsOf } from '../../../../base/kafka/vocabulary.ts'
 import type { Scenario } from '../../../../base/scenario/scenario.ts'
 import { withMaximumKey } from '../../../../models/client/explain/settingValue.ts'
 import { restartsAsNewMember, sessionSuspectsOf, suspectsOf } from '../../../../models/group/explain/suspects.ts'
@@ -24,6 +25,7 @@ import { formatLength } from '../../results/periods.ts'
 import { type Described, describedOf, partStatement, statements } from '../../results/statements.ts'
 import { keys as clusterKeys, REQUEST_KEY, sessionKeyOf } from '../../scenario/settingKeys.ts'
 import { COORDINATOR_MOVED } from '../events.ts'
+import { COMMIT_RETRIES_USED } from '../rules.ts'
 import { finalLoadOf, oldestRecordOf } from './age.ts'
 import {
   type ConsumerPart,
@@ -107,6 +109,7 @@ function consumerStatement(run: Run, part: ConsumerPart): Statement | undefined 
   const { world } = input.group
   const { kind, timer, broker, endRow } = part
   const who = consumerName(trace, part.consumer)
+  const { commit } = termsOf(trace, 'consumers')
   const time = linkedNumber(formatLength(part), endRow)
   if (timer) {
     const expires = timer.to >= timer.deadline
@@ -114,7 +117,7 @@ function consumerStatement(run: Run, part: ConsumerPart): Statement | undefined 
       ? [' until ', setting(timer.key), ' expires']
       : [', because ', setting(timer.key), ' has not passed']
     const about: Statement['about'] = expires ? [] : ['faults']
-    const waits = kind === 'committing' ? 'waits in commitSync()' : 'waits'
+    const waits = kind === 'committing' ? `waits in ${commit}` : 'waits'
     if (kind !== 'session')
       return { suspects: withMaximumKey(timer.key), about, text: [`${who} ${waits} for ${nameOf(broker)}`, ...end] }
     if (isOldMemberPart(trace, part))
@@ -150,7 +153,7 @@ function consumerStatement(run: Run, part: ConsumerPart): Statement | undefined 
     case 'committing':
       return {
         suspects: [session, REQUEST_KEY, 'loadTime', keys.apiTimeout],
-        text: [`${who} waits in commitSync() until it has a coordinator that can write the offsets`],
+        text: [`${who} waits in ${commit} until it has a coordinator that can write the offsets`],
       }
     case 'no coordinator':
       if (world.lacksOffsetsTopic)
@@ -207,11 +210,20 @@ function countStatements(run: Run, measure: string): Statement[] {
   const { trace, input, setting } = run
   const { world } = input.group
   const timedOut = rowsOfKind(trace, COMMIT_FAILED).some((row) => wordAt(trace, row, 'error') === 'TimeoutException')
-  if (measure === 'failedCommits' && timedOut)
+  if (measure === 'failedCommits' && timedOut && !world.behavior.fetchesInBackground)
     return [
       {
         suspects: [keys.apiTimeout, REQUEST_KEY, sessionKeyOf(input.behavior), 'loadTime'],
         text: ['no coordinator accepts the commit within ', setting(keys.apiTimeout)],
+      },
+    ]
+  const gaveUp = rowsOfKind(trace, COMMIT_FAILED).some((row) => hasRule(trace, row, COMMIT_RETRIES_USED))
+  if (measure === 'failedCommits' && gaveUp)
+    return [
+      {
+        suspects: [sessionKeyOf(input.behavior), clusterKeys.offsetsMinIsr, 'loadTime'],
+        about: ['faults'],
+        text: ['no coordinator accepts the commit before librdkafka has used up its retries'],
       },
     ]
   const sinceCommit = measure === 'processedTwice' ? [repeatStatement(run)] : []

@@ -44,18 +44,20 @@ import { hasRecords, markProcessed, nextRecordAt, takeRecords } from './records.
 /** Does all that is due in a running process that is not paused. Returns the next instant with work, or Infinity. */
 export function runProcess(self: Process): number {
   const { now, world } = self.context
-  const { heartbeatThread } = world.behavior
+  const { heartbeatThread, serveInterval } = world.behavior
   // commitSync() wakes the network thread, which sends the commit before it checks the poll timer.
   const wokeNetworkThread = !isClassic(self) && isInCommitSync(self)
   if (self.batchSize > 0 && now >= self.batchEndsAt) finishBatch(self)
   checkOwnSession(self)
   // The heartbeat thread is disabled while a JoinGroup is pending (AbstractCoordinator.MemberState.hasNotJoinedGroup).
-  if (self.batchSize === 0 || !isClassic(self) || (heartbeatThread && self.state !== 'PREPARING_REBALANCE')) {
+  const isDisabled = self.state === 'PREPARING_REBALANCE' && !serveInterval
+  if (self.batchSize === 0 || !isClassic(self) || (heartbeatThread && !isDisabled)) {
     handleResponses(self)
     syncIfDue(self)
   }
   self.inboxWaited = self.inbox.first !== undefined
   reconcileInBackground(self)
+  if (now >= backgroundJoinAt(self)) joinIfDue(self)
   checkCoordinator(self)
   checkCommitTimeout(self)
   reportStall(self)
@@ -74,7 +76,13 @@ export function runProcess(self: Process): number {
 
 function nextWorkAt(self: Process): number {
   const noticeAt = Math.min(self.lacksCoordinator ? Infinity : coordinatorDeadline(self), ownSessionDeadline(self))
-  const networkAt = Math.min(nextHeartbeatAt(self), self.sync?.at ?? Infinity, backgroundStartAt(self), noticeAt)
+  const networkAt = Math.min(
+    nextHeartbeatAt(self),
+    self.sync?.at ?? Infinity,
+    backgroundStartAt(self),
+    backgroundJoinAt(self),
+    noticeAt,
+  )
   if (isBusy(self)) {
     const threadAt = self.context.world.behavior.heartbeatThread ? Math.min(networkAt, pollDeadline(self)) : Infinity
     return Math.min(threadAt, self.batchSize > 0 ? self.batchEndsAt : self.commitDeadline)
@@ -124,13 +132,23 @@ function updateMembership(self: Process, hasPollEvent: boolean): void {
     self.assignment = undefined
     completeJoin(self, assignment.partitions, assignment)
   }
-  const { join } = self
-  if (join && join.at <= context.now) {
-    self.join = undefined
-    self.stopwatches?.joinBackoff.expire()
-    if (isClassic(self)) joinClassic(self, join.rule, join)
-    else joinWithHeartbeat(self, join.rule, join)
-  }
+  joinIfDue(self)
+}
+
+function joinIfDue(self: Process): void {
+  const { join, context } = self
+  if (!join || join.at > context.now) return
+  self.join = undefined
+  self.stopwatches?.joinBackoff.expire()
+  if (isClassic(self)) joinClassic(self, join.rule, join)
+  else joinWithHeartbeat(self, join.rule, join)
+}
+
+/** When librdkafka joins during a batch, or Infinity. It can if it has no callback to run first (rd_kafka_cgrp_rejoin). */
+function backgroundJoinAt({ context, join, batchSize, lost, assignment, close }: Process): number {
+  const { behavior, config } = context.world
+  if (!join || !behavior.serveInterval || config.protocol !== 'cooperative') return Infinity
+  return batchSize > 0 && !lost && !assignment && !close ? join.at : Infinity
 }
 
 function startBatch(self: Process, records: number): void {
