@@ -124,6 +124,29 @@ test('a file that does not show its client is read for the one that the system h
   ])
 })
 
+// biome-ignore format: a case is one line.
+test.each([
+  [{ 'enable.idempotence': true, acks: 1 }, { 'enable.idempotence': 'true' }, ['acks with a rejected value']],
+  [{ 'buffer.memory': 1000, acks: 'all' }, { acks: 'all' }, ['buffer.memory with a rejected value']],
+  [{ 'message.timeout.ms': '30s' }, { 'message.timeout.ms': 30 }, undefined],
+  [{ 'transactional.id': 'a', 'transaction.timeout.ms': 9000 }, { 'enable.idempotence': 'true', 'message.timeout.ms': 9000, 'socket.timeout.ms': 8900 }, ['transactional.id', 'transaction.timeout.ms']],
+])('a producer with %j is read as the library reads it', (settings, stored, open) => {
+  const { system, problems } = read([python('Producer', settings)])
+  expect([system.variants[0].config.cluster, system.unsimulated?.toSorted(), problems]).toEqual([stored, open?.toSorted(), []])
+})
+
+test('variants that compare the libraries keep them, and each gets the files that it can read', () => {
+  const variants = [{ kafka: '4.3' }, { kafka: '4.3', clients: { producer: 'librdkafka' } }]
+  const before = parse(smallSystem([], { variants }))
+  const configsAfter = (file: SettingsFile) => read([file], before).system.variants.map(({ config }) => config.cluster)
+  expect(configsAfter(python('Producer', { acks: 1 }))).toEqual([undefined, { acks: '1' }])
+  expect(configsAfter(ofJava[0])).toEqual([{ 'max.block.ms': 900 }, undefined])
+  expect(configsAfter(java('producer', { 'delivery.timeout.ms': 40_000 }))).toEqual([
+    { 'delivery.timeout.ms': 40_000 },
+    { 'message.timeout.ms': 40_000 },
+  ])
+})
+
 test.each([
   ['socket.timeout.ms=10 s', 'socket.timeout.ms=10000'],
   ['message.timeout.ms=20 s', 'message.timeout.ms=20000'],

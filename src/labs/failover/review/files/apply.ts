@@ -1,30 +1,19 @@
 // Gives the settings of configuration files to all variants of a system, and accounts for those that it cannot use.
 
-import { mayHaveRole } from '../../../../analysis/doctor/cluster.ts'
 import { isChecked, isPrivateKey } from '../../../../analysis/doctor/input/keys.ts'
 import { keepsPolling } from '../../../../analysis/doctor/input/types.ts'
 import { simulatedValueOf } from '../../../../analysis/doctor/trial.ts'
 import { realKeyOf } from '../../../../analysis/results/applied.ts'
 import type { Configured } from '../../../../analysis/review/configured.ts'
-import type { Client } from '../../../../base/kafka/clients.ts'
 import { javaEquivalents } from '../../../../base/kafka/librdkafka/javaEquivalents.ts'
-import { settingInAnyRelease, settingKeysIn } from '../../../../base/kafka/settings/form.ts'
-import { settingIdOf } from '../../../../base/kafka/settings/nativeKeys.ts'
-import {
-  ASSIGNOR_KEY,
-  nativeSettingIn,
-  roleOfSetting,
-  type SettingRow,
-  settingOf,
-  simulatedAssignorOf,
-} from '../../../../base/kafka/settings/settings.ts'
+import { ASSIGNOR_KEY, settingOf, simulatedAssignorOf } from '../../../../base/kafka/settings/settings.ts'
 import type { Value } from '../../../../base/kafka/settings/types.ts'
 import { definitionOf } from '../../../../base/kafka/verdicts/definitions.ts'
 import { rejectionsOf } from '../../../../base/kafka/verdicts/verdict.ts'
 import { resetSetting, setSetting } from '../../../../base/scenario/edit/edit.ts'
 import { type Open, withOpenSettings } from '../../../../base/scenario/edit/openSettings.ts'
-import type { Account, GivenSetting } from '../../../../base/scenario/file/accounts.ts'
-import { accountFor, controllerSetsMinIsr, isOwnSession, isUsed } from '../../../../base/scenario/file/accounts.ts'
+import type { Account } from '../../../../base/scenario/file/accounts.ts'
+import { controllerSetsMinIsr, isOwnSession, isUsed } from '../../../../base/scenario/file/accounts.ts'
 import { asSimulatedChoice, ownersOf } from '../../../../base/scenario/file/settingSections.ts'
 import { inputOf } from '../../../../base/scenario/inputs/inputs.ts'
 import { ignoredSetting } from '../../../../base/scenario/openRules.ts'
@@ -37,6 +26,8 @@ import { keys, unusedKeys } from '../../scenario/settingKeys.ts'
 import { failoverOf, hasConsumers } from '../../scenario/types.ts'
 import { canRead, withClientsOf } from './clients.ts'
 import { withExpressValues } from './express.ts'
+import { accountOfKey, accountsOf, type FileSetting, rowOf, settingIn } from './fileSettings.ts'
+import { refusedKeysOf, writtenKeyOf } from './librdkafka.ts'
 import { type ReadFile, Remarks } from './remarks.ts'
 import { clusterKeys, isOnlyBroker, withCluster, withWorkload } from './servers.ts'
 import { formatNames, type Source, sourcesOf } from './sources.ts'
@@ -45,44 +36,20 @@ import { withTargets } from './targets.ts'
 /** With 1, no other consumer could take over. */
 const ADDED_CONSUMERS = 2
 
-type FileSetting = GivenSetting & { readonly source: Source }
-
-const rolesOf = ({ config }: Source): string[] =>
-  config.component === 'broker'
-    ? (['broker', 'controller'] as const).filter((role) => mayHaveRole(config, role))
-    : [config.component]
-
-const settingIn = (source: Source, key: string, value: string): FileSetting => ({
-  key,
-  value,
-  source,
-  roles: rolesOf(source),
-  isNative: source.isNative,
-})
-
-/** The keys are those of the library that the files are for. */
-function accountsOf(settings: readonly FileSetting[], kafka: string): Account<FileSetting>[] {
-  const clientOf = (owner: string): Client =>
-    settings.some(({ source }) => source.isNative && source.owner === owner) ? 'librdkafka' : 'java'
-  const clients = { producer: clientOf('producer'), consumers: clientOf('consumer') }
-  return accountFor(settings, { component: 'cluster', kafka, clients, hasConsumers: true })
+/** The simulated settings with which the client does not start. brokenFindings.ts has the reasons. */
+function refusedByLibrdkafka(source: Source, remarks: Remarks): string[] {
+  return refusedKeysOf(source.config.component, source.config.given).filter((key) => {
+    const account = accountOfKey(source, key)
+    if (isUsed(account)) remarks.open.push({ key: account.fate === 'applied' ? account.key : key, reason: 'rejected' })
+    return isUsed(account)
+  })
 }
-
-/** The row of a used setting, if the lab simulates it. */
-function rowOf(system: Scenario, { key, given }: Account<FileSetting>): SettingRow | undefined {
-  if (!settingKeysIn(system).includes(settingIdOf(key))) return undefined
-  const isOfLibrdkafka = given.isNative && roleOfSetting(settingIdOf(key), 'cluster')
-  return isOfLibrdkafka ? nativeSettingIn(key, 'cluster') : settingInAnyRelease(key, 'cluster')
-}
-
-/** What would become of a key with any value. */
-const accountOfKey = (source: Source, key: string): Account<FileSetting> =>
-  accountsOf([settingIn(source, key, '?')], source.config.kafka)[0]
 
 /** Reports what the releases of all variants reject. Returns the keys that must be left out. */
 function invalidKeysOf(system: Scenario, source: Source, remarks: Remarks): string[] {
   const { file, config, isNative } = source
-  const [first, ...others] = system.variants.map(({ kafka }) => (isNative ? [] : rejectionsOf({ ...config, kafka })))
+  if (isNative) return refusedByLibrdkafka(source, remarks)
+  const [first, ...others] = system.variants.map(({ kafka }) => rejectionsOf({ ...config, kafka }))
   const common = first.filter(
     ({ involved }) =>
       // A setting of another component is reported as misplaced.
@@ -191,7 +158,10 @@ function valuesOf(system: Scenario, sources: readonly Source[], remarks: Remarks
     else if (fate === 'misplaced') noteMisplaced(account, remarks)
     else if (fate === 'open' && publicNameOf(given) === given.key) remarks.open.push(ignoredSetting(key, given.value))
     else if (fate === 'overridden') noteOverridden(account, accounts, remarks)
-    else if (!row) remarks.harmless.add(publicNameOf(given))
+    else if (!row)
+      remarks.harmless.add(
+        publicNameOf(given.isNative ? { ...given, key: writtenKeyOf(source.section, given.key) } : given),
+      )
     else {
       const text = String(account.value)
       const value = row.allowsFraction

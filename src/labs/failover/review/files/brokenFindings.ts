@@ -17,7 +17,8 @@ type Broken = { readonly open: Open; readonly note: string }
 function storedKeyOf(name: string, role: string, kafka: string): string {
   const clients = { producer: 'librdkafka', consumers: 'librdkafka' } as const
   const given = { key: mainNameOf(name), value: '?', roles: [role], isNative: true }
-  return accountFor([given], { component: 'cluster', kafka, clients, hasConsumers: true })[0].key
+  const [{ fate, key }] = accountFor([given], { component: 'cluster', kafka, clients, hasConsumers: true })
+  return fate === 'applied' ? key : name
 }
 
 /** The file of a server is often an excerpt, so only its own values count, and not the keys that it lacks. */

@@ -10,15 +10,14 @@ import { formatList } from '../../../../base/core/text/grammar.ts'
 import type { Client } from '../../../../base/kafka/clients.ts'
 import { definitionOf } from '../../../../base/kafka/librdkafka/definitions.ts'
 import { javaEquivalents } from '../../../../base/kafka/librdkafka/javaEquivalents.ts'
-import { parseValue } from '../../../../base/kafka/librdkafka/values.ts'
 import { consumerKey } from '../../../../base/kafka/settings/consumerKeys.ts'
-import { INSTANCE_KEY } from '../../../../base/kafka/settings/settings.ts'
 import { isAmpleLimit } from '../../../../base/kafka/settings/upperLimits.ts'
 import type { GivenConfig, Settings } from '../../../../base/kafka/verdicts/types.ts'
 import { numberIn, rejectionsOf, valueIn } from '../../../../base/kafka/verdicts/verdict.ts'
 import { unreadLines } from '../../../../base/scenario/edit/openSettings.ts'
 import { couldChangeOutcome } from '../../../../base/scenario/unsimulated.ts'
 import { keys } from '../../scenario/settingKeys.ts'
+import { nativeSettingsOf } from './librdkafka.ts'
 import type { ReadFile, Remarks } from './remarks.ts'
 
 export type Source = {
@@ -36,20 +35,6 @@ export type Source = {
 
 /** In the order in which their values count. */
 const COMPONENTS = ['producer', 'consumer', 'topic', 'broker'] as const
-
-/** The values as the library reads them, by their main names. */
-function fromLibrdkafka({ component, entries, unresolved }: Section): Settings {
-  // The reader drops the text of an ID, but a static member still has one.
-  const own = entries
-    .filter(({ key }) => !unresolved?.includes(key))
-    .map(({ key, value, hidden }): [string, string] => {
-      const definition = component === 'producer' || component === 'consumer' ? definitionOf(key) : undefined
-      const isParsed = definition && ['integer', 'float', 'boolean'].includes(definition.type)
-      const text = hidden && key === INSTANCE_KEY ? 'id' : value
-      return [definition?.name ?? key, (isParsed && parseValue(definition, text)) || text]
-    })
-  return Object.fromEntries(own)
-}
 
 /** Undefined if both libraries could read the section. */
 export function clientShownBy({ context }: ConfigInput, section: Section): Client | undefined {
@@ -75,7 +60,9 @@ function sourcesIn({ name, input }: ReadFile, kafka: string, remarks: Remarks): 
     }
     const values = [...defaults, ...entries].filter(({ key }) => !unresolved.includes(key))
     const isNative = isForLibrdkafka(input.context, section)
-    const given = isNative ? fromLibrdkafka(section) : Object.fromEntries(values.map(({ key, value }) => [key, value]))
+    const given = isNative
+      ? nativeSettingsOf(section)
+      : Object.fromEntries(values.map(({ key, value }) => [key, value]))
     if (context.component.basis === 'guess' || context.component.basis === 'default')
       remarks.note(
         name,
