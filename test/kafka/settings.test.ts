@@ -9,7 +9,7 @@ import {
   settingKeysIn,
 } from '../../src/base/kafka/settings/form.ts'
 import { controllerSettings, otherClients, producerSettings } from '../../src/base/kafka/settings/recorded.ts'
-import { settingOf } from '../../src/base/kafka/settings/settings.ts'
+import { nativeSettingIn, settingOf } from '../../src/base/kafka/settings/settings.ts'
 import { settingText, settingTexts } from '../../src/base/kafka/settings/texts.ts'
 import { components } from '../../src/base/kafka/settings/types.ts'
 import { readGolden } from '../support/golden.ts'
@@ -130,7 +130,9 @@ describe('settings by release', () => {
     expect(settingKeysIn({ lab: 'client' })).not.toContain('delivery.timeout.ms')
     expect(settingKeysIn({ lab: 'client' })[0]).toBe('socket.connection.setup.timeout.ms')
     const clients = ['producer', 'consumer', 'admin'] as const
-    const ofClients = settingKeys.filter((key) => clients.some((client) => settingInAnyRelease(key, client)))
+    const ofClients = settingKeys.filter(
+      (key) => nativeSettingIn(key, 'producer') || clients.some((client) => settingInAnyRelease(key, client)),
+    )
     expect([...settingKeysIn({ lab: 'requests' })].sort()).toEqual(ofClients.sort())
   })
 

@@ -118,6 +118,12 @@ describe('request.timeout.ms', () => {
   })
 })
 
+test('a setting that only librdkafka has is open for a Java client, under its own name', () => {
+  const { scenario, said } = open({ config: { consumer: { 'api.version.request.timeout.ms': 5 } } })
+  expect(scenario.unsimulated).toEqual(['api.version.request.timeout.ms'])
+  expect(said).toContain('Only librdkafka has it.')
+})
+
 test('a value outside the range is refused, and with only `targets` it is moved into the range', () => {
   const config = { 'socket.connection.setup.timeout.ms': 500 }
   expect(own(config).said).toContain('librdkafka accepts only whole numbers from 1000')

@@ -2,8 +2,8 @@
 
 import { formatPreciseDuration } from '../../base/core/text/duration.ts'
 import { DNS_TTL_KEY } from '../../base/kafka/dnsCache.ts'
-import { QUEUE_RECORDS_KEY } from '../../base/kafka/librdkafka/translation.ts'
 import { settingKeys } from '../../base/kafka/settings/form.ts'
+import { QUEUE_RECORDS_KEY } from '../../base/kafka/settings/nativeKeys.ts'
 import type { Value } from '../../base/kafka/settings/types.ts'
 import { effectiveValueOf } from '../../base/kafka/settings/validation.ts'
 import { inputOf } from '../../base/scenario/inputs/inputs.ts'

@@ -5,8 +5,7 @@
 // session of 30 s, and the runs test both. `canBeWritten` then judges the lines by the rules of the configuration check.
 
 import { groupBy } from '../../base/core/groupBy.ts'
-import { mainNameOf, type NativeClient } from '../../base/kafka/librdkafka/definitions.ts'
-import { isInAllVersions } from '../../base/kafka/librdkafka/translation.ts'
+import { isInAllVersions, mainNameOf, type NativeClient } from '../../base/kafka/librdkafka/definitions.ts'
 import { verdictOf } from '../../base/kafka/librdkafka/verdict.ts'
 import { newestLibrdkafka } from '../../base/kafka/librdkafka/versions.ts'
 import { expressTakes, expressValues, platformTakes, streamsValues } from '../../base/kafka/platforms.ts'

@@ -61,3 +61,10 @@ export function definitionOf(name: string, version?: LibrdkafkaVersion): NativeD
 
 /** An unknown name stays as it is. */
 export const mainNameOf = (name: string): string => definitionOf(name)?.name ?? name
+
+/** Whether the client uses the name in each recorded version. A file seldom tells its version. */
+export const isInAllVersions = (client: NativeClient, name: string): boolean =>
+  librdkafkaVersions.every((version) => {
+    const definition = definitionOf(name, version)
+    return definition !== undefined && (definition.client ?? client) === client
+  })

@@ -2,7 +2,7 @@
 
 import { formatMillis, formatSecondsOrMillis } from '../../core/text/duration.ts'
 import { formatCount, withArticle } from '../../core/text/grammar.ts'
-import { usesLibrdkafka } from '../../kafka/clients.ts'
+import { clientNameOf, usesLibrdkafka } from '../../kafka/clients.ts'
 import { hasSysctl } from '../../kafka/kernel/edit.ts'
 import { kernelName, type LinuxKernel } from '../../kafka/kernel/releases.ts'
 import { sysctlNames, sysctls, sysctlsOf } from '../../kafka/kernel/sysctls.ts'
@@ -105,6 +105,7 @@ function settingParts(scenario: Scenario, index: number): NameParts {
   return {
     ...Object.fromEntries(durations),
     client: usesLibrdkafka(variant, 'producer') ? 'librdkafka' : 'Java',
+    javaRelease: !usesLibrdkafka(variant, 'producer') && clientNameOf(variant, 'producer'),
     anyAcks: acks && `acks=${acks === '-1' ? 'all' : acks}`,
     ...Object.fromEntries(settingKeys.map((key) => [key, assignment(key)])),
     noRetries: retries === '0' ? 'no retries' : say('retries', 'retries='),

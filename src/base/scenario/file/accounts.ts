@@ -2,7 +2,13 @@
 // or a check, and the values in a log all go through `accountFor`.
 
 import { javaEquivalents, javaValueOf, keysWithOtherMeaning } from '../../kafka/librdkafka/javaEquivalents.ts'
-import { CLUSTER_MIN_ISR_KEY, consumerKey, OWN_SESSION_KEY, withoutPrefix } from '../../kafka/settings/consumerKeys.ts'
+import {
+  CLUSTER_MIN_ISR_KEY,
+  consumerKey,
+  OWN_SESSION_KEY,
+  prefixedIds,
+  withoutPrefix,
+} from '../../kafka/settings/consumerKeys.ts'
 import {
   ageLimitOf,
   effectOfSetting,
@@ -122,8 +128,9 @@ function accountOf<Given extends GivenSetting>(given: Given, { component, kafka 
   // The producer of Kafka 0.8.1 shares some names with librdkafka.
   const java = isNative || !settingInAnyRelease(given.key, component) ? javaEquivalents.get(given.key) : undefined
   const value = isNative || java ? javaValueOf(given.key, given.value) : given.value
+  const name = java ?? given.key
   const key =
-    component === 'cluster' && roles.includes('consumer') ? consumerKey(java ?? given.key) : (java ?? given.key)
+    component === 'cluster' && roles.includes('consumer') && prefixedIds.includes(name) ? consumerKey(name) : name
   const owners = settingKeys.includes(key) && !isIgnoredIn(component, key) ? ownersOf(component, key) : undefined
   const account = (fate: Fate): Account<Given> => ({ given, fate, key, value })
   if (isNative && keysWithOtherMeaning.includes(given.key)) return account('no effect')

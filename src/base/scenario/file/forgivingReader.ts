@@ -304,7 +304,10 @@ export class ForgivingReader extends Reader {
       const value = asSimulatedChoice(key, written, native?.client)
       if (typeof value !== 'string') return [[key, value]]
       // A parked setting can belong to another component.
-      const row = native ?? [component, ...components].map((each) => settingInAnyRelease(key, each)).find(Boolean)
+      const row =
+        native ??
+        [component, ...components].map((each) => settingInAnyRelease(key, each)).find(Boolean) ??
+        nativeSettingIn(key, 'cluster')
       if (row === undefined) return [[key, value]]
       if (row.words) return [[key, asOneOf(value, row.words)]]
       const at = this.settingPath(path, component, key)

@@ -44,7 +44,7 @@ export function variantsSchema(lab: Lab, texts: AllSwitchTexts): Schema {
       default: DEFAULT_FILE_RELEASE,
     }),
     clients: described(
-      'The client libraries. The default is "targets", or else the Java client of the release.',
+      'The library of the "producer" and of the "consumers": "java" or "librdkafka". The default is that of "targets", or else Java.',
       objectSchema(Object.fromEntries(clientRoles.map((role) => [role, { enum: clients }]))),
     ),
     config: configSchema(lab),
