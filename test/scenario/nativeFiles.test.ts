@@ -3,6 +3,7 @@
 import { describe, expect, test } from 'vitest'
 import { ACK_TIMEOUT_KEY } from '../../src/base/kafka/settings/nativeKeys.ts'
 import { fromValue, toFile } from '../../src/base/scenario/file.ts'
+import { inputOf } from '../../src/base/scenario/inputs/inputs.ts'
 import { readWas } from '../../src/base/scenario/link/was.ts'
 import { describeProblem, Reader } from '../../src/base/scenario/parse/reader.ts'
 import type { Scenario } from '../../src/base/scenario/scenario.ts'
@@ -122,6 +123,12 @@ test('a setting that only librdkafka has is open for a Java client, under its ow
   const { scenario, said } = open({ config: { consumer: { 'api.version.request.timeout.ms': 5 } } })
   expect(scenario.unsimulated).toEqual(['api.version.request.timeout.ms'])
   expect(said).toContain('Only librdkafka has it.')
+})
+
+test('in Connections, only librdkafka has a delivery timeout', () => {
+  const { scenario } = open({}, { lab: 'client', world: {}, variants: [{}, { client: 'librdkafka' }] })
+  const input = inputOf(scenario, 'delivery.timeout.ms')
+  expect([0, 1].map((variant) => input?.get(scenario, variant))).toEqual([undefined, 300_000])
 })
 
 test('a value outside the range is refused, and with only `targets` it is moved into the range', () => {

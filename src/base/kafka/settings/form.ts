@@ -1,6 +1,7 @@
 // The declared settings, and which releases have them.
 
 import { assert } from '../../core/assert.ts'
+import { type ClientChoice, usesLibrdkafka } from '../clients.ts'
 import { withoutPrefix } from './consumerKeys.ts'
 import { brokerSettings } from './declared/broker.ts'
 import { callSettings } from './declared/call.ts'
@@ -48,9 +49,19 @@ export const groupSettingsIn = ({ cluster = {} }: Config): { [key: string]: Valu
     ),
   )
 
-/** The keys of the settings that a lab simulates. */
-export const settingKeysIn = ({ lab }: { readonly lab: string }): readonly string[] =>
-  settingKeys.filter((key) => lab in declared[key].labs)
+/** The ids of the settings that a lab simulates, for the clients of these variants. */
+export function settingKeysIn({
+  lab,
+  variants = [],
+}: {
+  readonly lab: string
+  readonly variants?: readonly ClientChoice[]
+}): readonly string[] {
+  const hasLibrdkafka = variants.some((each) => usesLibrdkafka(each, 'producer'))
+  return settingKeys.filter(
+    (key) => lab in declared[key].labs || (hasLibrdkafka && declared[key].librdkafkaLabs?.includes(lab)),
+  )
+}
 
 /**
  * Setting these explicitly has an effect, even with the default value. Other settings follow them (X1), or Kafka

@@ -1,6 +1,7 @@
 // The inputs for Kafka settings.
 
 import { unitOfSetting } from '../../core/text/typedNumber.ts'
+import { usesLibrdkafka } from '../../kafka/clients.ts'
 import { librdkafkaLabels } from '../../kafka/settings/declared/librdkafka.ts'
 import { declaredSetting } from '../../kafka/settings/form.ts'
 import { keyUnderProtocol } from '../../kafka/settings/groupProtocol.ts'
@@ -38,8 +39,15 @@ export function settingInput(
 ): Input {
   const component = componentOf(scenario.world.workload)
   const { unit, slider, ...declared } = declaredSetting(key)
+  const hasLibrdkafka = scenario.variants.some((each) => usesLibrdkafka(each, 'producer'))
   const rowIn = ({ variants }: Scenario, variant: number): SettingRow | undefined => {
     const { config } = variants[variant]
+    if (
+      declared.librdkafkaLabs?.includes(scenario.lab) &&
+      hasLibrdkafka &&
+      !usesLibrdkafka(variants[variant], 'producer')
+    )
+      return undefined
     const own = settingOf(variants[variant], keyUnderProtocol(key, config.group ?? config.cluster), component)
     return own ?? (counterpart ? settingOf(variants[variant], counterpart, component) : undefined)
   }

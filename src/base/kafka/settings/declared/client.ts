@@ -108,6 +108,8 @@ export const clientSettings: DeclaredSettings = {
   'delivery.timeout.ms': {
     label: 'Delivery timeout',
     labs: { requests: 'main', failover: 'main' },
+    // It also ends the wait for metadata there.
+    librdkafkaLabs: ['client'],
     unit: 'ms',
     slider: [100, 5 * MINUTE],
   },

@@ -8,6 +8,8 @@ export type Setting = {
   readonly label: string
   /** The labs that simulate it. In the settings table, an advanced setting is collapsed until it is set. */
   readonly labs: { readonly [lab: string]: 'main' | 'advanced' }
+  /** Further labs that simulate it, but only for a librdkafka producer. */
+  readonly librdkafkaLabs?: readonly string[]
   /** In a cluster, it has an effect only with consumers. */
   readonly isOfGroup?: true
   /** The configurations in which it has an effect, the usual one first. Absent for a setting of a client. */
