@@ -1,6 +1,8 @@
 // The inputs in which the variants of a scenario differ.
 
 import { formatMillis } from '../../base/core/text/duration.ts'
+import { capitalize } from '../../base/core/text/grammar.ts'
+import { clientNameOf, usesLibrdkafka } from '../../base/kafka/clients.ts'
 import { DNS_TTL_KEY } from '../../base/kafka/dnsCache.ts'
 import { changedSysctls, hasSysctl } from '../../base/kafka/kernel/edit.ts'
 import { kernelSummary } from '../../base/kafka/kernel/summary.ts'
@@ -9,6 +11,7 @@ import type { Kernel } from '../../base/kafka/kernel/types.ts'
 import { releaseName } from '../../base/kafka/releases.ts'
 import { settingKeys, settingKeysIn } from '../../base/kafka/settings/form.ts'
 import { PROTOCOL_KEY } from '../../base/kafka/settings/groupProtocol.ts'
+import { documentedKeyOf } from '../../base/kafka/settings/nativeKeys.ts'
 import { formerNames } from '../../base/kafka/settings/settings.ts'
 import { effectiveValueOf } from '../../base/kafka/settings/validation.ts'
 import { describeFault } from '../../base/scenario/faultTexts.ts'
@@ -18,6 +21,7 @@ import { componentOf } from '../../base/scenario/labs.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import { changedSwitches, switchNamed, switchValue } from '../../base/scenario/switches.ts'
 import { formatSwitchValue } from '../../base/scenario/switchLabels.ts'
+import { clientRolesOf } from '../../base/scenario/variantClients.ts'
 import { dnsTtlOf, seedOf, worldOf } from '../../base/scenario/variantWorld.ts'
 import type { LabModel } from '../results/labModel.ts'
 import type { Run } from '../results/run.ts'
@@ -41,10 +45,16 @@ export const MISSING = 'not available'
 export function differencesOf({ scenario, model }: Pick<Run, 'scenario' | 'model'>): InputDifference[] {
   const { variants } = scenario
   const release = { label: 'Release', values: variants.map(({ kafka }) => releaseName(kafka)) }
-  const rows = [release, ...settingRows(scenario, model), ...switchRows(scenario)]
+  const rows = [release, ...clientRows(scenario), ...settingRows(scenario, model), ...switchRows(scenario)]
   if (variants.length === 1) return rows
   return [...rows, ...worldRows(scenario)].filter(({ values }) => new Set(values).size > 1)
 }
+
+/** Empty if all clients are Java's. */
+const clientRows = (scenario: Scenario): InputDifference[] =>
+  clientRolesOf(scenario)
+    .filter((role) => scenario.variants.some((variant) => usesLibrdkafka(variant, role)))
+    .map((role) => ({ label: capitalize(role), values: scenario.variants.map((each) => clientNameOf(each, role)) }))
 
 /** Without a choice of group protocol, a release uses the classic one. */
 const impliedValue = (key: string): string => (key === PROTOCOL_KEY ? 'classic' : MISSING)
@@ -64,7 +74,8 @@ function settingRows(scenario: Scenario, model: LabModel): InputDifference[] {
     const values = settings.map((setting, index) => marks[index]?.label ?? setting?.value ?? impliedValue(key))
     const isListed =
       variants.length === 1
-        ? effectiveValueOf(variants[0], label, componentOf(world.workload))?.changed
+        ? [key, label].map((id) => effectiveValueOf(variants[0], id, componentOf(world.workload))).find(Boolean)
+            ?.changed
         : new Set(values.map((value) => canonicalValue(key, value))).size > 1
     if (!isListed || settings.every((setting, index) => !setting || marks[index])) return []
     return [{ label, isKey: true, values }]
@@ -145,7 +156,13 @@ export function sharedValuesOf(scenario: Scenario): string[] {
     const isListed = describedInputs.includes(input.id) || (isAlone && settingKeys.includes(input.id))
     const [value = ''] = values
     const isKey = input.keyIn !== undefined
-    return isListed || values.size > 1 ? [] : `${input.id}=${isKey ? value : formatInputValue(input, value)}`
+    if (isListed || values.size > 1) return []
+    if (!isKey) return `${input.id}=${formatInputValue(input, value)}`
+    const written = variants.map((variant, n) => {
+      const key = variant.clients && input.keyIn?.(scenario, n)
+      return key ? `${documentedKeyOf(key)}=${input.writtenIn?.(scenario, n, value) ?? value}` : `${input.id}=${value}`
+    })
+    return [...new Set(written)]
   })
   const switches = (isAlone ? [] : changedSwitches(variants[0]))
     .filter((name) => variants.every((variant) => switchValue(variant, name) === switchValue(variants[0], name)))

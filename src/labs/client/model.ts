@@ -6,6 +6,7 @@ import type { Wait } from '../../analysis/results/waits/wait.ts'
 import { partsWithin } from '../../analysis/results/waits/wait.ts'
 import { buildLanes } from '../../base/core/lanes/laneBuilder.ts'
 import { ruleOf, timeOfRow } from '../../base/core/trace/trace.ts'
+import { usesLibrdkafka } from '../../base/kafka/clients.ts'
 import { switchValue } from '../../base/scenario/switches.ts'
 import { compileConnections } from '../../models/client/compile/compile.ts'
 import type { ClientInput } from '../../models/client/compile/world.ts'
@@ -93,7 +94,7 @@ export const model: LabModel = {
     const waits: Wait[] = [withRespondingNode(trace, { measure: goal === 'metadata' ? goal : 'leader', parts })]
     if (goal !== 'metadata')
       return [...waits, withRespondingNode(trace, { measure: 'connected', parts: [...parts, ...retryParts] })]
-    if (!send) return waits
+    if (!send || (usesLibrdkafka(trace, 'producer') && send.state !== 'failed')) return waits
     const to = send.state === 'blocked' ? trace.until : timeOfRow(trace, send.row)
     const deadline =
       send.state === 'failed' ? failingLimitOf(trace, clientTimers(scenario, variant), send.row) : undefined

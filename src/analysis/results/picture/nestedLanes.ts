@@ -10,6 +10,8 @@ import { inOutlineOrder } from '../../../base/core/timerOutline.ts'
 import { periodKnownAt, type Timer, type TimerPeriod } from '../../../base/core/timers.ts'
 import { withoutPrefix } from '../../../base/kafka/settings/consumerKeys.ts'
 import { settingKeysIn } from '../../../base/kafka/settings/form.ts'
+import { documentedKeyOf } from '../../../base/kafka/settings/nativeKeys.ts'
+import { keyFor } from '../../../base/kafka/vocabulary.ts'
 import { inputOf } from '../../../base/scenario/inputs/inputs.ts'
 import { raisedValueOf } from '../../../base/scenario/inputs/raisedValue.ts'
 import { settingInput } from '../../../base/scenario/inputs/settings.ts'
@@ -79,10 +81,13 @@ export function nestedLanesOf(
 /** The key that a user sets for a timer, and the timer's length in ms if that is the value of the key. */
 function settingOf({ scenario }: Run, variant: number, timer: Timer): { key?: string | undefined; value?: number } {
   const { input: id, otherKeys, owner, formula, absence } = timer
-  if (id === undefined || absence) return { key: id ? withoutPrefix(id) : otherKeys?.[0] }
+  if (id === undefined || absence) {
+    const name = id ?? otherKeys?.[0]
+    return { key: name && keyFor(scenario.variants[variant], name) }
+  }
   const input = settingKeysIn(scenario).includes(id) ? settingInput(scenario, id) : inputOf(scenario, id)
   const value = input && (raisedValueOf(scenario, variant, input)?.value ?? input.get(scenario, variant))
-  const key = withoutPrefix(input?.keyIn?.(scenario, variant) ?? id)
+  const key = documentedKeyOf(withoutPrefix(input?.keyIn?.(scenario, variant) ?? id))
   return typeof value === 'number' && owner === 'setting' && !formula ? { key, value } : { key }
 }
 

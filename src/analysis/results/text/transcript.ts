@@ -15,6 +15,7 @@ import {
   wrapIndented,
 } from '../../../base/core/text/terminal.ts'
 import { subjectAt, type Trace, timeOfRow } from '../../../base/core/trace/trace.ts'
+import { LIBRDKAFKA_NAME, usesLibrdkafka } from '../../../base/kafka/clients.ts'
 import { describeKernel } from '../../../base/kafka/kernel/text.ts'
 import { releaseName } from '../../../base/kafka/releases.ts'
 import type { Value } from '../../../base/kafka/settings/types.ts'
@@ -25,6 +26,7 @@ import { shownTitle } from '../../../base/scenario/findPreset.ts'
 import { labOf } from '../../../base/scenario/labs.ts'
 import { encode } from '../../../base/scenario/link/link.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
+import { clientRolesOf } from '../../../base/scenario/variantClients.ts'
 import { worldOf } from '../../../base/scenario/variantWorld.ts'
 import { inCase } from '../analysis.ts'
 import { answerOf } from '../headline/answer.ts'
@@ -67,9 +69,13 @@ export function* transcriptLines(run: Run, { events, screen, referral }: Transcr
   const section = (title: string, lines: readonly string[]): Iterable<string> =>
     terminated(lines.length > 0 ? ['', styled(`== ${withoutControls(title)}`, 'bold', screen), ...lines] : [])
   const variants = traces.map((_, index) => describeVariant(scenario, index))
+  // If only a client is simulated, the release decides nothing for librdkafka.
+  const withRelease = scenario.variants.filter(
+    (each) => clientRolesOf(scenario).length > 1 || !usesLibrdkafka(each, 'producer'),
+  )
   const setup = [
     ...describeScenario(run),
-    ...new Set(scenario.variants.flatMap(({ kafka }) => describeReleaseBasis(labOf(scenario), kafka) || [])),
+    ...new Set(withRelease.flatMap(({ kafka }) => describeReleaseBasis(labOf(scenario), kafka) || [])),
     ...(events ? [] : [...faultLines(run), ...variants.map((text, index) => `Variant ${letterOf(index)}: ${text}`)]),
   ]
   const measure = `Compared on: ${labOf(scenario).measures[measureOf(run)].label}`
@@ -135,7 +141,10 @@ function describeVariant(scenario: Scenario, index: number): string {
   if (world.kernel !== scenario.world.kernel) own.push(describeKernel(world.kernel))
   for (const [fault, on] of variant.world?.faults ?? [])
     own.push(`${on ? 'with' : 'without'} fault ${fault + 1} (${faultName(scenario, fault)})`)
-  const differs = [...settings, ...own].join(', ')
+  const clients = clientRolesOf(scenario).flatMap((role) =>
+    usesLibrdkafka(variant, role) ? `${role} ${LIBRDKAFKA_NAME}` : [],
+  )
+  const differs = [...clients, ...settings, ...own].join(', ')
   const name = variantName(scenario, index)
   return `${name}${name.split(/, | with /).includes(release) ? '' : ` (${release})`}${differs ? `: ${differs}` : ''}`
 }

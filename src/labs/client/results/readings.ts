@@ -21,23 +21,6 @@ const NOT_CONNECTED = 'the client has no connection to its leader'
 /** KafkaProducer.doSend catches each ApiException, such as a TimeoutException, and passes it to the future and the callback. */
 export const RETURNS_FAILED_FUTURE = 'returns a failed future after #'
 
-const ofCall = {
-  subject: 'send()',
-  never: 'never returns',
-  continued: { predicate: 'succeeds after #', figure: 'send() succeeded' },
-  failed: { predicate: RETURNS_FAILED_FUTURE, figure: 'record failed after #' },
-  blocked: { predicate: 'blocks for #', figure: 'send() is still blocked' },
-}
-
-/** The call of librdkafka returns at once, and its record waits for the metadata. */
-const ofRecord: typeof ofCall = {
-  subject: 'the record',
-  never: 'never gets metadata',
-  continued: { predicate: 'has metadata after #', figure: 'record has metadata' },
-  failed: { predicate: 'fails after #', figure: 'record failed after #' },
-  blocked: { predicate: 'waits in the queue for #', figure: 'record still waits' },
-}
-
 const leaderWords: { readonly [goal: string]: readonly [reached: string, missed: string] } = {
   connect: ['has a lasting connection to its leader after #', 'has no connection to its leader for #'],
   detect: ['detects the failed connection after #', ''],
@@ -52,7 +35,6 @@ export function readingsOf(trace: Trace, host: Host | undefined): Readings<typeo
   const all = connectionAttemptsIn(trace, row < 0 ? trace.rows : row + 1)
   const failed = all.filter(({ end, readyAt }) => end !== 'open' && readyAt === undefined)
   const send = sendOutcomeOf(trace)
-  const waiter = usesLibrdkafka(trace, 'producer') ? ofRecord : ofCall
   const id = producerIdOutcomeOf(trace, at)
   const timeOf = (owner: string): number =>
     failed.reduce((sum, each) => sum + (ruleOf(trace, each.endRow).owner === owner ? each.endAt - each.at : 0), 0)
@@ -82,17 +64,26 @@ export function readingsOf(trace: Trace, host: Host | undefined): Readings<typeo
             ...wait,
             ...(isPartial && { isPartial, severity: 'ordinary', figure: 'first failure after #' }),
           },
-    blocked: send && {
-      value: send.waited,
-      atLeast: send.state === 'blocked',
-      fails: send.state === 'failed',
-      ...(send.state === 'failed' && waiter === ofCall && { isInFuture: true }),
-      row: send.row,
-      severity: send.state === 'continued' ? (failed.length > 0 ? 'problem' : 'ordinary') : 'failure',
-      subject: waiter.subject,
-      never: waiter.never,
-      ...waiter[send.state],
-    },
+    blocked: usesLibrdkafka(trace, 'producer')
+      ? queuedRecordReading(send)
+      : send && {
+          value: send.waited,
+          atLeast: send.state === 'blocked',
+          fails: send.state === 'failed',
+          ...(send.state === 'failed' && { isInFuture: true }),
+          row: send.row,
+          severity: send.state === 'continued' ? (failed.length > 0 ? 'problem' : 'ordinary') : 'failure',
+          subject: 'send()',
+          never: 'never returns',
+          predicate: { continued: 'succeeds after #', failed: RETURNS_FAILED_FUTURE, blocked: 'blocks for #' }[
+            send.state
+          ],
+          figure: {
+            continued: 'send() succeeded',
+            failed: 'record failed after #',
+            blocked: 'send() is still blocked',
+          }[send.state],
+        },
     producerId: id && {
       value: id.at ?? trace.until,
       atLeast: id.at === undefined,
@@ -128,6 +119,20 @@ export function readingsOf(trace: Trace, host: Host | undefined): Readings<typeo
     connected,
   }
 }
+
+/** produce() never blocks, and its record waits for the metadata instead. Only a record that fails adds to that wait. */
+const queuedRecordReading = (record: ReturnType<typeof sendOutcomeOf>): Reading | undefined =>
+  record?.state === 'failed'
+    ? {
+        value: record.waited,
+        fails: true,
+        row: record.row,
+        severity: 'failure',
+        subject: 'the record',
+        predicate: 'fails in the queue after #',
+        figure: 'record failed after #',
+      }
+    : undefined
 
 /**
  * The measure `leader` ends at `leaderRow`, which can be the first failed attempt. This one goes on until an attempt

@@ -6,12 +6,14 @@ import {
   hasKind,
   kindOf,
   restFieldsOf,
+  ruleOf,
   subjectOf,
   type Trace,
   timeOfRow,
   wordAt,
 } from '../../../base/core/trace/trace.ts'
 import { CONNECT, CONNECTED, RECEIVE, SEND, STATE } from '../../../models/client/trace/events.ts'
+import { isRequestTimeout } from '../../../models/client/trace/timeoutRules.ts'
 
 export type ProducerWait = {
   readonly broker: number
@@ -69,10 +71,15 @@ export const hasResponse = (trace: Trace, { endRow }: ProducerWait): boolean =>
   hasKind(trace, endRow, RECEIVE) || hasKind(trace, endRow, CONNECTED)
 
 /** The timer that limits a wait. */
-export function timerOf(trace: Trace, { startRow }: ProducerWait): { key: string; armedAt: number; deadline: number } {
+export function timerOf(
+  trace: Trace,
+  { startRow, endRow }: ProducerWait,
+): { key: string; armedAt: number; deadline: number } {
   const armedAt = timeOfRow(trace, startRow)
+  // librdkafka has other limits for ApiVersions, and for a request whose oldest record expires.
+  const limit = ruleOf(trace, endRow >= 0 && isRequestTimeout(ruleOf(trace, endRow)) ? endRow : startRow)
   return kindOf(trace, startRow) === SEND
-    ? { key: 'request.timeout.ms', armedAt, deadline: fieldOf(trace, startRow, 'expiresAt') }
+    ? { key: limit.setting ?? 'request.timeout.ms', armedAt, deadline: fieldOf(trace, startRow, 'expiresAt') }
     : {
         key: 'socket.connection.setup.timeout.ms',
         armedAt,

@@ -180,9 +180,15 @@ function describeMetadataEvent(sentence: LabEvents['sentence'], trace: Trace, ro
 /** Explains that an update was due because the metadata had reached its maximum age. */
 export function describeExpiredMetadata(trace: Trace, row: number): CauseText {
   const age = formatSecondsOrMillis(fieldOf(trace, row, 'retryAt') - timeOfRow(trace, row))
+  if (usesLibrdkafka(trace, 'producer'))
+    return explained(
+      `The client receives metadata ${age} before its next periodic update.`,
+      code(keyFor(trace, 'metadata.max.age.ms')),
+      ' sets that interval.',
+    )
   return explained(
     `The client receives metadata that expires after ${age}.`,
-    code(keyFor(trace, 'metadata.max.age.ms')),
+    code('metadata.max.age.ms'),
     ' sets this age.',
   )
 }

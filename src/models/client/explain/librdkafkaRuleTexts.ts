@@ -18,6 +18,12 @@ const THREAD = 'broker_thread_main'
 
 export const librdkafkaRuleTexts: OwnRuleTexts = {
   // Connections and requests.
+  'wait-nothing': inLibrdkafka(THREAD, 'It then continues with its pending work.'),
+  'wait-call': { source: 'the scenario', description: 'The application then makes its next call.' },
+  'wait-caller': { source: 'the scenario', description: 'The application waits.' },
+  'wait-reconnect': inLibrdkafka(THREAD, 'A broker that it needs is in reconnect backoff.'),
+  'wait-setup-timeout': inLibrdkafka(THREAD, 'A connection attempt then reaches its setup timeout.'),
+  'nothing-ends': inLibrdkafka(THREAD, 'No timeout ends this wait.'),
   'handshake-stalls': inLibrdkafka('transport_io_event'),
   'connect-caller': inLibrdkafka(THREAD, 'The client needs this broker, and its reconnect backoff is over.'),
   'setup-timed-out': inLibrdkafka(THREAD, 'The client ends an attempt that is not ready within its setup timeout.'),
@@ -42,8 +48,12 @@ export const librdkafkaRuleTexts: OwnRuleTexts = {
   'answer-handled': inLibrdkafka('req_response', 'The client reads the response.'),
   cancelled: inLibrdkafka('broker_fail'),
   // Metadata.
+  'wait-metadata-age': inLibrdkafka('metadata_refresh_cb', 'The next periodic metadata update is then due.'),
+  'send-goes-on': inLibrdkafka('msg_partitioner', 'The metadata is available, so the record can be sent.'),
+  'update-failed': inLibrdkafka('handle_Metadata', 'The metadata request has failed.'),
+  'rebootstrap-triggered': inLibrdkafka('rebootstrap_tmr_cb'),
   'metadata-sent': inLibrdkafka('MetadataRequest'),
-  'update-requested': inLibrdkafka('metadata_refresh_topics'),
+  'update-requested': inLibrdkafka('metadata_refresh_topics', 'It does not know a leader that it needs.'),
   'update-arrived': inLibrdkafka('parse_Metadata'),
   'topic-unknown': inLibrdkafka('topic_set_notexists'),
   'leader-unknown': inLibrdkafka('topic_scan_all', 'The client asks for metadata while a leader is unknown.'),

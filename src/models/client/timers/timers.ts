@@ -10,6 +10,7 @@ import { effectiveSettings } from '../../../base/kafka/settings/effective.ts'
 import { API_VERSION_TIMEOUT_KEY } from '../../../base/kafka/settings/nativeKeys.ts'
 import { DRAFT_KEY } from '../../../base/kafka/settings/settings.ts'
 import type { Component } from '../../../base/kafka/settings/types.ts'
+import { inputOf } from '../../../base/scenario/inputs/inputs.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { variantOf, worldOf } from '../../../base/scenario/variantWorld.ts'
 import { clientBehaviorOf } from '../behavior/resolveConnections.ts'
@@ -22,6 +23,7 @@ type Declared = Omit<DeclaredTimer, 'id'>
 const NOT_IN_RELEASE = 'not in this release'
 const NOT_IN_CLIENT = 'not in this client'
 const REQUEST = 'request.timeout.ms'
+const DELIVERY = 'delivery.timeout.ms'
 const RECONNECT = 'reconnect.backoff.ms'
 const SETUP = 'socket.connection.setup.timeout.ms'
 
@@ -136,7 +138,7 @@ function declaredTimers(scenario: Scenario, variant: number, component: Componen
   const hasOwnTimeout =
     'known' in workload && workload.timeout !== undefined && (component === 'admin' || api !== REQUEST)
   // Before 2.1, a batch expires only in the accumulator, and neither while it lingers nor during a request (KIP-91).
-  const whole = component === 'producer' ? expiry === 'delivery.timeout.ms' && 'delivery' : api !== REQUEST && 'api'
+  const whole = component === 'producer' ? expiry === DELIVERY && 'delivery' : api !== REQUEST && 'api'
   const bounded = whole ? { within: whole } : {}
   const retries = component === 'producer' ? Number(value('retries')) : Number.NaN
   const retriesText = retries >= UNLIMITED_RETRIES ? 'unlimited retries' : formatCount(retries, 'retry', 'retries')
@@ -159,8 +161,11 @@ function declaredTimers(scenario: Scenario, variant: number, component: Componen
     arp: ofKernel('ARP timeout', 'mcast_solicit', false),
     request: { ...setting('Request timeout', REQUEST, hasRequest), ...bounded },
     delivery: {
-      ...setting(expiry === REQUEST ? 'Batch expiry' : 'Delivery timeout', expiry ?? 'delivery.timeout.ms', !!expiry),
+      ...setting(expiry === REQUEST ? 'Batch expiry' : 'Delivery timeout', expiry ?? DELIVERY, !!expiry),
       rules: ['batch-expired-unsent'],
+      // In Connections, only a record of librdkafka waits under it.
+      ...(scenario.lab === 'client' && !isLibrdkafka && { absence: 'not before send() returns' }),
+      ...(scenario.lab === 'client' && !inputOf(scenario, DELIVERY) && { input: undefined, otherKeys: [DELIVERY] }),
     },
     'max-block': isLibrdkafka
       ? { name: 'Call of produce()', runBy: 'application', owner: 'setting', absence: 'never blocks' }

@@ -81,7 +81,7 @@ export function describeRecordEnd(scenario: Scenario, trace: Trace, variant: num
       return { suspects: [limit], text: ['the records that wait reach ', value(limit)] }
     }
     case rules[producerRule.TOPIC_UNKNOWN]:
-      return { suspects: [], text: ['the topic does not exist'] }
+      return { suspects: [], text: ['the client fails its records after 30 s without the topic in its metadata'] }
     case rules[producerRule.BATCH_TOO_LARGE]:
       return { suspects: ['batch.size', key], text: [value('batch.size'), ' is larger than ', value(key)] }
     case rules[producerRule.RECORD_TOO_LARGE]:
