@@ -18,6 +18,10 @@ const firstLink = (query: string, lab?: string): string | undefined => {
 // biome-ignore format: a case is one line.
 test.each([
   ['frozen', 'broker down'],
+  ['librdkafka', 'Python'],
+  ['librdkafka', 'Go'],
+  ['librdkafka', '.NET'],
+  ['librdkafka', 'confluent'],
   ['no-response', 'my producer hangs'],
   ['slow-poll', 'slow consumer'],
   ['broker-roll', 'rolling restart'],

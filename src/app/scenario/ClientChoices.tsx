@@ -10,7 +10,7 @@ import type { Scenario } from '../../base/scenario/scenario.ts'
 import { clientRolesOf } from '../../base/scenario/variantClients.ts'
 import { applyChange, edit } from '../state/edits.ts'
 import { useAppState } from '../state/state.ts'
-import { keptVariantIn } from '../state/view/compared.ts'
+import { keepInPicture, keptVariantIn } from '../state/view/compared.ts'
 import { LIBRDKAFKA_USERS } from './ClientPickers.tsx'
 
 const shortNames: { readonly [client in Client]: string } = { java: 'Java', librdkafka: 'librdkafka' }
@@ -24,7 +24,7 @@ function withComparedClient(scenario: Scenario, original: number, client: Client
   )
   const [{ name }, word] = [changed.variants[added], shortNames[client]]
   if (name !== scenario.variants[original].name) return changed
-  const longer = `${name} with ${word}`
+  const longer = `${word}, ${name}`
   return setVariantName(changed, added, longer.length <= limits.nameLength ? longer : word)
 }
 
@@ -43,6 +43,7 @@ export function ClientChoices({ close }: { readonly close: () => void }) {
   ]
   const compare = (): void => {
     close()
+    keepInPicture(original)
     edit(() => compared)
   }
   return (

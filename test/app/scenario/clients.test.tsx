@@ -10,6 +10,7 @@ import CompareChoices from '../../../src/app/scenario/CompareChoices.tsx'
 import { drawerInputsOf } from '../../../src/app/scenario/drawer/groups.ts'
 import { withPastedSettings } from '../../../src/app/scenario/drawer/pastedSettings.ts'
 import { findInputs } from '../../../src/app/scenario/drawer/search.ts'
+import Behavior from '../../../src/app/scenario/form/Behavior.tsx'
 import { subtitleOf } from '../../../src/app/scenario/inputs/InputSlider.tsx'
 import VariantMenuFields from '../../../src/app/scenario/VariantFields.tsx'
 import { applyChange } from '../../../src/app/state/edits.ts'
@@ -86,6 +87,26 @@ describe('the drawer', () => {
       'socket.timeout.ms',
       'request.timeout.ms and socket.timeout.ms',
     ])
+  })
+
+  test('gives a pasted key the meaning that it has in each client', () => {
+    const { scenario, applied } = withPastedSettings(mixed, 'request.timeout.ms=8000\nlinger.ms=20')
+    expect(scenario.variants.map(({ config }) => config.cluster)).toMatchObject([
+      { 'request.timeout.ms': 8000, 'linger.ms': 20 },
+      { 'topic.request.timeout.ms': 8000, 'linger.ms': 20 },
+    ])
+    expect(applied.map(({ label }) => label).sort()).toEqual([
+      'Acknowledgment timeout',
+      'Linger time',
+      'Request timeout',
+    ])
+  })
+
+  test('offers no switch of the Java client for librdkafka', async () => {
+    openLab(mixed)
+    await act(async () => render(<Behavior first={0} onClose={() => undefined} />))
+    const counts = [1, 2].map((n) => screen.getAllByLabelText(new RegExp(`, variant ${n}$`)).length)
+    expect(screen.getAllByText('not in librdkafka')).toHaveLength(counts[0] - counts[1])
   })
 
   test('says which client lacks a setting', () => {

@@ -15,6 +15,7 @@ import {
   switchValue,
 } from '../../../base/scenario/switches.ts'
 import { formatSwitchValue } from '../../../base/scenario/switchLabels.ts'
+import { isSwitchOfOtherClient } from '../../../base/scenario/variantClients.ts'
 import { DottedName } from '../../controls/RichTextView.tsx'
 import { useScreenSize } from '../../frame/screenSize.ts'
 import { allSwitchTexts } from '../../modeled/labTexts.ts'
@@ -91,7 +92,11 @@ export default function Behavior({ first, onClose }: Props) {
           </tbody>
         ))}
       </table>
-      {rows.length === 0 && <p className="quiet">All variants have the same behavior.</p>}
+      {rows.length === 0 && (
+        <p className="quiet">
+          {all.length > 0 ? 'All variants have the same behavior.' : 'The behavior of librdkafka has no switches.'}
+        </p>
+      )}
     </FormDialog>
   )
 }
@@ -100,7 +105,7 @@ export default function Behavior({ first, onClose }: Props) {
 function relevantSwitches(lab: string, variants: readonly Variant[]): readonly SwitchName[] {
   const { switches } = labOf({ lab })
   const changed = variants.flatMap(changedSwitches)
-  const all = new Set(variants.flatMap(({ kafka }) => switchesOf({ lab }, kafka)))
+  const all = new Set(variants.flatMap((variant) => switchesOf({ lab }, variant)))
   return [...all].filter((name) => !switches[name].isUnused || changed.includes(name))
 }
 
@@ -141,7 +146,7 @@ function Line({ name, columns }: LineProps) {
 /** Whether a switch differs between variants or is overridden in any of them. */
 function differs(name: SwitchName, variants: readonly Variant[], lab: Scenario['lab']): boolean {
   const values = variants
-    .filter(({ kafka }) => switchesOf({ lab }, kafka).includes(name))
+    .filter((variant) => switchesOf({ lab }, variant).includes(name))
     .map((variant) => switchValue(variant, name))
   return new Set(values).size > 1 || variants.some((variant) => changedSwitches(variant).includes(name))
 }
@@ -191,7 +196,10 @@ function Cell({ name, variant, index }: CellProps) {
   const lab = useAppState((state) => state.draft.scenario.lab)
   const release = releaseName(variant.kafka)
   const select = useRef<HTMLSelectElement>(null)
-  if (!switchesOf({ lab }, variant.kafka).includes(name)) return <span className="not-there">not in {release}</span>
+  if (!switchesOf({ lab }, variant).includes(name))
+    return (
+      <span className="not-there">not in {isSwitchOfOtherClient({ lab }, variant, name) ? 'librdkafka' : release}</span>
+    )
   const [value, own] = [switchValue(variant, name), releaseSwitchValue(variant.kafka, name)]
   const choose = (chosen: string) => {
     const next = switchNamed(name).values.find((each) => String(each) === chosen)

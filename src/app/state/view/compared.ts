@@ -43,6 +43,13 @@ export function withVariantCompared(state: AppState, variant: number): ViewActio
   return comparing(state, keptVariantIn(state) ?? pair[0], variant)
 }
 
+/** Makes a drawn variant the one that stays when the next edit adds a variant. */
+export const keepInPicture = (variant: number): void =>
+  changeView(({ run, view }) => {
+    const [first, second] = run ? comparedIn(run, view.chosen.compared) : []
+    return first === undefined || second === undefined ? {} : { compared: [first, second], chosenLast: variant }
+  })
+
 export const includeInCompared = (variant: number): void => changeView((state) => withVariantCompared(state, variant))
 
 /** Draws the compared variants in one lane group, or separates them again. */

@@ -1,6 +1,8 @@
 // Carries the selection over to the new run after an edit.
 
+import { isEqual } from '../../../base/core/isEqual.ts'
 import { firstRowFrom, kindOf, ruleOf, subjectAt, type Trace, timeOfRow } from '../../../base/core/trace/trace.ts'
+import type { Variant } from '../../../base/scenario/scenario.ts'
 import type { EventRef, Run } from '../state.ts'
 
 /** The maximum number of rows to scan. A selection beyond this is matched by time instead. */
@@ -32,7 +34,11 @@ export function newVariantIndexes(before: Run, run: Run): readonly (number | und
   // A copy is the same object as its original, so each search starts after the previous match.
   let next = 0
   return old.map((variant) => {
-    const index = now.indexOf(variant, next)
+    const same = now.indexOf(variant, next)
+    // A variant with another client can change the automatic names of the others.
+    const isRenamed = (each: Variant, n: number): boolean =>
+      now.length > old.length && n >= next && isEqual({ ...each, name: variant.name }, variant)
+    const index = same >= 0 ? same : now.findIndex(isRenamed)
     if (index < 0) return undefined
     next = index + 1
     return index
