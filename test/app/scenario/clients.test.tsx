@@ -121,6 +121,7 @@ describe('the drawer', () => {
     ['message.timeout.ms=5000\nqueue.buffering.max.ms=20', { 'message.timeout.ms': 5000, 'linger.ms': 20 }, []],
     ['request.timeout.ms=8000', { 'topic.request.timeout.ms': 8000 }, []],
     ['queue.buffering.max.kbytes=2048', { 'queue.buffering.max.kbytes': 2048 }, []],
+    ['spring.kafka.producer.properties.request.timeout.ms=8000', { 'socket.timeout.ms': 8000 }, []],
     ['message.timeout.ms=0', { 'message.timeout.ms': 0 }, []],
     ['max.block.ms=5000', {}, ['max.block.ms: librdkafka has no such setting.']],
   ])('reads %j as librdkafka does', (text, values, unused) => {

@@ -96,7 +96,9 @@ function kafkaSettingsIn(text: string, scenario: Scenario): { assignments: Assig
   const { kafka } = scenario.variants[scenario.variants.length - 1]
   const given = input.sections.flatMap((section) => {
     const [roles, isNative] = [rolesOf(section, input, kafka), isForLibrdkafka(input.context, section)]
-    return section.entries.map(({ key, value }): GivenSetting => ({ key, value, roles, isNative }))
+    // A text that does not show its library is for the client of each variant.
+    const library = (isNative || input.context.library.basis !== 'guess') && { isNative }
+    return section.entries.map(({ key, value }): GivenSetting => ({ key, value, roles, ...library }))
   })
   const component = componentOf(scenario.world.workload)
   const hasConsumers = Boolean(inputOf(scenario, 'consumers')?.get(scenario, 0))

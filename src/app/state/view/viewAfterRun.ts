@@ -108,7 +108,8 @@ function comparedAfter(state: AppState & { run: Run }, last: Run, reason: RunRea
   const added = run.variants.findIndex((_, variant) => !indexes.includes(variant))
   return {
     ...renumbered,
-    ...(reason === 'edited' && added >= 0 && withVariantCompared(withViewChanged(state, renumbered), added)),
+    // The run of an edit is repeated if it needs more time.
+    ...(reason !== 'undone' && added >= 0 && withVariantCompared(withViewChanged(state, renumbered), added)),
   }
 }
 
