@@ -1,5 +1,6 @@
 import { useId, useRef, useState } from 'react'
 import { asHeading, variantName } from '../../../analysis/results/headline/variantNames.ts'
+import { isEqual } from '../../../base/core/isEqual.ts'
 import { formatList } from '../../../base/core/text/grammar.ts'
 import { changeOf } from '../../../base/scenario/inputs/changedValues.ts'
 import type { Input } from '../../../base/scenario/inputs/input.ts'
@@ -30,7 +31,10 @@ export function InputRow({ input, scenario, onUse }: Props) {
   const [isOpen, setOpen] = useState(false)
   const [groups, forgetGroups] = useGroups(input, scenario)
   const subtitle = subtitleOf(input, scenario, groups.flat())
-  const isSplit = groups.length > 1
+  const { variants: all } = scenario
+  // Next to another client, a setting that only one of them has says whose it is.
+  const hasOneClient = all.every(({ clients }) => isEqual(clients, all[0].clients))
+  const isSplit = groups.length > 1 || (!hasOneClient && groups.flat().length < all.length)
   const showTimerLanes = (): void => {
     onUse?.()
     drawTimersOf([input.id, ...groups.flatMap(([first]) => input.keyIn?.(scenario, first) ?? [])])

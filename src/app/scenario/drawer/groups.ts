@@ -58,7 +58,11 @@ function inOwnUnits(input: Input, scenario: Scenario): Input[] {
   const variants = [...scenario.variants.keys()]
   if (!variants.some((variant) => isNative(scenario, variant))) return [input]
   const rows: Input[] = [
-    { ...input, get: (of, variant) => (isNative(of, variant) ? undefined : input.get(of, variant)) },
+    {
+      ...input,
+      keyIn: () => input.id,
+      get: (of, variant) => (isNative(of, variant) ? undefined : input.get(of, variant)),
+    },
     { ...settingInput(scenario, QUEUE_KBYTES_KEY), label: 'Kilobytes in the queue', note: '', range: [1, 4_194_304] },
   ]
   return rows.filter(({ get }) => variants.some((variant) => get(scenario, variant) !== undefined))
