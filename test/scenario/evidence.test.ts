@@ -158,6 +158,9 @@ export const failoverRuns: { readonly [release: string]: number } = {
 ${byRelease(failovers, releaseOf).join('\n')}
 }
 
+/** Runs of the real librdkafka while a broker or a bootstrap server fails. */
+export const librdkafkaRuns = ${linesOf('librdkafka.real.jsonl').length}
+
 /** Replication schedules whose every state was recorded from two independent models. */
 export const playedSchedules = ${schedules.length}
 

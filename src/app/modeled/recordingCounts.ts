@@ -92,6 +92,9 @@ export const failoverRuns: { readonly [release: string]: number } = {
   '4.4.0': 28,
 }
 
+/** Runs of the real librdkafka while a broker or a bootstrap server fails. */
+export const librdkafkaRuns = 68
+
 /** Replication schedules whose every state was recorded from two independent models. */
 export const playedSchedules = 334
 

@@ -136,6 +136,31 @@ test('while all brokers are down, it starts afresh and tries each second, whatev
   )
 })
 
+test('a refused attempt doubles the backoff twice, up to its maximum, with a jitter of -25% to +50%', () => {
+  fc.assert(
+    fc.property(seeds, integer(20, 500), integer(500, 10_000), (seed, first, most) => {
+      const world = { faults: [{ kind: 'refuse', node: 0 }], workload: { kind: 'leader', node: 0 }, jitter: true }
+      const config = {
+        'reconnect.backoff.ms': first,
+        'reconnect.backoff.max.ms': most,
+        'metadata.recovery.strategy': 'none',
+      }
+      const trace = traceWith('client', seed, 40_000, world, config)
+      const failures = rowsOfKind(trace, STATE).filter((row) => wordAt(trace, row, 'to') === 'DISCONNECTED')
+      expect(failures.length).toBeGreaterThan(3)
+      for (const [n, row] of failures.entries()) {
+        const [length, nominal] = [
+          fieldOf(trace, row, 'until') - timeOfRow(trace, row),
+          Math.min(2 * first * 4 ** n, most),
+        ]
+        expect(length).toBeGreaterThanOrEqual(Math.floor(0.75 * nominal))
+        expect(length).toBeLessThanOrEqual(Math.min(1.5 * nominal, most))
+      }
+    }),
+    { numRuns: sampledRuns(20), endOnFailure: true },
+  )
+})
+
 test('a lost connection causes a metadata request if, and only if, another one is ready', () => {
   const outcomes = Array.from({ length: 20 }, (_, n) => {
     const world = failover([{ kind: 'pause', node: 0, at: 2000 }])

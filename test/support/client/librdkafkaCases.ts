@@ -11,7 +11,7 @@ export const seeds = integer(1, 1000)
 export const scenarioWith = (
   lab: string,
   seed: number,
-  until: number | undefined,
+  until: Scenario['until'],
   world: object,
   config = {},
 ): Scenario =>
@@ -52,5 +52,5 @@ export const librdkafkaCases = fc
       'topic.metadata.refresh.interval.ms': limits.refresh,
     }
     const world = lab === 'client' ? { faults: own, workload } : failover(own, partitions)
-    return { ...limits, scenarioUntil: (until?: number) => scenarioWith(lab, seed, until, world, config) }
+    return { ...limits, scenarioUntil: (until: Scenario['until']) => scenarioWith(lab, seed, until, world, config) }
   })

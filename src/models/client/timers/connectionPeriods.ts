@@ -5,6 +5,7 @@ import type { ClientWorld, Host, IdleLimit } from '../compile/world.ts'
 import { endOf } from '../results/connectionAttempts.ts'
 import type { ConnectionHistory } from '../results/connectionHistory.ts'
 import * as kind from '../trace/events.ts'
+import { PRODUCE_SENT } from '../trace/producerRules.ts'
 import * as rule from '../trace/rules.ts'
 import { API_VERSIONS_LIMITED } from '../trace/sparseRules.ts'
 import { KernelPeriods } from './kernelPeriods.ts'
@@ -114,7 +115,11 @@ export class ConnectionPeriods {
     const { list, read } = this
     const { trace } = list
     const { row, end, endRow } = this.history.requests[read.requests++]
-    const period = list.arm(this.timerOfRequest(why), row, fieldOf(trace, row, 'expiresAt'), 'a response')
+    const expiresAt = fieldOf(trace, row, 'expiresAt')
+    // A Produce request of librdkafka ends with its oldest record, if that is sooner.
+    const isShortened = why === PRODUCE_SENT && expiresAt - timeOfRow(trace, row) < this.world.config.requestTimeout
+    const more = isShortened ? { input: 'delivery.timeout.ms' } : undefined
+    const period = list.arm(this.timerOfRequest(why), row, expiresAt, 'a response', more)
     read.endRow = Math.max(read.endRow, endRow)
     if (!period || end === 'open') return
     const isDue = period.deadline < timeOfRow(trace, endRow) || row === armedByOf(trace, endRow)

@@ -6,6 +6,7 @@ import { armedByOf, fieldOf, hasRule, timeOfRow } from '../../../base/core/trace
 import { WAIT_ATTEMPT } from '../trace/callRules.ts'
 import { WAIT_BATCH_BACKOFF, WAIT_LINGER, WAIT_PRODUCER_ID } from '../trace/producerRules.ts'
 import * as rule from '../trace/rules.ts'
+import { WAIT_ATTEMPT_INTERVAL, WAIT_LEADER_QUERY } from '../trace/sparseRules.ts'
 import { type ClientTimerId, IN_HINDSIGHT, type PeriodList, revise } from './periodList.ts'
 
 const timersByRule = new Map<number, ClientTimerId>([
@@ -18,7 +19,12 @@ const timersByRule = new Map<number, ClientTimerId>([
   [WAIT_PRODUCER_ID, 'retry-backoff'],
   [WAIT_LINGER, 'linger'],
   [rule.WAIT_AGE, 'metadata-age'],
+  [WAIT_ATTEMPT_INTERVAL, 'reconnect-backoff'],
+  [WAIT_LEADER_QUERY, 'retry-backoff'],
 ])
+
+/** These waits count even while an attempt or a request is in progress. */
+const ownWaits = [rule.WAIT_NO_NODE, WAIT_ATTEMPT_INTERVAL, WAIT_LEADER_QUERY]
 
 export class PollPeriods {
   /** When the current poll reaches the end of its interval, in ms. */
@@ -55,7 +61,7 @@ export class PollPeriods {
       Math.abs(deadline - known.armedAt - nominal) <= list.jitter * nominal + 1
     )
       Object.assign(revise(known, wakesAt, deadline), expiry, { nominal })
-    else if (timer.endsWith('backoff') && (hasRule(trace, poll, rule.WAIT_NO_NODE) || !this.isBusy()))
+    else if (timer.endsWith('backoff') && (ownWaits.some((why) => hasRule(trace, poll, why)) || !this.isBusy()))
       list.arm(timer, poll, deadline, 'the next attempt', { ...expiry, ...IN_HINDSIGHT })
   }
 }
