@@ -60,6 +60,8 @@ function isRemainder({ scenario, traces }: Run, variant: number, period: TimerPe
         return wordAt(trace, period.endRow, 'from') === 'Unattached'
       return period.armedRow >= 0 && ruleOf(trace, period.armedRow).id === 'election-inherited'
     case 'request':
+      // A PRODUCE of librdkafka gets the time that its oldest record has left (rd_kafka_ProduceRequest).
+      if (period.input === 'delivery.timeout.ms') return true
       // KafkaAdminClient.sendEligibleCalls subtracts the wait for the connection, and stays within the call's time.
       return scenario.world.workload.kind === 'admin' && period.waitsFor === 'a response'
     case 'retry-backoff':

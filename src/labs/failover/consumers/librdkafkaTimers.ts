@@ -22,6 +22,8 @@ export function requestTimers({ world, clients: [{ config }], fetchMaxWait }: Gr
     isPerNode: true,
     owner: 'setting',
     input,
+    // Other timers have the same keys, so the rule of its expiry identifies it.
+    rules: [`${id}-timeout`],
     term: `consumer ${termOnNode}`,
     termOnNode,
   })

@@ -192,7 +192,10 @@ function waitPartOf(run: ReadRun, part: ReadPart, gap: ReadGap): WaitPart {
     .replace('@', consumerName(run.trace, part.consumer))
   const expired = timer && (timer.to >= timer.deadline || endRow < 0) ? timer.key : undefined
   const setting = hasKind(run.trace, endRow, POLL_TIMEOUT) ? settingKeys.maxPollInterval : expired
-  const rule: Rule = setting ? { id: kind, owner: 'setting', setting } : { id: kind, owner: 'world' }
+  // librdkafka has several timers with one key. The rule of the READS row tells them apart.
+  const ofTimer = ruleOf(run.trace, startRow)
+  const id = ofTimer.setting ? ofTimer.id : kind
+  const rule: Rule = setting ? { id, owner: 'setting', setting } : { id: kind, owner: 'world' }
   const end = kind === 'reading' ? gap.row : endRow
   return {
     label,
