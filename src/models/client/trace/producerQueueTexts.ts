@@ -30,9 +30,4 @@ export const queueRuleTexts = {
     description:
       'Metadata does not have the topic, and the client has used it for 30 s (topic.metadata.propagation.max.ms). Queued records fail, and so does each new call.',
   },
-  'id-timer': {
-    source: 'rd_kafka_idemp_pid_fsm',
-    description:
-      'The client asks for a producer ID after each metadata response, or every 500 ms, if a connection is ready.',
-  },
 }

@@ -66,4 +66,4 @@ export const RETRIED_FOR_FREE = rule('retried-for-free', 'setting', 'retry.backo
 export const HELD_UNTIL_DRAINED = rule('held-until-drained', 'setting', 'enable.idempotence')
 export const HELD_BY_RECORDS_IN_FLIGHT = rule('held-by-records-in-flight', 'setting', 'enable.idempotence')
 export const TOPIC_UNKNOWN = rule('topic-unknown', 'client')
-export const PRODUCER_ID_TIMER = rule('id-timer', 'client')
+export const PRODUCER_ID_TIMER = rule('producer-id-timer', 'client')

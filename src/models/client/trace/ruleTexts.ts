@@ -312,6 +312,11 @@ const texts: RuleTexts<RuleIds<typeof import('./rules.ts')> | NewProducerRuleId>
     description:
       'The Sender sleeps for retry.backoff.ms before it repeats InitProducerId. It does not poll during that time.',
   },
+  'producer-id-timer': {
+    source: 'rd_kafka_idemp_pid_fsm',
+    description:
+      'The client asks for a producer ID after each metadata response, or every 500 ms, if a connection is ready.',
+  },
   'producer-id-sent': {
     source: 'Sender.maybeSendAndPollTransactionalRequest',
     description: 'InitProducerId times out after request.timeout.ms. The Sender retries it without a limit.',
