@@ -124,6 +124,15 @@ test('an idempotent producer writes a large backlog once, although its response 
   expect([measures.duplicates.value, measures.failed.value, measures.lost.value]).toEqual([0, 0, 0])
 })
 
+test('a queue that is rejected for twice as long takes about twice the events, and is then written once', () => {
+  const [short, long] = [20_000, 40_000].map((until) =>
+    requests([{ kind: 'answer error', node: 0, at: 0, until }], {}, { calls: [sends(until / 50, 50)] }),
+  )
+  expect(long.rows).toBeLessThan(2.3 * short.rows)
+  expect(new Set(outcomesOf(long))).toEqual(new Set(['ok']))
+  expect(new Set(recordIndexOf(long).copies)).toEqual(new Set([1]))
+})
+
 test.each([false, true])('a silent bootstrap server hardly delays the first record (it needs an ID: %s)', (isNew) => {
   const world = { workload: { kind: 'send', newProducer: isNew }, faults: [{ kind: 'black hole', node: 0, at: 0 }] }
   const { measures } = run(scenarioOf('client', 20_000, world, { 'enable.idempotence': isNew })).variants[0]

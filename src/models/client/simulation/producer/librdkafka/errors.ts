@@ -13,16 +13,23 @@ export type ProduceFailure = {
   /** A `free` retry does not count toward `retries`, because the broker cannot have written the records. */
   readonly retry: 'counted' | 'free' | 'none'
   readonly asksForUpdate?: true
+  /** The broker has written nothing, and is likely to reject the next attempt too. */
+  readonly isRejection?: true
 }
 
-const NOT_LEADER: ProduceFailure = { name: 'NOT_LEADER_OR_FOLLOWER', retry: 'free', asksForUpdate: true }
+const NOT_LEADER: ProduceFailure = {
+  name: 'NOT_LEADER_OR_FOLLOWER',
+  retry: 'free',
+  asksForUpdate: true,
+  isRejection: true,
+}
 
 const byCode: { readonly [code: number]: ProduceFailure | undefined } = {
   [errorCodes.NOT_LEADER_OR_FOLLOWER]: NOT_LEADER,
-  [errorCodes.UNKNOWN_TOPIC_OR_PARTITION]: { name: 'UNKNOWN_TOPIC_OR_PARTITION', retry: 'free', asksForUpdate: true },
+  [errorCodes.UNKNOWN_TOPIC_OR_PARTITION]: { ...NOT_LEADER, name: 'UNKNOWN_TOPIC_OR_PARTITION' },
   [errorCodes.OUT_OF_ORDER_SEQUENCE_NUMBER]: { name: 'OUT_OF_ORDER_SEQUENCE_NUMBER', retry: 'free' },
   [errorCodes.REQUEST_TIMED_OUT]: { name: 'REQUEST_TIMED_OUT', retry: 'counted' },
-  [errorCodes.NOT_ENOUGH_REPLICAS]: { name: 'NOT_ENOUGH_REPLICAS', retry: 'counted' },
+  [errorCodes.NOT_ENOUGH_REPLICAS]: { name: 'NOT_ENOUGH_REPLICAS', retry: 'counted', isRejection: true },
   [errorCodes.NOT_ENOUGH_REPLICAS_AFTER_APPEND]: { name: 'NOT_ENOUGH_REPLICAS_AFTER_APPEND', retry: 'counted' },
   [errorCodes.INVALID_TOPIC_EXCEPTION]: { name: 'INVALID_TOPIC_EXCEPTION', retry: 'none' },
   [errorCodes.INVALID_PRODUCER_EPOCH]: { name: 'INVALID_PRODUCER_EPOCH', retry: 'none' },

@@ -15,6 +15,7 @@ import { type BatchListener, payloadOf, type RecordSender } from '../sender.ts'
 import type { TopicMetadata } from '../topicMetadata.ts'
 import { errorNameOf, failureOf, type ProduceFailure } from './errors.ts'
 import { Idempotence } from './idempotence.ts'
+import { Probes } from './probes.ts'
 import { ProducerIdTimer } from './producerId.ts'
 import { type RecordQueues, scanFrom } from './recordQueues.ts'
 
@@ -34,6 +35,7 @@ export class QueueSender implements RecordSender {
   private readonly idempotence: Idempotence | undefined
   /** Defined until a new idempotent producer has its ID. */
   private idTimer: ProducerIdTimer | undefined
+  private readonly probes: Probes
   private nextScanAt = NEVER
   /** By partition, the state row of its leader's connection at its last scan. A change causes another scan. */
   private readonly scannedAt: number[] = []
@@ -52,6 +54,7 @@ export class QueueSender implements RecordSender {
     const { idempotent } = producer.config
     this.idempotence = idempotent ? new Idempotence(producer) : undefined
     if (idempotent && producer.isNew && client instanceof NetworkClient) this.idTimer = new ProducerIdTimer(client)
+    this.probes = new Probes(client.config, producer.config)
     this.topicExists = topic.current !== undefined
     this.topicStateAt = this.topicExists ? -Infinity : 0
   }
@@ -103,6 +106,7 @@ export class QueueSender implements RecordSender {
     const jitter = failures.some(Boolean) ? this.queues.drawJitter() : 0
     batches.forEach((batch, nth) => {
       const failure = failures[nth]
+      this.probes.end(batch.partition, failure?.isRejection === true)
       this.idempotence?.returned(batch, failure ? cause : -1)
       if (failure) this.retryOrFail(batch, failure, jitter, cause)
       else this.finish(batch, 'succeeded', 'ok', rule.RESPONSE_HANDLED, cause)
@@ -188,6 +192,11 @@ export class QueueSender implements RecordSender {
       return hold(backsOff ? producing.HELD_BY_BACKOFF : producing.HELD_BY_LINGER, first.row)
     }
     if (obstacle) return hold(obstacle.why, obstacle.cause)
+    const probeEnd = this.probes.endOf(first.partition)
+    if (probeEnd > client.engine.now) {
+      this.wakeAt(probeEnd as Instant, producing.WAIT_BATCH_BACKOFF, first.row)
+      return false
+    }
     if (isReady) return true
     const delay = client.pollDelay(leader)
     if (delay.wait < this.least.wait) this.least = delay
@@ -200,7 +209,8 @@ export class QueueSender implements RecordSender {
   }
 
   private drain(partition: number, leader: number): Batch[] {
-    const batches = this.queues.take(partition)
+    const isProbe = this.probes.start(partition, this.queues.lengthOf(partition), this.client.engine.now)
+    const batches = this.queues.take(partition, isProbe)
     const { row } = this.client.connection(leader)
     batches.forEach((batch, nth) => {
       this.idempotence?.sent(batch, leader, nth === 0)

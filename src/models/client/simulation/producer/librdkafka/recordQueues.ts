@@ -47,6 +47,10 @@ export class RecordQueues extends Accumulator {
     return { batch, wakes: isFirst || (lingers && this.fillsRequest(send.partition)) }
   }
 
+  lengthOf(partition: number): number {
+    return this.queueOf(partition).length
+  }
+
   firstOf(partition: number): Batch | undefined {
     return this.queueOf(partition).at(0)
   }
@@ -63,7 +67,7 @@ export class RecordQueues extends Accumulator {
   }
 
   /** Removes the batches for one request. An idempotent producer repeats a request with the same records. */
-  take(partition: number): Batch[] {
+  take(partition: number, isProbe: boolean): Batch[] {
     const queue = this.queueOf(partition)
     const isRepeat = queue[0].sequence !== undefined
     let [count, size] = [1, queue[0].size]
@@ -71,7 +75,7 @@ export class RecordQueues extends Accumulator {
       const next = queue[count]
       size += next.size
       const backsOff = next.state === 'RETRYING' && this.backoffEndOf(next) > this.client.engine.now
-      if (isRepeat ? !next.sequence?.continues : backsOff || size > this.capacityOf(partition)) break
+      if (isRepeat ? !next.sequence?.continues : isProbe || backsOff || size > this.capacityOf(partition)) break
     }
     return queue.splice(0, count)
   }

@@ -1,0 +1,46 @@
+// Keeps the cost of a run linear while a broker rejects a long queue again and again.
+//
+// librdkafka repeats its whole queue with each retry. Below min.insync.replicas for 300 s, that is 300 attempts for each of
+// thousands of records. A rejected attempt writes nothing, so it matters only if it uses up the retries. If it cannot,
+// a run sends only the first records, and the others when those have succeeded, or have had no response for a backoff.
+// The queue thus recovers 1 round trip later than in librdkafka.
+
+import type { ClientConfig, ProducerConfig } from '../../../compile/world.ts'
+
+/** A shorter queue is repeated as a whole. */
+const LONG_QUEUE = 32
+
+export class Probes {
+  /** The partitions whose latest attempt was rejected. */
+  private readonly rejected = new Set<number>()
+  /** By partition, until when its queue waits for the response to a probe, in ms. */
+  private readonly waitsUntil = new Map<number, number>()
+  private readonly hasEnoughRetries: boolean
+
+  constructor(
+    private readonly config: ClientConfig,
+    { retries, deliveryTimeout }: ProducerConfig,
+  ) {
+    const shortestBackoff = Math.min(config.retryBackoff, config.retryBackoffMax) / 2
+    this.hasEnoughRetries = retries * shortestBackoff > deliveryTimeout
+  }
+
+  /** Whether the request that is sent now is a probe. `queued` is the number of batches in the queue. */
+  start(partition: number, queued: number, now: number): boolean {
+    const isProbe = this.rejected.delete(partition) && this.hasEnoughRetries && queued > LONG_QUEUE
+    if (isProbe) this.waitsUntil.set(partition, now + this.config.retryBackoffMax)
+    return isProbe
+  }
+
+  /** An attempt of the partition has ended. */
+  end(partition: number, isRejected: boolean): void {
+    this.waitsUntil.delete(partition)
+    if (isRejected) this.rejected.add(partition)
+    else this.rejected.delete(partition)
+  }
+
+  /** The time in ms before which the partition sends nothing more. */
+  endOf(partition: number): number {
+    return this.waitsUntil.get(partition) ?? 0
+  }
+}
