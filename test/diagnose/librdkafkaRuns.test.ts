@@ -15,7 +15,7 @@ test.for(messages)('each run for $id has this client, and the value of the log u
   const [key] = message.settings
   const occurrence = { message, alternatives: [], process: message.process ?? 'producer' }
   const role = message.run.situation === 'group' ? 'consumers' : 'producer'
-  const anyValue = fc.integer({ min: 46, max: 59 }).map((seconds) => 1000 * seconds)
+  const anyValue = fc.integer({ min: 11, max: 29 }).map((seconds) => 1000 * seconds)
   await fc.assert(
     fc.asyncProperty(anyValue, async (value) => {
       const known = { kafka: undefined, config: key ? { [key]: value } : {} }

@@ -47,7 +47,8 @@ function bandsOf(finding: ReportedFinding, section: SectionReport, report: Repor
 const DURATION = /([\d.]+) (ms|s)\b/g
 const RESULT =
   /(?:(?:fails with \w+|fails|is delivered|arrives|in time,|their partitions|succeeds|returns|TimeoutException) after|(?:unread|writes|Writes stop|without one|acks=all) for(?: at least)?|failover takes|changes from|\) to) [\d.]+ m?s\b/g
-const COUNT = /(\d+) (election|rebalance|acknowledged record|records? fails?|attempts time out|records? twice)/g
+const COUNT =
+  /(\d+) (election|rebalance|acknowledged record|records? (?:fails?|that)|attempts time out|records? twice)/g
 
 /** Each duration in ms, with half of its last digit. */
 const durationsIn = (text: string) =>

@@ -42,7 +42,7 @@ test.for([
   ['delivery.timeout.ms=30000', 'failover', /^delivery.timeout.ms=\d+$/, /drops all packets.*records? fails?/],
   ['message.send.max.retries=0', 'failover', /^-message.send.max.retries$/, /records? fails?/],
   ['session.timeout.ms=3000 heartbeat.interval.ms=500', 'M16', /^session.timeout.ms=10000$/, /reads stop/],
-  ['acks=1', 'M14', /^acks=all$/, /loses \d+ acknowledged record/],
+  ['acks=1', 'M14', /^acks=all$/, /loses \d+ records? that/],
   ['message.timeout.ms=30', 'M21', /^message.timeout.ms=30000$/, /as 30 ms.*records? fails?/],
   ['session.timeout.ms=9000 heartbeat.interval.ms=12000', 'M15', /^heartbeat.interval.ms=3000$/, /rebalance/],
 ] as const)('%s has a run and a fix that a run verifies', async ([given, id, changes, sentence]) => {

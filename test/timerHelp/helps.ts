@@ -6,6 +6,7 @@ import { allPresets } from '../../src/base/scenario/findPreset.ts'
 import { helpOf } from '../../src/base/scenario/helpOfTimer.ts'
 import { componentOf, labOf, partOf } from '../../src/base/scenario/labs.ts'
 import type { Scenario } from '../../src/base/scenario/scenario.ts'
+import { clientRolesOf } from '../../src/base/scenario/variantClients.ts'
 import '../support/labParts.ts'
 
 export const timersIn = (scenario: Scenario, variant: number) =>
@@ -19,11 +20,17 @@ const inEachRelease = [...byWorkload.values()].flatMap((scenario) =>
     .map(({ id }) => ({ ...scenario, variants: [{ name: id, kafka: id, config: {} }] })),
 )
 
-export const helps = [...ofPresets, ...inEachRelease].flatMap((scenario) =>
-  scenario.variants.flatMap(({ kafka }, variant) =>
+const withLibrdkafka = [...byWorkload.values()].flatMap((scenario) => {
+  const clients = Object.fromEntries(clientRolesOf(scenario).map((role) => [role, 'librdkafka']))
+  return clients.producer ? { ...scenario, variants: [{ name: 'librdkafka', kafka: '4.4', clients, config: {} }] } : []
+})
+
+export const helps = [...ofPresets, ...inEachRelease, ...withLibrdkafka].flatMap((scenario) =>
+  scenario.variants.flatMap(({ kafka, clients }, variant) =>
     timersIn(scenario, variant).map((timer) => ({
-      name: `${scenario.lab} ${scenario.world.workload.kind} ${kafka} ${timer.id}`,
+      name: `${scenario.lab} ${scenario.world.workload.kind} ${clients?.producer ?? kafka} ${timer.id}`,
       scenario,
+      isLibrdkafka: clients?.producer === 'librdkafka',
       version: releaseById(kafka).settingsRelease,
       timer,
       help: helpOf(scenario, variant, timer),

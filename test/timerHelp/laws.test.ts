@@ -5,6 +5,7 @@ import { compareReadings, thresholds } from '../../src/analysis/results/compare.
 import { measureOf } from '../../src/analysis/results/measures.ts'
 import { runScenario } from '../../src/analysis/results/runScenario.ts'
 import { withoutPrefix } from '../../src/base/kafka/settings/consumerKeys.ts'
+import { nativeKeyOf } from '../../src/base/kafka/settings/nativeKeys.ts'
 import { presetOf } from '../../src/base/scenario/findPreset.ts'
 import { inputOf, setInput } from '../../src/base/scenario/inputs/inputs.ts'
 import { labOf } from '../../src/base/scenario/labs.ts'
@@ -23,9 +24,11 @@ test('the diagnosis maps the message of each timer back to that timer', () => {
   const logged = helps.filter(({ help, timer }) => help?.log && !timer.absence)
   const wrong = distinct(
     logged.map((each) => [`${each.timer.input} ${each.version} ${each.help.log}`, each] as const),
-  ).flatMap(([, { name, version, timer, help }]) => {
+  ).flatMap(([, { name, version, timer, help, isLibrdkafka }]) => {
     const { matches } = diagnosisOf(readLog(`Kafka version: ${version}\n${help.log}`))
-    const keys = [timer.input, ...(timer.otherKeys ?? [])].flatMap((key) => (key ? withoutPrefix(key) : []))
+    const keys = [timer.input, ...(timer.otherKeys ?? [])].flatMap((key) =>
+      key ? withoutPrefix(isLibrdkafka ? nativeKeyOf(key) : key) : [],
+    )
     const found = matches[0]?.timers ?? []
     return found.some((key) => keys.includes(key)) ? [] : `${name}: "${help.log}" gives [${found}], not [${keys}]`
   })

@@ -134,9 +134,9 @@ function stagesOf({ message: { run, process: own }, process }: Occurrence): read
   return run.situation === 'records' ? situations.poll : situations.partitionsFor
 }
 
-/** A message of the network layer is shown with a producer. What the stages set for Java is librdkafka's default. */
+/** A message of the network layer is shown with a producer. */
 const librdkafkaStagesOf = ({ message: { run } }: Occurrence): readonly Stage[] =>
-  (run ? situations[run.situation] : []).map(forLibrdkafka).map(({ config, ...stage }) => stage)
+  (run ? situations[run.situation] : []).map(forLibrdkafka)
 
 function* scenariosOf(occurrence: Occurrence, cause: UsualCause, known: Known): Iterable<Scenario> {
   const { client, run } = occurrence.message

@@ -1,7 +1,7 @@
 // Finds the timers of Learn's figures by their keys and names, for the search of the examples and that of the settings.
 
-import { type Figure, scenarioOfFigure } from '../../analysis/learn/figures/figure.ts'
-import { figures, figureWithKey } from '../../analysis/learn/figures/figures.ts'
+import { type Figure, LIBRDKAFKA, newestReleaseOf, scenarioOfFigure } from '../../analysis/learn/figures/figure.ts'
+import { figures, figureWithKey, librdkafkaTimersOf } from '../../analysis/learn/figures/figures.ts'
 import { memoize } from '../../base/core/memoize.ts'
 import type { Timer } from '../../base/core/timers.ts'
 import { isLoaded, partOf } from '../../base/scenario/labs.ts'
@@ -21,10 +21,8 @@ export type TimerMatch = {
 const MIN_PART = 4
 
 const timersIn = memoize((figure: Figure): readonly Timer[] => {
-  const { lab, situations, releases } = figure
-  return (
-    partOf(lab, 'model').timers?.(scenarioOfFigure(figure, situations[0], releases[releases.length - 1].kafka), 0) ?? []
-  )
+  const { lab, situations } = figure
+  return partOf(lab, 'model').timers?.(scenarioOfFigure(figure, situations[0], newestReleaseOf(figure)), 0) ?? []
 })
 
 type Entry = {
@@ -44,6 +42,18 @@ const entriesWithLane = (figure: Figure): Entry[] =>
 const otherEntries = (figure: Figure): Entry[] =>
   figure.others.map(({ id, keys, name }) => ({ figure, id, keys, names: [name] }))
 
+/** The settings that only librdkafka has. */
+const librdkafkaMatchesOf = (figure: Figure, text: string): TimerMatch[] =>
+  librdkafkaTimersOf(figure)
+    .flatMap(({ keys }) => keys.filter((key) => key.includes(text) && !figureWithKey(key)))
+    .map((key) => ({
+      name: key,
+      key,
+      figure: `${figure.name}, ${LIBRDKAFKA}`,
+      address: `learn/${key}`,
+      isExact: key === text,
+    }))
+
 /** The timers with a lane come first. One of those is found by its name only once its lab is loaded. */
 export function timerMatchesOf(query: string): TimerMatch[] {
   const text = query
@@ -52,7 +62,7 @@ export function timerMatchesOf(query: string): TimerMatch[] {
     .replace(/\s+/g, ' ')
     .replace(/^net\.ipv4\./, '')
   if (text.length < MIN_PART) return []
-  return [...figures.flatMap(entriesWithLane), ...figures.flatMap(otherEntries)].flatMap(
+  const ofKafka = [...figures.flatMap(entriesWithLane), ...figures.flatMap(otherEntries)].flatMap(
     ({ figure, id, keys, names }) => {
       const words = [...keys, ...names].map((word) => word.toLowerCase())
       if (!words.some((word) => word.includes(text))) return []
@@ -62,4 +72,5 @@ export function timerMatchesOf(query: string): TimerMatch[] {
       return { name: names.at(0) ?? keys[0], key, figure: figure.name, address, isExact: words.includes(text) }
     },
   )
+  return [...ofKafka, ...figures.flatMap((figure) => librdkafkaMatchesOf(figure, text))]
 }

@@ -1,7 +1,7 @@
 import { act, screen } from '@testing-library/react'
 import { expect, test } from 'vitest'
 import { figureAt } from '../../../src/analysis/learn/figures/address.ts'
-import { scenarioOfFigure } from '../../../src/analysis/learn/figures/figure.ts'
+import { newestReleaseOf, scenarioOfFigure } from '../../../src/analysis/learn/figures/figure.ts'
 import { figures, figureWithKey } from '../../../src/analysis/learn/figures/figures.ts'
 import { searchGroups } from '../../../src/app/presets/search.ts'
 import { usePanels } from '../../../src/app/state/panels.ts'
@@ -25,10 +25,13 @@ test.each(figures)('the search leads to each key and each timer of the figure $n
     const found = figureWithKey(key)
     expect(openedBy(key)[0]).toBe(`${found.figure.id} ${found.timer}`)
   }
-  const scenario = scenarioOfFigure(figure, figure.situations[0], figure.releases.at(-1).kafka)
+  const scenario = scenarioOfFigure(figure, figure.situations[0], newestReleaseOf(figure))
   for (const { id, name } of modelOf(scenario).timers(scenario, 0))
     if (figure.timers.includes(id)) expect(openedBy(name.toLowerCase())).toContain(`${figure.id} ${id}`)
 })
+
+test('the search leads to a timer by its key in librdkafka', () =>
+  expect(openedBy('message.timeout.ms')[0]).toBe('producer delivery'))
 
 test('the search of the settings links to the figure, also for a key of another lab', async () => {
   await openPage()

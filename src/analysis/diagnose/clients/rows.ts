@@ -13,7 +13,16 @@ const events = { ...connectionEvents, ...requestEvents, ...consumerEvents, ...re
 type RowOptions = Partial<
   Pick<
     KnownMessage,
-    'pattern' | 'isGeneric' | 'title' | 'meaning' | 'timerNote' | 'isTimerOptional' | 'causes' | 'process' | 'values'
+    | 'pattern'
+    | 'isGeneric'
+    | 'title'
+    | 'meaning'
+    | 'timerNote'
+    | 'isTimerOptional'
+    | 'causes'
+    | 'process'
+    | 'values'
+    | 'run'
   >
 > & {
   readonly number?: 'ms' | 'seconds' | 'elapsed'

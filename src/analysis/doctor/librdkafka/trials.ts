@@ -79,7 +79,7 @@ export const followersBehind: Incident = {
   measure: 'lost',
   lasts: () => RECOVERY,
   describe: ({ lost }) =>
-    `a crash of the leader loses ${lost.value > 0 ? formatCount(lost.value, 'acknowledged record') : 'no record'}`,
+    `a crash of the leader loses ${lost.value > 0 ? `${formatCount(lost.value, 'record')} that the producer counts as sent` : 'no record'}`,
 }
 
 const healthyConsumer = {
