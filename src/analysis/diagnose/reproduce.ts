@@ -42,6 +42,8 @@ export type Known = { readonly kafka: string | undefined; readonly config: { rea
 
 const REQUEST = 'request.timeout.ms'
 const DELIVERY = 'delivery.timeout.ms'
+const SESSION = 'session.timeout.ms'
+const POLL = 'max.poll.interval.ms'
 /** The length of a fault if the message has no timer. */
 const USUAL_TIMEOUT = 20_000
 /** The run goes on for this long after the last timer or fault. */
@@ -165,6 +167,10 @@ function* scenariosOf(occurrence: Occurrence, cause: UsualCause, known: Known): 
     const isTooLong =
       !isLibrdkafka && DELIVERY in config && numberOf(DELIVERY) < numberOf(REQUEST) + numberOf('linger.ms')
     if (isTooLong) config[REQUEST] = Math.floor(numberOf(DELIVERY) / 2)
+    // librdkafka rejects a poll interval below the session timeout, so the one that the log lacks follows the other.
+    const isPollShort = isLibrdkafka && stage.isOfConsumer && numberOf(POLL) < numberOf(SESSION)
+    const adjusted = isPollShort ? [SESSION, POLL].filter((key) => !(key in config)) : []
+    for (const key of adjusted) config[key] = numberOf(key === POLL ? SESSION : POLL)
 
     const timeout = settings.map(numberOf).find((value) => value > 0) ?? USUAL_TIMEOUT
     const at = runningAt && runningAt + numberOf('linger.ms') + inFlightAfter
@@ -186,6 +192,7 @@ function* scenariosOf(occurrence: Occurrence, cause: UsualCause, known: Known): 
       const variant = { name, ...reader, knobs: setup.knobs, config: { ...config, ...needed } }
       const note = assumptionsOf(occurrence, setup, known, [
         ...otherRole,
+        ...adjusted,
         ...Object.keys(needed),
         ...(isTooLong ? [REQUEST] : []),
       ])
