@@ -1,0 +1,47 @@
+// The laws of timers and waits, for the connections and metadata requests of librdkafka.
+
+import fc from 'fast-check'
+import { expect, test } from 'vitest'
+import { runScenario } from '../../../src/analysis/results/runScenario.ts'
+import { run } from '../../../src/entry/library/index.ts'
+import { lanesOf } from '../../support/client/lanes.ts'
+import { librdkafkaCases, scenarioWith } from '../../support/client/librdkafkaCases.ts'
+import { SEED } from '../../support/propertySeed.ts'
+import { sampled } from '../../support/sample.ts'
+import { expectTimerLaws } from '../../support/timerLaws.ts'
+
+const cases = sampled([...fc.sample(librdkafkaCases, { seed: SEED, numRuns: 40 }).entries()])
+
+test.each(cases)(
+  'case %i has valid periods, its waits add up, and an automatic run settles',
+  (_, { scenarioUntil }) => {
+    const scenario = scenarioUntil('auto')
+    expectTimerLaws(scenario)
+    for (const [id, { value, parts, atLeast }] of Object.entries(run(scenario).variants[0].measures)) {
+      if (parts)
+        expect
+          .soft(
+            parts.reduce((sum, { ms }) => sum + ms, 0),
+            id,
+          )
+          .toBe(value)
+      expect.soft(atLeast, id).toBeFalsy()
+    }
+    expect(runScenario(scenario).traces[0].until).toBeLessThan(400_000)
+  },
+)
+
+const frozen = { faults: [0, 1, 2].map((node) => ({ kind: 'pause', node })) }
+
+test.each([
+  ['api-versions', {}, 10_000],
+  ['request', { 'socket.timeout.ms': 4000 }, 4000],
+  ['setup', { 'socket.connection.setup.timeout.ms': 3000 }, 3000],
+  ['delivery', { 'message.timeout.ms': 2000 }, 2000],
+])('with frozen bootstrap servers, the timer %s expires first with %j', (timer, config, length) => {
+  const { periods } = lanesOf(scenarioWith('client', 1, 20_000, frozen, config))
+  const [first] = periods
+    .filter((each) => each.end === 'expired' && !each.timer.endsWith('backoff'))
+    .sort((a, b) => a.endedAt - b.endedAt)
+  expect([first.timer, first.deadline - first.armedAt]).toEqual([timer, length])
+})
