@@ -10,6 +10,7 @@ import {
   failoverRuns,
   groupCases,
   incidentCases,
+  librdkafkaRuns,
   measuredAttempts,
   measuredKernels,
   playedSchedules,
@@ -99,6 +100,13 @@ export function Evidence() {
           `They exclude ${formatCount(excludedIntervals, 'interval')} in which the recording contradicts itself, and document why.`}
       </li>
       <li>
+        <strong>
+          {librdkafkaRuns} runs of the real {LIBRDKAFKA_NAME}
+        </strong>{' '}
+        while a broker fails, in real time. Times match within 2 s or 10%, and counts within 2 and 20%. A few cases
+        differ.
+      </li>
+      <li>
         <strong>Defaults and ranges of {settingsReleases} releases</strong>, read from Kafka’s configuration classes.
       </li>
       <li>
@@ -114,7 +122,7 @@ export function describeEvidence(held: EvidenceKind): string {
   if (held === 'recordings of NetworkClient') return `${formatNumber(cases)} recorded cases`
   if (held === 'recordings of the Sender') return `${formatNumber(senders)} recorded producer runs`
   if (held === 'recordings of KafkaRaftClient') return `${formatNumber(quorums)} recorded quorum runs`
-  if (held === 'recordings of librdkafka') return `recordings of the real ${LIBRDKAFKA_NAME}, within a tolerance`
+  if (held === 'recordings of librdkafka') return `${librdkafkaRuns} runs of the real ${LIBRDKAFKA_NAME}`
   if (held === 'real calls') return `${calls} calls of real consumers and admin clients`
   if (held === 'real incidents') return `${incidents} incidents with a real broker`
   if (held === 'real groups') return `${groups} runs of real consumer groups`

@@ -92,8 +92,8 @@ function timersOf(
     },
     group ? { ...request, term: 'producer request timeout' } : request,
     { ...delivery, limits: ['outage'] },
-    ...ofRequests,
     ...(group ? consumerTimers(group, input.jitter) : []),
+    ...ofRequests,
     { ...nodeTimer('replica-lag', 'Replica lag time', 'leader', keys.lagTime), term: 'replica lag timeout' },
     {
       ...timer('quorum-fetch', 'Fetch timeout', 'controllers', election.decidedBy, onlyKRaft),

@@ -4,6 +4,7 @@ import {
   causeOf,
   fieldOf,
   hasKind,
+  hasRule,
   kindOf,
   restFieldsOf,
   ruleOf,
@@ -12,7 +13,9 @@ import {
   timeOfRow,
   wordAt,
 } from '../../../base/core/trace/trace.ts'
+import { API_VERSION_TIMEOUT_KEY } from '../../../base/kafka/settings/nativeKeys.ts'
 import { CONNECT, CONNECTED, RECEIVE, SEND, STATE } from '../../../models/client/trace/events.ts'
+import { API_VERSIONS_LIMITED } from '../../../models/client/trace/sparseRules.ts'
 import { isRequestTimeout } from '../../../models/client/trace/timeoutRules.ts'
 
 export type ProducerWait = {
@@ -79,7 +82,13 @@ export function timerOf(
   // librdkafka has other limits for ApiVersions, and for a request whose oldest record expires.
   const limit = ruleOf(trace, endRow >= 0 && isRequestTimeout(ruleOf(trace, endRow)) ? endRow : startRow)
   return kindOf(trace, startRow) === SEND
-    ? { key: limit.setting ?? 'request.timeout.ms', armedAt, deadline: fieldOf(trace, startRow, 'expiresAt') }
+    ? {
+        key:
+          limit.setting ??
+          (hasRule(trace, startRow, API_VERSIONS_LIMITED) ? API_VERSION_TIMEOUT_KEY : 'request.timeout.ms'),
+        armedAt,
+        deadline: fieldOf(trace, startRow, 'expiresAt'),
+      }
     : {
         key: 'socket.connection.setup.timeout.ms',
         armedAt,
