@@ -36,6 +36,9 @@ export function answerOf(run: Run, compared: Compared): string | undefined {
   const variants = headlineVariantsOf(run, compared)
   if (!answers || variants.some(({ index }) => rejectedClientOf(scenario, index))) return undefined
   if (!preset.place) {
+    // The answer knows nothing about the client of an added variant.
+    if (variants.some(({ index }) => index >= preset.scenario.variants.length && scenario.variants[index].clients))
+      return undefined
     const fits = (edited: Scenario): boolean =>
       keepsPremise(preset, withEndsOf(preset.scenario, { ...run, scenario: edited })) &&
       hasChoicesOf(resizedPreset(preset, edited), edited)

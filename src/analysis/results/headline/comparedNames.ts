@@ -109,7 +109,7 @@ function partsOfStoredName(scenario: Scenario, index: number, name: string): Nam
   const { kafka } = scenario.variants[index]
   const release = releaseName(kafka)
   const ofRelease = { text: release, afterWith: releaseById(kafka)?.draft ? `the ${release}` : release }
-  const isOurs = sourcePresetOf(scenario)?.scenario.variants.some((variant) => variant.name === name)
+  const isOurs = (text: string) => sourcePresetOf(scenario)?.scenario.variants.some((variant) => variant.name === text)
   const partsOf = (rest: string): NamePart[] => {
     const isFirst = ({ text }: NamePart): boolean => rest === text || rest.startsWith(`${text}, `)
     // Each list takes longer to make than the one before it.
@@ -117,7 +117,7 @@ function partsOfStoredName(scenario: Scenario, index: number, name: string): Nam
       [ofRelease, { text: UNLIMITED_RETRIES, afterWith: UNLIMITED_RETRIES }].find(isFirst) ??
       phrasesAfterWith(scenario, index).find(isFirst) ??
       valuePhrasesOf(scenario, index).find(isFirst)
-    if (!first) return [{ text: rest, afterWith: isOurs ? rest : undefined }]
+    if (!first) return [{ text: rest, afterWith: isOurs(name) || isOurs(rest) ? rest : undefined }]
     return rest === first.text ? [first] : [first, ...partsOf(rest.slice(`${first.text}, `.length))]
   }
   return partsOf(name)
