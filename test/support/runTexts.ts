@@ -1,0 +1,105 @@
+// Collects all that a run says, in all its outputs. Each text comes with the name of its output.
+
+import { toMarkdownCard } from '../../src/analysis/export/markdown.ts'
+import { toMermaid } from '../../src/analysis/export/mermaid.ts'
+import { snapshotOf } from '../../src/analysis/export/snapshotOf.ts'
+import { notesOf } from '../../src/analysis/results/notes/notes.ts'
+import { type Run, waitsIn } from '../../src/analysis/results/run.ts'
+import { storyOf } from '../../src/analysis/results/story/story.ts'
+import { detailsOf } from '../../src/analysis/results/text/details.ts'
+import { transcriptLines } from '../../src/analysis/results/text/transcript.ts'
+import { waitSentenceOf, waitSummaryOf } from '../../src/analysis/results/waits/waitSummary.ts'
+import { toPlainText } from '../../src/base/core/text/richText.ts'
+import { kindOf, ruleOf, timeOfRow } from '../../src/base/core/trace/trace.ts'
+import { helpOf } from '../../src/base/scenario/helpOfTimer.ts'
+import { variantAlone } from '../../src/base/scenario/variantWorld.ts'
+import { buildCluster } from '../../src/drawing/cluster/build.ts'
+import { toSvg } from '../../src/drawing/image/svg.ts'
+import { withLanes } from './run.ts'
+
+export type RunText = { readonly output: string; readonly text: string }
+
+/** The keys whose values are ids, which no output shows. */
+const idKeys = new Set(['id', 'input', 'otherKeys', 'rules', 'rule', 'within', 'timer', 'maximum', 'limits', 'lab'])
+
+function stringsIn(value: unknown): string[] {
+  if (typeof value === 'string') return [value]
+  if (typeof value !== 'object' || value === null || ArrayBuffer.isView(value)) return []
+  return Object.entries(value).flatMap(([key, each]) => (idKeys.has(key) ? [] : stringsIn(each)))
+}
+
+/** The first 2 events and the last one of each kind and rule. */
+function typicalRows(trace): number[] {
+  const groups = new Map<string, number[]>()
+  for (let row = 0; row < trace.rows; row++) {
+    const key = `${kindOf(trace, row)} ${ruleOf(trace, row).id}`
+    groups.set(key, [...(groups.get(key) ?? []).slice(0, 2), row])
+  }
+  return [...groups.values()].flat()
+}
+
+function eventTexts({ model: { events }, scenario, traces }: Run, variant: number, row: number) {
+  const trace = traces[variant]
+  const { setting, description = [], lead } = events.decided(trace, row, scenario, variant)
+  const { text, effect, companion } = events.milestoneOf(trace, row) ?? {}
+  return {
+    event: [events.sentence(trace, row), events.symptomOf?.(trace, row), events.snapText?.(trace, row)],
+    milestone: [text, effect, companion?.text, events.notableOf?.(trace, row)],
+    [`rule ${ruleOf(trace, row).id}`]: events.ruleText(trace, row),
+    decided: [setting && `${setting.key}=${setting.value} ${setting.origin}`, toPlainText(description), lead],
+    causes: events
+      .causes(trace, row, scenario, variant)
+      .map(({ description, details = [], source }) => [toPlainText(description), toPlainText(details), source]),
+  }
+}
+
+const flattened = (outputs: object): RunText[] =>
+  Object.entries(outputs).flatMap(([output, value]) => stringsIn(value).map((text) => ({ output, text })))
+
+/** The texts that are about 1 variant, whatever stands beside it. */
+export function textsOfVariant(given: Run, variant: number): RunText[] {
+  const run = withLanes(given)
+  const { model, scenario, traces, readings } = run
+  const [trace, { group }] = [traces[variant], run.variants[variant]]
+  const rows = typicalRows(trace)
+  const cluster = buildCluster(run, variant, group)
+  const instants = [...new Set(rows.flatMap((row) => [timeOfRow(trace, row), timeOfRow(trace, row) + 900]))]
+  const measures = Object.keys(readings[variant]).filter((id) => readings[variant][id])
+  const timers = model.timers(scenario, variant)
+  return [
+    ...rows.flatMap((row) => flattened(eventTexts(run, variant, row))),
+    ...timers.flatMap((timer) =>
+      flattened({ [`timer ${timer.id}`]: timer, [`help ${timer.id}`]: helpOf(scenario, variant, timer) }),
+    ),
+    ...flattened({
+      lanes: [group, model.allLanes?.(trace, model.compile(scenario, variant)).lanes],
+      readings: readings[variant],
+      waits: waitsIn(run, variant).map(({ parts }) => parts.map(({ label, error }) => [label, error])),
+      wait: measures.map((id) => toPlainText(waitSentenceOf(waitSummaryOf(run, variant, id)))),
+      details: detailsOf(run, variant).map(toPlainText),
+      statements: measures.map((id) =>
+        model.statements(trace, variantAlone(scenario, variant), id).map(({ text }) => toPlainText(text)),
+      ),
+      story: measures.map((id) => storyOf(run, variant, id).steps.map(({ text, repeats }) => [text, repeats])),
+      notes: notesOf(run, [variant]).map(({ variants, text }) => variants.includes(variant) && toPlainText(text)),
+      machines: model.machines(trace, scenario, variant),
+      cards: instants.map((at) => cluster.nodes.map((node) => node.cardAt(at))),
+      activities: instants.map((at) => cluster.activities.map((activity) => activity.stateAt(at))),
+    }),
+  ]
+}
+
+const svgTexts = (xml: string): string[] =>
+  [...xml.matchAll(/<text[^>]*>(.*?)<\/text>/g)].map(([, text]) => text.replace(/<[^>]*>/g, ''))
+
+/** The command's output and the exports. */
+export function textsOfRun(run: Run): RunText[] {
+  const snapshot = snapshotOf(withLanes(run), { url: undefined, date: '2026-01-01' })
+  const inTab = (tab: string) => ({ ...snapshot, scenario: { ...run.scenario, view: { ...run.scenario.view, tab } } })
+  return flattened({
+    command: [...transcriptLines(run, { screen: { columns: 2000, hasColor: false } })],
+    markdown: toMarkdownCard(snapshot).split('\n'),
+    mermaid: toMermaid(snapshot).split('\n'),
+    image: ['timeline', 'messages', 'cluster'].map((tab) => svgTexts(toSvg(inTab(tab), { width: 1600 }).text)),
+  })
+}
