@@ -53,6 +53,11 @@ test('a lookup behind the fetch at a frozen coordinator waits for the socket tim
   expect(parts).toContainEqual(['a coordinator', 'consumer.request.timeout.ms', about(50)])
 })
 
+test.each([1, 2, 3, 4])('before 4.0, a commit that waits for a frozen follower costs no session: seed %d', (seed) => {
+  const scenario = { ...scenarioOf([{ kind: 'pause', node: 0, at: 10_000 }], {}, { coordinator: 2 }), seed }
+  expect(runScenario(scenario, { extend: false }).readings[0].rebalances.value).toBe(0)
+})
+
 test('a cooperative member joins during a long batch, so the others take over a partition without waiting for it', () => {
   const faults = [
     { kind: 'slow batch', consumer: 1, at: 5000, until: 100_000 },

@@ -15,7 +15,13 @@ export type FetchCall = {
   leaders?: Leaders
 }
 export type LookupCall = { readonly api: 'FindCoordinator'; broker?: number }
-export type GroupCall = { readonly api: GroupRequest['api']; readonly request: GroupRequest; response?: GroupResponse }
+export type GroupCall = {
+  readonly api: GroupRequest['api']
+  readonly request: GroupRequest
+  response?: GroupResponse
+  /** The real error is REQUEST_TIMED_OUT. The Java consumer handles that like the COORDINATOR_NOT_AVAILABLE in `response`. */
+  isTimedOut?: boolean
+}
 
 /** The broker fills in the response. */
 export type ConsumerRequest = FetchCall | LookupCall | GroupCall

@@ -139,7 +139,7 @@ export class LibrdkafkaCoordinator implements CoordinatorLink {
       const response = outcome === 'response' ? call.response : undefined
       const error = response?.error ?? 'disconnected'
       this.open--
-      if (broker === this.broker) this.handleError(request.api, error)
+      if (broker === this.broker) this.handleError(call, error)
       if (!isRetriable(error) || !this.retriesCommit(request, error, failures + 1))
         self.inbox.push(response ?? errorResponse(request, error, this.lostRow))
     }
@@ -147,11 +147,14 @@ export class LibrdkafkaCoordinator implements CoordinatorLink {
     client.enqueue(call, coordinatorNode(broker), done, this.timeoutOf(request.api))
   }
 
-  /** Only a commit gives up a coordinator that rejects it. The other requests keep it until a lookup names another. */
-  private handleError(api: GroupApi, error: GroupError): void {
+  /**
+   * Only a commit gives up a coordinator that rejects it, unless the error is REQUEST_TIMED_OUT. Otherwise it keeps the
+   * coordinator until a lookup names another (rd_kafka_handle_OffsetCommit_error).
+   */
+  private handleError({ api, isTimedOut }: GroupCall, error: GroupError): void {
     if (error === 'disconnected') this.lose(error)
     else if (error !== 'NOT_COORDINATOR' && error !== 'COORDINATOR_NOT_AVAILABLE') return
-    else if (api === 'OffsetCommit') this.markDead(error)
+    else if (api === 'OffsetCommit' && !isTimedOut) this.markDead(error)
     else this.query(error)
   }
 

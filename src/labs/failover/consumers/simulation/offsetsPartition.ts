@@ -137,8 +137,10 @@ export class OffsetsPartition {
     })
     if (open.call.response) return
     replica.process.at(now + input.writeTimeout, () => {
-      if (!open.call.response)
-        cluster.context.periods?.addExpired(OFFSETS_WRITE, input.writeTimeout, this.group.now - now, -1)
+      if (open.call.response) return
+      cluster.context.periods?.addExpired(OFFSETS_WRITE, input.writeTimeout, this.group.now - now, -1)
+      // The coordinator before 4.0 passes the timeout of a commit on (GroupMetadataManager.storeOffsets).
+      open.call.isTimedOut = request.api === 'OffsetCommit' && !cluster.context.input.behavior.heartbeatsWaitForCommits
       fail('COORDINATOR_NOT_AVAILABLE')
     })
   }
