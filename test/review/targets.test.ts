@@ -83,3 +83,9 @@ test.each([
   expect(report.holdsWithChanges).toBe(true)
   expect(Object.assign({}, ...report.changes.map(({ set }) => set))).toMatchObject({ 'session.timeout.ms': session })
 })
+
+test('a crashed consumer of librdkafka needs a shorter session, and no shorter poll interval', () => {
+  const system = { ...small(['consumer-crashes'], { consumers: 3 }), targets: { consumers: 'librdkafka' } }
+  const { changes } = review(system, { requirements: ['readGap <= 30 s'] })
+  expect(changes.flatMap(({ set }) => Object.keys(set))).toEqual(['session.timeout.ms'])
+})

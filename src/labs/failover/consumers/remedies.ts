@@ -9,6 +9,7 @@ import {
   type Present,
   type Remedy,
 } from '../../../analysis/results/remedy.ts'
+import { usesLibrdkafka } from '../../../base/kafka/clients.ts'
 import { consumerKey } from '../../../base/kafka/settings/consumerKeys.ts'
 import { API_VERSION_TIMEOUT_KEY } from '../../../base/kafka/settings/nativeKeys.ts'
 import { withDetail } from '../../../base/scenario/detail.ts'
@@ -54,9 +55,19 @@ export function groupRemedies(scenario: Scenario, now: Present): Remedy[] {
   const larger = [1.5, 2, 4].map((factor) => Math.min(Math.ceil(factor * consumers), limits.consumers))
   const grown = larger.map((count) => ({ consumers: count, partitions: Math.max(count, partitions) }))
   const names = { removals: avoids, unread: reduces, processedTwice: 'processedTwice', pause: 'pause consumer' }
+  // With librdkafka, a short poll interval brings a short session. A search drops later remedies first, so it keeps the
+  // interval only if the session alone is not enough.
+  const bringsSession = ({ range = [] }: Remedy): number =>
+    Number(
+      usesLibrdkafka(scenario.variants[0], 'consumers') &&
+        Number(range[0]?.[keys.maxPollInterval]) < now(keys.maxPollInterval),
+    )
+  const ofGroup = consumerRemedies(world, now, names, faults.length > 0).sort(
+    (a, b) => bringsSession(a) - bringsSession(b),
+  )
   return [
     { ...request, options: ofBoth },
-    ...consumerRemedies(world, now, names, faults.length > 0).map((each) =>
+    ...ofGroup.map((each) =>
       // A session does not help while the consumers wait for a broker that hangs.
       each.exposes && hangs ? { ...each, options: each.options.map((values) => ({ ...values, ...ofBoth[0] })) } : each,
     ),
