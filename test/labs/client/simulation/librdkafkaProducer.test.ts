@@ -8,7 +8,7 @@ import { parse, run } from '../../../../src/entry/library/index.ts'
 import { errorOf } from '../../../../src/models/client/results/batchError.ts'
 import { recordIndexOf, recordLifetimeOf, recordOutcomeOf } from '../../../../src/models/client/results/recordIndex.ts'
 import { BLOCKED, CLOSE } from '../../../../src/models/client/trace/events.ts'
-import { AWAITS, AWAITS_MEMORY, BATCH, THREW } from '../../../../src/models/client/trace/producerEvents.ts'
+import { AWAITS, AWAITS_MEMORY, BATCH, PARTITIONS, THREW } from '../../../../src/models/client/trace/producerEvents.ts'
 import { BATCH_EXPIRED } from '../../../../src/models/client/trace/producerRules.ts'
 import { SEED } from '../../../support/propertySeed.ts'
 import { traceOf } from '../../../support/run.ts'
@@ -106,6 +106,12 @@ test('a missing topic fails its records after 30 s, and then each call', () => {
   const trace = requests([{ kind: 'no topic', node: 0, at: 0 }], {}, { topicKnown: false, calls: [sends(2, 40_000)] })
   expect(outcomesOf(trace)).toEqual(['UNKNOWN_TOPIC_OR_PARTITION', '_UNKNOWN_TOPIC'])
   expect(recordLifetimeOf(trace, 0).to).toBeCloseTo(30_500, -3.1)
+})
+
+test('a call for the partitions of a missing topic ends with the first response', () => {
+  const trace = requests([{ kind: 'no topic', node: 0, at: 0 }], {}, { calls: [{ what: 'partitionsFor', at: 0 }] })
+  const outcomes = rowsOfKind(trace, PARTITIONS).map((row) => wordAt(trace, row, 'outcome'))
+  expect(outcomes).toEqual(['UNKNOWN_TOPIC_OR_PARTITION'])
 })
 
 test('close() purges what its timeout leaves', () => {

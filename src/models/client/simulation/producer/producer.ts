@@ -367,7 +367,9 @@ export class Producer implements Caller {
     const cause = this.updatedRow
     const { waiting } = this
     this.updatedRow = -1
-    if (!this.topic.current) {
+    // rd_kafka_metadata returns the error of a missing topic, and does not ask again.
+    const reportsError = this.topic.isMissing && this.producer.behavior.queuesRecords
+    if (!this.topic.current && !reportsError) {
       // ProducerMetadata.awaitUpdate ignores an update from before the call.
       for (const { row } of waiting.values()) if (row < cause) this.requestTopicMetadata(row)
       return
@@ -375,7 +377,7 @@ export class Producer implements Caller {
     this.waiting = new Map()
     for (const { send, row } of waiting.values())
       if (send) this.append(send, cause)
-      else this.completePartitionsFor(row, 'ok')
+      else this.completePartitionsFor(row, reportsError ? 'UNKNOWN_TOPIC_OR_PARTITION' : 'ok')
   }
 
   private completeFlushes(): void {
