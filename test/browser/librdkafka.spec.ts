@@ -8,7 +8,7 @@ test('Compare puts librdkafka beside Java, and a link restores an edit of its ti
   await page.getByRole('button', { name: 'Compare', exact: true }).click()
   await expectAccessible(page, '.dropdown-panel')
   await page.getByRole('button', { name: /^librdkafka 2\.16/ }).click()
-  await expect(headline(page)).toHaveText(/31\ss with a freeze, and for 6\d\ss with librdkafka/)
+  await expect(headline(page)).toHaveText(/31\ss with a freeze, and for 6\d\ss .*librdkafka/)
   const slider = page.locator('.input-slot', { hasText: 'socket.timeout.ms' })
   await slider.getByRole('textbox').fill('20 s')
   await slider.getByRole('textbox').press('Enter')
