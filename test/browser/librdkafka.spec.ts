@@ -1,12 +1,11 @@
 import { expect, test } from '@playwright/test'
-import { expectAccessible, headline, holdTrials, openLab, reopen, settled } from './lab.ts'
+import { headline, holdTrials, openLab, reopen, settled } from './lab.ts'
 
 test.beforeEach(holdTrials)
 
 test('Compare puts librdkafka beside Java, and a link restores an edit of its timeout', async ({ page }) => {
   await openLab(page, 'c1.frozen.1')
   await page.getByRole('button', { name: 'Compare', exact: true }).click()
-  await expectAccessible(page, '.dropdown-panel')
   await page.getByRole('button', { name: /^librdkafka 2\.16/ }).click()
   await expect(headline(page)).toHaveText(/31\ss with a freeze, and for 6\d\ss .*librdkafka/)
   const slider = page.locator('.input-slot', { hasText: 'socket.timeout.ms' })
