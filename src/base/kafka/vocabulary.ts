@@ -42,7 +42,7 @@ export const termsOf = (of: WithClients, role: ClientRole = 'producer'): typeof 
   usesLibrdkafka(of, role) ? librdkafkaTerms : javaTerms
 
 /** librdkafka reports codes, such as `_MSG_TIMED_OUT`, where the Java client has exceptions. */
-const isErrorCode = (outcome: string): boolean => /^[A-Z_]+$/.test(outcome)
+export const isErrorCode = (outcome: string): boolean => /^[A-Z_]+$/.test(outcome)
 
 /** Whether the outcome of a record or a call is an error. */
 export const isError = (outcome: string): boolean => outcome.endsWith('Exception') || isErrorCode(outcome)

@@ -24,7 +24,7 @@ function approximatedOfProducer(trace: Trace): (string | false)[] {
   return [
     partitions > brokers && 'several partitions on one broker',
     calls.has('partitionsFor') && 'partitionsFor()',
-    calls.has('close') && 'close()',
+    calls.has('close') && 'close() and later calls',
     rowsOfKind(trace, FAULT).some((row) => wordAt(trace, row, 'what') === 'new address') && 'the cache of addresses',
   ]
 }

@@ -6,6 +6,7 @@ import { formatDuration } from '../../../../base/core/text/duration.ts'
 import { formatCount } from '../../../../base/core/text/grammar.ts'
 import { joinWithAnd, linkedNumber, linkedText, type TextPiece } from '../../../../base/core/text/richText.ts'
 import { type Trace, timeOfRow, wordAt } from '../../../../base/core/trace/trace.ts'
+import { isErrorCode } from '../../../../base/kafka/vocabulary.ts'
 import { hasBatchFailed, recordIndexOf } from '../../../../models/client/results/recordIndex.ts'
 import { durationOf } from '../headline/records.ts'
 import { describeOtherCalls } from './flushAndClose.ts'
@@ -54,7 +55,10 @@ function describeExceptionCounts(trace: Trace, failed: readonly number[]): TextP
   return [...groups]
     .sort(([, a], [, b]) => b.length - a.length)
     .map(([name, records]) => [
-      linkedNumber(groups.size === 1 ? name : formatCount(records.length, name), ended[records[0]]),
+      linkedNumber(
+        groups.size === 1 ? name : formatCount(records.length, name, isErrorCode(name) ? name : `${name}s`),
+        ended[records[0]],
+      ),
     ])
 }
 

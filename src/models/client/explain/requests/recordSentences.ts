@@ -69,7 +69,7 @@ function describePartitionsFor(trace: Trace, row: number): string {
   const after = waited > 0 ? `after ${formatDuration(waited)}` : 'immediately'
   return outcome === 'ok'
     ? `partitionsFor() returns ${after}.`
-    : `partitionsFor() throws ${errorPhrase(outcome)} ${after}.${exceptionCauseText(trace, row)}`
+    : `partitionsFor() ${usesLibrdkafka(trace, 'producer') ? 'fails with' : 'throws'} ${errorPhrase(outcome)} ${after}.${exceptionCauseText(trace, row)}`
 }
 
 function describeCallback(trace: Trace, row: number): string {
