@@ -3,6 +3,7 @@
 import type { LabMilestone } from '../../../analysis/results/result.ts'
 import { hasRule, kindOf, ruleOf, subjectAt, type Trace } from '../../../base/core/trace/trace.ts'
 import * as kind from '../trace/events.ts'
+import { followsOwnEnd } from '../trace/oldMembers.ts'
 import { AT_START, HEARTBEAT_INTERVAL } from '../trace/rules.ts'
 
 export function groupMilestoneOf(trace: Trace, row: number): LabMilestone | undefined {
@@ -10,12 +11,13 @@ export function groupMilestoneOf(trace: Trace, row: number): LabMilestone | unde
   const { name } = subjectAt(trace, row)
   switch (kindOf(trace, row)) {
     case kind.SESSION_LOST:
+      return { role: 'expiry', effect: `${name} gives up its partitions and its member ID` }
     case kind.POLL_TIMEOUT:
       return { role: 'expiry', effect: 'it gives up its partitions' }
     case kind.REMOVED:
       return {
         role: ruleOf(trace, row).owner === 'setting' ? 'expiry' : 'change',
-        effect: `the coordinator removes ${name}`,
+        effect: `the coordinator removes ${followsOwnEnd(trace, row) ? 'the old member of ' : ''}${name}`,
       }
     case kind.STATE:
     case kind.TARGET:
