@@ -17,6 +17,8 @@ import { changedValuesOf } from '../../src/base/scenario/inputs/changedValues.ts
 import { inputsOf } from '../../src/base/scenario/inputs/inputs.ts'
 import { componentOf, labOf } from '../../src/base/scenario/labs.ts'
 import { decode, encode } from '../../src/base/scenario/link/link.ts'
+import { linkParamsOf } from '../../src/base/scenario/link/params.ts'
+import { inputFromParams } from '../../src/base/scenario/link/readParams.ts'
 import { readWas, writeWas } from '../../src/base/scenario/link/was.ts'
 import { parse } from '../../src/base/scenario/parse/parse.ts'
 import type { Scenario } from '../../src/base/scenario/scenario.ts'
@@ -83,6 +85,8 @@ describe.each(numbers)('generated scenario %i', (n) => {
       expect(parse(scenario)).toEqual({ scenario })
       expect(fromFile(toFile(scenario))).toMatchObject({ scenario })
       expect(decode(encode(scenario))).toEqual({ scenario })
+      // A long link is compressed JSON, which does not test the parameters.
+      expect(parse(inputFromParams(linkParamsOf(scenario)).input)).toEqual({ scenario })
     }
   })
 
