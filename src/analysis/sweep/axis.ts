@@ -56,7 +56,7 @@ export function parseAxis(text: string, scenario: Scenario, path: string): Parse
 }
 
 /** The id, or the keys of the variants if librdkafka has another name for the same values: `request.timeout.ms / socket.timeout.ms`. */
-export function nameOfInput(input: Input, scenario: Scenario): string {
+function nameOfInput(input: Input, scenario: Scenario): string {
   const keys = new Set(scenario.variants.flatMap((_, variant) => input.keyIn?.(scenario, variant) ?? []))
   const native = nativeKeyOf(input.id)
   return native !== input.id && native !== QUEUE_KBYTES_KEY && keys.has(native) ? [...keys].join(' / ') : input.id
