@@ -16,7 +16,7 @@ export const modeledLibrdkafka: readonly ModeledFact[] = [
   {
     title: 'Metadata of librdkafka',
     models:
-      'A request goes to the ready connection that sent last, even if its broker is silent. The client asks each second while a leader is unknown, in backoff or connecting. A lost connection causes 1 request, but only if another connection is ready. A broker that the metadata no longer lists is dropped.',
+      'A request goes to the ready connection that sent last, even if its broker has stopped responding. The client asks each second while a leader is unknown, in backoff or connecting. A lost connection causes 1 request, but only if another connection is ready. A broker that the metadata no longer lists is dropped.',
     leavesOut: 'Retries of a metadata request on the same broker, and the expiry of the metadata cache.',
     held,
   },

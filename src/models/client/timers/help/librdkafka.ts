@@ -87,7 +87,7 @@ const ofClient: TimerHelps<OwnId> = {
     stops: 'only when it expires.',
     expiry: 'The client asks for metadata on the ready connection that sent last.',
     relation:
-      'That connection can be the one to a silent leader. A short interval then does not help, and socket.timeout.ms ends the wait.',
+      'That connection can be the one to a leader that has stopped responding. A short interval then does not help, and socket.timeout.ms ends the wait.',
     source: 'rd_kafka_metadata_refresh_cb, rd_kafka_broker_weight_usable',
   },
   rebootstrap: {
