@@ -26,7 +26,7 @@ describe.each(presets.map((preset) => [preset.id, preset] as const))('%s', (id, 
   })
 
   test('has variant names that fit into a sentence', () => {
-    for (const { name } of preset.scenario.variants) expect(name).not.toMatch(/^(?!Kafka|Linux|Zoo)[A-Z][a-z]+\b/)
+    for (const { name } of preset.scenario.variants) expect(name).not.toMatch(/^(?!Kafka|Java|Linux|Zoo)[A-Z][a-z]+\b/)
   })
 
   test('names a problem and at most 6 inputs', () => {

@@ -90,7 +90,12 @@ export const failoverPresets: readonly Preset[] = [
     world: worldWith([fault('pause', 0)]),
     variants: [
       variant('Java 4.4'),
-      { ...variant('librdkafka'), clients: { producer: 'librdkafka', consumers: 'librdkafka' } },
+      {
+        name: 'librdkafka',
+        kafka: '4.4',
+        clients: { producer: 'librdkafka', consumers: 'librdkafka' },
+        config: { cluster: { [keys.minIsr]: 2 } },
+      },
     ],
   }),
   failoverPreset({

@@ -97,7 +97,7 @@ function kafkaSettingsIn(text: string, scenario: Scenario): { assignments: Assig
   const given = input.sections.flatMap((section) => {
     const [roles, isNative] = [rolesOf(section, input, kafka), isForLibrdkafka(input.context, section)]
     // A text that does not show its library is for the client of each variant.
-    const library = (isNative || input.context.library.basis !== 'guess') && { isNative }
+    const library = (isNative || input.context.library.basis === 'file') && { isNative }
     return section.entries.map(({ key, value }): GivenSetting => ({ key, value, roles, ...library }))
   })
   const component = componentOf(scenario.world.workload)
