@@ -22,10 +22,11 @@ function withComparedClient(scenario: Scenario, original: number, client: Client
   const changed = applyChange(copied, (before) =>
     clientRolesOf(before).reduce((after, role) => setClient(after, added, role, client), before),
   )
-  const [{ name }, word] = [changed.variants[added], shortNames[client]]
+  const { name } = changed.variants[added]
+  // An automatic name has already changed with the client. A name that the user chose gets the client as a prefix.
   if (name !== scenario.variants[original].name) return changed
-  const longer = `${word}, ${name}`
-  return setVariantName(changed, added, longer.length <= limits.nameLength ? longer : word)
+  const prefixed = `${shortNames[client]}, ${name}`
+  return setVariantName(changed, added, prefixed.length <= limits.nameLength ? prefixed : shortNames[client])
 }
 
 export function ClientChoices({ close }: { readonly close: () => void }) {
@@ -36,7 +37,8 @@ export function ClientChoices({ close }: { readonly close: () => void }) {
   const client = usesLibrdkafka(scenario.variants[original], role) ? 'java' : 'librdkafka'
   const compared = withComparedClient(scenario, original, client)
   const added = compared.variants[scenario.variants.length]
-  if (scenario.variants.some((each) => isEqual({ ...each, name: added.name }, added))) return null
+  const isDuplicate = scenario.variants.some((each) => isEqual({ ...each, name: added.name }, added))
+  if (isDuplicate) return null
   const notes = [
     client === 'librdkafka' && LIBRDKAFKA_USERS,
     scenario.variants.length > 1 && `For “${variantName(scenario, original)}”`,

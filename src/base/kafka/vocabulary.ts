@@ -1,7 +1,7 @@
 // The names, terms and errors of the client that a text is about.
 //
-// Rules, timers and statements identify a setting by its key in the Java client. A text asks for the name when it is
-// written, and passes a variant or a trace, which both say what their clients are. For example,
+// Rules, timers and statements identify a setting by its key in the Java client. Code that writes a text looks up the name
+// here. It passes a variant or a trace, both of which list their clients. For example,
 // `keyFor(trace, 'request.timeout.ms')` is `socket.timeout.ms` in a run of librdkafka.
 
 import { withArticle } from '../core/text/grammar.ts'
@@ -12,7 +12,7 @@ import { documentedKeyOf, nativeKeyOf } from './settings/nativeKeys.ts'
 /** A variant, or the trace of its run. */
 export type WithClients = Pick<ClientChoice, 'clients'>
 
-/** The name of a setting in its client. A key with the prefix of the consumers is theirs, whatever `role` is. */
+/** The name of a setting in its client. For an id with the prefix `consumer.`, `role` is ignored. */
 export function keyFor(of: WithClients, id: string, role: ClientRole = 'producer'): string {
   const key = withoutPrefix(id)
   return usesLibrdkafka(of, id.startsWith('consumer.') ? 'consumers' : role) ? documentedKeyOf(nativeKeyOf(key)) : key
@@ -21,7 +21,7 @@ export function keyFor(of: WithClients, id: string, role: ClientRole = 'producer
 const javaTerms = {
   /** The call that hands a record to the producer. */
   send: 'send()',
-  /** What sends the batches. It follows `the`, as does `queue`. */
+  /** What sends the batches. A text puts `the` before this term and before `queue`. */
   sender: 'Sender',
   queue: 'accumulator',
   /** When the client notices that a timeout has expired. */

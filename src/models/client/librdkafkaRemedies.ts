@@ -1,7 +1,7 @@
 // What an operator can set in a client of librdkafka. The ids are those of the inputs, so `request.timeout.ms` is
 // written as `socket.timeout.ms`.
 //
-// It has no remedy for a dead bootstrap server or for stale metadata. The client starts further connection attempts,
+// There is no remedy for a dead bootstrap server or for stale metadata. The client starts further connection attempts,
 // asks for a missing leader each second, and returns to its bootstrap servers by itself.
 
 import { adjustable, atLeast, only, type Present, type Remedy } from '../../analysis/results/remedy.ts'
@@ -33,20 +33,22 @@ export function librdkafkaRemedies(scenario: Scenario, now: Present): Remedy[] {
   const retries = now('retries') < INT_MAX ? { retries: INT_MAX } : {}
   // With idempotence, the library lowers an unset limit by itself, and rejects a larger one.
   const inFlight = Number(given[IN_FLIGHT]) > 5 ? { [IN_FLIGHT]: 5 } : {}
-  const idempotent = { 'enable.idempotence': 'true', ...inFlight }
-  const idempotence = { ...idempotent, acks: 'all', ...retries }
+  const enableIdempotence = { 'enable.idempotence': 'true', ...inFlight }
+  const idempotenceWithPrerequisites = { ...enableIdempotence, acks: 'all', ...retries }
+  // `now` gives NaN for acks=all, and -1 means the same.
+  const hasAcksAll = !(now('acks') >= 0)
   // More requests time out with a shorter timeout, and idempotence keeps their retries from becoming duplicates.
-  const canBeIdempotent = scenario.world.workload.kind === 'failover' && !(now('acks') >= 0) && now('retries') > 0
+  const canBeIdempotent = scenario.world.workload.kind === 'failover' && hasAcksAll && now('retries') > 0
   // Without a fault, records wait because the producer is too slow. More time would help only until the load ends.
   const isOverloaded = faultsOf(scenario).length === 0
   const faster = [
-    ...(now(IN_FLIGHT) < 5 ? [{ [IN_FLIGHT]: 5, ...idempotent }] : []),
+    ...(now(IN_FLIGHT) < 5 ? [{ [IN_FLIGHT]: 5, ...enableIdempotence }] : []),
     atLeast(now, 'batch.size', 131_072),
   ]
   const [isLastResort, isDeadline] = [true, true] as const
-  const [sooner, later] = adjustable(now, REQUEST, {
+  const [shorterRequestTimeout, longerRequestTimeout] = adjustable(now, REQUEST, {
     safe: [LEAST_REQUEST_MS, 120_000],
-    needs: (ms) => (ms < now(REQUEST) && canBeIdempotent ? idempotent : {}),
+    needs: (ms) => (ms < now(REQUEST) && canBeIdempotent ? enableIdempotence : {}),
     lower: shorterTimeout(now, REQUEST, 10_000),
     higher: { usual: [LEAST_REQUEST_MS, 120_000], avoids: [...avoids, ...duplicates], isLastResort, isDeadline },
   })
@@ -60,12 +62,12 @@ export function librdkafkaRemedies(scenario: Scenario, now: Present): Remedy[] {
   /** For these limits, 0 means that there is none. */
   const ifLimited = (id: string, remedies: Remedy[]): Remedy[] => (now(id) > 0 ? remedies : [])
   return [
-    { options: [idempotence], avoids: duplicates },
-    { options: 'retries' in retries ? [idempotence, retries] : [], range: [retries], avoids },
+    { options: [idempotenceWithPrerequisites], avoids: duplicates },
+    { options: 'retries' in retries ? [idempotenceWithPrerequisites, retries] : [], range: [retries], avoids },
     { options: isOverloaded ? faster : [], range: faster, avoids, reduces },
-    sooner,
+    shorterRequestTimeout,
     ...handshakes,
-    later,
+    longerRequestTimeout,
     ...shorterBackoffs(now).map((remedy): Remedy => ({ ...remedy, onlyIfCause: true })),
     ...ifLimited(
       QUEUE_RECORDS_KEY,

@@ -7,7 +7,7 @@ import { ASSIGNOR_KEY } from '../../../base/kafka/settings/settings.ts'
 
 /**
  * Inputs and timers have the ids of Java's settings, so `socket.timeout.ms` gives `request.timeout.ms`. The result need not
- * be simulated. Undefined if its name is the id of another setting.
+ * be simulated. Undefined for metadata.max.age.ms, because the input with that id is another setting in librdkafka.
  */
 export function inputIdOf(name: string): string | undefined {
   const main = mainNameOf(name)

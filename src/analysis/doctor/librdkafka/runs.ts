@@ -1,7 +1,7 @@
-// Gives the findings about a client of librdkafka their runs, and verifies their fixes by runs.
+// Adds the result of a simulation to the findings about a librdkafka client, and verifies their fixes.
 //
-// risks.ts finds a risk in the values alone, so that it is also reported if a value of the run is not known. Where a run is
-// possible, it decides. For example, the finding about message.timeout.ms=5000 then has the number of records that fail.
+// risks.ts finds each risk from the settings alone, so a risk is reported even if the file cannot be simulated. If it can,
+// the run supplies the evidence. For example, the finding about message.timeout.ms=5000 then says how many records fail.
 
 import { capitalize } from '../../../base/core/text/grammar.ts'
 import { code, joinWithAnd, type RichText } from '../../../base/core/text/richText.ts'
@@ -34,29 +34,30 @@ const SOCKET = 'socket.timeout.ms'
 const RETRIES = 'message.send.max.retries'
 
 type Subject = { readonly section: Section; readonly config: Configuration; readonly run: CheckRunner }
-type Shown = { readonly incident: Incident; readonly trial: FixResult }
+type IncidentRun = { readonly incident: Incident; readonly trial: FixResult }
 
-const fails = ({ incident, trial }: Shown): boolean => trial.before[incident.measure].severity !== 'none'
+const fails = ({ incident, trial }: IncidentRun): boolean => trial.before[incident.measure].severity !== 'none'
 
-/** The first incident in which the file has a problem, or else the last. Undefined if the lab lacks its values. */
+/** The run of the first incident that shows a problem, or else of the last. Undefined if the file cannot be simulated. */
 async function firstProblem(
   { config, run }: Subject,
   incidents: readonly Incident[],
   candidates: readonly (readonly SettingChange[])[],
-): Promise<Shown | undefined> {
-  let shown: Shown | undefined
+): Promise<IncidentRun | undefined> {
+  let result: IncidentRun | undefined
   for (const incident of incidents) {
     const trial = await tryIncident(config, run, incident, candidates)
-    shown = trial && { incident, trial }
-    if (!shown || fails(shown)) break
+    result = trial && { incident, trial }
+    if (!result || fails(result)) break
   }
-  return shown
+  return result
 }
 
-const describeRun = ({ incident, trial }: Shown): string => `${incident.condition}, ${incident.describe(trial.before)}.`
+const describeRun = ({ incident, trial }: IncidentRun): string =>
+  `${incident.condition}, ${incident.describe(trial.before)}.`
 
-/** The run, and the fix that it has verified. */
-function withEvidence(finding: ReportedFinding, { incident, trial }: Shown, section: Section): ReportedFinding {
+/** Adds the run to a finding, and replaces the finding's fix with the one that the run has verified, if any. */
+function withEvidence(finding: ReportedFinding, { incident, trial }: IncidentRun, section: Section): ReportedFinding {
   const { fix: _, diff, noFix, ...rest } = finding
   const evidence = evidenceOf(trial, '', (after) => `${capitalize(incident.describe(after))}.`)
   const outcome = withTradeOffs({ ...rest, ...evidence })
@@ -76,13 +77,14 @@ function incidentsOf({ id, severity }: ReportedFinding, { component }: Configura
 async function withRun(finding: ReportedFinding, subject: Subject): Promise<ReportedFinding> {
   const { section, config } = subject
   const incidents = simulatedKeyOf(config, finding.keys[0]) ? incidentsOf(finding, config) : []
-  const shown = await firstProblem(subject, incidents, finding.fix ? [finding.fix.changes] : [])
-  if (!shown) return finding
-  if (!fails(shown)) return { ...finding, noRun: `The run "${shown.incident.title}" does not show it.` }
-  const sentence = [...finding.sentence, ` ${describeRun(shown)}`]
-  // The value that the author meant is right, although the run may have another problem too.
-  if (!shown.trial.fix && finding.fix) return { ...finding, sentence, scenario: shown.trial.scenario }
-  return withEvidence({ ...finding, sentence }, shown, section)
+  const result = await firstProblem(subject, incidents, finding.fix ? [finding.fix.changes] : [])
+  if (!result) return finding
+  if (!fails(result)) return { ...finding, noRun: `The run "${result.incident.title}" does not show it.` }
+  const sentence = [...finding.sentence, ` ${describeRun(result)}`]
+  // The finding keeps its fix even if the run still fails with it. The fix can be the value that the author meant, such
+  // as the same number in the right unit, while another setting causes a second problem.
+  if (!result.trial.fix && finding.fix) return { ...finding, sentence, scenario: result.trial.scenario }
+  return withEvidence({ ...finding, sentence }, result, section)
 }
 
 /** The changes that can keep records from failing while their leader is replaced, the smallest first. */
@@ -93,34 +95,34 @@ function failoverCandidates({ section, config }: Subject): SettingChange[][] {
   const longer = [90_000, 120_000, 300_000].flatMap((each) =>
     timeout > 0 && each > timeout ? changeTo(inFile(MESSAGE), each) : [],
   )
-  // A transaction limits the message timeout.
+  // A transactional producer cannot raise message.timeout.ms above transaction.timeout.ms. It can detect the failure sooner.
   const sooner = Number(valueFor(config, SOCKET)) > 20_000 ? [changeTo(inFile(SOCKET), 20_000)] : []
   const single = [...longer, ...sooner].map((change) => [change])
   return retries.length > 0 ? [retries, ...single, ...single.map((each) => [...retries, ...each])] : single
 }
 
-/** Whether a record outlasts the replacement of its leader. */
+/** The finding that says whether records fail while their leader is replaced. */
 async function failoverFinding(subject: Subject): Promise<ReportedFinding | undefined> {
   const { section, config } = subject
-  const shown = await firstProblem(subject, [leaderKilled, leaderUnreachable], failoverCandidates(subject))
-  if (!shown) return undefined
-  const changed = shown.trial.fix?.changes.map(({ key }) => mainNameOf(key)) ?? []
+  const result = await firstProblem(subject, [leaderKilled, leaderUnreachable], failoverCandidates(subject))
+  if (!result) return undefined
+  const changed = result.trial.fix?.changes.map(({ key }) => mainNameOf(key)) ?? []
   const about = [...new Set([...changed, MESSAGE, SOCKET])]
   const keys = about.map((key) => entryFor(section, key)?.key ?? key)
   const values = about.map((key, n): RichText => [code(`${keys[n]}=${valueFor(config, key)}`)])
   const line = about.map((key) => entryFor(section, key)?.line).find(Boolean)
   const finding: ReportedFinding = {
     ...texts.delivery,
-    ...(shown.incident === leaderUnreachable && { problem: 'Records fail before an unreachable leader is detected' }),
-    severity: fails(shown) ? 'notable' : 'fine',
+    ...(result.incident === leaderUnreachable && { problem: 'Records fail before an unreachable leader is detected' }),
+    severity: fails(result) ? 'notable' : 'fine',
     keys: [...new Set([...keys, ...about])],
-    sentence: [`${describeRun(shown)} The producer has `, ...joinWithAnd(values), '.'],
+    sentence: [`${describeRun(result)} The producer has `, ...joinWithAnd(values), '.'],
     ...(line !== undefined && { line }),
   }
-  return withEvidence(finding, shown, section)
+  return withEvidence(finding, result, section)
 }
 
-/** The file's values, and the fixes of those that librdkafka rejects. */
+/** The file's values. A value that librdkafka rejects is replaced with its fix, so that the client can start. */
 function runnableConfigOf({ section, findings, verdict }: SectionDraft, config: Configuration): Configuration {
   const given = Object.fromEntries(section.entries.map(({ key, value, hidden }) => [key, hidden ? '' : value]))
   const isRejected = (key: string): boolean => verdict.rejections.some(({ involved }) => involved.includes(key))
@@ -135,8 +137,8 @@ async function findingsWithRuns(
 ): Promise<readonly ReportedFinding[]> {
   const { section } = draft
   const config = runnableConfigOf(draft, given)
-  const isOpen = section.unseen || section.unresolved?.some((key) => simulatedKeyOf(config, key))
-  if (isOpen)
+  const hasUnknownValues = section.unseen || section.unresolved?.some((key) => simulatedKeyOf(config, key))
+  if (hasUnknownValues)
     return draft.findings.map((finding) => ({ ...finding, noRun: 'A run needs values that are not in this file.' }))
   if (section.component === 'admin' || !isAccepted(config)) return draft.findings
   const subject = { section, config, run }

@@ -1,4 +1,5 @@
-// The runs for a client of librdkafka. All are in the failover lab, which has both of its clients. Times are in ms.
+// The incidents in which a librdkafka client is simulated. All run in the failover lab, which has librdkafka's producer
+// and its consumer. Times are in ms.
 //
 // The cluster has 3 brokers with default settings, and 1 partition. For example, a producer with message.timeout.ms=5000
 // writes to it while the leader is killed, and the run counts the records that fail.
@@ -22,7 +23,7 @@ import { MAX_SESSION, MIN_SESSION } from './risks.ts'
 
 export type Incident = {
   readonly title: string
-  /** It starts the sentence about its run. */
+  /** The start of the sentence about the run, such as `If the leader is killed`. */
   readonly condition: string
   /** As in a scenario file. */
   readonly faults: readonly object[]
@@ -34,12 +35,12 @@ export type Incident = {
   describe(readings: AllReadings): string
 }
 
-/** The clients are connected and working by then. */
-const AT = 5000
+/** When the faults start. The clients are connected and working by then. */
+const FAULT_AT = 5000
 /** Time for the end of a broker's session, an election and the client's backoffs. */
 const RECOVERY = 25_000
 const LONGEST_RUN = 900_000
-/** A long run sends records less often. */
+/** A run that would send more records than this, at 1 every 200 ms, sends only 1 a second. */
 const MAX_RECORDS = 300
 
 function describeWrites({ outage, failed }: AllReadings): string {
@@ -51,13 +52,13 @@ function describeWrites({ outage, failed }: AllReadings): string {
 const ofWrites = { measure: 'failed', describe: describeWrites }
 const healthy = { title: 'A healthy cluster', condition: 'Without any fault', faults: [] }
 
-export const healthyWrites: Incident = { ...healthy, ...ofWrites, lasts: () => AT }
+export const healthyWrites: Incident = { ...healthy, ...ofWrites, lasts: () => FAULT_AT }
 
 export const leaderKilled: Incident = {
   ...ofWrites,
   title: 'The leader is killed',
   condition: 'If the leader is killed',
-  faults: [{ kind: 'kill', node: 0, at: AT }],
+  faults: [{ kind: 'kill', node: 0, at: FAULT_AT }],
   lasts: () => RECOVERY,
 }
 
@@ -65,7 +66,7 @@ export const leaderUnreachable: Incident = {
   ...ofWrites,
   title: 'The leader drops all packets',
   condition: 'If the leader drops all packets',
-  faults: [{ kind: 'black hole', node: 0, at: AT }],
+  faults: [{ kind: 'black hole', node: 0, at: FAULT_AT }],
   lasts: (numberOf) => numberOf('request.timeout.ms') + numberOf('socket.connection.setup.timeout.ms') + RECOVERY,
 }
 
@@ -73,8 +74,8 @@ export const followersBehind: Incident = {
   title: 'The leader crashes before its followers fetch',
   condition: 'If its followers are 1 s behind',
   faults: [
-    { kind: 'kill', node: 0, at: AT + 1000 },
-    ...[1, 2].map((node) => ({ kind: 'cut replication', node, at: AT, until: AT + 1000 })),
+    { kind: 'kill', node: 0, at: FAULT_AT + 1000 },
+    ...[1, 2].map((node) => ({ kind: 'cut replication', node, at: FAULT_AT, until: FAULT_AT + 1000 })),
   ],
   measure: 'lost',
   lasts: () => RECOVERY,
@@ -119,14 +120,14 @@ export const isAccepted = (config: Configuration): boolean => verdictFor(config)
 export const valueFor = (config: Configuration, key: string): string | undefined =>
   verdictFor(config).effective.get(key) ?? definitionOf(key)?.default
 
-/** The release of the brokers, and the client that is librdkafka. */
-const readerOf = ({ component, kafka }: Configuration) => ({
+/** The release of the brokers, and librdkafka as the client of the file's role. */
+const clientChoiceOf = ({ component, kafka }: Configuration) => ({
   kafka: listedRelease(clusterReleases, kafka) ? kafka : clusterReleases[clusterReleases.length - 1].id,
   clients: { [component === 'consumer' ? 'consumers' : 'producer']: 'librdkafka' } as const,
 })
 
 const rowOf = (config: Configuration, id: string) =>
-  settingOf(readerOf(config), config.component === 'consumer' ? consumerKey(id) : id, 'cluster')
+  settingOf(clientChoiceOf(config), config.component === 'consumer' ? consumerKey(id) : id, 'cluster')
 
 /** The key under which a run has a setting of the file. Undefined if it is not simulated. */
 export function simulatedKeyOf(config: Configuration, name: string): string | undefined {
@@ -150,7 +151,7 @@ const sessionLimits = {
   'group.max.session.timeout.ms': String(MAX_SESSION),
 }
 
-/** Runs the file in an incident, and finds the first of the changes that helps. Undefined if the lab lacks its values. */
+/** Runs the file in an incident, and finds the first candidate that helps. Undefined if the file cannot be simulated. */
 export function tryIncident(
   config: Configuration,
   run: CheckRunner,
@@ -161,13 +162,13 @@ export function tryIncident(
   const lengthFor = (each: Configuration): number =>
     lasts((id) => Number(settingsOf(each)[rowOf(each, id)?.key ?? id] ?? rowOf(each, id)?.default))
   const longest = Math.max(...[[], ...accepted].map((changes) => lengthFor(withChanges(config, changes))))
-  const until = Math.min(ceilToSeconds(AT + longest), LONGEST_RUN)
+  const until = Math.min(ceilToSeconds(FAULT_AT + longest), LONGEST_RUN)
   const recordEvery = until > 200 * MAX_RECORDS ? 1000 : 200
   const workload = { recordEvery, ...(config.component === 'consumer' && { consumers: 1 }) }
   const read = fromValue({ lab: 'failover', until, world: { latency: config.assumed.latency, workload, faults } })
   if (!('scenario' in read)) return Promise.resolve(undefined)
   const { lab, seed, world } = read.scenario
-  const { kafka, clients } = readerOf(config)
+  const { kafka, clients } = clientChoiceOf(config)
   return runTrial({ ...config, kafka, clients }, run, {
     ...{ lab, title, seed, until, world },
     comparedOn: measure,

@@ -5,7 +5,7 @@ import { documentedKeyOf } from '../../../base/kafka/settings/nativeKeys.ts'
 import type { Input } from '../../../base/scenario/inputs/input.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 
-/** A scenario tells the consumers' key from the producer's by a prefix, which Kafka does not know. */
+/** The key without the prefix `consumer.`, which only a scenario uses. */
 export function shownKeyIn(input: Input, scenario: Scenario, variant: number): string | undefined {
   const key = input.keyIn?.(scenario, variant)
   return key && documentedKeyOf(key).replace(/^consumer\./, '')
@@ -17,6 +17,7 @@ export function shownKeysOf(input: Input, scenario: Scenario, variants: readonly
     variants.map((variant) => {
       const own = scenario.variants[variant]
       const key = shownKeyIn(input, scenario, variant)
+      // The input is in bytes, but librdkafka's key can be in KiB. It is then shown as `key × 1024`.
       const factor = 1024 / Number(input.writtenIn?.(scenario, variant, 1024) ?? 1024)
       const clients = `${usesLibrdkafka(own, 'producer')} ${usesLibrdkafka(own, 'consumers')}`
       return [clients, factor === 1 ? key : `${key} × ${factor}`]

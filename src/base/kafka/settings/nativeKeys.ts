@@ -6,7 +6,11 @@
 
 import type { Value } from './types.ts'
 
-/** librdkafka's own request.timeout.ms. It accepts this name too, which gives each stored key 1 meaning. */
+/**
+ * librdkafka's request.timeout.ms is only the time that the broker may wait for acknowledgments. Java's setting of that
+ * name corresponds to socket.timeout.ms. librdkafka also accepts its own setting with the prefix `topic.`, so a scenario
+ * stores it under that name, and no stored key has 2 meanings.
+ */
 export const ACK_TIMEOUT_KEY = 'topic.request.timeout.ms'
 export const API_VERSION_TIMEOUT_KEY = 'api.version.request.timeout.ms'
 export const QUEUE_RECORDS_KEY = 'queue.buffering.max.messages'
@@ -60,7 +64,11 @@ const ASSIGNOR = 'partition.assignment.strategy'
 const isCooperative = (value: Value): boolean => /^cooperative/i.test(String(value))
 const isIdleLimit = (id: string): boolean => id.endsWith('connections.max.idle.ms')
 
-/** The value of the Java setting `id` that means the same as a value of librdkafka. Java has no fractions of a ms. */
+/**
+ * The value of the Java setting `id` that means the same as a value of librdkafka. Java has no fractions of a ms.
+ * The clients write "no limit" differently. For the idle time, it is 0 in librdkafka and -1 in Java. For the delivery
+ * timeout and the metadata age, it is 0 and -1 in librdkafka, and Java gets the largest integer.
+ */
 export function toJavaValue(id: string, value: Value): Value {
   if (id === ASSIGNOR) return isCooperative(value) ? 'CooperativeStickyAssignor' : 'RangeAssignor'
   if (typeof value !== 'number') return value

@@ -27,7 +27,7 @@ function adjust(context: ValidationContext, key: string, value: number, by: stri
   context.fields.push({ key, verdict: 'adjusted', value, note: ['native follows', value, by], rule: 'librdkafka' })
 }
 
-/** A default takes part in the comparison. The problem belongs to a value that is set. */
+/** Compares the values, or the defaults of those that are not set. The problem is reported for a key that is set. */
 function checkAtLeast(context: ValidationContext, larger: string, smaller: string): void {
   const [large, small] = [larger, smaller].map((key) => Number(valueIn(context, key)))
   if (large < small)

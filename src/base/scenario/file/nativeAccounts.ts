@@ -1,4 +1,17 @@
-// What becomes of a given setting whose client is librdkafka in the variant, and what the user is told about it.
+// Decides how a setting from a file applies to a librdkafka client, and which warning the user gets.
+//
+// A name can belong to librdkafka, to the Java client or to both. For example, for a librdkafka producer:
+//
+//   written                 stored as                      fate
+//   message.timeout.ms      message.timeout.ms             applied
+//   queue.buffering.max.ms  linger.ms                      applied, because it is an alias
+//   buffer.memory           queue.buffering.max.kbytes     equivalent, with the value converted
+//   max.block.ms            nothing                        no effect, because only Java has it
+//   request.timeout.ms      topic.request.timeout.ms       applied
+//   request.timeout.ms      socket.timeout.ms              equivalent, if the file is for a Java client
+//
+// A client is inherited if only the scenario's `targets` makes it librdkafka (parse/clients.ts). A Java key then keeps
+// its name and its Java meaning here, and `parse` converts it later.
 
 import type { Problem } from '../../core/problem.ts'
 import { type ClientRole, type Clients, usesLibrdkafka } from '../../kafka/clients.ts'
@@ -23,7 +36,7 @@ export type ClientTarget = {
   readonly component: Component
   /** The clients of the variant. A librdkafka client gets its settings under its own keys. */
   readonly clients?: Clients | undefined
-  /** The roles that have librdkafka only through `targets`. A Java key then stays, and `parse` converts or parks it. */
+  /** The roles for which the variant names no client itself. If one has librdkafka, that client is inherited. */
   readonly javaRoles?: readonly ClientRole[]
 }
 
@@ -33,7 +46,7 @@ export type NativeAccount = {
   readonly fate: 'applied' | 'equivalent' | 'no effect'
   readonly key: string
   readonly value: unknown
-  /** A value that the run cannot take is open, and refuses no file (optionalSettings.ts). */
+  /** If the run cannot use the value, the file opens without this setting (optionalSettings.ts). */
   readonly isOptional?: boolean
   /** It replaces the usual warning of its fate. */
   readonly warning?: Warning
@@ -67,20 +80,22 @@ export function nativeAccountOf(given: GivenSetting, target: ClientTarget): Nati
   const isJavaKey = settingInAnyRelease(written, component) !== undefined
   const role = roleOfSetting(settingIdOf(isJavaKey ? written : stored), component)
   if (!role || !usesLibrdkafka(target, role)) return undefined
-  if (role === 'producer' ? isOfConsumer : roles.includes('producer')) return undefined
+  const isGivenToOtherRole = role === 'producer' ? isOfConsumer : roles.includes('producer')
+  if (isGivenToOtherRole) return undefined
   const isInherited = javaRoles.includes(role)
   const hasJavaMeaning = isJavaKey && (isInherited || given.isNative === false)
   const key = nativeSettingIn(hasJavaMeaning ? written : stored, component)?.key
-  // A broker rejects a number of replicas, which librdkafka accepts.
+  // librdkafka accepts acks=2, but a broker rejects it.
   const isOptional = (isInherited && !isJavaKey) || (key === 'acks' && Number(value) > 1)
   if (!hasJavaMeaning && name === 'metadata.max.age.ms')
     return { fate: 'no effect', key: written, value, warning: cacheLifetime }
-  if (!key || (!hasJavaMeaning && keysWithOtherMeaning.includes(name) && key !== ACK_TIMEOUT_KEY))
+  const isOtherSetting = !hasJavaMeaning && keysWithOtherMeaning.includes(name) && key !== ACK_TIMEOUT_KEY
+  if (!key || isOtherSetting)
     return isJavaKey
       ? { fate: isInherited ? 'applied' : 'no effect', key: written, value, warning: onlyOfJava }
       : undefined
-  if (key === stored && (key === written || !isInherited || !isJavaKey))
-    return { fate: 'applied', key, value, isOptional }
+  const isConvertedByParse = isInherited && isJavaKey && key !== written
+  if (key === stored && !isConvertedByParse) return { fate: 'applied', key, value, isOptional }
   const warning = key === stored ? {} : { warning: readAsJava(key) }
   if (isInherited) return { fate: 'applied', key: written, value, ...warning }
   const number = parseSettingNumber(String(value), written, written, '')

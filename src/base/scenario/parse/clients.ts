@@ -58,12 +58,17 @@ export function readClients(input: unknown, path: string, roles: readonly Client
 
 type Targets = NonNullable<Scenario['targets']>
 
-/** The values of a librdkafka producer, with those that `targets` has for it. */
+/**
+ * Adds the values that `targets` has for a librdkafka producer. The variant's own values take precedence, with 1 exception.
+ *
+ * The Java producer requires that the request timeout plus linger.ms fits into the delivery timeout. So a scenario for
+ * message.timeout.ms=30000 and socket.timeout.ms=60000 stored a request timeout of 29995. The user never set that value,
+ * so the one in `targets` replaces it.
+ */
 export function withValuesOfTargets(values: Values, { ackTimeout, socketTimeout, queueRecords }: Targets): Values {
-  const room = Number(values['message.timeout.ms']) - Number(values['linger.ms'] ?? 5)
-  const stored = Number(values['socket.timeout.ms'] ?? room)
-  // The Java producer needed a request timeout that fits into the delivery timeout. Nobody had set that value.
-  const isShortened = socketTimeout !== undefined && stored === room && stored < socketTimeout
+  const longestForJava = Number(values['message.timeout.ms']) - Number(values['linger.ms'] ?? 5)
+  const stored = Number(values['socket.timeout.ms'] ?? longestForJava)
+  const isShortened = socketTimeout !== undefined && stored === longestForJava && stored < socketTimeout
   return {
     ...(ackTimeout !== undefined && { [ACK_TIMEOUT_KEY]: ackTimeout }),
     ...(queueRecords !== undefined && { [QUEUE_RECORDS_KEY]: queueRecords }),
@@ -73,7 +78,7 @@ export function withValuesOfTargets(values: Values, { ackTimeout, socketTimeout,
   }
 }
 
-/** The scenario without the values of `targets` that its librdkafka producers have taken. */
+/** The scenario without the values of `targets` that were moved into the settings of its librdkafka producers. */
 export function withoutMovedTargets(scenario: Scenario): Scenario {
   if (!scenario.targets?.producer || !scenario.variants.some((each) => usesLibrdkafka(each, 'producer')))
     return scenario

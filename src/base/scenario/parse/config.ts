@@ -1,4 +1,4 @@
-// Reads the settings of a variant: those in force, and those that are parked.
+// Reads the settings of a variant: those in force, and those that are parked (kept for another release or client).
 
 import type { Problem } from '../../core/problem.ts'
 import { usesLibrdkafka } from '../../kafka/clients.ts'
@@ -13,7 +13,7 @@ import { withValuesOfTargets } from './clients.ts'
 import type { ReadClients, Reader } from './reader.ts'
 import { conflictProblem, isLongText, notInRelease, rangeHint, settingProblem } from './settingValues.ts'
 
-/** Whose settings are read. */
+/** The variant whose settings are read. `own` has the clients that it names itself. `clients` includes those of `targets`. */
 type Owner = ReadClients & { readonly kafka: string; readonly component: Component }
 
 type Pair = readonly [key: string, value: Value]
@@ -54,7 +54,13 @@ function isInherited({ clients, own, component }: Owner, key: string): boolean {
   return role !== undefined && usesLibrdkafka({ clients }, role) && !own?.[role]
 }
 
-/** The row that checks a written value. */
+/**
+ * The row of the settings table against which a value is checked.
+ *
+ * A client that the variant names itself accepts only its own keys. For librdkafka, request.timeout.ms is then the
+ * setting that is stored as topic.request.timeout.ms. An inherited client accepts Java's keys too. If both clients have
+ * the key, librdkafka's row is used, unless only Java's accepts the value.
+ */
 function rowFor(of: Owner, key: string, value: Value): SettingRow | undefined {
   const { kafka, component } = of
   const row = settingOf(of, key, component)
@@ -64,10 +70,11 @@ function rowFor(of: Owner, key: string, value: Value): SettingRow | undefined {
   }
   const java = settingOf(kafka, key, component)
   if (row?.key !== key) return java ?? (row && settingInAnyRelease(key, component))
-  return java && settingProblem(row, value, '') && !settingProblem(java, value, '') ? java : row
+  const isValidOnlyInJava = java && settingProblem(row, value, '') && !settingProblem(java, value, '')
+  return isValidOnlyInJava ? java : row
 }
 
-/** With only `targets`, a conflict counts only if the Java client has it too. withSettingsOfTargets resolves the others. */
+/** An inherited client has a conflict only if the Java client has it too. withSettingsOfTargets resolves the others. */
 function conflictOf(of: Owner, given: Values, key: string, path: string): Problem | undefined {
   const { kafka, component, own } = of
   if (!of.clients) return conflictProblem(kafka, component, given, key, path)
@@ -91,7 +98,7 @@ export function readConfig(input: unknown, path: string, of: Owner, reader: Read
       )
     else {
       const problem = settingProblem(row, value, at)
-      // A number or boolean in a file may be a string in Kafka, as in acks=1.
+      // A number or boolean in a file may be a string in Kafka, as in acks=1. Adding 0 turns -0 into 0.
       if (!problem) return [[row.key, row.words || isLongText(value) ? String(value) : Number(value) + 0]]
       reader.problems.push(problem)
     }

@@ -39,8 +39,13 @@ export class TimedPartitioner {
   }
 
   /**
-   * A large call of a reduced run stands for many choices. A choice has no leader only if both of its draws have none,
-   * and then lasts for 1 record. So the call stays as often as records would end up there.
+   * The queue for a large call whose usual queue has no leader.
+   *
+   * In a reduced run, 1 call stands for many records, and so for many choices of a partition. librdkafka chooses a
+   * partition without a leader only if both of its random draws have none, and keeps that choice for only 1 record. The
+   * call stays in its queue with the probability that gives such partitions the same share of all records. For example,
+   * if 1 of 3 partitions has no leader and each choice gets 1 record, that partition gets 1/9 of the records. It is the
+   * usual queue of 1/3 of the calls, so 1/3 of those stay.
    */
   private insteadOfLeaderless(usual: number): number {
     const led = this.queues.filter((queue) => this.producer.hasLeader(queue))

@@ -2,10 +2,11 @@
 // librdkafka  rd_kafka_cgrp_serve, rd_kafka_cgrp_coord_query, rd_kafka_cgrp_coord_update, rd_kafka_cgrp_coord_dead.
 // Leaves out  coordinator.query.interval.ms; the retry of a heartbeat or SyncGroup on the next connection.
 //
-// The sibling of CoordinatorClient. A consumer that loses the connection to its coordinator sends 1 lookup, and waits
-// for its end. That lookup takes the ready connection that sent last. For example, broker 1 is the leader and the
-// coordinator, and freezes. The heartbeat times out after 45 s, and the lookup queues behind the fetch at broker 1. So
-// the consumer finds the new coordinator only when that fetch times out, after 60.5 s, whatever the session is.
+// CoordinatorClient does the same for the Java consumer. When librdkafka loses the connection to its coordinator, it
+// sends 1 lookup (FindCoordinator), and waits until that completes. The lookup uses the ready connection that sent most
+// recently. For example, broker 1 is the leader and the coordinator, and freezes. The heartbeat times out after 45 s, and
+// the lookup queues behind the fetch at broker 1. So the consumer finds the new coordinator only when that fetch times
+// out, after 60.5 s. A shorter session timeout does not help.
 
 import { type Ms, ms } from '../../../../base/core/time.ts'
 import { word } from '../../../../base/core/trace/words.ts'
@@ -27,7 +28,7 @@ import type { ClusterGroupContext } from './context.ts'
 import type { CoordinatorLink } from './coordinatorClient.ts'
 import type { ConsumerNetworkClient, RequestOutcome } from './network.ts'
 
-/** The time in ms between lookups, by what it waits for. */
+/** The time in ms between lookups, in each state that repeats them. */
 const QUERY_INTERVAL_MS = { QUERY_COORD: 500, WAIT_BROKER_TRANSPORT: 1000 }
 /** What a JoinGroup and a SyncGroup get on top of the time for which the coordinator can hold them. */
 const GRACE_MS = 3000
@@ -35,18 +36,20 @@ const LEAVE_TIMEOUT_MS = 5000
 /** A commit has 2 retries. It is then deferred once, and has 2 more (rd_kafka_cgrp_defer_offset_commit). */
 const COMMIT_ATTEMPTS = 6
 
+/** A request that waits for a coordinator or for its backoff. It is not sent before `at`. */
 type Held = { readonly request: GroupRequest; readonly at: number; readonly failures: number }
 
 export class LibrdkafkaCoordinator implements CoordinatorLink {
-  /** The process ends its session itself, and keeps its coordinator then. */
+  /** The consumer detects an expired session in ownSession.ts, and keeps its coordinator when that happens. */
   readonly sessionEndsAt = Infinity
   private state: 'QUERY_COORD' | 'WAIT_COORD' | 'WAIT_BROKER_TRANSPORT' | 'UP' = 'QUERY_COORD'
   /** The broker that the latest lookup has named. The client keeps connecting to it in each state. */
   private target: number | undefined
-  /** Whether metadata has listed the target, so that the client can drop it. */
+  /** Whether the metadata listed the target at the last check. The client drops a target that leaves the list. */
   private isListed = false
   private held: Held[] = []
-  private open = 0
+  /** The requests that were handed to the network client and have not completed. */
+  private pendingCount = 0
   private queryAt = 0
   /** The node of the latest lookup. */
   private asked: number | undefined
@@ -72,7 +75,7 @@ export class LibrdkafkaCoordinator implements CoordinatorLink {
   }
 
   get hasRequests(): boolean {
-    return this.open + this.held.length > 0
+    return this.pendingCount + this.held.length > 0
   }
 
   get nextAt(): number {
@@ -138,18 +141,18 @@ export class LibrdkafkaCoordinator implements CoordinatorLink {
     const done = (outcome: RequestOutcome): void => {
       const response = outcome === 'response' ? call.response : undefined
       const error = response?.error ?? 'disconnected'
-      this.open--
+      this.pendingCount--
       if (broker === this.broker) this.handleError(call, error)
       if (!isRetriable(error) || !this.retriesCommit(request, error, failures + 1))
         self.inbox.push(response ?? errorResponse(request, error, this.lostRow))
     }
-    this.open++
+    this.pendingCount++
     client.enqueue(call, coordinatorNode(broker), done, this.timeoutOf(request.api))
   }
 
   /**
-   * Only a commit gives up a coordinator that rejects it, unless the error is REQUEST_TIMED_OUT. Otherwise it keeps the
-   * coordinator until a lookup names another (rd_kafka_handle_OffsetCommit_error).
+   * If the coordinator rejects a commit, the client gives it up at once (rd_kafka_handle_OffsetCommit_error). If it rejects
+   * another request, or a commit gets REQUEST_TIMED_OUT, the client keeps it until a lookup names another broker.
    */
   private handleError({ api, isTimedOut }: GroupCall, error: GroupError): void {
     if (error === 'disconnected') this.lose(error)
@@ -188,20 +191,20 @@ export class LibrdkafkaCoordinator implements CoordinatorLink {
 
   private markDead(reason: GroupError): void {
     this.lose(reason)
-    this.aimAt(undefined)
+    this.setTarget(undefined)
     this.state = 'QUERY_COORD'
     this.queryAt = this.group.now
   }
 
   /** There is 1 connection for the coordinator. It is closed when it gets another address. */
-  private aimAt(broker: number | undefined): void {
+  private setTarget(broker: number | undefined): void {
     const former = this.target
     this.target = broker
     this.isListed = false
     if (former !== undefined) this.client.abandon(coordinatorNode(former))
   }
 
-  /** `reason` is the error for which it asks while it has a coordinator. */
+  /** Sends a lookup. If that names another broker, `reason` is recorded as the reason for losing the current one. */
   private query(reason: GroupError = 'NOT_COORDINATOR'): void {
     const { client, group } = this
     const call: LookupCall = { api: 'FindCoordinator' }
@@ -215,7 +218,7 @@ export class LibrdkafkaCoordinator implements CoordinatorLink {
       if (broker !== undefined && broker !== NO_LEADER) return this.find(broker, reason)
       if (broker === NO_LEADER) {
         this.lose('NOT_COORDINATOR')
-        this.aimAt(undefined)
+        this.setTarget(undefined)
       }
       // A lookup that failed while the coordinator works is repeated, and then changes nothing.
       if (this.state !== 'UP') this.state = 'QUERY_COORD'
@@ -226,7 +229,7 @@ export class LibrdkafkaCoordinator implements CoordinatorLink {
     if (broker === this.broker) return
     if (broker !== this.target) {
       this.lose(reason)
-      this.aimAt(broker)
+      this.setTarget(broker)
     }
     this.state = 'WAIT_BROKER_TRANSPORT'
     this.queryAt = this.group.now + QUERY_INTERVAL_MS.WAIT_BROKER_TRANSPORT

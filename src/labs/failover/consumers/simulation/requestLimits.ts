@@ -5,7 +5,7 @@ import type { GroupInput } from '../../scenario/world.ts'
 import { coordinatorNode } from '../requests.ts'
 import { FETCH_TIMEOUT, HEARTBEAT_TIMEOUT, JOIN_TIMEOUT, NO_API_VERSIONS, NO_RESPONSE } from '../rules.ts'
 
-/** The rule of its expiry, and the id of its timer if that is drawn. */
+/** The rule that is recorded when the request times out, and the id of its timer if the timeline shows one. */
 export type RequestLimit = { readonly rule: number; readonly timer?: string }
 
 export const REQUEST: Required<RequestLimit> = { rule: NO_RESPONSE, timer: 'consumer-request' }

@@ -1,9 +1,9 @@
 // Chooses the client libraries of a system from its files.
 //
-// A file can show its library, such as by an import. All variants then get that one, and lose the settings of the
-// library before, because those were for another application. A file with only `acks=1` fits both libraries, so it is
-// read for the one that the other files or the system have. Variants that compare the libraries keep theirs, and each
-// gets only the files that it can read.
+// A file can show which library it is for, such as by an import. All variants then switch to that library. The settings
+// of their previous library are removed, because those were for another application. A file with only `acks=1` fits both
+// libraries, so it is read for the library of the other files, or else of the system. If the variants compare the 2
+// libraries, none of them switches, and each gets only the files that its library can read.
 
 import type { ConfigInput } from '../../../../analysis/doctor/input/types.ts'
 import { ownerOf } from '../../../../analysis/results/applied.ts'
@@ -16,7 +16,10 @@ import { clientShownBy, type Source } from './sources.ts'
 
 const roles: { readonly [component: string]: ClientRole | undefined } = { producer: 'producer', consumer: 'consumers' }
 
-/** Returns a test of whether a file does not show its library, and each of its clients has librdkafka otherwise. */
+/**
+ * Returns a function that tells whether a file that fits both libraries is read as librdkafka. It is if the other files
+ * show only librdkafka for each of its roles. For a role whose library no file shows, all variants must use librdkafka.
+ */
 export function defaultsToLibrdkafka(system: Scenario, files: readonly ReadFile[]): (input: ConfigInput) => boolean {
   const hasLibrdkafka = (role: ClientRole): boolean => {
     const shown = files.flatMap(({ input }) =>
@@ -60,7 +63,9 @@ export function withClientsOf(system: Scenario, sources: readonly Source[], rema
   let changed = system
   for (const { owner, client, file } of sources) {
     const role = roles[owner]
-    if (!role || !client || new Set(system.variants.map((each) => usesLibrdkafka(each, role))).size > 1) continue
+    if (!role || !client) continue
+    const comparesLibraries = new Set(system.variants.map((each) => usesLibrdkafka(each, role))).size > 1
+    if (comparesLibraries) continue
     for (const [variant, own] of changed.variants.entries()) {
       if (usesLibrdkafka(own, role) === (client === 'librdkafka')) continue
       const cleared = withoutSettingsOf(changed, variant, role)

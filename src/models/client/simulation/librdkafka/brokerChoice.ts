@@ -77,7 +77,7 @@ export class BrokerChoice {
     this.want(node, rule.CONNECT_ANY, this.record(node, why, cause))
   }
 
-  /** The ready connection that has sent last, in whole seconds. Without one, it calls `connectAny`. */
+  /** The ready connection with the shortest idle time in whole seconds. If none is ready, it calls `connectAny`. */
   anyUsable(cause: number, except?: number): number | undefined {
     const { client, metadata } = this
     const ready = metadata.order.filter((node) => client.connection(node).state === 'READY')

@@ -89,10 +89,10 @@ export class BrokerStates {
 
   private startBackoff(node: number): void {
     const { config, engine, random } = this.client
-    const { reconnectBackoff: first, reconnectBackoffMax: most } = config
+    const { reconnectBackoff: first, reconnectBackoffMax: max } = config
     const last = this.backoffs.get(node)
-    const nominal = last && engine.now <= last.endsAt + most ? last.nominal : first
-    const length = random.draw(engine.now, RECONNECT, node, 0, nominal, jittered, most)
-    this.backoffs.set(node, { endsAt: engine.now + length, nominal: Math.min(2 * nominal, most) })
+    const nominal = last && engine.now <= last.endsAt + max ? last.nominal : first
+    const length = random.draw(engine.now, RECONNECT, node, 0, nominal, jittered, max)
+    this.backoffs.set(node, { endsAt: engine.now + length, nominal: Math.min(2 * nominal, max) })
   }
 }

@@ -20,13 +20,14 @@ export class MetadataQueries {
   tickAt = Infinity
   leaderQueryAt = Infinity
   refreshAt = Infinity
-  /** Since when a request has been without any response, in ms. */
+  /** When the first request since the latest metadata response was made, in ms. Infinity if there is none. */
   unansweredSince = Infinity
+  /** The offset in ms of the timer that ticks once a second (everySecond.ts). */
   private phase = 0
   private leaderQueryInterval = 0
   /** By node, the cause of a request that waits until its connection can take it. */
   private readonly queued = new Map<number, number>()
-  /** The leaders that were last checked for a partition without one. */
+  /** The cached result of `lacksLeader`, and the leaders for which it was computed. */
   private checked: { readonly of: Leaders; readonly lacksLeader: boolean } | undefined
 
   constructor(
@@ -62,7 +63,7 @@ export class MetadataQueries {
     }
   }
 
-  /** Runs the query for a leader if it is due, and sets the timer of each second if that has work. */
+  /** Runs the query for a leader if it is due, and schedules the next 1 s tick if that has something to do. */
   plan(): void {
     const { client, metadata } = this
     const { now } = client.engine
@@ -99,6 +100,8 @@ export class MetadataQueries {
     this.leaderQueryAt = Infinity
     if (!metadata.requested && !metadata.partial) return
     this.query(rule.QUERY_LEADER, metadata.row)
+    // The interval doubles with each query, and gets jitter. A wait outside retry.backoff.ms to retry.backoff.max.ms is
+    // moved to that limit, and the next doubling starts from there.
     const doubled = 2 * this.leaderQueryInterval
     const drawn = random.draw(engine.now, BACKOFF, 0, 0, doubled, jittered, Infinity)
     const length = drawn < config.retryBackoff ? config.retryBackoff : Math.min(drawn, config.retryBackoffMax)
@@ -106,7 +109,10 @@ export class MetadataQueries {
     this.leaderQueryAt = engine.now + Math.max(1, length)
   }
 
-  /** rd_kafka_toppar_needs_query. A leader that the client does not need, or asks for ApiVersions, counts as working. */
+  /**
+   * Whether a partition has no leader, or an unavailable one (rd_kafka_toppar_needs_query). A leader counts as available
+   * while the client waits for its ApiVersions response, and while the client does not try to connect to it.
+   */
   private needsLeader(): boolean {
     const { topic, world } = this.client
     const { leader } = world.caller
@@ -133,6 +139,7 @@ export class MetadataQueries {
     return this.client.recordMetadata('requested', why, cause, Infinity, [])
   }
 
+  /** Sends a request, or queues it while the connection is busy. The request is dropped if the connection is not ready. */
   private send(node: number, cause: number): void {
     const { client } = this
     const { now } = client.engine

@@ -24,11 +24,11 @@ import { MetadataQueries } from './metadataQueries.ts'
 import type { SparseClient } from './sparseClient.ts'
 import { TimeoutScan } from './timeoutScan.ts'
 
-/** The wait of a caller for a connection. The updater ends the select when there is something to do. */
+/** A caller waits for a connection without a timeout. The updater's own timers end the select when there is work. */
 export const NO_LIMIT: PollWait = { wait: FOREVER, rule: rule.WAIT_NOTHING, armedBy: -1 }
 
 export class SparseUpdater implements Updater {
-  /** `requested` and `partial` mean that the query for a leader runs. */
+  /** While `requested` or `partial` is true, the client repeats its query for a leader. */
   readonly metadata: Metadata
   readonly states: BrokerStates
   private readonly scan: TimeoutScan
@@ -58,7 +58,10 @@ export class SparseUpdater implements Updater {
     this.queries = new MetadataQueries(client, this.metadata, this.choice)
   }
 
-  /** A running client also has a connection to a random broker, from before it needed a leader. That can be the leader. */
+  /**
+   * Connects to a random broker, which can be the leader. A client that is already running has such a connection too,
+   * from before it needed a leader.
+   */
   start(): void {
     this.client.tracing.firstNodeList = this.metadata.order
     this.queries.start()
@@ -83,7 +86,7 @@ export class SparseUpdater implements Updater {
       this.choice.want(node, rule.CONNECT_CALLER, cause)
   }
 
-  /** rd_kafka_toppar_leader_unavailable. A partition without a leader is left to the check of each second. */
+  /** rd_kafka_toppar_leader_unavailable. A partition without a leader is left to the check that runs once a second. */
   requestUpdate(_byCaller: boolean, why: number, cause: number): void {
     const { client, metadata } = this
     if (why === LEADER_UNKNOWN || why === UPDATE_INCOMPLETE || metadata.requested) return
@@ -116,7 +119,7 @@ export class SparseUpdater implements Updater {
     this.dropFormerNodes()
     this.scan.run()
     if (this.states.changes.length > 0) this.handleChanges()
-    if (this.client.engine.now >= this.triggerAt) this.rebootstrap(rule.REBOOTSTRAP_TRIGGERED, this.metadata.row)
+    if (this.client.engine.now >= this.rebootstrapAt) this.rebootstrap(rule.REBOOTSTRAP_TRIGGERED, this.metadata.row)
     this.dropFormerNodes()
     this.choice.runTimers()
     this.queries.runTimers()
@@ -130,7 +133,7 @@ export class SparseUpdater implements Updater {
     least = this.sooner(least, queries.leaderQueryAt, sparse.WAIT_LEADER_QUERY)
     least = this.sooner(least, queries.refreshAt, rule.WAIT_AGE)
     least = this.sooner(least, choice.retryAt, sparse.WAIT_ATTEMPT_INTERVAL)
-    least = this.sooner(least, this.triggerAt, sparse.WAIT_EACH_SECOND)
+    least = this.sooner(least, this.rebootstrapAt, sparse.WAIT_EACH_SECOND)
     for (const node of choice.wanted.keys()) {
       const { attemptAt, reconnectBackoff, row } = client.connection(node)
       least = this.sooner(least, attemptAt + reconnectBackoff, rule.WAIT_RECONNECT, row)
@@ -142,7 +145,7 @@ export class SparseUpdater implements Updater {
   quietUntil(): number {
     const { tickAt, leaderQueryAt, refreshAt } = this.queries
     if (this.choice.wanted.size > 0) return this.client.engine.now
-    return Math.min(tickAt, leaderQueryAt, refreshAt, this.triggerAt)
+    return Math.min(tickAt, leaderQueryAt, refreshAt, this.rebootstrapAt)
   }
 
   private sooner(least: PollWait, at: number, why: number, armedBy = -1): PollWait {
@@ -151,7 +154,7 @@ export class SparseUpdater implements Updater {
   }
 
   /** When a client whose metadata requests get no response returns to its bootstrap servers, in ms. */
-  private get triggerAt(): number {
+  private get rebootstrapAt(): number {
     const { rebootstraps, rebootstrapTrigger } = this.client.config
     return rebootstraps ? this.queries.unansweredSince + rebootstrapTrigger : Infinity
   }
@@ -184,7 +187,7 @@ export class SparseUpdater implements Updater {
     return isIdle || this.scan.planned.includes(node)
   }
 
-  /** Even the bootstrap servers get new connections, without backoffs. */
+  /** Returns to the bootstrap servers. All connections and backoffs are dropped, even those of the bootstrap servers. */
   private rebootstrap(why: number, cause: number): void {
     const { client, metadata } = this
     this.formerNodes = [...this.formerNodes, ...metadata.order]

@@ -11,6 +11,7 @@ import type { Batch } from '../batch.ts'
 const MAX_IN_FLIGHT = 5
 
 type PartitionState = {
+  /** The next sequence number. */
   next: number
   /** The records in flight, and the broker that the latest of them went to. */
   inFlight: number

@@ -1,9 +1,12 @@
 // Keeps the cost of a run linear while a broker rejects a long queue again and again.
 //
-// librdkafka repeats its whole queue with each retry. Below min.insync.replicas for 300 s, that is 300 attempts for each of
-// thousands of records. A rejected attempt writes nothing, so it matters only if it uses up the retries. If it cannot,
-// a run sends only the first records, and the others when those have succeeded, or have had no response for a backoff.
-// The queue thus recovers 1 round trip later than in librdkafka.
+// librdkafka sends its whole queue again with each retry. If a partition is below min.insync.replicas for 300 s, that is
+// 300 attempts for each of thousands of records. A rejected attempt writes nothing, so it matters only if the records can
+// run out of retries before they expire.
+//
+// If they cannot, the simulation sends only the first records of the queue. That request is the probe. The others follow
+// when the probe succeeds, or has had no response for retry.backoff.max.ms. So the queue recovers 1 round trip later than
+// in librdkafka.
 
 import type { ClientConfig, ProducerConfig } from '../../../compile/world.ts'
 
@@ -15,6 +18,7 @@ export class Probes {
   private readonly rejected = new Set<number>()
   /** By partition, until when its queue waits for the response to a probe, in ms. */
   private readonly waitsUntil = new Map<number, number>()
+  /** Whether a record expires before it can use up its retries, even with the shortest backoffs. */
   private readonly hasEnoughRetries: boolean
 
   constructor(

@@ -38,11 +38,12 @@ export class QueueSender implements RecordSender {
   private readonly probes: Probes
   private nextScanAt = NEVER
   /** By partition, the state row of its leader's connection at its last scan. A change causes another scan. */
-  private readonly scannedAt: number[] = []
-  /** Since when the topic has had its state, in ms. */
+  private readonly scannedStateRows: number[] = []
+  /** When the topic was added, or last changed from missing to existing, in ms. PROPAGATION_MS counts from then. */
   private topicStateAt: number
   private topicExists: boolean
-  private least = IDLE
+  /** The shortest wait that the current `runOnce` has found. */
+  private shortestWait = IDLE
 
   constructor(
     private readonly client: PollingClient,
@@ -61,8 +62,8 @@ export class QueueSender implements RecordSender {
 
   runOnce(): PollWait {
     const { client, queues, topic } = this
-    this.least = this.idTimer?.turn() ?? IDLE
-    if (queues.incomplete.size === 0) return this.least
+    this.shortestWait = this.idTimer?.turn() ?? IDLE
+    if (queues.incomplete.size === 0) return this.shortestWait
     if (!topic.added) this.addTopic()
     this.scan()
     this.idempotence?.maybeBumpEpoch(queues.incomplete)
@@ -78,14 +79,18 @@ export class QueueSender implements RecordSender {
     this.planScan()
     // The next iteration sees what is behind the batches that were sent.
     if (requests.size > 0) client.wakeup()
-    return this.least
+    return this.shortestWait
   }
 
   metadataArrived(cause: number): void {
     const { now } = this.client.engine
     const { isMissing, current } = this.topic
     this.idTimer?.metadataArrived(cause)
-    if (current && !this.topicExists) [this.topicExists, this.topicStateAt, this.unknownTopicRow] = [true, now, -1]
+    if (current && !this.topicExists) {
+      this.topicExists = true
+      this.topicStateAt = now
+      this.unknownTopicRow = -1
+    }
     if (!isMissing || now < this.topicStateAt + PROPAGATION_MS) return
     this.topicExists = false
     if (this.unknownTopicRow < 0) this.unknownTopicRow = cause
@@ -141,13 +146,13 @@ export class QueueSender implements RecordSender {
 
   /** Fails the expired records of the queues. Those in flight end with their request. */
   private scan(): void {
-    const { client, queues, scannedAt } = this
+    const { client, queues, scannedStateRows } = this
     const isDue = client.engine.now >= this.nextScanAt
     for (const partition of [...queues.busy.list]) {
       const leader = this.topic.leader(partition)
       const stateRow = leader === undefined ? -1 : client.connection(leader).row
-      if (!isDue && scannedAt[partition] === stateRow) continue
-      scannedAt[partition] = stateRow
+      if (!isDue && scannedStateRows[partition] === stateRow) continue
+      scannedStateRows[partition] = stateRow
       const expired = queues.takeExpired(partition)
       expired.forEach((batch, nth) => {
         const { heldBy } = batch
@@ -199,13 +204,13 @@ export class QueueSender implements RecordSender {
     }
     if (isReady) return true
     const delay = client.pollDelay(leader)
-    if (delay.wait < this.least.wait) this.least = delay
+    if (delay.wait < this.shortestWait.wait) this.shortestWait = delay
     return hold(state === 'READY' ? producing.HELD_BY_REQUESTS : producing.HELD_BY_CONNECTION, row, leader)
   }
 
   private wakeAt(at: Instant, why: number, armedBy: number): void {
     const wait = remaining(at, this.client.engine.now)
-    if (wait < this.least.wait) this.least = { wait, rule: why, armedBy }
+    if (wait < this.shortestWait.wait) this.shortestWait = { wait, rule: why, armedBy }
   }
 
   private drain(partition: number, leader: number): Batch[] {
@@ -219,7 +224,7 @@ export class QueueSender implements RecordSender {
     return batches
   }
 
-  /** The request ends with its oldest record, unless socket.timeout.ms is sooner. */
+  /** The request times out when its oldest record expires, or after socket.timeout.ms if that is sooner. */
   private send(node: number, batches: readonly Batch[]): void {
     const { client, producer } = this
     const oldest = batches.reduce((least, { createdAt }) => Math.min(least, createdAt), Infinity)

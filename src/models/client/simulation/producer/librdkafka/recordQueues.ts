@@ -75,7 +75,8 @@ export class RecordQueues extends Accumulator {
       const next = queue[count]
       size += next.size
       const backsOff = next.state === 'RETRYING' && this.backoffEndOf(next) > this.client.engine.now
-      if (isRepeat ? !next.sequence?.continues : isProbe || backsOff || size > this.capacityOf(partition)) break
+      const isLeftOut = isRepeat ? !next.sequence?.continues : isProbe || backsOff || size > this.capacityOf(partition)
+      if (isLeftOut) break
     }
     return queue.splice(0, count)
   }
