@@ -25,7 +25,7 @@ export const modeledLibrdkafka: readonly ModeledFact[] = [
     models:
       'produce() never blocks, and fails if the queue is full. Queued records expire after message.timeout.ms. A request times out after socket.timeout.ms, or sooner with its oldest record. NOT_LEADER_OR_FOLLOWER uses up no retry. close() stands for flush() and a purge.',
     leavesOut:
-      'One request for each partition: here, a request has all partitions of its broker. Fatal errors of idempotence. partitionsFor() and calls after close() follow the Java client.',
+      'One request for each partition: here, a request has all partitions of its broker. A long queue that a broker has rejected is sent again 1 round trip later than in the real client. Fatal errors of idempotence. partitionsFor() and calls after close() follow the Java client.',
     held,
   },
 ]
