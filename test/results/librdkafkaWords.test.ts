@@ -51,6 +51,8 @@ const ofJava = new RegExp(
     /setup\.timeout\.max\.ms|max\.poll\.records|networkaddress|metadata\.fetch\.timeout/,
     /[a-z]Exception|\bjava\.|JVM|\bsend\(\)|commitSync|[Ff]uture\b|[Aa]ccumulator|leastLoadedNode|\bSender\b|\bSelector\b/,
     /NetworkClient|Kafka(Producer|Consumer|Channel)|ClusterConnectionStates|\bMetadata\.[a-z]|ProducerBatch|BufferPool/,
+    /\b([Rr]equest|[Dd]elivery) timeout|topic\.request\.timeout\.ms/,
+    /\b(DISCONNECTED|CONNECTING|CHECKING_API_VERSIONS|READY)\b/,
     /InFlightRequests|Abstract(Coordinator|Fetch)\b|ConsumerCoordinator|\bHeartbeat\.[a-z]|onPartitionsLost|KIP-(19|91|144|601)\b/,
   ]
     .map(({ source }) => source)

@@ -126,7 +126,13 @@ function differenceNoteOf(
   const nameIn = (each: number, key = id): string =>
     nativeClientOf(withOnlyVariant(scenario, each), ownerOf(scenario, id)) ? realKeyOf(key) : id
   const name = code(nameIn(variant, own?.key))
-  if (isDefault) return isSameClient || !own ? [] : [['the clients’ defaults of ', name, ' differ']]
+  if (isDefault) {
+    if (isSameClient || !own) return []
+    const isRenamed = others && realKeyOf(others.key) !== realKeyOf(own.key)
+    return isRenamed
+      ? [['the default of ', name, ' differs from that of ', code(nameIn(other, others.key))]]
+      : [['the clients’ defaults of ', name, ' differ']]
+  }
   if (keys.includes(id) || keys.includes(own?.key ?? id)) return []
   if (own || !others) return [[name, ' makes the difference']]
   return [['no ', code(nameIn(other, others.key)), ` in this ${isSameClient ? 'release' : 'client'}`]]

@@ -28,6 +28,10 @@ const javaTerms = {
   checks: 'when a poll returns',
   /** The call of a consumer that commits and waits for the result. */
   commit: 'commitSync()',
+  /** The limit of 1 request. */
+  requestTimeout: 'request timeout',
+  /** The limit of a record, with all its attempts. */
+  deliveryTimeout: 'delivery timeout',
 }
 
 const librdkafkaTerms: typeof javaTerms = {
@@ -36,10 +40,24 @@ const librdkafkaTerms: typeof javaTerms = {
   queue: 'queue',
   checks: 'once a second',
   commit: 'commit()',
+  requestTimeout: 'socket timeout',
+  deliveryTimeout: 'message timeout',
 }
 
 export const termsOf = (of: WithClients, role: ClientRole = 'producer'): typeof javaTerms =>
   usesLibrdkafka(of, role) ? librdkafkaTerms : javaTerms
+
+const librdkafkaStates: { readonly [state: string]: string | undefined } = {
+  ABSENT: 'INIT',
+  DISCONNECTED: 'DOWN',
+  CONNECTING: 'CONNECT',
+  CHECKING_API_VERSIONS: 'APIVERSION_QUERY',
+  READY: 'UP',
+}
+
+/** A state of the producer's connection, as its client logs it. A trace has the states of the Java client. */
+export const stateNameFor = (of: WithClients, state: string): string =>
+  (usesLibrdkafka(of, 'producer') && librdkafkaStates[state]) || state
 
 /** librdkafka reports codes, such as `_MSG_TIMED_OUT`, where the Java client has exceptions. */
 export const isErrorCode = (outcome: string): boolean => /^[A-Z_]+$/.test(outcome)

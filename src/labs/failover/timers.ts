@@ -2,9 +2,11 @@
 
 import { memoize } from '../../base/core/memoize.ts'
 import { formatPreciseDuration } from '../../base/core/text/duration.ts'
+import { capitalize } from '../../base/core/text/grammar.ts'
 import { type DeclaredTimer, type Outline, withOutline } from '../../base/core/timerOutline.ts'
-import type { Timer } from '../../base/core/timers.ts'
+import { type Timer, termOf } from '../../base/core/timers.ts'
 import { consumerKey } from '../../base/kafka/settings/consumerKeys.ts'
+import { termsOf, type WithClients } from '../../base/kafka/vocabulary.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import { JITTER } from '../../models/client/timers/periodList.ts'
 import { clientOutline, clientTimers } from '../../models/client/timers/timers.ts'
@@ -63,7 +65,12 @@ export const failoverTimers = memoize((scenario: Scenario): Timer[][] => {
   )
   const ofRequests = inputs.map(({ group }) => (group ? requestTimers(group) : []))
   return inputs.map((input, variant) =>
-    timersOf(input, clientTimers(scenario, variant), withAbsent(ofRequests[variant], ofRequests.flat())),
+    timersOf(
+      input,
+      scenario.variants[variant],
+      clientTimers(scenario, variant),
+      withAbsent(ofRequests[variant], ofRequests.flat()),
+    ),
   )
 })
 
@@ -77,6 +84,7 @@ const withAbsent = (own: readonly DeclaredTimer[], all: readonly DeclaredTimer[]
 
 function timersOf(
   input: FailoverInput,
+  of: WithClients,
   [request, delivery, ...ofProducer]: readonly Timer[],
   ofRequests: readonly DeclaredTimer[],
 ): Timer[] {
@@ -90,9 +98,9 @@ function timersOf(
       term: isKRaft ? 'broker session timeout' : 'ZooKeeper session timeout',
       formula: isKRaft ? undefined : sessionLimitOf(input),
     },
-    group ? { ...request, term: 'producer request timeout' } : request,
+    group ? { ...request, term: `producer ${termOf(request)}` } : request,
     { ...delivery, limits: ['outage'] },
-    ...(group ? consumerTimers(group, input.jitter) : []),
+    ...(group ? consumerTimers(group, of, input.jitter) : []),
     ...ofRequests,
     { ...nodeTimer('replica-lag', 'Replica lag time', 'leader', keys.lagTime), term: 'replica lag timeout' },
     {
@@ -121,14 +129,19 @@ function sessionLimitOf({ config }: FailoverInput): string | undefined {
   return ticks === 2 || ticks === 20 ? `${ticks} × tickTime` : undefined
 }
 
-function consumerTimers({ world, clients: [{ config }] }: GroupInput, hasJitter: boolean): DeclaredTimer[] {
+function consumerTimers(
+  { world, clients: [{ config }] }: GroupInput,
+  of: WithClients,
+  hasJitter: boolean,
+): DeclaredTimer[] {
+  const { requestTimeout } = termsOf(of, 'consumers')
   const jitter = hasJitter && config.setupTimeoutMax > config.setupTimeout ? JITTER : undefined
   const absence = Number.isFinite(config.setupTimeout) ? undefined : 'not in this release'
   return [
     {
-      ...nodeTimer('consumer-request', 'Request timeout', 'consumer', REQUEST_KEY),
-      term: 'consumer request timeout',
-      termOnNode: 'request timeout',
+      ...nodeTimer('consumer-request', capitalize(requestTimeout), 'consumer', REQUEST_KEY),
+      term: `consumer ${requestTimeout}`,
+      termOnNode: requestTimeout,
     },
     ...groupTimers(world).map((each) => ({ ...each, input: each.input && consumerKey(each.input) })),
     {

@@ -18,6 +18,7 @@ import { subjectAt, type Trace, timeOfRow } from '../../../base/core/trace/trace
 import { LIBRDKAFKA_NAME, usesLibrdkafka } from '../../../base/kafka/clients.ts'
 import { describeKernel } from '../../../base/kafka/kernel/text.ts'
 import { releaseName } from '../../../base/kafka/releases.ts'
+import { documentedKeyOf } from '../../../base/kafka/settings/nativeKeys.ts'
 import type { Value } from '../../../base/kafka/settings/types.ts'
 import { reachesLimit } from '../../../base/runs/outcome.ts'
 import { faultKindOf, faultSubject, faultWordingOf } from '../../../base/scenario/faultFields.ts'
@@ -134,7 +135,7 @@ function describeVariant(scenario: Scenario, index: number): string {
   const release = releaseName(variant.kafka)
   const settings = Object.values(variant.config)
     .flatMap(Object.entries<Value>)
-    .map(([key, value]) => `${key}=${value}`)
+    .map(([key, value]) => `${documentedKeyOf(key)}=${value}`)
   const world = worldOf(scenario, index)
   const own = variant.world?.seed === undefined ? [] : [`seed ${variant.world.seed}`]
   if (world.latency !== scenario.world.latency) own.push(`latency ${formatMillis(world.latency)}`)

@@ -6,6 +6,7 @@ import { memoize } from '../../../base/core/memoize.ts'
 import { formatCount } from '../../../base/core/text/grammar.ts'
 import { subjectOf, timeOfRow } from '../../../base/core/trace/trace.ts'
 import { isReadyState } from '../../../base/core/trace/words.ts'
+import { stateNameFor } from '../../../base/kafka/vocabulary.ts'
 import { hostIdOf } from '../../../base/scenario/faultSubjects.ts'
 import { isLinkFault } from '../../../base/scenario/faults.ts'
 import type { Card, CardRow, LogRow, RecordsRow, TimerRow, Words } from '../../../drawing/cluster/card.ts'
@@ -168,6 +169,7 @@ export class Brokers {
       this.faults.at(at).some(({ kind, node, address }) => node === host && !address && SILENCING.includes(kind))
     if (active.some(isSilent)) return broken('no response')
     const ready = active.find(({ state, phase }) => phase === 'open' && isReadyState(state))
-    return ready ? { state: ready.state, tone: 'healthy' } : { state: active[0].state, tone: 'pending', isDashed: true }
+    const state = stateNameFor(client.source.trace, (ready ?? active[0]).state)
+    return ready ? { state, tone: 'healthy' } : { state, tone: 'pending', isDashed: true }
   }
 }

@@ -14,6 +14,7 @@ import { rules } from '../../../base/core/trace/rules.ts'
 import { causeOf, fieldOf, subjectOf, type Trace, timeOfRow, wordAt } from '../../../base/core/trace/trace.ts'
 import { isReadyState, type Word } from '../../../base/core/trace/words.ts'
 import { usesLibrdkafka } from '../../../base/kafka/clients.ts'
+import { termsOf } from '../../../base/kafka/vocabulary.ts'
 import type { ClientInput, ClientWorld } from '../../../models/client/compile/world.ts'
 import { faultTargetOf } from '../../../models/client/faults.ts'
 import { type ConnectionState, connectionsOf } from '../../../models/client/results/connectionHistory.ts'
@@ -198,7 +199,8 @@ class ClientLanePass implements RowPass {
     if (what === kind.SEND) c.onSend(at, row, this.requestName(row))
     if (what === kind.STATE) this.updateCallerLane(c.states.stateAfter(row), why, subject)
     const timeout =
-      what === kind.CLOSE && (isRequestTimeout(rules[why]) ? 'request timeout' : detectedTimeoutLabels.get(why))
+      what === kind.CLOSE &&
+      (isRequestTimeout(rules[why]) ? termsOf(this.trace).requestTimeout : detectedTimeoutLabels.get(why))
     if (timeout) this.loop.onTimeoutDetected(at, row, `${timeout} detected · ${c.history.subject.name}`)
   }
 

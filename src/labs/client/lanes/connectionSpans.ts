@@ -7,6 +7,7 @@ import type { Tone } from '../../../base/core/lanes/lane.ts'
 import { formatDuration } from '../../../base/core/text/duration.ts'
 import { fieldOf, hasKind, hasRule, type Trace, wordAt } from '../../../base/core/trace/trace.ts'
 import { isReadyState, type Word } from '../../../base/core/trace/words.ts'
+import { termsOf } from '../../../base/kafka/vocabulary.ts'
 import { type ConnectionAttempt, isSetupTimeoutFirst } from '../../../models/client/results/connectionAttempts.ts'
 import type { ConnectionState } from '../../../models/client/results/connectionHistory.ts'
 import { SYN } from '../../../models/client/trace/events.ts'
@@ -122,7 +123,8 @@ function styleOf(trace: Trace, state: ConnectionState): SpanStyle {
   if (stage === 'ready') return ['healthy', 'connected']
   if (isReadyState(name)) return ['plain', 'connected · handshake stalls']
   const label = attempt?.stalled && stage === 'opening' ? 'TLS or SASL handshake stalls' : stateLabel(name)
-  if (lossRow >= 0 && attempt?.end === 'request timeout') return ['setting', `${label} · request timeout`]
+  if (lossRow >= 0 && attempt?.end === 'request timeout')
+    return ['setting', `${label} · ${termsOf(trace).requestTimeout}`]
   return [next?.name === 'DISCONNECTED' ? 'failed' : 'plain', label]
 }
 

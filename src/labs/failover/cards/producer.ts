@@ -4,6 +4,7 @@ import { countUpTo } from '../../../base/core/binarySearch.ts'
 import { sum } from '../../../base/core/sum.ts'
 import { formatNumber } from '../../../base/core/text/number.ts'
 import { timeOfRow } from '../../../base/core/trace/trace.ts'
+import { stateNameFor } from '../../../base/kafka/vocabulary.ts'
 import { hostIdOf } from '../../../base/scenario/faultSubjects.ts'
 import { isLinkFault } from '../../../base/scenario/faults.ts'
 import type { Card, RunningTimer, Words } from '../../../drawing/cluster/card.ts'
@@ -95,8 +96,8 @@ export class ProducerView {
           if (!open.some((broker) => servers.serves(broker, at))) return NO_RESPONSE
           const states = open.map((broker) => this.stateAt(broker, at).name)
           return states.includes('READY')
-            ? { state: 'READY', tone: 'healthy' }
-            : { state: states[0], tone: 'plain', isDashed: true }
+            ? { state: stateNameFor(servers.run.trace, 'READY'), tone: 'healthy' }
+            : { state: stateNameFor(servers.run.trace, states[0]), tone: 'plain', isDashed: true }
         },
         ...(brokers.length === 1 && { site: { subjects: [hostIdOf(servers.source.scenario, brokers[0])], link: {} } }),
       }

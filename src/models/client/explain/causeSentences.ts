@@ -22,7 +22,7 @@ import {
 } from '../../../base/core/trace/trace.ts'
 import type { Word } from '../../../base/core/trace/words.ts'
 import { usesLibrdkafka } from '../../../base/kafka/clients.ts'
-import { keyFor, termsOf } from '../../../base/kafka/vocabulary.ts'
+import { keyFor, stateNameFor, termsOf } from '../../../base/kafka/vocabulary.ts'
 import { isSynLost } from '../results/connectionAttempts.ts'
 import { requestsProducerId } from '../results/producerId.ts'
 import * as kind from '../trace/events.ts'
@@ -236,7 +236,7 @@ export function describeArmedTimer(sentence: LabEvents['sentence'], trace: Trace
         sentence,
         trace,
         row,
-        'The request timeout is ',
+        `The ${termsOf(trace).requestTimeout} is `,
         linkedNumber(formatSecondsOrMillis(timeout), row),
         '.',
       )
@@ -262,7 +262,7 @@ export function describeArmedTimer(sentence: LabEvents['sentence'], trace: Trace
 function describeBackoff(trace: Trace, row: number): CauseText {
   const peer = peerOf(trace, row)
   const state = wordAt(trace, row, 'to')
-  if (!isDisconnected(state)) return explained(`The connection to ${peer} becomes ${state}.`)
+  if (!isDisconnected(state)) return explained(`The connection to ${peer} becomes ${stateNameFor(trace, state)}.`)
   return {
     description: [
       `The reconnect backoff for ${peer} lasts until `,

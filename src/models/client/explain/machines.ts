@@ -16,6 +16,7 @@ import {
   wordAt,
 } from '../../../base/core/trace/trace.ts'
 import { isReadyState } from '../../../base/core/trace/words.ts'
+import { stateNameFor, termsOf } from '../../../base/kafka/vocabulary.ts'
 import { CONNECT, STATE } from '../trace/events.ts'
 
 const CLOSED = 'DISCONNECTED'
@@ -24,9 +25,9 @@ const CLOSED = 'DISCONNECTED'
 type Features = Readonly<Record<'checksVersions' | 'hasSetupTimeout' | 'hasRequestTimeout', boolean>>
 
 /** Kafka: clients/ConnectionState and ClusterConnectionStates. */
-function diagramOf({ checksVersions, hasSetupTimeout, hasRequestTimeout }: Features): Diagram {
+function diagramOf({ checksVersions, hasSetupTimeout, hasRequestTimeout }: Features, trace: Trace): Diagram {
   const ofSetup = { DISCONNECTED: hasSetupTimeout ? 'setup timeout' : 'kernel timeout' }
-  const ofRequest = { DISCONNECTED: hasRequestTimeout ? 'request timeout' : 'kernel timeout' }
+  const ofRequest = { DISCONNECTED: hasRequestTimeout ? termsOf(trace).requestTimeout : 'kernel timeout' }
   const start = { DISCONNECTED: { CONNECTING: 'connect' } }
   if (!checksVersions) return { ...start, CONNECTING: { CONNECTED: 'SYN-ACK', ...ofSetup }, CONNECTED: ofRequest }
   return {
@@ -38,13 +39,13 @@ function diagramOf({ checksVersions, hasSetupTimeout, hasRequestTimeout }: Featu
 }
 
 /** By the rule of the event that ends a connection. */
-const endings: { readonly [rule: string]: string | undefined } = {
+const endingsIn = (trace: Trace): { readonly [rule: string]: string | undefined } => ({
   'kernel-gave-up': 'kernel timeout',
   'data-gave-up': 'kernel timeout',
   'keepalive-gave-up': 'TCP keepalive',
   'setup-timed-out': 'setup timeout',
   'setup-timed-out-lazily': 'setup timeout',
-  'request-timed-out': 'request timeout',
+  'request-timed-out': termsOf(trace).requestTimeout,
   'api-versions-timed-out': 'ApiVersions timeout',
   'produce-expired': 'record expires',
   'broker-dropped': 'not in metadata',
@@ -59,7 +60,7 @@ const endings: { readonly [rule: string]: string | undefined } = {
   'broker-closed-idle': 'broker closes',
   'rebootstrap-triggered': 'rebootstrap',
   'rebootstrap-required': 'rebootstrap',
-}
+})
 
 const isOpenIn = (trace: Trace, row: number): boolean =>
   !['ABSENT', CLOSED, 'AUTHENTICATION_FAILED'].includes(wordAt(trace, row, 'to'))
@@ -89,6 +90,7 @@ function toneOfAttempt(trace: Trace, row: number, next: number | undefined, conn
 
 function stepsOf(trace: Trace, all: readonly number[], diagram: Diagram): MachineStep[] {
   const steps: MachineStep[] = [{ at: 0, row: -1, state: CLOSED, tone: 'backoff' }]
+  const endings = endingsIn(trace)
   const connects = all.filter((row) => hasKind(trace, row, CONNECT))
   const rows = shownRows(
     trace,
@@ -109,9 +111,23 @@ function stepsOf(trace: Trace, all: readonly number[], diagram: Diagram): Machin
   return steps
 }
 
+function withStateNames(
+  trace: Trace,
+  diagram: Diagram,
+  steps: readonly MachineStep[],
+): Pick<Machine, 'diagram' | 'steps'> {
+  const nameOf = (state: string): string => stateNameFor(trace, state)
+  const renamed = <Value>(entries: [string, Value][]): Record<string, Value> =>
+    Object.fromEntries(entries.map(([state, value]) => [nameOf(state), value]))
+  return {
+    diagram: renamed(Object.entries(diagram).map(([state, next]) => [state, renamed(Object.entries(next))])),
+    steps: steps.map((step) => ({ ...step, state: nameOf(step.state), ...(step.from && { from: nameOf(step.from) }) })),
+  }
+}
+
 /** One machine for each broker. */
 export function connectionMachines(trace: Trace, features: Features): Machine[] {
-  const diagram = diagramOf(features)
+  const diagram = diagramOf(features, trace)
   const rows = groupBy(rowsOfKind(trace, STATE, CONNECT), (row) => trace.subjects[subjectOf(trace, row)].host)
   return trace.subjects.flatMap(({ kind, name, host }) =>
     kind === 'broker' && host !== undefined
@@ -120,8 +136,7 @@ export function connectionMachines(trace: Trace, features: Features): Machine[] 
           names: [name, `broker ${host + 1}`],
           subjects: trace.subjects.flatMap((subject, n) => (subject.host === host ? n : [])),
           isConnection: true,
-          diagram,
-          steps: stepsOf(trace, rows.get(host) ?? [], diagram),
+          ...withStateNames(trace, diagram, stepsOf(trace, rows.get(host) ?? [], diagram)),
         }
       : [],
   )

@@ -3,6 +3,7 @@
 import { rules } from '../../../base/core/trace/rules.ts'
 import { fieldOf, hasRule, kindOf, ruleOf, type Trace, wordAt } from '../../../base/core/trace/trace.ts'
 import { isReadyState } from '../../../base/core/trace/words.ts'
+import { termsOf } from '../../../base/kafka/vocabulary.ts'
 import * as kind from '../trace/events.ts'
 import * as producerKind from '../trace/producerEvents.ts'
 import { SETUP_TIMED_OUT, SETUP_TIMED_OUT_LAZY } from '../trace/rules.ts'
@@ -22,14 +23,14 @@ export const notable = [
   ['connection refused', 'connections refused'],
   ['unreachable error', 'unreachable errors'],
   ['request timeout', 'request timeouts'],
+  ['socket timeout', 'socket timeouts'],
   ['TimeoutException', 'TimeoutExceptions'],
   ['record succeeded', 'records succeeded'],
   ['connection ready', 'connections ready'],
 ] as const
-type Notable = (typeof notable)[number][0]
 
 /** The singular label of an event, or undefined if the event is not notable. */
-export function notableOf(trace: Trace, row: number): Notable | undefined {
+export function notableOf(trace: Trace, row: number): string | undefined {
   switch (kindOf(trace, row)) {
     case kind.FAULT:
       return 'fault started'
@@ -44,7 +45,7 @@ export function notableOf(trace: Trace, row: number): Notable | undefined {
     case kind.CLOSE:
       return timeoutOf(trace, row)
     case kind.EXPIRED:
-      return 'request timeout'
+      return termsOf(trace).requestTimeout
     case kind.UNBLOCKED:
       if (hasRule(trace, row, RECORD_TIMED_OUT)) return 'record failed'
       return wordAt(trace, row, 'outcome') === 'TimeoutException' ? 'TimeoutException' : undefined
@@ -65,8 +66,8 @@ export function notableOf(trace: Trace, row: number): Notable | undefined {
   }
 }
 
-function timeoutOf(trace: Trace, row: number): Notable | undefined {
+function timeoutOf(trace: Trace, row: number): string | undefined {
   const why = ruleOf(trace, row)
   if (why === rules[SETUP_TIMED_OUT] || why === rules[SETUP_TIMED_OUT_LAZY]) return 'setup timeout'
-  return isRequestTimeout(why) ? 'request timeout' : undefined
+  return isRequestTimeout(why) ? termsOf(trace).requestTimeout : undefined
 }

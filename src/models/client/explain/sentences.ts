@@ -19,7 +19,7 @@ import {
 import type { Word } from '../../../base/core/trace/words.ts'
 import { usesLibrdkafka } from '../../../base/kafka/clients.ts'
 import { DNS_TTL_KEY } from '../../../base/kafka/dnsCache.ts'
-import { keyFor } from '../../../base/kafka/vocabulary.ts'
+import { keyFor, stateNameFor } from '../../../base/kafka/vocabulary.ts'
 import { waiterOf } from '../results/blockedCall.ts'
 import { requestsProducerId } from '../results/producerId.ts'
 import * as kind from '../trace/events.ts'
@@ -192,7 +192,7 @@ function describeStateChange(trace: Trace, row: number): string {
   const to = wordAt(trace, row, 'to')
   const until = fieldOf(trace, row, 'until')
   const failures = fieldOf(trace, row, 'count')
-  const change = `The connection to ${peerOf(trace, row)} changes from ${wordAt(trace, row, 'from')} to ${to}`
+  const change = `The connection to ${peerOf(trace, row)} changes from ${stateNameFor(trace, wordAt(trace, row, 'from'))} to ${stateNameFor(trace, to)}`
   if (to === 'DISCONNECTED' || to === 'AUTHENTICATION_FAILED') {
     return `${change}. ${reconnectText(trace, row, until)}.`
   }

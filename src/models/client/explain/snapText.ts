@@ -1,6 +1,7 @@
 // Short labels for the client events that the start or end of a fault can snap to.
 
 import { fieldOf, kindOf, type Trace, wordAt } from '../../../base/core/trace/trace.ts'
+import { stateNameFor } from '../../../base/kafka/vocabulary.ts'
 import * as kind from '../trace/events.ts'
 import { nodeName, peerOf } from './peers.ts'
 
@@ -12,7 +13,7 @@ const withPeerName =
     `${peerOf(trace, row)}: ${typeof what === 'string' ? what : what(trace, row)}`
 
 const texts = new Map<number, RowLabeler>([
-  [kind.STATE, withPeerName((trace, row) => wordAt(trace, row, 'to'))],
+  [kind.STATE, withPeerName((trace, row) => stateNameFor(trace, wordAt(trace, row, 'to')))],
   [kind.SYN, withPeerName((trace, row) => `SYN ${fieldOf(trace, row, 'nth') + 1}`)],
   [kind.CONNECTED, withPeerName('TCP established')],
   [kind.KERNEL_TIMEOUT, withPeerName('ETIMEDOUT')],

@@ -1,7 +1,7 @@
 // The timers of a client and of its kernel. periods.ts lists their periods in a run.
 
 import { memoize } from '../../../base/core/memoize.ts'
-import { formatCount } from '../../../base/core/text/grammar.ts'
+import { capitalize, formatCount } from '../../../base/core/text/grammar.ts'
 import { type DeclaredTimer, type Outline, withOutline } from '../../../base/core/timerOutline.ts'
 import type { Timer } from '../../../base/core/timers.ts'
 import { usesLibrdkafka } from '../../../base/kafka/clients.ts'
@@ -10,6 +10,7 @@ import { effectiveSettings } from '../../../base/kafka/settings/effective.ts'
 import { API_VERSION_TIMEOUT_KEY } from '../../../base/kafka/settings/nativeKeys.ts'
 import { DRAFT_KEY } from '../../../base/kafka/settings/settings.ts'
 import type { Component } from '../../../base/kafka/settings/types.ts'
+import { termsOf } from '../../../base/kafka/vocabulary.ts'
 import { inputOf } from '../../../base/scenario/inputs/inputs.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { variantOf, worldOf } from '../../../base/scenario/variantWorld.ts'
@@ -95,6 +96,7 @@ function declaredTimers(scenario: Scenario, variant: number, component: Componen
   const value = effectiveSettings(spec, component)
   const behavior = clientBehaviorOf(spec)
   const isLibrdkafka = usesLibrdkafka(spec, 'producer')
+  const { requestTimeout, deliveryTimeout } = termsOf(spec)
   const runBy = scenario.lab === 'client' ? 'Kafka client' : component === 'admin' ? 'admin client' : component
   const has = (key: string): boolean => value(key) !== undefined
   const setting = (name: string, input: string, exists = has(input)): Declared => ({
@@ -159,9 +161,9 @@ function declaredTimers(scenario: Scenario, variant: number, component: Componen
     },
     keepalive: ofKernel('TCP keepalive', sysctlNames.keepaliveIdle, false),
     arp: ofKernel('ARP timeout', 'mcast_solicit', false),
-    request: { ...setting('Request timeout', REQUEST, hasRequest), ...bounded },
+    request: { ...setting(capitalize(requestTimeout), REQUEST, hasRequest), ...bounded },
     delivery: {
-      ...setting(expiry === REQUEST ? 'Batch expiry' : 'Delivery timeout', expiry ?? DELIVERY, !!expiry),
+      ...setting(expiry === REQUEST ? 'Batch expiry' : capitalize(deliveryTimeout), expiry ?? DELIVERY, !!expiry),
       rules: ['batch-expired-unsent'],
       // In Connections, only a record of librdkafka waits under it.
       ...(scenario.lab === 'client' && !isLibrdkafka && { absence: 'not before send() returns' }),

@@ -5,7 +5,7 @@ import { MemoizedLabel } from '../../../../base/core/lanes/columns.ts'
 import type { Tone } from '../../../../base/core/lanes/lane.ts'
 import { rules } from '../../../../base/core/trace/rules.ts'
 import type { Word } from '../../../../base/core/trace/words.ts'
-import { keyFor, type WithClients } from '../../../../base/kafka/vocabulary.ts'
+import { keyFor, termsOf, type WithClients } from '../../../../base/kafka/vocabulary.ts'
 import * as producerRule from '../../../../models/client/trace/producerRules.ts'
 import * as rule from '../../../../models/client/trace/rules.ts'
 
@@ -149,9 +149,9 @@ export class BatchTimeline {
   }
 
   /** Marks a request timeout that ended the attempt. `whose` names the timeout if it was another request's. */
-  addRequestTimeout(at: number, row: number, whose?: string): void {
+  addRequestTimeout(of: WithClients, at: number, row: number, whose?: string): void {
     if (whose === undefined)
-      this.timeouts = [...this.timeouts, { from: at, to: at, tone: 'failed', label: 'request timeout', row }]
+      this.timeouts = [...this.timeouts, { from: at, to: at, tone: 'failed', label: termsOf(of).requestTimeout, row }]
     else {
       const label = `disconnected · ${whose}`
       this.collaterals = [...this.collaterals, { from: at, to: at, tone: 'collateral', label, row }]

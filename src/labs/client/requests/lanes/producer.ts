@@ -241,7 +241,7 @@ class ProducerLanePass implements ProducerLanes {
     if (this.word(completed, 'outcome') === 'response') return ['failed', this.errorOf(timeline, completed)]
     const expired = causeOf(this.trace, completed)
     if (hasKind(this.trace, expired, kind.EXPIRED)) {
-      timeline.addRequestTimeout(at, expired)
+      timeline.addRequestTimeout(this.trace, at, expired)
       return ['setting', keyFor(this.trace, 'request.timeout.ms')]
     }
     const loss = [expired, causeOf(this.trace, Math.max(expired, 0))].find((each) =>
@@ -251,11 +251,11 @@ class ProducerLanePass implements ProducerLanes {
     const close = this.closeBefore(completed)
     if (close === undefined) return ['failed', 'connection lost']
     if (at > timeline.expiresAt) {
-      timeline.addRequestTimeout(at, close)
+      timeline.addRequestTimeout(this.trace, at, close)
       return ['setting', keyFor(this.trace, 'request.timeout.ms')]
     }
     const whose = `${this.requestOf(armedByOf(this.trace, close))} timed out`
-    timeline.addRequestTimeout(at, close, whose)
+    timeline.addRequestTimeout(this.trace, at, close, whose)
     return ['collateral', `disconnected · ${whose}`]
   }
 

@@ -19,7 +19,7 @@ import {
 } from '../../../../base/core/trace/trace.ts'
 import { words } from '../../../../base/core/trace/words.ts'
 import { usesLibrdkafka } from '../../../../base/kafka/clients.ts'
-import { errorPhrase, keyFor, termsOf } from '../../../../base/kafka/vocabulary.ts'
+import { errorPhrase, keyFor, stateNameFor, termsOf } from '../../../../base/kafka/vocabulary.ts'
 import { errorOf, sendRowOf } from '../../results/batchError.ts'
 import { isExpiryPostponed, producerIdRowsOf } from '../../results/producerId.ts'
 import { closingRowOf, hasBatchFailed, recordIndexOf } from '../../results/recordIndex.ts'
@@ -206,7 +206,9 @@ function describeBatchWait(trace: Trace, row: number): string {
   const peer = cause < 0 ? 'its leader' : peerOf(trace, cause)
   if (hasRule(trace, row, producerRule.HELD_BY_REQUESTS))
     return `${what} for earlier requests to ${peer} (max.in.flight.requests.per.connection).`
-  const state = hasKind(trace, cause, kind.STATE) ? `. The connection is ${wordAt(trace, cause, 'to')}` : ''
+  const state = hasKind(trace, cause, kind.STATE)
+    ? `. The connection is ${stateNameFor(trace, wordAt(trace, cause, 'to'))}`
+    : ''
   return `${what} for the connection to ${peer}${state}.`
 }
 

@@ -45,7 +45,7 @@ const ofClient: TimerHelps<OwnId> = {
     stops: 'when the response arrives.',
     expiry:
       'The client closes the connection, which fails all requests on it. It retries their records. The broker may still have written them, so a retry without idempotence can write them twice.',
-    relation: `It limits 1 attempt, and message.timeout.ms limits all of them. A request ends sooner if its oldest record expires. librdkafka’s own request.timeout.ms only limits how long the leader waits for its followers. ${EACH_SECOND}`,
+    relation: `${EACH_SECOND} It limits 1 attempt, and message.timeout.ms limits all of them. A request ends sooner if its oldest record expires. librdkafka’s own request.timeout.ms only limits how long the leader waits for its followers.`,
     log: '1 request(s) timed out: disconnect',
     source: 'rd_kafka_broker_timeout_scan, rd_kafka_ProduceRequest',
   },
@@ -111,7 +111,12 @@ const ofClient: TimerHelps<OwnId> = {
 /** Where the texts of the timers outside the client are only true of the Java client. Its examples are Java's too. */
 const ofOthers: { readonly [id in Exclude<ClientTimerId, OwnId>]?: Partial<TimerHelp> } = {
   'syn-retries': { log: undefined, tooLong: undefined },
-  'tcp-retries': { log: undefined, tooLong: undefined },
+  'tcp-retries': {
+    relation:
+      'By default, the socket timeout ends the wait long before. A frozen broker’s kernel still acknowledges data, so this timer does not detect it.',
+    log: undefined,
+    tooLong: undefined,
+  },
   keepalive: {
     relation:
       'librdkafka enables keepalive only with socket.keepalive.enable=true, and does not change its times. A load balancer’s idle limit is usually shorter.',
