@@ -171,3 +171,14 @@ test('a damaged message gives no match or finite values', () =>
           expect([min, likely, max].every(Number.isFinite)).toBe(true)
     }),
   ))
+
+test.each(['Delivery failed: ', 'Message delivery failed: ', 'order 7 was not sent: '])(
+  'the line "%s…" does not continue a complete line of librdkafka',
+  (start) => {
+    const first =
+      '%4|1735680071.300|FAIL|rdkafka#producer-1| [thrd:k1:9092/1]: k1:9092/1: ApiVersionRequest failed: Local: Timed out: probably due to broker version < 0.10 (see api.version.request configuration) (after 10009ms in state APIVERSION_QUERY)'
+    const report = `${start}KafkaError{code=_MSG_TIMED_OUT,val=-192,str="Local: Message timed out"}`
+    expect(readLog(`${first}\n${report}`).entries.map(({ line }) => line)).toEqual([1])
+    expect(idsIn(`${first}\n${report}`)).toEqual([...idsIn(first), ...idsIn(report)])
+  },
+)

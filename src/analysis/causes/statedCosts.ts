@@ -86,6 +86,8 @@ const costs: readonly StatedCost[] = [
   { key: 'session.timeout.ms', if: 'lower', text: 'A static member that restarts for longer loses its partitions.', applies: isStatic },
   { key: 'session.timeout.ms', if: 'lower', text: 'It applies to all groups with the consumer protocol.', applies: ({ owner }) => owner === 'brokers' },
   { key: 'session.timeout.ms', if: 'lower', text: 'A consumer that cannot reach its coordinator for this long stops reading.', applies: endsOwnSession },
+  { key: 'session.timeout.ms', if: 'higher', text: 'The partitions of a crashed consumer stay unread for this long.', applies: ({ isNative }) => isNative },
+  { key: 'group.instance.id', if: 'higher', text: 'The partitions of a consumer that stops stay unread until it returns or its session ends.', applies: (system) => system.isNative && isStatic(system) },
   { key: 'max.poll.interval.ms', if: 'higher', text: 'A hung consumer delays a rebalance this long.' },
   { key: 'max.poll.interval.ms', if: 'lower', text: ({ isNative }) => `A longer ${isNative ? 'time between polls' : 'batch'} removes its consumer from the group.` },
   { key: 'partition.assignment.strategy', if: 'higher', text: describeAssignorSwitch },

@@ -98,6 +98,8 @@ export function findingLanesOf(
 ): TimelineLanes {
   const drawn = timelineLanesOf(run, groups, { open: groups.length > 1 ? [0, 1] : [0, undefined] })
   const withOrigin = (lane: Lane, variant: number): Lane => {
+    // The origin of a setting says nothing about a period that has another length.
+    if (lane.timer?.periods[0]?.shortenedBy) return lane
     const about = lane.timer && originOf(lane.timer, { finding, scenario: run.scenario, variant, sections })
     return about ? { ...lane, about } : lane
   }

@@ -2,10 +2,9 @@
 
 import { markdownLine, markdownLink, markdownTable } from '../../base/core/text/markdown.ts'
 import { code, joinRichText, type RichText, toPlainText } from '../../base/core/text/richText.ts'
-import { releaseName } from '../../base/kafka/releases.ts'
 import type { Advice } from '../results/analysis.ts'
 import { changePrefix } from '../results/headline/earlierFigure.ts'
-import { headTitleOf } from '../results/headline/heads.ts'
+import { headTitleOf, shownReleaseOf } from '../results/headline/heads.ts'
 import { measureOf } from '../results/measures.ts'
 import { isCaveat, isMethod, textsOf } from '../results/notes/note.ts'
 import { isStopped } from '../results/run.ts'
@@ -55,7 +54,7 @@ function resultRowsOf(run: Snapshot, { table: [[corner, ...headings], ...rows] }
     [corner, ...releaseCells('Release'), ...headings],
     ...rows.map(([name, ...cells], variant) => [
       name,
-      ...releaseCells(releaseName(run.scenario.variants[variant].kafka)),
+      ...releaseCells(shownReleaseOf(run.scenario, variant)),
       ...cells.map((cell, n) => (columns[n] ? [changePrefix(run.was, run, variant, columns[n].id), ...cell] : cell)),
     ]),
   ]

@@ -3,10 +3,12 @@
 import { variantName } from '../../analysis/results/headline/variantNames.ts'
 import { isEqual } from '../../base/core/isEqual.ts'
 import { type Client, clientNameOf, usesLibrdkafka } from '../../base/kafka/clients.ts'
+import { releaseById } from '../../base/kafka/releases.ts'
+import { compareVersions, lastPatchOf } from '../../base/kafka/versions.ts'
 import { setClient } from '../../base/scenario/edit/clients.ts'
 import { setVariantName } from '../../base/scenario/edit/edit.ts'
 import { limits } from '../../base/scenario/limits.ts'
-import type { Scenario } from '../../base/scenario/scenario.ts'
+import type { Scenario, Variant } from '../../base/scenario/scenario.ts'
 import { clientRolesOf } from '../../base/scenario/variantClients.ts'
 import { applyChange, edit } from '../state/edits.ts'
 import { useAppState } from '../state/state.ts'
@@ -29,9 +31,20 @@ function withComparedClient(scenario: Scenario, original: number, client: Client
   return setVariantName(changed, added, prefixed.length <= limits.nameLength ? prefixed : shortNames[client])
 }
 
+/** The variant with the newest release among those that have the clients of `kept`. If none is newer, it is `kept`. */
+function newestLike({ variants }: Scenario, kept: number): number {
+  const isNewer = ({ kafka, clients }: Variant, than: Variant): boolean =>
+    isEqual(clients, than.clients) &&
+    [kafka, than.kafka].every((id) => !releaseById(id)?.draft) &&
+    compareVersions(lastPatchOf(kafka), lastPatchOf(than.kafka)) > 0
+  return variants.reduce((newest, each, n) => (isNewer(each, variants[newest]) ? n : newest), kept)
+}
+
 export function ClientChoices({ close }: { readonly close: () => void }) {
   const scenario = useAppState((state) => state.draft.scenario)
-  const original = Math.min(useAppState(keptVariantIn) ?? 0, scenario.variants.length - 1)
+  const kept = Math.min(useAppState(keptVariantIn) ?? 0, scenario.variants.length - 1)
+  const hasChosen = useAppState((state) => state.view.chosen.compared !== undefined)
+  const original = hasChosen ? kept : newestLike(scenario, kept)
   const [role] = clientRolesOf(scenario)
   if (!role || scenario.variants.length >= limits.variants) return null
   const client = usesLibrdkafka(scenario.variants[original], role) ? 'java' : 'librdkafka'

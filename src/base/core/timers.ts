@@ -116,6 +116,8 @@ export type TimerPeriod = {
   readonly endRow: number
   /** The input that decides this period, if that can differ from its timer's, as when a timeout has reached its maximum. */
   readonly input?: string | undefined
+  /** Why it is shorter than its timer's setting, if it is: `ends with its record`. */
+  readonly shortenedBy?: string | undefined
   /** Its length before jitter, if it has jitter. */
   readonly nominal?: number | undefined
   /** What its expiry does, if that is not obvious: `record fails with TimeoutException`. */

@@ -17,10 +17,13 @@ import { applyChange } from '../../../src/app/state/edits.ts'
 import { undo } from '../../../src/app/state/undo.ts'
 import { usesLibrdkafka } from '../../../src/base/kafka/clients.ts'
 import { definitionOf } from '../../../src/base/kafka/librdkafka/definitions.ts'
+import { releaseById } from '../../../src/base/kafka/releases.ts'
 import { settingKeys } from '../../../src/base/kafka/settings/form.ts'
 import { settingOf } from '../../../src/base/kafka/settings/settings.ts'
+import { compareVersions, lastPatchOf } from '../../../src/base/kafka/versions.ts'
 import { setClient } from '../../../src/base/scenario/edit/clients.ts'
 import { presetOfLink } from '../../../src/base/scenario/findPreset.ts'
+import { labelFor } from '../../../src/base/scenario/inputs/input.ts'
 import { inputOf } from '../../../src/base/scenario/inputs/inputs.ts'
 import { readableValue } from '../../../src/base/scenario/inputs/readableValue.ts'
 import { componentOf, labOf } from '../../../src/base/scenario/labs.ts'
@@ -87,6 +90,7 @@ describe('the drawer', () => {
       'socket.timeout.ms',
       'request.timeout.ms and socket.timeout.ms',
     ])
+    expect([0, 1].map((variant) => labelFor(input, mixed, [variant]))).toEqual(['Request timeout', 'Socket timeout'])
   })
 
   test('gives a pasted key the meaning that it has in each client', () => {
@@ -143,7 +147,11 @@ describe('the choice of a client', () => {
       ...scenario.variants.map(() => false),
       true,
     ])
-    expect([added.kafka, added.world]).toEqual([variants[0].kafka, variants[0].world])
+    expect(scenario.variants.map(({ kafka, world }) => [kafka, world])).toContainEqual([added.kafka, added.world])
+    const released = variants.filter(({ kafka }) => !releaseById(kafka).draft)
+    if (released.includes(added))
+      for (const { kafka } of released)
+        expect(compareVersions(lastPatchOf(added.kafka), lastPatchOf(kafka))).toBeGreaterThanOrEqual(0)
     expect(added.name).toContain('librdkafka')
     expect(parse(currentScenario())).toHaveProperty('scenario')
     expect(screen.queryByRole('button', { name: /^librdkafka/ })).toBeNull()

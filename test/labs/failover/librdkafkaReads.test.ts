@@ -88,6 +88,19 @@ test.each([
   expect(statedCostsOf(changed, [{ input: inputOf(changed, id), id, from, to }])).toEqual([expect.stringMatching(cost)])
 })
 
+test.each([
+  ['session.timeout.ms', 45_000, 120_000],
+  ['group.instance.id', 'none', 'per-consumer'],
+])('a change of %s that keeps a member longer says that partitions stay unread', (id, from, to) => {
+  const changed = parse({
+    lab: 'failover',
+    world: { workload: { consumers: 2 } },
+    variants: [{ kafka: '4.4', clients: { consumers: 'librdkafka' }, config: { consumer: { [id]: to } } }],
+  })
+  const steps = [{ input: inputOf(changed, id), id, from, to }]
+  expect(statedCostsOf(changed, steps)).toEqual([expect.stringContaining('stay unread')])
+})
+
 const withConsumers = Object.entries(refereeCases).filter(([, { world }]) => world.workload.consumers)
 
 test.each(sampled(withConsumers))('a reduced run agrees with the exact one: %s', (_, file) => {

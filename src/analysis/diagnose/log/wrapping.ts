@@ -9,9 +9,11 @@
 import type { Line } from './lines.ts'
 
 const START =
-  /^(?:\s*(?:at [\w.$/]+ ?[(<]|Caused by: |File "|$)|(?:\[[^\]]{1,120}\] )?\[?(?:TRACE|DEBUG|INFO|WARN|ERROR|FATAL)|%\d\||\[[Ss]arama|[\w.$]+(?:Exception|Error|Exceeded): )/
+  /^(?:\s*(?:at [\w.$/]+ ?[(<]|Caused by: |File "|$)|(?:\[[^\]]{1,120}\] )?\[?(?:TRACE|DEBUG|INFO|WARN|ERROR|FATAL)|%\d\||(?:% )?(?:Message d|D)elivery failed|\[[Ss]arama|[\w.$]+(?:Exception|Error|Exceeded): )/
 /** An exception can follow within the line. */
 const OPEN_SENTENCE = /(?:^| )(?:to|is|with) ?$/
+/** librdkafka ends a line about a connection with its state. */
+const COMPLETE = /ms in state [A-Z_]+(?:, \d+ identical error\(s\) suppressed)?\)$/
 const INDENTED = /^(?:\t| {2,})(?:at |[a-z][\w.]* ?(?:=|$))/
 /** A line has at most this many parts, or more if they are narrow. */
 const MAX = { parts: 16, narrowParts: 80, characters: 1200 }
@@ -44,6 +46,7 @@ export class WrappedLine {
     if (!hasRoom || INDENTED.test(text) || text.startsWith(first.text.slice(0, 12))) return false
     if (source !== '' && first.source !== '' && source !== first.source) return false
     const last = parts[parts.length - 1]
+    if (first.text[0] === '%' && COMPLETE.test(last.text.slice(-80))) return false
     const followsFull = this.isFull(last)
     if (followsFull && widest.wraps >= SURE_WRAPS) return true
     if (place !== 'plain' || (source !== '' && first.source === '')) return false

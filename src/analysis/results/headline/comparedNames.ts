@@ -10,6 +10,7 @@
 
 import { memoize } from '../../../base/core/memoize.ts'
 import { capitalize, formatList } from '../../../base/core/text/grammar.ts'
+import { clientNameOf } from '../../../base/kafka/clients.ts'
 import { releaseById, releaseName } from '../../../base/kafka/releases.ts'
 import { compareVersions } from '../../../base/kafka/versions.ts'
 import { phrasesAfterWith, UNLIMITED_RETRIES } from '../../../base/scenario/edit/nameParts.ts'
@@ -64,7 +65,13 @@ export function nameCompared(
     const name = isComplete && afterWith !== undefined ? fitted : `in ${quotedNameOf(n)}`
     return addsRelease ? `${name} on ${release}` : name
   }
-  const old = releases[0] === releases[1] && !namesRelease && isOld(releases[0]) ? [releaseName(releases[0])] : []
+  const namesJavaRelease = own.some((each) =>
+    each.some(({ text }) => text === clientNameOf({ kafka: releases[0] }, 'producer')),
+  )
+  const old =
+    releases[0] === releases[1] && !namesRelease && !namesJavaRelease && isOld(releases[0])
+      ? [releaseName(releases[0])]
+      : []
   return {
     differences: isComplete
       ? undefined

@@ -1,8 +1,10 @@
 // The texts of a variant's head, for the page and its images.
 
 import { toPlainText } from '../../../base/core/text/richText.ts'
+import { LIBRDKAFKA_NAME, usesLibrdkafka } from '../../../base/kafka/clients.ts'
 import { releaseName } from '../../../base/kafka/releases.ts'
-import { labOf } from '../../../base/scenario/labs.ts'
+import { componentOf, labOf } from '../../../base/scenario/labs.ts'
+import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { cellAt } from '../counters.ts'
 import { measureOf } from '../measures.ts'
 import type { Run } from '../run.ts'
@@ -34,14 +36,18 @@ export type HeadOptions = {
   readonly was?: Run | undefined
 }
 
+/** A lab without a cluster simulates only its client, so a variant with librdkafka has that library's release. */
+export function shownReleaseOf({ variants, world }: Scenario, variant: number): string {
+  const isOfLibrary = usesLibrdkafka(variants[variant], 'producer') && componentOf(world.workload) !== 'cluster'
+  return isOfLibrary ? LIBRDKAFKA_NAME : releaseName(variants[variant].kafka)
+}
+
 export function headTitleOf(run: Run, variant: number): Omit<HeadContent, 'figures' | 'remark'> {
-  const { variants } = run.scenario
-  const { kafka } = variants[variant]
   const name = asHeading(variantNamesOf(run.scenario)[variant])
-  return {
-    name,
-    release: name.includes(kafka) || name.includes(releaseName(kafka)) ? '' : releaseName(kafka),
-  }
+  const release = shownReleaseOf(run.scenario, variant)
+  const version = release === LIBRDKAFKA_NAME ? release.split(' ')[1] : run.scenario.variants[variant].kafka
+  if (name.includes(version) || name.includes(release)) return { name, release: '' }
+  return { name, release: release === LIBRDKAFKA_NAME && name === 'librdkafka' ? version : release }
 }
 
 export function headContentOf(run: Run, variant: number, options: HeadOptions): HeadContent {

@@ -23,7 +23,8 @@ export function timerCaptionsOf(
   const isRunning = at < Infinity && periods.at(-1)?.end === 'running'
   const endings = (isRunning ? [] : endingsOf(shown, isExact)).map((words) => separator + words)
   const [ending = ''] = endings
-  const formula = timer.formula ? ` (${timer.formula})` : ''
+  const reason = drawn.every(({ shortenedBy }) => shortenedBy) ? drawn[0]?.shortenedBy : timer.formula
+  const formula = reason ? ` (${reason})` : ''
   // A short caption keeps the node and drops "expires", because the red tick already shows the expiry.
   const brief =
     periods.length === 1 && hasExpired(periods[0]) && !periods[0].outcome && nodePhrase ? nodePhrase : ending

@@ -4,6 +4,7 @@ import { isEqual } from '../../../base/core/isEqual.ts'
 import { formatList } from '../../../base/core/text/grammar.ts'
 import { changeOf } from '../../../base/scenario/inputs/changedValues.ts'
 import type { Input } from '../../../base/scenario/inputs/input.ts'
+import { labelFor } from '../../../base/scenario/inputs/input.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { Icon } from '../../controls/Icon.tsx'
 import { InputField } from '../../controls/InputField.tsx'
@@ -40,7 +41,7 @@ export function InputRow({ input, scenario, onUse }: Props) {
     drawTimersOf([input.id, ...groups.flatMap(([first]) => input.keyIn?.(scenario, first) ?? [])])
   }
   const labelOf = (variants: readonly number[]): string =>
-    isSplit ? `${input.label}, ${namesOf(scenario, variants)}` : input.label
+    isSplit ? `${labelFor(input, scenario, variants)}, ${namesOf(scenario, variants)}` : input.label
   return (
     // biome-ignore lint/a11y/noStaticElementInteractions: it only notices the focus of the controls inside.
     <div className="setting" data-input={input.id} onFocus={onUse}>

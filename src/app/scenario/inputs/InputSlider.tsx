@@ -2,6 +2,7 @@ import { asHeading, variantName } from '../../../analysis/results/headline/varia
 import { formatList } from '../../../base/core/text/grammar.ts'
 import { changeOf } from '../../../base/scenario/inputs/changedValues.ts'
 import type { Input } from '../../../base/scenario/inputs/input.ts'
+import { labelFor } from '../../../base/scenario/inputs/input.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { ChoiceField } from '../../controls/ChoiceField.tsx'
 import { DottedName } from '../../controls/RichTextView.tsx'
@@ -35,7 +36,8 @@ export function InputSlider({ input, variants, scenario, isSplit, drawn, errorId
       .toSorted((a, b) => Number(inView.includes(b)) - Number(inView.includes(a)))
       .map((variant) => variantName(scenario, variant)),
   )
-  const label = isSplit ? `${input.label}, ${names}` : input.label
+  const name = labelFor(input, scenario, variants)
+  const label = isSplit ? `${name}, ${names}` : name
   const path = input.path(scenario, variants[0])
   const refused = useAppState((state) => state.draft.invalidInputs[path]?.text)
   const range = sliderRangeOf(input)
@@ -50,7 +52,7 @@ export function InputSlider({ input, variants, scenario, isSplit, drawn, errorId
           {asHeading(names)}
         </span>
       )}
-      <span className="input-label">{input.label}</span>
+      <span className="input-label">{name}</span>
       <span className="input-value">
         {change && input.bounds && <span className="earlier">{change.was} →</span>}
         <ChoiceField {...{ input, variants, errorId, label }} isChanged={change !== undefined} />

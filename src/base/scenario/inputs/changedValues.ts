@@ -12,6 +12,7 @@ import type { Scenario } from '../scenario.ts'
 import { clientRolesOf } from '../variantClients.ts'
 import { clientInput, isClientInput } from './clients.ts'
 import type { Input } from './input.ts'
+import { labelFor } from './input.ts'
 import { inputOf, inputsOf, releaseInput, setInput } from './inputs.ts'
 import { mainInputsOf } from './mainInputs.ts'
 import { readableValue } from './readableValue.ts'
@@ -81,7 +82,7 @@ export function changeOf(
     )
   return {
     id: input.id,
-    label: input.label,
+    label: labelFor(input, scenario, changed),
     was: textOf(input, original, changed),
     is: textOf(input, scenario, changed),
     reset,

@@ -37,6 +37,8 @@ export type Input = InputOptions & {
   keyIn?(scenario: Scenario, variant: number): string | undefined
   /** A value as a file has it under `keyIn`, if the unit differs: librdkafka counts its queue in kilobytes. */
   writtenIn?(scenario: Scenario, variant: number, value: Value): Value
+  /** The label for some variants, if their client has another name for the input. */
+  labelIn?(scenario: Scenario, variants: readonly number[]): string | undefined
   /** A more exact note, if the scenario allows one. */
   noteIn?(scenario: Scenario): string | undefined
   /** Replaces the check against `bounds` or `choices`. */
@@ -68,3 +70,7 @@ export function formatInputValue({ bounds }: Pick<Input, 'bounds'>, value: Value
   if (bounds?.unit !== 'ms') return formatNumber(value)
   return value >= 1000 && value % 1000 === 0 ? `${formatNumber(value / 1000)} s` : `${formatDecimal(value)} ms`
 }
+
+/** The label of a control or a change that concerns only these variants. */
+export const labelFor = (input: Input, scenario: Scenario, variants: readonly number[]): string =>
+  input.labelIn?.(scenario, variants) ?? input.label

@@ -56,8 +56,9 @@ export function settingInput(
   // All variants share the unit of the input.
   const isScaled = (row: SettingRow | undefined): boolean => row?.key === QUEUE_KBYTES_KEY && key !== row.key
   const rows = scenario.variants.flatMap((_, variant) => rowIn(scenario, variant) ?? [])
-  const isNative = rows.length > 0 && rows.every(({ client }) => client)
-  const label = (isNative && librdkafkaLabels[rows[0].key]) || declared.label
+  const labelOf = (own: readonly SettingRow[]): string =>
+    (own.length > 0 && own.every(({ client }) => client) && librdkafkaLabels[own[0].key]) || declared.label
+  const label = labelOf(rows)
 
   // With more than a client and its broker, it matters where a setting belongs.
   const note =
@@ -86,6 +87,10 @@ export function settingInput(
             ...(rows.length > 0 && rows.every((row) => row.allowsFraction) && { allowsFraction: true }),
           },
         }),
+    labelIn(of, variants) {
+      const own = labelOf(variants.flatMap((variant) => rowIn(of, variant) ?? []))
+      return own === declared.label || own === label ? undefined : own
+    },
     keyIn: (of, variant) => rowIn(of, variant)?.key,
     writtenIn: (of, variant, value) => (isScaled(rowIn(of, variant)) ? toNativeValue(key, value) : value),
     path: (of, variant) => settingPath(variant, rowIn(of, variant)?.key ?? key, component),

@@ -118,7 +118,7 @@ export class ConnectionPeriods {
     const expiresAt = fieldOf(trace, row, 'expiresAt')
     // A Produce request of librdkafka ends with its oldest record, if that is sooner.
     const isShortened = why === PRODUCE_SENT && expiresAt - timeOfRow(trace, row) < this.world.config.requestTimeout
-    const more = isShortened ? { input: 'delivery.timeout.ms' } : undefined
+    const more = isShortened ? { input: 'delivery.timeout.ms', shortenedBy: 'ends with its record' } : undefined
     const period = list.arm(this.timerOfRequest(why), row, expiresAt, 'a response', more)
     read.endRow = Math.max(read.endRow, endRow)
     if (!period || end === 'open') return
