@@ -120,12 +120,16 @@ function describeClose(sentence: LabEvents['sentence'], trace: Trace, row: numbe
   const age = linkedNumber(formatMillis(timeOfRow(trace, row) - timeOfRow(trace, armedBy)), armedBy)
   const [what, timeout, limit] =
     kindOf(trace, armedBy) === kind.CONNECT
-      ? ['The attempt to reach', 'setup', fieldOf(trace, armedBy, 'setupTimeout')]
-      : ['A request to', 'request', fieldOf(trace, armedBy, 'expiresAt') - timeOfRow(trace, armedBy)]
+      ? ['The attempt to reach', 'setup timeout', fieldOf(trace, armedBy, 'setupTimeout')]
+      : [
+          'A request to',
+          termsOf(trace).requestTimeout,
+          fieldOf(trace, armedBy, 'expiresAt') - timeOfRow(trace, armedBy),
+        ]
   return {
     description: [`${what} ${peerOf(trace, row)} times out after `, age, '.'],
     details: [
-      `${hasRule(trace, row, PRODUCE_EXPIRED) ? 'Its oldest record expires after' : `The ${timeout} timeout is`} ${formatSecondsOrMillis(limit)}. The client checks it ${termsOf(trace).checks}.`,
+      `${hasRule(trace, row, PRODUCE_EXPIRED) ? 'Its oldest record expires after' : `The ${timeout} is`} ${formatSecondsOrMillis(limit)}. The client checks it ${termsOf(trace).checks}.`,
     ],
   }
 }
