@@ -4,14 +4,18 @@
 import { isDeepStrictEqual } from 'node:util'
 import { expect } from 'vitest'
 import { corrections, correctionsSince } from '../../src/analysis/export/corrections.ts'
+import { parse } from '../../src/base/scenario/parse/parse.ts'
 import { readJsonLines } from '../support/corpus.ts'
+
+/** The rules are those of the migrated scenario, which is what runs. */
+const hasNewRule = (revision, stored) => correctionsSince(revision, parse(stored).scenario ?? stored).length > 0
 
 /** The changes that no new rule covers. `recorded` and `now` have a result for each of the release's entries. */
 export function unexplainedChanges(entries, [header, ...corrected], recorded, now) {
   const byLine = new Map(corrected.map(({ line, ...result }) => [line, result]))
   return entries.flatMap(({ link, scenario }, index) => {
     const before = byLine.get(index + 1) ?? recorded[index]
-    const isAllowed = isDeepStrictEqual(now[index], before) || correctionsSince(header.corrections, scenario).length > 0
+    const isAllowed = isDeepStrictEqual(now[index], before) || hasNewRule(header.corrections, scenario)
     return isAllowed ? [] : { link, before, now: now[index] }
   })
 }

@@ -25,18 +25,20 @@ import { sweepOf } from '../../analysis/sweep/sweep.ts'
 import type { SweepReport, VerifyReport } from '../../analysis/sweep/types.ts'
 import { knownPatchOf } from '../../base/kafka/versions.ts'
 import { KEEP_WORDING } from '../../base/scenario/currentWording.ts'
-import { fromValue, omittedSizesIn, textOfFile } from '../../base/scenario/file.ts'
+import { type FileRead, fromValue, omittedSizesIn, textOfFile } from '../../base/scenario/file.ts'
 import { presetOf } from '../../base/scenario/findPreset.ts'
 import { partOf } from '../../base/scenario/labs.ts'
 import { limits } from '../../base/scenario/limits.ts'
 import { DEFAULT_ADDRESS } from '../../base/scenario/link/address.ts'
 import { asRefusal, decode, encode } from '../../base/scenario/link/link.ts'
+import { withoutMigration } from '../../base/scenario/parse/clients.ts'
 import { describeProblem, formatChoices } from '../../base/scenario/parse/reader.ts'
 import type { Scenario as ParsedScenario } from '../../base/scenario/scenario.ts'
 import { provideAllLabs } from '../../labs/headless.ts'
 import { listedPresets } from '../../labs/presetOrder.ts'
 import { checkRunner } from '../checkRunner.ts'
 import { systemOf } from '../reviewedSystem.ts'
+import { storedFormOf } from './storedForm.ts'
 import type {
   DiagnosisReport,
   DoctorOptions,
@@ -85,7 +87,8 @@ export const presets: readonly Preset[] = listedPresets().map(({ id, title, ques
 
 /** Reads a scenario file or an export, as text, bytes or an object, and adds the defaults. Throws a `ScenarioError`. */
 export function parse(input: string | Uint8Array | object, options?: ParseOptions): Scenario {
-  return copyOf(read(input instanceof Uint8Array ? textOfFile(input) : input, options))
+  const data = input instanceof Uint8Array ? textOfFile(input) : input
+  return copyOf(storedFormOf(read(data, options), () => readData(data)))
 }
 
 /** Simulates all variants once, and names no cause. The same scenario always has the same result. Throws a `ScenarioError`. */
@@ -181,19 +184,23 @@ function questionOf(input: ScenarioInput, given: Pick<Scenario, 'vary' | 'requir
 export function fromLink(link: string): Scenario {
   const decoded = decode(link)
   if ('problem' in decoded) throw inputError(asRefusal(decoded.problem))
-  return copyOf(decoded.scenario)
+  return copyOf(storedFormOf(decoded.scenario, () => decode(link)))
 }
 
 /** The fragment to append to the page's address, with its `#`. Throws a `ScenarioError`, also if it is too long. */
 export function toLink(input: ScenarioInput): string {
-  const link = encode(scenarioOf(input))
+  const scenario = scenarioOf(input)
+  const stored = typeof input === 'string' ? scenario : storedFormOf(scenario, () => readData(withOwnWording(input)))
+  const link = stored === scenario ? encode(scenario) : withoutMigration(() => encode(stored))
   if (link.length <= limits.linkLength) return `#${link}`
   throw inputError(`The link has ${link.length} characters. The limit is ${limits.linkLength}.`, 'Use a scenario file.')
 }
 
+/** The title and the names are the caller's own, even if a preset once had them. */
+const withOwnWording = (input: object): object => ({ ...input, ...Object.fromEntries([KEEP_WORDING]) })
+
 function scenarioOf(input: ScenarioInput): ParsedScenario {
-  // The title and the names are the caller's own, even if a preset once had them.
-  if (typeof input !== 'string') return read({ ...input, ...Object.fromEntries([KEEP_WORDING]) })
+  if (typeof input !== 'string') return read(withOwnWording(input))
   const preset = presetOf(input)
   if (preset) return preset.scenario
   throw inputError(
@@ -202,8 +209,11 @@ function scenarioOf(input: ScenarioInput): ParsedScenario {
   )
 }
 
+const readData = (input: string | object): FileRead =>
+  typeof input === 'string' ? readFileText(input) : fromValue(input)
+
 function read(input: string | object, { onWarning = printWarning }: ParseOptions = {}): ParsedScenario {
-  const parsed = typeof input === 'string' ? readFileText(input) : fromValue(input)
+  const parsed = readData(input)
   for (const warning of parsed.warnings ?? []) onWarning(warning)
   if ('problems' in parsed) throw new ScenarioError(parsed.problems)
   return parsed.scenario

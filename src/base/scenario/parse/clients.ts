@@ -58,6 +58,21 @@ export function readClients(input: unknown, path: string, roles: readonly Client
 
 type Targets = NonNullable<Scenario['targets']>
 
+let migrates = true
+
+/** The `targets` that choose the clients of the variants which are being read. */
+export const targetsToMigrate = (targets: Targets | undefined): Targets | undefined => (migrates ? targets : undefined)
+
+/** Calls a synchronous reader of links or files, in which `targets` then chooses no client. Never run such a scenario. */
+export function withoutMigration<Read>(read: () => Read): Read {
+  migrates = false
+  try {
+    return read()
+  } finally {
+    migrates = true
+  }
+}
+
 /**
  * Adds the values that `targets` has for a librdkafka producer. The variant's own values take precedence, with 1 exception.
  *
