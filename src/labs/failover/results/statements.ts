@@ -30,6 +30,7 @@ import { PARTITION, QUORUM, SESSION, TRUNCATED } from '../trace/events.ts'
 import { brokerName, isFencedWhileHealthy } from '../trace/rows.ts'
 import { FOLLOWER_LAGS, RENEWED_SESSION } from '../trace/rules.ts'
 import { expiredRequestsOf, type FailoverRun } from './failoverRun.ts'
+import { describeReasons, outageOfFailure } from './failureReasons.ts'
 import { byInfluence, lacksMajorityIn, type OutagePart } from './outages.ts'
 import { formatLength, longestOf } from './periods.ts'
 import { type ProducerWait, timerOf } from './producerWaits.ts'
@@ -372,32 +373,25 @@ function blockStatements({ trace, blocked, setting }: Described): Statement[] {
   ]
 }
 
-/** The limit that fails the first record, and then what that record waited for. */
+/** The limit that fails the first record, and then what the failed records waited for. */
 function failureStatements(run: Described, ofLongestOutage: readonly Statement[]): Statement[] {
   const {
     trace,
     failed: [first],
     records,
-    outages,
     setting,
   } = run
   if (first === undefined) return []
-  const at = timeOfRow(trace, first)
   const failedRecord = records.find(({ ended }) => ended === first)
-  const partition = failedRecord?.partition
-  const outage = outages.find((each) => each.partition === partition && each.from < at && at <= each.to)
+  const outage = failedRecord && outageOfFailure(run, failedRecord)
   const parts = outage ? run.partsOf(outage) : []
-  // The sentence is about the time of the failure, so the latest obstacle counts.
-  const obstacle = parts
-    .filter(({ from }) => from < at)
-    .flatMap((part) => describeObstacle(run, part) ?? [])
-    .at(-1)
+  const reasons = describeReasons(run, first)
   const isFull = hasRule(trace, first, QUEUE_FULL)
   const key = isFull ? run.queueLimit : (ruleOf(trace, first).setting ?? ruleOf(trace, causeOf(trace, first)).setting)
   const fail = ['records fail with ', code(wordAt(trace, first, 'outcome'))]
-  const isOvertaken = !obstacle && lastErrorOf(trace, failedRecord?.batch) === 'OUT_OF_ORDER_SEQUENCE_NUMBER'
+  const isOvertaken = !reasons && lastErrorOf(trace, failedRecord?.batch) === 'OUT_OF_ORDER_SEQUENCE_NUMBER'
   const overtaken = ', because later batches overtook theirs, so each retry gets OUT_OF_ORDER_SEQUENCE_NUMBER'
-  const because = obstacle ? `, because ${obstacle}` : isOvertaken ? overtaken : ''
+  const because = reasons ? `, ${reasons}` : isOvertaken ? overtaken : ''
   const text = !key
     ? [...fail, because]
     : key.endsWith('.ms')
@@ -416,26 +410,4 @@ function lastErrorOf(trace: Trace, batch: number | undefined): string | undefine
     (row) => fieldOf(trace, row, 'batch') === batch && wordAt(trace, row, 'to') === 'RETRYING',
   )
   return retry === undefined ? undefined : errorOf(trace, retry)
-}
-
-/** A clause about what keeps records from being acknowledged. Undefined for the parts that are always short. */
-function describeObstacle({ trace, nameOf }: Described, part: OutagePart): string | undefined {
-  switch (part.kind) {
-    case 'leader failed':
-      return `${nameOf(part.broker)} is still their leader`
-    case 'follower failed':
-      return `the leader still waits for ${nameOf(part.broker)}`
-    case 'producer waits':
-      return `the producer still waits for ${nameOf(part.broker)}`
-    case 'too few replicas':
-      return 'too few replicas are in sync'
-    case 'no leader':
-      return 'their partition has no leader'
-    case 'no controller':
-      return lacksMajorityIn(trace, part)
-        ? 'the controllers have no majority, so no leader can move'
-        : 'no controller is active, so no leader can move'
-    default:
-      return undefined
-  }
 }
