@@ -8,9 +8,9 @@ export const modeledLibrdkafka: readonly ModeledFact[] = [
   {
     title: 'Connections of librdkafka',
     models:
-      'While no connection is ready, the client starts more attempts to random brokers, without waiting for earlier ones. ApiVersions has its own timeout. The setup timeout covers it too, and never grows. When all brokers have failed, the client starts again from its bootstrap servers. It checks its timeouts once a second.',
+      'While no connection is ready, the client starts more attempts to random brokers, without waiting for earlier ones. ApiVersions has its own timeout. The setup timeout covers it too, and never grows. When all brokers have failed, the client starts again from its bootstrap servers. Each lookup shuffles the addresses of a name, and is used for 1 s. It checks its timeouts once a second.',
     leavesOut:
-      'Versions other than 2.16. Its threads, for which one loop stands. Its cache of addresses (broker.address.ttl). Which other connections a running client has: it gets a second one to a random broker. If that is the leader, a frozen leader costs 10 s more, which was rarer in the recordings.',
+      'Versions other than 2.16. Its threads, for which one loop stands. Other values of broker.address.ttl. Which other connections a running client has: it gets a second one to a random broker. If that is the leader, a frozen leader costs 10 s more, which was rarer in the recordings.',
     held,
   },
   {

@@ -1,6 +1,6 @@
 // Models      the state of librdkafka's connection to one broker, and its reconnect backoff.
 // librdkafka  rd_kafka_broker_thread_main, rd_kafka_broker_update_reconnect_backoff.
-// Leaves out  broker.address.ttl: each attempt looks up the name. The addresses of a name are not shuffled.
+// Leaves out  the pause after an attempt that fails before it sends a SYN.
 //
 // The backoff starts with an attempt, and again when the broker or the kernel ends that attempt. It doubles each time,
 // so a refused attempt doubles it twice: the waits are 200 ms, 800 ms and 3.2 s before jitter. Success does not reset it.
@@ -17,6 +17,7 @@ import {
   enter,
 } from '../client/connection.ts'
 import type { PollingClient } from '../client/pollingClient.ts'
+import { AddressLists } from './addressLists.ts'
 
 /** `nominal` is the next length before jitter, in ms. */
 type ReconnectBackoff = { readonly endsAt: number; readonly nominal: number }
@@ -33,9 +34,11 @@ export class BrokerStates {
   /** The changes that the updater has not handled yet. A connection is `lost` if it had got as far as ApiVersions. */
   readonly changes: { readonly node: number; readonly what: 'ready' | 'failed' | 'lost'; readonly row: number }[] = []
   private readonly backoffs = new Map<number, ReconnectBackoff>()
+  private readonly addresses: AddressLists
   readonly rules: Rules<ConnectionState, ConnectionEvent, Connection, ConnectionContext>
 
   constructor(private readonly client: PollingClient) {
+    this.addresses = new AddressLists(client)
     const connecting = this.connecting.bind(this)
     const ready = this.ready.bind(this)
     const disconnected = this.disconnected.bind(this)
@@ -54,8 +57,7 @@ export class BrokerStates {
   private connecting(c: Connection, x: ConnectionContext): void {
     c.attemptAt = x.now
     c.setupTimeout = this.client.config.setupTimeout
-    c.address = c.state === 'ABSENT' ? 0 : (c.address + 1) % c.names
-    c.resolvedAt = x.lookUp(c.node)
+    this.addresses.advance(c, x)
     this.startBackoff(c.node)
     this.settingUp.add(c)
     enter(c, 'CONNECTING', x)
@@ -72,7 +74,7 @@ export class BrokerStates {
   private disconnected(c: Connection, x: ConnectionContext): void {
     const what = c.state === 'CONNECTING' ? 'failed' : 'lost'
     const endedEarly = this.settingUp.delete(c) && x.now < c.attemptAt + c.setupTimeout
-    if (endedEarly && c.address === c.names - 1) this.startBackoff(c.node)
+    if (endedEarly && this.addresses.isExhausted(c)) this.startBackoff(c.node)
     c.failedAttempts += 1
     if (what === 'failed') c.failedConnectAttempts += 1
     c.attemptAt = x.now
@@ -83,6 +85,7 @@ export class BrokerStates {
 
   private removed(c: Connection, x: ConnectionContext): void {
     this.backoffs.delete(c.node)
+    this.addresses.forget(c.node)
     this.settingUp.delete(c)
     enter(c, 'ABSENT', x)
   }
