@@ -11,7 +11,7 @@ test.each([
   [withConsumer, []],
   [{ lab: 'groups' }, []],
   [{ lab: 'replication' }, []],
-  [{ lab: 'client' }, ['leader', 'producerId', 'connected']],
+  [{ lab: 'client' }, ['leader', 'producerId', 'connected', 'queued']],
   [{ lab: 'requests' }, ['attempts']],
   [{ lab: 'quorum' }, ['observer']],
 ])('a healthy run of %j lacks only the measures of other workloads', (file, absent) => {

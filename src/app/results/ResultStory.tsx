@@ -16,10 +16,13 @@ export function ResultStory({ run, chosen, onEvent }: Props) {
   const variants = [...new Set([...compared, chosen])].filter((variant) => variant !== undefined)
   const stories = variants.map((variant) => storyIn(run, compared, variant))
   const instants = stories.flatMap(({ steps }) => steps.map(({ at }) => at))
-  const times = formatInstantColumn(run.scenario, instants, isExactIn(run.scenario))
   return variants.map((variant, n) => {
     const { remark } = stories[n]
-    const steps = stories[n].steps.map((step) => ({ ...step, time: times[instants.indexOf(step.at)] }))
+    const own = stories[n].steps.map(({ at }) => at)
+    // In the unit of a much longer story, each step of the first second would be at 0 s.
+    const column = own.every((at) => at < 1000) ? own : instants
+    const times = formatInstantColumn(run.scenario, column, isExactIn(run.scenario))
+    const steps = stories[n].steps.map((step) => ({ ...step, time: times[column.indexOf(step.at)] }))
     const name = asHeading(variantName(run.scenario, variant))
     return (
       <div key={variant} className="story">

@@ -26,6 +26,10 @@ export const connectionMeasures = {
   attempts: count('Failed connection attempts', 'Failed attempts', 3),
   attempt: time('Longest connection attempt that fails', 'Longest attempt'),
   connected: time('Time until the connection to the leader works', 'Connected after'),
+  queued: {
+    ...time('Time until a record without metadata fails', 'Queued record (message.timeout.ms)', 2),
+    harm: 'the record fails',
+  },
 } as const satisfies Measures
 
 export const requestMeasures = {

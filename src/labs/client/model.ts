@@ -94,12 +94,13 @@ export const model: LabModel = {
     const waits: Wait[] = [withRespondingNode(trace, { measure: goal === 'metadata' ? goal : 'leader', parts })]
     if (goal !== 'metadata')
       return [...waits, withRespondingNode(trace, { measure: 'connected', parts: [...parts, ...retryParts] })]
-    if (!send || (usesLibrdkafka(trace, 'producer') && send.state !== 'failed')) return waits
+    const measure = usesLibrdkafka(trace, 'producer') ? 'queued' : 'blocked'
+    if (!send || (measure === 'queued' && send.state !== 'failed')) return waits
     const to = send.state === 'blocked' ? trace.until : timeOfRow(trace, send.row)
     const deadline =
       send.state === 'failed' ? failingLimitOf(trace, clientTimers(scenario, variant), send.row) : undefined
-    const blocked = { measure: 'blocked', parts: partsWithin(parts, { from: to - send.waited, to }), deadline }
-    return [...waits, withRespondingNode(trace, blocked)]
+    const ofRecord = { measure, parts: partsWithin(parts, { from: to - send.waited, to }), deadline }
+    return [...waits, withRespondingNode(trace, ofRecord)]
   },
   machines: (trace, scenario, variant) =>
     connectionMachines(trace, {

@@ -21,7 +21,7 @@ export function remedies(scenario: Scenario, now: Present): Remedy[] {
   )
   const belowIdleLimit = only(roundTimeUpTo(0.8 * idleLimit))
   const keepsAddresses = now(DNS_TTL_KEY) < 0 || now(DNS_TTL_KEY) > SHORT_DNS_TTL
-  const avoids = ['failed', 'blocked']
+  const avoids = ['failed', 'blocked', 'queued']
   const reduces = ['slowest', 'blocked', 'metadata', 'connected']
   return [
     { options: [{ acks: 'all' }], avoids: ['unwritten'], mayFail: true },

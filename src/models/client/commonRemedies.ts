@@ -10,7 +10,7 @@ export const IN_FLIGHT = 'max.in.flight.requests.per.connection'
 const BUFFERS = [32, 64, 128, 256, 512, 1024].map((mebibytes) => mebibytes * 1024 * 1024)
 
 /** The ids of measures. One that a lab does not have is ignored. */
-export const ofCalls = ['blocked', 'metadata', 'leader', 'connected']
+export const ofCalls = ['blocked', 'queued', 'metadata', 'leader', 'connected']
 export const avoids = ['failed', ...ofCalls]
 export const duplicates = ['duplicated', 'duplicates']
 export const reduces = ['outage', 'slowest', 'producerId', ...ofCalls]

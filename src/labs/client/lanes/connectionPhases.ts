@@ -2,6 +2,7 @@
 
 import type { TimerPeriod } from '../../../base/core/timers.ts'
 import { kindOf, rowsOfKind, ruleOf, subjectOf, type Trace, timeOfRow } from '../../../base/core/trace/trace.ts'
+import { usesLibrdkafka } from '../../../base/kafka/clients.ts'
 import type { ClientWorld } from '../../../models/client/compile/world.ts'
 import { type ConnectionHistory, connectionsOf } from '../../../models/client/results/connectionHistory.ts'
 import * as kind from '../../../models/client/trace/events.ts'
@@ -16,7 +17,15 @@ import { isRequestTimeout } from '../../../models/client/trace/timeoutRules.ts'
 export type PhaseKind = 'closed' | 'silent' | 'connecting' | 'failing' | 'dropped' | 'unused' | 'ready' | 'opening'
 
 /** Times are in ms. The phases of a connection can overlap. */
-export type Phase = { kind: PhaseKind; readonly broker: string; readonly from: number; to: number; row: number }
+export type Phase = {
+  kind: PhaseKind
+  readonly broker: string
+  readonly from: number
+  to: number
+  row: number
+  /** It belongs to one of librdkafka's overlapping attempts to get any connection, so a ready connection replaces it. */
+  readonly isSpare?: boolean
+}
 
 /** A response is overdue after twice its usual time and this many ms. */
 const TOLERANCE_MS = 100
@@ -35,7 +44,11 @@ export function overdueAfterIn({ hosts }: ClientWorld): number {
 export function phasesOf(trace: Trace, world: ClientWorld, periods: readonly TimerPeriod[]): Phase[] {
   const overdueAfter = overdueAfterIn(world)
   const phases = connectionsOf(trace, world)
-    .flatMap((each) => (each ? [...stagesOf(trace, each, overdueAfter), ...silencesOf(trace, each, overdueAfter)] : []))
+    .flatMap((each) => {
+      if (!each) return []
+      const own = [...stagesOf(trace, each, overdueAfter), ...silencesOf(trace, each, overdueAfter)]
+      return usesLibrdkafka(trace, 'producer') && !isLeader(world, each.subject.node) ? withSpareAttempts(own) : own
+    })
     .sort((a, b) => a.order - b.order)
   for (const row of rowsOfKind(trace, CLOSED))
     phases.push({ kind: 'closed', broker: '', from: timeOfRow(trace, row), to: trace.until, row, order: row })
@@ -52,6 +65,18 @@ export function phasesOf(trace: Trace, world: ClientWorld, periods: readonly Tim
 
 /** `order` is the row at which the phase becomes known. */
 type OrderedPhase = Phase & { readonly order: number }
+
+/** Whether the caller or the producer can need this node. */
+const isLeader = ({ caller, producer }: ClientWorld, node: number | undefined): boolean =>
+  caller.leader === node || (producer?.leaders.some(({ leaders }) => leaders.includes(node)) ?? false)
+
+/** Marks the phases in which the connection is not ready. */
+function withSpareAttempts(phases: readonly OrderedPhase[]): OrderedPhase[] {
+  const ready = phases.filter((phase) => phase.kind === 'ready')
+  return phases.map((phase) =>
+    ready.some(({ from, to }) => from <= phase.from && phase.from < to) ? phase : { ...phase, isSpare: true },
+  )
+}
 
 /** Each attempt with its backoff, and the times in which the connection is ready. */
 function stagesOf({ until }: Trace, { states, subject }: ConnectionHistory, overdueAfter: number): OrderedPhase[] {

@@ -19,12 +19,14 @@ const styles: readonly Style[] = [
 ]
 
 function spanOf(active: readonly Phase[]): { tone: Tone; label: string; row: number } {
+  const hasReady = active.some(({ kind }) => kind === 'ready')
   for (const [kind, tone, labelOf] of styles) {
-    const own = active.filter((phase) => phase.kind === kind)
+    const own = active.filter((phase) => phase.kind === kind && !(hasReady && phase.isSpare))
     const last = own.at(-1)
     if (!last) continue
     // A client that tries one broker after another connects to the latest.
-    const count = kind === 'connecting' || kind === 'opening' ? 1 : new Set(own.map(({ broker }) => broker)).size
+    const isInTurn = (kind === 'connecting' || kind === 'opening') && !own.some(({ isSpare }) => isSpare)
+    const count = isInTurn ? 1 : new Set(own.map(({ broker }) => broker)).size
     return { tone, label: labelOf(count > 1 ? `${count} brokers` : last.broker, count), row: last.row }
   }
   return { tone: 'plain', label: 'not connected', row: -1 }

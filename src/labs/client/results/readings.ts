@@ -51,6 +51,7 @@ export function readingsOf(trace: Trace, host: Host | undefined): Readings<typeo
     figure: '#',
   }
   const connected = host && connectedReading(trace, host, row)
+  const queuesRecord = usesLibrdkafka(trace, 'producer')
   const isPartial = connected !== undefined && goal === 'detect'
   return {
     metadata:
@@ -64,8 +65,8 @@ export function readingsOf(trace: Trace, host: Host | undefined): Readings<typeo
             ...wait,
             ...(isPartial && { isPartial, severity: 'ordinary', figure: 'first failure after #' }),
           },
-    blocked: usesLibrdkafka(trace, 'producer')
-      ? queuedRecordReading(send)
+    blocked: queuesRecord
+      ? undefined
       : send && {
           value: send.waited,
           atLeast: send.state === 'blocked',
@@ -117,6 +118,7 @@ export function readingsOf(trace: Trace, host: Host | undefined): Readings<typeo
         ? undefined
         : noFailedAttempt,
     connected,
+    queued: queuesRecord ? queuedRecordReading(send) : undefined,
   }
 }
 
@@ -176,7 +178,7 @@ export function connectionTimeOf({ hosts, config, kernel }: ClientWorld): number
 
 /** The client has settled when it has reached its goal, and send() has returned. */
 export function progressOf(trace: Trace, world: ClientWorld, readings: Readings, faultsEndAt: number): Progress {
-  const { metadata, leader, blocked, producerId, connected } = readings
+  const { metadata, leader, blocked, queued, producerId, connected } = readings
   const ongoing =
     (metadata?.atLeast && 'the client has no metadata') ||
     (leader?.atLeast && NOT_CONNECTED) ||
@@ -187,7 +189,7 @@ export function progressOf(trace: Trace, world: ClientWorld, readings: Readings,
   const tryUntil = trace.ended === 'thrown' ? 0 : faultsEndAt + patience
   const longestTimer = longestTimerOf(world)
   if (ongoing) return { ongoing, tryUntil, longestTimer }
-  const settledAt = Math.max(...[metadata, leader, blocked, producerId].map((reading) => reading?.value ?? 0))
+  const settledAt = Math.max(...[metadata, leader, blocked, queued, producerId].map((reading) => reading?.value ?? 0))
   if (!connected || !leader?.isPartial) return { settledAt }
   return connected.atLeast
     ? { autoEndsAt: settledAt, ongoing: NOT_CONNECTED, tryUntil, longestTimer }

@@ -23,6 +23,7 @@ import {
   withMaximumKey,
 } from '../../../models/client/explain/settingValue.ts'
 import { type ConnectionAttempt, connectionAttemptsIn } from '../../../models/client/results/connectionAttempts.ts'
+import { overtakenBy } from '../../../models/client/results/overtaking.ts'
 import type { ConnectionPart } from '../../../models/client/results/waits.ts'
 import { CONNECT } from '../../../models/client/trace/events.ts'
 import { OLD_ADDRESS_CACHED, UNBOUNDED_WAIT } from '../../../models/client/trace/rules.ts'
@@ -41,19 +42,14 @@ export const statements: LabModel['statements'] = (trace, scenario, measure) => 
   const { send, attempts, onlyTarget, rebootstrapRow } = run
   const found = [...aboutSlowCluster(scenario), ...aboutDnsCache(trace, scenario)]
   const value = (key: string): TextPiece => settingCode(scenario, 0, key)
-  if (measure === 'blocked' && send?.state === 'failed') {
+  if ((measure === 'blocked' || measure === 'queued') && send?.state === 'failed') {
     const sendKey = ruleOf(trace, send.row).setting ?? ''
     const slower = shares[0]?.rule.setting ?? ''
     const before =
       slower !== sendKey && slower.includes('setup') ? [', while a connection attempt waits for ', value(slower)] : []
-    found.push({
-      suspects: [sendKey],
-      text: [
-        value(sendKey),
-        ` ends the wait of ${usesLibrdkafka(trace, 'producer') ? 'the record' : 'send()'}`,
-        ...before,
-      ],
-    })
+    const ends =
+      measure === 'queued' ? ['the record fails after ', value(sendKey)] : [value(sendKey), ' ends the wait of send()']
+    found.push({ suspects: [sendKey], text: [...ends, ...before] })
   }
   if (measure === 'producerId' && run.producerId?.at === undefined)
     found.push({
@@ -80,6 +76,14 @@ export const statements: LabModel['statements'] = (trace, scenario, measure) => 
   found.push(...aboutAddresses(trace, scenario, attempts, rebootstrapRow))
   if (onlyTarget !== undefined)
     found.push({ suspects: ['nodeChoice'], about: ['faults'], text: [`every attempt goes to ${onlyTarget}`] })
+  if (attempts.some(({ readyRow }) => overtakenBy(trace, readyRow).length > 0))
+    found.push({
+      suspects: [BACKOFF, 'retry.backoff.ms'],
+      text: [
+        'the client tries other brokers without waiting for earlier attempts, at intervals set by ',
+        value(BACKOFF),
+      ],
+    })
   if (connectsInParallel(run))
     found.push({ suspects: ['nodeChoice'], text: ['the client tries several brokers at once'] })
   if (isUnbounded)
@@ -143,7 +147,8 @@ export function aboutAddresses(
       text: [value(RECOVERY), ' keeps the client at the brokers that it knows'],
     })
   const hasOtherAddress = attempts.some(({ row }) => fieldOf(trace, row, 'address') > 0)
-  if (nodes.some(({ addresses }) => addresses > 1))
+  // librdkafka takes a random address, whatever client.dns.lookup is.
+  if (nodes.some(({ addresses }) => addresses > 1) && !usesLibrdkafka(trace, 'producer'))
     found.push({
       suspects: ['client.dns.lookup'],
       text: [

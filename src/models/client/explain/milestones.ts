@@ -16,6 +16,7 @@ import {
 } from '../../../base/core/trace/trace.ts'
 import { errorPhrase } from '../../../base/kafka/vocabulary.ts'
 import { followsIdleDrop } from '../results/idleDrop.ts'
+import { overtakenBy } from '../results/overtaking.ts'
 import { recordIndexOf } from '../results/recordIndex.ts'
 import * as kind from '../trace/events.ts'
 import * as producerKind from '../trace/producerEvents.ts'
@@ -29,6 +30,12 @@ import { isApiCallRow } from './requests/callSentences.ts'
 export function clientMilestoneOf(trace: Trace, row: number): LabMilestone | undefined {
   const { name } = subjectAt(trace, row)
   switch (kindOf(trace, row)) {
+    case kind.STATE: {
+      const [first, ...others] = overtakenBy(trace, row)
+      if (first === undefined) return undefined
+      const earlier = others.length > 0 ? `its ${others.length + 1} earlier attempts` : first
+      return { role: 'change', text: `The client connects to ${name} without waiting for ${earlier}.` }
+    }
     case kind.KERNEL_TIMEOUT:
       return { role: 'expiry' }
     case kind.DROPPED:

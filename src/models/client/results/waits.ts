@@ -15,9 +15,10 @@ import {
   timeOfRow,
 } from '../../../base/core/trace/trace.ts'
 import { previousPoll } from '../explain/previousPoll.ts'
-import { POLL, SEND } from '../trace/events.ts'
+import { CHOSEN, POLL, SEND } from '../trace/events.ts'
 import { SLEEP } from '../trace/producerEvents.ts'
 import { KERNEL_GAVE_UP, UNBOUNDED_WAIT, WAIT_BACKOFF, WAIT_RECONNECT } from '../trace/rules.ts'
+import { CHOSEN_UNTRIED, WAIT_ATTEMPT_INTERVAL } from '../trace/sparseRules.ts'
 import { isBackoffRule, stateAfter } from './backoffs.ts'
 import type { ConnectionAttempt } from './connectionAttempts.ts'
 import {
@@ -37,12 +38,16 @@ export type ConnectionPart = WaitPart & { readonly state?: 'ended' | 'late' | 'o
  */
 type Extent = { readonly rows: number; readonly end: number; readonly setupRule: number | undefined }
 
-/** The parts of the first `rows` rows. With `lost`, only the attempts to its node and their backoffs since then. */
+/**
+ * The parts of the first `rows` rows. With `lost`, only the attempts to its node and their backoffs since then.
+ * `attemptInterval` is that of librdkafka, in ms.
+ */
 export function connectionPartsOf(
   trace: Trace,
   rows: number,
   setupRule: number | undefined,
   lost?: ConnectionAttempt,
+  attemptInterval = 0,
 ): ConnectionPart[] {
   const extent = { rows, setupRule, end: rows < trace.rows ? timeOfRow(trace, rows - 1) : trace.until }
   // If another attempt has reached the goal, nothing waited for one that is still connecting.
@@ -52,7 +57,11 @@ export function connectionPartsOf(
   const own = attempts.flatMap((attempt) => attemptParts(trace, attempt, extent))
   const between = lost
     ? backoffParts([lost, ...attempts], extent.end)
-    : withReconnectBackoffs(trace, pollParts(trace, own, extent), attempts)
+    : withReconnectBackoffs(
+        trace,
+        withAttemptIntervals(trace, pollParts(trace, own, extent), attemptInterval),
+        attempts,
+      )
   return [...own, ...between].filter(({ from, to }) => to > from).sort((a, b) => a.from - b.from)
 }
 
@@ -107,6 +116,32 @@ function withReconnectBackoffs(
     )
   }
   return [...parts, ...polls.slice(next)]
+}
+
+/**
+ * librdkafka may start its next attempt only after `interval` ms. If it starts it as soon as that, the other
+ * timers that have ended its polls since the previous attempt make no difference.
+ */
+function withAttemptIntervals(trace: Trace, polls: ConnectionPart[], interval: number): ConnectionPart[] {
+  const rule = ruleByNumber(WAIT_ATTEMPT_INTERVAL)
+  if (interval === 0) return polls
+  const starts = rowsOfKind(trace, CHOSEN).filter((row) => hasRule(trace, row, CHOSEN_UNTRIED))
+  const previousStarts = new Map(starts.slice(1).map((row, n) => [timeOfRow(trace, row), timeOfRow(trace, starts[n])]))
+  const parts: ConnectionPart[] = []
+  for (const part of polls) {
+    const since = previousStarts.get(part.to)
+    if (since === undefined || (part.rule !== rule && part.to - since > interval)) {
+      parts.push(part)
+      continue
+    }
+    let { from } = part
+    for (let last = parts.at(-1); last?.to === from && last.from >= since; last = parts.at(-1)) {
+      from = last.from
+      parts.pop()
+    }
+    parts.push({ ...part, ...backoff, rule, from })
+  }
+  return parts
 }
 
 function attemptParts(trace: Trace, attempt: ConnectionAttempt, { rows, end, setupRule }: Extent): ConnectionPart[] {
