@@ -57,7 +57,7 @@ const possessiveOf = ({ timer, period }: TimedPeriod): string => (timer.isPerNod
 
 const nameAndLimitOf = ({ timer, period }: TimedPeriod): RichText => [
   strong(timer.termOnNode ?? termOf(timer)),
-  ` of ${formatDuration(limitOf(period))}`,
+  ` of ${formatDuration(limitOf(period))}${period.shortenedBy ? ` (${period.shortenedBy})` : ''}`,
 ]
 
 const stoppers = {

@@ -4,6 +4,7 @@ import { type Labels, MemoizedLabel, type TrackColumns } from '../../../base/cor
 import { NONE } from '../../../base/core/trace/eventKinds.ts'
 import { fieldOf, hasFieldNamed, type Trace, wordAt } from '../../../base/core/trace/trace.ts'
 import type { Word } from '../../../base/core/trace/words.ts'
+import { termsOf } from '../../../base/kafka/vocabulary.ts'
 import { apiLabel } from '../../../models/client/explain/messageType.ts'
 import { type AttemptEnd, endOf } from '../../../models/client/results/connectionAttempts.ts'
 import type { ConnectionHistory } from '../../../models/client/results/connectionHistory.ts'
@@ -94,7 +95,8 @@ export class ConnectionTrack {
     const { trace, lane } = this
     const errno = end !== 'reset' && hasFieldNamed(trace, row, 'error') ? ` · ${wordAt(trace, row, 'error')}` : ''
     const isOrderly = end === 'closed' || end === 'idle timeout' || end === 'rebootstrap'
-    lane.dots.push(at, at, isOrderly ? 'plain' : 'failed', `${lossLabels[end] ?? end}${errno}`, row)
+    const label = end === 'request timeout' ? termsOf(trace).requestTimeout : (lossLabels[end] ?? end)
+    lane.dots.push(at, at, isOrderly ? 'plain' : 'failed', `${label}${errno}`, row)
     this.hasFailed = true
   }
 
