@@ -4,7 +4,8 @@
 
 import { describe, expect, test } from 'vitest'
 import { runScenario } from '../../src/analysis/results/runScenario.ts'
-import { parse } from '../../src/entry/library/index.ts'
+import { fromValue } from '../../src/base/scenario/file.ts'
+import '../../src/entry/library/index.ts'
 import { readGolden } from '../support/golden.ts'
 import { runInputOf } from '../support/run.ts'
 import { sampled } from '../support/sample.ts'
@@ -39,7 +40,7 @@ function isWithin(id: string, value: number, values: number[], factor = 1): bool
 const readingsByInput = new Map<string, object[]>()
 
 function readingsOf(given: object): object[] {
-  const scenario = parse(given, { onWarning: () => {} })
+  const { scenario } = fromValue(given)
   const key = JSON.stringify(runInputOf(scenario, 0))
   const readings = readingsByInput.get(key) ?? SEEDS.map((seed) => runScenario({ ...scenario, seed }).readings[0])
   readingsByInput.set(key, readings)

@@ -16,7 +16,7 @@ export const scenarioWith = (
   config = {},
 ): Scenario =>
   parse(
-    { lab, seed, until, targets: { producer: 'librdkafka' }, world, variants: [{ kafka: '3.9', config }] },
+    { lab, seed, until, world, variants: [{ kafka: '3.9', clients: { producer: 'librdkafka' }, config }] },
     { onWarning: () => {} },
   )
 
