@@ -2,10 +2,7 @@
 
 import { memoize } from '../../../base/core/memoize.ts'
 import { kindOf, type Trace, wordAt } from '../../../base/core/trace/trace.ts'
-import { usesLibrdkafka } from '../../../base/kafka/clients.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
-import { attemptIntervalOf } from '../../../models/client/behavior/attemptInterval.ts'
-import { settingInForce } from '../../../models/client/explain/settingValue.ts'
 import { setupTimeoutRule } from '../../../models/client/explain/sysctlValue.ts'
 import { type ConnectionAttempt, connectionAttemptsIn } from '../../../models/client/results/connectionAttempts.ts'
 import type { ConnectionPart } from '../../../models/client/results/waits.ts'
@@ -49,15 +46,13 @@ function measure(trace: Trace, scenario: Scenario, variant: number): ConnectionA
   const isRepeated = attempts.length > 1 && attempts.every(({ host }) => host === attempts[0].host)
   const hasChoice = goal === 'metadata' && scenario.world.nodes.length > 1
   const retry = leader === undefined ? undefined : retryOf(trace, leader)
-  const backoff = Number(settingInForce(scenario, variant, 'reconnect.backoff.ms')?.value)
-  const interval = usesLibrdkafka(trace, 'producer') ? attemptIntervalOf(backoff) : 0
   return {
     goal,
     at,
     send: sendOutcomeOf(trace),
     producerId: producerIdOutcomeOf(trace, at),
     attempts,
-    parts: connectionPartsOf(trace, rows, setupTimeoutRule(scenario, variant), lost, interval),
+    parts: connectionPartsOf(trace, rows, setupTimeoutRule(scenario, variant), lost),
     retryParts: retry
       ? connectionPartsOf(
           trace,

@@ -38,16 +38,12 @@ export type ConnectionPart = WaitPart & { readonly state?: 'ended' | 'late' | 'o
  */
 type Extent = { readonly rows: number; readonly end: number; readonly setupRule: number | undefined }
 
-/**
- * The parts of the first `rows` rows. With `lost`, only the attempts to its node and their backoffs since then.
- * `attemptInterval` is that of librdkafka, in ms.
- */
+/** The parts of the first `rows` rows. With `lost`, only the attempts to its node and their backoffs since then. */
 export function connectionPartsOf(
   trace: Trace,
   rows: number,
   setupRule: number | undefined,
   lost?: ConnectionAttempt,
-  attemptInterval = 0,
 ): ConnectionPart[] {
   const extent = { rows, setupRule, end: rows < trace.rows ? timeOfRow(trace, rows - 1) : trace.until }
   // If another attempt has reached the goal, nothing waited for one that is still connecting.
@@ -57,11 +53,7 @@ export function connectionPartsOf(
   const own = attempts.flatMap((attempt) => attemptParts(trace, attempt, extent))
   const between = lost
     ? backoffParts([lost, ...attempts], extent.end)
-    : withReconnectBackoffs(
-        trace,
-        withAttemptIntervals(trace, pollParts(trace, own, extent), attemptInterval),
-        attempts,
-      )
+    : withReconnectBackoffs(trace, withAttemptIntervals(trace, pollParts(trace, own, extent)), attempts)
   return [...own, ...between].filter(({ from, to }) => to > from).sort((a, b) => a.from - b.from)
 }
 
@@ -119,18 +111,18 @@ function withReconnectBackoffs(
 }
 
 /**
- * librdkafka may start its next attempt only after `interval` ms. If it starts it as soon as that, the other
+ * librdkafka may start its next attempt only after an interval. If it has to wait for the end of that interval, the other
  * timers that have ended its polls since the previous attempt make no difference.
  */
-function withAttemptIntervals(trace: Trace, polls: ConnectionPart[], interval: number): ConnectionPart[] {
+function withAttemptIntervals(trace: Trace, polls: ConnectionPart[]): ConnectionPart[] {
   const rule = ruleByNumber(WAIT_ATTEMPT_INTERVAL)
-  if (interval === 0) return polls
+  if (!polls.some((part) => part.rule === rule)) return polls
   const starts = rowsOfKind(trace, CHOSEN).filter((row) => hasRule(trace, row, CHOSEN_UNTRIED))
   const previousStarts = new Map(starts.slice(1).map((row, n) => [timeOfRow(trace, row), timeOfRow(trace, starts[n])]))
   const parts: ConnectionPart[] = []
   for (const part of polls) {
     const since = previousStarts.get(part.to)
-    if (since === undefined || (part.rule !== rule && part.to - since > interval)) {
+    if (since === undefined || part.rule !== rule) {
       parts.push(part)
       continue
     }
@@ -139,7 +131,7 @@ function withAttemptIntervals(trace: Trace, polls: ConnectionPart[], interval: n
       from = last.from
       parts.pop()
     }
-    parts.push({ ...part, ...backoff, rule, from })
+    parts.push({ ...part, from })
   }
   return parts
 }

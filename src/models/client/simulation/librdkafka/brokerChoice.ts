@@ -4,7 +4,6 @@
 
 import { uniformIntBelow } from '../../../../base/core/engine/randomSource.ts'
 import { word } from '../../../../base/core/trace/words.ts'
-import { attemptIntervalOf } from '../../behavior/attemptInterval.ts'
 import { CHOSEN } from '../../trace/events.ts'
 import * as rule from '../../trace/sparseRules.ts'
 import { canConnect, isDisconnected } from '../client/connection.ts'
@@ -14,6 +13,9 @@ import { SECOND_MS } from './everySecond.ts'
 import type { SparseClient } from './sparseClient.ts'
 
 const OFFSET = word('offset')
+/** The limits of sparse_connect_intvl, in ms. */
+const SHORTEST_INTERVAL_MS = 11
+const LONGEST_INTERVAL_MS = 1000
 
 export class BrokerChoice {
   /** The brokers that get an attempt when their backoff ends (the state TRY_CONNECT), with its rule and cause. */
@@ -61,7 +63,8 @@ export class BrokerChoice {
       this.retryAt = Math.min(this.retryAt, this.allowedAt)
       return
     }
-    this.allowedAt = now + attemptIntervalOf(client.config.reconnectBackoff)
+    const half = Math.floor(client.config.reconnectBackoff / 2)
+    this.allowedAt = now + Math.max(SHORTEST_INTERVAL_MS, Math.min(half, LONGEST_INTERVAL_MS)) + 1
     const untried = metadata.order.filter((node) => client.connection(node).state === 'ABSENT')
     const isIdle = (node: number): boolean =>
       node !== except && isDisconnected(client.connection(node)) && !this.wanted.has(node)

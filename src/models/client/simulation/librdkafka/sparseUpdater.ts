@@ -133,6 +133,13 @@ export class SparseUpdater implements Updater {
     least = this.sooner(least, queries.leaderQueryAt, sparse.WAIT_LEADER_QUERY)
     least = this.sooner(least, queries.refreshAt, rule.WAIT_AGE)
     least = this.sooner(least, choice.retryAt, sparse.WAIT_ATTEMPT_INTERVAL)
+    // If another timer ends the select just as the interval ends, the attempt has still waited for that interval.
+    if (
+      least.wait > 0 &&
+      choice.retryAt < Infinity &&
+      choice.retryAt <= client.engine.now + least.wait + client.world.selectOvershoot
+    )
+      least = { ...least, rule: sparse.WAIT_ATTEMPT_INTERVAL }
     least = this.sooner(least, this.rebootstrapAt, sparse.WAIT_EACH_SECOND)
     for (const node of choice.wanted.keys()) {
       const { attemptAt, reconnectBackoff, row } = client.connection(node)
