@@ -7,6 +7,7 @@ import { proposedIn } from '../../src/analysis/review/proposal.ts'
 import { uniform } from '../../src/base/core/random.ts'
 import { verdictOf } from '../../src/base/kafka/librdkafka/verdict.ts'
 import { librdkafkaVersions } from '../../src/base/kafka/librdkafka/versions.ts'
+import { fromValue } from '../../src/base/scenario/file.ts'
 import { parse } from '../../src/entry/library/index.ts'
 import { withConfigurations } from '../../src/labs/failover/review/configurations.ts'
 import { SEED } from '../support/propertySeed.ts'
@@ -160,13 +161,13 @@ test.each([
   ['buffer.memory=4194304', 'queue.buffering.max.kbytes=4096'],
 ])('the proposal %s is written as %s', (entry, line) => {
   const targets = { producer: 'librdkafka', consumers: 'librdkafka' }
-  const whole = parse(smallSystem([], { world, targets, proposals: [{ set: [entry] }] }))
+  const { scenario: whole } = fromValue(smallSystem([], { world, targets, proposals: [{ set: [entry] }] }))
   const { system, steps, rejection } = proposedIn(whole, 0)
   expect([rejection, ...appliedOf(system, steps).flatMap(({ lines }) => lines)]).toEqual([undefined, line])
 })
 
 test.each(['request.timeout.ms', 'socket.timeout.ms'])('with keep=%s, the socket timeout stays', (kept) => {
-  const system = parse(smallSystem([], { targets: { producer: 'librdkafka' }, keep: [kept] }))
+  const { scenario: system } = fromValue(smallSystem([], { targets: { producer: 'librdkafka' }, keep: [kept] }))
   const ids = candidatesIn(modelOf(system), system).flatMap(({ changes }) => changes[0].settings.map(({ id }) => id))
   expect([ids.includes('socket.timeout.ms'), ids.includes('api.version.request.timeout.ms')]).toEqual([false, true])
 })

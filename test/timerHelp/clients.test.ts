@@ -29,7 +29,8 @@ test.each([
 )
 
 test('the first release of a client’s timer is the first that has its setting', () => {
-  const ofSettings = helps.filter(
+  const ofJava = helps.filter(({ isLibrdkafka }) => !isLibrdkafka)
+  const ofSettings = ofJava.filter(
     ({ scenario, timer, help }) =>
       scenario.lab === 'requests' && !timer.absence && timer.input?.endsWith('.ms') && help.since.startsWith('Kafka'),
   )
