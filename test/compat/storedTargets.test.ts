@@ -22,6 +22,14 @@ test.each([
   expect(run(stored).variants[0].digest).toBe(run(migrated).variants[0].digest)
 })
 
+test('a saved key that librdkafka has under another name gets no warning', () => {
+  const variants = [{ config: { 'request.timeout.ms': 5000 } }]
+  const warnings = []
+  const options = { onWarning: ({ path }) => warnings.push(path) }
+  parse(parse({ ...system, targets: { producer: 'librdkafka' }, variants }, options), options)
+  expect(warnings).toEqual(['variants.0.config.request.timeout.ms'])
+})
+
 test('values that the Java client rejects get the keys of librdkafka', () => {
   const config = { 'message.timeout.ms': 3000, 'socket.timeout.ms': 60_000 }
   const [variant] = parse({ ...system, targets: { producer: 'librdkafka' }, variants: [{ config }] }, quiet).variants

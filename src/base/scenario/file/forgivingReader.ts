@@ -265,6 +265,7 @@ export class ForgivingReader extends Reader {
         hasConsumers,
         clients,
         javaRoles: clientRoles.filter((role) => !own?.[role]),
+        isStored: this.has(this.data, 'v'),
         takes: (key) => this.takesOptional(`${path}.${component}`, key),
       },
     )

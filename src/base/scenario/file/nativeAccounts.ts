@@ -38,6 +38,8 @@ export type ClientTarget = {
   readonly clients?: Clients | undefined
   /** The roles for which the variant names no client itself. If one has librdkafka, that client is inherited. */
   readonly javaRoles?: readonly ClientRole[]
+  /** The file has a format version, so it was saved and not typed. Its Java keys need no warning. */
+  readonly isStored?: boolean
 }
 
 type Warning = Omit<Problem, 'path'>
@@ -97,7 +99,7 @@ export function nativeAccountOf(given: GivenSetting, target: ClientTarget): Nati
   const isConvertedByParse = isInherited && isJavaKey && key !== written
   if (key === stored && !isConvertedByParse) return { fate: 'applied', key, value, isOptional }
   const warning = key === stored ? {} : { warning: readAsJava(key) }
-  if (isInherited) return { fate: 'applied', key: written, value, ...warning }
+  if (isInherited) return { fate: 'applied', key: written, value, ...(!target.isStored && warning) }
   const number = parseSettingNumber(String(value), written, written, '')
   return {
     fate: 'equivalent',
