@@ -4,7 +4,7 @@
 import type { Problem } from '../../core/problem.ts'
 import { matchWord } from '../../core/text/spelling.ts'
 import { parseTypedNumber } from '../../core/text/typedNumber.ts'
-import { clientRoles, usesLibrdkafka } from '../../kafka/clients.ts'
+import { type ClientRole, clientRoles, usesLibrdkafka } from '../../kafka/clients.ts'
 import { releaseById } from '../../kafka/releases.ts'
 import { isOnlyOfLibrdkafka, settingInAnyRelease, settingKeys } from '../../kafka/settings/form.ts'
 import { settingIdOf } from '../../kafka/settings/nativeKeys.ts'
@@ -35,6 +35,10 @@ const SETTINGS_HINT = 'Use an object of Kafka settings and their values.'
 type Entry = [key: string, value: unknown]
 
 type WrittenSetting = GivenSetting & { readonly section: string }
+
+/** The clients that a setting is given to. Outside a section, it can be meant for either. */
+const rolesOf = ({ roles }: GivenSetting): readonly ClientRole[] =>
+  clientRoles.filter((role) => roles.length === 0 || roles.includes(role === 'consumers' ? 'consumer' : role))
 
 const isScalar = (input: unknown): boolean => ['string', 'number', 'boolean'].includes(typeof input)
 
@@ -282,6 +286,7 @@ export class ForgivingReader extends Reader {
           known: settingKeys,
           unknown: [given.key],
           isHarmless: fate !== 'open',
+          isOfLibrdkafka: rolesOf(given).some((role) => usesLibrdkafka({ clients }, role)),
         })
       else if (fate === 'misplaced' || fate === 'unusable' || fate === 'equivalent')
         this.ignored.push({ path: at, ...warningAbout(account, component) })

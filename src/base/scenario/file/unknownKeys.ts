@@ -4,6 +4,7 @@ import type { Problem } from '../../core/problem.ts'
 import { formatCount, formatList } from '../../core/text/grammar.ts'
 import { matchWord, similarWord } from '../../core/text/spelling.ts'
 import { DNS_TTL_KEY } from '../../kafka/dnsCache.ts'
+import { definitionOf } from '../../kafka/librdkafka/definitions.ts'
 import { javaEquivalents } from '../../kafka/librdkafka/javaEquivalents.ts'
 import { OWN_SESSION_KEY, withoutPrefix } from '../../kafka/settings/consumerKeys.ts'
 import { effectOfSetting } from '../../kafka/settings/effects.ts'
@@ -27,6 +28,8 @@ export type KeysRead = {
   readonly unknown: readonly string[]
   /** True if the others are settings that cannot change the outcome. */
   readonly isHarmless?: boolean
+  /** True if the others are given to a client that is librdkafka. */
+  readonly isOfLibrdkafka?: boolean
 }
 
 /** One warning for each unknown key. Values are never quoted, because a pasted setting can be a secret. */
@@ -34,7 +37,7 @@ export function warningsOf(objects: readonly KeysRead[]): readonly Problem[] {
   const all = objects.flatMap((object) => object.unknown.map((key) => ({ object, key })))
   const warnings = all.slice(0, MAX_WARNINGS).map(({ object, key }) => ({
     path: childPath(object.path, excerpt(key, 80)),
-    what: `This ${isSetting(key, object) ? `setting is not simulated${javaSettingKeys.includes(key) ? ' in this lab' : ''}` : `${object.known === settingKeys ? 'setting' : 'field'} is not known`} and is ignored.`,
+    what: `This ${isSetting(key, object) || isNativeSetting(key, object) ? `setting is not simulated${javaSettingKeys.includes(key) ? ' in this lab' : ''}` : `${object.known === settingKeys ? 'setting' : 'field'} is not known`} and is ignored.`,
     hint: hintFor(key, object, objects),
   }))
   if (all.length === warnings.length) return warnings
@@ -48,6 +51,9 @@ const isInConfig = (path: string): boolean => /\.config(\.|$)/.test(path)
 const isSetting = (key: string, { path }: KeysRead): boolean =>
   isInConfig(path) &&
   (settingKeys.includes(key) || javaEquivalents.has(key) || effectOfSetting(key)?.on === 'writes' || isRealSetting(key))
+
+const isNativeSetting = (key: string, { isOfLibrdkafka = false }: KeysRead): boolean =>
+  isOfLibrdkafka && definitionOf(key) !== undefined
 
 /** What people write for the fields of a scenario. */
 const synonyms = new Map([
@@ -74,6 +80,7 @@ function hintFor(key: string, object: KeysRead, objects: readonly KeysRead[]): s
     return `Only librdkafka has it. ${CHOOSE_LIBRDKAFKA}`
   if (isSetting(key, object))
     return settingKeys.includes(key) ? describeLabsWith(key) : hintForUnsimulated(key, object.isHarmless)
+  if (isNativeSetting(key, object)) return 'librdkafka has it, so a real run can differ.'
   const similar =
     known.find((each) => each === synonyms.get(key.toLowerCase())) ??
     similarWord(key.replace(/^KAFKA_(CFG_)?/, '').replaceAll('_', key.startsWith('KAFKA_') ? '.' : '_'), known)
