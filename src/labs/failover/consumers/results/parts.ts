@@ -162,6 +162,15 @@ export function readPartsOf(run: ReadRun, gap: ReadGap): ReadPart[] {
   const parts: ReadPart[] = []
   for (const period of partsWithin(readPeriodsOf(run)[gap.partition], gap)) {
     let { from } = period
+    // A wait for a leader goes on if the consumer also loses its coordinator meanwhile.
+    const last = parts.at(-1)
+    if (period.kind === 'no coordinator' && last?.kind === 'no leader') {
+      const [rest] = partsWithin(ofProducer, period)
+      if (rest?.kind === last.kind && rest.from === from) {
+        parts[parts.length - 1] = { ...last, to: rest.to, endRow: rest.endRow }
+        from = rest.to
+      }
+    }
     for (const part of period.kind === 'reading' ? partsWithin(ofProducer, period) : []) {
       if (part.from > from) parts.push({ ...period, from, to: part.from })
       parts.push(part)
