@@ -59,6 +59,10 @@ export function librdkafkaRemedies(scenario: Scenario, now: Present): Remedy[] {
       higher: { usual: [10_000, 30_000], avoids, reduces, isLastResort },
     }),
   )
+  const [longerDelivery] = adjustable(now, DELIVERY, {
+    safe: [LEAST_REQUEST_MS, 300_000],
+    higher: { usual: !isOverloaded && [15_000, 900_000], avoids: ['failed'], isDeadline },
+  })
   /** For these limits, 0 means that there is none. */
   const ifLimited = (id: string, remedies: Remedy[]): Remedy[] => (now(id) > 0 ? remedies : [])
   return [
@@ -78,13 +82,16 @@ export function librdkafkaRemedies(scenario: Scenario, now: Present): Remedy[] {
       }),
     ),
     largerBuffer(now, isOverloaded),
-    ...ifLimited(
-      DELIVERY,
-      adjustable(now, DELIVERY, {
-        safe: [LEAST_REQUEST_MS, 300_000],
-        higher: { usual: !isOverloaded && [15_000, 900_000], avoids: ['failed'], isDeadline },
-      }),
-    ),
+    ...ifLimited(DELIVERY, [
+      longerDelivery,
+      // A record can run out of time in one run, and of retries in another.
+      {
+        options: 'retries' in retries ? longerDelivery.options.map((values) => ({ ...values, ...retries })) : [],
+        range: [],
+        avoids: ['failed'],
+        isLastResort,
+      },
+    ]),
     ...adjustable(now, ACK_TIMEOUT_KEY, {
       safe: only(30_000),
       higher: { usual: only(30_000), avoids: ['failed', ...duplicates], isLastResort },
