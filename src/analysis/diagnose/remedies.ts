@@ -13,7 +13,7 @@ export const remedies: { readonly [id in CauseId]: string } = {
   backlog: 'Reuse clients so that they open fewer connections, and raise socket.listen.backlog.size on the broker.',
   dns: 'Correct the name, or add it to the DNS or the hosts file that the process uses.',
   'dns-outage': 'Repair the DNS service or the record, and give the client’s host a second DNS server.',
-  'old-address': 'Shorten the time that the client caches DNS results, or give the brokers stable addresses.',
+  'old-address': 'Shorten the TTL of the DNS records and of any longer DNS cache, or give the brokers stable addresses.',
   credentials: 'Give the client a valid certificate or login, and let both sides trust the other’s certificate authority.',
   'slow-connect': 'Fix a slow DNS server, and give the client enough CPU for the handshake.',
   'empty-proxy': 'Point the proxy at a running broker, and give it a health check.',

@@ -131,8 +131,20 @@ function describeBatchChange(trace: Trace, row: number): string {
     case 'ABORTED':
       return `${what} is aborted by a forced close(). ${failedRecordsText(trace, row)}.`
     default:
+      if (usesLibrdkafka(trace, 'producer') && hasExpired(trace, row)) return describeRecordExpiry(trace, row)
       return `${what} ${failureText(trace, row)}. ${failedRecordsText(trace, row)}.`
   }
+}
+
+const hasExpired = (trace: Trace, row: number): boolean =>
+  ruleOf(trace, row).setting === 'delivery.timeout.ms' && armedByOf(trace, row) >= 0
+
+/** In librdkafka, a record has the deadline, and a batch has none. */
+function describeRecordExpiry(trace: Trace, row: number): string {
+  const batch = fieldOf(trace, row, 'batch')
+  const size = recordIndexOf(trace).size[batch] ?? 0
+  const expiry = `record of batch ${batch} ${failureText(trace, row)}.`
+  return size === 1 ? `The ${expiry}` : `The oldest ${expiry} ${formatCount(size, 'record')} fail.`
 }
 
 const queuePositionText = (trace: Trace, row: number): string =>
