@@ -47,3 +47,17 @@ test('a producer without retries gets a longer message timeout', async () => {
   })
   expect(answer).toMatch(/What to set:.*message\.timeout\.ms=\d+.*Failed: \d+ → 0/s)
 })
+
+test('a backoff that only fills the time until records expire is no cause', async () => {
+  const answer = await answerTo({
+    lab: 'requests',
+    until: '1 min',
+    world: {
+      faults: [{ kind: 'stop', node: 0, at: '500 ms', until: '20.5 s' }],
+      workload: { partitions: 1, calls: [{ what: 'send', count: 10, every: '1 s' }] },
+    },
+    variants: [{ client, config: { 'message.timeout.ms': 5000, 'linger.ms': 20 } }],
+  })
+  expect(answer).toContain('Why: Broker 1 is killed at 500 ms and restarts at 20.5 s.')
+  expect(answer).toContain('Cause (setting): message.timeout.ms\n')
+})

@@ -10,7 +10,7 @@ import type { LabModel } from '../results/labModel.ts'
 import type { Share, WaitPart } from '../results/waits/wait.ts'
 import { type WaitContext, waitContextOf } from '../results/waits/waitContext.ts'
 import type { EndedPart } from '../results/waits/waitEnds.ts'
-import { endedPartsOf, endedSharesOf } from '../results/waits/waitEnds.ts'
+import { endedPartsOf, endedSharesOf, withoutFillingBackoffs } from '../results/waits/waitEnds.ts'
 import { defaultValues, factorsOf, idInForce, isDuration, isLimit, keyInForce } from './changes.ts'
 import type { CauseSubject } from './subject.ts'
 
@@ -42,6 +42,8 @@ export type Candidates = {
   readonly race: { readonly input: Input; readonly value: number } | undefined
   /** If the result is a wait that fails at a limit. */
   readonly failure: FailedWait | undefined
+  /** The largest part is backoffs that only fill the time until something else changes. */
+  readonly isFilledByBackoffs: boolean
 }
 
 type FailedWait = {
@@ -114,6 +116,7 @@ export function candidatesOf(model: LabModel, { scenario, measure, isTime, base,
       (input) => !suspects.includes(input),
     ),
     failure: wait?.deadline === undefined ? undefined : failedWaitOf(scenario, wait.deadline, all, inputsNamed),
+    isFilledByBackoffs: wait !== undefined && endedSharesOf(withoutFillingBackoffs(wait, parts))[0]?.end === 'attempts',
   }
 }
 

@@ -83,7 +83,7 @@ function needsCause({ scenario, base, measure, isTime }: CauseSubject, { timers 
 }
 
 function causeFrom(
-  { subject: { scenario }, faults, failure }: Evidence,
+  { subject: { scenario }, faults, failure, isFilledByBackoffs }: Evidence,
   picked: readonly Factor[],
 ): Pick<CauseFinding, 'cause' | 'factors' | 'limit'> {
   const kind = picked.at(0)?.kind ?? 'fault'
@@ -92,7 +92,8 @@ function causeFrom(
     failure && picked.every(({ input }) => input !== failure.deadline)
       ? factorOf(scenario, failure.deadline)
       : undefined
-  const second = limit?.id ?? (failure?.waited && keyInForce(scenario, failure.waited))
+  const waited = isFilledByBackoffs ? undefined : failure?.waited
+  const second = limit?.id ?? (waited && keyInForce(scenario, waited))
   const inputs = [...new Set([...picked.map(({ id }) => id), ...ofFaults, ...(second ? [second] : [])])]
   return { cause: { kind, inputs }, factors: kind === 'fault' ? [] : picked, limit }
 }
