@@ -2,7 +2,8 @@
 
 import { expect, test } from 'vitest'
 import { parse as migrate } from '../../src/base/scenario/parse/parse.ts'
-import { fromLink, parse, run, toLink } from '../../src/entry/library/index.ts'
+import { fromLink, parse, review, run, toLink } from '../../src/entry/library/index.ts'
+import { smallSystem } from '../support/smallSystem.ts'
 
 const quiet = { onWarning: () => {} }
 const system = { lab: 'failover', until: 20_000, world: { workload: { consumers: 1 } } }
@@ -28,6 +29,16 @@ test('a saved key that librdkafka has under another name gets no warning', () =>
   const options = { onWarning: ({ path }) => warnings.push(path) }
   parse(parse({ ...system, targets: { producer: 'librdkafka' }, variants }, options), options)
   expect(warnings).toEqual(['variants.0.config.request.timeout.ms'])
+})
+
+test('a review of librdkafka’s file has its values in targets', () => {
+  const text = 'message.timeout.ms=3000\nrequest.timeout.ms=5000\nqueue.buffering.max.messages=50'
+  const { link } = review(smallSystem([]), { configs: [{ name: 'producer.conf', text }], quick: true })
+  const system = fromLink(link)
+  expect(system.targets).toEqual({ producer: 'librdkafka', ackTimeout: 5000, queueRecords: 50 })
+  expect(fromLink(toLink(system))).toEqual(system)
+  const edited = migrate({ ...system, targets: { ...system.targets, queueRecords: 7 } }).scenario
+  expect(edited.variants[0].config.cluster['queue.buffering.max.messages']).toBe(7)
 })
 
 test('values that the Java client rejects get the keys of librdkafka', () => {

@@ -38,7 +38,7 @@ import { provideAllLabs } from '../../labs/headless.ts'
 import { listedPresets } from '../../labs/presetOrder.ts'
 import { checkRunner } from '../checkRunner.ts'
 import { systemOf } from '../reviewedSystem.ts'
-import { storedFormOf } from './storedForm.ts'
+import { hasClients, storedFormOf } from './storedForm.ts'
 import type {
   DiagnosisReport,
   DoctorOptions,
@@ -191,7 +191,7 @@ export function fromLink(link: string): Scenario {
 export function toLink(input: ScenarioInput): string {
   const scenario = scenarioOf(input)
   const stored = typeof input === 'string' ? scenario : storedFormOf(scenario, () => readData(withOwnWording(input)))
-  const link = stored === scenario ? encode(scenario) : withoutMigration(() => encode(stored))
+  const link = hasClients(stored) ? encode(scenario) : withoutMigration(() => encode(stored))
   if (link.length <= limits.linkLength) return `#${link}`
   throw inputError(`The link has ${link.length} characters. The limit is ${limits.linkLength}.`, 'Use a scenario file.')
 }

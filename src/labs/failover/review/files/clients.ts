@@ -7,7 +7,7 @@
 
 import type { ConfigInput } from '../../../../analysis/doctor/input/types.ts'
 import { ownerOf } from '../../../../analysis/results/applied.ts'
-import { type ClientRole, usesLibrdkafka } from '../../../../base/kafka/clients.ts'
+import { type Client, type ClientRole, usesLibrdkafka } from '../../../../base/kafka/clients.ts'
 import { setClient } from '../../../../base/scenario/edit/clients.ts'
 import { setSetting } from '../../../../base/scenario/edit/edit.ts'
 import type { Scenario, Variant } from '../../../../base/scenario/scenario.ts'
@@ -54,9 +54,11 @@ const targetKeys: { readonly [role in ClientRole]: readonly string[] } = {
   consumers: ['consumers', 'consumerFile', 'consumerPlace'],
 }
 
-function withoutTargetsOf({ targets = {}, ...system }: Scenario, role: ClientRole): Scenario {
+/** Makes a client the default of its role, in place of what `targets` says about the one before. */
+function withTarget({ targets = {}, ...system }: Scenario, role: ClientRole, client: Client): Scenario {
   const others = Object.entries(targets).filter(([key]) => !targetKeys[role].includes(key))
-  return others.length > 0 ? { ...system, targets: Object.fromEntries(others) } : system
+  const all = client === 'java' ? others : [[role, client], ...others]
+  return all.length > 0 ? { ...system, targets: Object.fromEntries(all) } : system
 }
 
 export function withClientsOf(system: Scenario, sources: readonly Source[], remarks: Remarks): Scenario {
@@ -72,7 +74,7 @@ export function withClientsOf(system: Scenario, sources: readonly Source[], rema
       const name = client === 'java' ? 'the Java client' : client
       const replaces = cleared === changed ? '' : ` The earlier settings of the ${role} are removed.`
       remarks.note(file, `It is for ${name}, so the review simulates that.${replaces}`)
-      changed = setClient(withoutTargetsOf(cleared, role), variant, role, client)
+      changed = setClient(withTarget(cleared, role, client), variant, role, client)
     }
   }
   return changed
