@@ -61,6 +61,8 @@ export type Reading = {
   readonly isInFuture?: true
   /** Tells apart other ways to end, such as the name of an exception. */
   readonly outcome?: string | undefined
+  /** A count above 0 that a healthy run has too, such as the lag of a group that keeps up. */
+  readonly isHealthy?: true
   /** It would be a failure, but only the end of the run keeps it from completing. */
   readonly isCutOff?: boolean
   /** It still goes on after all timers of the lab have had their time. */

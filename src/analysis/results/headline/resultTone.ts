@@ -15,7 +15,7 @@ export function toneOf(run: Run, id: string, variant: number): ResultTone {
   const reading = readings[id]
   if (!reading) return 'plain'
   const { unit, better } = labOf(run.scenario).measures[id]
-  const { severity, value, predicate, tone, fails } = reading
+  const { severity, value, isHealthy, tone, fails } = reading
   if (unit === 'ms' && better === 'less') {
     if (severity === 'none') return 'plain'
     const wait = waitsIn(run, variant).find(({ measure }) => measure === id)
@@ -23,7 +23,7 @@ export function toneOf(run: Run, id: string, variant: number): ResultTone {
   }
   if (tone) return tone
   if (severity === 'problem' || severity === 'failure') return 'bad'
-  const occurs = value > 0 && better === 'less' && predicate.includes('#')
+  const occurs = value > 0 && better === 'less' && !isHealthy
   return occurs || Object.values(readings).some((each) => each?.severity === 'failure') ? 'plain' : 'good'
 }
 

@@ -95,11 +95,11 @@ export function readingsOf(run: GroupRun): Readings<typeof groupMeasures> {
     lag: {
       value: lag,
       row: -1,
-      severity: lag > usualLagOf(world) ? 'problem' : 'ordinary',
       subject,
       noun: 'record',
-      predicate: lag > usualLagOf(world) ? 'ends with a lag of #' : 'keeps up',
-      figure: lag > usualLagOf(world) ? 'lag of #' : 'keeps up',
+      ...(lag > usualLagOf(world)
+        ? { severity: 'problem', predicate: 'ends with a lag of #', figure: 'lag of #' }
+        : { severity: 'ordinary', predicate: 'keeps up', figure: 'keeps up', isHealthy: true }),
     },
   }
 }
