@@ -2,8 +2,8 @@
 
 import type { AutomaticStep } from '../../analysis/present/automaticSteps.ts'
 import { comparedIn } from '../state/results.ts'
-import { appState, setAppState } from '../state/state.ts'
-import { changeView } from '../state/view/changeView.ts'
+import { appState } from '../state/state.ts'
+import { changeView, restoreView } from '../state/view/changeView.ts'
 import { initialView } from '../state/view/viewState.ts'
 import { beginSteps } from './showStep.ts'
 
@@ -15,7 +15,7 @@ export function beginAutomaticSteps(): () => void {
   changeView({ ...initialView.chosen, was, question, compared, revealed: [], trail: [], showsAllFaults: true })
   return () => {
     endSteps()
-    if (appState().openings === openings) setAppState({ view, playing: false })
+    if (appState().openings === openings) restoreView(view)
   }
 }
 

@@ -1,7 +1,7 @@
 // Changes the view in the app state.
 
 import { type AppState, setAppState } from '../state.ts'
-import { changedView, type ViewChange } from './viewState.ts'
+import { changedView, type ViewChange, type ViewState } from './viewState.ts'
 
 /** A change of the view, which can also start or pause playback. */
 export type ViewAction = ViewChange & Partial<Pick<AppState, 'playing' | 'playedTo'>>
@@ -13,4 +13,9 @@ export function withViewChanged<State extends AppState>(state: State, action: Vi
 
 export function changeView(action: ViewAction | ((state: AppState) => ViewAction)): void {
   setAppState((state) => withViewChanged(state, typeof action === 'function' ? action(state) : action))
+}
+
+/** Puts back a view that was saved earlier, and pauses playback. */
+export function restoreView(view: ViewState): void {
+  setAppState({ view, playing: false })
 }
