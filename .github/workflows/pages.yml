@@ -1,4 +1,4 @@
-# Publishes the page. In the repository's settings, set Pages > Source to "GitHub Actions" first.
+# Publishes the page if the tests pass. In the repository's settings, set Pages > Source to "GitHub Actions" first.
 name: Pages
 on:
   push:
@@ -6,14 +6,26 @@ on:
   workflow_dispatch:
 permissions:
   contents: read
-  pages: write
-  id-token: write
 concurrency:
   group: pages
 jobs:
+  test:
+    runs-on: ubuntu-latest
+    timeout-minutes: 60
+    steps:
+      - uses: actions/checkout@v6
+      - uses: actions/setup-node@v6
+        with:
+          node-version: 22
+      - run: npm test
   publish:
+    needs: test
     runs-on: ubuntu-latest
     timeout-minutes: 15
+    permissions:
+      contents: read
+      pages: write
+      id-token: write
     environment:
       name: github-pages
       url: ${{ steps.deploy.outputs.page_url }}
