@@ -8,6 +8,8 @@ import type { FieldSet } from './fields/field.ts'
 export type FaultKindRecord = {
   /** What it does, as a verb phrase that follows its host: `drops all packets`. */
   readonly label: string
+  /** The label after several hosts: `drop all packets`. Without one, the label follows `Each of` and their names. */
+  readonly plural?: string | undefined
   /** What the names of its inputs call it: `pause` in `Pause length`. Without one, they say `fault`. */
   readonly noun?: string | undefined
   /** A sentence about what to correct, if it is a mistake in a configuration that no timeout makes up for. */

@@ -48,6 +48,10 @@ export function faultDetails(fault: Fault, lab: string): string {
   return parts.length > 0 ? ` (${parts.join(', ')})` : ''
 }
 
+/** Whether `nameFault` is the name of the host, followed by the label of the kind and the details. */
+export const isNamedAfterHost = ({ kind }: Fault, lab: string): boolean =>
+  kind !== 'lose message' && !faultWordingOf({ lab }, kind)?.target
+
 /** A fault without its times, such as `broker 2 pauses`. */
 export function nameFault(fault: Fault, nodes: readonly Node[], lab: string): string {
   if (fault.kind === 'lose message') return describeLoss(fault, nodes, lab)

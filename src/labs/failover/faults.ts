@@ -24,6 +24,7 @@ const rollingFields = {
 const clusterFaults = {
   kill: {
     label: 'is killed',
+    plural: 'are killed',
     usual: ['Kill it', 'The process ends, and connections are reset'],
     noun: 'crash',
     help: 'The process ends at once, and its host resets all connections. The controller notices nothing until the session ends. The log survives.',
@@ -31,6 +32,7 @@ const clusterFaults = {
   },
   'shut down': {
     label: 'shuts down',
+    plural: 'shut down',
     usual: ['Shut it down', 'Its leaders move first'],
     noun: 'shutdown',
     help: 'A controlled shutdown. The controller moves the broker’s leaders and removes it from the ISRs before the process ends.',
@@ -38,18 +40,21 @@ const clusterFaults = {
   },
   restart: {
     label: 'restarts',
+    plural: 'restart',
     noun: 'restart',
     help: 'A controlled shutdown. The process starts again as soon as it has ended. A broker that is down just starts.',
     isMomentary: true,
   },
   pause: {
     label: brokerFaults.pause.label,
+    plural: brokerFaults.pause.plural,
     usual: ['Freeze it', 'It pauses, as in a long garbage collection'],
     noun: brokerFaults.pause.noun,
     help: 'The process freezes, as in a long garbage collection. It sends no heartbeats and no fetches. Its kernel keeps connections open and accepts new ones.',
   },
   'black hole': {
     label: brokerFaults['black hole'].label,
+    plural: brokerFaults['black hole'].plural,
     usual: ['Drop all its packets', 'Nobody gets a response or an error'],
     noun: brokerFaults['black hole'].noun,
     help: 'The host reaches neither the producer, the other brokers nor the controller, as after a loss of power. Nothing is reset.',

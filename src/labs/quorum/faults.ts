@@ -78,6 +78,7 @@ function lostMessage(fault: Fault): string {
 const kinds = {
   'cut link': {
     label: 'is cut off',
+    plural: 'are cut off',
     usual: ['Cut its links', 'Messages are lost without an error'],
     noun: 'link cut',
     help: 'Messages on these links are lost in one or both directions. The sender gets no error.',
@@ -87,6 +88,7 @@ const kinds = {
   },
   'slow link': {
     label: 'has a slow link',
+    plural: 'have a slow link',
     usual: ['Slow down its links', 'Messages take longer'],
     noun: 'slow link',
     help: 'Messages on these links take longer in one or both directions.',
@@ -106,6 +108,7 @@ const kinds = {
   },
   pause: {
     label: 'pauses',
+    plural: 'pause',
     usual: ['Freeze it', 'It pauses, as in a long garbage collection'],
     noun: 'pause',
     help: 'The process pauses, as in a long garbage collection. Incoming messages and waiting Fetch requests are handled after the pause.',
@@ -116,6 +119,7 @@ const kinds = {
   },
   stop: {
     label: 'is killed',
+    plural: 'are killed',
     usual: ['Kill it', 'The process ends, and keeps its log and its vote'],
     noun: 'crash',
     wording: restartWording('is killed'),
@@ -126,6 +130,7 @@ const kinds = {
   },
   'shut down': {
     label: 'shuts down',
+    plural: 'shut down',
     usual: ['Shut it down', 'A leader resigns first'],
     noun: 'shutdown',
     help: 'The node shuts down gracefully and does not restart. A leader resigns first.',
@@ -135,6 +140,7 @@ const kinds = {
   },
   resign: {
     label: 'resigns',
+    plural: 'resign',
     noun: 'resignation',
     help: 'The leader resigns and sends EndQuorumEpoch. This has no effect if the node is not the leader.',
     isMomentary: true,
@@ -142,6 +148,7 @@ const kinds = {
   },
   append: {
     label: 'appends a record',
+    plural: 'append a record',
     help: 'The leader appends a record and responds to the waiting Fetch requests. This has no effect if the node is not the leader.',
     isMomentary: true,
     modeled:

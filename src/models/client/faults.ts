@@ -131,26 +131,31 @@ export const BROKER_IDLE_LIMIT = 600_000
 const kinds = {
   'black hole': {
     label: 'drops all packets',
+    plural: 'drop all packets',
     usual: ['Drop all its packets', 'Nobody gets a response or an error'],
     noun: 'packet loss',
     help: 'All packets are lost without an error. SYNs are retransmitted until a timeout. Requests on open connections get no response.',
   },
   unreachable: {
     label: 'is unreachable',
+    plural: 'are unreachable',
     help: 'ARP gets no response, or a router sends an ICMP error. A connection attempt fails immediately or after 3 s. Open connections get no response.',
     fields: { by: { ...by, usual: 'ICMP host' } },
     details: reportOf,
   },
   'backlog full': {
     label: 'has a full listen backlog',
+    plural: 'have a full listen backlog',
     help: 'The listener’s accept queue is full, so the kernel ignores each SYN. Open connections still work.',
   },
   refuse: {
     label: 'refuses connections',
+    plural: 'refuse connections',
     help: 'The port is closed, so a SYN is refused immediately. An open connection is reset when it sends data, and its requests are lost.',
   },
   stop: {
     label: 'is killed',
+    plural: 'are killed',
     usual: ['Kill it', 'The process ends, and connections are reset'],
     noun: 'crash',
     wording: {
@@ -162,12 +167,14 @@ const kinds = {
   },
   pause: {
     label: 'pauses',
+    plural: 'pause',
     usual: ['Freeze it', 'It pauses, as in a long garbage collection'],
     noun: 'pause',
     help: 'The process pauses, as in a long garbage collection. The kernel still accepts connections and keeps them open. Requests wait until the pause ends.',
   },
   mute: {
     label: 'stops responding',
+    plural: 'stop responding',
     usual: ['Make it stop responding', 'It still accepts connections and requests'],
     help: 'The broker accepts connections and reads requests. It responds only to the requests selected below.',
     fields: { answers },
@@ -176,11 +183,13 @@ const kinds = {
   },
   stall: {
     label: 'stalls the handshake',
+    plural: 'stall the handshake',
     noun: 'stall',
     help: 'TCP connects, but the TLS or SASL handshake never completes. Open connections still work.',
   },
   'cut link': {
     label: 'has a cut link',
+    plural: 'have a cut link',
     usual: ['Cut the link', 'Messages are lost without an error'],
     noun: 'link cut',
     help: 'Packets are lost in one or both directions. Connections are not closed.',
@@ -189,6 +198,7 @@ const kinds = {
   },
   'slow link': {
     label: 'has a slow link',
+    plural: 'have a slow link',
     usual: ['Slow down the link', 'Messages take longer'],
     noun: 'slow link',
     help: 'Packets take longer in one or both directions.',
@@ -211,6 +221,7 @@ const kinds = {
   },
   'take over': {
     label: 'becomes the leader',
+    plural: 'become the leader',
     noun: 'leader change',
     help: 'The broker leads the partition until the fault ends. The previous leader responds with NOT_LEADER_OR_FOLLOWER.',
     workloads: withTopic,
@@ -219,11 +230,13 @@ const kinds = {
   },
   'no leader': {
     label: 'loses leadership',
+    plural: 'lose leadership',
     help: 'The partitions of this broker have no leader. Their records wait in the producer.',
     workloads: withTopic,
   },
   'answer error': {
     label: 'returns an error',
+    plural: 'return an error',
     help: 'The broker responds to PRODUCE requests with an error and appends nothing.',
     workloads: ['produce'],
     fields: { error },
@@ -231,6 +244,7 @@ const kinds = {
   },
   'wrong address': {
     label: 'has a wrong address in advertised.listeners',
+    plural: 'have a wrong address in advertised.listeners',
     noun: 'wrong address',
     correction: 'Set advertised.listeners of the broker to an address that the client can reach.',
     help: 'Its bootstrap address works. Connections to the address in the metadata fail.',
@@ -238,12 +252,14 @@ const kinds = {
   },
   'drop idle': {
     label: 'is behind a load balancer that drops idle connections',
+    plural: 'are behind a load balancer that drops idle connections',
     help: 'Once a connection was idle for this long, all its packets are lost without an error. New connections work.',
     fields: { idleFor },
     details: ({ idleFor = DEFAULT_IDLE_LIMIT }) => `after ${formatDuration(idleFor)}`,
   },
   'tls mismatch': {
     label: 'does not match the security.protocol of the client',
+    plural: 'do not match the security.protocol of the client',
     noun: 'protocol mismatch',
     correction: 'Set security.protocol of the client to that of the listener, or use the port of another listener.',
     help: 'Only one side uses TLS. TCP connects, and the broker closes the connection at the first request.',
@@ -274,6 +290,7 @@ const kinds = {
   },
   'new address': {
     label: 'restarts with a new IP address',
+    plural: 'restart with a new IP address',
     help: 'The broker stops. When the fault ends, it is back, and its host name has a new address. Connections to the old one fail.',
     ...failingAddress,
   },

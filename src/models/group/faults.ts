@@ -36,6 +36,7 @@ declare module '../../base/scenario/faults.ts' {
 const kinds = {
   crash: {
     label: 'is killed',
+    plural: 'are killed',
     usual: ['Kill it', 'The process ends without leaving the group'],
     noun: 'crash',
     help: 'The process ends without committing or leaving the group. It restarts when the fault ends.',
@@ -43,6 +44,7 @@ const kinds = {
   },
   close: {
     label: 'closes',
+    plural: 'close',
     usual: ['Close it', 'It commits and leaves the group'],
     noun: 'shutdown',
     help: 'The consumer finishes its batch, commits and leaves the group. A static member keeps its partitions until its session expires. The consumer restarts when the fault ends.',
@@ -50,24 +52,28 @@ const kinds = {
   },
   'close without leaving': {
     label: 'closes without leaving',
+    plural: 'close without leaving',
     noun: 'shutdown',
     help: 'The consumer finishes its batch and commits, but does not leave the group, as in Kafka Streams. It keeps its partitions until its session expires. It restarts when the fault ends.',
     wording: restartWording('closes without leaving'),
   },
   start: {
     label: 'starts',
+    plural: 'start',
     noun: 'start',
     help: 'The consumer does not run before this time. Then it joins the group.',
     isMomentary: true,
   },
   pause: {
     label: 'pauses',
+    plural: 'pause',
     usual: ['Freeze it', 'It pauses, as in a long garbage collection'],
     noun: 'pause',
     help: 'The whole process pauses, as in a long garbage collection. That includes the heartbeat thread.',
   },
   'slow batch': {
     label: 'has a slow batch',
+    plural: 'have a slow batch',
     usual: ['Make it hang in a batch', 'The application stops calling poll()'],
     noun: 'slow batch',
     help: 'The next batch takes as long as the fault lasts, regardless of its size. Without an end, the application hangs. To slow down every batch, raise the time per record.',
@@ -79,12 +85,14 @@ const kinds = {
   },
   'cut link': {
     label: 'has a cut link',
+    plural: 'have a cut link',
     usual: ['Cut the link', 'It reaches no broker'],
     noun: 'link cut',
     help: 'The consumer reaches no broker. Its requests and their responses arrive when the fault ends.',
   },
   'slow link': {
     label: 'has a slow link',
+    plural: 'have a slow link',
     usual: ['Slow down the link', 'Messages take longer'],
     noun: 'slow link',
     help: 'Messages to and from the coordinator have extra latency. Of overlapping faults, the slowest counts.',

@@ -4,10 +4,10 @@ import { groupBy } from '../../../base/core/groupBy.ts'
 import { finishTracks, Labels, TrackColumns } from '../../../base/core/lanes/columns.ts'
 import type { FaultBar, Lane, LaneGroup, Tone } from '../../../base/core/lanes/lane.ts'
 import { capitalize, formatList } from '../../../base/core/text/grammar.ts'
-import { faultPartsOf, hostName } from '../../../base/scenario/faultFields.ts'
+import { faultKindOf, faultPartsOf, hostName } from '../../../base/scenario/faultFields.ts'
 import { isLasting } from '../../../base/scenario/faultSubjects.ts'
 import type { Fault } from '../../../base/scenario/faults.ts'
-import { nameFault } from '../../../base/scenario/faultTexts.ts'
+import { faultDetails, isNamedAfterHost, nameFault } from '../../../base/scenario/faultTexts.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { isFaultEnabledIn, worldOf } from '../../../base/scenario/variantWorld.ts'
 import type { Run } from '../run.ts'
@@ -20,7 +20,7 @@ type Entry = {
   readonly faults: readonly number[]
 }
 
-type FaultEntry = Entry & { readonly host: string }
+type FaultEntry = Entry & { readonly fault: Fault; readonly host: string }
 
 const FAULT_LANE = 'faults'
 
@@ -110,27 +110,27 @@ export function faultEntries(scenario: Scenario, until: number, isShown: (fault:
         tone: 'fault',
         label,
         faults: [index],
+        fault,
         host: hostName(fault.node, world.nodes, lab),
       },
     ]
   })
-  return merged(entries)
+  return merged(entries, lab)
 }
 
 /** Joins equal faults of several hosts. */
-function merged(entries: readonly FaultEntry[]): Entry[] {
-  const rest = ({ label, host }: FaultEntry): string =>
-    label.toLowerCase().startsWith(host.toLowerCase()) ? label.slice(host.length) : label
-  const keyOf = (entry: FaultEntry): string => `${entry.from} ${entry.to} ${rest(entry)}`
+function merged(entries: readonly FaultEntry[], lab: string): Entry[] {
+  const keyOf = ({ from, to, label, fault }: FaultEntry): string =>
+    `${from} ${to} ${isNamedAfterHost(fault, lab) ? faultKindOf({ lab }, fault.kind).label + faultDetails(fault, lab) : label}`
   return [...groupBy(entries, keyOf).values()].map(([first, ...others]) => {
     const hosts = [...new Set([first, ...others].map(({ host }) => host))]
     const faults = [first, ...others].flatMap((entry) => entry.faults)
-    return { ...first, faults, label: hosts.length > 1 ? labelOfSeveral(hosts, rest(first)) : first.label }
+    return { ...first, faults, label: hosts.length > 1 ? labelOfSeveral(hosts, first.fault, lab) : first.label }
   })
 }
 
-/** `Brokers 1 to 4 drop all packets`, for the hosts and ` drops all packets`. A longer phrase stays in the singular. */
-function labelOfSeveral(hosts: readonly string[], phrase: string): string {
+/** For example, `Brokers 1 to 4 drop all packets`. */
+function labelOfSeveral(hosts: readonly string[], fault: Fault, lab: string): string {
   const numbers = hosts.map((host) => Number(/^broker (\d+)$/i.exec(host)?.[1]))
   const isRun = numbers.length > 2 && numbers.every((number, n) => number === numbers[0] + n)
   const list = (names: readonly string[]): string =>
@@ -138,9 +138,9 @@ function labelOfSeveral(hosts: readonly string[], phrase: string): string {
   const names = numbers.some(Number.isNaN)
     ? list(hosts)
     : `brokers ${isRun ? `${numbers[0]} to ${numbers.at(-1)}` : list(numbers.map(String))}`
-  const plural = phrase
-    .replace(/^ is /, ' are ')
-    .replace(/^ has /, ' have ')
-    .replace(/^( \w+?(?:sh|ss|ch|o))es\b|^( \w+)s\b/, '$1$2')
-  return / and |\bits?\b|,/.test(phrase) ? `Each of ${names}${phrase}` : capitalize(names + plural)
+  const { label, plural } = faultKindOf({ lab }, fault.kind)
+  const details = faultDetails(fault, lab)
+  // A second list in one sentence is easier to read after `Each of`.
+  const hasList = / and |,/.test(details)
+  return (plural && !hasList ? capitalize(`${names} ${plural}`) : `Each of ${names} ${label}`) + details
 }
