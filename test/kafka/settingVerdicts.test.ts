@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { clientReleases, releaseById } from '../../src/base/kafka/releases.ts'
 import type { Properties } from '../../src/base/kafka/settings/crossValidation.ts'
-import { validateWithMessages } from '../../src/base/kafka/settings/messages.ts'
+import { namedKeysOf, validateWithMessages } from '../../src/base/kafka/settings/messages.ts'
 import { hasClient } from '../../src/base/kafka/settings/settings.ts'
 import type { Component, Value } from '../../src/base/kafka/settings/types.ts'
 import { effectiveValueOf } from '../../src/base/kafka/settings/validation.ts'
@@ -128,4 +128,15 @@ describe('effective values and their origins', () => {
     const found = effectiveValueOf({ kafka, config: { producer } }, key)
     expect([found?.value, found?.origin]).toEqual([value, origin])
   })
+})
+
+// biome-ignore format: one case a line
+test.each<[string, Properties, string, string[]]>([
+  ['a short delivery timeout', { 'delivery.timeout.ms': 1000 }, 'delivery.timeout.ms', ['linger.ms', 'request.timeout.ms']],
+  ['idempotence that 2 settings disable', { acks: 1, retries: 0 }, 'enable.idempotence', ['acks', 'retries']],
+  ['a value below the minimum', { 'retry.backoff.ms': -1 }, 'retry.backoff.ms', []],
+])('the message for %s names its settings', (_, props, key, others) => {
+  const field = validateWithMessages('3.9', props).fields.find((each) => each.key === key && each.says !== '')
+  expect(new Set(field && namedKeysOf(field))).toEqual(new Set([key, ...others]))
+  for (const other of others) expect(field?.says).toContain(other)
 })

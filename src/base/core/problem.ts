@@ -10,6 +10,8 @@ export type Problem = {
   readonly kafka?: 'accepts' | 'refuses'
   /** `what` says that Kafka rejects the value. */
   readonly statesRejection?: true
+  /** The settings that `what` names, if Kafka rejects a variant's configuration. */
+  readonly namedKeys?: readonly string[]
   /** The settings that can be lowered instead. */
   readonly otherKeys?: readonly string[] | undefined
 }

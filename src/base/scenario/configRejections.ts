@@ -1,7 +1,7 @@
 // Finds the settings in a scenario that Kafka rejects.
 
 import type { Problem } from '../core/problem.ts'
-import { validateWithMessages } from '../kafka/settings/messages.ts'
+import { namedKeysOf, validateWithMessages } from '../kafka/settings/messages.ts'
 import { missingClientProblem, settingPath } from '../kafka/settings/settings.ts'
 import { propertiesOf } from '../kafka/settings/validation.ts'
 import { componentOf, labOf } from './labs.ts'
@@ -22,12 +22,13 @@ function settingRejections({ variants, world }: Scenario): Problem[] {
     if (missing) return [{ path: `variants.${variant}.kafka`, ...missing }]
     return validateWithMessages({ kafka, clients }, propertiesOf(config, component), component)
       .fields.filter(({ verdict }) => verdict === 'rejected')
-      .map(({ key, says }) => ({
-        path: settingPath(variant, key, component),
-        what: `${key} in ${name}: ${says}`,
+      .map((field) => ({
+        path: settingPath(variant, field.key, component),
+        what: `${field.key} in ${name}: ${field.says}`,
         hint: 'Change the value, or choose another release.',
         kafka: 'refuses' as const,
         statesRejection: true,
+        namedKeys: namedKeysOf(field),
       }))
   })
 }

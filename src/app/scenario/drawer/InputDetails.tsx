@@ -5,7 +5,7 @@ import { defaultKernelOf } from '../../../base/kafka/kernel/releases.ts'
 import { sysctlNames, sysctls, sysctlsOf } from '../../../base/kafka/kernel/sysctls.ts'
 import { releaseName } from '../../../base/kafka/releases.ts'
 import { describeAvailability } from '../../../base/kafka/settings/form.ts'
-import { validateWithMessages } from '../../../base/kafka/settings/messages.ts'
+import { namedKeysOf, validateWithMessages } from '../../../base/kafka/settings/messages.ts'
 import { documentedKeyOf, settingIdOf } from '../../../base/kafka/settings/nativeKeys.ts'
 import { roleOfSetting, settingOf } from '../../../base/kafka/settings/settings.ts'
 import { settingText } from '../../../base/kafka/settings/texts.ts'
@@ -13,7 +13,6 @@ import { setSetting } from '../../../base/scenario/edit/edit.ts'
 import type { Input } from '../../../base/scenario/inputs/input.ts'
 import { setInput } from '../../../base/scenario/inputs/inputs.ts'
 import { readableValue } from '../../../base/scenario/inputs/readableValue.ts'
-import { mentionsSetting } from '../../../base/scenario/inputs/settingValues.ts'
 import { componentOf } from '../../../base/scenario/labs.ts'
 import { boundsHint } from '../../../base/scenario/parse/bounds.ts'
 import { rangeHint } from '../../../base/scenario/parse/settingValues.ts'
@@ -204,7 +203,7 @@ function remarksOn({ variants, world }: Scenario, variant: number, name: string)
     component,
   ).fields.filter(({ says, verdict }) => says !== '' && verdict !== 'rejected')
   const own = fields.filter(({ key }) => key === name).map(({ says }) => says)
-  const others = fields.filter(({ says, rule }) => rule && !own.includes(says) && mentionsSetting(says, name))
+  const others = fields.filter((field) => field.rule && !own.includes(field.says) && namedKeysOf(field).includes(name))
   return [...own, ...others.map(({ key, says }) => `${documentedKeyOf(key)}: ${says}`)]
 }
 

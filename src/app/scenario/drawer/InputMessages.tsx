@@ -3,7 +3,6 @@ import type { SettingMark } from '../../../analysis/results/labModel.ts'
 import type { Value } from '../../../base/kafka/settings/types.ts'
 import { effectiveValueOf } from '../../../base/kafka/settings/validation.ts'
 import { formatInputValue, type Input } from '../../../base/scenario/inputs/input.ts'
-import { mentionsSetting } from '../../../base/scenario/inputs/settingValues.ts'
 import { componentOf } from '../../../base/scenario/labs.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { FieldError } from '../../controls/FieldError.tsx'
@@ -35,10 +34,10 @@ export function InputMessages(props: Props) {
 function Rejection({ input, variants, scenario }: Props) {
   const problems = useAppState(({ notice }) => (notice?.kind === 'refused' ? notice.problems : undefined))
   const paths = variants.map((variant) => input.path(scenario, variant))
-  const rejection = problems?.find(({ path, what }) =>
+  const rejection = problems?.find(({ path, namedKeys }) =>
     variants.some(
       (variant) =>
-        path.startsWith(`variants.${variant}.config.`) && mentionsSetting(what, input.keyIn?.(scenario, variant) ?? ''),
+        path.startsWith(`variants.${variant}.config.`) && namedKeys?.includes(input.keyIn?.(scenario, variant) ?? ''),
     ),
   )
   if (!rejection || rejection.path === paths[0]) return null

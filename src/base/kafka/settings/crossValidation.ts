@@ -214,7 +214,7 @@ function checkDefaultIdempotence(context: ValidationContext, broken: readonly st
     return
   }
   if (tooMany) context.warns.push('X6-off')
-  disableIdempotence(context, ['switched off', broken.join(' and '), tooMany])
+  disableIdempotence(context, ['switched off', tooMany, ...broken])
   for (const key of broken) context.fields.push({ key, verdict: 'accepted', note: ['switches off', key], rule: 'X6' })
 }
 

@@ -49,8 +49,8 @@ const sentences: { readonly [id in Exclude<NoteId, 'unknown'>]: (...of: readonly
   'idempotence needs 1': () => 'Kafka rejects values above 1 with enable.idempotence=true in this release.',
   'default ignored': () =>
     'This release ignores the default because of a bug (KAFKA-13598). Set enable.idempotence=true to use idempotence.',
-  'switched off': (by, warned) =>
-    `Kafka disables idempotence because of ${by}. It logs ${warned ? 'a' : 'no'} warning.`,
+  'switched off': (warned, ...by) =>
+    `Kafka disables idempotence because of ${by.join(' and ')}. It logs ${warned ? 'a' : 'no'} warning.`,
   'switches off': (key) => idempotenceDisabledMessages[String(key)] ?? '',
   // The metadata loop still polls every reconnect.backoff.ms, even if the backoff itself is capped.
   'constant wait': (max, base, value, winner, tick) =>
@@ -80,6 +80,43 @@ const sentences: { readonly [id in Exclude<NoteId, 'unknown'>]: (...of: readonly
     `librdkafka does not start, because linger.ms (${linger}) must be less than message.timeout.ms (${timeout}).`,
   'native follows': (value, key) => `librdkafka uses ${value}, because of ${key}.`,
   'raises call': (request) => `Kafka raises default.api.timeout.ms to ${request} to allow time for 1 attempt.`,
+}
+
+const IDEMPOTENCE = 'enable.idempotence'
+const REQUEST = 'request.timeout.ms'
+
+/** The other settings that each of those messages names. The page shows the message beside them too. */
+const namedSettings: { readonly [id in NoteId]?: (...of: readonly Value[]) => readonly Value[] } = {
+  'maximum follows': (base) => [base],
+  replaced: (key) => [key],
+  'delivery too short': () => ['linger.ms', REQUEST],
+  'delivery raised': () => ['linger.ms', REQUEST],
+  'raises delivery': () => ['delivery.timeout.ms'],
+  'idempotence needs': () => [IDEMPOTENCE],
+  'follows idempotence': () => [IDEMPOTENCE],
+  'idempotence needs 1': () => [IDEMPOTENCE],
+  'default ignored': () => [IDEMPOTENCE],
+  'switched off': (_, ...by) => by,
+  'constant wait': (max, base) => [max, base],
+  'request too short': () => ['session.timeout.ms', 'fetch.max.wait.ms'],
+  'heartbeat too long': (heartbeat, session) => [heartbeat, session],
+  'call too short': () => [REQUEST],
+  'call raised': () => [REQUEST],
+  'lag below wait': () => ['replica.fetch.wait.max.ms'],
+  'more than replicas': () => ['acks'],
+  'only with all': () => ['acks'],
+  'native order': (larger, _, smaller) => [larger, smaller],
+  'native idempotence': () => [IDEMPOTENCE],
+  'native linger': () => ['message.timeout.ms'],
+  'native follows': (_, key) => [key],
+  'raises call': () => ['default.api.timeout.ms'],
+}
+
+/** The key of a field, and those of the other settings that its message names. */
+export function namedKeysOf({ key, note }: FieldValidation): string[] {
+  const [id, ...of] = note ?? []
+  const others = id && namedSettings[id]?.(...of)
+  return [key, ...(others ?? []).map(String)]
 }
 
 function unknownSettingMessage(kafka: string, key: string, component: Component): string {

@@ -18,9 +18,3 @@ export function optionsFor({ words = [], orInteger, component }: SettingRow, val
   const isOffered = offered.some((word) => word.toLowerCase() === set.toLowerCase())
   return isOffered ? offered : [...offered, set]
 }
-
-/** Whether a sentence contains a setting's key as a whole word, not as part of a longer key. */
-export function mentionsSetting(sentence: string, key: string): boolean {
-  const words = sentence.split(/[^\w.]+/).map((word) => word.replace(/\.$/, ''))
-  return words.includes(key)
-}
