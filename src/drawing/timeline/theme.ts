@@ -30,7 +30,6 @@ export type Theme = {
   readonly line: string
   readonly line2: string
   readonly act: string
-  readonly actSoft: string
   readonly fail: string
   readonly failSoft: string
   readonly good: string
@@ -122,7 +121,6 @@ export function themeFrom(
     line: faint('line'),
     line2: faint('line2'),
     act: ink('act'),
-    actSoft: faint('act-soft'),
     fail: ink('fail'),
     failSoft: faint('fail-soft'),
     good: ink('good'),
