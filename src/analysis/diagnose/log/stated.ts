@@ -18,7 +18,6 @@ export type Stated = {
   readonly isKernel: boolean
   /** The broker's ID, also for a connection to it as a coordinator. Undefined for a bootstrap connection. */
   readonly node: number | undefined
-  readonly isBootstrap: boolean
   /** The records that failed. */
   readonly records: number | undefined
 }
@@ -105,7 +104,6 @@ export function statedIn({ message, text }: Hit): Stated {
     isKernel: message.settings.length === 0 && message.id.endsWith('connect-timeout'),
     // AbstractCoordinator gives the connection to a coordinator the largest int less the broker's ID.
     node: id === undefined || id < 0 ? undefined : Math.min(id, Math.abs(MAX_INT - id)),
-    isBootstrap: id !== undefined && id < 0,
     records: records ? Number(records[1] ?? records[2]) : undefined,
   }
 }
