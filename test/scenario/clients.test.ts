@@ -3,8 +3,8 @@
 import { describe, expect, test } from 'vitest'
 import { clientNameOf, usesLibrdkafka } from '../../src/base/kafka/clients.ts'
 import { effectiveSettings } from '../../src/base/kafka/settings/effective.ts'
-import { ACK_TIMEOUT_KEY } from '../../src/base/kafka/settings/nativeKeys.ts'
-import { settingOf, shownKeyOf } from '../../src/base/kafka/settings/settings.ts'
+import { ACK_TIMEOUT_KEY, documentedKeyOf } from '../../src/base/kafka/settings/nativeKeys.ts'
+import { settingOf } from '../../src/base/kafka/settings/settings.ts'
 import { setClient } from '../../src/base/scenario/edit/clients.ts'
 import { fromValue } from '../../src/base/scenario/file.ts'
 import type { Scenario } from '../../src/base/scenario/scenario.ts'
@@ -22,7 +22,7 @@ describe('a librdkafka producer', () => {
     expect(settingOf(native, 'request.timeout.ms')).toMatchObject({ key: 'socket.timeout.ms', default: 60_000 })
     expect(settingOf(native, 'max.block.ms')).toBeUndefined()
     expect(settingOf(native, 'consumer.request.timeout.ms', 'cluster')?.default).toBe(30_000)
-    expect(shownKeyOf(native, ACK_TIMEOUT_KEY, 'producer')).toBe('request.timeout.ms')
+    expect(documentedKeyOf(settingOf(native, ACK_TIMEOUT_KEY)?.key ?? '')).toBe('request.timeout.ms')
   })
 
   test('answers to a Java id in the unit of Java', () => {

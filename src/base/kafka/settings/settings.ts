@@ -15,7 +15,7 @@ import {
 } from '../releases.ts'
 import { newestVersion } from '../versions.ts'
 import { CLUSTER_MIN_ISR_KEY, consumerKey, OWN_SESSION_KEY, withoutPrefix } from './consumerKeys.ts'
-import { documentedKeyOf, nativeKeyOf, settingIdOf } from './nativeKeys.ts'
+import { nativeKeyOf, settingIdOf } from './nativeKeys.ts'
 import { nativeDefinitions } from './nativeRows.ts'
 import {
   brokerSettings,
@@ -275,12 +275,6 @@ export function settingOf(
 export function nativeSettingIn(key: string, component: Component): SettingRow | undefined {
   const role = roleOfSetting(settingIdOf(key), component)
   return role && nativeRowOf(role, nativeKeyOf(key), component)
-}
-
-/** The name that a variant's client has for a setting. Undefined if it has none. */
-export function shownKeyOf(of: ClientChoice, key: string, component: Component = 'producer'): string | undefined {
-  const row = settingOf(of, key, component)
-  return row && documentedKeyOf(row.key)
 }
 
 /** The path of a variant's setting in a scenario. */
