@@ -1,11 +1,12 @@
 import { expect, test } from 'vitest'
+import { appliedOf } from '../../src/analysis/results/applied.ts'
 import { perform } from '../../src/analysis/results/runScenario.ts'
 import { reasonsOf } from '../../src/analysis/review/formats/reasons.ts'
 import { headlineOf } from '../../src/analysis/review/headline.ts'
 import { readReview } from '../../src/analysis/review/question.ts'
 import { reviewOf } from '../../src/analysis/review/review.ts'
 import { failureScenarioOf } from '../../src/analysis/review/rowTest.ts'
-import { changesAsText, statusOfReview, verdictOf } from '../../src/analysis/review/words.ts'
+import { statusOfReview, verdictOf } from '../../src/analysis/review/words.ts'
 import { toPlainText } from '../../src/base/core/text/richText.ts'
 import { parse, verify } from '../../src/entry/library/index.ts'
 import { failureIds } from '../../src/labs/failover/review/failures.ts'
@@ -21,6 +22,11 @@ function reviewWith({ rows, config = {}, workload = {}, ...rest }, onProgress) {
   })
   return perform(reviewOf(readReview(system), onProgress))
 }
+const linesOf = ({ advice, system }) =>
+  appliedOf(
+    system,
+    advice.flatMap(({ settings }) => settings),
+  ).flatMap(({ lines }) => lines)
 const verdictsOf = (rows) => Object.fromEntries(rows.map((row) => [row.failure.id, verdictOf(row)]))
 
 test('the changes hold together, also in a row that only the first of them breaks', () => {
@@ -34,7 +40,7 @@ test('the changes hold together, also in a row that only the first of them break
   )
   const [{ rows, changes, system }] = review.variants
   expect(verdictsOf(rows)).toEqual({ 'no-failure': 'holds', 'broker-pauses': 'fails', 'follower-stalls': 'holds' })
-  expect(changesAsText(changes)).toMatch(/\nacks=all\n/)
+  expect(linesOf(changes)).toContain('acks=all')
   expect(changes.advice.map(({ measure }) => measure)).toEqual(['lost', 'failed'])
   expect(changes.advice.at(-1)).toMatchObject({ note: 'The other changes make it necessary.' })
   expect(toPlainText(headlineOf(review))).toMatch(
@@ -110,7 +116,7 @@ test('a backlog that can overrun the poll interval gets smaller batches as a tes
   })
   const [{ changes }] = review.variants
   expect(rowIn(review, 'consumer-crashes').status).toBe('fails')
-  expect(changesAsText(changes)).toContain('max.poll.records=')
+  expect(linesOf(changes).join()).toContain('max.poll.records=')
   expect(changes.advice[0].result).toMatch(/^Meets readGap/)
   expect(JSON.stringify(reasonsOf(review.variants[0]))).toContain('One poll can return a backlog')
   expect(changes.rows.map(({ status }) => status)).toEqual(['holds', 'holds'])

@@ -6,7 +6,6 @@ import { capitalize, formatCount, formatList, lowerFirst } from '../../base/core
 import { formatNumber } from '../../base/core/text/number.ts'
 import { labOf } from '../../base/scenario/labs.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
-import { appliedOf } from '../results/applied.ts'
 import { formatCounted } from '../results/measures.ts'
 import { type Status, statusOf } from '../results/notes/untested.ts'
 import { MARGIN } from '../results/remedy.ts'
@@ -15,7 +14,7 @@ import { describeReading } from '../sweep/runs.ts'
 import { formatAmount, formatScope, holds } from '../trials/requirement.ts'
 import type { Tally } from '../trials/tally.ts'
 import { isAbout } from './question.ts'
-import type { Changes, Failure, Review, Row } from './types.ts'
+import type { Failure, Review, Row } from './types.ts'
 
 export const titleOf = ({ system }: Pick<Review, 'system'>): string => `Review of ${system.title || 'a system'}`
 
@@ -122,15 +121,6 @@ export const describeTests = ({ runs }: Review): string[] => [
   'A value is the worst of those runs. This is a sample of a simulation, not a proof.',
   SCOPE,
 ]
-
-/** The lines to copy, under a comment for each owner. */
-export function changesAsText({ advice, system }: Changes): string {
-  const applied = appliedOf(
-    system,
-    advice.flatMap(({ settings }) => settings),
-  )
-  return applied.map(({ heading, lines }) => [`# ${heading}`, ...lines].join('\n')).join('\n\n')
-}
 
 /** Each failure with its row in each variant, in the order of the first variant that has it. */
 export function comparisonOf({ variants }: Review): { failure: Failure; rows: (Row | undefined)[] }[] {
