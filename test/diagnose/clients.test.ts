@@ -9,7 +9,7 @@ import { cluesIn } from '../../src/analysis/diagnose/log/clues.ts'
 import { clientOf, messages } from '../../src/analysis/diagnose/messages.ts'
 import { readLog } from '../../src/analysis/diagnose/readLog.ts'
 import { runScenario } from '../../src/analysis/results/runScenario.ts'
-import { settingKeys } from '../../src/base/kafka/settings/form.ts'
+import { isOnlyOfLibrdkafka, settingKeys } from '../../src/base/kafka/settings/form.ts'
 import { fromValue } from '../../src/base/scenario/file.ts'
 import { decode, encode } from '../../src/base/scenario/link/link.ts'
 
@@ -37,9 +37,9 @@ test.each(recordings.filter((each) => !isBare(each)))(
     const named = answer.matches.flatMap(({ settings }) => settings)
     if (timer) expect(named).toContain(timer)
     const mentioned = settingKeys.filter((key) => key.includes('.') && JSON.stringify(answer).includes(` ${key}`))
-    expect([...named, ...mentioned].filter((key) => !(key in clientOf(client).timers) && !ofBrokers.test(key))).toEqual(
-      [],
-    )
+    const isOwn = (key) =>
+      key in clientOf(client).timers || (client === 'librdkafka' && isOnlyOfLibrdkafka(key, 'cluster'))
+    expect([...named, ...mentioned].filter((key) => !isOwn(key) && !ofBrokers.test(key))).toEqual([])
   },
 )
 
