@@ -1,4 +1,4 @@
-import { usesLibrdkafka } from '../../kafka/clients.ts'
+import { type Client, type ClientRole, usesLibrdkafka } from '../../kafka/clients.ts'
 import { keyUnderProtocol, PROTOCOL_KEY } from '../../kafka/settings/groupProtocol.ts'
 import { settingOf } from '../../kafka/settings/settings.ts'
 import { componentOf } from '../labs.ts'
@@ -13,9 +13,10 @@ export function comparedVariant(scenario: Scenario, kafka: string): Variant {
   const { variants, world } = scenario
   const component = componentOf(world.workload)
   // Where the variants differ in a client, the release is that of a Java client.
+  const clientOf = (role: ClientRole): Client =>
+    variants.length > 0 && variants.every((each) => usesLibrdkafka(each, role)) ? 'librdkafka' : 'java'
   const added = clientRolesOf(scenario).reduce(
-    (after, role) =>
-      setClient(after, 0, role, variants.every((each) => usesLibrdkafka(each, role)) ? 'librdkafka' : 'java'),
+    (after, role) => setClient(after, 0, role, clientOf(role)),
     addVariant({ ...scenario, variants: [] }, kafka),
   )
   const alike = variants.map((each) => (each.clients ? withClients(each, added.variants[0].clients, component) : each))
