@@ -63,7 +63,7 @@ function inOwnUnits(input: Input, scenario: Scenario): Input[] {
       keyIn: () => input.id,
       get: (of, variant) => (isNative(of, variant) ? undefined : input.get(of, variant)),
     },
-    { ...settingInput(scenario, QUEUE_KBYTES_KEY), label: 'Kilobytes in the queue', note: '', range: [1, 4_194_304] },
+    { ...settingInput(scenario, QUEUE_KBYTES_KEY), range: [1, 4_194_304] },
   ]
   return rows.filter(({ get }) => variants.some((variant) => get(scenario, variant) !== undefined))
 }

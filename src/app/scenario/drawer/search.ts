@@ -1,5 +1,6 @@
 // Finds inputs and groups by their names. Case and separators do not count, so `REQUEST_TIMEOUT` finds `request.timeout.ms`.
 
+import { settingIdOf } from '../../../base/kafka/settings/nativeKeys.ts'
 import type { Input } from '../../../base/scenario/inputs/input.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { shownKeyIn } from '../inputs/shownKeys.ts'
@@ -29,6 +30,7 @@ export function findInputs(
   const sought = soughtIn(query)
   const namesOf = (input: Input): string[] => [
     input.id,
+    settingIdOf(input.id),
     input.label,
     ...scenario.variants.flatMap((_, variant) => input.keyIn?.(scenario, variant) ?? []),
   ]
