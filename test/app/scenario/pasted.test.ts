@@ -3,7 +3,8 @@ import { withPastedSettings } from '../../../src/app/scenario/drawer/pastedSetti
 import { settingKeys } from '../../../src/base/kafka/settings/form.ts'
 import { configRejectionsOf } from '../../../src/base/scenario/configRejections.ts'
 import { presetOfLink } from '../../../src/base/scenario/findPreset.ts'
-import { inputOf, inputsOf } from '../../../src/base/scenario/inputs/inputs.ts'
+import { inputsOf } from '../../../src/base/scenario/inputs/inputs.ts'
+import { settingInput } from '../../../src/base/scenario/inputs/settings.ts'
 import { parse } from '../../../src/base/scenario/parse/parse.ts'
 import { labs } from '../../support/labs.ts'
 import { ordinaryCases } from '../../support/ordinaryScenarios.ts'
@@ -73,6 +74,13 @@ test('the consumer protocol leaves out the session timeout of the consumer', () 
   expect(unused).toEqual([expect.stringMatching(/^session\.timeout\.ms: With group\.protocol=consumer/)])
 })
 
+test('a key of librdkafka that a lab does not simulate is not called unknown', () => {
+  const { scenario } = presetOfLink('two-dead', 1)
+  const variants = [{ name: 'Python', kafka: '4.4', clients: { producer: 'librdkafka' }, config: {} }]
+  const { unused } = withPastedSettings({ ...scenario, variants }, 'request.timeout.ms=5000')
+  expect(unused).toEqual([expect.stringMatching(/^request\.timeout\.ms: Not simulated/)])
+})
+
 test('no secret is repeated', () => {
   const { applied, unused } = paste('frozen', 'acks=1\nssl.key.password=hunter2\nbootstrap.servers=db.corp.com:9092')
   expect(applied).toHaveLength(1)
@@ -84,12 +92,15 @@ const cases = [...labs.map(({ name, presets }) => [name, presets[0].scenario] as
 test.each(sampled(cases))(
   '%s: a line for any setting is applied or named, and leaves a valid scenario',
   (_, scenario) => {
-    for (const { id, get, bounds, choices } of inputsOf(scenario).filter((input) => settingKeys.includes(input.id))) {
-      const variant = scenario.variants.findLastIndex((_, n) => get(scenario, n) !== undefined)
+    for (const input of inputsOf(scenario).filter(({ id }) => settingKeys.includes(id))) {
+      const variant = scenario.variants.findLastIndex((_, n) => input.get(scenario, n) !== undefined)
+      // A line for librdkafka has its own key and unit.
+      const id = scenario.variants[variant]?.clients ? input.keyIn(scenario, variant) : input.id
+      const { get, bounds, choices } = id === input.id ? input : settingInput(scenario, id)
       const value = bounds ? Math.max(Number(get(scenario, variant)) - 1, 1) : choices(scenario, variant).at(-1)[0]
       const { scenario: after, applied, unused } = withPastedSettings(scenario, `${id}=${value}`)
-      if (applied.length > 0) expect(String(inputOf(after, id).get(after, variant)), id).toBe(String(value))
-      else expect(unused.join(), id).toMatch(/Kafka rejects|Use |brokers decide/)
+      if (applied.length > 0) expect(String(get(after, variant)), id).toBe(String(value))
+      else expect(unused.join(), id).toMatch(/Kafka rejects|librdkafka does not start|Use |brokers decide/)
       if (applied.length === 0) expect(unused.join()).not.toMatch(/key=|lines such as/)
       expect(configRejectionsOf(after)).toEqual([])
       expect(parse(after), id).toHaveProperty('scenario')

@@ -160,7 +160,7 @@ function reasonFor(account: Account<GivenSetting>, scenario: Scenario): string {
     return isOfItsOwner(account, scenario) || !inputOf(scenario, key)
       ? 'No variant of this scenario has it.'
       : `The text sets it for the ${given.roles[0]}, and this scenario has that of the ${formatList(ownersIn(scenario, key), 'or')}.`
-  if (isRealSetting(key) || given.isNative)
+  if (isRealSetting(key) || isRealSetting(given.key) || given.isNative)
     return couldChangeOutcome(key) ? 'Not simulated in this lab. A real run can differ.' : 'Not simulated.'
   const meant = similarWord(key, settingKeysIn(scenario))
   return `Kafka has no such setting.${meant ? ` Did you mean ${meant}?` : ''}`
