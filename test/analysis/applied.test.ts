@@ -44,6 +44,7 @@ function entriesOf(scenario: Scenario, seen = new Set<string>()) {
         owner,
         lines,
         kafka: changed.variants[0].kafka,
+        library: changed.variants[0].clients?.[owner],
         existing: existingLinesOf(scenario, owner, lines),
       })),
     )
@@ -59,10 +60,10 @@ const components = {
 }
 
 /** The lines that the configuration check rejects, or does not use. */
-function unusedLinesOf({ owner, lines, kafka, existing }): string[] {
+function unusedLinesOf({ owner, lines, kafka, library, existing }): string[] {
   const component = lines[0].startsWith('request.required.acks') ? 'old-producer' : components[owner]
   const role = owner === 'controllers' ? ['process.roles=controller'] : []
-  const input = readInput([...role, ...existing, ...lines].join('\n'), { component })
+  const input = readInput([...role, ...existing, ...lines].join('\n'), { component, library })
   const [{ settings }] = quickReport(input, { kafka }).sections
   const isUsed = (line: string) =>
     settings.some(

@@ -130,7 +130,7 @@ test('the menu of a variant changes its release, renames, duplicates and removes
   render(<Heads isEditable />)
   const click = (name: string) => userEvent.click(screen.getByRole('button', { name }))
   await click('Kafka 2.7')
-  await userEvent.selectOptions(await screen.findByRole('combobox'), '3.9')
+  await userEvent.selectOptions(await screen.findByRole('combobox', { name: 'Kafka release of variant 2' }), '3.9')
   await retype('Name of variant 2', 'Ours')
   await click('Duplicate')
   await click('Kafka 2.6')
