@@ -15,7 +15,12 @@ function racesOf(scenario) {
   return traces.flatMap((trace, variant) => {
     const { builder } = partOf(scenario.lab, 'engine').lanes(trace, model.compile(scenario, variant), 'main')
     const { periods = [] } = buildLanes(builder)
-    return periods.map((period) => ({ ...period, exchange: model.exchangeOf?.(trace, period, scenario, variant) }))
+    const isLibrdkafka = scenario.variants[variant].clients?.producer === 'librdkafka'
+    return periods.map((period) => ({
+      ...period,
+      isLibrdkafka,
+      exchange: model.exchangeOf?.(trace, period, scenario, variant),
+    }))
   })
 }
 
@@ -29,7 +34,7 @@ function checkRaces(scenario, applies = (_law) => {}) {
     }
     if (stoppedBy) law('only a stopped period has a reason', end === 'stopped' || end === 'reset')
     if (end === 'expired' && ['delivery', 'max-block'].includes(race.timer))
-      law('a failure names its exception', /\wException$/.test(race.outcome))
+      law('a failure names its exception', (race.isLibrdkafka ? /_MSG_TIMED_OUT$/ : /\wException$/).test(race.outcome))
     if (
       ['setup', 'request'].includes(race.timer) &&
       ['response', 'connection'].includes(stoppedBy) &&

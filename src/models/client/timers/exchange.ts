@@ -40,17 +40,20 @@ export function clientExchanges(compile: (scenario: Scenario, variant: number) =
         connection && connection.subject.name === period.peer && eventsFrom(trace, connection, period, start)
       if (!found) continue
       const { conditions } = world.hosts[connection.subject.host ?? 0]
-      const exchange = (start === kind.SEND ? followRequest : followSyn)(
-        trace,
-        found.rows,
-        conditions[found.address] ?? conditions[0],
-      )
+      const link = conditions[found.address] ?? conditions[0]
+      const sent = start === kind.SEND ? 0 : lastRequestIn(trace, found.rows, period)
+      const exchange =
+        sent < 0 ? followSyn(trace, found.rows, link) : followRequest(trace, found.rows.slice(sent), link)
       const isDueBeforeEnd = (exchange.receivedAt ?? Infinity) < Math.min(period.endedAt, period.deadline)
       return isDueBeforeEnd ? undefined : exchange
     }
     return undefined
   }
 }
+
+/** The setup timeout of librdkafka also waits for ApiVersions. Returns that request's index in `rows`, or -1. */
+const lastRequestIn = (trace: Trace, rows: readonly number[], { endedAt }: TimerPeriod): number =>
+  rows.findLastIndex((row) => hasKind(trace, row, kind.SEND) && timeOfRow(trace, row) < endedAt)
 
 /** The rows of a connection from the start of a period to its end. Without `armedRow`, the start is found by its time. */
 function eventsFrom(
