@@ -26,8 +26,10 @@ test.each(rows)('$key of the $role has the recorded default and range', ({ role,
   expect(Boolean(row.allowsFraction)).toBe(recorded?.type === 'float')
 })
 
-test.each(rows)('$key of the $role has a label, and a text from librdkafka', ({ role, key }) => {
-  expect(declaredSetting(key).label).toBeTruthy()
+test.each(rows)('$key of the $role has a label of its own, and a text from librdkafka', ({ role, key }) => {
+  const { label } = declaredSetting(key)
+  const sameLabel = rows.filter((each) => each.role === role && declaredSetting(each.key).label === label)
+  expect(sameLabel.map((each) => each.key)).toEqual([key])
   const variant = { kafka: '4.4', clients: { [role]: 'librdkafka' } }
   expect(settingText(key, componentOf[role], variant).source).toMatch(/^rd_?kafka_/)
 })
