@@ -1,7 +1,7 @@
 import { render, screen } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
-import { afterEach, beforeAll, beforeEach, describe, expect, test, vi } from 'vitest'
-import Help from '../../src/app/frame/Help.tsx'
+import { afterEach, beforeAll, beforeEach, describe, expect, test } from 'vitest'
+import { Header } from '../../src/app/frame/Header.tsx'
 import { allSwitchTexts } from '../../src/app/modeled/labTexts.ts'
 import Modeled from '../../src/app/modeled/ModeledDialog.tsx'
 import { quorumCases, recordedCases } from '../../src/app/modeled/recordingCounts.ts'
@@ -108,9 +108,10 @@ test('the navigation links move the focus to their chapter', async () => {
   expect(document.activeElement).toBe(screen.getByRole('heading', { name: 'Known limitations' }))
 })
 
-test('the help opens the dialog', async () => {
-  const closed = vi.fn()
-  render(<Help onClose={closed} />)
+test('the menu opens the dialog', async () => {
+  openLab()
+  render(<Header />)
+  await userEvent.click(screen.getByRole('button', { name: 'Menu' }))
   await userEvent.click(screen.getByRole('button', { name: 'What is modeled' }))
   expect(useModeledDialog.getState().modeled).toBe('')
 })

@@ -2,7 +2,6 @@ import { legend } from '../../analysis/results/picture/legend.ts'
 import { faultKindsIn } from '../../base/scenario/faultFields.ts'
 import { Dialog } from '../controls/Dialog.tsx'
 import type { KeyGroup } from '../labPage.ts'
-import { openModeledDialog } from '../state/modeledDialog.ts'
 import { setLetterShortcuts } from '../state/preferences.ts'
 import { useAppState } from '../state/state.ts'
 
@@ -106,55 +105,41 @@ export default function Help({ onClose }: { readonly onClose: () => void }) {
   const groups = [...timelineKeys, ...(hasFaults ? [faultKeys] : []), ...(help.keys ?? []), ...panelKeys]
   return (
     <Dialog title="Help and keys" kind="help" onClose={onClose}>
-      {(close) => (
-        <>
-          <p>
-            {help.subject}. Each variant is one run. Move a slider, or drag the end of a timer, to run it again. Select
-            anything in the timeline to see why it happened. Nothing leaves your browser.{' '}
-            <button
-              type="button"
-              className="link"
-              onClick={() => {
-                close()
-                openModeledDialog()
-              }}
-            >
-              What is modeled
-            </button>
-          </p>
-          <ul className="colors">
-            {legend.map(({ token: tint, help: what }) => (
-              <li key={what}>
-                <span className="dot" style={{ background: `var(--${tint})` }} aria-hidden="true" /> {what}
-              </li>
-            ))}
-          </ul>
-          <div className="keys">
-            <TouchGestures hasFaults={hasFaults} />
-            {groups.map(([title, ...keys]) => (
-              <section key={title}>
-                <h3>{title}</h3>
-                <dl>
-                  {keys.map(([names, does]) => (
-                    <div key={does}>
-                      <dt>
-                        {names.map((name) => (
-                          <kbd key={name}>{name}</kbd>
-                        ))}
-                      </dt>
-                      <dd>{does}</dd>
-                    </div>
-                  ))}
-                </dl>
-              </section>
-            ))}
-          </div>
-          <label className="letters">
-            <input type="checkbox" checked={letters} onChange={(event) => setLetterShortcuts(event.target.checked)} />{' '}
-            Use single-letter shortcuts
-          </label>
-        </>
-      )}
+      <p>
+        {help.subject}. Each variant is one run. Move a slider, or drag the end of a timer, to run it again. Select
+        anything in the timeline to see why it happened. Nothing leaves your browser.
+      </p>
+      <ul className="colors">
+        {legend.map(({ token: tint, help: what }) => (
+          <li key={what}>
+            <span className="dot" style={{ background: `var(--${tint})` }} aria-hidden="true" /> {what}
+          </li>
+        ))}
+      </ul>
+      <div className="keys">
+        <TouchGestures hasFaults={hasFaults} />
+        {groups.map(([title, ...keys]) => (
+          <section key={title}>
+            <h3>{title}</h3>
+            <dl>
+              {keys.map(([names, does]) => (
+                <div key={does}>
+                  <dt>
+                    {names.map((name) => (
+                      <kbd key={name}>{name}</kbd>
+                    ))}
+                  </dt>
+                  <dd>{does}</dd>
+                </div>
+              ))}
+            </dl>
+          </section>
+        ))}
+      </div>
+      <label className="letters">
+        <input type="checkbox" checked={letters} onChange={(event) => setLetterShortcuts(event.target.checked)} /> Use
+        single-letter shortcuts
+      </label>
     </Dialog>
   )
 }

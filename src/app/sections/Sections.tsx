@@ -1,6 +1,5 @@
 import { Icon } from '../controls/Icon.tsx'
 import { Lazy } from '../controls/Lazy.tsx'
-import { openModeledDialog } from '../state/modeledDialog.ts'
 import { setSectionOpen, usePanels } from '../state/panels.ts'
 import { useAppState, useShowsSafeRange } from '../state/state.ts'
 import { sectionsOf, sweepSections } from './list.ts'
@@ -33,14 +32,6 @@ export function Sections() {
           </section>
         )
       })}
-      <section>
-        <h2>
-          <button type="button" aria-haspopup="dialog" onClick={() => openModeledDialog()}>
-            <Icon name="down" />
-            What is modeled
-          </button>
-        </h2>
-      </section>
     </div>
   )
 }
