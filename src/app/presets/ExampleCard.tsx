@@ -4,6 +4,7 @@ import { presetOf } from '../../base/scenario/findPreset.ts'
 import { linkOfPreset } from '../../base/scenario/link/link.ts'
 import { Icon } from '../controls/Icon.tsx'
 import { PageLink } from '../controls/PageLink.tsx'
+import { withNonBreakingSpaces } from '../controls/RichTextView.tsx'
 import { openExample } from '../state/switchLab.ts'
 import type { CardResult } from './card.ts'
 import cards from './cards.json' with { type: 'json' }
@@ -54,7 +55,7 @@ function Bars({ measure, bars }: CardResult) {
         <p key={name} className={`example-bar bar-${tone}`}>
           <small>{name}</small>{' '}
           <span>
-            <i style={{ '--share': share } as CSSProperties} /> <b>{value}</b>
+            <i style={{ '--share': share } as CSSProperties} /> <b>{withNonBreakingSpaces(value)}</b>
           </span>
         </p>
       ))}
