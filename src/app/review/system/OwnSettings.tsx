@@ -14,7 +14,7 @@ import { openSettings } from '../../state/panels.ts'
 
 type Props = { readonly system: Scenario }
 
-/** `3 settings differ from the defaults.` The number opens their list. */
+/** `3 settings are configured.` The number opens their list. It includes those that only state a default. */
 export function OwnSettings({ system }: Props) {
   const count = new Set(settingsOf(system).map(({ key }) => key)).size
   const text = count > 0 ? formatCount(count, 'setting') : 'No setting'
@@ -23,7 +23,7 @@ export function OwnSettings({ system }: Props) {
       <Menu label={text} button={text} className="system-value" align="start">
         {(close) => <SettingList system={system} close={close} />}
       </Menu>{' '}
-      {count > 1 ? 'differ' : 'differs'} from the defaults.
+      {count > 1 ? 'are' : 'is'} configured.
     </>
   )
 }

@@ -20,7 +20,7 @@ type Props = { readonly system: Scenario; onPaste(): void }
 const punctuationOf = (part: SentencePart | undefined): string =>
   typeof part === 'string' && /^[.,]/.test(part) ? part[0] : ''
 
-/** `Kafka 3.9 on 6 brokers in 3 zones. … 3 settings differ from the defaults.` */
+/** `Kafka 3.9 on 6 brokers in 3 zones. … 3 settings are configured.` */
 export function SizesSentence({ system, onPaste }: Props) {
   // The example has one label, so its single values are not marked as assumed.
   const assumed = system.example ? [] : assumedIdsOf(system)
