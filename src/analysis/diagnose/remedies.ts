@@ -34,7 +34,7 @@ export const remedies: { readonly [id in CauseId]: string } = {
   'no-records': 'Treat an empty read as no error, and read again.',
   'slow-handler': 'Split long work into short steps, or move it off the thread that sends the heartbeats.',
   'late-rejoin': 'Make the handler return soon after a rebalance starts, for example with smaller batches.',
-  'slow-batch': 'Take fewer records in each poll, or pause the partitions and keep polling during long work.',
+  'slow-batch': 'Make the processing faster, or pause the partitions and keep polling during long work.',
   'application-hangs': 'Give each call to another system a timeout that is well below the poll interval.',
   'consumer-paused': 'Give the consumer enough CPU and memory to avoid long pauses, and check its network.',
   'consumer-killed': 'Close the consumer on shutdown, and give it time for that. A shorter session frees its partitions sooner.',
