@@ -63,7 +63,10 @@ export function headFiguresOf(run: Run, variant: number, { hasResultLane, at, wa
   if (hasResultLane) return others
   const figureOf = (id: string): HeadFigure => {
     const { value, tone } = (at === undefined ? undefined : cellAt(run, variant, id, at)) ?? cellOf(run, variant, id)
-    return { id, words: [`${labOf(run.scenario).measures[id].column} `, value, ''], isFailure: tone === 'bad' }
+    const { column } = labOf(run.scenario).measures[id]
+    // "future fails after 60 s" has its own subject, so it cannot continue the name of the measure.
+    const separator = run.readings[variant][id]?.isInFuture ? ': ' : ' '
+    return { id, words: [column + separator, value, ''], isFailure: tone === 'bad' }
   }
   const main = { ...figureOf(measureOf(run)), isMain: true } as const
   if (at === undefined) return [{ ...main, earlier: changePrefix(was, run, variant, main.id) }, ...others]
