@@ -13,10 +13,14 @@ function useChangedValues(): readonly ChangedValue[] {
   return useMemo(() => (was ? changedValuesOf(scenario, was) : []), [scenario, was])
 }
 
+/** An edit can also extend the run, which is no second change. So the run length counts only if it is the only one. */
+const withoutExtension = (changes: readonly ChangedValue[]): readonly ChangedValue[] =>
+  changes.length > 1 ? changes.filter(({ id }) => id !== 'until') : changes
+
 /** `· 1 change · Reset`, after the title of an edited scenario. */
 export function ChangeCount() {
-  // Some edits have no input, such as the steps of a schedule. Others also extend the run, which is no second change.
-  const count = Math.max(useChangedValues().filter(({ id }) => id !== 'until').length, 1)
+  // Some edits have no input, such as the steps of a schedule.
+  const count = Math.max(withoutExtension(useChangedValues()).length, 1)
   return (
     useAppState(wasIn) && (
       <small className="change-count">
@@ -50,7 +54,7 @@ const Change = ({ change }: { readonly change: ChangedValue }) => (
 
 /** The line of the input bar for the changes that have no slider there. `shown` are the ids of the sliders. */
 export function OtherChanges({ shown }: { readonly shown: readonly string[] }) {
-  const changes = useChangedValues().filter(({ id }) => !shown.includes(id))
+  const changes = withoutExtension(useChangedValues()).filter(({ id }) => !shown.includes(id))
   const [first] = changes
   return (
     <p className="other-changes">
