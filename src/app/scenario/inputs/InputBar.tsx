@@ -36,7 +36,12 @@ export function InputBar({ hasActions = true, first }: Props) {
   const width = useWidth(root, innerWidth)
   const errorId = useId()
   const shown = useShownInputs()
-  const drawn = compared.split(',').map(Number)
+  // The run can still be that of an earlier scenario with more variants.
+  const existing = compared
+    .split(',')
+    .map(Number)
+    .filter((variant) => variant < scenario.variants.length)
+  const drawn = existing.length > 0 ? existing : [0]
   const fields = barFieldsOf(shown, scenario, drawn, isNarrow ? 0 : width, first)
   const isOneRow = isNarrow || hasRoomForActions(fields, width)
   const ids = fields.map(({ input }) => input.id).join()
