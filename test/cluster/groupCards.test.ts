@@ -88,6 +88,12 @@ test.each([
   expect(broken({ kind: 'slow batch' }, only).readsAt(20_000).wait.timer.id).toBe(id),
 )
 
+test.each(variants)('only a consumer without a heartbeat thread sends none during its batch: $name', (only) => {
+  const { cluster, readsAt } = broken({ kind: 'slow batch' }, only, { ...system, until: 400_000 })
+  const reasons = cluster.activities[0].changes().map((at) => readsAt(at).wait?.reason)
+  expect(reasons.join().includes('sends none during its batch')).toBe(only === old)
+})
+
 test.each([eager, consumerProtocol])('the old session of a restarted consumer runs down: $name', (only) => {
   const { rowsAt, readsAt } = broken({ kind: 'crash', until: 10_000 }, only)
   expect(rowsAt(0, 30_000)[2]).toMatchObject({

@@ -31,9 +31,14 @@ function holdUpBy(source: GroupSource, consumer: number, at: number): Reason | u
   if (activity !== 'processing' && activity !== 'committing') return undefined
   const timer = firstToExpire([...runningAt(at, { ids: ['poll', 'commit'], nodes: [name] }), rebalance])
   if (activity === 'committing') return { reason: `${capitalize(name)} waits for the response to its commit.`, timer }
-  return world.behavior.heartbeatThread && runningAt(at, { ids: ['heartbeat'], nodes: [name] }).length > 0
-    ? { reason: `These reads wait for ${name} to finish its batch and call poll().`, timer }
-    : silence(`${name}, which sends none during its batch`)
+  if (!world.behavior.heartbeatThread) return silence(`${name}, which sends none during its batch`)
+  if (runningAt(at, { ids: ['heartbeat'], nodes: [name] }).length > 0)
+    return { reason: `These reads wait for ${name} to finish its batch and call poll().`, timer }
+  // For example, its poll interval has expired, and its LeaveGroup request is still on the way.
+  return {
+    ...silence(name),
+    reason: `${capitalize(name)} has stopped its heartbeats, but the coordinator has not removed it yet.`,
+  }
 }
 
 /** A member learns of a rebalance or of a new assignment from the response to its next heartbeat. */
