@@ -93,6 +93,13 @@ test.each([
   expect(own.map(({ text }) => text).join(' ')).toMatch(story)
 })
 
+test('a duplicate counts from the step that tells its write', () => {
+  const scenario = scenarioOf('twice')
+  const { shownUntil } = presented(scenario).steps.find(({ text }) => text.includes('for the 2nd time'))
+  const lane = pictureIn(scenario, { shownUntil }).groups[0].lanes.find(({ kind }) => kind === 'result')
+  expect(lane.captions).toEqual(['1 so far'])
+})
+
 test('the routine start of a quorum is no step', () =>
   expect(JSON.stringify(presented(scenarioOf('short-fetch')).steps)).not.toContain('becomes a follower'))
 

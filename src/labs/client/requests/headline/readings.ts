@@ -58,7 +58,10 @@ function recordReadings(trace: Trace, notable: number): RequestReadings {
     figure: string,
     ifNone = predicate,
   ): Reading => {
-    const rows = records.filter(({ status }) => which.includes(status)).map(({ row }) => row)
+    // A duplicate exists once the broker has written it, which is before the producer gets the response.
+    const rows = records.flatMap(({ status, row }, record) =>
+      which.includes(status) ? (status === 'duplicated' ? written[batch[record]] : row) : [],
+    )
     const words = { subject: 'the producer', predicate: rows.length > 0 ? predicate : ifNone, noun: 'record', figure }
     // The clause of the slowest record says more about a single record, so that one must be the more serious measure.
     return count === 1
