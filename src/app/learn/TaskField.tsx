@@ -26,25 +26,27 @@ export function TaskField({ input, scenario, text, onText }: Props) {
   return (
     <div className={bounds ? 'input' : 'input choice'}>
       <span className="input-label">{label}</span>
-      {bounds && value !== initial && <span className="earlier">{readableValue(input, initial)} →</span>}
-      {bounds ? (
-        <Field
-          {...{ label, onText }}
-          path={`task.${id}`}
-          shown={'problem' in parsed ? (text ?? '') : readableValue(input, value)}
-          plain={String(value)}
-          changed={value !== initial}
-          timeUnit={bounds.unit === 'ms' ? timeUnitOf(Number(value)) : undefined}
-        />
-      ) : (
-        <select aria-label={label} value={text ?? String(initial)} onChange={({ target }) => onText(target.value)}>
-          {input.choices?.(scenario, 0).map(([choice, name]) => (
-            <option key={choice} value={choice}>
-              {name}
-            </option>
-          ))}
-        </select>
-      )}
+      <span className="input-value">
+        {bounds && value !== initial && <span className="earlier">{readableValue(input, initial)} →</span>}
+        {bounds ? (
+          <Field
+            {...{ label, onText }}
+            path={`task.${id}`}
+            shown={'problem' in parsed ? (text ?? '') : readableValue(input, value)}
+            plain={String(value)}
+            changed={value !== initial}
+            timeUnit={bounds.unit === 'ms' ? timeUnitOf(Number(value)) : undefined}
+          />
+        ) : (
+          <select aria-label={label} value={text ?? String(initial)} onChange={({ target }) => onText(target.value)}>
+            {input.choices?.(scenario, 0).map(([choice, name]) => (
+              <option key={choice} value={choice}>
+                {name}
+              </option>
+            ))}
+          </select>
+        )}
+      </span>
       {range && (
         <Slider
           {...{ label, range }}
