@@ -150,6 +150,6 @@ function consumerTimers(
       termOnNode: 'setup timeout',
       jitter,
     },
-    timer('offsets-write', 'Write timeout', 'coordinator', 'offsets.commit.timeout.ms'),
+    timer('offsets-write', 'Offsets write timeout', 'coordinator', 'offsets.commit.timeout.ms'),
   ]
 }
