@@ -11,7 +11,6 @@ import { SOURCE_RELEASE, type TimerExample, type TimerHelp } from '../../base/co
 import { helpOf } from '../../base/scenario/helpOfTimer.ts'
 import { isLoaded, partOf } from '../../base/scenario/labs.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
-import { Icon } from '../controls/Icon.tsx'
 import { DottedName, withNonBreakingSpaces } from '../controls/RichTextView.tsx'
 import { useLabPart } from '../controls/useLabPart.ts'
 import type { Grips } from '../picture/grips.ts'
@@ -31,11 +30,9 @@ type Props = {
   readonly grips?: Omit<Grips, 'set'> | undefined
   /** The way back from an example that the panel opens. */
   readonly wayBack?: (() => WayBack) | undefined
-  /** Without it, the panel has no button to close it. */
-  readonly onClose?: (() => void) | undefined
 }
 
-export function TimerHelpPanel({ scenario, variant, timer: id, onSet, grips, wayBack, onClose }: Props) {
+export function TimerHelpPanel({ scenario, variant, timer: id, onSet, grips, wayBack }: Props) {
   useLabPart(scenario.lab, 'timerHelp')
   const headingId = useId()
   const timers = partOf(scenario.lab, 'model').timers?.(scenario, variant)
@@ -46,11 +43,6 @@ export function TimerHelpPanel({ scenario, variant, timer: id, onSet, grips, way
     <section className="timer-help" aria-labelledby={headingId}>
       <TimerSlider key={`${variant} ${id}`} {...{ scenario, variant, timer }} grips={{ ...grips, set: onSet }}>
         <h2 id={headingId}>{timer.name}</h2>
-        {onClose && (
-          <button type="button" className="icon bare" aria-label="Close the help of this timer" onClick={onClose}>
-            <Icon name="remove" />
-          </button>
-        )}
       </TimerSlider>
       {help && <HelpTexts {...{ help, wayBack }} />}
     </section>
