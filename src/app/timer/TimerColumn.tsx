@@ -54,13 +54,7 @@ function Column({ timer, covered }: Props) {
         </button>
         {scenario.variants.length > 1 && <span>{asHeading(variantName(scenario, variant))}</span>}
       </div>
-      <TimerHelpPanel
-        {...{ scenario, variant }}
-        timer={id}
-        onSet={labGrips.set}
-        grips={labGrips}
-        wayBack={() => wayBackTo(timer)}
-      />
+      <TimerHelpPanel {...{ scenario, variant }} timer={id} grips={labGrips} wayBack={() => wayBackTo(timer)} />
     </div>
   )
 }

@@ -1,6 +1,6 @@
 // What one timer does, with a slider for its length. It reads no store, so the lab and the figures of Learn both show it:
 //
-//   <TimerHelpPanel scenario={scenario} variant={0} timer="request" onSet={grips.set} />
+//   <TimerHelpPanel scenario={scenario} variant={0} timer="request" grips={grips} />
 //
 // The texts are those that the lab declares with the timer (core/timerHelp.ts). They load when the panel first opens.
 
@@ -25,14 +25,13 @@ type Props = {
   readonly variant: number
   /** The id of the timer. */
   readonly timer: string
-  readonly onSet: Grips['set']
-  /** The other parts of the picture's grips, such as the variants that share a setting, and the end of a gesture. */
-  readonly grips?: Omit<Grips, 'set'> | undefined
+  /** The picture's grips. The slider changes a setting as they do. */
+  readonly grips: Grips
   /** The way back from an example that the panel opens. */
   readonly wayBack?: (() => WayBack) | undefined
 }
 
-export function TimerHelpPanel({ scenario, variant, timer: id, onSet, grips, wayBack }: Props) {
+export function TimerHelpPanel({ scenario, variant, timer: id, grips, wayBack }: Props) {
   useLabPart(scenario.lab, 'timerHelp')
   const headingId = useId()
   const timers = partOf(scenario.lab, 'model').timers?.(scenario, variant)
@@ -41,7 +40,7 @@ export function TimerHelpPanel({ scenario, variant, timer: id, onSet, grips, way
   const help = isLoaded(scenario.lab, 'timerHelp') ? helpOf(scenario, variant, timer) : undefined
   return (
     <section className="timer-help" aria-labelledby={headingId}>
-      <TimerSlider key={`${variant} ${id}`} {...{ scenario, variant, timer }} grips={{ ...grips, set: onSet }}>
+      <TimerSlider key={`${variant} ${id}`} {...{ scenario, variant, timer, grips }}>
         <h2 id={headingId}>{timer.name}</h2>
       </TimerSlider>
       {help && <HelpTexts {...{ help, wayBack }} />}

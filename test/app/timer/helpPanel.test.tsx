@@ -16,7 +16,7 @@ test.each(ordinaryCases(Math.max(sampledRuns(20), 5)))('each timer of %s has a w
   for (const timer of modelOf(scenario).timers(scenario, variant)) {
     const changes = []
     const { container, unmount } = render(
-      <TimerHelpPanel {...{ scenario, variant }} timer={timer.id} onSet={(change) => changes.push(change)} />,
+      <TimerHelpPanel {...{ scenario, variant }} timer={timer.id} grips={{ set: (change) => changes.push(change) }} />,
     )
     const help = helpOf(scenario, variant, timer)
     expect(container.querySelector('h2').textContent).toBe(timer.name)
@@ -39,7 +39,7 @@ test.each(ordinaryCases(Math.max(sampledRuns(20), 5)))('each timer of %s has a w
 
 test('the slider says why Kafka rejects a value, and the KIP is a link', () => {
   const scenario = editedPreset('retries-add-up', { 'delivery.timeout.ms': 100_000 })
-  render(<TimerHelpPanel scenario={scenario} variant={1} timer="request" onSet={() => undefined} />)
+  render(<TimerHelpPanel scenario={scenario} variant={1} timer="request" grips={{ set: () => undefined }} />)
   expect(screen.getByRole('link', { name: 'KIP-19' })).toHaveAttribute('href', '#kip-19')
   fireEvent.keyDown(screen.getByRole('slider'), { key: 'End' })
   expect(screen.getByRole('status')).toHaveTextContent('is not possible')

@@ -123,7 +123,7 @@ export function TimersFigure({ figure, scenario, run, timer, onValue, onFault, o
         {other ? (
           <OtherTimeoutHelp {...{ scenario, other, wayBack }} />
         ) : (
-          <TimerHelpPanel {...{ scenario, timer, grips, wayBack }} variant={0} onSet={grips.set} />
+          <TimerHelpPanel {...{ scenario, timer, grips, wayBack }} variant={0} />
         )}
         {props.aside}
       </div>
