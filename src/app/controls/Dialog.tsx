@@ -5,9 +5,7 @@ import { trackDialog } from '../state/dialogHistory.ts'
 type Close = () => void
 
 type Props = {
-  /** The heading. A dialog without one needs a `label`. */
-  readonly title?: string
-  readonly label?: string
+  readonly title: string
   /** An additional CSS class. */
   readonly kind: string
   /** Renders the header's contents. Defaults to a Close button. */
@@ -17,7 +15,7 @@ type Props = {
 }
 
 /** A modal dialog that is open while mounted. Esc, Back or a click on the backdrop also closes it. */
-export function Dialog({ title, label, kind, head = closeButton, onClose, children }: Props) {
+export function Dialog({ title, kind, head = closeButton, onClose, children }: Props) {
   const dialog = useRef<HTMLDialogElement>(null)
   const heading = useId()
   useEffect(() => dialog.current?.showModal?.(), [])
@@ -32,7 +30,7 @@ export function Dialog({ title, label, kind, head = closeButton, onClose, childr
     // biome-ignore lint/a11y/useKeyWithClickEvents: a click beside the sheet closes it; Esc does so too, by the browser.
     <dialog
       className={`sheet ${kind}`}
-      {...(title === undefined ? { 'aria-label': label } : { 'aria-labelledby': heading })}
+      aria-labelledby={heading}
       ref={dialog}
       onClose={(event) => {
         // Dialogs can be nested. The outer one must stay open.
@@ -45,7 +43,7 @@ export function Dialog({ title, label, kind, head = closeButton, onClose, childr
     >
       <div className="sheet-inside">
         <header className="sheet-head">
-          {title !== undefined && <h2 id={heading}>{title}</h2>}
+          <h2 id={heading}>{title}</h2>
           {head(close)}
         </header>
         {typeof children === 'function' ? children(close) : children}
