@@ -1,7 +1,6 @@
 // Runs a scenario in a worker when it is mounted, and draws it. The open lab stays as it is.
 
 import type { ReactNode } from 'react'
-import type { PictureQuestion } from '../../base/scenario/pictureQuestion.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import { useRun } from '../learn/useRun.ts'
 import { Picture } from '../picture/Picture.tsx'
@@ -11,22 +10,16 @@ import './findings/runPicture.css'
 type Props = {
   /** Another object starts another run. */
   readonly scenario: Scenario
-  /** By default, one that suits the result. */
-  readonly question?: PictureQuestion | undefined
   /** Draws the run in place of the usual picture. */
   readonly children?: (run: Run) => ReactNode
 }
 
-export function RunPicture({ scenario, question, children }: Props) {
+export function RunPicture({ scenario, children }: Props) {
   const { run, error } = useRun(scenario)
   if (error) return <p className="notice warn">The run failed: {error}.</p>
   return (
     <div className="run-picture" aria-busy={run?.scenario !== scenario}>
-      {run ? (
-        (children?.(run) ?? <Picture {...{ run, question }} subject={scenario.title} />)
-      ) : (
-        <p>Running the simulation…</p>
-      )}
+      {run ? (children?.(run) ?? <Picture run={run} subject={scenario.title} />) : <p>Running the simulation…</p>}
     </div>
   )
 }

@@ -12,10 +12,12 @@ import { documentedKeyOf, nativeKeyOf } from './settings/nativeKeys.ts'
 /** A variant, or the trace of its run. */
 export type WithClients = Pick<ClientChoice, 'clients'>
 
-/** The name of a setting in its client. For an id with the prefix `consumer.`, `role` is ignored. */
-export function keyFor(of: WithClients, id: string, role: ClientRole = 'producer'): string {
+/** The name of a setting in its client. That is the producer, unless the id has the prefix `consumer.`. */
+export function keyFor(of: WithClients, id: string): string {
   const key = withoutPrefix(id)
-  return usesLibrdkafka(of, id.startsWith('consumer.') ? 'consumers' : role) ? documentedKeyOf(nativeKeyOf(key)) : key
+  return usesLibrdkafka(of, id.startsWith('consumer.') ? 'consumers' : 'producer')
+    ? documentedKeyOf(nativeKeyOf(key))
+    : key
 }
 
 const javaTerms = {
