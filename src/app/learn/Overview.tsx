@@ -23,7 +23,7 @@ export function Overview({ address }: { readonly address: string }) {
           ))}
         </ol>
       </section>
-      <section className="overview-documents">
+      <section>
         <h2>KIPs and tickets, claim by claim</h2>
         <DocumentLinks />
       </section>

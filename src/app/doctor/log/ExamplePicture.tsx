@@ -6,7 +6,7 @@ export function ExamplePicture({ causes }: { readonly causes: readonly ListedCau
   const { text, attempt } = causes.slice(0, FIRST_CAUSES).find((cause) => typeof cause.attempt === 'object') ?? {}
   if (typeof attempt !== 'object') return null
   return (
-    <section className="log-part log-example">
+    <section className="log-part">
       <header>
         <h2>An example, not your log</h2>
         <p className="log-note">Your messages have no timestamps. This is a simulated run of one cause: {text}.</p>

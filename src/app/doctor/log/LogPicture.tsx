@@ -170,12 +170,7 @@ function LaneView({ timeline, row: { lane, shapes, caption }, viewEnd, index, on
           />
         ))}
         {caption ? (
-          <span
-            className="log-label log-caption"
-            data-ends-at-right={caption.endsAtRight}
-            data-on-bar={caption.isOnBar}
-            style={placeOf(caption)}
-          >
+          <span className="log-label log-caption" data-ends-at-right={caption.endsAtRight} style={placeOf(caption)}>
             {caption.text}
           </span>
         ) : (

@@ -55,7 +55,7 @@ export function ChangeControl({ entry, target, proposed, onEdit, onKeep, onRemov
   return (
     <li className="proposal-change" aria-label={name}>
       <div className="proposal-control">
-        <span className="proposal-name">{name}</span>
+        <span>{name}</span>
         <span className={input.note === 'bytes' ? 'proposal-values long' : 'proposal-values'}>
           <span className="earlier">{today} →</span>
           {input.bounds ? (

@@ -21,7 +21,7 @@ const LABEL = 'Try another setting'
 
 /** Finds a setting of the system by its key or its name. */
 export const SettingPicker = ({ system, onPick }: Props) => (
-  <Menu label={LABEL} button={LABEL} className="link proposal-try">
+  <Menu label={LABEL} button={LABEL} className="link">
     {(close) => (
       <Search
         system={system}

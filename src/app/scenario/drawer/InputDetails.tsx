@@ -188,7 +188,7 @@ function ClientFacts({ input, scenario, variants, namesKey }: SettingProps & { r
       <p className="quiet">
         {defaults.join(' ')} {input.bounds?.unit === 'ms' && `${row.client ?? 'Kafka'} counts it in ms.`}{' '}
         {rangeHint(row)} {hasSource && <span>Source: {text.source}.</span>}
-        {text?.leavesOut && <span className="leaves-out"> Not modeled: {text.leavesOut}</span>}
+        {text?.leavesOut && <span> Not modeled: {text.leavesOut}</span>}
       </p>
     </>
   )
