@@ -7,13 +7,9 @@ import type { CanvasApi } from './canvasApi.ts'
 
 export type FillStyle = string | CanvasPattern
 
-/**
- * The style of a tone: its fill, its text color (`ink`), an optional border (`edge`) and a strong color for thin
- * strokes.
- */
+/** The style of a tone: its fill, an optional border (`edge`) and a strong color for thin strokes. */
 export type ToneStyle = {
   readonly fill: FillStyle
-  readonly ink: string
   readonly edge: string | undefined
   readonly strong: string
   /** The color of a pixel column that contains several marks. */
@@ -33,7 +29,6 @@ export type Theme = {
   readonly fail: string
   readonly failSoft: string
   readonly good: string
-  readonly warn: string
   readonly leads: string
   /** For a label on the bar of a wait or a timer. */
   readonly barInk: string
@@ -124,7 +119,6 @@ export function themeFrom(
     fail: ink('fail'),
     failSoft: faint('fail-soft'),
     good: ink('good'),
-    warn: ink('warn'),
     leads: ink('leads-line'),
     barInk: token('ink'),
     scale,
@@ -139,44 +133,43 @@ type Token = (name: string, otherwise?: string) => string
 type Tile = (size: number, draw: (canvas: CanvasApi) => void) => FillStyle
 
 function toneStyleOf(tone: Tone, token: Token, tile: Tile): ToneStyle {
-  const plain = (fill: string, ink: string, strong = fill, pile = strong): ToneStyle => ({
+  const plain = (fill: string, strong = fill, pile = strong): ToneStyle => ({
     fill: token(fill),
-    ink: token(ink),
     edge: undefined,
     strong: token(strong),
     pile: token(pile),
   })
   switch (tone) {
     case 'plain':
-      return plain('line2', 'ink2', 'ink3', 'line')
+      return plain('line2', 'ink3', 'line')
     case 'setting':
-      return plain('config', 'config-ink')
+      return plain('config')
     case 'backoff': {
       const fill = tile(HATCH, (canvas) => {
         canvas.fillStyle = token('card')
         canvas.fillRect(0, 0, HATCH, HATCH)
         drawDiagonals(canvas, token('backoff'), 1.8)
       })
-      return { ...plain('backoff', 'ink'), fill }
+      return { ...plain('backoff'), fill }
     }
     case 'pending':
-      return plain('backoff', 'ink', 'edge')
+      return plain('backoff', 'edge')
     case 'healthy':
-      return plain('ready', 'ready-ink')
+      return plain('ready')
     case 'leads':
-      return plain('leads', 'leads-ink')
+      return plain('leads')
     case 'changing':
-      return plain('changing', 'ink', 'ink2', 'changing')
+      return plain('changing', 'ink2', 'changing')
     case 'kernel':
-      return plain('kernel', 'kernel-ink')
+      return plain('kernel')
     case 'collateral': {
       const fill = tile(HATCH, (canvas) => crossHatch(canvas, token('fail-soft'), token('fail')))
-      return { ...plain('fail-soft', 'fail', 'fail'), fill, edge: token('fail') }
+      return { ...plain('fail-soft', 'fail'), fill, edge: token('fail') }
     }
     case 'failed':
-      return plain('fail', 'on-fail')
+      return plain('fail')
     case 'fault':
-      return plain('fail-soft', 'fail', 'fail')
+      return plain('fail-soft', 'fail')
   }
 }
 
