@@ -17,7 +17,7 @@ export function buildCluster(run: Run, variant: number, group: LaneGroup): Clust
   const timers = timersInRun(run, variant, group)
   const runningAt = indexTimers(timers)
   return {
-    ...partOf(scenario.lab, 'clusterOf')({ scenario, variant, trace, group, messages, timers, runningAt }),
+    ...partOf(scenario.lab, 'clusterOf')({ scenario, variant, trace, messages, timers, runningAt }),
     timers,
     runningAt,
     machineAt: (at, choice) => chooseMachine(run, variant, at, choice),

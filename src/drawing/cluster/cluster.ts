@@ -3,7 +3,7 @@
 import type { Machine } from '../../analysis/results/machine.ts'
 import type { MessageType, SequenceMessage } from '../../analysis/results/sequence.ts'
 import type { MachineChoice } from '../../analysis/results/shownMachine.ts'
-import type { LaneGroup, Tone } from '../../base/core/lanes/lane.ts'
+import type { Tone } from '../../base/core/lanes/lane.ts'
 import type { Trace } from '../../base/core/trace/trace.ts'
 import type { FaultSite } from '../../base/scenario/faultSubjects.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
@@ -17,8 +17,6 @@ export type ClusterSource = {
   readonly scenario: Scenario
   readonly variant: number
   readonly trace: Trace
-  /** Its lanes. The detail lanes of a partial group are missing. */
-  readonly group: LaneGroup
   readonly messages: readonly SequenceMessage[]
   readonly timers: readonly TimerInRun[]
   /** The periods that run at an instant, the next to expire first. */

@@ -124,9 +124,7 @@ const drawingOf = (
   lanes,
   box,
   labels: box.lanes.map((lane) =>
-    shows(lane)
-      ? { words: new LabelPlacer(LINE_HEIGHT * scale), rows: lane.rows, states: lane.states, merged: [] }
-      : undefined,
+    shows(lane) ? { words: new LabelPlacer(LINE_HEIGHT * scale), rows: lane.rows, merged: [] } : undefined,
   ),
 })
 

@@ -27,7 +27,6 @@ export type LabelRows = { readonly span: number; readonly words: number | undefi
 export type LaneLabels = {
   readonly words: LabelPlacer
   readonly rows: LabelRows
-  readonly states: Box
   /** The times in which many spans are drawn as one bar. The spans add them, and the dots leave them free. */
   readonly merged: Range[]
 }
