@@ -8,7 +8,7 @@ import { withProposal } from '../../src/analysis/review/proposal.ts'
 import { readReview } from '../../src/analysis/review/question.ts'
 import { reviewOf } from '../../src/analysis/review/review.ts'
 import { rowLanesOf } from '../../src/analysis/review/rowLanes.ts'
-import { bandsOf, bandTrialOf, bandWith } from '../../src/analysis/review/rowPicture.ts'
+import { bandOf, bandTrialOf, bandWith } from '../../src/analysis/review/rowPicture.ts'
 import { bandHeadOf, commonCaveatsOf, describeDrawnRuns, rowNotesOf } from '../../src/analysis/review/rowTexts.ts'
 import { cellOf } from '../../src/analysis/review/words.ts'
 import { runBand } from '../../src/analysis/workers/runBand.ts'
@@ -20,6 +20,11 @@ import { sampledRuns } from '../support/sample.ts'
 import { smallSystem } from '../support/smallSystem.ts'
 
 await loadAll('review')
+
+const bandsOf = (row, proposed, measure) => [
+  bandOf('Today', row, measure),
+  ...(proposed ? [bandOf('Proposed', proposed, measure)] : []),
+]
 
 function reviewed(id, set, proposal, rest = {}) {
   const { scenario } = withOptions(fromFile(JSON.stringify(smallSystem([id], rest))).scenario, { set })

@@ -47,11 +47,6 @@ export function bandOf(name: Band['name'], row: Row, measure: string): Band {
   return { name, scenario, delay: Math.max(0, ...delays) }
 }
 
-export const bandsOf = (row: Row, proposed: Row | undefined, measure: string): Band[] => [
-  bandOf('Today', row, measure),
-  ...(proposed ? [bandOf('Proposed', proposed, measure)] : []),
-]
-
 /** The case of a band with the values of another system, which has 1 variant, or with another length of the failure. */
 export function bandWith({ name, scenario: { seed }, delay }: Band, system: Scenario, failure: Failure): Band {
   const cases = new Cases(partOf(system.lab, 'model'), failureScenarioOf(system, failure))
