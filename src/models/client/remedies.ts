@@ -3,7 +3,7 @@
 import { adjustable, atLeast, atMost, only, type Present, type Remedy } from '../../analysis/results/remedy.ts'
 import { faultsOf } from '../../analysis/trials/faults.ts'
 import { usesLibrdkafka } from '../../base/kafka/clients.ts'
-import { INT_MAX } from '../../base/kafka/settings/settings.ts'
+import { INT_MAX } from '../../base/kafka/settings/numberLimits.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import {
   avoids,

@@ -1,7 +1,7 @@
 // The bars of producers, consumers and admin clients.
 
 import { formatCount } from '../../../base/core/text/grammar.ts'
-import { INT_MAX } from '../../../base/kafka/settings/settings.ts'
+import { INT_MAX } from '../../../base/kafka/settings/numberLimits.ts'
 import { valueIn, verdictOf } from '../../../base/kafka/verdicts/verdict.ts'
 import type { Configuration } from '../check.ts'
 import { brokerFor, failoverTime } from '../cluster.ts'

@@ -1,6 +1,6 @@
 // The settings of the Java clients that are nearest to those of librdkafka. Source: librdkafka's CONFIGURATION.md.
 
-import { INT_MAX } from '../settings/settings.ts'
+import { INT_MAX } from '../settings/numberLimits.ts'
 
 /** By the name that only librdkafka has. */
 export const javaEquivalents: ReadonlyMap<string, string> = new Map([

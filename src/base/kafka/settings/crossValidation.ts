@@ -2,7 +2,8 @@
 
 import { compareVersions } from '../versions.ts'
 import { keyUnderProtocol, PROTOCOL_KEY } from './groupProtocol.ts'
-import { FETCH_WAIT_MAX, INT_MAX, successorKeys } from './settings.ts'
+import { INT_MAX } from './numberLimits.ts'
+import { FETCH_WAIT_MAX, successorKeys } from './settings.ts'
 import type { Component, Value } from './types.ts'
 import { type FieldValidation, LONG_MAX, type Note, type NoteId, rejectedField } from './valueValidation.ts'
 

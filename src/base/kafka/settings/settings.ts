@@ -17,6 +17,7 @@ import { newestVersion } from '../versions.ts'
 import { CLUSTER_MIN_ISR_KEY, consumerKey, OWN_SESSION_KEY, withoutPrefix } from './consumerKeys.ts'
 import { nativeKeyOf, settingIdOf } from './nativeKeys.ts'
 import { nativeDefinitions } from './nativeRows.ts'
+import { INT_MAX, SHORT_MAX } from './numberLimits.ts'
 import {
   brokerSettings,
   controllerSettings,
@@ -51,11 +52,6 @@ export type SettingRow = {
   readonly client?: 'librdkafka'
   readonly allowsFraction?: true
 }
-
-/** The largest int. Kafka rejects a larger value as not a number. */
-export const INT_MAX = 2_147_483_647
-/** The largest short. */
-export const SHORT_MAX = 32_767
 
 /**
  * The setting of the KIP-601 draft. The draft specifies only the default. Like the setting that shipped, it has no

@@ -1,6 +1,6 @@
 // The upper limits on a size or a count that are not simulated. The defaults are those of KafkaConfig and of librdkafka.
 
-import { INT_MAX } from './settings.ts'
+import { INT_MAX } from './numberLimits.ts'
 
 /** What a system uses at most, at one broker. */
 export type Usage = {

@@ -1,6 +1,7 @@
 // Validates one value against the type and range of its setting.
 
-import { INT_MAX, type SettingRow, SHORT_MAX, simulatedChoices } from './settings.ts'
+import { INT_MAX, SHORT_MAX } from './numberLimits.ts'
+import { type SettingRow, simulatedChoices } from './settings.ts'
 import type { Value } from './types.ts'
 
 /** Why Kafka rejects a value. These codes are ours, not Kafka's. */

@@ -1,6 +1,6 @@
 // The form of addresses (Utils.getHost, ClientUtils.parseAndValidateAddresses, QuorumConfig). No name is looked up.
 
-import { INT_MAX } from '../settings/settings.ts'
+import { INT_MAX } from '../settings/numberLimits.ts'
 import {
   ILLEGAL_ARGUMENT,
   isSet,

@@ -1,6 +1,6 @@
 // The fields of a scenario that say what to ask of its runs, and how to present them.
 
-import { INT_MAX } from '../../kafka/settings/settings.ts'
+import { INT_MAX } from '../../kafka/settings/numberLimits.ts'
 import type { Field } from '../fields/field.ts'
 import type { ListOptions } from '../fields/lists.ts'
 import { list } from '../fields/lists.ts'

@@ -1,7 +1,7 @@
 // The value of an input as its slider shows it.
 
 import { formatDecimal } from '../../core/text/number.ts'
-import { INT_MAX } from '../../kafka/settings/settings.ts'
+import { INT_MAX } from '../../kafka/settings/numberLimits.ts'
 import type { Value } from '../../kafka/settings/types.ts'
 import { formatInputValue, type Input } from './input.ts'
 

@@ -1,6 +1,6 @@
 // Consumer groups on real Kafka. The measures are those of labs/groups/results.
 
-import { INT_MAX } from '../../../base/kafka/settings/settings.ts'
+import { INT_MAX } from '../../../base/kafka/settings/numberLimits.ts'
 import { GapFinder } from '../../../labs/groups/results/gaps.ts'
 import { groupWorldOf } from '../../../labs/groups/scenario/compile.ts'
 import { endsProcess } from '../../../models/group/faults.ts'

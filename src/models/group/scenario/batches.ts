@@ -1,7 +1,7 @@
 // Computes which batch size or timeout is enough, without a run. Times are in ms.
 
 import { ceilToSeconds } from '../../../base/core/time.ts'
-import { INT_MAX } from '../../../base/kafka/settings/settings.ts'
+import { INT_MAX } from '../../../base/kafka/settings/numberLimits.ts'
 import { keyInForce, settingKeys } from './settingKeys.ts'
 import type { GroupWorld } from './world.ts'
 

@@ -7,7 +7,7 @@ import { seededRandomSource } from '../../../../base/core/engine/randomSource.ts
 import type { Ms } from '../../../../base/core/time.ts'
 import { NONE } from '../../../../base/core/trace/eventKinds.ts'
 import { word } from '../../../../base/core/trace/words.ts'
-import { INT_MAX } from '../../../../base/kafka/settings/settings.ts'
+import { INT_MAX } from '../../../../base/kafka/settings/numberLimits.ts'
 import type { ClientWorld } from '../../../../models/client/compile/world.ts'
 import { type Backoff, createBackoff } from '../../../../models/client/simulation/client/backoff.ts'
 import { canConnect, isDisconnected } from '../../../../models/client/simulation/client/connection.ts'
