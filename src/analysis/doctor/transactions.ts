@@ -3,6 +3,7 @@
 
 import { formatPreciseDuration } from '../../base/core/text/duration.ts'
 import { code, type RichText } from '../../base/core/text/richText.ts'
+import { INT_MAX } from '../../base/kafka/settings/numberLimits.ts'
 import { numberIn } from '../../base/kafka/verdicts/verdict.ts'
 import { compareVersions } from '../../base/kafka/versions.ts'
 import type { CheckTexts, Configuration } from './check.ts'
@@ -18,7 +19,6 @@ const DELIVERY = 'delivery.timeout.ms'
 const EXPIRATION = 'transactional.id.expiration.ms'
 const PRODUCER_EXPIRATION = 'producer.id.expiration.ms'
 
-const MAX_INT = 2_147_483_647
 const DEFAULT_MAXIMUM = 900_000
 /** The default of both libraries. */
 const DEFAULT_TIMEOUT = 60_000
@@ -136,7 +136,7 @@ function ofProducer({ entries }: Section, config: Configuration, isJava: boolean
   const text = given[TIMEOUT]?.trim() ?? String(DEFAULT_TIMEOUT)
   const timeout = /^[+-]?\d+$/.test(text) ? Number(text) : Number.NaN
   // The library itself rejects the others.
-  if (!(timeout <= MAX_INT && (isJava || timeout >= 1000))) return []
+  if (!(timeout <= INT_MAX && (isJava || timeout >= 1000))) return []
   return [
     ...againstMaximum(config, timeout),
     ...(isJava && given[ID] && timeout > 0 ? againstRetries(config, timeout) : []),

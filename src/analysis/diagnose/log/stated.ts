@@ -4,6 +4,7 @@
 // librdkafka's "1 request(s) timed out: disconnect (after 731870ms in state UP)" has the age of the connection, and
 // "Election has timed out, backing off for 300ms" has a time that is still to come.
 
+import { INT_MAX } from '../../../base/kafka/settings/numberLimits.ts'
 import type { Hit } from './hits.ts'
 
 export type Stated = {
@@ -66,12 +67,10 @@ function durationsOf(id: string): Durations {
 }
 
 /** Kafka's longest timeouts are an int of ms. A larger number stands for no limit, or is a difference to an unset time. */
-const MAX_INT = 2_147_483_647
-
 function msIn(text: string, pattern: RegExp | undefined): number | undefined {
   const match = pattern?.exec(text)
-  const ms = match ? Math.round(Number(match[1]) * (match[2] === undefined ? 1 : 1000)) : MAX_INT
-  return ms < MAX_INT ? ms : undefined
+  const ms = match ? Math.round(Number(match[1]) * (match[2] === undefined ? 1 : 1000)) : INT_MAX
+  return ms < INT_MAX ? ms : undefined
 }
 
 /** How each client names the other side. A pattern captures the ID, or nothing for a bootstrap connection. */
@@ -103,7 +102,7 @@ export function statedIn({ message, text }: Hit): Stated {
     ...(elapsed !== undefined && text.includes('ProduceRequest in flight') && { isSinceSend: true }),
     isKernel: message.settings.length === 0 && message.id.endsWith('connect-timeout'),
     // AbstractCoordinator gives the connection to a coordinator the largest int less the broker's ID.
-    node: id === undefined || id < 0 ? undefined : Math.min(id, Math.abs(MAX_INT - id)),
+    node: id === undefined || id < 0 ? undefined : Math.min(id, Math.abs(INT_MAX - id)),
     records: records ? Number(records[1] ?? records[2]) : undefined,
   }
 }

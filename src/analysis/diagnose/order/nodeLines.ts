@@ -1,5 +1,7 @@
 // What a line says about a connection to one node, in the words of each client.
 
+import { INT_MAX } from '../../../base/kafka/settings/numberLimits.ts'
+
 /** How a connection attempt fails. `refused` also stands for a line that gives no reason. */
 export type ConnectFailure = 'refused' | 'timed out' | 'unresolved'
 
@@ -41,9 +43,6 @@ const ADDRESS =
 const CLIENT_ID = /clientId=([^\],]*)|\|([^|\s]+#(?:producer|consumer)-\d+)\|/
 const SERVER = /\[(?:(RaftManager|\w+ToControllerChannelManager)|ReplicaFetcher|Controller|TransactionCoordinator)\b/
 
-/** AbstractCoordinator gives its connection this number minus the broker's ID. */
-const MAX_INT = 2_147_483_647
-
 /** Undefined unless the message is about a failed connection attempt. */
 export function connectFailureOf(messageId: string): ConnectFailure | undefined {
   if (!FAILED_ATTEMPT.test(messageId)) return undefined
@@ -67,7 +66,8 @@ export function nodeLineOf(text: string, messageId: string | undefined): NodeLin
   const node = id ? Number(id[1] ?? id[2]) : undefined
   return {
     event,
-    node: node !== undefined && node > MAX_INT / 2 ? MAX_INT - node : node,
+    // AbstractCoordinator gives its connection the largest int minus the broker's ID.
+    node: node !== undefined && node > INT_MAX / 2 ? INT_MAX - node : node,
     address: address ? (address[1] ?? address[3]) + (address[2] ?? address[4]) : undefined,
     clientId: client?.[1] ?? client?.[2],
     listener: !server ? 'client' : server[1] ? 'controller' : 'broker',

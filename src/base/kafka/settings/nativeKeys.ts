@@ -4,6 +4,7 @@
 // the value under librdkafka's key and in its unit. For example, the id buffer.memory with 1048576 is stored as
 // queue.buffering.max.kbytes=1024. A setting that only librdkafka has is its own id.
 
+import { INT_MAX } from './numberLimits.ts'
 import type { Value } from './types.ts'
 
 /**
@@ -58,7 +59,6 @@ const aliases: ReadonlyMap<string, string> = new Map([
 /** The stored key of any name that librdkafka has for a setting. A setting of a topic can have the prefix `topic.`. */
 export const storedKeyOf = (name: string): string => aliases.get(name) ?? name
 
-export const LARGEST_INT = 2_147_483_647
 const KBYTE = 1024
 const ASSIGNOR = 'partition.assignment.strategy'
 const isCooperative = (value: Value): boolean => /^cooperative/i.test(String(value))
@@ -74,7 +74,7 @@ export function toJavaValue(id: string, value: Value): Value {
   if (typeof value !== 'number') return value
   if (id === 'buffer.memory') return value * KBYTE
   if (isIdleLimit(id)) return value || -1
-  if (id === 'delivery.timeout.ms' || id.endsWith('metadata.max.age.ms')) return value > 0 ? value : LARGEST_INT
+  if (id === 'delivery.timeout.ms' || id.endsWith('metadata.max.age.ms')) return value > 0 ? value : INT_MAX
   return Math.ceil(value)
 }
 
@@ -83,7 +83,7 @@ export function toNativeValue(id: string, value: Value): Value {
   if (id === ASSIGNOR) return isCooperative(value) ? 'cooperative-sticky' : 'range,roundrobin'
   if (id === 'buffer.memory') return Math.ceil(Number(value) / KBYTE)
   if (isIdleLimit(id)) return Number(value) < 0 ? 0 : value
-  const isUnlimited = Number(value) >= LARGEST_INT
+  const isUnlimited = Number(value) >= INT_MAX
   if (id.endsWith('metadata.max.age.ms')) return isUnlimited ? -1 : Math.max(1, Number(value))
   return id === 'delivery.timeout.ms' && isUnlimited ? 0 : value
 }

@@ -2,14 +2,8 @@
 // a few lines of librdkafka/recorded.ts. A test compares the two.
 
 import type { ClientRole } from '../clients.ts'
-import {
-  ACK_TIMEOUT_KEY,
-  API_VERSION_TIMEOUT_KEY,
-  LARGEST_INT,
-  QUEUE_KBYTES_KEY,
-  QUEUE_RECORDS_KEY,
-} from './nativeKeys.ts'
-
+import { ACK_TIMEOUT_KEY, API_VERSION_TIMEOUT_KEY, QUEUE_KBYTES_KEY, QUEUE_RECORDS_KEY } from './nativeKeys.ts'
+import { INT_MAX } from './numberLimits.ts'
 import type { Range } from './recorded.ts'
 
 type Definition = Pick<Range, 'type' | 'default' | 'min' | 'words'> & {
@@ -21,7 +15,7 @@ type Definition = Pick<Range, 'type' | 'default' | 'min' | 'words'> & {
 
 type Definitions = { readonly [key: string]: Definition }
 
-const number = (usual: number, min: number, max = LARGEST_INT) =>
+const number = (usual: number, min: number, max = INT_MAX) =>
   ({ type: 'int', default: usual, min, max, anyCase: false }) as const
 
 /** The first word is the default. */
@@ -52,7 +46,7 @@ export const nativeDefinitions: { readonly [role in ClientRole]: Definitions } =
     'message.timeout.ms': number(300_000, 0),
     [ACK_TIMEOUT_KEY]: number(30_000, 1, 900_000),
     'max.in.flight.requests.per.connection': number(1_000_000, 1, 1_000_000),
-    retries: number(LARGEST_INT, 0),
+    retries: number(INT_MAX, 0),
     'linger.ms': { ...number(5, 0, 900_000), allowsFraction: true },
     acks: { ...word('all', '-1', '0', '1'), orInteger: true },
     'enable.idempotence': flag(false),

@@ -2,6 +2,7 @@
 
 import type { Problem } from '../../../base/core/problem.ts'
 import type { Instant } from '../../../base/core/time.ts'
+import { INT_MAX } from '../../../base/kafka/settings/numberLimits.ts'
 import { type ReplicationBehavior, type ReplicationBehaviorId, replicationBehaviors } from '../behavior/behavior.ts'
 import type { Step } from './schedule.ts'
 
@@ -223,8 +224,6 @@ function boundsProblems(bounds: PartitionBounds): Problem[] {
   }
   return problems
 }
-
-const INT_MAX = 2_147_483_647
 
 const isIntegerBetween = (value: number, least: number, most: number): boolean =>
   Number.isInteger(value) && value >= least && value <= most
