@@ -10,7 +10,7 @@ import type { BarSegment, LifetimeGroup, TimeShare } from '../timeSpent/lifetime
 import { OWN_TIMEOUT } from '../timeSpent/worstCase.ts'
 
 const kindLabels: { readonly [what in Exclude<IntervalKind, 'queued'>]: string } = {
-  metadata: 'send() waiting for metadata',
+  metadata: 'waiting for metadata',
   memory: 'send() waiting for memory',
   'producer ID': 'waiting for the producer ID',
   connection: 'waiting for a connection',
