@@ -1,5 +1,7 @@
 // Starts the page that is packed into an HTML file. Its modules are those of the served page. A browser loads no module
 // from file://, so each gets a URL that holds its text. This script also starts each worker.
+// The file has no build of its own. This script rewrites the imports of the built ones, so it depends on the form of
+// Vite's output.
 
 /** @typedef {{ [name: string]: string }} Assets The text of each script and style sheet. */
 

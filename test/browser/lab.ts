@@ -1,4 +1,8 @@
 // Page helpers for the browser tests.
+//
+// An assertion such as `toHaveText` waits, but a value that is read once does not. Before such a read, wait with
+// `pictured` after an edit, and with `framesLater` after a gesture. A test that does not read the analysis is faster
+// with `holdTrials`. Most tests share a tab (sharedTab.ts).
 
 import { readFileSync } from 'node:fs'
 import { expect, type Locator, type Page } from '@playwright/test'
