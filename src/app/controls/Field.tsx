@@ -4,6 +4,7 @@ import { readableDuration, type TimeUnit } from '../../base/scenario/inputs/read
 import { discardInvalidInput, endGesture } from '../state/edits.ts'
 import { useAppState } from '../state/state.ts'
 import { FieldError, useProblem } from './FieldError.tsx'
+import { focusWithoutCaret } from './focus.ts'
 import { SweepButton } from './SweepButton.tsx'
 import { useTypedText } from './useTypedText.ts'
 import { steppedValue, unitOfTyped } from './values.ts'
@@ -106,6 +107,7 @@ export function Field(props: Props) {
           aria-describedby={showsProblem ? problem && id : props.errorId}
           placeholder={placeholder}
           value={typing ?? error ?? shown}
+          onMouseDown={focusWithoutCaret}
           onFocus={({ target }) => {
             // A value is usually replaced, and not edited.
             target.select()

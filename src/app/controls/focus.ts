@@ -1,6 +1,6 @@
 // Focus management. When the focused element is removed, the focus moves to a neighbor.
 
-import { type RefObject, useEffect, useRef } from 'react'
+import { type MouseEvent, type RefObject, useEffect, useRef } from 'react'
 import { usePanels } from '../state/panels.ts'
 import { clearSettingsSearch, useSettingsSearch } from '../state/settingsSearch.ts'
 
@@ -83,4 +83,14 @@ export function focusRequestedField(): void {
 /** Focuses the field of an input once it is rendered: in the input bar, or else in the drawer. */
 export function showField(path: string): void {
   requestAnimationFrame(() => focusField(path))
+}
+
+/**
+ * Handles the mouse press on a field that selects its text when it gets the focus. WebKit would place the caret after
+ * that, so typing 3 over 6 would give 36. A second click places the caret as usual.
+ */
+export function focusWithoutCaret(event: MouseEvent<HTMLElement>): void {
+  if (document.activeElement === event.currentTarget) return
+  event.preventDefault()
+  event.currentTarget.focus()
 }

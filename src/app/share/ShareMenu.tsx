@@ -2,6 +2,7 @@ import { type Ref, useId, useState } from 'react'
 import { flushSync } from 'react-dom'
 import { errorMessage } from '../../base/core/errorMessage.ts'
 import { shownTitle } from '../../base/scenario/findPreset.ts'
+import { focusWithoutCaret } from '../controls/focus.ts'
 import { useAnalysis } from '../state/analysis.ts'
 import { type ShareStatus, setShareStatus } from '../state/shareStatus.ts'
 import { type AppState, appState, useAppState, useIsSweep } from '../state/state.ts'
@@ -128,6 +129,7 @@ function Alternative({ problem, instead, onDownload }: NotCopied & { readonly on
           rows={6}
           value={instead}
           ref={focusOnMount}
+          onMouseDown={focusWithoutCaret}
           onFocus={({ target }) => target.select()}
         />
       ) : (
