@@ -51,6 +51,7 @@ export function attachGestures(element: HTMLElement, target: GestureTarget): () 
   element.addEventListener('pointermove', drag.move, { signal })
   element.addEventListener('pointerup', drag.up, { signal })
   element.addEventListener('pointercancel', drag.cancel, { signal })
+  element.addEventListener('click', drag.click, { capture: true, signal })
   element.addEventListener('pointerleave', () => target.onHover(undefined), { signal })
   return () => ending.abort()
 }
@@ -93,6 +94,9 @@ function createPointerHandlers(element: HTMLElement, target: GestureTarget) {
   /** True after the drag was canceled. The rest of the gesture is ignored. */
   let over = false
 
+  /** True from the end of a drag until its click, or the next press. */
+  let hasDragged = false
+
   const letGo = (): DragHandler | undefined => {
     const gripped = grip
     grip = undefined
@@ -119,6 +123,7 @@ function createPointerHandlers(element: HTMLElement, target: GestureTarget) {
   }
 
   const down = (event: PointerEvent) => {
+    hasDragged = false
     if (event.button !== 0 || (event.target as Element).closest('.timeline-header')) return
     const point = target.point(event)
     if (held.size === 0) {
@@ -155,6 +160,7 @@ function createPointerHandlers(element: HTMLElement, target: GestureTarget) {
   const up = (event: PointerEvent) => {
     if (!held.delete(event.pointerId)) return
     const gripped = letGo()
+    hasDragged = moved
     if (moved) gripped?.end()
     else gripped?.cancel()
     if (!moved && !over) target.onClick(target.point(event), event)
@@ -164,5 +170,11 @@ function createPointerHandlers(element: HTMLElement, target: GestureTarget) {
     if (held.delete(event.pointerId)) letGo()?.cancel()
   }
 
-  return { down, move, up, cancel }
+  /** WebKit ends a drag with a click on the dragged element, despite the capture. A click by a key has no `detail`. */
+  const click = (event: MouseEvent) => {
+    if (hasDragged && event.detail > 0) event.stopPropagation()
+    hasDragged = false
+  }
+
+  return { down, move, up, cancel, click }
 }
