@@ -1,6 +1,7 @@
 import { useState } from 'react'
 import type { Advice } from '../../analysis/results/analysis.ts'
 import { variantName } from '../../analysis/results/headline/variantNames.ts'
+import { formatCount } from '../../base/core/text/grammar.ts'
 import { limits } from '../../base/scenario/limits.ts'
 import { CopyButton } from '../controls/CopyButton.tsx'
 import { withNonBreakingSpaces } from '../controls/RichTextView.tsx'
@@ -50,7 +51,7 @@ function Entries({ run, variant }: Props) {
   const runs = useRunCount()
   if (error) return <p className="complaint">The changes could not be tested: {error}</p>
   if (isTesting && isPlaying) return <p className="quiet">The changes are tested when playback is paused.</p>
-  if (isTesting) return <p className="quiet">{runs > 0 ? `Testing… ${runs} runs` : 'Testing…'}</p>
+  if (isTesting) return <p className="quiet">{runs > 0 ? `Testing… ${formatCount(runs, 'run')}` : 'Testing…'}</p>
   if (!isCurrent || !changes) return <p className="quiet">The changes are tested when the scenario has run.</p>
   if (changes.length === 0) return <p className="quiet">There is no change to recommend.</p>
   return (
