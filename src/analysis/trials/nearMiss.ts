@@ -89,7 +89,7 @@ export function* nearMissesOf(
     const key = nativeClientOf(scenario, ownerOf(scenario, input.id))
       ? (input.keyIn?.(scenario, 0) ?? input.id)
       : input.id
-    const text = `Near miss: ${key} (${now}) has only ${safe - harmful > 1 ? 'about ' : ''}${room} left before ${measures[measure].harm}.`
+    const text = `Near miss: ${key} (${now}) has only ${safe - harmful > 1 ? 'about ' : ''}${room} left in the worst run before ${measures[measure].harm}.`
     return [{ key, margin, measure, text }]
   }
 
