@@ -103,6 +103,14 @@ test('a bootstrap connection or one to another node does not move a wrong addres
     RUNS,
   ))
 
+test.each(clients)(
+  'without times, a failure does not continue the line of a bootstrap connection: %#',
+  ({ proofs, failures }) => {
+    for (const proof of proofs)
+      for (const failure of failures) expect(ranked([proof(-1), failure(0)])).toContain('advertised')
+  },
+)
+
 test('the times decide the order if the newest line is first', () =>
   fc.assert(
     fc.property(incidents, (incident) => {

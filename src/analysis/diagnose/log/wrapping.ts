@@ -14,6 +14,8 @@ const START =
 const OPEN_SENTENCE = /(?:^| )(?:to|is|with) ?$/
 /** librdkafka ends a line about a connection with its state. */
 const COMPLETE = /ms in state [A-Z_]+(?:, \d+ identical error\(s\) suppressed)?\)$/
+/** kafka-python ends the line of a new connection with these words. */
+const CONNECTED = '>: Connection complete.'
 const INDENTED = /^(?:\t| {2,})(?:at |[a-z][\w.]* ?(?:=|$))/
 /** A line has at most this many parts, or more if they are narrow. */
 const MAX = { parts: 16, narrowParts: 80, characters: 1200 }
@@ -47,6 +49,7 @@ export class WrappedLine {
     if (source !== '' && first.source !== '' && source !== first.source) return false
     const last = parts[parts.length - 1]
     if (first.text[0] === '%' && COMPLETE.test(last.text.slice(-80))) return false
+    if (last.text.endsWith(CONNECTED)) return false
     const followsFull = this.isFull(last)
     if (followsFull && widest.wraps >= SURE_WRAPS) return true
     if (place !== 'plain' || (source !== '' && first.source === '')) return false
