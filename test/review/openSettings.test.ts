@@ -184,3 +184,16 @@ test('a row that fails by a rule does not explain a count of 0', () => {
   expect(failures[1].status).toBe('fails')
   expect(JSON.stringify(failures[1])).not.toContain('fails to send no records')
 })
+
+test('a described topic holds only if each of its replicas is in sync', () =>
+  fc.assert(
+    fc.property(fc.array(fc.shuffledSubarray([1, 2, 103]), { minLength: 1, maxLength: 2 }), (isrs) => {
+      const text = [
+        `Topic: a\tPartitionCount: ${isrs.length}\tReplicationFactor: 3\tConfigs: min.insync.replicas=2`,
+        ...isrs.map((isr, n) => `\tTopic: a\tPartition: ${n}\tLeader: 1\tReplicas: 1,2,103\tIsr: ${isr}\tElr: `),
+      ].join('\n')
+      const { status } = reviewOf('broker-crashes', text).failures[1]
+      expect(status).toBe(isrs.every(({ length }) => length === 3) ? 'holds' : 'not tested')
+    }),
+    { numRuns: 6, examples: [[[[2, 103, 1]]]] },
+  ))

@@ -181,6 +181,12 @@ const rules: readonly OpenRule[] = [
   },
   {
     reason: 'deployment',
+    key: 'isr',
+    ...always,
+    says: () => 'The files show an under-replicated partition, but each run starts with all replicas in sync.',
+  },
+  {
+    reason: 'deployment',
     key: 'storage',
     on: 'writes',
     when: 'broker shuts down',

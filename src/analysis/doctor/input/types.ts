@@ -144,6 +144,7 @@ export type FileFact = { readonly line: number } & (
   | { readonly kind: 'concurrency'; readonly consumers: number | undefined }
   | { readonly kind: 'quota' }
   | { readonly kind: 'ephemeral storage' }
+  | { readonly kind: 'under-replicated' }
   | { readonly kind: 'zookeeper'; readonly servers: number }
   | { readonly kind: 'rack'; readonly hash: number }
   /** A group.instance.id that is the same in each process that reads the file. */

@@ -8,6 +8,7 @@ import type { FileFact } from '../types.ts'
 import { factsOfCode } from './code.ts'
 import { instanceIdsIn } from './instanceIds.ts'
 import { factsOfKeys, isProvisioningFactor } from './keys.ts'
+import { factsOfPartitions } from './partitions.ts'
 import { definitionsIn, placeholdersIn } from './placeholders.ts'
 
 const PROPERTY_LINE = /^[ \t]*[\w%-]+\.[\w.[\]-]+[ \t]*[=:].*/gm
@@ -26,6 +27,7 @@ export function factsOf(source: Source, read: Read, placed: readonly Pair[]): Fi
   const facts = [
     ...factsOfKeys(keys),
     ...factsOfCode({ ...source, text: codeIn(source, read) }),
+    ...factsOfPartitions(source.text),
     ...instanceIdsIn(placed),
     ...placeholders,
     ...definitionsIn(keys, new Set([...names, ...(options.placeholders ?? [])])),

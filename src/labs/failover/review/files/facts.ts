@@ -79,6 +79,7 @@ export function openOfFacts(files: readonly ReadFile[], system: Scenario): Open[
   const deployment = {
     quotas: factsIn(files, 'quota').length > 0,
     storage: factsIn(files, 'ephemeral storage').length > 0,
+    isr: factsIn(files, 'under-replicated').length > 0,
     [ZOOKEEPER_SERVERS]: factsIn(files, 'zookeeper').some(({ servers }) => servers < 3),
     'broker.rack': racks.length >= system.world.nodes.length && new Set(racks).size < failoverOf(system).zones,
     placeholders: overridesDefault(files),
