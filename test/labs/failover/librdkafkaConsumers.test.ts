@@ -124,3 +124,24 @@ test.each(cases.slice(0, sampledRuns(8)))(
     expect(brokenPartLaws(scenario)).toEqual([])
   },
 )
+
+test('no wait ends with the restart of a broker that another fault keeps down', () => {
+  const faults = [
+    { kind: 'kill', node: 1, at: 15_474, until: 18_528 },
+    { kind: 'rolling restart', at: 8307 },
+    { kind: 'kill', node: 1, at: 9741, until: 46_021 },
+  ]
+  const workload = {
+    partitions: 3,
+    replicas: 2,
+    recordEvery: 150,
+    metadataDelay: 900,
+    consumers: 1,
+    coordinator: 2,
+    loadTime: 0,
+  }
+  const config = { 'session.timeout.ms': 6000, 'enable.auto.commit': false }
+  const variants = [{ kafka: '3.9', clients: { consumers: 'librdkafka' }, config }]
+  const { scenario } = fromValue({ lab: 'failover', seed: 7, until: 150_000, world: { faults, workload }, variants })
+  expect(brokenPartLaws(scenario)).toEqual([])
+})
