@@ -39,6 +39,10 @@ const ofConsumers: OwnRuleTexts = {
     'consumer_close',
     'With auto-commit, close() commits the offsets. A dynamic member then leaves the group if it knows its coordinator. A static member keeps its partitions until its session times out.',
   ),
+  'remain-in-group': inLibrdkafka(
+    'destroy_flags',
+    'A consumer that is destroyed without a close does not leave its group.',
+  ),
   'since-auto-commit': inLibrdkafka('cgrp_offset_commit_tmr_cb', 'A new owner starts at the committed offset.'),
   'since-sync-commit': inLibrdkafka(COMMIT),
   'slow-commit': inLibrdkafka('commit', 'commit() blocks until the coordinator responds.'),
