@@ -38,8 +38,11 @@ function valid(result: ReturnType<typeof fromValue>): Scenario {
   return result.scenario
 }
 
+/** Kafka accepts a few values that the simulator refuses, so no stored scenario has them. */
+const isBeyondSimulator = (scenario: Scenario) => parse(scenario).problems?.some(({ kafka }) => kafka === 'accepts')
+
 const unlessRejected = (before: Scenario, after: Scenario): Scenario =>
-  configRejectionsOf(after).length > 0 ? before : after
+  configRejectionsOf(after).length > 0 || isBeyondSimulator(after) ? before : after
 
 /** Changes some settings, as the drawer does. */
 function withSettings(scenario: Scenario, choose: Choose, numbers: readonly number[]): Scenario {
