@@ -157,3 +157,10 @@ test('each timer says where its value comes from', async () => {
   expect(originsOf('M2')[0]).toContain('delivery.timeout.ms corrected')
   expect(originsOf('M1')).toEqual([expect.stringMatching(/^With the fix: .*delivery.timeout.ms new/)])
 })
+
+test('2 findings with the same run and fix tell its results once', async () => {
+  const input = readInput('message.timeout.ms=90s', { component: 'producer', library: 'librdkafka' })
+  const { sections } = await fullReport(input, {}, runDirectly)
+  const { sentence, withFix } = sections[0].findings.find(({ parts }) => parts?.length === 2)
+  for (const text of [sentence, withFix]) expect(toPlainText(text).match(/writes stop/gi)).toHaveLength(1)
+})

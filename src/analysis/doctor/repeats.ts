@@ -66,15 +66,21 @@ export function joinedByFix(findings: readonly ReportedFinding[]): ReportedFindi
     ...(group.length > 1 && {
       parts: group,
       withFix: joinRichText(
-        group.flatMap(({ withFix, fix }) => (withFix && isEqual(fix, group[0].fix) ? [withFix] : [])),
+        group
+          .flatMap(({ withFix, fix }) => (withFix && isEqual(fix, group[0].fix) ? [withFix] : []))
+          .filter((text, n, all) => !all.slice(0, n).some((earlier) => isEqual(earlier, text))),
         ' ',
       ),
     }),
   }))
 }
 
-/** Findings end with the same sentences about a framework's default or a guess. */
+/**
+ * Removes the last sentences if the next finding has them too. Both can end with a remark on a framework's default or a
+ * guess. Or the next one starts with the result of the same run.
+ */
 function withoutEndOf(sentence: RichText, next: RichText = []): RichText {
+  if (typeof next[0] === 'string' && sentence.at(-1) === ` ${next[0]}`) return sentence.slice(0, -1)
   const from = sentence.findIndex(
     (part, n) =>
       typeof part === 'string' && /^ [A-Z]/.test(part) && isEqual(sentence.slice(n), next.slice(n - sentence.length)),

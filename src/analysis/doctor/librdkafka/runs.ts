@@ -116,7 +116,7 @@ async function failoverFinding(subject: Subject): Promise<ReportedFinding | unde
     ...(result.incident === leaderUnreachable && { problem: 'Records fail before an unreachable leader is detected' }),
     severity: fails(result) ? 'notable' : 'fine',
     keys: [...new Set([...keys, ...about])],
-    sentence: [`${describeRun(result)} The producer has `, ...joinWithAnd(values), '.'],
+    sentence: [describeRun(result), ' The producer has ', ...joinWithAnd(values), '.'],
     ...(line !== undefined && { line }),
   }
   return withEvidence(finding, result, section)
