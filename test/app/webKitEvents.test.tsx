@@ -10,6 +10,7 @@ test('the first press on a field selects its value, and only the second places t
   openLab()
   render(<Field label="Timeout" path="timeout" shown="10 s" plain="10000" onText={vi.fn()} />)
   const field = screen.getByRole('textbox')
+  // fireEvent returns false if the default action is prevented.
   const placesCaret = () => fireEvent.mouseDown(field)
   expect(placesCaret()).toBe(false)
   expect(field).toHaveFocus()

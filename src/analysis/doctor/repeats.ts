@@ -75,11 +75,9 @@ export function joinedByFix(findings: readonly ReportedFinding[]): ReportedFindi
   }))
 }
 
-/**
- * Removes the last sentences if the next finding has them too. Both can end with a remark on a framework's default or a
- * guess. Or the next one starts with the result of the same run.
- */
+/** Removes the last sentences if the next finding has them too, such as a remark on a framework's default. */
 function withoutEndOf(sentence: RichText, next: RichText = []): RichText {
+  // With the same run, the next finding starts with this one's last sentence.
   if (typeof next[0] === 'string' && sentence.at(-1) === ` ${next[0]}`) return sentence.slice(0, -1)
   const from = sentence.findIndex(
     (part, n) =>

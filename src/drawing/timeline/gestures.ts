@@ -170,7 +170,7 @@ function createPointerHandlers(element: HTMLElement, target: GestureTarget) {
     if (held.delete(event.pointerId)) letGo()?.cancel()
   }
 
-  /** WebKit ends a drag with a click on the dragged element, despite the capture. A click by a key has no `detail`. */
+  /** WebKit ends a drag with a click on the dragged element, despite the capture. A keyboard click has `detail` 0. */
   const click = (event: MouseEvent) => {
     if (hasDragged && event.detail > 0) event.stopPropagation()
     hasDragged = false

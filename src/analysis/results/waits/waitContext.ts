@@ -21,7 +21,7 @@ export type WaitContext = {
 /** A run, or a trial with its only trace. */
 type Source = { readonly model: LabModel; readonly scenario: Scenario; readonly traces: readonly Trace[] }
 
-/** Whether `outer` does the same as `inner`, from no later until after the end of `inner`. */
+/** Whether `outer` does the same as `inner`, starts no later, and ends later. */
 function covers(outer: Fault, inner: Fault): boolean {
   const { at, until } = inner
   if (until === undefined || outer.at > at || (outer.until ?? Infinity) <= until) return false

@@ -13,7 +13,7 @@ function useChangedValues(): readonly ChangedValue[] {
   return useMemo(() => (was ? changedValuesOf(scenario, was) : []), [scenario, was])
 }
 
-/** An edit can also extend the run, which is no second change. So the run length counts only if it is the only one. */
+/** An edit can extend the run, so the run length counts only if nothing else has changed. */
 const withoutExtension = (changes: readonly ChangedValue[]): readonly ChangedValue[] =>
   changes.length > 1 ? changes.filter(({ id }) => id !== 'until') : changes
 

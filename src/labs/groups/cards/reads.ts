@@ -34,7 +34,7 @@ function holdUpBy(source: GroupSource, consumer: number, at: number): Reason | u
   if (!world.behavior.heartbeatThread) return silence(`${name}, which sends none during its batch`)
   if (runningAt(at, { ids: ['heartbeat'], nodes: [name] }).length > 0)
     return { reason: `These reads wait for ${name} to finish its batch and call poll().`, timer }
-  // For example, its poll interval has expired, and its LeaveGroup request is still on the way.
+  // Heartbeats stop when the poll interval expires. The LeaveGroup request can then still be on its way.
   return {
     ...silence(name),
     reason: `${capitalize(name)} has stopped its heartbeats, but the coordinator has not removed it yet.`,
