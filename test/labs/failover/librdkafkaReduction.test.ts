@@ -4,7 +4,6 @@ import { expect, test } from 'vitest'
 import { clientRoles } from '../../../src/base/kafka/clients.ts'
 import { setClient } from '../../../src/base/scenario/edit/clients.ts'
 import { parse } from '../../../src/entry/library/index.ts'
-import { SEED } from '../../support/propertySeed.ts'
 import { sampled } from '../../support/sample.ts'
 import { compareWithExact } from './referee.ts'
 import { refereeCases } from './refereeCases.ts'
@@ -22,14 +21,15 @@ function translated(file, config = {}, workload = {}) {
 
 const expiry = refereeCases['kill, and records expire']
 
+/** librdkafka does not start with a poll interval below its session timeout. */
+const ownSettings = { 'slow batch': { 'max.poll.interval.ms': 6000, 'session.timeout.ms': 6000 } }
+
 const cases = [
   ['records expire', translated(expiry)],
   ['records expire with idempotence', translated(expiry, { 'enable.idempotence': true })],
   ['records without a key expire', translated(expiry, {}, { keys: false })],
   ['the queue is full', translated(expiry, { 'message.timeout.ms': 60_000, 'queue.buffering.max.messages': 800 })],
-  ...Object.entries(refereeCases)
-    .filter((_, n) => n % 4 === SEED % 4)
-    .map(([name, file]) => [name, translated(file)]),
+  ...Object.entries(refereeCases).map(([name, file]) => [name, translated(file, ownSettings[name])]),
 ]
 
 test.each(sampled(cases))('%s', (_, file) => expect(compareWithExact(file, 3).differences).toEqual([]))

@@ -22,6 +22,7 @@ import { KRaftLifecycle } from './kraftLifecycle.ts'
 import { BrokerProcess } from './process.ts'
 import { ControllerQuorum } from './quorum.ts'
 import { Replica } from './replica.ts'
+import { RequestBacklog } from './requestBacklog.ts'
 import { Sends } from './sends.ts'
 import { type Writes, writesOf } from './writeState.ts'
 import { ZooKeeperLifecycle } from './zookeeperLifecycle.ts'
@@ -33,6 +34,8 @@ export class Cluster implements Brokers {
   /** By partition, in the order of the assignment. */
   readonly replicas: readonly (readonly Replica[])[]
   readonly sends: Sends
+  /** Defined for a producer whose requests in flight can pile up. Only a reduced run uses it. */
+  private readonly backlog: RequestBacklog | undefined
   /** What a running consumer knows at the start. */
   readonly firstLeaders: Leaders
   private readonly fetchers: Fetchers
@@ -64,6 +67,8 @@ export class Cluster implements Brokers {
     )
     this.firstLeaders = this.leadersIn(this.controller.metadata, () => true)
     this.sends = new Sends(context)
+    const { producer } = context.input
+    if (producer.behavior.queuesRecords && !producer.config.idempotent) this.backlog = new RequestBacklog(context.input)
     this.fetchers = new Fetchers(context, this.replicas)
     this.faults = new Faults(context, this.processes, this.fetchers)
     this.quorum =
@@ -189,11 +194,13 @@ export class Cluster implements Brokers {
    * A request of a reduced run can hold more records than fit into one. The time of the requests that it stands for
    * delays the next response for its partitions. So a backlog takes as long to send as it really does.
    */
-  private responseTimeOf({ channel, request }: BrokerResponse, codes: readonly number[]): number {
+  private responseTimeOf(answer: BrokerResponse, codes: readonly number[]): number {
+    const { channel, request } = answer
     const { input, now } = this.context
     const { partitions = [], sizes = [] } = request.produce ?? {}
     const condition = this.network.hosts.conditionAt(channel, instant(now))
-    const each = requestTimeOf(input, condition.latencyOut + condition.latencyBack, serviceTimeOf(condition, request))
+    const serviceTime = serviceTimeOf(condition, request)
+    const each = requestTimeOf(input, condition.latencyOut + condition.latencyBack, serviceTime)
     const simulated = partitions.map((partition) => partition % input.workload.partitions)
     const at = simulated.reduce((latest, partition) => Math.max(latest, this.handledAt[partition] ?? 0), now)
     const requests = new Map<number, number>()
@@ -202,7 +209,7 @@ export class Cluster implements Brokers {
       if (codes[n] === errorCodes.NONE) requests.set(partition, (requests.get(partition) ?? 0) + share)
     })
     for (const [partition, count] of requests) if (count > 1) this.handledAt[partition] = at + Math.round(count * each)
-    return at
+    return this.backlog?.respond(answer, at, serviceTime) ?? at
   }
 
   /** ReplicaManager's isr-expiration task. A check that is due during a pause is skipped. */
