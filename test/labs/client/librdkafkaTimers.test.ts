@@ -3,7 +3,7 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { runScenario } from '../../../src/analysis/results/runScenario.ts'
-import { run } from '../../../src/entry/library/index.ts'
+import { fromLink, run } from '../../../src/entry/library/index.ts'
 import { lanesOf } from '../../support/client/lanes.ts'
 import { librdkafkaCases, scenarioWith } from '../../support/client/librdkafkaCases.ts'
 import { SEED } from '../../support/propertySeed.ts'
@@ -44,4 +44,12 @@ test.each([
     .filter((each) => each.end === 'expired' && !each.timer.endsWith('backoff'))
     .sort((a, b) => a.endedAt - b.endedAt)
   expect([first.timer, first.deadline - first.armedAt]).toEqual([timer, length])
+})
+
+// biome-ignore format: a case is one line.
+test.each([
+  ['a rebootstrap', '#c1.z.I1AcYSlrlBJLgaUxVcoaHIUA6fkY2I6kYj6GZEzUPIGZsrGnVEgShFbzTpD8BS6wsCXJnMykohRwVAGjGnfsgSMF3GRDRB-SXpB12GMYWIpkJushNZvTgGGfAWyYA0OnLDEH0iqEVh3QfiO2bkJiQaYeKPBAzUpsjV0jkDJgakIkRWweA1UKCI-BeOR7jJCLLMHuia0FAA.86faf845'],
+  ['the first metadata', '#c1.z.I1AcwcsaS0tjeFpVSiwFlseDtbTB3ukajOWFqaEZMFBRsxfeLATVaGxpbAk0mLgMhaHb0NjEDFhGYLUWKE5GTsSW23Iyk4pSIKkQI9GDExm4CYpIjsgagEZiT7HEtHLNjSyBsQhVidbnAYYLsGDNTNZD6kmkAZNJBrCvAozIssQciBHQvgO4I43ZrAfKJRZk6oGiGeQEbM1_UwMLcO4CAA.ba53b057'],
+])('a reconnect backoff that %s drops does not end a part of the wait', (_, link) => {
+  expectTimerLaws(fromLink(link))
 })

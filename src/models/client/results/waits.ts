@@ -19,7 +19,7 @@ import { CHOSEN, POLL, SEND } from '../trace/events.ts'
 import { SLEEP } from '../trace/producerEvents.ts'
 import { KERNEL_GAVE_UP, UNBOUNDED_WAIT, WAIT_BACKOFF, WAIT_RECONNECT } from '../trace/rules.ts'
 import { CHOSEN_UNTRIED, WAIT_ATTEMPT_INTERVAL } from '../trace/sparseRules.ts'
-import { isBackoffRule, stateAfter } from './backoffs.ts'
+import { isBackoffDropped, isBackoffRule, stateAfter } from './backoffs.ts'
 import type { ConnectionAttempt } from './connectionAttempts.ts'
 import {
   attemptDeadlineOf,
@@ -52,7 +52,7 @@ export function connectionPartsOf(
   )
   const own = attempts.flatMap((attempt) => attemptParts(trace, attempt, extent))
   const between = lost
-    ? backoffParts([lost, ...attempts], extent.end)
+    ? backoffParts(trace, [lost, ...attempts], extent.end)
     : withReconnectBackoffs(trace, withAttemptIntervals(trace, pollParts(trace, own, extent)), attempts)
   return [...own, ...between].filter(({ from, to }) => to > from).sort((a, b) => a.from - b.from)
 }
@@ -66,10 +66,12 @@ export function withRespondingNode(trace: Trace, wait: Wait): Wait {
 
 const backoff = { label: 'a backoff', tone: 'backoff' } as const
 
-const backoffParts = (attempts: readonly ConnectionAttempt[], end: number): ConnectionPart[] =>
+const backoffParts = (trace: Trace, attempts: readonly ConnectionAttempt[], end: number): ConnectionPart[] =>
   attempts.flatMap(({ end: how, endAt: from, endRow }, n) => {
     const { at: to = end, row = endRow } = attempts[n + 1] ?? {}
-    return how === 'open' ? [] : { ...backoff, from, to, row, rule: ruleByNumber(WAIT_RECONNECT) }
+    if (how === 'open') return []
+    const isCutShort = endRow >= 0 && isBackoffDropped(trace, stateAfter(trace, attempts[n]))
+    return { ...backoff, from, to, row, rule: ruleByNumber(WAIT_RECONNECT), ...(isCutShort && { isCutShort }) }
   })
 
 /**
@@ -93,7 +95,7 @@ function withReconnectBackoffs(
     let [first, from] = [parts.length, attempt.at]
     while (parts[first - 1]?.tone === 'backoff' && parts[first - 1].to === from) from = parts[--first].from
     const to = fieldOf(trace, row, 'until')
-    if (to > attempt.at || to - from <= attempt.at - to) continue
+    if (to > attempt.at || to - from <= attempt.at - to || isBackoffDropped(trace, row)) continue
     const rest = partsWithin(parts.splice(first), { from: to, to: attempt.at })
     parts.push(
       {
