@@ -45,7 +45,7 @@ describe.each(writers)('%s', (_, header, line) => {
       const changed = `${text.replace(side('linger.ms', '-'), side('linger.ms', '+'))}\n${side('batch.size', '+')}`
       expect(valuesIn(changed)).toEqual([{ ...given, 'linger.ms': value, 'batch.size': value }])
     })
-    fc.assert(property, { numRuns: sampledRuns(10) })
+    fc.assert(property, { numRuns: sampledRuns(10), examples: [[{ 'linger.ms': '0', 'max.block.ms': '-1' }, '0']] })
   })
 
   test('no secret or host name is in the result', () => {

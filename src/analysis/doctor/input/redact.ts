@@ -102,7 +102,7 @@ function redactedForLibrdkafka(pair: Pair): Shown {
   const written = member && { writtenValue }
   if (key === 'partition.assignment.strategy')
     return { value: mapItems(value, (name) => (name === '' || isStrategy(name) ? name : '…')), ...written }
-  if (isChecked(key) && /^\d{1,30}$/.test(value)) return withWritten(value, pair)
+  if (isChecked(key) && /^-?\d{1,30}$/.test(value)) return withWritten(value, pair)
   if (type === 'string' || type === 'api') return { value: '', hidden: true }
   const isSafe = words.includes(value.toLowerCase()) || /^([tf]|\.\d{1,9})$/i.test(value)
   return { ...withWritten(isSafe ? value : safeValue(value), pair), ...written }
