@@ -16,7 +16,7 @@ export type Described = FailoverRun & {
   readonly queueLimit: string
   /** The producer's retry.backoff.ms. */
   readonly retryBackoff: number
-  /** A broker's name. It includes the broker's fault if the run has no other. */
+  /** A broker's name. It includes the broker's fault if the run has only that fault. */
   nameOf(broker: number): string
 }
 

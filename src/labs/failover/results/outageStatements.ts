@@ -20,7 +20,7 @@ import { backoffAfterMetadata, keepsReconnecting } from './reconnectRace.ts'
 
 const timeOf = (part: OutagePart): TextPiece => linkedNumber(formatLength(part), part.endRow)
 
-/** For a wait for a replica whose registration is refused, because a new controller has renewed its fenced session. */
+/** Explains why a replica cannot register: a new controller has renewed its fenced session. */
 function renewedSessionStatement({ trace, setting, nameOf }: Described, part: OutagePart): Statement | undefined {
   if (part.kind !== 'no leader' && part.kind !== 'too few replicas') return undefined
   const refusal = rowsOfKind(trace, SESSION).find(
@@ -153,7 +153,7 @@ function detectionStatement({ trace, input, setting }: Described, part: OutagePa
   const session = setting(sessionKey)
   const isLeader = part.kind === 'leader failed'
   const state = isLeader ? [`${broker} stays the leader`] : [`the high watermark waits for ${broker}`]
-  // The last event of a consumer's part can be another one than the change of the ISR.
+  // The last event of a consumer's part can differ from the change of the ISR.
   const hasLagged = hasKind(trace, part.endRow, PARTITION)
     ? hasRule(trace, part.endRow, FOLLOWER_LAGS)
     : !isLeader && part.endRow >= 0 && part.to - part.from >= input.config.lagTime
