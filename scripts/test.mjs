@@ -128,14 +128,14 @@ const colors = process.stdout.isTTY ? '' : ' --colors=off'
 const workers = Math.max(1, Math.min(Math.floor(availableParallelism() / 2), MAX_WORKERS))
 
 /** `selection` is the arguments that choose the tests, and `file` the name of their report. */
-function checkUnits(name, selection, file) {
+function checkUnits(name, selection, file, threads = workers) {
   const known = execFileSync(process.execPath, ['--v8-options'], { encoding: 'utf8' })
   const flags = V8_FLAGS.filter((flag) => known.includes(`--${/^--(?:no-)?([\w-]+)/.exec(flag)[1]} `))
   // A story without a snapshot fails here. Run `vitest run` manually to write the snapshot.
   const options = `--update=none --allowOnly=false --reporter=minimal --reporter=./scripts/testProgress.mjs --reporter=json --outputFile.json=${results}/${file}`
   return check(name, `node ${flags.join(' ')} node_modules/vitest/vitest.mjs run ${selection} ${options}`, {
     count: () => vitestCounts(file),
-    also: { VITEST_MAX_WORKERS: String(workers) },
+    also: { VITEST_MAX_WORKERS: String(threads) },
   })
 }
 
@@ -170,7 +170,8 @@ else if (isSample)
 else
   await Promise.all([
     checkSource(),
-    checkUnits('unit tests of the core', '--project=core', 'core.json'),
+    // These take twice as long as all others together. With half of the cores, the other half would be idle for long.
+    checkUnits('unit tests of the core', '--project=core', 'core.json', 2 * workers),
     // The browser tests end first, and the other projects need workers of their own anyway.
     checkPage().then(() => checkUnits('other unit tests', '--project=!core', 'others.json')),
   ])
