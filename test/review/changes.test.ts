@@ -7,6 +7,7 @@ import { readReview } from '../../src/analysis/review/question.ts'
 import { reviewOf } from '../../src/analysis/review/review.ts'
 import { failureScenarioOf } from '../../src/analysis/review/rowTest.ts'
 import { statusOfReview, verdictOf } from '../../src/analysis/review/words.ts'
+import { formatResultDuration } from '../../src/base/core/text/duration.ts'
 import { toPlainText } from '../../src/base/core/text/richText.ts'
 import { parse, verify } from '../../src/entry/library/index.ts'
 import { failureIds } from '../../src/labs/failover/review/failures.ts'
@@ -153,4 +154,15 @@ test('a lost majority on MSK is called an assumption, and a search without a res
   })
   expect(rowIn(review, 'zone-killed').caveats.join(' ')).toContain('AWS places')
   expect(JSON.stringify(reasonsOf(review.variants[0])).match(/found no safe values/g)).toHaveLength(1)
+})
+
+test('a change that only the others make necessary states the worst value of its row', () => {
+  const [{ changes }] = reviewWith({
+    rows: ['broker-crashes', 'follower-stalls'],
+    config: { acks: 1 },
+    requirements: ['lost = 0', 'outage <= 30 s'],
+  }).variants
+  const { result, note } = changes.advice.at(-1)
+  expect(note).toBe('The other changes make it necessary.')
+  expect(result).toContain(`→ ${formatResultDuration(changes.rows.at(-1).outcomes.outage.reading.value)} if`)
 })

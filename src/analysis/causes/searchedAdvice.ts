@@ -1,5 +1,6 @@
 // Puts the result of a search for values into the form of advice.
 
+import type { Reading } from '../../base/core/measure.ts'
 import type { Experiment } from '../../base/runs/trial.ts'
 import { together, unless } from '../../base/runs/trial.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
@@ -25,16 +26,18 @@ const MAX_ROUNDS = 3
 
 export type SearchedAdvice = Advice & { readonly need: Need; readonly chosen: Chosen }
 
-/** What a caller with several rows knows about costs. */
-type RowCosts = {
+/** What a caller with several rows knows from its full tests. */
+type TestedRows = {
+  /** The worst value with all changes, or undefined if the need still fails. The few probes can miss that value. */
+  readonly worstOf: (need: Need) => Reading | undefined
   /** Names a row, as in "if a broker crashes". */
   readonly conditionOf: (row: number) => string
   /** Whether the caller reports by itself how a change makes this measure worse. */
   readonly isReported: (chosen: Chosen, measure: string) => boolean
 }
 
-/** An advice for each change. Its result compares the worst probe without any change and with all of them. */
-export function* adviceOfSearch(search: ValueSearch, rows?: RowCosts): Experiment<SearchedAdvice[]> {
+/** An advice for each change. Its result compares the worst known value without any change and with all of them. */
+export function* adviceOfSearch(search: ValueSearch, rows?: TestedRows): Experiment<SearchedAdvice[]> {
   const { probes, system, changed } = search
   const inForce = stepsOf(search.chosen)
   function* adviceOf(chosen: Chosen): Experiment<SearchedAdvice[]> {
@@ -68,7 +71,7 @@ export function* adviceOfSearch(search: ValueSearch, rows?: RowCosts): Experimen
       }))
       .filter(({ moves }) => moves.length > 0)
     const [{ id }, requirement] = [need.requirement, formatRequirement(need.requirement)]
-    const [was, is] = [(today.isMet ? lacking : today).reading, after.reading]
+    const [was, is] = [(today.isMet ? lacking : today).reading, rows?.worstOf(need) ?? after.reading]
     const result = was && is && was.value !== is.value ? describeMove(system, { id, was, is }) : `Meets ${requirement}`
     const isOnlyForOthers = today.isMet && today.keysToChange.length === 0
     const note =

@@ -42,6 +42,8 @@ export function* adviceOfReview(
   const ofRows = yield* costsInRows(search, before, after)
   const costsOf = (chosen: Chosen): Cost[] => ofRows.flatMap(({ cause, cost }) => (cause === chosen ? cost : []))
   const all = yield* adviceOfSearch(search, {
+    worstOf: ({ row, index, requirement }) =>
+      after[row].statusAt(index) === 'fails' ? undefined : after[row].worst.get(requirement.id)?.reading,
     conditionOf: (row) => conditionOf(before[row].failure),
     isReported: (chosen, id) =>
       Boolean(labOf(search.system).measures[id].partOf) ||
