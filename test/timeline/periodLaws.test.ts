@@ -6,6 +6,7 @@ import { pictureOf } from '../../src/analysis/results/picture/picture.ts'
 import { resultMarksOf } from '../../src/analysis/results/picture/resultMarks.ts'
 import { runScenario } from '../../src/analysis/results/runScenario.ts'
 import { isTimed } from '../../src/analysis/results/waits/waitEnds.ts'
+import { fromLink } from '../../src/entry/library/index.ts'
 import { conditionalLaws } from '../support/conditionalLaws.ts'
 import { randomEditsOf, timedExamples } from '../support/editedExamples.ts'
 import { variantsOf } from '../support/pictures.ts'
@@ -46,4 +47,11 @@ test.each(sampled(timedExamples))(`$id and its edits: ${LAW}`, (preset) => {
   const first = runScenario(preset.scenario)
   for (const run of [first, ...randomEditsOf(preset, first.until).map(([, scenario]) => runScenario(scenario))])
     expect(withoutPeriod([...namedPartsIn(run)]), reproductionOf(run.scenario)).toEqual([])
+})
+
+test('an election timer of 0 ms gives its name to no part', () => {
+  const scenario = fromLink(
+    '#c1.e.spin.2&until=40000&nodes=5&faults=2&f1=append,1,3000&f2=pause,2,6000-14000&variants=2&v1.kafka=3.9.0&v1.controller.quorum.election.timeout.ms=10&title=.f2a6daab',
+  )
+  expect(withoutPeriod([...namedPartsIn(runScenario(scenario))])).toEqual([])
 })

@@ -101,8 +101,9 @@ export function waitsOf(trace: Trace, world: QuorumWorld): Wait[] {
         add(at, row, { label: 'the election timeout', rule: ruleByNumber(ELECTION_TIMED_OUT) })
         continue
       }
-      if (row !== first && armed >= 0 && hasRule(trace, row, ELECTION_TIMED_OUT))
-        add(timeOfRow(trace, armed), armed, votes)
+      // A Vote request can start an election timer that has no time left. The wait was then for that request.
+      const isElection = armed >= 0 && hasRule(trace, row, ELECTION_TIMED_OUT)
+      if (isElection && (row !== first || timeOfRow(trace, armed) === at)) add(timeOfRow(trace, armed), armed, votes)
       // A response that is on its way when the leader fails still resets the timer.
       const isFetch = armed >= 0 && hasRule(trace, row, FETCH_TIMED_OUT)
       if (isFetch) add(timeOfRow(trace, armed), armed, row === first ? lastResponse : other)
