@@ -9,13 +9,12 @@ import { toPlainText } from '../../src/base/core/text/richText.ts'
 import { clientRoles } from '../../src/base/kafka/clients.ts'
 import { ACK_TIMEOUT_KEY } from '../../src/base/kafka/settings/nativeKeys.ts'
 import { effectiveValueOf } from '../../src/base/kafka/settings/validation.ts'
-import { configRejectionsOf } from '../../src/base/scenario/configRejections.ts'
 import { setClient } from '../../src/base/scenario/edit/clients.ts'
 import { componentOf } from '../../src/base/scenario/labs.ts'
 import type { Scenario } from '../../src/base/scenario/scenario.ts'
 import { variantAlone } from '../../src/base/scenario/variantWorld.ts'
 import { parse } from '../../src/entry/library/index.ts'
-import { nthScenario } from '../support/ordinaryScenarios.ts'
+import { nthScenario, withAcceptedSettings } from '../support/ordinaryScenarios.ts'
 import { withTable } from '../support/results.ts'
 import { runOf } from '../support/run.ts'
 import { type RunText, textsOfRun, textsOfVariant } from '../support/runTexts.ts'
@@ -28,11 +27,7 @@ const withClient = (scenario: Scenario, variant: number, client: 'java' | 'librd
 function pairOf(scenario: Scenario): Scenario {
   const [first] = scenario.variants
   const both = { ...scenario, variants: [first, { ...first, name: 'beside' }] }
-  const pair = withClient(withClient(both, 0, 'librdkafka'), 1, 'java')
-  // Java rejects some values of librdkafka, such as a delivery timeout below the request timeout. It then has its defaults.
-  const [native, java] = pair.variants
-  const beside = configRejectionsOf(pair).length > 0 ? { ...java, config: {} } : java
-  return parse({ ...pair, variants: [native, beside] }, { onWarning() {} })
+  return parse(withAcceptedSettings(withClient(withClient(both, 0, 'librdkafka'), 1, 'java')), { onWarning() {} })
 }
 
 const CASES = { client: 8, requests: 10, failover: 5 }

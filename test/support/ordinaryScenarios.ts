@@ -171,3 +171,13 @@ export const nthScenario = (n: number, lab?: string): Scenario =>
 /** The first `count` scenarios, each with a name, for `test.each`. */
 export const ordinaryCases = (count: number, lab?: string): [string, Scenario][] =>
   arrayOf(count, (n) => [`generated ${n}`, nthScenario(n, lab)])
+
+/**
+ * Resets the settings of each variant that Kafka rejects. That can follow from a change of the client: librdkafka accepts
+ * a delivery timeout below the request timeout, and Java does not.
+ */
+export function withAcceptedSettings(scenario: Scenario): Scenario {
+  const paths = configRejectionsOf(scenario).map(({ path }) => path)
+  const isRejected = (n: number): boolean => paths.some((path) => path.startsWith(`variants.${n}.`))
+  return { ...scenario, variants: scenario.variants.map((each, n) => (isRejected(n) ? { ...each, config: {} } : each)) }
+}

@@ -31,7 +31,7 @@ import { parse } from '../../../src/base/scenario/parse/parse.ts'
 import { rangeHint } from '../../../src/base/scenario/parse/settingValues.ts'
 import type { Scenario } from '../../../src/base/scenario/scenario.ts'
 import { CompleteForm, loadFormsOf, openDetails, settingRow } from '../../support/form.tsx'
-import { ordinaryCases } from '../../support/ordinaryScenarios.ts'
+import { ordinaryCases, withAcceptedSettings } from '../../support/ordinaryScenarios.ts'
 import { currentScenario, openLab } from '../../support/page.ts'
 import { sampled } from '../../support/sample.ts'
 
@@ -137,7 +137,7 @@ describe('the drawer', () => {
 
 describe('the choice of a client', () => {
   test.each(sampled(withChoice))('Compare adds a variant that differs only in it: %s', (_, any) => {
-    const scenario = withClient(any, 'java')
+    const scenario = withAcceptedSettings(withClient(any, 'java'))
     openLab(scenario)
     render(<CompareChoices close={() => undefined} />)
     fireEvent.click(screen.getByRole('button', { name: /^librdkafka 2\.16/ }))
