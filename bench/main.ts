@@ -6,16 +6,16 @@ import TinyQueue from 'tinyqueue'
 import { quickReport } from '../src/analysis/doctor/buildReport.ts'
 import { readInput } from '../src/analysis/doctor/input/read.ts'
 import { EventQueue } from '../src/base/core/engine/eventQueue.ts'
-import { runToEnd } from '../src/base/core/engine/simulation.ts'
 import { buildLanes } from '../src/base/core/lanes/laneBuilder.ts'
 import { uniform } from '../src/base/core/random.ts'
 import { definitionsOf } from '../src/base/kafka/verdicts/definitions.ts'
+import { finish, runPlan } from '../src/base/runs/outcome.ts'
+import { inputOfTrace, planOf } from '../src/base/runs/plan.ts'
 import { allPresets } from '../src/base/scenario/findPreset.ts'
 import { partOf } from '../src/base/scenario/labs.ts'
 import { decode, encode } from '../src/base/scenario/link/link.ts'
 import { MAX_PASTED_LENGTH } from '../src/base/scenario/link/pasted.ts'
 import type { Scenario } from '../src/base/scenario/scenario.ts'
-import { endOf } from '../src/base/scenario/scenario.ts'
 import { replayRecording } from '../src/entry/cli/replay/layers.ts'
 import { readRecordings } from '../src/entry/cli/replay/read.ts'
 import { provideAllLabs } from '../src/labs/headless.ts'
@@ -85,10 +85,9 @@ const [firstRevision] = presets
 
 function runAndBuildLanes(scenario: Scenario): number {
   const [model, engine] = [partOf(scenario.lab, 'model'), partOf(scenario.lab, 'engine')]
-  return scenario.variants.reduce((rows, _, variant) => {
-    const input = model.compile(scenario, variant)
-    const { trace } = runToEnd(engine.begin(input, endOf(scenario)))
-    buildLanes(engine.lanes(trace, input).builder)
+  const plan = planOf(model, scenario, { extend: false })
+  return finish(runPlan(engine, plan)).traces.reduce((rows, trace, variant) => {
+    buildLanes(engine.lanes(trace, inputOfTrace(plan, variant, trace)).builder)
     return rows + trace.rows
   }, 0)
 }
