@@ -59,11 +59,18 @@ function recordWaits(eventType) {
   }).observe(document.documentElement, { attributeFilter: ['data-asked', 'data-drawn'] })
 }
 
+/** Opens Settings, searches for the field with this label, and returns it. */
+async function findSetting(page, label) {
+  await page.getByRole('button', { name: 'Settings', exact: true }).click()
+  const settings = page.getByRole('dialog', { name: 'Settings' })
+  await settings.getByRole('searchbox').fill(label)
+  return settings.getByRole('textbox', { name: label, exact: true })
+}
+
 /** @type {Record<string, (page: import('@playwright/test').Page, partitions: number) => Promise<void>>} */
 const gestures = {
   async typing(page, partitions) {
-    await page.getByRole('button', { name: 'Settings', exact: true }).click()
-    const field = page.getByRole('dialog').getByRole('textbox', { name: 'Partitions', exact: true })
+    const field = await findSetting(page, 'Partitions')
     for (let n = 1; n <= EDITS; n++) {
       await field.selectText()
       await sleep(50)
@@ -73,9 +80,7 @@ const gestures = {
     }
   },
   async slider(page) {
-    await page.getByRole('button', { name: 'Settings', exact: true }).click()
-    await page.getByRole('textbox', { name: 'Latency, one way' }).click()
-    const slider = page.getByRole('slider', { name: 'Latency, one way' })
+    const slider = page.getByRole('slider', { name: 'Latency' })
     await slider.hover()
     const { x, y, width, height } = await slider.boundingBox()
     await page.mouse.down()
