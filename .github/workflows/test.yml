@@ -17,7 +17,7 @@ jobs:
       - run: npm test
   test-all:
     runs-on: ubuntu-latest
-    timeout-minutes: 60
+    timeout-minutes: 120
     steps:
       - uses: actions/checkout@v6
       - uses: actions/setup-node@v6
