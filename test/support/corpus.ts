@@ -34,6 +34,7 @@ export const packagedReleases = [
   '1.2.0-5410a965',
   '1.3.0-62ddca0a',
   '1.4.0-10661230',
+  '1.5.0-e98eadd6',
 ]
   .map(releaseOf)
   .map((release) => ({
