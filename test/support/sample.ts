@@ -19,3 +19,5 @@ export function sampled<Item>(items: readonly Item[]): readonly Item[] {
 
 /** The number of runs of a property. */
 export const sampledRuns = (all: number): number => (isSample ? Math.ceil(all / STRIDE) : all)
+
+export const lawRuns = sampledRuns

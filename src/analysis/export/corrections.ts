@@ -371,6 +371,12 @@ export const corrections: readonly Correction[] = [
     labs: ['client', 'requests', 'failover'],
     needs: [(variant) => usesLibrdkafka(variant, 'producer') || usesLibrdkafka(variant, 'consumers')],
   },
+  {
+    id: 'lost-records-continue',
+    text: 'An automatic run continues while records are still lost. With acks=0, such records counted as a recovery.',
+    labs: ['failover'],
+    needs: [({ config }) => ['0', '1'].includes(String(config.cluster?.acks))],
+  },
 ]
 
 /** The corrections after the first `revision` ones that can change the results of `variants`, by default of any variant. */

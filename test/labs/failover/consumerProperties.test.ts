@@ -4,7 +4,6 @@ import { expect, test } from 'vitest'
 import { groupBy } from '../../../src/base/core/groupBy.ts'
 import { buildLanes } from '../../../src/base/core/lanes/laneBuilder.ts'
 import { fieldOf, kindOf, rowsOfKind, subjectAt, timeOfRow } from '../../../src/base/core/trace/trace.ts'
-import { groupKinds } from '../../../src/labs/failover/consumerFaults.ts'
 import { DELIVERED } from '../../../src/labs/failover/consumers/events.ts'
 import { readRun } from '../../../src/labs/failover/consumers/results/readRun.ts'
 import { engine } from '../../../src/labs/failover/engine.ts'
@@ -12,58 +11,8 @@ import { model } from '../../../src/labs/failover/model.ts'
 import { batchesOf, indexLogs } from '../../../src/labs/failover/results/logs.ts'
 import { HIGH_WATERMARK } from '../../../src/labs/failover/trace/events.ts'
 import { sampledRuns } from '../../support/sample.ts'
-import { dice, randomSetup, seeds } from './random.ts'
+import { randomSetupWithConsumers, seeds } from './random.ts'
 import { run } from './run.ts'
-
-const UNTIL = 260_000
-
-/** All faults end, and the cluster has enough replicas for min.insync.replicas. */
-function setupOf(seed) {
-  const setup = randomSetup(seed)
-  const { below, pick } = dice(-seed)
-  const consumers = 1 + below(4)
-  const isClassic = setup.kafka !== '4.4' || below(3) === 0
-  const faults = seeds(below(4)).map(() => ({
-    kind: pick([...groupKinds.keys(), 'stop zone', 'cut zone']),
-    at: below(30_000),
-    node: below(consumers),
-  }))
-  return {
-    ...setup,
-    until: UNTIL,
-    workload: {
-      ...setup.workload,
-      recordEvery: 2000,
-      consumers,
-      zones: 1 + below(3),
-      coordinator: 1 + below(setup.nodes),
-      timePerRecord: pick([0, 20]),
-      loadTime: pick([0, 100, 8000]),
-    },
-    config: {
-      ...setup.config,
-      'min.insync.replicas': Math.min(setup.config['min.insync.replicas'], setup.workload.replicas),
-      consumer: {
-        'enable.auto.commit': pick([true, false]),
-        'request.timeout.ms': pick([4000, 30_000]),
-        'metadata.max.age.ms': pick([4000, 300_000]),
-        'default.api.timeout.ms': pick([4000, 60_000]),
-        'max.poll.interval.ms': pick([15_000, 60_000]),
-        'group.instance.id': pick(['none', 'none', 'per-consumer']),
-        ...(isClassic
-          ? {
-              'session.timeout.ms': pick([6000, 45_000]),
-              'partition.assignment.strategy': pick(['RangeAssignor', 'CooperativeStickyAssignor']),
-            }
-          : { 'group.protocol': 'consumer' }),
-      },
-      ...(!isClassic && { 'group.consumer.session.timeout.ms': pick([8000, 45_000]) }),
-    },
-    faults: [...setup.faults, ...faults].map((each) =>
-      each.kind.includes('start') ? each : { until: each.at + 1 + below(30_000), ...each },
-    ),
-  }
-}
 
 function deliveriesAboveHighWatermark({ trace, records, input }) {
   const batches = groupBy(records, ({ batch }) => batch)
@@ -82,13 +31,13 @@ function deliveriesAboveHighWatermark({ trace, records, input }) {
 }
 
 test.each(seeds(Number(process.env.CONSUMER_CASES ?? sampledRuns(60))))('scenario %d with consumers', (seed) => {
-  const { trace, input, scenario, readings } = run(setupOf(seed))
+  const { trace, input, scenario, readings } = run(randomSetupWithConsumers(seed))
   const read = readRun(trace, input)
   expect(trace.ended).toBe('until')
   expect(deliveriesAboveHighWatermark(read)).toEqual([])
   const unread = read.stored
     .flat()
-    .filter(({ record, row }) => row < 0 && timeOfRow(trace, record.ended) < UNTIL - 5000)
+    .filter(({ record, row }) => row < 0 && timeOfRow(trace, record.ended) < trace.until - 5000)
   expect(unread.length, JSON.stringify(scenario)).toBe(0)
   expect(trace.totals.isGroupChanging, JSON.stringify(scenario)).toBe(0)
 

@@ -176,8 +176,8 @@ function leaderlessReading({ leaderless, input }: FailoverRun): Reading {
 export const TAIL_MS = 2000
 const changes = [PROCESS, SESSION, PARTITION, TRUNCATED, QUORUM]
 
-/** A run has settled when the cluster no longer changes, and each partition has acknowledged a record sent since. */
-export function progressOf({ trace, input, records, outages }: FailoverRun, faultsEndAt: number): Progress {
+/** A run has settled when the cluster no longer changes, and each partition has acknowledged and kept a record sent since. */
+export function progressOf({ trace, input, records, outages, lost }: FailoverRun, faultsEndAt: number): Progress {
   const { config, workload, producer, world } = input
   let last = trace.rows - 1
   while (last > 0 && !changes.includes(kindOf(trace, last))) last--
@@ -185,8 +185,10 @@ export function progressOf({ trace, input, records, outages }: FailoverRun, faul
   const recoveredAt = input.assignments.map(() => Infinity)
   // One thread that is still behind has not recovered.
   const delays = trace.series?.delays ?? []
+  const lostRows = new Set(lost)
   records.forEach(({ partition, isAcknowledged, sent, ended }, n) => {
-    if (isAcknowledged && recoveredAt[partition] === Infinity && timeOfRow(trace, sent) - (delays[n] ?? 0) > changedAt)
+    const isKept = isAcknowledged && !lostRows.has(ended)
+    if (isKept && recoveredAt[partition] === Infinity && timeOfRow(trace, sent) - (delays[n] ?? 0) > changedAt)
       recoveredAt[partition] = timeOfRow(trace, ended)
   })
   const settledAt =
@@ -210,6 +212,8 @@ export function progressOf({ trace, input, records, outages }: FailoverRun, faul
         `the rolling restart waits until broker ${awaited + 1} is back${workload.restartWaitsFor === 'ISR' ? ' in all its ISRs' : ''}`) ||
       (isBlocked && 'writes are still blocked') ||
       (isChanging && 'the cluster is still changing') ||
+      (lost.some((row) => timeOfRow(trace, row) > Math.max(changedAt, trace.until - workload.recordEvery - TAIL_MS)) &&
+        'records are still being lost') ||
       undefined,
     tryUntil:
       Math.max(faultsEndAt, input.controllers ? shutdownsEndAt(trace) : 0) +
