@@ -377,6 +377,12 @@ export const corrections: readonly Correction[] = [
     labs: ['failover'],
     needs: [({ config }) => ['0', '1'].includes(String(config.cluster?.acks))],
   },
+  {
+    id: 'new-record-ends-stop',
+    text: 'Only a new record ends a stop of reads. A record that is read again does not.',
+    labs: ['failover'],
+    needs: [hasConsumers],
+  },
 ]
 
 /** The corrections after the first `revision` ones that can change the results of `variants`, by default of any variant. */

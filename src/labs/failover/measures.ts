@@ -13,7 +13,7 @@ export const failoverMeasures = {
     better: 'less',
   },
   readGap: {
-    label: 'Longest time between 2 records of a partition at the consumers',
+    label: 'Longest time between 2 new records of a partition at the consumers',
     column: 'Reads stop',
     isClause: true,
     place: 1,

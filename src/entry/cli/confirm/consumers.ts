@@ -43,6 +43,18 @@ function rebalancesOf(events: readonly RealEvent[]): number {
   ).length
 }
 
+/** The batches of a partition that have a record which no earlier one had. A record without an id is known by its offset. */
+function withNewRecords(batches: readonly RealEvent[]): RealEvent[] {
+  const read = new Set<number | string>()
+  return batches.filter((batch) => {
+    const [, first, count, ...ids] = numbersIn(batch)
+    const known = read.size
+    for (let n = 0; n < count - ids.length; n++) read.add(`offset ${first + n}`)
+    for (const id of ids) read.add(id)
+    return read.size > known
+  })
+}
+
 export function resultWithConsumers(
   { measures }: RealResult,
   events: readonly RealEvent[],
@@ -55,7 +67,7 @@ export function resultWithConsumers(
   const logs = eventsOfKind(events, 'stored').map(numbersIn)
   const sentAt = new Map(eventsOfKind(events, 'sent').map((event) => [numbersIn(event)[0], event.at]))
   const gaps = logs.flatMap((ids, partition) => {
-    const own = batches.get(partition) ?? []
+    const own = withNewRecords(batches.get(partition) ?? [])
     return [undefined, ...own].map((previous, n) => {
       const [, first = workload.backlog, count = 0] = previous ? numbersIn(previous) : []
       // Without keys, a partition can be idle. Its gap then starts shortly before its next record.

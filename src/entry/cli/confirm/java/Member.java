@@ -81,7 +81,12 @@ class Member implements ConsumerRebalanceListener {
   void process(ConsumerRecords<String, String> batch, Properties workload) throws InterruptedException {
     for (var partition : batch.partitions()) {
       var records = batch.records(partition);
-      Main.print("batch " + partition.partition() + " " + records.get(0).offset() + " " + records.size());
+      var line = new StringBuilder("batch " + partition.partition() + " " + records.get(0).offset() + " " + records.size());
+      // A truncation reuses offsets, so the line also has the id of each record. Those of the backlog have none.
+      if ("1".equals(workload.getProperty("reportsRecords")))
+        for (var record : records)
+          if (!record.value().isEmpty()) line.append(record.value(), "record".length(), record.value().indexOf(';'));
+      Main.print(line.toString());
     }
     boolean isSlow = slowBatchMs >= 0;
     long takes = isSlow ? slowBatchMs : Math.round(batch.count() * Double.parseDouble(workload.getProperty("timePerRecord")));

@@ -17,7 +17,7 @@ export type ReadGap = { readonly partition: number; readonly from: number; reado
 
 export type ReadRun = FailoverRun & {
   readonly input: GroupedInput
-  /** The times between 2 deliveries of a partition that are longer than usual. */
+  /** The times between 2 deliveries of new records of a partition that are longer than usual. */
   readonly gaps: readonly ReadGap[]
   /** These 2 can be of usual length. */
   readonly longestGap: ReadGap
@@ -52,7 +52,9 @@ export const readRun = memoize((trace: Trace, input: GroupedInput): ReadRun => {
       finalLogOf(trace, partition).flatMap((batch) => batches.get(batch) ?? []),
     ),
   )
-  const all = deliveries.flatMap((rows, partition) => {
+  const repeated = new Set(trace.series?.repeatedDeliveries)
+  const all = deliveries.flatMap((own, partition) => {
+    const rows = own.filter((row) => !repeated.has(row))
     const gaps = [...rows, -1].map((row, n) => ({
       partition,
       from: timeOfRow(trace, rows[n - 1] ?? 0),

@@ -83,7 +83,8 @@ export class ConsumerClient implements ClusterClient, Caller {
 
   delivered(partition: number, from: number, to: number): void {
     const newFrom = Math.min(to, Math.max(from, this.group.offsets.delivered[partition]))
-    write(this.self, DELIVERED, FETCHED, this.self.assignedRow, [partition, from, newFrom, to])
+    const row = write(this.self, DELIVERED, FETCHED, this.self.assignedRow, [partition, from, newFrom, to])
+    this.group.noteDelivery(row, partition, from, to)
   }
 
   /** As many full polls as fit into a step of the records. */

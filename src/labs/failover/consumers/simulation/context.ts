@@ -14,4 +14,6 @@ export type ClusterGroupContext = GroupContext & {
   serve(call: ConsumerRequest, broker: BrokerProcess, respond: () => void): void
   /** Called after a consumer's network client has polled, which can change whether the consumer reads. */
   noteTurn(self: Process): void
+  /** A poll returns the offsets from `from` up to `to`. `row` is its DELIVERED row. */
+  noteDelivery(row: number, partition: number, from: number, to: number): void
 }

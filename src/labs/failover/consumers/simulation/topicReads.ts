@@ -2,6 +2,7 @@
 // Kafka       ReplicaManager.fetchMessages; DelayedFetch; KIP-951.
 // Leaves out  fetch sessions, byte limits, fetching from followers, and the round trip that validates a position.
 
+import { countUpTo } from '../../../../base/core/binarySearch.ts'
 import { RANK_NETWORK } from '../../../../base/core/engine/engine.ts'
 import { instant } from '../../../../base/core/time.ts'
 import { commonLength } from '../../simulation/fetchers.ts'
@@ -19,6 +20,8 @@ export class TopicReads {
   private readonly onWaitOver: number
   /** By partition: the newest leader epoch that has served a fetch, and the log that consumers can have seen. */
   private readonly served: { epoch: number; readonly log: LogEntry[] }[]
+  /** By the producer's batch: how many of its records a poll has returned. */
+  private readonly readCounts: (number | undefined)[] = []
 
   /** @param truncated a new leader lacks the records from this offset on */
   constructor(
@@ -43,6 +46,24 @@ export class TopicReads {
     this.waiting.set(id, fetch)
     if (this.hasNews(fetch)) this.complete(id)
     else cluster.context.engine.schedule(instant(now + input.fetchMaxWait), RANK_NETWORK, this.onWaitOver, id, 0, -1)
+  }
+
+  /**
+   * Notes that a poll returns the offsets from `from` up to `to`, and returns whether a record is new. An offset cannot
+   * tell that: a truncation gives it to another record, and a retry can put the same record at a new one.
+   */
+  markRead(partition: number, from: number, to: number): boolean {
+    const { log } = this.served[partition]
+    let hasNew = false
+    for (let n = countUpTo(log, from, ({ end }) => end); n < log.length; n++) {
+      const { batch, end } = log[n]
+      const count = Math.min(to, end) - (n > 0 ? log[n - 1].end : 0)
+      if (count <= 0) break
+      if (count <= (this.readCounts[batch] ?? 0)) continue
+      this.readCounts[batch] = count
+      hasNew = true
+    }
+    return hasNew
   }
 
   private hasNews({ call, broker }: Waiting): boolean {
