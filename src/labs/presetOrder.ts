@@ -27,7 +27,7 @@ const ids = `
   consumer-deployment processed-twice my-deploy slow-poll my-crash sweep-max-poll-records kip-62
   break-producer break-quorum break-cluster break-group offline-servers refused-or-silent unanswered-request
   short-fetch-timeout half-the-fetch-timeout minimum-fetch-timeout follower-without-the-record
-  setup-or-request-timeout kip-1236-lost-messages before-and-after-min-isr java-or-librdkafka
+  setup-or-request-timeout kip-1236-lost-messages before-and-after-min-isr java-or-librdkafka isolated-leader
 `
   .trim()
   .split(/\s+/)

@@ -108,7 +108,7 @@ test.describe('before any result', () => {
     await expectAccessible(page, 'main')
     await expect(list(page)).toContainText(/41\ss/)
     await expect(list(page)).not.toContainText('A consumer hangs')
-    await button(page, /^Bring back a row/).click()
+    await button(page, /^More rows/).click()
     await button(page, 'A consumer hangs').click()
     await expect(list(page)).toContainText('A consumer hangs')
     await page.keyboard.press('Control+z')

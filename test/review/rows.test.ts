@@ -8,7 +8,7 @@ import {
   removedFailuresOf,
   withOwnRow,
   withoutRow,
-  withRowBack,
+  withRow,
   withRowLength,
 } from '../../src/analysis/review/rows.ts'
 import { failureScenarioOf } from '../../src/analysis/review/rowTest.ts'
@@ -118,7 +118,7 @@ test('the choice of rows survives a link and a file', () => {
   expect(rowOf(system, 'broker-pauses').faults[0].until).toBeUndefined()
   expect(rowOf(system, 'broker-crashes').faults[0]).toMatchObject({ at: 10_000, until: 50_000 })
   expect(removedFailuresOf(system).map(({ id }) => id)).toEqual(['zone-killed'])
-  expect(idsOf(withRowBack(system, 'zone-killed'))).toContain('zone-killed')
+  expect(idsOf(withRow(system, 'zone-killed'))).toContain('zone-killed')
 })
 
 test('removing an own row keeps the faults of the others together', () => {

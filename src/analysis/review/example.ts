@@ -16,9 +16,11 @@ import { withProposal } from './proposal.ts'
 import { asReview, labReviewOf } from './rows.ts'
 import type { LabReview } from './types.ts'
 
-export function exampleOf({ exampleSystem, optionalIds }: LabReview): Scenario {
+export function exampleOf({ exampleSystem, optionalIdsOfExample }: LabReview): Scenario {
   const ids = sizeValuesOf(exampleSystem).map(({ id }) => id)
-  return asReview(setReviewRows(withAssumedSizes({ ...exampleSystem, example: true }, ids), { with: optionalIds }))
+  return asReview(
+    setReviewRows(withAssumedSizes({ ...exampleSystem, example: true }, ids), { with: optionalIdsOfExample }),
+  )
 }
 
 /** Removes the mark, the title and the settings of the example. The settings that the user has changed stay, but a proposal does not. */

@@ -100,11 +100,21 @@ function ownFailureOf(system: Scenario, own: readonly number[]): Failure {
   }
 }
 
-/** The failures that the user has removed, and that a variant can have. */
-export function removedFailuresOf(system: Scenario): Failure[] {
-  const { without, lengths } = choiceOf(system, new Reader())
+/** The failures with these ids that a variant can have. */
+function failuresWithIds(system: Scenario, ids: readonly string[]): Failure[] {
+  const { lengths } = choiceOf(system, new Reader())
   const all = system.variants.flatMap((_, n) => labReviewOf(system).failuresOf(withOnlyVariant(system, n), lengths))
-  return [...new Set(without)].flatMap((id) => all.find((failure) => failure.id === id) ?? [])
+  return [...new Set(ids)].flatMap((id) => all.find((failure) => failure.id === id) ?? [])
+}
+
+/** The failures that the user has removed. */
+export const removedFailuresOf = (system: Scenario): Failure[] =>
+  failuresWithIds(system, choiceOf(system, new Reader()).without)
+
+/** The failures that the user can add: the removed ones, and the optional ones that nobody has asked for. */
+export function absentFailuresOf(system: Scenario): Failure[] {
+  const { without, added } = choiceOf(system, new Reader())
+  return failuresWithIds(system, [...without, ...labReviewOf(system).optionalIds.filter((id) => !added.includes(id))])
 }
 
 export const withoutRow = (system: Scenario, { id, own }: Failure): Scenario =>
@@ -112,8 +122,14 @@ export const withoutRow = (system: Scenario, { id, own }: Failure): Scenario =>
     ? own.toReversed().reduce(removeFault, system)
     : setReviewRows(system, { without: [...(system.review?.without ?? []), id] })
 
-export const withRowBack = (system: Scenario, id: string): Scenario =>
-  setReviewRows(system, { without: choiceOf(system, new Reader()).without.filter((each) => each !== id) })
+/** Adds one of `absentFailuresOf`. */
+export function withRow(system: Scenario, id: string): Scenario {
+  const { without, added } = choiceOf(system, new Reader())
+  return setReviewRows(system, {
+    without: without.filter((each) => each !== id),
+    ...(labReviewOf(system).optionalIds.includes(id) && { with: [...new Set([...added, id])] }),
+  })
+}
 
 /** Infinity is a failure without an end. */
 export function withRowLength(system: Scenario, { id, own, faults }: Failure, length: number): Scenario {

@@ -31,6 +31,7 @@ const NODE_FAULTS: readonly (readonly [kinds: readonly string[], words: Words])[
   [['mute'], ['stops responding', 'no response', 'hangs']],
   [['stall'], ['stalls handshakes', 'stalls']],
   [['slow batch'], ['in a slow batch', 'slow batch', 'slow']],
+  [['isolate'], 'isolated'],
   [['cut replication'], ['cannot fetch', 'no fetch']],
   [['move coordinator'], ['moves to another broker', 'moves']],
   [['answer error'], ['returns errors', 'errors']],

@@ -80,6 +80,15 @@ const clusterFaults = {
         `starts a rolling restart${brokers ? ` of ${formatCount(brokers, 'broker')}` : ''} at ${format(at)}`,
     },
   },
+  isolate: {
+    label: 'is isolated from the cluster',
+    plural: 'are isolated from the cluster',
+    usual: ['Isolate it', 'Only the clients still reach it'],
+    noun: 'isolation',
+    help: 'The broker reaches neither the other brokers nor a controller or ZooKeeper, but clients still reach it. It keeps its roles, its ISRs and its old metadata. With combined nodes, its controller stops working.',
+    leavesOut:
+      'The timeouts and backoffs of its own requests, which continue as soon as the fault ends. As a coordinator, it removes no member.',
+  },
 } satisfies FaultKinds
 
 const zoneFields = { zone: choice(zoneNames, { label: 'Zone', help: 'The zone that fails.', usual: 'A' }) }

@@ -95,6 +95,7 @@ export const failoverGroups: PresetGroups = {
     'java-or-librdkafka',
     'broker-rolling-restart',
     'paused-leader-truncates',
+    'isolated-leader',
     'failover-duplicates',
   ],
   old: ['zookeeper-or-kraft'],

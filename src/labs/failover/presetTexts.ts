@@ -99,6 +99,12 @@ export const presetTexts: PresetTexts = {
     background:
       'After a pause, a broker leads until it learns of the election. With acks=1, it acknowledges the producer’s whole backlog in that time, and then truncates its log to match the new leader. With acks=all, it cannot acknowledge them, and the producer sends them again.',
   },
+  'isolated-leader': {
+    problem: RECORDS_WRONG,
+    keywords: ['network partition', 'split brain', 'zombie leader', 'data loss'],
+    background:
+      'A leader that loses its followers and the controller does not resign. With acks=1, it keeps acknowledging, so the producer has no reason to look for the new leader. When it returns, it truncates those records. With acks=all, it acknowledges nothing, because it needs the controller to shrink its ISR.',
+  },
   'failover-duplicates': {
     problem: RECORDS_WRONG,
     keywords: ['REQUEST_TIMED_OUT', 'at least once'],

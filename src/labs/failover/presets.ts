@@ -229,4 +229,15 @@ export const failoverPresets: readonly Preset[] = [
     },
     variants: oneFaultEach('a killed zone', 'an unreachable zone'),
   }),
+  failoverPreset({
+    id: 'isolated-leader',
+    link: 'isolated-leader',
+    title: 'An isolated leader keeps acknowledging',
+    question: 'Only the producer still reaches the leader. What happens to its records?',
+    measure: 'lost',
+    inputs: ['acks', keys.session, REQUEST],
+    until: 55_000,
+    world: worldWith([fault('isolate', 0, 40_000)]),
+    variants: [variant('acks=1', { acks: '1' }), variant('acks=all')],
+  }),
 ]

@@ -46,7 +46,7 @@ export function remedies(scenario: Scenario, now: Present, otherRequestKeys: rea
   const requests = ['request.timeout.ms', ...otherRequestKeys].map((key) =>
     atMost(now, key, short < 10_000 ? 10_000 : 15_000),
   )
-  const hangs = ['pause', 'black hole'].some(has)
+  const hangs = ['pause', 'black hole', 'isolate'].some(has)
   const together = sooner.options.flatMap((each) => (hangs ? Object.assign({}, each, ...requests) : []))
   // More requests time out then, and idempotence keeps their retries from becoming duplicates.
   const idempotent = together.map((each) => ({ ...each, 'enable.idempotence': 'true' }))

@@ -105,6 +105,14 @@ export const thingsToTry: ThingsToTry = {
       expected: ['v2.outage < 5500 ms', 'v1.outage > 5900 ms'],
     },
   ],
+  'isolated-leader': [
+    {
+      action: 'End the isolation after 5 s',
+      apply: set('fault.1.length', 5000),
+      outcome: 'The session outlasts the isolation. The followers fetch the records later, and none is lost.',
+      expected: ['v1.lost = 0'],
+    },
+  ],
   'paused-leader-truncates': [
     {
       action: 'End the pause after 6 s',

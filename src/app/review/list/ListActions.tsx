@@ -1,4 +1,4 @@
-import { removedFailuresOf, withRowBack } from '../../../analysis/review/rows.ts'
+import { absentFailuresOf, removedFailuresOf, withRow } from '../../../analysis/review/rows.ts'
 import { limits } from '../../../base/scenario/limits.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { Menu } from '../../controls/Menu.tsx'
@@ -21,24 +21,24 @@ export const ListActions = ({ system }: Props) => (
     >
       Add a failure
     </button>
-    <RemovedRows system={system} />
+    <AbsentRows system={system} />
   </>
 )
 
-function RemovedRows({ system }: Props) {
-  const removed = removedFailuresOf(system)
-  if (removed.length === 0) return null
-  const label = `Bring back a row (${removed.length} removed)`
+function AbsentRows({ system }: Props) {
+  const [absent, removed] = [absentFailuresOf(system), removedFailuresOf(system)]
+  if (absent.length === 0) return null
+  const label = removed.length > 0 ? `More rows (${removed.length} removed)` : 'More rows'
   return (
     <Menu label={label} button={label} className="link" align="start">
       {(close) =>
-        removed.map(({ id, title }) => (
+        absent.map(({ id, title }) => (
           <button
             key={id}
             type="button"
             onClick={() => {
               close()
-              edit((before) => withRowBack(before, id))
+              edit((before) => withRow(before, id))
               selectRow(id)
               goToElement(`row-${id}`, 'nearest')
             }}

@@ -248,6 +248,7 @@ const list = [
   '_PURGE_QUEUE',
   '_PURGE_INFLIGHT',
   '_UNKNOWN_TOPIC',
+  'isolate',
 ] as const
 
 /** A string that a trace can contain. */

@@ -81,7 +81,7 @@ function headOf(
   const faults = brokers
     .map(
       (broker): Words | undefined =>
-        servers.outageOf(broker, at) ?? servers.faultAmong(broker, ['cut replication'], at),
+        servers.outageOf(broker, at) ?? servers.faultAmong(broker, ['isolate', 'cut replication'], at),
     )
     .filter((fault) => fault !== undefined)
   if (faults.length === brokers.length) return { fault: new Set(faults.map(String)).size === 1 ? faults[0] : 'failed' }
@@ -123,7 +123,7 @@ function roleOf(servers: Servers, { broker, partition }: Replica, at: number): R
   const { leader, isr } = servers.partitions[partition].at(at)
   if (leader === broker) {
     const [has, needs] = isrSizesOf(servers, partition, at)
-    return !servers.serves(broker, at) ? 'failedLeader' : has < needs ? 'blocked' : 'leader'
+    return !servers.works(broker, at) ? 'failedLeader' : has < needs ? 'blocked' : 'leader'
   }
   if (servers.brokers[broker].at(at).leads.includes(partition)) return 'replaced'
   if (!isr.includes(broker)) return 'out'

@@ -33,7 +33,7 @@ export function removalOf(
   lag: RunningTimer | undefined,
   at: number,
 ): RunningTimer | undefined {
-  if (servers.serves(follower, at)) return lag
+  if (servers.works(follower, at)) return lag
   const session = sessionAt(servers, [follower], at)
   return lag && session && lagCheckOf(servers, lag) < session.deadline ? lag : session
 }

@@ -88,7 +88,9 @@ function statusOf(servers: Servers, at: number): Words {
   const { active } = servers.quorum.at(at)
   const combined = combinedCountOf(workload, brokers.length)
   const failed = new Set([
-    ...brokers.slice(0, combined).filter((broker) => servers.outageOf(broker, at)),
+    ...brokers
+      .slice(0, combined)
+      .filter((broker) => servers.outageOf(broker, at) || servers.hasFault(broker, 'isolate', at)),
     ...(controllers?.outages ?? []).flatMap((each) => (each.at <= at && at < each.until ? each.controller : [])),
   ])
   const where =

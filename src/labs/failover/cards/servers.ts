@@ -89,8 +89,13 @@ export class Servers {
     return !this.outageOf(broker, at) && this.brokers[broker].at(at).process !== 'starting'
   }
 
+  /** Whether a broker exchanges messages with the other brokers and the controller. */
+  works(broker: number, at: number): boolean {
+    return this.serves(broker, at) && !this.hasFault(broker, 'isolate', at)
+  }
+
   fetches(broker: number, at: number): boolean {
-    return this.serves(broker, at) && !this.hasFault(broker, 'cut replication', at)
+    return this.works(broker, at) && !this.hasFault(broker, 'cut replication', at)
   }
 
   hasFault(broker: number, kind: string, at: number): boolean {

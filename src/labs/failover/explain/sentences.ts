@@ -56,6 +56,7 @@ const faultTexts: { readonly [what: string]: readonly [start: string, end?: stri
   'shut down': ['is told to shut down.', 'may start again.'],
   restart: ['is told to restart.'],
   'cut replication': ['cannot fetch from its leaders. It still has its session.', 'can fetch again.'],
+  isolate: ['is isolated from the cluster. Clients still reach it.', 'reaches the cluster again.'],
   'kill controller': ['is killed.', 'starts again.'],
   'cut controller': ['drops all packets.', 'is reachable again.'],
 }

@@ -84,6 +84,7 @@ function styleOf({
   if (has('black hole')) return failed('cut off')
   if (process === 'starting') return failed('starting', 'changing')
   if (process === 'stopping') return { label: 'shutting down', tone: 'changing' }
+  if (has('isolate')) return { label: leads ? 'isolated · acts as leader' : 'isolated', tone: 'fault' }
   if (leads) return isLeader ? { label: 'leader', tone: 'leads' } : { label: 'former leader', tone: 'failed' }
   if (!hasReplica) return { label: 'no replica', tone: 'plain' }
   if (has('cut replication')) return { label: `cannot fetch · ${isInIsr ? 'in' : 'out of'} the ISR`, tone: 'fault' }

@@ -24,6 +24,7 @@ const faultAdjectives: { readonly [kind: string]: string | undefined } = {
   kill: 'killed',
   pause: 'paused',
   'black hole': 'unreachable',
+  isolate: 'isolated',
 }
 
 /** The scenario has 1 variant. */

@@ -36,7 +36,7 @@ export const UNFETCHED_NOTE = 'unfetched records'
 const unfetchedRecords: Risk = ({ scenario, measure }, { lost, expired }, requirement) => {
   if (measure !== 'lost' || !lost) return false
   const { config, faults, assignments } = trialInputOf(scenario)
-  const abrupt = expired?.value ? ['kill', 'black hole', 'pause'] : ['kill']
+  const abrupt = expired?.value ? ['kill', 'black hole', 'pause', 'isolate'] : ['kill']
   const leads = (broker: number): boolean => assignments.some((each) => each[0] === broker && each.length > 1)
   if (config.waitsForIsr || !faults.some(({ kind, broker }) => abrupt.includes(kind) && leads(broker))) return false
   const allows = (records: number): boolean => holds(requirement, { ...lost, value: Math.max(lost.value, records) })

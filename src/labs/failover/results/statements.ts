@@ -9,12 +9,14 @@ import {
   hasRule,
   rowsOfKind,
   ruleOf,
+  subjectAt,
   type Trace,
+  timeOfRow,
   wordAt,
 } from '../../../base/core/trace/trace.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { errorOf } from '../../../models/client/results/batchError.ts'
-import { AWAITS_MEMORY, BATCH } from '../../../models/client/trace/producerEvents.ts'
+import { APPENDED, AWAITS_MEMORY, BATCH } from '../../../models/client/trace/producerEvents.ts'
 import { QUEUE_FULL } from '../../../models/client/trace/producerRules.ts'
 import { keys, sessionKeyOf } from '../scenario/settingKeys.ts'
 import { PARTITION, TRUNCATED } from '../trace/events.ts'
@@ -52,9 +54,32 @@ export function statements(trace: Trace, scenario: Scenario, measure: string): S
   return ofOutage
 }
 
-function lossStatements({ trace, lost, lossRow, setting, input }: Described): Statement[] {
+/** The broker that appended a batch while it was isolated, if one did. */
+function isolatedWriterOf(
+  { trace, input }: Pick<Described, 'trace' | 'input'>,
+  batch: number | undefined,
+): number | undefined {
+  const row = rowsOfKind(trace, APPENDED).findLast((each) => fieldOf(trace, each, 'batch') === batch)
+  if (row === undefined) return undefined
+  const [{ host }, now] = [subjectAt(trace, row), timeOfRow(trace, row)]
+  return input.faults.find(
+    ({ kind, broker, at, until }) => kind === 'isolate' && broker === host && at <= now && now < until,
+  )?.broker
+}
+
+function lossStatements({ trace, lost, lossRow, setting, input, records }: Described): Statement[] {
   if (lossRow < 0) return []
   const acks = [' (', setting('acks'), ')']
+  const { batch } = records.find(({ ended }) => ended === lost[0]) ?? {}
+  const isolated = input.config.waitsForIsr ? undefined : isolatedWriterOf({ trace, input }, batch)
+  if (isolated !== undefined)
+    return [
+      {
+        suspects: ['acks'],
+        about: ['faults'],
+        text: [`the isolated ${brokerName(trace, isolated)} keeps accepting records that no follower gets`, ...acks],
+      },
+    ]
   if (hasKind(trace, lossRow, TRUNCATED))
     return [
       {

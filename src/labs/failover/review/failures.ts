@@ -90,6 +90,7 @@ const ofZone =
     workload.zones > 1 && { title, detail, faults: [{ kind }], length: Infinity, abrupt: 0 }
 
 export const TWO_BROKERS = 'two-brokers-fail'
+export const LEADER_ISOLATED = 'leader-isolated'
 
 /**
  * The followers of a partition fail, so that its leader is alone in the ISR, and then the leader does too. A follower
@@ -206,6 +207,13 @@ const declared: { readonly [id: string]: (roles: Roles) => Declared | false } = 
       faults: [{ kind: 'restart consumers' }],
     },
   [TWO_BROKERS]: twoBrokersFail,
+  [LEADER_ISOLATED]: ({ plain, follower }) =>
+    follower !== undefined && {
+      title: 'A leader is isolated',
+      detail: 'only clients reach it',
+      faults: [{ kind: 'isolate', node: plain }],
+      length: 60_000,
+    },
 }
 
 export const failureIds = Object.keys(declared)

@@ -19,7 +19,7 @@ import { keys } from '../scenario/settingKeys.ts'
 import { failoverOf, hasConsumers, withKafkaPlacement } from '../scenario/types.ts'
 import { combinedCountOf } from '../scenario/zones.ts'
 import { description, exampleSystem, usualSystem } from './description.ts'
-import { failureIds, failuresOf, TWO_BROKERS } from './failures.ts'
+import { failureIds, failuresOf, LEADER_ISOLATED, TWO_BROKERS } from './failures.ts'
 import { obstacleIn } from './obstacles.ts'
 import { caveatsAbout, recommendedFor } from './risks.ts'
 
@@ -125,7 +125,8 @@ export const review: LabReview = {
   waits: ['outage', 'readGap'],
   failuresOf,
   failureIds,
-  optionalIds: [TWO_BROKERS],
+  optionalIds: [TWO_BROKERS, LEADER_ISOLATED],
+  optionalIdsOfExample: [TWO_BROKERS],
   factsOf,
   assumedIn,
   leftOutOf,

@@ -15,6 +15,7 @@ const effects: { readonly [kind in Exclude<ClusterFaultKind, 'rolling restart'>]
   pause: { counts: 'silent' },
   'black hole': { counts: 'silent' },
   'cut replication': { counts: 'cut' },
+  isolate: { counts: 'isolated' },
 }
 
 /** `broker` is restarting. It had this PROCESS row before. The first `count` brokers restart. */
@@ -98,7 +99,7 @@ export class Faults {
   private end(process: BrokerProcess, counts: keyof BrokerProcess['faults']): void {
     if (--process.faults[counts] > 0) return
     if (counts === 'down') return process.start(process.faultRow)
-    if (counts === 'silent') process.resume()
+    if (counts === 'silent' || counts === 'isolated') process.resume()
     this.fetchers.retry(process.id, process.faultRow)
   }
 }

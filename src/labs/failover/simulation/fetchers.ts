@@ -135,7 +135,8 @@ export class Fetchers {
     if (!state || isLeader || state.leader === NO_LEADER || !process.isWorking || process.faults.cut > 0)
       return undefined
     if (process.state === 'stopping' && !state.isr.includes(process.id)) return undefined
-    return peers[state.leader].replica
+    const leader = peers[state.leader].replica
+    return leader.process.isIsolated ? undefined : leader
   }
 
   private handleFetch(fetcher: Fetcher, leader: Replica): void {

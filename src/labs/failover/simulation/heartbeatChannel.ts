@@ -52,6 +52,7 @@ export class HeartbeatChannel {
 
   private attempt(heartbeat: Heartbeat): void {
     if (heartbeat !== this.inFlight) return
+    if (this.process.isIsolated) return this.process.afterIsolation(() => this.attempt(heartbeat))
     const { voters, isAvailable } = this.process.controller
     if (!voters.silent.includes(this.target)) this.target = voters.leader
     const isUnreachable = this.target === NO_LEADER || voters.silent.includes(this.target)

@@ -1,6 +1,11 @@
 // Models      a broker's process: whether it runs, its timers, and the metadata that it has applied.
 // Kafka       BrokerServer, KafkaServer; BrokerMetadataPublisher; ReplicaManager.becomeLeaderOrFollower.
 // Leaves out  the recovery of logs. A kill loses nothing that was appended, because the page cache survives.
+//
+// An isolated broker still serves clients, and nothing makes it resign. A running broker does not fence itself when its
+// heartbeats fail (BrokerLifecycleManager). It cannot shrink an ISR either, because the old ISR counts until the controller
+// confirms the change (PendingShrinkIsr.maximalIsr). So it acknowledges each write with acks=1, and none with acks=all. Its
+// metadata still names it as the leader, so a client learns of the election only from another broker.
 
 import { INJECTED_FAULT } from '../../../base/core/trace/rules.ts'
 import { word } from '../../../base/core/trace/words.ts'
@@ -42,8 +47,8 @@ export class BrokerProcess {
   admittedRow = -1
   /** The index of its latest fault, or -1. */
   fault = -1
-  /** The number of active faults that keep it down, that cut it off or pause it, and that cut its fetches. */
-  readonly faults = { down: 0, silent: 0, cut: 0 }
+  /** The number of active faults that keep it down, that cut it off or pause it, that cut its fetches, and that isolate it. */
+  readonly faults = { down: 0, silent: 0, cut: 0, isolated: 0 }
   readonly replicas: ReplicaListener[] = []
   readonly lifecycle: Lifecycle
   /** The selectors of all clients. */
@@ -66,7 +71,16 @@ export class BrokerProcess {
 
   /** Whether it exchanges messages with the other brokers. */
   get isWorking(): boolean {
-    return this.isReady && this.faults.silent === 0
+    return this.isReady && this.reachesCluster
+  }
+
+  /** Whether no fault keeps its messages from the other brokers and the controller. */
+  get reachesCluster(): boolean {
+    return this.faults.silent === 0 && !this.isIsolated
+  }
+
+  get isIsolated(): boolean {
+    return this.faults.isolated > 0
   }
 
   get faultRow(): number {
@@ -89,8 +103,25 @@ export class BrokerProcess {
     this.context.at(at, run, isRoutine)
   }
 
-  /** Runs a request now, or else when there is an active controller. */
+  /** Runs an action when the broker is no longer isolated, unless the process has ended. */
+  afterIsolation(action: () => void): void {
+    const { incarnation } = this
+    const run = (): void => {
+      if (incarnation !== this.incarnation) return
+      if (this.reachesCluster) action()
+      else this.overdue.push(run)
+    }
+    run()
+  }
+
+  /** Like `at`, for an action that needs the controller or ZooKeeper. It also waits while the broker is isolated. */
+  connectedAt(at: number, action: () => void): void {
+    this.at(at, () => this.afterIsolation(action))
+  }
+
+  /** Runs a request now, or else when it reaches an active controller. */
   withController(request: () => void): void {
+    if (this.isIsolated) return this.afterIsolation(() => this.withController(request))
     if (this.controller.isAvailable) return request()
     this.afterQuorumChange(() => this.withController(request))
   }
@@ -103,7 +134,7 @@ export class BrokerProcess {
     })
   }
 
-  /** Called when a pause or a loss of all packets ends. Until it has new metadata, the broker keeps its old roles. */
+  /** Called when a pause, an isolation or a loss of all packets ends. Until it has new metadata, the broker keeps its old roles. */
   resume(): void {
     const { overdue, context } = this
     this.overdue = []
@@ -162,7 +193,7 @@ export class BrokerProcess {
     const { asksAt, readyAt, unfenceDelay } = this.context.timing.startup(this.id, this.context.now)
     this.enter('starting', rule.STARTUP, cause)
     this.lifecycle.register(asksAt, unfenceDelay)
-    this.at(readyAt, () => {
+    this.connectedAt(readyAt, () => {
       this.isReady = true
       this.apply(this.controller.metadata)
     })

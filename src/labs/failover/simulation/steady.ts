@@ -25,6 +25,8 @@ function canBeSteady(input: FailoverInput): boolean {
   const wait = usualWaitOf(input)
   return (
     producer.config.acknowledged &&
+    // An isolated leader acknowledges records that the cluster does not keep.
+    faults.every(({ kind, until }) => kind !== 'isolate' || until < Infinity) &&
     !input.steps &&
     workload.keys &&
     Number.isInteger(workload.recordEvery) &&

@@ -35,7 +35,7 @@ function writesOfReplicas(state: PartitionState, replicas: readonly Replica[], w
   if (leader) return writesAt(leader, state, replicas, waitsForIsr)
   if (!elected) return { state: 'no leader', leader: NO_LEADER, broker: NO_LEADER }
   const { process } = elected
-  const isComing = process.faults.silent === 0 && (process.isListening || process.admittedRow > process.row)
+  const isComing = process.reachesCluster && (process.isListening || process.admittedRow > process.row)
   return { state: isComing ? 'election' : 'leader failed', leader: NO_LEADER, broker: process.id }
 }
 

@@ -24,12 +24,12 @@ export class ZooKeeperLifecycle implements Lifecycle {
       phases,
       input: { config },
     } = process.context
-    process.at(nextTick(-1, phases[process.id].heartbeat, config.heartbeatInterval), () => this.ping())
+    process.connectedAt(nextTick(-1, phases[process.id].heartbeat, config.heartbeatInterval), () => this.ping())
   }
 
   register(asksAt: number): void {
     const { process } = this
-    process.at(asksAt, () => {
+    process.connectedAt(asksAt, () => {
       if (!process.controller.register(process.id, process.wasClean, process.row))
         return process.exit(false, rule.OLD_NODE, process.context.lastChange)
       process.admittedRow = process.context.lastChange
@@ -41,13 +41,14 @@ export class ZooKeeperLifecycle implements Lifecycle {
   shutDown(attempt = 1): void {
     const { process } = this
     const { id, controller, context } = process
+    if (process.isIsolated) return process.afterIsolation(() => this.shutDown(attempt))
     const canTry = attempt <= SHUTDOWN_ATTEMPTS && !controller.isFenced(id)
     if (canTry) controller.startShutdown(id, process.row)
     if (canTry && controller.stillLeads(id))
-      return process.at(context.now + SHUTDOWN_BACKOFF_MS, () => this.shutDown(attempt + 1))
-    process.at(context.now + context.timing.metadataDelay(id, false), () => {
+      return process.connectedAt(context.now + SHUTDOWN_BACKOFF_MS, () => this.shutDown(attempt + 1))
+    process.connectedAt(context.now + context.timing.metadataDelay(id, false), () => {
       process.closePort()
-      process.at(context.timing.shutdownEndsAt ?? context.now, () => {
+      process.connectedAt(context.timing.shutdownEndsAt ?? context.now, () => {
         controller.endShutdown(id, process.row)
         process.exit(true, rule.CONTROLLED_SHUTDOWN, process.row)
       })
@@ -56,7 +57,7 @@ export class ZooKeeperLifecycle implements Lifecycle {
 
   private schedulePing(): void {
     const { context } = this.process
-    this.process.at(context.now + context.input.config.heartbeatInterval, () => this.ping())
+    this.process.connectedAt(context.now + context.input.config.heartbeatInterval, () => this.ping())
   }
 
   /** A client that has heard nothing for two thirds of the session timeout drops its connection. */
@@ -65,7 +66,7 @@ export class ZooKeeperLifecycle implements Lifecycle {
     const { config, seed, jitter } = context.input
     if (controller.silenceOf(id) < (2 * config.sessionTimeout) / 3) return this.renew()
     const roll = jitter ? uniform(seed, String(id), 'reconnect', this.reconnects++) : 0.5
-    this.process.at(context.now + Math.floor((1 + roll) * RECONNECT_SLEEP_MS), () => this.renew())
+    this.process.connectedAt(context.now + Math.floor((1 + roll) * RECONNECT_SLEEP_MS), () => this.renew())
   }
 
   private renew(): void {

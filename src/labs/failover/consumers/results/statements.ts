@@ -26,6 +26,7 @@ import { partStatement } from '../../results/outageStatements.ts'
 import { formatLength } from '../../results/periods.ts'
 import { statements } from '../../results/statements.ts'
 import { keys as clusterKeys, REQUEST_KEY, sessionKeyOf } from '../../scenario/settingKeys.ts'
+import { NO_LEADER } from '../../trace/events.ts'
 import { COORDINATOR_MOVED } from '../events.ts'
 import { COMMIT_RETRIES_USED } from '../rules.ts'
 import { finalLoadOf, oldestRecordOf } from './age.ts'
@@ -182,6 +183,13 @@ function consumerStatement(run: Run, part: ConsumerPart): Statement | undefined 
     case 'no consumer':
       return { suspects: [], about: ['faults'], text: ['no consumer works for ', time] }
     case 'metadata':
+      // The part names a broker only if the consumer still fetches from an isolated one.
+      if (part.broker !== NO_LEADER)
+        return {
+          suspects: [consumerKey('metadata.max.age.ms')],
+          about: ['faults'],
+          text: [`${who} keeps fetching from ${run.nameOf(part.broker)}, which returns no records and no error`],
+        }
       return {
         suspects: [consumerKey('retry.backoff.max.ms')],
         text: [`${who} backs off for `, time, ' before it finds the leader'],

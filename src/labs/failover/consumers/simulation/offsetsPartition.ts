@@ -83,6 +83,8 @@ export class OffsetsPartition {
   serve(call: GroupCall, broker: BrokerProcess, respond: () => void): void {
     const { request } = call
     const replica = this.leader
+    const own = broker.isIsolated ? this.group.cluster.replicaOf(this.partition, broker.id) : undefined
+    if (own?.isLeader && own !== replica) return this.serveIsolated({ call, replica: own, respond })
     const error = this.errorOf(request, broker)
     const leaves = request.api === 'LeaveGroup' || request.generation < JOIN_EPOCH
     if (error || leaves) {
@@ -105,6 +107,15 @@ export class OffsetsPartition {
     for (const committed of this.writes) committed[partition] = Math.min(committed[partition], offset)
   }
 
+  /** An isolated broker does not know that it was replaced. It accepts heartbeats, and each of its writes times out. */
+  private serveIsolated(open: Open): void {
+    const { request } = open.call
+    const { heartbeatsWaitForCommits } = this.group.cluster.context.input.behavior
+    if (request.api === 'LeaveGroup' || (request.api === 'Heartbeat' && !heartbeatsWaitForCommits))
+      this.complete(open, errorResponse(request, 'NONE', -1))
+    else this.startWriteTimeout(open)
+  }
+
   private get lacksReplicas(): boolean {
     return (this.leader.state?.isr.length ?? 0) < this.leader.minIsr
   }
@@ -121,7 +132,7 @@ export class OffsetsPartition {
     const open = this.open.get(request)
     if (!open) return
     const { replica } = open
-    const { cluster, now, input } = this.group
+    const { cluster } = this.group
     const fail = (reason: GroupError): void => this.complete(open, errorResponse(request, reason, this.movedRow))
     const isWrite =
       error === 'NONE' && (request.api === 'OffsetCommit' || (assignment !== undefined && !request.isFull))
@@ -135,13 +146,18 @@ export class OffsetsPartition {
       if (code === errorCodes.NONE) this.complete(open, response)
       else fail(code === errorCodes.NOT_LEADER_OR_FOLLOWER ? 'NOT_COORDINATOR' : 'COORDINATOR_NOT_AVAILABLE')
     })
-    if (open.call.response) return
-    replica.process.at(now + input.writeTimeout, () => {
+    if (!open.call.response) this.startWriteTimeout(open)
+  }
+
+  private startWriteTimeout(open: Open): void {
+    const { cluster, now, input } = this.group
+    const { request } = open.call
+    open.replica.process.at(now + input.writeTimeout, () => {
       if (open.call.response) return
       cluster.context.periods?.addExpired(OFFSETS_WRITE, input.writeTimeout, this.group.now - now, -1)
       // The coordinator before 4.0 passes the timeout of a commit on (GroupMetadataManager.storeOffsets).
       open.call.isTimedOut = request.api === 'OffsetCommit' && !cluster.context.input.behavior.heartbeatsWaitForCommits
-      fail('COORDINATOR_NOT_AVAILABLE')
+      this.complete(open, errorResponse(request, 'COORDINATOR_NOT_AVAILABLE', this.movedRow))
     })
   }
 
@@ -164,7 +180,10 @@ export class OffsetsPartition {
     this.epoch = replica.state.leaderEpoch
     if (replica === this.leader && !this.isUnloaded) return
     const row = group.write(COORDINATOR_SUBJECT, COORDINATOR_MOVED, GROUP_LOADED, replica.roleRow, [replica.process.id])
-    for (const open of this.open.values()) this.complete(open, errorResponse(open.call.request, 'NOT_COORDINATOR', row))
+    for (const open of this.open.values())
+      if (open.replica.process.isIsolated) this.serveIsolated(open)
+      else this.complete(open, errorResponse(open.call.request, 'NOT_COORDINATOR', row))
+    this.open.clear()
     if (this.leader.isLeader && this.leader.process.faults.silent > 0 && this.coordinator.isSteady())
       this.replaced.set(this.leader.process, new ReplacedCoordinator(group, this.leader, this.coordinator.sessions()))
     this.leader = replica
