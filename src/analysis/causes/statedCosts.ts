@@ -3,7 +3,7 @@
 import { formatPreciseDuration } from '../../base/core/text/duration.ts'
 import { DNS_TTL_KEY } from '../../base/kafka/dnsCache.ts'
 import { settingKeys } from '../../base/kafka/settings/form.ts'
-import { QUEUE_RECORDS_KEY } from '../../base/kafka/settings/nativeKeys.ts'
+import { OFFSET_STORE_KEY, QUEUE_RECORDS_KEY } from '../../base/kafka/settings/nativeKeys.ts'
 import type { Value } from '../../base/kafka/settings/types.ts'
 import { effectiveValueOf } from '../../base/kafka/settings/validation.ts'
 import { inputOf } from '../../base/scenario/inputs/inputs.ts'
@@ -92,6 +92,8 @@ const costs: readonly StatedCost[] = [
   { key: 'max.poll.interval.ms', if: 'lower', text: ({ isNative }) => `A longer ${isNative ? 'time between polls' : 'batch'} removes its consumer from the group.` },
   { key: 'partition.assignment.strategy', if: 'higher', text: describeAssignorSwitch },
   { key: 'auto.commit.interval.ms', if: 'lower', text: 'The coordinator gets more commits.' },
+  { key: OFFSET_STORE_KEY, if: 'higher', text: 'Your code must store each offset after its work, with store_offsets() or StoreOffset(). Otherwise nothing is committed.' },
+  { key: OFFSET_STORE_KEY, if: 'lower', text: 'A consumer that crashes can skip the record in progress.' },
   { key: 'controller.quorum.election.timeout.ms', if: 'lower', text: 'Slower votes start another election.' },
   { key: DNS_TTL_KEY, if: 'lower', text: 'The whole JVM makes more DNS queries. DNS servers have their own caches.' },
   { key: 'net.ipv4.tcp_syn_retries', if: 'lower', text: WHOLE_HOST },
@@ -103,13 +105,20 @@ const wordsBySafety: { readonly [key: string]: readonly string[] | undefined } =
   acks: ['0', '1', 'all'],
   'enable.idempotence': ['false', 'true'],
   'unclean.leader.election.enable': ['true', 'false'],
+  [OFFSET_STORE_KEY]: ['true', 'false'],
 }
 
 const rankOf = (key: string, value: Value): number =>
   wordsBySafety[key]?.indexOf(String(value) === '-1' ? 'all' : String(value)) ?? Number(value)
 
 /** In librdkafka, these have no limit if they are 0 or less. */
-const offAtZero = ['delivery.timeout.ms', 'connections.max.idle.ms', 'metadata.max.age.ms', QUEUE_RECORDS_KEY]
+const offAtZero = [
+  'delivery.timeout.ms',
+  'connections.max.idle.ms',
+  'metadata.max.age.ms',
+  'auto.commit.interval.ms',
+  QUEUE_RECORDS_KEY,
+]
 
 /** Sentences. `changed` has the steps in its only variant. */
 export function statedCostsOf(changed: Scenario, steps: readonly Step[]): string[] {

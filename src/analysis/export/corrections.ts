@@ -383,6 +383,12 @@ export const corrections: readonly Correction[] = [
     labs: ['failover'],
     needs: [hasConsumers],
   },
+  {
+    id: 'librdkafka-commits',
+    text: 'A librdkafka consumer also commits while it processes a record, and by default includes that record. With auto.commit.interval.ms=0, it sends no periodic commits. A slow batch has 1 record.',
+    labs: ['failover', 'groups'],
+    needs: [hasConsumers, (variant) => usesLibrdkafka(variant, 'consumers')],
+  },
 ]
 
 /** The corrections after the first `revision` ones that can change the results of `variants`, by default of any variant. */

@@ -13,7 +13,7 @@ import type { NativeClient } from '../../base/kafka/librdkafka/definitions.ts'
 import { releaseById } from '../../base/kafka/releases.ts'
 import { withoutPrefix } from '../../base/kafka/settings/consumerKeys.ts'
 import { declaredSetting, settingKeys } from '../../base/kafka/settings/form.ts'
-import { documentedKeyOf, settingIdOf } from '../../base/kafka/settings/nativeKeys.ts'
+import { documentedKeyOf, OFFSET_STORE_KEY, settingIdOf } from '../../base/kafka/settings/nativeKeys.ts'
 import { ASSIGNOR_KEY, assignorClassOf, formerNames, INSTANCE_KEY } from '../../base/kafka/settings/settings.ts'
 import type { Component, Value } from '../../base/kafka/settings/types.ts'
 import type { Settings } from '../../base/kafka/verdicts/types.ts'
@@ -135,6 +135,9 @@ export function appliedOf(changed: Scenario, steps: readonly Step[]): Applied[] 
       comments: [
         ...(n === 0 && comment ? [comment] : []),
         ...(key === INSTANCE_KEY ? ['# Each consumer needs its own ID, which it keeps after a restart.'] : []),
+        ...(key === OFFSET_STORE_KEY && value === 'false'
+          ? ['# Only with code that stores each offset after its work.']
+          : []),
         ...(key === DNS_TTL_KEY ? ['# In java.security, not in the properties of the client.'] : []),
       ],
       lines: linesOf(key, key === INSTANCE_KEY && hasFiles ? INSTANCE_PLACEHOLDER : value),

@@ -188,7 +188,7 @@ function ofVariants({ variants }: Review, textsOf: (variant: VariantReview) => s
 }
 
 /** For each row that holds only in part, what it misses today or with the changes, and why that does not count. */
-export const uncountedNotesOf = (review: Review): string[] =>
+const partialRowNotesOf = (review: Review): string[] =>
   ofVariants(review, (variant) =>
     variant.rows.flatMap((row, n) => {
       const changed = changedRowsOf(variant)?.[n]
@@ -201,6 +201,15 @@ export const uncountedNotesOf = (review: Review): string[] =>
       return reason ? `${capitalize(conditionOf(row.failure))}, ${harms.join(', and ')}. ${reason}` : []
     }),
   )
+
+/** The harm that the verdict does not count. */
+export function uncountedNotesOf(review: Review): string[] {
+  const required = review.requirements.map(({ id }) => id)
+  return [
+    ...partialRowNotesOf(review),
+    ...ofVariants(review, ({ system }) => labReviewOf(system).unrequiredRisksOf(system, required)),
+  ]
+}
 
 /** The sentences below the page's headline. Each row has its own reasons, so the first says why nothing was tested. */
 export const headlineNotesOf = (review: Review): string[] => [

@@ -8,6 +8,7 @@ export const measureNames = {
   /** A producer's retry writes a record again. */
   duplicated: { label: 'Extra copies of records in the log', column: 'Duplicated' },
   /** The log has a record once, but the consumers read it again. */
+  skipped: { label: 'Records that are committed, but that no consumer finishes', column: 'Skipped' },
   processedTwice: { label: 'Records processed twice', column: 'Processed twice' },
   unread: { label: 'Longest time that a partition is not read', column: 'Unread' },
   rebalances: { label: 'Rebalances', column: 'Rebalances' },

@@ -102,4 +102,13 @@ export const failoverMeasures = {
     unit: 'ms',
     better: 'less',
   },
+  skipped: {
+    ...measureNames.skipped,
+    harm: 'records are skipped',
+    absence: 'no records are skipped',
+    place: 6,
+    yieldsTo: 'processedTwice',
+    unit: 'count',
+    better: 'less',
+  },
 } as const satisfies Measures

@@ -19,6 +19,7 @@ export const lab: Lab = {
   name: 'groups',
   title: 'Consumer groups',
   workloads: { group: 'group' },
+  clientRoles: () => ['consumers'],
   world: 'nodes',
   host: 'consumer',
   nodes: numberedNodes(defaultConsumerNode, { of: 'consumers', max: limits.consumers }),

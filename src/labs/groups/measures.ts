@@ -30,6 +30,15 @@ export const groupMeasures = {
     better: 'less',
   },
   lag: { label: 'Lag at the end', column: 'Lag', needsWholeRun: true, unit: 'count', better: 'less' },
+  skipped: {
+    ...measureNames.skipped,
+    harm: 'records are skipped',
+    absence: 'no records are skipped',
+    place: 6,
+    yieldsTo: 'duplicates',
+    unit: 'count',
+    better: 'less',
+  },
 } as const satisfies Measures
 
 export type GroupMeasure = keyof typeof groupMeasures

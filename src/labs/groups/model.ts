@@ -10,6 +10,7 @@ import { describeMissingMargin } from '../../models/group/scenario/batches.ts'
 import { remarkOnConsumerFault } from '../../models/group/scenario/faultRemarks.ts'
 import { groupSettingMarks } from '../../models/group/scenario/marks.ts'
 import type { GroupWorld } from '../../models/group/scenario/world.ts'
+import { skipDoubtsAbout } from '../../models/group/skipRisk.ts'
 import { groupTimers } from '../../models/group/timers.ts'
 import { COORDINATOR_SUBJECT } from '../../models/group/trace/events.ts'
 import { remedies } from './advice/remedies.ts'
@@ -29,6 +30,9 @@ import { groupWorldOf } from './scenario/compile.ts'
 const batchPeriodOf = ({ backlog, timePerRecord, config }: GroupWorld): number =>
   Math.min(backlog, config.maxPollRecords) * timePerRecord
 
+const maySkipRecords = ({ config, faults }: GroupWorld): boolean =>
+  config.commitsUnfinished === true && faults.some(({ kind }) => kind === 'crash')
+
 const timersOf = memoize((scenario: Scenario) =>
   scenario.variants.map((_, variant) => groupTimers(groupWorldOf(scenario, variant))),
 )
@@ -39,6 +43,8 @@ export const model: LabModel = {
   settingMarks: ({ variants }, variant) => groupSettingMarks(variants[variant]),
   faultRemarks: ({ world: { faults, nodes }, ...scenario }) =>
     remarksOn(faults, (fault) => remarkOnConsumerFault(fault, faults, nodes.length, endOf(scenario))),
+  doubtsAbout: (scenario, requirement, readings) =>
+    skipDoubtsAbout(requirement, readings).filter(() => maySkipRecords(groupWorldOf(scenario, 0))),
   remedies,
   realRuns,
   resultOf: (trace, scenario, variant) => fullResult(variantRun(trace, scenario, variant)),

@@ -27,6 +27,14 @@ export const modeledGroup: readonly ModeledFact[] = [
     held: 'real groups',
   },
   {
+    title: 'librdkafka',
+    models:
+      'A poll returns 1 record. A timer commits in the background, by default also the record in progress. A consumer ends its own session if no heartbeat succeeds.',
+    leavesOut:
+      'Its own membership in the consumer protocol, which follows the Java client. With auto-commit, polls within 100 ms are joined into one.',
+    held: 'tables',
+  },
+  {
     title: 'Unread partitions',
     models:
       'A partition is unread if it has no owner, or if its owner is down, paused, cut off, in a long batch or about to revoke it. A batch is long if a fault slows it down, or if it exceeds the time allowed between polls. A commitSync() also counts if it waits for a moving coordinator, or for 1 s or more on a slow link.',

@@ -8,6 +8,7 @@ import {
   ROUND_COUNTS,
   roundTimeUpTo,
 } from '../../analysis/results/remedy.ts'
+import { OFFSET_STORE_KEY } from '../../base/kafka/settings/nativeKeys.ts'
 import { BLOCKING_CALL } from './explain/suspects.ts'
 import { checkBatches, recordsThatFit } from './scenario/batches.ts'
 import { settingKeys as keys } from './scenario/settingKeys.ts'
@@ -112,5 +113,10 @@ export function consumerRemedies(world: GroupWorld, now: Present, names: GroupNa
       safe: [500, 5000],
       lower: { usual: isGone && only(1000), reduces: [names.processedTwice] },
     }),
+    {
+      options: config.autoCommitInterval === Infinity ? [{ [keys.autoCommitInterval]: 5000 }] : [],
+      reduces: [names.processedTwice],
+    },
+    { options: config.commitsUnfinished ? [{ [OFFSET_STORE_KEY]: 'false' }] : [], avoids: ['skipped'] },
   ]
 }

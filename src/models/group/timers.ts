@@ -67,7 +67,7 @@ export function groupTimers(world: GroupWorld): Timer[] {
       'Auto-commit',
       'consumer',
       keys.autoCommitInterval,
-      commitsSync ? 'not with commitSync()' : undefined,
+      commitsSync || config.autoCommitInterval === Infinity ? 'turned off' : undefined,
     ),
     interval('join-backoff', 'Join backoff', 'consumer', behavior.joinInterval ? undefined : keys.retryBackoff),
     timer('new-member', 'Join timeout', 'coordinator', undefined, onlyClassic ?? since(behavior.newMemberTimeout)),

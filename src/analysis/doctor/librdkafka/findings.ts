@@ -15,7 +15,7 @@ import { isGuessed } from '../input/types.ts'
 import type { ReportedFinding } from '../report.ts'
 import { fixesOf, isSameProblem } from './fixes.ts'
 import { misreadNumbers, type NativeProblem, rejectionProblem, warningProblem } from './problems.ts'
-import { lateHeartbeat, rejectedSession, shortDelivery, shortTimeouts, weakAcks } from './risks.ts'
+import { lateHeartbeat, noPeriodicCommits, rejectedSession, shortDelivery, shortTimeouts, weakAcks } from './risks.ts'
 
 /** A number that is misread comes first, because its fix can also resolve a conflict. */
 function problemsOf(config: NativeConfig): NativeProblem[] {
@@ -26,6 +26,7 @@ function problemsOf(config: NativeConfig): NativeProblem[] {
     ...verdict.rejections.map((rejection) => rejectionProblem(rejection, config)),
     ...rejectedSession(config, verdict),
     ...lateHeartbeat(config, verdict),
+    ...noPeriodicCommits(config, verdict),
     ...weakAcks(config, verdict),
     ...shortDelivery(config, verdict),
     ...verdict.warnings.map(warningProblem),

@@ -63,6 +63,19 @@ export function lateHeartbeat(config: NativeConfig, verdict: NativeVerdict): Nat
   return [{ texts: texts.heartbeat, severity: 'risky', keys, sentence, candidates }]
 }
 
+export function noPeriodicCommits(config: NativeConfig, verdict: NativeVerdict): NativeProblem[] {
+  const key = 'auto.commit.interval.ms'
+  if (config.client !== 'consumer' || Number(valueIn(config, verdict, key)) !== 0) return []
+  if (String(valueIn(config, verdict, 'enable.auto.commit')) !== 'true') return []
+  const sentence = [
+    code(`${key}=0`),
+    ' turns periodic commits off. Unless your code commits, a crash repeats all records since the last rebalance.',
+  ]
+  return [
+    { texts: texts.autoCommit, severity: 'notable', keys: [key], sentence, candidates: [[{ key, value: '5000' }]] },
+  ]
+}
+
 export function weakAcks(config: NativeConfig, verdict: NativeVerdict): NativeProblem[] {
   const acks = Number(valueIn(config, verdict, ACKS))
   const isRejected = verdict.rejections.some(({ keys }) => keys[0] === ACKS)

@@ -66,6 +66,13 @@ export const texts = {
     rule: 'heartbeat.interval.ms must be less than session.timeout.ms. librdkafka does not compare them.',
     source: 'librdkafka, CONFIGURATION.md',
   },
+  autoCommit: {
+    id: 'auto-commit',
+    title: 'Periodic commits',
+    problem: 'The consumer sends no periodic commits',
+    rule: 'auto.commit.interval.ms=0 turns periodic commits off. The Java consumer commits in each poll() with that value.',
+    source: 'librdkafka, rd_kafka_cgrp_new',
+  },
   delivery: {
     id: 'failover',
     title: 'Delivery timeout and a failover',

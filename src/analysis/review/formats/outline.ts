@@ -59,7 +59,7 @@ export function outlineWithPicturesOf(review: Review, { date, notes = [], proble
   const described = system.title ? labeled(system.title, [facts.join(' ')]) : [facts.join(' ')]
   return [
     { kind: 'heading', level: 1, text: headlineOf(review) },
-    ...uncountedNotesOf(review).map((text) => paragraph(...labeled('Only in part', [text]))),
+    ...uncountedNotesOf(review).map((text) => paragraph(...labeled('Not counted', [text]))),
     ...sizeBlocks(system),
     paragraph(`${describeRequirements(review)} ${SCOPE}`),
     ...section(2, 'The review lacks a part of the configuration', list(sentences(problems))),

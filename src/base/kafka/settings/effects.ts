@@ -35,12 +35,16 @@ const rows: readonly (readonly [on: SettingEffect['on'], when: Occasion, keys: s
     `partitioner partitioner.* partitioner_cb *.replication.throttled.* replica.socket.timeout.ms
     default.replication.factor replication.factor inter.broker.protocol.version eligible.leader.replicas.enable
     unclean.leader.election.interval.ms controller.socket.timeout.ms zookeeper.metadata.migration.enable
-    server.max.startup.time.ms enable.gapless.guarantee socket.max.fails
+    server.max.startup.time.ms enable.gapless.guarantee socket.max.fails enable.sparse.connections
     api.version.request.timeout.ms metadata.request.timeout.ms topic.metadata.refresh.fast.* networkaddress.*`,
   ],
   ['writes', 'broker shuts down', 'controlled.shutdown.*'],
   ['writes', 'controller fails', 'controller.quorum.*.ms controller.quorum.voters'],
-  ['reads', 'broker fails', 'client.rack offsets.commit.required.acks fetch.error.backoff.ms'],
+  [
+    'reads',
+    'broker fails',
+    'client.rack offsets.commit.required.acks fetch.error.backoff.ms coordinator.query.interval.ms',
+  ],
   ['reads', 'consumer closes', 'internal.leave.group.on.close'],
   [
     'reads',
@@ -98,7 +102,7 @@ const rows: readonly (readonly [on: SettingEffect['on'], when: Occasion, keys: s
     'nothing',
     'any',
     `*_cb *_cmp *_conf opaque debug log_level enabled_events builtin.* plugin.* statistics.* test.* api.version.* broker.version.*
-    consume.* produce.* delivery.report.* coordinator.* enable.partition.eof enable.random.seed enable.sparse.* message.copy.*
+    consume.* produce.* delivery.report.* enable.partition.eof enable.random.seed message.copy.*
     queued.* queuing.* queue.buffering.backpressure.* reconnect.backoff.jitter.ms socket.keepalive.* socket.nagle.*
     socket.blocking.* sticky.* topic.blacklist topic.metadata.*`,
   ],

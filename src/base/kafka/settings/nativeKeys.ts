@@ -16,6 +16,7 @@ export const ACK_TIMEOUT_KEY = 'topic.request.timeout.ms'
 export const API_VERSION_TIMEOUT_KEY = 'api.version.request.timeout.ms'
 export const QUEUE_RECORDS_KEY = 'queue.buffering.max.messages'
 export const QUEUE_KBYTES_KEY = 'queue.buffering.max.kbytes'
+export const OFFSET_STORE_KEY = 'enable.auto.offset.store'
 
 /** A consumer's setting in a cluster can have the prefix `consumer.`. */
 const withPrefixed = (id: string, key: string): [string, string][] => [

@@ -2,7 +2,13 @@
 // a few lines of librdkafka/recorded.ts. A test compares the two.
 
 import type { ClientRole } from '../clients.ts'
-import { ACK_TIMEOUT_KEY, API_VERSION_TIMEOUT_KEY, QUEUE_KBYTES_KEY, QUEUE_RECORDS_KEY } from './nativeKeys.ts'
+import {
+  ACK_TIMEOUT_KEY,
+  API_VERSION_TIMEOUT_KEY,
+  OFFSET_STORE_KEY,
+  QUEUE_KBYTES_KEY,
+  QUEUE_RECORDS_KEY,
+} from './nativeKeys.ts'
 import { INT_MAX } from './numberLimits.ts'
 import type { Range } from './recorded.ts'
 
@@ -61,6 +67,7 @@ export const nativeDefinitions: { readonly [role in ClientRole]: Definitions } =
     'max.poll.interval.ms': number(300_000, 1, 24 * HOUR),
     'fetch.wait.max.ms': number(500, 0, 300_000),
     'enable.auto.commit': flag(true),
+    [OFFSET_STORE_KEY]: flag(true),
     'auto.commit.interval.ms': number(5000, 0, 24 * HOUR),
     'partition.assignment.strategy': word('range,roundrobin', 'cooperative-sticky'),
   },

@@ -1,7 +1,13 @@
 // What each setting of librdkafka is, where that differs from the Java client. These texts load with texts.ts.
 
 import type { SettingText, Texts } from './declared/text.ts'
-import { ACK_TIMEOUT_KEY, API_VERSION_TIMEOUT_KEY, QUEUE_KBYTES_KEY, QUEUE_RECORDS_KEY } from './nativeKeys.ts'
+import {
+  ACK_TIMEOUT_KEY,
+  API_VERSION_TIMEOUT_KEY,
+  OFFSET_STORE_KEY,
+  QUEUE_KBYTES_KEY,
+  QUEUE_RECORDS_KEY,
+} from './nativeKeys.ts'
 
 export const textsOnlyOfLibrdkafka: { readonly [key: string]: Texts } = {
   [API_VERSION_TIMEOUT_KEY]: {
@@ -13,6 +19,12 @@ export const textsOnlyOfLibrdkafka: { readonly [key: string]: Texts } = {
     help: 'The request.timeout.ms of librdkafka: how long a leader waits for its followers. The client’s own wait is socket.timeout.ms.',
     source: 'rd_kafka_msgset_writer_write_Produce_header',
     modeled: 'Each Produce request has this value. With acks=all, the leader responds with REQUEST_TIMED_OUT after it.',
+  },
+  [OFFSET_STORE_KEY]: {
+    help: 'Whether librdkafka stores an offset for the next commit as soon as poll() returns its record. With false, your code must store each offset after its work, or nothing is committed.',
+    source: 'rd_kafka_update_app_pos',
+    modeled: 'With false, the application stores each offset when it has processed the record.',
+    leavesOut: 'An application that stores no offsets, or that hands records to other threads.',
   },
   [QUEUE_RECORDS_KEY]: {
     help: 'The most records that can wait in a librdkafka producer. 0 means no limit.',
@@ -101,7 +113,10 @@ export const nativeTexts: { readonly [key: string]: SettingText | undefined } = 
     'Whether librdkafka commits offsets in the background.',
     'rd_kafka_cgrp_offset_commit_tmr_cb',
   ),
-  'auto.commit.interval.ms': text('The time between automatic commits.', 'rd_kafka_cgrp_offset_commit_tmr_cb'),
+  'auto.commit.interval.ms': text(
+    'The time between automatic commits. With 0, a consumer commits only in a rebalance and when it closes.',
+    'rd_kafka_cgrp_offset_commit_tmr_cb',
+  ),
   'partition.assignment.strategy': text(
     'With range and roundrobin, all consumers give up their partitions in a rebalance. With cooperative-sticky, only those that move.',
     'rdkafka_assignor.c',

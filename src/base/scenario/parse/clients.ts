@@ -37,7 +37,7 @@ function readClient(
     reader.add(
       path,
       `This workload cannot run librdkafka as its ${role}.`,
-      'Remove it. A producer can use librdkafka in Connections and Requests, and both clients can in Broker failover.',
+      'Remove it. A producer can use librdkafka in Connections and Requests, consumers can in Consumer groups, and both can in Broker failover.',
     )
   return client
 }

@@ -15,8 +15,8 @@ import { clientConfig } from '../../../models/client/compile/client.ts'
 import { compileHostFaults, faultsOfNode, healthyCondition } from '../../../models/client/compile/hostConditions.ts'
 import type { ClientWorld } from '../../../models/client/compile/world.ts'
 import { groupFaults } from '../../../models/group/faults.ts'
-import { compileMembers, groupFaultOf } from '../../../models/group/scenario/compile.ts'
-import type { GroupFault, GroupWorld } from '../../../models/group/scenario/world.ts'
+import { compileMembers, groupFaultOf, joinedPollsOf } from '../../../models/group/scenario/compile.ts'
+import type { GroupFault } from '../../../models/group/scenario/world.ts'
 import { groupKinds, namedConsumersOf } from '../consumerFaults.ts'
 import { compile } from '../scenario/compile.ts'
 import { lacksOffsetsTopic } from '../scenario/offsetsTopic.ts'
@@ -71,7 +71,9 @@ export function compileWithGroup(scenario: Scenario, variant: number, rowLimit?:
       ...members,
       config: {
         ...members.config,
-        maxPollRecords: Math.round(recordsPerPoll(members, timePerRecord) * speed),
+        maxPollRecords: Math.round(
+          members.config.maxPollRecords * joinedPollsOf(members.behavior, timePerRecord) * speed,
+        ),
       },
       ...(scale.isReduced && {
         reduction: {
@@ -113,15 +115,6 @@ export const groupSpecOf = memoize(({ kafka, config, clients }: Variant): Config
   const consumer = Object.fromEntries(Object.entries(group).filter(([key]) => prefixedKeys.includes(key)))
   return { kafka, config: { group, consumer }, ...(clients && { clients }) }
 })
-
-/** A joined poll takes at most this many ms, which is far below each timeout of a group, and has at most as many records as one of Java. */
-const JOINED_POLL = { ms: 100, records: 500 }
-
-/** A poll of librdkafka returns 1 record. A run joins quick polls into one. */
-function recordsPerPoll({ behavior, config }: Pick<GroupWorld, 'behavior' | 'config'>, timePerRecord: number): number {
-  if (!behavior.fetchesInBackground) return config.maxPollRecords
-  return Math.min(JOINED_POLL.records, Math.max(1, Math.floor(JOINED_POLL.ms / timePerRecord)))
-}
 
 /** Their consumers are those of the real group. */
 function groupFaultsOf(faults: readonly Fault[], { scale, workload: { zones } }: FailoverInput): GroupFault[] {

@@ -1,12 +1,12 @@
 // Adds the lanes of the consumers to those of the cluster.
 
-import { finishTracks, Labels, TrackColumns } from '../../../base/core/lanes/columns.ts'
 import { recordsLabel } from '../../../base/core/lanes/countLabel.ts'
-import type { Lane, LaneGroup, Tone } from '../../../base/core/lanes/lane.ts'
-
+import { dotsLane } from '../../../base/core/lanes/dotsLane.ts'
+import type { Lane, LaneGroup } from '../../../base/core/lanes/lane.ts'
 import { formatList } from '../../../base/core/text/grammar.ts'
-import { fieldOf, restFieldsOf, rowsOfKind, timeOfRow } from '../../../base/core/trace/trace.ts'
+import { fieldOf, restFieldsOf, rowsOfKind } from '../../../base/core/trace/trace.ts'
 import { measureNames } from '../../../base/kafka/measureNames.ts'
+import { skippedLanesOf } from '../../../models/group/skippedRecords.ts'
 import { COMMIT_FAILED, REPEATED } from '../../../models/group/trace/events.ts'
 
 import { failoverLanes, lane, type Member, memberLanes, partitionName, statesLane } from '../lanes.ts'
@@ -64,19 +64,20 @@ export function lanesWithGroup(run: ReadRun): LaneGroup {
       ),
       // These often happen at the same time, so in one lane a label would hide the other.
       dotsLane(
-        run,
+        run.trace,
         { id: 'commits', name: 'Failed commits', measures: ['failedCommits'] },
         COMMIT_FAILED,
         'failed',
         () => 'commit fails',
       ),
       dotsLane(
-        run,
+        run.trace,
         { id: 'repeats', name: measureNames.processedTwice.column, measures: ['processedTwice'] },
         REPEATED,
         'collateral',
         repeatLabeler(run),
       ),
+      ...skippedLanesOf(run.trace),
       ...consumers,
       ...ofCluster.filter(({ role, node }) => role || node),
       ...others.map((other) =>
@@ -116,25 +117,5 @@ function repeatLabeler({ trace, input }: ReadRun): (row: number) => string {
     const partitions = restFieldsOf(trace, row)
     if (input.assignments.length === 1) return count
     return `${count} · ${partitions.length > 1 ? 'partitions' : 'partition'} ${formatList(partitions.map(String))}`
-  }
-}
-
-function dotsLane(
-  { trace }: ReadRun,
-  about: Pick<Lane, 'id' | 'name' | 'measures'>,
-  kind: number,
-  tone: Tone,
-  labelOf: (row: number) => string,
-): Lane {
-  const labels = new Labels()
-  const dots = new TrackColumns('dot', labels)
-  for (const row of rowsOfKind(trace, kind))
-    dots.push(timeOfRow(trace, row), timeOfRow(trace, row), tone, labelOf(row), row)
-  return {
-    ...about,
-    about: '',
-    ...(dots.length === 0 && { role: 'detail', placeholder: 'none' }),
-    labels: labels.texts,
-    tracks: finishTracks([dots], trace.until),
   }
 }

@@ -21,7 +21,16 @@ import { hiddenRisksOf } from './hiddenRisks.ts'
 // What a run of a failover cannot decide: the effect of an open setting, a hidden risk, and a lag that never shrinks.
 // The rules of the open settings are in base/scenario/openRules.ts.
 
-const READ_MEASURES = ['readGap', 'unread', 'age', 'processedTwice', 'rebalances', 'failedCommits', 'fetchTimeouts']
+const READ_MEASURES = [
+  'readGap',
+  'unread',
+  'age',
+  'processedTwice',
+  'rebalances',
+  'failedCommits',
+  'fetchTimeouts',
+  'skipped',
+]
 
 /** Whether the consumers can change a measure. */
 export const isAboutReads = (id: string): boolean => READ_MEASURES.includes(id)

@@ -13,7 +13,11 @@ import { usesLibrdkafka } from '../../../base/kafka/clients.ts'
 import { keyFor } from '../../../base/kafka/vocabulary.ts'
 import { recordRateOf } from '../../../base/scenario/declared/recordRate.ts'
 import { type RunFacts, USUAL_RECORD_BYTES } from '../../../base/scenario/openRules.ts'
+import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { DEFAULT_DOWNTIME, DEFAULT_GAP } from '../../../models/group/faults.ts'
+import { compileMembers } from '../../../models/group/scenario/compile.ts'
+import { skipDoubtsAbout } from '../../../models/group/skipRisk.ts'
+import { groupSpecOf } from '../consumers/compile.ts'
 import { keys } from '../scenario/settingKeys.ts'
 import { losesBroker, trialInputOf } from '../scenario/trialInput.ts'
 import { failoverOf, hasConsumers } from '../scenario/types.ts'
@@ -169,6 +173,26 @@ const longBacklog: Risk = (run, { unread, outage }) => {
   )
 }
 
-const risks = [longBacklog, unfetchedRecords, missingSize, fewRetries, exitAtStart, saturatedLink, overlappingRestarts]
+/** Whether the auto-commit of the consumers includes the record in progress. */
+export const commitsUnfinishedIn = (scenario: Scenario): boolean =>
+  hasConsumers(scenario) && compileMembers(groupSpecOf(scenario.variants[0]), 1).config.commitsUnfinished === true
+
+const maySkipRecords = (scenario: Scenario): boolean =>
+  scenario.world.faults.some(({ on, kind }) => on && (kind === 'crash' || kind === 'stop zone')) &&
+  commitsUnfinishedIn(scenario)
+
+const skippedRecord: Risk = ({ scenario }, readings, requirement) =>
+  skipDoubtsAbout(requirement, readings).find(() => maySkipRecords(scenario)) ?? false
+
+const risks = [
+  skippedRecord,
+  longBacklog,
+  unfetchedRecords,
+  missingSize,
+  fewRetries,
+  exitAtStart,
+  saturatedLink,
+  overlappingRestarts,
+]
 
 export const hiddenRisksOf = (...run: Parameters<Risk>): Doubt[] => risks.flatMap((risk) => risk(...run) || [])

@@ -11,8 +11,9 @@ import { openOf } from '../../../base/scenario/edit/openSettings.ts'
 import { inputOf } from '../../../base/scenario/inputs/inputs.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { BATCHES_PER_INTERVAL } from '../../../models/group/remedies.ts'
+import { SKIP_CURE, SKIP_RISK } from '../../../models/group/skipRisk.ts'
 import { modeOf } from '../behavior/releases.ts'
-import { hasLongBatches } from '../results/hiddenRisks.ts'
+import { commitsUnfinishedIn, hasLongBatches } from '../results/hiddenRisks.ts'
 import { keys } from '../scenario/settingKeys.ts'
 import { losesBroker, trialInputOf } from '../scenario/trialInput.ts'
 import { failoverOf, hasConsumers } from '../scenario/types.ts'
@@ -44,7 +45,13 @@ export const recommendedFor = (system: Scenario): string[] =>
     failoverOf(system).consumers === 1 &&
       'Run at least 2 consumers. Nobody takes over from the only one, whatever its timeouts are.',
     hasLongBatchesIn(system) && smallerBatchFor(system),
+    commitsUnfinishedIn(system) && `${SKIP_CURE} A crash then repeats the record in progress, and does not skip it.`,
   ].flatMap((text) => text || [])
+
+export const unrequiredRisksOf = (system: Scenario, required: readonly string[]): string[] =>
+  commitsUnfinishedIn(system) && !required.includes('skipped')
+    ? [`${SKIP_RISK} To count that, require skipped = 0.`]
+    : []
 
 const LONG_BATCHES =
   'A full batch takes longer than max.poll.interval.ms. So a large backlog removes a consumer from the group again and again.'

@@ -21,7 +21,7 @@ import { combinedCountOf } from '../scenario/zones.ts'
 import { description, exampleSystem, usualSystem } from './description.ts'
 import { failureIds, failuresOf, LEADER_ISOLATED, TWO_BROKERS } from './failures.ts'
 import { obstacleIn } from './obstacles.ts'
-import { caveatsAbout, recommendedFor } from './risks.ts'
+import { caveatsAbout, recommendedFor, unrequiredRisksOf } from './risks.ts'
 
 function factsOf(system: Scenario): SystemFact[] {
   const workload = failoverOf(system)
@@ -134,4 +134,5 @@ export const review: LabReview = {
   obstacleIn,
   asReviewed: withKafkaPlacement,
   recommendedFor,
+  unrequiredRisksOf,
 }

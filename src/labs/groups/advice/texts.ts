@@ -57,7 +57,7 @@ export function describeBatches(world: GroupWorld): RichText {
     readsWhileJoining(world)
       ? ` A cooperative consumer sends no heartbeats while it joins, so a batch must also fit into the session timeout of ${time(config.sessionTimeout)}.`
       : '',
-    slowBatch === 0 && fit >= 1 && Number.isFinite(fit)
+    !world.behavior.fetchesInBackground && slowBatch === 0 && fit >= 1 && Number.isFinite(fit)
       ? ` With the margin, that is enough for ${formatCount(fit, 'record')}.`
       : '',
   ]
@@ -74,9 +74,12 @@ export function describeCosts(world: GroupWorld): string {
   const batch = hasRecordLimit(world)
     ? formatCount(batches * maxPollRecords, 'record')
     : formatCount(batches, 'batch', 'batches')
-  const uncommitted = world.consumers[0].commitsSync ? '' : ` + ${time(autoCommitInterval)} of work`
+  const work =
+    autoCommitInterval < Infinity ? `${time(autoCommitInterval)} of work` : 'all work since the last rebalance'
+  const uncommitted = world.consumers[0].commitsSync ? '' : ` + ${work}`
+  const skip = world.config.commitsUnfinished ? ' It can also skip the record in progress.' : ''
   const unread = formatDuration(Math.ceil(unreadAfterCrash(world) / 100) * 100)
-  return `That takes up to about ${unread}${hasRecordLimit(world) ? '' : ' + 2 batches'}, and repeats up to ${batch}${uncommitted}. ${hang}`
+  return `That takes up to about ${unread}${hasRecordLimit(world) ? '' : ' + 2 batches'}, and repeats up to ${batch}${uncommitted}.${skip} ${hang}`
 }
 
 /** What the time after a crash consists of. */

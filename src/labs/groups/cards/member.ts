@@ -14,7 +14,7 @@ import { faultsOf, type GroupSource } from './source.ts'
 const STATUSES: { readonly [activity in Activity]: readonly [Words, Tone] } = {
   polling: ['polling', 'healthy'],
   processing: [['processing', 'in batch'], 'healthy'],
-  committing: [['commitSync()', 'commits'], 'pending'],
+  committing: [['committing', 'commits'], 'pending'],
   joining: ['joining', 'changing'],
   waiting: ['waiting', 'changing'],
   paused: ['paused', 'plain'],

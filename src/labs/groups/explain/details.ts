@@ -7,9 +7,17 @@ import { nameAt } from '../../../models/group/explain/rows.ts'
 import * as kind from '../../../models/group/trace/events.ts'
 
 const kindsByTopic = {
-  membership: [kind.ADDED, kind.REMOVED, kind.POLL_TIMEOUT, kind.CLOSED, kind.STATE, kind.TARGET],
+  membership: [kind.ADDED, kind.REMOVED, kind.POLL_TIMEOUT, kind.SESSION_LOST, kind.CLOSED, kind.STATE, kind.TARGET],
   partitions: [kind.READING, kind.ASSIGNED, kind.REVOKED, kind.LOST],
-  processing: [kind.ACTIVITY, kind.BATCH, kind.LONG_BATCH, kind.BATCH_DONE, kind.COMMIT_FAILED, kind.REPEATED],
+  processing: [
+    kind.ACTIVITY,
+    kind.BATCH,
+    kind.LONG_BATCH,
+    kind.BATCH_DONE,
+    kind.COMMIT_FAILED,
+    kind.REPEATED,
+    kind.RECORD_SKIPPED,
+  ],
   messages: [kind.REQUEST, kind.RESPONSE],
   heartbeats: [kind.SESSION, kind.SKIPPED],
 }

@@ -1,8 +1,11 @@
 // Describes and explains the events of a consumer group run.
 
 import type { LabEvents } from '../../../analysis/results/labModel.ts'
-import { hasRule, ruleOf } from '../../../base/core/trace/trace.ts'
+import type { Rule, RuleText } from '../../../base/core/trace/rules.ts'
+import { hasRule, ruleOf, type Trace } from '../../../base/core/trace/trace.ts'
+import { usesLibrdkafka } from '../../../base/kafka/clients.ts'
 import { causesWith } from '../../../models/group/explain/causes.ts'
+import { librdkafkaGroupRuleTexts } from '../../../models/group/explain/librdkafkaRuleTexts.ts'
 import { groupMilestoneOf } from '../../../models/group/explain/milestones.ts'
 import { eventText, sentence } from '../../../models/group/explain/sentences.ts'
 import { SKIPPED } from '../../../models/group/trace/events.ts'
@@ -12,14 +15,19 @@ import { decided } from './decided.ts'
 import { eventDetails } from './details.ts'
 import { sequence } from './sequence.ts'
 
+const ruleTextIn = (trace: Trace, rule: Rule): RuleText => ({
+  ...textOf(rule),
+  ...(usesLibrdkafka(trace, 'consumers') && librdkafkaGroupRuleTexts[rule.id]),
+})
+
 export const events: LabEvents = {
   ...eventDetails,
   sequence,
   sentence,
-  causes: causesWith(eventText, textOf),
+  causes: (trace, row) => causesWith(eventText, (rule) => ruleTextIn(trace, rule))(trace, row),
   decided,
   milestoneOf: groupMilestoneOf,
-  ruleText: (trace, row) => textOf(ruleOf(trace, row)),
+  ruleText: (trace, row) => ruleTextIn(trace, ruleOf(trace, row)),
   comparison: {
     ignores: (kind) => kind === SKIPPED,
     given: (trace, row) => (hasRule(trace, row, AT_START) ? 'starts' : undefined),

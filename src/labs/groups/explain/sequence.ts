@@ -25,6 +25,8 @@ const NOTED_KINDS = new Set([
   kind.POLL_TIMEOUT,
   kind.COMMIT_FAILED,
   kind.REPEATED,
+  kind.RECORD_SKIPPED,
+  kind.SESSION_LOST,
   kind.REMOVED,
   kind.TARGET,
 ])

@@ -15,7 +15,7 @@ import { StateColumns } from './states.ts'
 export const activityStyles: { readonly [activity in kind.Activity]: readonly [Tone, string] } = {
   polling: ['healthy', 'polling'],
   processing: ['healthy', 'processing'],
-  committing: ['pending', 'commitSync()'],
+  committing: ['pending', 'committing'],
   joining: ['changing', 'joining'],
   waiting: ['changing', 'waiting · rebalance'],
   paused: ['failed', 'paused'],

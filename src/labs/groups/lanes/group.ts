@@ -11,11 +11,11 @@ import {
   type RowPass,
 } from '../../../base/core/lanes/laneBuilder.ts'
 import { lengthOf } from '../../../base/core/range.ts'
-
 import type { Trace } from '../../../base/core/trace/trace.ts'
 import { hasRule, restFieldsOf, subjectOf } from '../../../base/core/trace/trace.ts'
 import type { InitialView } from '../../../base/runs/labEngine.ts'
 import type { GroupWorld } from '../../../models/group/scenario/world.ts'
+import { skippedLanesOf } from '../../../models/group/skippedRecords.ts'
 import type { GroupSeries } from '../../../models/group/trace/events.ts'
 import * as kind from '../../../models/group/trace/events.ts'
 import { LEFT_GROUP } from '../../../models/group/trace/rules.ts'
@@ -140,6 +140,7 @@ class GroupLanePass implements RowPass {
         this.coordinator.finish(),
         countLane(trace, 'rebalance', rebalances),
         repeatLane(trace, gaps),
+        ...skippedLanesOf(trace),
         lagLane(trace, world),
         ...(skips.length > 0 ? [skipLane(this.trace, skips)] : []),
       ],

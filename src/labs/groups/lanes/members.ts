@@ -33,7 +33,7 @@ const MAX_ROWS = 5
 const idleStyles: { readonly [activity in Activity]: readonly [Tone, string] } = {
   polling: ['plain', 'reads nothing'],
   processing: ['changing', 'hangs'],
-  committing: ['changing', 'commitSync()'],
+  committing: ['changing', 'committing'],
   joining: ['changing', 'joins'],
   waiting: ['changing', 'rebalance'],
   paused: ['fault', 'paused'],

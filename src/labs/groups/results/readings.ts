@@ -8,6 +8,7 @@ import { formatCount } from '../../../base/core/text/grammar.ts'
 import { timeOfRow } from '../../../base/core/trace/trace.ts'
 import { limits } from '../../../base/scenario/limits.ts'
 import { checkBatches } from '../../../models/group/scenario/batches.ts'
+import { skippedReadingOf } from '../../../models/group/skippedRecords.ts'
 import type { groupMeasures } from '../measures.ts'
 import type { GroupRun } from './groupRun.ts'
 import { isOverloaded, keepsRebalancing, lagGrowthOf, usualLagOf } from './lag.ts'
@@ -101,6 +102,7 @@ export function readingsOf(run: GroupRun): Readings<typeof groupMeasures> {
         ? { severity: 'problem', predicate: 'ends with a lag of #', figure: 'lag of #' }
         : { severity: 'ordinary', predicate: 'keeps up', figure: 'keeps up', isHealthy: true }),
     },
+    skipped: skippedReadingOf(run.trace),
   }
 }
 

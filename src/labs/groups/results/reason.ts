@@ -21,6 +21,8 @@ import {
   timeOfRow,
   wordAt,
 } from '../../../base/core/trace/trace.ts'
+import { OFFSET_STORE_KEY } from '../../../base/kafka/settings/nativeKeys.ts'
+import { termsOf } from '../../../base/kafka/vocabulary.ts'
 import { nameAt } from '../../../models/group/explain/rows.ts'
 import { eventText } from '../../../models/group/explain/sentences.ts'
 import { restartsAsNewMember, sessionSuspectsOf, suspectsOf } from '../../../models/group/explain/suspects.ts'
@@ -28,6 +30,7 @@ import { endsProcess } from '../../../models/group/faults.ts'
 import { checkBatches } from '../../../models/group/scenario/batches.ts'
 import { keyInForce, settingKeys as keys } from '../../../models/group/scenario/settingKeys.ts'
 import type { GroupFault } from '../../../models/group/scenario/world.ts'
+import { skippedReadingOf, WHY_SKIPPED } from '../../../models/group/skippedRecords.ts'
 import { FIRST_CONSUMER_SUBJECT, POLL_TIMEOUT, REMOVED, STATE } from '../../../models/group/trace/events.ts'
 import * as rule from '../../../models/group/trace/rules.ts'
 import type { GroupMeasure } from '../measures.ts'
@@ -58,6 +61,7 @@ function reasonOf(measure: GroupMeasure, run: VariantRun): Reason {
     return run.longestGap ? gapReason(run, run.longestGap) : { text: 'No fault or rebalance interrupts the consumers' }
   if (measure === 'stopped') return stopReason(run)
   if (measure === 'duplicates') return duplicateReason(run)
+  if (measure === 'skipped') return skipReason(run)
   // A timeout accounts for 2 rebalances if the consumer returns. It is the reason if that is at least half of them.
   const isMostlyTimeouts = measure === 'removals' || 4 * run.timeouts.length >= run.rebalances.length
   if (run.timeouts.length > 0 && isMostlyTimeouts) return waitReason(run, usualTimeoutOf(run))
@@ -208,6 +212,8 @@ function waitReason(run: VariantRun, row: number): Reason {
       return reason(`${who} is back as a new member, and the group waits for the session of its old one`, session)
     return reason(`${who} is removed for missing heartbeats`, session)
   }
+  if (is(rule.OWN_SESSION_TIMEOUT))
+    return ofFault(`${who} ends its own session, because no heartbeat succeeds`, [keys.sessionTimeout])
   if (is(rule.REBALANCE_TIMEOUT)) return rebalanceTimeoutReason(run, row)
   if (is(rule.COMMIT_TIMEOUT))
     return ofFault(`${who} waits in commitSync() until it throws a TimeoutException`, [
@@ -224,7 +230,7 @@ function waitReason(run: VariantRun, row: number): Reason {
   if (is(rule.HEARTBEAT_INTERVAL)) return reason('Consumers learn of a rebalance only with their next heartbeat')
   if (is(rule.INITIAL_DELAY)) return reason('The first rebalance waits for more consumers')
   if (is(rule.ASSIGNMENT_INTERVAL)) return reason('The coordinator computes at most 1 assignment per second')
-  if (is(rule.SLOW_COMMIT)) return ofFault(`${who} waits in commitSync() on a slow link`)
+  if (is(rule.SLOW_COMMIT)) return ofFault(`${who} waits in ${termsOf(trace, 'consumers').commit} on a slow link`)
   if (is(LATENCY)) return reason('The rebalance waits for messages on the network', ['latency'])
   if (kindOf(trace, row) !== HEALED) return reason('The partitions wait for the rebalance')
   const fault = wordAt(trace, row, 'what')
@@ -282,6 +288,13 @@ function stopReason(run: VariantRun): Reason {
     suspects: [keys.assignor, keys.protocol, keys.instanceId, ...suspectsOf('batch', run.world)],
     about: ['faults'],
   }
+}
+
+function skipReason({ trace }: VariantRun): Reason {
+  const { value, row } = skippedReadingOf(trace)
+  return value > 0
+    ? { row, text: capitalize(WHY_SKIPPED), suspects: [OFFSET_STORE_KEY], about: ['faults'] }
+    : { text: 'No consumer crashes with a record that it has committed but not finished' }
 }
 
 function duplicateReason({ trace, world, repeats }: VariantRun): Reason {

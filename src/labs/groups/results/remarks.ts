@@ -86,7 +86,9 @@ export function notes(trace: Trace, scenario: Scenario, variant: number): LabNot
     ]
   const { world } = run
   const hasSmallBatches =
-    trace.ended === 'steps' && world.config.maxPollRecords < world.partitions / world.consumers.length
+    trace.ended === 'steps' &&
+    !world.behavior.fetchesInBackground &&
+    world.config.maxPollRecords < world.partitions / world.consumers.length
   const what = trace.ended === 'steps' ? 'polls and requests' : 'events'
   return asNotes([
     `The run has too many ${what}. Use a shorter run, fewer consumers or ${hasSmallBatches ? 'more records per poll' : 'fewer records'}.`,

@@ -6,7 +6,7 @@ import { withDefaults } from '../../../base/scenario/fields/fieldSet.ts'
 import { limits } from '../../../base/scenario/limits.ts'
 import { endOf, type Scenario, type World } from '../../../base/scenario/scenario.ts'
 import { seedOf, variantOf, worldOf } from '../../../base/scenario/variantWorld.ts'
-import { compileMembers, groupFaultOf } from '../../../models/group/scenario/compile.ts'
+import { compileMembers, groupFaultOf, joinedPollsOf } from '../../../models/group/scenario/compile.ts'
 import type { GroupFault, GroupWorld } from '../../../models/group/scenario/world.ts'
 import { groupFields, groupOf } from './types.ts'
 
@@ -19,6 +19,7 @@ export function groupWorldOf(scenario: Scenario, variant: number, rowLimit: numb
   const recordEvery = recordIntervalOf(groupOf(scenario))
   const spec = variantOf(scenario, variant)
   const world = worldOf(scenario, variant)
+  const members = compileMembers(spec, world.nodes.length)
   return {
     seed: seedOf(scenario, variant),
     until: endOf(scenario),
@@ -26,7 +27,9 @@ export function groupWorldOf(scenario: Scenario, variant: number, rowLimit: numb
     latency: world.latency,
     hasListener: rebalanceListener,
     faults: faultsOf(scenario, world),
-    ...compileMembers(spec, world.nodes.length),
+    ...members,
+    // A commit after each record takes a round trip, which a joined poll would leave out.
+    joinedPolls: members.consumers[0].commitsSync ? 1 : joinedPollsOf(members.behavior, timePerRecord),
     partitions,
     recordEvery,
     recordsAtOnce: groupOf(scenario).rate === undefined ? 1 : Math.ceil(ARRIVAL_MS / recordEvery),

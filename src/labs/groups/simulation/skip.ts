@@ -46,6 +46,8 @@ export function skipSteadyTime(group: SkippableGroup, runRow: number): void {
     heartbeatInterval + retryBackoff + 2 * world.latency >= sessionTimeout
   if (world.until <= LONGEST_FULL_RUN || dependsOnJitter) return
   const autoCommits = world.consumers.some(({ commitsSync }) => !commitsSync)
+  // Without periodic commits, a crash repeats all records, so those of the skipped time would be missing.
+  if (autoCommits && autoCommitInterval === Infinity) return
   const margin = 2 * Math.max(heartbeatInterval, autoCommits ? autoCommitInterval : 0)
   const quietTime = sessionTimeout + longestRoundTripOf(world) + arrivalIntervalOf(world) + margin
   const check = clock.timer(() => {

@@ -6,6 +6,8 @@ import type { GroupBehavior } from './behavior.ts'
 export type MemberSwitches = {
   /** A thread for each broker fetches, also while the application is busy (rd_kafka_broker_fetch_toppars). */
   readonly fetchesInBackground?: boolean
+  /** A timer sends the auto-commits, also while the application is busy (rd_kafka_cgrp_offset_commit_tmr_cb). */
+  readonly commitsInBackground?: boolean
   /**
    * The interval in ms of a main thread that finds the coordinator, sends the heartbeats and checks the session and the
    * poll timer (rd_kafka_cgrp_serve). Its poll timer wakes it this often.
@@ -20,10 +22,10 @@ export type MemberSwitches = {
 }
 
 /** With group.protocol=consumer, the membership is simulated like that of the Java consumer. */
-export const librdkafkaFetches: MemberSwitches = { fetchesInBackground: true }
+export const librdkafkaThreads: MemberSwitches = { fetchesInBackground: true, commitsInBackground: true }
 
 export const librdkafkaClassic: MemberSwitches & Partial<GroupBehavior> = {
-  ...librdkafkaFetches,
+  ...librdkafkaThreads,
   serveInterval: 500,
   endsOwnSession: true,
   joinInterval: 1000,

@@ -172,6 +172,10 @@ const closed: EventDescriber = (trace, row) =>
     ? ['is closed, but stays a member', 'The coordinator waits for its session to time out.']
     : ['is closed']
 
+const recordSkipped: EventDescriber = (trace, row) => [
+  `had committed a record of partition ${fieldOf(trace, row, 'partition')} that it did not finish, so the group skips it`,
+]
+
 /** By event kind. */
 export const consumerDescribers: readonly (readonly [number, EventDescriber])[] = [
   [kind.ACTIVITY, withName((trace, row) => [activitiesOf(trace)[wordAt(trace, row, 'activity') as kind.Activity]])],
@@ -186,6 +190,7 @@ export const consumerDescribers: readonly (readonly [number, EventDescriber])[] 
   [kind.SESSION_LOST, withName(sessionLost)],
   [kind.COMMIT_FAILED, commitFailed],
   [kind.REPEATED, withName(repeated)],
+  [kind.RECORD_SKIPPED, withName(recordSkipped)],
   [kind.CLOSED, withName(closed)],
   [kind.REQUEST, withName(request)],
   [kind.RESPONSE, withName(response)],

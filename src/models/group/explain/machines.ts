@@ -59,7 +59,7 @@ const activities: { readonly [activity: string]: readonly [state: string, tone: 
   joining: ['joining', 'changing'],
   waiting: ['joining', 'changing'],
   processing: ['not polling', 'setting', 'long batch'],
-  committing: ['not polling', 'setting', 'commitSync()'],
+  committing: ['not polling', 'setting', 'commit'],
   paused: ['not polling', 'failed', 'pause'],
   down: ['not polling', 'failed', 'crash'],
 }

@@ -31,6 +31,7 @@ export function groupMilestoneOf(trace: Trace, row: number): LabMilestone | unde
       return { role: 'change' }
     case kind.COMMIT_FAILED:
     case kind.REPEATED:
+    case kind.RECORD_SKIPPED:
       return { role: 'harm' }
     default:
       return undefined

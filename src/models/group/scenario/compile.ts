@@ -2,10 +2,11 @@
 
 import { usesLibrdkafka } from '../../../base/kafka/clients.ts'
 import { type EffectiveSettings, effectiveSettings } from '../../../base/kafka/settings/effective.ts'
+import { OFFSET_STORE_KEY } from '../../../base/kafka/settings/nativeKeys.ts'
 import type { Configured } from '../../../base/kafka/settings/types.ts'
 import { DEFAULT_EXTRA_LATENCY, type Fault } from '../../../base/scenario/faults.ts'
 import type { GroupBehavior } from '../behavior/behavior.ts'
-import { librdkafkaClassic, librdkafkaFetches } from '../behavior/librdkafka.ts'
+import { librdkafkaClassic, librdkafkaThreads } from '../behavior/librdkafka.ts'
 import { behaviorOf } from '../behavior/releases.ts'
 import type { GroupFaultKind } from '../faults.ts'
 import { settingKeys as keys } from './settingKeys.ts'
@@ -23,7 +24,7 @@ export function compileMembers(
     ...behaviorOf(spec.kafka),
     ...spec.knobs,
     ...(protocol === 'consumer' && { heartbeatThread: true }),
-    ...(usesLibrdkafka(spec, 'consumers') && (protocol === 'consumer' ? librdkafkaFetches : librdkafkaClassic)),
+    ...(usesLibrdkafka(spec, 'consumers') && (protocol === 'consumer' ? librdkafkaThreads : librdkafkaClassic)),
   }
   const isStatic = wordOf(setting, keys.instanceId) === 'per-consumer'
   const commitsSync = wordOf(setting, keys.autoCommit) === 'false'
@@ -51,9 +52,13 @@ function protocolOf(setting: EffectiveSettings): GroupProtocol {
   return wordOf(setting, keys.assignor).startsWith('cooperative') ? 'cooperative' : 'eager'
 }
 
-function configOf(setting: EffectiveSettings, protocol: GroupProtocol, behavior: GroupBehavior): GroupConfig {
+function configOf(setting: EffectiveSettings, protocol: GroupProtocol, behavior: GroupWorld['behavior']): GroupConfig {
   const isClassic = protocol !== 'consumer'
   const sessionTimeout = Number(setting(isClassic ? keys.sessionTimeout : keys.brokerSessionTimeout))
+  const autoCommitInterval = Number(setting(keys.autoCommitInterval))
+  // rd_kafka_cgrp_new starts no timer for 0. The Java consumer then commits in each poll.
+  const hasCommitTimer = behavior.commitsInBackground && autoCommitInterval > 0
+  const storesEarly = wordOf(setting, OFFSET_STORE_KEY) === 'true' && wordOf(setting, keys.autoCommit) === 'true'
   return {
     protocol,
     sessionTimeout,
@@ -61,13 +66,21 @@ function configOf(setting: EffectiveSettings, protocol: GroupProtocol, behavior:
     maxPollInterval: behavior.heartbeatThread
       ? Number(setting(keys.maxPollInterval) ?? sessionTimeout)
       : sessionTimeout,
-    maxPollRecords: Number(setting(keys.maxPollRecords) ?? Infinity),
-    autoCommitInterval: Number(setting(keys.autoCommitInterval)),
+    maxPollRecords: behavior.fetchesInBackground ? 1 : Number(setting(keys.maxPollRecords) ?? Infinity),
+    autoCommitInterval: behavior.commitsInBackground && !hasCommitTimer ? Infinity : autoCommitInterval,
+    ...(hasCommitTimer && storesEarly && { commitsUnfinished: true }),
     initialRebalanceDelay: Number(setting(keys.initialRebalanceDelay) ?? 0),
     retryBackoff: Number(setting(keys.retryBackoff)),
     commitTimeout: Number(setting(keys.apiTimeout) ?? Infinity),
   }
 }
+
+/** A joined poll takes at most this many ms, which is far below each timeout of a group, and has at most as many records as one of Java. */
+const JOINED_POLL = { ms: 100, records: 500 }
+
+/** A poll of librdkafka returns 1 record, so a run takes this many quick polls as one. `timePerRecord` is in ms. */
+export const joinedPollsOf = ({ fetchesInBackground }: GroupWorld['behavior'], timePerRecord: number): number =>
+  fetchesInBackground ? Math.min(JOINED_POLL.records, Math.max(1, Math.floor(JOINED_POLL.ms / timePerRecord))) : 1
 
 export const groupFaultOf = (
   { kind, node, at, until = Infinity, slower = DEFAULT_EXTRA_LATENCY, on: _, ...own }: Fault,

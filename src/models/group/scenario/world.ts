@@ -16,7 +16,10 @@ export type GroupConfig = {
   readonly maxPollInterval: number
   /** Infinity if the release has no limit. */
   readonly maxPollRecords: number
+  /** Infinity if periodic commits are off. */
   readonly autoCommitInterval: number
+  /** An auto-commit includes the record that the application is processing. Only librdkafka does that. */
+  readonly commitsUnfinished?: boolean
   /** 0 if the release has no delay. */
   readonly initialRebalanceDelay: number
   readonly retryBackoff: number
@@ -52,6 +55,8 @@ export type GroupWorld = {
   readonly recordsAtOnce?: number
   /** In ms. It can be a fraction, and so can `recordEvery`. */
   readonly timePerRecord: number
+  /** Without a cluster, this many quick polls can be taken as one. By default, none are joined. */
+  readonly joinedPolls?: number
   readonly seed: number
   readonly until: number
   readonly rowLimit: number

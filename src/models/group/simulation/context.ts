@@ -21,6 +21,18 @@ export type Offsets = {
   readonly repeated: Float64Array
   /** Finished by an application. */
   readonly processed: Float64Array
+  readonly unfinished: Set<UnfinishedRecord>
+}
+
+/** A record that a consumer has sent a commit for, but has not finished (consumer/skippedRecords.ts). */
+export type UnfinishedRecord = {
+  readonly consumer: number
+  readonly partition: number
+  readonly offset: number
+  /** The row that ended the consumer's process. */
+  crashRow?: number
+  /** A new owner has started after it. */
+  isPassed?: boolean
 }
 
 export type GroupContext = {

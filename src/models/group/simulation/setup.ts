@@ -15,6 +15,7 @@ export function emptyOffsets({ partitions }: GroupWorld): Offsets {
     delivered: byPartition(),
     repeated: byPartition(),
     processed: byPartition(),
+    unfinished: new Set(),
   }
 }
 

@@ -61,6 +61,8 @@ export const SKIPPED = kind('SKIPPED', { length: 'ms' })
 // Traces store the numbers of kinds, so new ones come last.
 /** A consumer ends its own session. `since` is the time since its last successful heartbeat. */
 export const SESSION_LOST = kind('SESSION_LOST', { since: 'ms' })
+/** The group reads on after a record that this consumer had committed, but did not finish. */
+export const RECORD_SKIPPED = kind('RECORD_SKIPPED', { partition: 'count' })
 
 /** `Trace.totals`, in records. The lag has grown by `lagGained` in the `gainedIn` ms since the last fault or the start. */
 export type GroupTotals = {

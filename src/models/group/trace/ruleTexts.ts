@@ -119,6 +119,11 @@ export const groupRuleTexts: RuleTexts<RuleIds<typeof import('./rules.ts')>> = {
     description:
       'A new owner starts at the committed offset. Auto-commit runs only inside poll() and close(), and covers only the records of earlier polls.',
   },
+  'stored-at-poll': {
+    source: 'rd_kafka_update_app_pos',
+    description:
+      'librdkafka stores an offset when poll() returns its record. A timer can commit it before the application has processed that record.',
+  },
   'since-sync-commit': {
     source: 'KafkaConsumer.commitSync',
     description: 'A new owner starts at the committed offset, so it repeats a batch that was not committed.',

@@ -1,6 +1,7 @@
 // The rules of consumer group events. A rule names what decided the wait between an event's cause and the event.
 
 import { defineRulesFrom } from '../../../base/core/trace/rules.ts'
+import { OFFSET_STORE_KEY } from '../../../base/kafka/settings/nativeKeys.ts'
 import { settingKeys as keys } from '../scenario/settingKeys.ts'
 
 const rule = defineRulesFrom(1280)
@@ -48,3 +49,4 @@ export const SKIPPED_POLL_EVENT = rule('skipped-poll-event', 'setting', keys.max
 export const REMAIN_IN_GROUP = rule('remain-in-group', 'client')
 export const OWN_SESSION_TIMEOUT = rule('own-session-timeout', 'setting', keys.sessionTimeout)
 export const JOIN_INTERVAL = rule('join-interval', 'client')
+export const STORED_AT_POLL = rule('stored-at-poll', 'setting', OFFSET_STORE_KEY)

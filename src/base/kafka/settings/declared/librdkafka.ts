@@ -1,7 +1,13 @@
 // The settings that only librdkafka has. Its other settings share the declaration of their id (nativeKeys.ts).
 
 import { consumerKey } from '../consumerKeys.ts'
-import { ACK_TIMEOUT_KEY, API_VERSION_TIMEOUT_KEY, QUEUE_KBYTES_KEY, QUEUE_RECORDS_KEY } from '../nativeKeys.ts'
+import {
+  ACK_TIMEOUT_KEY,
+  API_VERSION_TIMEOUT_KEY,
+  OFFSET_STORE_KEY,
+  QUEUE_KBYTES_KEY,
+  QUEUE_RECORDS_KEY,
+} from '../nativeKeys.ts'
 import { type DeclaredSettings, MINUTE } from './setting.ts'
 
 export const librdkafkaSettings: DeclaredSettings = {
@@ -29,6 +35,14 @@ export const librdkafkaSettings: DeclaredSettings = {
     labs: { requests: 'main', failover: 'advanced' },
     unit: 'records',
     slider: [1, 1_000_000],
+  },
+  [OFFSET_STORE_KEY]: {
+    weakens: (_, to) => to === 'true',
+    label: 'Auto offset store',
+    labs: { groups: 'main', failover: 'main' },
+    isOfGroup: true,
+    optionalIn: 'cluster',
+    unit: 'word',
   },
 }
 

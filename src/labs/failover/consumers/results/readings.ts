@@ -16,9 +16,11 @@ import {
   wordAt,
 } from '../../../../base/core/trace/trace.ts'
 import { finiteTimeout, longestTimerOf } from '../../../../models/client/results/longestTimer.ts'
+import { skippedReadingOf } from '../../../../models/group/skippedRecords.ts'
 import {
   ASSIGNED,
   COMMIT_FAILED,
+  RECORD_SKIPPED,
   REPEATED,
   STATE,
   startsRebalance,
@@ -82,6 +84,10 @@ export function groupReadingsOf({
         trace,
         repeats.reduce((sum, row) => sum + repeatedIn(trace, input, row), 0),
       ),
+    },
+    skipped: {
+      ...skippedReadingOf(trace),
+      value: Math.round(rowsOfKind(trace, RECORD_SKIPPED).reduce((sum, row) => sum + weightOf(input, trace, row), 0)),
     },
     rebalances: {
       ...countReading(rebalances, isMeantToRebalance ? 'ordinary' : 'problem', {

@@ -14,11 +14,13 @@ import {
   wordAt,
 } from '../../../../base/core/trace/trace.ts'
 import { consumerKey } from '../../../../base/kafka/settings/consumerKeys.ts'
+import { OFFSET_STORE_KEY } from '../../../../base/kafka/settings/nativeKeys.ts'
 import { termsOf } from '../../../../base/kafka/vocabulary.ts'
 import type { Scenario } from '../../../../base/scenario/scenario.ts'
 import { withMaximumKey } from '../../../../models/client/explain/settingValue.ts'
 import { restartsAsNewMember, sessionSuspectsOf, suspectsOf } from '../../../../models/group/explain/suspects.ts'
 import { keyInForce, settingKeys as keys } from '../../../../models/group/scenario/settingKeys.ts'
+import { skippedReadingOf, WHY_SKIPPED } from '../../../../models/group/skippedRecords.ts'
 import { COMMIT_FAILED, POLL_TIMEOUT, REMOVED, SESSION_LOST, STATE } from '../../../../models/group/trace/events.ts'
 import { INITIAL_DELAY, REBALANCE_TIMEOUT, SESSION_TIMEOUT } from '../../../../models/group/trace/rules.ts'
 import { type Described, describedOf } from '../../results/described.ts'
@@ -48,6 +50,16 @@ export function groupStatements(trace: Trace, scenario: Scenario, measure: strin
   const read = readRunOf(trace, scenario, 0)
   const run = { ...describedOf(trace, scenario), ...read }
   if (['processedTwice', 'rebalances', 'failedCommits'].includes(measure)) return countStatements(run, measure)
+  if (measure === 'skipped')
+    return skippedReadingOf(trace).value > 0
+      ? [
+          {
+            suspects: [OFFSET_STORE_KEY],
+            about: ['faults'],
+            text: [`${WHY_SKIPPED} (`, run.setting(OFFSET_STORE_KEY), ')'],
+          },
+        ]
+      : []
   if (measure === 'fetchTimeouts')
     return [
       {
@@ -287,5 +299,12 @@ const repeatStatement = ({
     ? { suspects: suspectsOf('sync commit', world), text: ['the next owner repeats the batch that was not committed'] }
     : {
         suspects: suspectsOf('auto-commit', world),
-        text: ['the next owner starts at the last commit, which is sent every ', setting(keys.autoCommitInterval)],
+        text:
+          world.config.autoCommitInterval < Infinity
+            ? ['the next owner starts at the last commit, which is sent every ', setting(keys.autoCommitInterval)]
+            : [
+                'the next owner starts at the last commit, and ',
+                setting(keys.autoCommitInterval),
+                ' turns periodic commits off',
+              ],
       }

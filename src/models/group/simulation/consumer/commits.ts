@@ -1,5 +1,6 @@
 // Models      auto-commit, and commitSync() after each batch.
 // Kafka       ConsumerCoordinator.sendOffsetCommitRequest, OffsetCommitResponseHandler and close; AsyncKafkaConsumer.close.
+// librdkafka  rd_kafka_cgrp_offset_commit_tmr_cb.
 // Leaves out  the wait for the synchronous commit before a join, which arrives first in any case.
 
 import { INJECTED_FAULT, LATENCY } from '../../../../base/core/trace/rules.ts'
@@ -20,13 +21,19 @@ import {
   roundTripOf,
   sendsOneAtATime,
 } from './process.ts'
+import { takeStoredOffsets } from './records.ts'
 
-/** Commits all that earlier polls returned. Outside a stable membership, it fails without a request. */
+/** The offsets of a commit, or 1 offset for all partitions. Between batches, they cover all that earlier polls returned. */
+function takeOffsets(self: Process): number | number[] {
+  if (self.batchSize > 0 && self.context.world.behavior.commitsInBackground) return takeStoredOffsets(self)
+  return self.readTo >= 0 ? self.readTo : self.owned.map((partition) => self.position[partition])
+}
+
+/** Outside a stable membership, a commit fails without a request. */
 function commit(self: Process, row = -1): GroupRequest | undefined {
   if (self.owned.length === 0) return undefined
   if (self.state === 'STABLE') {
-    const offsets = self.readTo >= 0 ? self.readTo : self.owned.map((partition) => self.position[partition])
-    const request = requestOf(self, 'OffsetCommit', row, offsets)
+    const request = requestOf(self, 'OffsetCommit', row, takeOffsets(self))
     self.commitsInFlight++
     self.context.send(request)
     return request
@@ -83,22 +90,31 @@ export function autoCommitNow(self: Process): void {
   if (!self.commitsSync) commit(self)
 }
 
+const commitsPeriodically = ({ commitsSync, context }: Process): boolean =>
+  !commitsSync && context.world.config.autoCommitInterval < Infinity
+
 export function restartAutoCommit(self: Process): void {
   self.autoCommitAt = self.context.now + Math.max(1, self.context.world.config.autoCommitInterval)
   self.stopwatches?.autoCommit.expire()
-  if (!self.commitsSync && self.owned.length > 0)
+  if (commitsPeriodically(self) && self.owned.length > 0)
     self.stopwatches?.autoCommit.start(self.autoCommitAt - self.context.now)
 }
 
 /** When the next periodic commit is due, or Infinity. */
 export const nextAutoCommitAt = (self: Process): number =>
-  self.commitsSync ||
+  !commitsPeriodically(self) ||
   self.awaitedCommit ||
   self.state !== 'STABLE' ||
   self.owned.length === 0 ||
   (self.commitsInFlight > 0 && sendsOneAtATime(self))
     ? Infinity
     : Math.max(self.autoCommitAt, self.lookupEndsAt)
+
+/** When librdkafka's timer commits during a batch, or Infinity. It does not while a rebalance is pending. */
+export const backgroundCommitAt = (self: Process): number =>
+  self.context.world.behavior.commitsInBackground && self.batchSize > 0 && !self.join && !self.assignment
+    ? nextAutoCommitAt(self)
+    : Infinity
 
 /** Returns whether a periodic commit was due. */
 export function autoCommitIfDue(self: Process): boolean {

@@ -48,7 +48,7 @@ export function createConsumer(context: GroupContext, index: number, connect?: C
   function crash(cause: number): void {
     self?.cluster?.stop()
     if (!self?.running) return
-    if (self.batchSize > 0) abandonBatch(self)
+    if (self.batchSize > 0) abandonBatch(self, cause)
     self.running = false
     context.stopwatches?.stopAll(index, cause)
     reportActivity(self, INJECTED_FAULT, cause)
@@ -139,12 +139,13 @@ function startAsMember(self: Process, { member, generation, owned }: Membership,
   becomeStable(self)
   assign(self, owned, AT_START, { row, at: now })
   self.heartbeatAt = now + drawUpTo(self, 'heartbeat phase', heartbeatInterval - 1)
+  self.stopwatches?.heartbeat.backdate(self.heartbeatAt)
+  if (autoCommitInterval === Infinity) return
   const phase = drawUpTo(self, 'commit phase', Math.max(0, autoCommitInterval - 1))
   // Both intervals began with the same join, which matters only where their requests collide.
   self.autoCommitAt = world.behavior.missedRebalance
     ? self.heartbeatAt + phase - (phase % heartbeatInterval)
     : now + phase
-  self.stopwatches?.heartbeat.backdate(self.heartbeatAt)
   if (!self.commitsSync && owned.length > 0)
     self.stopwatches?.autoCommit.start(
       Math.max(1, autoCommitInterval),
@@ -158,7 +159,10 @@ const isInLongBatch = (self: Process): boolean =>
 function isSteady(self: Process): boolean {
   const { context, host, owned } = self
   const { config, recordEvery, timePerRecord } = context.world
-  const longestTimer = Math.max(config.sessionTimeout, config.maxPollInterval + longestPollCheckDelay(config))
+  const longestTimer = Math.max(
+    config.sessionTimeout,
+    config.maxPollInterval + (context.world.behavior.serveInterval ?? longestPollCheckDelay(config)),
+  )
   const hangs = isInLongBatch(self)
   if (hangs || host.paused)
     return (hangs || self.batchEndsAt <= context.now) && context.now - self.polledAt > longestTimer

@@ -4,6 +4,7 @@
 import type { SimpleNetwork } from '../context.ts'
 import { nextAutoCommitAt } from './commits.ts'
 import { nextHeartbeatAt } from './heartbeats.ts'
+import { ownSessionDeadline } from './ownSession.ts'
 import { isBlocked, isBusy, isSettled, NOTABLE_MS, type Process, roundTripOf } from './process.ts'
 import { arrivalIntervalOf, arrivalOf, logEndAt, logEndOffset, nextRecordAt } from './records.ts'
 
@@ -22,7 +23,7 @@ function lastRoutineOffset(self: Process, cycle: number, until: number): number 
 export function fastForward(self: Process): boolean {
   const { network } = self.context
   if (!network || !isIdle(self)) return false
-  const ownWorkAt = Math.min(nextHeartbeatAt(self), nextAutoCommitAt(self))
+  const ownWorkAt = Math.min(nextHeartbeatAt(self), nextAutoCommitAt(self), ownSessionDeadline(self))
   if (self.heartbeatsInFlight + self.commitsInFlight === 0) {
     skipPolls(self, network, ownWorkAt)
     return false
@@ -36,9 +37,9 @@ export function fastForward(self: Process): boolean {
 /** Advances the offsets past the routine polls that end before `until`. */
 function skipPolls(self: Process, network: SimpleNetwork, until: number): void {
   const { context, owned, position } = self
-  const { config, recordsAtOnce = 1, timePerRecord } = context.world
+  const { config, recordsAtOnce = 1, timePerRecord, joinedPolls = 1 } = context.world
   const records = owned.length * recordsAtOnce
-  if (records === 0 || records > Math.min(config.maxPollRecords, self.largestBacklog)) return
+  if (records === 0 || records > Math.min(config.maxPollRecords * joinedPolls, self.largestBacklog)) return
   const takes = Math.ceil(records * timePerRecord)
   const cycle = takes + (self.commitsSync ? roundTripOf(self) : 0)
   if (cycle >= Math.min(Math.floor(arrivalIntervalOf(context.world)), NOTABLE_MS)) return

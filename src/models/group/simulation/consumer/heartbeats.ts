@@ -113,6 +113,7 @@ export function checkPollTimer(self: Process): void {
 /** `row` ends a time without heartbeats. If its session has expired, the consumer asks whether it is still a member. */
 export function checkSession(self: Process, row: number, { prefetched }: { readonly prefetched: boolean }): void {
   const { now, world } = self.context
+  if (world.behavior.endsOwnSession) return
   if (self.cluster || self.state !== 'STABLE' || now - self.confirmedAt < world.config.sessionTimeout) return
   // A fetch takes 1 round trip, like a heartbeat. A new connection to the coordinator takes several.
   const reconnects = isClassic(self) && world.behavior.reconnectsToCoordinator

@@ -9,6 +9,7 @@ import { type GroupError, JOIN_EPOCH, LEAVE_EPOCH, NO_MEMBER, STATIC_LEAVE_EPOCH
 import { without } from '../partitions.ts'
 import { reportActivity, sendRequest, write, writeStep } from './output.ts'
 import { type ConsumerTask, isClassic, isInCommitSync, NO_PARTITIONS, type Process } from './process.ts'
+import { noteNewOwner } from './skippedRecords.ts'
 
 /** Takes over `partitions`, which include those that it owns. It reads the added ones from their committed offsets. */
 export function assign(self: Process, partitions: readonly number[], rule: number, task: ConsumerTask): ConsumerTask {
@@ -18,6 +19,7 @@ export function assign(self: Process, partitions: readonly number[], rule: numbe
     self.fetchedTo[partition] = self.position[partition]
   }
   const next = writeStep(self, ASSIGNED, rule, task, [self.generation, ...added])
+  for (const partition of added) noteNewOwner(self.context, partition, self.position[partition])
   // SubscriptionState.assignFromSubscribed restores the order of the partitions. Only kept ones have buffered records.
   if (added.length === partitions.length) self.rotation = 0
   self.owned = partitions

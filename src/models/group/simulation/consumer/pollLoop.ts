@@ -8,6 +8,7 @@ import { BATCH_SIZE, CLOSING, PROCESSING, REMAIN_IN_GROUP, SKIPPED_POLL_EVENT } 
 import { completeJoin, handleJoinResponse, joinClassic, syncIfDue } from './classic.ts'
 import {
   autoCommitIfDue,
+  backgroundCommitAt,
   checkCommitTimeout,
   commitOnClose,
   commitSync,
@@ -70,6 +71,7 @@ export function runProcess(self: Process): number {
     }
     reportStall(self)
   }
+  if (now >= backgroundCommitAt(self)) autoCommitIfDue(self)
   if (heartbeatThread) heartbeatIfDue(self)
   return fastForward(self) ? Infinity : nextWorkAt(self)
 }
@@ -81,6 +83,7 @@ function nextWorkAt(self: Process): number {
     self.sync?.at ?? Infinity,
     backgroundStartAt(self),
     backgroundJoinAt(self),
+    backgroundCommitAt(self),
     noticeAt,
   )
   if (isBusy(self)) {
@@ -113,16 +116,19 @@ function poll(self: Process): void {
   updateMembership(self, !skipsEvent)
   if (!skipsEvent && autoCommitIfDue(self)) collideWithCommit(self)
   heartbeatIfDue(self)
-  // Batches that take no time and wait for no commit all fall into this instant, so they are taken as one.
-  const takesTime = world.timePerRecord > 0 || self.commitsSync || self.host.slowBatch
-  const records = takeRecords(
-    self,
-    takesTime ? world.config.maxPollRecords * (self.cluster?.pollsAtOnce() ?? 1) : Infinity,
-  )
+  const records = takeRecords(self, recordLimitOf(self))
   self.cluster?.sendFetches()
   if (records > 0) startBatch(self, records)
   if (!isBusy(self)) self.stopwatches?.poll.reset()
   self.hasPollEvent = world.behavior.skipsPollEvent && !isClassic(self) && !skipsEvent && isBusy(self)
+}
+
+function recordLimitOf({ context: { world }, host, commitsSync, cluster }: Process): number {
+  // With librdkafka, it is a single record that takes long.
+  if (host.slowBatch && world.behavior.fetchesInBackground) return 1
+  // Batches that take no time and wait for no commit all fall into this instant, so they are taken as one.
+  const takesTime = world.timePerRecord > 0 || commitsSync || host.slowBatch
+  return takesTime ? world.config.maxPollRecords * (cluster?.pollsAtOnce() ?? world.joinedPolls ?? 1) : Infinity
 }
 
 function updateMembership(self: Process, hasPollEvent: boolean): void {

@@ -8,6 +8,7 @@ import { PREFETCHED, SINCE_AUTO_COMMIT, SINCE_SYNC_COMMIT } from '../../trace/ru
 import { write } from './output.ts'
 import type { Process } from './process.ts'
 import { readable } from './process.ts'
+import { noteCrash, noteEarlyCommit, noteFinished, unfinishedRecordOf } from './skippedRecords.ts'
 
 /** With a fractional interval, this keeps `logEndAt` and `arrivalOf` in agreement despite rounding errors. */
 const ROUNDING_MS = 1e-6
@@ -121,7 +122,9 @@ function raise(offsets: Float64Array, partition: number, to: number): void {
   if (to > offsets[partition]) offsets[partition] = to
 }
 
-export function markProcessed({ context, batchPartitions, batchEnd }: Process): void {
+export function markProcessed(self: Process): void {
+  const { context, batchPartitions, batchEnd } = self
+  noteFinished(self)
   for (const partition of batchPartitions) raise(context.offsets.processed, partition, batchEnd[partition])
 }
 
@@ -132,6 +135,21 @@ function reachedOffset(self: Process, partition: number): number {
   return from + Math.floor((self.batchEnd[partition] - from) * share)
 }
 
+/**
+ * Takes the offsets of `owned` for a commit during a batch. They cover the finished records. By default, they also cover the
+ * record in progress, because librdkafka stores its offset when poll() returns it (rd_kafka_update_app_pos).
+ */
+export function takeStoredOffsets(self: Process): number[] {
+  const { owned, batchPartitions, position, context } = self
+  const offsets = owned.map((each) => (batchPartitions.includes(each) ? reachedOffset(self, each) : position[each]))
+  const current = owned.findIndex((partition, n) => offsets[n] < position[partition])
+  if (context.world.config.commitsUnfinished && current >= 0) {
+    noteEarlyCommit(self, owned[current], offsets[current])
+    offsets[current]++
+  }
+  return offsets
+}
+
 export const doneInBatch = (self: Process): number =>
   self.batchPartitions.reduce(
     (sum, partition) =>
@@ -139,14 +157,18 @@ export const doneInBatch = (self: Process): number =>
     0,
   )
 
-/** Ends a batch by a crash. The records that the application has not reached are new to the next owner. */
-export function abandonBatch(self: Process): void {
+/** Ends a batch by the crash in the row `cause`. The records that the application has not reached are new to the next owner. */
+export function abandonBatch(self: Process, cause: number): void {
   const { delivered, repeated, processed } = self.context.offsets
   for (const partition of self.batchPartitions) {
     raise(processed, partition, reachedOffset(self, partition))
     if (delivered[partition] === self.batchEnd[partition])
       delivered[partition] = Math.max(processed[partition], repeated[partition])
   }
+  const record = unfinishedRecordOf(self)
+  if (!record || record.offset < reachedOffset(self, record.partition)) return noteFinished(self)
+  raise(delivered, record.partition, record.offset + 1)
+  noteCrash(self.context, record, cause)
 }
 
 /** The most records that a partition has waiting if its consumer keeps up. */
