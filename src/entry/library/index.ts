@@ -31,7 +31,7 @@ import { partOf } from '../../base/scenario/labs.ts'
 import { limits } from '../../base/scenario/limits.ts'
 import { DEFAULT_ADDRESS } from '../../base/scenario/link/address.ts'
 import { asRefusal, decode, encode } from '../../base/scenario/link/link.ts'
-import { withoutMigration } from '../../base/scenario/parse/clients.ts'
+import { withMovedTargets, withoutMigration } from '../../base/scenario/parse/clients.ts'
 import { describeProblem, formatChoices } from '../../base/scenario/parse/reader.ts'
 import type { Scenario as ParsedScenario } from '../../base/scenario/scenario.ts'
 import { provideAllLabs } from '../../labs/headless.ts'
@@ -94,7 +94,10 @@ export function parse(input: string | Uint8Array | object, options?: ParseOption
 /** Simulates all variants once, and names no cause. The same scenario always has the same result. Throws a `ScenarioError`. */
 export function run(input: ScenarioInput, options?: ReportOptions): Result {
   const scenario = scenarioOf(input)
-  return { ...reportOf(runScenario(scenario, { rowLimit: limits.rowsHeadless }), options), scenario: copyOf(scenario) }
+  return {
+    ...reportOf(runScenario(scenario, { rowLimit: limits.rowsHeadless }), options),
+    scenario: copyOf(withMovedTargets(scenario)),
+  }
 }
 
 /**
@@ -105,7 +108,7 @@ export function analyze(input: ScenarioInput, options?: ReportOptions): Result {
   const scenario = scenarioOf(input)
   const result = runScenario(scenario, { rowLimit: limits.rowsHeadless })
   const analysis = perform(analysisOf(result, comparedOf(result)))
-  return { ...reportOf({ ...result, analysis }, options), scenario: copyOf(scenario) }
+  return { ...reportOf({ ...result, analysis }, options), scenario: copyOf(withMovedTargets(scenario)) }
 }
 
 /**

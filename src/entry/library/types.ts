@@ -22,8 +22,9 @@ export type Scenario = {
   /** The changes that a review tests in place of its search, such as `{ set: ['delivery.timeout.ms=20 s'] }`. The first variant is 0. */
   readonly proposals?: readonly { readonly variant?: number; readonly set?: readonly string[] }[]
   /**
-   * The default clients of the variants, and the platform that changes are written for. `parse` moves `ackTimeout`
-   * (librdkafka's request.timeout.ms), `socketTimeout` and `queueRecords` into the variants' settings.
+   * The default clients of the variants, and the platform that changes are written for. `ackTimeout` (librdkafka's
+   * request.timeout.ms), `socketTimeout` and `queueRecords` apply to each variant without a value of its own. The
+   * scenario of a result has them in the variants' settings, and also here if the variants agree.
    */
   readonly targets?: {
     readonly producer?: 'librdkafka'
@@ -110,6 +111,10 @@ type AnyObject = { readonly [field: string]: any } | object
 /** A number of ms, or a text such as `30 s`. */
 type Time = number | string
 
+/** An object such as `{ name: 'a' }` or `{ observer: true }`. `parse` checks its fields. */
+// biome-ignore lint/suspicious/noExplicitAny: programs omit `name`, and others read it as a string. No other type allows both.
+type NodeOfFile = any
+
 /** A scenario as people write it. Each field has a default. docs/reference.md describes all of them. */
 export type ScenarioFile = Partial<
   Pick<Scenario, 'title' | 'seed' | 'measure' | 'vary' | 'requirements' | 'note' | 'assume' | 'keep' | 'targets'>
@@ -129,7 +134,7 @@ export type ScenarioFile = Partial<
   /** What the page shows. */
   readonly view?: object
   readonly world?: LabFields & {
-    readonly nodes?: number | readonly (LabFields & { readonly name?: string })[]
+    readonly nodes?: number | readonly NodeOfFile[]
     readonly latency?: Time
     readonly faults?: readonly (LabFields & {
       readonly kind: string

@@ -14,6 +14,7 @@ import {
 } from '../../kafka/clients.ts'
 import { ACK_TIMEOUT_KEY, QUEUE_RECORDS_KEY } from '../../kafka/settings/nativeKeys.ts'
 import type { Values } from '../edit/clientSettings.ts'
+import { componentOf } from '../labs.ts'
 import type { Scenario } from '../scenario.ts'
 import { childPath, describeUnknown, type Reader } from './reader.ts'
 
@@ -99,4 +100,22 @@ export function withoutMovedTargets(scenario: Scenario): Scenario {
     return scenario
   const { ackTimeout: _, socketTimeout: __, queueRecords: ___, ...targets } = scenario.targets
   return { ...scenario, targets }
+}
+
+const movedKeys = { ackTimeout: ACK_TIMEOUT_KEY, socketTimeout: 'socket.timeout.ms', queueRecords: QUEUE_RECORDS_KEY }
+
+/**
+ * The scenario as a result has it. Scripts read the moved values from `targets`, so it repeats those on which all
+ * librdkafka producers agree. Parsing it gives the same scenario again.
+ */
+export function withMovedTargets(scenario: Scenario): Scenario {
+  const { targets, variants, world } = scenario
+  if (!targets?.producer) return scenario
+  const component = componentOf(world.workload)
+  const producers = variants.filter((each) => usesLibrdkafka(each, 'producer'))
+  const shared = Object.entries(movedKeys).flatMap(([field, key]) => {
+    const [value, ...others] = new Set(producers.map(({ config }) => config[component]?.[key]))
+    return value === undefined || others.length > 0 ? [] : [[field, value]]
+  })
+  return { ...scenario, targets: { ...targets, ...Object.fromEntries(shared) } }
 }
