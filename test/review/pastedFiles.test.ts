@@ -1,4 +1,4 @@
-// What a review makes of the profiles of Quarkus, and of Spring's concurrency.
+// What a review makes of a byte order mark, of the profiles of Quarkus, and of Spring's concurrency.
 
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
@@ -11,6 +11,24 @@ import '../../src/labs/failover/lab.ts'
 
 const paste = (text: string, given = exampleOf(review)) =>
   withFiles(given, [{ name: 'pasted', text }], withConfigurations)
+
+const withProducer = (text: string) => withConfigurations(review.usualSystem, [{ name: 'producer.properties', text }])
+
+test.each(['acks=all', 'acks=0', 'delivery.timeout.ms=1'])('%s after a byte order mark is not applied', (line) => {
+  const { system, notes } = withProducer(`\ufeff${line}\nlinger.ms=5`)
+  expect(system).toEqual(withProducer('linger.ms=5').system)
+  expect(notes.join(' ')).toContain('Kafka ignores this line')
+})
+
+test('a byte order mark before a comment changes nothing', () =>
+  expect(withProducer('\ufeff# Orders\nacks=0').system).toEqual(withProducer('acks=0').system))
+
+test('for librdkafka, a line after a byte order mark is open if it can change a result', () => {
+  const openAfter = (line) => withProducer(`\ufeff${line}\nmessage.timeout.ms=9000`).system.unsimulated
+  expect(openAfter('acks=1')).toHaveLength(1)
+  expect(openAfter('request.required.acks=1')).toHaveLength(1)
+  expect(openAfter('client.id=a')).toBeUndefined()
+})
 
 const OUT = 'mp.messaging.outgoing.a.'
 const IN = 'mp.messaging.incoming.b.'

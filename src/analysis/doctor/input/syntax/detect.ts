@@ -17,7 +17,7 @@ import { readYaml } from './yaml.ts'
 export const MAX_STRUCTURED = 256_000
 const TOO_LARGE =
   'YAML, JSON, HOCON, Terraform and code are read up to 256 kB. Use only the part with the Kafka settings.'
-const BYTE_ORDER_MARK =
+export const BYTE_ORDER_MARK =
   'Java reads the byte order mark as part of the first name, so Kafka ignores this line. Save the file without it.'
 
 const ASSIGNMENT = /^(export )?[\w.[\]-]+[ \t]*=/

@@ -9,6 +9,7 @@ import type { Open } from '../../../../base/scenario/edit/openSettings.ts'
 import { accountFor } from '../../../../base/scenario/file/accounts.ts'
 import type { Scenario } from '../../../../base/scenario/scenario.ts'
 import type { ReadFile } from './remarks.ts'
+import { ignoredLineOf } from './sources.ts'
 
 const INVALID_VALUE = 'M21'
 
@@ -26,6 +27,7 @@ function brokenIn({ name, input }: ReadFile, kafka: string): Broken[] {
   return quickReport(input, { kafka }).sections.flatMap(({ section: { component }, findings }) =>
     findings
       .filter(({ severity, line }) => severity === 'broken' && line !== undefined && component !== 'admin')
+      .filter(({ line }) => line !== ignoredLineOf(input))
       .filter(
         ({ id, keys }) =>
           component === 'producer' || component === 'consumer' || (id === INVALID_VALUE && keys.length === 1),

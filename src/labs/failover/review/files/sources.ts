@@ -5,6 +5,7 @@ import { componentWithArticle } from '../../../../analysis/doctor/headline.ts'
 import { COMPUTED } from '../../../../analysis/doctor/input/computedValues.ts'
 import { isJavaClientKey } from '../../../../analysis/doctor/input/keys.ts'
 import { PROFILE_FILE } from '../../../../analysis/doctor/input/otherSources.ts'
+import { BYTE_ORDER_MARK } from '../../../../analysis/doctor/input/syntax/detect.ts'
 import { type ConfigInput, isForLibrdkafka, type Section } from '../../../../analysis/doctor/input/types.ts'
 import { formatList } from '../../../../base/core/text/grammar.ts'
 import type { Client } from '../../../../base/kafka/clients.ts'
@@ -43,6 +44,22 @@ export function clientShownBy({ context }: ConfigInput, section: Section): Clien
   return context.library.basis !== 'default' || hasJavaKey ? 'java' : undefined
 }
 
+export const ignoredLineOf = ({ notes }: ConfigInput): number | undefined =>
+  notes.find(({ says }) => says === BYTE_ORDER_MARK)?.line
+
+/**
+ * Java ignores a first line that follows a byte order mark. With librdkafka, that depends on the application that reads
+ * the file, so the line counts as unread if it matters.
+ */
+function withoutIgnoredLine(section: Section, input: ConfigInput, remarks: Remarks): Section {
+  const line = ignoredLineOf(input)
+  const ignored = section.entries.find((entry) => entry.line === line)
+  if (!ignored) return section
+  if (isForLibrdkafka(input.context, section) && couldChangeOutcome(javaEquivalents.get(ignored.key) ?? ignored.key))
+    remarks.open.push(unreadLines)
+  return { ...section, entries: section.entries.filter((entry) => entry !== ignored) }
+}
+
 function sourcesIn({ name, input }: ReadFile, kafka: string, remarks: Remarks): Source[] {
   // A review has its own note for each missing value that matters (apply.ts).
   for (const { line, says, unread } of input.notes.filter(({ topic }) => topic !== COMPUTED))
@@ -50,7 +67,8 @@ function sourcesIn({ name, input }: ReadFile, kafka: string, remarks: Remarks): 
     else if (input.sections.length > 0) remarks.note(name, `Line ${line}: ${says}`)
   if (input.sections.length === 0 && unreadNotes(input).length === 0)
     remarks.problem(name, 'It has no Kafka settings that can be read.', input.notes[0]?.says ?? '')
-  return input.sections.flatMap((section) => {
+  return input.sections.flatMap((whole) => {
+    const section = withoutIgnoredLine(whole, input, remarks)
     const { component, context, defaults, entries, ignored, unresolved = [] } = section
     if (!COMPONENTS.some((each) => each === component)) {
       const what = `The settings of ${componentWithArticle(component)} are not used.`
@@ -59,11 +77,11 @@ function sourcesIn({ name, input }: ReadFile, kafka: string, remarks: Remarks): 
       return []
     }
     const values = [...defaults, ...entries].filter(({ key }) => !unresolved.includes(key))
-    const isNative = isForLibrdkafka(input.context, section)
+    const isNative = isForLibrdkafka(input.context, whole)
     const given = isNative
       ? nativeSettingsOf(section)
       : Object.fromEntries(values.map(({ key, value }) => [key, value]))
-    if (context.component.basis === 'guess' || context.component.basis === 'default')
+    if (entries.length > 0 && ['guess', 'default'].includes(context.component.basis))
       remarks.note(
         name,
         `It is a guess that ${formatNames(entries.map(({ key }) => key))} ${entries.length === 1 ? 'is' : 'are'} for ${componentWithArticle(component)}. A line "# ${component}" above the settings confirms that.`,
@@ -78,7 +96,7 @@ function sourcesIn({ name, input }: ReadFile, kafka: string, remarks: Remarks): 
       config: { component, kafka, given },
       owner,
       isNative,
-      client: clientShownBy(input, section),
+      client: clientShownBy(input, whole),
     }
   })
 }
