@@ -23,6 +23,7 @@ import { delayedFetchOf } from './delayedFetch.ts'
 import { describeResignation, electionsOf, failedPreVotes, fetchTimeouts, unreplacedResignation } from './elections.ts'
 import { maxLatency } from './formula.ts'
 import { quorumHistory, stateBefore } from './history.ts'
+import { idleLeadersOf } from './idleLeader.ts'
 import { busyLoopDuration } from './metric.ts'
 import { firstTrigger } from './result.ts'
 import { quorumWorldOf } from './variantWorlds.ts'
@@ -214,7 +215,7 @@ function aboutBehavior(trace: Trace, world: QuorumWorld): Statement[] {
   return found
 }
 
-/** A leader whose followers pause still counts as working, so the time without a leader can understate an outage. */
+/** A leader whose followers pause or do not fetch still counts as working, so the time without a leader can understate an outage. */
 export function notes(trace: Trace, scenario: Scenario, variant: number): LabNote[] {
   if (stopRow(trace) >= 0) return asNotes(['Shorten the run or increase the timeouts.'])
   const world = quorumWorldOf(scenario, variant)
@@ -227,6 +228,11 @@ export function notes(trace: Trace, scenario: Scenario, variant: number): LabNot
   if (total > leaderless)
     return asNotes([
       `No majority of the voters runs for ${formatResultDuration(total, true)}. Nothing is committed in that time, even while there is a leader.`,
+    ])
+  const [idle] = idleLeadersOf(trace, world).sort((a, b) => lengthOf(b) - lengthOf(a))
+  if (idle)
+    return asNotes([
+      `${raftNodeName(trace, idle.node)} counts as the leader again from ${formatResultDuration(idle.from, true)}, but no majority fetches from it for ${formatResultDuration(lengthOf(idle), true)}. It can commit nothing in that time.`,
     ])
   return leaderless === 0 ? followerRemarks(scenario).map((text) => ({ text, needsAll: true })) : []
 }
