@@ -73,6 +73,17 @@ test.each(sampled(timedExamples))('each timer of $id agrees with its request, al
 test('the refusal of a repeated SYN is no response to a request', () =>
   checkRaces(fromLink('#c1.e.silent.1&latency=560&f1=refuse,1,1300,off&f2=black-hole,1,1300,off.95ff2ac9')))
 
+test('an established connection ignores the RST for a repeated SYN, and ends at the RST for its request', () => {
+  const world = { nodes: 1, latency: 560, faults: [{ kind: 'refuse', node: 0, at: 1300 }] }
+  const races = racesOf(parse({ lab: 'client', until: 4000, world, variants: [{ kafka: '3.9' }] }))
+  // The SYN is repeated at 1000 ms, so its RST arrives at 2120 ms.
+  expect(races.find(({ timer }) => timer === 'request')).toMatchObject({
+    armedAt: 1120,
+    endedAt: 2240,
+    stoppedBy: 'connection reset',
+  })
+})
+
 const firstExpiry = (file, id) => racesOf(parse(file)).find(({ timer, end }) => timer === id && end === 'expired')
 
 test('a Fetch that the leader holds for 500 ms is too late for a fetch timeout of 500 ms', () => {

@@ -6,7 +6,7 @@ import { rules } from '../../../base/core/trace/rules.ts'
 import { causeOf, hasKind, kindOf, rowsOfKind, type Trace, timeOfRow, wordAt } from '../../../base/core/trace/trace.ts'
 import { isError } from '../../../base/kafka/vocabulary.ts'
 import { type AttemptEnd, endByEvent, endOf } from '../results/connectionAttempts.ts'
-import { CONNECTED, RECEIVE, SEND, STALLED, STATE, UNBLOCKED } from '../trace/events.ts'
+import { CONNECTED, RECEIVE, STALLED, STATE, UNBLOCKED } from '../trace/events.ts'
 import { CALLBACK, PARTITIONS, THREW } from '../trace/producerEvents.ts'
 import type { OpenPeriod } from './periodList.ts'
 
@@ -68,7 +68,7 @@ function failureOf(trace: Trace, row: number, records: number): string {
   return records > 1 ? 'records fail with' : 'record fails with'
 }
 
-function stopOf(trace: Trace, { timer, armedRow, endRow }: OpenPeriod): PeriodStop | undefined {
+function stopOf(trace: Trace, { timer, endRow }: OpenPeriod): PeriodStop | undefined {
   if (!timersThatCauseErrors.has(timer)) return undefined
   const at = timeOfRow(trace, endRow)
   for (let row = endRow; row >= 0 && timeOfRow(trace, row) === at; row = causeOf(trace, row)) {
@@ -77,8 +77,6 @@ function stopOf(trace: Trace, { timer, armedRow, endRow }: OpenPeriod): PeriodSt
     if (what === CONNECTED) return 'connection'
     if (what === STALLED) return 'TCP connection'
     const end = endOf(trace, row, what)
-    // The RST for a repeated SYN can arrive when the connection is up. It is no response to a request.
-    if (end === 'refused' && hasKind(trace, armedRow, SEND)) return 'connection reset'
     if (end) return stops[end]
     // The timer of a batch or a call stops indirectly, so its causes are searched further. The timer of a connection
     // stops at the event itself, or at the state change that follows it.

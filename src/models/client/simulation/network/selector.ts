@@ -93,9 +93,7 @@ export class Selector {
     this.onTcpUp = this.registerChannelHandler((channel, sentAt, cause) =>
       this.tcpUp(channel, sentAt as Instant, cause),
     )
-    this.onRefused = this.registerChannelHandler((channel, why, cause) =>
-      this.reportDisconnect(channel, event.REFUSED, why, cause),
-    )
+    this.onRefused = this.registerChannelHandler((channel, why, cause) => this.handleRefusal(channel, why, cause))
     this.onGiveUp = this.registerChannelHandler((channel) => this.giveUp(channel))
     this.onIcmp = this.registerChannelHandler((channel, errno, cause) =>
       this.failAttempt(channel, errno, rule.ICMP_UNREACHABLE, cause),
@@ -377,6 +375,14 @@ export class Selector {
   private handleArpTimeout(channel: Channel, errno: number, cause: number): void {
     if (this.hosts.conditionAt(channel, this.engine.now).unreachable === 'ARP')
       this.failAttempt(channel, errno, rule.ARP_FAILED, cause)
+  }
+
+  /**
+   * On a slow link, the RST for a repeated SYN can arrive after the SYN-ACK for an earlier one. Its sequence number is 0
+   * (tcp_v4_send_reset), so an established socket discards it (tcp_validate_incoming, RFC 5961 3.2).
+   */
+  private handleRefusal(channel: Channel, why: number, cause: number): void {
+    if (!channel.tcpUp) this.reportDisconnect(channel, event.REFUSED, why, cause)
   }
 
   private failAttempt(channel: Channel, error: number, why: number, cause: number): void {
