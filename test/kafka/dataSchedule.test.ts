@@ -26,6 +26,17 @@ test.each([
   ['TCP_USER_TIMEOUT of 10 s', kernel(15, 120_000, 10_000), 10_416],
 ])('%s', (_, timers, givesUpAfter) => expect(dataSchedule(timers, 208).givesUpAfter).toBe(givesUpAfter))
 
+// biome-ignore format: a case is one line.
+test.each([
+  ['exact timers miss it by 76 ms with a round trip of 2 ms', 2, undefined, 26],
+  ['exact timers reach it with a round trip of 4 ms', 4, undefined, 13],
+  ['late timers reach it at 250 Hz', 2, { hz: 250, phase: 0 }, 13],
+  ['late timers reach it at 1000 Hz', 2, { hz: 1000, phase: 0 }, 13],
+])('tcp_retries2 = 5 is a limit of 12.6 s: %s', (_, roundTrip, wheel, seconds) => {
+  const { givesUpAfter } = dataSchedule(kernel(5), retransmissionTimeout(roundTrip, wheel), timersOf(wheel))
+  expect(Math.round(givesUpAfter / 1000)).toBe(seconds)
+})
+
 test('a loss probe goes first, then the timeout doubles', () =>
   expect(dataSchedule(kernel(5), 208).sends).toEqual([208, 416, 832, 1664, 3328, 6656]))
 

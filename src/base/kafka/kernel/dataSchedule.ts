@@ -36,7 +36,15 @@ export function dataTimer(sentAt: number, timeout: number, { rtoMax }: DataTimer
   return { at: timers(sentAt, rto), rto, fired: 0, first: Number.POSITIVE_INFINITY }
 }
 
-/** Whether the kernel times out the connection the next time the timer fires. */
+/**
+ * Whether the kernel times out the connection the next time the timer fires.
+ *
+ * Linux does not count retransmissions. tcp_model_timeout turns tcp_retries2 into a time, such as 12.6 s for 5. When the
+ * timer fires, retransmits_timed_out compares that with the time since retrans_stamp (`>=`). tcp_retransmit_skb sets the
+ * stamp, and the loss probe bypasses that function. So a small difference can double the result. With a timeout of 204 ms,
+ * 12.648 s have passed at the timer at 13 s, which ends the connection. With 202 ms, only 12.524 s have passed, and it
+ * ends at 26 s. Real timers fire late (timerWheel.ts), which usually makes up for those 76 ms.
+ */
 export function timesOutNext({ at, first }: DataTimer, { retries, rtoMax, userTimeout }: DataTimers): boolean {
   const limit = userTimeout > 0 ? userTimeout : modelTimeout(retries, RTO_MIN, rtoMax)
   return at > first && at - first >= limit
