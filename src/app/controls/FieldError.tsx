@@ -1,5 +1,6 @@
 import { documentedKeyOf } from '../../base/kafka/settings/nativeKeys.ts'
 import { settingOf } from '../../base/kafka/settings/settings.ts'
+import { draftProblemsOf } from '../../base/scenario/draftProblems.ts'
 import { inputsOf } from '../../base/scenario/inputs/inputs.ts'
 import { componentOf } from '../../base/scenario/labs.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
@@ -11,9 +12,7 @@ import { focusField } from './focus.ts'
 /** The validation problem at a path, or undefined if there is none. */
 export function useProblem(path: string) {
   const error = useAppState((state) => state.draft.invalidInputs[path]?.problem)
-  const refused = useAppState((state) =>
-    state.notice?.kind === 'refused' ? state.notice.problems.find((problem) => problem.path === path) : undefined,
-  )
+  const refused = useAppState((state) => draftProblemsOf(state.draft.scenario).find((problem) => problem.path === path))
   return error ?? refused
 }
 

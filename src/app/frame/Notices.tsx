@@ -1,4 +1,4 @@
-import { lazy } from 'react'
+import { lazy, useEffect } from 'react'
 import { variantName } from '../../analysis/results/headline/variantNames.ts'
 import { formatStop } from '../../analysis/results/text/instants.ts'
 import { formatNumber } from '../../base/core/text/number.ts'
@@ -7,9 +7,17 @@ import { describeProblem } from '../../base/scenario/parse/reader.ts'
 import { LoadErrorText } from '../controls/ErrorBoundary.tsx'
 import { Icon } from '../controls/Icon.tsx'
 import { Lazy } from '../controls/Lazy.tsx'
-import { runCurrentScenario } from '../state/run.ts'
+import { reportDrawn, runCurrentScenario } from '../state/run.ts'
 import { showsRun } from '../state/shownRun.ts'
-import { type AppError, isReview, type Run, setAppState, useAppState } from '../state/state.ts'
+import {
+  type AppError,
+  cannotRun,
+  isReview,
+  type Run,
+  setAppState,
+  useAppState,
+  useDraftProblems,
+} from '../state/state.ts'
 
 const UpdateNotice = lazy(() => import('../offline/UpdateNotice.tsx'))
 const CarriedNotice = lazy(() => import('../presets/CarriedNotice.tsx'))
@@ -43,10 +51,9 @@ export function LoadNotices() {
 }
 
 function ErrorsAndWarnings() {
-  // A review reports a configuration that Kafka rejects as its result.
-  const notice = useAppState((state) =>
-    state.notice?.kind === 'refused' && isReview(state) ? undefined : state.notice,
-  )
+  const notice = useAppState((state) => state.notice)
+  // A review has these problems below the sentences of its system.
+  const hasProblems = useAppState((state) => cannotRun(state) && !isReview(state))
   const run = useAppState((state) => state.run)
   const hasUpdate = useAppState((state) => state.update !== undefined)
   // Undo can go back to before the preset was opened.
@@ -54,10 +61,11 @@ function ErrorsAndWarnings() {
     future.some(({ draft }) => draft.scenario === carried?.opened) ? undefined : carried,
   )
   const ends = run === undefined ? [] : earlyEndMessages(run)
-  if (notice === undefined && ends.length === 0 && !hasUpdate && !carried) return null
+  if (notice === undefined && !hasProblems && ends.length === 0 && !hasUpdate && !carried) return null
   return (
     <div className="notices">
       {notice && <ErrorNotice notice={notice} />}
+      {hasProblems && <DraftProblems />}
       {carried && (
         <Lazy>
           <CarriedNotice carried={carried} />
@@ -77,6 +85,23 @@ function ErrorsAndWarnings() {
   )
 }
 
+/** This notice cannot be closed, because a run below it is not that of the values on screen. */
+function DraftProblems() {
+  const problems = useDraftProblems()
+  // Without a run, no picture reports that the page is ready.
+  useEffect(() => reportDrawn(), [])
+  return (
+    <div className="notice fail" role="alert">
+      <p>
+        <strong>
+          The scenario cannot run. <LastRun />
+        </strong>{' '}
+        {problems.map(({ what, hint }) => `${what} ${hint}`).join(' ')}
+      </p>
+    </div>
+  )
+}
+
 const dismiss = (): void => setAppState({ notice: undefined })
 
 function ErrorNotice({ notice }: { readonly notice: AppError }) {
@@ -90,18 +115,6 @@ function ErrorNotice({ notice }: { readonly notice: AppError }) {
       {notice.kind === 'stopped' && (
         <p>
           <strong>You stopped the run.</strong> Your scenario is kept. <LastRun /> <RunAgain />
-        </p>
-      )}
-      {notice.kind === 'refused' && (
-        <p>
-          <strong>
-            <LastRun />
-          </strong>{' '}
-          {notice.problems.map(({ path, what, hint }) => (
-            <span key={path}>
-              {what} {hint}{' '}
-            </span>
-          ))}
         </p>
       )}
       <button type="button" className="icon bare" aria-label="Close this notice" onClick={dismiss}>

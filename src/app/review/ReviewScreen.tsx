@@ -12,7 +12,7 @@ import { useDocumentTitle } from '../frame/useDocumentTitle.ts'
 import { HeadlineView } from '../results/HeadlineView.tsx'
 import { followSystem, useReview } from '../state/review.ts'
 import { reportDrawn } from '../state/run.ts'
-import { useAppState } from '../state/state.ts'
+import { cannotRun, useAppState } from '../state/state.ts'
 import { EditedFailure } from './FailureDialog.tsx'
 import { keepSelectionForSharing, useSelection } from './list/selection.ts'
 import { PrintedPictures } from './PrintedPictures.tsx'
@@ -27,6 +27,7 @@ export function ReviewScreen() {
   const title = useAppState((state) => state.draft.scenario.title)
   const openings = useAppState((state) => state.openings)
   const { review, problems } = useReview()
+  const isInvalid = useAppState(cannotRun)
   const selection = useSelection()
   const removed = review ? removedFailuresOf(review.system).length : 0
   useLayoutEffect(followSystem, [])
@@ -45,7 +46,9 @@ export function ReviewScreen() {
         </div>
         <HeadlineView sentence={review ? sentenceOf(review) : ['The review cannot run']} />
         {review && <Notes review={review} />}
-        {problems.length > 0 && <p>{withNonBreakingSpaces(problems.map(describe).join(' '))}</p>}
+        {problems.length > 0 && (
+          <p>{isInvalid ? 'Correct the system below.' : withNonBreakingSpaces(problems.map(describe).join(' '))}</p>
+        )}
       </div>
       <SystemSentences />
       {review && selection && <Results key={openings} {...{ review, selection }} />}

@@ -11,6 +11,7 @@ import { describeFault } from '../../base/scenario/faultTexts.ts'
 import { limits } from '../../base/scenario/limits.ts'
 import type { Scenario, Variant } from '../../base/scenario/scenario.ts'
 import { isFaultEnabledIn } from '../../base/scenario/variantWorld.ts'
+import { FieldError } from '../controls/FieldError.tsx'
 import { revealAndFocus, useFocusAfterRemoval } from '../controls/focus.ts'
 import { Icon } from '../controls/Icon.tsx'
 import { Lazy } from '../controls/Lazy.tsx'
@@ -85,6 +86,7 @@ export function Faults() {
               open={opened === index}
               acts={acts.current as LineCallbacks}
             />
+            <FieldError path={`world.faults.${index}.kind`} />
           </li>
         ))}
       </ul>

@@ -10,7 +10,7 @@ import { isEqual } from '../../base/core/isEqual.ts'
 import { firstPresetOf } from '../../base/scenario/findPreset.ts'
 import { labNames } from '../../base/scenario/labs.ts'
 import { checkIn, parseCheck } from '../../base/scenario/link/check.ts'
-import { type Decoded, decode, encode } from '../../base/scenario/link/link.ts'
+import { type Decoded, decodeDraft, encode } from '../../base/scenario/link/link.ts'
 import { hasLink } from '../../base/scenario/link/pasted.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import { openClaims } from '../documents/useOpenClaim.ts'
@@ -22,7 +22,7 @@ import { loadPage, readWithLab } from './loadPage.ts'
 import { type OpenPanels, type Screen, showsScenario, usePanels } from './panels.ts'
 import { keepOverReload, keptValue, leaveValues, readKeptValues, returnToValues } from './reload.ts'
 import { savedScenario } from './savedPage.ts'
-import { type AppState, appState, isReview, setAppState, stateWhere, useAppState } from './state.ts'
+import { type AppState, appState, cannotRun, isReview, setAppState, stateWhere, useAppState } from './state.ts'
 import { replaceScenario } from './undo.ts'
 import { applyView, fitsLink, linkOf } from './view/storedView.ts'
 import { currentWayBack, setWayBack, type WayBack } from './wayBack.ts'
@@ -77,7 +77,7 @@ function showClaimsAt(link: string): void {
 const reportLinkError = (problem: string): void => setAppState({ notice: { kind: 'link', what: problem } })
 
 /** An empty link gives the scenario of the HTML file, or the first preset. */
-const resolveLink = (link: string): Decoded => (link === '' ? { scenario: startScenario() } : decode(link))
+const resolveLink = (link: string): Decoded => (link === '' ? { scenario: startScenario() } : decodeDraft(link))
 
 /** Rejects if a script cannot be fetched. `onLab` learns the link's lab before that is loaded. */
 async function readLink(link: string, onLab?: (lab: string) => void): Promise<Decoded> {
@@ -334,7 +334,8 @@ export function startUrlSync(): () => void {
   const stopKeepingFragment = keepOverReload(LEFT_FRAGMENT, () => leftFragment)
   const stopLessons = usePanels.subscribe(keepLessonValues)
   // After a reload, the link needs the run for its question and its range.
-  if (isUrlOutdated) void stateWhere((state) => state.run !== undefined || isReview(state)).then(writeUrl)
+  if (isUrlOutdated)
+    void stateWhere((state) => state.run !== undefined || isReview(state) || cannotRun(state)).then(writeUrl)
   const load = () => void handleUrlChange()
   const paste = (event: ClipboardEvent) => void handlePaste(event)
   document.addEventListener('paste', paste)

@@ -1,7 +1,7 @@
 // The screen that a reload returns to: the gallery, the check, a lesson or a presentation, and the scenario behind it.
 
-import { type Decoded, decode, encode } from '../../base/scenario/link/link.ts'
-import { parse } from '../../base/scenario/parse/parse.ts'
+import { type Decoded, decodeDraft, encode } from '../../base/scenario/link/link.ts'
+import { parseDraft } from '../../base/scenario/parse/parse.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import { type OpenPanels, usePanels } from './panels.ts'
 import { keepOverReload, keptValue } from './reload.ts'
@@ -26,8 +26,8 @@ export const keptScreen = (): KeptScreen | undefined => keptValue(NAME)
 
 /** Throws `NotLoadedError` until the scenario's lab is loaded. */
 export function readKeptScenario(kept: string | Scenario): Decoded {
-  if (typeof kept === 'string') return decode(kept)
-  const parsed = parse(kept)
+  if (typeof kept === 'string') return decodeDraft(kept)
+  const parsed = parseDraft(kept)
   return 'problems' in parsed ? { problem: 'The scenario from before the reload could not be read.' } : parsed
 }
 

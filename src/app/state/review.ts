@@ -13,6 +13,7 @@ import type { Review } from '../../analysis/review/types.ts'
 import { pool } from '../../analysis/workers/pagePool.ts'
 import { errorMessage } from '../../base/core/errorMessage.ts'
 import type { Problem } from '../../base/core/problem.ts'
+import { draftProblemsOf } from '../../base/scenario/draftProblems.ts'
 import { setTitle } from '../../base/scenario/edit/edit.ts'
 import { encode } from '../../base/scenario/link/link.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
@@ -90,6 +91,8 @@ async function runReview(
   show: Show,
   signal: AbortSignal,
 ): Promise<void> {
+  const problems = draftProblemsOf(draft.scenario)
+  if (problems.length > 0) return show(undefined, problems)
   const question = readReview(draft.scenario)
   if ('problems' in question) return show(undefined, question.problems)
   const work = kept.get(key) ?? new ReviewWork(question)

@@ -4,10 +4,9 @@
 import { questionAfterEdit, questionOf, withAddedTimers } from '../../analysis/results/picture/pictureQuestion.ts'
 import { createWorkerClient, type WorkerResponse } from '../../analysis/workers/client.ts'
 import type { RunOutput, WorkerRequest } from '../../analysis/workers/messages.ts'
-import { memoize } from '../../base/core/memoize.ts'
 import { type Plan, planOf, planToTime } from '../../base/runs/plan.ts'
 import type { Trial } from '../../base/runs/trial.ts'
-import { configRejectionsOf } from '../../base/scenario/configRejections.ts'
+import { draftProblemsOf } from '../../base/scenario/draftProblems.ts'
 import { setUntil } from '../../base/scenario/edit/edit.ts'
 import { encode } from '../../base/scenario/link/link.ts'
 import type { PictureQuestion } from '../../base/scenario/pictureQuestion.ts'
@@ -16,7 +15,7 @@ import { type Gesture, isSameGesture } from '../../drawing/timeline/editGesture.
 import { lengthAfterEdit } from './longerRun.ts'
 import { SlowRun } from './slowRun.ts'
 import type { Draft } from './state.ts'
-import { appState, endsRun, isDrag, isReview, type Run, setAppState } from './state.ts'
+import { appState, cannotRun, endsRun, isDrag, isReview, type Run, setAppState } from './state.ts'
 import { withViewChanged } from './view/changeView.ts'
 import { playIfLive } from './view/playback.ts'
 import { extraTimerIn, groupsOf } from './view/question.ts'
@@ -69,22 +68,25 @@ export function startWorker(open: typeof createWorkerClient = createWorkerClient
   workerClient = open(receive)
 }
 
-/**
- * Counts the edit and sends the scenario to the worker. If it is invalid, reports the problems and keeps the last good
- * run.
- */
+/** Counts the edit and sends the scenario to the worker, unless it cannot run. */
 export function requestRun(reason: RunReason, restored?: ViewState): void {
-  const { draft, edits, notice } = appState()
+  const { draft, edits } = appState()
   if (isReview({ draft })) dropRun()
-  const problems = configRejectionsOf(draft.scenario)
-  if (problems.length > 0) return setAppState({ notice: { kind: 'refused', problems } })
-  setAppState({ edits: edits + 1, ...(notice?.kind === 'refused' && { notice: undefined }) })
+  if (cannotRun({ draft })) return skipRun()
+  setAppState({ edits: edits + 1 })
   setRootData('asked', edits + 1)
   send(reason, restored)
 }
 
 /** Runs the current scenario without counting an edit: at the start, or again after a crash or Stop. */
-export const runCurrentScenario = (): void => send('repeated')
+export const runCurrentScenario = (): void => (cannotRun(appState()) ? skipRun() : send('repeated'))
+
+/** After an edit, the last valid run stays. A scenario that was opened with problems has none. */
+function skipRun(): void {
+  const { run, openings } = appState()
+  if (run?.openings !== openings) dropRun()
+  resolveFirstResult()
+}
 
 /** Makes the run last `until` ms, without a step of Undo. */
 export function lengthenRun(until: number): void {
@@ -93,7 +95,7 @@ export function lengthenRun(until: number): void {
   requestRun('repeated')
 }
 
-/** A review has only runs of its own. The lab's last run must not reappear under the next scenario. */
+/** For a scenario without a run in the lab, such as a review. The last run must not reappear under the next one. */
 function dropRun(): void {
   pending = []
   slowLabRun.end()
@@ -138,12 +140,10 @@ function send(reason: RunReason, restored?: ViewState): void {
   workerClient?.send(request, slowLabRun.begin())
 }
 
-const canRun = memoize((scenario: Scenario): boolean => configRejectionsOf(scenario).length === 0)
-
 /** A scenario can be opened with a configuration that Kafka rejects. It then has no earlier result. */
 function runnableWas(): Scenario | undefined {
   const was = wasIn(appState())
-  return was && canRun(was) ? was : undefined
+  return was && draftProblemsOf(was).length === 0 ? was : undefined
 }
 
 /** The draft's plan up to the end of the axis that its run will be drawn on. Undefined if the run is sure to fill that. */
@@ -224,7 +224,7 @@ function reportFailure(
 }
 
 let resolveFirstResult: () => void = () => undefined
-/** Resolves when the first run finishes, fails or is stopped. */
+/** Resolves when the first run finishes, fails, is stopped or cannot start. */
 export const firstResult = new Promise<void>((resolve) => {
   resolveFirstResult = resolve
 })

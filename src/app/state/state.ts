@@ -9,6 +9,7 @@ import type { Run as ResultRun } from '../../analysis/results/run.ts'
 import type { VariantOutput } from '../../analysis/workers/client.ts'
 import type { Problem } from '../../base/core/problem.ts'
 import type { Range } from '../../base/core/range.ts'
+import { draftProblemsOf } from '../../base/scenario/draftProblems.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import type { Gesture } from '../../drawing/timeline/editGesture.ts'
 import type { LabPage } from '../labPage.ts'
@@ -47,7 +48,6 @@ export type ReceivedCheck = { readonly check: string; readonly source: CheckSour
 export type AppError =
   | { readonly kind: 'link'; readonly what: string }
   | { readonly kind: 'file'; readonly opened: boolean; readonly problems: readonly Problem[] }
-  | { readonly kind: 'refused'; readonly problems: readonly Problem[] }
   /** A script could not be loaded. With `endsRun`, it is one that the latest run needs. */
   | { readonly kind: 'load'; readonly reason: string; readonly endsRun?: true }
   | { readonly kind: 'stopped' }
@@ -177,6 +177,14 @@ export const stateWhere = (isMet: (state: AppState) => boolean): Promise<AppStat
     const stop = store.subscribe(check)
     check(appState())
   })
+
+export const cannotRun = ({ draft }: Pick<AppState, 'draft'>): boolean => draftProblemsOf(draft.scenario).length > 0
+
+const NO_PROBLEMS: readonly Problem[] = []
+
+/** Why the draft cannot run. An edit from one valid scenario to another causes no render. */
+export const useDraftProblems = (): readonly Problem[] =>
+  useAppState((state) => (cannotRun(state) ? draftProblemsOf(state.draft.scenario) : NO_PROBLEMS))
 
 export const useIsSweep = (): boolean => useAppState((state) => state.view.chosen.tab === 'sweep')
 

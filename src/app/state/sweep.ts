@@ -10,6 +10,7 @@ import { sweepOf } from '../../analysis/sweep/sweep.ts'
 import { errorMessage } from '../../base/core/errorMessage.ts'
 import { isEqual } from '../../base/core/isEqual.ts'
 import type { Problem } from '../../base/core/problem.ts'
+import { draftProblemsOf } from '../../base/scenario/draftProblems.ts'
 import { openingAxisOf, parseCurveAxis, withRange } from '../sweep/curveAxis.ts'
 import { performInPool } from './analysis.ts'
 import { completeCurve, readCurveQuestion, resumed } from './curve.ts'
@@ -47,6 +48,8 @@ export function followScenario(): () => void {
     current = new AbortController()
     const { signal } = current
     const state = appState()
+    const [problem] = draftProblemsOf(state.draft.scenario)
+    if (problem) return refuse(problem)
     const work = showsSafeRange(state) ? sweepDraft(state.draft, signal) : drawCurve(state, signal)
     work.catch((error: unknown) => {
       if (!signal.aborted) refuse({ path: '', what: `The sweep failed: ${errorMessage(error)}`, hint: '' })
@@ -137,7 +140,7 @@ async function sweepDraft({ scenario, page: { model } }: Draft, signal: AbortSig
     if (isEqual(complete, scenario)) return
     // A suggestion is no edit of the user's, so it is not an undo step.
     setAppState(({ draft }) => ({ draft: { ...draft, scenario: complete } }))
-    return appState().notice?.kind === 'refused' ? undefined : runCurrentScenario()
+    return runCurrentScenario()
   }
   if ('problems' in question) return
   const show = (sweep: Sweep): void => useSweep.setState({ sweep, isOutdated: false })

@@ -4,6 +4,7 @@ import { runsOf } from '../../analysis/sweep/scope.ts'
 import { formatCount } from '../../base/core/text/grammar.ts'
 import { withNonBreakingSpaces } from '../controls/RichTextView.tsx'
 import { HeadlineView } from '../results/HeadlineView.tsx'
+import { useDraftProblems } from '../state/state.ts'
 import { useSweep } from '../state/sweep.ts'
 
 /** The headline of the sweep and the line below it. A range is not highlighted until it is fully tested. */
@@ -19,7 +20,8 @@ export function SweepAnswer() {
 
 function useAnswer(): [Headline['sentence'], string] {
   const { sweep, isOutdated, problems } = useSweep()
-  if (problems.length > 0) return [['The sweep cannot run'], `${problems[0].what} ${problems[0].hint}`]
+  const [problem] = [...useDraftProblems(), ...problems]
+  if (problem) return [['The sweep cannot run'], `${problem.what} ${problem.hint}`]
   if (!sweep || isOutdated || sweep.variants.some(({ own }) => !own)) return [['Testing values…'], '']
   const { sentence } = sweepHeadlineOf(sweep)
   if (sweep.isComplete) return [sentence, summaryOfSweep(sweep)]

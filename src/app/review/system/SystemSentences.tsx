@@ -3,7 +3,7 @@ import { partOf } from '../../../base/scenario/labs.ts'
 import { FieldError } from '../../controls/FieldError.tsx'
 import { CONFIGURATION_FILE } from '../../state/droppedFiles.ts'
 import { openSettings } from '../../state/panels.ts'
-import { useAppState } from '../../state/state.ts'
+import { useAppState, useDraftProblems } from '../../state/state.ts'
 import { isProposalPath } from '../proposal/proposalEdits.ts'
 import { ConfigurationDialog } from './ConfigurationDialog.tsx'
 import { FileProblems } from './FileProblems.tsx'
@@ -16,6 +16,7 @@ import './system.css'
 export function SystemSentences() {
   const system = useAppState((state) => state.draft.scenario)
   const invalidInputs = useAppState((state) => state.draft.invalidInputs)
+  const invalidPaths = new Set([...Object.keys(invalidInputs), ...useDraftProblems().map(({ path }) => path)])
   const [paste, setPaste] = useState<{ readonly dropped?: readonly File[] }>()
   useEffect(() => listenForConfigurations((dropped) => setPaste({ dropped })), [])
   if (!partOf(system.lab, 'review')) return null
@@ -27,7 +28,7 @@ export function SystemSentences() {
         <div className="system-sentences">
           <SizesSentence system={system} onPaste={openPaste} />
           <RequirementsSentence system={system} />
-          {Object.keys(invalidInputs)
+          {[...invalidPaths]
             .filter((path) => !isProposalPath(path))
             .map((path) => (
               <FieldError key={path} id={errorIdOf(path)} path={path} showsText />

@@ -7,7 +7,7 @@ import { componentOf } from '../../../base/scenario/labs.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { FieldError } from '../../controls/FieldError.tsx'
 import { focusField } from '../../controls/focus.ts'
-import { appState, useAppState } from '../../state/state.ts'
+import { appState, useDraftProblems } from '../../state/state.ts'
 import { capOf } from '../inputs/cap.ts'
 import { groupVariants } from '../inputs/layout.ts'
 import { isSettingInput } from './groups.ts'
@@ -20,26 +20,24 @@ export function InputMessages(props: Props) {
   return (
     <>
       <FieldError path={input.path(scenario, variants[0])} />
-      {isSettingInput(input) && (
-        <>
-          <Rejection {...props} />
-          <ValuesInForce {...props} />
-        </>
-      )}
+      <Rejection {...props} />
+      {isSettingInput(input) && <ValuesInForce {...props} />}
     </>
   )
 }
 
 /** Kafka's rejection in another variant that shares this field, or of another setting because of this value. The field's own error has the rest. */
 function Rejection({ input, variants, scenario }: Props) {
-  const problems = useAppState(({ notice }) => (notice?.kind === 'refused' ? notice.problems : undefined))
+  const problems = useDraftProblems()
   const paths = variants.map((variant) => input.path(scenario, variant))
-  const rejection = problems?.find(({ path, namedKeys }) =>
-    variants.some(
-      (variant) =>
-        path.startsWith(`variants.${variant}.config.`) && namedKeys?.includes(input.keyIn?.(scenario, variant) ?? ''),
-    ),
-  )
+  const rejection =
+    problems.find(({ path }) => paths.includes(path)) ??
+    problems.find(({ path, namedKeys }) =>
+      variants.some(
+        (variant) =>
+          path.startsWith(`variants.${variant}.config.`) && namedKeys?.includes(input.keyIn?.(scenario, variant) ?? ''),
+      ),
+    )
   if (!rejection || rejection.path === paths[0]) return null
   if (paths.includes(rejection.path)) return <FieldError path={rejection.path} />
   return (

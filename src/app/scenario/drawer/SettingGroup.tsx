@@ -4,11 +4,11 @@ import './settingGroup.css'
 
 type Props = { readonly title: string; readonly summary: string; readonly children: ReactNode }
 
-/** A group of the drawer. It is closed at first, unless it has a field with invalid text. */
+/** A group of the drawer. It is closed at first, unless it has an invalid field. */
 export function SettingGroup({ title, summary, children }: Props) {
   const root = useRef<HTMLDetailsElement>(null)
   useLayoutEffect(() => {
-    if (root.current?.querySelector('[aria-invalid="true"]')) root.current.open = true
+    if (root.current?.querySelector('[aria-invalid="true"], .complaint')) root.current.open = true
   }, [])
   return (
     <details className="setting-group" ref={root}>

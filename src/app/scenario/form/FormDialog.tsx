@@ -2,7 +2,7 @@ import type { ReactNode } from 'react'
 import { Dialog } from '../../controls/Dialog.tsx'
 import { UndoButtons } from '../../frame/UndoButtons.tsx'
 import { useHeadline } from '../../results/useHeadline.ts'
-import { endsRun, useAppState } from '../../state/state.ts'
+import { endsRun, useAppState, useDraftProblems } from '../../state/state.ts'
 import '../../styles/forms.css'
 
 type Props = {
@@ -31,9 +31,8 @@ export function FormDialog({ title, kind, onClose, children }: Props) {
 }
 
 function CurrentResult() {
-  const error = useAppState(({ notice }) =>
-    notice?.kind === 'refused' ? notice.problems[0]?.what : notice?.kind === 'crash' ? notice.message : undefined,
-  )
+  const crash = useAppState(({ notice }) => (notice?.kind === 'crash' ? notice.message : undefined))
+  const error = useDraftProblems().at(0)?.what ?? crash
   const isOutdated = useAppState((state) => endsRun(state.notice))
   const headline = useHeadline()
   return (

@@ -8,7 +8,7 @@ import { prefersReducedMotion } from '../../../drawing/timeline/reducedMotion.ts
 import { useFaultMenu } from '../faultMenu.ts'
 import { reportLoadError } from '../loadError.ts'
 import { loadWithLabs } from '../loadPage.ts'
-import { type AppState, appState, isDrag, type Range, type Run, setAppState } from '../state.ts'
+import { type AppState, appState, cannotRun, isDrag, type Range, type Run, setAppState } from '../state.ts'
 import type { Advance } from './automaticPace.ts'
 import { changeView, type ViewAction } from './changeView.ts'
 import { isLiveRun } from './hiddenFuture.ts'
@@ -106,7 +106,8 @@ function playFrame(playback: number, before: number, now: number): void {
   if (!playing || run === undefined || playback !== lastPlayback) return
   // The clock waits while the user chooses a fault, and until its run has arrived.
   const isWaiting =
-    useFaultMenu.getState().request || (run.edits < state.edits && !isDrag(state.gesture) && !state.notice)
+    useFaultMenu.getState().request ||
+    (run.edits < state.edits && !isDrag(state.gesture) && !state.notice && !cannotRun(state))
   if (isWaiting) return void requestAnimationFrame((later) => playFrame(playback, now, later))
   const range = rangeToPlay(state, run)
   // If the user moved the cursor since the last frame, continue from there.

@@ -5,7 +5,7 @@ import type { Axis } from '../../../drawing/timeline/axis/axis.ts'
 import { panToInstant } from '../../../drawing/timeline/axis/view.ts'
 import { prefersReducedMotion } from '../../../drawing/timeline/reducedMotion.ts'
 import type { PictureHandle } from '../../../drawing/timeline/Timeline.tsx'
-import { type AppState, useAppState } from '../../state/state.ts'
+import { type AppState, cannotRun, useAppState } from '../../state/state.ts'
 import { cursorTime, setVisibleRange } from '../../state/view/view.ts'
 
 /** The fraction of the width at which the playhead stops and the view starts to pan. */
@@ -64,7 +64,7 @@ export function followPlayhead(timeline: PictureHandle): () => void {
 
 /** The page must not scroll while a link opens, or away from a field or slider that is being edited. */
 const mayScroll = ({ run, draft, gesture, notice }: AppState): boolean =>
-  gesture === undefined && (run?.scenario === draft.scenario || notice !== undefined)
+  gesture === undefined && (run?.scenario === draft.scenario || notice !== undefined || cannotRun({ draft }))
 
 /** Centers a time if it is out of view, for example after a step, a search or a click on an event link. */
 function showInstant(timeline: PictureHandle, at: number): void {

@@ -12,7 +12,7 @@ import { memoize } from '../../core/memoize.ts'
 import type { Problem } from '../../core/problem.ts'
 import { fromStored, KEEP_WORDING, toStored, withCurrentWording } from '../currentWording.ts'
 import { presetOfLink, relatedPresets } from '../findPreset.ts'
-import { parse, salvage } from '../parse/parse.ts'
+import { parse, parseDraft, salvage } from '../parse/parse.ts'
 import { describeProblem } from '../parse/reader.ts'
 import type { Preset } from '../preset.ts'
 import type { Scenario } from '../scenario.ts'
@@ -46,12 +46,17 @@ const dictionary = strToU8(dictionaryText)
 /** The link of a scenario, without the leading #. */
 export function encode(scenario: Scenario): string {
   const parsed = parse(scenario)
-  // An invalid scenario can be shared too. Its problems are reported when the link is opened.
-  if ('problems' in parsed) return encodeCompressed(scenario)
+  if ('problems' in parsed) return encodeInvalid(scenario)
   const readable = encodeReadable(parsed.scenario)
   if (readable.length <= MAX_READABLE_LENGTH) return readable
   const compressed = encodeCompressed(toStored(parsed.scenario))
   return compressed.length < readable.length ? compressed : readable
+}
+
+/** An invalid scenario can be shared too. Its problems are reported when the link is opened. */
+function encodeInvalid(scenario: Scenario): string {
+  const draft = parseDraft(scenario)
+  return encodeCompressed('scenario' in draft ? toStored(draft.scenario) : scenario)
 }
 
 const paramsOfPreset = memoize(({ scenario }: Preset): LinkParams => linkParamsOf(scenario))
@@ -107,7 +112,12 @@ const percent = (letter: string): string => `%${letter.charCodeAt(0).toString(16
 // Decoding.
 
 /** Decodes the link in a text: a URL, its fragment, or a message that contains either. Never throws. */
-export function decode(pasted: string): Decoded {
+export const decode = (pasted: string): Decoded => decodeWith(pasted, parse)
+
+/** Like `decode`, but also opens the link of a draft that cannot run. Such a link is always compressed. */
+export const decodeDraft = (pasted: string): Decoded => decodeWith(pasted, parseDraft)
+
+function decodeWith(pasted: string, parseStored: typeof parse): Decoded {
   if (pasted.length > MAX_PASTED_LENGTH) return decodeFailure(tooLong(pasted.length))
   const [text = pasted.trim(), another] = linksIn(pasted)
   if (another) return decodeFailure('This text contains more than 1 link.', OPEN_ONE_LINK)
@@ -119,7 +129,7 @@ export function decode(pasted: string): Decoded {
     return decodeFailure(`${which} version of Timeout Lab created this link (codec c${version}).`, RELOAD)
   }
   const [, form, rest = ''] = /^c1\.(?:([ez])\.)?(.*)$/s.exec(text) ?? []
-  if (form === 'z') return decodeCompressed(text, rest)
+  if (form === 'z') return decodeCompressed(text, rest, parseStored)
   return form === 'e' ? decodeEdits(text) : decodePreset(rest)
 }
 
@@ -231,7 +241,7 @@ function summarizeProblems(problems: readonly Problem[]): string {
   return first ? `This link is not valid. ${describeProblem(first)}${more}` : ''
 }
 
-function decodeCompressed(text: string, rest: string): Decoded {
+function decodeCompressed(text: string, rest: string, parseStored: typeof parse): Decoded {
   const sum = verifyChecksum(text)
   if (!sum) return decodeFailure(missingChecksumMessage(text), COPY_AGAIN)
   if (!sum.matches) return decodeFailure('This link is damaged, so its checksum does not match.', COPY_AGAIN)
@@ -240,7 +250,7 @@ function decodeCompressed(text: string, rest: string): Decoded {
   if (json === undefined)
     return decodeFailure('This link cannot be decompressed. It is damaged or too large.', COPY_AGAIN)
   const { input, reword } = fromStored(tryParseJson(json))
-  const parsed = parse(input)
+  const parsed = parseStored(input)
   if ('scenario' in parsed) return { scenario: reword(parsed.scenario) }
   return mapScenario(partialRecovery(summarizeProblems(parsed.problems), salvage(input), 'The valid part'), reword)
 }

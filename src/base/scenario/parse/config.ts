@@ -10,7 +10,7 @@ import { acceptedByLibrdkafka, translatedValues, type Values } from '../edit/cli
 import { limits } from '../limits.ts'
 import type { Scenario } from '../scenario.ts'
 import { withValuesOfTargets } from './clients.ts'
-import type { ReadClients, Reader } from './reader.ts'
+import { excerpt, type ReadClients, type Reader } from './reader.ts'
 import { conflictProblem, isLongText, notInRelease, rangeHint, settingProblem } from './settingValues.ts'
 
 /** The variant whose settings are read. `own` has the clients that it names itself. `clients` includes those of `targets`. */
@@ -85,6 +85,10 @@ function conflictOf(of: Owner, given: Values, key: string, path: string): Proble
   return conflictProblem(of, component, values, key, path)
 }
 
+/** Whether a form can show a value that was not checked against its setting. */
+const fitsField = (value: Value): boolean =>
+  typeof value === 'string' ? excerpt(value, limits.nameLength * 2) === value : Number.isFinite(Number(value))
+
 export function readConfig(input: unknown, path: string, of: Owner, reader: Reader): Config {
   const { component } = of
   const pairs = readSettings(input, path, of, reader).flatMap(([key, value, at]): Pair[] => {
@@ -99,11 +103,13 @@ export function readConfig(input: unknown, path: string, of: Owner, reader: Read
     else {
       const problem = settingProblem(row, value, at)
       // A number or boolean in a file may be a string in Kafka, as in acks=1. Adding 0 turns -0 into 0.
-      if (!problem) return [[row.key, row.words || isLongText(value) ? String(value) : Number(value) + 0]]
+      if (!problem || (reader.keepsRejectedValues && fitsField(value)))
+        return [[row.key, row.words || isLongText(value) ? String(value) : Number(value) + 0]]
       reader.problems.push(problem)
     }
     return []
   })
+  if (reader.keepsRejectedValues) return configOf(pairs, component)
   const given = Object.fromEntries(pairs)
   const accepted = pairs.filter(([key]) => {
     const problem = conflictOf(of, given, key, reader.settingPath(path, component, key))
@@ -148,7 +154,7 @@ export function withSettingsOfTargets(
   const written = { ...settings.parked?.[component], ...settings.config[component] }
   const translated = translatedValues(written, { kafka, clients: own }, of, component)
   const all = usesLibrdkafka(of, 'producer') && targets.producer ? withValuesOfTargets(translated, targets) : translated
-  const accepted = acceptedByLibrdkafka(all, of, component)
+  const accepted = reader.keepsRejectedValues ? all : acceptedByLibrdkafka(all, of, component)
   for (const key of Object.keys({ ...all, ...accepted }).filter((each) => all[each] !== accepted[each]))
     reader.warn(
       reader.settingPath(path, component, key),

@@ -6,6 +6,7 @@ import { missingClientProblem } from '../../kafka/settings/settings.ts'
 import type { Component } from '../../kafka/settings/types.ts'
 import { optionalFields } from '../declared/optional.ts'
 import { seedField, untilField } from '../declared/world.ts'
+import { draftProblemsOf } from '../draftProblems.ts'
 import { readFields } from '../fields/fieldSet.ts'
 import { choice } from '../fields/scalars.ts'
 import { componentOf, labNames, labOf, labOfInput, workloadKinds } from '../labs.ts'
@@ -28,6 +29,19 @@ export function parse(
   const scenario = readScenario(input, reader)
   if (reader.problems.length === 0) reader.problems.push(...(labOf(scenario).problems?.(scenario) ?? []))
   return reader.problems.length === 0 ? { scenario } : { problems: reader.problems }
+}
+
+class DraftReader extends Reader {
+  override readonly keepsRejectedValues = true
+}
+
+/** Like `parse`, but also accepts a scenario whose only problems are those of `draftProblemsOf`. */
+export function parseDraft(input: unknown): ReturnType<typeof parse> {
+  const parsed = parse(input)
+  if ('scenario' in parsed) return parsed
+  const reader = new DraftReader()
+  const scenario = readScenario(input, reader)
+  return reader.problems.length === 0 && draftProblemsOf(scenario).length > 0 ? { scenario } : parsed
 }
 
 /**

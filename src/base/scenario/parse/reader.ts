@@ -64,6 +64,8 @@ export class Reader {
   readonly problems: Problem[] = []
   /** For labs that parse a text with its own syntax. */
   readonly ignoresCase: boolean = false
+  /** For a draft: a setting keeps a value with which it cannot run, and no problem is reported for it. */
+  readonly keepsRejectedValues: boolean = false
 
   add(path: string, what: string, hint: string): void {
     this.problems.push({ path, what, hint })
