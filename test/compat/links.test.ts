@@ -1,8 +1,9 @@
 // The links and files of the packaged releases open to the same scenarios, and give the same results.
 
+import { draftProblemsOf } from '../../src/base/scenario/draftProblems.ts'
 import { describe, expect, test } from 'vitest'
 import { checkIn, parseCheck, shortHash } from '../../src/base/scenario/link/check.ts'
-import { encode } from '../../src/base/scenario/link/link.ts'
+import { decode, encode } from '../../src/base/scenario/link/link.ts'
 import { fromLink, parse, toLink } from '../../src/entry/library/index.ts'
 import { firstRelease, packagedReleases, readStored } from '../support/corpus.ts'
 import { expectPinnedResults } from './pinnedResults.ts'
@@ -23,6 +24,11 @@ test('each scenario is written as before', async () => {
     .flatMap(({ entries }) => entries)
     .map(({ scenario }) => shortHash(encode(scenario), 6))
   await expect(`${hashes.join('\n')}\n`).toMatchFileSnapshot('writtenLinks.txt')
+})
+
+test('the page runs each scenario', () => {
+  const all = [firstRelease, ...packagedReleases].flatMap(({ entries }) => entries)
+  expect(all.filter(({ link }) => draftProblemsOf(decode(link).scenario).length > 0).map(({ link }) => link)).toEqual([])
 })
 
 describe.each(packagedReleases)('$name', (release) => {

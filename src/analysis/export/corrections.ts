@@ -389,6 +389,13 @@ export const corrections: readonly Correction[] = [
     labs: ['failover', 'groups'],
     needs: [hasConsumers, (variant) => usesLibrdkafka(variant, 'consumers')],
   },
+  {
+    id: 'late-syn-reset',
+    text: 'An established connection ignores the RST for a repeated SYN. It ends at the RST for its next request.',
+    labs: ['client', 'requests', 'failover'],
+    // A SYN is repeated after 1 s, so its round trip must take at least that long.
+    needs: [anyOf(hasFault('slow link', 'slow consumer'), (_, { latency }) => latency >= 500)],
+  },
 ]
 
 /** The corrections after the first `revision` ones that can change the results of `variants`, by default of any variant. */
