@@ -1,5 +1,6 @@
 // The switches of each release, and the releases that have ZooKeeper or KRaft.
 
+import { memoizeByValue } from '../../../base/core/memoize.ts'
 import { clusterReleases, isAtLeastVersion, type Release, releaseById } from '../../../base/kafka/releases.ts'
 import type { Variant } from '../../../base/scenario/scenario.ts'
 import type { ClusterBehavior, Mode } from './behavior.ts'
@@ -45,8 +46,8 @@ const isSince = (kafka: string, version: string): boolean =>
   isAtLeastVersion(releaseById(kafka, clusterReleases) ?? newestRelease, version)
 
 /** The switches of a release or patch release. Falls back to the newest behavior if it is not supported. */
-export const releaseBehavior = (kafka: string): ClusterBehavior =>
-  Object.assign({}, first, ...changes.flatMap(([since, change]) => (isSince(kafka, since) ? change : [])))
+export const releaseBehavior = memoizeByValue((kafka: string): ClusterBehavior =>
+  Object.assign({}, first, ...changes.flatMap(([since, change]) => (isSince(kafka, since) ? change : []))))
 
 export const modeOf = ({ kafka, knobs }: Variant): Mode => knobs?.mode ?? releaseBehavior(kafka).mode
 

@@ -1,5 +1,6 @@
 // The scenario types specific to a broker failover.
 
+import { memoize } from '../../../base/core/memoize.ts'
 import { assert } from '../../../base/core/assert.ts'
 import { rateField } from '../../../base/scenario/declared/recordRate.ts'
 import { details } from '../../../base/scenario/detail.ts'
@@ -277,10 +278,13 @@ export const failoverWorkload: RecordField<Failover> = {
 
 export type CompleteFailover = Required<Omit<Failover, 'rate'>> & Pick<Failover, 'rate'>
 
+/** The cases of a test share their workload. */
+const completed = memoize((workload: Failover): CompleteFailover => withDefaults(failoverFields, workload))
+
 /** The workload with all defaults. Throws if the scenario belongs to another lab. */
 export function failoverOf({ world: { workload, nodes } }: Scenario): CompleteFailover {
   assert(workload.kind === 'failover', 'the scenario is not about a failover')
-  const complete = withDefaults(failoverFields, workload)
+  const complete = completed(workload)
   const hasOneVoter =
     workload.controllers === undefined && complete.combinedNodes && nodes.length < complete.controllers
   return hasOneVoter ? { ...complete, controllers: 1 } : complete
