@@ -1,7 +1,8 @@
 // npm test: runs the checks of the source, the unit tests and the browser tests side by side. The last line is
 // "N passed, N failed". A check that is not a test runner counts as 1 test. Linux runs each test, so a skipped one
 // counts as failed there. Without --all, it runs a sample (the files in sampleTests.mjs, a tenth of their cases,
-// and the browser tests with the tag @sample). With --quick, it runs only the types, the linter and QUICK_TESTS.
+// and the browser tests with the tag @sample). With --all, it runs each file, and samples only the inputs of laws
+// (test/support/sample.ts). With --quick, it runs only the types, the linter and QUICK_TESTS.
 
 import { execFileSync, spawn } from 'node:child_process'
 import { mkdirSync, readFileSync, rmSync } from 'node:fs'
@@ -38,7 +39,7 @@ chooseLawsSeed()
 const env = { ...process.env, PATH: `${join(root, 'node_modules', '.bin')}${delimiter}${process.env.PATH}` }
 // React tests need the development build, regardless of the shell's NODE_ENV.
 delete env.NODE_ENV
-env.TEST_SAMPLE = isSample ? '1' : ''
+env.TEST_SAMPLE = isSample ? 'all kinds' : 'laws'
 
 const summary = []
 /** The time of each test file's tests, in ms. */
@@ -128,14 +129,14 @@ const colors = process.stdout.isTTY ? '' : ' --colors=off'
 const workers = Math.max(1, Math.min(Math.floor(availableParallelism() / 2), MAX_WORKERS))
 
 /** `selection` is the arguments that choose the tests, and `file` the name of their report. */
-function checkUnits(name, selection, file, threads = workers) {
+function checkUnits(name, selection, file) {
   const known = execFileSync(process.execPath, ['--v8-options'], { encoding: 'utf8' })
   const flags = V8_FLAGS.filter((flag) => known.includes(`--${/^--(?:no-)?([\w-]+)/.exec(flag)[1]} `))
   // A story without a snapshot fails here. Run `vitest run` manually to write the snapshot.
   const options = `--update=none --allowOnly=false --reporter=minimal --reporter=./scripts/testProgress.mjs --reporter=json --outputFile.json=${results}/${file}`
   return check(name, `node ${flags.join(' ')} node_modules/vitest/vitest.mjs run ${selection} ${options}`, {
     count: () => vitestCounts(file),
-    also: { VITEST_MAX_WORKERS: String(threads) },
+    also: { VITEST_MAX_WORKERS: String(workers) },
   })
 }
 
@@ -170,8 +171,8 @@ else if (isSample)
 else
   await Promise.all([
     checkSource(),
-    // These take twice as long as all others together. With half of the cores, the other half would be idle for long.
-    checkUnits('unit tests of the core', '--project=core', 'core.json', 2 * workers),
+    // Each further worker would analyze all presets again.
+    checkUnits('unit tests of the core', '--project=core', 'core.json'),
     // The browser tests end first, and the other projects need workers of their own anyway.
     checkPage().then(() => checkUnits('other unit tests', '--project=!core', 'others.json')),
   ])

@@ -1,9 +1,11 @@
-// npm run test:laws: runs the unit test files whose inputs depend on LAWS_SEED. Those import fast-check or the seed,
-// directly or through other files in test/. Arguments are passed to Vitest.
+// npm run test:laws: runs the laws with all their inputs. A file with laws imports fast-check, the seed or sample.ts,
+// directly or through other files in test/. Arguments are passed to Vitest. With arguments, the browser's laws are left out.
 
 import { spawnSync } from 'node:child_process'
 import { readdirSync, readFileSync } from 'node:fs'
-import { dirname, join } from 'node:path'
+import { basename, dirname, join } from 'node:path'
+import { buildPage } from './build.mjs'
+import { setup as chooseLawsSeed } from './lawsSeed.mjs'
 import { root } from './sources.mjs'
 
 const importsOf = (file) =>
@@ -17,10 +19,21 @@ const imports = readdirSync(join(root, 'test'), { recursive: true })
   .map((file) => [file, importsOf(file)])
 
 // The loop also visits the files that it adds.
-const seeded = new Set(['fast-check', join('test', 'support', 'propertySeed.ts')])
+const seeded = new Set(['fast-check', ...['propertySeed.ts', 'sample.ts'].map((file) => join('test', 'support', file))])
 for (const each of seeded) for (const [file, names] of imports) if (names.includes(each)) seeded.add(file)
 
 const files = [...seeded].filter((file) => /\.test\.tsx?$/.test(file))
 const vitest = ['node_modules/vitest/vitest.mjs', 'run', ...files, '--update=none', ...process.argv.slice(2)]
-const env = { ...process.env, NODE_ENV: 'test' }
-process.exitCode = spawnSync(process.execPath, vitest, { cwd: root, env, stdio: 'inherit' }).status ?? 1
+const specs = [...seeded].filter((file) => file.endsWith('.spec.ts')).map((file) => basename(file))
+
+chooseLawsSeed()
+const env = { ...process.env, NODE_ENV: 'test', TEST_SAMPLE: '' }
+function run(args) {
+  if (spawnSync(process.execPath, args, { cwd: root, env, stdio: 'inherit' }).status !== 0) process.exitCode = 1
+}
+
+run(vitest)
+if (process.argv.length === 2) {
+  await buildPage()
+  run(['node_modules/@playwright/test/cli.js', 'test', ...specs])
+}

@@ -10,7 +10,7 @@ import { componentOf } from '../../src/base/scenario/labs.ts'
 import { configOf, examine } from '../support/doctor.ts'
 import { doctors } from '../support/labParts.ts'
 import { analyzedPreset } from '../support/presetRuns.ts'
-import { sampled } from '../support/sample.ts'
+import { sampledInputs } from '../support/sample.ts'
 
 const checks = new Set(doctors.flatMap((doctor) => doctor.checks.map(({ id }) => id)))
 const processes = {
@@ -48,7 +48,7 @@ async function objectionsTo({ world, variants }, variant, keys, bounds = []) {
   return found
 }
 
-test.each(sampled(allPresets()))('no entry for $id adds a broken or risky finding', async ({ id, scenario }) => {
+test.each(sampledInputs(allPresets()))('no entry for $id adds a broken or risky finding', async ({ id, scenario }) => {
   const added = []
 
   for (const [variant, changes] of analyzedPreset(scenario).analysis.advice.entries())

@@ -14,6 +14,7 @@ import { runFormats } from '../../src/entry/cli/output.ts'
 import { fromLink, parse, review, run, verify } from '../../src/entry/library/index.ts'
 import { withTable } from '../support/results.ts'
 import { latestScenario } from '../support/run.ts'
+import { sampledRuns } from '../support/sample.ts'
 import { smallSystem } from '../support/smallSystem.ts'
 
 const read = (input) => parse(input, { onWarning() {} })
@@ -78,7 +79,7 @@ describe('a share', () => {
           )
         checked += Number(new Set(samples.map(({ readings }) => readings.elections.severity)).size > 1)
       }),
-      { numRuns: 15 },
+      { numRuns: sampledRuns(15) },
     )
     expect(checked).toBeGreaterThan(0)
   })
@@ -107,7 +108,7 @@ test('a row of a review that loses records has no note that it loses none', () =
       expect(caveats.join().includes('This run has none')).toBe(measures.lost.value === 0)
       losses += measures.lost.value
     }),
-    { numRuns: 3, endOnFailure: true },
+    { numRuns: sampledRuns(3), endOnFailure: true },
   )
   expect(losses).toBeGreaterThan(0)
 })

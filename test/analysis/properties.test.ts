@@ -16,6 +16,7 @@ import { labOf } from '../../src/base/scenario/labs.ts'
 import type { Scenario } from '../../src/base/scenario/scenario.ts'
 import { parse } from '../../src/entry/library/index.ts'
 import { analyzed } from '../support/results.ts'
+import { sampledRuns } from '../support/sample.ts'
 
 const seconds = (min: number, max: number) => fc.integer({ min: 10 * min, max: 10 * max }).map((tenths) => 100 * tenths)
 const some = <Value>(...values: Value[]) => fc.constantFrom(...values)
@@ -110,7 +111,7 @@ const scenarios = {
   ),
 }
 
-const NUM_RUNS = Number(process.env.ANALYSIS_RUNS ?? 8)
+const NUM_RUNS = Number(process.env.ANALYSIS_RUNS ?? sampledRuns(8))
 
 function analysisIn(scenario: Scenario) {
   const run = analyzed(runScenario(scenario))

@@ -23,6 +23,7 @@ import { withWorld } from '../../src/base/scenario/scenario.ts'
 import { conditionalLaws } from '../support/conditionalLaws.ts'
 import { randomEditsOf, timedExamples } from '../support/editedExamples.ts'
 import { currentScenario, openLab, pages, shown } from '../support/page.ts'
+import { sampledInputs } from '../support/sample.ts'
 
 beforeAll(() => {
   vi.stubGlobal('matchMedia', () => ({ matches: false }))
@@ -86,7 +87,7 @@ conditionalLaws(
   },
 )
 
-test.each(timedExamples)('the axis of $id holds the result of each edit', (preset) => {
+test.each(sampledInputs(timedExamples))('the axis of $id holds the result of each edit', (preset) => {
   open(preset.scenario)
   for (const [, { world, variants }] of randomEditsOf(preset, shown().until)) {
     edit((before) => ({ ...before, world, variants }))

@@ -1,6 +1,7 @@
 // Each lab, opened from a link in a new tab, survives the controls of its first screen and the forms behind them.
 
 import { expect, type Locator, type Page } from '@playwright/test'
+import { sampledInputs } from '../support/sample.ts'
 import { holdTrials, openLab, openSettings, openViewMenu, pictured, releaseTrials } from './lab.ts'
 import { test } from './sharedTab.ts'
 
@@ -16,7 +17,14 @@ async function chooseEach(list: Locator): Promise<void> {
   for (let index = 1; index <= count; index++) await list.selectOption({ index: index % count })
 }
 
-for (const link of ['c1.two-dead.2', 'c1.mute.2', 'c1.frozen.1', 'c1.enough.1', 'c1.k1555-1.1', 'c1.slow-batch.2'])
+for (const link of sampledInputs([
+  'c1.two-dead.2',
+  'c1.mute.2',
+  'c1.frozen.1',
+  'c1.enough.1',
+  'c1.k1555-1.1',
+  'c1.slow-batch.2',
+]))
   test(`#${link} survives its controls`, async ({ page }) => {
     const errors: string[] = []
     page.on('pageerror', ({ message }) => errors.push(message))

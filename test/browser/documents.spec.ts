@@ -1,6 +1,8 @@
 import { expect, type Page, test } from '@playwright/test'
 import { enter } from './gestures.ts'
-import { expectAccessible, headline, inBothThemes, openExamples, openLab } from './lab.ts'
+import { expectAccessible, headline, holdTrials, inBothThemes, openExamples, openLab } from './lab.ts'
+
+test.beforeEach(holdTrials)
 
 const entry = (page: Page, number: string) => page.getByRole('tabpanel', { name: 'Claims' }).filter({ hasText: number })
 const verdicts = (page: Page) => page.locator('.claim-verdict')

@@ -2,6 +2,7 @@
 
 import { expect, test } from '@playwright/test'
 import { encode } from '../../src/base/scenario/link/link.ts'
+import { sampledInputs } from '../support/sample.ts'
 import {
   centerOf,
   drag,
@@ -30,7 +31,7 @@ async function choose(page, name) {
   await pictured(page)
 }
 
-for (const link of TIMED_LINKS) {
+for (const link of sampledInputs(TIMED_LINKS)) {
   const original = fromLink(link).world.faults
 
   for (const tab of ['Timeline', 'Cluster'])
@@ -169,12 +170,12 @@ test('one of 200 faults can be dragged in an overlay, and the menu adds no more'
   await expect(menu(page).getByRole('button', { name: /^Kill it/ })).toBeDisabled()
 })
 
-for (const [system, id, name] of [
+for (const [system, id, name] of sampledInputs([
   ['producer', 'send', /^Broker 1:/],
   ['quorum', 'kraft', /^n1:/],
   ['cluster', 'zones', /^Broker 1:/],
   ['group', 'group', /^Consumer 1:/],
-])
+]))
   test(`the ${system} keeps playing through a fault and its repair, and no node moves`, async ({ page }) => {
     await openLab(page, `c1.break-${id}.1`)
     await expect(headline(page)).toContainText('to break it')

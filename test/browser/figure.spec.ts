@@ -1,6 +1,8 @@
 import { expect } from '@playwright/test'
-import { copiedBy, expectAccessible, headline, openLab } from './lab.ts'
+import { copiedBy, expectAccessible, headline, holdTrials, openLab } from './lab.ts'
 import { test } from './sharedTab.ts'
+
+test.beforeEach(holdTrials)
 
 const button = (page, name: string | RegExp) => page.getByRole('button', { name, exact: true })
 const grip = (page, key: string) => page.getByRole('slider', { name: `${key} timer` })

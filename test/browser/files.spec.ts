@@ -1,6 +1,8 @@
 import { expect } from '@playwright/test'
-import { dropFile, openLab } from './lab.ts'
+import { dropFile, holdTrials, openLab } from './lab.ts'
 import { test } from './sharedTab.ts'
+
+test.beforeEach(holdTrials)
 
 test('a dropped file lists all of its problems, or opens with its warnings', async ({ page }) => {
   await openLab(page)

@@ -6,8 +6,10 @@ import { pathToFileURL } from 'node:url'
 import { expect, type Page, test } from '@playwright/test'
 import { addFault } from '../../src/base/scenario/edit/edit.ts'
 import { presetOf } from '../../src/base/scenario/findPreset.ts'
-import { expectAccessible, headline, openExamples, openLab } from './lab.ts'
+import { expectAccessible, headline, holdTrials, openExamples, openLab } from './lab.ts'
 import { linkTo } from './link.ts'
+
+test.beforeEach(holdTrials)
 
 async function expectCardInNewTab(page: Page): Promise<void> {
   await openExamples(page)

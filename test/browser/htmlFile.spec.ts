@@ -4,6 +4,7 @@ import { execFileSync, spawnSync } from 'node:child_process'
 import { readFileSync, statSync, writeFileSync } from 'node:fs'
 import { pathToFileURL } from 'node:url'
 import { expect, test } from '@playwright/test'
+import { sampledInputs } from '../support/sample.ts'
 import {
   chooseFromShare,
   dropFile,
@@ -57,13 +58,13 @@ async function edit(page, label: RegExp, value: string): Promise<void> {
   await pictured(page)
 }
 
-for (const [link, label, value] of [
+for (const [link, label, value] of sampledInputs([
   ['c1.two-dead.1', /Setup timeout/, '3 s'],
   ['c1.mute.2', /Delivery timeout/, '50 s'],
   ['c1.five.1', /Fetch timeout/, '1700'],
   ['c1.k1555-1.1', /Schedule/, 'produce a record; crash B'],
   ['c1.slow-batch.2', /Run length/, '700 s'],
-] as const)
+] as const))
   test(`the file of ${link} gives the digests of the served page, also after an edit`, async ({ page, browser }) => {
     await openLab(page, link)
     const before = await digestOf(page)

@@ -3,6 +3,7 @@
 import { expect } from '@playwright/test'
 import { firstPresetOf } from '../../src/base/scenario/findPreset.ts'
 import { labs } from '../support/labs.ts'
+import { sampledInputs } from '../support/sample.ts'
 import { figure, framesLater, headline, holdTrials, NEW, openLab, openSettings, pictured, showEachNode } from './lab.ts'
 import { boxOf, expectBandsFit, overlappingTextsOf, pictureShareOf } from './measure.ts'
 import { test } from './sharedTab.ts'
@@ -22,7 +23,8 @@ for (const font of ['its own font', 'the system’s font'])
     }) => {
       if (font !== 'its own font') await page.route('**/*.woff2', (route) => route.fulfill({ status: 404 }))
       await page.setViewportSize({ width, height })
-      for (const link of [...firstPresets, 'c1.kip1236.1', 'c1.oneway.1']) {
+      const links = [...firstPresets, 'c1.kip1236.1', 'c1.oneway.1']
+      for (const link of width === 1440 && font === 'its own font' ? links : sampledInputs(links)) {
         await openLab(page, link)
         await framesLater(page)
         expect.soft(await pictureShareOf(page), link).toBeGreaterThanOrEqual(0.5)

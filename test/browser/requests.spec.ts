@@ -1,6 +1,7 @@
 import { expect, type Page } from '@playwright/test'
 import type { Scenario } from '../../src/base/scenario/scenario.ts'
 import { variant, world } from '../../src/labs/client/presets/world.ts'
+import { sampledInputs } from '../support/sample.ts'
 import {
   chooseLab,
   expectAccessible,
@@ -34,7 +35,7 @@ const sizes = [
   ['390 × 844', { width: 390, height: 844 }],
 ] as const
 
-for (const [name, viewport] of sizes) {
+for (const [name, viewport] of sampledInputs(sizes.toReversed())) {
   test.describe(`the Requests lab at ${name}`, () => {
     test.use({ viewport })
 

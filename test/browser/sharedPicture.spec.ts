@@ -1,6 +1,7 @@
 // The recipient of a link sees the sender's picture.
 
 import { expect, test } from '@playwright/test'
+import { sampledInputs } from '../support/sample.ts'
 import { enter } from './gestures.ts'
 import { headline, holdTrials, openLab, pictured } from './lab.ts'
 
@@ -16,11 +17,11 @@ const pictureOn = async (page) => ({
     .evaluateAll((grips) => grips.map((grip) => Math.round(grip.getBoundingClientRect().x))),
 })
 
-for (const [link, name, value, width, height] of [
+for (const [link, name, value, width, height] of sampledInputs([
   ['c1.frozen.1', 'Request timeout', '10 s', 1440, 900],
   ['c1.offline.1', 'Offline servers', '1', 1366, 650],
   ['c1.cutoff.3', 'Latency', '20 ms', 390, 844],
-])
+]))
   test(`${link} at ${width} px: a new profile and an embed show the edited picture`, async ({ page, browser }) => {
     const viewport = { width, height }
     await page.setViewportSize(viewport)

@@ -1,6 +1,7 @@
 // After an edit, only its consequences move.
 
 import { expect, test } from '@playwright/test'
+import { sampledInputs } from '../support/sample.ts'
 import { drag, enter, linkedScenario, placesOf } from './gestures.ts'
 import {
   copyFromShare,
@@ -34,36 +35,37 @@ async function expectReadable(page) {
   await expectNoHorizontalScroll(page)
 }
 
-for (const link of ['c1.offline.1', 'c1.retries.3', 'c1.frozen.1', 'c1.cutoff.3', 'c1.slow-poll.1'])
-  for (const [width, height] of [
-    [1440, 900],
-    [1366, 650],
-    [390, 844],
-  ])
-    test(`${link} at ${width}x${height}: edits and their link keep the lanes, and both results in view`, async ({
-      page,
-    }) => {
-      await page.setViewportSize({ width, height })
-      await openLab(page, link)
+const screens = ['c1.offline.1', 'c1.retries.3', 'c1.frozen.1', 'c1.cutoff.3', 'c1.slow-poll.1'].flatMap((link) => [
+  [link, 1440, 900],
+  [link, 1366, 650],
+  [link, 390, 844],
+])
+
+for (const [link, width, height] of sampledInputs(screens))
+  test(`${link} at ${width}x${height}: edits and their link keep the lanes, and both results in view`, async ({
+    page,
+  }) => {
+    await page.setViewportSize({ width, height })
+    await openLab(page, link)
+    await settled(page)
+    await expectReadable(page)
+    const before = await picture(page)
+    for (const change of [
+      () => page.locator('.input-bar').getByRole('slider').first().press('ArrowLeft'),
+      () => enter(page, 'Latency', '2 ms'),
+      ...(link === 'c1.frozen.1' ? [() => page.locator('.fault-label').first().press('Delete')] : []),
+      () => page.getByRole('button', { name: 'Undo' }).click(),
+    ]) {
+      await change()
       await settled(page)
+      expect(await picture(page)).toEqual(before)
       await expectReadable(page)
-      const before = await picture(page)
-      for (const change of [
-        () => page.locator('.input-bar').getByRole('slider').first().press('ArrowLeft'),
-        () => enter(page, 'Latency', '2 ms'),
-        ...(link === 'c1.frozen.1' ? [() => page.locator('.fault-label').first().press('Delete')] : []),
-        () => page.getByRole('button', { name: 'Undo' }).click(),
-      ]) {
-        await change()
-        await settled(page)
-        expect(await picture(page)).toEqual(before)
-        await expectReadable(page)
-      }
-      const texts = () => page.locator('.timeline-name, .timeline-tick:visible, .band').allTextContents()
-      const sent = await texts()
-      await openLab(page, new URL(await copyFromShare(page, 'Copy link')).hash.slice(1))
-      await expect.poll(texts).toEqual(sent)
-    })
+    }
+    const texts = () => page.locator('.timeline-name, .timeline-tick:visible, .band').allTextContents()
+    const sent = await texts()
+    await openLab(page, new URL(await copyFromShare(page, 'Copy link')).hash.slice(1))
+    await expect.poll(texts).toEqual(sent)
+  })
 
 test('a fix shows the earlier result, and the recipient of its link can reset it', async ({ page }) => {
   await openLab(page, 'c1.frozen.1')

@@ -19,6 +19,7 @@ import { corpus } from '../support/corpus.ts'
 import { labs } from '../support/labs.ts'
 import { expectSameScenario } from '../support/oldScenario.ts'
 import { analyzedPreset } from '../support/presetRuns.ts'
+import { smallSystem } from '../support/smallSystem.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'commands-'))
 afterAll(() => rmSync(folder, { recursive: true }))
@@ -201,7 +202,7 @@ test('a repeated progress message gets the time so far', () => {
 
 test.each([
   [['diagnose', '-'], 'Expiring 1 record(s) for a-0:120001 ms has passed since batch creation', /^Reading the log/],
-  [['review', '--set', 'partitions=1', '--quick'], '', /^Running each failure: 0%/],
+  [['review', '-', '--quick'], JSON.stringify(smallSystem([])), /^Running each failure: 0%/],
 ])('%j reports progress before its first long step', async (args, input, first) => {
   expect((await command(args, input)).progress[0]).toMatch(first)
 })

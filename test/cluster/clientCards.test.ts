@@ -10,7 +10,7 @@ import { brokerFaults } from '../../src/models/client/faults.ts'
 import { ASKED, CALLBACK, THREW } from '../../src/models/client/trace/producerEvents.ts'
 import { cardLaws, clusterIn } from '../support/cardLaws.ts'
 import { editedPreset, latestScenario, runOf, withLanes } from '../support/run.ts'
-import { sampled, sampledRuns } from '../support/sample.ts'
+import { sampledInputs, sampledRuns } from '../support/sample.ts'
 
 const presets = allPresets().filter(({ scenario }) => ['client', 'requests'].includes(scenario.lab))
 const example = (link) => presets.find((each) => each.link === link).scenario
@@ -70,7 +70,7 @@ describe('the records that were sent are those that succeeded, failed or wait', 
     )
   })
 
-  test.each(sampled(presets.filter(({ scenario }) => scenario.world.workload.kind === 'produce')))(
+  test.each(sampledInputs(presets.filter(({ scenario }) => scenario.world.workload.kind === 'produce')))(
     'in $id',
     ({ scenario }) => expectAllRecords(scenario, 0, [0, 0.01, 0.1, 0.5, 0.9, 1]),
   )

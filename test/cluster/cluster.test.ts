@@ -22,7 +22,7 @@ import { parse } from '../../src/entry/library/index.ts'
 import { setReplication } from '../../src/labs/replication/scenario/edit.ts'
 import { flawsOf } from '../support/cardPictures.ts'
 import { presetScenario, runOf } from '../support/run.ts'
-import { sampled, sampledRuns } from '../support/sample.ts'
+import { sampledInputs, sampledRuns } from '../support/sample.ts'
 
 function clusterOf(scenario, variant = 0) {
   const run = runOf(scenario)
@@ -51,7 +51,7 @@ function breakAt(scenario, site, kind, at) {
   return addFault(scenario, { kind, node: 0, ...fields, ...site.link, at, on: true })
 }
 
-describe.each(sampled(allPresets()))('$id', ({ scenario }) => {
+describe.each(sampledInputs(allPresets()))('$id', ({ scenario }) => {
   const variants = () => scenario.variants.map((_, variant) => clusterOf(scenario, variant))
 
   test('the picture is well-formed', () => {

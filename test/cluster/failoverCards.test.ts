@@ -12,7 +12,7 @@ import { dice, randomSetup, seeds } from '../labs/failover/random.ts'
 import { read, run } from '../labs/failover/run.ts'
 import { cardLaws, clusterIn } from '../support/cardLaws.ts'
 import { runOf, withLanes } from '../support/run.ts'
-import { sampled, sampledRuns } from '../support/sample.ts'
+import { sampledInputs, sampledRuns } from '../support/sample.ts'
 
 const live = presetOf('break-cluster').scenario
 const scenarioOf = (setup) => read(setup).scenario
@@ -57,7 +57,7 @@ test.each(seeds(sampledRuns(25)))('seed %i: the records that were sent have succ
   }
 })
 
-test.each(sampled(allPresets().filter(({ scenario, invitation }) => scenario.lab === 'failover' && !invitation)))(
+test.each(sampledInputs(allPresets().filter(({ scenario, invitation }) => scenario.lab === 'failover' && !invitation)))(
   '$id: a card has the timer of each wait, and the producer ends with the results',
   ({ scenario }) => {
     const { readings, until } = runOf(scenario)

@@ -24,7 +24,7 @@ import { timelineBlock } from '../../src/drawing/image/timeline.ts'
 import { flawsOf } from '../support/cardPictures.ts'
 import { variantsOf } from '../support/pictures.ts'
 import { latestScenario } from '../support/run.ts'
-import { sampled } from '../support/sample.ts'
+import { sampledInputs } from '../support/sample.ts'
 
 const snapshotFor = memoize((scenario) => {
   const run = runScenario(scenario)
@@ -38,20 +38,23 @@ function framesOf(scenario, at = snapshotFor(scenario).cursor) {
   return variants.map((variant) => stateReader(buildCluster(run, variant, run.groups[variant]))(at + STILL, {}))
 }
 
-test.each(sampled(allPresets()))('nothing in the cluster of $id overlaps or is cut', ({ scenario }) => {
+test.each(sampledInputs(allPresets()))('nothing in the cluster of $id overlaps or is cut', ({ scenario }) => {
   const { cursor, until } = snapshotFor(scenario)
   expect([cursor, Math.floor(cursor / 2), until].flatMap((at) => flawsOf(framesOf(scenario, at)))).toEqual([])
 })
 
-test.each(sampled(allPresets()))('the compared variants of $id fit on the first screen at 1440x900', ({ scenario }) => {
-  const states = framesOf(scenario)
-  const { width } = fitStage({ width: 1110, height: 500, head: 64, maxScale: 1 }, states)
-  expect(Math.max(...states.map((state) => leastHeight(state, width)))).toBeLessThanOrEqual(500 - 64 - 16)
-})
+test.each(sampledInputs(allPresets()))(
+  'the compared variants of $id fit on the first screen at 1440x900',
+  ({ scenario }) => {
+    const states = framesOf(scenario)
+    const { width } = fitStage({ width: 1110, height: 500, head: 64, maxScale: 1 }, states)
+    expect(Math.max(...states.map((state) => leastHeight(state, width)))).toBeLessThanOrEqual(500 - 64 - 16)
+  },
+)
 
 const wordsOf = ({ nodes, at }) => nodes.map((node) => describeNode(node, at)).join('\n')
 
-const compared = sampled(allPresets()).filter(({ scenario }) => !scenario.vary)
+const compared = sampledInputs(allPresets()).filter(({ scenario }) => !scenario.vary)
 
 test.each(compared)('the timeline of $id has the figures of its headline', ({ scenario }) => {
   const run = snapshotFor(scenario)

@@ -8,7 +8,7 @@ import { faultKindOf } from '../../src/base/scenario/faultFields.ts'
 import { faultSubjectsOf } from '../../src/base/scenario/faultSubjects.ts'
 import { allPresets, presetOf } from '../../src/base/scenario/findPreset.ts'
 import { run } from '../../src/entry/library/index.ts'
-import { sampled } from '../support/sample.ts'
+import { sampledInputs } from '../support/sample.ts'
 
 const eventsBefore = (scenario, at) =>
   runScenario(scenario).traces.map((trace) =>
@@ -33,11 +33,14 @@ describe.each(allPresets().filter(({ invitation }) => invitation))('$id', ({ sce
       kinds.filter((kind) => faultKindOf(scenario, kind).usual).map((kind) => [id, kind, fields]),
     )
 
-  test.each(sampled(faults))('%s, %s: neither the fault nor its repair changes an earlier event', (_, kind, fields) => {
-    const broken = addFault(scenario, { kind, node: 0, ...fields, at: 12_345, on: true })
-    expect(eventsBefore(broken, 12_345)).toEqual(eventsBefore(scenario, 12_345))
-    expect(eventsBefore(updateFault(broken, 0, { until: 71_234 }), 71_234)).toEqual(eventsBefore(broken, 71_234))
-  })
+  test.each(sampledInputs(faults))(
+    '%s, %s: neither the fault nor its repair changes an earlier event',
+    (_, kind, fields) => {
+      const broken = addFault(scenario, { kind, node: 0, ...fields, at: 12_345, on: true })
+      expect(eventsBefore(broken, 12_345)).toEqual(eventsBefore(scenario, 12_345))
+      expect(eventsBefore(updateFault(broken, 0, { until: 71_234 }), 71_234)).toEqual(eventsBefore(broken, 71_234))
+    },
+  )
 })
 
 test('the kernel of the old producer gives up within the run', () => {

@@ -7,7 +7,7 @@ import { drawMachine, machineHeight } from '../../src/drawing/machine/drawMachin
 import { palettes } from '../../src/drawing/svg/palette.ts'
 import { flawsOfPicture, variantsOf } from '../support/pictures.ts'
 import { latestScenario, runOf } from '../support/run.ts'
-import { sampled } from '../support/sample.ts'
+import { sampledInputs } from '../support/sample.ts'
 
 /** In pixels: the side column in a small and in a usual window, and a phone. */
 const WIDTHS = [272, 298, 358]
@@ -34,7 +34,7 @@ function crossingsIn(shapes) {
   )
 }
 
-describe.each(sampled(allPresets()))('$id', ({ scenario }) => {
+describe.each(sampledInputs(allPresets()))('$id', ({ scenario }) => {
   const all = () => scenario.variants.flatMap((_, variant) => machinesIn(runOf(scenario), variant))
 
   test('each transition is declared and has a label', () => {

@@ -5,10 +5,11 @@ import { expect, test } from 'vitest'
 import { diagnosisOf } from '../../src/analysis/diagnose/diagnosis.ts'
 import { weigh } from '../../src/analysis/diagnose/evidence.ts'
 import { readLog } from '../../src/analysis/diagnose/readLog.ts'
+import { sampledRuns } from '../support/sample.ts'
 import '../support/propertySeed.ts'
 import { errors } from './samples.ts'
 
-const RUNS = { numRuns: 120 }
+const RUNS = { numRuns: sampledRuns(120) }
 const timed = (lines) => lines.map((line, n) => `12:00:${10 + n} ${line}`)
 const diagnose = (lines) => diagnosisOf(readLog(lines.join('\n')))
 
@@ -130,7 +131,7 @@ test('a cause that the text excludes is not among the first 3, of the text or of
       const { scoreOf } = weigh(readLog(lines.join('\n')))
       for (const list of lists) expect(list.slice(0, 3).filter((id) => scoreOf(id) < 0)).toEqual([])
     }),
-    { numRuns: 300 },
+    { numRuns: sampledRuns(300) },
   )
 })
 

@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { LogReader, readLog } from '../../src/analysis/diagnose/readLog.ts'
-import { sampledRuns } from '../support/sample.ts'
+import { sampledInputs, sampledRuns } from '../support/sample.ts'
 import { errors, logOf } from './samples.ts'
 
 const idsIn = (text) => readLog(text).occurrences.map(({ message }) => message.id)
@@ -71,7 +71,7 @@ test.each(Object.keys(wraps))('a log that is wrapped %s reads the same at any wi
     const messages = occurrences.map((each) => [each.message.id, each.count, each.role, each.values, each.settings])
     return { kafka, messages, retriesLeft, rows: causeLines.map(([row]) => row) }
   }
-  const widths = Array.from({ length: 24 }, (_, n) => 24 + 7 * n)
+  const widths = sampledInputs(Array.from({ length: 24 }, (_, n) => 24 + 7 * n))
   for (const number of [1, 2, 3, 4]) {
     const [log, whole] = [logOf(number), readingOf(logOf(number))]
     for (const width of [80, 100, ...widths.map((each) => each + number)]) {

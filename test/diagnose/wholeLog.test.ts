@@ -5,13 +5,14 @@ import { expect, test } from 'vitest'
 import { diagnosisOf } from '../../src/analysis/diagnose/diagnosis.ts'
 import { toMarkdown } from '../../src/analysis/diagnose/formats.ts'
 import { readLog } from '../../src/analysis/diagnose/readLog.ts'
+import { sampledRuns } from '../support/sample.ts'
 import { errors } from './samples.ts'
 
 const diagnose = (...lines) => diagnosisOf(readLog(lines.join('\n')))
 const firstCause = (...lines) => diagnose(...lines.map((line) => `12:00:00 ${line}`)).matches[0].causes[0].id
 const EXPIRING =
   'org.apache.kafka.common.errors.TimeoutException: Expiring 1 record(s) for t-0:120000 ms has passed since batch creation'
-const RUNS = { numRuns: 40 }
+const RUNS = { numRuns: sampledRuns(40) }
 
 test('the times of a message do not depend on the order of its lines', () =>
   fc.assert(

@@ -10,6 +10,7 @@ import { editsOf } from '../../src/analysis/doctor/input/diff.ts'
 import { readInput } from '../../src/analysis/doctor/input/read.ts'
 import { applyEdits, rewrite } from '../../src/analysis/doctor/input/rewrite.ts'
 import { checkFiles } from '../support/checkFiles.ts'
+import { sampledRuns } from '../support/sample.ts'
 
 /** As `patch` does. The removed lines must be those of the text. */
 function patched(text: string, diff: string): string {
@@ -122,7 +123,7 @@ test.each(forms)('%s is no worse with the diff', async (name, texts) => {
     expect(after.broken).toBe(0)
     expect(after.serious).toBeLessThanOrEqual(before.serious)
   })
-  await fc.assert(property, { numRuns: 4, endOnFailure: true })
+  await fc.assert(property, { numRuns: sampledRuns(4), endOnFailure: true })
   expect(diffs).toBeGreaterThan(0)
 })
 

@@ -21,7 +21,7 @@ import { runDirectly } from '../support/doctor.ts'
 import { variantsOf } from '../support/pictures.ts'
 import { SEED } from '../support/propertySeed.ts'
 import { runOf } from '../support/run.ts'
-import { sampled, sampledRuns } from '../support/sample.ts'
+import { sampled, sampledInputs, sampledRuns } from '../support/sample.ts'
 import files from './files.json' with { type: 'json' }
 import { generatedCases, generatedLibrdkafkaCases, writtenCases } from './findingCases.ts'
 
@@ -135,7 +135,7 @@ test.for(generatedLibrdkafkaCases(sampledRuns(10)))(
   ([component, given]) => expectLaws(given.replaceAll(' ', '\n'), { component, library: 'librdkafka' }),
 )
 
-test.for(sampled(examples))('the findings of the example $id', ({ text }) => expectLaws(text, {}))
+test.for(sampledInputs(examples))('the findings of the example $id', ({ text }) => expectLaws(text, {}))
 
 /** All files would take a minute. Another seed takes other ones. */
 const someFiles = files.filter((_, index) => index % 6 === SEED % 6)

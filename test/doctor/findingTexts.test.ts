@@ -2,6 +2,7 @@
 
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
+import { sampledRuns } from '../support/sample.ts'
 import '../support/propertySeed.ts'
 import { answerOf } from '../../src/analysis/doctor/answer.ts'
 import { fullReport, quickReport } from '../../src/analysis/doctor/buildReport.ts'
@@ -50,7 +51,7 @@ test('a finding marks the line of each setting that it is about or changes, its 
       expect(marked[0]).toBe(findings[0].line)
       expect(marked.map((line) => lines[line - 1]).sort()).toEqual(about.toSorted())
     }),
-    { numRuns: 20 },
+    { numRuns: sampledRuns(20) },
   )
 })
 
@@ -75,7 +76,7 @@ test('a comment after a value is named as the reason at any distance, and is not
       expect(toPlainText(findings[0].sentence)).toContain('no comments after a value')
       expect(JSON.stringify(findings)).not.toContain('walrus')
     }),
-    { numRuns: 30 },
+    { numRuns: sampledRuns(30) },
   )
 })
 

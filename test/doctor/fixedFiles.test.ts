@@ -9,6 +9,7 @@ import { readInput } from '../../src/analysis/doctor/input/read.ts'
 import { applyEdits, rewrite } from '../../src/analysis/doctor/input/rewrite.ts'
 import type { Report } from '../../src/analysis/doctor/report.ts'
 import { runDirectly } from '../support/doctor.ts'
+import { sampledRuns } from '../support/sample.ts'
 import { strictProblems } from '../support/strictParser.ts'
 import files from './files.json' with { type: 'json' }
 
@@ -82,6 +83,6 @@ test('a key that several bindings need is added once', () => {
       const changed = applyEdits(text, edits).text
       expect([strictProblems(changed, syntax), changed.match(/acks/g)]).toEqual([[], ['acks']])
     }),
-    { numRuns: 20 },
+    { numRuns: sampledRuns(20) },
   )
 })

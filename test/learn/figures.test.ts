@@ -14,14 +14,14 @@ import { termOf } from '../../src/base/core/timers.ts'
 import { configRejectionsOf } from '../../src/base/scenario/configRejections.ts'
 import { inputOf } from '../../src/base/scenario/inputs/inputs.ts'
 import { pictureIn } from '../support/pictureLaws.ts'
-import { sampled, sampledRuns } from '../support/sample.ts'
+import { sampledInputs, sampledRuns } from '../support/sample.ts'
 
 describe.each(figures)('$id', (figure) => {
   const cases = figure.situations.flatMap((situation) =>
     releasesOf(figure, situation).map(({ kafka }) => [situation.id, kafka, situation] as const),
   )
 
-  test.each(sampled(cases))('%s in Kafka %s', (_, kafka, situation) => {
+  test.each(sampledInputs(cases))('%s in Kafka %s', (_, kafka, situation) => {
     const { timers, keys } = contentsOf(figure, kafka)
     const scenario = scenarioOfFigure(figure, situation, kafka)
     expect(configRejectionsOf(scenario)).toEqual([])

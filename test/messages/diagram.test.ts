@@ -16,7 +16,7 @@ import { palettes } from '../../src/drawing/svg/palette.ts'
 import { flawsOfDiagram } from '../support/pictureFlaws.ts'
 import { variantsOf } from '../support/pictures.ts'
 import { presetScenario } from '../support/run.ts'
-import { sampled } from '../support/sample.ts'
+import { sampledInputs } from '../support/sample.ts'
 
 function opened(scenario, range = {}) {
   const run = runScenario({ ...scenario, view: { tab: 'messages', ...range } })
@@ -46,7 +46,7 @@ const wordsOf = ({ labels }): string =>
     .join(' ')
     .replace(/\s/g, ' ')
 
-test.each(sampled(allPresets()).filter(({ scenario }) => !isStepBased(scenario)))(
+test.each(sampledInputs(allPresets()).filter(({ scenario }) => !isStepBased(scenario)))(
   '$id has messages, and no label overlaps or is cut',
   ({ scenario }) => {
     const diagrams = diagramsOf(opened(scenario), [1110, 390])

@@ -10,14 +10,14 @@ import { allOf } from '../../src/base/scenario/labs.ts'
 import { ordinaryCases } from '../support/ordinaryScenarios.ts'
 import { expectPictureLaws, pictureIn } from '../support/pictureLaws.ts'
 import { linkFailuresTo } from '../support/reproduction.ts'
-import { sampled, sampledRuns } from '../support/sample.ts'
+import { sampledInputs, sampledRuns } from '../support/sample.ts'
 
 const presets = allPresets()
 const examples = allOf('lab').flatMap((lab) => [...lab.presetGroups.examples, ...questionsOf(lab).map(({ id }) => id)])
 const scenarioOf = (link: string) => presets.find((preset) => preset.link === link).scenario
 const cases = [
   ['offline', scenarioOf('offline')],
-  ...sampled(presets.filter(({ id }) => examples.includes(id))).map(({ link, scenario }) => [link, scenario]),
+  ...sampledInputs(presets.filter(({ id }) => examples.includes(id))).map(({ link, scenario }) => [link, scenario]),
   ['4 variants', presets.find(({ scenario }) => scenario.variants.length === 4).scenario],
   ['a sweep', presets.find(({ scenario }) => scenario.vary).scenario, 'sweep'],
   ['Messages', scenarioOf('short-fetch'), 'messages'],

@@ -15,7 +15,7 @@ import { decode, encode } from '../../src/base/scenario/link/link.ts'
 import type { Scenario } from '../../src/base/scenario/scenario.ts'
 import { bandsLine, headlineTextsOf } from '../support/results.ts'
 import { runOf } from '../support/run.ts'
-import { sampled } from '../support/sample.ts'
+import { sampledInputs } from '../support/sample.ts'
 import { transcript } from '../support/transcript.ts'
 
 const fromJson = (input: object): Scenario => {
@@ -34,7 +34,7 @@ const pause = fromJson({
   variants: [{}, { [FETCH]: 700 }, { [FETCH]: 1500 }].map((config) => ({ kafka: '3.9', config })),
 })
 
-describe.each(sampled(allPresets()))('$id', ({ scenario, compare }) => {
+describe.each(sampledInputs(allPresets()))('$id', ({ scenario, compare }) => {
   let run: ReturnType<typeof runOf>
   beforeAll(() => {
     run = runOf(scenario)

@@ -14,7 +14,7 @@ import { conditionalLaws } from '../support/conditionalLaws.ts'
 import { randomEditsOf, timedExamples } from '../support/editedExamples.ts'
 import { linkFailuresTo } from '../support/reproduction.ts'
 import { latestScenario, runOf, withLanes } from '../support/run.ts'
-import { sampled } from '../support/sample.ts'
+import { sampledInputs } from '../support/sample.ts'
 
 const INSTANTS = 40
 /** The page rounds the time left to seconds, and a process can notice the expiry a second late. */
@@ -68,7 +68,7 @@ conditionalLaws(
   check,
 )
 
-test.each(sampled(timedExamples))('so it is in $id after random edits', (preset) => {
+test.each(sampledInputs(timedExamples))('so it is in $id after random edits', (preset) => {
   for (const [, scenario] of randomEditsOf(preset, runOf(preset.scenario).until)) {
     linkFailuresTo(scenario)
     check(scenario)

@@ -11,6 +11,7 @@ import { withWorld } from '../../src/base/scenario/scenario.ts'
 import { parse } from '../../src/entry/library/index.ts'
 import { conditionalLaws } from '../support/conditionalLaws.ts'
 import { randomEditsOf, timedExamples } from '../support/editedExamples.ts'
+import { sampledInputs } from '../support/sample.ts'
 import reconnectRace from './cases/reconnect-race.json'
 
 /** Returns whether the scenario has a wait that never ends. */
@@ -39,9 +40,12 @@ conditionalLaws(
   },
 )
 
-test.each(timedExamples)('what never ends after an edit of $id does not end in a longer run', (preset) => {
-  for (const [, scenario] of randomEditsOf(preset, runScenario(preset.scenario).until)) expectNoEnd(scenario)
-})
+test.each(sampledInputs(timedExamples))(
+  'what never ends after an edit of $id does not end in a longer run',
+  (preset) => {
+    for (const [, scenario] of randomEditsOf(preset, runScenario(preset.scenario).until)) expectNoEnd(scenario)
+  },
+)
 
 test('a wait that the rebootstrap trigger ends after the run is a lower bound', () => {
   const run = runScenario(parse(reconnectRace))

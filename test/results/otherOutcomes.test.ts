@@ -8,9 +8,9 @@ import { countThatFits } from '../../src/app/picture/headLine.ts'
 import { allPresets } from '../../src/base/scenario/findPreset.ts'
 import { labOf } from '../../src/base/scenario/labs.ts'
 import { latestScenario, runOf } from '../support/run.ts'
-import { sampled } from '../support/sample.ts'
+import { sampledInputs } from '../support/sample.ts'
 
-test.each(sampled(allPresets()))(
+test.each(sampledInputs(allPresets()))(
   '$id: a head has each other problem, no zero, and no unproven good news',
   ({ scenario }) => {
     const run = runOf(scenario)

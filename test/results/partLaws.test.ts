@@ -5,7 +5,7 @@ import { conditionalLaws } from '../support/conditionalLaws.ts'
 import { randomEditsOf, timedExamples } from '../support/editedExamples.ts'
 import { brokenPartLaws } from '../support/partLaws.ts'
 import { runOf } from '../support/run.ts'
-import { sampled } from '../support/sample.ts'
+import { sampledInputs } from '../support/sample.ts'
 
 conditionalLaws(
   'each part names what ends it',
@@ -13,7 +13,7 @@ conditionalLaws(
   (scenario, applies) => expect(brokenPartLaws(scenario, applies)).toEqual([]),
 )
 
-test.each(sampled(timedExamples))('$id: each part names what ends it, also after edits', (preset) => {
+test.each(sampledInputs(timedExamples))('$id: each part names what ends it, also after edits', (preset) => {
   for (const [edit, scenario] of randomEditsOf(preset, runOf(preset.scenario).until))
     expect(brokenPartLaws(scenario), edit).toEqual([])
 })

@@ -10,7 +10,7 @@ import { buildLanes } from '../../src/base/core/lanes/laneBuilder.ts'
 import { allPresets } from '../../src/base/scenario/findPreset.ts'
 import { partOf } from '../../src/base/scenario/labs.ts'
 import { presetScenario, runOf } from '../support/run.ts'
-import { sampled } from '../support/sample.ts'
+import { sampledInputs } from '../support/sample.ts'
 
 function firstView(scenario) {
   const plain = runOf(scenario)
@@ -51,7 +51,7 @@ const marksOf = ({ tracks, labels }, mark) =>
   )
 const laneOf = ({ lanes }, id) => lanes.find((lane) => lane.id === id)
 
-test.each(sampled(allPresets()))(
+test.each(sampledInputs(allPresets()))(
   '$id: the first view has the faults and all that is counted, in the same lanes',
   ({ scenario }) => {
     const { run, open, shown, range } = firstView(scenario)

@@ -26,7 +26,7 @@ import { labOf, partOf } from '../../src/base/scenario/labs.ts'
 import { type Scenario, withWorld } from '../../src/base/scenario/scenario.ts'
 import { PROCESS } from '../../src/labs/failover/trace/events.ts'
 import { exampleIds } from '../support/examples.ts'
-import { sampled } from '../support/sample.ts'
+import { sampledInputs, sampledRuns } from '../support/sample.ts'
 
 type Edit = (scenario: Scenario) => Scenario
 
@@ -83,36 +83,39 @@ const namedInputs = {
   'idle-connection': ['request.timeout.ms', 'metadata.max.age.ms'],
 }
 
-test.each(sampled(exampleIds.map(presetOf)))('$id keeps its question and its names', ({ id, scenario, picture }) => {
-  const sliders = mainInputsOf(scenario).flatMap((each) => {
-    const input = inputOf(scenario, each)
-    const groups = input?.range ? groupVariants(input, scenario) : []
-    const canRename = groups.length > 1 || namedInputs[id]?.includes(each)
-    return groups.map((variants) => ({ id: each, range: input.range, variants, canRename }))
-  })
-  const faults = scenario.world.faults.map((_, n) => ({ id: `fault.${n + 1}.length`, range: [100, 200_000] }))
-  const all = [...sliders, ...faults]
-  if (all.length === 0) return
-  const anyEdit = fc.tuple(fc.constantFrom(...all), fc.nat(100)).map(([slider, percent]) => {
-    const [least, most] = slider.range.map((end) => end + 1)
-    return { ...slider, value: Math.round(least * (most / least) ** (percent / 100)) - 1 }
-  })
-  const ends = sliders.flatMap((slider) => slider.range.map((value) => [{ ...slider, value }]))
-  const first = shown(scenario)
-  for (const edits of [...ends, ...fc.sample(fc.tuple(anyEdit, anyEdit), { numRuns: 3 })]) {
-    const about = edits.map((edit) => `${edit.id}=${edit.value}`).join()
-    const run = edits.map((edit) => set(edit.id, edit.value, edit.variants)).reduce(edited, first)
-    // Without consumers, nothing is read.
-    const hasMeasure = inputOf(run.scenario, 'consumers')?.get(run.scenario, 0) !== 0
-    if (hasMeasure) expect.soft(run.question, about).toEqual(picture)
-    expect.soft(statedMeasures(run, comparedOf(run))[0], about).toBe(run.question.measure)
-    if (!edits.some(({ canRename }) => canRename))
-      expect.soft(variantNamesOf(run.scenario), about).toEqual(variantNamesOf(scenario))
-    if (labOf(scenario).measures[picture.measure].unit === 'ms')
-      for (const variant of run.readings.keys())
-        expect.soft(['kernel', 'setting', 'plain'], about).toContain(toneOf(run, picture.measure, variant))
-  }
-})
+test.each(sampledInputs(exampleIds.map(presetOf)))(
+  '$id keeps its question and its names',
+  ({ id, scenario, picture }) => {
+    const sliders = mainInputsOf(scenario).flatMap((each) => {
+      const input = inputOf(scenario, each)
+      const groups = input?.range ? groupVariants(input, scenario) : []
+      const canRename = groups.length > 1 || namedInputs[id]?.includes(each)
+      return groups.map((variants) => ({ id: each, range: input.range, variants, canRename }))
+    })
+    const faults = scenario.world.faults.map((_, n) => ({ id: `fault.${n + 1}.length`, range: [100, 200_000] }))
+    const all = [...sliders, ...faults]
+    if (all.length === 0) return
+    const anyEdit = fc.tuple(fc.constantFrom(...all), fc.nat(100)).map(([slider, percent]) => {
+      const [least, most] = slider.range.map((end) => end + 1)
+      return { ...slider, value: Math.round(least * (most / least) ** (percent / 100)) - 1 }
+    })
+    const ends = sliders.flatMap((slider) => slider.range.map((value) => [{ ...slider, value }]))
+    const first = shown(scenario)
+    for (const edits of [...ends, ...fc.sample(fc.tuple(anyEdit, anyEdit), { numRuns: sampledRuns(3) })]) {
+      const about = edits.map((edit) => `${edit.id}=${edit.value}`).join()
+      const run = edits.map((edit) => set(edit.id, edit.value, edit.variants)).reduce(edited, first)
+      // Without consumers, nothing is read.
+      const hasMeasure = inputOf(run.scenario, 'consumers')?.get(run.scenario, 0) !== 0
+      if (hasMeasure) expect.soft(run.question, about).toEqual(picture)
+      expect.soft(statedMeasures(run, comparedOf(run))[0], about).toBe(run.question.measure)
+      if (!edits.some(({ canRename }) => canRename))
+        expect.soft(variantNamesOf(run.scenario), about).toEqual(variantNamesOf(scenario))
+      if (labOf(scenario).measures[picture.measure].unit === 'ms')
+        for (const variant of run.readings.keys())
+          expect.soft(['kernel', 'setting', 'plain'], about).toContain(toneOf(run, picture.measure, variant))
+    }
+  },
+)
 
 describe('the question', () => {
   test('stays where a command chooses the most serious measure', () => {

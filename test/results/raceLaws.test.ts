@@ -8,7 +8,7 @@ import { partOf } from '../../src/base/scenario/labs.ts'
 import { fromLink, parse } from '../../src/entry/library/index.ts'
 import { conditionalLaws } from '../support/conditionalLaws.ts'
 import { randomEditsOf, timedExamples } from '../support/editedExamples.ts'
-import { sampled } from '../support/sample.ts'
+import { sampledInputs } from '../support/sample.ts'
 
 function racesOf(scenario) {
   const { traces, model } = runScenario(scenario)
@@ -65,7 +65,7 @@ const minimums = {
 // Few scenarios have a record that times out. Seed 52003 has none among its first 90.
 conditionalLaws('each timer agrees with its request', { cases: 50, further: 250, minimums }, checkRaces)
 
-test.each(sampled(timedExamples))('each timer of $id agrees with its request, also after edits', (preset) => {
+test.each(sampledInputs(timedExamples))('each timer of $id agrees with its request, also after edits', (preset) => {
   checkRaces(preset.scenario)
   for (const [, scenario] of randomEditsOf(preset, 20_000)) checkRaces(scenario)
 })

@@ -13,10 +13,10 @@ import { allPresets } from '../../src/base/scenario/findPreset.ts'
 import { ordinaryCases } from '../support/ordinaryScenarios.ts'
 import { linkFailuresTo } from '../support/reproduction.ts'
 import { editedPreset, runOf, withLanes } from '../support/run.ts'
-import { sampled, sampledRuns } from '../support/sample.ts'
+import { sampledInputs, sampledRuns } from '../support/sample.ts'
 
 const scenarios = [
-  ...sampled(allPresets()).map(({ link, scenario }) => [link, scenario]),
+  ...sampledInputs(allPresets()).map(({ link, scenario }) => [link, scenario]),
   ...ordinaryCases(sampledRuns(50)),
 ]
 

@@ -12,7 +12,7 @@ import { clientScenario, fault } from '../support/client/scenario.ts'
 import { ordinaryCases } from '../support/ordinaryScenarios.ts'
 import { linkFailuresTo } from '../support/reproduction.ts'
 import { presetScenario, runOf } from '../support/run.ts'
-import { sampled, sampledRuns } from '../support/sample.ts'
+import { sampledInputs, sampledRuns } from '../support/sample.ts'
 import { transcript } from '../support/transcript.ts'
 
 const linesOf = (run, screen = PLAIN_SCREEN) => [...transcriptLines(run, { screen })].map((line) => line.slice(0, -1))
@@ -40,7 +40,7 @@ test('the headline and its picture come before the details', () => {
 })
 
 const scenarios = [
-  ...sampled(allPresets()).map(({ id, scenario }) => [id, scenario]),
+  ...sampledInputs(allPresets()).map(({ id, scenario }) => [id, scenario]),
   ...ordinaryCases(sampledRuns(50)),
 ]
 

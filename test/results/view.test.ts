@@ -8,9 +8,9 @@ import { allPresets } from '../../src/base/scenario/findPreset.ts'
 import { partOf } from '../../src/base/scenario/labs.ts'
 import { fromLink, toLink } from '../../src/entry/library/index.ts'
 import { latestScenario, runOf } from '../support/run.ts'
-import { sampled } from '../support/sample.ts'
+import { sampledInputs } from '../support/sample.ts'
 
-test.each(sampled(allPresets()))('$id opens with the playhead in view', ({ scenario }) => {
+test.each(sampledInputs(allPresets()))('$id opens with the playhead in view', ({ scenario }) => {
   const run = runOf(scenario)
   const { lanes } = partOf(scenario.lab, 'engine')
   const variants = run.traces.map((trace, n) => ({

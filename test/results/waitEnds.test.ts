@@ -22,11 +22,11 @@ import { labOf } from '../../src/base/scenario/labs.ts'
 import { variantAlone } from '../../src/base/scenario/variantWorld.ts'
 import { lanesOfRun } from '../support/results.ts'
 import { editedPreset, latestScenario, runInputOf, runOf } from '../support/run.ts'
-import { sampled } from '../support/sample.ts'
+import { sampledInputs } from '../support/sample.ts'
 
-const presets = sampled(allPresets().filter(({ scenario, invitation }) => !labOf(scenario).steps && !invitation)).map(
-  ({ id }) => id,
-)
+const presets = sampledInputs(
+  allPresets().filter(({ scenario, invitation }) => !labOf(scenario).steps && !invitation),
+).map(({ id }) => id)
 const byLink = (link) => runOf(allPresets().find((each) => each.link === link).scenario)
 
 // biome-ignore format: a case is one line.

@@ -7,7 +7,7 @@ import { toPlainText } from '../../src/base/core/text/richText.ts'
 import { fromFile } from '../../src/base/scenario/file.ts'
 import { allPresets } from '../../src/base/scenario/findPreset.ts'
 import { latestScenario, runOf } from '../support/run.ts'
-import { sampled } from '../support/sample.ts'
+import { sampledInputs } from '../support/sample.ts'
 
 function expectPartsToAddUp(run: Run): void {
   for (const [variant, readings] of run.readings.entries())
@@ -20,7 +20,7 @@ function expectPartsToAddUp(run: Run): void {
     }
 }
 
-test.each(sampled(allPresets()).filter(({ scenario }) => scenario.lab !== 'replication'))(
+test.each(sampledInputs(allPresets()).filter(({ scenario }) => scenario.lab !== 'replication'))(
   'the parts of each wait of $id add up to its measure',
   ({ scenario }) => expectPartsToAddUp(runOf(scenario)),
 )

@@ -10,6 +10,7 @@ import { keysOf } from '../../src/base/kafka/verdicts/definitions.ts'
 import { configComponents } from '../../src/base/kafka/verdicts/types.ts'
 import { fromLink, review, toLink, verify } from '../../src/entry/library/index.ts'
 import { command } from '../support/command.ts'
+import { sampledRuns } from '../support/sample.ts'
 import { smallSystem, systemFile } from '../support/smallSystem.ts'
 
 function reviewOf(row, text, { kafka = '3.9', requirements = ['failed = 0'], workload = {}, ...rest } = {}) {
@@ -111,7 +112,7 @@ test('a row agrees with verify on its link, and a shared link has the author’s
       expect(verify(fromLink(failures[1].link)).status).toBe(failures[1].status)
       expect(review(fromLink(toLink(fromLink(link)))).status).toBe(status)
     }),
-    { numRuns: 6 },
+    { numRuns: sampledRuns(6) },
   )
 })
 
@@ -195,5 +196,5 @@ test('a described topic holds only if each of its replicas is in sync', () =>
       const { status } = reviewOf('broker-crashes', text).failures[1]
       expect(status).toBe(isrs.every(({ length }) => length === 3) ? 'holds' : 'not tested')
     }),
-    { numRuns: 6, examples: [[[[2, 103, 1]]]] },
+    { numRuns: sampledRuns(6), examples: [[[[2, 103, 1]]]] },
   ))

@@ -7,6 +7,7 @@ import { exampleOf, withFiles } from '../../src/analysis/review/example.ts'
 import { withConfigurations } from '../../src/labs/failover/review/configurations.ts'
 import { review } from '../../src/labs/failover/review/system.ts'
 import { failoverOf } from '../../src/labs/failover/scenario/types.ts'
+import { sampledRuns } from '../support/sample.ts'
 import '../../src/labs/failover/lab.ts'
 
 const paste = (text: string, given = exampleOf(review)) =>
@@ -53,7 +54,7 @@ test('the lines of a profile that is not active do not change the system', () =>
       expect(system).toEqual(paste([...CHANNELS, ...own].join('\n')).system)
       expect(notes.join(' ')).toContain('The profile prod is assumed to be active')
     }),
-    { numRuns: 30 },
+    { numRuns: sampledRuns(30) },
   )
 })
 

@@ -1,5 +1,6 @@
 // The user's own proposal in a review. The statuses are model-labelled.
 
+import { sampledRuns } from '../support/sample.ts'
 import '../support/smallReview.ts'
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
@@ -12,7 +13,6 @@ import { fromFile, fromValue, toFile } from '../../src/base/scenario/file.ts'
 import { decode, encode } from '../../src/base/scenario/link/link.ts'
 import { command } from '../support/command.ts'
 import '../support/propertySeed.ts'
-import { sampledRuns } from '../support/sample.ts'
 import { SHORT_TIMEOUTS, smallSystem } from '../support/smallSystem.ts'
 
 const fileOf = (rows, cluster, rest = {}) =>
@@ -58,7 +58,7 @@ test('a proposal gets the verdicts of a system that has its values, and no run h
         expect(each).not.toHaveProperty('proposals')
   })
   const stall = ['follower-stalls', {}, { 'replica.lag.time.max.ms': 40_000 }, 1]
-  fc.assert(law, { numRuns: 1 + sampledRuns(4), examples: [stall], endOnFailure: true })
+  fc.assert(law, { numRuns: sampledRuns(1) + sampledRuns(4), examples: [stall], endOnFailure: true })
 })
 
 test('a review is the same whatever was proposed or locked before', () => {

@@ -11,6 +11,7 @@ import { failoverOf } from '../../src/labs/failover/scenario/types.ts'
 import checked from '../doctor/files.json' with { type: 'json' }
 import { SEED } from '../support/propertySeed.ts'
 import { retypings } from '../support/retyped.ts'
+import { sampledInputs } from '../support/sample.ts'
 
 const configure = (...files) => withConfigurations(review.usualSystem, files)
 
@@ -124,7 +125,7 @@ const files = [
 ]
 
 describe.each(Object.entries(retypings))('the system and the findings do not depend on %s', (_, retype) => {
-  test.each(files.filter((file) => retype(file, () => 0)))('$name', (file) => {
+  test.each(sampledInputs(files.filter((file) => retype(file, () => 0))))('$name', (file) => {
     const numbers = fc.sample(fc.noBias(fc.nat()), { seed: SEED + file.text.length, numRuns: 211 })
     let next = 0
     const copies = [1, 2].map(() => retype(file, (n) => numbers[next++ % numbers.length] % n))

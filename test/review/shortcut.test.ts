@@ -1,5 +1,6 @@
 // The later runs of a full test can take the lab's shortcut, which has no consumers. A row's picture always has them.
 
+import { sampledRuns } from '../support/sample.ts'
 import '../support/labs.ts'
 import '../support/propertySeed.ts'
 import fc from 'fast-check'
@@ -14,7 +15,6 @@ import { runBand } from '../../src/analysis/workers/runBand.ts'
 import { fromFile } from '../../src/base/scenario/file.ts'
 import { loadAll } from '../../src/base/scenario/labs.ts'
 import { withOptions } from '../../src/entry/cli/scenarioOptions.ts'
-import { sampledRuns } from '../support/sample.ts'
 import { smallSystem } from '../support/smallSystem.ts'
 
 await loadAll('review')
@@ -57,7 +57,7 @@ test('a row’s picture has the figure of the list, also if the worst run comes 
       }
     }),
     {
-      numRuns: 4 + sampledRuns(8),
+      numRuns: sampledRuns(4) + sampledRuns(8),
       endOnFailure: true,
       examples: [
         ['brokers-restart', ['acks=1', 'zones=3', 'rate=20/s'], 2, 1],

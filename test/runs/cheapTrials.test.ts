@@ -9,7 +9,7 @@ import { engine } from '../../src/labs/failover/engine.ts'
 import { model } from '../../src/labs/failover/model.ts'
 import { dice, randomSetup, randomSetupWithConsumers, seeds } from '../labs/failover/random.ts'
 import { read, run } from '../labs/failover/run.ts'
-import { lawRuns } from '../support/sample.ts'
+import { sampledRuns } from '../support/sample.ts'
 
 /** Every second system has consumers, and every fifth is so busy that its runs are reduced. */
 function setupOf(seed) {
@@ -43,7 +43,7 @@ const delivery = (ms) => ({ 'delivery.timeout.ms': ms })
 
 test('a result that is reused for another delivery timeout equals a fresh one', () => {
   let reused = 0
-  for (const seed of seeds(lawRuns(200))) {
+  for (const seed of seeds(sampledRuns(200))) {
     const [shorter, first, longer] = [11_000, 20_000, 300_000].map((ms) => trialOf(setupOf(seed), delivery(ms)))
     const known = new KnownTrials()
     known.add(first, freshResultOf(first))
@@ -52,14 +52,14 @@ test('a result that is reused for another delivery timeout equals a fresh one', 
     reused++
     expect(known.get(longer), `seed ${seed}`).toEqual(freshResultOf(longer))
   }
-  expect(reused).toBeGreaterThanOrEqual(lawRuns(200) / 8)
+  expect(reused).toBeGreaterThanOrEqual(sampledRuns(200) / 8)
 })
 
 test('a trial that ends when its system has recovered has the problems of a whole one', () => {
   const problemsOf = ({ readings: [readings] }) =>
     Object.entries(readings).flatMap(([id, { value, severity }]) => (severity === 'none' ? [] : [[id, value]]))
   let early = 0
-  for (let seed = 1; seed <= lawRuns(300) || (early < 3 && seed <= 300); seed++) {
+  for (let seed = 1; seed <= sampledRuns(300) || (early < 3 && seed <= 300); seed++) {
     const trial = trialOf(setupOf(seed))
     const short = finish(attemptsOf(engine, trial))
     if (short.until === trial.plan.until) continue
@@ -72,7 +72,7 @@ test('a trial that ends when its system has recovered has the problems of a whol
 })
 
 test('a run has an idle fault only if its scenario is traced for that', () => {
-  for (const seed of seeds(lawRuns(200))) {
+  for (const seed of seeds(sampledRuns(200))) {
     const { trace, scenario } = run(randomSetup(seed))
     if (!model.mayHaveUnmetFaults(scenario)) expect(model.unmetFaults(trace, scenario), `seed ${seed}`).toEqual([])
   }

@@ -12,8 +12,9 @@ import { variantAlone } from '../../src/base/scenario/variantWorld.ts'
 import { parse, ScenarioError } from '../../src/entry/library/index.ts'
 import { labs } from '../support/labs.ts'
 import { SEED } from '../support/propertySeed.ts'
+import { sampledRuns } from '../support/sample.ts'
 
-const CASES = Number(process.env.SHORTCUT_CASES ?? 100)
+const CASES = Number(process.env.SHORTCUT_CASES ?? sampledRuns(100))
 /** The least share of the cases that end early, so that the test cannot pass without any. */
 const earlyShare = { client: 0.05, failover: 0.15, groups: 0.15 }
 
@@ -59,7 +60,7 @@ describe.each(labs.filter(({ steps }) => !steps))('$name', ({ name, measures }) 
     const counts = { early: 0, continued: 0 }
     const leastEarly = (earlyShare[name] ?? 0) * CASES
     // A seed with few early ends gets further cases.
-    for (let seed = 1; seed <= (counts.early < leastEarly ? 5 : 1) * CASES; seed++) {
+    for (let seed = 1; seed <= (counts.early < leastEarly ? CASES + 400 : CASES); seed++) {
       const { plan, lengths } = randomCase(name, seed) ?? {}
       if (!plan) continue
       const engine = partOf(name, 'engine')

@@ -13,6 +13,7 @@ import { seedOf, worldOf } from '../../src/base/scenario/variantWorld.ts'
 import { choosesFirstBroker, firstBrokerOf, initialBrokers } from '../../src/models/client/scenario/firstBroker.ts'
 import { labs } from '../support/labs.ts'
 import { modelOf, runOf } from '../support/run.ts'
+import { sampledInputs } from '../support/sample.ts'
 
 function expectOfAll(holds: (preset: Preset) => boolean, exceptions: { readonly [id: string]: string } = {}): void {
   const others = allPresets()
@@ -107,9 +108,10 @@ test('the shown run is typical, or the question states its condition', () => {
   const SEEDS = 20
   // These take most of the time, and their results do not depend on the seed.
   const skipped = ['all-dead', 'rebootstrap', 'three-addresses', 'no-producer-id', 'endless-rebalances']
+  const tested = ['heartbeat-interval', ...sampledInputs(allPresets()).map(({ id }) => id)]
   expectOfAll(
     ({ id, scenario }) => {
-      if (labOf(scenario).steps || skipped.includes(id)) return true
+      if (labOf(scenario).steps || skipped.includes(id) || !tested.includes(id)) return true
       const shown = runOf(scenario)
       const [measure, pair] = [measureOf(shown), chooseCompared(shown)]
       const variants = pair.map((index) => scenario.variants[index])

@@ -4,6 +4,7 @@ import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { javaEquivalents } from '../../src/base/kafka/librdkafka/javaEquivalents.ts'
 import { fromValue } from '../../src/base/scenario/file.ts'
+import { sampledRuns } from '../support/sample.ts'
 
 const voters = (count) => Array.from({ length: count }, (_, n) => `${n}@c${n}:9093`).join()
 const read = (config) => fromValue({ lab: 'failover', variants: [{ config }] })
@@ -70,6 +71,6 @@ test('no value of a setting that 1.2.0 ignored refuses a file', () => {
       const config = { ...valid, ...added }
       expect(fromValue({ ...file, variants: [{ kafka, config }] }).problems).toBeUndefined()
     }),
-    { numRuns: 300 },
+    { numRuns: sampledRuns(300) },
   )
 })

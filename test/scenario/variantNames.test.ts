@@ -4,7 +4,7 @@ import { namePartsOf } from '../../src/base/scenario/edit/nameParts.ts'
 import { renameOutdatedVariants } from '../../src/base/scenario/edit/variantNames.ts'
 import { allPresets, presetOfLink } from '../../src/base/scenario/findPreset.ts'
 import type { Scenario } from '../../src/base/scenario/scenario.ts'
-import { sampled } from '../support/sample.ts'
+import { sampledInputs } from '../support/sample.ts'
 
 type Edit = (scenario: Scenario, variant: number) => Scenario
 const setting =
@@ -40,7 +40,7 @@ test.each<readonly [link: string, variant: number, name: string, edits: Edit[]]>
   expect(edited.variants[variant].name).toBe(name)
 })
 
-test.each(sampled(allPresets()))(
+test.each(sampledInputs(allPresets()))(
   'the names of $link survive an unrelated edit and follow the release',
   ({ scenario }) => {
     expect(renameOutdatedVariants(scenario, { ...scenario, title: 'Mine' }).variants).toBe(scenario.variants)

@@ -1,23 +1,34 @@
-// `npm test` runs a fixed sample of the long lists of cases. Any other way to start the tests runs all of them, so
-// `vitest -u` always writes all snapshots.
+// Chooses how many cases a test runs. scripts/test.mjs sets TEST_SAMPLE.
+//
+//                                                    npm test    test:all    test:laws, vitest, playwright
+//   sampled        recordings, stories, past faults   a tenth     all         all
+//   sampledInputs  the listed inputs of a law         a tenth     a fifth     all
+//   sampledRuns    the generated inputs of a law      a tenth     a tenth     all
+//
+// So `vitest -u` always writes all snapshots.
 
-const isSample = process.env.TEST_SAMPLE === '1'
+const level = process.env.TEST_SAMPLE
 
-/** The sample has 1 of this many cases. */
-const STRIDE = 10
+let rotation = 0
 
-/** All items, or the first and then every tenth. Presets are counted within their lab, so that each lab has some. */
-export function sampled<Item>(items: readonly Item[]): readonly Item[] {
-  if (!isSample) return items
-  const counts = new Map()
-  return items.filter((item) => {
-    const lab = item?.scenario?.lab
-    counts.set(lab, (counts.get(lab) ?? -1) + 1)
-    return counts.get(lab) % STRIDE === 0
+/** Lets each test file sample other inputs, so that the laws together still reach each preset. */
+export function rotateSampleFor(fileName: string): void {
+  rotation = [...fileName].reduce((sum, letter) => sum + letter.charCodeAt(0), 0)
+}
+
+/** Presets are counted within their lab, so that each lab has some. */
+function everyNth<Item>(items: readonly Item[], stride: number, offset = 0): readonly Item[] {
+  const labs = items.map((item) => (item?.scenario ?? item?.[1])?.lab)
+  return items.filter((_, n) => {
+    const ofLab = [...labs.keys()].filter((each) => labs[each] === labs[n])
+    return ofLab.indexOf(n) % stride === offset % Math.min(stride, ofLab.length)
   })
 }
 
-/** The number of runs of a property. */
-export const sampledRuns = (all: number): number => (isSample ? Math.ceil(all / STRIDE) : all)
+export const sampled = <Item>(items: readonly Item[]): readonly Item[] =>
+  level === 'all kinds' ? everyNth(items, 10) : items
 
-export const lawRuns = sampledRuns
+export const sampledInputs = <Item>(items: readonly Item[]): readonly Item[] =>
+  level === 'laws' ? everyNth(items, 5, rotation) : sampled(items)
+
+export const sampledRuns = (all: number): number => (level ? Math.ceil(all / 10) : all)

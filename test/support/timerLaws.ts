@@ -21,13 +21,13 @@ import { labs } from './labs.ts'
 import { ordinaryCases } from './ordinaryScenarios.ts'
 import { hasDeclaredLength } from './periodLengths.ts'
 import { linkFailuresTo } from './reproduction.ts'
-import { sampled, sampledRuns } from './sample.ts'
+import { sampledInputs, sampledRuns } from './sample.ts'
 
 /** The presets of a lab and `count` generated scenarios, each with a name, for `test.each`. */
 export function timerCases(lab: string, count = 20): [string, Scenario][] {
   const presets = labs.flatMap((each) => each.presets).filter(({ scenario }) => scenario.lab === lab)
   return [
-    ...sampled(presets).map(({ id, revision, scenario }) => [`${id} ${revision}`, scenario]),
+    ...sampledInputs(presets).map(({ id, revision, scenario }) => [`${id} ${revision}`, scenario]),
     ...ordinaryCases(sampledRuns(count), lab),
   ]
 }

@@ -24,7 +24,7 @@ import { galleryIds } from '../support/examples.ts'
 import { labs } from '../support/labs.ts'
 import { ordinaryCases } from '../support/ordinaryScenarios.ts'
 import { currentScenario, openLab, shown } from '../support/page.ts'
-import { sampled } from '../support/sample.ts'
+import { sampledInputs } from '../support/sample.ts'
 import { stubWorker } from '../support/workerStub.ts'
 
 let stop = (): void => undefined
@@ -71,7 +71,7 @@ describe('a point of the curve equals the headline at that value', () => {
     ...ofSteps.map(({ id, scenario }): [string, Scenario] => [id, scenario]),
     ...galleryIds.filter((_, n) => n % 3 === 0).map((id): [string, Scenario] => [id, presetOf(id)]),
   ]
-  test.each(sampled(cases))('%s', async (_, scenario) => {
+  test.each(sampledInputs(cases))('%s', async (_, scenario) => {
     const opened = withoutQuestion(scenario)
     openLab(opened)
     const measure = headlineMeasureOf(shown(), comparedIn(shown()))

@@ -14,6 +14,7 @@ import { chartsOf } from '../../src/drawing/chart/charts.ts'
 import { palettes } from '../../src/drawing/svg/palette.ts'
 import { fromLink, parse, run, sweep, verify } from '../../src/entry/library/index.ts'
 import { runOf } from '../support/run.ts'
+import { sampledRuns } from '../support/sample.ts'
 import { crash, FETCH, pause, quorum, swept } from './scenarios.ts'
 
 const report = (...question: Parameters<typeof swept>) => sweepReportOf(swept(...question))
@@ -216,7 +217,7 @@ describe('for any small quorum', () => {
           expect(run(opened).variants[0].measures.timeouts.value).toBe(requirements[0].max)
         }
       }),
-      { numRuns: 5 },
+      { numRuns: sampledRuns(5) },
     ))
 })
 

@@ -4,9 +4,9 @@ import { expect, test } from 'vitest'
 import { inOutlineOrder } from '../../src/base/core/timerOutline.ts'
 import { timedExamples } from '../support/editedExamples.ts'
 import { expectPictureLaws, pictureIn } from '../support/pictureLaws.ts'
-import { sampled } from '../support/sample.ts'
+import { sampledInputs } from '../support/sample.ts'
 
-test.each(sampled(timedExamples))('$id nests all its timers', ({ scenario }) => {
+test.each(sampledInputs(timedExamples))('$id nests all its timers', ({ scenario }) => {
   const { run, variants } = pictureIn(scenario)
   const nested = run.model.timers(scenario, 0).map(({ id }) => id)
   const { groups } = pictureIn(scenario, { nested })

@@ -11,7 +11,7 @@ import { conditionalLaws } from '../support/conditionalLaws.ts'
 import { randomEditsOf, timedExamples } from '../support/editedExamples.ts'
 import { variantsOf } from '../support/pictures.ts'
 import { reproductionOf } from '../support/reproduction.ts'
-import { sampled } from '../support/sample.ts'
+import { sampledInputs } from '../support/sample.ts'
 
 /** Each part that has the name of a timeout, with the periods that the lane of that timeout draws. */
 function* namedPartsIn(run) {
@@ -43,7 +43,7 @@ conditionalLaws(LAW, { cases: 100, minimums: { named: 15 } }, (scenario, applies
   expect(withoutPeriod(parts)).toEqual([])
 })
 
-test.each(sampled(timedExamples))(`$id and its edits: ${LAW}`, (preset) => {
+test.each(sampledInputs(timedExamples))(`$id and its edits: ${LAW}`, (preset) => {
   const first = runScenario(preset.scenario)
   for (const run of [first, ...randomEditsOf(preset, first.until).map(([, scenario]) => runScenario(scenario))])
     expect(withoutPeriod([...namedPartsIn(run)]), reproductionOf(run.scenario)).toEqual([])

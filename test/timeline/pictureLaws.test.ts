@@ -9,7 +9,7 @@ import { pictureFor } from '../support/drawnPicture.ts'
 import { editsOf, timedExamples } from '../support/editedExamples.ts'
 import { flawsOfLanes, flawsOfResults, windows } from '../support/pictureFlaws.ts'
 import { reproductionOf } from '../support/reproduction.ts'
-import { sampled } from '../support/sample.ts'
+import { sampledInputs } from '../support/sample.ts'
 
 /** The lane of state has a row for each voter or member, so only the same nodes give it the same height. */
 const shapeOf = ({ groups }, hasSameNodes: boolean) =>
@@ -27,7 +27,7 @@ const flawsOf = (picture, to: number): string[] => [
   ...flawsOfLanes(picture.groups, { from: 0, to }),
 ]
 
-test.each(sampled(timedExamples))('$id keeps its lanes, its sums and its labels over edits', (preset) => {
+test.each(sampledInputs(timedExamples))('$id keeps its lanes, its sums and its labels over edits', (preset) => {
   const first = pictureFor(preset.scenario)
   const { until } = first.run
   for (const variant of first.variants)
@@ -55,7 +55,7 @@ test('a long count with later events leaves room for the count before the edit',
   expect(flawsOf(pictureFor(edited, first), first.run.until)).toEqual([])
 })
 
-test.each(sampled(timedExamples))('$id can draw each of its measures', ({ scenario }) => {
+test.each(sampledInputs(timedExamples))('$id can draw each of its measures', ({ scenario }) => {
   const { run, groups, variants } = pictureFor(scenario)
   const timers = run.model.timers(scenario, 0).map(({ id }) => id)
   const flaws = measuresBySeverity(run).flatMap((measure) => {

@@ -19,7 +19,7 @@ import { type DrawnText, stubCanvas } from '../support/canvas.ts'
 import { lanesAt } from '../support/lanes.ts'
 import { lanesOfRun } from '../support/results.ts'
 import { runInputsOf, traceOf } from '../support/run.ts'
-import { sampled } from '../support/sample.ts'
+import { sampledInputs } from '../support/sample.ts'
 
 /** The timeline in windows of 1440, 1024 and 390 px, and with a larger font. */
 const screens = [
@@ -61,7 +61,7 @@ function problemsOf(texts: readonly DrawnText[], left: number, right: number): s
   ])
 }
 
-test.each(sampled(allPresets()).map(({ id, scenario }) => [id, scenario] as const))(
+test.each(sampledInputs(allPresets()).map(({ id, scenario }) => [id, scenario] as const))(
   'no label of %s overlaps or is cut',
   (id, given) => {
     const scenario = given.until === 'auto' ? { ...given, until: runScenario(given).until } : given

@@ -10,9 +10,9 @@ import { labs } from '../support/labs.ts'
 import { flawsOfDiagram, windows } from '../support/pictureFlaws.ts'
 import { diagramsIn, expectPictureLaws, pictureIn } from '../support/pictureLaws.ts'
 import { SEED } from '../support/propertySeed.ts'
-import { sampled } from '../support/sample.ts'
+import { sampledInputs } from '../support/sample.ts'
 
-const examples = labs.flatMap((lab) => sampled([...lab.presetGroups.examples.map(presetOf), ...questionsOf(lab)]))
+const examples = labs.flatMap((lab) => sampledInputs([...lab.presetGroups.examples.map(presetOf), ...questionsOf(lab)]))
 
 function instantsOf(name: string, { groups, range, run }): number[] {
   const ends = groups.flatMap(({ lanes }) => lanes.flatMap(({ timer }) => timer?.periods[0]?.endedAt ?? []))

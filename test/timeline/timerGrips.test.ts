@@ -14,7 +14,7 @@ import { axisLayoutOf, axisOf } from '../../src/drawing/timeline/axis/axis.ts'
 import { gripEndsOf, timerEndsOf } from '../../src/drawing/timeline/grips/timerEnds.ts'
 import { layoutOf } from '../../src/drawing/timeline/layout.ts'
 import { variantsOf } from '../support/pictures.ts'
-import { sampled } from '../support/sample.ts'
+import { sampledInputs } from '../support/sample.ts'
 
 const SETUP = 'socket.connection.setup.timeout.ms'
 
@@ -34,7 +34,7 @@ const endsOf = (link: string) => unfolded(presetOf(link))
 
 const timedPresets = allPresets().filter(({ scenario }) => !isStepBased(scenario))
 
-test.each(sampled(timedPresets).map(({ link, scenario }) => [link, scenario] as const))(
+test.each(sampledInputs(timedPresets).map(({ link, scenario }) => [link, scenario] as const))(
   'each timer of %s whose limit is drawn has a grip, with the value of a setting that its variant has',
   (_, scenario) => {
     const { ends, grips } = unfolded(scenario)

@@ -6,6 +6,7 @@ import { markLines } from '../../../src/app/doctor/markedLines.ts'
 import { TextBox } from '../../../src/app/doctor/TextBox.tsx'
 import { checkText, useDoctor } from '../../../src/app/state/doctor.ts'
 import { stubCanvas } from '../../support/canvas.ts'
+import { sampledRuns } from '../../support/sample.ts'
 import { stubWorker, waitForWorker } from '../../support/workerStub.ts'
 
 beforeEach(() => {
@@ -41,7 +42,7 @@ test.each([
       act(() => markLines(marked, { reveal: true }))
       expect(markedTexts()).toEqual(marked.toSorted((a, b) => a - b).map((line) => `line ${line}`))
     }),
-    { numRuns: 15 },
+    { numRuns: sampledRuns(15) },
   )
 })
 

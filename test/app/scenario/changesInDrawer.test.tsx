@@ -18,7 +18,7 @@ import type { Scenario } from '../../../src/base/scenario/scenario.ts'
 import { enter, loadFormsOf, settingField } from '../../support/form.tsx'
 import { ordinaryCases } from '../../support/ordinaryScenarios.ts'
 import { currentScenario, openLab, shown } from '../../support/page.ts'
-import { sampled } from '../../support/sample.ts'
+import { sampledInputs } from '../../support/sample.ts'
 import { click, figures, openPage, openSettings, reload } from '../../support/wholePage.tsx'
 
 beforeAll(() => loadFormsOf('failover', 'groups'), 60_000)
@@ -63,16 +63,19 @@ test('pasted lines are 1 step of undo, and their timers keep lanes over edits an
   expect(timers()).toEqual(all)
 })
 
-test.each(sampled(ordinaryCases(6)))('%s: each timer can get a lane, and a link holds them all', (_, scenario) => {
-  openLab(scenario)
-  const present = (shown().model.timers?.(scenario, 0) ?? []).filter(({ input, absence }) => input && !absence)
-  act(() => drawTimersOf(present.map(({ input }) => input)))
-  const inputs = present.filter(({ id }) => timers().includes(id)).map(({ input }) => input)
-  expect(new Set(inputs)).toEqual(new Set(present.map(({ input }) => input)))
-  const view = writeQuestion(shown())
-  expect(readQuestion(view) ?? shown().question).toEqual(shown().question)
-  expect(view.question?.length ?? 0).toBeLessThanOrEqual(limits.pictureQuestionLength)
-})
+test.each(sampledInputs(ordinaryCases(6)))(
+  '%s: each timer can get a lane, and a link holds them all',
+  (_, scenario) => {
+    openLab(scenario)
+    const present = (shown().model.timers?.(scenario, 0) ?? []).filter(({ input, absence }) => input && !absence)
+    act(() => drawTimersOf(present.map(({ input }) => input)))
+    const inputs = present.filter(({ id }) => timers().includes(id)).map(({ input }) => input)
+    expect(new Set(inputs)).toEqual(new Set(present.map(({ input }) => input)))
+    const view = writeQuestion(shown())
+    expect(readQuestion(view) ?? shown().question).toEqual(shown().question)
+    expect(view.question?.length ?? 0).toBeLessThanOrEqual(limits.pictureQuestionLength)
+  },
+)
 
 test('Compare begins with the values before and after the changes', async () => {
   await openPage('c1.frozen.1')
@@ -93,26 +96,29 @@ test('Compare begins with the values before and after the changes', async () => 
   expect(figures()).toEqual([expect.anything(), after])
 })
 
-test.each(sampled(ordinaryCases(6)))('%s: before and after have the results of the 2 scenarios', (_, generated) => {
-  const was = generated
-  const variant = was.variants.length - 1
-  const latency = inputOf(was, 'latency')
-  const moved = moveFault(was, 0, (was.world.faults[0]?.at ?? 0) + 500)
-  const scenario = latency
-    ? latency.set(moved, [...was.variants.keys()], Number(latency.get(was, variant)) + 7)
-    : inputOf(was, 'acks').set(was, [variant], inputOf(was, 'acks').get(was, variant) === '1' ? 'all' : '1')
-  expect(hasChanged(scenario, was, variant)).toBe(true)
-  const { scenario: both, pair } = beforeAndAfter(scenario, was, variant)
-  expect(parse(both)).toHaveProperty('scenario')
-  openLab(both)
-  const { readings, until } = shown()
-  const valuesOf = (all: object) => Object.entries(all).map(([id, reading]) => [id, reading?.value])
-  const valuesIn = (of: Scenario) => {
-    openLab(latency ? { ...of, until } : of)
-    return valuesOf(shown().readings[variant])
-  }
-  expect(pair.map((index) => valuesOf(readings[index]))).toEqual([valuesIn(was), valuesIn(scenario)])
-})
+test.each(sampledInputs(ordinaryCases(6)))(
+  '%s: before and after have the results of the 2 scenarios',
+  (_, generated) => {
+    const was = generated
+    const variant = was.variants.length - 1
+    const latency = inputOf(was, 'latency')
+    const moved = moveFault(was, 0, (was.world.faults[0]?.at ?? 0) + 500)
+    const scenario = latency
+      ? latency.set(moved, [...was.variants.keys()], Number(latency.get(was, variant)) + 7)
+      : inputOf(was, 'acks').set(was, [variant], inputOf(was, 'acks').get(was, variant) === '1' ? 'all' : '1')
+    expect(hasChanged(scenario, was, variant)).toBe(true)
+    const { scenario: both, pair } = beforeAndAfter(scenario, was, variant)
+    expect(parse(both)).toHaveProperty('scenario')
+    openLab(both)
+    const { readings, until } = shown()
+    const valuesOf = (all: object) => Object.entries(all).map(([id, reading]) => [id, reading?.value])
+    const valuesIn = (of: Scenario) => {
+      openLab(latency ? { ...of, until } : of)
+      return valuesOf(shown().readings[variant])
+    }
+    expect(pair.map((index) => valuesOf(readings[index]))).toEqual([valuesIn(was), valuesIn(scenario)])
+  },
+)
 
 test('variants cannot compare another number of nodes', () => {
   const [[, was]] = ordinaryCases(1, 'failover')

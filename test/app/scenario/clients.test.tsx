@@ -33,7 +33,7 @@ import type { Scenario } from '../../../src/base/scenario/scenario.ts'
 import { CompleteForm, loadFormsOf, openDetails, settingRow } from '../../support/form.tsx'
 import { ordinaryCases, withAcceptedSettings } from '../../support/ordinaryScenarios.ts'
 import { currentScenario, openLab } from '../../support/page.ts'
-import { sampled } from '../../support/sample.ts'
+import { sampledInputs } from '../../support/sample.ts'
 
 beforeAll(() => loadFormsOf('client', 'requests', 'failover'), 60_000)
 
@@ -50,7 +50,7 @@ const withChoice = ['client', 'requests', 'failover']
   .filter(([, scenario]) => rolesIn(scenario).length > 0)
 
 describe('the drawer', () => {
-  test.each(sampled(withChoice))(
+  test.each(sampledInputs(withChoice))(
     'has only the settings of librdkafka, with their defaults and ranges: %s',
     (_, any) => {
       const scenario = withClient({ ...any, variants: any.variants.slice(0, 1) }, 'librdkafka')
@@ -136,7 +136,7 @@ describe('the drawer', () => {
 })
 
 describe('the choice of a client', () => {
-  test.each(sampled(withChoice))('Compare adds a variant that differs only in it: %s', (_, any) => {
+  test.each(sampledInputs(withChoice))('Compare adds a variant that differs only in it: %s', (_, any) => {
     const scenario = withAcceptedSettings(withClient(any, 'java'))
     openLab(scenario)
     render(<CompareChoices close={() => undefined} />)

@@ -15,7 +15,7 @@ import { worldOf } from '../../../src/base/scenario/variantWorld.ts'
 import { Heads } from '../../support/Heads.tsx'
 import { MainInputs } from '../../support/MainInputs.tsx'
 import { currentScenario, openLab } from '../../support/page.ts'
-import { sampled } from '../../support/sample.ts'
+import { sampledInputs } from '../../support/sample.ts'
 
 const field = (name: string) => screen.getByRole('textbox', { name })
 const preset = (link: string): Scenario => presetOfLink(link, 1)!.scenario
@@ -32,7 +32,7 @@ function open(scenario: Scenario): void {
 
 const labels = () => screen.getAllByRole('textbox').map((each) => each.getAttribute('aria-label'))
 
-test.each(sampled(allPresets()))(
+test.each(sampledInputs(allPresets()))(
   'the panel of $link shows its inputs, and each field edits only its variants',
   ({ scenario, inputs = [], sliders = [] }) => {
     const { rows } = layOutInputs(scenario)
@@ -161,6 +161,6 @@ test.each([1, 2])(
   },
 )
 
-test.each(sampled(allPresets()))('$id opens without a change', ({ scenario }) =>
+test.each(sampledInputs(allPresets()))('$id opens without a change', ({ scenario }) =>
   expect(changedValuesOf(scenario, scenario)).toEqual([]),
 )

@@ -8,7 +8,7 @@ import { settingInput } from '../../../src/base/scenario/inputs/settings.ts'
 import { parse } from '../../../src/base/scenario/parse/parse.ts'
 import { labs } from '../../support/labs.ts'
 import { ordinaryCases } from '../../support/ordinaryScenarios.ts'
-import { sampled } from '../../support/sample.ts'
+import { sampledInputs } from '../../support/sample.ts'
 
 const paste = (link: string, text: string) => withPastedSettings(presetOfLink(link, 1).scenario, text)
 
@@ -89,7 +89,7 @@ test('no secret is repeated', () => {
 
 const cases = [...labs.map(({ name, presets }) => [name, presets[0].scenario] as const), ...ordinaryCases(12)]
 
-test.each(sampled(cases))(
+test.each(sampledInputs(cases))(
   '%s: a line for any setting is applied or named, and leaves a valid scenario',
   (_, scenario) => {
     for (const input of inputsOf(scenario).filter(({ id }) => settingKeys.includes(id))) {

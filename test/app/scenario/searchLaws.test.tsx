@@ -17,7 +17,7 @@ import { enter, loadForms } from '../../support/form.tsx'
 import { labs } from '../../support/labs.ts'
 import { ordinaryCases } from '../../support/ordinaryScenarios.ts'
 import { currentScenario, openLab, pages } from '../../support/page.ts'
-import { sampled } from '../../support/sample.ts'
+import { sampledInputs } from '../../support/sample.ts'
 
 beforeAll(loadForms, 60_000)
 
@@ -29,7 +29,7 @@ const variantsWith = (input: Input, scenario: Scenario): number[] =>
 /** Most scenarios of a lab have the same inputs. */
 const asked = new Set<string>()
 
-test.each(sampled(cases))('%s: each input is found by its id, its keys and its name', (_, scenario) => {
+test.each(sampledInputs(cases))('%s: each input is found by its id, its keys and its name', (_, scenario) => {
   const inputs = drawerInputsOf(scenario)
   for (const input of inputsOf(scenario))
     for (const variant of variantsWith(input, scenario))
@@ -47,7 +47,7 @@ test.each(sampled(cases))('%s: each input is found by its id, its keys and its n
       }
 })
 
-test.each(sampled(cases))('%s: each input is in 1 group, or in the form of its list', (_, scenario) => {
+test.each(sampledInputs(cases))('%s: each input is in 1 group, or in the form of its list', (_, scenario) => {
   const inputs = drawerInputsOf(scenario)
   const grouped = inputGroupsOf(scenario, pages[scenario.lab], inputs).flatMap((group) => group.inputs)
   const others = inputs.filter((input) => !grouped.includes(input) && !input.isSize).map(({ id }) => id)
@@ -72,7 +72,7 @@ function otherValueOf(input: Input, scenario: Scenario, variant: number) {
 
 const edited = labs.map(({ name, presets }) => [name, presets[0].scenario] as const)
 
-test.each(sampled(edited))(
+test.each(sampledInputs(edited))(
   '%s: the field that the search shows edits the input',
   (_, scenario) => {
     openLab(scenario)

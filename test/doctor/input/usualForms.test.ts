@@ -9,6 +9,7 @@ import { readInput } from '../../../src/analysis/doctor/input/read.ts'
 import { openOf } from '../../../src/base/scenario/edit/openSettings.ts'
 import { withConfigurations } from '../../../src/labs/failover/review/configurations.ts'
 import { review } from '../../../src/labs/failover/review/system.ts'
+import { sampledRuns } from '../../support/sample.ts'
 import '../../../src/labs/failover/lab.ts'
 import '../../support/propertySeed.ts'
 
@@ -52,7 +53,7 @@ test('a token in another key changes no section', () => {
       const { sections, notes } = readInput(plain + place.replaceAll('%', () => token), { name })
       expect({ sections, notes }).toEqual({ sections: readInput(plain, { name }).sections, notes: [] })
     }),
-    { numRuns: 200 },
+    { numRuns: sampledRuns(200) },
   )
 })
 

@@ -7,10 +7,10 @@ import { fromLink, run } from '../../../src/entry/library/index.ts'
 import { lanesOf } from '../../support/client/lanes.ts'
 import { librdkafkaCases, scenarioWith } from '../../support/client/librdkafkaCases.ts'
 import { SEED } from '../../support/propertySeed.ts'
-import { sampled } from '../../support/sample.ts'
+import { sampledInputs } from '../../support/sample.ts'
 import { expectTimerLaws } from '../../support/timerLaws.ts'
 
-const cases = sampled([...fc.sample(librdkafkaCases, { seed: SEED, numRuns: 40 }).entries()])
+const cases = sampledInputs([...fc.sample(librdkafkaCases, { seed: SEED, numRuns: 40 }).entries()])
 
 test.each(cases)(
   'case %i has valid periods, its waits add up, and an automatic run settles',

@@ -42,6 +42,7 @@ import {
 import { SLEEP } from '../../../src/models/client/trace/producerEvents.ts'
 import { anyClientScenario } from '../../support/client/anyScenario.ts'
 import { beginRun, run, runInputsOf } from '../../support/run.ts'
+import { sampledRuns } from '../../support/sample.ts'
 
 /** The events by which the selector reports a lost connection. */
 const DISCONNECTS: readonly number[] = [KERNEL_TIMEOUT, REFUSED, UNREACHABLE, DROPPED, AUTH_FAILED]
@@ -119,7 +120,7 @@ function always(law: (trace: Trace, world: ClientWorld) => void, of = anyClientS
     fc.property(of, (scenario) => {
       for (const { trace, world } of runsOf(scenario)) law(trace, world)
     }),
-    { numRuns: 60 },
+    { numRuns: sampledRuns(60) },
   )
 }
 
@@ -132,7 +133,7 @@ test('the same scenario gives the same trace twice', () => {
     fc.property(anyClientScenario, (scenario) => {
       for (const input of runInputsOf(scenario, ROWS)) expect(run(input).trace.digest).toBe(run(input).trace.digest)
     }),
-    { numRuns: 40 },
+    { numRuns: sampledRuns(40) },
   )
 })
 
@@ -145,7 +146,7 @@ test('a run done in slices is the run done at once', () => {
         expect(sliced.finish().trace.digest).toBe(run(input).trace.digest)
       }
     }),
-    { numRuns: 20 },
+    { numRuns: sampledRuns(20) },
   )
 })
 

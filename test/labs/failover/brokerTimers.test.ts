@@ -4,6 +4,7 @@ import * as library from '../../../src/entry/library/index.ts'
 import { model } from '../../../src/labs/failover/model.ts'
 import { HEARTBEAT_EXPIRED, PROCESS } from '../../../src/labs/failover/trace/events.ts'
 import { SHUTDOWN_TIMEOUT } from '../../../src/labs/failover/trace/rules.ts'
+import { sampledRuns } from '../../support/sample.ts'
 import { expectTimerLaws } from '../../support/timerLaws.ts'
 import { dice, seeds } from './random.ts'
 import { fault, run } from './run.ts'
@@ -16,19 +17,22 @@ const waitsIn = ({ trace }) =>
 const expiriesOf = (scenario, id) =>
   expectTimerLaws(scenario).groups[0].periods.filter(({ timer, end }) => timer === id && end === 'expired')
 
-test.each(seeds(20))('seed %i: a heartbeat to a silent controller waits for the timeout of its release', (seed) => {
-  const { below, pick } = dice(seed)
-  const [half, interval] = [3000 + below(40_000), 500 + below(2000)]
-  const [kafka, timeout] = pick([
-    ['3.3.1', 30_000],
-    ...['3.3.2', '3.9.1', '4.0.0'].map((each) => [each, Math.min(half, 30_000)]),
-    ...['3.9.2', '4.0.1', '4.4'].map((each) => [each, interval]),
-  ])
-  const config = { broker: { [SESSION]: 2 * half, 'broker.heartbeat.interval.ms': interval } }
-  const result = run({ seed, kafka, config, workload: { recordEvery: 1000 }, faults: [cut] })
-  expect(new Set(waitsIn(result))).toEqual(new Set([timeout]))
-  expect(expiriesOf(result.scenario, 'broker-heartbeat')).toHaveLength(waitsIn(result).length)
-})
+test.each(seeds(sampledRuns(20)))(
+  'seed %i: a heartbeat to a silent controller waits for the timeout of its release',
+  (seed) => {
+    const { below, pick } = dice(seed)
+    const [half, interval] = [3000 + below(40_000), 500 + below(2000)]
+    const [kafka, timeout] = pick([
+      ['3.3.1', 30_000],
+      ...['3.3.2', '3.9.1', '4.0.0'].map((each) => [each, Math.min(half, 30_000)]),
+      ...['3.9.2', '4.0.1', '4.4'].map((each) => [each, interval]),
+    ])
+    const config = { broker: { [SESSION]: 2 * half, 'broker.heartbeat.interval.ms': interval } }
+    const result = run({ seed, kafka, config, workload: { recordEvery: 1000 }, faults: [cut] })
+    expect(new Set(waitsIn(result))).toEqual(new Set([timeout]))
+    expect(expiriesOf(result.scenario, 'broker-heartbeat')).toHaveLength(waitsIn(result).length)
+  },
+)
 
 test.each([
   ['4.0.0', 'cut controller', 60_000, 3],
@@ -55,7 +59,7 @@ test.each([
   expect(waitsIn(run({ kafka: '3.8', config, workload: { combinedNodes }, faults: [cut] }))[0]).toBe(wait)
 })
 
-test.each(seeds(10))('seed %i: a controlled shutdown waits for a controller for at most 5 min', (seed) => {
+test.each(seeds(sampledRuns(10)))('seed %i: a controlled shutdown waits for a controller for at most 5 min', (seed) => {
   const { below, pick } = dice(seed)
   const [at, isBack] = [6000 + below(20_000), seed % 2 === 0]
   const kind = pick(['kill controller', 'cut controller'])

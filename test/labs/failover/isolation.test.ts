@@ -8,7 +8,7 @@ import { rowsOfKind, subjectAt, timeOfRow } from '../../../src/base/core/trace/t
 import { partOf } from '../../../src/base/scenario/labs.ts'
 import { engine } from '../../../src/labs/failover/engine.ts'
 import { COPIED, HEARTBEAT, ROLE } from '../../../src/labs/failover/trace/events.ts'
-import { lawRuns } from '../../support/sample.ts'
+import { sampledRuns } from '../../support/sample.ts'
 import { dice, randomSetup, randomSetupWithConsumers, seeds } from './random.ts'
 import { fault, run } from './run.ts'
 
@@ -18,7 +18,7 @@ function isolationOf(seed) {
   return fault('isolate', 0, at, at + 1 + below(60_000))
 }
 
-test.each(seeds(lawRuns(150)))('case %i: with acks=all and a minimum ISR of 2, nothing is lost', (seed) => {
+test.each(seeds(sampledRuns(150)))('case %i: with acks=all and a minimum ISR of 2, nothing is lost', (seed) => {
   const { nodes, workload, config, faults, ...setup } = randomSetup(seed)
   const isolation = isolationOf(seed)
   const { values, trace } = run({
@@ -36,7 +36,7 @@ test.each(seeds(lawRuns(150)))('case %i: with acks=all and a minimum ISR of 2, n
   expect(contacts.filter((at) => isolation.at < at && at < isolation.until)).toEqual([])
 })
 
-test.each(seeds(lawRuns(40)))('case %i: the producer and the consumers recover after an isolation', (seed) => {
+test.each(seeds(sampledRuns(40)))('case %i: the producer and the consumers recover after an isolation', (seed) => {
   const setup = randomSetupWithConsumers(seed)
   const isolation = { ...isolationOf(seed), node: seed % 2 ? 0 : setup.workload.coordinator - 1 }
   const { trace, input } = run({ ...setup, faults: [isolation, ...setup.faults.slice(2)] })

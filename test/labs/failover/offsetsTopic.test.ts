@@ -5,12 +5,13 @@ import { DELIVERED } from '../../../src/labs/failover/consumers/events.ts'
 import { withConfigurations } from '../../../src/labs/failover/review/configurations.ts'
 import { lacksOffsetsTopic } from '../../../src/labs/failover/scenario/offsetsTopic.ts'
 import { command } from '../../support/command.ts'
+import { sampledRuns } from '../../support/sample.ts'
 import { dice, seeds } from './random.ts'
 import { fault, read, run } from './run.ts'
 
 const KEY = 'offsets.topic.replication.factor'
 
-test.each(seeds(40))('seed %i: a group reads unless a stated factor exceeds the brokers', (seed) => {
+test.each(seeds(sampledRuns(40)))('seed %i: a group reads unless a stated factor exceeds the brokers', (seed) => {
   const { below, pick } = dice(seed)
   const [nodes, factor] = [1 + below(4), below(6)]
   const [kafka, config] = pick([

@@ -9,7 +9,7 @@ import { batchesOf, indexLogs } from '../../../src/labs/failover/results/logs.ts
 import { fromBits, NO_LEADER, PARTITION, ROLE } from '../../../src/labs/failover/trace/events.ts'
 import { PartitionCheck } from '../../../src/labs/replication/promises/search.ts'
 import { APPENDED, KNOWN_AGAIN } from '../../../src/models/client/trace/producerEvents.ts'
-import { sampled } from '../../support/sample.ts'
+import { sampledRuns } from '../../support/sample.ts'
 import { dice, randomSetup, seeds } from './random.ts'
 import { fault, run } from './run.ts'
 
@@ -39,14 +39,17 @@ function withZones(setup) {
   }
 }
 
-test.each(sampled(seeds(40)))('random cluster %d in zones has a leader again after all faults have ended', (seed) => {
-  const setup = withZones(randomSetup(seed))
-  const faults = setup.faults.filter(({ kind, until }) => until || kind === 'restart')
-  const { periods } = run({ ...setup, faults, until: 120_000, workload: { ...setup.workload, recordEvery: 2000 } })
-  expect(periods.map((each) => each.at(-1).leader)).not.toContain(NO_LEADER)
-})
+test.each(seeds(sampledRuns(40)))(
+  'random cluster %d in zones has a leader again after all faults have ended',
+  (seed) => {
+    const setup = withZones(randomSetup(seed))
+    const faults = setup.faults.filter(({ kind, until }) => until || kind === 'restart')
+    const { periods } = run({ ...setup, faults, until: 120_000, workload: { ...setup.workload, recordEvery: 2000 } })
+    expect(periods.map((each) => each.at(-1).leader)).not.toContain(NO_LEADER)
+  },
+)
 
-describe.each(sampled(seeds(110)))('random scenario %d', (seed) => {
+describe.each(seeds(sampledRuns(110)))('random scenario %d', (seed) => {
   const result = () => run(seed > 80 ? withZones(randomSetup(seed)) : randomSetup(seed))
 
   test('no record is acknowledged before its rule allows it', () => {

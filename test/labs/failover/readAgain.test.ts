@@ -7,13 +7,13 @@ import { resultWithConsumers } from '../../../src/entry/cli/confirm/consumers.ts
 import * as library from '../../../src/entry/library/index.ts'
 import { DELIVERED } from '../../../src/labs/failover/consumers/events.ts'
 import { finalLogOf } from '../../../src/labs/failover/trace/rows.ts'
-import { lawRuns } from '../../support/sample.ts'
+import { sampledRuns } from '../../support/sample.ts'
 import { dice, seeds } from './random.ts'
 import { fault, run } from './run.ts'
 
 const longestGapOf = (times, until) => Math.max(...[...times, until].map((at, n) => at - (times[n - 1] ?? 0)))
 
-test.each(seeds(lawRuns(60)))('case %i: reads stop from one first delivery of a record to the next', (seed) => {
+test.each(seeds(sampledRuns(60)))('case %i: reads stop from one first delivery of a record to the next', (seed) => {
   const { below, pick } = dice(seed)
   // A consumer crashes while no record arrives. Retries can also put a record into the log twice.
   const { trace, records, values } = run({
@@ -55,7 +55,7 @@ test('a rebalance does not cut an outage of 40 s in two', () => {
   expect(measures.readGap.value).toBeGreaterThanOrEqual(40_000)
 })
 
-test.each(seeds(lawRuns(60)))('real run %i: only the first delivery of a record counts', (seed) => {
+test.each(seeds(sampledRuns(60)))('real run %i: only the first delivery of a record counts', (seed) => {
   const { below } = dice(seed)
   const until = 60_000
   const times = seeds(8)

@@ -3,6 +3,7 @@ import { hasRule, rowsOfKind, timeOfRow } from '../../../src/base/core/trace/tra
 import * as library from '../../../src/entry/library/index.ts'
 import { PROCESS } from '../../../src/labs/failover/trace/events.ts'
 import { REGISTRATION_TIMEOUT } from '../../../src/labs/failover/trace/rules.ts'
+import { sampledRuns } from '../../support/sample.ts'
 import { dice, seeds } from './random.ts'
 import { fault, run } from './run.ts'
 import withoutControllers from './startWithoutControllers.json'
@@ -12,7 +13,7 @@ const KEY = 'initial.broker.registration.timeout.ms'
 test('the result names the timeout and the restart that it assumes', () =>
   expect(library.run(withoutControllers).caveats.join()).toContain(`${KEY}=60000, and exits. The run assumes`))
 
-test.each(seeds(20))('seed %i: each process exits at its timeout, until one has registered', (seed) => {
+test.each(seeds(sampledRuns(20)))('seed %i: each process exits at its timeout, until one has registered', (seed) => {
   const { below, pick } = dice(seed)
   const [timeout, startupTime, startsAt] = [1000 + below(40_000), 500 + below(5000), 5000 + below(5000)]
   const { trace, sessions, readings } = run({

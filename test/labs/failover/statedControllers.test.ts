@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
 import * as library from '../../../src/entry/library/index.ts'
 import { controllerStatesOf } from '../../../src/labs/failover/results/controllerStates.ts'
+import { sampledRuns } from '../../support/sample.ts'
 import fiveVoters from './fiveVotersThreeNodes.json'
 import { dice, seeds } from './random.ts'
 import { run } from './run.ts'
@@ -11,7 +12,7 @@ test('with 2 of 5 voters retired, writes stop until a killed node is back', () =
   expect(value).toBeLessThan(72_000)
 })
 
-test.each(seeds(50))('seed %i: the quorum needs a majority of the stated controllers', (seed) => {
+test.each(seeds(sampledRuns(50)))('seed %i: the quorum needs a majority of the stated controllers', (seed) => {
   const { below, pick } = dice(seed)
   const controllers = 1 + below(5)
   const killed = seeds(controllers).filter(() => pick([true, false]))

@@ -10,6 +10,7 @@ import { fromLink, parse, review, run, verify } from '../../../src/entry/library
 import { model } from '../../../src/labs/failover/model.ts'
 import { convert } from '../../../src/labs/quorum/convert.ts'
 import { command } from '../../support/command.ts'
+import { sampledRuns } from '../../support/sample.ts'
 import { smallSystem } from '../../support/smallSystem.ts'
 
 const FETCH = 'controller.quorum.fetch.timeout.ms'
@@ -35,7 +36,7 @@ test('a failover is untested exactly if its quorum holds elections in the quorum
       const { elections } = run({ ...convert(scenario), until: 20_000 }).variants[0].measures
       expect(model.unmetPremise(scenario, 0) !== undefined).toBe(elections.value > 0)
     }),
-    { numRuns: 200 },
+    { numRuns: sampledRuns(200) },
   )
 })
 
@@ -86,6 +87,6 @@ test('no remedy leads to a quorum below the bound', () => {
             expect(outlastsIdleFetch(values[FETCH] ?? timeout, latency)).toBe(true)
       },
     ),
-    { numRuns: 20 },
+    { numRuns: sampledRuns(20) },
   )
 })

@@ -9,7 +9,7 @@ import { readReview } from '../../../src/analysis/review/question.ts'
 import { reviewOf } from '../../../src/analysis/review/review.ts'
 import * as library from '../../../src/entry/library/index.ts'
 import { command } from '../../support/command.ts'
-import { lawRuns } from '../../support/sample.ts'
+import { sampledRuns } from '../../support/sample.ts'
 import { smallSystem } from '../../support/smallSystem.ts'
 import { dice, seeds } from '../failover/random.ts'
 
@@ -41,7 +41,7 @@ describe.each(['groups', 'failover'])('%s', (lab) => {
   // In Consumer groups, the seed decides who has the only partition.
   const each = { partitions: 2 }
 
-  test.each(seeds(lawRuns(30)))(
+  test.each(seeds(sampledRuns(30)))(
     'case %i: a crash skips a committed record, unless it is stored after the work',
     (seed) => {
       const { below, pick } = dice(seed)
@@ -80,7 +80,7 @@ describe.each(['groups', 'failover'])('%s', (lab) => {
   })
 })
 
-test.each(seeds(lawRuns(120)))('group %i recovers, and its texts name nothing that only Java has', async (seed) => {
+test.each(seeds(sampledRuns(120)))('group %i recovers, and its texts name nothing that only Java has', async (seed) => {
   const { below, pick } = dice(seed)
   const kinds = ['crash', 'close', 'pause', 'slow batch', 'cut link', 'slow link', 'move coordinator']
   const faults = seeds(1 + below(2)).map(() => ({ kind: pick(kinds), at: below(20_000), length: 1 + below(40_000) }))

@@ -2,6 +2,7 @@
 
 import { expect, test } from 'vitest'
 import { run } from '../../../../src/entry/library/index.ts'
+import { sampledRuns } from '../../../support/sample.ts'
 import { dice, seeds } from '../../failover/random.ts'
 import burst from './firstBatchRejected.json'
 
@@ -11,34 +12,37 @@ test('the first batch of a new producer is rejected until it expires', () => {
   expect(slowest.value).toBeGreaterThanOrEqual(120_000)
 })
 
-test.each(seeds(30))('seed %i: an overtaken batch fails only from 2.5, and only without producer state', (seed) => {
-  const { below, pick } = dice(seed)
-  const [kafka, isLenient] = pick([
-    ['2.3', false],
-    ['2.4.1', false],
-    ['2.5', true],
-    ['3.9', true],
-    ['4.4', true],
-  ])
-  const [newProducer, topicKnown, recordsPerBatch] = [pick([true, false]), pick([true, false]), 1 + below(20)]
-  const calls = [{ what: 'partitionsFor' }, { what: 'send', at: 2000, count: recordsPerBatch * (3 + below(8)) }]
-  const { failed, duplicated, pending } = run({
-    ...burst,
-    seed,
-    until: 20_000,
-    world: {
-      nodes: 1,
-      service: 100,
-      faults: [{ ...burst.world.faults[0], at: 0, until: 2250 }],
-      workload: { partitions: 1, newProducer, topicKnown, recordsPerBatch, calls },
-    },
-    variants: [
-      {
-        kafka,
-        config: { 'enable.idempotence': true, acks: 'all', 'request.timeout.ms': 2000, 'delivery.timeout.ms': 8000 },
+test.each(seeds(sampledRuns(30)))(
+  'seed %i: an overtaken batch fails only from 2.5, and only without producer state',
+  (seed) => {
+    const { below, pick } = dice(seed)
+    const [kafka, isLenient] = pick([
+      ['2.3', false],
+      ['2.4.1', false],
+      ['2.5', true],
+      ['3.9', true],
+      ['4.4', true],
+    ])
+    const [newProducer, topicKnown, recordsPerBatch] = [pick([true, false]), pick([true, false]), 1 + below(20)]
+    const calls = [{ what: 'partitionsFor' }, { what: 'send', at: 2000, count: recordsPerBatch * (3 + below(8)) }]
+    const { failed, duplicated, pending } = run({
+      ...burst,
+      seed,
+      until: 20_000,
+      world: {
+        nodes: 1,
+        service: 100,
+        faults: [{ ...burst.world.faults[0], at: 0, until: 2250 }],
+        workload: { partitions: 1, newProducer, topicKnown, recordsPerBatch, calls },
       },
-    ],
-  }).variants[0].measures
-  expect(failed.value > 0).toBe(isLenient && (newProducer || !topicKnown))
-  expect([duplicated.value, pending.value]).toEqual([0, 0])
-})
+      variants: [
+        {
+          kafka,
+          config: { 'enable.idempotence': true, acks: 'all', 'request.timeout.ms': 2000, 'delivery.timeout.ms': 8000 },
+        },
+      ],
+    }).variants[0].measures
+    expect(failed.value > 0).toBe(isLenient && (newProducer || !topicKnown))
+    expect([duplicated.value, pending.value]).toEqual([0, 0])
+  },
+)

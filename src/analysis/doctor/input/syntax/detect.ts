@@ -17,7 +17,9 @@ import { readYaml } from './yaml.ts'
 export const MAX_STRUCTURED = 256_000
 const TOO_LARGE =
   'YAML, JSON, HOCON, Terraform and code are read up to 256 kB. Use only the part with the Kafka settings.'
-export const BYTE_ORDER_MARK =
+/** The topic of the note about a line that Java ignores. */
+export const IGNORED_LINE = 'byte order mark'
+const BYTE_ORDER_MARK =
   'Java reads the byte order mark as part of the first name, so Kafka ignores this line. Save the file without it.'
 
 const ASSIGNMENT = /^(export )?[\w.[\]-]+[ \t]*=/
@@ -64,6 +66,7 @@ export function readPairs(source: Source): Parsed & { readonly syntax: Fact<Synt
   // A log can be JSON or look like any syntax. In a program, it is a comment or a string.
   const output = options.syntax || (syntax.value === 'code' && options.name) ? [] : readToolOutput(text)
   if (output.length > 0) return { ...ofLines(text, output), syntax: LOG }
-  if (syntax.value === 'properties' && /^\ufeff[a-z]/.test(source.text)) note(1, BYTE_ORDER_MARK)
+  if (syntax.value === 'properties' && /^\ufeff[a-z]/.test(source.text))
+    note(1, BYTE_ORDER_MARK, undefined, IGNORED_LINE)
   return { ...pairsIn({ ...source, text }, syntax), syntax }
 }

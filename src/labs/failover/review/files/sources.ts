@@ -5,7 +5,7 @@ import { componentWithArticle } from '../../../../analysis/doctor/headline.ts'
 import { COMPUTED } from '../../../../analysis/doctor/input/computedValues.ts'
 import { isJavaClientKey } from '../../../../analysis/doctor/input/keys.ts'
 import { PROFILE_FILE } from '../../../../analysis/doctor/input/otherSources.ts'
-import { BYTE_ORDER_MARK } from '../../../../analysis/doctor/input/syntax/detect.ts'
+import { IGNORED_LINE } from '../../../../analysis/doctor/input/syntax/detect.ts'
 import { type ConfigInput, isForLibrdkafka, type Section } from '../../../../analysis/doctor/input/types.ts'
 import { formatList } from '../../../../base/core/text/grammar.ts'
 import type { Client } from '../../../../base/kafka/clients.ts'
@@ -45,7 +45,7 @@ export function clientShownBy({ context }: ConfigInput, section: Section): Clien
 }
 
 export const ignoredLineOf = ({ notes }: ConfigInput): number | undefined =>
-  notes.find(({ says }) => says === BYTE_ORDER_MARK)?.line
+  notes.find(({ topic }) => topic === IGNORED_LINE)?.line
 
 /**
  * Java ignores a first line that follows a byte order mark. With librdkafka, that depends on the application that reads
