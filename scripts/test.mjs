@@ -39,7 +39,7 @@ chooseLawsSeed()
 const env = { ...process.env, PATH: `${join(root, 'node_modules', '.bin')}${delimiter}${process.env.PATH}` }
 // React tests need the development build, regardless of the shell's NODE_ENV.
 delete env.NODE_ENV
-env.TEST_SAMPLE = isSample ? 'all kinds' : 'laws'
+env.TEST_SAMPLE = isSample ? 'test' : 'test:all'
 
 const summary = []
 /** The time of each test file's tests, in ms. */

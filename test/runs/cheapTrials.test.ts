@@ -33,7 +33,7 @@ function trialOf(setup, config = {}) {
 }
 
 let freshTrials = 0
-/** No earlier trial has its sources, so it is really run. */
+/** A unique cache key forces a new run. */
 function freshResultOf(trial) {
   const source = `fresh ${freshTrials++}`
   return finish(runTrials(engine, [{ ...trial, source, deadline: { ...trial.deadline, source } }]))[0]
@@ -55,7 +55,7 @@ test('a result that is reused for another delivery timeout equals a fresh one', 
   expect(reused).toBeGreaterThanOrEqual(sampledRuns(200) / 8)
 })
 
-test('a trial that ends when its system has recovered has the problems of a whole one', () => {
+test('a trial that ends when its system has recovered reports the same problems as a full-length one', () => {
   const problemsOf = ({ readings: [readings] }) =>
     Object.entries(readings).flatMap(([id, { value, severity }]) => (severity === 'none' ? [] : [[id, value]]))
   let early = 0
@@ -71,7 +71,7 @@ test('a trial that ends when its system has recovered has the problems of a whol
   expect(early).toBeGreaterThanOrEqual(3)
 })
 
-test('a run has an idle fault only if its scenario is traced for that', () => {
+test('unmetFaults is empty if mayHaveUnmetFaults is false', () => {
   for (const seed of seeds(sampledRuns(200))) {
     const { trace, scenario } = run(randomSetup(seed))
     if (!model.mayHaveUnmetFaults(scenario)) expect(model.unmetFaults(trace, scenario), `seed ${seed}`).toEqual([])

@@ -1,4 +1,4 @@
-// Chooses how many cases a test runs. scripts/test.mjs sets TEST_SAMPLE.
+// Chooses how many cases a test runs. scripts/test.mjs sets TEST_SAMPLE to `test` or `test:all`.
 //
 //                                                    npm test    test:all    test:laws, vitest, playwright
 //   sampled        recordings, stories, past faults   a tenth     all         all
@@ -9,9 +9,11 @@
 
 const level = process.env.TEST_SAMPLE
 
+export const isSampled = Boolean(level)
+
 let rotation = 0
 
-/** Lets each test file sample other inputs, so that the laws together still reach each preset. */
+/** Gives each test file a different sample, so that the laws together cover more presets. */
 export function rotateSampleFor(fileName: string): void {
   rotation = [...fileName].reduce((sum, letter) => sum + letter.charCodeAt(0), 0)
 }
@@ -26,9 +28,9 @@ function everyNth<Item>(items: readonly Item[], stride: number, offset = 0): rea
 }
 
 export const sampled = <Item>(items: readonly Item[]): readonly Item[] =>
-  level === 'all kinds' ? everyNth(items, 10) : items
+  level === 'test' ? everyNth(items, 10) : items
 
 export const sampledInputs = <Item>(items: readonly Item[]): readonly Item[] =>
-  level === 'laws' ? everyNth(items, 5, rotation) : sampled(items)
+  level === 'test:all' ? everyNth(items, 5, rotation) : sampled(items)
 
-export const sampledRuns = (all: number): number => (level ? Math.ceil(all / 10) : all)
+export const sampledRuns = (all: number): number => (isSampled ? Math.ceil(all / 10) : all)

@@ -231,7 +231,7 @@ export const failoverPresets: readonly Preset[] = [
   }),
   failoverPreset({
     id: 'isolated-leader',
-    link: 'isolated-leader',
+    link: 'isolation',
     title: 'An isolated leader keeps acknowledging',
     question: 'Only the producer still reaches the leader. What happens to its records?',
     measure: 'lost',

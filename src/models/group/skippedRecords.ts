@@ -24,4 +24,4 @@ export function skippedLanesOf(trace: Trace): Lane[] {
 }
 
 /** A clause. */
-export const WHY_SKIPPED = 'a consumer commits a record while it still works on it, and then crashes'
+export const WHY_SKIPPED = 'a consumer commits a record while it still works on it, and never finishes it'

@@ -1,6 +1,7 @@
 // librdkafka's commits, in both labs that have consumers.
 
 import { effectOfSetting } from '../../../src/base/kafka/settings/effects.ts'
+import { checkFewCases } from '../../support/fewCases.ts'
 import '../../support/smallReview.ts'
 import { describe, expect, test } from 'vitest'
 import { perform, runScenario } from '../../../src/analysis/results/runScenario.ts'
@@ -12,6 +13,8 @@ import { command } from '../../support/command.ts'
 import { sampledRuns } from '../../support/sample.ts'
 import { smallSystem } from '../../support/smallSystem.ts'
 import { dice, seeds } from '../failover/random.ts'
+
+checkFewCases()
 
 const STORE = 'enable.auto.offset.store'
 
@@ -60,6 +63,13 @@ describe.each(['groups', 'failover'])('%s', (lab) => {
       expect(outcomeOf(lab, faults.slice(0, 1), config, rest).skipped).toBe(0)
     },
   )
+
+  test('a record is also skipped after a pause, and in a hang without an end', () => {
+    const pause = { kind: lab === 'groups' ? 'pause' : 'pause consumer', at: 20_000 }
+    const paused = [{ kind: 'slow batch', at: 10_000, until: 30_000 }, pause, { kind: 'crash', at: 40_000 }]
+    for (const faults of [paused, [{ kind: 'slow batch', at: 10_000 }]])
+      expect(outcomeOf(lab, faults, { 'max.poll.interval.ms': 60_000 }, each).skipped).toBe(1)
+  })
 
   test('the Java consumer skips nothing', () => {
     expect(outcomeOf(lab, crashInRecord(), {}, { client: 'java', ...each }).skipped).toBe(0)

@@ -47,7 +47,10 @@ export class BrokerProcess {
   admittedRow = -1
   /** The index of its latest fault, or -1. */
   fault = -1
-  /** The number of active faults that keep it down, that cut it off or pause it, that cut its fetches, and that isolate it. */
+  /**
+   * The number of active faults, by their effect. `down`: it cannot start. `silent`: it is paused or drops all packets.
+   * `cut`: it cannot fetch. `isolated`: only clients reach it.
+   */
   readonly faults = { down: 0, silent: 0, cut: 0, isolated: 0 }
   readonly replicas: ReplicaListener[] = []
   readonly lifecycle: Lifecycle

@@ -29,6 +29,8 @@ export type UnfinishedRecord = {
   readonly consumer: number
   readonly partition: number
   readonly offset: number
+  /** The LONG_BATCH row, if the consumer hangs in this record without an end. */
+  readonly hangRow: number | undefined
   /** The row that ended the consumer's process. */
   crashRow?: number
   /** A new owner has started after it. */

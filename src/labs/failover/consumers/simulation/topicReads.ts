@@ -49,8 +49,8 @@ export class TopicReads {
   }
 
   /**
-   * Notes that a poll returns the offsets from `from` up to `to`, and returns whether a record is new. An offset cannot
-   * tell that: a truncation gives it to another record, and a retry can put the same record at a new one.
+   * Notes that a poll returns the offsets from `from` up to `to`. Returns true if any record is read for the first time.
+   * Records are tracked by batch, because a truncation reuses offsets, and a retry can write a record twice.
    */
   markRead(partition: number, from: number, to: number): boolean {
     const { log } = this.served[partition]

@@ -29,6 +29,7 @@ export function createConsumer(context: GroupContext, index: number, connect?: C
     index,
     incarnation: 0,
     paused: false,
+    pausedAt: 0,
     cutOff: false,
     healedRow: -1,
     moveRow: -1,
@@ -72,7 +73,8 @@ export function createConsumer(context: GroupContext, index: number, connect?: C
     },
     setPaused(paused, cause) {
       host.paused = paused
-      if (!paused) self?.cluster?.resume()
+      if (paused) host.pausedAt = context.now
+      else self?.cluster?.resume()
       if (!self?.running) return
       if (!paused) {
         host.healedRow = cause

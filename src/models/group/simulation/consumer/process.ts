@@ -17,6 +17,8 @@ export type ConsumerHost = {
   readonly index: number
   incarnation: number
   paused: boolean
+  /** The start of its latest pause. */
+  pausedAt: number
   cutOff: boolean
   /** The end of the latest pause or cut link, or -1. */
   healedRow: number

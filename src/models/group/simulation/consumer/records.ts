@@ -129,8 +129,8 @@ export function markProcessed(self: Process): void {
 }
 
 /** The offset that the application has reached in the unfinished batch. */
-function reachedOffset(self: Process, partition: number): number {
-  const share = Math.min(1, (self.context.now - self.polledAt) / (self.batchEndsAt - self.polledAt))
+function reachedOffset(self: Process, partition: number, at = self.context.now): number {
+  const share = Math.min(1, (at - self.polledAt) / (self.batchEndsAt - self.polledAt))
   const from = self.batchStart[partition]
   return from + Math.floor((self.batchEnd[partition] - from) * share)
 }
@@ -166,7 +166,8 @@ export function abandonBatch(self: Process, cause: number): void {
       delivered[partition] = Math.max(processed[partition], repeated[partition])
   }
   const record = unfinishedRecordOf(self)
-  if (!record || record.offset < reachedOffset(self, record.partition)) return noteFinished(self)
+  const workedUntil = self.host.paused ? self.host.pausedAt : self.context.now
+  if (!record || record.offset < reachedOffset(self, record.partition, workedUntil)) return noteFinished(self)
   raise(delivered, record.partition, record.offset + 1)
   noteCrash(self.context, record, cause)
 }

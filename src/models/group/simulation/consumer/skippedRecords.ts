@@ -3,7 +3,7 @@
 // For example, a librdkafka consumer starts to process offset 7 at 12 s. Its timer commits offset 8 at 15 s, and it
 // crashes at 30 s. The next owner starts at 8, so nobody finishes 7. The record counts as skipped once both have happened,
 // in either order: the crash, and the start of a new owner after it. If the commit never arrived, the new owner starts
-// at or before the record, and nothing is skipped.
+// at or before the record, and nothing is skipped. A hang without an end counts like a crash.
 
 import { FIRST_CONSUMER_SUBJECT, RECORD_SKIPPED } from '../../trace/events.ts'
 import { STORED_AT_POLL } from '../../trace/rules.ts'
@@ -21,7 +21,8 @@ export function unfinishedRecordOf({ context, host }: Process): UnfinishedRecord
 export function noteEarlyCommit(self: Process, partition: number, offset: number): void {
   const { unfinished, processed } = self.context.offsets
   noteFinished(self)
-  if (offset >= processed[partition]) unfinished.add({ consumer: self.host.index, partition, offset })
+  const hangRow = self.batchEndsAt === Infinity ? self.longBatchRow : undefined
+  if (offset >= processed[partition]) unfinished.add({ consumer: self.host.index, partition, offset, hangRow })
 }
 
 /** A consumer has finished the record of its last commit. */
@@ -47,8 +48,9 @@ export function noteNewOwner(context: GroupContext, partition: number, from: num
 }
 
 function reportIfSkipped(context: GroupContext, record: UnfinishedRecord): void {
-  const { consumer, partition, crashRow, isPassed } = record
-  if (crashRow === undefined || !isPassed) return
+  const { consumer, partition, crashRow, hangRow, isPassed } = record
+  const cause = crashRow ?? hangRow
+  if (cause === undefined || !isPassed) return
   context.offsets.unfinished.delete(record)
-  context.write(FIRST_CONSUMER_SUBJECT + consumer, RECORD_SKIPPED, STORED_AT_POLL, crashRow, [partition])
+  context.write(FIRST_CONSUMER_SUBJECT + consumer, RECORD_SKIPPED, STORED_AT_POLL, cause, [partition])
 }
