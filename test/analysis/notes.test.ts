@@ -12,10 +12,13 @@ import { notesOf } from '../../src/analysis/results/notes/notes.ts'
 import { runScenario } from '../../src/analysis/results/runScenario.ts'
 import { runFormats } from '../../src/entry/cli/output.ts'
 import { fromLink, parse, review, run, verify } from '../../src/entry/library/index.ts'
+import { checkFewCases } from '../support/fewCases.ts'
 import { withTable } from '../support/results.ts'
 import { latestScenario } from '../support/run.ts'
 import { sampledRuns } from '../support/sample.ts'
 import { smallSystem } from '../support/smallSystem.ts'
+
+checkFewCases()
 
 const read = (input) => parse(input, { onWarning() {} })
 const file = (name) => read(readFileSync(new URL(`untested/${name}.json`, import.meta.url)))

@@ -14,10 +14,13 @@ import { undo } from '../../src/app/state/undo.ts'
 import { parseTypedNumber } from '../../src/base/core/text/typedNumber.ts'
 import { fromFile } from '../../src/base/scenario/file.ts'
 import { inputsOf } from '../../src/base/scenario/inputs/inputs.ts'
+import { checkFewCases } from '../support/fewCases.ts'
 import { currentScenario, openLab } from '../support/page.ts'
 import { sampledRuns } from '../support/sample.ts'
 import { smallReview } from '../support/smallReview.ts'
 import { SHORT_TIMEOUTS, smallSystem } from '../support/smallSystem.ts'
+
+checkFewCases()
 
 const systemWith = (rest) => asReview(fromFile(JSON.stringify(smallSystem(['broker-crashes'], rest))).scenario)
 const failing = systemWith({ variants: [{ kafka: '3.9', config: SHORT_TIMEOUTS }] })

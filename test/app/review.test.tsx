@@ -12,8 +12,11 @@ import { undo } from '../../src/app/state/undo.ts'
 import { changeView } from '../../src/app/state/view/changeView.ts'
 import { setNodeCount, setSeed, setTitle } from '../../src/base/scenario/edit/edit.ts'
 import { firstPresetOf } from '../../src/base/scenario/findPreset.ts'
+import { checkFewCases } from '../support/fewCases.ts'
 import { currentScenario, openLab } from '../support/page.ts'
 import { smallReview } from '../support/smallReview.ts'
+
+checkFewCases()
 
 afterEach(() => vi.restoreAllMocks())
 

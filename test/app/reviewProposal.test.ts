@@ -1,5 +1,6 @@
 // What the store of the review offers while the user edits the system and the proposal.
 
+import { checkFewCases } from '../support/fewCases.ts'
 import '../support/smallReview.ts'
 import fc from 'fast-check'
 import { afterEach, expect, test, vi } from 'vitest'
@@ -22,6 +23,8 @@ import { currentScenario, openLab } from '../support/page.ts'
 import '../support/propertySeed.ts'
 import { sampledRuns } from '../support/sample.ts'
 import { SHORT_TIMEOUTS, smallSystem } from '../support/smallSystem.ts'
+
+checkFewCases()
 
 const DELIVERY = 'delivery.timeout.ms'
 

@@ -6,7 +6,10 @@ import { join } from 'node:path'
 import { afterAll, expect, test } from 'vitest'
 import { fromLink, review, ScenarioError } from '../../src/entry/library/index.ts'
 import { command } from '../support/command.ts'
+import { checkFewCases } from '../support/fewCases.ts'
 import { SHORT_TIMEOUTS, smallSystem } from '../support/smallSystem.ts'
+
+checkFewCases()
 
 const folder = mkdtempSync(join(tmpdir(), 'review-'))
 afterAll(() => rmSync(folder, { recursive: true }))

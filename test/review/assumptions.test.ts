@@ -9,8 +9,11 @@ import { parse, review } from '../../src/entry/library/index.ts'
 import { withConfigurations } from '../../src/labs/failover/review/configurations.ts'
 import { failoverOf } from '../../src/labs/failover/scenario/types.ts'
 import { command } from '../support/command.ts'
+import { checkFewCases } from '../support/fewCases.ts'
 import { modelOf } from '../support/run.ts'
 import { smallSystem } from '../support/smallSystem.ts'
+
+checkFewCases()
 
 const pathsIn = (folder: string): string[] =>
   readdirSync(`test/review/files/${folder}`).map((name) => `test/review/files/${folder}/${name}`)

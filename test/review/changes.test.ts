@@ -11,6 +11,9 @@ import { formatResultDuration } from '../../src/base/core/text/duration.ts'
 import { toPlainText } from '../../src/base/core/text/richText.ts'
 import { parse, verify } from '../../src/entry/library/index.ts'
 import { failureIds } from '../../src/labs/failover/review/failures.ts'
+import { checkFewCases } from '../support/fewCases.ts'
+
+checkFewCases()
 
 function reviewWith({ rows, config = {}, workload = {}, ...rest }, onProgress) {
   const system = parse({

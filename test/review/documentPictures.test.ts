@@ -3,6 +3,7 @@
 import fc from 'fast-check'
 import { JSDOM } from 'jsdom'
 import { expect, test } from 'vitest'
+import { checkFewCases } from '../support/fewCases.ts'
 import '../support/labs.ts'
 import '../support/propertySeed.ts'
 import { perform } from '../../src/analysis/results/runScenario.ts'
@@ -16,6 +17,8 @@ import { reviewDocumentOf } from '../../src/drawing/htmlFile/reviewDocument.ts'
 import { rowImagesOf } from '../../src/drawing/image/rowImages.ts'
 import { sampledRuns } from '../support/sample.ts'
 import { SHORT_TIMEOUTS, smallSystem } from '../support/smallSystem.ts'
+
+checkFewCases()
 
 await loadAll('review')
 

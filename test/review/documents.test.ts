@@ -17,7 +17,10 @@ import { fromValue } from '../../src/base/scenario/file.ts'
 import { decode, encode } from '../../src/base/scenario/link/link.ts'
 import { toHtmlFile } from '../../src/drawing/htmlFile/htmlFile.ts'
 import { reviewDocumentOf } from '../../src/drawing/htmlFile/reviewDocument.ts'
+import { checkFewCases } from '../support/fewCases.ts'
 import { SHORT_TIMEOUTS, smallSystem } from '../support/smallSystem.ts'
+
+checkFewCases()
 
 const TYPED = '<img src=x> | *a* [b](c) </main> &amp;'
 const options = { date: '2026-01-02', urlOf: (scenario) => `https://example.org/#${encode(scenario)}` }

@@ -1,5 +1,6 @@
 // Laws: a row says only what its runs show, and does not hold for a group that can never commit.
 
+import { checkFewCases } from '../support/fewCases.ts'
 import '../support/smallReview.ts'
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
@@ -12,6 +13,8 @@ import { fromValue } from '../../src/base/scenario/file.ts'
 import '../support/propertySeed.ts'
 import { sampledRuns } from '../support/sample.ts'
 import { smallSystem } from '../support/smallSystem.ts'
+
+checkFewCases()
 
 function pausedSystem(kafka, cluster, seed = 1) {
   const file = smallSystem(['broker-pauses'], {

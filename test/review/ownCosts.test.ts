@@ -1,5 +1,6 @@
 // Law: the user's proposal names each row and measure that it makes worse, and the risks that no run shows.
 
+import { checkFewCases } from '../support/fewCases.ts'
 import '../support/smallReview.ts'
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
@@ -13,6 +14,8 @@ import { fromValue } from '../../src/base/scenario/file.ts'
 import '../support/propertySeed.ts'
 import { sampledRuns } from '../support/sample.ts'
 import { smallSystem } from '../support/smallSystem.ts'
+
+checkFewCases()
 
 function questionOf(ids, cluster, entry, seed = 1) {
   const file = smallSystem(ids, {

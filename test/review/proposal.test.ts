@@ -1,5 +1,6 @@
 // The user's own proposal in a review. The statuses are model-labelled.
 
+import { checkFewCases } from '../support/fewCases.ts'
 import { sampledRuns } from '../support/sample.ts'
 import '../support/smallReview.ts'
 import fc from 'fast-check'
@@ -14,6 +15,8 @@ import { decode, encode } from '../../src/base/scenario/link/link.ts'
 import { command } from '../support/command.ts'
 import '../support/propertySeed.ts'
 import { SHORT_TIMEOUTS, smallSystem } from '../support/smallSystem.ts'
+
+checkFewCases()
 
 const fileOf = (rows, cluster, rest = {}) =>
   smallSystem(rows, {

@@ -6,9 +6,12 @@ import { appliedOf } from '../../src/analysis/results/applied.ts'
 import { parse } from '../../src/entry/library/index.ts'
 import { withConfigurations } from '../../src/labs/failover/review/configurations.ts'
 import { command } from '../support/command.ts'
+import { checkFewCases } from '../support/fewCases.ts'
 import { modelOf } from '../support/run.ts'
 import { smallSystem } from '../support/smallSystem.ts'
 import { python, spring, strimzi, textOf } from '../support/targetFiles.ts'
+
+checkFewCases()
 
 const IN_SPRING = '# In application.properties, or at the top level of application.yml. Remove any earlier value.'
 const RECORDS = 'queue.buffering.max.messages'

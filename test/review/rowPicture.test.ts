@@ -1,3 +1,4 @@
+import { checkFewCases } from '../support/fewCases.ts'
 import '../support/labs.ts'
 import '../support/propertySeed.ts'
 import fc from 'fast-check'
@@ -18,6 +19,8 @@ import { loadAll } from '../../src/base/scenario/labs.ts'
 import { withOptions } from '../../src/entry/cli/scenarioOptions.ts'
 import { sampledRuns } from '../support/sample.ts'
 import { smallSystem } from '../support/smallSystem.ts'
+
+checkFewCases()
 
 await loadAll('review')
 

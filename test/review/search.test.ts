@@ -3,7 +3,10 @@
 import { expect, test } from 'vitest'
 import { analyze, fromLink, review } from '../../src/entry/library/index.ts'
 import { command } from '../support/command.ts'
+import { checkFewCases } from '../support/fewCases.ts'
 import { SHORT_TIMEOUTS, smallSystem, systemFile } from '../support/smallSystem.ts'
+
+checkFewCases()
 
 const valuesOf = ({ changes }) => Object.assign({}, ...changes.map(({ set }) => set))
 

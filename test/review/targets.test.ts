@@ -7,9 +7,12 @@ import { appliedOf } from '../../src/analysis/results/applied.ts'
 import { fromLink, parse, review, toLink } from '../../src/entry/library/index.ts'
 import { withConfigurations } from '../../src/labs/failover/review/configurations.ts'
 import { command } from '../support/command.ts'
+import { checkFewCases } from '../support/fewCases.ts'
 import { modelOf } from '../support/run.ts'
 import { smallSystem } from '../support/smallSystem.ts'
 import { java, msk, python, strimzi, textOf } from '../support/targetFiles.ts'
+
+checkFewCases()
 
 const small = (rows, { latency = 1, ...workload } = {}) =>
   smallSystem(rows, { world: { latency, workload: { zones: 3, partitions: 3, rate: 3, ...workload } } })

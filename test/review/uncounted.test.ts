@@ -1,5 +1,6 @@
 // Laws: no output of a review reads as an all-clear if a row holds only in part, or if no failure could be tested.
 
+import { checkFewCases } from '../support/fewCases.ts'
 import '../support/smallReview.ts'
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
@@ -18,6 +19,8 @@ import { reviewDocumentOf } from '../../src/drawing/htmlFile/reviewDocument.ts'
 import '../support/propertySeed.ts'
 import { sampledRuns } from '../support/sample.ts'
 import { smallSystem } from '../support/smallSystem.ts'
+
+checkFewCases()
 
 const TWO = 'two-brokers-fail'
 const options = { date: '2026-01-02', urlOf: () => undefined }

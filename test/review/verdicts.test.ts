@@ -2,6 +2,7 @@
 
 import { cellOf } from '../../src/analysis/review/words.ts'
 import { model } from '../../src/labs/failover/model.ts'
+import { checkFewCases } from '../support/fewCases.ts'
 import '../support/smallReview.ts'
 import { describe, expect, test } from 'vitest'
 import { perform } from '../../src/analysis/results/runScenario.ts'
@@ -12,6 +13,8 @@ import { runJobs } from '../../src/analysis/trials/check.ts'
 import { fromValue } from '../../src/base/scenario/file.ts'
 import { withConfigurations } from '../../src/labs/failover/review/configurations.ts'
 import { command } from '../support/command.ts'
+
+checkFewCases()
 
 function rowsOf(text, required, { kafka = '3.9', latency = 1, review, assume, name = 'pasted', ...workload } = {}) {
   const world = { faults: [], latency, workload: { rate: 1, ...workload } }

@@ -333,5 +333,6 @@ test('each loss has a fault as its cause', () => {
 test('the random runs have enough network events of each kind to test the properties', () => {
   const counts = new Map<number, number>()
   onWire((trace) => socketRows(trace, (_, what) => void counts.set(what, (counts.get(what) ?? 0) + 1)))
-  for (const what of [...wire, SYN, DROPPED]) expect(counts.get(what) ?? 0, kinds[what]?.name).toBeGreaterThan(50)
+  for (const what of [...wire, SYN, DROPPED])
+    expect(counts.get(what) ?? 0, kinds[what]?.name).toBeGreaterThan(sampledRuns(50))
 })

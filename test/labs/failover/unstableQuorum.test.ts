@@ -10,8 +10,11 @@ import { fromLink, parse, review, run, verify } from '../../../src/entry/library
 import { model } from '../../../src/labs/failover/model.ts'
 import { convert } from '../../../src/labs/quorum/convert.ts'
 import { command } from '../../support/command.ts'
+import { checkFewCases } from '../../support/fewCases.ts'
 import { sampledRuns } from '../../support/sample.ts'
 import { smallSystem } from '../../support/smallSystem.ts'
+
+checkFewCases()
 
 const FETCH = 'controller.quorum.fetch.timeout.ms'
 

@@ -3,6 +3,9 @@
 import { expect, test } from 'vitest'
 import { run, sweep } from '../../../src/entry/library/index.ts'
 import { command } from '../../support/command.ts'
+import { checkFewCases } from '../../support/fewCases.ts'
+
+checkFewCases()
 
 const groupWith = (until: string, workload: object) => ({
   lab: 'groups',
