@@ -53,6 +53,13 @@ export const answers: PresetAnswers = {
     { when: ['v1.processedTwice > 0'], text: 'No record fails or is lost, but consumers process some records twice.' },
     { when: [], text: 'No record fails or is lost.' },
   ],
+  'isolated-leader': [
+    {
+      when: ['v1.lost > 0', 'v2.lost = 0', 'v1.expired > 0', 'truncates > 0'],
+      moments: { truncates: 'v1, TRUNCATED' },
+      text: 'The old leader keeps acknowledging records that no follower gets, and removes them when it returns.',
+    },
+  ],
   'killed-or-frozen': [
     {
       when: [

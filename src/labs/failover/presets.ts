@@ -236,8 +236,8 @@ export const failoverPresets: readonly Preset[] = [
     question: 'Only the producer still reaches the leader. What happens to its records?',
     measure: 'lost',
     inputs: ['acks', keys.session, REQUEST],
-    until: 55_000,
-    world: worldWith([fault('isolate', 0, 40_000)]),
+    until: 32_000,
+    world: worldWith([fault('isolate', 0, 20_000)]),
     variants: [variant('acks=1', { acks: '1' }), variant('acks=all')],
   }),
 ]

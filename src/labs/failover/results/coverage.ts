@@ -32,6 +32,7 @@ function unrecorded(scenario: Scenario, variant: number): string[] {
     kinds.some(isConsumerFault) && 'the fault of a consumer',
     workload.consumers > 0 && workload.timePerRecord > 0 && 'slow processing',
     workload.consumers > 0 && behavior.mode === 'ZooKeeper' && 'consumers with ZooKeeper',
+    kinds.includes('isolate') && 'an isolated broker',
     kinds.includes('rolling restart') && 'a whole rolling restart',
     kinds.some((kind) => isZoneFault({ kind })) && 'the failure of a zone',
     controllers?.outages.some(({ index }) => isControllerFault(faults[index])) === true &&

@@ -45,7 +45,6 @@ export function notes(trace: Trace, scenario: Scenario, variant: number): LabNot
     ...coverageNotes(scenario, variant),
     ...librdkafkaNotes(trace, [
       hasLibrdkafkaConsumers && config.cluster?.[PROTOCOL_KEY] === 'consumer' && 'the consumer protocol',
-      hasLibrdkafkaConsumers && workload.timePerRecord > 0 && 'commits during slow processing',
     ]),
   ]
 }

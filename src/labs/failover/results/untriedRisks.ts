@@ -54,7 +54,7 @@ export function untriedRisksOf(scenario: Scenario, run: FailoverRun, variant: nu
     isOwn &&
       follower &&
       !hitsLeader &&
-      `Broker ${follower.broker + 1} leads no partition, so no leader fails. To hit a leader, choose broker 1, which is "node": 0 in a file.`,
+      `Broker ${follower.broker + 1} leads no partition of the topic. To hit a leader, choose broker 1, which is "node": 0 in a file.`,
     hitsLeader &&
       isAbrupt &&
       !input.config.waitsForIsr &&

@@ -110,8 +110,8 @@ function remainingLagReason(run: VariantRun): Reason {
   }
 }
 
-export const describeProgress = ({ received, lag }: VariantRun): string =>
-  `The group processes ${formatNumber(received - lag)} of ${formatCount(received, 'record')}`
+export const describeProgress = ({ received, lag, trace }: VariantRun): string =>
+  `The group processes ${formatNumber(Math.max(0, received - lag - skippedReadingOf(trace).value))} of ${formatCount(received, 'record')}`
 
 function gapReason(run: VariantRun, gap: Gap): Reason {
   const [rejected] = run.world.rejectsSession ? rowsWithRule(run.trace, rule.SESSION_LIMITS) : []
