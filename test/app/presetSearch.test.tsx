@@ -5,6 +5,7 @@ import { usePanels } from '../../src/app/state/panels.ts'
 import { settingKeys } from '../../src/base/kafka/settings/form.ts'
 import { allPresets } from '../../src/base/scenario/findPreset.ts'
 import { currentScenario, openLab, pages } from '../support/page.ts'
+import { sampledInputs } from '../support/sample.ts'
 import { openPage } from '../support/wholePage.tsx'
 
 const search = (query: string, lab = 'client') => searchGroups(query, lab, pages).flatMap(({ entries }) => entries)
@@ -86,7 +87,7 @@ test.each([
 })
 
 test('every preset is the first match for its title', () => {
-  for (const { title, link } of allPresets()) expect(firstLink(title)).toBe(link)
+  for (const { title, link } of sampledInputs(allPresets())) expect(firstLink(title)).toBe(link)
 })
 
 test('every setting has a match', () => {

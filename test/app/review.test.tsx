@@ -52,11 +52,12 @@ test('an edited scenario becomes the system once, and a run of the review never 
 test('an edit cancels the trials, and undo continues with the same batch', async () => {
   const { calls } = holdTrials().mock
   openLab()
-  await navigateToScenario(smallReview)
+  // The page keeps the reviews of earlier tests, so this one has seeds of its own.
+  await navigateToScenario(setSeed(smallReview, 7001))
   const stop = followSystem()
   changeView({ row: 'broker-crashes' })
   expect(calls).toHaveLength(1)
-  edit((system) => setSeed(system, 5))
+  edit((system) => setSeed(system, 7002))
   expect(calls.map(([, signal]) => signal.aborted)).toEqual([true, false])
   undo()
   expect(calls[2][0].map((trial, n) => trial === calls[0][0][n])).toEqual(calls[0][0].map(() => true))

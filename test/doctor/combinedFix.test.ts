@@ -124,6 +124,8 @@ test.each(forms)('%s is no worse with the diff', async (name, texts) => {
     expect(after.serious).toBeLessThanOrEqual(before.serious)
   })
   await fc.assert(property, { numRuns: sampledRuns(4), endOnFailure: true })
+  // The sample can have no file that needs a fix.
+  if (diffs === 0) await fc.assert(property, { numRuns: 4, endOnFailure: true })
   expect(diffs).toBeGreaterThan(0)
 })
 

@@ -1,7 +1,10 @@
 // A trial that is reused, or that ends once its system has recovered, has the result of a plain one.
 
 import { expect, test } from 'vitest'
+import { perform } from '../../src/analysis/results/runScenario.ts'
 import { Cases } from '../../src/analysis/trials/cases.ts'
+import { CaseCheck, runJobs } from '../../src/analysis/trials/check.ts'
+import { absenceOf } from '../../src/analysis/trials/requirement.ts'
 import { KnownTrials } from '../../src/base/runs/knownTrials.ts'
 import { extend, finish, isSettled, Runner } from '../../src/base/runs/outcome.ts'
 import { attemptsOf, runTrials } from '../../src/base/runs/trials.ts'
@@ -69,6 +72,23 @@ test('a trial that ends when its system has recovered reports the same problems 
     expect.soft([isSettled(short), problemsOf(short)], `seed ${seed}`).toEqual([isSettled(whole), problemsOf(whole)])
   }
   expect(early).toBeGreaterThanOrEqual(3)
+})
+
+test.each(seeds(sampledRuns(20)))('system %i: if all runs are equal, narrowing in on one finds no failure', (seed) => {
+  const { below, pick } = dice(seed)
+  const faults = [{ kind: pick(['kill', 'pause', 'black hole']), node: 0, at: 10_000 }]
+  const config = { 'request.timeout.ms': pick([2000, 5000]) }
+  const setup = { seed, kafka: pick(['2.8', '3.9', '4.4']), workload: { recordEvery: 50 }, faults, config }
+  // With a deadline near the outage, only some timings fail.
+  const deadline = delivery(run(setup).values.outage + below(4000))
+  const { scenario } = read({ ...setup, until: 'auto', config: { ...config, ...deadline } })
+  const check = new CaseCheck(new Cases(model, scenario), [absenceOf(scenario, 'failed')])
+  perform(runJobs(check.first()))
+  perform(check.testFully([]))
+  const [{ failed, worst }] = check.tallies
+  // A check always narrows in on a hint.
+  perform(check.testFully([worst]))
+  expect(check.tallies[0].failed > 0).toBe(failed > 0)
 })
 
 test('unmetFaults is empty if mayHaveUnmetFaults is false', () => {

@@ -36,7 +36,7 @@ describe('the choice of a client', () => {
   })
 
   test('is a problem in a lab without it', () => {
-    expect(open({ client: 'librdkafka' }, { lab: 'groups', world: {} }).said).toContain('cannot run librdkafka')
+    expect(open({ client: 'librdkafka' }, { lab: 'quorum', world: {} }).said).toContain('cannot run librdkafka')
   })
 
   test('at the top level gets a hint', () => {

@@ -7,7 +7,9 @@ export const smallSystem = (ids: readonly string[], rest = {}) => ({
   title: 'Orders',
   until: 'auto',
   world: { faults: [] },
-  review: { without: partOf('failover', 'review').failureIds.filter((id) => !ids.includes(id)) },
+  review: {
+    without: partOf('failover', 'review').failureIds.filter((id) => !ids.includes(id) && id !== 'leader-isolated'),
+  },
   ...rest,
 })
 

@@ -6,7 +6,6 @@ import { figureInputOf } from '../../../src/analysis/learn/figures/figure.ts'
 import { timerFiguresOf } from '../../../src/analysis/learn/figures/ofFile.ts'
 import { editedFigure, openedFigure } from '../../../src/analysis/learn/figures/state.ts'
 import { runOf } from '../../support/run.ts'
-import { sampledRuns } from '../../support/sample.ts'
 
 function figuresOf(text: string, options = {}) {
   const report = quickReport(readInput(text, options), {})
@@ -54,7 +53,7 @@ test.each(Object.keys(files))('each value of a %s is in each run of its figure, 
           }
         }
     }),
-    { numRuns: sampledRuns(30) },
+    { numRuns: 30 },
   )
   expect(used).toBeGreaterThan(50)
 })
@@ -80,7 +79,7 @@ test('each value of a producer of librdkafka is in each run of its figure, under
           },
         ])
     }),
-    { numRuns: sampledRuns(10) },
+    { numRuns: 10 },
   )
 })
 

@@ -45,7 +45,7 @@ const withClient = (scenario: Scenario, client: 'java' | 'librdkafka', variants 
   )
 
 const frozen = presetOfLink('frozen', 1).scenario
-const withChoice = ['client', 'requests', 'failover']
+const withChoice = ['client', 'requests', 'failover', 'groups']
   .flatMap((lab) => ordinaryCases(4, lab).map(([name, scenario]) => [`${lab}, ${name}`, scenario] as const))
   .filter(([, scenario]) => rolesIn(scenario).length > 0)
 
@@ -159,7 +159,7 @@ describe('the choice of a client', () => {
     expect(currentScenario()).toEqual(scenario)
   })
 
-  test.each(['quorum', 'replication', 'groups'])('is not offered in %s', (lab) => {
+  test.each(['quorum', 'replication'])('is not offered in %s', (lab) => {
     const { blank } = labOf({ lab })
     openLab(blank)
     render(<CompareChoices close={() => undefined} />)

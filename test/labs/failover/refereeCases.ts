@@ -54,6 +54,7 @@ export const refereeCases = {
   'restart below the minimum ISR': scenario(22_000, { replicas: 2 }, { kind: 'restart', node: 0 }, hurried),
   'rolling restart': scenario(20_000, { rate: 300 }, { kind: 'rolling restart' }, { acks: 1 }),
   'black hole': scenario(25_000, {}, { kind: 'black hole', node: 0 }, hurried),
+  isolate: scenario(20_000, {}, { kind: 'isolate', node: 0, until: 15_000 }, { ...isr, acks: 1 }),
   'cut replication': scenario(
     22_000,
     {},

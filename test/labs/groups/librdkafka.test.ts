@@ -122,6 +122,15 @@ test.each(seeds(sampledRuns(120)))('group %i recovers, and its texts name nothin
   ).toBeUndefined()
 })
 
+test('a skipped record does not count as processed', async () => {
+  const { stdout } = await command(
+    'run - --quick',
+    JSON.stringify(fileOf('groups', crashInRecord(), {}, { partitions: 2 })),
+  )
+  const [, processed, all, lag] = /processes (\d+) of (\d+) records.*lag=(\d+)/s.exec(stdout).map(Number)
+  expect(processed).toBe(all - lag - 1)
+})
+
 test('a review names the risk, and fails only if the user requires it', () => {
   const reviewWith = (...requirements) => {
     const { world, variants } = fileOf('failover', [], { 'session.timeout.ms': 10_000 })
