@@ -9,7 +9,7 @@ import {
   settingKeysIn,
 } from '../../src/base/kafka/settings/form.ts'
 import { controllerSettings, otherClients, producerSettings } from '../../src/base/kafka/settings/recorded.ts'
-import { nativeSettingIn, nativeSettingIn, settingOf } from '../../src/base/kafka/settings/settings.ts'
+import { nativeSettingIn, settingOf } from '../../src/base/kafka/settings/settings.ts'
 import { settingText, settingTexts } from '../../src/base/kafka/settings/texts.ts'
 import { components } from '../../src/base/kafka/settings/types.ts'
 import { readGolden } from '../support/golden.ts'
@@ -151,7 +151,9 @@ describe('settings by release', () => {
 
   test('every setting has a help text, a source, and a slider or choices', () => {
     for (const key of settingKeys) {
-      const [row = nativeSettingIn(key, 'cluster')] = components.flatMap((component) => settingInAnyRelease(key, component) ?? [])
+      const [row = nativeSettingIn(key, 'cluster')] = components.flatMap(
+        (component) => settingInAnyRelease(key, component) ?? [],
+      )
       const text = settingTexts[withoutPrefix(key)]
       expect([key, text?.help.endsWith('.'), text?.source !== '']).toEqual([key, true, true])
       expect([key, row?.words ? row.words.length > 1 : declaredSetting(key).slider[1] > 0]).toEqual([key, true])

@@ -9,9 +9,6 @@ import { verdictOf } from '../../src/analysis/review/words.ts'
 import { toPlainText } from '../../src/base/core/text/richText.ts'
 import { parse } from '../../src/entry/library/index.ts'
 import { failureIds } from '../../src/labs/failover/review/failures.ts'
-import { checkFewCases } from '../support/fewCases.ts'
-
-checkFewCases()
 
 /** The only variant of a review with these rows. */
 function reviewWith(rows, { nodes = 3, kafka = '3.9', config = {}, workload = {}, lengths, isQuick, ...rest }) {

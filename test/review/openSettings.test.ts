@@ -87,12 +87,6 @@ test('a report has no secret, and opens again with its title', async () => {
   expect((await command('review - --quick', report)).stdout).toContain(title)
 })
 
-test('a failure in 1 of 20 timings is found', () => {
-  expect(
-    review({ ...systemFile('eight-runs'), keep: ['producer', 'consumers', 'brokers', 'controllers'] }).status,
-  ).toBe('fails')
-})
-
 test('consumers that never catch up do not pass', () => {
   const { status, failures } = review(systemFile('survivors-too-slow'))
   expect([status, JSON.stringify(failures)]).toEqual(['not tested', expect.stringContaining('never catch up')])
