@@ -6,7 +6,7 @@ import { resultMarksOf } from '../../src/analysis/results/picture/resultMarks.ts
 import { resultSoFar } from '../../src/analysis/results/picture/resultSoFar.ts'
 import { tones } from '../../src/base/core/lanes/lane.ts'
 import { inputOf } from '../../src/base/scenario/inputs/inputs.ts'
-import { fromLink } from '../../src/entry/library/index.ts'
+import { fromLink, parse } from '../../src/entry/library/index.ts'
 import { runOf } from '../support/run.ts'
 
 const edited = (link, values) =>
@@ -37,12 +37,25 @@ test('the fetch timeout has its own length, although a last response resets it a
 })
 
 test('a second gap has its cause', () => {
-  const { tracks, labels } = laneOf(
-    runOf(edited('#c1.zone-fails.2', { 'session.timeout.ms': 10_000, latency: 20 })),
-    1,
-    'readGap',
-  )
-  expect(labels[tracks[1].label[0]]).toMatch(/^7.5 s.* producer request timeout$/)
+  const faults = [
+    { kind: 'pause', node: 0, at: 5000, until: 45_000 },
+    { kind: 'kill', node: 1, at: 60_000 },
+  ]
+  const scenario = parse({
+    lab: 'failover',
+    until: 80_000,
+    world: { workload: { consumers: 1, coordinator: 3 }, faults },
+  })
+  const { tracks, labels } = laneOf(runOf(scenario), 0, 'readGap')
+  expect(labels[tracks[1].label[0]]).toMatch(/^[\d.]+.s.* broker session timeout$/)
+})
+
+test('records that are read again make no second gap', () => {
+  const run = runOf(edited('#c1.zone-fails.2', { 'session.timeout.ms': 10_000, latency: 20 }))
+  const { readGap, outage, processedTwice } = run.readings[1]
+  expect(processedTwice.value).toBeGreaterThan(0)
+  expect(readGap.value).toBeGreaterThanOrEqual(outage.value)
+  expect(laneOf(run, 1, 'readGap').tracks[1].label).toHaveLength(0)
 })
 
 test('the earlier result says that the record used to fail', () => {
