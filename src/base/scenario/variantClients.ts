@@ -3,6 +3,7 @@
 import { type ClientChoice, type ClientRole, type Clients, clientNameOf, usesLibrdkafka } from '../kafka/clients.ts'
 import { releaseName } from '../kafka/releases.ts'
 import { labOf } from './labs.ts'
+import { limits } from './limits.ts'
 import type { Scenario, Variant } from './scenario.ts'
 
 /** The roles whose client a variant can choose. */
@@ -36,7 +37,9 @@ function clientLabelOf(variant: ClientChoice, all: readonly ClientChoice[]): str
   const hasOthers = all.some((each) => usesLibrdkafka(each, 'consumers'))
   const label = !producer ? 'librdkafka consumers' : !consumers && hasOthers ? 'librdkafka producer' : 'librdkafka'
   const isAmbiguous = all.some((each) => each.kafka !== variant.kafka && isSameChoice(each, variant))
-  return isAmbiguous ? `${label}, ${releaseName(variant.kafka)}` : label
+  if (!isAmbiguous) return label
+  const release = `, ${releaseName(variant.kafka)}`
+  return (label.length + release.length <= limits.nameLength ? label : 'librdkafka') + release
 }
 
 const isSameChoice = (a: ClientChoice, b: ClientChoice): boolean =>
