@@ -7,7 +7,10 @@ import { verdictOf } from '../../src/base/kafka/librdkafka/verdict.ts'
 import { librdkafkaVersions } from '../../src/base/kafka/librdkafka/versions.ts'
 import { parse } from '../../src/entry/library/index.ts'
 import { command } from '../support/command.ts'
+import { checkFewCases } from '../support/fewCases.ts'
 import { modelOf } from '../support/run.ts'
+
+checkFewCases()
 
 const clients = { producer: 'librdkafka' }
 

@@ -8,6 +8,7 @@ import { inputOf } from '../../src/base/scenario/inputs/inputs.ts'
 import type { Scenario } from '../../src/base/scenario/scenario.ts'
 import { withOnlyVariant } from '../../src/base/scenario/variantWorld.ts'
 import { parse } from '../../src/entry/library/index.ts'
+import { analyzedPreset } from '../support/presetRuns.ts'
 import { analyzed } from '../support/results.ts'
 import { presetScenario } from '../support/run.ts'
 
@@ -52,7 +53,9 @@ test('a consumer has no cost of a producer', () =>
   }))
 
 test('a wait below 1 s is no cost', () => {
-  const costs = changesFor(presetScenario('zone-with-consumers')).map(({ cost }) => cost)
+  const costs = reportOf(analyzedPreset(presetScenario('zone-with-consumers'))).variants[0].changes.map(
+    ({ cost }) => cost,
+  )
   expect(costs.join(' ')).not.toMatch(/→ \d{1,3} ms/)
 })
 

@@ -21,8 +21,8 @@ const exported = async (format: string, scenario: object = typed): Promise<strin
 
 test.each(labs)('the data of the $name lab opens again with the same results', async ({ name }) => {
   const [{ id, scenario }] = labOf({ lab: name }).presets
-  const csv = await command(`run ${id} --format csv`)
-  const json = await command('run - --format json', csv.stdout)
+  const csv = await command(`run ${id} --quick --format csv`)
+  const json = await command('run - --quick --format json', csv.stdout)
   expect(json).toMatchObject({ code: 0, stderr: SAME })
   expect(readExport(json.stdout)).toEqual({ scenario, check: readExport(csv.stdout)!.check })
 })
