@@ -18,6 +18,7 @@ import { undo } from '../../../src/app/state/undo.ts'
 import { usesLibrdkafka } from '../../../src/base/kafka/clients.ts'
 import { definitionOf } from '../../../src/base/kafka/librdkafka/definitions.ts'
 import { releaseById } from '../../../src/base/kafka/releases.ts'
+import { effectiveSettings } from '../../../src/base/kafka/settings/effective.ts'
 import { settingKeys } from '../../../src/base/kafka/settings/form.ts'
 import { settingOf } from '../../../src/base/kafka/settings/settings.ts'
 import { compareVersions, lastPatchOf } from '../../../src/base/kafka/versions.ts'
@@ -52,17 +53,21 @@ const withChoice = ['client', 'requests', 'failover', 'groups']
 describe('the drawer', () => {
   test.each(sampledInputs(withChoice))(
     'has only the settings of librdkafka, with their defaults and ranges: %s',
-    (_, any) => {
+    async (_, any) => {
       const scenario = withClient({ ...any, variants: any.variants.slice(0, 1) }, 'librdkafka')
       const [variant] = scenario.variants
       const component = componentOf(scenario.world.workload)
       openLab(scenario)
-      render(<CompleteForm />)
+      await act(async () => render(<CompleteForm />))
+      // A lab can load a part of its form later.
+      await screen.findByText('Simulation')
       const ofClients = [...document.querySelectorAll('.setting-group')]
         .filter((group) => /^(Producer|Consumer)/.test(group.textContent))
         .flatMap((group) => [...group.querySelectorAll<HTMLElement>('.setting')].map(({ dataset }) => dataset.input))
         .filter((id) => settingKeys.includes(id))
-      expect(ofClients.length).toBeGreaterThan(8)
+      // Consumer groups has no settings of connections.
+      if (scenario.lab === 'groups') expect(ofClients).toContain('enable.auto.offset.store')
+      else expect(ofClients.length).toBeGreaterThan(8)
       for (const id of ofClients) {
         const input = drawerInputsOf(scenario).find((each) => each.id === id)
         const shown = input.label === id ? id : settingRow(id).querySelector('.key').textContent
@@ -143,7 +148,7 @@ describe('the choice of a client', () => {
     fireEvent.click(screen.getByRole('button', { name: /^librdkafka 2\.16/ }))
     const { variants } = currentScenario()
     const added = variants.at(-1)
-    expect(variants.map((each) => usesLibrdkafka(each, 'producer'))).toEqual([
+    expect(variants.map((each) => usesLibrdkafka(each, rolesIn(scenario)[0]))).toEqual([
       ...scenario.variants.map(() => false),
       true,
     ])
@@ -153,7 +158,13 @@ describe('the choice of a client', () => {
       for (const { kafka } of released)
         expect(compareVersions(lastPatchOf(added.kafka), lastPatchOf(kafka))).toBeGreaterThanOrEqual(0)
     expect(added.name).toContain('librdkafka')
-    expect(parse(currentScenario())).toHaveProperty('scenario')
+    // Unlike the Java consumer, librdkafka rejects a poll interval below the session timeout. The page then says so.
+    const setting = effectiveSettings(added, 'group')
+    const isRejected =
+      setting('group.protocol') !== 'consumer' && setting('max.poll.interval.ms') < setting('session.timeout.ms')
+    expect(parse(currentScenario()).problems?.map(({ what }) => what)).toEqual(
+      isRejected ? [expect.stringContaining('librdkafka does not start')] : undefined,
+    )
     expect(screen.queryByRole('button', { name: /^librdkafka/ })).toBeNull()
     act(undo)
     expect(currentScenario()).toEqual(scenario)
