@@ -93,6 +93,11 @@ const UNLOADING_TESTS = ['test/worker/loadEngine.test.ts', 'test/kafka/nextRelea
 /** These replace modules with mocks. In a shared worker, the files after them would get those mocks too. */
 const MOCKING_TESTS = ['test/app/frame.test.tsx']
 
+/** These share no analysis with the others. test:all runs them after the browser tests, so that both cores have equal work. */
+const TEXT_TESTS = ['test/{doctor,diagnose}/**/*.test.ts']
+
+const nodeTests = { environment: 'node', setupFiles: ['test/support/propertySeed.ts', 'test/support/setupLabs.ts'] }
+
 const pageTests = {
   environment: 'jsdom',
   setupFiles: ['test/support/propertySeed.ts', 'test/support/setupLabs.ts', 'test/support/setupPanels.ts'],
@@ -150,12 +155,12 @@ export default defineConfig({
         extends: true,
         test: {
           name: 'core',
-          environment: 'node',
+          ...nodeTests,
           include: ['test/**/*.test.ts'],
-          exclude: ['test/app/**', 'test/**/panels/**', 'test/browser/**', ...UNLOADING_TESTS],
-          setupFiles: ['test/support/propertySeed.ts', 'test/support/setupLabs.ts'],
+          exclude: ['test/app/**', 'test/**/panels/**', 'test/browser/**', ...UNLOADING_TESTS, ...TEXT_TESTS],
         },
       },
+      { extends: true, test: { name: 'texts', ...nodeTests, include: TEXT_TESTS } },
       {
         extends: true,
         test: {
