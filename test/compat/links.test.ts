@@ -1,7 +1,7 @@
 // The links and files of the packaged releases open to the same scenarios, and give the same results.
 
-import { draftProblemsOf } from '../../src/base/scenario/draftProblems.ts'
 import { describe, expect, test } from 'vitest'
+import { draftProblemsOf } from '../../src/base/scenario/draftProblems.ts'
 import { checkIn, parseCheck, shortHash } from '../../src/base/scenario/link/check.ts'
 import { decode, encode } from '../../src/base/scenario/link/link.ts'
 import { fromLink, parse, toLink } from '../../src/entry/library/index.ts'
@@ -28,7 +28,9 @@ test('each scenario is written as before', async () => {
 
 test('the page runs each scenario', () => {
   const all = [firstRelease, ...packagedReleases].flatMap(({ entries }) => entries)
-  expect(all.filter(({ link }) => draftProblemsOf(decode(link).scenario).length > 0).map(({ link }) => link)).toEqual([])
+  expect(all.filter(({ link }) => draftProblemsOf(decode(link).scenario).length > 0).map(({ link }) => link)).toEqual(
+    [],
+  )
 })
 
 describe.each(packagedReleases)('$name', (release) => {

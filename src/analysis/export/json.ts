@@ -1,7 +1,7 @@
 // A run as JSON: its report, indented, with each event on one line.
 
-import { withMovedTargets } from '../../base/scenario/parse/clients.ts'
 import { toStored } from '../../base/scenario/currentWording.ts'
+import { withMovedTargets } from '../../base/scenario/parse/clients.ts'
 import type { Run } from '../results/run.ts'
 import { eventReportsOf, reportOf } from './report.ts'
 import type { ReportOptions } from './types.ts'

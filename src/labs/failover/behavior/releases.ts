@@ -46,8 +46,10 @@ const isSince = (kafka: string, version: string): boolean =>
   isAtLeastVersion(releaseById(kafka, clusterReleases) ?? newestRelease, version)
 
 /** The switches of a release or patch release. Falls back to the newest behavior if it is not supported. */
-export const releaseBehavior = memoizeByValue((kafka: string): ClusterBehavior =>
-  Object.assign({}, first, ...changes.flatMap(([since, change]) => (isSince(kafka, since) ? change : []))))
+export const releaseBehavior = memoizeByValue(
+  (kafka: string): ClusterBehavior =>
+    Object.assign({}, first, ...changes.flatMap(([since, change]) => (isSince(kafka, since) ? change : []))),
+)
 
 export const modeOf = ({ kafka, knobs }: Variant): Mode => knobs?.mode ?? releaseBehavior(kafka).mode
 

@@ -1,7 +1,7 @@
 // The scenario types specific to a broker failover.
 
-import { memoize } from '../../../base/core/memoize.ts'
 import { assert } from '../../../base/core/assert.ts'
+import { memoize } from '../../../base/core/memoize.ts'
 import { rateField } from '../../../base/scenario/declared/recordRate.ts'
 import { details } from '../../../base/scenario/detail.ts'
 import type { ValueOf } from '../../../base/scenario/fields/field.ts'
