@@ -14,7 +14,7 @@ import { configRejectionsOf } from '../../src/base/scenario/configRejections.ts'
 import * as edits from '../../src/base/scenario/edit/edit.ts'
 import { isClientInput } from '../../src/base/scenario/inputs/clients.ts'
 import { changedInputsOf, inputNamed, releaseInput, variableInputsOf } from '../../src/base/scenario/inputs/inputs.ts'
-import { labNames, labOf, partOf } from '../../src/base/scenario/labs.ts'
+import { componentOf, labNames, labOf, partOf } from '../../src/base/scenario/labs.ts'
 import { decode, encode } from '../../src/base/scenario/link/link.ts'
 import { linkParamsOf } from '../../src/base/scenario/link/params.ts'
 import { parse } from '../../src/base/scenario/parse/parse.ts'
@@ -110,6 +110,9 @@ test.each([
   }
 })
 
+const withAdminClient = labOf({ lab: 'requests' }).presets.find(
+  ({ scenario }) => componentOf(scenario.world.workload) === 'admin',
+).scenario
 const blankOf = (lab) => labOf({ lab }).blank
 
 test.each([
@@ -119,6 +122,7 @@ test.each([
   ['producerClient=java request.timeout.ms=5 producerClient=librdkafka', ofLibrdkafka],
   ['delivery.timeout.ms=40000 request.timeout.ms=50000', blankOf('requests')],
   ['heartbeat.interval.ms=9000 session.timeout.ms=8000', blankOf('groups')],
+  ['kafka=0.8.2', withAdminClient],
 ])('the page opens the address of an invalid scenario: %s', async (changes, start) => {
   await open(encode(start))
   for (const [id, text] of changes.split(' ').map((change) => change.split('=')))

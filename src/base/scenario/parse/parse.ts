@@ -155,8 +155,9 @@ function readVariant(input: unknown, path: string, context: VariantContext, read
   }
 }
 
-/** The Java consumer exists since 0.9, the admin client since 0.11. */
+/** The Java consumer exists since 0.9, the admin client since 0.11. A draft keeps a release that lacks its client. */
 function checkClientExists(kafka: string, component: Component, path: string, reader: Reader): boolean {
+  if (reader.keepsRejectedValues) return true
   const missing = missingClientProblem(kafka, component)
   if (missing) reader.add(path, missing.what, missing.hint)
   return missing === undefined
