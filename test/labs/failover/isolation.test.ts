@@ -39,7 +39,9 @@ test.each(seeds(sampledRuns(150)))('case %i: with acks=all and a minimum ISR of 
 test.each(seeds(sampledRuns(40)))('case %i: the producer and the consumers recover after an isolation', (seed) => {
   const setup = randomSetupWithConsumers(seed)
   const isolation = { ...isolationOf(seed), node: seed % 2 ? 0 : setup.workload.coordinator - 1 }
-  const { trace, input } = run({ ...setup, faults: [isolation, ...setup.faults.slice(2)] })
+  // With acks=0, the simulated producer finds the new leader only after metadata.max.age.ms. The result says so.
+  const until = setup.config.acks === '0' ? 400_000 : setup.until
+  const { trace, input } = run({ ...setup, until, faults: [isolation, ...setup.faults.slice(2)] })
   expect(engine.progress(trace, input, isolation.until)).toHaveProperty('settledAt')
 })
 
