@@ -26,7 +26,9 @@ export const ordinalWord = (n: number): string => ['first', 'second', 'third'][n
 export const capitalize = (text: string): string =>
   text.replace(/^[a-z](?=[a-z'-]*(?:[\s,:]|\.?$))/, (letter) => letter.toUpperCase())
 
-export const lowerFirst = (text: string): string => text.charAt(0).toLowerCase() + text.slice(1)
+/** An abbreviation, such as `API`, stays as it is. */
+export const lowerFirst = (text: string): string =>
+  /^[A-Z]{2}/.test(text) ? text : text.charAt(0).toLowerCase() + text.slice(1)
 
 /** A name within a sentence: `request timeout`, but `SYN retries` and `BeginQuorumEpoch timer`. */
 export const lowerFirstWord = (name: string): string => name.replace(/^[A-Z][a-z]+\b/, lowerFirst)

@@ -1,5 +1,6 @@
 // The settings that only the consumers of a cluster have.
 
+import { lowerFirst } from '../../../core/text/grammar.ts'
 import { consumerKey, prefixedIds } from '../consumerKeys.ts'
 import { clientSettings } from './client.ts'
 import { type DeclaredSettings, MINUTE, type Setting } from './setting.ts'
@@ -12,7 +13,7 @@ export const consumerSettings: DeclaredSettings = {
       consumerKey(key),
       {
         ...clientSettings[key],
-        label: `Consumer ${clientSettings[key].label.toLowerCase()}`,
+        label: `Consumer ${lowerFirst(clientSettings[key].label)}`,
         labs: { failover: main.includes(key) ? 'main' : 'advanced' },
         isOfGroup: true,
       },
