@@ -1,5 +1,6 @@
 // Finds inputs and groups by their names. Case and separators do not count, so `REQUEST_TIMEOUT` finds `request.timeout.ms`.
 
+import { withoutPrefix } from '../../../base/kafka/settings/consumerKeys.ts'
 import { settingIdOf } from '../../../base/kafka/settings/nativeKeys.ts'
 import type { Input } from '../../../base/scenario/inputs/input.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
@@ -41,8 +42,18 @@ export function findInputs(
       (variant, n) => variant.clients && !input.id.startsWith('consumer.') && isSought(shownKeyIn(input, scenario, n)),
     )
   const isExact = (input: Input): boolean => namesOf(input).some((name) => isSought(name))
+  // People leave out the unit at the end of a key.
+  const lacksOnlyUnit = (input: Input): boolean =>
+    namesOf(input).some((name) => isSought(withoutPrefix(name).replace(/\.ms$/, '')))
   const rankOf = (input: Input): number =>
-    [hasKey(input), isExact(input), preferred.includes(input.id), isSettingInput(input), true].indexOf(true)
+    [
+      hasKey(input),
+      isExact(input),
+      lacksOnlyUnit(input),
+      preferred.includes(input.id),
+      isSettingInput(input),
+      true,
+    ].indexOf(true)
   return inputs
     .filter((input) => hasAll([...namesOf(input), input.note ?? ''], sought))
     .sort((a, b) => rankOf(a) - rankOf(b))
