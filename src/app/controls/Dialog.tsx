@@ -11,11 +11,13 @@ type Props = {
   /** Renders the header's contents. Defaults to a Close button. */
   readonly head?: (close: Close) => ReactNode
   readonly onClose: () => void
+  /** Called before `onClose`, if Esc closes it. */
+  readonly onCancel?: (() => void) | undefined
   readonly children: ReactNode | ((close: Close) => ReactNode)
 }
 
 /** A modal dialog that is open while mounted. Esc, Back or a click on the backdrop also closes it. */
-export function Dialog({ title, kind, head = closeButton, onClose, children }: Props) {
+export function Dialog({ title, kind, head = closeButton, onClose, onCancel, children }: Props) {
   const dialog = useRef<HTMLDialogElement>(null)
   const heading = useId()
   useEffect(() => dialog.current?.showModal?.(), [])
@@ -32,6 +34,7 @@ export function Dialog({ title, kind, head = closeButton, onClose, children }: P
       className={`sheet ${kind}`}
       aria-labelledby={heading}
       ref={dialog}
+      onCancel={({ target, currentTarget }) => target === currentTarget && onCancel?.()}
       onClose={(event) => {
         // Dialogs can be nested. The outer one must stay open.
         event.stopPropagation()

@@ -17,14 +17,16 @@ import { appState, useAppState } from '../state/state.ts'
 import { selectRow } from './list/selection.ts'
 
 /** Opens the form of the row that has this fault. Undefined closes it. */
-export const editFailure = (fault: number | undefined): void => useEditedFailure.setState({ fault })
+export const editFailure = (fault: number | undefined): void =>
+  useEditedFailure.setState({ fault, ...(fault === undefined && { without: undefined }) })
 
 /** Adds a row with the lab's usual fault and opens its form, unless a limit is reached. */
 export function addOwnFailure(): void {
   const { scenario, page } = appState().draft
   const fault = page.model.verification?.(withOnlyVariant(scenario, 0)).usualFaults[0].fault
   if (fault) edit((system) => withOwnRow(system, [fault]))
-  if (appState().draft.scenario !== scenario) editFailure(scenario.world.faults.length)
+  if (appState().draft.scenario !== scenario)
+    useEditedFailure.setState({ fault: scenario.world.faults.length, without: scenario })
 }
 
 /** Copies a fault within its row. A fault that `review.own` does not name is in the row of all such faults anyway. */
@@ -48,6 +50,7 @@ export function EditedFailure() {
 /** The faults of one of the user's own rows. That row is the selected one. */
 function FailureDialog({ fault }: { readonly fault: number }) {
   const system = useAppState((state) => state.draft.scenario)
+  const { without } = useEditedFailure()
   const { faults, nodes } = system.world
   const failures = system.variants.flatMap((_, variant) => failuresIn(system, variant))
   const { id, own = [] } = failures.find((failure) => failure.own?.includes(fault)) ?? {}
@@ -58,7 +61,12 @@ function FailureDialog({ fault }: { readonly fault: number }) {
     goToFirst('.review-form select', 'nearest')
   }
   return (
-    <FormDialog title="Your failure" kind="review-form" onClose={() => editFailure(undefined)}>
+    <FormDialog
+      title="Your failure"
+      kind="review-form"
+      onClose={() => editFailure(undefined)}
+      onCancel={without && (() => edit(() => without))}
+    >
       <ControlGroup>
         {own.map((index) => (
           <section key={index} className="part">

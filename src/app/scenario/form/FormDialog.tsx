@@ -9,11 +9,12 @@ type Props = {
   readonly title: string
   readonly kind: string
   readonly onClose: () => void
+  readonly onCancel?: (() => void) | undefined
   readonly children: ReactNode
 }
 
 /** A dialog that edits the scenario. It covers the page, so it repeats the headline and the undo buttons. */
-export function FormDialog({ title, kind, onClose, children }: Props) {
+export function FormDialog({ title, kind, onClose, onCancel, children }: Props) {
   const head = (close: () => void): ReactNode => (
     <>
       <UndoButtons />
@@ -24,7 +25,7 @@ export function FormDialog({ title, kind, onClose, children }: Props) {
     </>
   )
   return (
-    <Dialog title={title} kind={`form-dialog ${kind}`} head={head} onClose={onClose}>
+    <Dialog title={title} kind={`form-dialog ${kind}`} head={head} onClose={onClose} onCancel={onCancel}>
       <div className="form-body">{children}</div>
     </Dialog>
   )
