@@ -1,5 +1,6 @@
 import { assumptionOf } from '../../analysis/review/assumptions.ts'
 import { withListedKey } from '../../base/scenario/edit/openSettings.ts'
+import { inputOf } from '../../base/scenario/inputs/inputs.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import { edit } from '../state/edits.ts'
 import { goToElement } from '../state/panels.ts'
@@ -9,7 +10,11 @@ type Props = { readonly list: 'assume' | 'keep'; readonly name: string }
 
 const labels = {
   assume: (name: string, system: Scenario) => [`Assume that ${assumptionOf(system, name)}`, `Stop assuming ${name}`],
-  keep: (name: string) => [`Lock ${name}`, `Unlock ${name}`],
+  keep: (name: string, system: Scenario) => {
+    // librdkafka has its own key for a setting.
+    const key = inputOf(system, name)?.keyIn?.(system, 0) ?? name
+    return [`Lock ${key}`, `Unlock ${key}`]
+  },
 }
 
 /** Accepts an assumption or locks a setting, or takes that back. The review then runs again. */
