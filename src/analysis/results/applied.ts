@@ -142,7 +142,8 @@ export function appliedOf(changed: Scenario, steps: readonly Step[]): Applied[] 
       ],
       lines: linesOf(key, key === INSTANCE_KEY && hasFiles ? INSTANCE_PLACEHOLDER : value),
     }))
-    const lines = settings.flatMap((each) => [...each.comments, ...each.lines])
+    const removals = own.flatMap(({ id, to }) => (realValueOf(id, to) === undefined ? `# Remove ${id}.` : []))
+    const lines = [...settings.flatMap((each) => [...each.comments, ...each.lines]), ...removals]
     const comments = settings.flatMap((each) => each.comments)
     return { owner, heading: `${capitalize(owner)}: ${described}`, steps: described, lines, comments, syntax }
   })

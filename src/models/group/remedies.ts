@@ -51,6 +51,7 @@ export function consumerRemedies(world: GroupWorld, now: Present, names: GroupNa
     restarts ||
     has(/crash|close|pause|cut/, false) ||
     faults.some(({ kind, at, until }) => /pause|cut/.test(kind) && until - at > config.sessionTimeout)
+  const outlastsSession = faults.some(({ kind, at, until }) => kind === 'close' && until - at > config.sessionTimeout)
   const isStuck = faults.some(({ kind, at, until }) => kind === 'slow batch' && until - at > config.maxPollInterval)
   const recordsFor = (ms: number): number => ROUND_COUNTS.findLast((count) => count * timePerRecord <= ms) ?? 1
   // The brokers of the consumer protocol allow no heartbeat below their default.
@@ -90,6 +91,15 @@ export function consumerRemedies(world: GroupWorld, now: Present, names: GroupNa
       avoidsOrdinary: true,
       reduces,
       exposes: () => lasting('if a consumer closes for', 'close', 120_000, 'unread'),
+    },
+    {
+      // A static member that is down for longer than its session saves no rebalance, and only delays it.
+      options: isStatic && outlastsSession ? [{ [keys.instanceId]: 'none' }] : [],
+      range: [],
+      avoids,
+      reduces,
+      noteFor: () =>
+        'A consumer without an ID leaves the group when it closes, so even a short restart causes rebalances.',
     },
     ...adjustable(now, session, {
       safe: [Math.max(LEAST_SESSION_MS, MARGIN * neededSession), 180_000],
