@@ -7,6 +7,7 @@ import { usesLibrdkafka } from '../../base/kafka/clients.ts'
 import { INT_MAX } from '../../base/kafka/settings/numberLimits.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import { switchValue } from '../../base/scenario/switches.ts'
+import { IN_FLIGHT } from '../../models/client/commonRemedies.ts'
 import { clientRemedies } from '../../models/client/remedies.ts'
 import { modeOf } from './behavior/releases.ts'
 import { backoffAfterMetadata } from './results/reconnectRace.ts'
@@ -24,8 +25,10 @@ export function remedies(scenario: Scenario, now: Present, otherRequestKeys: rea
   const has = (fault: string): boolean => brokerFaultsOf(scenario).some(({ on, kind }) => on && kind === fault)
   const [replicas, minIsr] = [now('replicas'), now(keys.minIsr)]
   const durable = { acks: 'all', [keys.unclean]: 'false', ...atLeast(now, keys.minIsr, replicas > 2 ? 2 : 1) }
-  // With acks=all, more writes get an error, so the producer has to retry them.
+  // With acks=all, more writes get an error, so the producer has to retry them without duplicates.
   const retried = { retries: INT_MAX, 'enable.idempotence': 'true' }
+  // With idempotence, librdkafka lowers a limit that is not set, and Java's default is low enough.
+  const inFlight = variants[0].config.cluster?.[IN_FLIGHT] === undefined ? {} : atMost(now, IN_FLIGHT, 5)
   // A leader that is replaced during a pause loses the records that it acknowledged on its own.
   const guarantee = now('acks') >= 0 ? durable : {}
   const [avoids, reduces] = [['failed'], ['outage']]
@@ -53,13 +56,8 @@ export function remedies(scenario: Scenario, now: Present, otherRequestKeys: rea
   const fewerCopies = minIsr > 2 ? [...new Set([Math.max(2, Math.min(minIsr, replicas) - 1), 2])] : []
   return [
     {
-      options: [...(now('retries') < INT_MAX ? [{ ...durable, ...retried }] : []), durable],
-      range: [
-        ...(now('acks') >= 0
-          ? [{ ...durable, ...retried, ...atMost(now, 'max.in.flight.requests.per.connection', 5) }]
-          : []),
-        durable,
-      ],
+      options: [...(now('retries') < INT_MAX || now('acks') >= 0 ? [{ ...durable, ...retried }] : []), durable],
+      range: [...(now('acks') >= 0 ? [{ ...durable, ...retried, ...inFlight }] : []), durable],
       avoids: ['lost'],
       mayFail: true,
       exposes: () => lasting('if a follower pauses for', 'pause', 5000, 'outage', 1),
