@@ -138,8 +138,13 @@ export function restFieldsOf(trace: Trace, row: number): number[] {
 export function rowsOfKind(trace: Trace, kind: number, second = kind, third = kind): number[] {
   const rows: number[] = []
   trace.chunks.forEach(({ kind: column }, n) => {
-    for (let slot = 0; slot < column.length; slot++)
-      if (column[slot] === kind || column[slot] === second || column[slot] === third) rows.push(n * CHUNK_SIZE + slot)
+    // Most kinds are rare, and the engine's own search skips the other rows much faster than a loop.
+    if (kind === second && kind === third)
+      for (let slot = column.indexOf(kind); slot >= 0; slot = column.indexOf(kind, slot + 1))
+        rows.push(n * CHUNK_SIZE + slot)
+    else
+      for (let slot = 0; slot < column.length; slot++)
+        if (column[slot] === kind || column[slot] === second || column[slot] === third) rows.push(n * CHUNK_SIZE + slot)
   })
   return rows
 }
