@@ -61,6 +61,8 @@ type TargetPlace = {
     | 'environment-map'
     | 'environment-list'
     | 'environment-entries'
+    | 'dotnet-json'
+    | 'dotnet-code'
   /** What stands before a key, such as `producer.override.`. */
   readonly prefixes?: readonly string[]
   readonly framework?: 'streams'
@@ -126,7 +128,7 @@ export type ScenarioFile = Partial<
   readonly preset?: string
   readonly wording?: string
   /** The rows of a review. */
-  readonly review?: { readonly [list in 'without' | 'with' | 'lengths' | 'own']?: readonly string[] }
+  readonly review?: { readonly [list in 'without' | 'with' | 'lengths' | 'own' | 'ifFailing']?: readonly string[] }
   readonly unsimulated?: readonly string[]
   readonly unsimulatedValues?: readonly string[]
   /** The steps of a presentation. */

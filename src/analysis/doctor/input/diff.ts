@@ -1,6 +1,6 @@
 // Turns the changes of a fix into edits in the spelling of the file.
 
-import { capitalize } from '../../../base/core/text/grammar.ts'
+import { dotnetMemberOf, dotnetPropertyOf, isDotnetProperty } from '../../../base/kafka/librdkafka/dotnet.ts'
 import { definitionOf } from '../../../base/kafka/verdicts/definitions.ts'
 import type { SettingChange } from '../check.ts'
 import { numberClassOf } from './numberObjects.ts'
@@ -17,19 +17,6 @@ export type Edit =
   | ({ readonly kind: 'set' | 'add'; readonly entry: Entry; readonly value: string } & Spelling)
 
 const asVariable = (key: string): string => key.toUpperCase().replaceAll('.', '_')
-const asProperty = (name: string): string => name.split(/[._-]/).map(capitalize).join('')
-
-/** As in the .NET client: `SessionTimeoutMs`. */
-const isProperty = ({ written }: Spelling): boolean => /^[A-Z][a-z][A-Za-z]*$/.test(written)
-
-/** The settings whose property has the name of an alias. */
-const DOTNET_ALIASES: { readonly [key: string]: string } = {
-  'request.required.acks': 'acks',
-  'queue.buffering.max.ms': 'linger.ms',
-  'max.in.flight.requests.per.connection': 'max.in.flight',
-  'delivery.timeout.ms': 'message.timeout.ms',
-  retries: 'message.send.max.retries',
-}
 
 /** How the file would spell `key` next to `model`. Undefined if the name of the model has no such pattern. */
 function spellLike(model: Entry, key: string): string | undefined {
@@ -74,10 +61,10 @@ function spellNew(
   if (first.written.startsWith('SPRING_')) return { ...first, entry: first, written: asVariable(springKey) }
   if (context.framework.value === 'bitnami-image' && first.written.startsWith('KAFKA_'))
     return { ...first, entry: first, written: `KAFKA_CFG_${asVariable(key)}` }
-  if (isProperty(first))
+  if (isDotnetProperty(first.written))
     return {
       entry: first,
-      written: asProperty(DOTNET_ALIASES[key] ?? key),
+      written: dotnetPropertyOf(key),
       template: first.template?.replace('"%v"', '%v') ?? '%k = %v,',
     }
   if (format === 'code') {
@@ -93,15 +80,13 @@ function spellNew(
 
 const PLAIN = /^(-?\d+|true|false)$/
 
-const ACKS_OF_DOTNET: { readonly [acks: string]: string } = { '-1': 'all', 0: 'none', 1: 'leader' }
-
 function spellValue({ format }: Section, spelling: Spelling, value: string): string {
   const isPlain = PLAIN.test(value)
-  if (isProperty(spelling)) {
-    const word = spelling.written === 'Acks' ? (ACKS_OF_DOTNET[value] ?? value) : isPlain ? undefined : value
+  if (isDotnetProperty(spelling.written)) {
+    const word = dotnetMemberOf(spelling.written, value)
     if (!word) return value
-    if (format === 'code') return `${spelling.written}.${asProperty(word)}`
-    return /%v["']/.test(spelling.template ?? '') ? asProperty(word) : `"${asProperty(word)}"`
+    if (format === 'code') return `${spelling.written}.${word}`
+    return /%v["']/.test(spelling.template ?? '') ? word : `"${word}"`
   }
   const needsQuotes = ['code', 'json', 'hocon'].includes(format) && !/%v["']/.test(spelling.template ?? '')
   if (!needsQuotes) return value

@@ -3,6 +3,7 @@
 // Each framework knows its prefixes, and the existing lines show the syntax. For example, a service of Compose with
 // Bitnami's image and the line `- KAFKA_CFG_NODE_ID=1` has the prefix `kafka.cfg.` and the syntax `environment-list`.
 
+import { isDotnetProperty } from '../../../base/kafka/librdkafka/dotnet.ts'
 import { isPrefix, MAX_PREFIXES, type PlaceSyntax } from '../../../base/scenario/declared/places.ts'
 import type { PairGroup } from './components.ts'
 import type { ConventionId, FrameworkId } from './context.ts'
@@ -46,6 +47,12 @@ export function keyPlaceOf(group: PairGroup, framework: FrameworkId, convention:
   return prefixes.length > 0
     ? { syntax: syntaxOf(model, prefixes[0]), prefixes: prefixes.slice(0, MAX_PREFIXES) }
     : undefined
+}
+
+/** Undefined unless a client of librdkafka has the names of .NET, in code or in JSON. */
+export function dotnetPlaceOf(pairs: readonly Pair[]): KeyPlace | undefined {
+  const format = pairs.find(({ written }) => isDotnetProperty(written))?.format
+  return format === 'json' || format === 'code' ? { syntax: `dotnet-${format}`, prefixes: [] } : undefined
 }
 
 /** The place of a change that is for both clients. */

@@ -1,6 +1,8 @@
 // Writes settings for the file that gets them. For example, Spring Boot ignores a Kafka key without its prefix.
 
 import { formatList } from '../../../base/core/text/grammar.ts'
+import { dotnetMemberOf, dotnetPropertyOf } from '../../../base/kafka/librdkafka/dotnet.ts'
+import { INSTANCE_KEY } from '../../../base/kafka/settings/settings.ts'
 import type { PlaceSyntax } from '../../../base/scenario/declared/places.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 
@@ -35,6 +37,13 @@ const keyUnder = (prefix: string, key: string): string =>
     ? prefix.replace('binder.consumer-properties', 'default.consumer.configuration')
     : prefix) + key
 
+/** An instance ID is the only text among the values that we write. Any other word is a member of an enum. */
+function dotnetValueOf(key: string, value: string, writeMember: (member: string) => string): string {
+  if (key === INSTANCE_KEY) return `"${value}"`
+  const member = dotnetMemberOf(dotnetPropertyOf(key), value)
+  return member ? writeMember(member) : value
+}
+
 /** A full key with a colon is valid in both of Spring Boot's formats, so a system need not know which one it has. */
 const forms: { readonly [syntax in Exclude<PlaceSyntax, 'nested-yaml'>]: Place } = {
   properties: { ...flat((key) => key), comment: `# ${REPLACE}` },
@@ -52,6 +61,19 @@ const forms: { readonly [syntax in Exclude<PlaceSyntax, 'nested-yaml'>]: Place }
     syntax: 'properties',
     comment: `# In the block kafka-clients of this client. ${REPLACE}`,
     linesOf: (key, value) => [`${key} = ${value}`],
+  },
+  'dotnet-json': {
+    syntax: 'yaml',
+    comment: `# In the object that has the other settings of this client. ${REPLACE}`,
+    linesOf: (key, value) => [`"${dotnetPropertyOf(key)}": ${dotnetValueOf(key, value, (member) => `"${member}"`)},`],
+  },
+  'dotnet-code': {
+    syntax: 'properties',
+    comment: `# In the initializer of this client's configuration. ${REPLACE}`,
+    linesOf(key, value) {
+      const property = dotnetPropertyOf(key)
+      return [`${property} = ${dotnetValueOf(key, value, (member) => `${property}.${member}`)},`]
+    },
   },
   environment: flat(asVariable),
   'environment-map': {

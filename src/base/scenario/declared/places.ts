@@ -19,6 +19,8 @@ const placeSyntaxes = [
   'environment-map',
   'environment-list',
   'environment-entries',
+  'dotnet-json',
+  'dotnet-code',
 ] as const
 
 export type PlaceSyntax = (typeof placeSyntaxes)[number]

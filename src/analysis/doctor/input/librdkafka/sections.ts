@@ -19,6 +19,7 @@ import {
   startsLikeClientKey,
 } from '../keys.ts'
 import type { AddNote, Pair, Source } from '../pair.ts'
+import { dotnetPlaceOf } from '../place.ts'
 import { librdkafkaEntryOf } from '../redact.ts'
 import { MAX_UNKNOWN } from '../settings.ts'
 import { isGuess, type Section } from '../types.ts'
@@ -107,6 +108,7 @@ function sectionOf({ component, pairs }: ClientPairs, convention: Fact<Conventio
   }
   const winners = pairs.filter((pair) => last.get(mainNameOf(pair.key)) === pair)
   const unresolved = winners.filter(({ key, value }) => value === undefined && definitionOf(key) && !isPrivateKey(key))
+  const place = dotnetPlaceOf(pairs)
   return {
     title: capitalize(componentNames[component.value]),
     format: pairs[0].format,
@@ -117,6 +119,7 @@ function sectionOf({ component, pairs }: ClientPairs, convention: Fact<Conventio
     context: { component, framework: noFramework, convention },
     defaults: [],
     ignored: [],
+    ...(place && { place }),
     copies: [],
   }
 }
