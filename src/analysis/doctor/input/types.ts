@@ -146,6 +146,10 @@ export type FileFact = { readonly line: number } & (
   | { readonly kind: 'ephemeral storage' }
   | { readonly kind: 'under-replicated' }
   | { readonly kind: 'zookeeper'; readonly servers: number }
+  /** The zones of an MSK cluster, which has 1 subnet in each. */
+  | { readonly kind: 'subnets'; readonly count: number }
+  /** A broker runs in Docker Compose, and so on the same host as the others. */
+  | { readonly kind: 'single host' }
   | { readonly kind: 'rack'; readonly hash: number }
   /** A group.instance.id that is the same in each process that reads the file. */
   | { readonly kind: 'instance id'; readonly hash: number }

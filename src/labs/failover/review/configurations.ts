@@ -10,6 +10,7 @@ import { unreadLines, withOpenSettings } from '../../../base/scenario/edit/openS
 import { renameOutdatedVariants } from '../../../base/scenario/edit/variantNames.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { withReadFiles } from './files/apply.ts'
+import { withoutIdleConsumers, withZonesOfFiles } from './files/assumedSizes.ts'
 import { brokenFindingsOf } from './files/brokenFindings.ts'
 import { defaultsToLibrdkafka } from './files/clients.ts'
 import { withConcurrency } from './files/concurrency.ts'
@@ -51,8 +52,9 @@ export const withConfigurations: WithConfigurations = (given, files, { keepsRele
   })
   // Nobody has chosen the sizes of the usual system.
   const isUsual = isEqual(given.world, review.usualSystem.world)
+  const zoned = omitted.includes('zones') ? withZonesOfFiles(system, all, remarks) : system
   const configured = withReadFiles(
-    withConcurrency(system, all, omitted.includes('consumers'), remarks),
+    withConcurrency(zoned, all, omitted.includes('consumers'), remarks),
     all.flatMap(withNewTopic),
     remarks,
     isUsual ? ['partitions', 'replicas'] : omitted,
@@ -64,8 +66,10 @@ export const withConfigurations: WithConfigurations = (given, files, { keepsRele
   const broken = all
     .filter(({ name }) => configured.problems.every(({ path }) => path !== name))
     .flatMap((file) => brokenFindingsOf(file, system))
-  const marked = withOpenSettings(configured.system, [
-    ...openOfFacts(all, configured.system),
+  const guessesConsumers = omitted.includes('consumers') && factsIn(all, 'concurrency').length === 0
+  const sized = guessesConsumers ? withoutIdleConsumers(configured.system) : configured.system
+  const marked = withOpenSettings(sized, [
+    ...openOfFacts(all, sized),
     ...broken.map(({ open }) => open),
     ...(isIncomplete ? [unreadLines] : []),
   ])

@@ -10,6 +10,7 @@ import { instanceIdsIn } from './instanceIds.ts'
 import { factsOfKeys, isProvisioningFactor } from './keys.ts'
 import { factsOfPartitions } from './partitions.ts'
 import { definitionsIn, placeholdersIn } from './placeholders.ts'
+import { factsOfZones } from './zones.ts'
 
 const PROPERTY_LINE = /^[ \t]*[\w%-]+\.[\w.[\]-]+[ \t]*[=:].*/gm
 
@@ -28,6 +29,7 @@ export function factsOf(source: Source, read: Read, placed: readonly Pair[]): Fi
     ...factsOfKeys(keys),
     ...factsOfCode({ ...source, text: codeIn(source, read) }),
     ...factsOfPartitions(source.text),
+    ...factsOfZones(source.text, read.sections),
     ...instanceIdsIn(placed),
     ...placeholders,
     ...definitionsIn(keys, new Set([...names, ...(options.placeholders ?? [])])),
