@@ -82,14 +82,17 @@ export function* nearMissesOf(
       if (yield* harmWith(input, middle)) harmful = middle
       else safe = middle
     }
-    const margin = toSignificant(value - harmful, 2)
+    // The oldest record waits for the whole outage. Its timer shows this time left, even if the client checks it late.
+    const left = input.id === 'delivery.timeout.ms' ? value - (base?.readings.outage?.value ?? 0) : value
+    const isTimeLeft = left > 0 && left <= value - harmful
+    const margin = isTimeLeft ? left : toSignificant(value - harmful, 2)
     const [now, room] = [value, margin].map((each) =>
       input.bounds?.unit === 'ms' ? formatResultDuration(each) : formatInputValue(input, each),
     )
     const key = nativeClientOf(scenario, ownerOf(scenario, input.id))
       ? (input.keyIn?.(scenario, 0) ?? input.id)
       : input.id
-    const text = `Near miss: ${key} (${now}) has only ${safe - harmful > 1 ? 'about ' : ''}${room} left in the worst run before ${measures[measure].harm}.`
+    const text = `Near miss: ${key} (${now}) has only ${safe - harmful > 1 && !isTimeLeft ? 'about ' : ''}${room} left in the worst run before ${measures[measure].harm}.`
     return [{ key, margin, measure, text }]
   }
 
