@@ -119,6 +119,8 @@ export type Lane = {
     readonly minorCaptions?: readonly (readonly string[])[]
     /** A count equals the number of its marks. Otherwise one mark can stand for several records. */
     readonly hasMarkForEach?: boolean
+    /** When the wait would reach a required limit, in ms, and the forms of that line's label from long to short. */
+    readonly limit?: { readonly at: number; readonly labels: readonly string[] }
     /** The wait ends in an error. */
     readonly fails: boolean
     /** The result before the user's edits, if it was another one. */

@@ -23,6 +23,7 @@ import { DOT, drawCount } from './count.ts'
 import { type Drawn, requestEarlierFigure, requestFigure } from './figures.ts'
 
 const DIVIDER_WIDTH = 2
+const DASH = 3
 /** A narrower part of a wait would only be a stripe. */
 const MIN_PART_WIDTH = 4
 /** The label begins after a first part of up to this width. */
@@ -49,6 +50,7 @@ export const drawResult: DrawLane = (paint, lane, laneBox, words, widthOf) => {
   for (const { left, right } of drawn.bars) words.addSpan(y, left, right)
   if (last) requestFigure(paint, words, shapes, texts)
   else requestLoneCaption(paint, words, { y, font: theme.resultFont, texts, ink: theme.ink, at: track.from.at(0) })
+  if (result.limit) drawLimit(paint, result.limit, box, words, last)
   if (!result.was) return
   // On a phone, the earlier figure could leave no side wide enough for the present one.
   const side = (axis.width - widthOf(result.was.label, theme.quietFont)) / 2 - 2 * INSET
@@ -58,6 +60,40 @@ export const drawResult: DrawLane = (paint, lane, laneBox, words, widthOf) => {
     shapes,
     result.was.label,
     texts.some((text) => widthOf(text, theme.resultFont) <= side),
+  )
+}
+
+/** A dashed line. If the wait crosses it, its label stands after the bar. */
+function drawLimit(
+  paint: DrawContext,
+  { at, labels }: { readonly at: number; readonly labels: readonly string[] },
+  box: Box,
+  words: LabelPlacer,
+  bar: Edges | undefined,
+): void {
+  if (!isInView(paint, { from: at, to: at })) return
+  const { canvas, axis, theme } = paint
+  const [x, y] = [Math.round(axis.x(at)), centerY(box)]
+  canvas.fillStyle = theme.ink
+  const isCrossed = bar !== undefined && bar.right > x
+  for (let top = box.top - DASH; top < box.top + box.height + DASH; top += 2 * DASH) {
+    // The bar's own label can lie on the middle of the line.
+    canvas.globalAlpha = isCrossed && Math.abs(top + DASH / 2 - y) < box.height / 3 ? 0.2 : 1
+    canvas.fillRect(x - 1, top, 2, DASH)
+  }
+  canvas.globalAlpha = 1
+  if (!isCrossed) words.addLine(y, x - 1, x + 1)
+  const slot = {
+    y,
+    rank: LABEL_RANK.beside,
+    onGround: true,
+    slides: true,
+    texts: labels.map((label) => (isCrossed ? `‹ ${label}` : label)),
+  }
+  const places = placesBeside(paint, [{ left: x, right: Math.max(x, bar?.right ?? 0) }], theme.ink2)
+  words.request(
+    theme.quietFont,
+    places.map((place) => ({ ...place, ...slot })),
   )
 }
 
