@@ -13,8 +13,9 @@ import { presentScreen } from '../app/present/presentScreen.ts'
 import { openInitialUrl, restoreEscapedHash, startUrlSync } from '../app/state/addressBar.ts'
 import { analyzeRuns } from '../app/state/analysis.ts'
 import { usePanels } from '../app/state/panels.ts'
+import { prepareRuns } from '../app/state/pictureRuns.ts'
 import { initLetterShortcuts, initTheme } from '../app/state/preferences.ts'
-import { firstResult, runCurrentScenario, startWorker } from '../app/state/run.ts'
+import { firstResult, releaseWorker, runCurrentScenario, startWorker } from '../app/state/run.ts'
 import { appState, isReview } from '../app/state/state.ts'
 import { hidesFuture } from '../app/state/view/hiddenFuture.ts'
 import { loadFont } from '../app/styles/font.ts'
@@ -61,7 +62,9 @@ async function firstScreen(): Promise<ReactNode> {
   runCurrentScenario()
   if (!embed) startUrlSync()
   if (isReview(appState())) {
-    pool.prepare({ isLong: true })
+    // A review has no run in the lab, so its picture takes the worker that has loaded the engine.
+    prepareRuns(releaseWorker())
+    if (!appState().view.chosen.draft?.set) pool.prepare({ isLong: true })
     return Promise.all([font, reviewScreen.load()]).then(() => <App />)
   }
   await Promise.all([font, waitForFirstResult(), appState().view.chosen.tab !== 'sweep' && runPictures.load()])

@@ -1,8 +1,8 @@
 import { afterEach, expect, test, vi } from 'vitest'
-import { bandOf } from '../../src/analysis/review/rowPicture.ts'
+import { exampleOf, withoutExample } from '../../src/analysis/review/example.ts'
+import { labReviewOf, withRowLength } from '../../src/analysis/review/rows.ts'
 import { pool } from '../../src/analysis/workers/pagePool.ts'
 import { openRun } from '../../src/app/review/openRun.ts'
-import { closeBandRuns, requestBands } from '../../src/app/review/picture/bandRuns.ts'
 import { navigateToScenario } from '../../src/app/state/addressBar.ts'
 import { edit } from '../../src/app/state/edits.ts'
 import { followSystem, useReview } from '../../src/app/state/review.ts'
@@ -64,20 +64,17 @@ test('an edit cancels the trials, and undo continues with the same batch', async
   stop()
 })
 
-test('each row’s picture is run in the lab’s worker, and a late one does not replace the lab’s run', async () => {
+test('the example opens with its draft, which a new length keeps and other settings do not', async () => {
   holdTrials()
-  const { requests } = openLab()
-  await navigateToScenario(smallReview)
+  openLab()
+  await navigateToScenario(setSeed(exampleOf(labReviewOf(smallReview)), 7003))
   const stop = followSystem()
-  const bands = useReview.getState().review.variants[0].rows.map((row) => bandOf('Today', row, 'outage'))
-  const report = vi.fn()
-  requestBands({ subject: 'all', bands, report })
-  expect(report.mock.calls[0][0].bands.map(({ run }) => run.scenario)).toEqual(bands.map(({ scenario }) => scenario))
-  expect([requests.length, appState().run]).toEqual([1 + bands.length, undefined])
-  closeBandRuns()
-  openRun(bands[0].scenario)
-  requestBands({ subject: 'late', bands, report })
-  expect([requests.at(-1).trial, report.mock.calls.length]).toEqual([undefined, 1])
-  closeBandRuns()
+  const variant = () => useReview.getState().review.variants[0]
+  const draft = { isDraft: true, proposal: [{ id: 'delivery.timeout.ms', value: 60_000 }] }
+  expect(variant().changes).toMatchObject(draft)
+  edit((system) => withRowLength(system, variant().rows[1].failure, 20_000))
+  expect(variant().changes).toMatchObject(draft)
+  edit(withoutExample)
+  expect(variant().changes).toBeUndefined()
   stop()
 })

@@ -3,11 +3,12 @@
 import { act, cleanup, fireEvent, render } from '@testing-library/react'
 import fc from 'fast-check'
 import { afterEach, expect, test } from 'vitest'
-import { shortHeadlineOf } from '../../src/analysis/review/headline.ts'
+import { shortHeadlineOf } from '../../src/analysis/review/pageHeadline.ts'
 import { ownProposalOf, withProposal } from '../../src/analysis/review/proposal.ts'
 import { readReview } from '../../src/analysis/review/question.ts'
 import { ReviewWork } from '../../src/analysis/review/review.ts'
 import { asReview } from '../../src/analysis/review/rows.ts'
+import { verdictOf } from '../../src/analysis/review/words.ts'
 import { FailureList } from '../../src/app/review/list/FailureList.tsx'
 import { keepSelection, selectionIn, useSelection } from '../../src/app/review/list/selection.ts'
 import { useReview } from '../../src/app/state/review.ts'
@@ -50,7 +51,7 @@ function rowWith(row, { status, isFinal, wait }) {
     outage: { reading: { value: wait, severity: 'problem' } },
     failed: { reading: { value: status === 'fails' ? 2800 : 0, severity: 'none' }, status },
   }
-  return { ...row, status, isFinal, outcomes, runs: 4 }
+  return { ...row, status, isFinal, outcomes, runs: 4, sharedRuns: isFinal ? [] : undefined }
 }
 
 function emptyReviewOf(system) {
@@ -64,7 +65,14 @@ function reviewWith(system, found) {
   const variants = review.variants.map((variant, v) => {
     const rowsFrom = (first) => variant.rows.map((row, n) => rowWith(row, found[first + n]))
     const rows = rowsFrom(8 * v).sort((a, b) => b.outcomes.outage.reading.value - a.outcomes.outage.reading.value)
-    return { ...variant, rows, changes: variant.changes && { ...variant.changes, rows: rowsFrom(8 * v + 4) } }
+    const changed = rowsFrom(8 * v + 4)
+    const [today, changes] = [rows, changed].map((some) => some.some((row) => verdictOf(row) === 'testing'))
+    return {
+      ...variant,
+      rows,
+      isTesting: { today, changes },
+      changes: variant.changes && { ...variant.changes, rows: changed },
+    }
   })
   return { ...review, variants }
 }
@@ -113,7 +121,7 @@ test('failing rows are first and name their harm, and a row holds only when it i
           if (status === 'fails') expect(line.querySelector('small.failed').textContent).toMatch(/2800\srecords fail/)
         }
       if (changes.rows.some(({ status, isFinal }) => status !== 'fails' && !isFinal))
-        expect(toPlainText(shortHeadlineOf(review))).not.toContain('change')
+        expect(toPlainText(shortHeadlineOf(review))).not.toMatch(/^(?!.*so far).*change/)
     }),
     runs,
   ))

@@ -42,9 +42,8 @@ async function openReview(number: number) {
     (trials) => new Promise((resolve) => waiting.push(() => resolve(runTrialsHere(trials)))),
   )
   const file = smallSystem(['broker-crashes'], {
-    note: `System ${number}`,
     world: { faults: [], workload: { rate: 1, partitions: 1 } },
-    variants: [{ kafka: '3.9', config: { cluster: SHORT_TIMEOUTS } }],
+    variants: [{ name: `System ${number}`, kafka: '3.9', config: { cluster: SHORT_TIMEOUTS } }],
   })
   openLab()
   await navigateToScenario(asReview(fromValue(file).scenario))
@@ -73,7 +72,11 @@ function expectOnlyCurrentVerdicts() {
   if (system.lab !== 'failover') return
   const { rows, changes } = shown()
   const own = ownProposalOf(system, 0)
-  const [complete] = completeReviewOf(encode({ ...system, note: 'Any' })).variants
+  // A draft has the verdicts that its values have as a proposal.
+  const tested = changes?.isDraft ? withProposal(system, 0, changes.proposal) : system
+  const [complete] = completeReviewOf(
+    encode({ ...tested, variants: [{ ...system.variants[0], name: 'Any' }] }),
+  ).variants
   expect(changes?.isOwn ?? false).toBe(own !== undefined)
   for (const [some, all] of [
     [rows, complete.rows],
@@ -83,7 +86,7 @@ function expectOnlyCurrentVerdicts() {
       const expected = all.find(({ failure }) => failure.id === row.failure.id)
       expect(row.scenario.variants[0].config).toEqual(expected.scenario.variants[0].config)
       if (row.isFinal) expect(row.status).toBe(expected.status)
-      if (row.isFinal && row.status === 'holds') expect(row.runs).toBe(expected.runs)
+      if (row.sharedRuns && changes && row.status === 'holds') expect(row.runs).toBe(expected.runs)
     }
 }
 

@@ -43,7 +43,7 @@ test('3 files lead to tested changes and a document, and Back returns from a run
   await expect(page.getByRole('dialog')).not.toContainText('hunter2')
   await button(page, 'Done').click()
   await finished(page)
-  await expect(headline(page)).toContainText(/0 of 1 failure, and in 1 of 1 with/)
+  await expect(headline(page)).toContainText(/Records fail in 1 of 1 failure. 1.change fixes it/)
   await expect(verdicts(page)).toHaveText(['fails', 'holds'])
   await expect(page.locator('.review-line.selected')).toContainText(/A broker crashes.*records\sfail/)
   await expect(pictureOf(page, 'A broker crashes')).toHaveAttribute('aria-busy', 'false')
@@ -88,6 +88,12 @@ test.describe('before any result', () => {
     await button(page, 'A consumer hangs').click()
     await button(page, 'Remove this failure').click()
 
+    const rows = await page.locator('.review-line').count()
+    await button(page, 'Add a failure').click()
+    await expect(page.locator('.review-line')).toHaveCount(rows + 1)
+    await page.keyboard.press('Escape')
+    await expect(page.locator('.review-line')).toHaveCount(rows)
+
     await button(page, 'Add a failure').click()
     await button(page, 'Add a fault to this row').click()
     await expectAccessible(page, 'dialog')
@@ -113,6 +119,27 @@ test.describe('before any result', () => {
     await expect(list(page)).toContainText('A consumer hangs')
     await page.keyboard.press('Control+z')
     await expect(list(page)).not.toContainText('A consumer hangs')
+  })
+
+  test('the example has its draft above both bands, and a drag makes it the user’s without moving the picture', async ({
+    page,
+  }) => {
+    await page.setViewportSize({ width: 1440, height: 900 })
+    await openLab(page, 'review')
+    const picture = pictureOf(page, 'A follower stalls')
+    const grip = picture.getByRole('slider', { name: /Delivery timeout/ })
+    await expect(page.locator('.proposal')).toContainText(/Draft.*delivery.timeout.ms=60000/)
+    await expect(grip).toBeInViewport()
+    const [before, { x, y }] = [await boxOf(picture), await boxOf(grip)]
+    await grip.hover()
+    await page.mouse.down()
+    await page.mouse.move(x - 200, y, { steps: 4 })
+    await expect(button(page, 'Return to ours')).toBeVisible()
+    expect((await boxOf(picture)).y).toBe(before.y)
+    await page.mouse.up()
+    await expect.poll(() => page.url()).not.toMatch(/#review$/)
+    await expect.poll(() => linkedScenario(page).proposals).toHaveLength(1)
+    expect(linkedScenario(page).view.draft).not.toHaveProperty('set')
   })
 
   test('the link has the settings that a configuration leaves open', async ({ page }) => {

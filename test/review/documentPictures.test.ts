@@ -3,6 +3,10 @@
 import fc from 'fast-check'
 import { JSDOM } from 'jsdom'
 import { expect, test } from 'vitest'
+import { normalizeSpaces } from '../../src/analysis/results/text/transcript.ts'
+import { drawnCaseOf, drawnRowsOf } from '../../src/analysis/review/rowPicture.ts'
+import { cellOf } from '../../src/analysis/review/words.ts'
+import { isSameCase } from '../../src/analysis/trials/compare.ts'
 import { checkFewCases } from '../support/fewCases.ts'
 import '../support/labs.ts'
 import '../support/propertySeed.ts'
@@ -53,7 +57,7 @@ const systems = fc
     }),
   )
 
-test('each failing row has a picture, whose lanes have the figures of the list', async () => {
+test('each failing row has a picture, whose lanes have the figures of the review’s runs of that case', async () => {
   let pictures = 0
   const law = fc.asyncProperty(systems, async (file) => {
     const { review, html, body } = await documentOf(file)
@@ -62,19 +66,22 @@ test('each failing row has a picture, whose lanes have the figures of the list',
     const figures = [...body.querySelectorAll('figure')]
     const titles = figures.map((figure) => textOf(figure.querySelector('strong')))
     expect(titles).toEqual(lines.map((line) => textOf(line.querySelector('a'))))
-    for (const [n, line] of lines.entries()) {
+    for (const n of lines.keys()) {
       const both = [rows, changes.rows].map((all) => all.find(({ failure }) => failure.title === titles[n]))
       const measure = mainMeasureOf(
         review,
         both.find(({ status }) => status === 'fails'),
       )
-      const cell = line.cells[2 + review.columns.indexOf(measure)].cloneNode(true)
-      cell.querySelector('small')?.remove()
-      // The heads repeat the list. These labels come from the runs.
+      const drawn = drawnRowsOf(review.variants[0], both[0])
+      const { where, worstOf } = drawnCaseOf(review, drawn, measure)
+      const cells = drawn.map(({ row }) => {
+        const reading = row.sharedRuns.find((run) => isSameCase(run.where, where)).readings[measure]
+        return cellOf(review, { ...row, outcomes: { [measure]: { reading } } }, measure).text
+      })
+      expect(cells[drawn.indexOf(worstOf)]).toBe(cellOf(review, worstOf.row, measure).text)
+      // These labels come from the picture's own runs.
       const labels = [...figures[n].querySelectorAll('[clip-path] text')].map(textOf).join(' | ')
-      for (const figure of textOf(cell)
-        .split(' → ')
-        .filter((each) => each !== '0'))
+      for (const figure of cells.map(normalizeSpaces).filter((each) => each !== '0'))
         expect(labels).toMatch(new RegExp(`(^| )${figure}\\b`))
       pictures++
     }

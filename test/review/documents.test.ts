@@ -12,6 +12,7 @@ import { reviewTextOf } from '../../src/analysis/review/formats/text.ts'
 import { readReview } from '../../src/analysis/review/question.ts'
 import { reviewOf } from '../../src/analysis/review/review.ts'
 import { asReview } from '../../src/analysis/review/rows.ts'
+import { sharedSystemOf } from '../../src/analysis/review/sharedDraft.ts'
 import type { Review } from '../../src/analysis/review/types.ts'
 import { fromValue } from '../../src/base/scenario/file.ts'
 import { decode, encode } from '../../src/base/scenario/link/link.ts'
@@ -124,7 +125,7 @@ test('a wait is red only if it misses a requirement', () => {
 test('text fits 120 columns, except for its link', () => {
   const long = withVariants(['a'.repeat(150), 'b '.repeat(40), 'C', 'D'], { decidedBy: ['x'.repeat(130)] })
   const lines = reviewTextOf(long, options).split('\n')
-  expect(lines.filter(({ length }) => length > 120)).toEqual([`  ${options.urlOf(asReview(review.system))}`])
+  expect(lines.filter(({ length }) => length > 120)).toEqual([`  ${options.urlOf(sharedSystemOf(long))}`])
 })
 
 test('Markdown that is too long keeps the links of the review and of failing rows', () => {

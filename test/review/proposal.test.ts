@@ -29,13 +29,18 @@ const proposalOf = (values) => Object.entries(values).map(([id, value]) => ({ id
 const reviewed = (system, isQuick = false) => perform(reviewOf({ ...readReview(system), isQuick }))
 const CRASH = ['broker-crashes']
 
-const verdictsOf = (rows) =>
-  Object.fromEntries(
-    rows.map(({ failure, status, isFinal, runs, failedRuns, outcomes }) => {
-      const values = Object.entries(outcomes).map(([id, each]) => [id, each.status, each.reading.value])
-      return [failure.id, { faults: failure.faults, status, isFinal, runs, failedRuns, values }]
-    }),
-  )
+/** The proposal has all cases of the changed system's own review, and also today's worst. Only those can add a failure. */
+function expectAllCasesOf(own, proposed) {
+  expect([proposed.failure.faults, proposed.isFinal]).toEqual([own.failure.faults, true])
+  const [addedRuns, addedFailures] = [proposed.runs - own.runs, proposed.failedRuns - own.failedRuns]
+  expect(addedFailures).toBeGreaterThanOrEqual(0)
+  expect(addedFailures).toBeLessThanOrEqual(addedRuns)
+  expect(proposed.status).toBe(addedFailures > 0 ? 'fails' : own.status)
+  for (const [id, { reading }] of Object.entries(own.outcomes)) {
+    const shared = proposed.sharedRuns.flatMap(({ readings }) => readings[id]?.value ?? [])
+    expect(proposed.outcomes[id].reading.value, id).toBe(Math.max(reading.value, ...shared))
+  }
+}
 
 const anyValues = fc.record(
   {
@@ -54,7 +59,7 @@ test('a proposal gets the verdicts of a system that has its values, and no run h
     const [{ rows, changes }] = reviewed(withProposal(withValues({}), 0, proposalOf(values))).variants
     // An empty proposal saves the search.
     const [changed] = reviewed(withProposal(withValues(values), 0, [])).variants
-    expect(verdictsOf(changes.rows)).toEqual(verdictsOf(changed.rows))
+    for (const [n, own] of changed.rows.entries()) expectAllCasesOf(own, changes.rows[n])
     expect([changes.isOwn, changes.proposal]).toEqual([true, proposalOf(values)])
     for (const { scenario, outcomes } of [...rows, ...changes.rows])
       for (const each of [scenario, ...Object.values(outcomes).map((outcome) => outcome.scenario)])
@@ -77,7 +82,7 @@ test('a review is the same whatever was proposed or locked before', () => {
   }
 })
 
-test('the values of the search hold as a proposal, and the search is not run', () => {
+test('the values of the search hold as a proposal, in the same runs', () => {
   const system = systemOf(CRASH, SHORT_TIMEOUTS)
   const ours = reviewed(system)
   const own = reviewed(withProposal(system, 0, shownProposalOf(system, 0, ours)))
@@ -85,7 +90,7 @@ test('the values of the search hold as a proposal, and the search is not run', (
   expect(tested.system).toEqual(searched.system)
   expect(tested.rows.map(({ status }) => status)).toEqual(['holds', 'holds'])
   expect(tested.advice[0].result).toBe('Meets the requirements if a broker crashes')
-  expect(own.runs).toBeLessThan(ours.runs)
+  expect([tested.isOwn, own.runs]).toEqual([true, ours.runs])
 })
 
 test('a row counts the runs that fail, and says if only a rule fails it', () => {

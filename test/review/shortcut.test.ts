@@ -1,5 +1,6 @@
 // The later runs of a full test can take the lab's shortcut, which has no consumers. A row's picture always has them.
 
+import { rowOf } from '../../src/analysis/review/rowResult.ts'
 import { sampledRuns } from '../support/sample.ts'
 import '../support/labs.ts'
 import '../support/propertySeed.ts'
@@ -9,7 +10,7 @@ import { perform } from '../../src/analysis/results/runScenario.ts'
 import { readReview } from '../../src/analysis/review/question.ts'
 import { bandOf } from '../../src/analysis/review/rowPicture.ts'
 import { failuresIn, reviewedVariantOf } from '../../src/analysis/review/rows.ts'
-import { rowOf, rowTestsOf } from '../../src/analysis/review/rowTest.ts'
+import { rowTestsOf } from '../../src/analysis/review/rowTest.ts'
 import { runJobs, WHOLE_RUNS } from '../../src/analysis/trials/check.ts'
 import { runBand } from '../../src/analysis/workers/runBand.ts'
 import { fromFile } from '../../src/base/scenario/file.ts'
@@ -50,9 +51,9 @@ test('a row’s picture has the figure of the list, also if the worst run comes 
     fc.property(...systems, (id, set, consumers, n) => {
       const { rowTest, scenario } = lateTestOf(id, ['partitions=3', `consumers=${consumers}`, ...set])
       perform(runJobs([{ check: rowTest, case: rowTest.cases.first(5)[n] }]))
-      const row = rowOf(rowTest, scenario, [rowTest])
+      const row = rowOf(rowTest, scenario, [])
       for (const measure of ['outage', 'failed', 'lost']) {
-        const { run } = runBand(bandOf('Today', row, measure))
+        const { run } = runBand(bandOf('Today', row.declared, row.outcomes[measure].where))
         expect(run.readings[0][measure].value, measure).toBe(row.outcomes[measure].reading.value)
       }
     }),

@@ -1,5 +1,6 @@
 // Laws: no output of a review reads as an all-clear if a row holds only in part, or if no failure could be tested.
 
+import { shortHeadlineOf } from '../../src/analysis/review/pageHeadline.ts'
 import { checkFewCases } from '../support/fewCases.ts'
 import '../support/smallReview.ts'
 import fc from 'fast-check'
@@ -8,7 +9,7 @@ import { perform } from '../../src/analysis/results/runScenario.ts'
 import { reviewMarkdownOf } from '../../src/analysis/review/formats/markdown.ts'
 import { reviewReportOf } from '../../src/analysis/review/formats/report.ts'
 import { reviewTextOf } from '../../src/analysis/review/formats/text.ts'
-import { headlineNotesOf, headlineOf, shortHeadlineOf } from '../../src/analysis/review/headline.ts'
+import { headlineNotesOf, headlineOf } from '../../src/analysis/review/headline.ts'
 import { readReview } from '../../src/analysis/review/question.ts'
 import { reviewOf } from '../../src/analysis/review/review.ts'
 import { rowNotesOf } from '../../src/analysis/review/rowTexts.ts'
@@ -65,7 +66,9 @@ test('each output says that a row holds although it misses a requirement, and wh
     expect([report.status, ofRows]).toEqual(['holds', misses])
     const isMissed = misses.includes(true)
     for (const text of headlinesOf(review)) expect(text.includes('only in part'), text).toBe(isMissed)
-    const notes = [headlineNotesOf(review), rowNotesOf(variant, ...both)].map((all) => plain(JSON.stringify(all)))
+    const notes = [headlineNotesOf(review), rowNotesOf(variant, both[0].failure)].map((all) =>
+      plain(JSON.stringify(all)),
+    )
     for (const text of [...notes, ...documentsOf(review)]) {
       expect(text.includes('only tests that no records are lost'), text).toBe(isMissed)
       if (isMissed) expect(text).toMatch(required.id === 'failed' ? /records fail/i : /writes stop for/i)

@@ -50,21 +50,24 @@ export class Probes {
     )
   }
 
-  /** The needs that fail in checks of all rows. */
-  failingIn(checks: readonly CaseCheck[]): Need[] {
-    return this.needs.filter(({ row, index }) => statusOfTally(checks[row].tallyOf(index)) === 'fails')
+  /** The needs that fail. `checks` are by row, and can lack some. */
+  failingIn(checks: readonly (CaseCheck | undefined)[]): Need[] {
+    return this.needs.filter(({ row, index }) => checks[row] && statusOfTally(checks[row].tallyOf(index)) === 'fails')
   }
 
-  /** Takes the worst cases of checks of all rows as probes: those of the needs that fail, and of `others`. */
-  learnFrom(checks: readonly CaseCheck[], others: readonly Need[] = []): void {
+  /** Takes the worst cases of checks as probes: those of the needs that fail, and of `others`. */
+  learnFrom(checks: readonly (CaseCheck | undefined)[], others: readonly Need[] = []): void {
     const failing = [...this.failingIn(checks), ...others]
-    for (const [row, { tallies }] of checks.entries()) {
-      const worst = failing.flatMap((need) => (need.row === row ? tallies[need.index].worst : []))
-      const usual = this.cases[row].length + worst.length > 0 ? [] : [tallies[tallies.length - 1].worst]
-      for (const { seed, delay, arrangement } of [...worst, ...usual])
-        if (!this.cases[row].some((each) => isSameCase(each, { seed, delay, arrangement })))
-          this.cases[row].push({ seed, delay, arrangement })
+    for (const [row, check] of checks.entries()) {
+      if (!check) continue
+      for (const need of failing) if (need.row === row) this.add(row, check.tallies[need.index].worst)
+      if (this.cases[row].length === 0) this.add(row, check.tallies[check.tallies.length - 1].worst)
     }
+  }
+
+  add(row: number, { seed, delay, arrangement }: Case): void {
+    const added = { seed, delay, arrangement }
+    if (!this.cases[row].some((each) => isSameCase(each, added))) this.cases[row].push(added)
   }
 
   /** The needs of a row share their runs. */

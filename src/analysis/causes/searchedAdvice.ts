@@ -4,7 +4,7 @@ import type { Reading } from '../../base/core/measure.ts'
 import type { Experiment } from '../../base/runs/trial.ts'
 import { together, unless } from '../../base/runs/trial.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
-import type { Advice } from '../results/analysis.ts'
+import type { Advice, Cost } from '../results/analysis.ts'
 import { withSteps } from '../results/applied.ts'
 import type { LabModel } from '../results/labModel.ts'
 import { Cases } from '../trials/cases.ts'
@@ -30,10 +30,8 @@ export type SearchedAdvice = Advice & { readonly need: Need; readonly chosen: Ch
 type TestedRows = {
   /** The worst value with all changes, or undefined if the need still fails. The few probes can miss that value. */
   readonly worstOf: (need: Need) => Reading | undefined
-  /** Names a row, as in "if a broker crashes". */
-  readonly conditionOf: (row: number) => string
-  /** Whether the caller reports by itself how a change makes this measure worse. */
-  readonly isReported: (chosen: Chosen, measure: string) => boolean
+  /** What the changes cost in a row and a measure. Empty if its worst value stays, or if the caller reports that by itself. */
+  readonly costsOf: (row: number, measure: string) => readonly Cost[]
 }
 
 /** An advice for each change. Its result compares the worst known value without any change and with all of them. */
@@ -63,13 +61,14 @@ export function* adviceOfSearch(search: ValueSearch, rows?: TestedRows): Experim
     const fix = yield* firstFix(own, [tried], { ...goalOf(remedy), mayFail: true })
     // Writes that never resume have no values that could get worse.
     const measured = (fix?.costs ?? []).filter(({ condition }) => condition || !lacking.readings.outage?.atLeast)
-    const costs = measured
-      .map((cost) => ({
-        ...cost,
-        moves: cost.moves.filter(({ id }) => !rows?.isReported(chosen, id)),
-        condition: cost.condition || (rows?.conditionOf(need.row) ?? ''),
-      }))
+    const whole = measured
+      .map((cost) => ({ ...cost, moves: cost.moves.filter(({ measure }) => !rows || !measure.partOf) }))
       .filter(({ moves }) => moves.length > 0)
+    const costs = whole.filter(({ isOfScenario }) => !rows || !isOfScenario)
+    const ofRow = whole
+      .filter((cost) => !costs.includes(cost))
+      .flatMap(({ moves }) => moves.flatMap((move) => rows?.costsOf(need.row, move.id) ?? []))
+    const described = changeOf({ ...tried, costs })
     const [{ id }, requirement] = [need.requirement, formatRequirement(need.requirement)]
     const [was, is] = [(today.isMet ? lacking : today).reading, rows?.worstOf(need) ?? after.reading]
     const result = was && is && was.value !== is.value ? describeMove(system, { id, was, is }) : `Meets ${requirement}`
@@ -78,7 +77,17 @@ export function* adviceOfSearch(search: ValueSearch, rows?: TestedRows): Experim
       [isOnlyForOthers && 'The other changes make it necessary.', noteOf(remedy, changed)].filter(Boolean).join(' ') ||
       undefined
     return [
-      { ...changeOf({ ...tried, costs }), need, chosen, measure: id, requirement, result, shortResult: result, note },
+      {
+        ...described,
+        costs: [...ofRow, ...described.costs],
+        need,
+        chosen,
+        measure: id,
+        requirement,
+        result,
+        shortResult: result,
+        note,
+      },
     ]
   }
   return (yield* together(search.chosen.map(adviceOf))).flat()
@@ -109,9 +118,10 @@ export function* adviceForRequirements(
     const fails = (): boolean => probes.failingIn([check]).length > 0
     yield* runJobs(check.first())
     yield* unless(fails, check.testFully([]))
-    if (!fails()) return asOneAdvice(search, yield* adviceOfSearch(search))
     failing.push(...probes.failingIn([check]))
-    probes.learnFrom([check])
+    // The worst cases with the changes also run without them, so both figures of a result are of the same cases.
+    probes.learnFrom([check], failing)
+    if (!fails()) return asOneAdvice(search, yield* adviceOfSearch(search))
     yield* search.run(failing)
   }
   return []

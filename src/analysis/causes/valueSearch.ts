@@ -16,18 +16,17 @@ import { together } from '../../base/runs/trial.ts'
 import { configRejectionsOf } from '../../base/scenario/configRejections.ts'
 import { variableInputsOf } from '../../base/scenario/inputs/inputs.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
-import { withWorld } from '../../base/scenario/scenario.ts'
 import type { Step } from '../results/applied.ts'
 import { ownerOf, withSteps } from '../results/applied.ts'
 import type { LabModel } from '../results/labModel.ts'
 import { rejectedClientOf } from '../results/notes/rejectedClient.ts'
 import type { Remedy } from '../results/remedy.ts'
 import { MARGIN } from '../results/remedy.ts'
-import { Baseline } from '../trials/compare.ts'
 import { faultsOf } from '../trials/faults.ts'
 import { allRemediesOf } from './causeRemedies.ts'
 import type { TriedChange } from './change.ts'
 import { isRaised, optionOf } from './change.ts'
+import { pauseHarms } from './pauseHarm.ts'
 import type { Need, Probed, Probes } from './probes.ts'
 import { canBeWritten } from './targets.ts'
 
@@ -38,7 +37,7 @@ export type Candidate = { readonly remedy: Remedy; readonly changes: readonly Tr
 export type Chosen = { readonly candidate: Candidate; readonly change: TriedChange; readonly need?: Need | undefined }
 
 /** A need with the value that it may have. That is below its limit if there is room for a margin. */
-type Target = { readonly need: Need; readonly most: number }
+export type Target = { readonly need: Need; readonly most: number }
 
 /** A change aims for waits of at most this share of their limits. If no values reach that, it only meets the limit. */
 export const AIMED_SHARE = 0.9
@@ -46,7 +45,21 @@ export const AIMED_SHARE = 0.9
 const PAUSE_MS = 3000
 
 const atEnd = (candidate: Candidate): Chosen => ({ candidate, change: candidate.changes[candidate.changes.length - 1] })
-const stepOf = ({ changes }: Candidate): Step => changes[0].settings[0]
+export const stepOf = ({ changes }: Candidate): Step => changes[0].settings[0]
+
+/** The change without its margin: a time that it raises is `MARGIN` times smaller. */
+export function withoutMargin(chosen: Chosen): Chosen {
+  const [first, ...others] = chosen.change.settings
+  if (!isRaised(first) || first.input.bounds?.unit !== 'ms') return chosen
+  const settings = [{ ...first, to: Math.round(Number(first.to) / MARGIN) }, ...others]
+  return { ...chosen, change: { ...chosen.change, settings } }
+}
+
+export const isOfServer = (system: Scenario, candidate: Candidate): boolean =>
+  ['topic', 'brokers', 'controllers', 'host'].includes(ownerOf(system, stepOf(candidate).id))
+
+export const isShorterTime = (candidate: Candidate): boolean =>
+  !isRaised(stepOf(candidate)) && stepOf(candidate).input.bounds?.unit === 'ms'
 
 /** If several changes set the same input, the value that is farthest from the old one counts. */
 export function stepsOf(chosen: readonly Pick<Chosen, 'change'>[]): Step[] {
@@ -112,7 +125,8 @@ export class ValueSearch {
       const targets = watched.flatMap((need, n) => (best[n].isMet ? targetOf(need, best[n]) : []))
       // A setting can have been needed only because of one that was put back after it.
       const needed = yield* this.needed(yield* this.needed(this.farthest, targets), targets)
-      const chosen = yield* this.relaxed(needed, targets)
+      const relaxed = yield* this.relaxed(needed, targets)
+      const chosen = this.preferred ? yield* this.preferred(relaxed, candidates, targets) : relaxed
       const others = met.filter((need) => !watched.includes(need))
       const after = yield* probes.probe(this.systemWith(chosen), others)
       const broken = others.filter((_, n) => !after[n].isMet)
@@ -122,6 +136,13 @@ export class ValueSearch {
       watched = [...watched, ...broken]
     }
   }
+
+  /** A subclass can replace the changes by others that meet the same targets. */
+  protected preferred?(
+    chosen: Chosen[],
+    candidates: readonly Candidate[],
+    targets: readonly Target[],
+  ): Experiment<Chosen[]>
 
   /** For a wait that no values meet: the further changes that come closest, and their run. */
   *closestTo(need: Need): Experiment<{ chosen: readonly Chosen[]; probed: Probed }> {
@@ -160,11 +181,8 @@ export class ValueSearch {
         !(isDeadline && isOverloaded) &&
         [...avoids, ...reduces].some((id) => ids.includes(id)),
     )
-    const rankOf = (candidate: Candidate): number => {
-      const isOfServer = ['topic', 'brokers', 'controllers', 'host'].includes(ownerOf(system, stepOf(candidate).id))
-      const isShorter = !isRaised(stepOf(candidate)) && stepOf(candidate).input.bounds?.unit === 'ms'
-      return candidate.remedy.givesUp ? 8 : 4 * Number(isOfServer) + Number(isShorter)
-    }
+    const rankOf = (candidate: Candidate): number =>
+      candidate.remedy.givesUp ? 8 : 4 * Number(isOfServer(system, candidate)) + Number(isShorterTime(candidate))
     const safe = yield* together(all.map((candidate) => this.withoutHarm(system, candidate)))
     return safe.filter(({ changes }) => changes.length > 0).sort((a, b) => rankOf(a) - rankOf(b))
   }
@@ -173,19 +191,11 @@ export class ValueSearch {
   protected *withoutHarm(system: Scenario, candidate: Candidate): Experiment<Candidate> {
     const { model } = this.probes
     const [{ remedy }, step] = [candidate, stepOf(candidate)]
-    const usual =
-      remedy.exposes?.(PAUSE_MS) ??
-      model.verification?.(system).usualFaults?.find(({ fault }) => fault.kind === 'pause')
-    if (!usual || isRaised(step) || !isTimeoutKey(model.timers?.(system, 0) ?? [], step.id)) return candidate
-    const paused = (scenario: Scenario): Scenario =>
-      withWorld({ ...scenario, until: 'auto' }, { faults: [{ ...usual.fault, until: usual.fault.at + PAUSE_MS }] })
-    const before = yield* Baseline.of(model, paused(system), 1)
+    if (isRaised(step) || !isTimeoutKey(model.timers?.(system, 0) ?? [], step.id)) return candidate
+    const pause = { length: PAUSE_MS, usual: remedy.exposes?.(PAUSE_MS) }
     const changes = [...candidate.changes]
-    while (changes.length > 0) {
-      const moves = yield* before.compare(paused(changes[changes.length - 1].scenario))
-      if (moves?.every(({ isWorse, measure, was }) => !isWorse || measure.unit === 'ms' || was.value > 0)) break
+    while (changes.length > 0 && (yield* pauseHarms(model, system, changes[changes.length - 1].scenario, pause)))
       changes.pop()
-    }
     return { remedy, changes }
   }
 
@@ -242,11 +252,7 @@ export class ValueSearch {
   }
 
   /** Step 4. Most settings are not needed, so it puts back many at once, and divides them only if that misses a target. */
-  private *needed(
-    all: readonly Chosen[],
-    targets: readonly Target[],
-    fixed: readonly Chosen[] = [],
-  ): Experiment<Chosen[]> {
+  *needed(all: readonly Chosen[], targets: readonly Target[], fixed: readonly Chosen[] = []): Experiment<Chosen[]> {
     let kept = [...all]
     for (const groups = all.length > 0 ? [all] : []; groups.length > 0; ) {
       const [group] = groups.splice(-1)
@@ -260,21 +266,16 @@ export class ValueSearch {
   }
 
   /** Step 5. A limit that was raised still meets the targets if it is `MARGIN` times smaller. */
-  private *relaxed(needed: readonly Chosen[], targets: readonly Target[]): Experiment<Chosen[]> {
+  *relaxed(needed: readonly Chosen[], targets: readonly Target[], fixed: readonly Chosen[] = []): Experiment<Chosen[]> {
     const chosen = [...needed]
-    for (const [n, { candidate, need }] of [...needed.entries()].reverse()) {
+    for (const [n, { candidate, change, need }] of [...needed.entries()].reverse()) {
       const { changes } = candidate
       const ownFirst = targets.toSorted((a, b) => Number(b.need === need) - Number(a.need === need))
-      let [missing, meeting] = [-1, changes.length - 1]
+      let [missing, meeting] = [-1, changes.indexOf(change)]
       while (meeting - missing > 1) {
         const middle = (missing + meeting) >> 1
-        const [first, ...others] = changes[middle].settings
-        const tight =
-          isRaised(first) && first.input.bounds?.unit === 'ms'
-            ? { ...first, to: Math.round(Number(first.to) / MARGIN) }
-            : first
-        const tried = chosen.with(n, { candidate, change: { ...changes[middle], settings: [tight, ...others] } })
-        if (yield* this.firstMissed(tried, ownFirst)) missing = middle
+        const tried = chosen.with(n, withoutMargin({ candidate, change: changes[middle] }))
+        if (yield* this.firstMissed([...fixed, ...tried], ownFirst)) missing = middle
         else meeting = middle
       }
       chosen[n] = { candidate, need, change: changes[meeting] }

@@ -18,7 +18,7 @@ export function* stepsOf(scenario: Scenario, options?: Parameters<typeof planOf>
 export const runScenario = (...request: Parameters<typeof stepsOf>): Run => finish(stepsOf(...request))
 
 export const runTrialsHere = (trials: readonly Trial[]): TrialResult[] =>
-  finish(runTrials(partOf(trials[0].plan.lab, 'engine'), trials))
+  trials.length > 0 ? finish(runTrials(partOf(trials[0].plan.lab, 'engine'), trials)) : []
 
 export function perform<Result>(experiment: Experiment<Result>): Result {
   let step = experiment.next([])

@@ -1,12 +1,10 @@
 // Puts the set of changes, and what it does not meet, into the form of advice.
 
-import type { Reading } from '../../base/core/measure.ts'
 import { formatResultDuration } from '../../base/core/text/duration.ts'
 import { formatList } from '../../base/core/text/grammar.ts'
 import { toPlainText } from '../../base/core/text/richText.ts'
 import { fixesBetween } from '../../base/kafka/fixes.ts'
 import { type Experiment, together } from '../../base/runs/trial.ts'
-import { labOf } from '../../base/scenario/labs.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import { setSwitch } from '../../base/scenario/switches.ts'
 import type { TriedChange } from '../causes/change.ts'
@@ -25,6 +23,8 @@ import { Cases } from '../trials/cases.ts'
 import { passes } from '../trials/check.ts'
 import { formatRequirement, holds } from '../trials/requirement.ts'
 import { subjectOfRow } from './details.ts'
+import type { ComparedRow } from './rowComparison.ts'
+import { costsInRows, isListed, type RowCost, shownMeasuresOf } from './rowCosts.ts'
 import type { RowTest } from './rowTest.ts'
 import { failureScenarioOf } from './rowTest.ts'
 import type { Unmet } from './types.ts'
@@ -33,24 +33,26 @@ import { conditionOf, describeRequirement } from './words.ts'
 /** The cases in which a change of the design must meet its need. */
 const DESIGN_CASES = 8
 
-/** `before` and `after` are the tests of all rows without and with the changes. */
-export function* adviceOfReview(
-  search: ValueSearch,
-  before: readonly RowTest[],
-  after: readonly RowTest[],
-): Experiment<Advice[]> {
-  const ofRows = yield* costsInRows(search, before, after)
+/** Our changes name this many costs for each measure. The list has the others. */
+const COSTS_PER_MEASURE = 2
+
+export function* adviceOfReview(search: ValueSearch, rows: readonly ComparedRow[]): Experiment<Advice[]> {
+  const [before, after] = [rows.map((row) => row.before), rows.map((row) => row.after)]
+  const listed = rows.filter(isListed)
+  const shown = shownMeasuresOf(rows)
+  // Writes must stop in a row that only tests for a loss, so its waits are no cost.
+  const counted = listed.filter((row) => !row.before.failure.measures)
+  const largest = shown.flatMap((id) => costsInRows(counted, id).slice(0, COSTS_PER_MEASURE))
+  const ofRows = yield* together(largest.map((cost) => withCause(search, cost)))
   const costsOf = (chosen: Chosen): Cost[] => ofRows.flatMap(({ cause, cost }) => (cause === chosen ? cost : []))
   const all = yield* adviceOfSearch(search, {
     worstOf: ({ row, index, requirement }) =>
       after[row].statusAt(index) === 'fails' ? undefined : after[row].worst.get(requirement.id)?.reading,
-    conditionOf: (row) => conditionOf(before[row].failure),
-    isReported: (chosen, id) =>
-      Boolean(labOf(search.system).measures[id].partOf) ||
-      costsOf(chosen).some(({ measures }) => measures.includes(id)),
+    costsOf: (row, id) =>
+      shown.includes(id) || !counted.includes(rows[row]) ? [] : costsInRows([rows[row]], id).map(({ cost }) => cost),
   })
   const upgrades = yield* upgradeNotesOf(search)
-  const warning = describeNewlyUntested(before, after)
+  const warning = describeNewlyUntested(listed)
   return all.map(({ need: found, chosen, ...advice }): Advice => {
     const { id } = found.requirement
     const need = all.length === 1 ? largestGainOf(search, found, before, after) : found
@@ -63,9 +65,16 @@ export function* adviceOfReview(
           ? describeMove(search.system, { id, was, is })
           : advice.result
     const isShared = all.some((other) => other.need === found && other.chosen !== chosen)
+    // The figure before the arrow is then not today's.
+    const isForOthers = before[need.row].statusAt(need.index) === 'holds'
+    const basis = isForOthers
+      ? ', compared with the other changes alone'
+      : isShared
+        ? ', together with another change'
+        : ''
     return {
       ...advice,
-      result: `${gain} ${conditionOf(before[need.row].failure)}${isShared ? ', together with another change' : ''}`,
+      result: `${gain} ${conditionOf(before[need.row].failure)}${basis}`,
       shortResult: gain,
       note: [warning, advice.note, upgrades.get(chosen)].filter(Boolean).join(' ') || undefined,
       ...(!warning &&
@@ -78,10 +87,10 @@ export function* adviceOfReview(
 }
 
 /** The warning for changes with which a requirement that holds today is not tested. */
-function describeNewlyUntested(before: readonly RowTest[], after: readonly RowTest[]): string | undefined {
-  const conditions = after.flatMap((test, row) => {
+function describeNewlyUntested(rows: readonly ComparedRow[]): string | undefined {
+  const conditions = rows.flatMap(({ before, after: test }) => {
     const ids = [undefined, ...test.required.map(({ id }) => id)]
-    const isNew = ids.some((id) => before[row].statusFor(id) === 'holds' && test.statusFor(id) === 'not tested')
+    const isNew = ids.some((id) => before.statusFor(id) === 'holds' && test.statusFor(id) === 'not tested')
     return isNew ? conditionOf(test.failure) : []
   })
   return conditions.length > 0
@@ -131,35 +140,18 @@ function largestGainOf(
     .reduce((a, b) => (worstOf(b) > worstOf(a) ? b : a), found)
 }
 
-/** For each measure, the row in which it gets worse most, and the change without which that case is clearly better. */
-function* costsInRows(
-  search: ValueSearch,
-  before: readonly RowTest[],
-  after: readonly RowTest[],
-): Experiment<{ cause: Chosen; cost: Cost }[]> {
-  const found: { cause: Chosen; cost: Cost }[] = []
-  for (const [id, measure] of Object.entries(labOf(search.system).measures)) {
-    const isWorse = (was: Reading | undefined, is: Reading): boolean =>
-      was !== undefined && compareReadings(measure, was, is, thresholds.otherCase) === 'worse'
-    const worse = after.flatMap((test, row) => {
-      const worst = test.worst.get(id)
-      return measure.place && worst && isWorse(before[row].worst.get(id)?.reading, worst.reading)
-        ? { test, ...worst }
-        : []
-    })
-    for (const { test, where, reading: is } of worse.sort((a, b) => b.reading.value - a.reading.value).slice(0, 1)) {
-      const without = search.chosen.map((cause) =>
-        withSteps(search.system, 0, stepsOf(search.chosen.filter((each) => each !== cause))),
-      )
-      const results = yield without.map((system) => test.cases.trialOf(where, failureScenarioOf(system, test.failure)))
-      const n = results.findIndex(({ measured }) => isWorse(measured?.readings[id], is))
-      const was = results[n]?.measured?.readings[id]
-      if (!was) continue
-      const text = `${describeMove(test.scenario, { id, was, is })} ${conditionOf(test.failure)}.`
-      found.push({ cause: search.chosen[n], cost: { text, measures: [id], scenario: test.cases.shown(where) } })
-    }
-  }
-  return found
+/** A cost belongs to the change without which its run is best. */
+function* withCause(
+  { system, chosen }: ValueSearch,
+  { cost, id, test, worst }: RowCost,
+): Experiment<{ cause: Chosen; cost: Cost }> {
+  if (chosen.length === 1) return { cause: chosen[0], cost }
+  const results = yield chosen.map((cause) => {
+    const without = withSteps(system, 0, stepsOf(chosen.filter((each) => each !== cause)))
+    return test.cases.trialOf(worst.where, failureScenarioOf(without, test.failure), [id])
+  })
+  const values = results.map(({ measured }) => measured?.readings[id]?.value ?? Infinity)
+  return { cause: chosen[values.indexOf(Math.min(...values))], cost }
 }
 
 const describeSteps = (system: Scenario, steps: readonly Step[]): string =>

@@ -10,16 +10,21 @@
 
 import type { Experiment } from '../../base/runs/trial.ts'
 import { variableInputsOf } from '../../base/scenario/inputs/inputs.ts'
+import type { Scenario } from '../../base/scenario/scenario.ts'
 import { candidatesOf } from '../causes/candidates.ts'
 import { remediesFor } from '../causes/causeRemedies.ts'
 import { optionOf } from '../causes/change.ts'
 import { readingGain } from '../causes/gain.ts'
-import { keysToChangeIn, type Need, type Probed } from '../causes/probes.ts'
+import { keysToChangeIn, type Need, type Probed, type ProbedRow, Probes } from '../causes/probes.ts'
 import { LARGE_GAIN } from '../causes/search.ts'
+import type { Target } from '../causes/valueSearch.ts'
 import { type Candidate, type Chosen, candidatesIn, ValueSearch } from '../causes/valueSearch.ts'
+import type { LabModel } from '../results/labModel.ts'
 import { Cases } from '../trials/cases.ts'
 import type { CaseCheck } from '../trials/check.ts'
 import { explain, subjectOfRow } from './details.ts'
+import { failureScenarioOf, type RowTest } from './rowTest.ts'
+import { withShorterOutage } from './shorterOutage.ts'
 
 const idOf = ({ changes }: Candidate): string => changes[0].settings[0].input.id
 
@@ -28,6 +33,14 @@ export const asksForChange = (checks: readonly CaseCheck[]): boolean =>
   checks.some((check) => check.tallies.some((_, n) => keysToChangeIn(check.tallyOf(n).worst.doubts).length > 0))
 
 export class ReviewSearch extends ValueSearch {
+  /** `system` has 1 variant, and its locks. The search covers the rows of `tests`. */
+  constructor(model: LabModel, system: Scenario, tests: readonly RowTest[]) {
+    const rows = tests.map(
+      ({ required, failure }): ProbedRow => ({ required, scenarioOf: (each) => failureScenarioOf(each, failure) }),
+    )
+    super(system, new Probes(model, rows))
+  }
+
   override *run(failing: readonly Need[]): Experiment<void> {
     // The values of an earlier search can have a race that today's do not.
     for (const need of failing) yield* this.correctRace(need, this.chosen)
@@ -36,6 +49,14 @@ export class ReviewSearch extends ValueSearch {
     for (const need of this.unmet) yield* this.correctRace(need, this.farthest)
     for (const need of this.probes.needs) yield* this.correctDoubts(need)
     if (this.corrections.length > known) yield* super.run(failing)
+  }
+
+  protected override preferred(
+    chosen: Chosen[],
+    candidates: readonly Candidate[],
+    targets: readonly Target[],
+  ): Experiment<Chosen[]> {
+    return withShorterOutage(this, chosen, candidates, targets)
   }
 
   /** If a race between 2 timers causes a need's worst run with the changes `others`, makes the other timer expire first. */

@@ -1,14 +1,18 @@
 // What a row says about its worst run: the caveats, a near miss and the cause.
 
+import { memoize } from '../../base/core/memoize.ts'
 import { asSentence, type RichText, toPlainText } from '../../base/core/text/richText.ts'
 import { withoutPrefix } from '../../base/kafka/settings/consumerKeys.ts'
 import type { Experiment } from '../../base/runs/trial.ts'
+import { together } from '../../base/runs/trial.ts'
+import { labOf } from '../../base/scenario/labs.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import { candidatesOf } from '../causes/candidates.ts'
 import { findCause } from '../causes/cause.ts'
 import { explanationOf } from '../causes/explanation.ts'
 import { type CauseSubject, subjectOfTrial } from '../causes/subject.ts'
-import type { Decider, Explanation } from '../results/analysis.ts'
+import type { Decider, Explanation, NearMiss } from '../results/analysis.ts'
+import { compareReadings, thresholds } from '../results/compare.ts'
 import type { LabModel } from '../results/labModel.ts'
 import { asNotes, type LabNote } from '../results/notes/note.ts'
 import { settingValue } from '../results/settingValue.ts'
@@ -18,8 +22,9 @@ import type { Case, Cases } from '../trials/cases.ts'
 import { NOTICED_MS } from '../trials/fix.ts'
 import { nearMissesOf } from '../trials/nearMiss.ts'
 import { Tester } from '../trials/tester.ts'
+import { resumable } from './resumable.ts'
 import { labReviewOf } from './rows.ts'
-import type { RowTest } from './rowTest.ts'
+import type { RowCause, RowTest, WorstRun } from './rowTest.ts'
 
 /** The search for the main cause of a failing row may take this many events. Any search may take this many trials. */
 const CAUSE_EVENTS = 1_000_000
@@ -56,27 +61,66 @@ export function* explain(cases: Cases, subject: CauseSubject, events = 0): Exper
   return explanationOf(model, subject, yield* findCause(subject, tester, { scenario, samples }, { ...all, suspects }))
 }
 
-/** Adds the caveats. For a row that is final, it adds the rest too. */
-export function* addDetails(test: RowTest): Experiment<void> {
-  const { cases, main, isFinal } = test
-  const worst = test.worstOfMain
-  const subject = main && worst && (yield* subjectOfRow(cases, worst.where, main))
-  if (!subject || !worst) return
+/**
+ * The test whose runs give a row its notes and its cause. A copy with about the same results uses those of its original, so
+ * today's are not tested again for each proposal.
+ */
+function explainedTestOf(test: RowTest): RowTest {
+  const { original, main, scenario } = test
+  const isAlike = ([id, { reading }]: [string, WorstRun]): boolean => {
+    const was = original?.worst.get(id)?.reading
+    if (!was || original?.statusFor(id) !== test.statusFor(id)) return false
+    // A note can have the number of records.
+    if (reading.noun && reading.severity === 'failure') return was.value === reading.value
+    return id !== main || compareReadings(labOf(scenario).measures[id], was, reading, thresholds.sameCase) === 'same'
+  }
+  return original && original.main === main && [...test.worst].every(isAlike) ? original : test
+}
+
+const stepsOfDetails = memoize((test: RowTest) => ({
+  notes: resumable(function* () {
+    test.notes = yield* notesOf(test)
+  }),
+  cause: resumable(function* () {
+    test.cause = yield* causeOf(test)
+  }),
+  nearMiss: resumable(function* () {
+    test.nearMiss = yield* nearMissOf(test)
+  }),
+}))
+
+/** The test must be final. Each detail is tested only once. */
+export const addNotes = (test: RowTest): Experiment<void> => stepsOfDetails(explainedTestOf(test)).notes()
+export const addNearMiss = (test: RowTest): Experiment<void> => stepsOfDetails(test).nearMiss()
+
+/** Adds the notes too, because both start from the same trace. */
+export const addCause = (test: RowTest): Experiment<unknown> =>
+  together([addNotes(test), stepsOfDetails(explainedTestOf(test)).cause()])
+
+function* mainSubjectOf({ cases, main, worstOfMain }: RowTest): Experiment<CauseSubject | undefined> {
+  return main && worstOfMain ? yield* subjectOfRow(cases, worstOfMain.where, main) : undefined
+}
+
+function* notesOf(test: RowTest): Experiment<LabNote[]> {
+  const subject = yield* mainSubjectOf(test)
+  if (!subject) return []
   const { scenario } = subject
   const others = [...test.worst].flatMap(([id, { reading }]) =>
     reading.severity === 'failure' && reading.noun && test.statusFor(id) === undefined && !test.failure.measures
       ? describeUnrequired(scenario, id, reading)
       : [],
   )
-  test.details = {
-    notes: [
-      ...asNotes([...others, ...labReviewOf(scenario).caveatsAbout(scenario)]),
-      ...(yield* labNotesOf(test, subject)),
-    ],
-  }
-  if (!isFinal) return
-  if (test.statusFor() !== 'fails' && worst.reading.value < NOTICED_MS) return
-  const known = [...test.worst.values()].map(({ readings }) => readings)
+  return [
+    ...asNotes([...others, ...labReviewOf(scenario).caveatsAbout(scenario)]),
+    ...(yield* labNotesOf(test, subject)),
+  ]
+}
+
+function* causeOf(test: RowTest): Experiment<RowCause> {
+  const { cases, worstOfMain: worst } = test
+  const isNotable = worst && (test.statusFor() === 'fails' || worst.reading.value >= NOTICED_MS)
+  const subject = isNotable && (yield* mainSubjectOf(test))
+  if (!worst || !subject) return { why: new Map() }
   const explanation = yield* explain(cases, subject, test.statusFor() === 'fails' ? CAUSE_EVENTS : 0)
   const decider = deciderOfRule(test) ?? lackIn(cases.model, subject, explanation) ?? explanation.deciders.at(0)
   const why = new Map<string, string>()
@@ -88,21 +132,21 @@ export function* addDetails(test: RowTest): Experiment<void> {
     const other = needsCause && (yield* subjectOfRow(cases, where, id))
     if (other) why.set(id, whyOf(cases.model, other, yield* explain(cases, other)))
   }
-  const [nearMiss] =
-    test.statusFor() === 'holds'
-      ? yield* nearMissesOf(
-          cases,
-          worst.where,
-          known,
-          test.required.map(({ id }) => id),
-        )
-      : []
-  test.details = {
-    ...test.details,
-    nearMiss,
-    why: withoutRepeats(why),
-    decidedBy: decider && nameDecider(decider),
-  }
+  return { why: withoutRepeats(why), decidedBy: decider && nameDecider(decider) }
+}
+
+/** The smallest margin among the cases with the longest waits. */
+function* nearMissOf(test: RowTest): Experiment<NearMiss | undefined> {
+  if (test.statusFor() !== 'holds') return undefined
+  const { cases, scenario, worst } = test
+  const required = test.required.map(({ id }) => id)
+  // If the requirements can be tested without consumers, a stop of reads cannot bring them closer to a limit.
+  const hasShortcut = (ids: readonly string[]): boolean => cases.model.shortcutFor?.(scenario, ids) !== undefined
+  const waits = labReviewOf(scenario).waits.filter((id) => !hasShortcut(required) || hasShortcut([id]))
+  const longest = waits.flatMap((id) => worst.get(id) ?? []).filter(({ reading }) => reading.value >= NOTICED_MS)
+  const known = [...worst.values()].map(({ readings }) => readings)
+  const found = (yield* together(longest.map(({ where }) => nearMissesOf(cases, where, known, required)))).flat()
+  return found.filter(({ key }) => key === found[0].key).sort((a, b) => a.margin - b.margin)[0]
 }
 
 /** A wait and the records that fail in it have one cause. Both get the text that says more, so a row has it once. */

@@ -6,21 +6,20 @@
 
 import type { Client, ClientRole } from '../../base/kafka/clients.ts'
 import { setClient } from '../../base/scenario/edit/clients.ts'
-import { resetSettings, setReviewRows, setSetting, setTitle } from '../../base/scenario/edit/edit.ts'
+import { resetSettings, setReviewRows, setSetting, setTitle, setView } from '../../base/scenario/edit/edit.ts'
 import { inputOf } from '../../base/scenario/inputs/inputs.ts'
 import { componentOf } from '../../base/scenario/labs.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import { assumedIdsOf, RELEASE, sizeValuesOf, withAssumedSizes } from './assumedSizes.ts'
 import type { ConfigurationFile, Configured, WithConfigurations } from './configured.ts'
 import { withProposal } from './proposal.ts'
-import { asReview, labReviewOf } from './rows.ts'
+import { labReviewOf } from './rows.ts'
 import type { LabReview } from './types.ts'
 
-export function exampleOf({ exampleSystem, optionalIdsOfExample }: LabReview): Scenario {
+export function exampleOf({ exampleSystem, optionalIdsOfExample, draftOfExample }: LabReview): Scenario {
   const ids = sizeValuesOf(exampleSystem).map(({ id }) => id)
-  return asReview(
-    setReviewRows(withAssumedSizes({ ...exampleSystem, example: true }, ids), { with: optionalIdsOfExample }),
-  )
+  const system = withAssumedSizes({ ...exampleSystem, example: true }, ids)
+  return setView(setReviewRows(system, { ifFailing: optionalIdsOfExample }), { tab: 'review', draft: draftOfExample })
 }
 
 /** Removes the mark, the title and the settings of the example. The settings that the user has changed stay, but a proposal does not. */

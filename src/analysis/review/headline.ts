@@ -11,9 +11,9 @@ import { isBad } from '../results/measures.ts'
 import { labReviewOf, removedFailuresOf } from './rows.ts'
 import { changedRowsOf } from './shownRows.ts'
 import type { Review, Row, VariantReview } from './types.ts'
-import { conditionOf, statusOfRows, verdictOf } from './words.ts'
+import { conditionOf, hasVerdicts, statusOfRows, verdictOf } from './words.ts'
 
-const failuresAmong = (rows: readonly Row[]): Row[] => rows.filter(({ failure }) => failure.faults.length > 0)
+export const failuresAmong = (rows: readonly Row[]): Row[] => rows.filter(({ failure }) => failure.faults.length > 0)
 const holdingFailuresOf = (rows: readonly Row[]): number =>
   failuresAmong(rows).filter((row) => verdictOf(row) === 'holds').length
 
@@ -27,7 +27,7 @@ function shareOf(rows: readonly Row[]): TextPiece {
 const holdsInPart = (row: Row): boolean => verdictOf(row) === 'holds' && row.uncounted !== undefined
 
 /** It follows each share of these rows. */
-function partOfShare(rows: readonly Row[]): string {
+export function partOfShare(rows: readonly Row[]): string {
   const { length } = rows.filter(holdsInPart)
   return length > 0 ? ` (${formatCount(length, 'row')} only in part)` : ''
 }
@@ -38,13 +38,13 @@ const isUntested = (rows: readonly Row[]): boolean =>
   statusOfRows(rows) !== 'fails' &&
   failuresAmong(rows).every((row) => verdictOf(row) === 'not tested')
 
-const unmetPremiseOf = (system: Scenario): string | undefined =>
+export const unmetPremiseOf = (system: Scenario): string | undefined =>
   partOf(system.lab, 'model').unmetPremise?.(system, 0)?.clause
 
 const isTesting = (rows: readonly Row[]): boolean => rows.some((row) => verdictOf(row) === 'testing')
 
 /** `whose` is the word before "requirements". The changes count only once each of their rows has its verdict. */
-function describeVariant({ system, rows, changes, rejection }: VariantReview, whose: 'its' | 'your'): RichText {
+export function describeVariant({ system, rows, changes, rejection }: VariantReview, whose: 'its' | 'your'): RichText {
   if (rejection !== undefined) return ['does not start']
   const premise = unmetPremiseOf(system)
   if (premise) return ['was ', strong('not tested'), `, because ${premise}`]
@@ -98,7 +98,7 @@ function describeVariant({ system, rows, changes, rejection }: VariantReview, wh
 }
 
 /** Both lists have the same order. */
-function describeLostVerdicts(before: readonly Row[], after: readonly Row[]): string[] {
+export function describeLostVerdicts(before: readonly Row[], after: readonly Row[]): string[] {
   const { length } = after.filter((row, n) => verdictOf(before[n]) === 'holds' && verdictOf(row) === 'not tested')
   const rows = `${formatCount(length, 'row')} that ${length > 1 ? 'hold today are' : 'holds today is'}`
   return length > 0 ? [`, but ${rows} not tested with the changes`] : []
@@ -140,24 +140,11 @@ function describeLongestWait(system: Scenario, rows: readonly Row[]): string | u
 const failingCountOf = (rows: readonly Row[]): number =>
   new Set(rows.flatMap((row) => (verdictOf(row) === 'fails' ? row.failure.id : []))).size
 
-/** The headline above the list, which shows the harm and the waits. Today's share does not wait for the changes. */
-export function shortHeadlineOf({ variants }: Review): RichText {
-  const sentences = variants.map((variant): RichText => {
-    const name = variants.length > 1 ? variant.name : undefined
-    if (!isTesting(variant.rows)) return [`${name ?? 'It'} `, ...describeVariant(variant, 'your')]
-    const failing = failingCountOf(variant.rows)
-    return failing > 0
-      ? [`${name ?? 'It'} misses your requirements in `, strong(formatCount(failing, 'row')), ' so far']
-      : [`Reviewing ${name ?? 'the system'}`]
-  })
-  return joinRichText(sentences, '. ')
-}
-
 /** The shares are its strong pieces. */
 export function headlineOf({ system, variants }: Review): RichText {
   const name = nameOfSystem(system)
   const rows = variants.flatMap((variant) => variant.rows)
-  if (isTesting(rows) || variants.some(({ changes }) => !changes)) {
+  if (!hasVerdicts({ variants })) {
     const failing = failingCountOf(rows)
     return failing > 0
       ? [`${name} misses its requirements in `, strong(formatCount(failing, 'row')), ' so far']

@@ -8,6 +8,7 @@
 
 import type { Problem } from '../../base/core/problem.ts'
 import { formatList } from '../../base/core/text/grammar.ts'
+import { settingKeys } from '../../base/kafka/settings/form.ts'
 import { QUEUE_KBYTES_KEY, settingIdOf, toJavaValue } from '../../base/kafka/settings/nativeKeys.ts'
 import type { Value } from '../../base/kafka/settings/types.ts'
 import { configRejectionsOf } from '../../base/scenario/configRejections.ts'
@@ -19,7 +20,7 @@ import type { Scenario } from '../../base/scenario/scenario.ts'
 import { withOnlyVariant } from '../../base/scenario/variantWorld.ts'
 import { keyInForce } from '../causes/changes.ts'
 import { canBeWritten } from '../causes/targets.ts'
-import { type Step, withSteps } from '../results/applied.ts'
+import { isKept, type Step, withSteps } from '../results/applied.ts'
 import { describeRejectedClient, rejectedClientOf } from '../results/notes/rejectedClient.ts'
 import { failuresIn, reviewedVariantOf } from './rows.ts'
 import type { Failure, Proposal, Review } from './types.ts'
@@ -66,10 +67,13 @@ export function ownProposalOf(system: Scenario, variant: number): Proposal | und
   return entries && readEntries(reviewedVariantOf(system, variant), entries).proposal
 }
 
+/** The values as a link or a file has them. */
+export const entriesOfProposal = (proposal: Proposal): string[] => proposal.map(({ id, value }) => `${id}=${value}`)
+
 /** Undefined returns to the search. An empty list proposes to change nothing. */
 export function withProposal(system: Scenario, variant: number, proposal: Proposal | undefined): Scenario {
   const others = (system.proposals ?? []).filter((each) => each.variant !== variant)
-  const set = proposal?.map(({ id, value }) => `${id}=${value}`)
+  const set = proposal && entriesOfProposal(proposal)
   const own = set ? [{ variant, ...(set.length > 0 && { set }) }] : []
   return setProposals(
     system,
@@ -77,7 +81,7 @@ export function withProposal(system: Scenario, variant: number, proposal: Propos
   )
 }
 
-/** The user's proposal, or else that of the search. Undefined until that has ended. `review` is that of `system`. */
+/** The user's proposal, or else ours. Undefined until there is a draft. `review` is that of `system`. */
 export function shownProposalOf(system: Scenario, variant: number, review: Review | undefined): Proposal | undefined {
   const changes = review?.variants[variant]?.changes
   return ownProposalOf(system, variant) ?? (changes?.isOwn ? undefined : changes?.proposal)
@@ -111,7 +115,7 @@ function stepsIn(scenario: Scenario, proposal: Proposal): Step[] {
 export const applied = (scenario: Scenario, proposal: Proposal): Scenario =>
   withSteps(scenario, 0, stepsIn(scenario, proposal))
 
-/** A variant with the user's proposal. */
+/** A variant with a proposal. */
 export type Proposed = {
   readonly proposal: Proposal
   readonly steps: readonly Step[]
@@ -141,6 +145,15 @@ export function proposedIn(whole: Scenario, variant: number, known?: readonly Fa
   return idsOf(failures) === idsOf(today.failures)
     ? { proposal, steps, system, failures }
     : rejected('With the proposal, the system has other failures than today. Make that change in the system itself.')
+}
+
+/** The steps of a draft from a link. Empty if the search could not have proposed them. `system` has 1 variant, and its locks. */
+export function stepsOfDraft(system: Scenario, entries: readonly string[]): Step[] {
+  const { proposal, mistakes } = readEntries(system, entries)
+  const steps = stepsIn(system, proposal)
+  const isFree = ({ id }: Step): boolean => settingKeys.includes(settingIdOf(id)) && !isKept(system, id)
+  const isValid = mistakes.length === 0 && steps.every(isFree) && !rejectionOf(withSteps(system, 0, steps), steps)
+  return isValid ? steps : []
 }
 
 function rejectionOf(changed: Scenario, steps: readonly Step[]): string | undefined {

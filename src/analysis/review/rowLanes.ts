@@ -3,20 +3,24 @@
 
 import type { Lane } from '../../base/core/lanes/lane.ts'
 import { laneEarlier } from '../../base/core/lanes/shiftLane.ts'
+import { formatPreciseDuration } from '../../base/core/text/duration.ts'
 import type { Timer } from '../../base/core/timers.ts'
 import { faultsEndOf } from '../../base/runs/plan.ts'
 import { inputOf } from '../../base/scenario/inputs/inputs.ts'
+import { labOf } from '../../base/scenario/labs.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import { amountOf } from '../results/measures.ts'
 import { faultLaneOf } from '../results/picture/faultLane.ts'
 import { pictureOf } from '../results/picture/picture.ts'
 import { timersBehind } from '../results/picture/pictureQuestion.ts'
 import type { TimelineLanes } from '../results/picture/timelineLanes.ts'
+import type { Requirement } from '../results/requirementTypes.ts'
 import type { Run } from '../results/run.ts'
 import { NOTICED_MS } from '../trials/fix.ts'
 import { type RanBand, waitBeside } from './rowPicture.ts'
 import { failureScenarioOf } from './rowTest.ts'
 import type { Failure, Proposal } from './types.ts'
+import { limitAmong } from './words.ts'
 
 /** A band adds the lanes of this many timers that lead to its result. More would push the other band out of view. */
 const MAX_DECIDING = 2
@@ -80,11 +84,42 @@ function withOwnCaptions(lane: Lane, run: Run, measure: string): Lane {
   return captions[0].includes(amount) ? lane : { ...lane, captions: [`${amount}: ${captions[0]}`, amount] }
 }
 
-/** A count, such as that of failed records, is drawn with the wait behind it and that wait's timers. The figure of that wait is of this run, and need not be the row's worst. */
-function bandLanesOf(band: RanBand, measure: string, wait: string | undefined, timers: readonly string[]): Lane[] {
-  if (wait === undefined) return lanesOf(band, measure, timers)
-  const [result, ...ofTimers] = lanesOf(band, wait, timers)
-  return [...lanesOf(band, measure, []), { ...result, id: 'wait', about: 'in this run' }, ...ofTimers]
+/** Marks where the longest wait of a lane would reach its required limit. */
+function withLimit(lane: Lane, limit: number): Lane {
+  const from = lane.tracks[0].from.at(0)
+  if (lane.result?.form !== 'wait' || from === undefined || limit === Infinity) return lane
+  const amount = formatPreciseDuration(limit)
+  return {
+    ...lane,
+    result: { ...lane.result, limit: { at: from + limit, labels: [`your limit: ${amount}`, 'limit'] } },
+  }
+}
+
+/**
+ * The ids of the measures that get a lane. A count, such as that of failed records, is followed by the wait behind it. Records
+ * that fail or are lost always have a lane, and a count of 0 has none beside them.
+ */
+function measuresOf(bands: readonly RanBand[], measure: string): string[] {
+  const [{ scenario }] = bands
+  const { measures } = labOf(scenario)
+  const largest = (id: string): number => Math.max(...bands.map(({ run }) => run.readings[0][id]?.value ?? 0))
+  const wait = waitBeside(scenario, measure, largest)
+  const counts = Object.keys(measures).filter((id) => (measures[id].isLoss && measures[id].place) || id === measure)
+  const last = wait ?? measure
+  return [...counts.filter((id) => id !== last && largest(id) > 0), last]
+}
+
+/** The timers are those of the last measure. */
+function bandLanesOf(
+  band: RanBand,
+  measures: readonly string[],
+  timers: readonly string[],
+  required: readonly Requirement[],
+): Lane[] {
+  return measures.flatMap((id, n) => {
+    const [result, ...ofTimers] = lanesOf(band, id, n === measures.length - 1 ? timers : [])
+    return [withLimit(n > 0 ? { ...result, id } : result, limitAmong(required, id)), ...ofTimers]
+  })
 }
 
 /** An axis is at least this long, so that there is room to drag the end of a short fault. */
@@ -93,13 +128,19 @@ const LEAST_AXIS_MS = 40_000
 const AXIS_MARGIN = 1.15
 /** A limit that would make the axis longer by more than this factor is left out, or it would hide the result. */
 const MAX_STRETCH = 4
+/** The same for a limit that the proposal does not change, whose grip nobody is looking for. */
+const MAX_STRETCH_UNCHANGED = 1.5
 
 /** The end of an axis that has the faults, the results, and the limits that are near enough. */
-function axisEndOf(declared: Scenario, lanes: readonly Lane[]): number {
+function axisEndOf(declared: Scenario, lanes: readonly Lane[], proposal: Proposal): number {
   const resultEnds = lanes.flatMap(({ result, tracks }) => (result ? (tracks[0].to.at(-1) ?? []) : []))
   const needed = Math.max(LEAST_AXIS_MS / AXIS_MARGIN, faultsEndOf(declared), ...resultEnds)
-  const limits = lanes.flatMap(({ timer }) => timer?.periods.at(0)?.deadline ?? [])
-  const end = AXIS_MARGIN * Math.max(needed, ...limits.filter((at) => at <= MAX_STRETCH * needed))
+  const limits = lanes.flatMap(({ timer, result }) => {
+    const at = timer?.periods.at(0)?.deadline ?? result?.limit?.at ?? 0
+    const stretch = result || proposal.some(({ id }) => id === timer?.input) ? MAX_STRETCH : MAX_STRETCH_UNCHANGED
+    return at <= stretch * needed ? at : []
+  })
+  const end = AXIS_MARGIN * Math.max(needed, ...limits)
   const step = end <= 200_000 ? 10_000 : 50_000
   return step * Math.ceil(Math.floor(end) / step)
 }
@@ -112,14 +153,21 @@ export type RowLanes = TimelineLanes & {
   /** The scenario of the lane of faults: the failure as it is declared. */
   readonly declared: Scenario
   readonly timers: readonly string[]
-  /** The id of the wait that is drawn beside a count. */
-  readonly wait: string | undefined
+  /** The ids of the measures that have a lane. */
+  readonly measures: readonly string[]
   /** The end of the axis. */
   readonly until: number
 }
 
 /** What the picture had before an edit. Its axis stays if that still fits. `isHeld` keeps the axis and the lanes as they are, during a drag. */
-export type KeptLanes = Pick<RowLanes, 'timers' | 'wait' | 'until'> & { readonly isHeld?: boolean }
+export type KeptLanes = Pick<RowLanes, 'timers' | 'measures' | 'until'> & { readonly isHeld?: boolean }
+
+/** `required` are the requirements of the row. */
+type Options = {
+  readonly kept?: KeptLanes | undefined
+  readonly proposal?: Proposal | undefined
+  readonly required?: readonly Requirement[]
+}
 
 /**
  * `groups` has one group for each band. Outside a drag, the lanes follow from the bands and the proposal alone, so the
@@ -129,20 +177,18 @@ export function rowLanesOf(
   failure: Failure,
   bands: readonly RanBand[],
   measure: string,
-  kept?: KeptLanes,
-  proposal: Proposal = [],
+  { kept, proposal = [], required = [] }: Options = {},
 ): RowLanes {
   const declared = failureScenarioOf(bands[0].scenario, failure)
-  const longest = (id: string): number => Math.max(...bands.map(({ run }) => run.readings[0][id]?.value ?? 0))
-  const wait = kept?.isHeld ? kept.wait : waitBeside(declared, measure, longest)
-  const timers = kept?.isHeld ? kept.timers : timersOf(bands, wait ?? measure, proposal)
-  const groups = bands.map((band) => ({ toScale: true as const, lanes: bandLanesOf(band, measure, wait, timers) }))
+  const measures = kept?.isHeld ? kept.measures : measuresOf(bands, measure)
+  const timers = kept?.isHeld ? kept.timers : timersOf(bands, measures[measures.length - 1], proposal)
+  const groups = bands.map((band) => ({ toScale: true as const, lanes: bandLanesOf(band, measures, timers, required) }))
   const all = groups.flatMap(({ lanes }) => lanes)
-  const until = kept?.isHeld ? kept.until : keptAxisEnd(axisEndOf(declared, all), kept?.until)
+  const until = kept?.isHeld ? kept.until : keptAxisEnd(axisEndOf(declared, all, proposal), kept?.until)
   return {
     declared,
     timers,
-    wait,
+    measures,
     until,
     groups,
     faults: faultLaneOf({ scenario: declared, until }, groups.slice(0, 1)),

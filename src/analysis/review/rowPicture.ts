@@ -1,8 +1,7 @@
 // The bands of a row's picture, and their runs. rowLanes.ts has what they draw, and rowTexts.ts what they say.
 //
-// A band is the worst run of a row for one measure, today or with the proposal. The 2 bands are different cases. For
-// example, writes stop longest today if the follower stalls at 24.2 s, and with the proposal if it stalls at 39.1 s. The
-// row declares its fault at 10 s, so the bands are drawn 14.2 s and 29.1 s earlier, and share 1 lane of faults.
+// A band is a run of the row, today or with the proposal. Both bands have the same case, so only the changes differ. A case
+// can start its faults later than the row declares them, such as at 24.2 s in place of 10 s. It is drawn that much earlier.
 //
 // A band is run like the trial that gave the row its value: for as long, and with the same reduction of a large system. A run in the lab can
 // be exact, or end sooner, and so have another figure.
@@ -11,13 +10,17 @@ import { memoize } from '../../base/core/memoize.ts'
 import type { Trial } from '../../base/runs/trial.ts'
 import { labOf, partOf } from '../../base/scenario/labs.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
+import type { Requirement } from '../results/requirementTypes.ts'
 import type { Run } from '../results/run.ts'
 import type { ShownRun } from '../results/view.ts'
-import { Cases } from '../trials/cases.ts'
+import { type Case, Cases } from '../trials/cases.ts'
+import { isSameCase } from '../trials/compare.ts'
 import { NOTICED_MS } from '../trials/fix.ts'
+import { holds } from '../trials/requirement.ts'
 import { labReviewOf } from './rows.ts'
-import { failureScenarioOf } from './rowTest.ts'
-import type { Failure, Row } from './types.ts'
+import { changedRowsOf } from './shownRows.ts'
+import type { Review, Row, VariantReview } from './types.ts'
+import { requiredIn } from './words.ts'
 
 export type Band = {
   readonly name: 'Today' | 'Proposed'
@@ -35,31 +38,64 @@ export function waitBeside(scenario: Scenario, measure: string, amountOf: (id: s
   return isCount ? labReviewOf(scenario).waits.find((id) => amountOf(id) >= NOTICED_MS) : undefined
 }
 
-/**
- * The worst run of a row for a measure. Until there is one, the failure as it is declared. If a count is 0 in all runs,
- * it is the run with the longest wait. Otherwise 2 arbitrary runs would be compared, and the proposal could look better by luck.
- */
-export function bandOf(name: Band['name'], row: Row, measure: string): Band {
-  const worstOf = (id: string): number => row.outcomes[id]?.reading.value ?? 0
-  const decides = (worstOf(measure) === 0 && waitBeside(row.scenario, measure, worstOf)) || measure
-  const scenario = row.outcomes[decides]?.scenario ?? row.scenario
-  const delays = row.failure.faults.map(({ at }, n) => scenario.world.faults[n].at - at)
-  return { name, scenario, delay: Math.max(0, ...delays) }
+/** The row of one band. */
+export type DrawnRow = { readonly name: Band['name']; readonly row: Row }
+
+/** There is no band for a system that Kafka rejects, and no second one without a change. */
+export function drawnRowsOf(variant: VariantReview, today: Row): DrawnRow[] {
+  const proposed = changedRowsOf(variant)?.find(({ failure }) => failure.id === today.failure.id)
+  return [
+    ...(variant.rejection === undefined ? [{ name: 'Today', row: today } as const] : []),
+    ...(proposed ? [{ name: 'Proposed', row: proposed } as const] : []),
+  ]
 }
 
-/** The case of a band with the values of another system, which has 1 variant, or with another length of the failure. */
-export function bandWith({ name, scenario: { seed }, delay }: Band, system: Scenario, failure: Failure): Band {
-  const cases = new Cases(partOf(system.lab, 'model'), failureScenarioOf(system, failure))
-  return { name, scenario: cases.shown({ arrangement: 0, delay, seed }), delay }
+/** Whether each side has run the worst cases of both. */
+export const isCompared = (rows: readonly DrawnRow[]): boolean =>
+  rows.length > 0 && rows.every(({ row }) => row.sharedRuns)
+
+/** If a count is 0 in all runs, the worst is the one with the longest wait. Before any run, it is the failure as it is declared. */
+function worstCaseOf({ outcomes, declared }: Row, measure: string): Case {
+  const worstOf = (id: string): number => outcomes[id]?.reading.value ?? 0
+  const decides = (worstOf(measure) === 0 && waitBeside(declared, measure, worstOf)) || measure
+  return outcomes[decides]?.where ?? { arrangement: 0, delay: 0, seed: declared.seed }
+}
+
+/** `worstOf` is the side whose worst case it is. Undefined while the row is being tested. */
+export type DrawnCase = { readonly where: Case; readonly worstOf?: DrawnRow }
+
+/**
+ * The proposal's worst case, unless that holds and hides today's problem. Then it is today's worst. While the row is being
+ * tested, it is `kept`, such as the case before an edit, or else today's worst so far. `rows` must not be empty.
+ */
+export function drawnCaseOf(review: Review, rows: readonly DrawnRow[], measure: string, kept?: Case): DrawnCase {
+  const [today, proposed = today] = rows
+  if (!isCompared(rows)) return { where: kept ?? worstCaseOf(today.row, measure) }
+  const [ofToday, ofProposal] = [today, proposed].map((worstOf) => ({
+    worstOf,
+    where: worstCaseOf(worstOf.row, measure),
+  }))
+  const missedIn = ({ row }: DrawnRow, { where }: DrawnCase): Requirement[] => {
+    const { readings = {} } = row.sharedRuns?.find((run) => isSameCase(run.where, where)) ?? {}
+    return requiredIn(review, row.failure).filter((each) => readings[each.id] && !holds(each, readings[each.id]))
+  }
+  const hidesProblem = missedIn(today, ofToday).some((each) => !missedIn(today, ofProposal).includes(each))
+  return hidesProblem && missedIn(proposed, ofProposal).length === 0 ? ofToday : ofProposal
+}
+
+/** `declared` is the scenario of the band's row. */
+export function bandOf(name: Band['name'], declared: Scenario, where: Case): Band {
+  const cases = new Cases(partOf(declared.lab, 'model'), declared)
+  return { name, scenario: cases.shown(where), delay: cases.movable.length > 0 ? where.delay : 0 }
 }
 
 /** The scenario that opens a band in the lab, with the requirements and the note of its row. */
 export function labScenarioOf(
   { scenario }: Band,
-  { scenario: { requirements, note } }: Row,
+  { scenario: { requirements, note, keep } }: Row,
   measure: string,
 ): Scenario {
-  return { ...scenario, measure, ...(requirements && { requirements }), ...(note && { note }) }
+  return { ...scenario, measure, ...(requirements && { requirements }), ...(note && { note }), ...(keep && { keep }) }
 }
 
 /** The trial of a band's scenario, with its trace. */

@@ -2,35 +2,34 @@
 // 20 to 80 runs. The test of a row ends early once it fails.
 
 import type { Reading, Readings } from '../../base/core/measure.ts'
-import { memoize } from '../../base/core/memoize.ts'
 import type { Experiment, TrialResult } from '../../base/runs/trial.ts'
 import { unless } from '../../base/runs/trial.ts'
 import { labOf } from '../../base/scenario/labs.ts'
 import { limits } from '../../base/scenario/limits.ts'
 import { type Scenario, withWorld } from '../../base/scenario/scenario.ts'
+import type { NearMiss } from '../results/analysis.ts'
 import { endingOf } from '../results/compare.ts'
-import type { LabModel } from '../results/labModel.ts'
 import { rankOf } from '../results/measures.ts'
-import { joinNotes } from '../results/notes/joinNotes.ts'
-import { isMethod, type LabNote, textsOf } from '../results/notes/note.ts'
-import { describeIdleFault, type Status, statusOf } from '../results/notes/untested.ts'
+import type { LabNote } from '../results/notes/note.ts'
+import { type Status, statusOf } from '../results/notes/untested.ts'
 import { MARGIN } from '../results/remedy.ts'
 import type { Requirement } from '../results/requirementTypes.ts'
 import { SAMPLE } from '../sweep/findRanges.ts'
-import { allReasonsUntested } from '../sweep/runs.ts'
-import { type Case, Cases } from '../trials/cases.ts'
+import { type Case, Cases, keyOfCase } from '../trials/cases.ts'
 import { CaseCheck, type Job, runJobs, WHOLE_RUNS } from '../trials/check.ts'
-import { formatRequirement, holds, usualRequirementOf } from '../trials/requirement.ts'
+import { holds, usualRequirementOf } from '../trials/requirement.ts'
 import { statusOfTally, type Tally } from '../trials/tally.ts'
-import { withLocksOf } from './locks.ts'
 import { isAbout, type ReviewQuestion } from './question.ts'
+import { resumable } from './resumable.ts'
 import { labReviewOf } from './rows.ts'
-import type { Failure, Outcome, Row } from './types.ts'
-import { describeMiss } from './words.ts'
+import type { Failure, Row } from './types.ts'
+
+/** The last runs of a row's test depend on each other, so a row alone would leave the pool idle. */
+export const ROWS_AT_ONCE = 3
 
 const ONLY_QUICK =
   'The few runs of a quick review found no failure. Only a complete review can show that the row holds.'
-const NO_REQUIREMENT = 'No requirement is about this row. Add one for all cases, or remove the row.'
+export const NO_REQUIREMENT = 'No requirement is about this row. Add one for all cases, or remove the row.'
 
 /** The run with the largest value of a measure. */
 export type WorstRun = {
@@ -39,6 +38,9 @@ export type WorstRun = {
   readonly readings: Readings
   readonly isOpen: boolean
 }
+
+/** `why` has the sentence about the cause, by the id of a measure. */
+export type RowCause = Pick<Row, 'decidedBy'> & { readonly why: ReadonlyMap<string, string> }
 
 /** The scenario of a row. `system` has 1 variant. */
 export const failureScenarioOf = (system: Scenario, { faults, title }: Failure): Scenario => ({
@@ -60,39 +62,45 @@ export class RowTest extends CaseCheck {
   failedRuns = 0
   readonly failedRunsById = new Map<string, number>()
   isFinal = false
-  details: Pick<Row, 'nearMiss' | 'decidedBy'> & {
-    readonly notes: readonly LabNote[]
-    /** The sentence about the cause, by the id of a measure. */
-    readonly why?: ReadonlyMap<string, string>
-  } = {
-    notes: [],
-  }
+  /** The readings of each case that has run, by `keyOfCase`. Those of the lab's shortcut lack some measures. */
+  readonly readingsByCase = new Map<string, Readings>()
+  /** details.ts adds these after the verdict. */
+  notes: readonly LabNote[] | undefined
+  cause: RowCause | undefined
+  nearMiss: NearMiss | undefined
+  /** For a copy: the test that it was made from. */
+  original: RowTest | undefined
 
-  /** `required` apply to this row. `system` has 1 variant. */
+  /** `required` apply to this row. */
   constructor(
-    model: LabModel,
-    system: Scenario,
+    cases: Cases,
     readonly failure: Failure,
     readonly required: readonly Requirement[],
     /** Why no run can show that the row holds. It then gets only a few. */
     readonly obstacle: string | undefined,
   ) {
-    super(new Cases(model, failureScenarioOf(system, failure)), required)
+    super(cases, required)
   }
 
   override record(job: Job, result: TrialResult): void {
     const earlier = this.tallies
     super.record(job, result)
-    const { readings = {}, isSettled } = result.measured ?? {}
+    const { readings = {} } = result.measured ?? {}
     const missed = this.required.filter(
       (each, n) => failuresIn(this.tallies[n]) > failuresIn(earlier[n]) && !holds(each, readings[each.id]),
     )
     this.failedRuns += Number(missed.length > 0)
     for (const id of new Set(missed.map((each) => each.id)))
       this.failedRunsById.set(id, (this.failedRunsById.get(id) ?? 0) + 1)
+    this.recordValues(job.case, result)
+  }
+
+  /** Takes the values of a run, which does not count for the verdict. */
+  recordValues(where: Case, { measured }: TrialResult): void {
+    const { readings = {}, isSettled } = measured ?? {}
+    this.readingsByCase.set(keyOfCase(where), { ...this.readingsByCase.get(keyOfCase(where)), ...readings })
     for (const [id, reading] of Object.entries(readings))
-      if (reading && this.isWorst(id, reading))
-        this.worst.set(id, { where: job.case, reading, readings, isOpen: !isSettled })
+      if (reading && this.isWorst(id, reading)) this.worst.set(id, { where, reading, readings, isOpen: !isSettled })
   }
 
   /**
@@ -110,12 +118,13 @@ export class RowTest extends CaseCheck {
   }
 
   /** A test with the same runs. Further ones leave this test as it is. */
-  copy(system: Scenario): RowTest {
-    const copy = new RowTest(this.cases.model, system, this.failure, this.required, this.obstacle)
+  copy(): RowTest {
+    const copy = new RowTest(this.cases, this.failure, this.required, this.obstacle)
     copy.continueFrom(this)
     for (const [id, run] of this.worst) copy.worst.set(id, run)
     for (const [id, runs] of this.failedRunsById) copy.failedRunsById.set(id, runs)
-    return Object.assign(copy, { failedRuns: this.failedRuns, isFinal: this.isFinal, details: this.details })
+    for (const [key, readings] of this.readingsByCase) copy.readingsByCase.set(key, readings)
+    return Object.assign(copy, { failedRuns: this.failedRuns, isFinal: this.isFinal, original: this })
   }
 
   /** Of a requirement, by its index. */
@@ -162,21 +171,34 @@ export class RowTest extends CaseCheck {
     return this.worst.get(this.main ?? '')
   }
 
-  /** The last stage. */
-  *finish(): Experiment<void> {
-    if (this.isFinal) return
+  /**
+   * The 3 stages of `verify`. Each includes those before it, and returns the test as it was at the end of that stage. So a
+   * caller gets the same result even if another one has taken the test further.
+   */
+  readonly runFirst = resumable(() => this.firstStage())
+  readonly runSample = resumable(() => this.sampleStage())
+  readonly finish = resumable(() => this.lastStage())
+
+  private *firstStage(): Experiment<RowTest> {
+    yield* runJobs(this.first())
+    return this.copy()
+  }
+
+  private *sampleStage(): Experiment<RowTest> {
+    yield* this.runFirst()
+    yield* runJobs(this.sample(...SAMPLE))
+    return this.copy()
+  }
+
+  private *lastStage(): Experiment<RowTest> {
+    yield* this.runSample()
     const fails = (): boolean => this.statusFor() === 'fails'
     const isOpen = this.required.some((_, n) => this.isUndecided(n))
     if (this.obstacle === undefined && isOpen) yield* unless(fails, this.testFully([]))
     else if (this.obstacle && !fails()) yield* runJobs(this.sample(WHOLE_RUNS, Infinity))
     this.isFinal = true
+    return this
   }
-}
-
-/** The first stages of `verify`. */
-export function* begin(tests: readonly RowTest[]): Experiment<void> {
-  yield* runJobs(tests.flatMap((test) => test.first()))
-  yield* runJobs(tests.flatMap((test) => test.sample(...SAMPLE)))
 }
 
 /** A row that no requirement is about is run for its values, but cannot hold. */
@@ -193,9 +215,10 @@ export function rowTestsOf(
     if (own.length === 0) own.push(...(failure.measures ?? []).map((id) => usualRequirementOf(system, id, 0)))
     const measures = own.map(({ id }) => id)
     const obstacle = labReviewOf(system).obstacleIn(system, failure, measures)
+    const cases = new Cases(model, failureScenarioOf(system, failure))
     return own.length > 0
-      ? new RowTest(model, system, failure, own, obstacle ?? (isQuick ? ONLY_QUICK : undefined))
-      : new RowTest(model, system, failure, [anyValueOf(system)], NO_REQUIREMENT)
+      ? new RowTest(cases, failure, own, obstacle ?? (isQuick ? ONLY_QUICK : undefined))
+      : new RowTest(cases, failure, [anyValueOf(system)], NO_REQUIREMENT)
   })
 }
 
@@ -203,66 +226,3 @@ const anyValueOf = (system: Scenario): Requirement => ({
   ...usualRequirementOf(system, labReviewOf(system).waits[0], 0),
   operator: '>=',
 })
-
-const withQuestion = (scenario: Scenario, test: RowTest, measure?: string, note?: string): Scenario => ({
-  ...scenario,
-  ...(measure && { measure }),
-  ...(test.obstacle !== NO_REQUIREMENT && { requirements: test.required.map(formatRequirement) }),
-  ...(note && { note }),
-})
-
-/** It stays the same object while the run is the worst, so a picture of it is not run again. */
-const scenarioOfRun = memoize(({ where }: WorstRun, test: RowTest, measure: string, note: string | undefined) =>
-  withQuestion(test.cases.shown(where), test, measure, note),
-)
-
-/** The row as far as it is known. `system` is the whole one, with its notes. */
-export function rowOf(test: RowTest, system: Scenario, all: readonly RowTest[]): Row {
-  const { failure, cases, required, runs, main } = test
-  const { note } = system
-  const { why, notes, ...details } = test.details
-  const joined = joinNotes(all.map((each) => each.details.notes))
-  const worst = test.worstOfMain
-  const scenario =
-    main && worst ? scenarioOfRun(worst, test, main, note) : withQuestion(test.scenario, test, main, note)
-  const question = { model: cases.model, scenario: test.scenario, axes: [], requirements: required }
-  const finding = {
-    tallies: test.tallies.map((_, n) => test.tallyOf(n)),
-    idleFaults: (test.idleFaults ?? []).map((each) => describeIdleFault(test.scenario, each)),
-  }
-  const failing = finding.tallies.flatMap((tally, n) =>
-    test.statusAt(n) === 'fails'
-      ? [describeMiss(test.scenario, required[n], tally), why?.get(required[n].id) ?? []].flat()
-      : [],
-  )
-  const outcomes = [...test.worst].map(([id, run]): [string, Outcome] => {
-    const [status, failedRuns] = [test.statusFor(id), test.failedRunsById.get(id) ?? 0]
-    const failsByRule = status === 'fails' && failedRuns === 0
-    const scenario = withLocksOf(system, scenarioOfRun(run, test, id, note))
-    return [id, { reading: run.reading, isOpen: run.isOpen, status, scenario, failedRuns, failsByRule }]
-  })
-  const doubts = finding.tallies.flatMap(({ worst }) => worst.doubts ?? [])
-  const repeated = doubts.flatMap(({ note }) => note ?? [])
-  const own = joinNotes([notes.filter((each) => !isMethod(each) && !repeated.some((id) => id === each.id))])
-  const status = test.statusFor()
-  return {
-    ...{ failure, runs, status, isFinal: test.isFinal, scenario: withLocksOf(system, scenario) },
-    ...{ failedRuns: test.failedRuns, failsByRule: status === 'fails' && test.failedRuns === 0 },
-    outcomes: Object.fromEntries(outcomes),
-    problems: [
-      ...new Set([...failing, ...(why?.values() ?? [])]),
-      ...allReasonsUntested(question, finding),
-      ...(test.obstacle && failing.length === 0 ? [test.obstacle] : []),
-    ],
-    amounts: finding.tallies.flatMap((tally, n) =>
-      test.statusAt(n) === 'fails' &&
-      tally.worst.reading?.value &&
-      !tally.worst.doubts?.some(({ effect }) => effect === 'fails')
-        ? describeMiss(test.scenario, required[n], tally)
-        : [],
-    ),
-    open: [...new Set(doubts.flatMap(({ key }) => key ?? []))],
-    ...details,
-    caveats: textsOf(own.map((each) => joined.find(({ id }) => id && id === each.id) ?? each)),
-  }
-}

@@ -4,27 +4,23 @@ import { capitalize, formatCount, formatList } from '../../base/core/text/gramma
 import { formatNumber } from '../../base/core/text/number.ts'
 import { labOf } from '../../base/scenario/labs.ts'
 import type { HeadContent, HeadFigure } from '../results/headline/heads.ts'
-import { isBad } from '../results/measures.ts'
-import type { Band } from './rowPicture.ts'
-import { harmsOf } from './shownRows.ts'
-import type { Review, Row, VariantReview } from './types.ts'
+import { amountOf, isBad } from '../results/measures.ts'
+import { holds } from '../trials/requirement.ts'
+import type { Band, DrawnCase, RanBand } from './rowPicture.ts'
+import { changedRowsOf } from './shownRows.ts'
+import type { Failure, Review, Row, VariantReview } from './types.ts'
 import { describeUncounted } from './uncounted.ts'
-import { cellOf, verdictOf } from './words.ts'
+import { requiredIn, verdictOf } from './words.ts'
 
-/** A worst value of the row, as the list has it. Undefined if it is not worth a mention. */
-function figureOf(review: Review, row: Row, id: string): HeadFigure | undefined {
-  const harm = harmsOf(review, row).find((each) => each.id === id)
-  if (harm) return { id, words: ['', harm.text, ''], isFailure: true }
+/** A value of a run. Undefined if it is not worth a mention. */
+function figureOf(review: Review, row: Row, { run }: RanBand, id: string): HeadFigure | undefined {
+  const reading = run.readings[0][id]
   const { column, unit } = labOf(review.system).measures[id]
-  const {
-    text,
-    tone,
-    note = row.uncounted?.measures.includes(id) ? 'not counted' : undefined,
-  } = cellOf(review, row, id)
-  const reading = row.outcomes[id]?.reading
-  if (!reading || (!note && tone === 'plain' && !(unit === 'count' ? reading.value > 0 : isBad(reading))))
-    return undefined
-  return { id, words: [`${capitalize(column)}: `, text, note ? ` (${note})` : ''], isFailure: false }
+  if (!reading) return undefined
+  const isFailure = requiredIn(review, row.failure).some((each) => each.id === id && !holds(each, reading))
+  if (!isFailure && !(unit === 'count' ? reading.value > 0 : isBad(reading))) return undefined
+  const note = row.uncounted?.measures.includes(id) ? ' (not counted)' : ''
+  return { id, words: [`${capitalize(column)}: `, amountOf(run, id, 0), note], isFailure }
 }
 
 /** `No records fail and no records are lost`. Only the full test of a row that holds can say so. */
@@ -45,28 +41,27 @@ function describeVerdict(row: Row): string {
   return failedRuns < runs ? `fails in ${formatNumber(failedRuns)} of ${formatCount(runs, 'run')}` : 'fails'
 }
 
-/** The verdict and the row's outcomes, those that fail first. The lane has `measure`, unless that fails. `row` is undefined before its test. */
-export function bandHeadOf(review: Review, name: Band['name'], row: Row | undefined, measure: string): HeadContent {
-  if (!row) return { name, release: 'testing', figures: [], remark: '' }
-  const isShown = (id: string): boolean => id !== measure || row.outcomes[id]?.status === 'fails'
+/** The row's verdict, and the figures of the band's run, those that fail first. It leaves out the measures that have a lane. */
+export function bandHeadOf(review: Review, row: Row, band: RanBand, inLanes: readonly string[]): HeadContent {
   const figures = review.columns
-    .flatMap((id) => (isShown(id) && figureOf(review, row, id)) || [])
+    .flatMap((id) => (!inLanes.includes(id) && figureOf(review, row, band, id)) || [])
     .sort((a, b) => Number(b.isFailure) - Number(a.isFailure))
-  return { name, release: describeVerdict(row), figures, remark: absenceIn(review, row) }
+  // A lane of failed or lost records says by itself that there are none.
+  const hasLossLane = inLanes.some((id) => labOf(review.system).measures[id].isLoss)
+  return { name: band.name, release: describeVerdict(row), figures, remark: hasLossLane ? '' : absenceIn(review, row) }
 }
 
-/** `the worst of 62 runs`. `rows` has the row of each band, or undefined if the band is not its row's worst run yet. */
-export function describeDrawnRuns(rows: readonly (Row | undefined)[]): string {
-  const [today, proposed = today] = rows.map((row) => row?.runs || 1)
-  const ending = rows.every((row) => row?.isFinal) ? '' : ', so far'
-  if (today !== proposed)
-    return `the worst of ${formatCount(today, 'run')} today and ${formatNumber(proposed)} as proposed${ending}`
-  return `${today > 1 ? 'the worst of ' : ''}${formatCount(today, 'run')}${ending}`
+/** `the proposal’s worst of 41 timings, the same in both`. */
+export function describeDrawnCase({ worstOf }: DrawnCase, bands: number): string {
+  const both = bands > 1 ? ', the same in both' : ''
+  if (!worstOf) return `1 timing${both}`
+  const whose = bands === 1 ? 'the' : worstOf.name === 'Today' ? 'today’s' : 'the proposal’s'
+  return `${whose} worst of ${formatCount(worstOf.row.runs, 'timing')}${both}`
 }
 
-/** The caveats that all rows have. */
+/** The caveats that all rows have, of those rows whose caveats are known. */
 export const commonCaveatsOf = ({ rows }: VariantReview): string[] =>
-  rows[0].caveats.filter((text) => rows.every(({ caveats }) => caveats.includes(text)))
+  rows[0].caveats.filter((text) => rows.every(({ caveats, hasCaveats }) => !hasCaveats || caveats.includes(text)))
 
 export type RowNote = {
   /** Undefined if all bands have it. */
@@ -78,9 +73,11 @@ export type RowNote = {
 
 /**
  * What the bands do not show, problems first: the cause, a rule, or why the row is not tested. The
- * caveats of all rows of a variant stand beside the list. `proposed` is undefined without a change, or before its test.
+ * caveats of all rows of a variant stand beside the list.
  */
-export function rowNotesOf(variant: VariantReview, today: Row, proposed: Row | undefined): RowNote[] {
+export function rowNotesOf(variant: VariantReview, { id }: Failure): RowNote[] {
+  const index = variant.rows.findIndex(({ failure }) => failure.id === id)
+  const [today, proposed] = [variant.rows[index], changedRowsOf(variant)?.[index]]
   const common = commonCaveatsOf(variant)
   const textsOf = {
     problem: ({ problems, amounts = [], uncounted }: Row) => [

@@ -43,8 +43,14 @@ export const asReview = (system: Scenario): Scenario => setView(system, { tab: '
 function choiceOf(
   system: Scenario,
   reader: Reader,
-): { without: string[]; added: string[]; lengths: Map<string, number>; own: (readonly number[])[] } {
-  const { without = [], with: added = [], lengths = [], own = [] } = system.review ?? {}
+): {
+  without: string[]
+  added: string[]
+  ifFailing: string[]
+  lengths: Map<string, number>
+  own: (readonly number[])[]
+} {
+  const { without = [], with: added = [], ifFailing = [], lengths = [], own = [] } = system.review ?? {}
   const ids = labReviewOf(system).failureIds
   const idOf = (text: string, path: string): string | undefined =>
     reader.oneOf(matchWord(text.trim(), ids) ?? text, path, ids)
@@ -59,6 +65,7 @@ function choiceOf(
   return {
     without: without.flatMap((text, n) => idOf(text, `review.without.${n}`) ?? []),
     added: added.flatMap((text, n) => idOf(text, `review.with.${n}`) ?? []),
+    ifFailing: ifFailing.flatMap((text, n) => idOf(text, `review.ifFailing.${n}`) ?? []),
     lengths: new Map(lengths.flatMap(lengthOf)),
     own: own
       .map((text, n) => reader.take(parseScope(text, system, `review.own.${n}`)) ?? [])
@@ -72,16 +79,19 @@ export const reviewedVariantOf = (system: Scenario, variant: number): Scenario =
 
 /** The rows of a variant in their declared order, the one without a failure first. */
 export function failuresIn(system: Scenario, variant: number, reader: Reader = new Reader()): Failure[] {
-  const { without, added, lengths, own } = choiceOf(system, reader)
+  const { without, added, ifFailing, lengths, own } = choiceOf(system, reader)
   const alone = reviewedVariantOf(system, variant)
   const usual = labReviewOf(system).failuresOf(alone, lengths)
   const others = faultsOf(alone).filter((index) => !own.flat().includes(index))
   const sets = [...own, others].filter(({ length }) => length > 0)
   return [
     NO_FAILURE,
-    ...usual.filter(
-      ({ id }) => !without.includes(id) && (added.includes(id) || !labReviewOf(system).optionalIds.includes(id)),
-    ),
+    ...usual.flatMap((failure) => {
+      const { id } = failure
+      if (without.includes(id)) return []
+      if (added.includes(id) || !labReviewOf(system).optionalIds.includes(id)) return failure
+      return ifFailing.includes(id) ? { ...failure, isListedOnlyIfFailing: true } : []
+    }),
     ...sets.map((each) => ownFailureOf(alone, each)),
   ]
 }

@@ -1,118 +1,165 @@
 // Searches for one set of changes for a variant, and tests it in all rows.
+//
+// `ReviewSearch` chooses values from a few cases of each row, the probes. The full test then looks for a case in which those
+// values fail or lack their margin. That case becomes a probe, and the values are chosen again. For example, a stall lasts
+// 32 s in the first cases, so a deadline of 45 s seems enough. The full test finds 44 s, and the deadline becomes 60 s.
+//
+// It reads a test only as that was at the end of a stage. So its result is the same whichever row the page tests first.
 
 import { type Experiment, together } from '../../base/runs/trial.ts'
-import { type Need, type ProbedRow, Probes } from '../causes/probes.ts'
-import { AIMED_SHARE, stepsOf } from '../causes/valueSearch.ts'
-import { type Job, runJobs } from '../trials/check.ts'
+import type { Scenario } from '../../base/scenario/scenario.ts'
+import type { Need } from '../causes/probes.ts'
+import { stepsOf } from '../causes/valueSearch.ts'
+import { type Step, withSteps } from '../results/applied.ts'
 import { adviceOfReview, unmetOf } from './changes.ts'
 import { asksForChange, ReviewSearch } from './corrections.ts'
+import { firstDraftOf } from './firstDraft.ts'
 import { withLocksOf } from './locks.ts'
+import { isBarelyMet, needsNearDeadline } from './margins.ts'
+import { stepsOfDraft } from './proposal.ts'
+import { type FoundChanges, ProposalTest } from './proposalTest.ts'
 import type { ReviewQuestion } from './question.ts'
 import { resumable } from './resumable.ts'
-import { begin, failureScenarioOf, type RowTest, rowTestsOf } from './rowTest.ts'
-import { type ChangeWork, explainRows, type Today } from './today.ts'
+import { ROWS_AT_ONCE, type RowTest } from './rowTest.ts'
+import type { Today } from './today.ts'
+import type { Changes } from './types.ts'
 
-/** A full test with changes stops at a new failure, and the search continues. The last one reports it as not met. */
-const MAX_ROUNDS = 4
+/** After this many choices of values, a further failure is reported as not met. */
+const MAX_ROUNDS = 6
 
-export class Search implements ChangeWork {
-  before: readonly RowTest[]
-  after: readonly RowTest[]
-  found: ChangeWork['found']
+/** A part of the test of some changes. It returns the tests by row, and undefined for a row that it leaves out. */
+type Stage = (proposal: ProposalTest) => Experiment<readonly (RowTest | undefined)[]>
+
+export class Search {
+  private readonly system: Scenario
   private readonly values: ReviewSearch
-  /** The needs that have failed in any test so far. */
+  /** The needs that have failed in any test so far, and those that have got a round for their margin. */
   private readonly failing = new Set<Need>()
+  private readonly retried = new Set<Need>()
+  private rounds = 0
+  /** By their values. A draft that the search arrives at too is tested only once. */
+  private readonly tests = new Map<string, ProposalTest>()
+  /** The latest values of the search, and what is shown in their place: the draft of a link, or the first draft. */
+  private latest: ProposalTest | undefined
+  private given: ProposalTest | undefined
+  private first: ProposalTest | undefined
+  private isDraft = true
+  private explained: Pick<Changes, 'advice' | 'unmet'> | undefined
 
-  /** Today's tests must be final. */
   readonly test = resumable(() => this.search())
+  /** Finds what each change gains and costs, and what remains. */
+  readonly explain = resumable(() => this.explainChanges())
+  private readonly firstSteps = resumable(() => firstDraftOf(this.question.model, this.system, this.today.accepted))
 
   constructor(
     private readonly question: ReviewQuestion,
     private readonly today: Today,
   ) {
-    const { tests, rejection } = today
-    const system = withLocksOf(question.system, today.system)
-    this.before = tests
-    this.after = tests
-    const rows = tests.map(
-      ({ required, failure }): ProbedRow => ({ required, scenarioOf: (each) => failureScenarioOf(each, failure) }),
+    this.system = withLocksOf(question.system, today.system)
+    this.values = new ReviewSearch(question.model, this.system, today.tests)
+  }
+
+  /** The changes to show. Undefined until there is a draft. */
+  get shown(): ProposalTest | undefined {
+    return this.isDraft ? [this.given, this.latest, this.first].find((each) => each?.hasChanges) : this.latest
+  }
+
+  get found(): FoundChanges | undefined {
+    const changes = this.shown?.changes({ isOwn: false, isDraft: this.isDraft })
+    return changes && { ...changes, ...this.explained }
+  }
+
+  /** Shows entries such as `delivery.timeout.ms=60000` until the search's own values have passed the failing rows. */
+  startWith(entries: readonly string[]): void {
+    if (!this.shown && this.today.rejection === undefined) this.given = this.testOf(stepsOfDraft(this.system, entries))
+  }
+
+  *findDraft(): Experiment<void> {
+    if (!this.shown && !this.first) this.first = this.testOf(yield* this.firstSteps())
+  }
+
+  private testOf(steps: readonly Step[]): ProposalTest {
+    const proposal = steps.map(({ input, to }) => ({ id: input.id, value: to }))
+    const key = JSON.stringify(proposal)
+    const proposed = { proposal, steps, system: withSteps(this.today.system, 0, steps), failures: this.today.failures }
+    const test = this.tests.get(key) ?? new ProposalTest(this.question, this.today, proposed)
+    this.tests.set(key, test)
+    return test
+  }
+
+  private *search(): Experiment<ProposalTest> {
+    const { accepted } = this.today
+    const sample: Stage = (proposal) => proposal.sample()
+    const failingRows: Stage = (proposal) =>
+      testRows(proposal, (row) => [...this.failing].some((need) => need.row === row))
+    const allRows: Stage = (proposal) => testRows(proposal, () => true)
+
+    yield* this.learnFromToday(yield* together(accepted.map((test) => test.runSample())))
+    yield* this.improve([failingRows])
+    yield* this.learnFromToday(
+      yield* together(
+        accepted.map((test) => test.finish()),
+        ROWS_AT_ONCE,
+      ),
     )
-    this.values = new ReviewSearch(system, new Probes(question.model, rows))
-    if (rejection !== undefined) this.found = { isOwn: false, proposal: [], system, advice: [], unmet: [] }
+    yield* this.improve([sample, failingRows])
+    this.given = undefined
+    yield* this.improve([sample, failingRows, allRows])
+    this.latest ??= this.testOf([])
+    yield* this.latest.test()
+    this.isDraft = false
+    return this.latest
   }
 
-  *explain(): Experiment<void> {
-    if (this.today.rejection !== undefined) return
-    const { before, today } = this
-    // A copy without another worst run has the causes of its original, which stay on screen if the user edits the proposal.
-    const sources = before.map((test, row) => (hasSameWorst(test, today.tests[row]) ? today.tests[row] : test))
-    yield* explainRows(sources)
-    for (const [row, test] of before.entries()) test.details = sources[row].details
-    if (this.after !== before) yield* explainRows(this.after)
+  private *learnFromToday(tests: readonly RowTest[]): Experiment<void> {
+    const hasNewFailure = this.values.probes.failingIn(tests).some((need) => !this.failing.has(need))
+    if (hasNewFailure || (this.rounds === 0 && asksForChange(tests))) yield* this.chooseValues(tests, [])
   }
 
-  /** Searches for changes and tests them in full. A case that fails there or barely holds becomes a probe, and the search is repeated. */
-  private *search(): Experiment<void> {
-    if (this.today.rejection !== undefined) return
-    const { values, question } = this
-    const { tests: before, system, failures } = this.today
-    const { probes } = values
-    const retried = new Set<Need>()
-    let hasSearched = false
-    const barelyMet = (): Need[] =>
-      [...this.failing].filter((need) => !retried.has(need) && isBarelyMet(need, this.after))
-    const needsSearch = (): boolean =>
-      (!hasSearched && asksForChange(before)) ||
-      barelyMet().length > 0 ||
-      probes.failingIn(this.after).some((need) => !values.unmet.includes(need))
-    for (let round = 1; round <= MAX_ROUNDS && needsSearch(); round++) {
-      const tight = barelyMet()
-      for (const need of tight) retried.add(need)
-      for (const need of probes.failingIn(this.after)) this.failing.add(need)
-      probes.learnFrom(this.after, tight)
-      yield* values.run([...this.failing])
-      hasSearched = true
-      if (values.chosen.length === 0) {
-        this.after = before
-        break
-      }
-      const tests = rowTestsOf(question, values.changed, failures)
-      yield* begin(tests)
-      this.after = tests
-      // The rows that have failed before are the most likely to fail again.
-      const likely = tests.filter((_, row) => [...this.failing].some((need) => need.row === row))
-      for (const some of [likely, tests])
-        if (round === MAX_ROUNDS || !needsSearch()) yield* together(some.map((test) => test.finish()))
-    }
-    probes.learnFrom(this.after)
-    // Both tables get the worst cases of each other. A row that holds does not, because `verify` would lack them.
-    const repeats = (tests: readonly RowTest[], others: readonly RowTest[]): Job[] =>
-      tests.flatMap((test, row) =>
-        test.statusFor() === 'fails'
-          ? test.repeat([...probes.cases[row], ...others[row].tallies.map(({ worst }) => worst)])
-          : [],
+  /** Takes the latest values through the stages. If a stage leads to new values, those start with the first. */
+  private *improve(stages: readonly Stage[]): Experiment<void> {
+    const { values } = this
+    let next = 0
+    while (this.latest?.hasChanges && next < stages.length && this.rounds < MAX_ROUNDS) {
+      const tests = yield* stages[next++](this.latest)
+      const barelyMet = [...this.failing].filter(
+        (need) => !this.retried.has(need) && isBarelyMet(need, tests[need.row]),
       )
-    // These runs go to copies. Today's rows beside a user's proposal are then the same with and without an earlier search.
-    this.before = before.map((test) => (test.statusFor() === 'fails' ? test.copy(system) : test))
-    if (this.after === before) this.after = this.before
-    yield* runJobs([...repeats(this.before, this.after), ...repeats(this.after, this.before)])
-    const [advice, unmet] = yield* together([
-      adviceOfReview(values, this.before, this.after),
-      unmetOf(values, this.after),
-    ])
-    const proposal = stepsOf(values.chosen).map(({ input, to }) => ({ id: input.id, value: to }))
-    this.found = { isOwn: false, proposal, system: values.changed, advice, unmet }
+      const nearDeadline = yield* needsNearDeadline(values, tests)
+      const fails = values.probes.failingIn(tests).some((need) => !values.unmet.includes(need))
+      if (!fails && barelyMet.length + nearDeadline.length === 0) continue
+      for (const need of barelyMet) this.retried.add(need)
+      for (const need of nearDeadline) this.failing.add(need)
+      yield* this.chooseValues(tests, barelyMet)
+      next = 0
+    }
+  }
+
+  private *chooseValues(tests: readonly (RowTest | undefined)[], barelyMet: readonly Need[]): Experiment<void> {
+    const { values } = this
+    for (const need of values.probes.failingIn(tests)) this.failing.add(need)
+    values.probes.learnFrom(tests, barelyMet)
+    yield* values.run([...this.failing])
+    this.rounds++
+    this.latest = this.testOf(stepsOf(values.chosen))
+  }
+
+  private *explainChanges(): Experiment<void> {
+    const { values } = this
+    const rows = (yield* this.test()).rows.flatMap(({ result }) => result ?? [])
+    if (this.rounds === 0) return
+    const after = rows.map((row) => row.after)
+    values.probes.learnFrom(after, [...this.failing])
+    const [advice, unmet] = yield* together([adviceOfReview(values, rows), unmetOf(values, after)])
+    this.explained = { advice, unmet }
   }
 }
 
-const hasSameWorst = (a: RowTest, b: RowTest): boolean =>
-  [...a.worst].every(([id, run]) => b.worst.get(id) === run) &&
-  a.required.every((_, n) => a.tallies[n].worst === b.tallies[n].worst)
-
-function isBarelyMet(
-  { row, index, requirement: { measure, operator, limit } }: Need,
-  tests: readonly RowTest[],
-): boolean {
-  const isLimit = measure.unit === 'ms' && operator.startsWith('<')
-  return isLimit && tests[row].statusAt(index) === 'holds' && tests[row].tallyOf(index).most > AIMED_SHARE * limit
+function* testRows({ rows }: ProposalTest, isWanted: (row: number) => boolean): ReturnType<Stage> {
+  const wanted = rows.filter((_, row) => isWanted(row))
+  yield* together(
+    wanted.map((row) => row.test()),
+    ROWS_AT_ONCE,
+  )
+  return rows.map((row) => (wanted.includes(row) ? row.result?.after : undefined))
 }

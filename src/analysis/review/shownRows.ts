@@ -28,7 +28,9 @@ export function mainMeasureOf({ system }: Pick<Review, 'system'>, { outcomes }: 
   const waits = labReviewOf(system).waits.toSorted((a, b) => valueAt(b) - valueAt(a))
   const ids = Object.keys(measures)
   const harms = ids.filter((id) => measures[id].harm && measures[id].place)
-  return [...harms, ...waits, ...ids].find((id) => outcomes[id]?.status === 'fails') ?? waits[0]
+  const failing = [...harms, ...waits, ...ids].filter((id) => outcomes[id]?.status === 'fails')
+  // No run shows a failure by a rule.
+  return failing.find((id) => !outcomes[id]?.failsByRule) ?? failing.at(0) ?? waits[0]
 }
 
 /** A requirement that a row misses. `id` is that of its measure. */
@@ -79,6 +81,14 @@ export function differsIn({ system }: Review, id: string, was: Row | undefined, 
   return (
     !!before && !!after && compareReadings(labOf(system).measures[id], before, after, thresholds.sameCase) !== 'same'
   )
+}
+
+/** Whether the list has an arrow from today's value to the proposed one. Both must be of the same cases. */
+export function hasArrow(review: Review, id: string, today: Row, proposed: Row | undefined): boolean {
+  if (!today.sharedRuns || !proposed?.sharedRuns) return false
+  const [was, is] = [today, proposed].map((row) => cellOf(review, row, id))
+  const crossesLimit = (was.tone === 'failed') !== (is.tone === 'failed')
+  return crossesLimit || differsIn(review, id, today, proposed)
 }
 
 /**

@@ -8,45 +8,74 @@ import { variantNamesOf } from '../results/headline/variantNames.ts'
 import { scenarioCaveatsOf } from '../results/notes/assumptions.ts'
 import { joinNotes } from '../results/notes/joinNotes.ts'
 import { isMethod, textsOf } from '../results/notes/note.ts'
+import { keyOfCase } from '../trials/cases.ts'
 import { assumptionOf } from './assumptions.ts'
 import { withLocksOf } from './locks.ts'
 import { describeUnusedProposals } from './proposal.ts'
 import type { ReviewQuestion } from './question.ts'
+import type { ComparedRow } from './rowComparison.ts'
+import { isListed } from './rowCosts.ts'
+import { notesOfTest, rowOf } from './rowResult.ts'
 import { labReviewOf } from './rows.ts'
-import { type RowTest, rowOf } from './rowTest.ts'
-import type { ChangeWork, Today } from './today.ts'
+import type { RowTest } from './rowTest.ts'
 import type { Row, Unmet, VariantReview } from './types.ts'
 import { uncountedIn } from './uncounted.ts'
+import type { VariantWork } from './variantWork.ts'
+import { verdictOf } from './words.ts'
 
-export function variantReviewOf(
-  question: ReviewQuestion,
-  variant: number,
-  today: Today,
-  { before, after, found }: ChangeWork,
-): VariantReview {
+/** Today's test and that of the changes in each row, with the runs of their comparison once that has ended. */
+export function sidesOf({ today, shown, rows }: VariantWork): Pick<ComparedRow, 'before' | 'after'>[] {
+  return today.tests.map((test, row) => {
+    const result = rows.at(row)?.result
+    const before = today.rejection === undefined ? ((result ?? today.lastCompared[row])?.before ?? test) : test
+    if (!shown || shown.tests === today.tests) return { before, after: before }
+    return { before, after: (shown.hasChanges && result?.after) || shown.tests[row] }
+  })
+}
+
+export function variantReviewOf(question: ReviewQuestion, variant: number, work: VariantWork): VariantReview {
+  const { today, found } = work
   const { rejection } = today
   const system = withLocksOf(question.system, today.system)
-  const rowsOf = (tests: readonly RowTest[]): Row[] =>
-    tests
-      .map((test) => rowOf(test, question.system, [...before, ...after]))
-      .map((row) => ({
-        ...row,
-        decidedBy: row.decidedBy ?? designIn(found?.unmet ?? [], row),
-        uncounted: uncountedIn(question.requirements, row),
-        ...(rejection !== undefined && tests === before && { status: 'fails', isFinal: true, problems: [rejection] }),
-      }))
-  const rows = rowsOf(before)
-  const order = orderOf(before)
+  const sides = sidesOf(work)
+  const before = sides.map((each) => each.before)
+  const notes = joinNotes([...before, ...sides.map(({ after }) => after)].map((test) => notesOfTest(test) ?? []))
+  function rowAt(test: RowTest, n: number): Row {
+    const row = rowOf(test, question.system, notes)
+    const shared = test.runs > 0 ? work.rows.at(n)?.result?.shared : undefined
+    return {
+      ...row,
+      decidedBy: row.decidedBy ?? designIn(found?.unmet ?? [], row),
+      uncounted: uncountedIn(question.requirements, row),
+      sharedRuns: shared?.map((where) => ({ where, readings: test.readingsByCase.get(keyOfCase(where)) ?? {} })),
+    }
+  }
+  const rows = before.map(rowAt).map((row, n): Row => {
+    if (rejection !== undefined) return { ...row, status: 'fails', isFinal: true, problems: [rejection] }
+    const { warning } = work.rows[n].result ?? today.lastCompared[n] ?? {}
+    return warning ? { ...row, warning, caveats: [warning, ...row.caveats] } : row
+  })
+  const changedRows = sides.map(({ after }, n) => {
+    if (after === before[n]) return rows[n]
+    const row = rowAt(after, n)
+    // Today's worst cases can still make it fail.
+    return { ...row, isFinal: row.sharedRuns !== undefined }
+  })
+  const order = orderOf(before).filter((row) => isListed(sides[row]))
+  const isTesting = {
+    today: rows.some((row) => verdictOf(row) === 'testing'),
+    changes: !found || found.isDraft || work.rows.some(({ result }) => !result),
+  }
   const sorted = (all: readonly Row[]): Row[] => order.map((row) => all[row])
   const review = labReviewOf(system)
   const removed = today.removed.map(({ title }) => title)
   return {
-    ...{ name: variantNamesOf(question.system)[variant], system, rejection, rows: sorted(rows) },
+    ...{ name: variantNamesOf(question.system)[variant], system, rejection, isTesting, rows: sorted(rows) },
     changes: found && {
       ...found,
       system: withLocksOf(question.system, found.system),
       recommended: review.recommendedFor(found.system),
-      rows: sorted(after === before ? rows : rowsOf(after)),
+      rows: sorted(changedRows),
     },
     assumed: [
       ...(system.assume
@@ -59,7 +88,7 @@ export function variantReviewOf(
       }),
       ...review.assumedIn(system),
     ],
-    method: textsOf(joinNotes(before.map(({ details }) => details.notes.filter(isMethod)))),
+    method: textsOf(joinNotes(before.map((test) => notesOfTest(test)?.filter(isMethod) ?? []))),
     leftOut: [
       ...describeUnusedProposals(question.system),
       ...(removed.length > 0 ? [`The review was asked to leave out these rows: ${removed.join('; ')}.`] : []),

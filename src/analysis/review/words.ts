@@ -29,11 +29,24 @@ export const verdictOf = ({ status, isFinal }: Row): Status | 'testing' =>
 export const statusOfRows = (rows: readonly Row[]): Status =>
   statusOf({
     fails: rows.some((row) => verdictOf(row) === 'fails'),
-    isTested: rows.every((row) => verdictOf(row) === 'holds'),
+    isTested: rows.every((row) => verdictOf(row) === 'holds' || row.failure.isListedOnlyIfFailing),
   })
 
 /** Of all variants as they are. */
-export const statusOfReview = ({ variants }: Review): Status => statusOfRows(variants.flatMap(({ rows }) => rows))
+export const statusOfReview = ({ variants }: Pick<Review, 'variants'>): Status =>
+  statusOfRows(variants.flatMap(({ rows }) => rows))
+
+/** Whether each row has its last verdict, today and with the changes. */
+export const hasVerdicts = ({ variants }: Pick<Review, 'variants'>): boolean =>
+  variants.every(({ isTesting }) => !isTesting.today && !isTesting.changes)
+
+/** The requirements that a row tests. */
+export const requiredIn = ({ requirements }: Pick<Review, 'requirements'>, failure: Failure): Requirement[] =>
+  requirements.filter((each) => isAbout(each, failure))
+
+/** The smallest upper limit of a measure. Infinity if there is none. */
+export const limitAmong = (required: readonly Requirement[], id: string): number =>
+  Math.min(...required.flatMap((each) => (each.id === id && !each.operator.startsWith('>') ? each.limit : [])))
 
 /** `no records fail`, `writes stop for at most 30 s`. */
 export function describeRequirement({ measure, operator, limit, faults }: Requirement): string {
@@ -79,7 +92,11 @@ export const isGrowing = ({ failed, outage }: Row['outcomes'], id: string): bool
   id === 'failed' && Boolean(failed?.isOpen && failed.reading.value > 0 && outage?.reading.atLeast)
 
 /** The worst tested value. `note` is about a limit that it only just stays within. */
-export function cellOf({ system, requirements }: Review, { outcomes, nearMiss, failure }: Row, id: string): ReviewCell {
+export function cellOf(
+  { system, requirements }: Review,
+  { outcomes, nearMiss, failure, warning }: Row,
+  id: string,
+): ReviewCell {
   const outcome = outcomes[id]
   if (!outcome) return { text: '–', tone: 'plain' }
   const { reading, status } = outcome
@@ -98,12 +115,9 @@ export function cellOf({ system, requirements }: Review, { outcomes, nearMiss, f
   if (status === 'fails' && unit === 'count' && reading.value === 0 && isMetInRuns)
     return { text: 'some', tone: 'failed' }
   if (status === 'fails') return { text: isGrowing(outcomes, id) ? 'no end' : text, tone: 'failed' }
+  const limit = limitAmong(requiredIn({ requirements }, failure), id)
+  if (warning && reading.value > limit) return { text, tone: 'near', note: 'in a further run' }
   if (nearMiss?.measure === id) return { text, tone: 'near', note: 'near miss' }
-  const limit = Math.min(
-    ...requirements.flatMap((each) =>
-      each.id === id && each.operator.startsWith('<') && isAbout(each, failure) ? each.limit : [],
-    ),
-  )
   const isNear = unit === 'ms' && status === 'holds' && MARGIN * reading.value > limit
   return isNear
     ? { text, tone: 'near', note: `margin ${formatResultDuration(limit - reading.value)}` }

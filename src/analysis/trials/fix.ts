@@ -21,6 +21,8 @@ export type FixGoal<Tried> = Pick<Remedy, 'mayFail'> & {
 /** What gets worse under a condition, such as `if the leader stops`. It is empty for the scenario as it is. */
 export type MeasuredCost = {
   readonly condition: string
+  /** True if it occurs with the scenario's own faults. */
+  readonly isOfScenario?: boolean
   readonly moves: readonly Move[]
   /** In ms. The length of the run, if a count keeps growing. */
   readonly countedUntil: number | undefined
@@ -55,7 +57,8 @@ export function* firstFix<Tried extends { readonly scenario: Scenario }>(
     if (goal.confirms && !(yield* goal.confirms(candidate, moves))) continue
     const worse = moves.filter(isCost).filter((move) => isNoticed(scenario, move))
     const isShown = worse.every(({ where }) => where === own.runs[0].where)
-    const costs = [...costOf(isShown ? '' : 'in some runs', own, candidate.scenario, worse), ...(healthy?.costs ?? [])]
+    const ofScenario = costOf(isShown ? '' : 'in some runs', own, candidate.scenario, worse)
+    const costs = [...ofScenario.map((cost) => ({ ...cost, isOfScenario: true })), ...(healthy?.costs ?? [])]
     const others: MeasuredCost[] = []
     for (const usual of [goal.exposedBy?.(candidate) ?? [], model.verification?.(scenario).usualFaults ?? []].flat()) {
       const isNew = ({ id }: Move): boolean => others.every(({ moves }) => moves.every((move) => move.id !== id))

@@ -11,6 +11,8 @@ export type WorkerClient = {
   send(request: WorkerRequest, onProgress?: (progress: RunProgress) => void): void
   /** Ends the worker and its run, which gets no response. A later request starts a new worker. */
   close(): void
+  /** Gives up an idle worker, so that another client can use it. A later request starts a new one. */
+  release(): WorkerPort | undefined
 }
 
 /** The part of Worker that the client uses, so that tests can supply a fake. */
@@ -91,5 +93,10 @@ export function createWorkerClient(
       port.postMessage(request)
     },
     close,
+    release() {
+      const released = port
+      port = undefined
+      return released
+    },
   }
 }

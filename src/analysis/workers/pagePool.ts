@@ -6,6 +6,8 @@ import type { Spawn } from './pool.ts'
 import { Pool } from './pool.ts'
 
 const MAX_WORKERS = 4
+/** Long work, such as a review, repays the start of more workers. */
+const MAX_WORKERS_FOR_LONG_WORK = 8
 
 /** The lab whose engine a new worker loads at once. */
 let expectedLab = ''
@@ -29,7 +31,11 @@ const spawn: Spawn = (onResponse, onError) => {
 const cores = navigator.hardwareConcurrency || 2
 
 /** It leaves 1 core for the page and its edits, unless the trials are large. */
-export const pool = new Pool(spawn, Math.min(Math.max(cores - 1, 1), MAX_WORKERS), Math.min(cores, MAX_WORKERS))
+export const pool = new Pool(
+  spawn,
+  Math.min(Math.max(cores - 1, 1), MAX_WORKERS),
+  Math.min(cores, MAX_WORKERS_FOR_LONG_WORK),
+)
 
 /** Starts a worker that loads the engine of a lab. */
 export function preparePool(lab: string): void {

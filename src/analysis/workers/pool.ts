@@ -3,6 +3,7 @@
 import { arrayOf } from '../../base/core/arrays.ts'
 import type { Trial, TrialResult } from '../../base/runs/trial.ts'
 import type { JobName, JobRequest, JobResponse, Jobs } from './jobs.ts'
+import { yieldToMessages } from './slices.ts'
 
 /** A Web Worker or a worker thread that runs `createJobHost`. */
 export type PoolWorker = { post(request: JobRequest): void; terminate(): void }
@@ -80,6 +81,8 @@ export class Pool {
 
   /** Spreads trials over the workers. The results are in the order of the trials. Long work gets all workers. */
   async runTrials(trials: readonly Trial[], signal?: AbortSignal, { isLong = false } = {}): Promise<TrialResult[]> {
+    // Even without a trial, the caller's thread gets a pause for its input.
+    if (trials.length === 0) return yieldToMessages().then(() => [])
     this.hasLargeTrials ||= isLong
     const results = await (isLong ? this.runFromQueue(trials, signal) : this.runInParts(trials, signal))
     this.hasLargeTrials = results.some(({ events }) => events > LARGE_TRIAL_EVENTS)

@@ -2,7 +2,7 @@
 
 import type { ReactNode } from 'react'
 import type { Scenario } from '../../base/scenario/scenario.ts'
-import { useRun } from '../learn/useRun.ts'
+import { useRun } from '../frame/useRuns.ts'
 import { Picture } from '../picture/Picture.tsx'
 import type { Run } from '../state/state.ts'
 import './findings/runPicture.css'

@@ -1,7 +1,9 @@
 import { isAboutWholeRun, leadsToQuestion } from '../../analysis/learn/lesson.ts'
 import { useKeptState } from '../controls/useReload.ts'
 import { Computing } from '../frame/Computing.tsx'
+import { useRun } from '../frame/useRuns.ts'
 import { teamAddress } from '../share/pageAddress.ts'
+import { resumeRuns, runAhead, slowPictureRun, useRunsStopped } from '../state/pictureRuns.ts'
 import './lesson.css'
 import { useEffect, useMemo, useRef, useState } from 'react'
 import { addressOf, lessons } from '../../analysis/learn/course.ts'
@@ -9,7 +11,7 @@ import type { Lesson } from '../../analysis/learn/lesson.ts'
 import { instantOf, scenarioOfScene } from '../../analysis/learn/lesson.ts'
 import { stopPresenting, usePresenting, useStepKeys } from '../present/presenting.ts'
 import { navigateToCourse, navigateToScenario } from '../state/addressBar.ts'
-import { recordProgress, resumeCourse, runForCourse, slowCourseRun, useCourseStopped } from '../state/course.ts'
+import { recordProgress } from '../state/course.ts'
 import { startPresenting } from '../state/panels.ts'
 import { writeQuestion } from '../state/view/question.ts'
 import { LessonText } from './LessonText.tsx'
@@ -19,7 +21,6 @@ import { Stage } from './Stage.tsx'
 import { questionOfStep } from './stageView.ts'
 import { TaskView } from './TaskView.tsx'
 import { useAttempt } from './useAttempt.ts'
-import { useRun } from './useRun.ts'
 
 type Props = { readonly lesson: Lesson; readonly step: number }
 
@@ -27,7 +28,7 @@ type Props = { readonly lesson: Lesson; readonly step: number }
 export function LessonView({ lesson, step: wanted }: Props) {
   const { steps } = lesson
   const isPresenting = usePresenting()
-  const isStopped = useCourseStopped()
+  const isStopped = useRunsStopped()
   const { run, error } = useRun(scenarioOfScene(steps[wanted].scene))
   // Text and picture change together, when the run of the new step is there.
   const last = useRef(wanted)
@@ -52,7 +53,7 @@ export function LessonView({ lesson, step: wanted }: Props) {
     recordProgress(lesson.id, index + 1)
     scrollTo(0, 0)
     const coming = lesson.steps[index + 1]
-    if (coming) void Promise.allSettled([runForCourse(scenarioOfScene(coming.scene))])
+    if (coming) runAhead(scenarioOfScene(coming.scene))
   }, [lesson, index])
 
   const source = run?.scenario === scenarioOfScene(step.scene) ? { run, moments: step.scene.moments } : undefined
@@ -90,7 +91,7 @@ export function LessonView({ lesson, step: wanted }: Props) {
         {isStopped && (
           <p role="alert">
             You stopped the run.{' '}
-            <button type="button" className="link" onClick={resumeCourse}>
+            <button type="button" className="link" onClick={resumeRuns}>
               Run it again
             </button>
           </p>
@@ -163,7 +164,7 @@ export function LessonView({ lesson, step: wanted }: Props) {
           </p>
         )}
       </div>
-      <Computing run={slowCourseRun} />
+      <Computing run={slowPictureRun} />
     </main>
   )
 }

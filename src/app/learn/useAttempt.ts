@@ -4,14 +4,14 @@
 // length, seed and fault time. So an edit moves neither the axis nor the fault, and "was" is the same situation with the
 // task's first values. The verdict needs hundreds of runs, and never changes the picture by itself.
 
-import { useLayoutEffect, useMemo, useRef, useState } from 'react'
+import { useMemo, useState } from 'react'
 import { type LessonStep, scenarioOfScene, type Task } from '../../analysis/learn/lesson.ts'
 import { situationOf, type Typed, withTimingOf, withTyped } from '../../analysis/learn/task.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import { useKeptState } from '../controls/useReload.ts'
+import { useRuns } from '../frame/useRuns.ts'
 import type { Grips } from '../picture/grips.ts'
 import type { Run } from '../state/state.ts'
-import { useRun } from './useRun.ts'
 
 /** `line` is an index in the checklist. Without `tested`, the picture has the timing of the scene. */
 type ShownLine = { readonly line: number; readonly tested?: Scenario | undefined }
@@ -43,11 +43,18 @@ export function useAttempt({ task, scene }: LessonStep, start: Run | undefined):
     const usual = situationOf(start.model, start.scenario, task, shown.line)
     return shown.tested ? withTimingOf(shown.tested, usual) : usual
   }, [task, scene, start, shown])
-  const wanted = useMemo(() => {
+  const scenario = useMemo(() => {
     const changed = task && withTyped(situation, valid)
-    return { task, situation, scenario: changed && 'scenario' in changed ? changed.scenario : situation }
+    return changed && 'scenario' in changed ? changed.scenario : situation
   }, [task, situation, valid])
-  const { run, was, error } = useRunsOf(wanted)
+  const isReady = task !== undefined && start !== undefined
+  const requests = useMemo(
+    () => (isReady ? [{ scenario: situation }, { scenario }] : []),
+    [isReady, situation, scenario],
+  )
+  const { runs = [], error } = useRuns(requests)
+  const [before, run] = runs.map((each) => each.run)
+  const was = run === before ? undefined : before
   const type = (id: string, text: string): void =>
     setValues((old) => {
       const next = { ...old.typed, [id]: text }
@@ -55,24 +62,8 @@ export function useAttempt({ task, scene }: LessonStep, start: Run | undefined):
     })
   const grips: Grips = {
     has: (_, key) => task?.inputs.includes(key) === true,
-    scenario: () => wanted.scenario,
+    scenario: () => scenario,
     set: ({ input, value }) => type(input.id, String(value)),
   }
   return task && start && { task, start, typed, shown, run, was, error, grips, type, show }
-}
-
-type Wanted = { readonly task: Task | undefined; readonly situation: Scenario; readonly scenario: Scenario }
-
-/** The last pair of runs that belong together. A drag skips the values that it passes while the worker is busy. */
-function useRunsOf(wanted: Wanted): Pick<Attempt, 'run' | 'was' | 'error'> {
-  const [asked, setAsked] = useState(wanted)
-  const before = useRun(asked.situation)
-  const { run, error = before.error } = useRun(asked.scenario)
-  const hasArrived = run?.scenario === asked.scenario && before.run?.scenario === asked.situation
-  const last = useRef<Pick<Attempt, 'run' | 'was'>>({ run: undefined, was: undefined })
-  if (hasArrived && asked.task) last.current = { run, was: run === before.run ? undefined : before.run }
-  useLayoutEffect(() => {
-    if (hasArrived || error) setAsked(wanted)
-  }, [hasArrived, error, wanted])
-  return { ...last.current, error }
 }

@@ -4,31 +4,26 @@
 // when the review is complete, and kept as text until then.
 
 import { useEffect } from 'react'
+import { type RowNote, rowNotesOf } from '../../analysis/review/rowTexts.ts'
 import type { Review } from '../../analysis/review/types.ts'
-import { errorMessage } from '../../base/core/errorMessage.ts'
 import type { RowImage } from '../../drawing/image/rowImages.ts'
 import { withNonBreakingSpaces } from '../controls/RichTextView.tsx'
 import { usePrinting } from '../frame/screenSize.ts'
 import { usePrintedPictures } from '../state/printedPictures.ts'
+import { drawPrintedPictures, stopPrintedPictures } from './printedImages.ts'
 import './printedPictures.css'
-
-async function prepare(review: Review, signal: AbortSignal): Promise<void> {
-  const result = await import('./rowImages.ts')
-    .then(async ({ rowImagesInWorker }) => ({ images: await rowImagesInWorker(review, signal) }))
-    .catch((error: unknown) => ({ error: errorMessage(error) }))
-  if (!signal.aborted) usePrintedPictures.setState({ review, ...result }, true)
-}
 
 export function PrintedPictures({ review }: { readonly review: Review }) {
   const isPrinting = usePrinting()
-  const { review: drawn, images, error } = usePrintedPictures()
+  const { system, images, error } = usePrintedPictures()
   useEffect(() => {
-    const work = new AbortController()
-    if (review.activity === undefined) void prepare(review, work.signal)
-    return () => work.abort()
+    if (review.activity === undefined) void drawPrintedPictures(review)
   }, [review])
+  // biome-ignore lint/correctness/useExhaustiveDependencies: an edit ends the work on the earlier system.
+  useEffect(() => stopPrintedPictures, [review.system])
   if (!isPrinting) return null
-  if (drawn !== review) return <p>The pictures of the failing rows are not ready. Print again after the review.</p>
+  if (system !== review.system)
+    return <p>The pictures of the failing rows are not ready. Print again after the review.</p>
   if (!images) return <p>The pictures of the failing rows could not be drawn: {error}</p>
   return (
     <div className="printed-pictures">
@@ -36,6 +31,7 @@ export function PrintedPictures({ review }: { readonly review: Review }) {
         <Figure
           key={`${image.variant} ${image.failure.id}`}
           image={image}
+          notes={rowNotesOf(review.variants[image.variant], image.failure)}
           name={review.variants.length > 1 ? review.variants[image.variant].name : undefined}
         />
       ))}
@@ -43,14 +39,16 @@ export function PrintedPictures({ review }: { readonly review: Review }) {
   )
 }
 
-const Figure = ({ image, name }: { readonly image: RowImage; readonly name: string | undefined }) => (
+type FigureProps = { readonly image: RowImage; readonly notes: readonly RowNote[]; readonly name: string | undefined }
+
+const Figure = ({ image, notes, name }: FigureProps) => (
   <figure>
     <figcaption>
       <b>{name ? `${name}: ${image.failure.title}` : image.failure.title}</b> {image.runs}
     </figcaption>
     {/* biome-ignore lint/security/noDangerouslySetInnerHtml: the code of the images escapes each text. */}
     <div dangerouslySetInnerHTML={{ __html: image.svg }} />
-    {image.notes.map(({ band, text }) => (
+    {notes.map(({ band, text }) => (
       <p key={text}>
         {band && <b>{band}: </b>}
         {withNonBreakingSpaces(text)}

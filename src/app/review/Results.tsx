@@ -13,10 +13,11 @@ import { PremiseNotice } from './PremiseNotice.tsx'
 import { RowPicture } from './picture/RowPicture.tsx'
 import { Assumptions } from './proposal/Assumptions.tsx'
 import { ProposalPanel } from './proposal/ProposalPanel.tsx'
+import { Remaining } from './proposal/Remaining.tsx'
 
 type Props = { readonly review: Review; readonly selection: Selection }
 
-/** The list beside the picture of the selected row and the proposal. A phone has either the list or the picture. */
+/** The list beside the proposal and the picture of the selected row. A phone has either the list or the picture. */
 export function Results({ review, selection }: Props) {
   const { variant, row, measure } = selection
   const earlier = useReview((state) => state.earlier)
@@ -57,6 +58,7 @@ export function Results({ review, selection }: Props) {
           </div>
         </section>
         <div className="review-detail" onPointerDownCapture={keepSelection} onFocusCapture={keepSelection}>
+          {isEachPrinted ? <EachProposal review={review} /> : <ProposalPanel {...{ review, variant }} />}
           {(!isNarrow || openedBy) && (
             <div className="review-selected">
               {isNarrow && (
@@ -64,10 +66,13 @@ export function Results({ review, selection }: Props) {
                   ‹ All failures
                 </button>
               )}
-              <RowPicture {...{ review, variant, row, measure }} />
+              <RowPicture
+                key={`${review.variants.indexOf(variant)} ${row.failure.id}`}
+                {...{ review, variant, row, measure }}
+              />
             </div>
           )}
-          {isEachPrinted ? <EachProposal review={review} /> : <ProposalPanel {...{ review, variant }} />}
+          {!isEachPrinted && <Remaining {...{ review, variant }} />}
         </div>
       </div>
     </>
@@ -80,5 +85,6 @@ const EachProposal = ({ review }: Pick<Props, 'review'>) =>
     <Fragment key={n}>
       <h2 className="review-variant">{variant.name}</h2>
       <ProposalPanel {...{ review, variant }} />
+      <Remaining {...{ review, variant }} />
     </Fragment>
   ))

@@ -1,8 +1,9 @@
 import { useEffect, useLayoutEffect } from 'react'
 import type { Headline } from '../../analysis/results/result.ts'
-import { headlineNotesOf, shortHeadlineOf } from '../../analysis/review/headline.ts'
+import { headlineNotesOf } from '../../analysis/review/headline.ts'
+import { shortHeadlineOf, unlimitedStopOf } from '../../analysis/review/pageHeadline.ts'
 import { removedFailuresOf } from '../../analysis/review/rows.ts'
-import type { Review } from '../../analysis/review/types.ts'
+import type { Review, VariantReview } from '../../analysis/review/types.ts'
 import { titleOf } from '../../analysis/review/words.ts'
 import type { Problem } from '../../base/core/problem.ts'
 import { formatCount } from '../../base/core/text/grammar.ts'
@@ -10,11 +11,12 @@ import { withNonBreakingSpaces } from '../controls/RichTextView.tsx'
 import { undoOrRedo } from '../frame/shortcuts.ts'
 import { useDocumentTitle } from '../frame/useDocumentTitle.ts'
 import { HeadlineView } from '../results/HeadlineView.tsx'
+import { goToFirst } from '../state/panels.ts'
 import { followSystem, useReview } from '../state/review.ts'
 import { reportDrawn } from '../state/run.ts'
 import { cannotRun, useAppState } from '../state/state.ts'
 import { EditedFailure } from './FailureDialog.tsx'
-import { keepSelectionForSharing, useSelection } from './list/selection.ts'
+import { useDraftInView, useSelection } from './list/selection.ts'
 import { PrintedPictures } from './PrintedPictures.tsx'
 import { Results } from './Results.tsx'
 import { AssumedSizes } from './system/AssumedSizes.tsx'
@@ -33,7 +35,7 @@ export function ReviewScreen() {
   useLayoutEffect(followSystem, [])
   useEffect(() => reportDrawn(), [])
   useEffect(listenForUndo, [])
-  useEffect(keepSelectionForSharing, [])
+  useDraftInView(review, selection)
   useDocumentTitle(review ? titleOf(review) : 'Review a system')
   return (
     <>
@@ -45,7 +47,7 @@ export function ReviewScreen() {
           {review && <Progress review={review} />}
         </div>
         <HeadlineView sentence={review ? sentenceOf(review) : ['The review cannot run']} />
-        {review && <Notes review={review} />}
+        {review && selection && <Notes review={review} variant={selection.variant} />}
         {problems.length > 0 && (
           <p>{isInvalid ? 'Correct the system below.' : withNonBreakingSpaces(problems.map(describe).join(' '))}</p>
         )}
@@ -58,11 +60,23 @@ export function ReviewScreen() {
   )
 }
 
-/** A review with a row that can hold only in part keeps room for the note, so that the list stays in place. */
-function Notes({ review }: { readonly review: Review }) {
-  const text = headlineNotesOf(review).join(' ')
-  const hasRoom = review.variants.some(({ rows }) => rows.some(({ failure }) => failure.measures))
-  return (text || hasRoom) && <p className="review-notes">{withNonBreakingSpaces(text)}</p>
+/** The line is there even without a text, so that the list stays in place. */
+function Notes({ review, variant }: { readonly review: Review; readonly variant: VariantReview }) {
+  const stop = unlimitedStopOf(review, variant)
+  const name = review.variants.length > 1 ? `${variant.name}: ` : ''
+  return (
+    <p className="review-notes">
+      {stop && (
+        <>
+          {withNonBreakingSpaces(name + stop.text)}{' '}
+          <button type="button" className="link" onClick={() => goToFirst(`[name="limit.${stop.id}"]`, 'nearest')}>
+            Set a limit for {stop.subject}
+          </button>{' '}
+        </>
+      )}
+      <small>{withNonBreakingSpaces(headlineNotesOf(review).join(' '))}</small>
+    </p>
+  )
 }
 
 function Progress({ review: { activity, progress } }: { readonly review: Review }) {
@@ -74,7 +88,7 @@ function Progress({ review: { activity, progress } }: { readonly review: Review 
   )
 }
 
-/** The strong pieces of the headline are shares of the failures, such as `5 of 8` and `all 8`. */
+/** The strong pieces of the headline are such as `2 of 12` and `1 change`. */
 const sentenceOf = (review: Review): Headline['sentence'] =>
   shortHeadlineOf(review).map((part) =>
     typeof part === 'string' ? part : { text: part.text, tone: part.isGood ? 'good' : 'bad' },

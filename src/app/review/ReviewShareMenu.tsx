@@ -1,7 +1,9 @@
+import { useLayoutEffect } from 'react'
 import type { DocumentOptions } from '../../analysis/review/formats/blocks.ts'
 import { reviewMarkdownOf } from '../../analysis/review/formats/markdown.ts'
 import type { Review } from '../../analysis/review/types.ts'
-import { assert } from '../../base/core/assert.ts'
+import { hasVerdicts } from '../../analysis/review/words.ts'
+import { errorMessage } from '../../base/core/errorMessage.ts'
 import { reviewDocumentOf } from '../../drawing/htmlFile/reviewDocument.ts'
 import { copyText, linkCopy } from '../share/copies.ts'
 import { htmlDownload, scenarioDownload } from '../share/downloads.ts'
@@ -11,58 +13,68 @@ import { teamAddress } from '../share/pageAddress.ts'
 import ShareMenu, { type Entry } from '../share/ShareMenu.tsx'
 import { documentOptions } from '../share/snapshot.ts'
 import { useFileRemarks } from '../state/fileRemarks.ts'
-import { type Printed, usePrintedPictures } from '../state/printedPictures.ts'
-import { useReview } from '../state/review.ts'
+import { reviewWithCauses, useReview } from '../state/review.ts'
+import { setShareStatus } from '../state/shareStatus.ts'
 import { appState } from '../state/state.ts'
 import { scenarioWithView } from '../state/view/storedView.ts'
-import { rowImagesInWorker } from './rowImages.ts'
+import { keepSelection } from './list/selection.ts'
+import { drawPrintedPictures } from './printedImages.ts'
 
-/** The Share menu of a review. Only the link and the scenario are available before the review is complete. */
+/** The Share menu of a review. Only the link and the scenario are available before it has its verdicts. */
 export default function ReviewShareMenu({ close }: { readonly close: () => void }) {
-  const review = useReview((state) => (state.review?.activity === undefined ? state.review : undefined))
-  const printed = usePrintedPictures((state) => (state.review === review ? state : undefined))
-  const entries = [linkCopy, ...documentsOf(review, printed), scenarioDownload]
-  return <ShareMenu close={close} entries={entries} />
+  const isPending = useReview(({ review }) => !review || !hasVerdicts(review))
+  useLayoutEffect(keepSelection, [])
+  return <ShareMenu close={close} entries={[linkCopy, ...documentsOf(isPending), scenarioDownload]} />
 }
 
-/** `printed` is undefined until the pictures of the review are drawn. */
-function documentsOf(review: Review | undefined, printed: Printed | undefined): Entry[] {
-  const common = { source: 'review', isPending: !review } as const
-  const complete = (): Review => {
-    assert(review !== undefined, 'there is no review to export')
-    return review
-  }
+/** Calls `write` with the causes of all rows. If they are known, that is during the click, as Safari's clipboard requires. */
+async function withCauses<Result>(write: (review: Review) => Promise<Result>): Promise<Result> {
+  const review = reviewWithCauses()
+  if (!(review instanceof Promise)) return write(review)
+  setShareStatus({ text: 'Testing the causes for the document…', isPending: true })
+  const complete = await review
+  setShareStatus({ text: 'The document is ready in Share.' })
+  return write(complete)
+}
+
+function documentsOf(isPending: boolean): Entry[] {
+  const common = { source: 'review', isPending } as const
   return [
     {
       ...common,
       label: 'Copy as Markdown',
       place: 2,
       purpose: 'The review for a pull request',
-      copy: () => copyText(reviewMarkdownOf(complete(), reviewOptions()), ['Markdown copied.', localWarning()]),
+      copy: () =>
+        withCauses((review) =>
+          copyText(reviewMarkdownOf(review, reviewOptions()), ['Markdown copied.', localWarning()]),
+        ),
     },
     {
       ...htmlDownload,
       ...common,
       purpose: 'The review, with nothing to install',
       ending: '-review.html',
-      async contents() {
-        const [shown, scenario] = [complete(), scenarioWithView(appState())]
-        const options = { ...reviewOptions(), ...(!teamAddress() && { urlOf: () => undefined }) }
-        return htmlFileOf(
-          scenario,
-          reviewDocumentOf(shown, options, printed?.images ?? (await rowImagesInWorker(shown))),
-        )
-      },
+      contents: () => withCauses(htmlOf),
     },
     {
       ...common,
-      isPending: !review || !printed,
       label: 'Print',
       place: 5,
       purpose: 'On paper or as a PDF file',
-      act: () => print(),
+      act: () =>
+        void withCauses(drawPrintedPictures).then(
+          () => print(),
+          (error: unknown) => setShareStatus({ text: `Print failed: ${errorMessage(error)}` }),
+        ),
     },
   ]
+}
+
+async function htmlOf(review: Review): Promise<Blob> {
+  const scenario = scenarioWithView(appState())
+  const options = { ...reviewOptions(), ...(!teamAddress() && { urlOf: () => undefined }) }
+  return htmlFileOf(scenario, reviewDocumentOf(review, options, await drawPrintedPictures(review)))
 }
 
 function reviewOptions(): DocumentOptions {

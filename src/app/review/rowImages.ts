@@ -5,7 +5,7 @@ import type { Review } from '../../analysis/review/types.ts'
 import { createWorkerClient, type WorkerClient, type WorkerResponse } from '../../analysis/workers/client.ts'
 import { type RowImage, rowImagesOf } from '../../drawing/image/rowImages.ts'
 
-/** The review must be complete. Rejects if a run fails or is aborted. */
+/** The review must have its verdicts. Rejects if a run fails or is aborted. */
 export async function rowImagesInWorker(review: Review, signal?: AbortSignal): Promise<RowImage[]> {
   let client: WorkerClient | undefined
   let receive: (response: WorkerResponse) => void

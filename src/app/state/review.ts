@@ -8,17 +8,21 @@
 
 import { create } from 'zustand'
 import { readReview } from '../../analysis/review/question.ts'
-import { ReviewWork } from '../../analysis/review/review.ts'
+import { type Focus, ReviewWork } from '../../analysis/review/review.ts'
 import type { Review } from '../../analysis/review/types.ts'
 import { pool } from '../../analysis/workers/pagePool.ts'
+import { yieldToMessages } from '../../analysis/workers/slices.ts'
 import { errorMessage } from '../../base/core/errorMessage.ts'
 import type { Problem } from '../../base/core/problem.ts'
+import { KnownTrials } from '../../base/runs/knownTrials.ts'
 import { draftProblemsOf } from '../../base/scenario/draftProblems.ts'
 import { setTitle } from '../../base/scenario/edit/edit.ts'
 import { encode } from '../../base/scenario/link/link.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
+import { withWorld } from '../../base/scenario/scenario.ts'
 import { rememberSystem } from './chooseSystem.ts'
 import { showFileRemarks } from './fileRemarks.ts'
+import { whenPicturesHaveRun } from './pictureRuns.ts'
 import { type AppState, appState, isDrag, isReview, useAppState } from './state.ts'
 import { scenarioWithView } from './view/storedView.ts'
 
@@ -38,56 +42,99 @@ const NO_REVIEW: ReviewState = { review: undefined, earlier: undefined, problems
 
 export const useReview = create<ReviewState>()(() => NO_REVIEW)
 
+/** The system whose export the user has asked for. A document has the cause of each row. */
+const useExported = create<{ readonly system?: Scenario }>()(() => ({}))
+
 /** By the key of the system. The last one was used last. */
 const kept = new Map<string, ReviewWork>()
+const knownTrials = new KnownTrials()
 
 /** It leaves out what changes no result of today's system. */
 const keyOf = ({ proposals, keep, example, assumedSizes, ...system }: Scenario): string => encode(setTitle(system, ''))
 
+/** If this stays the same, an edit has changed only the failures. Our last proposal is then still a good draft. */
+const keyWithoutFailures = ({ review, ...system }: Scenario): string => encode(withWorld(system, { faults: [] }))
+
 const hasValues = ({ variants }: Review): boolean =>
   variants.every(({ rows, changes }) => [...rows, ...(changes?.rows ?? [])].every(({ status }) => status !== undefined))
+
+const focusOf = ({ view: { chosen }, draft }: AppState): Focus => ({
+  row: chosen.row ?? chosen.draft?.row,
+  needsAllCauses: useExported.getState().system === draft.scenario,
+})
 
 /** Reviews the system, and again after each edit. Returns a function that ends this. */
 export function followSystem(): () => void {
   let current = new AbortController()
   let openings: number | undefined
-  const update = (state: AppState, before?: AppState): void => {
-    if (!isReview(state)) return current.abort()
-    rememberSystem(scenarioWithView(state))
-    const system = state.draft.scenario
-    const isEdited = system !== before?.draft.scenario
-    if (!isEdited && (isDrag(state.gesture) || !isDrag(before?.gesture))) return
-    const key = keyOf(system)
-    const isEdit = state.openings === openings
-    showFileRemarks(key, { isEdit })
-    openings = state.openings
-    const shown = useReview.getState()
-    const last = isEdited && shown.review && hasValues(shown.review) ? shown.review : shown.earlier
-    const earlier = isEdit ? last : undefined
+
+  function start(state: AppState, earlier: Review | undefined, draft?: readonly string[]): void {
     const show: Show = (review, problems = []) => useReview.setState({ review, earlier, problems })
     current.abort()
     current = new AbortController()
     const { signal } = current
-    runReview(state, key, show, signal).catch((error: unknown) => {
+    runReview(state, draft, show, signal).catch((error: unknown) => {
       if (signal.aborted) return
-      kept.delete(key)
+      kept.delete(keyOf(state.draft.scenario))
       show(undefined, [{ path: '', what: `The review failed: ${errorMessage(error)}`, hint: '' }])
     })
   }
-  const unsubscribe = useAppState.subscribe(update)
+
+  /** A review that is still running reads the new focus by itself. */
+  function continueIfIdle(): void {
+    const { review, earlier } = useReview.getState()
+    if (review && review.activity === undefined) start(appState(), earlier)
+  }
+
+  function update(state: AppState, before?: AppState): void {
+    if (!isReview(state)) return current.abort()
+    rememberSystem(scenarioWithView(state))
+    const system = state.draft.scenario
+    const isEdited = system !== before?.draft.scenario
+    if (before && !isEdited && (isDrag(state.gesture) || !isDrag(before.gesture)))
+      return focusOf(state).row === focusOf(before).row ? undefined : continueIfIdle()
+    const isEdit = state.openings === openings
+    showFileRemarks(keyOf(system), { isEdit })
+    openings = state.openings
+    const shown = useReview.getState()
+    const last = isEdited && shown.review && hasValues(shown.review) ? shown.review : shown.earlier
+    // The example's values say nothing about the user's own system.
+    const earlier = isEdit && last?.system.example === system.example ? last : undefined
+    const keepsDraft = !isEdit || (before && keyWithoutFailures(before.draft.scenario) === keyWithoutFailures(system))
+    start(state, earlier, keepsDraft ? state.view.chosen.draft?.set : undefined)
+  }
+
+  const subscriptions = [useAppState.subscribe(update), useExported.subscribe(continueIfIdle)]
   update(appState())
   return () => {
-    unsubscribe()
+    for (const unsubscribe of subscriptions) unsubscribe()
     current.abort()
     useReview.setState(NO_REVIEW)
   }
 }
 
+/** Tests the causes of all rows. Returns the review at once if it has them. Rejects if the user edits or leaves it meanwhile. */
+export function reviewWithCauses(): Review | Promise<Review> {
+  const system = appState().draft.scenario
+  useExported.setState({ system })
+  const known = useReview.getState().review
+  if (known && known.activity === undefined) return known
+  return new Promise((resolve, reject) => {
+    const unsubscribe = useReview.subscribe(({ review }) => {
+      if (review?.system === system && review.activity !== undefined) return
+      unsubscribe()
+      if (review?.system === system) resolve(review)
+      else reject(new Error('the review has changed. Export it again.'))
+    })
+  })
+}
+
 type Show = (review: Review | undefined, problems?: readonly Problem[]) => void
 
+/** `entries` are those of a draft to start with. */
 async function runReview(
   { draft, gesture, view }: AppState,
-  key: string,
+  entries: readonly string[] | undefined,
   show: Show,
   signal: AbortSignal,
 ): Promise<void> {
@@ -95,11 +142,15 @@ async function runReview(
   if (problems.length > 0) return show(undefined, problems)
   const question = readReview(draft.scenario)
   if ('problems' in question) return show(undefined, question.problems)
-  const work = kept.get(key) ?? new ReviewWork(question)
+  const key = keyOf(draft.scenario)
+  const work = kept.get(key) ?? new ReviewWork(question, knownTrials)
+  if (entries) work.startWith(question, view.chosen.reviewed, entries)
   if (isDrag(gesture)) return show(work.knownReviewOf(question))
   keepWork(key, work)
-  const experiment = work.review(question, show, view.chosen.row)
+  const experiment = work.review(question, { onProgress: show, focus: () => focusOf(appState()) })
   let step = experiment.next([])
+  // With a draft, the picture is the answer. Trials would compete with its runs for the cores.
+  if (entries && !step.done) await yieldToMessages().then(whenPicturesHaveRun)
   while (!step.done) {
     // A listener of the review may have made an edit, which continues the same work.
     signal.throwIfAborted()

@@ -2,10 +2,9 @@
 // attributes of the root element.
 
 import { questionAfterEdit, questionOf, withAddedTimers } from '../../analysis/results/picture/pictureQuestion.ts'
-import { createWorkerClient, type WorkerResponse } from '../../analysis/workers/client.ts'
+import { createWorkerClient, type WorkerPort, type WorkerResponse } from '../../analysis/workers/client.ts'
 import type { RunOutput, WorkerRequest } from '../../analysis/workers/messages.ts'
 import { type Plan, planOf, planToTime } from '../../base/runs/plan.ts'
-import type { Trial } from '../../base/runs/trial.ts'
 import { draftProblemsOf } from '../../base/scenario/draftProblems.ts'
 import { setUntil } from '../../base/scenario/edit/edit.ts'
 import { encode } from '../../base/scenario/link/link.ts'
@@ -41,9 +40,6 @@ type RunRequest = Pick<Draft, 'scenario' | 'page'> & {
 /** The requests whose result is still wanted: the latest one, and earlier ones of its drag, so that the picture follows. */
 let pending: readonly RunRequest[] = []
 
-/** The latest request of a review's picture. */
-let reviewRequest: { readonly id: number; onReply(reply: WorkerResponse): void } | undefined
-
 /** The last scenario that served as "was", and its run. That is undefined if it has crashed. */
 let earlier: { readonly scenario: Scenario; readonly run: Run | undefined } | undefined
 
@@ -67,6 +63,8 @@ export const slowLabRun: SlowRun = new SlowRun(() => {
 export function startWorker(open: typeof createWorkerClient = createWorkerClient): void {
   workerClient = open(receive)
 }
+
+export const releaseWorker = (): WorkerPort | undefined => workerClient?.release()
 
 /** Counts the edit and sends the scenario to the worker, unless it cannot run. */
 export function requestRun(reason: RunReason, restored?: ViewState): void {
@@ -100,16 +98,6 @@ function dropRun(): void {
   pending = []
   slowLabRun.end()
   setAppState({ run: undefined, before: undefined })
-}
-
-/**
- * Runs a trial for a review's picture, in place of the last one. The lab's worker is idle then, and has loaded the engine.
- * A request that comes after the user has left the review is ignored, because it would cancel the lab's run.
- */
-export function requestReviewRun(trial: Trial, onReply: (reply: WorkerResponse) => void): void {
-  if (!isReview(appState())) return
-  reviewRequest = { id: ++lastId, onReply }
-  workerClient?.send({ kind: 'run', id: lastId, plan: trial.plan, trial })
 }
 
 function send(reason: RunReason, restored?: ViewState): void {
@@ -162,7 +150,6 @@ function runOf({ outcome, variants, drawnUntil }: RunOutput, scenario: Scenario,
 }
 
 function receive(reply: WorkerResponse): void {
-  if (reply.id === reviewRequest?.id) return reviewRequest.onReply(reply)
   resolveFirstResult()
   if (reply.id === lastId) slowLabRun.end()
   const request = pending.find(({ id }) => id === reply.id)

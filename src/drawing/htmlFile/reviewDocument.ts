@@ -10,7 +10,8 @@ import {
   type Table,
 } from '../../analysis/review/formats/blocks.ts'
 import { outlineWithPicturesOf } from '../../analysis/review/formats/outline.ts'
-import { asReview } from '../../analysis/review/rows.ts'
+import { type RowNote, rowNotesOf } from '../../analysis/review/rowTexts.ts'
+import { sharedSystemOf } from '../../analysis/review/sharedDraft.ts'
 import type { WaitBar } from '../../analysis/review/shownRows.ts'
 import type { Review } from '../../analysis/review/types.ts'
 import type { RichText } from '../../base/core/text/richText.ts'
@@ -27,13 +28,15 @@ const BAR = { width: 80, height: 10, leastWidth: 2 }
 
 /** The links open in the file itself. `urlOf` is only for the link to the team's page. `images` are from `rowImagesOf`. */
 export function reviewDocumentOf(review: Review, options: DocumentOptions, images: readonly RowImage[]): string {
-  const open = fragmentOf(asReview(review.system))
+  const open = fragmentOf(sharedSystemOf(review))
   const parts = [
     `<style>${STYLE}</style>`,
     open ? `<nav>Timeout Lab ${element('a', { href: open }, 'Open the review')}</nav>` : '',
     ...outlineWithPicturesOf(review, options).flatMap((block) =>
       block.kind === 'pictures'
-        ? images.filter(({ variant }) => variant === block.variant).map((image) => writeFigure(image, block))
+        ? images
+            .filter(({ variant }) => variant === block.variant)
+            .map((image) => writeFigure(image, rowNotesOf(review.variants[image.variant], image.failure), block))
         : writeBlock(block, options),
     ),
     '<noscript><p class="in-file">To open a run or change the system, use a browser with JavaScript.</p></noscript>',
@@ -121,7 +124,7 @@ function drawBar({ bar, earlier, tone }: Cell): string {
 }
 
 /** The caveats are the notes of the table. */
-function writeFigure({ failure, runs, svg, notes }: RowImage, { said }: Pictures): string {
+function writeFigure({ failure, runs, svg }: RowImage, notes: readonly RowNote[], { said }: Pictures): string {
   const problems = notes.filter(({ kind, text }) => kind === 'problem' && !said.some((each) => each.includes(text)))
   const parts = [
     tag('figcaption', `${tag('strong', escapeXml(failure.title))} ${escapeXml(runs)}`),

@@ -52,7 +52,7 @@ export function createTrialRunner({ isLong = false } = {}): {
     async run(trials) {
       const isWorthIt = availableParallelism() > (events > LARGE_TRIAL_EVENTS * runs ? 1 : 2)
       if (threadScript && events > EVENTS_BEFORE_THREADS && isWorthIt) pool ??= createPool(threadScript)
-      const results = pool ? await pool.runTrials(trials) : runTrialsHere(trials)
+      const results = pool ? await pool.runTrials(trials, undefined, { isLong }) : runTrialsHere(trials)
       events += results.reduce((sum, each) => sum + each.events, 0)
       runs += results.length
       return results

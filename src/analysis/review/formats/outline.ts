@@ -1,7 +1,7 @@
 // What the document of a review says, and in which order.
 //
 // The document is for a meeting: the verdict, the changes, one table, the pictures, what still fails, and the assumptions. It leaves
-// out what the table shows, the near misses that the changes remove, and the method. The page and the JSON have those.
+// out what the table shows, and the method. The page and the JSON have that.
 
 import { groupBy } from '../../../base/core/groupBy.ts'
 import { capitalize, formatCount, formatList } from '../../../base/core/text/grammar.ts'
@@ -15,7 +15,8 @@ import { ownerOf, realKeyOf } from '../../results/applied.ts'
 import { premiseLinksOf } from '../../results/notes/premiseLink.ts'
 import { assumedSizesOf } from '../assumedSizes.ts'
 import { headlineOf, uncountedNotesOf } from '../headline.ts'
-import { asReview, labReviewOf } from '../rows.ts'
+import { labReviewOf } from '../rows.ts'
+import { sharedSystemOf } from '../sharedDraft.ts'
 import { changedRowsOf, listedRowsOf } from '../shownRows.ts'
 import type { Changes, Review, Row, VariantReview } from '../types.ts'
 import { describeRequirements, describeSample, describeUpgrade, SCOPE } from '../words.ts'
@@ -76,7 +77,7 @@ export function outlineWithPicturesOf(review: Review, { date, notes = [], proble
     ...section(2, 'Assumed', list(assumed)),
     ...section(2, 'Not simulated', list(leftOut)),
     ...section(2, 'Configuration files', list(sentences(notes))),
-    { kind: 'link', text: 'Open the review', scenario: asReview(system) },
+    { kind: 'link', text: 'Open the review', scenario: sharedSystemOf(review) },
     paragraph(`Simulated with Timeout Lab ${version} on ${date}. ${describeSample(review)}`),
   ]
 }
@@ -111,12 +112,9 @@ function changedSettingsOf(system: Scenario): RichText[] {
   })
 }
 
-/** The notes of a row with the changes, and the caveats that it has only today. */
-const notesOf = (today: Row, { nearMiss, caveats }: Row): string[] => [
-  ...(nearMiss ? [nearMiss.text] : []),
-  ...caveats,
-  ...today.caveats,
-]
+/** The near misses and the caveats of a row with the changes, and then today's. */
+const notesOf = (today: Row, changed: Row): string[] =>
+  [changed, today].flatMap(({ nearMiss, caveats }) => [...(nearMiss ? [nearMiss.text] : []), ...caveats])
 
 /** Notes have numbers, which the rows refer to. So one that many rows share is written once. */
 function resultBlocks(review: Review, variant: VariantReview): Block[] {

@@ -9,8 +9,8 @@ import { normalizeSpaces } from '../../results/text/transcript.ts'
 import { formatRequirement } from '../../trials/requirement.ts'
 import { assumedSizesOf } from '../assumedSizes.ts'
 import { headlineOf } from '../headline.ts'
-import { asReview } from '../rows.ts'
 import { failureScenarioOf } from '../rowTest.ts'
+import { sharedSystemOf } from '../sharedDraft.ts'
 import type { Review, Row, VariantReview } from '../types.ts'
 import { describeUncounted } from '../uncounted.ts'
 import { describeTests, statusOfReview, statusOfRows } from '../words.ts'
@@ -23,7 +23,7 @@ export function reviewReportOf(review: Review, notes: readonly string[] = []): R
   const assumedSizes = assumedSizesOf(review.system).map(({ text }) => normalizeSpaces(text))
   return {
     version,
-    link: `#${encode(asReview(review.system))}`,
+    link: `#${encode(sharedSystemOf(review))}`,
     headline: normalizeSpaces(toPlainText(headlineOf(review))),
     status: statusOfReview(review),
     ...(assumedSizes.length > 0 && { assumedSizes }),

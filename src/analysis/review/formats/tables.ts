@@ -7,7 +7,7 @@ import { labReviewOf } from '../rows.ts'
 import {
   changedRowsOf,
   comparedValuesOf,
-  differsIn,
+  hasArrow,
   listedRowsOf,
   scaleOfWaits,
   type WaitBar,
@@ -22,7 +22,7 @@ const verdictCell = (row: Row): Cell => ({
   tone: row.status === 'holds' && !row.uncounted ? 'plain' : row.status === 'fails' ? 'failed' : 'near',
 })
 
-/** A value that the changes leave as it is stands once. */
+/** A verdict that the changes leave as it is stands once. */
 function joinCells(today: Cell, changed: Cell): Cell {
   const isSame =
     toPlainText(today.text) === toPlainText(changed.text) && (today.tone === 'failed') === (changed.tone === 'failed')
@@ -43,16 +43,20 @@ export function resultsTable(review: Review, variant: VariantReview, noteNumbers
     const note = row.uncounted?.measures.includes(id) ? 'not counted' : cell.note
     return { ...cell, note, text: [cell.text], bar: barOf(row, id) }
   }
+  /** Without an arrow, the 2 values are about equal, and the larger one stands for both. */
+  function valuesCell(today: Row, changed: Row, id: string): Cell {
+    if (hasArrow(review, id, today, changed) || today.runs === 0)
+      return { ...valueCell(changed, id), before: valueCell(today, id), earlier: barOf(today, id) }
+    const [was, is] = [today, changed].map(({ outcomes }) => outcomes[id]?.reading.value ?? 0)
+    return valueCell(was > is ? today : changed, id)
+  }
   const cellsOf = (today: Row, changed: Row, numbers: readonly number[]): Cell[] => [
     { text: [today.failure.title], note: today.failure.detail, scenario: today.scenario },
     {
       ...joinCells(verdictCell(today), verdictCell(changed)),
       note: numbers.length > 0 ? `note${numbers.length > 1 ? 's' : ''} ${numbers.join(', ')}` : '',
     },
-    ...review.columns.map((id) => ({
-      ...joinCells(valueCell(today, id), valueCell(changed, id)),
-      earlier: differsIn(review, id, today, changed) ? barOf(today, id) : undefined,
-    })),
+    ...review.columns.map((id) => valuesCell(today, changed, id)),
     { text: today.decidedBy ?? [] },
   ]
   const columns = review.columns.map((id) => capitalize(measures[id].column))

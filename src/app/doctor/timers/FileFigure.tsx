@@ -12,7 +12,7 @@ import { FigureChoices } from '../../learn/figure/FigureChoices.tsx'
 import { FigureEdits } from '../../learn/figure/FigureEdits.tsx'
 import { TimersFigure } from '../../learn/figure/TimersFigure.tsx'
 import { useFigureRun } from '../../learn/figure/useFigureRun.ts'
-import { resumeCourse, slowCourseRun, useCourseStopped } from '../../state/course.ts'
+import { resumeRuns, slowPictureRun, useRunsStopped } from '../../state/pictureRuns.ts'
 import type { WayBack } from '../../state/wayBack.ts'
 import '../../learn/figure/figureScreen.css'
 
@@ -21,7 +21,7 @@ const wayBack = (): WayBack => ({ page: 'check', label: 'Your configuration', lo
 export default function FileFigure({ figure, unused }: TimerFigure) {
   const [state, edit] = useState(() => openedFigure(figure))
   const { edited, shown, error } = useFigureRun(state)
-  const isStopped = useCourseStopped()
+  const isStopped = useRunsStopped()
   const root = useRef<HTMLDivElement>(null)
   const contents = contentsOf(figure, state.kafka)
   const periods = shown?.run.variants[0].group.periods ?? []
@@ -37,7 +37,7 @@ export default function FileFigure({ figure, unused }: TimerFigure) {
           </button>
         )}
         {isStopped && (
-          <button type="button" className="link" onClick={resumeCourse}>
+          <button type="button" className="link" onClick={resumeRuns}>
             Run it again
           </button>
         )}
@@ -65,7 +65,7 @@ export default function FileFigure({ figure, unused }: TimerFigure) {
           below={<FigureEdits {...edited} state={state} usual={undefined} />}
         />
       )}
-      <Computing run={slowCourseRun} />
+      <Computing run={slowPictureRun} />
     </div>
   )
 }

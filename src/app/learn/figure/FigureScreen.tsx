@@ -16,7 +16,7 @@ import { useDocumentTitle } from '../../frame/useDocumentTitle.ts'
 import { HeadlineView } from '../../results/HeadlineView.tsx'
 import { pageAddress } from '../../share/pageAddress.ts'
 import { editCourseAddress, navigateToCourse, navigateToScenario } from '../../state/addressBar.ts'
-import { resumeCourse, slowCourseRun, useCourseStopped } from '../../state/course.ts'
+import { resumeRuns, slowPictureRun, useRunsStopped } from '../../state/pictureRuns.ts'
 import { reportDrawn } from '../../state/run.ts'
 import type { Run } from '../../state/state.ts'
 import type { WayBack } from '../../state/wayBack.ts'
@@ -42,7 +42,7 @@ const focusSituation = (): void => document.querySelector<HTMLElement>('.figure-
 export function FigureScreen({ address }: { readonly address: string }) {
   const { state, problems } = useMemo(() => figureAt(address), [address])
   const { edited, shown, error } = useFigureRun(state)
-  const isStopped = useCourseStopped()
+  const isStopped = useRunsStopped()
   // A gesture can make several edits before the next render.
   const latest = useRef(state)
   latest.current = state
@@ -97,7 +97,7 @@ export function FigureScreen({ address }: { readonly address: string }) {
           {isStopped && (
             <p role="alert">
               You stopped the run.{' '}
-              <button type="button" className="link" onClick={resumeCourse}>
+              <button type="button" className="link" onClick={resumeRuns}>
                 Run it again
               </button>
             </p>
@@ -129,7 +129,7 @@ export function FigureScreen({ address }: { readonly address: string }) {
           />
         )}
       </div>
-      <Computing run={slowCourseRun} />
+      <Computing run={slowPictureRun} />
     </div>
   )
 }

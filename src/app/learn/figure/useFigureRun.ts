@@ -1,12 +1,11 @@
-// The runs of a figure: with the user's values, and without them. A drag skips the values that it passes while the
-// worker is busy, and the last picture stays until the next one has arrived.
+// The runs of a figure: with the user's values, and without them.
 
-import { useLayoutEffect, useMemo, useRef, useState } from 'react'
+import { useMemo } from 'react'
 import { addressOfFigure } from '../../../analysis/learn/figures/address.ts'
 import { type EditedFigure, editedFigure, type FigureState } from '../../../analysis/learn/figures/state.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
+import { useRuns } from '../../frame/useRuns.ts'
 import type { Run } from '../../state/state.ts'
-import { useRun } from '../useRun.ts'
 
 type Shown = {
   /** The present state and its scenario if `isEditable`, and otherwise those of the last finished run. */
@@ -37,18 +36,10 @@ export function useFigureRun(state: FigureState): {
   const edited = useEditedFigure(state)
   const usual = useEditedFigure({ ...state, values: {} }).scenario
   const scenario = Object.keys(state.values).length > 0 ? edited.scenario : usual
-  const wanted = useMemo(() => ({ state, scenario, usual }), [state, scenario, usual])
-  const [asked, setAsked] = useState(wanted)
-  const baseline = useRun(asked.usual)
-  const { run, error = baseline.error } = useRun(asked.scenario)
-  const last = useRef<{ readonly state: FigureState; readonly run: Run; readonly usual: Run }>(undefined)
-  const hasArrived = run?.scenario === asked.scenario && baseline.run?.scenario === asked.usual
-  if (hasArrived && run && baseline.run) last.current = { state: asked.state, run, usual: baseline.run }
-  useLayoutEffect(() => {
-    if (hasArrived || error) setAsked(wanted)
-  }, [hasArrived, error, wanted])
-  const drawn = last.current
-  if (!drawn) return { edited, shown: undefined, error }
+  const requests = useMemo(() => [usual, scenario].map((each) => ({ state, scenario: each })), [state, scenario, usual])
+  const { runs, error } = useRuns(requests)
+  if (!runs) return { edited, shown: undefined, error }
+  const drawn = { state: runs[1].state, run: runs[1].run, usual: runs[0].run }
   const isEditable = drawn.usual.scenario === usual
   const shown = {
     ...drawn,

@@ -1,5 +1,5 @@
 import type { CSSProperties } from 'react'
-import { differsIn, type WaitBar, waitBarOf } from '../../../analysis/review/shownRows.ts'
+import { differsIn, hasArrow, type WaitBar, waitBarOf } from '../../../analysis/review/shownRows.ts'
 import type { Review, Row } from '../../../analysis/review/types.ts'
 import { cellOf } from '../../../analysis/review/words.ts'
 import { withNonBreakingSpaces } from '../../controls/RichTextView.tsx'
@@ -14,16 +14,20 @@ type Props = RowVersions & { readonly review: Review; readonly id: string; reado
  * outline. Otherwise an outline is the wait before the last edit. That one has no figure, because it is not current.
  */
 export function WaitCell({ review, id, scale, row, proposed, earlier }: Props) {
-  const changed = differsIn(review, id, row, proposed) ? proposed : undefined
+  const changed = hasArrow(review, id, row, proposed) ? proposed : undefined
   const shown = changed ?? row
-  const was = changed ? row : row.runs === 0 || differsIn(review, id, earlier, row) ? earlier : undefined
+  const was = changed
+    ? row
+    : row.runs === 0 || (row.sharedRuns && differsIn(review, id, earlier, row))
+      ? earlier
+      : undefined
   const [bar, outline] = [shown, was].map((each) => {
     const reading = each?.outcomes[id]?.reading
     return reading && reading.severity !== 'none' ? waitBarOf(reading, scale) : undefined
   })
   const figureOf = (each: Row) => {
     const { text, tone } = cellOf(review, each, id)
-    return <span className={each.isFinal ? tone : `${tone} unfinished`}>{withNonBreakingSpaces(text)}</span>
+    return <span className={each.sharedRuns ? tone : `${tone} unfinished`}>{withNonBreakingSpaces(text)}</span>
   }
   return (
     <>

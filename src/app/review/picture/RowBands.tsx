@@ -3,8 +3,9 @@
 // The picture always has 2 groups, and the grips are in the second. Without a proposal, the first is empty, and the
 // second shows today. So a grip keeps its drag and its focus when its first move starts a proposal.
 
-import { useCallback, useMemo, useRef } from 'react'
+import { useCallback, useEffect, useMemo, useRef } from 'react'
 import type { HeadContent } from '../../../analysis/results/headline/heads.ts'
+import type { Requirement } from '../../../analysis/results/requirementTypes.ts'
 import { type RowLanes, rowLanesOf } from '../../../analysis/review/rowLanes.ts'
 import type { RanBand } from '../../../analysis/review/rowPicture.ts'
 import { failureScenarioOf } from '../../../analysis/review/rowTest.ts'
@@ -20,6 +21,7 @@ import type { Grips } from '../../picture/grips.ts'
 import { useNavigation } from '../../picture/navigation.ts'
 import { Picture } from '../../picture/Picture.tsx'
 import { ShowAll } from '../../picture/Zoom.tsx'
+import { useDrawnInputs } from '../../state/drawnInputs.ts'
 import { cancelGesture, endGesture } from '../../state/edits.ts'
 import { reportDrawn } from '../../state/run.ts'
 import { isDrag, type Run, useAppState } from '../../state/state.ts'
@@ -27,8 +29,9 @@ import { useStable } from './useStable.ts'
 
 type Props = {
   readonly bands: readonly RanBand[]
-  /** One for each band. */
-  readonly heads: readonly (HeadContent & { readonly tone: 'bad' | 'good' | 'plain' })[]
+  /** `inLanes` has the ids of the measures that the band draws. */
+  headOf(band: RanBand, inLanes: readonly string[]): HeadContent & { readonly tone: 'bad' | 'good' | 'plain' }
+  readonly required: readonly Requirement[]
   readonly measure: string
   /** The failure and the proposed system as they are now, which can be ahead of the runs. */
   readonly failure: Failure
@@ -42,6 +45,8 @@ type Props = {
 }
 
 const TIGHT: Fit = { spacing: SPACINGS[2], resultsFirst: false }
+/** With more lanes in a band, both bands fit into a wide window only if they are tight. */
+const MAX_ROOMY_LANES = 4
 const GRIPPED = 1
 const NAMES = ['Today', 'Proposed'] as const
 
@@ -70,9 +75,11 @@ function useLanes({ bands, measure, ...props }: Props): RowLanes {
   const last = useRef<RowLanes>(undefined)
   const failure = useStable(props.failure)
   const proposal = useStable(props.proposal)
+  const required = useStable(props.required)
   last.current = useMemo(
-    () => rowLanesOf(failure, bands, measure, last.current && { ...last.current, isHeld }, proposal),
-    [bands, failure, measure, isHeld, proposal],
+    () =>
+      rowLanesOf(failure, bands, measure, { kept: last.current && { ...last.current, isHeld }, proposal, required }),
+    [bands, failure, measure, isHeld, proposal, required],
   )
   return last.current
 }
@@ -83,8 +90,13 @@ const endingWith = ({ faults, length }: Failure): number[] =>
 
 export function RowBands(props: Props) {
   const { bands, failure, proposed, onMeasure } = props
-  const isTight = useScreenSize() === 'middle'
+  const size = useScreenSize()
   const own = useLanes(props)
+  const isTight = size === 'middle' || (size === 'wide' && own.groups[0].lanes.length > MAX_ROOMY_LANES)
+  useEffect(
+    () => useDrawnInputs.setState({ ids: own.groups[0].lanes.flatMap(({ timer }) => timer?.input ?? []) }),
+    [own],
+  )
   const both = useMemo(() => [bands[0], bands[bands.length - 1]], [bands])
   const run = useMemo(() => runOf(both), [both])
   const lanes = useMemo(
@@ -97,7 +109,7 @@ export function RowBands(props: Props) {
     return sideBySide(NAMES.map((name) => ({ name, scenario })))
   }, [proposed, failure])
   const navigation = useNavigation(run, own.until)
-  const heads = useStable(props.heads)
+  const heads = useStable(bands.map((band) => props.headOf(band, own.measures)))
   const head = useCallback(
     (variant: number, isLine: boolean) =>
       !isLine && <Band {...(heads[variant] ?? heads[0])} variant={variant} onExplain={onMeasure} />,

@@ -3,7 +3,7 @@ import type { Row } from '../../../analysis/review/types.ts'
 import { formatCount } from '../../../base/core/text/grammar.ts'
 import { RichTextView, withNonBreakingSpaces } from '../../controls/RichTextView.tsx'
 
-/** More caveats would push the proposal out of view, so the others are folded. */
+/** More caveats would push the row's form out of view, so the others are folded. */
 const OPEN_CAVEATS = 1
 
 const Note = ({ band, text }: RowNote) => (

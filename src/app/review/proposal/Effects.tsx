@@ -3,28 +3,36 @@
 import type { Advice, Cost } from '../../../analysis/results/analysis.ts'
 import type { Changes, Row } from '../../../analysis/review/types.ts'
 import { conditionOf, verdictOf } from '../../../analysis/review/words.ts'
-import { formatList } from '../../../base/core/text/grammar.ts'
+import { formatCount, formatList } from '../../../base/core/text/grammar.ts'
 import { withNonBreakingSpaces } from '../../controls/RichTextView.tsx'
+import { usePrinting } from '../../frame/screenSize.ts'
 import { openRun } from '../openRun.ts'
 
-/** Those of a change that the search has found. */
-export const AdviceEffects = ({ advice }: { readonly advice: Advice }) => (
-  <>
-    <p title={advice.verified}>{withNonBreakingSpaces(advice.result)}.</p>
-    {advice.note && <p>{advice.note}</p>}
-    <Costs costs={advice.costs} />
-  </>
-)
+type Props = {
+  readonly today: readonly Row[]
+  readonly changes: Changes
+  /** All advice of the changes, or that of one of them. */
+  readonly advice: readonly Advice[]
+}
 
-type OwnProps = { readonly today: readonly Row[]; readonly changes: Changes }
+/** Further costs are folded, so that the picture below stays in view. */
+const OPEN_COSTS = 2
 
-/** Those of the user's changes together. A worse value of a measure that misses its requirement is more than a cost. */
-export function OwnEffects({ today, changes: { advice, rows } }: OwnProps) {
-  const [{ result = '', note = describeNewFailures(today, rows), costs = [] } = {}] = advice
-  const harms = costs.filter(({ measures }) =>
-    measures.some((id) => rows.some(({ outcomes }) => outcomes[id]?.status === 'fails')),
-  )
-  const worse = [note, ...harms.map(({ text }) => text)].filter(Boolean).join(' ')
+/** A worse value of a measure that misses its requirement is more than a cost. */
+export function Effects({ today, changes: { rows, isOwn, isDraft }, advice }: Props) {
+  const isPrinting = usePrinting()
+  const all = [...new Map(advice.flatMap(({ costs }) => costs).map((cost) => [cost.text, cost])).values()]
+  const isMissed = (id: string): boolean => rows.some(({ outcomes }) => outcomes[id]?.status === 'fails')
+  const harms = all.filter(({ measures }) => isOwn && measures.some(isMissed))
+  const costs = all.filter((cost) => !harms.includes(cost))
+  const isUnchecked = isOwn || isDraft
+  const warning = isUnchecked && (advice.at(0)?.note ?? describeNewFailures(today, rows))
+  const worse = [warning, ...harms.map(({ text }) => text)].filter(Boolean).join(' ')
+  const gains = advice.flatMap(({ label, result, note }) => [
+    ...(result ? [`${result}.`] : []),
+    ...(note && !isUnchecked ? [advice.length > 1 ? `${label}: ${note}` : note] : []),
+  ])
+  const folded = costs.length > OPEN_COSTS + 1 && !isPrinting ? costs.slice(OPEN_COSTS) : []
   return (
     <>
       <div aria-live="polite">
@@ -34,8 +42,14 @@ export function OwnEffects({ today, changes: { advice, rows } }: OwnProps) {
           </p>
         )}
       </div>
-      {result && <p>{withNonBreakingSpaces(result)}.</p>}
-      <Costs costs={costs.filter((cost) => !harms.includes(cost))} />
+      {gains.length > 0 && <p title={advice[0].verified}>{withNonBreakingSpaces([...new Set(gains)].join(' '))}</p>}
+      <Costs costs={costs.filter((cost) => !folded.includes(cost))} />
+      {folded.length > 0 && (
+        <details>
+          <summary className="quiet">{formatCount(folded.length, 'more cost')}</summary>
+          <Costs costs={folded} />
+        </details>
+      )}
     </>
   )
 }

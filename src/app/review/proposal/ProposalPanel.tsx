@@ -13,16 +13,18 @@ import { CopyButton } from '../../controls/CopyButton.tsx'
 import { useAppState } from '../../state/state.ts'
 import { KeyButtons } from '../KeyButton.tsx'
 import { ChangeControl } from './ChangeControl.tsx'
-import { AdviceEffects, OwnEffects } from './Effects.tsx'
+import { Effects } from './Effects.tsx'
 import { copiedTextOf, type Entry, entriesOf, inputIn, proposedStepsOf } from './entries.ts'
-import { holdHeights, holdPlace, releaseHeights } from './heldHeights.ts'
+import { holdHeights, releaseHeights, useHeightHeldInDrag } from './heldHeights.ts'
 import { dropOwnProposal, idsAmong, keepValue, pathOf, removeValue } from './proposalEdits.ts'
-import { Remaining } from './Remaining.tsx'
 import { SettingPicker } from './SettingPicker.tsx'
-import { describeOwnTest, whyNoChanges } from './status.ts'
+import { describeTest, whyNoChanges } from './status.ts'
 import './proposal.css'
 
 type Props = { readonly review: Review; readonly variant: VariantReview }
+
+/** More changes than this get 1 line each, so that the picture stays in view. */
+const MAX_FULL_CHANGES = 2
 
 export function ProposalPanel({ review, variant }: Props) {
   const openings = useAppState((state) => state.openings)
@@ -34,6 +36,7 @@ export function ProposalPanel({ review, variant }: Props) {
 function Panel({ review, variant, index }: Props & { readonly index: number }) {
   const { scenario: system, invalidInputs } = useAppState((state) => state.draft)
   const panel = useRef<HTMLElement>(null)
+  useHeightHeldInDrag(panel)
   const heading = useId()
   // `order` is that of the list at the last edit, and `used` has the settings that the user has picked or edited.
   const [{ order, used }, setListed] = useState({ order: [] as string[], used: [] as string[] })
@@ -63,25 +66,21 @@ function Panel({ review, variant, index }: Props & { readonly index: number }) {
     releaseHeights(panel.current)
     panel.current?.focus({ preventScroll: true })
   }
-  const ownEffects = changes?.isOwn && changes.advice.length > 0 && (
-    <OwnEffects today={variant.rows} changes={changes} />
-  )
-  const textOf = (entry: Entry): ReactNode => {
-    const first = entries.find(({ advice }) => advice === entry.advice)
-    if (!entry.isProposed) return <p className="quiet">This is today’s value. Change it to test another.</p>
-    if (!entry.advice) return entries.length === 1 && ownEffects
-    if (first === entry) return <AdviceEffects advice={entry.advice} />
-    return <p className="quiet">It goes with the change of “{first?.step.input.label}”.</p>
+  const isCompact = entries.length > MAX_FULL_CHANGES
+  const hasOwnEffects = !isCompact && (changes?.advice.length ?? 0) > 1
+  const allEffects = changes && <Effects today={variant.rows} changes={changes} advice={changes.advice} />
+  const textOf = ({ isProposed, advice }: Entry): ReactNode => {
+    if (isCompact) return undefined
+    if (!isProposed) return <p className="quiet">This is today’s value. Change it to test another.</p>
+    if (hasOwnEffects && changes && advice) return <Effects today={variant.rows} changes={changes} advice={[advice]} />
+    return entries.length === 1 && allEffects
   }
   return (
     <section
-      className="proposal"
+      className={isCompact ? 'proposal compact' : 'proposal'}
       aria-labelledby={heading}
       ref={panel}
       tabIndex={-1}
-      onPointerDown={({ target: pressed, currentTarget }) =>
-        pressed instanceof HTMLInputElement && pressed.type === 'range' && holdPlace(currentTarget)
-      }
       onPointerLeave={({ pointerType, buttons }) =>
         pointerType === 'mouse' && buttons === 0 && releaseHeights(panel.current)
       }
@@ -89,9 +88,8 @@ function Panel({ review, variant, index }: Props & { readonly index: number }) {
       <div className="proposal-head">
         <h2 id={heading}>Proposed changes</h2>
         <p className="proposal-status">
-          <span role="status">
-            {isOwn ? describeOwnTest(changes) : steps.length > 0 && 'tested together in each failure'}
-          </span>{' '}
+          {changes?.isDraft && <span className="proposal-draft">Draft</span>}
+          <span role="status">{(isOwn || steps.length > 0) && describeTest(variant)}</span>{' '}
           {isOwn && (
             <button type="button" className="link" onClick={() => unlist(ids, () => dropOwnProposal(index))}>
               Return to ours
@@ -125,7 +123,7 @@ function Panel({ review, variant, index }: Props & { readonly index: number }) {
           })}
         </ul>
       )}
-      {entries.length > 1 && ownEffects && <div className="proposal-effects together">{ownEffects}</div>}
+      {entries.length > 1 && !hasOwnEffects && <div className="proposal-effects together">{allEffects}</div>}
       {changes?.rejection && (
         <p className="complaint" role="alert">
           {changes.rejection}
@@ -135,7 +133,6 @@ function Panel({ review, variant, index }: Props & { readonly index: number }) {
         <p className="proposal-none">{isOwn ? 'Your proposal changes nothing.' : whyNoChanges(variant)}</p>
       )}
       <Locks system={today} names={system.keep ?? []} />
-      <Remaining rows={variant.rows} changes={changes} variant={index} />
     </section>
   )
 }

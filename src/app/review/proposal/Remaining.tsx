@@ -1,5 +1,5 @@
 import type { Advice } from '../../../analysis/results/analysis.ts'
-import type { Changes, Row } from '../../../analysis/review/types.ts'
+import type { Review, VariantReview } from '../../../analysis/review/types.ts'
 import { groupBy } from '../../../base/core/groupBy.ts'
 import { withNonBreakingSpaces } from '../../controls/RichTextView.tsx'
 import { edit } from '../../state/edits.ts'
@@ -7,20 +7,15 @@ import { goToElement } from '../../state/panels.ts'
 import { KeyButtons } from '../KeyButton.tsx'
 import { Sentences } from './Sentences.tsx'
 
-type Props = {
-  /** Today's rows. */
-  readonly rows: readonly Row[]
-  /** The test of the values on screen, once there is one. */
-  readonly changes: Changes | undefined
-  readonly variant: number
-}
+type Props = { readonly review: Review; readonly variant: VariantReview }
 
 /** What the proposal does not settle: requirements that still fail, open settings, and changes that were not tested. */
-export function Remaining({ rows, changes, variant }: Props) {
+export function Remaining({ review, variant }: Props) {
+  const { rows, changes } = variant
   const open = [...rows, ...(changes?.rows ?? [])].flatMap((row) => row.open)
   const titleOfRow = (id: string): string => rows.find(({ failure }) => failure.id === id)?.failure.title ?? id
   return (
-    <>
+    <div className="proposal-remaining">
       {changes && changes.unmet.length > 0 && (
         <div className="review-sentences">
           <h3>What still fails</h3>
@@ -28,7 +23,7 @@ export function Remaining({ rows, changes, variant }: Props) {
             <p key={text}>
               <b>{[...new Set(same.map(({ failure }) => titleOfRow(failure)))].join('; ')}.</b>{' '}
               {withNonBreakingSpaces(text)}{' '}
-              {same[0].design && <DesignButton design={same[0].design} variant={variant} />}
+              {same[0].design && <DesignButton design={same[0].design} variant={review.variants.indexOf(variant)} />}
             </p>
           ))}
         </div>
@@ -39,7 +34,7 @@ export function Remaining({ rows, changes, variant }: Props) {
         </Sentences>
       )}
       <Sentences title="Also recommended, but not tested" texts={changes?.recommended ?? []} />
-    </>
+    </div>
   )
 }
 

@@ -9,6 +9,7 @@ import { Menu } from '../../controls/Menu.tsx'
 import { DottedName } from '../../controls/RichTextView.tsx'
 import { drawerInputsOf, isSettingInput } from '../../scenario/drawer/groups.ts'
 import { findInputs } from '../../scenario/drawer/search.ts'
+import { useDrawnInputs } from '../../state/drawnInputs.ts'
 import { formatSetting, nameOfSetting } from './ChangeControl.tsx'
 
 type Props = {
@@ -34,13 +35,19 @@ export const SettingPicker = ({ system, onPick }: Props) => (
   </Menu>
 )
 
-/** The inputs that a configuration file has, Kafka's timers first. A size is a part of the system, and no setting. */
-function settingsOf(system: Scenario): Input[] {
+/** The inputs that a configuration file has: the drawn timers, Kafka's other timers, and the rest. A size is a part of the system, and no setting. */
+function settingsOf(system: Scenario, drawn: readonly string[]): Input[] {
   const timed =
     partOf(system.lab, 'model')
       .timers?.(system, 0)
       .map(({ input }) => input) ?? []
-  const rankOf = (input: Input): number => [timed.includes(input.id), isSettingInput(input), true].indexOf(true)
+  const rankOf = (input: Input): number =>
+    [
+      drawn.includes(settingIdOf(input.id)),
+      isSettingInput(input) && timed.includes(settingIdOf(input.id)),
+      isSettingInput(input),
+      true,
+    ].indexOf(true)
   return drawerInputsOf(system)
     .filter((input) => input.keyIn?.(system, 0) !== undefined && ownerOf(system, settingIdOf(input.id)) !== 'design')
     .sort((a, b) => rankOf(a) - rankOf(b))
@@ -50,7 +57,8 @@ const focusAtFirst = (field: HTMLInputElement | null): void => focusUnlessTouch(
 
 function Search({ system, onPick }: Props) {
   const [query, setQuery] = useState('')
-  const all = useMemo(() => settingsOf(system), [system])
+  const [drawn] = useState(useDrawnInputs.getState().ids)
+  const all = useMemo(() => settingsOf(system, drawn), [system, drawn])
   const found = query.trim() === '' ? all : findInputs(query, all, system, [])
   const onKeyDown = (event: KeyboardEvent<HTMLElement>): void => {
     if (found.length === 0 || !['Enter', 'ArrowDown'].includes(event.key)) return

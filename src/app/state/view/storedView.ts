@@ -97,11 +97,12 @@ function keptRangeOf(state: AppState, until: number): View | undefined {
   return isKept ? { range: [Math.floor(shown.from), Math.ceil(shown.to)] } : undefined
 }
 
-const reviewViewOf = ({ reviewed, row, rowMeasure }: ChosenView, { variants }: Scenario): View => ({
+const reviewViewOf = ({ reviewed, row, rowMeasure, draft }: ChosenView, { variants }: Scenario): View => ({
   tab: 'review',
   ...(reviewed > 0 && reviewed < variants.length && { reviewed }),
   ...(row && { row }),
   ...(rowMeasure && { rowMeasure }),
+  ...(draft && { draft }),
 })
 
 function withView({ view: _, ...scenario }: Scenario, view: View | undefined): Scenario {

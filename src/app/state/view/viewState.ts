@@ -3,7 +3,7 @@
 import type { ExpandedLane, Revealed } from '../../../analysis/results/picture/shownLanes.ts'
 import type { Compared, EventRef } from '../../../analysis/results/result.ts'
 import type { Range } from '../../../base/core/range.ts'
-import type { View } from '../../../base/scenario/declared/view.ts'
+import type { ReviewDraft, View } from '../../../base/scenario/declared/view.ts'
 import type { PictureQuestion } from '../../../base/scenario/pictureQuestion.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 
@@ -54,6 +54,8 @@ export type ChosenView = {
   readonly reviewed: number
   readonly row: string | undefined
   readonly rowMeasure: string | undefined
+  /** Our proposal and the drawn case of a review, as they were last shown. */
+  readonly draft: ReviewDraft | undefined
   /** The name of the node or lane that the user selected. The state machine is its own. */
   readonly node: string | undefined
   readonly hideRoutine: boolean
@@ -118,6 +120,7 @@ export const initialView: ViewState = {
     reviewed: 0,
     row: undefined,
     rowMeasure: undefined,
+    draft: undefined,
     node: undefined,
     hideRoutine: false,
   },

@@ -1,33 +1,18 @@
 // The fields of a scenario that say what to ask of its runs, and how to present them.
 
 import { INT_MAX } from '../../kafka/settings/numberLimits.ts'
-import type { Field } from '../fields/field.ts'
-import type { ListOptions } from '../fields/lists.ts'
 import { list } from '../fields/lists.ts'
 import { record } from '../fields/records.ts'
 import { choice, count, duration, flag, index, text } from '../fields/scalars.ts'
 import { limits } from '../limits.ts'
 import { placeFields } from './places.ts'
+import { MAX_PROPOSED, typedTexts } from './typedTexts.ts'
 import { stepsField, viewField } from './view.ts'
 
 export const springFiles = ['spring', 'spring-environment'] as const
 
-/** The sweep checks what the texts mean, so that a mistake in one does not keep the scenario from opening. */
-function typedTexts(options: ListOptions<string>): Field<readonly string[]> {
-  const item = text(limits.questionLength, { check: (typed) => typed || undefined })
-  const field = list(() => item, options)
-  return {
-    ...field,
-    read: (input, place) => field.read(typeof input === 'string' ? [input] : input, place),
-    put: (texts, key, put) => texts.forEach((each, n) => put(`${key}.${n + 1}`, each)),
-    take: (key, take) => Array.from({ length: options.max }, (_, n) => take(`${key}.${n + 1}`) ?? []).flat(),
-  }
-}
-
 export const MAX_UNSIMULATED = 100
 export const MAX_REVIEW_ROWS = 20
-
-const MAX_PROPOSED = 100
 
 const proposal = record(
   {
@@ -137,6 +122,11 @@ export const optionalFields = {
       own: typedTexts({
         of: 'failures',
         help: 'Rows of the scenario’s own faults, such as "faults 1 and 2". All other faults that are on form 1 row.',
+        max: MAX_REVIEW_ROWS,
+      }),
+      ifFailing: typedTexts({
+        of: 'failures',
+        help: 'The ids of the optional rows that are tested, but shown only if they fail.',
         max: MAX_REVIEW_ROWS,
       }),
     },

@@ -8,6 +8,7 @@ import { record } from '../fields/records.ts'
 import { choice, count, flag, index, text } from '../fields/scalars.ts'
 import { limits } from '../limits.ts'
 import { numberOrText } from '../link/text.ts'
+import { MAX_PROPOSED, typedTexts } from './typedTexts.ts'
 
 const viewTabs = ['messages', 'cluster', 'sweep', 'review'] as const
 
@@ -46,6 +47,29 @@ const anyInstant: Field<number> = {
   ...instant(),
   read: (input, { reader, path }) => instant().read(input, { reader, path }),
 }
+
+const reviewDraft = record(
+  {
+    set: typedTexts({
+      of: 'changes',
+      help: 'The values that the review has proposed. It searches again.',
+      max: MAX_PROPOSED,
+    }),
+    row: text(limits.nameLength, { help: 'The id of the failure that was drawn.', omit: '' }),
+    seed: count({ name: 'The seed', help: 'The seed of the run that was drawn.', max: limits.seed }),
+    delay: count({
+      name: 'The delay',
+      help: 'How many ms later the faults start in that run.',
+      max: limits.untilMs / 4,
+    }),
+  },
+  {
+    help: 'What a review shows until it has results of its own. It changes no result.',
+    check: (draft) => (Object.keys(draft).length > 0 ? draft : undefined),
+  },
+)
+
+export type ReviewDraft = ValueOf<typeof reviewDraft>
 
 const viewFields = {
   from: instant('The start of the visible range, in ms.'),
@@ -113,6 +137,7 @@ const viewFields = {
     help: 'The id of the measure whose worst run that picture shows. Default: one that fails, or the longest wait.',
     omit: '',
   }),
+  draft: reviewDraft,
 }
 
 export type View = ValuesOf<typeof viewFields>

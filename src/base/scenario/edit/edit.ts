@@ -61,8 +61,8 @@ export function setQuestion(scenario: Scenario, change: Pick<Scenario, 'vary' | 
 
 /** Changes the rows of a review. An empty list is removed. */
 export function setReviewRows(scenario: Scenario, change: NonNullable<Scenario['review']>): Scenario {
-  const { without, with: added, lengths, own } = { ...scenario.review, ...change }
-  const lists = Object.entries({ without, with: added, lengths, own }).filter(([, texts]) => texts?.length)
+  const { without, with: added, lengths, own, ifFailing } = { ...scenario.review, ...change }
+  const lists = Object.entries({ without, with: added, lengths, own, ifFailing }).filter(([, texts]) => texts?.length)
   return withChange(scenario, { review: lists.length > 0 ? Object.fromEntries(lists) : undefined })
 }
 

@@ -8,11 +8,10 @@ import { reviewReportOf } from '../../../analysis/review/formats/report.ts'
 import { reviewTextOf } from '../../../analysis/review/formats/text.ts'
 import { readReview } from '../../../analysis/review/question.ts'
 import { reviewOf } from '../../../analysis/review/review.ts'
-import { asReview } from '../../../analysis/review/rows.ts'
+import { sharedSystemOf } from '../../../analysis/review/sharedDraft.ts'
 import type { Review } from '../../../analysis/review/types.ts'
 import { statusOfReview } from '../../../analysis/review/words.ts'
 import { runBand } from '../../../analysis/workers/runBand.ts'
-import { formatCount } from '../../../base/core/text/grammar.ts'
 import { performWith } from '../../../base/runs/trial.ts'
 import { readJson } from '../../../base/scenario/file/json.ts'
 import { omittedSizesIn } from '../../../base/scenario/file.ts'
@@ -40,7 +39,7 @@ const toHtml: Format = async (review, options, base) => {
     { ...options, ...(!teamAddress(base) && { urlOf: () => undefined }) },
     images,
   )
-  return htmlFileOf({ scenario: asReview(review.system) }, document, base)
+  return htmlFileOf({ scenario: sharedSystemOf(review) }, document, base)
 }
 
 const formats = new Map<string, Format>([
@@ -105,9 +104,7 @@ Exit codes, for the system without the changes: 0 all requirements hold, 1 one f
     )
     const { scenario } = applyOptions({ scenario: system }, others, terminal)
     const question = accepted(readReview(withGiven(scenario, values)), values)
-    const report = ({ activity, progress, runs }: Review): void => {
-      if (activity) terminal.progress(`${activity}: ${Math.floor(100 * progress)}%, ${formatCount(runs, 'run')}`)
-    }
+    const report = (known: Review): void => terminal.progress(describeProgress(known))
     const trials = createTrialRunner({ isLong: true })
     const result = await performWith(reviewOf({ ...question, isQuick: quick === true }, report), trials.run).finally(
       trials.close,
@@ -115,6 +112,17 @@ Exit codes, for the system without the changes: 0 all requirements hold, 1 one f
     terminal.write(await write(result, { ...cardOptionsOf(base), notes }, base))
     return EXIT_BY_STATUS[statusOfReview(result)]
   },
+}
+
+/** `Testing today: 3 of 13 rows done. Draft: delivery.timeout.ms=60000`. */
+function describeProgress({ activity, variants }: Review): string {
+  const drafts = variants.flatMap(({ name, changes }) => {
+    const values = changes && !changes.isOwn ? changes.advice.map(({ label }) => label).join(', ') : ''
+    return values
+      ? `${changes?.isDraft ? 'Draft' : 'Proposed'}${variants.length > 1 ? ` for ${name}` : ''}: ${values}`
+      : []
+  })
+  return [activity, ...drafts].join('. ')
 }
 
 /** Without a scenario, each size is assumed until an option or a file states it. */

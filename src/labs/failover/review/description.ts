@@ -4,6 +4,7 @@ import type { SentencePart, Size, SystemDescription } from '../../../analysis/re
 import { assert } from '../../../base/core/assert.ts'
 import { usesLibrdkafka } from '../../../base/kafka/clients.ts'
 import type { Value } from '../../../base/kafka/settings/types.ts'
+import type { ReviewDraft } from '../../../base/scenario/declared/view.ts'
 import { setTitle, setUntil } from '../../../base/scenario/edit/edit.ts'
 import { inputOf } from '../../../base/scenario/inputs/inputs.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
@@ -50,6 +51,13 @@ export const usualSystem = (): Scenario => systemWith('My system', usualValues)
 
 export const exampleSystem = (): Scenario => systemWith('A small system', exampleValues)
 
+export const draftOfExample: ReviewDraft = {
+  set: ['delivery.timeout.ms=60000'],
+  row: 'follower-stalls',
+  seed: 1,
+  delay: 3000,
+}
+
 const counted = (id: string, noun: string, keys: readonly string[] = []): Size => ({
   id,
   keys,
@@ -57,7 +65,7 @@ const counted = (id: string, noun: string, keys: readonly string[] = []): Size =
 })
 
 const brokers = counted('nodes', 'broker', ['brokers'])
-const zones = counted('zones', 'zone')
+const zones = counted('zones', 'zone', ['zones'])
 const rate: Size = { id: 'rate', keys: [], nounFor: (value) => (value === 1 ? 'record/s' : 'records/s') }
 const recordSize: Size = { id: 'recordSize', keys: [], nounFor: () => 'bytes per record' }
 const partitions = counted('partitions', 'partition', ['partitions', 'num.partitions'])

@@ -7,6 +7,7 @@ import { formatCount, formatList } from '../../../base/core/text/grammar.ts'
 import { formatNumber, toSignificant } from '../../../base/core/text/number.ts'
 import { type ClientRole, clientNameOf, usesLibrdkafka } from '../../../base/kafka/clients.ts'
 import { releaseName } from '../../../base/kafka/releases.ts'
+import { OFFSET_STORE_KEY } from '../../../base/kafka/settings/nativeKeys.ts'
 import { recordRateOf } from '../../../base/scenario/declared/recordRate.ts'
 import { inputOf } from '../../../base/scenario/inputs/inputs.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
@@ -18,7 +19,7 @@ import { describeKeys, describeReplicas } from '../scenario/remarks.ts'
 import { keys } from '../scenario/settingKeys.ts'
 import { failoverOf, hasConsumers, withKafkaPlacement } from '../scenario/types.ts'
 import { combinedCountOf } from '../scenario/zones.ts'
-import { description, exampleSystem, usualSystem } from './description.ts'
+import { description, draftOfExample, exampleSystem, usualSystem } from './description.ts'
 import { failureIds, failuresOf, LEADER_ISOLATED, TWO_BROKERS } from './failures.ts'
 import { obstacleIn } from './obstacles.ts'
 import { caveatsAbout, recommendedFor, unrequiredRisksOf } from './risks.ts'
@@ -97,6 +98,9 @@ function assumedIn(system: Scenario): string[] {
     zones > 1 &&
       'Brokers, controllers and consumers are spread across the zones. The producers are outside the zone that fails.',
     consumers > 0 && `In a deployment, each consumer is down for ${downtime}, and the next one closes ${gap} later.`,
+    consumers > 0 &&
+      String(inputOf(system, OFFSET_STORE_KEY)?.get(system, 0)) === 'false' &&
+      `With ${OFFSET_STORE_KEY}=false, your code stores each offset after its work.`,
     ...describeNativeClients(system),
     `${describeClients(system)} They are connected before the failure.`,
   ].flatMap((text) => text || [])
@@ -125,8 +129,10 @@ export const review: LabReview = {
   waits: ['outage', 'readGap'],
   failuresOf,
   failureIds,
+  likelyIds: ['broker-drops-packets', 'follower-stalls'],
   optionalIds: [TWO_BROKERS, LEADER_ISOLATED],
   optionalIdsOfExample: [TWO_BROKERS],
+  draftOfExample,
   factsOf,
   assumedIn,
   leftOutOf,
