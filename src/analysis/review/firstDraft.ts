@@ -1,4 +1,4 @@
-// Finds changes from a single run of each failing row, so that the user has something to work with in seconds.
+// Finds changes from a single run of the first rows that fail, so that the user has something to work with in seconds.
 // They can be incomplete, or harm another row. The real search (search.ts) takes nothing from here.
 
 import { type Experiment, together } from '../../base/runs/trial.ts'
@@ -13,6 +13,7 @@ import type { RowTest } from './rowTest.ts'
 /** Empty if no first run fails. `system` has 1 variant, and its locks. `tests` are today's. */
 export function* firstDraftOf(model: LabModel, system: Scenario, tests: readonly RowTest[]): Experiment<Step[]> {
   const likely = tests.filter(({ failure }) => labReviewOf(system).likelyIds.includes(failure.id))
+  // Try the rows that usually fail, and then all rows.
   for (const some of [likely, tests]) {
     const ran = yield* together(some.map((test) => test.runFirst()))
     const failing = ran.filter((test) => test.statusFor() === 'fails')

@@ -18,12 +18,12 @@ export function isBarelyMet(
 }
 
 /**
- * The needs that hold, but would fail if the chosen deadlines were a fifth shorter. `tests` are by row.
+ * Returns the requirements of each row that are met, but would fail if the chosen deadlines were a fifth shorter. `tests` are by row.
  *
- * A count of failed records is 0 in each run that holds, so it does not tell which run came closest. That is the run with the
- * longest outage. It is added to the probes of the search, and a case that they already have is not reported again.
+ * A count of failed records is 0 in each run that holds, so it does not tell which run came closest. The run with the
+ * longest outage is used instead. Its case is added to the probes of the search, and a case that they already have is not reported again.
  */
-export function* needsNearDeadline(search: ValueSearch, tests: readonly (RowTest | undefined)[]): Experiment<Need[]> {
+export function* probeDeadlines(search: ValueSearch, tests: readonly (RowTest | undefined)[]): Experiment<Need[]> {
   const { probes, chosen, system } = search
   const deadlines = chosen.filter(
     ({ candidate }) => candidate.remedy.isDeadline && stepOf(candidate).input.bounds?.unit === 'ms',

@@ -1,4 +1,4 @@
-// The first 2 lines of a review in the page: what goes wrong and what fixes it, and the longest stop that nothing limits.
+// The first 2 lines of a review in the page: what goes wrong and what fixes it, and the longest stop that has no requirement.
 
 import { formatResultDuration } from '../../base/core/text/duration.ts'
 import { capitalize, formatCount, lowerFirst } from '../../base/core/text/grammar.ts'
@@ -36,6 +36,13 @@ function describeHarms(system: Scenario, rows: readonly Row[]): string {
     .join(' or ')
 }
 
+/** `it`, `both`, `all 5`, `2 of them` or `none`. */
+function describeShare(fixed: number, failing: number): string {
+  if (fixed < failing) return fixed > 0 ? `${fixed} of them` : 'none'
+  if (fixed > 2) return `all ${fixed}`
+  return fixed === 2 ? 'both' : 'it'
+}
+
 /** `1 change fixes both`. Empty until the rows that fail today have their verdicts with the changes. */
 function describeFix(variant: VariantReview): RichText {
   const { rows, changes, isTesting } = variant
@@ -45,10 +52,13 @@ function describeFix(variant: VariantReview): RichText {
   if (verdicts.includes('testing')) return []
   const fixed = verdicts.filter((verdict) => verdict === 'holds').length
   const broken = after.filter((row, n) => fails(row) && verdictOf(rows[n]) !== 'testing' && !fails(rows[n])).length
+  // A row with a warning has such a run today too, so the changes do not break it.
+  const isBlamed = after.every((row, n) => !fails(row) || !rows[n].warning)
   const count = changes.proposal.length
-  const [fixes, breaks] = count > 1 ? ['fix', 'break'] : ['fixes', 'breaks']
+  const [fixes, breaks] =
+    count > 1 ? ['fix', isBlamed ? 'break' : 'fail in'] : ['fixes', isBlamed ? 'breaks' : 'fails in']
   const isAll = fixed === verdicts.length
-  const which = isAll ? (['it', 'both'][fixed - 1] ?? `all ${fixed}`) : fixed > 0 ? `${fixed} of them` : 'none'
+  const which = describeShare(fixed, verdicts.length)
   const hasNoVerdict = fixed === 0 && verdicts.includes('not tested')
   return [
     '. ',
@@ -72,12 +82,15 @@ function describeFailing(variant: VariantReview): RichText {
     isTesting.today ? ' so far' : '',
     untested > 0 ? ` (${formatCount(untested, 'row')} not tested)` : '',
   ]
-  const healthy = rows.filter((row) => fails(row) && !failures.includes(row))
-  const harm = healthy.length > 0 ? [`${describeHarms(system, healthy)} `, strong('even without a failure')] : share
+  const failingWithoutFault = rows.filter((row) => fails(row) && !failures.includes(row))
+  const harm =
+    failingWithoutFault.length > 0
+      ? [`${describeHarms(system, failingWithoutFault)} `, strong('even without a failure')]
+      : share
   return [...harm, ...describeFix(variant)].filter(Boolean)
 }
 
-/** Its strong pieces are the shares of the failures, and the number of changes. */
+/** The counts of failures and of changes are bold. */
 export function shortHeadlineOf({ variants }: Review): RichText {
   const sentences = variants.map((variant): RichText => {
     const name = variants.length > 1 ? variant.name : undefined
@@ -105,18 +118,19 @@ export function unlimitedStopOf(review: Review, variant: VariantReview): Unlimit
     return waits
       .filter((id) => limitAmong(requiredIn(review, failure), id) === Infinity)
       .flatMap((id) => {
-        const sides = hasArrow(review, id, today, proposed)
-          ? { ' today': today, ' with the changes': proposed }
-          : { '': today }
+        const sides =
+          variant.rejection !== undefined || hasArrow(review, id, today, proposed)
+            ? { ' today': today, ' with the changes': proposed }
+            : { '': today }
         return Object.entries(sides).flatMap(([when, row]) =>
           row?.outcomes[id] ? { id, failure, when, reading: row.outcomes[id].reading } : [],
         )
       })
   })
-  const [longest] = stops.sort(
-    (a, b) => Number(!a.reading.atLeast) - Number(!b.reading.atLeast) || b.reading.value - a.reading.value,
-  )
-  if (!longest || longest.reading.value < NOTICED_MS) return undefined
+  const [longest] = stops
+    .filter(({ reading }) => reading.value >= NOTICED_MS)
+    .sort((a, b) => Number(!a.reading.atLeast) - Number(!b.reading.atLeast) || b.reading.value - a.reading.value)
+  if (!longest) return undefined
   const { id, failure, when, reading } = longest
   const { column } = labOf(review.system).measures[id]
   const length = reading.isEndless

@@ -84,7 +84,9 @@ export class ProposalTest {
           : [],
       )
     const fixed = moved('holds', (status) => status !== 'holds')
-    const broken = moved('fails', (status) => status !== 'fails')
+    // A row with a warning has a run that fails today too.
+    const warned = rows.flatMap(({ after, warning }) => (warning ? after : []))
+    const broken = moved('fails', (status) => status !== 'fails').filter((test) => !warned.includes(test))
     const noLongerTested = moved('not tested', (status) => status === 'holds')
     const noGain = isTested ? 'No further row holds' : ''
     const result = fixed.length > 0 ? `Meets the requirements ${conditionsOf(fixed)}` : noGain

@@ -37,7 +37,7 @@ export class RowComparison {
   ) {}
 
   private *compare(): Experiment<ComparedRow> {
-    // Today comes first, because its runs can answer for a longer deadline (runs/knownTrials.ts).
+    // Today comes first, because its results can be reused for a longer delivery timeout (runs/knownTrials.ts).
     const before = (yield* this.before.finish()).copy()
     const after = this.after === this.before ? before : (yield* this.after.finish()).copy()
     const shared = yield* shareWorstCases([...new Set([before, after])])
@@ -52,7 +52,7 @@ export class RowComparison {
 /** A case that is the worst on one side, and the ids of the measures that both sides need in it. */
 type WorstCase = { readonly where: Case; readonly measures: readonly string[] }
 
-/** A picture draws a whole run. So a case that it can draw needs all measures, even if its test took the lab's shortcut. */
+/** A picture draws a whole run. So a case that it can draw needs all measures, even if its test ran it without consumers. */
 function worstCasesOf({ worst, required, scenario }: RowTest): WorstCase[] {
   const isDrawn = (id: string): boolean =>
     Boolean(labOf(scenario).measures[id].place) || required.some((each) => each.id === id)
@@ -61,7 +61,7 @@ function worstCasesOf({ worst, required, scenario }: RowTest): WorstCase[] {
 
 /** Adds runs to the tests until each has the worst cases of all, and returns those cases. */
 function* shareWorstCases(tests: readonly RowTest[]): Experiment<Case[]> {
-  // A run that reaches a limit has no readings, and must not be tried again.
+  // A run that reaches a limit has no readings, so a case is tried again only if it needs more measures.
   const tried = new Set<string>()
   for (;;) {
     const byCase = [...groupBy(tests.flatMap(worstCasesOf), ({ where }) => keyOfCase(where))]
@@ -87,7 +87,7 @@ function* addRuns(test: RowTest, cases: readonly WorstCase[]): Experiment<void> 
   )
   const results = yield trials
   for (const [n, { where }] of cases.entries()) {
-    const isNew = results[n].measured && !test.readingsByCase.has(keyOfCase(where))
+    const isNew = !test.readingsByCase.has(keyOfCase(where))
     if (isNew) test.record({ check: test, case: where }, results[n])
     else test.recordValues(where, results[n])
   }

@@ -6,15 +6,16 @@ import { labOf } from '../../base/scenario/labs.ts'
 import { describeMove } from '../causes/effects.ts'
 import type { Cost } from '../results/analysis.ts'
 import { compareReadings, thresholds } from '../results/compare.ts'
+import { holds } from '../trials/requirement.ts'
 import type { ComparedRow } from './rowComparison.ts'
 import { labReviewOf } from './rows.ts'
 import type { RowTest, WorstRun } from './rowTest.ts'
 import { conditionOf } from './words.ts'
 
-/** `test` is that of the first row that it names, with the changes. `id` is that of the measure. */
+/** `test` is the proposal's test of the first row in the cost's text. `id` names the measure. */
 export type RowCost = { readonly cost: Cost; readonly id: string; readonly test: RowTest; readonly worst: WorstRun }
 
-/** Whether a row is in the list. It needs to fail on only one side. */
+/** Whether a row is in the list. One of `review.ifFailing` is listed if either side fails. */
 export const isListed = ({ before, after }: Pick<ComparedRow, 'before' | 'after'>): boolean =>
   !before.failure.isListedOnlyIfFailing || [before, after].some((test) => test.statusFor() === 'fails')
 
@@ -36,7 +37,11 @@ export function costsInRows(rows: readonly ComparedRow[], id: string): RowCost[]
     .flatMap(({ before, after: test }) => {
       const [was, worst] = [before.worst.get(id)?.reading, test.worst.get(id)]
       const measure = labOf(test.scenario).measures[id]
-      const isWorse = was && worst && compareReadings(measure, was, worst.reading, thresholds.sameCase) === 'worse'
+      if (!was || !worst) return []
+      const crossesLimit = test.required.some(
+        (each) => each.id === id && holds(each, was) && !holds(each, worst.reading),
+      )
+      const isWorse = crossesLimit || compareReadings(measure, was, worst.reading, thresholds.sameCase) === 'worse'
       return isWorse ? { test, worst, move: describeMove(test.scenario, { id, was, is: worst.reading }) } : []
     })
     .sort((a, b) => b.worst.reading.value - a.worst.reading.value)

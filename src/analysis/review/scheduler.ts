@@ -11,7 +11,7 @@ import type { Experiment, Trial, TrialResult } from '../../base/runs/trial.ts'
 
 /** It keeps 8 workers busy, and a new selection waits for only about 2 s on 2 cores. */
 const CHUNK = 16
-/** Even a known trial takes about 1 ms to describe, so the page gets a pause for its input after this many. */
+/** Building a trial takes about 1 ms, even if its result is known. A pause after this many lets the page handle input. */
 const KNOWN_BETWEEN_PAUSES = 64
 
 export class Scheduler {

@@ -4,7 +4,7 @@
 // values fail or lack their margin. That case becomes a probe, and the values are chosen again. For example, a stall lasts
 // 32 s in the first cases, so a deadline of 45 s seems enough. The full test finds 44 s, and the deadline becomes 60 s.
 //
-// It reads a test only as that was at the end of a stage. So its result is the same whichever row the page tests first.
+// It reads only copies of the tests from the end of a stage. So its result is the same whichever row the page tests first.
 
 import { type Experiment, together } from '../../base/runs/trial.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
@@ -15,7 +15,7 @@ import { adviceOfReview, unmetOf } from './changes.ts'
 import { asksForChange, ReviewSearch } from './corrections.ts'
 import { firstDraftOf } from './firstDraft.ts'
 import { withLocksOf } from './locks.ts'
-import { isBarelyMet, needsNearDeadline } from './margins.ts'
+import { isBarelyMet, probeDeadlines } from './margins.ts'
 import { stepsOfDraft } from './proposal.ts'
 import { type FoundChanges, ProposalTest } from './proposalTest.ts'
 import type { ReviewQuestion } from './question.ts'
@@ -33,7 +33,7 @@ type Stage = (proposal: ProposalTest) => Experiment<readonly (RowTest | undefine
 export class Search {
   private readonly system: Scenario
   private readonly values: ReviewSearch
-  /** The needs that have failed in any test so far, and those that have got a round for their margin. */
+  /** The needs that have failed in any test so far, and those that were retried for too small a margin. */
   private readonly failing = new Set<Need>()
   private readonly retried = new Set<Need>()
   private rounds = 0
@@ -61,7 +61,7 @@ export class Search {
 
   /** The changes to show. Undefined until there is a draft. */
   get shown(): ProposalTest | undefined {
-    return this.isDraft ? [this.given, this.latest, this.first].find((each) => each?.hasChanges) : this.latest
+    return this.isDraft ? [this.given, this.latest ?? this.first].find((each) => each?.hasChanges) : this.latest
   }
 
   get found(): FoundChanges | undefined {
@@ -75,7 +75,7 @@ export class Search {
   }
 
   *findDraft(): Experiment<void> {
-    if (!this.shown && !this.first) this.first = this.testOf(yield* this.firstSteps())
+    if (!this.shown && !this.first && !this.latest) this.first = this.testOf(yield* this.firstSteps())
   }
 
   private testOf(steps: readonly Step[]): ProposalTest {
@@ -95,6 +95,7 @@ export class Search {
     const allRows: Stage = (proposal) => testRows(proposal, () => true)
 
     yield* this.learnFromToday(yield* together(accepted.map((test) => test.runSample())))
+    // A draft need not wait for the rows that hold today.
     yield* this.improve([failingRows])
     yield* this.learnFromToday(
       yield* together(
@@ -102,6 +103,7 @@ export class Search {
         ROWS_AT_ONCE,
       ),
     )
+    // The values are unlikely to change after these stages, so they then replace the draft of a link.
     yield* this.improve([sample, failingRows])
     this.given = undefined
     yield* this.improve([sample, failingRows, allRows])
@@ -116,7 +118,7 @@ export class Search {
     if (hasNewFailure || (this.rounds === 0 && asksForChange(tests))) yield* this.chooseValues(tests, [])
   }
 
-  /** Takes the latest values through the stages. If a stage leads to new values, those start with the first. */
+  /** Takes the latest values through the stages. If a stage leads to new values, it restarts at the first stage. */
   private *improve(stages: readonly Stage[]): Experiment<void> {
     const { values } = this
     let next = 0
@@ -125,7 +127,7 @@ export class Search {
       const barelyMet = [...this.failing].filter(
         (need) => !this.retried.has(need) && isBarelyMet(need, tests[need.row]),
       )
-      const nearDeadline = yield* needsNearDeadline(values, tests)
+      const nearDeadline = yield* probeDeadlines(values, tests)
       const fails = values.probes.failingIn(tests).some((need) => !values.unmet.includes(need))
       if (!fails && barelyMet.length + nearDeadline.length === 0) continue
       for (const need of barelyMet) this.retried.add(need)

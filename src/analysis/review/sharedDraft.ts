@@ -9,13 +9,13 @@ import { drawnCaseOf, drawnRowsOf, isCompared } from './rowPicture.ts'
 import { listedRowsOf, mainMeasureOf } from './shownRows.ts'
 import type { Review, Row, VariantReview } from './types.ts'
 
-/** The case that a draft has for the row with this id, if any. */
+/** The case that a draft has for the row with this id, if any. The cases of a review have no other arrangements. */
 export const caseOfDraft = (draft: ReviewDraft | undefined, row: string): Case | undefined =>
   draft?.row === row && draft.seed !== undefined
     ? { arrangement: 0, seed: draft.seed, delay: draft.delay ?? 0 }
     : undefined
 
-/** Our changes, and the case that is drawn for `row`. Until that row has its worst cases, the case of `earlier` stays. */
+/** Our changes, and the case that is drawn for `row`. Until that row has its worst cases, it keeps the case of the previous draft, `earlier`. */
 export function draftOf(
   review: Review,
   variant: VariantReview,

@@ -26,7 +26,7 @@ import { labReviewOf } from './rows.ts'
 /** A long garbage collection, in ms. */
 const LONG_PAUSE_MS = 5000
 
-/** The candidate at the value that a lab's advice has for it. Empty if it has none. */
+/** The candidate at its first recommended value, such as a request timeout of 10 s. Empty if it has none. */
 function atUsualValue(candidate: Candidate): Chosen[] {
   const usual = candidate.remedy.options.at(0)?.[stepOf(candidate).input.id]
   return candidate.changes.flatMap((change) => (change.settings[0].to === usual ? { candidate, change } : []))
@@ -49,16 +49,16 @@ export function* withShorterOutage(
 
   const withAllTimeouts = [...others, ...timeouts]
   const stillNeeded = yield* search.needed(deadlines, targets, withAllTimeouts)
-  const shorter = yield* search.relaxed(stillNeeded, targets, withAllTimeouts)
-  if (deadlines.every(({ change }) => shorter.some((each) => each.change === change))) return chosen
+  const shorterDeadlines = yield* search.relaxed(stillNeeded, targets, withAllTimeouts)
+  if (deadlines.every(({ change }) => shorterDeadlines.some((each) => each.change === change))) return chosen
 
-  const used = yield* search.needed(timeouts, targets, [...others, ...shorter.map(withoutMargin)])
-  const alternative = [...used, ...shorter, ...others]
-  const [waiting, shortening] = [chosen, alternative].map((each) => search.systemWith(each))
-  const needs = used.flatMap(({ need }) => need ?? [])
+  const neededTimeouts = yield* search.needed(timeouts, targets, [...others, ...shorterDeadlines.map(withoutMargin)])
+  const alternative = [...neededTimeouts, ...shorterDeadlines, ...others]
+  const [chosenSystem, alternativeSystem] = [chosen, alternative].map((each) => search.systemWith(each))
+  const needs = neededTimeouts.flatMap(({ need }) => need ?? [])
   const isBetter =
-    (yield* shortensOutage(search.probes, waiting, shortening, needs)) &&
-    !(yield* pauseHarms(search.probes.model, waiting, shortening, { length: LONG_PAUSE_MS }))
+    (yield* shortensOutage(search.probes, chosenSystem, alternativeSystem, needs)) &&
+    !(yield* pauseHarms(search.probes.model, chosenSystem, alternativeSystem, { length: LONG_PAUSE_MS }))
   return isBetter ? alternative : chosen
 }
 

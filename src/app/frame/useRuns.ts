@@ -4,7 +4,7 @@ import { cancelRuns, orderRuns, type RunRequest, type RunsResult } from '../stat
 import type { Run } from '../state/state.ts'
 
 export type Runs<Request> = {
-  /** Each request with its run. Until those have arrived, they are the earlier requests, or undefined at first. */
+  /** Each request with its run. It holds the previous ones until the new runs arrive, and is undefined at first. */
   readonly runs: readonly (Request & { readonly run: Run })[] | undefined
   readonly isCurrent: boolean
   readonly error: string | undefined
@@ -18,13 +18,14 @@ export function useRuns<Request extends RunRequest>(requests: readonly Request[]
     const report = (result: RunsResult): void =>
       setLast((before) =>
         'error' in result
-          ? { ...before, error: result.error }
+          ? { runs: before.runs, requests, error: result.error }
           : { requests, runs: requests.map((request, n) => ({ ...request, run: result.runs[n] })) },
       )
     orderRuns({ picture, requests, report })
   }, [picture, requests])
   useLayoutEffect(() => () => cancelRuns(picture), [picture])
-  return { runs: last.runs, isCurrent: last.requests === requests, error: last.error }
+  const error = last.requests === requests ? last.error : undefined
+  return { runs: last.runs, isCurrent: last.requests === requests && error === undefined, error }
 }
 
 /** The same for a picture with 1 run. */

@@ -53,7 +53,7 @@ export function LessonView({ lesson, step: wanted }: Props) {
     recordProgress(lesson.id, index + 1)
     scrollTo(0, 0)
     const coming = lesson.steps[index + 1]
-    if (coming) runAhead(scenarioOfScene(coming.scene))
+    return coming && runAhead(scenarioOfScene(coming.scene))
   }, [lesson, index])
 
   const source = run?.scenario === scenarioOfScene(step.scene) ? { run, moments: step.scene.moments } : undefined

@@ -1,4 +1,4 @@
-// The pictures of a review's failing rows, for paper and for its HTML file. They are drawn once for each system.
+// The pictures of a review's failing rows, for printing and for its HTML file. They are drawn once for each system.
 
 import type { Review } from '../../analysis/review/types.ts'
 import { errorMessage } from '../../base/core/errorMessage.ts'

@@ -2,7 +2,7 @@
 // worker, so the open lab stays as it is, and they never wait behind trials.
 //
 // A picture asks for all its runs at once, and gets them together. The worker finishes a request before it takes the picture's
-// next one, because otherwise a drag would cancel each run. So of 20 edits during one run, only the last is run too.
+// next one, because otherwise a drag would cancel each run. So of 20 edits during one run, only the last runs afterward.
 
 import { create } from 'zustand'
 import type { LabModel } from '../../analysis/results/labModel.ts'
@@ -28,7 +28,7 @@ type Order = { readonly picture: object; readonly requests: readonly RunRequest[
 /** A run holds its trace. This many are enough to return to the last few pictures. */
 const MAX_KEPT = 8
 
-/** By `keyOf`, the least recently used first. Each gives the run for any object of its scenario. */
+/** By `keyOf`, the least recently used first. Each attaches the kept result to the caller's scenario object. */
 const kept = new Map<string, (scenario: Scenario) => Run>()
 const waiting = new Map<object, Order>()
 const idleListeners: (() => void)[] = []
@@ -81,9 +81,11 @@ export function cancelRuns(picture: object): void {
   if (current?.picture === picture) startNext()
 }
 
-/** Runs a scenario that a picture is likely to need next. */
-export const runAhead = (scenario: Scenario): void =>
+/** Runs a scenario that a picture is likely to need next. Returns a function that cancels this. */
+export function runAhead(scenario: Scenario): () => void {
   orderRuns({ picture: scenario, requests: [{ scenario }], report: () => undefined })
+  return () => cancelRuns(scenario)
+}
 
 const keyOf = ({ scenario, trial }: RunRequest): string => trial?.source ?? JSON.stringify(scenario)
 

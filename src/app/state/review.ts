@@ -45,7 +45,7 @@ export const useReview = create<ReviewState>()(() => NO_REVIEW)
 /** The system whose export the user has asked for. A document has the cause of each row. */
 const useExported = create<{ readonly system?: Scenario }>()(() => ({}))
 
-/** By the key of the system. The last one was used last. */
+/** By the key of the system. The least recently used comes first. */
 const kept = new Map<string, ReviewWork>()
 const knownTrials = new KnownTrials()
 
@@ -68,12 +68,12 @@ export function followSystem(): () => void {
   let current = new AbortController()
   let openings: number | undefined
 
-  function start(state: AppState, earlier: Review | undefined, draft?: readonly string[]): void {
+  function start(state: AppState, earlier: Review | undefined, entries?: readonly string[]): void {
     const show: Show = (review, problems = []) => useReview.setState({ review, earlier, problems })
     current.abort()
     current = new AbortController()
     const { signal } = current
-    runReview(state, draft, show, signal).catch((error: unknown) => {
+    runReview(state, entries, show, signal).catch((error: unknown) => {
       if (signal.aborted) return
       kept.delete(keyOf(state.draft.scenario))
       show(undefined, [{ path: '', what: `The review failed: ${errorMessage(error)}`, hint: '' }])
@@ -90,14 +90,15 @@ export function followSystem(): () => void {
     if (!isReview(state)) return current.abort()
     rememberSystem(scenarioWithView(state))
     const system = state.draft.scenario
-    const isEdited = system !== before?.draft.scenario
-    if (before && !isEdited && (isDrag(state.gesture) || !isDrag(before.gesture)))
+    const hasChanged = system !== before?.draft.scenario
+    const hasDragEnded = isDrag(before?.gesture) && !isDrag(state.gesture)
+    if (before && !hasChanged && !hasDragEnded)
       return focusOf(state).row === focusOf(before).row ? undefined : continueIfIdle()
     const isEdit = state.openings === openings
     showFileRemarks(keyOf(system), { isEdit })
     openings = state.openings
     const shown = useReview.getState()
-    const last = isEdited && shown.review && hasValues(shown.review) ? shown.review : shown.earlier
+    const last = hasChanged && shown.review && hasValues(shown.review) ? shown.review : shown.earlier
     // The example's values say nothing about the user's own system.
     const earlier = isEdit && last?.system.example === system.example ? last : undefined
     const keepsDraft = !isEdit || (before && keyWithoutFailures(before.draft.scenario) === keyWithoutFailures(system))
@@ -120,11 +121,11 @@ export function reviewWithCauses(): Review | Promise<Review> {
   const known = useReview.getState().review
   if (known && known.activity === undefined) return known
   return new Promise((resolve, reject) => {
-    const unsubscribe = useReview.subscribe(({ review }) => {
+    const unsubscribe = useReview.subscribe(({ review, problems }) => {
       if (review?.system === system && review.activity !== undefined) return
       unsubscribe()
       if (review?.system === system) resolve(review)
-      else reject(new Error('the review has changed. Export it again.'))
+      else reject(new Error(problems.at(0)?.what ?? 'the review has changed. Export it again.'))
     })
   })
 }
@@ -149,7 +150,7 @@ async function runReview(
   keepWork(key, work)
   const experiment = work.review(question, { onProgress: show, focus: () => focusOf(appState()) })
   let step = experiment.next([])
-  // With a draft, the picture is the answer. Trials would compete with its runs for the cores.
+  // With a draft, draw the picture first. Trials would compete with its runs for the cores.
   if (entries && !step.done) await yieldToMessages().then(whenPicturesHaveRun)
   while (!step.done) {
     // A listener of the review may have made an edit, which continues the same work.

@@ -56,7 +56,9 @@ export function Effects({ today, changes: { rows, isOwn, isDraft }, advice }: Pr
 
 /** One run decides that a row fails, so this is known before the test ends. Both lists have the same order. */
 function describeNewFailures(today: readonly Row[], proposed: readonly Row[]): string | undefined {
-  const failing = proposed.filter((row, n) => verdictOf(row) === 'fails' && verdictOf(today[n]) === 'holds')
+  const failing = proposed.filter(
+    (row, n) => verdictOf(row) === 'fails' && verdictOf(today[n]) === 'holds' && !today[n].warning,
+  )
   const conditions = formatList(failing.map(({ failure }) => conditionOf(failure)))
   return failing.length > 0 ? `A requirement now fails ${conditions}.` : undefined
 }
