@@ -47,6 +47,14 @@ test.each([
   expect(proposedValuesOf(perform(reviewOf(smallQuestion(BOTH, config, rest))))).toEqual(values)
 })
 
+test('a poll interval of librdkafka is not shortened for the sake of the session', () => {
+  const faults = [{ kind: 'crash', consumer: 1, at: 10_000 }]
+  const world = { faults, workload: { rate: 1, partitions: 2, consumers: 2 } }
+  const rest = { client: 'librdkafka', world, requirements: ['readGap <= 60 s', 'readGap <= 30 s with fault 1'] }
+  const review = perform(reviewOf(smallQuestion(['consumer-hangs'], { 'session.timeout.ms': 120_000 }, rest)))
+  expect(proposedValuesOf(review)).toEqual({ 'session.timeout.ms': 20_000, 'max.poll.interval.ms': 45_000 })
+})
+
 test('a document has a near miss that the changes remove, with the time that the longest outage leaves', () => {
   const rest = { client: 'librdkafka', proposals: [{ set: ['message.timeout.ms=90000'] }] }
   const review = perform(reviewOf(smallQuestion(['follower-stalls'], native(47_000), rest)))

@@ -125,7 +125,7 @@ export class ValueSearch {
       const targets = watched.flatMap((need, n) => (best[n].isMet ? targetOf(need, best[n]) : []))
       // A setting can have been needed only because of one that was put back after it.
       const needed = yield* this.needed(yield* this.needed(this.farthest, targets), targets)
-      const relaxed = yield* this.relaxed(needed, targets)
+      const relaxed = yield* this.relaxedApart(needed, targets)
       const chosen = this.preferred ? yield* this.preferred(relaxed, candidates, targets) : relaxed
       const others = met.filter((need) => !watched.includes(need))
       const after = yield* probes.probe(this.systemWith(chosen), others)
@@ -281,6 +281,27 @@ export class ValueSearch {
       chosen[n] = { candidate, need, change: changes[meeting] }
     }
     return chosen
+  }
+
+  /**
+   * Step 5 for settings that cap each other. With librdkafka, a poll interval of 20 s brings a session of 20 s, so step 4 drops
+   * the change of the session. It returns here, or the interval would stay at 20 s only for the sake of the session.
+   */
+  private *relaxedApart(needed: readonly Chosen[], targets: readonly Target[]): Experiment<Chosen[]> {
+    const cappedIds = needed.flatMap(
+      ({
+        change: {
+          settings: [first, ...others],
+        },
+      }) => others.flatMap(({ id, to }) => (to === first.to ? id : [])),
+    )
+    const capped = this.farthest.filter(
+      ({ candidate }) =>
+        cappedIds.includes(stepOf(candidate).id) && needed.every((each) => each.candidate !== candidate),
+    )
+    const relaxed = yield* this.relaxed([...capped, ...needed], targets)
+    const others = relaxed.slice(capped.length)
+    return [...(yield* this.needed(relaxed.slice(0, capped.length), targets, others)), ...others]
   }
 
   /** The rows are tried 2 at a time, and the one that missed last comes first, which usually saves the others. */
