@@ -64,6 +64,17 @@ function generated(n: number) {
   }
 }
 
+/** A line for .NET is like `SocketTimeoutMs = 5000,` or `Acks = Acks.All,`. */
+function settingOfLine(line: string): string[] {
+  const [, property, value] = /^(\w+) = (?:\1\.)?"?(.*?)"?,$/.exec(line) ?? []
+  const joined = (name: string, separator: string): string =>
+    name
+      .split(/(?=[A-Z][a-z])/)
+      .join(separator)
+      .toLowerCase()
+  return property ? [joined(property, '.'), value.startsWith('$') ? value : joined(value, '-')] : line.split('=')
+}
+
 const world = { workload: { zones: 3, partitions: 3, rate: 3, recordSize: 1000, consumers: 3, timePerRecord: 50 } }
 const read = (files: readonly SettingsFile[], system = parse(smallSystem([], { world }))) =>
   withConfigurations(system, files.map(textOf))
@@ -92,7 +103,7 @@ test.each(cases(8))('each version accepts each line, and the files with it give 
       const lines = appliedOf(tested, settings).flatMap(({ owner, lines }) =>
         file.owners.includes(owner) ? lines : [],
       )
-      const added = lines.filter((line) => line[0] !== '#').map((line) => line.split('='))
+      const added = lines.filter((line) => line[0] !== '#').map(settingOfLine)
       return { ...file, settings: { ...file.settings, ...Object.fromEntries(added) } }
     })
     for (const [index, { settings: all }] of written.entries())

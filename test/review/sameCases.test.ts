@@ -3,6 +3,7 @@
 import fc from 'fast-check'
 import { describeMove } from '../../src/analysis/causes/effects.ts'
 import { perform } from '../../src/analysis/results/runScenario.ts'
+import { resultsTable } from '../../src/analysis/review/formats/tables.ts'
 import { withProposal } from '../../src/analysis/review/proposal.ts'
 import { readReview } from '../../src/analysis/review/question.ts'
 import { ReviewWork, reviewOf } from '../../src/analysis/review/review.ts'
@@ -10,6 +11,7 @@ import { RowComparison } from '../../src/analysis/review/rowComparison.ts'
 import { bandOf, drawnCaseOf, drawnRowsOf } from '../../src/analysis/review/rowPicture.ts'
 import { hasArrow } from '../../src/analysis/review/shownRows.ts'
 import { Today } from '../../src/analysis/review/today.ts'
+import { cellOf } from '../../src/analysis/review/words.ts'
 import { keyOfCase } from '../../src/analysis/trials/cases.ts'
 import { runBand } from '../../src/analysis/workers/runBand.ts'
 import { groupBy } from '../../src/base/core/groupBy.ts'
@@ -131,6 +133,31 @@ test.each([
     expect(drawnCaseOf(review, rows, 'failed').worstOf.name).toBe(name)
   },
 )
+
+test('a document has the figures and the arrows of the list, and none that a limit makes look equal', () => {
+  const question = smallQuestion(
+    ['broker-crashes'],
+    {},
+    { requirements: ['outage <= 20 s'], ...proposing('linger.ms=7') },
+  )
+  const review = new ReviewWork(question).knownReviewOf(question)
+  const [variant] = review.variants
+  const anyWait = fc.integer({ min: 17_000, max: 23_000 })
+  const law = fc.property(anyWait, anyWait, (...waits) => {
+    const [today, changed] = waits.map((value) => ({
+      ...{ ...variant.rows[1], runs: 4, sharedRuns: [] },
+      outcomes: { outage: { reading: { value }, status: value > 20_000 ? 'fails' : 'holds' } },
+    }))
+    const shown = { ...variant, rows: [today], changes: { ...variant.changes, rows: [changed] } }
+    const [, , { before, text }] = resultsTable(review, shown, [[]]).rows[0].cells
+    const listed = (hasArrow(review, 'outage', today, changed) ? [today, changed] : [today]).map(
+      (row) => cellOf(review, row, 'outage').text,
+    )
+    expect([...(before?.text ?? []), ...text]).toEqual(listed)
+    expect(Number.parseFloat(listed[0]) > 20, listed[0]).toBe(waits[0] > 20_000)
+  })
+  fc.assert(law, { numRuns: sampledRuns(500) })
+})
 
 test('a cost about a row has that row’s figures, and stands under the change that causes it', () => {
   const review = perform(

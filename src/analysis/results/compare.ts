@@ -15,6 +15,8 @@ export const thresholds = {
   shown: { factor: 1 / 0.95, ms: 0 },
   /** For a case with and without a change. A change also shifts the timing a little. */
   sameCase: { factor: 1.15, ms: 250 },
+  /** For the worst of the same cases with and without a change, which varies less than a single case. */
+  worstCase: { factor: 1 / 0.95, ms: 1000 },
   /** For 2 releases, which draw different random numbers. Kafka's jitter is 20%. */
   otherRelease: { factor: 1.2, ms: 0 },
   /** For an exact and a reduced run of the same scenario. */

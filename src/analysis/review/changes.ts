@@ -40,16 +40,14 @@ export function* adviceOfReview(search: ValueSearch, rows: readonly ComparedRow[
   const [before, after] = [rows.map((row) => row.before), rows.map((row) => row.after)]
   const listed = rows.filter(isListed)
   const shown = shownMeasuresOf(rows)
-  // Writes must stop in a row that only tests for a loss, so its waits are no cost.
-  const counted = listed.filter((row) => !row.before.failure.measures)
-  const largest = shown.flatMap((id) => costsInRows(counted, id).slice(0, COSTS_PER_MEASURE))
+  const largest = shown.flatMap((id) => costsInRows(listed, id).slice(0, COSTS_PER_MEASURE))
   const ofRows = yield* together(largest.map((cost) => withCause(search, cost)))
   const costsOf = (chosen: Chosen): Cost[] => ofRows.flatMap(({ cause, cost }) => (cause === chosen ? cost : []))
   const all = yield* adviceOfSearch(search, {
     worstOf: ({ row, index, requirement }) =>
       after[row].statusAt(index) === 'fails' ? undefined : after[row].worst.get(requirement.id)?.reading,
     costsOf: (row, id) =>
-      shown.includes(id) || !counted.includes(rows[row]) ? [] : costsInRows([rows[row]], id).map(({ cost }) => cost),
+      shown.includes(id) || !listed.includes(rows[row]) ? [] : costsInRows([rows[row]], id).map(({ cost }) => cost),
   })
   const upgrades = yield* upgradeNotesOf(search)
   const warning = describeNewlyUntested(listed)

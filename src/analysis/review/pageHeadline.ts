@@ -21,12 +21,12 @@ const MAX_HARMS = 3
 function describeHarms(system: Scenario, rows: readonly Row[]): string {
   const harms = Object.entries(labOf(system).measures)
     .sort(([, a], [, b]) => Number(!a.isLoss) - Number(!b.isLoss))
-    .flatMap(([id, { harm, isClause, column }]) => {
+    .flatMap(([id, { harm, isLoss, isClause, column }]) => {
       const failing = rows.flatMap(({ outcomes }) => (outcomes[id]?.status === 'fails' ? outcomes[id] : []))
       if (failing.length === 0) return []
       // A rule says only that the harm is possible.
-      if (failing.every(({ failsByRule }) => failsByRule))
-        return harm ? `there is a risk that ${harm}` : `“${column}” can miss its limit`
+      if (failing.some(({ failsByRule }) => failsByRule))
+        return isLoss && harm ? harm.replace(' are ', ' be ').replace(' ', ' can ') : `“${column}” can miss its limit`
       return isClause ? `${lowerFirst(column)} too long` : (harm ?? `“${column}” misses its limit`)
     })
   if (harms.length === 0) return 'a requirement is missed'

@@ -114,7 +114,7 @@ const MAX_NAMED = 3
 
 const conditionsOf = (tests: readonly RowTest[]): string =>
   tests.length > MAX_NAMED
-    ? `in ${formatCount(tests.length, 'row')}`
+    ? `in ${formatCount(tests.length, 'more row')}`
     : formatList(tests.map(({ failure }) => conditionOf(failure)))
 
 const unmetIn = (test: RowTest): Unmet[] =>

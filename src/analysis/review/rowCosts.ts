@@ -34,6 +34,8 @@ export function shownMeasuresOf(rows: readonly ComparedRow[]): string[] {
  */
 export function costsInRows(rows: readonly ComparedRow[], id: string): RowCost[] {
   const worse = rows
+    // Writes must stop in a row that only tests for a loss, so its waits are no cost.
+    .filter(({ before }) => before.failure.measures?.includes(id) ?? true)
     .flatMap(({ before, after: test }) => {
       const [was, worst] = [before.worst.get(id)?.reading, test.worst.get(id)]
       const measure = labOf(test.scenario).measures[id]
@@ -41,7 +43,7 @@ export function costsInRows(rows: readonly ComparedRow[], id: string): RowCost[]
       const crossesLimit = test.required.some(
         (each) => each.id === id && holds(each, was) && !holds(each, worst.reading),
       )
-      const isWorse = crossesLimit || compareReadings(measure, was, worst.reading, thresholds.sameCase) === 'worse'
+      const isWorse = crossesLimit || compareReadings(measure, was, worst.reading, thresholds.worstCase) === 'worse'
       return isWorse ? { test, worst, move: describeMove(test.scenario, { id, was, is: worst.reading }) } : []
     })
     .sort((a, b) => b.worst.reading.value - a.worst.reading.value)

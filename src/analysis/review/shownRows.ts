@@ -79,7 +79,7 @@ export function waitBarOf({ value, atLeast }: Pick<Reading, 'value' | 'atLeast'>
 export function differsIn({ system }: Review, id: string, was: Row | undefined, is: Row | undefined): boolean {
   const [before, after] = [was, is].map((row) => row?.outcomes[id]?.reading)
   return (
-    !!before && !!after && compareReadings(labOf(system).measures[id], before, after, thresholds.sameCase) !== 'same'
+    !!before && !!after && compareReadings(labOf(system).measures[id], before, after, thresholds.worstCase) !== 'same'
   )
 }
 

@@ -1,7 +1,7 @@
 // The words of a review, for the page and all documents.
 
 import { groupBy } from '../../base/core/groupBy.ts'
-import { formatResultDuration } from '../../base/core/text/duration.ts'
+import { formatPreciseDuration, formatResultDuration } from '../../base/core/text/duration.ts'
 import { capitalize, formatCount, formatList, lowerFirst } from '../../base/core/text/grammar.ts'
 import { formatNumber } from '../../base/core/text/number.ts'
 import { labOf } from '../../base/scenario/labs.ts'
@@ -91,6 +91,12 @@ export type ReviewCell = { readonly text: string; readonly tone: 'failed' | 'nea
 export const isGrowing = ({ failed, outage }: Row['outcomes'], id: string): boolean =>
   id === 'failed' && Boolean(failed?.isOpen && failed.reading.value > 0 && outage?.reading.atLeast)
 
+/** A wait that would be rounded to its limit keeps its digits, so that the verdict follows from it. Both are in ms. */
+const formatWaitNear = (limit: number, wait: number): string =>
+  limit < Infinity && formatResultDuration(wait) === formatResultDuration(limit)
+    ? formatPreciseDuration(wait)
+    : formatResultDuration(wait)
+
 /** The worst tested value. `note` is about a limit that it only just stays within. */
 export function cellOf(
   { system, requirements }: Review,
@@ -102,12 +108,13 @@ export function cellOf(
   const { reading, status } = outcome
   const { unit } = labOf(system).measures[id]
   const isOpen = outcome.isOpen && reading.value > 0
+  const limit = limitAmong(requiredIn({ requirements }, failure), id)
   const amount =
     unit === 'count'
       ? `${formatCounted(reading)}${isOpen ? ' so far' : ''}`
       : reading.value === 0
         ? '0'
-        : formatResultDuration(reading.value)
+        : formatWaitNear(limit, reading.value)
   const text =
     reading.isEndless && unit === 'ms' ? 'never ends' : reading.atLeast && unit === 'ms' ? `over ${amount}` : amount
   // A rule can fail a requirement that each run meets, as for the records that acks=1 loses.
@@ -115,7 +122,6 @@ export function cellOf(
   if (status === 'fails' && unit === 'count' && reading.value === 0 && isMetInRuns)
     return { text: 'some', tone: 'failed' }
   if (status === 'fails') return { text: isGrowing(outcomes, id) ? 'no end' : text, tone: 'failed' }
-  const limit = limitAmong(requiredIn({ requirements }, failure), id)
   if (warning && reading.value > limit) return { text, tone: 'near', note: 'in a further run' }
   if (nearMiss?.measure === id) return { text, tone: 'near', note: 'near miss' }
   const isNear = unit === 'ms' && status === 'holds' && MARGIN * reading.value > limit

@@ -128,7 +128,12 @@ function resultBlocks(review: Review, variant: VariantReview): Block[] {
   const item = (label: string, text: string): RichText =>
     labeled(last.some((row) => notesOf(row, row).includes(text)) ? label : `${label}, today`, [text])
   return [
-    paragraph('Each value is the worst of its runs.', changedRows ? ' After an arrow, it is with the changes.' : ''),
+    paragraph(
+      'Each value is the worst of its runs.',
+      changedRows
+        ? ' After an arrow, it is with the changes. The test of a row ends when it fails, so its harm can be larger.'
+        : '',
+    ),
     resultsTable(review, variant, numbers),
     ...list([
       ...numbered.map((text, n) => item(`Note ${n + 1}`, text)),
@@ -165,7 +170,7 @@ function variantBlocks(review: Review, variant: VariantReview, level: Level): Pa
 /** Says that the changes are the user's proposal, and what its test found. */
 function ownershipBlocks({ isOwn, rejection, advice, rows }: Changes): Block[] {
   if (!isOwn) return []
-  const whose = 'This is the user’s own proposal. Timeout Lab did not search for changes.'
+  const whose = 'This is the user’s own proposal.'
   if (rejection !== undefined) return [paragraph(whose), paragraph(...labeled('It was not tested', [rejection]))]
   if (advice.length === 0) return [paragraph(`${whose} The proposal is to change nothing.`)]
   const verdicts = VERDICT_VERBS.flatMap(([status, one, many]) => {

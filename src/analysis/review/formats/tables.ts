@@ -1,5 +1,6 @@
 // The tables of a review's document.
 
+import { isEqual } from '../../../base/core/isEqual.ts'
 import { capitalize } from '../../../base/core/text/grammar.ts'
 import { toPlainText } from '../../../base/core/text/richText.ts'
 import { labOf } from '../../../base/scenario/labs.ts'
@@ -43,12 +44,12 @@ export function resultsTable(review: Review, variant: VariantReview, noteNumbers
     const note = row.uncounted?.measures.includes(id) ? 'not counted' : cell.note
     return { ...cell, note, text: [cell.text], bar: barOf(row, id) }
   }
-  /** Without an arrow, the 2 values are about equal, and the larger one stands for both. */
+  /** Without an arrow, the 2 values are about equal, and today's stands for both, as in the page. */
   function valuesCell(today: Row, changed: Row, id: string): Cell {
     if (hasArrow(review, id, today, changed) || today.runs === 0)
       return { ...valueCell(changed, id), before: valueCell(today, id), earlier: barOf(today, id) }
-    const [was, is] = [today, changed].map(({ outcomes }) => outcomes[id]?.reading.value ?? 0)
-    return valueCell(was > is ? today : changed, id)
+    const [was, is] = [valueCell(today, id), valueCell(changed, id)]
+    return isEqual(was.text, is.text) ? is : was
   }
   const cellsOf = (today: Row, changed: Row, numbers: readonly number[]): Cell[] => [
     { text: [today.failure.title], note: today.failure.detail, scenario: today.scenario },
