@@ -42,6 +42,12 @@ test.each([
     { [REQUEST]: 10_000, [DELIVERY]: 60_000 },
   ],
   ['waits if the timeout is locked', native(58_000), { client: 'librdkafka', keep: [REQUEST] }, { [DELIVERY]: 90_000 }],
+  [
+    'gives a margin to a deadline that a shorter stall only just meets',
+    { [REQUEST]: 5000, [DELIVERY]: 16_000 },
+    { requirements: ['failed = 0', 'outage <= 20 s'] },
+    { 'replica.lag.time.max.ms': 10_000, [DELIVERY]: 20_000 },
+  ],
   ['leaves the brokers as they are', { [REQUEST]: 10_000, [DELIVERY]: 15_000 }, {}, { [DELIVERY]: 60_000 }],
 ])('the proposal %s', (_, config, rest, values) => {
   expect(proposedValuesOf(perform(reviewOf(smallQuestion(BOTH, config, rest))))).toEqual(values)

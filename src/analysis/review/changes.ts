@@ -28,7 +28,7 @@ import { costsInRows, isListed, type RowCost, shownMeasuresOf } from './rowCosts
 import type { RowTest } from './rowTest.ts'
 import { failureScenarioOf } from './rowTest.ts'
 import type { Unmet } from './types.ts'
-import { conditionOf, describeRequirement } from './words.ts'
+import { conditionOf, describeRequirement, isGrowing } from './words.ts'
 
 /** The cases in which a change of the design must meet its need. */
 const DESIGN_CASES = 8
@@ -57,7 +57,7 @@ export function* adviceOfReview(search: ValueSearch, rows: readonly ComparedRow[
     const [was, is] = [before, after].map((tests) => tests[need.row].worst.get(id)?.reading)
     const failed = before[need.row].statusAt(need.index) === 'fails'
     const gain =
-      failed && holds(need.requirement, was)
+      failed && (holds(need.requirement, was) || isGrowing(Object.fromEntries(before[need.row].worst), id))
         ? `Meets ${formatRequirement(need.requirement)}`
         : failed && was && is && was.value !== is.value
           ? describeMove(search.system, { id, was, is })

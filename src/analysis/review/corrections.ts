@@ -9,6 +9,7 @@
 // Each such change is a correction: the search keeps it, and looks for the other values again.
 
 import type { Experiment } from '../../base/runs/trial.ts'
+import { together } from '../../base/runs/trial.ts'
 import { variableInputsOf } from '../../base/scenario/inputs/inputs.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import { candidatesOf } from '../causes/candidates.ts'
@@ -18,7 +19,7 @@ import { readingGain } from '../causes/gain.ts'
 import { keysToChangeIn, type Need, type Probed, type ProbedRow, Probes } from '../causes/probes.ts'
 import { LARGE_GAIN } from '../causes/search.ts'
 import type { Target } from '../causes/valueSearch.ts'
-import { type Candidate, type Chosen, candidatesIn, ValueSearch } from '../causes/valueSearch.ts'
+import { type Candidate, type Chosen, candidatesIn, stepsOf, ValueSearch } from '../causes/valueSearch.ts'
 import type { LabModel } from '../results/labModel.ts'
 import { Cases } from '../trials/cases.ts'
 import type { CaseCheck } from '../trials/check.ts'
@@ -33,6 +34,9 @@ export const asksForChange = (checks: readonly CaseCheck[]): boolean =>
   checks.some((check) => check.tallies.some((_, n) => keysToChangeIn(check.tallyOf(n).worst.doubts).length > 0))
 
 export class ReviewSearch extends ValueSearch {
+  /** A longer deadline that the requirements do not need, but its margin does (margins.ts). The next `run` adds it. */
+  forMargin: Chosen | undefined
+
   /** `system` has 1 variant, and its locks. The search covers the rows of `tests`. */
   constructor(model: LabModel, system: Scenario, tests: readonly RowTest[]) {
     const rows = tests.map(
@@ -49,6 +53,17 @@ export class ReviewSearch extends ValueSearch {
     for (const need of this.unmet) yield* this.correctRace(need, this.farthest)
     for (const need of this.probes.needs) yield* this.correctDoubts(need)
     if (this.corrections.length > known) yield* super.run(failing)
+    if (this.forMargin) yield* this.addIfHarmless(this.forMargin)
+  }
+
+  private *addIfHarmless(added: Chosen): Experiment<void> {
+    const tried = [...this.chosen, added]
+    if (stepsOf(this.chosen).some(({ input }) => input.id === idOf(added.candidate)) || !this.isAccepted(tried)) return
+    const { probes } = this
+    const [before, after] = yield* together(
+      [this.chosen, tried].map((each) => probes.probe(this.systemWith(each), probes.needs)),
+    )
+    if (after.every(({ isMet }, n) => isMet || !before[n].isMet)) this.chosen = tried
   }
 
   protected override preferred(

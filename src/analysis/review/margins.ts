@@ -3,10 +3,24 @@
 import type { Experiment } from '../../base/runs/trial.ts'
 import { configRejectionsOf } from '../../base/scenario/configRejections.ts'
 import type { Need } from '../causes/probes.ts'
-import { AIMED_SHARE, type Chosen, stepOf, type ValueSearch, withoutMargin } from '../causes/valueSearch.ts'
+import {
+  AIMED_SHARE,
+  type Candidate,
+  type Chosen,
+  candidatesIn,
+  stepOf,
+  stepsOf,
+  type ValueSearch,
+  withoutMargin,
+} from '../causes/valueSearch.ts'
+import { MARGIN } from '../results/remedy.ts'
 import { isSameCase } from '../trials/compare.ts'
 import { labReviewOf } from './rows.ts'
 import type { RowTest } from './rowTest.ts'
+
+/** A larger buffer also lets records wait for longer, but has no length. */
+const isDeadline = (candidate: Candidate): boolean =>
+  candidate.remedy.isDeadline === true && stepOf(candidate).input.bounds?.unit === 'ms'
 
 /** Whether a wait stays within its required limit, but not within the share of it that the search aims for. */
 export function isBarelyMet(
@@ -25,9 +39,7 @@ export function isBarelyMet(
  */
 export function* probeDeadlines(search: ValueSearch, tests: readonly (RowTest | undefined)[]): Experiment<Need[]> {
   const { probes, chosen, system } = search
-  const deadlines = chosen.filter(
-    ({ candidate }) => candidate.remedy.isDeadline && stepOf(candidate).input.bounds?.unit === 'ms',
-  )
+  const deadlines = chosen.filter(({ candidate }) => isDeadline(candidate))
   const [outage] = labReviewOf(system).waits
   const suspects = probes.needs.flatMap((need) => {
     const worst = tests[need.row]?.worst.get(outage)
@@ -45,4 +57,31 @@ export function* probeDeadlines(search: ValueSearch, tests: readonly (RowTest | 
   if (configRejectionsOf(shorter).length > 0) return []
   const probed = yield* probes.probe(shorter, needs)
   return needs.filter((_, n) => !probed[n].isMet)
+}
+
+/**
+ * A longer deadline, if other changes make a need of `failing` hold with less than a fifth of today's deadline to spare. For
+ * example, a shorter lag time ends a stall after 14.9 s, and records fail after 15 s. `tests` are by row.
+ */
+export function deadlineForMargin(
+  search: ValueSearch,
+  failing: readonly Need[],
+  tests: readonly (RowTest | undefined)[],
+): Chosen | undefined {
+  const { probes, system, chosen } = search
+  const deadline = candidatesIn(probes.model, system).find((each) => isDeadline(each) && !each.remedy.isLastResort)
+  if (!deadline || stepsOf(chosen).some(({ id }) => id === stepOf(deadline).id)) return undefined
+  const neededFor = ({ row }: Need): number =>
+    MARGIN * (tests[row]?.worst.get(labReviewOf(system).waits[0])?.reading.value ?? 0)
+  const [need] = failing
+    .filter(
+      ({ row, index, requirement }) =>
+        deadline.remedy.avoids?.includes(requirement.id) && tests[row]?.statusAt(index) === 'holds',
+    )
+    .sort((a, b) => neededFor(b) - neededFor(a))
+  if (!need || neededFor(need) <= Number(stepOf(deadline).from)) return undefined
+  const change = deadline.changes.find(({ settings: [{ to }] }) => Number(to) >= neededFor(need))
+  const noteFor = (): string =>
+    'With the other changes alone, this deadline has less than a fifth of its length to spare.'
+  return change && { candidate: { ...deadline, remedy: { ...deadline.remedy, noteFor } }, change, need }
 }

@@ -5,11 +5,11 @@ import { formatList } from '../../base/core/text/grammar.ts'
 import { labOf } from '../../base/scenario/labs.ts'
 import { describeMove } from '../causes/effects.ts'
 import type { Cost } from '../results/analysis.ts'
-import { compareReadings, thresholds } from '../results/compare.ts'
 import { holds } from '../trials/requirement.ts'
 import type { ComparedRow } from './rowComparison.ts'
 import { labReviewOf } from './rows.ts'
 import type { RowTest, WorstRun } from './rowTest.ts'
+import { compareWorst } from './shownRows.ts'
 import { conditionOf } from './words.ts'
 
 /** `test` is the proposal's test of the first row in the cost's text. `id` names the measure. */
@@ -43,7 +43,7 @@ export function costsInRows(rows: readonly ComparedRow[], id: string): RowCost[]
       const crossesLimit = test.required.some(
         (each) => each.id === id && holds(each, was) && !holds(each, worst.reading),
       )
-      const isWorse = crossesLimit || compareReadings(measure, was, worst.reading, thresholds.worstCase) === 'worse'
+      const isWorse = crossesLimit || compareWorst(measure, was, worst.reading) === 'worse'
       return isWorse ? { test, worst, move: describeMove(test.scenario, { id, was, is: worst.reading }) } : []
     })
     .sort((a, b) => b.worst.reading.value - a.worst.reading.value)

@@ -15,7 +15,7 @@ import { adviceOfReview, unmetOf } from './changes.ts'
 import { asksForChange, ReviewSearch } from './corrections.ts'
 import { firstDraftOf } from './firstDraft.ts'
 import { withLocksOf } from './locks.ts'
-import { isBarelyMet, probeDeadlines } from './margins.ts'
+import { deadlineForMargin, isBarelyMet, probeDeadlines } from './margins.ts'
 import { stepsOfDraft } from './proposal.ts'
 import { type FoundChanges, ProposalTest } from './proposalTest.ts'
 import type { ReviewQuestion } from './question.ts'
@@ -129,7 +129,9 @@ export class Search {
       )
       const nearDeadline = yield* probeDeadlines(values, tests)
       const fails = values.probes.failingIn(tests).some((need) => !values.unmet.includes(need))
-      if (!fails && barelyMet.length + nearDeadline.length === 0) continue
+      const forMargin = fails || values.forMargin ? undefined : deadlineForMargin(values, [...this.failing], tests)
+      if (!fails && !forMargin && barelyMet.length + nearDeadline.length === 0) continue
+      values.forMargin ??= forMargin
       for (const need of barelyMet) this.retried.add(need)
       for (const need of nearDeadline) this.failing.add(need)
       yield* this.chooseValues(tests, barelyMet)

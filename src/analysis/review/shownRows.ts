@@ -1,6 +1,6 @@
 // What the page and the documents both derive from rows.
 
-import type { Reading } from '../../base/core/measure.ts'
+import type { Measure, Reading } from '../../base/core/measure.ts'
 import { capitalize, formatCount } from '../../base/core/text/grammar.ts'
 import { labOf } from '../../base/scenario/labs.ts'
 import { median } from '../causes/gain.ts'
@@ -75,12 +75,14 @@ export function waitBarOf({ value, atLeast }: Pick<Reading, 'value' | 'atLeast'>
   return { share: isCut ? 1 : value / scale, isCut }
 }
 
+/** Compares the worst values of the same cases. A count of records varies more with the timing than a wait does. */
+export const compareWorst = (measure: Measure, was: Reading, is: Reading): ReturnType<typeof compareReadings> =>
+  compareReadings(measure, was, is, measure.unit === 'ms' ? thresholds.worstCase : thresholds.sameCase)
+
 /** Whether a measure differs between 2 rows of one failure by more than a change shifts the timing anyway. */
 export function differsIn({ system }: Review, id: string, was: Row | undefined, is: Row | undefined): boolean {
   const [before, after] = [was, is].map((row) => row?.outcomes[id]?.reading)
-  return (
-    !!before && !!after && compareReadings(labOf(system).measures[id], before, after, thresholds.worstCase) !== 'same'
-  )
+  return !!before && !!after && compareWorst(labOf(system).measures[id], before, after) !== 'same'
 }
 
 /** Whether the list has an arrow from today's value to the proposed one. Both must be of the same cases. */

@@ -14,7 +14,7 @@ import { describeReading } from '../sweep/runs.ts'
 import { formatAmount, formatScope, holds } from '../trials/requirement.ts'
 import type { Tally } from '../trials/tally.ts'
 import { isAbout } from './question.ts'
-import type { Failure, Review, Row } from './types.ts'
+import type { Failure, Outcome, Review, Row } from './types.ts'
 
 export const titleOf = ({ system }: Pick<Review, 'system'>): string => `Review of ${system.title || 'a system'}`
 
@@ -88,8 +88,10 @@ export function describeRequirements({ requirements }: Review): string {
 export type ReviewCell = { readonly text: string; readonly tone: 'failed' | 'near' | 'plain'; readonly note?: string }
 
 /** Whether records go on failing because writes do not resume. Their count then depends only on the length of the run. */
-export const isGrowing = ({ failed, outage }: Row['outcomes'], id: string): boolean =>
-  id === 'failed' && Boolean(failed?.isOpen && failed.reading.value > 0 && outage?.reading.atLeast)
+export const isGrowing = (
+  { failed, outage }: { readonly [id: string]: Pick<Outcome, 'reading' | 'isOpen'> | undefined },
+  id: string,
+): boolean => id === 'failed' && Boolean(failed?.isOpen && failed.reading.value > 0 && outage?.reading.atLeast)
 
 /** A wait that would be rounded to its limit keeps its digits, so that the verdict follows from it. Both are in ms. */
 const formatWaitNear = (limit: number, wait: number): string =>

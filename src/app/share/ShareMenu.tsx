@@ -4,7 +4,7 @@ import { errorMessage } from '../../base/core/errorMessage.ts'
 import { shownTitle } from '../../base/scenario/findPreset.ts'
 import { focusWithoutCaret } from '../controls/focus.ts'
 import { useAnalysis } from '../state/analysis.ts'
-import { type ShareStatus, setShareStatus } from '../state/shareStatus.ts'
+import { type ShareStatus, setShareStatus, useShareStatus } from '../state/shareStatus.ts'
 import { type AppState, appState, useAppState, useIsSweep } from '../state/state.ts'
 import { finishedSweep, useSweep } from '../state/sweep.ts'
 import { AddressForm } from './AddressForm.tsx'
@@ -29,6 +29,9 @@ export default function ShareMenu({ close, entries: own }: Props) {
   const [notCopied, setNotCopied] = useState<NotCopied>()
   const [asksAddress, setAsksAddress] = useState(false)
   const [showsMore, setShowsMore] = useState(false)
+  // The open menu covers the status, so the entry that the user is waiting for repeats it.
+  const status = useShareStatus()
+  const [chosen, setChosen] = useState<string>()
   const warning = useAppState(editWarning)
   const finish = (status: ShareStatus): void => {
     close()
@@ -47,6 +50,7 @@ export default function ShareMenu({ close, entries: own }: Props) {
     setShareStatus({ text: `Download started: ${name}` })
   }
   const choose = (entry: Entry): void => {
+    setChosen(entry.label)
     if ('act' in entry) {
       flushSync(close)
       return entry.act()
@@ -55,7 +59,13 @@ export default function ShareMenu({ close, entries: own }: Props) {
       finish({ text: `${entry.label} failed: ${errorMessage(error)}` }),
     )
   }
-  const item = (entry: Entry) => <Item key={entry.label} entry={entry} onClick={() => choose(entry)} />
+  const item = (entry: Entry) => (
+    <Item
+      key={entry.label}
+      entry={status?.isPending && entry.label === chosen ? { ...entry, purpose: status.text } : entry}
+      onClick={() => choose(entry)}
+    />
+  )
   const isSweep = useIsSweep()
   const shown = <Kind extends ShareEntry>(ofRun: readonly Kind[], ofSweep: readonly Kind[]): readonly Kind[] =>
     isSweep ? [...ofSweep, ...ofRun.filter(({ source }) => source === 'draft')] : ofRun
