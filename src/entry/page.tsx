@@ -64,7 +64,7 @@ async function firstScreen(): Promise<ReactNode> {
   if (isReview(appState())) {
     // A review has no run in the lab, so its picture takes the worker that has loaded the engine.
     prepareRuns(releaseWorker())
-    if (!appState().view.chosen.draft?.set) pool.prepare({ isLong: true })
+    if (!appState().view.chosen.draft) pool.prepare({ isLong: true })
     return Promise.all([font, reviewScreen.load()]).then(() => <App />)
   }
   await Promise.all([font, waitForFirstResult(), appState().view.chosen.tab !== 'sweep' && runPictures.load()])

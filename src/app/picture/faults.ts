@@ -11,6 +11,8 @@ export type FaultEdits = Pick<FaultActions, 'setTimes' | 'endGesture' | 'cancelG
   Partial<Pick<FaultActions, 'remove' | 'add' | 'shownUntil' | 'numbering'>> & {
     /** The present faults, if they can be ahead of the run. Undefined while the run is of another scenario. */
     scenario?(): Scenario | undefined
+    /** The scenario whose faults are drawn, if it is not the run's. The 2 bands of a review can differ in their faults. */
+    readonly drawn?: Scenario
     /** If defined, no fault can be moved, and only the faults with these indexes have a grip, at their end. */
     readonly resizable?: readonly number[]
   }
@@ -28,8 +30,8 @@ export function faultActionsOf(
     faultOf([index]) {
       const scenario = present()
       const fault = scenario?.world.faults.at(index)
-      if (!scenario || !fault || scenario.world.faults.length !== read().run.scenario.world.faults.length)
-        return undefined
+      const drawn = read().edits?.drawn ?? read().run.scenario
+      if (!scenario || !fault || scenario.world.faults.length !== drawn.world.faults.length) return undefined
       const resizable = read().edits?.resizable
       const lasts = isLasting(scenario, fault) && (resizable?.includes(index) ?? true)
       return { at: fault.at, until: fault.until, lasts, ...(resizable && { hasFixedStart: true }) }

@@ -151,7 +151,7 @@ async function runReview(
   const experiment = work.review(question, { onProgress: show, focus: () => focusOf(appState()) })
   let step = experiment.next([])
   // With a draft, draw the picture first. Trials would compete with its runs for the cores.
-  if (entries && !step.done) await yieldToMessages().then(whenPicturesHaveRun)
+  if ((entries || view.chosen.draft) && !step.done) await yieldToMessages().then(whenPicturesHaveRun)
   while (!step.done) {
     // A listener of the review may have made an edit, which continues the same work.
     signal.throwIfAborted()

@@ -125,6 +125,7 @@ export function RowBands(props: Props) {
   const faults: FaultEdits = {
     ...{ endGesture, cancelGesture, open: props.onFault },
     scenario: () => edited,
+    drawn: own.declared,
     resizable: endingWith(failure),
     setTimes: (_, { at, until = Infinity }, gesture) => props.onLength(until - at, gesture),
   }
