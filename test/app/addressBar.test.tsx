@@ -69,6 +69,19 @@ function resetApp(): void {
 
 const faster = () => edit((scenario) => setSetting(scenario, 1, 'socket.connection.setup.timeout.ms', 3000))
 
+test.each([
+  ['broker-dies', latestScenario('broker-dies'), undefined],
+  ['no-such-preset', start, 'link'],
+])('the word %s opens a scenario, and reports its lab', async (word, scenario, notice) => {
+  resetApp()
+  history.replaceState(null, '', `#${word}`)
+  const onLab = vi.fn()
+  await openInitialUrl(onLab)
+  expect(encode(scenarioWithView(appState()))).toBe(encode(scenario))
+  expect(appState().notice?.kind).toBe(notice)
+  expect(onLab).toHaveBeenCalledWith(scenario.lab)
+})
+
 test('an empty URL opens the first preset', () => {
   expect(currentScenario()).toEqual(start)
   expect(appState().past).toEqual([])

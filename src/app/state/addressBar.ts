@@ -7,8 +7,8 @@
 import { type DocumentAddress, isDocumentAddress } from '../../analysis/documents/address.ts'
 import type { CheckSource } from '../../analysis/export/compareCheck.ts'
 import { isEqual } from '../../base/core/isEqual.ts'
-import { firstPresetOf } from '../../base/scenario/findPreset.ts'
-import { labNames } from '../../base/scenario/labs.ts'
+import { firstPresetOf, presetOf } from '../../base/scenario/findPreset.ts'
+import { labNames, loadAll } from '../../base/scenario/labs.ts'
 import { checkIn, parseCheck } from '../../base/scenario/link/check.ts'
 import { type Decoded, decodeDraft, encode } from '../../base/scenario/link/link.ts'
 import { hasLink } from '../../base/scenario/link/pasted.ts'
@@ -33,6 +33,8 @@ const DEBOUNCE_MS = 300
 const REVIEW = 'review'
 /** The fragments of the course. */
 const LEARN = /^learn([/?]|$)/
+/** The form of a preset's id, such as `offline-servers`. */
+const PRESET_ID = /^[a-z][a-z\d-]+$/
 
 const LEFT_FRAGMENT = 'left fragment'
 
@@ -83,9 +85,13 @@ const resolveLink = (link: string): Decoded => (link === '' ? { scenario: startS
 async function readLink(link: string, onLab?: (lab: string) => void): Promise<Decoded> {
   if (link === REVIEW) return { scenario: await loadSystem(onLab) }
   const address = link.toLowerCase()
-  if (!isDocumentAddress(address)) return readWithLab(() => resolveLink(link), onLab)
-  const [{ exampleAt }] = await Promise.all([import('../../analysis/documents/documents.ts'), openClaims.load()])
-  return readWithLab(() => exampleAt(address), onLab)
+  if (isDocumentAddress(address)) {
+    const [{ exampleAt }] = await Promise.all([import('../../analysis/documents/documents.ts'), openClaims.load()])
+    return readWithLab(() => exampleAt(address), onLab)
+  }
+  // An id does not say which lab has the preset.
+  const preset = PRESET_ID.test(address) && (await loadAll('lab').then(() => presetOf(address)))
+  return preset ? { scenario: preset.scenario } : readWithLab(() => resolveLink(link), onLab)
 }
 
 /** The system that "Review a system" opens. Rejects if a script cannot be fetched. */
@@ -106,7 +112,7 @@ export function restoreEscapedHash(): void {
   if (fragment() === '' && hasLink(location.href)) history.replaceState(null, '', location.href.replace('%23', '#'))
 }
 
-/** Opens the scenario in the URL. This adds no undo step. `onLab` learns its lab before the lab's scripts are loaded. */
+/** Opens the scenario in the URL. This adds no undo step. `onLab` learns its lab early, and may be called twice. */
 export async function openInitialUrl(onLab?: (lab: string) => void): Promise<void> {
   readKeptValues()
   lastFragment = fragment()
@@ -121,6 +127,7 @@ export async function openInitialUrl(onLab?: (lab: string) => void): Promise<voi
   const decoded = await (own ? readWithLab(() => readKeptScenario(own), onLab) : readLink(link, onLab))
   const scenario =
     'scenario' in decoded ? decoded.scenario : (decoded.kept ?? (await readWithLab(startScenario, onLab)))
+  onLab?.(scenario.lab)
   const page = await loadPage(scenario.lab)
   setAppState({ draft: { scenario: applyView(scenario), page, invalidInputs: {} } })
   setWayBack(screen?.wayBack)
