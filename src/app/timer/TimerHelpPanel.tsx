@@ -80,8 +80,8 @@ export function HelpTexts({ help, wayBack }: { readonly help: TimerHelp } & Pick
         )}
       </dl>
       <p className="timer-origin">
-        {help.default && withNonBreakingSpaces(`Default ${help.default}. `)}
         <FirstRelease {...help} />
+        {help.default && withNonBreakingSpaces(` Default ${help.default}.`)}
       </p>
       <p className="timer-origin">
         Source{sourceIn && ` in ${sourceIn}`}: <DottedName text={help.source} />
@@ -90,14 +90,14 @@ export function HelpTexts({ help, wayBack }: { readonly help: TimerHelp } & Pick
   )
 }
 
-/** `Since Kafka 0.9 (KIP-19).` A KIP whose claims we test is a link to them. */
+/** `Added in Kafka 0.9 (KIP-19).` A KIP whose claims we test is a link to them. */
 function FirstRelease({ since, kip }: TimerHelp) {
   const hasEntry = documents.some(({ number }) => number === kip)
   const document = kip && hasEntry ? <a href={`#${addressOfDocument(kip)}`}>{kip}</a> : kip
   if (!since) return document && <>From {document}.</>
   return (
     <>
-      Since {since}
+      Added in {since}
       {document && <> ({document})</>}.
     </>
   )

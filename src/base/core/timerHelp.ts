@@ -39,7 +39,7 @@ export type TimerHelp = {
   readonly logLevel?: string | undefined
   /** It follows `Default`: `15 retries, about 927 s`. Absent if the settings' tables have it, or if there is none. */
   readonly default?: string | undefined
-  /** It follows `Since`: `Kafka 0.9`, `Linux 2.2`. Absent for a timer that belongs to neither. */
+  /** It follows `Added in`: `Kafka 0.9`, `Linux 2.2`. Absent for a timer that belongs to neither. */
   readonly since?: string | undefined
   /** The KIP or ticket that added it: `KIP-19`. */
   readonly kip?: string | undefined

@@ -171,7 +171,8 @@ const sameInEachRelease = {
   'offsets-write': {
     starts: 'when the coordinator appends a commit or a change of the group to the offsets topic.',
     stops: 'when all in-sync replicas have it.',
-    expiry: 'The request fails with COORDINATOR_NOT_AVAILABLE. The consumer looks for its coordinator again.',
+    expiry:
+      'The request fails with COORDINATOR_NOT_AVAILABLE, and the consumer looks for its coordinator again. Before Kafka 4.0, a commit gets REQUEST_TIMED_OUT, and a change of the group gets REBALANCE_IN_PROGRESS.',
     relation:
       'By default, it is shorter than the broker session timeout. So commits fail while a crashed follower is still in the ISR.',
     since: 'Kafka 0.8.2',

@@ -103,11 +103,11 @@ export const otherHelp: TimerHelps = {
     source: 'DelayedFetch.tryComplete; KafkaConfig.validateValues',
   },
   'replica-socket': {
-    starts: 'when a follower connects to its leader, or sends a request to it.',
-    stops: 'when the connection is ready, or the response arrives.',
+    starts: 'when a follower connects to its leader.',
+    stops: 'when the connection is ready.',
     expiry: 'The follower closes the connection. It fetches again after replica.fetch.backoff.ms.',
     relation:
-      'It must be at least replica.fetch.wait.max.ms. By default, it equals replica.lag.time.max.ms, so 1 lost response can cost a follower its place in the ISR.',
+      'It must be at least replica.fetch.wait.max.ms. It does not limit a response. The broker’s request.timeout.ms does, which by default equals replica.lag.time.max.ms. So 1 lost response can cost a follower its place in the ISR.',
     default: '30 s',
     since: 'Kafka 0.8',
     source: 'BrokerBlockingSender.sendRequest',

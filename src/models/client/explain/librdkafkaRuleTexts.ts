@@ -83,7 +83,10 @@ export const librdkafkaRuleTexts: OwnRuleTexts = {
   ),
   'retries-exhausted': inLibrdkafka(PRODUCE_ERROR, 'The attempt failed, and no retry is left.'),
   'not-retriable': inLibrdkafka(PRODUCE_ERROR, 'The broker returned an error that is not retriable.'),
-  'close-forced': inLibrdkafka('purge', 'When the timeout of flush() expires, the remaining records are dropped.'),
+  'close-forced': inLibrdkafka(
+    'purge',
+    'After flush() times out, the application destroys the producer with its remaining records.',
+  ),
   'close-done': inLibrdkafka('flush'),
   'send-after-close': inLibrdkafka('destroy'),
   'partitions-after-close': inLibrdkafka('destroy', 'A closed producer fetches no metadata.'),

@@ -16,9 +16,10 @@ const ofConsumer: { readonly [id in GroupTimerId]?: Texts } = {
   commit: {
     starts: 'never. librdkafka has no timeout for a whole commit.',
     stops: 'never.',
-    expiry: 'It does not expire. A commit fails when its request does.',
+    expiry:
+      'A commit fails when its request does. Without a coordinator, it waits for session.timeout.ms, and fails with _WAIT_COORD.',
     relation: 'socket.timeout.ms limits each request. The time also counts against max.poll.interval.ms.',
-    source: 'rd_kafka_commit',
+    source: 'rd_kafka_commit, rd_kafka_cgrp_defer_offset_commit',
   },
   'auto-commit': {
     expiry: 'A background thread commits the stored offsets. By default, they include the record in progress.',

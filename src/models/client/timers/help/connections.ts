@@ -2,6 +2,7 @@
 
 import type { TimerHelp, TimerHelps } from '../../../../base/core/timerHelp.ts'
 import { type DescribedClient, firstReleaseOf } from './describedClient.ts'
+import { ONLY_DEBUG } from './kernel.ts'
 
 export const connectionHelp = (client: DescribedClient): TimerHelps<'request' | 'setup'> => ({
   request: client.network.requestExpiry === 'each, at its deadline' ? draftRequest : request(client),
@@ -14,7 +15,7 @@ const LATE = 'The client notices the expiry only when its network poll returns, 
 
 /** The level of the messages of both timeouts. The sources that were read are those of Kafka 0.9, 2.1, 2.7 and 4.3. */
 function logLevelOf({ isSince }: DescribedClient): string | undefined {
-  if (!isSince('2.8.0')) return 'DEBUG, so a log at the usual INFO level does not have this message.'
+  if (!isSince('2.8.0')) return ONLY_DEBUG
   return isSince('4.3.0') ? undefined : 'DEBUG in Kafka 2.7, and INFO in Kafka 4.3.'
 }
 

@@ -11,11 +11,13 @@ import type { DescribedClient } from './describedClient.ts'
 
 type Id = 'syn-retries' | 'tcp-retries' | 'retransmission' | 'keepalive' | 'arp'
 
+export const ONLY_DEBUG = 'DEBUG, so a log at the usual INFO level does not have this message.'
+
 const since = 'Linux 2.2'
 const WRITE_TIMEOUT = 'tcp_write_timeout in net/ipv4/tcp_timer.c; tcp(7)'
 
 export const kernelHelp = (
-  { hasRequestTimeout, hasSetupTimeout }: DescribedClient,
+  { hasRequestTimeout, hasSetupTimeout, isSince }: DescribedClient,
   kernel: Kernel,
 ): TimerHelps<Id> => ({
   'syn-retries': {
@@ -26,6 +28,7 @@ export const kernelHelp = (
       ? 'It runs at the same time as the setup timeout, and the shorter one ends the attempt. By default, that is the setup timeout.'
       : 'It is the only certain limit of a connection attempt, until Kafka 2.7 adds the setup timeout.',
     log: 'java.net.ConnectException: Connection timed out',
+    logLevel: isSince('0.9.0') ? ONLY_DEBUG : undefined,
     default: synDefaultOf(kernel),
     since,
     source: WRITE_TIMEOUT,
@@ -41,6 +44,7 @@ export const kernelHelp = (
       ? 'By default, the request timeout ends the wait long before. A frozen broker’s kernel still acknowledges data, so this timer does not detect it.'
       : 'It is the only limit of a request, until Kafka 0.9 adds the request timeout. A frozen broker’s kernel still acknowledges data, so that request waits forever.',
     log: 'java.io.IOException: Connection timed out',
+    logLevel: isSince('0.9.0') ? ONLY_DEBUG : undefined,
     default: dataDefault(),
     since,
     source: WRITE_TIMEOUT,
@@ -50,7 +54,8 @@ export const kernelHelp = (
   retransmission: {
     starts: 'when the kernel sends a SYN or data.',
     stops: 'when the other host acknowledges it.',
-    expiry: 'The kernel sends the packet again. The wait doubles, up to 120 s by default.',
+    expiry:
+      'The kernel sends the packet again. The wait doubles, up to 120 s by default. Since Linux 6.5, the first waits of a SYN are equal.',
     relation: 'The SYN retries and the data retries limit how often that happens.',
     default: 'for data, the round trip plus at least 200 ms',
     source: 'tcp_retransmit_timer in net/ipv4/tcp_timer.c; RFC 6298',

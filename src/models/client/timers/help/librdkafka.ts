@@ -35,7 +35,8 @@ const ofClient: TimerHelps<OwnId> = {
   close: {
     starts: 'when the application calls flush() with a timeout, before it destroys the producer.',
     stops: 'when all records are acknowledged or have failed.',
-    expiry: 'The remaining records are dropped. A record that was sent may still be written.',
+    expiry:
+      'flush() returns. The remaining records stay queued and can still be written, until the application purges or destroys the producer.',
     relation: 'Without it, the wait can take all of message.timeout.ms.',
     default: 'no limit',
     source: 'rd_kafka_flush, rd_kafka_purge',
@@ -46,7 +47,7 @@ const ofClient: TimerHelps<OwnId> = {
     expiry:
       'The client closes the connection, which fails all requests on it. It retries their records. The broker may still have written them, so a retry without idempotence can write them twice.',
     relation: `${EACH_SECOND} It limits 1 attempt, and message.timeout.ms limits all of them. A request ends sooner if its oldest record expires. librdkafka’s own request.timeout.ms only limits how long the leader waits for its followers.`,
-    log: '1 request(s) timed out: disconnect',
+    log: 'Timed out ProduceRequest in flight (after 60342ms, timeout #0)',
     source: 'rd_kafka_broker_timeout_scan, rd_kafka_ProduceRequest',
   },
   'api-versions': {
@@ -103,7 +104,8 @@ const ofClient: TimerHelps<OwnId> = {
     expiry: 'The client closes the connection. It opens a new one for its next request.',
     relation: 'It should be shorter than the idle limit of any load balancer on the way.',
     log: 'Connection max idle time exceeded',
-    default: '0, which turns it off',
+    logLevel: 'Debug, so the log has this message only with debug=broker.',
+    default: '0, which turns it off, or 230 s if the bootstrap servers contain “azure”',
     source: 'rd_kafka_broker_idle_check',
   },
 }
