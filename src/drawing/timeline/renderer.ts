@@ -26,6 +26,8 @@ export type TimelineViewState = MessageChoice & {
   readonly axis: 'elastic' | 'linear'
   /** The instant of the playhead. */
   readonly cursor: number
+  /** Nobody has played, moved the playhead or selected an event yet. Its line is then not drawn. */
+  readonly isCursorUnused?: boolean
   readonly selected: SelectedRow | undefined
   /** The range that the user has marked, to measure it or zoom into it. */
   readonly marked?: AxisView | undefined
@@ -345,7 +347,7 @@ export class TimelineRenderer {
   private draw(now: number): void {
     this.frame = 0
     const { layout, until, spoken } = this.content
-    const { cursor, selected } = this.live.get()
+    const { cursor, selected, isCursorUnused = false } = this.live.get()
     this.width ??= this.parts.body.clientWidth
     const range = this.rangeToDraw()
     const spare = this.surface.height - layout.height
@@ -356,6 +358,7 @@ export class TimelineRenderer {
     const shown = this.selectableContent(axis)
     this.paint(axis, shown, range)
     placePlayhead(this.parts, cursor, axis, { until, spoken, left: layout.left })
+    this.parts.line.classList.toggle('unused', isCursorUnused)
     this.highlighter.show(shown, axis, selected)
     for (const layer of this.layers) layer.place(axis, layout)
     if (!this.hasNewRun || !this.surface.isAvailable) return
