@@ -141,6 +141,21 @@ test('Why leads from a step to its event, and back to the story of the same vari
   expect(screen.getByRole('button', { name: /^Story of/, pressed: true })).not.toHaveTextContent('2.6')
 })
 
+test('Why tells the steps that both variants have once', () => {
+  act(() =>
+    edit((scenario) => ({
+      ...scenario,
+      variants: [
+        { ...scenario.variants[1], name: 'A' },
+        { ...scenario.variants[1], name: 'B' },
+      ],
+    })),
+  )
+  render(<Why />)
+  expect(screen.getByRole('list', { name: 'Shared steps' })).toHaveTextContent('setup timeout')
+  expect(screen.getAllByRole('list', { name: 'Story' }).map(({ children }) => children.length)).toEqual([1, 1])
+})
+
 test('a link has no selection that playback has made, and Why does not explain it', () => {
   render(<Why />)
   act(() => seek(10_047, { isPlayback: true }))

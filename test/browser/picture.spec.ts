@@ -89,3 +89,15 @@ test('a click on a lane’s name shows its state machine', async ({ page }) => {
   await page.locator('.timeline-group').last().getByText('Broker 1', { exact: true }).click()
   await expect(page.locator('.state-machine')).toContainText(`${NEW}, broker 1`)
 })
+
+test('the state machine folds to its title before it would cut Why off', async ({ page }) => {
+  await page.setViewportSize({ width: 1440, height: 1400 })
+  await openLab(page, 'c1.broker-dies.3')
+  const machine = page.locator('.state-machine')
+  await expect(machine.getByRole('img')).toBeVisible()
+  await page.setViewportSize({ width: 1440, height: 850 })
+  await expect(machine.getByRole('img')).toBeHidden()
+  await expect(page.locator('.why li').last()).toBeInViewport({ ratio: 0.99 })
+  await machine.getByRole('button').click()
+  await expect(machine.getByRole('img')).toBeVisible()
+})

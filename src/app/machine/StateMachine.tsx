@@ -7,9 +7,11 @@ import { joinShapes, palette } from '../controls/shapes.ts'
 import { useOnDemand } from '../controls/useOnDemand.ts'
 import { useWidth } from '../controls/useSize.ts'
 import { liveParts } from '../live/WithLive.tsx'
+import { usePanels } from '../state/panels.ts'
 import { type AppState, type Run, useAppState } from '../state/state.ts'
 import { followsPlayhead } from '../state/view/hiddenFuture.ts'
 import { selectedEvent, shownMachine, shownStep } from '../state/view/view.ts'
+import { useCutsOffStory } from './useCutsOffStory.ts'
 import './machine.css'
 
 const NAME = 'State machine'
@@ -52,13 +54,28 @@ function Shown({ run }: { readonly run: Run }) {
   const heading = useRef<HTMLHeadingElement>(null)
   const picture = useRef<SVGSVGElement>(null)
   const width = useWidth(heading)
+  const cutsOffStory = useCutsOffStory(picture)
+  const isAsked = usePanels((panels) => panels.isMachineAsked === true)
+  const title = headingOf(run, variant, titleAt(machine, step))
   useLayoutEffect(() => {
     if (picture.current) joinShapes(picture.current, drawMachine(machine, step, { x: 0, y: 0, width, height }, palette))
   }, [machine, step, width, height])
   return (
     <>
       <h2 ref={heading} data-longest={longest}>
-        <span>{headingOf(run, variant, titleAt(machine, step))}</span>
+        <span>
+          {cutsOffStory ? (
+            <button
+              type="button"
+              aria-expanded={isAsked}
+              onClick={() => usePanels.setState({ isMachineAsked: !isAsked })}
+            >
+              {title}
+            </button>
+          ) : (
+            title
+          )}
+        </span>
       </h2>
       <svg
         ref={picture}

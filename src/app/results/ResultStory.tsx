@@ -1,51 +1,82 @@
 import { asHeading, variantName } from '../../analysis/results/headline/variantNames.ts'
 import { isExactIn } from '../../analysis/results/measures.ts'
+import type { Story } from '../../analysis/results/story/story.ts'
 import { storyIn } from '../../analysis/results/story/story.ts'
 import { formatInstantColumn } from '../../analysis/results/text/instantText.ts'
 import { comparedIn } from '../state/results.ts'
 import { type Run, useAppState } from '../state/state.ts'
 import { showStory } from '../state/view/view.ts'
-import { Steps } from './Steps.tsx'
+import { type Step, Steps } from './Steps.tsx'
 
 /** `chosen` is the variant of the state machine and of What to set. */
 type Props = { readonly run: Run; readonly chosen: number; readonly onEvent: (variant: number, row: number) => void }
 
-/** The story of the headline's result in each compared variant. */
+/** The steps of each story with their times, in one unit where that suits. */
+function withTimes({ scenario }: Run, stories: readonly Story[]): (Step & { readonly time: string })[][] {
+  const instants = stories.flatMap(({ steps }) => steps.map(({ at }) => at))
+  return stories.map(({ steps }) => {
+    const own = steps.map(({ at }) => at)
+    // In the unit of a much longer story, each step of the first second would be at 0 s.
+    const column = own.every((at) => at < 1000) ? own : instants
+    const times = formatInstantColumn(scenario, column, isExactIn(scenario))
+    return steps.map((step) => ({ ...step, time: times[column.indexOf(step.at)] }))
+  })
+}
+
+const lineOf = ({ time, text, repeats }: Step): string => [time, text, repeats].join()
+
+/** The lines that all stories have, at the same time. Each story keeps its last step, which has its result. */
+function sharedLinesOf(stories: readonly (readonly Step[])[]): readonly string[] {
+  const [first, ...others] = stories.map((steps) => steps.slice(0, -1).map(lineOf))
+  return others.length > 0 ? first.filter((line) => others.every((lines) => lines.includes(line))) : []
+}
+
+/** The story of the headline's result in each compared variant. Their shared steps are told once. */
 export function ResultStory({ run, chosen, onEvent }: Props) {
   const compared = useAppState((state) => comparedIn(run, state.view.chosen.compared))
   const variants = [...new Set([...compared, chosen])].filter((variant) => variant !== undefined)
   const stories = variants.map((variant) => storyIn(run, compared, variant))
-  const instants = stories.flatMap(({ steps }) => steps.map(({ at }) => at))
-  return variants.map((variant, n) => {
-    const { remark } = stories[n]
-    const own = stories[n].steps.map(({ at }) => at)
-    // In the unit of a much longer story, each step of the first second would be at 0 s.
-    const column = own.every((at) => at < 1000) ? own : instants
-    const times = formatInstantColumn(run.scenario, column, isExactIn(run.scenario))
-    const steps = stories[n].steps.map((step) => ({ ...step, time: times[column.indexOf(step.at)] }))
-    const name = asHeading(variantName(run.scenario, variant))
-    return (
-      <div key={variant} className="story">
-        <p className="why-when">
-          {variants.length > 1 ? (
-            <button
-              type="button"
-              title="Show its state machine and what to set"
-              aria-pressed={variant === chosen}
-              onClick={() => showStory(variant)}
-            >
-              <span className="unseen">Story of </span>
-              {name}
-            </button>
-          ) : (
-            name
-          )}
-        </p>
-        {steps.length > 0 && (
-          <Steps label="Story" {...{ run, variant, steps }} onRow={(row) => onEvent(variant, row)} />
-        )}
-        {(remark || steps.length === 0) && <p>{remark ?? 'Select an event in the timeline.'}</p>}
-      </div>
-    )
-  })
+  const told = withTimes(run, stories)
+  const shared = sharedLinesOf(told)
+  const isShared = (step: Step): boolean => shared.includes(lineOf(step))
+  const timeLength = Math.max(0, ...told.flat().map(({ time }) => time.length))
+  const list = (label: string, variant: number, steps: readonly Step[]) => (
+    <Steps {...{ label, run, variant, steps, timeLength }} onRow={(row) => onEvent(variant, row)} />
+  )
+  return (
+    <>
+      {shared.length > 0 && (
+        <div className="story">
+          <p className="why-when">{variants.length > 2 ? 'All' : 'Both'}</p>
+          {list('Shared steps', chosen, told[variants.indexOf(chosen)].filter(isShared))}
+        </div>
+      )}
+      {variants.map((variant, n) => {
+        const { remark } = stories[n]
+        const steps = told[n].filter((step) => !isShared(step))
+        const name = asHeading(variantName(run.scenario, variant))
+        return (
+          <div key={variant} className="story">
+            <p className="why-when">
+              {variants.length > 1 ? (
+                <button
+                  type="button"
+                  title="Show its state machine and what to set"
+                  aria-pressed={variant === chosen}
+                  onClick={() => showStory(variant)}
+                >
+                  <span className="unseen">Story of </span>
+                  {name}
+                </button>
+              ) : (
+                name
+              )}
+            </p>
+            {steps.length > 0 && list('Story', variant, steps)}
+            {(remark || steps.length === 0) && <p>{remark ?? 'Select an event in the timeline.'}</p>}
+          </div>
+        )
+      })}
+    </>
+  )
 }

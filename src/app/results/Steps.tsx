@@ -1,3 +1,4 @@
+import type { CSSProperties } from 'react'
 import { isExactIn } from '../../analysis/results/measures.ts'
 import type { ToldMilestone } from '../../analysis/results/story/sentences.ts'
 import { formatInstantColumn } from '../../analysis/results/text/instantText.ts'
@@ -23,18 +24,22 @@ type Props = {
   readonly variant: number
   readonly label: string
   readonly steps: readonly Step[]
+  /** The characters that the column of times has room for, if several lists align. */
+  readonly timeLength?: number
   /** The row of the event that is explained. */
   readonly current?: number | undefined
   readonly onRow: (row: number) => void
 }
 
 /** Events in order, each with a dot, its sentence and its time. */
-export function Steps({ run: { scenario, traces }, variant, label, steps, current, onRow }: Props) {
+export function Steps({ run: { scenario, traces }, variant, label, steps, timeLength, current, onRow }: Props) {
   const instants = steps.map(({ at, row }) => at ?? (row === undefined ? undefined : timeOfRow(traces[variant], row)))
   const known = instants.filter((at) => at !== undefined)
   const times = formatInstantColumn(scenario, known, isExactIn(scenario))
+  const longest =
+    timeLength ?? Math.max(0, ...[...times, ...steps.map(({ time = '' }) => time)].map(({ length }) => length))
   return (
-    <ol className="chain" aria-label={label}>
+    <ol className="chain timed" aria-label={label} style={{ '--time-length': longest } as CSSProperties}>
       {steps.map(({ role, tone, text, sentence = [text], row = -1, omitted = 0, repeats, time }, index) => {
         const at = instants[index]
         const words = (

@@ -73,6 +73,6 @@ function showCluster(): void {
 
 function showStateMachine(): void {
   changeView(withoutSweep)
-  usePanels.setState({ tab: 'why', isSideFolded: false, hasSettings: false })
+  usePanels.setState({ tab: 'why', isSideFolded: false, isMachineAsked: true, hasSettings: false })
   setTimeout(() => goToFirst('.state-machine', 'nearest'))
 }

@@ -23,6 +23,8 @@ export type OpenPanels = {
   readonly timer?: SelectedTimer | undefined
   /** The user has hidden the column beside the picture. */
   readonly isSideFolded: boolean
+  /** The user has asked for the state machine, so it is shown even if it hides the end of Why. */
+  readonly isMachineAsked?: boolean
   /** The ids of the open sections below the timeline. */
   readonly sections: readonly string[]
   readonly dialog: 'help' | undefined

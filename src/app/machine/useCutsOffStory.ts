@@ -1,0 +1,25 @@
+import { type RefObject, useLayoutEffect, useState } from 'react'
+
+/**
+ * Whether the state machine's picture would hide the end of the story above it in the side column. The answer is the
+ * same whether the picture is shown or hidden, so hiding it does not bring it back.
+ */
+export function useCutsOffStory(picture: RefObject<SVGSVGElement | null>): boolean {
+  const [cutsOff, setCutsOff] = useState(false)
+  useLayoutEffect(() => {
+    const svg = picture.current
+    const panel = svg?.closest('.side-column')?.querySelector('.side-panel')
+    const why = panel?.querySelector('.why')
+    if (!svg || !panel || !why) return undefined
+    const update = (): void => {
+      const room = panel.clientHeight + svg.clientHeight - why.scrollHeight
+      const needed = Math.floor(Number.parseFloat(getComputedStyle(svg).height))
+      setCutsOff(why.querySelector('.stories') !== null && room < needed)
+    }
+    update()
+    const observer = new ResizeObserver(update)
+    for (const element of [panel, why]) observer.observe(element)
+    return () => observer.disconnect()
+  }, [picture])
+  return cutsOff
+}
