@@ -61,7 +61,7 @@ function picture() {
   return {
     range,
     runs: [state.run, state.before].map(digestsOf),
-    question: [shown().question, state.view.fitted.extraTimer],
+    question: [shown().question, state.view.fitted.extraTimers],
     compared: comparedIn(shown(), state.view.chosen.compared),
     why: [selectedEvent(state), shownMachine(shown(), state).title],
     changes: was && changedValuesOf(currentScenario(), was).map(({ reset: _, ...change }) => change),
@@ -150,13 +150,13 @@ test.each(examples)('each slider of %s makes 1 change', (name) => {
 test('a link’s question and the fourth timer hold during a drag, and the example’s own question returns after it', () => {
   open(withChecksum('c1.e.frozen.1&question=outage,request'))
   const { question } = shown()
-  expect([question.timers, appState().view.fitted.extraTimer]).toEqual([['request'], 'broker-session'])
+  expect([question.timers, appState().view.fitted.extraTimers]).toEqual([['request'], ['broker-session']])
   applyNamedInput(inputOf(currentScenario(), 'latency'), [0], '2', nextGesture())
-  expect([shown().question, appState().view.fitted.extraTimer]).toEqual([question, 'broker-session'])
+  expect([shown().question, appState().view.fitted.extraTimers]).toEqual([question, ['broker-session']])
   expect(linkOf(appState())).toContain('question=outage,request&')
   endGesture()
   expect(shown().question.timers).toContain('broker-session')
-  expect(appState().view.fitted.extraTimer).toBeUndefined()
+  expect(appState().view.fitted.extraTimers).toBeUndefined()
 })
 
 test('undoing the opening of a scenario restores the whole view, and stops playback', () => {

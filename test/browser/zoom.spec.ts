@@ -41,7 +41,7 @@ test('a double click on a result zooms to its bar, and so does Fit', async ({ pa
   await expect(shownRange(page)).toHaveText(/^0 s to 23\.\d s$/)
   await expect(page.getByRole('dialog')).toBeHidden()
   await page.getByRole('button', { name: 'Fit', exact: true }).click()
-  await page.getByRole('button', { name: /^Fit 20\ss$/ }).click()
+  await page.getByRole('button', { name: /^Zoom to 20\ss$/ }).click()
   await expect(shownRange(page)).toHaveText(/^0 s to 23\.\d s$/)
 })
 
@@ -65,4 +65,12 @@ test('in a low window, the tick of an expiry stands out of its grip, and the pla
   )
   // The grip covers the 18 pixels in the middle.
   expect(column).toMatch(/^\.{2,4}r{28,32}\.{2,4}$/)
+})
+
+test('the playhead has no line before it is used', async ({ page }) => {
+  await openLab(page, 'c1.silent.1')
+  const display = () => page.locator('.timeline-line').evaluate((line) => getComputedStyle(line, '::before').display)
+  await expect.poll(display).toBe('none')
+  await page.locator('.timeline-slider').press('ArrowRight')
+  await expect.poll(display).toBe('block')
 })

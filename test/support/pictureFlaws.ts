@@ -42,7 +42,7 @@ export function* flawsOfResults({ run, groups, variants, question: { measure } }
       if (a + b !== whole) yield `"${caption}" does not add up`
     }
     const isMixed = result.dividers.length > 0 && value < 10_000 && !result.fails
-    if (isMixed && /: (?!mostly)[^+]*$/.test(captions[0])) yield `"${captions[0]}" hides a second timer`
+    if (isMixed && /: (?!.*, then the )[^+]*$/.test(captions[0])) yield `"${captions[0]}" hides a second timer`
   }
 }
 

@@ -2,7 +2,8 @@
 
 import { expect } from 'vitest'
 import { comparedOf } from '../../src/analysis/results/measures.ts'
-import { extraTimerOf, questionOf } from '../../src/analysis/results/picture/pictureQuestion.ts'
+import { extraTimersOf } from '../../src/analysis/results/picture/extraTimers.ts'
+import { questionOf } from '../../src/analysis/results/picture/pictureQuestion.ts'
 import { shownTab } from '../../src/analysis/results/picture/shownTab.ts'
 import { timelineLanesOf } from '../../src/analysis/results/picture/timelineLanes.ts'
 import { runScenario } from '../../src/analysis/results/runScenario.ts'
@@ -68,7 +69,7 @@ export function pictureIn(scenario: Scenario, view: PictureView = {}) {
     nested: view.nested,
     eachNode,
     shownUntil,
-    extraTimer: extraTimerOf(run, all, compared),
+    extraTimers: extraTimersOf(run, compared),
   }
   return { run, all, question, tab, variants, range, shownUntil, playhead, ...timelineLanesOf(run, all, choice) }
 }

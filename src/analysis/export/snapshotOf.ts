@@ -2,7 +2,8 @@ import { clipRange } from '../../base/core/range.ts'
 import { timeOfRow } from '../../base/core/trace/trace.ts'
 import { statedMeasures } from '../results/headline/headline.ts'
 import { comparedOf } from '../results/measures.ts'
-import { extraTimerOf, questionOf, readQuestion } from '../results/picture/pictureQuestion.ts'
+import { extraTimersOf } from '../results/picture/extraTimers.ts'
+import { questionOf, readQuestion } from '../results/picture/pictureQuestion.ts'
 import { withRealRuns } from '../results/picture/realRun.ts'
 import { drawnVariants, withRevealed } from '../results/picture/shownLanes.ts'
 import { timelineLanesOf } from '../results/picture/timelineLanes.ts'
@@ -56,7 +57,7 @@ export function snapshotOf(
     ...choice,
     revealed,
     was,
-    extraTimer: extraTimerOf(run, groups, compared),
+    extraTimers: extraTimersOf(run, compared),
   })
 
   // A lab with steps stays at its outcome.

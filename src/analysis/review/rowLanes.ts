@@ -3,8 +3,10 @@
 
 import type { Lane } from '../../base/core/lanes/lane.ts'
 import { laneEarlier } from '../../base/core/lanes/shiftLane.ts'
+import { lengthOf, totalLengthOf } from '../../base/core/range.ts'
 import { formatPreciseDuration } from '../../base/core/text/duration.ts'
 import type { Timer } from '../../base/core/timers.ts'
+import { timerWithKey } from '../../base/core/timers.ts'
 import { faultsEndOf } from '../../base/runs/plan.ts'
 import { inputOf } from '../../base/scenario/inputs/inputs.ts'
 import { labOf } from '../../base/scenario/labs.ts'
@@ -14,8 +16,10 @@ import { faultLaneOf } from '../results/picture/faultLane.ts'
 import { pictureOf } from '../results/picture/picture.ts'
 import { timersBehind } from '../results/picture/pictureQuestion.ts'
 import type { TimelineLanes } from '../results/picture/timelineLanes.ts'
+import { waitEndingOf } from '../results/picture/waitEnding.ts'
 import type { Requirement } from '../results/requirementTypes.ts'
 import type { Run } from '../results/run.ts'
+import { measuredWaitOf } from '../results/waits/measuredParts.ts'
 import { NOTICED_MS } from '../trials/fix.ts'
 import { type RanBand, waitBeside } from './rowPicture.ts'
 import { failureScenarioOf } from './rowTest.ts'
@@ -24,15 +28,23 @@ import { limitAmong } from './words.ts'
 
 /** A band adds the lanes of this many timers that lead to its result. More would push the other band out of view. */
 const MAX_DECIDING = 2
+/** If no timer ends a wait, those that limit a part with this share of it are drawn. */
+const LONG_PART_SHARE = 0.25
 
 const timersIn = ({ run }: RanBand): readonly Timer[] => run.model.timers?.(run.scenario, 0) ?? []
 
-/** The timers that end parts of the band's result, and those that give the application an error. */
-function decidingIn({ run }: RanBand, measure: string): string[] {
+/** The timers that end parts of the band's result, the one that would end it without a repair, and those that give the application an error. */
+function decidingIn(band: RanBand, measure: string): string[] {
+  const { run } = band
   const { group } = run.variants[0]
   const behind = new Set(timersBehind(run, group, 0, measure).filter((id) => id !== undefined))
   const failing = (group.periods ?? []).flatMap(({ timer, end, error }) => (error && end === 'expired' ? timer : []))
-  return [...[...behind].slice(0, MAX_DECIDING), ...failing]
+  const ending = waitEndingOf(run, 0, group.periods ?? [], measure)?.timer
+  const parts = measuredWaitOf(run, 0, measure)?.parts ?? []
+  const long = parts.filter((part) => lengthOf(part) >= LONG_PART_SHARE * totalLengthOf(parts))
+  const limiting =
+    behind.size > 0 ? [] : long.flatMap(({ timer }) => timerWithKey(timersIn(band), timer?.key)?.id ?? [])
+  return [...[...behind, ...limiting].slice(0, MAX_DECIDING), ...(ending ? [ending.id] : []), ...failing]
 }
 
 /** Whether a timer limits the measure, or another wait that the band has. */

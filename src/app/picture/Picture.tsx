@@ -83,7 +83,7 @@ function Lanes(props: PictureProps & { readonly head: Head }) {
   const { run, head, choice, grips, faults, room, footer, timeline, overlay, tool, runEnd, onDrawn } = props
   const lanes = useMemo(() => props.lanes ?? lanesOf(run, choice), [props.lanes, run, choice])
   const { hidesState, ...fit } = useMemo(
-    () => props.fit ?? fitOf(lanes, room, choice?.extraTimer),
+    () => props.fit ?? fitOf(lanes, room, choice?.extraTimers),
     [props.fit, lanes, room, choice],
   )
   const ownNavigation = useNavigation(run, run.until)

@@ -54,17 +54,17 @@ const without = ({ groups, faults }: TimelineLanes, isLeftOut: (lane: Lane) => b
   groups: groups.map(({ lanes }) => ({ lanes: lanes.filter((lane) => !isLeftOut(lane)) })),
 })
 
-/** The same fit is the same object. `extraTimer` is the id of a timer whose lane is not in the question. */
-export function fitOf(all: TimelineLanes, room: Room | undefined, extraTimer?: string): Fit {
+/** The same fit is the same object. `extraTimers` are the ids of timers whose lanes are not in the question. */
+export function fitOf(all: TimelineLanes, room: Room | undefined, extraTimers?: readonly string[]): Fit {
   if (!room) return UNLIMITED
   // Details scroll, so that the picture above them keeps its spacing and its order.
   const lanes = without(all, ({ isUnfolded }) => isUnfolded === true)
   if (room.isPresented) return presentedFitOf(lanes, room)
   const full = widestFitOf(lanes, room)
-  if (extraTimer === undefined) return full
-  // A fourth lane moves the lanes below it anyway. It can tighten the spacing, but never changes their order.
+  if (!extraTimers?.length) return full
+  // A further lane moves the lanes below it anyway. It can tighten the spacing, but never changes their order.
   const usual = widestFitOf(
-    without(lanes, ({ timer }) => timer?.id === extraTimer),
+    without(lanes, ({ timer }) => extraTimers.some((id) => id === timer?.id)),
     room,
   )
   return usual.resultsFirst === full.resultsFirst ? full : usual === LOWEST ? LOWEST : FITS[FITS.length - 1]

@@ -2,11 +2,10 @@
 // the results of 2 variants can differ by any factor.
 
 import { variantName } from '../../analysis/results/headline/variantNames.ts'
-import { measureOf } from '../../analysis/results/measures.ts'
+import { amountOf, measureOf } from '../../analysis/results/measures.ts'
 import type { Compared } from '../../analysis/results/result.ts'
 import { fittedRangeOf, resultRangeOf } from '../../analysis/results/resultRange.ts'
 import type { Run } from '../../analysis/results/run.ts'
-import { cellOf } from '../../analysis/results/table.ts'
 import { isStepBased } from '../../analysis/results/text/instantText.ts'
 import { memoize } from '../../base/core/memoize.ts'
 import { lengthOf, type Range } from '../../base/core/range.ts'
@@ -29,7 +28,7 @@ function offerForOne(run: Run, variant: number): FitOffer | undefined {
   const id = measureOf(run)
   const range = labOf(run.scenario).measures[id].unit === 'ms' ? fittedRangeOf(run, [variant]) : undefined
   const title = `Fit the axis to the result of ${variantName(run.scenario, variant)}`
-  return range && { range, label: `Fit ${cellOf(run, variant, id).value}`, title, isWhole: false }
+  return range && { range, label: `Zoom to ${amountOf(run, id, variant)}`, title, isWhole: false }
 }
 
 const offersOf = memoize((run: Run) =>

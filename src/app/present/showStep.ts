@@ -32,7 +32,7 @@ export function currentView(state: AppState): View {
 const editsIn = ({ view: { chosen, fitted } }: AppState): ViewChange => ({
   was: chosen.was,
   question: chosen.question,
-  extraTimer: fitted.extraTimer,
+  extraTimers: fitted.extraTimers,
 })
 
 /** That part for the user's own values, while steps are presented. */

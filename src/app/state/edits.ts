@@ -15,7 +15,7 @@ import { requestRun } from './run.ts'
 import { appState, type Draft, isDrag, setAppState } from './state.ts'
 import { commitDraft, returnTo } from './undo.ts'
 import { changeView } from './view/changeView.ts'
-import { extraTimerIn } from './view/question.ts'
+import { extraTimersIn } from './view/question.ts'
 import { withoutEdits } from './view/was.ts'
 
 export type ScenarioEdit = (scenario: Scenario) => Scenario
@@ -127,7 +127,7 @@ export const endGesture = (): void => {
   setAppState({ gesture: undefined })
   // The length of the run and the view were held during the drag.
   if (isDrag(gesture)) requestRun('edited')
-  else if (gesture) changeView({ extraTimer: extraTimerIn(run, view.chosen.compared) })
+  else if (gesture) changeView({ extraTimers: extraTimersIn(run, view.chosen.compared) })
 }
 
 /** Returns to the values before the user's edits, and to the picture that suits them. This can be undone. */

@@ -17,7 +17,7 @@ import type { Draft } from './state.ts'
 import { appState, cannotRun, endsRun, isDrag, isReview, type Run, setAppState } from './state.ts'
 import { withViewChanged } from './view/changeView.ts'
 import { playIfLive } from './view/playback.ts'
-import { extraTimerIn, groupsOf } from './view/question.ts'
+import { extraTimersIn, groupsOf } from './view/question.ts'
 import { axisEnd, keptAxisEnd, visibleRange } from './view/view.ts'
 import { isSameExample, keepsAxis, type RunReason, viewAfterRun } from './view/viewAfterRun.ts'
 import type { ViewState } from './view/viewState.ts'
@@ -175,9 +175,9 @@ function receive(reply: WorkerResponse): void {
     return send('repeated')
   }
   const next = withViewChanged(state, viewAfterRun({ ...state, gesture }, run, reason, previous, restored))
-  const extraTimer = state.gesture ? state.view.fitted.extraTimer : extraTimerIn(run, next.view.chosen.compared)
+  const extraTimers = state.gesture ? state.view.fitted.extraTimers : extraTimersIn(run, next.view.chosen.compared)
   setAppState({
-    ...withViewChanged(next, { question, extraTimer }),
+    ...withViewChanged(next, { question, extraTimers }),
     run,
     before,
     ...(endsRun(notice) && { notice: undefined }),

@@ -24,6 +24,6 @@ export function fitIn(state: AppState): Fit {
   if (!run || !room) return UNLIMITED
   const lanes = visibleLanes(before ? { ...state, run: withQuestionOf(run, before), before: undefined } : state)
   if (last?.lanes !== lanes || last.room !== room)
-    last = { lanes, room, fit: fitOf(lanes, room, state.view.fitted.extraTimer) }
+    last = { lanes, room, fit: fitOf(lanes, room, state.view.fitted.extraTimers) }
   return last.fit
 }

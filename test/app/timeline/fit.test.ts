@@ -21,7 +21,7 @@ test('a low window has the results first, and an edit that adds rows keeps the s
 test('a fourth lane tightens the spacing, but keeps the order of the lanes', () => {
   openLab(latestScenario('leader-cut-off'))
   const state = appState()
-  const view = { ...state.view, fitted: { ...state.view.fitted, extraTimer: 'request' } }
+  const view = { ...state.view, fitted: { ...state.view.fitted, extraTimers: ['request'] } }
   const [before, after] = [fits(), fits({ ...state, view })]
   expect(after.some(({ spacing }, n) => spacing.span < before[n].spacing.span)).toBe(true)
   expect(after.map(({ resultsFirst }) => resultsFirst)).toEqual(before.map(({ resultsFirst }) => resultsFirst))

@@ -76,7 +76,7 @@ test('2 pictures have their own heads, legend and zoom', () => {
   dragAlongAxis(frozen, 300, 500)
   expect([offline.axis() === before[0], frozen.axis() === before[1]]).toEqual([true, false])
   fireEvent.click(frozen.getByRole('button', { name: /^Show all/ }))
-  fireEvent.click(offline.getByRole('button', { name: 'Fit 20 s' }))
+  fireEvent.click(offline.getByRole('button', { name: 'Zoom to 20 s' }))
   frame()
   expect([offline.axis() === before[0], frozen.axis() === before[1]]).toEqual([false, true])
 })

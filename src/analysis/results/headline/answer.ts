@@ -22,10 +22,12 @@ import { rejectedClientOf } from '../notes/rejectedClient.ts'
 import { isTested, untestedIn } from '../notes/untested.ts'
 import type { Compared, PresetAnswer } from '../result.ts'
 import { isStopped, type Run } from '../run.ts'
+import { storyMeasureOf } from '../story/story.ts'
 import { isTrue, NoValueError, withValues } from '../values.ts'
-import { initialEvent } from '../view.ts'
+import { initialEvent, type ShownRun } from '../view.ts'
 import { labelOf } from './comparedNames.ts'
 import { headlineVariantsOf } from './headline.ts'
+import { waitMomentsOf } from './waitSentence.ts'
 
 /** Undefined if the preset has no answer that this run supports, or if the run did not test the question. */
 export function answerOf(run: Run, compared: Compared): string | undefined {
@@ -58,10 +60,10 @@ export function answerOf(run: Run, compared: Compared): string | undefined {
   return new Set(texts).size === 1 ? texts[0] : texts.map((text, n) => labelOf(variants[n]) + text).join(' ')
 }
 
-/** The sentence below the headline: the preset's own answer, or else the tested cause in a variant. */
-export function answerSentenceOf(run: Run, compared: Compared, variant?: number): RichText | undefined {
+/** The sentence below the headline: the preset's own answer, else how the wait ends in a variant, or else the tested cause there. */
+export function answerSentenceOf(run: ShownRun, compared: Compared, variant?: number): RichText | undefined {
   const own = answerOf(run, compared)
-  if (!own) return causeSentenceOf(run, compared, variant)
+  if (!own) return waitSentenceIn(run, compared, variant) ?? causeSentenceOf(run, compared, variant)
   // A yes or a no needs its question.
   return [/^(Yes|No)[,.:]/.test(own) ? `${sourcePresetOf(run.scenario)?.question} ${own}` : own]
 }
@@ -154,12 +156,32 @@ export function causeSentenceOf(
   compared: Compared,
   variant: number = initialEvent(run, compared).variant,
 ): RichText | undefined {
-  const causes = headlineVariantsOf(run, compared).map(({ index, name }) => {
+  return sentenceAbout(run, compared, variant, (index) => {
     const explanations = run.analysis?.answers[index]?.explanations ?? {}
     const main = explanations[measureOf(run)] ?? Object.values(explanations).at(0)
-    return { index, name, sentence: main?.isRestatement ? undefined : main?.sentence }
+    return main?.isRestatement ? undefined : main?.sentence
   })
-  const { name, sentence } = causes.find(({ index }) => index === variant) ?? causes[0]
-  const isShared = causes.every((each) => isEqual(each.sentence, sentence))
+}
+
+const waitSentenceIn = (
+  run: ShownRun,
+  compared: Compared,
+  variant = initialEvent(run, compared).variant,
+): RichText | undefined =>
+  sentenceAbout(run, compared, variant, (index) => {
+    const moments = waitMomentsOf(run, index, storyMeasureOf(run, compared))
+    return moments && [moments.text]
+  })
+
+/** The sentence of one variant. It starts with that variant's name, unless all compared variants have it. */
+function sentenceAbout(
+  run: Run,
+  compared: Compared,
+  variant: number,
+  sentenceOf: (variant: number) => RichText | undefined,
+): RichText | undefined {
+  const all = headlineVariantsOf(run, compared).map(({ index, name }) => ({ index, name, sentence: sentenceOf(index) }))
+  const { name, sentence } = all.find(({ index }) => index === variant) ?? all[0]
+  const isShared = all.every((each) => isEqual(each.sentence, sentence))
   return sentence && (isShared ? sentence : [labelOf({ name }), ...sentence])
 }

@@ -50,7 +50,7 @@ function findInvolvement(run: Run, variant: number, periods: readonly TimerPerio
 }
 
 /** Several nodes can have a timeout at the same time. The part's event or its own timer tells them apart. */
-function periodEnding(part: EndedPart, periods: readonly TimerPeriod[]): TimerPeriod | undefined {
+export function periodEnding(part: EndedPart, periods: readonly TimerPeriod[]): TimerPeriod | undefined {
   const { to, row, timer } = part
   const current = periods.filter(({ armedAt, endedAt }) => armedAt < to && to <= endedAt)
   const candidates = current.filter(({ end, deadline }) =>
@@ -60,6 +60,10 @@ function periodEnding(part: EndedPart, periods: readonly TimerPeriod[]): TimerPe
     candidates.find(({ endRow, armedRow }) => endRow === row || armedRow === row) ??
     candidates.find(({ deadline }) => deadline === timer?.deadline) ??
     candidates.find(({ endedAt }) => endedAt === to) ??
-    candidates.at(0)
+    candidates.at(0) ??
+    // The part of a retransmission lasts until the response to that packet.
+    periods.findLast(
+      ({ end, endedAt }) => part.end === 'kernel' && end === 'expired' && part.from < endedAt && endedAt <= to,
+    )
   )
 }

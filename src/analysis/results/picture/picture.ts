@@ -20,8 +20,8 @@ export type PictureChoice = {
   /** The indexes of the variants to draw. */
   readonly variants: readonly (number | undefined)[]
   readonly question: PictureQuestion
-  /** The id of a timer that decides, although the question lacks it. */
-  readonly extraTimer?: string | undefined
+  /** The ids of the timers that decide, although the question lacks them. */
+  readonly extraTimers?: readonly string[] | undefined
   /** The other timers of the lab follow the lane of state. */
   readonly allTimers?: boolean | undefined
   /** The ids of the only timers to draw, as an outline without the result and the state. */
@@ -41,11 +41,11 @@ export function pictureOf(run: Run, groups: readonly LaneGroup[], choice: Pictur
 }
 
 function lanesOf(run: Run, variant: number, groups: readonly LaneGroup[], choice: PictureChoice): Lane[] {
-  const { question, extraTimer, was } = choice
+  const { question, extraTimers, was } = choice
   const { periods = [], state } = groups[variant]
   const at = shownUntilOf(run, choice.shownUntil, variant)
   if (choice.nested) return nestedLanesOf(run, variant, periods, { ...question, timers: choice.nested }, at)
-  const timers = [...new Set(question.timers.concat(extraTimer ?? []))]
+  const timers = [...new Set(question.timers.concat(extraTimers ?? []))]
   const shown = shownTimersOf(run, variant, periods, { ...question, timers })
   const result = resultMarksOf(run, variant, question.measure)
   const [own, ...others] = [...new Set([variant, ...choice.variants])].flatMap((each) =>

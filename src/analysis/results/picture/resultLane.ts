@@ -12,9 +12,10 @@ import { labOf } from '../../../base/scenario/labs.ts'
 import { toneOfWait } from '../headline/resultTone.ts'
 import { amountOf, figureOf, formatCounted, isInMillis } from '../measures.ts'
 import type { Run } from '../run.ts'
+import { endingPartOf } from '../waits/endingPart.ts'
 import { measuredWaitOf } from '../waits/measuredParts.ts'
 import { waitContextOf } from '../waits/waitContext.ts'
-import { endedSharesOf, isTimed } from '../waits/waitEnds.ts'
+import { endedSharesOf, isTimed, timerOfPart } from '../waits/waitEnds.ts'
 import { nameOfShare } from '../waits/waitSummary.ts'
 import { type ResultMarks, resultMarksOf } from './resultMarks.ts'
 import { shorterWaitsOf } from './shorterWaits.ts'
@@ -149,17 +150,21 @@ function causesOf(run: Run, variant: number, id: string, parts: ResultMarks['par
   const rounded = (ms: number): number => roundResultDuration(ms, isExact)
   const hasRest = (named: typeof shares): boolean => sum(named.map(({ total }) => rounded(total))) !== rounded(whole)
   const name = nameOfShare(main, context, '')
-  const mostly = main.total > whole / 2 ? [`: mostly ${name}`] : []
-  if (main.total >= MAIN_SHARE * whole) return hasRest([main]) ? mostly : [`${isTimed(main) ? ':' : ''} ${name}`]
+  const isOnlyPart = main.total >= MAIN_SHARE * whole
+  if (isOnlyPart && !hasRest([main])) return [`${isTimed(main) ? ':' : ''} ${name}`]
   const timeOf = (share: typeof main): string =>
     `${formatResultDuration(share.total, isExact)} ${nameOfShare(share, context)}`
   const two = shares.slice(0, 2).sort((a, b) => a.from - b.from)
   const both = hasRest(two) ? `, including ${two.map(timeOf).join(' and ')}` : `: ${two.map(timeOf).join(' + ')}`
-  return [
-    ...(two[1].total + two[0].total >= PAIR_SHARE * whole ? [both] : []),
-    `, including ${timeOf(main)}`,
-    ...mostly,
-  ]
+  const ofPair = !isOnlyPart && two[1].total + two[0].total >= PAIR_SHARE * whole ? [both] : []
+  const ending = run.readings[variant][id]?.atLeast ? undefined : endingPartOf(parts, context.timers)
+  const timer = ending && isTimed(ending) ? timerOfPart(context.timers, ending) : undefined
+  if (!timer || timer.isInterval) return [...ofPair, `, including ${timeOf(main)}`]
+  // Each form names the timeout that ends the wait.
+  const isEnding = (share: typeof main): boolean => isTimed(share) && share.timerId === timer.id
+  const term = termOf(timer)
+  if (isEnding(main)) return [...ofPair, main.count > 1 ? `, after ${name}` : `, ended by the ${term}`]
+  return [...(two.some(isEnding) ? ofPair : []), `: ${timeOf(main)}, then the ${term}`, `, ended by the ${term}`]
 }
 
 /** Undefined if the figure and the outcome are the same. Only a wait has an outline, because only its length can be compared. */

@@ -25,8 +25,8 @@ export type TimelineChoice = Pick<LaneChoice, 'open'> &
     readonly nested?: readonly string[] | undefined
     /** The rows of the nodes follow those. */
     readonly eachNode?: boolean
-    /** The id of a timer that decides the result, and is not in the question. */
-    readonly extraTimer?: string | undefined
+    /** The ids of the timers that decide the result, and are not in the question. */
+    readonly extraTimers?: readonly string[] | undefined
     /** The run before the user's edits. */
     readonly was?: Run | undefined
     /** For each variant, the time in ms up to which its lanes are filled: -1 for nothing, Infinity for all. */
@@ -69,7 +69,7 @@ function lanesSoFar(
 }
 
 function chosenLanesOf(run: Run, groups: readonly LaneGroup[], choice: TimelineChoice): TimelineLanes {
-  const { allTimers, nested, eachNode, extraTimer, was, shownUntil } = choice
+  const { allTimers, nested, eachNode, extraTimers, was, shownUntil } = choice
   const question = questionOf(run, groups)
   const nodes = { measures: [question.measure], allLanes: false, revealed: [], opened: undefined, ...choice }
   if (isStepBased(run.scenario)) return withFaults(run, shownLanes(groups, nodes))
@@ -78,7 +78,7 @@ function chosenLanesOf(run: Run, groups: readonly LaneGroup[], choice: TimelineC
     question,
     allTimers,
     nested,
-    extraTimer,
+    extraTimers,
     was,
     shownUntil,
   })

@@ -14,6 +14,7 @@ import { isBad, isProblem, measuresBySeverity } from '../measures.ts'
 import { isIdleIn } from '../notes/untested.ts'
 import { questionOf } from '../picture/pictureQuestion.ts'
 import { closestMissOf } from '../picture/shownPeriods.ts'
+import { waitEndingOf } from '../picture/waitEnding.ts'
 import { waitsIn } from '../run.ts'
 import { chainOf, keyRowOf, type ShownRun } from '../view.ts'
 import { partsOf, type WaitPart } from '../waits/wait.ts'
@@ -60,13 +61,25 @@ export function resultMilestonesOf(run: ShownRun, variant: number, measure: stri
   )
   const instead = harm ? [harm] : isFine ? [...counterpartOf(subject, outcome), ...missOf(subject)] : []
   const ends = outcome ? [outcome, ...instead] : instead
-  const needed = [...ends, ...companionsOf(subject, ends)]
+  const needed = [...ends, ...companionsOf(subject, ends), ...endingExpiryOf(subject)]
   const delays = instead.flatMap((each) => expiriesDuring(subject, each)).filter((each) => isBefore(each, explained))
   const causes = [...earlier, ...delays, ...(harm ? causesOf(subject, harm.row).filter(({ timed }) => timed) : [])]
   const last = outcome ? Math.max(...needed.map(({ at }) => at)) : Infinity
   const all = [...causes, ...companionsOf(subject, causes), ...relevantFaultsOf(subject, causes, last), ...needed]
   const distinct = new Map(all.map((each) => [each.row < 0 || each.role === 'miss' ? each : each.row, each]))
   return { all: [...distinct.values()].sort(inOrder), outcome, explained, needed: new Set(needed), parts }
+}
+
+/** The expiry that ends the wait has its own line, even if it repeats an earlier one. */
+function endingExpiryOf({ run, variant, measure, list }: Subject): Milestone[] {
+  const { timer, period } = waitEndingOf(run, variant, run.variants[variant].group.periods ?? [], measure) ?? {}
+  if (!timer || period?.end !== 'expired') return []
+  const { endedAt: at, endRow: row, node, peer } = period
+  if (timer.owner === 'kernel' && timer.isInterval)
+    return [{ role: 'change', key: timer.id, at, row, text: `The kernel sends its packet to ${peer} again.` }]
+  return list.expiries
+    .filter((each) => each.at === at && each.timed.timer.id === timer.id && each.timed.period.node === node)
+    .slice(0, 1)
 }
 
 const isBefore = (milestone: Milestone, end: Milestone | undefined): boolean => !end || inOrder(milestone, end) < 0

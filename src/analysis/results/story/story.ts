@@ -1,7 +1,7 @@
 // The story of a result: a few of its milestones in order of time, from the fault to the outcome.
 //
 // For a frozen leader, that is the freeze at 5 s, the end of its session and the election at 14 s, the producer's request
-// timeout at 36 s, and the acknowledgment. A timeout that repeats is 1 step with a count. If there are still too many
+// timeout at 36 s, and the acknowledgment. A timeout that repeats is 1 step with a count, except for the expiry that ends the wait. If there are still too many
 // steps, those that end the longest parts of the wait stay.
 
 import { groupBy } from '../../../base/core/groupBy.ts'
@@ -93,7 +93,7 @@ function foldsOf(list: Milestones, { all, needed, explained, parts }: ResultMile
   const partsByRow = groupBy(parts, ({ row }) => row)
   const total = totalLengthOf(parts) || 1
   const isOnTheWay = (each: Milestone): boolean =>
-    each.at > (parts.at(0)?.from ?? 0) && (!explained || inOrder(each, explained) < 0)
+    !needed.has(each) && each.at > (parts.at(0)?.from ?? 0) && (!explained || inOrder(each, explained) < 0)
   const expiries = groupBy(list.expiries.filter(isOnTheWay), ({ key }) => key)
   // Each election has another leader, and each step of a schedule is an event of its own.
   const isFolded = (each: Milestone): boolean =>

@@ -19,7 +19,7 @@ export function picturedInputsIn({ draft: { scenario }, run, view }: AppState): 
   if (labOf(scenario).steps) return [...mainInputsOf(scenario)]
   if (run?.scenario.lab !== scenario.lab) return []
   const timers = timersOf(run)
-  const drawn = [...(run.question?.timers ?? []), view.fitted.extraTimer]
+  const drawn = [...(run.question?.timers ?? []), ...(view.fitted.extraTimers ?? [])]
   return [...new Set(drawn.flatMap((id) => timers.flatMap((timer) => (timer.id === id && timer.input) || [])))]
 }
 

@@ -2,7 +2,7 @@ import { initialRange } from '../../../analysis/results/view.ts'
 import { comparedIn } from '../results.ts'
 import { type AppState, appState } from '../state.ts'
 import { changeView, type ViewAction } from './changeView.ts'
-import { extraTimerIn } from './question.ts'
+import { extraTimersIn } from './question.ts'
 import { activeOverlay, selectedEvent } from './view.ts'
 
 /** The view that compares two variants at their default selection. A range that the user chose is kept. */
@@ -15,7 +15,7 @@ function comparing(state: AppState, kept: number, added: number): ViewAction {
   return {
     compared,
     chosenLast: added,
-    extraTimer: extraTimerIn(run, compared),
+    extraTimers: extraTimersIn(run, compared),
     overlay: overlay && compared,
     revealed: [],
     selected: undefined,

@@ -1,6 +1,7 @@
 // Keeps the picture's question in the view and in its link. results/picture/pictureQuestion.ts chooses it.
 
-import { extraTimerOf, questionOf, viewOfQuestion } from '../../../analysis/results/picture/pictureQuestion.ts'
+import { extraTimersOf } from '../../../analysis/results/picture/extraTimers.ts'
+import { questionOf, viewOfQuestion } from '../../../analysis/results/picture/pictureQuestion.ts'
 import type { Compared } from '../../../analysis/results/result.ts'
 import { isEqual } from '../../../base/core/isEqual.ts'
 import type { LaneGroup } from '../../../base/core/lanes/lane.ts'
@@ -12,9 +13,11 @@ import type { Run } from '../state.ts'
 
 export const groupsOf = ({ variants }: Run): LaneGroup[] => variants.map(({ group }) => group)
 
-/** The timer that has a fourth lane, because it decides in a compared variant. */
-export const extraTimerIn = (run: Run | undefined, compared: Compared | undefined): string | undefined =>
-  run && extraTimerOf(run, groupsOf(run), comparedIn(run, compared))
+/** The timers that have further lanes, because they decide in a compared variant. Undefined if there is none. */
+export function extraTimersIn(run: Run | undefined, compared: Compared | undefined): readonly string[] | undefined {
+  const ids = run && extraTimersOf(run, comparedIn(run, compared))
+  return ids?.length ? ids : undefined
+}
 
 const firstQuestionOf = memoize(
   (run: Run): PictureQuestion => questionOf({ ...run, question: undefined }, groupsOf(run)),

@@ -65,8 +65,8 @@ export type ChosenView = {
 export type FittedView = {
   /** The value of `openings` when the scenario was opened. The views of all its edits share it. */
   readonly opening: number
-  /** The id of a timer that decides the result, and is not in the question. It changes only at the end of a gesture. */
-  readonly extraTimer: string | undefined
+  /** The ids of the timers that decide the result, and are not in the question. They change only at the end of a gesture. */
+  readonly extraTimers: readonly string[] | undefined
   /** The range that was chosen for the result, or kept over edits. Undefined if that is the whole run. */
   readonly opens: Range | undefined
   /** The range that the example or the link came with. */
@@ -126,7 +126,7 @@ export const initialView: ViewState = {
   },
   fitted: {
     opening: 0,
-    extraTimer: undefined,
+    extraTimers: undefined,
     opens: undefined,
     given: undefined,
     picksRange: false,

@@ -63,7 +63,7 @@ export function visibleLanes(state: AppState): TimelineLanes {
   const selected = eachNode && chosen.playhead === undefined && !fitted.kept ? chosen.selected : undefined
   const evidence = chosen.realRun ? draft.page.evidence : undefined
   const { compared, allTimers, allLanes, opened } = chosen
-  const { revealed, extraTimer, shownUntil, showsAllFaults } = fitted
+  const { revealed, extraTimers, shownUntil, showsAllFaults } = fitted
   const drawn = drawnVariantsIn(run, state).join()
   const inputs = [
     drawn,
@@ -74,7 +74,7 @@ export function visibleLanes(state: AppState): TimelineLanes {
     opened,
     revealed,
     selected,
-    extraTimer,
+    extraTimers,
     before,
     evidence,
     shownUntil,
@@ -86,7 +86,7 @@ export function visibleLanes(state: AppState): TimelineLanes {
     ...choiceOf(run, state),
     allTimers,
     eachNode,
-    extraTimer,
+    extraTimers,
     shownUntil,
     showsAllFaults,
     revealed: selected ? revealedFor(state, selected) : revealed,

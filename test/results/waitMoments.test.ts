@@ -1,0 +1,82 @@
+// Laws: the sentence, the bar, the lanes and Why agree on what ends a wait.
+
+import { answerOf, answerSentenceOf } from '../../src/analysis/results/headline/answer.ts'
+import { waitMomentsOf } from '../../src/analysis/results/headline/waitSentence.ts'
+import { waitEndingOf } from '../../src/analysis/results/picture/waitEnding.ts'
+import { storyMeasureOf, storyOf } from '../../src/analysis/results/story/story.ts'
+import { normalizeSpaces } from '../../src/analysis/results/text/transcript.ts'
+import { toPlainText } from '../../src/base/core/text/richText.ts'
+import { termOf } from '../../src/base/core/timers.ts'
+import { decode, encode } from '../../src/base/scenario/link/link.ts'
+import { withWorld } from '../../src/base/scenario/scenario.ts'
+import { withOptions } from '../../src/entry/cli/scenarioOptions.ts'
+import { ordinaryScenario } from '../support/ordinaryScenarios.ts'
+import { pictureIn } from '../support/pictureLaws.ts'
+import { sampledRuns } from '../support/sample.ts'
+import '../support/labs.ts'
+import { expect, test } from 'vitest'
+
+const edited = (link, ...set) => withOptions(decode(link).scenario, { set }).scenario
+
+const examples = [
+  [
+    edited('c1.frozen.1', 'request.timeout.ms=7000'),
+    'At 14 s, broker 2 becomes the leader of partition 0. The wait ends only after the second request timeout expires at 20 s.',
+  ],
+  [
+    edited('c1.frozen.1', 'fault.2.end=25000'),
+    'At 25 s, broker 1 resumes. That ends the wait, 10 s before the request timeout would expire.',
+  ],
+  [
+    edited('c1.unanswered.1', 'request.timeout.ms=60000', 'fault.1.end=50000'),
+    'At 50 s, broker 1 no longer drops packets. The wait ends only after the kernel’s next retransmission at 54 s.',
+  ],
+]
+
+test.each(examples)('an edited example has its sentence without a trial %#', (scenario, text) => {
+  expect(normalizeSpaces(toPlainText(answerSentenceOf(pictureIn(scenario).run, [0, 1], 1)))).toContain(text)
+})
+
+/** Each fault that ends lasts half as long. */
+const withShorterFaults = (scenario) =>
+  withWorld(scenario, {
+    faults: scenario.world.faults.map((fault) =>
+      fault.until ? { ...fault, until: Math.ceil((fault.at + fault.until) / 2) } : fault,
+    ),
+  })
+
+test('each timer in the sentence or on the bar is drawn, and the expiry that ends a wait has its own line in Why', () => {
+  const generated = Array.from({ length: sampledRuns(200) }, (_, n) => ordinaryScenario(n))
+  let expiries = 0
+  for (const scenario of [...examples.map(([each]) => each), ...generated, ...generated.map(withShorterFaults)]) {
+    const { run, question, variants, groups, all } = pictureIn(scenario)
+    for (const variant of variants) {
+      const where = `${encode(scenario)}, variant ${variant}`
+      const { lanes } = groups[variant]
+      const drawn = lanes.flatMap(({ timer }) => timer ?? [])
+      const named = answerOf(run, variants)
+        ? []
+        : (waitMomentsOf(run, variant, storyMeasureOf(run, variants))?.timers ?? [])
+      expect(
+        drawn.map(({ id }) => id),
+        where,
+      ).toEqual(expect.arrayContaining(named))
+      const { timer, period } = waitEndingOf(run, variant, all[variant].periods, question.measure) ?? {}
+      if (period?.end !== 'expired' || (timer.isInterval && timer.owner !== 'kernel')) continue
+      expiries++
+      if (!timer.isInterval) expect(lanes.find(({ result }) => result).captions[0], where).toContain(termOf(timer))
+      expect(
+        drawn.find(({ id }) => id === timer.id)?.periods.map(({ endedAt }) => endedAt),
+        where,
+      ).toContain(period.endedAt)
+      const lines = storyOf(run, variant, question.measure).steps.filter(
+        ({ alike: [first] }) => first.at === period.endedAt && first.key.startsWith(timer.id),
+      )
+      expect(
+        lines.map(({ repeats }) => repeats),
+        where,
+      ).toContain(undefined)
+    }
+  }
+  expect(expiries).toBeGreaterThan(3)
+})
