@@ -3,6 +3,7 @@
 import type { ComponentType, ReactNode } from 'react'
 import type { LabModel } from '../analysis/results/labModel.ts'
 import type { hasRealRun, withRealRuns } from '../analysis/results/picture/realRun.ts'
+import type { Run } from '../analysis/results/run.ts'
 import type { SwitchTexts } from '../base/scenario/lab.ts'
 
 export type LabPage = {
@@ -15,6 +16,8 @@ export type LabPage = {
   readonly Checks?: ComponentType
   /** Takes the place of the faults in the drawer, in a lab that has none. */
   readonly Schedule?: ComponentType
+  /** What "Results in detail" adds for each variant. It may be lazy. */
+  readonly VariantDetail?: ComponentType<{ readonly run: Run; readonly variant: number }>
   /** The lab's sections below the timeline. They are closed at first. */
   readonly sections: readonly PageSection[]
   readonly help: LabHelp

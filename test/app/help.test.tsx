@@ -16,7 +16,6 @@ test.each([
   openLab(presetScenario(preset))
   render(<Help onClose={() => undefined} />)
   expect(dialog()).toHaveTextContent(subject)
-  expect(heading('Where the time went') !== null).toBe(ofRecords)
   expect(screen.queryByText(/Move the focused call/) !== null).toBe(ofRecords)
   expect(heading('Scenario')).toBeInTheDocument()
 })

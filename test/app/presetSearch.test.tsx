@@ -74,7 +74,6 @@ test.each([
 
 test.each([
   ['margins and elections', 'Margins and elections'],
-  ['where the time went', 'Where the time went'],
   ['what each release promises', 'What each release promises'],
   ['running timers', 'Cluster'],
   ['state machine', 'State machine'],

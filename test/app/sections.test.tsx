@@ -18,7 +18,7 @@ function chooseFromMenu(title: string): void {
 test.each([
   ['client', 'Explanation and things to try'],
   ['client', 'Results in detail'],
-  ['requests', 'Where the time went'],
+  ['requests', 'Results in detail'],
   ['quorum', 'Margins and elections'],
 
   ['replication', 'Real brokers'],

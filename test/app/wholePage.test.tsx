@@ -78,12 +78,6 @@ describe('Connections', () => {
 describe('Requests', () => {
   const openForm = () => openPage('c1.mute.1').then(openSettings)
 
-  async function openTimeSpent() {
-    await openPage('c1.mute.1')
-    await click('Where the time went')
-    return within(screen.getByRole('region', { name: 'Where the time went' }))
-  }
-
   test('a link restores an added call', async () => {
     const form = await openForm()
     await click('Add a call', form)
@@ -92,15 +86,6 @@ describe('Requests', () => {
     await reload()
     await openSettings()
     expect(within(part('.drawer-body')).getByText(/^4 records/)).toBeVisible()
-  })
-
-  test('an interval of a record is selected by keyboard and explained in Why', async () => {
-    const time = await openTimeSpent()
-    const intervals = within((await time.findAllByRole('group'))[1]).getAllByRole('button')
-    await userEvent.type(intervals[0], '{End}{Enter}')
-    expect(intervals.at(-1)).toHaveFocus()
-    expect(intervals.at(-1)).toHaveAttribute('aria-current', 'true')
-    expect(screen.getByRole('tabpanel', { name: 'Why' })).toHaveTextContent('Kafka 0.9 · 30.002 s')
   })
 
   test('a combination of settings that Kafka rejects keeps the last valid run', async () => {

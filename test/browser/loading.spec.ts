@@ -49,7 +49,7 @@ test.describe(() => {
 
 for (const [link, ownPanel] of [
   ['c1.two-dead.1', 'p.timeline-name'],
-  ['c1.mute.1', '#time-spent'],
+  ['c1.mute.1', 'p.timeline-name'],
   ['c1.five.1', '#margins'],
   ['c1.kip101.1', '#partition'],
 ])

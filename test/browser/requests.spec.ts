@@ -20,13 +20,10 @@ test.beforeEach(holdTrials)
 
 /** The preset in which a broker does not respond to a record. */
 const NO_RESPONSE = 'c1.mute.1'
-const TIME_SPENT = 'Where the time went'
 
-const time = (page: Page) => page.getByRole('region', { name: TIME_SPENT, exact: true })
-
-async function openTimeSpent(page: Page): Promise<void> {
+async function openResults(page: Page): Promise<void> {
   await openLab(page, NO_RESPONSE)
-  await openSection(page, TIME_SPENT)
+  await openSection(page, 'Results in detail')
 }
 
 const sizes = [
@@ -40,15 +37,13 @@ for (const [name, viewport] of sampledInputs(sizes.toReversed())) {
     test.use({ viewport })
 
     test('is accessible, does not scroll sideways and has buttons of at least 24 px', async ({ page }) => {
-      await openTimeSpent(page)
+      await openResults(page)
       await tested(page)
       await inBothThemes(page, async () => {
         await expectAccessible(page)
         expect(await page.evaluate(() => document.documentElement.scrollWidth - window.innerWidth)).toBeLessThanOrEqual(
           0,
         )
-        // Only heights are checked, because an interval's width follows its duration. The summary below it has the same
-        // information.
         const low = await page.evaluate(() =>
           [...document.querySelectorAll('.sections button:not(p button), .tabs button')].flatMap((button) => {
             const { height } = button.getBoundingClientRect()
@@ -61,9 +56,8 @@ for (const [name, viewport] of sampledInputs(sizes.toReversed())) {
   })
 }
 
-test('the table of time spent, the fields of a call and the switches are accessible', async ({ page }) => {
-  await openTimeSpent(page)
-  await page.getByRole('button', { name: 'as a table' }).click()
+test('the results, the fields of a call and the switches are accessible', async ({ page }) => {
+  await openResults(page)
   await expectAccessible(page, '.sections')
   const form = await openSettings(page)
   await form.getByRole('button', { name: /^at 0 s: send/ }).click()
@@ -78,22 +72,22 @@ test('the Back button and undo return to the previous lab', async ({ page }) => 
   const title = page.locator('.situation > strong')
   const first = String(await title.textContent())
   await chooseLab(page, 'Requests')
-  await expect(time(page)).toBeVisible()
+  await expect(page.locator('.situation')).toContainText('Requests')
   await expect(title).not.toHaveText(first)
   await page.goBack()
   await expect(page.getByRole('main', { name: 'Examples' })).toBeVisible()
   await page.goBack()
   await expect(title).toHaveText(first)
-  await expect(time(page)).toBeHidden()
+  await expect(page.locator('.situation')).toContainText('Connections')
   await chooseLab(page, 'Requests')
-  await expect(time(page)).toBeVisible()
+  await expect(page.locator('.situation')).toContainText('Requests')
   await page.getByRole('button', { name: 'Undo' }).click()
   await expect(title).toHaveText(first)
-  await expect(time(page)).toBeHidden()
+  await expect(page.locator('.situation')).toContainText('Connections')
 })
 
 test('a call is added, moved and removed by keyboard', async ({ page }) => {
-  await openTimeSpent(page)
+  await openResults(page)
   const form = await openSettings(page)
   await form.getByRole('button', { name: 'Add a call' }).focus()
   await page.keyboard.press('Enter')
@@ -103,14 +97,12 @@ test('a call is added, moved and removed by keyboard', async ({ page }) => {
   await page.keyboard.press('Alt+ArrowUp')
   await expect(page.locator('.calls .fault-name').first()).toBeFocused()
   await pictured(page)
-  // Both records are sent together and have the same history.
-  await expect(time(page).getByRole('button', { name: 'Records 0 to 1' }).first()).toBeVisible()
+  await expect(form.getByText(/^2 records/)).toBeVisible()
   await page.keyboard.press('Tab')
   await page.keyboard.press('Tab')
   await page.keyboard.press('Enter')
   await pictured(page)
-  await expect(time(page).getByRole('button', { name: 'Records 0 to 1' })).toHaveCount(0)
-  await expect(time(page).getByRole('button', { name: 'Record 0' }).first()).toBeVisible()
+  await expect(page.locator('.calls .fault-name')).toHaveCount(1)
 })
 
 /** 200 batches to one partition, one every 10 ms. The lane is expanded at the 51st. */

@@ -14,6 +14,7 @@ import { selectEvent } from '../state/view/view.ts'
 export default function Results() {
   const run = useAppState((state) => state.run)
   const chosen = useAppState((state) => state.view.chosen.compared)
+  const VariantDetail = useAppState(({ draft }) => draft.scenario.lab === run?.scenario.lab && draft.page.VariantDetail)
   if (!run) return null
   const { scenario } = run
   const [first, second] = comparedIn(run, chosen)
@@ -34,6 +35,7 @@ export default function Results() {
               <RichTextView richText={text} onRow={(row) => show(index, row)} />
             </p>
           ))}
+          {VariantDetail && <VariantDetail run={run} variant={index} />}
         </article>
       ))}
       {second !== undefined && (

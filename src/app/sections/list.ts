@@ -20,7 +20,7 @@ const general: readonly PageSection[] = [
   {
     id: 'results',
     title: 'Results in detail',
-    keywords: 'difference variant details measures random seeds spread range',
+    keywords: 'difference variant details measures random seeds spread range worst case',
     Contents: lazy(() => import('./Results.tsx')),
   },
   {

@@ -1,6 +1,7 @@
 // The bars of producers, consumers and admin clients.
 
 import { formatCount } from '../../../base/core/text/grammar.ts'
+import { type BatchExpiry, longestWaitsOfBatch } from '../../../base/kafka/batchExpiry.ts'
 import { INT_MAX } from '../../../base/kafka/settings/numberLimits.ts'
 import { valueIn, verdictOf } from '../../../base/kafka/verdicts/verdict.ts'
 import type { Configuration } from '../check.ts'
@@ -54,14 +55,20 @@ function retriesBar(config: Configuration, limit: number): readonly Bar[] {
     : []
 }
 
+function batchExpiryOf(config: Configuration): BatchExpiry {
+  if (hasSetting(config, DELIVERY)) return 'delivery timeout'
+  if (!hasSetting(config, REQUEST)) return 'none'
+  return isBefore(config, '0.10.0') ? 'from last attempt' : 'from last append'
+}
+
 function deliveryGroup(config: Configuration): readonly BarGroup[] {
   const [delivery, request, linger, retries] = [DELIVERY, REQUEST, 'linger.ms', 'retries'].map((key) =>
     usedNumber(config, key),
   )
-  // Before KIP-91, each attempt can take a request timeout in the accumulator and another in flight.
-  const attempts = linger + 2 * (retries + 1) * request + totalBackoff(config, retries)
+  const waits = Object.entries(longestWaitsOfBatch(batchExpiryOf(config), retries))
+  const total =
+    waits.length > 0 ? waits.reduce((sum, [key, times]) => sum + times * usedNumber(config, key), 0) : Infinity
   const isBounded = hasSetting(config, DELIVERY)
-  const total = isBounded ? delivery : hasSetting(config, REQUEST) ? attempts : Number.POSITIVE_INFINITY
   const excess = linger + request - delivery
   const conflict = excess > 0 && `Linger + request is ${formatLimit(excess)} longer than delivery`
   const inside = [

@@ -2,6 +2,7 @@
 // because scenarios of the client lab do not use them.
 // switchTexts.ts describes each switch and names its source.
 
+import type { BatchExpiry } from '../../../base/kafka/batchExpiry.ts'
 import type { BehaviorId } from './connections.ts'
 
 /**
@@ -9,7 +10,7 @@ import type { BehaviorId } from './connections.ts'
  * KafkaProducer).
  */
 export type ProducerBehavior = {
-  readonly batchExpiry: 'none' | 'from last attempt' | 'from last append' | 'delivery timeout'
+  readonly batchExpiry: BatchExpiry
   readonly timedOut: 'NetworkException' | 'TimeoutException'
   readonly aborted: 'IllegalStateException' | 'KafkaException'
   readonly notLeader: 'NotLeaderForPartitionException' | 'NotLeaderOrFollowerException'

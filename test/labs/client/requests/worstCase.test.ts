@@ -1,12 +1,14 @@
 // The maximum lifetime of a record under a release's settings.
 
 import { expect, test } from 'vitest'
+import { barsOf } from '../../../../src/analysis/doctor/bars.ts'
 import type { Variant } from '../../../../src/base/scenario/scenario.ts'
 import { variant, world } from '../../../../src/labs/client/presets/world.ts'
 import { OWN_TIMEOUT, worstCaseOf } from '../../../../src/labs/client/requests/timeSpent/worstCase.ts'
 import type { ProducerBehavior } from '../../../../src/models/client/behavior/producer.ts'
 import type { ApiWorkload } from '../../../../src/models/client/scenario/types.ts'
 import { producerScenario } from '../../../support/client/producer.ts'
+import { configOf } from '../../../support/doctor.ts'
 
 function told(spec: Variant, topicKnown = false): string {
   const { terms, total, ends, alone } = worstCaseOf(producerScenario({ calls: [], variants: [spec], topicKnown }), 0)
@@ -64,3 +66,15 @@ test.each<[string, string, ApiWorkload, NonNullable<Variant['config']['consumer'
   expect(ends).toBe(true)
   expect([...terms, ...(each ? [each] : [])].map(({ key, value }) => `${value} ${key}`).join(', each ')).toBe(expected)
 })
+
+test.each(['0.9', '0.10.0', '0.10.2', '0.11', '1.1', '2.0', '2.1', '3.9', '4.4'])(
+  'the check has the same worst case in %s',
+  (kafka) => {
+    const given = { retries: 3, 'linger.ms': 5000 }
+    const { total } = worstCaseOf(
+      producerScenario({ calls: [], variants: [variant('', kafka, given)], topicKnown: true }),
+      0,
+    )
+    expect(barsOf(configOf('producer', kafka, given))[1].bars[0].ms).toBe(total)
+  },
+)

@@ -1,5 +1,6 @@
 // Computes the longest time that a record or call can take under a release's settings, regardless of faults.
 
+import { longestWaitsOfBatch } from '../../../../base/kafka/batchExpiry.ts'
 import { usesLibrdkafka } from '../../../../base/kafka/clients.ts'
 import { effectiveSettings } from '../../../../base/kafka/settings/effective.ts'
 import { effectiveValueOf } from '../../../../base/kafka/settings/validation.ts'
@@ -80,21 +81,11 @@ function worstCaseOfCall(scenario: Scenario, variant: number): WorstCase {
   return { terms, total: budget, ends: true, alone: false, ...(each && { each }) }
 }
 
-/**
- * Since 2.1, delivery.timeout.ms covers everything after the append (KIP-91). Before that, each attempt can spend
- * request.timeout.ms in flight and the same time in the accumulator. In 0.9, the accumulator time counts from the end
- * of linger.ms on each attempt. From 0.10, it counts from the end of linger.ms on the first attempt and of
- * retry.backoff.ms on retries (RecordBatch.maybeExpire).
- */
 function termsAfterAppend(variant: Variant, expiry: ProducerBehavior['batchExpiry']): readonly WorstCaseTerm[] {
-  if (expiry === 'delivery timeout') return term(variant, 'delivery.timeout.ms')
   const retries = Number(effectiveValueOf(variant, 'retries')?.value ?? 0)
-  const waits =
-    expiry === 'from last attempt'
-      ? term(variant, 'linger.ms', 1 + retries)
-      : [...term(variant, 'linger.ms'), ...term(variant, 'retry.backoff.ms', retries)]
-  const all = [...waits, ...term(variant, 'request.timeout.ms', 2 * (1 + retries))]
-  return all.filter(({ value, times }) => value * times > 0)
+  return Object.entries(longestWaitsOfBatch(expiry, retries))
+    .flatMap(([key, times]) => term(variant, key, times))
+    .filter(({ value, times }) => value * times > 0)
 }
 
 /** Empty if the release has no such setting. */
