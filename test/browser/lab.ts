@@ -149,7 +149,8 @@ export async function openSection(page: Page, title: string): Promise<Locator> {
 export async function openViewMenu(page: Page): Promise<Locator> {
   const menu = page.getByRole('group', { name: 'View', exact: true })
   if (!(await menu.isVisible())) await page.getByRole('button', { name: 'View', exact: true }).click()
-  await menu.waitFor()
+  const more = menu.getByRole('button', { name: 'More' })
+  if ((await more.getAttribute('aria-expanded')) === 'false') await more.click()
   return menu
 }
 

@@ -1,13 +1,16 @@
+import { joinNotes, namesChange } from '../../base/kafka/releaseNotes.ts'
 import { labOf } from '../../base/scenario/labs.ts'
 import { parseKafkaVersion } from '../../base/scenario/parse/versions.ts'
+import { useLabPart } from '../controls/useLabPart.ts'
 import { useAppState } from '../state/state.ts'
-import { useReleaseNotes } from './useReleaseNotes.ts'
 import { VersionField } from './VersionField.tsx'
 
-/** The releases that can be added as a variant. */
+/** The releases in which the lab's behavior changed, and the latest ones. The field takes any other version. */
 export default function ReleaseChoices({ add }: { readonly add: (kafka: string) => void }) {
   const lab = useAppState(({ draft }) => labOf(draft.scenario))
-  const releaseNotes = useReleaseNotes()
+  const notes = useLabPart(lab.name, 'releaseNotes')
+  const latest = lab.releases.findLastIndex(({ draft }) => !draft)
+  const listed = notes ? lab.releases.filter(({ id }, n) => n === 0 || n >= latest || namesChange(notes[id])) : []
   return (
     <>
       <VersionField
@@ -16,8 +19,8 @@ export default function ReleaseChoices({ add }: { readonly add: (kafka: string) 
         parse={(text) => parseKafkaVersion(text, 'variants', lab)}
         onVersion={add}
       />
-      {lab.releases.toReversed().map(({ id, name }) => (
-        <button key={id} type="button" title={releaseNotes[id]} onClick={() => add(id)}>
+      {listed.toReversed().map(({ id, name }) => (
+        <button key={id} type="button" title={joinNotes(notes?.[id] ?? [])} onClick={() => add(id)}>
           {name}
         </button>
       ))}

@@ -1,9 +1,10 @@
-import type { MouseEvent } from 'react'
+import { type MouseEvent, useState } from 'react'
 import { measuresBySeverity } from '../../analysis/results/measures.ts'
 import { shownTab } from '../../analysis/results/picture/shownTab.ts'
 import { isStepBased } from '../../analysis/results/text/instantText.ts'
 import { setMeasure } from '../../base/scenario/edit/edit.ts'
 import { labOf } from '../../base/scenario/labs.ts'
+import { Icon } from '../controls/Icon.tsx'
 import { goToFirstDifference, useComparison } from '../results/differences.ts'
 import { edit } from '../state/edits.ts'
 import { type AppState, type Run, useAppState } from '../state/state.ts'
@@ -18,16 +19,19 @@ import { centerCursor, fitAll, zoomIn, zoomOut } from './zoom.ts'
 
 type Props = { readonly run: Run; readonly close: () => void }
 
-/** The contents of the View menu. It stays open for switches, and for commands that are usually repeated. */
-export function ViewOptions({ run, close }: Props) {
-  const zoomed = useAppState((state) => state.view.chosen.range !== undefined)
+function useShown(run: Run) {
   const tab = useAppState((state) => shownTab(run.scenario, state.view.chosen.tab))
-  const marked = useAppState((state) => markedRange(state) !== undefined)
-  const revealed = useAppState((state) => state.view.fitted.revealed.length > 0)
   const showsWholeRun = !useAppState(hidesFuture)
   const isTimed = !isStepBased(run.scenario)
   // The table of steps has no axis.
-  const hasAxis = isTimed || tab !== 'timeline'
+  return { tab, showsWholeRun, isTimed, hasAxis: isTimed || tab !== 'timeline' }
+}
+
+/** The contents of the View menu. It stays open for switches, and for commands that are usually repeated. */
+export function ViewOptions({ run, close }: Props) {
+  const zoomed = useAppState((state) => state.view.chosen.range !== undefined)
+  const { tab, showsWholeRun, isTimed, hasAxis } = useShown(run)
+  const [hasMore, setHasMore] = useState(false)
   return (
     <>
       {tab === 'cluster' && (
@@ -43,21 +47,6 @@ export function ViewOptions({ run, close }: Props) {
           isOn={(state) => state.view.chosen.allLanes}
           onChange={(allLanes) => changeView({ allLanes })}
         />
-      )}
-      {tab === 'timeline' && isTimed && (
-        <>
-          <Switch
-            label="All lanes"
-            isOn={(state) => hasNodeLanes(state) && state.view.chosen.allLanes}
-            onChange={(allLanes) => changeView({ allLanes, eachNode: true, revealed: [] })}
-          />
-          <Switch
-            label="All messages"
-            isOn={(state) => hasNodeLanes(state) && state.view.chosen.allMessages}
-            onChange={(allMessages) => changeView({ allMessages, eachNode: true })}
-          />
-          <Switch label="Minimap" isOn={showsMinimap} onChange={(minimap) => changeView({ minimap })} />
-        </>
       )}
       {isTimed && tab !== 'messages' && showsWholeRun && (
         <Switch
@@ -75,6 +64,40 @@ export function ViewOptions({ run, close }: Props) {
         />
       )}
       {showsWholeRun && <HeadlineMeasure run={run} />}
+      {(hasAxis || zoomed) && (
+        <Command label="Show the whole run" shortcut="0" act={fitAll} close={close} disabled={!zoomed} />
+      )}
+      <hr />
+      <button type="button" aria-expanded={hasMore} onClick={() => setHasMore(!hasMore)}>
+        More
+        <Icon name="down" />
+      </button>
+      {hasMore && <MoreOptions run={run} close={close} />}
+    </>
+  )
+}
+
+function MoreOptions({ run, close }: Props) {
+  const marked = useAppState((state) => markedRange(state) !== undefined)
+  const revealed = useAppState((state) => state.view.fitted.revealed.length > 0)
+  const { tab, showsWholeRun, isTimed, hasAxis } = useShown(run)
+  return (
+    <>
+      {tab === 'timeline' && isTimed && (
+        <>
+          <Switch
+            label="All lanes"
+            isOn={(state) => hasNodeLanes(state) && state.view.chosen.allLanes}
+            onChange={(allLanes) => changeView({ allLanes, eachNode: true, revealed: [] })}
+          />
+          <Switch
+            label="All messages"
+            isOn={(state) => hasNodeLanes(state) && state.view.chosen.allMessages}
+            onChange={(allMessages) => changeView({ allMessages, eachNode: true })}
+          />
+          <Switch label="Minimap" isOn={showsMinimap} onChange={(minimap) => changeView({ minimap })} />
+        </>
+      )}
       {showsWholeRun && <ComparisonOptions run={run} close={close} />}
       <hr />
       {hasAxis && !document.querySelector('.timelines-zoom')?.clientWidth && (
@@ -82,9 +105,6 @@ export function ViewOptions({ run, close }: Props) {
           <Command label="Zoom in" shortcut="+" act={zoomIn} />
           <Command label="Zoom out" shortcut="-" act={zoomOut} />
         </>
-      )}
-      {(hasAxis || zoomed) && (
-        <Command label="Show the whole run" shortcut="0" act={fitAll} close={close} disabled={!zoomed} />
       )}
       {hasAxis && <Command label="Center the selection" shortcut="F" act={centerCursor} close={close} />}
       {hasAxis && <hr />}

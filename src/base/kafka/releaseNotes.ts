@@ -18,6 +18,10 @@ export type ReleaseNotes = { readonly [id: string]: readonly ReleaseNote[] }
 /** For a note that names no change of the release, such as one about the recordings or about a single patch. */
 export const noUpgrade: Condition = () => false
 
+/** Whether the notes of a release say that it behaves differently from the one before it. */
+export const namesChange = (notes: readonly ReleaseNote[] = []): boolean =>
+  notes.some(({ appliesTo }) => appliesTo !== noUpgrade)
+
 export const producers: Condition = ({ component }) => component === 'producer'
 
 export const producersWithDefaultAcks: Condition = (config) => producers(config) && !('acks' in config.given)
@@ -28,7 +32,7 @@ export const producersWithDefaultAcks: Condition = (config) => producers(config)
  */
 export function notesOf(releases: readonly Release[], written: ReleaseNotes, subject: string): ReleaseNotes {
   assertListed(releases, written)
-  const hasChange = ({ id }: Release): boolean => written[id]?.some(({ appliesTo }) => appliesTo !== noUpgrade)
+  const hasChange = ({ id }: Release): boolean => namesChange(written[id])
   return Object.fromEntries(
     releases.map((release, index) => {
       const own = written[release.id] ?? []

@@ -143,7 +143,9 @@ test('another release gets the settings that the variants share', async () => {
   const onAdd = vi.fn()
   render(<ReleaseMenu onAdd={onAdd} />)
   await userEvent.click(screen.getByRole('button', { name: 'Compare another release' }))
-  await userEvent.click(await screen.findByRole('button', { name: 'Kafka 3.9' }))
+  await screen.findByRole('button', { name: 'Kafka 2.1' })
+  expect(screen.queryByRole('button', { name: 'Kafka 4.2' })).toBeNull()
+  await userEvent.type(screen.getByLabelText('Kafka version to compare'), '3.9{Enter}')
   expect(currentScenario().variants[3].config.producer).toEqual({
     'request.timeout.ms': 1000,
     'delivery.timeout.ms': 10_000,

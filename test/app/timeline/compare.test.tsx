@@ -94,7 +94,11 @@ test('equal runs have no differences', () => {
   expect(screen.getByRole('region', { name: 'Only differences' })).toHaveTextContent(/There are none/)
 })
 
-const tools = () => render(<ViewOptions run={shown()} close={() => undefined} />)
+function tools() {
+  const view = render(<ViewOptions run={shown()} close={() => undefined} />)
+  act(() => view.getByRole('button', { name: 'More', expanded: false }).click())
+  return view
+}
 
 test('X selects and describes the first difference', async () => {
   const end = listenForShortcuts(() => undefined)

@@ -176,6 +176,7 @@ test('the menu marks the middle of the view and clears the range', async () => {
   const user = userEvent.setup()
   mount()
   render(<ViewOptions run={shown()} close={() => undefined} />)
+  await user.click(screen.getByRole('button', { name: 'More' }))
   const tool = screen.getByRole('button', { name: 'Mark a range' })
   await user.click(tool)
   expect(brush()).toEqual({ from: until() / 4, to: (until() * 3) / 4 })

@@ -103,6 +103,12 @@ test('a link keeps the choice to draw all variants', async () => {
   expect(openVariants()).toEqual([0, 1, 2, 3])
 })
 
+test('View opens with at most 6 entries', async () => {
+  fireEvent.click(screen.getByRole('button', { name: 'View' }))
+  const menu = await screen.findByRole('group', { name: 'View' })
+  expect(menu.querySelectorAll('button, label').length).toBeLessThanOrEqual(6)
+})
+
 test('selecting an event does not change the lanes of the timers', () => {
   const before = visibleLaneGroups(appState())
   for (let row = 0; row < shown().traces[1].rows; row += 7) act(() => selectEvent(1, row))
@@ -113,6 +119,7 @@ test.each(['All lanes', 'All messages'])('%s opens the lanes by node, and the wa
   const kinds = () => [...new Set(visibleLaneGroups(appState())[0].lanes.map(({ kind }) => kind))]
   const link = linkOf(appState())
   fireEvent.click(screen.getByRole('button', { name: 'View' }))
+  fireEvent.click(await screen.findByRole('button', { name: 'More' }))
   fireEvent.click(await screen.findByLabelText(label))
   expect(kinds()).toEqual(['result', 'timer', 'state', undefined])
   fireEvent.click(screen.getByRole('checkbox', { name: 'Each node' }))
@@ -138,6 +145,7 @@ test('among the lanes by node, a selected event becomes visible in any lane of a
   }
   expect(appState().view.chosen.compared).toEqual([0, 1])
   fireEvent.click(screen.getByRole('button', { name: 'View' }))
+  fireEvent.click(await screen.findByRole('button', { name: 'More' }))
   fireEvent.click(await screen.findByRole('button', { name: 'Hide the extra lanes' }))
   expect(openVariants()).toEqual([0, 1])
 })
