@@ -1,4 +1,5 @@
 import { type RefObject, useLayoutEffect, useState } from 'react'
+import { flushSync } from 'react-dom'
 
 /**
  * Whether the state machine's picture would hide the end of the story above it in the side column. The answer is the
@@ -12,14 +13,18 @@ export function useCutsOffStory(picture: RefObject<SVGSVGElement | null>): boole
     const why = panel?.querySelector('.why')
     if (!svg || !panel || !why) return undefined
     const update = (): void => {
-      const room = panel.clientHeight + svg.clientHeight - why.scrollHeight
+      const room = panel.clientHeight + svg.clientHeight - why.clientHeight
       const needed = Math.floor(Number.parseFloat(getComputedStyle(svg).height))
       setCutsOff(why.querySelector('.stories') !== null && room < needed)
     }
-    update()
+    // The column gets its height after this effect. Decide before the first paint, so that nothing moves.
+    const frame = requestAnimationFrame(() => flushSync(update))
     const observer = new ResizeObserver(update)
     for (const element of [panel, why]) observer.observe(element)
-    return () => observer.disconnect()
+    return () => {
+      cancelAnimationFrame(frame)
+      observer.disconnect()
+    }
   }, [picture])
   return cutsOff
 }

@@ -24,6 +24,8 @@ const FirstDifferenceNote = lazy(() =>
   import('./FirstDifference.tsx').then((module) => ({ default: module.FirstDifferenceNote })),
 )
 
+const TryThis = lazy(() => import('../sections/TryThis.tsx'))
+
 /** The Why panel: the story so far, that of the result, or the causes of the event that the user has selected. */
 export function Why() {
   const isSoFar = useAppState(followsPlayhead)
@@ -79,7 +81,13 @@ function OfWholeRun({ onEvent }: ContentProps) {
       ) : (
         <EventCauses {...{ run, place, show }} />
       )}
-      {!isStory && (
+      {isStory ? (
+        <div className="after-story">
+          <Lazy>
+            <TryThis />
+          </Lazy>
+        </div>
+      ) : (
         <Lazy>
           <FirstDifferenceNote run={run} place={place} />
         </Lazy>
