@@ -50,7 +50,13 @@ export function librdkafkaRemedies(scenario: Scenario, now: Present): Remedy[] {
     safe: [LEAST_REQUEST_MS, 120_000],
     needs: (ms) => (ms < now(REQUEST) && canBeIdempotent ? enableIdempotence : {}),
     lower: shorterTimeout(now, REQUEST, 10_000),
-    higher: { usual: [LEAST_REQUEST_MS, 120_000], avoids: [...avoids, ...duplicates], isLastResort, isDeadline },
+    // A timeout below the safe range is the first thing to correct.
+    higher: {
+      usual: [LEAST_REQUEST_MS, 120_000],
+      avoids: [...avoids, ...duplicates],
+      isDeadline,
+      ...(now(REQUEST) >= LEAST_REQUEST_MS && { isLastResort }),
+    },
   })
   const handshakes = [API_VERSION_TIMEOUT_KEY, SETUP].flatMap((id) =>
     adjustable(now, id, {

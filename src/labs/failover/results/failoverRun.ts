@@ -89,3 +89,6 @@ function longestBlockOf(trace: Trace, records: readonly ProducedRecord[]): Failo
 /** The waits for a response to records that last until the request timeout. */
 export const expiredRequestsOf = ({ trace, producer }: FailoverRun): ProducerWait[] =>
   producer().waits.filter((wait) => wait.batches.length > 0 && wait.to >= timerOf(trace, wait).deadline - 1)
+
+/** With 1 replica, no controller can move a leader. So a missing controller does not explain why writes stop. */
+export const hasOneReplica = ({ input }: Pick<FailoverRun, 'input'>): boolean => input.assignments[0].length === 1

@@ -4,6 +4,7 @@
 import { groupBy } from '../../../base/core/groupBy.ts'
 import { ruleOf, timeOfRow } from '../../../base/core/trace/trace.ts'
 import type { FailoverRun } from './failoverRun.ts'
+import { hasOneReplica } from './failoverRun.ts'
 import { lacksMajorityIn, type Outage, type OutagePart } from './outages.ts'
 import { type ProducedRecord, totalCountOf } from './records.ts'
 
@@ -41,7 +42,7 @@ export function describeReasons(run: NamedRun, first: number): string | undefine
 }
 
 /** A clause about what keeps records from being acknowledged. Undefined for the parts that are always short. */
-function describeObstacle({ trace, nameOf }: NamedRun, part: OutagePart): string | undefined {
+function describeObstacle({ trace, input, nameOf }: NamedRun, part: OutagePart): string | undefined {
   switch (part.kind) {
     case 'leader failed':
       return `${nameOf(part.broker)} is still their leader`
@@ -54,6 +55,7 @@ function describeObstacle({ trace, nameOf }: NamedRun, part: OutagePart): string
     case 'no leader':
       return 'their partition has no leader'
     case 'no controller':
+      if (hasOneReplica({ input })) return `${nameOf(part.broker)} has their only replica`
       return lacksMajorityIn(trace, part)
         ? 'the controllers have no majority, so no leader can move'
         : 'no controller is active, so no leader can move'

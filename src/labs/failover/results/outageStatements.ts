@@ -13,6 +13,7 @@ import { PARTITION, QUORUM, SESSION } from '../trace/events.ts'
 import { brokerName, isFencedWhileHealthy } from '../trace/rows.ts'
 import { FOLLOWER_LAGS, RENEWED_SESSION } from '../trace/rules.ts'
 import type { Described } from './described.ts'
+import { hasOneReplica } from './failoverRun.ts'
 import { lacksMajorityIn, type OutagePart } from './outages.ts'
 import { formatLength } from './periods.ts'
 import { type ProducerWait, timerOf } from './producerWaits.ts'
@@ -97,6 +98,12 @@ export function partStatement(run: Described, part: OutagePart, all: readonly Ou
         text: ['no in-sync replica is available ', ...lasts, ', so the partition has no leader'],
       }
     case 'no controller':
+      if (hasOneReplica(run))
+        return {
+          suspects: ['replicas'],
+          about: ['faults'],
+          text: [`${run.nameOf(part.broker)} has the only replica, so no other broker can lead`],
+        }
       return lacksMajorityIn(run.trace, part)
         ? {
             suspects: ['zones'],

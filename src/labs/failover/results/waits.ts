@@ -16,6 +16,7 @@ import { PARTITION, SESSION } from '../trace/events.ts'
 import { brokerName } from '../trace/rows.ts'
 import { FOLLOWER_LAGS } from '../trace/rules.ts'
 import type { FailoverRun } from './failoverRun.ts'
+import { hasOneReplica } from './failoverRun.ts'
 import type { OutagePart } from './outages.ts'
 import { lacksMajorityIn } from './outages.ts'
 import { hasResponse, type ProducerWait, timerOf } from './producerWaits.ts'
@@ -90,7 +91,8 @@ export function named(run: FailoverRun, part: OutagePart): WaitPart {
   const { kind, from, to, startRow, endRow, wait } = part
   const timer = wait ? producerTimerOf(run, wait) : isDetection(part) ? detectionTimerOf(run, part) : undefined
   const isOver = run.outages.some((outage) => outage.to === to)
-  const [label, tone] = kind === 'leader failed' && !timer ? ['#'] : words[kind]
+  const waitsForBroker = kind === 'no controller' ? hasOneReplica(run) : kind === 'leader failed' && !timer
+  const [label, tone] = waitsForBroker ? ['#'] : words[kind]
   // Another broker can end the outage while the request to the old leader is still waiting.
   const hasExpired = timer && !(wait && (timer.to < timer.deadline || (timer.to > to && isOver)))
   const { election, controllers } = run.input

@@ -63,6 +63,7 @@ export const statements: LabModel['statements'] = (trace, scenario, measure) => 
     ...own,
     ...aboutProtections(run),
     ...own.slice(0, 1).map(({ text, plain = text }) => ({ suspects: [], text: plain })),
+    ...(measure === 'lost' ? aboutSparedRecords(run) : []),
     ...aboutAcknowledgments(run),
   ]
 }
@@ -190,6 +191,22 @@ function* aboutProtections({ trace, behavior, about }: Explained): Generator<Sta
     yield {
       suspects: ['watermarkNeedsMinIsr'],
       text: ['a record is not committed while the ISR is below ', code(MIN_ISR), ' (KAFKA-15583)'],
+    }
+}
+
+/** Why no acknowledged record is lost, if the steps decide that and not the settings. */
+function* aboutSparedRecords({ trace, config }: Explained): Generator<Statement> {
+  if (lostRecords(trace).length > 0 || partitionOutcomes(trace).records.every(({ acked }) => acked === undefined))
+    return
+  const elected = lastRowOfKind(trace, kind.ELECTED, trace.rows)
+  const waitsForAll = config.acks < 0 || config.acks >= REPLICAS
+  if (elected < 0) yield { suspects: [], text: ['nothing is lost in these steps, because no other leader is elected'] }
+  else if (!waitsForAll || isUncleanElection(trace, elected))
+    yield {
+      suspects: [],
+      text: [
+        `the order of steps prevents a loss, not the settings: the new leader ${subjectAt(trace, elected).name} has each acknowledged record`,
+      ],
     }
 }
 

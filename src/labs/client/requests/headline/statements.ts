@@ -3,6 +3,7 @@
 import type { Statement } from '../../../../analysis/results/analysis.ts'
 import type { LabModel } from '../../../../analysis/results/labModel.ts'
 import { sharesOf } from '../../../../analysis/results/waits/wait.ts'
+import { groupBy } from '../../../../base/core/groupBy.ts'
 import { formatDuration, formatResultDuration } from '../../../../base/core/text/duration.ts'
 import { formatCount } from '../../../../base/core/text/grammar.ts'
 import type { TextPiece } from '../../../../base/core/text/richText.ts'
@@ -17,7 +18,7 @@ import { isSysctl } from '../../../../models/client/explain/sysctlValue.ts'
 import { connectionAttemptsIn } from '../../../../models/client/results/connectionAttempts.ts'
 import { followsIdleDrop } from '../../../../models/client/results/idleDrop.ts'
 import { lacksProducerId } from '../../../../models/client/results/producerId.ts'
-import { recordIndexOf } from '../../../../models/client/results/recordIndex.ts'
+import { recordIndexOf, recordOutcomeOf } from '../../../../models/client/results/recordIndex.ts'
 import { recordIntervalsOf } from '../../../../models/client/results/recordIntervals.ts'
 import { clientTimers } from '../../../../models/client/timers/timers.ts'
 import { COMPLETED, LOST } from '../../../../models/client/trace/events.ts'
@@ -35,7 +36,7 @@ import { describeCallLimit } from '../results/apiCall.ts'
 import type { BlockingCall } from '../results/blockingCalls.ts'
 import { lastQueuedReadAt } from '../results/brokerQueue.ts'
 import { aboutKeptConnection } from '../results/incidents.ts'
-import { attemptCountOf, describeRecordEnd, endRule } from '../results/recordEnds.ts'
+import { attemptCountOf, describeRecordEnd, endRule, recordsByOutcome } from '../results/recordEnds.ts'
 import { waitsOf } from '../results/waits.ts'
 import { consumerCallsOf } from '../scenario/editCalls.ts'
 import type { CallerOutcome } from './outcome.ts'
@@ -57,7 +58,8 @@ export const statements: LabModel['statements'] = (trace, scenario, measure) => 
       : measure === 'blocked'
         ? (longestCallOf(trace)?.record ?? -1)
         : outcome.records.indexOf(measure as DeliveryStatus)
-  const record = counted < 0 || measure === outcome.status ? outcome.record : counted
+  const chosen = counted < 0 || measure === outcome.status ? outcome.record : counted
+  const record = measure === 'failed' ? withCommonestError(trace, chosen) : chosen
   const run = { ...outcome, record, scenario, trace }
   const calls =
     measure === 'blocked'
@@ -79,6 +81,14 @@ export const statements: LabModel['statements'] = (trace, scenario, measure) => 
     ...aboutFirstBroker(trace),
     ...(isUnbounded ? [{ suspects: [], about: ['unbounded'] as const, text: ['no timeout ends the wait'] }] : []),
   ]
+}
+
+/** `record`, unless more records fail with another error. Then it is the first of those. */
+function withCommonestError(trace: Trace, record: number): number {
+  const byError = groupBy(recordsByOutcome(trace).failed, (each) => recordOutcomeOf(trace, each))
+  const [commonest] = [...byError.values()].sort((a, b) => b.length - a.length)
+  const alike = byError.get(recordOutcomeOf(trace, record))
+  return alike && alike.length < commonest.length ? commonest[0] : record
 }
 
 const valueIn = ({ scenario }: Explained, key = ''): TextPiece => settingCode(scenario, 0, key)
