@@ -33,7 +33,12 @@ const examples = [
   ],
 ]
 
-test.each(examples)('an edited example has its sentence without a trial %#', (scenario, text) => {
+const cures = [
+  [edited('c1.twice.3', 'request.timeout.ms=60000'), 'The response stops the request timeout of 60 s with 21 s left.'],
+  [edited('c1.endless.1', 'max.poll.interval.ms=400000', 'max.poll.records=450'), 'takes 315 s of the 400 s allowed'],
+]
+
+test.each([...examples, ...cures])('an edited example has its sentence without a trial %#', (scenario, text) => {
   expect(normalizeSpaces(toPlainText(answerSentenceOf(pictureIn(scenario).run, [0, 1], 1)))).toContain(text)
 })
 

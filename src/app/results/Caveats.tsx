@@ -1,12 +1,17 @@
 import { useMemo } from 'react'
+import type { Analysis } from '../../analysis/results/analysis.ts'
 import { isMethod } from '../../analysis/results/notes/note.ts'
 import { notesOf } from '../../analysis/results/notes/notes.ts'
+import { questionOf } from '../../analysis/results/picture/pictureQuestion.ts'
+import { closestMissOf } from '../../analysis/results/picture/shownPeriods.ts'
+import type { Compared } from '../../analysis/results/result.ts'
 import { toPlainText } from '../../base/core/text/richText.ts'
 import { useAnalysis } from '../state/analysis.ts'
 import { comparedIn } from '../state/results.ts'
 import type { Run } from '../state/state.ts'
 import { useAppState, useShowsSafeRange } from '../state/state.ts'
 import { hidesFuture } from '../state/view/hiddenFuture.ts'
+import { groupsOf } from '../state/view/question.ts'
 import { NoteView } from './NoteView.tsx'
 
 type Props = {
@@ -16,11 +21,25 @@ type Props = {
   readonly only?: 'run' | 'trials' | undefined
 }
 
+/** A near miss needs no note if a lane already shows the time that its timer has left. */
+function withoutDrawnMisses(run: Run, analysis: Analysis, compared: Compared): Analysis {
+  const answers = analysis.answers.map((answer, variant) => {
+    if (!answer.nearMisses?.length || !compared.includes(variant)) return answer
+    const groups = groupsOf(run)
+    const drawn = closestMissOf(run, variant, groups[variant].periods ?? [], questionOf(run, groups))
+    return { ...answer, nearMisses: answer.nearMisses.filter(({ key }) => key !== drawn?.timer.input) }
+  })
+  return { ...analysis, answers }
+}
+
 /** What changes the meaning of the result, such as an outcome that is open when the run ends. */
 export function Caveats({ run, isEditable, only }: Props) {
   const compared = useAppState((state) => comparedIn(run, state.view.chosen.compared))
   const analysis = useAnalysis((state) => (only === 'run' ? undefined : state.analysis))
-  const all = useMemo(() => notesOf({ ...run, analysis }, compared), [run, analysis, compared])
+  const all = useMemo(
+    () => notesOf({ ...run, analysis: analysis && withoutDrawnMisses(run, analysis, compared) }, compared),
+    [run, analysis, compared],
+  )
   const notes = all.filter((note) => !isMethod(note) && (only !== 'trials' || note.needsTrials))
   if (notes.length === 0) return null
   return (

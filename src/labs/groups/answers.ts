@@ -54,6 +54,15 @@ export const answers: PresetAnswers = {
       ],
       text: 'A smaller batch or a longer poll interval ends the rebalances, because a full batch then finishes in time.',
     },
+    {
+      when: [
+        'v1.removals = 0',
+        'v2.removals = 0',
+        'v3.removals = 0',
+        'v1.max.poll.records × v1.timePerRecord < v1.max.poll.interval.ms',
+      ],
+      text: 'No consumer is removed. A batch of {v1.max.poll.records} records takes {v1.max.poll.records × v1.timePerRecord} of the {v1.max.poll.interval.ms} allowed.',
+    },
   ],
   'heartbeat-interval': [
     {

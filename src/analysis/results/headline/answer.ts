@@ -26,6 +26,7 @@ import { storyMeasureOf } from '../story/story.ts'
 import { isTrue, NoValueError, withValues } from '../values.ts'
 import { initialEvent, type ShownRun } from '../view.ts'
 import { labelOf } from './comparedNames.ts'
+import { cureSentenceOf } from './cureSentence.ts'
 import { headlineVariantsOf } from './headline.ts'
 import { waitMomentsOf } from './waitSentence.ts'
 
@@ -60,7 +61,7 @@ export function answerOf(run: Run, compared: Compared): string | undefined {
   return new Set(texts).size === 1 ? texts[0] : texts.map((text, n) => labelOf(variants[n]) + text).join(' ')
 }
 
-/** The sentence below the headline: the preset's own answer, else how the wait ends in a variant, or else the tested cause there. */
+/** The sentence below the headline: the preset's own answer, else how the wait ends or what fits in a variant, or else the tested cause there. */
 export function answerSentenceOf(run: ShownRun, compared: Compared, variant?: number): RichText | undefined {
   const own = answerOf(run, compared)
   if (!own) return waitSentenceIn(run, compared, variant) ?? causeSentenceOf(run, compared, variant)
@@ -103,9 +104,9 @@ const hasChoicesOf = (original: Scenario, { world, variants }: Scenario): boolea
     choicesIn([world, variants.slice(0, original.variants.length)]).sort(),
   )
 
-/** All texts and flags in plain data, each after its path. */
+/** All texts and flags in plain data, each after its path. The number of acks is a choice too: -1 means all. */
 function choicesIn(data: unknown, path = ''): string[] {
-  if (typeof data === 'string' || typeof data === 'boolean') return [`${path}=${data}`]
+  if (typeof data === 'string' || typeof data === 'boolean' || path.endsWith('.acks')) return [`${path}=${data}`]
   return Object.entries(data ?? {}).flatMap(([key, value]) =>
     key === 'name' ? [] : choicesIn(value, `${path}.${key}`),
   )
@@ -170,7 +171,8 @@ const waitSentenceIn = (
 ): RichText | undefined =>
   sentenceAbout(run, compared, variant, (index) => {
     const moments = waitMomentsOf(run, index, storyMeasureOf(run, compared))
-    return moments && [moments.text]
+    const text = moments?.text ?? cureSentenceOf(run, compared, index)
+    return text ? [text] : undefined
   })
 
 /** The sentence of one variant. It starts with that variant's name, unless all compared variants have it. */
