@@ -42,6 +42,14 @@ test.each([...examples, ...cures])('an edited example has its sentence without a
   expect(normalizeSpaces(toPlainText(answerSentenceOf(pictureIn(scenario).run, [0, 1], 1)))).toContain(text)
 })
 
+test('a timeout does not end a wait that goes on for something else', () => {
+  // Reads stop for 14 s with each value, because the rebalance ends only after the leaders have moved.
+  for (const session of [6000, 8000, 10_000]) {
+    const { groups } = pictureIn(edited('c1.zone-fails.2', `session.timeout.ms=${session}`))
+    expect(groups[0].lanes.find(({ result }) => result).captions.join()).not.toContain('ended by')
+  }
+})
+
 /** Each fault that ends lasts half as long. */
 const withShorterFaults = (scenario) =>
   withWorld(scenario, {

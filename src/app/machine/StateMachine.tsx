@@ -54,6 +54,7 @@ function Shown({ run }: { readonly run: Run }) {
   const heading = useRef<HTMLHeadingElement>(null)
   const picture = useRef<SVGSVGElement>(null)
   const width = useWidth(heading)
+  // machine.css hides the picture while the title's button is not expanded.
   const cutsOffStory = useCutsOffStory(picture)
   const isAsked = usePanels((panels) => panels.isMachineAsked === true)
   const title = headingOf(run, variant, titleAt(machine, step))

@@ -3,7 +3,7 @@ import { flushSync } from 'react-dom'
 
 /**
  * Whether the state machine's picture would hide the end of the story above it in the side column. The answer is the
- * same whether the picture is shown or hidden, so hiding it does not bring it back.
+ * same whether the picture is shown or hidden.
  */
 export function useCutsOffStory(picture: RefObject<SVGSVGElement | null>): boolean {
   const [cutsOff, setCutsOff] = useState(false)
@@ -13,6 +13,7 @@ export function useCutsOffStory(picture: RefObject<SVGSVGElement | null>): boole
     const why = panel?.querySelector('.why')
     if (!svg || !panel || !why) return undefined
     const update = (): void => {
+      // A hidden picture has a client height of 0, but its style still has the height that it needs.
       const room = panel.clientHeight + svg.clientHeight - why.clientHeight
       const needed = Math.floor(Number.parseFloat(getComputedStyle(svg).height))
       setCutsOff(why.querySelector('.stories') !== null && room < needed)

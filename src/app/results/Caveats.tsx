@@ -21,13 +21,21 @@ type Props = {
   readonly only?: 'run' | 'trials' | undefined
 }
 
+/** If the drawn run has more than this multiple of the worst run's margin, its lane does not show the risk. */
+const SIMILAR_MARGIN = 1.25
+
 /** A near miss needs no note if a lane already shows the time that its timer has left. */
 function withoutDrawnMisses(run: Run, analysis: Analysis, compared: Compared): Analysis {
   const answers = analysis.answers.map((answer, variant) => {
     if (!answer.nearMisses?.length || !compared.includes(variant)) return answer
     const groups = groupsOf(run)
     const drawn = closestMissOf(run, variant, groups[variant].periods ?? [], questionOf(run, groups))
-    return { ...answer, nearMisses: answer.nearMisses.filter(({ key }) => key !== drawn?.timer.input) }
+    if (!drawn) return answer
+    const left = drawn.period.deadline - drawn.period.endedAt
+    const nearMisses = answer.nearMisses.filter(
+      ({ key, margin }) => key !== drawn.timer.input || left > SIMILAR_MARGIN * margin,
+    )
+    return { ...answer, nearMisses }
   })
   return { ...analysis, answers }
 }

@@ -38,7 +38,8 @@ export function ResultStory({ run, chosen, onEvent }: Props) {
   const stories = variants.map((variant) => storyIn(run, compared, variant))
   const told = withTimes(run, stories)
   const shared = sharedLinesOf(told)
-  const isShared = (step: Step): boolean => shared.includes(lineOf(step))
+  const isShared = (step: Step): boolean =>
+    shared.includes(lineOf(step)) && told.every((steps) => steps.at(-1) !== step)
   const timeLength = Math.max(0, ...told.flat().map(({ time }) => time.length))
   const list = (label: string, variant: number, steps: readonly Step[]) => (
     <Steps {...{ label, run, variant, steps, timeLength }} onRow={(row) => onEvent(variant, row)} />

@@ -1,4 +1,4 @@
-import { joinNotes, namesChange } from '../../base/kafka/releaseNotes.ts'
+import { describesChange, joinNotes } from '../../base/kafka/releaseNotes.ts'
 import { labOf } from '../../base/scenario/labs.ts'
 import { parseKafkaVersion } from '../../base/scenario/parse/versions.ts'
 import { useLabPart } from '../controls/useLabPart.ts'
@@ -10,7 +10,7 @@ export default function ReleaseChoices({ add }: { readonly add: (kafka: string) 
   const lab = useAppState(({ draft }) => labOf(draft.scenario))
   const notes = useLabPart(lab.name, 'releaseNotes')
   const latest = lab.releases.findLastIndex(({ draft }) => !draft)
-  const listed = notes ? lab.releases.filter(({ id }, n) => n === 0 || n >= latest || namesChange(notes[id])) : []
+  const listed = notes ? lab.releases.filter(({ id }, n) => n === 0 || n >= latest || describesChange(notes[id])) : []
   return (
     <>
       <VersionField

@@ -10,11 +10,12 @@ import './thingsToTry.css'
 
 /**
  * The example's next thing to try, after the outcome of the last one. Each starts from the example's own values, so
- * none is offered after other edits, which it would undo.
+ * none is offered after other edits, which it would undo. It selects no event, because that would replace the story.
  */
 export default function TryThis() {
   const run = useAppState((state) => state.run)
   const source = run && sourcePresetOf(run.scenario)
+  // The things to try belong to the latest revision.
   const preset = source && presetOf(source.id)
   const ofLab = useLabPart(
     useAppState(({ draft }) => draft.scenario.lab),
@@ -32,7 +33,15 @@ export default function TryThis() {
     <div className="try-this">
       {tried && <p>{withNonBreakingSpaces(withValues(tried.outcome, { run, moments: tried.moments }))}</p>}
       {next && (
-        <button type="button" className="link" onClick={() => edit(() => next.scenario)}>
+        <button
+          type="button"
+          className="link"
+          onClick={({ currentTarget }) => {
+            // The last thing removes this button, so the panel takes the focus.
+            if (next === things.at(-1)) currentTarget.closest<HTMLElement>('.why')?.focus({ preventScroll: true })
+            edit(() => next.scenario)
+          }}
+        >
           <b>Try this:</b> {withNonBreakingSpaces(next.action)}
         </button>
       )}

@@ -31,7 +31,7 @@ function useShown(run: Run) {
 export function ViewOptions({ run, close }: Props) {
   const zoomed = useAppState((state) => state.view.chosen.range !== undefined)
   const { tab, showsWholeRun, isTimed, hasAxis } = useShown(run)
-  const [hasMore, setHasMore] = useState(false)
+  const [isExpanded, setExpanded] = useState(false)
   return (
     <>
       {tab === 'cluster' && (
@@ -68,11 +68,11 @@ export function ViewOptions({ run, close }: Props) {
         <Command label="Show the whole run" shortcut="0" act={fitAll} close={close} disabled={!zoomed} />
       )}
       <hr />
-      <button type="button" aria-expanded={hasMore} onClick={() => setHasMore(!hasMore)}>
+      <button type="button" aria-expanded={isExpanded} onClick={() => setExpanded(!isExpanded)}>
         More
         <Icon name="down" />
       </button>
-      {hasMore && <MoreOptions run={run} close={close} />}
+      {isExpanded && <MoreOptions run={run} close={close} />}
     </>
   )
 }

@@ -2,7 +2,8 @@
 export type BatchExpiry = 'none' | 'from last attempt' | 'from last append' | 'delivery timeout'
 
 /**
- * How often a batch can wait for each setting after its append, by the setting's key. Empty if nothing limits its time.
+ * The longest time of a batch after its append, as a factor for each setting. For example, `{ 'request.timeout.ms': 2 }`
+ * is twice that timeout. Empty if nothing limits the time.
  *
  * Since 2.1, delivery.timeout.ms covers everything (KIP-91). Before that, each attempt can spend request.timeout.ms in
  * flight and the same time in the accumulator. In 0.9, the time in the accumulator counts from the end of linger.ms on

@@ -19,7 +19,7 @@ export type ReleaseNotes = { readonly [id: string]: readonly ReleaseNote[] }
 export const noUpgrade: Condition = () => false
 
 /** Whether the notes of a release say that it behaves differently from the one before it. */
-export const namesChange = (notes: readonly ReleaseNote[] = []): boolean =>
+export const describesChange = (notes: readonly ReleaseNote[] = []): boolean =>
   notes.some(({ appliesTo }) => appliesTo !== noUpgrade)
 
 export const producers: Condition = ({ component }) => component === 'producer'
@@ -32,7 +32,7 @@ export const producersWithDefaultAcks: Condition = (config) => producers(config)
  */
 export function notesOf(releases: readonly Release[], written: ReleaseNotes, subject: string): ReleaseNotes {
   assertListed(releases, written)
-  const hasChange = ({ id }: Release): boolean => namesChange(written[id])
+  const hasChange = ({ id }: Release): boolean => describesChange(written[id])
   return Object.fromEntries(
     releases.map((release, index) => {
       const own = written[release.id] ?? []

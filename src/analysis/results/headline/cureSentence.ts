@@ -4,8 +4,9 @@ import { storyIn } from '../story/story.ts'
 import type { ShownRun } from '../view.ts'
 
 /**
- * What fits into its timeout, in a variant that lacks the headline's problem. It is the closest miss that Why tells,
- * so its timer is drawn. Undefined if a timeout expires on the way, or if the run did not test the problem.
+ * The sentence for a variant without the headline's problem. It is about the drawn timer that came closest to expiring:
+ * "The response stops the request timeout of 60 s with 20 s left."
+ * Undefined if a timeout expires on the way, or if the run did not test the problem.
  */
 export function cureSentenceOf(run: ShownRun, compared: Compared, variant: number): string | undefined {
   const { steps } = storyIn(run, compared, variant)

@@ -32,7 +32,7 @@ export function waitMomentsOf(run: ShownRun, variant: number, measure: string): 
   if (!ending) return undefined
   const { parts, part, timer, period } = ending
   const format = (ms: number): string => formatResultDuration(ms, isExactIn(run.scenario))
-  const least = NOTABLE_SHARE * totalLengthOf(parts)
+  const notableMs = NOTABLE_SHARE * totalLengthOf(parts)
   const changes = resultMilestonesOf(run, variant, measure).all.filter(
     ({ role, at, timed }) => (role === 'repair' || role === 'election') && !timed && at > parts[0].from,
   )
@@ -40,10 +40,10 @@ export function waitMomentsOf(run: ShownRun, variant: number, measure: string): 
     `At ${format(change.at)}, ${lowerFirst(tell(run, variant, change).text)}`
 
   if (!isTimed(part)) {
-    const repair = changes.findLast(({ role, at }) => role === 'repair' && at <= part.to)
-    // A timer that has started late in the fault would only lead to one more attempt.
+    const repair = changes.findLast(({ role, at }) => role === 'repair' && part.from <= at && at <= part.to)
+    // Name the timer only if it started with this part. A later one belongs to a retry, and its margin is chance.
     const spared =
-      timer && period && period.armedAt - part.from < least
+      timer && period && period.armedAt - part.from < notableMs
         ? `, ${format(period.deadline - part.to)} before the ${termOf(timer)} would expire`
         : ''
     return repair && { text: `${describeChange(repair)} That ends the wait${spared}.`, timers: timer ? [timer.id] : [] }
@@ -52,22 +52,22 @@ export function waitMomentsOf(run: ShownRun, variant: number, measure: string): 
 
   const at = period?.endedAt ?? part.to
   const verb =
-    period && at - period.deadline >= least ? `is detected ${format(at - period.deadline)} late, ` : 'expires '
-  const last = `${nameOf(timer, period, expiriesBefore(ending, periods))} ${timer.isInterval ? '' : verb}at ${format(at)}`
+    period && at - period.deadline >= notableMs ? `is detected ${format(at - period.deadline)} late, ` : 'expires '
+  const lastStep = `${nameOf(timer, period, expiriesBefore(ending, periods))} ${timer.isInterval ? '' : verb}at ${format(at)}`
   const change = changes.findLast((each) => each.at < at)
   const timers = run.model.timers?.(run.scenario, variant) ?? []
   const earlier = parts.findLast(
-    (each) => isTimed(each) && each.to <= part.from && each.timerId !== timer.id && lengthOf(each) >= least,
+    (each) => isTimed(each) && each.to <= part.from && each.timerId !== timer.id && lengthOf(each) >= notableMs,
   )
   const earlierTimer = earlier && earlier.to > (change?.at ?? 0) ? timerOfPart(timers, earlier) : undefined
   if (earlier && earlierTimer && !earlierTimer.isInterval) {
     const first = `At ${format(earlier.to)}, the ${termOf(earlierTimer)} expires.`
-    return { text: `${first} The wait ends only after ${last}.`, timers: [earlierTimer.id, timer.id] }
+    return { text: `${first} The wait ends only after ${lastStep}.`, timers: [earlierTimer.id, timer.id] }
   }
-  if (change) return { text: `${describeChange(change)} The wait ends only after ${last}.`, timers: [timer.id] }
+  if (change) return { text: `${describeChange(change)} The wait ends only after ${lastStep}.`, timers: [timer.id] }
   const election = changes.find(({ role }) => role === 'election')
   const next = election ? ` Then ${lowerFirst(tell(run, variant, election).text)}` : ''
-  return { text: `The wait ends after ${last}.${next}`, timers: [timer.id] }
+  return { text: `The wait ends after ${lastStep}.${next}`, timers: [timer.id] }
 }
 
 /** How often the ending timer has expired on the same node earlier in the wait, one period after another. */
@@ -85,10 +85,10 @@ function expiriesBefore({ parts, period }: WaitEnding, periods: readonly TimerPe
 }
 
 /** `the second request timeout`, `consumer 2’s setup timeout`, `the next heartbeat`. */
-function nameOf(timer: Timer, period: TimerPeriod | undefined, expiriesBefore = 0): string {
+function nameOf(timer: Timer, period: TimerPeriod | undefined, earlierExpiries = 0): string {
   if (timer.sends) return `the next ${timer.sends}`
   if (timer.owner === 'kernel' && timer.isInterval) return 'the kernel’s next retransmission'
-  const ordinal = timer.isInterval ? '' : (ORDINALS[expiriesBefore] ?? 'last ')
+  const ordinal = timer.isInterval ? '' : (ORDINALS[earlierExpiries] ?? 'last ')
   return period && timer.isPerNode
     ? `${period.node}’s ${ordinal}${timer.termOnNode ?? termOf(timer)}`
     : `the ${ordinal}${termOf(timer)}`

@@ -44,7 +44,8 @@ export function waitEndingOf(
   }
   const timerOf = (period: TimerPeriod | undefined): Timer | undefined =>
     timers.find(({ id, isInterval, owner }) => id === period?.timer && !isInterval && owner === 'setting')
-  // The lab's own part can name the timer. Otherwise, the event that stops it is one of the causes of the result.
+  // A repair ends the wait. Prefer a running timer that is involved in the result, then one that the lab names for this
+  // part. Among equals, take the earliest deadline.
   const own = measuredWaitOf(run, variant, measure)?.parts.find(({ from, to }) => from < part.to && part.to <= to)
   const named = own && (timerWithKey(timers, own.timer?.key) ?? timerOfRule(timers, own.rule))
   const { involved } = involvementOf(run, variant, periods, measure)

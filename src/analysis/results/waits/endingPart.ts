@@ -11,10 +11,13 @@ import { type EndedPart, isTimed, timerOfPart } from './waitEnds.ts'
 const LAST_STEPS_SHARE = 0.25
 /** A timer that expires this soon after a repair, as a share of the wait, decides nothing. */
 const AFTER_REPAIR_SHARE = 0.1
+/** A later step without a timer, such as a rebalance, waits for something else if it has this share of the wait. */
+const OTHER_WAIT_SHARE = 0.15
 
-/** A timer or the end of a fault ends it. Undefined if something else decides, such as a backlog. */
+/** The part that a timer or the end of a fault ends. Undefined if something else decides, such as a backlog. */
 export function endingPartOf(parts: readonly EndedPart[], timers: readonly Timer[]): EndedPart | undefined {
   const whole = totalLengthOf(parts)
+  // The late check of a timer belongs to that timer.
   const shareAfter = (index: number): number =>
     totalLengthOf(parts.slice(index + 1).filter(({ isLate }) => !isLate)) / whole
   const repair = parts.findLastIndex(({ end }) => end === 'fault')
@@ -22,5 +25,8 @@ export function endingPartOf(parts: readonly EndedPart[], timers: readonly Timer
   const last = parts.findLastIndex(
     (part) => isTimed(part) && (!timerOfPart(timers, part)?.isInterval || lengthOf(part) >= LAST_STEPS_SHARE * whole),
   )
-  return last > repair && shareAfter(last) < LAST_STEPS_SHARE ? parts[last] : undefined
+  const waitsAgain = parts
+    .slice(last + 1)
+    .some((part) => !isTimed(part) && !part.isLate && lengthOf(part) >= OTHER_WAIT_SHARE * whole)
+  return last > repair && !waitsAgain && shareAfter(last) < LAST_STEPS_SHARE ? parts[last] : undefined
 }
