@@ -19,13 +19,10 @@ export function useCutsOffStory(picture: RefObject<SVGSVGElement | null>): boole
       setCutsOff(why.querySelector('.stories') !== null && room < needed)
     }
     // The column gets its height after this effect. Decide before the first paint, so that nothing moves.
-    const frame = requestAnimationFrame(() => flushSync(update))
+    queueMicrotask(() => flushSync(update))
     const observer = new ResizeObserver(update)
     for (const element of [panel, why]) observer.observe(element)
-    return () => {
-      cancelAnimationFrame(frame)
-      observer.disconnect()
-    }
+    return () => observer.disconnect()
   }, [picture])
   return cutsOff
 }
