@@ -165,7 +165,7 @@ test('a review has the picture of its failing row in its file and in print', asy
   const saved = await download(page, 'Download HTML file')
   await page.evaluate(() => dispatchEvent(new Event('beforeprint')))
   const printed = await page.locator('.printed-pictures svg').textContent()
-  expect(printed).toMatch(/Today.*records fail.*Proposed/s)
+  expect(printed).toMatch(/\d+ records failed.*Today fails.*Proposed holds/s)
 
   for (const path of [written, saved]) {
     const file = await openFromDisk(browser, path, { javaScriptEnabled: false })

@@ -62,7 +62,7 @@ test('a run does not settle while the isolated leader acknowledges', () => {
 test('a review has the row only if it is asked for', () => {
   const system = exampleOf(partOf('failover', 'review'))
   const idsOf = (failures) => failures.map(({ id }) => id)
-  expect(idsOf(absentFailuresOf(system))).toEqual(['leader-isolated'])
+  expect(idsOf(absentFailuresOf(system))).toEqual(['two-brokers-fail', 'leader-isolated'])
   const asked = failuresIn(withRow(system, 'leader-isolated'), 0)
   expect(idsOf(asked)).toEqual([...idsOf(failuresIn(system, 0)), 'leader-isolated'])
 })
