@@ -3,6 +3,7 @@ import { formatMeasured, measureOf } from '../../analysis/results/measures.ts'
 import { describeDifference, detailsOf } from '../../analysis/results/text/details.ts'
 import { failureWords } from '../../base/core/measure.ts'
 import { labOf } from '../../base/scenario/labs.ts'
+import { Lazy } from '../controls/Lazy.tsx'
 import { RichTextView } from '../controls/RichTextView.tsx'
 import { showTab } from '../state/panels.ts'
 import { bandResultsOf, comparedIn } from '../state/results.ts'
@@ -35,7 +36,7 @@ export default function Results() {
               <RichTextView richText={text} onRow={(row) => show(index, row)} />
             </p>
           ))}
-          {VariantDetail && <VariantDetail run={run} variant={index} />}
+          <Lazy>{VariantDetail && <VariantDetail run={run} variant={index} />}</Lazy>
         </article>
       ))}
       {second !== undefined && (
