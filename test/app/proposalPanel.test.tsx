@@ -197,14 +197,14 @@ test('an edit removes what was said about our values, and one click returns to t
   await open(failing)
   await finished()
   const [ours, lines] = [panel().textContent, await copied()]
-  expect(ours).toMatch(/tested together.*Failed.*if a broker crashes/)
+  expect(ours).toMatch(/tested in each failure.*Failed.*if a broker crashes/)
   holdTrials()
   type(changes()[0], '100 s')
-  expect(panel().textContent).toMatch(/yours, still being tested/)
-  expect(panel().textContent).not.toMatch(/tested together|if a broker crashes/)
+  expect(panel().textContent).toMatch(/yours, \d+ rows? still to test/)
+  expect(panel().textContent).not.toMatch(/tested in each failure|if a broker crashes/)
   click('Return to ours')
   expect(await copied()).toEqual(lines)
-  expect(panel().textContent).toMatch(/tested together.*Failed.*if a broker crashes/)
+  expect(panel().textContent).toMatch(/tested in each failure.*Failed.*if a broker crashes/)
 
   const { name } = fieldOf(changes()[0])
   click(/^Keep/)

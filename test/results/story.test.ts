@@ -136,9 +136,12 @@ test('a record that fails instead of being duplicated has its exception and its 
   ])
 })
 
-test('a timeout that repeats is 1 step with a count', () => {
+test('a timeout that repeats is 1 step with a count, except for the expiry that ends the wait', () => {
   const steps = stepsIn('frozen', 1, { 'request.timeout.ms': 5000, 'broker.session.timeout.ms': 18_000 })
-  expect(steps.filter(({ text }) => text.includes('request timeout'))).toMatchObject([{ repeats: '4 times' }])
+  expect(steps.filter(({ text }) => text.includes('request timeout'))).toMatchObject([
+    { repeats: '3 times' },
+    { repeats: undefined },
+  ])
 })
 
 test.each([3000, 4000, 10_000].flatMap((timeout) => [3, 5].map((nodes) => [timeout, nodes])))(
