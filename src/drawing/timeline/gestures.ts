@@ -52,7 +52,7 @@ export function attachGestures(element: HTMLElement, target: GestureTarget): () 
   element.addEventListener('pointerup', drag.up, { signal })
   element.addEventListener('pointercancel', drag.cancel, { signal })
   element.addEventListener('click', drag.click, { capture: true, signal })
-  element.addEventListener('pointerleave', () => target.onHover(undefined), { signal })
+  element.addEventListener('pointerleave', drag.leave, { signal })
   return () => ending.abort()
 }
 
@@ -139,7 +139,7 @@ function createPointerHandlers(element: HTMLElement, target: GestureTarget) {
   }
 
   const move = (event: PointerEvent) => {
-    // A mouse is captured only at its first move inside. If it leaves in one move, its release is never reported here.
+    // A mouse is captured only once it drags, so an earlier release outside is never reported here.
     if (event.pointerType === 'mouse' && event.buttons === 0) (moved ? up : cancel)(event)
     const pointer = held.get(event.pointerId)
     const point = target.point(event)
@@ -155,6 +155,14 @@ function createPointerHandlers(element: HTMLElement, target: GestureTarget) {
     else if (grip) grip.move(point, event)
     else target.onView(pan(target.axis(), pointer.x - point.x))
     pointer.x = point.x
+  }
+
+  /** A fast drag along the axis can leave the element in its first move. */
+  const leave = (event: PointerEvent) => {
+    const pointer = held.get(event.pointerId)
+    const { x, y } = target.point(event)
+    if (pointer && Math.abs(x - pointer.startX) > Math.abs(y - pointer.startY)) move(event)
+    else target.onHover(undefined)
   }
 
   const up = (event: PointerEvent) => {
@@ -176,5 +184,5 @@ function createPointerHandlers(element: HTMLElement, target: GestureTarget) {
     hasDragged = false
   }
 
-  return { down, move, up, cancel, click }
+  return { down, move, leave, up, cancel, click }
 }
