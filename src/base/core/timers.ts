@@ -27,6 +27,8 @@ export type Timer = {
   readonly title?: string | undefined
   /** What happens if a record does not have to wait for it: `it returns at once`. */
   readonly withoutWait?: string | undefined
+  /** What happens to it when its node is killed: `heartbeats stop`. A figure draws such a timer on the node that fails. */
+  readonly whenKilled?: string
   /** Why a wait can have no period of it, if `not running` would not say enough: `no new connection`. */
   readonly withoutPeriod?: string | undefined
   /** The setting that limits its periods with a purpose, and its value in words: `retries`, `unlimited retries`. */

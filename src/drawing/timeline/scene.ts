@@ -76,14 +76,14 @@ export function drawScene(paint: DrawContext, scene: TimelineScene, widthOf: Wid
       if (startsSection(lane, lanes[l - 1])) drawDivider(paint, box.lanes[l].top)
       if (lane.kind) drawByKind[lane.kind](paint, lane, box.lanes[l], labels.words, widthOf)
       if (
-        lane === lanes.findLast(({ timer }) => !timer) &&
+        lane === lanes.findLast(({ timer, placeholder }) => !timer && !placeholder) &&
         !lane.bars &&
         scene.runEnd !== undefined &&
         endsBy(lane, scene.runEnd)
       )
-        requestText(paint, labels, 'end of the run', labels.rows.span, paint.axis.x(scene.runEnd))
-      if (lane.placeholder) requestText(paint, labels, lane.placeholder, labels.rows.span)
-      if (lane.note) requestText(paint, labels, lane.note, labels.rows.words as number)
+        requestText(paint, labels, ['end of the run'], labels.rows.span, paint.axis.x(scene.runEnd))
+      if (lane.placeholder) requestText(paint, labels, lane.captions ?? [lane.placeholder], labels.rows.span)
+      if (lane.note) requestText(paint, labels, [lane.note], labels.rows.words as number)
       for (const label of labels.words.placeAll(widthOf)) {
         const { text, x, y, zoom } = label
         const width = widthOf(text, label.font)
@@ -152,9 +152,15 @@ function drawTracks(paint: DrawContext, lane: Lane, box: LaneBox, labels: LaneLa
   }
 }
 
-function requestText({ axis, theme }: DrawContext, { words }: LaneLabels, text: string, y: number, x = 0): void {
+function requestText(
+  { axis, theme }: DrawContext,
+  { words }: LaneLabels,
+  texts: readonly string[],
+  y: number,
+  x = 0,
+): void {
   const range = { y, from: Math.max(x, 0) + PADDING, to: axis.width, align: 'start', slides: true } as const
-  words.request(theme.quietFont, [{ ...range, rank: LABEL_RANK.inside, ink: theme.ink3, texts: [text] }])
+  words.request(theme.quietFont, [{ ...range, rank: LABEL_RANK.inside, ink: theme.ink3, texts }])
 }
 
 function drawLabel({ canvas, theme }: DrawContext, label: PlacedLabel, width: number, height: number): void {

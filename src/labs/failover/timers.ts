@@ -102,7 +102,7 @@ function timersOf(
     { ...delivery, limits: ['outage'] },
     ...(group ? consumerTimers(group, of, input.jitter) : []),
     ...ofRequests,
-    { ...nodeTimer('replica-lag', 'Replica lag time', 'leader', keys.lagTime), term: 'replica lag timeout' },
+    nodeTimer('replica-lag', 'Replica lag time', 'leader', keys.lagTime),
     {
       ...timer('quorum-fetch', 'Fetch timeout', 'controllers', election.decidedBy, onlyKRaft),
       term: 'controller fetch timeout',
@@ -114,6 +114,7 @@ function timersOf(
     {
       ...nodeTimer('broker-heartbeat', 'Heartbeat timeout', 'broker', decidedBy, onlyKRaft),
       withoutWait: 'the controller responds at once',
+      whenKilled: 'heartbeats stop',
       formula: decidedBy && decidedBy !== keys.heartbeat ? `0.5 × ${formatPreciseDuration(ownSession)}` : undefined,
     },
     nodeTimer('controlled-shutdown', 'Shutdown timeout', 'broker', undefined, onlyKRaft),

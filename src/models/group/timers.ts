@@ -44,9 +44,13 @@ export function groupTimers(world: GroupWorld): Timer[] {
     timer('session', 'Session timeout', 'coordinator', keys.sessionTimeout),
     {
       ...timer('poll', 'Max poll interval', 'consumer', keys.maxPollInterval, since(behavior.heartbeatThread)),
-      term: 'poll timeout',
+      whenKilled: 'polls stop',
     },
-    { ...interval('heartbeat', 'Heartbeat interval', 'consumer', keys.heartbeatInterval), sends: 'heartbeat' },
+    {
+      ...interval('heartbeat', 'Heartbeat interval', 'consumer', keys.heartbeatInterval),
+      sends: 'heartbeat',
+      whenKilled: 'heartbeats stop',
+    },
     { ...timer('rebalance', 'Rebalance timeout', 'coordinator', keys.maxPollInterval), rules: ['rebalance-timeout'] },
     interval(
       'initial-delay',
@@ -55,13 +59,16 @@ export function groupTimers(world: GroupWorld): Timer[] {
       keys.initialRebalanceDelay,
       onlyClassic ?? (config.initialRebalanceDelay > 0 ? undefined : 'no delay'),
     ),
-    timer(
-      'commit',
-      'Commit timeout',
-      'consumer',
-      keys.apiTimeout,
-      commitsSync ? commitAbsence : 'not with auto-commit',
-    ),
+    {
+      ...timer(
+        'commit',
+        'Commit timeout',
+        'consumer',
+        keys.apiTimeout,
+        commitsSync ? commitAbsence : 'not with auto-commit',
+      ),
+      whenKilled: 'commits stop',
+    },
     interval(
       'auto-commit',
       'Auto-commit',

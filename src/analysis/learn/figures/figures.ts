@@ -25,7 +25,7 @@ const SENT_AT = 5000
 const afterConnecting = (fault: object): Omit<Situation, 'id' | 'label'> => ({
   measure: 'slowest',
   focus: { from: SENT_AT, subject: 'the record' },
-  note: 'The record is sent at 5 s. An earlier one has opened the connection.',
+  note: 'The record is sent at 5 s. An earlier one has opened the connection. The Java client can also ask for metadata on its open bootstrap connection.',
   world: sending([0, SENT_AT], { at: '2 s', ...fault }),
 })
 
@@ -81,6 +81,11 @@ const producer: Figure = {
     },
     { id: 'offline', label: 'goes offline', ...afterConnecting({ kind: 'black hole' }) },
     { id: 'freezes', label: 'freezes', ...afterConnecting({ kind: 'pause' }) },
+    {
+      id: 'ignores',
+      label: 'ignores writes',
+      ...afterConnecting({ kind: 'mute', answers: 'all but PRODUCE', until: '50 s' }),
+    },
     { id: 'restarts', label: 'restarts', ...afterConnecting({ kind: 'stop', until: '25 s' }) },
   ],
   releases: [
@@ -200,14 +205,19 @@ const brokers: Figure = {
   opening: { situation: 'crashes', timer: 'broker-session' },
 }
 
-const quorumWith = (fault: object): object => ({ latency: 50, faults: [{ node: 0, at: '1 s', ...fault }] })
+/** Followers that fetch at the same moment would split the vote. */
+const quorumWith = (fault: object): object => ({
+  latency: 50,
+  workload: { followerOffset: 100 },
+  faults: [{ node: 0, at: '1 s', ...fault }],
+})
 
 const controllers: Figure = {
   id: 'controllers',
   name: 'Controllers',
   lab: 'quorum',
   subject: 'The leader',
-  system: '3 KRaft controllers, with 50 ms of latency between them.',
+  system: '3 KRaft controllers, with 50 ms of latency between them. The followers fetch 100 ms apart.',
   timers: ['fetch', 'election', 'check-quorum', 'request', 'begin-epoch', 'fetch-wait'],
   keys: {
     'controller.quorum.fetch.timeout.ms': 'fetch',

@@ -17,6 +17,8 @@ type Context = {
   readonly value: number | undefined
   /** Its only period takes no time. */
   readonly isAtOnce: boolean
+  /** Its node has been killed. */
+  readonly isKilled: boolean
   /** The time in ms up to which the lane is drawn. */
   readonly at: number
 }
@@ -50,6 +52,7 @@ function captionsOf(shown: ShownTimer, context: Context): string[] {
   const expired = periods.filter(hasExpired)
   const described = expired.length > 0 ? expired : periods
   const limit = limitOf(timer, timer.count ? described : periods)
+  if (context.isKilled) return [`${limit}; ${timer.whenKilled}`, limit]
   if (context.isAtOnce) return [`${limit}; ${timer.withoutWait}`, limit]
   if (timer.count) {
     const { text } = timer.count

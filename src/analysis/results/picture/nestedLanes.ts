@@ -6,6 +6,7 @@
 
 import type { Lane } from '../../../base/core/lanes/lane.ts'
 import type { Range } from '../../../base/core/range.ts'
+import { capitalize } from '../../../base/core/text/grammar.ts'
 import { inOutlineOrder } from '../../../base/core/timerOutline.ts'
 import { periodKnownAt, type Timer, type TimerPeriod } from '../../../base/core/timers.ts'
 import { withoutPrefix } from '../../../base/kafka/settings/consumerKeys.ts'
@@ -17,6 +18,7 @@ import { raisedValueOf } from '../../../base/scenario/inputs/raisedValue.ts'
 import { settingInput } from '../../../base/scenario/inputs/settings.ts'
 import type { PictureQuestion } from '../../../base/scenario/pictureQuestion.ts'
 import type { Run } from '../run.ts'
+import { failedNodeOf } from './failedNode.ts'
 import { nestedCaptionsOf } from './nestedCaptions.ts'
 import { ordinaryPeriodOf, playsPart } from './ordinaryPeriod.ts'
 import { withOutlineMarks } from './outlineLanes.ts'
@@ -45,10 +47,16 @@ export function nestedLanesOf(
   const isRejected = periods.some(({ timer, error }) => error && declared.find(({ id }) => id === timer)?.withoutWait)
   const hasKernel = declared.some(({ id, owner }) => owner === 'kernel' && ids.includes(id))
   const start = Math.max(run.scenario.world.faults.at(0)?.at ?? 0, wait?.from ?? 0)
-  const lanes = shownTimersOf(run, variant, periods, { measure, timers }).map((usual): Lane => {
+  const failedNodes = new Map(declared.map((timer) => [timer.id, failedNodeOf(run, variant, timer)]))
+  const followed = periods.filter(({ timer, node }) => (failedNodes.get(timer)?.name ?? node) === node)
+  const lanes = shownTimersOf(run, variant, followed, { measure, timers }).map((usual): Lane => {
     const { timer } = usual
+    const { name: group = timer.group, killedAt = Infinity } = failedNodes.get(timer.id) ?? {}
+    const isKilled = killedAt < at
     const { key, value } = settingOf(run, variant, timer)
-    const ofWait = periodsToDraw(usual, start, wait)
+    const ofWait = isKilled
+      ? usual.all.filter(({ armedAt }) => armedAt <= killedAt).slice(-1)
+      : periodsToDraw(usual, start, wait)
     const isAtOnce =
       wait !== undefined && !isRejected && ofWait.length === 0 && value !== undefined && passesAtOnce(timer, value)
     const chosen = isAtOnce
@@ -65,14 +73,24 @@ export function nestedLanesOf(
     const isOvertaken =
       timer.owner === 'kernel' && drawn.at(0)?.stoppedBy === 'other timeout' && !drawn.some(hasExpired)
     const lane = timerLaneOf(run, variant, usual, new Set(isOvertaken ? [] : drawn), at, shown)
-    const { captions, periodCaptions } = nestedCaptionsOf(shown, { run, declared, periods, value, isAtOnce, at })
+    const { captions, periodCaptions } = nestedCaptionsOf(shown, {
+      run,
+      declared,
+      periods,
+      value,
+      isAtOnce,
+      isKilled,
+      at,
+    })
     return {
       ...lane,
       name: timer.title ?? timer.name,
       about: [timer.count?.key ?? [], key ?? []].flat().join(', ') || timer.formula || 'no setting',
       captions,
       hasKey: true,
-      ...(lane.timer && { timer: { ...lane.timer, periodCaptions, race: timer.racesWith && lane.timer.race } }),
+      ...(lane.timer && {
+        timer: { ...lane.timer, group: capitalize(group), periodCaptions, race: timer.racesWith && lane.timer.race },
+      }),
     }
   })
   return withOutlineMarks(lanes)
@@ -135,12 +153,14 @@ function periodsDuring({ timer, all, periods, next }: ShownTimer, wait: Wait): T
     armedAt < wait.to && endedAt > wait.from && (!timer.count || purpose !== undefined)
   const [during, kept] = [all.filter(belongs), usual.filter(belongs)]
   const node = (kept.at(0) ?? during.at(0))?.node
-  const isUsedOrHasLosses = (period: TimerPeriod): boolean => isUsed(period) || Boolean(period.losses?.length)
-  const first = kept.filter(isUsedOrHasLosses)
+  const endsWait = ({ stoppedBy, endedAt }: TimerPeriod): boolean => stoppedBy === 'response' && endedAt === wait.to
+  const isWorthDrawing = (period: TimerPeriod): boolean =>
+    isUsed(period) || Boolean(period.losses?.length) || (during.some(hasExpired) && endsWait(period))
+  const first = kept.filter(isWorthDrawing)
   // The usual lane can have a shortened copy of a period.
   const others = during.filter(
     (period) =>
-      period.node === node && isUsedOrHasLosses(period) && first.every(({ armedAt }) => armedAt !== period.armedAt),
+      period.node === node && isWorthDrawing(period) && first.every(({ armedAt }) => armedAt !== period.armedAt),
   )
   const chosen = [withThoseBetween(first, others), kept].find((some) => some.length > 0) ?? during.slice(0, 1)
   return chosen.map((period) =>

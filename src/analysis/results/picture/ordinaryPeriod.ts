@@ -1,5 +1,5 @@
-// The period that a nested picture draws for a timer that plays no part in the result. For example, consumer 2 is killed
-// at 10 s. The commit timeout then has the next commit of consumer 1, which shows how little of its time is used.
+// The period that a nested picture draws for a timer that plays no part in the result. For example, a leader is killed
+// at 5 s. The replica lag time then has the next Fetch at the new leader, which shows how little of its time is used.
 
 import type { Range } from '../../../base/core/range.ts'
 import { listedWithin } from '../../../base/core/routineTimes.ts'

@@ -2,7 +2,9 @@
 // follows from the question alone, so an edit changes only lengths and figures.
 
 import type { Lane, LaneGroup } from '../../../base/core/lanes/lane.ts'
+import { formatList } from '../../../base/core/text/grammar.ts'
 import { inOutlineOrder } from '../../../base/core/timerOutline.ts'
+import { termOf } from '../../../base/core/timers.ts'
 import type { PictureQuestion } from '../../../base/scenario/pictureQuestion.ts'
 import type { Run } from '../run.ts'
 import { involvementOf } from './involvement.ts'
@@ -26,6 +28,8 @@ export type PictureChoice = {
   readonly allTimers?: boolean | undefined
   /** The ids of the only timers to draw, as an outline without the result and the state. */
   readonly nested?: readonly string[] | undefined
+  /** The result is drawn above that outline. */
+  readonly hasResult?: boolean | undefined
   /** The run before the user's edits. */
   readonly was?: Run | undefined
   /** For each variant, the time in ms up to which its result and its timers are drawn. */
@@ -44,10 +48,15 @@ function lanesOf(run: Run, variant: number, groups: readonly LaneGroup[], choice
   const { question, extraTimers, was } = choice
   const { periods = [], state } = groups[variant]
   const at = shownUntilOf(run, choice.shownUntil, variant)
-  if (choice.nested) return nestedLanesOf(run, variant, periods, { ...question, timers: choice.nested }, at)
+  const result = resultMarksOf(run, variant, question.measure)
+  const whole = resultLaneOf(run, variant, question.measure, result, was)
+  if (choice.nested)
+    return [
+      ...(choice.hasResult ? [whole] : []),
+      ...nestedLanesOf(run, variant, periods, { ...question, timers: choice.nested }, at),
+    ]
   const timers = [...new Set(question.timers.concat(extraTimers ?? []))]
   const shown = shownTimersOf(run, variant, periods, { ...question, timers })
-  const result = resultMarksOf(run, variant, question.measure)
   const [own, ...others] = [...new Set([variant, ...choice.variants])].flatMap((each) =>
     each === undefined || !groups[each] ? [] : involvementOf(run, each, groups[each].periods ?? [], question.measure),
   )
@@ -58,13 +67,35 @@ function lanesOf(run: Run, variant: number, groups: readonly LaneGroup[], choice
   const strongAmong = (some: readonly ShownTimer[]) => new Set(strongPeriodsOf(some, { ...result, ...own }, others))
   const strong = strongAmong(shown)
   const strongOfAll = rest.length > 0 ? strongAmong([...shown, ...rest]) : strong
-  const whole = resultLaneOf(run, variant, question.measure, result, was)
   const asked = shown.map((timer) => timerLaneOf(run, variant, timer, strong, at))
-  const added = rest.map((timer): Lane => ({ ...timerLaneOf(run, variant, timer, strongOfAll, at), isUnfolded: true }))
+  // A picture that hides its future must not tell which timers will run.
+  const idle = at === Infinity ? rest.filter(({ all }) => all.length === 0) : []
+  const added = rest
+    .filter((timer) => !idle.includes(timer))
+    .map((timer): Lane => ({ ...timerLaneOf(run, variant, timer, strongOfAll, at), isUnfolded: true }))
   return [
     resultSoFar(whole, result, { run, variant, id: question.measure, at }),
     ...asked,
     ...(state ? [{ ...state, kind: 'state' } as const] : []),
     ...withOutlineMarks(added, asked),
+    ...(idle.length > 0 ? [idleLaneOf(idle)] : []),
   ]
+}
+
+/** The line that the timers without a period share. Its shorter captions name fewer of them. */
+function idleLaneOf(idle: readonly ShownTimer[]): Lane {
+  const names = idle.map(({ timer }) => termOf(timer))
+  const captions = names.map((_, omitted) =>
+    formatList(omitted === 0 ? names : [...names.slice(0, -omitted), `${omitted} more`]),
+  )
+  return {
+    id: 'idle timers',
+    name: 'Not running',
+    about: '',
+    labels: [],
+    tracks: [],
+    isUnfolded: true,
+    placeholder: captions[0],
+    captions,
+  }
 }

@@ -131,7 +131,8 @@ export function shownPeriodsOf(
   if (!last) return open ? { periods: [open] } : closestOf(all, result, timer.isInterval ? [] : failures)
   const drawn = new Set(periods)
   const next = open ?? (timer.isInterval ? undefined : periodAfter(last, all, result))
-  return { periods, next, hidden: others.filter((period) => !drawn.has(period)) }
+  // Beside a wait, the lane counts what it draws, as Why does.
+  return { periods, next, hidden: form === 'wait' ? [] : others.filter((period) => !drawn.has(period)) }
 }
 
 /** The attempt that follows the last expiry of a wait, such as one with a doubled timeout. */

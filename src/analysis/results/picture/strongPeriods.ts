@@ -37,7 +37,8 @@ export function strongPeriodsOf(
         return nodes.size > 0 || (period === miss && (!hasCause || (isUsed(period) && meetsBar(period))))
       // Only the first counted events are traced to their causes. If a timer causes one, all its expiries are strong.
       if (end === Infinity) return nodes.size > 0 || !hasCause
-      if (period.outcome || result.isHarmless) return true
+      // An attempt that still loses packets after the wait has held up nothing.
+      if (period.outcome || (result.isHarmless && (endsInBar(period) || !period.losses?.length))) return true
       return nodes.has(period.node) && (endsInBar(period) || result.involved.has(period))
     }
     return periods.concat(next ?? []).filter(isStrong)

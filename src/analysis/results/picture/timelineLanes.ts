@@ -23,6 +23,8 @@ export type TimelineChoice = Pick<LaneChoice, 'open'> &
     readonly allTimers?: boolean
     /** The ids of timers. The picture is then only the faults and the outline of these, each with its key. */
     readonly nested?: readonly string[] | undefined
+    /** The result is drawn above that outline. */
+    readonly hasResult?: boolean
     /** The rows of the nodes follow those. */
     readonly eachNode?: boolean
     /** The ids of the timers that decide the result, and are not in the question. */
@@ -69,7 +71,7 @@ function lanesSoFar(
 }
 
 function chosenLanesOf(run: Run, groups: readonly LaneGroup[], choice: TimelineChoice): TimelineLanes {
-  const { allTimers, nested, eachNode, extraTimers, was, shownUntil } = choice
+  const { allTimers, nested, hasResult, eachNode, extraTimers, was, shownUntil } = choice
   const question = questionOf(run, groups)
   const nodes = { measures: [question.measure], allLanes: false, revealed: [], opened: undefined, ...choice }
   if (isStepBased(run.scenario)) return withFaults(run, shownLanes(groups, nodes))
@@ -78,6 +80,7 @@ function chosenLanesOf(run: Run, groups: readonly LaneGroup[], choice: TimelineC
     question,
     allTimers,
     nested,
+    hasResult,
     extraTimers,
     was,
     shownUntil,

@@ -108,7 +108,7 @@ export type Race = Range & {
 export type Lane = {
   /** Absent in the lanes by node. Each kind has its own drawing, and a height that does not depend on the run. */
   readonly kind?: 'result' | 'timer' | 'state'
-  /** result, timer: the forms of the lane's label, from long to short. The first also serves a screen reader. */
+  /** The forms of the lane's label or placeholder, from long to short. The first also serves a screen reader. */
   readonly captions?: readonly string[]
   readonly timer?: TimerMarks
   readonly result?: {

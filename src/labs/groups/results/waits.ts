@@ -27,8 +27,8 @@ import type { Gap, Stop } from './metrics.ts'
 const labels: { readonly [rule: string]: string | undefined } = {
   'session-timeout': 'the session timeout',
   'rebalance-timeout': 'the rebalance timeout',
-  'max-poll-interval': 'the poll timeout',
-  'skipped-poll-event': 'the poll timeout',
+  'max-poll-interval': 'the max poll interval',
+  'skipped-poll-event': 'the max poll interval',
   'initial-rebalance-delay': 'more consumers',
   'assignment-interval': 'an assignment',
   'heartbeat-interval': 'a heartbeat',

@@ -39,7 +39,7 @@ export const topicSettings: DeclaredSettings = {
     slider: [0, 6],
   },
   'replica.lag.time.max.ms': {
-    label: 'Max lag time',
+    label: 'Replica lag time',
     labs: { replication: 'advanced', failover: 'main' },
     owners: ['broker'],
     unit: 'ms',

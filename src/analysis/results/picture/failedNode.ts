@@ -1,0 +1,23 @@
+// The node that a nested picture follows. If consumer 2 is killed, the heartbeats of consumer 1 would seem to go on
+// above a session that expires for lack of them.
+
+import type { Timer } from '../../../base/core/timers.ts'
+import { FAULT } from '../../../base/core/trace/eventKinds.ts'
+import { fieldOf, rowsOfKind, subjectAt } from '../../../base/core/trace/trace.ts'
+import type { Run } from '../run.ts'
+
+/** `killedAt` is in ms. It is undefined if the node's process keeps running. */
+export type FailedNode = { readonly name: string; readonly killedAt: number | undefined }
+
+const KILLING_FAULTS = ['kill', 'crash']
+
+/** The node of the first fault, if it is of the kind that runs this timer, and if the timer follows such a node. */
+export function failedNodeOf({ scenario, traces }: Run, variant: number, timer: Timer): FailedNode | undefined {
+  const trace = traces[variant]
+  const row = rowsOfKind(trace, FAULT).at(0)
+  if (!timer.whenKilled || row === undefined) return undefined
+  const { name } = subjectAt(trace, row)
+  const fault = scenario.world.faults[fieldOf(trace, row, 'fault')]
+  if (!fault || !name.startsWith(timer.runBy)) return undefined
+  return { name, killedAt: KILLING_FAULTS.includes(fault.kind) ? fault.at : undefined }
+}
