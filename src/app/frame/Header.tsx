@@ -7,6 +7,7 @@ import { showsScenario, startPresenting, usePanels } from '../state/panels.ts'
 import { toggleTheme } from '../state/preferences.ts'
 import { isReview, useAppState } from '../state/state.ts'
 import { Destinations } from './Destinations.tsx'
+import { HeaderActionsSlot } from './HeaderActions.tsx'
 import Share, { ShareNote } from './Share.tsx'
 import { UndoButtons } from './UndoButtons.tsx'
 
@@ -32,6 +33,7 @@ export function Header() {
           </button>
         )}
         {hasScenario && <Share />}
+        <HeaderActionsSlot />
         <Menu label="Menu" button={<Icon name="more" />} className="icon bare">
           {(close) => <MainMenu close={close} isLab={isLab} />}
         </Menu>

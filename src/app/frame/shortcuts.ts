@@ -115,11 +115,26 @@ function actionFor(event: KeyboardEvent, help: () => void): KeyAction | undefine
  * Ctrl+Z, Ctrl+Shift+Z and Ctrl+Y use the page's undo history even inside a field. Search fields and the
  * text of a configuration keep the browser's undo.
  */
-export function undoOrRedo(event: KeyboardEvent): KeyAction | undefined {
+function undoOrRedo(event: KeyboardEvent, history: UndoActions = { undo, redo }): KeyAction | undefined {
   const key = event.key.toLowerCase()
   const target = event.target
   if (target instanceof HTMLInputElement && target.type === 'search') return undefined
   if (document.querySelector('.review-paste')) return undefined
-  if (key === 'z') return event.shiftKey ? redo : undo
-  return key === 'y' ? redo : undefined
+  if (key === 'z') return event.shiftKey ? history.redo : history.undo
+  return key === 'y' ? history.redo : undefined
+}
+
+/** An action is undefined if there is no such step. */
+export type UndoActions = Record<'undo' | 'redo', (() => void) | undefined>
+
+/** For a screen without the other shortcuts. By default, it uses the scenario's history. Returns a function that stops listening. */
+export function listenForUndo(history?: UndoActions): () => void {
+  const keyed = (event: KeyboardEvent): void => {
+    const act = (event.ctrlKey || event.metaKey) && undoOrRedo(event, history)
+    if (!act) return
+    event.preventDefault()
+    act(event)
+  }
+  addEventListener('keydown', keyed)
+  return () => removeEventListener('keydown', keyed)
 }

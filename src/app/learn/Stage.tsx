@@ -9,6 +9,7 @@ import { ClusterStage } from '../cluster/ClusterStage.tsx'
 import { clusterIn } from '../state/clusters.ts'
 import type { Run } from '../state/state.ts'
 import { LessonClock } from './clock.ts'
+import { EditableTimeline } from './EditableTimeline.tsx'
 import { LessonStrip, LessonTimeline } from './LessonTimeline.tsx'
 import { axisEndOf, figureOfStep, isAmong, shownState } from './stageView.ts'
 
@@ -55,7 +56,8 @@ export function Stage({ run, lesson, step, from, to, replays, hidesAnswer }: Pro
   )
   const figure = useMemo(() => figureOfStep(step, hidesAnswer), [step, hidesAnswer])
   const until = axisEndOf(run, to, hidesAnswer)
-  if (isAboutWholeRun(step)) return <PlayedTimeline {...{ run, clock, until }} {...figure} />
+  if (isAboutWholeRun(step))
+    return <PlayedTimeline key={lesson.steps.indexOf(step)} {...{ run, clock, until, hidesAnswer }} {...figure} />
   return (
     <>
       <ClusterStage
@@ -72,9 +74,15 @@ type Played = { readonly run: Run; readonly clock: LessonClock }
 
 const useInstant = (clock: LessonClock): number => useSyncExternalStore(clock.subscribe, () => clock.at)
 
-const PlayedTimeline = ({ clock, ...props }: Played & ComponentProps<typeof LessonTimeline>) => (
-  <LessonTimeline {...props} at={useInstant(clock)} />
-)
+/** While a question is open, a grip would give its answer. */
+function PlayedTimeline({
+  clock,
+  hidesAnswer,
+  ...props
+}: Played & Pick<Props, 'hidesAnswer'> & ComponentProps<typeof LessonTimeline>) {
+  const Timeline = hidesAnswer ? LessonTimeline : EditableTimeline
+  return <Timeline {...props} at={useInstant(clock)} />
+}
 
 function PlayedStrip({
   run,

@@ -8,7 +8,7 @@ import { titleOf } from '../../analysis/review/words.ts'
 import type { Problem } from '../../base/core/problem.ts'
 import { formatCount } from '../../base/core/text/grammar.ts'
 import { withNonBreakingSpaces } from '../controls/RichTextView.tsx'
-import { undoOrRedo } from '../frame/shortcuts.ts'
+import { listenForUndo } from '../frame/shortcuts.ts'
 import { useDocumentTitle } from '../frame/useDocumentTitle.ts'
 import { HeadlineView } from '../results/HeadlineView.tsx'
 import { goToFirst } from '../state/panels.ts'
@@ -95,14 +95,3 @@ const sentenceOf = (review: Review): Headline['sentence'] =>
   )
 
 const describe = ({ what, hint }: Problem): string => `${what} ${hint}`
-
-function listenForUndo(): () => void {
-  const keyed = (event: KeyboardEvent): void => {
-    const act = (event.ctrlKey || event.metaKey) && undoOrRedo(event)
-    if (!act) return
-    event.preventDefault()
-    act(event)
-  }
-  addEventListener('keydown', keyed)
-  return () => removeEventListener('keydown', keyed)
-}

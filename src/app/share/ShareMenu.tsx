@@ -42,9 +42,9 @@ export default function ShareMenu({ close, entries: own }: Props) {
     if ('problem' in outcome) setNotCopied(outcome)
     else finish({ text: outcome.confirmation })
   }
-  const download = async ({ source, ending, contents }: Download): Promise<void> => {
+  const download = async ({ source, title, ending, contents }: Download): Promise<void> => {
     const { scenario } = appState()[source === 'run' ? source : 'draft'] ?? appState().draft
-    const name = fileName(shownTitle(scenario).replace(/ \(edited\)$/, ''), ending)
+    const name = fileName(title ?? shownTitle(scenario).replace(/ \(edited\)$/, ''), ending)
     finish({ text: `Preparing ${name}…`, isPending: true })
     saveFile(name, await contents())
     setShareStatus({ text: `Download started: ${name}` })
@@ -72,6 +72,7 @@ export default function ShareMenu({ close, entries: own }: Props) {
   if (notCopied) return <Alternative {...notCopied} onDownload={choose} />
   if (asksAddress) return <AddressForm onSaved={() => finish({ text: `Links now use ${pageAddress()}` })} />
   const entries = own ?? [...shown(copies, sweepCopies), ...shown(downloads, sweepDownloads)]
+  const hasHtmlFile = entries.some((entry) => 'ending' in entry && entry.ending.endsWith('.html'))
   const address = teamAddress()
   return (
     <>
@@ -80,7 +81,9 @@ export default function ShareMenu({ close, entries: own }: Props) {
       </p>
       {warning && <p className="notice warn">{warning}</p>}
       <p className="share-text quiet">
-        {address ? `Links use ${address}` : 'Links open only on this computer. For others, download the HTML file.'}
+        {address
+          ? `Links use ${address}`
+          : `Links open only on this computer.${hasHtmlFile ? ' For others, download the HTML file.' : ''}`}
       </p>
       {entries
         .filter(({ place }) => place)

@@ -24,7 +24,12 @@ export type ShareEntry = {
   readonly needsTest?: true
 }
 
-export type Download = ShareEntry & { readonly ending: string; readonly contents: () => Blob | Promise<Blob> }
+export type Download = ShareEntry & {
+  /** The file is named after it. By default, it is the title of the lab's scenario. */
+  readonly title?: string
+  readonly ending: string
+  readonly contents: () => Blob | Promise<Blob>
+}
 
 /** Excel needs it to read a file as UTF-8. */
 export const BYTE_ORDER_MARK = '\ufeff'

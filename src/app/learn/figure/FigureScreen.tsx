@@ -1,6 +1,6 @@
 // The figures with which Learn opens. The address is their only state: each choice and each edit writes a new one.
 
-import { useEffect, useMemo, useRef } from 'react'
+import { lazy, useEffect, useMemo, useRef } from 'react'
 import { addressOf, lessons } from '../../../analysis/learn/course.ts'
 import { addressOfFigure, figureAt } from '../../../analysis/learn/figures/address.ts'
 import { contentsOf, LIBRDKAFKA } from '../../../analysis/learn/figures/figure.ts'
@@ -9,12 +9,14 @@ import { headlineOfFigure } from '../../../analysis/learn/figures/headline.ts'
 import { type FigureState, openedFigure, withFaultTimes, withValue } from '../../../analysis/learn/figures/state.ts'
 import { headlineText } from '../../../analysis/results/headline/headline.ts'
 import type { Headline } from '../../../analysis/results/result.ts'
-import { CopyButton } from '../../controls/CopyButton.tsx'
+import { Lazy } from '../../controls/Lazy.tsx'
+import { Menu } from '../../controls/Menu.tsx'
 import { Tabs } from '../../controls/Tabs.tsx'
 import { Computing } from '../../frame/Computing.tsx'
+import { HeaderActions } from '../../frame/HeaderActions.tsx'
+import { HistoryButtons } from '../../frame/UndoButtons.tsx'
 import { useDocumentTitle } from '../../frame/useDocumentTitle.ts'
 import { HeadlineView } from '../../results/HeadlineView.tsx'
-import { pageAddress } from '../../share/pageAddress.ts'
 import { editCourseAddress, navigateToCourse, navigateToScenario } from '../../state/addressBar.ts'
 import { resumeRuns, slowPictureRun, useRunsStopped } from '../../state/pictureRuns.ts'
 import { reportDrawn } from '../../state/run.ts'
@@ -23,8 +25,11 @@ import type { WayBack } from '../../state/wayBack.ts'
 import { FigureChoices } from './FigureChoices.tsx'
 import { FigureEdits } from './FigureEdits.tsx'
 import { TimersFigure } from './TimersFigure.tsx'
+import { useFigureHistory } from './useFigureHistory.ts'
 import { useFigureRun } from './useFigureRun.ts'
 import './figureScreen.css'
+
+const FigureShareMenu = lazy(() => import('./FigureShareMenu.tsx'))
 
 const TITLE = 'How the timeouts fit together'
 const PANEL = 'figure'
@@ -50,8 +55,18 @@ export function FigureScreen({ address }: { readonly address: string }) {
     latest.current = change(latest.current)
     editCourseAddress(addressOfFigure(latest.current))
   }
+  const history = useFigureHistory(address)
+  const editValue = (change: (before: FigureState) => FigureState): void => {
+    if (!shown?.isEditable) return
+    history.beforeEdit()
+    edit(change)
+  }
   const choose = (next: FigureState): void => {
-    if (addressOfFigure(next) !== addressOfFigure(state)) navigateToCourse(addressOfFigure(next))
+    if (addressOfFigure(next) === addressOfFigure(state)) return
+    // Undo appears with the first edit of a value. From then on, a choice is a step too.
+    if (history.undo || history.redo || Object.keys(state.values).length > 0) history.beforeEdit()
+    history.endGesture()
+    navigateToCourse(addressOfFigure(next))
   }
   const wayBack = (): WayBack => ({ page: 'learn', label: TITLE, address: addressOfFigure(latest.current) })
   const openInLab = (): void =>
@@ -68,6 +83,16 @@ export function FigureScreen({ address }: { readonly address: string }) {
           {problem}
         </p>
       ))}
+      <HeaderActions>
+        {(history.undo || history.redo) && <HistoryButtons undo={history.undo} redo={history.redo} />}
+        <div className="share">
+          <Lazy>
+            <Menu isLazy label="Share" button="Share" className="primary">
+              {(close) => <FigureShareMenu {...{ close, state }} run={shown?.isCurrent ? shown.run : undefined} />}
+            </Menu>
+          </Lazy>
+        </div>
+      </HeaderActions>
       <div className="figure-top">
         <strong>{TITLE}</strong>
         <Tabs
@@ -84,7 +109,6 @@ export function FigureScreen({ address }: { readonly address: string }) {
               Reset to the defaults
             </button>
           )}
-          <CopyButton label="Copy link" text={() => `${pageAddress()}#${addressOfFigure(state)}`} />
           <button type="button" className="link" onClick={openInLab}>
             Open in the lab
           </button>
@@ -114,8 +138,9 @@ export function FigureScreen({ address }: { readonly address: string }) {
             usualUntil={shown.usual.until}
             timer={(hasSameTimers(shown.state, state) ? state : shown.state).timer}
             onTimer={(timer) => hasSameTimers(shown.state, state) && edit((before) => ({ ...before, timer }))}
-            onValue={(id, value) => shown.isEditable && edit((before) => withValue(before, id, value))}
-            onFault={(index, times) => shown.isEditable && edit((before) => withFaultTimes(before, index, times))}
+            onValue={(id, value) => editValue((before) => withValue(before, id, value))}
+            onFault={(index, times) => editValue((before) => withFaultTimes(before, index, times))}
+            onGestureEnd={history.endGesture}
             onOpenFault={focusSituation}
             onDrawn={reportDrawn}
             wayBack={wayBack}

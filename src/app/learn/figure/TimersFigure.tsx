@@ -32,6 +32,8 @@ type Props = Pick<PictureProps, 'onDrawn'> & {
   readonly onValue: (input: string, value: number) => void
   /** `index` is that of the fault in the world. */
   readonly onFault: (index: number, times: FaultInterval) => void
+  /** The end of a drag, or of another edit. */
+  readonly onGestureEnd?: () => void
   /** A click on a fault's bar. */
   readonly onOpenFault?: () => void
   /** The way back from an example that the help opens. */
@@ -57,7 +59,7 @@ export function TimersFigure({ figure, scenario, run, timer, onValue, onFault, o
   const until = useAxisEnd(run.until, props.usualUntil ?? run.until, isDragging)
   const drawn = useMemo(() => ({ ...run, drawnUntil: Math.max(until, run.until) }), [run, until])
   const navigation = useNavigation(run, until)
-  const choice = useMemo(() => ({ nested: figure.timers }), [figure])
+  const choice = useMemo(() => ({ nested: figure.timers, hasResult: true }), [figure])
   const question = useMemo(() => ({ measure: props.measure, timers: [] }), [props.measure])
   const other = figure.others.find(({ id }) => id === timer)
   const side = useRef<HTMLDivElement>(null)
@@ -65,6 +67,7 @@ export function TimersFigure({ figure, scenario, run, timer, onValue, onFault, o
   const endDrag = (): void => {
     beforeDrag.current = undefined
     setDragging(false)
+    props.onGestureEnd?.()
   }
   const grips: Grips = {
     has: (_, key) => Object.hasOwn(figure.keys, key),
