@@ -10,6 +10,7 @@ import type { Machine, MachineStep } from './machine.ts'
 import type { Compared, EventRef } from './result.ts'
 import type { Run } from './run.ts'
 import { type Story, storyIn } from './story/story.ts'
+import { isStepBased } from './text/instantText.ts'
 import type { ShownRun } from './view.ts'
 
 const machinesOfTrace = memoize((trace: Trace, { model, scenario }: Run, variant: number) =>
@@ -120,7 +121,8 @@ export type MachineAtStep = {
 const machineOfStory = memoize((story: Story, run: Run, variant: number): MachineAtStep => {
   const steps = story.steps.filter(({ row }) => row >= 0)
   const byShare = steps.toSorted((a, b) => Math.round(100 * b.share) - Math.round(100 * a.share))
-  const expiries = byShare.filter(({ role }) => role === 'expiry')
+  // A lab with steps opens at its outcome, so its machine has the last transition.
+  const expiries = isStepBased(run.scenario) ? [] : byShare.filter(({ role }) => role === 'expiry')
   const trace = run.traces[variant]
   for (const { row, role } of [...expiries, ...steps.toReversed()])
     for (const machine of machinesIn(run, variant)) {

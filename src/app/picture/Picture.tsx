@@ -152,6 +152,7 @@ function Steps(props: PictureProps & { readonly run: StepRun; readonly head: Hea
           {...{ run, variants, onDrawn }}
           head={(variant) => head(variant, false)}
           shownUntil={choice?.shownUntil}
+          was={choice?.was?.scenario}
           hasDetails={choice?.allLanes}
           showsAllSteps={choice?.showsAllFaults}
           live={navigation?.live}

@@ -5,6 +5,7 @@
 
 import { type CSSProperties, type ReactNode, useEffect, useMemo, useRef, useSyncExternalStore } from 'react'
 import type { StepRun } from '../../analysis/results/steps/stepRun.ts'
+import type { Scenario } from '../../base/scenario/scenario.ts'
 import { drawHeadings, drawLegend, headingBoxOf, LEGEND_SIZE } from '../../drawing/steps/draw.ts'
 import { headedColumns, isInRange, layOutSteps, type StepsChoice } from '../../drawing/steps/layout.ts'
 import { HEADINGS_HEIGHT } from '../../drawing/steps/sizes.ts'
@@ -20,6 +21,8 @@ import './steps.css'
 
 type Props = Pick<StepsChoice, 'variants' | 'shownUntil' | 'showsAllSteps' | 'hasDetails'> & {
   readonly run: StepRun
+  /** The scenario before the user's edits. The steps that differ from it are marked. */
+  readonly was?: Scenario | undefined
   /** Renders a variant's band. */
   readonly head: (variant: number) => ReactNode
   /** The range, the playhead, the selection and the marked range. */
@@ -41,6 +44,7 @@ const scrolledByKeys = (label: string) => ({ role: 'group', 'aria-label': label,
 
 export function StepsPicture({
   run,
+  was,
   variants,
   shownUntil,
   showsAllSteps,
@@ -76,6 +80,7 @@ export function StepsPicture({
   })
   // biome-ignore lint/correctness/useExhaustiveDependencies: each run is reported once
   useEffect(() => onDrawn?.(), [run])
+  const edited = was && run.model.steps.editedSteps(run.scenario, was)
   const look = { palette, cursor, firstStep, isEditable: onEdit !== undefined }
   const sizes = {
     '--names-width': rem(layout.namesWidth),
@@ -104,6 +109,7 @@ export function StepsPicture({
                 marked.to > 0 && isInRange(column.step, stepMs, marked) ? 'steps-heading in-range' : 'steps-heading'
               }
               style={placeOf(headingBoxOf(column))}
+              data-edited={(edited && edited.first <= column.step && column.step <= edited.last) || undefined}
               title={column.description}
             >
               {onEdit && column.step > 0 && <StepMenu {...{ run, column, onEdit }} />}

@@ -63,6 +63,8 @@ export type Reading = {
   readonly outcome?: string | undefined
   /** A count above 0 that a healthy run has too, such as the lag of a group that keeps up. */
   readonly isHealthy?: true
+  /** It is 0 only because there is nothing to count, as when no write succeeds that could be lost. */
+  readonly hasNothingToCount?: boolean
   /** It would be a failure, but only the end of the run keeps it from completing. */
   readonly isCutOff?: boolean
   /** It still goes on after all timers of the lab have had their time. */

@@ -63,6 +63,8 @@ export type Lab = OfferedReleases & {
   readonly steps?: {
     /** The last instant of the run in ms. */
     untilOf(workload: Workload): number
+    /** The workload with the steps of another one. */
+    withStepsOf(workload: Workload, other: Workload): Workload
     /** The number of the step at an instant. The start is 0. */
     numberOf(at: number): number
   }

@@ -59,6 +59,7 @@ export const lab: Lab = {
   },
   steps: {
     untilOf: (workload) => endOfSchedule(workload as Replication),
+    withStepsOf: (workload, other) => ({ ...workload, schedule: (other as Replication).schedule }),
     numberOf: stepOfInstant,
   },
 }

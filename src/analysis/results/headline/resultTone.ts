@@ -23,6 +23,7 @@ export function toneOf(run: Run, id: string, variant: number): ResultTone {
   }
   if (tone) return tone
   if (severity === 'problem' || severity === 'failure') return 'bad'
+  if (run.readings.every((each) => each[id]?.hasNothingToCount)) return 'plain'
   const occurs = value > 0 && better === 'less' && !isHealthy
   return occurs || Object.values(readings).some((each) => each?.severity === 'failure') ? 'plain' : 'good'
 }

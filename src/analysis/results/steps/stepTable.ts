@@ -81,6 +81,8 @@ export type StepsModel = {
   /** The first entry is step 1. */
   headingsOf(run: { readonly scenario: Scenario; readonly traces: readonly Trace[] }): readonly StepHeading[]
   tableOf(trace: Trace, scenario: Scenario, variant: number): StepTable
+  /** The steps from the first to the last that differ from an earlier schedule. With none, `last` is below `first`. */
+  editedSteps(scenario: Scenario, earlier: Scenario): Pick<StepSpan, 'first' | 'last'>
   /** Names records in a few characters: `m0`, or `m0 to m5` for consecutive ids. */
   nameRecords(ids: readonly number[]): string
   /** The candidates for the step that follows the first `kept` ones. */

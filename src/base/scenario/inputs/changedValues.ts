@@ -7,8 +7,9 @@ import { setClient } from '../edit/clients.ts'
 import { setSetting, setVariantWorld, setWorld } from '../edit/edit.ts'
 import { describeFaults } from '../faultTexts.ts'
 import { basePresetOf, resizedPreset } from '../findPreset.ts'
-import { componentOf } from '../labs.ts'
+import { componentOf, labOf } from '../labs.ts'
 import type { Scenario } from '../scenario.ts'
+import { withWorld } from '../scenario.ts'
 import { clientRolesOf } from '../variantClients.ts'
 import { clientInput, isClientInput } from './clients.ts'
 import type { Input } from './input.ts'
@@ -95,6 +96,19 @@ function inSizeOf(scenario: Scenario, earlier: Scenario): Scenario {
   return preset ? resizedPreset({ ...preset, scenario: earlier }, scenario) : earlier
 }
 
+function changeOfSteps(scenario: Scenario, earlier: Scenario): ChangedValue | undefined {
+  const { steps } = labOf(scenario)
+  if (!steps) return undefined
+  const reset = (before: Scenario): Scenario =>
+    withWorld(
+      { ...before, until: earlier.until },
+      { workload: steps.withStepsOf(before.world.workload, earlier.world.workload) },
+    )
+  if (isEqual(reset(scenario).world, scenario.world)) return undefined
+  const [was, is] = [earlier, scenario].map(({ world }) => String(steps.numberOf(steps.untilOf(world.workload) - 1)))
+  return { id: 'steps', label: 'Steps', was, is: is === was ? `${is}, edited` : is, reset }
+}
+
 function changeOfFaults(scenario: Scenario, earlier: Scenario): ChangedValue | undefined {
   const original = inSizeOf(scenario, earlier)
   if ([earlier, original].some(({ world }) => isEqual(world.faults, scenario.world.faults))) return undefined
@@ -117,7 +131,7 @@ function changeOfFaults(scenario: Scenario, earlier: Scenario): ChangedValue | u
   }
 }
 
-/** All changes of a scenario. Its faults count as one. */
+/** All changes of a scenario. Its faults count as one, and so do its steps. */
 export function changedValuesOf(scenario: Scenario, earlier: Scenario): ChangedValue[] {
   const main = mainInputsOf(scenario)
   // The rate and the time between records are the same value.
@@ -139,7 +153,9 @@ export function changedValuesOf(scenario: Scenario, earlier: Scenario): ChangedV
       inputOf(undone, input.id) !== undefined && variants.every((n) => input.get(undone, n) === input.get(earlier, n))
     if ([...own].some((other) => other !== each && hasReturned(other.undone))) own.delete(each)
   }
-  return [...[...own].map(({ change }) => change), changeOfFaults(scenario, earlier)].filter(
-    (change) => change !== undefined,
-  )
+  return [
+    ...[...own].map(({ change }) => change),
+    changeOfFaults(scenario, earlier),
+    changeOfSteps(scenario, earlier),
+  ].filter((change) => change !== undefined)
 }

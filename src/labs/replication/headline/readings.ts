@@ -41,7 +41,10 @@ export function readingsOf(trace: Trace): Readings<typeof partitionMeasures> {
       : counted(id, severity, 'does not block writes', '', 'writes not blocked')
   const isSafe = rows.lost.length === 0 && rows.acked.length > 0
   return {
-    lost: counted('lost', 'failure', 'loses #', `${success} record`, '# lost'),
+    lost: {
+      ...counted('lost', 'failure', 'loses #', `${success} record`, '# lost'),
+      hasNothingToCount: rows.acked.length === 0,
+    },
     blocked: blocking('blocked', 'failure', 'blocks further writes', 'writes blocked'),
     visible: counted('visible', 'problem', 'loses #', 'unacknowledged record', '# lost'),
     rejected: counted('rejected', 'problem', 'rejects #', 'write', '# rejected'),

@@ -21,6 +21,7 @@ import type { PartitionConfig } from '../scenario/world.ts'
 import { effectiveBehavior } from '../scenario/world.ts'
 import { REPLICAS } from '../simulation/brokerSet.ts'
 import * as kind from '../trace/events.ts'
+import { isrBefore } from '../trace/isr.ts'
 import { rowsOf } from './readings.ts'
 
 const MIN_ISR = 'min.insync.replicas'
@@ -224,12 +225,13 @@ export function notes(trace: Trace): LabNote[] {
     ({ description }): LabNote => ({ text: [description], more: describeLaterSkips }),
   )
   return [
-    ...skipped,
     ...asNotes([
-      unknown > 0 &&
-        `The producer gets no response for ${formatCount(unknown, 'record')}, so it does not know the outcome.`,
-      acknowledgesNothing(trace) && 'No record is acknowledged, so none can be lost.',
+      acknowledgesNothing(trace)
+        ? 'Nothing is lost, but no write succeeds.'
+        : unknown > 0 &&
+          `The producer gets no response for ${formatCount(unknown, 'record')}, so it does not know the outcome.`,
     ]),
+    ...skipped,
   ].map((note) => ({ ...note, needsAll: true }))
 }
 
@@ -246,10 +248,7 @@ function describeAcks(acks: number): string {
   return `the leader waits until ${acks < 0 ? 'all' : acks} in-sync replicas have a record`
 }
 
-function isrSizeAt(trace: Trace, row: number): number {
-  const change = lastRowOfKind(trace, kind.IN_SYNC, row)
-  return change < 0 ? REPLICAS : restFieldsOf(trace, change).length
-}
+const isrSizeAt = (trace: Trace, row: number): number => isrBefore(trace, row).length
 
 function brokersDownAt(trace: Trace, until: number): number {
   let down = 0

@@ -2,11 +2,23 @@
 // decisions of the controller.
 
 import type { SpanRow, StepSpan } from '../../../analysis/results/steps/stepTable.ts'
-import { fieldOf, restFieldsOf, rowsOfKind, type Trace } from '../../../base/core/trace/trace.ts'
+import { formatList } from '../../../base/core/text/grammar.ts'
+import { letterOf } from '../../../base/core/text/letter.ts'
+import {
+  fieldOf,
+  firstRowFrom,
+  restFieldsOf,
+  rowsOfKind,
+  subjectAt,
+  type Trace,
+} from '../../../base/core/trace/trace.ts'
 import { outcomesAt, type PartitionOutcomes, type RecordOutcome, stepAt } from '../results/recordOutcomes.ts'
+import { type PartitionConfig, STEP_MS } from '../scenario/world.ts'
 import { BROKERS } from '../simulation/brokerSet.ts'
 import * as kind from '../trace/events.ts'
+import { isrBefore } from '../trace/isr.ts'
 import { formatBrokers, recordRange } from '../trace/names.ts'
+import { fetchesOf } from './fetches.ts'
 
 type State = Omit<StepSpan, 'first' | 'last'>
 
@@ -16,11 +28,13 @@ type States = readonly (State | undefined)[]
 /** At least this many consecutive records with the same states share a row. */
 const MIN_RANGE = 3
 
-/** `acks` is -1 for all. */
-export function spanRowsOf(trace: Trace, lastStep: number, acks: number): SpanRow[] {
+export function spanRowsOf(trace: Trace, lastStep: number, config: PartitionConfig): SpanRow[] {
   const outcomes = Array.from({ length: lastStep + 1 }, (_, step) => outcomesAt(trace, step))
   const records = rowsOfKind(trace, kind.RECORD_APPENDED, kind.SENT_TO_NOBODY).map((written, id) =>
-    outcomes.map(({ records }) => records[id] && recordState(records[id], written, acks)),
+    outcomes.map(
+      ({ records }, step) =>
+        records[id] && (recordState(records[id], config.acks) ?? waitingState(trace, written, step, config)),
+    ),
   )
   const skipped = outcomes.map(({ skipped }, step): State | undefined => {
     const row = rowOfStep(trace, skipped, step)
@@ -40,7 +54,8 @@ export function spanRowsOf(trace: Trace, lastStep: number, acks: number): SpanRo
 const rowOfStep = (trace: Trace, rows: readonly number[], step: number): number | undefined =>
   rows.find((row) => stepAt(trace, row) === step)
 
-function recordState({ acked, failed, unknown, lost, unseen }: RecordOutcome, written: number, acks: number): State {
+/** Undefined while the record waits. */
+function recordState({ acked, failed, unknown, lost, unseen }: RecordOutcome, acks: number): State | undefined {
   if (lost !== undefined) return { tone: 'failed', texts: ['lost'], row: lost }
   if (acked !== undefined && acks === 0)
     return { tone: 'plain', texts: ['sent, without a response', 'sent'], row: acked }
@@ -50,9 +65,30 @@ function recordState({ acked, failed, unknown, lost, unseen }: RecordOutcome, wr
     return { tone: 'collateral', texts, row: unseen }
   }
   if (failed !== undefined) return { tone: 'failed', texts: ['failed after the append', 'failed'], row: failed }
-  if (unknown !== undefined) return { tone: 'plain', texts: ['never acknowledged', 'not acked'], row: unknown }
-  const awaited = acks < 0 ? ['all in-sync replicas', 'the ISR'] : [`${acks} replicas`]
-  return { tone: 'pending', texts: [...awaited.map((whom) => `waits for ${whom}`), 'waits'], row: written }
+  return unknown === undefined ? undefined : { tone: 'plain', texts: ['never acknowledged', 'not acked'], row: unknown }
+}
+
+/** `written` is the row in which the leader appends the record. */
+function waitingState(trace: Trace, written: number, step: number, config: PartitionConfig): State {
+  const waitsFor = (...forms: string[]): State => ({
+    tone: 'pending',
+    texts: [...forms.map((whom) => `waits for ${whom}`), 'waits'],
+    row: written,
+  })
+  if (config.acks >= 0) return waitsFor(`${config.acks} replicas`)
+  const id = fieldOf(trace, written, 'record')
+  const isr = isrBefore(trace, firstRowFrom(trace, step * STEP_MS + 1))
+  const followersWithout = (stage: 'received' | 'confirmed'): number[] =>
+    isr.filter(
+      (broker) =>
+        broker !== subjectAt(trace, written).host &&
+        !fetchesOf(trace).some((fetch) => fetch.broker === broker && fetch.step <= step && fetch[stage].includes(id)),
+    )
+  const unconfirmed = formatList(followersWithout('confirmed').map(letterOf))
+  if (!unconfirmed && isr.length < config['min.insync.replicas']) return waitsFor('min.insync.replicas', 'min ISR')
+  return unconfirmed && followersWithout('received').length === 0
+    ? waitsFor(`${unconfirmed} to confirm`, unconfirmed)
+    : waitsFor('all in-sync replicas', 'the ISR')
 }
 
 function writeState(

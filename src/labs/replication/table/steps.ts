@@ -6,12 +6,13 @@ import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { stepAt } from '../results/recordOutcomes.ts'
 import { partitionInputOf } from '../scenario/compile.ts'
 import { SCHEDULE_PATH, scheduleOf, setReplication } from '../scenario/edit.ts'
-import { CRASH, DROP_BEHIND, DROP_SLOW, FETCH_LOST, formatSchedule, kindOf } from '../scenario/schedule.ts'
+import { CRASH, DROP_BEHIND, DROP_SLOW, FETCH, FETCH_LOST, formatSchedule, kindOf } from '../scenario/schedule.ts'
 import { stepsOf } from '../scenario/scheduleText.ts'
 import { describeStep, stepHeading } from '../scenario/stepWords.ts'
 import { STEP_MS } from '../scenario/world.ts'
 import { RECORD_APPENDED, SENT_TO_NOBODY } from '../trace/events.ts'
 import { recordRange } from '../trace/names.ts'
+import { describeFetch } from './fetches.ts'
 import { logRowsOf } from './logRows.ts'
 import { optionsAfter } from './options.ts'
 import { spanRowsOf } from './spanRows.ts'
@@ -27,7 +28,7 @@ const writtenRecords = (trace: Trace): Map<number, number> =>
     ]),
   )
 
-/** A write has the name of its record, unless the variants number it differently. A rejected write gets no id. */
+/** A write or a fetch names its records, unless they differ between the variants. A rejected write gets no id. */
 function headingsOf({
   scenario,
   traces,
@@ -38,8 +39,10 @@ function headingsOf({
   const written = traces.map(writtenRecords)
   return scheduleOf(scenario).map((step, n) => {
     const ids = [...new Set(written.flatMap((records) => records.get(n + 1) ?? []))]
+    const fetches = [...new Set(traces.map((trace) => describeFetch(trace, n + 1)))]
+    const fetch = kindOf(step) === FETCH && fetches.length === 1 ? fetches[0] : undefined
     return {
-      text: ids.length === 1 ? `${recordRange(ids)} is sent` : stepHeading(step),
+      text: ids.length === 1 ? `${recordRange(ids)} is sent` : (fetch ?? stepHeading(step)),
       description: describeStep(step),
       isFailure: failures.includes(kindOf(step)),
     }
@@ -52,7 +55,17 @@ export const steps: StepsModel = {
   headingsOf,
   tableOf(trace, scenario, variant) {
     const { question, steps } = partitionInputOf(scenario, variant).partition
-    return { spanRows: spanRowsOf(trace, steps.length, question.config.acks), logs: logRowsOf(trace, steps.length) }
+    return { spanRows: spanRowsOf(trace, steps.length, question.config), logs: logRowsOf(trace, steps.length) }
+  },
+  editedSteps(scenario, earlier) {
+    const [now, before] = [scenario, earlier].map(scheduleOf)
+    const sharedLength = (a: readonly number[], b: readonly number[]): number =>
+      [...a, -1].findIndex((step, n) => step !== b[n])
+    const first = sharedLength(now, before)
+    return {
+      first: first + 1,
+      last: now.length - sharedLength(now.slice(first).reverse(), before.slice(first).reverse()),
+    }
   },
   nameRecords: recordRange,
   optionsAfter,

@@ -1,9 +1,13 @@
 // The events of a partition that a story can tell.
 
 import type { LabMilestone } from '../../../analysis/results/result.ts'
-import { kindOf, restFieldsOf, type Trace } from '../../../base/core/trace/trace.ts'
+import { formatList } from '../../../base/core/text/grammar.ts'
+import { letterOf } from '../../../base/core/text/letter.ts'
+import { kindOf, restFieldsOf, ruleOf, type Trace } from '../../../base/core/trace/trace.ts'
+import { BROKERS } from '../simulation/brokerSet.ts'
 import * as kind from './events.ts'
-import { recordsAre } from './names.ts'
+import { isrBefore } from './isr.ts'
+import { formatRecordIds, recordsAre } from './names.ts'
 
 const kindsByRole: readonly (readonly [LabMilestone['role'], readonly number[]])[] = [
   ['fault', [kind.CRASHED, kind.LOG_LOST]],
@@ -19,6 +23,16 @@ export function milestoneOf(trace: Trace, row: number): LabMilestone | undefined
       role: 'change',
       text: `${recordsAre(restFieldsOf(trace, row))} not acknowledged, so the producer can retry.`,
     }
+  const isr =
+    kindOf(trace, row) === kind.ACKNOWLEDGED && ruleOf(trace, row).id !== 'sent-blindly' ? isrBefore(trace, row) : []
+  if (isr.length === 1) {
+    const others = formatList(BROKERS.filter((broker) => broker !== isr[0]).map(letterOf))
+    const records = formatRecordIds(restFieldsOf(trace, row))
+    return {
+      role: 'change',
+      text: `${others} have left the ISR, so ${letterOf(isr[0])} alone acknowledges ${records}.`,
+    }
+  }
   const role = kindsByRole.find(([, kinds]) => kinds.includes(kindOf(trace, row)))?.[0]
   return role && { role }
 }
