@@ -70,6 +70,8 @@ export function* adviceFor(run: Run, variant: number, answer: VariantAnswer): Ex
     // An unusual value or an upgrade goes before a usual setting only with a clearly better result.
     if (!listed.includes(remedy) && found.every((other) => other === change || endsBetter(change, other, main)))
       return -1
+    // Without a fault, a longer limit would only hide the setting that makes a healthy system fail.
+    if (id === cause && verified !== undefined && faultsOf(scenario).length === 0) return -1
     // A change of the design removes the root cause, so it need not work in every run.
     const isSure = verified !== undefined || ownerOf(scenario, id) === 'design'
     return isSure ? remedies.indexOf(remedy) : remedies.length + Number(id !== cause)

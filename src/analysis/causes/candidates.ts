@@ -36,6 +36,8 @@ export type Candidates = {
   readonly acting: readonly Input[]
   /** If a fault ends within the largest part of the wait: the suspects that are timeouts and do not expire in the wait. */
   readonly unexpired: readonly Input[]
+  /** For a wait that fails: the timeouts that are below Kafka's default, and that expire before the measure's event. */
+  readonly lowered: readonly Input[]
   /** The other inputs that a statement names, and the latency or the response time if it makes up the largest part. */
   readonly conditions: readonly Input[]
   /** If a statement describes a race between 2 timers: the change that reverses it. */
@@ -112,6 +114,12 @@ export function candidatesOf(model: LabModel, { scenario, measure, isTime, base,
     unexpired: suspects.filter(
       (input) => isLimit(input) && isDuration(input) && !expired.includes(input) && outlastsFault(input),
     ),
+    lowered:
+      wait?.deadline === undefined || row < 0
+        ? []
+        : inputsNamed(timeoutsIn(trace, context.timers, { from: 0, to: timeOfRow(trace, row) }, 0)).filter((input) =>
+            isBelowDefault(scenario, input),
+          ),
     conditions: [...new Set([...named, ...inputsNamed([conditionsByRule[shares[0]?.rule.id] ?? ''])])].filter(
       (input) => !suspects.includes(input),
     ),
@@ -123,6 +131,9 @@ export function candidatesOf(model: LabModel, { scenario, measure, isTime, base,
 const hasFaultEndIn = ({ faults }: WaitContext, part: WaitPart | undefined): boolean =>
   part !== undefined && faults.some(({ on, until = Infinity }) => on && part.from < until && until <= part.to)
 
+const isBelowDefault = (scenario: Scenario, input: Input): boolean =>
+  defaultValues(scenario, input).some((usual) => Number(input.get(scenario, 0)) < Number(usual))
+
 function failedWaitOf(
   scenario: Scenario,
   key: string,
@@ -132,7 +143,7 @@ function failedWaitOf(
   const [deadline] = inputsNamed([key])
   if (!deadline || shares.length === 0) return undefined
   const inputBehind = ({ rule, timer, error }: WaitPart): Input | undefined =>
-    inputsNamed(error ? [] : [timer?.key ?? rule.setting ?? conditionsByRule[rule.id] ?? '']).find(
+    inputsNamed(error ? [] : [timer?.ownKey ?? timer?.key ?? rule.setting ?? conditionsByRule[rule.id] ?? '']).find(
       (input) => input !== deadline,
     )
   const large = shares.filter(({ total }) => total >= LARGE_PART * shares[0].total)
@@ -144,8 +155,7 @@ function failedWaitOf(
     waited !== undefined &&
     !isBacklog &&
     timers.every((timer) => isLimit(timer) && defaultValues(scenario, timer).length === 0)
-  const isShort = defaultValues(scenario, deadline).some((usual) => Number(deadline.get(scenario, 0)) < Number(usual))
-  return { deadline, waited, isBacklog, isDeadlineShort: isShort && isUsualWait }
+  return { deadline, waited, isBacklog, isDeadlineShort: isBelowDefault(scenario, deadline) && isUsualWait }
 }
 
 /**

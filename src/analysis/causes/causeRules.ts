@@ -83,8 +83,15 @@ function* waitExceedsLimit(found: Evidence): Experiment<Picked> {
   const { failure, search, faults, subject, enough } = found
   if (!failure) return undefined
   const { deadline, waited, isDeadlineShort, isBacklog } = failure
-  if (isDeadlineShort) return yield* search.firstActing(yield* search.scale([deadline], [2]))
   const { scenario } = subject
+  // A timeout that ends each attempt too early takes little of the wait. The backoffs between the attempts fill it.
+  const restored = yield* search.set(
+    found.lowered.filter((input) => input !== deadline),
+    (input) => defaultValues(scenario, input),
+  )
+  const tooShort = yield* search.firstReal(restored, FULL_GAIN)
+  if (tooShort) return tooShort
+  if (isDeadlineShort) return yield* search.firstActing(yield* search.scale([deadline], [2]))
   const effects = yield* search.set(waited ? [waited] : [], (input) => [
     ...defaultValues(scenario, input),
     ...scaledValues(scenario, input, isBacklog ? [0.5, 4] : [0.5, 0.2]),

@@ -48,6 +48,7 @@ export const answers: PresetAnswers = {
     { when: ['v1.duplicates > 0'], text: 'No record fails or is lost, but some are written twice.' },
     {
       when: ['v1.processedTwice > 0', 'v1.readGap > v1.session.timeout.ms'],
+      needsUnchanged: true,
       text: 'The zone’s consumers fail too. When their sessions expire, others take over and process some records twice.',
     },
     { when: ['v1.processedTwice > 0'], text: 'No record fails or is lost, but consumers process some records twice.' },

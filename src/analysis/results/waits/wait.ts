@@ -7,6 +7,9 @@ import type { Rule } from '../../../base/core/trace/rules.ts'
 
 /** A running timeout. Times are in ms. */
 export type WaitTimer = {
+  /** Its usual key, if `key` has shortened it. librdkafka ends a request together with its first record. */
+  readonly ownKey?: string
+
   readonly key: string
   readonly armedAt: number
   readonly deadline: number

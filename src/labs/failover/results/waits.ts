@@ -67,7 +67,8 @@ function detectionTimerOf(
 /** Undefined if the broker responds between the deadline and its check, so that the timer never expires. */
 function producerTimerOf({ trace }: FailoverRun, wait: ProducerWait): WaitTimer | undefined {
   const timer = { ...timerOf(trace, wait), to: wait.to }
-  return hasResponse(trace, wait) && wait.to >= timer.deadline ? undefined : timer
+  if (hasResponse(trace, wait) && wait.to >= timer.deadline) return undefined
+  return timer.key === 'delivery.timeout.ms' ? { ...timer, ownKey: 'request.timeout.ms' } : timer
 }
 
 const isDetection = ({ kind }: OutagePart): boolean => kind === 'leader failed' || kind === 'follower failed'
@@ -81,6 +82,8 @@ function namedParts(run: FailoverRun, parts: readonly OutagePart[]): WaitPart[] 
     const next = parts.at(n + 1)
     const isInterrupted = next && next.endRow >= 0 && isDetection(next) && !detectionTimerOf(run, next)
     const own = named(run, part)
+    // The next append moves the high watermark, so a repair at that time is a coincidence.
+    if (part.kind === 'high watermark stuck') return { ...own, isCutShort: true }
     if (part.kind === 'follower backs off' && next && (next.kind === 'election' || isDetection(next)))
       return { ...own, isCutShort: true }
     return part.kind === 'no controller' && isInterrupted ? { ...own, rule: { id: part.kind, owner: 'world' } } : own

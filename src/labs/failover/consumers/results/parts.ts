@@ -125,10 +125,35 @@ const readPeriodsOf = memoize(({ trace, input }: ReadRun): ReadPart[][] => {
     }
   }
   return input.assignments.map((_, partition) => {
-    const periods = (byPartition.get(partition) ?? []).map((row, n, rows) => periodOf(row, rows[n + 1]))
+    const periods = (byPartition.get(partition) ?? []).flatMap((row, n, rows) =>
+      withPendingAttempt(trace, periodOf(row, rows[n + 1])),
+    )
     return input.group.world.consumers.length === 1 ? withWholeBatches(trace, periods) : periods
   })
 })
+
+/**
+ * A request or a connection attempt can outlast the fault that has dropped its packets. The trace then only shows a wait
+ * for metadata. If that attempt times out and the metadata follows soon, the time until the timeout is a part of its own.
+ */
+function withPendingAttempt(trace: Trace, period: ReadPart): ReadPart[] {
+  if (period.kind !== 'metadata' || period.endRow < 0) return [period]
+  const name = consumerName(trace, period.consumer)
+  const secondHalf = firstRowFrom(trace, (period.from + period.to) / 2)
+  for (let row = period.endRow; row >= secondHalf; row--) {
+    if (!hasKind(trace, row, WAIT_EXPIRED) || subjectAt(trace, row).name !== name) continue
+    const to = timeOfRow(trace, row)
+    const armedAt = to - fieldOf(trace, row, 'waited')
+    if (armedAt > period.from) continue
+    const kind = wordAt(trace, row, 'api') === 'setup' ? 'setup' : 'response'
+    const timer = { key: consumerKey(kind === 'setup' ? SETUP_KEY : REQUEST_KEY), armedAt, deadline: to, to }
+    return [
+      { ...period, kind, broker: fieldOf(trace, row, 'broker'), timer, to, endRow: row },
+      { ...period, from: to },
+    ]
+  }
+  return [period]
+}
 
 /**
  * After max.poll.interval.ms, a consumer leaves the group (AbstractCoordinator.handlePollTimeoutExpiry), and the trace
