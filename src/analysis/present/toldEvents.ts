@@ -2,7 +2,7 @@
 //
 // It has more room than Why. So it adds each fault and repair to the story of the result, and after each of those the
 // first new leader and the first expiry of each drawn timer. Of many repeats, it tells the first and the last. A rolling
-// restart of 6 consumers so has 2 steps for its shutdowns, and the second stands for 5 of them.
+// restart of 6 consumers has the shutdown and the return of the first, and 1 step for the other 5.
 
 import { groupBy } from '../../base/core/groupBy.ts'
 import { formatOrdinal } from '../../base/core/text/grammar.ts'
@@ -26,7 +26,7 @@ export function toldEventsOf(run: ShownRun, variant: number, measure: string, ax
   const list = milestonesIn(run, variant)
   const { steps } = storyOf(run, variant, measure)
   const ofStory = steps.flatMap(({ alike }) => alike)
-  const main = [...ofStory, ...list.faults, ...newLeadersIn(list, ofStory)]
+  const main = [...ofStory, ...list.faults, ...newLeadersIn(list, ofStory), ...afterFirstReturn(list)]
   const end = main.reduce((latest, { at }) => Math.max(latest, at), axisEnd)
   const groups = run.variants.map(({ group }) => group)
   const { timers } = questionOf(run, groups)
@@ -39,12 +39,14 @@ export function toldEventsOf(run: ShownRun, variant: number, measure: string, ax
   const all = [...new Set([...main, ...expiries])].sort(inOrder)
   const firsts = new Set(steps.map(({ alike }) => alike[0]))
   const counts = new Map(steps.flatMap(({ alike }) => alike.map((each, n) => [each, n + 1])))
-  return [...groupBy(all, ({ key }) => key).values()]
-    .flatMap((alike) => fold(alike, firsts))
+  return withWholeRepeats([...groupBy(all, ({ key }) => key).values()].flatMap((alike) => fold(alike, firsts)))
     .sort((a, b) => inOrder(a[a.length - 1], b[b.length - 1]))
     .map((milestones) => {
       const last = milestones[milestones.length - 1]
       const { row, at, text } = tell(run, variant, last)
+      const repairs = milestones.filter(({ role }) => role === 'repair').length
+      if (milestones[0].role === 'fault' && repairs > 0)
+        return { row, at, milestones, text: `The fault repeats ${repairs} more times.` }
       return { row, at, milestones, text: text + remarkOn(milestones, counts.get(last)) }
     })
 }
@@ -70,3 +72,19 @@ const newLeadersIn = (list: Milestones, told: readonly Milestone[]): Milestone[]
       if (each.role === 'election') return each
     return []
   })
+
+/** Joins the folded starts of a fault that repeats with its folded ends. */
+function withWholeRepeats(steps: readonly Milestone[][]): Milestone[][] {
+  const [starts, ends] = (['fault', 'repair'] as const).map((role) =>
+    steps.filter((step) => step.length > 1 && step[0].role === role),
+  )
+  if (starts.length !== 1 || ends.length !== 1 || starts[0].length !== ends[0].length) return [...steps]
+  return [...steps.filter((step) => step !== starts[0] && step !== ends[0]), [...starts[0], ...ends[0]].sort(inOrder)]
+}
+
+/** What follows the first repair of a fault that repeats, such as a join and its rebalance. */
+function afterFirstReturn(list: Milestones): Milestone[] {
+  const repairs = list.faults.filter(({ role }) => role === 'repair')
+  if (repairs.length <= MAX_REPEATS) return []
+  return [...list.between(repairs[0].at, repairs[1].at)].filter(({ role }) => role === 'change').slice(0, 2)
+}

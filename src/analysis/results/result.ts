@@ -54,6 +54,8 @@ export type LabMilestone = {
   readonly text?: string | undefined
   /** What follows if a timeout expires with this event. It comes after "expires, so": `it asks for pre-votes`. */
   readonly effect?: string | undefined
+  /** It is why this variant lacks the wait of another one. */
+  readonly avoidsWait?: boolean
   /** The application gets an exception. */
   readonly isFailure?: boolean
   /** It changes no state by itself, so a story that lacks room leaves it out first. */

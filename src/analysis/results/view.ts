@@ -75,7 +75,9 @@ export function initialRange(run: ShownRun, compared: Compared): Range | undefin
   const parts = variants.flatMap(({ opens }, variant): Range[] => {
     if (opens) return isCount && opens.counted ? [opens.counted] : []
     const own = progress[variant]
-    return focus.length > 0 ? [] : [{ from: 0, to: 'settledAt' in own ? LABEL_ROOM * own.settledAt : until }]
+    return focus.length > 0 || !compared.includes(variant)
+      ? []
+      : [{ from: 0, to: 'settledAt' in own ? LABEL_ROOM * own.settledAt : until }]
   })
   const all = spanning([...focus, ...parts, ...starts.map((at) => ({ from: at, to: at }))])
   const least = MIN_FOCUS_FRACTION * lengthOf(all)

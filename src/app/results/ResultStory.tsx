@@ -1,5 +1,6 @@
 import { asHeading, variantName } from '../../analysis/results/headline/variantNames.ts'
 import { isExactIn } from '../../analysis/results/measures.ts'
+import { sharedStepsOf } from '../../analysis/results/story/sharedSteps.ts'
 import type { Story } from '../../analysis/results/story/story.ts'
 import { storyIn } from '../../analysis/results/story/story.ts'
 import { formatInstantColumn } from '../../analysis/results/text/instantText.ts'
@@ -23,38 +24,29 @@ function withTimes({ scenario }: Run, stories: readonly Story[]): (Step & { read
   })
 }
 
-const lineOf = ({ time, text, repeats }: Step): string => [time, text, repeats].join()
-
-/** The lines that all stories have, at the same time. Each story keeps its last step, which has its result. */
-function sharedLinesOf(stories: readonly (readonly Step[])[]): readonly string[] {
-  const [first, ...others] = stories.map((steps) => steps.slice(0, -1).map(lineOf))
-  return others.length > 0 ? first.filter((line) => others.every((lines) => lines.includes(line))) : []
-}
-
 /** The story of the headline's result in each compared variant. Their shared steps are told once. */
 export function ResultStory({ run, chosen, onEvent }: Props) {
   const compared = useAppState((state) => comparedIn(run, state.view.chosen.compared))
   const variants = [...new Set([...compared, chosen])].filter((variant) => variant !== undefined)
   const stories = variants.map((variant) => storyIn(run, compared, variant))
   const told = withTimes(run, stories)
-  const shared = sharedLinesOf(told)
-  const isShared = (step: Step): boolean =>
-    shared.includes(lineOf(step)) && told.every((steps) => steps.at(-1) !== step)
+  const shared = sharedStepsOf(run, stories)
+  const sharedIn = (n: number): Step[] => told[n].filter((_, i) => shared.has(stories[n].steps[i]))
   const timeLength = Math.max(0, ...told.flat().map(({ time }) => time.length))
   const list = (label: string, variant: number, steps: readonly Step[]) => (
     <Steps {...{ label, run, variant, steps, timeLength }} onRow={(row) => onEvent(variant, row)} />
   )
   return (
     <>
-      {shared.length > 0 && (
+      {shared.size > 0 && (
         <div className="story">
           <p className="why-when">{variants.length > 2 ? 'All' : 'Both'}</p>
-          {list('Shared steps', chosen, told[variants.indexOf(chosen)].filter(isShared))}
+          {list('Shared steps', chosen, sharedIn(variants.indexOf(chosen)))}
         </div>
       )}
       {variants.map((variant, n) => {
         const { remark } = stories[n]
-        const steps = told[n].filter((step) => !isShared(step))
+        const steps = told[n].filter((_, i) => !shared.has(stories[n].steps[i]))
         const name = asHeading(variantName(run.scenario, variant))
         return (
           <div key={variant} className="story">

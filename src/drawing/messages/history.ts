@@ -4,7 +4,7 @@
 // export. The timers are those of the cluster view too.
 
 import type { Run } from '../../analysis/results/run.ts'
-import { isReply } from '../../analysis/results/sequence.ts'
+import { isReply, nameOfMessage } from '../../analysis/results/sequence.ts'
 import { resultChainOf } from '../../analysis/results/story/resultChain.ts'
 import { askedRowsOf } from '../../analysis/results/values.ts'
 import { groupBy } from '../../base/core/groupBy.ts'
@@ -47,14 +47,28 @@ export function historyOf(run: Run, variant: number, group: LaneGroup): History 
   const namesMessages = messages.some(({ row }) => asked.includes(row))
   const chainRows = namesMessages ? new Set(asked) : resultChainOf(run, variant)
   const moments = [...new Set(asked.map((row) => timeOfRow(trace, row)))]
+  // An interval of the question that decides nothing is still drawn once, with the first message that has its name.
+  const firstMessageOf = ({ isAsked, isInterval, deciding, label }: TimerInRun): ClusterMessage | undefined =>
+    isAsked && isInterval && deciding.size === 0 && !namesMessages
+      ? messages.find((message) => nameOfMessage(message).startsWith(label))
+      : undefined
+  const withDeciding = (timer: TimerInRun): TimerInRun => {
+    const first = firstMessageOf(timer)
+    // The grip stays on the timeout that has the same setting.
+    if (first) return { ...decidingAt([first.sentAt], timer), isInterval: true, input: undefined }
+    return namesMessages ? decidingAt(moments, timer) : timer
+  }
   return {
     trace,
     nodes,
     messages: messages.toSorted((a, b) => a.sentAt - b.sentAt || a.row - b.row),
-    chain: messagesInChain(trace, messages, chainRows, { withRequests: !namesMessages }),
+    chain: new Set([
+      ...messagesInChain(trace, messages, chainRows, { withRequests: !namesMessages }),
+      ...timers.flatMap((timer) => firstMessageOf(timer) ?? []),
+    ]),
     chainRows,
     moments,
-    timers: timers.map((timer) => onSharedCards(namesMessages ? decidingAt(moments, timer) : timer, nodes)),
+    timers: timers.map((timer) => onSharedCards(withDeciding(timer), nodes)),
     holds: group.lanes.flatMap((lane) => holdsIn(lane, nodeNamed(nodes, lane.name))),
   }
 }

@@ -194,7 +194,7 @@ export const groupPresets: readonly Preset[] = [
     question: 'A backlog fills every batch, and full batches take too long. What ends the rebalances?',
     measure: 'rebalances',
     picture: { measure: 'rebalances', timers: ['poll'] },
-    sliders: [keys.maxPollInterval, keys.maxPollRecords],
+    sliders: [keys.maxPollInterval, keys.maxPollRecords, 'timePerRecord'],
     inputs: ['nodes', 'rate', 'timePerRecord', 'timePerBatch', keys.maxPollRecords, keys.maxPollInterval],
     compare: [0, 1],
     seed: 1,

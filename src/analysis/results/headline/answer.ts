@@ -26,7 +26,7 @@ import { storyMeasureOf } from '../story/story.ts'
 import { isTrue, NoValueError, withValues } from '../values.ts'
 import { initialEvent, type ShownRun } from '../view.ts'
 import { labelOf } from './comparedNames.ts'
-import { cureSentenceOf } from './cureSentence.ts'
+import { cureSentenceOf, stepThatAvoidsWait } from './cureSentence.ts'
 import { headlineVariantsOf } from './headline.ts'
 import { waitMomentsOf } from './waitSentence.ts'
 
@@ -61,9 +61,22 @@ export function answerOf(run: Run, compared: Compared): string | undefined {
   return new Set(texts).size === 1 ? texts[0] : texts.map((text, n) => labelOf(variants[n]) + text).join(' ')
 }
 
+/** `was` is the run before the user's edits. */
+type EditedRun = ShownRun & { readonly was?: Run | undefined }
+
+/** The only compared variant whose result the edits have changed, or else one whose client does without the wait. */
+function variantToExplain(run: EditedRun, compared: Compared): number | undefined {
+  const id = storyMeasureOf(run, compared)
+  const variants = compared.filter((variant) => variant !== undefined)
+  const earlier = run.was?.readings ?? run.readings
+  const changed = variants.filter((variant) => earlier[variant]?.[id]?.value !== run.readings[variant][id]?.value)
+  return changed.length === 1 ? changed[0] : variants.find((variant) => stepThatAvoidsWait(run, compared, variant))
+}
+
 /** The sentence below the headline: the preset's own answer, else how the wait ends or what fits in a variant, or else the tested cause there. */
-export function answerSentenceOf(run: ShownRun, compared: Compared, variant?: number): RichText | undefined {
+export function answerSentenceOf(run: EditedRun, compared: Compared, selected?: number): RichText | undefined {
   const own = answerOf(run, compared)
+  const variant = own ? selected : (variantToExplain(run, compared) ?? selected)
   if (!own) return waitSentenceIn(run, compared, variant) ?? causeSentenceOf(run, compared, variant)
   // A yes or a no needs its question.
   return [/^(Yes|No)[,.:]/.test(own) ? `${sourcePresetOf(run.scenario)?.question} ${own}` : own]

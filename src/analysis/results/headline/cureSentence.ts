@@ -1,5 +1,6 @@
 import { isTested } from '../notes/untested.ts'
 import type { Compared } from '../result.ts'
+import type { ToldMilestone } from '../story/sentences.ts'
 import { storyIn } from '../story/story.ts'
 import type { ShownRun } from '../view.ts'
 
@@ -11,5 +12,9 @@ import type { ShownRun } from '../view.ts'
 export function cureSentenceOf(run: ShownRun, compared: Compared, variant: number): string | undefined {
   const { steps } = storyIn(run, compared, variant)
   if (!isTested(run, variant) || steps.some(({ role }) => role === 'expiry' || role === 'harm')) return undefined
-  return steps.find(({ role }) => role === 'miss')?.text
+  return (stepThatAvoidsWait(run, compared, variant) ?? steps.find(({ role }) => role === 'miss'))?.text
 }
+
+/** The step by which a client does without a wait, such as an attempt that librdkafka starts beside its earlier ones. */
+export const stepThatAvoidsWait = (run: ShownRun, compared: Compared, variant: number): ToldMilestone | undefined =>
+  storyIn(run, compared, variant).steps.find(({ alike }) => alike[0].avoidsWait)

@@ -61,7 +61,9 @@ export function resultMilestonesOf(run: ShownRun, variant: number, measure: stri
   )
   const instead = harm ? [harm] : isFine ? [...counterpartOf(subject, outcome), ...missOf(subject)] : []
   const ends = outcome ? [outcome, ...instead] : instead
-  const needed = [...ends, ...companionsOf(subject, ends), ...endingExpiryOf(subject)]
+  const main = [...ends, ...endingExpiryOf(subject)]
+  const errors = ends.some(({ isFailure }) => isFailure) ? [] : errorDuringWait(subject)
+  const needed = [...main, ...companionsOf(subject, main), ...errors]
   const delays = instead.flatMap((each) => expiriesDuring(subject, each)).filter((each) => isBefore(each, explained))
   const causes = [...earlier, ...delays, ...(harm ? causesOf(subject, harm.row).filter(({ timed }) => timed) : [])]
   const last = outcome ? Math.max(...needed.map(({ at }) => at)) : Infinity
@@ -81,6 +83,12 @@ function endingExpiryOf({ run, variant, measure, list }: Subject): Milestone[] {
     .filter((each) => each.at === at && each.timed.timer.id === timer.id && each.timed.period.node === node)
     .slice(0, 1)
 }
+
+/** The first timeout that gives the application an error while the wait goes on, such as max.block.ms in a wait for metadata. */
+const errorDuringWait = ({ list, parts }: Subject): Milestone[] =>
+  list.expiries
+    .filter(({ at, isFailure }) => isFailure && parts.some(({ from, to }) => from < at && at < to))
+    .slice(0, 1)
 
 const isBefore = (milestone: Milestone, end: Milestone | undefined): boolean => !end || inOrder(milestone, end) < 0
 

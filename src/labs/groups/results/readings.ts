@@ -1,14 +1,15 @@
 // Reads the measures of a group's run, and whether its outcome is known.
 
 import { amountsDiffer, thresholds } from '../../../analysis/results/compare.ts'
-import type { Progress, Readings } from '../../../base/core/measure.ts'
+import type { Progress, Reading, Readings } from '../../../base/core/measure.ts'
 import { countReading } from '../../../base/core/measure.ts'
 import { lengthOf } from '../../../base/core/range.ts'
 import { formatCount } from '../../../base/core/text/grammar.ts'
-import { timeOfRow } from '../../../base/core/trace/trace.ts'
+import { rowsOfKind, timeOfRow } from '../../../base/core/trace/trace.ts'
 import { limits } from '../../../base/scenario/limits.ts'
 import { checkBatches } from '../../../models/group/scenario/batches.ts'
 import { skippedReadingOf } from '../../../models/group/skippedRecords.ts'
+import { ASSIGNED } from '../../../models/group/trace/events.ts'
 import type { groupMeasures } from '../measures.ts'
 import type { GroupRun } from './groupRun.ts'
 import { isOverloaded, keepsRebalancing, lagGrowthOf, usualLagOf } from './lag.ts'
@@ -78,12 +79,7 @@ export function readingsOf(run: GroupRun): Readings<typeof groupMeasures> {
       }),
       value: processedTwice,
     },
-    rebalances: countReading(run.rebalances, isEndless ? 'failure' : 'problem', {
-      subject,
-      predicate: 'has #',
-      noun: 'rebalance',
-      ...(isEndless && { never: 'never stops rebalancing' }),
-    }),
+    rebalances: rebalancesOf(run, isEndless),
     stopped: {
       value: stoodStill,
       atLeast: longestStop?.endRow === -1,
@@ -170,4 +166,19 @@ function outlookOf({ world, pollTimeouts }: GroupRun): string | undefined {
   return fullBatch > world.config.maxPollInterval
     ? `The lag keeps growing, so batches become full after the run has ended. A full batch takes longer than ${limitKey}. Start with a backlog to test that, or lower max.poll.records.`
     : undefined
+}
+
+/** The rebalance that forms a new group counts, but it is no problem and explains none. */
+function rebalancesOf({ trace, rebalances }: GroupRun, isEndless: boolean): Reading {
+  const reading = countReading(rebalances, isEndless ? 'failure' : 'problem', {
+    subject: 'the group',
+    predicate: 'has #',
+    noun: 'rebalance',
+    ...(isEndless && { never: 'never stops rebalancing' }),
+  })
+  const formsGroup = rebalances[0] < rowsOfKind(trace, ASSIGNED)[0]
+  if (!formsGroup) return reading
+  return rebalances.length > 1
+    ? { ...reading, row: rebalances[1] }
+    : { ...reading, severity: 'ordinary', isHealthy: true }
 }

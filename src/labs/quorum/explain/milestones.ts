@@ -1,9 +1,12 @@
 // The events of a quorum that a story can tell.
 
 import type { LabMilestone } from '../../../analysis/results/result.ts'
+import { groupBy } from '../../../base/core/groupBy.ts'
 import { memoize } from '../../../base/core/memoize.ts'
+import { formatList } from '../../../base/core/text/grammar.ts'
 import { FAULT } from '../../../base/core/trace/eventKinds.ts'
 import {
+  causeOf,
   fieldOf,
   hasRule,
   kindOf,
@@ -13,8 +16,9 @@ import {
   type Trace,
   wordAt,
 } from '../../../base/core/trace/trace.ts'
+import { quorumHistory, type StateInterval, stateBefore } from '../results/history.ts'
 import { MISSED, PARKED, REQUEST_TIMEOUT, ROLE } from '../trace/events.ts'
-import { raftNodeName } from '../trace/rows.ts'
+import { nodeOf, raftNodeName } from '../trace/rows.ts'
 import { AT_START, FETCH_TIMED_OUT, ROLE_AT_START } from '../trace/rules.ts'
 import { resetBlockerOf } from './missingReset.ts'
 
@@ -43,7 +47,10 @@ const isFirstJoin = (trace: Trace, row: number): boolean =>
 
 export function milestoneOf(trace: Trace, row: number): LabMilestone | undefined {
   const kind = kindOf(trace, row)
-  if (kind === MISSED) return { role: 'change' }
+  if (kind === MISSED)
+    return wordAt(trace, row, 'message') === 'Vote' && isVoteSplit(trace, causeOf(trace, row))
+      ? undefined
+      : { role: 'change' }
   if (kind === PARKED && resetBlockersIn(trace).has(row))
     return {
       role: 'change',
@@ -53,7 +60,8 @@ export function milestoneOf(trace: Trace, row: number): LabMilestone | undefined
   if (kind !== ROLE || hasRule(trace, row, ROLE_AT_START) || hasRule(trace, row, AT_START)) return undefined
   const [{ name }, to] = [subjectAt(trace, row), wordAt(trace, row, 'to')]
   if (to === 'Leader') return { role: 'election', text: `${name} becomes the leader.` }
-  if (ruleOf(trace, row).owner === 'setting') return { role: 'expiry', effect: `it ${actions[to] ?? `becomes ${to}`}` }
+  if (ruleOf(trace, row).owner === 'setting')
+    return { role: 'expiry', effect: `it ${actions[to] ?? `becomes ${to}`}`, companion: splitVoteBefore(trace, row) }
   return to === wordAt(trace, row, 'from') || to === 'Unattached' || isFirstJoin(trace, row)
     ? undefined
     : { role: 'change' }
@@ -67,5 +75,24 @@ export function symptomOf(trace: Trace, row: number): string | undefined {
   if (from === 'Prospective' && to === 'Follower') return `${name} ends its pre-vote, and is a follower again.`
   return from === 'Leader' && (to === 'Follower' || to === 'Unattached')
     ? `${name} learns of a higher epoch, and is no longer the leader.`
+    : undefined
+}
+
+const statesByEpoch = memoize((trace: Trace) => groupBy(quorumHistory(trace).states, ({ epoch }) => epoch))
+
+/** If the node of an event is a candidate in an epoch that nobody wins: all candidates of that epoch. */
+function losingCandidatesAt(trace: Trace, row: number): StateInterval[] {
+  const own = stateBefore(quorumHistory(trace), nodeOf(trace, row), row)
+  const states = (own?.role === 'Candidate' && statesByEpoch(trace).get(own.epoch)) || []
+  return states.some(({ role }) => role === 'Leader') ? [] : states.filter(({ role }) => role === 'Candidate')
+}
+
+const isVoteSplit = (trace: Trace, row: number): boolean => row >= 0 && losingCandidatesAt(trace, row).length > 1
+
+function splitVoteBefore(trace: Trace, row: number): LabMilestone['companion'] {
+  const candidates = losingCandidatesAt(trace, row).filter((each) => each.row < row)
+  const names = candidates.map(({ node }) => raftNodeName(trace, node))
+  return names.length > 1
+    ? { row: candidates[1].row, text: `${formatList(names)} each vote for themselves, so the vote is split.` }
     : undefined
 }

@@ -55,7 +55,7 @@ export const quorumPresets: readonly Preset[] = [
     link: 'short-fetch',
     title: 'A healthy quorum has a short fetch timeout',
     question: 'Do the followers replace a healthy leader, and does the minimum of KIP-1236 prevent that?',
-    picture: { measure: 'elections', timers: ['fetch'] },
+    picture: { measure: 'elections', timers: ['fetch', 'begin-epoch'] },
     inputs: [FETCH, 'nodes', 'latency'],
     seed: 1,
     until: 4000,

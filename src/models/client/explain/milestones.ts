@@ -34,7 +34,11 @@ export function clientMilestoneOf(trace: Trace, row: number): LabMilestone | und
       const [first, ...others] = overtakenBy(trace, row)
       if (first === undefined) return undefined
       const earlier = others.length > 0 ? `its ${others.length + 1} earlier attempts` : first
-      return { role: 'change', text: `The client connects to ${name} without waiting for ${earlier}.` }
+      return {
+        role: 'change',
+        avoidsWait: true,
+        text: `The client connects to ${name} without waiting for ${earlier}.`,
+      }
     }
     case kind.KERNEL_TIMEOUT:
       return { role: 'expiry' }
@@ -60,7 +64,7 @@ export function clientMilestoneOf(trace: Trace, row: number): LabMilestone | und
       if (wordAt(trace, row, 'outcome') !== 'TimeoutException') return undefined
       const effect = isApiCallRow(trace, row)
         ? `${wordAt(trace, row, 'what')} fails with a TimeoutException`
-        : 'send() returns a future with a TimeoutException'
+        : 'the record fails'
       return { role: 'end', effect, isFailure: true }
     }
     case kind.CLOSE:
@@ -117,7 +121,8 @@ const lossesIn = memoize((trace: Trace) => rowsOfKind(trace, kind.LOST))
 const lossBefore = (trace: Trace, row: number): number | undefined =>
   lossesIn(trace).findLast((each) => each < row && subjectAt(trace, each) === subjectAt(trace, row))
 
-function closingOf(trace: Trace, row: number): string {
-  const action = notableOf(trace, row) === 'setup timeout' ? 'stops connecting to' : 'disconnects from'
-  return `the ${isProducerTrace(trace) ? 'producer' : 'client'} ${action} ${subjectAt(trace, row).name}`
+/** Undefined for a connection attempt, whose timeout says it all. */
+function closingOf(trace: Trace, row: number): string | undefined {
+  if (notableOf(trace, row) === 'setup timeout') return undefined
+  return `the ${isProducerTrace(trace) ? 'producer' : 'client'} disconnects from ${subjectAt(trace, row).name}`
 }

@@ -1,10 +1,11 @@
 // The events of a consumer group that a story can tell.
 
 import type { LabMilestone } from '../../../analysis/results/result.ts'
+import { capitalize } from '../../../base/core/text/grammar.ts'
 import { hasRule, kindOf, ruleOf, subjectAt, type Trace } from '../../../base/core/trace/trace.ts'
 import * as kind from '../trace/events.ts'
 import { followsOwnEnd } from '../trace/oldMembers.ts'
-import { AT_START, HEARTBEAT_INTERVAL } from '../trace/rules.ts'
+import { AT_START, HEARTBEAT_INTERVAL, STATIC_RETURN } from '../trace/rules.ts'
 
 export function groupMilestoneOf(trace: Trace, row: number): LabMilestone | undefined {
   if (hasRule(trace, row, AT_START)) return undefined
@@ -24,9 +25,12 @@ export function groupMilestoneOf(trace: Trace, row: number): LabMilestone | unde
       return kind.startsRebalance(trace, row) ? { role: 'change' } : undefined
     case kind.RESPONSE:
       return hasRule(trace, row, HEARTBEAT_INTERVAL) ? { role: 'change' } : undefined
+    case kind.ADDED:
+      return hasRule(trace, row, STATIC_RETURN)
+        ? { role: 'change', text: `${capitalize(name)} returns. As a static member, it has not left the group.` }
+        : { role: 'change' }
     case kind.LONG_BATCH:
     case kind.BATCH_DONE:
-    case kind.ADDED:
     case kind.ASSIGNED:
       return { role: 'change' }
     case kind.COMMIT_FAILED:
