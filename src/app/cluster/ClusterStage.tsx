@@ -6,6 +6,7 @@ import type { Target } from '../../drawing/cluster/shapes.ts'
 import { heightFor } from '../controls/heightFor.ts'
 import { fontScaleOf } from '../controls/shapes.ts'
 import { stateReaderIn } from '../state/clusters.ts'
+import { usePanels } from '../state/panels.ts'
 import type { Run } from '../state/state.ts'
 import type { PictureSource } from './ClusterPicture.tsx'
 import { ClusterPicture } from './ClusterPicture.tsx'
@@ -50,9 +51,11 @@ export function ClusterStage({ run, variants, source, heading, onPick, isEdited,
       const [width, height] = [(stage.clientWidth || USUAL_WIDTH) / scale, heightFor(stage) / scale]
       const head = Math.max(0, ...heads.map((each) => each.offsetHeight / scale))
       const maxScale = MAX_SCALE[stage.closest('.columns') ? 'inPage' : 'alone']
+      // Present enlarges all text. A font size that the user has chosen stays.
+      const minScale = usePanels.getState().isPresenting ? 1 / scale : 1
       // A heading is higher beside another one. Its greatest height counts, or 2 arrangements could take turns.
       setRoom((old) => {
-        const next = { width, height, maxScale, head: old?.width === width ? Math.max(old.head, head) : head }
+        const next = { width, height, maxScale, minScale, head: old?.width === width ? Math.max(old.head, head) : head }
         return old && (isEqual(old, next) || (isEdited && old.width === width && old.head >= Math.min(head, 1)))
           ? old
           : next

@@ -1,7 +1,8 @@
 import type { KeyboardEvent, ReactNode } from 'react'
-import { lazy, useEffect, useLayoutEffect, useRef, useState } from 'react'
+import { useEffect, useLayoutEffect, useRef, useState } from 'react'
 import { Dialog } from '../controls/Dialog.tsx'
 import { Lazy } from '../controls/Lazy.tsx'
+import { OnDemand, useOnDemand } from '../controls/useOnDemand.ts'
 import { UndoButtons } from '../frame/UndoButtons.tsx'
 import { OutcomeBars } from '../results/OutcomeBars.tsx'
 import { trackDialog } from '../state/dialogHistory.ts'
@@ -10,18 +11,20 @@ import { ChangeList } from './inputs/Changes.tsx'
 import './scenario.css'
 import './drawer.css'
 
-const SettingsForm = lazy(() => import('./drawer/SettingsForm.tsx'))
+// Not Suspense: React retries that with a low priority, which playback on a busy computer never leaves time for.
+const settingsForm = new OnDemand(() => import('./drawer/SettingsForm.tsx'))
 
-const Contents = () => (
-  <>
-    <div className="drawer-body">
-      <Lazy>
-        <SettingsForm />
-      </Lazy>
-    </div>
-    <ChangeList />
-  </>
-)
+function Contents() {
+  const SettingsForm = useOnDemand(settingsForm)?.default
+  return (
+    <>
+      <div className="drawer-body">
+        <Lazy>{SettingsForm && <SettingsForm />}</Lazy>
+      </div>
+      <ChangeList />
+    </>
+  )
+}
 
 /** All settings, in the place of the side column. The picture stays in view and in use. */
 export function SettingsDrawer() {

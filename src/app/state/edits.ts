@@ -16,7 +16,8 @@ import { appState, type Draft, isDrag, setAppState } from './state.ts'
 import { commitDraft, returnTo } from './undo.ts'
 import { changeView } from './view/changeView.ts'
 import { extraTimersIn } from './view/question.ts'
-import { withoutEdits } from './view/was.ts'
+import { changedView } from './view/viewState.ts'
+import { originalIn, withoutEdits } from './view/was.ts'
 
 export type ScenarioEdit = (scenario: Scenario) => Scenario
 
@@ -133,11 +134,17 @@ export const endGesture = (): void => {
 /** Returns to the values before the user's edits, and to the picture that suits them. This can be undone. */
 export function resetEdits(): void {
   const { draft, view } = appState()
-  const { was } = view.chosen
+  const was = originalIn(appState())
   if (!was) return
   const { preset: _, ...unnamed } = withValuesOf(draft.scenario, was)
   const scenario = withSourcePreset(was, unnamed)
-  commitDraft({ ...draft, scenario, invalidInputs: {} }, undefined, 'opened', withoutEdits(view))
+  const hasSameVariants = was.variants.length === draft.scenario.variants.length
+  commitDraft(
+    { ...draft, scenario, invalidInputs: {} },
+    undefined,
+    'opened',
+    hasSameVariants ? withoutEdits(view) : changedView(withoutEdits(view), { compared: undefined, overlay: undefined }),
+  )
 }
 
 /** Reverts a gesture that is still in progress and removes its undo step. */

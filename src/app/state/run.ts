@@ -17,7 +17,7 @@ import type { Draft } from './state.ts'
 import { appState, cannotRun, endsRun, isDrag, isReview, type Run, setAppState } from './state.ts'
 import { withViewChanged } from './view/changeView.ts'
 import { playIfLive } from './view/playback.ts'
-import { extraTimersIn, groupsOf } from './view/question.ts'
+import { extraTimersIn, groupsOf, withKeptLanes } from './view/question.ts'
 import { axisEnd, keptAxisEnd, visibleRange } from './view/view.ts'
 import { isSameExample, keepsAxis, type RunReason, viewAfterRun } from './view/viewAfterRun.ts'
 import type { ViewState } from './view/viewState.ts'
@@ -193,7 +193,15 @@ function questionFor(run: Run, { reason, gesture, restored }: RunRequest): Pictu
     last && reason !== 'opened' && !restored && !isDrag(gesture)
       ? withAddedTimers(questionAfterEdit(previous ?? last, run, groupsOf(run)), question?.added)
       : question
-  return questionOf({ ...run, question: asked }, groupsOf(run))
+  const next = questionOf({ ...run, question: asked }, groupsOf(run))
+  const keepsLanes =
+    reason === 'edited' &&
+    !restored &&
+    !isDrag(gesture) &&
+    last &&
+    isSameExample(last, run) &&
+    last.variants.length === run.variants.length
+  return keepsLanes ? withKeptLanes({ ...run, question: next }, view) : next
 }
 
 /** The last run, or the one before the current gesture. */

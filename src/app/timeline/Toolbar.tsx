@@ -1,7 +1,8 @@
 import { lazy } from 'react'
+import { isExactIn } from '../../analysis/results/measures.ts'
 import { shownTab } from '../../analysis/results/picture/shownTab.ts'
 import { isStepBased } from '../../analysis/results/text/instantText.ts'
-import { formatPreciseDuration } from '../../base/core/text/duration.ts'
+import { formatPreciseDuration, formatResultDuration } from '../../base/core/text/duration.ts'
 import { Icon, type IconName } from '../controls/Icon.tsx'
 import { Lazy } from '../controls/Lazy.tsx'
 import { Menu } from '../controls/Menu.tsx'
@@ -120,9 +121,12 @@ function SideSwitch() {
 function Clock({ run }: { readonly run: Run }) {
   const at = useCursor()
   const playing = useAppState((state) => state.playing)
+  // Until the user moves the cursor, it is at an event of the story, and is rounded like that.
+  const isPlaced = useAppState(({ view: { chosen } }) => chosen.playhead !== undefined || chosen.selected !== undefined)
+  const still = isPlaced || isExactIn(run.scenario) ? formatPreciseDuration(at) : formatResultDuration(at)
   return (
     <span className="clock" title="Time at the cursor">
-      {playing || isStepBased(run.scenario) ? formatPlayedInstant(run, at) : formatPreciseDuration(at)}
+      {playing || isStepBased(run.scenario) ? formatPlayedInstant(run, at) : still}
     </span>
   )
 }

@@ -11,8 +11,8 @@ import type { ClusterState } from './state.ts'
  */
 export type Fit = Size & { readonly columns: number; readonly scale: number }
 
-/** `head` is the height of the heading above a picture. A stage with a height of 0 has no limit. */
-export type Stage = Size & { readonly head: number; readonly maxScale: number }
+/** `head` is the height of the heading above a picture. A stage with a height of 0 has no limit. `minScale` is 1 by default. */
+export type Stage = Size & { readonly head: number; readonly maxScale: number; readonly minScale?: number }
 
 /** The margins on both sides together, in pixels at the usual font size. `y` is also in cluster.css. */
 const MARGINS = { narrow: 16, wide: 32, y: 16 }
@@ -42,6 +42,11 @@ export function fitStage(stage: Stage, states: readonly ClusterState[]): Fit {
   for (let steps = Math.round((largest - 1) / SCALE_STEP); steps > 0; steps--) {
     const fit = fitOf(plain.columns, 1 + steps * SCALE_STEP)
     if (most(usualHeight, fit.width) <= fit.height) return fit
+  }
+  // Enlarged text gives way before a card is cut off.
+  for (let scale = 1; scale >= (stage.minScale ?? 1); scale -= SCALE_STEP) {
+    const fit = fitOf(plain.columns, scale)
+    if (fit.height * scale <= stage.height - stage.head - MARGINS.y) return fit
   }
   return plain
 }

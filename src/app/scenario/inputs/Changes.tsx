@@ -5,7 +5,7 @@ import { Icon } from '../../controls/Icon.tsx'
 import { edit, resetEdits } from '../../state/edits.ts'
 import { openSettings } from '../../state/panels.ts'
 import { useAppState } from '../../state/state.ts'
-import { wasIn } from '../../state/view/was.ts'
+import { originalIn, wasIn } from '../../state/view/was.ts'
 
 function useChangedValues(): readonly ChangedValue[] {
   const scenario = useAppState((state) => state.draft.scenario)
@@ -19,12 +19,14 @@ const withoutExtension = (changes: readonly ChangedValue[]): readonly ChangedVal
 
 /** `· 1 change · Reset`, after the title of an edited scenario. */
 export function ChangeCount() {
-  // Some edits have no input, such as the steps of a schedule.
+  // Some edits have no input, such as a new call of the application.
   const count = Math.max(withoutExtension(useChangedValues()).length, 1)
+  const was = useAppState(wasIn)
+  const original = useAppState(originalIn)
   return (
-    useAppState(wasIn) && (
+    original && (
       <small className="change-count">
-        · {count} {count === 1 ? 'change' : 'changes'} ·{' '}
+        {was && `· ${count} ${count === 1 ? 'change' : 'changes'} `}·{' '}
         <button type="button" className="link" aria-label="Reset your changes" onClick={resetEdits}>
           Reset
         </button>

@@ -36,6 +36,9 @@ export function InputSlider({ input, variants, scenario, isSplit, drawn, errorId
       .toSorted((a, b) => Number(inView.includes(b)) - Number(inView.includes(a)))
       .map((variant) => variantName(scenario, variant)),
   )
+  const drawnNames = formatList(
+    variants.filter((variant) => inView.includes(variant)).map((variant) => variantName(scenario, variant)),
+  )
   const name = labelFor(input, scenario, variants)
   const label = isSplit ? `${name}, ${names}` : name
   const path = input.path(scenario, variants[0])
@@ -49,7 +52,7 @@ export function InputSlider({ input, variants, scenario, isSplit, drawn, errorId
     <div className={input.bounds ? 'input' : 'input choice'}>
       {inView.some((variant) => !variants.includes(variant)) && (
         <span className="input-variant" title={`Only for ${names}`}>
-          {asHeading(names)}
+          {asHeading(drawnNames || names)}
         </span>
       )}
       <span className="input-label">{name}</span>

@@ -58,6 +58,8 @@ export function barFieldsOf(
 ): BarField[] {
   const first = [...leading, ...firstSlidersOf(scenario)]
   const main = mainInputsOf(scenario)
+  const firstDrawnOf = (variants: readonly number[]): number =>
+    Math.min(...variants.filter((each) => drawn.includes(each)))
   const fields = shown
     .filter(
       ({ input, groups }) => main.includes(input.id) && !['seed', 'until'].includes(input.id) && groups.length > 0,
@@ -66,6 +68,7 @@ export function barFieldsOf(
     .flatMap(({ input, groups }) =>
       groups
         .filter((variants) => variants.some((variant) => drawn.includes(variant)))
+        .sort((a, b) => firstDrawnOf(a) - firstDrawnOf(b))
         .map((variants): BarField => {
           const label = estimateWidth(input.label, 12) + valueWidthOf(input)
           const width = Math.max(LEAST_WIDTH, label, subtitleOf(input, scenario, variants).length * MONO_CHARACTER)

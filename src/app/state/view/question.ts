@@ -1,7 +1,7 @@
 // Keeps the picture's question in the view and in its link. results/picture/pictureQuestion.ts chooses it.
 
 import { extraTimersOf } from '../../../analysis/results/picture/extraTimers.ts'
-import { questionOf, viewOfQuestion } from '../../../analysis/results/picture/pictureQuestion.ts'
+import { questionOf, viewOfQuestion, withAddedTimers } from '../../../analysis/results/picture/pictureQuestion.ts'
 import type { Compared } from '../../../analysis/results/result.ts'
 import { isEqual } from '../../../base/core/isEqual.ts'
 import type { LaneGroup } from '../../../base/core/lanes/lane.ts'
@@ -10,6 +10,7 @@ import type { View } from '../../../base/scenario/declared/view.ts'
 import type { PictureQuestion } from '../../../base/scenario/pictureQuestion.ts'
 import { comparedIn } from '../results.ts'
 import type { Run } from '../state.ts'
+import type { ViewState } from './viewState.ts'
 
 export const groupsOf = ({ variants }: Run): LaneGroup[] => variants.map(({ group }) => group)
 
@@ -26,3 +27,13 @@ const firstQuestionOf = memoize(
 /** The keys of a link for a run's question. None if its recipient gets that question anyway. */
 export const writeQuestion = (run: Run): View =>
   !run.question || isEqual(run.question, firstQuestionOf(run)) ? {} : viewOfQuestion(run.question)
+
+/** An edit removes no lane, and moves none. If it would, the extra timers in view become part of the question, and so of the link. */
+export function withKeptLanes(
+  run: Run & { readonly question: PictureQuestion },
+  { fitted, chosen }: ViewState,
+): PictureQuestion {
+  const inView = fitted.extraTimers?.filter((id) => !run.question.timers.includes(id)) ?? []
+  const next = inView.length > 0 ? extraTimersIn(run, chosen.compared) : []
+  return inView.every((id, n) => id === next?.[n]) ? run.question : withAddedTimers(run.question, inView)
+}

@@ -1,6 +1,7 @@
 // The one "was" of the page: the scenario before the user's edits. Sliders, figures and the outline all compare with it.
 
 import { isEqual } from '../../../base/core/isEqual.ts'
+import { sourcePresetOf } from '../../../base/scenario/findPreset.ts'
 import { differsInValues, isComparable } from '../../../base/scenario/link/was.ts'
 import { parse } from '../../../base/scenario/parse/parse.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
@@ -46,3 +47,10 @@ export const withoutEdits = (view: ViewState): ViewState =>
     picksRange: true,
     selected: undefined,
   })
+
+/** What Reset returns to: the scenario before the edits or, once they have become a further variant, the example itself. */
+export function originalIn(state: Pick<AppState, 'view' | 'draft' | 'past'>): Scenario | undefined {
+  const { scenario } = state.draft
+  const example = state.past.length > 0 ? sourcePresetOf(scenario)?.scenario : undefined
+  return wasIn(state) ?? (example && example.variants.length < scenario.variants.length ? example : undefined)
+}

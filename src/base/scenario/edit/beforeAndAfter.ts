@@ -1,6 +1,6 @@
 // Turns the user's changes into a comparison of 2 variants.
 //
-// For example, the request timeout was 30 s and is 8 s now. A variant "before" with 30 s is inserted above the edited one.
+// For example, the request timeout was 30 s and is 8 s now. A variant with 30 s is inserted above the edited one.
 // A variant has its own release, settings, network and choice of faults. So a fault with new times is stored twice,
 // and each of the 2 variants turns on one copy. All variants share the nodes and the workload, which thus cannot be compared.
 
@@ -40,9 +40,12 @@ export function beforeAndAfter(scenario: Scenario, was: Scenario, variant: numbe
   const at = removed !== undefined && removed < variant ? variant - 1 : variant
   const copied = copyVariant(removed === undefined ? scenario : removeVariant(scenario, removed), at)
   const { world: _, ...earlier } = was.variants[variant]
-  const variants = copied.variants
-    .with(at, { ...earlier, name: nameOf(earlier, 'before') })
-    .with(at + 1, { ...copied.variants[at], name: nameOf(copied.variants[at], 'after') })
+  // Variants with the same name are shown with the settings in which they differ. Faults have no such short names.
+  const differsInSettings =
+    isEqual(worldOf(scenario, variant), worldOf(was, variant)) && !isEqual(earlier.config, copied.variants[at].config)
+  const named = (each: Variant, when: string): Variant =>
+    differsInSettings ? each : { ...each, name: nameOf(each, when) }
+  const variants = copied.variants.with(at, named(earlier, 'before')).with(at + 1, named(copied.variants[at], 'after'))
   const compared = withWorldOf({ ...copied, variants }, at, worldOf(was, variant), seedOf(was, variant))
   if (compared.world.faults.length > limits.faults || configRejectionsOf(compared).length > 0) return undefined
   return { scenario: compared, pair: [at, at + 1], removed }
