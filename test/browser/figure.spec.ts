@@ -1,5 +1,5 @@
 import { expect } from '@playwright/test'
-import { copiedBy, expectAccessible, headline, holdTrials, openLab } from './lab.ts'
+import { copyFromShare, expectAccessible, headline, holdTrials, openLab } from './lab.ts'
 import { test } from './sharedTab.ts'
 
 test.beforeEach(holdTrials)
@@ -46,7 +46,7 @@ test('an edit outlasts a release, a reload and the lab', { tag: '@sample' }, asy
   await button(page, /^4\.4/).click()
   await button(page, 'Data retries').press('Enter')
   await expect(page).toHaveURL(/timer=tcp-retries/)
-  expect(await copiedBy(page, () => button(page, 'Copy link').click())).toBe(page.url())
+  expect(await copyFromShare(page, 'Copy link')).toBe(page.url())
   await page.reload()
   await expect(help(page)).toContainText('tcp_retries2')
   await expect(headline(page)).toHaveText(edited)

@@ -132,6 +132,6 @@ test.describe('on a phone', () => {
     await heading(page, 4).tap()
     await page.getByRole('button', { name: 'Insert a step before' }).tap()
     await page.getByRole('button', { name: 'B fetches', exact: true }).tap()
-    await expect(heading(page, 4)).toHaveAccessibleName('4. B fetches')
+    await expect(heading(page, 4)).toHaveAccessibleName('4. B fetches m0')
   })
 })

@@ -64,7 +64,8 @@ function UpToPlayhead({ onEvent }: ContentProps) {
 
 function OfWholeRun({ onEvent }: ContentProps) {
   // Deferred so that the timeline renders first.
-  const run = useDeferredValue(useAppState((state) => state.run))
+  const latest = useAppState((state) => state.run)
+  const run = useDeferredValue(latest)
   const place = useDeferredValue(useAppState((state) => selectedEvent(state)))
   const isStory = useDeferredValue(useAppState(showsStory))
   const trace = place && run?.traces[place.variant]
@@ -75,7 +76,7 @@ function OfWholeRun({ onEvent }: ContentProps) {
   return (
     <>
       {isStory ? (
-        <div key={run.openings} className="stories">
+        <div key={run.openings} className={run === latest ? 'stories' : 'stories stale'}>
           <ResultStory {...{ run, onEvent }} chosen={variant} />
         </div>
       ) : (

@@ -79,7 +79,7 @@ export function answerSentenceOf(run: EditedRun, compared: Compared, selected?: 
   const variant = own ? selected : (variantToExplain(run, compared) ?? selected)
   if (!own) return waitSentenceIn(run, compared, variant) ?? causeSentenceOf(run, compared, variant)
   // A yes or a no needs its question.
-  return [/^(Yes|No)[,.:]/.test(own) ? `${sourcePresetOf(run.scenario)?.question} ${own}` : own]
+  return [/^((Yes|No)[,.:]|Not with )/.test(own) ? `${sourcePresetOf(run.scenario)?.question} ${own}` : own]
 }
 
 /** The first answer whose conditions are true, in variants that tested them. Its text has the figures of the run. */

@@ -62,7 +62,7 @@ export function stateLaneOf(trace: Trace, world: QuorumWorld): Lane {
     const [state, outage] = [stateAt(node, at), outageAt(history, node, at)]
     if (outage || !state) return ['fault', outage === 'paused' ? outage : 'down', state]
     const { role, leader } = state
-    if (role === 'Leader' && !leads(node, at)) return ['fault', 'cut off', state]
+    if (role === 'Leader' && !leads(node, at)) return ['fault', 'no majority', state]
     if (role !== 'Follower')
       return [roleTones.get(role) ?? 'plain', role === 'Prospective' ? 'pre-vote' : role.toLowerCase(), state]
     if (!leads(leader, at) || isCut([node, leader], at) || lacksResponse(node, leader, at))

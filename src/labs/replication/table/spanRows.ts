@@ -40,7 +40,7 @@ export function spanRowsOf(trace: Trace, lastStep: number, config: PartitionConf
     const row = rowOfStep(trace, skipped, step)
     return row === undefined ? undefined : { tone: 'plain', texts: ['skipped'], row }
   })
-  const writes = outcomes.map((each, step) => writeState(trace, each, step))
+  const writes = outcomes.map((each, step) => writeState(trace, each, step) ?? catchUpState(trace, each, step, config))
   const decisions = outcomes.map((_, step) => controllerState(trace, step))
   const rows: SpanRow[] = [
     ...rangesOf(records).map((ids) => recordRow(ids, records)),
@@ -77,7 +77,7 @@ function waitingState(trace: Trace, written: number, step: number, config: Parti
   })
   if (config.acks >= 0) return waitsFor(`${config.acks} replicas`)
   const id = fieldOf(trace, written, 'record')
-  const isr = isrBefore(trace, firstRowFrom(trace, step * STEP_MS + 1))
+  const isr = isrAfter(trace, step)
   const followersWithout = (stage: 'received' | 'confirmed'): number[] =>
     isr.filter(
       (broker) =>
@@ -101,6 +101,23 @@ function writeState(
   if (withoutLeader !== undefined) return { tone: 'failed', texts: ['no leader'], row: withoutLeader }
   return blocked === undefined ? undefined : { tone: 'collateral', texts: ['blocked'], row: blocked }
 }
+
+/** A restart ends the block, because the follower can catch up. Until it has, a write would still be rejected. */
+function catchUpState(
+  trace: Trace,
+  { blockedIntervals }: PartitionOutcomes,
+  step: number,
+  config: PartitionConfig,
+): State | undefined {
+  const row = blockedIntervals.at(-1)?.to
+  const isTooSmall = config.acks < 0 && isrAfter(trace, step).length < config['min.insync.replicas']
+  return row !== undefined && isTooSmall
+    ? { tone: 'collateral', texts: ['ISR too small', 'small ISR'], row }
+    : undefined
+}
+
+const isrAfter = (trace: Trace, step: number): readonly number[] =>
+  isrBefore(trace, firstRowFrom(trace, step * STEP_MS + 1))
 
 function controllerState(trace: Trace, step: number): State {
   const last = (what: number): number | undefined =>
