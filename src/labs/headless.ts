@@ -12,6 +12,8 @@ import { doctor as requestsDoctor } from './client/requests/doctor/doctor.ts'
 import { engine as requestsEngine } from './client/requests/engine.ts'
 import { lab as requestsLab } from './client/requests/lab.ts'
 import { model as requestsModel } from './client/requests/model.ts'
+import { tradeOffs as requestsTradeOffs } from './client/requests/tradeOffs.ts'
+import { tradeOffs as clientTradeOffs } from './client/tradeOffs.ts'
 import { clusterOf as failoverCluster } from './failover/cluster.ts'
 import { convert as failoverConvert } from './failover/convert.ts'
 import { doctor as failoverDoctor } from './failover/doctor/doctor.ts'
@@ -21,12 +23,14 @@ import { model as failoverModel } from './failover/model.ts'
 import { releaseNotes as failoverReleaseNotes } from './failover/releaseNotes.ts'
 import { withConfigurations } from './failover/review/configurations.ts'
 import { review as failoverReview } from './failover/review/system.ts'
+import { tradeOffs as failoverTradeOffs } from './failover/tradeOffs.ts'
 import { clusterOf as groupsCluster } from './groups/cluster.ts'
 import { doctor as groupsDoctor } from './groups/doctor/doctor.ts'
 import { engine as groupsEngine } from './groups/engine.ts'
 import { lab as groupsLab } from './groups/lab.ts'
 import { model as groupsModel } from './groups/model.ts'
 import { releaseNotes as groupsReleaseNotes } from './groups/releaseNotes.ts'
+import { tradeOffs as groupsTradeOffs } from './groups/tradeOffs.ts'
 import type { LabName } from './index.ts'
 import { clusterOf as quorumCluster } from './quorum/cluster.ts'
 import { convert as quorumConvert } from './quorum/convert.ts'
@@ -35,6 +39,7 @@ import { engine as quorumEngine } from './quorum/engine.ts'
 import { lab as quorumLab } from './quorum/lab.ts'
 import { model as quorumModel } from './quorum/model.ts'
 import { releaseNotes as quorumReleaseNotes } from './quorum/releaseNotes.ts'
+import { tradeOffs as quorumTradeOffs } from './quorum/tradeOffs.ts'
 import { clusterOf as replicationCluster } from './replication/cluster.ts'
 import { doctor as replicationDoctor } from './replication/doctor/doctor.ts'
 import { engine as replicationEngine } from './replication/engine.ts'
@@ -44,11 +49,21 @@ import { releaseNotes as replicationReleaseNotes } from './replication/releaseNo
 
 type Parts = Pick<
   LabParts,
-  'lab' | 'model' | 'engine' | 'clusterOf' | 'doctor' | 'releaseNotes' | 'convert' | 'review' | 'withConfigurations'
+  | 'lab'
+  | 'model'
+  | 'engine'
+  | 'clusterOf'
+  | 'doctor'
+  | 'releaseNotes'
+  | 'convert'
+  | 'review'
+  | 'withConfigurations'
+  | 'tradeOffs'
 >
 
 export const headlessParts: { readonly [lab in LabName]: Parts } = {
   client: {
+    tradeOffs: clientTradeOffs,
     lab: clientLab,
     withConfigurations: undefined,
     model: clientModel,
@@ -60,6 +75,7 @@ export const headlessParts: { readonly [lab in LabName]: Parts } = {
     review: undefined,
   },
   requests: {
+    tradeOffs: requestsTradeOffs,
     lab: requestsLab,
     withConfigurations: undefined,
     model: requestsModel,
@@ -71,6 +87,7 @@ export const headlessParts: { readonly [lab in LabName]: Parts } = {
     review: undefined,
   },
   failover: {
+    tradeOffs: failoverTradeOffs,
     lab: failoverLab,
     withConfigurations,
     model: failoverModel,
@@ -82,6 +99,7 @@ export const headlessParts: { readonly [lab in LabName]: Parts } = {
     review: failoverReview,
   },
   quorum: {
+    tradeOffs: quorumTradeOffs,
     lab: quorumLab,
     withConfigurations: undefined,
     model: quorumModel,
@@ -93,6 +111,7 @@ export const headlessParts: { readonly [lab in LabName]: Parts } = {
     review: undefined,
   },
   replication: {
+    tradeOffs: undefined,
     lab: replicationLab,
     withConfigurations: undefined,
     model: replicationModel,
@@ -104,6 +123,7 @@ export const headlessParts: { readonly [lab in LabName]: Parts } = {
     review: undefined,
   },
   groups: {
+    tradeOffs: groupsTradeOffs,
     lab: groupsLab,
     withConfigurations: undefined,
     model: groupsModel,

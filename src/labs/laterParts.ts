@@ -5,8 +5,9 @@ import type { Loaders } from './index.ts'
 
 type Needed = 'clusterOf' | 'doctor' | 'releaseNotes' | 'presetTexts' | 'thingsToTry' | 'modeled'
 
-export const laterParts: Loaders<Needed, 'convert' | 'review' | 'withConfigurations' | 'timerHelp'> = {
+export const laterParts: Loaders<Needed, 'convert' | 'review' | 'withConfigurations' | 'timerHelp' | 'tradeOffs'> = {
   client: {
+    tradeOffs: () => import('./client/tradeOffs.ts'),
     clusterOf: () => import('./client/cluster.ts'),
     doctor: () => import('./client/doctor/doctor.ts'),
     releaseNotes: () => import('./client/releaseNotes.ts'),
@@ -16,6 +17,7 @@ export const laterParts: Loaders<Needed, 'convert' | 'review' | 'withConfigurati
     timerHelp: () => import('../models/client/timers/help/timerHelp.ts'),
   },
   requests: {
+    tradeOffs: () => import('./client/requests/tradeOffs.ts'),
     clusterOf: () => import('./client/cluster.ts'),
     doctor: () => import('./client/requests/doctor/doctor.ts'),
     releaseNotes: () => import('./client/releaseNotes.ts'),
@@ -25,6 +27,7 @@ export const laterParts: Loaders<Needed, 'convert' | 'review' | 'withConfigurati
     timerHelp: () => import('../models/client/timers/help/timerHelp.ts'),
   },
   failover: {
+    tradeOffs: () => import('./failover/tradeOffs.ts'),
     clusterOf: () => import('./failover/cluster.ts'),
     doctor: () => import('./failover/doctor/doctor.ts'),
     releaseNotes: () => import('./failover/releaseNotes.ts'),
@@ -37,6 +40,7 @@ export const laterParts: Loaders<Needed, 'convert' | 'review' | 'withConfigurati
     withConfigurations: () => import('./failover/review/configurations.ts'),
   },
   quorum: {
+    tradeOffs: () => import('./quorum/tradeOffs.ts'),
     convert: () => import('./quorum/convert.ts'),
     clusterOf: () => import('./quorum/cluster.ts'),
     doctor: () => import('./quorum/doctor/doctor.ts'),
@@ -55,6 +59,7 @@ export const laterParts: Loaders<Needed, 'convert' | 'review' | 'withConfigurati
     modeled: () => import('./replication/panels/Modeled.tsx'),
   },
   groups: {
+    tradeOffs: () => import('./groups/tradeOffs.ts'),
     clusterOf: () => import('./groups/cluster.ts'),
     doctor: () => import('./groups/doctor/doctor.ts'),
     releaseNotes: () => import('./groups/releaseNotes.ts'),

@@ -16,6 +16,7 @@ await loadAll(
   'presetTexts',
   'thingsToTry',
   'timerHelp',
+  'tradeOffs',
 )
 
 export const doctors = allOf('doctor')

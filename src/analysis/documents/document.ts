@@ -2,6 +2,7 @@
 
 import type { PictureQuestion } from '../../base/scenario/pictureQuestion.ts'
 import type { PresetAnswer } from '../results/result.ts'
+import type { SidesKey } from '../sweep/sides/sides.ts'
 
 /** A proposal is judged as proposed. `shipped differently`: it holds, but no release works that way. */
 export type Verdict = 'holds' | 'shipped differently' | 'holds only if' | 'does not hold'
@@ -55,6 +56,8 @@ export type KafkaDocument = {
   readonly example: string
   /** The id of the lesson that teaches its subject. */
   readonly lesson: string
+  /** Its question about a timeout, and the chart that answers it in the main example. */
+  readonly tradeOff?: { readonly question: string; readonly sides: SidesKey }
   /** How we read the document, where it can be read in several ways. */
   readonly reading?: string
   /** The ids of inputs whose values the findings state in words. A run with other values gets no verdict. */

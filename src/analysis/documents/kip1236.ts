@@ -15,6 +15,7 @@ export const kip1236: KafkaDocument = {
   lab: 'quorum',
   example: EXAMPLE,
   lesson: 'quorum',
+  tradeOff: { question: 'Is 1000 ms the right minimum?', sides: { timeout: FETCH, delay: 0, proposed: 1000 } },
   reading:
     'The KIP is about Kafka after KAFKA-16926, which is 4.2. We take the 500 ms fetch timer of its example as the fetch timeout, with 3 voters and a new leader. Nothing is written. The lost messages have the proposed 1000 ms, because at 500 ms the follower times out without any loss.',
   claims: [

@@ -37,6 +37,10 @@ export const kip601: KafkaDocument = {
   lab: 'client',
   example: 'offline-servers',
   lesson: 'connecting',
+  tradeOff: {
+    question: 'Is 10 s the right default?',
+    sides: { timeout: 'socket.connection.setup.timeout.ms', proposed: 10_000 },
+  },
   reading:
     'The proposal is the first draft of the KIP, which was never released. Kafka 2.6 is the client that it describes, and Kafka 2.7 is what shipped.',
   claims: [

@@ -13,6 +13,7 @@ import type { Scenario } from '../../base/scenario/scenario.ts'
 import { isExactIn } from '../results/measures.ts'
 import type { Moments, ValueSource } from '../results/values.ts'
 import { amountIn, isTrue, withValues } from '../results/values.ts'
+import type { SidesKey } from '../sweep/sides/sides.ts'
 
 /** The kernel of KIP-601 and of the first screen, which ends a connection attempt after 127 s. */
 export const TAUGHT_KERNEL = { release: '3.7' }
@@ -72,6 +73,8 @@ export type LessonStep = {
   readonly expected?: readonly string[]
   readonly prediction?: Prediction
   readonly task?: Task
+  /** Its picture is both sides of a timeout in its scene, in which the learner chooses a value. */
+  readonly sides?: SidesKey
   /** The lines to remember. */
   readonly summary?: readonly string[]
 }

@@ -1,6 +1,7 @@
 // A requirement and a doubt about it, as a lab sees them.
 
 import type { Measure } from '../../base/core/measure.ts'
+import type { Scenario } from '../../base/scenario/scenario.ts'
 
 export const operators = ['=', '<=', '<', '>=', '>'] as const
 
@@ -15,6 +16,11 @@ export type Requirement = {
   readonly faults: readonly number[] | undefined
   /** A wait that ends in an error does not meet it. */
   readonly mustSucceed?: true
+  /** For a side of a timeout: its words, and the scenario that it is tested in. Both scenarios have 1 variant. */
+  readonly label?: string
+  readonly situation?: (variant: Scenario) => Scenario
+  /** A sweep measures it, but it bounds no safe range. */
+  readonly isOnlyShown?: boolean
 }
 
 /** What keeps the readings of a run from deciding a requirement on their own. */

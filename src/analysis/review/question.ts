@@ -33,11 +33,15 @@ export function readReview(system: Scenario): ReviewQuestion | { readonly proble
     }
   }
   const model = partOf(system.lab, 'model')
-  const question = readQuestion(model, {
-    ...system,
-    vary: [],
-    requirements: system.requirements ?? review.usualRequirements,
-  })
+  const question = readQuestion(
+    model,
+    {
+      ...system,
+      vary: [],
+      requirements: system.requirements ?? review.usualRequirements,
+    },
+    labOf(system).measures,
+  )
   const reader = new Reader()
   const failures = system.variants.map((_, variant) => failuresIn(system, variant, variant === 0 ? reader : undefined))
   if ('problems' in question) return { problems: [...question.problems, ...reader.problems] }

@@ -1,7 +1,8 @@
 // Puts a sweep into words: the safe range, the margin, what fails on each side, and the requirements that conflict.
 
 import { groupBy } from '../../base/core/groupBy.ts'
-import { capitalize, formatList, lowerFirst } from '../../base/core/text/grammar.ts'
+import { lengthOf } from '../../base/core/range.ts'
+import { capitalize, formatList, lowerFirst, lowerFirstWord } from '../../base/core/text/grammar.ts'
 import { formatNumber } from '../../base/core/text/number.ts'
 import { describeFault } from '../../base/scenario/faultTexts.ts'
 import { formatInputValue } from '../../base/scenario/inputs/input.ts'
@@ -19,7 +20,9 @@ import { ineffectiveOf } from './noEffect.ts'
 import type { PointFinding } from './points.ts'
 import { pointVerdictOf } from './points.ts'
 import type { Question } from './question.ts'
+import { formatRoundRange, roundedInward } from './rangeWords.ts'
 import { allReasonsUntested, comparisonOf, describeFailure, describeReading, scenarioOfRun } from './runs.ts'
+import { sidesHeadlineOf, sidesSummaryOf } from './sides/words.ts'
 import type { Sweep, VariantSweep } from './sweep.ts'
 import { isNothingTested, overlapOf, rareFailuresOf, safeRangesOf } from './sweep.ts'
 
@@ -50,7 +53,8 @@ function formatSpans(axis: SweepAxis, spans: readonly Span[], { isClosed = false
 }
 
 /** `the requirement elections = 0 holds`, `both requirements hold`. */
-function describeHolding({ requirements }: Question): string {
+function describeHolding(question: Question): string {
+  const requirements = question.requirements.filter(({ isOnlyShown }) => !isOnlyShown)
   if (requirements.length === 1) return `the requirement ${formatRequirement(requirements[0])} holds`
   return requirements.length === 2 ? 'both requirements hold' : `all ${requirements.length} requirements hold`
 }
@@ -66,16 +70,31 @@ export function sweepHeadlineOf(sweep: Sweep): Headline {
   const [axis] = question.axes
   if (isNothingTested(sweep))
     return { sentence: [{ text: 'Not tested', tone: 'plain' }, `: no value of ${nameOfAxis(axis)} gives a result`] }
-  const value = sweep.suggested === undefined ? '' : ` ${formatInputValue(axis.input, sweep.suggested)} has a margin`
-  const start = `${axis.input.label}${value}: ${describeHolding(question)} `
+  if (question.sides) return sidesHeadlineOf(sweep, question.sides)
+  const start = `${axis.input.label}: ${describeHolding(question)} `
   const result = (spans: readonly Span[]): Headline['sentence'][number] => ({
-    text: spans.length > MAX_RANGES ? `in ${spans.length} separate ranges` : formatSpans(axis, spans),
+    text:
+      spans.length > MAX_RANGES
+        ? `in ${spans.length} separate ranges`
+        : formatSpans(
+            axis,
+            spans.map((span) => roundedInward(axis, span)),
+          ),
     tone: spans.length > 0 ? 'good' : 'bad',
   })
   const having = variants.filter(({ hasInput }) => hasInput)
   const groups = [...groupBy(having, ({ safe }) => JSON.stringify(safe)).values()]
   const scope = (group: readonly VariantSweep[]): string =>
     group.length === variants.length ? '' : ` with ${nameGroup(group, variants.length)}`
+  const [only, ...others] = groups.length === 1 && !axis.list ? groups[0][0].safe : []
+  if (only && others.length === 0 && lengthOf(only) < lengthOf(axis))
+    return {
+      sentence: [
+        `Keep the ${lowerFirstWord(axis.input.label)} at `,
+        { text: formatRoundRange(axis, only), tone: 'good' },
+        scope(groups[0]),
+      ],
+    }
   if (groups.length > 2)
     return { sentence: [start, result(safeRangesOf(sweep)), ` in all ${having.length} variants at once`] }
   return { sentence: groups.flatMap((group, n) => [n === 0 ? start : ', and ', result(group[0].safe), scope(group)]) }
@@ -117,6 +136,7 @@ export function describeOwnValue(question: Question, variant: VariantSweep): str
 /** The line below the headline. */
 export function summaryOfSweep(sweep: Sweep): string {
   const { question, variants, isComplete } = sweep
+  if (question.sides) return sidesSummaryOf(sweep, question.sides)
   const [axis, second] = question.axes
   const having = variants.filter(({ hasInput }) => hasInput)
   const owns = [...groupBy(having, (variant) => describeOwnValue(question, variant))]
@@ -130,6 +150,9 @@ export function summaryOfSweep(sweep: Sweep): string {
   return [
     ...(isComplete ? ineffectiveOf(sweep) : []),
     ...(owns.length > 2 ? [] : own),
+    sweep.suggested !== undefined &&
+      having.some(({ ownPosition }) => ownPosition !== sweep.suggested) &&
+      `${formatInputValue(axis.input, sweep.suggested)} has a margin.`,
     axis.list ? '' : `Tested ${formatSpans(axis, [axis], { isClosed: true })}.`,
     second &&
       `For this range, ${lowerFirst(second.input.label)} is ${position === undefined ? 'your value' : formatPosition(second, position)}.`,
@@ -260,6 +283,7 @@ export function describeRange(question: Question, { safe, hasInput }: VariantSwe
 
 /** `Time without a working leader <= 7 s, when n1 stops from 2 s`. */
 export function describeRequirement({ scenario: { world, lab } }: Question, requirement: Requirement): string {
+  if (requirement.label) return requirement.label
   const faults = requirement.faults?.map((index) => describeFault(world.faults[index], world.nodes, lab))
   const scope = faults && (faults.length > 0 ? `when ${faults.join(', and ')}` : 'without a fault')
   return `${requirement.measure.label} ${formatCondition(requirement)}${scope ? `, ${scope}` : ''}`

@@ -15,6 +15,7 @@ import {
 import { formatValues, nameOfAxis } from './axis.ts'
 import { scenarioOfSweep } from './report.ts'
 import { assumptionsOf, describeTests } from './scope.ts'
+import { sideHeadingsOf } from './sides/words.ts'
 import type { Sweep, VariantSweep } from './sweep.ts'
 
 export type Card = {
@@ -48,9 +49,20 @@ export function cardOf(sweep: Sweep): Card {
       { heading: 'Question', items: items([`Which values of ${varied.join(' and ')} meet the requirements?`]) },
       {
         heading: 'Requirements',
-        items: items(question.requirements.map((each) => describeRequirement(question, each))),
+        items: items([
+          ...(question.sides ? sideHeadingsOf(question.scenario, question.sides) : []),
+          ...question.requirements.flatMap((each) => (each.situation ? [] : describeRequirement(question, each))),
+        ]),
       },
       ...results,
+      ...(question.sides && sweep.suggested !== undefined
+        ? [
+            {
+              heading: 'In the middle of the range',
+              items: items([`${nameOfAxis(question.axes[0])}=${sweep.suggested}`]),
+            },
+          ]
+        : []),
       { heading: 'Assumptions', items: items(assumptionsOf(sweep)) },
       { heading: 'Tested', items: items([describeTests(sweep).join(' ')]) },
     ],

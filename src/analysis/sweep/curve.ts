@@ -26,6 +26,7 @@ import type { Compared } from '../results/result.ts'
 import { isStopped, type Run } from '../results/run.ts'
 import { cellOf } from '../results/table.ts'
 import { ownPositionOf, type SweepAxis, valueAt } from './axis.ts'
+import type { Span } from './findRanges.ts'
 import { gridOf } from './grid.ts'
 import { type SweptVariant, sweptVariantsOf } from './question.ts'
 
@@ -41,8 +42,14 @@ export type CurveQuestion = {
 export type CurveResult = {
   /** Undefined if the run has no result. `clause` then says why. */
   readonly value: number | undefined
+  /** With a requirement, `value` is that of the worst run, and `best` that of the best. */
+  readonly best?: number
+  /** The worst run. By default, a point has only the run of `scenarioOfPoint`. */
+  run?(): Scenario
   /** The run ended first, so the value is a lower bound. */
   readonly isOpen?: boolean
+  /** Only another variant was run with this value. */
+  readonly isSkipped?: true
   /** As in the answer's table: `17 s`, `fails after 60 s`. */
   readonly figure: string
   /** As in the headline: `writes stop for 17 s`. */
@@ -68,6 +75,11 @@ export type Curve = {
   /** In ascending order. */
   readonly points: readonly CurvePoint[]
   readonly isComplete: boolean
+  /** With a requirement: its limit, and the values with which all requirements hold. */
+  readonly limit?: number | undefined
+  readonly safe?: readonly Span[]
+  /** A value that a document proposes. */
+  readonly proposed?: number | undefined
 }
 
 /** The id of the measure that the headline about these variants states. */

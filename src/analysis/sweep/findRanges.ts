@@ -4,7 +4,8 @@
 import type { Experiment } from '../../base/runs/trial.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import type { CaseCheck, Job } from '../trials/check.ts'
-import { runJobs } from '../trials/check.ts'
+import { ROUND_VALUE_STARTS, runJobs } from '../trials/check.ts'
+import { roundValueBetween } from '../trials/round.ts'
 import type { SweepAxis } from './axis.ts'
 import { hasInput, ownPositionOf } from './axis.ts'
 import { gridOf } from './grid.ts'
@@ -13,6 +14,10 @@ import { checksOf, holdsAt, sampleAll, witnessesOf } from './points.ts'
 
 /** About the most values that a line starts with. */
 export const LINE_VALUES = 33
+/** Both sides of a timeout take twice the runs for each value. */
+const SIDES_VALUES = 21
+/** This many values show the shape of a line. */
+const SKETCHED_VALUES = 6
 /** Each value is first tested with this many cases, within these events. */
 export const SAMPLE = [20, 30_000] as const
 /** The events for the search of the boundaries, and then for full tests of the values between them. */
@@ -30,7 +35,9 @@ export class SweepLine {
   isExact = true
   private readonly tested = new Map<number, SweepPoint>()
   private readonly grid: readonly number[]
+  /** The indexes of all requirements, and of those that bound a safe range. */
   private readonly requirements: readonly number[]
+  private readonly binding: readonly number[]
 
   constructor(
     private readonly points: Points,
@@ -40,7 +47,12 @@ export class SweepLine {
     this.own = points.at(variant, [])
     this.ownPosition = axis && ownPositionOf(axis, variant)
     this.requirements = [...points.question.requirements.keys()]
-    this.grid = axis ? (hasInput(axis, variant) ? gridOf(axis, LINE_VALUES) : [axis.from, axis.to]) : []
+    this.binding = this.requirements.filter((n) => !points.question.requirements[n].isOnlyShown)
+    this.grid = axis
+      ? hasInput(axis, variant)
+        ? gridOf(axis, points.question.sides ? SIDES_VALUES : LINE_VALUES)
+        : [axis.from, axis.to]
+      : []
   }
 
   /** The tested positions in ascending order, each with its point. */
@@ -49,7 +61,7 @@ export class SweepLine {
   }
 
   /** The ranges in which these requirements have held at each tested position, unless that was luck. */
-  spansOf(requirements: readonly number[] = this.requirements): Span[] {
+  spansOf(requirements: readonly number[] = this.binding): Span[] {
     const spans: Span[] = []
     let from: number | undefined
     for (const [at, point] of this.entries) {
@@ -79,6 +91,23 @@ export class SweepLine {
     return this.spansOf().some(({ from, to }) => from <= at && at <= to)
   }
 
+  /** Runs a few positions once, for a first chart. The survey needs these runs anyway. */
+  *sketch(): Experiment<void> {
+    const stride = Math.ceil(this.grid.length / SKETCHED_VALUES)
+    const positions = this.grid.filter((_, n) => n % stride === 0 || n === this.grid.length - 1)
+    const added = positions.map((at) => this.points.at(this.variant, [at]))
+    yield* runJobs(checksOf([this.own, ...added]).flatMap((check) => check.first()))
+    positions.forEach((at, n) => this.tested.set(at, added[n]))
+  }
+
+  /** Finds the worst value of a requirement, even if it has failed in each run. Undefined is the variant's own value. */
+  *measureFully(at: number | undefined, requirement: number): Experiment<void> {
+    if (at !== undefined && !this.tested.has(at)) yield* this.add([at])
+    const point = at === undefined ? this.own : this.tested.get(at)
+    for (const check of point?.checks[requirement] ?? [])
+      if (!check.full && !check.tallyOf(requirement).worst.reading?.atLeast) yield* check.testFully([], this.mostStarts)
+  }
+
   /** Tests a sample of cases at each position of the grid. */
   *survey(): Experiment<void> {
     const { axis, ownPosition: at } = this
@@ -87,15 +116,18 @@ export class SweepLine {
     if (axis && at !== undefined && at >= axis.from && at <= axis.to) this.tested.set(at, this.own)
   }
 
-  /** Narrows each boundary down to 2 adjacent values, and tests those in full. It adds no value after `events`. */
+  /** Narrows each boundary down to 2 adjacent values, which are round ones for both sides of a timeout, and tests those in full. It adds no value after `events`. */
   *search(onStep: () => void, events: number = SEARCH_EVENTS): Experiment<void> {
     const limit = this.points.events + events
-    let between = BETWEEN_EVENTS
+    const isRound = this.points.question.sides !== undefined
+    let between = isRound ? 0 : BETWEEN_EVENTS
     yield* this.testFully([this.own])
     for (;;) {
       // A case that fails with one value is the best candidate to fail with its neighbor.
       for (let jobs = this.neighborJobs(); jobs.length > 0; jobs = this.neighborJobs()) yield* runJobs(jobs)
-      const middles = this.boundaries().flatMap(([a, b]) => (b - a > 1 ? Math.floor((a + b) / 2) : []))
+      const middles = this.boundaries().flatMap(([a, b]) =>
+        isRound ? (roundValueBetween(a, b) ?? []) : b - a > 1 ? Math.floor((a + b) / 2) : [],
+      )
       const edges = this.untested(this.spansOf().flatMap(({ from, to }) => [from, to]))
       if (this.points.events > limit) {
         // A range never ends at a value that lacks the full test.
@@ -118,6 +150,10 @@ export class SweepLine {
       yield* this.testFully(sides.length > 0 ? sides : [inside[inside.length >> 1]])
       if (sides.length === 0) between -= this.points.events - before
     }
+  }
+
+  private get mostStarts(): number {
+    return this.points.question.sides ? ROUND_VALUE_STARTS : Infinity
   }
 
   /** Whether the grid has every value of the axis. */
@@ -156,7 +192,9 @@ export class SweepLine {
   }
 
   private untested(positions: readonly number[]): SweepPoint[] {
-    return positions.flatMap((at) => this.tested.get(at) ?? []).filter((point) => undecidedChecksOf(point).length > 0)
+    return positions
+      .flatMap((at) => this.tested.get(at) ?? [])
+      .filter((point) => this.undecidedChecksOf(point).length > 0)
   }
 
   private neighborJobs(): Job[] {
@@ -179,10 +217,12 @@ export class SweepLine {
       const near = n < 0 ? [] : entries.slice(Math.max(0, n - 1), n + 2)
       return near.flatMap(([, point]) => this.requirements.flatMap((each) => witnessesOf(point, each)))
     }
-    for (const check of new Set(points.flatMap(undecidedChecksOf))) yield* check.testFully(hintsOf(check))
+    for (const check of new Set(points.flatMap((point) => this.undecidedChecksOf(point))))
+      yield* check.testFully(hintsOf(check), this.mostStarts)
+  }
+
+  /** The checks that lack a full test. One that has failed in every run needs none. */
+  private undecidedChecksOf({ checks }: SweepPoint): CaseCheck[] {
+    return this.binding.flatMap((n) => checks[n]?.filter((check) => !check.full && check.isUndecided(n)) ?? [])
   }
 }
-
-/** The checks that lack a full test. One that has failed in every run needs none. */
-const undecidedChecksOf = ({ checks }: SweepPoint): CaseCheck[] =>
-  checks.flatMap((each, n) => each.filter((check) => !check.full && check.isUndecided(n)))

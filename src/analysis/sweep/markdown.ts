@@ -68,13 +68,14 @@ function curves({ axes: [axis], requirements }: Question, { values, safe }: Vari
       (value) => regular.includes(value) || safe.some(({ from, to }) => [from, to].includes(value.at)),
     )
     if (shown.length === 0) return []
+    const limits = requirement.limit < Infinity ? [requirement.limit] : []
     const lines = [
       'xychart-beta',
       `title "${formatRequirement(requirement).replace(/[<>]=?/, (operator) => operatorWords[operator])}"`,
       `x-axis "${nameOfAxis(axis)}" [${shown.map(({ at }) => `"${valueAt(axis, at)}"`).join(', ')}]`,
-      `y-axis "Worst run${requirement.measure.unit === 'ms' ? ', ms' : ''}" 0 --> ${Math.max(1, requirement.limit, ...shown.map(({ tallies }) => tallies[n].most))}`,
+      `y-axis "Worst run${requirement.measure.unit === 'ms' ? ', ms' : ''}" 0 --> ${Math.max(1, ...limits, ...shown.map(({ tallies }) => tallies[n].most))}`,
       `bar [${shown.map(({ tallies }) => tallies[n].worst.reading?.value).join(', ')}]`,
-      `line [${shown.map(() => requirement.limit).join(', ')}]`,
+      ...limits.map((limit) => `line [${shown.map(() => limit).join(', ')}]`),
     ]
     return markdownCodeBlock(lines.join('\n  '), 'mermaid')
   })

@@ -63,9 +63,10 @@ export class Points {
     if ('problems' in parsed) return { rejection: parsed.problems[0].what, checks: [] }
     const rejected = rejectedClientOf(parsed.scenario, 0)
     if (rejected) return { rejection: describeRejectedClient(rejected), checks: [] }
-    const checksOf = ({ faults }: Requirement): CaseCheck[] => [
-      ...new Set((faults ? [faults] : this.allCases).map((each) => this.checkOf(parsed.scenario, each))),
-    ]
+    const checksOf = ({ faults, situation }: Requirement): CaseCheck[] =>
+      situation
+        ? [this.checkOf(situation(parsed.scenario), undefined)]
+        : [...new Set((faults ? [faults] : this.allCases).map((each) => this.checkOf(parsed.scenario, each)))]
     return { checks: this.question.requirements.map(checksOf) }
   }
 

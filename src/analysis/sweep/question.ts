@@ -1,19 +1,25 @@
 // The question of a sweep: what varies, what must hold, and in which variants.
 
+import { isEqual } from '../../base/core/isEqual.ts'
+import type { Measures } from '../../base/core/measure.ts'
 import type { Problem } from '../../base/core/problem.ts'
+import { formatList } from '../../base/core/text/grammar.ts'
 import { releaseName } from '../../base/kafka/releases.ts'
 import { settingIdOf } from '../../base/kafka/settings/nativeKeys.ts'
 import { renameOutdatedVariants } from '../../base/scenario/edit/variantNames.ts'
 import { limits } from '../../base/scenario/limits.ts'
-import { Reader } from '../../base/scenario/parse/reader.ts'
+import { excerpt, Reader } from '../../base/scenario/parse/reader.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import { withOnlyVariant } from '../../base/scenario/variantWorld.ts'
 import { variantNamesOf } from '../results/headline/variantNames.ts'
 import type { LabModel } from '../results/labModel.ts'
 import type { Requirement } from '../results/requirementTypes.ts'
 import { parseRequirement } from '../trials/parseRequirement.ts'
+import { requirableMeasuresOf } from '../trials/requirement.ts'
 import type { SweepAxis } from './axis.ts'
-import { hasInput, parseAxis, valueAt } from './axis.ts'
+import { hasInput, parseAxis, splitAxis, valueAt } from './axis.ts'
+import { readSides, requirementsOfSides, type Sides, twoSidedTimersOf } from './sides/sides.ts'
+import { sidesAxisOf } from './sides/sidesAxis.ts'
 
 export type Question = {
   readonly model: LabModel
@@ -21,18 +27,21 @@ export type Question = {
   /** The safe range is along the first. Without any, only the scenario's own values are tested. */
   readonly axes: readonly SweepAxis[]
   readonly requirements: readonly Requirement[]
+  /** If it is about both sides of a timeout. Those are then its first requirements. */
+  readonly sides?: Sides
 }
 
-/** Reads the scenario's `vary` and `requirements`. The path of a problem is like `vary.0`. */
+/** Reads the scenario's `vary` and `requirements`, which can name the given measures. The path of a problem is like `vary.0`. */
 export function readQuestion(
   model: LabModel,
   scenario: Scenario,
+  measures: Measures = requirableMeasuresOf(scenario),
 ): Question | { readonly problems: readonly Problem[] } {
   const reader = new Reader()
   const { vary = [], requirements: texts = [] } = scenario
   const axes = vary.flatMap((text, n) => reader.take(parseAxis(text, scenario, `vary.${n}`)) ?? [])
   const requirements = texts.flatMap(
-    (text, n) => reader.take(parseRequirement(text, scenario, `requirements.${n}`)) ?? [],
+    (text, n) => reader.take(parseRequirement(text, scenario, `requirements.${n}`, measures)) ?? [],
   )
   if (vary.length > limits.axes)
     reader.add('vary', `This sweep varies ${vary.length} inputs.`, `Vary at most ${limits.axes}.`)
@@ -42,6 +51,34 @@ export function readQuestion(
     reader.add('vary.1', `${axes[0].input.id} is varied twice.`, 'Choose another input.')
   return reader.problems.length > 0 ? { problems: reader.problems } : { model, scenario, axes, requirements }
 }
+
+/** Like `readQuestion`, but with the scenario's `bothSides`, unless it varies anything else than that timeout. */
+export function readSweepQuestion(model: LabModel, given: Scenario): ReturnType<typeof readQuestion> {
+  const { bothSides } = given
+  if (!bothSides || !asksBothSides(given)) return readQuestion(model, given)
+  const sides = readSides(given, bothSides)
+  if (!sides) {
+    const known = [...new Set(twoSidedTimersOf(given).flatMap(({ timer }) => timer.input ?? []))]
+    const hint = known.length > 0 ? `Use ${formatList(known, 'or')}.` : 'Remove bothSides.'
+    return {
+      problems: [
+        {
+          path: 'bothSides.timeout',
+          what: `'${excerpt(bothSides.timeout)}' is not a timeout with 2 sides in this scenario.`,
+          hint,
+        },
+      ],
+    }
+  }
+  const scenario = { ...given, vary: given.vary ?? [bothSides.timeout] }
+  const question = readQuestion(model, scenario)
+  if ('problems' in question) return question
+  const axes = scenario.vary[0].includes('=') ? question.axes : [sidesAxisOf(question.axes[0], scenario, sides)]
+  return { ...question, axes, sides, requirements: [...requirementsOfSides(scenario, sides), ...question.requirements] }
+}
+
+export const asksBothSides = ({ bothSides, vary = [] }: Scenario): boolean =>
+  bothSides !== undefined && vary.every((text) => settingIdOf(splitAxis(text).id) === settingIdOf(bothSides.timeout))
 
 /** A variant as a sweep tests it. */
 export type SweptVariant = {
@@ -78,4 +115,22 @@ export function sweptVariantsOf(scenario: Scenario, axes: readonly SweepAxis[]):
     const twins = [...keys.keys()].filter((other) => keys[other] === keys[index])
     return { name: isAmbiguous ? `${names[n]} (${index + 1})` : names[n], index, twins, scenario: alone[index] }
   })
+}
+
+/** Whether 2 questions have the same points, because their scenarios differ at most in the value of the first input. */
+export function differsOnlyInOwnValue(a: Question, b: Question): boolean {
+  const essenceOf = ({ scenario, axes: [axis] }: Question): unknown => {
+    const { title, preset, until, variants, ...rest } = axis.input.set(
+      scenario,
+      [...scenario.variants.keys()],
+      valueAt(axis, axis.from),
+    )
+    return [rest, variants.map(({ name, ...variant }) => variant)]
+  }
+  return (
+    a.axes.length > 0 &&
+    a.scenario.lab === b.scenario.lab &&
+    isEqual(a.scenario.vary, b.scenario.vary) &&
+    isEqual(essenceOf(a), essenceOf({ ...b, axes: a.axes }))
+  )
 }

@@ -9,7 +9,7 @@ import { labOf } from '../../base/scenario/labs.ts'
 import { limits } from '../../base/scenario/limits.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import { MAX_RUN_EVENTS } from '../trials/cases.ts'
-import { formatRequirement } from '../trials/requirement.ts'
+import { formatRequirement, requirableMeasuresOf } from '../trials/requirement.ts'
 import type { Tally, TestedRun } from '../trials/tally.ts'
 import { statusOfTally } from '../trials/tally.ts'
 import { formatPosition, withPosition } from './axis.ts'
@@ -24,7 +24,7 @@ export function describeReading(
   formatTime: (ms: number) => string = formatMillis,
 ): string {
   const { value, atLeast, noun = '', subject, predicate } = reading
-  const amount = labOf(scenario).measures[id].unit === 'ms' ? formatTime(value) : formatCount(value, noun).trim()
+  const amount = requirableMeasuresOf(scenario)[id].unit === 'ms' ? formatTime(value) : formatCount(value, noun).trim()
   return `${subject} ${predicate.replace('#', atLeast ? `at least ${amount}` : amount)}`
 }
 
@@ -94,13 +94,14 @@ export function scenarioOfRun(
   positions: readonly (number | undefined)[],
 ): Scenario {
   const scenario = run.scenario()
+  const { id } = question.requirements[requirement]
   const where = [describePositions(question, positions), run.condition?.label].filter(Boolean).join(', ')
   return {
     ...scenario,
     title: `Worst run${where && `: ${where}`}`.slice(0, limits.titleLength),
     // The variant's name may state a value or a fault that this run does not have.
     variants: scenario.variants.map((variant) => ({ ...variant, name: releaseName(variant.kafka) })),
-    measure: question.requirements[requirement].id,
+    ...(id in labOf(scenario).measures && { measure: id }),
   }
 }
 

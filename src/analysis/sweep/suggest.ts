@@ -11,7 +11,7 @@ import { isBad, measureOf } from '../results/measures.ts'
 import type { Run } from '../results/run.ts'
 import { formatRequirement, usualRequirementOf } from '../trials/requirement.ts'
 import { formatAxis, usualAxisOf } from './axis.ts'
-import { readQuestion } from './question.ts'
+import { asksBothSides, readQuestion } from './question.ts'
 
 /** The inputs that the scenario is about, then all others. Kafka's settings come first, and numbers before lists. */
 export function likelyInputsOf(scenario: Scenario): Input[] {
@@ -24,8 +24,8 @@ export function likelyInputsOf(scenario: Scenario): Input[] {
 }
 
 /** Whether `withSuggestions` has something to add. */
-export const isIncomplete = ({ vary, requirements }: Scenario): boolean =>
-  !vary || !requirements || vary.some((text) => !text.includes('='))
+export const isIncomplete = (scenario: Scenario): boolean =>
+  !asksBothSides(scenario) && !(scenario.requirements && scenario.vary?.every((text) => text.includes('=')))
 
 /**
  * Adds the input, the range or the requirement that is missing. They are the setting and the measure of the run's

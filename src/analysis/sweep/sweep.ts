@@ -1,9 +1,12 @@
 // Answers a question by running it. The same question has the same answer on every machine.
 
+import { groupBy } from '../../base/core/groupBy.ts'
 import type { Readings } from '../../base/core/measure.ts'
+import { lengthOf } from '../../base/core/range.ts'
 import type { Experiment } from '../../base/runs/trial.ts'
 import { MARGIN, ROUND_TIMES } from '../results/remedy.ts'
 import type { CaseCheck } from '../trials/check.ts'
+import { ceilToStep, roundValueBetween } from '../trials/round.ts'
 import { hasInput } from './axis.ts'
 import { sweepCaveatsOf } from './caveats.ts'
 import type { Span } from './findRanges.ts'
@@ -14,6 +17,7 @@ import type { PointFinding } from './points.ts'
 import { checksOf, Points, pointVerdictOf } from './points.ts'
 import type { Question, SweptVariant } from './question.ts'
 import { sweptVariantsOf } from './question.ts'
+import { DELAY, FAILURE } from './sides/sides.ts'
 
 /** A value of the first axis, with the variant's own value of the second. */
 export type TestedValue = PointFinding & {
@@ -100,10 +104,12 @@ export function* sweepOf(question: Question, onProgress?: (sweep: Sweep) => void
   for (const grid of grids) yield* grid.sketch()
   if (grids.length > 0) report()
   for (const grid of grids) yield* grid.refine(report)
-  for (const variant of variants) {
-    const line = new SweepLine(points, variant.scenario, axes[0])
+  const unsketched = variants.map((variant) => new SweepLine(points, variant.scenario, axes[0]))
+  for (const line of unsketched) yield* line.sketch()
+  lines.push(...unsketched)
+  report()
+  for (const line of lines) {
     yield* line.survey()
-    lines.push(line)
     report()
   }
   for (const line of lines) yield* line.search(report)
@@ -114,8 +120,24 @@ export function* sweepOf(question: Question, onProgress?: (sweep: Sweep) => void
     suggested = undefined
     yield* line.search(report)
   }
+  if (question.sides) yield* measureStatedWaits(lines, () => resultOf(false))
   for (const line of lines) caveats.push(yield* sweepCaveatsOf(question, line))
   return resultOf(true)
+}
+
+/** The answer about both sides states 2 longest waits, which so need the full test: with the own value, and with the best compromise. */
+function* measureStatedWaits(lines: readonly SweepLine[], resultSoFar: () => Sweep): Experiment<void> {
+  for (const line of lines) yield* line.measureFully(undefined, FAILURE)
+  const tested = new Set<number>()
+  // A full test can show that another value is better.
+  for (
+    let best = bestCompromiseOf(resultSoFar());
+    best && !tested.has(best.at);
+    best = bestCompromiseOf(resultSoFar())
+  ) {
+    tested.add(best.at)
+    for (const line of lines) for (const side of [DELAY, FAILURE]) yield* line.measureFully(best.at, side)
+  }
 }
 
 /** The ranges in which the requirements hold in all variants that have the first input. */
@@ -124,10 +146,48 @@ export function safeRangesOf({ variants }: Sweep): Span[] {
   return others.reduce<Span[]>(overlapOf, [...first])
 }
 
+/** The ranges in which one requirement holds in those variants. */
+export const rangesOfRequirement = ({ variants, question }: Sweep, index: number): Span[] =>
+  variants.reduce<Span[]>(
+    (all, { hasInput, spans }) => (hasInput ? overlapOf(all, spans[index]) : all),
+    [question.axes[0]],
+  )
+
+/** If no value meets both sides of a timeout: the one that outlasts the delay with the shortest wait in the failure, in ms. */
+export function bestCompromiseOf(sweep: Sweep): { readonly at: number; readonly wait: number } | undefined {
+  const outlasting = sweep.question.sides ? rangesOfRequirement(sweep, DELAY) : []
+  if (outlasting.length === 0 || overlapOf(outlasting, rangesOfRequirement(sweep, FAILURE)).length > 0) return undefined
+  const having = sweep.variants.filter((each) => each.hasInput)
+  const values = having
+    .flatMap((each) => each.values)
+    .filter(({ at }) => outlasting.some(({ from, to }) => from <= at && at <= to))
+  const waitAt = ({ tallies }: TestedValue): number => {
+    const { value = Infinity, atLeast } = tallies[FAILURE]?.worst.reading ?? {}
+    return atLeast ? Infinity : value
+  }
+  return [...groupBy(values, ({ at }) => at)]
+    .map(([at, same]) => ({ at, wait: Math.max(...same.map(waitAt)) }))
+    .filter(({ wait }) => wait < Infinity)
+    .sort((a, b) => ceilToStep(a.wait) - ceilToStep(b.wait) || a.at - b.at)
+    .at(0)
+}
+
+/** The roundest value in the middle half of the widest range. */
+function middleValueOf(spans: readonly Span[]): number | undefined {
+  const span = spans.toSorted((a, b) => lengthOf(b) - lengthOf(a)).at(0)
+  if (!span) return undefined
+  const middle = (span.from + span.to) / 2
+  const distanceOf = (at: number): number => Math.abs(at - middle)
+  const [nearest] = ROUND_TIMES.toSorted((a, b) => distanceOf(a) - distanceOf(b))
+  return distanceOf(nearest) <= lengthOf(span) / 4 ? nearest : roundValueBetween(span.from, span.to)
+}
+
 /** For a setting: the round value nearest to the user's own that keeps a margin to all values that fail. */
 function roundValueOf(sweep: Sweep): number | undefined {
   const [axis] = sweep.question.axes
   if (!axis?.input.keyIn || axis.list) return undefined
+  const { sides } = sweep.question
+  if (sides) return sides.limit === undefined ? undefined : middleValueOf(safeRangesOf(sweep))
   const own = sweep.variants.find((each) => each.hasInput)?.ownPosition ?? axis.from
   const fits = (at: number, margin: number): boolean =>
     safeRangesOf(sweep).some(

@@ -1,5 +1,6 @@
 // Reads a requirement as people type it.
 
+import type { Measures } from '../../base/core/measure.ts'
 import { formatList } from '../../base/core/text/grammar.ts'
 import { matchWord } from '../../base/core/text/spelling.ts'
 import { parseTypedNumber } from '../../base/core/text/typedNumber.ts'
@@ -19,10 +20,14 @@ export function splitRequirement(text: string): RequirementParts {
 const spellings: { readonly [written: string]: string } = { '==': '=', '≤': '<=', '=<': '<=', '≥': '>=', '=>': '>=' }
 
 /** Reads a requirement for the scenario's lab. A problem has the given `path`. */
-export function parseRequirement(text: string, scenario: Scenario, path: string): Parsed<Requirement> {
+export function parseRequirement(
+  text: string,
+  scenario: Scenario,
+  path: string,
+  measures: Measures = labOf(scenario).measures,
+): Parsed<Requirement> {
   const refuse = (what: string, hint: string) => ({ problem: { path, what, hint } })
   const { name, condition, scope } = splitRequirement(text)
-  const { measures } = labOf(scenario)
   const id = matchWord(name, Object.keys(measures))
   if (id === undefined)
     return refuse(

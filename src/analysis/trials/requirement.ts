@@ -1,6 +1,6 @@
 // A requirement limits a measure: `elections = 0`, `leaderless <= 7 s with fault 2`.
 
-import type { Measure, Reading } from '../../base/core/measure.ts'
+import type { Measure, Measures, Reading } from '../../base/core/measure.ts'
 import { formatList } from '../../base/core/text/grammar.ts'
 import { formatInputValue } from '../../base/scenario/inputs/input.ts'
 import { labOf } from '../../base/scenario/labs.ts'
@@ -31,8 +31,9 @@ export function formatScope(faults: Requirement['faults']): string {
 export const formatCondition = ({ measure, operator, limit }: Requirement): string =>
   `${operator} ${formatAmount(measure, limit)}`
 
-/** The text that `parseRequirement` reads back. */
+/** The text that `parseRequirement` reads back, or the label of one that we have made. */
 export const formatRequirement = (requirement: Requirement): string =>
+  requirement.label ??
   joinRequirement({
     name: requirement.id,
     condition: formatCondition(requirement),
@@ -57,7 +58,7 @@ export function holds(requirement: Requirement, reading: Reading | undefined): b
 /** That a measure is 0, or else stays below a round limit with some room above `value`. */
 export function usualRequirementOf(scenario: Scenario, id: string, value: number): Requirement {
   const limit = value > 0 ? roundUp(1.2 * value) : 0
-  return { id, measure: labOf(scenario).measures[id], operator: limit > 0 ? '<=' : '=', limit, faults: undefined }
+  return { id, measure: requirableMeasuresOf(scenario)[id], operator: limit > 0 ? '<=' : '=', limit, faults: undefined }
 }
 
 /** That a count is 0, or that a wait ends without an error. */
@@ -65,3 +66,9 @@ export function absenceOf(scenario: Scenario, id: string): Requirement {
   const none = usualRequirementOf(scenario, id, 0)
   return none.measure.unit === 'ms' ? { ...none, operator: '<=', limit: Infinity, mustSucceed: true } : none
 }
+
+/** All measures that a requirement can name. */
+export const requirableMeasuresOf = (scenario: Pick<Scenario, 'lab'>): Measures => ({
+  ...labOf(scenario).measures,
+  ...labOf(scenario).extraMeasures,
+})

@@ -39,6 +39,8 @@ export type Lab = OfferedReleases & {
   readonly faults: FaultKinds
   /** What can be measured in a run, by id. Among equally serious results, the earlier measure counts. */
   readonly measures: Measures
+  /** A requirement can name these too. They are no problem by themselves, so no result shows them, and no advice counts them. */
+  readonly extraMeasures?: Measures
   /** The inputs of its workload. Shared code adds the settings, the network and the faults (`inputsOf`). */
   inputs(scenario: Scenario): readonly Input[]
   /** The ids of the inputs in the drawer, unless a preset names others. */

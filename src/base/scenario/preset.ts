@@ -22,6 +22,8 @@ export type Preset = {
   readonly expectsFailure?: true
   /** It shows that a variant does not notice its faults. So they get no warning until the user edits them. */
   readonly expectsIdleFaults?: true
+  /** Its faults end, but they stand for a failure that a timeout should detect, and not for a passing delay. */
+  readonly showsFailure?: true
   /** The ids of the inputs for the drawer. */
   readonly inputs: readonly string[]
   /** The ids of the inputs that come first in the input bar, if the usual order does not suit. The first is its main timeout. */

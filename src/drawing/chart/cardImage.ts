@@ -56,7 +56,10 @@ export function sweepToSvg(sweep: Sweep, options: CardOptions & SvgOptions): Svg
     gap(4),
     paragraph(card.summary, body, sheet),
     gap(16),
-    ...chartsOf(sweep, { width: width - 2 * MARGIN, palette }).map(blockOf),
+    ...chartsOf(sweep, { width: width - 2 * MARGIN, palette }).flatMap((chart) => [
+      ...(chart.heading ? [paragraph(chart.heading, { ...body, isBold: true, color: palette.ink }, sheet)] : []),
+      blockOf(chart),
+    ]),
     ...card.sections.flatMap(({ heading, items }) => [
       gap(8),
       paragraph(heading, { ...body, isBold: true, color: palette.ink }, sheet),

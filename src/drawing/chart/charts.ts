@@ -1,16 +1,50 @@
-// The charts of a sweep: for 2 inputs a map for each variant, and then a curve for each requirement.
+// The charts of a sweep: a map for each variant if it has 2 inputs, or else both sides of a timeout. Then follows a curve
+// for each of the user's requirements.
 
+import { describeRequirement } from '../../analysis/sweep/answer.ts'
+import { curveOfRequirement } from '../../analysis/sweep/requirementCurve.ts'
+import { DELAY, FAILURE } from '../../analysis/sweep/sides/sides.ts'
+import { sideHeadingsOf } from '../../analysis/sweep/sides/words.ts'
 import type { Sweep } from '../../analysis/sweep/sweep.ts'
+import type { Scenario } from '../../base/scenario/scenario.ts'
+import { drawDelayStrips } from './delayStrips.ts'
 import type { Chart, Look } from './frame.ts'
 import { drawMap } from './map.ts'
-import { drawRequirementCurve } from './requirementCurve.ts'
+import { drawMeasureCurve } from './measureCurve.ts'
 
-export function chartsOf(sweep: Sweep, look: Look): Chart[] {
+/** `height` is that of a single curve in pixels. `scenario` has the values that are marked as "now". */
+type Options = { readonly height?: number; readonly hasGrips?: boolean; readonly scenario?: Scenario | undefined }
+
+/** In pixels: the height of one of several curves, and what the headings and the strip of both sides take. */
+const [SMALL_HEIGHT, SIDES_HEIGHT] = [140, 150]
+
+export function chartsOf(
+  sweep: Sweep,
+  look: Look,
+  { height = 340, hasGrips = false, scenario }: Options = {},
+): Chart[] {
   const { question, variants } = sweep
-  const maps = variants.flatMap((variant) =>
+  const { sides, requirements } = question
+  const charts = variants.flatMap((variant) =>
     variant.map ? drawMap(question, variant, variant.map, variants.length > 1 ? variant.name : '', look) : [],
   )
-  if (variants.every(({ values }) => values.length === 0)) return maps
-  const height = maps.length > 0 || question.requirements.length > 1 ? 140 : 300
-  return [...maps, ...question.requirements.map((_, n) => drawRequirementCurve(sweep, n, look, height))]
+  if (variants.every(({ values }) => values.length === 0)) return charts
+  if (sides) {
+    const curve = curveOfRequirement(sweep, FAILURE, scenario)
+    const headings = sideHeadingsOf(question.scenario, sides)
+    const failure = drawMeasureCurve(curve, look, Math.max(SMALL_HEIGHT, height - SIDES_HEIGHT), { hasAxis: false })
+    charts.push(
+      { ...failure, heading: headings[FAILURE] },
+      { ...drawDelayStrips(sweep, sides, curve, failure.plot, look, hasGrips), heading: headings[DELAY] },
+    )
+  }
+  const isAlone = charts.length === 0 && requirements.length === 1
+  const curves = requirements.flatMap((requirement, n) => {
+    if (requirement.situation) return []
+    const chart = drawMeasureCurve(curveOfRequirement(sweep, n, scenario), look, isAlone ? height : SMALL_HEIGHT, {
+      hasGrips,
+    })
+    return { ...chart, heading: isAlone && hasGrips ? undefined : describeRequirement(question, requirement) }
+  })
+  return [...charts, ...curves]
 }

@@ -1,5 +1,4 @@
-// The plot of a curve: a measure along the first axis, with a line for each variant. measureCurve.ts fills it with single
-// runs, and requirementCurve.ts with the runs that test a requirement.
+// The plot of a curve: a measure along the first axis, with a line for each variant. measureCurve.ts fills it.
 
 import { scaleLinear } from 'd3'
 import type { SweepAxis } from '../../analysis/sweep/axis.ts'
@@ -89,11 +88,6 @@ export const boxAround = (x: number, y: number): Rect => ({ x: x - 5, y: y - 5, 
 export const areaEntry = (label: string, look: Shape['attributes']): LegendEntry => ({
   label,
   draw: (box) => [path('area', boxPath(box), look)],
-})
-
-export const lineEntry = (label: string, look: Shape['attributes']): LegendEntry => ({
-  label,
-  draw: ({ x, y, width }) => [path('line', linePath(x, y + 6, x + width, y + 6), look)],
 })
 
 export const markEntry = (

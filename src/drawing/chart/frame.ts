@@ -3,6 +3,7 @@
 import { scaleLinear } from 'd3'
 import type { SweepAxis } from '../../analysis/sweep/axis.ts'
 import { formatPosition } from '../../analysis/sweep/axis.ts'
+import type { Curve } from '../../analysis/sweep/curve.ts'
 import type { Span } from '../../analysis/sweep/findRanges.ts'
 import { formatNumber } from '../../base/core/text/number.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
@@ -24,6 +25,10 @@ export type Chart = {
   readonly points: readonly ChartPoint[]
   /** Where the page puts the grips of a curve. */
   readonly plot?: CurvePlot
+  /** The curve whose own values have their grips in this chart. */
+  readonly curve?: Curve
+  /** The line above it, if it needs one. */
+  readonly heading?: string | undefined
 }
 
 export type Look = { readonly width: number; readonly palette: Palette }

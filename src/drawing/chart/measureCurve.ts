@@ -4,7 +4,7 @@
 import { asHeading } from '../../analysis/results/headline/variantNames.ts'
 import { hasInput, ownPositionOf } from '../../analysis/sweep/axis.ts'
 import type { Curve, CurveResult } from '../../analysis/sweep/curve.ts'
-import { describePoint, formatCurveValue, ownPositionsOf, scenarioOfPoint } from '../../analysis/sweep/curve.ts'
+import { describePoint, ownPositionsOf, scenarioOfPoint } from '../../analysis/sweep/curve.ts'
 import { curveTitleOf } from '../../analysis/sweep/curveFormats.ts'
 import { formatList, lowerFirst } from '../../base/core/text/grammar.ts'
 import type { Palette } from '../svg/palette.ts'
@@ -24,8 +24,9 @@ import {
   rejectedLook,
   through,
 } from './curve.ts'
+import { drawLimit, drawSafeRanges, drawValueAxis } from './curveMarks.ts'
 import type { Chart, CurvePlot, LegendEntry, Look } from './frame.ts'
-import { boxPath, circlePath, horizontalTicks, isShort, labelRow, legendOf, linePath, plotOf } from './frame.ts'
+import { boxPath, circlePath, isShort, legendOf, linePath, plotOf } from './frame.ts'
 
 /** The accent color is for what can be changed, so the lines are in ink. */
 const lineStyles: readonly (readonly [color: keyof Palette, dashes: string])[] = [
@@ -52,10 +53,16 @@ const openPath = (x: number, y: number): string =>
     [x + 3, y - 6],
   ])}`
 const unknownPath = (x: number, y: number): string => circlePath(x, y, 3)
+const bandLook = (fill: string) => ({ fill, 'fill-opacity': 0.12 })
 const noteLook = ({ ink3 }: Palette) => ({ stroke: ink3, 'stroke-width': 1.5 })
 
-/** With `hasGrips`, the page draws "now" itself, so that it can be dragged. */
-export function drawMeasureCurve(curve: Curve, look: Look, plotHeight: number, { hasGrips = false } = {}): Chart {
+/** With `hasGrips`, the page draws "now" itself, so that it can be dragged. Without `hasAxis`, the chart below has the axis. */
+export function drawMeasureCurve(
+  curve: Curve,
+  look: Look,
+  plotHeight: number,
+  { hasGrips = false, hasAxis = true } = {},
+): Chart & { readonly plot: CurvePlot } {
   const { question, points } = curve
   const { axis, measure, variants } = question
   const { palette } = look
@@ -64,41 +71,51 @@ export function drawMeasureCurve(curve: Curve, look: Look, plotHeight: number, {
   )
   const room = Math.max(0, ...names.flat().map((each) => textWidth(each, FONT) + NAME_GAP))
   const box = plotOf({ ...look, width: look.width - room }, TOP, plotHeight)
-  const values = points.flatMap(({ results }) => results.flatMap(({ value }) => value ?? []))
-  const range = { from: Math.min(0, ...values), to: 1.05 * Math.max(1, ...values) }
+  const all = points.flatMap(({ results }) => results)
+  // A tested wait that never ends is as long as its run, and would flatten the others.
+  const ended = all.filter(({ isOpen, best }) => !isOpen || best === undefined)
+  const values = (ended.length > 0 ? ended : all).flatMap(({ value, best }) => [value ?? 0, best ?? 0])
+  const range = { from: Math.min(0, ...values), to: 1.05 * Math.max(1, 1.1 * (curve.limit ?? 0), ...values) }
   const plot = curvePlotOf(axis, range, measure.unit === 'ms', box, look, { distance: 80 })
-  const legend = legendOf(legendEntries(curve, palette), box.y + box.height + BELOW, look)
-  const list = axis.list?.map((_, at) => formatCurveValue(question, at))
+  const legend = legendOf(legendEntries(curve, palette), box.y + box.height + (hasAxis ? BELOW : 0), look)
   return {
     title: curveTitleOf(question),
     height: legend.bottom,
     plot,
+    ...(hasAxis && { curve }),
     shapes: [
+      drawSafeRanges(curve, plot, palette),
       drawRejected([points], plot, palette),
       ...plot.grid,
-      ...horizontalTicks(list ? { ...axis, list } : axis, plot.x, box, look, { distance: 120, drop: 20 }),
-      ...(hasGrips ? [] : drawNow(curve, plot, look)),
+      ...drawValueAxis(curve, plot, look, { hasGrips, hasAxis }),
+      ...drawLimit(curve, plot, palette),
       ...variants.flatMap((_, line) => drawLine(curve, line, plot, palette)),
       ...drawFigures(curve, plot, palette),
       ...drawNames(curve, names, plot, palette),
       ...legend.shapes,
     ],
     points: points.flatMap((point) =>
-      variants.map(({ name }, line) => ({
-        box: boxAround(plot.x(point.at), plot.y(point.results[line]?.value ?? range.from)),
-        describe: () =>
-          `${variants.length > 1 && point.results[line] ? `${asHeading(name)}: ` : ''}${describePoint(question, point, line)}`,
-        run: () => scenarioOfPoint(question, point),
-      })),
+      variants.flatMap(({ name }, line) =>
+        point.results[line]?.isSkipped
+          ? []
+          : {
+              box: boxAround(plot.x(point.at), plot.y(point.results[line]?.value ?? range.from)),
+              describe: () =>
+                `${variants.length > 1 && point.results[line] ? `${asHeading(name)}: ` : ''}${describePoint(question, point, line)}`,
+              run: () => point.results[line]?.run?.() ?? scenarioOfPoint(question, point),
+            },
+      ),
     ),
   }
 }
 
 function legendEntries({ points }: Curve, palette: Palette): LegendEntry[] {
-  const results = points.flatMap((point) => point.results)
+  const results = points.flatMap((point) => point.results).filter(({ isSkipped }) => !isSkipped)
   const harms = [...new Set(results.flatMap((result) => result.harms.map(({ kind }) => lowerFirst(kind))))]
   const unknown = [...new Set(results.flatMap(({ value, figure }) => (value === undefined ? figure : [])))]
   return [
+    results.some(({ value, best = value }) => best !== value) &&
+      areaEntry('best to worst timing', bandLook(palette.ink)),
     harms.length > 0 && markEntry(formatList(harms, 'or'), failurePath, failureLook(palette)),
     results.some(({ isOpen }) => isOpen) &&
       markEntry('still going on when the run ends', (x, y) => openPath(x, y + 8), noteLook(palette)),
@@ -115,10 +132,12 @@ function drawLine(
 ): Shape[] {
   const [name, dashes] = lineStyles[line]
   // The scale puts a point without a value at the bottom of the plot.
-  const placed = points.map(({ at, results: { [line]: result } }) => ({
-    result,
-    place: [x(at), y(result?.value ?? -Infinity)] as const,
-  }))
+  const placed = points
+    .filter(({ results }) => !results[line]?.isSkipped)
+    .map(({ at, results: { [line]: result } }) => ({
+      result,
+      place: [x(at), y(result?.value ?? -Infinity)] as const,
+    }))
   const where = (isMarked: (result: CurveResult) => boolean | undefined) =>
     placed.flatMap(({ result, place }) => (result && isMarked(result) ? [place] : []))
   const pieces = piecesOf(placed.map(({ result, place }) => (result?.value === undefined ? undefined : place)))
@@ -131,10 +150,16 @@ function drawLine(
   const bars = question.axis.list
     ? dots.map(([x, top]) => boxPath({ x: x - HALF_BAR, y: top, width: 2 * HALF_BAR, height: y(0) - top }))
     : []
+  const spreads = placed.map(({ result, place }) =>
+    result?.best === undefined ? undefined : { worst: place, best: [place[0], y(result.best)] as const },
+  )
+  const bands = piecesOf(question.axis.list ? [] : spreads).map(
+    (piece) => `M${through([...piece.map(({ worst }) => worst), ...piece.map(({ best }) => best).reverse()])}z`,
+  )
   const harmed = where(({ harms }) => harms.length > 0)
   const look = { stroke: palette[name], 'stroke-width': 2, 'stroke-dasharray': dashes, 'stroke-linejoin': 'round' }
   return [
-    path(`bars ${line}`, bars.join(''), { fill: palette[name], 'fill-opacity': 0.12 }),
+    path(`bars ${line}`, [...bars, ...bands].join(''), bandLook(palette[name])),
     path(`line ${line}`, lines.join(''), look),
     path(
       `dots ${line}`,
@@ -161,18 +186,6 @@ function drawLine(
       noteLook(palette),
     ),
     path(`harms ${line}`, marksPath(harmed, failurePath), failureLook(palette)),
-  ]
-}
-
-function drawNow({ question }: Curve, { x, box }: CurvePlot, look: Look): Shape[] {
-  const { from, to } = question.axis
-  const owns = ownPositionsOf(question).filter((at) => at >= from && at <= to)
-  const bottom = box.y + box.height
-  const color = look.palette.act
-  const labels = owns.map((at) => [x(at), `now ${formatCurveValue(question, at)}`] as const)
-  return [
-    path('now', owns.map((at) => linePath(x(at), box.y, x(at), bottom)).join(''), { stroke: color, 'stroke-width': 2 }),
-    ...labelRow('now', labels, bottom + 38, { color, isBold: true }, look),
   ]
 }
 

@@ -18,7 +18,7 @@ import { reviewReportOf } from '../../analysis/review/formats/report.ts'
 import type { ReviewReport } from '../../analysis/review/formats/reportTypes.ts'
 import { type ReviewQuestion, readReview } from '../../analysis/review/question.ts'
 import { reviewOf } from '../../analysis/review/review.ts'
-import { type Question, readQuestion } from '../../analysis/sweep/question.ts'
+import { type Question, readQuestion, readSweepQuestion } from '../../analysis/sweep/question.ts'
 import { sweepReportOf, verifyReportOf } from '../../analysis/sweep/report.ts'
 import { isIncomplete, withSuggestions } from '../../analysis/sweep/suggest.ts'
 import { sweepOf } from '../../analysis/sweep/sweep.ts'
@@ -118,7 +118,7 @@ export function analyze(input: ScenarioInput, options?: ReportOptions): Result {
 export function sweep(input: ScenarioInput, question: Pick<Scenario, 'vary' | 'requirements'> = {}): SweepReport {
   const { scenario } = questionOf(input, question)
   const complete = isIncomplete(scenario) ? withSuggestions(runScenario(scenario)) : scenario
-  return sweepReportOf(perform(sweepOf(questionOf(complete, {}))))
+  return sweepReportOf(perform(sweepOf(accepted<Question>(readSweepQuestion(partOf(complete.lab, 'model'), complete)))))
 }
 
 /** Tests the requirements with the scenario's own values. Throws a `ScenarioError`, also if there are none. */

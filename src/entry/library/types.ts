@@ -14,6 +14,14 @@ export type Scenario = {
   readonly vary?: readonly string[]
   /** What must hold, such as `elections = 0`. */
   readonly requirements?: readonly string[]
+  /** A sweep tests both sides of this timeout (docs/sweep.md). Times are in ms. */
+  readonly bothSides?: {
+    readonly timeout: string
+    readonly limit?: number
+    readonly delay?: number
+    readonly faultsAre?: 'failure' | 'delay' | 'unused'
+    readonly proposed?: number
+  }
   readonly note?: string
   /** The settings that are not simulated, and assumed to have no effect. */
   readonly assume?: readonly string[]
@@ -119,7 +127,10 @@ type NodeOfFile = any
 
 /** A scenario as people write it. Each field has a default. docs/reference.md describes all of them. */
 export type ScenarioFile = Partial<
-  Pick<Scenario, 'title' | 'seed' | 'measure' | 'vary' | 'requirements' | 'note' | 'assume' | 'keep' | 'targets'>
+  Pick<
+    Scenario,
+    'title' | 'seed' | 'measure' | 'vary' | 'requirements' | 'bothSides' | 'note' | 'assume' | 'keep' | 'targets'
+  >
 > & {
   readonly lab?: 'client' | 'requests' | 'failover' | 'quorum' | 'replication' | 'groups'
   readonly until?: Time

@@ -6,6 +6,7 @@ import { instant } from '../../base/core/time.ts'
 import type { Trace } from '../../base/core/trace/trace.ts'
 import type { LabEngine } from '../../base/runs/labEngine.ts'
 import type { ClientInput, ClientWorld, Host } from '../../models/client/compile/world.ts'
+import { timeoutReadingsOf } from '../../models/client/results/timeoutReadings.ts'
 import { simulate } from '../../models/client/simulation/simulation.ts'
 import { clientLanes, partialClientLanes } from './lanes/client.ts'
 import { progressOf, readingsOf } from './results/readings.ts'
@@ -14,6 +15,7 @@ export const engine: LabEngine = {
   begin: ({ world, seed, jitter }: ClientInput, until, endsEarly = false) =>
     simulate({ endsEarly, ...world, until: instant(until) }, seededRandomSource(seed, jitter)),
   measure: (trace, { world }: ClientInput) => readingsOf(trace, leaderOf(world)),
+  measureExtras: timeoutReadingsOf,
   progress: (trace, { world }: ClientInput, faultsEndAt, readings) => progressOf(trace, world, readings, faultsEndAt),
   lanes: (trace: Trace, input: ClientInput, level) => ({
     builder: (isPartialAt(level, trace) ? partialClientLanes : clientLanes)(trace, input),

@@ -11,6 +11,7 @@ import { brokerFaults } from '../../models/client/faults.ts'
 import { brokerInputs } from '../../models/client/scenario/firstBroker.ts'
 import { connectionWorkloads } from '../../models/client/scenario/types.ts'
 import { connectionWorkload } from '../../models/client/scenario/workloads.ts'
+import { timeoutMeasures } from '../../models/client/timeoutMeasures.ts'
 import { connectionMeasures } from './measures.ts'
 import { connectionPresets } from './presets/connections.ts'
 import { failurePresets } from './presets/failures.ts'
@@ -40,6 +41,7 @@ export const lab: Lab = {
   behaviorOf: switchValuesOf,
   faults: brokerFaults,
   measures: connectionMeasures,
+  extraMeasures: timeoutMeasures,
   inputs: (scenario) => [
     ...brokerInputs(scenario),
     ...offlineServerInputs(scenario),

@@ -4,6 +4,7 @@ import { builderAtOnce, isPartialAt } from '../../base/core/lanes/laneBuilder.ts
 import type { LabEngine } from '../../base/runs/labEngine.ts'
 import { engineWithGroup } from './consumers/engine.ts'
 import { failoverLanes, initialViewOf, partialFailoverLanes } from './lanes.ts'
+import { extraReadingsOf } from './results/extraReadings.ts'
 import { failoverRun } from './results/failoverRun.ts'
 import { progressOf, readingsOf } from './results/readings.ts'
 import type { FailoverInput } from './scenario/world.ts'
@@ -26,6 +27,7 @@ const engineOf = ({ group }: FailoverInput): LabEngine => (group ? engineWithGro
 export const engine: LabEngine = {
   begin: (input: FailoverInput, ...rest) => engineOf(input).begin(input, ...rest),
   measure: (trace, input: FailoverInput) => engineOf(input).measure(trace, input),
+  measureExtras: extraReadingsOf,
   progress: (trace, input: FailoverInput, ...rest) => engineOf(input).progress(trace, input, ...rest),
   lanes: (trace, input: FailoverInput, level) => engineOf(input).lanes(trace, input, level),
 }

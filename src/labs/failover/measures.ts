@@ -2,6 +2,7 @@
 
 import type { Measures } from '../../base/core/measure.ts'
 import { measureNames } from '../../base/kafka/measureNames.ts'
+import { timeoutMeasures } from '../../models/client/timeoutMeasures.ts'
 
 export const failoverMeasures = {
   lost: {
@@ -109,6 +110,23 @@ export const failoverMeasures = {
     place: 6,
     yieldsTo: 'processedTwice',
     unit: 'count',
+    better: 'less',
+  },
+} as const satisfies Measures
+
+/** results/extraReadings.ts reads these. */
+export const extraFailoverMeasures = {
+  ...timeoutMeasures,
+  isrShrinks: {
+    label: 'Times that a lagging follower leaves an ISR',
+    column: 'ISR shrinks',
+    unit: 'count',
+    better: 'less',
+  },
+  firstError: {
+    label: 'Time from the first fault until a record fails',
+    column: 'Time until the error',
+    unit: 'ms',
     better: 'less',
   },
 } as const satisfies Measures

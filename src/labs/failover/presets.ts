@@ -112,6 +112,7 @@ export const failoverPresets: readonly Preset[] = [
   }),
   failoverPreset({
     id: 'follower-fails',
+    showsFailure: true,
     link: 'follower',
     title: 'A follower fails, and writes stop too',
     question: 'The leader works, and 2 replicas are enough. Why does the producer wait?',
@@ -231,6 +232,7 @@ export const failoverPresets: readonly Preset[] = [
   }),
   failoverPreset({
     id: 'isolated-leader',
+    showsFailure: true,
     link: 'isolation',
     title: 'An isolated leader keeps acknowledging',
     question: 'Only the producer still reaches the leader. What happens to its records?',

@@ -182,8 +182,9 @@ export const connecting: Lesson = {
       },
     },
     {
-      scene: both,
+      scene: task,
       text: '',
+      sides: { timeout: SETUP, limit: 15_000, delay: 2000 },
       summary: [
         'Dropped packets cause no error.',
         'A producer’s request timeout does not cover connecting.',

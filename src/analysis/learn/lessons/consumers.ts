@@ -141,8 +141,9 @@ export const consumers: Lesson = {
       },
     },
     {
-      scene: both,
+      scene: task,
       text: '',
+      sides: { timeout: SESSION, limit: 30_000, delay: 10_000 },
       summary: [
         '`session.timeout.ms` detects a dead process.',
         '`max.poll.interval.ms` detects a stuck application.',

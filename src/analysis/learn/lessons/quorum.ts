@@ -164,8 +164,9 @@ export const quorum: Lesson = {
       },
     },
     {
-      scene: crash,
+      scene: task,
       text: '',
+      sides: { timeout: FETCH, limit: 12_000, delay: 800 },
       summary: [
         'The leader’s responses reset the fetch timer.',
         'Allow 500 ms, a round trip and pauses.',

@@ -14,6 +14,8 @@ export const springFiles = ['spring', 'spring-environment'] as const
 export const MAX_UNSIMULATED = 100
 export const MAX_REVIEW_ROWS = 20
 
+export const MAX_DELAY_MS = limits.untilMs / 4
+
 const proposal = record(
   {
     variant: index({
@@ -46,6 +48,33 @@ export const optionalFields = {
     max: limits.requirements,
     linkKey: 'require',
   }),
+  bothSides: record(
+    {
+      timeout: text(limits.questionLength, { help: 'The timeout, such as "session.timeout.ms".', default: '' }),
+      limit: duration({
+        name: 'The limit',
+        help: 'The longest wait that is allowed after the failure.',
+        min: 1,
+        max: limits.untilMs,
+      }),
+      delay: duration({
+        name: 'The delay',
+        help: 'The length of the passing delay. By default, an example.',
+        min: 0,
+        max: MAX_DELAY_MS,
+      }),
+      faultsAre: choice(['failure', 'delay', 'unused'], { help: 'The side that the scenario’s own faults stand for.' }),
+      proposed: duration({
+        name: 'The proposed value',
+        help: 'A value that the chart marks.',
+        min: 1,
+        max: limits.untilMs,
+      }),
+    },
+    {
+      help: 'A sweep tests both sides of a timeout: the failure that it detects, and the passing delay that it must outlast.',
+    },
+  ),
   note: text(limits.noteLength, { help: 'What a reader of the result must know, such as assumed values.', omit: '' }),
   unsimulated: typedTexts({
     of: 'settings',

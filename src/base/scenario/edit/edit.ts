@@ -20,7 +20,7 @@ import { translatedValues, type Values } from './clientSettings.ts'
 import { withValueGiven } from './openSettings.ts'
 
 /** A copy with the change applied and undefined fields removed. */
-function withChange<T extends object>(of: T, change: Patch<T>): T {
+export function withChange<T extends object>(of: T, change: Patch<T>): T {
   const entries = Object.entries({ ...of, ...change }).filter(([, value]) => value !== undefined)
   return Object.fromEntries(entries) as T
 }

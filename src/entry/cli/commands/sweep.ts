@@ -1,11 +1,13 @@
 import { runScenario } from '../../../analysis/results/runScenario.ts'
 import { sweepToText } from '../../../analysis/sweep/card.ts'
 import { sweepToMarkdown } from '../../../analysis/sweep/markdown.ts'
+import { type Question, readSweepQuestion } from '../../../analysis/sweep/question.ts'
 import { scenarioOfSweep, sweepReportOf, sweepToCsv } from '../../../analysis/sweep/report.ts'
 import { isIncomplete, withSuggestions } from '../../../analysis/sweep/suggest.ts'
 import type { Sweep } from '../../../analysis/sweep/sweep.ts'
 import { isNothingTested, sweepOf } from '../../../analysis/sweep/sweep.ts'
 import { formatList } from '../../../base/core/text/grammar.ts'
+import { partOf } from '../../../base/scenario/labs.ts'
 import { limits } from '../../../base/scenario/limits.ts'
 import { sweepToSvg } from '../../../drawing/chart/cardImage.ts'
 import { describeOptions, parseArguments } from '../arguments.ts'
@@ -14,7 +16,7 @@ import { type Command, EXIT, EXIT_BY_STATUS } from '../command.ts'
 import type { OutputOptions } from '../output.ts'
 import { outputOf, outputOptions } from '../output.ts'
 import { teamAddress } from '../pageAddress.ts'
-import { cardOptionsOf, questionOf, requireOption, withGiven } from '../question.ts'
+import { accepted, cardOptionsOf, questionOf, requireOption, withGiven } from '../question.ts'
 import { readOnlyScenario, SCENARIO_HELP } from '../readScenario.ts'
 import { applyOptions, scenarioOptions } from '../scenarioOptions.ts'
 import { performWithProgress } from '../simulate.ts'
@@ -82,7 +84,11 @@ Exit codes: 0 with or without a safe range, 2 no value was tested, or wrong usag
     const { scenario } = applyOptions(await readOnlyScenario(positionals, terminal), values, terminal)
     const { scenario: given } = questionOf(withGiven(scenario, values), values)
     const complete = isIncomplete(given) ? withSuggestions(runScenario(given)) : given
-    const swept = await performWithProgress(sweepOf(questionOf(complete, values)), 'Sweep', terminal)
+    const swept = await performWithProgress(
+      sweepOf(accepted<Question>(readSweepQuestion(partOf(complete.lab, 'model'), complete), values)),
+      'Sweep',
+      terminal,
+    )
     terminal.write(await format.write(swept, settings))
     return isNothingTested(swept) ? EXIT_BY_STATUS['not tested'] : EXIT.fine
   },

@@ -6,6 +6,7 @@ import { instant } from '../../../base/core/time.ts'
 import type { Trace } from '../../../base/core/trace/trace.ts'
 import type { LabEngine } from '../../../base/runs/labEngine.ts'
 import type { ClientInput } from '../../../models/client/compile/world.ts'
+import { timeoutReadingsOf } from '../../../models/client/results/timeoutReadings.ts'
 import { partialClientLanes } from '../lanes/client.ts'
 import { progressOf, readingsOf } from './headline/readings.ts'
 import { requestLanes } from './lanes/producer.ts'
@@ -15,6 +16,7 @@ export const engine: LabEngine = {
   begin: ({ world, seed, jitter }: ClientInput, until) =>
     simulateRequests({ ...world, until: instant(until) }, seededRandomSource(seed, jitter)),
   measure: (trace, { world }: ClientInput) => readingsOf(trace, world),
+  measureExtras: timeoutReadingsOf,
   progress: (trace, { world }: ClientInput, faultsEndAt, readings) => progressOf(trace, world, readings, faultsEndAt),
   lanes: (trace: Trace, input: ClientInput, level) => ({
     builder: (isPartialAt(level, trace) ? partialClientLanes : requestLanes)(trace, input),

@@ -8,6 +8,7 @@ import { requestSwitches } from '../../../models/client/behavior/switches.ts'
 import { brokerInputs } from '../../../models/client/scenario/firstBroker.ts'
 import type { ProduceWorkload } from '../../../models/client/scenario/types.ts'
 import { requestForms, requestWorkload } from '../../../models/client/scenario/workloads.ts'
+import { timeoutMeasures } from '../../../models/client/timeoutMeasures.ts'
 import { lab as client } from '../lab.ts'
 import { requestMeasures } from '../measures.ts'
 import { callPresets } from './presets/calls.ts'
@@ -31,6 +32,7 @@ export const lab: Lab = {
   switches: requestSwitches,
   javaSwitches: Object.keys(requestSwitches),
   measures: requestMeasures,
+  extraMeasures: timeoutMeasures,
   inputs: (scenario) => [...requestInputs(scenario), ...brokerInputs(scenario)],
   mainInputs: [
     'nodes',

@@ -6,6 +6,7 @@ import { DELIVERY, produceWorkload, produceWorld, REQUEST } from './parts.ts'
 export const requestQuestion: Preset = questionPreset({
   lab: 'requests',
   id: 'no-response',
+  showsFailure: true,
   place: 6,
   title: 'A broker does not respond',
   question: 'When does a record fail? Are there duplicates?',

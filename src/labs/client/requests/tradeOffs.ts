@@ -1,0 +1,39 @@
+// The 2 sides of the timeouts of a record (KIP-19, KIP-91).
+
+import type { TradeOff } from '../../../analysis/results/tradeOff.ts'
+import type { Scenario, World } from '../../../base/scenario/scenario.ts'
+import { brokerPause, overallLimit, SILENT_FAULTS } from '../../../models/client/tradeOffs.ts'
+
+/** In ms. The first record has opened the connection by then. */
+const FAULT_AT = 5000
+
+export function tradeOffs(system: Scenario): TradeOff[] {
+  const { workload } = system.world
+  if (workload.kind !== 'produce') return []
+  // The user's own calls are timed for the user's faults. These meet ours, also if a test starts them a second later.
+  const sending = (topicKnown: boolean, ...times: number[]): Partial<World> => ({
+    workload: { ...workload, partitions: 1, topicKnown, calls: times.map((at) => ({ what: 'send', at })) },
+  })
+  const [connected, starting] = [sending(true, 0, FAULT_AT, FAULT_AT + 1000), sending(false, 0)]
+  const dropped = { ...connected, faults: [{ kind: 'forget connections', node: 0, at: FAULT_AT, on: true }] }
+  const passingKinds = system.world.faults.flatMap(({ kind, until }) => (until === undefined ? [] : kind))
+  return [
+    {
+      timer: 'request',
+      failure: {
+        label: 'if a connection is dropped silently',
+        measure: 'slowest',
+        kinds: [...SILENT_FAULTS, 'drop idle'],
+        world: dropped,
+      },
+      delay: brokerPause(FAULT_AT, connected),
+    },
+    overallLimit(
+      system,
+      { timer: 'delivery', wait: 'slowest', failures: 'failed', at: FAULT_AT, outage: 'pause' },
+      passingKinds,
+      connected,
+    ),
+    overallLimit(system, { timer: 'max-block', wait: 'blocked', failures: 'failed', at: 0 }, [], starting),
+  ]
+}

@@ -1,0 +1,39 @@
+// The 2 sides of the timeouts of a client that connects (KIP-601).
+
+import { onAllNodes, type TradeOff, usualFaultsOf } from '../../analysis/results/tradeOff.ts'
+import type { Scenario, World } from '../../base/scenario/scenario.ts'
+import { overallLimit } from '../../models/client/tradeOffs.ts'
+
+/** `measure` is the id of the wait that an offline server prolongs. */
+function setupTradeOff(system: Scenario, measure: string): TradeOff {
+  const [{ label, fault }] = usualFaultsOf(system)
+  const slowLinks = (roundTrip: number): World['faults'] => {
+    const slower = Math.ceil(roundTrip / 2) - system.world.latency
+    return slower > 0 ? onAllNodes(system, 'slow link', 0).map((each) => ({ ...each, slower })) : []
+  }
+  return {
+    timer: 'setup',
+    failure: {
+      label,
+      measure,
+      kinds: ['black hole', 'backlog full', 'stall', 'cut link', 'wrong address'],
+      world: { inOrder: true, faults: [fault] },
+    },
+    delay: {
+      sentence: 'A slow network takes # to connect to a healthy broker.',
+      name: 'a handshake of #',
+      length: 2000,
+      kinds: ['slow link', 'stall', 'lose message'],
+      worldFor: (length) => ({ faults: slowLinks(length) }),
+      measure: 'setupTimeouts',
+      harm: 'ends the attempt',
+      noHarm: 'ends no attempt',
+    },
+  }
+}
+
+export function tradeOffs(system: Scenario): TradeOff[] {
+  const { kind } = system.world.workload
+  const maxBlock = overallLimit(system, { timer: 'max-block', wait: 'blocked', failures: 'blocked', at: 0 }, [])
+  return [setupTradeOff(system, kind === 'leader' ? 'leader' : 'metadata'), ...(kind === 'send' ? [maxBlock] : [])]
+}

@@ -1,0 +1,28 @@
+import { countReading, type Readings } from '../../../base/core/measure.ts'
+import { FAULT } from '../../../base/core/trace/eventKinds.ts'
+import { hasRule, rowsOfKind, type Trace, timeOfRow } from '../../../base/core/trace/trace.ts'
+import { timeoutReadingsOf } from '../../../models/client/results/timeoutReadings.ts'
+import type { extraFailoverMeasures } from '../measures.ts'
+import { PARTITION } from '../trace/events.ts'
+import { FOLLOWER_LAGS } from '../trace/rules.ts'
+
+/** Reads the measures that only a requirement can name. `firstError` is absent if no record fails. */
+export function extraReadingsOf(trace: Trace, { failed }: Readings): Readings<typeof extraFailoverMeasures> {
+  const shrinks = rowsOfKind(trace, PARTITION).filter((row) => hasRule(trace, row, FOLLOWER_LAGS))
+  const [fault = 0] = rowsOfKind(trace, FAULT)
+  return {
+    ...timeoutReadingsOf(trace),
+    isrShrinks: countReading(shrinks, 'ordinary', { subject: 'the cluster', predicate: 'has #', noun: 'ISR shrink' }),
+    ...(failed &&
+      failed.row >= 0 && {
+        firstError: {
+          value: Math.max(0, timeOfRow(trace, failed.row) - timeOfRow(trace, fault)),
+          row: failed.row,
+          severity: 'ordinary',
+          subject: 'the application',
+          predicate: 'gets its first error after #',
+          figure: '#',
+        },
+      }),
+  }
+}

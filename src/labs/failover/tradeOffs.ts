@@ -1,0 +1,53 @@
+// The 2 sides of the timeouts in a cluster: those of the brokers, of the producer and of the consumers.
+
+import { passing, type TradeOff, usualFailure, usualFaultsOf } from '../../analysis/results/tradeOff.ts'
+import type { Scenario } from '../../base/scenario/scenario.ts'
+import { brokerPause, overallLimit, SILENT_FAULTS } from '../../models/client/tradeOffs.ts'
+import { consumerTradeOffs } from '../../models/group/tradeOffs.ts'
+import { failoverOf, hasConsumers } from './scenario/types.ts'
+
+const BROKER_FAILURES = ['kill', 'pause', 'black hole', 'isolate', 'stop zone', 'cut zone']
+
+export function tradeOffs(system: Scenario): TradeOff[] {
+  const [kill] = usualFaultsOf(system)
+  const { at } = kill.fault
+  const stall = { ...kill.fault, kind: 'cut replication', node: 1 }
+  const freeze = { label: 'if the leader freezes', fault: { ...kill.fault, kind: 'pause' }, measure: 'outage' }
+  const replicaLag: TradeOff = {
+    timer: 'replica-lag',
+    failure: usualFailure({ label: 'if a follower stops fetching', fault: stall, measure: 'outage' }, [stall.kind]),
+    delay: {
+      sentence: 'A healthy follower cannot fetch for #.',
+      name: 'a follower’s stall of #',
+      length: 10_000,
+      kinds: [stall.kind],
+      worldFor: passing([stall]),
+      measure: 'isrShrinks',
+      harm: 'shrinks the ISR',
+      noHarm: 'keeps the ISR',
+    },
+  }
+  const crash = { ...kill.fault, kind: 'crash', consumer: 0 }
+  return [
+    {
+      timer: 'broker-session',
+      failure: usualFailure(kill, BROKER_FAILURES),
+      delay: {
+        ...brokerPause(at),
+        kinds: ['pause', 'black hole', 'isolate'],
+        measure: 'expired',
+        harm: 'ends its session',
+        noHarm: 'ends no session',
+      },
+    },
+    { timer: 'request', failure: usualFailure(freeze, [...SILENT_FAULTS, 'cut zone']), delay: brokerPause(at) },
+    overallLimit(system, { timer: 'delivery', wait: 'firstError', failures: 'failed', at }, [
+      ...BROKER_FAILURES,
+      stall.kind,
+    ]),
+    ...(failoverOf(system).replicas > 1 ? [replicaLag] : []),
+    ...(hasConsumers(system)
+      ? consumerTradeOffs(crash, { pause: 'pause consumer', cut: 'cut consumer', removals: 'rebalances' })
+      : []),
+  ]
+}
