@@ -14,10 +14,11 @@ const setLimit = async (page, limit: string) => {
   await page.keyboard.press('Enter')
 }
 
-test('the tab opens with a curve, "now" is one edit, and a point shows its run', async ({ page }) => {
+test('a measure has a curve, "now" is one edit, and a point shows its run', async ({ page }) => {
   await openLab(page, 'c1.offline.1')
   const answer = await headline(page).textContent()
   await page.getByRole('tab', { name: 'Sweep' }).click()
+  await page.getByRole('combobox', { name: 'Measure' }).selectOption('metadata')
   await finished(page)
   await expect(headline(page)).toHaveText(answer)
   const chart = page.getByRole('img', { name: 'Chart: Metadata wait, by Setup timeout' })
@@ -81,7 +82,7 @@ test('a limit gives the safe range, a point opens its worst run, and Back return
   await page.getByRole('combobox', { name: 'Measure' }).selectOption('elections')
   await setLimit(page, '= 0')
   await finished(page)
-  await expect(headline(page)).toHaveText(/elections\s=\s0\sholds from\s1381\sms/)
+  await expect(headline(page)).toHaveText(/Keep the fetch timeout at 1.4\ss or more/)
   await expect(page.locator('.reason')).toHaveText(/margin of 619\sms/)
   await expectAccessible(page)
 
@@ -97,7 +98,7 @@ test('a limit gives the safe range, a point opens its worst run, and Back return
   await expect(headline(page)).toContainText(/1\s(unnecessary )?election/)
   await tested(page)
   await page.goBack()
-  await expect(headline(page)).toHaveText(/holds from 1381\sms/)
+  await expect(headline(page)).toHaveText(/1.4\ss or more/)
 })
 
 test('the button beside a number sweeps it, and a link holds the edited question', async ({ page }) => {
@@ -116,7 +117,7 @@ test('the button beside a number sweeps it, and a link holds the edited question
   await page.getByRole('combobox', { name: 'Measure' }).selectOption('elections')
   await setLimit(page, '0')
   await finished(page)
-  await expect(headline(page)).toHaveText(/^Latency: .* up to 249\sms/)
+  await expect(headline(page)).toHaveText(/^Keep the latency at 240\sms or less/)
 
   const values = page.getByRole('textbox', { name: 'Values of input 1' })
   await values.fill('300 to 200')

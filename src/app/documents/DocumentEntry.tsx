@@ -1,5 +1,8 @@
 import { type ReactNode, useEffect, useRef } from 'react'
 import { documents, type ListedClaim, listedClaimsOf } from '../../analysis/documents/documents.ts'
+import { withBothSides } from '../../analysis/sweep/sides/sides.ts'
+import { presetOf } from '../../base/scenario/findPreset.ts'
+import { encode } from '../../base/scenario/link/link.ts'
 import { DottedName, withNonBreakingSpaces } from '../controls/RichTextView.tsx'
 import { usePanels } from '../state/panels.ts'
 import { useAppState } from '../state/state.ts'
@@ -10,7 +13,8 @@ import './documentEntry.css'
 export default function DocumentEntry({ number }: { readonly number: string | undefined }) {
   const entry = documents.find((each) => each.number === number)
   if (!entry) return null
-  const { title, lesson, reading, claims } = entry
+  const { title, lesson, reading, claims, tradeOff } = entry
+  const example = presetOf(entry.example)?.scenario
   const rowsOf = (isOurs: boolean): ReactNode[] =>
     listedClaimsOf(entry).flatMap((listed) =>
       Boolean(listed.claim.isOurs) === isOurs ? <ClaimRow key={listed.address} {...listed} /> : [],
@@ -20,6 +24,12 @@ export default function DocumentEntry({ number }: { readonly number: string | un
       <h2>
         {number}: {title}
       </h2>
+      {tradeOff && example && (
+        <p>
+          {withNonBreakingSpaces(tradeOff.question)}{' '}
+          <a href={`#${encode(withBothSides(example, tradeOff.sides))}`}>See both sides</a>
+        </p>
+      )}
       <p>The claims are in our own words. Each verdict comes from a run. Choose a claim to see that run.</p>
       <ol className="claims" aria-label="Claims">
         {rowsOf(false)}

@@ -26,6 +26,6 @@ async function follow(way: WayBack): Promise<void> {
   const read = await readWithLab(() => readKeptScenario(way.system))
   if ('problem' in read) return setAppState({ notice: { kind: 'link', what: read.problem } })
   await navigateToScenario(read.scenario, { wayBack: way.earlier })
-  if (way.page === 'lab') selectTimer(way.timer.id, way.timer.variant)
-  else if (way.opener) goToElement(way.opener, 'center')
+  if (way.page === 'lab' && way.timer) selectTimer(way.timer.id, way.timer.variant)
+  if (way.page === 'review' && way.opener) goToElement(way.opener, 'center')
 }

@@ -1,11 +1,13 @@
 import { isAboutWholeRun, leadsToQuestion } from '../../analysis/learn/lesson.ts'
+import { withBothSides } from '../../analysis/sweep/sides/sides.ts'
+import { Lazy } from '../controls/Lazy.tsx'
 import { useKeptState } from '../controls/useReload.ts'
 import { Computing } from '../frame/Computing.tsx'
 import { useRun } from '../frame/useRuns.ts'
 import { teamAddress } from '../share/pageAddress.ts'
 import { resumeRuns, runAhead, slowPictureRun, useRunsStopped } from '../state/pictureRuns.ts'
 import './lesson.css'
-import { useEffect, useMemo, useRef, useState } from 'react'
+import { lazy, useEffect, useMemo, useRef, useState } from 'react'
 import { addressOf, lessons } from '../../analysis/learn/course.ts'
 import type { Lesson } from '../../analysis/learn/lesson.ts'
 import { instantOf, scenarioOfScene } from '../../analysis/learn/lesson.ts'
@@ -21,6 +23,8 @@ import { Stage } from './Stage.tsx'
 import { questionOfStep } from './stageView.ts'
 import { TaskView } from './TaskView.tsx'
 import { useAttempt } from './useAttempt.ts'
+
+const LessonSides = lazy(() => import('./LessonSides.tsx'))
 
 type Props = { readonly lesson: Lesson; readonly step: number }
 
@@ -71,10 +75,10 @@ export function LessonView({ lesson, step: wanted }: Props) {
     if (!shownRun) return
     const view = isAboutWholeRun(step) ? writeQuestion(shownRun) : { tab: 'cluster' as const, playhead: at ?? 0 }
     const label = `Lesson ${lessons.indexOf(lesson) + 1}, step ${index + 1}`
-    void navigateToScenario(
-      { ...shownRun.scenario, title: lesson.title, view },
-      { wayBack: { page: 'learn', label, address: addressOf(lesson, index) } },
-    )
+    const scenario = { ...shownRun.scenario, title: lesson.title, view }
+    void navigateToScenario(step.sides ? withBothSides(scenario, step.sides) : scenario, {
+      wayBack: { page: 'learn', label, address: addressOf(lesson, index) },
+    })
   }
   return (
     <main className="lesson" ref={main} tabIndex={-1}>
@@ -132,7 +136,11 @@ export function LessonView({ lesson, step: wanted }: Props) {
           <button type="button" className="primary" onClick={next}>
             {isAsking ? 'Show me' : wanted + 1 < steps.length ? 'Next' : following ? 'Next lesson' : 'Finish'}
           </button>
-          <button type="button" disabled={step.task !== undefined} onClick={() => setReplays(replays + 1)}>
+          <button
+            type="button"
+            disabled={(step.task ?? step.sides) !== undefined}
+            onClick={() => setReplays(replays + 1)}
+          >
             Replay
           </button>
           <button type="button" className="last" onClick={isPresenting ? stopPresenting : startPresenting}>
@@ -142,7 +150,12 @@ export function LessonView({ lesson, step: wanted }: Props) {
       </div>
       <div className="card lesson-stage">
         {attempt && shownRun && <LessonTimeline run={shownRun} was={attempt.was} grips={attempt.grips} />}
-        {!step.task && source && shownRun && at !== undefined && (
+        {step.sides && source && (
+          <Lazy>
+            <LessonSides run={source.run} sides={step.sides} />
+          </Lazy>
+        )}
+        {!step.task && !step.sides && source && shownRun && at !== undefined && (
           <Stage
             run={shownRun}
             lesson={lesson}

@@ -1,38 +1,25 @@
-import { useEffect, useMemo, useState } from 'react'
+import { useMemo } from 'react'
 import { judge, type TaskJudgment, withTyped } from '../../analysis/learn/task.ts'
-import { errorMessage } from '../../base/core/errorMessage.ts'
 import { capitalize, formatCount } from '../../base/core/text/grammar.ts'
 import { inputOf } from '../../base/scenario/inputs/inputs.ts'
 import { withNonBreakingSpaces } from '../controls/RichTextView.tsx'
-import { performInPool } from '../state/analysis.ts'
+import { useExperiment } from '../frame/useExperiment.ts'
 import { TaskField } from './TaskField.tsx'
 import type { Attempt } from './useAttempt.ts'
 
-/** The trials start when the values have not changed for this long, so that they do not slow down a drag. */
-const PAUSE_MS = 250
-
-type Verdict = { readonly judgment?: TaskJudgment; readonly problem?: string }
+type Verdict = { readonly judgment?: TaskJudgment | undefined; readonly problem?: string | undefined }
 
 /** Empty while the trials run. */
 function useVerdict({ task, typed, start: { scenario, model } }: Attempt): Verdict {
   const changed = useMemo(() => withTyped(scenario, typed), [scenario, typed])
-  const [judged, setJudged] = useState<Verdict & { readonly of: unknown }>()
-  useEffect(() => {
-    if ('problem' in changed) return undefined
-    const stop = new AbortController()
-    const test = (): Promise<unknown> =>
-      performInPool(judge(model, changed.scenario, task), stop.signal).then(
-        (judgment) => setJudged({ of: changed, judgment }),
-        (error) => stop.signal.aborted || setJudged({ of: changed, problem: errorMessage(error) }),
-      )
-    const timer = setTimeout(test, PAUSE_MS)
-    return () => {
-      clearTimeout(timer)
-      stop.abort()
-    }
-  }, [changed, model, task])
+  const { result: judgment, error: problem } = useExperiment(
+    useMemo(
+      () => ('problem' in changed ? undefined : () => judge(model, changed.scenario, task)),
+      [changed, model, task],
+    ),
+  )
   if ('problem' in changed) return { problem: `${changed.problem.what} ${changed.problem.hint}` }
-  return judged?.of === changed ? judged : {}
+  return { judgment, problem }
 }
 
 /** The fields of a task, and a checklist that follows them. */

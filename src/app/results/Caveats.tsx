@@ -13,6 +13,7 @@ import { useAppState, useShowsSafeRange } from '../state/state.ts'
 import { hidesFuture } from '../state/view/hiddenFuture.ts'
 import { groupsOf } from '../state/view/question.ts'
 import { NoteView } from './NoteView.tsx'
+import { OtherSideLine } from './OtherSideLine.tsx'
 
 type Props = {
   readonly run: Run
@@ -62,5 +63,12 @@ export function Caveats({ run, isEditable, only }: Props) {
 /** A phone has no spare room below the headline, so the caveats that arrive later are below the picture. */
 export function LateCaveats() {
   const run = useAppState((state) => (hidesFuture(state) ? undefined : state.run))
-  return useShowsSafeRange() ? null : run && <Caveats run={run} isEditable only="trials" />
+  return useShowsSafeRange()
+    ? null
+    : run && (
+        <>
+          <Caveats run={run} isEditable only="trials" />
+          <OtherSideLine />
+        </>
+      )
 }

@@ -104,6 +104,8 @@ export type AppState = {
   readonly curveAxis: string | undefined
   /** Whether the Sweep tab has enough points to show the shape of its curve. */
   readonly hasFirstCurve: boolean
+  /** The question, while the Sweep tab shows both sides of a timeout. The draft gets it only with an edit. */
+  readonly shownSides: Required<Pick<Scenario, 'vary' | 'bothSides'>> | undefined
   readonly playing: boolean
   /** During playback: the time of the cursor in ms, with its fraction. */
   readonly playedTo: number
@@ -134,6 +136,7 @@ export const initialAppState: Omit<AppState, 'draft'> = {
   room: undefined,
   curveAxis: undefined,
   hasFirstCurve: false,
+  shownSides: undefined,
   playing: false,
   playedTo: 0,
   pace: undefined,
@@ -189,11 +192,11 @@ export const useDraftProblems = (): readonly Problem[] =>
 export const useIsSweep = (): boolean => useAppState((state) => state.view.chosen.tab === 'sweep')
 
 /**
- * Whether safe ranges take the place of the run's answer. A sweep without a requirement is only a curve. While the page
+ * Whether safe ranges take the place of the run's answer. A sweep with neither a requirement nor 2 sides is only a curve. While the page
  * starts, the view of a link is there before its draft.
  */
-export const showsSafeRange = ({ view, draft }: Pick<AppState, 'view'> & { readonly draft?: Draft }): boolean =>
-  view.chosen.tab === 'sweep' && draft?.scenario.requirements !== undefined
+export const showsSafeRange = ({ view, draft, shownSides }: Pick<AppState, 'view'> & Partial<AppState>): boolean =>
+  view.chosen.tab === 'sweep' && (shownSides ?? draft?.scenario.requirements) !== undefined
 
 export const useShowsSafeRange = (): boolean => useAppState(showsSafeRange)
 
@@ -204,6 +207,7 @@ export const awaitsCurve = ({ view, hasFirstCurve }: AppState): boolean => view.
 export function withShownCurve(state: AppState): Scenario {
   const { curveAxis, draft, view } = state
   const { scenario } = draft
+  if (view.chosen.tab === 'sweep' && state.shownSides) return { ...scenario, ...state.shownSides }
   if (view.chosen.tab !== 'sweep' || showsSafeRange(state) || curveAxis === undefined) return scenario
   return { ...scenario, vary: [curveAxis, ...(scenario.vary ?? []).slice(1)] }
 }

@@ -1,28 +1,34 @@
-// Runs the sweep of the scenario in the pool, while its tab is open: a curve, or with a requirement the search for safe
+// Runs the sweep of the scenario in the pool, while its tab is open: a curve, or with a requirement or 2 sides the search for safe
 // ranges. The last result is kept, so that Back shows it at once.
 
 import { create } from 'zustand'
+import { splitAxis } from '../../analysis/sweep/axis.ts'
 import type { Curve } from '../../analysis/sweep/curve.ts'
-import { readQuestion } from '../../analysis/sweep/question.ts'
+import { asksBothSides, differsOnlyInOwnValue, readSweepQuestion } from '../../analysis/sweep/question.ts'
+import { readSides } from '../../analysis/sweep/sides/sides.ts'
 import { isIncomplete, withSuggestions } from '../../analysis/sweep/suggest.ts'
 import type { Sweep } from '../../analysis/sweep/sweep.ts'
 import { sweepOf } from '../../analysis/sweep/sweep.ts'
 import { errorMessage } from '../../base/core/errorMessage.ts'
 import { isEqual } from '../../base/core/isEqual.ts'
 import type { Problem } from '../../base/core/problem.ts'
+import { settingIdOf } from '../../base/kafka/settings/nativeKeys.ts'
 import { draftProblemsOf } from '../../base/scenario/draftProblems.ts'
+import { isLoaded, loadPart } from '../../base/scenario/labs.ts'
 import { openingAxisOf, parseCurveAxis, withRange } from '../sweep/curveAxis.ts'
 import { performInPool } from './analysis.ts'
 import { completeCurve, readCurveQuestion, resumed } from './curve.ts'
 import { runCurrentScenario } from './run.ts'
-import type { AppState, Draft } from './state.ts'
-import { appState, isDrag, setAppState, showsSafeRange, useAppState } from './state.ts'
+import type { AppState } from './state.ts'
+import { appState, isDrag, setAppState, showsSafeRange, useAppState, withShownCurve } from './state.ts'
 
 type SweepState = {
   /** The result so far, of which at most one is defined. After an edit, it is the earlier one until the first runs are done. */
   readonly sweep: Sweep | undefined
   readonly curve: Curve | undefined
   readonly isOutdated: boolean
+  /** Only the user's own value has changed since `sweep`. Its chart and its ranges stay until the next one is complete. */
+  readonly awaitsOwnValue: boolean
   /** What keeps the question from being run. */
   readonly problems: readonly Problem[]
 }
@@ -31,13 +37,14 @@ export const useSweep = create<SweepState>()(() => ({
   sweep: undefined,
   curve: undefined,
   isOutdated: true,
+  awaitsOwnValue: false,
   problems: [],
 }))
 
 /** The sweep or the curve of the scenario as it is now, once all its runs are done. */
-export function finishedSweep({ sweep, curve, isOutdated }: SweepState): Sweep | Curve | undefined {
+export function finishedSweep({ sweep, curve, isOutdated, awaitsOwnValue }: SweepState): Sweep | Curve | undefined {
   const result = sweep ?? curve
-  return result?.isComplete && !isOutdated ? result : undefined
+  return result?.isComplete && !isOutdated && !(sweep && awaitsOwnValue) ? result : undefined
 }
 
 /** Sweeps the scenario, and again after each edit. Returns a function that ends this. */
@@ -50,8 +57,7 @@ export function followScenario(): () => void {
     const state = appState()
     const [problem] = draftProblemsOf(state.draft.scenario)
     if (problem) return refuse(problem)
-    const work = showsSafeRange(state) ? sweepDraft(state.draft, signal) : drawCurve(state, signal)
-    work.catch((error: unknown) => {
+    answer(signal).catch((error: unknown) => {
       if (!signal.aborted) refuse({ path: '', what: `The sweep failed: ${errorMessage(error)}`, hint: '' })
     })
   }
@@ -62,7 +68,7 @@ export function followScenario(): () => void {
     if (isEdited && (openings !== before.openings || !isEqual(draft.scenario.vary, before.draft.scenario.vary)))
       setAppState({ curveAxis: draft.scenario.vary?.[0] })
     const hasMoved = showsSafeRange(state)
-      ? run !== before.run && isIncomplete(draft.scenario)
+      ? (run !== before.run && isIncomplete(withShownCurve(state))) || isDrag(gesture) !== isDrag(before.gesture)
       : run !== before.run ||
         edits !== before.edits ||
         isDrag(gesture) !== isDrag(before.gesture) ||
@@ -73,8 +79,28 @@ export function followScenario(): () => void {
   return () => {
     unsubscribe()
     current.abort()
-    setAppState({ curveAxis: undefined, hasFirstCurve: false })
+    setAppState({ curveAxis: undefined, hasFirstCurve: false, shownSides: undefined })
   }
+}
+
+async function answer(signal: AbortSignal): Promise<void> {
+  const { lab } = appState().draft.scenario
+  if (!isLoaded(lab, 'tradeOffs')) await loadPart(lab, 'tradeOffs')
+  signal.throwIfAborted()
+  const shownSides = sidesToShow(appState())
+  if (!isEqual(shownSides, appState().shownSides)) setAppState({ shownSides })
+  return (showsSafeRange(appState()) ? sweepDraft : drawCurve)(appState(), signal)
+}
+
+/** A timeout shows both sides by itself, unless the user has chosen a measure or a requirement for it. */
+function sidesToShow(state: AppState): AppState['shownSides'] {
+  const { scenario } = state.draft
+  const { vary = [], requirements, measure, bothSides: stored } = scenario
+  if (vary.length > 1 || (requirements && !asksBothSides(scenario))) return undefined
+  const timeout = settingIdOf(requirements && stored ? stored.timeout : splitAxis(settleAxis(state)).id)
+  const isIt = (text: string): boolean => settingIdOf(splitAxis(text).id) === timeout
+  const bothSides = stored && isIt(stored.timeout) ? stored : measure === undefined && { timeout }
+  return bothSides && readSides(scenario, bothSides) ? { bothSides, vary: [vary.find(isIt) ?? timeout] } : undefined
 }
 
 function refuse(problem: Problem): void {
@@ -121,11 +147,22 @@ async function drawCurve(state: AppState, signal: AbortSignal): Promise<void> {
   await completeCurve(start, run, { hasOwnLength: view.fitted.hasOwnLength, signal }, showCurve)
 }
 
-async function sweepDraft({ scenario, page: { model } }: Draft, signal: AbortSignal): Promise<void> {
+async function sweepDraft(state: AppState, signal: AbortSignal): Promise<void> {
+  const scenario = withShownCurve(state)
   const { sweep: last } = useSweep.getState()
   const before = last?.question.scenario
-  if (last?.isComplete && isEqual(before, scenario)) return useSweep.setState({ isOutdated: false, problems: [] })
-  const question = readQuestion(model, scenario)
+  if (last?.isComplete && isEqual(before, scenario))
+    return useSweep.setState({ isOutdated: false, awaitsOwnValue: false, problems: [] })
+  const question = readSweepQuestion(state.draft.page.model, scenario)
+  const show = (sweep: Sweep): void => {
+    useSweep.setState({ sweep, isOutdated: false, awaitsOwnValue: false })
+    if (!appState().hasFirstCurve) setAppState({ hasFirstCurve: true })
+  }
+  if (last && !('problems' in question) && differsOnlyInOwnValue(last.question, question)) {
+    useSweep.setState({ isOutdated: false, awaitsOwnValue: true, problems: [] })
+    if (!isDrag(state.gesture)) show(await performInPool(sweepOf(question, last.isComplete ? undefined : show), signal))
+    return
+  }
   const problems = 'problems' in question ? question.problems : []
   useSweep.setState({
     curve: undefined,
@@ -143,6 +180,5 @@ async function sweepDraft({ scenario, page: { model } }: Draft, signal: AbortSig
     return runCurrentScenario()
   }
   if ('problems' in question) return
-  const show = (sweep: Sweep): void => useSweep.setState({ sweep, isOutdated: false })
   show(await performInPool(sweepOf(question, show), signal))
 }

@@ -21,11 +21,11 @@ export type WayBack = { readonly label: string } & (
       /** The way back that the review itself had. */
       readonly earlier: WayBack | undefined
     }
-  /** Another scenario, with the help of one of its timers. */
+  /** Another scenario, perhaps with the help of one of its timers. */
   | {
       readonly page: 'lab'
       readonly system: string | Scenario
-      readonly timer: { readonly id: string; readonly variant: number }
+      readonly timer?: { readonly id: string; readonly variant: number }
       readonly earlier: WayBack | undefined
     }
 )

@@ -1,10 +1,12 @@
-// "Now" in a curve: a line at the input's own value, which can be dragged. It stops at the values that have been run, so
+// "Now" in a curve: a line at the input's own value, which can be dragged. It stops at the values that a curve runs, so
 // the figures beside it are known at once.
 
 import { type KeyboardEvent, type PointerEvent, useRef } from 'react'
 import { formatVariants } from '../../analysis/results/headline/variantNames.ts'
 import { ownPositionOf, valueAt } from '../../analysis/sweep/axis.ts'
 import { type Curve, formatCurveValue, positionsOf } from '../../analysis/sweep/curve.ts'
+import { floorToStep } from '../../analysis/trials/round.ts'
+import type { Value } from '../../base/kafka/settings/types.ts'
 import type { CurvePlot } from '../../drawing/chart/frame.ts'
 import { type Gesture, nextGesture, typingIn } from '../../drawing/timeline/editGesture.ts'
 import { rem } from '../controls/rem.ts'
@@ -28,7 +30,12 @@ export function NowGrips(props: Props) {
   return grips.map(({ at, variants }, n) => (
     <NowGrip
       key={variants[0]}
-      {...{ ...props, at, variants }}
+      {...{ ...props, at }}
+      onValue={(value, dragging = typingIn(axis.input.path(scenario, variants[0]))) =>
+        applyNamedInput(axis.input, variants, String(value), dragging)
+      }
+      onEnd={endGesture}
+      onCancel={cancelGesture}
       name={grips.length > 1 ? formatVariants(scenario, variants) : ''}
       hasLabel={grips.slice(0, n).every((other) => Math.abs(props.plot.x(other.at) - props.plot.x(at)) > LABEL_WIDTH)}
     />
@@ -54,21 +61,36 @@ const KEY_STEPS = new Map(
 
 type GripProps = Props & {
   readonly at: number
-  readonly variants: readonly number[]
   readonly name: string
   readonly hasLabel: boolean
+  /** `dragging` is undefined for a key. */
+  onValue(value: Value, dragging?: Gesture): void
+  onEnd?(): void
+  onCancel?(dragging: Gesture): void
 }
 
-function NowGrip({ curve: { question, points }, plot: { x, box }, scale, at, variants, name, hasLabel }: GripProps) {
-  const { axis, scenario } = question
+export function NowGrip({
+  curve: { question, points },
+  plot: { x, box },
+  scale,
+  at,
+  name,
+  hasLabel,
+  onValue,
+  onEnd,
+  onCancel,
+}: GripProps) {
+  const { axis } = question
   const drag = useRef<{ readonly gesture: Gesture; readonly offset: number }>(undefined)
   const rejected = points.flatMap((point) => (point.rejection === undefined ? [] : point.at))
-  const stops = [...new Set([...positionsOf(question), ...points.map((point) => point.at)])]
+  // A search for a range also runs values that nobody would set, such as 22,806 ms.
+  const isStop = (value: number): boolean => value === floorToStep(value)
+  const stops = [...new Set([...positionsOf(question), ...points.map((point) => point.at).filter(isStop)])]
     .filter((stop) => !rejected.includes(stop))
     .sort((a, b) => a - b)
   const inside = Math.min(Math.max(at, axis.from), axis.to)
-  const set = (next: number | undefined, gesture: Gesture): void => {
-    if (next !== undefined && next !== at) applyNamedInput(axis.input, variants, String(valueAt(axis, next)), gesture)
+  const set = (next: number | undefined, gesture?: Gesture): void => {
+    if (next !== undefined && next !== at) onValue(valueAt(axis, next), gesture)
   }
   const press = (event: PointerEvent): void => {
     if (event.button !== 0) return
@@ -83,18 +105,18 @@ function NowGrip({ curve: { question, points }, plot: { x, box }, scale, at, var
   }
   const release = (): void => {
     drag.current = undefined
-    endGesture()
+    onEnd?.()
   }
   const keyed = (event: KeyboardEvent): void => {
     if (event.key === 'Escape' && drag.current) {
-      cancelGesture(drag.current.gesture)
+      onCancel?.(drag.current.gesture)
       drag.current = undefined
     }
     const steps = event.ctrlKey || event.altKey || event.metaKey ? undefined : KEY_STEPS.get(event.key)
     if (steps === undefined) return
     event.preventDefault()
     const ahead = steps > 0 ? stops.filter((stop) => stop > at) : stops.filter((stop) => stop < at).reverse()
-    set(ahead.slice(0, Math.abs(steps)).at(-1), typingIn(axis.input.path(scenario, variants[0])))
+    set(ahead.slice(0, Math.abs(steps)).at(-1))
   }
   const value = formatCurveValue(question, at)
   const left = rem(x(inside))

@@ -32,7 +32,7 @@ export function Requirements(props: Props) {
   )
 }
 
-function usualCondition(scenario: Scenario, id: string): string {
+export function usualCondition(scenario: Scenario, id: string): string {
   const { better, unit } = labOf(scenario).measures[id]
   return better === 'more' ? '> 0' : unit === 'ms' ? '<= 10 s' : '= 0'
 }

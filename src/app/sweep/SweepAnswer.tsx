@@ -19,11 +19,12 @@ export function SweepAnswer() {
 }
 
 function useAnswer(): [Headline['sentence'], string] {
-  const { sweep, isOutdated, problems } = useSweep()
+  const { sweep, isOutdated, awaitsOwnValue, problems } = useSweep()
   const [problem] = [...useDraftProblems(), ...problems]
   if (problem) return [['The sweep cannot run'], `${problem.what} ${problem.hint}`]
   if (!sweep || isOutdated || sweep.variants.some(({ own }) => !own)) return [['Testing values…'], '']
   const { sentence } = sweepHeadlineOf(sweep)
+  if (sweep.isComplete && awaitsOwnValue && !sweep.question.sides) return [sentence, 'Testing your value…']
   if (sweep.isComplete) return [sentence, summaryOfSweep(sweep)]
   const plain = sentence.map((part) => (typeof part === 'string' ? part : part.text))
   return [[...plain, ' so far'], `Still testing after ${formatCount(runsOf(sweep), 'run')}. The range can change.`]

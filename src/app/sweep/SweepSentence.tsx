@@ -2,6 +2,7 @@ import { useMemo, useState } from 'react'
 import { measuresBySeverity } from '../../analysis/results/measures.ts'
 import { formatAxis, formatValues, parseAxis, splitAxis, usualAxisOf } from '../../analysis/sweep/axis.ts'
 import { headlineMeasureOf } from '../../analysis/sweep/curve.ts'
+import { hasTwoSides } from '../../analysis/sweep/sides/sides.ts'
 import { documentedKeyOf } from '../../base/kafka/settings/nativeKeys.ts'
 import { setMeasure } from '../../base/scenario/edit/edit.ts'
 import type { Input } from '../../base/scenario/inputs/input.ts'
@@ -15,6 +16,8 @@ import { sweptInputsOf } from './curveAxis.ts'
 import { LimitForm } from './LimitForm.tsx'
 import { type ListProps, QuestionEntry, Select, setEntry } from './QuestionEntry.tsx'
 
+const BOTH_SIDES = 'both sides'
+
 /** The question as a sentence whose parts can be changed: "Writes stop for each Request timeout from 2 s to 32 s". */
 export function SweepSentence() {
   const scenario = useAppState((state) => state.draft.scenario)
@@ -24,10 +27,12 @@ export function SweepSentence() {
   const problems = useSweep((state) => state.problems)
   const inputs = useMemo(() => sweptInputsOf(scenario), [scenario])
   const [setsLimit, setSetsLimit] = useState(false)
+  const hasSides = useAppState((state) => state.shownSides !== undefined)
   if (first === undefined || !run) return <div className="sweep-sentence" />
   const vary = [first, ...(scenario.vary ?? []).slice(1)]
   const { measures } = labOf(run.scenario)
   const measure = headlineMeasureOf(run, comparedIn(run, compared))
+  const timeout = splitAxis(first).id
   const isCurve = !scenario.requirements
   const showsLimit = isCurve && (setsLimit || vary.length > 1)
   const unused = inputs.filter(({ id }) => !vary.some((text) => splitAxis(text).id === id))
@@ -39,9 +44,16 @@ export function SweepSentence() {
         {isCurve ? (
           <Select
             label="Measure"
-            value={measure}
-            options={measuresBySeverity(run).map((id) => [id, measures[id].column])}
-            onChoose={(id) => edit((before) => setMeasure(before, id))}
+            value={hasSides ? BOTH_SIDES : measure}
+            options={[
+              ...(hasTwoSides(scenario, timeout) ? [[BOTH_SIDES, 'Both sides'] as const] : []),
+              ...measuresBySeverity(run).map((id) => [id, measures[id].column] as const),
+            ]}
+            onChoose={(id) =>
+              edit(({ bothSides: _, ...before }) =>
+                id === BOTH_SIDES ? { ...before, bothSides: { timeout } } : setMeasure(before, id),
+              )
+            }
           />
         ) : (
           <b>Requirements</b>
@@ -50,7 +62,7 @@ export function SweepSentence() {
           <AxisFields key={index} {...{ scenario, inputs, problems, index }} texts={vary} />
         ))}
         <span className="sweep-more">
-          {isCurve && vary.length === 1 && (
+          {isCurve && !hasSides && vary.length === 1 && (
             <button type="button" className="link" aria-expanded={setsLimit} onClick={() => setSetsLimit(!setsLimit)}>
               Set a limit
             </button>
@@ -75,13 +87,23 @@ function AxisFields({ scenario, inputs, texts, problems, index }: AxisProps) {
   const text = texts[index]
   const { id, values } = splitAxis(text)
   const parsed = parseAxis(text, scenario, '')
-  const axis = 'value' in parsed ? parsed.value : undefined
+  const ofSides = useSweep(({ sweep }) =>
+    values === '' && sweep?.question.sides ? sweep.question.axes[index] : undefined,
+  )
+  const axis = ofSides?.input.id === id ? ofSides : 'value' in parsed ? parsed.value : undefined
   const isAmbiguous = (label: string): boolean => inputs.filter((each) => each.label === label).length > 1
   const keyOf = ({ id: own, keyIn }: Input): string =>
     scenario.variants.every(({ clients }) => clients) ? documentedKeyOf(keyIn?.(scenario, 0) ?? own) : own
   const choose = (chosen: string): void => {
     const input = inputs.find((each) => each.id === chosen)
-    if (input) setEntry('vary', texts, index, usualText(input, scenario))
+    // The range of both sides follows their limit and their delay.
+    if (input)
+      setEntry(
+        'vary',
+        texts,
+        index,
+        texts.length === 1 && hasTwoSides(scenario, chosen) ? chosen : usualText(input, scenario),
+      )
   }
   return (
     <QuestionEntry

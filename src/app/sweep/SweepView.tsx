@@ -1,18 +1,20 @@
 import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react'
 import { viewOfQuestion } from '../../analysis/results/picture/pictureQuestion.ts'
 import { CURVE_CAVEAT } from '../../analysis/sweep/curveFormats.ts'
+import { DELAY } from '../../analysis/sweep/sides/sides.ts'
 import { isComparable, writeWas } from '../../base/scenario/link/was.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import { chartsOf } from '../../drawing/chart/charts.ts'
 import { drawMeasureCurve } from '../../drawing/chart/measureCurve.ts'
 import { AfterDrag } from '../controls/AfterDrag.tsx'
 import { fontScaleOf, palette } from '../controls/shapes.ts'
-import { navigateToScenario } from '../state/addressBar.ts'
 import { reportDrawn } from '../state/run.ts'
 import { appState, type Run, useAppState } from '../state/state.ts'
 import { followScenario, useSweep } from '../state/sweep.ts'
 import { wasIn } from '../state/view/was.ts'
 import { NowGrips } from './NowGrips.tsx'
+import { openSweptRun } from './openRun.ts'
+import { SideHeading } from './SideHeading.tsx'
 import { SweepChart } from './SweepChart.tsx'
 import { SweepSentence } from './SweepSentence.tsx'
 import { CurveTable, SweepTable } from './SweepTable.tsx'
@@ -27,14 +29,12 @@ const USUAL_WIDTH = 600
 /** A curve takes the height of the window that the rest of the page leaves, up to half its width. In pixels. */
 const CURVE_HEIGHT = { rest: 470, least: 200 }
 
-const openRun = (scenario: Scenario): void => void navigateToScenario(scenario)
-
 /** Opens the run of a curve's point as an edit of what is shown: with the same question, and the earlier values. */
 function openPoint(scenario: Scenario): void {
   const { run, draft } = appState()
   const earlier = wasIn(appState()) ?? draft.scenario
   const was = isComparable(earlier, scenario) && writeWas(earlier, scenario)
-  openRun({ ...scenario, view: { ...(run?.question && viewOfQuestion(run.question)), ...(was && { was }) } })
+  openSweptRun({ ...scenario, view: { ...(run?.question && viewOfQuestion(run.question)), ...(was && { was }) } })
 }
 
 const sentence = (
@@ -45,7 +45,8 @@ const sentence = (
 
 /** The question, the charts of the sweep, and their data as a table. */
 export function SweepView({ run, isEmbedded }: { readonly run: Run; readonly isEmbedded?: boolean | undefined }) {
-  const { sweep, curve, isOutdated, problems } = useSweep()
+  const { sweep, curve, isOutdated, awaitsOwnValue, problems } = useSweep()
+  const edited = useAppState(({ draft }) => (awaitsOwnValue && !isOutdated ? draft.scenario : undefined))
   const hasFirstCurve = useAppState((state) => state.hasFirstCurve)
   const box = useRef<HTMLDivElement>(null)
   const [room, setRoom] = useState(USUAL_WIDTH)
@@ -73,15 +74,17 @@ export function SweepView({ run, isEmbedded }: { readonly run: Run; readonly isE
   const canEdit = !isEmbedded && !isOutdated
   const charts = useMemo(() => {
     if (curve) return [drawMeasureCurve(curve, { width, palette }, height, { hasGrips: canEdit })]
-    return sweep ? chartsOf(sweep, { width, palette }) : []
-  }, [sweep, curve, width, height, canEdit])
-  const onOpen = canEdit ? (curve ? openPoint : openRun) : undefined
+    return sweep ? chartsOf(sweep, { width, palette }, { height, hasGrips: canEdit, scenario: edited }) : []
+  }, [sweep, curve, width, height, canEdit, edited])
+  const onOpen = canEdit ? (curve ? openPoint : openSweptRun) : undefined
   const result = sweep ?? curve
   const failure = problems.find(({ path }) => path === '' || isEmbedded)
   return (
     <div
       className="sweep"
-      aria-busy={problems.length === 0 && (isOutdated || !result?.isComplete)}
+      aria-busy={
+        problems.length === 0 && (isOutdated || !result?.isComplete || (sweep !== undefined && awaitsOwnValue))
+      }
       data-first-curve={hasFirstCurve || undefined}
     >
       {!isEmbedded ? sentence : curve && <b>{charts[0].title}</b>}
@@ -92,9 +95,16 @@ export function SweepView({ run, isEmbedded }: { readonly run: Run; readonly isE
       )}
       <div ref={box} className={isOutdated ? 'sweep-outdated' : undefined}>
         {charts.map((chart, n) => (
-          <SweepChart key={n} {...{ chart, width, scale, onOpen }}>
-            {curve && chart.plot && canEdit && <NowGrips {...{ curve, scale }} plot={chart.plot} />}
-          </SweepChart>
+          <div key={n}>
+            {sweep?.question.sides && n <= DELAY && !isEmbedded ? (
+              <SideHeading side={n} />
+            ) : (
+              chart.heading && <p className="sweep-heading">{chart.heading}</p>
+            )}
+            <SweepChart {...{ chart, width, scale, onOpen }}>
+              {chart.curve && chart.plot && canEdit && <NowGrips curve={chart.curve} plot={chart.plot} scale={scale} />}
+            </SweepChart>
+          </div>
         ))}
       </div>
       {!result && problems.length === 0 && <p className="quiet">Running the first value…</p>}

@@ -44,7 +44,10 @@ function lastMovedIn(state: AppState, inputs: readonly Input[]): Input | undefin
   const history = [...(was ? [was] : []), ...steps, draft.scenario]
   for (let n = history.length - 1; n > 0; n--) {
     const [before, after] = [history[n - 1], history[n]]
-    if (!isEqual([before.vary, before.requirements], [after.vary, after.requirements])) return undefined
+    if (
+      !isEqual([before.vary, before.requirements, before.bothSides], [after.vary, after.requirements, after.bothSides])
+    )
+      return undefined
     if (before.variants.length !== after.variants.length || !hasSameParts(before, draft.scenario)) return undefined
     const variants = [...after.variants.keys()]
     // Another release or client brings other defaults, which nobody has moved.
@@ -69,7 +72,7 @@ const hasSameParts = (a: Scenario, b: Scenario): boolean =>
 export function openingAxisOf(state: AppState): string {
   const { scenario } = state.draft
   const inputs = sweptInputsOf(scenario)
-  const [stored] = scenario.vary ?? []
+  const stored = scenario.vary?.[0] ?? scenario.bothSides?.timeout
   const moved = lastMovedIn(state, inputs)
   if (stored !== undefined && (!moved || splitAxis(stored).id === moved.id)) return stored
   const main = mainInputsOf(scenario)

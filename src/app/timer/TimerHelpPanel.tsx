@@ -14,7 +14,9 @@ import type { Scenario } from '../../base/scenario/scenario.ts'
 import { DottedName, withNonBreakingSpaces } from '../controls/RichTextView.tsx'
 import { useLabPart } from '../controls/useLabPart.ts'
 import type { Grips } from '../picture/grips.ts'
+import { navigateToScenario } from '../state/addressBar.ts'
 import type { WayBack } from '../state/wayBack.ts'
+import { BothSidesLink } from '../sweep/BothSidesLink.tsx'
 import { openExample } from './openExample.ts'
 import { TimerSlider } from './TimerSlider.tsx'
 import './timerHelp.css'
@@ -43,6 +45,13 @@ export function TimerHelpPanel({ scenario, variant, timer: id, grips, wayBack }:
       <TimerSlider key={`${variant} ${id}`} {...{ scenario, variant, timer, grips }}>
         <h2 id={headingId}>{timer.name}</h2>
       </TimerSlider>
+      {timer.input && (
+        <BothSidesLink
+          scenario={scenario}
+          timeout={timer.input}
+          onOpen={(chart) => void navigateToScenario(chart, { wayBack: wayBack?.() })}
+        />
+      )}
       {help && <HelpTexts {...{ help, wayBack }} />}
     </section>
   )

@@ -11,6 +11,8 @@ import { Slider } from '../../controls/Slider.tsx'
 import { sliderRangeOf } from '../../scenario/inputs/InputSlider.tsx'
 import { endGesture } from '../../state/edits.ts'
 import { useAppState } from '../../state/state.ts'
+import { BothSidesLink } from '../../sweep/BothSidesLink.tsx'
+import { openRun } from '../openRun.ts'
 import type { Entry } from './entries.ts'
 import { pathOf, proposeText, remedyOf, type Target } from './proposalEdits.ts'
 
@@ -99,15 +101,18 @@ export function ChangeControl({ entry, target, proposed, onEdit, onKeep, onRemov
         )}
         <Lines {...{ entry, proposed }} />
       </div>
-      <button
-        type="button"
-        className="link proposal-keep"
-        aria-label={`${entry.isProposed ? `Keep ${today}` : 'Remove'}: ${name}`}
-        title={entry.isProposed ? 'Locks today’s value, so that the review does not propose another' : undefined}
-        onClick={entry.isProposed ? onKeep : onRemove}
-      >
-        {entry.isProposed ? `Keep ${today}` : 'Remove'}
-      </button>
+      <span className="proposal-keep">
+        <BothSidesLink scenario={proposed} timeout={input.id} onOpen={openRun} />
+        <button
+          type="button"
+          className="link"
+          aria-label={`${entry.isProposed ? `Keep ${today}` : 'Remove'}: ${name}`}
+          title={entry.isProposed ? 'Locks today’s value, so that the review does not propose another' : undefined}
+          onClick={entry.isProposed ? onKeep : onRemove}
+        >
+          {entry.isProposed ? `Keep ${today}` : 'Remove'}
+        </button>
+      </span>
       <div className="proposal-effects">
         <div id={errorId}>
           <FieldError path={path} />

@@ -1,0 +1,12 @@
+import { OnDemand, useOnDemand } from '../controls/useOnDemand.ts'
+import { showsSafeRange, useAppState } from '../state/state.ts'
+import { wasIn } from '../state/view/was.ts'
+
+const otherSide = new OnDemand(() => import('./OtherSide.tsx'))
+
+/** The line about the other side of an edited timeout. Its script is loaded with the first edit. */
+export function OtherSideLine() {
+  const isEdited = useAppState((state) => wasIn(state) !== undefined && !showsSafeRange(state) && !state.playing)
+  const loaded = useOnDemand(otherSide, isEdited)
+  return isEdited && loaded && <loaded.OtherSide />
+}

@@ -1,0 +1,14 @@
+import type { Scenario } from '../../base/scenario/scenario.ts'
+import { navigateToScenario } from '../state/addressBar.ts'
+import { linkIfItFits } from '../state/keptScreen.ts'
+import { appState } from '../state/state.ts'
+import { scenarioWithView } from '../state/view/storedView.ts'
+import { currentWayBack } from '../state/wayBack.ts'
+
+/** Opens a scenario with a way back to what the lab shows now. `label` names that. */
+export function openWithWayBack(scenario: Scenario, label: string): void {
+  const system = linkIfItFits(scenarioWithView(appState()))
+  void navigateToScenario(scenario, { wayBack: { page: 'lab', label, system, earlier: currentWayBack() } })
+}
+
+export const openSweptRun = (scenario: Scenario): void => openWithWayBack(scenario, 'Sweep')
