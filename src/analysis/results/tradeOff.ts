@@ -11,7 +11,7 @@ import type { UsualFault } from './remedy.ts'
 
 declare module '../../base/scenario/labs.ts' {
   interface LabParts {
-    /** Those that apply to a scenario with 1 variant. Undefined in a lab without time. */
+    /** The trade-offs of `system`, which has 1 variant. Undefined in a lab without time. */
     readonly tradeOffs: ((system: Scenario) => readonly TradeOff[]) | undefined
   }
 }
@@ -32,7 +32,7 @@ type DetectedFailure = {
 export type DelayOutcome = { readonly measure: string; readonly harm: string; readonly noHarm: string }
 
 /** What a timeout must outlast. In its texts, # stands for its length. */
-type PassingDelay = DelayOutcome & {
+type TemporaryDelay = DelayOutcome & {
   /** `A healthy consumer pauses for #.` */
   readonly sentence: string
   /** `a pause of #`. */
@@ -46,7 +46,7 @@ type PassingDelay = DelayOutcome & {
 }
 
 /** `timer` is an id. The timer knows its setting in each release and client. */
-export type TradeOff = { readonly timer: string; readonly failure: DetectedFailure; readonly delay: PassingDelay }
+export type TradeOff = { readonly timer: string; readonly failure: DetectedFailure; readonly delay: TemporaryDelay }
 
 /** One of a lab's usual faults as the failure. */
 export const usualFailure = ({ label, fault, measure }: UsualFault, kinds: readonly string[]): DetectedFailure => ({
@@ -56,8 +56,8 @@ export const usualFailure = ({ label, fault, measure }: UsualFault, kinds: reado
   world: { faults: [fault] },
 })
 
-/** The `worldFor` of faults that pass. With a length of 0, there is no fault. */
-export const passing =
+/** The `worldFor` of faults that end after the delay. With a length of 0, there is no fault. */
+export const temporaryFaults =
   (faults: readonly Fault[], rest: Partial<World> = {}) =>
   (length: number): Partial<World> => ({
     ...rest,

@@ -1,11 +1,11 @@
-// Words a range of times in round values that lie inside it: 13,002 ms to 27,480 ms is `13.5 s to 27 s`.
+// Formats a range of times in round values that lie inside it: 13,002 ms to 27,480 ms is `13.5 s to 27 s`.
 
 import { readableValue } from '../../base/scenario/inputs/readableValue.ts'
 import { ceilToStep, floorToStep } from '../trials/round.ts'
 import type { SweepAxis } from './axis.ts'
 import type { Span } from './findRanges.ts'
 
-/** A range that is too narrow for that keeps its ends. So does an end of the axis. */
+/** Rounds both ends inward, except at an end of the axis. A range that is too narrow, or not in ms, stays as it is. */
 export function roundedInward(axis: SweepAxis, span: Span): Span {
   const from = span.from > axis.from ? ceilToStep(span.from) : span.from
   const to = span.to < axis.to ? floorToStep(span.to) : span.to

@@ -2,7 +2,7 @@
 
 import { onAllNodes, type TradeOff, usualFaultsOf } from '../../analysis/results/tradeOff.ts'
 import type { Scenario, World } from '../../base/scenario/scenario.ts'
-import { overallLimit } from '../../models/client/tradeOffs.ts'
+import { deadlineTradeOff } from '../../models/client/tradeOffs.ts'
 
 /** `measure` is the id of the wait that an offline server prolongs. */
 function setupTradeOff(system: Scenario, measure: string): TradeOff {
@@ -34,6 +34,6 @@ function setupTradeOff(system: Scenario, measure: string): TradeOff {
 
 export function tradeOffs(system: Scenario): TradeOff[] {
   const { kind } = system.world.workload
-  const maxBlock = overallLimit(system, { timer: 'max-block', wait: 'blocked', failures: 'blocked', at: 0 }, [])
+  const maxBlock = deadlineTradeOff(system, { timer: 'max-block', wait: 'blocked', failures: 'blocked', at: 0 }, [])
   return [setupTradeOff(system, kind === 'leader' ? 'leader' : 'metadata'), ...(kind === 'send' ? [maxBlock] : [])]
 }

@@ -1,8 +1,8 @@
 // The 2 sides of the timeouts in a cluster: those of the brokers, of the producer and of the consumers.
 
-import { passing, type TradeOff, usualFailure, usualFaultsOf } from '../../analysis/results/tradeOff.ts'
+import { type TradeOff, temporaryFaults, usualFailure, usualFaultsOf } from '../../analysis/results/tradeOff.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
-import { brokerPause, overallLimit, SILENT_FAULTS } from '../../models/client/tradeOffs.ts'
+import { brokerPause, deadlineTradeOff, SILENT_FAULTS } from '../../models/client/tradeOffs.ts'
 import { consumerTradeOffs } from '../../models/group/tradeOffs.ts'
 import { failoverOf, hasConsumers } from './scenario/types.ts'
 
@@ -21,7 +21,7 @@ export function tradeOffs(system: Scenario): TradeOff[] {
       name: 'a follower’s stall of #',
       length: 10_000,
       kinds: [stall.kind],
-      worldFor: passing([stall]),
+      worldFor: temporaryFaults([stall]),
       measure: 'isrShrinks',
       harm: 'shrinks the ISR',
       noHarm: 'keeps the ISR',
@@ -41,7 +41,7 @@ export function tradeOffs(system: Scenario): TradeOff[] {
       },
     },
     { timer: 'request', failure: usualFailure(freeze, [...SILENT_FAULTS, 'cut zone']), delay: brokerPause(at) },
-    overallLimit(system, { timer: 'delivery', wait: 'firstError', failures: 'failed', at }, [
+    deadlineTradeOff(system, { timer: 'delivery', wait: 'firstError', failures: 'failed', at }, [
       ...BROKER_FAILURES,
       stall.kind,
     ]),

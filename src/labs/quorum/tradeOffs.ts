@@ -1,6 +1,6 @@
 // The 2 sides of the fetch timeout (KIP-1236).
 
-import { passing, type TradeOff, usualFailure, usualFaultsOf } from '../../analysis/results/tradeOff.ts'
+import { type TradeOff, temporaryFaults, usualFailure, usualFaultsOf } from '../../analysis/results/tradeOff.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 
 export function tradeOffs(system: Scenario): TradeOff[] {
@@ -14,7 +14,7 @@ export function tradeOffs(system: Scenario): TradeOff[] {
         name: 'a pause of #',
         length: 500,
         kinds: ['pause', 'cut link', 'slow link', 'lose message'],
-        worldFor: passing([{ ...kill.fault, kind: 'pause' }]),
+        worldFor: temporaryFaults([{ ...kill.fault, kind: 'pause' }]),
         measure: 'elections',
         harm: 'causes an election',
         noHarm: 'causes no election',

@@ -1,6 +1,6 @@
-// The sides of a producer's timeouts that are the same in each lab. `world` has a workload that meets the faults.
+// The sides of a producer's timeouts that are the same in each lab. `world` has a workload that sends during the faults.
 
-import { onAllNodes, passing, type TradeOff } from '../../analysis/results/tradeOff.ts'
+import { onAllNodes, type TradeOff, temporaryFaults } from '../../analysis/results/tradeOff.ts'
 import type { Scenario, World } from '../../base/scenario/scenario.ts'
 
 /** The kinds of fault after which a client gets neither a response nor an error. */
@@ -12,13 +12,13 @@ export const brokerPause = (at: number, world: Partial<World> = {}): TradeOff['d
   name: 'a broker’s pause of #',
   length: 5000,
   kinds: ['pause', 'slow link'],
-  worldFor: passing([{ kind: 'pause', node: 0, at, on: true }], world),
+  worldFor: temporaryFaults([{ kind: 'pause', node: 0, at, on: true }], world),
   measure: 'requestTimeouts',
   harm: 'times out a request',
   noHarm: 'times out no request',
 })
 
-type Limit = {
+type OverallTimeout = {
   readonly timer: string
   /** The ids of 2 measures: the time until the error, and the failed records. */
   readonly wait: string
@@ -32,9 +32,9 @@ type Limit = {
  * An overall limit, such as the delivery timeout. A longer one delays the error, and not the recovery. So the user's own
  * faults, if they are among `kinds`, are the delay that the records must outlast.
  */
-export function overallLimit(
+export function deadlineTradeOff(
   system: Scenario,
-  { timer, wait, failures, at, outage = 'refuse' }: Limit,
+  { timer, wait, failures, at, outage = 'refuse' }: OverallTimeout,
   kinds: readonly string[],
   world: Partial<World> = {},
 ): TradeOff {
@@ -47,7 +47,7 @@ export function overallLimit(
       name: 'an outage of #',
       length: 40_000,
       kinds,
-      worldFor: passing(faults, world),
+      worldFor: temporaryFaults(faults, world),
       measure: failures,
       harm: 'fails records',
       noHarm: 'fails no record',

@@ -1,12 +1,12 @@
 // The 2 sides of a consumer's timeouts, for each lab that has a group.
 
-import { passing, type TradeOff, usualFailure } from '../../analysis/results/tradeOff.ts'
+import { type TradeOff, temporaryFaults, usualFailure } from '../../analysis/results/tradeOff.ts'
 import type { Fault } from '../../base/scenario/faults.ts'
 
 /** The names that a lab has for its kinds of fault, and for the measure that counts a removed consumer. */
 type Names = Record<'pause' | 'cut' | 'removals', string>
 
-/** `crash` kills 1 consumer. `joins` are the kinds of fault in which a consumer joins, if that measure does not count a join. */
+/** `crash` kills 1 consumer. `joins` are the kinds of fault in which a consumer joins. Pass them only if `removals` does not count a join. */
 export function consumerTradeOffs(
   crash: Fault,
   { pause, cut, removals }: Names,
@@ -29,7 +29,7 @@ export function consumerTradeOffs(
         name: 'a pause of #',
         length: 10_000,
         kinds: [pause, cut, ...joins],
-        worldFor: passing([{ ...crash, kind: pause }]),
+        worldFor: temporaryFaults([{ ...crash, kind: pause }]),
       },
     },
     {
@@ -41,7 +41,7 @@ export function consumerTradeOffs(
         name: 'a batch of #',
         length: 60_000,
         kinds: [hang.kind, ...joins],
-        worldFor: passing([hang]),
+        worldFor: temporaryFaults([hang]),
       },
     },
   ]

@@ -1,5 +1,5 @@
-// The node that a nested picture follows. If consumer 2 is killed, the heartbeats of consumer 1 would seem to go on
-// above a session that expires for lack of them.
+// A figure draws the timers of the node that its first fault hits. Otherwise, consumer 1's heartbeats would appear above
+// the expiring session of consumer 2.
 
 import type { Timer } from '../../../base/core/timers.ts'
 import { FAULT } from '../../../base/core/trace/eventKinds.ts'
@@ -11,7 +11,7 @@ export type FailedNode = { readonly name: string; readonly killedAt: number | un
 
 const KILLING_FAULTS = ['kill', 'crash']
 
-/** The node of the first fault, if it is of the kind that runs this timer, and if the timer follows such a node. */
+/** The node of the first fault, if it is of the kind that runs this timer, and if the timer has `whenKilled`. */
 export function failedNodeOf({ scenario, traces }: Run, variant: number, timer: Timer): FailedNode | undefined {
   const trace = traces[variant]
   const row = rowsOfKind(trace, FAULT).at(0)

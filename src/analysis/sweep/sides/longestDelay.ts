@@ -15,7 +15,7 @@ import { statusOfTally, type TestedRun } from '../../trials/tally.ts'
 import { SAMPLE } from '../findRanges.ts'
 import { inDelay, type Sides } from './sides.ts'
 
-/** 2 neighboring round lengths in ms. `outlasted` is undefined if even a system without a delay has the harm. */
+/** The longest harmless delay and the shortest harmful one, as round values in ms. `outlasted` is undefined if even a system without a delay has the harm. */
 export type DelayBound = {
   readonly outlasted: number | undefined
   readonly harmful: number
@@ -28,7 +28,7 @@ const [STARTS, SEEDS] = [12, 6]
 const MAX_FACTOR = 2
 
 /**
- * `system` has 1 variant, whose timeout is `timeout` ms. With `isVerified`, the outlasted length gets the full test.
+ * `system` has 1 variant, whose timeout is `timeout` ms. With `shouldVerify`, the outlasted length gets the full test.
  * Undefined if no length does harm, or if the runs cannot tell.
  */
 export function* delayBoundOf(
@@ -36,24 +36,25 @@ export function* delayBoundOf(
   system: Scenario,
   sides: Sides,
   timeout: number,
-  { isVerified = true } = {},
+  { shouldVerify = true } = {},
 ): Experiment<DelayBound | undefined> {
   let harmful = Math.min(ceilToStep(MAX_FACTOR * timeout), MAX_DELAY_MS)
   const first = yield* harmfulRunOf(model, system, sides, harmful)
   if (!first) return undefined
   let worst = first
-  function* harms(length: number, isFull = false): Experiment<boolean> {
+  /** If a length does harm, it becomes the shortest harmful one. */
+  function* findHarm(length: number, isFull = false): Experiment<boolean> {
     const run = yield* harmfulRunOf(model, system, sides, length, [worst], isFull)
     if (run) [worst, harmful] = [run, length]
     return run !== undefined
   }
   // The lengths without harm so far, the longest first. If the full test finds harm after all, the next one takes over.
-  const outlasted = (yield* harms(0)) ? [] : [0]
+  const outlasted = (yield* findHarm(0)) ? [] : [0]
   while (outlasted.length > 0) {
     const middle = roundValueBetween(outlasted[0], harmful)
     if (middle !== undefined) {
-      if (!(yield* harms(middle))) outlasted.unshift(middle)
-    } else if (isVerified && (yield* harms(outlasted[0], true))) outlasted.shift()
+      if (!(yield* findHarm(middle))) outlasted.unshift(middle)
+    } else if (shouldVerify && (yield* findHarm(outlasted[0], true))) outlasted.shift()
     else break
   }
   return { outlasted: outlasted.at(0), harmful, harmfulRun: worst }

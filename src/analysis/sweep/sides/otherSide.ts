@@ -23,7 +23,7 @@ import {
   twoSidedTimersOf,
 } from './sides.ts'
 
-/** `before` and `after` have 1 variant, and differ only in the timeout. Its values are in ms. */
+/** `before` and `after` have 1 variant, and differ only in the timeout, unless it had to be edited together with another. Values are in ms. */
 export type TimeoutEdit = {
   readonly sides: Sides
   readonly before: Scenario
@@ -73,10 +73,11 @@ function* describeDelay(
   const { harm, noHarm } = sides.tradeOff.delay
   const isCost = to < from
   // One failing run proves a cost. A gain needs the full test.
-  const bound = yield* delayBoundOf(model, after, sides, to, { isVerified: !isCost })
+  const bound = yield* delayBoundOf(model, after, sides, to, { shouldVerify: !isCost })
   const length = isCost ? bound?.harmful : bound?.outlasted
-  if (length === undefined) return undefined
-  const didHarm = (yield* harmfulRunOf(model, before, sides, length)) !== undefined
+  if (!bound || length === undefined) return undefined
+  const didHarm = (yield* harmfulRunOf(model, before, sides, length, [bound.harmfulRun])) !== undefined
+  // There is nothing to say if the earlier value had the same outcome.
   if (didHarm === isCost) return undefined
   return isCost
     ? `Cost: ${nameOfDelay(sides, length)} now ${harm}.`

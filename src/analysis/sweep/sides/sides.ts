@@ -24,7 +24,7 @@ export type Sides = Omit<SidesKey, 'faultsAre'> & {
   readonly timer: Timer
   readonly tradeOff: TradeOff
   readonly faultsAre: NonNullable<SidesKey['faultsAre']>
-  /** The length of the delay. Undefined if it consists of own faults without one, such as a rolling restart. */
+  /** The length of the delay. It is the key's `delay`, if that is set. Undefined if the delay is the user's faults and none has a length. */
   readonly length: number | undefined
 }
 
@@ -67,7 +67,7 @@ export function readSides(scenario: Scenario, key: SidesKey): Sides | undefined 
   return { ...key, ...declared, faultsAre, length: usual === undefined ? undefined : (key.delay ?? usual) }
 }
 
-/** A fault without an end is the failure. So is one that has no end in the scenario's example, or that the example calls so. */
+/** A fault without an end is the failure. One that ends is too if it has no end in the scenario's preset, or if that preset has `showsFailure`. */
 function usualSideOf(scenario: Scenario, { failure, delay }: TradeOff): Sides['faultsAre'] {
   const faults = faultsIn(scenario)
   const example = sourcePresetOf(scenario)
@@ -94,11 +94,11 @@ function inDeclaredWorld(
   return tradeOff ? withWorld(healthy, worldOf(tradeOff)) : healthy
 }
 
-/** A scenario with 1 variant in the failure. */
+/** Applies the failure to `system`, which has 1 variant. */
 export const inFailure = (system: Scenario, sides: Sides): Scenario =>
   sides.faultsAre === 'failure' ? system : inDeclaredWorld(system, sides, ({ failure }) => failure.world)
 
-/** A scenario with 1 variant in the delay. Without `length` in ms, own faults keep theirs. */
+/** Applies the delay to `system`, which has 1 variant. Without `length` in ms, the user's faults keep their lengths. */
 export function inDelay(system: Scenario, sides: Sides, length = sides.delay): Scenario {
   if (sides.faultsAre !== 'delay')
     return inDeclaredWorld(system, sides, ({ delay }) => delay.worldFor(length ?? delay.length))

@@ -4,7 +4,7 @@ import { roundDown, roundUp } from '../../trials/round.ts'
 import { ownPositionOf, type SweepAxis } from '../axis.ts'
 import type { Sides } from './sides.ts'
 
-/** The axis ends this factor beyond the longest time that it is about, and starts at this share of the default. */
+/** The axis reaches ROOM times the default, ROOM² times the delay, and the limit. It starts at LEAST_SHARE of the default, or sooner. */
 const [ROOM, LEAST_SHARE] = [1.3, 1 / 8]
 
 /**

@@ -59,7 +59,7 @@ export function sidesSummaryOf(sweep: Sweep, sides: Sides): string {
   return [...describeFirst('shorter', below), ...ofLonger].join(' ')
 }
 
-/** Those of all variants that have the timeout, in ascending order. */
+/** The tested values of all variants that have the timeout, in ascending order. */
 export const testedValuesOf = ({ variants }: Sweep): TestedValue[] =>
   variants.flatMap(({ hasInput, values }) => (hasInput ? values : [])).sort((a, b) => a.at - b.at)
 
@@ -124,7 +124,7 @@ export const aroundValue = (text: string): [before: string, after: string] => [
   text.slice(text.lastIndexOf('#') + 1),
 ]
 
-/** Whether the length of the delay is ours, and not the user's. */
+/** Whether the length of the delay is still the lab's example. */
 export const hasExampleDelay = ({ delay, faultsAre }: Sides): boolean => delay === undefined && faultsAre !== 'delay'
 
 /** The same sentences with their titles and their values. */

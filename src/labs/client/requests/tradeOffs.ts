@@ -2,7 +2,7 @@
 
 import type { TradeOff } from '../../../analysis/results/tradeOff.ts'
 import type { Scenario, World } from '../../../base/scenario/scenario.ts'
-import { brokerPause, overallLimit, SILENT_FAULTS } from '../../../models/client/tradeOffs.ts'
+import { brokerPause, deadlineTradeOff, SILENT_FAULTS } from '../../../models/client/tradeOffs.ts'
 
 /** In ms. The first record has opened the connection by then. */
 const FAULT_AT = 5000
@@ -28,12 +28,12 @@ export function tradeOffs(system: Scenario): TradeOff[] {
       },
       delay: brokerPause(FAULT_AT, connected),
     },
-    overallLimit(
+    deadlineTradeOff(
       system,
       { timer: 'delivery', wait: 'slowest', failures: 'failed', at: FAULT_AT, outage: 'pause' },
       passingKinds,
       connected,
     ),
-    overallLimit(system, { timer: 'max-block', wait: 'blocked', failures: 'failed', at: 0 }, [], starting),
+    deadlineTradeOff(system, { timer: 'max-block', wait: 'blocked', failures: 'failed', at: 0 }, [], starting),
   ]
 }

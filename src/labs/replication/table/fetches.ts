@@ -1,5 +1,5 @@
 // What the fetches of a run do. A follower gets a record with one fetch. The leader learns of that only from the offset of
-// the next one, which so confirms the record (Partition.updateFollowerFetchState).
+// the next one, so that fetch confirms the record (Partition.updateFollowerFetchState).
 
 import { memoize } from '../../../base/core/memoize.ts'
 import { letterOf } from '../../../base/core/text/letter.ts'
