@@ -176,3 +176,10 @@ test('a file asks for both sides with its key, which names the timeouts that hav
     /bothSides.timeout.*Use session.timeout.ms or max/s,
   )
 })
+
+test('a value inside the range gets the full test if its wait depends much on the timing', () => {
+  const system = withOnlyVariant(edited('broker-dies.3'), 1)
+  const sweep = swept(system, { timeout: 'request.timeout.ms', limit: 20_000, delay: 5000 })
+  expect(safeRangesOf(sweep).filter(({ from, to }) => from <= 8000 && to >= 8000)).toEqual([])
+  expect(sweep.suggested).toBeGreaterThan(11_000)
+})

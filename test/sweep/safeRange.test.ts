@@ -23,7 +23,7 @@ describe('a leader pause of 800 ms at 40 ms latency', () => {
   test('needs a fetch timeout of 1381 ms, and 1380 ms fails at 2 of 580 start times', () => {
     const { safe, headline, tested, variants } = report(quorum(), [`${FETCH}=600..3000`], ['elections=0'])
     expect(safe).toEqual([{ from: 1381, to: 3000 }])
-    expect(headline).toContain('elections = 0 holds from 1381 ms')
+    expect(headline).toMatch(/^Keep the fetch timeout at 1\.4\ss or more/)
     expect(variants[0].margin).toBe(619)
     expect(variants[0].remarks[0]).toContain('At 1380 ms, elections = 0 fails at 2 of 580 start times.')
     expect(tested).toMatch(/100 seeds.*each start of the faults within 580 ms.*not a proof/)
@@ -33,15 +33,15 @@ describe('a leader pause of 800 ms at 40 ms latency', () => {
     const result = swept(quorum({ faults: [pause(1500)] }), [`${FETCH}=1000..4000`], ['elections=0'])
     expect(summaryOfSweep(result)).toContain('Your value, 2000 ms, fails.')
     expect(sweepToSvg(result, { date: '2026-01-01', urlOf: () => undefined }).text).toMatch(
-      />your value<.*>suggested</s,
+      />suggested: [\d.]+\ss<.*>now 2\ss</s,
     )
   })
 
-  test('ends a line where it leaves the chart', () => {
+  test('does not flatten a line that rises far above its limit', () => {
     const stopped = quorum({ faults: [{ kind: 'stop', node: 0, at: 2000 }] })
     const result = swept(stopped, [`${FETCH}=1000..30000`], ['leaderless<=3s'])
     const [{ shapes }] = chartsOf(result, { width: 600, palette: palettes.light })
-    const line = String(shapes.find(({ key }) => key === 'median 0').attributes.d)
+    const line = String(shapes.find(({ key }) => key === 'line 0').attributes.d)
     const heights = [...line.matchAll(/ ([\d.]+)/g)].map(([, y]) => Number(y))
     expect(heights.length).toBeGreaterThan(3)
     expect(heights.filter((y) => y === Math.min(...heights))).toHaveLength(1)
@@ -297,7 +297,7 @@ test('a range also holds for a fault after the first UpdateRaftVoter, and leads 
     requirements: ['elections = 0 with fault 1'],
   })
   expect([safe[0].from, suggested]).toEqual([2601, 4000])
-  expect(headline).toMatch(/^Fetch timeout 4 s has a margin/)
+  expect(headline).toMatch(/^Keep the fetch timeout at 2\.7\ss or more/)
 })
 
 test('a slow election in a few runs leaves no safe value, and the answer has the limit of each requirement', () => {

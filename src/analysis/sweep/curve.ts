@@ -80,6 +80,7 @@ export type Curve = {
   readonly safe?: readonly Span[]
   /** A value that a document proposes. */
   readonly proposed?: number | undefined
+  readonly suggested?: number | undefined
 }
 
 /** The id of the measure that the headline about these variants states. */

@@ -143,7 +143,10 @@ export class SweepLine {
       }
       // The failing side is tested too, for the share of start times that fail.
       const sides = edges.length > 0 ? edges : this.untested(this.sides())
-      const inside = this.isSmall || between > 0 ? this.untested(this.insideGrid()) : []
+      // Without events to spare, only a value whose wait depends much on the timing gets the full test.
+      const inside = this.untested(this.insideGrid()).filter(
+        (point) => this.isSmall || between > 0 || (isRound && checksOf([point]).some((check) => check.mayAddUp)),
+      )
       if (sides.length + inside.length === 0) return
       onStep()
       const before = this.points.events

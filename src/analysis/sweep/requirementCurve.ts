@@ -41,6 +41,7 @@ export function curveOfRequirement(sweep: Sweep, index: number, scenario: Scenar
     limit: limit < Infinity ? limit : undefined,
     safe: hasRange ? safeRangesOf(sweep) : [],
     proposed: sides?.proposed,
+    suggested: sides ? undefined : sweep.suggested,
   }
 }
 

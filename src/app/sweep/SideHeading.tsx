@@ -50,7 +50,7 @@ export function SideHeading({ side }: { readonly side: number }) {
           aria-description={SIDE_TITLES[side]}
           onClick={() => edit(changedSides({ faultsAre: isOwn ? 'unused' : role }))}
         >
-          {isOwn ? `Use the usual ${role}` : 'Use my faults here'}
+          {isOwn ? `Test a standard ${role}` : 'Test the timeline’s faults'}
         </button>
       )}
     </div>

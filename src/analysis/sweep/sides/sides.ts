@@ -117,7 +117,7 @@ export const delayOutcomesOf = ({ tradeOff: { delay }, length }: Sides): DelayOu
 /** `a pause of 10 s`. `length` is in ms, and `before` stands before its figure: `up to `. */
 export function nameOfDelay(sides: Sides, length = sides.length, before = ''): string {
   if (length === undefined) return 'this scenario'
-  if (length === 0) return 'the usual wait'
+  if (length === 0) return 'normal operation'
   return (sides.faultsAre === 'delay' ? 'a fault of #' : sides.tradeOff.delay.name).replace(
     '#',
     before + formatPreciseDuration(length),

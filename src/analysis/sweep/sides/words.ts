@@ -54,6 +54,8 @@ export function sidesSummaryOf(sweep: Sweep, sides: Sides): string {
   ]
   const describeFirst = (which: string, beyond: readonly TestedValue[]): string[] =>
     beyond.flatMap((value) => describeMiss(sweep, sides, which, value) ?? []).slice(0, 1)
+  const ofBoth = [below, above].flatMap((beyond) => describeFirst('shorter or longer', beyond))
+  if (sides.limit !== undefined && ofBoth.length === 2 && ofBoth[0] === ofBoth[1]) return ofBoth[0]
   const ofLonger =
     sides.limit === undefined ? ['Set a limit to see how long it may be.'] : describeFirst('longer', above)
   return [...describeFirst('shorter', below), ...ofLonger].join(' ')
