@@ -79,7 +79,9 @@ function startsIn(text) {
     if (epoch) at = Math.round(1000 * epoch) % DAY
     else if (hours) at = Math.round(1000 * (3600 * hours + 60 * minutes + Number(seconds.replace(',', '.'))))
     if (Number.isNaN(at)) return []
-    return numbersIn(line).flatMap((n) => [n, 1000 * n].map((ms) => clockOf(at - (ms % DAY)).slice(0, 8)))
+    const [, interval, excess] = /\((\d+)ms\) exceeded by (\d+)ms/.exec(line) ?? []
+    const durations = interval ? [+interval + +excess] : numbersIn(line)
+    return durations.flatMap((n) => [n, 1000 * n].map((ms) => clockOf(at - (ms % DAY)).slice(0, 8)))
   })
 }
 
@@ -90,7 +92,8 @@ function expectOnlyProven(text) {
   for (const time of proven.match(TIME) ?? []) expect(startsIn(text), proven).toContain(time)
   const figures = proven.replace(TIME, '').replace(/(?<=\d)\D(?=\d{3}\b(?! s))/g, '')
   for (const [, digits, unit] of figures.matchAll(/(\d+(?:\.\d+)?)( s\b| ms\b)?/g)) {
-    const rounding = 0.5 * 10 ** -(digits.split('.')[1]?.length ?? 0)
+    // In floating point, 1.1 - 1.05 is slightly more than 0.05.
+    const rounding = 0.5 * 10 ** -(digits.split('.')[1]?.length ?? 0) + 1e-9
     const inText = numbersIn(text).flatMap((n) => (unit === ' s' ? [n, n / 1000] : unit ? [n, 1000 * n] : n))
     expect(Math.min(...inText.map((n) => Math.abs(n - digits))), `${proven}\n${text}`).toBeLessThanOrEqual(rounding)
   }
@@ -148,8 +151,8 @@ const PRODUCER = 'ProducerConfig values:\n\tdelivery.timeout.ms = 120000'
 
 // biome-ignore format: a case is one line.
 test.each([
-  [[`09:14:42.031 INFO ${cancelled(30_004, 30_000)}`, `09:14:44.431 WARN ${NO_CONNECTION}`, `09:16:12.402 ERROR ${expiring(120_001)}`], '14 records failed at the delivery timeout. They had waited 120 s, since 09:14:12'],
-  [[PRODUCER, `09:16:12.402 ERROR ${expiring(120_001)}`], '14 records failed at the delivery timeout of 120 s. They had waited since 09:14:12'],
+  [[`09:14:42.031 INFO ${cancelled(30_004, 30_000)}`, `09:14:44.431 WARN ${NO_CONNECTION}`, `09:16:12.402 ERROR ${expiring(120_001)}`], '14 records failed at the delivery timeout. The first had waited 120 s, since 09:14:12'],
+  [[PRODUCER, `09:16:12.402 ERROR ${expiring(120_001)}`], '14 records failed at the delivery timeout of 120 s. The first had waited since 09:14:12'],
   [[`00:01:00.500 ERROR ${expiring(120_001, 1)}`], '1 record failed at the delivery timeout. It had waited 120 s, since 23:59:00'],
   [[`09:16:12.402 ERROR ${expiring(120_001)}`, `09:16:12.403 ERROR ${expiring(120_001)}`], 'A batch of 14 records failed at the delivery timeout. It had waited 120 s, since 09:14:12'],
   [[`09:14:42.031 INFO ${cancelled(30_004, 30_000)}`], 'A request got no response within the request timeout of 30 s. It had waited since 09:14:12'],

@@ -37,7 +37,7 @@ export const expiries = [
   (ms) => `TimeoutException: Timeout of ${ms}ms expired before the position for partition t-1 could be determined`,
   (ms) => `Client session timed out, have not heard from server in ${ms}ms for session id 0x1`,
   (ms) => `REQTMOUT|${RDKAFKA} Timed out ProduceRequest in flight (after ${ms}ms, timeout #0)`,
-  (ms) => `MAXPOLL|rdkafka#consumer-1| Application maximum poll interval (${ms}ms) exceeded by 214ms`,
+  (ms) => `MAXPOLL|rdkafka#consumer-1| Application maximum poll interval (${ms - 214}ms) exceeded by 214ms`,
   (ms) => `kafka.errors.KafkaTimeoutError: Failed to update metadata after ${ms / 1000} secs.`,
 ]
 

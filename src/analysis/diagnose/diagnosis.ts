@@ -12,12 +12,13 @@ import { BROKER_IDLE } from './events/connections.ts'
 import { mayBeProduce, weigh } from './evidence.ts'
 import type { Log, Occurrence } from './log/log.ts'
 import { clientOf } from './messages.ts'
+import { retryGapOf } from './order/timing.ts'
 import { type Opening, openingOf } from './proven/opening.ts'
 import { remedies } from './remedies.ts'
 import { type CauseRunner, type ReproductionAttempt, reproduce } from './reproduce.ts'
 import { type LogTimeline, logTimelineOf } from './timeline/timeline.ts'
 import type { MessageFacts, Values } from './types.ts'
-import { exactly } from './values.ts'
+import { elapsed, exactly } from './values.ts'
 
 export type ListedCause = {
   readonly id: CauseId
@@ -85,7 +86,7 @@ export function diagnosisOf(log: Log): Diagnosis {
     .map((occurrence): Match => {
       const { message, alternatives } = occurrence
       const isJava = message.client === 'java'
-      const values = withKnownValues(occurrence, occurrences)
+      const values = { ...valuesOfRetries(log, occurrence), ...withKnownValues(occurrence, occurrences) }
       const ranked = causesOf(occurrence)
       // It helps to choose between a mistake in the setup and a failure.
       const asksForHistory = !hasWorked && !evidenceFor(ranked[0]) && ranked.length > 1
@@ -252,7 +253,8 @@ export async function withRuns(diagnosis: Diagnosis, run: CauseRunner): Promise<
       typeof withoutFault === 'object'
         ? [{ ...listedCause('too-short', match), evidence: NO_FAULT, attempt: withoutFault }]
         : []
-    for (const cause of match.causes) listed.push({ ...cause, attempt: await attemptOf(match, cause.id) })
+    for (const cause of match.causes.filter(({ id }) => id !== listed.at(0)?.id))
+      listed.push({ ...cause, attempt: await attemptOf(match, cause.id) })
     matches.push({
       ...match,
       causes: listed.toSorted((a, b) => Number(b.isNamed ?? false) - Number(a.isNamed ?? false)),
@@ -260,9 +262,16 @@ export async function withRuns(diagnosis: Diagnosis, run: CauseRunner): Promise<
   }
   const firsts = matches.map(({ causes: [first] }) => first)
   const order = diagnosis.causes.map(({ id }) => id)
-  if (firsts.some(({ isNamed }) => isNamed) || !firsts.some(({ id }) => id === 'too-short')) {
+  if (
+    firsts.some(({ isNamed }) => isNamed) ||
+    !firsts.some(({ id, attempt }) => id === 'too-short' && typeof attempt === 'object')
+  ) {
     const afterNamed = diagnosis.causes.findLastIndex(({ isNamed }) => isNamed) + 1
-    return { ...diagnosis, matches, causes: causeListOf(order.toSpliced(afterNamed, 0, 'too-short'), matches) }
+    return {
+      ...diagnosis,
+      matches,
+      causes: causeListOf(order.includes('too-short') ? order : order.toSpliced(afterNamed, 0, 'too-short'), matches),
+    }
   }
   const summary = [NO_FAULT, describeUnknown(diagnosis.unknown), ...substitutionNotesOf([diagnosis.kafka])]
     .filter(Boolean)
@@ -310,6 +319,12 @@ function listedCause(id: CauseId, occurrence: Occurrence, asksForHistory = false
       : []
   const helps = hasTimer ? `${remedies[id]} ${longer}` : remedies[id]
   return { id, text, confirm: [...parts, ...typical], helps, ...(hasTimer && { longer }) }
+}
+
+function valuesOfRetries(log: Log, occurrence: Occurrence): Values {
+  const gap = retryGapOf(log, occurrence)
+  const note = 'It follows from the time between the lines, which also has a backoff.'
+  return gap ? { 'request.timeout.ms': { ...elapsed(gap, Infinity), note } } : {}
 }
 
 /** A logged setting, or the exact value in another message, replaces an estimate that it does not contradict. */

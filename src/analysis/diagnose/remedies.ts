@@ -128,6 +128,7 @@ export const remedies: { readonly [id in CauseId]: string } = {
   'default-address': 'Set the bootstrap address in the configuration that this client really reads.',
   'client-paused': 'Give the process enough CPU and memory, and move slow work out of the callbacks.',
   'closed-early': 'Wait for the result of each call, and flush the producer, before the client is closed.',
+  'controller-port': 'Give the client the port of a broker’s listener.',
   versions: 'Use a client that supports the broker’s release, and correct any fixed protocol version in its settings.',
   'too-large': 'Send smaller records, or raise the size limits of the client, the topic and the broker together.',
   'mixed-group': 'Give the consumer that assigns its own partitions another group ID.',

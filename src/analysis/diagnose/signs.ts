@@ -37,6 +37,8 @@ const ofBootstrap =
 export const signs: readonly Sign[] = [
   { pattern: /certificate.verify.failed|x509: |PKIX path|self.signed cert|(?<!require )SASL authentication|(?<!\(1\) )Authentication ?fail/i, words: 'an error about a certificate or a login', supports: ['credentials'], rulesOut: ['empty-proxy'] },
   { pattern: /certificate.verify.failed|x509: cert|PKIX path|self.signed cert/i, words: 'a certificate, so both sides use TLS', rulesOut: ['tls', 'other-service', 'versions'] },
+  { pattern: /last error was Local: Broker transport failure/, words: 'a failed connection to the coordinator, which the consumer has noticed', supports: ['broker-down'] },
+  { pattern: /does not support METADATA\b/, words: 'a node without METADATA, which each broker has', adds: 'controller-port', supports: ['controller-port'] },
   { pattern: /\brebalanc(?:e|ing)\b/, words: 'a rebalance next to the error', supports: ['long-rebalance'] },
   { pattern: /PLAINTEXT broker listener|to a SSL listener|expecting TLS|tls alert|secure TLS connection|\[SSL: [UW]/, words: 'a hint at TLS', supports: ['tls'] },
   { pattern: ofBootstrap, words: 'a bootstrap address', isOfBootstrap: true, rulesOut: ['advertised', 'follower', 'too-fast', 'old-address'] },

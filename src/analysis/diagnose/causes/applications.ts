@@ -26,6 +26,10 @@ export const applicationCauses = {
       'The log has `close()` or a shutdown just before. Wait for the result of each call, or call `flush()`, before that.',
     shownBy: 'the first error before the client was closed',
   },
+  'controller-port': {
+    text: 'The client connects to the listener of a controller',
+    confirm: 'Compare the port in `bootstrap.servers` with the listener that `controller.listener.names` names.',
+  },
   versions: {
     text: 'The client and the broker have incompatible versions',
     confirm: `${tool('broker-api-versions')} lists what the broker supports. Kafka 4.0 dropped the requests of releases before 2.1, in brokers and in clients.`,

@@ -264,7 +264,7 @@ export const serverMessages: readonly JavaMessage[] = [
     source: 'BrokerLifecycleManager',
     settings: ['broker.session.timeout.ms', 'broker.heartbeat.interval.ms'],
     meaning:
-      'The broker has no connection to an active controller. It waits for half of the session up to Kafka 4.0, and for 1 interval since 4.1.',
+      'The broker has no connection to an active controller, or gets no response from it. It waits for half of the session up to Kafka 4.0, and for 1 interval since 4.1.',
     causes: ['no-majority', 'controller-address', 'controller-paused', 'dns'],
     run: withoutActiveController,
   },
@@ -321,6 +321,16 @@ export const frameworkMessages: readonly JavaMessage[] = [
     settings: ['task.shutdown.graceful.timeout.ms'],
     meaning: 'A task did not end in time, so the worker cancels it. The limit is for all tasks that stop together.',
     causes: ['slow-connector', 'slow-sink', 'broker-down'],
+  },
+  {
+    id: 'connect-rebalance-delay',
+    clue: 'with rebalance delay: ',
+    pattern: /rebalance delay: [1-9]/,
+    title: 'Kafka Connect: Joined group with a rebalance delay',
+    source: 'DistributedHerder',
+    settings: ['scheduled.rebalance.max.delay.ms'],
+    meaning: 'The group has lost a worker. Its tasks stay unassigned until this delay ends, even if it returns sooner.',
+    causes: ['members-change', 'client-paused', 'broker-paused'],
   },
   {
     id: 'connect-config-log',

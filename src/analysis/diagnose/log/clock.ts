@@ -7,6 +7,7 @@
 
 import type { Line } from './lines.ts'
 import { DAY, stepBetween } from './times.ts'
+import { parseTimestamp } from './timestamp.ts'
 
 /** `zoned` has a date and a zone, and `dated` only a date. `counted` has no certain date, so its days count from the first. */
 export type ClockKind = 'zoned' | 'dated' | 'counted'
@@ -18,12 +19,13 @@ export const DAY_MS = 1000 * DAY
 export const MONTHS = 'Jan Feb Mar Apr May Jun Jul Aug Sep Oct Nov Dec'.split(' ')
 
 const MONTH = `(?<name>${MONTHS.join('|')})[a-z]*`
-const PARTS = /^(?:(\d+)[-/](\d\d)[-/](\d\d).)?(\d\d):(\d\d):(\d\d)(?:[.,](\d{1,3})\d*)?(?:(Z)|([+-])(\d\d):?(\d\d))?/
-/** The dates that can stand before a time: of Tomcat, of java.util.logging and syslog, with dots, and of glog. */
+/** The dates that can stand before a time: of Tomcat, of java.util.logging and syslog, in numbers, and of glog. */
 const DATES = [
   new RegExp(`\\b(?<day>\\d\\d?)[-/ ]${MONTH}[-/ ](?<year>\\d{4})[ :]$`),
   new RegExp(`\\b${MONTH} +(?<day>\\d\\d?)(?:,? (?<year>\\d{4}))?(?:,| @)? $`),
   /\b(?<year>20\d\d)\.?(?<month>[01]\d)\.?(?<day>[0-3]\d)[T -]$/,
+  /\b(?<day>\d\d?)\.(?<month>\d\d?)\.(?<year>20\d\d),? $/,
+  /\b(?<month>\d\d?)(?<slash>[-/])(?<day>\d\d?)[-/](?<year>(?:20)?\d\d),? $/,
   /(?:^|\b[IWEF])(?<month>[01]\d)-?(?<day>[0-3]\d) $/,
 ]
 const TIME_KEY = /\b(?:time|timestamp|ts)="?$/
@@ -31,22 +33,52 @@ const LONGEST_DATE = 24
 /** A date with a short year is read as year, month and day. In another order, the next day would be a month or a year later. */
 const MAX_DAY_GAP = 27
 
-/** A date without a year has none here. */
-type CalendarDay = { readonly year: number | undefined; readonly month: number; readonly day: number }
+/** A date without a year has none here. In `03/04/2025`, the month and the day may be swapped. */
+type CalendarDay = {
+  readonly year: number | undefined
+  readonly month: number
+  readonly day: number
+  readonly mayBeSwapped?: boolean
+}
 
 // biome-ignore lint/style/noRestrictedGlobals: this converts a given date, and reads no clock.
 const daysOf = (year: number, { month, day }: CalendarDay): number => Date.UTC(year, month - 1, day) / DAY_MS
 
+/** Spark writes `25/03/04` with the year first. WebSphere has the year last, and is known by the colon before its ms. */
+const dateOf = ([first, second, third]: readonly number[], time: string): CalendarDay =>
+  first < 1000 && /:\d{3}\b/.test(time)
+    ? { year: third, month: first, day: second, mayBeSwapped: true }
+    : { year: first, month: second, day: third }
+
 function dateAtEndOf(text: string): CalendarDay | undefined {
   for (const pattern of DATES) {
-    const { year, month, name, day } = pattern.exec(text)?.groups ?? {}
-    if (day) return { year: year ? +year : undefined, month: name ? MONTHS.indexOf(name) + 1 : +month, day: +day }
+    const { year, month, name, day, slash } = pattern.exec(text)?.groups ?? {}
+    if (day)
+      return {
+        year: year ? +year : undefined,
+        month: name ? MONTHS.indexOf(name) + 1 : +month,
+        day: +day,
+        mayBeSwapped: slash !== undefined,
+      }
   }
   return undefined
 }
 
 /** The days between 2 dates without a full year. Undefined if the order of their parts is in doubt. */
 function daysBetween(from: CalendarDay, to: CalendarDay): number | undefined {
+  if (from.mayBeSwapped && to.mayBeSwapped) {
+    const swapped = ({ year, month, day }: CalendarDay): CalendarDay => ({ year, month: day, day: month })
+    const dayNumberOf = (date: CalendarDay): number => daysOf(2000 + ((date.year ?? 0) % 100), date)
+    const readings = [
+      [from, to],
+      [swapped(from), swapped(to)],
+    ].filter((pair) => pair.every(({ month }) => month <= 12))
+    // The lines of a log are more likely days apart than months.
+    return readings
+      .map(([a, b]) => dayNumberOf(b) - dayNumberOf(a))
+      .sort((a, b) => Math.abs(a) - Math.abs(b))
+      .at(0)
+  }
   if (from.year !== undefined && to.year !== undefined) {
     const days = daysOf(2000 + to.year, to) - daysOf(2000 + from.year, from)
     return Math.abs(days) <= MAX_DAY_GAP ? days : undefined
@@ -104,23 +136,18 @@ export class Clock {
   }
 
   private stampOf(time: string, text: string): Stamp | undefined {
-    const [, year, month, day, hours, minutes, seconds, fraction = '', utc, sign, zoneHours, zoneMinutes] =
-      PARTS.exec(time) ?? []
-    if (!(+hours < 24 && +minutes < 60 && +seconds <= 60)) return undefined
-    const index = year?.length === 4 ? -1 : text.indexOf(time)
-    const half = index < 0 ? undefined : /^ ([AP])M\b/.exec(text.slice(index + time.length, index + time.length + 4))
-    const hour = half ? (+hours % 12) + (half[1] === 'P' ? 12 : 0) : +hours
-    const ofDay = 1000 * (3600 * hour + 60 * +minutes + +seconds) + +fraction.padEnd(3, '0')
-    const date = year
-      ? { year: +year, month: +month, day: +day }
-      : dateAtEndOf(text.slice(Math.max(index - LONGEST_DATE, 0), Math.max(index, 0)))
-    if (!date?.year || date.year < 1000 || date.month > 12) return this.countedStampOf(ofDay, date, time)
+    const parsed = parseTimestamp(time)
+    if (!parsed) return undefined
+    const { date: own, ofDay, hasMillis, offset = 0 } = parsed
+    const index = own ? 0 : Math.max(text.indexOf(time), 0)
+    const date = own ? dateOf(own, time) : dateAtEndOf(text.slice(Math.max(index - LONGEST_DATE, 0), index))
+    if (!date?.year || date.year < 1000 || date.month > 12 || date.mayBeSwapped)
+      return this.countedStampOf(ofDay, date, time)
     const at = DAY_MS * daysOf(date.year, date) + ofDay
-    const offset = sign ? (sign === '-' ? -60_000 : 60_000) * (60 * +zoneHours + +zoneMinutes) : 0
-    const zone = utc || sign ? (this.zone ?? offset) : undefined
+    const zone = parsed.offset === undefined ? undefined : (this.zone ?? offset)
     this.zone ??= zone
     const stamp: Stamp = zone === undefined ? { kind: 'dated', at } : { kind: 'zoned', at: at - offset + zone }
-    if (index < 0 && year?.length === 4 && fraction.length === 3) {
+    if (own && hasMillis && time[SECONDS - 1] === ':') {
       const [minute, rest] = [time.slice(0, SECONDS), time.slice(SECONDS + '12,345'.length)]
       this.dated = { kind: stamp.kind, at: stamp.at - msOfMinute(time), time, minute, rest }
     }

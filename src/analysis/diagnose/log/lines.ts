@@ -1,5 +1,7 @@
 // Turns a log, in any form in which people have it, into plain lines. It keeps only the end of the text.
 
+import { TIMESTAMP } from './timestamp.ts'
+
 export type Line = {
   readonly text: string
   /** The length in the input. */
@@ -19,10 +21,9 @@ const MAX_LINE = 1_000_000
 /** The time of a plain line is within this many characters. */
 const START = 160
 
-const TIME = /(?:\d{2,4}[-/]\d\d[-/]\d\d[T ])?\d\d:\d\d:\d\d(?:[.,]\d{1,9})?(?:Z|[+-]\d\d:?\d\d)?/
 /** It captures ms, or else seconds with their fraction or their ns. */
 const EPOCH =
-  /"(?:timeMillis|timestamp|ts|time)": ?(\d{13})\b|(?:"(?:epochSecond|timestamp|ts|time)": ?|^%\d\|)(\d{10})\b(?:\.(\d{1,3})|, ?"nanoOfSecond": ?(\d{1,9}))?/
+  /(?:"(?:timeMillis|timestamp|ts|time)": ?|"__REALTIME_TIMESTAMP" ?: ?"|^)(\d{13})(?:\d{3})?\b|(?:"(?:epochSecond|timestamp|ts|time)": ?|^%\d\|)(\d{10})\b(?:\.(\d{1,3})|, ?"nanoOfSecond": ?(\d{1,9}))?/
 /** Of docker compose and of kubectl. */
 const CONTAINER = /^(?:[a-z][\w.-]{0,80} +\||\[pod\/[^\]]{1,200}\]) ?/
 // biome-ignore lint/suspicious/noControlCharactersInRegex: terminal codes start with the escape character.
@@ -38,18 +39,18 @@ const unescaped = (line: string): string[] =>
     )
     .split(/\\n|#012/)
 
-const TIME_FIELD = new RegExp(`"(?:@t|@?timestamp|ts|time|asctime)": ?"(${TIME.source})`)
+const TIME_FIELD = new RegExp(`"(?:@t|@?timestamp|ts|time|asctime)": ?"(${TIMESTAMP.source})`)
 
 /** A time before a JSON object is that of the logger. Within an object, a message can have another time than its field. */
 function timeIn(line: string, isJson: boolean): string | undefined {
   const own =
-    isJson && (TIME.exec(line.slice(0, Math.min(line.indexOf('{'), START)))?.[0] ?? TIME_FIELD.exec(line)?.[1])
+    isJson && (TIMESTAMP.exec(line.slice(0, Math.min(line.indexOf('{'), START)))?.[0] ?? TIME_FIELD.exec(line)?.[1])
   if (own) return own
-  const [, ms, seconds, digits = '', nanos] = ((isJson || line[0] === '%') && EPOCH.exec(line)) || []
+  const [, ms, seconds, digits = '', nanos] = ((isJson || line[0] === '%' || line[0] === '1') && EPOCH.exec(line)) || []
   const fraction = nanos ? nanos.padStart(9, '0').slice(0, 3) : digits.padEnd(3, '0')
   // biome-ignore lint/style/noRestrictedGlobals: this formats a given time, and reads no clock.
   if (ms || seconds) return new Date(Number(ms ?? `${seconds}${fraction}`)).toISOString()
-  return TIME.exec(isJson ? line : line.slice(0, START))?.[0]
+  return TIMESTAMP.exec(isJson ? line : line.slice(0, START))?.[0]
 }
 
 export class LineSplitter {

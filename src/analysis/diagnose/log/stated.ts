@@ -23,8 +23,13 @@ export type Stated = {
   readonly records: number | undefined
 }
 
-/** Each pattern captures a number. It is in ms, unless a second group captures a unit of seconds. */
-type Durations = { readonly elapsed?: RegExp; readonly limit?: RegExp; readonly isNoExpiry?: true }
+/** Each pattern captures a number. It is in ms, unless a second group captures a unit of seconds. `excess` is the time beyond the limit. */
+type Durations = {
+  readonly elapsed?: RegExp
+  readonly limit?: RegExp
+  readonly excess?: RegExp
+  readonly isNoExpiry?: true
+}
 
 const IN_FLIGHT = { elapsed: /since send: (\d+)ms/, limit: /request timeout: (\d+)ms/ }
 
@@ -52,7 +57,7 @@ const durations: readonly (readonly [ids: RegExp, Durations])[] = [
   [/^librdkafka-(?:request|join|queue)-timeout$/, { elapsed: /Request in [a-z -]{5,20} \(after (\d+)ms/ }],
   [/^librdkafka-(?:connect|handshake)-timeout$/, { elapsed: /\(after (\d+)ms(?:,| in state (?!UP))/ }],
   [/^librdkafka-session-timeout$/, { elapsed: /after (\d+) ms without/ }],
-  [/^librdkafka-poll-timeout$/, { limit: /poll interval \((\d+)ms/ }],
+  [/^librdkafka-poll-timeout$/, { limit: /poll interval \((\d+)ms/, excess: /exceeded by (\d+)ms/ }],
   [/^kafka-python-metadata-timeout$/, { limit: /after (?:%\S+ secs\.?['"], \(?)?(\d+(?:\.\d+)?)(?!\d| ?ms)()/ }],
   [/^kafka-python-batch-expired$/, { elapsed: /expired: (\d+(?:\.\d+)?) (s)econds/ }],
   [/^(?:kafka-python|aiokafka)-not-connected$/, { limit: /by time(?:stamp)?s in (\d+)(?:\.\d+)? ?ms/ }],
@@ -89,7 +94,8 @@ const RECORDS = /(?:Expiring|containing) (\d{1,9}) record\(s\)|: (\d{1,9}) messa
 
 export function statedIn({ message, text }: Hit): Stated {
   const own = durationsOf(message.id)
-  const [elapsed, limit] = [msIn(text, own.elapsed), msIn(text, own.limit)]
+  const [limit, excess] = [msIn(text, own.limit), msIn(text, own.excess)]
+  const elapsed = limit !== undefined && excess !== undefined ? limit + excess : msIn(text, own.elapsed)
   // A timeout closes the connection, which also cancels the later requests before their own limit.
   const isExpiry = !own.isNoExpiry && (elapsed ?? Infinity) >= (limit ?? 0)
   const named = nodes[message.client]?.exec(text)

@@ -1,16 +1,14 @@
 // The times of messages, as the log has them. Time zones are not compared.
 
 import type { Line } from './lines.ts'
+import { parseTimestamp } from './timestamp.ts'
 import { HANDLED } from './traces.ts'
 
 /** In seconds. */
 export const DAY = 86_400
 
 /** The time of day in seconds. NaN if there is none. */
-export function secondsOf(time = ''): number {
-  const [, hours, minutes, seconds] = (/(\d\d):(\d\d):(\d\d(?:\.\d+)?)/.exec(time.replace(',', '.')) ?? []).map(Number)
-  return 3600 * hours + 60 * minutes + seconds
-}
+export const secondsOf = (time = ''): number => (parseTimestamp(time)?.ofDay ?? Number.NaN) / 1000
 
 const dateOf = (time: string): string | undefined => /(\d\d)[-/](\d\d)[-/](\d\d)/.exec(time)?.slice(1).join('')
 

@@ -7,18 +7,10 @@ import type { Log } from '../log/log.ts'
 import { DAY, secondsOf } from '../log/times.ts'
 import { describeSign, signs } from '../signs.ts'
 import { type FoundLine, foundLinesOf, isInPlace } from './foundLines.ts'
+import type { Inference } from './inference.ts'
 import type { FailingNode } from './nodeHistory.ts'
 import { connectFailureOf } from './nodeLines.ts'
-
-export type Inference = {
-  /** What the lines show, with their numbers. */
-  readonly sentence: string
-  /** The most likely one first. */
-  readonly supports: readonly CauseId[]
-  readonly excludes: readonly CauseId[]
-  /** The excluded causes in a few words. It is the subject of "is less likely". */
-  readonly excluded: string
-}
+import { timingInferencesOf } from './timing.ts'
 
 const nameOf = ({ node }: FailingNode): string => (node === undefined ? 'The broker' : `Node ${node}`)
 
@@ -133,6 +125,7 @@ export function inferencesOf(log: Log): Inference[] {
   return [
     ...ofNodes(log),
     ...ofRegistration(log, lines),
+    ...timingInferencesOf(log),
     ...ofLines,
     ...ofSigns,
     ...ofFailedConnection(log),

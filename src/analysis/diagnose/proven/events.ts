@@ -72,8 +72,8 @@ const events: { readonly [id: string]: ProvenEvent | undefined } = {
   'expiring-unsent': expiredInBuffer,
   'batch-expired': expiredInBuffer,
   'record-timeout': recordExpired,
-  // It also gives this error for a last attempt whose request has timed out.
-  'librdkafka-record-timeout': { ...recordExpired, timer: 'the message timeout' },
+  // A request that times out with no retry left gives this error too (rd_kafka_handle_Produce_error).
+  'librdkafka-record-timeout': { ...recordExpired, textBeforeTimer: undefined },
   'buffer-exhausted': late('The producer found no room in its buffer', { effect: 'The record was not written.' }),
   'kafka-python-buffer-full': late('The producer found no room in its buffer'),
   'aiokafka-buffer-full': timedOut('A call of the client timed out'),
@@ -119,7 +119,8 @@ const events: { readonly [id: string]: ProvenEvent | undefined } = {
   'worker-poll-timeout': timedOut('A worker did not poll in time'),
   'coordinator-session': noHeartbeat,
   'session-timeout': noHeartbeat,
-  'member-failed': memberRemoved,
+  // It also ends a new member's wait for its join (GroupMetadataManager.expireClassicGroupMemberHeartbeat).
+  'member-failed': timedOut('The coordinator removed a member whose session or first join had timed out'),
   'member-fenced': memberRemoved,
   'share-member-fenced': memberRemoved,
   'streams-member-fenced': memberRemoved,
@@ -142,11 +143,15 @@ const events: { readonly [id: string]: ProvenEvent | undefined } = {
 
   'controller-request-timeout': timedOut('A broker’s request to the controller timed out'),
   'raft-request-timeout': late('A request to a controller got no response', REQUEST_TIMEOUT),
-  'broker-heartbeat': timedOut('A broker’s heartbeat timed out before it was sent'),
+  // A heartbeat without a response returns to the queue, and expires there (NodeToControllerRequestThread.handleResponse).
+  'broker-heartbeat': timedOut('A broker’s heartbeat timed out'),
   'fencing-broker': timedOut('The controller fenced a broker whose session had expired', {
     textBeforeTimer: 'The controller fenced a broker after no heartbeat arrived within',
   }),
-  'raft-fetch-timeout': late('A controller got no successful response to a Fetch'),
+  // EndQuorumEpoch replaces this timer, by 0 ms for the first successor (KafkaRaftClient.handleEndQuorumEpochRequest).
+  'raft-fetch-timeout': timedOut('A controller’s fetch timer expired', {
+    effect: 'That also happens at once if the leader resigns, as in a clean restart.',
+  }),
   'raft-check-quorum': timedOut('The active controller’s wait for a Fetch from a majority timed out'),
   'shrinking-isr': timedOut('A leader shrinks the ISR of a partition', {
     textBeforeTimer: 'A leader shrinks the ISR after a follower did not catch up within',
@@ -162,6 +167,7 @@ const events: { readonly [id: string]: ProvenEvent | undefined } = {
   'spring-reply': timedOut('The wait for a reply timed out'),
   'alpakka-commit': timedOut('A commit timed out'),
 
+  'connect-rebalance-delay': untimed('A worker joined a group that delays the assignment of lost tasks'),
   'connection-bootstrap': untimed('A connection to a bootstrap server could not be established'),
   'connection-broker': untimed('A connection to a broker could not be established'),
   'connection-controller': untimed('A connection to a controller could not be established'),

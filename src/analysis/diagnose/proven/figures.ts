@@ -35,7 +35,9 @@ export function figuresOf(
   const at = startOf(earliest)
   // librdkafka logs seconds since 1970, whose time of day a user could take for a local time.
   const zone = timeline?.zone === 0 ? ' UTC' : ''
-  const start = timeline && Number.isFinite(at) && { at, text: formatClock(timeline, at) + zone }
+  // A timestamp without ms can be up to 1 s early, so the nearest second is the best guess.
+  const shownAt = Number(earliest.at) % 1000 === 0 ? 1000 * Math.round(at / 1000) : at
+  const start = timeline && Number.isFinite(at) && { at, text: formatClock(timeline, shownAt) + zone }
   return { line: earliest.line, limit, elapsed, records, isSinceSend, ...(start && { start }) }
 }
 

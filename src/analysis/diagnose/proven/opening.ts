@@ -1,7 +1,7 @@
 // The sentence that opens a diagnosis. It says only what 1 line of the text proves.
 //
 // "09:16:12 Expiring 14 record(s) for t-3:120001 ms has passed since batch creation" proves that 14 records failed at the
-// delivery timeout, that they had waited 120 s, and so that they were created at 09:14:12. It does not prove that the
+// delivery timeout, that the first had waited 120 s, and so that it was created at 09:14:12. It does not prove that the
 // timeout is 120 s, because a paused client notices an expiry late. So the sentence has a timer's value only if the line
 // states it, or if the client has logged it. Counts are never added up, because a client logs the error of a batch once
 // for each of its records.
@@ -59,6 +59,8 @@ function weightOf(candidate: Candidate): number {
 function timerOf({ occurrence, event }: Candidate): TextPiece | undefined {
   const readings = readingsOf(occurrence)
   if (!event?.textBeforeTimer || readings.some(({ settings }) => settings.length !== 1)) return undefined
+  // An admin request ends sooner if its call does (KafkaAdminClient, sendEligibleCalls).
+  if (occurrence.role === 'admin') return undefined
   const [key, other] = new Set(readings.map(({ settings }) => settings[0]))
   return event.timer ?? (occurrence.isWriterShown && other === undefined ? code(key) : undefined)
 }
@@ -91,7 +93,7 @@ function sentenceOf(candidate: Candidate): RichText {
       ? [`${event.textBeforeLimit ?? `${event.what} after`} `, value]
       : [event.what]
   const waited =
-    counted && isOnlyBatch && records !== 1 ? 'They had waited' : (event.textBeforeStart ?? 'It had waited')
+    counted && isOnlyBatch && records !== 1 ? 'The first had waited' : (event.textBeforeStart ?? 'It had waited')
   if (!saysElapsed) return start ? [...first, `. ${waited} since ${start.text}`] : first
   const duration = formatResultDuration(elapsed)
   return [...first, `. ${waited} `, timer && value ? duration : strong(duration), start ? `, since ${start.text}` : '']

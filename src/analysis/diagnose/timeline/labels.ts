@@ -52,7 +52,7 @@ const names: readonly (readonly [ids: RegExp, name: string])[] = [
   [/^fencing-broker$/, 'Broker session timeout'],
   [/^raft-fetch-timeout$/, 'Quorum fetch timeout'],
   [/^raft-check-quorum$/, 'No fetch from a majority'],
-  [/-all-down$/, 'All brokers down'],
+  [/-all-down$/, 'Broker connection failure'],
 ]
 
 /** A message without a short name has its title. */

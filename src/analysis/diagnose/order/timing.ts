@@ -1,0 +1,150 @@
+// What follows from the numbers of a log: a stated limit, the age of the client, regular gaps, and timers that expire together.
+//
+// For example, NETWORK_EXCEPTION usually comes from an idle connection that a load balancer has dropped. That does not fit
+// a producer that is 1 s old. Times are in ms.
+
+import { formatPreciseDuration, formatResultDuration } from '../../../base/core/text/duration.ts'
+import type { CauseId } from '../causes.ts'
+import type { Log, Occurrence } from '../log/log.ts'
+import { DAY, secondsOf } from '../log/times.ts'
+import { eventOf } from '../proven/events.ts'
+import { signs } from '../signs.ts'
+import type { Inference } from './inference.ts'
+
+/** A healthy broker in another region, or one in a short garbage collection, can take this long. */
+const SHORT_LIMIT = 200
+/** This is a twelfth of librdkafka's socket timeout, and less than people set. */
+const SHORT_FLIGHT = 5000
+/** The idle limits of load balancers and proxies begin at about 1 min. */
+const LEAST_IDLE_LIMIT = 50_000
+/** Lines within this time are about one moment. */
+const SAME_MOMENT = 1000
+const MINUTE = 60_000
+
+const NOT_IDLE = { supports: [], excludes: ['idle-dropped', 'idle-closed'], excluded: 'An idle connection' } as const
+const supporting = (sentence: string, ...supports: CauseId[]): Inference => ({
+  sentence,
+  supports,
+  excludes: [],
+  excluded: '',
+})
+
+/** On a dropped connection, the records can have used up their time in an earlier request. */
+const hasSignOfDrop = ({ occurrences }: Log): boolean =>
+  occurrences.some((each) => each.signs.some((n) => signs[n].supports?.includes('idle-dropped')))
+
+function* ofStatedTimes(log: Log, { message, settings, stated, line }: Occurrence): Generator<Inference> {
+  const [key] = message.settings
+  const limit = Number(settings[key])
+  if (limit > 0 && limit < SHORT_LIMIT && message.causes.includes('broker-paused'))
+    yield supporting(`The client has ${key}=${limit}, and a healthy broker can take longer than that.`, 'too-short')
+  const { elapsed = Infinity, isSinceSend } = stated
+  if (isSinceSend && elapsed < SHORT_FLIGHT && !hasSignOfDrop(log))
+    yield supporting(
+      `The request in line ${line} was in flight for only ${formatPreciseDuration(elapsed)}. So its records had used up their time in the queue, or a timeout is very short.`,
+      'too-fast',
+      'too-short',
+    )
+}
+
+/** It needs the last line of each such message, because a later one can well be about an idle connection. */
+function* ofYoungClient({ occurrences }: Log): Generator<Inference> {
+  const ages = occurrences
+    .filter(({ message }) => NOT_IDLE.excludes.some((id) => message.causes.includes(id)))
+    .map(({ createdAt, last }) => 1000 * ((secondsOf(last) - secondsOf(createdAt) + DAY) % DAY))
+  if (ages.length > 0 && ages.every((age) => age < LEAST_IDLE_LIMIT))
+    yield {
+      sentence: `The errors come within ${formatResultDuration(Math.round(Math.max(...ages)))} of the client’s start.`,
+      ...NOT_IDLE,
+    }
+}
+
+/** The times between the lines of a message that name the same node as its first. Empty if the log is too long to keep each line. */
+function gapsOf({ entries }: Log, { message, stated }: Occurrence): number[] {
+  const own = entries.filter(({ id, node }) => id === message.id && node === stated.node)
+  const times = own.every(({ count }) => count === 1) ? own.map(({ at }) => at).sort((a, b) => a - b) : []
+  return times
+    .slice(1)
+    .map((at, n) => at - times[n])
+    .filter((gap) => gap > SAME_MOMENT)
+}
+
+/** The time between at least 3 request timeouts of one node, if each follows the last at once. It is the timeout and a backoff. */
+export function retryGapOf(log: Log, occurrence: Occurrence): number | undefined {
+  const { message, stated } = occurrence
+  if (message.settings.join() !== 'request.timeout.ms' || message.isTimerOptional || stated.node === undefined)
+    return undefined
+  const gaps = gapsOf(log, occurrence)
+  const [least, most] = [Math.min(...gaps), Math.max(...gaps)]
+  return gaps.length > 1 && most - least < SAME_MOMENT && most < LEAST_IDLE_LIMIT ? least : undefined
+}
+
+function* ofRegularGaps(log: Log, occurrence: Occurrence): Generator<Inference> {
+  const { line, message } = occurrence
+  const retryGap = retryGapOf(log, occurrence)
+  if (retryGap)
+    yield {
+      sentence: `From line ${line}, requests to one node time out every ${formatResultDuration(retryGap)}, each on a new connection.`,
+      ...NOT_IDLE,
+    }
+  const gaps = message.causes.includes('idle-closed') ? gapsOf(log, occurrence) : []
+  const isWholeMinutes = (gap: number): boolean =>
+    gap > 2 * MINUTE && Math.abs(gap - MINUTE * Math.round(gap / MINUTE)) < SAME_MOMENT
+  if (gaps.length > 2 && gaps.every(isWholeMinutes))
+    yield supporting(
+      `From line ${line}, the disconnects are whole minutes apart, as if a timer closes the connection.`,
+      'idle-closed',
+    )
+}
+
+const withSetting = ({ occurrences }: Log, key: string): Occurrence | undefined =>
+  occurrences.find(({ message }) => message.settings[0] === key && !message.isTimerOptional)
+
+const areWithin = (a: Occurrence, b: Occurrence, ms: number): boolean =>
+  Math.abs(Number(a.stated.at) - Number(b.stated.at)) <= ms
+
+const provesExpiry = ({ message }: Occurrence): boolean => eventOf(message)?.textBeforeTimer !== undefined
+
+/** A consumer's heartbeats have their own thread, which goes on during a slow batch. */
+function* ofBothConsumerTimers(log: Log): Generator<Inference> {
+  const [session, poll] = ['session.timeout.ms', 'max.poll.interval.ms'].map((key) => withSetting(log, key))
+  if (
+    session?.role === 'consumer' &&
+    poll?.role === 'consumer' &&
+    [session, poll].every(provesExpiry) &&
+    areWithin(session, poll, SAME_MOMENT)
+  )
+    yield {
+      sentence: `The session and the poll interval expire together, in lines ${session.line} and ${poll.line}. A slow batch does not stop heartbeats.`,
+      supports: ['client-paused', 'consumer-paused'],
+      excludes: ['slow-batch', 'application-hangs'],
+      excluded: 'Slow processing',
+    }
+}
+
+/** A running process notices an expiry within this time. Timeouts are whole seconds. */
+const ON_TIME = 50
+
+/** The pause of another broker does not silence ZooKeeper, and a paused process notices its own timeout late. */
+function* ofTwoSilentPeers(log: Log): Generator<Inference> {
+  const [zookeeper, broker] = ['zookeeper.session.timeout.ms', 'replica.socket.timeout.ms'].map((key) =>
+    withSetting(log, key),
+  )
+  if (
+    zookeeper &&
+    broker &&
+    Number(zookeeper.stated.elapsed) % 1000 < ON_TIME &&
+    areWithin(zookeeper, broker, 2 * MINUTE)
+  )
+    yield supporting(
+      `Both ZooKeeper and a broker are silent, in lines ${zookeeper.line} and ${broker.line}, and this process notices it on time.`,
+      'firewall',
+    )
+}
+
+export const timingInferencesOf = (log: Log): Inference[] => [
+  ...log.occurrences.flatMap((occurrence) => [...ofStatedTimes(log, occurrence), ...ofRegularGaps(log, occurrence)]),
+  ...ofYoungClient(log),
+  ...ofBothConsumerTimers(log),
+  ...ofTwoSilentPeers(log),
+]
