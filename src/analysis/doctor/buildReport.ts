@@ -33,7 +33,7 @@ import { joinedByFix, withoutRepeats } from './repeats.ts'
 import type { Options, Report, ReportedFinding, SectionDraft, SectionReport, UpgradeChange } from './report.ts'
 import { failsInReview } from './report.ts'
 import { settingLinesOf, withOrigins } from './settingLines.ts'
-import { singleControllerFindings } from './singleController.ts'
+import { smallQuorumFindings } from './smallQuorum.ts'
 import { streamsFindings } from './streamsRules.ts'
 import { transactionFindings } from './transactions.ts'
 import { withoutHarm } from './trial.ts'
@@ -170,7 +170,7 @@ function sectionReport(
   ]
   // A check that has not run yet may still report the conflict.
   if (frame.complete) all.push(...conflictFindings(draft.bars, all, section))
-  const weighed = [...withCertainty(all, frame, section, config), ...singleControllerFindings(section, config)].filter(
+  const weighed = [...withCertainty(all, frame, section, config), ...smallQuorumFindings(section, config)].filter(
     ({ id, severity }) => severity !== 'fine' || !frame.review?.overrules.includes(id),
   )
   const judged = {

@@ -35,9 +35,13 @@ export function failoverTime(config: Configuration): number {
   return config.failover ?? (numberIn(broker, key) || numberIn({ ...broker, given: {} }, key))
 }
 
+/** Undefined if the file does not tell. */
+export const voterCountOf = (config: Configuration): number | undefined =>
+  config.given['controller.quorum.voters']?.match(/@/g)?.length ?? config.controllers
+
 /** Whether the quorum has 1 voter. If the file does not tell, a single broker is taken to be its own controller. */
 export function hasOneVoter(config: Configuration): boolean {
-  const voters = config.given['controller.quorum.voters']?.match(/@/g)?.length ?? config.controllers
+  const voters = voterCountOf(config)
   return voters === undefined ? config.brokers?.value === 1 && mayHaveRole(config, 'broker') : voters === 1
 }
 

@@ -1,0 +1,39 @@
+// The finding about a quorum that cannot lose a controller: 1 for several brokers, or 2.
+
+import type { Configuration } from './check.ts'
+import { describeGuess, usesZooKeeper, voterCountOf } from './cluster.ts'
+import { isSetByFile } from './frameworkDefaults.ts'
+import type { Section } from './input/types.ts'
+import type { ReportedFinding } from './report.ts'
+
+const VOTERS = 'controller.quorum.voters'
+
+/** It rests on the nodes that the file deploys, so it holds even if the settings of the section do not reach Kafka. */
+export function smallQuorumFindings({ entries, unresolved }: Section, config: Configuration): ReportedFinding[] {
+  const brokers = config.brokers?.value ?? 1
+  const voters = voterCountOf(config)
+  const isPair = voters === 2
+  const isTooSmall = isPair || (voters === 1 && brokers > 1)
+  const isShown = config.controllers === voters || (isSetByFile(config, VOTERS) && !unresolved?.includes(VOTERS))
+  if (config.component !== 'broker' || !isTooSmall || !isShown || usesZooKeeper(config)) return []
+  const line = entries.find(({ key }) => key === VOTERS)?.line
+  return [
+    {
+      id: 'M9',
+      title: 'Controller failover',
+      problem: `No partition gets a new leader while ${isPair ? 'either' : 'the only'} controller is down`,
+      rule: 'An active controller needs a majority of the voters. Only it changes the leader or the ISR of a partition.',
+      source: 'KafkaRaftClient; KIP-595',
+      severity: 'notable',
+      keys: [VOTERS],
+      ...(line && { line }),
+      sentence: [
+        isPair
+          ? 'A majority of 2 voters needs both. While either is down, no partition gets a new leader, and no ISR changes.'
+          : `The ${brokers} brokers have only 1 controller. While it is down, no partition gets a new leader, and no ISR changes.${describeGuess(config)}`,
+      ],
+      noRun: `${isPair ? 'A quorum of 2' : 'A single controller'} has no failover to run.`,
+      noFix: 'It takes 3 controllers to keep a majority while 1 is down.',
+    },
+  ]
+}
