@@ -128,10 +128,12 @@ function boundsFor(kafka: string, given: Settings): Settings {
 /** One part for each owner. `changed` has the steps in its first variant. */
 export function appliedOf(changed: Scenario, steps: readonly Step[]): Applied[] {
   return [...groupBy(steps, ({ id }) => ownerOf(changed, id))].map(([owner, own]) => {
-    const { syntax, comment, linesOf } = placeOf(changed, owner)
+    const { syntax, comment, isNested, linesOf } = placeOf(changed, owner)
     const hasFiles = componentOf(changed.world.workload) === 'cluster'
     const described = own.map(describeStep).join(', ')
-    const settings = Object.entries(settingsOf(changed, own)).map(([key, value], n) => ({
+    const entries = Object.entries(settingsOf(changed, own))
+    if (isNested) entries.sort(([a], [b]) => (a < b ? -1 : 1))
+    const settings = entries.map(([key, value], n) => ({
       comments: [
         ...(n === 0 && comment ? [comment] : []),
         ...(key === INSTANCE_KEY ? ['# Each consumer needs its own ID, which it keeps after a restart.'] : []),
@@ -140,7 +142,7 @@ export function appliedOf(changed: Scenario, steps: readonly Step[]): Applied[] 
           : []),
         ...(key === DNS_TTL_KEY ? ['# In java.security, not in the properties of the client.'] : []),
       ],
-      lines: linesOf(key, key === INSTANCE_KEY && hasFiles ? INSTANCE_PLACEHOLDER : value),
+      lines: linesOf(key, key === INSTANCE_KEY && hasFiles ? INSTANCE_PLACEHOLDER : value, entries[n - 1]?.[0]),
     }))
     const removals = own.flatMap(({ id, to }) => (realValueOf(id, to) === undefined ? `# Remove ${id}.` : []))
     const lines = [...settings.flatMap((each) => [...each.comments, ...each.lines]), ...removals]

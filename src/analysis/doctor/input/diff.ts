@@ -44,15 +44,15 @@ function modelsIn(entries: readonly Entry[]): Entry[] {
     .sort((a, b) => prefixOf(b) - prefixOf(a) || Number(a.hidden ?? 0) - Number(b.hidden ?? 0))
 }
 
-/** Undefined if the section has no line to write it next to. */
+/** Undefined if the section has no line to write it next to, or if the key needs several levels. */
 function spellNew(
-  { format, component, context }: Section,
+  { format, component, context, place }: Section,
   entries: readonly Entry[],
   key: string,
 ): (Spelling & { readonly entry: Entry }) | undefined {
   const models = modelsIn(entries)
   const [first] = models
-  if (!first) return undefined
+  if (!first || (place?.syntax === 'nested-yaml' && key.includes('.'))) return undefined
   const isStreams = context.framework.value === 'streams'
   const springKey = `spring.kafka.${isStreams ? `streams.properties.${component}` : `${component}.properties`}.${key}`
   // Spring Boot also takes a complete name at the top level of a YAML document.

@@ -19,7 +19,7 @@ function variableSyntaxOf({ template = '' }: Pair): PlaceSyntax {
 function syntaxOf(model: Pair, prefix: string): PlaceSyntax {
   const { format } = model
   if (format === 'environment') return variableSyntaxOf(model)
-  if (prefix.startsWith('spring.')) return 'spring'
+  if (/^(spring|kafka\.(producer|consumer)s)\./.test(prefix)) return 'spring'
   // The paths of Quarkus start at the top of the file. The other prefixes are parts of the keys in one map.
   if (format === 'yaml') return /^(%|mp\.|kafka-streams\.)/.test(prefix) ? 'nested-yaml' : 'yaml'
   return format === 'json' ? 'json' : 'properties'

@@ -6,6 +6,7 @@ import { groupNamed, groupUnnamed, guessComponent, type PairGroup } from './comp
 import type { Fact } from './context.ts'
 import { imageIn } from './deployment/image.ts'
 import { LAYER, shownBy } from './frameworks/layers.ts'
+import { withMicronautPrefix } from './frameworks/micronaut.ts'
 import { streams } from './frameworks/streams.ts'
 import { throughImage } from './frameworks/variables.ts'
 import {
@@ -176,7 +177,7 @@ export function plainGroups(pairs: readonly Pair[], reading: FileReading): PairG
   if (families.length > MAX_GROUPS) reading.note(families[MAX_GROUPS][1][0].pair.line, TOO_MANY, 'unread')
   const isShared = families.length > 1 || /^application\b/.test(reading.options.name ?? '')
   const isOfClient = areVariablesOfClient(pairs, reading)
-  return families.slice(0, MAX_GROUPS).flatMap(([stem, members]) => {
+  const found = families.slice(0, MAX_GROUPS).flatMap(([stem, members]) => {
     const family = members.map(({ pair }) => pair)
     const { format } = family[0]
     if (runs === 'application' || (reading.isApplication && format !== 'log')) return ownGroups(family, reading)
@@ -194,4 +195,5 @@ export function plainGroups(pairs: readonly Pair[], reading: FileReading): PairG
       ? groupFamily(family.filter(isForClient).map(forClients), reading)
       : groups
   })
+  return found.map((group) => withMicronautPrefix(group, reading))
 }

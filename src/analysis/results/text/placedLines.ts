@@ -12,7 +12,9 @@ type Place = {
   readonly syntax: LineSyntax
   /** The comment that says where the lines go, if their keys do not. */
   readonly comment?: string
-  linesOf(key: string, value: string): string[]
+  /** A key has a level for each word. Keys that share a level must follow each other. */
+  readonly isNested?: boolean
+  linesOf(key: string, value: string, previousKey?: string): string[]
 }
 
 const flat = (nameOf: (key: string) => string): Place => ({
@@ -26,7 +28,25 @@ const yamlUnder = (path: string): Place => ({
   linesOf: (key, value) => [`${key}: ${value}`],
 })
 
-const asVariable = (key: string): string => key.toUpperCase().replaceAll('"', '').replace(/\W/g, '_')
+/** SmallRye puts a YAML key with a period in quotation marks, which Kafka does not remove (YamlConfigSource.flattenYaml). */
+const nestedUnder = (path: string): Place => ({
+  syntax: 'yaml',
+  comment: `# Merge into ${path}:`,
+  isNested: true,
+  linesOf(key, value, previousKey = '') {
+    const [words, previous] = [key.split('.'), previousKey.split('.')]
+    const lines = words.map((word, n) => `${'  '.repeat(n)}${word}:${n === words.length - 1 ? ` ${value}` : ''}`)
+    return lines.slice(words.findIndex((word, n) => word !== previous[n]))
+  },
+})
+
+/** Spring Boot finds the variables of a map only if the hyphens of its name are dropped (MapBinder). */
+const asVariable = (key: string): string =>
+  key
+    .replace(/(?<=\.binder\.\w+)-/, '')
+    .toUpperCase()
+    .replaceAll('"', '')
+    .replace(/\W/g, '_')
 
 const REPLACE = 'Remove any earlier value.'
 const IN_ENVIRONMENT = `# In the environment of the process. ${REPLACE}`
@@ -44,7 +64,7 @@ function dotnetValueOf(key: string, value: string, writeMember: (member: string)
   return member ? writeMember(member) : value
 }
 
-/** A full key with a colon is valid in both of Spring Boot's formats, so a system need not know which one it has. */
+/** A full key with a colon is valid in both formats of Spring Boot and Micronaut, so a system need not know which one it has. */
 const forms: { readonly [syntax in Exclude<PlaceSyntax, 'nested-yaml'>]: Place } = {
   properties: { ...flat((key) => key), comment: `# ${REPLACE}` },
   spring: {
@@ -96,7 +116,7 @@ const forms: { readonly [syntax in Exclude<PlaceSyntax, 'nested-yaml'>]: Place }
 type StoredPlace = NonNullable<NonNullable<Scenario['targets']>['producerPlace']>
 
 function withPrefixes({ syntax = 'properties', prefixes = [] }: StoredPlace): Place {
-  if (syntax === 'nested-yaml') return yamlUnder(formatList(prefixes.map((prefix) => prefix.slice(0, -1))))
+  if (syntax === 'nested-yaml') return nestedUnder(formatList(prefixes.map((prefix) => prefix.slice(0, -1))))
   const form = forms[syntax]
   const all = prefixes.length > 0 ? prefixes : ['']
   return { ...form, linesOf: (key, value) => all.flatMap((prefix) => form.linesOf(keyUnder(prefix, key), value)) }

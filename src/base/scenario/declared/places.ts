@@ -7,7 +7,7 @@ import { list } from '../fields/lists.ts'
 import { record } from '../fields/records.ts'
 import { choice, text } from '../fields/scalars.ts'
 
-/** `spring` is valid in both formats of Spring Boot. With `nested-yaml`, a prefix is the path of a map. */
+/** `spring` is valid in both formats of Spring Boot and Micronaut. With `nested-yaml`, a prefix is the path of a map. */
 const placeSyntaxes = [
   'properties',
   'spring',

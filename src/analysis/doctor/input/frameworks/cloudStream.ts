@@ -42,6 +42,13 @@ function unbound(pair: Pair): Placed[] {
   })
 }
 
+/** Spring Boot finds the variables of a map only if the hyphens of its name are dropped (MapBinder). */
+function withSplitNameIgnored(pair: Placed): Placed {
+  const rename = pair.written.replace(/(?<=_BINDER_(?:PRODUCER|CONSUMER))_(?=PROPERTIES_)/, '')
+  const says = 'In a variable, the name of this map has no underscore before PROPERTIES.'
+  return rename === pair.written ? pair : { ...pair, ignored: { says, rename } }
+}
+
 export const isBinderKey = (key: string): boolean => /^spring\.cloud\.stream\.kafka\.(?!streams\.)/.test(key)
 
 const OTHER_BINDER = /rabbit|solace|pubsub|kinesis|pulsar|kstream|kafka\.streams/i
@@ -60,7 +67,7 @@ export function binderSettings(pairs: readonly Pair[], boot: readonly Placed[]):
       return [{ ...pair, key: 'transactional.id', component: 'producer', unit: 'transaction' }]
     const placed = place(pair, LAYERS).map((each) => ({ ...each, priority: (each.priority ?? 0) + LAYER }))
     if (placed.length === 0) return unbound(pair)
-    return BINDER.some((each) => each.test(pair.key)) ? placed.map(fix) : placed
+    return BINDER.some((each) => each.test(pair.key)) ? placed.map(withSplitNameIgnored).map(fix) : placed
   })
   return [...boot.map(fix), ...own]
 }

@@ -60,8 +60,20 @@ function unbound(pair: Pair): Placed[] {
   })
 }
 
+/** A YAML key with a period gets quotation marks, and the connector passes them on (JsonHelper.asJsonObject). */
+function withQuotedKeyIgnored(pair: Placed): Placed {
+  const { format, within = [], written } = pair
+  if (format !== 'yaml' || !within.includes('messaging') || !written.includes('.')) return pair
+  const says =
+    'Quarkus puts a YAML key with a period in quotation marks, so Kafka does not know it. Give each word its own level.'
+  return { ...pair, ignored: { says } }
+}
+
 export const quarkus: Framework = (pairs, reading) => {
-  const placed = withChannelNames(pairs).flatMap((pair) => [...place(withPeriods(pair), LAYERS), ...unbound(pair)])
+  const placed = withChannelNames(pairs).flatMap((pair) => [
+    ...place(withPeriods(pair), LAYERS).map(withQuotedKeyIgnored),
+    ...unbound(pair),
+  ])
   const connectors = new Map(
     placed.flatMap(({ key, unit, component, value }) => (key === 'connector' ? [[`${component} ${unit}`, value]] : [])),
   )

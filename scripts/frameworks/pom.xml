@@ -1,0 +1,14 @@
+<project>
+  <modelVersion>4.0.0</modelVersion>
+  <groupId>timeout-lab</groupId>
+  <artifactId>frameworks</artifactId>
+  <version>1</version>
+  <dependencies>
+    <dependency><groupId>org.springframework.cloud</groupId><artifactId>spring-cloud-stream-binder-kafka-core</artifactId><version>4.3.0</version></dependency>
+    <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot</artifactId><version>3.5.6</version></dependency>
+    <dependency><groupId>io.smallrye.config</groupId><artifactId>smallrye-config</artifactId><version>3.13.4</version></dependency>
+    <dependency><groupId>io.smallrye.config</groupId><artifactId>smallrye-config-source-yaml</artifactId><version>3.13.4</version></dependency>
+    <dependency><groupId>io.smallrye.reactive</groupId><artifactId>smallrye-reactive-messaging-kafka</artifactId><version>4.28.0</version></dependency>
+    <dependency><groupId>io.micronaut.kafka</groupId><artifactId>micronaut-kafka</artifactId><version>5.7.0</version></dependency>
+  </dependencies>
+</project>
