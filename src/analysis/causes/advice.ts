@@ -26,6 +26,7 @@ import { orderByGain, type RatedChange } from './adviceOrder.ts'
 import { remediesFor } from './causeRemedies.ts'
 import type { TriedChange } from './change.ts'
 import { changeOf, goalOf, isRaised, noteOf, optionOf } from './change.ts'
+import { defaultValues } from './changes.ts'
 import { describeMove } from './effects.ts'
 import { readingGain } from './gain.ts'
 import { deadlineRemedies, upgradeRemedies } from './resultRemedies.ts'
@@ -65,13 +66,14 @@ export function* adviceFor(run: Run, variant: number, answer: VariantAnswer): Ex
     const {
       remedy,
       verified,
-      settings: [{ id }],
+      settings: [{ id, input }],
     } = change
     // An unusual value or an upgrade goes before a usual setting only with a clearly better result.
     if (!listed.includes(remedy) && found.every((other) => other === change || endsBetter(change, other, main)))
       return -1
-    // Without a fault, a longer limit would only hide the setting that makes a healthy system fail.
-    if (id === cause && verified !== undefined && faultsOf(scenario).length === 0) return -1
+    // Without a fault, a longer limit would only hide the user's value that makes a healthy system fail.
+    const isOwnCause = id === cause && defaultValues(scenario, input).length > 0
+    if (isOwnCause && verified !== undefined && faultsOf(scenario).length === 0) return -1
     // A change of the design removes the root cause, so it need not work in every run.
     const isSure = verified !== undefined || ownerOf(scenario, id) === 'design'
     return isSure ? remedies.indexOf(remedy) : remedies.length + Number(id !== cause)
