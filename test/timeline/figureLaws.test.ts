@@ -63,7 +63,10 @@ describe.each(cases)('$name', ({ scenario, view }) => {
     for (const { timer } of timerLanesOf(picture))
       for (const { armedAt, endedAt, deadline, end } of timer.periods) {
         if (end === 'expired' || endedAt - armedAt > 0.01 * (deadline - armedAt)) continue
-        expect(armedAt, timer.id).toBeGreaterThanOrEqual(scenario.world.faults[0].at)
+        const [{ at, kind }] = scenario.world.faults
+        // A killed node starts no timer, so it has its last one.
+        if (timer.whenKilled && ['kill', 'crash'].includes(kind)) expect(armedAt, timer.id).toBeLessThanOrEqual(at)
+        else expect(armedAt, timer.id).toBeGreaterThanOrEqual(at)
         expect(armedAt, timer.id).toBeLessThan(0.95 * picture.run.until)
       }
   })

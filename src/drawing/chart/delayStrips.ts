@@ -1,9 +1,9 @@
 // Draws the short side of a timeout: a strip along the axis that is red where the delay does harm, and green elsewhere.
 
-import type { DelayOutcome } from '../../analysis/results/tradeOff.ts'
 import type { Curve } from '../../analysis/sweep/curve.ts'
 import { scenarioOfRun } from '../../analysis/sweep/runs.ts'
 import { DELAY, delayOutcomesOf, nameOfDelay, type Sides } from '../../analysis/sweep/sides/sides.ts'
+import type { DelayOutcome } from '../../analysis/sweep/sides/tradeOff.ts'
 import { testedValuesOf } from '../../analysis/sweep/sides/words.ts'
 import type { Sweep } from '../../analysis/sweep/sweep.ts'
 import { rangesOfRequirement, type TestedValue } from '../../analysis/sweep/sweep.ts'

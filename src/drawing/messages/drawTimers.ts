@@ -79,7 +79,7 @@ export function drawTimer(bar: Bar, excerpt: Excerpt, frame: DiagramFrame): Laye
     part: string,
     texts: string[],
     ys: number[],
-    rest: Pick<Label, 'color' | 'rank' | 'topic' | 'isBold'>,
+    rest: Pick<Label, 'color' | 'rank' | 'topic' | 'isBold' | 'isMinor'>,
   ): Label => ({
     key: `${key} ${part}`,
     texts,
@@ -122,6 +122,7 @@ export function drawTimer(bar: Bar, excerpt: Excerpt, frame: DiagramFrame): Laye
           // Of a timer's periods, the first that expires is named, or else the first.
           rank: 2 + (Number(end !== 'expired') + box.y / frame.height) / 4,
           topic: `${node} ${timer.id}`,
+          isMinor: timer.tone === 'backoff',
         },
       ),
       ...(endsAt === undefined

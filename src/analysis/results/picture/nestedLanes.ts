@@ -51,7 +51,9 @@ export function nestedLanesOf(
   const followed = periods.filter(({ timer, node }) => (failedNodes.get(timer)?.name ?? node) === node)
   const lanes = shownTimersOf(run, variant, followed, { measure, timers }).map((usual): Lane => {
     const { timer } = usual
-    const { name: group = timer.group, killedAt = Infinity } = failedNodes.get(timer.id) ?? {}
+    const { name = timer.group, killedAt = Infinity } = failedNodes.get(timer.id) ?? {}
+    const siblings = declared.filter(({ id, group }) => group === timer.group && ids.includes(id))
+    const group = siblings.every(({ id }) => failedNodes.get(id)) ? name : timer.group
     const isKilled = killedAt < at
     const { key, value } = settingOf(run, variant, timer)
     const ofWait = isKilled

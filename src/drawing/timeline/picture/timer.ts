@@ -137,7 +137,11 @@ function requestPeriodCaptions(
   const [longest] = last.captions
   const isInside = last.used !== undefined && widthOf(longest, strongFont) + 2 * GRIP_GAP < last.used.right - last.left
   const end = isInside ? last.right : Infinity
-  requestLabel(paint, words, [last], { y, isBold: true, texts: last.captions, start: last.left, end })
+  // A caption without room would cover the expiry of the bar before.
+  const forms = last.captions.filter(
+    (text) => last.left + widthOf(`${text} ›`, strongFont) + 2 * INSET <= paint.axis.width,
+  )
+  if (forms.length > 0) requestLabel(paint, words, [last], { y, isBold: true, texts: forms, start: last.left, end })
   for (const { left, limit, captions: texts = [] } of earlier)
     words.request(strongFont, [{ ...within({ left, right: limit }, barInk), y, rank: LABEL_RANK.inside, texts }])
   return true
