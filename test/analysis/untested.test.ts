@@ -136,7 +136,7 @@ test('a group whose batches will outgrow the poll interval does not pass', () =>
 test('a schedule without an acknowledgment says that nothing can be lost', () => {
   const schedule = 'produce a record; crash A; mark A as failed'
   expect(run({ lab: 'replication', world: { workload: { schedule } } }).caveats).toContain(
-    'No record is acknowledged, so none can be lost.',
+    'Nothing is lost, but no write succeeds.',
   )
 })
 

@@ -52,7 +52,7 @@ describe('Connections', () => {
 
   test('Why explains the selected event back to the fault', async () => {
     await openPage()
-    await userEvent.click(part('.chain [data-role=expiry] button'))
+    await click(/The kernel gives up on broker 1/, within(part('.chain')))
     expect(part('.chain [data-role=timer]')).toHaveTextContent('The kernel stops retrying')
     await click(/more causes/)
     expect(part('.why')).toHaveTextContent('tcp_syn_retries=6')

@@ -174,7 +174,7 @@ test('the story so far goes from the fault to the recovery, without routine even
         "A request to broker 1 is lost.",
         "The request timeout of 30 s expires, so the producer disconnects from broker 1.",
         "A SYN to broker 1 gets no response.",
-        "The setup timeout of 10 s expires, so the producer stops connecting to broker 1.",
+        "The setup timeout of 10 s expires for broker 1.",
         "The delivery timeout of 120 s expires, so batch 6 fails.",
         "A record fails with a TimeoutException.",
         "Broker 1 no longer drops packets.",

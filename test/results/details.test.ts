@@ -7,7 +7,9 @@ import { timelineLanesOf } from '../../src/analysis/results/picture/timelineLane
 import { isStepBased } from '../../src/analysis/results/text/instantText.ts'
 import { tones } from '../../src/base/core/lanes/lane.ts'
 import { buildLanes } from '../../src/base/core/lanes/laneBuilder.ts'
+import { formatList } from '../../src/base/core/text/grammar.ts'
 import { inOutlineOrder } from '../../src/base/core/timerOutline.ts'
+import { termOf } from '../../src/base/core/timers.ts'
 import { inputOfTrace, planOf } from '../../src/base/runs/plan.ts'
 import { partOf } from '../../src/base/scenario/labs.ts'
 import { decode } from '../../src/base/scenario/link/link.ts'
@@ -45,7 +47,13 @@ describe.each(cases)('%s', (_, scenario) => {
       const declared = inOutlineOrder(run.model.timers(scenario, variant)).map(({ id }) => id)
       const lanes = groups[variant].lanes.filter(({ timer }) => timer)
       const added = lanes.flatMap(({ timer, isUnfolded }) => (isUnfolded ? timer.id : []))
-      expect(lanes.map(({ timer }) => timer.id).sort()).toEqual(declared.toSorted())
+      const idle = inOutlineOrder(run.model.timers(scenario, variant)).filter(({ id }) =>
+        lanes.every(({ timer }) => timer.id !== id),
+      )
+      expect([...lanes.map(({ timer }) => timer), ...idle].map(({ id }) => id).sort()).toEqual(declared.toSorted())
+      expect(groups[variant].lanes.find(({ name }) => name === 'Not running')?.captions[0] ?? '').toBe(
+        idle.length > 0 ? formatList(idle.map(termOf)) : '',
+      )
       expect(added).toEqual(declared.filter((id) => added.includes(id)))
     }
   })

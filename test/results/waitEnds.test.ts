@@ -133,7 +133,7 @@ test.each([
 test.each([
   ['leader-cut-off', {}, 'leaderless', /^2000 ms fetch timeout \+ .*\b\d+ ms election timeout/],
   ['rolling-restart', { 'fault.1.length': 25_000, 'reconnect.backoff.ms': 500 }, 'leader', /^2[45] s until the fault ends/],
-  ['slow-member', { 'max.poll.interval.ms': 30_000 }, 'stopped', /^19 s until the poll timeout/],
+  ['slow-member', { 'max.poll.interval.ms': 30_000 }, 'stopped', /^19 s until the max poll interval/],
   ['killed-or-frozen', { 'request.timeout.ms': 5000 }, 'outage', /^[\d.]+ s broker session timeout/],
 ])('%s with %j: %s waits %s', (id, edits, measure, text) =>
   expect(toPlainText(describeWait(waitSummaryOf(runOf(editedPreset(id, edits)), 0, measure)))).toMatch(text))

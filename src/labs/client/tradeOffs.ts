@@ -1,6 +1,6 @@
 // The 2 sides of the timeouts of a client that connects (KIP-601).
 
-import { onAllNodes, type TradeOff, usualFaultsOf } from '../../analysis/results/tradeOff.ts'
+import { onAllNodes, type TradeOff, usualFaultsOf } from '../../analysis/sweep/sides/tradeOff.ts'
 import type { Scenario, World } from '../../base/scenario/scenario.ts'
 import { deadlineTradeOff } from '../../models/client/tradeOffs.ts'
 

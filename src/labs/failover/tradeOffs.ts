@@ -1,6 +1,6 @@
 // The 2 sides of the timeouts in a cluster: those of the brokers, of the producer and of the consumers.
 
-import { type TradeOff, temporaryFaults, usualFailure, usualFaultsOf } from '../../analysis/results/tradeOff.ts'
+import { type TradeOff, temporaryFaults, usualFailure, usualFaultsOf } from '../../analysis/sweep/sides/tradeOff.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import { brokerPause, deadlineTradeOff, SILENT_FAULTS } from '../../models/client/tradeOffs.ts'
 import { consumerTradeOffs } from '../../models/group/tradeOffs.ts'

@@ -1,4 +1,4 @@
-import { type TradeOff, usualFaultsOf } from '../../analysis/results/tradeOff.ts'
+import { type TradeOff, usualFaultsOf } from '../../analysis/sweep/sides/tradeOff.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import { consumerTradeOffs } from '../../models/group/tradeOffs.ts'
 

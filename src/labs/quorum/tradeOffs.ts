@@ -1,6 +1,6 @@
 // The 2 sides of the fetch timeout (KIP-1236).
 
-import { type TradeOff, temporaryFaults, usualFailure, usualFaultsOf } from '../../analysis/results/tradeOff.ts'
+import { type TradeOff, temporaryFaults, usualFailure, usualFaultsOf } from '../../analysis/sweep/sides/tradeOff.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 
 export function tradeOffs(system: Scenario): TradeOff[] {

@@ -1,6 +1,6 @@
 // The sides of a producer's timeouts that are the same in each lab. `world` has a workload that sends during the faults.
 
-import { onAllNodes, type TradeOff, temporaryFaults } from '../../analysis/results/tradeOff.ts'
+import { onAllNodes, type TradeOff, temporaryFaults } from '../../analysis/sweep/sides/tradeOff.ts'
 import type { Scenario, World } from '../../base/scenario/scenario.ts'
 
 /** The kinds of fault after which a client gets neither a response nor an error. */

@@ -1,6 +1,6 @@
 // The 2 sides of a consumer's timeouts, for each lab that has a group.
 
-import { type TradeOff, temporaryFaults, usualFailure } from '../../analysis/results/tradeOff.ts'
+import { type TradeOff, temporaryFaults, usualFailure } from '../../analysis/sweep/sides/tradeOff.ts'
 import type { Fault } from '../../base/scenario/faults.ts'
 
 /** The names that a lab has for its kinds of fault, and for the measure that counts a removed consumer. */

@@ -85,11 +85,8 @@ test('Compare begins with the values before and after the changes', async () => 
   const entry = await screen.findByRole('button', { name: /^Before and after my changes/ })
   expect(entry.previousElementSibling).toBeNull()
   await click(/^Before and after/)
-  expect(currentScenario().variants.map(({ name }) => name)).toEqual([
-    'a crash',
-    'a freeze (before)',
-    'a freeze (after)',
-  ])
+  expect(currentScenario().variants.map(({ name }) => name)).toEqual(['a crash', 'a freeze', 'a freeze'])
+  expect(screen.getByRole('heading', { level: 1 })).toHaveTextContent(/30\ss.*8\ss/)
   expect(appState().view.chosen.compared).toEqual([1, 2])
   expect(figures()).toEqual(expect.arrayContaining(['31 s', after]))
   act(undo)

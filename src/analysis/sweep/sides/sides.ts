@@ -1,6 +1,6 @@
 // Reads the 2 sides of a timeout for a scenario, and turns them into requirements of an ordinary sweep.
 //
-// The scenario's own faults are one side, and the lab's declaration (results/tradeOff.ts) supplies the other. For example,
+// The scenario's own faults are one side, and the lab's declaration (tradeOff.ts) supplies the other. For example,
 // a consumer is killed and does not return. That is the failure, so the delay is the declared pause, in the same group
 // with the same settings. Faults that the timeout has nothing to do with are unused, and both sides are the declared ones.
 
@@ -14,8 +14,8 @@ import { isLoaded, partOf } from '../../../base/scenario/labs.ts'
 import { type Scenario, type World, withWorld } from '../../../base/scenario/scenario.ts'
 import { isFaultEnabledIn, withOnlyVariant } from '../../../base/scenario/variantWorld.ts'
 import type { Requirement } from '../../results/requirementTypes.ts'
-import type { DelayOutcome, TradeOff } from '../../results/tradeOff.ts'
 import { absenceOf, formatAmount, requirableMeasuresOf } from '../../trials/requirement.ts'
+import type { DelayOutcome, TradeOff } from './tradeOff.ts'
 
 export type SidesKey = NonNullable<Scenario['bothSides']>
 

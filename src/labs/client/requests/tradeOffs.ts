@@ -1,6 +1,6 @@
 // The 2 sides of the timeouts of a record (KIP-19, KIP-91).
 
-import type { TradeOff } from '../../../analysis/results/tradeOff.ts'
+import type { TradeOff } from '../../../analysis/sweep/sides/tradeOff.ts'
 import type { Scenario, World } from '../../../base/scenario/scenario.ts'
 import { brokerPause, deadlineTradeOff, SILENT_FAULTS } from '../../../models/client/tradeOffs.ts'
 

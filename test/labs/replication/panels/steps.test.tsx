@@ -59,7 +59,8 @@ const twoCrashes = 'p; f B; f B; f C; f C; c A; c B; d A; d B'
 test('each cell has its state in words', async () => {
   await open(`${twoCrashes}; p`, ['0.9', { ...fix, 'min.insync.replicas': 1 }])
   expect(said('Record m0')).toEqual([
-    'Steps 1 to 4: waits for all in-sync replicas',
+    'Steps 1 to 3: waits for all in-sync replicas',
+    'Step 4: waits for C to confirm',
     'Steps 5 to 8: acknowledged',
     'Steps 9 to 10: lost',
   ])

@@ -4,12 +4,12 @@
 // a consumer's session timeout detects a crash, and the partitions stay unread until it expires. It must also outlast a
 // garbage collection of 10 s, or a healthy consumer is removed. Times are in ms.
 
-import type { Fault } from '../../base/scenario/faults.ts'
-import { partOf } from '../../base/scenario/labs.ts'
-import type { Scenario, World } from '../../base/scenario/scenario.ts'
-import type { UsualFault } from './remedy.ts'
+import type { Fault } from '../../../base/scenario/faults.ts'
+import { partOf } from '../../../base/scenario/labs.ts'
+import type { Scenario, World } from '../../../base/scenario/scenario.ts'
+import type { UsualFault } from '../../results/remedy.ts'
 
-declare module '../../base/scenario/labs.ts' {
+declare module '../../../base/scenario/labs.ts' {
   interface LabParts {
     /** The trade-offs of `system`, which has 1 variant. Undefined in a lab without time. */
     readonly tradeOffs: ((system: Scenario) => readonly TradeOff[]) | undefined
