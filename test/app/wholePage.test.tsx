@@ -52,7 +52,7 @@ describe('Connections', () => {
 
   test('Why explains the selected event back to the fault', async () => {
     await openPage()
-    await click(/The kernel gives up on broker 1/, within(part('.chain')))
+    await userEvent.click(screen.getAllByRole('button', { name: /^The kernel gives up/ })[0])
     expect(part('.chain [data-role=timer]')).toHaveTextContent('The kernel stops retrying')
     await click(/more causes/)
     expect(part('.why')).toHaveTextContent('tcp_syn_retries=6')

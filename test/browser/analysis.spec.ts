@@ -32,7 +32,7 @@ test('an entry opens the sweep of its setting', async ({ page }) => {
   await openLab(page)
   await page.getByRole('tab', { name: 'What to set' }).click()
   await page.getByRole('button', { name: 'Find the safe range' }).last().click()
-  await expect(headline(page)).toContainText(/holds/)
+  await expect(headline(page)).toContainText(/^Keep the SYN retries at 3 or less/)
   await expect(page.locator('.sweep-form').first()).toBeVisible()
 })
 

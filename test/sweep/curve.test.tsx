@@ -40,6 +40,7 @@ const curveWith = (count = Infinity): Promise<Curve> =>
     const check = (): void => {
       const { curve, isOutdated, problems } = useSweep.getState()
       if (problems.length > 0) reject(new Error(problems[0].what))
+      else if (showsSafeRange(appState())) reject(new Error('The tab shows a safe range.'))
       else if (curve && !isOutdated && (curve.isComplete || curve.points.length >= count)) resolve(curve)
       else return
       unsubscribe()
@@ -62,6 +63,14 @@ function set(id: string, text: string, gesture?): void {
   applyNamedInput(inputOf(currentScenario(), id), [...currentScenario().variants.keys()], text, gesture)
 }
 
+/** Without a chosen measure, a timeout shows its 2 sides. */
+function openWithMeasure(scenario: Scenario): Scenario {
+  openLab(scenario)
+  const chosen = { ...scenario, measure: headlineMeasureOf(shown(), comparedIn(shown())) }
+  openLab(chosen)
+  return chosen
+}
+
 const withoutQuestion = (scenario: Scenario): Scenario => setQuestion(scenario, { vary: [], requirements: [] })
 
 describe('a point of the curve equals the headline at that value', () => {
@@ -72,9 +81,8 @@ describe('a point of the curve equals the headline at that value', () => {
     ...galleryIds.filter((_, n) => n % 3 === 0).map((id): [string, Scenario] => [id, presetOf(id)]),
   ]
   test.each(sampledInputs(cases))('%s', async (_, scenario) => {
-    const opened = withoutQuestion(scenario)
-    openLab(opened)
-    const measure = headlineMeasureOf(shown(), comparedIn(shown()))
+    const opened = openWithMeasure(withoutQuestion(scenario))
+    const { measure } = opened
     const { question, points } = await openTab(4)
     stop()
     expect(question.measure.id).toBe(measure)
@@ -103,7 +111,7 @@ describe('a point of the curve equals the headline at that value', () => {
 })
 
 test('the first screen varies the setup timeout, has no requirement, and marks where the record fails', async () => {
-  openLab(fromLink('#c1.offline.1'))
+  openWithMeasure(fromLink('#c1.offline.1'))
   const { question, points } = await openTab(3)
   expect([question.measure.column, question.axis.input.id]).toEqual([
     'Metadata wait',
@@ -114,7 +122,7 @@ test('the first screen varies the setup timeout, has no requirement, and marks w
 })
 
 test('the curve is about the last slider that was moved, until the user chooses an input', async () => {
-  openLab(fromLink('#c1.offline.1'))
+  openWithMeasure(fromLink('#c1.offline.1'))
   set('socket.connection.setup.timeout.ms', '5 s')
   set('latency', '40')
   expect((await openTab(1)).question.axis.input.id).toBe('latency')
@@ -126,7 +134,7 @@ test('the curve is about the last slider that was moved, until the user chooses 
 })
 
 test('a drag of the input is one undo step and keeps the points, and another edit replaces them', async () => {
-  openLab(fromLink('#c1.offline.1'))
+  openWithMeasure(fromLink('#c1.offline.1'))
   const opened = currentScenario()
   const { points } = await openTab()
   const gesture = nextGesture()
@@ -143,7 +151,7 @@ test('a drag of the input is one undo step and keeps the points, and another edi
 })
 
 test('the points stay when an edit of the input makes the run longer', async () => {
-  openLab(setQuestion(fromLink('#c1.frozen.1'), { vary: ['request.timeout.ms=26000..58000'] }))
+  openWithMeasure(setQuestion(fromLink('#c1.frozen.1'), { vary: ['request.timeout.ms=26000..58000'] }))
   const { until } = currentScenario()
   const { points } = await openTab(6)
   set('request.timeout.ms', '58 s')
@@ -152,7 +160,7 @@ test('the points stay when an edit of the input makes the run longer', async () 
 })
 
 test('each format has the curve, and its link opens the same one', async () => {
-  openLab(fromLink('#c1.offline.1'))
+  openWithMeasure(fromLink('#c1.offline.1'))
   const curve = await openTab()
   const options = { date: '', urlOf: () => undefined }
   const charts = [...curveToMarkdown(curve, options).matchAll(/```mermaid\n(.*?)```/gs)]
