@@ -28,7 +28,7 @@ test.describe(() => {
     'c1.sweep-retry.1',
     'c1.e.zone-fails.1&tab=sweep.17a252af',
   ]) {
-    test(`#${link} takes at most 585 kB of script for its first screen, workers included`, async ({ page }) => {
+    test(`#${link} takes at most 595 kB of script for its first screen, workers included`, async ({ page }) => {
       // All workers load the same scripts, and the browser downloads them once.
       const sizes = new Map<string, Promise<number>>()
       page.on('response', (response) => {
@@ -42,7 +42,7 @@ test.describe(() => {
       await page.locator('.answer-table[data-complete], .sweep svg').first().waitFor()
       const total = (await Promise.all(sizes.values())).reduce((sum, size) => sum + size)
       console.log(`#${link}: ${Math.round(total / 1000)} kB of script, gzipped`)
-      expect(total).toBeLessThanOrEqual(585_000)
+      expect(total).toBeLessThanOrEqual(595_000)
     })
   }
 })

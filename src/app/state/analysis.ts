@@ -100,6 +100,7 @@ async function analyze(run: Run, compared: Compared, signal: AbortSignal, known?
   const show = (analysis: Analysis): void => useAnalysis.setState({ analysis })
   try {
     await stateWhere((state) => (!state.playing && !awaitsCurve(state)) || signal.aborted)
+    signal.throwIfAborted()
     const { testTable } = await import('../../analysis/causes/testTable.ts')
     signal.throwIfAborted()
     const tested = known ?? (await performWith(testTable(run, compared, show), runTrials))
