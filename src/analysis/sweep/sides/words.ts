@@ -105,6 +105,7 @@ function describeConflict(sweep: Sweep, sides: Sides): string {
 export function situationTextsOf(
   scenario: Scenario,
   { tradeOff: { failure, delay }, faultsAre, length }: Sides,
+  limitText = 'at most #',
 ): [string, string] {
   const { world, lab } = scenario
   const names = [...new Set(ownFaultsOf(scenario).map((n) => nameFault(world.faults[n], world.nodes, lab)))]
@@ -115,7 +116,7 @@ export function situationTextsOf(
   )
   const { column } = requirableMeasuresOf(scenario)[failure.measure]
   return [
-    `${faultsAre === 'failure' ? own : capitalize(failure.label.replace(/^if /, ''))}. ${column}: at most #.`,
+    `${faultsAre === 'failure' ? own : capitalize(failure.label.replace(/^if /, ''))}. ${column}: ${limitText}.`,
     faultsAre !== 'delay' ? delay.sentence : length === undefined ? `${own}.` : `${own}, for #.`,
   ]
 }
@@ -131,12 +132,11 @@ export const hasExampleDelay = ({ delay, faultsAre }: Sides): boolean => delay =
 
 /** The same sentences with their titles and their values. */
 export function sideHeadingsOf(scenario: Scenario, sides: Sides): string[] {
-  const [failure, delay] = situationTextsOf(scenario, sides)
   const { limit, length } = sides
+  const limitText = limit === undefined ? 'no limit' : `at most ${formatPreciseDuration(limit)}`
+  const [failure, delay] = situationTextsOf(scenario, sides, limitText)
   const texts = [
-    limit === undefined
-      ? failure.replace(/at most #\.$/, 'no limit.')
-      : aroundValue(failure).join(formatPreciseDuration(limit)),
+    failure,
     length === undefined
       ? delay
       : aroundValue(delay).join(formatPreciseDuration(length) + (hasExampleDelay(sides) ? ' (an example)' : '')),

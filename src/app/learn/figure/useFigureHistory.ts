@@ -1,15 +1,12 @@
 // Undo and redo for a figure. Its address is its whole state, so the history is a list of addresses.
 
 import { useEffect, useRef, useState } from 'react'
-import { listenForUndo } from '../../frame/shortcuts.ts'
+import { listenForUndo, type UndoActions } from '../../frame/shortcuts.ts'
 import { editCourseAddress } from '../../state/addressBar.ts'
 
 type Addresses = { readonly past: readonly string[]; readonly future: readonly string[] }
 
-type FigureHistory = {
-  /** Undefined if there is no such step. */
-  readonly undo: (() => void) | undefined
-  readonly redo: (() => void) | undefined
+type FigureHistory = UndoActions & {
   /** Call it before each edit. All edits until `endGesture` are 1 step. */
   beforeEdit(): void
   endGesture(): void
