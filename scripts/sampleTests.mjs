@@ -56,4 +56,5 @@ export const SAMPLE_TESTS = [
   'test/docs/',
   'test/labs/summaries.',
   'test/layers.',
+  'test/spelling.',
 ]

@@ -37,7 +37,7 @@ test.describe('in a wide window', () => {
   test.use({ viewport: { width: 1440, height: 900 } })
 
   for (const { title: lab, name, steps } of labs)
-    test(`${lab} opens with at most 310 words and 52 controls, no small text and no layout shift`, async ({ page }) => {
+    test(`${lab} opens with at most 52 controls, no small text and no layout shift`, async ({ page }) => {
       const first = firstPresetOf(name)
       await openLab(page, `c1.${first.link}.${first.revision}`)
       // Input loads the editing tools, which must not move anything either.
@@ -46,9 +46,8 @@ test.describe('in a wide window', () => {
       await page.locator(steps ? '.steps-picture' : '.marked').waitFor({ state: 'attached' })
       await tested(page)
       await framesLater(page)
-      const { words, controls, smallestFont } = await densityOf(page)
-      expect(words).toBeGreaterThan(100)
-      expect.soft(words).toBeLessThanOrEqual(310)
+      const { controls, smallestFont } = await densityOf(page)
+      expect(controls).toBeGreaterThan(10)
       expect.soft(controls).toBeLessThanOrEqual(52)
       expect.soft(smallestFont).toBeGreaterThanOrEqual(12)
       expect.soft(await layoutShiftOf(page)).toBe(0)

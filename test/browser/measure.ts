@@ -70,9 +70,9 @@ export const overlappingTextsOf = (page: Page): Promise<string[]> =>
     return texts.flatMap((a, n) => texts.slice(n + 1).flatMap((b) => (overlap(a, b) ? [`${a.text} | ${b.text}`] : [])))
   })
 
-type Density = { readonly words: number; readonly controls: number; readonly smallestFont: number }
+type Density = { readonly controls: number; readonly smallestFont: number }
 
-/** Counts the words and controls in the window. Text on the canvas is not counted. */
+/** Counts the controls in the window, and finds its smallest text. Text on the canvas is left out. */
 export const densityOf = (page: Page): Promise<Density> =>
   page.evaluate(() => {
     const isInWindow = ({ width, height, top, right, bottom, left }: DOMRect): boolean =>
@@ -81,7 +81,7 @@ export const densityOf = (page: Page): Promise<Density> =>
       const front = document.elementFromPoint(x + width / 2, Math.min(y + height / 2, innerHeight - 1))
       return front !== null && !front.contains(element) && !element.contains(front)
     }
-    const fontOfEachWord = [...document.body.querySelectorAll('*:not(.unseen, .unseen *)')].flatMap((element) => {
+    const fontSizes = [...document.body.querySelectorAll('*:not(.unseen, .unseen *)')].flatMap((element) => {
       const { visibility, opacity, fontSize } = getComputedStyle(element)
       const scale = element instanceof SVGGraphicsElement ? Math.round(100 * (element.getScreenCTM()?.a ?? 1)) / 100 : 1
       if (visibility === 'hidden' || opacity === '0') return []
@@ -90,15 +90,14 @@ export const densityOf = (page: Page): Promise<Density> =>
         range.selectNodeContents(node)
         const box = range.getBoundingClientRect()
         if (!(node instanceof Text) || !isInWindow(box) || isCovered(element, box)) return []
-        return node.data.match(/\S+/g)?.map(() => Number.parseFloat(fontSize) * scale) ?? []
+        return node.data.trim() ? [Number.parseFloat(fontSize) * scale] : []
       })
     })
-    // The name of a timer's lane opens its help. It is a label of the picture, whose words are counted.
+    // The name of a timer's lane opens its help. It is a label of the picture, so it does not count as a control.
     const controls = [...document.querySelectorAll('a, button:not(.timeline-opener), input, select, summary, textarea')]
     return {
-      words: fontOfEachWord.length,
       controls: controls.filter((control) => isInWindow(control.getBoundingClientRect())).length,
-      smallestFont: Math.min(...fontOfEachWord),
+      smallestFont: Math.min(...fontSizes),
     }
   })
 

@@ -166,3 +166,6 @@ test('every recorded setting is supported', () => {
   for (const recordedOnes of [producerSettings, controllerSettings, consumer.own, admin.own])
     for (const key of Object.keys(recordedOnes)) expect(settingKeys).toContain(key)
 })
+
+test('each setting says how it is modeled', () =>
+  expect(Object.keys(settingTexts).filter((key) => !settingTexts[key].modeled)).toEqual([]))

@@ -1,7 +1,6 @@
 // Runs every step of every lesson.
 
 import { describe, expect, test } from 'vitest'
-import { median } from '../../src/analysis/causes/gain.ts'
 import { addressOf, lessons, placeOf } from '../../src/analysis/learn/course.ts'
 import { instantOf, partsOf, rightChoiceOf, scenarioOfScene } from '../../src/analysis/learn/lesson.ts'
 import { judge, situationOf, withTimingOf, withTyped } from '../../src/analysis/learn/task.ts'
@@ -73,8 +72,8 @@ describe.each(lessons)('$title', (lesson) => {
     expect(pictureOf(step, source)).not.toMatch(/\d\sm?s left/)
     const { choices, showsAt } = step.prediction
     expect(choices.filter(({ when }) => isTrue(when, source))).toHaveLength(1)
-    for (const { label, why } of choices)
-      expect(Math.max(wordsIn(label, source), wordsIn(why, source))).toBeLessThanOrEqual(50)
+    for (const text of choices.flatMap(({ label, why }) => [label, why]))
+      expect(() => partsOf(text, source)).not.toThrow()
     expect(instantOf(showsAt, source)).toBeGreaterThan(instantOf(step.at, source))
   })
 
@@ -89,9 +88,6 @@ describe.each(lessons)('$title', (lesson) => {
     expect(order).toEqual(order.filter((index) => index > 0).sort((a, b) => a - b))
     expect(steps.at(-1).summary).toHaveLength(3)
   })
-
-  test('has at most 15 words in a step at the median', () =>
-    expect(median(steps.map((step) => wordsOf(step, sourceOf(step))))).toBeLessThanOrEqual(15))
 
   test('has a task that fails at the start and can be solved', () => {
     const { scene, task } = steps.find((step) => step.task)

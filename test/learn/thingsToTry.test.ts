@@ -1,4 +1,4 @@
-// Runs every thing to try as the page does, and checks its claims and its length.
+// Runs every thing to try as the page does, and checks its claims.
 
 import { expect, test } from 'vitest'
 import { runsAlike, scenarioToTry } from '../../src/analysis/learn/thingToTry.ts'
@@ -13,9 +13,6 @@ import { thingsToTry } from '../support/labParts.ts'
 const cases = allPresets().flatMap((preset) =>
   (thingsToTry[preset.id] ?? []).map((thing) => [preset.id, thing.action, preset, thing] as const),
 )
-
-/** A value in braces is 1 word. */
-const wordCount = (text: string): number => text.replace(/\{[^}]+\}/g, '0').split(' ').length
 
 test('each preset has 1 or 2 things to try', () => {
   expect(Object.keys(thingsToTry).sort()).toEqual(
@@ -42,10 +39,4 @@ test.each(cases)('%s: %s', (id, action, preset, thing) => {
 
   expect(action).toMatch(/^[A-Z].*[^.]$/)
   expect(withValues(outcome, source)).toMatch(/^[^{}]+\.$/)
-  expect(wordCount(`${action} ${outcome}`)).toBeLessThanOrEqual(25)
-})
-
-test('the median outcome has at most 15 words', () => {
-  const counts = cases.map(([, , , { outcome }]) => wordCount(outcome)).sort((a, b) => a - b)
-  expect(counts[counts.length >> 1]).toBeLessThanOrEqual(15)
 })

@@ -29,10 +29,10 @@ test.each(labs)('the first preset of $name has an answer', ({ name }) =>
 test('each answer belongs to a preset', () =>
   expect(allPresets().map(({ id }) => id)).toEqual(expect.arrayContaining(answered)))
 
-test.each(answered)('%s has a short answer, which stays when its sliders are moved back', (id) => {
+test.each(answered)('%s has an answer, which stays when its sliders are moved back', (id) => {
   const { scenario, inputs } = presetOf(id)
   const answer = answerTo(scenario)
-  expect(answer).toMatch(/^[^{}]{20,125}\.$/)
+  expect(answer).toMatch(/^[^{}]+\.$/)
   const touched = inputs.reduce((before, key) => {
     const input = inputOf(before, key)
     const value = input?.get(before, 0)

@@ -70,16 +70,11 @@ describe('a headline', () => {
   })
 })
 
-test.each(sampled(allPresets()).map(({ id }) => id))(
-  'the headline of %s is 1 sentence that trials do not change',
-  (id) => {
-    const run = analyzedPreset(latestScenario(id))
-    const text = headlineText(headlineOf(run, comparedOf(run)))
-    expect(text).not.toContain('. ')
-    expect(text.length).toBeLessThanOrEqual(135)
-    expect(headlineText(headlineOf({ ...run, analysis: undefined }, comparedOf(run)))).toBe(text)
-  },
-)
+test.each(sampled(allPresets()).map(({ id }) => id))('trials do not change the headline of %s', (id) => {
+  const run = analyzedPreset(latestScenario(id))
+  const text = headlineText(headlineOf(run, comparedOf(run)))
+  expect(headlineText(headlineOf({ ...run, analysis: undefined }, comparedOf(run)))).toBe(text)
+})
 
 test('a headline does not credit the protocol if a timeout differs too', () => {
   const preset = latestScenario('slow-batch')

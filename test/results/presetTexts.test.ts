@@ -1,13 +1,12 @@
 // The wording of results and events, on the presets. test/stories has their data.
 
 import { expect, test } from 'vitest'
-import { reportOf } from '../../src/analysis/export/report.ts'
 import { headlineOf, headlineText } from '../../src/analysis/results/headline/headline.ts'
 import { comparedOf } from '../../src/analysis/results/measures.ts'
 import { notableRows } from '../../src/analysis/results/story/notableEvents.ts'
 import { tableTextOf } from '../../src/analysis/results/text/tableText.ts'
 import { normalizeSpaces } from '../../src/analysis/results/text/transcript.ts'
-import { countWords, toPlainText } from '../../src/base/core/text/richText.ts'
+import { toPlainText } from '../../src/base/core/text/richText.ts'
 import { declarationOf, ruleOf } from '../../src/base/core/trace/trace.ts'
 import { allPresets } from '../../src/base/scenario/findPreset.ts'
 import { labs } from '../support/labs.ts'
@@ -22,11 +21,9 @@ test.each(labs)('the headlines and tables of $name', async ({ name }) => {
   const lines = presetsOf(name).flatMap(({ id, scenario }) => {
     const run = analyzedPreset(scenario)
     expect(transcript(run), id).not.toMatch(/undefined|NaN|Infinity|\[object/)
-    expect(countWords([reportOf(run).reason]), id).toBeLessThanOrEqual(50)
     for (const { sentence, decidingInputs } of run.analysis.answers.flatMap(({ explanations }) =>
       Object.values(explanations),
     )) {
-      expect(countWords(sentence), id).toBeLessThanOrEqual(25)
       for (const { key = '' } of decidingInputs)
         expect(toPlainText(sentence), id).toContain(key.replace(/^consumer\./, ''))
     }

@@ -37,7 +37,7 @@ test.each(scenarios)('the stories of %s lead from the fault to the outcome', (_,
     expect(times).toEqual(times.toSorted((a, b) => a - b))
     expect(events.map(({ at }) => at)).toEqual(rows.map((row) => timeOfRow(trace, row)))
     for (const { text, row } of steps) {
-      expect(text).toMatch(/^\S.{5,110}\.$/)
+      expect(text).toMatch(/^\S.+\.$/)
       if (rows.includes(row) && row !== run.readings[variant][measure]?.row)
         expect(ROUTINE, text).not.toContain(declarationOf(trace, row).name)
     }

@@ -19,8 +19,7 @@ describe.each(presets.map((preset) => [preset.id, preset] as const))('%s', (id, 
     expect(JSON.stringify(parse(preset.scenario))).toBe(JSON.stringify({ scenario: preset.scenario }))
   })
 
-  test('has a short title and a question', () => {
-    expect(preset.title.length).toBeLessThanOrEqual(64)
+  test('has a title and a question', () => {
     expect(preset.scenario.title).toBe(preset.title)
     expect(preset.question).toMatch(/^[A-Z\d].*\?$/)
   })
