@@ -12,7 +12,7 @@ const REQUEST = 'controller.quorum.request.timeout.ms'
 test.each([
   ['majority-down', /restarts at 31 s.*1 of 3 voters.*majority/],
   ['backoff-blamed-for-outage', /is killed at 1 s and restarts at 61 s.*length of the fault/],
-  ['timeout-blamed-for-pause', /pauses from 500 ms to 40 s.*length of the fault/],
+  ['timeout-blamed-for-pause', /freezes from 500 ms to 40 s.*length of the fault/],
 ])('the length of a fault decides: %s', (name, facts) => {
   const { reason, variants, chanceDecides } = analyze(scenarioOf(name))
   expect(variants[0].cause).toMatchObject({ kind: 'fault', inputs: expect.arrayContaining(['fault.1.length']) })
@@ -45,7 +45,7 @@ test.each([
     'fault-hides-slow-fetch',
     0,
     FETCH,
-    /A long-poll Fetch takes 1100 ms, too long for controller.quorum.fetch.timeout.ms=1000\. It is about the same without a fault\.(?!.*pause)/,
+    /A long-poll Fetch takes 1100 ms, too long for controller.quorum.fetch.timeout.ms=1000\. It is about the same without a fault\.(?!.*freeze)/,
   ],
   ['heartbeat-phase', 0, 'heartbeat.interval.ms', /heartbeat.interval.ms=9000.*differ in \d+ of 100/],
 ])('a setting decides: %s', (name, variant, key, facts) => {

@@ -130,7 +130,7 @@ test('faults that start too late leave the result in the headline, and share a w
   expect([headline, ...caveats]).toMatchInlineSnapshot(`
     [
       "In both variants, the client waits 6 ms for metadata, before any fault starts",
-      "The fault “broker 1 drops all packets from 20 s” affects no call, because the client is already done. Start it earlier, or add a later call.",
+      "The fault “broker 1 is offline from 20 s” affects no call, because the client is already done. Start it earlier, or add a later call.",
       "The same goes for 1 more fault.",
     ]
   `)

@@ -131,12 +131,12 @@ describe('an explanation', () => {
 
   test('names the fault behind a count that is no problem', () =>
     expect(explain(file('expired-session-no-problem', 'untested'), {})).toMatchObject({
-      fault: 'Broker 1 drops all packets from 10 s.',
+      fault: 'Broker 1 is offline from 10 s.',
       text: 'No heartbeat of a broker arrives for broker.session.timeout.ms=9000.',
     }))
 
   test.each([
-    ['broker-gc-pause', 'the pause of broker 1 (6 s)'],
+    ['broker-gc-pause', 'the freeze of broker 1 (6 s)'],
     ['broker-rolling-restart', 'the rolling restart'],
   ])('names the fault of %s as "%s"', (id, name) => expect(explain(latestScenario(id), ofFault).decider).toBe(name))
 })

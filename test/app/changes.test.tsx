@@ -93,7 +93,7 @@ test('a new fault without effect is named', () => {
   expect(changes()).toEqual({
     results: ['no change', 'no change'],
     ineffective: [2],
-    spoken: 'No change. This fault had no effect: broker 3 drops all packets from 140 s to 141 s.',
+    spoken: 'No change. This fault had no effect: broker 3 is offline from 140 s to 141 s.',
   })
 })
 
@@ -124,10 +124,10 @@ test('a lack of effect is shown at the fault, and is announced', async () => {
   act(() => edit((scenario) => addFault(scenario, fault(3, 'black hole', 140_000, 141_000))))
   await act(() => vi.dynamicImportSettled())
   expect(document.querySelector('.band .earlier')).toBeNull()
-  const line = screen.getByRole('button', { name: /^Broker 3 drops all packets/ }).closest('li')
+  const line = screen.getByRole('button', { name: /^Broker 3 is offline/ }).closest('li')
   expect(within(line as HTMLElement).getByText(/affects no packet/)).toBeVisible()
   act(() => vi.advanceTimersByTime(1_000))
-  expect(screen.getByText(/^No change\. This fault had no effect: broker 3 drops all packets/)).toHaveAttribute(
+  expect(screen.getByText(/^No change\. This fault had no effect: broker 3 is offline/)).toHaveAttribute(
     'role',
     'status',
   )
@@ -142,20 +142,16 @@ test('undo and redo are announced until the next edit', async () => {
   expect(textOf()).toBe('')
   act(undo)
   await act(() => vi.dynamicImportSettled())
-  expect(textOf()).toBe('Undo: removed the fault “broker 3 drops all packets from 0 s”')
+  expect(textOf()).toBe('Undo: removed the fault “broker 3 is offline from 0 s”')
   act(redo)
   await act(() => vi.dynamicImportSettled())
-  expect(textOf()).toBe('Redo: added the fault “broker 3 drops all packets from 0 s”')
+  expect(textOf()).toBe('Redo: added the fault “broker 3 is offline from 0 s”')
   act(() => edit((scenario) => updateFault(scenario, 2, { until: 9_000 })))
   expect(textOf()).toBe('')
 })
 
 test.each<readonly [name: string, change: ScenarioEdit, words: string]>([
-  [
-    'a fault that was moved',
-    (scenario) => updateFault(scenario, 0, { at: 3_000 }),
-    'broker 1 drops all packets from 3 s',
-  ],
+  ['a fault that was moved', (scenario) => updateFault(scenario, 0, { at: 3_000 }), 'broker 1 is offline from 3 s'],
   [
     'a setting, by its key and variant',
     (scenario) => setSetting(scenario, 1, 'retry.backoff.ms', 500),

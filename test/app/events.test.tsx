@@ -46,7 +46,7 @@ test('the main events leave out what happens to each record, and tell the failur
   }
   expect(textOf(noFilter)).toContain('is added to batch')
   expect(textOf(mainEvents)).not.toMatch(/is added to batch|calls send|waits for more records/)
-  expect(textOf(mainEvents)).toMatch(/pauses.*fences broker 1.*exceeded its timeout/s)
+  expect(textOf(mainEvents)).toMatch(/freezes.*fences broker 1.*exceeded its timeout/s)
 })
 
 test.each(labs)('in $name, the main events have each expiry, each failure and each result', ({ presets }) => {

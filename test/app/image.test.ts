@@ -86,7 +86,7 @@ test('the image and the card name the release, the change and the earlier result
   open(decode('c1.frozen.1').scenario)
   set('request.timeout.ms', 5000)
   const text = await expectSameImage()
-  for (const part of ['A freeze Kafka 4.4', 'Request timeout 30 s → 5 s', 'was 31 s', 'Broker 1 pauses at 5 s'])
+  for (const part of ['A freeze Kafka 4.4', 'Request timeout 30 s → 5 s', 'was 31 s', 'Broker 1 freezes at 5 s'])
     expect(text).toContain(part)
   const card = toMarkdownCard(currentSnapshot())
   for (const part of ['| a freeze | Kafka 4.4 |', 'Request timeout 30 s → 5 s', '31 s → 11 s'])

@@ -24,7 +24,7 @@ test('a producer delivers its records after a broker outage of 25 s, in 6 steps'
   await click('Add a fault')
   await type('Starts at', '0')
   await type('Lasts', '25 s')
-  await click(/^Drop all its packets/)
+  await click(/^Take it offline/)
   expect(shown().readings[0].failed.value).toBe(0)
   expect(headline()).toHaveTextContent('25 s')
   expect(note()).not.toHaveTextContent('run')

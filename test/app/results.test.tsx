@@ -111,7 +111,7 @@ test('Why shows the event, the deciding setting and the causes back to the fault
   expect(document.querySelector('.deciding')).toHaveTextContent(
     'socket.connection.setup.timeout.ms=10000 the default of Kafka 2.7',
   )
-  expect(causes()[0]).toHaveTextContent(/Brokers 1 and 2 drop all packets/)
+  expect(causes()[0]).toHaveTextContent(/Brokers 1 and 2 are offline/)
 })
 
 test('Why shows fault, timer and effect of a step, and the details add the rest with sources', async () => {

@@ -32,7 +32,7 @@ test('an edit shows its cost without moving anything, and leads to a value', asy
   await expect(now).toHaveAttribute('aria-valuenow', '21000')
   await expect(now).toBeFocused()
   await page.getByRole('button', { name: 'See a longer one' }).click()
-  await expect(page.locator('.fault-label')).toContainText('pauses')
+  await expect(page.locator('.fault-label')).toContainText('freezes')
   await page.getByRole('button', { name: '‹ Sweep' }).click()
   await expect(now).toHaveAttribute('aria-valuenow', '21000')
 })

@@ -84,7 +84,7 @@ test.describe('in a wide window', () => {
     await openLab(page, FOUR)
     await button(page, 'Add a fault').click()
     await page.getByRole('button', { name: /^Freeze it/ }).click()
-    await expect(page.locator('.fault-label').last()).toHaveText(/n1 pauses at 1001\sms/)
+    await expect(page.locator('.fault-label').last()).toHaveText(/n1 freezes at 1001\sms/)
   })
 
   test('"Add a step" shows the possible steps in a low window', async ({ page }) => {

@@ -49,7 +49,7 @@ test('controllers 40, 80 and 120 ms apart survive a leader pause of 800 ms, in 1
   await type(page, 'Starts at', '2000')
   await type(page, 'Lasts', '800 ms')
   await page.getByRole('button', { name: /^Freeze it/ }).click()
-  await expect(page.locator('.fault-label')).toHaveText(/n1 pauses at 2\ss for 800\sms/)
+  await expect(page.locator('.fault-label')).toHaveText(/n1 freezes at 2\ss for 800\sms/)
   await expect(headline(page)).toHaveText(/keeps its leader.* 800\sms/)
   await expect(page.locator('.answer-table')).toContainText(/600\sms/)
   await expect(page.locator('.run-note')).toHaveCount(0)

@@ -13,7 +13,7 @@ async function breakBroker(page): Promise<void> {
     .getByRole('button', { name: /^Broker 1/ })
     .first()
     .press('Enter')
-  await page.getByRole('button', { name: /^Drop all its packets/ }).click()
+  await page.getByRole('button', { name: /^Take it offline/ }).click()
   await pictured(page)
 }
 

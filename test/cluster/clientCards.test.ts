@@ -164,20 +164,20 @@ test('the story so far goes from the fault to the recovery, without routine even
   ]).toMatchInlineSnapshot(`
     [
       [
-        "Broker 1 drops all packets.",
+        "Broker 1 is offline.",
         "A request to broker 1 is lost.",
-        "Broker 1 no longer drops packets.",
+        "Broker 1 is back online.",
         "No record is delayed, after a wait of 154 s.",
       ],
       [
-        "Broker 1 drops all packets.",
+        "Broker 1 is offline.",
         "A request to broker 1 is lost.",
         "The request timeout of 30 s expires, so the producer disconnects from broker 1.",
         "A SYN to broker 1 gets no response.",
         "The setup timeout of 10 s expires for broker 1.",
         "The delivery timeout of 120 s expires, so batch 6 fails.",
         "A record fails with a TimeoutException.",
-        "Broker 1 no longer drops packets.",
+        "Broker 1 is back online.",
         "The delivery timeout of 120 s expires, so batch 21 fails.",
         "A record fails with a TimeoutException.",
         "No record is delayed, after a wait of 138 s.",
@@ -191,7 +191,7 @@ test('the story so far goes from the fault to the recovery, without routine even
         "No record is delayed, after a wait of 134 s.",
       ],
       [
-        "Broker 1 pauses.",
+        "Broker 1 freezes.",
         "A request reaches broker 1, which does not respond.",
         "The request timeout of 30 s expires, so the producer disconnects from broker 1.",
         "The delivery timeout of 120 s expires, so batch 6 fails.",

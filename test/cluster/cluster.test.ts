@@ -78,7 +78,7 @@ describe('a client that tries a broker that drops all packets', () => {
 
   test('shows its wait and the lost SYN, and emphasizes the timeout that expires next', () => {
     const state = stateAt(5000)
-    expect(statesOf(state)).toMatchObject({ 'broker 1': 'drops all packets', 'broker 3': '' })
+    expect(statesOf(state)).toMatchObject({ 'broker 1': 'offline', 'broker 3': '' })
     expect(describeNode(state.nodes[0], 5000)).toMatch(/waits for metadata.*5\.0 s left.*Linux kernel.*126 s left/)
     expect(state.links).toMatchObject([{ tone: 'failed', messages: [{ message: { isLost: true } }] }])
     expect(state.nodes.flatMap(({ strong }) => strong)).toMatchObject([{ id: 'setup', deadline: 10_000 }])
@@ -176,9 +176,9 @@ test('routine fetches can be hidden', () => {
 describe('edits in the picture', () => {
   test.each([
     ['client', 'broker 1', 'stop', 'killed'],
-    ['requests', 'broker 1', 'pause', 'paused'],
+    ['requests', 'broker 1', 'pause', 'frozen'],
     ['quorum', 'n1', 'stop', 'killed'],
-    ['quorum', 'n2', 'pause', 'Follower, paused'],
+    ['quorum', 'n2', 'pause', 'Follower, frozen'],
     ['groups', 'consumer 2', 'crash', 'killed'],
     ['groups', 'coordinator', 'move coordinator', 'moves to another broker'],
   ])('%s: %s, %s, and its repair', (lab, name, kind, state) => {

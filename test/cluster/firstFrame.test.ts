@@ -117,5 +117,5 @@ test('the compared variants are drawn, with a selected one or with all', () => {
 test('a fault is drawn in the variant that has it', () => {
   const run = snapshotFor(latestScenario('killed-or-frozen'))
   expect(faultLaneOf(run, run.shown)).toBeUndefined()
-  expect(run.shown.map(({ lanes }) => lanes[0].labels.at(-1))).toEqual(['Broker 1 is killed', 'Broker 1 pauses'])
+  expect(run.shown.map(({ lanes }) => lanes[0].labels.at(-1))).toEqual(['Broker 1 is killed', 'Broker 1 freezes'])
 })

@@ -52,7 +52,7 @@ describe('a consumer that pauses at 5 s', () => {
 
   test('keeps its partitions, whose lag grows', () => {
     const lag = 15_000 / system.world.workload.recordEvery + 1
-    expect(cardAt(1, 20_000).fault).toBe('paused')
+    expect(cardAt(1, 20_000).fault).toBe('frozen')
     expect(rowsAt(1, 20_000)[0].chips.map(({ name, text }) => `${name} ${text[0]}`)).toEqual([
       `p4 unread, lag ${lag}`,
       `p5 unread, lag ${lag}`,

@@ -91,6 +91,6 @@ test('9 healthy voters have lines only to their leader', () =>
 
 test('of many observers, the one with a fault keeps its card', () => {
   const cluster = clusterIn(quorumOf({ nodes: withObservers(8), faults: [{ kind: 'pause', node: 10, at: 1000 }] }))
-  expect(wordsOn(cluster, 'n11', 2000)).toContain('Observer, paused')
+  expect(wordsOn(cluster, 'n11', 2000)).toContain('Observer, frozen')
   expect(wordsOn(cluster, '5 more observers', 2000)).toContain('5 of 5 follow n1')
 })

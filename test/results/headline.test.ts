@@ -112,7 +112,7 @@ test('each of several faults has a sentence of its own', () => {
   const kill = (node: number) => ({ kind: 'kill', node, at: '8s' })
   const faults = [kill(1), kill(2), { kind: 'pause', node: 0, at: '9s' }, { kind: 'restart', node: 0, at: '1s' }]
   expect(describeFaults(fromJson({ lab: 'failover', world: { faults } }), [0, 1, 2, 3])).toBe(
-    'broker 2 is killed at 8 s. The same happens to broker 3. Broker 1 pauses from 9 s. The run has 1 more fault',
+    'broker 2 is killed at 8 s. The same happens to broker 3. Broker 1 freezes from 9 s. The run has 1 more fault',
   )
 })
 
@@ -139,8 +139,8 @@ describe('a measure', () => {
 
 describe('the inputs of faults and calls', () => {
   test.each([
-    ['broker-gc-pause', 'fault.1.length', 'Pause length'],
-    ['consumer-gc-pause', 'fault.2.start', 'Second pause start'],
+    ['broker-gc-pause', 'fault.1.length', 'Freeze length'],
+    ['consumer-gc-pause', 'fault.2.start', 'Second freeze start'],
     ['idle-connection', 'fault.1.idleFor', 'Idle limit'],
     ['idle-connection', 'call.2.at', 'Second send() at'],
   ])('in %s, %s is "%s"', (preset, id, label) =>

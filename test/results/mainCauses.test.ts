@@ -17,13 +17,13 @@ function causesOf(link: string) {
 test.each([
   [
     'two-dead',
-    /^Brokers 1 and 2 drop all packets\.$/,
+    /^Brokers 1 and 2 are offline\.$/,
     /^The kernel stops retrying the SYN to broker 1\.$/,
     /waits .* for metadata/,
   ],
-  ['twice', /^Broker 1 pauses/, /request .* times out/, /for the 2nd time/],
+  ['twice', /^Broker 1 freezes/, /request .* times out/, /for the 2nd time/],
   ['killed', /^Broker 1 is killed/, /fences broker 1/, /makes broker 2 the leader/],
-  ['pause', /^n1 pauses/, /no successful Fetch/, /holds 1 unnecessary election/],
+  ['pause', /^n1 freezes/, /no successful Fetch/, /holds 1 unnecessary election/],
   ['two-fail', /^A loses m0/, /becomes the leader/, /m0 is lost/],
   ['my-crash', /^Consumer 1 is killed/, /without a heartbeat/, /^Nobody reads/],
 ])('%s shows its fault, its timer and the effect', (link, ...texts) =>
@@ -44,4 +44,4 @@ test('a wait that ends without a timeout comes before its end', () =>
     causesOf('broker-gc')
       .map(({ text }) => text)
       .join(' '),
-  ).toMatch(/^Broker 1 pauses.* Writes stop .* can acknowledge writes\.$/))
+  ).toMatch(/^Broker 1 freezes.* Writes stop .* can acknowledge writes\.$/))

@@ -99,5 +99,5 @@ test('the lanes by node follow the result, and have each broker', () => {
 
 test('equal faults share a band', () => {
   const { run, shown } = firstView(preset('fan-out'))
-  expect(faultLaneOf(run, shown).labels).toEqual(['Brokers 1 to 4 drop all packets'])
+  expect(faultLaneOf(run, shown).labels).toEqual(['Brokers 1 to 4 are offline'])
 })

@@ -74,7 +74,7 @@ function opening(link: string) {
 
 test('the first screen tells both attempts', () =>
   expect(opening('offline').lines).toEqual([
-    'failed: Brokers 1 and 2 drop all packets.',
+    'failed: Brokers 1 and 2 are offline.',
     'failed: The max.block.ms of 60 s expires, so the record fails.',
     'kernel: The kernel gives up on broker 1 after 127 s (SYN retries).',
     'kernel: The kernel gives up on broker 2 after 127 s (SYN retries).',

@@ -32,7 +32,7 @@ test('the headline and its picture come before the details', () => {
     expect.stringMatching(/131 s.*2\.6.* 20 s.*2\.7/),
     '',
     expect.stringMatching(/^ +0 +20 s +40 s/),
-    expect.stringMatching(/^Faults +░ Brokers 1 and 2 drop all packets ░+$/),
+    expect.stringMatching(/^Faults +░ Brokers 1 and 2 are offline ░░░░░░+$/),
     expect.stringMatching(/^Kafka 2.6 +▓+│ 131 s$/),
     expect.stringMatching(/^Kafka 2.7 +█+│█+│ 20 s$/),
     expect.stringMatching(/▓ the kernel +█ a setting +│ a timer expires$/),

@@ -29,7 +29,7 @@ const examples = [
   ],
   [
     edited('c1.unanswered.1', 'request.timeout.ms=60000', 'fault.1.end=50000'),
-    'At 50 s, broker 1 no longer drops packets. The wait ends only after the kernel’s next retransmission at 54 s.',
+    'At 50 s, broker 1 is back online. The wait ends only after the kernel’s next retransmission at 54 s.',
   ],
 ]
 

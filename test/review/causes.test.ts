@@ -68,8 +68,8 @@ test('a setting that the user keeps is not changed to get a verdict', () => {
 })
 
 test.each([
-  ['broker-pauses', 5, /^the pause of broker \d \(5 s\)$/],
-  ['broker-pauses', 25, /^the pause of broker \d \(25 s\)$/],
+  ['broker-pauses', 5, /^the freeze of broker \d \(5 s\)$/],
+  ['broker-pauses', 25, /^the freeze of broker \d \(25 s\)$/],
   ['broker-pauses', 40, /^request.timeout.ms 30 s$/],
   ['follower-stalls', 20, /^the .* \(20 s\)$/],
   ['broker-drops-packets', 20, /^the .* \(20 s\)$/],

@@ -76,6 +76,21 @@ test.each(labs)('the name or the workload of $name is enough', ({ name, title })
   expect(fromValue({ world: { workload: { kind: scenario.world.workload.kind } } })).toEqual({ scenario })
 })
 
+test.each([
+  ['requests', 'pause', ['freezes', 'pauses']],
+  ['quorum', 'pause', ['freezes', 'pauses']],
+  ['groups', 'pause', ['freezes', 'pauses']],
+  ['failover', 'black hole', ['is offline', 'drops all packets']],
+  ['failover', 'pause consumer', ['consumer freezes', 'consumer pauses']],
+  ['failover', 'cut controller', ['controller is offline', 'controller drops all packets']],
+])('a file of %s can name the fault %s by its label in any release', (lab, kind, labels) => {
+  const workload = lab === 'failover' ? { consumers: 1 } : {}
+  for (const label of labels)
+    expect(fromValue({ lab, world: { workload, faults: [{ kind: label, node: 0 }] } })).toMatchObject({
+      scenario: { world: { faults: [{ kind }] } },
+    })
+})
+
 test('a file has short forms, which the strict parser refuses', () => {
   const data = {
     world: { nodes: 2, faults: [{ kind: 'drops all packets', node: 1 }] },

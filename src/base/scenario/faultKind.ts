@@ -6,11 +6,13 @@ import { DEFAULT_EXTRA_LATENCY } from './faults.ts'
 import type { FieldSet } from './fields/field.ts'
 
 export type FaultKindRecord = {
-  /** What it does, as a verb phrase that follows its host: `drops all packets`. */
+  /** What it does, as a verb phrase that follows its host: `is offline`. */
   readonly label: string
-  /** The label after several hosts: `drop all packets`. Without one, the label follows `Each of` and their names. */
+  /** The label in earlier releases. A file can give a label as the `kind`, so this one is still accepted. */
+  readonly formerLabel?: string | undefined
+  /** The label after several hosts: `are offline`. Without one, the label follows `Each of` and their names. */
   readonly plural?: string | undefined
-  /** What the names of its inputs call it: `pause` in `Pause length`. Without one, they say `fault`. */
+  /** What the names of its inputs call it: `freeze` in `Freeze length`. Without one, they say `fault`. */
   readonly noun?: string | undefined
   /** A sentence about what to correct, if it is a mistake in a configuration that no timeout makes up for. */
   readonly correction?: string

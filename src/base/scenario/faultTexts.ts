@@ -52,7 +52,7 @@ export function faultDetails(fault: Fault, lab: string): string {
 export const isNamedAfterHost = ({ kind }: Fault, lab: string): boolean =>
   kind !== 'lose message' && !faultWordingOf({ lab }, kind)?.target
 
-/** A fault without its times, such as `broker 2 pauses`. */
+/** A fault without its times, such as `broker 2 freezes`. */
 export function nameFault(fault: Fault, nodes: readonly Node[], lab: string): string {
   if (fault.kind === 'lose message') return describeLoss(fault, nodes, lab)
   const { label, wording: { target = '', numberedBy } = {} } = faultKindOf({ lab }, fault.kind)
@@ -63,7 +63,7 @@ export function nameFault(fault: Fault, nodes: readonly Node[], lab: string): st
   )
 }
 
-/** For example, `broker 1 drops all packets` or `broker 2 pauses from 3 s to 9 s`. */
+/** For example, `broker 1 is offline` or `broker 2 freezes from 3 s to 9 s`. */
 export function describeFault(fault: Fault, nodes: readonly Node[], lab: string): string {
   const wording = faultWordingOf({ lab }, fault.kind)
   if (wording) return `${faultSubject(fault, nodes, lab)} ${wording.phrase(fault, formatFaultTime)}`
@@ -78,7 +78,7 @@ export const accessibleFaultLabel = (fault: Fault, nodes: readonly Node[], lab: 
 const MAX_NAMED_FAULTS = 2
 
 /**
- * For example, `broker 1 drops all packets. The same happens to broker 2`. It lacks the first capital and the last
+ * For example, `broker 1 is offline. The same happens to broker 2`. It lacks the first capital and the last
  * period. Empty without faults.
  */
 export function describeFaults({ world, lab }: Scenario, indexes: readonly number[]): string {

@@ -19,11 +19,8 @@ const NODE_FAULTS: readonly (readonly [kinds: readonly string[], words: Words])[
   [['shut down'], 'shut down'],
   [['close', 'close without leaving'], 'closed'],
   [['restart', 'rolling restart'], 'restarts'],
-  [['pause', 'pause consumer'], 'paused'],
-  [
-    ['black hole', 'cut zone', 'cut controller'],
-    ['drops all packets', 'cut off'],
-  ],
+  [['pause', 'pause consumer'], 'frozen'],
+  [['black hole', 'cut zone', 'cut controller'], 'offline'],
   [['unreachable'], ['unreachable', 'no route']],
   [['cut link', 'cut consumer'], 'cut off'],
   [['refuse'], ['refuses connections', 'refuses']],

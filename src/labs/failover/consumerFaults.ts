@@ -51,12 +51,13 @@ function declare(kind: GroupFaultKind): FaultKindRecord {
       subjects: ({ consumers = 0 }: { consumers?: number }) =>
         consumers > 0 ? [{ id: 'group', name: 'group', fields: {} }] : [],
     }
-  const { label, wording, isMomentary } = record
+  const { label, formerLabel, wording, isMomentary } = record
   const phrase: FaultWording['phrase'] = (fault, format) =>
     `${label} ${isMomentary ? 'at' : 'from'} ${format(fault.at)}${fault.until === undefined ? '' : ` to ${format(fault.until)}`}`
   return {
     ...record,
     label: `consumer ${label}`,
+    formerLabel: formerLabel && `consumer ${formerLabel}`,
     help: ownHelp[kind] ?? record.help,
     subjects: ({ consumers = 0 }: { consumers?: number }) =>
       Array.from({ length: consumers }, (_, n) => ({

@@ -22,6 +22,11 @@ const rollingFields = {
   }),
 }
 
+/** Returns what the menu and the texts call a fault of the client labs, which has the same names here. */
+function namesOf({ label, formerLabel, plural, usual, noun }: FaultKindRecord): Omit<FaultKindRecord, 'help'> {
+  return { label, formerLabel, plural, usual, noun }
+}
+
 const clusterFaults = {
   kill: {
     label: 'is killed',
@@ -47,17 +52,11 @@ const clusterFaults = {
     isMomentary: true,
   },
   pause: {
-    label: brokerFaults.pause.label,
-    plural: brokerFaults.pause.plural,
-    usual: ['Freeze it', 'It pauses, as in a long garbage collection'],
-    noun: brokerFaults.pause.noun,
+    ...namesOf(brokerFaults.pause),
     help: 'The process freezes, as in a long garbage collection. It sends no heartbeats and no fetches. Its kernel keeps connections open and accepts new ones.',
   },
   'black hole': {
-    label: brokerFaults['black hole'].label,
-    plural: brokerFaults['black hole'].plural,
-    usual: ['Drop all its packets', 'Nobody gets a response or an error'],
-    noun: brokerFaults['black hole'].noun,
+    ...namesOf(brokerFaults['black hole']),
     help: 'The host reaches neither the producer, the other brokers nor the controller, as after a loss of power. Nothing is reset.',
     leavesOut: 'The TCP backoff between brokers. They continue as soon as the fault ends.',
   },
@@ -141,7 +140,7 @@ const zoneFaults: FaultKinds = {
   'cut zone': {
     ...zoneFault(
       'cannot reach',
-      ['Drop all its packets', 'As after a loss of power or of the network'],
+      ['Take it offline', 'As after a loss of power or of the network'],
       'All brokers, controllers and consumers of the zone drop all packets, as after a loss of power or of the network. The producer is elsewhere.',
     ),
     leavesOut: 'The messages within the zone.',
@@ -160,16 +159,17 @@ const controllerFaults: FaultKinds = {
     wording: { ...restartWording('is killed'), ...ofController },
   },
   'cut controller': {
-    label: 'controller drops all packets',
-    usual: ['Drop all its packets', 'Nobody gets a response or an error'],
+    label: 'controller is offline',
+    formerLabel: 'controller drops all packets',
+    usual: ['Take it offline', 'All packets are lost, and nobody gets an error'],
     noun: 'outage',
-    help: 'A KRaft controller reaches neither the brokers nor the other controllers. With combined nodes, its broker drops all packets too.',
+    help: 'A KRaft controller reaches neither the brokers nor the other controllers. With combined nodes, its broker is offline too.',
     fields: controllerFields,
     wording: {
       ...ofController,
       end: 'Back at',
       phrase: ({ at, until }, format) =>
-        `drops all packets from ${format(at)}${until === undefined ? '' : ` to ${format(until)}`}`,
+        `is offline from ${format(at)}${until === undefined ? '' : ` to ${format(until)}`}`,
     },
   },
 }

@@ -31,7 +31,7 @@ const ownFields = {
   }),
   resumes: choice(['timers', 'inbox'], {
     label: 'Handles first',
-    help: 'What the node handles first after the pause. Default: timers.',
+    help: 'What the node handles first after the freeze. Default: timers.',
     choices: [
       [undefined, 'timers'],
       ['inbox', 'messages'],
@@ -79,7 +79,7 @@ const kinds = {
   'cut link': {
     label: 'is cut off',
     plural: 'are cut off',
-    usual: ['Cut its links', 'Messages are lost without an error'],
+    usual: ['Cut it off', 'Messages are lost without an error'],
     noun: 'link cut',
     help: 'Messages on these links are lost in one or both directions. The sender gets no error.',
     fields: { peer, way },
@@ -107,11 +107,12 @@ const kinds = {
       'The fault drops the nth message of a type on a link, counted from its start. Messages that are lost for other reasons count too. The next request waits for the request timeout, or for the retry backoff after a connection reset.',
   },
   pause: {
-    label: 'pauses',
-    plural: 'pause',
-    usual: ['Freeze it', 'It pauses, as in a long garbage collection'],
-    noun: 'pause',
-    help: 'The process pauses, as in a long garbage collection. Incoming messages and waiting Fetch requests are handled after the pause.',
+    label: 'freezes',
+    formerLabel: 'pauses',
+    plural: 'freeze',
+    usual: ['Freeze it', 'It stands still, as in a long garbage collection'],
+    noun: 'freeze',
+    help: 'The process freezes, as in a long garbage collection. Incoming messages and waiting Fetch requests are handled after the freeze.',
     fields: { resumes },
     details: ({ resumes }) => (resumes === 'inbox' ? '(resumes with queued messages)' : undefined),
     modeled:

@@ -23,12 +23,12 @@ beforeEach(() => {
 const faults = () => currentScenario().world.faults
 
 test('a fault is described in words', () => {
-  expect(screen.getByRole('button', { name: 'Broker 1 drops all packets' })).toBeVisible()
+  expect(screen.getByRole('button', { name: 'Broker 1 is offline' })).toBeVisible()
 })
 
 test('a fault is switched off and on', async () => {
   const user = userEvent.setup()
-  const on = screen.getByRole('checkbox', { name: 'Enabled: Broker 1 drops all packets' })
+  const on = screen.getByRole('checkbox', { name: 'Enabled: Broker 1 is offline' })
   await user.click(on)
   expect(faults()[0]?.on).toBe(false)
   expect(shown().scenario).toBe(currentScenario())
@@ -40,7 +40,7 @@ async function addAndOpen(user) {
   render(<FaultMenu />)
   act(() => seek(0))
   await user.click(screen.getByRole('button', { name: 'Add a fault' }))
-  await user.click(screen.getByRole('button', { name: /^Drop all its packets/ }))
+  await user.click(screen.getByRole('button', { name: /^Take it offline/ }))
   act(() => openFault(2))
 }
 
@@ -59,7 +59,7 @@ test('a new fault is on the first healthy broker, and its form edits it', async 
 
 test('a fault must end after it starts, or have no end', async () => {
   const user = userEvent.setup()
-  await user.click(screen.getByRole('button', { name: 'Broker 1 drops all packets' }))
+  await user.click(screen.getByRole('button', { name: 'Broker 1 is offline' }))
   const until = screen.getByRole('textbox', { name: 'Until' })
   await user.type(until, '0{Enter}')
   expect(screen.getByRole('alert')).toHaveTextContent(/at least 1|after it starts/)
@@ -71,7 +71,7 @@ test('a fault must end after it starts, or have no end', async () => {
 
 test('explains the selected kind', async () => {
   const user = userEvent.setup()
-  await user.click(screen.getByRole('button', { name: 'Broker 1 drops all packets' }))
+  await user.click(screen.getByRole('button', { name: 'Broker 1 is offline' }))
   expect(screen.getByText(/All packets are lost without an error/)).toBeVisible()
   await user.selectOptions(screen.getByRole('combobox', { name: 'Fault' }), 'mute')
   expect(screen.getByText(/responds only to the kinds of request/)).toBeVisible()
@@ -79,25 +79,25 @@ test('explains the selected kind', async () => {
 
 test('after a removal, the focus moves to a neighbor or the add button', async () => {
   const user = userEvent.setup()
-  await user.click(screen.getByRole('button', { name: 'Remove: Broker 2 drops all packets' }))
-  expect(screen.getByRole('button', { name: 'Broker 1 drops all packets' })).toHaveFocus()
-  await user.click(screen.getByRole('button', { name: 'Remove: Broker 1 drops all packets' }))
+  await user.click(screen.getByRole('button', { name: 'Remove: Broker 2 is offline' }))
+  expect(screen.getByRole('button', { name: 'Broker 1 is offline' })).toHaveFocus()
+  await user.click(screen.getByRole('button', { name: 'Remove: Broker 1 is offline' }))
   expect(screen.getByRole('button', { name: 'Add a fault' })).toHaveFocus()
 })
 
 test('removing a fault discards its invalid text', async () => {
   const user = userEvent.setup()
-  await user.click(screen.getByRole('button', { name: 'Broker 1 drops all packets' }))
+  await user.click(screen.getByRole('button', { name: 'Broker 1 is offline' }))
   await user.type(screen.getByRole('textbox', { name: 'From' }), 'x{Enter}')
-  await user.click(screen.getByRole('button', { name: 'Remove: Broker 1 drops all packets' }))
+  await user.click(screen.getByRole('button', { name: 'Remove: Broker 1 is offline' }))
   expect(faults()).toHaveLength(1)
-  await user.click(screen.getByRole('button', { name: 'Broker 2 drops all packets' }))
+  await user.click(screen.getByRole('button', { name: 'Broker 2 is offline' }))
   expect(screen.getByRole('textbox', { name: 'From' })).toBeValid()
 })
 
 test('a new start keeps the length', async () => {
   const user = userEvent.setup()
-  await user.click(screen.getByRole('button', { name: 'Broker 1 drops all packets' }))
+  await user.click(screen.getByRole('button', { name: 'Broker 1 is offline' }))
   await user.type(screen.getByRole('textbox', { name: 'Until' }), '5000{Enter}')
   const from = screen.getByRole('textbox', { name: 'From' })
   await user.clear(from)
@@ -127,8 +127,8 @@ test.each<readonly [fault: Partial<Fault>, says: string]>([
   [{ kind: 'lose message', message: 'SYN-ACK', nth: 3, at: 50 }, 'The 3rd SYN-ACK from broker 1 is lost after 50 ms'],
   [{ kind: 'forget connections', resets: true, at: 4000 }, 'Broker 1 loses its connections (with RST) at 4 s'],
   [{ kind: 'refuse', address: 2 }, 'Broker 1 refuses connections (address 2)'],
-  [{ at: 7001, until: 9000 }, 'Broker 1 drops all packets from 7001 ms to 9 s'],
-  [{ node: 7 }, 'Missing broker 8 drops all packets'],
+  [{ at: 7001, until: 9000 }, 'Broker 1 is offline from 7001 ms to 9 s'],
+  [{ node: 7 }, 'Missing broker 8 is offline'],
 ])('describes %j', (part, says) => {
   openWith(fault(part))
   expect(
@@ -216,9 +216,7 @@ test('a long list expands on demand', async () => {
   expect(screen.getAllByRole('listitem')).toHaveLength(24)
   act(() => openFault(150))
   expect(screen.getAllByRole('listitem')).toHaveLength(200)
-  expect(
-    screen.getByRole('button', { expanded: true, name: /Broker 1 drops all packets from 75 s to 75.1 s/ }),
-  ).toHaveFocus()
+  expect(screen.getByRole('button', { expanded: true, name: /Broker 1 is offline from 75 s to 75.1 s/ })).toHaveFocus()
   await userEvent.setup().click(screen.getByRole('button', { name: 'Show the first 24 only' }))
   expect(screen.getAllByRole('listitem')).toHaveLength(24)
 })
@@ -227,12 +225,12 @@ test('opens a fault that was requested before the list was mounted', () => {
   cleanup()
   openFault(1)
   render(<Faults />)
-  expect(screen.getByRole('button', { expanded: true, name: 'Broker 2 drops all packets' })).toHaveFocus()
+  expect(screen.getByRole('button', { expanded: true, name: 'Broker 2 is offline' })).toHaveFocus()
 })
 
 test('Connections offers no faults that only affect records', async () => {
   const user = userEvent.setup()
-  await user.click(screen.getByRole('button', { name: 'Broker 1 drops all packets' }))
+  await user.click(screen.getByRole('button', { name: 'Broker 1 is offline' }))
   const kinds = screen.getByRole('combobox', { name: 'Fault' })
   expect(within(kinds).queryByRole('option', { name: 'becomes the leader' })).toBeNull()
   act(() => edit((scenario) => convertToLab(scenario, 'requests')))
@@ -242,7 +240,7 @@ test('Connections offers no faults that only affect records', async () => {
 test('edits a leader change and an error response', async () => {
   const user = userEvent.setup()
   act(() => edit((scenario) => convertToLab(scenario, 'requests')))
-  await user.click(screen.getByRole('button', { name: 'Broker 1 drops all packets' }))
+  await user.click(screen.getByRole('button', { name: 'Broker 1 is offline' }))
   await user.selectOptions(screen.getByRole('combobox', { name: 'Fault' }), 'take over')
   expect(screen.getByRole('button', { name: 'Broker 1 becomes the leader' })).toBeVisible()
   await user.type(screen.getByRole('textbox', { name: 'Leads partition' }), '1{Enter}')
@@ -257,7 +255,7 @@ test('edits a leader change and an error response', async () => {
 
 test('a broker can stop responding to PRODUCE only', async () => {
   const user = userEvent.setup()
-  await user.click(screen.getByRole('button', { name: 'Broker 1 drops all packets' }))
+  await user.click(screen.getByRole('button', { name: 'Broker 1 is offline' }))
   await user.selectOptions(screen.getByRole('combobox', { name: 'Fault' }), 'mute')
   await user.selectOptions(screen.getByRole('combobox', { name: 'Still responds to' }), 'all but PRODUCE')
   expect(faults()[0]).toEqual({ at: 0, kind: 'mute', node: 0, answers: 'all but PRODUCE', on: true })
@@ -267,7 +265,7 @@ test('a broker can stop responding to PRODUCE only', async () => {
 test('undoing a new fault focuses the previous one', async () => {
   const user = userEvent.setup()
   await addAndOpen(user)
-  expect(screen.getByRole('button', { name: 'Broker 3 drops all packets' })).toHaveFocus()
+  expect(screen.getByRole('button', { name: 'Broker 3 is offline' })).toHaveFocus()
   act(undo)
-  expect(screen.getByRole('button', { name: 'Broker 2 drops all packets' })).toHaveFocus()
+  expect(screen.getByRole('button', { name: 'Broker 2 is offline' })).toHaveFocus()
 })

@@ -55,10 +55,10 @@ test.each<[string, string, string, object]>([
 test('overrides jitter and faults in one variant', async () => {
   const user = userEvent.setup()
   await user.click(screen.getByRole('checkbox', { name: /^Jitter/ }))
-  await user.click(screen.getByRole('checkbox', { name: /Broker 2 drops all packets/ }))
+  await user.click(screen.getByRole('checkbox', { name: /Broker 2 is offline/ }))
   expect(own()).toEqual({ jitter: true, faults: [[1, false]] })
-  expect(chips().map((chip) => chip.textContent)).toEqual(['with jitter', 'Fault off: broker 2 drops all packets'])
-  await user.click(screen.getByRole('checkbox', { name: /Broker 2 drops all packets/ }))
+  expect(chips().map((chip) => chip.textContent)).toEqual(['with jitter', 'Fault off: broker 2 is offline'])
+  await user.click(screen.getByRole('checkbox', { name: /Broker 2 is offline/ }))
   await user.click(screen.getByRole('checkbox', { name: /^Jitter/ }))
   expect(own()).toBeUndefined()
 })
@@ -96,7 +96,7 @@ test('a reset discards invalid text', async () => {
 })
 
 test('removing a fault removes its overrides', async () => {
-  await userEvent.setup().click(screen.getByRole('checkbox', { name: /Broker 2 drops all packets/ }))
+  await userEvent.setup().click(screen.getByRole('checkbox', { name: /Broker 2 is offline/ }))
   act(() => edit((scenario) => removeFault(scenario, 1)))
   expect(own()).toBeUndefined()
 })

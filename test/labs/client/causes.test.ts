@@ -14,7 +14,7 @@ import { causesOf, sentence } from '../../support/results.ts'
 import { presetScenario, run, runInputsOf, traceOf } from '../../support/run.ts'
 import { sampledRuns } from '../../support/sample.ts'
 
-const FAULT = '0 happened: Fault: broker 1 drops all packets.'
+const FAULT = '0 happened: Fault: broker 1 is offline.'
 
 describe('why', () => {
   test('a setup timeout leads to the poll, the SYNs, the attempt and the fault', () => {
@@ -172,7 +172,7 @@ describe('why', () => {
       'a late response',
       clientScenario(1, 3_000, [['3.9', { 'request.timeout.ms': 1_000 }]], { faults: [fault(1, 'pause', 1, 5_000)] }),
       kind.CLOSE,
-      'broker 1 pauses',
+      'broker 1 freezes',
     ],
     [
       'a connection that is reset',

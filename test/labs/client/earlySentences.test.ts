@@ -170,7 +170,7 @@ describe('differences', () => {
     [
       'the kernel ends the attempt in both',
       leader(140_000, ['0.8.2'], ['0.9']),
-      'Broker 1 drops all packets. The kernel (tcp_syn_retries=6) ends the attempt.',
+      'Broker 1 is offline. The kernel (tcp_syn_retries=6) ends the attempt.',
     ],
     [
       'the first update of 0.9 is held back, that of 2.6 is not',

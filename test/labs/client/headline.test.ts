@@ -33,7 +33,7 @@ test.each<[name: string, preset: string, compared: Compared, reason: string]>([
     'fewer SYN retries do not explain a longer attempt',
     'old-kernel-new-kernel',
     [0, 1],
-    'Broker 1 drops all packets. Linux before 3.1: The kernel (tcp_syn_retries=5) ends the attempt. Chance: a failure in 22 of 50 runs. Linux 3.7 to 6.4: The kernel (tcp_syn_retries=6) ends the attempt. Chance: a failure in 22 of 50 runs. The variants differ in 8 of 50 runs.',
+    'Broker 1 is offline. Linux before 3.1: The kernel (tcp_syn_retries=5) ends the attempt. Chance: a failure in 22 of 50 runs. Linux 3.7 to 6.4: The kernel (tcp_syn_retries=6) ends the attempt. Chance: a failure in 22 of 50 runs. The variants differ in 8 of 50 runs.',
   ],
   [
     'only the random seed differs',
@@ -80,13 +80,13 @@ describe('edited scenarios', () => {
       'equal results',
       scenarioOf(drops(5500), ['2.6'], ['3.9']),
       'In both variants, the client waits 7 s for metadata',
-      'Broker 1 drops all packets from 0 s to 5.5 s. The result depends on the length of the fault.',
+      'Broker 1 is offline from 0 s to 5.5 s. The result depends on the length of the fault.',
     ],
     [
       'no result in either',
       scenarioOf(drops(), ['2.5'], ['2.6']),
       'In both variants, the client never gets metadata',
-      'Broker 1 drops all packets.',
+      'Broker 1 is offline.',
     ],
     [
       'only the latency differs',
@@ -98,7 +98,7 @@ describe('edited scenarios', () => {
       'only the outcome of send() differs',
       scenarioOf(drops(5500), ['2.6'], ['3.9', { 'max.block.ms': 1000 }]),
       'In both variants, the client waits 7 s for metadata. send() succeeds after 7 s with Kafka 2.6, and returns a failed future after 1 s with Kafka 3.9 (max block time 1 s)',
-      'Broker 1 drops all packets from 0 s to 5.5 s. The result depends on the length of the fault.',
+      'Broker 1 is offline from 0 s to 5.5 s. The result depends on the length of the fault.',
     ],
     [
       'a broker that does not respond',
@@ -114,7 +114,7 @@ describe('edited scenarios', () => {
       'a failure that only 1 variant detects',
       scenarioOf({ ...drops(), ...leader }, ['2.6'], ['3.9']),
       'The client has no connection to its leader for at least 20 s with Kafka 2.6, and detects the failed connection after 10 s with Kafka 3.9',
-      'Broker 1 drops all packets. Kafka 2.6: The kernel (tcp_syn_retries=6) ends the attempt. A longer run shows this. Kafka 3.9: socket.connection.setup.timeout.ms=10000 ends the attempt. Since KIP-601.',
+      'Broker 1 is offline. Kafka 2.6: The kernel (tcp_syn_retries=6) ends the attempt. A longer run shows this. Kafka 3.9: socket.connection.setup.timeout.ms=10000 ends the attempt. Since KIP-601.',
     ],
     [
       'a leader that never returns',

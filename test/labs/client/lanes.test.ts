@@ -177,9 +177,7 @@ describe('marks beside a connection', () => {
   })
 
   test('a fault is a band, from its beginning to its end', () => {
-    expect(marks(one(['2.6'], [1, 'black hole', 40, 90], 100), 'broker 1', 'band')).toEqual([
-      '40-90 fault drops all packets',
-    ])
+    expect(marks(one(['2.6'], [1, 'black hole', 40, 90], 100), 'broker 1', 'band')).toEqual(['40-90 fault is offline'])
   })
 })
 

@@ -138,7 +138,7 @@ test('causes and timers explain a late ID', () => {
       "The client starts a poll that waits up to 10 s.",
       "7 SYNs to broker 2 are lost.",
       "The client opens a connection to broker 2.",
-      "Fault: broker 2 drops all packets.",
+      "Fault: broker 2 is offline.",
     ]
   `)
   expect(runningTimers(twoDead, 5000)).toContain('request: 25000')

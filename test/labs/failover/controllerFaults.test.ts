@@ -72,7 +72,7 @@ test('a fault names its controller, and makes the election an input', () => {
   const { faults, nodes } = scenario.world
   expect(faults.map((each) => describeFault(each, nodes, 'failover'))).toEqual([
     'the active controller is killed at 5 s',
-    'controller 2 drops all packets from 5 s to 9 s',
+    'controller 2 is offline from 5 s to 9 s',
   ])
   expect(failoverInputs(scenario).map(({ id }) => id)).toEqual(
     expect.arrayContaining(['activeController', 'electionTime']),
@@ -92,9 +92,7 @@ test('a real run kills a separate controller, but cannot drop its packets', () =
     { at: 9000, process: 'controller-1', does: 'start' },
   ])
   expect(killed.obstacles).toEqual([])
-  expect(cutOff.obstacles).toEqual([
-    expect.stringContaining('"the active controller drops all packets from 5 s" needs root'),
-  ])
+  expect(cutOff.obstacles).toEqual([expect.stringContaining('"the active controller is offline from 5 s" needs root')])
 })
 
 test('a run ends early only after the fault of a controller', () => {

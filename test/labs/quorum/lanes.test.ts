@@ -161,7 +161,7 @@ describe('a leader that cannot work', () => {
       '500-1990 pending no working leader · 1490 ms',
       '1990-2010 leads n1 · epoch 1',
     ])
-    expect(marks(paused.group, 'leader', 'span', true)[0]).toBe('500-1990 fault n1 unavailable · paused · epoch 1')
+    expect(marks(paused.group, 'leader', 'span', true)[0]).toBe('500-1990 fault n1 unavailable · frozen · epoch 1')
   })
 })
 
@@ -192,7 +192,7 @@ test('a paused or stopped node says so in place of its role', () => {
   const { group } = drawn(asked('one-lost-answer', '3.9.0', { faults }, 1_500))
   expect(marks(group, 'node 2', 'span')).toEqual([
     '0-100 healthy follower of n1 · epoch 1',
-    '100-300 fault paused · follower of n1 · epoch 1',
+    '100-300 fault frozen · follower of n1 · epoch 1',
     '300-1500 healthy follower of n1 · epoch 1',
   ])
   expect(marks(group, 'node 3', 'span').slice(0, 2)).toEqual([

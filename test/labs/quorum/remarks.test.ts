@@ -175,6 +175,6 @@ test('a resignation during a pause gets a remark, and a later one does not', () 
     ...[1100, 1201].map((at) => ({ kind: 'resign', node: 0, at })),
   ]
   expect(quorumFaultRemarks(parse({ lab: 'quorum', world: { faults } }))).toMatchObject([
-    { fault: 1, text: expect.stringContaining('paused') },
+    { fault: 1, text: expect.stringContaining('frozen') },
   ])
 })

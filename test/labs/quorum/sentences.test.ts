@@ -40,7 +40,7 @@ describe('a fault of a node', () => {
     'of the kind %s has a sentence of its own',
     (what) => {
       const text = said((story) => story.fault(1, what, 0))
-      expect(text).toMatch(/^n1 (is|pauses|stops)\b.*\.$/)
+      expect(text).toMatch(/^n1 (is|freezes|stops)\b.*\.$/)
     },
   )
 
@@ -371,7 +371,7 @@ describe('why a timer expired', () => {
     expect(chain.slice(1)).toEqual([
       'n1 responds to n2’s Fetch (arrives at 2000 ms).',
 
-      'Fault: n1 pauses until 1990 ms.',
+      'Fault: n1 freezes until 1990 ms.',
     ])
   })
 })

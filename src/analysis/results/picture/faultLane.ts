@@ -129,7 +129,7 @@ function merged(entries: readonly FaultEntry[], lab: string): Entry[] {
   })
 }
 
-/** For example, `Brokers 1 to 4 drop all packets`. */
+/** For example, `Brokers 1 to 4 are offline`. */
 function labelOfSeveral(hosts: readonly string[], fault: Fault, lab: string): string {
   const numbers = hosts.map((host) => Number(/^broker (\d+)$/i.exec(host)?.[1]))
   const isRun = numbers.length > 2 && numbers.every((number, n) => number === numbers[0] + n)

@@ -46,6 +46,7 @@ const isScalar = (input: unknown): boolean => ['string', 'number', 'boolean'].in
 const labelsOf = (word: string): string[] => [
   ...labSummaries().flatMap(({ name, title }) => (name === word ? title : [])),
   ...loadedLabs().flatMap(({ faults }) => faults[word]?.label ?? []),
+  ...loadedLabs().flatMap(({ faults }) => faults[word]?.formerLabel ?? []),
   messageLabel(word),
 ]
 

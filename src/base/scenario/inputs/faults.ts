@@ -26,7 +26,7 @@ export const faultInputs = (scenario: Scenario): Input[] =>
     return [...times, ...own].map(({ note: _, ...input }) => input)
   })
 
-/** `pause`, or `second pause` if there are several. A kind without a noun is counted among all faults. */
+/** `freeze`, or `second freeze` if there are several. A kind without a noun is counted among all faults. */
 function nameInInputs(scenario: Scenario, index: number): { name: string; isOnly: boolean } {
   const nouns = scenario.world.faults.map(({ kind }) => faultKindOf(scenario, kind).noun)
   const noun = nouns[index]

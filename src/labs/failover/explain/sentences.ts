@@ -58,7 +58,7 @@ const faultTexts: { readonly [what: string]: readonly [start: string, end?: stri
   'cut replication': ['cannot fetch from its leaders. It still has its session.', 'can fetch again.'],
   isolate: ['is isolated from the cluster. Clients still reach it.', 'reaches the cluster again.'],
   'kill controller': ['is killed.', 'starts again.'],
-  'cut controller': ['drops all packets.', 'is reachable again.'],
+  'cut controller': ['is offline.', 'is back online.'],
 }
 
 function describeFault({ trace, row, who }: Event): string | undefined {

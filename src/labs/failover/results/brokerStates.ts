@@ -87,8 +87,8 @@ function styleOf({
     isOut: true,
   })
   if (process === 'down') return failed('down')
-  if (has('pause')) return failed('paused')
-  if (has('black hole')) return failed('cut off')
+  if (has('pause')) return failed('frozen')
+  if (has('black hole')) return failed('offline')
   if (process === 'starting') return failed('starting', 'changing')
   if (process === 'stopping') return { label: 'shutting down', tone: 'changing' }
   if (has('isolate')) return { label: leads ? 'isolated · acts as leader' : 'isolated', tone: 'fault' }

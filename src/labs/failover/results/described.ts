@@ -22,8 +22,8 @@ export type Described = FailoverRun & {
 
 const faultAdjectives: { readonly [kind: string]: string | undefined } = {
   kill: 'killed',
-  pause: 'paused',
-  'black hole': 'unreachable',
+  pause: 'frozen',
+  'black hole': 'offline',
   isolate: 'isolated',
 }
 

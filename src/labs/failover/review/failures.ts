@@ -141,13 +141,13 @@ const declared: { readonly [id: string]: (roles: Roles) => Declared | false } = 
     length: Infinity,
   }),
   'broker-pauses': ({ central, nameRoles }) => ({
-    title: 'A broker pauses',
+    title: 'A broker freezes',
     detail: nameRoles(central),
     faults: [{ kind: 'pause', node: central }],
     length: 25_000,
   }),
   'broker-drops-packets': ({ central, nameRoles }) => ({
-    title: 'A broker drops all packets',
+    title: 'A broker goes offline',
     detail: nameRoles(central),
     faults: [{ kind: 'black hole', node: central }],
     abrupt: central,
@@ -185,7 +185,7 @@ const declared: { readonly [id: string]: (roles: Roles) => Declared | false } = 
     },
   'brokers-restart': brokersRestart,
   'zone-killed': ofZone('A zone is killed', 'connections are reset', 'stop zone'),
-  'zone-drops-packets': ofZone('A zone drops all packets', 'no resets', 'cut zone'),
+  'zone-drops-packets': ofZone('A zone goes offline', 'no resets', 'cut zone'),
   'consumer-crashes': ({ scenario, workload }) =>
     hasConsumers(scenario) && {
       title: 'A consumer crashes',

@@ -75,7 +75,7 @@ function remarkOnBroker(fault: Fault, scenario: Scenario): RemarkText | undefine
   const { name } = nodes[node]
   if (staysDown(fault, scenario)) return alreadyDown(name, fault.at)
   if ((kind === 'shut down' || kind === 'restart') && staysSilent(fault, scenario))
-    return noEffect(`${name} is already paused or cut off, and stays so`, 'Give the other fault an end.')
+    return noEffect(`${name} is already frozen or offline, and stays so`, 'Give the other fault an end.')
   const workload = failoverOf(scenario)
   if (scenario.variants.some((_, n) => assignmentsIn(scenario, n).flat().includes(node))) return undefined
   // It can still be a controller, or have the offsets of the group.

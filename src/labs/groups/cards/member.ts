@@ -17,7 +17,7 @@ const STATUSES: { readonly [activity in ConsumerActivity]: readonly [Words, Tone
   committing: [['committing', 'commits'], 'pending'],
   joining: ['joining', 'changing'],
   waiting: ['waiting', 'changing'],
-  paused: ['paused', 'plain'],
+  paused: ['frozen', 'plain'],
   down: [['not started', 'down'], 'plain'],
 }
 

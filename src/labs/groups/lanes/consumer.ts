@@ -18,7 +18,7 @@ export const activityStyles: { readonly [activity in kind.ConsumerActivity]: rea
   committing: ['pending', 'committing'],
   joining: ['changing', 'joining'],
   waiting: ['changing', 'waiting · rebalance'],
-  paused: ['failed', 'paused'],
+  paused: ['failed', 'frozen'],
   down: ['failed', 'down'],
 }
 

@@ -36,7 +36,7 @@ const idleStyles: { readonly [activity in ConsumerActivity]: readonly [Tone, str
   committing: ['changing', 'committing'],
   joining: ['changing', 'joins'],
   waiting: ['changing', 'rebalance'],
-  paused: ['fault', 'paused'],
+  paused: ['fault', 'frozen'],
   down: ['fault', 'down'],
 }
 

@@ -37,7 +37,8 @@ export function othersLane(trace: Trace, count: number, shown: readonly number[]
     counts[after]++
     current.set(consumer, after)
     const first = counts.findIndex((each) => each > 0)
-    const label = `${counts[first] === others ? 'all' : 'some'} ${activities[first]}`
+    const activity = activities[first] === 'paused' ? 'frozen' : activities[first]
+    const label = `${counts[first] === others ? 'all' : 'some'} ${activity}`
     if (label !== latest) states.enter(timeOfRow(trace, row), activityStyles[activities[first]][0], label, row)
     latest = label
   }

@@ -41,7 +41,7 @@ export function nodeCard(
           {
             kind: 'timer',
             running,
-            instead: outage === 'paused' ? ['Checks no timer while paused', 'Checks no timer'] : undefined,
+            instead: outage === 'paused' ? ['Checks no timer while frozen', 'Checks no timer'] : undefined,
           },
           { kind: 'timer', running: outage ? undefined : second, ...(others.length === 0 && { isDetail: true }) },
         ],

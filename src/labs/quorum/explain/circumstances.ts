@@ -118,7 +118,7 @@ function describeMissingFetch(trace: Trace, row: number, leader: string): string
     case SENT:
       return ` reaches ${leader} too late, at ${formatMillis(fieldOf(trace, row, 'arrivesAt'))}`
     default:
-      return ` waits in ${leader}’s queue during the pause`
+      return ` waits in ${leader}’s queue during the freeze`
   }
 }
 

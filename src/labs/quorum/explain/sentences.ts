@@ -224,7 +224,7 @@ const busyLoopTexts: { readonly [why in BusyLoop['why']]: string } = {
 }
 
 const nodeEventTexts: { readonly [what in Word]?: QuorumEventText } = {
-  pause: ['is paused', 'Incoming messages wait in its queue.'],
+  pause: ['is frozen', 'Incoming messages wait in its queue.'],
   resume: ['resumes'],
   resign: ['handles the resign() call'],
   append: ['receives 1 record to append'],
@@ -240,7 +240,7 @@ function describeNodeEvent(trace: Trace, row: number): QuorumEventText {
 }
 
 const faultTexts: { readonly [what in Word]?: QuorumEventText } = {
-  pause: ['pauses', 'The whole process is suspended.'],
+  pause: ['freezes', 'The whole process is suspended.'],
   stop: ['is killed', 'Its log and its vote remain on disk.'],
   resign: ['is asked to resign'],
   append: ['is asked to append 1 record'],
@@ -254,7 +254,7 @@ function describeNodeFault(trace: Trace, row: number): QuorumEventText {
   const hit = faultTargetOf(trace, kindOf(trace, row) === HEALED ? causeOf(trace, row) : row)
   if (hit) return describeLinkFault(trace, row, hit, ends)
   if (kindOf(trace, row) === HEALED)
-    return [`${subjectName(trace, row)}’s ${what === 'pause' ? 'pause' : 'downtime'} ends.`]
+    return [`${subjectName(trace, row)}’s ${what === 'pause' ? 'freeze' : 'downtime'} ends.`]
   const [action, more = ''] = faultTexts[what] ?? ['has a fault']
   const stays = ends && what === 'stop' ? ' and is down' : ''
   return [`${subjectName(trace, row)} ${action}${stays}${ends}.`, more]

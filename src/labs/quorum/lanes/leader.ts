@@ -11,6 +11,8 @@ import type { UnavailableLeader } from '../results/workingLeader.ts'
 
 const NO_NODE = -1
 
+const UNAVAILABLE_LABELS = { stopped: 'down', paused: 'frozen', 'cut off': 'cut off' }
+
 /** A limit stopped the run before its planned end, `to`. */
 export type LimitStop = { readonly to: number; readonly limit: string; readonly row: number }
 
@@ -21,7 +23,7 @@ type Leadership = {
   readonly row: number
   readonly from: number
   /** Why the leader is unavailable, or undefined if it is working. */
-  readonly why?: string
+  readonly why?: UnavailableLeader['why']
 }
 type LeadershipInterval = Leadership & { readonly to: number; readonly endRow: number }
 type OpenSpan = Pick<Leadership, 'node' | 'epoch' | 'why'> & { readonly mark: number }
@@ -167,7 +169,6 @@ function splitLeadership(
 
 function spanStyleOf({ node, name, epoch, row, why }: Leadership, rank: number): [Tone, string, number] {
   if (node === NO_NODE) return ['pending', 'no leader', row]
-  if (why !== undefined)
-    return ['fault', `${name} unavailable · ${why === 'stopped' ? 'down' : why} · epoch ${epoch}`, row]
+  if (why !== undefined) return ['fault', `${name} unavailable · ${UNAVAILABLE_LABELS[why]} · epoch ${epoch}`, row]
   return ['leads', rank === 0 ? `${name} · epoch ${epoch}` : `${name} is still leader · epoch ${epoch}`, row]
 }

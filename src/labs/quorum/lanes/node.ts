@@ -160,7 +160,7 @@ export class NodeLane {
       case 'pause':
         this.leave(at)
         this.endBusyLoopSpan(at)
-        this.span = this.spans.push(at, FOREVER, 'fault', `paused · ${formatRole(this.role, this.epoch)}`, row)
+        this.span = this.spans.push(at, FOREVER, 'fault', `frozen · ${formatRole(this.role, this.epoch)}`, row)
         break
       case 'resume':
         this.leave(at)

@@ -60,7 +60,7 @@ export function stateLaneOf(trace: Trace, world: QuorumWorld): Lane {
 
   const lookOfNode = (node: number, at: number): Look => {
     const [state, outage] = [stateAt(node, at), outageAt(history, node, at)]
-    if (outage || !state) return ['fault', outage === 'paused' ? outage : 'down', state]
+    if (outage || !state) return ['fault', outage === 'paused' ? 'frozen' : 'down', state]
     const { role, leader } = state
     if (role === 'Leader' && !leads(node, at)) return ['fault', 'no majority', state]
     if (role !== 'Follower')

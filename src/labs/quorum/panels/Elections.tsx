@@ -37,7 +37,7 @@ export function ElectionTerms() {
           An <dfn>election</dfn> is an epoch with at least 1 candidate. An epoch without a leader is <dfn>skipped</dfn>.
         </li>
         <li>
-          A <dfn>working leader</dfn> is running, not paused, and connected to a majority of the voters in both
+          A <dfn>working leader</dfn> is running, not frozen, and connected to a majority of the voters in both
           directions. Any other node in the Leader state is unavailable, even if it has not detected that yet.
         </li>
         <li>

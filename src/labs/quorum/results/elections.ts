@@ -187,7 +187,7 @@ export function describeElectionReason(trace: Trace, { need, old, isHeard, trigg
     resigned: `resigned ${describeResignation(trace, trigger.row)} at ${ended}`,
     'check-quorum': `resigned at ${ended} (check-quorum)`,
     'stepped down': `stepped down at ${ended}`,
-    paused: 'was paused when the timer expired',
+    paused: 'was frozen when the timer expired',
     stopped: 'was not running when the timer expired',
     'cut off': 'was cut off from the majority when the timer expired',
   }

@@ -26,7 +26,7 @@ export function unmetFaults(trace: Trace, { world: { faults } }: Scenario): Faul
       return noEffect('no such message is sent while it lasts', 'Make it longer, or choose other nodes.')
     return extendsAnother(fault, faults)
       ? undefined
-      : noEffect(`${name} is already stopped or paused at ${time}`, 'Move or remove one of the faults.')
+      : noEffect(`${name} is already stopped or frozen at ${time}`, 'Move or remove one of the faults.')
   })
 }
 

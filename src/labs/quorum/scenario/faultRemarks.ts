@@ -29,7 +29,7 @@ function remarkOn({ at, node, peer, kind, message }: Fault, scenario: Scenario):
   const pausesIt = (other: Fault): boolean =>
     other.on && other.kind === 'pause' && other.node === node && other.at < at && at <= (other.until ?? Infinity)
   if (leaderOnlyFaults.includes(kind) && faults.some(pausesIt))
-    return noEffect(`n${node + 1} is paused then`, 'Move it after the pause.')
+    return noEffect(`n${node + 1} is frozen then`, 'Move it after the freeze.')
   return lateFaultRemark(at, endOf(scenario)) ?? (message ? neverSentRemark(message, scenario) : undefined)
 }
 

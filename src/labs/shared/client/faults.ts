@@ -130,10 +130,11 @@ export const BROKER_IDLE_LIMIT = 600_000
 
 const kinds = {
   'black hole': {
-    label: 'drops all packets',
-    plural: 'drop all packets',
-    usual: ['Drop all its packets', 'Nobody gets a response or an error'],
-    noun: 'packet loss',
+    label: 'is offline',
+    formerLabel: 'drops all packets',
+    plural: 'are offline',
+    usual: ['Take it offline', 'All packets are lost, and nobody gets an error'],
+    noun: 'outage',
     help: 'All packets are lost without an error. SYNs are retransmitted until a timeout. Requests on open connections get no response.',
   },
   unreachable: {
@@ -166,11 +167,12 @@ const kinds = {
     help: 'The process exits. Open connections are reset and their requests are lost. New connections are refused until it restarts.',
   },
   pause: {
-    label: 'pauses',
-    plural: 'pause',
-    usual: ['Freeze it', 'It pauses, as in a long garbage collection'],
-    noun: 'pause',
-    help: 'The process pauses, as in a long garbage collection. The kernel still accepts connections and keeps them open. Requests wait until the pause ends.',
+    label: 'freezes',
+    formerLabel: 'pauses',
+    plural: 'freeze',
+    usual: ['Freeze it', 'It stands still, as in a long garbage collection'],
+    noun: 'freeze',
+    help: 'The process freezes, as in a long garbage collection. The kernel still accepts connections and keeps them open. Requests wait until it resumes.',
   },
   mute: {
     label: 'stops responding',

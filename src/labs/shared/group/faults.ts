@@ -66,11 +66,12 @@ const kinds = {
     isMomentary: true,
   },
   pause: {
-    label: 'pauses',
-    plural: 'pause',
-    usual: ['Freeze it', 'It pauses, as in a long garbage collection'],
-    noun: 'pause',
-    help: 'The whole process pauses, as in a long garbage collection. That includes the heartbeat thread.',
+    label: 'freezes',
+    formerLabel: 'pauses',
+    plural: 'freeze',
+    usual: ['Freeze it', 'It stands still, as in a long garbage collection'],
+    noun: 'freeze',
+    help: 'The whole process freezes, as in a long garbage collection. That includes the heartbeat thread.',
   },
   'slow batch': {
     label: 'has a slow batch',

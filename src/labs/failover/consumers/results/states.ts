@@ -53,7 +53,7 @@ const withoutRepeats = (states: readonly BrokerState[]): BrokerState[] =>
 
 const activities: { readonly [activity: string]: Pick<BrokerState, 'label' | 'tone'> | undefined } = {
   down: { label: 'down', tone: 'fault' },
-  paused: { label: 'paused', tone: 'fault' },
+  paused: { label: 'frozen', tone: 'fault' },
   processing: { label: 'long batch', tone: 'setting' },
   joining: { label: 'joining', tone: 'changing' },
   waiting: { label: 'joining', tone: 'changing' },

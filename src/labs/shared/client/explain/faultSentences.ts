@@ -11,10 +11,10 @@ import { peerOf } from './peers.ts'
 type FaultText = readonly [what: string, ...effect: string[]]
 
 const faultStartTexts: { readonly [what in Word]?: FaultText } = {
-  'black hole': ['drops all packets'],
+  'black hole': ['is offline', 'It drops all packets.'],
   refuse: ['refuses connections', 'It responds to every SYN with RST.'],
   stop: ['is killed', 'Its host resets open connections and refuses new ones.'],
-  pause: ['pauses', 'Its kernel accepts connections, but requests get no response.'],
+  pause: ['freezes', 'Its kernel accepts connections, but requests get no response.'],
   mute: ['stops responding', 'It still accepts connections and requests.'],
   stall: ['stalls the handshake', 'TCP connects, but TLS or SASL never completes.'],
   'cut link': ['has a cut link', 'Packets on the link are lost.'],
@@ -71,7 +71,7 @@ function responsiveApisText(trace: Trace, fault: number): string {
 }
 
 const faultEndTexts: { readonly [what in Word]?: string } = {
-  'black hole': 'no longer drops packets',
+  'black hole': 'is back online',
   refuse: 'accepts connections again',
   stop: 'starts again',
   pause: 'resumes',

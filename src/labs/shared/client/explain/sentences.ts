@@ -312,8 +312,8 @@ function describeRequestArrival(trace: Trace, row: number): string {
       return `${what} and never responds.`
     case 'waits':
       return Number.isFinite(backAt)
-        ? `${what} while it is paused. The response is due at ${formatMillis(backAt)}.`
-        : `${what} while it is paused. It never resumes.`
+        ? `${what} while it is frozen. The response is due at ${formatMillis(backAt)}.`
+        : `${what} while it is frozen. It never resumes.`
     default:
       return Number.isFinite(backAt) ? `${what}. The response is due at ${formatMillis(backAt)}.` : `${what}.`
   }

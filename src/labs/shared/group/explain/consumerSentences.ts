@@ -42,7 +42,7 @@ const activitiesOf = (trace: Trace): Record<kind.ConsumerActivity, string> => ({
   committing: `waits in ${commitCallOf(trace)} and does not poll`,
   joining: 'waits to join the group',
   waiting: 'reads nothing until the rebalance ends',
-  paused: 'is paused',
+  paused: 'is frozen',
   down: 'is not running',
 })
 

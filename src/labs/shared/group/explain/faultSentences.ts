@@ -16,7 +16,7 @@ export const describeFault: EventDescriber = (trace, row) => {
     close: [`${name} starts a clean shutdown.`],
     'close without leaving': [`${name} starts a clean shutdown without leaving the group.`],
     start: [`${name} starts.`],
-    pause: [`${name} pauses${lasting}.`, 'Its heartbeats stop too.'],
+    pause: [`${name} freezes${lasting}.`, 'Its heartbeats stop too.'],
     'slow batch': [`The next batch of ${name} will ${lasting ? `take ${formatDuration(length)}` : 'never finish'}.`],
     'cut link': [`The link between ${name} and the brokers is cut${lasting}.`],
     'slow link': [`The link between ${name} and the brokers is slow${lasting}.`],
@@ -34,5 +34,6 @@ export const describeFaultEnd: EventDescriber = (trace, row) => {
   const name = nameAt(trace, row)
   const what = wordAt(trace, row, 'what')
   if (what === 'move coordinator') return ['Another broker has loaded the group.', 'All session timers restart.']
+  if (what === 'pause') return [`${capitalize(name)} resumes.`]
   return [`The ${endsProcess(what) ? 'downtime' : what} of ${name} ends.`]
 }

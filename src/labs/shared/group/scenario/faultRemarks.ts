@@ -40,6 +40,6 @@ export function remarkOnConsumerFault(
     return noEffect(`${name} is already down at ${time}`, 'Move or remove one of the faults.')
   const neverResumes = others.some((other) => other.kind === 'pause' && other.at <= at && other.until === undefined)
   if (neverResumes && kind.startsWith('close'))
-    return noEffect(`${name} is already paused at ${time}, and never resumes`, 'Give the pause an end.')
+    return noEffect(`${name} is already frozen at ${time}, and never resumes`, 'Give the freeze an end.')
   return lateFaultRemark(at, end)
 }
