@@ -3,7 +3,7 @@
 // People learn from what an edit changes, so an edit must not change the subject. For example, a rolling restart has
 // 12 rebalances. With a shorter session, consumers also time out, which is more serious. The picture still counts the
 // rebalances. An example declares its question. Any other scenario gets one from its first run that has a problem.
-// Only another situation, such as a new fault, or the user's choice of a measure replaces it.
+// After that, only the user changes the measure, unless an edit leaves a scenario that does not have it.
 
 import type { LaneGroup } from '../../../base/core/lanes/lane.ts'
 import { timerWithKey } from '../../../base/core/timers.ts'
@@ -73,19 +73,20 @@ export function readQuestion({ question, moments, provisional }: View = {}): Pic
   )
 }
 
-/** The question of the run that follows an edit. `last` is the run before it, with its question. */
+/** Returns the question of the run that follows an edit. `last` is the run before the edit, with its question. */
 export function questionAfterEdit(
   last: Pick<Run, 'scenario' | 'question'>,
   run: Run,
   groups: readonly LaneGroup[],
 ): PictureQuestion {
-  const isKept =
-    isSameSituation(last.scenario, run.scenario) &&
-    last.scenario.measure === run.scenario.measure &&
-    !(last.question?.isProvisional && hasProblem(run))
-  // A claim has its own question about an example.
-  const declared = isKept && last.question?.moments ? undefined : declaredQuestionOf(run)
-  return declared ?? questionOf({ ...run, question: isKept ? last.question : undefined }, groups)
+  const declared = declaredQuestionOf(run)
+  // An example that started healthy gets its own question back as soon as it is healthy again.
+  if (declared?.isProvisional && !last.question?.moments) return declared
+
+  const hasUserChosen = last.scenario.measure !== run.scenario.measure
+  const hasFirstProblem = last.question?.isProvisional && hasProblem(run)
+  const keepsQuestion = isSameKind(last.scenario, run.scenario) && !hasUserChosen && !hasFirstProblem
+  return questionOf({ ...run, question: keepsQuestion ? last.question : undefined }, groups)
 }
 
 /** The id of a timer that the question lacks, and that decides its problem, a counted event or a shorter wait in one of these variants. */
@@ -126,9 +127,13 @@ function declaredQuestionOf(run: Run): PictureQuestion | undefined {
   return question && canAsk(run, question) && !(question.isProvisional && hasProblem(run)) ? question : undefined
 }
 
+/** Whether both scenarios have the same lab and kind of workload, and therefore the same measures and timers. */
+const isSameKind = (before: Scenario, after: Scenario): boolean =>
+  before.lab === after.lab && before.world.workload.kind === after.world.workload.kind
+
 /** Whether no fault is added or has another kind. More of the same faults can come with more nodes, as offline servers do. */
 function isSameSituation(before: Scenario, after: Scenario): boolean {
-  if (before.lab !== after.lab || before.world.workload.kind !== after.world.workload.kind) return false
+  if (!isSameKind(before, after)) return false
   const [was, is] = [before, after].map(({ world, variants }) =>
     world.faults.filter((fault, index) => variants.some((variant) => isFaultEnabledIn(variant, index, fault))),
   )
