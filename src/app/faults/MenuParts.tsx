@@ -5,11 +5,12 @@ import { useState } from 'react'
 import { asHeading } from '../../analysis/results/headline/variantNames.ts'
 import { formatPreciseDuration } from '../../base/core/text/duration.ts'
 import { capitalize } from '../../base/core/text/grammar.ts'
-import { firstRowFrom } from '../../base/core/trace/trace.ts'
 import { endFaults } from '../../base/scenario/edit/faultGroups.ts'
+import { usualKindsOf } from '../../base/scenario/faultChoices.ts'
 import type { SubjectWithKinds } from '../../base/scenario/faultSubjects.ts'
 import { labOf } from '../../base/scenario/labs.ts'
 import type { ScenarioEdit } from '../state/edits.ts'
+import { instantAfterShown } from '../state/faultMenu.ts'
 import { appState, useAppState } from '../state/state.ts'
 import { cursorTime, seek } from '../state/view/view.ts'
 
@@ -18,8 +19,6 @@ export type FinishMenu = (change?: ScenarioEdit) => void
 
 /** More subjects than this are a drop-down list. */
 const MAX_BUTTONS = 16
-/** The other kinds are behind "More faults". */
-const MAX_USUAL = 6
 
 type SubjectProps = {
   readonly subjects: readonly SubjectWithKinds[]
@@ -74,12 +73,12 @@ type KindProps = {
 }
 
 export function KindChoice({ kinds, current, isLink, disabled, onChoose }: KindProps) {
-  const { faults } = useAppState(({ draft }) => labOf(draft.scenario))
+  const lab = useAppState(({ draft }) => labOf(draft.scenario))
   const [hasAll, setHasAll] = useState(false)
-  const first = kinds.filter((kind, n) => n === 0 || kind === current || (faults[kind].usual && n < MAX_USUAL))
+  const first = usualKindsOf(lab, kinds, current)
   const more = kinds.filter((kind) => !first.includes(kind))
   const itemOf = (kind: string): ReactNode => {
-    const { label, help, usual: [command, meaning] = [capitalize(label), help] } = faults[kind]
+    const { label, help, usual: [command, meaning] = [capitalize(label), help] } = lab.faults[kind]
     return (
       <button
         key={kind}
@@ -103,12 +102,6 @@ export function KindChoice({ kinds, current, isLink, disabled, onChoose }: KindP
       {hasAll && more.map(itemOf)}
     </>
   )
-}
-
-/** An edit comes before the other events of its instant, and would undo those that the picture shows. So it is 1 ms later then. */
-export function instantAfterShown(at: number): number {
-  const hasEvents = appState().run?.traces.some((trace) => firstRowFrom(trace, at) < firstRowFrom(trace, at + 1))
-  return at > 0 && at === cursorTime(appState()) && hasEvents ? at + 1 : at
 }
 
 /** Cluster shows 1 instant, so its cursor goes to that of the edit. */

@@ -2,18 +2,17 @@ import type { ReactNode } from 'react'
 import { useState } from 'react'
 import type { Problem } from '../../base/core/problem.ts'
 import { addFault } from '../../base/scenario/edit/edit.ts'
+import { kindsToAdd, preselectedSubjectOf } from '../../base/scenario/faultChoices.ts'
 import type { FaultSubject } from '../../base/scenario/faultKind.ts'
 import type { FaultSite } from '../../base/scenario/faultSubjects.ts'
 import { faultSubjectsOf, faultsInForce } from '../../base/scenario/faultSubjects.ts'
-import { isLinkFault } from '../../base/scenario/faults.ts'
 import { limits } from '../../base/scenario/limits.ts'
 import type { Parsed } from '../../base/scenario/parse/bounds.ts'
 import { parseField } from '../../base/scenario/parse/bounds.ts'
-import { isFaultEnabledIn } from '../../base/scenario/variantWorld.ts'
-import type { FaultMenuRequest } from '../state/faultMenu.ts'
+import { type FaultMenuRequest, instantAfterShown } from '../state/faultMenu.ts'
 import { useAppState } from '../state/state.ts'
 import type { FinishMenu } from './MenuParts.tsx'
-import { instantAfterShown, KindChoice, Repair, SubjectChoice, showEditAt } from './MenuParts.tsx'
+import { KindChoice, Repair, SubjectChoice, showEditAt } from './MenuParts.tsx'
 
 type Props = { readonly request: FaultMenuRequest; readonly site: FaultSite; readonly finish: FinishMenu }
 
@@ -27,22 +26,14 @@ export function NewFault({ request, site, finish }: Props) {
   const faultsOf = ({ id }: FaultSubject): number[] => faultsInForce(scenario, { ...site, subjects: [id] }, at)
   // A click in Cluster has named the node and the moment.
   const isClicked = request.details !== undefined
-  const subject =
-    subjects.find(({ id }) => id === chosen) ??
-    subjects.find((each) => isClicked || ('node' in each.fields && faultsOf(each).length === 0)) ??
-    subjects.at(0)
+  const preselected = isClicked ? subjects.at(0) : preselectedSubjectOf(scenario, site, at)
+  const subject = subjects.find(({ id }) => id === chosen) ?? preselected
   if (!subject) return null
 
   const isFull = scenario.world.faults.length >= limits.faults
-  // A fault of only some variants, or of another link of the node, can be added again.
-  const isPresent = (kind: string): boolean =>
-    faultsOf(subject).some((index) => {
-      const fault = scenario.world.faults[index]
-      const isEverywhere = scenario.variants.every((variant) => isFaultEnabledIn(variant, index, fault))
-      return fault.kind === kind && isEverywhere && (site.link !== undefined || fault.peer === undefined)
-    })
   const add = (kind: string): void => {
-    const start = instantAfterShown(at)
+    // A time that the menu shows is kept to the millisecond.
+    const start = isClicked ? instantAfterShown(at) : at
     const times = { at: start, ...(until !== undefined && { until: until + start - at }) }
     showEditAt(start)
     finish((before) => addFault(before, { kind, node: 0, ...subject.fields, ...site.link, ...times, on: true }))
@@ -79,7 +70,7 @@ export function NewFault({ request, site, finish }: Props) {
         <Repair key={each.id} name={site.link ? 'the link' : each.name} faults={faultsOf(each)} {...{ at, finish }} />
       ))}
       <KindChoice
-        kinds={subject.kinds.filter((kind) => (!site.link || isLinkFault({ kind })) && !isPresent(kind))}
+        kinds={kindsToAdd(scenario, site, subject, at)}
         disabled={isFull || problem !== undefined}
         isLink={site.link !== undefined}
         onChoose={add}

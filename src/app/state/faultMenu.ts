@@ -1,11 +1,14 @@
 // Whether the fault menu is open, where, and for what.
 
 import { create } from 'zustand'
+import { suggestFaultStart } from '../../analysis/results/faultStart.ts'
+import { firstRowFrom } from '../../base/core/trace/trace.ts'
 import type { FaultSite } from '../../base/scenario/faultSubjects.ts'
 import { faultSubjectsOf } from '../../base/scenario/faultSubjects.ts'
 import type { Action } from '../../drawing/cluster/cluster.ts'
+import { comparedIn } from './results.ts'
 import { appState } from './state.ts'
-import { cursorTime } from './view/view.ts'
+import { cursorTime, showsStory } from './view/view.ts'
 
 /** A box in the window, in pixels. */
 export type MenuAnchor = Pick<DOMRect, 'left' | 'right' | 'top' | 'bottom'>
@@ -43,9 +46,24 @@ export function anchorOf(event?: Event): MenuAnchor {
   return (element ?? document.body).getBoundingClientRect()
 }
 
-/** Opens the menu for a new fault of any subject. By default, that starts at the playhead. */
+/** Opens the menu for a new fault of any subject. */
 export function askForFault(event?: Event, wish?: Pick<FaultMenuRequest, 'subject' | 'at'>): void {
   const subjects = faultSubjectsOf(appState().draft.scenario).map(({ id }) => id)
-  if (subjects.length > 0)
-    openFaultMenu({ anchor: anchorOf(event), at: cursorTime(appState()), site: { subjects }, ...wish })
+  if (subjects.length > 0) openFaultMenu({ anchor: anchorOf(event), at: defaultStart(), site: { subjects }, ...wish })
+}
+
+/** Returns the start in ms that the menu offers: the playhead if the user has moved it, or else a time that matters. */
+function defaultStart(): number {
+  const state = appState()
+  const { run, view } = state
+  if (!run) return 0
+  const hasMovedPlayhead = view.chosen.playhead !== undefined || !showsStory(state)
+  if (hasMovedPlayhead) return instantAfterShown(cursorTime(state))
+  return suggestFaultStart(run, comparedIn(run, view.chosen.compared))
+}
+
+/** An edit comes before the other events of its instant, and would undo those that the picture shows. So it is 1 ms later then. */
+export function instantAfterShown(at: number): number {
+  const hasEvents = appState().run?.traces.some((trace) => firstRowFrom(trace, at) < firstRowFrom(trace, at + 1))
+  return at > 0 && at === cursorTime(appState()) && hasEvents ? at + 1 : at
 }
