@@ -1,13 +1,9 @@
 import { asHeading, variantName } from '../../analysis/results/headline/variantNames.ts'
-import { isExactIn } from '../../analysis/results/measures.ts'
-import { sharedStepsOf } from '../../analysis/results/story/sharedSteps.ts'
-import type { Story } from '../../analysis/results/story/story.ts'
-import { storyIn } from '../../analysis/results/story/story.ts'
-import { formatInstantColumn } from '../../analysis/results/text/instantText.ts'
+import { type TimedStep, whyOf } from '../../analysis/results/story/why.ts'
 import { comparedIn } from '../state/results.ts'
 import { type StoredRun, useAppState } from '../state/state.ts'
 import { showStory } from '../state/view/view.ts'
-import { type ListedStep, Steps } from './Steps.tsx'
+import { Steps } from './Steps.tsx'
 
 /** `chosen` is the variant of the state machine and of What to set. */
 type Props = {
@@ -16,46 +12,29 @@ type Props = {
   readonly onEvent: (variant: number, row: number) => void
 }
 
-/** The steps of each story with their times, in one unit where that suits. */
-function withTimes({ scenario }: StoredRun, stories: readonly Story[]): (ListedStep & { readonly time: string })[][] {
-  const instants = stories.flatMap(({ steps }) => steps.map(({ at }) => at))
-  return stories.map(({ steps }) => {
-    const own = steps.map(({ at }) => at)
-    // In the unit of a much longer story, each step of the first second would be at 0 s.
-    const column = own.every((at) => at < 1000) ? own : instants
-    const times = formatInstantColumn(scenario, column, isExactIn(scenario))
-    return steps.map((step) => ({ ...step, time: times[column.indexOf(step.at)] }))
-  })
-}
-
-/** The story of the headline's result in each compared variant. Their shared steps are told once. */
+/** The story of the headline's result in each compared variant. Their common beginning is told once. */
 export function ResultStory({ run, chosen, onEvent }: Props) {
   const compared = useAppState((state) => comparedIn(run, state.view.chosen.compared))
-  const variants = [...new Set([...compared, chosen])].filter((variant) => variant !== undefined)
-  const stories = variants.map((variant) => storyIn(run, compared, variant))
-  const told = withTimes(run, stories)
-  const shared = sharedStepsOf(run, stories)
-  const sharedIn = (n: number): ListedStep[] => told[n].filter((_, i) => shared.has(stories[n].steps[i]))
-  const timeLength = Math.max(0, ...told.flat().map(({ time }) => time.length))
-  const list = (label: string, variant: number, steps: readonly ListedStep[]) => (
+  const { beginning, stories } = whyOf(run, compared, chosen)
+  const allSteps = [...beginning, ...stories.flatMap(({ steps }) => steps)]
+  const timeLength = Math.max(0, ...allSteps.map(({ time }) => time.length))
+  const list = (label: string, variant: number, steps: readonly TimedStep[]) => (
     <Steps {...{ label, run, variant, steps, timeLength }} onRow={(row) => onEvent(variant, row)} />
   )
   return (
     <>
-      {shared.size > 0 && (
+      {beginning.length > 0 && (
         <div className="story">
-          <p className="why-when">{variants.length > 2 ? 'All' : 'Both'}</p>
-          {list('Shared steps', chosen, sharedIn(variants.indexOf(chosen)))}
+          <p className="why-when">{stories.length > 2 ? 'All' : 'Both'}</p>
+          {list('Shared steps', chosen, beginning)}
         </div>
       )}
-      {variants.map((variant, n) => {
-        const { remark } = stories[n]
-        const steps = told[n].filter((_, i) => !shared.has(stories[n].steps[i]))
+      {stories.map(({ variant, steps, remark }) => {
         const name = asHeading(variantName(run.scenario, variant))
         return (
           <div key={variant} className="story">
             <p className="why-when">
-              {variants.length > 1 ? (
+              {stories.length > 1 ? (
                 <button
                   type="button"
                   title="Show its state machine and what to set"

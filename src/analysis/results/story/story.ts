@@ -24,7 +24,7 @@ type Fold = {
   readonly share: number
 }
 
-type StoryStep = ToldMilestone & Fold & { readonly repeats: string | undefined }
+export type StoryStep = ToldMilestone & Fold & { readonly repeats: string | undefined }
 
 export type Story = {
   /** In order of time. Empty if only routine events happen. */
