@@ -2,7 +2,7 @@
 
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
-import { answerOf } from '../../src/analysis/results/headline/answer.ts'
+import { answerOf } from '../../src/analysis/results/explanations/presetAnswer.ts'
 import { measureOf } from '../../src/analysis/results/measures.ts'
 import { perform, runScenario } from '../../src/analysis/results/runScenario.ts'
 import { cellOf, columnIdsOf } from '../../src/analysis/results/table.ts'

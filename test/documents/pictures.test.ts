@@ -3,7 +3,7 @@
 import { describe, expect, test } from 'vitest'
 import { addressOfClaim } from '../../src/analysis/documents/address.ts'
 import { documents, exampleAt } from '../../src/analysis/documents/documents.ts'
-import { firstSupported } from '../../src/analysis/results/headline/answer.ts'
+import { firstSupported } from '../../src/analysis/results/explanations/presetAnswer.ts'
 import { headlineOf } from '../../src/analysis/results/headline/headline.ts'
 import { amountOf } from '../../src/analysis/results/measures.ts'
 import { questionAfterEdit, readQuestion } from '../../src/analysis/results/picture/pictureQuestion.ts'

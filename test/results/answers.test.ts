@@ -1,7 +1,7 @@
 // The sentence under the headline shows while the run bears it out, and no longer.
 
 import { expect, test } from 'vitest'
-import { answerOf } from '../../src/analysis/results/headline/answer.ts'
+import { answerOf } from '../../src/analysis/results/explanations/presetAnswer.ts'
 import { comparedOf } from '../../src/analysis/results/measures.ts'
 import { runScenario } from '../../src/analysis/results/runScenario.ts'
 import { isEqual } from '../../src/base/core/isEqual.ts'

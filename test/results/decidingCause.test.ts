@@ -3,7 +3,7 @@
 import '../support/labs.ts'
 import { expect, test } from 'vitest'
 import { set } from '../../src/analysis/learn/thingToTry.ts'
-import { answerOf, causeSentenceOf } from '../../src/analysis/results/headline/answer.ts'
+import { answerOf, causeSentenceOf } from '../../src/analysis/results/explanations/presetAnswer.ts'
 import { runScenario } from '../../src/analysis/results/runScenario.ts'
 import { toPlainText } from '../../src/base/core/text/richText.ts'
 import { fromFile } from '../../src/base/scenario/file.ts'

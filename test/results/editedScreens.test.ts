@@ -1,7 +1,7 @@
 // After an edit, the names, notes, bar, timers and story of an example agree with each other.
 
 import { expect, test } from 'vitest'
-import { causeSentenceOf } from '../../src/analysis/results/headline/answer.ts'
+import { causeSentenceOf } from '../../src/analysis/results/explanations/presetAnswer.ts'
 import { headlineOf, headlineText } from '../../src/analysis/results/headline/headline.ts'
 import { variantNamesOf } from '../../src/analysis/results/headline/variantNames.ts'
 import { notesOf } from '../../src/analysis/results/notes/notes.ts'

@@ -1,7 +1,7 @@
 // The headline, its sentence and the title stay true after edits.
 
 import { expect, test } from 'vitest'
-import { answerOf } from '../../src/analysis/results/headline/answer.ts'
+import { answerOf } from '../../src/analysis/results/explanations/presetAnswer.ts'
 import { headlineOf, headlineText, secondResultOf } from '../../src/analysis/results/headline/headline.ts'
 import { runScenario } from '../../src/analysis/results/runScenario.ts'
 import { allPresets, shownTitle } from '../../src/base/scenario/findPreset.ts'

@@ -2,7 +2,7 @@
 
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { answerOf } from '../../src/analysis/results/headline/answer.ts'
+import { answerOf } from '../../src/analysis/results/explanations/presetAnswer.ts'
 import { headlineOf, headlineText, statedMeasures } from '../../src/analysis/results/headline/headline.ts'
 import { toneOf } from '../../src/analysis/results/headline/resultTone.ts'
 import { variantNamesOf } from '../../src/analysis/results/headline/variantNames.ts'

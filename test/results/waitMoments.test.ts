@@ -1,7 +1,7 @@
 // Laws: the sentence, the bar, the lanes and Why agree on what ends a wait.
 
-import { answerOf, answerSentenceOf } from '../../src/analysis/results/headline/answer.ts'
-import { waitMomentsOf } from '../../src/analysis/results/headline/waitSentence.ts'
+import { answerOf, answerSentenceOf } from '../../src/analysis/results/explanations/presetAnswer.ts'
+import { waitMomentsOf } from '../../src/analysis/results/explanations/waitSentence.ts'
 import { waitEndingOf } from '../../src/analysis/results/picture/waitEnding.ts'
 import { storyMeasureOf, storyOf } from '../../src/analysis/results/story/story.ts'
 import { normalizeSpaces } from '../../src/analysis/results/text/transcript.ts'

@@ -1,7 +1,7 @@
 // The details that a picture needs to explain its result.
 
 import { expect, test } from 'vitest'
-import { causeSentenceOf } from '../../src/analysis/results/headline/answer.ts'
+import { causeSentenceOf } from '../../src/analysis/results/explanations/presetAnswer.ts'
 import { withNonBreakingSpaces } from '../../src/app/controls/RichTextView.tsx'
 import { barFieldsOf } from '../../src/app/scenario/inputs/barFields.ts'
 import { layOutInputs } from '../../src/app/scenario/inputs/layout.ts'

@@ -3,7 +3,7 @@
 import { differsFromPreset } from '../../base/scenario/findPreset.ts'
 import { inputOf } from '../../base/scenario/inputs/inputs.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
-import { firstSupported } from '../results/headline/answer.ts'
+import { firstSupported } from '../results/explanations/presetAnswer.ts'
 import type { Run } from '../results/run.ts'
 import { presetOfClaim } from './claimScenario.ts'
 import type { Claim, ClaimOutcome, KafkaDocument } from './document.ts'

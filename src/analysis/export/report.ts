@@ -9,7 +9,7 @@ import { encode } from '../../base/scenario/link/link.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import type { Advice, Analysis, Spread, VariantAnswer } from '../results/analysis.ts'
 import { inCase } from '../results/analysis.ts'
-import { answerOf } from '../results/headline/answer.ts'
+import { writtenTextsOf } from '../results/explanations/lines.ts'
 import { headlineOf, headlineText } from '../results/headline/headline.ts'
 import { variantName } from '../results/headline/variantNames.ts'
 import { comparedOf, isProblem, measureOf, shortResultsOf } from '../results/measures.ts'
@@ -39,7 +39,7 @@ export function reportOf(run: Run, { events }: ReportOptions = {}): RunReport<Sc
   const caveats = select(isCaveatOrCoverage)
   const odds = select((each) => each.id === 'odds' && isMethod(each))
   const headline = headlineOf(run, compared)
-  const answer = answerOf(run, compared)
+  const answer = writtenTextsOf(run, compared).join(' ')
   const headlineNotes = select(isOfHeadline)
   const short = shortResultsOf(run)
   const [note] = select(({ id }) => id === 'length')

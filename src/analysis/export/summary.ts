@@ -6,7 +6,7 @@ import { describeFault } from '../../base/scenario/faultTexts.ts'
 import { shownTitle } from '../../base/scenario/findPreset.ts'
 import { type ChangedValue, changedValuesOf } from '../../base/scenario/inputs/changedValues.ts'
 import { isFaultEnabledIn } from '../../base/scenario/variantWorld.ts'
-import { answerOf } from '../results/headline/answer.ts'
+import { writtenTextsOf } from '../results/explanations/lines.ts'
 import { headlineOf, headlineText } from '../results/headline/headline.ts'
 import { variantNamesOf } from '../results/headline/variantNames.ts'
 import { isOfHeadline, type Note, textsOf } from '../results/notes/note.ts'
@@ -42,7 +42,7 @@ export function summaryOf(snapshot: Snapshot): Summary {
   return {
     title: shownTitle(scenario, { marksEdits: changes.length === 0 }),
     headline: headlineText(headlineOf(snapshot, compared)),
-    answer: [textsOf(notes.filter(isOfHeadline)), answerOf(snapshot, compared) ?? []].flat().join(' '),
+    answer: [...textsOf(notes.filter(isOfHeadline)), ...writtenTextsOf(snapshot, compared)].join(' '),
     table: tableTextOf(snapshot),
     notes,
     setup: setupOf(snapshot),

@@ -2,7 +2,7 @@
 
 import type { Snapshot } from '../../analysis/export/snapshot.ts'
 import type { Summary } from '../../analysis/export/summary.ts'
-import { answerSentenceOf } from '../../analysis/results/headline/answer.ts'
+import { explanationLinesOf, formatExplanationLine } from '../../analysis/results/explanations/lines.ts'
 import { headlineOf } from '../../analysis/results/headline/headline.ts'
 import { variantName } from '../../analysis/results/headline/variantNames.ts'
 import { isMethod } from '../../analysis/results/notes/note.ts'
@@ -18,8 +18,8 @@ import { gap, type ImageBlock, MARGIN, stack } from './block.ts'
 import type { Sheet } from './sheet.ts'
 import { spansBlock, type TextSpan } from './spans.ts'
 
-/** The headline, the sentence below it, and the caveats. */
-type Answer = Headline & { readonly details: RichText; readonly caveats: RichText }
+/** The headline, the lines below it, and the caveats. */
+type Answer = Headline & { readonly details: readonly RichText[]; readonly caveats: RichText }
 
 /** In Cluster, a system to break tells only what has happened by the cursor. */
 export const hidesFuture = ({ scenario }: Snapshot): boolean => isLive(scenario) && scenario.view?.tab === 'cluster'
@@ -31,7 +31,8 @@ export function shownAnswerOf(snapshot: Snapshot, { notes }: Summary): Answer {
       notes.filter((note) => !isMethod(note)).map(({ text }) => text),
       ' ',
     )
-    return { ...headlineOf(snapshot, compared), details: answerSentenceOf(snapshot, compared) ?? [], caveats }
+    const details = explanationLinesOf(snapshot, compared).map(formatExplanationLine)
+    return { ...headlineOf(snapshot, compared), details, caveats }
   }
   const variants = compared
     .filter((variant) => variant !== undefined)
@@ -41,7 +42,7 @@ export function shownAnswerOf(snapshot: Snapshot, { notes }: Summary): Answer {
       milestones: milestonesIn(snapshot, variant),
     }))
   const { sentence, details } = liveHeadlineOf(variants, cursor)
-  return { sentence, details: [details], caveats: [] }
+  return { sentence, details: [[details]], caveats: [] }
 }
 
 export function headlineBlock({ scenario }: Snapshot, summary: Summary, answer: Answer, sheet: Sheet): ImageBlock {
@@ -54,7 +55,7 @@ export function headlineBlock({ scenario }: Snapshot, summary: Summary, answer: 
   return stack([
     linesBlock(situation, 20, sheet),
     sentenceBlock(answer, sheet),
-    linesBlock(spansOf(answer.details, { ...style, size: 15 }), 22, sheet),
+    ...answer.details.map((line) => linesBlock(spansOf(line, { ...style, size: 15 }), 22, sheet)),
     linesBlock(spansOf(answer.caveats, style), 20, sheet),
     gap(summary.changes.length > 0 ? 6 : 0),
     linesBlock(changeSpans(summary, sheet), 22, sheet),

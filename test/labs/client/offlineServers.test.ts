@@ -1,7 +1,7 @@
 // The slider for M in the example of KIP-601, and the order of attempts that it relies on.
 
 import { expect, test } from 'vitest'
-import { answerOf } from '../../../src/analysis/results/headline/answer.ts'
+import { answerOf } from '../../../src/analysis/results/explanations/presetAnswer.ts'
 import { comparedOf } from '../../../src/analysis/results/measures.ts'
 import { runScenario } from '../../../src/analysis/results/runScenario.ts'
 import { updateFault } from '../../../src/base/scenario/edit/edit.ts'

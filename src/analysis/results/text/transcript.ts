@@ -30,7 +30,7 @@ import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { clientRolesOf } from '../../../base/scenario/variantClients.ts'
 import { worldOf } from '../../../base/scenario/variantWorld.ts'
 import { inCase } from '../analysis.ts'
-import { answerOf } from '../headline/answer.ts'
+import { writtenTextsOf } from '../explanations/lines.ts'
 import { headlineOf, headlineText } from '../headline/headline.ts'
 import { variantName } from '../headline/variantNames.ts'
 import type { LabEvents } from '../labModel.ts'
@@ -115,7 +115,8 @@ function answerLines(
     paragraph(scenario.title && shownTitle(scenario)),
     [
       ...paragraph(headlineText(headlineOf(run, compared)), 'bold'),
-      ...paragraph([...textsOf(notes.filter(isOfHeadline)), answerOf(run, compared) ?? ''].join(' ')),
+      ...paragraph(textsOf(notes.filter(isOfHeadline)).join(' ')),
+      ...writtenTextsOf(run, compared).flatMap((text) => paragraph(text)),
     ],
     textPictureOf(run, { ...screen, columns: Math.min(screen.columns, PLAIN_SCREEN.columns) }),
     [

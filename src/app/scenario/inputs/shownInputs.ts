@@ -29,16 +29,19 @@ export type ShownInput = { readonly input: Input; readonly groups: Groups }
 export function useShownInputs(): readonly ShownInput[] {
   const scenario = useAppState((state) => state.draft.scenario)
   const { rows } = useAppState(inputLayoutIn)
-  return useMemo(() => {
-    const inputs = panelInputsOf(
-      scenario,
-      rows.map(({ id }) => id),
-    )
-    return rows.flatMap(({ id, groups }) => {
-      const input = inputs.get(id)
-      return input ? { input, groups } : []
-    })
-  }, [scenario, rows])
+  return useMemo(() => shownInputsOf(scenario, rows), [scenario, rows])
+}
+
+/** Returns the input of each row of a layout. A row that the scenario no longer has is left out. */
+export function shownInputsOf(scenario: Scenario, rows: InputLayout['rows']): ShownInput[] {
+  const ids = rows.map(({ id }) => id)
+  const inputs = panelInputsOf(scenario, ids)
+  const shown: ShownInput[] = []
+  for (const { id, groups } of rows) {
+    const input = inputs.get(id)
+    if (input) shown.push({ input, groups })
+  }
+  return shown
 }
 
 const NO_GROUPS: Groups = []

@@ -7,7 +7,6 @@
 
 import { isEqual } from '../../../base/core/isEqual.ts'
 import { formatResultDuration } from '../../../base/core/text/duration.ts'
-import type { RichText } from '../../../base/core/text/richText.ts'
 import {
   differsFromPreset,
   keepsPremise,
@@ -17,18 +16,14 @@ import {
 } from '../../../base/scenario/findPreset.ts'
 import { type Scenario, withWorld } from '../../../base/scenario/scenario.ts'
 import { isFaultEnabledIn, withOnlyVariant } from '../../../base/scenario/variantWorld.ts'
-import { isBad, isExactIn, measureOf } from '../measures.ts'
+import { labelOf } from '../headline/comparedNames.ts'
+import { headlineVariantsOf } from '../headline/headline.ts'
+import { isBad, isExactIn } from '../measures.ts'
 import { rejectedClientOf } from '../notes/rejectedClient.ts'
 import { isTested, untestedIn } from '../notes/untested.ts'
 import type { Compared, PresetAnswer } from '../result.ts'
 import { isStopped, type Run } from '../run.ts'
-import { storyMeasureOf } from '../story/story.ts'
 import { isTrue, NoValueError, withValues } from '../values.ts'
-import { initialEvent, type ShownRun } from '../view.ts'
-import { labelOf } from './comparedNames.ts'
-import { cureSentenceOf, stepThatAvoidsWait } from './cureSentence.ts'
-import { headlineVariantsOf } from './headline.ts'
-import { waitMomentsOf } from './waitSentence.ts'
 
 /** Undefined if the preset has no answer that this run supports, or if the run did not test the question. */
 export function answerOf(run: Run, compared: Compared): string | undefined {
@@ -61,25 +56,10 @@ export function answerOf(run: Run, compared: Compared): string | undefined {
   return new Set(texts).size === 1 ? texts[0] : texts.map((text, n) => labelOf(variants[n]) + text).join(' ')
 }
 
-/** `was` is the run before the user's edits. */
-type EditedRun = ShownRun & { readonly was?: Run | undefined }
-
-/** The only compared variant whose result the edits have changed, or else one whose client does without the wait. */
-function variantToExplain(run: EditedRun, compared: Compared): number | undefined {
-  const id = storyMeasureOf(run, compared)
-  const variants = compared.filter((variant) => variant !== undefined)
-  const earlier = run.was?.readings ?? run.readings
-  const changed = variants.filter((variant) => earlier[variant]?.[id]?.value !== run.readings[variant][id]?.value)
-  return changed.length === 1 ? changed[0] : variants.find((variant) => stepThatAvoidsWait(run, compared, variant))
-}
-
-/** The sentence below the headline: the preset's own answer, else how the wait ends or what fits in a variant, or else the tested cause there. */
-export function answerSentenceOf(run: EditedRun, compared: Compared, selected?: number): RichText | undefined {
-  const own = answerOf(run, compared)
-  const variant = own ? selected : (variantToExplain(run, compared) ?? selected)
-  if (!own) return waitSentenceIn(run, compared, variant) ?? causeSentenceOf(run, compared, variant)
-  // A yes or a no needs its question.
-  return [/^((Yes|No)[,.:]|Not with )/.test(own) ? `${sourcePresetOf(run.scenario)?.question} ${own}` : own]
+/** Returns an answer after its question, if it starts with a yes or a no. */
+export function withQuestion(answer: string, scenario: Scenario): string {
+  const needsQuestion = /^((Yes|No)[,.:]|Not with )/.test(answer)
+  return needsQuestion ? `${sourcePresetOf(scenario)?.question} ${answer}` : answer
 }
 
 /** The first answer whose conditions are true, in variants that tested them. Its text has the figures of the run. */
@@ -159,44 +139,4 @@ function firstTrue<Answer extends PresetAnswer>(answers: readonly Answer[], run:
       if (!(error instanceof NoValueError)) throw error
     }
   return undefined
-}
-
-/**
- * The tested cause of the headline's problem, for a scenario without an answer of its own. Undefined until it is tested.
- * It is about `variant`, which is the one whose state machine is shown.
- */
-export function causeSentenceOf(
-  run: Run,
-  compared: Compared,
-  variant: number = initialEvent(run, compared).variant,
-): RichText | undefined {
-  return sentenceAbout(run, compared, variant, (index) => {
-    const explanations = run.analysis?.answers[index]?.explanations ?? {}
-    const main = explanations[measureOf(run)] ?? Object.values(explanations).at(0)
-    return main?.isRestatement ? undefined : main?.sentence
-  })
-}
-
-const waitSentenceIn = (
-  run: ShownRun,
-  compared: Compared,
-  variant = initialEvent(run, compared).variant,
-): RichText | undefined =>
-  sentenceAbout(run, compared, variant, (index) => {
-    const moments = waitMomentsOf(run, index, storyMeasureOf(run, compared))
-    const text = moments?.text ?? cureSentenceOf(run, compared, index)
-    return text ? [text] : undefined
-  })
-
-/** The sentence of one variant. It starts with that variant's name, unless all compared variants have it. */
-function sentenceAbout(
-  run: Run,
-  compared: Compared,
-  variant: number,
-  sentenceOf: (variant: number) => RichText | undefined,
-): RichText | undefined {
-  const all = headlineVariantsOf(run, compared).map(({ index, name }) => ({ index, name, sentence: sentenceOf(index) }))
-  const { name, sentence } = all.find(({ index }) => index === variant) ?? all[0]
-  const isShared = all.every((each) => isEqual(each.sentence, sentence))
-  return sentence && (isShared ? sentence : [labelOf({ name }), ...sentence])
 }

@@ -17,16 +17,14 @@ import { resultMilestonesOf } from '../story/resultMilestones.ts'
 import { tell } from '../story/sentences.ts'
 import type { ShownRun } from '../view.ts'
 import { isTimed, timerOfPart } from '../waits/waitEnds.ts'
-
-/** `timers` has the ids of those that the text is about. */
-export type WaitSentence = { readonly text: string; readonly timers: readonly string[] }
+import type { WrittenExplanation } from './table.ts'
 
 /** An earlier timeout or a late check is told if it has this share of the wait. */
 const NOTABLE_SHARE = 0.1
 const ORDINALS = ['', 'second ', 'third ', 'fourth ', 'fifth ']
 
 /** Undefined unless the measure is a single wait that a timer or a repair ends without an error. */
-export function waitMomentsOf(run: ShownRun, variant: number, measure: string): WaitSentence | undefined {
+export function waitMomentsOf(run: ShownRun, variant: number, measure: string): WrittenExplanation | undefined {
   const { periods = [] } = run.variants[variant].group
   const ending = waitEndingOf(run, variant, periods, measure)
   if (!ending) return undefined
