@@ -6,7 +6,7 @@
 
 import { capitalize, formatCount, formatList, lowerFirst } from '../../base/core/text/grammar.ts'
 import { formatDecimal } from '../../base/core/text/number.ts'
-import { asSentence, countWords, joinRichText, joinWithAnd, type RichText } from '../../base/core/text/richText.ts'
+import { asSentence, joinRichText, joinWithAnd, type RichText, toPlainText } from '../../base/core/text/richText.ts'
 import { DNS_TTL_KEY } from '../../base/kafka/dnsCache.ts'
 import { fixesBetween } from '../../base/kafka/fixes.ts'
 import { withoutPrefix } from '../../base/kafka/settings/consumerKeys.ts'
@@ -26,8 +26,6 @@ import type { Factor } from './changes.ts'
 import { idInForce } from './changes.ts'
 import { latestReleaseOf } from './releases.ts'
 import type { CauseSubject } from './subject.ts'
-
-const MAX_WORDS = 25
 
 type Sentences = readonly RichText[]
 
@@ -50,8 +48,7 @@ export function explanationOf(model: LabModel, subject: CauseSubject, finding: C
     suspects,
   } = statementAbout(scenario, statements, behavior ? [behavior] : topicsOf(changes)) ?? {}
   const isOfFaults = !own && changes.length === 0 && faults.length > 0
-  const isNamed = (key: string): boolean =>
-    own?.some((piece) => typeof piece !== 'string' && piece.text.includes(withoutPrefix(key))) ?? false
+  const isNamed = (key: string): boolean => toPlainText(own ?? []).includes(withoutPrefix(key))
   const withOwnName = (decider: DecidingInput): DecidingInput =>
     decider.key && librdkafkaClientOf(scenario, ownerOf(scenario, decider.key))
       ? { ...decider, key: realKeyOf(decider.key) }
@@ -65,15 +62,10 @@ export function explanationOf(model: LabModel, subject: CauseSubject, finding: C
   const limits = bound && !statesLimit ? [asSentence(['the limit is ', ...nameOf(bound)])] : []
   const decided = asSentence(['this is decided by ', ...listOf(written)])
   const depends = unnamed.length > 0 ? [asSentence(['the result depends on ', ...listOf(unnamed)])] : []
-  const forms: Sentences[] = own
-    ? [[asSentence(own), ...depends], [decided]]
-    : isOfFaults
-      ? formsOfFaults(scenario, faults, main !== undefined)
-      : [[decided]]
-  const sentence = firstFitting(
-    subject,
-    forms.map((form) => [...form, ...limits]),
-  )
+  let causeSentences: Sentences = [decided]
+  if (own) causeSentences = [asSentence(own), ...depends]
+  else if (isOfFaults) causeSentences = describeFaultsAsCause(scenario, faults, main !== undefined)
+  const sentence = joinSentences(subject, [...causeSentences, ...limits])
   const fault = isOfFaults || namesFault || faults.length === 0 ? undefined : faultSentence(scenario, faults)
   return {
     cause,
@@ -108,20 +100,16 @@ function statementAbout(
 const faultSentence = (scenario: Scenario, faults: readonly number[]): string =>
   `${capitalize(describeFaults(scenario, faults))}.`
 
-/** The ways to say that the faults are the cause, the longest first. */
-function formsOfFaults(scenario: Scenario, faults: readonly number[], followsLength: boolean): Sentences[] {
-  const [all, first] = [faults, faults.slice(0, 1)].map((named) => [faultSentence(scenario, named)])
-  const length = [`The result depends on the length of the fault${faults.length > 1 ? 's' : ''}.`]
-  return [...(followsLength ? [[all, length]] : []), [all], [first]]
+function describeFaultsAsCause(scenario: Scenario, faults: readonly number[], followsLength: boolean): Sentences {
+  const whatFails = [faultSentence(scenario, faults)]
+  if (!followsLength) return [whatFails]
+  return [whatFails, [`The result depends on the length of the fault${faults.length > 1 ? 's' : ''}.`]]
 }
 
-/** The first form that is short enough, or else the last. The note on a longer run is added if it fits too. */
-function firstFitting({ isLonger }: CauseSubject, forms: readonly Sentences[]): RichText {
-  const fits = (text: RichText): boolean => countWords(text) <= MAX_WORDS
-  const texts = forms.map((sentences) => joinRichText(sentences, ' '))
-  const text = texts.find(fits) ?? texts[texts.length - 1]
-  const noted = [...text, ' A longer run shows this.']
-  return isLonger && fits(noted) ? noted : text
+/** Returns the sentences as one text, which says so if they are about a longer run than the one that is shown. */
+function joinSentences({ isLonger }: CauseSubject, sentences: Sentences): RichText {
+  const text = joinRichText(sentences, ' ')
+  return isLonger ? [...text, ' A longer run shows this.'] : text
 }
 
 /** For a result that is no problem, or a problem that no tested change explains. */
@@ -136,7 +124,7 @@ function withoutCause(
     cause,
     decidingInputs: [],
     fault: faults.length > 0 ? faultSentence(scenario, faults) : undefined,
-    sentence: firstFitting(subject, [sentences]),
+    sentence: joinSentences(subject, sentences),
     conclusion: undefined,
   })
   // A lab with a schedule has no faults that could be the cause.

@@ -40,7 +40,11 @@ export const joinRichText = (parts: readonly RichText[], separator: string): Tex
 export const capitalized = (clause: RichText): TextPiece[] =>
   clause.map((part, i) => (i === 0 && typeof part === 'string' ? capitalize(part) : part))
 
-export const asSentence = (clause: RichText): TextPiece[] => [...capitalized(clause), '.']
+/** Returns a clause with a capital letter and a period. A whole sentence stays as it is. */
+export function asSentence(clause: RichText): TextPiece[] {
+  if (toPlainText(clause).endsWith('.')) return [...clause]
+  return [...capitalized(clause), '.']
+}
 
 /** `a`, `a and b`, `a, b and c`. */
 export function joinWithAnd(parts: readonly RichText[]): TextPiece[] {
