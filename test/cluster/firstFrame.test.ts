@@ -2,8 +2,8 @@
 
 import { expect, test } from 'vitest'
 import { snapshotOf } from '../../src/analysis/export/snapshotOf.ts'
-import { statedMeasures, topicsOf } from '../../src/analysis/results/headline/headline.ts'
 import { headContentOf } from '../../src/analysis/results/headline/heads.ts'
+import { statedMeasures, topicsOf } from '../../src/analysis/results/headline/topics.ts'
 import { amountOf } from '../../src/analysis/results/measures.ts'
 import { faultLaneOf } from '../../src/analysis/results/picture/faultLane.ts'
 import { runScenario } from '../../src/analysis/results/runScenario.ts'

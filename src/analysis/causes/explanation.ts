@@ -20,6 +20,7 @@ import { nameOf, type Statement } from '../results/analysis.ts'
 import { librdkafkaClientOf, ownerOf, realKeyOf } from '../results/applied.ts'
 import type { LabModel } from '../results/labModel.ts'
 import { amountOf, isBad, isExactIn } from '../results/measures.ts'
+import { stateReading } from '../results/readingWords.ts'
 import { correctionOf, faultsOf } from '../trials/faults.ts'
 import type { CauseFinding } from './cause.ts'
 import type { Factor } from './changes.ts'
@@ -148,7 +149,7 @@ function describeResult({ base: { readings }, measure, scenario }: CauseSubject)
   if (!reading) return ['this measure does not apply']
   if (reading.value > 0 && reading.severity === 'none') return ['this value is in the normal range']
   const amount = amountOf({ scenario, readings: [readings] }, measure, 0)
-  return [`${reading.subject} ${reading.predicate.replace('#', amount)}`]
+  return [stateReading(scenario, reading, amount)]
 }
 
 function decidingInputOf(scenario: Scenario, { id, input, kind }: Factor): DecidingInput {

@@ -45,7 +45,7 @@ export function sometimesOf(run: Run, samples: readonly Sample[]): Sometimes | u
   const example = isSkewed ? most : typical
   const found = example?.readings[id]
   if (!example || !found) return undefined
-  const reading = isSkewed ? { ...found, predicate: found.predicate.replace('#', 'up to #') } : found
+  const reading = isSkewed ? { ...found, isUpperBound: true } : found
   // "Holds 2 elections" is also true of a run in which they are no problem.
   const isAlike = ({ readings: { [id]: other } }: Sample): boolean =>
     measures[id].unit === 'count' && !own[id]?.value && Boolean(other?.value) && other?.noun === found.noun

@@ -3,7 +3,7 @@
 import type { Experiment } from '../../base/runs/trial.ts'
 import { labOf } from '../../base/scenario/labs.ts'
 import type { NearMiss, Sometimes, VariantAnswer } from '../results/analysis.ts'
-import { statedMeasures } from '../results/headline/headline.ts'
+import { statedMeasures } from '../results/headline/topics.ts'
 import { comparedOf, isBad, rankOf } from '../results/measures.ts'
 import type { Run } from '../results/run.ts'
 import { Cases, seedsFor } from '../trials/cases.ts'

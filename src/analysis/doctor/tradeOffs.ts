@@ -3,14 +3,15 @@
 import { capitalize, formatList } from '../../base/core/text/grammar.ts'
 import { amountOf } from '../results/measures.ts'
 import { formatRunLength } from '../results/notes/runLength.ts'
+import { hasAmount, stateReading } from '../results/readingWords.ts'
 import type { MeasuredCost } from '../trials/fix.ts'
 
 /** `If the leader stops, the quorum has no leader for 6 s instead of 2 s.` */
 export function describeTradeOff({ condition, moves, countedUntil, scenario }: MeasuredCost): string {
   const clauses = moves.map(({ id, was, is }) => {
     const [before, after] = [0, 1].map((n) => amountOf({ scenario, readings: [{ [id]: was }, { [id]: is }] }, id, n))
-    const isLike = was.value > 0 && was.fails === is.fails && is.predicate.includes('#')
-    return `${is.subject} ${is.predicate.replace('#', after)}${isLike ? ` instead of ${is.noun ? was.value : before}` : ''}`
+    const isLike = was.value > 0 && was.fails === is.fails && hasAmount(scenario, is)
+    return `${stateReading(scenario, is, after)}${isLike ? ` instead of ${is.noun ? was.value : before}` : ''}`
   })
   const length = countedUntil && `in a run of ${formatRunLength(countedUntil)}`
   return `${capitalize([condition, formatList(clauses), length].filter(Boolean).join(', '))}.`

@@ -1,6 +1,6 @@
 import { clipRange } from '../../base/core/range.ts'
 import { timeOfRow } from '../../base/core/trace/trace.ts'
-import { statedMeasures } from '../results/headline/headline.ts'
+import { statedMeasures } from '../results/headline/topics.ts'
 import { comparedOf } from '../results/measures.ts'
 import { extraTimersOf } from '../results/picture/extraTimers.ts'
 import { questionOf, readQuestion } from '../results/picture/pictureQuestion.ts'

@@ -6,11 +6,13 @@ import { formatMillis, formatResultDuration } from '../../base/core/text/duratio
 import { formatCount } from '../../base/core/text/grammar.ts'
 import { formatNumber, toSignificant } from '../../base/core/text/number.ts'
 import type { RunEndReason } from '../../base/core/trace/trace.ts'
+import { joinWords, type Words } from '../../base/core/wording.ts'
 import { differsFromPreset, keepsPremise, sourcePresetOf } from '../../base/scenario/findPreset.ts'
 import { labOf } from '../../base/scenario/labs.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import { amountsDiffer, thresholds } from './compare.ts'
 import { toneOf } from './headline/resultTone.ts'
+import { writeFigure } from './readingWords.ts'
 import type { Compared, ShortResult } from './result.ts'
 import type { Run } from './run.ts'
 import { isStopped } from './run.ts'
@@ -111,9 +113,15 @@ export function amountOf({ scenario, readings }: Results, id: string, variant: n
   return atLeast && value > 0 ? `at least ${amount}` : amount
 }
 
+/** Returns a measure in a few words, with its amount as a highlight. They are empty if it does not apply to the variant. */
+export function figureWordsOf(results: Results, id: string, variant: number): Words {
+  const reading = results.readings[variant][id]
+  return reading ? writeFigure(results.scenario, reading, amountOf(results, id, variant)) : []
+}
+
 /** A measure in a few words: `600 ms margin`. Empty if it does not apply to the variant. */
 export const figureOf = (results: Results, id: string, variant: number): string =>
-  results.readings[variant][id]?.figure.replace('#', amountOf(results, id, variant)) ?? ''
+  joinWords(figureWordsOf(results, id, variant))
 
 /** The result of each variant: the main measure, and the most serious other one. */
 export function shortResultsOf(run: Run): readonly ShortResult[] {

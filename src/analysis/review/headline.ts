@@ -2,7 +2,7 @@
 
 import { groupBy } from '../../base/core/groupBy.ts'
 import { formatResultDuration } from '../../base/core/text/duration.ts'
-import { capitalize, formatCount, formatList } from '../../base/core/text/grammar.ts'
+import { capitalize, formatCount, formatList, lowerFirst } from '../../base/core/text/grammar.ts'
 import { joinRichText, type RichText, strong, type TextPiece } from '../../base/core/text/richText.ts'
 import { labOf, partOf } from '../../base/scenario/labs.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
@@ -125,17 +125,19 @@ function describeToday(system: Scenario, rows: readonly FailureResult[]): string
 /** One that misses its requirement comes first. A row that is only about a loss does not count. */
 function describeLongestWait(system: Scenario, rows: readonly FailureResult[]): string | undefined {
   const all = rows.flatMap(({ outcomes, failure }) =>
-    failure.measures ? [] : labReviewOf(system).waits.flatMap((id) => outcomes[id] ?? []),
+    failure.measures ? [] : labReviewOf(system).waits.flatMap((id) => (outcomes[id] ? { ...outcomes[id], id } : [])),
   )
   const failing = all.filter(({ status }) => status === 'fails')
   const oldest = Math.max(...rows.map(({ outcomes: { age } }) => (age?.status === 'fails' ? age.reading.value : 0)))
   if (failing.length === 0 && oldest > 0) return `a record can be ${formatResultDuration(oldest)} old when it is read`
-  const waits = (failing.length > 0 ? failing : all).map(({ reading }) => reading)
-  const [longest] = waits.filter(isBad).sort((a, b) => endingOf(b) - endingOf(a) || b.value - a.value)
-  return (
-    longest &&
-    `${longest.subject} stop for ${longest.atLeast ? 'over' : 'up to'} ${formatResultDuration(longest.value)}`
-  )
+  const waits = (failing.length > 0 ? failing : all).map(({ id, reading }) => ({ ...reading, id }))
+  const longest = waits
+    .filter(isBad)
+    .sort((a, b) => endingOf(b) - endingOf(a) || b.value - a.value)
+    .at(0)
+  if (!longest) return undefined
+  const clause = lowerFirst(labOf(system).measures[longest.id].column)
+  return `${clause} for ${longest.atLeast ? 'over' : 'up to'} ${formatResultDuration(longest.value)}`
 }
 
 const failingCountOf = (rows: readonly FailureResult[]): number =>

@@ -8,6 +8,7 @@ import { releaseName } from '../../base/kafka/releases.ts'
 import { labOf } from '../../base/scenario/labs.ts'
 import { limits } from '../../base/scenario/limits.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
+import { stateReading } from '../results/readingWords.ts'
 import { MAX_RUN_EVENTS } from '../trials/cases.ts'
 import { formatRequirement, requirableMeasuresOf } from '../trials/requirement.ts'
 import type { Tally, TestedRun } from '../trials/tally.ts'
@@ -23,9 +24,9 @@ export function describeReading(
   reading: Reading,
   formatTime: (ms: number) => string = formatMillis,
 ): string {
-  const { value, atLeast, noun = '', subject, predicate } = reading
+  const { value, atLeast, noun = '' } = reading
   const amount = requirableMeasuresOf(scenario)[id].unit === 'ms' ? formatTime(value) : formatCount(value, noun).trim()
-  return `${subject} ${predicate.replace('#', atLeast ? `at least ${amount}` : amount)}`
+  return stateReading(scenario, reading, atLeast ? `at least ${amount}` : amount)
 }
 
 /** A requirement on the wrong measure passes next to a failure. */

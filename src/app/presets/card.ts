@@ -1,4 +1,4 @@
-import { headlineVariantsOf } from '../../analysis/results/headline/headline.ts'
+import { headlineVariantsOf } from '../../analysis/results/headline/worstVariant.ts'
 import { comparedOf, measureOf } from '../../analysis/results/measures.ts'
 import type { Run } from '../../analysis/results/run.ts'
 import { cellOf } from '../../analysis/results/table.ts'

@@ -3,6 +3,7 @@
 import { variantName } from '../../analysis/results/headline/variantNames.ts'
 import { figureOf, measureOf } from '../../analysis/results/measures.ts'
 import { sameEvents, wasFaultEncountered } from '../../analysis/results/notes/faultEffect.ts'
+import { wordingIdOf } from '../../analysis/results/readingWords.ts'
 import { isEqual } from '../../base/core/isEqual.ts'
 import { accessibleFaultLabel } from '../../base/scenario/faultTexts.ts'
 import { bandResultsOf } from '../state/results.ts'
@@ -42,7 +43,7 @@ function describePreviousResult(before: StoredRun, run: StoredRun, variant: numb
   const id = measureOf(run)
   const [earlier, current] = [before.readings[variant][id], run.readings[variant][id]]
   // The edit may have changed the measure or its unit.
-  if (earlier?.value !== current?.value || earlier?.predicate !== current?.predicate)
+  if (earlier?.value !== current?.value || wordingIdOf(earlier) !== wordingIdOf(current))
     return `before: ${figureOf(before, id, variant) || old.figure}`
   return old.outcome === now.outcome ? 'same result' : 'different outcome'
 }

@@ -46,8 +46,8 @@ export type Measures = { readonly [id: string]: Measure }
 export const severities = ['none', 'ordinary', 'problem', 'failure'] as const
 export type Severity = (typeof severities)[number]
 
-/** A measure in one run, with its words. In `predicate` and `figure`, # stands for the amount. */
-export type Reading = {
+/** A measure in one run. It is plain data, and names its sentences by their id in the lab's `wordings` (wording.ts). */
+export type Reading<WordingId extends string = string> = {
   readonly value: number
   /** The run ended first, so the value is a lower bound. */
   readonly atLeast?: boolean
@@ -69,8 +69,8 @@ export type Reading = {
   readonly isCutOff?: boolean
   /** It still goes on after all timers of the lab have had their time. */
   readonly isEndless?: true
-  /** The predicate in that case: `never gets metadata`. */
-  readonly never?: string
+  /** Replaces `wording` in that case. A wait without it is never called endless. */
+  readonly endlessWording?: WordingId | undefined
   /** The event that shows it, or -1. */
   readonly row: number
   /** For a count: its events. One event can stand for several records. */
@@ -78,11 +78,15 @@ export type Reading = {
   /** For a count: the events that Kafka keeps from counting, and the words for one: `retry ignored`. */
   readonly prevented?: { readonly rows: readonly number[]; readonly label: string }
   readonly severity: Severity
-  /** A clause for a headline: `the quorum` `has no leader for #`. */
-  readonly subject: string
-  readonly predicate: string
-  /** A few words that stand alone: `# without a leader`. */
-  readonly figure: string
+  readonly wording: WordingId
+  /** Who acts in its sentences, if that depends on the run: `close()`. */
+  readonly name?: string
+  /** Another name that its sentences have a slot for, such as that of an exception. */
+  readonly detail?: string | undefined
+  /** The value is the largest of several that differ, so its sentences say "up to". */
+  readonly isUpperBound?: boolean
+  /** It is 0 and another measure says the same, so it has no figure. */
+  readonly hasNoFigure?: boolean
   /** The part of a large system that has this result: `10 of 300 partitions`. */
   readonly scope?: string | undefined
   /** What a count counts, in the singular: `election`. It is part of the amount. */
@@ -92,7 +96,9 @@ export type Reading = {
 }
 
 /** By the id of the measure. A measure that does not apply to a run is undefined. */
-export type Readings<Declared = Measures> = { readonly [id in keyof Declared]?: Reading | undefined }
+export type Readings<Declared = Measures, WordingId extends string = string> = {
+  readonly [id in keyof Declared]?: Reading<WordingId> | undefined
+}
 
 /** Whether the outcome of a run is known when it ends. Times are in ms. */
 export type Progress = {
@@ -121,17 +127,18 @@ export type Progress = {
 )
 
 /** The reading of events that should not occur. `rows` has one row for each. */
-export const countReading = (
+export const countReading = <const WordingId extends string>(
   rows: readonly number[],
   severity: Severity,
-  words: Pick<Reading, 'subject' | 'predicate' | 'noun'> & Partial<Pick<Reading, 'figure' | 'never'>>,
-): Reading => ({
+  wording: WordingId,
+  noun: string,
+): Reading<WordingId> => ({
   value: rows.length,
   row: rows[0] ?? -1,
   rows,
   severity: rows.length > 0 ? severity : 'none',
-  figure: '#',
-  ...words,
+  wording,
+  noun,
 })
 
 /** How a wait that ends in an error is said to end: `fails`, or `future fails`. */

@@ -32,14 +32,10 @@ export const withLaterOutcome = (
       const grows = now.value > 0 && then.value >= GROWTH * now.value
       const goesOn =
         now.noun === undefined
-          ? now.atLeast && then.atLeast && now.never && then.value - now.value === later.until - shown.until
-          : grows || now.never
+          ? now.atLeast && then.atLeast && now.endlessWording && then.value - now.value === later.until - shown.until
+          : grows || now.endlessWording
       if (!goesOn || mayEnd(variant, id) || later.until < progress.tryUntil || progress.tryUntil === 0) return now
-      return {
-        ...now,
-        isEndless: true,
-        ...(now.never && { predicate: now.never, figure: `${now.subject} ${now.never}` }),
-      }
+      return { ...now, isEndless: true }
     }
     return Object.fromEntries(
       Object.entries(readings).map(([id, now]) => [id, now && judge(id, now, later.readings[variant][id] ?? now)]),

@@ -2,6 +2,7 @@
 
 import type { Measures } from '../core/measure.ts'
 import type { Problem } from '../core/problem.ts'
+import type { Wordings } from '../core/wording.ts'
 import type { ClientRole } from '../kafka/clients.ts'
 import type { Component } from '../kafka/settings/types.ts'
 import type { Node, NodesField } from './declared/nodes.ts'
@@ -41,6 +42,8 @@ export type Lab = OfferedReleases & {
   readonly measures: Measures
   /** A requirement can name these too. They are no problem by themselves, so no result shows them, and no advice counts them. */
   readonly extraMeasures?: Measures
+  /** The sentences that state the readings of all these measures. */
+  readonly wordings: Wordings
   /** The inputs of its workload. Shared code adds the settings, the network and the faults (`inputsOf`). */
   inputs(scenario: Scenario): readonly Input[]
   /** The ids of the inputs in the drawer, unless a preset names others. */

@@ -22,6 +22,7 @@ import { sweepPreset } from './presets/sweep.ts'
 import { world } from './presets/world.ts'
 import { withNodesMoved } from './scenario/movedNodes.ts'
 import { offlineServerInputs } from './scenario/offlineServers.ts'
+import { connectionWordings } from './wordings.ts'
 
 const newest = clientReleases.findLast(({ draft }) => !draft) as Release
 
@@ -42,6 +43,7 @@ export const lab: Lab = {
   faults: brokerFaults,
   measures: connectionMeasures,
   extraMeasures: timeoutMeasures,
+  wordings: connectionWordings,
   inputs: (scenario) => [
     ...brokerInputs(scenario),
     ...offlineServerInputs(scenario),

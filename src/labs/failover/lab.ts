@@ -19,6 +19,7 @@ import { failoverPresets, worldWith } from './presets.ts'
 import { failoverInputs } from './scenario/inputs.ts'
 import { problems } from './scenario/problems.ts'
 import { defaultFailover, failoverWorkload, hasConsumers } from './scenario/types.ts'
+import { failoverWordings } from './wordings.ts'
 
 export const lab: Lab = {
   name: 'failover',
@@ -36,6 +37,7 @@ export const lab: Lab = {
   faults: failoverFaults,
   measures: failoverMeasures,
   extraMeasures: extraFailoverMeasures,
+  wordings: failoverWordings,
   inputs: failoverInputs,
   mainInputs: [
     'rate',

@@ -14,6 +14,7 @@ import { groupPresets } from './presets.ts'
 import { groupInputs } from './scenario/inputs.ts'
 import { worldWithGroup } from './scenario/presetParts.ts'
 import { defaultConsumerNode, groupWorkload } from './scenario/types.ts'
+import { groupWordings } from './wordings.ts'
 
 export const lab: Lab = {
   name: 'groups',
@@ -29,6 +30,7 @@ export const lab: Lab = {
   behaviorOf,
   faults: groupFaults,
   measures: groupMeasures,
+  wordings: groupWordings,
   inputs: groupInputs,
   mainInputs: [
     'nodes',

@@ -14,6 +14,7 @@ import { quorumPresets } from './presets/quorum.ts'
 import { sweepPresets } from './presets/sweep.ts'
 import { quorumInputs } from './scenario/inputs.ts'
 import { quorumNodes, quorumWorkload } from './scenario/types.ts'
+import { quorumWordings } from './wordings.ts'
 
 const newest = controllerReleases.findLast(({ draft }) => !draft) as Release
 
@@ -37,6 +38,7 @@ export const lab: Lab = {
   behaviorOf,
   faults: quorumFaults,
   measures: quorumMeasures,
+  wordings: quorumWordings,
   inputs: quorumInputs,
   mainInputs: ['nodes', 'latency', 'controller.quorum.fetch.timeout.ms', 'controller.quorum.request.timeout.ms'],
   presets: withFormer([...quorumPresets, ...sweepPresets, quorumQuestion, liveQuorum], former),

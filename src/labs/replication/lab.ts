@@ -14,6 +14,7 @@ import { partitionGroups, partitionQuestion } from './menu.ts'
 import { partitionPresets } from './presets.ts'
 import { endOfSchedule } from './scenario/scheduleField.ts'
 import { type Replication, replicaNodes, replicas, replicationWorkload } from './scenario/types.ts'
+import { partitionWordings } from './wordings.ts'
 
 /** Both followers fetch one record, then fetch again so that it is committed. */
 const defaultWorkload: Replication = { kind: 'replication', order: 'ABC', schedule: 'p; f B; f C; f B; f C' }
@@ -44,6 +45,7 @@ export const lab: Lab = {
   behaviorOf: replicationBehaviorOf,
   faults: {},
   measures: partitionMeasures,
+  wordings: partitionWordings,
   inputs: (scenario) => workloadInputs(replicationWorkload, scenario),
   mainInputs: ['order', 'acks', 'min.insync.replicas', 'unclean.leader.election.enable'],
   presets: withFormer([...partitionPresets, partitionQuestion], former),

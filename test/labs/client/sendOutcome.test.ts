@@ -6,6 +6,7 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
 import { reportOf } from '../../../src/analysis/export/report.ts'
 import { otherOutcomesOf } from '../../../src/analysis/results/headline/otherOutcomes.ts'
+import { stateReading } from '../../../src/analysis/results/readingWords.ts'
 import type { Run } from '../../../src/analysis/results/run.ts'
 import { runScenario } from '../../../src/analysis/results/runScenario.ts'
 import { milestonesIn } from '../../../src/analysis/results/story/milestones.ts'
@@ -35,8 +36,8 @@ function textOf(run: Run, variant: number): string {
   const card = clusterIn(run.scenario, variant).nodes[0].cardAt(trace.until)
   const { blocked } = run.readings[variant]
   return [
-    blocked && `${blocked.subject} ${blocked.predicate}`,
-    blocked && !hasKind(trace, blocked.row, THREW) && `${blocked.subject} ${cellOf(run, variant, 'blocked').value}`,
+    blocked && stateReading(run.scenario, blocked, '#'),
+    blocked && !hasKind(trace, blocked.row, THREW) && `${blocked.name} ${cellOf(run, variant, 'blocked').value}`,
     ...otherOutcomesOf(run, variant).map(({ words }) => words.join('')),
     ...ends.flatMap((row) => [symptomOf(trace, row), run.model.events.sentence(trace, row)]),
     JSON.stringify([card.sections.map(({ rows }) => rows.map(({ text }) => text)), reportOf(run).variants[variant]]),
@@ -76,12 +77,12 @@ test.each([
   ['4.4', {}, 'returns a failed future after #'],
   ['2.5', {}, 'returns a failed future after #'],
   ['0.8.2', { 'block.on.buffer.full': 'false' }, 'throws after #'],
-])('with a full buffer in Kafka %s and %o, send() %s', (kafka, producer, predicate) => {
+])('with a full buffer in Kafka %s and %o, send() %s', (kafka, producer, ending) => {
   const scenario = latestScenario('buffer-full')
   const like = scenario.variants[kafka === '0.8.2' ? 1 : 3]
   const config = { producer: { ...like.config.producer, ...producer } }
   const { readings } = runOf({ ...scenario, variants: [{ ...like, kafka, config }] })
-  expect(readings[0].blocked.predicate).toBe(predicate)
+  expect(stateReading(scenario, readings[0].blocked, '#')).toBe(`send() ${ending}`)
 })
 
 test.each(['offline-servers', 'max-block', 'buffer-full'])('in %s, only Application has the timer of send()', (id) => {

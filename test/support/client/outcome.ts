@@ -1,6 +1,7 @@
 // A client's run on one line, for tables of cases.
 
 import { amountOf } from '../../../src/analysis/results/measures.ts'
+import { stateReading } from '../../../src/analysis/results/readingWords.ts'
 import { columnIdsOf } from '../../../src/analysis/results/table.ts'
 import { groupBy } from '../../../src/base/core/groupBy.ts'
 import { capitalize } from '../../../src/base/core/text/grammar.ts'
@@ -14,8 +15,9 @@ export function readingsText(scenario: Scenario): string {
   const run = runOf(scenario)
   return columnIdsOf(run)
     .flatMap((id) => {
-      const { subject, predicate, severity = 'none' } = run.readings[0][id] ?? {}
-      return severity === 'none' ? [] : `${capitalize(subject)} ${predicate.replace('#', amountOf(run, id, 0))}.`
+      const reading = run.readings[0][id]
+      if (!reading || reading.severity === 'none') return []
+      return `${capitalize(stateReading(scenario, reading, amountOf(run, id, 0)))}.`
     })
     .join(' ')
 }

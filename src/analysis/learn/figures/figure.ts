@@ -19,8 +19,6 @@ export type Situation = {
   readonly label: string
   /** The id of the measure in the headline. */
   readonly measure: string
-  /** The subject of the headline, if the measured wait starts at `from` ms or later. */
-  readonly focus?: { readonly from: number; readonly subject: string }
   /** A sentence on what this situation adds to the figure's `system`. */
   readonly note?: string
   /** As in a scenario file. */

@@ -24,7 +24,6 @@ const sending = (times: readonly number[], fault: object): object => ({
 const SENT_AT = 5000
 const afterConnecting = (fault: object): Omit<Situation, 'id' | 'label'> => ({
   measure: 'slowest',
-  focus: { from: SENT_AT, subject: 'the record' },
   note: 'The record is sent at 5 s. An earlier one has opened the connection. The Java client can also ask for metadata on its open bootstrap connection.',
   world: sending([0, SENT_AT], { at: '2 s', ...fault }),
 })

@@ -4,7 +4,7 @@ import { type Timer, type TimerPeriod, termOf } from '../../../base/core/timers.
 import { headlineOf } from '../../results/headline/headline.ts'
 import type { Headline } from '../../results/result.ts'
 import type { Run } from '../../results/run.ts'
-import { measuredPartsOf, measuredWaitOf } from '../../results/waits/measuredParts.ts'
+import { measuredPartsOf } from '../../results/waits/measuredParts.ts'
 import { endedSharesOf, isTimed, timerOfPart } from '../../results/waits/waitEnds.ts'
 import type { Situation } from './figure.ts'
 
@@ -36,13 +36,8 @@ function timerClauseOf(run: Run, periods: readonly TimerPeriod[], measure: strin
 }
 
 /** `periods` are those of the run's only variant. */
-export function headlineOfFigure(run: Run, periods: readonly TimerPeriod[], { measure, focus }: Situation): Headline {
-  const [readings] = run.readings
-  const reading = readings[measure]
-  const from = measuredWaitOf(run, 0, measure)?.parts.at(0)?.from ?? -1
-  const subject = focus && from >= focus.from ? focus.subject : reading?.subject
-  const named = reading && subject ? { ...run, readings: [{ ...readings, [measure]: { ...reading, subject } }] } : run
-  const { sentence } = headlineOf(named, [0])
+export function headlineOfFigure(run: Run, periods: readonly TimerPeriod[], { measure }: Situation): Headline {
+  const { sentence } = headlineOf(run, [0])
   // A clause about the wait can only follow its length directly. The length is the only part that is not a string.
   const words = sentence.filter((part) => part !== '')
   const endsWithWait = words.findIndex((part) => typeof part !== 'string') === words.length - 1

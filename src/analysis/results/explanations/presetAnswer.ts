@@ -17,7 +17,7 @@ import {
 import { type Scenario, withWorld } from '../../../base/scenario/scenario.ts'
 import { isFaultEnabledIn, withOnlyVariant } from '../../../base/scenario/variantWorld.ts'
 import { labelOf } from '../headline/comparedNames.ts'
-import { headlineVariantsOf } from '../headline/headline.ts'
+import { headlineVariantsOf } from '../headline/worstVariant.ts'
 import { isBad, isExactIn } from '../measures.ts'
 import { rejectedClientOf } from '../notes/rejectedClient.ts'
 import { isTested, untestedIn } from '../notes/untested.ts'

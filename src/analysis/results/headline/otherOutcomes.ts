@@ -1,10 +1,12 @@
 // What the head of a variant says beside its result: the other problems that occur, or that there are none.
 
+import { joinWords, type Words } from '../../../base/core/wording.ts'
 import { labOf } from '../../../base/scenario/labs.ts'
-import { amountOf, figureOf, isProblem, measureOf, measuresBySeverity } from '../measures.ts'
+import { amountOf, figureOf, figureWordsOf, isProblem, measureOf, measuresBySeverity } from '../measures.ts'
 import { rejectedClientOf } from '../notes/rejectedClient.ts'
 import { formatRunLength, growsWithRun } from '../notes/runLength.ts'
 import { isOpenCount, isTested } from '../notes/untested.ts'
+import { neverEnds, writeClause } from '../readingWords.ts'
 import { isStopped, type Run } from '../run.ts'
 
 /** A measure in a few words, divided at its amount: `record failed after `, `60 s`, and nothing. */
@@ -40,14 +42,23 @@ export function otherOutcomesOf(run: Run, variant: number): OutcomeText[] {
 
 function wordsOf(run: Run, variant: number, id: string): OutcomeText['words'] {
   const { unit, column } = labOf(run.scenario).measures[id]
-  const { figure = '', subject, never, isEndless, severity } = run.readings[variant][id] ?? {}
-  if (unit === 'ms' && isEndless && never) return [`${subject} `, never, '']
-  if (!figure.includes('#')) return severity === 'failure' || unit === 'count' ? ['', figure, ''] : [figure, '', '']
-  const [before, after] = figure.split('#')
-  const amount = amountOf(run, id, variant)
-  if (unit === 'ms') return [figure === '#' ? `${column} ` : before, amount, after]
+  const reading = run.readings[variant][id]
+  if (!reading) return ['', '', '']
+  if (unit === 'ms' && neverEnds(reading))
+    return divideAtHighlight(writeClause(run.scenario, reading, amountOf(run, id, variant)))
+  const figure = figureWordsOf(run, id, variant)
+  const [before, amount, after] = divideAtHighlight(figure)
+  if (amount === '') return reading.severity === 'failure' || unit === 'count' ? ['', before, ''] : [before, '', '']
+  if (unit === 'ms') return [figure.length === 1 ? `${column} ` : before, amount, after]
   if (growsWithRun(run, variant, id)) return [before, amount, `${after} in ${formatRunLength(run.until)}`]
-  return [before, amount, isEndless || isOpenCount(run, variant, id) ? `${after} so far` : after]
+  return [before, amount, reading.isEndless || isOpenCount(run, variant, id) ? `${after} so far` : after]
+}
+
+/** Returns the words before the highlight, the highlight, and the rest. Without a highlight, the first has them all. */
+function divideAtHighlight(words: Words): OutcomeText['words'] {
+  const at = words.findIndex((piece) => typeof piece !== 'string')
+  if (at < 0) return [joinWords(words), '', '']
+  return [joinWords(words.slice(0, at)), joinWords([words[at]]), joinWords(words.slice(at + 1))]
 }
 
 /** A few words for a variant without other outcomes. Empty if its run does not prove them, or if its result is a failure. */

@@ -2,6 +2,7 @@
 
 import { totalLengthOf } from '../../../base/core/range.ts'
 import { labOf } from '../../../base/scenario/labs.ts'
+import { neverEnds } from '../readingWords.ts'
 import type { ResultTone } from '../result.ts'
 import { type Run, waitsIn } from '../run.ts'
 import { shownPartsOf } from '../waits/faultTime.ts'
@@ -9,11 +10,15 @@ import type { Wait } from '../waits/wait.ts'
 import { waitContextOf } from '../waits/waitContext.ts'
 import { ownerOfPart } from '../waits/waitEnds.ts'
 
-/** A wait has the color of what ends it, however long it is. A count or a margin is good or bad, but not good next to a failure. */
+/**
+ * A wait has the color of what ends it, however long it is, and is bad if nothing does. A count or a margin is good or
+ * bad, but not good next to a failure.
+ */
 export function toneOf(run: Run, id: string, variant: number): ResultTone {
   const readings = run.readings[variant]
   const reading = readings[id]
   if (!reading) return 'plain'
+  if (neverEnds(reading)) return 'bad'
   const { unit, better } = labOf(run.scenario).measures[id]
   const { severity, value, isHealthy, tone, fails } = reading
   if (unit === 'ms' && better === 'less') {

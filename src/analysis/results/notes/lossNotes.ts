@@ -1,8 +1,9 @@
 // Notes about failed or lost records that the picture's question leaves out. Each offers to change the question.
 
 import { labOf } from '../../../base/scenario/labs.ts'
-import { headlineText, sentenceOf } from '../headline/headline.ts'
+import { headlineText } from '../headline/headline.ts'
 import { addedLossOf, lossesBeside } from '../headline/losses.ts'
+import { mainStatementOf } from '../headline/sentences.ts'
 import type { Results } from '../measures.ts'
 import type { Compared } from '../result.ts'
 import type { Note } from './note.ts'
@@ -14,7 +15,7 @@ export const lossNotesOf = (results: Results, compared: Compared): Note[] =>
     const text =
       addedLossOf(results, compared)?.id === measure
         ? `${labOf(results.scenario).measures[measure].column} records are not in the picture`
-        : headlineText({ sentence: sentenceOf(asked, compared) })
+        : headlineText(mainStatementOf(asked, compared))
     return {
       id: 'loss',
       level: 'warning',

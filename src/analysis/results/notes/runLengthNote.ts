@@ -4,7 +4,8 @@ import type { Measured } from '../../../base/runs/laterOutcome.ts'
 import { isSettled } from '../../../base/runs/outcome.ts'
 import { limits } from '../../../base/scenario/limits.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
-import { headlineText, sentenceOf } from '../headline/headline.ts'
+import { headlineText } from '../headline/headline.ts'
+import { mainStatementOf } from '../headline/sentences.ts'
 import { variantNamesOf } from '../headline/variantNames.ts'
 import type { Compared } from '../result.ts'
 import { isStopped, type Run } from '../run.ts'
@@ -40,9 +41,7 @@ export function runLengthNote(run: Run, compared: Compared): string | undefined 
   const stillOngoing = describeOngoing(run, longer)
   const measure = laterProblemOf(run)
   const laterIn = (asked: Scenario): string =>
-    headlineText({
-      sentence: sentenceOf({ scenario: asked, readings: longer.readings, question: run.question }, compared),
-    })
+    headlineText(mainStatementOf({ scenario: asked, readings: longer.readings, question: run.question }, compared))
   const later = laterIn(scenario)
   if (isEndless(run)) return `This does not settle within ${length}${stillOngoing ? `: ${stillOngoing}` : ''}.`
   // The headline already says that a wait never ends, so that outcome is known.

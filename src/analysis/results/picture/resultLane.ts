@@ -11,6 +11,7 @@ import { timeOfRow } from '../../../base/core/trace/trace.ts'
 import { labOf } from '../../../base/scenario/labs.ts'
 import { toneOfWait } from '../headline/resultTone.ts'
 import { amountOf, figureOf, formatCounted, isInMillis } from '../measures.ts'
+import { highlightOf, neverEnds } from '../readingWords.ts'
 import type { Run } from '../run.ts'
 import { endingPartOf } from '../waits/endingPart.ts'
 import { measuredWaitOf } from '../waits/measuredParts.ts'
@@ -104,7 +105,7 @@ function captionsOf(run: Run, variant: number, id: string, result: ResultMarks):
     if (result.marks.length === 0) return [figure, 'none']
     return [figure, amount]
   }
-  if (reading.isEndless && reading.never) return [reading.never, amount]
+  if (neverEnds(reading)) return [highlightOf(run.scenario, reading, amount), amount]
   if (result.isInstant) return instantCaptionsOf(run, variant, id, result)
   const ending = reading.fails ? `, then ${failureWords(reading)}` : ''
   const bars = joinRanges(result.marks).length

@@ -14,6 +14,7 @@ import { worldOf } from '../../../base/scenario/variantWorld.ts'
 import { amountOf, isBad } from '../measures.ts'
 import { isIdleIn } from '../notes/untested.ts'
 import { faultEntries } from '../picture/faultLane.ts'
+import { stateReading } from '../readingWords.ts'
 import type { CauseLink, EventRef } from '../result.ts'
 import type { Run } from '../run.ts'
 import { waitsIn } from '../run.ts'
@@ -125,7 +126,7 @@ function resultOf(run: Run, variant: number, measure: string, event: number): Ma
   if (!reading || (reading.row === event && (reading.fails || labOf(run.scenario).steps))) return undefined
   return {
     role: 'effect',
-    text: `${capitalize(reading.subject)} ${reading.predicate.replace('#', amountOf(run, measure, variant))}.`,
+    text: `${capitalize(stateReading(run.scenario, reading, amountOf(run, measure, variant)))}.`,
     row: undefined,
     tone: isBad(reading) ? 'failed' : 'plain',
   }

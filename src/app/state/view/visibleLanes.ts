@@ -1,6 +1,6 @@
 // The lanes that the page draws, cached per run.
 
-import { statedMeasures } from '../../../analysis/results/headline/headline.ts'
+import { statedMeasures } from '../../../analysis/results/headline/topics.ts'
 import {
   drawnVariants,
   type LaneChoice,

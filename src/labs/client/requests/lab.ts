@@ -19,6 +19,7 @@ import { liveProducer, requestGroups, requestQuestion } from './presets/menu.ts'
 import { requestPresets } from './presets/records.ts'
 import { sweepPreset } from './presets/sweep.ts'
 import { requestInputs } from './scenario/inputs.ts'
+import { requestWordings } from './wordings.ts'
 
 const workload: ProduceWorkload = { kind: 'produce', ...storedValues(requestForms.produce.fields, {}) }
 
@@ -33,6 +34,7 @@ export const lab: Lab = {
   javaSwitches: Object.keys(requestSwitches),
   measures: requestMeasures,
   extraMeasures: timeoutMeasures,
+  wordings: requestWordings,
   inputs: (scenario) => [...requestInputs(scenario), ...brokerInputs(scenario)],
   mainInputs: [
     'nodes',

@@ -12,23 +12,28 @@ import { connectionAttemptsIn } from '../../shared/client/results/connectionAtte
 import { firstMetadataRow, leaderHeadlineRow } from '../../shared/client/results/headlineEvent.ts'
 import { finiteTimeout, longestTimerOf } from '../../shared/client/results/longestTimer.ts'
 import type { connectionMeasures } from '../measures.ts'
+import type { ConnectionWordingId } from '../wordings.ts'
 import { producerIdOutcomeOf, sendOutcomeOf } from './connections.ts'
 import { goalOf, retryOf } from './goal.ts'
 
-const subject = 'the client'
+type ConnectionReading = Reading<ConnectionWordingId>
+
 const NOT_CONNECTED = 'the client has no connection to its leader'
 
-/** KafkaProducer.doSend catches each ApiException, such as a TimeoutException, and passes it to the future and the callback. */
-export const RETURNS_FAILED_FUTURE = 'returns a failed future after #'
-
-const leaderWords: { readonly [goal: string]: readonly [reached: string, missed: string] } = {
-  connect: ['has a lasting connection to its leader after #', 'has no connection to its leader for #'],
-  detect: ['detects the failed connection after #', ''],
-  reconnect: ['reconnects to its leader at #', 'has not reconnected after #'],
+/** By the client's goal. */
+const leaderWordings: { readonly [goal: string]: { readonly [when in 'reached' | 'missed']: ConnectionWordingId } } = {
+  connect: { reached: 'stays connected', missed: 'not connected' },
+  detect: { reached: 'detects', missed: 'not connected' },
+  reconnect: { reached: 'reconnects', missed: 'not reconnected' },
 }
 
+const sendWordings = { continued: 'send succeeds', failed: 'future fails', blocked: 'send blocks' } as const
+
 /** `host` is the broker that the caller needs. Without it, the caller waits for metadata. */
-export function readingsOf(trace: Trace, host: Host | undefined): Readings<typeof connectionMeasures> {
+export function readingsOf(
+  trace: Trace,
+  host: Host | undefined,
+): Readings<typeof connectionMeasures, ConnectionWordingId> {
   const leader = host?.name
   const row = leader === undefined ? firstMetadataRow(trace) : leaderHeadlineRow(trace, leader)
   const at = row < 0 ? undefined : timeOfRow(trace, row)
@@ -41,29 +46,29 @@ export function readingsOf(trace: Trace, host: Host | undefined): Readings<typeo
   const decider = timeOf('kernel') > timeOf('setting') ? 'kernel' : timeOf('setting') > 0 ? 'setting' : undefined
   const longest = failed.toSorted((a, b) => b.endAt - b.at - (a.endAt - a.at)).at(0)
   const { goal } = goalOf(trace, all, leader)
-  const wait: Omit<Reading, 'predicate'> = {
+  const wait: Omit<ConnectionReading, 'wording'> = {
     value: at ?? trace.until,
     atLeast: at === undefined,
     row,
     severity: at === undefined || send?.state === 'failed' ? 'failure' : failed.length > 0 ? 'problem' : 'ordinary',
-    subject,
     outcome: goal,
-    figure: '#',
   }
   const connected = host && connectedReading(trace, host, row)
   const queuesRecord = usesLibrdkafka(trace, 'producer')
   const isPartial = connected !== undefined && goal === 'detect'
   return {
     metadata:
-      leader === undefined ? { predicate: 'waits # for metadata', never: 'never gets metadata', ...wait } : undefined,
+      leader === undefined
+        ? { wording: 'waits for metadata', endlessWording: 'never gets metadata', ...wait }
+        : undefined,
     leader:
       leader === undefined
         ? undefined
         : {
-            never: `never ${goal === 'reconnect' ? 're' : ''}connects to its leader`,
-            predicate: leaderWords[goal][Number(at === undefined)],
+            wording: leaderWordings[goal][at === undefined ? 'missed' : 'reached'],
+            endlessWording: goal === 'reconnect' ? 'never reconnects' : 'never connects',
             ...wait,
-            ...(isPartial && { isPartial, severity: 'ordinary', figure: 'first failure after #' }),
+            ...(isPartial && { isPartial, severity: 'ordinary', wording: 'detects first failure' }),
           },
     blocked: queuesRecord
       ? undefined
@@ -74,44 +79,34 @@ export function readingsOf(trace: Trace, host: Host | undefined): Readings<typeo
           ...(send.state === 'failed' && { isInFuture: true }),
           row: send.row,
           severity: send.state === 'continued' ? (failed.length > 0 ? 'problem' : 'ordinary') : 'failure',
-          subject: 'send()',
-          never: 'never returns',
-          predicate: { continued: 'succeeds after #', failed: RETURNS_FAILED_FUTURE, blocked: 'blocks for #' }[
-            send.state
-          ],
-          figure: {
-            continued: 'send() succeeded',
-            failed: 'record failed after #',
-            blocked: 'send() is still blocked',
-          }[send.state],
+          wording: sendWordings[send.state],
+          endlessWording: 'call never returns',
+          name: 'send()',
         },
     producerId: id && {
       value: id.at ?? trace.until,
       atLeast: id.at === undefined,
       row: id.row,
       severity: id.at === undefined ? 'failure' : id.isLate ? 'problem' : 'ordinary',
-      subject,
-      predicate: 'waits # for its producer ID',
-      never: 'never gets its producer ID',
-      figure: id.at === undefined ? 'no producer ID' : 'producer ID after #',
+      wording: id.at === undefined ? 'waits for producer ID' : 'gets producer ID',
+      endlessWording: 'never gets producer ID',
     },
     attempts: {
       ...countReading(
         failed.map(({ endRow }) => endRow),
         // The wait says what they mean for the caller.
         'ordinary',
-        { subject, predicate: 'has #', noun: 'failed attempt' },
+        'client count',
+        'failed attempt',
       ),
-      ...(isPartial && { isPartial, predicate: 'starts with #' }),
+      ...(isPartial && { isPartial, wording: 'first attempts' }),
     },
     attempt: longest
       ? {
           value: longest.endAt - longest.at,
           row: longest.endRow,
           severity: 'ordinary',
-          subject: 'a connection attempt',
-          predicate: 'lasts up to #',
-          figure: '# per attempt',
+          wording: 'attempt lasts',
           tone: decider ?? 'plain',
         }
       : row < 0
@@ -123,16 +118,14 @@ export function readingsOf(trace: Trace, host: Host | undefined): Readings<typeo
 }
 
 /** produce() never blocks, and its record waits for the metadata instead. Only a record that fails adds to that wait. */
-const queuedRecordReading = (record: ReturnType<typeof sendOutcomeOf>): Reading | undefined =>
+const queuedRecordReading = (record: ReturnType<typeof sendOutcomeOf>): ConnectionReading | undefined =>
   record?.state === 'failed'
     ? {
         value: record.waited,
         fails: true,
         row: record.row,
         severity: 'failure',
-        subject: 'the record',
-        predicate: 'fails in the queue after #',
-        figure: 'record failed after #',
+        wording: 'queued record fails',
       }
     : undefined
 
@@ -140,7 +133,7 @@ const queuedRecordReading = (record: ReturnType<typeof sendOutcomeOf>): Reading 
  * The measure `leader` ends at `leaderRow`, which can be the first failed attempt. This one goes on until an attempt
  * succeeds. It does not apply to a leader that stays down, where only the detection can be measured.
  */
-function connectedReading(trace: Trace, host: Host, leaderRow: number): Reading | undefined {
+function connectedReading(trace: Trace, host: Host, leaderRow: number): ConnectionReading | undefined {
   const retry = retryOf(trace, host.name)
   const row = retry?.row ?? leaderRow
   if (row < 0 && !worksAfterFaults(host)) return undefined
@@ -150,10 +143,8 @@ function connectedReading(trace: Trace, host: Host, leaderRow: number): Reading 
     row,
     // Without a retry, `leader` has the same wait and its severity.
     severity: !retry ? 'ordinary' : row < 0 ? 'failure' : 'problem',
-    subject,
-    predicate: row < 0 ? 'has no connection to its leader for #' : 'connects to its leader after #',
-    never: 'never connects to its leader',
-    figure: '#',
+    wording: row < 0 ? 'not connected' : 'connects',
+    endlessWording: 'never connects',
   }
 }
 
@@ -197,11 +188,4 @@ export function progressOf(trace: Trace, world: ClientWorld, readings: Readings,
 }
 
 /** The longest failed attempt of a client that has reached its goal without any. Before that, one can still fail. */
-const noFailedAttempt: Reading = {
-  value: 0,
-  row: -1,
-  severity: 'none',
-  subject,
-  predicate: 'has no failed attempt',
-  figure: 'no failed attempt',
-}
+const noFailedAttempt: ConnectionReading = { value: 0, row: -1, severity: 'none', wording: 'no failed attempt' }

@@ -5,23 +5,25 @@ import { PARTITION } from '../../../simulation/cluster/trace/events.ts'
 import { FOLLOWER_LAGS } from '../../../simulation/cluster/trace/rules.ts'
 import { timeoutReadingsOf } from '../../shared/client/results/timeoutReadings.ts'
 import type { extraFailoverMeasures } from '../measures.ts'
+import type { FailoverWordingId } from '../wordings.ts'
 
 /** Reads the measures that only a requirement can name. `firstError` is absent if no record fails. */
-export function extraReadingsOf(trace: Trace, { failed }: Readings): Readings<typeof extraFailoverMeasures> {
+export function extraReadingsOf(
+  trace: Trace,
+  { failed }: Readings,
+): Readings<typeof extraFailoverMeasures, FailoverWordingId> {
   const shrinks = rowsOfKind(trace, PARTITION).filter((row) => hasRule(trace, row, FOLLOWER_LAGS))
   const [fault = 0] = rowsOfKind(trace, FAULT)
   return {
     ...timeoutReadingsOf(trace),
-    isrShrinks: countReading(shrinks, 'ordinary', { subject: 'the cluster', predicate: 'has #', noun: 'ISR shrink' }),
+    isrShrinks: countReading(shrinks, 'ordinary', 'cluster count', 'ISR shrink'),
     ...(failed &&
       failed.row >= 0 && {
         firstError: {
           value: Math.max(0, timeOfRow(trace, failed.row) - timeOfRow(trace, fault)),
           row: failed.row,
           severity: 'ordinary',
-          subject: 'the application',
-          predicate: 'gets its first error after #',
-          figure: '#',
+          wording: 'first error',
         },
       }),
   }

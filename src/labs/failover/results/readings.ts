@@ -19,59 +19,47 @@ import { PARTITION, PROCESS, QUORUM, SESSION, TRUNCATED } from '../../../simulat
 import { SESSION_EXPIRED, ZOOKEEPER_SESSION_EXPIRED } from '../../../simulation/cluster/trace/rules.ts'
 import { longestTimerOf } from '../../shared/client/results/longestTimer.ts'
 import type { failoverMeasures } from '../measures.ts'
+import type { FailoverWordingId } from '../wordings.ts'
 import type { FailoverRun } from './failoverRun.ts'
 
 /** A controlled shutdown stops writes for less than this. */
 export const NOTABLE_MS = 1000
 
-export function readingsOf(run: FailoverRun): Readings<typeof failoverMeasures> {
+export function readingsOf(run: FailoverRun): Readings<typeof failoverMeasures, FailoverWordingId> {
   const { lost, lossRow, failed, duplicates, failedButWritten, counts, input } = run
-  const noun = 'record'
+  const lostNoun = input.producer.config.acknowledged ? 'acknowledged record' : 'record'
+  const failedWording = failedButWritten.length > 0 ? 'records reported as failed' : 'records not sent'
   // A request of a reduced run can hold the records of many real ones, of which only the first few would be written.
   const ofRequestsInFlight = run.trace.reduction && { isRough: true }
   return {
     lost: {
-      ...countReading(lost, 'failure', {
-        subject: 'the cluster',
-        predicate: 'loses #',
-        noun: input.producer.config.acknowledged ? 'acknowledged record' : noun,
-        figure: lost.length > 0 ? '# lost' : 'no record lost',
-      }),
+      ...countReading(lost, 'failure', lost.length > 0 ? 'records lost' : 'no record lost', lostNoun),
       value: counts.lost,
       row: lossRow,
     },
     outage: outageReading(run),
     failed: {
-      ...countReading(failed, 'failure', {
-        subject: 'the producer',
-        predicate: failedButWritten.length > 0 ? 'reports # as failed' : 'fails to send #',
-        noun,
-        figure: '# failed',
-      }),
+      ...countReading(failed, 'failure', failedWording, 'record'),
       value: counts.failed,
       ...(isRoughRun(run) && { isRough: true }),
     },
     duplicates: {
-      ...countReading(duplicates, 'problem', { subject: 'the log', predicate: 'has #', noun: 'duplicate' }),
+      ...countReading(duplicates, 'problem', 'duplicates', 'duplicate'),
       value: counts.duplicates,
       ...ofRequestsInFlight,
     },
     failedButWritten: {
-      ...countReading(failedButWritten, 'problem', {
-        subject: 'the log',
-        predicate: 'holds # despite an error',
-        noun,
-        figure: '# failed but written',
-      }),
+      ...countReading(failedButWritten, 'problem', 'failed but written', 'record'),
       value: counts.failedButWritten,
       ...ofRequestsInFlight,
     },
     leaderless: leaderlessReading(run),
-    expired: countReading(expiredSessionsOf(run.trace), shouldKeepSessions(run) ? 'problem' : 'ordinary', {
-      subject: 'the cluster',
-      predicate: 'has #',
-      noun: 'expired broker session',
-    }),
+    expired: countReading(
+      expiredSessionsOf(run.trace),
+      shouldKeepSessions(run) ? 'problem' : 'ordinary',
+      'cluster count',
+      'expired broker session',
+    ),
     blocked: blockedReading(run),
   }
 }
@@ -118,56 +106,55 @@ export function scopeOf(
   return `${count < all ? `${formatNumber(count)} of` : 'all'} ${formatNumber(all)} partitions`
 }
 
-function outageReading({ longest, outages, usualWait, input }: FailoverRun): Reading {
+function outageReading({ longest, outages, usualWait, input }: FailoverRun): Reading<FailoverWordingId> {
   const value = longest ? lengthOf(longest) : 0
   const row = longest?.next?.ended ?? -1
-  if (outages.length === 0)
-    return { value, row, severity: 'none', subject: 'writes', predicate: 'do not stop', figure: 'writes do not stop' }
+  if (outages.length === 0) return { value, row, severity: 'none', wording: 'writes go on' }
   const isNotable = value >= usualWait + NOTABLE_MS
   return {
     value,
     row,
     atLeast: row < 0,
     severity: !isNotable ? 'ordinary' : row < 0 ? 'failure' : 'problem',
-    subject: 'writes',
-    predicate: 'stop for #',
-    figure: 'no writes for #',
+    wording: 'writes stop',
+    endlessWording: 'writes never resume',
     scope: scopeOf(input, outages),
-    never: 'never resume',
   }
 }
 
-function blockedReading({ trace, blocked, usualWait, input }: FailoverRun): Reading {
-  const { send } = termsOf(trace)
-  const subject = input.workload.oneThread ? 'the application' : send
+function blockedReading({ trace, blocked, usualWait, input }: FailoverRun): Reading<FailoverWordingId> {
+  const name = termsOf(trace).send
+  const { oneThread } = input.workload
   const value = blocked ? lengthOf(blocked) : 0
   if (!blocked || value <= usualWait)
-    return { value, row: -1, severity: 'none', subject, predicate: 'does not block', figure: `${send} does not block` }
+    return {
+      value,
+      row: -1,
+      severity: 'none',
+      name,
+      wording: oneThread ? 'application does not block' : 'send does not block',
+    }
   return {
     value,
     row: blocked.record.returned < 0 ? blocked.record.blocked : blocked.record.returned,
     atLeast: blocked.record.returned < 0,
     severity: value < NOTABLE_MS ? 'ordinary' : 'problem',
-    subject,
-    predicate: input.workload.oneThread ? 'falls behind by #' : 'blocks for #',
-    figure: input.workload.oneThread ? '# behind' : 'send() blocks for #',
+    wording: oneThread ? 'application falls behind' : 'send blocks',
+    name,
   }
 }
 
-function leaderlessReading({ leaderless, input }: FailoverRun): Reading {
-  const subject = input.workload.partitions > 1 ? 'a partition' : 'the partition'
-  if (!leaderless)
-    return { value: 0, row: -1, severity: 'none', subject, predicate: 'always has a leader', figure: 'always a leader' }
+function leaderlessReading({ leaderless, input }: FailoverRun): Reading<FailoverWordingId> {
+  if (!leaderless) return { value: 0, row: -1, severity: 'none', wording: 'always a leader' }
   return {
     value: lengthOf(leaderless),
     row: leaderless.endRow < 0 ? leaderless.startRow : leaderless.endRow,
     atLeast: leaderless.endRow < 0,
     // The outage says what this means for the producer.
     severity: 'ordinary',
-    subject,
-    predicate: 'has no working leader for #',
-    figure: '# without a leader',
-    never: 'never has a leader again',
+    wording: 'no leader',
+    endlessWording: 'never a leader',
+    name: input.workload.partitions > 1 ? 'a partition' : 'the partition',
   }
 }
 

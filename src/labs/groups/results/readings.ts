@@ -11,17 +11,16 @@ import { ASSIGNED } from '../../../simulation/group/trace/events.ts'
 import { checkBatches } from '../../shared/group/scenario/batches.ts'
 import { skippedReadingOf } from '../../shared/group/skippedRecords.ts'
 import type { groupMeasures } from '../measures.ts'
+import type { GroupWordingId } from '../wordings.ts'
 import type { GroupRun } from './groupRun.ts'
 import { isOverloaded, keepsRebalancing, lagGrowthOf, usualLagOf } from './lag.ts'
 import type { Gap } from './metrics.ts'
 import { decidingRowOf } from './waits.ts'
 
-const subject = 'the group'
-
 /** Any eager rebalance stops the consumers for a few round trips. */
 export const NOTABLE_STOP_MS = 1000
 
-export function readingsOf(run: GroupRun): Readings<typeof groupMeasures> {
+export function readingsOf(run: GroupRun): Readings<typeof groupMeasures, GroupWordingId> {
   const { longestGap: gap, longestStop, stoodStill, processedTwice, lag, world } = run
   const growth = lagGrowthOf(run)
   const isEndless = keepsRebalancing(run)
@@ -32,16 +31,8 @@ export function readingsOf(run: GroupRun): Readings<typeof groupMeasures> {
       value: growth,
       row: growth > 0 ? (run.longBatches[0] ?? -1) : -1,
       severity: growth > 0 ? 'failure' : 'none',
-      subject,
+      wording: chooseGrowthWording(run),
       noun: 'record',
-      // With repeated batches, the rate depends on where the run ends.
-      predicate:
-        growth === 0
-          ? 'keeps up'
-          : isEndless && !isOverloaded(world)
-            ? 'rebalances again and again'
-            : 'falls behind by # per minute',
-      figure: growth > 0 ? 'lag grows by # per minute' : 'keeps up',
     },
     unread: gap
       ? {
@@ -50,33 +41,15 @@ export function readingsOf(run: GroupRun): Readings<typeof groupMeasures> {
           row: decidingRowOf(run.trace, gap),
           severity: isOpen && growth === 0 ? 'failure' : 'problem',
           outcome: partitions,
-          subject: 'nobody',
-          never: `ever reads ${partitions} again`,
-          predicate: `reads ${partitions} for${isExact ? '' : ' up to'} #`,
-          figure: run.gaps.some((other) => isSeparateGap(other, gap)) ? '# unread in the longest gap' : '# unread',
+          wording: run.gaps.some((other) => isSeparateGap(other, gap)) ? 'reading stops repeatedly' : 'reading stops',
+          endlessWording: 'reading never resumes',
+          detail: partitions,
+          isUpperBound: !isExact,
         }
-      : {
-          value: 0,
-          row: -1,
-          severity: 'none',
-          subject: 'every partition',
-          predicate: 'is always read',
-          figure: 'nothing unread',
-        },
-    removals: countReading(run.timeouts, isEndless ? 'failure' : 'problem', {
-      subject: 'a timeout',
-      // The same consumer can be removed again and again.
-      ...(run.timeouts.length > 1
-        ? { predicate: 'removes a consumer #', noun: 'time', figure: 'removed #' }
-        : { predicate: 'removes #', noun: 'consumer', figure: '# removed' }),
-    }),
+      : { value: 0, row: -1, severity: 'none', wording: 'always read' },
+    removals: removalsOf(run, isEndless),
     duplicates: {
-      ...countReading(run.repeats, 'problem', {
-        subject,
-        predicate: 'processes # twice',
-        noun: 'record',
-        figure: '# processed twice',
-      }),
+      ...countReading(run.repeats, 'problem', 'processed twice', 'record'),
       value: processedTwice,
     },
     rebalances: rebalancesOf(run, isEndless),
@@ -85,21 +58,29 @@ export function readingsOf(run: GroupRun): Readings<typeof groupMeasures> {
       atLeast: longestStop?.endRow === -1,
       row: longestStop?.startRow ?? -1,
       severity: stoodStill >= NOTABLE_STOP_MS ? 'problem' : stoodStill > 0 ? 'ordinary' : 'none',
-      subject: 'other consumers',
-      predicate: stoodStill > 0 ? 'stop for #' : 'never stop',
-      figure: stoodStill > 0 ? 'others stop for # in total' : 'others never stop',
+      wording: stoodStill > 0 ? 'others stop' : 'others never stop',
     },
     lag: {
       value: lag,
       row: -1,
-      subject,
       noun: 'record',
       ...(lag > usualLagOf(world)
-        ? { severity: 'problem', predicate: 'ends with a lag of #', figure: 'lag of #' }
-        : { severity: 'ordinary', predicate: 'keeps up', figure: 'keeps up', isHealthy: true }),
+        ? { severity: 'problem', wording: 'ends with lag' }
+        : { severity: 'ordinary', wording: 'keeps up', isHealthy: true }),
     },
     skipped: skippedReadingOf(run.trace),
   }
+}
+
+function removalsOf({ timeouts }: GroupRun, isEndless: boolean): Reading<GroupWordingId> {
+  const severity = isEndless ? 'failure' : 'problem'
+  if (timeouts.length > 1) return countReading(timeouts, severity, 'several removals', 'time')
+  return countReading(timeouts, severity, timeouts.length === 1 ? 'one removal' : 'no removal', 'consumer')
+}
+
+function chooseGrowthWording(run: GroupRun): GroupWordingId {
+  if (lagGrowthOf(run) === 0) return 'keeps up'
+  return keepsRebalancing(run) && !isOverloaded(run.world) ? 'keeps rebalancing' : 'falls behind'
 }
 
 const isSeparateGap = (other: Gap, longest: Gap): boolean =>
@@ -169,13 +150,11 @@ function outlookOf({ world, pollTimeouts }: GroupRun): string | undefined {
 }
 
 /** The rebalance that forms a new group counts, but it is no problem and explains none. */
-function rebalancesOf({ trace, rebalances }: GroupRun, isEndless: boolean): Reading {
-  const reading = countReading(rebalances, isEndless ? 'failure' : 'problem', {
-    subject: 'the group',
-    predicate: 'has #',
-    noun: 'rebalance',
-    ...(isEndless && { never: 'never stops rebalancing' }),
-  })
+function rebalancesOf({ trace, rebalances }: GroupRun, isEndless: boolean): Reading<GroupWordingId> {
+  const reading: Reading<GroupWordingId> = {
+    ...countReading(rebalances, isEndless ? 'failure' : 'problem', 'group count', 'rebalance'),
+    endlessWording: isEndless ? 'never stops rebalancing' : undefined,
+  }
   const formsGroup = rebalances[0] < rowsOfKind(trace, ASSIGNED)[0]
   if (!formsGroup) return reading
   return rebalances.length > 1

@@ -5,6 +5,7 @@ import { countReading } from '../../../base/core/measure.ts'
 import type { Trace } from '../../../base/core/trace/trace.ts'
 import type { QuorumWorld } from '../../../simulation/quorum/input/world.ts'
 import type { quorumMeasures } from '../measures.ts'
+import type { QuorumWordingId } from '../wordings.ts'
 import type { Election } from './elections.ts'
 import { electionsOf, fetchTimeouts } from './elections.ts'
 import { observerRecovery, outageAt, quorumHistory } from './history.ts'
@@ -12,9 +13,7 @@ import { busyLoopDuration, quorumMetric } from './metric.ts'
 import { healthyTicksOf, isRepeat } from './repeats.ts'
 import { endsWithoutLeader, leaderlessTime, withoutWorkingLeader } from './workingLeader.ts'
 
-const subject = 'the quorum'
-
-export function readingsOf(trace: Trace, world: QuorumWorld): Readings<typeof quorumMeasures> {
+export function readingsOf(trace: Trace, world: QuorumWorld): Readings<typeof quorumMeasures, QuorumWordingId> {
   const all = electionsOf(trace, world)
   const noun =
     all.length > 0 && all.every(({ need }) => need === 'unnecessary')
@@ -42,28 +41,29 @@ export function readingsOf(trace: Trace, world: QuorumWorld): Readings<typeof qu
     elections: countReading(
       all.map(({ row }) => row),
       isAvoidable && !isLongOutage ? 'problem' : 'ordinary',
-      { subject, predicate: 'holds #', noun },
+      'elections',
+      noun,
     ),
     leaderless: leaderlessReading(trace, world),
-    timeouts: countReading(timeouts, hasNewLeader || isLongOutage ? 'ordinary' : 'problem', {
-      subject,
-      predicate: 'has #',
-      noun: 'expired fetch timer',
-    }),
+    timeouts: countReading(
+      timeouts,
+      hasNewLeader || isLongOutage ? 'ordinary' : 'problem',
+      'fetch timeouts',
+      'expired fetch timer',
+    ),
     busyLoop: {
       value: busyLoop,
       row: quorumHistory(trace).busyLoopRow,
       severity: busyLoop > 0 ? 'ordinary' : 'none',
-      subject: 'a Raft thread',
-      predicate: busyLoop > 0 ? 'runs a busy loop for #' : 'runs no busy loop',
-      figure: busyLoop > 0 ? '# busy loop' : 'no busy loop',
+      wording: busyLoop > 0 ? 'busy loop' : 'no busy loop',
     },
     margin: marginReading(trace, world),
     ...(ticks.length > 0 && {
       repeats: countReading(
         ticks.filter((row) => isRepeat(trace, row)),
         'ordinary',
-        { subject: 'the leader', predicate: 'makes # of BeginQuorumEpoch', noun: 'repeat' },
+        'repeats',
+        'repeat',
       ),
     }),
     observer: observer && {
@@ -71,26 +71,23 @@ export function readingsOf(trace: Trace, world: QuorumWorld): Readings<typeof qu
       row: observer.row,
       severity: 'ordinary',
       tone: 'setting',
-      subject: 'an observer',
-      predicate: 'finds the new leader at #',
-      figure: 'observer follows at #',
+      wording: 'observer follows',
     },
   }
 }
 
-function leaderlessReading(trace: Trace, world: QuorumWorld): Reading {
+function leaderlessReading(trace: Trace, world: QuorumWorld): Reading<QuorumWordingId> {
   const gaps = withoutWorkingLeader(trace, world)
   const elections = electionsOf(trace, world)
-  const common = { value: leaderlessTime(trace, world), row: gaps[0]?.row ?? -1, subject }
+  const common = { value: leaderlessTime(trace, world), row: gaps[0]?.row ?? -1 }
   const last = gaps.at(-1)
-  if (!last) return { severity: 'none', predicate: 'always has a leader', figure: 'leader kept', ...common }
+  if (!last) return { severity: 'none', wording: 'always a leader', ...common }
   const atLeast = last.to === trace.until
   if (!atLeast && elections.length === 0)
     return {
       severity: 'ordinary',
       outcome: 'leader kept',
-      predicate: 'keeps its leader, which is unavailable for #',
-      figure: 'leader unavailable for #',
+      wording: 'leader unavailable',
       ...common,
     }
   // A quorum that changes its leader again and again can end between 2 leaders by chance.
@@ -98,29 +95,24 @@ function leaderlessReading(trace: Trace, world: QuorumWorld): Reading {
   return {
     atLeast,
     severity: isLost ? 'failure' : 'problem',
-    predicate: 'has no leader for #',
-    figure: '# without a leader',
-    ...(isLost && { never: 'never has a leader again' }),
+    wording: 'no leader',
+    endlessWording: isLost ? 'never a leader' : undefined,
     ...common,
   }
 }
 
 /** The margin is 0 once a fetch timer has expired or the leader is gone. Without any Fetch, there is none. */
-function marginReading(trace: Trace, world: QuorumWorld): Reading | undefined {
+function marginReading(trace: Trace, world: QuorumWorld): Reading<QuorumWordingId> | undefined {
   const metric = quorumMetric(trace, world)
   if (metric.of === 'margin')
     return {
       value: metric.ms,
       row: metric.reset.row,
       severity: 'ordinary',
-      subject,
-      predicate: leaderlessTime(trace, world) > 0 ? 'has # margin' : 'is stable and has # margin',
-      figure: '# margin',
+      wording: leaderlessTime(trace, world) > 0 ? 'margin' : 'stable margin',
     }
   const isUsedUp = metric.ms > 0 || fetchTimeouts(trace).length > 0 || electionsOf(trace, world).length > 0
-  return isUsedUp
-    ? { value: 0, row: -1, severity: 'none', tone: 'plain', subject, predicate: 'has no margin', figure: 'no margin' }
-    : undefined
+  return isUsedUp ? { value: 0, row: -1, severity: 'none', tone: 'plain', wording: 'no margin' } : undefined
 }
 
 /** In ms. Within this time, every timer that a change starts has expired: check-quorum takes 1.5 fetch timeouts. */

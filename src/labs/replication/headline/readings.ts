@@ -1,12 +1,11 @@
 // Reads the measures of a partition's run.
 
-import type { Reading, Readings, Severity } from '../../../base/core/measure.ts'
+import type { Readings } from '../../../base/core/measure.ts'
 import { countReading } from '../../../base/core/measure.ts'
 import type { Trace } from '../../../base/core/trace/trace.ts'
 import type { PartitionMeasure, partitionMeasures } from '../measures.ts'
 import { partitionOutcomes, successWord } from '../results/recordOutcomes.ts'
-
-const subject = 'the partition'
+import type { PartitionWordingId } from '../wordings.ts'
 
 /** For each measure, one event for each record or write that counts. */
 export function rowsOf(trace: Trace): { readonly [id in PartitionMeasure]: readonly number[] } {
@@ -25,46 +24,35 @@ export function rowsOf(trace: Trace): { readonly [id in PartitionMeasure]: reado
   }
 }
 
-export function readingsOf(trace: Trace): Readings<typeof partitionMeasures> {
-  const rows = rowsOf(trace)
-  const success = successWord(trace)
-  const counted = (
-    id: PartitionMeasure,
-    severity: Severity,
-    predicate: string,
-    noun: string,
-    figure: string,
-  ): Reading => countReading(rows[id], severity, { subject, predicate, noun, figure })
-  const blocking = (id: PartitionMeasure, severity: Severity, predicate: string, figure: string): Reading =>
-    rows[id].length > 0
-      ? counted(id, severity, predicate, '', figure)
-      : counted(id, severity, 'does not block writes', '', 'writes not blocked')
-  const isSafe = rows.lost.length === 0 && rows.acked.length > 0
+export function readingsOf(trace: Trace): Readings<typeof partitionMeasures, PartitionWordingId> {
+  const { lost, blocked, visible, rejected, failed, paused, leaderless, acked } = rowsOf(trace)
+  const noun = `${successWord(trace)} record`
+  const hasNoSuccess = acked.length === 0
+  const isSafe = lost.length === 0 && !hasNoSuccess
+  const isBlocked = blocked.length > 0
+  const hasNoOutcome = hasNoSuccess && rejected.length === 0
   return {
     lost: {
-      ...counted('lost', 'failure', 'loses #', `${success} record`, '# lost'),
-      hasNothingToCount: rows.acked.length === 0,
+      ...countReading(lost, 'failure', hasNoSuccess ? 'nothing to lose' : 'records lost', noun),
+      hasNothingToCount: hasNoSuccess,
     },
-    blocked: blocking('blocked', 'failure', 'blocks further writes', 'writes blocked'),
-    visible: counted('visible', 'problem', 'loses #', 'unacknowledged record', '# lost'),
-    rejected: counted('rejected', 'problem', 'rejects #', 'write', '# rejected'),
-    failed: counted('failed', 'problem', 'fails # after the append', 'write', '# failed'),
+    blocked: countReading(blocked, 'failure', isBlocked ? 'writes stay blocked' : 'writes not blocked', ''),
+    visible: countReading(visible, 'problem', 'records lost', 'unacknowledged record'),
+    rejected: {
+      ...countReading(rejected, 'problem', hasNoOutcome ? 'neither rejected nor written' : 'writes rejected', 'write'),
+      ...(hasNoOutcome && { tone: 'plain' }),
+    },
+    failed: countReading(failed, 'problem', 'writes fail', 'write'),
     // Next to writes that stay blocked, an earlier pause would seem to contradict them.
-    paused: blocking(
-      'paused',
-      rows.blocked.length > 0 ? 'none' : 'problem',
-      'blocks writes temporarily',
-      'writes blocked temporarily',
+    paused: countReading(
+      paused,
+      isBlocked ? 'none' : 'problem',
+      paused.length > 0 ? 'writes blocked temporarily' : 'writes not blocked',
+      '',
     ),
-    leaderless: counted(
-      'leaderless',
-      'problem',
-      rows.leaderless.length > 0 ? 'has no leader for #' : 'has a leader for every write',
-      'write',
-      '# without a leader',
-    ),
+    leaderless: countReading(leaderless, 'problem', 'writes find no leader', 'write'),
     acked: {
-      ...counted('acked', 'ordinary', isSafe ? 'keeps #' : 'has #', `${success} record`, isSafe ? '# kept' : '#'),
+      ...countReading(acked, 'ordinary', isSafe ? 'records kept' : 'records acknowledged', noun),
       severity: 'ordinary',
       ...(!isSafe && { tone: 'plain' }),
     },

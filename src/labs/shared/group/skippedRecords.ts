@@ -7,13 +7,8 @@ import { rowsOfKind, type Trace } from '../../../base/core/trace/trace.ts'
 import { usesLibrdkafka } from '../../../base/kafka/clients.ts'
 import { RECORD_SKIPPED } from '../../../simulation/group/trace/events.ts'
 
-export const skippedReadingOf = (trace: Trace): Reading =>
-  countReading(rowsOfKind(trace, RECORD_SKIPPED), 'failure', {
-    subject: 'the group',
-    predicate: 'skips #',
-    noun: 'record',
-    figure: '# skipped',
-  })
+export const skippedReadingOf = (trace: Trace): Reading<'skipped'> =>
+  countReading(rowsOfKind(trace, RECORD_SKIPPED), 'failure', 'skipped', 'record')
 
 /** Only librdkafka can skip a record, so a run of Java consumers has no such lane. */
 export function skippedLanesOf(trace: Trace): Lane[] {

@@ -10,34 +10,42 @@ import { dataSchedule, retransmissionTimeout } from '../../../../base/kafka/kern
 import { errorPhrase, termsOf } from '../../../../base/kafka/vocabulary.ts'
 import type { ClientWorld } from '../../../../simulation/client/input/world.ts'
 import { KNOWN_AGAIN, THREW } from '../../../../simulation/client/trace/producerEvents.ts'
-import { attemptsBefore, describeCallOutcome } from '../../../shared/client/explain/requests/callSentences.ts'
+import { attemptsBefore } from '../../../shared/client/explain/requests/callSentences.ts'
 import { apiCallsIn } from '../../../shared/client/results/headlineEvent.ts'
 import { finiteTimeout, longestTimerOf } from '../../../shared/client/results/longestTimer.ts'
 import { recordIndexOf, recordOutcomeOf } from '../../../shared/client/results/recordIndex.ts'
 import type { requestMeasures } from '../../measures.ts'
-import { connectionTimeOf, RETURNS_FAILED_FUTURE } from '../../results/readings.ts'
+import { connectionTimeOf } from '../../results/readings.ts'
 import type { BlockingCall } from '../results/blockingCalls.ts'
 import { blockingCallsOf } from '../results/blockingCalls.ts'
 import { lastQueuedReadAt } from '../results/brokerQueue.ts'
 import { apiCallIn } from '../timeSpent/apiCall.ts'
+import { type RequestWordingId, SLOWEST_RECORD, THE_RECORD } from '../wordings.ts'
 import { type DeliveryStatus, durationOf, slowestRecordOf, statusOf } from './records.ts'
 
-type RequestReadings = Readings<typeof requestMeasures>
+type RequestReading = Reading<RequestWordingId>
+type RequestReadings = Readings<typeof requestMeasures, RequestWordingId>
 
 export const readingsOf = (trace: Trace, { producer }: ClientWorld): RequestReadings =>
   producer ? recordReadings(trace, producer.config.linger + NOTABLE_BLOCK_MS) : callReadings(trace)
 
 /** What happens to a record, and how serious that is. */
-const endings: {
-  readonly [status in DeliveryStatus]: readonly [predicate: string, figure: string, severity: Severity]
-} = {
-  rejected: ['gets no buffer memory and fails after #', 'failed after #', 'failure'],
-  failed: ['fails after #', 'failed after #', 'failure'],
-  blocked: ['waits in send() for #', 'blocked for #', 'failure'],
-  pending: ['is pending for #', 'pending for #', 'failure'],
-  unwritten: ['succeeds after # without being written', 'unwritten', 'failure'],
-  duplicated: ['is duplicated after #', 'duplicated after #', 'problem'],
-  ok: ['is delivered after #', 'delivered after #', 'ordinary'],
+const endings: { readonly [status in DeliveryStatus]: Pick<RequestReading, 'wording' | 'severity'> } = {
+  rejected: { wording: 'record gets no memory', severity: 'failure' },
+  failed: { wording: 'record fails', severity: 'failure' },
+  blocked: { wording: 'record blocked', severity: 'failure' },
+  pending: { wording: 'record pending', severity: 'failure' },
+  unwritten: { wording: 'record unwritten', severity: 'failure' },
+  duplicated: { wording: 'record duplicated', severity: 'problem' },
+  ok: { wording: 'record delivered', severity: 'ordinary' },
+}
+
+/** Whether only one record matters: it is the only one, or a single earlier one has just opened the connection for it. */
+function isAboutOneRecord(trace: Trace, notable: number): boolean {
+  const { count, called, ended } = recordIndexOf(trace)
+  if (count !== 2) return count === 1
+  const isFirstDone = statusOf(trace, 0) === 'ok' && durationOf(trace, 0) < notable && ended[0] < called[1]
+  return isFirstDone && slowestRecordOf(trace) === 1
 }
 
 /** A record is delayed if it takes `notable` ms or more. */
@@ -51,22 +59,14 @@ function recordReadings(trace: Trace, notable: number): RequestReadings {
   const slowest = records[slowestRecordOf(trace)]
   // The end of a run cuts off the last records of any stream.
   const isStuck = records.some(({ ms }, record) => ended[record] < 0 && ms >= notable)
-  const counted = (
-    which: readonly DeliveryStatus[],
-    severity: Severity,
-    predicate: string,
-    figure: string,
-    ifNone = predicate,
-  ): Reading => {
+  const counted = (which: readonly DeliveryStatus[], severity: Severity, wording: RequestWordingId): RequestReading => {
     // A duplicate exists once the broker has written it, which is before the producer gets the response.
     const rows = records.flatMap(({ status, row }, record) =>
       which.includes(status) ? (status === 'duplicated' ? written[batch[record]] : row) : [],
     )
-    const words = { subject: 'the producer', predicate: rows.length > 0 ? predicate : ifNone, noun: 'record', figure }
+    if (count !== 1) return countReading(rows, severity, wording, 'record')
     // The clause of the slowest record says more about a single record, so that one must be the more serious measure.
-    return count === 1
-      ? countReading(rows, 'none', { ...words, figure: rows.length > 0 ? figure : '' })
-      : countReading(rows, severity, words)
+    return { ...countReading(rows, 'none', wording, 'record'), hasNoFigure: rows.length === 0 }
   }
   const exceptions = new Set(
     records.flatMap(({ status }, record) =>
@@ -75,49 +75,34 @@ function recordReadings(trace: Trace, notable: number): RequestReadings {
   )
   const [exception] = exceptions.size === 1 ? exceptions : []
   const isWritten = records.some(({ status }, record) => status === 'failed' && written[batch[record]] >= 0)
-  const verb = isWritten ? 'reports # as failed' : 'fails to send #'
   const failed = counted(
     ['failed', 'rejected'],
     'failure',
-    exception ? `${verb} (${exception})` : verb,
-    '# failed',
-    'fails #',
+    isWritten ? 'records reported as failed' : 'records not sent',
   )
   if (count === 0)
     return {
-      failed: { ...failed, predicate: 'sends no records', figure: 'no records sent' },
+      failed: { ...failed, wording: 'no records sent' },
       // Without records, even a brief call is the result.
       blocked: blockedReading(trace, 0),
     }
-  const [predicate, figure, severity] = endings[slowest.status === 'duplicated' && count > 1 ? 'ok' : slowest.status]
+  const { wording, severity } = endings[slowest.status === 'duplicated' && count > 1 ? 'ok' : slowest.status]
   return {
     failed:
       exception && count === 1
         ? {
             ...failed,
             severity: 'problem',
-            subject: 'the record',
-            predicate: `gets ${errorPhrase(exception)}`,
-            figure: exception,
+            wording: 'record gets error',
+            name: errorPhrase(exception),
+            detail: exception,
             outcome: exception,
           }
-        : { outcome: exception, ...failed },
-    unwritten: counted(
-      ['unwritten'],
-      'failure',
-      'reports success for # missing from the log',
-      '# unwritten',
-      'reports no false success',
-    ),
-    pending: counted(
-      ['pending', 'blocked'],
-      isStuck ? 'failure' : 'ordinary',
-      'still waits for #',
-      '# pending',
-      'has no pending records',
-    ),
+        : { ...failed, outcome: exception, detail: exception },
+    unwritten: counted(['unwritten'], 'failure', 'records unwritten'),
+    pending: counted(['pending', 'blocked'], isStuck ? 'failure' : 'ordinary', 'records pending'),
     duplicated: {
-      ...counted(['duplicated'], 'problem', 'duplicates #', '# duplicated'),
+      ...counted(['duplicated'], 'problem', 'records duplicated'),
       prevented: { rows: rowsOfKind(trace, KNOWN_AGAIN), label: 'retry arrives and is ignored' },
     },
     slowest: {
@@ -127,10 +112,9 @@ function recordReadings(trace: Trace, notable: number): RequestReadings {
       row: slowest.row,
       severity: severity === 'ordinary' && slowest.ms >= notable ? 'problem' : severity,
       outcome: count === 1 ? slowest.status : undefined,
-      never: 'never completes',
-      subject: count === 1 ? 'the record' : 'the slowest record',
-      predicate,
-      figure: count === 1 ? figure : `slowest ${figure}`,
+      wording,
+      endlessWording: 'record waits forever',
+      name: isAboutOneRecord(trace, notable) ? THE_RECORD : SLOWEST_RECORD,
     },
     blocked: blockedReading(trace, NOTABLE_BLOCK_MS),
   }
@@ -156,7 +140,7 @@ export function longestCallOf(
 }
 
 /** A call that returns in less than `notable` ms does not count as blocked. */
-function blockedReading(trace: Trace, notable: number): Reading | undefined {
+function blockedReading(trace: Trace, notable: number): RequestReading | undefined {
   const longest = longestCallOf(trace)
   if (!longest) return undefined
   const isBrief = longest.outcome === 'returns' && longest.ms < notable
@@ -169,25 +153,14 @@ function callReading({
   end,
   ms,
   outcome,
-}: Pick<BlockingCall, 'name' | 'row' | 'end' | 'ms' | 'outcome'>): Reading {
-  const common = { value: ms, row: end < 0 ? row : end, subject: name, never: 'never returns' }
-  if (outcome === 'blocks')
-    return { atLeast: true, severity: 'failure', predicate: 'blocks for #', figure: `${name} blocks for #`, ...common }
-  const failure = { fails: true, severity: 'failure', ...common } as const
-  if (outcome === 'future fails')
-    return { isInFuture: true, predicate: RETURNS_FAILED_FUTURE, figure: `${name} blocked for #`, ...failure }
-  if (outcome === 'throws') {
-    // Only send() has 2 ways to report an error.
-    const [verb, past] = name === 'send()' ? ['throws', 'threw'] : ['fails', 'failed']
-    return { predicate: `${verb} after #`, figure: `${name} ${past} after #`, ...failure }
-  }
-  if (ms === 0) return { severity: 'none', predicate: 'does not block', figure: `${name} did not block`, ...common }
-  return {
-    severity: 'ordinary',
-    predicate: 'returns after #',
-    figure: `${name} returned after #`,
-    ...common,
-  }
+}: Pick<BlockingCall, 'name' | 'row' | 'end' | 'ms' | 'outcome'>): RequestReading {
+  const common = { value: ms, row: end < 0 ? row : end, name, endlessWording: 'call never returns' } as const
+  if (outcome === 'blocks') return { ...common, atLeast: true, severity: 'failure', wording: 'call blocks' }
+  const failure = { ...common, fails: true, severity: 'failure' } as const
+  if (outcome === 'future fails') return { ...failure, isInFuture: true, wording: 'future fails' }
+  if (outcome === 'throws') return { ...failure, wording: name === 'send()' ? 'send throws' : 'call fails' }
+  if (ms === 0) return { ...common, severity: 'none', wording: 'call does not block' }
+  return { ...common, severity: 'ordinary', wording: 'call returns' }
 }
 
 function callReadings(trace: Trace): RequestReadings {
@@ -195,23 +168,23 @@ function callReadings(trace: Trace): RequestReadings {
   if (!call) return { blocked: callReading({ name: 'the consumer', row: 0, end: 0, ms: 0, outcome: 'returns' }) }
   const { name, row, end, from, to } = call
   const outcome = end < 0 ? 'blocks' : wordAt(trace, end, 'outcome') === 'response' ? 'returns' : 'throws'
-  const empty = end >= 0 && wordAt(trace, end, 'outcome') === 'empty result' && describeCallOutcome(trace, end)
+  const isEmpty = end >= 0 && wordAt(trace, end, 'outcome') === 'empty result'
+  const missing = name === 'poll()' ? 'records' : 'partitions'
   const attempts = attemptsBefore(trace, end < 0 ? trace.rows : end)
   return {
     blocked: {
       ...callReading({ name, row, end, ms: to - from, outcome }),
       ...(to === from && outcome !== 'throws' && { severity: 'ordinary' }),
-      ...(empty && { outcome: 'empty result', predicate: `${empty} after #`, figure: `${name} ${empty} after #` }),
+      ...(isEmpty && { outcome: 'empty result', wording: 'call returns nothing', detail: missing }),
     },
     attempts: {
       value: attempts,
       row,
       severity: 'ordinary',
       tone: 'plain',
-      subject: name,
-      predicate: 'makes #',
+      wording: 'call makes attempts',
+      name,
       noun: 'attempt',
-      figure: '#',
     },
   }
 }

@@ -5,6 +5,7 @@ import { lengthOf } from '../../../../base/core/range.ts'
 import { timeOfRow } from '../../../../base/core/trace/trace.ts'
 import type { GroupedInput } from '../../../../simulation/cluster/input/world.ts'
 import { NOTABLE_MS } from '../../results/readings.ts'
+import type { FailoverWordingId } from '../../wordings.ts'
 import type { ReadGap, ReadRun } from './readRun.ts'
 
 /** The longest time from a send() to the delivery of its record. Undefined if no record is acknowledged. */
@@ -40,13 +41,21 @@ export function finalLoadOf(input: GroupedInput): { readonly consumers: number; 
   }
 }
 
-export function ageReading(run: ReadRun): Reading {
+export function ageReading(run: ReadRun): Reading<FailoverWordingId> {
   const oldest = oldestRecordOf(run)
   const [value, row] = oldest ? [lengthOf(oldest), oldest.row] : [0, -1]
   const isLate = value > run.usualDelay + NOTABLE_MS
-  const words = { subject: 'the consumers', figure: '# old when read', predicate: 'fall # behind' }
+  const wording = 'consumers fall behind'
   if (finalLoadOf(run.input).load > 1)
-    return { value, row, atLeast: true, isEndless: true, severity: 'failure', never: 'never catch up', ...words }
+    return {
+      value,
+      row,
+      atLeast: true,
+      isEndless: true,
+      severity: 'failure',
+      wording,
+      endlessWording: 'consumers never catch up',
+    }
   // The time in which reads stop already says what is wrong.
-  return { value, row, atLeast: isLate && row < 0, severity: isLate ? 'ordinary' : 'none', ...words }
+  return { value, row, atLeast: isLate && row < 0, severity: isLate ? 'ordinary' : 'none', wording }
 }

@@ -31,6 +31,7 @@ import { skippedReadingOf } from '../../../shared/group/skippedRecords.ts'
 import type { failoverMeasures } from '../../measures.ts'
 import { NOTABLE_MS, progressOf, scopeOf, TAIL_MS } from '../../results/readings.ts'
 import { roundedCount } from '../../trace/rows.ts'
+import type { FailoverWordingId } from '../../wordings.ts'
 import type { ReadGap, ReadRun } from './readRun.ts'
 import { usualGapOf } from './readRun.ts'
 
@@ -41,14 +42,11 @@ export function groupReadingsOf({
   longestUnread,
   gaps,
   usualDelay,
-}: ReadRun): Readings<typeof failoverMeasures> {
-  const subject = 'the group'
+}: ReadRun): Readings<typeof failoverMeasures, FailoverWordingId> {
   const usualGap = usualGapOf(input) + usualDelay
-  const unread = gapReading(longestUnread, usualDelay, 'are read at once', {
-    subject: 'acknowledged records',
-    predicate: 'stay unread for #',
-    figure: '# unread',
-    never: 'are never read',
+  const unread = gapReading(longestUnread, usualDelay, 'records read at once', {
+    wording: 'records stay unread',
+    endlessWording: 'records never read',
   })
   const repeats = rowsOfKind(trace, REPEATED)
   const rebalances = rowsOfKind(trace, STATE, TARGET).filter((row) => startsRebalance(trace, row))
@@ -60,12 +58,10 @@ export function groupReadingsOf({
     rebalances.every((row) => at <= timeOfRow(trace, row)),
   )
   return {
-    readGap: gapReading(longestGap, usualGap, 'do not stop', {
-      subject: 'reads',
-      predicate: 'stop for #',
-      figure: 'no reads for #',
+    readGap: gapReading(longestGap, usualGap, 'reads go on', {
+      wording: 'reads stop',
+      endlessWording: 'reads never resume',
       scope: scopeOf(input, gaps),
-      never: 'never resume',
     }),
     // If the writes continue, it would only repeat the gap.
     unread:
@@ -74,12 +70,7 @@ export function groupReadingsOf({
         : unread,
     fetchTimeouts: fetchTimeoutReading(trace, input),
     processedTwice: {
-      ...countReading(repeats, 'problem', {
-        subject,
-        predicate: 'processes # twice',
-        noun: 'record',
-        figure: '# processed twice',
-      }),
+      ...countReading(repeats, 'problem', 'processed twice', 'record'),
       value: roundedCount(
         trace,
         repeats.reduce((sum, row) => sum + repeatedIn(trace, input, row), 0),
@@ -90,19 +81,16 @@ export function groupReadingsOf({
       value: Math.round(rowsOfKind(trace, RECORD_SKIPPED).reduce((sum, row) => sum + weightOf(input, trace, row), 0)),
     },
     rebalances: {
-      ...countReading(rebalances, isMeantToRebalance ? 'ordinary' : 'problem', {
-        subject,
-        predicate: 'has #',
-        noun: 'rebalance',
-      }),
+      ...countReading(rebalances, isMeantToRebalance ? 'ordinary' : 'problem', 'group count', 'rebalance'),
       value: roundedCount(trace, rebalances.length * (isRolling ? folded : 1)),
     },
     failedCommits: {
-      ...countReading(commits, input.group.world.consumers[0].commitsSync ? 'problem' : 'ordinary', {
-        subject,
-        predicate: 'has #',
-        noun: 'failed commit',
-      }),
+      ...countReading(
+        commits,
+        input.group.world.consumers[0].commitsSync ? 'problem' : 'ordinary',
+        'group count',
+        'failed commit',
+      ),
       value: roundedCount(
         trace,
         commits.reduce((sum, row) => sum + weightOf(input, trace, row), 0),
@@ -112,7 +100,7 @@ export function groupReadingsOf({
 }
 
 /** The count is 0 unless a healthy broker holds a Fetch for longer than the consumer waits for it. */
-function fetchTimeoutReading(trace: Trace, input: GroupedInput): Reading {
+function fetchTimeoutReading(trace: Trace, input: GroupedInput): Reading<FailoverWordingId> {
   const rows = rowsOfKind(trace, WAIT_EXPIRED).filter(
     (row) => wordAt(trace, row, 'api') === 'Fetch' && !hasKind(trace, causeOf(trace, row), FAULT),
   )
@@ -120,11 +108,7 @@ function fetchTimeoutReading(trace: Trace, input: GroupedInput): Reading {
   const { fetchesInBackground } = input.group.world.behavior
   // librdkafka adds the broker's wait to the timeout of a fetch.
   const isHeldTooLong = (fetchesInBackground ? 0 : fetchMaxWait) + 2 * input.latency >= clients[0].config.requestTimeout
-  return countReading(isHeldTooLong ? rows : [], 'problem', {
-    subject: 'the group',
-    predicate: 'has # without any fault',
-    noun: 'Fetch timeout',
-  })
+  return countReading(isHeldTooLong ? rows : [], 'problem', 'fetch timeouts', 'Fetch timeout')
 }
 
 /** For how many real consumers one stands, by its real index. One that has a fault of its own stands for itself. */
@@ -160,13 +144,11 @@ export function repeatedIn(trace: Trace, input: GroupedInput, row: number): numb
 function gapReading(
   gap: ReadGap | undefined,
   usual: number,
-  healthy: string,
-  words: Required<Pick<Reading, 'subject' | 'predicate' | 'figure' | 'never'>> & Pick<Reading, 'scope'>,
-): Reading {
-  const { subject } = words
+  healthyWording: FailoverWordingId,
+  words: Pick<Reading<FailoverWordingId>, 'wording' | 'endlessWording' | 'scope'>,
+): Reading<FailoverWordingId> {
   const [value, row] = gap ? [lengthOf(gap), gap.row] : [0, -1]
-  if (value <= usual)
-    return { value, row, severity: 'none', subject, predicate: healthy, figure: `${subject} ${healthy}` }
+  if (value <= usual) return { value, row, severity: 'none', wording: healthyWording }
   return {
     value,
     row,

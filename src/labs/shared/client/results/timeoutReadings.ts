@@ -6,15 +6,14 @@ import { isRequestTimeout } from '../../../../simulation/client/trace/timeoutRul
 import type { timeoutMeasures } from '../timeoutMeasures.ts'
 
 /** Counts the client's timeouts. The requests of one connection time out together, and count once. */
-export function timeoutReadingsOf(trace: Trace): Readings<typeof timeoutMeasures> {
+export function timeoutReadingsOf(trace: Trace): Readings<typeof timeoutMeasures, 'client count'> {
   const rows = rowsOfKind(trace, CLOSE, EXPIRED)
   const ofRequests = rows.filter((row) => hasKind(trace, row, EXPIRED) || isRequestTimeout(ruleOf(trace, row)))
   const ofSetups = rows.filter(
     (row) => hasRule(trace, row, SETUP_TIMED_OUT) || hasRule(trace, row, SETUP_TIMED_OUT_LAZY),
   )
-  const words = { subject: 'the client', predicate: 'has #' }
   return {
-    requestTimeouts: countReading(ofRequests, 'ordinary', { ...words, noun: 'request timeout' }),
-    setupTimeouts: countReading(ofSetups, 'ordinary', { ...words, noun: 'setup timeout' }),
+    requestTimeouts: countReading(ofRequests, 'ordinary', 'client count', 'request timeout'),
+    setupTimeouts: countReading(ofSetups, 'ordinary', 'client count', 'setup timeout'),
   }
 }

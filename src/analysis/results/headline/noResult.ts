@@ -1,0 +1,57 @@
+// The headlines of runs that have no result to state: a client does not start, a run stops early, or nothing is tested.
+
+import { capitalize, lowerFirst } from '../../../base/core/text/grammar.ts'
+import { NO_EFFECT } from '../../../base/scenario/faultRemarks.ts'
+import { rejectedClientOf } from '../notes/rejectedClient.ts'
+import { nameOfFault, untestedIn } from '../notes/untested.ts'
+import type { ComparedVariant, Headline } from '../result.ts'
+import { isStopped, type Run } from '../run.ts'
+import { formatStop } from '../text/instants.ts'
+import { labelOf } from './comparedNames.ts'
+import { variantNamesOf } from './variantNames.ts'
+
+/** Returns why the readings of these variants mean nothing, or undefined if they can be stated. */
+export function describeNoResult(run: Run, variants: readonly ComparedVariant[]): Headline['sentence'] | undefined {
+  // A client that does not start matters more than anything that its run shows.
+  const rejection = describeRejection(run)
+  if (rejection) return rejection
+
+  const stopped = variants.find(({ index }) => isStopped(run, index))
+  if (stopped) {
+    const text = `stops at ${formatStop(run.traces[stopped.index])}`
+    const label = run.traces.length > 1 ? labelOf(stopped) : ''
+    return [`${label}The run `, { text, tone: 'plain' }, ', before there is a result']
+  }
+  const withoutPremise = variants.filter(({ index }) => untestedIn(run, index).premise)
+  return withoutPremise.length > 0 ? describeUntested(run, withoutPremise, variants.length) : undefined
+}
+
+/** Returns why the first of the untested variants is not tested. It is named unless all compared ones are untested. */
+export function describeUntested(
+  run: Run,
+  untested: readonly ComparedVariant[],
+  comparedCount: number,
+): Headline['sentence'] {
+  const [first] = untested
+  const reason = describeWhyUntested(run, first.index)
+  const verdict = { text: 'Not tested', tone: 'plain' } as const
+  return untested.length < comparedCount ? [labelOf(first), verdict, `, because ${reason}`] : [verdict, `: ${reason}`]
+}
+
+function describeWhyUntested(run: Run, variant: number): string {
+  const { premise, faults } = untestedIn(run, variant)
+  if (premise) return premise.clause
+  const idle = faults.at(0)
+  if (!idle) return 'the run ends before its outcome is known'
+  return `${lowerFirst(nameOfFault(run.scenario, idle.fault))} ${idle.partly ?? NO_EFFECT}`
+}
+
+function describeRejection({ scenario }: Run): Headline['sentence'] | undefined {
+  const verdicts = scenario.variants.map((_, variant) => rejectedClientOf(scenario, variant)?.verdict)
+  const first = verdicts.findIndex((each) => each !== undefined)
+  const verdict = verdicts[first]
+  if (verdict === undefined) return undefined
+  const isEverywhere = verdicts.every((each) => each === verdict)
+  const label = isEverywhere ? '' : labelOf({ name: variantNamesOf(scenario)[first] })
+  return [label, { text: capitalize(verdict), tone: 'bad' }]
+}

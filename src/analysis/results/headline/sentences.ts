@@ -1,0 +1,105 @@
+// Writes the sentence about the main measure of one or two variants, and the one about a second measure. They need only
+// readings, so a longer run or a trial can have them too. The first has one of these forms:
+//
+//   one      Writes stop for 10 s
+//   alike    In both variants, writes stop for 10 s
+//   named    Writes stop for 10 s with a crash and with a freeze
+//   pair     Writes stop for 10 s with a crash, and for 31 s with a freeze
+//
+// comparedNames.ts says how they refer to the variants.
+
+import { isFailure } from '../compare.ts'
+import { amountOf, differenceOf, measureOf, type Results, rankOf } from '../measures.ts'
+import { wordingIdOf } from '../readingWords.ts'
+import type { Compared } from '../result.ts'
+import { capitalized, clauseOf, pairOf, roundedAmountOf, type Sentence } from './clauses.ts'
+import { labelOf, type NamedVariant, nameCompared } from './comparedNames.ts'
+import { findDrawback, type Topics, topicsOf } from './topics.ts'
+
+/** A sentence, and the id of the measure that it is about. */
+export type Statement = { readonly id: string; readonly sentence: Sentence }
+
+/** Returns the sentence about the main measure. `period` is the length of the run, for a count that grows with it. */
+export function mainStatementOf(results: Results, compared: Compared, period?: string): Statement {
+  const { context, variants } = nameCompared(results.scenario, compared)
+  const topics = topicsOf(results, indexesOf(variants))
+  if (!topics) return { id: measureOf(results), sentence: ['The variants have nothing to compare'] }
+  const label = context && labelOf({ name: context })
+  return { id: topics.main, sentence: [label, ...capitalized(stateMain(results, topics, variants, period))] }
+}
+
+/** Returns the sentence about a second measure, if the variants differ in that, or if it is a failure. */
+export function secondStatementOf(results: Results, compared: Compared): Statement | undefined {
+  const { variants } = nameCompared(results.scenario, compared)
+  const [a, b] = variants
+  const topics = topicsOf(results, indexesOf(variants))
+  if (!topics) return undefined
+  const { main, contrasted } = topics
+  if (contrasted === undefined) return stateFailure(results, topics, chooseStated(results, main, variants))
+  if (contrasted !== main) return { id: contrasted, sentence: capitalized(pairOf(results, contrasted, a, b)) }
+
+  const drawback = findDrawback(results, topics, indexesOf(variants))
+  if (!drawback) return undefined
+  const { id, variant } = drawback
+  const { phrase } = variant === a.index ? a : b
+  return { id, sentence: capitalized([`${phrase}, `, ...clauseOf(results, id, variant)]) }
+}
+
+const indexesOf = (variants: readonly NamedVariant[]): number[] => variants.map(({ index }) => index)
+
+function stateMain(results: Results, topics: Topics, variants: readonly NamedVariant[], period?: string): Sentence {
+  const { main, isSame } = topics
+  const [a, b] = variants
+  const stated = chooseStated(results, main, variants)
+  const periodBefore = period ? `within ${period}, ` : ''
+  if (!fitsOneClause(results, topics, variants)) return [periodBefore, ...pairOf(results, main, a, b)].filter(Boolean)
+
+  const amount = isSame ? amountOf(results, main, stated) : `about ${roundedAmountOf(results, main, stated)}`
+  const clause = clauseOf(results, main, stated, amount)
+  const periodAfter = period ? ` within ${period}` : ''
+  if (!b) return [...clause, periodAfter]
+  const everywhere = describeAllVariants(results, topics, a.index)
+  if (everywhere) return [`${everywhere}, `, ...clause, periodAfter]
+  return [...clause, `${periodAfter} ${a.phrase} and ${b.phrase}`]
+}
+
+/** Returns the variant whose clause stands for both. Of `1 election` and `1 unnecessary election`, the shorter is true of both. */
+function chooseStated({ readings }: Results, id: string, variants: readonly NamedVariant[]): number {
+  const nounLength = (index: number): number => readings[index][id]?.noun?.length ?? 0
+  return indexesOf(variants).toSorted((x, y) => nounLength(x) - nounLength(y))[0]
+}
+
+function fitsOneClause(results: Results, topics: Topics, variants: readonly NamedVariant[]): boolean {
+  const { main, isAlike, isSame } = topics
+  if (!isAlike) return false
+  if (isSame || !results.question?.moments) return true
+  // A claim’s verdict can be about a small difference, and `about 130 s` is neither 127 s nor 131 s.
+  const rounded = roundedAmountOf(results, main, chooseStated(results, main, variants))
+  return variants.some(({ index }) => amountOf(results, main, index) === rounded)
+}
+
+/** Returns words for all variants, if the main measure is as in `variant` in each. Otherwise the headline names its two. */
+function describeAllVariants(results: Results, { main, isSame }: Topics, variant: number): string | undefined {
+  const { readings, question } = results
+  if (readings.length === 2) return 'in both variants'
+  // The picture below draws only two of them.
+  if (question) return undefined
+
+  function isAlike(other: number): boolean {
+    if (wordingIdOf(readings[other][main]) !== wordingIdOf(readings[variant][main])) return false
+    if (differenceOf(readings[other][main], readings[variant][main]) > 0) return false
+    return !isSame || amountOf(results, main, other) === amountOf(results, main, variant)
+  }
+  return [...readings.keys()].every(isAlike) ? `in all ${readings.length} variants` : undefined
+}
+
+/** Returns the sentence about a failure in another measure. That is stated even if the user has chosen the main one. */
+function stateFailure(results: Results, { main, others }: Topics, variant: number): Statement | undefined {
+  const readings = results.readings[variant]
+  const { fails, atLeast, noun } = readings[main] ?? {}
+  const isPlainWait = !fails && !atLeast && noun === undefined
+  const id = others
+    .filter((each) => isFailure(readings[each]))
+    .find((each) => isPlainWait || rankOf(readings[each]) > rankOf(readings[main]))
+  return id === undefined ? undefined : { id, sentence: capitalized(clauseOf(results, id, variant)) }
+}
