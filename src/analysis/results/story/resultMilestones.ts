@@ -162,8 +162,8 @@ function endOfInterval({ run, variant, trace, parts }: Subject, part: WaitPart):
 }
 
 /**
- * The faults among `causes` or during the wait, and their repairs, up to the time `last`. `causes` can lack a fault, as
- * when a client waits for a response that never comes. Then every fault that has an effect is returned.
+ * Returns the faults among `causes` or in force during the wait, and their repairs, up to the time `last`. `causes` can lack
+ * a fault, as when a client waits for a response that never comes. Then every fault that has an effect is returned.
  */
 function relevantFaultsOf(
   { run, variant, trace, list, parts }: Subject,
@@ -172,16 +172,19 @@ function relevantFaultsOf(
 ): Milestone[] {
   const indexOf = ({ row }: Milestone): number => fieldOf(trace, row, 'fault')
   const edges = list.faults.filter(({ at }) => at <= last)
-  const all = edges.filter(({ role }) => role === 'fault')
-  const linked = all.filter((fault) => causes.includes(fault))
-  const from = linked.length > 0 ? (parts.at(0)?.from ?? Infinity) : -1
-  const starts = all.filter(
-    (fault) => linked.includes(fault) || (fault.at > from && !isIdleIn(run, variant, indexOf(fault))),
-  )
-  return starts.flatMap((start) => {
+  const starts = edges.filter(({ role }) => role === 'fault')
+  const hasLinkedFault = starts.some((start) => causes.includes(start))
+  const waitStart = hasLinkedFault ? (parts.at(0)?.from ?? Infinity) : -1
+  const relevant: Milestone[] = []
+  for (const start of starts) {
     const end = edges.find((each) => each.role === 'repair' && each.row > start.row && indexOf(each) === indexOf(start))
-    return end ? [start, end] : start
-  })
+    const lastsIntoWait = !end || end.at > waitStart
+    const isRelevant = causes.includes(start) || (lastsIntoWait && !isIdleIn(run, variant, indexOf(start)))
+    if (!isRelevant) continue
+    relevant.push(start)
+    if (end) relevant.push(end)
+  }
+  return relevant
 }
 
 const companionsOf = ({ trace }: Subject, milestones: readonly Milestone[]): Milestone[] =>

@@ -1,9 +1,9 @@
 // The words and the color of a milestone. The sentence of a timeout names the timer, its value and what follows.
 
 import { formatDuration, formatResultDuration } from '../../../base/core/text/duration.ts'
-import { capitalize, lowerFirstWord } from '../../../base/core/text/grammar.ts'
-import { type RichText, strong, toPlainText } from '../../../base/core/text/richText.ts'
-import { type TimerPeriod, termOf } from '../../../base/core/timers.ts'
+import { lowerFirstWord } from '../../../base/core/text/grammar.ts'
+import { capitalized, type RichText, strong, toPlainText } from '../../../base/core/text/richText.ts'
+import { type Timer, type TimerPeriod, termOf } from '../../../base/core/timers.ts'
 import { ruleOf } from '../../../base/core/trace/trace.ts'
 import { isExactIn } from '../measures.ts'
 import type { Run } from '../run.ts'
@@ -27,7 +27,7 @@ export function tell(run: Run, variant: number, milestone: Milestone): ToldMiles
 /** `4 times`, with the range of the limit if that varies. Undefined for a single milestone. */
 export function describeRepeats(repeats: readonly Milestone[]): string | undefined {
   if (repeats.length === 1) return undefined
-  if (!repeats[0].timed) return `${repeats.length - 1} more like it`
+  if (!repeats[0].timed) return `${repeats.length} times`
   const limits = repeats.flatMap(({ timed }) => (timed ? limitOf(timed.period) : [])).sort((a, b) => a - b)
   const [least, most] = [limits[0], limits[limits.length - 1]].map(formatDuration)
   return `${repeats.length} times${least === most ? '' : `, after ${least} to ${most}`}`
@@ -43,50 +43,50 @@ function sentenceOf(run: Run, variant: number, { role, row, text, effect, timed 
     const length = formatResultDuration(limitOf(period))
     return [`The kernel gives up on ${period.peer} after ${length} (`, strong(lowerFirstWord(timer.name)), ').']
   }
-  const ending = effect
-    ? `, so ${effect}`
-    : period.outcome
-      ? ` (${period.outcome})`
-      : period.peer
-        ? ` for ${period.peer}`
-        : ''
-  return [capitalize(possessiveOf(timed)), ...nameAndLimitOf(timed), ` expires${ending}.`]
+  const subject = capitalized(nameLimit(timed))
+  if (effect) return [...subject, ` expires, so ${effect}.`]
+  if (period.outcome) return [...subject, ` expires (${period.outcome}).`]
+  if (period.peer) return [...subject, ` expires for ${period.peer}.`]
+  return [...subject, ' expires.']
 }
 
-const possessiveOf = ({ timer, period }: TimedPeriod): string => (timer.isPerNode ? `${period.node}’s ` : 'the ')
+/** Returns the timer with its limit: `the request timeout of 30 s`, `n2’s fetch timeout of 2 s`, or `max.block.ms (60 s)`. */
+function nameLimit({ timer, period }: TimedPeriod): RichText {
+  const name = strong(timer.termOnNode ?? termOf(timer))
+  const limit = formatDuration(limitOf(period))
+  const reason = period.shortenedBy ? ` (${period.shortenedBy})` : ''
+  if (timer.isPerNode) return [`${period.node}’s `, name, ` of ${limit}${reason}`]
+  if (isNamedByKey(timer)) return [name, ` (${limit})${reason}`]
+  return ['the ', name, ` of ${limit}${reason}`]
+}
 
-const nameAndLimitOf = ({ timer, period }: TimedPeriod): RichText => [
-  strong(timer.termOnNode ?? termOf(timer)),
-  ` of ${formatDuration(limitOf(period))}${period.shortenedBy ? ` (${period.shortenedBy})` : ''}`,
-]
+const isNamedByKey = (timer: Timer): boolean => termOf(timer) === timer.input
 
-const stoppers = {
-  response: 'The response',
-  connection: 'The connection',
-  'TCP connection': 'The TCP connection',
-  refusal: 'A refusal',
-  'connection reset': 'A connection reset',
-  unreachable: 'A network error',
-  'other timeout': 'Another timeout',
-} as const
-
+/** Returns the sentence about a timer that stops before it expires. */
 function describeMiss(timed: TimedPeriod, isExact: boolean): RichText {
-  const { period } = timed
-  const { stoppedBy, end, armedAt, endedAt, deadline, peer } = period
-  const [left, limit, used] = [deadline - endedAt, limitOf(period), endedAt - armedAt].map((ms) =>
-    formatResultDuration(ms, isExact),
-  )
-  // Give the elapsed time if the time left rounds to the whole timeout, or if the deadline has passed.
-  const margin = left === limit || endedAt > deadline ? `after ${used}` : `with ${left} left`
-  const name = nameAndLimitOf(timed)
-  if (stoppedBy)
-    return [
-      `${stoppers[stoppedBy]} ${end === 'reset' ? 'resets' : 'stops'} ${possessiveOf(timed)}`,
-      ...name,
-      ` ${margin}.`,
-    ]
-  const ending = `${peer ? ` for ${peer}` : ''} ${end === 'reset' ? 'is reset' : 'stops'} ${margin}.`
-  return [capitalize(possessiveOf(timed)), ...name, ending]
+  const { stoppedBy, end, armedAt, endedAt, deadline } = timed.period
+  const elapsed = formatResultDuration(endedAt - armedAt, isExact)
+  const limit = nameLimit(timed)
+  if (endedAt > deadline) return [`The wait ends after ${elapsed}, before anything has checked `, ...limit, '.']
+  switch (stoppedBy) {
+    case 'response':
+      return [`The response arrives after ${elapsed}, within `, ...limit, '.']
+    case 'connection':
+      return [`The connection is ready after ${elapsed}, within `, ...limit, '.']
+    case 'TCP connection':
+      return [`TCP connects after ${elapsed}, within `, ...limit, '.']
+    case 'refusal':
+      return [`The connection is refused after ${elapsed}, so `, ...limit, ' is not reached.']
+    case 'connection reset':
+      return [`The connection is reset after ${elapsed}, so `, ...limit, ' is not reached.']
+    case 'unreachable':
+      return [`The network reports an error after ${elapsed}, so `, ...limit, ' is not reached.']
+    case 'other timeout':
+      return [`Another timeout expires after ${elapsed}, so `, ...limit, ' is not reached.']
+    case undefined:
+      if (end === 'reset') return [...capitalized(limit), ` starts again after ${elapsed}, before it can expire.`]
+      return [...capitalized(limit), ` is not reached, because its wait ends after ${elapsed}.`]
+  }
 }
 
 function toneOf({ traces }: Run, variant: number, { role, row, timed, isFailure }: Milestone): ToldMilestone['tone'] {

@@ -139,5 +139,11 @@ function mostTelling(folds: readonly Fold[], { all, needed }: ResultMilestones, 
   return folds
     .toSorted((a, b) => rankOf(b) - rankOf(a))
     .slice(0, limit)
-    .sort((a, b) => inOrder(a.alike[0], b.alike[0]))
+    .sort((a, b) => inTellingOrder(a.alike[0], b.alike[0]))
+}
+
+/** A timer that stops in time comes before the other steps of its instant, so that the story ends with its outcome. */
+function inTellingOrder(a: Milestone, b: Milestone): number {
+  const isMissFirst = Number(b.role === 'miss') - Number(a.role === 'miss')
+  return a.at - b.at || isMissFirst || inOrder(a, b)
 }
