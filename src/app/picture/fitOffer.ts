@@ -1,4 +1,4 @@
-// What the Fit button zooms to. It is needed because an edit never shortens the axis or resets the zoom, and because
+// What the Fit button zooms to. It is needed because an edit rarely shortens the axis and never resets the zoom, and because
 // the results of 2 variants can differ by any factor.
 
 import { variantName } from '../../analysis/results/headline/variantNames.ts'
