@@ -20,7 +20,11 @@ export function suggestFaultStart(run: Run, compared: Compared): number {
     .filter((fault, index) => drawn.some((variant) => isFaultEnabledIn(variants[variant], index, fault)))
     .map(({ at }) => at)
     .filter((at) => at < run.until)
-  if (faultStarts.length > 0) return roundDown(Math.min(...faultStarts), 2)
+  if (faultStarts.length > 0) {
+    const firstStart = Math.min(...faultStarts)
+    // A second fault of the only node would be hidden by its first one, unless it comes earlier.
+    return roundDown(world.nodes.length === 1 ? firstStart / 2 : firstStart, 2)
+  }
 
   const measure = storyMeasureOf(run, compared)
   const waitStarts = drawn.map((variant) => partsOf(waitsIn(run, variant), measure).at(0)?.from ?? Infinity)
