@@ -30,6 +30,7 @@ function namesOf({ label, formerLabel, plural, usual, noun }: FaultKindRecord): 
 const clusterFaults = {
   kill: {
     label: 'is killed',
+    asVariant: 'a killed broker',
     plural: 'are killed',
     usual: ['Kill it', 'The process ends, and connections are reset'],
     noun: 'crash',
@@ -38,6 +39,7 @@ const clusterFaults = {
   },
   'shut down': {
     label: 'shuts down',
+    asVariant: 'a controlled shutdown',
     plural: 'shut down',
     usual: ['Shut it down', 'Its leaders move first'],
     noun: 'shutdown',
@@ -62,6 +64,7 @@ const clusterFaults = {
   },
   'cut replication': {
     label: 'cannot fetch from its leaders',
+    asVariant: 'stalled replication',
     usual: ['Stop its replication', 'It cannot fetch, but still serves clients'],
     noun: 'replication stall',
     help: 'As a follower, the broker gets no records. It still sends heartbeats and serves clients.',
@@ -82,6 +85,7 @@ const clusterFaults = {
   },
   isolate: {
     label: 'is isolated from the cluster',
+    asVariant: 'an isolated broker',
     plural: 'are isolated from the cluster',
     usual: ['Isolate it', 'Only the clients still reach it'],
     noun: 'isolation',
@@ -152,6 +156,7 @@ const ofController = { target: 'controller', numberedBy: 'controller', unnumbere
 const controllerFaults: FaultKinds = {
   'kill controller': {
     label: 'controller is killed',
+    asVariant: 'a killed controller',
     usual: ['Kill it', 'No leader moves until another one is active'],
     noun: 'crash',
     help: 'The process of a KRaft controller ends at once. If it was active, no leader moves until another one is elected. With combined nodes, its broker is killed too.',
@@ -160,6 +165,7 @@ const controllerFaults: FaultKinds = {
   },
   'cut controller': {
     label: 'controller is offline',
+    asVariant: 'an offline controller',
     formerLabel: 'controller drops all packets',
     usual: ['Take it offline', 'All packets are lost, and nobody gets an error'],
     noun: 'outage',

@@ -78,6 +78,7 @@ function lostMessage(fault: Fault): string {
 const kinds = {
   'cut link': {
     label: 'is cut off',
+    asVariant: 'a cut link',
     plural: 'are cut off',
     usual: ['Cut it off', 'Messages are lost without an error'],
     noun: 'link cut',
@@ -108,6 +109,7 @@ const kinds = {
   },
   pause: {
     label: 'freezes',
+    asVariant: 'a frozen node',
     formerLabel: 'pauses',
     plural: 'freeze',
     usual: ['Freeze it', 'It stands still, as in a long garbage collection'],
@@ -120,6 +122,7 @@ const kinds = {
   },
   stop: {
     label: 'is killed',
+    asVariant: 'a killed node',
     plural: 'are killed',
     usual: ['Kill it', 'The process ends, and keeps its log and its vote'],
     noun: 'crash',
@@ -149,6 +152,7 @@ const kinds = {
   },
   append: {
     label: 'appends a record',
+    asVariant: 'a new record',
     plural: 'append a record',
     help: 'The leader appends a record and responds to the waiting Fetch requests. This has no effect if the node is not the leader.',
     isMomentary: true,

@@ -1,8 +1,8 @@
 // The names under which variants are shown. A scenario keeps the names that it stores.
 
 import { memoize } from '../../../base/core/memoize.ts'
-import { formatMillis } from '../../../base/core/text/duration.ts'
-import { capitalize, formatCount, formatList } from '../../../base/core/text/grammar.ts'
+import { formatMillis, formatPreciseDuration } from '../../../base/core/text/duration.ts'
+import { capitalize, formatCount, formatList, withArticle } from '../../../base/core/text/grammar.ts'
 import { releaseName } from '../../../base/kafka/releases.ts'
 import { settingKeys } from '../../../base/kafka/settings/form.ts'
 import { INT_MAX } from '../../../base/kafka/settings/numberLimits.ts'
@@ -10,7 +10,8 @@ import { settingOf } from '../../../base/kafka/settings/settings.ts'
 import type { Value } from '../../../base/kafka/settings/types.ts'
 import { effectiveValueOf } from '../../../base/kafka/settings/validation.ts'
 import { UNLIMITED_RETRIES } from '../../../base/scenario/edit/nameParts.ts'
-import { describeFault } from '../../../base/scenario/faultTexts.ts'
+import { faultKindOf, faultSubject } from '../../../base/scenario/faultFields.ts'
+import type { Fault } from '../../../base/scenario/faults.ts'
 import { sourcePresetOf } from '../../../base/scenario/findPreset.ts'
 import type { Input } from '../../../base/scenario/inputs/input.ts'
 import { formatInputValue } from '../../../base/scenario/inputs/input.ts'
@@ -138,15 +139,37 @@ function differencesOf(scenario: Scenario, variant: number, peers: readonly numb
     .map((name) => shortSwitchText(name, switchValue(own, name)))
     // The cluster mode is both an input and a switch.
     .filter((text) => !inputs.some((described) => described.endsWith(` ${text}`)))
-  const faults = world.faults.flatMap((fault, index) => {
-    if (!differs((each) => isFaultEnabledIn(variants[each], index, fault))) return []
-    return { isOn: isFaultEnabledIn(own, index, fault), text: describeFault(fault, world.nodes, scenario.lab) }
-  })
-  const enabled = faults.filter(({ isOn }) => isOn).map(({ text }) => text)
-  const hasOthers = world.faults.some((fault, index) => isFaultEnabledIn(own, index, fault))
-  const without = hasOthers ? free('no further fault') : fitting(NO_FAULT)
-  const ofFaults = faults.length > 0 && enabled.length === 0 ? [without] : enabled.map(free)
-  return [...inputs.map(fitting), ...switches.map(free), ...ofFaults]
+  return [...inputs.map(fitting), ...switches.map(free), ...faultDifferencesOf(scenario, variant, peers)]
+}
+
+/** Returns short names for the faults that a variant has and some of its `peers` lack. */
+function faultDifferencesOf(scenario: Scenario, variant: number, peers: readonly number[]): NamePart[] {
+  const { faults } = scenario.world
+  const isOnIn = (index: number, fault: Fault): boolean =>
+    isFaultEnabledIn(scenario.variants[index], faults.indexOf(fault), fault)
+  const differing = faults.filter((fault) => new Set(peers.map((peer) => isOnIn(peer, fault))).size > 1)
+  if (differing.length === 0) return []
+  const own = differing.filter((fault) => isOnIn(variant, fault))
+  if (own.length > 0) return own.map((fault) => fitting(shortFaultName(scenario, fault, differing)))
+  const hasSharedFault = faults.some((fault) => isOnIn(variant, fault))
+  return [fitting(hasSharedFault ? 'no further fault' : NO_FAULT)]
+}
+
+/** Returns the shortest name that no other fault among `all` has: `a freeze`, `a freeze (broker 2)`, `a freeze (broker 2) at 5 s`. */
+function shortFaultName(scenario: Scenario, fault: Fault, all: readonly Fault[]): string {
+  const { world, lab } = scenario
+  const nounOf = ({ kind }: Fault): string => {
+    const { asVariant, noun = 'fault' } = faultKindOf(scenario, kind)
+    return asVariant ?? withArticle(noun)
+  }
+  const withHost = (each: Fault): string => `${nounOf(each)} (${faultSubject(each, world.nodes, lab)})`
+  const withStart = (each: Fault): string => `${withHost(each)} at ${formatPreciseDuration(each.at)}`
+  for (const nameOf of [nounOf, withHost, withStart]) {
+    const isUnique = all.every((other) => other === fault || nameOf(other) !== nameOf(fault))
+    if (isUnique) return nameOf(fault)
+  }
+  if (fault.until === undefined) return `${withHost(fault)} that never ends`
+  return `${withHost(fault)} for ${formatPreciseDuration(fault.until - fault.at)}`
 }
 
 /** `fetch timeout 1300 ms`, `acks=1`, `Linux 6.5`. `all` values get the same unit. */

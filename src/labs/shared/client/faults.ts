@@ -131,6 +131,7 @@ export const BROKER_IDLE_LIMIT = 600_000
 const kinds = {
   'black hole': {
     label: 'is offline',
+    asVariant: 'an offline broker',
     formerLabel: 'drops all packets',
     plural: 'are offline',
     usual: ['Take it offline', 'All packets are lost, and nobody gets an error'],
@@ -139,6 +140,7 @@ const kinds = {
   },
   unreachable: {
     label: 'is unreachable',
+    asVariant: 'an unreachable broker',
     plural: 'are unreachable',
     help: 'ARP gets no response, or a router sends an ICMP error. A connection attempt fails immediately or after 3 s. Open connections get no response.',
     fields: { by: { ...by, usual: 'ICMP host' } },
@@ -146,16 +148,19 @@ const kinds = {
   },
   'backlog full': {
     label: 'has a full listen backlog',
+    asVariant: 'a full listen backlog',
     plural: 'have a full listen backlog',
     help: 'The listener’s accept queue is full, so the kernel ignores each SYN. Open connections still work.',
   },
   refuse: {
     label: 'refuses connections',
+    asVariant: 'a closed port',
     plural: 'refuse connections',
     help: 'The port is closed, so a SYN is refused immediately. An open connection is reset when it sends data, and its requests are lost.',
   },
   stop: {
     label: 'is killed',
+    asVariant: 'a killed broker',
     plural: 'are killed',
     usual: ['Kill it', 'The process ends, and connections are reset'],
     noun: 'crash',
@@ -168,6 +173,7 @@ const kinds = {
   },
   pause: {
     label: 'freezes',
+    asVariant: 'a frozen broker',
     formerLabel: 'pauses',
     plural: 'freeze',
     usual: ['Freeze it', 'It stands still, as in a long garbage collection'],
@@ -176,6 +182,7 @@ const kinds = {
   },
   mute: {
     label: 'stops responding',
+    asVariant: 'a silent broker',
     plural: 'stop responding',
     usual: ['Make it stop responding', 'It still accepts connections and requests'],
     help: 'The broker accepts connections and reads requests. It responds only to the kinds of request that you select.',
@@ -185,12 +192,14 @@ const kinds = {
   },
   stall: {
     label: 'stalls the handshake',
+    asVariant: 'a stalled handshake',
     plural: 'stall the handshake',
     noun: 'stall',
     help: 'TCP connects, but the TLS or SASL handshake never completes. Open connections still work.',
   },
   'cut link': {
     label: 'has a cut link',
+    asVariant: 'a cut link',
     plural: 'have a cut link',
     usual: ['Cut the link', 'Messages are lost without an error'],
     noun: 'link cut',
@@ -216,6 +225,7 @@ const kinds = {
   },
   'forget connections': {
     label: 'loses its connections',
+    asVariant: 'lost connections',
     help: 'A firewall or a crashed host loses the state of open connections. They get no response or are reset. New connections work.',
     isMomentary: true,
     fields: { resets },
@@ -232,12 +242,14 @@ const kinds = {
   },
   'no leader': {
     label: 'loses leadership',
+    asVariant: 'a partition without a leader',
     plural: 'lose leadership',
     help: 'The partitions of this broker have no leader. Their records wait in the producer.',
     workloads: withTopic,
   },
   'answer error': {
     label: 'returns an error',
+    asVariant: 'an error response',
     plural: 'return an error',
     help: 'The broker responds to PRODUCE requests with an error and appends nothing.',
     workloads: ['produce'],
@@ -254,6 +266,7 @@ const kinds = {
   },
   'drop idle': {
     label: 'is behind a load balancer that drops idle connections',
+    asVariant: 'a load balancer',
     plural: 'are behind a load balancer that drops idle connections',
     help: 'Once a connection was idle for this long, all its packets are lost without an error. New connections work.',
     fields: { idleFor },
@@ -268,18 +281,21 @@ const kinds = {
   },
   'no topic': {
     label: 'topic does not exist',
+    asVariant: 'a missing topic',
     help: 'Metadata responses report UNKNOWN_TOPIC_OR_PARTITION until the topic is created.',
     workloads: withTopic,
     wording: lacking('topic', 'does not exist', 'Created at'),
   },
   'no coordinator': {
     label: 'coordinator is not available',
+    asVariant: 'no coordinator',
     help: 'The group has no coordinator, for example because __consumer_offsets cannot be created.',
     workloads: ['consumer'],
     wording: lacking('coordinator', 'is not available', 'Available at'),
   },
   'close idle': {
     label: 'brokers close idle connections',
+    asVariant: 'closed idle connections',
     help: 'Each broker closes a connection that was idle for its connections.max.idle.ms. The client is notified.',
     fields: { idleFor: { ...idleFor, usual: BROKER_IDLE_LIMIT } },
     brokerSetting: { key: 'connections.max.idle.ms', field: 'idleFor' },
@@ -292,6 +308,7 @@ const kinds = {
   },
   'new address': {
     label: 'restarts with a new IP address',
+    asVariant: 'a new IP address',
     plural: 'restart with a new IP address',
     help: 'The broker stops. When the fault ends, it is back, and its host name has a new address. Connections to the old one fail.',
     ...failingAddress,

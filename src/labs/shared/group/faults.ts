@@ -37,6 +37,7 @@ declare module '../../../base/scenario/faults.ts' {
 const kinds = {
   crash: {
     label: 'is killed',
+    asVariant: 'a killed consumer',
     plural: 'are killed',
     usual: ['Kill it', 'The process ends without leaving the group'],
     noun: 'crash',
@@ -45,6 +46,7 @@ const kinds = {
   },
   close: {
     label: 'closes',
+    asVariant: 'a normal close',
     plural: 'close',
     usual: ['Close it', 'It commits and leaves the group'],
     noun: 'shutdown',
@@ -53,6 +55,7 @@ const kinds = {
   },
   'close without leaving': {
     label: 'closes without leaving',
+    asVariant: 'no LeaveGroup',
     plural: 'close without leaving',
     noun: 'shutdown',
     help: 'The consumer finishes its batch and commits, but does not leave the group, as in Kafka Streams. It keeps its partitions until its session expires. It restarts when the fault ends.',
@@ -60,6 +63,7 @@ const kinds = {
   },
   start: {
     label: 'starts',
+    asVariant: 'a new consumer',
     plural: 'start',
     noun: 'start',
     help: 'The consumer does not run before this time. Then it joins the group.',
@@ -67,6 +71,7 @@ const kinds = {
   },
   pause: {
     label: 'freezes',
+    asVariant: 'a frozen consumer',
     formerLabel: 'pauses',
     plural: 'freeze',
     usual: ['Freeze it', 'It stands still, as in a long garbage collection'],
@@ -87,6 +92,7 @@ const kinds = {
   },
   'cut link': {
     label: 'has a cut link',
+    asVariant: 'a cut link',
     plural: 'have a cut link',
     usual: ['Cut the link', 'It reaches no broker'],
     noun: 'link cut',
