@@ -12,7 +12,7 @@ import { visibleRange } from '../../src/app/state/view/view.ts'
 import { visibleLanes } from '../../src/app/state/view/visibleLanes.ts'
 import { wasIn } from '../../src/app/state/view/was.ts'
 import { toPlainText } from '../../src/base/core/text/richText.ts'
-import { shownTitle } from '../../src/base/scenario/findPreset.ts'
+import { shownTitle } from '../../src/base/scenario/shownTitle.ts'
 
 export function readScreen() {
   const state = appState()
@@ -20,6 +20,7 @@ export function readScreen() {
   const compared = comparedIn(run, view.chosen.compared)
   return {
     run,
+    was: before,
     compared,
     title: shownTitle(draft.scenario, { marksEdits: !wasIn(state) }),
     headline: headlineText(headlineOf({ ...run, was: before }, compared)),

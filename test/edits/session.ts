@@ -6,7 +6,7 @@ import { appState, initialAppState, setAppState } from '../../src/app/state/stat
 import { replaceScenario } from '../../src/app/state/undo.ts'
 import { presetOf } from '../../src/base/scenario/findPreset.ts'
 import { replyTo } from '../support/worker.ts'
-import { listEdits, type UserEdit } from './gestures.ts'
+import type { UserEdit } from './gestures.ts'
 import { readScreen, type Screen } from './screen.ts'
 
 export async function openExample(id: string): Promise<Screen> {
@@ -26,7 +26,3 @@ export function tryEdit<Result>(edit: UserEdit, read: () => Result): Result {
   setAppState(state, true)
   return result
 }
-
-/** Returns the screen after each edit that the open example offers. */
-export const readEditedScreens = (): { name: string; screen: Screen }[] =>
-  listEdits().map((edit) => ({ name: edit.name, screen: tryEdit(edit, readScreen) }))
