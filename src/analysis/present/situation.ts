@@ -1,15 +1,10 @@
 // The words and the instant that open a presentation. They show no result of the run.
 
 import { formatList } from '../../base/core/text/grammar.ts'
-import {
-  isUnchangedPreset,
-  keepsPremise,
-  relatedPresets,
-  shownTitle,
-  sourcePresetOf,
-} from '../../base/scenario/findPreset.ts'
+import { isUnchangedPreset, keepsPremise, relatedPresets, sourcePresetOf } from '../../base/scenario/findPreset.ts'
 import { labOf } from '../../base/scenario/labs.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
+import { shownTitle } from '../../base/scenario/shownTitle.ts'
 import { variantName } from '../results/headline/variantNames.ts'
 import { type Run, waitsIn } from '../results/run.ts'
 import { isStepBased } from '../results/text/instantText.ts'

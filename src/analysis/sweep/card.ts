@@ -1,7 +1,7 @@
 // The review card of a sweep, and its plain text. Markdown and the image show the same card.
 
-import { shownTitle } from '../../base/scenario/findPreset.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
+import { shownTitle } from '../../base/scenario/shownTitle.ts'
 import { headlineText } from '../results/headline/headline.ts'
 import type { Remark } from './answer.ts'
 import {

@@ -1,9 +1,9 @@
 // A curve as words, rows, CSV and Markdown.
 
 import { setQuestion } from '../../base/scenario/edit/edit.ts'
-import { shownTitle } from '../../base/scenario/findPreset.ts'
 import { encode } from '../../base/scenario/link/link.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
+import { shownTitle } from '../../base/scenario/shownTitle.ts'
 import { formatRow } from '../export/csv.ts'
 import { cardFooter, heading, mermaidChart, paragraph, plainTable } from '../export/document/blocks.ts'
 import { blocksToMarkdown, inlineTargets } from '../export/document/markdown.ts'

@@ -1,5 +1,5 @@
 import { useEffect } from 'react'
-import { shownTitle } from '../../base/scenario/findPreset.ts'
+import { shownTitle } from '../../base/scenario/shownTitle.ts'
 import { FaultMenu } from '../faults/FaultMenu.tsx'
 import { Computing } from '../frame/Computing.tsx'
 import { Notices } from '../frame/Notices.tsx'

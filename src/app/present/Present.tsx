@@ -1,6 +1,6 @@
 import { useEffect, useLayoutEffect, useState } from 'react'
 import type { PresentedStep } from '../../base/scenario/declared/view.ts'
-import { shownTitle } from '../../base/scenario/findPreset.ts'
+import { shownTitle } from '../../base/scenario/shownTitle.ts'
 import { withNonBreakingSpaces } from '../controls/RichTextView.tsx'
 import { useKeptState } from '../controls/useReload.ts'
 import { Notices } from '../frame/Notices.tsx'

@@ -1,7 +1,7 @@
 import { type Ref, useId, useState } from 'react'
 import { flushSync } from 'react-dom'
 import { errorMessage } from '../../base/core/errorMessage.ts'
-import { shownTitle } from '../../base/scenario/findPreset.ts'
+import { shownTitle } from '../../base/scenario/shownTitle.ts'
 import { focusWithoutCaret } from '../controls/focus.ts'
 import { useAnalysis } from '../state/analysis.ts'
 import { type ShareStatus, setShareStatus, useShareStatus } from '../state/shareStatus.ts'

@@ -1,4 +1,4 @@
-import { shownTitle } from '../../base/scenario/findPreset.ts'
+import { shownTitle } from '../../base/scenario/shownTitle.ts'
 import { escapeXml } from '../../drawing/svg/xml.ts'
 import { layoutOf } from '../../drawing/timeline/layout.ts'
 import type { AppState } from '../state/state.ts'

@@ -2,8 +2,8 @@
 
 import { useEffect, useRef } from 'react'
 import { asHeading, variantName } from '../../analysis/results/headline/variantNames.ts'
-import { shownTitle } from '../../base/scenario/findPreset.ts'
 import { labOf } from '../../base/scenario/labs.ts'
+import { shownTitle } from '../../base/scenario/shownTitle.ts'
 import { linkIfItFits } from '../state/keptScreen.ts'
 import type { SelectedTimer } from '../state/panels.ts'
 import { appState, StoreContext, useAppState } from '../state/state.ts'

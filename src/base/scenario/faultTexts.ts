@@ -63,6 +63,40 @@ export function nameFault(fault: Fault, nodes: readonly Node[], lab: string): st
   )
 }
 
+/** Returns a key that faults share if they differ only in their hosts and times. */
+export function equalFaultsKeyOf(fault: Fault, nodes: readonly Node[], lab: string): string {
+  if (!isNamedAfterHost(fault, lab)) return nameFault(fault, nodes, lab)
+  return faultKindOf({ lab }, fault.kind).label + faultDetails(fault, lab)
+}
+
+/** Returns one name for faults with the same key, such as `brokers 1 to 4 are offline`. */
+export function nameEqualFaults(faults: readonly Fault[], nodes: readonly Node[], lab: string): string {
+  const [first] = faults
+  const hosts = [...new Set(faults.map(({ node }) => node))]
+  if (hosts.length === 1 || !isNamedAfterHost(first, lab)) return nameFault(first, nodes, lab)
+  const { label, plural } = faultKindOf({ lab }, first.kind)
+  const names = nameHosts(hosts, nodes, lab)
+  const details = faultDetails(first, lab)
+  // A second list in one sentence is easier to read after `each of`.
+  const hasList = / and |,/.test(details)
+  return plural && !hasList ? `${names} ${plural}${details}` : `each of ${names} ${label}${details}`
+}
+
+/** Returns `brokers 1 to 4` or `brokers 1 and 3` if the hosts have their usual names, and else a list of their names. */
+function nameHosts(hosts: readonly number[], nodes: readonly Node[], lab: string): string {
+  const names = hosts.map((node) => hostName(node, nodes, lab))
+  const numbers = hosts.map((node) => node + 1)
+  const hasUsualNames = names.every((name, n) => name.toLowerCase() === `broker ${numbers[n]}`)
+  if (!hasUsualNames) return listHosts(names)
+  const isConsecutive = numbers.length > 2 && numbers.every((number, n) => number === numbers[0] + n)
+  return isConsecutive ? `brokers ${numbers[0]} to ${numbers.at(-1)}` : `brokers ${listHosts(numbers.map(String))}`
+}
+
+const MAX_NAMED_HOSTS = 3
+
+const listHosts = (names: readonly string[]): string =>
+  names.length > MAX_NAMED_HOSTS ? `${names[0]} and ${names.length - 1} others` : formatList(names)
+
 /** For example, `broker 1 is offline` or `broker 2 freezes from 3 s to 9 s`. */
 export function describeFault(fault: Fault, nodes: readonly Node[], lab: string): string {
   const wording = faultWordingOf({ lab }, fault.kind)

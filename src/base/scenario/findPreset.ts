@@ -1,11 +1,8 @@
 // Finds presets, and the preset that a scenario comes from.
 
-import { groupBy } from '../core/groupBy.ts'
 import { isEqual } from '../core/isEqual.ts'
 import { memoize } from '../core/memoize.ts'
-import { capitalize } from '../core/text/grammar.ts'
 import type { Fault } from './faults.ts'
-import { nameFault } from './faultTexts.ts'
 import type { Lab } from './lab.ts'
 import { allOf, labOf, labSummaries, loadedLabs, partOf, relatedLabNames } from './labs.ts'
 import type { Preset, PresetText, PresetTexts } from './preset.ts'
@@ -147,55 +144,25 @@ export const resizedPreset = ({ scenario: original, inputs }: Preset, scenario: 
 export function keepsPremise(preset: Preset, scenario: Scenario): boolean {
   if (preset.invitation) return true
   if (preset.place) return !replacesFaults(preset.scenario, scenario)
-  const premiseOf = ({ world: { nodes, workload, latency, faults }, variants }: Scenario): unknown => {
-    const used = faults.filter((fault, index) => variants.some((variant) => isFaultEnabledIn(variant, index, fault)))
+  const premiseOf = (of: Scenario): unknown => {
+    const { nodes, workload, latency } = of.world
+    const used = enabledFaultsOf(of)
     const what = used.map(({ kind, node, until }) => [kind, node, until === undefined])
     return [nodes.length, what, used.length > 0 ? workload.kind : [workload, latency]]
   }
   return isEqual(premiseOf(resizedPreset(preset, scenario)), premiseOf(scenario))
 }
 
-/** One fault of each kind that is on in a variant. */
-function kindsOfFaults({ world, variants }: Scenario): Map<string, Fault> {
-  const used = world.faults.filter((fault, index) => variants.some((each) => isFaultEnabledIn(each, index, fault)))
-  return new Map([...groupBy(used, ({ kind }) => kind)].map(([kind, [first]]) => [kind, first]))
-}
-
-/** Whether a scenario has kinds of faults that the original lacks. */
-const addsFaults = (original: Scenario, scenario: Scenario): boolean =>
-  [...kindsOfFaults(scenario).keys()].some((kind) => !original.world.faults.some((fault) => fault.kind === kind))
+/** Returns the faults that are on in at least one variant. */
+export const enabledFaultsOf = ({ world, variants }: Scenario): Fault[] =>
+  world.faults.filter((fault, index) => variants.some((variant) => isFaultEnabledIn(variant, index, fault)))
 
 /** Whether a kind of fault of the original is gone, and another has come. */
-const replacesFaults = (original: Scenario, scenario: Scenario): boolean =>
-  addsFaults(original, scenario) &&
-  [...kindsOfFaults(original).keys()].some((kind) => !kindsOfFaults(scenario).has(kind))
-
-const MAX_TITLED_FAULTS = 2
-
-/** `Consumer 1 crashes`. */
-function titleOfFaults(scenario: Scenario): string {
-  const names = [...kindsOfFaults(scenario).values()].map((fault) =>
-    nameFault(fault, scenario.world.nodes, scenario.lab),
-  )
-  const more = names.length > MAX_TITLED_FAULTS ? ', and more' : ''
-  return capitalize(names.slice(0, MAX_TITLED_FAULTS).join(more ? ', ' : ', and ')) + more
-}
-
-/**
- * The title to show. The user's own title stays. That of a preset gives way to the faults if they replace the preset's,
- * and is marked after any other edit. A question is there to be edited, so only a change of its faults marks it.
- */
-export function shownTitle(scenario: Scenario, { marksEdits = true } = {}): string {
-  const titled = relatedPresets(scenario).filter(({ title }) => title === scenario.title)
-  const isSame = ({ scenario: original, place }: Preset): boolean =>
-    place
-      ? !addsFaults(original, scenario) && kindsOfFaults(scenario).size > 0 === kindsOfFaults(original).size > 0
-      : !differsFromPreset(original, scenario) && original.seed === scenario.seed && original.until === scenario.until
-  if (titled.length === 0 || titled.some(isSame)) return scenario.title
-  const isReplaced = titled.every((preset) => replacesFaults(preset.scenario, scenario))
-  if (isReplaced) return titleOfFaults(scenario)
-  const title = titled[0].sizedTitle?.replace('#', String(scenario.world.nodes.length)) ?? scenario.title
-  return marksEdits ? `${title} (edited)` : title
+export function replacesFaults(original: Scenario, scenario: Scenario): boolean {
+  const kinds = enabledFaultsOf(scenario).map(({ kind }) => kind)
+  const hasNewKind = kinds.some((kind) => original.world.faults.every((fault) => fault.kind !== kind))
+  const lacksOldKind = enabledFaultsOf(original).some(({ kind }) => !kinds.includes(kind))
+  return hasNewKind && lacksOldKind
 }
 
 /** The part `presetTexts` of its lab must be loaded. */

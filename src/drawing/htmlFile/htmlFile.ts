@@ -2,8 +2,8 @@
 
 import { SCENARIO_ID } from '../../analysis/export/htmlIds.ts'
 import { toStored } from '../../base/scenario/currentWording.ts'
-import { shownTitle } from '../../base/scenario/findPreset.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
+import { shownTitle } from '../../base/scenario/shownTitle.ts'
 import type { SvgImage } from '../image/svg.ts'
 import { element, escapeXml } from '../svg/xml.ts'
 

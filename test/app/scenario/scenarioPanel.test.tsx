@@ -17,7 +17,8 @@ import {
   setWorld,
   updateFault,
 } from '../../../src/base/scenario/edit/edit.ts'
-import { allPresets, basePresetOf, presetOfLink, shownTitle } from '../../../src/base/scenario/findPreset.ts'
+import { allPresets, basePresetOf, presetOfLink } from '../../../src/base/scenario/findPreset.ts'
+import { shownTitle } from '../../../src/base/scenario/shownTitle.ts'
 import { firstRevision } from '../../support/firstPreset.ts'
 import { CompleteForm, loadForms, settingField } from '../../support/form.tsx'
 import { labs } from '../../support/labs.ts'

@@ -3,11 +3,11 @@
 import { groupBy } from '../../../base/core/groupBy.ts'
 import { finishTracks, Labels, TrackColumns } from '../../../base/core/lanes/columns.ts'
 import type { FaultBar, Lane, LaneGroup, Tone } from '../../../base/core/lanes/lane.ts'
-import { capitalize, formatList } from '../../../base/core/text/grammar.ts'
-import { faultKindOf, faultPartsOf, hostName } from '../../../base/scenario/faultFields.ts'
+import { capitalize } from '../../../base/core/text/grammar.ts'
+import { faultPartsOf } from '../../../base/scenario/faultFields.ts'
 import { isLasting } from '../../../base/scenario/faultSubjects.ts'
 import type { Fault } from '../../../base/scenario/faults.ts'
-import { faultDetails, isNamedAfterHost, nameFault } from '../../../base/scenario/faultTexts.ts'
+import { equalFaultsKeyOf, nameEqualFaults, nameFault } from '../../../base/scenario/faultTexts.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { isFaultEnabledIn, worldOf } from '../../../base/scenario/variantWorld.ts'
 import type { Run } from '../run.ts'
@@ -20,7 +20,7 @@ type Entry = {
   readonly faults: readonly number[]
 }
 
-type FaultEntry = Entry & { readonly fault: Fault; readonly host: string }
+type FaultEntry = Entry & { readonly fault: Fault }
 
 const FAULT_LANE = 'faults'
 
@@ -28,7 +28,6 @@ const FAULT_LANE = 'faults'
 const USUAL_ROWS = 3
 /** Entries that overlap get more rows. */
 const MAX_ROWS = 6
-const MAX_NAMED_HOSTS = 3
 
 type Timed = Pick<Run, 'scenario' | 'until' | 'drawnUntil'>
 
@@ -111,36 +110,22 @@ export function faultEntries(scenario: Scenario, until: number, isShown: (fault:
         label,
         faults: [index],
         fault,
-        host: hostName(fault.node, world.nodes, lab),
       },
     ]
   })
-  return merged(entries, lab)
+  return merged(entries, scenario)
 }
 
 /** Joins equal faults of several hosts. */
-function merged(entries: readonly FaultEntry[], lab: string): Entry[] {
-  const keyOf = ({ from, to, label, fault }: FaultEntry): string =>
-    `${from} ${to} ${isNamedAfterHost(fault, lab) ? faultKindOf({ lab }, fault.kind).label + faultDetails(fault, lab) : label}`
-  return [...groupBy(entries, keyOf).values()].map(([first, ...others]) => {
-    const hosts = [...new Set([first, ...others].map(({ host }) => host))]
-    const faults = [first, ...others].flatMap((entry) => entry.faults)
-    return { ...first, faults, label: hosts.length > 1 ? labelOfSeveral(hosts, first.fault, lab) : first.label }
+function merged(entries: readonly FaultEntry[], { world, lab }: Scenario): Entry[] {
+  const keyOf = ({ from, to, fault }: FaultEntry): string =>
+    `${from} ${to} ${equalFaultsKeyOf(fault, world.nodes, lab)}`
+  return [...groupBy(entries, keyOf).values()].map((group) => {
+    const name = nameEqualFaults(
+      group.map(({ fault }) => fault),
+      world.nodes,
+      lab,
+    )
+    return { ...group[0], faults: group.flatMap(({ faults }) => faults), label: capitalize(name) }
   })
-}
-
-/** For example, `Brokers 1 to 4 are offline`. */
-function labelOfSeveral(hosts: readonly string[], fault: Fault, lab: string): string {
-  const numbers = hosts.map((host) => Number(/^broker (\d+)$/i.exec(host)?.[1]))
-  const isRun = numbers.length > 2 && numbers.every((number, n) => number === numbers[0] + n)
-  const list = (names: readonly string[]): string =>
-    names.length > MAX_NAMED_HOSTS ? `${names[0]} and ${names.length - 1} others` : formatList(names)
-  const names = numbers.some(Number.isNaN)
-    ? list(hosts)
-    : `brokers ${isRun ? `${numbers[0]} to ${numbers.at(-1)}` : list(numbers.map(String))}`
-  const { label, plural } = faultKindOf({ lab }, fault.kind)
-  const details = faultDetails(fault, lab)
-  // A second list in one sentence is easier to read after `Each of`.
-  const hasList = / and |,/.test(details)
-  return (plural && !hasList ? capitalize(`${names} ${plural}`) : `Each of ${names} ${label}`) + details
 }
