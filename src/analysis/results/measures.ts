@@ -12,7 +12,7 @@ import { labOf } from '../../base/scenario/labs.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import { amountsDiffer, thresholds } from './compare.ts'
 import { toneOf } from './headline/resultTone.ts'
-import { writeFigure } from './readingWords.ts'
+import { neverEnds, writeFigure } from './readingWords.ts'
 import type { Compared, ShortResult } from './result.ts'
 import type { Run } from './run.ts'
 import { isStopped } from './run.ts'
@@ -22,12 +22,18 @@ export type Results = Pick<Run, 'scenario' | 'readings' | 'question'>
 
 export const rankOf = (reading: Reading | undefined): number => (reading ? severities.indexOf(reading.severity) : -1)
 
+/** Returns the rank of a reading, and one more for a wait that never ends. An error at least lets the application react. */
+export function seriousnessOf(reading: Reading | undefined): number {
+  const waitsForever = neverEnds(reading) && reading?.noun === undefined && reading?.severity === 'failure'
+  return waitsForever ? severities.length : rankOf(reading)
+}
+
 /** The ids of the measures that apply to any of these variants, the most serious one first. */
 export function measuresBySeverity(
   { scenario, readings }: Results,
   variants: readonly number[] = [...readings.keys()],
 ): string[] {
-  const worst = (id: string): number => Math.max(...variants.map((variant) => rankOf(readings[variant][id])))
+  const worst = (id: string): number => Math.max(...variants.map((variant) => seriousnessOf(readings[variant][id])))
   return Object.keys(labOf(scenario).measures)
     .filter((id) => worst(id) >= 0)
     .sort((a, b) => worst(b) - worst(a))

@@ -21,6 +21,8 @@ export type Run = Outcome & {
   readonly scenario: Scenario
   /** The user's own recordings of this scenario on real Kafka. */
   readonly ownRuns?: readonly OwnRun[]
+  /** The run before the user's edits. The headline adds the harm that it did not have. */
+  readonly was?: Run | undefined
   /** Absent if the cause was not tested. */
   readonly analysis?: Analysis | undefined
 }

@@ -46,9 +46,10 @@ function withoutDrawnMisses(run: StoredRun, analysis: Analysis, compared: Compar
 export function Caveats({ run, isEditable, only }: Props) {
   const compared = useAppState((state) => comparedIn(run, state.view.chosen.compared))
   const analysis = useAnalysis((state) => (only === 'run' ? undefined : state.analysis))
+  const was = useAppState((state) => state.before)
   const all = useMemo(
-    () => notesOf({ ...run, analysis: analysis && withoutDrawnMisses(run, analysis, compared) }, compared),
-    [run, analysis, compared],
+    () => notesOf({ ...run, was, analysis: analysis && withoutDrawnMisses(run, analysis, compared) }, compared),
+    [run, was, analysis, compared],
   )
   const notes = all.filter((note) => !isMethod(note) && (only !== 'trials' || note.needsTrials))
   if (notes.length === 0) return null

@@ -10,6 +10,10 @@ import { hidesFuture } from '../state/view/hiddenFuture.ts'
 export function useHeadline(): Headline | undefined {
   const run = useAppState((state) => (hidesFuture(state) ? undefined : state.run))
   const compared = useAppState((state) => state.view.chosen.compared)
+  const was = useAppState((state) => state.before)
   const analysis = useAnalysis((state) => state.analysis)
-  return useMemo(() => run && headlineOf({ ...run, analysis }, comparedIn(run, compared)), [run, analysis, compared])
+  return useMemo(
+    () => run && headlineOf({ ...run, was, analysis }, comparedIn(run, compared)),
+    [run, was, analysis, compared],
+  )
 }

@@ -1,45 +1,75 @@
-// The headline of a run. It states the main measure of one or two variants (sentences.ts), and colors its amounts.
+// The headline of a run. It starts with the main measure of one or two variants (sentences.ts), and colors its amounts.
 //
-// A second measure is a sentence for the line below the headline (notes.ts). Only records that an edit makes fail or get
-// lost are added to the headline itself.
+// It adds what would make that alone misleading (additions.ts): harm in another measure, and other seeds that disagree.
+// Any other second measure is a sentence for the line below the headline (notes.ts).
 
 import { joinWords } from '../../../base/core/wording.ts'
 import { isBad, type Results } from '../measures.ts'
+import { headlineOddsOf, showOtherRun } from '../notes/oddsNote.ts'
 import { formatRunLength, growsWithRun } from '../notes/runLength.ts'
 import { endsBeforeFaults, isTested } from '../notes/untested.ts'
 import { hasAmount } from '../readingWords.ts'
-import type { Compared, Headline } from '../result.ts'
+import type { Compared, Headline, HeadlineLink } from '../result.ts'
 import type { Run } from '../run.ts'
-import { capitalized, clauseOf, pairOf, type Sentence } from './clauses.ts'
-import { nameCompared } from './comparedNames.ts'
-import { addedLossOf } from './losses.ts'
+import { type Addition, describeHarm, describeOdds } from './additions.ts'
+import type { Sentence } from './clauses.ts'
+import { type NamedVariant, nameCompared } from './comparedNames.ts'
+import { findHarm } from './harm.ts'
 import { describeNoResult, describeUntested } from './noResult.ts'
 import { toneOf } from './resultTone.ts'
 import { mainStatementOf, secondStatementOf } from './sentences.ts'
 import { withWorstVariant } from './worstVariant.ts'
 
+/** A headline that is being written. "But" can follow it only as long as it is one clause about a result. */
+type Draft = { readonly headline: Headline; readonly isOneClause: boolean }
+
 /** Returns the headline about the compared variants, without its last period. */
 export function headlineOf(run: Run, shown: Compared): Headline {
   const compared = withWorstVariant(run, shown)
   const { variants } = nameCompared(run.scenario, compared)
+  const { headline, isOneClause } = describeShownRun(run, compared, variants)
+  const odds = headlineOddsOf(run, variants)
+  if (!odds) return headline
+  return withAddition(headline, describeOdds(run, odds, variants, isOneClause), showOtherRun(odds))
+}
+
+function describeShownRun(run: Run, compared: Compared, variants: readonly NamedVariant[]): Draft {
   const noResult = describeNoResult(run, variants)
-  if (noResult) return { sentence: noResult }
+  if (noResult) return { headline: { sentence: noResult }, isOneClause: false }
 
   const indexes = variants.map(({ index }) => index)
-  const { id } = mainStatementOf(run, compared)
+  const { id, isOneClause } = mainStatementOf(run, compared)
   const period = indexes.some((index) => statesGrowingCount(run, index, id)) ? formatRunLength(run.until) : undefined
-  const sentence = withTones(run, mainStatementOf(run, compared, period).sentence)
+  const words = mainStatementOf(run, compared, period).sentence
+  const harm = findHarm(run, compared)
+  const unlucky = indexes.filter((index) => run.analysis?.answers[index]?.sometimes)
+  const troubled = [...(harm?.variants ?? []), ...unlucky]
+  // One clause stands for both variants, so trouble in either one takes its green.
+  const sentence = withTones(run, words, isOneClause && troubled.length > 0 ? indexes : troubled)
 
   const isAllClear = indexes.every((index) => !Object.values(run.readings[index]).some(isBad))
   if (isAllClear && indexes.every((index) => endsBeforeFaults(run, index)))
-    return { sentence: [...sentence, ', before any fault starts'] }
+    return { headline: { sentence: [...sentence, ', before any fault starts'] }, isOneClause: false }
   const untested = variants.filter(({ index }) => !isTested(run, index))
-  if (isAllClear && untested.length > 0) return { sentence: describeUntested(run, untested, variants.length) }
+  if (isAllClear && untested.length > 0)
+    return { headline: { sentence: describeUntested(run, untested, variants.length) }, isOneClause: false }
 
-  const loss = lossAfter(run, compared, id).map((part) =>
-    typeof part === 'string' ? part : ({ text: part.text, tone: 'bad' } as const),
-  )
-  return { sentence: [...sentence, describeScope(run, indexes, id), ...loss].filter((part) => part !== '') }
+  const headline = { sentence: [...sentence, describeScope(run, indexes, id)].filter((part) => part !== '') }
+  if (!harm || harm.id === id) return { headline, isOneClause }
+  const addition = describeHarm(run, harm, variants, isOneClause)
+  return { headline: withAddition(headline, addition, { kind: 'measure', measure: harm.id }), isOneClause: false }
+}
+
+function withAddition(
+  { sentence, linkedWords = [] }: Headline,
+  { joint, words }: Addition,
+  action: HeadlineLink['action'],
+): Headline {
+  const from = sentence.length + 1
+  return {
+    sentence: [...sentence, joint, ...words],
+    linkedWords: [...linkedWords, { from, to: from + words.length, action }],
+  }
 }
 
 /** Returns the sentence about a second measure, for the line below. `told` has the ids of the measures that have a note. */
@@ -47,16 +77,19 @@ export function secondResultOf(run: Run, shown: Compared, told: readonly string[
   const compared = withWorstVariant(run, shown)
   if (describeNoResult(run, nameCompared(run.scenario, compared).variants)) return undefined
   const second = secondStatementOf(run, compared)
-  if (!second || told.includes(second.id) || second.id === addedLossOf(run, compared)?.id) return undefined
+  if (!second || told.includes(second.id) || second.id === findHarm(run, compared)?.id) return undefined
   return `${headlineText(second)}.`
 }
 
 export const headlineText = ({ sentence }: Headline | { readonly sentence: Sentence }): string => joinWords(sentence)
 
-function withTones(run: Run, sentence: Sentence): Headline['sentence'] {
+/** Colors the highlights. Those of the `troubled` variants are never green. */
+function withTones(run: Run, sentence: Sentence, troubled: readonly number[]): Headline['sentence'] {
   return sentence.map((part) => {
     if (typeof part === 'string') return part
-    return { text: part.text, tone: toneOf(run, part.id, part.variant) }
+    const tone = toneOf(run, part.id, part.variant)
+    const isFalseComfort = tone === 'good' && troubled.includes(part.variant)
+    return { text: part.text, tone: isFalseComfort ? 'plain' : tone }
   })
 }
 
@@ -72,17 +105,4 @@ function describeScope({ readings }: Results, indexes: readonly number[], id: st
   if (scopes.size !== 1) return ''
   const [scope] = scopes
   return indexes.length > 1 ? `, in ${scope}` : ` in ${scope}`
-}
-
-/** What follows the words about the measure `stated`: `, but the record fails after 30 s`. Empty if no record fails or is lost. */
-function lossAfter(results: Results, compared: Compared, stated: string): Sentence {
-  const loss = addedLossOf(results, compared)
-  if (!loss || loss.id === stated) return []
-  const { variants } = nameCompared(results.scenario, compared)
-  const hit = variants.filter(({ index }) => loss.variants.includes(index))
-  const [clause, other = clause] = hit.map(({ index }) => clauseOf(results, loss.id, index))
-  if (joinWords(clause) !== joinWords(other)) return ['. ', ...capitalized(pairOf(results, loss.id, hit[0], hit[1]))]
-  const where = hit.length < variants.length ? ` ${hit[0].phrase}` : ''
-  const looksFixed = hit.every(({ index }) => !isBad(results.readings[index][stated]))
-  return looksFixed ? [', but ', ...clause, where] : ['. ', ...capitalized(clause), where]
 }

@@ -17,15 +17,32 @@ import { labelOf, type NamedVariant, nameCompared } from './comparedNames.ts'
 import { findDrawback, type Topics, topicsOf } from './topics.ts'
 
 /** A sentence, and the id of the measure that it is about. */
-export type Statement = { readonly id: string; readonly sentence: Sentence }
+type Statement = { readonly id: string; readonly sentence: Sentence }
+
+/** `isOneClause` is false if it contrasts two variants. */
+type MainStatement = Statement & { readonly isOneClause: boolean }
 
 /** Returns the sentence about the main measure. `period` is the length of the run, for a count that grows with it. */
-export function mainStatementOf(results: Results, compared: Compared, period?: string): Statement {
+export function mainStatementOf(results: Results, compared: Compared, period?: string): MainStatement {
   const { context, variants } = nameCompared(results.scenario, compared)
-  const topics = topicsOf(results, indexesOf(variants))
-  if (!topics) return { id: measureOf(results), sentence: ['The variants have nothing to compare'] }
   const label = context && labelOf({ name: context })
-  return { id: topics.main, sentence: [label, ...capitalized(stateMain(results, topics, variants, period))] }
+  const owner = findOnlyOwner(results, variants)
+  if (owner) {
+    const id = measureOf(results)
+    const sentence = [label, ...capitalized(clauseOf(results, id, owner.index)), ` ${owner.phrase}`]
+    return { id, sentence, isOneClause: false }
+  }
+  const topics = topicsOf(results, indexesOf(variants))
+  if (!topics) return { id: measureOf(results), sentence: ['The variants have nothing to compare'], isOneClause: true }
+  const sentence = [label, ...capitalized(stateMain(results, topics, variants, period))]
+  return { id: topics.main, sentence, isOneClause: fitsOneClause(results, topics, variants) }
+}
+
+/** Returns the variant that has the measure of the picture, if that does not apply to the other one. */
+function findOnlyOwner(results: Results, variants: readonly NamedVariant[]): NamedVariant | undefined {
+  if (!results.question) return undefined
+  const owners = variants.filter(({ index }) => results.readings[index][measureOf(results)])
+  return owners.length < variants.length ? owners.at(0) : undefined
 }
 
 /** Returns the sentence about a second measure, if the variants differ in that, or if it is a failure. */

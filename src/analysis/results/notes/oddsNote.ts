@@ -1,22 +1,21 @@
-// Says how often other runs differ from the one that is shown.
+// Finds out whether other seeds and fault times give another result than the run that is shown. The headline says so
+// (headline/additions.ts), unless the shown run is an example that has its rare failure on purpose. That gets a note.
 
-import type { RichText } from '../../../base/core/text/richText.ts'
-import { strong } from '../../../base/core/text/richText.ts'
 import { isUnchangedPreset } from '../../../base/scenario/findPreset.ts'
 import type { Sometimes, VariantAnswer } from '../analysis.ts'
-import { clauseOf } from '../headline/clauses.ts'
 import { labelOf } from '../headline/comparedNames.ts'
-import { headlineText } from '../headline/headline.ts'
 import { headlineVariantsOf } from '../headline/worstVariant.ts'
+import { amountOf } from '../measures.ts'
+import { stateReading } from '../readingWords.ts'
 import type { Compared, ComparedVariant } from '../result.ts'
 import type { Run } from '../run.ts'
-import type { Note } from './note.ts'
+import type { Note, NoteAction } from './note.ts'
 
-/** The problem of other seeds and fault times that the note states, with its variant. */
-export function sometimesIn(
-  answers: readonly VariantAnswer[],
-  variants: readonly ComparedVariant[],
-): (Sometimes & ComparedVariant) | undefined {
+/** A problem that only some runs of a variant have. */
+export type Odds = Sometimes & ComparedVariant
+
+/** Returns the most important of those problems: one that the shown run lacks, and then the most frequent one. */
+export function sometimesIn(answers: readonly VariantAnswer[], variants: readonly ComparedVariant[]): Odds | undefined {
   const found = variants.flatMap(({ index, name }) => {
     const sometimes = answers[index]?.sometimes
     return sometimes ? { ...sometimes, index, name } : []
@@ -24,29 +23,41 @@ export function sometimesIn(
   return found.sort((a, b) => Number(a.isShown) - Number(b.isShown) || b.count / b.runs - a.count / a.runs).at(0)
 }
 
-/** 1 note, or none if the other runs are like the shown one. */
+const isOnPurpose = ({ scenario }: Run, { isShown }: Odds): boolean => isShown && isUnchangedPreset(scenario)
+
+/** Returns the problem that the headline adds. Undefined if the other runs are like the shown one, or are not made yet. */
+export function headlineOddsOf(run: Run, variants: readonly ComparedVariant[]): Odds | undefined {
+  const odds = sometimesIn(run.analysis?.answers ?? [], variants)
+  return odds && !isOnPurpose(run, odds) ? odds : undefined
+}
+
+/** Returns the clause about a typical run with the problem: `the quorum holds 1 election`. */
+export const stateOdds = ({ scenario }: Run, { id, reading }: Sometimes): string =>
+  stateReading(scenario, reading, amountOf({ scenario, readings: [{ [id]: reading }] }, id, 0))
+
+/** Returns the action that opens a run with the other outcome. */
+export const showOtherRun = ({ usual, example }: Sometimes): Extract<NoteAction, { kind: 'case' }> => ({
+  kind: 'case',
+  show: usual ?? example,
+  isUsual: usual !== undefined,
+})
+
+/** Returns the note for an example whose failure most other runs lack, or no note. */
 export function oddsNotesOf(run: Run, compared: Compared): Note[] {
-  const worst = sometimesIn(run.analysis?.answers ?? [], headlineVariantsOf(run, compared))
-  if (!worst) return []
-  const { index, isShown, usual, example } = worst
+  const odds = sometimesIn(run.analysis?.answers ?? [], headlineVariantsOf(run, compared))
+  if (!odds || !isOnPurpose(run, odds)) return []
+  const label = compared.length > 1 ? labelOf(odds) : ''
+  const text = odds.isRare
+    ? `This is rare. It occurs in ${odds.share}.`
+    : `This run is unlucky. Its failure occurs in ${odds.share}.`
   return [
     {
       id: 'odds',
-      // A preset has the timing of its failure on purpose.
-      level: isShown && isUnchangedPreset(run.scenario) ? 'method' : 'warning',
-      variants: [index],
-      text: describeOdds(run, worst, compared.length > 1 ? labelOf(worst) : ''),
+      level: 'method',
+      variants: [odds.index],
+      text: [label + text],
       needsTrials: true,
-      action: { kind: 'case', show: usual ?? example, isUsual: usual !== undefined },
+      action: showOtherRun(odds),
     },
   ]
-}
-
-function describeOdds(run: Run, { id, reading, share, isShown, isRare }: Sometimes, label: string): RichText {
-  if (isShown)
-    return [`${label}${isRare ? 'This is rare. It' : 'This run is unlucky. Its failure'} occurs in ${share}.`]
-  const clause = headlineText({ sentence: clauseOf({ scenario: run.scenario, readings: [{ [id]: reading }] }, id, 0) })
-  return isRare
-    ? [`${label}Rarely, in ${share}, ${clause}.`]
-    : [label, strong('This run is lucky.'), ` In ${share}, ${clause}.`]
 }

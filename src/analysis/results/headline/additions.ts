@@ -1,0 +1,60 @@
+// Writes what a headline adds to its measure: harm in another measure, and what other runs show.
+//
+//   The log has no duplicates, but the record fails after 120 s
+//   The quorum holds no elections, but in 48 of 50 runs the quorum holds 1 unnecessary election
+
+import { joinWords } from '../../../base/core/wording.ts'
+import { isBad, measureOf } from '../measures.ts'
+import { type Odds, stateOdds } from '../notes/oddsNote.ts'
+import type { Headline } from '../result.ts'
+import type { Run } from '../run.ts'
+import { capitalized, clauseOf, pairOf, type Sentence } from './clauses.ts'
+import type { NamedVariant } from './comparedNames.ts'
+import type { Harm } from './harm.ts'
+
+/** `joint` stands between the earlier words and these: a period, or "but". */
+export type Addition = { readonly joint: string; readonly words: Headline['sentence'] }
+
+/** Returns the words about harm. `followsOneClause` says that the headline is still short enough for a "but". */
+export function describeHarm(
+  run: Run,
+  harm: Harm,
+  variants: readonly NamedVariant[],
+  followsOneClause: boolean,
+): Addition {
+  const hit = variants.filter(({ index }) => harm.variants.includes(index))
+  const sentence = stateHarm(run, harm.id, hit, hit.length < variants.length)
+  const looksFine = hit.every(({ index }) => !isBad(run.readings[index][measureOf(run)]))
+  const contradicts = followsOneClause && looksFine
+  const words = (contradicts ? sentence : capitalized(sentence)).map((part) =>
+    typeof part === 'string' ? part : ({ text: part.text, tone: 'bad' } as const),
+  )
+  return { joint: contradicts ? ', but ' : '. ', words }
+}
+
+function stateHarm(run: Run, id: string, hit: readonly NamedVariant[], namesVariant: boolean): Sentence {
+  const [clause, otherClause = clause] = hit.map(({ index }) => clauseOf(run, id, index))
+  if (joinWords(clause) !== joinWords(otherClause)) return pairOf(run, id, hit[0], hit[1])
+  return namesVariant ? [...clause, ` ${hit[0].phrase}`] : clause
+}
+
+/** Returns the words about other runs. `followsOneClause` is as in `describeHarm`. */
+export function describeOdds(
+  run: Run,
+  odds: Odds,
+  variants: readonly NamedVariant[],
+  followsOneClause: boolean,
+): Addition {
+  const phrase = variants.find(({ index }) => index === odds.index)?.phrase
+  const where = variants.length > 1 ? ` ${phrase}` : ''
+  if (odds.isShown) {
+    const share = { text: odds.share, tone: 'plain' } as const
+    const isAboutHeadline = followsOneClause && odds.id === measureOf(run) && variants.length === 1
+    if (isAboutHeadline) return { joint: ', but ', words: ['only in ', share] }
+    return { joint: '. ', words: ['In only ', share, `, ${stateOdds(run, odds)}${where}`] }
+  }
+  const share = { text: odds.share, tone: 'bad' } as const
+  const problem = `${stateOdds(run, odds)}${where}`
+  if (followsOneClause) return { joint: ', but ', words: ['in ', share, ` ${problem}`] }
+  return { joint: '. ', words: ['In ', share, `, ${problem}`] }
+}
