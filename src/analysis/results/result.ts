@@ -55,6 +55,8 @@ export type LabMilestone = {
   readonly text?: string | undefined
   /** What follows if a timeout expires with this event. It comes after "expires, so": `it asks for pre-votes`. */
   readonly effect?: string | undefined
+  /** Replaces the whole sentence of a timeout that expires with this event. */
+  readonly expiryText?: string | undefined
   /** It is why this variant lacks the wait of another one. */
   readonly avoidsWait?: boolean
   /** The application gets an exception. */

@@ -35,10 +35,12 @@ export function describeRepeats(repeats: readonly Milestone[]): string | undefin
 
 const limitOf = ({ armedAt, deadline }: TimerPeriod): number => deadline - armedAt
 
-function sentenceOf(run: Run, variant: number, { role, row, text, effect, timed }: Milestone): RichText {
+function sentenceOf(run: Run, variant: number, milestone: Milestone): RichText {
+  const { role, row, text, effect, expiryText, timed } = milestone
   if (!timed) return [text ?? briefOf(run.model.events.causes(run.traces[variant], row, run.scenario, variant)[0])]
   const { timer, period } = timed
   if (role === 'miss') return describeMiss(timed, isExactIn(run.scenario))
+  if (expiryText) return [expiryText]
   if (timer.owner === 'kernel') {
     const length = formatResultDuration(limitOf(period))
     return [`The kernel gives up on ${period.peer} after ${length} (`, strong(lowerFirstWord(timer.name)), ').']

@@ -8,6 +8,7 @@ import { groupBy } from '../../../base/core/groupBy.ts'
 import { memoize } from '../../../base/core/memoize.ts'
 import { totalLengthOf } from '../../../base/core/range.ts'
 import { labOf } from '../../../base/scenario/labs.ts'
+import { variantAlone } from '../../../base/scenario/variantWorld.ts'
 import { topicsOf } from '../headline/topics.ts'
 import { figureOf, isProblem, measureOf } from '../measures.ts'
 import type { Compared } from '../result.ts'
@@ -84,9 +85,15 @@ function buildStory(run: ShownRun, variant: number, measure: string): Story {
 function remarkOn(run: Run, variant: number, measure: string, hasEnding: boolean): string | undefined {
   const { atLeast } = run.readings[variant][measure] ?? {}
   const isCount = labOf(run.scenario).measures[measure].unit === 'count'
-  if (!isCount && atLeast) return 'The run ends before the wait does.'
+  if (!isCount && atLeast) return remarkOnOpenWait(run, variant, measure)
   const figure = figureOf(run, measure, variant)
   return !hasEnding && figure !== '' ? `In the whole run: ${figure}.` : undefined
+}
+
+function remarkOnOpenWait(run: Run, variant: number, measure: string): string {
+  const scenario = variantAlone(run.scenario, variant)
+  const drawn = { trace: run.traces[variant], scenario, measure, readings: run.readings[variant] }
+  return run.model.remarkOnOpenWait?.(drawn) ?? 'The run ends before the wait does.'
 }
 
 function foldsOf(list: Milestones, { all, needed, explained, parts }: ResultMilestones): Fold[] {

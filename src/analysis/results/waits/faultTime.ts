@@ -6,6 +6,7 @@
 // responds at last is the one that had it. If no timer expires during the fault, the parts stay as they are. A request
 // that is lost in a fault of 8 s waits for its whole timeout of 30 s.
 
+import { memoize } from '../../../base/core/memoize.ts'
 import { lengthOf, type Range, totalLengthOf } from '../../../base/core/range.ts'
 import { INJECTED_FAULT, rules } from '../../../base/core/trace/rules.ts'
 import { partsWithin, type Wait } from './wait.ts'
@@ -15,8 +16,10 @@ import { type EndedPart, endedPartsOf, isTimed, withoutFillingBackoffs } from '.
 /** A time is negligible next to another if it is at most this share of it. */
 const NEGLIGIBLE_SHARE = 0.02
 
-/** The parts that all outputs show, in order of time. */
-export function shownPartsOf(wait: Wait, context: WaitContext): EndedPart[] {
+/** The parts that all outputs show, in order of time. They are computed once, because a wait can have 100,000 refused connections. */
+export const shownPartsOf = memoize(findShownParts)
+
+function findShownParts(wait: Wait, context: WaitContext): EndedPart[] {
   let parts = endedPartsOf(wait, context)
   for (const { on, node, at, until: to } of context.faults) {
     const last = to === undefined ? -1 : parts.findIndex((part) => part.from < to && to <= part.to)
