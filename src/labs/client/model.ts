@@ -30,6 +30,7 @@ import { withRespondingNode } from '../shared/client/results/waits.ts'
 import { clientExchanges } from '../shared/client/timers/exchange.ts'
 import { clientTimers } from '../shared/client/timers/timers.ts'
 import { answers } from './answers.ts'
+import { explain } from './explanations/table.ts'
 import { clientLanes } from './lanes/client.ts'
 import { remedies } from './remedies.ts'
 import { analyzeRun } from './results/analysis.ts'
@@ -74,6 +75,7 @@ export const model: LabModel = {
   allLanes: (trace, input: ClientInput) => buildLanes(clientLanes(trace, input)),
   timers: clientTimers,
   resultOf: connectionResult,
+  explain,
   statements,
   answers,
   notes: (trace) => [...asNotes([describeLastingStall(trace)]), ...librdkafkaNotes(trace)],

@@ -23,9 +23,11 @@ import { model as client } from '../model.ts'
 import { unmetFaults } from '../results/unmetFaults.ts'
 import { answers } from './answers.ts'
 import { clientInputOf } from './compile.ts'
+import { explain } from './explanations/table.ts'
 import { workOf } from './headline/readings.ts'
 import { describeFailedInLog, statements } from './headline/statements.ts'
 import { requestLanes } from './lanes/producer.ts'
+import { remarkOnOpenWait, requestMilestoneOf } from './milestones.ts'
 import { consumerLimitNotes } from './results/consumerLimits.ts'
 import { incidentNotes, keepingRowOf } from './results/incidents.ts'
 import { leaderNotes } from './results/leaderDown.ts'
@@ -43,6 +45,8 @@ export const model: LabModel = {
     return unmetFaults(client.events, trace, scenario, work)
   },
   resultOf,
+  explain,
+  remarkOnOpenWait,
   statements,
   answers,
   notes: (trace, scenario, variant) => [
@@ -60,6 +64,7 @@ export const model: LabModel = {
   events: {
     ...client.events,
     sentence: requestSentence,
+    milestoneOf: requestMilestoneOf,
     causes: (trace, row) => causeChainOf(trace, row, requestSentence, recordCause),
     transcript: (trace, line) => transcript(requestSentence, trace, line),
     decided: decidedForRecords,

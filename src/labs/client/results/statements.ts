@@ -22,6 +22,17 @@ import { maximumKeyOf, settingCode, settingInForce, withMaximumKey } from '../..
 import { type ConnectionAttempt, connectionAttemptsIn } from '../../shared/client/results/connectionAttempts.ts'
 import { overtakenBy } from '../../shared/client/results/overtaking.ts'
 import type { ConnectionPart } from '../../shared/client/results/waits.ts'
+import {
+  CONNECTS_IN_PARALLEL,
+  describeMissingRebootstrap,
+  describeNextAddress,
+  describeOnlyAddress,
+  describeOnlyTarget,
+  describeRebootstrap,
+} from '../explanations/brokerChoice.ts'
+import { describeCachedAddress } from '../explanations/setbackSentences.ts'
+import { describeMetadataLimit, describeMissingProducerId, NO_TIMEOUT } from '../explanations/timeouts.ts'
+import { describeFirstBroker } from '../explanations/withoutTimeout.ts'
 import type { ConnectionAnalysis } from './analysis.ts'
 import { analyzeRun } from './analysis.ts'
 
@@ -40,17 +51,15 @@ export const statements: LabModel['statements'] = (trace, scenario, measure) => 
   if ((measure === 'blocked' || measure === 'queued') && send?.state === 'failed') {
     const sendKey = ruleOf(trace, send.row).setting ?? ''
     const slower = shares[0]?.rule.setting ?? ''
-    const before =
-      slower !== sendKey && slower.includes('setup') ? [', while a connection attempt waits for ', value(slower)] : []
-    const ends =
-      measure === 'queued' ? ['the record fails after ', value(sendKey)] : [value(sendKey), ' ends the wait of send()']
-    found.push({ suspects: [sendKey], text: [...ends, ...before] })
+    const isConnecting = slower !== sendKey && slower.includes('setup')
+    const attempt = isConnecting ? [' Meanwhile, an attempt to connect waits for ', value(slower), '.'] : []
+    found.push({ suspects: [sendKey], text: [...describeMetadataLimit(trace, value(sendKey)), ...attempt] })
   }
   if (measure === 'producerId' && run.producerId?.at === undefined)
     found.push({
       suspects: ['enable.idempotence'],
       about: ['faults'],
-      text: ['with ', value('enable.idempotence'), ', no timeout ends the wait for the producer ID'],
+      text: describeMissingProducerId(scenario),
     })
   if (measure === 'producerId' && run.producerId?.isLate)
     for (const key of ['request.timeout.ms', 'socket.connection.setup.timeout.ms'].filter(setting))
@@ -70,22 +79,20 @@ export const statements: LabModel['statements'] = (trace, scenario, measure) => 
     })
   found.push(...aboutAddresses(trace, scenario, attempts, rebootstrapRow))
   if (onlyTarget !== undefined)
-    found.push({ suspects: ['nodeChoice'], about: ['faults'], text: [`every attempt goes to ${onlyTarget}`] })
+    found.push({ suspects: ['nodeChoice'], about: ['faults'], text: [describeOnlyTarget(onlyTarget)] })
   if (attempts.some(({ readyRow }) => overtakenBy(trace, readyRow).length > 0))
     found.push({
       suspects: [BACKOFF, 'retry.backoff.ms'],
-      text: [
-        'the client tries other brokers without waiting for earlier attempts, at intervals set by ',
-        value(BACKOFF),
-      ],
+      text: [CONNECTS_IN_PARALLEL, ' The time between attempts follows from ', value(BACKOFF), '.'],
     })
-  if (connectsInParallel(run))
-    found.push({ suspects: ['nodeChoice'], text: ['the client tries several brokers at once'] })
+  if (connectsInParallel(run)) found.push({ suspects: ['nodeChoice'], text: [CONNECTS_IN_PARALLEL] })
   if (isUnbounded)
     found.push({
       suspects: [],
       about: ['faults', 'unbounded'],
-      text: [attempts.at(-1)?.stalled ? 'no setup timeout ends the stalled handshake' : 'no timeout ends the wait'],
+      text: [
+        attempts.at(-1)?.stalled ? 'The handshake stalls, and the client has no setup timeout for it.' : NO_TIMEOUT,
+      ],
     })
   if (isUnbounded && attempts.at(-1)?.stalled && setting(IDLE))
     found.push({
@@ -101,15 +108,16 @@ export const statements: LabModel['statements'] = (trace, scenario, measure) => 
         text: ['the kernel keeps retrying the SYN, with growing pauses (', value('tcp_syn_retries'), ')'],
       })
     else if (key === undefined) continue
-    else if (wait.rule.owner === 'kernel')
-      found.push({ suspects: [key], text: ['the kernel (', value(key), `) ${verbOf(wait)}`] })
+    else if (wait.rule.owner === 'kernel') found.push({ suspects: [key], text: describeKernelLimit(wait, value(key)) })
     else
       for (const each of withMaximumKey(key).filter((id) => id === key || setting(id)))
         found.push({
           suspects: [each, ...(wait.state === 'ended' && key.includes('setup') ? ['setupTimeout'] : [])],
           text: [
-            value(each),
-            ` ${verbOf(wait)}${each === key && wait.state === 'ended' && wait.to - wait.from > 1.5 * Number(setting(key)?.value) ? ', and doubles after a failure' : ''}`,
+            ...describeClientLimit(wait, value(each)),
+            ...(each === key && hasDoubled(wait, Number(setting(key)?.value))
+              ? [' That timeout doubles after each failure.']
+              : []),
           ],
         })
   }
@@ -124,13 +132,12 @@ export function aboutAddresses(
   rebootstrapRow: number,
 ): Statement[] {
   const { nodes } = scenario.world
-  const value = (key: string): TextPiece => settingCode(scenario, 0, key)
   const found: Statement[] = []
   const triggerKey = rebootstrapRow < 0 ? undefined : ruleOf(trace, rebootstrapRow).setting
   if (triggerKey)
     found.push({
       suspects: [triggerKey, 'rebootstrap', RECOVERY],
-      text: [value(triggerKey), ' makes the client return to its bootstrap servers'],
+      text: describeRebootstrap(scenario, triggerKey),
     })
   else if (
     settingInForce(scenario, 0, RECOVERY)?.value === 'none' &&
@@ -139,17 +146,14 @@ export function aboutAddresses(
     found.push({
       suspects: [RECOVERY],
       about: ['faults'],
-      text: [value(RECOVERY), ' keeps the client at the brokers that it knows'],
+      text: describeMissingRebootstrap(scenario),
     })
   const hasOtherAddress = attempts.some(({ row }) => fieldOf(trace, row, 'address') > 0)
   // librdkafka takes a random address, whatever client.dns.lookup is.
   if (nodes.some(({ addresses }) => addresses > 1) && !usesLibrdkafka(trace, 'producer'))
     found.push({
       suspects: ['client.dns.lookup'],
-      text: [
-        value('client.dns.lookup'),
-        hasOtherAddress ? ' makes the client try the next address' : ' keeps the client at the first address',
-      ],
+      text: hasOtherAddress ? describeNextAddress(scenario) : describeOnlyAddress(scenario),
     })
   return found
 }
@@ -161,11 +165,7 @@ export const aboutDnsCache = (trace: Trace, scenario: Scenario): Statement[] =>
     .slice(0, 1)
     .map((row) => ({
       suspects: [DNS_TTL_KEY],
-      text: [
-        `the JVM keeps the old address of ${peerOf(trace, row)} in its cache (`,
-        settingCode(scenario, 0, DNS_TTL_KEY),
-        ')',
-      ],
+      text: describeCachedAddress(peerOf(trace, row), [settingCode(scenario, 0, DNS_TTL_KEY)]),
     }))
 
 /** The timeouts that end a connection or an attempt. A wait for something else, such as metadata, can depend on them. */
@@ -212,18 +212,28 @@ export const aboutFirstBroker = (trace: Trace): Statement[] =>
     .filter(({ end, readyAt }) => end === 'open' && readyAt !== undefined)
     .map(({ name }) => ({
       suspects: ['latency'],
-      text: [`the client tries ${name} first, which responds`],
+      text: [describeFirstBroker(name)],
     }))
 
 /** Whether the client started an attempt while an earlier one, which never succeeded, was in progress. */
 const connectsInParallel = ({ attempts }: ConnectionAnalysis): boolean =>
   attempts.some(({ readyAt, endAt }, i) => readyAt === undefined && endAt > (attempts[i + 1]?.at ?? endAt))
 
-function verbOf({ state, count, rule: { setting } }: Share<ConnectionPart>): string {
-  if (state === 'late') return 'delays the check of the setup timeout'
-  if (state === 'ended') return count > 1 ? `ends ${formatCount(count, 'attempt')}` : 'ends the attempt'
-  if (setting === 'retry.backoff.ms') return 'delays the request'
-  if (setting === 'reconnect.backoff.ms') return 'delays the next attempt'
-  if (state === 'open') return 'limits the wait'
-  return 'ends the wait'
+const hasDoubled = ({ state, from, to }: Share<ConnectionPart>, firstMs: number): boolean =>
+  state === 'ended' && to - from > 1.5 * firstMs
+
+function describeKernelLimit({ state, count }: Share<ConnectionPart>, setting: TextPiece): TextPiece[] {
+  if (state === 'open') return ['The client waits until the kernel gives up (', setting, ').']
+  if (count > 1) return [`The kernel gives up on ${formatCount(count, 'attempt')} to connect (`, setting, ').']
+  return ['The kernel gives up on the attempt to connect (', setting, ').']
+}
+
+function describeClientLimit({ state, count, rule }: Share<ConnectionPart>, setting: TextPiece): TextPiece[] {
+  if (state === 'late') return ['The client checks its timeout late, because its network poll waits for ', setting, '.']
+  if (state === 'ended' && count > 1)
+    return [`The client gives up on ${formatCount(count, 'attempt')} after `, setting, '.']
+  if (state === 'ended') return ['The client gives up on the attempt after ', setting, '.']
+  if (rule.setting === 'retry.backoff.ms') return ['The client waits for ', setting, ' before it asks again.']
+  if (rule.setting === BACKOFF) return ['The client waits for ', setting, ' before its next attempt.']
+  return ['The client waits until ', setting, ' expires.']
 }

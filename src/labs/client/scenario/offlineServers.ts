@@ -46,12 +46,12 @@ export function offlineServerInputs({ world }: Scenario): Input[] {
   return [
     {
       id: 'offlineServers',
-      label: 'Offline servers',
-      help: 'The bootstrap servers that drop all packets. Changing it adds or removes brokers, so as many stay healthy.',
+      label: 'Offline brokers',
+      help: 'The brokers in bootstrap.servers that are offline. Changing it adds or removes brokers, so that the number of healthy ones stays the same.',
       isShared: true,
       isImplied: true,
       isSize: true,
-      bounds: { name: 'The number of offline servers', min: Math.min(offline, 1), max, unit: '' },
+      bounds: { name: 'The number of offline brokers', min: Math.min(offline, 1), max, unit: '' },
       range: [Math.min(offline, 1), Math.min(9, max)],
       path: () => 'world.faults',
       get: (scenario) => offlineServersOf(scenario.world).length,

@@ -1,16 +1,19 @@
 // Reduces a run to the facts that the reason is about.
 
+import { groupBy } from '../../../../base/core/groupBy.ts'
 import { memoize } from '../../../../base/core/memoize.ts'
 import { type Trace, wordAt } from '../../../../base/core/trace/trace.ts'
 import { limits } from '../../../../base/scenario/limits.ts'
 import { endOf, type Scenario } from '../../../../base/scenario/scenario.ts'
-import { recordIndexOf } from '../../../shared/client/results/recordIndex.ts'
+import { recordIndexOf, recordOutcomeOf } from '../../../shared/client/results/recordIndex.ts'
 import { recordsWithin } from '../../scenario/bufferMemory.ts'
 import type { BlockingCall } from '../results/blockingCalls.ts'
 import { blockingCallsOf } from '../results/blockingCalls.ts'
+import { recordsByOutcome } from '../results/recordEnds.ts'
 import { apiCallIn, type CallRows } from '../timeSpent/apiCall.ts'
+import { longestCallOf } from './readings.ts'
 import type { DeliveryStatus } from './records.ts'
-import { durationOf, statuses, statusOf } from './records.ts'
+import { durationOf, slowestRecordOf, statuses, statusOf } from './records.ts'
 
 export type CallerOutcome = {
   /** The most important status of any record, or that of the call. `stopped`: the run ended too early to tell. */
@@ -61,4 +64,26 @@ function producerOutcome(trace: Trace): CallerOutcome {
     -1,
   )
   return { status, records, record, calls: blockingCallsOf(trace) }
+}
+
+/** Returns the record that a measure is about, or else the one with the worst outcome. It is -1 if there is none. */
+export function explainedRecordOf(trace: Trace, scenario: Scenario, measure: string): number {
+  const outcome = outcomeOf(trace, scenario)
+  const counted = countedRecordOf(trace, outcome, measure)
+  const chosen = counted < 0 || measure === outcome.status ? outcome.record : counted
+  return measure === 'failed' ? withCommonestError(trace, chosen) : chosen
+}
+
+function countedRecordOf(trace: Trace, { records }: CallerOutcome, measure: string): number {
+  if (measure === 'slowest') return slowestRecordOf(trace)
+  if (measure === 'blocked') return longestCallOf(trace)?.record ?? -1
+  return records.indexOf(measure as DeliveryStatus)
+}
+
+/** Returns `record`, unless more records fail with another error. Then it returns the first of those. */
+function withCommonestError(trace: Trace, record: number): number {
+  const byError = groupBy(recordsByOutcome(trace).failed, (each) => recordOutcomeOf(trace, each))
+  const [commonest] = [...byError.values()].sort((a, b) => b.length - a.length)
+  const alike = byError.get(recordOutcomeOf(trace, record))
+  return alike && alike.length < commonest.length ? commonest[0] : record
 }

@@ -3,17 +3,14 @@
 import type { Statement } from '../../../../analysis/results/analysis.ts'
 import type { LabModel } from '../../../../analysis/results/labModel.ts'
 import { sharesOf } from '../../../../analysis/results/waits/wait.ts'
-import { groupBy } from '../../../../base/core/groupBy.ts'
 import { formatDuration, formatResultDuration } from '../../../../base/core/text/duration.ts'
 import { formatCount } from '../../../../base/core/text/grammar.ts'
 import type { TextPiece } from '../../../../base/core/text/richText.ts'
-import { code } from '../../../../base/core/text/richText.ts'
 import { rules } from '../../../../base/core/trace/rules.ts'
 import type { Trace } from '../../../../base/core/trace/trace.ts'
-import { causeOf, hasKind, restFieldsOf, rowsOfKind, ruleOf, timeOfRow } from '../../../../base/core/trace/trace.ts'
-import { words } from '../../../../base/core/trace/words.ts'
+import { rowsOfKind, ruleOf, timeOfRow } from '../../../../base/core/trace/trace.ts'
 import type { Scenario } from '../../../../base/scenario/scenario.ts'
-import { COMPLETED, LOST } from '../../../../simulation/client/trace/events.ts'
+import { LOST } from '../../../../simulation/client/trace/events.ts'
 import { HELD_BY_EARLIER_BATCH, RETRIES_EXHAUSTED } from '../../../../simulation/client/trace/producerRules.ts'
 import { ONE_REQUEST_AT_A_TIME, UNBOUNDED_WAIT } from '../../../../simulation/client/trace/rules.ts'
 import { settingCode, settingInForce, withMaximumKey } from '../../../shared/client/explain/settingValue.ts'
@@ -21,9 +18,11 @@ import { isSysctl } from '../../../shared/client/explain/sysctlValue.ts'
 import { connectionAttemptsIn } from '../../../shared/client/results/connectionAttempts.ts'
 import { followsIdleDrop } from '../../../shared/client/results/idleDrop.ts'
 import { lacksProducerId } from '../../../shared/client/results/producerId.ts'
-import { recordIndexOf, recordOutcomeOf } from '../../../shared/client/results/recordIndex.ts'
+import { recordIndexOf } from '../../../shared/client/results/recordIndex.ts'
 import { recordIntervalsOf } from '../../../shared/client/results/recordIntervals.ts'
 import { clientTimers } from '../../../shared/client/timers/timers.ts'
+import { IDLE_DROP } from '../../explanations/setbackSentences.ts'
+import { NO_TIMEOUT } from '../../explanations/timeouts.ts'
 import { firstRebootstrapRow } from '../../results/analysis.ts'
 import {
   aboutAddresses,
@@ -32,18 +31,19 @@ import {
   aboutFirstBroker,
   aboutSlowCluster,
 } from '../../results/statements.ts'
+import { describeWaitForRecords, FORCED_CLOSE } from '../explanations/calls.ts'
+import { describeDuplicate, describeIgnoredRetry, UNACKNOWLEDGED } from '../explanations/deliveries.ts'
+import { describeErrorResponse } from '../explanations/obstacles.ts'
 import { describeCallLimit } from '../results/apiCall.ts'
 import type { BlockingCall } from '../results/blockingCalls.ts'
 import { lastQueuedReadAt } from '../results/brokerQueue.ts'
 import { aboutKeptConnection } from '../results/incidents.ts'
-import { attemptCountOf, describeRecordEnd, endRule, recordsByOutcome } from '../results/recordEnds.ts'
+import { attemptCountOf, describeRecordEnd, endRule, responseErrorsOf } from '../results/recordEnds.ts'
 import { waitsOf } from '../results/waits.ts'
 import { consumerCallsOf } from '../scenario/editCalls.ts'
 import type { CallerOutcome } from './outcome.ts'
-import { outcomeOf } from './outcome.ts'
-import { longestCallOf } from './readings.ts'
-import type { DeliveryStatus } from './records.ts'
-import { slowestRecordOf, statusOf } from './records.ts'
+import { explainedRecordOf, outcomeOf } from './outcome.ts'
+import { statusOf } from './records.ts'
 
 const REQUEST_TIMEOUT = 'request.timeout.ms'
 
@@ -52,14 +52,7 @@ type Explained = CallerOutcome & { readonly scenario: Scenario; readonly trace: 
 
 export const statements: LabModel['statements'] = (trace, scenario, measure) => {
   const outcome = outcomeOf(trace, scenario)
-  const counted =
-    measure === 'slowest'
-      ? slowestRecordOf(trace)
-      : measure === 'blocked'
-        ? (longestCallOf(trace)?.record ?? -1)
-        : outcome.records.indexOf(measure as DeliveryStatus)
-  const chosen = counted < 0 || measure === outcome.status ? outcome.record : counted
-  const record = measure === 'failed' ? withCommonestError(trace, chosen) : chosen
+  const record = explainedRecordOf(trace, scenario, measure)
   const run = { ...outcome, record, scenario, trace }
   const calls =
     measure === 'blocked'
@@ -79,16 +72,8 @@ export const statements: LabModel['statements'] = (trace, scenario, measure) => 
     ...aboutEndedAttempts(trace, scenario),
     ...aboutAddresses(trace, scenario, connectionAttemptsIn(trace, trace.rows), firstRebootstrapRow(trace, trace.rows)),
     ...aboutFirstBroker(trace),
-    ...(isUnbounded ? [{ suspects: [], about: ['unbounded'] as const, text: ['no timeout ends the wait'] }] : []),
+    ...(isUnbounded ? [{ suspects: [], about: ['unbounded'] as const, text: [NO_TIMEOUT] }] : []),
   ]
-}
-
-/** `record`, unless more records fail with another error. Then it is the first of those. */
-function withCommonestError(trace: Trace, record: number): number {
-  const byError = groupBy(recordsByOutcome(trace).failed, (each) => recordOutcomeOf(trace, each))
-  const [commonest] = [...byError.values()].sort((a, b) => b.length - a.length)
-  const alike = byError.get(recordOutcomeOf(trace, record))
-  return alike && alike.length < commonest.length ? commonest[0] : record
 }
 
 const valueIn = ({ scenario }: Explained, key = ''): TextPiece => settingCode(scenario, 0, key)
@@ -103,14 +88,10 @@ function aboutIdleDrop(run: Explained): Statement[] {
       rule.setting && losses.some((row) => from <= timeOfRow(trace, row) && timeOfRow(trace, row) < to),
   )?.rule.setting
   if (!key) return []
-  const limit = isSysctl(key) ? ['the kernel gives up (', valueIn(run, key), ')'] : [valueIn(run, key), ' expires']
-  return [
-    {
-      suspects: [key],
-      about: ['faults'],
-      text: ['the load balancer has dropped the idle connection, so the producer waits until ', ...limit],
-    },
-  ]
+  const wait = isSysctl(key)
+    ? ['The producer waits until the kernel gives up (', valueIn(run, key), ').']
+    : ['The producer waits until ', valueIn(run, key), ' expires.']
+  return [{ suspects: [key], about: ['faults'], text: [IDLE_DROP, ' ', ...wait] }]
 }
 
 function aboutEnd(run: Explained, measure: string): Statement[] {
@@ -137,31 +118,33 @@ function aboutEnd(run: Explained, measure: string): Statement[] {
         {
           suspects: [],
           text: [
-            `the application ${scenario.world.workload.kind === 'produce' ? 'sends no record' : 'makes no blocking call'} during the run`,
+            scenario.world.workload.kind === 'produce'
+              ? 'The application does not send a record during the run.'
+              : 'The application does not make a blocking call during the run.',
           ],
         },
       ]
     case 'ok': {
       const { knownAgain, batch } = recordIndexOf(trace)
       return knownAgain[batch[record]] >= 0
-        ? [{ suspects: ['enable.idempotence'], text: [valueIn(run, 'enable.idempotence'), ' prevents a duplicate'] }]
+        ? [{ suspects: ['enable.idempotence'], text: describeIgnoredRetry(scenario) }]
         : []
     }
     case 'duplicated': {
       const hasIdempotence = settingInForce(scenario, 0, 'enable.idempotence') !== undefined
       const [first] = recordIntervalsOf(trace, record).filter(({ what }) => what === 'in flight')
-      const expiry = first?.rule.setting === REQUEST_TIMEOUT ? [valueIn(run, REQUEST_TIMEOUT), ' expires, and '] : []
+      const hasTimedOut = first?.rule.setting === REQUEST_TIMEOUT
       const why = hasIdempotence ? 'enable.idempotence' : 'retries'
       return [
         {
-          suspects: [...(expiry.length > 0 ? [REQUEST_TIMEOUT] : []), why, 'retries'],
+          suspects: [...(hasTimedOut ? [REQUEST_TIMEOUT] : []), why, 'retries'],
           about: measure === 'duplicated' ? ['faults'] : [],
-          text: [...expiry, 'a retry writes the record again (', valueIn(run, why), ')'],
+          text: describeDuplicate(scenario, hasTimedOut),
         },
       ]
     }
     case 'unwritten':
-      return [{ suspects: ['acks'], about: ['faults'], text: [code('acks=0'), ' does not wait for a response'] }]
+      return [{ suspects: ['acks'], about: ['faults'], text: UNACKNOWLEDGED }]
     default:
       return [withBrokerQueue(run, aboutFailure(run))]
   }
@@ -172,7 +155,7 @@ function withBrokerQueue({ scenario, trace, record }: Explained, failure: Statem
   const { service } = scenario.world
   const ended = recordIndexOf(trace).ended[record]
   if (ended < 0 || lastQueuedReadAt(trace, service, ended) <= timeOfRow(trace, ended)) return failure
-  const queue = `the broker serves 1 request at a time (${formatDuration(service)} each), and `
+  const queue = `The broker serves one request at a time, and needs ${formatDuration(service)} for each. `
   return {
     ...failure,
     suspects: [...failure.suspects, 'service'],
@@ -195,7 +178,7 @@ function aboutFailure(run: Explained): Statement {
     return {
       suspects: [rule.setting],
       about: ['faults'],
-      text: [`the broker keeps rejecting the batch with ${error} until `, valueIn(run, rule.setting), ' expires'],
+      text: [describeErrorResponse(error), ' ', ...end],
     }
   if (rule !== rules[RETRIES_EXHAUSTED])
     return {
@@ -209,31 +192,21 @@ function aboutFailure(run: Explained): Statement {
       text: end,
     }
   // `retries` alone does not say why or when a record fails.
-  if (error) return { suspects: [...suspects], about: ['faults'], text: [`the broker returns ${error}, and `, ...end] }
+  if (error) return { suspects: [...suspects], about: ['faults'], text: [describeErrorResponse(error), ' ', ...end] }
   const last = recordIntervalsOf(trace, record).findLast(({ what }) => what === 'in flight')
   const setting = last?.rule.setting
   if (setting === undefined)
-    return { suspects: [...suspects], about: ['faults'], text: ['the connection fails, and ', ...end] }
-  const verb =
-    last?.collateralOf !== undefined
-      ? 'cancels all requests on the connection'
-      : setting.endsWith('.ms')
-        ? 'expires'
-        : 'ends the connection'
-  return {
-    suspects: [setting, ...suspects],
-    about: ['faults'],
-    text: [valueIn(run, setting), ` ${verb}, and `, ...end],
-  }
+    return { suspects: [...suspects], about: ['faults'], text: ['The connection fails. ', ...end] }
+  const request = describeFailedRequest(setting, valueIn(run, setting), last?.collateralOf !== undefined)
+  return { suspects: [setting, ...suspects], about: ['faults'], text: [...request, ' ', ...end] }
 }
 
-/** The errors of the responses that made a batch retry or fail. `rows` are the events of the batch. */
-const responseErrorsOf = (trace: Trace, rows: readonly number[]): string[] =>
-  rows.flatMap((row) => {
-    const cause = causeOf(trace, row)
-    const errors = hasKind(trace, cause, COMPLETED) ? restFieldsOf(trace, cause) : []
-    return errors.map((error) => words[error]).find((error) => error !== 'NONE') ?? []
-  })
+/** `isCollateral`: the timeout of another request closes the connection. */
+function describeFailedRequest(key: string, setting: TextPiece, isCollateral: boolean): TextPiece[] {
+  if (isCollateral) return ['An earlier request times out (', setting, '), which fails all requests on its connection.']
+  if (key.endsWith('.ms')) return ['The request times out after ', setting, '.']
+  return ['The kernel gives up on the connection (', setting, ').']
+}
 
 function aboutWaits(run: Explained, measure: string): Statement[] {
   const waits = waitsOf(run.trace, clientTimers(run.scenario, 0))
@@ -242,7 +215,7 @@ function aboutWaits(run: Explained, measure: string): Statement[] {
     if (share.rule === rules[HELD_BY_EARLIER_BATCH])
       return {
         suspects: ['enable.idempotence'],
-        text: [valueIn(run, 'enable.idempotence'), ' allows only 1 retry in flight'],
+        text: ['With ', valueIn(run, 'enable.idempotence'), ', the producer retries only one batch at a time.'],
       }
     const waits = `the ${wait?.measure === 'blocked' ? 'call' : wait?.isOfCount ? 'first failed record' : 'record'} waits ${formatResultDuration(share.total)} ${share.isBacklog ? 'behind' : 'for'} ${share.label}`
     if (share.rule === rules[ONE_REQUEST_AT_A_TIME]) return { suspects: ['service'], text: [waits] }
@@ -263,20 +236,22 @@ function aboutCall(run: Explained, call: BlockingCall): Statement[] {
       {
         suspects: [...ids, 'producer.boundedClose'],
         about: ['faults'],
-        text: [`the timeout of ${call.name} ends the wait`],
+        text: [FORCED_CLOSE],
       },
     ]
   }
   if (call.name === 'partitionsFor()') {
     const setting = call.outcome === 'throws' ? ruleOf(trace, call.end).setting : undefined
-    return setting ? [{ suspects: [setting], text: [valueIn(run, setting), ' ends the wait'] }] : []
+    return setting
+      ? [{ suspects: [setting], text: ['partitionsFor() gives up after ', valueIn(run, setting), '.'] }]
+      : []
   }
   const { called, ended } = recordIndexOf(trace)
   const wasPending = called[record] < call.row && (ended[record] < 0 || ended[record] > call.row)
   if (!wasPending || records[record] !== (call.outcome === 'blocks' ? 'pending' : 'failed')) return []
   const end = describeRecordEnd(scenario, trace, 0, record)
   return [
-    { suspects: [...end.suspects], about: ['faults'], text: [`${call.name} waits for a record, and `, ...end.text] },
+    { suspects: [...end.suspects], about: ['faults'], text: [describeWaitForRecords(call.name), ' ', ...end.text] },
   ]
 }
 

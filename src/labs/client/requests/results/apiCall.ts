@@ -78,15 +78,20 @@ export function describeCallLimit(scenario: Scenario, trace: Trace, variant: num
       suspects: [],
       text: [
         hasRule(trace, end, NOT_ASSIGNED)
-          ? 'the consumer has no partition before poll() joins the group'
-          : 'the broker responds immediately',
+          ? 'The consumer has no partition until poll() has joined the group.'
+          : 'The broker responds immediately.',
       ],
     }
   // Before KIP-266, poll() can outlast its timeout.
   const deadline = fieldOf(trace, start, 'deadline')
   if (end < 0 && (!Number.isFinite(deadline) || (wordAt(trace, start, 'what') === 'poll()' && deadline < trace.until)))
-    return { suspects: [], text: ['no timeout ends the call'] }
+    return { suspects: [], text: ['No timeout ends the call.'] }
   const { setting } = ruleOf(trace, end < 0 ? start : end)
-  const limit = setting === undefined ? 'the timeout argument' : settingCode(scenario, variant, setting)
-  return { suspects: [setting ?? 'call.timeout'], text: [limit, end < 0 ? ' would end the call' : ' ends the call'] }
+  const limit = setting === undefined ? 'its timeout argument' : settingCode(scenario, variant, setting)
+  const suspects = [setting ?? 'call.timeout']
+  if (end < 0)
+    return { suspects, text: ['The call still blocks when the simulation ends, and would give up after ', limit, '.'] }
+  if (setting === 'retries')
+    return { suspects, text: ['The call fails when the client has no retry left (', limit, ').'] }
+  return { suspects, text: ['The call gives up when ', limit, ' expires.'] }
 }

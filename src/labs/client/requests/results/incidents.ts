@@ -48,24 +48,21 @@ const describeKeptOpen = (trace: Trace): RichText => [
   ' is below the idle limit.',
 ]
 
-const staysInUse = (trace: Trace, scenario: Scenario, variant: number): boolean =>
+/** Whether metadata updates keep a connection so busy that a load balancer does not drop it. */
+export const staysInUse = (trace: Trace, scenario: Scenario, variant: number): boolean =>
   refreshesInTime(scenario, variant) && rowsOfKind(trace, LOST).length === 0
 
 /** Why a load balancer does not drop a connection. The scenario has 1 variant. */
 export const aboutKeptConnection = (trace: Trace, scenario: Scenario): Statement[] =>
-  staysInUse(trace, scenario, 0)
-    ? [
-        {
-          suspects: [],
-          text: [
-            'the metadata update (',
-            settingCode(scenario, 0, 'metadata.max.age.ms'),
-            ') keeps this connection in use. Other connections need a shorter ',
-            code('connections.max.idle.ms'),
-          ],
-        },
-      ]
-    : []
+  staysInUse(trace, scenario, 0) ? [{ suspects: [], text: describeKeptConnection(scenario) }] : []
+
+export const describeKeptConnection = (scenario: Scenario): RichText => [
+  'The regular metadata update (',
+  settingCode(scenario, 0, 'metadata.max.age.ms'),
+  ') keeps this connection in use, so the load balancer does not drop it. Other connections need a shorter ',
+  code('connections.max.idle.ms'),
+  '.',
+]
 
 /** The metadata request that keeps it in use, unless a record is delayed for another reason. */
 export const keepingRowOf = (trace: Trace, scenario: Scenario, variant: number): number | undefined =>

@@ -2,19 +2,22 @@
 
 import type { Statement } from '../../../../analysis/results/analysis.ts'
 import { formatDuration } from '../../../../base/core/text/duration.ts'
-import { code, linkedNumber } from '../../../../base/core/text/richText.ts'
+import { code, linkedNumber, type RichText, type TextPiece } from '../../../../base/core/text/richText.ts'
 import { type Rule, rules } from '../../../../base/core/trace/rules.ts'
 import {
   armedByOf,
   causeOf,
   fieldOf,
+  hasKind,
   hasRule,
   kindOf,
+  restFieldsOf,
   ruleOf,
   type Trace,
   timeOfRow,
   wordAt,
 } from '../../../../base/core/trace/trace.ts'
+import { words } from '../../../../base/core/trace/words.ts'
 import { usesLibrdkafka } from '../../../../base/kafka/clients.ts'
 import { termsOf } from '../../../../base/kafka/vocabulary.ts'
 import type { Scenario } from '../../../../base/scenario/scenario.ts'
@@ -25,6 +28,7 @@ import { fullQueueKeyOf, settingCode, settingInForce } from '../../../shared/cli
 import { batchExpirySetting } from '../../../shared/client/results/batchExpiry.ts'
 import { isExpiryPostponed, lacksProducerId } from '../../../shared/client/results/producerId.ts'
 import { lastBatchRow, recordIndexOf, recordOutcomeOf } from '../../../shared/client/results/recordIndex.ts'
+import { describeMetadataLimit } from '../../explanations/timeouts.ts'
 
 type RecordsByOutcome = {
   readonly count: number
@@ -59,46 +63,89 @@ export function describeRecordEnd(scenario: Scenario, trace: Trace, variant: num
   const value = (each: string) => settingCode(scenario, variant, each)
   const isExpired = by === rules[producerRule.BATCH_EXPIRED] || by === rules[producerRule.BATCH_EXPIRED_UNSENT]
   if (isExpired && isExpiryPostponed(trace, causeOf(trace, row)))
-    return { suspects: [key], text: [value(key), ' ends the wait only when the producer has its ID'] }
+    return {
+      suspects: [key],
+      text: ['The record cannot expire before the producer has its ID, so it waits longer than ', value(key), '.'],
+    }
   switch (by) {
     case rules[producerRule.RETRIES_EXHAUSTED]:
-      return {
-        suspects: ['retries'],
-        text: [value('retries'), attemptCountOf(trace, record) > 1 ? ' allows no further retry' : ' allows no retry'],
-      }
+      return attemptCountOf(trace, record) > 1
+        ? {
+            suspects: ['retries'],
+            text: ['The producer has no retry left (', value('retries'), '), so the record fails.'],
+          }
+        : {
+            suspects: ['retries'],
+            text: ['The producer does not retry (', value('retries'), '), so the record fails.'],
+          }
     case rules[producerRule.NOT_RETRIABLE]:
-      return { suspects: [], text: ['the broker returns an error that is not retriable'] }
+      return { suspects: [], text: ['The broker’s error is not retriable, so the record fails at once.'] }
     case rules[producerRule.MEMORY_CLOSED]:
     case rules[producerRule.CLOSE_FORCED]:
     case rules[producerRule.SEND_AFTER_CLOSE]:
-      return { suspects: [], text: [code('close()'), ' fails the record'] }
+      return { suspects: [], text: ['The application calls ', code('close()'), ', so the record fails.'] }
     case rules[producerRule.MEMORY_TIMED_OUT]:
-      return { suspects: [key, 'buffer.memory'], text: [value(key), ' ends the wait for ', value('buffer.memory')] }
+      return {
+        suspects: [key, 'buffer.memory'],
+        text: [
+          'The buffer is full (',
+          value('buffer.memory'),
+          '), so send() blocks and gives up after ',
+          value(key),
+          '.',
+        ],
+      }
     case rules[producerRule.MEMORY_EXHAUSTED]:
-      return { suspects: [key], text: [value(key), ' makes send() throw'] }
+      return {
+        suspects: [key],
+        text: ['The buffer is full, and with ', value(key), ', send() throws instead of waiting.'],
+      }
     case rules[producerRule.QUEUE_FULL]: {
       const limit = fullQueueKeyOf(scenario, variant)
-      return { suspects: [limit], text: ['the records that wait reach ', value(limit)] }
+      return {
+        suspects: [limit],
+        text: ['The producer’s queue is full (', value(limit), '), so it rejects the record.'],
+      }
     }
     case rules[producerRule.TOPIC_UNKNOWN]:
-      return { suspects: [], text: ['the client fails its records after 30 s without the topic in its metadata'] }
+      return { suspects: [], text: ['The client fails its records after 30 s without the topic in its metadata.'] }
     case rules[producerRule.BATCH_TOO_LARGE]:
-      return { suspects: ['batch.size', key], text: [value('batch.size'), ' is larger than ', value(key)] }
+      return {
+        suspects: ['batch.size', key],
+        text: ['The record fails, because ', value('batch.size'), ' is larger than ', value(key), '.'],
+      }
     case rules[producerRule.RECORD_TOO_LARGE]:
-      return { suspects: [key], text: ['the record is larger than ', value(key)] }
+      return { suspects: [key], text: ['The record is larger than ', value(key), ', so it fails.'] }
     case rules[producerRule.APPEND_TO_RETRIED_BUG]:
-      return { suspects: [], text: ['a producer bug (KAFKA-3594) fails the record'] }
+      return { suspects: [], text: ['The record fails because of a bug in the producer (KAFKA-3594).'] }
     case rules[producerRule.BATCH_EXPIRED_UNSENT]:
       return isCountedAfterLinger(scenario, trace, variant, row)
         ? {
             suspects: [key, 'linger.ms'],
-            text: [value(key), ', counted after ', value('linger.ms'), ', expires the queued batch'],
+            text: ['The record is still unsent after ', value('linger.ms'), ' plus ', value(key), ', so it fails.'],
           }
-        : { suspects: [key], text: [value(key), ' expires the queued batch'] }
+        : { suspects: [key], text: ['The record cannot be sent within ', value(key), ', so it fails.'] }
     default:
-      return { suspects: [key], text: [value(key), ' ends the wait'] }
+      return { suspects: [key], text: describeExpiry(trace, record, value(key)) }
   }
 }
+
+/** Says that a record fails when a limit expires. The limit is that of send() if the record is in no batch yet. */
+function describeExpiry(trace: Trace, record: number, limit: TextPiece): RichText {
+  const blocksInSend = recordIndexOf(trace).appended[record] < 0 && !usesLibrdkafka(trace, 'producer')
+  if (blocksInSend) return describeMetadataLimit(trace, limit)
+  if (attemptCountOf(trace, record) > 1)
+    return ['The producer retries until ', limit, ' expires, and then the record fails.']
+  return ['The record waits until ', limit, ' expires, and then fails.']
+}
+
+/** Returns the errors of the responses that made a batch retry or fail. `rows` are the events of the batch. */
+export const responseErrorsOf = (trace: Trace, rows: readonly number[]): string[] =>
+  rows.flatMap((row) => {
+    const cause = causeOf(trace, row)
+    const errors = hasKind(trace, cause, kind.COMPLETED) ? restFieldsOf(trace, cause) : []
+    return errors.map((error) => words[error]).find((error) => error !== 'NONE') ?? []
+  })
 
 /** The age of a batch that is not full counts from the end of linger.ms. */
 function isCountedAfterLinger(scenario: Scenario, trace: Trace, variant: number, ended: number): boolean {
@@ -121,31 +168,62 @@ function describeExpectedEnd(scenario: Scenario, trace: Trace, variant: number, 
   if ((appended[record] ?? -1) < 0) {
     const awaits = Math.max(metadata[record] ?? -1, memory[record] ?? -1)
     if (awaits >= 0 && hasRule(trace, awaits, producerRule.MEMORY_BLOCKS_FOREVER))
-      return { suspects: ['block.on.buffer.full'], text: [value('block.on.buffer.full'), ' blocks without a timeout'] }
+      return {
+        suspects: ['block.on.buffer.full'],
+        text: ['The buffer is full, and with ', value('block.on.buffer.full'), ', send() blocks without a timeout.'],
+      }
     if (awaits >= 0 && !Number.isFinite(fieldOf(trace, awaits, 'deadline')))
-      return { suspects: [], text: ['no setting limits the wait'] }
-    if (awaits < 0) return { suspects: [], text: [`the run ends just after ${termsOf(trace).send}`] }
+      return { suspects: [], text: ['This release has no setting that limits how long send() blocks.'] }
+    if (awaits < 0) return { suspects: [], text: [`The simulation ends just after ${termsOf(trace).send}.`] }
     const key = ruleOf(trace, awaits).setting ?? ''
-    return { suspects: [key], text: [value(key), ' would end the wait'] }
+    return {
+      suspects: [key],
+      text: ['The simulation ends while send() still blocks. It would give up after ', value(key), '.'],
+    }
   }
   const expiry = batchExpirySetting(scenario, variant)
   if (expiry && lacksProducerId(trace) && !usesLibrdkafka(trace, 'producer'))
-    return { suspects: [expiry], text: [value(expiry), ' does not apply without a producer ID'] }
+    return {
+      suspects: [expiry],
+      text: ['The record cannot expire before the producer has its ID, so ', value(expiry), ' does not apply.'],
+    }
   const begun = opened[batch[record] ?? 0] ?? 0
   if (expiry === 'delivery.timeout.ms') {
     const at = linkedNumber(formatDuration(fieldOf(trace, begun, 'expiresAt')), begun)
-    return { suspects: ['delivery.timeout.ms'], text: [value('delivery.timeout.ms'), ' would end the wait at ', at] }
+    return {
+      suspects: ['delivery.timeout.ms'],
+      text: [
+        'The record still waits when the simulation ends, and would fail at ',
+        at,
+        ' (',
+        value('delivery.timeout.ms'),
+        ').',
+      ],
+    }
   }
   const request = settingInForce(scenario, variant, 'request.timeout.ms')
-  if (!request) return { suspects: [], text: ['no setting limits the wait'] }
+  if (!request) return { suspects: [], text: ['This release has no setting that limits how long a record waits.'] }
   const expiresAt = queueDeadlineOf(trace, batch[record] ?? 0)
   if (expiresAt !== undefined)
     return Number.isFinite(expiresAt)
-      ? { suspects: ['request.timeout.ms'], text: [value('request.timeout.ms'), ' would expire the queued batch'] }
-      : { suspects: [], text: ['no setting limits the wait in the accumulator'] }
+      ? {
+          suspects: ['request.timeout.ms'],
+          text: [
+            'The record is still unsent when the simulation ends, and would fail after ',
+            value('request.timeout.ms'),
+            '.',
+          ],
+        }
+      : { suspects: [], text: ['This release has no setting that limits how long an unsent record waits.'] }
   return {
     suspects: ['request.timeout.ms', 'retries'],
-    text: [value('request.timeout.ms'), ' limits each attempt and ', value('retries'), ' limits the retries'],
+    text: [
+      'The record still waits when the simulation ends. Its limits are ',
+      value('request.timeout.ms'),
+      ' for each attempt, and ',
+      value('retries'),
+      '.',
+    ],
   }
 }
 

@@ -1,0 +1,188 @@
+// Explains a wait for a connection that a timeout of the client or of the kernel ends, or that nothing ends.
+
+import type { WrittenExplanation } from '../../../analysis/results/explanations/table.ts'
+import { lengthOf, totalLengthOf } from '../../../base/core/range.ts'
+import { formatResultDuration } from '../../../base/core/text/duration.ts'
+import { code, type RichText, type TextPiece, toPlainText } from '../../../base/core/text/richText.ts'
+import { timerOfRule } from '../../../base/core/timers.ts'
+import { rules } from '../../../base/core/trace/rules.ts'
+import { ruleOf, subjectAt, type Trace } from '../../../base/core/trace/trace.ts'
+import { usesLibrdkafka } from '../../../base/kafka/clients.ts'
+import type { Scenario } from '../../../base/scenario/scenario.ts'
+import { KEEPALIVE_GAVE_UP, UNBOUNDED_WAIT } from '../../../simulation/client/trace/rules.ts'
+import { settingCode, settingInForce } from '../../shared/client/explain/settingValue.ts'
+import { clientTimers } from '../../shared/client/timers/timers.ts'
+import { type ConnectionFacts, endingInputOf } from './facts.ts'
+import { describeSetback } from './setbackSentences.ts'
+
+type Explanation = WrittenExplanation | undefined
+
+const SETUP = 'socket.connection.setup.timeout.ms'
+
+/** A late check that takes a smaller share of the wait is not worth a sentence. */
+const LATE_SHARE = 0.1
+
+const hasSetupTimeout = ({ scenario }: ConnectionFacts): boolean =>
+  clientTimers(scenario, 0).some(({ id, absence }) => id === 'setup' && !absence)
+
+const triesAnotherBroker = ({ analysis, attempts, setback }: ConnectionFacts): boolean =>
+  analysis.goal === 'metadata' &&
+  attempts.some(({ at, host }) => setback && at >= setback.to && host !== setback.attempt.host)
+
+/** Says that a record fails without metadata. `limit` is the setting that ends its wait. */
+export function describeMetadataLimit(trace: Trace, limit: TextPiece): RichText {
+  if (usesLibrdkafka(trace, 'producer'))
+    return ['The record waits for metadata until ', limit, ' expires, and then fails.']
+  return [code('send()'), ' waits for metadata until ', limit, ' expires, and then the record fails.']
+}
+
+export function recordFailsWithoutMetadata(facts: ConnectionFacts): Explanation {
+  const { trace, scenario, measure, analysis, setback } = facts
+  if ((measure !== 'blocked' && measure !== 'queued') || analysis.send?.state !== 'failed') return undefined
+  const key = ruleOf(trace, analysis.send.row).setting ?? ''
+  const problem = setback ? describeSetback(trace, setback) : 'The metadata takes too long to arrive.'
+  return {
+    text: `${problem} ${toPlainText(describeMetadataLimit(trace, settingCode(scenario, 0, key)))}`,
+    timers: [measure === 'queued' ? 'delivery' : 'max-block'],
+    endedBy: endingInputOf(facts, key),
+  }
+}
+
+export const describeMissingProducerId = (scenario: Scenario): RichText => [
+  'With ',
+  settingCode(scenario, 0, 'enable.idempotence'),
+  ', the producer needs a producer ID before it can send. It does not get one, and keeps asking without a time limit.',
+]
+
+export function producerIdIsDelayed({ trace, scenario, measure, analysis, setback }: ConnectionFacts): Explanation {
+  if (measure !== 'producerId' || !analysis.producerId) return undefined
+  if (analysis.producerId.at === undefined) return { text: toPlainText(describeMissingProducerId(scenario)) }
+  if (!analysis.producerId.isLate || !setback) return undefined
+  return {
+    text: `${describeSetback(trace, setback)} The producer has to wait for that broker to ask for its producer ID.`,
+  }
+}
+
+export function setupTimeoutIsCheckedLate({ setback, parts, wait }: ConnectionFacts): Explanation {
+  if (setback?.end !== 'setup timeout') return undefined
+  const lateMs = totalLengthOf(parts.filter(({ isLate }) => isLate))
+  if (lateMs < LATE_SHARE * lengthOf(wait)) return undefined
+  const limit = formatResultDuration(setback.attempt.setupTimeout)
+  const noticedAfter = formatResultDuration(lengthOf(setback))
+  return {
+    text: `The setup timeout expires after ${limit}, but the client checks it only when its network poll returns. So the attempt to connect lasts ${noticedAfter}.`,
+    timers: ['setup'],
+  }
+}
+
+export function kernelEndsAttempt(facts: ConnectionFacts): Explanation {
+  const { setback, attempts, analysis, scenario } = facts
+  if (setback?.end !== 'kernel' || setback.attempt.tcpUp) return undefined
+  const { attempt } = setback
+  const length = formatResultDuration(lengthOf(setback))
+  const about = { timers: ['syn-retries', 'setup'], endedBy: endingInputOf(facts, 'tcp_syn_retries') }
+  if (hasSetupTimeout(facts) && attempt.setupTimeout < lengthOf(setback))
+    return {
+      ...about,
+      text: `The client does not check its setup timeout while it waits for the network. So the attempt ends only when Linux gives up, which takes ${length}.`,
+    }
+  if (hasSetupTimeout(facts))
+    return {
+      ...about,
+      text: `Linux gives up on the connection after ${length} (tcp_syn_retries), before the client’s setup timeout of ${formatResultDuration(attempt.setupTimeout)} can expire.`,
+    }
+  const hosts = new Set(attempts.map(({ host }) => host))
+  const hasChoice = analysis.goal === 'metadata' && scenario.world.nodes.length > 1
+  if (hasChoice && hosts.size < attempts.length)
+    return {
+      ...about,
+      text: `The client has no connection timeout, so each attempt lasts until Linux gives up after ${length}. The client can then pick the same broker again.`,
+    }
+  if (triesAnotherBroker(facts))
+    return {
+      ...about,
+      text: `The client has no connection timeout of its own. It tries the next broker only after Linux gives up, which takes ${length}.`,
+    }
+  return {
+    ...about,
+    text: `The client has no connection timeout of its own. It notices the failure only when Linux gives up, which takes ${length}.`,
+  }
+}
+
+export function setupTimeoutIsTooShort({ setback, attempts }: ConnectionFacts): Explanation {
+  if (setback?.problem !== 'slow handshake' || setback.end !== 'setup timeout') return undefined
+  const [first] = attempts.filter(({ end }) => end === 'setup timeout')
+  const hasGrown = attempts.some(
+    ({ readyAt, setupTimeout }) => readyAt !== undefined && setupTimeout > 1.5 * first.setupTimeout,
+  )
+  const text = hasGrown
+    ? 'The connection needs longer to open than the setup timeout allows. The client doubles that timeout after each failure, until it is long enough.'
+    : 'The connection needs longer to open than the setup timeout allows, so the client gives up on a broker that would answer.'
+  return { text, timers: ['setup'] }
+}
+
+export function setupTimeoutEndsAttempt(facts: ConnectionFacts): Explanation {
+  const { trace, scenario, setback, attempts, hasEnded } = facts
+  if (setback?.end !== 'setup timeout') return undefined
+  const key = ruleOf(trace, setback.attempt.endRow).setting
+  const timedOut = attempts.filter(({ end }) => end === 'setup timeout')
+  const limits = timedOut.map(({ setupTimeout }) => setupTimeout)
+  const [first, longest] = [limits[0], limits.reduce((a, b) => Math.max(a, b))]
+  const problem = describeSetback(trace, setback)
+  if (longest > 1.5 * first)
+    return {
+      text: `${problem} The client’s setup timeout starts at ${formatResultDuration(first)}, and grows to ${formatResultDuration(longest)} as attempts fail.`,
+      timers: ['setup'],
+    }
+  const limit = formatResultDuration(
+    scenario.world.jitter ? Number(settingInForce(scenario, 0, key ?? SETUP)?.value ?? first) : first,
+  )
+  const about = { timers: ['setup'], endedBy: endingInputOf(facts, key) }
+  const isKip601 = key === SETUP && !usesLibrdkafka(trace, 'producer')
+  if (isKip601 && hasEnded && setback.problem === 'unanswered SYN' && triesAnotherBroker(facts))
+    return {
+      ...about,
+      text: `Since Kafka 2.7 (KIP-601), the client has its own connection timeout. If a broker does not answer within ${limit}, the client tries the next one.`,
+    }
+  return { ...about, text: `${problem} The client gives up when its setup timeout of ${limit} expires.` }
+}
+
+/** The request timeout, the idle timeout, or TCP's limit for a request. */
+export function otherTimeoutEndsConnection(facts: ConnectionFacts): Explanation {
+  const { trace, scenario, setback } = facts
+  if (!setback || !['request timeout', 'idle timeout', 'kernel'].includes(setback.end)) return undefined
+  const rule = ruleOf(trace, setback.attempt.endRow)
+  if (!rule.setting) return undefined
+  const limit = toPlainText([settingCode(scenario, 0, rule.setting)])
+  const timer = timerOfRule(clientTimers(scenario, 0), rule)
+  const about = { timers: timer ? [timer.id] : [], endedBy: endingInputOf(facts, rule.setting) }
+  if (setback.problem === 'frozen' && setback.end === 'request timeout')
+    return {
+      ...about,
+      text: `A frozen broker’s kernel still accepts the connection, but the first request gets no response. The client gives up only after ${limit}.`,
+    }
+  const problem = describeSetback(trace, setback)
+  if (setback.end === 'kernel')
+    return { ...about, text: `${problem} The client waits until Linux gives up (${limit}).` }
+  return { ...about, text: `${problem} The client closes the connection after ${limit}.` }
+}
+
+export function keepaliveFindsDeadConnection({ trace, analysis, attempts }: ConnectionFacts): Explanation {
+  const isFound = attempts.some(({ endRow }) => endRow >= 0 && ruleOf(trace, endRow) === rules[KEEPALIVE_GAVE_UP])
+  if (analysis.goal !== 'reconnect' || !isFound) return undefined
+  return {
+    text: 'An idle client sends nothing, so it does not notice that packets are lost. Only TCP keepalive finds out that the connection is dead.',
+    timers: ['keepalive'],
+  }
+}
+
+export const NO_TIMEOUT = 'No timeout ends the wait.'
+
+export function clientStillWaits({ trace, setback, parts, hasEnded }: ConnectionFacts): Explanation {
+  if (hasEnded || setback?.end !== 'open') return undefined
+  const problem = describeSetback(trace, setback)
+  const last = parts.at(-1)
+  const isOwnPart = last !== undefined && last.row >= 0 && subjectAt(trace, last.row).name === setback.attempt.name
+  if (isOwnPart && last.rule === rules[UNBOUNDED_WAIT]) return { text: `${problem} ${NO_TIMEOUT}` }
+  return { text: `${problem} The client is still waiting when the simulation ends.` }
+}

@@ -1,0 +1,110 @@
+// Explains a wait for a connection in which no timeout expires: the client gets an error at once, the fault ends, or nothing is wrong.
+
+import type { WrittenExplanation } from '../../../analysis/results/explanations/table.ts'
+import { formatDuration, formatResultDuration } from '../../../base/core/text/duration.ts'
+import { capitalize } from '../../../base/core/text/grammar.ts'
+import { settingInForce } from '../../shared/client/explain/settingValue.ts'
+import type { ConnectionFacts } from './facts.ts'
+import { describeSetback } from './setbackSentences.ts'
+import { faultBehind, faultPeriodsOf } from './setbacks.ts'
+
+type Explanation = WrittenExplanation | undefined
+
+/** From this round trip on, in ms, the network is worth naming. */
+const SLOW_ROUND_TRIP_MS = 100
+
+const failsAtOnce = ({ setback }: ConnectionFacts): boolean =>
+  setback !== undefined && ['refused', 'unreachable', 'reset', 'rejected'].includes(setback.end)
+
+export function backoffSetsAttemptCount(facts: ConnectionFacts): Explanation {
+  const { scenario, measure, attempts, setback } = facts
+  const repeats = attempts.filter(({ host }) => host === setback?.attempt.host)
+  if (measure !== 'attempts' || !failsAtOnce(facts) || repeats.length < 3) return undefined
+  const [firstMs, longestMs] = ['reconnect.backoff.ms', 'reconnect.backoff.max.ms'].map((key) =>
+    Number(settingInForce(scenario, 0, key)?.value),
+  )
+  if (Number.isNaN(firstMs)) return undefined
+  const text =
+    longestMs > firstMs
+      ? `Each attempt fails with an error. The reconnect backoff doubles after each failure, from ${formatDuration(firstMs)} up to ${formatDuration(longestMs)}, so the client tries less and less often.`
+      : `Each attempt fails with an error. The reconnect backoff stays at ${formatDuration(firstMs)}, so the client keeps trying at the same rate.`
+  return { text, timers: ['reconnect-backoff'] }
+}
+
+export function errorEndsAttempt(facts: ConnectionFacts): Explanation {
+  const { trace, setback, attempts, hasEnded, wait } = facts
+  if (!setback || !failsAtOnce(facts)) return undefined
+  const problem = describeSetback(trace, setback)
+  if (!hasEnded) return { text: `${problem} The client keeps trying, but does not get through.` }
+  const broker = setback.attempt.name
+  const fault = faultBehind(
+    trace,
+    setback,
+    'stop',
+    'refuse',
+    'unreachable',
+    'new address',
+    'tls mismatch',
+    'wrong address',
+  )
+  if (fault && fault.to <= wait.to && attempts.at(-1)?.name === broker)
+    return {
+      text: `${problem} The client keeps trying, and gets through after the fault ends at ${formatDuration(fault.to)}.`,
+    }
+  if (setback.problem === 'refused' && fault?.kind === 'stop')
+    return { text: 'A killed broker refuses the connection at once, so no timeout is needed.' }
+  if (setback.problem === 'refused')
+    return { text: 'A closed port refuses the connection at once, so no timeout is needed.' }
+  return { text: `${problem} The client gets that error, and tries again.` }
+}
+
+export function connectionRecovers({ trace, setback }: ConnectionFacts): Explanation {
+  if (setback?.end !== 'recovered') return undefined
+  const recoveredAt = formatResultDuration(setback.to)
+  if (setback.problem === 'frozen')
+    return {
+      text: `A frozen broker’s kernel still accepts the connection. The broker resumes and answers at ${recoveredAt}, before the client gives up.`,
+    }
+  if (setback.problem !== 'unanswered SYN')
+    return { text: 'A packet is lost, and the kernel sends it again before the client gives up.' }
+  const fault = faultBehind(trace, setback, 'black hole', 'cut link', 'backlog full')
+  if (!fault || fault.to > setback.to)
+    return {
+      text: `The first packet is lost, and the kernel’s retry connects at ${recoveredAt}, before the client gives up.`,
+    }
+  return {
+    text: `The broker is back at ${formatDuration(fault.to)}, and the kernel’s next retry connects at ${recoveredAt}.`,
+  }
+}
+
+export const describeFirstBroker = (broker: string): string =>
+  `The client tries ${broker} first, which responds, so it does not have to wait for any other broker.`
+
+export function nothingGoesWrong({
+  trace,
+  scenario,
+  analysis,
+  attempts,
+  setback,
+  wait,
+  hasEnded,
+}: ConnectionFacts): Explanation {
+  const [first] = attempts
+  const hasFailure = attempts.some(({ end, endAt }) => end !== 'open' && endAt <= wait.to)
+  if (setback || !hasEnded || !first || hasFailure) return undefined
+  const faults = faultPeriodsOf(trace)
+  const earlyFaults = faults.filter(({ from }) => from < wait.to)
+  const roundTripMs = 2 * scenario.world.latency
+  if (earlyFaults.some(({ kind, host }) => kind === 'slow link' && host === first.host))
+    return { text: 'The slow link delays each round trip, but the client does not reach any timeout.' }
+  if (roundTripMs >= SLOW_ROUND_TRIP_MS)
+    return {
+      text: `The client does not reach any timeout here. It spends the time on round trips of ${formatDuration(roundTripMs)} each.`,
+    }
+  if (analysis.goal === 'metadata' && earlyFaults.length > 0) return { text: describeFirstBroker(first.name) }
+  if (earlyFaults.length === 0 && scenario.world.faults.some(({ on, at }) => on && at >= wait.to))
+    return {
+      text: `${capitalize(first.name)} has answered before the fault begins, so the fault does not delay the client.`,
+    }
+  return { text: `${capitalize(first.name)} is healthy and answers, so the client does not reach any timeout.` }
+}

@@ -1,0 +1,119 @@
+// Explains a record that succeeds: why it is in the log twice or not at all, or why nothing goes wrong.
+
+import type { WrittenExplanation } from '../../../../analysis/results/explanations/table.ts'
+import { formatDuration } from '../../../../base/core/text/duration.ts'
+import { code, type RichText, toPlainText } from '../../../../base/core/text/richText.ts'
+import { rules } from '../../../../base/core/trace/rules.ts'
+import { hasRule, rowsOfKind, subjectAt, timeOfRow } from '../../../../base/core/trace/trace.ts'
+import { keyFor } from '../../../../base/kafka/vocabulary.ts'
+import type { Scenario } from '../../../../base/scenario/scenario.ts'
+import { DROPPED } from '../../../../simulation/client/trace/events.ts'
+import { HELD_BY_LINGER } from '../../../../simulation/client/trace/producerRules.ts'
+import { BROKER_CLOSED_IDLE } from '../../../../simulation/client/trace/rules.ts'
+import { settingCode, settingInForce } from '../../../shared/client/explain/settingValue.ts'
+import { connectionAttemptsIn } from '../../../shared/client/results/connectionAttempts.ts'
+import { recordIndexOf } from '../../../shared/client/results/recordIndex.ts'
+import { faultPeriodsOf, setbacksOf } from '../../explanations/setbacks.ts'
+import { describeKeptConnection, staysInUse } from '../results/incidents.ts'
+import type { RecordFacts } from './facts.ts'
+
+type Explanation = WrittenExplanation | undefined
+
+const REQUEST = 'request.timeout.ms'
+const IDEMPOTENCE = 'enable.idempotence'
+
+/** From this round trip on, in ms, the network is worth naming. */
+const SLOW_ROUND_TRIP_MS = 100
+
+/** `hasTimedOut`: the first request ends with the request timeout. */
+export function describeDuplicate(scenario: Scenario, hasTimedOut: boolean): RichText {
+  const setting = settingCode(scenario, 0, settingInForce(scenario, 0, IDEMPOTENCE) ? IDEMPOTENCE : 'retries')
+  const retry = hasTimedOut
+    ? ['The producer retries after ', settingCode(scenario, 0, REQUEST), ', but the first request is written too.']
+    : ['The producer retries without knowing that the broker has written the first request.']
+  return [...retry, ' The broker cannot recognize the retry (', setting, ').']
+}
+
+export const describeIgnoredRetry = (scenario: Scenario): RichText => [
+  'The producer sends the record again. The broker recognizes the retry by its sequence number, and does not write it twice (',
+  settingCode(scenario, 0, IDEMPOTENCE),
+  ').',
+]
+
+export const UNACKNOWLEDGED: RichText = [
+  'With ',
+  code('acks=0'),
+  ', the producer does not wait for a response. It reports success although the broker has not written the record.',
+]
+
+export function retryDuplicatesRecord({ scenario, status, intervals }: RecordFacts): Explanation {
+  if (status !== 'duplicated') return undefined
+  const hasTimedOut = intervals.find(({ what }) => what === 'in flight')?.rule.setting === REQUEST
+  return { text: toPlainText(describeDuplicate(scenario, hasTimedOut)), timers: hasTimedOut ? ['request'] : [] }
+}
+
+export function brokerIgnoresRetry({ trace, scenario, measure, status }: RecordFacts): Explanation {
+  if (measure !== 'duplicated' || status !== 'ok') return undefined
+  const isRecognized = recordIndexOf(trace).knownAgain.some((row) => row >= 0)
+  return isRecognized ? { text: toPlainText(describeIgnoredRetry(scenario)) } : undefined
+}
+
+export const successIsNotAcknowledged = ({ status }: RecordFacts): Explanation =>
+  status === 'unwritten' ? { text: toPlainText(UNACKNOWLEDGED) } : undefined
+
+export function idleConnectionDoesNoHarm({ trace, scenario, status, setback }: RecordFacts): Explanation {
+  if (status !== 'ok' || setback) return undefined
+  const dropsIdle = faultPeriodsOf(trace).some(({ kind }) => kind === 'drop idle')
+  const lastCallAt = timeOfRow(trace, recordIndexOf(trace).called.at(-1) ?? 0)
+  const closesItself = connectionAttemptsIn(trace, trace.rows).some(
+    ({ end, endAt }) => end === 'idle timeout' && endAt <= lastCallAt,
+  )
+  if (dropsIdle && closesItself)
+    return {
+      text: 'The producer closes its idle connection (connections.max.idle.ms), and opens a new one for the next record. So the load balancer does no harm.',
+      timers: ['idle', 'idle-limit'],
+    }
+  if (staysInUse(trace, scenario, 0))
+    return { text: toPlainText(describeKeptConnection(scenario)), timers: ['metadata-age', 'idle', 'idle-limit'] }
+  if (rowsOfKind(trace, DROPPED).some((row) => hasRule(trace, row, BROKER_CLOSED_IDLE)))
+    return {
+      text: 'The broker closes the idle connection, and the producer is told. So it opens a new connection for the next record, without any timeout.',
+      timers: ['broker-idle'],
+    }
+  if (!dropsIdle || setbacksOf(trace).length > 0) return undefined
+  return {
+    text: 'The producer does not send a record on a connection that the load balancer has dropped, so nothing is lost.',
+    timers: ['idle-limit'],
+  }
+}
+
+export function nothingDelaysRecord(facts: RecordFacts): Explanation {
+  const { trace, scenario, status, setback, mainInterval, sendRows } = facts
+  if (status !== 'ok' || setback || sendRows.length !== 1) return undefined
+  const { ended } = recordIndexOf(trace)
+  const lastEndAt = timeOfRow(
+    trace,
+    ended.reduce((last, row) => Math.max(last, row), 0),
+  )
+  const broker = subjectAt(trace, sendRows[0])
+  const faults = scenario.world.faults.filter(({ on }) => on)
+  const { latency, service } = scenario.world
+  if (faults.some(({ kind, node, at }) => kind === 'slow link' && node === broker.host && at < lastEndAt))
+    return { text: 'The slow link delays the record, but the response still arrives in time.' }
+  if (faults.length > 0 && faults.every(({ at }) => at >= lastEndAt))
+    return { text: 'The producer has delivered every record before the fault begins, so the fault has no effect.' }
+  if (mainInterval?.rule === rules[HELD_BY_LINGER] && mainInterval.to - mainInterval.from >= SLOW_ROUND_TRIP_MS)
+    return {
+      text: `The producer waits for more records before it sends a batch (${keyFor(trace, 'linger.ms')}). The broker then answers in time.`,
+      timers: ['linger'],
+    }
+  if (2 * latency + service >= SLOW_ROUND_TRIP_MS)
+    return {
+      text: `Each response takes ${formatDuration(2 * latency + service)}, so the record is slow but does not reach any timeout.`,
+    }
+  if (faults.length > 0)
+    return {
+      text: `The producer sends the record to ${broker.name} at a time when that broker answers, so no timeout expires.`,
+    }
+  return { text: 'The broker is healthy and answers each request, so no timeout expires.' }
+}

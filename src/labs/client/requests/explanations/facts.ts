@@ -1,0 +1,86 @@
+// What the explanations of the Requests lab need to know about the record that a result is about.
+
+import type { DrawnRun } from '../../../../analysis/results/explanations/table.ts'
+import { sharesOf } from '../../../../analysis/results/waits/wait.ts'
+import type { Range } from '../../../../base/core/range.ts'
+import type { Rule } from '../../../../base/core/trace/rules.ts'
+import { hasKind, subjectAt, type Trace, timeOfRow } from '../../../../base/core/trace/trace.ts'
+import { SEND } from '../../../../simulation/client/trace/events.ts'
+import type { WaitInterval } from '../../../shared/client/results/batchIntervals.ts'
+import { recordIndexOf, recordLifetimeOf } from '../../../shared/client/results/recordIndex.ts'
+import { recordIntervalsOf } from '../../../shared/client/results/recordIntervals.ts'
+import { mainSetbackIn, type Setback } from '../../explanations/setbacks.ts'
+import { explainedRecordOf, outcomeOf } from '../headline/outcome.ts'
+import { longestCallOf } from '../headline/readings.ts'
+import { type DeliveryStatus, statusOf } from '../headline/records.ts'
+import { endRule, responseErrorsOf } from '../results/recordEnds.ts'
+
+export type RecordFacts = DrawnRun & {
+  readonly record: number
+  readonly status: DeliveryStatus
+  /** The time that the measure is about: the life of the record, or the part of it in which send() blocks. */
+  readonly wait: Range
+  readonly intervals: readonly WaitInterval[]
+  /** The longest interval of the kind that takes most of the wait. Undefined if the record does not wait at all. */
+  readonly mainInterval: WaitInterval | undefined
+  /** The SEND rows of its requests. */
+  readonly sendRows: readonly number[]
+  /** The errors with which brokers have answered them. */
+  readonly errors: readonly string[]
+  /** What ended it. Undefined if it is pending. */
+  readonly ending: Rule | undefined
+  /** The problem with a connection that takes most of the wait. */
+  readonly setback: Setback | undefined
+}
+
+/** Returns undefined if the run has no record. */
+export function recordFactsOf(drawn: DrawnRun): RecordFacts | undefined {
+  const { trace, scenario, readings } = drawn
+  // If the caller is hardly blocked, what happens to the records says more.
+  const isBrief = drawn.measure === 'blocked' && readings.blocked?.severity === 'none'
+  const measure = isBrief ? outcomeOf(trace, scenario).status : drawn.measure
+  const record = explainedRecordOf(trace, scenario, measure)
+  if (record < 0) return undefined
+  const { batch, ended, rowsOf } = recordIndexOf(trace)
+  const wait = (measure === 'blocked' && blockedTimeOf(trace, record)) || recordLifetimeOf(trace, record)
+  const intervals = recordIntervalsOf(trace, record).filter(({ from }) => from < wait.to)
+  const batchRows = rowsOf(batch[record])
+  const sendRows = batchRows.filter((row) => hasKind(trace, row, SEND))
+  return {
+    ...drawn,
+    record,
+    status: statusOf(trace, record),
+    wait,
+    intervals,
+    mainInterval: mainIntervalOf(intervals),
+    sendRows,
+    errors: responseErrorsOf(trace, batchRows),
+    ending: ended[record] < 0 ? undefined : endRule(trace, ended[record]),
+    setback: mainSetbackIn(trace, wait, neededBrokersOf(trace, intervals, sendRows)),
+  }
+}
+
+/** Returns the time in which the send() of a record blocks, if that is the longest call. */
+function blockedTimeOf(trace: Trace, record: number): Range | undefined {
+  const call = longestCallOf(trace)
+  if (call?.record !== record) return undefined
+  const from = timeOfRow(trace, call.row)
+  return { from, to: from + call.ms }
+}
+
+function mainIntervalOf(intervals: readonly WaitInterval[]): WaitInterval | undefined {
+  const labeled = intervals.map((each) => ({ ...each, label: each.what === 'queued' ? each.rule.id : each.what }))
+  return sharesOf(labeled, ({ label }) => label).at(0)
+}
+
+/** Returns the names of the brokers that the record waits for. Undefined if it mostly needs something that any broker can give. */
+function neededBrokersOf(
+  trace: Trace,
+  intervals: readonly WaitInterval[],
+  sendRows: readonly number[],
+): ReadonlySet<string> | undefined {
+  const main = mainIntervalOf(intervals)
+  if (main?.what !== 'in flight' && main?.what !== 'connection') return undefined
+  const connectionRows = intervals.filter(({ what, row }) => what === 'connection' && row >= 0).map(({ row }) => row)
+  return new Set([...sendRows, ...connectionRows].map((row) => subjectAt(trace, row).name))
+}

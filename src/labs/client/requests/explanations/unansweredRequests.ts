@@ -1,0 +1,154 @@
+// Explains a record whose request gets no response: who notices that, and when.
+
+import type { WrittenExplanation } from '../../../../analysis/results/explanations/table.ts'
+import { lengthOf, totalLengthOf } from '../../../../base/core/range.ts'
+import { formatDuration, formatResultDuration } from '../../../../base/core/text/duration.ts'
+import { toPlainText } from '../../../../base/core/text/richText.ts'
+import { rules } from '../../../../base/core/trace/rules.ts'
+import { fieldOf, type Trace, timeOfRow } from '../../../../base/core/trace/trace.ts'
+import { keyFor } from '../../../../base/kafka/vocabulary.ts'
+import { DEFAULT_IDLE_LIMIT } from '../../../../base/scenario/faults.ts'
+import { RETRIES_EXHAUSTED } from '../../../../simulation/client/trace/producerRules.ts'
+import { DATA_GAVE_UP, UNBOUNDED_WAIT } from '../../../../simulation/client/trace/rules.ts'
+import { settingCode, settingInForce } from '../../../shared/client/explain/settingValue.ts'
+import { batchExpirySetting } from '../../../shared/client/results/batchExpiry.ts'
+import { endingInputOf } from '../../explanations/facts.ts'
+import { describeSetback } from '../../explanations/setbackSentences.ts'
+import { faultBehind } from '../../explanations/setbacks.ts'
+import type { RecordFacts } from './facts.ts'
+
+type Explanation = WrittenExplanation | undefined
+
+const REQUEST = 'request.timeout.ms'
+
+/** A late check that takes a smaller share of the wait is not worth a sentence. */
+const LATE_SHARE = 0.2
+
+const timeoutOf = (trace: Trace, sendRow: number): number =>
+  fieldOf(trace, sendRow, 'expiresAt') - timeOfRow(trace, sendRow)
+
+export function idleConnectionWasDropped({ scenario, setback, intervals, wait }: RecordFacts): Explanation {
+  if (setback?.problem !== 'idle drop') return undefined
+  const lateMs = totalLengthOf(intervals.filter(({ what }) => what === 'late'))
+  if (lateMs > LATE_SHARE * lengthOf(wait))
+    return {
+      text: `The load balancer has silently dropped the idle connection. The producer notices the request timeout ${formatResultDuration(lateMs)} late, when its network poll returns.`,
+      timers: ['request', 'idle-limit'],
+    }
+  const fault = scenario.world.faults.find(
+    ({ on, kind, node }) => on && kind === 'drop idle' && node === setback.attempt.host,
+  )
+  const droppedAfterMs = fault?.idleFor ?? DEFAULT_IDLE_LIMIT
+  const keptForMs = Number(settingInForce(scenario, 0, 'connections.max.idle.ms')?.value)
+  if (!(keptForMs > droppedAfterMs)) return undefined
+  return {
+    text: `The load balancer silently drops an idle connection after ${formatDuration(droppedAfterMs)}, but the producer keeps it for ${formatDuration(keptForMs)} (connections.max.idle.ms). So the next request is lost.`,
+    timers: ['idle-limit', 'idle'],
+  }
+}
+
+export function onlyTcpCouldNotice({ status, intervals, setback }: RecordFacts): Explanation {
+  const last = intervals.at(-1)
+  if (status !== 'pending' || last?.what !== 'in flight' || last.rule !== rules[UNBOUNDED_WAIT]) return undefined
+  const timers = ['request', 'tcp-retries']
+  if (setback?.problem === 'frozen')
+    return {
+      text: 'The producer relies on TCP to notice a failure. A frozen broker’s kernel still acknowledges packets, so TCP never gives up.',
+      timers,
+    }
+  if (setback?.problem === 'mute')
+    return {
+      text: 'The producer relies on TCP to notice a failure. The broker does not answer, but its kernel still acknowledges packets, so TCP never gives up.',
+      timers,
+    }
+  if (setback?.problem !== 'lost') return undefined
+  return {
+    text: 'The producer relies on TCP to notice a failure. Linux is still sending the lost request again when the simulation ends.',
+    timers,
+  }
+}
+
+export function tcpGivesUp(facts: RecordFacts): Explanation {
+  const { trace, mainInterval, sendRows, setback, ending } = facts
+  if (mainInterval?.what !== 'in flight' || mainInterval.rule !== rules[DATA_GAVE_UP] || !setback) return undefined
+  const endsRecord = ending === rules[RETRIES_EXHAUSTED] && sendRows.length === 1
+  if (!endsRecord) return undefined
+  const about = { timers: ['request', 'tcp-retries'], endedBy: endingInputOf(facts, 'tcp_retries2') }
+  if (Number.isFinite(timeoutOf(trace, sendRows[0])))
+    return {
+      ...about,
+      text: 'Linux stops sending the lost request again (tcp_retries2) before the request timeout expires. It reports the broken connection, and the record fails.',
+    }
+  if (faultBehind(trace, setback, 'black hole'))
+    return {
+      ...about,
+      text: 'The producer relies on TCP to notice a failure. An offline broker sends no error, so Linux keeps sending the request until tcp_retries2 is used up.',
+    }
+  return {
+    ...about,
+    text: 'The producer relies on TCP to notice a failure. Lost packets cause no error, so Linux keeps sending the request until tcp_retries2 is used up.',
+  }
+}
+
+export function requestTimeoutFailsRecord(facts: RecordFacts): Explanation {
+  const { trace, scenario, intervals, sendRows, setback, ending, wait } = facts
+  const last = intervals.findLast(({ what }) => what === 'in flight')
+  if (ending !== rules[RETRIES_EXHAUSTED] || last?.rule.setting !== REQUEST || !setback) return undefined
+  const key = keyFor(trace, REQUEST)
+  const retries = toPlainText([settingCode(scenario, 0, 'retries')])
+  const timers = ['request']
+  if (last.collateralOf !== undefined)
+    return {
+      text: `An earlier request times out (${key}), and the producer closes the connection. That also fails the other requests on that connection.`,
+      timers,
+    }
+  const lateMs = totalLengthOf(intervals.filter(({ what }) => what === 'late'))
+  if (lateMs > LATE_SHARE * lengthOf(wait))
+    return {
+      text: `The producer checks ${key} only when its network poll returns, so it notices the timeout ${formatResultDuration(lateMs)} late.`,
+      timers,
+    }
+  const about = { timers, endedBy: endingInputOf(facts, REQUEST) }
+  const problem = describeSetback(trace, setback)
+  const timedOut = intervals.filter(({ what, rule }) => what === 'in flight' && rule.setting === REQUEST)
+  if (sendRows.length > 1 && timedOut.length === sendRows.length)
+    return {
+      ...about,
+      text: `Each of the ${sendRows.length} attempts waits for a response until ${key} expires. Then the producer has no retry left (${retries}), so the record fails.`,
+    }
+  if (sendRows.length > 1) return undefined
+  if (setback.problem === 'slow response')
+    return {
+      ...about,
+      text: `${problem} The request fails after ${key}, and the producer does not retry (${retries}).`,
+    }
+  if (batchExpirySetting(scenario, 0) !== 'delivery.timeout.ms')
+    return {
+      ...about,
+      text: `The producer has its own limit. After ${key}, it closes the connection and reports the error.`,
+    }
+  return {
+    ...about,
+    text: `The producer stops waiting for a response after ${key}. It does not retry (${retries}), so the record fails.`,
+  }
+}
+
+export function responseArrivesInTime({ trace, status, sendRows, setback, mainInterval }: RecordFacts): Explanation {
+  const isDelayed = setback?.end === 'recovered' && mainInterval?.what === 'in flight'
+  if (status !== 'ok' || sendRows.length !== 1 || !isDelayed) return undefined
+  const limitMs = timeoutOf(trace, sendRows[0])
+  const waited = formatResultDuration(lengthOf(mainInterval))
+  if (!Number.isFinite(limitMs))
+    return {
+      text: `${describeSetback(trace, setback)} The producer has no time limit, so it waits until the response arrives.`,
+    }
+  if (lengthOf(mainInterval) > limitMs)
+    return {
+      text: `The response arrives after ${waited}. The timeout of ${formatDuration(limitMs)} has passed, but the producer has not checked it yet, so it accepts the response.`,
+      timers: ['request'],
+    }
+  return {
+    text: `The response arrives after ${waited}, within the ${formatDuration(limitMs)} timeout, so the producer does not retry.`,
+    timers: ['request'],
+  }
+}

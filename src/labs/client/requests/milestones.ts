@@ -1,0 +1,123 @@
+// What Why tells about a producer's records, beyond the events that all clients have.
+
+import type { DrawnRun } from '../../../analysis/results/explanations/table.ts'
+import type { LabMilestone } from '../../../analysis/results/result.ts'
+import { formatDuration } from '../../../base/core/text/duration.ts'
+import { capitalize, formatCount } from '../../../base/core/text/grammar.ts'
+import { rules } from '../../../base/core/trace/rules.ts'
+import {
+  armedByOf,
+  fieldOf,
+  hasKind,
+  hasRule,
+  kindOf,
+  restFieldsOf,
+  subjectAt,
+  type Trace,
+  timeOfRow,
+  wordAt,
+} from '../../../base/core/trace/trace.ts'
+import { usesLibrdkafka } from '../../../base/kafka/clients.ts'
+import { CLOSE, SEND } from '../../../simulation/client/trace/events.ts'
+import { BATCH, CALLBACK } from '../../../simulation/client/trace/producerEvents.ts'
+import { BATCH_EXPIRED_UNSENT, RETRIES_EXHAUSTED } from '../../../simulation/client/trace/producerRules.ts'
+import { UNBOUNDED_WAIT } from '../../../simulation/client/trace/rules.ts'
+import { clientMilestoneOf } from '../../shared/client/explain/milestones.ts'
+import { recordIndexOf } from '../../shared/client/results/recordIndex.ts'
+import { requestFateOf } from '../explanations/requestFates.ts'
+import { faultPeriodsOf } from '../explanations/setbacks.ts'
+import { recordFactsOf } from './explanations/facts.ts'
+import { attemptCountOf, endRule } from './results/recordEnds.ts'
+
+export function requestMilestoneOf(trace: Trace, row: number): LabMilestone | undefined {
+  if (hasKind(trace, row, SEND)) {
+    const text = describeUnansweredRecord(trace, row)
+    return text === undefined ? undefined : { role: 'change', text }
+  }
+  const milestone = clientMilestoneOf(trace, row)
+  if (!milestone) return undefined
+  switch (kindOf(trace, row)) {
+    case CLOSE:
+      return withRequestExplained(trace, row, milestone)
+    case BATCH:
+      return hasRule(trace, row, BATCH_EXPIRED_UNSENT)
+        ? { ...milestone, expiryText: describeUnsentBatch(trace, row) }
+        : milestone
+    case CALLBACK:
+      return withRetriesExplained(trace, row, milestone)
+    default:
+      return milestone
+  }
+}
+
+/** Returns what becomes of the first request with a batch, if a fault keeps the response away. */
+function describeUnansweredRecord(trace: Trace, sendRow: number): string | undefined {
+  if (!hasKind(trace, sendRow, SEND) || wordAt(trace, sendRow, 'api') !== 'PRODUCE') return undefined
+  const [batch] = restFieldsOf(trace, sendRow)
+  if (firstSendRowOf(trace, batch) !== sendRow) return undefined
+  const { name, host } = subjectAt(trace, sendRow)
+  switch (requestFateOf(trace, sendRow)) {
+    case 'frozen':
+      return staysFrozen(trace, host)
+        ? 'The producer sends a record. The broker’s kernel accepts it, but Kafka never reads it.'
+        : 'The producer sends a record. The broker’s kernel accepts it, but Kafka does not read it during the freeze.'
+    case 'mute':
+      return `The producer sends a record. ${capitalize(name)} receives it, but does not respond.`
+    case 'lost':
+      return 'The producer sends a record. Packets are lost, so it gets no response and no error.'
+    default:
+      return undefined
+  }
+}
+
+const firstSendRowOf = (trace: Trace, batch: number): number =>
+  recordIndexOf(trace)
+    .rowsOf(batch)
+    .find((row) => hasKind(trace, row, SEND)) ?? -1
+
+const staysFrozen = (trace: Trace, host: number | undefined): boolean =>
+  faultPeriodsOf(trace).some((fault) => fault.kind === 'pause' && fault.host === host && fault.to === Infinity)
+
+function companionOf(trace: Trace, sendRow: number): LabMilestone['companion'] {
+  const text = describeUnansweredRecord(trace, sendRow)
+  return text === undefined ? undefined : { row: sendRow, text }
+}
+
+/** Adds the record whose request times out. */
+function withRequestExplained(trace: Trace, row: number, closing: LabMilestone): LabMilestone {
+  const companion = companionOf(trace, armedByOf(trace, row))
+  return companion ? { ...closing, effect: 'the producer closes the connection', companion } : closing
+}
+
+function describeUnsentBatch(trace: Trace, row: number): string {
+  const waited = formatDuration(timeOfRow(trace, row) - timeOfRow(trace, armedByOf(trace, row)))
+  return `The record could not be sent within ${waited} (request.timeout.ms), so it fails.`
+}
+
+/** Adds the request of a record that fails, and says so if it fails for lack of retries. */
+function withRetriesExplained(trace: Trace, row: number, outcome: LabMilestone): LabMilestone {
+  if (!outcome.isFailure) return outcome
+  const record = fieldOf(trace, row, 'record')
+  const companion = outcome.companion ?? companionOf(trace, firstSendRowOf(trace, recordIndexOf(trace).batch[record]))
+  // librdkafka has retries that do not count.
+  if (endRule(trace, row) !== rules[RETRIES_EXHAUSTED] || usesLibrdkafka(trace, 'producer'))
+    return { ...outcome, companion }
+  const retries = attemptCountOf(trace, record) - 1
+  const text =
+    retries === 0
+      ? 'The record fails, because retries=0.'
+      : `The record fails, because the producer has used its ${formatCount(retries, 'retry', 'retries')}.`
+  return { ...outcome, text, companion }
+}
+
+/** Returns why the wait of a record does not end, if no timer would end it. */
+export function remarkOnOpenWait(drawn: DrawnRun): string | undefined {
+  const facts = recordFactsOf(drawn)
+  const last = facts?.intervals.at(-1)
+  if (facts?.status !== 'pending' || last?.what !== 'in flight' || last.rule !== rules[UNBOUNDED_WAIT]) return undefined
+  if (facts.setback?.problem === 'frozen')
+    return 'No timer is running, so the producer waits until the broker wakes up.'
+  return facts.setback?.problem === 'mute'
+    ? 'No timer is running, so the producer keeps waiting for the response.'
+    : undefined
+}
