@@ -44,7 +44,7 @@ test('an edit outlasts a release, a reload and the lab', { tag: '@sample' }, asy
   await button(page, /^0\.9/).click()
   await expect(page.locator('.figure-edits')).toContainText('Kafka 0.9 does not have it')
   await button(page, /^4\.4/).click()
-  await button(page, 'Data retries').press('Enter')
+  await button(page, 'TCP retries').press('Enter')
   await expect(page).toHaveURL(/timer=tcp-retries/)
   expect(await copyFromShare(page, 'Copy link')).toBe(page.url())
   await page.reload()

@@ -5,6 +5,7 @@ import type { Lane } from '../../base/core/lanes/lane.ts'
 import { laneEarlier } from '../../base/core/lanes/shiftLane.ts'
 import { lengthOf, totalLengthOf } from '../../base/core/range.ts'
 import { formatPreciseDuration } from '../../base/core/text/duration.ts'
+import { lowerFirst } from '../../base/core/text/grammar.ts'
 import type { Timer } from '../../base/core/timers.ts'
 import { timerWithKey } from '../../base/core/timers.ts'
 import { faultsEndOf } from '../../base/runs/plan.ts'
@@ -91,9 +92,9 @@ function withOwnCaptions(lane: Lane, run: Run, measure: string): Lane {
   const { tracks, captions = [] } = lane
   const reading = run.readings[0][measure]
   if (tracks[0].from.length > 0 || !reading) return lane
-  if (reading.value === 0) return { ...lane, captions: [`${captions[0]} in this run`, 'none in this run'] }
+  if (reading.value === 0) return { ...lane, captions: [`${captions[0]} in this run`, 'None in this run'] }
   const amount = amountOf(run, measure, 0)
-  return captions[0].includes(amount) ? lane : { ...lane, captions: [`${amount}: ${captions[0]}`, amount] }
+  return captions[0].includes(amount) ? lane : { ...lane, captions: [`${amount}: ${lowerFirst(captions[0])}`, amount] }
 }
 
 /** Marks where the longest wait of a lane would reach its required limit. */

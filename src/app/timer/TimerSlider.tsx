@@ -62,7 +62,7 @@ export function TimerSlider({ scenario, variant, timer, grips, children }: Props
         {/* A scenario tells the consumers' key from the producer's by a prefix, which Kafka does not know. */}
         <DottedName text={setting.key.replace(/^consumer\./, '')} />
       </code>
-      {timer.formula && <p className="quiet">The timer runs for {timer.formula}.</p>}
+      {timer.formula && <p className="quiet">The length of the timer is {timer.formula}.</p>}
       {cap && (
         <p className="quiet">
           {cap.says}{' '}

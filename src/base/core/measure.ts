@@ -87,6 +87,8 @@ export type Reading<WordingId extends string = string> = {
   readonly isUpperBound?: boolean
   /** It is 0 and another measure says the same, so it has no figure. */
   readonly hasNoFigure?: boolean
+  /** The name of its lane, if the measure's `column` does not fit this run: `Record`, if only one record matters. */
+  readonly column?: string | undefined
   /** The part of a large system that has this result: `10 of 300 partitions`. */
   readonly scope?: string | undefined
   /** What a count counts, in the singular: `election`. It is part of the amount. */

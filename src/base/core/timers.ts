@@ -25,11 +25,11 @@ export type Timer = {
   readonly within?: string | undefined
   /** Its name above its key, if `name` would only repeat the key: `Call of send()`. */
   readonly title?: string | undefined
-  /** What happens if a record does not have to wait for it: `it returns at once`. */
+  /** What happens if a record does not have to wait for it: `send() returns at once`. */
   readonly withoutWait?: string | undefined
   /** What happens to it when its node is killed: `heartbeats stop`. A figure draws such a timer on the node that fails. */
   readonly whenKilled?: string
-  /** Why a wait can have no period of it, if `not running` would not say enough: `no new connection`. */
+  /** Why it does not run, if it has no period. This clause follows `because`: `no packet is lost`. */
   readonly withoutPeriod?: string | undefined
   /** The setting that limits its periods with a purpose, and its value in words: `retries`, `unlimited retries`. */
   readonly count?: { readonly key: string; readonly text: string } | undefined
@@ -50,8 +50,8 @@ export type Timer = {
   readonly maximum?: { readonly key: string; readonly length: number }
   /** How its length follows from its input, if the two differ: `1.5 × 2 s`. */
   readonly formula?: string | undefined
-  /** Why the variant lacks it, if it does: `not in this release`. */
-  readonly absence?: string | undefined
+  /** Why the variant lacks it, if it does. */
+  readonly absence?: TimerAbsence | undefined
   /** The ids of the measures that it limits: if such a wait outlasts it, the application gets an error. */
   readonly limits?: readonly string[]
   /** It spaces out attempts or messages, like a backoff or a heartbeat interval. Its expiry is no failure. */
@@ -61,6 +61,23 @@ export type Timer = {
   /** The message that an interval sends each time: `heartbeat`. */
   readonly sends?: string
 }
+
+/** Why a variant lacks a timer. A list of values shows these words in place of the value, and a lane has a sentence for each. */
+export type TimerAbsence =
+  | 'not in this release'
+  | 'not in this client'
+  | 'not in librdkafka'
+  | 'not in this variant'
+  | 'not in the consumer protocol'
+  | 'not with ZooKeeper'
+  | 'not with 1 voter'
+  | 'not with auto-commit'
+  | 'not before send() returns'
+  | 'not set'
+  | 'never blocks'
+  | 'no delay'
+  | 'turned off'
+  | 'socket.timeout.ms expires first'
 
 /** `running`: the run ends first. */
 export type PeriodEnd = 'expired' | 'reset' | 'stopped' | 'running'
@@ -122,7 +139,7 @@ export type TimerPeriod = {
   readonly shortenedBy?: string | undefined
   /** Its length before jitter, if it has jitter. */
   readonly nominal?: number | undefined
-  /** What its expiry does, if that is not obvious: `record fails with TimeoutException`. */
+  /** What its expiry does, if that is not obvious: `the record fails with TimeoutException`. */
   readonly outcome?: string | undefined
   /** The exception that its expiry gives the application. It stands for `outcome` where room is short. */
   readonly error?: string | undefined
@@ -149,6 +166,12 @@ export type RoutineTimes = {
 
 /** The name of a timer within a sentence: `request timeout`. */
 export const termOf = ({ term, name }: Timer): string => term ?? name[0].toLowerCase() + name.slice(1)
+
+/** Returns `the request timeout`. A timer that is named after its key has no article: `max.block.ms`. */
+export function termWithArticle(timer: Timer): string {
+  const term = termOf(timer)
+  return term === timer.input ? term : `the ${term}`
+}
 
 /** The timer that the key of a rule or of a wait's part stands for. */
 export const timerWithKey = (timers: readonly Timer[], key: string | undefined): Timer | undefined =>

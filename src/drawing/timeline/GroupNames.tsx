@@ -93,12 +93,13 @@ const spokenPlaceOf = ({ outline, timer }: Lane): string[] =>
 /** A screen reader gets this many labels of a lane of state. */
 const SPOKEN_LABELS = 8
 
-function spokenOf({ note, kind, captions, placeholder, labels, timer }: Lane): string | undefined {
+function spokenOf({ note, kind, captions, placeholder, labels, timer, result }: Lane): string | undefined {
   if (note || !kind) return note
   if (!captions) return placeholder ?? labels.slice(0, SPOKEN_LABELS).join(', ')
   const own = timer?.periodCaptions ?? [captions]
   const steps = timer?.race?.steps.map((step) => step.labels) ?? []
-  return [...own, timer?.nextCaptions, ...steps, timer?.race?.captions].flatMap((forms) => forms?.[0] ?? []).join('; ')
+  const error = result?.error ? [result.error] : undefined
+  return [...own, error, ...steps, timer?.race?.captions].flatMap((forms) => forms?.[0] ?? []).join('; ')
 }
 
 type LaneNameProps = Pick<Lane, 'name' | 'about'> & {

@@ -4,7 +4,7 @@ import { memoize } from '../../base/core/memoize.ts'
 import { formatPreciseDuration } from '../../base/core/text/duration.ts'
 import { capitalize } from '../../base/core/text/grammar.ts'
 import { type DeclaredTimer, type Outline, withOutline } from '../../base/core/timerOutline.ts'
-import { type Timer, termOf } from '../../base/core/timers.ts'
+import { type Timer, type TimerAbsence, termOf } from '../../base/core/timers.ts'
 import { consumerKey } from '../../base/kafka/settings/consumerKeys.ts'
 import { termsOf, type WithClients } from '../../base/kafka/vocabulary.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
@@ -45,7 +45,7 @@ const timer = (
   name: string,
   runBy: string,
   input: string | undefined,
-  absence?: string,
+  absence?: TimerAbsence,
 ): DeclaredTimer => ({
   id,
   name,
@@ -78,7 +78,12 @@ export const failoverTimers = memoize((scenario: Scenario): Timer[][] => {
 const withAbsent = (own: readonly DeclaredTimer[], all: readonly DeclaredTimer[]): DeclaredTimer[] =>
   requestTimerIds.flatMap((id) => {
     const other = all.find((each) => each.id === id)
-    const absent = other && { ...other, input: undefined, formula: undefined, absence: 'not in this client' }
+    const absent: DeclaredTimer | undefined = other && {
+      ...other,
+      input: undefined,
+      formula: undefined,
+      absence: 'not in this client',
+    }
     return own.find((each) => each.id === id) ?? absent ?? []
   })
 

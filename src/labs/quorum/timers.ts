@@ -3,7 +3,7 @@
 import { memoize } from '../../base/core/memoize.ts'
 import { formatDuration } from '../../base/core/text/duration.ts'
 import { type DeclaredTimer, type Outline, withOutline } from '../../base/core/timerOutline.ts'
-import type { Timer } from '../../base/core/timers.ts'
+import type { Timer, TimerAbsence } from '../../base/core/timers.ts'
 import { ELECTION, FETCH, REQUEST, settingKeys } from '../../simulation/quorum/input/settingKeys.ts'
 import type { QuorumWorld } from '../../simulation/quorum/input/world.ts'
 
@@ -19,7 +19,7 @@ export type QuorumTimerId = (typeof outline)[keyof typeof outline][number]
 export const timersOf = memoize(({ behavior, config, voters }: QuorumWorld): readonly Timer[] => {
   const owner = 'setting'
   const interval = { owner, isInterval: true } as const
-  const lacks = (isMissing: boolean): string | undefined => (isMissing ? 'not in this release' : undefined)
+  const lacks = (isMissing: boolean): TimerAbsence | undefined => (isMissing ? 'not in this release' : undefined)
   const [fetch, election] = [config.fetchTimeout, config.electionTimeout].map((ms) => formatDuration(ms))
   const timers: (DeclaredTimer & { readonly id: QuorumTimerId })[] = [
     {
@@ -37,7 +37,7 @@ export const timersOf = memoize(({ behavior, config, voters }: QuorumWorld): rea
       owner,
       input: ELECTION,
       rules: ['candidate-timed-out'],
-      formula: `random, 1 to 2 × ${election}`,
+      formula: `random, between ${election} and ${formatDuration(2 * config.electionTimeout)}`,
     },
     {
       id: 'check-quorum',

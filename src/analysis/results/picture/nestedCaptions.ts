@@ -1,15 +1,15 @@
-// The captions of a timer in a nested picture. They also say what a period is for, and which other timer ends it:
-// `30 s for the record`, `927 s; the request timeout comes first`. Each caption has its forms from long to short.
+// The captions of a timer in a nested picture. They also say what a period is for, and how a timer is set that does not
+// run: "Times out after 30 s for the record". Each caption has its forms from long to short.
 
 import { formatDuration } from '../../../base/core/text/duration.ts'
-import { type Timer, type TimerPeriod, termOf } from '../../../base/core/timers.ts'
-import { isExactIn } from '../measures.ts'
-import type { Run } from '../run.ts'
+import { capitalize } from '../../../base/core/text/grammar.ts'
+import type { Timer, TimerPeriod } from '../../../base/core/timers.ts'
+import { type CaptionContext, limitOf } from './captionSlots.ts'
+import { idleCaptionsOf } from './idleCaptions.ts'
 import { hasExpired, type ShownTimer } from './shownPeriods.ts'
-import { limitOf, timerCaptionsOf } from './timerCaptions.ts'
+import { timerCaptionsOf } from './timerCaptions.ts'
 
-type Context = {
-  readonly run: Run
+type Context = CaptionContext & {
   /** All timers of the variant, and their periods. */
   readonly declared: readonly Timer[]
   readonly periods: readonly TimerPeriod[]
@@ -19,8 +19,6 @@ type Context = {
   readonly isAtOnce: boolean
   /** Its node has been killed. */
   readonly isKilled: boolean
-  /** The time in ms up to which the lane is drawn. */
-  readonly at: number
 }
 
 type Captions = { readonly captions: readonly string[]; readonly periodCaptions?: readonly (readonly string[])[] }
@@ -30,7 +28,7 @@ const MAX_CAPTIONED = 8
 
 export function nestedCaptionsOf(shown: ShownTimer, context: Context): Captions {
   const { timer, periods } = shown
-  if (periods.length === 0) return { captions: idleCaptionsOf(timer, context) }
+  if (periods.length === 0) return { captions: captionsWithoutPeriod(shown, context) }
   const captions = captionsOf(shown, context)
   if (timer.isInterval || timer.isPerNode || timer.owner === 'kernel' || periods.length > MAX_CAPTIONED)
     return { captions }
@@ -38,43 +36,43 @@ export function nestedCaptionsOf(shown: ShownTimer, context: Context): Captions 
   return new Set(each.map(([longest]) => longest)).size > 1 ? { captions, periodCaptions: each } : { captions }
 }
 
-function idleCaptionsOf({ absence, count, withoutPeriod }: Timer, { value, at }: Context): string[] {
-  const state = at < Infinity ? 'not started' : (withoutPeriod ?? 'not running')
-  if (absence) return [absence, 'not running']
-  if (count) return [count.text]
-  return value === undefined ? [state] : [`${formatDuration(value)}; ${state}`, state]
+function captionsWithoutPeriod(shown: ShownTimer, context: Context): string[] {
+  const { absence, count } = shown.timer
+  const idle = idleCaptionsOf(shown, context)
+  if (absence) return idle
+  if (count) return [capitalize(count.text)]
+  if (context.value === undefined) return idle
+  const value = formatDuration(context.value)
+  if (context.at < Infinity) return [`Set to ${value}, and has not started yet`, ...idle]
+  return [`Set to ${value}, but does not run here`, ...idle]
 }
 
-/** The caption of the whole lane. */
+/** Returns the caption of the whole lane. */
 function captionsOf(shown: ShownTimer, context: Context): string[] {
   const { timer, periods } = shown
-  const { run, declared, at } = context
   const expired = periods.filter(hasExpired)
   const described = expired.length > 0 ? expired : periods
-  const limit = limitOf(timer, timer.count ? described : periods)
-  if (context.isKilled) return [`${limit}; ${timer.whenKilled}`, limit]
-  if (context.isAtOnce) return [`${limit}; ${timer.withoutWait}`, limit]
-  if (timer.count) {
-    const { text } = timer.count
-    const unsent = isNeverRetried(described[0], context) ? [`${text}; the first, after ${limit}, is never sent`] : []
-    return [...unsent, `${text}; backoff of ${limit}`, text, limit]
-  }
-  const rival = rivalOf(described, context)
-  if (rival)
-    return [
-      `${limit}; the ${termOf(rival)} comes first`,
-      `${limit}; ${termOf(rival)} first`,
-      `${limit}; not reached`,
-      limit,
-    ]
-  const formsFor = (purpose = ''): string[] =>
-    timerCaptionsOf({ ...shown, periods: described }, isExactIn(run.scenario), at, {
-      separator: '; ',
-      purpose,
-      drawn: periods,
-    })
-  const purpose = declared.some(({ within }) => within === timer.id) ? 'all attempts' : purposeOf(described)
+  if (timer.count) return retryCaptionsOf(timer.count.text, limitOf(timer, described), described[0], context)
+
+  const limit = limitOf(timer, periods)
+  if (context.isKilled) return [`Set to ${limit}, but ${timer.whenKilled}`, `Set to ${limit}`]
+  if (context.isAtOnce && timer.isInterval) return [`Set to ${limit}, so ${timer.withoutWait}`, `Set to ${limit}`]
+  if (context.isAtOnce)
+    return [`Limit of ${limit} not reached: ${timer.withoutWait}`, `Limit of ${limit} not reached`, `${limit} limit`]
+
+  const formsFor = (purpose?: string): string[] =>
+    timerCaptionsOf({ ...shown, periods: described }, context, { purpose, drawn: periods })
+  const boundsOthers = context.declared.some(({ within }) => within === timer.id)
+  const purpose = boundsOthers ? 'all attempts' : purposeOf(described)
   return [...new Set([formsFor(purpose)[0], ...formsFor()])]
+}
+
+/** `count` is the number of retries in words, and `length` that of the backoff. */
+function retryCaptionsOf(count: string, length: string, backoff: TimerPeriod, context: Context): string[] {
+  const retries = capitalize(count)
+  const forms = [`${retries}, with a backoff of ${length}`, retries, `${length} backoff`]
+  if (!isNeverRetried(backoff, context)) return forms
+  return [`${retries}, but the first retry is never sent after its backoff of ${length}`, ...forms]
 }
 
 /** Whether a backoff expires, but its retry is never sent. A retry has the same `purpose` as its backoff. */
@@ -87,25 +85,18 @@ const isNeverRetried = (backoff: TimerPeriod, { periods, at }: Context): boolean
 const purposeOf = ([{ purpose }, ...others]: readonly TimerPeriod[]): string | undefined =>
   others.every((other) => other.purpose === purpose) ? purpose : undefined
 
-/** The timer whose expiry ends the first of these periods, if one does. */
-function rivalOf(periods: readonly TimerPeriod[], { declared, periods: all }: Context): Timer | undefined {
-  const [{ stoppedBy, endedAt, node, peer }] = periods
-  if (stoppedBy !== 'other timeout') return undefined
-  return all
-    .filter((other) => hasExpired(other) && other.endedAt === endedAt && other.node === node && other.peer === peer)
-    .flatMap((other) => declared.find(({ id, isInterval }) => id === other.timer && !isInterval) ?? [])
-    .at(0)
-}
-
-/** The caption of one of several periods. */
+/** Returns the caption of one of several periods. */
 function periodCaptionsOf(shown: ShownTimer, period: TimerPeriod, context: Context): string[] {
   const { timer } = shown
-  const limit = limitOf(timer, [period])
-  const short = limitOf({ ...timer, jitter: undefined }, [{ ...period, deadline: nominalEndOf(period) }])
-  if (period.input !== undefined && period.input === timer.maximum?.key)
-    return [`${limit}, the maximum`, `${short}, the maximum`, short]
-  if (period.outcome || period.stoppedBy) return [...captionsOf({ ...shown, periods: [period] }, context), short]
-  return period.purpose ? [`${limit} for ${period.purpose}`, short] : [limit, short]
+  const nominal = limitOf({ ...timer, jitter: undefined }, [{ ...period, deadline: nominalEndOf(period) }])
+  // On a bar that runs out, the limit is also the time that has passed.
+  const shortest = hasExpired(period) ? nominal : `${nominal} limit`
+  const isAtMaximum = period.input !== undefined && period.input === timer.maximum?.key
+  if (isAtMaximum) return [`Limit of ${limitOf(timer, [period])}, the maximum`, `Maximum of ${nominal}`, shortest]
+
+  const [longest, ...shorter] = captionsOf({ ...shown, periods: [period] }, context)
+  if (!period.purpose) return [longest, ...shorter, shortest]
+  return [longest, `${shortest} for ${period.purpose}`, shortest]
 }
 
 const nominalEndOf = ({ armedAt, nominal, deadline }: TimerPeriod): number => (nominal ? armedAt + nominal : deadline)

@@ -71,12 +71,13 @@ export function nestedLanesOf(
     const drawn = known.length > 0 ? known : periodsSoFar({ periods: chosen }, usual.all, at).periods
     // The usual lane's failure belongs to its first period, so it applies only if this lane starts with that too.
     const failure = at === Infinity && ofWait[0] === usual.periods[0] ? usual.failure : undefined
-    const shown = { timer, all: usual.all, periods: drawn, failure }
+    const shown = { timer, all: usual.all, variantPeriods: periods, periods: drawn, failure }
     const isOvertaken =
       timer.owner === 'kernel' && drawn.at(0)?.stoppedBy === 'other timeout' && !drawn.some(hasExpired)
     const lane = timerLaneOf(run, variant, usual, new Set(isOvertaken ? [] : drawn), at, shown)
     const { captions, periodCaptions } = nestedCaptionsOf(shown, {
       run,
+      variant,
       declared,
       periods,
       value,

@@ -72,7 +72,7 @@ function nodeTimerLanesOf(
       const all = node === undefined ? undefined : byNode.get(node)
       if (!all) return []
       const shown = shownPeriodsOf(timer, all, result, failures)
-      const lane = timerLaneOf(run, variant, { timer, all, ...shown }, new Set(), at)
+      const lane = timerLaneOf(run, variant, { timer, all, variantPeriods: periods, ...shown }, new Set(), at)
       return {
         ...lane,
         id: `${id} ${lane.id}`,

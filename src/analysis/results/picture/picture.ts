@@ -67,7 +67,8 @@ function lanesOf(run: Run, variant: number, groups: readonly LaneGroup[], choice
   const strongAmong = (some: readonly ShownTimer[]) => new Set(strongPeriodsOf(some, { ...result, ...own }, others))
   const strong = strongAmong(shown)
   const strongOfAll = rest.length > 0 ? strongAmong([...shown, ...rest]) : strong
-  const asked = shown.map((timer) => timerLaneOf(run, variant, timer, strong, at))
+  const resultError = whole.result?.error
+  const asked = shown.map((timer) => timerLaneOf(run, variant, { ...timer, resultError }, strong, at))
   // A picture that stops at `at` must not reveal which timers will run later.
   const idle = at === Infinity ? rest.filter(({ all }) => all.length === 0) : []
   const added = rest

@@ -15,7 +15,7 @@ import { extentOf } from '../waits/extent.ts'
 import type { ResultMarks } from './resultMarks.ts'
 import { rowKnownAt } from './shownUntil.ts'
 
-const UNKNOWN = 'not known yet'
+const UNKNOWN = 'Not known yet'
 
 /** `id` is that of the measure. */
 type Moment = { readonly run: Run; readonly variant: number; readonly id: string; readonly at: number }
@@ -45,6 +45,7 @@ export function resultSoFar(whole: Lane, result: ResultMarks, moment: Moment): L
       ...whole.result,
       dividers: whole.result.dividers?.filter((each) => each < at) ?? [],
       fails: hasEnded && whole.result.fails,
+      error: hasEnded ? whole.result.error : undefined,
       was: undefined,
     },
   }
@@ -65,10 +66,10 @@ function canGrow({ form, isHarmless, marks }: ResultMarks, { run, id }: Moment):
 }
 
 function countSoFar({ from }: Track, whole: Lane, { run, variant, id }: Moment): string {
-  if (from.length === 0) return run.readings[variant][id]?.rows ? 'none so far' : UNKNOWN
+  if (from.length === 0) return run.readings[variant][id]?.rows ? 'None so far' : UNKNOWN
   if (whole.result?.hasMarkForEach) return `${formatNumber(from.length)} so far`
   // One mark can stand for several records.
-  return `${from.length === whole.tracks[0].from.length ? amountOf(run, id, variant) : 'some'} so far`
+  return `${from.length === whole.tracks[0].from.length ? amountOf(run, id, variant) : 'Some'} so far`
 }
 
 function waitSoFar({ tracks }: Lane, { run, id }: Moment): string {

@@ -26,7 +26,14 @@ export type ShownPeriods = {
 }
 
 /** A timer with all of its periods in a run, and those that its lane draws. */
-export type ShownTimer = ShownPeriods & { readonly timer: Timer; readonly all: readonly TimerPeriod[] }
+export type ShownTimer = ShownPeriods & {
+  readonly timer: Timer
+  readonly all: readonly TimerPeriod[]
+  /** The periods of all timers of the variant. With them, a caption can name the timeout that comes first. */
+  readonly variantPeriods?: readonly TimerPeriod[] | undefined
+  /** The exception that the result's lane shows, which a caption need not repeat. */
+  readonly resultError?: string | undefined
+}
 
 /** A time below this share of a limit can hardly be seen, and is not worth a figure. */
 export const NEGLIGIBLE_SHARE = 0.02
@@ -56,7 +63,7 @@ export function shownTimersOf(
     .flatMap((id) => declared.find((timer) => timer.id === id) ?? [])
     .map((timer) => {
       const all = periods.filter((period) => period.timer === timer.id && period.armedAt <= run.traces[variant].until)
-      return { timer, all, ...shownPeriodsOf(timer, all, result, failures) }
+      return { timer, all, variantPeriods: periods, ...shownPeriodsOf(timer, all, result, failures) }
     })
 }
 

@@ -1,127 +1,59 @@
 // The captions on a timer's lane: its limit, its node, and what ends it. A caption is a list of alternative texts, from
-// long to short, so that the timeline can choose one that fits.
+// long to short, so that the timeline can choose one that fits. Each says what its number is: "Times out after 30 s"
+// for time that has passed, and "Limit of 60 s not reached" for time that has not.
 
-import { memoize } from '../../../base/core/memoize.ts'
-import { formatDuration, formatResultDuration } from '../../../base/core/text/duration.ts'
-import { formatCount } from '../../../base/core/text/grammar.ts'
-import { type PeriodStop, periodKnownAt, type Timer, type TimerPeriod } from '../../../base/core/timers.ts'
-import { hasExpired, hasFailed, isUsed, NEGLIGIBLE_SHARE, type ShownTimer } from './shownPeriods.ts'
+import { formatTimes } from '../../../base/core/text/grammar.ts'
+import { periodKnownAt } from '../../../base/core/timers.ts'
+import { type CaptionContext, type CaptionOptions, type CaptionSlots, NO_LIMIT, slotsOf } from './captionSlots.ts'
+import { expiryCaptionsOf } from './expiryCaptions.ts'
+import { idleCaptionsOf } from './idleCaptions.ts'
+import { hasExpired, type ShownTimer } from './shownPeriods.ts'
+import { unreachedCaptionsOf } from './unreachedCaptions.ts'
 
-/** The alternative captions of the drawn periods, using only what is known at `at` ms. The limit covers all of `drawn`. */
-export function timerCaptionsOf(
-  shown: ShownTimer,
-  isExact: boolean,
-  at: number,
-  { separator = ', ', purpose = '', drawn = shown.periods } = {},
-): string[] {
-  const { timer, periods, all } = shown
-  if (periods.length === 0) return idleCaptionsOf(timer, all, at)
-  const limit = limitOf(timer, drawn)
-  const nodePhrase = purpose
-    ? ` for ${purpose}`
-    : nodePhraseOf(periods.length > 1 ? periods.concat(shown.hidden ?? []) : periods, all)
-  const isRunning = at < Infinity && periods.at(-1)?.end === 'running'
-  const endings = (isRunning ? [] : endingsOf(shown, isExact)).map((words) => separator + words)
-  const [ending = ''] = endings
-  const reason = drawn.every(({ shortenedBy }) => shortenedBy) ? drawn[0]?.shortenedBy : timer.formula
-  const formula = reason ? ` (${reason})` : ''
-  // A short caption keeps the node and drops "expires", because the red tick already shows the expiry.
-  const brief =
-    periods.length === 1 && hasExpired(periods[0]) && !periods[0].outcome && nodePhrase ? nodePhrase : ending
-  const forms = [formula + nodePhrase + ending, nodePhrase + ending, brief, ...endings, ''].map(
-    (words) => limit + words,
-  )
-  const first = limitOf(timer, periods.slice(0, 1))
-  return [...new Set([...forms, first === limit ? limit : `first ${first}`])]
+/** Returns the alternative captions of a lane. They use only what is known at the time of the context. */
+export function timerCaptionsOf(shown: ShownTimer, context: CaptionContext, options: CaptionOptions = {}): string[] {
+  if (shown.periods.length === 0) return captionsWithoutPeriod(shown, context)
+  const slots = slotsOf(shown, context, options)
+  return [...new Set(captionsWith(slots, shown, context))]
 }
 
-/** The label of one of several periods: `10 s for broker 1`. */
-export const periodLabelOf = ({ timer, all }: ShownTimer, period: TimerPeriod): string =>
-  limitOf(timer, [period]) + nodePhraseOf([period], all)
+function captionsWith(slots: CaptionSlots, shown: ShownTimer, context: CaptionContext): string[] {
+  const { timer, periods } = shown
+  const last = periods[periods.length - 1]
+  if (slots.limit === NO_LIMIT) return ['No limit']
+  if (timer.isInterval) return intervalCaptionsOf(slots, shown)
+  if (hasExpired(last)) return expiryCaptionsOf(slots, shown)
+  const isUndecided = context.at < Infinity && last.end === 'running'
+  if (isUndecided) return limitCaptionsOf(slots)
+  return unreachedCaptionsOf(slots, shown, context)
+}
 
-/** For a lane without a period. */
-function idleCaptionsOf(timer: Timer, all: readonly TimerPeriod[], at: number): string[] {
-  if (timer.absence || at === Infinity) return [...new Set([timer.absence ?? 'not running', 'not running'])]
+/** During playback, a timer that is reset all the time has its limit before it has a period to draw. */
+function captionsWithoutPeriod(shown: ShownTimer, context: CaptionContext): string[] {
+  const { timer, all } = shown
+  const { at } = context
+  if (timer.absence || at === Infinity) return idleCaptionsOf(shown, context)
+
   const used = all.find(({ routine, armedAt }) => Math.max(routine?.from ?? armedAt, 0) <= at)
   const known = used?.knownDeadlines ? periodKnownAt(used, at) : used
-  if (!known) return ['not started']
-  const limit = limitOf(timer, [known])
-  return timer.formula ? [`${limit} (${timer.formula})`, limit] : [limit]
+  if (!known) return idleCaptionsOf(shown, context)
+
+  const running: ShownTimer = { timer, all: [], periods: [{ ...known, end: 'running' }] }
+  return timerCaptionsOf(running, context)
 }
 
-/** `10 s ± 20%`, or `10 s to 30 s` for a limit that grows. */
-export function limitOf({ jitter, owner }: Timer, periods: readonly TimerPeriod[]): string {
-  const lengths = periods.map(({ nominal, armedAt, deadline }) => (jitter && nominal) || deadline - armedAt)
-  const [least, most] = [Math.min, Math.max].map((pick) => lengths.reduce((a, b) => pick(a, b)))
-  if (least === Infinity) return 'no limit'
-  // Nobody sets the kernel's limit, so it is rounded like the result.
-  const texts = [least, most].map((ms) => (owner === 'kernel' ? formatResultDuration(ms) : formatDuration(ms)))
-  const spread = jitter && periods[0].nominal ? ` ± ${Math.round(100 * jitter)}%` : ''
-  return [...new Set(texts)].join(' to ') + spread
-}
+/** For a timer whose end is not known yet. */
+const limitCaptionsOf = ({ limit, formula, where }: CaptionSlots): string[] => [
+  `Limit of ${limit}${formula}${where}`,
+  `Limit of ${limit}${where}`,
+  `${limit} limit`,
+]
 
-const MAX_NAMES = 2
-
-/** ` on n2` if several nodes run the timer, or else ` for broker 1` if it waits for several. */
-function nodePhraseOf(periods: readonly TimerPeriod[], all: readonly TimerPeriod[]): string {
-  const { nodes, peers } = nodeCountsOf(all)
-  const namesOf = (key: 'node' | 'peer'): string[] => [...new Set(periods.flatMap((period) => period[key] ?? []))]
-  const isByNode = nodes > 1 && nodes >= peers
-  const names = isByNode ? namesOf('node') : peers > 1 ? namesOf('peer') : []
-  if (names.length === 0 || (names.length > 1 && periods[0].end !== 'expired')) return ''
-  return ` ${isByNode ? 'on' : 'for'} ${names.length > MAX_NAMES ? formatCount(names.length, 'node') : names.join(', then ')}`
-}
-
-const nodeCountsOf = memoize((all: readonly TimerPeriod[]) => ({
-  nodes: new Set(all.map(({ node }) => node)).size,
-  peers: new Set(all.flatMap(({ peer }) => peer ?? [])).size,
-}))
-
-const STOPS: Record<PeriodStop, string> = {
-  response: 'response',
-  connection: 'connected',
-  'TCP connection': 'stops when TCP connects',
-  refusal: 'connection refused',
-  'connection reset': 'connection reset',
-  unreachable: 'host unreachable',
-  'other timeout': 'ended by another timeout',
-}
-
-const timesOf = (count: number): string => (count === 2 ? 'twice' : formatCount(count, 'time'))
-
-function endingsOf(shown: ShownTimer, isExact: boolean): string[] {
-  const { timer, periods, failure } = shown
-  const last = periods[periods.length - 1]
-  const { end, stoppedBy, armedAt, endedAt, deadline, nominal = Infinity } = last
-  if (timer.isInterval) return periods.length > 1 ? [timesOf(periods.length)] : []
-  if (end === 'expired') return expiryEndingsOf(shown, isExact)
-  if (failure?.stoppedBy) return [`${STOPS[failure.stoppedBy]}, no wait`, STOPS[failure.stoppedBy], 'no wait']
-  if (deadline === Infinity) return []
-  if (deadline < endedAt) return ['not checked in time']
-  const stop = end === 'reset' ? 'reset' : stoppedBy && STOPS[stoppedBy]
-  if (stoppedBy === 'other timeout') return [STOPS[stoppedBy], 'not reached']
-  if (periods.length > 1) return ['not reached']
-  const [used, left] = [endedAt - armedAt, deadline - endedAt].map((ms) => formatResultDuration(ms, isExact))
-  if (!isUsed(last) || deadline - endedAt > nominal || hasFailed(last))
-    return stop ? [`${stop} after ${used}`, 'not reached'] : ['not reached']
-  if (end === 'running') return ['still running']
-  return [...(stop ? [`${stop} with ${left} left`] : []), `with ${left} left`]
-}
-
-function expiryEndingsOf({ periods, hidden = [] }: ShownTimer, isExact: boolean): string[] {
-  const { outcome, error, armedAt, endedAt, deadline } = periods[periods.length - 1]
-  if (periods.length === 1) {
-    const isLate = endedAt - deadline > NEGLIGIBLE_SHARE * (deadline - armedAt)
-    const late = `expires, detected ${formatResultDuration(Math.abs(endedAt - deadline), isExact)} late`
-    return [outcome ?? (isLate ? late : 'expires'), error ?? 'expires', 'expires']
-  }
-  // The requests of one connection time out together.
-  const count = new Set([...periods, ...hidden].map((each) => `${each.node} ${each.peer} ${each.endedAt}`)).size
-  const expires = `expires ${timesOf(count)}`
-  const whole = count > periods.length ? `${expires} in all` : expires
-  return [
-    outcome ? `${whole}, then ${outcome}` : whole,
-    error ? `${expires}, then ${error}` : expires,
-    error ?? expires,
-  ]
+/** For a backoff or an interval, whose expiry is no failure. */
+function intervalCaptionsOf({ limit, formula, where }: CaptionSlots, { timer, periods }: ShownTimer): string[] {
+  if (timer.sends) return [`A ${timer.sends} every ${limit}${formula}${where}`, `Every ${limit}`]
+  if (!periods.every(hasExpired)) return [`Waits up to ${limit}${formula}${where}`, `Up to ${limit}`]
+  if (periods.length === 1) return [`Waits ${limit}${formula}${where}`, `Waits ${limit}`, limit]
+  const times = formatTimes(periods.length)
+  return [`Waits ${times}${where}, for ${limit} each${formula}`, `Waits ${times}, for ${limit} each`, `${limit} each`]
 }

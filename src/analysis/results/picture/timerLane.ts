@@ -3,13 +3,12 @@
 import { Labels, TrackColumns } from '../../../base/core/lanes/columns.ts'
 import type { Lane, TimerMarks } from '../../../base/core/lanes/lane.ts'
 import type { Timer, TimerPeriod } from '../../../base/core/timers.ts'
-import { isExactIn } from '../measures.ts'
 import type { Run } from '../run.ts'
 import { periodsSoFar, resetsSoFar } from './periodsSoFar.ts'
 import { raceOf } from './race.ts'
 import type { ShownTimer } from './shownPeriods.ts'
 import { rowKnownAt } from './shownUntil.ts'
-import { periodLabelOf, timerCaptionsOf } from './timerCaptions.ts'
+import { timerCaptionsOf } from './timerCaptions.ts'
 
 /** More periods share the lane's label. */
 const MAX_LABELED = 4
@@ -21,11 +20,16 @@ export function timerLaneOf(
   whole: ShownTimer,
   strong: ReadonlySet<TimerPeriod>,
   at: number,
-  shown: ShownTimer = { timer: whole.timer, all: whole.all, ...periodsSoFar(whole, whole.all, at) },
+  shown: ShownTimer = knownAt(whole, at),
 ): Lane {
   const { timer, all } = whole
   const { next } = shown
   const periods = shown.periods.concat(next ?? [])
+  const context = { run, variant, at }
+  const periodLabels =
+    periods.length > MAX_LABELED
+      ? []
+      : periods.map((period) => timerCaptionsOf({ timer, all, periods: [period] }, context))
   const labels = new Labels()
   const track = new TrackColumns('timer', labels)
   for (const [n, period] of periods.entries()) {
@@ -33,12 +37,11 @@ export function timerLaneOf(
     const from = Math.max(armedAt, periods[n - 1]?.endedAt ?? armedAt)
     // Only the last period has its time left, which would lie under the next one.
     const to = period === periods.at(-1) ? Math.max(endedAt, deadline) : endedAt
-    const label = periods.length > MAX_LABELED ? '' : periodLabelOf(shown, period)
+    const label = periodLabels[n]?.[0] ?? ''
     track.push(from, to, timer.owner, label, rowKnownAt(run.traces[variant], endRow < 0 ? armedRow : endRow, at))
   }
   // The words of a late response would stand below the next attempt, although that one succeeds.
   const racing = whole.next?.end === 'stopped' && !timer.racesWith ? [whole.next] : whole.periods
-  const captionsOf = (some: ShownTimer): string[] => timerCaptionsOf(some, isExactIn(run.scenario), at)
   return {
     id: `timer ${timer.id}`,
     kind: 'timer',
@@ -46,17 +49,23 @@ export function timerLaneOf(
     about: timer.runBy,
     labels: labels.texts,
     tracks: [track.finish(Infinity)],
-    captions: captionsOf(shown),
+    captions: timerCaptionsOf(shown, context),
     timer: {
       ...timer,
       periods: periods.map((period) =>
         strong.has(period) || period.endedAt >= at ? period : { ...period, isPale: true },
       ),
       resets: resetsSoFar(resetsOf(timer, periods, all), at),
-      nextCaptions: next?.end === 'stopped' ? captionsOf({ timer, all, periods: [next] }) : undefined,
+      periodLabels,
       race: raceOf(run, variant, timer, racing, at),
     },
   }
+}
+
+/** Returns a timer with the periods that are known at `at` ms. */
+function knownAt(whole: ShownTimer, at: number): ShownTimer {
+  const { timer, all, variantPeriods, resultError } = whole
+  return { ...periodsSoFar(whole, all, at), timer, all, variantPeriods, resultError }
 }
 
 /** The resets on the node of the drawn periods. Those of several nodes would not show the rhythm of any. */

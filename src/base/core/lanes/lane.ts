@@ -87,9 +87,9 @@ export type Track = {
 export type TimerMarks = Timer & {
   /** One for each mark of the lane's track. A pale one has nothing to do with the result. */
   readonly periods: readonly (TimerPeriod & { readonly isPale?: true })[]
-  /** The forms of the last period's own label, if it ends in time after the others have expired. */
-  readonly nextCaptions?: readonly string[] | undefined
-  /** The forms of each period's own label, if they differ. */
+  /** The forms of a label for each period, which replace the lane's label if all have room. Empty for many periods. */
+  readonly periodLabels: readonly (readonly string[])[]
+  /** In a nested picture: the forms of each period's own label, if they differ. */
   readonly periodCaptions?: readonly (readonly string[])[] | undefined
   readonly race?: Race | undefined
   /** The stretches in which the timer is reset about `every` ms. A single reset is a stretch without length. */
@@ -123,6 +123,8 @@ export type Lane = {
     readonly limit?: { readonly at: number; readonly labels: readonly string[] }
     /** The wait ends in an error. */
     readonly fails: boolean
+    /** The name of that exception, if it is known. */
+    readonly error?: string | undefined
     /** The result before the user's edits, if it was another one. */
     readonly was: { readonly bars: readonly Range[]; readonly label: string } | undefined
   }

@@ -6,6 +6,9 @@ import { formatNumber } from './number.ts'
 export const formatCount = (n: number, one: string, many = `${one}s`): string =>
   `${n === 0 ? 'no' : formatNumber(n)} ${n === 1 ? one : many}`
 
+/** Returns how often something happens: `once`, `twice`, `3 times`. */
+export const formatTimes = (n: number): string => ['never', 'once', 'twice'][n] ?? `${formatNumber(n)} times`
+
 /** `a`, `a and b`, `a, b and c`. */
 export function formatList(items: readonly string[], conjunction: 'and' | 'or' = 'and'): string {
   const last = items.at(-1) ?? ''

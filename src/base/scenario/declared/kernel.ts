@@ -43,7 +43,7 @@ export const sysctlFields = {
   }),
   dataRetries: count({
     name: sysctlNames.dataRetries,
-    label: 'Data retries',
+    label: 'TCP retries',
     help: 'Limits how long data can stay unacknowledged. The limit is the sum of this many timeouts, which double from 200 ms.',
     range: [1, 15],
     max: 255,

@@ -1,8 +1,9 @@
-// The labels of a wait or a margin: its figure, and the figure before the user's edits.
+// The labels of a wait or a margin: its figure, its exception, and the figure before the user's edits.
 //
 // A reader takes a figure for the length of the shape at whose end it stands. So the earlier figure is placed first, at
 // the end of its outline, and the present one touches its bar. If it cannot, it follows the earlier one with "now".
 
+import { lowerFirst } from '../../../base/core/text/grammar.ts'
 import { LABEL_RANK, type LabelPlacer, type LabelSlot } from '../labels.ts'
 import type { DrawContext } from '../marks/mark.ts'
 import type { Edges } from './bars.ts'
@@ -43,8 +44,23 @@ export function requestFigure(paint: DrawContext, words: LabelPlacer, shapes: Sh
     texts,
     font: theme.resultFont,
     places: [...inside, ...(hasShrunk ? beside.reverse() : beside)],
-    others: outline ? [{ ...following, from: right + INSET, texts: texts.map((text) => `now ${text}`) }] : [],
+    others: outline
+      ? [{ ...following, from: right + INSET, texts: texts.map((text) => `now ${lowerFirst(text)}`) }]
+      : [],
   })
+}
+
+/** The exception of a wait that fails stands after its bar or its figure, or else on the bar. */
+export function requestError(paint: DrawContext, words: LabelPlacer, { bars, ink, y }: Shapes, error: string): void {
+  const { theme } = paint
+  const bar = bars[bars.length - 1]
+  const [after, before] = placesBeside(paint, [bar], theme.fail)
+  const inside: CaptionPlace = { from: bar.left + INSET, to: bar.right - INSET, align: 'end', ink }
+  const slot = { y, rank: LABEL_RANK.inside, texts: [error], slides: true }
+  words.request(
+    theme.strongFont,
+    [after, inside, before].map((place) => ({ ...place, ...slot })),
+  )
 }
 
 /** Without `isFirst`, the label takes a place that the present figure has left. */

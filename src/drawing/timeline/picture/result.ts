@@ -20,7 +20,7 @@ import {
 } from './bars.ts'
 import { INSET, placesBeside, requestLoneCaption } from './captions.ts'
 import { DOT, drawCount } from './count.ts'
-import { type Drawn, requestEarlierFigure, requestFigure } from './figures.ts'
+import { type Drawn, requestEarlierFigure, requestError, requestFigure } from './figures.ts'
 
 const DIVIDER_WIDTH = 2
 const DASH = 3
@@ -50,6 +50,7 @@ export const drawResult: DrawLane = (paint, lane, laneBox, words, widthOf) => {
   for (const { left, right } of drawn.bars) words.addSpan(y, left, right)
   if (last) requestFigure(paint, words, shapes, texts)
   else requestLoneCaption(paint, words, { y, font: theme.resultFont, texts, ink: theme.ink, at: track.from.at(0) })
+  if (last && result.error) requestError(paint, words, shapes, result.error)
   if (result.limit) drawLimit(paint, result.limit, box, words, last)
   if (!result.was) return
   // On a phone, the earlier figure could leave no side wide enough for the present one.

@@ -7,7 +7,7 @@ import { type Lane, type TimerMarks, tones } from '../../../base/core/lanes/lane
 import type { Axis } from '../axis/axis.ts'
 import { LABEL_RANK, type LabelPlacer, type WidthOf } from '../labels.ts'
 import type { Box } from '../layout.ts'
-import { addCross, centerY, type DrawContext, labelOf, snapToPixel } from '../marks/mark.ts'
+import { addCross, centerY, type DrawContext, snapToPixel } from '../marks/mark.ts'
 import type { Placement } from '../overlay/overlay.ts'
 import type { ToneStyle } from '../theme.ts'
 import {
@@ -46,7 +46,7 @@ const PALE_KERNEL = { bar: 0.55, line: 1 }
 type Bar = Edges & {
   readonly used: Edges | undefined
   readonly limit: number
-  readonly text: string
+  readonly labels: readonly string[]
   readonly captions: readonly string[] | undefined
   readonly isPale: boolean
   /** The lane has more after the end of the axis. */
@@ -106,17 +106,11 @@ export const drawTimer: DrawLane = (paint, lane, laneBox, words, widthOf) => {
   const label = { y, isBold, texts: captions, avoidsLines: lane.hasKey }
   const last = bars[bars.length - 1]
   if (requestPeriodCaptions(paint, words, bars, y, widthOf)) return
-  if (timer.nextCaptions && (lane.tracks[0].from.at(-1) ?? 0) <= paint.axis.view.to) {
-    requestLabel(paint, words, bars.slice(0, -1), { ...label, end: last.left })
-    requestLabel(paint, words, [last], { y, isBold: false, texts: timer.nextCaptions, start: last.left })
-    return
-  }
   // The label of the lane has the count and the error. The label of each bar has its own limit and node.
-  const differ = new Set(bars.map(({ text }) => text)).size > 1
+  const differ = new Set(bars.map(({ labels }) => labels[0])).size > 1
   const isPlain = !lane.hasKey && expired.length === timer.periods.length && !expired.at(-1)?.outcome
-  const isOneOfSeveral = isPlain && bars.length === 1 && expired.length > 1 && last.text !== ''
-  if (isOneOfSeveral)
-    requestLabel(paint, words, bars, { ...label, texts: [`${last.text}, expires`, last.text, ...captions.slice(-1)] })
+  const isOneOfSeveral = isPlain && bars.length === 1 && expired.length > 1 && last.labels.length > 0
+  if (isOneOfSeveral) requestLabel(paint, words, bars, { ...label, texts: last.labels })
   else if (!(differ && isPlain && requestEachLabel(paint, words, bars, y, widthOf)))
     requestLabel(paint, words, bars, label)
 }
@@ -155,14 +149,16 @@ function requestEachLabel(
   y: number,
   widthOf: WidthOf,
 ): boolean {
-  if (bars.some(({ left, limit, text }) => widthOf(text, theme.strongFont) + 2 * GRIP_GAP >= limit - left)) return false
-  for (const { left, limit, text, isPale } of bars)
+  const hasRoom = ({ left, limit, labels }: Bar): boolean =>
+    widthOf(labels[0], theme.strongFont) + 2 * GRIP_GAP < limit - left
+  if (!bars.every(hasRoom)) return false
+  for (const { left, limit, labels, isPale } of bars)
     words.request(isPale ? theme.quietFont : theme.strongFont, [
       {
         ...within({ left, right: limit }, isPale ? theme.ink2 : theme.barInk),
         y,
         rank: LABEL_RANK.inside,
-        texts: [`${text}, expires`, text],
+        texts: labels,
       },
     ])
   return true
@@ -205,7 +201,7 @@ const within = ({ left, right }: Edges, ink: string, gap = GRIP_GAP): CaptionPla
   slides: true,
 })
 
-function barsOf(paint: DrawContext, lane: Lane, { periods, periodCaptions }: TimerMarks): Bar[] {
+function barsOf(paint: DrawContext, lane: Lane, { periods, periodLabels, periodCaptions }: TimerMarks): Bar[] {
   const [track] = lane.tracks
   return periods.flatMap(({ armedAt: from, endedAt, deadline, isPale = false }, i) => {
     const whole = { from, to: track.to[i] }
@@ -220,7 +216,7 @@ function barsOf(paint: DrawContext, lane: Lane, { periods, periodCaptions }: Tim
       goesOn: track.to[track.to.length - 1] > paint.axis.view.to,
       used: isInView(paint, used) ? barEdgesOf(paint, used) : undefined,
       limit: deadline < endedAt ? Math.min(Math.max(paint.axis.x(deadline), left), right) : right,
-      text: labelOf(lane, track, i),
+      labels: periodLabels[i] ?? [],
       captions: periodCaptions?.[i],
     }
   })
@@ -258,7 +254,7 @@ function drawLateTimes(paint: DrawContext, bars: readonly Bar[], box: Box, words
     fillBar(paint, { left, right, isCut }, box, looks[tones.indexOf('pending')])
     const place = { ...within({ left, right }, barInk, INSET), y: centerY(box), rank: LABEL_RANK.beside }
     if (bars.length > 1 && right - left > 2 * GRIP_GAP)
-      words.request(quietFont, [{ ...place, texts: ['detected late', 'late'] }])
+      words.request(quietFont, [{ ...place, texts: ['noticed late', 'late'] }])
   }
 }
 

@@ -73,7 +73,8 @@ function periodsAndStateOf(
   phases: readonly Phase[],
 ): Pick<LaneGroup, 'periods' | 'state'> {
   const unused = producer || apiCall ? unusedPhasesOf(trace, phases) : []
-  return { periods: foldClientPeriods(periods), state: stateLane([...phases, ...unused], trace.until) }
+  const state = stateLane([...phases, ...unused], trace.until, producer ? 'producer' : 'client')
+  return { periods: foldClientPeriods(periods), state }
 }
 
 class ClientLanePass implements RowPass {

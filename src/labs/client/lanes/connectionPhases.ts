@@ -13,8 +13,18 @@ import { type ConnectionHistory, connectionsOf } from '../../shared/client/resul
  * `silent`: a request gets no response in the usual time. `dropped`: a load balancer has dropped the connection.
  * `failing`: attempts fail at once, or back off. `opening`: an attempt succeeds in the usual time, or is to a bootstrap
  * server, which the client no longer needs once another broker is ready. `unused`: see unusedPhases.ts.
+ * `given up`: the client has closed the connection after a request timeout, and does not open it again yet.
  */
-export type PhaseKind = 'closed' | 'silent' | 'connecting' | 'failing' | 'dropped' | 'unused' | 'ready' | 'opening'
+export type PhaseKind =
+  | 'closed'
+  | 'silent'
+  | 'connecting'
+  | 'failing'
+  | 'dropped'
+  | 'unused'
+  | 'ready'
+  | 'opening'
+  | 'given up'
 
 /** Times are in ms. The phases of a connection can overlap. */
 export type Phase = {
@@ -46,7 +56,11 @@ export function phasesOf(trace: Trace, world: ClientWorld, periods: readonly Tim
   const phases = connectionsOf(trace, world)
     .flatMap((each) => {
       if (!each) return []
-      const own = [...stagesOf(trace, each, overdueAfter), ...silencesOf(trace, each, overdueAfter)]
+      const own = [
+        ...stagesOf(trace, each, overdueAfter),
+        ...silencesOf(trace, each, overdueAfter),
+        ...timesGivenUp(trace, each),
+      ]
       return usesLibrdkafka(trace, 'producer') && !isLeader(world, each.subject.node) ? withSpareAttempts(own) : own
     })
     .sort((a, b) => a.order - b.order)
@@ -95,6 +109,19 @@ function stagesOf({ until }: Trace, { states, subject }: ConnectionHistory, over
     const backoffEnd = Math.min(Math.max(end.at, end.until), until)
     const to = retry && retry.at - backoffEnd <= RETRY_WITHIN_MS ? retry.at : backoffEnd
     return [phase, { ...phase, from: end.at, to, order: end.row }]
+  })
+}
+
+/** Returns the time from each request timeout that closes the connection until the next attempt. */
+function timesGivenUp(trace: Trace, { states, subject }: ConnectionHistory): OrderedPhase[] {
+  const timedOut = states.filter(
+    ({ lossRow }) => lossRow >= 0 && kindOf(trace, lossRow) === kind.CLOSE && isRequestTimeout(ruleOf(trace, lossRow)),
+  )
+  return timedOut.map(({ lossRow: row, next }) => {
+    let attempt = next
+    while (attempt?.stage === 'closed') attempt = attempt.next
+    const to = attempt?.at ?? trace.until
+    return { kind: 'given up', broker: subject.name, from: timeOfRow(trace, row), to, row, order: row }
   })
 }
 

@@ -4,21 +4,25 @@ import { Labels, TrackColumns } from '../../../base/core/lanes/columns.ts'
 import type { Lane, Tone } from '../../../base/core/lanes/lane.ts'
 import type { Phase, PhaseKind } from './connectionPhases.ts'
 
-type Style = readonly [kind: PhaseKind, tone: Tone, label: (brokers: string, count: number) => string]
+/** `brokers` is a name or a count: `broker 1`, `2 brokers`. `client` is `producer` or `client`. */
+type Slots = { readonly brokers: string; readonly isPlural: boolean; readonly client: string }
+
+type Style = readonly [kind: PhaseKind, tone: Tone, label: (slots: Slots) => string]
 
 /** The first style whose phase occurs is drawn. */
 const styles: readonly Style[] = [
-  ['closed', 'plain', () => 'closed'],
-  ['silent', 'pending', (brokers) => `no response from ${brokers}`],
-  ['connecting', 'pending', (brokers) => `connecting to ${brokers}`],
-  ['failing', 'pending', (brokers) => `cannot connect to ${brokers}`],
-  ['dropped', 'failed', (brokers) => `dropped · to ${brokers}`],
-  ['unused', 'plain', () => 'connected, nothing to send'],
-  ['ready', 'healthy', (brokers, count) => `${brokers} ${count > 1 ? 'are' : 'is'} ready`],
-  ['opening', 'pending', (brokers) => `connecting to ${brokers}`],
+  ['closed', 'plain', ({ client }) => `The ${client} is closed`],
+  ['silent', 'pending', ({ brokers, isPlural }) => `Open, but ${brokers} ${isPlural ? 'do' : 'does'} not respond`],
+  ['connecting', 'pending', ({ brokers }) => `Connecting to ${brokers}`],
+  ['failing', 'pending', ({ brokers }) => `Cannot connect to ${brokers}`],
+  ['dropped', 'failed', ({ client }) => `Dropped, but the ${client} does not know it`],
+  ['unused', 'plain', () => 'Open, with nothing to send'],
+  ['ready', 'healthy', ({ brokers }) => `Connected to ${brokers}`],
+  ['opening', 'pending', ({ brokers }) => `Connecting to ${brokers}`],
+  ['given up', 'plain', ({ client }) => `Closed by the ${client}`],
 ]
 
-function spanOf(active: readonly Phase[]): { tone: Tone; label: string; row: number } {
+function spanOf(active: readonly Phase[], client: string): { tone: Tone; label: string; row: number } {
   const hasReady = active.some(({ kind }) => kind === 'ready')
   for (const [kind, tone, labelOf] of styles) {
     const own = active.filter((phase) => phase.kind === kind && !(hasReady && phase.isSpare))
@@ -27,16 +31,17 @@ function spanOf(active: readonly Phase[]): { tone: Tone; label: string; row: num
     // A client that tries one broker after another connects to the latest.
     const isInTurn = (kind === 'connecting' || kind === 'opening') && !own.some(({ isSpare }) => isSpare)
     const count = isInTurn ? 1 : new Set(own.map(({ broker }) => broker)).size
-    return { tone, label: labelOf(count > 1 ? `${count} brokers` : last.broker, count), row: last.row }
+    const brokers = count > 1 ? `${count} brokers` : last.broker
+    return { tone, label: labelOf({ brokers, isPlural: count > 1, client }), row: last.row }
   }
-  return { tone: 'plain', label: 'not connected', row: -1 }
+  return { tone: 'plain', label: 'Not connected', row: -1 }
 }
 
 /** A wait is 1 span if the pauses between its attempts take at most this share of an attempt. */
 const MAX_PAUSE_SHARE = 0.05
 
 /** The spans cover the run, which lasts `until` ms. */
-export function stateLane(phases: readonly Phase[], until: number): Lane {
+export function stateLane(phases: readonly Phase[], until: number, client: 'producer' | 'client'): Lane {
   const labels = new Labels()
   const spans = new TrackColumns('span', labels)
   const sorted = phases.toSorted((a, b) => a.from - b.from)
@@ -46,7 +51,7 @@ export function stateLane(phases: readonly Phase[], until: number): Lane {
   for (let at = 0, next = 0; at < until; ) {
     while (sorted[next]?.from <= at) active.push(sorted[next++])
     const end = Math.min(until, sorted[next]?.from ?? until, ...active.map(({ to }) => to))
-    const { tone, label, row } = spanOf(active)
+    const { tone, label, row } = spanOf(active, client)
     const isResumed = wait >= 0 && spans.textOf(wait) === label && at - spans.endOf(wait) <= MAX_PAUSE_SHARE * waited
     while (isResumed && spans.length > wait + 1) spans.dropLast()
     if (spans.length > 0 && spans.textOf(spans.length - 1) === label) spans.setEnd(spans.length - 1, end)

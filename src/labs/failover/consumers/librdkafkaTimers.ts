@@ -27,7 +27,7 @@ export function requestTimers({ world, clients: [{ config }], fetchMaxWait }: Gr
     term: `consumer ${termOnNode}`,
     termOnNode,
   })
-  const heartbeat = {
+  const heartbeat: DeclaredTimer = {
     ...timer('consumer-heartbeat', 'Heartbeat timeout', 'heartbeat timeout', consumerKey(settingKeys.sessionTimeout)),
     absence: world.config.sessionTimeout < config.requestTimeout ? undefined : 'socket.timeout.ms expires first',
   }

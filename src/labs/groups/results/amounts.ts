@@ -2,10 +2,7 @@
 
 import { lengthOf } from '../../../base/core/range.ts'
 import { formatResultDuration } from '../../../base/core/text/duration.ts'
-import { formatNumber } from '../../../base/core/text/number.ts'
 import type { GroupMetrics } from './metrics.ts'
-
-export const formatTimes = (n: number): string => ['never', 'once', 'twice'][n] ?? `${formatNumber(n)} times`
 
 /** The longest time in which nobody reads a partition, in ms. */
 export const unreadTimeOf = ({ longestGap }: GroupMetrics): number => (longestGap ? lengthOf(longestGap) : 0)

@@ -2,9 +2,10 @@
 
 import type { VariantResult } from '../../../analysis/results/result.ts'
 import { formatResultDuration } from '../../../base/core/text/duration.ts'
+import { formatTimes } from '../../../base/core/text/grammar.ts'
 import { linkedNumber } from '../../../base/core/text/richText.ts'
 import { fieldOf } from '../../../base/core/trace/trace.ts'
-import { formatTimes, unreadTimeOf } from './amounts.ts'
+import { unreadTimeOf } from './amounts.ts'
 import { describeProgress } from './reason.ts'
 import type { VariantRun } from './variantRun.ts'
 import { decidingRowOf } from './waits.ts'

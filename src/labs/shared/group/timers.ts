@@ -1,7 +1,7 @@
 // The timers of a consumer group. simulation/stopwatches.ts records their periods.
 
 import { type DeclaredTimer, type Outline, withOutline } from '../../../base/core/timerOutline.ts'
-import type { Timer } from '../../../base/core/timers.ts'
+import type { Timer, TimerAbsence } from '../../../base/core/timers.ts'
 import { keyInForce, settingKeys as keys } from '../../../simulation/group/input/settingKeys.ts'
 import type { GroupWorld } from '../../../simulation/group/input/world.ts'
 
@@ -23,7 +23,7 @@ export function groupTimers(world: GroupWorld): Timer[] {
     name: string,
     runBy: 'consumer' | 'coordinator',
     key: string | undefined,
-    absence?: string,
+    absence?: TimerAbsence,
   ): DeclaredTimer => {
     const input = key && !absence ? keyInForce(key, world) : key
     return {
@@ -38,7 +38,7 @@ export function groupTimers(world: GroupWorld): Timer[] {
     }
   }
   const interval = (...values: Parameters<typeof timer>): DeclaredTimer => ({ ...timer(...values), isInterval: true })
-  const since = (exists: boolean): string | undefined => (exists ? undefined : NOT_IN_RELEASE)
+  const since = (exists: boolean): TimerAbsence | undefined => (exists ? undefined : NOT_IN_RELEASE)
   const commitAbsence = behavior.fetchesInBackground ? 'not in librdkafka' : since(config.commitTimeout < Infinity)
   const timers = [
     timer('session', 'Session timeout', 'coordinator', keys.sessionTimeout),

@@ -57,6 +57,7 @@ function recordReadings(trace: Trace, notable: number): RequestReadings {
     row: ended[record] < 0 ? called[record] : ended[record],
   }))
   const slowest = records[slowestRecordOf(trace)]
+  const hasOneRecord = isAboutOneRecord(trace, notable)
   // The end of a run cuts off the last records of any stream.
   const isStuck = records.some(({ ms }, record) => ended[record] < 0 && ms >= notable)
   const counted = (which: readonly DeliveryStatus[], severity: Severity, wording: RequestWordingId): RequestReading => {
@@ -114,7 +115,8 @@ function recordReadings(trace: Trace, notable: number): RequestReadings {
       outcome: count === 1 ? slowest.status : undefined,
       wording,
       endlessWording: 'record waits forever',
-      name: isAboutOneRecord(trace, notable) ? THE_RECORD : SLOWEST_RECORD,
+      name: hasOneRecord ? THE_RECORD : SLOWEST_RECORD,
+      column: hasOneRecord ? 'Record' : undefined,
     },
     blocked: blockedReading(trace, NOTABLE_BLOCK_MS),
   }

@@ -161,7 +161,7 @@ export class ConnectionPeriods {
       node: host.name,
       peer: list.client,
       armedAt: deadlineOf(limit) - limit.idleFor,
-      outcome: timer === 'idle-limit' ? 'connection dropped' : 'connection closed',
+      outcome: timer === 'idle-limit' ? 'the connection is dropped' : 'the connection is closed',
       ...(now < limit.at && { knownDeadlines: [{ at: limit.at, deadline: deadlineOf(limit) }] }),
     })
     if (period && limit.until <= period.deadline) list.stopAt(period, limit.until)

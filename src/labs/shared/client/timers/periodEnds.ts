@@ -58,7 +58,7 @@ function failureOf(trace: Trace, row: number, records: number): string {
   if (hasKind(trace, row, PARTITIONS)) return 'partitionsFor() throws'
   const call = hasKind(trace, row, UNBLOCKED) ? wordAt(trace, row, 'what') : 'send()'
   if (call !== 'send()') return `${call} fails with`
-  return records > 1 ? 'records fail with' : 'record fails with'
+  return records > 1 ? 'the records fail with' : 'the record fails with'
 }
 
 function stopOf(trace: Trace, { timer, endRow }: OpenPeriod): PeriodStop | undefined {

@@ -21,6 +21,24 @@ import { type ClientTimerId, JITTER } from './periodList.ts'
 
 type Declared = Omit<DeclaredTimer, 'id'>
 
+/** With these faults, the network still delivers each packet. */
+const LOSSLESS_FAULTS: ReadonlySet<string> = new Set([
+  'pause',
+  'mute',
+  'stall',
+  'slow link',
+  'refuse',
+  'stop',
+  'kill',
+  'shut down',
+  'restart',
+  'take over',
+  'no leader',
+  'answer error',
+  'no topic',
+  'no coordinator',
+])
+
 const NOT_IN_RELEASE = 'not in this release'
 const NOT_IN_CLIENT = 'not in this client'
 const REQUEST = 'request.timeout.ms'
@@ -122,7 +140,8 @@ function declaredTimers(scenario: Scenario, variant: number, component: Componen
   })
   const ofFault = (name: string, by: string, kind: string): Declared => {
     const index = faults.findIndex((fault) => fault.on && fault.kind === kind)
-    const source = index < 0 ? { absence: 'not in this variant' } : { input: `fault.${index + 1}.idleFor` }
+    const source: Partial<Declared> =
+      index < 0 ? { absence: 'not in this variant' } : { input: `fault.${index + 1}.idleFor` }
     return { name, runBy: by, owner: 'setting', ...source }
   }
   const calls: readonly { what: string; timeout?: number }[] = ('calls' in workload && workload.calls) || []
@@ -143,6 +162,7 @@ function declaredTimers(scenario: Scenario, variant: number, component: Componen
   const whole = component === 'producer' ? expiry === DELIVERY && 'delivery' : api !== REQUEST && 'api'
   const bounded = whole ? { within: whole } : {}
   const retries = component === 'producer' ? Number(value('retries')) : Number.NaN
+  const canLosePackets = faults.some(({ on, kind }) => on && !LOSSLESS_FAULTS.has(kind))
   const retriesText = retries >= UNLIMITED_RETRIES ? 'unlimited retries' : formatCount(retries, 'retry', 'retries')
   return {
     setup: {
@@ -151,8 +171,14 @@ function declaredTimers(scenario: Scenario, variant: number, component: Componen
       ...maximumOf(setup),
       otherKeys: [SETUP, maximumKeyOf(SETUP), DRAFT_KEY],
     },
-    'syn-retries': { ...ofKernel('SYN retries', sysctlNames.synRetries), withoutPeriod: 'no new connection' },
-    'tcp-retries': { ...ofKernel('Data retries', sysctlNames.dataRetries), withoutPeriod: 'no data to retransmit' },
+    'syn-retries': {
+      ...ofKernel('SYN retries', sysctlNames.synRetries),
+      withoutPeriod: 'the client does not open a new connection',
+    },
+    'tcp-retries': {
+      ...ofKernel('TCP retries', sysctlNames.dataRetries),
+      withoutPeriod: canLosePackets ? 'the kernel does not have to send any data again' : 'no packet is lost',
+    },
     retransmission: {
       ...ofKernel('Retransmission', sysctlNames.linearTimeouts, false),
       term: 'retransmission timeout',
@@ -175,7 +201,7 @@ function declaredTimers(scenario: Scenario, variant: number, component: Componen
           ...setting(block === 'max.block.ms' ? block : 'Metadata timeout', block),
           runBy: 'application',
           title: 'Call of send()',
-          withoutWait: 'it returns at once',
+          withoutWait: 'send() returns at once',
         },
     api: {
       ...setting('API timeout', hasOwnTimeout ? 'call.timeout' : api, true),
@@ -221,7 +247,7 @@ function declaredTimers(scenario: Scenario, variant: number, component: Componen
       ...bounded,
       isInterval: true,
       title: 'Wait for more records',
-      withoutWait: 'no wait',
+      withoutWait: 'the producer does not wait',
     },
   }
 }

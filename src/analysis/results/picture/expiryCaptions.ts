@@ -1,0 +1,72 @@
+// The captions of a timer that expires, from long to short: "Times out after 10 s on broker 1, and again on broker 2".
+
+import { formatDuration, formatResultDuration } from '../../../base/core/text/duration.ts'
+import { capitalize, formatTimes } from '../../../base/core/text/grammar.ts'
+import type { TimerPeriod } from '../../../base/core/timers.ts'
+import type { CaptionSlots } from './captionSlots.ts'
+import { NEGLIGIBLE_SHARE, type ShownTimer } from './shownPeriods.ts'
+
+/** Returns the captions for the expiries of a lane, with their consequence or with the attempt that follows them. */
+export function expiryCaptionsOf(slots: CaptionSlots, shown: ShownTimer): string[] {
+  const { periods, hidden = [], next, resultError } = shown
+  const { outcome, error } = periods[periods.length - 1]
+  // The requests of one connection time out together.
+  const count = new Set([...periods, ...hidden].map((each) => `${each.node} ${each.peer} ${each.endedAt}`)).size
+  const isOnce = periods.length === 1 || count === 1
+  const forms = isOnce ? captionsOfOne(slots, periods[0]) : captionsOfSeveral(slots, count)
+  const [longest] = forms
+  const brief = isOnce ? `Times out after ${slots.limit}` : `Times out ${formatTimes(count)}`
+
+  if (next?.end === 'stopped') return [...captionsWithNext(longest, brief, next, slots), ...forms]
+  // The result's lane already has this exception.
+  if (!outcome || (error !== undefined && error === resultError)) return forms
+  return [`${longest}: ${outcome}`, `${brief}: ${error ?? outcome}`, ...forms]
+}
+
+function captionsOfOne(slots: CaptionSlots, { armedAt, deadline, endedAt }: TimerPeriod): string[] {
+  const { limit, formula, nodes, runsOnNodes, where, isExact } = slots
+  const lateMs = endedAt - deadline
+  if (lateMs > NEGLIGIBLE_SHARE * (deadline - armedAt)) {
+    const late = formatResultDuration(lateMs, isExact)
+    return [
+      `Times out after ${limit}${formula}${where}, but this is noticed ${late} late`,
+      `Limit of ${limit}, noticed ${late} late`,
+      `${limit} limit`,
+    ]
+  }
+
+  const shortest = [`Times out after ${limit}`, `${limit}${where}`, limit]
+  if (!runsOnNodes || nodes.length !== 1)
+    return [`Times out after ${limit}${formula}${where}`, `Times out after ${limit}${where}`, ...shortest]
+  const node = capitalize(nodes[0])
+  return [`${node} times out after ${limit}${formula}`, `${node} times out after ${limit}`, ...shortest]
+}
+
+function captionsOfSeveral({ limit, formula, nodes, where }: CaptionSlots, count: number): string[] {
+  const times = formatTimes(count)
+  const shorter = [`Times out ${times}, after ${limit} each`, `${count} timeouts of ${limit}`, `${limit} each`]
+  if (count === 2 && nodes.length === 2)
+    return [`Times out after ${limit}${formula} on ${nodes[0]}, and again on ${nodes[1]}`, ...shorter]
+  if (count === nodes.length) return [`Times out after ${limit}${formula} on each of ${count} nodes`, ...shorter]
+  if (nodes.length > 1) return [`Times out ${times} in all${where}, after ${limit} each${formula}`, ...shorter]
+  return [
+    `Times out ${times}${where}, after ${limit} each${formula}`,
+    `Times out ${times}${where}, after ${limit} each`,
+    ...shorter,
+  ]
+}
+
+/** `longest` and `brief` describe the expiries, and `next` is the period after them, which ends in time. */
+function captionsWithNext(longest: string, brief: string, next: TimerPeriod, { isExact }: CaptionSlots): string[] {
+  const { armedAt, endedAt, deadline, nominal = deadline - armedAt, stoppedBy } = next
+  const used = formatResultDuration(endedAt - armedAt, isExact)
+  if (stoppedBy === 'connection' || stoppedBy === 'TCP connection')
+    return [
+      `${longest}. The next attempt has a limit of ${formatDuration(nominal)}, and connects after ${used}`,
+      `${longest}. The next attempt connects after ${used}`,
+      `${brief}, and then connects`,
+    ]
+  if (stoppedBy === 'response')
+    return [`${longest}. The next request gets its response after ${used}`, `${brief}, and then gets a response`]
+  return [`${longest}. The next wait ends after ${used}, before its limit`]
+}
