@@ -67,14 +67,17 @@ function instantCaptionsOf(run: Run, variant: number, id: string, parts: Parts):
 type Causes = {
   /** The words after the figure, from long to short: `, spent on 2 kernel timeouts`, `: 9 s session timeout + 3 s backoff`. */
   readonly details: readonly string[]
-  /** The timeout whose only expiry ends the wait, if it takes most of the time. */
+  /** The timeout whose only expiry ends the wait. */
   readonly timeout?: Timer | undefined
+  /** Other parts take a noticeable time too, so the wait is longer than that timeout. */
+  readonly hasRest?: true
 }
 
-function waitCaptionsOf(figure: string, { details, timeout }: Causes): string[] {
+function waitCaptionsOf(figure: string, { details, timeout, hasRest }: Causes): string[] {
   const captions = details.map((detail) => figure + detail)
   if (!timeout) return captions
   const term = termWithArticle(timeout)
+  if (hasRest) return [...captions, `${figure}, ended by ${term}`]
   return [...captions, `${figure}, until ${term} expires`, `${figure}, until ${term}`]
 }
 
@@ -123,9 +126,9 @@ function causesOf(run: Run, variant: number, id: string, parts: Parts): Causes {
   const isEnding = (share: typeof main): boolean => isTimed(share) && share.timerId === timeout.id
   if (isEnding(main) && main.count > 1)
     return { details: [...ofPair, `, including ${formatCount(main.count, termOf(timeout))}`] }
-  if (isEnding(main)) return { details: ofPair, timeout }
+  if (isEnding(main)) return { details: ofPair, timeout, hasRest: true }
   const inOrder = `: ${timeOf(main)}, then ${termWithArticle(timeout)}`
-  return { details: two.some(isEnding) ? [...ofPair, inOrder] : [inOrder], timeout }
+  return { details: two.some(isEnding) ? [...ofPair, inOrder] : [inOrder], timeout, hasRest: true }
 }
 
 const causesOfExpiries = (timeout: Timer, count: number): Causes =>

@@ -35,6 +35,8 @@ export type Phase = {
   row: number
   /** It belongs to one of librdkafka's overlapping attempts to get any connection, so a ready connection replaces it. */
   readonly isSpare?: boolean
+  /** A silence follows a request timeout that has closed the previous connection, without a response in between. */
+  readonly isReopened?: boolean
 }
 
 /** A response is overdue after twice its usual time and this many ms. */
@@ -129,16 +131,27 @@ function timesGivenUp(trace: Trace, { states, subject }: ConnectionHistory): Ord
 function silencesOf(trace: Trace, { steps, subject }: ConnectionHistory, overdueAfter: number): OrderedPhase[] {
   const silences: OrderedPhase[] = []
   let start: number | undefined
+  let isReopened = false
   const end = (order: number, to: number, hasTimedOut: boolean): void => {
     if (start !== undefined && (hasTimedOut || to - timeOfRow(trace, start) > overdueAfter))
-      silences.push({ kind: 'silent', broker: subject.name, from: timeOfRow(trace, start), to, row: start, order })
+      silences.push({
+        kind: 'silent',
+        broker: subject.name,
+        from: timeOfRow(trace, start),
+        to,
+        row: start,
+        order,
+        isReopened,
+      })
     start = undefined
+    isReopened ||= hasTimedOut
   }
   for (const { row, state, unanswered } of steps) {
     const what = kindOf(trace, row)
     const hasArrived = what === kind.RECEIVE || (what === kind.REACHED && unanswered <= 0)
     if (hasArrived || what === kind.CLOSE || (row === state.row && state.stage !== 'opening'))
       end(row, timeOfRow(trace, row), what === kind.CLOSE && isRequestTimeout(ruleOf(trace, row)))
+    if (hasArrived) isReopened = false
     if (unanswered > 0 || (what === kind.LOST && state.stage !== 'closed')) start ??= row
   }
   end(trace.rows, trace.until, false)

@@ -5,14 +5,19 @@ import type { Lane, Tone } from '../../../base/core/lanes/lane.ts'
 import type { Phase, PhaseKind } from './connectionPhases.ts'
 
 /** `brokers` is a name or a count: `broker 1`, `2 brokers`. `client` is `producer` or `client`. */
-type Slots = { readonly brokers: string; readonly isPlural: boolean; readonly client: string }
+type Slots = {
+  readonly brokers: string
+  readonly isPlural: boolean
+  readonly isReopened: boolean
+  readonly client: string
+}
 
 type Style = readonly [kind: PhaseKind, tone: Tone, label: (slots: Slots) => string]
 
 /** The first style whose phase occurs is drawn. */
 const styles: readonly Style[] = [
   ['closed', 'plain', ({ client }) => `The ${client} is closed`],
-  ['silent', 'pending', ({ brokers, isPlural }) => `Open, but ${brokers} ${isPlural ? 'do' : 'does'} not respond`],
+  ['silent', 'pending', describeSilence],
   ['connecting', 'pending', ({ brokers }) => `Connecting to ${brokers}`],
   ['failing', 'pending', ({ brokers }) => `Cannot connect to ${brokers}`],
   ['dropped', 'failed', ({ client }) => `Dropped, but the ${client} does not know it`],
@@ -21,6 +26,12 @@ const styles: readonly Style[] = [
   ['opening', 'pending', ({ brokers }) => `Connecting to ${brokers}`],
   ['given up', 'plain', ({ client }) => `Closed by the ${client}`],
 ]
+
+function describeSilence({ brokers, isPlural, isReopened, client }: Slots): string {
+  if (isPlural) return `Open, but ${brokers} do not respond`
+  if (isReopened) return `Closed by the ${client} and reopened, but ${brokers} still does not respond`
+  return `Open, but ${brokers} does not respond`
+}
 
 function spanOf(active: readonly Phase[], client: string): { tone: Tone; label: string; row: number } {
   const hasReady = active.some(({ kind }) => kind === 'ready')
@@ -32,7 +43,11 @@ function spanOf(active: readonly Phase[], client: string): { tone: Tone; label: 
     const isInTurn = (kind === 'connecting' || kind === 'opening') && !own.some(({ isSpare }) => isSpare)
     const count = isInTurn ? 1 : new Set(own.map(({ broker }) => broker)).size
     const brokers = count > 1 ? `${count} brokers` : last.broker
-    return { tone, label: labelOf({ brokers, isPlural: count > 1, client }), row: last.row }
+    return {
+      tone,
+      label: labelOf({ brokers, isPlural: count > 1, isReopened: last.isReopened === true, client }),
+      row: last.row,
+    }
   }
   return { tone: 'plain', label: 'Not connected', row: -1 }
 }
