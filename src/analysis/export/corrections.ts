@@ -396,6 +396,12 @@ export const corrections: readonly Correction[] = [
     // A SYN is repeated after 1 s, so its round trip must take at least that long.
     needs: [anyOf(hasFault('slow link', 'slow consumer'), (_, { latency }) => latency >= 500)],
   },
+  {
+    id: 'leader-waits-for-fetch',
+    text: 'After an outage, a KRaft leader counts as working only when a majority fetches from it again. It cannot commit anything before that.',
+    labs: ['quorum'],
+    needs: [hasFault('cut link', 'pause', 'stop', 'shut down')],
+  },
 ]
 
 /** The corrections after the first `revision` ones that can change the results of `variants`, by default of any variant. */

@@ -1,24 +1,21 @@
-// The note about a leader that counts as available, although no majority fetches from it.
+// A leader that can be reached again works only when a majority fetches from it.
 
 import { expect, test } from 'vitest'
 import { fromLink, run } from '../../../src/entry/library/index.ts'
 
 const cutOff = fromLink('#c1.cutoff.3')
-const withEnd = (until) => cutOff.world.faults.map((fault) => ({ ...fault, until }))
-const runWith = (faults) => run({ ...cutOff, world: { ...cutOff.world, latency: 100, faults } })
+const cutUntil = (until) => cutOff.world.faults.map((fault) => ({ ...fault, until }))
+const pauseUntil = (until) => [{ kind: 'pause', node: 0, at: 500, until }]
 
-test('a leader whose links return counts at once, and a caveat says that it can commit nothing', () => {
-  const { variants, caveats } = runWith(withEnd(3000))
-  expect(variants.map(({ measures }) => measures.leaderless.value)).toEqual([3976, 3100])
-  expect(caveats).toEqual([
-    '4 s fetch timeout: n1 counts as the leader again from 3000 ms, but no majority fetches from it for 1300 ms. It can commit nothing in that time.',
-  ])
-})
-
+// The variants have fetch timeouts of 2 s and 4 s. The latency is 10 ms, and the request timeout is 2 s.
 test.each([
-  ['its links never return', withEnd(undefined)],
-  ['it is replaced before its links return', withEnd(9000)],
-  ['its followers fetch right after its pause', [{ kind: 'pause', node: 0, at: 1000, until: 1800 }]],
-])('there is no such caveat if %s', (_, faults) =>
-  expect(JSON.stringify(runWith(faults))).not.toContain('no majority fetches'),
-)
+  ['its links never return', cutUntil(undefined), [3436, 5436]],
+  ['its links return, but its followers replace it before they fetch again', cutUntil(3000), [3436, 4040]],
+  ['its links return just before it is replaced', cutUntil(3900), [3436, 4040]],
+  ['its followers retry after the request timeout', cutUntil(1900), [2040, 2010]],
+  ['its followers fetch right after its freeze', pauseUntil(1300), [800, 800]],
+])('the time without a leader lasts until something can be committed if %s', (_, faults, expected) => {
+  const { variants, caveats } = run({ ...cutOff, world: { ...cutOff.world, faults } })
+  expect(variants.map(({ measures }) => measures.leaderless.value)).toEqual(expected)
+  expect(JSON.stringify(caveats ?? [])).not.toContain('commit')
+})

@@ -158,8 +158,8 @@ describe('a leader that cannot work', () => {
   test('is unavailable while it is paused', () => {
     expect(marks(paused.group, 'leader', 'span').slice(0, 3)).toEqual([
       '0-500 leads n1 · epoch 1',
-      '500-1990 pending no working leader · 1490 ms',
-      '1990-2010 leads n1 · epoch 1',
+      '500-2020 pending no working leader · 1520 ms',
+      '2020-6000 leads n2 · epoch 2',
     ])
     expect(marks(paused.group, 'leader', 'span', true)[0]).toBe('500-1990 fault n1 unavailable · frozen · epoch 1')
   })

@@ -9,7 +9,7 @@ import type { Activity, PresentWait } from '../../../drawing/cluster/cluster.ts'
 import { ascending } from '../../../drawing/cluster/history.ts'
 import * as kind from '../../../simulation/quorum/trace/events.ts'
 import { majorityAt } from '../results/waits.ts'
-import { unavailabilityReason } from '../results/workingLeader.ts'
+import { unavailabilityReason, unavailableLeaders } from '../results/workingLeader.ts'
 import type { Belief, PresentQuorum } from './present.ts'
 
 /** A time with one working leader, or without any. It lasts until the next one. */
@@ -23,7 +23,13 @@ export function leaderActivity(quorum: PresentQuorum): Activity {
   const timesOf = (...kinds: number[]): number[] =>
     kinds.flatMap((each) => rowsOfKind(trace, each)).map((row) => timeOfRow(trace, row))
   const cuts = quorum.world.cuts.flatMap(({ at, until }) => [at, until]).filter((at) => at <= trace.until)
-  const turns = ascending([0, ...timesOf(kind.ROLE, kind.HAPPENED), ...cuts])
+  const returns = unavailableLeaders(trace, quorum.world).map(({ to }) => to)
+  const turns = ascending([
+    0,
+    ...timesOf(kind.ROLE, kind.HAPPENED),
+    ...cuts,
+    ...returns.filter((at) => at < trace.until),
+  ])
   const stretches = turns
     .map((since): Stretch => ({ since, leader: workingLeaderAt(quorum, since) }))
     .filter(({ leader }, n, all) => n === 0 || leader !== all[n - 1].leader)
@@ -60,8 +66,14 @@ const ableVoters = (quorum: PresentQuorum, at: number): Belief[] =>
 
 const workingLeaderAt = (quorum: PresentQuorum, at: number): Belief | undefined =>
   ableVoters(quorum, at)
-    .filter(({ role }) => role === 'Leader')
+    .filter(({ role, node }) => role === 'Leader' && !isIdle(quorum, node, at))
     .sort((a, b) => b.epoch - a.epoch)[0]
+
+/** Returns whether a leader can be reached again, but still waits for a majority to fetch from it. */
+const isIdle = ({ source, world }: PresentQuorum, leader: number, at: number): boolean =>
+  unavailableLeaders(source.trace, world).some(
+    ({ node, why, from, to }) => node === leader && why === 'idle' && from <= at && at < to,
+  )
 
 function waitAt(quorum: PresentQuorum, at: number): Omit<PresentWait, 'since'> {
   const { source, world, majority } = quorum

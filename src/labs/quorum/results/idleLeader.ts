@@ -1,45 +1,69 @@
-// Finds when a leader counts as available again, although no majority fetches from it.
+// Finds how long a leader that can be reached again still waits for a majority to fetch from it.
 //
-// A leader is available as soon as its links work (workingLeader.ts). But a follower whose Fetch was lost sends no other
-// until a timeout expires. For example, the links return at 3 s, and the followers replace the leader at 4.4 s. Those
-// 1.4 s are no part of the time without a leader, although the high watermark cannot advance in them.
+// A follower whose Fetch was lost sends no other until a timeout expires. For example, the leader's links work again at
+// 3 s, but its followers stay silent until they replace it at 4 s. The leader cannot commit anything in that second.
 
 import { lengthOf, type Range } from '../../../base/core/range.ts'
-import { fieldOf, firstRowFrom, type Trace, timeOfRow, wordAt } from '../../../base/core/trace/trace.ts'
-import type { QuorumWorld } from '../../../simulation/quorum/input/world.ts'
+import {
+  causeOf,
+  fieldOf,
+  firstRowFrom,
+  hasKind,
+  type Trace,
+  timeOfRow,
+  wordAt,
+} from '../../../base/core/trace/trace.ts'
+import { isResponse, type QuorumWorld } from '../../../simulation/quorum/input/world.ts'
+import { ROLE } from '../../../simulation/quorum/trace/events.ts'
 import { isReceivedMessage, nodeOf } from '../trace/rows.ts'
 import { maxLatency } from './formula.ts'
-import { leadershipsOf, quorumHistory } from './history.ts'
-import { unavailableLeaders } from './workingLeader.ts'
+import type { StateInterval } from './history.ts'
 
-type IdleLeader = Range & { readonly node: number }
+/** When a leader stops waiting, and the row of that event. The row is -1 if no majority has fetched by then. */
+type IdleEnd = { readonly at: number; readonly row: number }
 
-/** Only the intervals that are longer than the usual time between 2 Fetch requests of a follower. */
-export function idleLeadersOf(trace: Trace, world: QuorumWorld): IdleLeader[] {
-  const unavailable = unavailableLeaders(trace, world)
-  const leaderships = leadershipsOf(quorumHistory(trace))
-  return unavailable.flatMap(({ node, to: from }) => {
-    const own = leaderships.find((each) => each.node === node && each.at < from && from < each.to)
-    if (!own) return []
-    const replacedAt = leaderships.find(({ epoch }) => epoch > own.epoch)?.at ?? own.to
-    const lostAt = unavailable.find((each) => each.node === node && each.from >= from)?.from ?? own.to
-    const available = { node, from, to: Math.min(own.to, replacedAt, lostAt) }
-    const idle = { ...available, to: majorityFetchAt(trace, world, available) ?? available.to }
-    const roundTrips = world.voters.map((voter) => maxLatency(world, node, voter) + maxLatency(world, voter, node))
-    return lengthOf(idle) > world.config.maxFetchWait + Math.max(...roundTrips) ? idle : []
-  })
+/**
+ * Returns the end of the wait of a leader that can be reached again during `reachable`. Returns undefined if its
+ * followers have never stopped fetching, so that it can commit at once.
+ */
+export function findIdleEnd(
+  trace: Trace,
+  world: QuorumWorld,
+  leadership: StateInterval,
+  reachable: Range,
+): IdleEnd | undefined {
+  if (world.voters.length === 1) return undefined
+  const row = findMajorityFetch(trace, world, leadership.node, reachable)
+  if (row !== undefined) return followsResponse(trace, row) ? undefined : { at: timeOfRow(trace, row), row }
+  const stepsDown = reachable.to === leadership.to && hasKind(trace, leadership.endRow, ROLE)
+  const isOverdue = lengthOf(reachable) > longestFetchCycleMs(world, leadership.node)
+  return stepsDown || isOverdue ? { at: reachable.to, row: -1 } : undefined
 }
 
-/** When the leader has received a Fetch from enough voters to form a majority with them. */
-function majorityFetchAt(trace: Trace, { voters }: QuorumWorld, { node, from, to }: IdleLeader): number | undefined {
-  const heard = new Set([node])
-  const hasMajority = (): boolean => 2 * voters.filter((voter) => heard.has(voter)).length > voters.length
-  if (hasMajority()) return from
-  for (let row = firstRowFrom(trace, from); row < trace.rows && timeOfRow(trace, row) < to; row++) {
-    if (!isReceivedMessage(trace, row) || nodeOf(trace, row) !== node || wordAt(trace, row, 'message') !== 'Fetch')
-      continue
-    heard.add(fieldOf(trace, row, 'from'))
-    if (hasMajority()) return timeOfRow(trace, row)
+/** Returns the row at which the leader has received a Fetch from enough voters to form a majority with them. */
+function findMajorityFetch(trace: Trace, { voters }: QuorumWorld, leader: number, range: Range): number | undefined {
+  const heard = new Set([leader])
+  for (let row = firstRowFrom(trace, range.from); row < trace.rows && timeOfRow(trace, row) < range.to; row++) {
+    const isFetch = isReceivedMessage(trace, row) && wordAt(trace, row, 'message') === 'Fetch'
+    if (!isFetch || nodeOf(trace, row) !== leader) continue
+    const sender = fieldOf(trace, row, 'from')
+    if (voters.includes(sender)) heard.add(sender)
+    if (2 * heard.size > voters.length) return row
   }
   return undefined
+}
+
+/** Returns whether a received Fetch was sent after a response of the leader, as usual, and not after a timeout. */
+function followsResponse(trace: Trace, received: number): boolean {
+  const sent = causeOf(trace, received)
+  if (sent < 0) return false
+  const cause = causeOf(trace, sent)
+  if (!isReceivedMessage(trace, cause)) return false
+  return isResponse(wordAt(trace, cause, 'message')) && fieldOf(trace, cause, 'from') === nodeOf(trace, received)
+}
+
+/** Returns the longest time between two Fetch requests of a healthy follower. */
+function longestFetchCycleMs(world: QuorumWorld, leader: number): number {
+  const roundTrips = world.voters.map((voter) => maxLatency(world, leader, voter) + maxLatency(world, voter, leader))
+  return world.config.maxFetchWait + Math.max(...roundTrips)
 }

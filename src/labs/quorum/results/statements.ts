@@ -23,7 +23,6 @@ import { delayedFetchOf } from './delayedFetch.ts'
 import { describeResignation, electionsOf, failedPreVotes, fetchTimeouts, unreplacedResignation } from './elections.ts'
 import { maxLatency } from './formula.ts'
 import { quorumHistory, stateBefore } from './history.ts'
-import { idleLeadersOf } from './idleLeader.ts'
 import { busyLoopDuration } from './metric.ts'
 import { firstTrigger } from './result.ts'
 import { quorumWorldOf } from './variantWorlds.ts'
@@ -228,11 +227,6 @@ export function notes(trace: Trace, scenario: Scenario, variant: number): LabNot
   if (total > leaderless)
     return asNotes([
       `No majority of the voters runs for ${formatResultDuration(total, true)}. Nothing is committed in that time, even while there is a leader.`,
-    ])
-  const [idle] = idleLeadersOf(trace, world).sort((a, b) => lengthOf(b) - lengthOf(a))
-  if (idle)
-    return asNotes([
-      `${raftNodeName(trace, idle.node)} counts as the leader again from ${formatResultDuration(idle.from, true)}, but no majority fetches from it for ${formatResultDuration(lengthOf(idle), true)}. It can commit nothing in that time.`,
     ])
   return leaderless === 0 ? followerRemarks(scenario).map((text) => ({ text, needsAll: true })) : []
 }

@@ -20,7 +20,7 @@ import {
 import { shortenedBy } from '../trace/rows.ts'
 import { electionsOf } from './elections.ts'
 import { outageAt, quorumHistory } from './history.ts'
-import { isConnectedToMajority, withoutWorkingLeader } from './workingLeader.ts'
+import { isConnectedToMajority, unavailableLeaders, withoutWorkingLeader } from './workingLeader.ts'
 
 const labels = new Map([
   [ruleByNumber(FETCH_TIMED_OUT), 'the fetch timeout'],
@@ -66,6 +66,8 @@ export function waitsOf(trace: Trace, world: QuorumWorld): Wait[] {
   const wins = new Map(elections.flatMap(({ won }) => (won ? [[won.at, won]] : [])))
   const nodes = new Map(quorumHistory(trace).states.map(({ row, node }) => [row, node]))
   const upTo = (at: number): number => countUpTo(ends, at, (row) => timeOfRow(trace, row))
+  const idleLeaders = unavailableLeaders(trace, world).filter(({ why, endRow }) => why === 'idle' && endRow >= 0)
+  const idleByEnd = new Map(idleLeaders.map((idle) => [idle.to, idle]))
   const parts: WaitPart[] = []
   for (const gap of withoutWorkingLeader(trace, world)) {
     const add = (to: number, row: number, own: Pick<WaitPart, 'label' | 'rule' | 'isRest'>): void => {
@@ -114,7 +116,12 @@ export function waitsOf(trace: Trace, world: QuorumWorld): Wait[] {
       const rule: Rule = isRandom ? { id: 'random-backoff', owner: 'client' } : ruleOf(trace, row)
       add(at, row, label ? { label, rule, isRest } : other)
     }
-    add(gap.to, won?.row ?? Math.max(0, gap.row), won ? votes : other)
+    const idle = idleByEnd.get(gap.to)
+    if (won) add(gap.to, won.row, votes)
+    else if (idle) {
+      add(idle.from, Math.max(0, gap.row), other)
+      add(gap.to, idle.endRow, { ...other, label: 'the next Fetch' })
+    } else add(gap.to, Math.max(0, gap.row), other)
   }
   return [{ measure: 'leaderless', parts }]
 }

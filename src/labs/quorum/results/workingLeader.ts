@@ -1,6 +1,6 @@
 // Finds when the quorum had a working leader. A leader is unavailable while it is paused, stopped or cut off from a
-// majority. This depends on the real state of the cluster, not on what the leader knows. An election that replaces a
-// working leader is unnecessary.
+// majority, and then until a majority fetches from it again. This depends on the real state of the cluster, not on what
+// the leader knows.
 
 import { faultRow } from '../../../analysis/results/notes/faultEffect.ts'
 import { countUpTo } from '../../../base/core/binarySearch.ts'
@@ -20,6 +20,7 @@ import {
   type RunInterval,
   type StateInterval,
 } from './history.ts'
+import { findIdleEnd } from './idleLeader.ts'
 
 /**
  * Whether a leader has links in both directions to a majority of voters, counting itself. Stopped voters do not count.
@@ -60,7 +61,10 @@ export type UnavailableLeader = {
   readonly from: number
   readonly to: number
   readonly row: number
-  readonly why: 'paused' | 'stopped' | 'cut off'
+  /** An `idle` leader can be reached again, but no majority has fetched from it yet. */
+  readonly why: 'paused' | 'stopped' | 'cut off' | 'idle'
+  /** The row of the event that ended the interval, or -1. */
+  readonly endRow: number
 }
 
 type LeaderAvailability = ReturnType<typeof gapsAndOverlaps> & { readonly unavailable: readonly UnavailableLeader[] }
@@ -91,12 +95,34 @@ function computeAvailability(trace: Trace, world: QuorumWorld): LeaderAvailabili
   const availabilityOf = nodeAvailabilityOf(trace, run, withEffectiveCuts(trace, world))
   const worked: RowInterval[] = []
   const unavailable: UnavailableLeader[] = []
-  for (const leadership of leadershipsOf(run))
-    for (const { why, at, to, row, endRow } of clipToLeadership(leadership, availabilityOf(leadership.node))) {
+  for (const leadership of leadershipsOf(run)) {
+    const { node } = leadership
+    const parts = withIdleTime(trace, world, leadership, clipToLeadership(leadership, availabilityOf(node)))
+    for (const { why, at, to, row, endRow } of parts) {
       if (why === undefined) worked.push({ at, to, row, endRow })
-      else appendMerged(unavailable, { node: leadership.node, from: at, to, row, why })
+      else unavailable.push({ node, from: at, to, row, endRow, why })
     }
+  }
   return { unavailable, ...gapsAndOverlaps(trace, worked) }
+}
+
+/** Returns the parts of a leadership, in which the wait for a Fetch after each outage is a part of its own. */
+function withIdleTime(
+  trace: Trace,
+  world: QuorumWorld,
+  leadership: StateInterval,
+  parts: readonly AvailabilityInterval[],
+): AvailabilityInterval[] {
+  return parts.flatMap((part, n) => {
+    const isBack = n > 0 && part.why === undefined
+    const end = isBack ? findIdleEnd(trace, world, leadership, { from: part.at, to: part.to }) : undefined
+    if (!end || end.at === part.at) return [part]
+    if (end.at === part.to) return [{ ...part, why: 'idle' }]
+    return [
+      { ...part, to: end.at, endRow: end.row, why: 'idle' },
+      { ...part, at: end.at, row: end.row },
+    ]
+  })
 }
 
 /** Removes the cuts that dropped no message. */
@@ -108,12 +134,11 @@ export const withEffectiveCuts = (trace: Trace, world: QuorumWorld): QuorumWorld
   }),
 })
 
-/** Merges adjacent intervals with the same node and reason. */
-function appendMerged(unavailable: UnavailableLeader[], next: UnavailableLeader): void {
-  const last = unavailable.at(-1)
-  const continues = last && last.node === next.node && last.to === next.from && last.why === next.why
-  if (continues) unavailable[unavailable.length - 1] = { ...last, to: next.to }
-  else unavailable.push(next)
+/** Appends an interval, or extends the last one if it has the same reason. */
+function appendMerged(parts: AvailabilityInterval[], next: AvailabilityInterval): void {
+  const last = parts.at(-1)
+  if (last && last.why === next.why) parts[parts.length - 1] = { ...last, to: next.to, endRow: next.endRow }
+  else parts.push(next)
 }
 
 /**
@@ -161,7 +186,7 @@ export function faultRowAt(trace: Trace, at: number): number {
   return -1
 }
 
-/** Clips intervals to a leadership. They must be in ascending order. */
+/** Clips intervals to a leadership, and merges those with the same reason. They must be in ascending order. */
 function clipToLeadership(leadership: StateInterval, periods: readonly AvailabilityInterval[]): AvailabilityInterval[] {
   const parts: AvailabilityInterval[] = []
   for (let i = countUpTo(periods, leadership.at, ({ to }) => to); i < periods.length; i++) {
@@ -172,7 +197,7 @@ function clipToLeadership(leadership: StateInterval, periods: readonly Availabil
       period.to < leadership.to ? period : leadership,
     ]
     if (first.at < last.to)
-      parts.push({ at: first.at, row: first.row, to: last.to, endRow: last.endRow, why: period.why })
+      appendMerged(parts, { at: first.at, row: first.row, to: last.to, endRow: last.endRow, why: period.why })
   }
   return parts
 }

@@ -43,6 +43,7 @@ test.each<[string, number, number, boolean]>([
   const world = quorumWorldOf(scenario, 0)
   const { trace } = run(runInputOf(scenario, 0))
   expect(wasFaultEncountered(modelOf({ lab: 'quorum' }).events, trace, 0)).toBe(isCost)
-  expect(unavailableLeaders(trace, world).map(({ from, to }) => [from, to])).toEqual(isCost ? [[at, until]] : [])
+  const cutOff = unavailableLeaders(trace, world).filter(({ why }) => why === 'cut off')
+  expect(cutOff.map(({ from, to }) => [from, to])).toEqual(isCost ? [[at, until]] : [])
   if (!isCost) expect(electionsOf(trace, world)).toEqual([])
 })

@@ -9,13 +9,14 @@ import { cut, worldWithVoters } from '../../../support/quorum/worlds.ts'
 
 type Done = readonly [at: number, node: number, what: Word]
 
-/** A run of 4 s in which n1 is always the leader. `done` lists the faults. */
+/** A run of 4 s in which n1 is always the leader. `done` lists the faults, and each `Fetch` that n1 receives. */
 function led(voters: number, ...done: readonly Done[]) {
   const story = new QuorumTraceBuilder(voters)
   addStableLeader(story, voters)
   for (const [at, node, what] of done) {
     story.at = at
-    story.happened(node, what)
+    if (what === 'Fetch') story.arrived(1, what, node)
+    else story.happened(node, what)
   }
   return story.finish()
 }
@@ -39,6 +40,7 @@ describe('a leader works', () => {
       [
         [500, 1, 'pause'],
         [900, 1, 'resume'],
+        [900, 2, 'Fetch'],
       ],
       [[500, 900]],
     ],
@@ -49,8 +51,9 @@ describe('a leader works', () => {
         [500, 2, 'stop'],
         [700, 3, 'stop'],
         [1500, 2, 'start'],
+        [1510, 2, 'Fetch'],
       ],
-      [[700, 1500]],
+      [[700, 1510]],
     ],
     ['while one of three is stopped', [[500, 2, 'stop']], []],
     [
@@ -70,7 +73,9 @@ describe('a leader works', () => {
     ['not where it does not hear', [cut(2, 1), cut(3, 1)], [[0, END]]],
     ['not where it is not heard by one and does not hear the other', [cut(1, 2, 300), cut(3, 1, 800)], [[800, END]]],
     ['while two others do not hear each other', both(2, 3), []],
-  ])('with links cut: %s', (_, cuts, idle) => expect(spans(led(3), worldWithVoters(3, { cuts }))).toEqual(idle))
+  ])('with links cut: %s', (_, cuts, idle) =>
+    expect(spans(led(3, [1100, 3, 'Fetch']), worldWithVoters(3, { cuts }))).toEqual(idle),
+  )
 
   it('alone, as the only voter', () => expect(spans(led(1), worldWithVoters(1))).toEqual([]))
 
