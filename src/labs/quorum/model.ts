@@ -14,10 +14,12 @@ import { faultHadEffect } from './explain/faultEffect.ts'
 import { quorumMachines } from './explain/machines.ts'
 import { messageOf } from './explain/messageType.ts'
 import { milestoneOf, symptomOf } from './explain/milestones.ts'
+import { outlineOf } from './explain/outline.ts'
 import { fullText, sentence } from './explain/sentences.ts'
 import { snapText } from './explain/snapText.ts'
 import { topicOf, topics } from './explain/topics.ts'
 import { causes, decided } from './explain/why.ts'
+import { explain } from './explanations/table.ts'
 import { quorumLanes } from './lanes/quorum.ts'
 import { remedies } from './remedies.ts'
 import { analyzeRun } from './results/analysis.ts'
@@ -81,6 +83,7 @@ export const model: LabModel = {
   unmetFaults,
   remedies,
   resultOf: (trace, scenario, variant) => quorumResult(trace, quorumWorldOf(scenario, variant)),
+  explain,
   statements,
   answers,
   notes,
@@ -93,6 +96,7 @@ export const model: LabModel = {
     measure === 'elections' || measure === 'leaderless'
       ? openingViewOf(trace, quorumWorldOf(scenario, variant)).row
       : undefined,
+  outlineOf: (trace, scenario, variant, measure) => outlineOf(trace, quorumWorldOf(scenario, variant), measure),
   allLanes: (trace, { quorum }: QuorumInput) => buildLanes(quorumLanes(trace, quorum, analyzeRun(trace, quorum))),
   events,
 }

@@ -10,6 +10,7 @@ import { timerWithKey } from '../../../base/core/timers.ts'
 import { fieldOf, firstRowFrom, kindOf, type Trace, timeOfRow } from '../../../base/core/trace/trace.ts'
 import { labOf } from '../../../base/scenario/labs.ts'
 import { addedLossOf } from '../headline/losses.ts'
+import type { OutlineStep } from '../labModel.ts'
 import { isBad, isProblem, measuresBySeverity } from '../measures.ts'
 import { isIdleIn } from '../notes/untested.ts'
 import { questionOf } from '../picture/pictureQuestion.ts'
@@ -51,6 +52,8 @@ const MAX_UNLINKED = 12
 export function resultMilestonesOf(run: ShownRun, variant: number, measure: string): ResultMilestones {
   const parts = waitsIn(run, variant).find((wait) => wait.measure === measure)?.parts ?? []
   const subject = { run, variant, measure, trace: run.traces[variant], list: milestonesIn(run, variant), parts }
+  const outline = run.model.outlineOf?.(subject.trace, run.scenario, variant, measure)
+  if (outline) return outlinedMilestonesOf(subject, outline)
   const outcome = outcomeOf(subject)
   const isFine = !isProblem(labOf(run.scenario).measures[measure], run.readings[variant][measure])
   const addsLoss = !outcome?.isFailure && addedLossOf(run, [variant]) !== undefined
@@ -70,6 +73,22 @@ export function resultMilestonesOf(run: ShownRun, variant: number, measure: stri
   const all = [...causes, ...companionsOf(subject, causes), ...relevantFaultsOf(subject, causes, last), ...needed]
   const distinct = new Map(all.map((each) => [each.row < 0 || each.role === 'miss' ? each : each.row, each]))
   return { all: [...distinct.values()].sort(inOrder), outcome, explained, needed: new Set(needed), parts }
+}
+
+/** Returns the steps that the lab has chosen, with the faults. Timeouts are not needed, so their repeats are counted. */
+function outlinedMilestonesOf(subject: Subject, outline: readonly OutlineStep[]): ResultMilestones {
+  const { run, variant, measure, trace, list, parts } = subject
+  const steps = outline.map(({ row, text }): Milestone => {
+    const own = list.ofRow(row)
+    if (own && text === undefined) return own
+    return { ...eventAt(trace, row), role: own?.role === 'election' ? 'election' : 'change', text }
+  })
+  const { value = 0, atLeast } = run.readings[variant][measure] ?? {}
+  const isOpenWait = atLeast && labOf(run.scenario).measures[measure].unit !== 'count'
+  const outcome = value > 0 && !isOpenWait ? steps.at(-1) : undefined
+  const all = [...new Set([...relevantFaultsOf(subject, [], outcome?.at ?? Infinity), ...steps])].sort(inOrder)
+  const needed = new Set(steps.filter((step) => step === outcome || !step.timed))
+  return { all, outcome, explained: outcome, needed, parts }
 }
 
 /** The expiry that ends the wait has its own line, even if it repeats an earlier one. */

@@ -27,6 +27,12 @@ export function faultOfLoss(trace: Trace, row: number): number {
   return cutRows(trace).findLast((cut) => cut < row && dropsMessage(trace, cut, row)) ?? named
 }
 
+/** Returns whether a fault drops just this one message, and not all on its link. */
+export function isSingleLoss(trace: Trace, row: number): boolean {
+  const fault = faultOfLoss(trace, row)
+  return fault >= 0 && wordAt(trace, fault, 'what') === 'lose message'
+}
+
 const cutRows = memoize((trace: Trace): readonly number[] =>
   rowsOfKind(trace, FAULT).filter((row) => wordAt(trace, row, 'what') === 'cut link'),
 )

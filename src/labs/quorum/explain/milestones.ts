@@ -1,7 +1,6 @@
 // The events of a quorum that a story can tell.
 
 import type { LabMilestone } from '../../../analysis/results/result.ts'
-import { groupBy } from '../../../base/core/groupBy.ts'
 import { memoize } from '../../../base/core/memoize.ts'
 import { formatList } from '../../../base/core/text/grammar.ts'
 import { FAULT } from '../../../base/core/trace/eventKinds.ts'
@@ -18,14 +17,24 @@ import {
 } from '../../../base/core/trace/trace.ts'
 import { MISSED, PARKED, REQUEST_TIMEOUT, ROLE } from '../../../simulation/quorum/trace/events.ts'
 import { AT_START, FETCH_TIMED_OUT, ROLE_AT_START } from '../../../simulation/quorum/trace/rules.ts'
+import { losingCandidatesOf } from '../results/elections.ts'
 import { quorumHistory, type StateInterval, stateBefore } from '../results/history.ts'
 import { nodeOf, raftNodeName } from '../trace/rows.ts'
+import { isSingleLoss } from './faultEffect.ts'
 import { resetBlockerOf } from './missingReset.ts'
 
-const actions: { readonly [role: string]: string | undefined } = {
-  Prospective: 'asks for pre-votes',
-  Candidate: 'starts an election',
-  Resigned: 'resigns',
+/** What a node does when a timeout takes it to a state. */
+const effects: { readonly [role: string]: string | undefined } = {
+  Prospective: 'it asks for pre-votes',
+  Candidate: 'it starts an election',
+  Resigned: 'it resigns',
+}
+
+/** Returns what follows from the timeout that causes a transition. */
+function effectOf(from: string, to: string): string {
+  const effect = effects[to]
+  if (effect) return effect
+  return from === 'Prospective' ? 'it gives up its pre-vote' : 'it looks for a leader in the next epoch'
 }
 
 /** The rows that have kept a fetch timer from its reset. Any other Fetch that waits is routine. */
@@ -50,7 +59,7 @@ export function milestoneOf(trace: Trace, row: number): LabMilestone | undefined
   if (kind === MISSED)
     return wordAt(trace, row, 'message') === 'Vote' && isVoteSplit(trace, causeOf(trace, row))
       ? undefined
-      : { role: 'change' }
+      : { role: 'change', isMinor: !isSingleLoss(trace, row) }
   if (kind === PARKED && resetBlockersIn(trace).has(row))
     return {
       role: 'change',
@@ -61,7 +70,7 @@ export function milestoneOf(trace: Trace, row: number): LabMilestone | undefined
   const [{ name }, to] = [subjectAt(trace, row), wordAt(trace, row, 'to')]
   if (to === 'Leader') return { role: 'election', text: `${name} becomes the leader.` }
   if (ruleOf(trace, row).owner === 'setting')
-    return { role: 'expiry', effect: `it ${actions[to] ?? `becomes ${to}`}`, companion: splitVoteBefore(trace, row) }
+    return { role: 'expiry', effect: effectOf(wordAt(trace, row, 'from'), to), companion: splitVoteBefore(trace, row) }
   return to === wordAt(trace, row, 'from') || to === 'Unattached' || isFirstJoin(trace, row)
     ? undefined
     : { role: 'change' }
@@ -78,21 +87,22 @@ export function symptomOf(trace: Trace, row: number): string | undefined {
     : undefined
 }
 
-const statesByEpoch = memoize((trace: Trace) => groupBy(quorumHistory(trace).states, ({ epoch }) => epoch))
-
 /** If the node of an event is a candidate in an epoch that nobody wins: all candidates of that epoch. */
 function losingCandidatesAt(trace: Trace, row: number): StateInterval[] {
   const own = stateBefore(quorumHistory(trace), nodeOf(trace, row), row)
-  const states = (own?.role === 'Candidate' && statesByEpoch(trace).get(own.epoch)) || []
-  return states.some(({ role }) => role === 'Leader') ? [] : states.filter(({ role }) => role === 'Candidate')
+  return own?.role === 'Candidate' ? losingCandidatesOf(trace, own.epoch) : []
 }
 
 const isVoteSplit = (trace: Trace, row: number): boolean => row >= 0 && losingCandidatesAt(trace, row).length > 1
 
 function splitVoteBefore(trace: Trace, row: number): LabMilestone['companion'] {
   const candidates = losingCandidatesAt(trace, row).filter((each) => each.row < row)
-  const names = candidates.map(({ node }) => raftNodeName(trace, node))
-  return names.length > 1
-    ? { row: candidates[1].row, text: `${formatList(names)} each vote for themselves, so the vote is split.` }
-    : undefined
+  return describeSplitVote(trace, candidates)
+}
+
+/** Returns the step at which the second candidate of an epoch appears, or undefined if there is only one. */
+export function describeSplitVote(trace: Trace, candidates: readonly StateInterval[]): LabMilestone['companion'] {
+  if (candidates.length < 2) return undefined
+  const names = formatList(candidates.map(({ node }) => raftNodeName(trace, node)))
+  return { row: candidates[1].row, text: `${names} each vote for themselves, so the vote is split.` }
 }

@@ -2,7 +2,7 @@
 
 import { describeLimitReached } from '../../../analysis/results/text/names.ts'
 import { formatMillis } from '../../../base/core/text/duration.ts'
-import { formatCount, formatOrdinal, lowerFirst } from '../../../base/core/text/grammar.ts'
+import { formatCount, formatOrdinal } from '../../../base/core/text/grammar.ts'
 import { FAULT, HEALED, LIMIT, NONE, RUN } from '../../../base/core/trace/eventKinds.ts'
 import {
   armedByOf,
@@ -300,7 +300,9 @@ function describeLinkFault(
   const [links, several] = describeLinks(name, other, which)
   const are = several ? 'are' : 'is'
   const isCut = wordAt(trace, row, 'what') === 'cut link'
-  if (isOver) return [`The ${isCut ? 'cut' : 'slowdown'} of ${lowerFirst(links)} ends.`]
+  if (isOver && !isCut) return [`${links} ${are} fast again.`]
+  if (isOver && which === 'both') return [`${name} can reach ${other ?? 'the other controllers'} again.`]
+  if (isOver) return [`${links} ${several ? 'work' : 'works'} again.`]
   return isCut
     ? [`${links} ${are} cut${ends}.`, 'Messages are lost without an error.']
     : [`${links} ${are} slow${ends}.`]

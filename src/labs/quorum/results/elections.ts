@@ -1,12 +1,13 @@
 // Finds the elections of a run, each with its trigger, its winner and whether it was necessary.
 
 import { lowerBound } from '../../../base/core/binarySearch.ts'
+import { groupBy } from '../../../base/core/groupBy.ts'
 import { memoize } from '../../../base/core/memoize.ts'
 import { formatMillis } from '../../../base/core/text/duration.ts'
-import { fieldOf, hasRule, kindOf, type Trace, wordAt } from '../../../base/core/trace/trace.ts'
+import { armedByOf, fieldOf, hasRule, kindOf, type Trace, wordAt } from '../../../base/core/trace/trace.ts'
 import type { QuorumWorld } from '../../../simulation/quorum/input/world.ts'
 import * as kind from '../../../simulation/quorum/trace/events.ts'
-import { ROLE_AT_START } from '../../../simulation/quorum/trace/rules.ts'
+import { BACKOFF_TIMED_OUT, ROLE_AT_START } from '../../../simulation/quorum/trace/rules.ts'
 import { expiredTimerOf, isFetchTimeout, raftNodeName, type StateTimer, shortenedBy } from '../trace/rows.ts'
 import {
   leadershipsOf,
@@ -152,6 +153,29 @@ function electionReasonOf(
 function stepDownReason(trace: Trace, row: number): ElectionReason {
   if (!isResignation(trace, row)) return 'stepped down'
   return expiredTimerOf(trace, row) === 'check-quorum' ? 'check-quorum' : 'resigned'
+}
+
+const statesByEpoch = memoize((trace: Trace) => groupBy(quorumHistory(trace).states, ({ epoch }) => epoch))
+
+/** Returns the candidates of an epoch that nobody wins. It is empty if the epoch has a leader. */
+export function losingCandidatesOf(trace: Trace, epoch: number): StateInterval[] {
+  const states = statesByEpoch(trace).get(epoch) ?? []
+  return states.some(({ role }) => role === 'Leader') ? [] : states.filter(({ role }) => role === 'Candidate')
+}
+
+/** Returns the state with which the winner of an election began to ask for pre-votes or votes. */
+export function campaignStartOf(won: StateInterval): StateInterval {
+  let start = won.before ?? won
+  while (start.before?.role === 'Prospective' && start.before.epoch === won.epoch - 1) start = start.before
+  return start
+}
+
+/** Returns the row of the election timeout that led to a state, directly or after a backoff. Returns -1 if there is none. */
+export function electionTimeoutBefore(trace: Trace, { row }: StateInterval): number {
+  const timer = expiredTimerOf(trace, row)
+  if (timer === 'election timer') return row
+  const backoff = timer === 'backoff' ? armedByOf(trace, row) : -1
+  return backoff >= 0 && hasRule(trace, backoff, BACKOFF_TIMED_OUT) ? backoff : -1
 }
 
 /** The states that nodes returned to after a failed pre-vote round. The epoch and leader are unchanged. */

@@ -41,6 +41,13 @@ export function maxLatency({ latency, latencies }: QuorumWorld, from: number, to
   return Math.max(...atFirst, ...own.map((entry) => entry.latency))
 }
 
+/** Returns the time in ms that a request and its response spend on the network, with the latencies at an instant. */
+export function roundTripAt({ latency, latencies }: QuorumWorld, a: number, b: number, at: number): number {
+  const oneWay = (from: number, to: number): number =>
+    latencies.findLast((entry) => entry.from === from && entry.to === to && entry.at <= at)?.latency ?? latency
+  return oneWay(a, b) + oneWay(b, a)
+}
+
 const setting = (label: string, key: string, value: number): Term => ({ label, key, value, times: 1, from: 'setting' })
 const link = (label: string, value: number, times = 1): Term => ({ label, value, times, from: 'link' })
 

@@ -6,9 +6,7 @@ import { asNotes, type LabNote } from '../../../analysis/results/notes/note.ts'
 import { sharesOf } from '../../../analysis/results/waits/wait.ts'
 import { joinRanges, lengthOf } from '../../../base/core/range.ts'
 import { formatMillis, formatResultDuration } from '../../../base/core/text/duration.ts'
-import { formatCount, formatList } from '../../../base/core/text/grammar.ts'
-import type { TextPiece } from '../../../base/core/text/richText.ts'
-import { joinWithAnd, type RichText } from '../../../base/core/text/richText.ts'
+import type { RichText, TextPiece } from '../../../base/core/text/richText.ts'
 import type { Trace } from '../../../base/core/trace/trace.ts'
 import { timeOfRow } from '../../../base/core/trace/trace.ts'
 import { sourcePresetOf } from '../../../base/scenario/findPreset.ts'
@@ -18,6 +16,22 @@ import { settingCode, settingKeys } from '../../../simulation/quorum/input/setti
 import type { QuorumWorld } from '../../../simulation/quorum/input/world.ts'
 import { heldSlot } from '../explain/heldRequestSlot.ts'
 import { resetBlockerOf } from '../explain/missingReset.ts'
+import {
+  describeIdleFetch,
+  describeIsolatedElections,
+  describeLateRetry,
+  describeMissingMajority,
+  describeMissingResponse,
+  describeRoundTrip,
+  describeSlowVotes,
+  describeTooSlowForFetchTimeout,
+  describeTooSlowForRequestTimeout,
+  describeUnknownLeader,
+  HIGHER_EPOCH,
+  OBSERVER_SEARCH,
+  ONLY_VOTER,
+  UPDATE_VOTER_LOOP,
+} from '../explanations/mechanisms.ts'
 import { raftNodeName, stopRow } from '../trace/rows.ts'
 import { delayedFetchOf } from './delayedFetch.ts'
 import { describeResignation, electionsOf, failedPreVotes, fetchTimeouts, unreplacedResignation } from './elections.ts'
@@ -36,10 +50,7 @@ export const statements: LabModel['statements'] = (trace, scenario, measure) => 
     observer: [
       {
         suspects: [settingKeys.requestTimeout],
-        text: [
-          'an observer asks random voters for the leader, and each unreachable one costs ',
-          value('requestTimeout'),
-        ],
+        text: [OBSERVER_SEARCH],
       },
     ],
     margin: [
@@ -53,11 +64,7 @@ export const statements: LabModel['statements'] = (trace, scenario, measure) => 
         ? [
             {
               suspects: [settingKeys.fetchTimeout, 'updateVoter'],
-              text: [
-                'UpdateRaftVoter is due after ',
-                value('fetchTimeout'),
-                ', but a Fetch is in flight, so the thread polls without waiting',
-              ],
+              text: [UPDATE_VOTER_LOOP],
             },
           ]
         : [],
@@ -74,7 +81,7 @@ export const statements: LabModel['statements'] = (trace, scenario, measure) => 
 /** If the quorum mostly waits for a majority of the voters. */
 function aboutMajority(trace: Trace, world: QuorumWorld): Statement[] {
   const { voters } = world
-  if (voters.length === 1) return [{ suspects: [], text: ['the only voter needs no followers, so no timeout applies'] }]
+  if (voters.length === 1) return [{ suspects: [], text: [ONLY_VOTER] }]
   const [{ parts }] = waitsOf(trace, world)
   const [longest] = sharesOf(parts)
   const { running, exists } = majorityAt(trace, world, longest?.from ?? 0)
@@ -82,17 +89,11 @@ function aboutMajority(trace: Trace, world: QuorumWorld): Statement[] {
   // Another gap can have another cause, such as a fetch timeout.
   const gaps = joinRanges(parts)
   const gap = gaps.length > 1 && gaps.find(({ to }) => to > longest.from)
-  const when = gap
-    ? `in the gap of ${formatResultDuration(lengthOf(gap), true)} from ${formatResultDuration(gap.from, true)}, `
-    : ''
-  const few = `${running === 0 ? 'none' : `only ${running}`} of ${voters.length} voters ${running > 1 ? 'run' : 'runs'}, and a leader needs a majority`
-  return [
-    {
-      suspects: [],
-      about: ['faults'],
-      text: [when + (2 * running <= voters.length ? few : 'no voter can reach a majority of the voters')],
-    },
-  ]
+  const lack = describeMissingMajority(world, running)
+  const text = gap
+    ? `One gap of ${formatResultDuration(lengthOf(gap), true)} starts at ${formatResultDuration(gap.from, true)}. ${lack}`
+    : lack
+  return [{ suspects: [], about: ['faults'], text: [text] }]
 }
 
 /** Without pre-vote, a voter that reaches no majority raises its epoch with each election that it starts. */
@@ -105,17 +106,12 @@ function aboutIsolatedVoters(trace: Trace, world: QuorumWorld, measure: string):
       before?.role === 'Leader' && isolated.some((each) => each.epoch === epoch && epoch > before.epoch),
   )
   if (!replacesLeader && 2 * isolated.length <= all.length) return []
-  const names = [...new Set(isolated.map(({ node }) => raftNodeName(trace, node)))].sort()
-  const started = all.filter(({ node }) => isolated.some((each) => each.node === node)).length
-  const count = `${started < all.length ? `${started} of ` : ''}${formatCount(all.length, 'election')}`
+  const start = describeIsolatedElections(raftNodeName(trace, isolated[0].node))
   return [
     {
       suspects: ['preVote', settingKeys.fetchTimeout, settingKeys.electionTimeout],
       about: ['faults'],
-      text: [
-        `without pre-vote, the isolated ${formatList(names)} ${names.length > 1 ? 'start' : 'starts'} ${count}`,
-        replacesLeader ? ', and the higher epoch makes the leader step down' : '',
-      ],
+      text: [replacesLeader ? `${start} ${HIGHER_EPOCH}` : start],
     },
   ]
 }
@@ -139,30 +135,29 @@ function aboutTimeouts(trace: Trace, world: QuorumWorld): Statement[] {
   const isTooFar = timeouts.some((each) => longestTrip >= config[each])
   const takes = longestTrip + (isTooFar ? 0 : config.maxFetchWait)
   const short = timeouts.filter((each) => takes >= config[each])
-  if (short.length > 0)
-    found.push({
-      suspects: [...short.map((each) => settingKeys[each]), 'latency'],
-      text: [
-        `${isTooFar ? 'the round trip of a Fetch' : 'a long-poll Fetch'} takes ${formatMillis(takes)}, too long for `,
-        ...joinWithAnd(short.map((each) => [value(each)])),
-      ],
-    })
+  if (short.length > 0) {
+    const delay = isTooFar ? describeRoundTrip(longestTrip) : describeIdleFetch(config, longestTrip)
+    const effect = short.includes('fetchTimeout')
+      ? describeTooSlowForFetchTimeout(config)
+      : describeTooSlowForRequestTimeout(config)
+    found.push({ suspects: [...short.map((each) => settingKeys[each]), 'latency'], text: [`${delay} ${effect}`] })
+  }
   if (trigger?.by === 'fetch timer') {
     const held = heldSlot(trace, config, trigger.row, resetBlockerOf(trace, trigger.row))
     found.push({
       suspects: [settingKeys.fetchTimeout],
-      text: [`${name} completes no Fetch within `, value('fetchTimeout')],
+      text: [describeMissingResponse(name, config)],
     })
     if (held)
       found.push({
         suspects: [settingKeys.requestTimeout],
-        text: [`${name} retries its Fetch only after `, value('requestTimeout')],
+        text: [describeLateRetry(name, config)],
       })
   }
   if (trigger?.by === 'check-quorum')
     found.push({
       suspects: [settingKeys.fetchTimeout],
-      text: [`no majority fetches from ${name} within 1.5 × `, value('fetchTimeout')],
+      text: [`${name} resigns, because a majority has not fetched from it within 1.5 × `, value('fetchTimeout')],
     })
   if (trigger?.by === 'resignation')
     found.push({
@@ -171,17 +166,16 @@ function aboutTimeouts(trace: Trace, world: QuorumWorld): Statement[] {
       text: [`${name} resigns ${describeResignation(trace, trigger.row)}, which starts an election`],
     })
   const elections = electionsOf(trace, world)
-  const rounds = world.behavior.preVote === 'asked' ? 'a pre-vote or a vote' : 'a vote'
   const shortest = Math.min(...voters.flatMap((a) => voters.flatMap((b) => (a < b ? roundTrip(a, b) : []))))
   if (shortest >= config.electionTimeout && Number.isFinite(shortest))
     found.push({
       suspects: [settingKeys.electionTimeout, 'latency'],
-      text: [`${rounds} takes a round trip of ${formatMillis(shortest)}, too long for `, value('electionTimeout')],
+      text: [describeSlowVotes(config, shortest)],
     })
   if (trigger?.by === 'election timer')
     found.push({
       suspects: [settingKeys.electionTimeout],
-      text: [`${name} finds no leader within `, value('electionTimeout')],
+      text: [describeUnknownLeader(name)],
     })
   if (elections.some(({ won }) => !won))
     for (const each of ['electionTimeout', 'electionBackoffMax'] as const)
@@ -199,7 +193,7 @@ function aboutBehavior(trace: Trace, world: QuorumWorld): Statement[] {
   const hasElection = electionsOf(trace, world).length > 0
   const hasFailedPreVote = failedPreVotes(trace).length > 0
   const withElection = hasFailedPreVote
-    ? 'a failed pre-vote raises no epoch'
+    ? 'a failed pre-vote does not raise the epoch'
     : 'a pre-vote round comes before each election'
   if (preVote === 'asked' && (hasFailedPreVote || hasElection))
     found.push({ suspects: ['preVote'], text: [hasElection ? withElection : 'pre-vote prevents an election'] })
@@ -226,7 +220,7 @@ export function notes(trace: Trace, scenario: Scenario, variant: number): LabNot
   const leaderless = leaderlessTime(trace, world)
   if (total > leaderless)
     return asNotes([
-      `No majority of the voters runs for ${formatResultDuration(total, true)}. Nothing is committed in that time, even while there is a leader.`,
+      `For ${formatResultDuration(total, true)}, too few voters are running to form a majority. Nothing is committed in that time, even while there is a leader.`,
     ])
   return leaderless === 0 ? followerRemarks(scenario).map((text) => ({ text, needsAll: true })) : []
 }

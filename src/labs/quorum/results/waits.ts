@@ -19,8 +19,8 @@ import {
 } from '../../../simulation/quorum/trace/rules.ts'
 import { shortenedBy } from '../trace/rows.ts'
 import { electionsOf } from './elections.ts'
-import { outageAt, quorumHistory } from './history.ts'
-import { isConnectedToMajority, unavailableLeaders, withoutWorkingLeader } from './workingLeader.ts'
+import { quorumHistory } from './history.ts'
+import { areLinked, runningVotersAt, unavailableLeaders, withoutWorkingLeader } from './workingLeader.ts'
 
 const labels = new Map([
   [ruleByNumber(FETCH_TIMED_OUT), 'the fetch timeout'],
@@ -32,10 +32,10 @@ const labels = new Map([
 
 /** The voters that run at an instant, and whether one of them can reach a majority. */
 export function majorityAt(trace: Trace, world: QuorumWorld, at: number): { running: number; exists: boolean } {
-  const history = quorumHistory(trace)
-  const running = world.voters.filter((voter) => outageAt(history, voter, at) === undefined)
-  const isConnected = running.some((voter) => isConnectedToMajority(history, world, voter, at))
-  return { running: running.length, exists: isConnected && 2 * running.length > world.voters.length }
+  const running = runningVotersAt(quorumHistory(trace), world, at)
+  const reachesMajority = (voter: number): boolean =>
+    2 * running.filter((other) => areLinked(world, voter, other, at)).length > world.voters.length
+  return { running: running.length, exists: running.some(reachesMajority) }
 }
 
 const changesMajority = (trace: Trace, world: QuorumWorld, at: number): boolean =>

@@ -26,19 +26,27 @@ import { findIdleEnd } from './idleLeader.ts'
  * Whether a leader has links in both directions to a majority of voters, counting itself. Stopped voters do not count.
  */
 export function isConnectedToMajority(run: QuorumHistory, world: QuorumWorld, leader: number, at: number): boolean {
-  const { voters } = world
-  const cuts = world.cuts.length > 0 ? cutsOf(world) : undefined
+  const open = world.voters.filter(
+    (voter) => voter === leader || (outageAt(run, voter, at) !== 'stopped' && areLinked(world, leader, voter, at)),
+  )
+  return open.length > world.voters.length / 2
+}
+
+/** Returns whether the link between two nodes works in both directions at an instant. */
+export function areLinked(world: QuorumWorld, a: number, b: number, at: number): boolean {
+  if (a === b || world.cuts.length === 0) return true
+  const cuts = cutsOf(world)
   const isCut = (from: number, to: number): boolean =>
     cuts
-      ?.get(from)
+      .get(from)
       ?.get(to)
       ?.some((cut) => cut.at <= at && at < cut.until) ?? false
-  const open = voters.filter(
-    (voter) =>
-      voter === leader || (outageAt(run, voter, at) !== 'stopped' && !isCut(leader, voter) && !isCut(voter, leader)),
-  )
-  return open.length > voters.length / 2
+  return !isCut(a, b) && !isCut(b, a)
 }
+
+/** Returns the voters that are neither stopped nor paused at an instant. */
+export const runningVotersAt = (run: QuorumHistory, { voters }: QuorumWorld, at: number): number[] =>
+  voters.filter((voter) => outageAt(run, voter, at) === undefined)
 
 type CutsByLink = ReadonlyMap<number, ReadonlyMap<number, readonly LinkCut[]>>
 

@@ -1,0 +1,92 @@
+// Finds the longest time without a working leader that a fault has caused, and what happens during it.
+
+import { countUpTo } from '../../../base/core/binarySearch.ts'
+import { lengthOf, type Range } from '../../../base/core/range.ts'
+import { hasKind, hasRule, type Trace } from '../../../base/core/trace/trace.ts'
+import type { QuorumWorld } from '../../../simulation/quorum/input/world.ts'
+import { ROLE } from '../../../simulation/quorum/trace/events.ts'
+import { RESIGN_REQUESTED } from '../../../simulation/quorum/trace/rules.ts'
+import { type Election, electionsOf, fetchTimeouts } from '../results/elections.ts'
+import { leadershipsOf, type QuorumHistory, quorumHistory, type StateInterval } from '../results/history.ts'
+import { majorityAt } from '../results/waits.ts'
+import {
+  type UnavailableLeader,
+  unavailabilityReason,
+  unavailableLeaders,
+  withoutWorkingLeader,
+} from '../results/workingLeader.ts'
+
+type LossStart = {
+  readonly gap: Range
+  readonly leader: number
+  readonly how: UnavailableLeader['why'] | 'resigned'
+}
+
+export type LeaderLoss = LossStart & {
+  /** The first fetch timeout during the gap. */
+  readonly timeout: StateInterval | undefined
+  /** The elections during the gap that nobody wins. */
+  readonly failed: readonly Election[]
+  /** The state of the new leader, if an election ends the gap. */
+  readonly won: StateInterval | undefined
+  /** The time in which the old leader is back, but no majority fetches from it. */
+  readonly idle: UnavailableLeader | undefined
+  /** The parts of the gap in which no voter can reach a majority. */
+  readonly withoutMajority: readonly Range[]
+}
+
+/** Returns undefined if the quorum loses no leader, or only healthy ones. */
+export function findLeaderLoss(trace: Trace, world: QuorumWorld): LeaderLoss | undefined {
+  const start = findLongestLoss(trace, world)
+  if (!start) return undefined
+  const { gap, leader } = start
+  const isDuring = ({ at }: { readonly at: number }): boolean => gap.from <= at && at <= gap.to
+  const elections = electionsOf(trace, world)
+  return {
+    ...start,
+    timeout: fetchTimeouts(trace).find((timeout) => isDuring(timeout) && timeout.before?.leader === leader),
+    failed: elections.filter((election) => isDuring(election) && !election.won),
+    won: elections.find(({ won }) => won?.at === gap.to)?.won,
+    idle: unavailableLeaders(trace, world).find(
+      ({ why, node, from }) => why === 'idle' && node === leader && gap.from <= from && from < gap.to,
+    ),
+    withoutMajority: findTimesWithoutMajority(trace, world, gap),
+  }
+}
+
+function findLongestLoss(trace: Trace, world: QuorumWorld): LossStart | undefined {
+  const leaderships = leadershipsOf(quorumHistory(trace))
+  let longest: LossStart | undefined
+  for (const gap of withoutWorkingLeader(trace, world)) {
+    if (longest && lengthOf(gap) <= lengthOf(longest.gap)) continue
+    const leadership = leaderships[countUpTo(leaderships, gap.from, ({ at }) => at) - 1]
+    const how = leadership && findFaultOf(trace, world, leadership, gap.from)
+    if (how) longest = { gap, leader: leadership.node, how }
+  }
+  return longest
+}
+
+/** Returns what is wrong with a leader at an instant. Returns undefined if it has only lost its role to a timeout. */
+function findFaultOf(
+  trace: Trace,
+  world: QuorumWorld,
+  { node, to, endRow }: StateInterval,
+  at: number,
+): LossStart['how'] | undefined {
+  const changesRole = to === at && hasKind(trace, endRow, ROLE)
+  if (changesRole) return hasRule(trace, endRow, RESIGN_REQUESTED) ? 'resigned' : undefined
+  return unavailabilityReason(quorumHistory(trace), world, node, at)
+}
+
+/** Returns the instants at which an outage or a cut begins or ends, in order. */
+export function faultTimesOf({ outages }: QuorumHistory, { cuts }: QuorumWorld): number[] {
+  const times = [...outages.flatMap(({ at, to }) => [at, to]), ...cuts.flatMap(({ at, until }) => [at, until])]
+  return [...new Set(times)].sort((a, b) => a - b)
+}
+
+function findTimesWithoutMajority(trace: Trace, world: QuorumWorld, gap: Range): Range[] {
+  const changes = faultTimesOf(quorumHistory(trace), world).filter((at) => gap.from < at && at < gap.to)
+  return [gap.from, ...changes]
+    .map((from, n) => ({ from, to: changes[n] ?? gap.to }))
+    .filter(({ from }) => !majorityAt(trace, world, from).exists)
+}

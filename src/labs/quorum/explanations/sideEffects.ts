@@ -1,0 +1,46 @@
+// The entries for the measures that are not about the leader's fate: observers, busy loops and repeats.
+
+import { formatDuration } from '../../../base/core/text/duration.ts'
+import { rowsOfKind } from '../../../base/core/trace/trace.ts'
+import { REQUEST_TIMEOUT } from '../../../simulation/quorum/trace/events.ts'
+import { busyLoopOf } from '../explain/busyLoop.ts'
+import { observerRecovery } from '../results/history.ts'
+import { nodeOf } from '../trace/rows.ts'
+import type { Entry } from './facts.ts'
+import { OBSERVER_SEARCH, UPDATE_VOTER_LOOP } from './mechanisms.ts'
+
+export const observerSearches: Entry = ({ trace, world, measure }) => {
+  const found = measure === 'observer' ? observerRecovery(trace, world.observers) : undefined
+  if (!found) return undefined
+  const start = 'A new leader does not announce itself to observers.'
+  const hasWaited = rowsOfKind(trace, REQUEST_TIMEOUT).some(
+    (row) => row < found.row && nodeOf(trace, row) === found.node,
+  )
+  if (hasWaited) return { text: `${start} ${OBSERVER_SEARCH}`, timers: ['request'] }
+  return { text: `${start} An observer learns of it from the response to one of its Fetch requests.` }
+}
+
+export const threadLoops: Entry = ({ trace, history, measure }) => {
+  if (measure !== 'busyLoop' || history.busyLoopRow < 0) return undefined
+  const why = busyLoopOf(trace, history.busyLoopRow)?.why
+  if (why === 'update voter') return { text: UPDATE_VOTER_LOOP }
+  return {
+    text: 'A timer of an observer has expired, but the observer cannot act on it. So its Raft thread keeps polling without a wait.',
+  }
+}
+
+export const threadSleeps: Entry = ({ measure }) => {
+  if (measure !== 'busyLoop') return undefined
+  return { text: 'While a request is in flight, each Raft thread sleeps until a message arrives or a timer expires.' }
+}
+
+export const leaderRepeatsAnnouncement: Entry = ({ measure, readings, config }) => {
+  const { repeats } = readings
+  if (measure !== 'repeats' || !repeats) return undefined
+  const half = formatDuration(Math.floor(config.fetchTimeout / 2))
+  const text =
+    repeats.value > 0
+      ? `The leader repeats BeginQuorumEpoch to a voter that has not fetched for half the fetch timeout (${half}). Healthy voters can be silent for that long while their Fetch waits.`
+      : `Whenever the leader checks, each voter has fetched within half the fetch timeout (${half}). So the leader does not repeat BeginQuorumEpoch.`
+  return { text, timers: ['begin-epoch', 'fetch'] }
+}

@@ -1,0 +1,52 @@
+// Finds a follower that times out although nothing is broken, because an idle Fetch takes too long for a timeout.
+
+import { armedByOf, type Trace, timeOfRow } from '../../../base/core/trace/trace.ts'
+import type { QuorumWorld } from '../../../simulation/quorum/input/world.ts'
+import { fetchTimeouts } from '../results/elections.ts'
+import { roundTripAt } from '../results/formula.ts'
+import { quorumHistory, type StateInterval } from '../results/history.ts'
+import { areLinked } from '../results/workingLeader.ts'
+
+export type SlowFetch = {
+  /** The state that the follower entered. */
+  readonly timeout: StateInterval
+  readonly roundTripMs: number
+  /** The timeout that is too short for the wait at the leader and the round trip together. */
+  readonly limit: 'fetchTimeout' | 'requestTimeout'
+}
+
+/** Returns the first such timeout. */
+export function findSlowFetch(trace: Trace, world: QuorumWorld): SlowFetch | undefined {
+  for (const timeout of fetchTimeouts(trace)) {
+    const { node, at, before } = timeout
+    if (!before || before.leader < 0) continue
+    const startedAt = timerStartOf(trace, timeout)
+    const roundTripMs = Math.max(...[startedAt, at].map((time) => roundTripAt(world, node, before.leader, time)))
+    const limit = findShortLimit(world, roundTripMs)
+    if (!limit) continue
+    const isBroken = [node, before.leader].some((each) => hasOutage(trace, each, timeout))
+    if (!isBroken && areLinked(world, node, before.leader, at)) return { timeout, roundTripMs, limit }
+  }
+  return undefined
+}
+
+function findShortLimit({ config, behavior }: QuorumWorld, roundTripMs: number): SlowFetch['limit'] | undefined {
+  const fetchMs = config.maxFetchWait + roundTripMs
+  if (fetchMs >= config.fetchTimeout) return 'fetchTimeout'
+  // Kafka 3.7 still accepts a response after the request timeout.
+  return fetchMs >= config.requestTimeout && behavior.requestSlots !== 'by id' ? 'requestTimeout' : undefined
+}
+
+/** Returns when the fetch timer was last reset before it expired. */
+function timerStartOf(trace: Trace, { row, at }: StateInterval): number {
+  const armedBy = armedByOf(trace, row)
+  return armedBy < 0 ? at : timeOfRow(trace, armedBy)
+}
+
+/** Returns whether a node was stopped or paused at any time while the timer behind `timeout` ran. */
+export function hasOutage(trace: Trace, node: number, timeout: StateInterval): boolean {
+  const startedAt = timerStartOf(trace, timeout)
+  return quorumHistory(trace)
+    .of(node)
+    .outages.some(({ at, to }) => at <= timeout.at && to > startedAt)
+}

@@ -1,0 +1,65 @@
+// The entries about a run in which the leader stays and no follower times out.
+
+import { formatDuration } from '../../../base/core/text/duration.ts'
+import { causeOf, fieldOf, rowsOfKind, timeOfRow, wordAt } from '../../../base/core/trace/trace.ts'
+import { MISSED, REQUEST_TIMEOUT } from '../../../simulation/quorum/trace/events.ts'
+import { isSingleLoss } from '../explain/faultEffect.ts'
+import { type FetchTimerReset, stateBefore, tightestReset } from '../results/history.ts'
+import { isReceivedMessage, nodeOf } from '../trace/rows.ts'
+import type { Entry, Facts } from './facts.ts'
+
+const isStable = ({ timeouts, elections, gaps }: Facts): boolean =>
+  timeouts.length + elections.length + gaps.length === 0
+
+/** Returns the response that came closest to the fetch timeout of a voter. */
+const closestResponseOf = ({ history, world }: Facts): FetchTimerReset | undefined =>
+  tightestReset(history.resets.filter(({ node }) => world.voters.includes(node)))
+
+export const retryIsInTime: Entry = (facts) => {
+  const { trace, config, measure, nameOf } = facts
+  const closest = closestResponseOf(facts)
+  if (!isStable(facts) || !closest || measure === 'leaderless') return undefined
+  const startedAt = closest.at + closest.left - config.fetchTimeout
+  const isRetried = rowsOfKind(trace, REQUEST_TIMEOUT).some(
+    (row) => row < closest.row && timeOfRow(trace, row) > startedAt && nodeOf(trace, row) === closest.node,
+  )
+  if (!isRetried) return undefined
+  return {
+    text: `${nameOf(closest.node)} repeats its Fetch after each request timeout of ${formatDuration(config.requestTimeout)}. In this run, a retry succeeds ${formatDuration(closest.left)} before the fetch timeout of ${formatDuration(config.fetchTimeout)} would expire.`,
+    timers: ['request', 'fetch'],
+  }
+}
+
+export const announcementIsLost: Entry = (facts) => {
+  const { trace, history, nameOf } = facts
+  if (!isStable(facts)) return undefined
+  const lost = rowsOfKind(trace, MISSED).find(
+    (row) => wordAt(trace, row, 'message') === 'BeginQuorumEpoch' && isSingleLoss(trace, row),
+  )
+  if (lost === undefined) return undefined
+  const voter = fieldOf(trace, lost, 'to')
+  const name = nameOf(voter)
+  if (stateBefore(history, voter, lost)?.role === 'Follower')
+    return {
+      text: `${name} already knows the leader and keeps fetching from it. So it does not need the announcement that is lost.`,
+    }
+  const joined = history.of(voter).states.find(({ role, row }) => role === 'Follower' && row > lost)
+  const cause = joined ? causeOf(trace, joined.row) : -1
+  if (!isReceivedMessage(trace, cause)) return undefined
+  if (wordAt(trace, cause, 'message') === 'Fetch answer')
+    return { text: `${name} misses the leader’s announcement, but finds the leader with a Fetch of its own.` }
+  return { text: `${name} misses the leader’s announcement, but the leader repeats it in time.` }
+}
+
+export const responsesAreInTime: Entry = (facts) => {
+  if (!isStable(facts)) return undefined
+  const limit = formatDuration(facts.config.fetchTimeout)
+  const closest = closestResponseOf(facts)
+  if (!closest)
+    return { text: `The run ends before a follower could reach its fetch timeout of ${limit}.`, timers: ['fetch'] }
+  const longest = formatDuration(facts.config.fetchTimeout - closest.left)
+  return {
+    text: `The leader’s responses reach the followers at most ${longest} apart, which is within the fetch timeout of ${limit}. So no follower asks for an election.`,
+    timers: ['fetch'],
+  }
+}
