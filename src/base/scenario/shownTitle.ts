@@ -3,13 +3,13 @@
 import { groupBy } from '../core/groupBy.ts'
 import { isEqual } from '../core/isEqual.ts'
 import { capitalize } from '../core/text/grammar.ts'
-import { faultSubject } from './faultFields.ts'
+import { faultKindOf, faultSubject } from './faultFields.ts'
 import type { Fault } from './faults.ts'
-import { equalFaultsKeyOf, nameEqualFaults } from './faultTexts.ts'
+import { equalFaultsKeyOf, isNamedAfterHost, nameEqualFaults, nameFault } from './faultTexts.ts'
 import { differsFromPreset, enabledFaultsOf, relatedPresets, replacesFaults, resizedPreset } from './findPreset.ts'
 import { labOf } from './labs.ts'
 import type { Preset } from './preset.ts'
-import type { Scenario } from './scenario.ts'
+import type { Scenario, Variant } from './scenario.ts'
 import { isFaultEnabledIn } from './variantWorld.ts'
 
 /**
@@ -40,6 +40,7 @@ function isUnedited({ scenario: original, place }: Preset, scenario: Scenario): 
 function hasOtherFaults(preset: Preset, scenario: Scenario): boolean {
   // The title of a question or of a system to break stays true when faults are added.
   if (preset.place || preset.invitation) return replacesFaults(preset.scenario, scenario)
+  if (enabledFaultsOf(scenario).length === 0) return enabledFaultsOf(preset.scenario).length > 0
   const kindsIn = (of: Scenario): string[] =>
     enabledFaultsOf(of)
       .map(({ kind }) => kind)
@@ -56,33 +57,59 @@ const MAX_NAMED_GROUPS = 3
 
 /** Returns a title such as `Brokers 1 and 2 are killed`, or `Broker 1 is killed or freezes` if the variants differ. */
 function titleOfFaults(scenario: Scenario): string {
-  const { world, variants } = scenario
   const enabled = enabledFaultsOf(scenario)
   if (enabled.length === 0) return 'The system runs without a fault'
-  const isInAllVariants = (fault: Fault): boolean =>
-    variants.every((variant) => isFaultEnabledIn(variant, world.faults.indexOf(fault), fault))
-  const sharedNames = nameGroups(scenario, enabled.filter(isInAllVariants))
-  const differing = enabled.filter((fault) => !isInAllVariants(fault))
+  const isShared = (fault: Fault): boolean => countVariantsWith(scenario, fault) === scenario.variants.length
+  const sharedNames = nameGroups(scenario, enabled.filter(isShared))
+  const differing = enabled.filter((fault) => !isShared(fault))
+  if (differing.length === 0 && haveOneHost(scenario, enabled))
+    return capitalize(nameOnOneHost(scenario, enabled, 'and'))
+
   const names = differing.length > 0 ? [nameAlternatives(scenario, differing), ...sharedNames] : sharedNames
-  if (names.length > MAX_NAMED_GROUPS) return capitalize(`${names[0]}, ${names[1]}, and more`)
-  return capitalize(names.join(', and '))
+  if (names.length === 1) return capitalize(names[0])
+  const last = names.length > MAX_NAMED_GROUPS ? 'more' : names[names.length - 1]
+  const others = names.slice(0, Math.min(names.length, MAX_NAMED_GROUPS) - 1)
+  return capitalize(`${others.join(', ')}, and ${last}`)
+}
+
+/** Returns how many variants have this fault, or one with the same name. */
+function countVariantsWith({ world, variants, lab }: Scenario, fault: Fault): number {
+  const name = nameFault(fault, world.nodes, lab)
+  const hasFault = (variant: Variant): boolean =>
+    world.faults.some(
+      (each, index) => isFaultEnabledIn(variant, index, each) && nameFault(each, world.nodes, lab) === name,
+    )
+  return variants.filter(hasFault).length
 }
 
 /** Returns a name for each set of faults that differ only in their hosts. */
 function nameGroups({ world, lab }: Scenario, faults: readonly Fault[]): string[] {
-  const groups = groupBy(faults, (fault) => equalFaultsKeyOf(fault, world.nodes, lab))
+  const byHost = faults.toSorted((a, b) => a.node - b.node)
+  const groups = groupBy(byHost, (fault) => equalFaultsKeyOf(fault, world.nodes, lab))
   return [...groups.values()].map((group) => nameEqualFaults(group, world.nodes, lab))
 }
 
 /** Returns the name of the faults that only some variants have. */
 function nameAlternatives(scenario: Scenario, faults: readonly Fault[]): string {
-  const { world, lab } = scenario
   const names = nameGroups(scenario, faults)
-  if (names.length === 1) return `${names[0]} in some variants`
   if (names.length > MAX_NAMED_GROUPS) return 'each variant has its own faults'
-  const subjects = new Set(faults.map((fault) => faultSubject(fault, world.nodes, lab)))
-  const hasPlainLabels = faults.every((fault) => labOf(scenario).faults[fault.kind].plural !== undefined)
-  if (subjects.size > 1 || !hasPlainLabels) return names.join(', or ')
-  const labels = new Set(faults.map(({ kind }) => labOf(scenario).faults[kind].label))
-  return `${[...subjects][0]} ${[...labels].join(' or ')}`
+  if (names.length > 1)
+    return haveOneHost(scenario, faults) ? nameOnOneHost(scenario, faults, 'or') : names.join(', or ')
+  const isInOneVariant = faults.length === 1 && countVariantsWith(scenario, faults[0]) === 1
+  return isInOneVariant ? `${names[0]} in one variant` : `${names[0]} in some variants`
+}
+
+/** Whether these are several kinds of fault, and the name of each starts with the same host. */
+function haveOneHost({ world, lab }: Scenario, faults: readonly Fault[]): boolean {
+  const host = faultSubject(faults[0], world.nodes, lab)
+  const startsWithHost = (fault: Fault): boolean =>
+    faultSubject(fault, world.nodes, lab) === host && isNamedAfterHost(fault, lab)
+  const kinds = new Set(faults.map(({ kind }) => kind))
+  return kinds.size > 1 && faults.every(startsWithHost)
+}
+
+/** Returns a name such as `broker 1 is killed or freezes`. */
+function nameOnOneHost(scenario: Scenario, faults: readonly Fault[], conjunction: 'and' | 'or'): string {
+  const labels = new Set(faults.map(({ kind }) => faultKindOf(scenario, kind).label))
+  return `${faultSubject(faults[0], scenario.world.nodes, scenario.lab)} ${[...labels].join(` ${conjunction} `)}`
 }

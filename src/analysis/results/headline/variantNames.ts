@@ -150,13 +150,13 @@ function faultDifferencesOf(scenario: Scenario, variant: number, peers: readonly
   const differing = faults.filter((fault) => new Set(peers.map((peer) => isOnIn(peer, fault))).size > 1)
   if (differing.length === 0) return []
   const own = differing.filter((fault) => isOnIn(variant, fault))
-  if (own.length > 0) return own.map((fault) => fitting(shortFaultName(scenario, fault, differing)))
-  const hasSharedFault = faults.some((fault) => isOnIn(variant, fault))
-  return [fitting(hasSharedFault ? 'no further fault' : NO_FAULT)]
+  const hasSharedFault = faults.some((fault) => !differing.includes(fault) && isOnIn(variant, fault))
+  if (own.length === 0) return [fitting(hasSharedFault ? 'no further fault' : NO_FAULT)]
+  return own.map((fault) => fitting(shortFaultName(scenario, fault, differing, hasSharedFault)))
 }
 
 /** Returns the shortest name that no other fault among `all` has: `a freeze`, `a freeze (broker 2)`, `a freeze (broker 2) at 5 s`. */
-function shortFaultName(scenario: Scenario, fault: Fault, all: readonly Fault[]): string {
+function shortFaultName(scenario: Scenario, fault: Fault, all: readonly Fault[], needsHost: boolean): string {
   const { world, lab } = scenario
   const nounOf = ({ kind }: Fault): string => {
     const { asVariant, noun = 'fault' } = faultKindOf(scenario, kind)
@@ -164,7 +164,8 @@ function shortFaultName(scenario: Scenario, fault: Fault, all: readonly Fault[])
   }
   const withHost = (each: Fault): string => `${nounOf(each)} (${faultSubject(each, world.nodes, lab)})`
   const withStart = (each: Fault): string => `${withHost(each)} at ${formatPreciseDuration(each.at)}`
-  for (const nameOf of [nounOf, withHost, withStart]) {
+  const forms = needsHost ? [withHost, withStart] : [nounOf, withHost, withStart]
+  for (const nameOf of forms) {
     const isUnique = all.every((other) => other === fault || nameOf(other) !== nameOf(fault))
     if (isUnique) return nameOf(fault)
   }

@@ -72,7 +72,8 @@ function isOutdated(part: string, before: Scenario, after: Scenario, index: numb
   if (variants === undefined) return false
   const subjectIn = (scenario: Scenario): unknown => {
     const { kafka, clients, knobs, config } = scenario.variants[index]
-    if (variants.some(({ world }) => world?.faults)) return enabledFaults(scenario, index)
+    // A name such as `3 voters cut off` also counts the faults that all variants share.
+    if (variants.some(({ world }) => world?.faults)) return enabledFaults(scenario, index, /^\d/.test(part))
     const isOfRelease =
       variants.some(({ name }) => name === part) && variants.some((each) => each.kafka !== variants[0].kafka)
     return isOfRelease || variants.some((each) => each.knobs)
@@ -82,11 +83,11 @@ function isOutdated(part: string, before: Scenario, after: Scenario, index: numb
   return JSON.stringify(subjectIn(before)) !== JSON.stringify(subjectIn(after))
 }
 
-/** The faults that set a variant apart, without their times. */
-function enabledFaults(scenario: Scenario, index: number): unknown[] {
+/** Returns the faults that set a variant apart, without their times. */
+function enabledFaults(scenario: Scenario, index: number, includesShared: boolean): unknown[] {
   const { faults, nodes } = worldOf(scenario, index)
   return faults
-    .filter((_, n) => scenario.variants.some((_, other) => !worldOf(scenario, other).faults[n].on))
+    .filter((_, n) => includesShared || scenario.variants.some((_, other) => !worldOf(scenario, other).faults[n].on))
     .filter(({ on, node, peer = 0 }) => on && Math.max(node, peer) < nodes.length)
     .map(({ at: _, until: __, ...what }) => Object.entries(what).sort())
 }
