@@ -3,7 +3,8 @@
 import '../support/labs.ts'
 import { expect, test } from 'vitest'
 import { set } from '../../src/analysis/learn/thingToTry.ts'
-import { answerOf, causeSentenceOf } from '../../src/analysis/results/explanations/presetAnswer.ts'
+import { answerOf } from '../../src/analysis/results/explanations/presetAnswer.ts'
+import { measureOf } from '../../src/analysis/results/measures.ts'
 import { runScenario } from '../../src/analysis/results/runScenario.ts'
 import { toPlainText } from '../../src/base/core/text/richText.ts'
 import { fromFile } from '../../src/base/scenario/file.ts'
@@ -12,7 +13,12 @@ import { analyzed, withTable } from '../support/results.ts'
 import { latestScenario } from '../support/run.ts'
 
 const read = (file) => fromFile(JSON.stringify(file)).scenario
-const causeIn = (scenario) => toPlainText(causeSentenceOf(withTable(runScenario(scenario), [0]), [0], 0))
+
+function causeIn(scenario) {
+  const run = withTable(runScenario(scenario), [0])
+  const { explanations } = run.analysis.answers[0]
+  return toPlainText((explanations[measureOf(run)] ?? Object.values(explanations)[0]).sentence)
+}
 
 test('the controllers are not blamed if a partition has 1 replica', () => {
   const scenario = read({

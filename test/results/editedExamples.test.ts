@@ -4,12 +4,11 @@ import { expect, test } from 'vitest'
 import { scenarioOfFigure } from '../../src/analysis/learn/figures/figure.ts'
 import { figures } from '../../src/analysis/learn/figures/figures.ts'
 import { automaticStepsOf } from '../../src/analysis/present/automaticSteps.ts'
-import { answerSentenceOf } from '../../src/analysis/results/explanations/presetAnswer.ts'
+import { fallbackExplanationOf } from '../../src/analysis/results/explanations/fallback.ts'
 import { toneOf } from '../../src/analysis/results/headline/resultTone.ts'
-import { sharedStepsOf } from '../../src/analysis/results/story/sharedSteps.ts'
 import { storyIn } from '../../src/analysis/results/story/story.ts'
+import { whyOf } from '../../src/analysis/results/story/why.ts'
 import { normalizeSpaces } from '../../src/analysis/results/text/transcript.ts'
-import { toPlainText } from '../../src/base/core/text/richText.ts'
 import { changedValuesOf } from '../../src/base/scenario/inputs/changedValues.ts'
 import { decode } from '../../src/base/scenario/link/link.ts'
 import { withOptions } from '../../src/entry/cli/scenarioOptions.ts'
@@ -37,26 +36,17 @@ test.each([
   ).toContain(words)
 })
 
-test('the sentence is about the variant whose result the edit has changed, and names an attempt that outlasts the fault', () => {
-  const run = {
-    ...runOf('c1.zone-fails.2', 'fault.2.end=30s', 'consumer.request.timeout.ms=5000'),
-    was: runOf('c1.zone-fails.2', 'consumer.request.timeout.ms=5000'),
-  }
-  expect(normalizeSpaces(toPlainText(answerSentenceOf(run, [0, 1], 0)))).toMatch(
-    /^Dropped packets: At 30 s, .* setup timeout expires at 36 s/,
-  )
+test('the fallback names an attempt that outlasts the fault', () => {
+  const run = runOf('c1.zone-fails.2', 'fault.2.end=30s', 'consumer.request.timeout.ms=5000')
+  const { text } = fallbackExplanationOf(run, [0, 1], 1)
+  expect(normalizeSpaces(text)).toMatch(/^At 30 s, .* setup timeout expires at 36 s/)
 })
 
-test('stories share later steps, unless the lab is about their order', () => {
-  const sharedIn = (run) =>
-    [
-      ...sharedStepsOf(
-        run,
-        [0, 1].map((variant) => storyIn(run, [0, 1], variant)),
-      ),
-    ].map(({ role }) => role)
-  expect(sharedIn(runOf('c1.broker-dies.3'))).toEqual(['expiry', 'election', 'expiry', 'election'])
-  expect(sharedIn(runOf('c1.acks2.1'))).toEqual([])
+test('stories share only their beginning', () => {
+  const sharedIn = (link) => whyOf(runOf(link), [0, 1], 0).beginning.map(({ role }) => role)
+  // Both variants have the same expiry and election, but after different faults.
+  expect(sharedIn('c1.frozen.1')).toEqual([])
+  expect(sharedIn('c1.offline.1')).toEqual(['fault'])
 })
 
 test('the rebalance that forms a group is good, and no loss is not good if no write succeeds', () => {

@@ -1,7 +1,7 @@
 // After an edit, the names, notes, bar, timers and story of an example agree with each other.
 
 import { expect, test } from 'vitest'
-import { causeSentenceOf } from '../../src/analysis/results/explanations/presetAnswer.ts'
+import { explanationLinesOf } from '../../src/analysis/results/explanations/lines.ts'
 import { headlineOf, headlineText } from '../../src/analysis/results/headline/headline.ts'
 import { variantNamesOf } from '../../src/analysis/results/headline/variantNames.ts'
 import { notesOf } from '../../src/analysis/results/notes/notes.ts'
@@ -11,7 +11,6 @@ import { sum } from '../../src/base/core/sum.ts'
 import { toPlainText } from '../../src/base/core/text/richText.ts'
 import { addFault } from '../../src/base/scenario/edit/edit.ts'
 import { expectPictureLaws, pictureIn } from '../support/pictureLaws.ts'
-import { withTable } from '../support/results.ts'
 import { editedPreset, latestScenario } from '../support/run.ts'
 
 /** The picture keeps the question of the example, as in the page. */
@@ -79,9 +78,9 @@ test.each([7000, 10_000])('the bar and a lag timer of %i ms have the same late c
   })
 })
 
-test('no sentence repeats a headline without a problem', () => {
+test('a run without a problem has a written explanation too', () => {
   const { run, variants } = edited('one-slow-follower', { 'controller.quorum.fetch.timeout.ms': 2000, latency: 200 })
-  expect(causeSentenceOf(withTable(run, variants), variants)).toBeUndefined()
+  expect(explanationLinesOf(run, variants).filter(({ isFallback }) => isFallback)).toEqual([])
 })
 
 test.each([4571, 8000, 20_000])('with a second outage at %i ms, each label says that its figure is a sum', (at) => {

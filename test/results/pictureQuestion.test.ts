@@ -146,9 +146,9 @@ describe('the question', () => {
     expect(edited(broken, set('fault.1.length', 1)).question).toBe(broken.question)
   })
 
-  test('is chosen again for another kind of fault', () => {
+  test('stays for another kind of fault', () => {
     const run = example('consumer-rolling-restart', (scenario) => updateFault(scenario, 0, { kind: 'crash' }))
-    expect(run.question).toMatchObject({ measure: 'unread', timers: expect.arrayContaining(['session']) })
+    expect(run.question).toBe(presetOf('consumer-rolling-restart').picture)
   })
 
   test('gets another timer while that decides', () => {

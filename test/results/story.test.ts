@@ -75,7 +75,7 @@ function opening(link: string) {
 test('the first screen tells both attempts', () =>
   expect(opening('offline').lines).toEqual([
     'failed: Brokers 1 and 2 are offline.',
-    'failed: The max.block.ms of 60 s expires, so the record fails.',
+    'failed: max.block.ms (60 s) expires, so the record fails.',
     'kernel: The kernel gives up on broker 1 after 127 s (SYN retries).',
     'kernel: The kernel gives up on broker 2 after 127 s (SYN retries).',
     'working: The client gets metadata.',
@@ -121,7 +121,7 @@ function stepsIn(link: string, variant: number, values = {}) {
 }
 
 test.each([
-  ['short-fetch', /^The response resets n2’s fetch timeout of 1 s with 300 ms left/],
+  ['short-fetch', /^The response arrives after 700 ms, within n2’s fetch timeout of 1 s/],
   ['restart', /session timeout of 45 s.* with 35 s left/],
   ['acks2', /^m0 is not acknowledged/],
 ])('the second variant of %s tells why it has no problem', (link, sentence) =>

@@ -1,11 +1,10 @@
 // Laws: the sentence, the bar, the lanes and Why agree on what ends a wait.
 
-import { answerOf, answerSentenceOf } from '../../src/analysis/results/explanations/presetAnswer.ts'
-import { waitMomentsOf } from '../../src/analysis/results/explanations/waitSentence.ts'
+import { fallbackExplanationOf } from '../../src/analysis/results/explanations/fallback.ts'
+import { explanationLinesOf } from '../../src/analysis/results/explanations/lines.ts'
 import { waitEndingOf } from '../../src/analysis/results/picture/waitEnding.ts'
-import { storyMeasureOf, storyOf } from '../../src/analysis/results/story/story.ts'
+import { storyOf } from '../../src/analysis/results/story/story.ts'
 import { normalizeSpaces } from '../../src/analysis/results/text/transcript.ts'
-import { toPlainText } from '../../src/base/core/text/richText.ts'
 import { termOf } from '../../src/base/core/timers.ts'
 import { decode, encode } from '../../src/base/scenario/link/link.ts'
 import { withWorld } from '../../src/base/scenario/scenario.ts'
@@ -33,13 +32,13 @@ const examples = [
   ],
 ]
 
-const cures = [
-  [edited('c1.twice.3', 'request.timeout.ms=60000'), 'The response stops the request timeout of 60 s with 21 s left.'],
-  [edited('c1.endless.1', 'max.poll.interval.ms=400000', 'max.poll.records=450'), 'takes 315 s of the 400 s allowed'],
+const cure = [
+  edited('c1.twice.3', 'request.timeout.ms=60000'),
+  'The response arrives after 39 s, within the request timeout of 60 s.',
 ]
 
-test.each([...examples, ...cures])('an edited example has its sentence without a trial %#', (scenario, text) => {
-  expect(normalizeSpaces(toPlainText(answerSentenceOf(pictureIn(scenario).run, [0, 1], 1)))).toContain(text)
+test.each([...examples, cure])('the fallback tells how the wait of an edited example ends %#', (scenario, text) => {
+  expect(normalizeSpaces(fallbackExplanationOf(pictureIn(scenario).run, [0, 1], 1).text)).toContain(text)
 })
 
 test('a timeout does not end a wait that goes on for something else', () => {
@@ -67,9 +66,7 @@ test('each timer in the sentence or on the bar is drawn, and the expiry that end
       const where = `${encode(scenario)}, variant ${variant}`
       const { lanes } = groups[variant]
       const drawn = lanes.flatMap(({ timer }) => timer ?? [])
-      const named = answerOf(run, variants)
-        ? []
-        : (waitMomentsOf(run, variant, storyMeasureOf(run, variants))?.timers ?? [])
+      const named = explanationLinesOf(run, variants).flatMap(({ timers = [] }) => timers)
       expect(
         drawn.map(({ id }) => id),
         where,

@@ -1,7 +1,7 @@
 // The details that a picture needs to explain its result.
 
 import { expect, test } from 'vitest'
-import { causeSentenceOf } from '../../src/analysis/results/explanations/presetAnswer.ts'
+import { explanationLinesOf } from '../../src/analysis/results/explanations/lines.ts'
 import { withNonBreakingSpaces } from '../../src/app/controls/RichTextView.tsx'
 import { barFieldsOf } from '../../src/app/scenario/inputs/barFields.ts'
 import { layOutInputs } from '../../src/app/scenario/inputs/layout.ts'
@@ -84,11 +84,11 @@ test('2 settings with a list of choices stay together in the input bar', () => {
 test('the number that ends a sentence stays with its noun', () =>
   expect(withNonBreakingSpaces('It reads partition 0.')).toBe('It reads partition\u00a00.'))
 
-test('the sentence is not about a variant that has lost its fault and its problem', () => {
+test('each variant has its own explanation, also one that has lost its fault and its problem', () => {
   const scenario = scenarioOf('frozen')
-  const first = pictureFor(scenario)
+  const { question } = pictureFor(scenario)
   const variants = scenario.variants.with(1, { ...scenario.variants[1], world: { faults: [[0, false]] } })
-  const answers = ['crash', 'normal'].map((text) => ({ explanations: { main: { sentence: [text] } } }))
-  const run = { ...pictureFor({ ...scenario, variants }).run, question: first.question, analysis: { answers } }
-  expect(causeSentenceOf(run, [0, 1]).at(-1)).toBe('crash')
+  const lines = explanationLinesOf({ ...pictureFor({ ...scenario, variants }).run, question }, [0, 1])
+  expect(lines.map(({ variant }) => variant.index)).toEqual([0, 1])
+  expect(lines[0].text).not.toBe(lines[1].text)
 })

@@ -93,7 +93,7 @@ function remarkOn(run: Run, variant: number, measure: string, hasEnding: boolean
 function remarkOnOpenWait(run: Run, variant: number, measure: string): string {
   const scenario = variantAlone(run.scenario, variant)
   const drawn = { trace: run.traces[variant], scenario, measure, readings: run.readings[variant] }
-  return run.model.remarkOnOpenWait?.(drawn) ?? 'The run ends before the wait does.'
+  return run.model.remarkOnOpenWait?.(drawn) ?? 'This wait has not ended when the simulation stops.'
 }
 
 function foldsOf(list: Milestones, { all, needed, explained, parts }: ResultMilestones): Fold[] {
