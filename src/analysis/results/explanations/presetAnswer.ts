@@ -1,4 +1,5 @@
-// The sentence under the headline that answers a preset's question. It shows only while the run bears it out.
+// The answer of a preset that asks a question, or that compares more than one run can show. It takes the place of the
+// lab's explanations, and shows only while the run bears it out.
 //
 // An answer names releases and choices in words, such as "with acks=all". So it applies only while the scenario differs
 // from its preset in numbers, which is what sliders change. Its conditions then decide. For example, "A shorter session
