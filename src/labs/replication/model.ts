@@ -9,7 +9,9 @@ import { stepOfInstant } from '../../simulation/replication/input/world.ts'
 import { ELECTED, STAYS_OUT } from '../../simulation/replication/trace/events.ts'
 import { partitionRuleText } from '../../simulation/replication/trace/rules.ts'
 import { answers } from './answers.ts'
-import { notes, statements } from './headline/statements.ts'
+import { explain } from './explanations/table.ts'
+import { statements } from './headline/statements.ts'
+import { notes } from './results/notes.ts'
 import { remedies } from './remedies.ts'
 import { decidingRule, partitionCauses } from './results/causes.ts'
 import { effectiveRule, lastRowOfKind } from './results/history.ts'
@@ -62,6 +64,7 @@ export const model: LabModel = {
   unmetFaults,
   remedies,
   resultOf: (trace, scenario, variant) => partitionResult(scenario, variant, trace),
+  explain,
   statements,
   answers,
   notes,

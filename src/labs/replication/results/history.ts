@@ -54,3 +54,28 @@ export function effectiveRule(trace: Trace, row: number): Rule {
 
 export const isUncleanElection = (trace: Trace, row: number): boolean =>
   ['elected-uncleanly', 'elected-whoever-lives'].includes(effectiveRule(trace, row).id)
+
+/** Returns whether a follower has received the record before the row `until`. */
+export const wasFetchedBefore = (trace: Trace, id: number, until: number): boolean =>
+  lastRow(trace, (row) => kindOf(trace, row) === kind.REPLICA_FETCH && restFieldsOf(trace, row).includes(id), until) >= 0
+
+/** Returns how many brokers are down just before the row `until`. */
+export function brokersDownAt(trace: Trace, until: number): number {
+  let down = 0
+  for (let row = 0; row < until; row++) {
+    if (kindOf(trace, row) === kind.CRASHED) down++
+    if (kindOf(trace, row) === kind.RESTARTED) down--
+  }
+  return down
+}
+
+/** Returns the letter of a running broker that has neither fetched nor led since its restart, before the row `until`. */
+export function restartedWithoutFetching(trace: Trace, until: number): string | undefined {
+  const waiting = new Set<string>()
+  for (let row = 0; row < until; row++) {
+    const { name } = subjectAt(trace, row)
+    if (kindOf(trace, row) === kind.RESTARTED) waiting.add(name)
+    if ([kind.REPLICA_FETCH, kind.ELECTED, kind.CRASHED].includes(kindOf(trace, row))) waiting.delete(name)
+  }
+  return [...waiting].at(0)
+}

@@ -1,38 +1,77 @@
-// The events of a partition that a story can tell.
+// The events of a partition that a story can tell. A step and what directly follows from it are one milestone.
 
 import type { LabMilestone } from '../../../analysis/results/result.ts'
 import { formatList } from '../../../base/core/text/grammar.ts'
 import { letterOf } from '../../../base/core/text/letter.ts'
-import { kindOf, restFieldsOf, ruleOf, type Trace } from '../../../base/core/trace/trace.ts'
+import { NONE } from '../../../base/core/trace/eventKinds.ts'
+import { fieldOf, hasKind, kindOf, restFieldsOf, ruleOf, subjectAt, type Trace } from '../../../base/core/trace/trace.ts'
 import { BROKERS } from '../../../simulation/replication/brokerSet.ts'
 import * as kind from '../../../simulation/replication/trace/events.ts'
 import { formatRecordIds, recordsAre } from '../../../simulation/replication/trace/names.ts'
+import { partitionOutcomes } from '../results/recordOutcomes.ts'
+import { sentence } from '../results/sentences.ts'
 import { isrBefore } from './isr.ts'
 
 const kindsByRole: readonly (readonly [LabMilestone['role'], readonly number[]])[] = [
-  ['fault', [kind.CRASHED, kind.LOG_LOST]],
-  ['expiry', [kind.TOO_SLOW, kind.TOO_FAR_BEHIND]],
   ['election', [kind.ELECTED]],
-  ['harm', [kind.ACKED_LOST, kind.VISIBLE_LOST, kind.WRITE_REFUSED, kind.FAILED_AFTER_APPEND, kind.OFFLINE]],
-  ['change', [kind.ACKNOWLEDGED, kind.RESTARTED, kind.LOG_CUT, kind.IN_SYNC, kind.WRITES_BLOCKED, kind.WRITES_GO_ON]],
+  ['harm', [kind.VISIBLE_LOST, kind.WRITE_REFUSED, kind.FAILED_AFTER_APPEND, kind.OFFLINE]],
+  ['change', [kind.RESTARTED, kind.LOG_CUT, kind.WRITES_BLOCKED, kind.WRITES_GO_ON]],
 ]
 
 export function milestoneOf(trace: Trace, row: number): LabMilestone | undefined {
-  if (kindOf(trace, row) === kind.UNANSWERED)
-    return {
-      role: 'change',
-      text: `${recordsAre(restFieldsOf(trace, row))} not acknowledged, so the producer can retry.`,
-    }
-  const isr =
-    kindOf(trace, row) === kind.ACKNOWLEDGED && ruleOf(trace, row).id !== 'sent-blindly' ? isrBefore(trace, row) : []
-  if (isr.length === 1) {
-    const others = formatList(BROKERS.filter((broker) => broker !== isr[0]).map(letterOf))
-    const records = formatRecordIds(restFieldsOf(trace, row))
-    return {
-      role: 'change',
-      text: `${others} have left the ISR, so ${letterOf(isr[0])} alone acknowledges ${records}.`,
+  const broker = subjectAt(trace, row).name
+  switch (kindOf(trace, row)) {
+    case kind.CRASHED:
+      return hasKind(trace, row + 1, kind.LOG_LOST) ? undefined : { role: 'fault' }
+    case kind.LOG_LOST:
+      return {
+        role: 'fault',
+        text: `${broker} crashes and loses ${formatRecordIds(restFieldsOf(trace, row))}, which it had not flushed to disk.`,
+      }
+    case kind.TOO_SLOW:
+      return { role: 'expiry', text: `${broker} has not caught up within replica.lag.time.max.ms, so it leaves the ISR.` }
+    case kind.TOO_FAR_BEHIND:
+      return {
+        role: 'expiry',
+        text: `${broker} lags by more than replica.lag.max.messages=${fieldOf(trace, row, 'limit')}, so it leaves the ISR.`,
+      }
+    case kind.IN_SYNC:
+      return milestoneOfIsrChange(trace, row)
+    case kind.UNANSWERED:
+      return { role: 'change', text: `${recordsAre(restFieldsOf(trace, row))} not acknowledged, so the producer can retry.` }
+    case kind.ACKNOWLEDGED:
+      return { role: 'change', text: describeAcknowledgment(trace, row) }
+    case kind.ACKED_LOST:
+      return milestoneOfLoss(trace, row)
+    default: {
+      const role = kindsByRole.find(([, kinds]) => kinds.includes(kindOf(trace, row)))?.[0]
+      return role && { role }
     }
   }
-  const role = kindsByRole.find(([, kinds]) => kinds.includes(kindOf(trace, row)))?.[0]
-  return role && { role }
+}
+
+/** Returns undefined for a change that the milestone of a slow follower or of an election already tells. */
+function milestoneOfIsrChange(trace: Trace, row: number): LabMilestone | undefined {
+  if (fieldOf(trace, row, 'joined') !== NONE) return { role: 'change' }
+  if (ruleOf(trace, row).id !== 'dead-leaves') return undefined
+  const remaining = restFieldsOf(trace, row)
+  const removed = isrBefore(trace, row).filter((broker) => !remaining.includes(broker))
+  if (removed.length === 0) return undefined
+  return { role: 'change', text: `The controller removes ${formatList(removed.map(letterOf))} from the ISR.` }
+}
+
+/** Returns a loss together with the acknowledgment that it breaks. */
+function milestoneOfLoss(trace: Trace, row: number): LabMilestone {
+  const [id] = restFieldsOf(trace, row)
+  const ackedRow = partitionOutcomes(trace).records[id]?.acked
+  if (ackedRow === undefined) return { role: 'harm' }
+  return { role: 'harm', companion: { row: ackedRow, text: describeAcknowledgment(trace, ackedRow) } }
+}
+
+function describeAcknowledgment(trace: Trace, row: number): string {
+  const isr = isrBefore(trace, row)
+  if (isr.length !== 1 || ruleOf(trace, row).id === 'sent-blindly') return sentence(trace, row)
+  const others = formatList(BROKERS.filter((broker) => broker !== isr[0]).map(letterOf))
+  const records = formatRecordIds(restFieldsOf(trace, row))
+  return `${others} have left the ISR, so ${letterOf(isr[0])} alone acknowledges ${records}.`
 }

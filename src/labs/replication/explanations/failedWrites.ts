@@ -1,0 +1,120 @@
+// Explains why a write does not succeed: it is rejected, it fails, it finds no leader, or it is never acknowledged.
+
+import { formatCount } from '../../../base/core/text/grammar.ts'
+import { fieldOf, restFieldsOf, ruleOf } from '../../../base/core/trace/trace.ts'
+import { REPLICAS } from '../../../simulation/replication/brokerSet.ts'
+import * as kind from '../../../simulation/replication/trace/events.ts'
+import { brokersDownAt, lastRowOfKind, restartedWithoutFetching } from '../results/history.ts'
+import type { RecordOutcome } from '../results/recordOutcomes.ts'
+import { isrBefore } from '../trace/isr.ts'
+import { MIN_ISR, type PartitionEntry, type PartitionFacts, UNCLEAN } from './facts.ts'
+
+const describeImpossibleMinIsr = (minIsr: number): string =>
+  `min.insync.replicas=${minIsr} asks for more than the ${REPLICAS} replicas that the partition has, so the leader can never accept a write with acks=all.`
+
+export const leaderRejectsWrite: PartitionEntry = ({ trace, config, refused }) => {
+  const row = refused.at(0)
+  if (row === undefined) return undefined
+  if (fieldOf(trace, row, 'minIsr') > REPLICAS) return { text: describeImpossibleMinIsr(config[MIN_ISR]) }
+  const isr = formatCount(restFieldsOf(trace, row).length, 'replica')
+  return {
+    text: `The ISR has only ${isr}, fewer than min.insync.replicas=${config[MIN_ISR]}. So the leader rejects the write, and the producer knows that the record is not stored.`,
+  }
+}
+
+export const writeFailsAfterAppend: PartitionEntry = ({ config, records }) => {
+  const record = records.find(({ failed }) => failed !== undefined)
+  if (!record) return undefined
+  return {
+    text: `The ISR shrinks below min.insync.replicas=${config[MIN_ISR]} after the leader has appended m${record.id}. The producer gets an error, but m${record.id} stays in the log, so a retry can store it twice.`,
+  }
+}
+
+export const writeFindsNoLeader: PartitionEntry = ({ leaderless }) => {
+  if (leaderless.length === 0) return undefined
+  return { text: 'Only the leader accepts writes, and no leader is running when the producer wants to send a record.' }
+}
+
+export const tooFewReplicasRemain: PartitionEntry = ({ trace, config, blockedRow: row }) => {
+  if (row === undefined || fieldOf(trace, row, 'led') !== 1) return undefined
+  const remaining = formatCount(restFieldsOf(trace, row).length, 'replica')
+  if (config.acks >= 0)
+    return {
+      text: `With acks=${config.acks}, a write needs ${config.acks} in-sync replicas. The partition has only ${remaining} running, so writes cannot succeed.`,
+    }
+  const needed = fieldOf(trace, row, 'minIsr')
+  if (needed > REPLICAS) return { text: describeImpossibleMinIsr(needed) }
+  return {
+    text: `With min.insync.replicas=${config[MIN_ISR]}, a write needs ${needed} in-sync replicas. The ISR can have only ${remaining} now, so writes cannot succeed.`,
+  }
+}
+
+export const allBrokersAreDown: PartitionEntry = ({ trace, blockedRow: row }) => {
+  if (row === undefined || brokersDownAt(trace, row) < REPLICAS) return undefined
+  return { text: 'All three brokers are down, so the partition has no leader that could accept a write.' }
+}
+
+export const restartedReplicaIsNotInSync: PartitionEntry = ({ trace, config, blockedRow: row }) => {
+  if (row === undefined || fieldOf(trace, row, 'led') === 1 || config[UNCLEAN]) return undefined
+  const broker = restartedWithoutFetching(trace, row)
+  if (broker === undefined) return undefined
+  return {
+    text: `${broker} has restarted, but it must fetch from a leader before it is in sync again. No in-sync replica is running and unclean election is off, so writes are blocked.`,
+  }
+}
+
+export const partitionWaitsForInSyncReplica: PartitionEntry = ({ trace, config, blockedRow: row }) => {
+  if (row === undefined || fieldOf(trace, row, 'led') === 1) return undefined
+  if (config[UNCLEAN]) return { text: 'No running replica can become the leader, so the partition accepts no writes.' }
+  return {
+    text: 'No in-sync replica is running, and unclean election is off. The partition accepts no writes until one is back, because another replica might lack records.',
+  }
+}
+
+/** Returns the first record that the leader appends, but never answers. */
+const findUnanswered = ({ records }: PartitionFacts): RecordOutcome | undefined =>
+  records.find(({ acked, failed }) => acked === undefined && failed === undefined)
+
+export const writeWaitsForLargerIsr: PartitionEntry = (facts) => {
+  const { trace, config, behavior } = facts
+  const record = findUnanswered(facts)
+  if (!record || config.acks >= 0 || !behavior.watermarkNeedsMinIsr) return undefined
+  const isrSize = isrBefore(trace, record.unknown ?? trace.rows).length
+  if (isrSize >= Math.min(config[MIN_ISR], REPLICAS)) return undefined
+  return {
+    text: `The ISR shrinks below min.insync.replicas=${config[MIN_ISR]} after the leader has appended m${record.id}. The leader commits nothing while the ISR is that small, so m${record.id} is not acknowledged.`,
+  }
+}
+
+export const writeWaitsForReplicas: PartitionEntry = (facts) => {
+  const { trace, config } = facts
+  const record = findUnanswered(facts)
+  if (!record) return undefined
+  const { id, unknown } = record
+  if (config.acks >= 0)
+    return {
+      text: `With acks=${config.acks}, the leader acknowledges m${id} only when it knows that ${config.acks} in-sync replicas have it. In these steps, m${id} is never acknowledged.`,
+    }
+  if (isrBefore(trace, unknown ?? trace.rows).length === 1)
+    return {
+      text: `In this release, the leader does not check a waiting write again when the ISR shrinks. So m${id} is not acknowledged, although no follower is left to wait for.`,
+    }
+  if (unknown === undefined)
+    return {
+      text: `With acks=all, the leader acknowledges m${id} only when it knows that every in-sync replica has it. The write is still waiting for that when the steps end.`,
+    }
+  if (ruleOf(trace, unknown).id === 'leader-gone')
+    return {
+      text: `With acks=all, the leader acknowledges m${id} only when it knows that every in-sync replica has it. The leader crashes while the write waits, so the producer can retry.`,
+    }
+  return {
+    text: `With acks=all, the leader acknowledges m${id} only when it knows that every in-sync replica has it. The leader changes while the write waits, so the producer can retry.`,
+  }
+}
+
+export const laggingFollowersCannotLead: PartitionEntry = ({ trace, blockedRow: row }) => {
+  if (row === undefined || lastRowOfKind(trace, kind.TOO_FAR_BEHIND, row) < 0) return undefined
+  return {
+    text: 'A follower leaves the ISR when it lags by more than replica.lag.max.messages. No running replica can be elected afterward, so writes are blocked.',
+  }
+}

@@ -1,0 +1,152 @@
+// Explains why a new leader lacks a record that was acknowledged, or that consumers could read.
+
+import { formatCount } from '../../../base/core/text/grammar.ts'
+import { letterOf } from '../../../base/core/text/letter.ts'
+import { causeOf, fieldOf, rowsOfKind, ruleOf, subjectAt } from '../../../base/core/trace/trace.ts'
+import { REPLICAS } from '../../../simulation/replication/brokerSet.ts'
+import * as kind from '../../../simulation/replication/trace/events.ts'
+import { effectiveRule, isUncleanElection, wasFetchedBefore } from '../results/history.ts'
+import { isrBefore } from '../trace/isr.ts'
+import type { PartitionEntry, PartitionFacts } from './facts.ts'
+
+export const noLeaderReceivesRecord: PartitionEntry = ({ trace }) => {
+  const row = rowsOfKind(trace, kind.SENT_TO_NOBODY).at(0)
+  if (row === undefined) return undefined
+  return {
+    text: `With acks=0, the producer does not wait for a response. So it does not notice that no leader is running when it sends m${fieldOf(trace, row, 'record')}.`,
+  }
+}
+
+export const lastInSyncReplicaLosesRecord: PartitionEntry = ({ trace, loss }) => {
+  if (loss?.removedBy !== 'log-lost' || loss.isUnclean) return undefined
+  const { id, leader, electionRow } = loss
+  const isr = isrBefore(trace, electionRow)
+  if (isr.length !== 1 || letterOf(isr[0]) !== leader) return undefined
+  return {
+    text: `Kafka does not flush each record to disk, so ${leader} loses m${id} in its crash. ${leader} is the last in-sync replica, so the controller still elects it when it is back.`,
+  }
+}
+
+export const lastKnownLeaderLosesRecord: PartitionEntry = ({ trace, loss }) => {
+  if (loss?.removedBy !== 'log-lost') return undefined
+  if (effectiveRule(trace, loss.electionRow).id !== 'elected-last-known') return undefined
+  const { id, leader } = loss
+  return {
+    text: `Kafka does not flush each record to disk, so ${leader} loses m${id} in its crash. No in-sync or eligible replica is left, so the controller elects its last known leader, ${leader}.`,
+  }
+}
+
+export const crashLosesRecord: PartitionEntry = ({ loss }) => {
+  if (loss?.removedBy !== 'log-lost') return undefined
+  const { id, leader } = loss
+  return {
+    text: `Kafka does not flush each record to disk, so ${leader} loses m${id} in its crash. ${leader} later becomes the leader without m${id}.`,
+  }
+}
+
+export const epochLookupTruncatesRecord: PartitionEntry = ({ loss }) => {
+  if (loss?.removedBy !== 'cut-to-epoch-end') return undefined
+  const { id, leader } = loss
+  return {
+    text: `Before KIP-279, a follower asks the leader only once where to truncate its log, and can remove too much. ${leader} removes m${id} that way, and then becomes the leader.`,
+  }
+}
+
+export const watermarkTruncatesRecord: PartitionEntry = ({ loss }) => {
+  if (loss?.removedBy !== 'cut-to-watermark') return undefined
+  const { id, leader } = loss
+  return {
+    text: `Before KIP-101, a follower truncates its log to its own high watermark, which lags behind the leader’s. ${leader} removes m${id} that way, and then becomes the leader.`,
+  }
+}
+
+export const producerDoesNotWait: PartitionEntry = ({ config, loss }) => {
+  if (!loss || config.acks !== 0) return undefined
+  const { id, leader } = loss
+  return {
+    text: `With acks=0, the producer treats m${id} as sent without waiting for any broker. ${leader} then becomes the leader without m${id}.`,
+  }
+}
+
+export const leaderDoesNotWait: PartitionEntry = ({ config, loss }) => {
+  if (!loss || config.acks !== 1) return undefined
+  const { id, leader } = loss
+  return {
+    text: `With acks=1, the leader acknowledges m${id} before any follower has it. ${leader} then becomes the leader without m${id}.`,
+  }
+}
+
+export const leaderWaitsForSomeReplicas: PartitionEntry = ({ config, loss }) => {
+  if (!loss || config.acks < 2) return undefined
+  const { id, leader } = loss
+  return {
+    text: `With acks=${config.acks}, the leader acknowledges m${id} when ${config.acks} replicas have it. The controller does not compare logs, so it elects ${leader}, which does not have m${id}.`,
+  }
+}
+
+/** Returns whether `acks=all` has acknowledged the lost record while only the leader had it. */
+function isConfirmedAlone({ trace, config, loss }: PartitionFacts): boolean {
+  if (!loss || config.acks >= 0) return false
+  return isrBefore(trace, loss.ackedRow).length === 1 && !wasFetchedBefore(trace, loss.id, loss.ackedRow)
+}
+
+export const leaderConfirmsAlone: PartitionEntry = (facts) => {
+  if (!isConfirmedAlone(facts)) return undefined
+  return {
+    text: 'acks=all waits only for the replicas that are in sync. Both followers have fallen behind, so the leader confirms a write that no other broker has.',
+  }
+}
+
+/** The election is the subject if the variant has asked for it. */
+export const chosenUncleanElection: PartitionEntry = (facts) =>
+  facts.choosesElection ? uncleanElectionLosesRecord(facts) : undefined
+
+export const uncleanElectionLosesRecord: PartitionEntry = ({ loss }) => {
+  if (!loss?.isUnclean) return undefined
+  const { id, leader } = loss
+  return {
+    text: `No in-sync replica is running, and unclean election is allowed. So the controller elects ${leader}, which is out of sync and does not have m${id}.`,
+  }
+}
+
+export const followerJoinsTooEarly: PartitionEntry = ({ trace, config, loss }) => {
+  if (!loss || loss.isUnclean || config.acks >= 0) return undefined
+  const { id, leader, ackedRow, electionRow } = loss
+  const joinsWithoutRecord = (row: number): boolean =>
+    ackedRow < row && row < electionRow && ruleOf(trace, row).id === 'joins' && subjectAt(trace, row).name === leader
+  if (loss.removedBy !== undefined || !rowsOfKind(trace, kind.IN_SYNC).some(joinsWithoutRecord)) return undefined
+  return {
+    text: `Before KAFKA-7128, a follower only has to reach the leader’s high watermark, which can be out of date. So ${leader} joins the ISR without m${id}, and is then elected.`,
+  }
+}
+
+export const smallIsrConfirmsRecord: PartitionEntry = ({ trace, loss }) => {
+  if (!loss) return undefined
+  const isrSize = isrBefore(trace, loss.ackedRow).length
+  if (isrSize >= REPLICAS) return undefined
+  const { id, leader } = loss
+  return {
+    text: `The ISR has only ${formatCount(isrSize, 'replica')} when m${id} is acknowledged. ${leader} later becomes the leader without m${id}.`,
+  }
+}
+
+export const newLeaderLacksRecord: PartitionEntry = ({ loss }) => {
+  if (!loss) return undefined
+  const { id, leader } = loss
+  return {
+    text: `The controller does not compare logs, so it elects ${leader}, which does not have m${id}. The leader’s log decides which records the partition has.`,
+  }
+}
+
+export const readableRecordIsLost: PartitionEntry = ({ trace, records }) => {
+  const record = records.find(({ unseen }) => unseen !== undefined)
+  if (record?.unseen === undefined) return undefined
+  const leader = letterOf(fieldOf(trace, record.unseen, 'leader'))
+  if (isUncleanElection(trace, causeOf(trace, record.unseen)))
+    return {
+      text: `Consumers could already read m${record.id}, although it was not acknowledged. An unclean election then makes ${leader} the leader, which does not have m${record.id}.`,
+    }
+  return {
+    text: `Consumers could already read m${record.id}, although it was not acknowledged. ${leader} then becomes the leader without m${record.id}.`,
+  }
+}
