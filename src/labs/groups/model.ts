@@ -16,6 +16,7 @@ import { groupTimers } from '../shared/group/timers.ts'
 import { remedies } from './advice/remedies.ts'
 import { answers } from './answers.ts'
 import { events } from './explain/events.ts'
+import { explain } from './explanations/table.ts'
 import { groupLanes } from './lanes/group.ts'
 import { realRuns } from './realRuns.ts'
 import { describe } from './results/describe.ts'
@@ -48,6 +49,7 @@ export const model: LabModel = {
   remedies,
   realRuns,
   resultOf: (trace, scenario, variant) => fullResult(variantRun(trace, scenario, variant)),
+  explain,
   statements,
   answers,
   notes,

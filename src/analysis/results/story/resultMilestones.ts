@@ -44,6 +44,8 @@ type Subject = {
 
 /** The causes of this many of the longest parts are followed. */
 const FOLLOWED_PARTS = 4
+/** Of a counted event that repeats, the causes of this many repeats are followed, and those of the last one. */
+const FOLLOWED_REPEATS = 8
 /** The end of a backoff or another interval is a milestone if the interval takes at least this share of the wait. */
 const LARGE_SHARE = 0.3
 /** A result that links to no event is explained by the first milestones of the run, up to this many. */
@@ -58,7 +60,9 @@ export function resultMilestonesOf(run: ShownRun, variant: number, measure: stri
   const isFine = !isProblem(labOf(run.scenario).measures[measure], run.readings[variant][measure])
   const addsLoss = !outcome?.isFailure && addedLossOf(run, [variant]) !== undefined
   const harm = isFine || addsLoss ? otherHarmOf(subject) : undefined
-  const explained = (isFine && harm) || outcome
+  const repeats = laterDisruptionsOf(subject, outcome)
+  const lastRepeat = repeats.slice(-1)
+  const explained = (isFine && harm) || lastRepeat.at(0) || outcome
   const earlier = milestonesLeadingTo(subject, outcome).filter(
     (each) => isBefore(each, outcome) && (!each.timed || isBefore(each, explained)),
   )
@@ -66,9 +70,15 @@ export function resultMilestonesOf(run: ShownRun, variant: number, measure: stri
   const ends = outcome ? [outcome, ...instead] : instead
   const main = [...ends, ...endingExpiryOf(subject)]
   const errors = ends.some(({ isFailure }) => isFailure) ? [] : errorDuringWait(subject)
-  const needed = [...main, ...companionsOf(subject, main), ...errors]
+  const needed = [...main, ...companionsOf(subject, main), ...errors, ...lastRepeat]
   const delays = instead.flatMap((each) => expiriesDuring(subject, each)).filter((each) => isBefore(each, explained))
-  const causes = [...earlier, ...delays, ...(harm ? causesOf(subject, harm.row).filter(({ timed }) => timed) : [])]
+  const triggers = [...triggersOf(subject, repeats), ...scheduledFaultsOf(subject, outcome)]
+  const causes = [
+    ...earlier,
+    ...delays,
+    ...triggers,
+    ...(harm ? causesOf(subject, harm.row).filter(({ timed }) => timed) : []),
+  ]
   const last = outcome ? Math.max(...needed.map(({ at }) => at)) : Infinity
   const all = [...causes, ...companionsOf(subject, causes), ...relevantFaultsOf(subject, causes, last), ...needed]
   const distinct = new Map(all.map((each) => [each.row < 0 || each.role === 'miss' ? each : each.row, each]))
@@ -89,6 +99,26 @@ function outlinedMilestonesOf(subject: Subject, outline: readonly OutlineStep[])
   const all = [...new Set([...relevantFaultsOf(subject, [], outcome?.at ?? Infinity), ...steps])].sort(inOrder)
   const needed = new Set(steps.filter((step) => step === outcome || !step.timed))
   return { all, outcome, explained: outcome, needed, parts }
+}
+
+/** Returns the counted events after the first one, if the measure counts disruptions such as rebalances. */
+function laterDisruptionsOf({ run, variant, measure, list }: Subject, outcome: Milestone | undefined): Milestone[] {
+  if (!outcome || !labOf(run.scenario).measures[measure].isDisruption) return []
+  const laterRows = run.readings[variant][measure]?.rows?.filter((row) => row > outcome.row) ?? []
+  const followedRows = new Set([...laterRows.slice(0, FOLLOWED_REPEATS), ...laterRows.slice(-1)])
+  return [...followedRows].map((row) => list.ofRow(row)).filter((each) => each !== undefined)
+}
+
+const isTrigger = ({ role }: Milestone): boolean => role === 'fault' || role === 'expiry'
+
+/** Returns the faults and timeouts that cause these events. */
+const triggersOf = (subject: Subject, events: readonly Milestone[]): Milestone[] =>
+  events.flatMap(({ row }) => causesOf(subject, row)).filter(isTrigger)
+
+/** Returns the faults and timeouts of a schedule up to the outcome. They are steps, so the run has no list of them. */
+function scheduledFaultsOf({ run, list }: Subject, outcome: Milestone | undefined): Milestone[] {
+  if (!outcome || !labOf(run.scenario).steps) return []
+  return [...list.between(0, outcome.at)].filter((each) => isTrigger(each) && isBefore(each, outcome))
 }
 
 /** The expiry that ends the wait has its own line, even if it repeats an earlier one. */

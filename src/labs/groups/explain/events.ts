@@ -8,11 +8,11 @@ import { SKIPPED } from '../../../simulation/group/trace/events.ts'
 import { AT_START } from '../../../simulation/group/trace/rules.ts'
 import { causesWith } from '../../shared/group/explain/causes.ts'
 import { librdkafkaGroupRuleTexts } from '../../shared/group/explain/librdkafkaRuleTexts.ts'
-import { groupMilestoneOf } from '../../shared/group/explain/milestones.ts'
 import { eventText, sentence } from '../../shared/group/explain/sentences.ts'
 import { textOf } from '../../shared/group/trace/ruleTexts.ts'
 import { decided } from './decided.ts'
 import { eventDetails } from './details.ts'
+import { milestoneOf } from './milestones.ts'
 import { sequence } from './sequence.ts'
 
 const ruleTextIn = (trace: Trace, rule: Rule): RuleText => ({
@@ -26,7 +26,7 @@ export const events: LabEvents = {
   sentence,
   causes: (trace, row) => causesWith(eventText, (rule) => ruleTextIn(trace, rule))(trace, row),
   decided,
-  milestoneOf: groupMilestoneOf,
+  milestoneOf,
   ruleText: (trace, row) => ruleTextIn(trace, ruleOf(trace, row)),
   comparison: {
     ignores: (kind) => kind === SKIPPED,

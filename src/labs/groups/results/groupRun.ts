@@ -1,8 +1,9 @@
 // A run of a group together with its input and its measurements. The worker uses it too.
 
+import { groupBy } from '../../../base/core/groupBy.ts'
 import { memoize } from '../../../base/core/memoize.ts'
 import { lengthOf } from '../../../base/core/range.ts'
-import { causeOf, hasKind, hasRule, type Trace } from '../../../base/core/trace/trace.ts'
+import { causeOf, hasKind, hasRule, ruleOf, type Trace } from '../../../base/core/trace/trace.ts'
 import type { GroupWorld } from '../../../simulation/group/input/world.ts'
 import type { GroupTotals } from '../../../simulation/group/trace/events.ts'
 import { POLL_TIMEOUT } from '../../../simulation/group/trace/events.ts'
@@ -44,3 +45,13 @@ function timeoutOf(trace: Trace, removal: number): number | undefined {
   const causeOfRequest = causeOf(trace, causeOf(trace, removal))
   return hasKind(trace, causeOfRequest, POLL_TIMEOUT) ? causeOfRequest : undefined
 }
+
+/** Returns the first timeout of the most frequent kind. */
+export function usualTimeoutOf({ trace, timeouts }: GroupRun): number | undefined {
+  const timeoutsByRule = [...groupBy(timeouts, (row) => ruleOf(trace, row)).values()]
+  return timeoutsByRule.sort((a, b) => b.length - a.length)[0]?.[0]
+}
+
+/** Returns whether timeouts cause at least half of the rebalances. Each accounts for two, if its consumer returns. */
+export const areRebalancesFromTimeouts = ({ timeouts, rebalances }: GroupRun): boolean =>
+  timeouts.length > 0 && 4 * timeouts.length >= rebalances.length

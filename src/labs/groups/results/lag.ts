@@ -6,6 +6,7 @@ import type { GroupWorld } from '../../../simulation/group/input/world.ts'
 import type { GroupSeries } from '../../../simulation/group/trace/events.ts'
 import { BATCH_SIZE } from '../../../simulation/group/trace/rules.ts'
 import type { GroupRun } from './groupRun.ts'
+import type { Gap } from './metrics.ts'
 
 /** Timeouts keep removing consumers without a new fault, and the run ends before the next one is due. */
 export function keepsRebalancing({ trace, world, timeouts, longBatches }: GroupRun): boolean {
@@ -68,4 +69,11 @@ export function caughtUpAt({ trace, world }: GroupRun): number | undefined {
   const { lag } = trace.series as GroupSeries
   const index = world.backlog > 0 ? lag.findIndex((value, n) => n % 2 === 1 && value <= usualLagOf(world)) : -1
   return index > 1 ? lag[index - 1] : undefined
+}
+
+/** Returns the gap that explains the lag at the end. With a backlog, enough records must arrive during that gap. */
+export function gapBehindLagOf({ world, lag, longestGap: gap }: GroupRun): Gap | undefined {
+  if (!gap) return undefined
+  const recordsInGap = ((gap.to - gap.from) * world.partitions) / world.recordEvery
+  return world.backlog === 0 || 2 * recordsInGap > lag ? gap : undefined
 }

@@ -7,6 +7,7 @@ import { NO_RULE, ruleByNumber } from '../../../base/core/trace/rules.ts'
 import type { Trace } from '../../../base/core/trace/trace.ts'
 import {
   causeOf,
+  fieldOf,
   hasKind,
   hasRule,
   rowsOfKind,
@@ -16,7 +17,7 @@ import {
   wordAt,
 } from '../../../base/core/trace/trace.ts'
 import { keyInForce } from '../../../simulation/group/input/settingKeys.ts'
-import { REMOVED } from '../../../simulation/group/trace/events.ts'
+import { POLL_TIMEOUT, REMOVED } from '../../../simulation/group/trace/events.ts'
 import { PROCESSING, SESSION_LIMITS, SESSION_TIMEOUT } from '../../../simulation/group/trace/rules.ts'
 import { batchBefore } from '../../shared/group/explain/causes.ts'
 import { stopsOf } from './analysis.ts'
@@ -64,7 +65,7 @@ function gapPartsOf(trace: Trace, gap: Gap | Stop): WaitPart[] {
     const reason = hasKind(trace, row, FAULT) ? nextRead : { label: labelOf(trace, row), rule }
     if (to > from) parts.unshift({ ...reason, from, to, row, ...work })
   }
-  const expired = expiryAfterRestart(trace, parts, gap)
+  const expired = expiryAfterRestart(trace, parts, gap) ?? expiryOfEarlierFault(trace, parts, gap)
   if (expired === undefined) return parts
   const rest = partsWithin(parts, { from: timeOfRow(trace, expired), to: Infinity })
   return [...gapPartsOf(trace, { ...gap, endRow: expired }), ...rest]
@@ -89,6 +90,26 @@ function expiryAfterRestart(
         hasRule(trace, row, SESSION_TIMEOUT) &&
         [restart.row, startRow].some((each) => subjectOf(trace, row) === subjectOf(trace, each)),
     )
+  )
+}
+
+/**
+ * Returns the timeout that the partitions were waiting for when a second fault began. The chain of causes starts at that
+ * second fault, so it does not explain the time before.
+ */
+function expiryOfEarlierFault(
+  trace: Trace,
+  parts: readonly WaitPart[],
+  { startRow, endRow }: Gap | Stop,
+): number | undefined {
+  const unexplained = parts.find(({ row }) => hasKind(trace, row, FAULT))
+  if (!unexplained) return undefined
+  const isTimeout = (row: number): boolean => hasKind(trace, row, POLL_TIMEOUT) || hasRule(trace, row, SESSION_TIMEOUT)
+  const wasRunning = (row: number): boolean => timeOfRow(trace, row) - fieldOf(trace, row, 'since') < unexplained.to
+  const chainRows = parts.map(({ row }) => row)
+  const lastTimeout = chainRows.find(isTimeout) ?? endRow
+  return rowsOfKind(trace, REMOVED, POLL_TIMEOUT).findLast(
+    (row) => startRow < row && row < lastTimeout && isTimeout(row) && wasRunning(row),
   )
 }
 

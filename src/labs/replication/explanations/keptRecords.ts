@@ -24,7 +24,9 @@ export const leaderAcceptsWriteAlone: PartitionEntry = ({ trace, config }) => {
 export const leaderAcceptsEveryWrite: PartitionEntry = ({ config, behavior, records }) => {
   if (records.length === 0) return undefined
   if (!behavior.minInsyncReplicas)
-    return { text: 'This release does not have min.insync.replicas, so the leader accepts a write however small the ISR is.' }
+    return {
+      text: 'This release does not have min.insync.replicas, so the leader accepts a write however small the ISR is.',
+    }
   if (config.acks >= 0)
     return {
       text: `min.insync.replicas applies only to acks=all. With acks=${config.acks}, the leader accepts a write however small the ISR is.`,
@@ -89,7 +91,9 @@ export const leaderNeverChanges: PartitionEntry = ({ trace }) => {
 export const recordsComeAfterElection: PartitionEntry = ({ trace }) => {
   const firstAckedRow = ackedRecords(trace).at(0)?.acked
   if (firstAckedRow === undefined || firstAckedRow < lastRowOfKind(trace, kind.ELECTED)) return undefined
-  return { text: 'The leader changes before any write has succeeded, so the election cannot lose an acknowledged record.' }
+  return {
+    text: 'The leader changes before any write has succeeded, so the election cannot lose an acknowledged record.',
+  }
 }
 
 /** Returns whether the last elected leader has each record that was acknowledged before its election. */

@@ -3,7 +3,11 @@
 // The measure that the headline starts with comes first. If it shows no problem, the line tells the worst other thing
 // that happens, or else why the records are safe.
 
-import { type DrawnRun, findExplanation, type WrittenExplanation } from '../../../analysis/results/explanations/table.ts'
+import {
+  type DrawnRun,
+  findExplanation,
+  type WrittenExplanation,
+} from '../../../analysis/results/explanations/table.ts'
 import { ackedRecords } from '../results/recordOutcomes.ts'
 import { type PartitionEntry, partitionFactsOf } from './facts.ts'
 import * as failed from './failedWrites.ts'

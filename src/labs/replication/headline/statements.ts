@@ -47,7 +47,11 @@ function* aboutProblem(measure: PartitionMeasure, facts: PartitionFacts, row: nu
     case 'paused':
       return yield* aboutBlockedWrites(facts, row)
     case 'visible':
-      yield* fromEntries(facts, isUncleanElection(trace, causeOf(trace, row)) ? [UNCLEAN] : [], lost.readableRecordIsLost)
+      yield* fromEntries(
+        facts,
+        isUncleanElection(trace, causeOf(trace, row)) ? [UNCLEAN] : [],
+        lost.readableRecordIsLost,
+      )
       // Such a record is usually lost for the same reason as an acknowledged one.
       return yield* aboutLoss(facts)
     case 'rejected':
@@ -63,7 +67,10 @@ function* aboutProblem(measure: PartitionMeasure, facts: PartitionFacts, row: nu
 function* aboutMissingLeader(facts: PartitionFacts): Generator<Statement> {
   yield* fromEntries(facts, [], failed.writeFindsNoLeader)
   if (!facts.config[UNCLEAN])
-    yield { suspects: [UNCLEAN], text: ['No leader is running, and the controller may not elect an out-of-sync replica.'] }
+    yield {
+      suspects: [UNCLEAN],
+      text: ['No leader is running, and the controller may not elect an out-of-sync replica.'],
+    }
   if (facts.behavior.eligibleLeaders)
     yield {
       suspects: [MIN_ISR, ELR],

@@ -57,7 +57,8 @@ export const isUncleanElection = (trace: Trace, row: number): boolean =>
 
 /** Returns whether a follower has received the record before the row `until`. */
 export const wasFetchedBefore = (trace: Trace, id: number, until: number): boolean =>
-  lastRow(trace, (row) => kindOf(trace, row) === kind.REPLICA_FETCH && restFieldsOf(trace, row).includes(id), until) >= 0
+  lastRow(trace, (row) => kindOf(trace, row) === kind.REPLICA_FETCH && restFieldsOf(trace, row).includes(id), until) >=
+  0
 
 /** Returns how many brokers are down just before the row `until`. */
 export function brokersDownAt(trace: Trace, until: number): number {

@@ -31,4 +31,3 @@ function acknowledgesNothing(trace: Trace): boolean {
   const { records } = partitionOutcomes(trace)
   return records.length > 0 && records.every(({ acked }) => acked === undefined)
 }
-

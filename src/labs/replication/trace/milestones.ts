@@ -4,7 +4,15 @@ import type { LabMilestone } from '../../../analysis/results/result.ts'
 import { formatList } from '../../../base/core/text/grammar.ts'
 import { letterOf } from '../../../base/core/text/letter.ts'
 import { NONE } from '../../../base/core/trace/eventKinds.ts'
-import { fieldOf, hasKind, kindOf, restFieldsOf, ruleOf, subjectAt, type Trace } from '../../../base/core/trace/trace.ts'
+import {
+  fieldOf,
+  hasKind,
+  kindOf,
+  restFieldsOf,
+  ruleOf,
+  subjectAt,
+  type Trace,
+} from '../../../base/core/trace/trace.ts'
 import { BROKERS } from '../../../simulation/replication/brokerSet.ts'
 import * as kind from '../../../simulation/replication/trace/events.ts'
 import { formatRecordIds, recordsAre } from '../../../simulation/replication/trace/names.ts'
@@ -29,7 +37,10 @@ export function milestoneOf(trace: Trace, row: number): LabMilestone | undefined
         text: `${broker} crashes and loses ${formatRecordIds(restFieldsOf(trace, row))}, which it had not flushed to disk.`,
       }
     case kind.TOO_SLOW:
-      return { role: 'expiry', text: `${broker} has not caught up within replica.lag.time.max.ms, so it leaves the ISR.` }
+      return {
+        role: 'expiry',
+        text: `${broker} has not caught up within replica.lag.time.max.ms, so it leaves the ISR.`,
+      }
     case kind.TOO_FAR_BEHIND:
       return {
         role: 'expiry',
@@ -38,7 +49,10 @@ export function milestoneOf(trace: Trace, row: number): LabMilestone | undefined
     case kind.IN_SYNC:
       return milestoneOfIsrChange(trace, row)
     case kind.UNANSWERED:
-      return { role: 'change', text: `${recordsAre(restFieldsOf(trace, row))} not acknowledged, so the producer can retry.` }
+      return {
+        role: 'change',
+        text: `${recordsAre(restFieldsOf(trace, row))} not acknowledged, so the producer can retry.`,
+      }
     case kind.ACKNOWLEDGED:
       return { role: 'change', text: describeAcknowledgment(trace, row) }
     case kind.ACKED_LOST:

@@ -35,5 +35,8 @@ export const describeFaultEnd: EventDescriber = (trace, row) => {
   const what = wordAt(trace, row, 'what')
   if (what === 'move coordinator') return ['Another broker has loaded the group.', 'All session timers restart.']
   if (what === 'pause') return [`${capitalize(name)} resumes.`]
-  return [`The ${endsProcess(what) ? 'downtime' : what} of ${name} ends.`]
+  if (endsProcess(what)) return [`${capitalize(name)} starts again.`]
+  if (what === 'cut link') return [`${capitalize(name)} can reach the brokers again.`]
+  if (what === 'slow link') return [`The link of ${name} is fast again.`]
+  return [`The ${what} of ${name} ends.`]
 }

@@ -1,0 +1,143 @@
+// Explains the rebalances that consumers cause when they start and close, and why a fault causes none.
+
+import { formatDuration } from '../../../base/core/text/duration.ts'
+import { formatCount } from '../../../base/core/text/grammar.ts'
+import { fieldOf, hasRule, rowsOfKind, timeOfRow } from '../../../base/core/trace/trace.ts'
+import type { GroupFault, GroupFaultKind } from '../../../simulation/group/input/world.ts'
+import { ADDED, ASSIGNED, BATCH_DONE } from '../../../simulation/group/trace/events.ts'
+import { LEFT_GROUP, NEW_MEMBER, STATIC_RETURN } from '../../../simulation/group/trace/rules.ts'
+import { nameAt } from '../../shared/group/explain/rows.ts'
+import { checkBatches } from '../../shared/group/scenario/batches.ts'
+import type { GroupRun } from '../results/groupRun.ts'
+import { findEndOfInitialDelay, type GroupEntry } from './facts.ts'
+
+/** A full batch that takes less than this share of the max poll interval is not worth a sentence. */
+const NOTABLE_BATCH_SHARE = 0.02
+
+export const findStaticReturn = ({ trace }: GroupRun): number | undefined =>
+  rowsOfKind(trace, ADDED).find((row) => hasRule(trace, row, STATIC_RETURN))
+
+export const staticMemberReturns: GroupEntry = (run) => {
+  if (run.rebalances.length > 0 || findStaticReturn(run) === undefined) return undefined
+  return {
+    text: 'A static member stays in the group while it restarts. It is back before the session timeout, so its partitions wait for it and the group does not rebalance.',
+    timers: ['session'],
+  }
+}
+
+export const membersLeaveAndJoin: GroupEntry = ({ trace, removals, rebalances }) => {
+  const leave = removals.find((row) => hasRule(trace, row, LEFT_GROUP))
+  if (leave === undefined || rebalances.length === 0) return undefined
+  const joinsLater = rowsOfKind(trace, ADDED).some((row) => row > leave && hasRule(trace, row, NEW_MEMBER))
+  if (!joinsLater)
+    return {
+      text: 'A consumer tells the group that it leaves, so the group rebalances at once and no timeout is needed.',
+    }
+  return {
+    text: 'A dynamic member leaves the group when it closes, and joins as a new member when it starts. The group rebalances for both of these changes.',
+  }
+}
+
+const onlyFormsGroup = ({ trace, rebalances }: GroupRun): boolean =>
+  rebalances.length === 1 && rebalances[0] < rowsOfKind(trace, ASSIGNED)[0]
+
+export const lateConsumersRebalanceAgain: GroupEntry = (run) => {
+  const { trace, world, rebalances } = run
+  const delayEnd = findEndOfInitialDelay(run)
+  if (delayEnd === undefined || rebalances.length < 2) return undefined
+  if (!world.faults.some(({ kind, at }) => kind === 'start' && at >= timeOfRow(trace, delayEnd))) return undefined
+  return {
+    text: 'The first rebalance waits for more consumers only during the initial delay. A consumer that starts later makes the group rebalance again.',
+    timers: ['initial-delay'],
+  }
+}
+
+export const initialDelayCollectsConsumers: GroupEntry = (run) => {
+  const { trace, world } = run
+  const delayEnd = findEndOfInitialDelay(run)
+  if (delayEnd === undefined || !onlyFormsGroup(run)) return undefined
+  const members = fieldOf(trace, delayEnd, 'members')
+  const startTimes = new Set(world.faults.filter(({ kind }) => kind === 'start').map(({ at }) => at))
+  if (members < 2 || startTimes.size < 2) return undefined
+  return {
+    text: `The initial delay starts again as long as new consumers keep joining. So one rebalance is enough for ${members} consumers, but nobody reads until it ends.`,
+    timers: ['initial-delay'],
+  }
+}
+
+export const groupOnlyForms: GroupEntry = (run) => {
+  const { world, longBatches, pollTimeouts } = run
+  if (!onlyFormsGroup(run) || pollTimeouts.length > 0) return undefined
+  const { fullBatch } = checkBatches(world)
+  const { maxPollInterval, maxPollRecords } = world.config
+  const isNotable = NOTABLE_BATCH_SHARE * maxPollInterval <= fullBatch && fullBatch < maxPollInterval
+  if (!isNotable || longBatches.length > 0 || !world.behavior.heartbeatThread)
+    return { text: 'A new group needs one rebalance to assign its partitions. No member joins or leaves after that.' }
+  return {
+    text: `A full batch of ${formatCount(maxPollRecords, 'record')} takes ${formatDuration(fullBatch)}, so a consumer polls again within max.poll.interval.ms. The only rebalance is the one that forms the group.`,
+    timers: ['poll'],
+  }
+}
+
+export const newMemberJoins: GroupEntry = ({ trace, world, rebalances }) => {
+  if (rebalances.length === 0 || !rowsOfKind(trace, ADDED).some((row) => hasRule(trace, row, NEW_MEMBER)))
+    return undefined
+  if (world.config.protocol === 'cooperative' && rebalances.length > 1)
+    return {
+      text: 'The group rebalances when a consumer joins. A cooperative group needs two rebalances to move a partition: one to revoke it, and one to assign it.',
+    }
+  return {
+    text: 'The group rebalances when a consumer joins, so that the new member can get a share of the partitions.',
+  }
+}
+
+const hasNoTimeout = ({ timeouts, pollTimeouts }: GroupRun): boolean => timeouts.length + pollTimeouts.length === 0
+
+/** Returns the first fault of a kind that starts within the run, unless a timeout removes any consumer. */
+function findToleratedFault(run: GroupRun, kind: GroupFaultKind): GroupFault | undefined {
+  if (!hasNoTimeout(run)) return undefined
+  return run.world.faults.find((fault) => fault.kind === kind && fault.at < run.trace.until)
+}
+
+export const heartbeatsContinueInBatch: GroupEntry = (run) => {
+  const { trace, world } = run
+  const done = rowsOfKind(trace, BATCH_DONE).at(0)
+  if (done === undefined || !hasNoTimeout(run) || !world.behavior.heartbeatThread) return undefined
+  return {
+    text: `A background thread keeps sending heartbeats during the long batch. The batch ends within max.poll.interval.ms, so ${nameAt(trace, done)} stays in the group.`,
+    timers: ['poll'],
+  }
+}
+
+export const silenceEndsInTime: GroupEntry = (run) => {
+  const fault = findToleratedFault(run, 'pause') ?? findToleratedFault(run, 'cut link')
+  if (!fault || fault.until >= run.trace.until) return undefined
+  return {
+    text: `The heartbeats of consumer ${fault.consumer + 1} stop during the fault. They continue before the session timeout has passed, so the consumer stays in the group.`,
+    timers: ['session'],
+  }
+}
+
+export const slowLinkOnlyDelays: GroupEntry = (run) => {
+  if (!findToleratedFault(run, 'slow link') || run.removals.length > 0) return undefined
+  return {
+    text: 'A slow link only delays the heartbeats. They still arrive within the session timeout, so every consumer stays in the group.',
+    timers: ['session'],
+  }
+}
+
+export const consumersReadWithoutCoordinator: GroupEntry = (run) => {
+  if (!findToleratedFault(run, 'move coordinator') || run.gaps.length > 0) return undefined
+  return {
+    text: 'Consumers fetch from the partitions’ leaders, and not from the coordinator. So they keep reading while the coordinator moves.',
+  }
+}
+
+export const noTimeoutExpires: GroupEntry = (run) => {
+  const { trace, world, removals, rebalances } = run
+  if (!hasNoTimeout(run)) return undefined
+  const isUndisturbed = removals.length + rebalances.length === 0 && world.faults.every(({ at }) => at >= trace.until)
+  if (isUndisturbed)
+    return { text: 'Every consumer sends its heartbeats and calls poll() in time, so each one keeps its partitions.' }
+  return { text: 'No consumer is silent or busy long enough in this run for a timeout to remove it.' }
+}

@@ -1,0 +1,116 @@
+// Explains why the coordinator gets no heartbeat from a consumer, and removes it after the session timeout.
+
+import { findExplanation, type WrittenExplanation } from '../../../analysis/results/explanations/table.ts'
+import { causeOf, fieldOf, hasRule, rowsOfKind } from '../../../base/core/trace/trace.ts'
+import { CLOSED, REMOVED } from '../../../simulation/group/trace/events.ts'
+import { REMAIN_IN_GROUP, SESSION_TIMEOUT } from '../../../simulation/group/trace/rules.ts'
+import {
+  type EventEntry,
+  type EventFacts,
+  findOwnFault,
+  findRunningBatch,
+  hasStaticMembers,
+  isEventOf,
+  ownRowsSince,
+} from './facts.ts'
+
+const aboutSession = (text: string): WrittenExplanation => ({ text, timers: ['session'] })
+
+/** Returns the time at which the session timer last restarted. */
+const silentSinceMs = ({ trace, row, atMs }: EventFacts): number => atMs - fieldOf(trace, row, 'since')
+
+const closesWithoutLeaving: EventEntry = ({ trace, row, title }) => {
+  if (!hasRule(trace, causeOf(trace, row), REMAIN_IN_GROUP)) return undefined
+  return aboutSession(
+    `${title} closes without telling the group. The coordinator keeps it as a member, with its partitions, until the session timeout passes without a heartbeat.`,
+  )
+}
+
+const newCoordinatorRestartsSession: EventEntry = (facts) => {
+  const { world, atMs, name } = facts
+  const restartsSession = world.faults.some(
+    ({ kind, until }) => kind === 'move coordinator' && until < atMs && until >= silentSinceMs(facts),
+  )
+  if (!restartsSession) return undefined
+  return aboutSession(
+    `The new coordinator starts every session timeout from the beginning. No heartbeat of ${name} arrives, so it is removed only after that full time.`,
+  )
+}
+
+const killedConsumerIsSilent: EventEntry = (facts) => {
+  const { atMs, title } = facts
+  const crash = findOwnFault(facts, 'crash', silentSinceMs(facts))
+  if (!crash) return undefined
+  if (crash.until < atMs && !hasStaticMembers(facts))
+    return aboutSession(
+      `${title} is killed, so it cannot tell the group that it leaves. It comes back as a new member, and the coordinator keeps the old one until the session timeout.`,
+    )
+  return aboutSession(
+    `${title} is killed, so it cannot tell the group that it leaves. The coordinator removes it only when the session timeout passes without a heartbeat.`,
+  )
+}
+
+const staticMemberStaysAway: EventEntry = (facts) => {
+  const closes = ownRowsSince(facts, rowsOfKind(facts.trace, CLOSED), silentSinceMs(facts))
+  if (closes.length === 0 || !hasStaticMembers(facts)) return undefined
+  return aboutSession(
+    `A static member does not leave the group when it closes. ${facts.title} is not back within the session timeout, so the coordinator then removes it.`,
+  )
+}
+
+const staticMemberStopsHeartbeats: EventEntry = (facts) => {
+  const pollTimeouts = ownRowsSince(facts, facts.pollTimeouts, silentSinceMs(facts))
+  if (pollTimeouts.length === 0 || !hasStaticMembers(facts)) return undefined
+  return {
+    text: `${facts.title} does not poll within max.poll.interval.ms, so it stops its heartbeats. A static member does not leave, so it is removed only after the session timeout.`,
+    timers: ['poll', 'session'],
+  }
+}
+
+const frozenConsumerIsSilent: EventEntry = (facts) => {
+  const { world, name } = facts
+  const freeze = findOwnFault(facts, 'pause', silentSinceMs(facts))
+  if (!freeze) return undefined
+  if (freeze.until - freeze.at < world.config.sessionTimeout)
+    return aboutSession(
+      `The session timeout counts from the last heartbeat, and not from the start of the freeze. So the coordinator removes ${name}, although the freeze is shorter.`,
+    )
+  return aboutSession(
+    `A frozen consumer sends no heartbeats, and the coordinator cannot tell a freeze from a crash. It removes ${name} after the session timeout.`,
+  )
+}
+
+const linkHoldsHeartbeats: EventEntry = (facts) => {
+  if (!findOwnFault(facts, 'cut link', silentSinceMs(facts))) return undefined
+  return aboutSession(
+    `The heartbeats of ${facts.name} cannot cross the cut link, so it looks like a crash to the coordinator. The coordinator removes it after the session timeout.`,
+  )
+}
+
+const batchHoldsHeartbeats: EventEntry = (facts) => {
+  if (facts.world.behavior.heartbeatThread || findRunningBatch(facts, facts.row) === undefined) return undefined
+  return aboutSession(
+    `Before Kafka 0.10.1, a consumer sends heartbeats only inside poll(). The batch of ${facts.name} outlasts the session timeout, so the coordinator removes the consumer.`,
+  )
+}
+
+const causesOfSilence: readonly EventEntry[] = [
+  closesWithoutLeaving,
+  newCoordinatorRestartsSession,
+  killedConsumerIsSilent,
+  staticMemberStaysAway,
+  staticMemberStopsHeartbeats,
+  frozenConsumerIsSilent,
+  linkHoldsHeartbeats,
+  batchHoldsHeartbeats,
+]
+
+export const sessionTimesOut: EventEntry = (facts) => {
+  if (!isEventOf(facts, REMOVED, SESSION_TIMEOUT)) return undefined
+  return (
+    findExplanation(causesOfSilence, facts) ??
+    aboutSession(
+      `No heartbeat of ${facts.name} reaches the coordinator within the session timeout, so the coordinator removes it.`,
+    )
+  )
+}

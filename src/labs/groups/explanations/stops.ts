@@ -1,0 +1,63 @@
+// Explains why consumers stop, or keep reading, while their group rebalances.
+
+import type { WrittenExplanation } from '../../../analysis/results/explanations/table.ts'
+import { HEALED } from '../../../base/core/trace/eventKinds.ts'
+import { LATENCY } from '../../../base/core/trace/rules.ts'
+import { hasKind, hasRule } from '../../../base/core/trace/trace.ts'
+import { POLL_TIMEOUT, REMOVED } from '../../../simulation/group/trace/events.ts'
+import * as rule from '../../../simulation/group/trace/rules.ts'
+import { type EventEntry, type EventFacts, type GroupEntry, isEventOf } from './facts.ts'
+import { waitsForBatch } from './waits.ts'
+
+/** Returns one sentence about what the stopped consumers wait for. */
+function explainLateMember(facts: EventFacts): WrittenExplanation | undefined {
+  const { trace, row, consumer, name, title } = facts
+  if (waitsForBatch(facts)) return { text: `${title} can join only after it has finished its batch.` }
+  if (hasKind(trace, row, POLL_TIMEOUT))
+    return {
+      text: `${title} does not call poll(), so they wait until it gives up after max.poll.interval.ms.`,
+      timers: ['poll'],
+    }
+  if (isEventOf(facts, REMOVED, rule.SESSION_TIMEOUT))
+    return {
+      text: `They wait for ${name}, which is silent, until the session timeout removes it.`,
+      timers: ['session'],
+    }
+  if (isEventOf(facts, REMOVED, rule.REBALANCE_TIMEOUT))
+    return {
+      text: `${title} does not join, so they wait until the rebalance timeout removes it.`,
+      timers: ['rebalance'],
+    }
+  if (hasRule(trace, row, rule.HEARTBEAT_INTERVAL))
+    return { text: 'Each member learns of the rebalance only with its next heartbeat.', timers: ['heartbeat'] }
+  if (hasKind(trace, row, HEALED) && consumer >= 0) return { text: `${title} can join only when it is back.` }
+  if (hasRule(trace, row, LATENCY)) return { text: 'That takes a few round trips to the coordinator.' }
+  return undefined
+}
+
+export const consumersWaitForEachOther: EventEntry = (facts) => {
+  const lateMember = explainLateMember(facts)
+  if (!lateMember) return undefined
+  const stop =
+    facts.world.config.protocol === 'eager'
+      ? 'In an eager rebalance, all consumers stop until every member has joined again.'
+      : 'Before Kafka 2.5, even cooperative consumers stop until every member has joined again.'
+  return { ...lateMember, text: `${stop} ${lateMember.text}` }
+}
+
+export const consumersKeepReading: GroupEntry = ({ world, longestStop, rebalances }) => {
+  if (longestStop) return undefined
+  if (rebalances.length === 0)
+    return {
+      text: 'Consumers wait for each other only during a rebalance. No member joins or leaves, so the group does not rebalance.',
+    }
+  if (world.config.protocol === 'cooperative')
+    return {
+      text: 'In a cooperative rebalance, consumers give up only the partitions that move. They keep reading the others while the rebalance runs.',
+    }
+  if (world.config.protocol === 'consumer')
+    return {
+      text: 'With the consumer protocol, the coordinator moves partitions one consumer at a time. Each consumer keeps reading the partitions that do not move.',
+    }
+  return { text: 'The group rebalances, but no consumer that is reading has to wait for another one.' }
+}

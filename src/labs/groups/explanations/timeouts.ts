@@ -1,0 +1,95 @@
+// Explains why a timeout ends the membership of a consumer.
+
+import { findExplanation } from '../../../analysis/results/explanations/table.ts'
+import { formatDuration } from '../../../base/core/text/duration.ts'
+import { formatCount } from '../../../base/core/text/grammar.ts'
+import { fieldOf, hasKind, hasRule } from '../../../base/core/trace/trace.ts'
+import { POLL_TIMEOUT, REMOVED } from '../../../simulation/group/trace/events.ts'
+import * as rule from '../../../simulation/group/trace/rules.ts'
+import { checkBatches } from '../../shared/group/scenario/batches.ts'
+import { keepsRebalancing } from '../results/lag.ts'
+import { type EventEntry, type EventFacts, findOwnFault, findRunningBatch, hasStaticMembers } from './facts.ts'
+import { sessionTimesOut } from './sessionTimeouts.ts'
+
+const pollDoesNotRestartTimer: EventEntry = ({ trace, row, title }) => {
+  if (!hasRule(trace, row, rule.SKIPPED_POLL_EVENT)) return undefined
+  return {
+    text: `${title} polls in time, but only every second poll restarts the timer of max.poll.interval.ms. This may be a bug in Kafka.`,
+    timers: ['poll'],
+  }
+}
+
+const fullBatchesKeepTimingOut: EventEntry = (facts) => {
+  const { trace, row } = facts
+  const batch = findRunningBatch(facts, row)
+  if (!hasKind(trace, row, POLL_TIMEOUT) || batch === undefined) return undefined
+  if (!hasRule(trace, batch, rule.BATCH_SIZE) || !keepsRebalancing(facts)) return undefined
+  const records = formatCount(fieldOf(trace, batch, 'records'), 'record')
+  return {
+    text: `A batch of ${records} takes ${formatDuration(fieldOf(trace, batch, 'takes'))}, longer than max.poll.interval.ms. The consumer drops out of the group, joins again, and gets another batch that is too long.`,
+    timers: ['poll'],
+  }
+}
+
+/** Returns the sentence that says why a consumer does not call poll(). */
+function describeMissingPoll(facts: EventFacts): string {
+  const { trace, row, title } = facts
+  const batch = findRunningBatch(facts, row)
+  if (batch === undefined) return `${title} does not call poll() in time.`
+  const takesMs = fieldOf(trace, batch, 'takes')
+  if (takesMs === Infinity) return `${title} never finishes its batch, so it does not call poll() again.`
+  return `${title} needs ${formatDuration(takesMs)} for one batch, and does not call poll() in that time.`
+}
+
+const pollComesTooLate: EventEntry = (facts) => {
+  if (!hasKind(facts.trace, facts.row, POLL_TIMEOUT)) return undefined
+  const consequence = hasStaticMembers(facts)
+    ? 'After max.poll.interval.ms, it stops its heartbeats.'
+    : 'It keeps its partitions until max.poll.interval.ms has passed, and then leaves the group.'
+  return { text: `${describeMissingPoll(facts)} ${consequence}`, timers: ['poll'] }
+}
+
+const consumerEndsOwnSession: EventEntry = ({ trace, row, title }) => {
+  if (!hasRule(trace, row, rule.OWN_SESSION_TIMEOUT)) return undefined
+  return {
+    text: `${title} gets no successful heartbeat response within the session timeout. So it assumes that it was removed, and gives up its partitions.`,
+    timers: ['session'],
+  }
+}
+
+/** Returns whether a member misses the rebalance timeout although each of its batches fits into that time. */
+export function needsSeveralBatches({ trace, row, world }: EventFacts): boolean {
+  const { batches, fullBatch, verdict } = checkBatches(world)
+  return batches > 1 && fullBatch > 0 && verdict !== 'enough' && hasKind(trace, row, REMOVED)
+}
+
+function describeMissedRebalance(facts: EventFacts): string {
+  const { trace, row, world, name, title, atMs } = facts
+  if (!hasKind(trace, row, REMOVED))
+    return 'A rebalance waits for every member. One member does not respond, so the group continues only after the rebalance timeout.'
+  if (findOwnFault(facts, 'slow batch', atMs) || !needsSeveralBatches(facts)) {
+    if (findRunningBatch(facts, row) === undefined)
+      return `A rebalance waits for every member. ${title} does not respond, so the coordinator removes it after the rebalance timeout.`
+    return `A rebalance waits until every member calls poll(), but ${name} is still in its batch. The coordinator removes it after the rebalance timeout.`
+  }
+  const { batches, fullBatch } = checkBatches(world)
+  if (world.config.protocol === 'consumer')
+    return `${title} needs up to ${batches} batches of ${formatDuration(fullBatch)} to give up a partition, so it misses the rebalance timeout.`
+  return `${title} needs up to ${batches} batches of ${formatDuration(fullBatch)} to commit and join again, so it misses the rebalance timeout.`
+}
+
+const memberMissesRebalance: EventEntry = (facts) => {
+  if (!hasRule(facts.trace, facts.row, rule.REBALANCE_TIMEOUT)) return undefined
+  return { text: describeMissedRebalance(facts), timers: ['rebalance'] }
+}
+
+const timeouts: readonly EventEntry[] = [
+  pollDoesNotRestartTimer,
+  fullBatchesKeepTimingOut,
+  pollComesTooLate,
+  sessionTimesOut,
+  consumerEndsOwnSession,
+  memberMissesRebalance,
+]
+
+export const timeoutEndsMembership: EventEntry = (facts) => findExplanation(timeouts, facts)

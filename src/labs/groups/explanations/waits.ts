@@ -1,0 +1,126 @@
+// Explains what unread partitions wait for, by the event that ends the largest part of their wait.
+
+import { findExplanation, type WrittenExplanation } from '../../../analysis/results/explanations/table.ts'
+import { HEALED } from '../../../base/core/trace/eventKinds.ts'
+import { LATENCY } from '../../../base/core/trace/rules.ts'
+import { hasKind, hasRule, timeOfRow, wordAt } from '../../../base/core/trace/trace.ts'
+import { termsOf } from '../../../base/kafka/vocabulary.ts'
+import { endsProcess } from '../../../simulation/group/input/world.ts'
+import { BATCH_DONE } from '../../../simulation/group/trace/events.ts'
+import * as rule from '../../../simulation/group/trace/rules.ts'
+import { nameAt } from '../../shared/group/explain/rows.ts'
+import { type EventEntry, type EventFacts, hasStaticMembers, ownRowsSince } from './facts.ts'
+import { timeoutEndsMembership } from './timeouts.ts'
+
+const isDuringWait = ({ trace, fromMs, atMs }: EventFacts, row: number): boolean =>
+  fromMs <= timeOfRow(trace, row) && timeOfRow(trace, row) <= atMs
+
+/** Returns whether the event's consumer is neither removed nor leaves during the wait. */
+const staysMember = (facts: EventFacts): boolean =>
+  ownRowsSince(facts, [...facts.removals, ...facts.pollTimeouts], facts.fromMs).length === 0
+
+export const waitsForBatch = ({ trace, row }: EventFacts): boolean =>
+  hasRule(trace, row, rule.PROCESSING) || hasRule(trace, row, rule.BATCH_SIZE)
+
+const consumerIsBusyWithBatch: EventEntry = (facts) => {
+  const { trace, row, world, name, title } = facts
+  if (!waitsForBatch(facts)) return undefined
+  if (!hasKind(trace, row, BATCH_DONE) && facts.rebalances.some((each) => each < row))
+    return {
+      text: `A consumer takes part in a rebalance only when it calls poll(). So the partitions wait until ${name} has finished its batch.`,
+    }
+  if (!staysMember(facts) || !world.behavior.heartbeatThread)
+    return { text: `${title} reads no new records until it has finished its batch.` }
+  return {
+    text: `${title} reads no new records until it has finished its batch. That takes less than max.poll.interval.ms, so it stays in the group.`,
+    timers: ['poll'],
+  }
+}
+
+const othersLearnWithHeartbeat: EventEntry = (facts) => {
+  const { trace, row, removals, timeouts } = facts
+  if (!hasRule(trace, row, rule.HEARTBEAT_INTERVAL)) return undefined
+  const leave = removals.find((each) => hasRule(trace, each, rule.LEFT_GROUP) && isDuringWait(facts, each))
+  if (leave === undefined || timeouts.some((each) => isDuringWait(facts, each)))
+    return {
+      text: 'The coordinator cannot contact a consumer. Each consumer learns of a rebalance only from the response to its next heartbeat.',
+      timers: ['heartbeat'],
+    }
+  return {
+    text: `When it closes, ${nameAt(trace, leave)} tells the group that it leaves, so no timeout is needed. The other consumers learn of the rebalance with their next heartbeat.`,
+    timers: ['heartbeat'],
+  }
+}
+
+const faultEnds: EventEntry = (facts) => {
+  const { trace, row, name, title } = facts
+  if (!hasKind(trace, row, HEALED)) return undefined
+  const fault = wordAt(trace, row, 'what')
+  if (fault === 'move coordinator')
+    return {
+      text: 'A consumer can join or commit only through the coordinator, so the group waits until its new coordinator is ready.',
+    }
+  if (!staysMember(facts)) return { text: `No other consumer takes over the partitions before ${name} is back.` }
+  if (fault === 'pause')
+    return {
+      text: `A frozen consumer reads nothing, but it keeps its partitions. ${title} resumes before the session timeout, so it stays in the group.`,
+      timers: ['session'],
+    }
+  if (fault === 'cut link')
+    return {
+      text: `${title} cannot fetch over the cut link, but it keeps its partitions. The link is back before the session timeout, so the consumer stays in the group.`,
+      timers: ['session'],
+    }
+  if (endsProcess(fault) && hasStaticMembers(facts))
+    return {
+      text: `A static member keeps its partitions while it is down, so nobody reads them. ${title} is back before the session timeout, and continues with them.`,
+      timers: ['session'],
+    }
+  return { text: `No other consumer takes over the partitions before ${name} is back.` }
+}
+
+const commitBlocks: EventEntry = ({ trace, row, title }) => {
+  if (hasRule(trace, row, rule.COMMIT_TIMEOUT))
+    return {
+      text: `${title} does not poll while it waits in commitSync(). The coordinator does not answer, so the call ends only after default.api.timeout.ms.`,
+      timers: ['commit'],
+    }
+  if (!hasRule(trace, row, rule.SLOW_COMMIT)) return undefined
+  return {
+    text: `${title} does not poll while it waits in ${termsOf(trace, 'consumers').commit} for the coordinator’s response.`,
+  }
+}
+
+const explanationsByRule = new Map<number, WrittenExplanation>([
+  [rule.NO_COORDINATOR, { text: 'Before Kafka 2.5, poll() returns no records while the consumer has no coordinator.' }],
+  [
+    rule.INITIAL_DELAY,
+    {
+      text: 'The first rebalance of an empty group waits for the initial delay, so that more consumers can join it.',
+      timers: ['initial-delay'],
+    },
+  ],
+  [
+    rule.ASSIGNMENT_INTERVAL,
+    { text: 'The coordinator computes at most one assignment per second, so the partitions wait for the next one.' },
+  ],
+  [
+    LATENCY,
+    {
+      text: 'The consumers need several round trips to the coordinator before they can read, so the latency decides the wait.',
+    },
+  ],
+])
+
+const ruleDecides: EventEntry = ({ trace, row }) => [...explanationsByRule].find(([id]) => hasRule(trace, row, id))?.[1]
+
+const waits: readonly EventEntry[] = [
+  timeoutEndsMembership,
+  consumerIsBusyWithBatch,
+  othersLearnWithHeartbeat,
+  faultEnds,
+  commitBlocks,
+  ruleDecides,
+]
+
+export const explainWaitEnd: EventEntry = (facts) => findExplanation(waits, facts)
