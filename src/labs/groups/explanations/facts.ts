@@ -5,7 +5,7 @@ import { capitalize } from '../../../base/core/text/grammar.ts'
 import { fieldOf, hasRule, kindOf, rowsOfKind, subjectOf, timeOfRow, wordAt } from '../../../base/core/trace/trace.ts'
 import type { GroupFault, GroupFaultKind } from '../../../simulation/group/input/world.ts'
 import { FIRST_CONSUMER_SUBJECT, STATE } from '../../../simulation/group/trace/events.ts'
-import { INITIAL_DELAY } from '../../../simulation/group/trace/rules.ts'
+import { INITIAL_DELAY, REBALANCE_TIMEOUT } from '../../../simulation/group/trace/rules.ts'
 import { nameAt } from '../../shared/group/explain/rows.ts'
 import type { GroupRun } from '../results/groupRun.ts'
 
@@ -71,3 +71,13 @@ export const hasStaticMembers = ({ world }: GroupRun): boolean =>
 
 export const isEventOf = ({ trace, row }: EventFacts, kind: number, rule: number): boolean =>
   kindOf(trace, row) === kind && hasRule(trace, row, rule)
+
+/** Returns the facts for the end of a wait. If the rebalance timeout ends it, they are about the member that is removed. */
+export function waitFactsOf(run: GroupRun, row: number, fromMs: number): EventFacts {
+  const { trace, removals } = run
+  if (!hasRule(trace, row, REBALANCE_TIMEOUT)) return eventFactsOf(run, row, fromMs)
+  const removal = removals.find(
+    (each) => hasRule(trace, each, REBALANCE_TIMEOUT) && timeOfRow(trace, each) === timeOfRow(trace, row),
+  )
+  return eventFactsOf(run, removal ?? row, fromMs)
+}

@@ -121,7 +121,7 @@ export const silenceEndsInTime: GroupEntry = (run) => {
 export const slowLinkOnlyDelays: GroupEntry = (run) => {
   if (!findToleratedFault(run, 'slow link') || run.removals.length > 0) return undefined
   return {
-    text: 'A slow link only delays the heartbeats. They still arrive within the session timeout, so every consumer stays in the group.',
+    text: 'The heartbeats only take longer on the slow link. They still arrive within the session timeout, so every consumer stays in the group.',
     timers: ['session'],
   }
 }

@@ -1,8 +1,8 @@
 // Explains why the coordinator gets no heartbeat from a consumer, and removes it after the session timeout.
 
 import { findExplanation, type WrittenExplanation } from '../../../analysis/results/explanations/table.ts'
-import { causeOf, fieldOf, hasRule, rowsOfKind } from '../../../base/core/trace/trace.ts'
-import { CLOSED, REMOVED } from '../../../simulation/group/trace/events.ts'
+import { causeOf, fieldOf, hasKind, hasRule, rowsOfKind } from '../../../base/core/trace/trace.ts'
+import { ADDED, CLOSED, REMOVED } from '../../../simulation/group/trace/events.ts'
 import { REMAIN_IN_GROUP, SESSION_TIMEOUT } from '../../../simulation/group/trace/rules.ts'
 import {
   type EventEntry,
@@ -51,8 +51,9 @@ const killedConsumerIsSilent: EventEntry = (facts) => {
 }
 
 const staticMemberStaysAway: EventEntry = (facts) => {
-  const closes = ownRowsSince(facts, rowsOfKind(facts.trace, CLOSED), silentSinceMs(facts))
-  if (closes.length === 0 || !hasStaticMembers(facts)) return undefined
+  const { trace } = facts
+  const lastChange = ownRowsSince(facts, rowsOfKind(trace, CLOSED, ADDED), 0).at(-1) ?? -1
+  if (!hasKind(trace, lastChange, CLOSED) || !hasStaticMembers(facts)) return undefined
   return aboutSession(
     `A static member does not leave the group when it closes. ${facts.title} is not back within the session timeout, so the coordinator then removes it.`,
   )
@@ -83,7 +84,7 @@ const frozenConsumerIsSilent: EventEntry = (facts) => {
 const linkHoldsHeartbeats: EventEntry = (facts) => {
   if (!findOwnFault(facts, 'cut link', silentSinceMs(facts))) return undefined
   return aboutSession(
-    `The heartbeats of ${facts.name} cannot cross the cut link, so it looks like a crash to the coordinator. The coordinator removes it after the session timeout.`,
+    `The heartbeats of ${facts.name} cannot cross the cut link. The coordinator cannot tell that from a crash, and removes the consumer after the session timeout.`,
   )
 }
 
@@ -98,10 +99,10 @@ const causesOfSilence: readonly EventEntry[] = [
   closesWithoutLeaving,
   newCoordinatorRestartsSession,
   killedConsumerIsSilent,
-  staticMemberStaysAway,
   staticMemberStopsHeartbeats,
   frozenConsumerIsSilent,
   linkHoldsHeartbeats,
+  staticMemberStaysAway,
   batchHoldsHeartbeats,
 ]
 

@@ -17,7 +17,7 @@ import { gapBehindLagOf, keepsRebalancing, lagGrowthOf } from '../results/lag.ts
 import type { Gap } from '../results/metrics.ts'
 import { variantRun } from '../results/variantRun.ts'
 import { decidingRowOf, waitsOf } from '../results/waits.ts'
-import { type EventFacts, eventFactsOf, type GroupEntry } from './facts.ts'
+import { type EventFacts, eventFactsOf, type GroupEntry, waitFactsOf } from './facts.ts'
 import * as members from './membership.ts'
 import * as open from './openGaps.ts'
 import * as records from './records.ts'
@@ -47,7 +47,7 @@ function withEndingSetting(
 function explainGap(run: GroupRun, gap: Gap): WrittenExplanation | undefined {
   if (hasRule(run.trace, gap.startRow, NO_COORDINATOR)) return explainWaitEnd(eventFactsOf(run, gap.startRow))
   if (gap.endRow < 0) return findExplanation(openGaps, { ...run, gap })
-  const facts = eventFactsOf(run, decidingRowOf(run.trace, gap), gap.from)
+  const facts = waitFactsOf(run, decidingRowOf(run.trace, gap), gap.from)
   const ofStop = gap === run.longestStop ? consumersWaitForEachOther(facts) : undefined
   return withEndingSetting(ofStop ?? explainWaitEnd(facts), facts)
 }
@@ -60,7 +60,7 @@ const consumersStop: GroupEntry = (run) => {
   if (!longestStop) return undefined
   const largest = sharesOf(partsOf(waitsOf(run), 'stopped')).at(0)
   if (!largest || longestStop.endRow < 0) return explainGap(run, longestStop)
-  const facts = eventFactsOf(run, largest.row, largest.from)
+  const facts = waitFactsOf(run, largest.row, largest.from)
   return withEndingSetting(consumersWaitForEachOther(facts) ?? explainWaitEnd(facts), facts)
 }
 

@@ -1,6 +1,7 @@
 // Explains what unread partitions wait for, by the event that ends the largest part of their wait.
 
 import { findExplanation, type WrittenExplanation } from '../../../analysis/results/explanations/table.ts'
+import { capitalize } from '../../../base/core/text/grammar.ts'
 import { HEALED } from '../../../base/core/trace/eventKinds.ts'
 import { LATENCY } from '../../../base/core/trace/rules.ts'
 import { hasKind, hasRule, timeOfRow, wordAt } from '../../../base/core/trace/trace.ts'
@@ -47,7 +48,7 @@ const othersLearnWithHeartbeat: EventEntry = (facts) => {
       timers: ['heartbeat'],
     }
   return {
-    text: `When it closes, ${nameAt(trace, leave)} tells the group that it leaves, so no timeout is needed. The other consumers learn of the rebalance with their next heartbeat.`,
+    text: `${capitalize(nameAt(trace, leave))} tells the group that it leaves, so no timeout is needed. The other consumers learn of the rebalance with their next heartbeat.`,
     timers: ['heartbeat'],
   }
 }
@@ -63,7 +64,7 @@ const faultEnds: EventEntry = (facts) => {
   if (!staysMember(facts)) return { text: `No other consumer takes over the partitions before ${name} is back.` }
   if (fault === 'pause')
     return {
-      text: `A frozen consumer reads nothing, but it keeps its partitions. ${title} resumes before the session timeout, so it stays in the group.`,
+      text: `${title} reads nothing while it is frozen, but it keeps its partitions. It resumes before the session timeout, so it stays in the group.`,
       timers: ['session'],
     }
   if (fault === 'cut link')

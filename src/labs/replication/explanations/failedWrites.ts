@@ -67,7 +67,7 @@ export const partitionWaitsForInSyncReplica: PartitionEntry = ({ trace, config, 
   if (row === undefined || fieldOf(trace, row, 'led') === 1) return undefined
   if (config[UNCLEAN]) return { text: 'No running replica can become the leader, so the partition accepts no writes.' }
   return {
-    text: 'No in-sync replica is running, and unclean election is off. The partition accepts no writes until one is back, because another replica might lack records.',
+    text: 'No in-sync replica is running, and unclean election is off. So the partition stops accepting writes, instead of electing a replica that may lack records.',
   }
 }
 

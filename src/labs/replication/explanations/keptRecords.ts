@@ -41,7 +41,7 @@ export const eligibleReplicaIsElected: PartitionEntry = ({ trace }) => {
   if (row < 0) return undefined
   const leader = subjectAt(trace, row).name
   return {
-    text: `Nothing is committed while the ISR is too small, so ${leader} still has every committed record after it leaves the ISR. It is an eligible leader replica (ELR), and is elected.`,
+    text: `${leader} leaves the ISR with every committed record, and nothing is committed while the ISR is too small. So ${leader} is an eligible leader replica (ELR), and is elected.`,
   }
 }
 
@@ -53,12 +53,21 @@ export const followerMustReachEpoch: PartitionEntry = ({ trace }) => {
   }
 }
 
-export const followerMustReachWatermark: PartitionEntry = ({ trace }) => {
+const followerMustReachWatermark: PartitionEntry = ({ trace }) => {
   const row = lastRowOfRule(trace, 'stays-out')
   if (row < 0) return undefined
   return {
     text: `A follower must reach the leader’s high watermark before it joins the ISR, however small its lag is. So ${subjectAt(trace, row).name} stays out while it lacks committed records.`,
   }
+}
+
+/** A follower that stays out of the ISR matters only if the controller later looks for a leader. */
+export const electionSkipsLaggingFollower: PartitionEntry = (facts) => {
+  const { trace } = facts
+  const staysOutRow = lastRowOfKind(trace, kind.STAYS_OUT)
+  const electionRow = Math.max(lastRowOfKind(trace, kind.ELECTED), lastRowOfKind(trace, kind.OFFLINE))
+  if (staysOutRow < 0 || electionRow < staysOutRow) return undefined
+  return followerMustReachEpoch(facts) ?? followerMustReachWatermark(facts)
 }
 
 export const followersTruncateByEpoch: PartitionEntry = ({ behavior }) => {

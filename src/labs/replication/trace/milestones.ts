@@ -15,14 +15,14 @@ import {
 } from '../../../base/core/trace/trace.ts'
 import { BROKERS } from '../../../simulation/replication/brokerSet.ts'
 import * as kind from '../../../simulation/replication/trace/events.ts'
-import { formatRecordIds, recordsAre } from '../../../simulation/replication/trace/names.ts'
+import { formatBrokers, formatRecordIds, recordsAre } from '../../../simulation/replication/trace/names.ts'
 import { partitionOutcomes } from '../results/recordOutcomes.ts'
 import { sentence } from '../results/sentences.ts'
 import { isrBefore } from './isr.ts'
 
 const kindsByRole: readonly (readonly [LabMilestone['role'], readonly number[]])[] = [
   ['election', [kind.ELECTED]],
-  ['harm', [kind.VISIBLE_LOST, kind.WRITE_REFUSED, kind.FAILED_AFTER_APPEND, kind.OFFLINE]],
+  ['harm', [kind.VISIBLE_LOST, kind.FAILED_AFTER_APPEND, kind.OFFLINE]],
   ['change', [kind.RESTARTED, kind.LOG_CUT, kind.WRITES_BLOCKED, kind.WRITES_GO_ON]],
 ]
 
@@ -47,7 +47,14 @@ export function milestoneOf(trace: Trace, row: number): LabMilestone | undefined
         text: `${broker} lags by more than replica.lag.max.messages=${fieldOf(trace, row, 'limit')}, so it leaves the ISR.`,
       }
     case kind.IN_SYNC:
-      return milestoneOfIsrChange(trace, row)
+      return fieldOf(trace, row, 'joined') === NONE ? undefined : { role: 'change' }
+    case kind.RECORD_APPENDED:
+      return milestoneOfAppend(trace, row)
+    case kind.WRITE_REFUSED:
+      return {
+        role: 'harm',
+        text: `The ISR is ${formatBrokers(restFieldsOf(trace, row))}, so the leader rejects the write with NOT_ENOUGH_REPLICAS.`,
+      }
     case kind.UNANSWERED:
       return {
         role: 'change',
@@ -64,14 +71,11 @@ export function milestoneOf(trace: Trace, row: number): LabMilestone | undefined
   }
 }
 
-/** Returns undefined for a change that the milestone of a slow follower or of an election already tells. */
-function milestoneOfIsrChange(trace: Trace, row: number): LabMilestone | undefined {
-  if (fieldOf(trace, row, 'joined') !== NONE) return { role: 'change' }
-  if (ruleOf(trace, row).id !== 'dead-leaves') return undefined
-  const remaining = restFieldsOf(trace, row)
-  const removed = isrBefore(trace, row).filter((broker) => !remaining.includes(broker))
-  if (removed.length === 0) return undefined
-  return { role: 'change', text: `The controller removes ${formatList(removed.map(letterOf))} from the ISR.` }
+/** Returns a milestone only for a write that still waits at the end. The outcome of any other write has its own. */
+function milestoneOfAppend(trace: Trace, row: number): LabMilestone | undefined {
+  const { id, acked, failed, unknown } = partitionOutcomes(trace).records[fieldOf(trace, row, 'record')]
+  if ((acked ?? failed ?? unknown) !== undefined) return undefined
+  return { role: 'change', text: `${subjectAt(trace, row).name} appends m${id}, but does not acknowledge it yet.` }
 }
 
 /** Returns a loss together with the acknowledgment that it breaks. */
