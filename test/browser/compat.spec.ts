@@ -23,6 +23,29 @@ async function expectServes({ args, matches }, cwd: string): Promise<void> {
   }
 }
 
+test('1.6.0: each address opens its example, both sides of a timeout, or its review', async ({ page }) => {
+  const { surface } = packagedReleases.find(({ name }) => name.startsWith('1.6.0'))
+  const [example, bothSides, draft, addedRows] = surface.page.addresses.map((address) => address.slice(1))
+  await openLab(page, example)
+  await expect(page.locator('.timeline')).toBeVisible()
+
+  await openLab(page, bothSides)
+  await expect(page.getByRole('slider', { name: 'Session timeout in the curve' })).toBeVisible()
+  await expect(page.getByRole('textbox', { name: 'Limit of the wait' })).toHaveValue(/^30\b/)
+  await expect(page.getByRole('textbox', { name: 'Length of the delay' })).toHaveValue(/^10\b/)
+
+  // Without trials, the review has no results of its own that would replace the draft.
+  await holdTrials({ page })
+  await openLab(page, draft)
+  await expect(page.locator('.proposal')).toContainText('delivery.timeout.ms=60000')
+  await expect(page.locator('.proposal')).toContainText('request.timeout.ms=10000')
+
+  await openLab(page, addedRows)
+  await expect(page.locator('.review')).toContainText('A leader is isolated')
+  // This row is listed only after it has failed.
+  await expect(page.locator('.review')).not.toContainText('Two brokers fail in turn')
+})
+
 for (const { name, folder, surface } of packagedReleases) {
   for (const call of surface.calls.filter(needsBuiltPage))
     test(`${name}: ${call.args.join(' ')}`, async () => {

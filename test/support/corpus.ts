@@ -35,6 +35,7 @@ export const packagedReleases = [
   '1.3.0-62ddca0a',
   '1.4.0-10661230',
   '1.5.0-e98eadd6',
+  '1.6.0-18011d79',
 ]
   .map(releaseOf)
   .map((release) => ({
