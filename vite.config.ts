@@ -8,6 +8,7 @@ import { firstScreenScripts } from './scripts/chunks/firstScreen.ts'
 import { workerInPageBuild } from './scripts/chunks/worker.ts'
 import { htmlFileManifest } from './scripts/htmlFile/plugin.ts'
 import { offline } from './scripts/offline/plugin.ts'
+import { LaneSequencer } from './scripts/queue/sequencer.ts'
 
 /**
  * The Content Security Policy: the page loads only its own files. It applies to built pages only, because the dev
@@ -93,8 +94,13 @@ const UNLOADING_TESTS = ['test/worker/loadEngine.test.ts', 'test/kafka/nextRelea
 /** These replace modules with mocks. In a shared worker, the files after them would get those mocks too. */
 const MOCKING_TESTS = ['test/app/frame.test.tsx']
 
-/** These share no analysis with the others. test:all runs them after the browser tests, so that both cores have equal work. */
+/** These share no analysis with the others, so the second lane of test:all takes them before any file of the core. */
 const TEXT_TESTS = ['test/{doctor,diagnose}/**/*.test.ts']
+
+/** In a lane of test:all, Vitest runs only the files that it can take from the queue. */
+const laneOptions = process.env.TEST_QUEUE
+  ? { runner: 'scripts/queue/runner.ts', sequence: { sequencer: LaneSequencer } }
+  : {}
 
 const nodeTests = { environment: 'node', setupFiles: ['test/support/propertySeed.ts', 'test/support/setupLabs.ts'] }
 
@@ -150,6 +156,7 @@ export default defineConfig({
     experimental: { fsModuleCache: true },
     pool: 'threads',
     maxWorkers: 2,
+    ...laneOptions,
     projects: [
       {
         extends: true,

@@ -3,22 +3,26 @@
 // counts as failed there. Without --all, it runs a sample (the files in sampleTests.mjs, a tenth of their cases,
 // and the browser tests with the tag @sample). With --all, it runs each file, and samples only the inputs of laws
 // (test/support/sample.ts). With --quick, it runs only the types, the linter and QUICK_TESTS.
+// With --all and parts of paths, it runs only the unit tests in those files.
 
 import { execFileSync, spawn } from 'node:child_process'
-import { mkdirSync, readFileSync, rmSync } from 'node:fs'
+import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { availableParallelism } from 'node:os'
 import { delimiter, join, relative } from 'node:path'
 import { setup as chooseLawsSeed } from './lawsSeed.mjs'
 import { SAMPLE_TESTS } from './sampleTests.mjs'
 import { root } from './sources.mjs'
+import { formatFailure } from './testProgress.mjs'
 
 const { scripts } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'))
 const results = 'test-results/json'
+const queue = 'test-results/queue'
 const MAX_WORKERS = 4
 const SLOWEST_FILES = 10
 const LISTED_FAILURES = 10
 const isQuick = process.argv.includes('--quick')
 const isSample = !isQuick && !process.argv.includes('--all')
+const selectedPaths = process.argv.slice(2).filter((argument) => !argument.startsWith('--'))
 const maySkip = process.platform !== 'linux'
 /** Parts of paths: the digests of the released links, and the tests that need no analysis, sweep, recording or DOM. */
 const QUICK_TESTS = ['compat/links', 'test/core/', 'test/kafka/', '/simulation', 'test/export/', 'test/timeline/']
@@ -45,8 +49,9 @@ env.TEST_SAMPLE = isSample ? 'test' : 'test:all'
 const summary = []
 /** The end of a long log is often all that is read, so the summary repeats the failures. */
 const failures = []
-const addFailure = (test, message = '') =>
-  failures.push([`FAILED  ${test}`, ...message.split(/\n+/, 4).map((line) => line.slice(0, 160))].join('\n        '))
+const addFailure = (test, message = '') => failures.push({ test, message })
+/** How often each file of unit tests has run. */
+const runCounts = new Map()
 /** The time of each test file's tests, in ms. */
 const fileTimes = new Map()
 const addTime = (file, ms) => fileTimes.set(file, (fileTimes.get(file) ?? 0) + ms)
@@ -56,9 +61,9 @@ let tested = 0
 
 /**
  * Runs one check. If `command` writes a report, `count` reads the test counts from it. With `printsLater`, its output
- * is printed when it ends, so that it does not mix with that of the other checks.
+ * is printed when it ends, so that it does not mix with that of the other checks. With `mayBeEmpty`, it may find no test.
  */
-async function check(name, command, { count, also = {}, printsLater = false } = {}) {
+async function check(name, command, { count, also = {}, printsLater = false, mayBeEmpty = false } = {}) {
   console.log(`\n== ${name}${printsLater ? ': started' : ''}`)
   const began = performance.now()
   const child = spawn(command, {
@@ -75,7 +80,9 @@ async function check(name, command, { count, also = {}, printsLater = false } = 
   })
   if (printsLater) console.log(`\n== ${name}\n${Buffer.concat(output)}`)
   if (problem) console.log(`${name}: ${problem}`)
-  note(name, !problem, count === undefined ? undefined : counted(name, count), seconds(performance.now() - began))
+  const counts = count === undefined ? undefined : counted(name, count)
+  const isEmpty = counts?.pass === 0 && counts.fail === 0
+  if (problem || !isEmpty || !mayBeEmpty) note(name, !problem, counts, seconds(performance.now() - began))
   return !problem
 }
 
@@ -95,6 +102,7 @@ function note(name, good, counts, time) {
   if (counts !== undefined) tested += ran
   // Count 1 failure if the runner found no tests, or exited with an error although no test failed.
   const fails = fail === 0 && (!good || ran === 0) ? 1 : fail
+  if (fails > fail) addFailure(name, 'This check failed. Its output is above.')
   passed += pass
   failed += fails
   summary.push(
@@ -102,16 +110,22 @@ function note(name, good, counts, time) {
   )
 }
 
+const withSlashes = (path) => path.replaceAll('\\', '/')
+
 const report = (file) => JSON.parse(readFileSync(join(root, results, file), 'utf8'))
 
 function vitestCounts(file) {
   const { testResults } = report(file)
   for (const { name, startTime, endTime, message, assertionResults } of testResults) {
-    const path = relative(root, name)
+    // A lane also reports the files that the other lane took, with neither tests nor an error.
+    if (!message && assertionResults.length === 0) continue
+    const path = withSlashes(relative(root, name))
+    runCounts.set(path, (runCounts.get(path) ?? 0) + 1)
     addTime(path, endTime - startTime)
     if (message) addFailure(path, message)
     for (const { status, fullName, failureMessages } of assertionResults)
-      if (status === 'failed') addFailure(`${path}: ${fullName}`, failureMessages[0])
+      if (status !== 'passed' && !(maySkip && status === 'skipped'))
+        addFailure(`${path}: ${fullName}`, failureMessages?.[0] ?? `This test is ${status}.`)
   }
   const tests = testResults
     .flatMap((file) => file.assertionResults)
@@ -132,27 +146,53 @@ function playwrightCounts() {
       addTime(path, duration)
       if (error) addFailure(`${path}:${line}: ${title}`, error.message)
     }
+  for (const { message } of errors) addFailure('browser', message)
   return { pass: stats.expected, fail: stats.unexpected + stats.flaky + (maySkip ? 0 : stats.skipped) + errors.length }
 }
 
-rmSync(join(root, results), { recursive: true, force: true })
-mkdirSync(join(root, results), { recursive: true })
+for (const folder of [results, queue]) {
+  rmSync(join(root, folder), { recursive: true, force: true })
+  mkdirSync(join(root, folder), { recursive: true })
+}
 const colors = process.stdout.isTTY ? '' : ' --colors=off'
 
 // Each unit test worker loads and compiles all of the source. So it is faster to give each runner half of the cores
 // than to run one after the other.
 const workers = Math.max(1, Math.min(Math.floor(availableParallelism() / 2), MAX_WORKERS))
 
-/** `selection` is the arguments that choose the tests, and `file` the name of their report. */
-function checkUnits(name, selection, file) {
+/** `selection` is the arguments that choose the tests, and `file` the name of their report. `lane` has a lane's environment variables. */
+function checkUnits(name, selection, file, lane) {
   const known = execFileSync(process.execPath, ['--v8-options'], { encoding: 'utf8' })
   const flags = V8_FLAGS.filter((flag) => known.includes(`--${/^--(?:no-)?([\w-]+)/.exec(flag)[1]} `))
   // A story without a snapshot fails here. Run `vitest run` manually to write the snapshot.
   const options = `--update=none --allowOnly=false --reporter=minimal --reporter=./scripts/testProgress.mjs --reporter=json --outputFile.json=${results}/${file}`
   return check(name, `node ${flags.join(' ')} node_modules/vitest/vitest.mjs run ${selection} ${options}`, {
     count: () => vitestCounts(file),
-    also: { VITEST_MAX_WORKERS: String(workers) },
+    also: { VITEST_MAX_WORKERS: String(workers), ...lane },
+    mayBeEmpty: lane !== undefined,
   })
+}
+
+/**
+ * Runs unit tests from the `front` or the `back` of the queue, until it meets the lane that began at the other end.
+ * Two runs of Vitest are needed, because a run cannot get more workers when the browser tests have ended.
+ */
+const checkLane = (end) =>
+  checkUnits(`unit tests from the ${end} of the queue`, selectedPaths.join(' '), `${end}.json`, {
+    TEST_QUEUE: join(root, queue),
+    TEST_QUEUE_END: end,
+  })
+
+/** Fails for each file of unit tests that no lane has run, or that both have. */
+function checkEachFileRanOnce() {
+  const files = readdirSync(join(root, 'test'), { recursive: true })
+    .map((name) => `test/${withSlashes(name)}`)
+    .filter((path) => /\.test\.tsx?$/.test(path))
+    .filter((path) => selectedPaths.length === 0 || selectedPaths.some((part) => path.includes(part)))
+  const wrongFiles = files.filter((path) => runCounts.get(path) !== 1)
+  for (const path of wrongFiles) addFailure(path, `This file ran ${runCounts.get(path) ?? 0} times instead of once.`)
+  const counts = wrongFiles.length > 0 ? { pass: 0, fail: wrongFiles.length } : undefined
+  note(`each of the ${files.length} files of unit tests ran once`, wrongFiles.length === 0, counts, '')
 }
 
 async function checkSource() {
@@ -183,19 +223,19 @@ if (isQuick)
   await Promise.all([checkSource(), checkUnits('unit tests', `--project=core ${QUICK_TESTS.join(' ')}`, 'core.json')])
 else if (isSample)
   await Promise.all([checkSource(), checkUnits('unit tests', SAMPLE_TESTS.join(' '), 'sample.json'), checkPage()])
-else
-  await Promise.all([
-    checkSource(),
-    // Each further worker would analyze all presets again.
-    checkUnits('unit tests of the core', '--project=core', 'core.json'),
-    // The browser tests end first, and the other projects need workers of their own anyway.
-    checkPage().then(() => checkUnits('other unit tests', '--project=!core', 'others.json')),
-  ])
+else {
+  if (selectedPaths.length > 0) await Promise.all([checkLane('front'), checkLane('back')])
+  else await Promise.all([checkSource(), checkLane('front'), checkPage().then(() => checkLane('back'))])
+  checkEachFileRanOnce()
+}
 
 console.log(`\nThe ${SLOWEST_FILES} slowest files:`)
 for (const [file, ms] of [...fileTimes].sort(([, a], [, b]) => b - a).slice(0, SLOWEST_FILES))
   console.log(`${seconds(ms).padStart(15)}  ${file}`)
 
-console.log(`\n${[...summary, ...failures.slice(0, LISTED_FAILURES)].join('\n')}`)
+console.log(`\n${summary.join('\n')}`)
+for (const { test, message } of failures.slice(0, LISTED_FAILURES)) console.log(formatFailure(test, message))
+writeFileSync(join(root, results, 'failures.json'), `${JSON.stringify(failures, null, 2)}\n`)
+if (failures.length > 0) console.log(`All failures are in ${results}/failures.json.`)
 if (failed > 0 || tested === 0) process.exitCode = 1
 console.log(`\n${passed} passed, ${failed} failed`)
