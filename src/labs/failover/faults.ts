@@ -201,6 +201,9 @@ function forProducerOnly({ help, details, usual, ...kind }: FaultKindRecord): Fa
   }
 }
 
+/** Returns whether a fault affects only the producer's connections to a broker. */
+export const isConnectionFault = (kind: string): boolean => connectionKinds.some((each) => each === kind)
+
 export const isClusterFault = (kind: string): kind is ClusterFaultKind => Object.hasOwn(clusterFaults, kind)
 
 export const failoverFaults: FaultKinds = {

@@ -1,12 +1,13 @@
 // The lane of state: who leads the partition behind the result. The bar of a rolling restart does not say when each
-// broker is down, so a small cluster then has a row for each broker.
+// broker is down, so a small cluster then has a row for each broker. If too few replicas are in sync, the ISR has a row.
 
 import { Labels, TrackColumns } from '../../base/core/lanes/columns.ts'
 import type { Lane, Tone, Track } from '../../base/core/lanes/lane.ts'
-import type { FailoverInput } from '../../simulation/cluster/input/world.ts'
+import { effectiveMinIsr, type FailoverInput } from '../../simulation/cluster/input/world.ts'
 import { NO_LEADER } from '../../simulation/cluster/trace/events.ts'
 import { brokerStatesOf } from './results/brokerStates.ts'
 import type { FailoverRun } from './results/failoverRun.ts'
+import { isrStatesOf } from './results/isrStates.ts'
 import { joinPeriods, type Period } from './results/periods.ts'
 import { brokerName } from './trace/rows.ts'
 
@@ -18,12 +19,27 @@ export const hasRollingRestart = ({ faults }: FailoverInput): boolean =>
 export function stateLane(run: FailoverRun): Lane {
   const { input, partition } = run
   const labels = new Labels()
-  const tracks =
-    hasRollingRestart(input) && input.brokers.length <= MAX_ROWS
-      ? input.brokers.map((broker) => brokerTrack(run, broker, labels))
-      : [leaderTrack(run, labels)]
   const about = input.assignments.length > 1 ? `partition ${partition}` : ''
-  return { id: 'state', name: 'Leader', about, labels: labels.texts, tracks }
+  const laneOf = (name: string, tracks: Track[]): Lane => ({ id: 'state', name, about, labels: labels.texts, tracks })
+  if (hasRollingRestart(input) && input.brokers.length <= MAX_ROWS)
+    return laneOf(
+      'Leader',
+      input.brokers.map((broker) => brokerTrack(run, broker, labels)),
+    )
+  const lacksReplicas = run.periods[partition].some(({ state }) => state === 'too few replicas')
+  if (!lacksReplicas) return laneOf('Leader', [leaderTrack(run, labels)])
+  return laneOf('Partition', [{ ...leaderTrack(run, labels), name: 'leader' }, isrTrack(run, labels)])
+}
+
+function isrTrack(run: FailoverRun, labels: Labels): Track {
+  const { trace, input, partition } = run
+  const needed = effectiveMinIsr(input, partition, input.assignments[partition].length)
+  const spans = new TrackColumns('span', labels)
+  for (const { from, to, isr, row } of isrStatesOf(run, partition)) {
+    if (isr.length >= needed) spans.push(from, to, 'healthy', `${isr.length} in sync`, row)
+    else spans.push(from, to, 'failed', `${isr.length} in sync · min.insync.replicas=${input.config.minIsr}`, row)
+  }
+  return { ...spans.finish(trace.until), name: 'ISR' }
 }
 
 function leaderTrack({ trace, periods, partition }: FailoverRun, labels: Labels): Track {

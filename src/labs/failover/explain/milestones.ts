@@ -1,8 +1,9 @@
 // The events of a failover that a story can tell.
 
 import type { LabMilestone } from '../../../analysis/results/result.ts'
-import { capitalize } from '../../../base/core/text/grammar.ts'
-import { fieldOf, hasRule, kindOf, type Trace, wordAt } from '../../../base/core/trace/trace.ts'
+import { memoize } from '../../../base/core/memoize.ts'
+import { capitalize, formatList } from '../../../base/core/text/grammar.ts'
+import { fieldOf, hasRule, kindOf, rowsOfKind, type Trace, wordAt } from '../../../base/core/trace/trace.ts'
 import {
   COORDINATOR_MOVED,
   REMOVED_BY_REPLACED,
@@ -12,12 +13,26 @@ import * as kind from '../../../simulation/cluster/trace/events.ts'
 import * as rule from '../../../simulation/cluster/trace/rules.ts'
 import { clientMilestoneOf } from '../../shared/client/explain/milestones.ts'
 import { groupMilestoneOf } from '../../shared/group/explain/milestones.ts'
+import { eventBehindWrites } from '../results/periods.ts'
 import { brokerName, isElection, lacksMajority } from '../trace/rows.ts'
 import { partitionAt } from './sentences.ts'
+
+/** The events with which a leader starts to reject writes. A removal for lagging is left out, because it is told as an expiry. */
+const rejectionStartsIn = memoize((trace: Trace): ReadonlySet<number> => {
+  const rejections = rowsOfKind(trace, kind.WRITES).filter((row) => wordAt(trace, row, 'state') === 'too few replicas')
+  return new Set(
+    rejections.map((row) => eventBehindWrites(trace, row)).filter((row) => !hasRule(trace, row, rule.FOLLOWER_LAGS)),
+  )
+})
 
 export function milestoneOf(trace: Trace, row: number): LabMilestone | undefined {
   const has = (why: number): boolean => hasRule(trace, row, why)
   const broker = (field: string): string => brokerName(trace, fieldOf(trace, row, field))
+  if (rejectionStartsIn(trace).has(row))
+    return {
+      role: 'harm',
+      text: 'Fewer replicas are in sync than min.insync.replicas requires, so the leader rejects writes.',
+    }
   switch (kindOf(trace, row)) {
     case kind.SESSION:
       if (has(rule.SESSION_EXPIRED)) return { role: 'expiry', effect: `the controller fences ${broker('broker')}` }
@@ -28,7 +43,15 @@ export function milestoneOf(trace: Trace, row: number): LabMilestone | undefined
       // COORDINATOR_MOVED tells the election in the offsets partition.
       const isOfTopic = trace.subjects.some(({ partition }) => partition === fieldOf(trace, row, 'partition'))
       if (has(rule.NO_CANDIDATE)) return { role: 'harm' }
-      if (has(rule.FOLLOWER_LAGS)) return { role: 'expiry', effect: `the ISR of ${partitionAt(trace, row)} shrinks` }
+      if (has(rule.FOLLOWER_LAGS)) {
+        const followers = formatList(
+          kind.fromBits(fieldOf(trace, row, 'changed')).map((each) => brokerName(trace, each)),
+        )
+        return {
+          role: 'expiry',
+          effect: `its next check removes ${followers} from the ISR of ${partitionAt(trace, row)}`,
+        }
+      }
       if (!isElection(trace, row)) return { role: 'change' }
       const text = `${capitalize(broker('leader'))} becomes the leader of ${partitionAt(trace, row)}.`
       return { role: isOfTopic ? 'election' : 'change', ...(has(rule.CLEAN_ELECTION) && { text }) }

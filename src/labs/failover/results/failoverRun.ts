@@ -7,7 +7,7 @@ import type { Trace } from '../../../base/core/trace/trace.ts'
 import { timeOfRow } from '../../../base/core/trace/trace.ts'
 import type { FailoverInput } from '../../../simulation/cluster/input/world.ts'
 import { usualWaitOf } from '../../../simulation/cluster/input/world.ts'
-import { type Outage, type OutagePart, outagesOf, partsOf } from './outages.ts'
+import { byInfluence, type Outage, type OutagePart, outagesOf, partsOf } from './outages.ts'
 import { leaderlessOf, longestOf, type Period, periodsOf } from './periods.ts'
 import type { ProducerWait } from './producerWaits.ts'
 import { type ProducerWaits, producerWaitsOf, timerOf } from './producerWaits.ts'
@@ -92,3 +92,12 @@ export const expiredRequestsOf = ({ trace, producer }: FailoverRun): ProducerWai
 
 /** With 1 replica, no controller can move a leader. So a missing controller does not explain why writes stop. */
 export const hasOneReplica = ({ input }: Pick<FailoverRun, 'input'>): boolean => input.assignments[0].length === 1
+
+/** Returns the longest outage that overlaps the longest time without a leader. */
+export function outageWithoutLeader({ leaderless, outages }: FailoverRun): Outage | undefined {
+  return leaderless && longestOf(outages.filter(({ from, to }) => from < leaderless.to && leaderless.from < to))
+}
+
+/** Returns the parts in which the partition can lack a working leader, the one that decides most first. */
+export const partsWithoutLeader = (parts: readonly OutagePart[]): OutagePart[] =>
+  byInfluence(parts).filter(({ kind }) => ['leader failed', 'no leader', 'no controller'].includes(kind))

@@ -21,12 +21,13 @@ export type Period = {
 export const longestOf = <Item extends Pick<Period, 'from' | 'to'>>(items: readonly Item[]): Item | undefined =>
   items.reduce((best, item) => (lengthOf(item) > lengthOf(best) ? item : best), items[0])
 
+/** Returns the event that changes the state in a WRITES row. The end of a fault changes no role, so only that row shows it. */
+export const eventBehindWrites = (trace: Trace, row: number): number =>
+  timeOfRow(trace, causeOf(trace, row)) === timeOfRow(trace, row) ? causeOf(trace, row) : row
+
 /** By partition, in order of time. */
 export function periodsOf(trace: Trace, partitions: number): Period[][] {
   const rows = rowsOfKind(trace, WRITES)
-  // The end of a fault changes no role, so it is the WRITES row itself that shows it.
-  const eventOf = (row: number): number =>
-    timeOfRow(trace, causeOf(trace, row)) === timeOfRow(trace, row) ? causeOf(trace, row) : row
   return Array.from({ length: partitions }, (_, partition) =>
     rows
       .filter((row) => fieldOf(trace, row, 'partition') === partition)
@@ -36,8 +37,8 @@ export function periodsOf(trace: Trace, partitions: number): Period[][] {
         broker: fieldOf(trace, row, 'broker'),
         from: timeOfRow(trace, row),
         to: n + 1 < own.length ? timeOfRow(trace, own[n + 1]) : trace.until,
-        startRow: eventOf(row),
-        endRow: n + 1 < own.length ? eventOf(own[n + 1]) : -1,
+        startRow: eventBehindWrites(trace, row),
+        endRow: n + 1 < own.length ? eventBehindWrites(trace, own[n + 1]) : -1,
       }))
       .filter((period) => lengthOf(period) > 0 || period.endRow < 0),
   )

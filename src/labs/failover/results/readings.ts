@@ -3,22 +3,14 @@
 import { countReading, type Progress, type Reading, type Readings } from '../../../base/core/measure.ts'
 import { lengthOf, type Range } from '../../../base/core/range.ts'
 import { formatNumber } from '../../../base/core/text/number.ts'
-import {
-  hasRule,
-  kindOf,
-  rowsOfKind,
-  subjectOf,
-  type Trace,
-  timeOfRow,
-  wordAt,
-} from '../../../base/core/trace/trace.ts'
+import { kindOf, rowsOfKind, subjectOf, type Trace, timeOfRow, wordAt } from '../../../base/core/trace/trace.ts'
 import { termsOf } from '../../../base/kafka/vocabulary.ts'
 import type { FailoverInput } from '../../../simulation/cluster/input/world.ts'
 import { requestTimeOf, SHUTDOWN_TIMEOUT_MS } from '../../../simulation/cluster/input/world.ts'
 import { PARTITION, PROCESS, QUORUM, SESSION, TRUNCATED } from '../../../simulation/cluster/trace/events.ts'
-import { SESSION_EXPIRED, ZOOKEEPER_SESSION_EXPIRED } from '../../../simulation/cluster/trace/rules.ts'
 import { longestTimerOf } from '../../shared/client/results/longestTimer.ts'
 import type { failoverMeasures } from '../measures.ts'
+import { isSessionExpiry } from '../trace/rows.ts'
 import type { FailoverWordingId } from '../wordings.ts'
 import type { FailoverRun } from './failoverRun.ts'
 
@@ -85,9 +77,7 @@ const shouldKeepSessions = ({ input: { faults, config } }: FailoverRun): boolean
   faults.every(({ kind, at, until }) => kind === 'pause' && until - at < config.sessionTimeout)
 
 const expiredSessionsOf = (trace: Trace): number[] =>
-  rowsOfKind(trace, SESSION).filter(
-    (row) => hasRule(trace, row, SESSION_EXPIRED) || hasRule(trace, row, ZOOKEEPER_SESSION_EXPIRED),
-  )
+  rowsOfKind(trace, SESSION).filter((row) => isSessionExpiry(trace, row))
 
 /** With fewer partitions, the lanes show which of them wait. */
 const MANY_PARTITIONS = 6

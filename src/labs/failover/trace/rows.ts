@@ -7,13 +7,19 @@ import {
   CLEAN_ELECTION,
   ELR_ELECTION,
   LAST_LEADER_ELECTION,
+  SESSION_EXPIRED,
   UNCLEAN_ELECTION,
+  ZOOKEEPER_SESSION_EXPIRED,
 } from '../../../simulation/cluster/trace/rules.ts'
 
 const elections = [CLEAN_ELECTION, ELR_ELECTION, LAST_LEADER_ELECTION, UNCLEAN_ELECTION]
 
 /** Whether a PARTITION row names a new leader. */
 export const isElection = (trace: Trace, row: number): boolean => elections.some((why) => hasRule(trace, row, why))
+
+/** Returns whether a row ends the session of a broker that has been silent for too long. */
+export const isSessionExpiry = (trace: Trace, row: number): boolean =>
+  hasRule(trace, row, SESSION_EXPIRED) || hasRule(trace, row, ZOOKEEPER_SESSION_EXPIRED)
 
 /** The name of a broker, by its index. */
 export const brokerName = ({ subjects }: Trace, broker: number): string =>

@@ -206,6 +206,13 @@ export function readPartsOf(run: ReadRun, gap: ReadGap): ReadPart[] {
   return parts
 }
 
+/** Returns the parts, the one that decides most first. A timer counts from its start, because it runs during the parts before it. */
+export function byReadInfluence(parts: readonly ReadPart[]): ReadPart[] {
+  const influenceOf = (part: ReadPart): number =>
+    part.to - ((isConsumerPart(part) ? part.timer?.armedAt : part.wait?.from) ?? part.from)
+  return parts.toSorted((a, b) => influenceOf(b) - influenceOf(a))
+}
+
 /** Whether the group waits for the former member of a consumer that works. */
 export const isOldMemberPart = (trace: Trace, { startRow }: ConsumerPart): boolean =>
   hasRule(trace, startRow, OLD_MEMBER)

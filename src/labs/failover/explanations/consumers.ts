@@ -1,0 +1,192 @@
+// Explains the parts of a time without reads that are due to the consumers or to their coordinator.
+
+import type { WaitTimer } from '../../../analysis/results/waits/wait.ts'
+import { capitalize, formatCount } from '../../../base/core/text/grammar.ts'
+import { timerOfRule } from '../../../base/core/timers.ts'
+import { hasKind, hasRule, rowsOfKind, ruleOf, timeOfRow } from '../../../base/core/trace/trace.ts'
+import { consumerKey } from '../../../base/kafka/settings/consumerKeys.ts'
+import { termsOf } from '../../../base/kafka/vocabulary.ts'
+import { keys as clusterKeys, REQUEST_KEY } from '../../../simulation/cluster/input/settingKeys.ts'
+import { COORDINATOR_MOVED } from '../../../simulation/cluster/trace/consumerEvents.ts'
+import { NO_LEADER } from '../../../simulation/cluster/trace/events.ts'
+import { settingKeys as keys } from '../../../simulation/group/input/settingKeys.ts'
+import { POLL_TIMEOUT, STATE } from '../../../simulation/group/trace/events.ts'
+import { INITIAL_DELAY } from '../../../simulation/group/trace/rules.ts'
+import { withMaximumKey } from '../../shared/client/explain/settingValue.ts'
+import { sessionSuspectsOf, suspectsOf } from '../../shared/group/explain/suspects.ts'
+import { type ConsumerPart, consumerName, isOldMemberPart } from '../consumers/results/parts.ts'
+import { formatLength } from '../results/periods.ts'
+import { failoverTimers } from '../timers.ts'
+import { brokerName } from '../trace/rows.ts'
+import type { GroupFacts, Reason } from './facts.ts'
+
+/** Returns undefined if the consumer is ready, or waits for a broker without a timeout of its own. */
+export function explainConsumerPart(facts: GroupFacts, part: ConsumerPart): Reason | undefined {
+  const { kind, timer } = part
+  if (timer) return kind === 'session' ? groupWaitsForSession(facts, part, timer) : waitsForBroker(facts, part, timer)
+  switch (kind) {
+    case 'committing':
+      return coordinatorCannotMove(facts) ?? commitNeedsCoordinator(facts, part)
+    case 'no coordinator':
+      return coordinatorCannotMove(facts) ?? groupLacksCoordinator(facts)
+    case 'rebalance':
+      return groupRebalances(facts, part)
+    case 'processing':
+      return consumerProcessesBatch(facts, part)
+    case 'no consumer':
+      return {
+        text: 'None of the consumers works, so nobody can take over the partition.',
+        suspects: [],
+        about: ['faults'],
+      }
+    case 'metadata':
+      return consumerLacksLeader(facts, part)
+    default:
+      return undefined
+  }
+}
+
+const hasExpired = ({ to, deadline }: WaitTimer): boolean => to >= deadline
+
+/** Returns what an explanation says about the timer of a part. If the timer does not expire, a fault decides the wait. */
+function aboutTimer(
+  { trace, scenario }: GroupFacts,
+  part: ConsumerPart,
+  timer: WaitTimer,
+): Omit<Reason, 'text' | 'suspects'> {
+  // librdkafka has several timers with one key. The rule of the part's first row tells them apart.
+  const rule = { ...ruleOf(trace, part.startRow), setting: timer.key }
+  const declared = timerOfRule(failoverTimers(scenario)[0], rule)
+  const timers = declared ? [declared.id] : []
+  return hasExpired(timer) ? { timers, endedBy: timer.key, about: [] } : { timers, about: ['faults'] }
+}
+
+function waitsForBroker(facts: GroupFacts, part: ConsumerPart, timer: WaitTimer): Reason {
+  const timeout = facts.setting(timer.key)
+  const ending = hasExpired(timer)
+    ? `It gives up only when its own ${timeout} expires.`
+    : `It keeps waiting, because its own ${timeout} has not passed.`
+  return {
+    text: `${describeWaitForBroker(facts, part)} ${ending}`,
+    suspects: withMaximumKey(timer.key),
+    ...aboutTimer(facts, part, timer),
+  }
+}
+
+function describeWaitForBroker({ trace, nameOf }: GroupFacts, part: ConsumerPart): string {
+  const consumer = consumerName(trace, part.consumer)
+  const broker = nameOf(part.broker, part)
+  const { commit } = termsOf(trace, 'consumers')
+  if (part.kind === 'committing')
+    return `${capitalize(consumer)} cannot poll while it waits in ${commit} for its coordinator, ${broker}.`
+  if (part.kind === 'no coordinator')
+    return `${capitalize(consumer)} cannot join the group while it waits for ${broker} as its coordinator.`
+  if (part.kind === 'setup')
+    return `The partition has a working leader, but ${consumer} is still connecting to ${broker}.`
+  return `The partition has a working leader, but ${consumer} still waits for a response from ${broker}.`
+}
+
+function groupWaitsForSession(facts: GroupFacts, part: ConsumerPart, timer: WaitTimer): Reason {
+  const { trace, input, setting } = facts
+  const consumer = consumerName(trace, part.consumer)
+  const session = setting(timer.key)
+  const ofTimer = aboutTimer(facts, part, timer)
+  if (isOldMemberPart(trace, part))
+    return {
+      text: `${capitalize(consumer)} has ended its own session and joins as a new member. The coordinator waits for the old member for up to ${session}.`,
+      suspects: [timer.key, keys.instanceId],
+      ...ofTimer,
+    }
+  const tested = { suspects: sessionSuspectsOf(part.consumer, input.group.world), ...ofTimer }
+  if (!hasExpired(timer))
+    return {
+      text: `${capitalize(consumer)} has stopped working, but it is still a member, because ${session} has not passed. So no other consumer takes over.`,
+      ...tested,
+    }
+  const isRenewed = rowsOfKind(trace, COORDINATOR_MOVED).some(
+    (row) => timeOfRow(trace, row) + input.workload.loadTime === timer.armedAt,
+  )
+  if (isRenewed)
+    return {
+      text: `A new coordinator starts the session of every consumer again. So it waits for all of ${session} before it gives up on the failed ${consumer}.`,
+      ...tested,
+    }
+  return {
+    text: `The coordinator gives up on the failed ${consumer} only after ${session} without a heartbeat. Until then, the group cannot reassign its partitions.`,
+    ...tested,
+  }
+}
+
+function coordinatorCannotMove({ input, setting }: GroupFacts): Reason | undefined {
+  const { offsetsReplicas, world } = input.group
+  if (offsetsReplicas.length > 1 || input.brokers.length === 1 || world.lacksOffsetsTopic) return undefined
+  return {
+    text: `With ${setting(clusterKeys.offsetsReplicas)}, only one broker can be the coordinator of the group. The consumers have to wait until that broker is back.`,
+    suspects: [clusterKeys.offsetsReplicas],
+    about: ['faults'],
+  }
+}
+
+function commitNeedsCoordinator({ trace, sessionKey }: GroupFacts, part: ConsumerPart): Reason {
+  const consumer = capitalize(consumerName(trace, part.consumer))
+  return {
+    text: `${consumer} cannot poll while it waits in ${termsOf(trace, 'consumers').commit}. That call needs a coordinator that can write the offsets to their replicas.`,
+    suspects: [sessionKey, REQUEST_KEY, 'loadTime', keys.apiTimeout],
+  }
+}
+
+function groupLacksCoordinator({ input, setting, sessionKey }: GroupFacts): Reason {
+  if (input.group.world.lacksOffsetsTopic)
+    return {
+      text: `The group has no coordinator, because Kafka cannot create the offsets topic with ${setting(clusterKeys.offsetsReplicas)} on only ${formatCount(input.brokers.length, 'broker')}.`,
+      suspects: [clusterKeys.offsetsReplicas],
+    }
+  return {
+    text: 'The partition needs a new owner, but the group cannot rebalance until it has a coordinator that works.',
+    suspects: [sessionKey, 'loadTime'],
+  }
+}
+
+function groupRebalances({ trace, input }: GroupFacts, part: ConsumerPart): Reason {
+  const { from, to } = part
+  const { world } = input.group
+  const isDelayed = rowsOfKind(trace, STATE).some(
+    (row) => hasRule(trace, row, INITIAL_DELAY) && from <= timeOfRow(trace, row) && timeOfRow(trace, row) <= to,
+  )
+  if (isDelayed)
+    return {
+      text: `The group was empty, so the coordinator waits for more consumers before it assigns the partitions. That rebalance takes ${formatLength(part)}.`,
+      suspects: [keys.initialRebalanceDelay],
+    }
+  // Each consumer learns of a rebalance within one interval. What takes much longer is a batch.
+  const [heartbeat, batch] = [suspectsOf('heartbeat', world), suspectsOf('batch', world)]
+  const waitsForBatch = to - from > 2 * world.config.heartbeatInterval
+  return {
+    text: `The partition has no owner during a rebalance. That takes ${formatLength(part)}, because the consumers first have to learn of it and respond.`,
+    suspects: waitsForBatch ? [...batch, keys.maxPollInterval] : [...heartbeat, ...batch],
+  }
+}
+
+function consumerProcessesBatch({ trace, input }: GroupFacts, part: ConsumerPart): Reason {
+  const missesPoll = part.endRow < 0 || hasKind(trace, part.endRow, POLL_TIMEOUT)
+  return {
+    text: `${capitalize(consumerName(trace, part.consumer))} processes a batch for ${formatLength(part)}, and does not poll for new records in that time.`,
+    suspects: suspectsOf(missesPoll ? 'poll timeout' : 'batch', input.group.world),
+    about: ['faults'],
+  }
+}
+
+function consumerLacksLeader({ trace }: GroupFacts, part: ConsumerPart): Reason {
+  const consumer = consumerName(trace, part.consumer)
+  // The part names a broker only if the consumer still fetches from an isolated one.
+  if (part.broker !== NO_LEADER)
+    return {
+      text: `The isolated ${brokerName(trace, part.broker)} still acts as the leader, and answers each fetch without records and without an error. So ${consumer} does not look for the new leader.`,
+      suspects: [consumerKey('metadata.max.age.ms')],
+      about: ['faults'],
+    }
+  return {
+    text: `The partition has a working leader, but ${consumer} does not know it yet. The consumer pauses between its requests for metadata.`,
+    suspects: [consumerKey('retry.backoff.max.ms')],
+  }
+}

@@ -1,0 +1,110 @@
+// Explains why records fail: which limit ends them, and what they were waiting for. One fault can fail records in
+// several ways: a killed broker is still the leader of some partitions, and the leaders of the others still wait for it
+// as their follower.
+
+import { groupBy } from '../../../base/core/groupBy.ts'
+import { capitalize } from '../../../base/core/text/grammar.ts'
+import { causeOf, fieldOf, hasRule, rowsOfKind, ruleOf, timeOfRow, wordAt } from '../../../base/core/trace/trace.ts'
+import { errorPhrase } from '../../../base/kafka/vocabulary.ts'
+import { BATCH } from '../../../simulation/client/trace/producerEvents.ts'
+import { QUEUE_FULL } from '../../../simulation/client/trace/producerRules.ts'
+import { keys } from '../../../simulation/cluster/input/settingKeys.ts'
+import { errorOf } from '../../shared/client/results/batchError.ts'
+import { type FailoverRun, hasOneReplica } from '../results/failoverRun.ts'
+import { lacksMajorityIn, type Outage, type OutagePart } from '../results/outages.ts'
+import { type ProducedRecord, totalCountOf } from '../results/records.ts'
+import type { Facts, Reason } from './facts.ts'
+import { HASTY_RESTART, isHastyRestart } from './replicas.ts'
+
+/** More obstacles than this make the text too long, so only the most frequent ones are named. */
+const MAX_OBSTACLES = 2
+
+/** Returns the reason for the first failed record. Its suspect is the setting that ends that record, if one does. */
+export function recordsFail(facts: Facts): Reason | undefined {
+  const { trace, failed, queueLimit, setting, timersOf } = facts
+  const first = failed.at(0)
+  if (first === undefined) return undefined
+  const keyOfRule = ruleOf(trace, first).setting ?? ruleOf(trace, causeOf(trace, first)).setting
+  const key = hasRule(trace, first, QUEUE_FULL) ? queueLimit : keyOfRule
+  const error = errorPhrase(wordAt(trace, first, 'outcome'))
+  const tested = { suspects: key ? [key] : [], about: ['faults'] } as const
+
+  if (key === 'retries')
+    return {
+      text: `A request fails, and ${setting(key)} does not allow another attempt. So its records fail with ${error}.`,
+      ...tested,
+    }
+  if (key && !key.endsWith('.ms'))
+    return { text: `Records fail with ${error}, because ${setting(key)} is too small for them.`, ...tested }
+  const obstacles = describeObstacles(facts, first)
+  if (!key) return { text: [...obstacles, `Records fail with ${error}.`].join(' '), ...tested }
+  const text = [...obstacles, `Records wait for ${setting(key)}, and then fail with ${error}.`].join(' ')
+  return { text, timers: timersOf(key), ...tested }
+}
+
+/** Returns the outage of its partition in which a record fails. */
+export function outageOfFailure({ trace, outages }: FailoverRun, record: ProducedRecord): Outage | undefined {
+  const at = timeOfRow(trace, record.ended)
+  return outages.find((each) => each.partition === record.partition && each.from < at && at <= each.to)
+}
+
+/** Returns sentences about what holds up the records that fail by the same rule as the one at the row `first`. */
+function describeObstacles(facts: Facts, first: number): string[] {
+  const { trace } = facts
+  const rows = new Set(facts.failed.filter((row) => ruleOf(trace, row) === ruleOf(trace, first)))
+  const failed = facts.records.filter(({ ended }) => rows.has(ended))
+  const counts = new Map<string, number>()
+  for (const [outage, records] of groupBy(failed, (record) => outageOfFailure(facts, record))) {
+    if (!outage) continue
+    const obstacles = facts
+      .partsOf(outage)
+      .map((part) => ({ from: part.from, text: describeObstacle(facts, part, outage.partition) }))
+      .filter(({ text }) => text)
+    // The sentence is about the time of the failure, so the latest obstacle counts.
+    const textOf = ({ ended }: ProducedRecord): string | undefined =>
+      obstacles.findLast(({ from }) => from < timeOfRow(trace, ended))?.text
+    for (const [text, own] of groupBy(records, textOf))
+      if (text) counts.set(text, (counts.get(text) ?? 0) + totalCountOf(own))
+  }
+  if (counts.size === 0 && isOvertaken(facts, failed[0]))
+    return [
+      'Later batches have overtaken an earlier one, so the leader rejects its retries with OUT_OF_ORDER_SEQUENCE_NUMBER.',
+    ]
+  const mostFrequentFirst = [...counts].sort(([, a], [, b]) => b - a)
+  return mostFrequentFirst.slice(0, MAX_OBSTACLES).map(([text]) => text)
+}
+
+/** Returns a sentence about what keeps records from being acknowledged. Undefined for the parts that are always short. */
+function describeObstacle(facts: Facts, part: OutagePart, partition: number): string | undefined {
+  const { trace, nameOf, setting } = facts
+  switch (part.kind) {
+    case 'leader failed':
+      return `${capitalize(nameOf(part.broker, part))} is still the leader of its partitions.`
+    case 'follower failed':
+      return `A leader still waits for its follower, ${nameOf(part.broker, part)}.`
+    case 'producer waits':
+      return `The producer still waits for a response from ${nameOf(part.broker, part)}.`
+    case 'too few replicas':
+      if (isHastyRestart(facts, partition)) return HASTY_RESTART
+      return `Too few replicas are in sync for ${setting(keys.minIsr)}, so the leader rejects writes.`
+    case 'no leader':
+      if (isHastyRestart(facts, partition)) return HASTY_RESTART
+      return 'No in-sync replica is available, so the partition has no leader.'
+    case 'no controller':
+      if (hasOneReplica(facts))
+        return `${capitalize(nameOf(part.broker, part))} has the only replica of its partitions.`
+      if (lacksMajorityIn(trace, part))
+        return `The controllers have no majority, so they cannot replace ${nameOf(part.broker, part)}.`
+      return `No controller is active, so nobody can replace ${nameOf(part.broker, part)}.`
+    default:
+      return undefined
+  }
+}
+
+/** Returns whether the leader has rejected the last attempt of the record's batch for its sequence number. */
+function isOvertaken({ trace }: Facts, record: ProducedRecord | undefined): boolean {
+  const retry = rowsOfKind(trace, BATCH).findLast(
+    (row) => fieldOf(trace, row, 'batch') === record?.batch && wordAt(trace, row, 'to') === 'RETRYING',
+  )
+  return retry !== undefined && errorOf(trace, retry) === 'OUT_OF_ORDER_SEQUENCE_NUMBER'
+}

@@ -1,0 +1,152 @@
+// Explains why a group loses a member, repeats or skips records, fails to commit, or falls behind.
+
+import { capitalize, formatCount } from '../../../base/core/text/grammar.ts'
+import { formatNumber } from '../../../base/core/text/number.ts'
+import { hasKind, hasRule, rowsOfKind, subjectAt, timeOfRow, wordAt } from '../../../base/core/trace/trace.ts'
+import { OFFSET_STORE_KEY } from '../../../base/kafka/settings/librdkafkaKeys.ts'
+import { keys as clusterKeys, REQUEST_KEY } from '../../../simulation/cluster/input/settingKeys.ts'
+import { COMMIT_RETRIES_USED } from '../../../simulation/cluster/trace/consumerRules.ts'
+import { keyInForce, settingKeys as keys } from '../../../simulation/group/input/settingKeys.ts'
+import { COMMIT_FAILED, POLL_TIMEOUT, REMOVED, SESSION_LOST } from '../../../simulation/group/trace/events.ts'
+import { REBALANCE_TIMEOUT, SESSION_TIMEOUT } from '../../../simulation/group/trace/rules.ts'
+import { restartsAsNewMember, sessionSuspectsOf, suspectsOf } from '../../shared/group/explain/suspects.ts'
+import { skippedReadingOf } from '../../shared/group/skippedRecords.ts'
+import { finalLoadOf } from '../consumers/results/age.ts'
+import { consumerName } from '../consumers/results/parts.ts'
+import type { GroupFacts, Reason } from './facts.ts'
+
+/** Returns the reasons for the measure `processedTwice`, `rebalances` or `failedCommits`, the most important first. */
+export function groupCountReasonsOf(facts: GroupFacts, measure: string): Reason[] {
+  const ofCommit = measure === 'failedCommits' && noCoordinatorAcceptsCommit(facts)
+  if (ofCommit) return [ofCommit]
+  const { trace, input, setting } = facts
+  const { world } = input.group
+  const sinceCommit = measure === 'processedTwice' ? [nextOwnerRepeats(facts)] : []
+  const row = findFirstRemoval(facts)
+  if (row === undefined) return [...sinceCommit, ...restartReasonsOf(facts)]
+  if (hasKind(trace, row, POLL_TIMEOUT)) return [consumerMissesPoll(facts, row), ...sinceCommit]
+
+  const { name } = subjectAt(trace, row)
+  if (hasRule(trace, row, REBALANCE_TIMEOUT)) {
+    const missesRebalance: Reason = {
+      text: `The coordinator removes ${name}, because it does not respond to a rebalance within ${setting(keys.maxPollInterval)}.`,
+      timers: ['rebalance'],
+      suspects: suspectsOf('poll timeout', world),
+    }
+    return [missesRebalance, ...sinceCommit]
+  }
+  const sessionKey = keyInForce(keys.sessionTimeout, world)
+  const [session, timers] = [setting(sessionKey), ['session']]
+  if (hasKind(trace, row, SESSION_LOST)) {
+    const endsOwnSession: Reason = {
+      text: `${capitalize(name)} gives up its partitions, because none of its heartbeats has succeeded for ${session}.`,
+      timers,
+      suspects: [sessionKey, REQUEST_KEY],
+      about: ['faults'],
+    }
+    return [endsOwnSession, ...sinceCommit]
+  }
+  const consumer = world.consumers.findIndex((_, each) => consumerName(trace, each) === name)
+  if (world.faults.some((fault) => fault.consumer === consumer && fault.at <= timeOfRow(trace, row))) {
+    const hasFailed: Reason = {
+      text: `The coordinator removes ${name} after ${session} without a heartbeat.`,
+      timers,
+      suspects: sessionSuspectsOf(consumer, world),
+      about: ['faults'],
+    }
+    return [...sinceCommit, hasFailed, ...restartReasonsOf(facts)]
+  }
+  const isHealthy: Reason = {
+    text: `${capitalize(name)} works, but its heartbeats do not reach the current coordinator within ${session}. So the coordinator removes it from the group.`,
+    timers,
+    suspects: [sessionKey, REQUEST_KEY],
+  }
+  return [isHealthy, ...sinceCommit]
+}
+
+/** Returns the first row at which a timeout ends the membership of a consumer. */
+function findFirstRemoval({ trace }: GroupFacts): number | undefined {
+  const isByTimeout = (row: number): boolean =>
+    !hasKind(trace, row, REMOVED) || hasRule(trace, row, SESSION_TIMEOUT) || hasRule(trace, row, REBALANCE_TIMEOUT)
+  return rowsOfKind(trace, POLL_TIMEOUT, SESSION_LOST, REMOVED).find(isByTimeout)
+}
+
+function noCoordinatorAcceptsCommit({ trace, input, setting, sessionKey }: GroupFacts): Reason | undefined {
+  const failures = rowsOfKind(trace, COMMIT_FAILED)
+  const hasTimedOut = failures.some((row) => wordAt(trace, row, 'error') === 'TimeoutException')
+  if (hasTimedOut && !input.group.world.behavior.fetchesInBackground)
+    return {
+      text: `A commit fails, because no coordinator accepts it within ${setting(keys.apiTimeout)}.`,
+      timers: ['commit'],
+      suspects: [keys.apiTimeout, REQUEST_KEY, sessionKey, 'loadTime'],
+    }
+  if (!failures.some((row) => hasRule(trace, row, COMMIT_RETRIES_USED))) return undefined
+  return {
+    text: 'A commit fails, because no coordinator accepts it before librdkafka has used up its retries.',
+    suspects: [sessionKey, clusterKeys.offsetsMinIsr, 'loadTime'],
+    about: ['faults'],
+  }
+}
+
+/** `row` is the POLL_TIMEOUT. */
+export function consumerMissesPoll({ trace, input, setting }: GroupFacts, row: number): Reason {
+  return {
+    text: `${capitalize(subjectAt(trace, row).name)} does not poll within ${setting(keys.maxPollInterval)}, so it leaves the group.`,
+    timers: ['poll'],
+    suspects: suspectsOf('poll timeout', input.group.world),
+  }
+}
+
+/** Returns no reason if no consumer restarts, or if the consumers are static members. */
+export function restartReasonsOf({ input: { group } }: GroupFacts): Reason[] {
+  if (!restartsAsNewMember(group.world)) return []
+  const text = `Without ${keys.instanceId}, a consumer that restarts joins as a new member, so the group has to rebalance.`
+  return [{ text, suspects: suspectsOf('restart', group.world) }]
+}
+
+function nextOwnerRepeats({ input, setting }: GroupFacts): Reason {
+  const { world } = input.group
+  if (world.consumers[0].commitsSync)
+    return {
+      text: 'The next owner of a partition starts at the last commit, so it repeats the batch that was not committed.',
+      suspects: suspectsOf('sync commit', world),
+    }
+  const interval = setting(keys.autoCommitInterval)
+  const ofAutoCommit = { timers: ['auto-commit'], suspects: suspectsOf('auto-commit', world) }
+  if (world.config.autoCommitInterval === Infinity)
+    return {
+      text: `The next owner of a partition starts at the last commit, and ${interval} turns periodic commits off.`,
+      ...ofAutoCommit,
+    }
+  return {
+    text: `The next owner of a partition repeats the records since the last successful commit. Consumers commit only every ${interval}.`,
+    ...ofAutoCommit,
+  }
+}
+
+export function consumerCommitsTooEarly({ trace, setting }: GroupFacts): Reason | undefined {
+  if (skippedReadingOf(trace).value === 0) return undefined
+  return {
+    text: `With ${setting(OFFSET_STORE_KEY)}, a consumer commits a record while it still works on it. It never finishes that record, and the next owner starts after it.`,
+    suspects: [OFFSET_STORE_KEY],
+    about: ['faults'],
+  }
+}
+
+export function brokerHoldsFetch({ setting, timersOf }: GroupFacts): Reason {
+  return {
+    text: `A broker without new records holds a Fetch for ${setting('fetch.max.wait.ms')}. The consumer gives up before the response arrives, after ${setting(REQUEST_KEY)}.`,
+    timers: timersOf(REQUEST_KEY),
+    suspects: ['fetch.max.wait.ms', REQUEST_KEY],
+  }
+}
+
+export function consumersAreTooSlow({ input }: GroupFacts): Reason | undefined {
+  const { consumers, load } = finalLoadOf(input)
+  if (load <= 1) return undefined
+  return {
+    text: `Records arrive faster than ${formatCount(consumers, 'working consumer')} can process them. The busiest consumer gets ${formatNumber(Math.ceil(100 * load))} records in the time that it needs for 100.`,
+    suspects: ['timePerRecord', 'consumers', 'rate', 'recordEvery'],
+    about: ['faults'],
+  }
+}

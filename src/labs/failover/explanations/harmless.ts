@@ -1,0 +1,111 @@
+// Explains why the clients notice little or nothing. The table uses these entries only if no measure shows a problem.
+
+import type { ExplanationEntry, WrittenExplanation } from '../../../analysis/results/explanations/table.ts'
+import { capitalize } from '../../../base/core/text/grammar.ts'
+import { causeOf, fieldOf, hasRule, rowsOfKind } from '../../../base/core/trace/trace.ts'
+import type { Fault } from '../../../base/scenario/faults.ts'
+import { worldOf } from '../../../base/scenario/variantWorld.ts'
+import { PARTITION } from '../../../simulation/cluster/trace/events.ts'
+import { CONTROLLED_SHUTDOWN } from '../../../simulation/cluster/trace/rules.ts'
+import { isConsumerFault } from '../consumerFaults.ts'
+import { isClusterFault, isConnectionFault } from '../faults.ts'
+import { isControllerFault } from '../scenario/zones.ts'
+import { brokerName, isElection } from '../trace/rows.ts'
+import type { Facts } from './facts.ts'
+
+export const harmlessEntries: readonly ExplanationEntry<Facts>[] = [
+  nothingFails,
+  shutdownHandsOver,
+  leaderDoesNotFetch,
+  brokerHasNoReplica,
+  onlyFollowersFail,
+  onlyControllersFail,
+  onlyConsumersFail,
+]
+
+/** Returns the enabled faults that start before the run ends. */
+const startedFaultsOf = ({ scenario, trace }: Facts): Fault[] =>
+  worldOf(scenario, 0).faults.filter(({ on, at }) => on && at <= trace.until)
+
+/** Returns whether a broker is the leader of a partition of the topic at any time. */
+const everLeads = ({ periods }: Facts, broker: number): boolean =>
+  periods.some((own) => own.some(({ leader }) => leader === broker))
+
+const isOfOneBroker = ({ kind }: Fault): boolean =>
+  kind !== 'rolling restart' && (isClusterFault(kind) || isConnectionFault(kind))
+
+function nothingFails(facts: Facts): WrittenExplanation | undefined {
+  if (startedFaultsOf(facts).length > 0 || facts.outages.length > 0) return undefined
+  return {
+    text: 'Nothing fails in this run. The leader handles each record at once, so nobody has to wait for a timeout.',
+  }
+}
+
+function shutdownHandsOver({ trace, input }: Facts): WrittenExplanation | undefined {
+  const handovers = rowsOfKind(trace, PARTITION).filter(
+    (row) =>
+      fieldOf(trace, row, 'partition') < input.assignments.length &&
+      hasRule(trace, causeOf(trace, row), CONTROLLED_SHUTDOWN),
+  )
+  if (handovers.length === 0) return undefined
+  if (handovers.some((row) => isElection(trace, row)))
+    return {
+      text: 'A broker that shuts down tells the controller, which moves its partitions to another leader first. So nobody has to wait for a timeout.',
+    }
+  return {
+    text: 'A follower that shuts down tells the controller, which removes it from the ISR at once. So the leader does not have to wait for it.',
+  }
+}
+
+function leaderDoesNotFetch(facts: Facts): WrittenExplanation | undefined {
+  const faults = startedFaultsOf(facts)
+  const alwaysLeads = (broker: number): boolean =>
+    facts.periods.every((own) => own.every(({ leader }) => leader === broker))
+  const isStalledLeader = ({ kind, node }: Fault): boolean => kind === 'cut replication' && alwaysLeads(node)
+  if (faults.length === 0 || !faults.every(isStalledLeader)) return undefined
+  return {
+    text: `${capitalize(brokerName(facts.trace, faults[0].node))} is the leader, and only followers fetch. The other replicas can still fetch from it, so its records are replicated as usual.`,
+  }
+}
+
+function brokerHasNoReplica(facts: Facts): WrittenExplanation | undefined {
+  const faults = startedFaultsOf(facts)
+  const hasNoReplica = (fault: Fault): boolean =>
+    isOfOneBroker(fault) && facts.input.assignments.every((replicas) => !replicas.includes(fault.node))
+  if (faults.length === 0 || !faults.every(hasNoReplica) || facts.trace.reduction) return undefined
+  return {
+    text: 'The failure does not hit any replica of the topic, so its leaders keep accepting and serving records.',
+  }
+}
+
+function onlyFollowersFail(facts: Facts): WrittenExplanation | undefined {
+  const faults = startedFaultsOf(facts)
+  const isOfFollower = (fault: Fault): boolean => isOfOneBroker(fault) && !everLeads(facts, fault.node)
+  if (faults.length === 0 || !faults.every(isOfFollower) || facts.outages.length > 0) return undefined
+  if (faults.every(({ kind }) => isConnectionFault(kind)))
+    return {
+      text: 'The producer sends its records only to the leader, so it does not need its connection to a follower.',
+    }
+  if (facts.input.config.waitsForIsr) return undefined
+  return {
+    text: `With ${facts.setting('acks')}, the leader does not wait for its followers, so a follower that fails does not delay any write.`,
+  }
+}
+
+function onlyControllersFail(facts: Facts): WrittenExplanation | undefined {
+  const faults = startedFaultsOf(facts)
+  if (faults.length === 0 || !faults.every(isControllerFault) || facts.input.faults.length > 0) return undefined
+  if (facts.outages.length > 0) return undefined
+  return {
+    text: 'Clients talk only to brokers, and all brokers still work. They need a controller only when a leader or an ISR has to change.',
+  }
+}
+
+function onlyConsumersFail(facts: Facts): WrittenExplanation | undefined {
+  const faults = startedFaultsOf(facts)
+  if (faults.length === 0 || !faults.every(({ kind }) => isConsumerFault(kind))) return undefined
+  if (facts.outages.length > 0) return undefined
+  return {
+    text: 'Only consumers are affected. The brokers and the producer do not depend on them, so writes continue as usual.',
+  }
+}

@@ -1,0 +1,135 @@
+// Explains why the producer gets no acknowledgment, although the partition has a leader that could give one.
+
+import type { WrittenExplanation } from '../../../analysis/results/explanations/table.ts'
+import { lengthOf } from '../../../base/core/range.ts'
+import { formatResultDuration } from '../../../base/core/text/duration.ts'
+import { capitalize } from '../../../base/core/text/grammar.ts'
+import { hasKind, type Trace } from '../../../base/core/trace/trace.ts'
+import { CLOSE } from '../../../simulation/client/trace/events.ts'
+import { isConnectionFault } from '../faults.ts'
+import { formatLength } from '../results/periods.ts'
+import { hasResponse, type ProducerWait, timerOf } from '../results/producerWaits.ts'
+import { backoffAfterMetadata, keepsReconnecting } from '../results/reconnectRace.ts'
+import { brokerName } from '../trace/rows.ts'
+import type { PartFacts, Reason } from './facts.ts'
+
+const RECONNECT_KEY = 'reconnect.backoff.ms'
+const DELIVERY_KEY = 'delivery.timeout.ms'
+
+/** A timeout counts as noticed late if the delay exceeds both this time and this share of the timeout. */
+const MIN_LATE_MS = 2000
+const LATE_SHARE = 0.25
+
+/** Only for the last wait for a broker. The earlier ones are explained by their timeouts. */
+export function reconnectsToOldLeader(facts: PartFacts): Reason | undefined {
+  const { part, parts, setting, timersOf, retryBackoff } = facts
+  const isLast = part === parts.findLast(({ wait }) => wait?.broker === part.broker)
+  if (!isLast || !keepsReconnecting(facts, parts, part.broker)) return undefined
+  return {
+    text: `After ${setting(RECONNECT_KEY)}, the producer is already reconnecting to the old leader when its metadata request is due. So it never asks another broker who leads.`,
+    timers: timersOf(RECONNECT_KEY),
+    suspects: [RECONNECT_KEY],
+    reversedAt: backoffAfterMetadata(retryBackoff),
+  }
+}
+
+/** A leader answers with an error when its followers have not fetched a batch within the producer's request timeout. */
+export function isolatedLeaderHoldsRequest(facts: PartFacts): WrittenExplanation | undefined {
+  const { trace, input, part, parts, setting, faultOf, timersOf } = facts
+  const { wait } = part
+  if (!wait || wait.batches.length === 0 || input.ackTimeout !== undefined) return undefined
+  const { key, deadline } = timerOf(trace, wait)
+  const isHeldToTheEnd = hasResponse(trace, wait) && wait.to >= deadline && wait.to === part.to
+  if (faultOf(wait.broker, wait) !== 'isolate' || !isHeldToTheEnd || !hasOtherLeader(facts)) return undefined
+
+  const holds = `The isolated ${brokerName(trace, wait.broker)} still acts as the leader, and holds a request for ${setting(key)}.`
+  const next = parts[parts.indexOf(part) + 1]?.wait
+  const lateMs = next?.broker === wait.broker ? latenessOf(trace, next) : 0
+  if (lateMs === 0) return { text: `${holds} The producer waits for it, although another broker leads.`, timers: timersOf(key) }
+  return {
+    text: `${holds} The producer notices the timeout of its next request ${formatResultDuration(lateMs)} too late.`,
+    timers: timersOf(key),
+  }
+}
+
+/** Returns by how many ms a wait outlasts its timeout, or 0 if that is too little to mention. */
+function latenessOf(trace: Trace, wait: ProducerWait): number {
+  const { armedAt, deadline } = timerOf(trace, wait)
+  const lateMs = wait.to - deadline
+  return lateMs > Math.max(MIN_LATE_MS, LATE_SHARE * (deadline - armedAt)) ? lateMs : 0
+}
+
+export function producerWaitsForBroker(facts: PartFacts): WrittenExplanation | undefined {
+  const { wait } = facts.part
+  if (!wait) return undefined
+  const ending = explainEndOfWait(facts, wait)
+  return { ...ending, text: `${describeSilence(facts, wait)} ${ending.text}` }
+}
+
+/** Returns whether another broker leads the partition than the one that the producer waits for. */
+function hasOtherLeader({ periods, partition, part }: PartFacts): boolean {
+  return periods[partition].findLast(({ from }) => from <= part.from)?.leader !== part.broker
+}
+
+/** Returns the sentence that says why the producer gets neither a response nor an error. */
+function describeSilence(facts: PartFacts, wait: ProducerWait): string {
+  const broker = brokerName(facts.trace, wait.broker)
+  const fault = facts.faultOf(wait.broker, wait) ?? ''
+  if (fault === 'pause') return 'A frozen broker keeps its connections open, so the producer does not see an error.'
+  if (fault === 'black hole')
+    return 'An offline broker cannot reset a connection, so the producer does not see an error.'
+  if (fault === 'isolate' && wait.batches.length > 0)
+    return `The isolated ${broker} still acts as the leader, and waits in vain for its followers.`
+  if (isConnectionFault(fault) && !hasOtherLeader(facts))
+    return `Only the producer has trouble reaching ${broker}, so the leader does not move.`
+  return `${capitalize(broker)} is slow to respond to the producer, or does not respond at all.`
+}
+
+/** Returns the sentence about the timeout that limits the wait. */
+function explainEndOfWait(facts: PartFacts, wait: ProducerWait): WrittenExplanation {
+  const { trace, parts, setting, timersOf } = facts
+  const { key, deadline } = timerOf(trace, wait)
+  const [timeout, timers] = [setting(key), timersOf(key)]
+  const broker = brokerName(trace, wait.broker)
+  // Another broker can end the outage while the request to the old leader is still waiting.
+  const endsInOutage = wait.to <= parts[parts.length - 1].to
+  const expires = endsInOutage && hasKind(trace, wait.endRow, CLOSE)
+  const lateMs = latenessOf(trace, wait)
+
+  if (endsInOutage && wait.endRow >= 0 && lateMs > 0)
+    return { text: `The producer notices ${formatResultDuration(lateMs)} too late that ${timeout} has passed.`, timers }
+  if (expires && hasOtherLeader(facts))
+    return { text: `The producer turns to the new leader only when ${timeout} expires.`, timers, endedBy: key }
+  if (expires) return { text: `The producer gives up on each attempt only when ${timeout} expires.`, timers }
+  if (endsInOutage && hasResponse(trace, wait) && hasOtherLeader(facts))
+    return { text: `The leader has moved, but the producer waits until ${broker} responds again.` }
+  if (wait.to > deadline) return { text: `The producer keeps waiting even after ${timeout} has passed.`, timers }
+  return { text: `The producer keeps waiting, because ${timeout} has not passed.`, timers }
+}
+
+/** The leader moves late, and by then the producer has begun another wait for the old one. */
+export function waitsForSessionAndRequest(facts: PartFacts): WrittenExplanation | undefined {
+  const { trace, part, parts, setting, sessionKey, nameOf, timersOf } = facts
+  const last = parts.findLast(({ wait }) => wait?.broker === part.broker)
+  if (!last?.wait || last.from < part.to || !hasKind(trace, last.endRow, CLOSE)) return undefined
+  const isNotable = last.to - part.to >= lengthOf(part) / 5
+  if (!isNotable || last.wait.to > last.to) return undefined
+  const { key } = timerOf(trace, last.wait)
+  return {
+    text: `The leader moves only after ${setting(sessionKey)}. By then, the producer is waiting for ${nameOf(part.broker, part)} again, until ${setting(key)} expires.`,
+    timers: timersOf(sessionKey, key),
+  }
+}
+
+export function expiredBatchLeavesGap({ setting, timersOf }: PartFacts): WrittenExplanation {
+  return {
+    text: `An expired batch leaves a gap in the sequence numbers. The leader rejects the next batch with OUT_OF_ORDER_SEQUENCE_NUMBER until ${setting(DELIVERY_KEY)} ends it too.`,
+    timers: timersOf(DELIVERY_KEY),
+  }
+}
+
+export function producerBacksOff({ part }: PartFacts): WrittenExplanation {
+  return {
+    text: `The leader is ready, but the producer pauses between its attempts. It needs ${formatLength(part)} to find the leader and to send its records there.`,
+  }
+}

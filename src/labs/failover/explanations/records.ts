@@ -1,0 +1,128 @@
+// Explains why records are lost or written twice, why they are not, and why send() blocks.
+
+import type { WrittenExplanation } from '../../../analysis/results/explanations/table.ts'
+import { capitalize } from '../../../base/core/text/grammar.ts'
+import { fieldOf, hasKind, rowsOfKind, ruleOf, subjectAt, timeOfRow } from '../../../base/core/trace/trace.ts'
+import { APPENDED, AWAITS_MEMORY, KNOWN_AGAIN } from '../../../simulation/client/trace/producerEvents.ts'
+import { keys } from '../../../simulation/cluster/input/settingKeys.ts'
+import { PARTITION, TRUNCATED } from '../../../simulation/cluster/trace/events.ts'
+import { expiredRequestsOf } from '../results/failoverRun.ts'
+import { brokerName } from '../trace/rows.ts'
+import type { Facts, Reason } from './facts.ts'
+
+const REQUEST_KEY = 'request.timeout.ms'
+const DELIVERY_KEY = 'delivery.timeout.ms'
+const BLOCK_KEY = 'max.block.ms'
+const IDEMPOTENCE_KEY = 'enable.idempotence'
+
+/** Returns the reasons for the first lost record, the most important first. Empty if no record is lost. */
+export function lossReasonsOf(facts: Facts): Reason[] {
+  const { trace, lost, lossRow, setting, input } = facts
+  if (lossRow < 0) return []
+  const acks = setting('acks')
+  const isolated = input.config.waitsForIsr ? undefined : findIsolatedWriter(facts)
+  if (isolated !== undefined)
+    return [
+      {
+        text: `With ${acks}, the isolated ${brokerName(trace, isolated)} keeps accepting records that no follower gets. Another broker becomes the leader without those records.`,
+        suspects: ['acks'],
+        about: ['faults'],
+      },
+    ]
+  if (hasKind(trace, lossRow, TRUNCATED))
+    return [
+      {
+        text: `The old leader does not know yet that it was replaced. With ${acks}, it accepts records on its own, and deletes them when it follows the new leader.`,
+        suspects: ['acks', 'metadataDelay', 'metadataSpread'],
+      },
+    ]
+  if (!hasKind(trace, lossRow, PARTITION))
+    return [
+      { text: `With ${acks}, the producer does not notice that its records never reach a leader.`, suspects: ['acks'] },
+    ]
+
+  const leader = brokerName(trace, fieldOf(trace, lossRow, 'leader'))
+  if (lossRow < lost[0] && !input.config.waitsForIsr)
+    return [
+      {
+        text: `The old leader does not know yet that ${leader} has replaced it. With ${acks}, it still accepts records, which ${leader} never gets.`,
+        suspects: ['acks', 'metadataSpread'],
+      },
+    ]
+  const countsTooEarly: Reason = {
+    text: `With ${acks}, the records count as written before ${leader} has them. ${capitalize(leader)} then becomes the leader without those records.`,
+    suspects: ['acks', keys.minIsr],
+  }
+  const { setting: allowedBy } = ruleOf(trace, lossRow)
+  if (!allowedBy) return [countsTooEarly]
+  const leadsOutOfSync: Reason = {
+    text: `No in-sync replica is available, and ${setting(allowedBy)} lets ${leader} become the leader, although it lacks the newest records.`,
+    suspects: [allowedBy, keys.minIsr],
+  }
+  return input.config.waitsForIsr ? [leadsOutOfSync] : [leadsOutOfSync, countsTooEarly]
+}
+
+/** Returns the broker that appended the first lost record while it was isolated, if one did. */
+function findIsolatedWriter({ trace, input, records, lost }: Facts): number | undefined {
+  const { batch } = records.find(({ ended }) => ended === lost[0]) ?? {}
+  const row = rowsOfKind(trace, APPENDED).findLast((each) => fieldOf(trace, each, 'batch') === batch)
+  if (row === undefined) return undefined
+  const [{ host }, now] = [subjectAt(trace, row), timeOfRow(trace, row)]
+  return input.faults.find(
+    ({ kind, broker, at, until }) => kind === 'isolate' && broker === host && at <= now && now < until,
+  )?.broker
+}
+
+export function oldLeaderCannotAcknowledge({ trace, input, lost, failed }: Facts): WrittenExplanation | undefined {
+  if (!input.config.waitsForIsr || lost.length + failed.length > 0) return undefined
+  if (rowsOfKind(trace, TRUNCATED).length === 0) return undefined
+  return {
+    text: 'With acks=all, the old leader cannot acknowledge records that its followers do not have. So the producer sends them again, and the new leader writes them.',
+  }
+}
+
+export function retryWritesAgain(facts: Facts): Reason | undefined {
+  const { duplicates, input, setting, timersOf } = facts
+  if (duplicates.length === 0) return undefined
+  if (input.producer.config.idempotent)
+    return {
+      text: `When the producer gives up on a batch (${setting(DELIVERY_KEY)}), its other batches get new sequence numbers. So the leader does not recognize their retries.`,
+      timers: timersOf(DELIVERY_KEY),
+      suspects: [DELIVERY_KEY],
+    }
+  const suspects = [IDEMPOTENCE_KEY, REQUEST_KEY, 'retries']
+  if (expiredRequestsOf(facts).length === 0)
+    return {
+      text: `A request fails after the leader has written its records, so the producer sends them again. With ${setting(IDEMPOTENCE_KEY)}, each retry adds a copy.`,
+      suspects,
+    }
+  return {
+    text: `The producer sends a batch again after ${setting(REQUEST_KEY)}, although the leader writes it. With ${setting(IDEMPOTENCE_KEY)}, each retry adds a copy.`,
+    timers: timersOf(REQUEST_KEY),
+    suspects,
+  }
+}
+
+export function leaderRecognizesRetry({ trace, duplicates }: Facts): WrittenExplanation | undefined {
+  if (duplicates.length > 0 || rowsOfKind(trace, KNOWN_AGAIN).length === 0) return undefined
+  return {
+    text: 'The producer sends batches again that are already in the log. With idempotence, the leader recognizes their sequence numbers and does not write them twice.',
+  }
+}
+
+export function sendBlocks({ trace, blocked, setting, timersOf }: Facts): Reason | undefined {
+  if (!blocked) return undefined
+  const timers = timersOf(BLOCK_KEY)
+  if (!hasKind(trace, blocked.record.blocked, AWAITS_MEMORY))
+    return {
+      text: `The producer has no metadata for the topic, so send() blocks for up to ${setting(BLOCK_KEY)}.`,
+      timers,
+      suspects: [BLOCK_KEY],
+      about: ['faults'],
+    }
+  return {
+    text: `The records that wait for the leader fill ${setting('buffer.memory')}. After that, each send() blocks for up to ${setting(BLOCK_KEY)}.`,
+    timers,
+    suspects: ['buffer.memory', BLOCK_KEY, 'rate', 'recordEvery', 'recordSize'],
+  }
+}

@@ -1,0 +1,82 @@
+// Explains why a partition has too few in-sync replicas or no leader, and the short waits after a change of its leader.
+
+import type { WrittenExplanation } from '../../../analysis/results/explanations/table.ts'
+import { capitalize, formatCount } from '../../../base/core/text/grammar.ts'
+import { keys } from '../../../simulation/cluster/input/settingKeys.ts'
+import { hasOneReplica } from '../results/failoverRun.ts'
+import { isrStatesOf } from '../results/isrStates.ts'
+import { formatLength } from '../results/periods.ts'
+import { hasRollingRestart } from '../stateLane.ts'
+import type { Facts, PartFacts } from './facts.ts'
+
+export const HASTY_RESTART =
+  'The rolling restart waits only for an open port, so it stops the next broker before the previous one is back in the ISR.'
+
+/** Returns whether replicas are missing only because a rolling restart does not wait for the ISR. */
+export function isHastyRestart({ input }: Facts, partition: number): boolean {
+  const isOnlyRolling = hasRollingRestart(input) && input.faults.every(({ kind }) => kind === 'rolling restart')
+  const hasSpareReplica = input.assignments[partition].length > input.config.minIsr
+  return isOnlyRolling && hasSpareReplica && input.workload.restartWaitsFor === 'port'
+}
+
+export function tooFewReplicas(facts: PartFacts): WrittenExplanation {
+  const { input, part, partition, setting } = facts
+  const minIsr = setting(keys.minIsr)
+  if (isHastyRestart(facts, partition)) return { text: `${HASTY_RESTART} The rest cannot meet ${minIsr}.` }
+
+  const replicas = input.assignments[partition].length
+  const effect = input.config.waitsForIsr
+    ? 'With acks=all, the leader then rejects every write.'
+    : 'Consumers then do not get any new records.'
+  const exceedsReplicas = input.config.minIsr > replicas
+  if (exceedsReplicas && !input.behavior.minIsrHoldsHighWatermark)
+    return { text: `The topic has only ${formatCount(replicas, 'replica')}, but ${minIsr} requires more. ${effect}` }
+  if (exceedsReplicas)
+    return { text: `With ${minIsr}, all ${replicas} replicas must be in sync, and not all of them are. ${effect}` }
+
+  const states = isrStatesOf(facts, partition)
+  const sizes = states.filter(({ from, to }) => from < part.to && part.from < to).map(({ isr }) => isr.length)
+  // The leader can learn of a change a little later than the controller.
+  const inSync = Math.min(input.config.minIsr - 1, ...sizes)
+  if (inSync <= 1) return { text: `Only 1 replica is in sync, and ${minIsr} requires more. ${effect}` }
+  return { text: `Only ${inSync} replicas are in sync, and ${minIsr} requires more. ${effect}` }
+}
+
+export function onlyReplicaFails(facts: PartFacts): WrittenExplanation | undefined {
+  if (!hasOneReplica(facts)) return undefined
+  const { input, part, partition, nameOf } = facts
+  const [broker] = input.assignments[partition]
+  return {
+    text: `${capitalize(nameOf(broker, part))} has the only replica of the partition, so no other broker can take over. The clients have to wait until it is back.`,
+  }
+}
+
+export function noReplicaMayLead(facts: PartFacts): WrittenExplanation {
+  const { input, partition, setting } = facts
+  if (isHastyRestart(facts, partition)) return { text: `${HASTY_RESTART} No in-sync replica is left to lead.` }
+  if (input.config.allowsUnclean)
+    return { text: 'No replica of the partition is available, so it cannot have a leader.' }
+  return {
+    text: `No in-sync replica is available, so the partition has no leader. With ${setting(keys.unclean)}, a replica that may lack records cannot take over.`,
+  }
+}
+
+export function brokersApplyChange({ part }: PartFacts): WrittenExplanation {
+  return {
+    text: `The controller has changed the leader or the ISR, and the brokers need ${formatLength(part)} to apply that change. The partition has to wait in that time.`,
+  }
+}
+
+export function followerBacksOff({ setting, timersOf }: PartFacts): WrittenExplanation {
+  return {
+    text: `A follower learns of a change before its leader does, so its fetch fails. The partition waits until the follower tries again after ${setting(keys.fetchBackoff)}.`,
+    timers: timersOf(keys.fetchBackoff),
+  }
+}
+
+export function highWatermarkIsStuck({ setting, timersOf }: PartFacts): WrittenExplanation {
+  return {
+    text: `After the ISR shrinks, this release acknowledges the waiting writes only when another write arrives. That can take until ${setting('request.timeout.ms')} expires.`,
+    timers: timersOf('request.timeout.ms'),
+  }
+}
