@@ -9,7 +9,7 @@ import { mainStatementOf } from '../headline/sentences.ts'
 import { variantNamesOf } from '../headline/variantNames.ts'
 import type { Compared } from '../result.ts'
 import { isStopped, type Run } from '../run.ts'
-import { endsTooEarly, formatRunLength, isEndless, laterProblemOf } from './runLength.ts'
+import { endsTooEarly, formatRunLength, isEndless, isOutcomeKnown, laterProblemOf } from './runLength.ts'
 
 /** What is still going on at the end, and in which variants. Undefined if nothing is. */
 function describeOngoing({ scenario }: Run, { progress }: Measured): string | undefined {
@@ -19,6 +19,12 @@ function describeOngoing({ scenario }: Run, { progress }: Measured): string | un
   if (!first || names.length === clauses.length) return first
   const list = names.join('; ')
   return list.includes('(') ? `${first} in ${list}` : `${first} (${list})`
+}
+
+/** Returns whether the headline says that a wait never ends, and the outcome of every other variant is known too. */
+function isKnownToNeverEnd(run: Run): boolean {
+  const neverEnds = run.readings.map((readings) => Object.values(readings).some((each) => each?.isEndless))
+  return neverEnds.includes(true) && neverEnds.every((isOpen, variant) => isOpen || isOutcomeKnown(run, variant))
 }
 
 /** Sentences about an outcome that is open when the run ends. Undefined if it is known. */
@@ -44,9 +50,7 @@ export function runLengthNote(run: Run, compared: Compared): string | undefined 
     headlineText(mainStatementOf({ scenario: asked, readings: longer.readings, question: run.question }, compared))
   const later = laterIn(scenario)
   if (isEndless(run)) return `This does not settle within ${length}${stillOngoing ? `: ${stillOngoing}` : ''}.`
-  // The headline already says that a wait never ends, so that outcome is known.
-  const neverEnds = run.readings.every((readings) => Object.values(readings).some((each) => each?.isEndless))
-  if (neverEnds && measure)
+  if (isKnownToNeverEnd(run) && measure)
     return `The run ends at ${end}. A run of ${length} shows more. ${laterIn({ ...scenario, measure })}.`
   if (!stillOngoing) return `${start} A run of ${length} shows it. ${later}.`
   return `${start} A run of ${length} does not settle either: ${stillOngoing}.${measure ? ` ${later}.` : ''}`
