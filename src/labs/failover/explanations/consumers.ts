@@ -1,6 +1,8 @@
 // Explains the parts of a time without reads that are due to the consumers or to their coordinator.
 
+import type { WrittenExplanation } from '../../../analysis/results/explanations/table.ts'
 import type { WaitTimer } from '../../../analysis/results/waits/wait.ts'
+import { lengthOf, totalLengthOf } from '../../../base/core/range.ts'
 import { capitalize, formatCount } from '../../../base/core/text/grammar.ts'
 import { timerOfRule } from '../../../base/core/timers.ts'
 import { hasKind, hasRule, rowsOfKind, ruleOf, timeOfRow } from '../../../base/core/trace/trace.ts'
@@ -14,7 +16,7 @@ import { POLL_TIMEOUT, STATE } from '../../../simulation/group/trace/events.ts'
 import { INITIAL_DELAY } from '../../../simulation/group/trace/rules.ts'
 import { withMaximumKey } from '../../shared/client/explain/settingValue.ts'
 import { sessionSuspectsOf, suspectsOf } from '../../shared/group/explain/suspects.ts'
-import { type ConsumerPart, consumerName, isOldMemberPart } from '../consumers/results/parts.ts'
+import { type ConsumerPart, consumerName, isOldMemberPart, type ReadPart } from '../consumers/results/parts.ts'
 import { formatLength } from '../results/periods.ts'
 import { failoverTimers } from '../timers.ts'
 import { brokerName } from '../trace/rows.ts'
@@ -70,6 +72,25 @@ function waitsForBroker(facts: GroupFacts, part: ConsumerPart, timer: WaitTimer)
     text: `${describeWaitForBroker(facts, part)} ${ending}`,
     suspects: withMaximumKey(timer.key),
     ...aboutTimer(facts, part, timer),
+  }
+}
+
+/** After its timeout, the consumer waits for the same broker again, and that takes a notable share of the time. */
+export function consumerReturnsToBroker(
+  facts: GroupFacts,
+  part: ConsumerPart,
+  all: readonly ReadPart[],
+): WrittenExplanation | undefined {
+  const { timer } = part
+  if (part.kind !== 'response' || !timer || !hasExpired(timer)) return undefined
+  const laterWaits = all.filter(
+    ({ kind, broker, from }) => (kind === 'response' || kind === 'setup') && broker === part.broker && from >= part.to,
+  )
+  if (totalLengthOf(laterWaits) < lengthOf(part) / 5) return undefined
+  const consumer = capitalize(consumerName(facts.trace, part.consumer))
+  return {
+    text: `${consumer} waits for ${facts.nameOf(part.broker, part)} until its own ${facts.setting(timer.key)} expires. Then it tries the same broker again, although another one leads.`,
+    timers: aboutTimer(facts, part, timer).timers ?? [],
   }
 }
 

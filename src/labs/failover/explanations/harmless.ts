@@ -2,13 +2,11 @@
 
 import type { ExplanationEntry, WrittenExplanation } from '../../../analysis/results/explanations/table.ts'
 import { capitalize } from '../../../base/core/text/grammar.ts'
-import { causeOf, fieldOf, hasRule, rowsOfKind } from '../../../base/core/trace/trace.ts'
 import type { Fault } from '../../../base/scenario/faults.ts'
 import { worldOf } from '../../../base/scenario/variantWorld.ts'
-import { PARTITION } from '../../../simulation/cluster/trace/events.ts'
-import { CONTROLLED_SHUTDOWN } from '../../../simulation/cluster/trace/rules.ts'
 import { isConsumerFault } from '../consumerFaults.ts'
 import { isClusterFault, isConnectionFault } from '../faults.ts'
+import { handoversOf } from '../results/failoverRun.ts'
 import { isControllerFault } from '../scenario/zones.ts'
 import { brokerName, isElection } from '../trace/rows.ts'
 import type { Facts } from './facts.ts'
@@ -41,14 +39,10 @@ function nothingFails(facts: Facts): WrittenExplanation | undefined {
   }
 }
 
-function shutdownHandsOver({ trace, input }: Facts): WrittenExplanation | undefined {
-  const handovers = rowsOfKind(trace, PARTITION).filter(
-    (row) =>
-      fieldOf(trace, row, 'partition') < input.assignments.length &&
-      hasRule(trace, causeOf(trace, row), CONTROLLED_SHUTDOWN),
-  )
+function shutdownHandsOver(facts: Facts): WrittenExplanation | undefined {
+  const handovers = handoversOf(facts)
   if (handovers.length === 0) return undefined
-  if (handovers.some((row) => isElection(trace, row)))
+  if (handovers.some((row) => isElection(facts.trace, row)))
     return {
       text: 'A broker that shuts down tells the controller, which moves its partitions to another leader first. So nobody has to wait for a timeout.',
     }

@@ -14,7 +14,13 @@ import {
 } from './controllers.ts'
 import { failedFollowerEntries, failedLeaderEntries } from './detection.ts'
 import type { PartFacts, Reason } from './facts.ts'
-import { expiredBatchLeavesGap, isolatedLeaderHoldsRequest, producerBacksOff, producerWaitsForBroker, reconnectsToOldLeader } from './producer.ts'
+import {
+  expiredBatchLeavesGap,
+  isolatedLeaderHoldsRequest,
+  producerBacksOff,
+  producerWaitsForBroker,
+  reconnectsToOldLeader,
+} from './producer.ts'
 import {
   brokersApplyChange,
   followerBacksOff,

@@ -45,7 +45,8 @@ export function isolatedLeaderHoldsRequest(facts: PartFacts): WrittenExplanation
   const holds = `The isolated ${brokerName(trace, wait.broker)} still acts as the leader, and holds a request for ${setting(key)}.`
   const next = parts[parts.indexOf(part) + 1]?.wait
   const lateMs = next?.broker === wait.broker ? latenessOf(trace, next) : 0
-  if (lateMs === 0) return { text: `${holds} The producer waits for it, although another broker leads.`, timers: timersOf(key) }
+  if (lateMs === 0)
+    return { text: `${holds} The producer waits for it, although another broker leads.`, timers: timersOf(key) }
   return {
     text: `${holds} The producer notices the timeout of its next request ${formatResultDuration(lateMs)} too late.`,
     timers: timersOf(key),
@@ -129,6 +130,8 @@ export function expiredBatchLeavesGap({ setting, timersOf }: PartFacts): Written
 }
 
 export function producerBacksOff({ part }: PartFacts): WrittenExplanation {
+  if (part.endRow < 0)
+    return { text: 'The leader is ready, but the producer backs off, because its attempts to write have failed.' }
   return {
     text: `The leader is ready, but the producer pauses between its attempts. It needs ${formatLength(part)} to find the leader and to send its records there.`,
   }

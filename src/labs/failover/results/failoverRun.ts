@@ -4,9 +4,11 @@ import { groupBy } from '../../../base/core/groupBy.ts'
 import { memoize } from '../../../base/core/memoize.ts'
 import { lengthOf } from '../../../base/core/range.ts'
 import type { Trace } from '../../../base/core/trace/trace.ts'
-import { timeOfRow } from '../../../base/core/trace/trace.ts'
+import { causeOf, fieldOf, hasRule, rowsOfKind, timeOfRow } from '../../../base/core/trace/trace.ts'
 import type { FailoverInput } from '../../../simulation/cluster/input/world.ts'
 import { usualWaitOf } from '../../../simulation/cluster/input/world.ts'
+import { PARTITION } from '../../../simulation/cluster/trace/events.ts'
+import { CONTROLLED_SHUTDOWN } from '../../../simulation/cluster/trace/rules.ts'
 import { byInfluence, type Outage, type OutagePart, outagesOf, partsOf } from './outages.ts'
 import { leaderlessOf, longestOf, type Period, periodsOf } from './periods.ts'
 import type { ProducerWait } from './producerWaits.ts'
@@ -101,3 +103,11 @@ export function outageWithoutLeader({ leaderless, outages }: FailoverRun): Outag
 /** Returns the parts in which the partition can lack a working leader, the one that decides most first. */
 export const partsWithoutLeader = (parts: readonly OutagePart[]): OutagePart[] =>
   byInfluence(parts).filter(({ kind }) => ['leader failed', 'no leader', 'no controller'].includes(kind))
+
+/** Returns the rows at which a controlled shutdown changes the leader or the ISR of a partition of the topic. */
+export function handoversOf({ trace, input }: FailoverRun): number[] {
+  const isOfTopic = (row: number): boolean => fieldOf(trace, row, 'partition') < input.assignments.length
+  return rowsOfKind(trace, PARTITION).filter(
+    (row) => isOfTopic(row) && hasRule(trace, causeOf(trace, row), CONTROLLED_SHUTDOWN),
+  )
+}
