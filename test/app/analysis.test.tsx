@@ -120,7 +120,7 @@ test('an entry becomes a variant, in place of one that is not compared', async (
 
 test('a cost opens as a run', async () => {
   open('thousand-at-200')
-  await click('Cost:')
+  await click('Drawback:')
   await waitFor(() => expect(shown().scenario.world.faults).toMatchObject([{ kind: 'stop' }]))
   const [before, after] = shown().readings.map(({ leaderless }) => leaderless.value)
   expect(after - before).toBe(4000)

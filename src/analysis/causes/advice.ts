@@ -29,8 +29,10 @@ import { changeOf, goalOf, isRaised, noteOf, optionOf } from './change.ts'
 import { defaultValues } from './changes.ts'
 import { describeMove } from './effects.ts'
 import { readingGain } from './gain.ts'
-import { deadlineRemedies, upgradeRemedies } from './resultRemedies.ts'
+import { deadlineRemedies, newSettingRemedies, upgradeRemedies } from './resultRemedies.ts'
 import { adviceForRequirements } from './searchedAdvice.ts'
+import { describeSideEffects } from './sideEffects.ts'
+import { failingSooner } from './soonerError.ts'
 
 /** An option that runs confirm. `move` is that of the measure that it was tried for. */
 type Confirmed = Fixed<TriedChange> & { readonly remedy: Remedy; readonly move: Move; readonly verified?: string }
@@ -48,20 +50,37 @@ const REPEATED_COUNT = 5
 
 /** What to set for a variant of a run, the best first. `answer` is what the tests say about that variant. */
 export function* adviceFor(run: Run, variant: number, answer: VariantAnswer): Experiment<Advice[]> {
+  const scenario = withOnlyVariant(run.scenario, variant)
+  const required = yield* adviceForRequirements(run.model, scenario, run.scenario.requirements ?? [])
+  const entries = required.length > 0 ? required : yield* adviceForProblems(run, variant, answer)
+  return entries.map((advice) => {
+    const notes = [advice.note, describeSideEffects(scenario, advice)]
+    return { ...advice, note: notes.filter(Boolean).join(' ') || undefined }
+  })
+}
+
+/** Returns the confirmed remedies for the problems of a variant, the best first. */
+function* adviceForProblems(run: Run, variant: number, answer: VariantAnswer): Experiment<Advice[]> {
   const { model } = run
   const scenario = withOnlyVariant(run.scenario, variant)
-  const required = yield* adviceForRequirements(model, scenario, run.scenario.requirements ?? [])
-  if (required.length > 0) return required
   const hidden = answer.sometimes?.isShown ? undefined : answer.sometimes
   const own = yield* Baseline.of(model, scenario, hidden ? MORE_CASES : CASES, hidden?.example)
   const listed = remediesFor(model, scenario, answer.explanations)
   const [fitted, upgrades] = [deadlineRemedies(own, answer), upgradeRemedies(run, variant)]
-  const confirmed = yield* confirm(own, [...upgrades, ...fitted], yield* confirm(own, listed))
-  const found = confirmed.filter((change) => listed.includes(change.remedy) || !preventsRecovery(change))
-  const [stated] = Object.keys(answer.explanations)
+  const problems = Object.keys(answer.explanations)
+  const [stated] = problems
   const main = hidden && !isBad(own.runs[0]?.readings[stated]) ? hidden.id : stated
+  const searches = [avoiding, reducing]
+  let confirmed = yield* confirm(own, listed, searches)
+  confirmed = yield* confirm(own, [...upgrades, ...fitted], searches, confirmed)
+  // Nobody upgrades for a problem that a setting of the present release solves.
+  const newer = confirmed.every(isDrastic) ? newSettingRemedies(model, scenario, problems) : []
+  confirmed = yield* confirm(own, newer, searches, confirmed)
+  const canSucceed = confirmed.some(({ move }) => move.is.value === 0 || endingOf(move.is) < endingOf(move.was))
+  if (!canSucceed) confirmed = yield* confirm(own, [...listed, ...newer], [endingSooner(main)], confirmed)
+  const found = confirmed.filter((change) => listed.includes(change.remedy) || !preventsRecovery(change))
   const cause = answer.explanations[main]?.cause.inputs[0]
-  const remedies = [...listed, ...fitted, ...upgrades]
+  const remedies = [...listed, ...fitted, ...upgrades, ...newer]
   const placeOf = (change: Confirmed): number => {
     const {
       remedy,
@@ -87,7 +106,10 @@ export function* adviceFor(run: Run, variant: number, answer: VariantAnswer): Ex
     const [before, after] = [basis.readings, results[n].measured?.readings ?? {}]
     // An entry starts from the figure in the table.
     const asShown = (move: Move): Move => {
-      const [was, is] = [before[move.id], after[move.id]]
+      const inTable = run.readings[variant][move.id]
+      // Only the shown run is checked for a wait that never ends.
+      const neverEnds = inTable?.isEndless && move.measure.unit === 'ms' && before[move.id]?.atLeast
+      const [was, is] = [neverEnds ? inTable : before[move.id], after[move.id]]
       const isGain = move.where === shown.where && !move.isWorse && readingGain(move.measure, was, is) > 0
       return was && is && isGain ? { ...move, was, is } : move
     }
@@ -145,7 +167,7 @@ const isLongerWait = (measure: Measure, was: Reading, is: Reading): boolean =>
 
 /** `main` is the id of the headline's measure. */
 function ratingOf(confirmed: Confirmed, main: string): Omit<RatedChange, 'lengthens' | 'avoidsDisruption' | 'result'> {
-  const { scenario, settings, remedy, moves } = confirmed
+  const { settings, moves } = confirmed
   const gainsOf = (some: readonly Move[]): RatedChange['statedGains'] =>
     Object.fromEntries(some.map(({ id, measure, was, is }) => [id, readingGain(measure, was, is)]))
   const saved = moves.filter(({ measure, isWorse }) => measure.isLoss && !isWorse)
@@ -154,14 +176,29 @@ function ratingOf(confirmed: Confirmed, main: string): Omit<RatedChange, 'length
     gain: gainsOf(moves)[main] ?? 0,
     statedGains: gainsOf(statedMovesOf(confirmed, main)),
     saves: saved.some(({ is }) => is.value === 0) ? 'all' : saved.length > 0 ? 'some' : 'none',
-    isDrastic: remedy.givesUp !== undefined || settings.some(({ id }) => ownerOf(scenario, id) === 'host'),
+    isDrastic: isDrastic(confirmed),
   }
 }
 
-/** The `known` changes, and those of the remedies that runs confirm. Those that avoid a problem are tried first. */
+/** Whether a change affects the whole host, or gives up a guarantee. */
+const isDrastic = ({ scenario, settings, remedy }: Confirmed): boolean =>
+  remedy.givesUp !== undefined || settings.some(({ id }) => ownerOf(scenario, id) === 'host')
+
+/** Finds the first option of a remedy that helps in a certain way. */
+type RemedySearch = (own: Baseline, remedy: Remedy, optionsOf: () => TriedChange[]) => Experiment<Confirmed | undefined>
+
+/** Returns the search for a change that reports a failure sooner. `main` is the id of the headline's measure. */
+const endingSooner = (main: string): RemedySearch =>
+  function* (own, remedy, optionsOf) {
+    const fixed = yield* failingSooner(own, remedy, optionsOf, main)
+    return fixed && { ...fixed, remedy }
+  }
+
+/** The `known` changes, and those of the remedies that runs confirm. The searches run in their order. */
 function* confirm(
   own: Baseline,
   remedies: readonly Remedy[],
+  searches: readonly RemedySearch[],
   known: readonly Confirmed[] = [],
 ): Experiment<Confirmed[]> {
   const found = [...known]
@@ -177,7 +214,7 @@ function* confirm(
           (other) => other.id !== step.id || (step.id !== releaseInput.id && isRaised(other) !== isRaised(step)),
         ),
       )
-  for (const search of [avoiding, reducing])
+  for (const search of searches)
     for (const remedy of remedies.toSorted(
       (a, b) => Number(a.isLastResort ?? false) - Number(b.isLastResort ?? false),
     )) {
@@ -315,6 +352,8 @@ function* reducing(own: Baseline, remedy: Remedy, optionsOf: () => TriedChange[]
 
 /** The 1 or 2 effects that an entry states. `main` is the id of the headline's measure. */
 function statedMovesOf({ scenario, move, moves }: Confirmed, main: string): Move[] {
+  // "Pending: 1 → 0" would hide that the record now fails.
+  if (move.is.fails) return [move]
   const { measures } = labOf(scenario)
   const gains = moves.filter(
     ({ id, isWorse, was, is }) =>
@@ -336,7 +375,7 @@ function adviceOf(own: Baseline, confirmed: Confirmed, main: string, until: numb
   // A count that keeps growing differs from the table's if the runs differ in length.
   const isOpen = !first.isSettled && until !== scenario.until && shown.some(({ id }) => measures[id].unit === 'count')
   const scope = move.where !== first.where ? ' in such a run' : isOpen ? ` in a run of ${formatRunLength(until)}` : ''
-  const isPartial = !verified && !helpsWorstCase(move)
+  const isPartial = !verified && endingOf(move.is) === 0 && !helpsWorstCase(move)
   return {
     ...changeOf(confirmed),
     measure: move.id,

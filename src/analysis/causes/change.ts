@@ -4,6 +4,7 @@ import { capitalize, formatList } from '../../base/core/text/grammar.ts'
 import { compareVersions } from '../../base/kafka/versions.ts'
 import { configRejectionsOf } from '../../base/scenario/configRejections.ts'
 import { type Input, parseInput } from '../../base/scenario/inputs/input.ts'
+import { releaseInput, variableInputsOf } from '../../base/scenario/inputs/inputs.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import type { Advice } from '../results/analysis.ts'
 import {
@@ -36,17 +37,21 @@ export function optionOf(
   inputs: readonly Input[],
   values: RemedyValues,
 ): TriedChange | undefined {
-  const now = (key: string): number => Number(inputs.find(({ id }) => id === key)?.get(scenario, 0))
-  const all = Object.entries(valuesForTarget(scenario, now, values)).map(([key, to]) => {
-    const input = inputs.find(({ id }) => id === key)
-    const from = input?.get(scenario, 0)
-    return input && from !== undefined && { input, id: keyInForce(scenario, input), from, to }
+  const isOlder = 'kafka' in values && compareVersions(String(values.kafka), scenario.variants[0].kafka) <= 0
+  if (isOlder) return undefined
+  // The other values of an upgrade are for the new release, which can have more settings and other defaults.
+  const target = 'kafka' in values ? releaseInput.set(scenario, [0], values.kafka) : scenario
+  const targetInputs = target === scenario ? inputs : variableInputsOf(target)
+  const now = (key: string): number => Number(targetInputs.find(({ id }) => id === key)?.get(target, 0))
+  const all = Object.entries(valuesForTarget(target, now, values)).map(([key, to]) => {
+    const input = targetInputs.find(({ id }) => id === key)
+    const from = input?.get(input === releaseInput ? scenario : target, 0)
+    return input && from !== undefined && { input, id: keyInForce(target, input), from, to }
   })
   const settings = all.flatMap((each) => (each && String(each.from) !== String(each.to) ? each : []))
-  const isOlder = 'kafka' in values && compareVersions(String(values.kafka), scenario.variants[0].kafka) <= 0
-  const isInvalid = settings.some(({ input, to }) => 'problem' in parseInput(input, scenario, 0, String(to), ''))
+  const isInvalid = settings.some(({ input, to }) => 'problem' in parseInput(input, target, 0, String(to), ''))
   if (settings.some(({ id, input }) => isKept(scenario, id) || scenario.keep?.includes(input.id))) return undefined
-  if (!all[0] || settings.length === 0 || isOlder || isInvalid) return undefined
+  if (!all[0] || settings.length === 0 || isInvalid) return undefined
   const apply = (before: Scenario, variant: number): Scenario => withSteps(before, variant, settings)
   const changed = apply(scenario, 0)
   if (!canBeWritten(changed, settings)) return undefined

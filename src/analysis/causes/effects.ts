@@ -26,7 +26,7 @@ export function describeMove(scenario: Scenario, { id, was, is }: Pick<Move, 'id
 
 /** `Expired sessions: 0 → 1 if the leader pauses for 6 s.` */
 export function costOf({ condition, moves, countedUntil, scenario }: MeasuredCost): Cost {
-  const values = moves.map((move) => describeMove(scenario, move)).join(', ')
+  const values = moves.map((move) => move.measure.drawback ?? describeMove(scenario, move)).join(', ')
   const length = countedUntil && `in a run of ${formatRunLength(countedUntil)}`
   const scope = [condition, length].filter(Boolean).join(', ')
   return { text: `${values}${scope && ` ${scope}`}.`, measures: moves.map(({ id }) => id), scenario }

@@ -4,10 +4,15 @@
 // timeout of 3 s, is too long for that call, so 1 s is tried. Or Kafka 2.8 waits 540 s, and a variant with 3.6 waits 10
 // s. That variant can differ in its settings too, so the upgrade is tried alone.
 
+import { settingKeys } from '../../base/kafka/settings/form.ts'
 import { compareVersions, patchesOf } from '../../base/kafka/versions.ts'
+import { setKafkaRelease } from '../../base/scenario/edit/edit.ts'
+import { inputsOf } from '../../base/scenario/inputs/inputs.ts'
 import { labOf } from '../../base/scenario/labs.ts'
+import type { Scenario } from '../../base/scenario/scenario.ts'
 import type { VariantAnswer } from '../results/analysis.ts'
 import { compareReadings, thresholds } from '../results/compare.ts'
+import type { LabModel } from '../results/labModel.ts'
 import { isProblem } from '../results/measures.ts'
 import type { Remedy } from '../results/remedy.ts'
 import type { Run } from '../results/run.ts'
@@ -49,3 +54,41 @@ export function upgradeRemedies({ scenario, readings }: Run, variant: number): R
       .map(({ kafka, ids }) => ({ options: [{ kafka }], avoids: ids, reduces: ids, isDesign: true }))
   )
 }
+
+/**
+ * Returns an upgrade to each newer release that adds a setting, the oldest first. Each is tried alone, and then with the
+ * lab's remedies that need its new setting. `problems` are the ids of the measures to improve.
+ */
+export function newSettingRemedies(model: LabModel, scenario: Scenario, problems: readonly string[]): Remedy[] {
+  // The same steps can mean something else in another release, so such a lab lists its own upgrades.
+  if (labOf(scenario).steps) return []
+  const newerReleases = labOf(scenario).releases.filter(
+    ({ id, draft }) => !draft && compareVersions(id, scenario.variants[0].kafka) > 0,
+  )
+  const knownIds = new Set(settingIdsOf(scenario))
+  const remedies: Remedy[] = []
+  for (const { id: kafka } of newerReleases.toSorted((a, b) => compareVersions(a.id, b.id))) {
+    const upgraded = setKafkaRelease(scenario, 0, kafka)
+    const addedIds = settingIdsOf(upgraded).filter((id) => !knownIds.has(id))
+    if (addedIds.length === 0) continue
+    for (const id of addedIds) knownIds.add(id)
+    remedies.push({
+      options: [{ kafka }],
+      avoids: problems,
+      endsSooner: Object.keys(labOf(scenario).measures),
+      isDesign: true,
+    })
+    // `exposes` takes the first value of an option, which is now the release.
+    for (const { exposes: _, ...remedy } of model.remedies(upgraded, presentIn(upgraded))) {
+      const options = remedy.options.filter((values) => addedIds.includes(Object.keys(values)[0]))
+      if (options.length === 0) continue
+      remedies.push({ ...remedy, options: options.map((values) => ({ kafka, ...values })), isDesign: true })
+    }
+  }
+  return remedies
+}
+
+const settingIdsOf = (scenario: Scenario): string[] =>
+  inputsOf(scenario)
+    .map(({ id }) => id)
+    .filter((id) => settingKeys.includes(id))

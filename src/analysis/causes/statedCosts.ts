@@ -55,6 +55,7 @@ const endsOwnSession = ({ isLibrdkafka, value }: System): boolean =>
   isLibrdkafka && value('group.protocol') !== 'consumer'
 
 const BLOCKS = 'The calling thread can block for this long.'
+const GIVES_UP_SOONER = 'A call that has to wait longer than this fails, even if the brokers come back later.'
 const WHOLE_HOST = 'It applies to all connections of the host.'
 
 // biome-ignore format: a cost is one line.
@@ -75,7 +76,9 @@ const costs: readonly StatedCost[] = [
   { key: 'buffer.memory', if: 'higher', text: ({ isLibrdkafka }) => `The producer needs this much ${isLibrdkafka ? 'memory' : 'heap'}.` },
   { key: 'delivery.timeout.ms', if: 'higher', text: ({ isLibrdkafka }) => `Waiting records take up ${isLibrdkafka ? 'the queue' : 'buffer.memory'} for longer.` },
   { key: 'max.block.ms', if: 'higher', text: BLOCKS },
+  { key: 'max.block.ms', if: 'lower', text: GIVES_UP_SOONER },
   { key: 'default.api.timeout.ms', if: 'higher', text: BLOCKS },
+  { key: 'default.api.timeout.ms', if: 'lower', text: GIVES_UP_SOONER },
   { key: 'request.timeout.ms', if: 'lower', text: 'Without idempotence, retries can duplicate records.', applies: canDuplicate },
   { key: 'request.timeout.ms', if: 'lower', text: 'A slower request is sent again.', applies: (system) => !canDuplicate(system) },
   { key: 'socket.connection.setup.timeout.ms', if: 'lower', text: 'A slower handshake is retried.' },

@@ -76,7 +76,7 @@ function adviceItem({ applied, result, note, costs }: Advice): ListItem {
   const changes = applied.flatMap(({ heading, lines, syntax }): Block[] =>
     lines.length > 0 ? [paragraph(heading), { kind: 'code', syntax, lines }] : [paragraph(heading)],
   )
-  const effects = [`${result}.`, note ?? [], costs.map(({ text }) => `Cost: ${text}`)].flat()
+  const effects = [`${result}.`, note ?? [], costs.map(({ text }) => `Drawback: ${text}`)].flat()
   return {
     text: [applied[0].heading],
     blocks: [...changes.slice(1), { kind: 'list', items: effects.map((text) => ({ text: [text] })) }],

@@ -31,6 +31,8 @@ export type Remedy = {
   /** True if it is also for a count that is no problem in itself, such as the rebalances of a deployment. */
   readonly avoidsOrdinary?: true
   readonly reduces?: readonly string[]
+  /** The waits that it ends sooner, although with an error. That is offered only if no change makes them succeed. */
+  readonly endsSooner?: readonly string[]
   /** It adds a guarantee, so it may fail a write that would be lost. */
   readonly mayFail?: true
   /** It is tried only if nothing before it helps. */

@@ -55,7 +55,7 @@ export function* firstFix<Tried extends { readonly scenario: Scenario }>(
     const healthy = faultsOf(scenario).length > 0 ? yield* withFault(own, candidate.scenario) : undefined
     if (healthy?.worse.some(({ was, is }) => isBad(is) && !isBad(was))) continue
     if (goal.confirms && !(yield* goal.confirms(candidate, moves))) continue
-    const worse = moves.filter(isCost).filter((move) => isNoticed(scenario, move))
+    const worse = moves.filter((move) => isCost(move) && !onlyReportsFailure(move, moves) && isNoticed(scenario, move))
     const isShown = worse.every(({ where }) => where === own.runs[0].where)
     const ofScenario = costOf(isShown ? '' : 'in some runs', own, candidate.scenario, worse)
     const costs = [...ofScenario.map((cost) => ({ ...cost, isOfScenario: true })), ...(healthy?.costs ?? [])]
@@ -79,7 +79,8 @@ function* withFault(
     withWorld({ ...each, until: 'auto' }, { faults: usual ? [usual.fault] : [] }),
   )
   const baseline = yield* Baseline.of(cases.model, before, isLarge ? 1 : OTHER_CASES)
-  const worse = ((yield* baseline.compare(after)) ?? []).filter(isCost)
+  const moves = (yield* baseline.compare(after)) ?? []
+  const worse = moves.filter(isCost).filter((move) => !onlyReportsFailure(move, moves))
   const noticed = worse.filter((move) => isNoticed(after, move))
   // The other measures mostly follow from these.
   const stated = noticed.filter(
@@ -99,6 +100,11 @@ const isCost = ({ measure, isWorse, was, is, before, after }: Move): boolean =>
     is.value < was.value ||
     before.every((each) => compareReadings(measure, each, after[after.length - 1], thresholds.sameCase) === 'worse') ||
     after[0].value > before[before.length >> 1].value)
+
+/** Whether more records fail only because they no longer wait without an end. */
+function onlyReportsFailure({ id }: Move, all: readonly Move[]): boolean {
+  return id === 'failed' && all.some(({ was, is }) => was.atLeast && is.fails && !is.atLeast)
+}
 
 const isNoticed = (scenario: Scenario, { id, was, is }: Move): boolean =>
   labOf(scenario).measures[id].unit === 'count' || endingOf(is) > endingOf(was) || is.value >= NOTICED_MS

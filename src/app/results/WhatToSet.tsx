@@ -64,14 +64,16 @@ function Entries({ run, variant }: Props) {
 }
 
 function Entry({ run, variant, advice }: Props & { readonly advice: Advice }) {
+  const isShared = advice.settings.some(({ input }) => input.isShared)
   return (
     <li aria-label={advice.label}>
       <AdviceText advice={advice} />
+      {isShared && run.traces.length > 1 && <p className="quiet">Apply makes this change in all variants.</p>}
       <p className="what-to-set-actions">
         <button type="button" onClick={() => applyAdvice(variant, advice)}>
           Apply
         </button>
-        {!advice.settings.some(({ input }) => input.isShared) && (
+        {!isShared && (
           <button
             type="button"
             className="link"
@@ -127,10 +129,10 @@ const AdviceText = ({ advice }: { readonly advice: Advice }) => (
             title="Show this run"
             onClick={() => void navigateToScenario(scenario)}
           >
-            Cost:
+            Drawback:
           </button>
         ) : (
-          'Cost:'
+          'Drawback:'
         )}{' '}
         {withNonBreakingSpaces(text)}
       </p>

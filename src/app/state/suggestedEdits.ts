@@ -17,9 +17,8 @@ export const showCase = (shown: ShownCase): void => edit((before) => inCase(befo
 const variantToReplace = ({ variants }: Scenario, kept: readonly (number | undefined)[]): number | undefined =>
   variants.length < limits.variants ? undefined : [...variants.keys()].findLast((index) => !kept.includes(index))
 
-/** Makes a change in the variant itself, and shows the case that has the problem. */
-export const applyAdvice = (variant: number, { apply, example }: Advice): void =>
-  edit((scenario) => apply(example ? inCase(scenario, example) : scenario, variant))
+/** Makes a change in the variant itself. The seed and the faults stay, because the card does not list them. */
+export const applyAdvice = (variant: number, { apply }: Advice): void => edit((scenario) => apply(scenario, variant))
 
 /** Adds a copy of a variant with a change, and compares the two. Variants must be able to differ in it. */
 export function addChange(run: StoredRun, variant: number, { apply, example }: Advice): void {

@@ -11,6 +11,9 @@ import { clientRemedies } from '../shared/client/remedies.ts'
 /** In seconds. It is about the longest reconnect backoff, so most attempts get a current address. */
 const SHORT_DNS_TTL = 1
 
+/** It still outlasts one connection attempt that times out, which takes up to 12 s by default. */
+const SHORT_BLOCK_MS = 15_000
+
 export function remedies(scenario: Scenario, now: Present): Remedy[] {
   const ofCalls = inputsOf(scenario).filter(({ id }) => /^call\.(\d+\.)?timeout$/.test(id))
   // The idle timeout is a remedy only if the network drops idle connections.
@@ -35,5 +38,11 @@ export function remedies(scenario: Scenario, now: Present): Remedy[] {
       adjustable(now, id, { safe: [1000, 300_000], higher: { usual: [1000, 300_000], avoids } }),
     ),
     ...clientRemedies(scenario, now),
+    ...['max.block.ms', 'default.api.timeout.ms'].map((key) => ({
+      options: now(key) > SHORT_BLOCK_MS ? [{ [key]: SHORT_BLOCK_MS }] : [],
+      range: [],
+      endsSooner: ['blocked'],
+      noteFor: () => 'The call still fails, but your application can react sooner.',
+    })),
   ]
 }

@@ -66,9 +66,10 @@ function adviceLines(changes: readonly Advice[], { columns }: TerminalScreen): s
       ...wrapIndented(heading, columns, n === 0 ? `    ${index + 1}. ` : indent),
       ...lines.map((line) => `${indent}  ${line}`),
     ]),
-    ...[[`${result}.`, verified, note].filter(Boolean).join(' '), ...costs.map(({ text }) => `Cost: ${text}`)].flatMap(
-      (text) => wrapIndented(text, columns, indent),
-    ),
+    ...[
+      [`${result}.`, verified, note].filter(Boolean).join(' '),
+      ...costs.map(({ text }) => `Drawback: ${text}`),
+    ].flatMap((text) => wrapIndented(text, columns, indent)),
   ])
   return entries.length > 0 ? ['  What to set:', ...entries] : []
 }

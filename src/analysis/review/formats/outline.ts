@@ -200,5 +200,5 @@ const adviceBlocks = ({ applied, result, note, costs }: Advice): Block[] => [
         syntax,
       }),
     ),
-  ...list(sentences([`${result}.`, ...(note ? [note] : []), ...costs.map(({ text }) => `Cost: ${text}`)])),
+  ...list(sentences([`${result}.`, ...(note ? [note] : []), ...costs.map(({ text }) => `Drawback: ${text}`)])),
 ]

@@ -68,10 +68,10 @@ const Costs = ({ costs }: { readonly costs: readonly Cost[] }) =>
     <p key={text} className="quiet">
       {scenario ? (
         <button type="button" className="link" title="Show this run" onClick={() => openRun(scenario)}>
-          Cost:
+          Drawback:
         </button>
       ) : (
-        'Cost:'
+        'Drawback:'
       )}{' '}
       {withNonBreakingSpaces(text)}
     </p>

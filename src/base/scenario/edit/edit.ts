@@ -18,6 +18,7 @@ import { endOf, type Scenario, type Variant, type World } from '../scenario.ts'
 import { clientRolesOf, isSwitchOfOtherClient, storedClients, withAutomaticNames } from '../variantClients.ts'
 import { translatedValues, type Values } from './clientSettings.ts'
 import { withValueGiven } from './openSettings.ts'
+import { withKeysOf } from './renamedSettings.ts'
 
 /** A copy with the change applied and undefined fields removed. */
 export function withChange<T extends object>(of: T, change: Patch<T>): T {
@@ -185,7 +186,7 @@ export const withNamesOfClients = (before: Scenario, after: Scenario): Scenario 
 
 /**
  * Changes a variant's release. Values of settings that it lacks are kept in `parked` until a release has them again.
- * Switches that it lacks are removed.
+ * A renamed setting keeps its value. Switches that the release lacks are removed.
  */
 export function setKafkaRelease(scenario: Scenario, variant: number, kafka: string): Scenario {
   const changed = editVariant(scenario, variant, (whole) => {
@@ -193,7 +194,11 @@ export function setKafkaRelease(scenario: Scenario, variant: number, kafka: stri
     // `renameOutdatedVariants` updates longer names.
     const name = old.name === releaseName(old.kafka) ? releaseName(kafka) : old.name
     const component = componentIn(scenario)
-    return withSettingValues({ ...old, kafka, name }, component, withParked(old, component))
+    return withSettingValues(
+      { ...old, kafka, name },
+      component,
+      withKeysOf(kafka, withParked(old, component), component),
+    )
   })
   return withNamesOfClients(scenario, changed)
 }

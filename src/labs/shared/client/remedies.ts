@@ -82,7 +82,7 @@ function javaRemedies(scenario: Scenario, now: Present): Remedy[] {
       isDesign: true,
     },
     ...(lacks(SETUP) ? adjustable(now, 'tcp_syn_retries', sooner(3)) : []),
-    ...(lacks(REQUEST) ? adjustable(now, 'tcp_retries2', { ...sooner(8), steps: [8] }) : []),
+    ...(lacks(REQUEST) ? withoutRequestTimeout(now) : []),
     buffer,
     { options: buffer.options.slice(1), range: [], reduces: ['blocked'], onlyIfCause: true },
     delivery,
@@ -101,5 +101,19 @@ function javaRemedies(scenario: Scenario, now: Present): Remedy[] {
       higher: { usual: [15_000, 180_000], avoids: ['blocked', 'failedCommits'], isLastResort },
     }),
     { options: [{ kafka: '3.9' }, { kafka: '4.0' }], avoids, reduces: ['metadata'], isLastResort, isDesign: true },
+  ]
+}
+
+/** Returns the remedies for Kafka 0.8.2, in which only the kernel ends the wait for a response. */
+function withoutRequestTimeout(now: Present): Remedy[] {
+  const effects = { avoids, reduces, endsSooner: ['slowest'] }
+  return [
+    {
+      options: [{ kafka: '0.9' }],
+      ...effects,
+      isDesign: true,
+      noteFor: () => 'Kafka 0.9 adds request.timeout.ms, so the producer gives up on a broker that does not answer.',
+    },
+    ...adjustable(now, 'tcp_retries2', { safe: only(8), steps: [8], lower: { usual: only(8), ...effects } }),
   ]
 }
