@@ -211,6 +211,15 @@ test('a saved file restores the scenario', async () => {
 })
 
 test.each([
+  ['without a run length runs until its outcome is known', '{ "lab": "quorum" }', 'auto'],
+  ['keeps its own run length, even if that is the default', '{ "lab": "quorum", "until": "6 s" }', 6000],
+])('a file %s, also in its link', async (_, text, until) => {
+  await act(() => openFile(new File([text], 'question.json')))
+  expect(currentScenario().until).toBe(until)
+  expect(decode(await linkOf(appState())).scenario.until).toBe(until)
+})
+
+test.each([
   ['no JSON', 'hello'],
   ['another shape', '{"v":1,"variants":7}'],
   ['a newer version', '{"v":9}'],

@@ -2,11 +2,13 @@
 // the events. Both are at the start, so the file can have any size.
 
 import { formatNumber } from '../../base/core/text/number.ts'
-import { type FileRead, fromFile, fromValue, textOfFile } from '../../base/scenario/file.ts'
+import { setUntil } from '../../base/scenario/edit/edit.ts'
+import { type FileRead, fromFile, fromValue, omitsRunLength, textOfFile } from '../../base/scenario/file.ts'
 import { limits } from '../../base/scenario/limits.ts'
 import { checkIn } from '../../base/scenario/link/check.ts'
 import { decode } from '../../base/scenario/link/link.ts'
 import { isObject } from '../../base/scenario/parse/reader.ts'
+import type { Scenario } from '../../base/scenario/scenario.ts'
 import { SCENARIO_ID } from './htmlIds.ts'
 
 export type ExportRead = FileRead & { readonly check?: string | undefined }
@@ -26,12 +28,23 @@ export function readExport(text: string): ExportRead | undefined {
   return separator ? readCsv(start, separator) : readReport(start)
 }
 
-/** Reads an export or a scenario file. `start` has the first `limits.fileBytes` of its `size` bytes. */
+/** Reads an export or a scenario file for the page. `start` has the first `limits.fileBytes` of its `size` bytes. */
 export function readFileStart(start: Uint8Array, size: number): ExportRead {
-  if (size <= limits.fileBytes) return readFileText(textOfFile(start))
+  if (size <= limits.fileBytes) return readForPage(textOfFile(start))
   const what = `This file has ${formatNumber(size)} bytes.`
   return readExport(textOfStart(start)) ?? refuse(what, `The limit is ${formatNumber(limits.fileBytes)} bytes.`)
 }
+
+/** Reads a whole file. Without a run length of its own, its scenario runs until the outcome is known. */
+function readForPage(text: string): ExportRead {
+  const read = readFileText(text)
+  if (!('scenario' in read) || !leavesLengthOpen(text, read.scenario)) return read
+  return { ...read, scenario: setUntil(read.scenario, 'auto') }
+}
+
+/** Whether a file that has this scenario was written without `until`. An export always has its run length. */
+export const leavesLengthOpen = (text: string, scenario: Scenario): boolean =>
+  readExport(text) === undefined && omitsRunLength(text, scenario)
 
 /** Reads an export or a scenario file. */
 export const readFileText = (text: string): ExportRead => readExport(text) ?? fromFile(text)

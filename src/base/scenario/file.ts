@@ -185,3 +185,14 @@ export const omittedSizesIn = (data: unknown): string[] =>
   isObject(data) && !writtenField(data, 'version')
     ? ['partitions', 'replicas'].filter((key) => workloadFieldIn(data, key) === undefined)
     : []
+
+/**
+ * Whether the text of a scenario file says nothing about the length of the run. `scenario`, which was read from it, then
+ * has the lab's default length, and that can end before the outcome is known.
+ */
+export function omitsRunLength(text: string, scenario: Scenario): boolean {
+  const json = readJson(text)
+  if (!('value' in json) || labOf(scenario).steps) return false
+  const inner = writtenField(json.value, 'scenario')
+  return writtenField(isObject(inner) ? inner : json.value, 'until') === undefined
+}

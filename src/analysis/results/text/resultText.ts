@@ -13,8 +13,11 @@ import { measuredPartsOf } from '../waits/measuredParts.ts'
 import { problemCausesOf } from './decidedBy.ts'
 import { detailsOf } from './details.ts'
 
-/** The lines `Measures:` and `Cause` are for scripts, and those of a properties file for copying. They never wrap. */
-export function resultLines(run: Run, screen: TerminalScreen): string[] {
+/**
+ * The lines `Measures:` and `Cause` are for scripts, and those of a properties file for copying. They never wrap.
+ * `Measures:` has the figures of `measuredRun`.
+ */
+export function resultLines(run: Run, screen: TerminalScreen, measuredRun: Run = run): string[] {
   const { scenario } = run
   const { measures } = labOf(scenario)
   const main = measureOf(run)
@@ -22,8 +25,9 @@ export function resultLines(run: Run, screen: TerminalScreen): string[] {
   return tableOf(run).rows.flatMap(({ name, cells }, variant) => {
     const { explanations = {}, notes = [] } = run.analysis?.answers[variant] ?? {}
     const readings = withOpenCounts(run, variant)
+    const measured = withOpenCounts(measuredRun, variant)
     const values = Object.entries(measures).flatMap(([id, measure]) => {
-      const reading = readings[id]
+      const reading = measured[id]
       return reading ? `${id}=${reading.atLeast ? 'at least ' : ''}${formatMeasured(measure, reading.value)}` : []
     })
     const isInDetails = (id: string): boolean =>

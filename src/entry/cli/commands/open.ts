@@ -3,11 +3,12 @@ import type { AddressInfo } from 'node:net'
 import { networkInterfaces } from 'node:os'
 import { allPresets } from '../../../base/scenario/findPreset.ts'
 import { DEFAULT_PORT } from '../../../base/scenario/link/address.ts'
-import { describeOptions, parseArguments } from '../arguments.ts'
+import { describeOptions, type OptionValues, parseArguments } from '../arguments.ts'
 import { builtPage } from '../builtPage.ts'
-import { type Command, EXIT, UsageError } from '../command.ts'
+import { type Command, EXIT, type Terminal, UsageError } from '../command.ts'
+import { isLengthOpen } from '../openLength.ts'
 import { addressFromEnvironment } from '../pageAddress.ts'
-import { readOnlyScenario, SCENARIO_HELP } from '../readScenario.ts'
+import { type Opened, readOnlyScenario, SCENARIO_HELP } from '../readScenario.ts'
 import { applyOptions, scenarioOptions } from '../scenarioOptions.ts'
 import { addressesOf, serve } from '../server.ts'
 import { fragmentOf } from './link.ts'
@@ -31,9 +32,7 @@ export const open: Command = {
     const port = values.port === undefined ? undefined : parsePort(values.port)
     const named = positionals.length > 0 ? await readOnlyScenario(positionals, terminal) : undefined
     const hasScenario = named || Object.keys(scenarioOptions).some((name) => name in values)
-    const fragment = hasScenario
-      ? `#${fragmentOf(applyOptions(named ?? allPresets()[0], values, terminal), terminal)}`
-      : ''
+    const fragment = hasScenario ? `#${fragmentOf(asInPage(named ?? allPresets()[0], values, terminal), terminal)}` : ''
     const host = values.host?.replace(/^\[(.*)\]$/, '$1')
     if (host?.trim() === '') throw new UsageError('--host needs an address of this computer, or 0.0.0.0 for all.')
     const server = await serve(builtPage(), { port, host, teamAddress: addressFromEnvironment() })
@@ -46,6 +45,11 @@ export const open: Command = {
     stopWithNpm()
     return EXIT.fine
   },
+}
+
+/** Returns the scenario with the options. As when it is dropped on the page, a file without a run length gets `auto`. */
+function asInPage(opened: Opened, values: OptionValues<typeof options>, terminal: Terminal): Opened {
+  return applyOptions(opened, isLengthOpen(opened, values) ? { ...values, until: 'auto' } : values, terminal)
 }
 
 function parsePort(text: string): number {

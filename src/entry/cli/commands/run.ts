@@ -1,6 +1,7 @@
 import { compareCheck } from '../../../analysis/export/compareCheck.ts'
 import { describeOptions, parseArguments } from '../arguments.ts'
 import { type Command, EXIT, type Terminal } from '../command.ts'
+import { isLengthOpen, runToOutcome } from '../openLength.ts'
 import { outputOf, outputOptions, runFormats } from '../output.ts'
 import { readOnlyScenario, SCENARIO_HELP } from '../readScenario.ts'
 import { applyOptions, scenarioOptions } from '../scenarioOptions.ts'
@@ -33,9 +34,13 @@ export const run: Command = {
       format.rowLimit,
       terminal,
     )
-    const shown = format.showsPage ? withPageQuestion(result) : result
+    const longer = format.showsOutcome && isLengthOpen(opened, values) ? runToOutcome(result, terminal) : undefined
+    const shown = format.showsPage ? withPageQuestion(result) : (longer ?? result)
     const analysis = values.quick ? undefined : await analyze(shown, terminal)
-    await writeParts(await format.write({ ...shown, analysis }, settings, terminal.screen), terminal)
+    await writeParts(
+      await format.write({ ...shown, analysis }, { ...settings, defaultRun: longer && result }, terminal.screen),
+      terminal,
+    )
     if (check !== undefined) {
       const { text, details = [] } = compareCheck(check, result, source)
       for (const line of [text, ...details.map((detail) => `  ${detail}`)]) terminal.warn(line)
