@@ -6,7 +6,7 @@ import { optionOf } from '../../src/analysis/causes/change.ts'
 import { newSettingRemedies } from '../../src/analysis/causes/resultRemedies.ts'
 import { describeSideEffects } from '../../src/analysis/causes/sideEffects.ts'
 import { runScenario } from '../../src/analysis/results/runScenario.ts'
-import { updateFault } from '../../src/base/scenario/edit/edit.ts'
+import { setKafkaRelease, updateFault } from '../../src/base/scenario/edit/edit.ts'
 import { presetOf } from '../../src/base/scenario/findPreset.ts'
 import { variableInputsOf } from '../../src/base/scenario/inputs/inputs.ts'
 import { labOf } from '../../src/base/scenario/labs.ts'
@@ -53,7 +53,9 @@ function expectCompleteCard(before: Scenario, variant: number, { settings, apply
     if (each !== variant) continue
     for (const [id, to] of listed) expect(now.get(id)?.value, `the card sets ${id}`).toBe(to)
     for (const [id, { value, names }] of old) {
-      if (listed.has(id) || now.get(id)?.value === value) continue
+      // Under the consumer protocol, two inputs stand for the same key of the brokers.
+      const isListed = listed.has(id) || settings.some((step) => step.id === names[0])
+      if (isListed || now.get(id)?.value === value) continue
       const isOwn = isSetByUser(before, each, names[0])
       // The other group protocol has settings of its own.
       if (isOwn && now.has(id) && !listed.has('group.protocol'))
@@ -111,3 +113,20 @@ test('the upgrade is also offered if the broker is frozen, and Kafka 0.8.2 waits
   expect(changesFor(updateFault(linked('#c1.unanswered.1'), 0, { kind: 'pause' }))).toMatchObject([
     { set: { kafka: '0.9' }, result: expect.stringContaining('never ends → fails after 30 s') },
   ]))
+
+test('an upgrade is offered together with the setting that it adds', () => {
+  const scenario = parse({
+    lab: 'groups',
+    until: 'auto',
+    world: { workload: { timePerRecord: '1 s', backlog: 2000 } },
+    variants: [{ kafka: '0.9' }],
+  })
+  expect(changesFor(scenario)).toMatchObject([{ set: { kafka: '0.10.0', 'max.poll.records': expect.any(Number) } }])
+})
+
+test('a new release keeps acks=all in both directions', () => {
+  const scenario = linked('#c1.k1555-fix.1')
+  const upgraded = setKafkaRelease(scenario, 0, '0.11')
+  expect(upgraded.variants[0].config).toEqual({ topic: { acks: 'all' } })
+  expect(setKafkaRelease(upgraded, 0, '0.8.1')).toEqual(scenario)
+})

@@ -24,6 +24,7 @@ test.each([
   ['advice/two-data-centers', { zones: 3 }, /^Failed: 246 → 0, Writes stop: 182 s → 33 s$/],
   ['advice/frozen-broker-full-buffer', { 'request.timeout.ms': 10_000 }, /Writes stop: 40 s → 10 s/],
   ['advice/killed-during-patching', { replicas: 4 }, /^Writes stop: 71 s → 9.1 s/],
+  ['advice/no-broker-runs', { 'max.block.ms': 15_000 }, /fails after 60 s → .*fails after 15 s$/],
   ['untested/typically-6-ms', { [SETUP]: 3000 }, /: 9.5 s → 3 s/],
   ['untested/scale-out-in-backlog', { 'max.poll.records': 50 }, /^Unread: 20 s → 2 s in such a run$/],
 ])('the first entry for %s is %j', (name, set, result) => {
@@ -64,3 +65,10 @@ test('acks=all in Kafka 0.8.1 says that records can still be lost', () =>
     applied: [{ by: 'producer', lines: ['request.required.acks=-1'] }],
     note: expect.stringMatching(/can still be lost.*case 3\.2/),
   }))
+
+test('a connection that cannot carry the load is a backlog with a cause, and no backoff', () => {
+  const [variant] = reportOf(analyzed(runScenario(file('advice/saturated-link')))).variants
+  expect(JSON.stringify(variant)).not.toMatch(/a backoff|No tested change explains/)
+  expect(JSON.stringify(variant)).toContain('25 s behind earlier requests')
+  expect(variant.cause).toEqual({ kind: 'setting', inputs: ['batch.size'] })
+})

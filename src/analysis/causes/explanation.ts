@@ -160,6 +160,7 @@ function decidingInputOf(scenario: Scenario, { id, input, kind }: Factor): Decid
     nodes: `number of ${label}`,
     recordEvery: 'time between records',
     rate: 'record rate',
+    restartWaitsFor: 'readiness check of the rolling restart',
   }
   const isTime = input?.bounds?.unit === 'ms'
   const text = isTime ? formatSetTime(scenario, Number(value)) : `${value}${input?.bounds?.unit === '/s' ? '/s' : ''}`

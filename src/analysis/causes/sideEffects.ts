@@ -11,6 +11,7 @@ import { componentOf } from '../../base/scenario/labs.ts'
 import type { Scenario, SwitchName } from '../../base/scenario/scenario.ts'
 import { switchNamed } from '../../base/scenario/switches.ts'
 import type { Advice } from '../results/analysis.ts'
+import { keyInForce } from './changes.ts'
 
 /** Returns sentences about the side effects, or undefined if there are none. `before` has one variant. */
 export function describeSideEffects(
@@ -18,8 +19,10 @@ export function describeSideEffects(
   { settings, apply }: Pick<Advice, 'settings' | 'apply'>,
 ): string | undefined {
   const after = apply(before, 0)
-  const listedIds = settings.map(({ input }) => input.id)
-  const otherInputs = variableInputsOf(after).filter(({ id }) => !listedIds.includes(id))
+  const listedIds = settings.flatMap(({ input, id }) => [input.id, id])
+  const otherInputs = variableInputsOf(after).filter(
+    (input) => !listedIds.includes(input.id) && !listedIds.includes(keyInForce(after, input)),
+  )
   const changes = formatList(changedValuesOf(otherInputs, before, after))
   const removed = formatList([...removedKeysOf(before, after), ...removedSwitchesOf(before, after)])
   const isUpgrade = listedIds.includes(releaseInput.id)

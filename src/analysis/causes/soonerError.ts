@@ -37,7 +37,7 @@ export function* failingSooner(
   const fixed = yield* firstFix(own, optionsOf(), {
     // A record that would wait forever now fails, which is the purpose of the change.
     ...(endlessId && { mayFail: true }),
-    *screens(option) {
+    *screens(option): Experiment<boolean> {
       const [{ measured }] = yield [own.cases.trialOf(shown.where, option.scenario)]
       return failsSooner(shown.readings[id], measured?.readings[id])
     },

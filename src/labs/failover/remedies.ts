@@ -14,7 +14,7 @@ import { modeOf } from './behavior/releases.ts'
 import { backoffAfterMetadata } from './results/reconnectRace.ts'
 import { failoverOf } from './scenario/types.ts'
 import { tooShortQuorumTimeoutOf } from './scenario/unstableQuorum.ts'
-import { brokerFaultsOf } from './scenario/zones.ts'
+import { brokerFaultsOf, controllersOf } from './scenario/zones.ts'
 
 /** In ms, for the key of KRaft or of ZooKeeper. With its heartbeat, such a session outlasts a pause of 3 s. */
 export const leastSessionOf = (key: string): number => (key === keys.session ? 5000 : 8000)
@@ -65,6 +65,7 @@ export function remedies(scenario: Scenario, now: Present, otherRequestKeys: rea
       mayFail: true,
       exposes: () => lasting('if a follower pauses for', 'pause', 5000, 'outage', 1),
     },
+    { ...largerQuorumOf(scenario), avoids, reduces, isDesign: true },
     ...designsOf(scenario, minIsr).map((design) => ({ ...design, avoids, reduces, isDesign: true as const })),
     {
       // Only the Java producer can reconnect before it asks for metadata.
@@ -99,6 +100,29 @@ export function remedies(scenario: Scenario, now: Present, otherRequestKeys: rea
       givesUp: `An acknowledged record can then have fewer than ${minIsr} copies${replicas > now('zones') && now('zones') > 1 ? ', and all can be in 1 zone' : ''}.`,
     },
   ]
+}
+
+/** Returns the smallest quorum that survives the faults of the controllers, if this one can lose its majority. */
+function largerQuorumOf(scenario: Scenario): Pick<Remedy, 'options' | 'range' | 'noteFor'> {
+  const { controllers } = failoverOf(scenario)
+  const failed = countFailedControllers(scenario)
+  const needed = 2 * failed + 1
+  // The usual designs have the quorum that survives one failure.
+  const isTooSmall = failed > 1 && controllers < needed && modeOf(scenario.variants[0]) === 'KRaft'
+  return {
+    options: isTooSmall ? [{ controllers: needed }] : [],
+    range: [],
+    noteFor: () =>
+      `No leader can move until a majority of the controllers is back, so bring them back first. A quorum of ${needed} keeps its majority when ${failed} controllers fail.`,
+  }
+}
+
+/** Returns how many different controllers the faults hit, also together with their brokers. */
+function countFailedControllers(scenario: Scenario): number {
+  const { faults, nodes } = scenario.world
+  const { outages = [], combined = 0 } = controllersOf(failoverOf(scenario), faults, nodes.length) ?? {}
+  const ofCombinedNodes = brokerFaultsOf(scenario).filter(({ on, node }) => on && node < combined)
+  return new Set([...outages.map(({ controller }) => controller), ...ofCombinedNodes.map(({ node }) => node)]).size
 }
 
 /** Without a requirement, only the designs are offered that need no further broker. */

@@ -66,7 +66,7 @@ function causes(trace: Trace, row: number, scenario: Scenario, variant: number):
     const { kind: what, startRow, endRow } = part
     if (what === 'request' || endRow < 0 || (what === 'backoff' && lengthOf(part) <= run.usualWait)) return []
     const chain = chainOf(trace, endRow)
-    if (what === 'backoff') return chain.slice(0, 1)
+    if (what === 'backoff' || what === 'backlog') return chain.slice(0, 1)
     if (what !== 'producer waits') return [...chain, ...chainOf(trace, startRow)]
     return chain.filter((link, n) => n === 0 || link.link === 'looked' || hasKind(trace, link.row, FAULT))
   }

@@ -84,6 +84,8 @@ function describeObstacle(facts: Facts, part: OutagePart, partition: number): st
       return `A leader still waits for its follower, ${nameOf(part.broker, part)}.`
     case 'producer waits':
       return `The producer still waits for a response from ${nameOf(part.broker, part)}.`
+    case 'backlog':
+      return 'The application sends more than the connection can carry.'
     case 'too few replicas':
       if (isHastyRestart(facts, partition)) return HASTY_RESTART
       return `Too few replicas are in sync for ${setting(keys.minIsr)}, so the leader rejects writes.`

@@ -15,6 +15,7 @@ import {
 import { failedFollowerEntries, failedLeaderEntries } from './detection.ts'
 import type { PartFacts, Reason } from './facts.ts'
 import {
+  connectionIsFull,
   expiredBatchLeavesGap,
   isolatedLeaderHoldsRequest,
   producerBacksOff,
@@ -41,6 +42,7 @@ const entriesByKind: { readonly [kind in OutagePart['kind']]: readonly Explanati
   'high watermark stuck': [highWatermarkIsStuck],
   'producer waits': [reconnectsToOldLeader, isolatedLeaderHoldsRequest, producerWaitsForBroker],
   'sequence gap': [expiredBatchLeavesGap],
+  backlog: [connectionIsFull],
   backoff: [producerBacksOff],
   request: [],
 }

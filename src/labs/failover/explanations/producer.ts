@@ -6,6 +6,7 @@ import { formatResultDuration } from '../../../base/core/text/duration.ts'
 import { capitalize } from '../../../base/core/text/grammar.ts'
 import { hasKind, type Trace } from '../../../base/core/trace/trace.ts'
 import { CLOSE } from '../../../simulation/client/trace/events.ts'
+import { IN_FLIGHT } from '../../shared/client/commonRemedies.ts'
 import { isConnectionFault } from '../faults.ts'
 import { formatLength } from '../results/periods.ts'
 import { hasResponse, type ProducerWait, timerOf } from '../results/producerWaits.ts'
@@ -126,6 +127,12 @@ export function expiredBatchLeavesGap({ setting, timersOf }: PartFacts): Written
   return {
     text: `An expired batch leaves a gap in the sequence numbers. The leader rejects the next batch with OUT_OF_ORDER_SEQUENCE_NUMBER until ${setting(DELIVERY_KEY)} ends it too.`,
     timers: timersOf(DELIVERY_KEY),
+  }
+}
+
+export function connectionIsFull({ setting }: PartFacts): WrittenExplanation {
+  return {
+    text: `The application sends more than the connection can carry with ${setting(IN_FLIGHT)}, so records expire while they wait behind earlier requests.`,
   }
 }
 

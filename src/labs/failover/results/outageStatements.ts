@@ -5,11 +5,13 @@ import { hasKind } from '../../../base/core/trace/trace.ts'
 import { CLOSE } from '../../../simulation/client/trace/events.ts'
 import { keys } from '../../../simulation/cluster/input/settingKeys.ts'
 import { PARTITION } from '../../../simulation/cluster/trace/events.ts'
+import { IN_FLIGHT } from '../../shared/client/commonRemedies.ts'
 import { withMaximumKey } from '../../shared/client/explain/settingValue.ts'
 import { endsWithLag, followsNewController } from '../explanations/detection.ts'
 import { asStatement, type PartFacts } from '../explanations/facts.ts'
 import { controllerKeepsReplicaOut, explainPart } from '../explanations/parts.ts'
 import { reconnectsToOldLeader } from '../explanations/producer.ts'
+import { isHastyRestart } from '../explanations/replicas.ts'
 import { hasOneReplica } from './failoverRun.ts'
 import { lacksMajorityIn } from './outages.ts'
 import { timerOf } from './producerWaits.ts'
@@ -24,6 +26,8 @@ export function partStatement(facts: PartFacts): Statement | undefined {
 
 function testedFor(facts: PartFacts): Tested | undefined {
   const restart = ['startupTime', 'catchUpTime', facts.sessionKey]
+  // A lower minimum would also end the wait, but the restart is what takes the replicas away.
+  const hasty = isHastyRestart(facts, facts.partition) ? ['restartWaitsFor'] : []
   switch (facts.part.kind) {
     case 'leader failed':
     case 'follower failed':
@@ -31,9 +35,19 @@ function testedFor(facts: PartFacts): Tested | undefined {
     case 'producer waits':
       return reconnectsToOldLeader(facts) ?? testedForProducerWait(facts)
     case 'too few replicas':
-      return controllerKeepsReplicaOut(facts) ?? { suspects: [keys.minIsr, 'replicas', ...restart], about: ['faults'] }
+      return (
+        controllerKeepsReplicaOut(facts) ?? {
+          suspects: [...hasty, keys.minIsr, 'replicas', ...restart],
+          about: ['faults'],
+        }
+      )
     case 'no leader':
-      return controllerKeepsReplicaOut(facts) ?? { suspects: ['replicas', keys.unclean, ...restart], about: ['faults'] }
+      return (
+        controllerKeepsReplicaOut(facts) ?? {
+          suspects: [...hasty, 'replicas', keys.unclean, ...restart],
+          about: ['faults'],
+        }
+      )
     case 'no controller':
       return testedForController(facts)
     case 'high watermark stuck':
@@ -44,6 +58,8 @@ function testedFor(facts: PartFacts): Tested | undefined {
       return { suspects: [keys.fetchBackoff, 'metadataSpread'] }
     case 'sequence gap':
       return { suspects: ['delivery.timeout.ms'] }
+    case 'backlog':
+      return { suspects: [IN_FLIGHT, 'batch.size', 'rate', 'recordEvery', 'latency'] }
     case 'backoff':
       return {
         suspects: ['retry.backoff.ms', 'retry.backoff.max.ms', 'reconnect.backoff.ms', 'reconnect.backoff.max.ms'],

@@ -2,11 +2,21 @@
 
 import { groupBy } from '../../../base/core/groupBy.ts'
 import { lengthOf, type Range } from '../../../base/core/range.ts'
-import { fieldOf, firstRowFrom, hasKind, rowsOfKind, type Trace, timeOfRow } from '../../../base/core/trace/trace.ts'
-import { BATCH } from '../../../simulation/client/trace/producerEvents.ts'
+import {
+  fieldOf,
+  firstRowFrom,
+  hasKind,
+  rowsOfKind,
+  ruleOf,
+  type Trace,
+  timeOfRow,
+  wordAt,
+} from '../../../base/core/trace/trace.ts'
+import { BATCH, HELD } from '../../../simulation/client/trace/producerEvents.ts'
 import type { WriteState } from '../../../simulation/cluster/trace/events.ts'
 import { QUORUM } from '../../../simulation/cluster/trace/events.ts'
 import { errorOf } from '../../shared/client/results/batchError.ts'
+import { isBacklogRule } from '../../shared/client/results/recordTime.ts'
 import { lacksMajority } from '../trace/rows.ts'
 import type { Period } from './periods.ts'
 import type { ProducerWait, ProducerWaits } from './producerWaits.ts'
@@ -23,9 +33,9 @@ export type Outage = {
   readonly next: ProducedRecord | undefined
 }
 
-/** The cluster blocks writes, or the producer has not found the leader, or the last request is on its way. */
+/** The cluster blocks writes, or the producer has not found the leader or cannot keep up, or the last request is on its way. */
 export type OutagePart = Pick<Period, 'broker' | 'from' | 'to' | 'startRow' | 'endRow'> & {
-  readonly kind: Exclude<WriteState, 'writable'> | 'producer waits' | 'backoff' | 'sequence gap' | 'request'
+  readonly kind: Exclude<WriteState, 'writable'> | 'producer waits' | 'backoff' | 'backlog' | 'sequence gap' | 'request'
   readonly wait?: ProducerWait
 }
 
@@ -74,12 +84,8 @@ export function partsOf(trace: Trace, outage: Outage, sources: Sources): OutageP
   })
 }
 
-function producerParts(
-  trace: Trace,
-  { next }: Outage,
-  period: Period,
-  { waits, lastSends, records, usualWait }: Sources,
-): OutagePart[] {
+function producerParts(trace: Trace, { next }: Outage, period: Period, sources: Sources): OutagePart[] {
+  const { waits, lastSends, records, usualWait } = sources
   const isRelevant = ({ broker, batches }: ProducerWait): boolean =>
     broker === period.leader || batches.length === 0 || records.some(({ batch }) => batches.includes(batch))
   const relevant = waits.filter((wait) => wait.to > period.from && wait.from < period.to && isRelevant(wait))
@@ -96,7 +102,7 @@ function producerParts(
       parts.push({ ...wait, kind: 'producer waits', wait, from, to })
     else if (!wait && from < sentAt)
       parts.push({
-        kind: hasSequenceGap(trace, records, { from, to }) ? 'sequence gap' : 'backoff',
+        kind: kindOfDelay(trace, sources, { from, to }),
         broker,
         from,
         to,
@@ -106,6 +112,29 @@ function producerParts(
     else parts.push({ kind: 'request', broker, from, to, startRow: sendRow, endRow: next?.ended ?? -1 })
   }
   return parts
+}
+
+/** Returns why no record is acknowledged in a time in which the leader is available and responds. */
+function kindOfDelay(trace: Trace, sources: Sources, range: Range): OutagePart['kind'] {
+  if (hasSequenceGap(trace, sources.records, range)) return 'sequence gap'
+  return hasBacklog(trace, sources, range) ? 'backlog' : 'backoff'
+}
+
+/** Whether the producer keeps sending batches without any retry, while later batches wait for their turn. */
+function hasBacklog(trace: Trace, { records, lastSends, usualWait }: Sources, range: Range): boolean {
+  if (lengthOf(range) <= usualWait) return false
+  const ownBatches = new Set(records.map(({ batch }) => batch))
+  let [isSending, isQueued] = [false, false]
+  for (let row = firstRowFrom(trace, range.from); row < trace.rows && timeOfRow(trace, row) < range.to; row++) {
+    const isOfBatch = hasKind(trace, row, BATCH) || hasKind(trace, row, HELD)
+    const batch = isOfBatch ? fieldOf(trace, row, 'batch') : -1
+    if (!isOfBatch || !ownBatches.has(batch)) continue
+    if (hasKind(trace, row, BATCH) && wordAt(trace, row, 'to') === 'RETRYING') return false
+    const sendRow = lastSends[batch] ?? -1
+    isSending ||= sendRow > row && timeOfRow(trace, sendRow) < range.to
+    isQueued ||= isBacklogRule(ruleOf(trace, row))
+  }
+  return isSending && isQueued
 }
 
 /** A single rejection only follows the error of an earlier batch, which is then sent again. */

@@ -32,6 +32,7 @@ const words: { readonly [kind in OutagePart['kind']]: readonly [label: string, t
   'follower backs off': ['a follower’s backoff', 'backoff'],
   'producer waits': ['a response from #'],
   backoff: ['a backoff', 'backoff'],
+  backlog: ['earlier requests'],
   'sequence gap': ['rejected batches to expire'],
   request: ['the last request', 'pending'],
 }
@@ -119,6 +120,7 @@ export function named(run: FailoverRun, part: OutagePart): WaitPart {
     timer,
     tone,
     error,
+    isBacklog: kind === 'backlog',
   }
 }
 

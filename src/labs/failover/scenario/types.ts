@@ -246,6 +246,7 @@ export const failoverFields = {
   restartWaitsFor: choice(['ISR', 'port'], {
     label: 'Rolling restart waits for',
     help: 'The next broker stops when this one is back in all its ISRs, or as soon as its port is open, as with a TCP readiness probe.',
+    isFactor: true,
     omit: 'ISR',
     before: 'metadataDelay',
   }),

@@ -65,7 +65,7 @@ const causes: LabEvents['causes'] = (trace, row, scenario, variant) => {
   const chain = chainOf(trace, row)
   if (!gap) return chain
   const linksOf = ({ kind, startRow, endRow }: ReadPart): readonly CauseLink[] => {
-    if (kind === 'reading' || kind === 'request' || kind === 'backoff' || endRow < 0) return []
+    if (['reading', 'request', 'backoff', 'backlog'].includes(kind) || endRow < 0) return []
     return kind === 'producer waits'
       ? chainOf(trace, endRow).slice(0, 1)
       : [...chainOf(trace, endRow), ...chainOf(trace, startRow)]

@@ -225,7 +225,9 @@ function labelOf(trace: Trace, part: ConsumerPart): string {
 function waitPartOf(run: ReadRun, part: ReadPart, gap: ReadGap): WaitPart {
   if (!isConsumerPart(part)) {
     const own = named(run, part)
-    return ['producer waits', 'backoff', 'request'].includes(part.kind) ? { ...own, label: 'the producer' } : own
+    return ['producer waits', 'backoff', 'backlog', 'request'].includes(part.kind)
+      ? { ...own, label: 'the producer' }
+      : own
   }
   const { kind, from, to, timer, startRow, endRow } = part
   const label = labelOf(run.trace, part)

@@ -1,6 +1,7 @@
 // Names the parts of the wait of a record or a call.
 
 import type { WaitPart } from '../../../../analysis/results/waits/wait.ts'
+import type { Rule } from '../../../../base/core/trace/rules.ts'
 import { ruleByNumber } from '../../../../base/core/trace/rules.ts'
 import { MEMORY_FREED } from '../../../../simulation/client/trace/producerRules.ts'
 import { isBackoffRule } from './backoffs.ts'
@@ -37,9 +38,12 @@ const backlogs: { readonly [rule: string]: string } = {
   'one-request-at-a-time': 'earlier requests at the broker',
 }
 
+/** Whether a rule holds a record back because of the work that is ahead of it. */
+export const isBacklogRule = ({ id }: Rule): boolean => id in backlogs
+
 export const asPart = (interval: WaitInterval): WaitInterval & WaitPart => ({
   ...interval,
-  isBacklog: interval.rule.id in backlogs,
+  isBacklog: isBacklogRule(interval.rule),
   isLate: interval.what === 'late',
   label:
     (backlogs[interval.rule.id] ?? labelsByRule[interval.rule.id] ?? labels[interval.what]) +
