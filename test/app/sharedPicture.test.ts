@@ -18,6 +18,7 @@ import { changedValuesOf } from '../../src/base/scenario/inputs/changedValues.ts
 import { inputOf, setInput } from '../../src/base/scenario/inputs/inputs.ts'
 import { decode, encode, withChecksum } from '../../src/base/scenario/link/link.ts'
 import { nextGesture } from '../../src/drawing/timeline/editGesture.ts'
+import { writeLabel } from '../support/lanes.ts'
 import { currentScenario, openLab, pages, shown } from '../support/page.ts'
 
 beforeAll(() => {
@@ -53,7 +54,7 @@ function picture() {
     before,
     marks: tracks.flatMap(({ from, to, tone, label }) =>
       [...from].flatMap((at, i) =>
-        at < range.to ? `${at}-${Math.min(to[i], range.to)} ${tone[i]} ${labels[label[i]]}` : [],
+        at < range.to ? `${at}-${Math.min(to[i], range.to)} ${tone[i]} ${writeLabel(labels[label[i]])}` : [],
       ),
     ),
   })

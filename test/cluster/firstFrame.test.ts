@@ -22,6 +22,7 @@ import { STILL } from '../../src/drawing/cluster/stillCursor.ts'
 import { sheetOf } from '../../src/drawing/image/sheet.ts'
 import { timelineBlock } from '../../src/drawing/image/timeline.ts'
 import { flawsOf } from '../support/cardPictures.ts'
+import { writeLabel } from '../support/lanes.ts'
 import { variantsOf } from '../support/pictures.ts'
 import { latestScenario } from '../support/run.ts'
 import { sampledInputs } from '../support/sample.ts'
@@ -117,5 +118,8 @@ test('the compared variants are drawn, with a selected one or with all', () => {
 test('a fault is drawn in the variant that has it', () => {
   const run = snapshotFor(latestScenario('killed-or-frozen'))
   expect(faultLaneOf(run, run.shown)).toBeUndefined()
-  expect(run.shown.map(({ lanes }) => lanes[0].labels.at(-1))).toEqual(['Broker 1 is killed', 'Broker 1 freezes'])
+  expect(run.shown.map(({ lanes }) => writeLabel(lanes[0].labels.at(-1)))).toEqual([
+    'Broker 1 is killed',
+    'Broker 1 freezes',
+  ])
 })

@@ -105,7 +105,9 @@ describe.each(claims)('$address', ({ claim, address }) => {
   test('names no timer as a cause that does not run', () => {
     for (const { lanes } of picture.groups) {
       const result = lanes.find(({ kind }) => kind === 'result')?.captions[0] ?? ''
-      for (const { name } of lanes.filter(({ captions }) => captions?.includes('not running')))
+      for (const { name } of lanes.filter(({ captions }) =>
+        captions?.some((text) => /^(Does not run here|Never starts)$/.test(text)),
+      ))
         expect(result).not.toContain(name.toLowerCase())
     }
   })

@@ -59,9 +59,9 @@ for (const { name, presets } of labs) {
 test('the image follows the range, the axis and the overlay', () => {
   expect(textOf(drawn({ axis: 'elastic' }))).toMatch(/skips.*kernel timeout/)
   expect(textOf(drawn({}))).not.toContain('skips')
-  expect(textOf(drawn({}))).toContain('is ready')
+  expect(textOf(drawn({}))).toContain('Connected')
   const start = textOf(drawn({ range: { from: 0, to: 5000 } }))
-  expect(start).not.toContain('is ready')
+  expect(start).not.toContain('Connected')
   // A timer that goes on after the range says how it ends, with a mark.
   expect(start).not.toMatch(/TimeoutException(?! ›)/)
   expect(textOf(drawn({ overlay: [0, 1] }))).toContain('○ SYN retries')

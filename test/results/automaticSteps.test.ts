@@ -4,6 +4,7 @@ import { amountOf } from '../../src/analysis/results/measures.ts'
 import { waitsIn } from '../../src/analysis/results/run.ts'
 import { storyMeasureOf, storyOf } from '../../src/analysis/results/story/story.ts'
 import { partsOf } from '../../src/analysis/results/waits/wait.ts'
+import { capitalize } from '../../src/base/core/text/grammar.ts'
 import { allPresets, questionsOf } from '../../src/base/scenario/findPreset.ts'
 import { inputOf } from '../../src/base/scenario/inputs/inputs.ts'
 import { allOf } from '../../src/base/scenario/labs.ts'
@@ -58,7 +59,7 @@ test.each(cases)('$name is told in order, with no result before its step', ({ sc
     const end = partsOf(waitsIn(run, variant), measure).at(-1)?.to ?? 0
     for (const { shownUntil } of steps.slice(0, -1).filter((step) => step.shownUntil[variant] < 0.9 * end)) {
       const lane = pictureIn(scenario, { shownUntil }).groups[variant].lanes.find(({ kind }) => kind === 'result')
-      expect(lane?.captions ?? []).not.toContain(amountOf(run, measure, variant))
+      expect(lane?.captions ?? []).not.toContain(capitalize(amountOf(run, measure, variant)))
     }
   }
   for (const [index, step] of steps.entries()) {

@@ -28,7 +28,7 @@ test('the bar of a reconnection starts at the lost connection, and its backoff h
   const { run } = picture
   const { tracks, captions } = laneIn(picture, 'result')
   expect(tracks[0].from[0]).toBeCloseTo(5000, -1)
-  expect(captions[0]).toMatch(/^at 19\ss, after a wait of 14\ss.*backoff/)
+  expect(captions[0]).toMatch(/^At 19\ss, after a wait of 14\ss.*backoff/)
   expect(laneIn(picture, 'timer reconnect-backoff')).toBeDefined()
   expect(sum(namedPartsOf(run, 0, 'leader').map(({ ms }) => ms))).toBe(run.readings[0].leader.value)
   expectPictureLaws(run.scenario)
@@ -62,7 +62,7 @@ test.each([
 })
 
 test('a setup timer that does not cover the handshake says what stops it', () =>
-  expect(laneIn(edited('tls-stall', {}), 'timer setup').captions[0]).toContain('stops when TCP connects'))
+  expect(laneIn(edited('tls-stall', {}), 'timer setup').captions[0]).toContain('stopped when TCP connected'))
 
 test('a count of 0 does not hide a failure', () => {
   const { run, variants } = edited('min-isr-rejects', { acks: '1' })

@@ -9,6 +9,7 @@ import { initialRange } from '../../src/analysis/results/view.ts'
 import { buildLanes } from '../../src/base/core/lanes/laneBuilder.ts'
 import { allPresets } from '../../src/base/scenario/findPreset.ts'
 import { partOf } from '../../src/base/scenario/labs.ts'
+import { writeLabel } from '../support/lanes.ts'
 import { presetScenario, runOf } from '../support/run.ts'
 import { sampledInputs } from '../support/sample.ts'
 
@@ -45,7 +46,7 @@ const marksOf = ({ tracks, labels }, mark) =>
       ? Array.from(track.from, (from, i) => ({
           from,
           to: track.to[i],
-          label: labels[track.label[i]],
+          label: writeLabel(labels[track.label[i]]),
         }))
       : [],
   )
@@ -99,5 +100,5 @@ test('the lanes by node follow the result, and have each broker', () => {
 
 test('equal faults share a band', () => {
   const { run, shown } = firstView(preset('fan-out'))
-  expect(faultLaneOf(run, shown).labels).toEqual(['Brokers 1 to 4 are offline'])
+  expect(faultLaneOf(run, shown).labels.map(writeLabel)).toEqual(['Brokers 1 to 4 are offline'])
 })

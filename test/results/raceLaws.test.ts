@@ -131,7 +131,7 @@ test('the response of a paused broker is followed beyond the request timeout', (
 test('the timer that closes a connection names the error of its record', () => {
   const failures = racesOf(presetOf('unanswered-request').scenario).filter(({ outcome }) => outcome)
   expect(failures.slice(0, 2)).toMatchObject([
-    { timer: 'tcp-retries', outcome: 'record fails with NetworkException' },
-    { timer: 'request', outcome: 'record fails with NetworkException' },
+    { timer: 'tcp-retries', outcome: 'the record fails with NetworkException' },
+    { timer: 'request', outcome: 'the record fails with NetworkException' },
   ])
 })

@@ -7,6 +7,7 @@ import { resultSoFar } from '../../src/analysis/results/picture/resultSoFar.ts'
 import { tones } from '../../src/base/core/lanes/lane.ts'
 import { inputOf } from '../../src/base/scenario/inputs/inputs.ts'
 import { fromLink, parse } from '../../src/entry/library/index.ts'
+import { writeLabel } from '../support/lanes.ts'
 import { runOf } from '../support/run.ts'
 
 const edited = (link, values) =>
@@ -47,7 +48,7 @@ test('a second gap has its cause', () => {
     world: { workload: { consumers: 1, coordinator: 3 }, faults },
   })
   const { tracks, labels } = laneOf(runOf(scenario), 0, 'readGap')
-  expect(labels[tracks[1].label[0]]).toMatch(/^[\d.]+.s.* broker session timeout$/)
+  expect(writeLabel(labels[tracks[1].label[0]])).toMatch(/^[\d.]+.s.* broker session timeout$/)
 })
 
 test('records that are read again make no second gap', () => {
@@ -61,7 +62,7 @@ test('records that are read again make no second gap', () => {
 test('the earlier result says that the record used to fail', () => {
   const before = fromLink('#c1.retries.3')
   expect(laneOf(runOf(withFaultsUntil(before, 70_000)), 1, 'slowest', runOf(before)).result.was.label).toBe(
-    'was: fails after 120 s',
+    'used to fail after 120 s',
   )
 })
 

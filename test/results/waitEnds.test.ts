@@ -20,6 +20,7 @@ import { allPresets } from '../../src/base/scenario/findPreset.ts'
 import { inputOf } from '../../src/base/scenario/inputs/inputs.ts'
 import { labOf } from '../../src/base/scenario/labs.ts'
 import { variantAlone } from '../../src/base/scenario/variantWorld.ts'
+import { writeLabel } from '../support/lanes.ts'
 import { lanesOfRun } from '../support/results.ts'
 import { editedPreset, latestScenario, runInputOf, runOf } from '../support/run.ts'
 import { sampledInputs } from '../support/sample.ts'
@@ -78,7 +79,12 @@ function coloredBarsOf(run, variant) {
       tracks
         .filter(({ mark }) => mark === 'span')
         .flatMap(({ from, to, tone, label }) =>
-          Array.from(from, (_, i) => ({ from: from[i], to: to[i], tone: tones[tone[i]], label: labels[label[i]] })),
+          Array.from(from, (_, i) => ({
+            from: from[i],
+            to: to[i],
+            tone: tones[tone[i]],
+            label: writeLabel(labels[label[i]]),
+          })),
         ),
     )
     .filter(({ tone }) => tone === 'setting' || tone === 'kernel')
@@ -143,7 +149,7 @@ test('a slow link does not wait for the kernel, although that repeats the SYN', 
   expect(toPlainText(describeWait(waitSummaryOf(run, 1, 'metadata')))).not.toContain('kernel')
   expect(
     withWaitColors(run, 1, lanesOfRun(run.traces[1], runInputOf(run.scenario, 1)))
-      .lanes.flatMap(({ labels }) => labels)
+      .lanes.flatMap(({ labels }) => labels.map(writeLabel))
       .join(),
   ).not.toContain('SYNs')
 })

@@ -45,7 +45,7 @@ test('a timeout does not end a wait that goes on for something else', () => {
   // Reads stop for 14 s with each value, because the rebalance ends only after the leaders have moved.
   for (const session of [6000, 8000, 10_000]) {
     const { groups } = pictureIn(edited('c1.zone-fails.2', `session.timeout.ms=${session}`))
-    expect(groups[0].lanes.find(({ result }) => result).captions.join()).not.toContain('ended by')
+    expect(groups[0].lanes.find(({ result }) => result).captions.join()).not.toMatch(/ended by|expires/)
   }
 })
 
@@ -74,7 +74,10 @@ test('each timer in the sentence or on the bar is drawn, and the expiry that end
       const { timer, period } = waitEndingOf(run, variant, all[variant].periods, question.measure) ?? {}
       if (period?.end !== 'expired' || (timer.isInterval && timer.owner !== 'kernel')) continue
       expiries++
-      if (!timer.isInterval) expect(lanes.find(({ result }) => result).captions[0], where).toContain(termOf(timer))
+      const [caption] = lanes.find(({ result }) => result).captions
+      // If one timeout fails the wait, the lane of that timer names it, and the result has the exception instead.
+      const isOnlyFailure = /^(Future fails|Fails) after [\d.,]+\sm?s$/.test(caption)
+      if (!timer.isInterval && !isOnlyFailure) expect(caption, where).toContain(termOf(timer))
       expect(
         drawn.find(({ id }) => id === timer.id)?.periods.map(({ endedAt }) => endedAt),
         where,

@@ -105,7 +105,7 @@ test('both bands have the timer that decides, the one that changes and the limit
 test('a count has its wait beside it, which is the longest one if no run has that count', () => {
   const { groups } = lanesOf('failed')
   expect(groups[1].lanes.slice(0, 2).map(({ name }) => name)).toEqual(['Failed', 'Writes stop'])
-  expect(groups[1].lanes[0].captions[0]).toBe('no records failed in this run')
+  expect(groups[1].lanes[0].captions[0]).toBe('No records failed in this run')
   expect(groups[1].lanes[1].captions[0]).toContain(cellOf(stall.review, stallRows[1], 'outage').text)
 })
 

@@ -1,6 +1,7 @@
 // Shorthand for lanes. A track is a mark type and one line per mark.
 
 import { shownLanes } from '../../src/analysis/results/picture/shownLanes.ts'
+import type { Label } from '../../src/base/core/lanes/label.ts'
 import { type Lane, type LaneGroup, type Mark, type Tone, type Track, tones } from '../../src/base/core/lanes/lane.ts'
 
 /** One mark. If `row` is omitted, it is numbered automatically. */
@@ -12,6 +13,16 @@ export type LaneSpec = readonly [
   about: string,
   ...tracks: readonly (readonly [Mark | 'lost', ...(readonly MarkSpec[])])[],
 ]
+
+/** Tests write a label as its name and its details, with a dot between them: `leader · epoch 1`. */
+const DOT = ' · '
+
+export const writeLabel = ({ name, details }: Label): string => [name, ...details].join(DOT)
+
+export function readLabel(text: string): Label {
+  const [name, ...details] = text.split(DOT)
+  return { name, details }
+}
 
 let rows = 0
 
@@ -37,7 +48,8 @@ export function laneGroupOf(...strips: readonly LaneSpec[]): LaneGroup {
   return {
     lanes: strips.map(([name, about, ...tracks]): Lane => {
       const labels: string[] = []
-      return { id: name, name, about, labels, tracks: tracks.map((track) => trackOf(track, labels)) }
+      const columns = tracks.map((track) => trackOf(track, labels))
+      return { id: name, name, about, labels: labels.map(readLabel), tracks: columns }
     }),
   }
 }

@@ -2,6 +2,7 @@
 
 import { amountOf } from '../../src/analysis/results/measures.ts'
 import { extentOf } from '../../src/analysis/results/waits/extent.ts'
+import { capitalize } from '../../src/base/core/text/grammar.ts'
 import { overlap } from '../../src/drawing/cluster/shapes.ts'
 import { shapesWithCursor } from '../../src/drawing/messages/cursor.ts'
 import { textWidth } from '../../src/drawing/svg/text.ts'
@@ -35,7 +36,8 @@ export function* flawsOfResults({ run, groups, variants, question: { measure } }
     if (before + drawn !== expected) yield `the marks add up to ${before + drawn}, not ${expected}`
     const isMeasuredWait = result.form === 'wait' && before === 0 && !(isEndless && never)
     const hasGaps = isMeasuredWait && from.some((at, i) => at > to[i - 1])
-    if (drawn > 0 && !captions.includes(hasGaps ? `${figure} total` : figure)) yield `the figure is ${captions.at(-1)}`
+    if (drawn > 0 && !captions.includes(capitalize(hasGaps ? `${figure} total` : figure)))
+      yield `the figure is ${captions.at(-1)}`
     if (from.some((at, i) => at < to[i - 1])) yield 'the bars overlap'
     for (const caption of captions.filter((text) => text.includes(' + '))) {
       const [whole, a, b] = timesIn(caption).slice(before > 0 && !atLeast ? 1 : 0)

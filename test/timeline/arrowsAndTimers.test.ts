@@ -9,7 +9,7 @@ import { type GroupBox, layoutOf } from '../../src/drawing/timeline/layout.ts'
 import { arrowTracksOf } from '../../src/drawing/timeline/marks/arrow.ts'
 import { arrowPathOf, pathFractionAt } from '../../src/drawing/timeline/marks/arrowPath.ts'
 import { type MessageChoice, withShownMessages } from '../../src/drawing/timeline/shownMessages.ts'
-import { laneGroupOf, lanesAt, type MarkSpec } from '../support/lanes.ts'
+import { laneGroupOf, lanesAt, type MarkSpec, readLabel } from '../support/lanes.ts'
 
 const RUN = 1000
 const axis = axisOf(axisLayoutOf([], RUN), { from: 0, to: RUN }, RUN)
@@ -25,7 +25,7 @@ function node(
     const [track] = laneGroupOf([name, '', ['message', ...lines]]).lanes[0]?.tracks ?? []
     return { ...(track as Track), mark: 'arrow', other, lost: new Uint8Array(lines.length), ...more }
   })
-  return { ...(lane as Lane), labels: ['Follower', ''], tracks: [...(lane?.tracks ?? []), ...sent] }
+  return { ...(lane as Lane), labels: ['Follower', ''].map(readLabel), tracks: [...(lane?.tracks ?? []), ...sent] }
 }
 
 const strip: Lane = laneGroupOf(['who leads', '', ['span', [0, RUN]]]).lanes[0] as Lane

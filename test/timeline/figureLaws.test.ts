@@ -119,14 +119,14 @@ test('the lanes of a record whose broker goes offline say what ends each timer',
     [about, ...(timer.periodCaptions ?? [captions]).map(([longest]) => longest)].join(' | ').replace(/\s/g, ' '),
   )
   expect(said).toEqual([
-    'max.block.ms | 60 s; it returns at once',
-    expect.stringMatching(/^delivery.timeout.ms \| 120 s for all attempts; .*TimeoutException$/),
-    'linger.ms | 5 ms',
-    'request.timeout.ms | 30 s for the record | 30 s for metadata',
-    'socket.connection.setup.timeout.ms | 10 s | 20 s | 30 s, the maximum',
-    'retries, retry.backoff.ms | unlimited retries; the first, after 100 ms, is never sent',
-    'tcp_retries2 | 927 s; the request timeout comes first',
-    'tcp_syn_retries | 127 s; the setup timeout comes first',
+    'max.block.ms | Limit of 60 s not reached: send() returns at once',
+    expect.stringMatching(/^delivery.timeout.ms \| Times out after 120 s for all attempts: .*TimeoutException$/),
+    'linger.ms | Waits 5 ms',
+    'request.timeout.ms | Times out after 30 s for the record | Times out after 30 s for metadata',
+    'socket.connection.setup.timeout.ms | Times out after 10 s | Times out after 20 s | Limit of 30 s, the maximum',
+    'retries, retry.backoff.ms | Unlimited retries, but the first retry is never sent after its backoff of 100 ms',
+    'tcp_retries2 | Limit of 927 s not reached: the request timeout came first',
+    'tcp_syn_retries | Limit of 127 s not reached: the setup timeout came first',
   ])
 })
 

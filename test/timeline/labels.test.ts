@@ -2,6 +2,7 @@
 
 import { describe, expect, test } from 'vitest'
 import { LABEL_RANK, LabelPlacer, type LabelSlot, labelFormsOf } from '../../src/drawing/timeline/labels.ts'
+import { readLabel } from '../support/lanes.ts'
 
 const widthOf = (text: string): number => text.length * 6
 const slot = (from: number, to: number, texts: readonly string[], more: Partial<LabelSlot> = {}): LabelSlot => {
@@ -106,4 +107,4 @@ test.each<readonly [text: string, forms: readonly string[]]>([
   ['waits for metadata', ['waits for metadata', 'waits']],
   ['m0 lost', ['m0 lost', 'lost']],
   ['checks API versions', ['checks API versions']],
-])('%s has the forms %j', (text, forms) => expect(labelFormsOf(text)).toEqual(forms))
+])('%s has the forms %j', (text, forms) => expect(labelFormsOf(readLabel(text))).toEqual(forms))

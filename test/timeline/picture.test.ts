@@ -22,16 +22,16 @@ const captionsOf = ({ groups }): string[][] =>
 test('each timer says how it ends, or that the release lacks it', () =>
   expect(captionsOf(example('offline-servers'))).toEqual([
     [
-      '254 s: 2 kernel timeouts',
-      '60 s, record fails with TimeoutException',
-      'not in this release',
-      '127 s for broker 1, then broker 2, expires twice',
+      '254 s, spent on 2 kernel timeouts',
+      'Times out after 60 s: the record fails with TimeoutException',
+      'Kafka 2.6 does not have this timeout',
+      'Times out after 127 s on broker 1, and again on broker 2',
     ],
     [
-      '20 s: 2 setup timeouts',
-      '60 s, response with 40 s left',
-      '10 s for broker 1, then broker 2, expires twice',
-      '127 s, ended by another timeout',
+      '20 s, spent on 2 setup timeouts',
+      'Limit of 60 s not reached: metadata arrived after 20 s',
+      'Times out after 10 s on broker 1, and again on broker 2',
+      'Limit of 127 s not reached: the setup timeout came first',
     ],
   ]))
 
@@ -40,12 +40,12 @@ test('a timer with jitter has its setting and the spread', () =>
 
 test('a timer that no longer expires keeps its lane, with the time left', () =>
   expect(captionsOf(edited('slow-poll', 'max.poll.records', 400)).join()).toMatch(
-    /300 s on consumer \d, reset with 20 s left/,
+    /Limit of 300 s on consumer \d not reached: the timer restarted after 280 s/,
   ))
 
 test('a limit beyond the axis is a figure, and has no grip', () => {
   const { labels, grips } = drawPicture(example('offline-servers').groups, { from: 0, to: 50_000 }, 1104)
-  expect(labels.map(({ text }) => text)).toContain('60 s, response with 40 s left ›')
+  expect(labels.map(({ text }) => text)).toContain('Limit of 60 s not reached: metadata arrived after 20 s ›')
   expect(grips.map(({ timerName }) => timerName)).toEqual(['Setup timeout'])
 })
 

@@ -11,6 +11,7 @@ import { tones } from '../../src/base/core/lanes/lane.ts'
 import { allPresets } from '../../src/base/scenario/findPreset.ts'
 import { inputOf } from '../../src/base/scenario/inputs/inputs.ts'
 import { pictureFor } from '../support/drawnPicture.ts'
+import { writeLabel } from '../support/lanes.ts'
 import { variantsOf } from '../support/pictures.ts'
 
 const scenarioOf = (link: string) => allPresets().find((preset) => preset.link === link).scenario
@@ -52,7 +53,7 @@ test('a connection is not green while its request gets no response', () => {
   const spans = tracks.flatMap(({ from, to, tone, label }) =>
     [...from.keys()]
       .filter((i) => from[i] < 20_000 && to[i] > 20_000)
-      .map((i) => `${tones[tone[i]]}: ${labels[label[i]]}`),
+      .map((i) => `${tones[tone[i]]}: ${writeLabel(labels[label[i]])}`),
   )
   expect(spans).toContain('pending: connected · no response')
   expect(spans).not.toContain('healthy: connected')

@@ -39,7 +39,7 @@ test('the request during which the delivery timeout expires is drawn', () =>
   expect(example('retries').groups[1].lanes.find(({ id }) => id === 'timer request').timer.periods).toHaveLength(4))
 
 test('the legend has late detection and resets', () => {
-  expect(legendOf(edited('no-response', 'request.timeout.ms', 92_000).groups).join()).toContain('detected late')
+  expect(legendOf(edited('no-response', 'request.timeout.ms', 92_000).groups).join()).toContain('noticed late')
   expect(legendOf(example('restart').groups).map(([sample]) => sample)).toContain('resets')
 })
 

@@ -36,7 +36,7 @@ function* laterOutcomes({ timer, result, captions }, whole, at: number) {
   const { periods = [], resets = [] } = timer ?? {}
   const times = [...periods.flatMap(({ endedAt, losses = [] }) => [endedAt, ...losses]), ...resets.map(({ to }) => to)]
   if (times.some((each) => each > at)) yield 'a timer has a later event'
-  if (timer && periods.every(({ end }) => end === 'running') && /expires|left|reached|late|fails/.test(captions[0]))
+  if (timer && periods.every(({ end }) => end === 'running') && /[tT]imes out|reached|late|fails/.test(captions[0]))
     yield `"${captions[0]}" tells how it ends`
   const goesOn = result && result.form !== 'margin' && whole.tracks[0].to.at(-1) > at
   if (goesOn && (result.fails || !captions.every((text) => /so far$|yet$/.test(text))))

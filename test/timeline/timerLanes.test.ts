@@ -48,16 +48,16 @@ test('a lane draws the request that the result has waited for', () => {
 test('a lane counts its expiries, or says why there is no wait', () => {
   const picture = pictureAt('frozen', { 'request.timeout.ms': 5000, 'broker.session.timeout.ms': 18_000 })
   expect([0, 1].map((variant) => laneOf(picture, variant, 'request').captions[0])).toEqual([
-    '5 s for broker 1, connection refused, no wait',
-    '5 s for broker 1, expires 4 times',
+    'Limit of 5 s on broker 1 not reached: the connection was refused',
+    'Times out 4 times on broker 1, after 5 s each',
   ])
 })
 
 test('a refusal and the error of the application are on the lanes', () => {
-  expect(textsOfPicture(scenarioOf('silent'), { tab: 'timeline' }).join()).toContain('connection refused')
+  expect(textsOfPicture(scenarioOf('silent'), { tab: 'timeline' }).join()).toContain('connection was refused')
   for (const size of [1440, 390])
     expect(textsOfPicture(scenarioOf('unanswered'), { tab: 'timeline' }, size).join()).toMatch(
-      /927 s, [^,]*Exception.*30 s, [^,]*Exception/,
+      /Fails after 927 s,NetworkException.*Fails after 30 s,NetworkException/,
     )
 })
 
@@ -107,9 +107,11 @@ test('a slow response gets a row, and no lane moves for it', () => {
   }
 })
 
-test('the doubled setup timeout that lets a client connect has its own label', () => {
+test('the doubled setup timeout that lets a client connect is in the label of its lane', () => {
   const scenario = scenarioOf('draft-against-shipped')
   const view = { tab: 'timeline', compared: [0, 1] }
-  expect(textsOfPicture(scenario, view).join()).toMatch(/10 s[^,]*, expires.*20 s[^,]*, connected with [\d.]+ s left/)
+  expect(textsOfPicture(scenario, view).join()).toMatch(
+    /Times out after 10 s\. The next attempt has a limit of 20 s, and connects after [\d.]+ s/,
+  )
   expectPictureLaws(scenario, view)
 })

@@ -132,7 +132,7 @@ function stateLabel(state: Period, side: number, frame: DiagramFrame): Label {
 }
 
 function hold(
-  { node, from, to, label, tone, row }: Period,
+  { node, from, to, label, details = [], tone, row }: Period,
   side: number,
   frame: DiagramFrame,
   bars: readonly Span[],
@@ -141,7 +141,6 @@ function hold(
   const [x, top, bottom] = [frame.x(node), frame.y(from), frame.y(to)]
   const key = `${node} hold ${from} ${row}`
   const box = { x: x - HOLD_WIDTH / 2, y: top, width: HOLD_WIDTH, height: bottom - top }
-  const words = label.replaceAll(' · ', ', ')
   const ys = [0.5, 0.3, 0.7].map((share) => top + share * box.height)
   return {
     shapes: [
@@ -149,13 +148,13 @@ function hold(
       ...targetOf(
         rect(`${key} area`, box, { rx: 6, fill: 'transparent' }),
         { row, at: from },
-        `${formatPreciseDuration(from)}: ${node}, ${words}`,
+        `${formatPreciseDuration(from)}: ${node}, ${label}`,
       ),
     ],
     labels: [
       {
         key: `${key} label`,
-        texts: [words, ...label.split(' · ').slice(1)],
+        texts: [label, ...details],
         color: palette.ink2,
         rank: 4,
         topic: `${node} hold ${tone}`,

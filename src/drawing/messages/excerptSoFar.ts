@@ -26,7 +26,9 @@ export function excerptSoFar(excerpt: Excerpt, at: number): Excerpt {
     chain: new Set(messages.filter((_, n) => excerpt.chain.has(sent[n]))),
     states: excerpt.states.map(cut),
     // A hold that ends early has the event, the label and the color of its end.
-    holds: cut(excerpt.holds).map((hold) => (hold.row < 0 ? { ...hold, label: 'waits', tone: 'pending' } : hold)),
+    holds: cut(excerpt.holds).map((hold) =>
+      hold.row < 0 ? { ...hold, label: 'waits', details: [], tone: 'pending' } : hold,
+    ),
     timers: cut(excerpt.timers.flatMap((timer) => timer.knownAt(at) ?? [])),
   }
 }

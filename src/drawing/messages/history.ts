@@ -8,6 +8,7 @@ import { isReply, nameOfMessage } from '../../analysis/results/sequence.ts'
 import { resultChainOf } from '../../analysis/results/story/resultChain.ts'
 import { askedRowsOf } from '../../analysis/results/values.ts'
 import { groupBy } from '../../base/core/groupBy.ts'
+import { labelText } from '../../base/core/lanes/label.ts'
 import { type Lane, type LaneGroup, type Tone, type Track, tones } from '../../base/core/lanes/lane.ts'
 import type { Range } from '../../base/core/range.ts'
 import { causeOf, subjectAt, type Trace, timeOfRow } from '../../base/core/trace/trace.ts'
@@ -18,7 +19,9 @@ import { routineWithin, type TimerInRun } from '../cluster/periods.ts'
 /** A time at a participant, such as a state or a request that it holds. */
 export type Period = Range & {
   readonly node: string
+  /** The whole text of its label, and the details in that. */
   readonly label: string
+  readonly details?: readonly string[]
   readonly tone: Tone
   readonly row: number
 }
@@ -136,7 +139,8 @@ const periodOf = ({ labels }: Lane, track: Track, i: number, node: string): Peri
   node,
   from: track.from[i],
   to: track.to[i],
-  label: labels[track.label[i]],
+  label: labelText(labels[track.label[i]]),
+  details: labels[track.label[i]].details,
   tone: tones[track.tone[i]],
   row: track.row[i],
 })

@@ -1,6 +1,7 @@
 // The header of a group and the names of its lanes, next to or above the lanes.
 
 import { memo, type ReactNode } from 'react'
+import { labelText } from '../../base/core/lanes/label.ts'
 import type { Lane, LaneGroup } from '../../base/core/lanes/lane.ts'
 import { hasKeyBelow } from './laneNames.ts'
 import { type GroupBox, type LaneBox, type Layout, OVERLAY_MARKERS } from './layout.ts'
@@ -95,7 +96,7 @@ const SPOKEN_LABELS = 8
 
 function spokenOf({ note, kind, captions, placeholder, labels, timer, result }: Lane): string | undefined {
   if (note || !kind) return note
-  if (!captions) return placeholder ?? labels.slice(0, SPOKEN_LABELS).join(', ')
+  if (!captions) return placeholder ?? labels.slice(0, SPOKEN_LABELS).map(labelText).join(', ')
   const own = timer?.periodCaptions ?? [captions]
   const steps = timer?.race?.steps.map((step) => step.labels) ?? []
   const error = result?.error ? [result.error] : undefined

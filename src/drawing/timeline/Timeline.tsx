@@ -1,6 +1,7 @@
 // The timeline: one group of lanes per variant, on a shared time axis. React mounts the elements and renders the names.
 // TimelineRenderer draws the rest.
 
+import { labelText } from '../../base/core/lanes/label.ts'
 import { GroupNames, type TimelineGroup } from './GroupNames.tsx'
 import type { LayoutOptions } from './layout.ts'
 import { nameTop } from './nameTop.ts'
@@ -152,7 +153,7 @@ export function Timeline(props: TimelineProps) {
             style={{ top: layout.faults && nameTop(layout.faults.box, scale, faults), width: layout.left }}
           >
             <span className={narrow ? 'unseen' : undefined}>{faults.name}</span>
-            <span className="unseen">: {faults.labels.join(', ')}</span>
+            <span className="unseen">: {faults.labels.map(labelText).join(', ')}</span>
           </p>
         )}
         {groups.map(

@@ -3,6 +3,7 @@
 import type { Lane, LaneGroup, Mark, Track } from '../../base/core/lanes/lane.ts'
 import type { Axis } from './axis/axis.ts'
 import type { Box, Layout } from './layout.ts'
+import { isIdle } from './marks/mark.ts'
 import { HIT_TOLERANCE, type MarkRef, marksNear } from './marks/nearMarks.ts'
 import { pickArrow } from './marks/pickArrow.ts'
 import { stackedMarkAt } from './marks/stacks.ts'
@@ -66,7 +67,7 @@ function nearestMark(
     const stacked = columns.mark === 'density' ? stackedMarkAt(columns, boxes[track], axis.at(x), y) : undefined
     for (const index of stacked === undefined ? marksNear(columns, axis, x) : [stacked]) {
       if (columns.row[index] < 0) continue
-      if (columns.idle && labels[columns.label[index]] === columns.idle) continue
+      if (columns.idle && isIdle(columns, labels[columns.label[index]])) continue
       const away = distance(columns, index, axis, x)
       // A dot can lie on a span, which is at distance 0 all around it.
       const score = (columns.mark === 'dot' ? away / HIT_TOLERANCE : away * 8) + DISTANCE_PENALTY[columns.mark]

@@ -2,6 +2,8 @@
 // are never clipped and never overlap. A label that fits nowhere is dropped, since the tooltip has the same
 // information. Outside of spans, a lane shows each text once.
 
+import { type Label, labelText } from '../../base/core/lanes/label.ts'
+import { memoize } from '../../base/core/memoize.ts'
 import type { Range } from '../../base/core/range.ts'
 
 /**
@@ -170,16 +172,10 @@ function addObstacle(list: Obstacle[], y: number, from: number, to: number): voi
 const KEY_WORD =
   /^follower(?= of )|(?<= to )address \d+|^nobody(?= reads)|(?<=^assigned to )consumer \d+|(?<=\(\) )blocks|^waits(?= for )|(?<=^m\d+ )lost$|(?<=^consumer )\d+$|^\d+(?=\. )/
 
-const formsCache = new Map<string, readonly string[]>()
-
-/** The forms of a label from longest to shortest: the full text, then the text before each ` · `, then its key word. */
-export function labelFormsOf(text: string): readonly string[] {
-  const found = formsCache.get(text)
-  if (found) return found
-  const parts = text.split(' · ')
-  const forms = parts.map((_, i) => parts.slice(0, parts.length - i).join(', '))
-  const word = KEY_WORD.exec(text)?.[0]
-  if (word) forms.push(word)
-  formsCache.set(text, forms)
-  return forms
-}
+/** Returns the forms of a label from longest to shortest: with all its details, with fewer, and then its key word. */
+export const labelFormsOf = memoize((label: Label): readonly string[] => {
+  const { name, details, short } = label
+  const forms = details.map((_, omitted) => [name, ...details.slice(0, details.length - omitted)].join(', '))
+  const word = short ?? KEY_WORD.exec(labelText(label))?.[0]
+  return word ? [...forms, name, word] : [...forms, name]
+})

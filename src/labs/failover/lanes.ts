@@ -3,6 +3,7 @@
 import { groupBy } from '../../base/core/groupBy.ts'
 import { finishTracks, Labels, TrackColumns } from '../../base/core/lanes/columns.ts'
 import { recordsLabel } from '../../base/core/lanes/countLabel.ts'
+import { detailed } from '../../base/core/lanes/label.ts'
 import { withLabelRow } from '../../base/core/lanes/labelRow.ts'
 import type { Lane, LaneGroup } from '../../base/core/lanes/lane.ts'
 import { lengthOf, type Range } from '../../base/core/range.ts'
@@ -40,7 +41,7 @@ export function lane(
   return {
     about: '',
     ...about,
-    labels: labels.texts,
+    labels: labels.all,
     tracks: finishTracks([tracks.spans, tracks.dots], run.trace.until),
   }
 }
@@ -147,7 +148,13 @@ const writesLane = (run: FailoverRun, partition: number, about: Parameters<typeo
     for (const outage of outagesIn(run, partition)) {
       if (outage.from > at) spans.push(at, outage.from, 'healthy', works, row)
       row = outage.next?.ended ?? run.partsOf(outage).at(-1)?.startRow ?? 0
-      spans.push(outage.from, outage.to, 'pending', `${outage.next ? `${formatLength(outage)} · ` : ''}blocked`, row)
+      spans.push(
+        outage.from,
+        outage.to,
+        'pending',
+        outage.next ? detailed(formatLength(outage), 'blocked') : 'blocked',
+        row,
+      )
       at = outage.to
     }
     if (at < run.trace.until) spans.push(at, run.trace.until, 'healthy', works, row)
@@ -173,7 +180,7 @@ function leaderLane(run: FailoverRun): Lane {
         const row = endRow < 0 ? startRow : endRow
         if (leader !== NO_LEADER) spans.push(from, to, 'leads', brokerName(run.trace, leader), startRow)
         else if (state === 'leader failed')
-          spans.push(from, to, 'plain', `not fenced yet · ${brokerName(run.trace, broker)}`, row)
+          spans.push(from, to, 'plain', detailed('not fenced yet', brokerName(run.trace, broker)), row)
         else spans.push(from, to, state === 'election' ? 'changing' : 'failed', state, row)
       }
     },
@@ -192,19 +199,22 @@ function recordsLane(run: FailoverRun): Lane {
     ...(isEmpty && ({ role: 'detail', placeholder: 'none lost, failed or duplicated' } as const)),
   }
   const lostRows = new Set(lost)
-  const series: { from: number; to: number; count: number; what: string; row: number }[] = []
+  const series: { from: number; to: number; count: number; what: string; error: string; row: number }[] = []
   for (const record of records) {
     const copy = run.duplicateRowOf(record)
     const hasFailed = record.ended >= 0 && !record.isAcknowledged
-    const what = lostRows.has(record.ended)
-      ? 'lost'
-      : hasFailed
-        ? `failed · ${wordAt(trace, record.ended, 'outcome')}`
-        : copy >= 0 && 'duplicated'
-    if (!what) continue
+    const isLost = lostRows.has(record.ended)
+    if (!isLost && !hasFailed && copy < 0) continue
+    const otherResult = hasFailed ? 'failed' : 'duplicated'
+    const what = isLost ? 'lost' : otherResult
+    const error = what === 'failed' ? wordAt(trace, record.ended, 'outcome') : ''
     const [at, last] = [timeOfRow(trace, record.sent), series.at(-1)]
     const to = at + Math.ceil(input.workload.recordEvery)
-    if (last?.what === what && at <= last.to + (trace.reduction ? (input.steps?.longest ?? 0) : 0))
+    if (
+      last?.what === what &&
+      last.error === error &&
+      at <= last.to + (trace.reduction ? (input.steps?.longest ?? 0) : 0)
+    )
       Object.assign(last, { to, count: last.count + record.count })
     else
       series.push({
@@ -212,21 +222,24 @@ function recordsLane(run: FailoverRun): Lane {
         to,
         count: record.count,
         what,
+        error,
         row: what === 'lost' ? lossRow : hasFailed ? record.ended : copy,
       })
   }
   return lane(run, about, ({ spans, dots }) => {
     for (const row of new Set(duplicates))
       dots.push(timeOfRow(trace, row), timeOfRow(trace, row), 'collateral', 'a retry writes them again', row)
-    const resultOf = (what: string): string => what.split(' · ')[0]
     const totals = new Map<string, number>()
-    for (const { what, count } of series) totals.set(resultOf(what), (totals.get(resultOf(what)) ?? 0) + count)
-    for (const { from, to, count, what, row } of series)
+    for (const { what, count } of series) totals.set(what, (totals.get(what) ?? 0) + count)
+    for (const { from, to, count, what, error, row } of series)
       spans.push(
         from,
         to,
         what === 'duplicated' ? 'collateral' : 'failed',
-        `${recordsLabel(roundedCount(trace, count), roundedCount(trace, totals.get(resultOf(what)) ?? 0))} ${what}`,
+        {
+          name: `${recordsLabel(roundedCount(trace, count), roundedCount(trace, totals.get(what) ?? 0))} ${what}`,
+          details: error ? [error] : [],
+        },
         row,
       )
   })

@@ -2,6 +2,7 @@
 // broker is down, so a small cluster then has a row for each broker. If too few replicas are in sync, the ISR has a row.
 
 import { Labels, TrackColumns } from '../../base/core/lanes/columns.ts'
+import { detailed, labelText } from '../../base/core/lanes/label.ts'
 import type { Lane, Tone, Track } from '../../base/core/lanes/lane.ts'
 import { effectiveMinIsr, type FailoverInput } from '../../simulation/cluster/input/world.ts'
 import { NO_LEADER } from '../../simulation/cluster/trace/events.ts'
@@ -20,7 +21,7 @@ export function stateLane(run: FailoverRun): Lane {
   const { input, partition } = run
   const labels = new Labels()
   const about = input.assignments.length > 1 ? `partition ${partition}` : ''
-  const laneOf = (name: string, tracks: Track[]): Lane => ({ id: 'state', name, about, labels: labels.texts, tracks })
+  const laneOf = (name: string, tracks: Track[]): Lane => ({ id: 'state', name, about, labels: labels.all, tracks })
   if (hasRollingRestart(input) && input.brokers.length <= MAX_ROWS)
     return laneOf(
       'Leader',
@@ -37,7 +38,7 @@ function isrTrack(run: FailoverRun, labels: Labels): Track {
   const spans = new TrackColumns('span', labels)
   for (const { from, to, isr, row } of isrStatesOf(run, partition)) {
     if (isr.length >= needed) spans.push(from, to, 'healthy', `${isr.length} in sync`, row)
-    else spans.push(from, to, 'failed', `${isr.length} in sync · min.insync.replicas=${input.config.minIsr}`, row)
+    else spans.push(from, to, 'failed', detailed(`${isr.length} in sync`, `min.insync.replicas=${input.config.minIsr}`), row)
   }
   return { ...spans.finish(trace.until), name: 'ISR' }
 }
@@ -58,7 +59,7 @@ function brokerTrack(run: FailoverRun, broker: number, labels: Labels): Track {
   const { trace } = run
   const states = brokerStatesOf(run, broker)
     .map((state) => (state.isOut ? { ...state, label: 'down', tone: 'fault' as const } : state))
-    .filter(({ label }, n, all) => label !== all[n - 1]?.label)
+    .filter(({ label }, n, all) => n === 0 || labelText(label) !== labelText(all[n - 1].label))
   const spans = new TrackColumns('span', labels)
   for (const [n, { at, row, label, tone }] of states.entries()) {
     const to = states[n + 1]?.at ?? trace.until

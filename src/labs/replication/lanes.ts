@@ -2,6 +2,7 @@
 // time axis counts steps, and only the state at the end of each step is shown. The Timeline tab has a table (table/).
 
 import { finishTracks, Labels, TrackColumns } from '../../base/core/lanes/columns.ts'
+import { detailed, type LabelSource, labelText } from '../../base/core/lanes/label.ts'
 import type { LaneGroup, Tone } from '../../base/core/lanes/lane.ts'
 import { createLaneBuilder, type LaneBuilder, type RowPass } from '../../base/core/lanes/laneBuilder.ts'
 import { FOREVER } from '../../base/core/time.ts'
@@ -81,7 +82,7 @@ class ProducerLanePass implements RowPass {
     const tracks = finishTracks([this.track], this.trace.until)
     return {
       step: STEP_MS,
-      lanes: [{ id: 'producer', name: 'Producer', role: 'summary', about: '', labels: this.labels.texts, tracks }],
+      lanes: [{ id: 'producer', name: 'Producer', role: 'summary', about: '', labels: this.labels.all, tracks }],
     }
   }
 
@@ -98,22 +99,22 @@ class ProducerLanePass implements RowPass {
     if (!main) return
     const ids = this.records.flatMap(({ row }, id) => (row === main.row ? [id] : []))
     const [tone, label] = lookOf(main, ids)
-    if (label !== this.lastLabel) this.begin(tone, label, main.row)
+    if (labelText(label) !== this.lastLabel) this.begin(tone, label, main.row)
   }
 
   /** Starts a span at the current step, and ends the one before it. */
-  private begin(tone: Tone, label: string, row: number, until: number = FOREVER): void {
+  private begin(tone: Tone, label: LabelSource, row: number, until: number = FOREVER): void {
     const { track, now } = this
     if (track.length > 0) track.shortenTo(track.length - 1, now)
     track.push(now, until, tone, label, row)
-    this.lastLabel = label
+    this.lastLabel = labelText(label)
   }
 }
 
 /** The tone and the label of records that have the same status. */
-function lookOf({ status, taken, lost }: ProducerRecord, ids: readonly number[]): readonly [Tone, string] {
+function lookOf({ status, taken, lost }: ProducerRecord, ids: readonly number[]): readonly [Tone, LabelSource] {
   const names = recordLabel(ids)
-  if (!lost) return [tones[status], `${names} · ${status}`]
-  if (taken) return ['failed', ids.length === 1 ? `${names} lost` : `${ids.length} lost · ${names}`]
-  return ['plain', `dropped · ${names} · never acknowledged`]
+  if (!lost) return [tones[status], detailed(names, status)]
+  if (taken) return ['failed', ids.length === 1 ? `${names} lost` : detailed(`${ids.length} lost`, names)]
+  return ['plain', detailed('dropped', names, 'never acknowledged')]
 }

@@ -9,13 +9,13 @@ import type { Scenario } from '../../../src/base/scenario/scenario.ts'
 import { anyClientScenario } from '../../support/client/anyScenario.ts'
 import { lanesOf } from '../../support/client/lanes.ts'
 import { clientScenario, fault, type VariantSpec } from '../../support/client/scenario.ts'
-import { periodLines } from '../../support/lanes.ts'
+import { periodLines, writeLabel } from '../../support/lanes.ts'
 import { presetScenario, traceOf } from '../../support/run.ts'
 import { sampledRuns } from '../../support/sample.ts'
 
 function linesOf(lane: Lane, track: Track): string[] {
   return Array.from(track.from, (from, i) => {
-    const label = lane.labels[track.label[i] as number] as string
+    const label = writeLabel(lane.labels[track.label[i] as number])
     const tone = tones[track.tone[i] as number]
     return `${from}-${track.to[i]} ${tone} ${label}${track.lost[i] ? ' LOST' : ''}`
   })
@@ -278,7 +278,7 @@ describe('properties', () => {
           (i === 0 || at >= from[i - 1]) &&
           to[i] >= at &&
           to[i] <= until &&
-          /\S/.test(lane.labels[label[i]] ?? '') &&
+          /\S/.test(writeLabel(lane.labels[label[i]]) ?? '') &&
           row[i] >= 0
         expect(
           from.findIndex((at, i) => !isValid(at, i)),

@@ -12,6 +12,7 @@ import { phasesOf } from '../../../src/labs/client/lanes/connectionPhases.ts'
 import { stateLane } from '../../../src/labs/client/lanes/state.ts'
 import { CONNECT } from '../../../src/simulation/client/trace/events.ts'
 import { integer, scenarioWith, seeds } from '../../support/client/librdkafkaCases.ts'
+import { writeLabel } from '../../support/lanes.ts'
 import { runInputOf, runOf, traceOf, withLanes } from '../../support/run.ts'
 import { sampledRuns } from '../../support/sample.ts'
 
@@ -28,9 +29,9 @@ const silentCluster = (kinds: readonly string[], hasHealthy = true) => ({
 
 function stateSpansOf(scenario): { from: number; to: number; text: string }[] {
   const [trace] = runOf(scenario).traces
-  const { labels, tracks } = stateLane(phasesOf(trace, runInputOf(scenario, 0).world, []), trace.until)
+  const { labels, tracks } = stateLane(phasesOf(trace, runInputOf(scenario, 0).world, []), trace.until, 'client')
   const [{ from: start, to: end, label }] = tracks
-  return [...start].map((from, n) => ({ from, to: end[n], text: labels[label[n]] }))
+  return [...start].map((from, n) => ({ from, to: end[n], text: writeLabel(labels[label[n]]) }))
 }
 
 test('the attempts reach each address of a name, whether or not the client returns to its bootstrap servers', () =>
@@ -73,7 +74,7 @@ test('a record without metadata fails after message.timeout.ms, and no measure s
 test('the lane of state shows the healthy broker as ready, however many spare attempts go on', () =>
   law(seeds, silentKinds, (seed, kinds) => {
     const last = stateSpansOf(scenarioWith('client', seed, 60_000, silentCluster(kinds))).at(-1)
-    expect(last.text).toBe(`broker ${kinds.length + 1} is ready`)
+    expect(last.text).toBe(`Connected to broker ${kinds.length + 1}`)
     // It tries a broker each second at least: first its bootstrap servers, and then the brokers that it has learned.
     expect(last.from).toBeLessThanOrEqual(2000 * (kinds.length + 1))
   }))
@@ -81,7 +82,7 @@ test('the lane of state shows the healthy broker as ready, however many spare at
 test('the lane of state shows an attempt to the leader, although another broker is ready', () =>
   law(seeds, (seed) => {
     const world = { faults: [{ kind: 'black hole', node: 0 }], workload: { kind: 'leader', node: 0 } }
-    expect(stateSpansOf(scenarioWith('client', seed, 20_000, world)).at(-1).text).toMatch(/^connecting to/)
+    expect(stateSpansOf(scenarioWith('client', seed, 20_000, world)).at(-1).text).toMatch(/^Connecting to/)
   }))
 
 test('the story, the cause and the parts of the wait say so if, and only if, an attempt overtakes earlier ones', () =>

@@ -6,6 +6,7 @@ import { tones } from '../../../src/base/core/lanes/lane.ts'
 import { presetOfLink } from '../../../src/base/scenario/findPreset.ts'
 import { anyClientScenario } from '../../support/client/anyScenario.ts'
 import { lanesOf } from '../../support/client/lanes.ts'
+import { writeLabel } from '../../support/lanes.ts'
 import { editedPreset, modelOf } from '../../support/run.ts'
 import { sampledRuns } from '../../support/sample.ts'
 import { expectTimerLaws, timerCases } from '../../support/timerLaws.ts'
@@ -47,28 +48,34 @@ test.each([
   [
     'offline servers',
     example('offline'),
-    ['pending connecting to broker 1', 'pending connecting to broker 2', 'healthy broker 3 is ready'],
+    ['pending Connecting to broker 1', 'pending Connecting to broker 2', 'healthy Connected to broker 3'],
   ],
   [
     'a stall that ends',
     editedPreset('unanswered-request', { 'fault.1.end': 220_000 }),
-    ['pending no response from broker 1', 'healthy broker 1 is ready'],
+    ['pending Open, but broker 1 does not respond', 'healthy Connected to broker 1'],
   ],
   [
     'a record that fails without retries',
     { ...editedPreset('retries-add-up', { 'fault.1.end': 70_000, 'request.timeout.ms': 10_000 }), until: 80_000 },
-    ['pending no response from broker 1', 'plain connected, nothing to send'],
+    ['pending Open, but broker 1 does not respond', 'plain Open, with nothing to send'],
   ],
   [
     'a dropped connection',
     example('idle', 3),
-    ['plain connected, nothing to send', 'failed dropped · to broker 1', 'pending no response from broker 1'],
+    [
+      'plain Open, with nothing to send',
+      'failed Dropped, but the producer does not know it',
+      'pending Open, but broker 1 does not respond',
+    ],
   ],
 ])('the first long states with %s', (_, scenario, expected) => {
   const { labels, tracks } = lanesOf(scenario).state
   const [{ from, to, tone, label }] = tracks
   const long = [...from.keys()].filter((i) => to[i] - from[i] > 5000)
-  expect(long.slice(0, expected.length).map((i) => `${tones[tone[i]]} ${labels[label[i]]}`)).toEqual(expected)
+  expect(long.slice(0, expected.length).map((i) => `${tones[tone[i]]} ${writeLabel(labels[label[i]])}`)).toEqual(
+    expected,
+  )
 })
 
 test('the periods of 1200 healthy records are a few entries', () => {

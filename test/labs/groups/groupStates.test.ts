@@ -9,6 +9,7 @@ import { CoordinatorLane } from '../../../src/labs/groups/lanes/coordinator.ts'
 import { groupMachines } from '../../../src/labs/shared/group/explain/machines.ts'
 import { COORDINATOR_SUBJECT, REMOVED, TARGET } from '../../../src/simulation/group/trace/events.ts'
 import { clusterIn } from '../../support/cardLaws.ts'
+import { writeLabel } from '../../support/lanes.ts'
 import { runOf } from '../../support/run.ts'
 
 test.each([1, 2, 3, 4])(
@@ -27,6 +28,8 @@ test.each([1, 2, 3, 4])(
       expect(longest(coordinator.cardAt(at).status)).toBe(state)
       expect(steps.findLast((step) => step.at <= at).state).toBe(state)
     }
-    expect(new CoordinatorLane(trace).finish().labels).toEqual(expect.arrayContaining(['Assigning', 'Reconciling']))
+    expect(new CoordinatorLane(trace).finish().labels.map(writeLabel)).toEqual(
+      expect.arrayContaining(['Assigning', 'Reconciling']),
+    )
   },
 )

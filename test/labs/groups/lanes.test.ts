@@ -12,7 +12,7 @@ import { groupWorldOf } from '../../../src/labs/groups/scenario/compile.ts'
 import { worldWithGroup } from '../../../src/labs/groups/scenario/presetParts.ts'
 import { groupMachines } from '../../../src/labs/shared/group/explain/machines.ts'
 import type { GroupWorld } from '../../../src/simulation/group/input/world.ts'
-import { lanesAt } from '../../support/lanes.ts'
+import { lanesAt, writeLabel } from '../../support/lanes.ts'
 import { run } from '../../support/run.ts'
 
 const DAY = 86_400_000
@@ -47,7 +47,7 @@ const marksOf = ({ lanes }: LaneGroup, id: string, mark: Mark) =>
           Array.from(track.from, (from, i) => ({
             from,
             to: track.to[i],
-            label: labels[track.label[i]],
+            label: writeLabel(labels[track.label[i]]),
           })),
         ),
     )
@@ -193,10 +193,10 @@ test('a large group has lanes for the consumers that matter, and one for the oth
   const consumers = lanes.filter(({ id }) => id.startsWith('consumer'))
   expect(consumers).toHaveLength(20)
   expect(consumers.filter(({ role }) => role !== 'detail')).toMatchObject([{ name: 'Consumer 181' }])
-  expect(lanes.find(({ name }) => name === '199 others')?.labels).toEqual(
+  expect(lanes.find(({ name }) => name === '199 others')?.labels.map(writeLabel)).toEqual(
     expect.arrayContaining(['all polling', 'some waiting']),
   )
-  expect(lanes.find(({ id }) => id === 'longest gap')?.labels).toContain('consumer 181')
+  expect(lanes.find(({ id }) => id === 'longest gap')?.labels.map(writeLabel)).toContain('consumer 181')
 })
 
 test('the summary covers the time that a stopped simulation did not reach', () => {

@@ -20,7 +20,7 @@ import { analyzeRun } from '../../../src/labs/quorum/results/analysis.ts'
 import { leaderlessTime } from '../../../src/labs/quorum/results/workingLeader.ts'
 import type { QuorumInput, QuorumWorld } from '../../../src/simulation/quorum/input/world.ts'
 import * as kind from '../../../src/simulation/quorum/trace/events.ts'
-import { periodLines } from '../../support/lanes.ts'
+import { periodLines, writeLabel } from '../../support/lanes.ts'
 import { engineFor, presetScenario, run, runInputOf } from '../../support/run.ts'
 
 type Drawn = { readonly trace: Trace; readonly world: QuorumWorld; readonly group: LaneGroup }
@@ -48,7 +48,7 @@ const at = (fault: Partial<Fault> & Pick<Fault, 'kind' | 'node'>): Fault => ({ a
 function linesOf(lane: Lane, track: Track): string[] {
   return Array.from(track.from, (from, i) => {
     const moment = track.mark === 'dot' ? `${from}` : `${from}-${track.to[i]}`
-    return `${moment} ${tones[track.tone[i] as number]} ${lane.labels[track.label[i] as number]}`
+    return `${moment} ${tones[track.tone[i] as number]} ${writeLabel(lane.labels[track.label[i] as number])}`
   })
 }
 
@@ -303,6 +303,6 @@ test('the engine builds lanes whose buffers can be transferred', async () => {
 test('a node that becomes the leader has a main lane', () => {
   const { lanes } = drawn(presetScenario(quorumPresets.find(({ link }) => link === 'oneway').id)).group
   const third = lanes.find(({ name }) => name === 'n3')
-  expect(third.labels).toContain('leader · epoch 5')
+  expect(third.labels.map(writeLabel)).toContain('leader · epoch 5')
   expect(third.role).toBeUndefined()
 })

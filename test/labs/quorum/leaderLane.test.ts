@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest'
 import { LeaderLane } from '../../../src/labs/quorum/lanes/leader.ts'
+import { writeLabel } from '../../support/lanes.ts'
 
 test('a leader that resigns in the millisecond in which it was elected is no leader afterwards', () => {
   const lane = new LeaderLane()
@@ -11,5 +12,5 @@ test('a leader that resigns in the millisecond in which it was elected is no lea
   expect(tracks).toHaveLength(1)
   expect(tracks[0]?.from).toHaveLength(1)
   expect([tracks[0].from[0], tracks[0].to[0]]).toEqual([0, 100])
-  expect(labels[tracks[0].label[0]]).toMatch(/^no leader/)
+  expect(writeLabel(labels[tracks[0].label[0]])).toMatch(/^no leader/)
 })

@@ -3,6 +3,7 @@ import type { Lane, LaneGroup } from '../../../src/base/core/lanes/lane.ts'
 import { tones } from '../../../src/base/core/lanes/lane.ts'
 import { buildLanes } from '../../../src/base/core/lanes/laneBuilder.ts'
 import { partitionLanes } from '../../../src/labs/replication/lanes.ts'
+import { writeLabel } from '../../support/lanes.ts'
 import { presetScenario, traceOf } from '../../support/run.ts'
 
 const lanesOf = (preset: string, variant: number): LaneGroup =>
@@ -16,7 +17,7 @@ function marks(lane: Lane | undefined, mark: string, tone = false): string[] {
       [...track.from].map((from, i) => {
         const to = (track.to[i] as number) / 1000
         const when = to === from / 1000 ? `${to}` : `${from / 1000}-${to}`
-        return `${when} ${lane?.labels[track.label[i] as number]}${tone ? ` (${tones[track.tone[i] as number]})` : ''}`
+        return `${when} ${writeLabel(lane?.labels[track.label[i] as number])}${tone ? ` (${tones[track.tone[i] as number]})` : ''}`
       }),
     )
 }

@@ -62,6 +62,6 @@ const messagesOf = (
   typeOf: (row: number) => MessageType,
 ): SequenceMessage[] =>
   Array.from(track.row, (row, i) => {
-    const [, detail] = labels[track.label[i]].split(' · ')
+    const [detail] = labels[track.label[i]].details
     return { at: track.from[i], endsAt: track.to[i], row, from, to, ...typeOf(row), detail, isLost: track.lost[i] > 0 }
   })

@@ -88,7 +88,7 @@ function laneOf(entries: readonly Entry[], until: number): Lane | undefined {
     id: FAULT_LANE,
     name: 'Faults',
     about: '',
-    labels: labels.texts,
+    labels: labels.all,
     tracks: finishTracks(rows, until),
     bars,
   }

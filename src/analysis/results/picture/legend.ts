@@ -1,5 +1,6 @@
 // What the colors mean. They mean the same in all labs.
 
+import { labelText } from '../../../base/core/lanes/label.ts'
 import { type Lane, type LaneGroup, type Tone, type Track, tones } from '../../../base/core/lanes/lane.ts'
 
 export type LegendEntry = {
@@ -57,7 +58,9 @@ const hasWidePart = ({ from, to, tone }: Track, wanted: Tone): boolean =>
 const MAX_FAULT_STATES = 2
 
 const faultStatesOf = ({ tracks, labels }: Lane): string[] =>
-  tracks.flatMap(({ tone, label }) => [...label].flatMap((each, i) => (tones[tone[i]] === 'fault' ? labels[each] : [])))
+  tracks.flatMap(({ tone, label }) =>
+    [...label].flatMap((each, i) => (tones[tone[i]] === 'fault' ? labelText(labels[each]) : [])),
+  )
 
 /** What stands before a meaning in the legend: a color, or a mark of a timer. */
 export type LegendSample = Tone | 'hollow' | 'tick' | 'cross' | 'resets'
@@ -78,7 +81,7 @@ export function legendOf(shown: readonly LaneGroup[]): (readonly [sample: Legend
   const isLate = timers.some(({ periods }) =>
     periods.some(({ armedAt, deadline, endedAt }) => endedAt - deadline > VISIBLE_SHARE * (deadline - armedAt)),
   )
-  const grays = [...(occurs('pending') ? ['another wait'] : []), ...(isLate ? ['detected late'] : [])]
+  const grays = [...(occurs('pending') ? ['another wait'] : []), ...(isLate ? ['noticed late'] : [])]
   const faults = [...new Set(lanes.flatMap((lane) => (lane.kind === 'state' ? faultStatesOf(lane) : [])))]
   const faultMeaning = faults.length > MAX_FAULT_STATES ? 'failed or stopped' : faults.join(', ')
   const entries: [LegendSample, string, boolean][] = [

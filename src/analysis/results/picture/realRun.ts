@@ -99,7 +99,7 @@ function laneOf({ release, spans }: Drawn, note: string, until: number): Lane {
   const track = new TrackColumns('span', labels, undefined, { refers: true })
   // Recordings and stored files mark the measured wait as failed, but no wait is red for its length.
   for (const [from, to, tone, label] of spans) track.push(from, to, tone === 'failed' ? 'pending' : tone, label, -1)
-  return { id: 'real run', name: 'Real run', about: release, note, labels: labels.texts, tracks: [track.finish(until)] }
+  return { id: 'real run', name: 'Real run', about: release, note, labels: labels.all, tracks: [track.finish(until)] }
 }
 
 /** From this value on, times are rounded to 0.1 s. */

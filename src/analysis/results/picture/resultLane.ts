@@ -31,7 +31,7 @@ export function resultLaneOf(run: Run, variant: number, id: string, result: Resu
     name: reading?.column ?? labOf(run.scenario).measures[id].column,
     about: '',
     measures: [id],
-    labels: labels.texts,
+    labels: labels.all,
     tracks,
     captions,
     result: {

@@ -3,6 +3,7 @@
 // A wait that goes on says "12 s so far", and its present part has the color of the timer that it waits for.
 // Once it is over, it has its usual label. A count says "so far" until the run ends.
 
+import { toLabel } from '../../../base/core/lanes/label.ts'
 import type { Lane, Track } from '../../../base/core/lanes/lane.ts'
 import { laneUntil } from '../../../base/core/lanes/laneUntil.ts'
 import { sum } from '../../../base/core/sum.ts'
@@ -39,7 +40,7 @@ export function resultSoFar(whole: Lane, result: ResultMarks, moment: Moment): L
   return {
     ...lane,
     captions: [caption],
-    labels: lane.labels.map((text, n) => (text && main.label.includes(n) ? caption : text)),
+    labels: lane.labels.map((label, n) => (label.name && main.label.includes(n) ? toLabel(caption) : label)),
     tracks: [{ ...main, tone }, minor],
     result: {
       ...whole.result,

@@ -47,7 +47,7 @@ export function timerLaneOf(
     kind: 'timer',
     name: timer.name,
     about: timer.runBy,
-    labels: labels.texts,
+    labels: labels.all,
     tracks: [track.finish(Infinity)],
     captions: timerCaptionsOf(shown, context),
     timer: {

@@ -1,11 +1,12 @@
 // Growable columns for building tracks, one set per track. Adding an entry allocates no object.
 
+import { type Label, type LabelSource, toLabel, withDetails } from './label.ts'
 import { type Mark, type Tone, type Track, tones } from './lane.ts'
 
 const INITIAL_CAPACITY = 8
 const GROWN_CAPACITY = 128
 
-/** A label is stored as the 16-bit index of its text. */
+/** A label is stored as the 16-bit index of its entry in the lane. */
 const MAX_LABELS = 0xffff
 
 const toneNumbers = new Map<Tone, number>(tones.map((tone, number) => [tone, number]))
@@ -18,26 +19,41 @@ function copyInto<T extends Column>(fresh: T, old: T): T {
   return fresh
 }
 
-/** The distinct label texts of a lane. */
+/** The distinct labels of a lane. */
 export class Labels {
-  readonly texts: string[] = []
-  private readonly numbers = new Map<string, number>()
+  readonly all: Label[] = []
+  private readonly byText = new Map<string, number>()
+  /** By name and then by details, so that a look-up does not have to join the usual single detail with its name. */
+  private readonly byName = new Map<string, Map<string, number>>()
 
   /**
-   * The index of a text. When the table is full, new texts get the last index. The tooltip still describes the correct
-   * event.
+   * Returns the index of a label. When the table is full, new labels get the last index. The tooltip still describes the
+   * correct event.
    */
-  of(text: string): number {
-    const known = this.numbers.get(text)
-    if (known !== undefined) return known
-    const number = this.add(() => text)
-    this.numbers.set(text, number)
-    return number
+  of(label: LabelSource): number {
+    if (typeof label === 'string') return this.indexIn(this.byText, label, label)
+    const { name, details } = label
+    if (details.length === 0) return this.indexIn(this.byText, name, label)
+
+    let byDetails = this.byName.get(name)
+    if (!byDetails) {
+      byDetails = new Map()
+      this.byName.set(name, byDetails)
+    }
+    return this.indexIn(byDetails, details.length === 1 ? details[0] : details.join('\n'), label)
   }
 
-  /** Adds a text that the caller knows is new, and returns its index. */
-  add(write: () => string): number {
-    return this.texts.length === MAX_LABELS ? MAX_LABELS - 1 : this.texts.push(write()) - 1
+  /** Adds a label that the caller knows is new, and returns its index. */
+  add(write: () => LabelSource): number {
+    return this.all.length === MAX_LABELS ? MAX_LABELS - 1 : this.all.push(toLabel(write())) - 1
+  }
+
+  private indexIn(indexes: Map<string, number>, key: string, label: LabelSource): number {
+    const known = indexes.get(key)
+    if (known !== undefined) return known
+    const index = this.add(() => label)
+    indexes.set(key, index)
+    return index
   }
 }
 
@@ -50,7 +66,7 @@ export class NumberedLabel {
 
   constructor(
     private readonly labels: Labels,
-    private readonly write: (n: number) => string,
+    private readonly write: (n: number) => LabelSource,
   ) {}
 
   of(n: number): number {
@@ -63,18 +79,18 @@ export class NumberedLabel {
 }
 
 /** A label that contains a number. It is formatted again only when the number changes. */
-export class MemoizedLabel {
+export class MemoizedLabel<Written extends LabelSource> {
   private last = Number.NaN
-  private text = ''
+  private label: Written | undefined
 
-  constructor(private readonly write: (n: number) => string) {}
+  constructor(private readonly write: (n: number) => Written) {}
 
-  of(n: number): string {
-    if (n !== this.last) {
+  of(n: number): Written {
+    if (n !== this.last || this.label === undefined) {
       this.last = n
-      this.text = this.write(n)
+      this.label = this.write(n)
     }
-    return this.text
+    return this.label
   }
 }
 
@@ -140,9 +156,9 @@ export class TrackColumns {
 
   /**
    * Adds an entry and returns its index. The index can be used to change the entry until the next `dropLast`. `label`
-   * is a text or its index in `labels`.
+   * is a label or its index in `labels`.
    */
-  push(from: number, to: number, tone: Tone, label: string | number, row: number): number {
+  push(from: number, to: number, tone: Tone, label: LabelSource | number, row: number): number {
     const i = this.length
     if (i === this.columns.from.length) this.grow()
     if (i > 0 && from < this.columns.from[i - 1]) this.sorted = false
@@ -169,9 +185,8 @@ export class TrackColumns {
     return this.columns.row[i]
   }
 
-  /** The label text of an entry. */
-  textOf(i: number): string {
-    return this.labels.texts[this.columns.label[i] as number]
+  labelOf(i: number): Label {
+    return this.labels.all[this.columns.label[i] as number]
   }
 
   setEnd(i: number, to: number): void {
@@ -183,12 +198,12 @@ export class TrackColumns {
     if (to < this.columns.to[i]) this.columns.to[i] = to
   }
 
-  setToneAndLabel(i: number, tone: Tone, label: string | number): void {
+  setToneAndLabel(i: number, tone: Tone, label: LabelSource | number): void {
     this.columns.tone[i] = toneNumber(tone)
     this.columns.label[i] = this.labelIndexOf(label)
   }
 
-  private labelIndexOf(label: string | number): number {
+  private labelIndexOf(label: LabelSource | number): number {
     return typeof label === 'number' ? label : this.labels.of(label)
   }
 
@@ -197,9 +212,9 @@ export class TrackColumns {
     this.columns.row[i] = row
   }
 
-  /** Appends a suffix to the label of every entry. */
-  appendToLabels(suffix: string): void {
-    for (let i = 0; i < this.length; i++) this.columns.label[i] = this.labels.of(this.textOf(i) + suffix)
+  /** Adds a detail to the label of every entry. */
+  addDetail(detail: string): void {
+    for (let i = 0; i < this.length; i++) this.columns.label[i] = this.labels.of(withDetails(this.labelOf(i), detail))
   }
 
   /** Marks an entry as lost, either in transit or at its destination. */

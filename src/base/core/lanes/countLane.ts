@@ -26,7 +26,7 @@ export function countLane(trace: Trace, noun: 'election' | 'rebalance', rows: re
     measures: [`${noun}s`],
     ...(rows.length === 0 && { role: 'detail' }),
     ...(rows.length === 0 && { placeholder: 'none' }),
-    labels: labels.texts,
+    labels: labels.all,
     tracks: finishTracks([dots], trace.until),
   }
 }

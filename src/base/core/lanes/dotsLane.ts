@@ -2,6 +2,7 @@
 
 import { rowsOfKind, type Trace, timeOfRow } from '../trace/trace.ts'
 import { finishTracks, Labels, TrackColumns } from './columns.ts'
+import type { LabelSource } from './label.ts'
 import type { Lane, Tone } from './lane.ts'
 
 export function dotsLane(
@@ -9,7 +10,7 @@ export function dotsLane(
   about: Pick<Lane, 'id' | 'name' | 'measures'>,
   kind: number,
   tone: Tone,
-  labelOf: (row: number) => string,
+  labelOf: (row: number) => LabelSource,
 ): Lane {
   const labels = new Labels()
   const dots = new TrackColumns('dot', labels)
@@ -19,7 +20,7 @@ export function dotsLane(
     ...about,
     about: '',
     ...(dots.length === 0 && { role: 'detail', placeholder: 'none' }),
-    labels: labels.texts,
+    labels: labels.all,
     tracks: finishTracks([dots], trace.until),
   }
 }

@@ -3,6 +3,7 @@
 
 import type { Range } from '../range.ts'
 import type { Timer, TimerPeriod } from '../timers.ts'
+import type { Label, LabelSource } from './label.ts'
 
 /** How a track is drawn. */
 export type Mark =
@@ -51,7 +52,7 @@ export type Track = {
   readonly within?: true
   /** span: the name of its row in a lane of state, such as `n2`. */
   readonly name?: string
-  /** span: the label of a state in which nothing happens. Its spans are left blank. */
+  /** span: the name of a state in which nothing happens. Its spans are left blank. */
   readonly idle?: string
   /** span: how the label of an attempt begins. Attempts that are too small to tell apart are counted. */
   readonly attempt?: string
@@ -66,7 +67,7 @@ export type Track = {
   /** The track is drawn only together with the detail lanes. */
   readonly detail?: true
   /** density: the label for each tone. */
-  readonly toneLabels?: { readonly [tone in Tone]?: string }
+  readonly toneLabels?: { readonly [tone in Tone]?: LabelSource }
   readonly from: Float64Array
   readonly to: Float64Array
   /** Index in `tones`. */
@@ -159,8 +160,7 @@ export type Lane = {
   readonly measures?: readonly string[]
   /** It stands for a closed variant, and has no row for labels. */
   readonly isBrief?: true
-  /** A label can be shortened at each ` · `, which is drawn as a comma. */
-  readonly labels: readonly string[]
+  readonly labels: readonly Label[]
   readonly tracks: readonly Track[]
   /** The bars of a lane of faults. */
   readonly bars?: readonly FaultBar[]

@@ -28,7 +28,7 @@ export function laneUntil({ placeholder: _, ...lane }: Lane, cut: Cut): Lane {
       label: track.label.map((label, i) => labels.of(isOpen(i) ? '' : lane.labels[label])),
     }
   })
-  return { ...lane, tracks, labels: labels.texts, ...(lane.note && { note: 'shown at the end of the run' }) }
+  return { ...lane, tracks, labels: labels.all, ...(lane.note && { note: 'shown at the end of the run' }) }
 }
 
 const isWait = ({ mark, tone }: Track, i: number): boolean =>

@@ -6,6 +6,7 @@
 
 import { lowerBound, upperBound } from '../../../base/core/binarySearch.ts'
 import { groupBy } from '../../../base/core/groupBy.ts'
+import type { Label } from '../../../base/core/lanes/label.ts'
 import { type Lane, tones } from '../../../base/core/lanes/lane.ts'
 import type { Path } from '../canvasApi.ts'
 import { LABEL_RANK, type LabelRank, type LabelSlot, labelFormsOf } from '../labels.ts'
@@ -241,7 +242,7 @@ type LabelOptions = {
 function requestLabel(
   { labels }: GroupDrawing,
   ends: ArrowGeometry,
-  text: string,
+  label: Label,
   { rank, tone, lost, theme, width }: LabelOptions,
 ): void {
   const { words, rows } = labels[ends.course.air] ?? {}
@@ -250,8 +251,8 @@ function requestLabel(
   const slope = Math.abs((ends.endX - ends.startX) / (ends.course.endY - ends.course.startY))
   const aside = ends.part < 1 ? CROSS + INSET : slope * HALF_LABEL_HEIGHT + INSET
   // The label of a rejection can be shortened to its error.
-  const forms = labelFormsOf(text)
-  const texts = tone === FAILED ? [...forms.slice(0, 1), ...text.split(' · ').slice(1)] : forms
+  const forms = labelFormsOf(label)
+  const texts = tone === FAILED ? [...forms.slice(0, 1), ...label.details] : forms
   const common = { y, rank, ink: lost ? theme.fail : colorOf(theme, tone), texts }
   const x = ends.startX + (ends.endX - ends.startX) * pathFractionAt(ends.course, y)
   if (x < 0 || x > width) return

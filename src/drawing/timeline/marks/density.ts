@@ -1,6 +1,7 @@
 // Draws the number of active marks over time as a stacked area chart. Each tone has one area, with a label if it is
 // large enough.
 
+import { type LabelSource, toLabel } from '../../../base/core/lanes/label.ts'
 import { tones } from '../../../base/core/lanes/lane.ts'
 import type { Path } from '../canvasApi.ts'
 import { LABEL_RANK, labelFormsOf } from '../labels.ts'
@@ -108,12 +109,12 @@ function traceStepsBack(path: Path, heights: Float64Array, from: number, to: num
 function requestLabel(
   paint: DrawContext,
   { words }: LaneLabels,
-  text: string | undefined,
+  label: LabelSource | undefined,
   floor: Float64Array,
   ceiling: Float64Array,
 ): void {
   const [from, to] = widestRange(floor, (x) => floor[x] - ceiling[x] >= 2 * HALF_LABEL_HEIGHT)
-  if (!text || to - from < 2 * INSET) return
+  if (!label || to - from < 2 * INSET) return
   const middle = Math.floor((from + to) / 2)
   const y = Math.round((mean(floor, from, to) + mean(ceiling, from, to)) / 2)
   const covers = (x: number) => ceiling[x] <= y - HALF_LABEL_HEIGHT && floor[x] >= y + HALF_LABEL_HEIGHT
@@ -128,7 +129,7 @@ function requestLabel(
     rank: LABEL_RANK.inside,
     ink: paint.theme.ink2,
   } as const
-  words.request(paint.theme.quietFont, [{ ...slot, texts: labelFormsOf(text) }])
+  words.request(paint.theme.quietFont, [{ ...slot, texts: labelFormsOf(toLabel(label)) }])
 }
 
 function mean(columns: Float64Array, from: number, to: number): number {

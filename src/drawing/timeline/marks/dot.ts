@@ -1,5 +1,6 @@
 // Draws a dot at an instant, such as when a timer fired.
 
+import type { Label } from '../../../base/core/lanes/label.ts'
 import { type Track, tones } from '../../../base/core/lanes/lane.ts'
 import type { CanvasApi } from '../canvasApi.ts'
 import { LABEL_RANK, type LabelSlot, labelFormsOf } from '../labels.ts'
@@ -62,8 +63,8 @@ const drawIndividually: DrawMark = (paint, lane, track, box, { words, rows, merg
     const again = tone === PLAIN && track.label[i] === said
     if (tone === PLAIN) said = track.label[i]
     if (again) return
-    const staysLeft = isFollowedClosely(paint, track, i) && labelOf(lane, track, i + 1) !== ''
-    const dot = { x, tone, text: labelOf(lane, track, i), staysLeft }
+    const staysLeft = isFollowedClosely(paint, track, i) && labelOf(lane, track, i + 1).name !== ''
+    const dot = { x, tone, label: labelOf(lane, track, i), staysLeft }
     words.request(paint.theme.quietFont, slotsOf(paint, rows, dot, font))
   }
   forEachVisibleMark(track, paint.axis, {
@@ -117,16 +118,16 @@ function colorOf({ good, act, ink2, fail }: Theme, tone: number): string {
 const isFollowedClosely = ({ axis }: DrawContext, { from, label }: Track, i: number): boolean =>
   i + 1 < from.length && label[i + 1] !== label[i] && axis.x(from[i + 1]) - axis.x(from[i]) < INSET
 
-type LabeledDot = { readonly x: number; readonly tone: number; readonly text: string; readonly staysLeft: boolean }
+type LabeledDot = { readonly x: number; readonly tone: number; readonly label: Label; readonly staysLeft: boolean }
 
 /** The label positions of a dot: next to it if the state row is empty there, or in the label row on either side. */
 function slotsOf(
   { axis, theme }: DrawContext,
   rows: LabelRows,
-  { x, tone, text, staysLeft }: LabeledDot,
+  { x, tone, label, staysLeft }: LabeledDot,
   font: string,
 ): LabelSlot[] {
-  const common = { rank: LABEL_RANK.moment, ink: colorOf(theme, tone), texts: labelFormsOf(text), over: true }
+  const common = { rank: LABEL_RANK.moment, ink: colorOf(theme, tone), texts: labelFormsOf(label), over: true }
   const right = { ...common, from: x + INSET, to: axis.width, align: 'start' } as const
   const left = { ...common, from: 0, to: x - INSET, align: 'end' } as const
   const { span, words } = rows

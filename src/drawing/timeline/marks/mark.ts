@@ -1,5 +1,6 @@
 // Types and helpers for drawing marks. A draw function only draws the visible part of one track and requests labels.
 
+import { type Label, NO_LABEL } from '../../../base/core/lanes/label.ts'
 import type { Lane, Track } from '../../../base/core/lanes/lane.ts'
 import type { Range } from '../../../base/core/range.ts'
 import type { Axis } from '../axis/axis.ts'
@@ -60,7 +61,10 @@ export function addCross(path: Path, x: number, y: number, half = CROSS): void {
   path.lineTo(x - half, y + half)
 }
 
-export const labelOf = (lane: Lane, track: Track, i: number): string => lane.labels[track.label[i]] ?? ''
+export const labelOf = (lane: Lane, track: Track, i: number): Label => lane.labels[track.label[i]] ?? NO_LABEL
+
+/** Whether nothing happens in a state, so that its span is left blank. */
+export const isIdle = ({ idle }: Track, { name, details }: Label): boolean => name === idle && details.length === 0
 
 /** The vertical center of a row, where its labels go. */
 export const centerY = (box: Box): number => box.top + box.height / 2

@@ -5,6 +5,7 @@
 // for a part of their time, because one color would hide that.
 
 import { groupBy } from '../../../base/core/groupBy.ts'
+import type { Label } from '../../../base/core/lanes/label.ts'
 import { type Lane, type Track, tones } from '../../../base/core/lanes/lane.ts'
 import { formatCount } from '../../../base/core/text/grammar.ts'
 import type { Axis } from '../axis/axis.ts'
@@ -12,7 +13,7 @@ import { labelOf } from './mark.ts'
 import { forEachVisibleMark } from './visibleMarks.ts'
 
 /** The spans [first, end) of a track. `tone` is an index in `tones`. */
-export type Repeats = { readonly first: number; readonly end: number; readonly tone: number; readonly text: string }
+export type Repeats = { readonly first: number; readonly end: number; readonly tone: number; readonly label: Label }
 
 /** In pixels. A wider span or gap ends a series. */
 const MAX_SPAN_WIDTH = 16
@@ -65,15 +66,14 @@ function summaryOf(lane: Lane, track: Track, first: number, end: number): Repeat
     share.last = i
   }
   if (shares.size < 2 || working > MAX_WORKING_FRACTION * (track.to[end - 1] - track.from[first])) return undefined
-  const textOf = ({ last }: Share): string => labelOf(lane, track, last)
-  const nameOf = (share: Share): string => textOf(share).split(' · ')[0]
-  const attempts = [...shares.values()].filter((share) => track.attempt && textOf(share).startsWith(track.attempt))
+  const nameOf = ({ last }: Share): string => labelOf(lane, track, last).name
+  const attempts = [...shares.values()].filter((share) => track.attempt && nameOf(share).startsWith(track.attempt))
   const kinds = attempts.length > 0 ? [attempts] : [...groupBy([...shares.values()], nameOf).values()]
   const total = (some: readonly Share[], of: 'count' | 'time'): number =>
     some.reduce((sum, share) => sum + share[of], 0)
   const main = kinds.reduce((a, b) => (total(b, 'time') > total(a, 'time') ? b : a))
   const usual = main.reduce((a, b) => (b.count > a.count ? b : a))
-  const [name, ...details] = textOf(usual).split(' · ')
+  const { name, details } = labelOf(lane, track, usual.last)
   if (name === track.idle) return undefined
   // The details say how the attempts end, so the count leaves out those that end in another way.
   const count = total(
@@ -84,6 +84,6 @@ function summaryOf(lane: Lane, track: Track, first: number, end: number): Repeat
   )
   // A lane that refers to others divides one attempt into several parts, so its count would mislead.
   const times = track.refers ? [] : [formatCount(count, 'time')]
-  const words = attempts.length > 0 ? [formatCount(count, 'attempt'), ...details] : [name, ...times]
-  return { first, end, tone: track.tone[usual.last], text: words.join(' · ') }
+  const label = attempts.length > 0 ? { name: formatCount(count, 'attempt'), details } : { name, details: times }
+  return { first, end, tone: track.tone[usual.last], label }
 }

@@ -1,5 +1,6 @@
 // Draws a state or a wait as a pale bar with a label.
 
+import type { Label } from '../../../base/core/lanes/label.ts'
 import type { Tone, Track } from '../../../base/core/lanes/lane.ts'
 import { tones } from '../../../base/core/lanes/lane.ts'
 import type { Range } from '../../../base/core/range.ts'
@@ -10,7 +11,16 @@ import type { CanvasApi } from '../canvasApi.ts'
 import { LABEL_RANK, type LabelPlacer, type LabelSlot, labelFormsOf } from '../labels.ts'
 import type { Box } from '../layout.ts'
 import { fillPale } from '../theme.ts'
-import { centerY, type DrawContext, type DrawMark, edgesOf, fillAnchoredAt, labelOf, snapToPixel } from './mark.ts'
+import {
+  centerY,
+  type DrawContext,
+  type DrawMark,
+  edgesOf,
+  fillAnchoredAt,
+  isIdle,
+  labelOf,
+  snapToPixel,
+} from './mark.ts'
 import type { Piles } from './pixelColumns.ts'
 import { repeatsIn } from './repeats.ts'
 import { forEachVisibleMark, topPriorityTone } from './visibleMarks.ts'
@@ -39,12 +49,12 @@ export const drawSpans: DrawMark = (paint, lane, track, box, { words, rows, merg
   let drawnTo = Number.NEGATIVE_INFINITY
   const repeats = repeatsIn(lane, track, axis)
   const isMerged = (i: number): boolean => repeats.some(({ first, end }) => i >= first && i < end)
-  for (const { first, end, tone, text } of repeats) {
+  for (const { first, end, tone, label } of repeats) {
     const range = { from: track.from[first], to: track.to[end - 1] }
     const [[left], [, right]] = [edgesOf(paint, track, first), edgesOf(paint, track, end - 1)]
     fillSpan(paint, range, tone, { left, right, ...box })
     words.addSpan(centerY(box), left, right)
-    requestLabel(paint, words, box, { left, right, text, font, room: right, ink, isInFaultLane: false })
+    requestLabel(paint, words, box, { left, right, label, font, room: right, ink, isInFaultLane: false })
     merged.push(range)
   }
   const namedBelow = new Set<string>()
@@ -52,8 +62,8 @@ export const drawSpans: DrawMark = (paint, lane, track, box, { words, rows, merg
   forEachVisibleMark(track, axis, {
     one: (i) => {
       const [start, stop] = edgesOf(paint, track, i)
-      const text = labelOf(lane, track, i)
-      if (text === track.idle || isMerged(i)) return
+      const label = labelOf(lane, track, i)
+      if (isIdle(track, label) || isMerged(i)) return
       // If the previous span was widened to stay visible, start after it.
       const left = snapToPixel(
         paint,
@@ -66,15 +76,15 @@ export const drawSpans: DrawMark = (paint, lane, track, box, { words, rows, merg
       words.addSpan(centerY(box), left, right)
       const isRoutine = !lane.hasLabelRow && ROUTINE_TONES.includes(tones[track.tone[i]])
       const below = track.refers || track.within || isRoutine ? undefined : rows.words
-      const label = { left, right, text, font, room: nextSpanX(paint, track, i), ink, isInFaultLane }
+      const span = { left, right, label, font, room: nextSpanX(paint, track, i), ink, isInFaultLane }
       const zoom = zoomRangeOf(track, i, axis)
       if (zoom && below !== undefined)
-        requestZoomLabel(paint, words, { ...label, y: below, zoom, length: track.to[i] - track.from[i] })
+        requestZoomLabel(paint, words, { ...span, y: below, zoom, length: track.to[i] - track.from[i] })
       else {
-        const name = text.split(' · ')[0]
+        const { name } = label
         const mayGoBelow = below !== undefined && right - left < MAX_WIDTH_NAMED_BELOW && !namedBelow.has(name)
         if (mayGoBelow) namedBelow.add(name)
-        requestLabel(paint, words, box, label, mayGoBelow ? slotsBelow(paint, name, (left + right) / 2, below) : [])
+        requestLabel(paint, words, box, span, mayGoBelow ? slotsBelow(paint, name, (left + right) / 2, below) : [])
       }
     },
     pile: (first, end, x) => {
@@ -98,9 +108,9 @@ export function zoomRangeOf({ mark, from, to }: Track, i: number, { x, axisLayou
 function requestZoomLabel(
   { axis, theme }: DrawContext,
   words: LabelPlacer,
-  { left, text, y, zoom, length }: SpanLabel & { y: number; zoom: Range; length: number },
+  { left, label, y, zoom, length }: SpanLabel & { y: number; zoom: Range; length: number },
 ): void {
-  const name = text.split(' · ')[0]
+  const { name } = label
   const style = { y, zoom, ink: theme.ink2, rank: LABEL_RANK.beside, key: name }
   words.request(theme.quietFont, [
     {
@@ -166,7 +176,7 @@ function nextSpanX({ axis }: DrawContext, track: Track, i: number): number {
 type SpanLabel = {
   left: number
   right: number
-  text: string
+  label: Label
   room: number
   font: string
   ink: string
@@ -178,13 +188,14 @@ function requestLabel(
   { axis, theme }: DrawContext,
   words: LabelPlacer,
   box: Box,
-  { left, right, text, room, font, ink, isInFaultLane }: SpanLabel,
+  { left, right, label, room, font, ink, isInFaultLane }: SpanLabel,
   below: readonly LabelSlot[] = [],
 ): void {
-  if (!text || (Math.max(room - right, right - left) < MIN_LABEL_WIDTH && !isInFaultLane && below.length === 0)) return
+  if (!label.name || (Math.max(room - right, right - left) < MIN_LABEL_WIDTH && !isInFaultLane && below.length === 0))
+    return
   // Equal faults each have their label.
   const key = isInFaultLane ? `${box.top} ${left}` : undefined
-  const common = { y: centerY(box), align: 'start', texts: labelFormsOf(text), key } as const
+  const common = { y: centerY(box), align: 'start', texts: labelFormsOf(label), key } as const
   const inside = {
     ...common,
     from: Math.max(left, 0) + INSET,

@@ -1,6 +1,7 @@
 // Draws the lane of a result: bars for a wait, a hollow bar for a margin, or marks for a count. Sizes are in pixels.
 
 import { groupBy } from '../../../base/core/groupBy.ts'
+import type { Label } from '../../../base/core/lanes/label.ts'
 import { type Track, tones } from '../../../base/core/lanes/lane.ts'
 import { joinRanges, type Range, totalLengthOf } from '../../../base/core/range.ts'
 import { LABEL_RANK, type LabelPlacer } from '../labels.ts'
@@ -146,7 +147,7 @@ function drawDividers(paint: DrawContext, times: readonly number[], { top, heigh
 function drawMinorMarks(
   paint: DrawContext,
   track: Track,
-  labels: readonly string[],
+  labels: readonly Label[],
   box: Box,
   words: LabelPlacer,
   captions: readonly (readonly string[])[] = [],
@@ -158,7 +159,7 @@ function drawMinorMarks(
       const bar = barEdgesOf(paint, { from: track.from[i], to: track.to[i] }, DOT)
       fillBar(paint, bar, { top: y - DOT / 2, height: DOT }, theme.looks[track.tone[i]])
       words.addLine(y, bar.left, bar.right)
-      const label = labels[track.label[i]]
+      const label = labels[track.label[i]].name
       const slot = {
         y,
         rank: LABEL_RANK.beside,

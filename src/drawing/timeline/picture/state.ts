@@ -1,9 +1,10 @@
 // Draws the lane of state. It is pale, so that the result and the timers stand out. Sizes are in pixels.
 
+import { type Label, labelText, NO_LABEL } from '../../../base/core/lanes/label.ts'
 import { type Lane, type Track, tones } from '../../../base/core/lanes/lane.ts'
 import { LABEL_RANK, type LabelPlacer, labelFormsOf, type WidthOf } from '../labels.ts'
 import type { Box } from '../layout.ts'
-import { centerY, type DrawContext, labelOf } from '../marks/mark.ts'
+import { centerY, type DrawContext, isIdle, labelOf } from '../marks/mark.ts'
 import { repeatsIn } from '../marks/repeats.ts'
 import { forEachVisibleMark, topPriorityTone } from '../marks/visibleMarks.ts'
 import { paleOpacityOf } from '../theme.ts'
@@ -16,7 +17,7 @@ const NARROW = 8
 const MIN_SHARE_ON_FAULT = 0.3
 
 /** `tone` is an index in `tones`. */
-type State = Edges & { readonly tone: number; readonly text: string }
+type State = Edges & { readonly tone: number; readonly label: Label }
 
 export const drawState: DrawLane = (paint, lane, box, words, widthOf) => {
   for (const [t, track] of lane.tracks.entries()) {
@@ -31,14 +32,15 @@ function statesIn(paint: DrawContext, lane: Lane, track: Track): State[] {
   const isMerged = (i: number): boolean => repeats.some(({ first, end }) => i >= first && i < end)
   const edgesOf = (first: number, last: number): Edges =>
     barEdgesOf(paint, { from: track.from[first], to: track.to[last] }, 1)
-  const states = repeats.map(({ first, end, tone, text }): State => ({ ...edgesOf(first, end - 1), tone, text }))
+  const states = repeats.map(({ first, end, tone, label }): State => ({ ...edgesOf(first, end - 1), tone, label }))
   forEachVisibleMark(track, paint.axis, {
     one: (i) => {
-      const text = labelOf(lane, track, i)
-      if (text !== track.idle && !isMerged(i)) states.push({ ...edgesOf(i, i), tone: track.tone[i], text })
+      const label = labelOf(lane, track, i)
+      if (!isIdle(track, label) && !isMerged(i)) states.push({ ...edgesOf(i, i), tone: track.tone[i], label })
     },
     pile: (first, end, x) => {
-      if (!isMerged(first)) states.push({ left: x, right: x + 1, tone: topPriorityTone(track, first, end), text: '' })
+      if (!isMerged(first))
+        states.push({ left: x, right: x + 1, tone: topPriorityTone(track, first, end), label: NO_LABEL })
     },
   })
   return states.sort((a, b) => a.left - b.left)
@@ -64,10 +66,12 @@ function requestLabels(
   if (name) words.request(theme.smallFont, [{ ...slot, from: INSET, to: axis.width, ink: theme.ink, texts: [name] }])
   let start = name ? INSET + widthOf(name, theme.smallFont) + INSET / 2 : 0
   const lastTexts = new Map<number, string>()
-  for (const { left, right, tone, text } of states) {
+  for (const { left, right, tone, label } of states) {
+    const text = labelText(label)
     const room = right - Math.max(left, start)
     if (room < NARROW || lastTexts.get(tone) === text) continue
-    const fitsIn = (width: number) => labelFormsOf(text).find((each) => widthOf(each, theme.quietFont) + INSET <= width)
+    const fitsIn = (width: number) =>
+      labelFormsOf(label).find((each) => widthOf(each, theme.quietFont) + INSET <= width)
     const reach = tones[tone] === 'fault' ? Math.min(room / MIN_SHARE_ON_FAULT, axis.width - right + room) : 0
     const form = fitsIn(room) ?? fitsIn(reach)
     lastTexts.set(tone, form ? text : '')

@@ -52,7 +52,7 @@ export class BrokerLane {
     const tried = this.connections.filter((connection) => connection.states.isTried)
     for (const connection of tried) connection.states.finish()
     const bootstrap = tried.length > 1 ? tried.find(({ history }) => (history.subject.node ?? 0) < 0) : undefined
-    bootstrap?.states.spans.appendToLabels(' · bootstrap')
+    bootstrap?.states.spans.addDetail('bootstrap')
     const starts = tried.map(({ states }) => states.spans.startOf(0))
     const isReplacedSoon = Math.max(...starts) - Math.min(...starts) < BRIEF_BOOTSTRAP_MS
     if (isReplacedSoon && !bootstrap?.hasFailed) bootstrap?.states.spans.markAsDetail()
@@ -65,7 +65,7 @@ export class BrokerLane {
       about: '',
       node: this.name,
       ...(tried.length === 0 && { placeholder: 'not tried' }),
-      labels: labels.texts,
+      labels: labels.all,
       tracks: finishTracks([bands, ...spans, out, back, dots], until),
     }
   }

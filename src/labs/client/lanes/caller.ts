@@ -1,6 +1,7 @@
 // The caller's lane: how long its call blocks and how it ends, its calls to the client, and their outcomes.
 
 import { finishTracks, Labels, TrackColumns } from '../../../base/core/lanes/columns.ts'
+import { detailed, type Label, type LabelSource, NO_LABEL, withDetails } from '../../../base/core/lanes/label.ts'
 import type { Lane } from '../../../base/core/lanes/lane.ts'
 import type { Word } from '../../../base/core/trace/words.ts'
 
@@ -8,7 +9,7 @@ import type { Word } from '../../../base/core/trace/words.ts'
  * A track of consecutive attempts, either of the call itself or of the metadata request that an admin client needs
  * first.
  */
-type AttemptTrack = { readonly spans: TrackColumns; open: number; text: string }
+type AttemptTrack = { readonly spans: TrackColumns; open: number; label: Label }
 
 const outcomeLabels: { readonly [outcome in Word]?: string } = {
   response: 'succeeded',
@@ -18,8 +19,10 @@ const outcomeLabels: { readonly [outcome in Word]?: string } = {
   metadata: 'reassigned',
 }
 
-const waitLabelOf = (call: Word, isQueued: boolean): string =>
-  isQueued ? 'record waits for metadata' : `${call} blocks · waits for ${call === 'send()' ? 'metadata' : 'the result'}`
+const waitLabelOf = (call: Word, isQueued: boolean): LabelSource =>
+  isQueued
+    ? 'record waits for metadata'
+    : detailed(`${call} blocks`, call === 'send()' ? 'waits for metadata' : 'waits for the result')
 
 export class CallerLane {
   private readonly labels = new Labels()
@@ -84,8 +87,9 @@ export class CallerLane {
   /** Handles an ATTEMPT row. `nth` is the attempt number and `name` is the target node. */
   onAttemptStart(at: number, row: number, what: Word, nth: number, name: string): void {
     const attempts = what === 'metadata' ? this.metadataAttempts : this.callAttempts
-    attempts.text = `${what === 'metadata' ? 'metadata attempt' : 'attempt'} ${nth} · ${/^[A-Z]/.test(what) ? `${what} to ` : ''}${name}`
-    attempts.open = attempts.spans.push(at, Number.POSITIVE_INFINITY, 'pending', attempts.text, row)
+    const target = /^[A-Z]/.test(what) ? `${what} to ${name}` : name
+    attempts.label = detailed(what === 'metadata' ? `metadata attempt ${nth}` : `attempt ${nth}`, target)
+    attempts.open = attempts.spans.push(at, Number.POSITIVE_INFINITY, 'pending', attempts.label, row)
   }
 
   /** Handles an ATTEMPTED row. */
@@ -97,17 +101,17 @@ export class CallerLane {
       attempts.spans.setToneAndLabel(
         attempts.open,
         succeeded ? 'healthy' : 'failed',
-        `${attempts.text} · ${outcomeLabels[outcome] ?? outcome}`,
+        withDetails(attempts.label, outcomeLabels[outcome] ?? outcome),
       )
       attempts.spans.setRow(attempts.open, row)
     }
     attempts.open = -1
     if (Number.isFinite(retryAt) && retryAt > at)
-      this.backoffs.push(at, retryAt, 'backoff', 'backoff · retry.backoff.ms', row)
+      this.backoffs.push(at, retryAt, 'backoff', detailed('backoff', 'retry.backoff.ms'), row)
   }
 
   private attemptsTrack(attempt: string): AttemptTrack {
-    return { spans: new TrackColumns('span', this.labels, undefined, { attempt }), open: -1, text: '' }
+    return { spans: new TrackColumns('span', this.labels, undefined, { attempt }), open: -1, label: NO_LABEL }
   }
 
   /** The client connects to a node because the caller asked for it. `node` is a subject index. */
@@ -152,7 +156,7 @@ export class CallerLane {
       about: '',
       role: 'summary',
       ...(tracks.length === 0 && { placeholder: 'no calls' }),
-      labels: labels.texts,
+      labels: labels.all,
       tracks,
     }
   }

@@ -1,6 +1,8 @@
 // Builds the lanes of the client lab: the caller, the poll loop, and one lane per broker. Makes one pass over the
 // trace, chunk by chunk.
 
+import type { Label, LabelSource } from '../../../base/core/lanes/label.ts'
+import { detailed } from '../../../base/core/lanes/label.ts'
 import type { Lane, LaneGroup } from '../../../base/core/lanes/lane.ts'
 import {
   builderAtOnce,
@@ -21,6 +23,7 @@ import * as kind from '../../../simulation/client/trace/events.ts'
 import * as producerKind from '../../../simulation/client/trace/producerEvents.ts'
 import * as rule from '../../../simulation/client/trace/rules.ts'
 import { isRequestTimeout } from '../../../simulation/client/trace/timeoutRules.ts'
+import { apiLabel } from '../../shared/client/explain/messageType.ts'
 import { faultTargetOf } from '../../shared/client/faults.ts'
 import { type ConnectionSnapshot, connectionsOf } from '../../shared/client/results/connectionHistory.ts'
 import { followsIdleDrop } from '../../shared/client/results/idleDrop.ts'
@@ -46,7 +49,7 @@ const detectedTimeoutLabels = new Map<number, string>([
 export type ProducerLanes = {
   row(row: number, at: number, kind: number, rule: number): void
   /** The label for the arrow of a SEND row. */
-  request(row: number): string | undefined
+  request(row: number): Label | undefined
   /** The lanes shown above the poll loop. */
   finish(until: number): readonly Lane[]
 }
@@ -197,12 +200,12 @@ class ClientLanePass implements RowPass {
 
   private connectionRow(c: ConnectionTrack, row: number, at: number, what: number, why: number, subject: number): void {
     c.row(row, at, what, why)
-    if (what === kind.SEND) c.onSend(at, row, this.requestName(row))
+    if (what === kind.SEND) c.onSend(at, row, this.requestLabel(row))
     if (what === kind.STATE) this.updateCallerLane(c.states.stateAfter(row), why, subject)
     const timeout =
       what === kind.CLOSE &&
       (isRequestTimeout(rules[why]) ? termsOf(this.trace).requestTimeout : detectedTimeoutLabels.get(why))
-    if (timeout) this.loop.onTimeoutDetected(at, row, `${timeout} detected · ${c.history.subject.name}`)
+    if (timeout) this.loop.onTimeoutDetected(at, row, detailed(`${timeout} detected`, c.history.subject.name))
   }
 
   /** A caller that asks for one node waits until it is ready. The wait for a producer ID has its own lane. */
@@ -230,8 +233,8 @@ class ClientLanePass implements RowPass {
     }
   }
 
-  private requestName(row: number): string {
-    return this.producer?.request(row) ?? this.word(row, 'api')
+  private requestLabel(row: number): LabelSource {
+    return this.producer?.request(row) ?? apiLabel(this.word(row, 'api'))
   }
 
   private field(row: number, name: string): number {

@@ -1,6 +1,8 @@
 // Draws the packets of one connection as arrows, and its losses as dots. connectionSpans.ts draws its states.
 
 import { type Labels, MemoizedLabel, type TrackColumns } from '../../../base/core/lanes/columns.ts'
+import type { LabelSource } from '../../../base/core/lanes/label.ts'
+import { detailed } from '../../../base/core/lanes/label.ts'
 import { NONE } from '../../../base/core/trace/eventKinds.ts'
 import { fieldOf, hasFieldNamed, type Trace, wordAt } from '../../../base/core/trace/trace.ts'
 import type { Word } from '../../../base/core/trace/words.ts'
@@ -44,7 +46,7 @@ export class ConnectionTrack {
   /** The arrows of each request and of its response, by correlation id. */
   private readonly requestArrows = new Map<number, number>()
   private readonly responseArrows = new Map<number, number>()
-  private readonly synPhrase = new MemoizedLabel((n) => (n === 0 ? 'SYN' : `SYN · retry ${n}`))
+  private readonly synPhrase = new MemoizedLabel((n) => (n === 0 ? 'SYN' : detailed('SYN', `retry ${n}`)))
 
   constructor(
     private readonly lane: ParentLane,
@@ -60,7 +62,8 @@ export class ConnectionTrack {
     else if (what === kind.STALLED) this.hasFailed = true
     else if (what === kind.CONNECTED) this.onSynResponse(at, row, 'SYN-ACK')
     else if (what === kind.REFUSED) this.onSynResponse(at, row, 'RST')
-    else if (what === kind.EXPIRED) dots.push(at, at, 'failed', 'request timeout · connection stays open', row)
+    else if (what === kind.EXPIRED)
+      dots.push(at, at, 'failed', detailed('request timeout', 'connection stays open'), row)
     else if (what === kind.REACHED || what === kind.LOST || what === kind.RETRANSMIT) this.onPacket(at, row, what)
     else if (what === kind.RECEIVE) this.onReceive(fieldOf(this.trace, row, 'correlation'))
     else if (what === kind.UNREACHABLE && why === ICMP_UNREACHABLE)
@@ -69,9 +72,9 @@ export class ConnectionTrack {
     if (end) this.onLoss(at, row, end)
   }
 
-  onSend(at: number, row: number, name: string): void {
+  onSend(at: number, row: number, label: LabelSource): void {
     const arrivesAt = fieldOf(this.trace, row, 'arrivesAt')
-    const arrow = this.lane.out.push(at, arrivesAt === NONE ? at : arrivesAt, 'plain', apiLabel(name), row)
+    const arrow = this.lane.out.push(at, arrivesAt === NONE ? at : arrivesAt, 'plain', label, row)
     this.requestArrows.set(fieldOf(this.trace, row, 'correlation'), arrow)
   }
 
@@ -94,10 +97,10 @@ export class ConnectionTrack {
 
   private onLoss(at: number, row: number, end: AttemptEnd): void {
     const { trace, lane } = this
-    const errno = end !== 'reset' && hasFieldNamed(trace, row, 'error') ? ` · ${wordAt(trace, row, 'error')}` : ''
+    const details = end !== 'reset' && hasFieldNamed(trace, row, 'error') ? [wordAt(trace, row, 'error')] : []
     const isOrderly = end === 'closed' || end === 'idle timeout' || end === 'rebootstrap'
-    const label = end === 'request timeout' ? termsOf(trace).requestTimeout : (lossLabels[end] ?? end)
-    lane.dots.push(at, at, isOrderly ? 'plain' : 'failed', `${label}${errno}`, row)
+    const name = end === 'request timeout' ? termsOf(trace).requestTimeout : (lossLabels[end] ?? end)
+    lane.dots.push(at, at, isOrderly ? 'plain' : 'failed', { name, details }, row)
     this.hasFailed = true
   }
 
@@ -113,7 +116,7 @@ export class ConnectionTrack {
       if (Number.isFinite(backAt)) responseArrows.set(id, back.push(backAt - latency, backAt, 'plain', response, row))
     } else if (what === kind.RETRANSMIT) {
       const [track, label] = wordAt(trace, row, 'half') === 'request' ? [out, apiLabel(api)] : [back, response]
-      const arrow = track.push(at, at + latency, 'plain', `${label} · retransmitted`, row)
+      const arrow = track.push(at, at + latency, 'plain', detailed(label, 'retransmitted'), row)
       if (wordAt(trace, row, 'fate') === 'lost') track.markLost(arrow)
     } else if (wordAt(trace, row, 'what') !== 'request') {
       const sentAt = fieldOf(trace, row, 'sentAt')

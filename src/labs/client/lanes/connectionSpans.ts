@@ -3,6 +3,7 @@
 
 import { countUpTo } from '../../../base/core/binarySearch.ts'
 import { type Labels, MemoizedLabel, TrackColumns } from '../../../base/core/lanes/columns.ts'
+import { detailed, type Label, type LabelSource, toLabel, withDetails } from '../../../base/core/lanes/label.ts'
 import type { Tone } from '../../../base/core/lanes/lane.ts'
 import { formatDuration } from '../../../base/core/text/duration.ts'
 import { fieldOf, hasKind, hasRule, type Trace, wordAt } from '../../../base/core/trace/trace.ts'
@@ -14,7 +15,7 @@ import { type ConnectionAttempt, isSetupTimeoutFirst } from '../../shared/client
 import type { ConnectionSnapshot } from '../../shared/client/results/connectionHistory.ts'
 import type { Phase } from './connectionPhases.ts'
 
-type SpanStyle = readonly [tone: Tone, label: string]
+type SpanStyle = readonly [tone: Tone, label: LabelSource]
 
 const stateLabels: { readonly [state in Word]?: string } = {
   CONNECTING: 'connecting',
@@ -25,8 +26,8 @@ const stateLabels: { readonly [state in Word]?: string } = {
 
 const stateLabel = (state: Word): string => (isReadyState(state) ? 'connected' : (stateLabels[state] ?? state))
 
-const DROPPED_LABEL = 'dropped · the client is not notified'
-const NO_TIMEOUT_IN_KAFKA = 'connecting · no timeout in Kafka'
+const DROPPED_LABEL = detailed('dropped', 'the client is not notified')
+const NO_TIMEOUT_IN_KAFKA = detailed('connecting', 'no timeout in Kafka')
 
 export class ConnectionSpans {
   readonly spans: TrackColumns
@@ -35,7 +36,7 @@ export class ConnectionSpans {
   /** When a load balancer drops the connection, and the row of that fault. */
   readonly drops = new Map<ConnectionSnapshot, { readonly at: number; readonly row: number }>()
   private readonly healthySpans: number[] = []
-  private readonly backoffPhrase = new MemoizedLabel((n) => `backoff · ${formatDuration(n)}`)
+  private readonly backoffPhrase = new MemoizedLabel((ms) => detailed('backoff', formatDuration(ms)))
 
   constructor(
     private readonly trace: Trace,
@@ -69,9 +70,9 @@ export class ConnectionSpans {
     const { at, row, attempt, lossRow, next } = state
     const drop = this.drops.get(state)
     const endRow = next && (lossRow >= 0 ? lossRow : synsNeeded(trace, state) > 1 ? attempt?.synRow : next.row)
-    const [tone, text] = styleOf(trace, state)
+    const [tone, plain] = styleOf(trace, state)
     const address = this.showsAddress && attempt && ` to address ${fieldOf(trace, attempt.row, 'address') + 1}`
-    const label = address ? text.replace(/(?<=^connect(?:ing|ed))/, address) : text
+    const label = address ? withAddress(toLabel(plain), address) : plain
     if (drop?.at !== at) {
       const span = spans.push(at, drop?.at ?? to, tone, label, drop ? row : (endRow ?? row))
       if (tone === 'healthy') this.healthySpans.push(span)
@@ -82,9 +83,9 @@ export class ConnectionSpans {
   /** The time after a connection loss is hatched during the backoff, and plain after it. */
   private addBackoff({ name, at, row, until, next }: ConnectionSnapshot, to: number): void {
     if (until > at) {
-      const [end, length] = [Math.min(until, to), this.backoffPhrase.of(until - at)]
-      if (name === 'DISCONNECTED') this.spans.push(at, end, 'backoff', length, row)
-      else this.spans.push(at, end, 'failed', `${stateLabel(name)} · ${length}`, row)
+      const [end, backoff] = [Math.min(until, to), this.backoffPhrase.of(until - at)]
+      if (name === 'DISCONNECTED') this.spans.push(at, end, 'backoff', backoff, row)
+      else this.spans.push(at, end, 'failed', detailed(stateLabel(name), backoff.name, ...backoff.details), row)
     }
     if (until < to) this.spans.push(Math.max(at, until), to, 'plain', stateLabel(name), next?.row ?? row)
   }
@@ -94,7 +95,7 @@ export class ConnectionSpans {
     const { spans, silences } = this
     let next = 0
     for (let span of this.healthySpans) {
-      const [end, label, row] = [spans.endOf(span), spans.textOf(span), spans.rowOf(span)]
+      const [end, label, row] = [spans.endOf(span), spans.labelOf(span), spans.rowOf(span)]
       while (silences[next]?.from < end) {
         const { from, to } = silences[next++]
         if (to <= spans.startOf(span)) continue
@@ -102,13 +103,19 @@ export class ConnectionSpans {
           spans.setEnd(span, from)
           span = spans.push(from, end, 'healthy', label, row)
         }
-        spans.setToneAndLabel(span, 'pending', `${label} · no response`)
+        spans.setToneAndLabel(span, 'pending', withDetails(label, 'no response'))
         if (to >= end) break
         spans.setEnd(span, to)
         span = spans.push(to, end, 'healthy', label, row)
       }
     }
   }
+}
+
+/** Returns the label of a state with its address, if the state has one: `connecting to address 2`. */
+function withAddress(label: Label, address: string): Label {
+  const hasAddress = label.name === 'connecting' || label.name === 'connected'
+  return hasAddress ? { ...label, name: label.name + address } : label
 }
 
 /** The number of SYNs until a CONNECTING state succeeds. 0 for any other state. */
@@ -121,10 +128,10 @@ function styleOf(trace: Trace, state: ConnectionSnapshot): SpanStyle {
   const { name, stage, attempt, lossRow, next } = state
   if (name === 'CONNECTING' && attempt) return connectingStyle(trace, state, attempt)
   if (stage === 'ready') return ['healthy', 'connected']
-  if (isReadyState(name)) return ['plain', 'connected · handshake stalls']
+  if (isReadyState(name)) return ['plain', detailed('connected', 'handshake stalls')]
   const label = attempt?.stalled && stage === 'opening' ? 'TLS or SASL handshake stalls' : stateLabel(name)
   if (lossRow >= 0 && attempt?.end === 'request timeout')
-    return ['setting', `${label} · ${termsOf(trace).requestTimeout}`]
+    return ['setting', detailed(label, termsOf(trace).requestTimeout)]
   return [next?.name === 'DISCONNECTED' ? 'failed' : 'plain', label]
 }
 
@@ -132,19 +139,21 @@ function connectingStyle(trace: Trace, state: ConnectionSnapshot, attempt: Conne
   const { lossRow, next } = state
   const end = lossRow >= 0 ? attempt.end : 'open'
   const [hasTimeout, isSetupShorter] = [attempt.setupTimeout < Infinity, isSetupTimeoutFirst(attempt)]
-  const kernel = (why: string): SpanStyle => ['kernel', hasTimeout ? `connecting · ${why}` : NO_TIMEOUT_IN_KAFKA]
-  if (end === 'refused') return ['failed', 'connecting · refused']
+  const kernel = (why: string): SpanStyle => ['kernel', hasTimeout ? detailed('connecting', why) : NO_TIMEOUT_IN_KAFKA]
+  if (end === 'refused') return ['failed', detailed('connecting', 'refused')]
   // The kernel's neighbor table decides how long ARP takes to fail. An ICMP error arrives after one round trip.
   if (end === 'unreachable')
     return [
       hasRule(trace, lossRow, ARP_FAILED) ? 'kernel' : 'failed',
-      `connecting · ${wordAt(trace, lossRow, 'error')}`,
+      detailed('connecting', wordAt(trace, lossRow, 'error')),
     ]
   if (end === 'kernel') return kernel(isSetupShorter ? 'the setup timeout is not checked' : 'the kernel is first')
   if (end === 'setup timeout' || end === 'request timeout' || (!next && isSetupShorter))
     return ['setting', 'connecting']
   if (!next)
-    return attempt.kernelGivesUpAfter < Infinity ? kernel('kernel decides') : ['plain', 'connecting · no timeout']
+    return attempt.kernelGivesUpAfter < Infinity
+      ? kernel('kernel decides')
+      : ['plain', detailed('connecting', 'no timeout')]
   const syns = synsNeeded(trace, state)
-  return syns > 1 ? ['kernel', `connecting · ${syns} SYNs`] : ['plain', 'connecting']
+  return syns > 1 ? ['kernel', detailed('connecting', `${syns} SYNs`)] : ['plain', 'connecting']
 }

@@ -2,6 +2,7 @@
 // same rule and timeout are merged, so that polling every 50 ms for two minutes is a single span.
 
 import { finishTracks, Labels, TrackColumns } from '../../../base/core/lanes/columns.ts'
+import type { Label, LabelSource } from '../../../base/core/lanes/label.ts'
 import type { Lane, Tone } from '../../../base/core/lanes/lane.ts'
 import { formatDuration } from '../../../base/core/text/duration.ts'
 import { formatNumber } from '../../../base/core/text/number.ts'
@@ -32,13 +33,15 @@ const toneOf = (why: number): Tone => {
   return rules[why]?.owner === 'setting' ? 'setting' : 'plain'
 }
 
-function labelOf(trace: WithClients, why: number, timeout: number, times: number): string {
+function labelOf(trace: WithClients, why: number, timeout: number, times: number): LabelSource {
   if (why === producerRule.WAIT_BUSY) return 'busy loop'
   const isBounded = Number.isFinite(timeout) && why !== rule.WAIT_RESPONSE
   const wait = isBounded ? `${times === 1 ? 'waits up to' : 'polls every'} ${formatDuration(timeout)}` : 'waits'
   const setting = rules[why]?.setting
   const reason = setting ? keyFor(trace, setting) : waitLabels.get(why)
-  return `${wait}${reason ? ` · ${reason}` : ''}${times > 1 ? ` · ${formatNumber(times)} times` : ''}`
+  const details = reason ? [reason] : []
+  if (times > 1) details.push(`${formatNumber(times)} times`)
+  return { name: wait, details }
 }
 
 export class PollLoopLane {
@@ -75,7 +78,7 @@ export class PollLoopLane {
     this.row = -1
   }
 
-  onTimeoutDetected(at: number, row: number, what: string): void {
+  onTimeoutDetected(at: number, row: number, what: Label): void {
     this.dots.push(at, at, 'failed', what, row)
   }
 
@@ -88,7 +91,7 @@ export class PollLoopLane {
       name: usesLibrdkafka(this.trace, 'producer') ? 'Client timers' : 'Poll loop',
       about: '',
       role: 'detail',
-      labels: labels.texts,
+      labels: labels.all,
       tracks: finishTracks([spans, dots], until),
     }
   }

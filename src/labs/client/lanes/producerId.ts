@@ -1,6 +1,7 @@
 // The lane of a new idempotent producer's request for its ID: the nodes that it waits for, its requests and its sleeps.
 
 import { finishTracks, Labels, TrackColumns } from '../../../base/core/lanes/columns.ts'
+import { detailed, type LabelSource } from '../../../base/core/lanes/label.ts'
 import type { Lane, Tone } from '../../../base/core/lanes/lane.ts'
 import { kindOf, subjectAt, type Trace, timeOfRow, wordAt } from '../../../base/core/trace/trace.ts'
 import * as kind from '../../../simulation/client/trace/events.ts'
@@ -22,16 +23,16 @@ export function producerIdLanes(trace: Trace): Lane[] {
   })
   if (received >= 0) dots.push(timeOfRow(trace, received), timeOfRow(trace, received), 'healthy', 'received', received)
   const tracks = finishTracks([spans, dots], trace.until)
-  return [{ id: 'producer id', name: 'Producer ID', about: '', labels: labels.texts, tracks }]
+  return [{ id: 'producer id', name: 'Producer ID', about: '', labels: labels.all, tracks }]
 }
 
-function styleOf(trace: Trace, row: number, next: number | undefined): [Tone, string] {
-  if (kindOf(trace, row) === producerKind.SLEEP) return ['backoff', 'backoff · retry.backoff.ms']
+function styleOf(trace: Trace, row: number, next: number | undefined): [Tone, LabelSource] {
+  if (kindOf(trace, row) === producerKind.SLEEP) return ['backoff', detailed('backoff', 'retry.backoff.ms')]
   if (kindOf(trace, row) === producerKind.AWAITS_PRODUCER_ID)
     return ['plain', `waits for ${trace.subjects[awaitedConnection(trace, row)]?.name ?? 'an available broker'}`]
   const { name } = subjectAt(trace, row)
-  if (next === undefined) return ['plain', `in flight · ${name}`]
+  if (next === undefined) return ['plain', detailed('in flight', name)]
   return wordAt(trace, next, 'outcome') === 'response'
-    ? ['healthy', `request · ${name}`]
-    : ['failed', `no response · ${name}`]
+    ? ['healthy', detailed('request', name)]
+    : ['failed', detailed('no response', name)]
 }

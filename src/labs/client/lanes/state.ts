@@ -1,6 +1,7 @@
 // The lane of state. It has one row for all connections, which shows the phase that matters most at each instant.
 
 import { Labels, TrackColumns } from '../../../base/core/lanes/columns.ts'
+import { type Label, toLabel } from '../../../base/core/lanes/label.ts'
 import type { Lane, Tone } from '../../../base/core/lanes/lane.ts'
 import type { Phase, PhaseKind } from './connectionPhases.ts'
 
@@ -12,19 +13,19 @@ type Slots = {
   readonly client: string
 }
 
-type Style = readonly [kind: PhaseKind, tone: Tone, label: (slots: Slots) => string]
+type Style = readonly [kind: PhaseKind, tone: Tone, label: (slots: Slots) => string, short: string]
 
 /** The first style whose phase occurs is drawn. */
 const styles: readonly Style[] = [
-  ['closed', 'plain', ({ client }) => `The ${client} is closed`],
-  ['silent', 'pending', describeSilence],
-  ['connecting', 'pending', ({ brokers }) => `Connecting to ${brokers}`],
-  ['failing', 'pending', ({ brokers }) => `Cannot connect to ${brokers}`],
-  ['dropped', 'failed', ({ client }) => `Dropped, but the ${client} does not know it`],
-  ['unused', 'plain', () => 'Open, with nothing to send'],
-  ['ready', 'healthy', ({ brokers }) => `Connected to ${brokers}`],
-  ['opening', 'pending', ({ brokers }) => `Connecting to ${brokers}`],
-  ['given up', 'plain', ({ client }) => `Closed by the ${client}`],
+  ['closed', 'plain', ({ client }) => `The ${client} is closed`, 'Closed'],
+  ['silent', 'pending', describeSilence, 'No response'],
+  ['connecting', 'pending', ({ brokers }) => `Connecting to ${brokers}`, 'Connecting'],
+  ['failing', 'pending', ({ brokers }) => `Cannot connect to ${brokers}`, 'Cannot connect'],
+  ['dropped', 'failed', ({ client }) => `Dropped, but the ${client} does not know it`, 'Dropped'],
+  ['unused', 'plain', () => 'Open, with nothing to send', 'Unused'],
+  ['ready', 'healthy', ({ brokers }) => `Connected to ${brokers}`, 'Connected'],
+  ['opening', 'pending', ({ brokers }) => `Connecting to ${brokers}`, 'Connecting'],
+  ['given up', 'plain', ({ client }) => `Closed by the ${client}`, 'Closed'],
 ]
 
 function describeSilence({ brokers, isPlural, isReopened, client }: Slots): string {
@@ -33,9 +34,9 @@ function describeSilence({ brokers, isPlural, isReopened, client }: Slots): stri
   return `Open, but ${brokers} does not respond`
 }
 
-function spanOf(active: readonly Phase[], client: string): { tone: Tone; label: string; row: number } {
+function spanOf(active: readonly Phase[], client: string): { tone: Tone; label: Label; row: number } {
   const hasReady = active.some(({ kind }) => kind === 'ready')
-  for (const [kind, tone, labelOf] of styles) {
+  for (const [kind, tone, nameOf, short] of styles) {
     const own = active.filter((phase) => phase.kind === kind && !(hasReady && phase.isSpare))
     const last = own.at(-1)
     if (!last) continue
@@ -43,13 +44,10 @@ function spanOf(active: readonly Phase[], client: string): { tone: Tone; label: 
     const isInTurn = (kind === 'connecting' || kind === 'opening') && !own.some(({ isSpare }) => isSpare)
     const count = isInTurn ? 1 : new Set(own.map(({ broker }) => broker)).size
     const brokers = count > 1 ? `${count} brokers` : last.broker
-    return {
-      tone,
-      label: labelOf({ brokers, isPlural: count > 1, isReopened: last.isReopened === true, client }),
-      row: last.row,
-    }
+    const name = nameOf({ brokers, isPlural: count > 1, isReopened: last.isReopened === true, client })
+    return { tone, label: { name, details: [], short }, row: last.row }
   }
-  return { tone: 'plain', label: 'Not connected', row: -1 }
+  return { tone: 'plain', label: toLabel('Not connected'), row: -1 }
 }
 
 /** A wait is 1 span if the pauses between its attempts take at most this share of an attempt. */
@@ -67,13 +65,14 @@ export function stateLane(phases: readonly Phase[], until: number, client: 'prod
     while (sorted[next]?.from <= at) active.push(sorted[next++])
     const end = Math.min(until, sorted[next]?.from ?? until, ...active.map(({ to }) => to))
     const { tone, label, row } = spanOf(active, client)
-    const isResumed = wait >= 0 && spans.textOf(wait) === label && at - spans.endOf(wait) <= MAX_PAUSE_SHARE * waited
+    const isResumed =
+      wait >= 0 && spans.labelOf(wait).name === label.name && at - spans.endOf(wait) <= MAX_PAUSE_SHARE * waited
     while (isResumed && spans.length > wait + 1) spans.dropLast()
-    if (spans.length > 0 && spans.textOf(spans.length - 1) === label) spans.setEnd(spans.length - 1, end)
+    if (spans.length > 0 && spans.labelOf(spans.length - 1).name === label.name) spans.setEnd(spans.length - 1, end)
     else spans.push(at, end, tone, label, row)
     if (tone === 'pending' && end - at > MAX_PAUSE_SHARE * waited) [wait, waited] = [spans.length - 1, end - at]
     active = active.filter(({ to }) => to > end)
     at = end
   }
-  return { id: 'state', name: 'Connection', about: '', labels: labels.texts, tracks: [spans.finish(until)] }
+  return { id: 'state', name: 'Connection', about: '', labels: labels.all, tracks: [spans.finish(until)] }
 }

@@ -2,6 +2,7 @@
 
 import { recordsLabel } from '../../../base/core/lanes/countLabel.ts'
 import { dotsLane } from '../../../base/core/lanes/dotsLane.ts'
+import { detailed, type LabelSource } from '../../../base/core/lanes/label.ts'
 import type { Lane, LaneGroup } from '../../../base/core/lanes/lane.ts'
 import { formatList } from '../../../base/core/text/grammar.ts'
 import { fieldOf, restFieldsOf, rowsOfKind } from '../../../base/core/trace/trace.ts'
@@ -99,14 +100,15 @@ const readsLane = (run: ReadRun, shown: number, about: Parameters<typeof lane>[1
     for (const gap of run.gaps.filter(({ partition }) => partition === shown)) {
       if (gap.from > at) spans.push(at, gap.from, 'healthy', 'read', row)
       row = gap.row < 0 ? lastState : gap.row
-      spans.push(gap.from, gap.to, 'pending', `${gap.row < 0 ? '' : `${formatLength(gap)} · `}no records`, row)
+      const label = gap.row < 0 ? 'no records' : detailed(formatLength(gap), 'no records')
+      spans.push(gap.from, gap.to, 'pending', label, row)
       at = gap.to
     }
     if (at < trace.until) spans.push(at, trace.until, 'healthy', 'read', row)
   })
 
-/** Labels a REPEATED row: `27 of 183 records · partition 3`. */
-function repeatLabeler({ trace, input }: ReadRun): (row: number) => string {
+/** Labels a REPEATED row: `27 of 183 records, partition 3`. */
+function repeatLabeler({ trace, input }: ReadRun): (row: number) => LabelSource {
   const total = roundedCount(
     trace,
     rowsOfKind(trace, REPEATED).reduce((sum, row) => sum + repeatedIn(trace, input, row), 0),
@@ -115,6 +117,9 @@ function repeatLabeler({ trace, input }: ReadRun): (row: number) => string {
     const count = recordsLabel(roundedCount(trace, repeatedIn(trace, input, row)), total)
     const partitions = restFieldsOf(trace, row)
     if (input.assignments.length === 1) return count
-    return `${count} · ${partitions.length > 1 ? 'partitions' : 'partition'} ${formatList(partitions.map(String))}`
+    return detailed(
+      count,
+      `${partitions.length > 1 ? 'partitions' : 'partition'} ${formatList(partitions.map(String))}`,
+    )
   }
 }

@@ -1,5 +1,6 @@
 // What a broker is doing over time, for its lane.
 
+import { detailed, type LabelSource, labelText } from '../../../base/core/lanes/label.ts'
 import type { Tone } from '../../../base/core/lanes/lane.ts'
 import { FAULT, HEALED } from '../../../base/core/trace/eventKinds.ts'
 import { fieldOf, kindOf, subjectAt, timeOfRow, wordAt } from '../../../base/core/trace/trace.ts'
@@ -16,7 +17,7 @@ import type { FailoverRun } from './failoverRun.ts'
 export type BrokerState = {
   readonly at: number
   readonly row: number
-  readonly label: string
+  readonly label: LabelSource
   readonly tone: Tone
   /** It serves no clients. */
   readonly isOut?: boolean
@@ -66,7 +67,8 @@ export function brokerStatesOf({ trace, input, partition }: FailoverRun, broker:
       facts.isInIsr = fromBits(field('isr')).includes(broker)
     }
     const style = styleOf(facts)
-    if (style.label !== states[states.length - 1].label) states.push({ at: timeOfRow(trace, row), row, ...style })
+    if (labelText(style.label) !== labelText(states[states.length - 1].label))
+      states.push({ at: timeOfRow(trace, row), row, ...style })
   }
   return states
 }
@@ -82,7 +84,7 @@ function styleOf({
 }: Facts): Pick<BrokerState, 'label' | 'tone'> {
   const has = (kind: string): boolean => [...faults.values()].includes(kind)
   const failed = (label: string, tone: Tone = 'fault') => ({
-    label: isFenced ? `${label} · fenced` : label,
+    label: isFenced ? detailed(label, 'fenced') : label,
     tone,
     isOut: true,
   })
@@ -91,9 +93,10 @@ function styleOf({
   if (has('black hole')) return failed('offline')
   if (process === 'starting') return failed('starting', 'changing')
   if (process === 'stopping') return { label: 'shutting down', tone: 'changing' }
-  if (has('isolate')) return { label: leads ? 'isolated · acts as leader' : 'isolated', tone: 'fault' }
+  if (has('isolate')) return { label: leads ? detailed('isolated', 'acts as leader') : 'isolated', tone: 'fault' }
   if (leads) return isLeader ? { label: 'leader', tone: 'leads' } : { label: 'former leader', tone: 'failed' }
   if (!hasReplica) return { label: 'no replica', tone: 'plain' }
-  if (has('cut replication')) return { label: `cannot fetch · ${isInIsr ? 'in' : 'out of'} the ISR`, tone: 'fault' }
+  if (has('cut replication'))
+    return { label: detailed('cannot fetch', isInIsr ? 'in the ISR' : 'out of the ISR'), tone: 'fault' }
   return isInIsr ? { label: 'follower', tone: 'healthy' } : { label: 'out of the ISR', tone: 'plain' }
 }

@@ -27,7 +27,7 @@ export function lagLane(trace: Trace, world: GroupWorld): Lane {
     about: '',
     measures: ['lag', 'lagGrowth'],
     ...(lag[lag.length - 1] <= usual && { role: 'detail' }),
-    labels: labels.texts,
+    labels: labels.all,
     tracks: [{ ...curve.finish(trace.until), value, full: value.reduce((a, b) => Math.max(a, b), usual) }],
   }
 }
@@ -69,7 +69,7 @@ export function repeatLane(trace: Trace, gaps: readonly Gap[]): Lane {
     ...(repeats.length === 0 && { role: 'detail' }),
     measures: ['duplicates'],
     ...(repeats.length === 0 && { placeholder: 'no records' }),
-    labels: labels.texts,
+    labels: labels.all,
     tracks: finishTracks([spans, dots], trace.until),
   }
 }

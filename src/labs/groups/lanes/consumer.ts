@@ -1,6 +1,7 @@
 // The lane of one consumer: what it does, its faults and its timeouts.
 
 import { finishTracks, Labels, TrackColumns } from '../../../base/core/lanes/columns.ts'
+import { detailed, type LabelSource } from '../../../base/core/lanes/label.ts'
 import type { Lane, Tone } from '../../../base/core/lanes/lane.ts'
 import { formatDuration } from '../../../base/core/text/duration.ts'
 import { capitalize, formatCount } from '../../../base/core/text/grammar.ts'
@@ -12,12 +13,12 @@ import * as rule from '../../../simulation/group/trace/rules.ts'
 import { removesOldMember } from '../../shared/group/trace/oldMembers.ts'
 import { StateColumns } from './states.ts'
 
-export const activityStyles: { readonly [activity in kind.ConsumerActivity]: readonly [Tone, string] } = {
+export const activityStyles: { readonly [activity in kind.ConsumerActivity]: readonly [Tone, LabelSource] } = {
   polling: ['healthy', 'polling'],
   processing: ['healthy', 'processing'],
   committing: ['pending', 'committing'],
   joining: ['changing', 'joining'],
-  waiting: ['changing', 'waiting · rebalance'],
+  waiting: ['changing', detailed('waiting', 'rebalance')],
   paused: ['failed', 'frozen'],
   down: ['failed', 'down'],
 }
@@ -88,7 +89,7 @@ export class ConsumerLane {
       about: '',
       node: id,
       ...(isDetail && { role: 'detail' }),
-      labels: this.labels.texts,
+      labels: this.labels.all,
       tracks: finishTracks([bands, states, batches, pollTimeouts, removals, details], until),
     }
   }
@@ -104,14 +105,16 @@ export class ConsumerLane {
   private showBatch(at: number): void {
     const takes = this.field(this.batchRow, 'takes')
     const length = Number.isFinite(takes) ? `1 batch takes ${formatDuration(takes)}` : 'never ends'
-    this.states.enter(at, 'healthy', `processing · ${length}`, this.batchRow)
+    this.states.enter(at, 'healthy', detailed('processing', length), this.batchRow)
   }
 
   private removed(at: number, row: number, why: number): void {
     const removed = removesOldMember(this.trace, row) ? 'old member removed' : 'removed'
-    if (why === rule.SESSION_TIMEOUT) this.removals.push(at, at, 'failed', `${removed} · session timeout`, row)
-    else if (why === rule.REBALANCE_TIMEOUT) this.removals.push(at, at, 'failed', `${removed} · rebalance timeout`, row)
-    else if (why === rule.NEW_MEMBER_TIMEOUT) this.removals.push(at, at, 'failed', 'removed · new member timeout', row)
+    if (why === rule.SESSION_TIMEOUT) this.removals.push(at, at, 'failed', detailed(removed, 'session timeout'), row)
+    else if (why === rule.REBALANCE_TIMEOUT)
+      this.removals.push(at, at, 'failed', detailed(removed, 'rebalance timeout'), row)
+    else if (why === rule.NEW_MEMBER_TIMEOUT)
+      this.removals.push(at, at, 'failed', detailed('removed', 'new member timeout'), row)
     else this.details.push(at, at, 'plain', 'left the group', row)
   }
 

@@ -1,6 +1,7 @@
 // The lane of the coordinator: the state of the group.
 
 import { finishTracks, Labels, TrackColumns } from '../../../base/core/lanes/columns.ts'
+import { detailed } from '../../../base/core/lanes/label.ts'
 import type { Lane, Tone } from '../../../base/core/lanes/lane.ts'
 import { formatCount } from '../../../base/core/text/grammar.ts'
 import { FAULT } from '../../../base/core/trace/eventKinds.ts'
@@ -19,14 +20,16 @@ export class CoordinatorLane {
 
   constructor(private readonly trace: Trace) {
     for (const { at, row, state } of groupStatesOf(trace)) {
-      const label = state === 'Stable' ? `Stable · ${formatCount(fieldOf(trace, row, 'members'), 'member')}` : state
+      const label =
+        state === 'Stable' ? detailed('Stable', formatCount(fieldOf(trace, row, 'members'), 'member')) : state
       this.states.enter(at, tones[state] ?? 'changing', label, row)
     }
   }
 
   row(row: number, at: number, what: number): void {
     const field = (name: string): number => fieldOf(this.trace, row, name)
-    if (what === kind.TARGET) this.targets.push(at, at, 'plain', `new assignment · epoch ${field('epoch')}`, row)
+    if (what === kind.TARGET)
+      this.targets.push(at, at, 'plain', detailed('new assignment', `epoch ${field('epoch')}`), row)
     else if (what === FAULT) this.bands.push(at, field('until'), 'fault', 'moves to another broker', row)
   }
 
@@ -37,7 +40,7 @@ export class CoordinatorLane {
       name: 'Coordinator',
       about: '',
       node: 'coordinator',
-      labels: labels.texts,
+      labels: labels.all,
       tracks: finishTracks([bands, states, targets], this.trace.until),
     }
   }

@@ -57,7 +57,7 @@ export function membersLane(trace: Trace, world: GroupWorld): Lane {
     ...trackOf(trace, rows.get(index) ?? [], labels),
     name: trace.subjects[FIRST_CONSUMER_SUBJECT + index].name,
   }))
-  return { ...lane, labels: labels.texts, tracks }
+  return { ...lane, labels: labels.all, tracks }
 }
 
 function trackOf(trace: Trace, rows: readonly number[], labels: Labels): Track {

@@ -43,5 +43,5 @@ export function othersLane(trace: Trace, count: number, shown: readonly number[]
     latest = label
   }
   const tracks = finishTracks([states], trace.until)
-  return { id: 'others', name: `${others} others`, about: '', labels: labels.texts, tracks }
+  return { id: 'others', name: `${others} others`, about: '', labels: labels.all, tracks }
 }

@@ -1,6 +1,7 @@
 // The lanes that show who reads each partition.
 
 import { finishTracks, Labels, TrackColumns } from '../../../base/core/lanes/columns.ts'
+import { detailed } from '../../../base/core/lanes/label.ts'
 import { withLabelRow } from '../../../base/core/lanes/labelRow.ts'
 import type { Lane } from '../../../base/core/lanes/lane.ts'
 import { formatCount, formatList } from '../../../base/core/text/grammar.ts'
@@ -108,14 +109,20 @@ function laneOf(trace: Trace, partition: number, { changes, gaps, owners }: Hist
     const ownedUntil = Math.min(Math.max(owner?.to ?? from, from), to)
     const isOwned = ownedUntil > from
     if (isOwned)
-      spans.push(from, ownedUntil, 'plain', `assigned to consumer ${owner.consumer + 1} · not read`, startRow)
+      spans.push(
+        from,
+        ownedUntil,
+        'plain',
+        detailed(`assigned to consumer ${owner.consumer + 1}`, 'not read'),
+        startRow,
+      )
     if (ownedUntil < to) spans.push(ownedUntil, to, 'changing', 'nobody reads', isOwned ? owner.endRow : startRow)
   }
   return {
     id: `partition ${partition}`,
     name: `Partition ${partition}`,
     about: '',
-    labels: labels.texts,
+    labels: labels.all,
     tracks: finishTracks([spans], until),
   }
 }

@@ -1,6 +1,7 @@
 // A track of spans in which each state lasts until the next one begins.
 
 import { type Labels, TrackColumns } from '../../../base/core/lanes/columns.ts'
+import type { LabelSource } from '../../../base/core/lanes/label.ts'
 import type { Tone } from '../../../base/core/lanes/lane.ts'
 
 export class StateColumns extends TrackColumns {
@@ -9,7 +10,7 @@ export class StateColumns extends TrackColumns {
   }
 
   /** Ends the current state, and drops it if it took no time. */
-  enter(at: number, tone: Tone, label: string, row: number): void {
+  enter(at: number, tone: Tone, label: LabelSource, row: number): void {
     const last = this.length - 1
     if (last >= 0 && this.startOf(last) === at) this.dropLast()
     else if (last >= 0) this.setEnd(last, at)

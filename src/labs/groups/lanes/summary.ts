@@ -1,6 +1,7 @@
 // A lane for many partitions that shows only whether any of them is unread.
 
 import { Labels, TrackColumns } from '../../../base/core/lanes/columns.ts'
+import { detailed } from '../../../base/core/lanes/label.ts'
 import type { Lane } from '../../../base/core/lanes/lane.ts'
 import { formatNumber } from '../../../base/core/text/number.ts'
 import { LIMIT } from '../../../base/core/trace/eventKinds.ts'
@@ -33,10 +34,11 @@ export function summaryOf(
   }
   const last = trace.rows - 1
   if (kindOf(trace, last) === LIMIT) {
-    const label = `simulation stopped · limit of ${formatNumber(fieldOf(trace, last, 'limit'))} ${trace.ended === 'steps' ? 'steps' : 'events'}`
+    const unit = trace.ended === 'steps' ? 'steps' : 'events'
+    const label = detailed('simulation stopped', `limit of ${formatNumber(fieldOf(trace, last, 'limit'))} ${unit}`)
     spans.push(trace.until, until, 'plain', label, last)
   }
-  return { labels: labels.texts, tracks: [spans.finish(until)] }
+  return { labels: labels.all, tracks: [spans.finish(until)] }
 }
 
 const edgesOf = ({ partitions, from, to, startRow, endRow }: Gap): Edge[] => [

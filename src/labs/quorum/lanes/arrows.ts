@@ -2,6 +2,7 @@
 // it does not hide other messages, especially lost ones.
 
 import { type Labels, NumberedLabel, TrackColumns } from '../../../base/core/lanes/columns.ts'
+import { detailed, type Label } from '../../../base/core/lanes/label.ts'
 import type { Tone } from '../../../base/core/lanes/lane.ts'
 import { formatCount } from '../../../base/core/text/grammar.ts'
 import { NONE } from '../../../base/core/trace/eventKinds.ts'
@@ -45,15 +46,15 @@ export const hasResultField = (message: string): boolean => message === 'Fetch a
 
 const messagesWithEpoch = ['Vote', 'PreVote', 'BeginQuorumEpoch', 'EndQuorumEpoch']
 
-const joinedLabels = new Map<string, Map<string, string>>()
+const labelsByMessage = new Map<string, Map<string, Label>>()
 
-/** The name of a message followed by a suffix, cached: `Vote response · granted`. */
-function joinLabels(first: string, second: string, separator = ' · '): string {
-  const known = joinedLabels.get(first) ?? new Map<string, string>()
-  joinedLabels.set(first, known)
-  const text = known.get(second) ?? `${messageLabel(first)}${second && separator}${second}`
-  known.set(second, text)
-  return text
+/** Returns the name of a message with its result, if it has one: `Vote response, granted`. Each label is made once. */
+function labelOfMessage(message: string, result = ''): Label {
+  const known = labelsByMessage.get(message) ?? new Map<string, Label>()
+  labelsByMessage.set(message, known)
+  const label = known.get(result) ?? { name: messageLabel(message), details: result ? [result] : [] }
+  known.set(result, label)
+  return label
 }
 
 /** The label of a request includes its epoch if that matters. The label of a response includes its result. */
@@ -65,17 +66,17 @@ class ArrowLabels {
     this.epochs = new Map(
       messagesWithEpoch.map((message) => [
         message,
-        new NumberedLabel(labels, (epoch) => `${message} · epoch ${epoch}`),
+        new NumberedLabel(labels, (epoch) => detailed(message, `epoch ${epoch}`)),
       ]),
     )
-    this.records = new NumberedLabel(labels, (records) => `Fetch response · ${formatCount(records, 'record')}`)
+    this.records = new NumberedLabel(labels, (records) => detailed('Fetch response', formatCount(records, 'record')))
   }
 
-  of({ message, epoch, error, result }: SentMessage): string | number {
-    if (error !== 'NONE') return joinLabels(message, error)
-    if (message === 'Fetch answer') return result > 0 ? this.records.of(result) : joinLabels(message, '')
-    if (isVoteResponse(message)) return joinLabels(message, result === 1 ? 'granted' : 'rejected')
-    return (epoch === NONE ? undefined : this.epochs.get(message)?.of(epoch)) ?? joinLabels(message, '')
+  of({ message, epoch, error, result }: SentMessage): Label | number {
+    if (error !== 'NONE') return labelOfMessage(message, error)
+    if (message === 'Fetch answer') return result > 0 ? this.records.of(result) : labelOfMessage(message)
+    if (isVoteResponse(message)) return labelOfMessage(message, result === 1 ? 'granted' : 'rejected')
+    return (epoch === NONE ? undefined : this.epochs.get(message)?.of(epoch)) ?? labelOfMessage(message)
   }
 
   /** The label of a BeginQuorumEpoch that changes its receiver's state. */
@@ -143,15 +144,15 @@ export class ArrowColumns {
 /** The receiver was not running, or has restarted since it sent the request. */
 export function markUndelivered({ track, mark }: Arrow, message: string): void {
   track.markLost(mark, 'there')
-  track.setToneAndLabel(mark, 'plain', joinLabels(message, 'not delivered', ' '))
+  track.setToneAndLabel(mark, 'plain', `${messageLabel(message)} not delivered`)
 }
 
 /** The receiver no longer expected this response. */
 export function markIgnored({ track, mark }: Arrow, message: string): void {
-  track.setToneAndLabel(mark, 'plain', joinLabels(message, 'ignored'))
+  track.setToneAndLabel(mark, 'plain', labelOfMessage(message, 'ignored'))
 }
 
 /** BeginQuorumEpoch has no effect on a node that already follows the leader. */
 export function markNoEffect({ track, mark }: Arrow): void {
-  track.setToneAndLabel(mark, 'plain', 'BeginQuorumEpoch · no effect')
+  track.setToneAndLabel(mark, 'plain', detailed('BeginQuorumEpoch', 'no effect'))
 }

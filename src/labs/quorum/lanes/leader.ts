@@ -3,6 +3,7 @@
 
 import { groupBy } from '../../../base/core/groupBy.ts'
 import { finishTracks, Labels, TrackColumns } from '../../../base/core/lanes/columns.ts'
+import { detailed, type LabelSource } from '../../../base/core/lanes/label.ts'
 import type { Lane, Tone } from '../../../base/core/lanes/lane.ts'
 import { formatDuration } from '../../../base/core/text/duration.ts'
 import { FOREVER } from '../../../base/core/time.ts'
@@ -58,14 +59,20 @@ export class LeaderLane {
     for (const { from, to, row } of unnecessary) wrong.push(from, to, 'failed', 'unnecessary election', row)
     const tracks = [...this.ranks.map(({ track }) => track), wrong]
     if (stop)
-      this.ranks[0]?.track.push(until, stop.to, 'plain', `simulation stopped · limit of ${stop.limit}`, stop.row)
+      this.ranks[0]?.track.push(
+        until,
+        stop.to,
+        'plain',
+        detailed('simulation stopped', `limit of ${stop.limit}`),
+        stop.row,
+      )
     return {
       id: 'leader',
       name: 'Leader',
       about: '',
       role: 'summary',
       measures: ['leaderless'],
-      labels: this.labels.texts,
+      labels: this.labels.all,
       tracks: finishTracks(tracks, stop?.to ?? until),
     }
   }
@@ -122,7 +129,7 @@ export class LeaderLane {
     track.setToneAndLabel(
       mark,
       'pending',
-      `no ${this.hadUnavailableLeader ? 'working leader' : 'leader'} · ${formatDuration(at - from)}`,
+      detailed(`no ${this.hadUnavailableLeader ? 'working leader' : 'leader'}`, formatDuration(at - from)),
     )
   }
 }
@@ -167,8 +174,13 @@ function splitLeadership(
   return turns
 }
 
-function spanStyleOf({ node, name, epoch, row, why }: Leadership, rank: number): [Tone, string, number] {
+function spanStyleOf({ node, name, epoch, row, why }: Leadership, rank: number): [Tone, LabelSource, number] {
   if (node === NO_NODE) return ['pending', 'no leader', row]
-  if (why !== undefined) return ['fault', `${name} unavailable · ${UNAVAILABLE_LABELS[why]} · epoch ${epoch}`, row]
-  return ['leads', rank === 0 ? `${name} · epoch ${epoch}` : `${name} is still leader · epoch ${epoch}`, row]
+  if (why !== undefined)
+    return ['fault', detailed(`${name} unavailable`, UNAVAILABLE_LABELS[why], `epoch ${epoch}`), row]
+  return [
+    'leads',
+    rank === 0 ? detailed(name, `epoch ${epoch}`) : detailed(`${name} is still leader`, `epoch ${epoch}`),
+    row,
+  ]
 }

@@ -1,6 +1,7 @@
 // The lane of one node: its roles, its timeouts, the Fetches waiting at it, and the messages it sends.
 
 import { finishTracks, Labels, NumberedLabel, TrackColumns } from '../../../base/core/lanes/columns.ts'
+import { detailed, type Label, toLabel } from '../../../base/core/lanes/label.ts'
 import type { Lane, Tone } from '../../../base/core/lanes/lane.ts'
 import { formatNumber } from '../../../base/core/text/number.ts'
 import { FOREVER } from '../../../base/core/time.ts'
@@ -51,7 +52,8 @@ type ReceivedBeginEpoch = {
   readonly sender: NodeLane | undefined
 }
 
-const formatRole = (role: string, epoch: number): string => (epoch === NONE ? role : `${role} · epoch ${epoch}`)
+const formatRole = (role: string, epoch: number): Label =>
+  epoch === NONE ? toLabel(role) : detailed(role, `epoch ${epoch}`)
 
 export class NodeLane {
   readonly labels = new Labels()
@@ -112,7 +114,7 @@ export class NodeLane {
   /** Handles a SPIN row. Incoming messages do not end the loop. The next wait does. */
   startBusyLoop(at: number, row: number): void {
     this.spinRow = row
-    this.spin = this.spins.push(at, FOREVER, 'failed', 'busy loop · polls with a timeout of 0', row)
+    this.spin = this.spins.push(at, FOREVER, 'failed', detailed('busy loop', 'polls with a timeout of 0'), row)
   }
 
   endBusyLoop(at: number): void {
@@ -129,7 +131,9 @@ export class NodeLane {
   startFetchWait(at: number, row: number, from: number, name: string, nth: number, until: number): void {
     const parkRow = this.fetchTracks.get(from) ?? {
       track: new TrackColumns('span', this.labels, undefined, { within: true, detail: true }),
-      label: new NumberedLabel(this.labels, (ms) => `Fetch from ${name} · waits up to ${formatNumber(ms)} ms`),
+      label: new NumberedLabel(this.labels, (ms) =>
+        detailed(`Fetch from ${name}`, `waits up to ${formatNumber(ms)} ms`),
+      ),
     }
     this.fetchTracks.set(from, parkRow)
     const { track, label } = parkRow
@@ -149,7 +153,7 @@ export class NodeLane {
     track.setToneAndLabel(
       mark,
       why === 'failed' ? 'failed' : 'setting',
-      `Fetch from ${name} · ${earlyCompletionLabels[why]}`,
+      detailed(`Fetch from ${name}`, earlyCompletionLabels[why]),
     )
     track.setRow(mark, row)
   }
@@ -157,11 +161,13 @@ export class NodeLane {
   /** Handles a HAPPENED row. */
   addNodeEvent(at: number, row: number, what: string): void {
     switch (what) {
-      case 'pause':
+      case 'pause': {
+        const role = formatRole(this.role, this.epoch)
         this.leave(at)
         this.endBusyLoopSpan(at)
-        this.span = this.spans.push(at, FOREVER, 'fault', `frozen · ${formatRole(this.role, this.epoch)}`, row)
+        this.span = this.spans.push(at, FOREVER, 'fault', detailed('frozen', role.name, ...role.details), row)
         break
+      }
       case 'resume':
         this.leave(at)
         this.span = this.spans.push(at, FOREVER, this.roleTone, this.roleLabel(), this.roleRow)
@@ -185,7 +191,7 @@ export class NodeLane {
   fault(at: number, row: number, what: string, hits: string, until: number, isPeers = false): void {
     const label = linkFaultLabels.get(what) ?? quorumFaults[what as QuorumFaultKind].label
     const bands = isPeers ? this.peerBands : this.bands
-    const mark = bands.push(at, until, 'fault', hits === '' ? label : `${label} · ${hits}`, row)
+    const mark = bands.push(at, until, 'fault', hits === '' ? label : detailed(label, hits), row)
     if (what === 'lose message') this.pendingLosses.set(row, { bands, mark })
     else if (isPeers) this.showsPeerBands = true
   }
@@ -209,7 +215,7 @@ export class NodeLane {
       name: this.name,
       about: this.isObserver ? 'observer' : '',
       node: this.name,
-      labels: labels.texts,
+      labels: labels.all,
       tracks: [
         ...finishTracks([bands, peerBands], until),
         ...finishTracks(arrows.all, until).map((track) => (track.isRare ? { ...track, isRare: isUneventful } : track)),

@@ -2,6 +2,7 @@
 
 import { groupBy } from '../../../base/core/groupBy.ts'
 import { countLane } from '../../../base/core/lanes/countLane.ts'
+import { detailed, type Label } from '../../../base/core/lanes/label.ts'
 import { withLabelRow } from '../../../base/core/lanes/labelRow.ts'
 import type { LaneGroup } from '../../../base/core/lanes/lane.ts'
 import { createLaneBuilder, type LaneBuilder, type RowPass } from '../../../base/core/lanes/laneBuilder.ts'
@@ -192,7 +193,7 @@ class QuorumLanePass implements RowPass {
           at,
           at,
           'failed',
-          `request timeout · ${this.word(row, 'message')} to ${this.nameOf(this.field(row, 'to'))}`,
+          detailed('request timeout', `${this.word(row, 'message')} to ${this.nameOf(this.field(row, 'to'))}`),
           row,
         )
         break
@@ -201,7 +202,7 @@ class QuorumLanePass implements RowPass {
           at,
           at,
           'failed',
-          `BROKER_NOT_AVAILABLE · ${this.word(row, 'message')} to ${this.nameOf(this.field(row, 'to'))}`,
+          detailed('BROKER_NOT_AVAILABLE', `${this.word(row, 'message')} to ${this.nameOf(this.field(row, 'to'))}`),
           row,
         )
         break
@@ -312,10 +313,10 @@ class QuorumLanePass implements RowPass {
     return hit.message ? `${messageLabel(hit.message)}${hit.nth > 1 ? ` ${hit.nth}` : ''}, ${link}` : link
   }
 
-  private tickLabel(row: number): string {
+  private tickLabel(row: number): Label {
     const targets = restFieldsOf(this.trace, row)
-    if (targets.length === 0) return 'no BeginQuorumEpoch due · all voters fetched recently'
-    return `BeginQuorumEpoch due · to ${targets.map((node) => this.nameOf(node)).join(', ')}`
+    if (targets.length === 0) return detailed('no BeginQuorumEpoch due', 'all voters fetched recently')
+    return detailed('BeginQuorumEpoch due', `to ${targets.map((node) => this.nameOf(node)).join(', ')}`)
   }
 
   /** The arrow of an event's message. */

@@ -1,6 +1,7 @@
 // The lane of each BeginQuorumEpoch that a healthy leader sends again.
 
 import { finishTracks, Labels, TrackColumns } from '../../../base/core/lanes/columns.ts'
+import { detailed } from '../../../base/core/lanes/label.ts'
 import type { Lane } from '../../../base/core/lanes/lane.ts'
 import type { Trace } from '../../../base/core/trace/trace.ts'
 import { timeOfRow } from '../../../base/core/trace/trace.ts'
@@ -13,7 +14,7 @@ export function repeatLanesOf(trace: Trace): Lane[] {
   const dots = new TrackColumns('dot', labels)
   for (const row of ticks) {
     const at = timeOfRow(trace, row)
-    if (isRepeat(trace, row)) dots.push(at, at, 'failed', 'no Fetch · sent again', row)
+    if (isRepeat(trace, row)) dots.push(at, at, 'failed', detailed('no Fetch', 'sent again'), row)
   }
   const tracks = finishTracks([dots], trace.until)
   const about = {
@@ -23,5 +24,5 @@ export function repeatLanesOf(trace: Trace): Lane[] {
     role: 'detail',
     measures: ['repeats'],
   } as const
-  return ticks.length > 0 ? [{ ...about, labels: labels.texts, tracks }] : []
+  return ticks.length > 0 ? [{ ...about, labels: labels.all, tracks }] : []
 }

@@ -103,7 +103,7 @@ export function stateLaneOf(trace: Trace, world: QuorumWorld): Lane {
     apart.includes(node) ? node : voters.includes(node) ? 'voters' : 'observers',
   )
   const tracks = nodes ? [...groups.values()].map(rowOf) : [trackOf(trace, labels, changes, lookOfQuorum)]
-  return { id: 'state', name: nodes ? 'Roles' : 'Leader', about: '', labels: labels.texts, tracks }
+  return { id: 'state', name: nodes ? 'Roles' : 'Leader', about: '', labels: labels.all, tracks }
 }
 
 const joins = ({ from, to }: QuorumWorld['cuts'][number], ends: readonly number[]): boolean =>
@@ -150,7 +150,7 @@ function trackOf(trace: Trace, labels: Labels, instants: readonly number[], look
     if (at >= trace.until) break
     const [tone, label, state] = lookAt(at)
     const last = spans.length - 1
-    if (last >= 0 && spans.textOf(last) === label) continue
+    if (last >= 0 && spans.labelOf(last).name === label) continue
     if (last >= 0) spans.setEnd(last, at)
     const fault = state?.at === at ? -1 : faultRowAt(trace, at)
     spans.push(at, trace.until, tone, label, fault < 0 && state ? state.row : fault)

@@ -1,14 +1,15 @@
 // The events of a node's timers, as dots in its lane. The periods themselves have their own lanes below it.
 
 import { type Labels, TrackColumns } from '../../../base/core/lanes/columns.ts'
+import { detailed, type LabelSource } from '../../../base/core/lanes/label.ts'
 import type { Tone } from '../../../base/core/lanes/lane.ts'
 import { formatNumber } from '../../../base/core/text/number.ts'
 import type { TimerPeriod } from '../../../base/core/timers.ts'
 
-const expiryStyles: { readonly [timer: string]: readonly [Tone, string] | undefined } = {
+const expiryStyles: { readonly [timer: string]: readonly [Tone, LabelSource] | undefined } = {
   election: ['failed', 'election timeout'],
   'election-backoff': ['plain', 'backoff ends'],
-  'check-quorum': ['failed', 'check-quorum timeout · no majority has fetched'],
+  'check-quorum': ['failed', detailed('check-quorum timeout', 'no majority has fetched')],
 }
 
 export class TimerDots {

@@ -3,14 +3,14 @@
 import { expect, test } from 'vitest'
 import type { Track } from '../../../../src/base/core/lanes/lane.ts'
 import { lanesOf } from '../../../support/client/lanes.ts'
-import { periodLines } from '../../../support/lanes.ts'
+import { periodLines, writeLabel } from '../../../support/lanes.ts'
 import { presetScenario } from '../../../support/run.ts'
 
 function callerOf(preset: string, variant: number) {
   const lane = lanesOf(presetScenario(preset), variant).lanes.find(({ id }) => id === 'caller')
   if (!lane) throw new Error('no caller')
   const entries = (track: Track) =>
-    Array.from(track.from, (from, i) => `${from}-${track.to[i]} ${lane.labels[track.label[i] ?? -1]}`)
+    Array.from(track.from, (from, i) => `${from}-${track.to[i]} ${writeLabel(lane.labels[track.label[i] ?? -1])}`)
   return { name: lane.name, tracks: lane.tracks.map((track) => [track.mark, ...entries(track)]) }
 }
 

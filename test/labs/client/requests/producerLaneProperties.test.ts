@@ -10,6 +10,7 @@ import { declarationOf, type Trace, timeOfRow } from '../../../../src/base/core/
 import type { ClientInput } from '../../../../src/simulation/client/input/world.ts'
 import { close, flush, producerOrder, send } from '../../../support/client/producer.ts'
 import { fault } from '../../../support/client/scenario.ts'
+import { writeLabel } from '../../../support/lanes.ts'
 import { engineFor, run } from '../../../support/run.ts'
 import { sampledRuns } from '../../../support/sample.ts'
 
@@ -85,7 +86,7 @@ describe('laws', () => {
               if (i > 0 && mark === 'span') expect(from[i]).toBeGreaterThanOrEqual(to[i - 1] as number)
               expect(to[i]).toBeGreaterThanOrEqual(from[i] as number)
               expect(to[i]).toBeLessThanOrEqual(trace.until)
-              expect(lane.labels[label[i] as number]).toMatch(/\S/)
+              expect(writeLabel(lane.labels[label[i] as number])).toMatch(/\S/)
               expect(row[i]).toBeGreaterThanOrEqual(0)
             }
           }

@@ -17,7 +17,7 @@ import type { ProduceCall } from '../../../../src/labs/shared/client/scenario/ty
 import type { ClientInput } from '../../../../src/simulation/client/input/world.ts'
 import { close, flush, type ProducerOptions, producerOrder, send } from '../../../support/client/producer.ts'
 import { fault } from '../../../support/client/scenario.ts'
-import { periodLines } from '../../../support/lanes.ts'
+import { periodLines, writeLabel } from '../../../support/lanes.ts'
 import { engineFor, run } from '../../../support/run.ts'
 
 type Drawn = { readonly trace: Trace; readonly group: LaneGroup }
@@ -30,7 +30,7 @@ async function drawn(input: ClientInput): Promise<Drawn> {
 function linesOf(lane: Lane, track: Track): string[] {
   return Array.from(track.from, (from, i) => {
     const moment = track.mark === 'dot' ? `${from}` : `${from}-${track.to[i]}`
-    return `${moment} ${tones[track.tone[i] as number]} ${lane.labels[track.label[i] as number]}`
+    return `${moment} ${tones[track.tone[i] as number]} ${writeLabel(lane.labels[track.label[i] as number])}`
   })
 }
 

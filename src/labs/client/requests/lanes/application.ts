@@ -2,6 +2,7 @@
 // outcome. Sends that share a batch are one mark. If too many calls overlap, they are stacked.
 
 import { finishTracks, Labels, TrackColumns } from '../../../../base/core/lanes/columns.ts'
+import { detailed } from '../../../../base/core/lanes/label.ts'
 import type { Lane, Track } from '../../../../base/core/lanes/lane.ts'
 import { formatNumber } from '../../../../base/core/text/number.ts'
 import type { Word } from '../../../../base/core/trace/words.ts'
@@ -13,9 +14,9 @@ const PROMPT_FRACTION = 0.01
 
 const toneLabelsOf = (send: string): NonNullable<Track['toneLabels']> => ({
   healthy: 'sent',
-  setting: `${send} blocks · times out`,
+  setting: detailed(`${send} blocks`, 'times out'),
   pending: `${send} blocks`,
-  failed: 'pending · fails later',
+  failed: detailed('pending', 'fails later'),
   plain: 'pending',
 })
 
@@ -108,7 +109,7 @@ export class ApplicationLane {
       role: 'summary',
       ...(this.calls.length === 0 && { placeholder: 'no calls' }),
       about: this.about(),
-      labels: labels.texts,
+      labels: labels.all,
       tracks: finishTracks([...tracks, dots], until),
     }
   }

@@ -2,6 +2,7 @@
 // A phase is labeled when it ends, because the label depends on how it ended.
 
 import { MemoizedLabel } from '../../../../base/core/lanes/columns.ts'
+import { detailed, type LabelSource, withDetails } from '../../../../base/core/lanes/label.ts'
 import type { Tone } from '../../../../base/core/lanes/lane.ts'
 import { rules } from '../../../../base/core/trace/rules.ts'
 import type { Word } from '../../../../base/core/trace/words.ts'
@@ -10,30 +11,39 @@ import * as producerRule from '../../../../simulation/client/trace/producerRules
 import * as rule from '../../../../simulation/client/trace/rules.ts'
 
 /** A mark on the timeline. It is a point if `to` equals `from`. */
-export type TimelineEntry = { from: number; to: number; tone: Tone; label: string; row: number }
+export type TimelineEntry = { from: number; to: number; tone: Tone; label: LabelSource; row: number }
 
 const FOREVER = Number.POSITIVE_INFINITY
 
 /** `stacked` is the phase's tone when many batches are stacked: waiting, backing off, or in flight (by outcome). */
 export type Phase = TimelineEntry & { stacked: Tone }
 
-/** The tone and label suffix that show how an attempt ended. */
-export type AttemptEndStyle = readonly [tone: Tone, suffix: string]
+/** The tone and the details of the label that show how an attempt ended. */
+export type AttemptEndStyle = readonly [tone: Tone, ...details: string[]]
 
 /** Why a batch waits in the accumulator, by the rule of its HELD row. */
-const holdStyles = new Map<number, readonly [tone: Tone, label: string]>([
-  [producerRule.HELD_BY_LINGER, ['setting', 'waits · linger.ms']],
-  [producerRule.HELD_BY_BACKOFF, ['backoff', 'backoff · retry.backoff.ms']],
-  [producerRule.HELD_BY_ORDER, ['setting', 'waits for the batch in flight · max.in.flight.requests.per.connection']],
+const holdStyles = new Map<number, readonly [tone: Tone, label: LabelSource]>([
+  [producerRule.HELD_BY_LINGER, ['setting', detailed('waits', 'linger.ms')]],
+  [producerRule.HELD_BY_BACKOFF, ['backoff', detailed('backoff', 'retry.backoff.ms')]],
+  [
+    producerRule.HELD_BY_ORDER,
+    ['setting', detailed('waits for the batch in flight', 'max.in.flight.requests.per.connection')],
+  ],
   [producerRule.HELD_WITHOUT_LEADER, ['plain', 'leader unknown']],
   [producerRule.HELD_BY_CONNECTION, ['plain', 'waits for the connection']],
-  [producerRule.HELD_BY_REQUESTS, ['setting', 'too many requests in flight · max.in.flight.requests.per.connection']],
+  [
+    producerRule.HELD_BY_REQUESTS,
+    ['setting', detailed('too many requests in flight', 'max.in.flight.requests.per.connection')],
+  ],
   [producerRule.HELD_BY_UPDATE, ['plain', 'waits for metadata']],
-  [producerRule.HELD_WITHOUT_PRODUCER_ID, ['plain', 'waits for the producer ID · cannot expire']],
-  [producerRule.HELD_BY_EARLIER_BATCH, ['setting', 'waits for an earlier batch · enable.idempotence']],
-  [producerRule.HELD_UNTIL_DRAINED, ['setting', 'waits for the requests in flight · enable.idempotence']],
-  [producerRule.HELD_BY_RECORDS_IN_FLIGHT, ['setting', 'waits for the records in flight · enable.idempotence']],
-  [producerRule.HELD_BY_SEQUENCE, ['setting', 'waits for the batches in flight · enable.idempotence']],
+  [producerRule.HELD_WITHOUT_PRODUCER_ID, ['plain', detailed('waits for the producer ID', 'cannot expire')]],
+  [producerRule.HELD_BY_EARLIER_BATCH, ['setting', detailed('waits for an earlier batch', 'enable.idempotence')]],
+  [producerRule.HELD_UNTIL_DRAINED, ['setting', detailed('waits for the requests in flight', 'enable.idempotence')]],
+  [
+    producerRule.HELD_BY_RECORDS_IN_FLIGHT,
+    ['setting', detailed('waits for the records in flight', 'enable.idempotence')],
+  ],
+  [producerRule.HELD_BY_SEQUENCE, ['setting', detailed('waits for the batches in flight', 'enable.idempotence')]],
 ])
 
 /** What ended a batch or record, by rule. Shown next to its exception. */
@@ -51,10 +61,10 @@ const failureReasons = new Map<number, string>([
 ])
 
 /** An exception and its reason, given the rule of the row that ended the batch or record. */
-const failureLabel = (trace: WithClients, exception: Word, why: number): string => {
+const failureLabel = (trace: WithClients, exception: Word, why: number): LabelSource => {
   const setting = rules[why]?.setting
   const by = failureReasons.get(why) ?? (setting === 'delivery.timeout.ms' && keyFor(trace, setting))
-  return by ? `${exception} · ${by}` : exception
+  return by ? detailed(exception, by) : exception
 }
 
 const none: readonly TimelineEntry[] = []
@@ -100,7 +110,8 @@ export class BatchTimeline {
 
   /** Prepends a wait for metadata or memory from before the batch existed. Add the waits in reverse order. */
   prependSendWait({ what, limitedBy, from, to, deadline, ended: row }: SendWait): void {
-    const label = what === 'metadata' ? `waits for metadata · ${limitedBy}` : 'waits for memory · buffer.memory'
+    const label =
+      what === 'metadata' ? detailed('waits for metadata', limitedBy) : detailed('waits for memory', 'buffer.memory')
     this.phases.unshift({
       from,
       to,
@@ -138,13 +149,13 @@ export class BatchTimeline {
   }
 
   /** Ends the current attempt and links its span to `row`. */
-  endAttempt(at: number, row: number, [tone, suffix]: AttemptEndStyle): void {
+  endAttempt(at: number, row: number, [tone, ...details]: AttemptEndStyle): void {
     const phase = this.phases.at(-1)
     if (!phase) return
     phase.tone = tone
     phase.stacked = tone
     phase.row = row
-    if (suffix) phase.label += ` · ${suffix}`
+    if (details.length > 0) phase.label = withDetails(phase.label, ...details)
     this.endPhase(at)
   }
 
@@ -153,7 +164,7 @@ export class BatchTimeline {
     if (whose === undefined)
       this.timeouts = [...this.timeouts, { from: at, to: at, tone: 'failed', label: termsOf(of).requestTimeout, row }]
     else {
-      const label = `disconnected · ${whose}`
+      const label = detailed('disconnected', whose)
       this.collaterals = [...this.collaterals, { from: at, to: at, tone: 'collateral', label, row }]
     }
   }
@@ -164,7 +175,7 @@ export class BatchTimeline {
     // An attempt that is still in flight at the end of the run has not succeeded.
     if (last?.to === FOREVER && last.tone === 'healthy') {
       last.tone = 'pending'
-      last.label += ' · in flight'
+      last.label = withDetails(last.label, 'in flight')
     }
     this.endPhase(at)
     this.isOver = true
@@ -181,7 +192,7 @@ export class BatchTimeline {
     })
   }
 
-  private startPhase(at: number, tone: Tone, label: string, row: number): void {
+  private startPhase(at: number, tone: Tone, label: LabelSource, row: number): void {
     const stacked = tone === 'backoff' || tone === 'healthy' ? tone : 'plain'
     this.phases.push({ from: at, to: FOREVER, tone, stacked, label, row })
   }

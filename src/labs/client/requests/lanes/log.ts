@@ -1,6 +1,7 @@
 // The lane of the brokers' logs. A batch that is appended again has a second bar below the first.
 
 import { finishTracks, Labels, TrackColumns } from '../../../../base/core/lanes/columns.ts'
+import { detailed } from '../../../../base/core/lanes/label.ts'
 import type { Lane } from '../../../../base/core/lanes/lane.ts'
 
 /** Further copies of a batch share the last row. */
@@ -18,7 +19,8 @@ export class LogLane {
     this.rows[copy] ??= new TrackColumns('span', this.labels, undefined, { within: true })
     const bars = this.rows[copy]
     if (bars.length > 0) bars.setEnd(bars.length - 1, at)
-    const label = `${times > 1 ? 'duplicate · ' : ''}batch ${batch} · offset ${offset}`
+    const [name, position] = [`batch ${batch}`, `offset ${offset}`]
+    const label = times > 1 ? detailed('duplicate', name, position) : detailed(name, position)
     bars.push(at, Number.POSITIVE_INFINITY, times > 1 ? 'failed' : 'healthy', label, row)
   }
 
@@ -36,7 +38,7 @@ export class LogLane {
       measures: ['duplicated', 'unwritten'],
       ...(rows.length < 2 && dots.length === 0 && { role: 'detail' }),
       ...(rows.length === 0 && { placeholder: 'empty' }),
-      labels: labels.texts,
+      labels: labels.all,
       tracks: finishTracks([...rows, dots], until),
     }
   }

@@ -1,6 +1,7 @@
 // Stacks the batches of a partition in one lane, which can be expanded into one lane per batch.
 
 import { Labels, TrackColumns } from '../../../../base/core/lanes/columns.ts'
+import { detailed } from '../../../../base/core/lanes/label.ts'
 import type { InnerLaneColumns, Lane, Mark, Tone, Track } from '../../../../base/core/lanes/lane.ts'
 import { tones } from '../../../../base/core/lanes/lane.ts'
 import { formatCount } from '../../../../base/core/text/grammar.ts'
@@ -20,10 +21,10 @@ function subtitleOf({ partition, records }: BatchTimeline, namesPartition: boole
 
 const toneLabels = {
   healthy: 'in flight',
-  pending: 'in flight · late response',
-  setting: 'in flight · times out',
-  collateral: 'in flight · disconnected',
-  failed: 'in flight · fails',
+  pending: detailed('in flight', 'late response'),
+  setting: detailed('in flight', 'times out'),
+  collateral: detailed('in flight', 'disconnected'),
+  failed: detailed('in flight', 'fails'),
   backoff: 'backoff',
   plain: 'waiting',
 } as const
@@ -61,7 +62,7 @@ export function partitionLane(
         ? `${formatCount(unbatched, 'record')} in none`
         : `up to ${formatNumber(peakOverlap(spans))} at once`,
     ].join(', '),
-    labels: labels.texts,
+    labels: labels.all,
     tracks: [density, ...dots].filter(({ from }) => from.length > 0),
     inside: {
       names: timelines.map(batchLaneId),

@@ -3,6 +3,7 @@
 
 import { groupBy } from '../../../../base/core/groupBy.ts'
 import { innerLanesOf, MAX_INNER_LANES } from '../../../../base/core/lanes/innerLanes.ts'
+import { detailed, type Label, labelText } from '../../../../base/core/lanes/label.ts'
 import type { Lane } from '../../../../base/core/lanes/lane.ts'
 import type { LaneBuilder } from '../../../../base/core/lanes/laneBuilder.ts'
 import { rules } from '../../../../base/core/trace/rules.ts'
@@ -130,13 +131,13 @@ class ProducerLanePass implements ProducerLanes {
     }
   }
 
-  request(row: number): string | undefined {
+  request(row: number): Label | undefined {
     const batches = restFieldsOf(this.trace, row)
     if (batches.length === 0) return undefined
-    if (batches.length === 1) return `Produce · batch ${batches[0]}`
+    if (batches.length === 1) return detailed('Produce', `batch ${batches[0]}`)
     const named = batches.slice(0, MAX_NAMED_BATCHES).join(', ')
     const more = batches.length - MAX_NAMED_BATCHES
-    return `Produce · batches ${named}${more > 0 ? ` and ${more} more` : ''}`
+    return detailed('Produce', more > 0 ? `batches ${named} and ${more} more` : `batches ${named}`)
   }
 
   finish(until: number): Lane[] {
@@ -237,7 +238,7 @@ class ProducerLanePass implements ProducerLanes {
     if (to === 'ABORTED') return ['failed', 'close() timed out']
     if (armedByOf(this.trace, row) >= 0) return ['setting', keyFor(this.trace, 'delivery.timeout.ms')]
     const completed = causeOf(this.trace, row)
-    if (!hasKind(this.trace, completed, kind.COMPLETED)) return ['failed', '']
+    if (!hasKind(this.trace, completed, kind.COMPLETED)) return ['failed']
     if (this.word(completed, 'outcome') === 'response') return ['failed', this.errorOf(timeline, completed)]
     const expired = causeOf(this.trace, completed)
     if (hasKind(this.trace, expired, kind.EXPIRED)) {
@@ -256,7 +257,7 @@ class ProducerLanePass implements ProducerLanes {
     }
     const whose = `${this.requestOf(armedByOf(this.trace, close))} timed out`
     timeline.addRequestTimeout(this.trace, at, close, whose)
-    return ['collateral', `disconnected · ${whose}`]
+    return ['collateral', 'disconnected', whose]
   }
 
   /** The error that the broker returned for a batch's attempt. */
@@ -369,7 +370,7 @@ const hasTrouble = ({ attempts, ends }: BatchTimeline): boolean => attempts > 1 
 /** The batches that are shown at first. Those with trouble come first, then the slowest, and then the first batch with each outcome. */
 function mainBatchesOf(order: readonly BatchTimeline[]): BatchTimeline[] {
   const outcomes = order.map(({ ends, attempts, collaterals }) =>
-    [ends[0]?.label, attempts > 1, collaterals.length > 0].join(),
+    [labelText(ends[0]?.label ?? ''), attempts > 1, collaterals.length > 0].join(),
   )
   const firsts = order.filter((_, i) => outcomes.indexOf(outcomes[i]) === i)
   const lengthOf = ({ from, phases }: BatchTimeline): number => (phases.at(-1)?.to ?? from) - from

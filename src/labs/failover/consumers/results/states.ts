@@ -1,5 +1,6 @@
 // What the coordinator and each consumer are doing over time, for their lanes.
 
+import { detailed, labelText } from '../../../../base/core/lanes/label.ts'
 import { FAULT, HEALED } from '../../../../base/core/trace/eventKinds.ts'
 import {
   fieldOf,
@@ -43,13 +44,13 @@ export function coordinatorStatesOf(run: ReadRun): BrokerState[] {
       if (ofBrokers[broker].findLast((each) => each.row <= row)?.isOut)
         return { at, row, label: 'none', tone: 'failed' }
       if (state === 'Stable' || state === 'Empty') return { at, row, label: name, tone: 'leads' }
-      return { at, row, label: `${state === 'Loading' ? 'loading' : 'rebalance'} · ${name}`, tone: 'changing' }
+      return { at, row, label: detailed(state === 'Loading' ? 'loading' : 'rebalance', name), tone: 'changing' }
     }),
   )
 }
 
 const withoutRepeats = (states: readonly BrokerState[]): BrokerState[] =>
-  states.filter(({ label }, n) => label !== states[n - 1]?.label)
+  states.filter(({ label }, n) => n === 0 || labelText(label) !== labelText(states[n - 1].label))
 
 const activities: { readonly [activity: string]: Pick<BrokerState, 'label' | 'tone'> | undefined } = {
   down: { label: 'down', tone: 'fault' },
@@ -67,7 +68,7 @@ export function consumerStatesOf({ trace }: ReadRun, consumer: number): BrokerSt
     const activity = activities[facts.activity]
     if (activity) return activity
     if (facts.cuts > 0) return { label: 'cut off', tone: 'fault' }
-    if (facts.isRemoved) return { label: 'removed · does not know it', tone: 'failed' }
+    if (facts.isRemoved) return { label: detailed('removed', 'does not know it'), tone: 'failed' }
     if (!facts.hasCoordinator) return { label: 'no coordinator', tone: 'changing' }
     return facts.partitions
       ? { label: `partition${facts.partitions.includes(',') ? 's' : ''} ${facts.partitions}`, tone: 'healthy' }
