@@ -23,7 +23,9 @@ test('a drag changes the outcome under the pointer, holds the axis still and is 
   await expect(grip).toHaveAttribute('aria-valuetext', '10 s')
   const [answer, axis] = [await headline(page).textContent(), await axisLabels(page)]
   const pointer = await pull(page, grip, 30)
-  await expect(page.locator('.timeline-name', { hasText: 'Metadata wait' }).last()).toContainText('20 s, until the setup timeout expires')
+  await expect(page.locator('.timeline-name', { hasText: 'Metadata wait' }).last()).toContainText(
+    '20 s, until the setup timeout expires',
+  )
   expect(await axisLabels(page)).toEqual(axis)
   expect(Math.abs((await centerOf(grip)).x - pointer.x)).toBeLessThan(6)
   const value = await valueIn(grip)

@@ -2,6 +2,7 @@
 // It reads the scenario and not the compiled run, so it also finds a period that uses the wrong setting. Times are in ms.
 
 import type { Run } from '../../src/analysis/results/run.ts'
+import { formatDuration } from '../../src/base/core/text/duration.ts'
 import type { Timer, TimerPeriod } from '../../src/base/core/timers.ts'
 import {
   fieldOf,
@@ -31,11 +32,12 @@ const GROWING = /(retry\.backoff|reconnect\.backoff|setup\.timeout)\.ms$/
 function boundsOfFormula(formula: string, value: number, read: ValueOf): Bounds {
   // A fetch of librdkafka also gets the time for which a broker can hold it.
   if (formula.includes(' + ')) return [1, 1].map(() => value + read('fetch.max.wait.ms')) as Bounds
-  const match = /^(?:random, (\d+) to )?([\d.]+) × (.+)$/.exec(formula.replace('half of', '0.5 ×'))
+  if (formula === `random, between ${formatDuration(value)} and ${formatDuration(2 * value)}`) return [value, 2 * value]
+  const match = /^([\d.]+) × (.+)$/.exec(formula.replace('half of', '0.5 ×'))
   if (!match) throw new Error(`The law of lengths cannot evaluate "${formula}".`)
-  const [, least, most, operand] = match
+  const [, factor, operand] = match
   const unit = /^\d/.test(operand) ? value : read(operand)
-  return [Number(least ?? most) * unit, Number(most) * unit]
+  return [Number(factor) * unit, Number(factor) * unit]
 }
 
 /** The lengths that are possible before jitter, the longest last. */

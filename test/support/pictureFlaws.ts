@@ -71,13 +71,21 @@ function* flawsOfLabels({ labels, axis, xml }) {
   }
 }
 
+/** A timer that never runs out has only a limit, so no form of its caption may read as time that has passed. */
+function* flawsOfLimit({ periods, count }, captions: readonly string[]) {
+  if (periods.length === 0 || count || periods.some(({ end }) => end === 'expired')) return
+  for (const caption of captions)
+    if (!/limit|up to|every|^Set to/i.test(caption)) yield `"${caption}" does not say that its number is a limit`
+}
+
 function* flawsOfLane(groups, { labels, layout, axis, grips }, g: number, l: number) {
-  const { id, kind, result, timer, tracks } = groups[g].lanes[l]
+  const { id, kind, result, timer, tracks, captions } = groups[g].lanes[l]
   if (!kind || kind === 'state') return
   const y = layout.groups[g].lanes[l].rows.span
   const own = labels.filter((label) => Math.abs(label.y - y) < LINE_HEIGHT)
   if (result?.form === 'count' && own.length > 0) yield* flawsOfCount(tracks[0], own[0], axis, y)
   if (own.length < (result?.was ? 2 : 1)) yield `${id} lacks a label`
+  if (timer) yield* flawsOfLimit(timer, captions)
   const { armedAt, deadline } = timer?.periods.at(-1) ?? {}
   const needsGrip = timer?.input && deadline > armedAt && deadline >= axis.view.from && deadline <= axis.view.to
   if (needsGrip && !grips.some((grip) => grip.y === y)) yield `${id} lacks its grip`

@@ -35,6 +35,28 @@ test('each timer says how it ends, or that the release lacks it', () =>
     ],
   ]))
 
+test('after a freeze in KIP-19’s example, each lane says what happens or why nothing does', () => {
+  const { scenario } = presetOf('unanswered-request')
+  const faults = scenario.world.faults.map((fault) => ({ ...fault, kind: 'pause' }))
+  const frozen = pictureFor({ ...scenario, world: { ...scenario.world, faults } }, example('unanswered-request'))
+  const { labels } = drawPicture(frozen.groups, { from: 0, to: 90_000 }, 1104)
+
+  expect(frozen.groups.map(({ lanes }) => lanes[0].name)).toEqual(['Record', 'Record'])
+  expect(labels.map(({ text }) => text.replace(/\s/g, ' ')).sort()).toEqual([
+    'Closed by the producer and reopened, but broker 1 still does not respond',
+    'Fails after 30 s',
+    'Kafka 0.8.2 does not have this timeout',
+    'NetworkException',
+    'Never starts, because no packet is lost',
+    'Never starts, because no packet is lost',
+    'Open, but broker 1 does not respond',
+    'Open, but broker 1 does not respond',
+    'Times out after 30 s',
+    'Waits forever',
+    'was 927 s',
+  ])
+})
+
 test('a timer with jitter has its setting and the spread', () =>
   expect(captionsOf(example('unreachable')).join()).toContain('10 s ± 20%'))
 

@@ -38,7 +38,14 @@ function isrTrack(run: FailoverRun, labels: Labels): Track {
   const spans = new TrackColumns('span', labels)
   for (const { from, to, isr, row } of isrStatesOf(run, partition)) {
     if (isr.length >= needed) spans.push(from, to, 'healthy', `${isr.length} in sync`, row)
-    else spans.push(from, to, 'failed', detailed(`${isr.length} in sync`, `min.insync.replicas=${input.config.minIsr}`), row)
+    else
+      spans.push(
+        from,
+        to,
+        'failed',
+        detailed(`${isr.length} in sync`, `min.insync.replicas=${input.config.minIsr}`),
+        row,
+      )
   }
   return { ...spans.finish(trace.until), name: 'ISR' }
 }
