@@ -234,7 +234,7 @@ class ProducerLanePass implements ProducerLanes {
 
   private attemptEnd(timeline: BatchTimeline, at: number, row: number, to: Word): AttemptEndStyle {
     if (to === 'SUCCEEDED')
-      return [at - (timeline.phases.at(-1)?.from ?? at) > this.overdueAfter ? 'pending' : 'healthy', '']
+      return [at - (timeline.phases.at(-1)?.from ?? at) > this.overdueAfter ? 'pending' : 'healthy']
     if (to === 'ABORTED') return ['failed', 'close() timed out']
     if (armedByOf(this.trace, row) >= 0) return ['setting', keyFor(this.trace, 'delivery.timeout.ms')]
     const completed = causeOf(this.trace, row)
