@@ -5,6 +5,7 @@ import { answerOf } from '../../../src/analysis/results/explanations/presetAnswe
 import { comparedOf } from '../../../src/analysis/results/measures.ts'
 import { runScenario } from '../../../src/analysis/results/runScenario.ts'
 import { updateFault } from '../../../src/base/scenario/edit/edit.ts'
+import { updateFaults } from '../../../src/base/scenario/edit/faultGroups.ts'
 import { inputOf } from '../../../src/base/scenario/inputs/inputs.ts'
 import { decode, encode } from '../../../src/base/scenario/link/link.ts'
 import { CONNECT } from '../../../src/simulation/client/trace/events.ts'
@@ -52,4 +53,11 @@ test('with a random order, Kafka 2.6 tries fewer or more servers', () => {
   )
   expect(Math.min(...attempts)).toBeLessThan(4)
   expect(Math.max(...attempts)).toBeGreaterThan(4)
+})
+
+test('the slider counts the brokers that the user has killed instead', () => {
+  const killed = updateFaults(latestScenario('offline-servers'), [0, 1], { kind: 'stop' })
+  const input = inputOf(killed, 'offlineServers')
+  expect([input.label, input.get(killed, 0)]).toEqual(['Killed brokers', 2])
+  expect(input.set(killed, [0], 3).world.faults.map(({ kind }) => kind)).toEqual(['stop', 'stop', 'stop'])
 })

@@ -6,12 +6,32 @@ import type { Input } from '../../../base/scenario/inputs/input.ts'
 import { limits } from '../../../base/scenario/limits.ts'
 import type { Scenario, World } from '../../../base/scenario/scenario.ts'
 
-const takesOffline = ({ kind, address, on }: Fault): boolean => kind === 'black hole' && on && address === undefined
+const OFFLINE = 'black hole'
 
-/** The indexes of the bootstrap servers that drop all packets, at any time. So the count stays when their bar is dragged. */
-const offlineServersOf = ({ nodes, faults }: World): number[] =>
-  nodes.flatMap(({ bootstrap }, index) =>
-    bootstrap && faults.some((fault) => fault.node === index && takesOffline(fault)) ? index : [],
+/** The user can give the offline brokers another fault. The slider then counts the brokers with that fault. */
+const LABELS_BY_KIND: { readonly [kind: string]: string | undefined } = {
+  [OFFLINE]: 'Offline brokers',
+  stop: 'Killed brokers',
+  pause: 'Frozen brokers',
+  mute: 'Silent brokers',
+  'cut link': 'Cut links',
+  'slow link': 'Slow links',
+}
+
+/** Returns the kind of fault that the slider counts. It follows the user's change only in an example that is about this number. */
+function countedKindOf({ faults, inOrder }: World): string {
+  const ofWholeBrokers = faults.filter(({ kind, address, on }) => on && address === undefined && LABELS_BY_KIND[kind])
+  if (!inOrder || ofWholeBrokers.some(({ kind }) => kind === OFFLINE)) return OFFLINE
+  return ofWholeBrokers.at(0)?.kind ?? OFFLINE
+}
+
+const isCountedIn = (world: World, { kind, address, on }: Fault): boolean =>
+  on && address === undefined && kind === countedKindOf(world)
+
+/** The indexes of the bootstrap servers that have the counted fault, at any time. So the count stays when their bar is dragged. */
+const offlineServersOf = (world: World): number[] =>
+  world.nodes.flatMap(({ bootstrap }, index) =>
+    bootstrap && world.faults.some((fault) => fault.node === index && isCountedIn(world, fault)) ? index : [],
   )
 
 /** Adds a broker at the end, and takes the first healthy server offline. So the healthy servers stay last. */
@@ -22,7 +42,8 @@ function withOneMore(scenario: Scenario): Scenario {
   if (offline.length > offlineServersOf(scenario.world).length) return larger
   const node = larger.world.nodes.findIndex(({ bootstrap }, index) => bootstrap && !offline.includes(index))
   // It is offline at the same time as the others.
-  const like = larger.world.faults.find(takesOffline) ?? { at: 0, kind: 'black hole', on: true }
+  const counted = larger.world.faults.find((fault) => isCountedIn(larger.world, fault))
+  const like = counted ?? { at: 0, kind: OFFLINE, on: true }
   return addFault(larger, { ...like, node })
 }
 
@@ -31,7 +52,8 @@ function withOneLess(scenario: Scenario): Scenario {
   const { nodes, faults } = scenario.world
   const last = offlineServersOf(scenario.world).at(-1)
   const healed = faults.reduceRight(
-    (edited, fault, index) => (fault.node === last && takesOffline(fault) ? removeFault(edited, index) : edited),
+    (edited, fault, index) =>
+      fault.node === last && isCountedIn(scenario.world, fault) ? removeFault(edited, index) : edited,
     scenario,
   )
   return setNodeCount(healed, nodes.length - 1)
@@ -40,13 +62,13 @@ function withOneLess(scenario: Scenario): Scenario {
 /** Empty if no bootstrap server is offline for the whole run, unless the client tries them in order: that slider stays when a fault is edited. */
 export function offlineServerInputs({ world }: Scenario): Input[] {
   const offline = offlineServersOf(world).length
-  const isOfflineThroughout = world.faults.some((each) => takesOffline(each) && each.at === 0 && !each.until)
+  const isOfflineThroughout = world.faults.some((each) => isCountedIn(world, each) && each.at === 0 && !each.until)
   if (!world.inOrder && (offline === 0 || !isOfflineThroughout)) return []
   const max = limits.brokers - (world.nodes.length - offline)
   return [
     {
       id: 'offlineServers',
-      label: 'Offline brokers',
+      label: LABELS_BY_KIND[countedKindOf(world)] ?? 'Offline brokers',
       help: 'The brokers in bootstrap.servers that are offline. Changing it adds or removes brokers, so that the number of healthy ones stays the same.',
       isShared: true,
       isImplied: true,
