@@ -15,7 +15,7 @@ import { decidingSettingOf } from '../shared/client/explain/decidingSetting.ts'
 import { librdkafkaNotes } from '../shared/client/explain/librdkafkaNote.ts'
 import { connectionMachines } from '../shared/client/explain/machines.ts'
 import { messageOf } from '../shared/client/explain/messageType.ts'
-import { clientMilestoneOf } from '../shared/client/explain/milestones.ts'
+import { clientMilestoneOf, readyConnectionAt } from '../shared/client/explain/milestones.ts'
 import { notable, notableOf } from '../shared/client/explain/notable.ts'
 import { ruleTextIn } from '../shared/client/explain/ruleTextIn.ts'
 import { describeClientEvent } from '../shared/client/explain/sentences.ts'
@@ -44,7 +44,7 @@ const events: LabEvents = {
   sentence: describeClientEvent,
   causes: (trace, row) => causeChainOf(trace, row, describeClientEvent),
   decided: decidingSettingOf,
-  milestoneOf: clientMilestoneOf,
+  milestoneOf: (trace, row) => clientMilestoneOf(trace, row) ?? readyConnectionAt(trace, row),
   symptomOf,
   ruleText: (trace, row) => ruleTextIn(trace, ruleOf(trace, row)),
 

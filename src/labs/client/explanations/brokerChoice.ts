@@ -6,6 +6,7 @@ import { formatResultDuration } from '../../../base/core/text/duration.ts'
 import { type RichText, toPlainText } from '../../../base/core/text/richText.ts'
 import { fieldOf, hasRule } from '../../../base/core/trace/trace.ts'
 import { usesLibrdkafka } from '../../../base/kafka/clients.ts'
+import type { Fault } from '../../../base/scenario/faults.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { REBOOTSTRAP_TRIGGERED } from '../../../simulation/client/trace/rules.ts'
 import { settingCode, settingInForce } from '../../shared/client/explain/settingValue.ts'
@@ -44,7 +45,7 @@ export const describeOnlyAddress = (scenario: Scenario): RichText => [
 ]
 
 export const describeOnlyTarget = (broker: string): string =>
-  `The client picks ${broker} for every attempt, and never tries the other brokers.`
+  `The client picks ${broker} for every attempt in this run, and does not try the other brokers.`
 
 export const CONNECTS_IN_PARALLEL =
   'The client does not wait for a broker that is silent. It also connects to other brokers, and uses the first one that responds.'
@@ -64,11 +65,44 @@ export function clientKeepsOldBrokers({ scenario, analysis, hasEnded }: Connecti
   return { text: toPlainText(describeMissingRebootstrap(scenario)) }
 }
 
+const BLOCKING_KINDS = [
+  'black hole',
+  'unreachable',
+  'backlog full',
+  'refuse',
+  'stop',
+  'pause',
+  'mute',
+  'stall',
+  'cut link',
+  'tls mismatch',
+]
+
+/** Whether a fault keeps a broker from answering on any of its addresses. */
+const blocksBroker = ({ on, kind, address, answers }: Fault): boolean =>
+  on && address === undefined && answers === undefined && BLOCKING_KINDS.includes(kind)
+
+export function noBrokerWorks({ trace, scenario, measure, hasEnded }: ConnectionFacts): Explanation {
+  if (hasEnded || measure !== 'metadata') return undefined
+  const { nodes, faults } = scenario.world
+  const lasting = faults.filter(
+    (fault) => blocksBroker(fault) && fault.at === 0 && (fault.until ?? Infinity) > trace.until,
+  )
+  if (!nodes.every((_, index) => lasting.some(({ node }) => node === index))) return undefined
+  if (nodes.length === 1)
+    return {
+      text: `The client can only ask ${nodes[0].name} for metadata, and that broker does not work. So no timeout can help.`,
+    }
+  return {
+    text: 'None of the brokers works, so no timeout can help. Whichever broker the client tries, it does not get metadata.',
+  }
+}
+
 export function clientStaysAtFirstAddress({ trace, scenario, setback, attempts }: ConnectionFacts): Explanation {
   if (!setback || usesLibrdkafka(trace, 'producer')) return undefined
   const { host } = setback.attempt
   const { nodes, faults } = scenario.world
-  const affectsAllAddresses = faults.some(({ on, node, address }) => on && node === host && address === undefined)
+  const affectsAllAddresses = faults.some((fault) => fault.node === host && blocksBroker(fault))
   const own = attempts.filter((attempt) => attempt.host === host)
   const repeatsFirst = own.length > 1 && own.every(({ row }) => fieldOf(trace, row, 'address') === 0)
   if (affectsAllAddresses || !repeatsFirst || (nodes[host]?.addresses ?? 1) < 2) return undefined
@@ -85,6 +119,11 @@ export function clientTriesNextAddress({ trace, scenario, setback, attempts, has
   const next = toPlainText(describeNextAddress(scenario))
   const length = formatResultDuration(lengthOf(setback))
   if (setback.end === 'refused') return { text: `An address refuses the connection at once. ${next}` }
+  if (setback.end === 'request timeout' && setback.problem !== 'slow response')
+    return {
+      text: `An address accepts the connection, but does not respond within the request timeout. ${next}`,
+      timers: ['request'],
+    }
   if (setback.problem !== 'unanswered SYN') return undefined
   if (setback.end === 'kernel')
     return { text: `An address does not answer, and Linux gives up after ${length}. ${next}`, timers: ['syn-retries'] }

@@ -15,7 +15,7 @@ export type ConnectionFacts = DrawnRun & {
   readonly parts: readonly ConnectionPart[]
   /** The client reaches what it waits for. */
   readonly hasEnded: boolean
-  /** The attempts that start before the wait ends. If the client needs its leader, only those to the leader. */
+  /** The attempts that start by the end of the wait. If the client needs its leader, only those to the leader. */
   readonly attempts: readonly ConnectionAttempt[]
   /** What takes most of the wait. Undefined if nothing goes wrong for long. */
   readonly setback: Setback | undefined
@@ -31,7 +31,7 @@ export function connectionFactsOf(drawn: DrawnRun): ConnectionFacts {
   const parts = measure === 'connected' ? [...analysis.parts, ...analysis.retryParts] : analysis.parts
   const from = analysis.goal === 'reconnect' ? (parts.at(0)?.from ?? 0) : 0
   const wait = { from, to: reading?.value ?? trace.until }
-  const started = connectionAttemptsIn(trace, trace.rows).filter(({ at }) => at < wait.to)
+  const started = connectionAttemptsIn(trace, trace.rows).filter(({ at }) => at <= wait.to)
   return {
     ...drawn,
     analysis,

@@ -134,7 +134,9 @@ function connectingSetbackOf(trace: Trace, attempt: ConnectionAttempt, pauseEnds
 /** Returns what is wrong with the address of a failed attempt, if the broker has another one. */
 function addressProblemOf(trace: Trace, { row, host, at }: ConnectionAttempt): ConnectingProblem | undefined {
   if (hasRule(trace, row, OLD_ADDRESS_CACHED)) return 'cached address'
-  const begun = faultPeriodsOf(trace).filter((fault) => fault.host === host && fault.from <= at)
+  const faults = faultPeriodsOf(trace)
+  if (!faults.some(({ kind }) => kind === 'wrong address' || kind === 'new address')) return undefined
+  const begun = faults.filter((fault) => fault.host === host && fault.from <= at)
   const active = begun.filter(({ to }) => at < to)
   // Bootstrap servers have negative ids.
   const usesAdvertisedAddress = (subjectAt(trace, row).node ?? -1) >= 0

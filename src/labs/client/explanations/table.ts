@@ -13,6 +13,7 @@ import {
   clientRebootstraps,
   clientStaysAtFirstAddress,
   clientTriesNextAddress,
+  noBrokerWorks,
 } from './brokerChoice.ts'
 import { type ConnectionFacts, connectionFactsOf } from './facts.ts'
 import {
@@ -23,6 +24,7 @@ import {
   producerIdIsDelayed,
   recordFailsWithoutMetadata,
   setupTimeoutEndsAttempt,
+  setupTimeoutIsCapped,
   setupTimeoutIsCheckedLate,
   setupTimeoutIsTooShort,
 } from './timeouts.ts'
@@ -34,6 +36,7 @@ const table: readonly ExplanationEntry<ConnectionFacts>[] = [
   keepaliveFindsDeadConnection,
   clientRebootstraps,
   clientKeepsOldBrokers,
+  noBrokerWorks,
   clientStaysAtFirstAddress,
   clientTriesNextAddress,
   clientConnectsInParallel,
@@ -41,6 +44,7 @@ const table: readonly ExplanationEntry<ConnectionFacts>[] = [
   setupTimeoutIsTooShort,
   setupTimeoutIsCheckedLate,
   kernelEndsAttempt,
+  setupTimeoutIsCapped,
   setupTimeoutEndsAttempt,
   otherTimeoutEndsConnection,
   clientStillWaits,

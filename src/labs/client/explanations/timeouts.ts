@@ -11,6 +11,7 @@ import { usesLibrdkafka } from '../../../base/kafka/clients.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { KEEPALIVE_GAVE_UP, UNBOUNDED_WAIT } from '../../../simulation/client/trace/rules.ts'
 import { settingCode, settingInForce } from '../../shared/client/explain/settingValue.ts'
+import { JITTER } from '../../shared/client/timers/periodList.ts'
 import { clientTimers } from '../../shared/client/timers/timers.ts'
 import { type ConnectionFacts, endingInputOf } from './facts.ts'
 import { describeSetback } from './setbackSentences.ts'
@@ -18,6 +19,7 @@ import { describeSetback } from './setbackSentences.ts'
 type Explanation = WrittenExplanation | undefined
 
 const SETUP = 'socket.connection.setup.timeout.ms'
+const SETUP_MAX = 'socket.connection.setup.timeout.max.ms'
 
 /** A late check that takes a smaller share of the wait is not worth a sentence. */
 const LATE_SHARE = 0.1
@@ -119,6 +121,20 @@ export function setupTimeoutIsTooShort({ setback, attempts }: ConnectionFacts): 
     ? 'The connection needs longer to open than the setup timeout allows. The client doubles that timeout after each failure, until it is long enough.'
     : 'The connection needs longer to open than the setup timeout allows, so the client gives up on a broker that would answer.'
   return { text, timers: ['setup'] }
+}
+
+export function setupTimeoutIsCapped(facts: ConnectionFacts): Explanation {
+  const { scenario, setback } = facts
+  if (setback?.end !== 'setup timeout') return undefined
+  const [setMs, maximumMs] = [SETUP, SETUP_MAX].map((key) => Number(settingInForce(scenario, 0, key)?.value))
+  const longestMs = scenario.world.jitter ? (1 + JITTER) * maximumMs : maximumMs
+  const isCapped = setMs > maximumMs && setback.attempt.setupTimeout <= longestMs
+  if (!isCapped) return undefined
+  return {
+    text: `The setup timeout is set to ${formatResultDuration(setMs)}, but ${SETUP_MAX} limits it. So the client gives up on the connection after ${formatResultDuration(maximumMs)}.`,
+    timers: ['setup'],
+    endedBy: endingInputOf(facts, SETUP_MAX),
+  }
 }
 
 export function setupTimeoutEndsAttempt(facts: ConnectionFacts): Explanation {

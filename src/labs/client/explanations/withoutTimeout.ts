@@ -1,6 +1,7 @@
 // Explains a wait for a connection in which no timeout expires: the client gets an error at once, the fault ends, or nothing is wrong.
 
 import type { WrittenExplanation } from '../../../analysis/results/explanations/table.ts'
+import { sharesOf } from '../../../analysis/results/waits/wait.ts'
 import { formatDuration, formatResultDuration } from '../../../base/core/text/duration.ts'
 import { capitalize } from '../../../base/core/text/grammar.ts'
 import { settingInForce } from '../../shared/client/explain/settingValue.ts'
@@ -51,11 +52,25 @@ export function errorEndsAttempt(facts: ConnectionFacts): Explanation {
     return {
       text: `${problem} The client keeps trying, and gets through after the fault ends at ${formatDuration(fault.to)}.`,
     }
-  if (setback.problem === 'refused' && fault?.kind === 'stop')
-    return { text: 'A killed broker refuses the connection at once, so no timeout is needed.' }
-  if (setback.problem === 'refused')
-    return { text: 'A closed port refuses the connection at once, so no timeout is needed.' }
+  if (setback.problem === 'refused') return explainRefusal(facts, fault?.kind === 'stop')
   return { text: `${problem} The client gets that error, and tries again.` }
+}
+
+/** From this length on, in ms, the pause after a refusal is worth naming. */
+const LONG_PAUSE_MS = 500
+
+function explainRefusal({ parts }: ConnectionFacts, isKilled: boolean): WrittenExplanation {
+  const refusal = isKilled
+    ? 'A killed broker refuses the connection at once, so no timeout is needed.'
+    : 'The host refuses a connection to a closed port at once, so no timeout is needed.'
+  const [longest] = sharesOf(parts)
+  const key =
+    longest?.tone === 'backoff' && longest.total / longest.count >= LONG_PAUSE_MS ? longest.rule.setting : undefined
+  if (!key) return { text: refusal }
+  return {
+    text: `${refusal} The client only waits for ${key} before its next attempt.`,
+    timers: [key === 'retry.backoff.ms' ? 'retry-backoff' : 'reconnect-backoff'],
+  }
 }
 
 export function connectionRecovers({ trace, setback }: ConnectionFacts): Explanation {
@@ -90,16 +105,24 @@ export function nothingGoesWrong({
   hasEnded,
 }: ConnectionFacts): Explanation {
   const [first] = attempts
-  const hasFailure = attempts.some(({ end, endAt }) => end !== 'open' && endAt <= wait.to)
-  if (setback || !hasEnded || !first || hasFailure) return undefined
+  const failed = attempts.filter(({ end, endAt }) => end !== 'open' && endAt <= wait.to)
+  if (setback || !hasEnded || !first || failed.some(({ end }) => end !== 'refused')) return undefined
   const faults = faultPeriodsOf(trace)
   const earlyFaults = faults.filter(({ from }) => from < wait.to)
   const roundTripMs = 2 * scenario.world.latency
-  if (earlyFaults.some(({ kind, host }) => kind === 'slow link' && host === first.host))
+  if (earlyFaults.some(({ kind, host }) => kind === 'slow link' && attempts.some((each) => each.host === host)))
     return { text: 'The slow link delays each round trip, but the client does not reach any timeout.' }
   if (roundTripMs >= SLOW_ROUND_TRIP_MS)
     return {
       text: `The client does not reach any timeout here. It spends the time on round trips of ${formatDuration(roundTripMs)} each.`,
+    }
+  if (failed.length > 0) return undefined
+  const isSilenced = faults.some(
+    ({ kind, host }) => host === first.host && ['black hole', 'cut link', 'pause', 'mute'].includes(kind),
+  )
+  if (analysis.goal === 'connect' && earlyFaults.length === 0 && isSilenced && first.end === 'open')
+    return {
+      text: 'The connection opens before the fault begins. The client gets no error on it afterwards, so it does not notice the fault.',
     }
   if (analysis.goal === 'metadata' && earlyFaults.length > 0) return { text: describeFirstBroker(first.name) }
   if (earlyFaults.length === 0 && scenario.world.faults.some(({ on, at }) => on && at >= wait.to))

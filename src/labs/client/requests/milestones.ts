@@ -3,7 +3,7 @@
 import type { DrawnRun } from '../../../analysis/results/explanations/table.ts'
 import type { LabMilestone } from '../../../analysis/results/result.ts'
 import { formatDuration } from '../../../base/core/text/duration.ts'
-import { capitalize, formatCount } from '../../../base/core/text/grammar.ts'
+import { capitalize } from '../../../base/core/text/grammar.ts'
 import { rules } from '../../../base/core/trace/rules.ts'
 import {
   armedByOf,
@@ -18,6 +18,7 @@ import {
   wordAt,
 } from '../../../base/core/trace/trace.ts'
 import { usesLibrdkafka } from '../../../base/kafka/clients.ts'
+import { errorPhrase } from '../../../base/kafka/vocabulary.ts'
 import { CLOSE, SEND } from '../../../simulation/client/trace/events.ts'
 import { BATCH, CALLBACK } from '../../../simulation/client/trace/producerEvents.ts'
 import { BATCH_EXPIRED_UNSENT, RETRIES_EXHAUSTED } from '../../../simulation/client/trace/producerRules.ts'
@@ -27,7 +28,7 @@ import { recordIndexOf } from '../../shared/client/results/recordIndex.ts'
 import { requestFateOf } from '../explanations/requestFates.ts'
 import { faultPeriodsOf } from '../explanations/setbacks.ts'
 import { recordFactsOf } from './explanations/facts.ts'
-import { attemptCountOf, endRule } from './results/recordEnds.ts'
+import { attemptCountOf, endRule, recordsByOutcome } from './results/recordEnds.ts'
 
 export function requestMilestoneOf(trace: Trace, row: number): LabMilestone | undefined {
   if (hasKind(trace, row, SEND)) {
@@ -40,9 +41,9 @@ export function requestMilestoneOf(trace: Trace, row: number): LabMilestone | un
     case CLOSE:
       return withRequestExplained(trace, row, milestone)
     case BATCH:
-      return hasRule(trace, row, BATCH_EXPIRED_UNSENT)
-        ? { ...milestone, expiryText: describeUnsentBatch(trace, row) }
-        : milestone
+      if (hasRule(trace, row, BATCH_EXPIRED_UNSENT))
+        return { ...milestone, expiryText: describeUnsentBatch(trace, row) }
+      return { ...milestone, effect: 'the producer gives up' }
     case CALLBACK:
       return withRetriesExplained(trace, row, milestone)
     default:
@@ -55,6 +56,9 @@ function describeUnansweredRecord(trace: Trace, sendRow: number): string | undef
   if (!hasKind(trace, sendRow, SEND) || wordAt(trace, sendRow, 'api') !== 'PRODUCE') return undefined
   const [batch] = restFieldsOf(trace, sendRow)
   if (firstSendRowOf(trace, batch) !== sendRow) return undefined
+  // The story of a retry that reaches the log needs its room for the two writes.
+  const { copies, knownAgain } = recordIndexOf(trace)
+  if (copies[batch] > 1 || knownAgain[batch] >= 0) return undefined
   const { name, host } = subjectAt(trace, sendRow)
   switch (requestFateOf(trace, sendRow)) {
     case 'frozen':
@@ -90,7 +94,8 @@ function withRequestExplained(trace: Trace, row: number, closing: LabMilestone):
 }
 
 function describeUnsentBatch(trace: Trace, row: number): string {
-  const waited = formatDuration(timeOfRow(trace, row) - timeOfRow(trace, armedByOf(trace, row)))
+  const queuedRow = armedByOf(trace, row)
+  const waited = formatDuration(fieldOf(trace, queuedRow, 'expiresAt') - timeOfRow(trace, queuedRow))
   return `The record could not be sent within ${waited} (request.timeout.ms), so it fails.`
 }
 
@@ -99,14 +104,15 @@ function withRetriesExplained(trace: Trace, row: number, outcome: LabMilestone):
   if (!outcome.isFailure) return outcome
   const record = fieldOf(trace, row, 'record')
   const companion = outcome.companion ?? companionOf(trace, firstSendRowOf(trace, recordIndexOf(trace).batch[record]))
+  const subject = recordsByOutcome(trace).failed.length === 1 ? 'The record' : `Record ${record}`
   // librdkafka has retries that do not count.
   if (endRule(trace, row) !== rules[RETRIES_EXHAUSTED] || usesLibrdkafka(trace, 'producer'))
-    return { ...outcome, companion }
+    return { ...outcome, companion, text: `${subject} fails with ${errorPhrase(wordAt(trace, row, 'outcome'))}.` }
   const retries = attemptCountOf(trace, record) - 1
   const text =
     retries === 0
-      ? 'The record fails, because retries=0.'
-      : `The record fails, because the producer has used its ${formatCount(retries, 'retry', 'retries')}.`
+      ? `${subject} fails, because retries=0.`
+      : `${subject} fails, because no retry is left (retries=${retries}).`
   return { ...outcome, text, companion }
 }
 

@@ -11,8 +11,7 @@ import { faultPeriodsOf, mainSetbackIn } from '../../explanations/setbacks.ts'
 import { outcomeOf } from '../headline/outcome.ts'
 import { longestCallOf } from '../headline/readings.ts'
 import { describeCallLimit } from '../results/apiCall.ts'
-import { recordFactsOf } from './facts.ts'
-import { endingOf, MISSING_TOPIC } from './obstacles.ts'
+import { MISSING_TOPIC } from './obstacles.ts'
 
 type Explanation = WrittenExplanation | undefined
 
@@ -47,7 +46,7 @@ export function consumerOrAdminCall({ trace, scenario }: DrawnRun): Explanation 
 
 export function producerCall(drawn: DrawnRun): Explanation {
   const { trace, scenario, measure, readings } = drawn
-  const { calls, record } = outcomeOf(trace, scenario)
+  const { calls, record, status } = outcomeOf(trace, scenario)
   const isAsked = (measure === 'blocked' && readings.blocked?.severity !== 'none') || record < 0
   const longestRow = isAsked ? longestCallOf(trace)?.row : undefined
   const call = calls.find(({ row }) => row === longestRow)
@@ -60,8 +59,6 @@ export function producerCall(drawn: DrawnRun): Explanation {
     const limit = toPlainText([settingCode(scenario, 0, key)])
     return { text: `${obstacle} partitionsFor() gives up after ${limit}.`, timers: ['max-block'] }
   }
-  const facts = recordFactsOf(drawn)
-  if (facts?.status !== 'failed' && facts?.status !== 'pending') return { text: describeWaitForRecords(call.name) }
-  const ending = endingOf(facts)
-  return { ...ending, text: `${describeWaitForRecords(call.name)} ${ending.text}` }
+  // What keeps a record from succeeding also explains the call that waits for it.
+  return status === 'ok' || record < 0 ? { text: describeWaitForRecords(call.name) } : undefined
 }

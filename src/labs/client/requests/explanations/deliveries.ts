@@ -8,7 +8,7 @@ import { hasRule, rowsOfKind, subjectAt, timeOfRow } from '../../../../base/core
 import { keyFor } from '../../../../base/kafka/vocabulary.ts'
 import type { Scenario } from '../../../../base/scenario/scenario.ts'
 import { DROPPED } from '../../../../simulation/client/trace/events.ts'
-import { HELD_BY_LINGER } from '../../../../simulation/client/trace/producerRules.ts'
+import { HELD_BY_EARLIER_BATCH, HELD_BY_LINGER } from '../../../../simulation/client/trace/producerRules.ts'
 import { BROKER_CLOSED_IDLE } from '../../../../simulation/client/trace/rules.ts'
 import { settingCode, settingInForce } from '../../../shared/client/explain/settingValue.ts'
 import { connectionAttemptsIn } from '../../../shared/client/results/connectionAttempts.ts'
@@ -40,6 +40,12 @@ export const describeIgnoredRetry = (scenario: Scenario): RichText => [
   ').',
 ]
 
+export const describeSingleRetry = (scenario: Scenario): RichText => [
+  'With ',
+  settingCode(scenario, 0, IDEMPOTENCE),
+  ', the producer retries only one batch at a time.',
+]
+
 export const UNACKNOWLEDGED: RichText = [
   'With ',
   code('acks=0'),
@@ -60,6 +66,19 @@ export function brokerIgnoresRetry({ trace, scenario, measure, status }: RecordF
 
 export const successIsNotAcknowledged = ({ status }: RecordFacts): Explanation =>
   status === 'unwritten' ? { text: toPlainText(UNACKNOWLEDGED) } : undefined
+
+export function retryWaitsForItsTurn({ scenario, status, intervals, setback }: RecordFacts): Explanation {
+  if (status !== 'ok' || setback || !intervals.some(({ rule }) => rule === rules[HELD_BY_EARLIER_BATCH]))
+    return undefined
+  return { text: `${toPlainText(describeSingleRetry(scenario))} So the record waits for the retries before it.` }
+}
+
+export function retrySucceeds({ status, sendRows }: RecordFacts): Explanation {
+  if (status !== 'ok' || sendRows.length < 2) return undefined
+  return {
+    text: `The first attempt fails, so the producer sends the record again. Attempt ${sendRows.length} succeeds.`,
+  }
+}
 
 export function idleConnectionDoesNoHarm({ trace, scenario, status, setback }: RecordFacts): Explanation {
   if (status !== 'ok' || setback) return undefined

@@ -1,11 +1,13 @@
 // Explains a record that fails, still waits or is late, in two sentences: what holds it up, and how that ends.
 
 import type { WrittenExplanation } from '../../../../analysis/results/explanations/table.ts'
+import type { Range } from '../../../../base/core/range.ts'
 import { formatDuration } from '../../../../base/core/text/duration.ts'
 import { toPlainText } from '../../../../base/core/text/richText.ts'
 import { rules } from '../../../../base/core/trace/rules.ts'
-import { subjectOf } from '../../../../base/core/trace/trace.ts'
+import { rowsOfKind, subjectAt, subjectOf, type Trace, timeOfRow, wordAt } from '../../../../base/core/trace/trace.ts'
 import { keyFor } from '../../../../base/kafka/vocabulary.ts'
+import { RECEIVE } from '../../../../simulation/client/trace/events.ts'
 import * as producerRule from '../../../../simulation/client/trace/producerRules.ts'
 import { connectionAttemptsIn } from '../../../shared/client/results/connectionAttempts.ts'
 import { failingLimitOf } from '../../../shared/client/results/deadline.ts'
@@ -24,29 +26,34 @@ export const describeErrorResponse = (error: string): string => `The broker reje
 
 export const MISSING_TOPIC = 'The topic does not exist, so the brokers have no metadata for it.'
 
+const BACKLOG = 'Records arrive faster than the broker answers, so they queue up.'
+
 /** Returns one sentence about what holds the record up for most of its wait. Undefined if nothing does. */
 function describeObstacle(facts: RecordFacts): string | undefined {
   const { trace, mainInterval, errors, sendRows, setback, wait } = facts
   const error = errors.at(-1)
   const isRejected = error !== undefined && (!setback || errors.length === sendRows.length)
-  const lacksTopic = faultPeriodsOf(trace).some(
-    ({ kind, from, to }) => kind === 'no topic' && from <= wait.from && wait.from < to,
-  )
   if (mainInterval?.what === 'memory') return undefined
-  if (lacksTopic && (sendRows.length === 0 || !setback) && !isCreatedBefore(facts)) return MISSING_TOPIC
+  if (lacksTopic(trace, wait)) return MISSING_TOPIC
   if (mainInterval?.rule === rules[producerRule.HELD_WITHOUT_LEADER] && !setback)
     return 'The partition has no leader, so the producer has nowhere to send the record.'
   if (isRejected) return describeErrorResponse(error)
   if (failsBeforeConnection(facts)) return 'The broker fails before the connection is open, so no request is sent.'
   if (setback) return describeSetback(trace, setback)
-  if (mainInterval && asPart(mainInterval).isBacklog)
-    return 'Records arrive faster than the broker answers, so the record waits behind earlier ones.'
+  if (mainInterval && asPart(mainInterval).isBacklog) return BACKLOG
   return undefined
 }
 
-/** Whether the producer has other worries than a topic that is missing at the start: the topic exists for most of the wait. */
-const isCreatedBefore = ({ trace, wait }: RecordFacts): boolean =>
-  faultPeriodsOf(trace).every(({ kind, to }) => kind !== 'no topic' || to - wait.from < wait.to - to)
+/** Whether brokers answer during a wait, and the topic is missing for most of it. */
+function lacksTopic(trace: Trace, wait: Range): boolean {
+  const middle = (wait.from + wait.to) / 2
+  const isMissing = faultPeriodsOf(trace).some(
+    ({ kind, from, to }) => kind === 'no topic' && from <= wait.from && middle < to,
+  )
+  const isAnswer = (row: number): boolean =>
+    wordAt(trace, row, 'api') === 'METADATA' && wait.from <= timeOfRow(trace, row) && timeOfRow(trace, row) <= wait.to
+  return isMissing && rowsOfKind(trace, RECEIVE).some(isAnswer)
+}
 
 /** Whether a fault strikes while the producer still opens its first connection to the leader. */
 function failsBeforeConnection({ trace, setback, sendRows, mainInterval, wait }: RecordFacts): boolean {
@@ -60,12 +67,12 @@ function failsBeforeConnection({ trace, setback, sendRows, mainInterval, wait }:
 }
 
 /** Returns the sentence about what ends the record or would end it, with the timers that it names. */
-export function endingOf(facts: RecordFacts): WrittenExplanation {
+function endingOf(facts: RecordFacts): WrittenExplanation {
   const { trace, scenario, record, measure } = facts
   const { text, suspects } = describeRecordEnd(scenario, trace, 0, record)
   const timers = clientTimers(scenario, 0)
   const endRow = recordIndexOf(trace).ended[record]
-  const limit = endRow < 0 || measure === 'blocked' ? undefined : failingLimitOf(trace, timers, endRow)
+  const limit = endRow < 0 ? undefined : failingLimitOf(trace, timers, endRow)
   const named = timers.filter(({ input }) => input !== undefined && suspects.includes(input))
   return {
     text: toPlainText(text),
@@ -81,9 +88,18 @@ export function recordDoesNotSucceed(facts: RecordFacts): Explanation {
   return obstacle ? { ...ending, text: `${obstacle} ${ending.text}` } : ending
 }
 
+export function producerFindsNewAddress({ trace, status, setback, sendRows, wait }: RecordFacts): Explanation {
+  const fault = setback && faultBehind(trace, setback, 'new address')
+  if (status !== 'ok' || !fault || fault.to > wait.to) return undefined
+  if (subjectAt(trace, sendRows.at(-1) ?? 0).host !== fault.host) return undefined
+  return {
+    text: `The broker is back with a new IP address at ${formatDuration(fault.to)}. The producer looks up its name again, and connects to the new address.`,
+  }
+}
+
 export function producerReconnects({ trace, status, setback, mainInterval, wait }: RecordFacts): Explanation {
   if (status !== 'ok' || setback?.problem !== 'refused') return undefined
-  const fault = faultBehind(trace, setback, 'stop', 'refuse', 'new address')
+  const fault = faultBehind(trace, setback, 'stop', 'refuse')
   if (!fault || fault.to > wait.to) return undefined
   const reconnects = `The producer reconnects until the broker is back at ${formatDuration(fault.to)}.`
   if (mainInterval?.what !== 'metadata' || mainInterval.rule.setting !== 'max.block.ms')
@@ -104,6 +120,11 @@ export function recordSucceedsLate(facts: RecordFacts): Explanation {
     }
   const obstacle = describeObstacle(facts)
   if (!obstacle) return undefined
+  if (obstacle === BACKLOG && !facts.readings.failed?.value)
+    return { text: 'Records wait behind earlier ones, but the broker answers fast enough that none of them expires.' }
+  const { batch, knownAgain } = recordIndexOf(trace)
+  if (facts.measure === 'duplicated' && sendRows.length > 1 && knownAgain[batch[facts.record]] < 0)
+    return { text: `${obstacle} The producer retries, but the broker writes only one of the attempts.` }
   if (mainInterval?.what === 'metadata' && mainInterval.rule.setting === 'max.block.ms')
     return {
       text: `${obstacle} send() blocks until the metadata arrives, which is within max.block.ms.`,
@@ -111,5 +132,5 @@ export function recordSucceedsLate(facts: RecordFacts): Explanation {
     }
   if (sendRows.length > 1)
     return { text: `${obstacle} The producer sends the record again, and attempt ${sendRows.length} succeeds.` }
-  return { text: `${obstacle} The record is delayed, but it succeeds before any limit fails it.` }
+  return { text: `${obstacle} The record is delayed, but is delivered in the end.` }
 }

@@ -12,10 +12,12 @@ import {
   idleConnectionDoesNoHarm,
   nothingDelaysRecord,
   retryDuplicatesRecord,
+  retrySucceeds,
+  retryWaitsForItsTurn,
   successIsNotAcknowledged,
 } from './deliveries.ts'
 import { type RecordFacts, recordFactsOf } from './facts.ts'
-import { producerReconnects, recordDoesNotSucceed, recordSucceedsLate } from './obstacles.ts'
+import { producerFindsNewAddress, producerReconnects, recordDoesNotSucceed, recordSucceedsLate } from './obstacles.ts'
 import {
   idleConnectionWasDropped,
   onlyTcpCouldNotice,
@@ -36,8 +38,11 @@ const recordTable: readonly ExplanationEntry<RecordFacts>[] = [
   requestTimeoutFailsRecord,
   recordDoesNotSucceed,
   responseArrivesInTime,
+  producerFindsNewAddress,
   producerReconnects,
+  retryWaitsForItsTurn,
   recordSucceedsLate,
+  retrySucceeds,
   idleConnectionDoesNoHarm,
   nothingDelaysRecord,
 ]

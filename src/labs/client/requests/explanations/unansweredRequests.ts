@@ -6,15 +6,18 @@ import { formatDuration, formatResultDuration } from '../../../../base/core/text
 import { toPlainText } from '../../../../base/core/text/richText.ts'
 import { rules } from '../../../../base/core/trace/rules.ts'
 import { fieldOf, type Trace, timeOfRow } from '../../../../base/core/trace/trace.ts'
-import { keyFor } from '../../../../base/kafka/vocabulary.ts'
+import { errorPhrase, keyFor } from '../../../../base/kafka/vocabulary.ts'
 import { DEFAULT_IDLE_LIMIT } from '../../../../base/scenario/faults.ts'
 import { RETRIES_EXHAUSTED } from '../../../../simulation/client/trace/producerRules.ts'
 import { DATA_GAVE_UP, UNBOUNDED_WAIT } from '../../../../simulation/client/trace/rules.ts'
 import { settingCode, settingInForce } from '../../../shared/client/explain/settingValue.ts'
 import { batchExpirySetting } from '../../../shared/client/results/batchExpiry.ts'
+import { recordOutcomeOf } from '../../../shared/client/results/recordIndex.ts'
+import { recordIntervalsOf } from '../../../shared/client/results/recordIntervals.ts'
 import { endingInputOf } from '../../explanations/facts.ts'
 import { describeSetback } from '../../explanations/setbackSentences.ts'
 import { faultBehind } from '../../explanations/setbacks.ts'
+import { recordsByOutcome } from '../results/recordEnds.ts'
 import type { RecordFacts } from './facts.ts'
 
 type Explanation = WrittenExplanation | undefined
@@ -77,7 +80,7 @@ export function tcpGivesUp(facts: RecordFacts): Explanation {
   if (Number.isFinite(timeoutOf(trace, sendRows[0])))
     return {
       ...about,
-      text: 'Linux stops sending the lost request again (tcp_retries2) before the request timeout expires. It reports the broken connection, and the record fails.',
+      text: 'Linux gives up on the lost request (tcp_retries2) before the request timeout expires. It reports the broken connection, and the record fails.',
     }
   if (faultBehind(trace, setback, 'black hole'))
     return {
@@ -90,6 +93,12 @@ export function tcpGivesUp(facts: RecordFacts): Explanation {
   }
 }
 
+/** Whether the last record that fails has not timed out itself. */
+function failsWithEarlierRequest(trace: Trace): boolean {
+  const record = recordsByOutcome(trace).failed.at(-1)
+  return record !== undefined && recordIntervalsOf(trace, record).at(-1)?.collateralOf !== undefined
+}
+
 export function requestTimeoutFailsRecord(facts: RecordFacts): Explanation {
   const { trace, scenario, intervals, sendRows, setback, ending, wait } = facts
   const last = intervals.findLast(({ what }) => what === 'in flight')
@@ -97,9 +106,10 @@ export function requestTimeoutFailsRecord(facts: RecordFacts): Explanation {
   const key = keyFor(trace, REQUEST)
   const retries = toPlainText([settingCode(scenario, 0, 'retries')])
   const timers = ['request']
-  if (last.collateralOf !== undefined)
+  const error = errorPhrase(recordOutcomeOf(trace, facts.record) ?? '')
+  if (last.collateralOf !== undefined || (facts.measure === 'failed' && failsWithEarlierRequest(trace)))
     return {
-      text: `An earlier request times out (${key}), and the producer closes the connection. That also fails the other requests on that connection.`,
+      text: `One request times out (${key}), and the producer closes the connection. So the other requests on that connection fail too, with ${error}.`,
       timers,
     }
   const lateMs = totalLengthOf(intervals.filter(({ what }) => what === 'late'))
@@ -122,14 +132,20 @@ export function requestTimeoutFailsRecord(facts: RecordFacts): Explanation {
       ...about,
       text: `${problem} The request fails after ${key}, and the producer does not retry (${retries}).`,
     }
-  if (batchExpirySetting(scenario, 0) !== 'delivery.timeout.ms')
+  const isKip19 = setback.end === 'request timeout' && batchExpirySetting(scenario, 0) !== 'delivery.timeout.ms'
+  if (isKip19 && setback.problem === 'lost')
+    return {
+      ...about,
+      text: `Since Kafka 0.9 (KIP-19), the producer stops waiting after ${key}. It closes the connection and reports the error.`,
+    }
+  if (isKip19)
     return {
       ...about,
       text: `The producer has its own limit. After ${key}, it closes the connection and reports the error.`,
     }
   return {
     ...about,
-    text: `The producer stops waiting for a response after ${key}. It does not retry (${retries}), so the record fails.`,
+    text: `The producer stops waiting for a response after ${key}. It does not retry (${retries}), so the record fails with ${error}.`,
   }
 }
 

@@ -32,7 +32,12 @@ import {
   aboutSlowCluster,
 } from '../../results/statements.ts'
 import { describeWaitForRecords, FORCED_CLOSE } from '../explanations/calls.ts'
-import { describeDuplicate, describeIgnoredRetry, UNACKNOWLEDGED } from '../explanations/deliveries.ts'
+import {
+  describeDuplicate,
+  describeIgnoredRetry,
+  describeSingleRetry,
+  UNACKNOWLEDGED,
+} from '../explanations/deliveries.ts'
 import { describeErrorResponse } from '../explanations/obstacles.ts'
 import { describeCallLimit } from '../results/apiCall.ts'
 import type { BlockingCall } from '../results/blockingCalls.ts'
@@ -215,7 +220,7 @@ function aboutWaits(run: Explained, measure: string): Statement[] {
     if (share.rule === rules[HELD_BY_EARLIER_BATCH])
       return {
         suspects: ['enable.idempotence'],
-        text: ['With ', valueIn(run, 'enable.idempotence'), ', the producer retries only one batch at a time.'],
+        text: describeSingleRetry(run.scenario),
       }
     const waits = `the ${wait?.measure === 'blocked' ? 'call' : wait?.isOfCount ? 'first failed record' : 'record'} waits ${formatResultDuration(share.total)} ${share.isBacklog ? 'behind' : 'for'} ${share.label}`
     if (share.rule === rules[ONE_REQUEST_AT_A_TIME]) return { suspects: ['service'], text: [waits] }

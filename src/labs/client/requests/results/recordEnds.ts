@@ -1,6 +1,7 @@
 // Explains which setting ended a record, or would end it.
 
 import type { Statement } from '../../../../analysis/results/analysis.ts'
+import { memoize } from '../../../../base/core/memoize.ts'
 import { formatDuration } from '../../../../base/core/text/duration.ts'
 import { code, linkedNumber, type RichText, type TextPiece } from '../../../../base/core/text/richText.ts'
 import { type Rule, rules } from '../../../../base/core/trace/rules.ts'
@@ -22,6 +23,7 @@ import { usesLibrdkafka } from '../../../../base/kafka/clients.ts'
 import { termsOf } from '../../../../base/kafka/vocabulary.ts'
 import type { Scenario } from '../../../../base/scenario/scenario.ts'
 import * as kind from '../../../../simulation/client/trace/events.ts'
+import { BATCH } from '../../../../simulation/client/trace/producerEvents.ts'
 import * as producerRule from '../../../../simulation/client/trace/producerRules.ts'
 import * as rule from '../../../../simulation/client/trace/rules.ts'
 import { fullQueueKeyOf, settingCode, settingInForce } from '../../../shared/client/explain/settingValue.ts'
@@ -37,7 +39,9 @@ type RecordsByOutcome = {
   readonly open: number[]
 }
 
-export function recordsByOutcome(trace: Trace): RecordsByOutcome {
+export const recordsByOutcome = memoize(sortRecords)
+
+function sortRecords(trace: Trace): RecordsByOutcome {
   const { count } = recordIndexOf(trace)
   const ends: RecordsByOutcome = { count, ok: [], failed: [], open: [] }
   for (let record = 0; record < count; record++) {
@@ -134,8 +138,12 @@ export function describeRecordEnd(scenario: Scenario, trace: Trace, variant: num
 function describeExpiry(trace: Trace, record: number, limit: TextPiece): RichText {
   const blocksInSend = recordIndexOf(trace).appended[record] < 0 && !usesLibrdkafka(trace, 'producer')
   if (blocksInSend) return describeMetadataLimit(trace, limit)
-  if (attemptCountOf(trace, record) > 1)
-    return ['The producer retries until ', limit, ' expires, and then the record fails.']
+  if (attemptCountOf(trace, record) === 0) return ['The record is never sent, and fails when ', limit, ' expires.']
+  const { batch, rowsOf } = recordIndexOf(trace)
+  const isRetried = rowsOf(batch[record]).some(
+    (row) => hasKind(trace, row, BATCH) && wordAt(trace, row, 'to') === 'RETRYING',
+  )
+  if (isRetried) return ['The producer keeps trying until ', limit, ' expires, and then the record fails.']
   return ['The record waits until ', limit, ' expires, and then fails.']
 }
 

@@ -14,6 +14,7 @@ import {
   type Trace,
   wordAt,
 } from '../../../../base/core/trace/trace.ts'
+import { isReadyState } from '../../../../base/core/trace/words.ts'
 import { errorPhrase } from '../../../../base/kafka/vocabulary.ts'
 import * as kind from '../../../../simulation/client/trace/events.ts'
 import * as producerKind from '../../../../simulation/client/trace/producerEvents.ts'
@@ -95,6 +96,12 @@ export function clientMilestoneOf(trace: Trace, row: number): LabMilestone | und
     default:
       return undefined
   }
+}
+
+/** Returns the outcome of a wait for a connection, if this event makes one ready. */
+export function readyConnectionAt(trace: Trace, row: number): LabMilestone | undefined {
+  if (kindOf(trace, row) !== kind.STATE || !isReadyState(wordAt(trace, row, 'to'))) return undefined
+  return { role: 'end', text: `The client is connected to ${subjectAt(trace, row).name}.` }
 }
 
 function outcomeOfRecord(trace: Trace, row: number): LabMilestone {

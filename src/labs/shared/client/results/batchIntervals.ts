@@ -123,7 +123,12 @@ export class IntervalBuilder {
   addConnectionWait(subject: number, to: number, held: IntervalDetails): void {
     const { trace } = this
     const attempts = attemptsBySubject(trace).get(subject) ?? []
-    for (let i = Math.max(lastStartedIndex(attempts, this.at), 0); i < attempts.length && this.at < to; i++) {
+    const first = Math.max(lastStartedIndex(attempts, this.at), 0)
+    for (let i = first; i < attempts.length && this.at < to; i++) {
+      if (i === first + LISTED_ATTEMPTS && isRefusedUntilEnd(trace, attempts.slice(i), to)) {
+        this.add(to, held)
+        return
+      }
       const attempt = attempts[i]
       if (attempt.at > this.at) this.addReconnectWait(attempts[i - 1], attempt, to, held)
       if (this.at < Math.min(attempt.readyAt ?? attempt.endAt, to)) this.addConnectionAttempt(attempt, to, held)
@@ -241,6 +246,12 @@ export class IntervalBuilder {
     else this.add(to, { ...own, collateralOf: expired })
   }
 }
+
+/** After this many attempts, a wait that only gets more refusals is one interval. Kafka 0.8.2 makes 80 attempts a second. */
+const LISTED_ATTEMPTS = 2000
+
+const isRefusedUntilEnd = (trace: Trace, attempts: readonly ConnectionAttempt[], to: number): boolean =>
+  to >= trace.until && attempts.every(({ end, tcpUp }) => end === 'refused' || (end === 'open' && !tcpUp))
 
 /** Whether `details` continues the same wait as the last interval. */
 const isContinued = (last: WaitInterval, details: IntervalDetails): boolean =>
