@@ -121,7 +121,7 @@ test('2 failures of a quorum have their own steps, and the cause names its gap',
   const scenario = { ...healthy, world: { ...healthy.world, faults } }
   const { run, steps } = presented(scenario)
   expect(steps.map(({ text }) => text).join(' ')).toMatch(
-    /n1 is killed.*becomes the leader.*n3 is killed.*resigns.*downtime ends.*becomes the leader/,
+    /n1 is killed.*becomes the leader.*n3 is killed.*resigns.*starts again.*becomes the leader/,
   )
   const [{ text }] = run.model.statements(run.traces[0], scenario, 'leaderless')
   expect(text[0]).toMatch(/^in the gap of 12 s from 18 s, only 1 of 3/)

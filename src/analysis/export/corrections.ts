@@ -398,7 +398,7 @@ export const corrections: readonly Correction[] = [
   },
   {
     id: 'leader-waits-for-fetch',
-    text: 'After an outage, a KRaft leader counts as working only when a majority fetches from it again. It cannot commit anything before that.',
+    text: 'A KRaft leader counts as working only while it can commit. It does not count while too many followers are frozen, or after an outage until a majority fetches from it again.',
     labs: ['quorum'],
     needs: [hasFault('cut link', 'pause', 'stop', 'shut down')],
   },

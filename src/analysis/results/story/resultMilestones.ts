@@ -97,8 +97,9 @@ function outlinedMilestonesOf(subject: Subject, outline: readonly OutlineStep[])
   const isOpenWait = atLeast && labOf(run.scenario).measures[measure].unit !== 'count'
   const outcome = value > 0 && !isOpenWait ? steps.at(-1) : undefined
   const all = [...new Set([...relevantFaultsOf(subject, [], outcome?.at ?? Infinity), ...steps])].sort(inOrder)
-  const needed = new Set(steps.filter((step) => step === outcome || !step.timed))
-  return { all, outcome, explained: outcome, needed, parts }
+  const needed = new Set(steps.filter((step, n) => step === outcome || !(step.timed || outline[n].isMinor)))
+  const explained = steps.find(({ role }) => role === 'election') ?? outcome
+  return { all, outcome, explained, needed, parts }
 }
 
 /** Returns the counted events after the first one, if the measure counts disruptions such as rebalances. */

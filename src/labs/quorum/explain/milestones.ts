@@ -16,7 +16,7 @@ import {
   wordAt,
 } from '../../../base/core/trace/trace.ts'
 import { MISSED, PARKED, REQUEST_TIMEOUT, ROLE } from '../../../simulation/quorum/trace/events.ts'
-import { AT_START, FETCH_TIMED_OUT, ROLE_AT_START } from '../../../simulation/quorum/trace/rules.ts'
+import { AT_START, BACKOFF_TIMED_OUT, FETCH_TIMED_OUT, ROLE_AT_START } from '../../../simulation/quorum/trace/rules.ts'
 import { losingCandidatesOf } from '../results/elections.ts'
 import { quorumHistory, type StateInterval, stateBefore } from '../results/history.ts'
 import { nodeOf, raftNodeName } from '../trace/rows.ts'
@@ -66,6 +66,7 @@ export function milestoneOf(trace: Trace, row: number): LabMilestone | undefined
       text: `${raftNodeName(trace, fieldOf(trace, row, 'from'))}’s Fetch waits at the leader for new records.`,
     }
   if (kind === REQUEST_TIMEOUT) return { role: 'expiry', isMinor: true }
+  if (hasRule(trace, row, BACKOFF_TIMED_OUT)) return { role: 'expiry', effect: 'it tries again after a backoff' }
   if (kind !== ROLE || hasRule(trace, row, ROLE_AT_START) || hasRule(trace, row, AT_START)) return undefined
   const [{ name }, to] = [subjectAt(trace, row), wordAt(trace, row, 'to')]
   if (to === 'Leader') return { role: 'election', text: `${name} becomes the leader.` }
@@ -103,6 +104,6 @@ function splitVoteBefore(trace: Trace, row: number): LabMilestone['companion'] {
 /** Returns the step at which the second candidate of an epoch appears, or undefined if there is only one. */
 export function describeSplitVote(trace: Trace, candidates: readonly StateInterval[]): LabMilestone['companion'] {
   if (candidates.length < 2) return undefined
-  const names = formatList(candidates.map(({ node }) => raftNodeName(trace, node)))
+  const names = formatList(candidates.map(({ node }) => raftNodeName(trace, node)).sort())
   return { row: candidates[1].row, text: `${names} each vote for themselves, so the vote is split.` }
 }

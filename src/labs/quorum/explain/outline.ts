@@ -5,9 +5,9 @@
 
 import type { OutlineStep } from '../../../analysis/results/labModel.ts'
 import { FAULT, HEALED } from '../../../base/core/trace/eventKinds.ts'
-import { hasKind, hasRule, rowsOfKind, type Trace, wordAt } from '../../../base/core/trace/trace.ts'
+import { hasKind, hasRule, rowsOfKind, subjectAt, type Trace, timeOfRow, wordAt } from '../../../base/core/trace/trace.ts'
 import type { QuorumWorld } from '../../../simulation/quorum/input/world.ts'
-import { PARKED, ROLE } from '../../../simulation/quorum/trace/events.ts'
+import { HAPPENED, PARKED, ROLE } from '../../../simulation/quorum/trace/events.ts'
 import { CHECK_QUORUM_EXPIRED, ROLE_AT_START } from '../../../simulation/quorum/trace/rules.ts'
 import {
   campaignStartOf,
@@ -19,7 +19,8 @@ import {
   losingCandidatesOf,
 } from '../results/elections.ts'
 import { quorumHistory, type StateInterval } from '../results/history.ts'
-import { endsWithoutLeader, unavailableLeaders, withoutWorkingLeader } from '../results/workingLeader.ts'
+import { majorityAt } from '../results/waits.ts'
+import { endsWithoutLeader, isConnectedToMajority, unavailableLeaders, withoutWorkingLeader } from '../results/workingLeader.ts'
 import { expiredTimerOf, isFetchTimeout, raftNodeName, shortenedBy } from '../trace/rows.ts'
 import { isSingleLoss } from './faultEffect.ts'
 import { describeSplitVote } from './milestones.ts'
@@ -32,11 +33,17 @@ type Contest = readonly Election[]
 export function outlineOf(trace: Trace, world: QuorumWorld, measure: string): OutlineStep[] | undefined {
   if (measure !== 'elections' && measure !== 'leaderless') return undefined
   const elections = electionsOf(trace, world)
+  const keepsLeader = withoutWorkingLeader(trace, world).length === 0
+  if (measure === 'leaderless' && keepsLeader) return undefined
   const steps = elections.length > 0 ? tellElections(trace, world, measure) : tellTimeouts(trace)
   const idleEnd = measure === 'leaderless' ? tellIdleEnd(trace, world) : undefined
   if (idleEnd) steps.push(idleEnd)
   const endsByItself = measure === 'leaderless' && !idleEnd && endsWithRepair(trace, world)
   if (steps.length === 0 || endsByItself) return undefined
+  const lastRow = Math.max(...steps.map(({ row }) => row))
+  const isOpen = measure === 'leaderless' && endsWithoutLeader(trace, world)
+  if (isOpen) steps.push(...tellLastResignation(trace, lastRow))
+  steps.push(...tellLostMajority(trace, world).filter(({ row }) => isOpen || row < lastRow))
   const byRow = new Map(steps.map((step) => [step.row, step]))
   return [...byRow.values()].sort((a, b) => a.row - b.row)
 }
@@ -46,6 +53,23 @@ function endsWithRepair(trace: Trace, world: QuorumWorld): boolean {
   const gap = withoutWorkingLeader(trace, world).at(-1)
   if (!gap || gap.to === trace.until) return false
   return !electionsOf(trace, world).some(({ won }) => won?.at === gap.to)
+}
+
+/** Returns the resignation that leaves the quorum without a leader, if it comes after a row. */
+function tellLastResignation(trace: Trace, after: number): OutlineStep[] {
+  const resignation = quorumHistory(trace).states.findLast(({ role }) => role === 'Resigned')
+  return resignation && resignation.row > after ? [tellResignation(trace, resignation)] : []
+}
+
+/** Returns the end of a shutdown if it costs the majority. A node still votes while it shuts down. */
+function tellLostMajority(trace: Trace, world: QuorumWorld): OutlineStep[] {
+  const costsMajority = (row: number): boolean => {
+    const at = timeOfRow(trace, row)
+    return at > 0 && majorityAt(trace, world, at - 1).exists && !majorityAt(trace, world, at).exists
+  }
+  const row = rowsOfKind(trace, HAPPENED).find((each) => wordAt(trace, each, 'what') === 'left' && costsMajority(each))
+  if (row === undefined) return []
+  return [{ row, text: `${subjectAt(trace, row).name} has shut down, so no voter can reach a majority.` }]
 }
 
 /** Returns the Fetch that ends the last time without a working leader, if a Fetch does. */
@@ -88,10 +112,10 @@ function tellResignation(trace: Trace, { row, node }: Pick<StateInterval, 'row' 
 function tellTimeout(trace: Trace, row: number): OutlineStep[] {
   const blocker = isFetchTimeout(trace, row) ? resetBlockerOf(trace, row) : -1
   const isWorthTelling = blocker >= 0 && (hasKind(trace, blocker, PARKED) || isSingleLoss(trace, blocker))
-  return isWorthTelling ? [{ row: blocker }, { row }] : [{ row }]
+  return isWorthTelling ? [{ row: blocker, isMinor: true }, { row }] : [{ row }]
 }
 
-/** Tells the first contest and each that follows a fault or a repair. The others after those become one step. */
+/** Tells the first contest and each that a fault causes. The others after those become one step. */
 function tellElections(trace: Trace, world: QuorumWorld, measure: string): OutlineStep[] {
   const contests = splitIntoContests(electionsOf(trace, world))
   const hasFailedTail = contests.length > 1 && !winnerOf(contests[contests.length - 1])
@@ -104,8 +128,9 @@ function tellElections(trace: Trace, world: QuorumWorld, measure: string): Outli
   for (const contest of contests) {
     const endRow = winnerOf(contest)?.row ?? contest[contest.length - 1].row
     const followsFault = faultRows.some((row) => lastWinRow < row && row < endRow)
-    if (lastWinRow < 0 || followsFault) {
-      steps.push(...tellContest(trace, contest))
+    const isOfFault = followsFault && !replacesHealthyLeader(contest)
+    if (lastWinRow < 0 || isOfFault) {
+      steps.push(...tellContest(trace, world, contest))
       untold = []
     } else untold.push(...contest)
     lastWinRow = endRow
@@ -124,12 +149,19 @@ function splitIntoContests(elections: readonly Election[]): Contest[] {
 
 const winnerOf = (contest: Contest): StateInterval | undefined => contest[contest.length - 1].won
 
-function tellContest(trace: Trace, contest: Contest): OutlineStep[] {
+/** Returns whether a timeout that is too short has started a contest, and not a failure of the leader or the candidate. */
+const replacesHealthyLeader = ([{ need, isHeard }]: Contest): boolean =>
+  isHeard && ['unnecessary', 'check-quorum', 'stepped down'].includes(need)
+
+function tellContest(trace: Trace, world: QuorumWorld, contest: Contest): OutlineStep[] {
   const [first] = contest
   const steps = tellTrigger(trace, first)
   const stepDown = tellStepDown(trace, contest)
   if (stepDown) steps.push(stepDown)
-  const split = first.isHeard && describeSplitVote(trace, losingCandidatesOf(trace, first.epoch))
+  const rivals = losingCandidatesOf(trace, first.epoch).filter(({ node, at }) =>
+    isConnectedToMajority(quorumHistory(trace), world, node, at),
+  )
+  const split = majorityAt(trace, world, first.at).exists && describeSplitVote(trace, rivals)
   if (split) steps.push(split)
   const won = winnerOf(contest)
   if (!won) return [...steps, tellFailure(trace, contest)]
@@ -156,7 +188,7 @@ function tellStepDown(trace: Trace, contest: Contest): OutlineStep | undefined {
   if (!old || need !== 'unnecessary' || !hasKind(trace, old.endRow, ROLE)) return undefined
   const isReplacedFirst = old.endRow > (winnerOf(contest)?.row ?? Infinity)
   if (isReplacedFirst || wordAt(trace, old.endRow, 'to') === 'Resigned') return undefined
-  return { row: old.endRow, text: `${raftNodeName(trace, old.node)} learns of the higher epoch, and steps down.` }
+  return { row: old.endRow, text: `${raftNodeName(trace, old.node)} learns of the higher epoch, and steps down.`, isMinor: contest.length === 1 }
 }
 
 function tellSuccessor(trace: Trace, { row, node }: StateInterval): OutlineStep {
@@ -179,15 +211,21 @@ function tellFailure(trace: Trace, contest: Contest): OutlineStep {
   return row === trigger.row ? { row } : { row, text: `${name} starts an election, but does not win it.` }
 }
 
-/** Returns one step for the elections after those that are told. */
+/** Returns one step for the elections after those that are told. It is the last win, if there is one. */
 function summarize(trace: Trace, elections: readonly Election[]): OutlineStep {
-  const { row, node, won } = elections[elections.length - 1]
-  const count = elections.length
-  if (won && count === 1)
-    return { row: won.row, text: `After one more election, ${raftNodeName(trace, won.node)} becomes the leader.` }
-  if (won)
-    return { row: won.row, text: `After ${count} more elections, ${raftNodeName(trace, won.node)} becomes the leader.` }
-  const name = raftNodeName(trace, node)
-  if (count === 1) return { row, text: `${name} starts one more election, and has not won it when the run ends.` }
-  return { row, text: `${name} starts the last of ${count} more elections, and has not won it when the run ends.` }
+  const count = elections.findLastIndex(({ won }) => won) + 1
+  const won = elections[count - 1]?.won
+  if (!won) {
+    const text =
+      elections.length === 1
+        ? 'One more election starts, but nobody wins it before the run ends.'
+        : `${elections.length} more elections follow, but nobody wins one before the run ends.`
+    return { row: elections[0].row, text }
+  }
+  const name = raftNodeName(trace, won.node)
+  const win =
+    count === 1
+      ? `After one more election, ${name} becomes the leader.`
+      : `After ${count} more elections, ${name} becomes the leader.`
+  return { row: won.row, text: count < elections.length ? `${win} Then the elections go on.` : win }
 }

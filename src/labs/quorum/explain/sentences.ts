@@ -254,7 +254,7 @@ function describeNodeFault(trace: Trace, row: number): QuorumEventText {
   const hit = faultTargetOf(trace, kindOf(trace, row) === HEALED ? causeOf(trace, row) : row)
   if (hit) return describeLinkFault(trace, row, hit, ends)
   if (kindOf(trace, row) === HEALED)
-    return [`${subjectName(trace, row)}’s ${what === 'pause' ? 'freeze' : 'downtime'} ends.`]
+    return [what === 'pause' ? `${subjectName(trace, row)}’s freeze ends.` : `${subjectName(trace, row)} starts again.`]
   const [action, more = ''] = faultTexts[what] ?? ['has a fault']
   const stays = ends && what === 'stop' ? ' and is down' : ''
   return [`${subjectName(trace, row)} ${action}${stays}${ends}.`, more]

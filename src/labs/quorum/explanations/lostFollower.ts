@@ -58,9 +58,10 @@ function describeTimeout(
     return { text: `${name} cannot fetch while it is frozen, so its fetch timeout of ${limit} expires.`, timers }
   const blocker = resetBlockerOf(trace, timeout.row)
   const leader = timeout.before?.leader ?? timeout.node
-  const isLostOnLink = hasKind(trace, blocker, MISSED) && isLostOnCutLink(trace, blocker)
-  if (isLostOnLink || !areLinked(world, timeout.node, leader, timeout.at))
+  if (!areLinked(world, timeout.node, leader, timeout.at))
     return { text: `${name} cannot fetch over the cut link, so its fetch timeout of ${limit} expires.`, timers }
+  if (hasKind(trace, blocker, MISSED) && isLostOnCutLink(trace, blocker))
+    return { text: `${name}’s link works again, but no retry of its Fetch succeeds within the fetch timeout of ${limit}.`, timers }
   const held = blocker >= 0 && isSingleLoss(trace, blocker) && heldSlot(trace, config, timeout.row, blocker)
   if (held && held.until >= timeout.at) return { text: describeLateRetry(name, config), timers: ['fetch', 'request'] }
   if (held && world.behavior.requestSlots === 'by id')
@@ -77,7 +78,7 @@ function describeEffect(facts: Facts, { node }: StateInterval): string | undefin
   const [name, first] = [nameOf(node), elections.at(0)]
   if (!first)
     return gaps.length === 0
-      ? `But ${name} does not win the pre-vote, so the epoch and the leader stay the same.`
+      ? `Its pre-vote does not succeed, so the epoch and the leader stay the same.`
       : undefined
   if (hasPreVote) return 'Enough voters grant its pre-vote, so an election follows.'
   if (first.old && stepsDown(facts, first.old))

@@ -6,19 +6,19 @@ import { hasRule } from '../../../base/core/trace/trace.ts'
 import { FETCH } from '../../../simulation/quorum/input/settingKeys.ts'
 import { ROLE_AT_START } from '../../../simulation/quorum/trace/rules.ts'
 import { campaignStartOf, electionTimeoutBefore, losingCandidatesOf } from '../results/elections.ts'
-import { isConnectedToMajority } from '../results/workingLeader.ts'
+import { areLinked, isConnectedToMajority } from '../results/workingLeader.ts'
 import { shortenedBy } from '../trace/rows.ts'
 import type { Entry, Facts } from './facts.ts'
 import type { LeaderLoss } from './leaderLoss.ts'
+import { describeSlowFetch } from './mechanisms.ts'
 
 export const successorsTimeOutToo: Entry = ({ loss, slowFetch, config, elections, nameOf }) => {
   if (!loss?.won || slowFetch?.limit !== 'fetchTimeout') return undefined
   const { won, leader } = loss
   const isReplaced = elections.some(({ row, old }) => row > won.row && old === won)
   if (!isReplaced) return undefined
-  const fetch = formatDuration(config.maxFetchWait + slowFetch.roundTripMs)
   return {
-    text: `The voters replace ${nameOf(leader)}, but the new leader does not last either. An idle Fetch takes ${fetch}, which is too slow for a fetch timeout of ${formatDuration(config.fetchTimeout)}.`,
+    text: `The voters replace ${nameOf(leader)}, but the new leader does not last either. ${describeSlowFetch(config, slowFetch.roundTripMs)}`,
     timers: ['fetch'],
   }
 }
@@ -64,6 +64,7 @@ export const shortFreezeIsTooLong: Entry = ({ history, loss, config, nameOf }) =
 
 export const leaderIsBackInVain: Entry = ({ loss, config, nameOf }) => {
   if (!loss?.won || !loss.idle || !loss.timeout || loss.idle.from > loss.timeout.at) return undefined
+  if (loss.how === 'followers paused') return undefined
   const name = nameOf(loss.leader)
   return {
     text: `${name} is back at ${formatDuration(loss.idle.from)}, but cannot commit until a majority fetches from it. Before that happens, the fetch timeout of ${formatDuration(config.fetchTimeout)} expires, and the voters hold an election.`,
@@ -72,7 +73,7 @@ export const leaderIsBackInVain: Entry = ({ loss, config, nameOf }) => {
 }
 
 export const leaderIsBackInTime: Entry = ({ trace, loss, config, nameOf }) => {
-  if (!loss || loss.won || loss.gap.to === trace.until) return undefined
+  if (!loss || loss.won || loss.gap.to === trace.until || loss.how === 'followers paused') return undefined
   const name = nameOf(loss.leader)
   if (loss.idle)
     return {
@@ -111,24 +112,23 @@ export const followersReplaceLeader: Entry = (facts) => {
 }
 
 /** Returns the sentence on how the followers notice the fault. Returns undefined if the followers themselves have failed. */
-function describeDetection(
-  { config, nameOf }: Facts,
-  { how, leader, gap, withoutMajority }: LeaderLoss,
-): string | undefined {
+function describeDetection({ world, config, nameOf }: Facts, { how, leader, gap }: LeaderLoss): string | undefined {
   const [name, timeout] = [nameOf(leader), formatDuration(config.fetchTimeout)]
   if (how === 'stopped')
     return `The followers notice that ${name} was killed only after their fetch timeout of ${timeout}.`
   if (how === 'paused')
     return `The followers notice that ${name} is frozen only after their fetch timeout of ${timeout}.`
-  if (how !== 'cut off' || withoutMajority.at(0)?.from === gap.from) return undefined
+  const linked = world.voters.filter((voter) => areLinked(world, leader, voter, gap.from))
+  if (how !== 'cut off' || 2 * linked.length > world.voters.length) return undefined
   return `The followers notice that ${name} is cut off only after their fetch timeout of ${timeout}.`
 }
 
 /** Returns the sentence on how the election goes. */
-function describeElection({ trace, nameOf }: Facts, { won, failed }: LeaderLoss): WrittenExplanation {
+function describeElection({ trace, nameOf }: Facts, { leader, won, failed }: LeaderLoss): WrittenExplanation {
   if (!won) return { text: 'The run ends before one of them has won an election.' }
   const winner = nameOf(won.node)
   const heard = failed.filter(({ isHeard }) => isHeard)
+  if (heard.length === 0 && won.node === leader) return { text: `Later, ${winner} is back and wins the election itself.` }
   if (heard.length === 0) return { text: `Then they elect ${winner}.` }
   if (heard.length > 1) return { text: `Then ${heard.length} elections fail before ${winner} wins one.` }
   const isSplit = losingCandidatesOf(trace, heard[0].epoch).length > 1

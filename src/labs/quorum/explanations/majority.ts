@@ -4,7 +4,7 @@ import { lengthOf, totalLengthOf } from '../../../base/core/range.ts'
 import { formatDuration } from '../../../base/core/text/duration.ts'
 import { leadershipsOf } from '../results/history.ts'
 import { majorityAt } from '../results/waits.ts'
-import { areLinked, runningVotersAt } from '../results/workingLeader.ts'
+import { countReachableVoters } from '../results/workingLeader.ts'
 import { expiredTimerOf } from '../trace/rows.ts'
 import type { Entry } from './facts.ts'
 import { faultTimesOf } from './leaderLoss.ts'
@@ -62,16 +62,11 @@ export const majorityRemains: Entry = ({ trace, world, history, gaps, timeouts, 
   if (gaps.length > 0 || leaderships.length !== 1) return undefined
   if (timeouts.length > 0 && measure !== 'leaderless') return undefined
   const [{ node: leader }] = leaderships
-  const reachedAt = (at: number): number =>
-    runningVotersAt(history, world, at).filter((voter) => areLinked(world, leader, voter, at)).length
   const times = faultTimesOf(history, world).filter((at) => at < trace.until)
-  const fewest = Math.min(...times.map(reachedAt))
+  const fewest = Math.min(...times.map((at) => countReachableVoters(history, world, leader, at)))
   const all = world.voters.length
-  if (fewest >= all) return undefined
-  const name = nameOf(leader)
-  if (fewest < majorityOf(world))
-    return { text: `The followers are back before ${name} gives up on them, so it stays the leader.` }
+  if (fewest >= all || fewest < majorityOf(world)) return undefined
   return {
-    text: `The leader ${name} still reaches ${fewest} of the ${all} voters, counting itself. That is a majority, so it stays the leader and can commit.`,
+    text: `The leader ${nameOf(leader)} still reaches ${fewest} of the ${all} voters, counting itself. That is a majority, so it stays the leader and can commit.`,
   }
 }

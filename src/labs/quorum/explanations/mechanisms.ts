@@ -26,10 +26,13 @@ export const describeIdleFetch = ({ maxFetchWait }: QuorumConfig, roundTripMs: n
   `Without new records, the leader waits ${formatDuration(maxFetchWait)} before it answers a Fetch, and the network adds ${formatDuration(roundTripMs)}.`
 
 export const describeTooSlowForFetchTimeout = ({ fetchTimeout }: QuorumConfig): string =>
-  `That is too slow for a fetch timeout of ${formatDuration(fetchTimeout)}, so a follower gives up on a healthy leader.`
+  `A follower with a fetch timeout of ${formatDuration(fetchTimeout)} gives up first.`
 
 export const describeTooSlowForRequestTimeout = ({ requestTimeout }: QuorumConfig): string =>
-  `That is too slow for a request timeout of ${formatDuration(requestTimeout)}, so the followers ignore the responses.`
+  `A follower with a request timeout of ${formatDuration(requestTimeout)} ignores such a late response.`
+
+export const describeSlowFetch = ({ maxFetchWait, fetchTimeout }: QuorumConfig, roundTripMs: number): string =>
+  `An idle Fetch takes ${formatDuration(maxFetchWait + roundTripMs)}, which is too slow for a fetch timeout of ${formatDuration(fetchTimeout)}.`
 
 export const describeRoundTrip = (roundTripMs: number): string =>
   `A round trip between a follower and the leader takes ${formatDuration(roundTripMs)}.`

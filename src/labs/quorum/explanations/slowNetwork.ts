@@ -7,13 +7,14 @@ import type { Entry, Facts } from './facts.ts'
 import {
   describeIdleFetch,
   describeRoundTrip,
+  describeSlowFetch,
   describeSlowVotes,
   describeTooSlowForFetchTimeout,
   describeTooSlowForRequestTimeout,
 } from './mechanisms.ts'
 
 export const votesAreTooSlow: Entry = (facts) => {
-  const { trace, history, config, elections, gaps, slowFetch } = facts
+  const { trace, history, config, elections, gaps, slowFetch, hasPreVote } = facts
   if (gaps.at(-1)?.to !== trace.until || elections.some(({ won }) => won)) return undefined
   const expired = history.states.find(({ row }) => expiredTimerOf(trace, row) === 'election timer')
   const roundTripMs = shortestRoundTripMs(facts)
@@ -23,10 +24,11 @@ export const votesAreTooSlow: Entry = (facts) => {
       text: `${describeSlowVotes(config, roundTripMs)} So no voter gets its votes in time.`,
       timers: ['election'],
     }
-  return {
-    text: `A round trip takes ${formatDuration(roundTripMs)}, so the followers give up on the leader at their fetch timeout of ${formatDuration(config.fetchTimeout)}. Votes are too slow for the election timeout too, so nobody wins.`,
-    timers: ['fetch', 'election'],
-  }
+  const start = `A round trip takes ${formatDuration(roundTripMs)}, which is too slow for both the fetch timeout and the election timeout.`
+  const timers = ['fetch', 'election']
+  if (hasPreVote && elections.length === 0)
+    return { text: `${start} The followers give up on the leader, but cannot even win a pre-vote.`, timers }
+  return { text: `${start} The followers give up on the leader, and each election fails.`, timers }
 }
 
 function shortestRoundTripMs({ trace, world }: Facts): number {
@@ -54,7 +56,7 @@ export const preVoteHidesSlowFetch: Entry = ({ slowFetch, config, elections, gap
   if (!slowFetch || !hasPreVote || elections.length > 0 || gaps.length > 0 || measure === 'timeouts') return undefined
   const name = nameOf(slowFetch.timeout.node)
   return {
-    text: `${name} times out, because an idle Fetch takes ${formatDuration(config.maxFetchWait + slowFetch.roundTripMs)} and the fetch timeout is ${formatDuration(config.fetchTimeout)}. But it does not win the pre-vote, so the leader stays.`,
+    text: `${name} times out, because an idle Fetch takes ${formatDuration(config.maxFetchWait + slowFetch.roundTripMs)} and the fetch timeout is ${formatDuration(config.fetchTimeout)}. Its pre-vote does not succeed, so the leader stays.`,
     timers: ['fetch'],
   }
 }
@@ -67,7 +69,15 @@ export const followersTimeOutTogether: Entry = ({ slowFetch, config, elections, 
   const isTogether = timeouts.some(({ node, at }) => node !== first.node && first.trigger.at <= at && at < first.at)
   if (!isTogether) return undefined
   return {
-    text: `An idle Fetch takes ${formatDuration(config.maxFetchWait + slowFetch.roundTripMs)}, which is too slow for a fetch timeout of ${formatDuration(config.fetchTimeout)}. The followers time out together, so they grant each other’s pre-votes.`,
+    text: `${describeSlowFetch(config, slowFetch.roundTripMs)} The followers time out together, so they grant each other’s pre-votes.`,
+    timers: ['fetch'],
+  }
+}
+
+export const eachTimeoutIsAnElection: Entry = ({ slowFetch, config, hasPreVote, measure }) => {
+  if (!slowFetch || hasPreVote || measure !== 'elections') return undefined
+  return {
+    text: `${describeSlowFetch(config, slowFetch.roundTripMs)} Without pre-vote, a follower starts an election each time that it times out.`,
     timers: ['fetch'],
   }
 }

@@ -51,6 +51,23 @@ export const announcementIsLost: Entry = (facts) => {
   return { text: `${name} misses the leader’s announcement, but the leader repeats it in time.` }
 }
 
+export const followerStillWaits: Entry = (facts) => {
+  const { trace, world, history, config, nameOf } = facts
+  const closest = closestResponseOf(facts)
+  if (!isStable(facts) || !closest) return undefined
+  const waiting = world.voters.find((voter) => {
+    const state = history.of(voter).states.at(-1)
+    if (state?.role !== 'Follower') return false
+    const heardAt = history.resets.findLast(({ node }) => node === voter)?.at ?? 0
+    return trace.until - Math.max(heardAt, state.at) > 2 * (config.fetchTimeout - closest.left)
+  })
+  if (waiting === undefined) return undefined
+  return {
+    text: `${nameOf(waiting)} still waits for a Fetch response when the run ends, but its fetch timeout of ${formatDuration(config.fetchTimeout)} has not expired yet.`,
+    timers: ['fetch'],
+  }
+}
+
 export const responsesAreInTime: Entry = (facts) => {
   if (!isStable(facts)) return undefined
   const limit = formatDuration(facts.config.fetchTimeout)

@@ -20,13 +20,14 @@ import {
 import { majorityIsGone, majorityRemains, majorityReturns, onlyVoter } from './majority.ts'
 import { leaderRepeatsAnnouncement, observerSearches, threadLoops, threadSleeps } from './sideEffects.ts'
 import {
+  eachTimeoutIsAnElection,
   fetchTimeoutIsTooShort,
   followersTimeOutTogether,
   preVoteHidesSlowFetch,
   requestTimeoutIsTooShort,
   votesAreTooSlow,
 } from './slowNetwork.ts'
-import { announcementIsLost, responsesAreInTime, retryIsInTime } from './stable.ts'
+import { announcementIsLost, followerStillWaits, responsesAreInTime, retryIsInTime } from './stable.ts'
 
 const table: readonly Entry[] = [
   observerSearches,
@@ -49,6 +50,7 @@ const table: readonly Entry[] = [
   requestTimeoutIsTooShort,
   preVoteHidesSlowFetch,
   followersTimeOutTogether,
+  eachTimeoutIsAnElection,
   fetchTimeoutIsTooShort,
   leaderIsBackInTime,
   // Only a follower or a message is affected.
@@ -58,6 +60,7 @@ const table: readonly Entry[] = [
   followerTimesOut,
   voterMissesLeader,
   announcementIsLost,
+  followerStillWaits,
   responsesAreInTime,
 ]
 

@@ -208,21 +208,10 @@ function aboutBehavior(trace: Trace, world: QuorumWorld): Statement[] {
   return found
 }
 
-/** A leader whose followers pause or do not fetch still counts as working, so the time without a leader can understate an outage. */
 export function notes(trace: Trace, scenario: Scenario, variant: number): LabNote[] {
   if (stopRow(trace) >= 0) return asNotes(['Shorten the run or increase the timeouts.'])
-  const world = quorumWorldOf(scenario, variant)
-  const turns = quorumHistory(trace)
-    .outages.flatMap(({ at, to }) => [at, Math.min(to, trace.until)])
-    .sort((a, b) => a - b)
-  const lacks = (at: number): boolean => 2 * majorityAt(trace, world, at).running <= world.voters.length
-  const total = turns.reduce((sum, at, n) => sum + (lacks(at) ? (turns[n + 1] ?? at) - at : 0), 0)
-  const leaderless = leaderlessTime(trace, world)
-  if (total > leaderless)
-    return asNotes([
-      `For ${formatResultDuration(total, true)}, too few voters are running to form a majority. Nothing is committed in that time, even while there is a leader.`,
-    ])
-  return leaderless === 0 ? followerRemarks(scenario).map((text) => ({ text, needsAll: true })) : []
+  if (leaderlessTime(trace, quorumWorldOf(scenario, variant)) > 0) return []
+  return followerRemarks(scenario).map((text) => ({ text, needsAll: true }))
 }
 
 /** People count nodes from 1, and then fail a follower in place of the leader. */

@@ -19,8 +19,8 @@ import {
 } from '../../../simulation/quorum/trace/rules.ts'
 import { shortenedBy } from '../trace/rows.ts'
 import { electionsOf } from './elections.ts'
-import { quorumHistory } from './history.ts'
-import { areLinked, runningVotersAt, unavailableLeaders, withoutWorkingLeader } from './workingLeader.ts'
+import { outageAt, quorumHistory } from './history.ts'
+import { countReachableVoters, unavailableLeaders, withoutWorkingLeader } from './workingLeader.ts'
 
 const labels = new Map([
   [ruleByNumber(FETCH_TIMED_OUT), 'the fetch timeout'],
@@ -32,9 +32,10 @@ const labels = new Map([
 
 /** The voters that run at an instant, and whether one of them can reach a majority. */
 export function majorityAt(trace: Trace, world: QuorumWorld, at: number): { running: number; exists: boolean } {
-  const running = runningVotersAt(quorumHistory(trace), world, at)
+  const history = quorumHistory(trace)
+  const running = world.voters.filter((voter) => outageAt(history, voter, at) === undefined)
   const reachesMajority = (voter: number): boolean =>
-    2 * running.filter((other) => areLinked(world, voter, other, at)).length > world.voters.length
+    2 * countReachableVoters(history, world, voter, at) > world.voters.length
   return { running: running.length, exists: running.some(reachesMajority) }
 }
 

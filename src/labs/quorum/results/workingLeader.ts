@@ -1,6 +1,6 @@
-// Finds when the quorum had a working leader. A leader is unavailable while it is paused, stopped or cut off from a
-// majority, and then until a majority fetches from it again. This depends on the real state of the cluster, not on what
-// the leader knows.
+// Finds when the quorum had a working leader, which is one that can commit. A leader is unavailable while it is paused
+// or stopped, or cannot reach a majority of running voters, and then until a majority fetches from it again. This
+// depends on the real state of the cluster, not on what the leader knows.
 
 import { faultRow } from '../../../analysis/results/notes/faultEffect.ts'
 import { countUpTo } from '../../../base/core/binarySearch.ts'
@@ -44,9 +44,9 @@ export function areLinked(world: QuorumWorld, a: number, b: number, at: number):
   return !isCut(a, b) && !isCut(b, a)
 }
 
-/** Returns the voters that are neither stopped nor paused at an instant. */
-export const runningVotersAt = (run: QuorumHistory, { voters }: QuorumWorld, at: number): number[] =>
-  voters.filter((voter) => outageAt(run, voter, at) === undefined)
+/** Returns how many running voters a node can reach at an instant, counting itself. */
+export const countReachableVoters = (run: QuorumHistory, world: QuorumWorld, node: number, at: number): number =>
+  world.voters.filter((voter) => outageAt(run, voter, at) === undefined && areLinked(world, node, voter, at)).length
 
 type CutsByLink = ReadonlyMap<number, ReadonlyMap<number, readonly LinkCut[]>>
 
@@ -70,7 +70,7 @@ export type UnavailableLeader = {
   readonly to: number
   readonly row: number
   /** An `idle` leader can be reached again, but no majority has fetched from it yet. */
-  readonly why: 'paused' | 'stopped' | 'cut off' | 'idle'
+  readonly why: 'paused' | 'stopped' | 'cut off' | 'followers paused' | 'idle'
   /** The row of the event that ended the interval, or -1. */
   readonly endRow: number
 }
@@ -178,14 +178,18 @@ function nodeAvailabilityOf(
   }
 }
 
-/** Undefined if the node is available. */
-export const unavailabilityReason = (
+/** Returns why a node could not work as the leader at an instant, or undefined if it could. */
+export function unavailabilityReason(
   run: QuorumHistory,
   world: QuorumWorld,
   node: number,
   at: number,
-): UnavailableLeader['why'] | undefined =>
-  outageAt(run, node, at) ?? (isConnectedToMajority(run, world, node, at) ? undefined : 'cut off')
+): UnavailableLeader['why'] | undefined {
+  const outage = outageAt(run, node, at)
+  if (outage) return outage
+  if (!isConnectedToMajority(run, world, node, at)) return 'cut off'
+  return 2 * countReachableVoters(run, world, node, at) > world.voters.length ? undefined : 'followers paused'
+}
 
 /** The first fault or node event at an instant, or -1. */
 export function faultRowAt(trace: Trace, at: number): number {

@@ -57,12 +57,12 @@ describe('a leader works', () => {
     ],
     ['while one of three is stopped', [[500, 2, 'stop']], []],
     [
-      'while the others are paused: its messages wait for them',
+      'not while the others are paused, because it cannot commit',
       [
         [500, 2, 'pause'],
         [500, 3, 'pause'],
       ],
-      [],
+      [[500, END]],
     ],
   ])('%s', (_, done, idle) => expect(spans(led(3, ...done), worldWithVoters(3))).toEqual(idle))
 

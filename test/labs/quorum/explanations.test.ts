@@ -1,0 +1,81 @@
+// The written explanations of a quorum, and the story of an election.
+
+import fc from 'fast-check'
+import { expect, test } from 'vitest'
+import { writtenExplanationOf } from '../../../src/analysis/results/explanations/lines.ts'
+import { storyOf } from '../../../src/analysis/results/story/story.ts'
+import { withWorld } from '../../../src/base/scenario/scenario.ts'
+import { quorumMeasures } from '../../../src/labs/quorum/measures.ts'
+import { ELECTION, FETCH, REQUEST } from '../../../src/simulation/quorum/input/settingKeys.ts'
+import { anyQuorumScenario } from '../../support/quorum/anyScenario.ts'
+import { editedPreset, latestScenario, runOf, withLanes } from '../../support/run.ts'
+import { sampledRuns } from '../../support/sample.ts'
+
+const fault = (kind, node, at, until?) => ({ kind, node, at, until, on: true })
+
+/** Returns three voters, 10 ms apart, with these faults. */
+const withFaults = (faults, kafka = '4.4', until = 12_000) => ({
+  ...withWorld(latestScenario('leader-cut-off'), { faults }),
+  variants: [{ name: kafka, kafka, config: {} }],
+  until,
+})
+
+// biome-ignore format: a case is one line.
+test.each([
+  ['observer', {}, 2, 'observer', 'waits for a whole request timeout'],
+  ['spinning-follower', {}, 1, 'busyLoop', 'keeps polling'],
+  ['spinning-follower', {}, 2, 'busyLoop', 'sleeps'],
+  ['half-the-fetch-timeout', {}, 0, 'repeats', 'repeats BeginQuorumEpoch to a voter'],
+  ['half-the-fetch-timeout', {}, 1, 'repeats', 'does not repeat'],
+  ['leader-pause', {}, 0, 'elections', 'n1 is back before the fetch timeout'],
+  ['leader-pause', {}, 1, 'elections', 'already waiting when it began'],
+  ['one-lost-answer', {}, 0, 'elections', 'does not repeat a lost Fetch'],
+  ['one-lost-answer', {}, 2, 'elections', 'a retry succeeds 480 ms before'],
+  ['one-lost-answer', { [FETCH]: 9000, [REQUEST]: 9000, 'fault.1.at': 1000 }, 1, 'elections', 'still waits for a Fetch response'],
+  ['one-lost-answer', { [REQUEST]: 400 }, 1, 'elections', 'ignores such a late response'],
+  ['begin-quorum-epoch', {}, 0, 'elections', 'already knows the leader'],
+  ['begin-quorum-epoch-lost-first', {}, 1, 'elections', 'does not learn of a leader'],
+  ['begin-quorum-epoch-lost-first', {}, 2, 'elections', 'with a Fetch of its own'],
+  ['churn-with-pre-vote', {}, 2, 'elections', 'grant each other’s pre-votes'],
+  ['leader-cut-off', { latency: 150, [ELECTION]: 100 }, 0, 'leaderless', 'no voter gets its votes in time'],
+])('%s with %o, in variant %i and for %s, says: %s', (id, values, variant, measure, text) =>
+  expect(writtenExplanationOf(runOf(editedPreset(id, values)), variant, measure)?.text).toContain(text),
+)
+
+// biome-ignore format: a case is one line.
+test.each([
+  ['a leader does not keep its role over a restart', withFaults([fault('stop', 0, 700, 1000)])],
+  ['cannot commit until a majority fetches', withFaults([fault('cut link', 0, 0, 1900)])],
+  ['its successor does not win at once', withFaults([fault('cut link', 0, 3000), fault('shut down', 0, 3000)])],
+  ['The run ends before that.', withFaults([fault('stop', 0, 1000)], '4.4', 1500)],
+  ['only one is running', withFaults([fault('pause', 1, 0), fault('pause', 2, 0)], '4.4', 1500)],
+  ['Nothing can be committed before that.', withFaults([fault('pause', 1, 0, 900), fault('pause', 2, 0, 900)])],
+  ['no retry of its Fetch succeeds', withFaults([fault('cut link', 1, 1500, 1800)]), 'elections'],
+  ['has not heard of them', withFaults([fault('cut link', 1, 700)], '3.9.1'), 'elections'],
+])('a scenario reaches: %s', (text, scenario, measure = 'leaderless') =>
+  expect(writtenExplanationOf(runOf(scenario), 0, measure)?.text).toContain(text),
+)
+
+test('the story of the elections runs from the kill over the split vote to the new leader', () => {
+  const run = withLanes(runOf(withFaults([fault('stop', 0, 0)])))
+  expect(storyOf(run, 0, 'elections').steps.map(({ text }) => text)).toEqual([
+    'n1 is killed.',
+    'n2’s fetch timeout of 2 s expires, so it asks for pre-votes.',
+    'n2 and n3 each vote for themselves, so the vote is split.',
+    'n2’s election timeout of 1376 ms expires, so it asks for pre-votes.',
+    'n2 wins the second election, and becomes the leader.',
+  ])
+})
+
+test('any scenario has complete sentences for each measure', () => {
+  const check = (scenario) => {
+    const run = withLanes(runOf(scenario, 3000))
+    const explanations = Object.keys(quorumMeasures).map((measure) => writtenExplanationOf(run, 0, measure))
+    const steps = ['elections', 'leaderless'].flatMap((measure) => storyOf(run, 0, measure).steps)
+    for (const { text } of [...explanations.filter(Boolean), ...steps]) {
+      expect(text).toMatch(/\.$/)
+      expect(text).not.toMatch(/undefined|NaN|Infinity|node -/)
+    }
+  }
+  fc.assert(fc.property(anyQuorumScenario, check), { numRuns: sampledRuns(150) })
+})
