@@ -48,9 +48,9 @@ test('records that close() fails have one cause, and only a measured range', () 
 test('the elections of an isolated leader are explained by its epoch', () => {
   const [old, recent] = analysisOf('isolated-leader').answers
   expect(toPlainText(old.explanations.elections.sentence)).toMatch(
-    /^Without pre-vote, the isolated n1 starts \d of 8 elections, and the higher epoch makes the leader step down/,
+    /^Without pre-vote, n1 starts elections while it is cut off.* steps down as soon as it learns of the higher epoch/,
   )
-  expect(recent.notes.map(toPlainText)).toEqual(['a failed pre-vote raises no epoch (KIP-996)'])
+  expect(recent.notes.map(toPlainText)).toEqual(['a failed pre-vote does not raise the epoch (KIP-996)'])
 })
 
 test('records fail because the controllers have no majority', () => {

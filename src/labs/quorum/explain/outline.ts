@@ -5,7 +5,15 @@
 
 import type { OutlineStep } from '../../../analysis/results/labModel.ts'
 import { FAULT, HEALED } from '../../../base/core/trace/eventKinds.ts'
-import { hasKind, hasRule, rowsOfKind, subjectAt, type Trace, timeOfRow, wordAt } from '../../../base/core/trace/trace.ts'
+import {
+  hasKind,
+  hasRule,
+  rowsOfKind,
+  subjectAt,
+  type Trace,
+  timeOfRow,
+  wordAt,
+} from '../../../base/core/trace/trace.ts'
 import type { QuorumWorld } from '../../../simulation/quorum/input/world.ts'
 import { HAPPENED, PARKED, ROLE } from '../../../simulation/quorum/trace/events.ts'
 import { CHECK_QUORUM_EXPIRED, ROLE_AT_START } from '../../../simulation/quorum/trace/rules.ts'
@@ -20,7 +28,12 @@ import {
 } from '../results/elections.ts'
 import { quorumHistory, type StateInterval } from '../results/history.ts'
 import { majorityAt } from '../results/waits.ts'
-import { endsWithoutLeader, isConnectedToMajority, unavailableLeaders, withoutWorkingLeader } from '../results/workingLeader.ts'
+import {
+  endsWithoutLeader,
+  isConnectedToMajority,
+  unavailableLeaders,
+  withoutWorkingLeader,
+} from '../results/workingLeader.ts'
 import { expiredTimerOf, isFetchTimeout, raftNodeName, shortenedBy } from '../trace/rows.ts'
 import { isSingleLoss } from './faultEffect.ts'
 import { describeSplitVote } from './milestones.ts'
@@ -188,7 +201,11 @@ function tellStepDown(trace: Trace, contest: Contest): OutlineStep | undefined {
   if (!old || need !== 'unnecessary' || !hasKind(trace, old.endRow, ROLE)) return undefined
   const isReplacedFirst = old.endRow > (winnerOf(contest)?.row ?? Infinity)
   if (isReplacedFirst || wordAt(trace, old.endRow, 'to') === 'Resigned') return undefined
-  return { row: old.endRow, text: `${raftNodeName(trace, old.node)} learns of the higher epoch, and steps down.`, isMinor: contest.length === 1 }
+  return {
+    row: old.endRow,
+    text: `${raftNodeName(trace, old.node)} learns of the higher epoch, and steps down.`,
+    isMinor: contest.length === 1,
+  }
 }
 
 function tellSuccessor(trace: Trace, { row, node }: StateInterval): OutlineStep {

@@ -61,7 +61,10 @@ function describeTimeout(
   if (!areLinked(world, timeout.node, leader, timeout.at))
     return { text: `${name} cannot fetch over the cut link, so its fetch timeout of ${limit} expires.`, timers }
   if (hasKind(trace, blocker, MISSED) && isLostOnCutLink(trace, blocker))
-    return { text: `${name}’s link works again, but no retry of its Fetch succeeds within the fetch timeout of ${limit}.`, timers }
+    return {
+      text: `${name}’s link works again, but no retry of its Fetch succeeds within the fetch timeout of ${limit}.`,
+      timers,
+    }
   const held = blocker >= 0 && isSingleLoss(trace, blocker) && heldSlot(trace, config, timeout.row, blocker)
   if (held && held.until >= timeout.at) return { text: describeLateRetry(name, config), timers: ['fetch', 'request'] }
   if (held && world.behavior.requestSlots === 'by id')
@@ -77,9 +80,7 @@ function describeEffect(facts: Facts, { node }: StateInterval): string | undefin
   const { elections, gaps, hasPreVote, nameOf } = facts
   const [name, first] = [nameOf(node), elections.at(0)]
   if (!first)
-    return gaps.length === 0
-      ? `Its pre-vote does not succeed, so the epoch and the leader stay the same.`
-      : undefined
+    return gaps.length === 0 ? `Its pre-vote does not succeed, so the epoch and the leader stay the same.` : undefined
   if (hasPreVote) return 'Enough voters grant its pre-vote, so an election follows.'
   if (first.old && stepsDown(facts, first.old))
     return `Without pre-vote, ${name} raises the epoch, and the leader steps down.`

@@ -128,7 +128,8 @@ function describeElection({ trace, nameOf }: Facts, { leader, won, failed }: Lea
   if (!won) return { text: 'The run ends before one of them has won an election.' }
   const winner = nameOf(won.node)
   const heard = failed.filter(({ isHeard }) => isHeard)
-  if (heard.length === 0 && won.node === leader) return { text: `Later, ${winner} is back and wins the election itself.` }
+  if (heard.length === 0 && won.node === leader)
+    return { text: `Later, ${winner} is back and wins the election itself.` }
   if (heard.length === 0) return { text: `Then they elect ${winner}.` }
   if (heard.length > 1) return { text: `Then ${heard.length} elections fail before ${winner} wins one.` }
   const isSplit = losingCandidatesOf(trace, heard[0].epoch).length > 1

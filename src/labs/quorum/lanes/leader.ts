@@ -12,7 +12,13 @@ import type { UnavailableLeader } from '../results/workingLeader.ts'
 
 const NO_NODE = -1
 
-const UNAVAILABLE_LABELS = { stopped: 'down', paused: 'frozen', 'cut off': 'cut off', 'followers paused': 'followers frozen', idle: 'no majority fetches' }
+const UNAVAILABLE_LABELS = {
+  stopped: 'down',
+  paused: 'frozen',
+  'cut off': 'cut off',
+  'followers paused': 'followers frozen',
+  idle: 'no majority fetches',
+}
 
 /** A limit stopped the run before its planned end, `to`. */
 export type LimitStop = { readonly to: number; readonly limit: string; readonly row: number }
