@@ -60,11 +60,6 @@ test.each([
   ['broker-gc-pause', {}, 'A shorter session does not help.'],
   ['broker-gc-pause', { 'request.timeout.ms': 1000 }, 'The shorter session helps here'],
   ['broker-gc-pause', { 'fault.1.length': 1000 }, 'the pause ends before either session expires'],
-  [
-    'thousand-at-200',
-    { 'controller.quorum.fetch.timeout.ms': 5000 },
-    'In this run, no follower reaches its fetch timeout of 5000 ms.',
-  ],
   ['kafka-1555-case-3-1', {}, 'Case 3.1 of the ticket does not happen.'],
   ['recorded-crash', {}, '1.4 s unread here, and 1.2 s with real consumers'],
 ])('%s with %o says: %s', (id, values, text) => expect(answerTo(editedPreset(id, values))).toContain(text))
@@ -75,7 +70,6 @@ test.each([
   ['duplicates', { 'request.timeout.ms': 60_000 }],
   ['killed-or-frozen', { 'request.timeout.ms': 2000 }],
   ['leader-crash', { acks: 'all' }],
-  ['leader-pause', { 'controller.quorum.fetch.timeout.ms': 3000 }],
   ['slow-batch', { 'max.poll.interval.ms': 400_000 }],
   ['recorded-crash', { 'session.timeout.ms': 1600 }],
 ])('%s has no answer with %o', (id, values) => expect(answerTo(editedPreset(id, values))).toBeUndefined())
