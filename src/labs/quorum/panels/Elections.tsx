@@ -37,13 +37,13 @@ export function ElectionTerms() {
           An <dfn>election</dfn> is an epoch with at least 1 candidate. An epoch without a leader is <dfn>skipped</dfn>.
         </li>
         <li>
-          A <dfn>working leader</dfn> is running, not frozen, and connected to a majority of the voters in both
-          directions. Any other node in the Leader state is unavailable, even if it has not detected that yet.
+          A <dfn>working leader</dfn> can commit. It is running, and it reaches a majority of the voters in both
+          directions. Frozen voters do not count. After an outage, it works only when a majority fetches from it again.
         </li>
         <li>
-          An election is <dfn>unnecessary</dfn> if another node was a working leader when the timer expired. After that
-          leader steps down, further elections are needed to recover. The simulator derives this from the run. Kafka
-          does not report it.
+          An election is <dfn>unnecessary</dfn> if the leader was running and connected to a majority when the timer
+          expired. After that leader steps down, further elections are needed to recover. The simulator derives this
+          from the run. Kafka does not report it.
         </li>
       </ul>
     </div>
