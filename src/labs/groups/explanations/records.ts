@@ -1,6 +1,6 @@
 // Explains why a group falls behind, processes records twice, or skips them.
 
-import { formatResultDuration } from '../../../base/core/text/duration.ts'
+import { formatDuration, formatResultDuration } from '../../../base/core/text/duration.ts'
 import { formatCount } from '../../../base/core/text/grammar.ts'
 import { formatNumber } from '../../../base/core/text/number.ts'
 import { fieldOf, hasRule } from '../../../base/core/trace/trace.ts'
@@ -54,12 +54,12 @@ export function findLargestRepeat({ trace, repeats }: GroupRun): number | undefi
 }
 
 export const recordsAreRepeated: GroupEntry = (run) => {
-  const { trace } = run
+  const { trace, world } = run
   const row = findLargestRepeat(run)
   if (row === undefined) return { text: 'No consumer takes over records that were processed but not committed.' }
   if (hasRule(trace, row, SINCE_AUTO_COMMIT))
     return {
-      text: 'The next owner of a partition starts at the committed offset. So it processes all records since the last auto-commit again.',
+      text: `The next owner of a partition starts at the committed offset. Auto-commit runs every ${formatDuration(world.config.autoCommitInterval)}, and all records since the last commit are processed again.`,
       timers: ['auto-commit'],
     }
   if (hasRule(trace, row, SINCE_SYNC_COMMIT))

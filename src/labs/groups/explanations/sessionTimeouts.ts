@@ -1,6 +1,7 @@
 // Explains why the coordinator gets no heartbeat from a consumer, and removes it after the session timeout.
 
 import { findExplanation, type WrittenExplanation } from '../../../analysis/results/explanations/table.ts'
+import { formatDuration } from '../../../base/core/text/duration.ts'
 import { causeOf, fieldOf, hasKind, hasRule, rowsOfKind } from '../../../base/core/trace/trace.ts'
 import { ADDED, CLOSED, REMOVED } from '../../../simulation/group/trace/events.ts'
 import { REMAIN_IN_GROUP, SESSION_TIMEOUT } from '../../../simulation/group/trace/rules.ts'
@@ -15,6 +16,8 @@ import {
 } from './facts.ts'
 
 const aboutSession = (text: string): WrittenExplanation => ({ text, timers: ['session'] })
+
+const formatSession = ({ world }: EventFacts): string => formatDuration(world.config.sessionTimeout)
 
 /** Returns the time at which the session timer last restarted. */
 const silentSinceMs = ({ trace, row, atMs }: EventFacts): number => atMs - fieldOf(trace, row, 'since')
@@ -46,7 +49,7 @@ const killedConsumerIsSilent: EventEntry = (facts) => {
       `${title} is killed, so it cannot tell the group that it leaves. It comes back as a new member, and the coordinator keeps the old one until the session timeout.`,
     )
   return aboutSession(
-    `${title} is killed, so it cannot tell the group that it leaves. The coordinator removes it only when the session timeout passes without a heartbeat.`,
+    `${title} is killed, so it cannot tell the group that it leaves. The coordinator removes it only when its heartbeats are missing for the session timeout of ${formatSession(facts)}.`,
   )
 }
 
@@ -77,14 +80,14 @@ const frozenConsumerIsSilent: EventEntry = (facts) => {
       `The session timeout counts from the last heartbeat, and not from the start of the freeze. So the coordinator removes ${name}, although the freeze is shorter.`,
     )
   return aboutSession(
-    `A frozen consumer sends no heartbeats, and the coordinator cannot tell a freeze from a crash. It removes ${name} after the session timeout.`,
+    `A frozen consumer sends no heartbeats, and the coordinator cannot tell a freeze from a crash. It removes ${name} after the session timeout of ${formatSession(facts)}.`,
   )
 }
 
 const linkHoldsHeartbeats: EventEntry = (facts) => {
   if (!findOwnFault(facts, 'cut link', silentSinceMs(facts))) return undefined
   return aboutSession(
-    `The heartbeats of ${facts.name} cannot cross the cut link. The coordinator cannot tell that from a crash, and removes the consumer after the session timeout.`,
+    `The heartbeats of ${facts.name} cannot cross the cut link. The coordinator cannot tell that from a crash, and removes the consumer after the session timeout of ${formatSession(facts)}.`,
   )
 }
 

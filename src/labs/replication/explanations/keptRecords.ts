@@ -36,6 +36,14 @@ export const leaderAcceptsEveryWrite: PartitionEntry = ({ config, behavior, reco
   }
 }
 
+export const WATERMARK_NEEDS_MIN_ISR =
+  'Since KAFKA-15583, the leader commits nothing while the ISR is below min.insync.replicas.'
+
+export const writeWaitsInsteadOfFailing: PartitionEntry = ({ trace, config }) => {
+  if (config.acks >= 0 || lastRowOfRule(trace, 'watermark-frozen') < 0) return undefined
+  return { text: `${WATERMARK_NEEDS_MIN_ISR} So a write that is already in the log waits, instead of failing.` }
+}
+
 export const eligibleReplicaIsElected: PartitionEntry = ({ trace }) => {
   const row = lastRowOfRule(trace, 'elected-eligible')
   if (row < 0) return undefined
@@ -86,7 +94,8 @@ export const recordSurvivesSeveralElections: PartitionEntry = (facts) => {
   const { trace, config } = facts
   const firstAckedRow = ackedRecords(trace).at(0)?.acked ?? trace.rows
   const elections = rowsOfKind(trace, kind.ELECTED).filter((row) => row > firstAckedRow)
-  if (config.acks >= 0 || elections.length < 2 || !hasLeaderWithAllRecords(facts)) return undefined
+  const hasSeveralLeaders = new Set(elections.map((row) => subjectAt(trace, row).name)).size > 1
+  if (config.acks >= 0 || !hasSeveralLeaders || !hasLeaderWithAllRecords(facts)) return undefined
   return followersTruncateByEpoch(facts)
 }
 
