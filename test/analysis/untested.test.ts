@@ -303,7 +303,7 @@ describe('the questions', () => {
     ['broker-roll', { replicas: 2, retries: 0 }, 'Records fail in the producer.'],
     ['two-fail', {}, 'These steps lose an acknowledged record.'],
     ['two-fail', { 'min.insync.replicas': 2 }, 'Not with these steps, because no record is acknowledged.'],
-    ['slow-poll', {}, 'A batch of 500 records at 700 ms each takes longer than the poll interval of 300 s.'],
+    ['slow-poll', {}, 'A batch of 500 records at 700 ms each takes longer than max.poll.interval.ms, which is 300 s.'],
     ['slow-poll', { 'max.poll.records': 100 }, 'The consumer calls poll() in time.'],
   ])('%s with %j: %s', (id, values, answer) => expect(run(editedPreset(id, values)).answer).toBe(answer))
 

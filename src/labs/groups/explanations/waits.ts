@@ -44,7 +44,7 @@ const othersLearnWithHeartbeat: EventEntry = (facts) => {
   const leave = removals.find((each) => hasRule(trace, each, rule.LEFT_GROUP) && isDuringWait(facts, each))
   if (leave === undefined || timeouts.some((each) => isDuringWait(facts, each)))
     return {
-      text: 'The coordinator cannot contact a consumer. Each consumer learns of a rebalance only from the response to its next heartbeat.',
+      text: 'The coordinator only answers requests, so each consumer learns of a rebalance only from the response to its next heartbeat.',
       timers: ['heartbeat'],
     }
   return {

@@ -66,7 +66,7 @@ function gapPartsOf(trace: Trace, gap: Gap | Stop): WaitPart[] {
     if (to > from) parts.unshift({ ...reason, from, to, row, ...work })
   }
   const expired = expiryAfterRestart(trace, parts, gap) ?? expiryOfEarlierFault(trace, parts, gap)
-  if (expired === undefined) return parts
+  if (expired === undefined) return withRunningTimeout(trace, parts)
   const rest = partsWithin(parts, { from: timeOfRow(trace, expired), to: Infinity })
   return [...gapPartsOf(trace, { ...gap, endRow: expired }), ...rest]
 }
@@ -104,14 +104,24 @@ function expiryOfEarlierFault(
 ): number | undefined {
   const unexplained = parts.find(({ row }) => hasKind(trace, row, FAULT))
   if (!unexplained) return undefined
-  const isTimeout = (row: number): boolean => hasKind(trace, row, POLL_TIMEOUT) || hasRule(trace, row, SESSION_TIMEOUT)
-  const wasRunning = (row: number): boolean => timeOfRow(trace, row) - fieldOf(trace, row, 'since') < unexplained.to
-  const chainRows = parts.map(({ row }) => row)
-  const lastTimeout = chainRows.find(isTimeout) ?? endRow
-  return rowsOfKind(trace, REMOVED, POLL_TIMEOUT).findLast(
-    (row) => startRow < row && row < lastTimeout && isTimeout(row) && wasRunning(row),
-  )
+  const wasRunning = (row: number): boolean => isTimeout(trace, row) && timerStartOf(trace, row) < unexplained.to
+  const laterRow = parts.find(({ row }) => isTimeout(trace, row))?.row ?? endRow
+  return rowsOfKind(trace, REMOVED, POLL_TIMEOUT).findLast((row) => startRow < row && row < laterRow && wasRunning(row))
 }
+
+/** Returns the parts without a split at a second fault, if the timeout after that fault has run from the start. */
+function withRunningTimeout(trace: Trace, parts: WaitPart[]): WaitPart[] {
+  if (parts.length < 2) return parts
+  const [first, second, ...rest] = parts
+  if (!hasKind(trace, first.row, FAULT) || !isTimeout(trace, second.row)) return parts
+  return timerStartOf(trace, second.row) <= first.from ? [{ ...second, from: first.from }, ...rest] : parts
+}
+
+const isTimeout = (trace: Trace, row: number): boolean =>
+  hasKind(trace, row, POLL_TIMEOUT) || (hasKind(trace, row, REMOVED) && hasRule(trace, row, SESSION_TIMEOUT))
+
+/** Returns the time in ms at which the timer that expires at `row` last restarted. */
+const timerStartOf = (trace: Trace, row: number): number => timeOfRow(trace, row) - fieldOf(trace, row, 'since')
 
 /** The row whose rule decided most of a gap. For a gap that does not end, the row that starts it. */
 export const decidingRowOf = (trace: Trace, gap: Gap): number =>

@@ -95,10 +95,6 @@ export const writeWaitsForReplicas: PartitionEntry = (facts) => {
     return {
       text: `With acks=${config.acks}, the leader acknowledges m${id} only when it knows that ${config.acks} in-sync replicas have it. In these steps, m${id} is never acknowledged.`,
     }
-  if (isrBefore(trace, unknown ?? trace.rows).length === 1)
-    return {
-      text: `In this release, the leader does not check a waiting write again when the ISR shrinks. So m${id} is not acknowledged, although no follower is left to wait for.`,
-    }
   if (unknown === undefined)
     return {
       text: `With acks=all, the leader acknowledges m${id} only when it knows that every in-sync replica has it. The write is still waiting for that when the steps end.`,
