@@ -2,6 +2,7 @@
 
 import { expect, test } from 'vitest'
 import { storyOf } from '../../../src/analysis/results/story/story.ts'
+import { renameOutdatedVariants } from '../../../src/base/scenario/edit/variantNames.ts'
 import { variantAlone } from '../../../src/base/scenario/variantWorld.ts'
 import { parse } from '../../../src/entry/library/index.ts'
 import { editedPreset, latestScenario, runOf, withLanes } from '../../support/run.ts'
@@ -33,7 +34,7 @@ test.each([
   ['slow-batch', 0, 'duplicates', 'only a batch that was not committed'],
   ['slow-member', 1, 'rebalances', 'A cooperative group needs two rebalances'],
   ['slow-member', 2, 'stopped', 'With the consumer protocol'],
-  ['endless-rebalances', 0, 'lagGrowth', 'gets another batch that is too long'],
+  ['endless-rebalances', 0, 'lagGrowth', 'gets another such batch'],
 ])('variant %s %i explains %s: %s', (id, variant, measure, text) =>
   expect(explain(variantAlone(latestScenario(id), variant), measure)).toContain(text),
 )
@@ -75,6 +76,7 @@ test('the story of a count goes on to its last event', () => {
 })
 
 test('the name of a variant follows its poll interval', () => {
-  const { variants } = editedPreset('endless-rebalances', { 'max.poll.interval.ms': 1_200_000 })
+  const edited = editedPreset('endless-rebalances', { 'max.poll.interval.ms': 1_200_000 })
+  const { variants } = renameOutdatedVariants(latestScenario('endless-rebalances'), edited)
   expect(variants[2].name).toBe('1200 s poll interval')
 })

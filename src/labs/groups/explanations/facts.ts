@@ -3,7 +3,7 @@
 import type { ExplanationEntry } from '../../../analysis/results/explanations/table.ts'
 import { capitalize } from '../../../base/core/text/grammar.ts'
 import { fieldOf, hasRule, kindOf, rowsOfKind, subjectOf, timeOfRow, wordAt } from '../../../base/core/trace/trace.ts'
-import type { GroupFault, GroupFaultKind } from '../../../simulation/group/input/world.ts'
+import type { GroupFault, GroupFaultKind, GroupWorld } from '../../../simulation/group/input/world.ts'
 import { FIRST_CONSUMER_SUBJECT, STATE } from '../../../simulation/group/trace/events.ts'
 import { INITIAL_DELAY, REBALANCE_TIMEOUT } from '../../../simulation/group/trace/rules.ts'
 import { nameAt } from '../../shared/group/explain/rows.ts'
@@ -81,3 +81,6 @@ export function waitFactsOf(run: GroupRun, row: number, fromMs: number): EventFa
   )
   return eventFactsOf(run, removal ?? row, fromMs)
 }
+
+/** Returns `max.poll.interval.ms=300000`. */
+export const formatPollLimit = ({ config }: GroupWorld): string => `max.poll.interval.ms=${config.maxPollInterval}`

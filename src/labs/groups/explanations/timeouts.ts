@@ -8,13 +8,13 @@ import { POLL_TIMEOUT, REMOVED } from '../../../simulation/group/trace/events.ts
 import * as rule from '../../../simulation/group/trace/rules.ts'
 import { checkBatches } from '../../shared/group/scenario/batches.ts'
 import { keepsRebalancing } from '../results/lag.ts'
-import { type EventEntry, type EventFacts, findOwnFault, findRunningBatch, hasStaticMembers } from './facts.ts'
+import { type EventEntry, type EventFacts, findOwnFault, findRunningBatch, formatPollLimit, hasStaticMembers } from './facts.ts'
 import { sessionTimesOut } from './sessionTimeouts.ts'
 
-const pollDoesNotRestartTimer: EventEntry = ({ trace, row, title }) => {
+const pollDoesNotRestartTimer: EventEntry = ({ trace, row, world, title }) => {
   if (!hasRule(trace, row, rule.SKIPPED_POLL_EVENT)) return undefined
   return {
-    text: `${title} polls in time, but only every second poll restarts the timer of max.poll.interval.ms. This may be a bug in Kafka.`,
+    text: `${title} polls in time, but only every second poll restarts the timer of ${formatPollLimit(world)}. This may be a bug in Kafka.`,
     timers: ['poll'],
   }
 }
@@ -26,7 +26,7 @@ const fullBatchesKeepTimingOut: EventEntry = (facts) => {
   if (!hasRule(trace, batch, rule.BATCH_SIZE) || !keepsRebalancing(facts)) return undefined
   const records = formatCount(fieldOf(trace, batch, 'records'), 'record')
   return {
-    text: `A batch of ${records} takes ${formatDuration(fieldOf(trace, batch, 'takes'))}, longer than max.poll.interval.ms. The consumer drops out of the group, joins again, and gets another batch that is too long.`,
+    text: `A batch of ${records} takes ${formatDuration(fieldOf(trace, batch, 'takes'))}, longer than ${formatPollLimit(facts.world)}. The consumer drops out of the group, joins again, and gets another such batch.`,
     timers: ['poll'],
   }
 }
@@ -44,8 +44,8 @@ function describeMissingPoll(facts: EventFacts): string {
 const pollComesTooLate: EventEntry = (facts) => {
   if (!hasKind(facts.trace, facts.row, POLL_TIMEOUT)) return undefined
   const consequence = hasStaticMembers(facts)
-    ? 'After max.poll.interval.ms, it stops its heartbeats.'
-    : 'It keeps its partitions until max.poll.interval.ms has passed, and then leaves the group.'
+    ? `It stops its heartbeats after ${formatPollLimit(facts.world)}.`
+    : `It gives up its partitions and leaves the group only after ${formatPollLimit(facts.world)}.`
   return { text: `${describeMissingPoll(facts)} ${consequence}`, timers: ['poll'] }
 }
 

@@ -80,10 +80,10 @@ const faultEnds: EventEntry = (facts) => {
   return { text: `No other consumer takes over the partitions before ${name} is back.` }
 }
 
-const commitBlocks: EventEntry = ({ trace, row, title }) => {
+const commitBlocks: EventEntry = ({ trace, row, world, title }) => {
   if (hasRule(trace, row, rule.COMMIT_TIMEOUT))
     return {
-      text: `${title} does not poll while it waits in commitSync(). The coordinator does not answer, so the call ends only after default.api.timeout.ms.`,
+      text: `${title} does not poll while it waits in commitSync(). The coordinator does not answer, so the call ends only after default.api.timeout.ms=${world.config.commitTimeout}.`,
       timers: ['commit'],
     }
   if (!hasRule(trace, row, rule.SLOW_COMMIT)) return undefined

@@ -111,6 +111,6 @@ export const writeWaitsForReplicas: PartitionEntry = (facts) => {
 export const laggingFollowersCannotLead: PartitionEntry = ({ trace, blockedRow: row }) => {
   if (row === undefined || lastRowOfKind(trace, kind.TOO_FAR_BEHIND, row) < 0) return undefined
   return {
-    text: 'A follower leaves the ISR when it lags by more than replica.lag.max.messages. No running replica can be elected afterward, so writes are blocked.',
+    text: 'A follower leaves the ISR because it lags by too many records. No running replica can be elected afterward, so writes are blocked.',
   }
 }
