@@ -61,7 +61,7 @@ test.each([
   ['broker-gc-pause', { 'request.timeout.ms': 1000 }, 'The shorter session helps here'],
   ['broker-gc-pause', { 'fault.1.length': 1000 }, 'the pause ends before either session expires'],
   ['kafka-1555-case-3-1', {}, 'Case 3.1 of the ticket does not happen.'],
-  ['recorded-crash', {}, '1.4 s unread here, and 1.2 s with real consumers'],
+  ['recorded-crash', {}, 'unread for 1.4 s here, and for 1.2 s with real consumers'],
 ])('%s with %o says: %s', (id, values, text) => expect(answerTo(editedPreset(id, values))).toContain(text))
 
 test.each([
@@ -69,15 +69,14 @@ test.each([
   ['retries-add-up', { retries: 0 }],
   ['duplicates', { 'request.timeout.ms': 60_000 }],
   ['killed-or-frozen', { 'request.timeout.ms': 2000 }],
-  ['leader-crash', { acks: 'all' }],
-  ['slow-batch', { 'max.poll.interval.ms': 400_000 }],
+  ['kafka-1555-case-1', { acks: 1 }],
   ['recorded-crash', { 'session.timeout.ms': 1600 }],
 ])('%s has no answer with %o', (id, values) => expect(answerTo(editedPreset(id, values))).toBeUndefined())
 
 test('an answer that names a choice goes away with another choice, even if the results stay', () => {
-  const { scenario, link } = presetOf('leader-crash')
-  const changed = inputOf(scenario, 'acks').set(scenario, [0], '0')
-  expect(runScenario(changed).readings.map(({ lost }) => lost.value)).toEqual([1, 0])
+  const { scenario, link } = presetOf('kafka-1555-case-1')
+  const changed = inputOf(scenario, 'acks').set(scenario, [0], 1)
+  expect(runScenario(changed).readings.map(({ lost }) => lost.value)).toEqual([1, 1, 0, 0])
   expect(answerTo({ ...changed, preset: link })).toBeUndefined()
 })
 

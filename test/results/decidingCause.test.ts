@@ -3,7 +3,7 @@
 import '../support/labs.ts'
 import { expect, test } from 'vitest'
 import { set } from '../../src/analysis/learn/thingToTry.ts'
-import { answerOf } from '../../src/analysis/results/explanations/presetAnswer.ts'
+import { writtenTextsOf } from '../../src/analysis/results/explanations/lines.ts'
 import { measureOf } from '../../src/analysis/results/measures.ts'
 import { runScenario } from '../../src/analysis/results/runScenario.ts'
 import { toPlainText } from '../../src/base/core/text/richText.ts'
@@ -71,13 +71,13 @@ test('a socket timeout that is shorter than a response is the first change', () 
 const acksTwo = latestScenario('follower-without-the-record')
 
 test.each([
-  ['p; f C; f C; f B; c A; d A; f C', 'order of steps prevents a loss, not the settings'],
-  ['p; f C; f C', 'no other leader is elected'],
+  ['p; f C; f C; f B; c A; d A; f C', 'order of the steps prevents a loss, and not the settings'],
+  ['p; f C; f C', 'No new leader is elected'],
 ])('acks=2 does not get the credit in %s', (schedule, text) => {
   expect(causeIn({ ...acksTwo, ...withSchedule(schedule), measure: 'lost' })).toContain(text)
 })
 
-test('an answer about acks=all goes when no variant has that value', () => {
-  expect(answerOf(runScenario(acksTwo), [0, 1])).toContain('acks=all')
-  expect(answerOf(runScenario(set('acks', 3, [2])(acksTwo)), [0, 1])).toBeUndefined()
+test('an explanation about acks=all goes when no variant has that value', () => {
+  expect(writtenTextsOf(runScenario(acksTwo), [0, 1]).join(' ')).toContain('With acks=all')
+  expect(writtenTextsOf(runScenario(set('acks', 3, [2])(acksTwo)), [0, 1]).join(' ')).not.toContain('With acks=all')
 })

@@ -23,7 +23,7 @@ const largest = {
 
 test('if 1 of 50 consumers crashes, its 2 partitions wait for the session timeout', async () => {
   const { headline, reason, variants } = await reportOf(fileAt('field/fifty-consumers.json'))
-  expect(headline).toMatch(/^Nobody reads 2 partitions for/)
+  expect(headline).toMatch(/^Reading stops for .* on 2 partitions/)
   expect(reason).toMatch(/Consumer 31 is killed.*session.timeout.ms=45000/)
   expect(variants[0].measures.unread.value).toBeGreaterThanOrEqual(42_000)
   expect(variants[0].measures.unread.value).toBeLessThanOrEqual(48_000)
@@ -39,7 +39,7 @@ test('the reason for a long stop names the batch that the rebalance waits for', 
 test('a restart without leaving costs a session timeout, but repeats no records', async () => {
   const faults = [{ kind: 'close without leaving', node: 1, at: '10 s', until: '20 s' }]
   const { reason, variants } = await reportOf({ lab: 'groups', world: { faults }, variants: [{ kafka: '3.9' }] })
-  expect(reason).toMatch(/closes without leaving, so the group waits .*session.timeout.ms=45000/)
+  expect(reason).toMatch(/closes without telling the group.*session.timeout.ms=45000/)
   expect(variants[0].measures).toMatchObject({ duplicates: { value: 0 }, removals: { value: 1 } })
 })
 

@@ -30,8 +30,8 @@ test('a single variant is the only subject', () => {
 
 test('an empty schedule acknowledges nothing', () => {
   expect(texts(setReplication(first, { schedule: '' }))).toEqual([
-    'Kafka 0.8.1: In all 4 variants, the partition has no acknowledged records',
-    'The schedule produces no record.',
+    'Kafka 0.8.1: In all 4 variants, no write succeeds',
+    'The producer does not send a record in these steps, so there is nothing to reject or to lose.',
   ])
 })
 
@@ -43,14 +43,14 @@ test('a smaller difference does not hide a loss in both variants', () => {
 
 test('no setting is blamed when all brokers are down', () => {
   expect(texts(setReplication(first, { schedule: 'c A; c B; c C' }), [1, 3])[1]).toBe(
-    'All 3 brokers are down at step 3. The schedule can lose nothing, because it has no record. Add the step "produce a record".',
+    'All three brokers are down, so the partition has no leader that could accept a write. The schedule can lose nothing, because it has no record. Add the step "produce a record".',
   )
 })
 
 test.each([
-  ['3.6', 'it needs more than the 3 replicas'],
-  ['3.7', 'the ISR is too small'],
-])('with min.insync.replicas=4, Kafka %s rejects writes while %s', (kafka, reason) => {
+  ['3.6', 'asks for more than the 3 replicas'],
+  ['3.7', 'The ISR has only 2 replicas'],
+])('with min.insync.replicas=4, Kafka %s rejects writes with the reason "%s"', (kafka, reason) => {
   const variants = [{ name: kafka, kafka, config: { topic: { 'min.insync.replicas': 4 } } }]
   const scenario = setReplication({ ...first, variants }, { schedule: 'c C; d C; p; r C; f C' })
   const { model, traces } = runOf(scenario)
