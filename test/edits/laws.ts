@@ -1,11 +1,17 @@
 // What holds for the page after any edit. Each function returns a sentence for each way in which a screen breaks its law.
 
 import { writtenExplanationOf } from '../../src/analysis/results/explanations/lines.ts'
+import { headlineOf } from '../../src/analysis/results/headline/headline.ts'
+import { describeNoResult } from '../../src/analysis/results/headline/noResult.ts'
+import { mainStatementOf } from '../../src/analysis/results/headline/sentences.ts'
+import { headlineVariantsOf } from '../../src/analysis/results/headline/worstVariant.ts'
 import { isBad } from '../../src/analysis/results/measures.ts'
 import { runScenario } from '../../src/analysis/results/runScenario.ts'
 import { storyMeasureOf } from '../../src/analysis/results/story/story.ts'
 import { termOf } from '../../src/base/core/timers.ts'
+import { isUnchangedPreset } from '../../src/base/scenario/findPreset.ts'
 import { inputOf } from '../../src/base/scenario/inputs/inputs.ts'
+import { labOf } from '../../src/base/scenario/labs.ts'
 import { parse } from '../../src/base/scenario/parse/parse.ts'
 import { variantAlone } from '../../src/base/scenario/variantWorld.ts'
 import type { Screen } from './screen.ts'
@@ -13,6 +19,7 @@ import type { Screen } from './screen.ts'
 /** `before` is the screen before the edit. */
 export const brokenLawsOf = (before: Screen, after: Screen): string[] => [
   ...measureChanges(before, after),
+  ...misleadingHeadline(after),
   ...missingLanes(after),
   ...settingsWithoutEffect(after),
   ...stepsOutOfOrder(after),
@@ -29,6 +36,25 @@ function measureChanges(before: Screen, after: Screen): string[] {
   if (startedHealthy || !hasMeasure) return []
   const shown = [after.run.question.measure, storyMeasureOf(after.run, after.compared)]
   return shown.filter((id) => id !== measure).map((id) => `The measure changes from ${measure} to ${id}.`)
+}
+
+/** The headline starts with the measure that is drawn. An all-clear in it is neither green nor alone next to another problem. */
+function misleadingHeadline(screen: Screen): string[] {
+  const { run, compared, headline } = screen
+  if (isUnchangedPreset(run.scenario) || describeNoResult(run, headlineVariantsOf(run, compared))) return []
+  const { measure } = run.question
+  const drawn = drawnVariantsOf(screen).map((variant) => run.readings[variant])
+  if (!drawn.some((readings) => readings[measure])) return []
+  if (mainStatementOf(run, compared).id !== measure) return [`The headline is not about ${measure}: ${headline}`]
+  const { measures } = labOf(run.scenario)
+  const isAllClear = drawn.every((readings) => !isBad(readings[measure]))
+  const isBroken = drawn.some((readings) =>
+    Object.keys(readings).some((id) => isBad(readings[id]) && !measures[id].isHarmless),
+  )
+  if (!isAllClear || !isBroken) return []
+  const { sentence, linkedWords } = headlineOf(run, compared)
+  const isGreen = sentence.every((piece) => piece.tone !== 'bad') && sentence.some((piece) => piece.tone === 'good')
+  return !linkedWords || isGreen ? [`An all-clear hides a problem: ${headline}`] : []
 }
 
 /** A timer counts as named if the line lists it, or if the text has its name or its key. */

@@ -3,12 +3,15 @@
 //   The log has no duplicates, but the record fails after 120 s
 //   The quorum holds no elections, but in 48 of 50 runs the quorum holds 1 unnecessary election
 
+import type { Reading } from '../../../base/core/measure.ts'
 import { joinWords } from '../../../base/core/wording.ts'
+import { labOf } from '../../../base/scenario/labs.ts'
 import { isBad, measureOf } from '../measures.ts'
 import { type Odds, stateOdds } from '../notes/oddsNote.ts'
+import { wordingIdOf } from '../readingWords.ts'
 import type { Headline } from '../result.ts'
 import type { Run } from '../run.ts'
-import { capitalized, clauseOf, pairOf, type Sentence } from './clauses.ts'
+import { boundingClauseOf, capitalized, clauseOf, pairOf, type Sentence } from './clauses.ts'
 import type { NamedVariant } from './comparedNames.ts'
 import type { Harm } from './harm.ts'
 
@@ -24,18 +27,36 @@ export function describeHarm(
 ): Addition {
   const hit = variants.filter(({ index }) => harm.variants.includes(index))
   const sentence = stateHarm(run, harm.id, hit, hit.length < variants.length)
-  const looksFine = hit.every(({ index }) => !isBad(run.readings[index][measureOf(run)]))
-  const contradicts = followsOneClause && looksFine
+  const contradicts = followsOneClause && hit.every(({ index }) => isGoodNews(run, index))
   const words = (contradicts ? sentence : capitalized(sentence)).map((part) =>
     typeof part === 'string' ? part : ({ text: part.text, tone: 'bad' } as const),
   )
   return { joint: contradicts ? ', but ' : '. ', words }
 }
 
+/** Whether the main result of a variant sounds good. `2 elections` does not, even if they are needed, nor does `no write succeeds`. */
+function isGoodNews(run: Run, variant: number): boolean {
+  const id = measureOf(run)
+  const reading = run.readings[variant][id]
+  if (!reading || isBad(reading) || reading.hasNothingToCount || reading.tone === 'plain') return false
+  const { unit, better } = labOf(run.scenario).measures[id]
+  return unit === 'ms' || better === 'more' || reading.value === 0 || reading.isHealthy === true
+}
+
 function stateHarm(run: Run, id: string, hit: readonly NamedVariant[], namesVariant: boolean): Sentence {
-  const [clause, otherClause = clause] = hit.map(({ index }) => clauseOf(run, id, index))
-  if (joinWords(clause) !== joinWords(otherClause)) return pairOf(run, id, hit[0], hit[1])
-  return namesVariant ? [...clause, ` ${hit[0].phrase}`] : clause
+  const [a, b = a] = hit
+  const clause = clauseOf(run, id, a.index)
+  if (joinWords(clause) === joinWords(clauseOf(run, id, b.index)))
+    return namesVariant ? [...clause, ` ${a.phrase}`] : clause
+  // A second pair would make the headline too long, and one click draws both amounts.
+  if (differOnlyInAmount(run.readings[a.index][id], run.readings[b.index][id]))
+    return boundingClauseOf(run, id, [a.index, b.index])
+  return pairOf(run, id, a, b)
+}
+
+function differOnlyInAmount(a: Reading | undefined, b: Reading | undefined): boolean {
+  if (!a || !b || a.atLeast || b.atLeast) return false
+  return wordingIdOf(a) === wordingIdOf(b) && a.name === b.name && a.detail === b.detail && a.noun === b.noun
 }
 
 /** Returns the words about other runs. `followsOneClause` is as in `describeHarm`. */

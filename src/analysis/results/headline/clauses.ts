@@ -25,6 +25,13 @@ export const clauseOf = (
   amount = amountOf(results, id, variant),
 ): Sentence => toSentence(writeClause(results.scenario, readingOf(results, id, variant), amount), id, variant)
 
+/** Returns the clause of the variant with the largest amount, so that it covers all: `writes stop for up to 31 s`. */
+export function boundingClauseOf(results: Results, id: string, variants: readonly number[]): Sentence {
+  const [largest] = variants.toSorted((a, b) => readingOf(results, id, b).value - readingOf(results, id, a).value)
+  const reading = { ...readingOf(results, id, largest), isUpperBound: true }
+  return toSentence(writeClause(results.scenario, reading, amountOf(results, id, largest)), id, largest)
+}
+
 /** Returns the sentence about two variants. If the lab has none for their outcomes, their clauses stand side by side. */
 export function pairOf(results: Results, id: string, a: NamedVariant, b: NamedVariant): Sentence {
   const occursIn = ({ index }: NamedVariant): boolean => readingOf(results, id, index).severity !== 'none'

@@ -38,11 +38,11 @@ function isBesideMain(run: Run, variant: number, id: string): boolean {
   const { measures } = labOf(run.scenario)
   const mainId = measureOf(run)
   const { [mainId]: main, [id]: other } = run.readings[variant]
-  if (id === mainId || !other || !isBad(other)) return false
+  if (id === mainId || !other || !isBad(other) || measures[id].isHarmless) return false
   if (!main || !isBad(main)) return true
-  if (measures[id].isHarmless || measures[id].partOf === mainId || measures[mainId].partOf === id) return false
+  if (measures[id].partOf === mainId || measures[mainId].partOf === id) return false
   // What else waits or fails during a wait without an end is its consequence.
-  if (main.atLeast) return false
+  if (main.atLeast || neverEnds(main)) return false
   // One failed record is both a count and a time that ends in an error.
   if (main.fails && measures[id].isLoss) return other.value > 1
   if (other.fails && measures[mainId].isLoss) return false

@@ -8,7 +8,7 @@ import { isBad, type Results } from '../measures.ts'
 import { headlineOddsOf, showOtherRun } from '../notes/oddsNote.ts'
 import { formatRunLength, growsWithRun } from '../notes/runLength.ts'
 import { endsBeforeFaults, isTested } from '../notes/untested.ts'
-import { hasAmount } from '../readingWords.ts'
+import { hasAmount, neverEnds } from '../readingWords.ts'
 import type { Compared, Headline, HeadlineLink } from '../result.ts'
 import type { Run } from '../run.ts'
 import { type Addition, describeHarm, describeOdds } from './additions.ts'
@@ -39,8 +39,7 @@ function describeShownRun(run: Run, compared: Compared, variants: readonly Named
 
   const indexes = variants.map(({ index }) => index)
   const { id, isOneClause } = mainStatementOf(run, compared)
-  const period = indexes.some((index) => statesGrowingCount(run, index, id)) ? formatRunLength(run.until) : undefined
-  const words = mainStatementOf(run, compared, period).sentence
+  const words = mainStatementOf(run, compared, describePeriod(run, indexes, id)).sentence
   const harm = findHarm(run, compared)
   const unlucky = indexes.filter((index) => run.analysis?.answers[index]?.sometimes)
   const troubled = [...(harm?.variants ?? []), ...unlucky]
@@ -51,8 +50,12 @@ function describeShownRun(run: Run, compared: Compared, variants: readonly Named
   if (isAllClear && indexes.every((index) => endsBeforeFaults(run, index)))
     return { headline: { sentence: [...sentence, ', before any fault starts'] }, isOneClause: false }
   const untested = variants.filter(({ index }) => !isTested(run, index))
-  if (isAllClear && untested.length > 0)
-    return { headline: { sentence: describeUntested(run, untested, variants.length) }, isOneClause: false }
+  if (isAllClear && untested.length > 0) {
+    const verdict = describeUntested(run, untested, variants.length)
+    // Above a picture, the headline always starts with the measure that is drawn.
+    const start = run.question ? [...withTones(run, words, indexes), '. '] : []
+    return { headline: { sentence: [...start, ...verdict] }, isOneClause: false }
+  }
 
   const headline = { sentence: [...sentence, describeScope(run, indexes, id)].filter((part) => part !== '') }
   if (!harm || harm.id === id) return { headline, isOneClause }
@@ -93,10 +96,15 @@ function withTones(run: Run, sentence: Sentence, troubled: readonly number[]): H
   })
 }
 
-/** Whether the clause of a variant has a count that means nothing without the length of the run. */
-function statesGrowingCount(run: Run, variant: number, id: string): boolean {
-  const reading = run.readings[variant][id]
-  return reading !== undefined && growsWithRun(run, variant, id) && hasAmount(run.scenario, reading)
+/** Returns the length of the run, if the headline has a count that means nothing without it. */
+function describePeriod(run: Run, indexes: readonly number[], id: string): string | undefined {
+  function statesGrowingCount(variant: number): boolean {
+    const reading = run.readings[variant][id]
+    return reading !== undefined && growsWithRun(run, variant, id) && hasAmount(run.scenario, reading)
+  }
+  // "Within 30 min, the group never stops rebalancing" would contradict itself.
+  if (indexes.some((variant) => neverEnds(run.readings[variant][id]))) return undefined
+  return indexes.some(statesGrowingCount) ? formatRunLength(run.until) : undefined
 }
 
 /** Returns ` in 10 of 300 partitions`, if the variants agree on the part of a large system that has the result. */

@@ -3,7 +3,7 @@
 //
 //   one      Writes stop for 10 s
 //   alike    In both variants, writes stop for 10 s
-//   named    Writes stop for 10 s with a crash and with a freeze
+//   named    With a crash and with a freeze, writes stop for 10 s
 //   pair     Writes stop for 10 s with a crash, and for 31 s with a freeze
 //
 // comparedNames.ts says how they refer to the variants.
@@ -12,7 +12,7 @@ import { isFailure } from '../compare.ts'
 import { amountOf, differenceOf, measureOf, type Results, rankOf } from '../measures.ts'
 import { wordingIdOf } from '../readingWords.ts'
 import type { Compared } from '../result.ts'
-import { capitalized, clauseOf, pairOf, roundedAmountOf, type Sentence } from './clauses.ts'
+import { boundingClauseOf, capitalized, clauseOf, pairOf, roundedAmountOf, type Sentence } from './clauses.ts'
 import { labelOf, type NamedVariant, nameCompared } from './comparedNames.ts'
 import { findDrawback, type Topics, topicsOf } from './topics.ts'
 
@@ -65,19 +65,23 @@ export function secondStatementOf(results: Results, compared: Compared): Stateme
 const indexesOf = (variants: readonly NamedVariant[]): number[] => variants.map(({ index }) => index)
 
 function stateMain(results: Results, topics: Topics, variants: readonly NamedVariant[], period?: string): Sentence {
-  const { main, isSame } = topics
+  const { main } = topics
   const [a, b] = variants
-  const stated = chooseStated(results, main, variants)
   const periodBefore = period ? `within ${period}, ` : ''
   if (!fitsOneClause(results, topics, variants)) return [periodBefore, ...pairOf(results, main, a, b)].filter(Boolean)
 
-  const amount = isSame ? amountOf(results, main, stated) : `about ${roundedAmountOf(results, main, stated)}`
-  const clause = clauseOf(results, main, stated, amount)
-  const periodAfter = period ? ` within ${period}` : ''
-  if (!b) return [...clause, periodAfter]
-  const everywhere = describeAllVariants(results, topics, a.index)
-  if (everywhere) return [`${everywhere}, `, ...clause, periodAfter]
-  return [...clause, `${periodAfter} ${a.phrase} and ${b.phrase}`]
+  const clause = [...sharedClauseOf(results, topics, variants), period ? ` within ${period}` : '']
+  if (!b) return clause
+  const where = describeAllVariants(results, topics, a.index) ?? `${a.phrase} and ${b.phrase}`
+  return [`${where}, `, ...clause]
+}
+
+/** Returns one clause that is true of all these variants, whose amounts can differ a little. */
+function sharedClauseOf(results: Results, { main, isSame }: Topics, variants: readonly NamedVariant[]): Sentence {
+  const stated = chooseStated(results, main, variants)
+  if (isSame) return clauseOf(results, main, stated)
+  if (results.readings[stated][main]?.isUpperBound) return boundingClauseOf(results, main, indexesOf(variants))
+  return clauseOf(results, main, stated, `about ${roundedAmountOf(results, main, stated)}`)
 }
 
 /** Returns the variant whose clause stands for both. Of `1 election` and `1 unnecessary election`, the shorter is true of both. */

@@ -13,7 +13,7 @@ import {
   type Results,
   rankOf,
 } from '../measures.ts'
-import { neverEnds } from '../readingWords.ts'
+import { hasAmount, neverEnds, wordingIdOf } from '../readingWords.ts'
 import type { Compared } from '../result.ts'
 
 const [NONE, ORDINARY, PROBLEM] = severities.keys()
@@ -137,6 +137,9 @@ function differ(pair: Pair, id: string): boolean {
   if (!ofA || !ofB) return false
   if (neverEnds(ofA) !== neverEnds(ofB)) return true
   if (differenceOf(ofA, ofB) === 0) return false
+  // Writes that do not stop can still wait for different times, but no sentence states those.
+  const isAbsentInBoth = worstRankOf(pair, id) === NONE && wordingIdOf(ofA) === wordingIdOf(ofB)
+  if (isAbsentInBoth && !hasAmount(results.scenario, ofA)) return false
   const haveSameEnd = endAlike(ofA, ofB) && !ofA.atLeast === !ofB.atLeast
   return !haveSameEnd || !haveSameAmount(pair, id)
 }

@@ -1,0 +1,42 @@
+// What the headline adds after an edit: harm in another measure, and other seeds that disagree.
+
+import { expect, type Page } from '@playwright/test'
+import { framesLater, headline, holdTrials, openLab, pictured, tested } from './lab.ts'
+import { boxOf } from './measure.ts'
+import { test } from './sharedTab.ts'
+
+test.use({ reducedMotion: 'reduce', viewport: { width: 1440, height: 900 } })
+test.beforeEach(holdTrials)
+
+async function setValue(page: Page, name: string, value: string): Promise<void> {
+  await page.getByRole('textbox', { name }).first().fill(value)
+  await page.keyboard.press('Enter')
+  await pictured(page)
+}
+
+test('the words about new harm draw its measure, also by keyboard', async ({ page }) => {
+  await openLab(page, 'c1.short-fetch.1')
+  await setValue(page, 'Latency', '1 s')
+  await expect(headline(page)).toHaveText(/holds no\selections, but the quorum never has a leader again$/)
+  await headline(page).getByRole('button').focus()
+  await page.keyboard.press('Enter')
+  await expect(headline(page)).toHaveText(/^In both variants, the quorum never has a leader again/)
+})
+
+for (const width of [1440, 1024, 390])
+  test(`nothing moves at ${width} px when other seeds disagree, and their share opens such a run`, async ({ page }) => {
+    await openLab(page, 'c1.return.2')
+    await setValue(page, 'Fetch timeout', '10 s')
+    await page.setViewportSize({ width, height: 900 })
+    await expect(headline(page).locator('.tone-good')).toHaveText(/no\selections/)
+    await framesLater(page)
+    const before = await boxOf(headline(page))
+    await tested(page)
+    await expect(headline(page)).toHaveText(/, but in \d+ of \d+\sruns the quorum holds/)
+    await expect(headline(page).locator('.tone-good')).toHaveCount(0)
+    const after = await boxOf(headline(page))
+    expect(after.top).toBeCloseTo(before.top, 0)
+    expect(after.bottom).toBeCloseTo(before.bottom, 0)
+    await headline(page).getByRole('button').click()
+    await expect(headline(page)).toHaveText(/^The quorum holds 1\sunnecessary election/)
+  })
