@@ -124,5 +124,5 @@ test('2 failures of a quorum have their own steps, and the cause names its gap',
     /n1 is killed.*becomes the leader.*n3 is killed.*resigns.*starts again.*becomes the leader/,
   )
   const [{ text }] = run.model.statements(run.traces[0], scenario, 'leaderless')
-  expect(text[0]).toMatch(/^in the gap of 12 s from 18 s, only 1 of 3/)
+  expect(text[0]).toMatch(/^One gap of 12 s starts at 18 s.*only one is running/)
 })

@@ -29,7 +29,7 @@ test.each([
   ['half-the-fetch-timeout', {}, 1, 'repeats', 'does not repeat'],
   ['leader-pause', {}, 0, 'elections', 'n1 is back before the fetch timeout'],
   ['leader-pause', {}, 1, 'elections', 'already waiting when it began'],
-  ['leader-pause', { [FETCH]: 3000 }, 1, 'elections', 'n1 is back before the fetch timeout of 3 s'],
+  ['leader-pause', { [FETCH]: 3000 }, 1, 'elections', 'n1 is back at 1990 ms and stays the leader'],
   ['thousand-at-200', { [FETCH]: 5000 }, 0, 'elections', 'before the fetch timeout of 5 s would expire'],
   ['one-lost-answer', {}, 0, 'elections', 'does not repeat a lost Fetch'],
   ['one-lost-answer', {}, 2, 'elections', 'a retry succeeds 480 ms before'],
